@@ -7,11 +7,13 @@ import { parseArgs } from 'node:util';
 import { chromium } from '@playwright/test';
 import { findChromium } from '../tools/browsers.mjs';
 import { enterToPaint } from './page/enter-to-paint';
+import { failoverFrames } from './page/failover-frames';
 import { loadTime } from './page/load-time';
 import { bootToPrompt, duringEndlessCommands } from './page/responsiveness';
 
 const LOAD_RATIO_MAX = 0.4;
 const ENTER_TO_PAINT_MS_MAX = 25;
+const FRAME_MS_MAX = 20;
 
 type Load = Awaited<ReturnType<typeof loadTime>>;
 
@@ -64,9 +66,13 @@ try {
   const baseline = baselineUrl ? summary(baselineLoads) : null;
   const ratio = baseline && load.ms.all / baseline.ms.all;
   const endless = await duringEndlessCommands(browser, url);
+  const { intervals, pausedChanges } = await failoverFrames(browser, url);
+  const slowFrames = intervals.filter((ms) => ms >= FRAME_MS_MAX).length / intervals.length;
   const limited = {
     loadRatio: { value: ratio && Number(ratio.toFixed(3)), limit: LOAD_RATIO_MAX },
     enterToPaintMs: { value: Number(enter.toFixed(1)), limit: ENTER_TO_PAINT_MS_MAX },
+    failoverSlowFramesPercent: { value: Number((100 * slowFrames).toFixed(1)), limit: 5 },
+    pausedTopologyChanges: { value: pausedChanges, limit: 0 },
     endlessFrameGapMs: { value: Math.round(endless.frame), limit: 1000 },
     endlessClickMs: { value: Math.round(endless.click), limit: 2000 },
     bootToPromptMs: { value: Math.round(await bootToPrompt(browser, url)), limit: 1000 },

@@ -15,11 +15,11 @@ export async function downloaded(button: Locator): Promise<Buffer> {
 }
 
 /** Hands in a result on the student page and returns the saved file's text and the result code. */
-export async function handIn(page: Page, name: string): Promise<{ file: string; code: string }> {
+export async function handIn(page: Page, name?: string): Promise<{ file: string; code: string }> {
   await openBySearch(page, /Hand in|결과 제출/);
   const panel = page.locator('.hand-in');
-  await panel.locator('input').fill(name);
-  await page.keyboard.press('Enter');
+  if (name !== undefined) await panel.locator('input').fill(name);
+  await panel.locator('input').press('Enter');
   const file = await downloaded(panel.locator('.hand-in-save'));
   return { file: file.toString(), code: await panel.locator('textarea').inputValue() };
 }

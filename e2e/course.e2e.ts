@@ -54,26 +54,30 @@ test('a chapter in Korean: the explainer by keyboard beside an untouched world, 
   await expect.poll(() => student.screen('node2')).toMatch(/web.*\s*Started\s+node1/);
 });
 
-test('a missed question is kept, comes again later, and shows among the strengths', async ({ page }) => {
+test('a missed question is kept, comes again later, and shows on the skills map', async ({ page }) => {
   const course = page.locator('.course');
   const question = course.locator('[data-question]');
   await new Student(page).open('en', { address: './#course=first-cluster', theme: 'dark' });
   await expect(button(question, 'Check')).toBeDisabled();
   await answer(question, 'No node', 'Check', 'Incorrect. Result: node2 node3');
   await expectAccessible(page);
-  await button(course, 'Review').click();
-  await expect(course).toContainText('The next question is due in 10 minutes');
-  await button(course, 'Strengths').click();
-  await expect(course.locator('[data-topic="quorum"]')).toContainText(/0 of 1 right.*Setting up a cluster/);
+  await button(course, 'Your skills').click();
+  const skill = page.locator('[data-skill="membership"]');
+  await skill.getByText('Setup and membership').click();
+  await expect(skill.getByText('Setting up a cluster: 0 of 1 right')).toBeVisible();
+  await expectAccessible(page);
+  await page.getByRole('link', { name: 'Ten-minute session' }).click();
+  await expect(page.locator('.session')).toContainText('The next question is due in 10 minutes');
   await expectAccessible(page);
 
   await page.clock.setSystemTime(Date.now() + 11 * 60_000);
   await page.reload();
-  await button(course, 'Review (1)').click();
+  await expect(course).toContainText('Question 1 of 1');
   await question.getByLabel('node3').check();
   await answer(question, 'node2', 'Check', 'Correct.');
-  await button(course, 'Next question').click();
-  await expect(course).toContainText('The next question is due in 1 day');
+  await button(course, 'Finish the review').click();
+  await expect(page.locator('.session')).toContainText('The next question is due in 1 day');
+  await page.goto('./#course=first-cluster');
   await button(course, 'Contents').click();
   await expectAccessible(page);
   await button(course, /Setting up a cluster 1\/6/).click();

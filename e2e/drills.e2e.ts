@@ -44,8 +44,10 @@ test('a student solves their own drill of a set, reads the debrief, and the clas
 
   const { file } = await handIn(page, '김민준');
   await page.goto('./#course');
-  await page.getByRole('button', { name: '성취도' }).click();
-  await expect(page.locator('[data-drills]')).toContainText('제약 조건과 배치 · 1개 가운데 1개를 힌트 없이 해결');
+  await page.getByRole('button', { name: '내 역량' }).click();
+  await expect(page.locator('[data-skill="placement"][data-level="diagnosed"]')).toContainText(
+    '드릴 1개를 힌트 없이 해결',
+  );
 
   await checkResults(page, SET, { 'good.json': file, 'tampered.json': tamper(file) });
   await expect(rowOf(page, 'good.json')).toHaveAttribute('data-standing', 'passed');

@@ -8,6 +8,8 @@ const labels = {
     passed: '1 test passed',
     headline: /^Failed: web is not running/,
     end: 'moment of failure',
+    debug: 'Debug this copy',
+    back: 'Back to my cluster',
   },
   ko: {
     exam: '내 클러스터 테스트',
@@ -15,6 +17,8 @@ const labels = {
     passed: '1개 항목 통과',
     headline: /^실패: web 리소스가 실행되고 있지/,
     end: '실패한 순간',
+    debug: '이 복사본 디버그',
+    back: '내 클러스터로 돌아가기',
   },
 };
 
@@ -38,6 +42,10 @@ for (const language of ['en', 'ko'] as const) {
     await page.getByRole('button', { name: words.exam }).click();
     await expect(page.locator('.exam-result')).toHaveAttribute('data-exam', 'failed', { timeout: 120_000 });
 
+    await expect(page.locator('.playback-bar')).toContainText(words.end, { timeout: 60_000 });
+    await expect(page.locator('.downtime-counter')).toHaveAttribute('data-down', 'true');
+    await page.getByRole('button', { name: words.back }).click();
+
     const failure = page.locator('.trial').first();
     await expect(failure.locator('.trial-title')).toBeInViewport();
     await expect(failure.locator('.trial-title')).toHaveText(words.headline);
@@ -49,5 +57,16 @@ for (const language of ['en', 'ko'] as const) {
     await failure.getByRole('button').click();
     await expect(page.locator('.playback-bar b')).toHaveText(words.headline, { timeout: 60_000 });
     await expect(page.locator('.playback-bar')).toContainText(words.end, { timeout: 60_000 });
+
+    await test.step('a repair can be tried in the copy, and leaves the own cluster as it was', async () => {
+      await page.getByRole('button', { name: words.debug }).click();
+      await expect(page.locator('.copy-terminal[data-machine="node1"]')).toContainText('[root@node1 ~]#');
+      await page.keyboard.insertText('pcs constraint remove location-web-node1.example.com--INFINITY');
+      await page.keyboard.press('Enter');
+      await expect(page.locator('.downtime-counter')).toHaveAttribute('data-down', 'false');
+      await page.getByRole('button', { name: words.back }).click();
+      await student.focusTerminal('node1');
+      expect(await student.type('pcs constraint', 'node1')).toContain('-INFINITY');
+    });
   });
 }

@@ -36,3 +36,23 @@ test('the stress test fills its matrix, names a cause, replays a cell and can be
   await expect(panel).toHaveAttribute('data-phase', 'cancelled');
   await expect.poll(() => page.workers().length).toBe(1);
 });
+
+test('the search can be cancelled, and shows and replays what it finds', async ({ page }) => {
+  test.slow();
+  await new Student(page).open('en', { lab: 'fence-race' });
+  await page.getByRole('button', { name: 'Faults', exact: true }).click();
+  await page.getByRole('button', { name: 'Stress test', exact: true }).click();
+  const search = page.locator('.stress-search');
+  await page.getByRole('button', { name: 'Search deeper' }).click();
+  await expect(search).toContainText(/\d+ of \d+ schedules tried/, { timeout: 60_000 });
+  await page.getByRole('button', { name: 'Cancel the search' }).click();
+  await expect.poll(() => page.workers().length).toBe(1);
+
+  await page.getByRole('button', { name: 'Search deeper' }).click();
+  await expect(search).toHaveAttribute('data-phase', 'done', { timeout: 240_000 });
+  await expect(search).toContainText(/web is active on several nodes at once.*This fault alone is enough/);
+  const { violations } = await new AxeBuilder({ page }).include('.stress-search').analyze();
+  expect(violations.filter(({ impact }) => impact === 'serious' || impact === 'critical')).toEqual([]);
+  await search.getByRole('button', { name: 'Replay in the topology' }).first().click();
+  await expect(page.locator('.topology-panel')).toContainText(/Split brain|Data at risk/, { timeout: 60_000 });
+});

@@ -2,7 +2,8 @@ import AxeBuilder from '@axe-core/playwright';
 import { expect, test } from '@playwright/test';
 import { Student } from './student';
 
-test.use({ viewport: { width: 1366, height: 768 } });
+// On a smaller screen the timeline is a tab behind the topology.
+test.use({ viewport: { width: 1920, height: 1080 } });
 
 test('in a failover the machines stay, the resource slides, and the fencing and its phases are told', async ({
   page,
@@ -33,6 +34,7 @@ test('in a failover the machines stay, the resource slides, and the fencing and 
 
   for (const peer of ['node2', 'node3'])
     await page.getByRole('button', { name: `Cut the link node1 – ${peer}` }).press('Enter');
+  await expect(page.locator('.card[data-machine=node2]').getByRole('timer')).toContainText(/timeout\d\.\d s/);
   await student.focusTerminal('node2');
   await student.type('sleep 40', 'node2');
   await expect(web).toHaveAttribute('data-machine', /node[23]/);
@@ -40,6 +42,7 @@ test('in a failover the machines stay, the resource slides, and the fencing and 
   await expect(page.locator('body')).toHaveAttribute('data-slid', /\bweb\b/);
   await expect(page.locator('.client')).toContainText(/last outage: [\d.]+ m?s/);
   await expect(page.locator('.card[data-machine=node1]')).toContainText(/Fenced by node[23] It stopped responding/);
+  await expect(page.locator('[data-shot=node1]')).toContainText(/kvm\s*node[23] → node1 · fenced/);
   await expect(page.locator('.phases li')).toContainText([
     'fault',
     'token timeout',

@@ -35,6 +35,7 @@ goals:
       en: node1 wins a fence race, because fencing it is delayed by 5 seconds.
     checks:
       - fenceable: {node: node1, notBefore: 5, within: 6.5}
+      - fenceable: {node: node2}
       - fenceable: {node: node2, within: 1.5}
         otherwise: {ko: 양쪽을 모두 지연하면 경쟁이 늦게 시작될 뿐입니다., en: 'A delay on both nodes only postpones the race.'}
 

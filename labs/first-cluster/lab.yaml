@@ -60,7 +60,7 @@ goals:
       && cib(n, "//node_state[starts-with(@uname, '" + lost + "')]//lrm_resource[starts-with(@type, 'IPaddr')]/lrm_rsc_op[@operation='start' and @rc-code='0']")))
     checks:
       - holds: "['node1', 'node2', 'node3'].exists(n, !machines[n].running)"
-        otherwise: {ko: 아직 전원을 뽑은 노드가 없습니다., en: No plug has been pulled yet.}
+        otherwise: {ko: 세 노드가 모두 켜져 있습니다. 가상 IP를 가진 노드의 전원만 뽑으십시오., en: All three nodes are on. Pull only the plug of the node that has the virtual IP.}
       - holds: size(['node1', 'node2', 'node3'].filter(n, machines[n].running)) == 2
         otherwise: {ko: 세 노드 중 두 대는 켜져 있어야 쿼럼이 유지됩니다., en: Two of the three nodes must stay up to keep quorum.}
       # The survivors' CIB keeps the history of a lost node until it returns, so it tells what that node was running.

@@ -3,7 +3,7 @@ import type { AgentBehaviour, AgentFacts, AgentFinder, Agents } from '../pacemak
 import type { Machine } from '../world/machine';
 import { RESTART_PARAMETERS, SECRET_PARAMETERS } from './facts/digest-facts';
 import { isOwnScript } from './installed';
-import { hasInitScript, INIT_SCRIPTS } from './lsb';
+import { hasInitFile, hasInitScript } from './lsb';
 import { absent } from './ocf/absent';
 import { script, scriptPath } from './ocf/script';
 import { hasStandIn, isRecordedAgent } from './stand-ins/choice';
@@ -39,8 +39,7 @@ export const findAgent: AgentFinder = (machine, agent) => {
 
 const installedAgent: AgentFinder = (machine, agent) => {
   if ((agent.class === 'lsb' || agent.class === 'service') && hasInitScript(machine, agent.type)) return script;
-  if (agent.class === 'lsb' && peekInode(machine, `${INIT_SCRIPTS}/${agent.type}`)?.kind === 'file')
-    return unexecutable;
+  if (agent.class === 'lsb' && hasInitFile(machine, agent.type)) return unexecutable;
   if (agent.class === 'systemd' || agent.class === 'service') return systemdUnit;
   if (agent.class === 'stonith') return fenceDevice;
   return agent.class === 'ocf' && agent.provider !== null ? ocfAgent(machine, agent.provider, agent.type) : undefined;

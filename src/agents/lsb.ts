@@ -9,6 +9,11 @@ export function hasInitScript(machine: Machine, name: string): boolean {
   return file?.kind === 'file' && (file.mode & 0o111) !== 0;
 }
 
+/** Pacemaker only reads an init script for its metadata, so the file needn't be executable. */
+export function hasInitFile(machine: Machine, name: string): boolean {
+  return !name.includes('/') && peekInode(machine, `${INIT_SCRIPTS}/${name}`)?.kind === 'file';
+}
+
 /** An init script knows `status` instead of `monitor`. */
 export const initCommand = (type: string, action: string) => [
   `${INIT_SCRIPTS}/${type}`,

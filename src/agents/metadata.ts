@@ -53,6 +53,12 @@ export class AgentCatalogue {
     return new AgentCatalogue(this.#rows, this.#descriptions, releaseOf(world).agents);
   }
 
+  /** The same agents with our words on them, which are a download of their own. */
+  async withDescriptions(): Promise<AgentCatalogue> {
+    const { default: descriptions } = await import('./facts/descriptions.json');
+    return new AgentCatalogue(this.#rows, descriptions as unknown as Record<string, AgentDescriptions>, this.#changes);
+  }
+
   /** Whether the tool set lacks an agent of the course's. Its file stays on machines that were upgraded. */
   isRemoved(name: string): boolean {
     return this.#changes?.removed.includes(name) ?? false;
@@ -112,12 +118,10 @@ function readParameter(row: ParameterRow, all: readonly ParameterRow[]): AgentPa
   };
 }
 
-/** Loads the facts of all agents, and our words on them: chunks of their own. */
-export async function loadAgents(): Promise<AgentCatalogue> {
+/** Loads the parameters and actions of all agents, which is enough to configure one. */
+export async function loadAgentFacts(): Promise<AgentCatalogue> {
   const { default: rows } = await import('./facts/agents.json');
-  const { default: descriptions } = await import('./facts/descriptions.json');
-  return new AgentCatalogue(
-    rows as unknown as Record<string, AgentRow>,
-    descriptions as unknown as Record<string, AgentDescriptions>,
-  );
+  return new AgentCatalogue(rows as unknown as Record<string, AgentRow>, {});
 }
+
+export const loadAgents = async (): Promise<AgentCatalogue> => (await loadAgentFacts()).withDescriptions();

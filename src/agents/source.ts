@@ -14,6 +14,7 @@ import {
   unitPurpose,
   unitTypes,
 } from './installed';
+import { hasInitFile, hasInitScript } from './lsb';
 import {
   type AgentAction,
   type AgentCatalogue,
@@ -79,6 +80,10 @@ export class AgentSource {
     return new AgentSource(this.#catalogue.of(world), this.#installed);
   }
 
+  async withDescriptions(): Promise<AgentSource> {
+    return new AgentSource(await this.#catalogue.withDescriptions(), this.#installed);
+  }
+
   /** The same facts for what is installed on a machine. */
   on(installed: Installed): AgentSource {
     return new AgentSource(this.#catalogue, installed);
@@ -97,7 +102,10 @@ export class AgentSource {
 
   #described(standard: string, provider: string | null, type: string): DescribedAgent | undefined {
     const machine = this.#installed?.machine;
-    if ((standard === 'lsb' || standard === 'service') && machine && initScripts(machine).includes(type))
+    if (
+      machine &&
+      (standard === 'lsb' ? hasInitFile(machine, type) : standard === 'service' && hasInitScript(machine, type))
+    )
       return { standard, provider: null, type, parameters: [], actions: INIT_ACTIONS, shortdesc: type, longdesc: null };
     if (standard === 'systemd' || standard === 'service') return this.#unit(standard, type);
     if (machine && standard === 'ocf' && provider !== null) {

@@ -13,7 +13,7 @@ import { isLanguage, type Language } from '../text/translated';
 import { parseArguments } from './arguments';
 import { CliError } from './cli-error';
 import { labCatalogue, readLabFiles } from './labs';
-import { LISTENING, servePage } from './serve';
+import { LISTENING, servePage } from './page-server';
 import { chosenTools, TOOLS_OPTION } from './tools-option';
 
 /** `quorate lab new|pack|serve`: for authors with an editor of their own. */

@@ -28,7 +28,7 @@ or JSON: {"node":"node1","cmd":"hostname"}, {"wait":30},
   },
   stress: {
     synopsis: [
-      'stress [--world NAME | --from FILE...] [--tools NAME] [--seed N] [--pairs] [--jobs N] [--language ko] [--full] [--json] [FILE|-]',
+      'stress [--world NAME | --from FILE...] [--tools NAME] [--seed N] [--pairs] [--search [--budget N]] [--jobs N] [--language ko] [--full] [--json] [FILE|-]',
     ],
     does: 'tries every fault that a cluster can meet',
     help: `Plays the transcript in FILE as "run" does, then tries each fault on a copy of the cluster.
@@ -39,6 +39,8 @@ Exits with 0 without findings, 1 with findings, and 2 for bad input.
   --tools NAME   course (pcs 0.11.5, Pacemaker 2.1.5; the default) or current (pcs 0.12, Pacemaker 3.0)
   --seed N       seed of the random generator, a whole number
   --pairs        also tries pairs of faults
+  --search       then tries a second fault, or a repair, at each moment of a recovery. Ctrl-C ends it early, with status 130
+  --budget N     the number of schedules that the search tries (default 1500)
   --jobs N       runs so many scenarios at once (default: one a core, at most 16)
   --language ko  prints in Korean
   --full         prints every scenario and effect, what happened, and all of pcs status
@@ -50,6 +52,7 @@ Exits with 0 without findings, 1 with findings, and 2 for bad input.
     does: 'tells what happened in a real cluster, and why',
     help: `FILE is the archive of "pcs cluster report" or crm_report, a sosreport (tar with bzip2, gzip, xz or none, or zip), a folder,
 a scheduler input such as pe-input-6.bz2, a CIB, a log, corosync.conf, crm_mon's XML, or - for standard input.
+It may also hold the text of "pcs status", crm_mon, "pcs config" and "crm configure show", with prompts and log lines.
 Prints a summary with its evidence, then each input's events and decisions with their reasons. Passwords are masked.
 Exits with 0, and with 2 for bad input.
 
@@ -111,14 +114,21 @@ check proves each named cause, or every cause, alone on each of its bases. With 
     run: async (args) => (await import('./drill')).drillCommand(args),
   },
   grade: {
-    synopsis: ['grade LAB RESULT... [--csv|--json] [--regrade] [--limit SECONDS] [--jobs N] [--language ko]'],
+    synopsis: [
+      'grade LAB RESULT... [--csv|--json] [--regrade] [--limit SECONDS] [--jobs N] [--language ko]',
+      'grade --gradebook [--course COURSE] [--roster FILE] [--class FILE] [RESULT...] [--csv|--json]',
+    ],
     does: "replays and grades students' results",
     help: `LAB is a lab of the course, a folder, a zip or a drill's link. RESULT is a code, a result file, any file with codes in it
 (text, mail, .xlsx, zip), a folder of those, or - for standard input.
 Exits with 0 if every result was graded, 1 if one was refused or not verified, and 2 for bad input.
 
+  --gradebook      grades each result by its own lab, and prints students by activities. The next three imply it
+  --course COURSE  your course: its file, folder, zip or link
+  --roster FILE    the students, as CSV or .xlsx
+  --class FILE     starts from a gradebook's backup, or the file of a stopped class server
   --csv            prints the class page's CSV
-  --json           prints a JSON line for each result
+  --json           prints a JSON line for each result, or for each student of a gradebook
   --regrade        grades results of other revisions by this lab's goals
   --limit SECONDS  time for each replay (default 60)
   --jobs N         grades so many results at once (default: one a core, at most 4)
@@ -136,9 +146,11 @@ Exits with 0 if every result was graded, 1 if one was refused or not verified, a
     run: async (args) => (await import('./package')).packageCommand(args),
   },
   serve: {
-    synopsis: ['serve [--host ADDRESS] [--port N]'],
-    does: 'serves the page',
-    help: `  --host ADDRESS  listens there (default 127.0.0.1, this computer alone; 0.0.0.0 is for classrooms)
+    synopsis: ['serve [--class FILE] [--host ADDRESS] [--port N] [--language ko]'],
+    does: 'serves the page, or a live class',
+    help: `  --class FILE    collects students' progress and results in this SQLite file, which is created if it is missing
+  --language ko   prints in Korean
+  --host ADDRESS  listens there (default 127.0.0.1, this computer alone; 0.0.0.0 is for classrooms)
   --port N        default 4173; 0 takes a free one`,
     run: async (args) => (await import('./serve')).serveCommand(args),
   },

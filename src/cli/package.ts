@@ -10,7 +10,7 @@ import { parseArguments } from './arguments';
 import { CliError } from './cli-error';
 import { locate } from './lab';
 import { labCatalogue } from './labs';
-import { PAGE } from './serve';
+import { PAGE } from './page-server';
 import { chosenTools, TOOLS_OPTION } from './tools-option';
 
 /** `quorate package`: a lab and the page as a zip for an LMS. */

@@ -1,9 +1,11 @@
 import type { Catalog } from '../text/translated';
 
 const en = {
-  outage: (service: string, seconds: string) => `${service} out for ${seconds} s`,
+  outage: (service: string, range: readonly string[]) => `${service} out for ${range.join(' to ')} s`,
   down: (service: string) => `${service} stays down`,
   fenced: 'fenced',
+  notJudged: 'not judged',
+  blindSpots: 'Not in the copy',
   unjudged: 'down before, not judged',
   findings: 'Findings',
   scenarios: 'Scenarios',
@@ -28,9 +30,11 @@ const en = {
 };
 
 const ko: typeof en = {
-  outage: (service, seconds) => `${service} ${seconds}초 중단`,
+  outage: (service, range) => `${service} ${range.join('~')}초 중단`,
   down: (service) => `${service} 복구 안 됨`,
   fenced: '펜싱',
+  notJudged: '판정하지 않음',
+  blindSpots: '사본에 없는 것',
   unjudged: '이미 중단되어 판정 제외',
   findings: '발견된 문제',
   scenarios: '시나리오',

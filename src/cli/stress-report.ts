@@ -9,7 +9,7 @@ import type { Summary, SummaryFinding } from '../analysis/stress/summary';
 import type { Language, Translated } from '../text/translated';
 import { stressMessages } from './stress-messages';
 
-const MARKS = { passed: 'ok  ', failed: 'FAIL', 'single-point': 'SPOF', skipped: 'skip' };
+const MARKS = { passed: 'ok  ', failed: 'FAIL', 'single-point': 'SPOF', skipped: 'skip', unjudged: '?   ' };
 
 /** How many lines of each part a short report shows. */
 const SHORT = { effects: 3, rows: 3, status: 2, singlePoints: 2, limits: 2 };
@@ -22,19 +22,21 @@ const seconds = (ms: number) => (ms / 1000).toFixed(1);
 function resultLine(result: ScenarioResult, language: Language, withReasons: boolean): string {
   const { verdict, title, outages, fenced, unjudged, findings, reason } = result;
   const words = stressMessages[language];
-  const notes = outages.map(({ service, ms, recovered }) =>
-    recovered ? words.outage(service, seconds(ms)) : words.down(service),
+  const notes = outages.map(({ service, bestMs, worstMs, recovered }) =>
+    recovered ? words.outage(service, [...new Set([bestMs, worstMs].map(seconds))]) : words.down(service),
   );
   if (fenced.length > 0) notes.push(`${words.fenced}: ${fenced.join(', ')}`);
   if (result.bmcAssumption) notes.push(result.bmcAssumption[language]);
   if (unjudged.length > 0) notes.push(`${words.unjudged}: ${unjudged.join(', ')}`);
-  const reasons = findings.length > 0 ? findings.map(({ text }) => text) : [reason ?? []].flat();
+  if (verdict === 'unjudged') notes.unshift(words.notJudged);
+  // Why a row is not judged is said once, at the top.
+  const reasons = verdict !== 'skipped' ? findings.map(({ text }) => text) : [reason ?? []].flat();
   const why = withReasons && reasons.length > 0 ? `: ${reasons.map((text) => text[language]).join(' ')}` : '';
   return `${MARKS[verdict]}  ${title[language]}${notes.length > 0 ? ` (${notes.join('; ')})` : ''}${why}`;
 }
 
 /** A command that is typed on several machines in a row takes one line. */
-function commandLines(commands: readonly Command[]): string[] {
+export function commandLines(commands: readonly Command[]): string[] {
   const lines: { machines: string[]; text: string }[] = [];
   for (const { machine, text } of commands) {
     const last = lines.at(-1);
@@ -84,12 +86,15 @@ function shortStatus({ title, status }: ScenarioResult, language: Language): str
   ];
 }
 
+export const storyLines = (story: ScenarioResult['story'], language: Language): string[] =>
+  story.map(({ ms, text }) => `  ${seconds(ms).padStart(6)} s  ${text[language]}`);
+
 /** What was done in a scenario, what the client saw, and the cluster's own view at the end. */
 function account({ title, story, status }: ScenarioResult, language: Language): string[] {
   const words = stressMessages[language];
   return [
     `${words.story(title[language])}:`,
-    ...story.map(({ ms, text }) => `  ${seconds(ms).padStart(6)} s  ${text[language]}`),
+    ...storyLines(story, language),
     ...(status
       ? [`${words.status(status.machine)}:`, ...status.text.split('\n').map((line) => `  | ${line}`.trimEnd())]
       : [words.noStatus]),
@@ -123,6 +128,10 @@ export function reportText(
   if (findings.length === 0) return [conclusion, '', ...pointSection, ...rowSection, ...limitSection, total].join('\n');
   const background = [...rowSection, ...pointSection, ...limitSection];
   return [
+    ...section(
+      words.blindSpots,
+      results.flatMap(({ blindSpots = [] }) => blindSpots.map(item)),
+    ),
     ...section(words.findings, found),
     ...(isShort ? [...background.filter((line) => line !== ''), ''] : background),
     conclusion,

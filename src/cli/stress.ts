@@ -6,15 +6,19 @@ import type { Scenario } from '../analysis/stress/scenarios';
 import { summarize } from '../analysis/stress/summary';
 import { runOnWorkers, type StressWorker, WORKERS_MAX } from '../engine/stress/pool';
 import { answerStress } from '../engine/stress/worker';
+import { DEFAULT_BUDGET } from '../search/search';
 import { Simulation } from '../simulation/simulation';
 import { isLanguage } from '../text/translated';
 import type { World } from '../world/world';
 import { parseArguments } from './arguments';
 import { CliError } from './cli-error';
+import { searchWithProgress } from './search';
+import { searchReport } from './search-report';
 import { reportText } from './stress-report';
 import { play, readTranscript, WORLD_OPTIONS, worldFor } from './transcript';
 
 const WORKER = 'stress worker';
+const INTERRUPTED = 130;
 
 /** `quorate stress`: plays a transcript, then tests the cluster. Exits with 1 if there are findings. */
 export async function stressCommand(args: readonly string[]): Promise<number> {
@@ -24,6 +28,8 @@ export async function stressCommand(args: readonly string[]): Promise<number> {
     json: { type: 'boolean', default: false },
     full: { type: 'boolean', default: false },
     pairs: { type: 'boolean', default: false },
+    search: { type: 'boolean', default: false },
+    budget: { type: 'string' },
     language: { type: 'string', default: 'en' },
     jobs: { type: 'string', default: String(Math.min(availableParallelism(), WORKERS_MAX)) },
   });
@@ -33,6 +39,10 @@ export async function stressCommand(args: readonly string[]): Promise<number> {
   if (!isLanguage(language)) throw new CliError(`--language takes en or ko, not "${language}"`);
   if (!Number.isInteger(jobs) || jobs < 1 || jobs > 64)
     throw new CliError(`--jobs takes a whole number from 1 to 64, not "${values.jobs}"`);
+  const budget = Number(values.budget ?? DEFAULT_BUDGET);
+  if (values.budget !== undefined && !values.search) throw new CliError('--budget needs --search');
+  if (!Number.isSafeInteger(budget) || budget < 1)
+    throw new CliError(`--budget takes a whole number of schedules, at least 1, not "${values.budget}"`);
   const world = await clusterAfter(positionals[0], await worldFor(values, language));
 
   let scenarios: readonly Scenario[] = [];
@@ -46,14 +56,17 @@ export async function stressCommand(args: readonly string[]): Promise<number> {
     if (json) process.stdout.write(`${JSON.stringify(result)}\n`);
     collect();
   };
+  // A search's jobs are short, so the other threads would mostly wait for this one to hand them out.
+  const own = values.search && jobs > 1 ? [] : [inThisThread];
   // A thread runs this same command, whether that is the sources' bundle or the installed one.
   const threads = Array.from(
-    { length: jobs - 1 },
+    { length: jobs - own.length },
     () => new Worker(process.argv[1] ?? '', { argv: ['stress'], workerData: WORKER }),
   );
+  const workers = [...own, ...threads.map(inThread)];
   try {
     await runOnWorkers(
-      [inThisThread, ...threads.map(inThread)],
+      workers,
       world,
       { pairs },
       {
@@ -70,12 +83,18 @@ export async function stressCommand(args: readonly string[]): Promise<number> {
         },
       },
     );
+    const summary = summarize(results);
+    if (!json) process.stdout.write(reportText(results, summary, language, values.full));
+    if (!values.search) return summary.findings.length > 0 ? 1 : 0;
+    const found = await searchWithProgress(workers, world, budget, language);
+    process.stdout.write(
+      json ? `${JSON.stringify({ id: 'search', ...found })}\n` : searchReport(found, language, values.full),
+    );
+    if (found.coverage.schedules < budget) return INTERRUPTED;
+    return summary.findings.length + found.findings.length > 0 ? 1 : 0;
   } finally {
     await Promise.all(threads.map((thread) => thread.terminate()));
   }
-  const summary = summarize(results);
-  if (!json) process.stdout.write(reportText(results, summary, language, values.full));
-  return summary.findings.length > 0 ? 1 : 0;
 }
 
 /** A command that fails is reported and the test goes on: a slip may be just what is to be found. */

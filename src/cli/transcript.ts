@@ -3,6 +3,8 @@ import * as z from 'zod/mini';
 import { type Fault, faultProblem } from '../faults/fault';
 import { entryOf } from '../kernel/records';
 import { startWorld, UnknownWorldError } from '../lab/worlds/worlds';
+import { applyChance } from '../search/chance';
+import { type Clients, connect, lostWrites, written } from '../search/clients';
 import { type Directive, readDirective } from '../simulation/scripts/directive';
 import { performDirective } from '../simulation/scripts/perform-directive';
 import {
@@ -28,6 +30,8 @@ const stepSchema = z.object({
   limit: z.optional(z.number()),
 });
 const waitSchema = z.object({ wait: z.number() });
+const chanceSchema = z.object({ chance: z.strictObject({ seed: z.int(), elected: z.optional(z.string()) }) });
+const clientsSchema = z.object({ clients: z.literal('write') });
 
 /** One line of a transcript. */
 type Entry =
@@ -40,6 +44,8 @@ type Entry =
       readonly limit: number;
     }
   | { readonly kind: 'fault'; readonly fault: Fault; readonly line: number }
+  | ({ readonly kind: 'chance' } & z.infer<typeof chanceSchema>)
+  | { readonly kind: 'clients' }
   | { readonly kind: 'wait'; readonly seconds: number };
 
 /** Simulated seconds that a step may take. */
@@ -144,6 +150,9 @@ function jsonEntry(line: string, number: number): Entry {
     if (problem !== null) throw new CliError(`line ${number}: ${problem}`);
     return { kind: 'fault', fault: value.fault as Fault, line: number };
   }
+  const chance = z.safeParse(chanceSchema, value);
+  if (chance.success) return { kind: 'chance', ...chance.data };
+  if (z.safeParse(clientsSchema, value).success) return { kind: 'clients' };
   const wait = z.safeParse(waitSchema, value);
   if (wait.success) return { kind: 'wait', seconds: wait.data.wait };
   throw new CliError(
@@ -152,6 +161,9 @@ function jsonEntry(line: string, number: number): Entry {
 }
 
 export const seconds = (ms: number) => Math.round(ms) / 1000;
+
+/** The stress test's clients, which connect at their first line. */
+const connected = new WeakMap<Simulation, Clients>();
 
 /** Plays one line. Returns its result, with times counted from `start`. */
 export async function play(simulation: Simulation, entry: Entry, start: number): Promise<object> {
@@ -163,6 +175,18 @@ export async function play(simulation: Simulation, entry: Entry, start: number):
       const directive: Directive = entry.kind === 'wait' ? { wait: entry.seconds } : { fault: entry.fault };
       const error = await performDirective(simulation, directive);
       return { t, ...directive, ...(error !== null && { error }) };
+    }
+    case 'chance':
+      simulation.runtime.transact((world) => applyChance(world, entry.chance));
+      return { t, chance: entry.chance };
+    case 'clients': {
+      const { runtime } = simulation;
+      // The servers' clients are loaded with the world's code, on its first run.
+      await runtime.run(begin);
+      const clients = written(connected.get(simulation) ?? connect(runtime), runtime);
+      connected.set(simulation, clients);
+      await runtime.run(begin);
+      return { t, clients: 'write', lost: lostWrites(clients) };
     }
     case 'step': {
       const { node, cmd, stdin, user, limit } = entry;

@@ -28,7 +28,7 @@ export interface LocalMembership {
 
 /** A notification from corosync to its local clients. */
 export type MembershipChange =
-  /** The services have synchronized on a new ring. The members may be the same as before. */
+  /** The services have synchronized on a new ring. A node that is back before it was missed has both left and joined. */
   | { kind: 'membership'; ringId: string; members: Member[]; joined: number[]; left: number[]; quorate: boolean }
   /** Quorum changed without a change of the membership. */
   | { kind: 'quorum'; quorate: boolean }

@@ -207,13 +207,20 @@ function changeExpected(machine: CorosyncMachine, expected: number): void {
 }
 
 /**
- * Whether votequorum accepts a new number of expected votes. The resulting quorum must be at least half of the current
- * votes, and no more than all of them.
+ * Whether votequorum accepts a new number of expected votes. It must be at least the current votes, and they must
+ * still make a quorum.
  */
 export function acceptsExpectedVotes(machine: CorosyncMachine, expected: number): boolean {
   const { quorum } = machine.corosync;
   const needed = votesNeeded(expected, quorum.twoNode, quorum.members.length);
-  return expected > 0 && needed >= quorum.totalVotes / 2 && needed <= quorum.totalVotes;
+  return expected > 0 && expected >= quorum.totalVotes && needed <= quorum.totalVotes;
+}
+
+/** Whether votequorum accepts a node's new number of votes: the partition must have a quorum with it. */
+export function acceptsNodeVotes(machine: CorosyncMachine, nodeId: number, votes: number): boolean {
+  const quorum = plain(machine.corosync.quorum);
+  const total = votesOf({ ...quorum, votes: { ...quorum.votes, [nodeId]: votes } }, quorum.members);
+  return votesNeeded(quorum.expectedVotes, quorum.twoNode, quorum.members.length) <= total;
 }
 
 /** Applies a new number of expected votes that was sent to all members. */
@@ -233,6 +240,8 @@ export function cancelWaiting(world: World, machine: CorosyncMachine): void {
   const { quorum, settings } = machine.corosync;
   if (!settings.quorum.waitForAll || !quorum.waiting) return;
   quorum.waiting = false;
+  // The request makes votequorum read its configuration again, which undoes last_man_standing.
+  changeExpected(machine, configuredVotes(settings.quorum, settings.nodes));
   recalculateAndNotify(world, machine);
 }
 

@@ -16,7 +16,7 @@ import { announce, membersOf, ringText } from './membership';
 import type { Message } from './messages';
 import { type CorosyncMachine, clusterDaemons } from './nodes';
 import { synchronizeVotes, updateTotalVotes } from './quorum';
-import { isEqual, without } from './sets';
+import { union, without } from './sets';
 import { cancelTokenTimers, scheduleTokenCheck } from './token';
 
 declare module '../kernel/events' {
@@ -55,6 +55,8 @@ export function enterRing(world: World, machine: CorosyncMachine, form: Extract<
   totem.leftCleanly = [];
   totem.highestSequence = Math.max(totem.highestSequence, form.ring.sequence);
   totem.synchronizing = true;
+  const rejoined = joined.filter((member) => corosync.quorum.members.includes(member));
+  if (rejoined.length > 0) totem.rejoined = union(totem.rejoined ?? [], rejoined);
   totem.formedAt = world.now;
   totem.counters.recoveryEntered++;
   totem.counters.operationalEntered++;
@@ -186,12 +188,14 @@ export function finishSynchronization(world: World, machine: CorosyncMachine): v
   logMembers(world, machine);
   corosyncLog(world, machine, 'MAIN', 'Completed service synchronization, ready to provide service.');
   if (corosync.phase === 'starting') corosync.phase = 'running';
+  const stayed = without(before, totem.rejoined ?? []).filter((member) => quorum.members.includes(member));
+  delete totem.rejoined;
   announce(world, machine, {
     kind: 'membership',
     ringId: ringText(quorum.ring),
     members: membersOf(corosync, machine.name),
-    joined: isEqual(before, quorum.members) ? [] : without(quorum.members, before),
-    left: without(before, quorum.members),
+    joined: without(quorum.members, stayed),
+    left: without(before, stayed),
     quorate: quorum.quorate,
   });
 }

@@ -95,8 +95,10 @@ function nodeOf(node: ConfigSection, defaultVotes: number): CorosyncNode {
 }
 
 function totemSettings(config: CorosyncConfig, nodes: readonly CorosyncNode[]): TotemSettings {
-  const given = (key: string) => parseCount(valueUnder(config, ['totem'], key));
-  const coefficient = given('token_coefficient') ?? DEFAULT.tokenCoefficient;
+  const count = (key: string) => parseCount(valueUnder(config, ['totem'], key));
+  // A timeout of 0 stands for its default.
+  const given = (key: string) => count(key) || undefined;
+  const coefficient = count('token_coefficient') ?? DEFAULT.tokenCoefficient;
   const token = (given('token') ?? DEFAULT.token) + Math.max(0, nodes.length - 2) * coefficient;
   const retransmits = given('token_retransmits_before_loss_const') ?? DEFAULT.retransmitsBeforeLoss;
   const tokenRetransmit = given('token_retransmit') ?? Math.floor(token / (retransmits + 0.2));
@@ -108,8 +110,8 @@ function totemSettings(config: CorosyncConfig, nodes: readonly CorosyncNode[]): 
     join: given('join') ?? DEFAULT.join,
     merge: given('merge') ?? DEFAULT.merge,
     downcheck: given('downcheck') ?? DEFAULT.downcheck,
-    sendJoin: given('send_join') ?? DEFAULT.sendJoin,
-    tokenWarning: given('token_warning') ?? DEFAULT.tokenWarning,
+    sendJoin: count('send_join') ?? DEFAULT.sendJoin,
+    tokenWarning: count('token_warning') ?? DEFAULT.tokenWarning,
     retransmitsBeforeLoss: retransmits,
     interfaces: interfacesOf(config, nodes, token),
   };

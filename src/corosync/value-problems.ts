@@ -14,7 +14,7 @@ const INTEGER_KEYS: readonly [RegExp, number][] = [
   [/^quorum\.(two_node|wait_for_all|auto_tie_breaker|last_man_standing|allow_downscale|expected_votes_tracking)$/, 255],
   [/^totem\.interface\.(ttl|knet_link_priority)$/, 255],
   [/^totem\.interface\.mcastport$/, 65535],
-  [/^nodelist\.node\.(nodeid|quorum_votes)$/, 4294967295],
+  [/^nodelist\.node\.\d+\.(nodeid|quorum_votes)$/, 4294967295],
   [
     /^totem\.interface\.(linknumber|knet_ping_precision|knet_ping_interval|knet_ping_timeout|knet_pong_count)$/,
     4294967295,
@@ -59,8 +59,10 @@ export function badValue(config: CorosyncConfig, isFatal: (message: string) => b
       const message = valueProblem(key, value);
       if (message !== null && isFatal(message)) return { key: name, value, message };
     }
+    let nodes = 0;
     for (const child of section.sections) {
-      const found = visit(child, `${prefix}${child.name}.`);
+      const path = `${prefix}${child.name}.`;
+      const found = visit(child, path === 'nodelist.node.' ? `${path}${nodes++}.` : path);
       if (found) return found;
     }
     return null;

@@ -288,10 +288,10 @@ describe('expected votes', () => {
     expect(test.meet(1).state()).toBe('1/3/4');
   });
 
-  it('may be set to what neither takes quorum away nor lets less than half suffice', () => {
+  it('may be set to what neither takes quorum away nor is below the present votes', () => {
     const allowed = (test: Voters) =>
-      [0, 1, 2, 3, 7, 8].filter((votes) => test.on(1, (_world, machine) => acceptsExpectedVotes(machine, votes)));
-    expect([allowed(new Voters(4).meet(1, 2, 3, 4)), allowed(new Voters(4).meet(1))]).toEqual([[2, 3, 7], [1]]);
+      [0, 1, 2, 3, 4, 7, 8].filter((votes) => test.on(1, (_world, machine) => acceptsExpectedVotes(machine, votes)));
+    expect([allowed(new Voters(4).meet(1, 2, 3, 4)), allowed(new Voters(4).meet(1))]).toEqual([[4, 7], [1]]);
   });
 
   it('tell the clients if they bring quorum, and only then', () => {

@@ -3,13 +3,9 @@ import { CAUSES } from '../lab/format/mistakes';
 import { LabError, problemIn } from '../lab/format/problem';
 import { drillOfCode } from './code';
 import { drillLab } from './drill-lab';
-import { type DrillSet, parseSet, setLab } from './drill-set';
+import { parseSet, setLab } from './drill-set';
 import { builtInCauses } from './library';
-
-const ANY = 'any';
-
-export const codeOfSet = ({ edition, seed, topic, difficulty }: DrillSet): string =>
-  ['set', edition, seed, topic ?? ANY, difficulty ?? ANY].join('-');
+import { ANY, codeOfSet } from './set-code';
 
 /** The lab that `#drill=CODE` names: one drill, or a set. Throws LabError. */
 export function labOfCode(written: string): LabFiles {

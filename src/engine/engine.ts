@@ -31,6 +31,7 @@ import type { Origin } from './replay/input-log';
 import { installFirstWorld, parseSaved } from './startup';
 import { Terminals } from './terminals/terminals';
 import type { TimelineBranch } from './timeline/branch';
+import { checkpointOnChange } from './timeline/command-steps';
 import { faultLabel, injectFault } from './timeline/fault-label';
 import { fork, look, undo } from './timeline/time-travel';
 import { Timeline } from './timeline/timeline';
@@ -68,7 +69,7 @@ export class Engine implements EngineContext {
   readonly startWorlds: StartWorlds;
   readonly projector: Projector;
   readonly examClock = new ExamClock(this);
-  readonly #options: EngineOptions;
+  readonly options: EngineOptions;
   readonly #publisher: Publisher;
   readonly #savePoint = new SavePoint({
     capture: () => ({ world: this.world, closedWorld: this.simulation.closed(), moment: this.timeline.log.moment }),
@@ -86,7 +87,7 @@ export class Engine implements EngineContext {
 
   constructor(options: EngineOptions) {
     const { wallClock, emit, labs, store, factory } = options;
-    this.#options = options;
+    this.options = options;
     this.#publisher = new Publisher(wallClock, emit);
     this.projector = new Projector(() => this.wake(), {
       wallClock,
@@ -109,7 +110,7 @@ export class Engine implements EngineContext {
       terminals: this.terminals,
       simulation: () => this.simulation,
       isFrozen: () => this.timeline.shown !== null,
-      hasPendingView: () => this.#publisher.pending,
+      hasPendingView: () => this.#publisher.pending || this.labSession.isPlaying,
       beforeRun: () => this.#savePoint.mark(),
       afterSlice: () => this.#afterSlice(),
       onIdle: () => this.#onIdle(),
@@ -162,8 +163,8 @@ export class Engine implements EngineContext {
 
   /** Runs the saved world, or a new one if there is none or `fresh` is set. */
   async start(lab: string | null, fresh: boolean, first?: FirstWorld, student?: string): Promise<StartAnswer> {
-    const { writeLock } = this.#options;
-    const { answer, saved } = await installFirstWorld(this, this.#options, { lab, fresh, first, student });
+    const { writeLock } = this.options;
+    const { answer, saved } = await installFirstWorld(this, this.options, { lab, fresh, first, student });
     this.#isStarted = true;
     this.#publishNewWorld();
     this.loop.start();
@@ -197,12 +198,13 @@ export class Engine implements EngineContext {
     why: 'replaced' | 'lab' = 'replaced',
     branch: TimelineBranch | null = null,
   ): void {
-    const { factory, labs } = this.#options;
+    const { factory, labs } = this.options;
     const left = this.#simulation && why === 'replaced' ? this.world : null;
-    if (this.#isStarted) this.#options.emit({ kind: 'world.changing' });
+    if (this.#isStarted) this.options.emit({ kind: 'world.changing' });
+    this.labSession.endPlayback();
     this.terminals.dropAll(why);
     const isNewActivity = !this.#simulation || activityOf(world) !== activityOf(this.world);
-    if (isNewActivity) this.#options.emit({ kind: 'activity', id: activityOf(world) });
+    if (isNewActivity) this.options.emit({ kind: 'activity', id: activityOf(world) });
     this.#simulation = factory.run(world, labHostOf(this));
     this.timeline.begin(this.#simulation, origin, branch);
     this.timeline.log.write({ kind: 'language', language: this.#language });
@@ -218,7 +220,7 @@ export class Engine implements EngineContext {
 
   /** Announces a replacement of the world that a shell asked for. That shell will be gone, so errors go to the page. */
   expect(change: Promise<void>): void {
-    this.#options.emit({ kind: 'world.changing', takesLong: true });
+    this.options.emit({ kind: 'world.changing', takesLong: true });
     this.#expected = change.catch((error: unknown) => this.reportFailure(error));
   }
 
@@ -252,7 +254,7 @@ export class Engine implements EngineContext {
   reportFailure(error: unknown): void {
     const message = error instanceof Error ? error.message : String(error);
     const detail = (error instanceof Error ? error.stack : undefined) ?? message;
-    this.#options.emit({ kind: 'failure', message, detail, kept: true });
+    this.options.emit({ kind: 'failure', message, detail, kept: true });
   }
 
   openTerminal(terminal: number, machine: string, columns: number, rows: number): Promise<void> {
@@ -296,16 +298,24 @@ export class Engine implements EngineContext {
   }
 
   setSpeed(speed: Speed): void {
-    this.loop.setSpeed(this.examClock.isRunning ? 1 : speed);
+    const clock = this.labSession.playback?.clock;
+    if (clock) clock.setSpeed(speed);
+    else this.loop.setSpeed(this.examClock.isRunning ? 1 : speed);
+    this.wake();
   }
 
   async step(): Promise<void> {
-    if (!this.examClock.isRunning) await this.loop.step();
+    const clock = this.labSession.playback?.clock;
+    if (clock) await clock.step();
+    else if (!this.examClock.isRunning) await this.loop.step();
+    this.wake();
   }
 
   /** Injects a fault, forking first if the past is displayed. Returns null on success, or else the reason. */
   async fault(request: FaultRequest): Promise<string | null> {
     if (isLocked(this.world, 'faults')) return new LockedError('faults').message;
+    const { playback } = this.labSession;
+    if (playback?.inject) return playback.inject(request);
     if (this.timeline.shown) await this.fork();
     return this.act(() => {
       const before = this.world;
@@ -351,7 +361,7 @@ export class Engine implements EngineContext {
 
   /** Runs the open lab's exam on a copy of the current world. Terminals stay responsive between trials. */
   async exam(): Promise<ExamResult> {
-    const { emit, wallClock } = this.#options;
+    const { emit, wallClock } = this.options;
     const examined = this.lab;
     const result = await this.labSession.exam(this.world, async (done, of) => {
       emit({ kind: 'exam.progress', done, of });
@@ -380,7 +390,7 @@ export class Engine implements EngineContext {
 
   /** Deletes an unreadable saved world, so that saving can resume. */
   async discardBroken(): Promise<void> {
-    await this.#options.store.remove('current');
+    await this.options.store.remove('current');
     this.persistence.autosave.unsuspend('broken-world');
     this.wake();
   }
@@ -390,9 +400,8 @@ export class Engine implements EngineContext {
     if (this.timeline.shown || this.labSession.playback) this.show(null);
     // These keys may arrive before the clock is next watched.
     this.examClock.logWithheld();
-    const machine = this.terminals.startsCommand(terminal, data);
-    if (machine !== null) {
-      this.checkpoint(machine);
+    if (this.terminals.startsCommand(terminal, data)) {
+      checkpointOnChange(this.simulation.runtime, this.persistence.checkpoints, this.timeline.log.moment);
       this.loop.noteCommandStart();
     }
     this.loop.resetFastForward();

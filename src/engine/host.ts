@@ -3,6 +3,7 @@ import type { Engine, EngineOptions } from './engine';
 import { answer } from './labs/answer';
 import { showHint, showText } from './labs/attempt';
 import { finish } from './labs/finish';
+import type { Playback } from './playback/playback';
 import { type FromEngine, isUserAction, type RequestName, type Requests, type ToEngine } from './protocol';
 import { visibleHistories } from './views/visible-history';
 
@@ -20,6 +21,13 @@ const NEED_THE_LAB: readonly RequestName[] = [
   'reset',
   'class',
 ];
+
+/** The time controls act on what the stage shows, and so do faults and undo in a copy that runs. */
+function isForPlayback(message: ToEngine, playback: Playback | null): boolean {
+  const request = 'request' in message ? message.request : null;
+  if (request === 'speed' || request === 'step') return playback?.clock !== undefined;
+  return (request === 'fault' || request === 'undo') && playback?.inject !== undefined;
+}
 
 /** Implements the protocol for an engine: passes the page's messages to it, and sends back the answers. */
 export class EngineHost {
@@ -39,7 +47,7 @@ export class EngineHost {
     if (isUserAction(message)) {
       this.#engine.persistence.noteAction();
       // The user expects to see the effect, which exam playback would hide.
-      this.#engine.labSession.endPlayback();
+      if (!isForPlayback(message, this.#engine.labSession.playback)) this.#engine.labSession.endPlayback();
     }
     if ('notice' in message) {
       this.#engine.notice(message.notice);
@@ -95,6 +103,9 @@ function answersOf(engine: Engine, { factory, store }: Pick<EngineOptions, 'fact
     replay: async ({ run }) => (await import('./replay/shared-run')).openRun(engine, run, factory),
     class: async (request) => (await import('./class/requests')).answerClass(await importedLabs(), factory, request),
     drill: async (request) => (await import('./drills/requests')).answerDrill(engine, request),
+    portfolio: async (request) =>
+      (await import('./portfolio/requests')).answerPortfolio(await importedLabs(), factory, request),
+    playback: async (request) => (await import('./playback/requests')).answerPlayback(engine, request),
     reset: (params) => done(() => engine.reset(params?.tools))(),
     async 'tools.choose'({ tools }) {
       engine.startWorlds.tools = tools;

@@ -5,6 +5,7 @@ import type { LabFiles } from '../lab/format/files';
 import type { Difficulty } from '../lab/format/schema';
 import type { DisplayedGoal, LabDisplay, LabMode } from '../lab/grading/display';
 import type { Evidence } from '../lab/grading/evidence';
+import type { ExamProgress } from '../lab/grading/exam';
 import type { Verdict } from '../lab/grading/goals';
 import type { LabHost } from '../lab/lab-command';
 import type { RunningProcess } from '../shell/running';
@@ -158,7 +159,7 @@ export interface LabPort {
   /** The latched goals that this world meets, among those that need no probe. */
   latchedGoalsMet(world: World): readonly string[];
   /** Runs each trial on a copy of the world. `progress` is called and awaited after each. */
-  exam(world: World, progress: (done: number, of: number) => Promise<void>): Promise<ExamResult>;
+  exam(world: World, progress: ExamProgress): Promise<ExamResult>;
   /** The worlds in which something happens during one trial, from before its fault to its end. */
   recordTrial(world: World, trial: string): Promise<readonly [World, ...World[]]>;
 }

@@ -8,6 +8,7 @@ import type { Problem } from '../lab/format/problem';
 import type { LabMode } from '../lab/grading/display';
 import type { ResourceExplanation } from '../pacemaker/explain/explanation';
 import type { Outcome, Visit } from '../programs/network/browser/page';
+import type { Counterexample } from '../search/finding';
 import type { Failure, Offer } from '../shell/tty';
 import type { WorldDefect } from '../simulation/saved-world';
 import type { Language, Translated } from '../text/translated';
@@ -43,7 +44,7 @@ export interface Requests {
   /** Reads a file, or lists a directory, as a terminal's shell would. */
   'file.download': { params: { terminal: number; path: string }; answer: Download };
   speed: { params: { speed: Speed }; answer: null };
-  /** Handles the next event and pauses. */
+  /** Runs to the next event that the stage shows, and pauses. */
   step: { params: null; answer: null };
   /** Answers null on success, or else the reason (such as an unknown machine), in which case nothing has changed. */
   fault: { params: FaultRequest; answer: string | null };
@@ -66,6 +67,10 @@ export interface Requests {
   class: { params: readonly unknown[]; answer: unknown };
   /** Drills: the name of a request in drills/requests.ts, followed by its parameters. */
   drill: { params: readonly unknown[]; answer: unknown };
+  /** The file of all work: the name of a request in portfolio/requests.ts, followed by its parameters. */
+  portfolio: { params: readonly unknown[]; answer: unknown };
+  /** Recordings on the stage: the name of a request in playback/requests.ts, followed by its parameters. */
+  playback: { params: readonly unknown[]; answer: unknown };
   /** Restores the start world of the open lab, or the default world. It keeps its tool set unless another is named. */
   reset: { params: { tools: ToolSetName } | null; answer: null };
   /** Sets the tool set for labs and clusters that begin from now on. */
@@ -106,7 +111,7 @@ export interface Requests {
   /** A copy of the current world, for the stress test's workers. */
   'stress.world': { params: null; answer: World };
   /** Plays a scenario of that world in the topology view. `lab.watch` ends it. */
-  'stress.watch': { params: { world: World; scenario: Scenario }; answer: null };
+  'stress.watch': { params: { world: World; scenario: Scenario | Counterexample }; answer: null };
   /** Explains a resource's placement; null if there is no cluster or no such resource. */
   explain: { params: { resource: string }; answer: ResourceAnswer | null };
   /** Explains each partition's quorum and, given `options`, what it would be with those. */
@@ -312,6 +317,8 @@ const READ_ONLY_REQUESTS: readonly RequestName[] = [
   'share',
   'class',
   'drill',
+  'portfolio',
+  'playback',
 ];
 
 /**

@@ -105,6 +105,7 @@ class FakeTerminal implements TerminalPort {
         });
         this.#stopped = false;
         this.command = line;
+        runtime.begin('command.typed', machine, { line });
         const [name, argument = ''] = line.split(' ');
         this.state = name === 'ping' ? 'realtime' : 'work';
         const isRunning = () => !this.#stopped;

@@ -1,5 +1,7 @@
 /** The parameters whose values may stand in a report that is passed on. Any other value is withheld. */
 
+import { withoutArguments } from './command-lines';
+import { detached } from './logs/log-file';
 import { MASK } from './secrets';
 import type { SettingChange, StoryEvent } from './story/events';
 
@@ -26,10 +28,15 @@ const VALUES_MAX = 5_000;
 
 export class Withholder {
   readonly #values: string[];
+  readonly #names: ReadonlySet<string>;
 
   /** `texts` are the CIBs and logs. `names` are those of the nodes and resources, which a value may equal. */
-  constructor(texts: readonly string[], names: ReadonlySet<string>) {
-    const pairs = new Set(texts.flatMap((text) => text.match(/<(?:nvpair|recipient)\s[^<]{0,4000}/g) ?? []));
+  constructor(texts: Iterable<string>, names: ReadonlySet<string>) {
+    this.#names = names;
+    const pairs = new Set<string>();
+    for (const text of texts)
+      for (const [pair] of text.matchAll(/<(?:nvpair|recipient)\s[^<]{0,4000}/g))
+        pairs.add(detached(pair.replace(/"\/>\n.*/s, '"')));
     const values = [...pairs].flatMap((pair) => {
       const [name = '', value = ''] = [/\sname=(["'])(.*?)\1/, /\svalue=(["'])(.*?)\1/].map((at) => at.exec(pair)?.[2]);
       const isOwn = /^(fail-count-|last-failure-|shutdown$|#)/.test(name) || /^(true|false|none)$/i.test(value);
@@ -45,6 +52,11 @@ export class Withholder {
     return this.#values.reduce((masked, value) => masked.replaceAll(value, MASK), text);
   }
 
+  /** For what an agent printed, which may also quote a command line. */
+  quoted(text: string): string {
+    return withoutArguments(this.text(text), this.#names);
+  }
+
   event(event: StoryEvent): StoryEvent {
     switch (event.kind) {
       case 'configuration':
@@ -52,13 +64,13 @@ export class Withholder {
       case 'attribute':
         return this.#change(event);
       case 'failure':
-        return { ...event, reason: this.text(event.reason) };
+        return { ...event, reason: this.quoted(event.reason) };
       case 'fencing':
         return {
           ...event,
-          failure: event.failure && { ...event.failure, reason: this.text(event.failure.reason) },
-          error: event.error && this.text(event.error),
-          devices: event.devices.map((device) => ({ ...device, error: device.error && this.text(device.error) })),
+          failure: event.failure && { ...event.failure, reason: this.quoted(event.failure.reason) },
+          error: event.error && this.quoted(event.error),
+          devices: event.devices.map((device) => ({ ...device, error: device.error && this.quoted(device.error) })),
         };
       default:
         return event;

@@ -3,8 +3,10 @@
 import type { SchedulerResult } from '../pacemaker/scheduler/index';
 import { inBoth, type Translated } from '../text/translated';
 import { type Citation, type CitedSection, cite } from './account/citations';
+import { coverageNotices } from './account/coverage';
 import { isTrouble } from './account/episodes';
 import { findingsOf } from './account/findings';
+import { otherSigns, unrecognisedLines } from './account/loose-ends';
 import { markdownOf } from './account/markdown';
 import type { Outage } from './account/outages';
 import { type Statement, statement } from './account/statement';
@@ -12,6 +14,7 @@ import { type Findings, summaryOf } from './account/summary';
 import type { Source } from './evidence/source';
 import type { GivenFile } from './files/unpack';
 import { Withholder } from './harmless';
+import { piecesOf } from './logs/log-file';
 import type { LogLine } from './logs/parse';
 import { clusterOption } from './newer-cib';
 import { type Notice, printable } from './problems';
@@ -57,7 +60,7 @@ export interface Story {
 
 export interface Incident {
   readonly story: Story;
-  /** Masked. */
+  /** Masked. Long logs are read again when this is first used. */
   readonly log: readonly LogLine[];
   /** Runs the scheduler for a step again. Its CIB is not masked. */
   resultAt(step: number): SchedulerResult | null;
@@ -69,7 +72,8 @@ export async function openIncident(
   onProgress: (phase: Phase, fraction: number) => void = () => {},
 ): Promise<Incident> {
   const reading = await read(given, onProgress);
-  const { contents, secrets, merged, facts, replayed, corosync, status, notices } = reading;
+  const { contents, secrets, merged, facts, replayed, corosync, status } = reading;
+  const notices = [...coverageNotices(reading), ...reading.notices];
   const { steps, inputs, last, narrator } = replayed;
   const { zone } = merged;
   const findings = findingsOf(reading);
@@ -90,6 +94,7 @@ export async function openIncident(
     }),
   );
   const events = [...told.values()];
+  const indexes = new Map(findings.events.map((event, at) => [event, at]));
   const [gravest] = episodes;
   const decisive =
     gravest &&
@@ -109,19 +114,28 @@ export async function openIncident(
       statements: section.statements.map(cited),
     }));
   const option = (name: string) => (last && secrets.mask(clusterOption(last.cluster.cib, name) ?? '')) || null;
-  const cluster = option('cluster-name') ?? (corosync?.cluster ? printable(corosync.cluster) : null);
+  const cluster =
+    option('cluster-name') ?? (corosync?.cluster ? printable(corosync.cluster) : status?.pasted?.cluster || null);
   const version = option('dc-version') ?? (status?.version ? printable(status.version) : null);
   const nodes = ((last?.cluster ?? status?.state)?.nodes.map(({ name }) => name) ?? facts.nodes).map(printable);
 
-  const names = new Set([...nodes, ...nodes.map(storyMessages.en.node), ...narrator.sightings.kinds.keys()]);
-  const withholder = new Withholder(
-    [...contents.cibs, ...contents.logs].map(({ text }) => text),
-    names,
-  );
+  const names = new Set([
+    ...nodes,
+    ...nodes.map(storyMessages.en.node),
+    ...narrator.sightings.kinds.keys(),
+    ...findings.outages.map(({ resource }) => resource),
+  ]);
+  const withholder = new Withholder(piecesOf(...contents.cibs, ...contents.logs), names);
   const withheld = ({ text, sources }: Statement) =>
     statement(({ language }) => withholder.text(text[language]), sources);
-  const passedOn = sectionsOf({ ...findings, review: findings.review.map(withheld) }, (event) =>
-    tell(withholder.event(event)),
+  const passedOn = sectionsOf(
+    {
+      ...findings,
+      review: findings.review.map(withheld),
+      signs: otherSigns(facts, findings.events, (text) => withholder.quoted(secrets.mask(text))),
+      unrecognised: unrecognisedLines(facts, findings.events, null),
+    },
+    (event) => tell(withholder.event(event)),
   );
   const about = [nodes.map(storyMessages.en.node).join(', '), version && `Pacemaker ${version}`, dates.join(' – ')];
   // A parser's complaint may quote the file.
@@ -134,22 +148,28 @@ export async function openIncident(
     clock,
   );
 
-  const log = merged.lines.map((line) => ({
-    ...line,
-    node: printable(line.node),
-    daemon: secrets.mask(line.daemon),
-    text: secrets.mask(line.text),
-  }));
+  let log: LogLine[] | undefined;
+  const masked = (line: LogLine): LogLine => {
+    const [node, daemon, text] = [printable(line.node), secrets.mask(line.daemon), secrets.mask(line.text)];
+    return node === line.node && daemon === line.daemon && text === line.text ? line : { ...line, node, daemon, text };
+  };
   const story: Story = {
     ...{ cluster, version, nodes, zone, dates, notices, report, turningPoint, events, steps },
     unread: reading.unread.map(printable),
     summary: sectionsOf(findings, (event) => told.get(event)?.text ?? tell(event)),
-    incidents: episodes.map(({ time, cause }) => ({ time, cause: cause && findings.events.indexOf(cause) })),
+    incidents: episodes.map(({ time, cause }) => ({ time, cause: (cause && indexes.get(cause)) ?? null })),
     outages: findings.outages.map(cited),
     topics: topicsOf(events, turningPoint),
-    logNodes: [...new Set(log.map(({ node }) => node))].filter(Boolean).sort(),
+    logNodes: [...new Set(merged.lines.map(({ node }) => node))].filter(Boolean).map(printable).sort(),
   };
-  return { story, log, resultAt: (step) => (inputs[step] ? schedule(inputs[step], secrets).result : null) };
+  return {
+    story,
+    get log() {
+      log ??= merged.allLines().map(masked);
+      return log;
+    },
+    resultAt: (step) => (inputs[step] ? schedule(inputs[step], secrets).result : null),
+  };
 }
 
 /** The step that an event rests on, else the last one before it. */

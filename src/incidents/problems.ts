@@ -52,12 +52,12 @@ const REFUSALS = {
     ko: `${file}: CIB나 스케줄러 입력이 없습니다. 노드에서 "pcs cluster cib > cib.xml"을 실행하고 그 파일을 여십시오.`,
   }),
   'status-text': (file: string) => ({
-    en: `${file} is the text of "pcs status" or crm_mon, which Quorate does not read. Run "pcs cluster cib > cib.xml" (or "cibadmin --query") on a node, and open that file.`,
-    ko: `${file}: "pcs status"나 crm_mon의 텍스트 출력은 읽지 못합니다. 노드에서 "pcs cluster cib > cib.xml"(또는 "cibadmin --query")을 실행하고 그 파일을 여십시오.`,
+    en: `${file} has a status, but no configuration to copy. Add the output of "pcs config", "crm configure show" or "pcs cluster cib".`,
+    ko: `${file}: 상태만 있고 복사할 구성이 없습니다. "pcs config", "crm configure show" 또는 "pcs cluster cib"의 출력을 추가하십시오.`,
   }),
-  'config-text': (file: string) => ({
-    en: `${file} is the text of "pcs config" or "crm configure show", which Quorate does not read. Run "pcs cluster cib > cib.xml" (or "cibadmin --query") on a node, and open that file.`,
-    ko: `${file}: "pcs config"나 "crm configure show"의 텍스트 출력은 읽지 못합니다. 노드에서 "pcs cluster cib > cib.xml"(또는 "cibadmin --query")을 실행하고 그 파일을 여십시오.`,
+  'unreadable-text': (_: string, places: string) => ({
+    en: `No state and no resource could be read from these lines: ${places}. Paste the whole output of "pcs status", "pcs config", "crm configure show" or "pcs cluster cib".`,
+    ko: `다음 줄에서 상태나 리소스를 읽지 못했습니다: ${places}. "pcs status", "pcs config", "crm configure show" 또는 "pcs cluster cib"의 출력 전체를 붙여 넣으십시오.`,
   }),
   'bad-conf': (file: string) => ({
     en: `${file} is not a valid corosync.conf.`,
@@ -181,7 +181,7 @@ const NOTICES = {
 
 /** Something that the reader should know before trusting the story. */
 export interface Notice {
-  readonly kind: keyof typeof NOTICES | 'skipped';
+  readonly kind: keyof typeof NOTICES | 'skipped' | 'coverage' | 'pasted';
   readonly text: Translated;
 }
 

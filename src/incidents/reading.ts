@@ -10,7 +10,11 @@ import { assumptionsFor, inputsOf } from './files/inputs';
 import { type GivenFile, unpack } from './files/unpack';
 import { LogFacts } from './logs/facts';
 import { type LogGap, logGaps } from './logs/gaps';
+import { piecesOf } from './logs/log-file';
 import { type MergedLog, mergeLogs } from './logs/merge';
+import { isUnnamed } from './logs/writer';
+import { pastedNotices } from './pasted';
+import { monitorStatusOf } from './pasted/status/account';
 import { IncidentError, type Notice, notice, skipped } from './problems';
 import { type Replay, replay } from './replay';
 import { Secrets } from './secrets';
@@ -55,13 +59,16 @@ export async function read(
     }
   };
   const { inputs, notices } = inputsOf(contents.cibs);
-  const secrets = new Secrets([...contents.cibs, ...contents.logs].map(({ text }) => text));
+  const secrets = new Secrets(piecesOf(...contents.cibs, ...contents.logs));
   const merged = mergeLogs(contents.logs, inputs, (fraction) => onProgress('logs', fraction));
   const replayed = replay(inputs, merged.offsets, secrets, (fraction) => onProgress('scheduling', fraction));
   errors.push(...replayed.errors);
   const conf = newestConf(contents.corosyncConfs, inputs.at(-1)?.path);
   const [corosync = null] = conf ? attempt(() => readCorosyncConf(conf)) : [];
   const statuses = contents.statuses.flatMap((file) => attempt(() => readMonitorStatus(file, merged.zone, secrets)));
+  const latest = merged.lines.at(-1)?.time ?? inputs.at(-1)?.time ?? given[0]?.time ?? 0;
+  const pasted = monitorStatusOf(contents.pasted.statuses, latest, merged.zone, secrets);
+  if (pasted) statuses.push(pasted);
   const [status = null] = statuses.sort((a, b) => b.state.time - a.state.time);
   const facts = new LogFacts(merged.lines, replayed.names.size > 0 ? replayed.names : (corosync?.names ?? new Map()));
   const { steps } = replayed;
@@ -74,7 +81,8 @@ export async function read(
   notices.push(...assumptionsFor(replayed.inputs));
   if (steps.length === 0) notices.push(notice('no-inputs'));
   else if (merged.lines.length === 0) notices.push(notice('no-logs'));
-  if (facts.coverage.size > 0 && unlogged.length > 0) notices.push(notice('logs-missing', unlogged.join(', ')));
+  if (facts.coverage.size > 0 && ![...facts.coverage.keys()].some(isUnnamed) && unlogged.length > 0)
+    notices.push(notice('logs-missing', unlogged.join(', ')));
   const gaps = logGaps(facts).map((gap) => gapText(gap, merged.zone));
   if (gaps.length > 0) notices.push(notice('log-gaps', named(gaps)));
   if (steps.length > 0 && missing.length > 0) notices.push(notice('inputs-missing', String(new Set(missing).size)));
@@ -87,9 +95,18 @@ export async function read(
   for (const [kind, paths] of leftOut)
     if (paths.length > 0)
       notices.push(notice(kind, named(paths.map((path) => (paths.length > 3 ? baseName(path) : path)))));
+  // The notes on pasted text say this more exactly.
+  const isNews = ({ kind }: Notice) =>
+    !contents.pasted.cib || (kind !== 'no-logs' && (kind !== 'no-status' || !pasted));
   return {
     ...{ contents, secrets, merged, facts, replayed, plans, corosync, status },
-    notices: [...replayed.notices, ...notices, ...merged.notices, ...errors.slice(0, NAMED_MAX).map(skipped)],
+    notices: [
+      ...pastedNotices(contents.pasted),
+      ...replayed.notices,
+      ...notices.filter(isNews),
+      ...merged.notices,
+      ...errors.slice(0, NAMED_MAX).map(skipped),
+    ],
     unread: [...leftOut.flatMap(([, paths]) => paths), ...errors.map(({ file }) => file)],
   };
 }

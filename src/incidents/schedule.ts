@@ -38,7 +38,8 @@ export function schedule(input: Input, secrets: Secrets): Scheduled {
     if (input.isSnapshot && !input.hasStatus) assumeNodesJoined(cib);
     if (input.isSnapshot || /value=["']\*{4}/.test(input.text)) trustBlankedParameters(cib, input);
     const twice = repeatedId(cib);
-    const problem = twice === null ? null : `${baseName(input.path)}: ID ${twice} redefined`;
+    const flaw = twice === null ? danglingReference(cib) : `ID ${twice} redefined`;
+    const problem = flaw && `${baseName(input.path)}: ${flaw}`;
     return { result: runScheduler(cib, input.time, { isDaemon: true }), newer, problem };
   } catch (error) {
     throw refusalFor(error, input.path, secrets);
@@ -54,13 +55,29 @@ function refusalFor(error: unknown, path: string, secrets: Secrets): IncidentErr
 }
 
 /** Editing a file before it is shared often makes two ids alike. The schema is not checked, since a newer one may allow more. */
-function repeatedId(cib: Element): string | null {
+export function repeatedId(cib: Element): string | null {
   const ids = new Set<string>();
   for (const { name, attributes } of walk(descendant(cib, 'configuration') ?? cib)) {
     const { id } = attributes;
     if (id === undefined || REFERENCES.includes(name)) continue;
     if (ids.has(id)) return id;
     ids.add(id);
+  }
+  return null;
+}
+
+/** A resource that was removed by hand leaves its constraints behind. */
+function danglingReference(cib: Element): string | null {
+  const constraints = descendant(cib, 'configuration', 'constraints');
+  const defined = [...walk(descendant(cib, 'configuration') ?? cib)].filter(({ name }) => !REFERENCES.includes(name));
+  const ids = new Set(defined.map(({ attributes }) => attributes.id));
+  for (const { name, attributes } of constraints ? walk(constraints) : []) {
+    const named =
+      name === 'resource_ref'
+        ? [attributes.id]
+        : [attributes.rsc, attributes['with-rsc'], attributes.first, attributes.then];
+    const unknown = named.find((id) => id !== undefined && !ids.has(id));
+    if (unknown) return `${name} references an unknown ID "${unknown}"`;
   }
   return null;
 }

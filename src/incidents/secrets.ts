@@ -1,5 +1,6 @@
 /** Masks passwords: by the name that they stand beside, and by their value wherever else it turns up. */
 
+import { detached } from './logs/log-file';
 import { printable } from './problems';
 
 export const MASK = '****';
@@ -10,7 +11,7 @@ const SECRET_NAME = new RegExp(`${NAME}|^(?:.*[-_])?(?:token|auth|key|kg)$|(?<!b
 const VALUE = String.raw`(?:"[^"]*"?|'[^']*'?|&quot;.*?(?:&quot;|$)|(?:\\.|[^\s"'])+)`;
 const WORD = String.raw`(?:${NAME}[\w.-]{0,40}|(?<![a-z])(?:(?:db|user|root|bind)?(?:pass|pw)|token|hexadecimal_kg)(?==))`;
 /** Programs whose `-p` or `-P` is a password. */
-const PROGRAMS = String.raw`(?:fence_\w+|ipmitool|sshpass|mysql\w*|mariadb[\w-]*|pcs|useradd|usermod|az|stonith\w*)`;
+const PROGRAMS = String.raw`(?:fence_\w+|ipmitool|sshpass|mysql\w*|mariadb[\w-]*|pcs|useradd|usermod|az|hdb\w+|isql|sqlcmd|mongo\w*|cqlsh|stonith\w*)`;
 /** Oracle's programs, which take user/password. */
 const ORACLE = '(?:sqlplus|sqlldr|rman|dgmgrl|(?:exp|imp)dp)';
 /** Names of an account, to which a password may be joined: svc%password, ADMIN:password. */
@@ -29,6 +30,8 @@ const PATTERNS = [
   // Any of several -p may be the password, so they are found from behind. For ipmitool, a number there is the port.
   String.raw`(\s-p\s?)(?<=\b${PROGRAMS}(?:\s[^|;]{0,400})?\s-p\s?)(?!(?<=ipmitool.{0,400})\d{1,5}\s)${VALUE}`,
   String.raw`(\s-[cAX]\s?)(?<=\b(?:snmp\w+|fence_\w*(?:snmp|ifmib)\w*)(?:\s[^|;]{0,400})?\s-[cAX]\s?)(?<!\s-a\s?(?<=fence_[^|;]{0,400}))${VALUE}`,
+  String.raw`(\bldap\w+\s(?:[^|;]{0,400}?\s)?-w\s?)(?!-)${VALUE}`,
+  String.raw`(\bsapcontrol\s(?:[^|;]{0,400}?\s)?-user\s\S+\s|\bhdbuserstore set(?: \S+){3} |\bdb2\s[^|;]{0,400}?\susing\s)${VALUE}`,
   String.raw`(\bredis-cli\s(?:[^|;]{0,400}?\s)?-a\s)${VALUE}`,
   String.raw`(\s-[yk]\s?)(?<=\bipmitool(?:\s[^|;]{0,400})?\s-[yk]\s?)${VALUE}`,
   String.raw`(${ACCOUNT}=["']?[\w.@$\\/-]{1,100}?[%:]|${ACCOUNT}=["']?[\w.$-]{1,100}/(?![^\s%]*%))${JOINED}`,
@@ -56,7 +59,7 @@ const PATTERNS = [
 ].map((source) => new RegExp(source, 'gi'));
 /** Most lines match none of the patterns, and this tells so quickly. */
 const SUSPECT = new RegExp(
-  String.raw`${NAME}|pass=|pw=|token=|\s-[pcaxyku]|--user|${ACCOUNT}=|${ORACLE}|\bconn(?:ect)?\s|://|curl\s|Authorization|IDENTIFIED|/\S+@\w|@value=`,
+  String.raw`${NAME}|pass=|pw=|token=|\s-[pcaxykuw]|hdbuserstore|db2|--user|${ACCOUNT}=|${ORACLE}|\bconn(?:ect)?\s|://|curl\s|Authorization|IDENTIFIED|/\S+@\w|@value=`,
   'i',
 );
 
@@ -75,21 +78,20 @@ export class Secrets {
   readonly #values: RegExp | null;
 
   /** `texts` are the CIBs and logs, whose `nvpair`s give the values. */
-  constructor(texts: readonly string[]) {
-    for (const text of texts)
+  constructor(texts: Iterable<string>) {
+    const pairs = new Set<string>();
+    for (const text of texts) {
       for (const [, names = ''] of text.matchAll(/op-secure-params="([^"]*)"/g))
         for (const name of names.split(' ')) if (!/^(user(name)?|login|)$/.test(name)) this.#names.add(name);
+      for (const [pair] of text.matchAll(/<nvpair\s(?:[^<>"']|"[^"<]*"|'[^'<]*'){0,2000}/g)) pairs.add(detached(pair));
+    }
     const values = new Set<string>();
-    for (const text of texts) {
-      for (const [pair] of text.matchAll(/<nvpair\s(?:[^<>"']|"[^"<]*"|'[^'<]*'){0,2000}/g)) {
-        const [name = '', value = ''] = [/\sname=(["'])(.*?)\1/, /\svalue=(["'])(.*?)\1/].map(
-          (at) => at.exec(pair)?.[2],
-        );
-        const joined = ACCOUNT_NAME.test(name) ? /[%:](.+)/.exec(value)?.[1] : undefined;
-        if (joined) values.add(joined);
-        if (!this.isSecret(name) || /^(\*+|true|false|none)$/i.test(value)) continue;
-        values.add(value).add(value.replace(/&(\w+);/g, (whole, entity) => ENTITIES[entity] ?? whole));
-      }
+    for (const pair of pairs) {
+      const [name = '', value = ''] = [/\sname=(["'])(.*?)\1/, /\svalue=(["'])(.*?)\1/].map((at) => at.exec(pair)?.[2]);
+      const joined = ACCOUNT_NAME.test(name) ? /[%:](.+)/.exec(value)?.[1] : undefined;
+      if (joined) values.add(joined);
+      if (!this.isSecret(name) || /^(\*+|true|false|none)$/i.test(value)) continue;
+      values.add(value).add(value.replace(/&(\w+);/g, (whole, entity) => ENTITIES[entity] ?? whole));
     }
     const sources = [...values]
       .filter(({ length }) => length >= VALUE_LENGTH_MIN)

@@ -29,6 +29,8 @@ export class Runtime {
   #steps = 0;
   /** Called with the last world of each instant, before time advances. */
   onLeave: (world: World) => void = () => {};
+  /** Called after each transaction of a task, with the world before it and the history entry that the task acts on. */
+  onTransaction?: (before: World, cause: number) => void;
   /** Called between any two turns or events. Throwing ends the run. */
   onTurn: () => void = () => {};
   /** Awaited between events. A run in the background can let other work go first, which the simulation can't notice. */
@@ -51,7 +53,10 @@ export class Runtime {
   /** Changes the world and wakes the tasks that are waiting for a change. */
   transact<R>(change: (draft: World) => R): R {
     this.transactions++;
-    const result = this.kernel.transact(change, this.tasks.current?.cause);
+    const before = this.world;
+    const cause = this.tasks.current?.cause;
+    const result = this.kernel.transact(change, cause);
+    if (typeof cause === 'number') this.onTransaction?.(before, cause);
     this.tasks.worldChanged();
     return result;
   }

@@ -9,7 +9,7 @@ import type { Lab } from './format/model';
 import { withPictures } from './format/pictures';
 import type { LabFile } from './format/schema';
 import type { LabMode } from './grading/display';
-import { type ExamResult, runExam } from './grading/exam';
+import { type ExamProgress, type ExamResult, runExam } from './grading/exam';
 import { grade, type Verdict } from './grading/goals';
 import { type Hint, hintFor } from './grading/hints';
 import { offerStart } from './worlds/starts';
@@ -62,7 +62,7 @@ export class LoadedLab {
   hint(world: World, goal: string | null, step: number): Promise<Hint | null> {
     return hintFor(this.variantFor(world), world, goal, step);
   }
-  exam(world: World, progress?: (done: number, of: number) => void | Promise<void>): Promise<ExamResult> {
+  exam(world: World, progress?: ExamProgress): Promise<ExamResult> {
     return runExam(this.variantFor(world), world, progress);
   }
 }
@@ -96,6 +96,11 @@ export class Catalogue {
     const files = await this.#source.read(id);
     const checked = await this.#source.readChecked?.(id);
     return checked ? labOfFile(checked, files) : (await import('./format/read-lab')).readLab(id, files);
+  }
+
+  /** Uses a lab that has been read already, once its id is listed. */
+  keep(lab: Lab): void {
+    this.#cache.set(lab.id, Promise.resolve(lab));
   }
 
   evict(id: string): void {

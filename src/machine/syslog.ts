@@ -12,6 +12,9 @@ import { CONFIG, configuration, RULE, syslogFiles } from './syslog-config';
  */
 const POSITION = '/var/lib/rsyslog/imjournal.state';
 
+/** How far rsyslog has copied the journal. */
+export const syslogPosition = (machine: Machine): string | undefined => readFileIfThere(machine, POSITION);
+
 const LEVELS = ['emerg', 'alert', 'crit', 'err', 'warning', 'notice', 'info', 'debug'];
 const LEVEL_ALIASES = new Map([
   ['panic', 0],

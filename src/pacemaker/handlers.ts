@@ -14,6 +14,7 @@ import { failOverdueActions } from './controller/lost-actions';
 import { cancelDaemonEvents, onCorosyncChange } from './controller/membership';
 import { onOperationResult } from './controller/results';
 import { beginShutdown, continueShutdown } from './controller/shutdown';
+import { finishStalledJoin } from './controller/stalled-join';
 import { continueStartup, daemonCommands, forgetDaemons, startDaemons } from './controller/startup';
 import { daemonKilled, outlivePacemakerd, reconnect, trackDaemons } from './controller/subdaemons';
 import { decide, recheck } from './controller/transition';
@@ -73,6 +74,7 @@ export function pacemakerHandlers(agents: Agents): EventHandlers {
     'pacemaker.election': decideElection,
     'pacemaker.ruler': writeClusterProperties,
     'pacemaker.join': joinMembers,
+    'pacemaker.stalled-join': finishStalledJoin,
     'pacemaker.scheduler': requiringDaemons(['controld', 'based', 'schedulerd'], decide),
     'pacemaker.recheck': recheck,
     'pacemaker.cib-changed': (world, payload) => {

@@ -180,9 +180,14 @@ function writeNow(site: Site): void {
 /** Detects changes to mounted file systems and schedules their writeback to disk. */
 export const flusher: Reaction = {
   concerns(before, after) {
-    return changedMachines(before, after).some(({ old, now }) => now.volumes !== old?.volumes);
+    return changedMachines(before, after).some(
+      ({ old, now }) => now.volumes !== old?.volumes || (!!now.volumes && old?.power === 'paused'),
+    );
   },
   react(world, before) {
+    // A node that was paused has missed the others' writes, and its next lock makes it read them.
+    for (const site of findVolumes(world, ({ coherent }) => coherent))
+      if (entryOf(before.machines, site.machine.name)?.power === 'paused') reread(site);
     for (const { machine, device } of findVolumes(world, ({ disk, dirty, failure }) => disk && !dirty && !failure)) {
       const volume = entryOf(machine.volumes, device) as Volume;
       const [then, now] = [entryOf(before.machines[machine.name]?.volumes, device), plain(volume)];

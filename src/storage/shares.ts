@@ -7,7 +7,7 @@ import type { NfsCall, NfsMount } from '../world/nfs';
 export function shareAt(machine: Machine, path: string): { volume: string; nfs: NfsMount; path: string } | undefined {
   const at = machine.volumes && walk(machine, path, { look: true });
   // A directory that is missing locally may exist on the server, so try the parent directory.
-  if (at === 'ENOENT') return shareAt(machine, path.replace(/[^/]*\/*$/, ''));
+  if (at === 'ENOENT' && path !== '') return shareAt(machine, path.replace(/[^/]*\/*$/, ''));
   if (typeof at !== 'object') return undefined;
   const { graft, volume } = at.on;
   if (!graft?.volume || !volume?.nfs) return undefined;

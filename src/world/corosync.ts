@@ -72,6 +72,8 @@ interface TotemState {
   leftCleanly: number[];
   /** Synchronization of the services with the present ring hasn't ended yet. */
   synchronizing: boolean;
+  /** Members that were in another ring since the services last synchronized. */
+  rejoined?: number[];
   /** When the present ring was formed. */
   formedAt?: Millis;
   counters: TotemCounters;

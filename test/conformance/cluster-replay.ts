@@ -178,7 +178,10 @@ class Player {
 
   /** Replays the steps that were recorded after the end of the scenario's source, part of which was lost. */
   async remainingSteps(): Promise<void> {
-    for (const { node, cmd, user = 'root', stdin = '', poll } of [...this.#recorded]) {
+    for (const line of [...this.#recorded]) {
+      const { node, cmd, user = 'root', stdin = '', poll, fault } = line;
+      if (poll && this.#recorded.includes(line)) await this.#poll();
+      if (fault === 'all cuts healed') await this.directive({ kind: 'directive', name: 'heal', argument: '' });
       if (poll || node === undefined || cmd === undefined) continue;
       await this.step({ kind: 'step', quiet: false, user, node, limit: 120, stdin, command: cmd });
     }
@@ -272,6 +275,7 @@ class Player {
     });
     await runtime.run(this.#now + 60_000, () => nodes.every((node) => this.#listens(node)));
     await this.#pass(0.3);
+    for (const { on, run } of this.recording.setup.start ?? []) await this.#run(on, run, {});
     this.#zero ??= this.#now;
   }
 

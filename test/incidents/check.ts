@@ -1,6 +1,7 @@
 /** Holds an account against the truth. */
 
 import { openIncident, type Story } from '../../src/incidents/incident';
+import { isUnnamed } from '../../src/incidents/logs/writer';
 import type { ToldEvent } from '../../src/incidents/story/topics';
 import { bytesOf } from '../../src/machine/bytes';
 import type { HistoryEntry } from '../../src/world/history';
@@ -135,9 +136,11 @@ function isTrue(incident: Generated, event: ToldEvent): boolean {
     from = isLogged ? time : PAST,
     to = time,
   ) => find(kind, fits, from, to).length > 0;
-  const on = (node: string) => (entry: HistoryEntry) => (entry.facts.node ?? entry.machine) === node;
+  const on = (node: string) => (entry: HistoryEntry) => (entry.facts.node ?? entry.machine) === node || isUnnamed(node);
   const lists = (key: string, node: string) => (entry: HistoryEntry) =>
-    (entry.facts[key] as (string | number)[]).some((each) => each === node || each === incident.nodeIds[node]);
+    (entry.facts[key] as (string | number)[]).some(
+      (each) => each === node || each === incident.nodeIds[node] || `nodeid ${each}` === node,
+    );
   const MEMBERSHIP = /^(membership\.formed|pacemaker\.membership)$/;
   const leaves = (node: string) => (entry: HistoryEntry) =>
     lists(entry.kind === 'membership.formed' ? 'left' : 'lost', node)(entry);
@@ -187,6 +190,8 @@ function isTrue(incident: Generated, event: ToldEvent): boolean {
               has(
                 /^pacemaker\.fencing$/,
                 (entry) => on(node)(entry) && String(entry.facts.client).startsWith('stonith_admin'),
+                // Where an excerpt lacks the request, the event has the time of its result.
+                isLogged ? time - (doneAt !== null && doneAt - time < TOLERANCE_MS ? 60_000 : 0) : PAST,
               );
       const isOwnLog =
         ownLog !== 'cut-off' ||
@@ -210,7 +215,10 @@ function isTrue(incident: Generated, event: ToldEvent): boolean {
         );
       if (change === 'lost')
         return (
-          has(MEMBERSHIP, (entry) => leaves(node)(entry) && (!isLogged || entry.machine === seenBy)) &&
+          has(
+            MEMBERSHIP,
+            (entry) => leaves(node)(entry) && (!isLogged || entry.machine === seenBy || isUnnamed(seenBy ?? '')),
+          ) &&
           !isOrderly &&
           isSilent
         );
@@ -227,7 +235,7 @@ function isTrue(incident: Generated, event: ToldEvent): boolean {
       return event.members.every((node) => {
         const states = find(
           /^(quorum\.(lost|gained)|power\.on|corosync\.ended)$/,
-          ({ machine }) => machine === node,
+          ({ machine }) => machine === node || isUnnamed(node),
           PAST,
           time,
         );

@@ -1,9 +1,12 @@
 import { expect } from 'vitest';
 import { judge, storyOf } from './check';
+import { judgeExcerpts } from './excerpts';
 import { generate } from './generate';
 
 export async function expectTrueAccount(seed: number): Promise<void> {
   const incident = await generate(seed);
+  for (const { how, falsehoods } of await judgeExcerpts(incident))
+    expect(falsehoods, `${incident.what}, ${how}`).toEqual([]);
   for (const sources of ['report', 'logs'] as const) {
     const story = await storyOf(incident, sources);
     // A fault that the cluster never notices leaves nothing in its logs.

@@ -134,8 +134,31 @@ function randomDrill(seed: number): Scenario {
   };
 }
 
+/** From this seed on, an incident is two faults within seconds: the second strikes while the first is noticed, fenced or recovered from. */
+const OVERLAPPING_FROM = 10_000_000;
+
+function overlappingFaults(seed: number): Scenario {
+  const pick = <Item>(purpose: string, list: readonly Item[]) => list[drawn(seed, purpose) % list.length] as Item;
+  const faultsOf = (machine: string) =>
+    Object.entries<Fault>({
+      'power off': { kind: 'power', machine, action: 'off' },
+      reset: { kind: 'power', machine, action: 'reset' },
+      split: { kind: 'split', network: 'heartbeat', island: [machine] },
+      'killed corosync': { kind: 'process', machine, name: 'corosync', action: 'kill' },
+      'killed service': { kind: 'process', machine, resource: '{{server}}', action: 'kill' },
+    });
+  const both = [pick('first', faultsOf('{{a}}')), pick('second', faultsOf(pick('node', ['{{b}}', '{{c}}'])))];
+  const incident = both.map(([, each]) => fault(each)).join(wait(1 + (drawn(seed, 'gap') % 16)));
+  return { what: both.map(([name]) => name).join(' with '), base: 'web', setup: '', change: '', incident };
+}
+
 export async function generate(seed: number): Promise<Generated> {
-  const scenario = drawn(seed, 'kind') % 3 === 0 ? randomDrill(seed) : randomFault(seed);
+  const scenario =
+    seed >= OVERLAPPING_FROM
+      ? overlappingFaults(seed)
+      : drawn(seed, 'kind') % 3 === 0
+        ? randomDrill(seed)
+        : randomFault(seed);
   const site = siteOf(SITE_SEED, BASES[scenario.base]);
   const sandbox = new Sandbox({ ...(await baseWorld(scenario.base)), random: seedRandom(seed) });
   const now = () => sandbox.world.epoch + sandbox.world.now;

@@ -3,6 +3,7 @@
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { judge, storyOf, type Verdict } from './check';
+import { type ExcerptVerdict, judgeExcerpts } from './excerpts';
 import { type Generated, generate } from './generate';
 
 const [first = Number.NaN, count = Number.NaN] = process.argv.slice(2, 4).map(Number);
@@ -21,8 +22,13 @@ async function incidentOf(seed: number): Promise<Generated> {
 }
 
 const verdicts = { report: [] as Verdict[], logs: [] as Verdict[] };
+const excerpts: ExcerptVerdict[] = [];
 for (let seed = first; seed < first + count; seed++) {
   const incident = await incidentOf(seed);
+  for (const verdict of await judgeExcerpts(incident)) {
+    excerpts.push(verdict);
+    for (const text of verdict.falsehoods) console.log(`${seed} (${incident.what}), ${verdict.how}: false: ${text}`);
+  }
   for (const sources of ['report', 'logs'] as const) {
     const story = await storyOf(incident, sources);
     if (!story) continue;
@@ -37,6 +43,13 @@ for (let seed = first; seed < first + count; seed++) {
     for (const text of faults) console.log(`${seed} (${incident.what}), ${sources}: ${text}`);
   }
 }
+
+const untrue = excerpts.filter(({ falsehoods }) => falsehoods.length > 0).length;
+const claims = excerpts.reduce((sum, each) => sum + each.claims, 0);
+console.log(
+  `excerpts: ${untrue} of ${excerpts.length} have a false event, state or bound; they tell ${claims} events and outages`,
+);
+if (untrue > 0) process.exitCode = 1;
 
 for (const [sources, all] of Object.entries(verdicts)) {
   const sum = (part: (verdict: Verdict) => number | boolean) =>

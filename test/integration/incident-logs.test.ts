@@ -107,7 +107,7 @@ describe('other files', () => {
     );
   });
 
-  test('text of pcs is refused with the command to use, and an unknown file is named', async () => {
+  test('a status that says nothing is refused with the command to use, and an unknown file is named', async () => {
     await expect(storyOf(given('status.txt', 'Cluster Summary:\n  * Stack: corosync\n'))).rejects.toThrow(
       'pcs cluster cib',
     );

@@ -96,7 +96,6 @@ test('a scenario and its replay say the same of a service whose disk is gone', a
   const view = sceneViewOf(moments.at(-1) ?? world, moments.slice(0, -1));
   expect(headlineOf(view, 'en')).toMatchObject({ tone: 'bad', title: 'web is down' });
   expect(view.clients).toMatchObject([{ servedBy: null, problem: { kind: 'storage' } }]);
-  expect(outages).toEqual([
-    { service: 'web', recovered: false, ms: view.clock.now - (view.clients[0]?.downSince ?? 0) },
-  ]);
+  const ms = view.clock.now - (view.clients[0]?.downSince ?? 0);
+  expect(outages).toEqual([{ service: 'web', recovered: false, ms, bestMs: ms, worstMs: ms }]);
 });

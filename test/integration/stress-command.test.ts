@@ -7,7 +7,10 @@ import { main } from '../../src/cli/main';
 const root = mkdtempSync(join(tmpdir(), 'quorate-stress-'));
 afterAll(() => rmSync(root, { recursive: true }));
 
-async function stress(
+const stress = (transcript: string, ...args: string[]) =>
+  quorate(transcript, 'stress', '--jobs', '1', '--world', 'ready', ...args);
+
+async function quorate(
   transcript: string,
   ...args: string[]
 ): Promise<[status: number, stdout: string, stderr: string]> {
@@ -15,7 +18,7 @@ async function stress(
   writeFileSync(file, transcript);
   const spies = [process.stdout, process.stderr].map((stream) => vi.spyOn(stream, 'write').mockReturnValue(true));
   try {
-    const status = await main(['stress', '--jobs', '1', '--world', 'ready', ...args, file]);
+    const status = await main([...args, file]);
     const [stdout = '', stderr = ''] = spies.map(({ mock }) => mock.calls.map(([text]) => text).join(''));
     return [status, stdout, stderr];
   } finally {
@@ -78,4 +81,17 @@ test.each([
   ['', ['--jobs', '0'], '--jobs takes a whole number'],
 ])('exits with 2 for %j %j', async (transcript, args, message) => {
   expect(await stress(transcript, ...args)).toEqual([2, '', expect.stringContaining(message)]);
+});
+
+test('--search prints a transcript with which "run" does the same harm', async () => {
+  const world = ['--world', 'after-practice-unfenced'];
+  const [status, stdout] = await stress('', ...world, '--search', '--budget', '8');
+  expect(status).toBe(1);
+  expect(stdout).toMatch(/\nSearch:\n- vip is active on several nodes.*\n8 schedules, 1 finding\n$/s);
+  const [, played] = await quorate(stdout.match(/^ +\{.*\n/gm)?.join('') ?? '', 'run', ...world);
+  expect(played).toContain('"danger":"active-twice","what":"vip"');
+});
+
+test.each(['--budget 5', '--search --budget 0', '--search --budget many'])('refuses %s', async (args) => {
+  expect(await stress('', ...args.split(' '))).toEqual([2, '', expect.stringContaining('--budget')]);
 });

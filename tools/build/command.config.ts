@@ -38,12 +38,25 @@ const sharedSqlite: Plugin = {
   },
 };
 
+/** The class server's SQLite, which can open files, reads its binary from the folder of its script. */
+const fileSqlite: Plugin = {
+  name: 'quorate-file-sqlite',
+  transform: {
+    filter: { id: /node-sqlite3-wasm\.js$/ },
+    handler(code, id) {
+      const source = readFileSync(id.replace(/js$/, 'wasm'));
+      this.emitFile({ type: 'asset', fileName: 'node-sqlite3-wasm.wasm', source });
+      return { code: code.replaceAll('__dirname', 'import.meta.dirname'), map: null };
+    },
+  },
+};
+
 /** The `quorate` command with all its dependencies, as dist-command/main.mjs, for the npm package. */
 export default defineConfig({
   root: ROOT,
   publicDir: false,
   logLevel: 'warn',
-  plugins: [sourceUrls, sharedSqlite, contentFiles(), notices()],
+  plugins: [sourceUrls, sharedSqlite, fileSqlite, contentFiles(), notices()],
   ssr: { noExternal: true },
   build: {
     ssr: 'src/cli/main.ts',

@@ -40,6 +40,7 @@ const CLUSTER = [
   ...CLUSTER_SERVICES.map((path) => `src/programs/${path}.ts`),
   'src/engine/views/resources.ts',
   'src/engine/views/client-probe.ts',
+  'src/engine/views/mechanism.ts',
 ];
 const LAB_READER = ['src/engine/labs/lab-registry.ts'];
 const SYSTEMCTL = ['src/programs/system/systemd/systemctl.ts'];

@@ -5,6 +5,7 @@ import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'nod
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
+import { startClassServer } from '../../e2e/class-server';
 import { ROOT } from '../build/graph';
 import { npm } from '../check/commands';
 import { addressIn, run, snapshotRepository, verify, verifyPage } from './steps';
@@ -47,6 +48,12 @@ async function tryOut(name: string, source: string): Promise<void> {
     verify('other files are not served', (await fetch(`${address}..%2fpackage.json`)).status === 404);
   } finally {
     server.kill();
+  }
+  const live = await startClassServer(join(cwd, 'class.db'), '0', join(installed, 'bin/quorate.mjs'));
+  try {
+    verify('it serves a class', (await fetch(new URL('api/class', live.students))).status === 401);
+  } finally {
+    await live.kill();
   }
 }
 

@@ -16,6 +16,7 @@ export const LAYERS = [
   'programs',
   'simulation',
   'analysis',
+  'search',
   'lab',
   'drills',
   'course',

@@ -1,2 +1,2 @@
-# Lowered by hand: it holds until the next change of the membership.
+# Lowered by hand: votequorum refuses fewer expected votes than are present.
 node1# pcs quorum expected-votes 2

@@ -53,6 +53,11 @@ function configuration(call: AgentCall): HttpdConfig | null {
   }
 }
 
+/** Only Debian's default configuration is tested before a start. A syntax error in any other ends in a timeout. */
+function failsConfigTest(call: AgentCall): boolean {
+  return placeOf(call).config === '/etc/apache2/apache2.conf' && configuration(call) === null;
+}
+
 /** The PID file: the configuration's own, else one by the resource's name. */
 function pidFile(call: AgentCall): string {
   const config = configuration(call);
@@ -120,6 +125,7 @@ function begin(call: AgentCall): number {
     agentLog(call, 'INFO', `apache already running (pid ${running})`);
     return RUN_TIME;
   }
+  if (failsConfigTest(call)) return RUN_TIME;
   launch(call);
   logWaiting(call);
   return START_TIME;
@@ -147,6 +153,7 @@ function launch(call: AgentCall): void {
 function start(call: AgentCall): AgentResult | { again: number } {
   const running = mainPid(call);
   if (running === undefined) {
+    if (failsConfigTest(call)) return { rc: OCF.notConfigured };
     logWaiting(call);
     return { again: RETRY };
   }

@@ -75,6 +75,18 @@ export class Workload {
     if ('write' in session) this.#clients.push({ service: id, address, session, history: [] });
   }
 
+  /** Whether there is nothing to write to. */
+  get isIdle(): boolean {
+    return this.#clients.length === 0;
+  }
+
+  /** The same sessions, with histories of their own from here on. */
+  fork(observation: Observation): Workload {
+    const fork = new Workload(this.#copy, observation, [], true);
+    fork.#clients.push(...this.#clients.map((client) => ({ ...client, history: [...client.history] })));
+    return fork;
+  }
+
   /** Each client writes once, and reads back all that it has written. */
   use(observation: Observation): void {
     const { world } = observation;

@@ -44,6 +44,7 @@ interface CauseKinds {
   selinux: 'wrong-label' | 'selinux-boolean';
   sbd: 'sbd-failed';
   design: 'not-enabled' | 'even-split' | 'simultaneous-fencing' | 'unprotected-dependency';
+  search: 'timing';
   losses: 'quorum-device-on-node' | 'fence-device-lost';
   differences: 'file-differs' | 'access-differs' | 'directory-lost' | 'local-content' | 'different-disks';
 }

@@ -1,4 +1,4 @@
-import { loadAgents } from '../../agents/metadata';
+import { loadAgentFacts } from '../../agents/metadata';
 import { peekInode } from '../../machine/files';
 import { inPrefix, isAddress } from '../../network/addresses';
 import { agentName } from '../../pacemaker/display/agent-name';
@@ -12,7 +12,7 @@ import { cannotStart, noSuchThing, type Start, update } from './start';
 export async function definitionCauses(start: Start): Promise<Cause[]> {
   const { world, primitive, machine } = start;
   const { type, parameters } = primitive;
-  const metadata = (await loadAgents()).of(world).agent(primitive.class, primitive.provider, type);
+  const metadata = (await loadAgentFacts()).of(world).agent(primitive.class, primitive.provider, type);
   if (lacksAgent(machine, primitive)) {
     const installed = installedTypes(machine, primitive) ?? [];
     const agent = agentName(primitive);

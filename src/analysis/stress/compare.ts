@@ -55,7 +55,7 @@ export async function* regressions(
   for (const scenario of scenarios) {
     const result = await runUnexplained(repaired, scenario);
     const isSlow = result.outages.some(({ ms }) => ms > SLACK_MS);
-    if (result.verdict === 'passed' && !isSlow) continue;
+    if (isUneventful(result) && !isSlow) continue;
     const regression = await regressionOf(result, healthy);
     if (regression) yield regression;
   }
@@ -122,7 +122,7 @@ async function regressionOf(result: ScenarioResult, healthy: Baseline): Promise<
   // Which node has the service decides whether the loss of a single point shows, so it is looked for in all of them.
   if (point && !(await hasSinglePoint(healthy, result))) return told(point.text);
   // The outage of a reboot grows with each move, and how many there are depends on where the services began.
-  if (verdict !== 'passed' || faults[0]?.kind === 'reboot') return undefined;
+  if (!isUneventful(result) || faults[0]?.kind === 'reboot') return undefined;
   const longest = await longestOutage(healthy, result);
   const slow = result.outages.find(({ ms }) => ms > longest + SLACK_MS);
   if (!slow) return undefined;
@@ -159,3 +159,6 @@ function covers(known: Finding, finding: Finding): boolean {
     known.key === finding.key && within(finding.resources, known.resources) && within(finding.machines, known.machines)
   );
 }
+
+/** A lab on a rehearsal's copy is about the copy, so what that lacks of the real cluster doesn't count. */
+const isUneventful = ({ verdict }: ScenarioResult) => verdict === 'passed' || verdict === 'unjudged';

@@ -18,12 +18,18 @@ export function conclusionOf(results: readonly ScenarioResult[], findings: numbe
   };
   const errors = scenarios.flatMap(({ errorPages = [] }) => errorPages).join(', ');
   const hasSinglePoints = scenarios.some(({ verdict }) => verdict === 'single-point');
+  const unjudged = scenarios.filter(({ verdict }) => verdict === 'unjudged').length;
   const sentences = [
+    ...scenarios.flatMap(({ blindSpots = [] }) => blindSpots),
+    unjudged > 0 && {
+      ko: `따라서 시나리오 ${unjudged}개는 판정하지 않았습니다.`,
+      en: `${count(unjudged, 'scenario')} could therefore not be judged.`,
+    },
     errors !== '' && {
       ko: `장애가 없을 때도 클라이언트가 오류 페이지만 받아, 사이트의 내용은 시험하지 못했습니다: ${errors}.`,
       en: `Even without a fault, clients got only an error page, so the site's content was not tested: ${errors}.`,
     },
-    findings > 0 || errors !== ''
+    findings > 0 || unjudged > 0 || errors !== ''
       ? {
           ko: `${scope.ko}에서 문제 ${findings}개를 발견했습니다.`,
           en: `${count(findings, 'finding')} in ${scope.en}.`,
@@ -44,7 +50,7 @@ export function conclusionOf(results: readonly ScenarioResult[], findings: numbe
   return joined(...sentences);
 }
 
-const ORDER = ['failed', 'single-point', 'skipped', 'passed'];
+const ORDER = ['failed', 'single-point', 'unjudged', 'skipped', 'passed'];
 
 export const failuresFirst = (results: readonly ScenarioResult[]): ScenarioResult[] =>
   results.toSorted((a, b) => ORDER.indexOf(a.verdict) - ORDER.indexOf(b.verdict));

@@ -44,7 +44,12 @@ export type StressSymptom =
   /** A fenced side boots and fences the other. */
   | { readonly kind: 'fence-loop'; readonly machines: readonly string[] }
   /** A resource, a non-cluster file system or a ticket (`what`) is active on several nodes. */
-  | { readonly kind: 'active-twice'; readonly what: string; readonly machines: readonly string[] }
+  | {
+      readonly kind: 'active-twice';
+      readonly isPromoted?: true;
+      readonly what: string;
+      readonly machines: readonly string[];
+    }
   | ClientSymptom
   /** The copy used up its work budget, so nothing is known. */
   | { readonly kind: 'unfinished' };

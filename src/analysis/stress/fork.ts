@@ -15,11 +15,11 @@ import { Observer } from './observer';
 import { Story } from './story';
 
 /** A wait ends once all is well and nothing has happened for this long. */
-const QUIET_MS = 30_000;
+export const QUIET_MS = 30_000;
 /** The time allowed for recovery. It outlasts iSCSI's replacement timeout and a monitor after it. */
 export const RECOVERY_MS = 300_000;
 /** A cluster that is still at work then gets this long in all. */
-const BUSY_MS = 900_000;
+export const BUSY_MS = 900_000;
 const POLL_MS = 5_000;
 /** The client writes more rarely once a failover would be over, since each write makes every monitor run again. */
 const WRITES_AT_S = [5, 10, 15, 20, 30, 45, 60, 120, 240];
@@ -62,9 +62,9 @@ export class Fork {
     return { ...this.baseline, world: this.world, observation: this.observer.latest };
   }
 
-  /** Shows the present world to the judge. */
-  look(): void {
-    const { world, observer, story } = this;
+  /** Shows the present world to the judge, or that of a run which it only follows. */
+  look(world = this.world): void {
+    const { observer, story } = this;
     const known = observer.entries.length;
     const { services } = observer.latest;
     observer.see(world);
@@ -137,7 +137,7 @@ function newsOf({ kind, machine, facts }: HistoryEntry): Translated | undefined 
 }
 
 /** Whether a machine is booting or shutting down, or a node is starting or stopping a resource, or fencing. */
-function isWorking({ machines }: World): boolean {
+export function isWorking({ machines }: World): boolean {
   return Object.values(machines).some(
     ({ power, pacemaker }) =>
       power === 'booting' ||

@@ -159,6 +159,11 @@ export function symptomText(symptom: Exclude<StressSymptom, { kind: 'rule' }>): 
         en: `A fenced node boots and fences the other side in turn: ${list(symptom.machines)}.`,
       };
     case 'active-twice':
+      if (symptom.isPromoted)
+        return {
+          ko: `여러 노드에서 동시에 승격됩니다: ${symptom.what} (${list(symptom.machines)})`,
+          en: `${symptom.what} is promoted on several nodes at once: ${list(symptom.machines)}.`,
+        };
       return {
         ko: `여러 노드에서 동시에 활성화됩니다: ${symptom.what} (${list(symptom.machines)})`,
         en: `${symptom.what} is active on several nodes at once: ${list(symptom.machines)}.`,

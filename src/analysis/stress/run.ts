@@ -4,6 +4,7 @@ import { suspectsOf } from '../causes/suspects';
 import { type StatusText, statusText } from '../judge/status';
 import { reviewCluster } from '../review';
 import type { Baseline } from './baseline';
+import { blindSpotIn, blindSpotsOf } from './blind-spots';
 import { bmcAssumption } from './bmc';
 import { caveatOf, withUplinkCaveat } from './caveats';
 import { fencedMachines } from './fencing';
@@ -11,6 +12,7 @@ import type { Finding, SinglePointOfFailure, StressSymptom } from './finding';
 import type { MomentListener } from './fork';
 import { errorPagesOf, limitsOf } from './limits';
 import { scenarioTitle, singlePointText, symptomText } from './messages';
+import { otherPhases } from './outage-range';
 import { playScenario } from './play';
 import { REVIEW } from './review-row';
 import type { Scenario } from './scenarios';
@@ -22,10 +24,11 @@ export interface ScenarioResult extends Scenario {
   readonly title: Translated;
   /**
    * `single-point`: nothing went wrong but what the loss of a single point of failure explains. `skipped`: the fault
-   * can't happen, such as a move that the constraints forbid.
+   * can't happen, such as a move that the constraints forbid. `unjudged`: nothing went wrong, but a rehearsal's copy lacks
+   * something that the outcome depends on.
    */
-  readonly verdict: 'passed' | 'failed' | 'single-point' | 'skipped';
-  /** Why it was skipped. */
+  readonly verdict: 'passed' | 'failed' | 'single-point' | 'skipped' | 'unjudged';
+  /** Why it was skipped or not judged. */
   readonly reason?: Translated;
   /** The services that a client missed at some time. */
   readonly outages: readonly Outage[];
@@ -45,6 +48,8 @@ export interface ScenarioResult extends Scenario {
   readonly limits?: readonly Translated[];
   /** In the baseline: the addresses at which a web server has only an error page, each with its status. */
   readonly errorPages?: readonly string[];
+  /** In the baseline: what a rehearsal's copy lacks that could change a verdict. */
+  readonly blindSpots?: readonly Translated[];
   /** In the review: the rules that were applied. */
   readonly rules?: readonly string[];
 }
@@ -53,12 +58,15 @@ export interface Outage {
   readonly service: string;
   /** The total, up to the end of the scenario. */
   readonly ms: Millis;
+  /** The least and the most over the phases of monitors and the fence delays that were tried. */
+  readonly bestMs: Millis;
+  readonly worstMs: Millis;
   readonly recovered: boolean;
 }
 
 export interface RunOptions {
   readonly onMoment?: MomentListener;
-  /** False leaves out the suspects and `pcs status`, which take experiments of their own. */
+  /** False leaves out the suspects, the ranges of outages and `pcs status`, which take experiments of their own. */
   readonly explain?: boolean;
 }
 
@@ -97,19 +105,25 @@ export async function runScenario(
     findings.push({ ...symptom, causes, ...(dependsOn && { dependsOn }) });
   }
   const verdict = findings.length > 0 ? 'failed' : outcome.singlePoints.length > 0 ? 'single-point' : 'passed';
-  if (review) return { ...common, verdict, findings, rules: review.rules };
+  const blindSpot = verdict === 'passed' && blindSpotIn(observer, faults);
+  const judgement: Pick<ScenarioResult, 'verdict' | 'reason'> = blindSpot
+    ? { verdict: 'unjudged', reason: blindSpot.text }
+    : { verdict };
+  if (review) return { ...common, ...judgement, findings, rules: review.rules };
   const fenced = fencedMachines(observer);
   const assumption = bmcAssumption(baseline, faults, fenced);
+  const phases = explain ? await otherPhases(fork, scenario) : [];
   const hasRun = common.watchedMs > 0;
   return {
     ...common,
-    verdict,
+    ...judgement,
     outages: fork.expected
-      .map((service) => ({
-        service: service.id,
-        ms: observer.outageMs(service),
-        recovered: observer.stateOf(service).isUp,
-      }))
+      .map((service) => {
+        const ms = observer.outageMs(service);
+        const all = [ms, ...phases.map((other) => other.observer.outageMs(service))];
+        const recovered = observer.stateOf(service).isUp;
+        return { service: service.id, ms, bestMs: Math.min(...all), worstMs: Math.max(...all), recovered };
+      })
       .filter(({ ms }) => ms > 0),
     unjudged: baseline.topology.services.flatMap((each) => (hasRun && !fork.expected.includes(each) ? each.id : [])),
     fenced,
@@ -122,5 +136,7 @@ export async function runScenario(
     story: fork.story.lines,
     ...(explain && verdict !== 'passed' && { status: await statusText(fork.world) }),
     ...(faults.length === 0 && { limits: limitsOf(baseline), errorPages: errorPagesOf(baseline) }),
+    ...(faults.length === 0 &&
+      baseline.world.rehearsal && { blindSpots: blindSpotsOf(baseline.world).map(({ text }) => text) }),
   };
 }

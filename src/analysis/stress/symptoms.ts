@@ -4,9 +4,11 @@ import { entryOf } from '../../kernel/records';
 import type { HistoryEntry } from '../../world/history';
 import type { Machine } from '../../world/machine';
 import type { World } from '../../world/world';
+import { clustersOf } from '../facts/clusters';
+import { modelOf } from '../facts/model';
 import { resourceOf } from '../judge/kills';
 import { endpointText } from '../judge/messages';
-import { failedOn, runsOn } from '../judge/roles';
+import { failedOn, roleOn, runsOn } from '../judge/roles';
 import type { Service } from '../judge/services';
 import type { Baseline } from './baseline';
 import { fencedMachines, fencingSymptoms, healthyFenced } from './fencing';
@@ -74,7 +76,7 @@ export function symptomsOf(fork: Fork, faults: readonly StressFault[]): StressSy
   // A reboot has several steps, and is judged after each.
   const out = fault?.kind === 'reboot' ? [] : availability(fork, fault);
   const outages = [...fork.symptoms, ...out, ...disturbances(fork, faults)];
-  const all = [...stops, ...outages, ...fencing, ...fenced, ...safety(fork, faults)];
+  const all = [...promotedTwice(fork), ...stops, ...outages, ...fencing, ...fenced, ...safety(fork, faults)];
   return [...new Map(all.map((symptom) => [JSON.stringify(symptom), symptom])).values()];
 }
 
@@ -167,6 +169,24 @@ function safety(fork: Fork, faults: readonly StressFault[]): StressSymptom[] {
   // No order of resources spares the clients an error if the export itself is taken away.
   const isKill = faults.some(({ kind }) => kind === 'kill');
   return [...doubles, ...expected.flatMap((service) => clientSymptoms(fork, service, isKill))];
+}
+
+/** A stand-in has no data that could diverge, so in a rehearsal only the roles show a second primary. */
+function promotedTwice({ world, observer, baseline, expected }: Fork): StressSymptom[] {
+  const cib = world.rehearsal && clustersOf(baseline.world)[0]?.cib;
+  if (!cib) return [];
+  const harmless = baseline.topology.fencesByDisk ? fencedMachines(observer) : [];
+  return expected.flatMap((service) => {
+    const clone = modelOf(cib).all.find(({ id }) => id === service.id);
+    return service.primitives.flatMap(({ id }) => {
+      const machines = Object.values(world.machines).flatMap((each) =>
+        roleOn(each, id) === 'promoted' && !harmless.includes(each.name) ? each.name : [],
+      );
+      return clone?.kind === 'clone' && machines.length > Math.max(1, clone.promotedMax)
+        ? { ...activeTwice(id, machines), isPromoted: true as const }
+        : [];
+    });
+  });
 }
 
 /** Fencing by disk leaves a node running. What it still has active can do no harm, unless that is an address. */

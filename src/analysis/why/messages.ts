@@ -14,6 +14,7 @@ const en = {
   causes: 'Cause',
   todo: 'How to fix it',
   list,
+  reasons: list,
   because: (where: string, clause: string) => `${where} because ${clause}.`,
   failed: (id: string, operation: string, node: string, text: string) =>
     `The ${operation} of ${id} failed on ${node}: ${text}.`,
@@ -219,6 +220,7 @@ const ko: WhyMessages = {
   causes: '원인',
   todo: '해결 방법',
   list: listKo,
+  reasons: (clauses) => clauses.join('. 또한 '),
   because: (where, clause) => `${where}. ${clause}.`,
   failed: (id, operation, node, text) => `${node}에서 ${id} 리소스의 ${operation} 작업이 실패했습니다: ${text}.`,
   plain: (where) => `${where}.`,

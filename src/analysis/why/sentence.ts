@@ -195,7 +195,7 @@ function choiceClause(explanation: ResourceExplanation, choice: Choice, t: WhyMe
   const { clause } = t;
   switch (choice.by) {
     case 'terms':
-      return t.list(choice.terms.map((term) => termClause(explanation, term, choice.rival ?? '', t)));
+      return t.reasons(choice.terms.map((term) => termClause(explanation, term, choice.rival ?? '', t)));
     case 'only':
       return choice.ruledOut.length === 0
         ? clause.onlyNode

@@ -5,8 +5,7 @@ import { RELEASE } from '../../kernel/release';
 import { labPrint } from '../../lab/format/files';
 import type { Lab } from '../../lab/format/model';
 import { labRevision } from '../../lab/format/revision';
-import { gradeAll } from '../grade';
-import { threadGrader } from '../grade/graders';
+import { gradeAll, threadGrader } from '../grade/graders';
 import { labCatalogue } from '../labs';
 import type { Bench } from './figure';
 
@@ -62,7 +61,7 @@ export const gradeBench: Bench = async () => {
   const before = process.cpuUsage();
   const began = performance.now();
   const graders = Array.from({ length: JOBS }, () => threadGrader(RESULT_LIMIT_S));
-  const graded = await gradeAll(submissions, { files }, graders);
+  const graded = await gradeAll(submissions, () => ({ files }), graders);
   const seconds = (performance.now() - began) / 1000;
   const { user, system } = process.cpuUsage(before);
   const failed = graded.find(({ verified }) => !verified?.score.passed || verified.elapsed < HOUR_MS);

@@ -15,6 +15,7 @@ import { growthBench } from './growth';
 import { sanBench } from './san';
 import { schedulerBench } from './scheduler';
 import { scrubBench } from './scrub';
+import { searchBench } from './search';
 import { stressBench } from './stress';
 
 /** Default of `--data`. A benchmark that needs recordings says so if they are missing. */
@@ -94,6 +95,7 @@ const benches: Record<string, Bench> = {
   growth: growthBench,
   san: sanBench,
   stress: stressBench,
+  search: searchBench,
   grade: gradeBench,
   scrub: async () => scrubBench(await runningCluster()),
   save: async () => {

@@ -1,7 +1,7 @@
 import { once } from 'node:events';
 import { parentPort, Worker, workerData } from 'node:worker_threads';
 import type { CheckOptions } from '../../engine/class/check';
-import { checkText } from '../../engine/class/check-text';
+import { checkText, labelOf } from '../../engine/class/check-text';
 import type { Submission } from '../../engine/class/roster/submissions';
 import type { LabFiles } from '../../lab/format/files';
 import { courseStage } from './course-stage';
@@ -65,4 +65,24 @@ export function threadGrader(seconds: number): Grader {
       }
     },
   };
+}
+
+/** Each grader takes the next waiting result, and is closed when none is left. */
+export async function gradeAll(
+  submissions: readonly Submission[],
+  taskOf: (lab: string) => Omit<Task, 'text'> | undefined,
+  graders: readonly Grader[],
+): Promise<Submission[]> {
+  const graded: Submission[] = [];
+  const waiting = submissions.entries();
+  const work = async (grader: Grader) => {
+    for (const [at, submission] of waiting) {
+      const labelled = await labelOf(submission.text);
+      const task = 'label' in labelled ? taskOf(labelled.label.lab) : undefined;
+      const outcome = task && (await grader.grade({ ...task, text: submission.text }));
+      graded[at] = { ...submission, ...labelled, ...outcome };
+    }
+  };
+  await Promise.all(graders.map((grader) => work(grader).finally(grader.close)));
+  return graded;
 }

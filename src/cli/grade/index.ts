@@ -1,8 +1,8 @@
 import { availableParallelism } from 'node:os';
-import { labelOf } from '../../engine/class/check-text';
+import { gradebookCsv } from '../../engine/class/gradebook/gradebook';
+import { GradebookError } from '../../engine/class/gradebook/messages';
 import { csvOf } from '../../engine/class/roster/csv';
 import { namesTools, rosterOf } from '../../engine/class/roster/roster';
-import type { Submission } from '../../engine/class/roster/submissions';
 import { LabError, problemText } from '../../lab/format/problem';
 import { type Lab, readLab } from '../../lab/format/read-lab';
 import type { Language } from '../../text/translated';
@@ -11,7 +11,9 @@ import { CliError } from '../cli-error';
 import { locate } from '../lab';
 import { LANGUAGE, languageOf } from '../lab-author';
 import { labCatalogue } from '../labs';
-import { type Grader, isGradingThread, serveGrading, type Task, threadGrader } from './graders';
+import { type ClassOptions, gradeClass } from './gradebook';
+import { gradebookJson, gradebookText } from './gradebook-report';
+import { type Grader, gradeAll, isGradingThread, serveGrading, threadGrader } from './graders';
 import { readSubmissions } from './inputs';
 import { jsonLine, textLine } from './report';
 
@@ -24,61 +26,72 @@ export async function gradeCommand(args: readonly string[], makeGrader = threadG
   const { values, positionals } = parseArguments(args, {
     csv: { type: 'boolean', default: false },
     json: { type: 'boolean', default: false },
+    gradebook: { type: 'boolean', default: false },
+    course: { type: 'string' },
+    roster: { type: 'string' },
+    class: { type: 'string' },
     regrade: { type: 'boolean', default: false },
     limit: { type: 'string', default: '60' },
     jobs: { type: 'string', default: String(Math.min(availableParallelism(), DEFAULT_JOBS_MAX)) },
     ...LANGUAGE,
   });
-  const [name, ...results] = positionals;
   const [language, jobs, limit] = [languageOf(values.language), Number(values.jobs), Number(values.limit)];
-  if (name === undefined || results.length === 0) throw new CliError('grade takes a lab and at least one result');
   if (values.csv && values.json) throw new CliError('grade takes --csv or --json, not both');
   if (!Number.isInteger(jobs) || jobs < 1 || jobs > 64)
     throw new CliError(`--jobs takes a whole number from 1 to 64, not "${values.jobs}"`);
   if (!(limit > 0 && limit <= 86_400)) throw new CliError(`--limit takes seconds up to 86400, not "${values.limit}"`);
-  const { files, goals, topics, challenge } = await openLab(name, language);
-  const submissions = await readSubmissions(results);
-  if (submissions.length === 0) throw new CliError(`there are no results in ${results.join(', ')}`);
-
   const graders = Array.from({ length: jobs }, () => makeGrader(limit));
-  const roster = rosterOf(await gradeAll(submissions, { files, regrade: values.regrade }, graders));
-  const line = values.json ? jsonLine : textLine;
-  const hasModes = challenge !== null;
-  process.stdout.write(
-    values.csv
-      ? csvOf(goals, roster, language, topics, hasModes)
-      : roster.map((row) => line(row, language, hasModes, namesTools(roster))).join(''),
-  );
-  return roster.every(({ submission }) => submission.verified) ? 0 : 1;
-}
-
-async function openLab(name: string, language: Language): Promise<Lab> {
+  const isGradebook = values.gradebook || (values.course ?? values.roster ?? values.class) !== undefined;
   try {
-    const code = /#(?:.*&)?drill=([^&]*)/.exec(name)?.[1];
-    if (code !== undefined) return readLab(null, (await import('../../drills/link')).labOfCode(code));
-    return readLab(null, await locate(name, labCatalogue()).read());
+    const graded = await (isGradebook ? printGradebook : printLab)(positionals, { ...values, language }, graders);
+    return graded.every(({ verified }) => verified) ? 0 : 1;
   } catch (error) {
     if (error instanceof Error && 'syscall' in error) throw new CliError(error.message);
+    if (error instanceof GradebookError) throw new CliError(error.text[language]);
     if (!(error instanceof LabError)) throw error;
     throw new CliError(error.problems.map((problem) => problemText(problem, language)).join('\n'));
   }
 }
 
-/** Each grader takes the next waiting result, and is closed when none is left. */
-export async function gradeAll(
-  submissions: readonly Submission[],
-  task: Omit<Task, 'text'>,
+interface Options extends ClassOptions {
+  readonly csv: boolean;
+  readonly json: boolean;
+  readonly language: Language;
+}
+
+async function printLab(
+  [name, ...results]: readonly string[],
+  { csv, json, regrade, language }: Options,
   graders: readonly Grader[],
-): Promise<Submission[]> {
-  const graded: Submission[] = [];
-  const waiting = submissions.entries();
-  const work = async (grader: Grader) => {
-    for (const [at, submission] of waiting) {
-      const labelled = await labelOf(submission.text);
-      const outcome = 'refused' in labelled ? {} : await grader.grade({ ...task, text: submission.text });
-      graded[at] = { ...submission, ...labelled, ...outcome };
-    }
-  };
-  await Promise.all(graders.map((grader) => work(grader).finally(grader.close)));
+) {
+  if (name === undefined || results.length === 0) throw new CliError('grade takes a lab and at least one result');
+  const { files, goals, topics, challenge } = await openLab(name);
+  const submissions = await readSubmissions(results);
+  if (submissions.length === 0) throw new CliError(`there are no results in ${results.join(', ')}`);
+  const graded = await gradeAll(submissions, () => ({ files, regrade }), graders);
+  const roster = rosterOf(graded);
+  const line = json ? jsonLine : textLine;
+  const hasModes = challenge !== null;
+  process.stdout.write(
+    csv
+      ? csvOf(goals, roster, language, topics, hasModes)
+      : roster.map((row) => line(row, language, hasModes, namesTools(roster))).join(''),
+  );
   return graded;
+}
+
+async function printGradebook(results: readonly string[], options: Options, graders: readonly Grader[]) {
+  const { csv, json, language } = options;
+  const { graded, gradebook } = await gradeClass(options, await readSubmissions(results), graders);
+  if (graded.length === 0 && gradebook.rows.length === 0) throw new CliError('there are no results and no roster');
+  process.stdout.write((csv ? gradebookCsv : json ? gradebookJson : gradebookText)(gradebook, language));
+  // An unreadable file names no student, so it has no place in the table.
+  for (const row of rosterOf(graded.filter(({ label }) => !label))) process.stderr.write(textLine(row, language));
+  return graded;
+}
+
+async function openLab(name: string): Promise<Lab> {
+  const code = /#(?:.*&)?drill=([^&]*)/.exec(name)?.[1];
+  if (code !== undefined) return readLab(null, (await import('../../drills/link')).labOfCode(code));
+  return readLab(null, await locate(name, labCatalogue()).read());
 }

@@ -25,7 +25,7 @@ export async function readSubmissions(names: readonly string[]): Promise<Submiss
   return found;
 }
 
-function filesAt(path: string): string[] {
+export function filesAt(path: string): string[] {
   if (!statSync(path).isDirectory()) return [path];
   return readdirSync(path)
     .filter((name) => !isLitter(name))

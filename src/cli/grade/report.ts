@@ -9,7 +9,7 @@ import type { Language } from '../../text/translated';
 import { evidenceLines } from '../evidence-lines';
 
 /** A name or a file is a student's text, and must not reach the terminal as control characters. */
-const printable = (text: string) => text.replace(/[\x00-\x1f\x7f-\x9f]/g, ' ');
+export const printable = (text: string): string => text.replace(/[\x00-\x1f\x7f-\x9f]/g, ' ');
 
 /** The failed trials in full, and the others as a number. Nothing if all were passed. */
 function examLines(trials: readonly ExamFault[], language: Language): string[] {

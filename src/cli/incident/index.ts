@@ -18,11 +18,12 @@ export async function incidentCommand(args: readonly string[]): Promise<number> 
   if (markdown && (json || logs)) throw new CliError('--markdown cannot be combined with --json or --logs');
   if (!isLanguage(language)) throw new CliError(`--language takes en or ko, not "${language}"`);
   if (positionals.length === 0)
-    throw new CliError('incident needs a FILE: a report, a scheduler input, a CIB or a log');
+    throw new CliError('incident needs a FILE: a report, a scheduler input, a CIB, a log, or - for pasted text');
   try {
-    const { story, log } = await openIncident(readFiles(positionals));
+    const incident = await openIncident(readFiles(positionals));
+    const { story } = incident;
     const format = json ? incidentJson : incidentText;
-    process.stdout.write(markdown ? story.report[language] : format(story, logs ? log : null, language));
+    process.stdout.write(markdown ? story.report[language] : format(story, logs ? incident.log : null, language));
     return 0;
   } catch (error) {
     if (error instanceof IncidentError) throw new CliError(error.text[language]);

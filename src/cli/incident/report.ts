@@ -94,5 +94,5 @@ export function incidentJson(story: Story, log: readonly LogLine[] | null, langu
     const text = typeof value === 'object' && value !== null && 'ko' in value ? Reflect.get(value, language) : value;
     return typeof text === 'string' ? printable(text) : text;
   };
-  return `${JSON.stringify(log ? { ...whole, log: log.map(({ blur, ...line }) => line) } : whole, plain)}\n`;
+  return `${JSON.stringify(log ? { ...whole, log: log.map(({ blur, isUnstamped, ...line }) => line) } : whole, plain)}\n`;
 }

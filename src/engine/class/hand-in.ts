@@ -1,21 +1,20 @@
 import { RELEASE } from '../../kernel/release';
-import { runFormatOf } from '../../kernel/tool-set';
-import { type LabFiles, labPrint } from '../../lab/format/files';
+import type { LabFiles } from '../../lab/format/files';
 import { labRevision } from '../../lab/format/revision';
 import { WITHHELD } from '../../lab/grading/display';
-import { type Score, scoreOf } from '../../lab/grading/score';
+import { rankOf, type Score, scoreOf } from '../../lab/grading/score';
 import type { Engine } from '../engine';
 import { modeOf } from '../labs/attempt';
-import { labIdOf, originalLabFiles, stageWithLab, stageWithOriginalStart } from '../replay/lab-stage';
-import { recordOutcome } from '../replay/outcome';
+import { labIdOf, stageWithOriginalStart } from '../replay/lab-stage';
 import type { ReplayObserver } from '../replay/player';
 import type { Stage } from '../replay/stage';
 import { verify } from './check';
 import { codeOf, readAs } from './code';
 import { orRefused, type Refusal } from './refusal';
 import { reproduceRun, watchdog } from './reproduce-run';
-import { NAME_MAX, printOf, type Result, resultSchema, sealed } from './result';
+import { type Result, resultSchema, sealed } from './result';
 import { compacted, momentOf, runIdOf, runOf } from './run';
+import { resultsOf } from './work-results';
 
 export interface HandedIn {
   readonly lab: string;
@@ -65,10 +64,7 @@ const handed = ({ result, score }: Candidate, refused: Refusal | null): HandedIn
   refused,
 });
 
-/**
- * Work that began before an update changed its lab was done for two revisions, so it may be handed in for either. The one with
- * the better grade comes first.
- */
+/** The one with the better grade comes first. */
 async function candidatesOf(engine: Engine, stage: Stage, name: string, sender?: string): Promise<Candidate[]> {
   const { world, closed, run } = await engine.act(() => ({
     world: engine.world,
@@ -77,38 +73,14 @@ async function candidatesOf(engine: Engine, stage: Stage, name: string, sender?:
   }));
   const { withheld } = engine.examClock;
   if (withheld && world.lab?.handedIn) throw new Error(WITHHELD[withheld][engine.language]);
-  const current = await stage.lab(world);
-  if (!current) throw new Error('no lab is open');
-  const currentFiles = (await stage.labs.files?.(current.id)) ?? {};
-  const revisions = [{ lab: current, files: currentFiles }];
-  const original = run && (await originalLabFiles(momentOf(run)));
-  if (original && labRevision(original) !== labRevision(currentFiles))
-    revisions.push({ lab: (await stageWithLab(stage, current.id, original)).onlyLab, files: original });
   const candidates: Candidate[] = [];
-  for (const { lab, files } of revisions) {
-    const verdicts = await lab.grade(world);
-    const result = sealed({
-      quorate: 'result',
-      format: runFormatOf(run?.start ?? {}),
-      release: RELEASE,
-      name: name.trim().normalize('NFC').slice(0, NAME_MAX),
-      date: new Date().toISOString(),
-      lab: labIdOf(lab.id),
-      labPrint: labPrint(files),
-      revision: labRevision(files),
-      locked: world.lab?.locked,
-      mode: current.display?.(world).hasChallenge ? modeOf(engine) : undefined,
-      sender,
-      ...recordOutcome(verdicts),
-      worldPrint: printOf(closed),
-      run,
-    });
+  const work = { world, closed, run, mode: modeOf(engine) };
+  for (const { result, files, lab, verdicts } of await resultsOf(work, stage, { name, sender })) {
     const isExamDue = lab.trials?.length && scoreOf(lab.goals, verdicts).passed;
     const exam = isExamDue ? await lab.exam(world, async () => {}) : null;
     candidates.push({ result, files, score: scoreOf(lab.goals, verdicts, lab.trials, exam, lab.passMark) });
   }
-  const rank = ({ score: { passed, points, of } }: Candidate) => Number(passed) + points / (of || 1);
-  return candidates.sort((a, b) => rank(b) - rank(a));
+  return candidates.sort((a, b) => rankOf(b.score) - rankOf(a.score));
 }
 
 /** Prefers the compacted log, unless only the complete one replays exactly. */

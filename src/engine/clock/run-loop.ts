@@ -1,5 +1,6 @@
 import type { SimulationPort } from '../ports';
 import type { Terminals } from '../terminals/terminals';
+import { hasNotableEvent } from '../timeline/notable';
 import { VIEW_MS } from '../views/publisher';
 import type { ClockView, Speed } from '../views/view';
 import { InputGate } from './input-gate';
@@ -18,6 +19,10 @@ const HOUSEKEEPING_DELAY_MS_MAX = 50;
 const IDLE_MS_MAX = 250;
 /** Simulated ms that one command may fast-forward. Without a limit, an endless `sleep` loop would race ahead forever. */
 const FAST_FORWARD_MS_MAX = 60 * 60 * 1000;
+/** Simulated ms after which a step ends if nothing happens. */
+const STEP_MS_MAX = 60_000;
+/** Wall-clock ms after which it ends anyway, as it must while a shell loops for ever. */
+const STEP_WORK_MS_MAX = 2_000;
 
 export interface RunLoopOptions {
   readonly wallClock: WallClock;
@@ -75,6 +80,10 @@ export class RunLoop {
     };
   }
 
+  get speed(): Speed {
+    return this.#pacer.speed;
+  }
+
   /** Whether the simulation is running, or is blocked in a turn that loads code. */
   get isInTurn(): boolean {
     return this.#gate.isRunning;
@@ -112,12 +121,19 @@ export class RunLoop {
     this.wake();
   }
 
-  /** Pauses the clock and handles the next event. */
+  /** Runs to the next event that the stage shows, and pauses. */
   async step(): Promise<void> {
     this.setSpeed(0);
     const { runtime } = this.#options.simulation();
-    const next = runtime.nextTime;
-    if (next !== undefined) await this.#gate.run(runtime, next, () => false);
+    const from = runtime.world;
+    const isReplaced = () => this.#options.simulation().runtime !== runtime;
+    const end = this.#options.wallClock.now() + STEP_WORK_MS_MAX;
+    const isOver = () => isReplaced() || this.#options.wallClock.now() >= end;
+    await this.#gate.run(
+      runtime,
+      from.now + STEP_MS_MAX,
+      () => isOver() || (runtime.settled && hasNotableEvent(from, runtime.world)),
+    );
     this.wake();
   }
 

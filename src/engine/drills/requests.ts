@@ -3,12 +3,16 @@ import { chooseDrill, type Wish } from '../../drills/choose';
 import { codeOf } from '../../drills/code';
 import { debriefOf } from '../../drills/debrief';
 import { builtInCauses, EDITION } from '../../drills/library';
-import { codeOfSet, labOfCode } from '../../drills/link';
+import { labOfCode } from '../../drills/link';
+import { codeOfSet } from '../../drills/set-code';
+import { labOfStudent } from '../../drills/student-lab';
 import { toolSetOf } from '../../kernel/tool-set';
 import { LabError } from '../../lab/format/problem';
 import { requireUnlocked } from '../../simulation/locks';
 import { runOf } from '../class/run';
 import type { Engine } from '../engine';
+import { seedOf } from '../labs/lab-switching';
+import { prepareDrill } from './prepare';
 import { endWarmUp, warmUp } from './warm-up';
 
 function answersOf(engine: Engine) {
@@ -24,10 +28,14 @@ function answersOf(engine: Engine) {
     },
     drawSet: async (wish: Wish) => codeOfSet({ ...wish, edition: EDITION }),
     warmUp,
-    async files(code: string) {
+    prepare: (code: string) => prepareDrill(engine, code),
+    /** `ticket` can be read while the cluster is built. */
+    async files(code: string, student?: string) {
       endWarmUp();
       try {
-        return { files: labOfCode(code) };
+        const files = labOfCode(code);
+        const own = await labOfStudent(files, seedOf(student));
+        return { files, ticket: { ko: own['ko.md'] ?? '', en: own['en.md'] ?? '' } };
       } catch (error) {
         if (!(error instanceof LabError)) throw error;
         return { problems: error.problems };

@@ -45,8 +45,8 @@ export async function explainerFrames({ explainer, knob }: ExplainerRequest): Pr
     const previous = frames.at(-1)?.view ?? null;
     const view = sceneViewOf(world, worlds.slice(0, at));
     // An unchanged view reuses the same object. `postMessage` preserves that identity, so the page needn't redraw.
-    // The clock is drawn only during an outage.
-    const clock = view.clients.some(({ downSince }) => downSince !== null) ? view.clock : (previous ?? view).clock;
+    // The player keeps the time itself.
+    const { clock } = previous ?? view;
     const same = diffViews(previous, { ...view, clock }) ? null : previous;
     if (isNotable || !same) frames.push({ elapsed: world.now - start.now, view: same ?? view, entries, step, output });
   }

@@ -1,14 +1,15 @@
 import { entryOf } from '../../kernel/records';
 import type { LabMode } from '../../lab/grading/display';
 import type { Verdict } from '../../lab/grading/goals';
+import type { Attempt } from '../../lab/grading/trial';
 import type { Language } from '../../text/translated';
 import type { World } from '../../world/world';
 import { inSlices } from '../clock/slices';
 import type { WallClock } from '../clock/wall-clock';
+import type { Moments, Playback, PlaybackName } from '../playback/playback';
 import type { ExamResult, Hint, LabCatalogue, LabPort } from '../ports';
 import { sameExceptTime } from '../timeline/checkpoints';
 import type { LabView } from '../views/view';
-import type { ExamPlayback, PlaybackName } from './exam-playback';
 import { GoalTrials } from './goal-trials';
 import type { LabPreview } from './preview';
 
@@ -25,8 +26,6 @@ interface RequestedHint {
   readonly command: string;
 }
 
-type Playback = Pick<ExamPlayback, 'world' | 'view' | 'leadingTo'>;
-
 /** The open lab: the verdicts on its goals, the requested hints, and exam playback. */
 export class LabSession {
   readonly catalogue: LabCatalogue;
@@ -34,6 +33,8 @@ export class LabSession {
   mode: LabMode = 'guided';
   /** Stands in for the view until the lab has been read and graded. */
   preview: LabPreview['view'];
+  /** The trials of the latest exam, as they ran. */
+  attempts: readonly Attempt[] = [];
   readonly #wallClock: WallClock;
   readonly #changed: () => void;
   readonly #latch: (lab: LabPort, goals: readonly string[]) => void;
@@ -55,8 +56,6 @@ export class LabSession {
   #lastKey = Number.NEGATIVE_INFINITY;
   #grading = false;
   #playback: Playback | null = null;
-  /** The world of the latest exam. Its trials are replayed as they were, whatever the student has changed since. */
-  #examined: World | null = null;
 
   /** `changed` is called when `view` changes, `latch` when latched goals are met for the first time. */
   constructor(
@@ -205,34 +204,49 @@ export class LabSession {
 
   exam(world: World, progress: (done: number, of: number) => Promise<void>): Promise<ExamResult> {
     if (!this.#lab) return Promise.reject(new Error('no lab is open'));
-    this.#examined = world;
-    return this.#lab.exam(world, progress);
+    const attempts: Attempt[] = [];
+    this.attempts = attempts;
+    return this.#lab.exam(world, (done, of, attempt) => {
+      if (attempt) attempts.push(attempt);
+      return progress(done, of);
+    });
   }
 
   get playback(): Playback | null {
     return this.#playback;
   }
 
-  /** Runs one exam trial on a copy of the world and plays it in the topology view. */
+  /** Whether a recording is moving, and so needs a steady stream of views. */
+  get isPlaying(): boolean {
+    return !this.#playback?.inject && Boolean(this.#playback?.clock?.speed);
+  }
+
+  /** Plays a trial of the latest exam as it ran. After a reload, it is run again on a copy of `world`. */
   async playTrial(world: World, trial: string): Promise<void> {
     const lab = this.#lab;
-    const moments = await lab?.recordTrial(this.#examined ?? world, trial);
+    const moments =
+      this.attempts.find(({ result }) => result.id === trial)?.moments ?? (await lab?.recordTrial(world, trial));
     if (moments && this.#lab === lab) await this.play({ trial }, moments);
   }
 
   /** Plays recorded worlds in the topology view, with or without a lab. */
-  async play(name: PlaybackName, moments: readonly [World, ...World[]]): Promise<void> {
-    const { ExamPlayback } = await import('./exam-playback');
-    this.#playback = new ExamPlayback(name, moments, this.#wallClock);
+  async play(name: PlaybackName, moments: Moments): Promise<void> {
+    const [{ RecordingPlayer }, { Recording }] = await Promise.all([
+      import('../playback/player'),
+      import('../playback/recording'),
+    ]);
+    this.show(new RecordingPlayer([new Recording(name, moments)], this.#wallClock));
     this.#changed();
   }
 
   /** Displays any other world in the same way, such as a step of a recorded lecture. */
   show(shown: Playback): void {
+    this.endPlayback();
     this.#playback = shown;
   }
 
   endPlayback(): void {
+    this.#playback?.close?.();
     this.#playback = null;
   }
 
@@ -309,8 +323,8 @@ export class LabSession {
   }
 
   #clear(): void {
-    this.#examined = null;
-    this.#playback = null;
+    this.attempts = [];
+    this.endPlayback();
     this.#intermediate = [];
     this.#lastObserved = null;
     this.forgetHints();

@@ -38,7 +38,7 @@ export async function resetLab(engine: EngineContext, tools = toolSetOf(engine.w
 }
 
 /** Saves the current lab's state, then installs the other lab's saved world, or its start world on a first visit. */
-export async function switchLab(engine: EngineContext, lab: string, student?: string): Promise<void> {
+export async function switchLab(engine: EngineContext, lab: string | null, student?: string): Promise<void> {
   if (lab === engine.lab) return;
   const { persistence } = engine;
   const saved = await persistence.progress.find(lab);

@@ -23,6 +23,11 @@ export type Backup = z.infer<typeof backupSchema>;
 const sealOf = (world: object, backup: object): string =>
   fingerprint(JSON.stringify({ ...world, release: undefined, backup: { ...backup, seal: undefined } }));
 
+export const withBackup = (world: World, backup: Omit<Backup, 'seal'>): World & { backup: Backup } => ({
+  ...world,
+  backup: { ...backup, seal: sealOf(world, backup) },
+});
+
 /** The current world as a file, with its lab and run. */
 export async function packBackup(labs: ImportedLabs, page?: unknown): Promise<Uint8Array> {
   const { engine } = labs;
@@ -31,9 +36,7 @@ export async function packBackup(labs: ImportedLabs, page?: unknown): Promise<Ui
   const { closedWorld, moment } = await persistence.snapshot();
   if (!closedWorld.lab) return packWorld(closedWorld);
   const backup = { run: runOf(moment), attempt: attemptOf(engine), learner: persistence.learner, page };
-  const world = await labs.embedLab(closedWorld);
-  const file: World & { backup: Backup } = { ...world, backup: { ...backup, seal: sealOf(world, backup) } };
-  return packWorld(file);
+  return packWorld(withBackup(await labs.embedLab(closedWorld), backup));
 }
 
 /** Reads the backup in the text of a valid world file, or says why it has none. */

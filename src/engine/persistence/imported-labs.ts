@@ -93,7 +93,7 @@ export class ImportedLabs {
   /** Embeds an imported lab's files in a world that is being exported. */
   async embedLab(world: World): Promise<World> {
     const { lab } = world;
-    if (!lab?.id.includes('@') || this.engine.labSession.lab?.id !== lab.id) return world;
+    if (!lab?.id.includes('@') || !this.engine.labSession.catalogue.labs.some(({ id }) => id === lab.id)) return world;
     return { ...world, lab: { ...lab, files: await (await this.#registry).catalogue.files(lab.id) } };
   }
 
@@ -106,7 +106,7 @@ export class ImportedLabs {
 }
 
 /** Without storage or quota, a lab lasts only for this visit. Autosave already reports that to the user. */
-async function ignoreStorageError<R>(access: Promise<R>): Promise<R | null> {
+export async function ignoreStorageError<R>(access: Promise<R>): Promise<R | null> {
   try {
     return await access;
   } catch (error) {

@@ -24,6 +24,15 @@ export interface StoredLog {
   readonly length: number;
 }
 
+/** The best result that a learner has had in a lab. It outlasts starting the lab over. */
+export interface KeptResult {
+  readonly lab: string;
+  readonly learner?: number;
+  /** Orders the results of one lab. The grade comes from a replay. */
+  readonly rank: number;
+  readonly text: string;
+}
+
 /** Everything stored between visits. The keys are part of the storage format and must not be renamed. */
 export interface StoredData {
   /** The current world, serialized. Every release reads and writes this key. */
@@ -32,6 +41,7 @@ export interface StoredData {
   /** Undo steps and exam result of the current world. */
   beside: Omit<LabState, 'world'> & { readonly lab: string | null };
   marks: Marks;
+  results: readonly KeptResult[];
   /** The list of imported labs. Each lab's files are under `files/ID`. */
   shelf: readonly LabSummary[];
   [files: `files/${string}`]: LabFiles;

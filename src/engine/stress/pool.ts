@@ -2,17 +2,21 @@ import { casesOf, withCauses } from '../../analysis/causes/cases';
 import type { Explanation } from '../../analysis/stress/finding';
 import type { ScenarioResult } from '../../analysis/stress/run';
 import type { Scenario, ScenarioOptions } from '../../analysis/stress/scenarios';
+import type { SearchResult } from '../../search/finding';
+import { type SearchAnswer, type SearchOptions, type SearchRequest, search } from '../../search/search';
 import type { World } from '../../world/world';
 
 /** A worker is first given the world, and answers with its scenarios. Each further request runs a scenario, or explains one. */
 export type StressRequest =
   | { readonly world: World; readonly options: ScenarioOptions }
   | { readonly scenario: Scenario }
-  | { readonly failed: ScenarioResult };
+  | { readonly failed: ScenarioResult }
+  | { readonly search: SearchRequest };
 export type StressAnswer =
   | { readonly scenarios: readonly Scenario[] }
   | { readonly result: ScenarioResult }
   | { readonly causes: readonly Explanation[][] }
+  | { readonly searched: SearchAnswer }
   | { readonly error: string };
 
 export type StressWorker = (request: StressRequest) => Promise<StressAnswer>;
@@ -69,4 +73,17 @@ export async function runOnWorkers(
     }
   };
   await Promise.all(workers.map(explain));
+}
+
+export function searchOnWorkers(
+  workers: readonly StressWorker[],
+  world: World,
+  options: SearchOptions,
+): Promise<SearchResult> {
+  const searchers = workers.map((ask) => async (request: SearchRequest) => {
+    const answer = await ask({ search: request });
+    if ('error' in answer) throw new Error(answer.error);
+    return 'searched' in answer ? answer.searched : {};
+  });
+  return search(searchers, world, options);
 }

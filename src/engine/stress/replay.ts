@@ -1,6 +1,8 @@
 import { baselineOf } from '../../analysis/stress/baseline';
 import { runScenario } from '../../analysis/stress/run';
 import type { Scenario } from '../../analysis/stress/scenarios';
+import type { Counterexample } from '../../search/finding';
+import { replay } from '../../search/replay';
 import type { Translated } from '../../text/translated';
 import type { World } from '../../world/world';
 import type { EngineContext } from '../context';
@@ -8,7 +10,7 @@ import type { EngineContext } from '../context';
 /** The worlds in which something happens during a scenario. */
 export async function recordScenario(
   world: World,
-  scenario: Scenario,
+  scenario: Scenario | Counterexample,
 ): Promise<{ title: Translated; moments: [World, ...World[]] }> {
   const baseline = await baselineOf(world);
   const moments: [World, ...World[]] = [baseline.world];
@@ -18,12 +20,18 @@ export async function recordScenario(
     if (moment !== moments.at(-1) && (isNews || moment.history !== last.history)) moments.push(moment);
     last = moment;
   };
-  const { title } = await runScenario(baseline, scenario, { onMoment, explain: false });
+  if ('schedule' in scenario) await replay(baseline, scenario.schedule, world.now, onMoment);
+  const { title } =
+    'schedule' in scenario ? scenario : await runScenario(baseline, scenario, { onMoment, explain: false });
   return { title, moments: last === moments.at(-1) ? moments : [...moments, last] };
 }
 
 /** Runs a scenario of the world that was tested once more, and plays it in the topology view. */
-export async function playScenario(engine: EngineContext, world: World, scenario: Scenario): Promise<void> {
+export async function playScenario(
+  engine: EngineContext,
+  world: World,
+  scenario: Scenario | Counterexample,
+): Promise<void> {
   const { title, moments } = await recordScenario(world, scenario);
-  await engine.labSession.play({ trial: scenario.id, title }, moments);
+  await engine.labSession.play({ trial: 'id' in scenario ? scenario.id : 'search', title }, moments);
 }

@@ -3,9 +3,11 @@ import { type Baseline, baselineOf } from '../../analysis/stress/baseline';
 import { runScenario } from '../../analysis/stress/run';
 import { scenariosOf } from '../../analysis/stress/scenarios';
 import { offerPackages } from '../../programs/families';
+import { searchWorker } from '../../search/worker';
 import type { StressAnswer, StressRequest } from './pool';
 
 let baseline: Baseline | undefined;
+const searcher = searchWorker();
 
 /** The worker's side of the pool, in a browser or in Node. */
 export function answerStress(request: StressRequest): Promise<StressAnswer> {
@@ -13,6 +15,7 @@ export function answerStress(request: StressRequest): Promise<StressAnswer> {
 }
 
 async function answer(request: StressRequest): Promise<StressAnswer> {
+  if ('search' in request) return { searched: await searcher(request.search) };
   if ('world' in request) {
     await offerPackages();
     baseline = await baselineOf(request.world);

@@ -59,11 +59,9 @@ export class Terminals {
     this.#open.clear();
   }
 
-  /** Returns the machine's name if this input runs a command (Enter at a prompt), or else null. */
-  startsCommand(terminal: number, data: string): string | null {
-    const entry = this.#open.get(terminal);
-    if (entry?.port.state !== 'prompt') return null;
-    return /[\r\n]/.test(data) ? entry.port.machine : null;
+  /** Whether this input runs a command: Enter at a prompt. */
+  startsCommand(terminal: number, data: string): boolean {
+    return this.portOf(terminal)?.state === 'prompt' && /[\r\n]/.test(data);
   }
 
   input(terminal: number, data: string): void {

@@ -13,7 +13,7 @@ export interface Checkpoint {
   readonly moment?: Moment;
 }
 
-/** The undo stack: the world before each command and each fault, newest last. */
+/** The undo stack: the world before each fault and each command that changed something, newest last. */
 export class Checkpoints {
   #stack: Checkpoint[] = [];
   /** Cache of each checkpoint's file content that the next one doesn't share. */
@@ -47,16 +47,8 @@ export class Checkpoints {
     this.#stack.splice(0, lastToDrop + 1);
   }
 
-  /**
-   * Pops the newest checkpoint that differs from `present`. Those of commands that changed nothing are discarded on the
-   * way, because undoing `ls` would have no visible effect.
-   */
-  undo(present: World): Checkpoint | null {
-    for (;;) {
-      const checkpoint = this.#stack.pop();
-      if (!checkpoint) return null;
-      if (!sameExceptTime(checkpoint.world, present)) return checkpoint;
-    }
+  pop(): Checkpoint | undefined {
+    return this.#stack.pop();
   }
 
   get all(): readonly Checkpoint[] {

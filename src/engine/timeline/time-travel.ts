@@ -1,4 +1,3 @@
-import type { World } from '../../world/world';
 import type { EngineContext } from '../context';
 import { endChallenge } from '../labs/attempt';
 import { migrateStored } from '../persistence/migrate-stored';
@@ -6,15 +5,15 @@ import type { BranchName } from '../views/view';
 import type { TimelineBranch } from './branch';
 import type { Checkpoint } from './checkpoints';
 
-/** Restores the newest checkpoint, and returns what that undid. While the past is displayed, only returns to the present. */
+/** Restores the newest checkpoint, and returns what that undid. While the past or a copy is displayed, only returns to the present. */
 export function undo(engine: EngineContext): Promise<string | null> {
   return engine.act(() => {
     const { timeline, world: present } = engine;
-    if (timeline.shown) {
+    if (timeline.shown || engine.labSession.playback) {
       engine.show(null);
       return null;
     }
-    const checkpoint = engine.persistence.checkpoints.undo(present);
+    const checkpoint = engine.persistence.checkpoints.pop();
     if (!checkpoint || engine.examClock.forbids(checkpoint.world)) return null;
     const { branch, jumped } = timeline.before(checkpoint);
     const left = { branch: timeline.branch, world: present, moment: timeline.log.moment };
@@ -22,17 +21,8 @@ export function undo(engine: EngineContext): Promise<string | null> {
     if (checkpoint.label === 'reset' || checkpoint.label === 'import') endChallenge(engine);
     // Undoing a fork swaps the two branches, so both stay visible.
     timeline.keepOther(jumped ? left : null, checkpoint.world);
-    return stepText(checkpoint, present);
+    return checkpoint.label;
   });
-}
-
-/** The checkpoint before a command is labelled with its machine only, since the shell has not read the line yet. */
-function stepText({ label, world }: Checkpoint, present: World): string {
-  const last = world.history.at(-1)?.id ?? -1;
-  // An old checkpoint's command may have left the history, and a later one must not be taken for it.
-  const isInHistory = last < 0 || present.history.some(({ id }) => id === last);
-  const typed = present.history.find(({ id, kind }) => id > last && kind === 'command.typed');
-  return isInHistory && typed?.machine === label ? `${label}# ${typed.facts.line}` : label;
 }
 
 /** Displays a past moment of either branch without changing the world. A null `time` displays the present. */

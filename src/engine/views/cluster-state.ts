@@ -22,6 +22,8 @@ export function clusterViewOf(world: World, machine: Machine): ClusterView | nul
     votes: quorum.totalVotes,
     expectedVotes: quorum.expectedVotes,
     quorum: quorum.needed,
+    ...(quorum.device && { deviceVotes: quorum.device.alive && quorum.device.votesCast ? quorum.device.votes : 0 }),
+    ...(quorum.waiting && !quorum.quorate && { waitsForAll: true }),
     dc: machine.pacemaker?.controller.dc ?? null,
     pacemaker: machine.pacemaker !== null,
   };

@@ -2,22 +2,34 @@
 import type { Health, Issue } from '../../analysis/health/state';
 import { isLocked } from '../../simulation/locks';
 import type { World } from '../../world/world';
+import type { MechanismView, WaitKind } from './mechanism-view';
 import type { MachineView, PublicView, ServiceView } from './view';
 
 function concealMachine({ fence, ...machine }: MachineView, cables: boolean, reasons: boolean): MachineView {
-  const { resource: _resource, ...withoutResource } = fence ?? {};
+  const { resource: _resource, hasMissed: _hasMissed, ...reported } = fence ?? {};
   return {
     ...machine,
     ...(cables && { nics: machine.nics.map((nic) => ({ ...nic, plugged: true })) }),
     ...(reasons && machine.roles && { serving: machine.roles }),
     ...(reasons && machine.drbd && { drbd: machine.drbd.map((volume) => ({ ...volume, hasDiverged: false })) }),
-    ...(fence && { fence: reasons ? ({ ...withoutResource, reason: null } as typeof fence) : fence }),
+    ...(fence && { fence: reasons ? ({ ...reported, reason: null } as typeof fence) : fence }),
   };
 }
 
 /** That a service is down is what its users report. Why is for the student to find. */
 const withoutReason = (service: ServiceView): ServiceView =>
   service.problem ? { ...service, problem: { ko: '', en: '' } } : service;
+
+/** Timers that betray a fault before the cluster has noticed it, or the setting that is at fault. */
+const HIDDEN_WAITS: readonly WaitKind[] = ['token', 'monitor', 'watchdog', 'qdevice', 'fence-delay', 'self-fence'];
+
+/** Leaves what the cluster reports of itself: not where the token was lost, nor what a fence device really did. */
+const concealMechanism = ({ waits, shots, steps }: MechanismView): MechanismView => ({
+  rings: [],
+  waits: waits.filter(({ kind }) => !HIDDEN_WAITS.includes(kind)),
+  shots: shots.flatMap((shot) => (shot.state === 'abandoned' ? [] : { ...shot, device: null, hit: null })),
+  steps,
+});
 
 const NETWORK_ISSUES: readonly Issue['kind'][] = ['link-down', 'path-down', 'no-qdevice'];
 /** The issues that `pcs status` doesn't show. */
@@ -54,12 +66,19 @@ export function concealed(world: World, view: PublicView): PublicView {
     machines: Object.fromEntries(
       Object.entries(view.machines).map(([name, machine]) => [name, concealMachine(machine, network, causes)]),
     ),
-    ...(network && { faults: [], blocks: [], health: concealHealth(view, causes) }),
+    ...(network && {
+      faults: [],
+      blocks: [],
+      health: concealHealth(view, causes),
+      mechanism: concealMechanism(view.mechanism),
+    }),
     ...(faults && { repairs: [] }),
     ...(causes && {
       clients: [],
       services: view.services.map(withoutReason),
-      sites: view.sites.map((site) => ({ ...site, fencing: null })),
+    }),
+    ...((causes || isLocked(world, 'why')) && {
+      sites: view.sites.map(({ constraints: _constraints, ...site }) => (causes ? { ...site, fencing: null } : site)),
     }),
     ...(isLocked(world, 'why') && { hold: null }),
   };

@@ -3,6 +3,8 @@ import type { FencingAction } from '../../world/fencing';
 import type { HistoryEntry } from '../../world/history';
 import type { Machine } from '../../world/machine';
 import type { World } from '../../world/world';
+import { deviceOf, hasMissed } from './fence-effect';
+import { fencingsOf } from './fencings';
 import type { FenceReason, FenceView } from './machine-details';
 
 /** The scheduler's wordings, as in "Cluster node node1 will be fenced: peer is no longer part of the cluster". */
@@ -51,7 +53,7 @@ function reasonFor(world: World, request: HistoryEntry): Pick<FenceView, 'reason
 }
 
 /** Whether an entry shows that a node is part of a working cluster again. */
-function isRejoin({ kind, machine, facts }: HistoryEntry, node: string, target: string): boolean {
+export function isRejoin({ kind, machine, facts }: HistoryEntry, node: string, target: string): boolean {
   // A node that is still cut off joins only itself.
   if (kind === 'pacemaker.joined') return facts.node !== facts.dc && (facts.node === node || facts.dc === node);
   if (kind === 'quorum.gained') return machine === target;
@@ -80,11 +82,14 @@ export function fencesOf(world: World): Record<string, FenceView> {
     const record = entryOf(world.machines, machine ?? '')?.pacemaker?.fencing.findLast((each) => each.target === node);
     if (state !== 'done' && !record) continue;
     const request = requests.get(node);
+    const by = facts.by ? machineNamed(world, String(facts.by)) : (machine ?? '');
+    const fencing = fencingsOf(history, (name) => machineNamed(world, name)).find(({ end }) => end === history[at]);
     setEntry(fences, target, {
       state: record?.state === 'success' ? 'done' : state,
       action: facts.action as FencingAction,
-      by: facts.by ? machineNamed(world, String(facts.by)) : (machine ?? ''),
+      by,
       time,
+      ...(fencing && hasMissed(world, fencing, deviceOf(world, fencing, by)) && { hasMissed: true }),
       ...(request ? reasonFor(world, request) : { reason: null }),
     });
   }

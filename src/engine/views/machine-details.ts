@@ -19,6 +19,8 @@ export interface FenceView {
   readonly reason: FenceReason | null;
   /** The resource whose failure was the reason. */
   readonly resource?: string;
+  /** The cluster believes that it was switched off, but it kept running. */
+  readonly hasMissed?: true;
 }
 
 /** One DRBD volume on one machine. */

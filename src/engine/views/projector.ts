@@ -14,6 +14,8 @@ import type { disksOf } from './disks';
 import { fencesOf } from './fence-view';
 import type { HealthTrials, TrialHost } from './health-trials';
 import { rolesOf } from './machine-roles';
+import type { mechanismOf } from './mechanism';
+import { type MechanismView, NO_MECHANISM } from './mechanism-view';
 import type { resourcesOf } from './resources';
 import { serviceViews } from './service-views';
 import type { FaultView, MachineState, MachineView, NetworkView, NicView } from './view';
@@ -39,6 +41,9 @@ export class Projector {
   #readResources: typeof resourcesOf | null = null;
   /** Loaded with it. */
   #readClients: typeof clientsOf | null = null;
+  #readMechanism: typeof mechanismOf | null = null;
+  #mechanism = NO_MECHANISM;
+  #mechanismFrom: Pick<World, 'machines' | 'queue'> | null = null;
   #trials: HealthTrials | null = null;
   /** Loaded on demand, when the first shared disk appears. */
   #readDisks: typeof disksOf | null = null;
@@ -81,17 +86,28 @@ export class Projector {
         this.#resources = this.#readResources(world, machines);
       } else if (this.#needsJudge(world))
         void this.#load(async () => {
-          const [resources, { clientsOf }, { HealthTrials }] = await Promise.all([
+          const [resources, { clientsOf }, { HealthTrials }, { mechanismOf }] = await Promise.all([
             import('./resources'),
             import('./client-probe'),
             import('./health-trials'),
+            import('./mechanism'),
           ]);
           this.#readResources = resources.resourcesOf;
           this.#readClients = clientsOf;
+          this.#readMechanism = mechanismOf;
           if (this.#host) this.#trials = new HealthTrials(this.#host, this.#changed);
         });
     }
     return this.#resources;
+  }
+
+  mechanism(world: World): MechanismView {
+    const { machines, queue } = world;
+    if (this.#readMechanism && (machines !== this.#mechanismFrom?.machines || queue !== this.#mechanismFrom.queue)) {
+      this.#mechanismFrom = { machines, queue };
+      this.#mechanism = this.#readMechanism(world, this.machines(world));
+    }
+    return this.#mechanism;
   }
 
   /** `earlier` yields the worlds that led to this one, newest first. */

@@ -22,11 +22,17 @@ export function publicViewOf(engine: EngineContext): PublicView {
   return concealed(engine.world, {
     world: world.name,
     tools: toolSetOf(world),
-    clock: { now: world.now, epoch: world.epoch, ...engine.loop.view },
+    clock: {
+      now: world.now,
+      epoch: world.epoch,
+      ...engine.loop.view,
+      speed: (labSession.playback?.clock ?? engine.loop).speed,
+    },
     machines: projector.machines(world),
     networks: projector.networks(world),
     ...projector.resources(world),
     ...projector.clients(world, earlier),
+    mechanism: projector.mechanism(world),
     disks: projector.disks(world),
     faults: projector.faults(world),
     blocks: projector.blocks(world),

@@ -3,6 +3,7 @@ import type { Trials } from '../../analysis/health/trials';
 import type { World } from '../../world/world';
 import { clientsOf } from './client-probe';
 import { disksOf } from './disks';
+import { mechanismOf } from './mechanism';
 import { Projector } from './projector';
 import { resourcesOf } from './resources';
 import { EMPTY_VIEW, type PublicView } from './view';
@@ -21,6 +22,7 @@ export function sceneViewOf(world: World, earlier: readonly World[] = [], trials
     networks: projector.networks(world),
     ...resourcesOf(world, machines),
     ...clientsOf(world, earlier.toReversed(), (observation) => healthOf(observation, trials)),
+    mechanism: mechanismOf(world, machines),
     disks: disksOf(world),
     faults: world.faults,
     blocks: projector.blocks(world),

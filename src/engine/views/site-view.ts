@@ -15,6 +15,14 @@ export interface RemoteView {
   readonly state: 'member' | 'standby' | 'maintenance' | 'unclean' | 'offline';
 }
 
+/** Ties a resource to a machine, to the resource that it is placed with, or to the one that it comes after. */
+export interface ConstraintView {
+  readonly kind: 'location' | 'colocation' | 'order';
+  readonly resource: string;
+  readonly other: string;
+  readonly score?: number;
+}
+
 /** What one running cluster's configuration says about the cluster as a whole. */
 export interface SiteView {
   /** As in `ClusterView.site`. */
@@ -23,4 +31,6 @@ export interface SiteView {
   readonly fencing: Readonly<Record<string, readonly FencePath[]>> | 'off' | null;
   readonly tickets: readonly { readonly name: string; readonly isGranted: boolean }[];
   readonly remotes: readonly RemoteView[];
+  /** Absent if the lab withholds them. */
+  readonly constraints?: readonly ConstraintView[];
 }

@@ -6,6 +6,7 @@ import { parseRole, Role } from '../../pacemaker/scheduler/model/role';
 import { isRemote, primitivesOf } from '../../pacemaker/scheduler/model/tree';
 import type { FenceDevice } from '../../world/fencing';
 import type { World } from '../../world/world';
+import { constraintsOf } from './constraints';
 import type { FencePath, RemoteView, SiteView } from './site-view';
 
 /** Whether a device can fence a node; undefined if only the device can tell and no fencer has asked it yet. */
@@ -41,7 +42,7 @@ function remoteState({ unclean, unseen, online, maintenance, standby }: Node): R
   return maintenance ? 'maintenance' : standby ? 'standby' : 'member';
 }
 
-/** The fence paths, tickets and remote nodes of a cluster. `machineOf` maps a node name to its machine, if it has one. */
+/** The fence paths, tickets, constraints and remote nodes of a cluster. `machineOf` maps a node name to its machine, if it has one. */
 export function siteViewOf(
   world: World,
   site: string,
@@ -61,6 +62,7 @@ export function siteViewOf(
       name: id,
       isGranted: granted && !standby,
     })),
+    constraints: constraintsOf(cluster, machineOf),
     remotes: nodes
       .filter(({ node }) => isRemote(node))
       .map(({ node, machine }) => ({

@@ -17,6 +17,7 @@ import type { LargeFile } from '../persistence/world-size';
 import type { ExamResult, Hint, LabSummary } from '../ports';
 import type { DiskView } from './disk-view';
 import type { MachineDetails } from './machine-details';
+import { type MechanismView, NO_MECHANISM } from './mechanism-view';
 import type { SiteView } from './site-view';
 
 /** The one state shown for a machine in the topology view, tabs and lists. */
@@ -60,6 +61,10 @@ export interface ClusterView {
   readonly votes: number;
   readonly expectedVotes: number;
   readonly quorum: number;
+  /** How many of `votes` a quorum device gives; absent without a device. */
+  readonly deviceVotes?: number;
+  /** wait_for_all withholds quorum until all nodes have been seen together. */
+  readonly waitsForAll?: true;
   /** Node name of the DC; null while none is elected or Pacemaker isn't running. */
   readonly dc: string | null;
   readonly pacemaker: boolean;
@@ -169,7 +174,7 @@ export interface NetworkView {
 export type FaultView = LinkFault;
 
 /** Simulated milliseconds per wall-clock millisecond; 0 is paused. */
-export type Speed = 0 | 1 | 10 | 60;
+export type Speed = 0 | 0.25 | 1 | 10 | 60;
 
 export interface ClockView {
   readonly now: Millis;
@@ -222,6 +227,12 @@ export interface PlaybackView {
   readonly title?: Translated;
   readonly elapsed: Millis;
   readonly over: boolean;
+  /** Of a recording, in ms of playing time. */
+  readonly track?: { readonly position: number; readonly length: number; readonly events: readonly number[] };
+  /** While a whole exam is played: its trials, in order. */
+  readonly finale?: readonly string[];
+  /** The copy runs on, and has terminals. */
+  readonly isDebugging?: true;
 }
 
 /** The timeline branch that led to the current world, or the most recently abandoned one. */
@@ -244,6 +255,7 @@ export interface PublicView {
   readonly resources: Readonly<Record<string, ResourceView>>;
   readonly hold: ClusterHold;
   readonly sites: readonly SiteView[];
+  readonly mechanism: MechanismView;
   readonly clients: readonly ClientView[];
   readonly services: readonly ServiceView[];
   readonly disks: readonly DiskView[];
@@ -284,6 +296,7 @@ export interface ViewDiff {
   resources?: Record<string, ResourceView | null>;
   hold?: ClusterHold;
   sites?: readonly SiteView[];
+  mechanism?: MechanismView;
   clients?: readonly ClientView[];
   services?: readonly ServiceView[];
   disks?: readonly DiskView[];
@@ -326,6 +339,7 @@ const WHOLE_PARTS = [
   'clock',
   'hold',
   'sites',
+  'mechanism',
   'clients',
   'services',
   'disks',
@@ -396,6 +410,7 @@ export const EMPTY_VIEW: PublicView = {
   resources: {},
   hold: null,
   sites: [],
+  mechanism: NO_MECHANISM,
   clients: [],
   services: [],
   disks: [],

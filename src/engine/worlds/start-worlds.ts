@@ -20,6 +20,8 @@ export interface StartOptions {
 export class StartWorlds {
   /** The tool set that the user has chosen for new starts. */
   tools: ToolSetName = 'course';
+  /** A lab's start world that is being built before anybody has asked for it. */
+  ahead?: { readonly lab: string; readonly seed: number; readonly world: Promise<World> };
   readonly #options: StartOptions;
   readonly #load: (lab: string) => Promise<LabPort>;
   readonly #made = new Map<string, { readonly world: World; readonly start: Start }>();
@@ -43,7 +45,12 @@ export class StartWorlds {
     const key = `${tools} ${lab ?? `/${world}`}`;
     const known = this.#made.get(key);
     if (known && (seed ?? known.start.seed) === known.start.seed) return known;
-    const start = { lab, world, seed: seed ?? this.#options.seed(), ...toolsField(tools) };
+    const start = {
+      lab,
+      world,
+      seed: seed ?? (this.ahead?.lab === lab ? this.ahead.seed : this.#options.seed()),
+      ...toolsField(tools),
+    };
     const made = { world: await this.make(start), start };
     this.#made.set(key, made);
     return made;
@@ -54,6 +61,7 @@ export class StartWorlds {
   }
 
   async #prepare({ lab, world, seed }: Start): Promise<World> {
+    if (this.ahead?.lab === lab && this.ahead.seed === seed) return this.ahead.world;
     const { factory, labs, onProgress } = this.#options;
     const summary = labs.labs.find(({ id }) => id === lab);
     if (!summary) return factory.fresh(world, seed);

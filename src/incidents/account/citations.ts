@@ -2,6 +2,7 @@
 
 import { baseName } from '../../machine/files';
 import type { Source } from '../evidence/source';
+import { isUnnamed } from '../logs/writer';
 import { printable } from '../problems';
 import type { Secrets } from '../secrets';
 import type { Step } from '../step';
@@ -55,7 +56,9 @@ export function cite(sources: readonly Source[], steps: readonly Step[], secrets
 export function referencesOf(evidence: readonly Citation[]): string {
   const references = evidence.slice(0, REFERENCES_MAX).map(({ file, line, node, text, step }) => {
     if (step !== null) return text;
-    return line === null ? baseName(file) : `${node} ${baseName(file).replace('.extract.txt', '')}:${line}`;
+    return line === null
+      ? baseName(file)
+      : `${isUnnamed(node) ? '' : `${node} `}${baseName(file).replace('.extract.txt', '')}:${line}`;
   });
   return [...new Set(references)].join('; ');
 }

@@ -20,11 +20,12 @@ export interface ResourceState {
 export interface ClusterState {
   readonly time: number;
   readonly dc: string | null;
-  readonly isQuorate: boolean;
+  /** Null if the status doesn't say. */
+  readonly isQuorate: boolean | null;
   readonly isInMaintenance: boolean;
   readonly nodes: readonly {
     readonly name: string;
-    readonly condition: 'online' | 'offline' | 'unclean' | 'standby' | 'maintenance';
+    readonly condition: 'online' | 'pending' | 'offline' | 'unclean' | 'standby' | 'maintenance';
   }[];
   readonly resources: readonly ResourceState[];
   /** Why resources don't run. */
@@ -40,7 +41,8 @@ function nodeCondition({
   maintenance,
 }: Node): ClusterState['nodes'][number]['condition'] {
   if (unclean) return 'unclean';
-  if (!online && !pending) return 'offline';
+  if (pending) return 'pending';
+  if (!online) return 'offline';
   return maintenance ? 'maintenance' : standby && standby !== 'pending' ? 'standby' : 'online';
 }
 

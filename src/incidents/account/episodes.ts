@@ -100,7 +100,7 @@ function grouped(events: readonly StoryEvent[], outages: readonly Outage[]): Epi
       ...earlier.filter((event) => event.kind === 'action' && (event.doneAt ?? 0) >= from),
       ...between(events, from - 2_000, until),
     ];
-    const cause = causeOf(earlier, within, from);
+    const cause = causeOf(earlier, within, from, own);
     const endings = own
       .filter(({ to: end }) => end.latest > until && end.latest < NEVER)
       .flatMap(({ resource, to: end }) =>
@@ -143,12 +143,23 @@ function reachOf(event: StoryEvent): number {
   return ['shutdown', 'left', 'joined'].includes(event.change) ? TRIGGER_MS : AT_ONCE_MS;
 }
 
-function causeOf(earlier: readonly StoryEvent[], within: readonly StoryEvent[], from: number): StoryEvent | null {
+function causeOf(
+  earlier: readonly StoryEvent[],
+  within: readonly StoryEvent[],
+  from: number,
+  outages: readonly Outage[],
+): StoryEvent | null {
   const onset = (event: StoryEvent) => (event.kind === 'node' ? (event.silentAt ?? event.time) : event.time);
   const origins = within.filter(isOrigin).sort((a, b) => onset(a) - onset(b));
   // Both sides of a split see it at once, and the side that carried on tells it better.
   const earliest = origins.filter((event) => onset(event) <= onset(origins[0] ?? event) + 2_000);
-  const origin = earliest.find((event) => event.kind !== 'node' || !event.isMinorityView) ?? earliest[0];
+  const credible = earliest.filter((event) => event.kind !== 'node' || !event.isMinorityView);
+  // Of nodes that were lost together, the outage leads back to the one that ran the resource.
+  const host =
+    credible[0]?.kind === 'node'
+      ? credible.find((event) => event.kind === 'node' && outages[0]?.before === event.node)
+      : undefined;
+  const origin = host ?? credible[0] ?? earliest[0];
   const reaction = within.find((event) => event.kind === 'action' || (extentOf(event) && event.kind !== 'node'));
   if (origin && onset(origin) <= Math.min(from + 2_000, (reaction?.time ?? NEVER) + 1_000)) {
     if (origin.kind !== 'node') return origin;
@@ -161,6 +172,13 @@ function causeOf(earlier: readonly StoryEvent[], within: readonly StoryEvent[], 
     );
     return inner ?? origin;
   }
+  // A fencing or a recovery answers a trouble. If the files lack that, no change that happened to precede it is its cause.
+  const isAnswer =
+    reaction?.kind === 'fencing'
+      ? reaction.cause === 'left-cluster' || reaction.cause === 'logged'
+      : reaction?.kind === 'action' && reaction.verb === 'Recover';
+  if (isAnswer && reaction && reaction.time <= from + 2_000 && !within.some(({ kind }) => kind === 'failure'))
+    return null;
   const decidedAt = Math.min(from, reaction?.time ?? NEVER);
   const triggers = [...earlier, ...within].filter(
     (event) => event.time <= decidedAt + 1_000 && decidedAt - event.time <= reachOf(event) && reachOf(event) > 0,

@@ -1,6 +1,7 @@
 /** The state when the files end, and what is still wrong then. */
 
 import { groupBy } from '../../kernel/group';
+import type { LogFacts } from '../logs/facts';
 import { isAttempted, ofKind, type StoryEvent } from '../story/events';
 import type { ClusterState } from './cluster-state';
 import type { Availability } from './outages';
@@ -14,7 +15,7 @@ export interface FinalState {
 type Place = Pick<Availability['places'][number], 'resource' | 'role' | 'node' | 'sources'>;
 
 /** Resources that are on the same nodes share a sentence. */
-function placements(places: readonly Place[]): Statement[] {
+function placements(places: readonly Place[], isCurrent = true): Statement[] {
   const promoted = new Set(
     places.filter(({ role }) => role === 'promoted').map(({ resource, node }) => `${resource} ${node}`),
   );
@@ -29,7 +30,12 @@ function placements(places: readonly Place[]): Statement[] {
     const { role, nodes: where } = same[0] as (typeof rows)[number];
     const names = same.map(({ resource }) => resource);
     return statement(
-      ({ t, list, nodes }) => t[role === 'promoted' ? 'promoted' : 'runs'](list(names), names.length > 1, nodes(where)),
+      ({ t, list, nodes }) =>
+        (isCurrent ? t : t.lastSeen)[role === 'promoted' ? 'promoted' : 'runs'](
+          list(names),
+          names.length > 1,
+          nodes(where),
+        ),
       same.flatMap(({ sources }) => sources),
     );
   });
@@ -37,14 +43,15 @@ function placements(places: readonly Place[]): Statement[] {
 
 /** From a CIB or from crm_mon. */
 export function recordedState(state: ClusterState): FinalState {
-  const { sources, nodes: all, resources, isQuorate, dc } = state;
+  const { sources, nodes: all, resources, dc } = state;
+  const isQuorate = state.isQuorate !== false;
   const say = (words: Parameters<typeof statement>[0]) => statement(words, sources);
   const explained = (asWanted: boolean) =>
     state.explanations
       .filter(({ isDisabled }) => isDisabled === asWanted)
       .map(({ text }) => ({ text, time: null, sources }));
   const online = all
-    .filter(({ condition }) => condition !== 'offline' && condition !== 'unclean')
+    .filter(({ condition }) => condition !== 'offline' && condition !== 'unclean' && condition !== 'pending')
     .map(({ name }) => name);
   const unseen = all.map(({ name }) => name).filter((name) => !online.includes(name));
   const isPartial = !isQuorate && unseen.length > 0;
@@ -84,7 +91,35 @@ export function recordedState(state: ClusterState): FinalState {
 }
 
 /** Where the logs go on beyond the last CIB, or there is none. */
-export function loggedState(events: readonly StoryEvent[], { outages, places, missing }: Availability): FinalState {
+export function loggedState(events: readonly StoryEvent[], availability: Availability, facts: LogFacts): FinalState {
+  const { outages, missing } = availability;
+  // That a resource still runs is known only where its node's log or the DC's would have shown its end.
+  const lastEvent = events.reduce(
+    (last, event) => Math.max(last, event.time, ('doneAt' in event && event.doneAt) || 0),
+    0,
+  );
+  const reachesEnd = (node = '') => facts.isWhole(node) && (facts.coverage.get(node)?.to ?? 0) >= lastEvent - 1_000;
+  const threatened = new Set(
+    events.flatMap((event) => {
+      if (event.kind === 'fencing')
+        return isAttempted(event) && event.doneAt === null && event.cleanAt === null ? event.node : [];
+      return event.kind === 'action' && event.outcome === 'planned' && !event.isBlocked ? event.resources : [];
+    }),
+  );
+  // A move shows that it has left a node, even if the line about its stop is missing.
+  const hasLeft = ({ resource, node }: Place) => {
+    const last = ofKind(events, 'action').findLast(
+      ({ outcome, resources, from, to }) =>
+        outcome === 'done' && resources.includes(resource) && (from === node || to === node),
+    );
+    return last !== undefined && last.to !== null && last.to !== node && !reachesEnd(node);
+  };
+  const places = availability.places.filter((place) => !hasLeft(place));
+  const isCurrent = ({ resource, node }: Place) =>
+    !threatened.has(node) &&
+    (reachesEnd(node) || !gone.some((event) => event.node === node)) &&
+    !threatened.has(resource) &&
+    (reachesEnd(node) || reachesEnd(facts.of('transition').at(-1)?.witness));
   const credible = ofKind(events, 'node').filter(({ isMinorityView }) => !isMinorityView);
   const lastOf = (changes: readonly string[]) => [
     ...new Map(credible.filter(({ change }) => changes.includes(change)).map((event) => [event.node, event])).values(),
@@ -98,13 +133,13 @@ export function loggedState(events: readonly StoryEvent[], { outages, places, mi
   );
   const open = outages.filter(({ isOngoing }) => isOngoing);
   const unknown = missing.filter(({ resource }) => !open.some((each) => each.resource === resource));
-  const unfenced = ofKind(events, 'fencing').filter(
-    (event) =>
-      isAttempted(event) &&
-      event.doneAt === null &&
-      event.cleanAt === null &&
-      gone.some(({ node }) => node === event.node),
-  );
+  const unfenced = [
+    ...new Map(
+      ofKind(events, 'fencing')
+        .filter(isAttempted)
+        .map((event) => [event.node, event]),
+    ).values(),
+  ].filter(({ doneAt, cleanAt, outcome }) => doneAt === null && (cleanAt === null || outcome === 'failed'));
   const quorum = new Map(
     ofKind(events, 'quorum').flatMap((event) => event.members.map((node) => [node, event] as const)),
   );
@@ -137,5 +172,15 @@ export function loggedState(events: readonly StoryEvent[], { outages, places, mi
         .map(({ node, sources }) => statement(({ t, nodes }) => t.node[mode](nodes([node])), sources)),
     ),
   ];
-  return { end: [statement(({ t }) => t.fromLogs), ...placements(places)], wrong };
+  return {
+    end: [
+      statement(({ t }) => t.fromLogs),
+      ...placements(places.filter(isCurrent)),
+      ...placements(
+        places.filter((place) => !isCurrent(place)),
+        false,
+      ),
+    ],
+    wrong,
+  };
 }

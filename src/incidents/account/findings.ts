@@ -8,8 +8,10 @@ import type { StoryEvent } from '../story/events';
 import { gather } from '../story/gather';
 import { storyMessages } from '../story/messages';
 import { type ClusterState, stateOf } from './cluster-state';
+import { durationsOf } from './durations';
 import { episodesOf } from './episodes';
 import { loggedState, recordedState } from './final-state';
+import { otherSigns, unrecognisedLines } from './loose-ends';
 import { availabilityOf, type Outage, serviceTest } from './outages';
 import { type Statement, statement } from './statement';
 import type { Findings } from './summary';
@@ -17,6 +19,7 @@ import { brokenConnections, brokenDevices, openFailures } from './unresolved';
 
 /** crm_mon's times are those of the history, which may be of an operation's beginning. */
 const SAME_MS = 120_000;
+const EXCERPT_LINES_MAX = 300;
 
 export function findingsOf(reading: Reading): Findings & { readonly outages: readonly Outage[] } {
   const { replayed, facts, plans, secrets, corosync, status } = reading;
@@ -29,6 +32,7 @@ export function findingsOf(reading: Reading): Findings & { readonly outages: rea
     recorded,
     secrets,
     tokenMs,
+    zone: reading.merged.zone,
     levelOf: (node, device) => levelOf(replayed, node, device),
   });
   const isTold = (listed: StoryEvent & { node: string }) =>
@@ -59,16 +63,43 @@ export function findingsOf(reading: Reading): Findings & { readonly outages: rea
   const isFromLogs = facts.coverage.size > 0 && (!state || events.some((event) => outdates(event, state)));
   const missing = availability.missing.filter(({ resource }) => exists(resource));
   const final = isFromLogs
-    ? loggedState(events, { ...availability, outages, missing })
+    ? loggedState(events, { ...availability, outages, missing }, facts)
     : state
       ? recordedState(state)
       : { end: [], wrong: [] };
+  // A DC's log shows all that the cluster does, once the transition that it began has ended.
+  const concluded = facts
+    .of('transition-end')
+    .findLast(({ witness, isComplete }) => isComplete && facts.isWhole(witness));
+  const hasAllLogs = facts.isComplete && facts.nodes.every((node) => facts.isWhole(node));
+  // Unlike a CIB, a pasted status has no history of what the cluster did.
+  const pasted = !isFromLogs && state === status?.state ? status?.pasted : undefined;
+  const hasHistory = !isFromLogs && !pasted;
+  const isWatched = (time: number) => hasHistory || (concluded ? concluded.time >= time - 1_000 || hasAllLogs : false);
+  // A node that left may have been the DC, and taken the record of its resources with it.
+  const showsOutages =
+    hasHistory ||
+    hasAllLogs ||
+    !(facts.of('peer').length > 0 || gathered.runs.some(({ task }) => task === 'start' || task === 'stop'));
+  const mask = (text: string) => secrets.mask(text);
   return {
     events,
+    isWatched,
+    status: pasted && { ...pasted, isAlone: gathered.events.length === 0 },
+    showsOutages,
+    isExcerpt: !state && reading.merged.lines.length <= EXCERPT_LINES_MAX,
+    durationsOf: (episode) => durationsOf(episode, gathered.runs, facts),
+    signs: otherSigns(facts, events, mask),
+    unrecognised: unrecognisedLines(facts, events, mask),
     outages,
     episodes: episodesOf(events, outages, isService),
     isService,
-    calm: calmOf(reading, state !== undefined),
+    calm:
+      !showsOutages ||
+      !isWatched(events.at(-1)?.time ?? 0) ||
+      (isFromLogs && facts.of('recorded-failure', 'symptom', 'agent-output').length > 0)
+        ? statement(({ t }) => t.unknownOutage)
+        : calmOf(reading, state !== undefined),
     end: final.end,
     wrong: [
       ...final.wrong,
@@ -95,8 +126,8 @@ function calmOf({ facts, corosync, replayed }: Reading, hasStatus: boolean): Sta
   );
 }
 
-function reviewOf({ replayed: { last, steps, inputs }, secrets }: Reading): Statement[] {
-  if (!last) return [];
+function reviewOf({ replayed: { last, steps, inputs }, secrets, contents }: Reading): Statement[] {
+  if (!last || contents.pasted.gaps.length > 0) return [];
   // The status of a CIB that has none is only assumed.
   const { cib } = last.cluster;
   const given = inputs.at(-1)?.hasStatus

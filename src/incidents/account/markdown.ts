@@ -33,12 +33,16 @@ export function markdownOf(
       }),
       '',
     ]);
-    const notes = head.notices.map(({ text }) => `- ${escaped(text[language])}`);
+    const coverage = head.notices.filter(({ kind }) => kind === 'coverage');
+    const notes = head.notices
+      .filter((each) => !coverage.includes(each))
+      .map(({ text }) => `- ${escaped(text[language])}`);
     return [
       `# ${escaped(t.title(head.cluster ?? ''))}`,
       '',
       escaped([...head.facts, t.timesIn(head.zone)].join(' · ')),
       '',
+      ...coverage.flatMap(({ text }) => [escaped(text[language]), '']),
       ...body,
       ...(notes.length > 0 ? [`## ${t.notes}`, '', ...notes, ''] : []),
       `${t.withheld}\n`,

@@ -7,7 +7,11 @@ const en = {
     down: 'What was down',
     cause: 'First cause, inferred from the order of events, and what followed',
     response: 'What the cluster did',
+    durations: 'Where the time went',
+    signs: 'Other signs of trouble',
+    unrecognised: 'Lines not understood',
     others: 'Also in these files',
+    recorded: 'Recorded failures and fencing',
     'near-misses': 'Near misses',
     end: 'State at the end',
     wrong: 'Still wrong',
@@ -37,6 +41,45 @@ const en = {
   ifSilent: (node: string) => `The longer time holds if ${node} served nothing once it had stopped answering.`,
   fromStop: 'The longer time counts from when it was told to stop.',
   untilMonitor: 'It failed at some time before the monitor noticed.',
+  noticed: {
+    node: (time: string) => `The first sign that its node was gone is at ${time}.`,
+    failure: (time: string) => `Its failure was reported at ${time}.`,
+    other: (time: string) => `The first sign of that is at ${time}.`,
+  },
+  part: {
+    noticing: (node: string, time: string) => `Noticing the loss of ${node} took ${time}.`,
+    fencing: (node: string, time: string) => `Fencing ${node} took ${time}.`,
+    delay: (node: string, time: string) => `The fencing of ${node} had a configured delay of ${time}.`,
+    operation: (task: string, name: string, node: string, time: string) =>
+      `The ${task} of ${name} on ${node} took ${time}.`,
+  },
+  coverage: {
+    spans: (nodes: string, daemons: string) => `The logs cover ${nodes}, with lines from ${daemons}.`,
+    onlyWarnings: 'They have only warnings and errors, so they would not show a recovery.',
+    partial: (nodes: string) => `The lines of ${nodes} are few or filtered, so more may have happened there.`,
+    noScheduler: 'They have no decisions, which only the DC logs.',
+    noCorosync: 'They have nothing from corosync.',
+    fetch: (command: string, nodes: string) =>
+      `For more, run "${command}" on every node${nodes && `, including ${nodes}`}.`,
+  },
+  lastSeen: {
+    runs: (names: string, many: boolean, nodes: string) =>
+      `${names} ${many ? 'were' : 'was'} last seen running on ${nodes}.`,
+    promoted: (names: string, many: boolean, nodes: string) =>
+      `${names} ${many ? 'were' : 'was'} last seen promoted on ${nodes}.`,
+  },
+  earlierFailure: (failure: string, date: string) =>
+    `${failure} The scheduler lists this failure${date ? `, dated ${date}` : ' without a date, so it may be an old one'}.`,
+  agentSaid: (name: string, node: string, text: string) => `The agent of ${name} on ${node} reported: "${text}"`,
+  fenceAgentSaid: (node: string, text: string) => `A fence agent on ${node} reported: "${text}"`,
+  token: (node: string, isLost: boolean) =>
+    `Corosync on ${node} ${isLost ? 'lost the token' : 'had to wait for the token'}. These files show no new membership after that.`,
+  unrecognised: (count: number) =>
+    `${count === 1 ? 'One line looks' : `${count} lines look`} important, but Quorate could not interpret ${count === 1 ? 'it' : 'them'}.`,
+  unknownOutage: 'These files are not enough to tell whether a resource was down.',
+  unknownResponse: 'These files are not enough to tell what the cluster did about it.',
+  unknownEnd: 'These files are not enough to tell whether a problem remains.',
+  earlierLoss: (node: string) => `The cluster had lost contact with ${node}. These files don’t show when or why.`,
   noOutage: 'These files show no resource down.',
   unknownCause: 'These files don’t show what began it.',
   noResponse: 'These files show no fencing and no completed action.',
@@ -53,6 +96,7 @@ const en = {
   fromLogs: 'This is what the logs last show. It may be incomplete.',
   node: {
     unclean: (node: string) => `${node} is unclean: its state is unknown until it is fenced.`,
+    pending: (node: string) => `${node} is pending: it is a member of corosync, but its Pacemaker has not joined.`,
     offline: (node: string) => `${node} is offline.`,
     standby: (node: string) => `${node} is in standby.`,
     maintenance: (node: string) => `${node} is in maintenance mode.`,
@@ -80,7 +124,7 @@ const en = {
     `${failure} These files show neither a later stop nor a fencing, and without one the cluster normally blocks the resource.`,
   forcedAway: (name: string, nodes: string) => `${name} may not run on ${nodes} until its failures are cleared.`,
   linkDown: (link: string, node: string, peer: string) =>
-    `These files don’t show corosync’s link ${link} from ${node} to ${peer} up again.`,
+    `These files don’t show corosync’s link ${link} ${peer ? `from ${node} to ${peer}` : `on ${node}`} up again.`,
   noQuorumDevice: (nodes: string) =>
     `${nodes} could not reach the quorum device, and it isn’t known whether that has ended; "pcs quorum device status" shows it.`,
   nothingWrong: 'Quorate recognised no remaining problem in these files. That doesn’t show that there is none.',
@@ -97,7 +141,11 @@ const ko: typeof en = {
     down: '중단된 것',
     cause: '최초 원인(이벤트 순서로 추정)과 그 뒤의 일',
     response: '클러스터의 대응',
+    durations: '시간이 걸린 곳',
+    signs: '그 밖의 이상 징후',
+    unrecognised: '해석하지 못한 줄',
     others: '그 밖의 일',
+    recorded: '기록된 실패와 펜싱',
     'near-misses': '장애로 이어질 뻔한 일',
     end: '마지막 상태',
     wrong: '남은 문제',
@@ -128,6 +176,41 @@ const ko: typeof en = {
   ifSilent: (node) => `${node} 노드가 응답을 멈춘 때부터 서비스하지 못했다면 긴 쪽이 맞습니다.`,
   fromStop: '긴 쪽은 정지를 시작한 때부터 센 시간입니다.',
   untilMonitor: '실제로 실패한 때는 모니터가 발견하기 전입니다.',
+  noticed: {
+    node: (time) => `노드가 사라졌다는 첫 기록은 ${time}입니다.`,
+    failure: (time) => `실패는 ${time}에 보고되었습니다.`,
+    other: (time) => `첫 기록은 ${time}입니다.`,
+  },
+  part: {
+    noticing: (node, time) => `${node} 노드의 이탈을 감지하는 데 ${time} 걸렸습니다.`,
+    fencing: (node, time) => `${node} 노드를 펜싱하는 데 ${time} 걸렸습니다.`,
+    delay: (node, time) => `${node} 노드의 펜싱에는 설정에 따라 ${time}의 지연이 있었습니다.`,
+    operation: (task, name, node, time) => `${node}에서 ${name} 리소스의 ${task} 작업에 ${time} 걸렸습니다.`,
+  },
+  coverage: {
+    spans: (nodes, daemons) => `로그의 범위는 ${nodes}이고, ${daemons}의 기록이 들어 있습니다.`,
+    onlyWarnings: '경고와 오류만 있어서 복구되었더라도 나타나지 않습니다.',
+    partial: (nodes) => `${nodes}의 로그는 짧거나 걸러져 있어서 다른 일이 더 있었을 수 있습니다.`,
+    noScheduler: 'DC만 기록하는 스케줄러의 결정이 없습니다.',
+    noCorosync: 'corosync의 기록이 없습니다.',
+    fetch: (command, nodes) =>
+      `더 알아보려면 ${nodes && `${nodes} 노드를 포함한 `}모든 노드에서 "${command}" 명령을 실행하십시오.`,
+  },
+  lastSeen: {
+    runs: (names, _, nodes) => `${names} 리소스는 마지막으로 확인된 때에 ${nodes}에서 실행 중이었습니다.`,
+    promoted: (names, _, nodes) => `${names} 리소스는 마지막으로 확인된 때에 ${nodes}에서 승격되어 있었습니다.`,
+  },
+  earlierFailure: (failure, date) =>
+    `${failure} 스케줄러가 나열한 실패 기록이며, ${date ? `시각은 ${date}입니다` : '시각이 없어서 오래된 것일 수 있습니다'}.`,
+  agentSaid: (name, node, text) => `${node}에서 ${name} 리소스의 에이전트가 남긴 메시지: "${text}"`,
+  fenceAgentSaid: (node, text) => `${node}에서 펜스 에이전트가 남긴 메시지: "${text}"`,
+  token: (node, isLost) =>
+    `${node}의 corosync가 토큰을 ${isLost ? '잃었습니다' : '제때 받지 못했습니다'}. 그 뒤에 멤버십이 바뀐 기록은 이 파일에 없습니다.`,
+  unrecognised: (count) => `중요해 보이지만 Quorate가 해석하지 못한 줄이 ${count}개 있습니다.`,
+  unknownOutage: '이 파일만으로는 중단된 리소스가 있었는지 알 수 없습니다.',
+  unknownResponse: '이 파일만으로는 클러스터가 어떻게 대응했는지 알 수 없습니다.',
+  unknownEnd: '이 파일만으로는 문제가 남아 있는지 알 수 없습니다.',
+  earlierLoss: (node) => `클러스터와 ${node} 노드의 연락이 끊긴 상태였습니다. 언제, 왜 끊겼는지는 이 파일에 없습니다.`,
   noOutage: '이 파일에는 중단된 리소스가 없습니다.',
   unknownCause: '무엇이 발단이었는지는 이 파일에 없습니다.',
   noResponse: '이 파일에는 펜싱이나 완료된 동작이 없습니다.',
@@ -144,6 +227,7 @@ const ko: typeof en = {
   fromLogs: '로그에 마지막으로 나타난 상태이므로 빠진 것이 있을 수 있습니다.',
   node: {
     unclean: (node) => `${node} 노드는 펜싱되기 전까지 상태를 알 수 없습니다(unclean).`,
+    pending: (node) => `${node} 노드는 corosync 멤버이지만 Pacemaker가 아직 합류하지 않았습니다(pending).`,
     offline: (node) => `${node} 노드가 오프라인입니다.`,
     standby: (node) => `${node} 노드가 스탠바이 상태입니다.`,
     maintenance: (node) => `${node} 노드가 유지보수 모드입니다.`,
@@ -171,7 +255,7 @@ const ko: typeof en = {
     `${failure} 그 뒤에 정지되거나 펜싱된 기록은 이 파일에 없습니다. 이런 경우 클러스터는 보통 리소스를 차단합니다.`,
   forcedAway: (name, nodes) => `${name} 리소스는 실패 기록을 지우기 전까지 ${nodes}에서 실행될 수 없습니다.`,
   linkDown: (link, node, peer) =>
-    `${node}에서 ${peer} 노드로 가는 corosync ${link}번 링크가 복구된 기록은 이 파일에 없습니다.`,
+    `${node}에서 ${peer && `${peer} 노드로 가는 `}corosync ${link}번 링크가 복구된 기록은 이 파일에 없습니다.`,
   noQuorumDevice: (nodes) =>
     `${nodes} 노드가 쿼럼 장치에 연결하지 못했고, 다시 연결되었는지는 알 수 없습니다. "pcs quorum device status" 명령으로 확인하십시오.`,
   nothingWrong: 'Quorate가 이 파일에서 찾아낸 남은 문제는 없습니다. 문제가 없다는 뜻은 아닙니다.',

@@ -29,15 +29,15 @@ function sentenceOf(same: readonly Outage[], words: Words, clock: (time: number)
   const moment = ({ earliest, latest }: Bounds) =>
     latest - earliest <= EXACT_MS ? clock((earliest + latest) / 2) : t.moment(at(earliest), clock(latest));
   const duration = durationOf(outage, words);
-  if (minMs === 0) return t.possible(subject.mayHave, duration, at(from.earliest), at(to.latest));
+  if (minMs === 0 || (duration === '' && to.latest < NEVER)) {
+    const possible = t.possible(minMs > 0 ? subject.was : subject.mayHave, duration, at(from.earliest), at(to.latest));
+    if (Number.isFinite(from.earliest)) return possible;
+    const noticed = t.noticed[cause === 'node' || cause === 'failure' ? cause : 'other'](clock(outage.time));
+    return `${possible} ${noticed}`;
+  }
   if (to.latest === NEVER)
     return t[outage.isOngoing ? 'ongoing' : 'unfinished'](subject.was, moment(from), clock(to.earliest), duration);
-  const sentence = t.outage(
-    subject.was,
-    duration || t.atLeast(storyMessages[words.language].duration(0)),
-    moment(from),
-    moment(to),
-  );
+  const sentence = t.outage(subject.was, duration, moment(from), moment(to));
   if (from.latest - from.earliest <= EXACT_MS || before === null) return sentence;
   if (cause === 'node' && maxMsOf(outage) < NEVER) return `${sentence} ${t.ifSilent(nodes([before]))}`;
   if (cause === 'operation' || cause === 'failed-stop') return `${sentence} ${t.fromStop}`;

@@ -7,6 +7,7 @@ import { type Bounds, between, byTime, NEVER, type Source } from '../evidence/so
 import type { LogFacts } from '../logs/facts';
 import { ofKind } from '../story/events';
 import type { Gathered } from '../story/gather';
+import type { Absence } from '../story/logged-membership';
 import { type Change, type Reset, type Role, type State, timelineOf, unknownTimeline } from './timeline';
 import { type Watch, watcher } from './watch';
 
@@ -66,20 +67,27 @@ export function availabilityOf(evidence: OutageEvidence): Availability {
   const ofPlace = groupBy(runs, placeKey);
   const actions = facts.of('action');
   const beliefs = groupBy(
-    actions
-      .filter(({ verb, details }) => verb !== 'Start' && !/^Stopped/.test(details))
-      .map((action) => ({
-        resource: action.instance.replace(/:\d+$/, ''),
-        node: nodesIn(action)[0] ?? '',
-        time: action.time,
-        isPromoted: /^(Promoted|Master)\b/.test(action.details),
-      })),
+    [
+      ...actions
+        .filter(({ verb, details }) => verb !== 'Start' && !/^Stopped/.test(details))
+        .map((action) => ({
+          resource: action.instance.replace(/:\d+$/, ''),
+          node: nodesIn(action)[0] ?? '',
+          time: action.time,
+          isPromoted: /^(Promoted|Master)\b/.test(action.details),
+        })),
+      ...facts
+        .of('stranded')
+        .map(({ resource, node, time, task }) => ({ resource, node, time, isPromoted: task === 'demote' })),
+    ],
     placeKey,
   );
   const cloned = new Set(actions.flatMap(({ instance }) => /^(.*):\d+$/.exec(instance)?.[1] ?? []));
+  for (const { resource, source } of facts.of('stranded'))
+    if (source.text.includes(`${resource}:`)) cloned.add(resource);
   const isService = serviceTest(sightings, facts);
   const [absences, resets] = [
-    groupBy(evidence.absences, ({ node }) => node),
+    groupBy([...evidence.absences, ...impliedAbsences(evidence)], ({ node }) => node),
     groupBy(resetsOf(evidence), ({ node }) => node),
   ];
   const stalls = groupBy(facts.of('stall'), ({ witness }) => witness);
@@ -125,7 +133,9 @@ export function availabilityOf(evidence: OutageEvidence): Availability {
     const departure = departureBefore(timelines, departures);
     if (departure) timelines.set(departure.node, [...unknownTimeline(departure), ...departure.after]);
     found.outages.push(
-      ...outagesIn(timelines, evidence.end, watch).map((each) => ({ resource, role, ...each }) as const),
+      ...outagesIn(timelines, evidence.end, (...span) => watch(resource, ...span)).map((each) =>
+        widened({ resource, role, ...each }, evidence),
+      ),
     );
     const ends = [...timelines.values()]
       .filter((changes) => changes.some(({ state, cause }) => state !== 'down' || cause === 'failure'))
@@ -135,6 +145,55 @@ export function availabilityOf(evidence: OutageEvidence): Availability {
   }
   found.outages.sort(byTime);
   return found;
+}
+
+/** A failure leads to the stop of its resource within this time. */
+const REACTION_MS = 3_000;
+
+/** An outage may have begun with a failure or a loss that was filtered out, or that lies before the excerpt. */
+function widened(outage: Outage, { facts, sightings, events, absences }: OutageEvidence): Outage {
+  const { cause, from, before, time } = outage;
+  const isTokenTimed = cause === 'node' && absences.some((each) => each.from === from.earliest);
+  if (cause === 'failure' || isTokenTimed || sightings.times.length > 0) return outage;
+  const isExplained = between(events, time - REACTION_MS, time).some(
+    ({ kind }) => kind === 'configuration' || kind === 'node' || kind === 'failure',
+  );
+  const deciders = between(facts.of('transition'), time - TAKEOVER_MS, time + TAKEOVER_MS).map(
+    ({ witness }) => witness,
+  );
+  const isWatched = [before ?? '', ...(cause === 'node' ? facts.nodes : deciders)].some(
+    (node) =>
+      facts.isWhole(node) &&
+      (isExplained || cause === 'node' || (facts.coverage.get(node)?.from ?? NEVER) < time - REACTION_MS),
+  );
+  if (isWatched) return outage;
+  const earliest = Number.NEGATIVE_INFINITY;
+  return { ...outage, from: { ...from, earliest }, to: outage.minMs > 0 ? outage.to : { ...outage.to, earliest } };
+}
+
+/** An excerpt may show that a node was gone only by what followed. */
+function impliedAbsences({ events, facts, absences, sightings }: OutageEvidence): Absence[] {
+  if (sightings.times.length > 0) return [];
+  const signs = [
+    ...ofKind(events, 'fencing').filter(
+      ({ cause, outcome }) => outcome !== 'no-quorum' && ['left-cluster', 'active-there', 'logged'].includes(cause),
+    ),
+    ...facts.of('stranded').map(({ node, time, source }) => ({ node, time, sources: [source] })),
+  ].sort(byTime);
+  const losses = ofKind(events, 'node').filter(({ change }) => change === 'lost');
+  const implied: Absence[] = [];
+  for (const { node, time, sources } of signs) {
+    const isKnown = (each: Absence) => each.node === node && each.noticed <= time + REACTION_MS && each.to >= time;
+    if (
+      between(losses, time - TAKEOVER_MS, time).some((each) => each.node === node) ||
+      absences.some(isKnown) ||
+      implied.some(isKnown)
+    )
+      continue;
+    const back = facts.of('peer').find((each) => each.time > time && each.node === node && each.isMember);
+    implied.push({ node, from: null, noticed: time, to: back?.time ?? NEVER, sources });
+  }
+  return implied;
 }
 
 /** How long after a node has gone a start may be its consequence. */
@@ -180,7 +239,7 @@ type Span = Omit<Outage, 'resource' | 'role'>;
 function outagesIn(
   timelines: ReadonlyMap<string, readonly Change[]>,
   end: number,
-  watch: (from: number, to: number) => Watch,
+  watch: (from: number, to: number, isOpen: boolean) => Watch,
 ): Span[] {
   const changes = [...timelines].flatMap(([node, own]) => own.map((change) => ({ ...change, node })));
   const states = new Map<string, State>();
@@ -200,7 +259,7 @@ function outagesIn(
       )?.time ?? NEVER,
     );
     if (open && from < time) {
-      const { until, cutOffAt } = watch(from, time);
+      const { until, cutOffAt } = watch(from, time, isEnd);
       // A start ends the time that the decision for it began.
       if (until > from) open.down.push({ earliest: from, latest: isEnd ? until : Math.min(time, cutOffAt) });
       open.isCutOff ||= cutOffAt < NEVER;

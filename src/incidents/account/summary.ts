@@ -2,7 +2,7 @@
 
 import { groupBy } from '../../kernel/group';
 import { inBoth, type Translated } from '../../text/translated';
-import { beginningOf, type StoryEvent } from '../story/events';
+import { beginningOf, ofKind, type StoryEvent } from '../story/events';
 import type { Episode } from './episodes';
 import type { FinalState } from './final-state';
 import { accountMessages } from './messages';
@@ -23,7 +23,17 @@ export interface Findings extends FinalState {
   readonly events: readonly StoryEvent[];
   /** What stands for the outages where there is no episode. */
   readonly calm: Statement;
+  /** The pasted status that gives the final state. If it `isAlone`, all events are its own, and nothing links them. */
+  readonly status?: { readonly down: readonly Statement[]; readonly isPartial: boolean; readonly isAlone: boolean };
   readonly review: readonly Statement[];
+  /** False if a resource may have been down on a node without a log. */
+  readonly showsOutages: boolean;
+  readonly isExcerpt: boolean;
+  readonly signs: readonly Statement[];
+  readonly unrecognised: readonly Statement[];
+  /** Whether the files would show an outage or a response at a time, so that their silence means something. */
+  isWatched(time: number): boolean;
+  durationsOf(episode: Episode): Statement[];
   /** False for a fence device. */
   isService(resource: string): boolean;
 }
@@ -95,7 +105,7 @@ function cut(statements: readonly Statement[]): Statement[] {
 }
 
 export function summaryOf(findings: Findings, { tell, clock }: Voice): Section[] {
-  const { isService, episodes, events, calm, end, wrong, review } = findings;
+  const { isService, episodes, events, calm, end, wrong, review, status } = findings;
   const section = (
     topic: Section['topic'],
     statements: readonly Statement[],
@@ -115,10 +125,15 @@ export function summaryOf(findings: Findings, { tell, clock }: Voice): Section[]
     });
   const orElse = (
     statements: readonly Statement[],
-    key: 'noOutage' | 'unknownCause' | 'noResponse' | 'nothingWrong',
+    key: 'noOutage' | 'unknownCause' | 'noResponse' | 'nothingWrong' | `unknown${'Outage' | 'Response' | 'End'}`,
   ) => (statements.length > 0 ? statements : [statement(({ t }) => t[key])]);
   const full = episodes.slice(0, EPISODES_MAX);
-  const inFull = ({ time, outages, cause, events: own }: Episode, at: number) => {
+  const inFull = (episode: Episode, at: number) => {
+    const { time, outages, cause, events: own } = episode;
+    const isWatched = findings.isWatched(own.at(-1)?.time ?? time);
+    const earlierLosses = ofKind(own, 'fencing')
+      .filter((event) => event.cause === 'left-cluster' && !ofKind(own, 'node').some(({ change }) => change === 'lost'))
+      .map(({ node, sources }) => statement(({ t, nodes }) => t.earlierLoss(nodes([node])), sources));
     const heading =
       episodes.length > 1
         ? inBoth((language) => accountMessages[language].episode(at + 1, episodes.length, clock(time)))
@@ -134,30 +149,32 @@ export function summaryOf(findings: Findings, { tell, clock }: Voice): Section[]
         !isEcho(event) &&
         event.time >= (cause?.time ?? 0) - (cause?.kind === 'corosync' ? 600_000 : 1_000),
     );
+    const movesService = own.some((event) => event.kind === 'action' && event.resources.some(isService));
+    const response = cut(told(responseOf(own, movesService ? isService : () => true)));
     return [
-      ...section('down', orElse(cut(outageStatements(outages, clock)), 'noOutage'), heading),
       ...section(
-        'cause',
-        [...orElse(told(cause ? [cause] : []), 'unknownCause'), ...cut(told(chain.sort(inChainOrder)))],
-        heading,
-      ),
-      ...section(
-        'response',
+        'down',
         orElse(
-          cut(
-            told(
-              responseOf(
-                own,
-                own.some((event) => event.kind === 'action' && event.resources.some(isService))
-                  ? isService
-                  : () => true,
-              ),
-            ),
-          ),
-          'noResponse',
+          cut(outageStatements(outages, clock)),
+          isWatched && findings.showsOutages ? 'noOutage' : 'unknownOutage',
         ),
         heading,
       ),
+      ...section(
+        'cause',
+        [
+          ...orElse(cause ? told([cause]) : earlierLosses.slice(0, 1), 'unknownCause'),
+          ...cut(told(chain.sort(inChainOrder))),
+        ],
+        heading,
+      ),
+      // A fencing that somebody asked for is told as the cause, with its result.
+      ...section(
+        'response',
+        cause?.kind === 'fencing' ? response : orElse(response, isWatched ? 'noResponse' : 'unknownResponse'),
+        heading,
+      ),
+      ...section('durations', findings.durationsOf(episode), heading),
     ];
   };
   const inBrief = ({ time, outages, cause, events: own }: Episode): Statement => {
@@ -175,14 +192,34 @@ export function summaryOf(findings: Findings, { tell, clock }: Voice): Section[]
       time,
     };
   };
+  const isOpenEnded =
+    episodes.length + findings.signs.length + findings.unrecognised.length > 0 &&
+    !findings.isWatched(events.at(-1)?.time ?? 0);
   const covered = new Set(full.flatMap(({ cause, events: own }) => [cause, ...own]));
+  // Somebody chose the lines of a short excerpt, so each of its events matters.
+  const untold =
+    findings.isExcerpt && episodes.length <= EPISODES_MAX
+      ? events.filter((event) => event.kind !== 'corosync' && !covered.has(event))
+      : [];
   const nearMisses = events.filter((event) => event.kind === 'corosync' && !covered.has(event));
+  const happened = status?.isAlone
+    ? [...section('down', orElse(status.down, 'unknownOutage')), ...section('recorded', cut(told(events)))]
+    : [
+        ...(episodes.length > 0 ? full.flatMap(inFull) : section('down', status?.down.length ? status.down : [calm])),
+        ...section('others', cut([...episodes.slice(EPISODES_MAX).map(inBrief), ...told(untold)])),
+      ];
   return [
-    ...(episodes.length > 0 ? full.flatMap(inFull) : section('down', [calm])),
-    ...section('others', cut(episodes.slice(EPISODES_MAX).map(inBrief))),
+    ...happened,
     ...section('near-misses', cut(told(nearMisses))),
+    ...section('signs', cut(findings.signs)),
     ...section('end', cut(end)),
-    ...section('wrong', end.length + wrong.length > 0 ? orElse(wrong, 'nothingWrong') : []),
+    ...section(
+      'wrong',
+      end.length + wrong.length > 0
+        ? orElse(wrong, (status?.isPartial ?? isOpenEnded) ? 'unknownEnd' : 'nothingWrong')
+        : [],
+    ),
+    ...section('unrecognised', findings.unrecognised),
     ...section('review', review),
   ];
 }

@@ -2,7 +2,7 @@
 
 import type { Run } from '../evidence/run';
 import type { Sighting } from '../evidence/sightings';
-import { between, byTime, NEVER, type Source } from '../evidence/source';
+import { between, byTime, indexAt, lastBefore, NEVER, type Source } from '../evidence/source';
 import type { Absence } from '../story/logged-membership';
 
 export type State = 'up' | 'maybe' | 'down';
@@ -208,7 +208,8 @@ export function timelineOf(evidence: PlaceEvidence, role: Role): Change[] {
     if (mark.state !== last.state) {
       const absence = absences.findLast(({ noticed, to }) => noticed <= mark.time && to >= known);
       const fallback = mark.cause === 'failure' ? proven : absence ? (absence.from ?? proven) : known;
-      const since = Math.min(mark.time, Math.max(mark.since ?? fallback, last.time));
+      // A start ends the outage before it, even if nothing shows for how long the resource then ran.
+      const since = Math.min(mark.time, Math.max(mark.since ?? fallback, last.time + Number(last.state === 'up')));
       if (last.state !== 'maybe') changes.push({ ...mark, time: since, state: 'maybe' });
       if (mark.state !== 'maybe') changes.push(mark);
     } else if (mark.cause === 'failure' && mark.state !== 'up') {
@@ -218,16 +219,21 @@ export function timelineOf(evidence: PlaceEvidence, role: Role): Change[] {
     known = mark.time;
     if (mark.cause !== 'sighting') proven = mark.time;
   }
-  return absences.reduce((result, absence) => doubted(result, absence, own), changes);
+  for (const absence of absences) addDoubt(changes, absence, own);
+  return changes;
 }
 
 /** While a node is lost, what it ran may or may not have served. What it starts meanwhile, on its side of a split, is up. */
-function doubted(changes: readonly Change[], { from, noticed, to, sources }: Absence, own: readonly Mark[]): Change[] {
-  const proven = own.findLast(({ time, cause }) => time < noticed && cause !== 'sighting')?.time ?? PAST;
+function addDoubt(changes: Change[], { from, noticed, to, sources }: Absence, own: readonly Mark[]): void {
+  const proven = lastBefore(own, noticed, ({ cause }) => cause !== 'sighting')?.time ?? PAST;
   // The doubt begins just after the last operation, so that a start still ends the outage before it.
   const start = from ?? proven + 1;
-  return changes.flatMap((change, at): Change[] => {
-    const end = changes[at + 1]?.time ?? NEVER;
+  // What has to be started after the node's return did not survive its absence.
+  const hasSurvived = own[indexAt(own, to)]?.before !== 'down';
+  const first = Math.max(0, indexAt(changes, start) - 1);
+  const touched = changes.slice(first, indexAt(changes, to));
+  const doubted = touched.flatMap((change, at): Change[] => {
+    const end = changes[first + at + 1]?.time ?? NEVER;
     const isStartedSince = change.cause === 'operation' && change.time > noticed;
     if (change.state !== 'up' || end <= start || change.time >= to || isStartedSince) return [change];
     const doubt: Change = {
@@ -237,6 +243,11 @@ function doubted(changes: readonly Change[], { from, noticed, to, sources }: Abs
       cause: 'node',
       sources,
     };
-    return [...(change.time < start ? [change] : []), doubt, ...(to < end ? [{ ...change, time: to }] : [])];
+    return [
+      ...(change.time < start ? [change] : []),
+      doubt,
+      ...(to < end && hasSurvived ? [{ ...change, time: to }] : []),
+    ];
   });
+  changes.splice(first, touched.length, ...doubted);
 }

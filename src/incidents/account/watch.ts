@@ -1,13 +1,16 @@
 /** For how long the files would show that a resource had started, on whichever node. */
 
+import { groupBy } from '../../kernel/group';
 import type { Plan } from '../evidence/plans';
-import type { Sightings } from '../evidence/sightings';
+import type { Run } from '../evidence/run';
+import { placeKey, type Sightings } from '../evidence/sightings';
 import { between, byTime, NEVER } from '../evidence/source';
-import type { LogFacts } from '../logs/facts';
+import type { Fact, LogFacts } from '../logs/facts';
 import { ofKind, type StoryEvent } from '../story/events';
 
 interface WatchEvidence {
   readonly events: readonly StoryEvent[];
+  readonly runs: readonly Run[];
   readonly facts: LogFacts;
   readonly plans: readonly Plan[];
   readonly sightings: Sightings;
@@ -16,35 +19,110 @@ interface WatchEvidence {
 export interface Watch {
   /** Up to when the files show all starts. They do with every node's log, and as long as the DC's decisions come. */
   readonly until: number;
-  /** From when the DC was cut off from nodes without a log, which may have taken over. Infinite if it was not. */
+  /** From when it may have started unseen, as on the other side of a split. Infinite if it cannot have. */
   readonly cutOffAt: number;
 }
 
 /** How long before a span the DC's last decision may lie. */
 const DECISION_MS = 600_000;
 
-/** Returns what the files show of a span of time. */
-export function watcher({ events, facts, plans, sightings }: WatchEvidence): (from: number, to: number) => Watch {
-  if (facts.isComplete) return (_, to) => ({ until: to, cutOffAt: NEVER });
-  const looks = [...plans, ...sightings.times].sort(byTime);
+/** The nodes log one event within this time. */
+const SAME_MS = 3_000;
+
+const isStart = ({ task }: { readonly task: string }) => /^(start|promote|migrate_from)$/.test(task);
+
+/** Returns what the files show of a resource in a span of time. `isOpen` says that no start ends the span. */
+export function watcher({
+  events,
+  runs,
+  facts,
+  plans,
+  sightings,
+}: WatchEvidence): (resource: string, from: number, to: number, isOpen: boolean) => Watch {
+  const started = new Set(
+    facts
+      .of('result')
+      .filter((fact) => isStart(fact) && fact.result === 'ok')
+      .map(placeKey),
+  );
+  // A filter that lets one start of a resource pass lets the others pass too.
+  const showsStarts = (resource: string, node: string) =>
+    facts.isWhole(node) || started.has(placeKey({ resource, node }));
+  const covers = (resource: string, node: string, from: number, to: number) => {
+    const coverage = facts.coverage.get(node);
+    return (
+      coverage !== undefined && showsStarts(resource, node) && coverage.from <= from + SAME_MS && coverage.to >= to
+    );
+  };
+  const results = groupBy(runs.filter(isStart), placeKey);
+  const begins = groupBy(facts.of('begin').filter(isStart), ({ resource }) => resource);
+  const looks: (Plan | { readonly time: number })[] = [...sightings.times, ...plans].sort(byTime);
   const changes = events.filter(({ kind }) => kind === 'node' || kind === 'quorum' || kind === 'fencing');
-  return (from, to) => {
-    const last = between(looks, from - DECISION_MS, to).at(-1);
+  const lastActivity = Math.max(runs.at(-1)?.time ?? 0, plans.at(-1)?.time ?? 0) - SAME_MS;
+  const awaited = ofKind(events, 'action').filter(
+    ({ outcome, isBlocked, to }) => outcome === 'planned' && !isBlocked && to !== null,
+  );
+  const { isComplete } = facts;
+  return (resource, from, to, isOpen) => {
+    const seenFrom = (time: number) => (node: string) =>
+      covers(resource, node, time, isOpen ? lastActivity : time - SAME_MS);
+    // A start whose result is missing may have succeeded.
+    const unansweredAt =
+      between(begins.get(resource) ?? [], from - SAME_MS, to).find(
+        (begin) =>
+          !covers(resource, begin.node, begin.time, to) &&
+          between(results.get(placeKey(begin)) ?? [], begin.time - 1_000, to + DECISION_MS).length === 0,
+      )?.time ?? NEVER;
+    // The log of a node that was to start it may end just before it did.
+    const isAwaited =
+      isOpen &&
+      awaited.some((action) => action.resources.includes(resource) && !covers(resource, action.to ?? '', from, to));
+    if (isComplete && !isAwaited && facts.nodes.every(seenFrom(from)))
+      return { until: Math.min(to, unansweredAt), cutOffAt: unansweredAt };
+    const last = between(looks, from - DECISION_MS, to).findLast(
+      (look) => !('dc' in look) || look.step !== null || showsStarts(resource, look.dc ?? ''),
+    );
     if (!last) return { until: from, cutOffAt: NEVER };
-    const dc = 'dc' in last ? (last as Plan).dc : null;
-    const logged = dc !== null && facts.hasController(dc) ? (facts.coverage.get(dc)?.to ?? 0) : 0;
+    const dc = 'dc' in last ? last.dc : null;
+    const logged = dc !== null && showsStarts(resource, dc) ? endOfTerm(dc, last.time, to, facts) : 0;
+    const isTermOver = dc !== null && logged > 0 && logged < Math.min(to, facts.coverage.get(dc)?.to ?? 0);
+    const reach = Math.max(last.time + 999, logged);
+    const endsEarly = isOpen
+      ? isTermOver || reach < lastActivity
+      : sightings.times.length === 0 && reach < to - SAME_MS;
     const deciderAt = (time: number) =>
       (between(plans, from - DECISION_MS, time).at(-1) ?? between(plans, time, to)[0])?.dc ?? '';
-    const cutOffAt =
+    const splitAt =
       [from, ...between(changes, from, to).map(({ time }) => time)].find((time) =>
-        isCutOff(deciderAt(time), time, changes, facts),
+        isCutOff(deciderAt(time), time, changes, facts, seenFrom(time)),
       ) ?? NEVER;
-    return { until: Math.min(to, cutOffAt, Math.max(last.time + 999, logged)), cutOffAt };
+    const cutOffAt = Math.min(splitAt, unansweredAt, endsEarly ? reach : NEVER);
+    return { until: Math.min(to, cutOffAt, reach), cutOffAt };
   };
 }
 
+/** Up to when a DC's log tells of the whole cluster. It goes on after a shutdown or a restart, when another node decides. */
+function endOfTerm(dc: string, decidedAt: number, to: number, facts: LogFacts): number {
+  const isOwn = ({ witness }: Fact) => witness === dc;
+  const startedAt = between(facts.of('start'), decidedAt - DECISION_MS, decidedAt).findLast(isOwn)?.time;
+  const isLeaving = between(facts.of('shutdown'), startedAt ?? decidedAt - DECISION_MS, to).some(
+    ({ node }) => node === dc,
+  );
+  const ends = (['start', 'boot', 'daemon', 'stall'] as const).flatMap(
+    (kind) => between<Fact>(facts.of(kind), decidedAt + 1, to).find(isOwn)?.time ?? [],
+  );
+  if (!isLeaving && ends.length === 0) return facts.coverage.get(dc)?.to ?? 0;
+  return between(facts.of('begin'), decidedAt, Math.min(to, ...ends)).findLast(isOwn)?.time ?? decidedAt;
+}
+
 /** Whether nodes without a log may be running a partition of their own. One that was shut down or fenced is not. */
-function isCutOff(dc: string, time: number, changes: readonly StoryEvent[], facts: LogFacts): boolean {
+function isCutOff(
+  dc: string,
+  time: number,
+  changes: readonly StoryEvent[],
+  facts: LogFacts,
+  isSeen: (node: string) => boolean,
+): boolean {
   const states = new Map<string, 'lost' | 'down'>();
   const past = between(changes, Number.NEGATIVE_INFINITY, time);
   for (const event of past) {
@@ -58,7 +136,7 @@ function isCutOff(dc: string, time: number, changes: readonly StoryEvent[], fact
       else if ((change === 'lost' || change === 'left') && node !== dc && !states.has(node)) states.set(node, 'lost');
     }
   }
-  const unseen = facts.nodes.filter((node) => node !== dc && !facts.hasController(node) && states.get(node) !== 'down');
+  const unseen = facts.nodes.filter((node) => node !== dc && !isSeen(node) && states.get(node) !== 'down');
   const quorum = ofKind(past, 'quorum').findLast(({ members }) => members.includes(dc));
   if (quorum && !quorum.isQuorate && !quorum.isStartUp) return unseen.length > 0 || facts.nodes.length === 1;
   // Both halves may keep quorum, as with two_node.

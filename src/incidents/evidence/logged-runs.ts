@@ -2,6 +2,7 @@
 
 import { groupBy } from '../../kernel/group';
 import type { Fact, LogFacts } from '../logs/facts';
+import { readDate } from '../logs/stamp';
 import type { Operation } from '../logs/wordings';
 import { nodesIn } from './plans';
 import type { Run } from './run';
@@ -24,8 +25,20 @@ function isFailure(task: string, result: string): boolean {
 function runOf(fact: Operation & Pick<Fact, 'time' | 'source'>, result: string, ended: Bounds): Run {
   const { resource, node, task, intervalMs, source } = fact;
   return {
-    ...{ resource, node, task, intervalMs, result, ended, time: Math.max(fact.time, ended.latest - source.blur) },
-    ...{ began: null, expected: null, reason: '', timeoutMs: null, tookMs: null, step: null, plannedAt: null },
+    resource,
+    node,
+    task,
+    intervalMs,
+    result,
+    ended,
+    time: Math.max(fact.time, ended.latest - source.blur),
+    began: null,
+    expected: null,
+    reason: '',
+    timeoutMs: null,
+    tookMs: null,
+    step: null,
+    plannedAt: null,
     isFailure: isFailure(task, result),
     isRepeat: false,
     isRecordedOnly: false,
@@ -43,10 +56,25 @@ export function loggedRuns(facts: LogFacts): Run[] {
       timeoutMs: fact.timeoutMs,
     }));
   addVerdicts(runs, facts);
+  addEchoes(runs, facts);
   addImplied(runs, facts);
   addHistory(runs, facts);
-  addBeginnings(runs.sort(byTime), facts);
-  return runs;
+  const repeats = addBeginnings(runs.sort(byTime), facts);
+  return runs.filter((run) => !repeats.has(run));
+}
+
+function addEchoes(runs: Run[], facts: LogFacts): void {
+  const failed = groupBy(runs.filter((run) => run.isFailure).sort(byTime), placeKey);
+  const echoed = new Map<string, number>();
+  for (const fact of facts.of('failure-echo').filter(({ task }) => TASKS.test(task))) {
+    const { time, result, timeoutMs, source } = fact;
+    const key = placeKey(fact);
+    const [same] = between(failed.get(key) ?? [], time - SAME_MS, time + SAME_MS);
+    if (same?.result.startsWith('Timed Out')) same.timeoutMs ??= timeoutMs;
+    if (!same && time - (echoed.get(key) ?? 0) > SAME_MS && isFailure(fact.task, result))
+      runs.push({ ...runOf(fact, result, boundsOf(source)), timeoutMs });
+    echoed.set(key, time);
+  }
 }
 
 /** The DC confirms a reload as a start, so what was begun last tells them apart. */
@@ -102,6 +130,7 @@ function addImplied(runs: Run[], facts: LogFacts): void {
     const pending = open.get(fact.witness) ?? new Set();
     open.set(fact.witness, pending);
     if (fact.kind === 'begin') {
+      if (!facts.isWhole(fact.witness)) disturbed.add(fact.witness);
       const before = [...pending].filter(
         ({ resource, node, task }) => resource === fact.resource && node === fact.node && task !== 'stop',
       );
@@ -137,7 +166,10 @@ function addHistory(runs: Run[], facts: LogFacts): void {
   }
 }
 
-function addBeginnings(runs: readonly Run[], facts: LogFacts): void {
+/** Returns the starts that only repeat another: a new DC asks again for one that is under way, and both end together. */
+function addBeginnings(runs: readonly Run[], facts: LogFacts): Set<Run> {
+  const repeats = new Set<Run>();
+  const firstAsked = new Map<Run, number>();
   const begins = groupBy(facts.of('begin'), keyOf);
   const counts = groupBy(facts.of('fail-count'), keyOf);
   const before = new Map<string, Run>();
@@ -154,6 +186,12 @@ function addBeginnings(runs: readonly Run[], facts: LogFacts): void {
     const begin = since.find(({ time }) => time > (since.at(-1)?.time ?? 0) - SAME_MS);
     if (run.task !== 'monitor') {
       run.began = begin?.time ?? null;
+      const earlier = since.findLast(({ time }) => time < (run.began ?? 0));
+      if (earlier && run.task === 'start' && !run.isFailure) firstAsked.set(run, earlier.time);
+      if (previous && firstAsked.has(previous) && !begin && !run.isFailure && run.time - previous.time < SAME_MS) {
+        previous.began = firstAsked.get(previous) ?? null;
+        repeats.add(run);
+      }
       continue;
     }
     run.intervalMs ??= between(counts.get(key) ?? [], run.time - SAME_MS, run.time + SAME_MS)[0]?.intervalMs ?? null;
@@ -165,6 +203,7 @@ function addBeginnings(runs: readonly Run[], facts: LogFacts): void {
         : run.time - begin.time < (run.timeoutMs ?? 0) + (run.intervalMs ?? 0));
     run.isRepeat = !wasJustBegun;
   }
+  return repeats;
 }
 
 /** Since 2.0 the line has the failure's time of day. Its zone may not be the line's, so only what is left of a quarter hour counts. */
@@ -175,7 +214,7 @@ function isDatedEarlier({ time, source }: Fact): boolean {
 }
 
 /** The failures that only the scheduler's lines tell of, as when the log of a DC is cut down to its warnings. */
-export function failuresMet(runs: readonly Run[], facts: LogFacts): Run[] {
+export function failuresMet(runs: readonly Run[], facts: LogFacts, zone: number): Run[] {
   const failed = new Set(runs.filter((run) => run.isFailure).map(placeKey));
   const recoveries = facts.of('action').filter(({ verb }) => verb === 'Recover');
   return facts.of('recorded-failure').flatMap((fact) => {
@@ -183,8 +222,17 @@ export function failuresMet(runs: readonly Run[], facts: LogFacts): Run[] {
     const isRecovered = between(recoveries, fact.time, fact.time + SAME_MS).some(
       (action) => action.instance.replace(/:\d+$/, '') === fact.resource && nodesIn(action)[0] === fact.node,
     );
-    if (!isRecovered || failed.has(placeKey(fact)) || isDatedEarlier(fact)) return [];
+    const isFencedFor = between(facts.of('unclean'), fact.time, fact.time + SAME_MS).some(
+      ({ node, reason }) =>
+        node === fact.node && reason.replace(/:\d+ /, ' ').startsWith(`${fact.resource} failed there`),
+    );
+    const age = fact.time + zone - (readDate(fact.date) ?? 0);
+    const isNew = Math.abs(age) < SAME_MS || ((isRecovered || isFencedFor) && !isDatedEarlier(fact));
+    if (!isNew || failed.has(placeKey(fact))) return [];
     failed.add(placeKey(fact));
-    return { ...runOf(fact, fact.result, boundsOf(fact.source)), isFailure: true };
+    const run = runOf(fact, fact.result, boundsOf(fact.source));
+    // The date has whole seconds.
+    const time = age > 1_000 && age < SAME_MS ? fact.time - age + 999 : run.time;
+    return { ...run, time, reason: fact.reason, isFailure: true };
   });
 }

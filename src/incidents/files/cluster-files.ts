@@ -16,17 +16,22 @@ export interface ClusterFiles {
 /** `unused` are all the other files, without their contents. Throws IncidentError. */
 export async function readClusterFiles(
   given: readonly GivenFile[],
-): Promise<ClusterFiles & { unused: Pick<GivenFile, 'path' | 'isFromArchive'>[] }> {
+): Promise<ClusterFiles & Pick<Contents, 'pasted'> & { unused: Pick<GivenFile, 'path' | 'isFromArchive'>[] }> {
   const { files, errors } = await unpack(given);
   const contents = contentsOf(files);
   const found = clusterFilesOf(contents);
-  if (!found) throw errors[0] ?? contents.errors[0] ?? new IncidentError('only-logs', given[0]?.path);
+  if (!found)
+    throw (
+      errors[0] ??
+      contents.errors[0] ??
+      new IncidentError(contents.pasted.statuses.length > 0 ? 'status-text' : 'only-logs', given[0]?.path)
+    );
   // An archive is represented by its members, if it has any that are read.
   const hasMembers = files.some(({ isFromArchive }) => isFromArchive);
   const unused = [...(hasMembers ? files : given), ...errors.map(({ file }) => ({ path: file, isFromArchive: false }))]
     .filter(({ path }) => path !== found.cib.path && path !== found.corosyncConf?.path)
     .map(({ path, isFromArchive }) => ({ path, isFromArchive }));
-  return { ...found, unused };
+  return { ...found, pasted: contents.pasted, unused };
 }
 
 /** Null if there is no CIB. */

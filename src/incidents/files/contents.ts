@@ -1,9 +1,12 @@
 /** Sorts unpacked files by what they contain. */
 
 import { baseName } from '../../machine/files';
-import { decodeText, EncodingError } from '../../text/decode';
-import { CIB_BYTES_MAX } from '../limits';
+import { CIB_BYTES_MAX, MEGABYTE } from '../limits';
+import { type LogFile, textIn } from '../logs/log-file';
 import { readStamp } from '../logs/stamp';
+import { type Pasted, readPasted } from '../pasted';
+import { type Line, placesOf } from '../pasted/lines';
+import { type Output, splitOutputs } from '../pasted/split';
 import { IncidentError } from '../problems';
 import type { GivenFile } from './unpack';
 
@@ -13,7 +16,7 @@ export interface TextFile extends Omit<GivenFile, 'bytes'> {
 
 export interface Contents {
   readonly cibs: TextFile[];
-  readonly logs: TextFile[];
+  readonly logs: LogFile[];
   readonly corosyncConfs: TextFile[];
   /** The XML of crm_mon. */
   readonly statuses: TextFile[];
@@ -22,27 +25,67 @@ export interface Contents {
   /** Those of the files in archives and folders that hold nothing. */
   readonly empty: string[];
   readonly errors: IncidentError[];
+  /** The text of status and configuration commands. Its CIB is among `cibs`. */
+  readonly pasted: Pasted;
 }
 
 const CIB_START = /(?<=^[ \t]*|>)<cib[\s>]/m;
 const CONFIGURATION_START = /^[ \t]*<configuration>\s*<crm_config/m;
 const STATUS_XML = /<(?:crm_mon|pacemaker-result)\s[^>]*>\s*<summary>/;
 const COROSYNC_CONF = /^[ \t]*(?:totem|nodelist)\s*\{/m;
-const STATUS_TEXT = /^[ \t*]*(?:Current DC: |Cluster Summary:|Full [Ll]ist of [Rr]esources:|Online: \[)/m;
-const CONFIG_TEXT =
-  /^(?:Corosync Nodes:|Pacemaker Nodes:| *Resource: \S+ \(class=|primitive \S+ \S|property cib-boot)/m;
 /** journalctl prints `-- No entries --`. */
 const BLANK_ROW = /^(?:-- .* --)?$|^\s*$/;
 const HEAD_BYTES = 65_536;
 const PASTED_MAX = 100;
+/** A larger file is not searched for the output of commands. */
+const PASTED_BYTES_MAX = 4 * MEGABYTE;
 /** A prompt or a date above pasted output may look like a line of a log. */
 const STAMPS_MIN = 3;
 /** What crm_report, crmsh and sos write beside the files that are read. It repeats them, or is not about the cluster. */
 const COMPANIONS =
   /^(?:(?:events|analysis|cib|crm_mon|crm_verify|members|sysinfo|sysstats|description|permissions|backtraces|time|dlm_dump|drbd_info|ocfs2|sbd|ccm_tool|corosync-blackbox-live)\.txt|corosync\.(?:dump|quorum)|report\.(?:summary|out)|\.env|collector|RUNNING|STOPPED|DC)$/;
 
-export function contentsOf(files: readonly GivenFile[]): Contents {
-  const contents: Contents = {
+export function contentsOf(given: readonly GivenFile[]): Contents {
+  const parts = given.map(partsOf);
+  const contents = sorted(parts.flatMap(({ files }) => files));
+  const pasted = readPasted(
+    parts.flatMap(({ outputs }) => outputs),
+    parts.flatMap(({ prose }) => prose),
+    contents.cibs.length > 0,
+  );
+  if (pasted.cib) contents.cibs.push({ ...pasted.cib, isFromArchive: false });
+  else if (contents.cibs.length + pasted.statuses.length === 0 && pasted.unread[0])
+    contents.errors.push(new IncidentError('unreadable-text', pasted.unread[0].file, placesOf(pasted.unread)));
+  return { ...contents, pasted };
+}
+
+/** Takes the output of commands out of a file. What remains, such as a log, keeps the numbers of its lines. */
+function partsOf(file: GivenFile): { files: GivenFile[]; outputs: Output[]; prose: Line[] } {
+  const whole = { files: [file], outputs: [], prose: [] };
+  const { path, bytes, time, isFromArchive } = file;
+  if (bytes.length > PASTED_BYTES_MAX || (isFromArchive && COMPANIONS.test(baseName(path)))) return whole;
+  const text = textIn(bytes);
+  if (isFromArchive && (text.startsWith('<') || countStamps(text) >= STAMPS_MIN)) return whole;
+  const { outputs, others } = splitOutputs(path, text, time);
+  if (outputs.every(({ kind }) => kind === 'corosync')) return whole;
+  const only = (lines: readonly Line[]) => {
+    const numbers = new Set(lines.map(({ number }) => number));
+    const rows = text.split('\n').map((row, at) => (numbers.has(at + 1) ? row : ''));
+    return { ...file, bytes: new TextEncoder().encode(rows.join('\n')) };
+  };
+  const conf = outputs.findLast(({ kind }) => kind === 'corosync');
+  const rest = only(others);
+  const { unknown, empty } = sorted([rest]);
+  const isProse = unknown.length + empty.length > 0;
+  return {
+    files: [...(conf ? [only(conf.lines)] : []), ...(isProse ? [] : [rest])],
+    outputs,
+    prose: isProse ? others : [],
+  };
+}
+
+function sorted(files: readonly GivenFile[]): Omit<Contents, 'pasted'> {
+  const contents: Omit<Contents, 'pasted'> = {
     cibs: [],
     logs: [],
     corosyncConfs: [],
@@ -66,10 +109,8 @@ export function contentsOf(files: readonly GivenFile[]): Contents {
     else if (file.isFromArchive && COMPANIONS.test(name)) continue;
     else if (file.isFromArchive && bytes.length <= HEAD_BYTES && head.split('\n').every((row) => BLANK_ROW.test(row)))
       contents.empty.push(file.path);
-    else if (countStamps(head) >= STAMPS_MIN) contents.logs.push({ ...file, text: textIn(bytes) });
+    else if (countStamps(head) >= STAMPS_MIN) contents.logs.push({ ...file, bytes });
     else if (COROSYNC_CONF.test(head)) contents.corosyncConfs.push({ ...file, text: textIn(bytes) });
-    else if (STATUS_TEXT.test(head)) refuse('status-text');
-    else if (CONFIG_TEXT.test(head)) refuse('config-text');
     else if (countStamps(head) > 0) contents.logs.push({ ...file, text: textIn(bytes) });
     else if (/^pe-(input|warn|error)-\d+(\.bz2)?$/.test(name)) refuse('damaged');
     else contents.unknown.push(file.path);
@@ -98,14 +139,4 @@ function cibsIn(text: string): string[] {
   return [
     `${blanked(start)}<cib admin_epoch="0" epoch="0" num_updates="0">${upTo('</configuration>', start)}<status/></cib>`,
   ];
-}
-
-/** A log may hold any bytes, such as the half-written line of a node that lost its power. */
-function textIn(bytes: Uint8Array): string {
-  try {
-    return decodeText(bytes);
-  } catch (error) {
-    if (!(error instanceof EncodingError)) throw error;
-    return new TextDecoder().decode(bytes).replace(/\r\n?/g, '\n');
-  }
 }

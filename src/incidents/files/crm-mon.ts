@@ -6,26 +6,24 @@ import type { Element } from '../../world/xml';
 import { parseXml, XmlError } from '../../xml/parse';
 import { childNamed, descendant, walk } from '../../xml/walk';
 import type { ClusterState, ResourceState } from '../account/cluster-state';
+import type { Statement } from '../account/statement';
 import type { LogLine } from '../logs/parse';
-import { readStamp } from '../logs/stamp';
 import { IncidentError } from '../problems';
-import { resultName } from '../result-names';
 import type { Secrets } from '../secrets';
 import type { FailureEvent, FencingEvent } from '../story/events';
-import type { TextFile } from './contents';
+import { failureEvent, fencingEvent, timeIn } from './status-events';
 
 export interface MonitorStatus {
   readonly state: ClusterState;
   readonly version: string | null;
   /** From its failed actions and its fencing history. */
   readonly events: (FailureEvent | FencingEvent)[];
-}
-
-/** `Fri Dec 25 11:40:18 2026` is of the clock that `zone` tells; `2026-12-25 11:40:18 +09:00` has its own. */
-function timeIn(text: string | undefined, zone: number): number | null {
-  const [, day, year] = /^\w{3} (.*) (\d{4})$/.exec(text ?? '') ?? [];
-  const stamp = readStamp(`${day ?? text} `);
-  return stamp && stamp.wallTime(Number(year)) - (stamp.zone ?? zone);
+  /** Of a status that was pasted as text. A partial one may not list every node and resource. */
+  readonly pasted?: {
+    readonly cluster: string | null;
+    readonly down: readonly Statement[];
+    readonly isPartial: boolean;
+  };
 }
 
 const isSet = ({ attributes }: Element, name: string) => entryOf(attributes, name) === 'true';
@@ -61,7 +59,7 @@ function resourceOf(
 
 /** Throws IncidentError. */
 export function readMonitorStatus(
-  { path, text, time: changed }: TextFile,
+  { path, text, time: changed }: { path: string; text: string; time: number },
   zone: number,
   secrets: Secrets,
 ): MonitorStatus {
@@ -72,58 +70,21 @@ export function readMonitorStatus(
     { time, node: '', daemon: 'crm_mon', level: 'notice', text: what, file: path, line: 0, blur: 999 },
   ];
   const items = (name: string) => childNamed(root, name)?.children ?? [];
-  const failures = items('failures').map(({ attributes: failure }): FailureEvent => {
-    const [, resource = '', task = '', interval] =
-      /^(.+?)(?::\d+)?_((?:migrate_)?[a-z-]+)_(\d+)$/.exec(failure.op_key ?? '') ?? [];
-    const [status, result] = [resultName(failure.status ?? ''), resultName(failure.exitstatus ?? '')];
-    const timedOut = status === 'Timed Out';
-    return {
-      ...{ kind: 'failure', time: timeIn(failure['last-rc-change'], zone) ?? time, resource, node: failure.node ?? '' },
-      operation: task === 'monitor' && interval === '0' ? 'probe' : task,
-      timedOut,
-      timeoutMs: (timedOut && Math.round(Number(failure.exec) / 1000) * 1000) || null,
-      result,
-      expected: task === 'monitor' && result === 'ok' ? 'promoted' : null,
-      reason: secrets.mask(failure.exitreason ?? ''),
-      sources: cite(`<failure op_key="${failure.op_key}" node="${failure.node}">`),
-    };
-  });
+  const context = { time, zone, secrets };
+  const failures = items('failures').map(({ attributes: failure }) =>
+    failureEvent(failure, cite(`<failure op_key="${failure.op_key}" node="${failure.node}">`), context),
+  );
   const fencing = items('fence_history')
     .filter(({ attributes }) => attributes.action !== 'on')
-    .map(
-      ({
-        attributes: { target = '', action = '', client = '', status, completed, delegate, origin },
-      }): FencingEvent => {
-        const at = timeIn(completed, zone) ?? time;
-        const isManual = !/^(pacemaker-controld|crmd)/.test(client);
-        const [isDone, hasFailed] = [status === 'success', status === 'failed'];
-        return {
-          ...{
-            kind: 'fencing',
-            time: at,
-            node: target,
-            action,
-            failure: null,
-            ownLog: null,
-            cleanAt: null,
-            devices: [],
-          },
-          cause: isManual ? 'client' : 'logged',
-          about: isManual ? client.replace(/\..*/, '') : null,
-          outcome: isDone ? (delegate === 'a human' ? 'confirmed' : 'done') : hasFailed ? 'failed' : 'unconfirmed',
-          decidedBy: origin ?? null,
-          by: isDone ? (delegate ?? null) : null,
-          doneAt: isDone ? at : null,
-          failedAttempts: Number(hasFailed),
-          error: hasFailed ? '' : null,
-          sources: cite(`<fence_event target="${target}" status="${status}">`),
-        };
-      },
+    .map(({ attributes: event }) =>
+      fencingEvent(event, cite(`<fence_event target="${event.target}" status="${event.status}">`), context),
     );
   const nodes = items('nodes').map((node) => {
-    const mode = (['unclean', 'maintenance', 'standby'] as const).find((name) => isSet(node, name));
+    const mode = (['unclean', 'pending', 'maintenance', 'standby'] as const).find((name) => isSet(node, name));
     const condition =
-      mode !== 'unclean' && !isSet(node, 'online') ? ('offline' as const) : (mode ?? ('online' as const));
+      mode !== 'unclean' && mode !== 'pending' && !isSet(node, 'online')
+        ? ('offline' as const)
+        : (mode ?? ('online' as const));
     return { name: node.attributes.name ?? '', condition };
   });
   const lost = items('nodes')

@@ -19,6 +19,8 @@ export interface Codec {
   unpack(packed: Uint8Array, path: string, sink: Sink): void | Promise<void>;
   /** The unpacked size, where the format states it. */
   declaredSize?(packed: Uint8Array): number;
+  /** That of an ordinary file. It may be wrong. */
+  likelySize?(packed: Uint8Array): number;
 }
 
 const DEFLATE_RATIO_MAX = 1_032;
@@ -54,6 +56,7 @@ const gzip: Codec = {
     const isWhole = [0, 1, 2, 3].some((zeros) => littleEndian(packed, content + zeros - 4) === sum);
     if (!isWhole && !(sum === 0 && packed.length - content >= 8)) throw new IncidentError('damaged', path);
   },
+  likelySize: (packed) => littleEndian(packed, packed.length),
   /** Of the members before the last, whose size in a damaged file would be any number. Each is followed by a header. */
   declaredSize(packed) {
     let size = 0;

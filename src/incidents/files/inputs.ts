@@ -21,6 +21,8 @@ export interface Input {
   readonly version: readonly number[];
 }
 
+/** A file that is so much newer than all it records may have been copied since. */
+const COLLECTION_MS = 7 * 24 * 3_600_000;
 const INPUT_NAME = /^pe-(?:input|warn|error)-(\d+)/;
 
 /** `pe-input-6` for any path of that input. */
@@ -39,9 +41,10 @@ function inputOf({ path, text, time: changed, isFromArchive }: TextFile): Input 
   const year = Number(attribute('cib-last-written').slice(-4));
   const writtenAt = written && year ? plausible(written.wallTime(year)) : 0;
   // An archive keeps the time at which the CIB was collected. A single file only has that of its last copy.
-  const time = executed || (isFromArchive ? Math.max(changed, recorded) : recorded || writtenAt || changed);
+  const isCollectedThen = isFromArchive && changed - (Math.max(recorded, writtenAt) || changed) < COLLECTION_MS;
+  const time = executed || (isCollectedThen ? Math.max(changed, recorded) : recorded || writtenAt || changed);
   const version = ['admin_epoch', 'epoch', 'num_updates'].map((name) => Number(attribute(name)) || 0);
-  const isDated = executed > 0 || isFromArchive;
+  const isDated = executed > 0 || isCollectedThen;
   const nodes = [...text.matchAll(/<node\s[^>]*/g)].map(([tag]) => tag);
   const dcTag = nodes.find((tag) => /\sid=["']([^"']*)/.exec(tag)?.[1] === attribute('dc-uuid'));
   const dc = /\suname=["']([^"']*)/.exec(dcTag ?? '')?.[1] ?? '';

@@ -116,13 +116,24 @@ class Unpacker implements Unpacked {
     });
     const pieces: Uint8Array[] = [];
     let size = 0;
+    // Where the size can be foreseen, the pieces go straight to their place, so that a large log is not in memory twice.
+    let whole = new Uint8Array();
+    let filled = 0;
     let isTar: boolean | undefined;
     const write = (piece: Uint8Array) => {
       size += piece.length;
       if (size > expansionLimit(bytes)) throw new IncidentError('expands-too-much', path);
       if (isTar) return tar.push(piece);
       pieces.push(piece);
-      if (isTar === false) return this.#keep(piece.length, path);
+      if (isTar === false) {
+        if (whole.length === 0)
+          whole = new Uint8Array(Math.min(codec.likelySize?.(bytes) ?? 0, expansionLimit(bytes), UNPACKED_BYTES_MAX));
+        for (const each of size <= whole.length ? pieces.splice(0) : []) {
+          whole.set(each, filled);
+          filled += each.length;
+        }
+        return this.#keep(piece.length, path);
+      }
       if (size < TAR_BLOCK) return;
       isTar = isArchive(pieces.length === 1 ? piece : concatenated(pieces));
       if (isTar) for (const each of pieces.splice(0)) tar.push(each);
@@ -131,7 +142,9 @@ class Unpacker implements Unpacked {
         throw new IncidentError('expands-too-much', path);
     };
     await codec.unpack(bytes, path, { write, advance });
-    return isTar ? membersOf(tar, path) : [{ ...file, bytes: concatenated(pieces) }];
+    if (isTar) return membersOf(tar, path);
+    const placed = whole.subarray(0, filled);
+    return [{ ...file, bytes: pieces.length > 0 ? concatenated([placed, ...pieces]) : placed }];
   }
 
   #unzip({ path, bytes }: GivenFile): GivenFile[] {

@@ -3,18 +3,23 @@
 import { groupBy } from '../../kernel/group';
 import { type Input, inputName } from '../files/inputs';
 import type { Log, LogLine } from './parse';
+import { SAVED_INPUT } from './wordings';
 
 const QUARTER_MS = 15 * 60_000;
 const ZONE_MAX_MS = 14 * 3_600_000;
 /** How far two records of one event may lie apart, clocks that differ included. */
 const TOLERANCE_MS = 120_000;
 
-export const SAVED_INPUT = /(?:saving inputs in|^Calculated Transition \d+:) (\S+)/;
 /** Messages that contain the Unix time at which they were logged. */
 const OWN_TIME = /^Setting (?:last-failure-|shutdown)\S*\[.*-> (\d{10})\b|last-rc-change="?(\d{10})/;
 /** Messages that all nodes log at the same moment, and only once. */
 export const SHARED =
   /A new membership \(\S+\)|Diff: \+\+\+ \d+\.\d+\.\d+|^Operation '?\w+'? (?:targeting|of) .* for \S+|^Setting last-failure-\S+ \(unset\) -> \d+/;
+
+/** Whether a line may tell a log's zone or how far its clock is off. */
+export const tellsTime = ({ text }: LogLine): boolean => SHARED.test(text) || OWN_TIME.test(text);
+
+const lengthOf = ({ counts }: Log) => [...counts.values()].reduce((sum, count) => sum + count, 0);
 
 function commonest(values: readonly number[]): number | null {
   const counts = new Map<number, number>();
@@ -58,7 +63,7 @@ export function alignLogs(logs: readonly Log[], inputs: readonly Input[]): numbe
   const aligned = logs.filter(({ zone }) => zone !== null);
   // Where nothing tells a zone, the other logs are still set by the longest.
   const isKnown = aligned.length > 0;
-  if (!isKnown) aligned.push(...logs.toSorted((a, b) => b.lines.length - a.lines.length).slice(0, 1));
+  if (!isKnown) aligned.push(...logs.toSorted((a, b) => lengthOf(b) - lengthOf(a)).slice(0, 1));
   if (!isKnown && aligned[0]) shift(aligned[0], 0);
   const shared = new Map<string, number[]>();
   for (const { lines } of aligned) {

@@ -37,13 +37,14 @@ function offsetBetween(own: ReadonlyMap<string, number>, reference: ReadonlyMap<
 export function correctClocks(logs: readonly Log[], inputs: readonly Input[]): Map<string, number> {
   const led = groupBy(inputs, ({ dc }) => shortNode(dc));
   const weight = (host: string) => led.get(host)?.length ?? 0;
+  const length = (host: string) => logs.reduce((sum, { counts }) => sum + (counts.get(host) ?? 0), 0);
   const hosts = [
     ...groupBy(
       logs.flatMap(({ lines }) => lines),
       ({ node }) => node,
     ),
   ]
-    .sort(([a, first], [b, second]) => weight(b) - weight(a) || second.length - first.length)
+    .sort(([a], [b]) => weight(b) - weight(a) || length(b) - length(a))
     .map(([host, lines]) => ({ host, lines, times: sharedTimes(lines) }))
     .filter(({ times }) => times.size > 0);
   const offsets = new Map<string, number>();

@@ -2,8 +2,11 @@
 
 import { shortNode } from '../../analysis/why/sentence';
 import { groupBy } from '../../kernel/group';
+import { between } from '../evidence/source';
+import { Coverage } from './coverage';
 import type { LogLine } from './parse';
-import { type Statement, WORDINGS } from './wordings';
+import { isClusterDaemon, type Statement, statementIn } from './wordings';
+import { isUnnamed } from './writer';
 
 interface Logged {
   readonly time: number;
@@ -16,16 +19,8 @@ interface Logged {
 
 export type Fact<Kind extends Statement['kind'] = Statement['kind']> = Extract<Statement, { kind: Kind }> & Logged;
 
-/** The times of a node's first line from the cluster's daemons, and of its last line of any kind. */
-interface Coverage {
-  readonly from: number;
-  to: number;
-  readonly daemons: Set<string>;
-}
-
-/** Pacemaker 1.1 begins a line in syslog with the name of the function. */
-const FUNCTION = /^(?:[a-z]+(?:_\w+)+|Log[A-Z]\w+|stage\d):\s+/;
-const NOT_CLUSTER = ['systemd', 'kernel', 'journal'];
+/** Pacemaker names a node within this time after corosync has lost its id. */
+const NAMING_MS = 3_000;
 
 export class LogFacts {
   readonly #all: Fact[] = [];
@@ -38,6 +33,8 @@ export class LogFacts {
   readonly names: Map<string, string>;
   /** The cluster's name for each host that has a log. */
   readonly nodeOfHost = new Map<string, string>();
+  /** The warnings and errors of the cluster's daemons that state nothing known. */
+  readonly unrecognised: LogLine[] = [];
 
   /** `configured` are the nodes' names by their ids. */
   constructor(lines: readonly LogLine[], configured: ReadonlyMap<string, string>) {
@@ -45,21 +42,29 @@ export class LogFacts {
     const last = new Map<string, number>();
     for (const source of lines) {
       const { time, node: witness, daemon } = source;
-      const wordings = WORDINGS.get(daemon);
-      if (wordings && !NOT_CLUSTER.includes(daemon)) {
-        if (!hosts.has(witness)) hosts.set(witness, { from: time, to: time, daemons: new Set() });
-        hosts.get(witness)?.daemons.add(daemon);
+      const isOfCluster = isClusterDaemon(daemon) && !source.isUnstamped;
+      if (isOfCluster) {
+        if (!hosts.has(witness)) hosts.set(witness, new Coverage(time));
+        hosts.get(witness)?.add(source);
       }
       const coverage = hosts.get(witness);
       if (coverage) coverage.to = time;
-      const statement = wordings && statementIn(source.text.replace(FUNCTION, ''), wordings);
-      if (statement) this.#all.push({ ...statement, time, witness, source, previous: last.get(witness) ?? null });
+      const statement = statementIn(source);
+      if (statement)
+        this.#all.push(Object.assign(statement, { time, witness, source, previous: last.get(witness) ?? null }));
+      else if (isOfCluster && looksImportant(source)) this.unrecognised.push(source);
       last.set(witness, time);
     }
     this.#byKind = groupBy(this.#all, ({ kind }) => kind);
     this.names = new Map([...this.of('node-id').map(({ id, node }) => [id, node] as const), ...configured]);
-    const mentioned = this.of('peer', 'result', 'begin', 'unclean').map(({ node }) => node);
-    const known = new Set([...this.names.values(), ...mentioned]);
+    this.#nameLostIds();
+    const mentioned = this.of('peer', 'result', 'unclean', 'verdict', 'stranded', 'fence-result').map(
+      ({ node }) => node,
+    );
+    const known = new Set([...this.names.values(), ...mentioned.filter(Boolean)]);
+    // These lines may end with the name, which is cut short where an excerpt ends.
+    for (const { node } of this.of('begin', 'recorded-failure'))
+      if (![...known].some((name) => name.startsWith(node))) known.add(node);
     for (const [host, coverage] of hosts) {
       const node =
         [...known].find((name) => shortNode(name).toLowerCase() === host.toLowerCase()) ?? this.#ownNode(host);
@@ -67,7 +72,9 @@ export class LogFacts {
       this.coverage.set(node, coverage);
     }
     for (const fact of this.#all) fact.witness = this.nodeOfHost.get(fact.witness) ?? fact.witness;
-    this.nodes = [...new Set([...known, ...this.coverage.keys()])].sort();
+    for (const fact of this.of('result', 'failure-echo'))
+      if (fact.node === '') Object.assign(fact, { node: fact.witness });
+    this.nodes = [...new Set([...known, ...this.coverage.keys()])].filter((node) => !isUnnamed(node)).sort();
   }
 
   of<Kind extends Statement['kind']>(...kinds: Kind[]): Fact<Kind>[] {
@@ -79,19 +86,44 @@ export class LogFacts {
 
   /** Whether the node's logs include its controller's. */
   hasController(node: string): boolean {
-    const daemons = this.coverage.get(node)?.daemons;
-    return Boolean(daemons?.has('pacemaker-controld') || daemons?.has('crmd'));
+    return this.coverage.get(node)?.hasController ?? false;
+  }
+
+  /** Whether the node has a log that looks unfiltered. */
+  isWhole(node: string): boolean {
+    return this.coverage.get(node)?.isWhole ?? false;
   }
 
   /** Whether every node's controller has a log. A single name may be all that an excerpt shows of a larger cluster. */
   get isComplete(): boolean {
-    return this.nodes.length > 1 && this.nodes.every((node) => this.hasController(node));
+    return (
+      this.nodes.length > 1 &&
+      this.nodes.every((node) => this.hasController(node)) &&
+      this.of('members').every(({ count }) => count <= this.nodes.length)
+    );
+  }
+
+  /** Where corosync loses one id and Pacemaker one node, they are the same. */
+  #nameLostIds(): void {
+    for (const { left, time, witness } of this.of('ring')) {
+      const [id = ''] = left;
+      if (left.length !== 1 || this.names.has(id)) continue;
+      const lost = [
+        ...between(this.of('peer'), time, time + NAMING_MS).filter(({ isMember }) => !isMember),
+        ...between(this.of('unclean'), time, time + NAMING_MS).filter(({ reason }) =>
+          reason.includes('no longer part'),
+        ),
+      ];
+      const [name, other] = new Set(lost.filter((each) => each.witness === witness).map(({ node }) => node));
+      if (name && !other && ![...this.names.values()].includes(name)) this.names.set(id, name);
+    }
   }
 
   /** A node's name often differs from its host's, as in `db1-hb`. A controller reports the results of its own node. */
   #ownNode(host: string): string {
+    if (isUnnamed(host)) return host;
     const own = groupBy(
-      this.of('result').filter(({ witness }) => witness === host),
+      this.of('result').filter(({ witness, node }) => witness === host && node !== ''),
       ({ node }) => node,
     );
     const byPrefix = [...this.names.values()].filter((name) => name.startsWith(`${host}-`));
@@ -102,10 +134,8 @@ export class LogFacts {
   }
 }
 
-function statementIn(text: string, wordings: NonNullable<ReturnType<typeof WORDINGS.get>>): Statement | null {
-  for (const [pattern, read] of wordings) {
-    const match = pattern.exec(text);
-    if (match) return read(...match.slice(1).map((group = '') => group));
-  }
-  return null;
-}
+/** Corosync states no level in syslog, and Pacemaker logs results as notices. */
+const looksImportant = ({ level, text }: LogLine): boolean =>
+  level === 'error' ||
+  level === 'warning' ||
+  (level === 'notice' && /^Result of |^\[[A-Z ]+\].*(?:fail|error|unable|could not)/i.test(text));

@@ -1,16 +1,24 @@
 /** All nodes' logs as one, in the order of time. */
 
-import type { TextFile } from '../files/contents';
+import { groupBy } from '../../kernel/group';
+import { between, byTime } from '../evidence/source';
 import type { Input } from '../files/inputs';
 import { LOG_LINES_MAX } from '../limits';
 import { type Notice, notice } from '../problems';
-import { alignLogs } from './align';
+import { alignLogs, tellsTime } from './align';
 import { correctClocks } from './clocks';
+import { routineIn } from './coverage';
+import { type LogFile, piecesOf, rowCount } from './log-file';
 import { type Log, type LogLine, parseLog } from './parse';
+import { readDate } from './stamp';
+import { statementIn } from './wordings';
+import { writerOf } from './writer';
 
 export interface MergedLog {
-  /** Not masked yet. */
+  /** Not masked yet. Of long logs, only those that the account needs. */
   readonly lines: LogLine[];
+  /** Reads long logs once more. */
+  allLines(): LogLine[];
   /** How far the nodes' clocks are ahead of UTC, in ms. */
   readonly zone: number;
   /** How far each host's clock was ahead, in ms. `lines` are corrected by it. */
@@ -20,49 +28,76 @@ export interface MergedLog {
   readonly notices: Notice[];
 }
 
+const INDEXED_SECONDS_MAX = 16;
 const NEARLY_HALF_YEAR_MS = 180 * 24 * 3_600_000;
 
 /** pacemaker.log adds details behind a bar, which the journal lacks. */
 const withoutDetails = (text: string): string => text.split(' | ', 1)[0]?.trimEnd() ?? '';
 
+/** Up to so many rows, keeping all costs less than reading them twice. */
+const KEPT_ROWS_MAX = 50_000;
+
+/** Returns a test for the lines that an account may rest on. One routine line of each kind is enough. */
+function evidenceTest(): (line: LogLine) => boolean {
+  const routines = new Set<string>();
+  return (line) => {
+    if (line.level === 'error' || line.level === 'warning' || tellsTime(line) || statementIn(line)) return true;
+    const { size } = routines;
+    const routine = routineIn(line);
+    return routine >= 0 && routines.add(`${line.node} ${routine}`).size > size;
+  };
+}
+
 export function mergeLogs(
-  files: readonly TextFile[],
+  files: readonly LogFile[],
   inputs: readonly Input[],
   onProgress: (fraction: number) => void,
+  keptRows = KEPT_ROWS_MAX,
 ): MergedLog {
-  const rows = files.map(({ text }) => text.split('\n'));
-  const share = fairShare(rows.map(({ length }) => length));
+  const rows = files.map(rowCount);
+  const share = fairShare(rows);
+  const keepsAll = rows.reduce((sum, count) => sum + count, 0) <= keptRows;
   const dated = inputs[inputs.length >> 1]?.time || dateWithin(files);
-  const parsed = files.map((file, at) => {
+  const byFile = files.map((file, at) => {
     onProgress(at / files.length);
-    const own = rows[at] ?? [];
-    // A file is written after its lines, so the year is the last one that fits.
-    return parseLog(own, Math.max(0, own.length - share), file, dated ?? file.time - NEARLY_HALF_YEAR_MS);
+    return parseLog(file, {
+      skipped: (rows[at] ?? 0) - share,
+      // A file is written after its lines, so the year is the last one that fits.
+      near: dated ?? file.time - NEARLY_HALF_YEAR_MS,
+      writer: () => writerOf(file, files),
+      isNeeded: keepsAll ? () => true : evidenceTest(),
+    });
   });
+  const parsed = byFile.flat();
   const hasDates = inputs.length > 0 || parsed.some(({ kind }) => kind !== 'uptime');
   const logs = parsed.filter(({ kind, lines }) => lines.length > 0 && !(hasDates && kind === 'uptime'));
   const zone = alignLogs(logs, inputs);
   const offsets = correctClocks(logs, inputs);
-  const notices = rows.some(({ length }) => length > share) ? [notice('logs-cut')] : [];
+  const notices = rows.some((count) => count > share) ? [notice('logs-cut')] : [];
   if (logs.length > 0 && !hasDates) notices.push(notice('uptime'));
   if (logs.length > 0 && zone === null) notices.push(notice(inputs.length > 0 ? 'zone-unknown' : 'zone-unstated'));
   if (dated === null && logs.some(({ kind }) => kind === 'yearless')) notices.push(notice('year-unknown'));
   const shifts = [...offsets].map(([node, ms]) => `${node} ${ms > 0 ? '+' : ''}${Math.round(ms / 1000)} s`);
   if (shifts.length > 0) notices.push(notice('clocks-differ', shifts.join(', ')));
+  const lines = distinctLines(logs);
   return {
-    lines: distinctLines(logs).sort((a, b) => a.time - b.time),
+    lines,
+    allLines: () => (keepsAll ? lines : mergeLogs(files, inputs, () => {}, Number.POSITIVE_INFINITY).lines),
     zone: zone ?? 0,
     offsets,
-    unread: files.filter((_, at) => !logs.includes(parsed[at] as Log)).map(({ path }) => path),
+    unread: files.filter((_, at) => !byFile[at]?.some((log) => logs.includes(log))).map(({ path }) => path),
     notices,
   };
 }
 
 /** A time with its year that some line holds. */
-function dateWithin(files: readonly TextFile[]): number | null {
-  for (const { text } of files) {
+function dateWithin(files: readonly LogFile[]): number | null {
+  for (const text of piecesOf(...files)) {
     const unix = /(?:last-rc-change="?|last-failure-\S+ \S+ -> |shutdown\S+ \S+ -> )(1\d{9})\b/.exec(text)?.[1];
     if (unix) return Number(unix) * 1000;
+    const recorded = / was recorded for .* at (\w{3} +\d+ [\d:]{8} 20\d\d)/.exec(text)?.[1];
+    const recordedAt = recorded && readDate(recorded);
+    if (recordedAt) return recordedAt;
     const [, year, month, day] = /\b(20\d\d)-(\d\d)-(\d\d)[T ]\d\d:\d\d:\d\d/.exec(text) ?? [];
     if (year) return Date.UTC(Number(year), Number(month) - 1, Number(day));
   }
@@ -82,33 +117,33 @@ function fairShare(lengths: readonly number[]): number {
 
 /** A message that is in several files counts once, with its most precise time. One that a file repeats stays repeated. */
 function distinctLines(logs: readonly Log[]): LogLine[] {
-  const kept: LogLine[] = [];
-  const known = new Map<string, LogLine[]>();
-  const keyOf = ({ node, text, time }: LogLine, seconds = 0) =>
-    `${Math.floor(time / 1000) + seconds} ${node} ${withoutDetails(text).replace(/\s+/g, ' ')}`;
-  const ordered = logs.toSorted((a, b) => Number(b.isPrecise) - Number(a.isPrecise));
-  for (const { lines, isPrecise, unlevelled } of ordered) {
-    const matched = new Map<string, number>();
-    const added: [key: string, line: LogLine][] = [];
+  let kept: LogLine[] = [];
+  const messageOf = ({ node, text }: LogLine) => `${node} ${withoutDetails(text).replace(/\s+/g, ' ')}`;
+  for (const { lines, isPrecise, unlevelled } of logs.toSorted((a, b) => Number(b.isPrecise) - Number(a.isPrecise))) {
+    const matched = new Set<LogLine>();
+    // Only the seconds at hand are indexed. An index of all lines would be larger than the lines.
+    const seconds = new Map<number, Map<string, LogLine[]>>();
+    const take = (line: LogLine, second: number) => {
+      if (seconds.size > INDEXED_SECONDS_MAX) seconds.clear();
+      const unmatched = () => between(kept, second * 1000, second * 1000 + 999).filter((each) => !matched.has(each));
+      const messages = seconds.get(second) ?? groupBy(unmatched().reverse(), messageOf);
+      seconds.set(second, messages);
+      return messages.size > 0 ? messages.get(messageOf(line))?.pop() : undefined;
+    };
     let reached = 0;
-    for (const line of lines) {
-      const keys = [keyOf(line), keyOf(line, -1)];
-      const key = keys.find((each) => (known.get(each)?.length ?? 0) > (matched.get(each) ?? 0));
-      if (key !== undefined) {
-        const same = known.get(key)?.[matched.get(key) ?? 0] as LogLine;
+    const added = lines.filter((line) => {
+      const second = Math.floor(line.time / 1000);
+      const same = take(line, second) ?? take(line, second - 1);
+      if (same) {
+        matched.add(same);
         reached = same.time;
         if (line.daemon === 'corosync' && !unlevelled.has(line)) same.level = line.level;
-        matched.set(key, (matched.get(key) ?? 0) + 1);
-        continue;
       }
       // Within its second, a line stays behind the one that it followed in its file.
-      if (!isPrecise && reached > line.time && reached < line.time + 1000) line.time = reached;
-      added.push([keys[0] as string, line]);
-    }
-    for (const [key, line] of added) {
-      kept.push(line);
-      if (!known.get(key)?.push(line)) known.set(key, [line]);
-    }
+      else if (!isPrecise && reached > line.time && reached < line.time + 1000) line.time = reached;
+      return !same;
+    });
+    kept = kept.concat(added).sort(byTime);
   }
   return kept;
 }

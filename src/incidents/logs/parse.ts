@@ -1,11 +1,11 @@
 /** Reads one log file into lines with a time, a node, a daemon and a level. */
 
 import { shortNode } from '../../analysis/why/sentence';
-import { baseName, parentPath } from '../../machine/files';
-import type { TextFile } from '../files/contents';
-import { LINE_LENGTH_MAX } from '../limits';
 import type { Level } from './levels';
-import { readStamp, type Stamp } from './stamp';
+import { detached, type LogFile } from './log-file';
+import type { Stamp } from './stamp';
+import { type Entry, entriesOf } from './unwrap';
+import { statementIn } from './wordings';
 
 export interface LogLine {
   /** Unix ms. */
@@ -14,14 +14,17 @@ export interface LogLine {
   readonly node: string;
   readonly daemon: string;
   level: Level;
-  readonly text: string;
+  text: string;
   /** Where it stands: the file's path, and the line's number from 1. */
   readonly file: string;
   readonly line: number;
   /** How much later than `time` it may have been written, in ms. */
   readonly blur: number;
+  /** It has no stamp, and takes its time, daemon and level from the line above. */
+  readonly isUnstamped?: true;
 }
 
+/** The lines of one file that are in one format. People paste several logs into a file. */
 export interface Log {
   /** Until the log is aligned, and unless it states its `zone`, their times are those of the writer's clock. */
   readonly lines: LogLine[];
@@ -29,8 +32,9 @@ export interface Log {
   zone: number | null;
   /** Its stamps have fractions of a second. */
   readonly isPrecise: boolean;
-  /** That of its last stamp; null if it has none. */
-  readonly kind: Stamp['kind'] | null;
+  readonly kind: Stamp['kind'];
+  /** How many lines each host has, including those that were not kept. */
+  readonly counts: Map<string, number>;
   /** Corosync's lines in syslog and the journal, which state no level. */
   readonly unlevelled: Set<LogLine>;
 }
@@ -39,17 +43,19 @@ const LEVEL = '(emerg|alert|crit|err|error|warn|warning|notice|info|debug|trace)
 /** What follows the stamp. The groups are the node, the daemon, the level and the message. */
 const LAYOUTS = [
   // pacemaker.log
-  String.raw`(\S+) (\S+?) *\[\d+\] \([^)]+\)\s+${LEVEL}: (.*)`,
+  String.raw`(?:(\S+) +)?([^\s[]+) *\[\d+\] +(?:\([^)]+\)\s*)?${LEVEL}: (.*)`,
   // corosync.log, and Pacemaker 1.1 in it
-  String.raw`\[\d+\] (\S+) +([\w-]+?):? *${LEVEL}:? +(?:\w+:\s+)?(.*)`,
-  String.raw`()()${LEVEL} +(\[.*)`,
+  String.raw`\[\d+\] (?:(\S+) +)?? *([\w-]+?):? *(?:\([^)]*\) +)?${LEVEL}:? +(?:\w+:\s+)?(.*)`,
+  String.raw`()()(?:corosync +)?(?:${LEVEL} +)?(\[[A-Z]+ *\].*)`,
+  // Pacemaker 1.1.7 and older
+  String.raw`(\S+) (\S+): \[\d+\]: (\w+): (.*)`,
   // syslog and the journal, without and with the host
-  String.raw`()([^\s:[]+)(?:\[\d+\])?: +(?:${LEVEL}: )?(.*)`,
-  String.raw`(\S+) (\S+?)(?:\[\d+\])?: +(?:${LEVEL}: )?(.*)`,
+  String.raw`()([^\s:[]+)(?:\[\d+\])?:\s+(?:${LEVEL}: )?(.*)`,
+  String.raw`(\S+) +(\S+?)(?:\[\d+\])?:\s+(?:${LEVEL}: )?(.*)`,
 ].map((source) => new RegExp(`^${source}`, 's'));
 
 function levelOf(stated: string | undefined, text: string): Level {
-  const word = stated ?? /^(CRIT|ERROR|WARNING|DEBUG):/.exec(text)?.[1]?.toLowerCase() ?? 'notice';
+  const word = stated?.toLowerCase() ?? /^(CRIT|ERROR|WARNING|DEBUG):/.exec(text)?.[1]?.toLowerCase() ?? 'notice';
   if (word === 'notice') return word;
   if (word.startsWith('warn')) return 'warning';
   return ['info', 'debug', 'trace'].includes(word) ? 'info' : 'error';
@@ -57,62 +63,114 @@ function levelOf(stated: string | undefined, text: string): Level {
 
 const HALF_YEAR_MS = 183 * 24 * 3600 * 1000;
 
-/** A log that names no host is told from the others by the controller's lines about its own node, or by its path. */
-function writerOf(rows: readonly string[], path: string): string {
-  const own =
-    /(?:Requesting local execution|Result) of \S+ operation for \S+ on ([^\s:]+)|Initiating .* locally on (\S+)/;
-  for (const row of rows) {
-    const found = own.exec(row);
-    if (found) return shortNode(found[1] ?? found[2] ?? '');
+const SHARED_TEXTS_MAX = 50_000;
+
+function fieldsIn(rest: string) {
+  for (const [layout, pattern] of LAYOUTS.entries()) {
+    const [matched, host, daemon, level, text = ''] = pattern.exec(rest) ?? [];
+    if (matched) return { host, daemon: daemon || 'corosync', level, text: text.trim(), isDetailed: layout < 2 };
   }
-  const named = /[a-z][a-z-]*\d+(?=(?:[._-][a-z]+)*$)/i.exec(baseName(path))?.[0];
-  return named ?? shortNode(baseName(path.includes('/') ? parentPath(path) : path));
+  return { host: undefined, daemon: '', level: undefined, text: rest.trim(), isDetailed: false };
 }
 
-/**
- * Reads the rows from index `first` on. A stamp without a year gets the one that puts it nearest to `near`, so a log may run
- * through New Year.
- */
-export function parseLog(rows: readonly string[], first: number, { path }: Pick<TextFile, 'path'>, near: number): Log {
+/** Of the two readings of a wrapped line, the less likely one counts if only it makes sense. */
+function fieldsOf({ text, alternative }: Entry) {
+  const likely = fieldsIn(text);
+  if (alternative === null || statementIn(likely)) return likely;
+  const other = fieldsIn(alternative);
+  return statementIn(other) ? other : likely;
+}
+
+interface ParseOptions {
+  /** How many rows to skip. */
+  readonly skipped: number;
+  /** A stamp without a year gets the one that puts it nearest to this time, so a log may run through New Year. */
+  readonly near: number;
+  /** For lines without a host. */
+  writer(): string;
+  /** Other lines are kept only where they show what the log covers: each daemon's first, and the last before a boot or the end. */
+  isNeeded(line: LogLine): boolean;
+}
+
+/** No node boots in less. */
+const PAUSE_MS = 5_000;
+
+export function parseLog(file: LogFile, { skipped, near, writer, isNeeded }: ParseOptions): Log[] {
   const year = new Date(near).getUTCFullYear();
-  const lines: LogLine[] = [];
-  const unlevelled = new Set<LogLine>();
-  let [zone, precise]: [number | null, number] = [null, 0];
-  let kind: Log['kind'] = null;
+  const logs = new Map<string, Log>();
+  const shared = textPool();
+  const seen = new Set<string>();
+  const held = new Map<string, { log: Log; line: LogLine }>();
+  const add = (log: Log, line: LogLine) => {
+    const { node, daemon, level, time } = line;
+    log.counts.set(node, (log.counts.get(node) ?? 0) + 1);
+    const last = held.get(node);
+    if (last && Math.abs(time - last.line.time) > PAUSE_MS && /^(kernel|journal)$/.test(daemon))
+      last.log.lines.push(last.line);
+    const kind = `${node} ${daemon} ${level}`;
+    if (seen.has(kind) && !isNeeded(line)) return void held.set(node, { log, line });
+    held.delete(node);
+    seen.add(kind);
+    line.text = shared(line.text);
+    log.lines.push(line);
+  };
+  let previous: { log: Log; line: LogLine } | undefined;
   // The journal marks a boot without a stamp. It belongs to the line that follows.
   let boot: string | null = null;
-  for (let at = first; at < rows.length; at++) {
-    // A node that loses its power leaves zeros in its log.
-    const row = (rows[at] as string).replace(/^\0+/, '').slice(0, LINE_LENGTH_MAX);
-    const stamp = readStamp(row);
-    const previous = lines.at(-1);
+  for (const entry of entriesOf(file)) {
+    const { stamp } = entry;
+    if (entry.line <= skipped) continue;
     if (!stamp) {
-      if (/^-- (Boot|Reboot)\b/.test(row)) boot = row.trim();
-      else if (previous && row.trim() !== '') lines.push({ ...previous, text: row.trim(), line: at + 1 });
+      const text = entry.text.trim();
+      if (/^-- (Boot|Reboot)\b/.test(text)) boot = text;
+      else if (previous && text !== '')
+        add(previous.log, { ...previous.line, text, line: entry.line, isUnstamped: true });
       continue;
     }
+    const { zone, kind, hasFraction } = stamp;
     const distance = stamp.wallTime(year) - near;
     const wallTime = stamp.wallTime(Math.abs(distance) > HALF_YEAR_MS ? year - Math.sign(distance) : year);
-    zone = stamp.zone ?? zone;
-    kind = stamp.kind;
-    if (stamp.hasFraction) precise++;
-    let fields: RegExpExecArray | null = null;
-    for (const layout of LAYOUTS) fields ??= layout.exec(stamp.rest);
-    const [, host, daemon = '', level, text = stamp.rest] = fields ?? [];
+    const { host, daemon, level, text, isDetailed } = fieldsOf(entry);
+    const format = `${kind} ${zone === null} ${hasFraction} ${isDetailed}`;
+    const log: Log = logs.get(format) ?? {
+      lines: [],
+      zone,
+      isPrecise: hasFraction,
+      kind,
+      counts: new Map(),
+      unlevelled: new Set(),
+    };
+    logs.set(format, log);
+    log.zone = zone;
     const line: LogLine = {
       time: wallTime - (zone ?? 0),
-      node: host ? shortNode(host) : (previous?.node ?? writerOf(rows, path)),
-      daemon: fields && daemon === '' ? 'corosync' : daemon,
+      node: host ? shared(shortNode(host)) : (previous?.line.node ?? writer()),
+      daemon: shared(daemon),
       level: levelOf(level, text),
-      text: text.trim(),
-      file: path,
-      line: at + 1,
-      blur: stamp.hasFraction ? 0 : 999,
+      text,
+      file: file.path,
+      line: entry.line,
+      blur: hasFraction ? 0 : 999,
     };
-    if (boot) lines.push({ ...line, daemon: 'journal', level: 'notice', text: boot, line: at });
+    if (boot) add(log, { ...line, daemon: 'journal', level: 'notice', text: boot, line: entry.line - 1 });
     boot = null;
-    if (!level && daemon === 'corosync') unlevelled.add(line);
-    lines.push(line);
+    add(log, line);
+    if (!level && daemon === 'corosync' && log.lines.at(-1) === line) log.unlevelled.add(line);
+    previous = { log, line };
   }
-  return { lines, zone, isPrecise: precise > lines.length / 2, kind, unlevelled };
+  for (const { log, line } of held.values()) log.lines.push(line);
+  return [...logs.values()];
+}
+
+/** Logs repeat themselves, so equal texts share one string. */
+function textPool(): (text: string) => string {
+  const pool = new Map<string, string>();
+  return (text) => {
+    const known = pool.get(text);
+    if (known !== undefined) return known;
+    if (pool.size === SHARED_TEXTS_MAX) pool.clear();
+    const copy = detached(text);
+    pool.set(copy, copy);
+    return copy;
+  };
 }

@@ -38,11 +38,14 @@ const ISO = new RegExp(
 );
 /** What follows the stamp in RFC 5424: host, program, process, message id and structured data. */
 const STRUCTURED = /^(\S+) (\S+) \S+ \S+ (?:-|(?:\[[^\]]*\])+) ?/;
+/** Older resource agents write their name first: `Filesystem(data)[812]: 2019/03/01_10:00:00 ERROR: …`. */
+const AGENT_FIRST = /^([\w-]+\([\w.:-]+\)\[\d+\]:)\s+(\d{4})\/(\d\d)\/(\d\d)_(\S+)/;
 const UNIX = /^(\d{10}\.\d{3,6}) +/;
 /** The kernel's own buffer has such stamps too, but names no process. */
 const UPTIME = /^\[ *(\d+\.\d{6})\] +(?=(?:\S+ )?\S+\[\d+\]: )/;
 /** What grep, or a quotation in a mail, puts before a line. */
-const PREFIX = /^(?:[\w./-]{1,200}:(?:\d+:)?|(?:> ?)+|[ \t]+)/;
+const PREFIX =
+  /^(?:[ \t]*[\w./-]{1,200}:(?:\d+:)? ?| ?(?:> ?)+[ \t]*|[ \t]*\d{1,9}(?:-(?!\d\d-)|[ \t]+)|[\w./-]{1,200}-(?=[A-Z][a-z]{2} |\d{4}-)|[ \t`]+)/;
 
 const millis = (hour = '', minute = '', second = '', fraction = '') =>
   ((Number(hour) * 60 + Number(minute)) * 60 + Number(second)) * 1000 + Number(fraction.padEnd(3, '0').slice(0, 3));
@@ -54,9 +57,15 @@ function zoneOf(text = ''): number | null {
 }
 
 export function readStamp(line: string): Stamp | null {
-  const stamp = stampAtStart(line);
+  const stamp = stampAtStart(line.replace(AGENT_FIRST, '$2-$3-$4 $5 $1'));
   const prefix = stamp ? null : PREFIX.exec(line);
   return prefix ? stampAtStart(line.slice(prefix[0].length)) : stamp;
+}
+
+/** `Mar  1 10:00:00 2024`, as if that were UTC. */
+export function readDate(text: string): number | null {
+  const stamp = stampAtStart(text);
+  return stamp?.wallTime(Number(stamp.rest)) || null;
 }
 
 function stampAtStart(line: string): Stamp | null {

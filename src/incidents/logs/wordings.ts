@@ -3,10 +3,13 @@
 import { rcText } from '../../pacemaker/exit-status';
 import { inputName } from '../files/inputs';
 import { resultName } from '../result-names';
-import { SAVED_INPUT } from './align';
+import { SYMPTOMS, type Symptom } from './symptoms';
+
+export const SAVED_INPUT = /(?:saving inputs in|^Calculated Transition \d+:|PEngine Input stored in:) (\S+)/;
 
 export interface Operation {
   readonly resource: string;
+  /** '' stands for the node that logged it, until that is known. */
   readonly node: string;
   /** A monitor without an interval is `probe`. */
   readonly task: string;
@@ -21,7 +24,16 @@ export type Statement =
   /** The DC has heard of a result. `id` is the same whenever it hears of it again. */
   | ({ kind: 'verdict'; result: string; expected: string; id: string } & Operation)
   /** The scheduler meets a failure of any age. */
-  | ({ kind: 'recorded-failure'; result: string } & Operation)
+  | ({ kind: 'recorded-failure'; result: string; reason: string; date: string } & Operation)
+  /** Another line about a failure, which counts where its result is missing. */
+  | ({ kind: 'failure-echo'; result: string; timeoutMs: number | null } & Operation)
+  /** The scheduler cannot stop or demote it, since its node is gone. */
+  | ({ kind: 'stranded' } & Operation)
+  /** `weight` is higher for the lines that an agent means as its reason. */
+  | { kind: 'agent-output'; resource: string; text: string; weight: number }
+  | { kind: 'symptom'; symptom: Symptom; names: string[] }
+  | { kind: 'fence-delay'; node: string; ms: number }
+  | { kind: 'members'; count: number }
   | ({ kind: 'fail-count' } & Operation)
   /** The CIB's history of a resource on the node `id` changes. `operation` is null if it is the same as before. */
   | { kind: 'history'; id: string; resource: string; operation: string | null; key: string; isOk: boolean }
@@ -45,6 +57,7 @@ export type Statement =
   | { kind: 'failed'; ids: string[] }
   | { kind: 'token'; isLost: boolean; ms: number | null }
   | { kind: 'stall'; ms: number }
+  /** Corosync 2 names no peer, and `id` is then ''. */
   | { kind: 'link'; id: string; link: string; isUp: boolean }
   | { kind: 'qdevice-lost' }
   | { kind: 'quorum'; isQuorate: boolean }
@@ -86,13 +99,24 @@ function timeoutIn(text: string): number | null {
   return Number(/timeout=(\d+)ms/.exec(text)?.[1]) || (Number(minutes) * 60 + Number(seconds)) * 1000 || null;
 }
 
-const result = (operation: Operation, text: string, reason: string, whole: string): Statement => ({
-  kind: 'result',
-  ...operation,
-  result: resultName(text),
-  reason,
-  timeoutMs: resultName(text).startsWith('Timed Out') ? timeoutIn(`${text} ${whole}`) : null,
-});
+/** Anything else is what is left of a damaged line, and must not pass for a failure. */
+const RESULT =
+  /^(?:ok|(?:unknown )?error|unknown|not (?:running|installed|configured|connected|supported)|invalid parameter|unimplemented feature|insufficient privileges|promoted(?: \(\w+\)?)?|OCF_[A-Z_]+|Timed Out(?: after \S+s)?|cancelled|pending|(?:hard|fatal) error|internal communication failure|cannot execute now|no fence device|CIB secrets unavailable|interrupted by signal)$/i;
+
+function result(operation: Operation, text: string, reason: string, whole: string): Statement | null {
+  const name = /^\d$/.test(text) ? rcText(Number(text)) : resultName(text);
+  const timeoutMs = name.startsWith('Timed Out') ? timeoutIn(`${text} ${whole}`) : null;
+  return RESULT.test(name) ? { kind: 'result', ...operation, result: name, reason, timeoutMs } : null;
+}
+
+/** What an agent wrote to stderr, as the executor or the controller repeats it. */
+function agentOutput(key: string, output: string): Statement | null {
+  const reason = /ocf-exit-reason:(.*?)(?:\\n|$)/.exec(output)?.[1];
+  const text = (reason ?? output.split('\\n', 1)[0] ?? '').trim();
+  const isError =
+    reason !== undefined || /error|fail|cannot|can't|could ?n|unable|no such|not found|denied|busy|refused/i.test(text);
+  return isError ? { kind: 'agent-output', resource: keyed(key, '').resource, text, weight: reason ? 2 : 0 } : null;
+}
 
 const verdict = (key: string, node: string, id: string, got: string, expected: string): Statement => {
   const [result = '', wanted = ''] = [got, expected].map(resultName);
@@ -100,7 +124,7 @@ const verdict = (key: string, node: string, id: string, got: string, expected: s
 };
 
 const fenceResult = (node: string, action: string, by: string, client: string, text: string): Statement | null =>
-  action === 'on'
+  action === 'on' || text.length < 2
     ? null
     : { kind: 'fence-result', node, action, by, client, result: text.replace(/ \((complete|Done|ref=.*)\).*/, '') };
 
@@ -126,6 +150,20 @@ const CONTROLLER: readonly Wording[] = [
   [
     /^Operation (\S+_\d+): (.*?) \(node=([^,]+), (.*)\)/,
     (key, text, node, details) => result(keyed(key, node), text, '', details),
+  ],
+  [
+    /^(?:LRM o|O)peration (\S+_\d+) \((?:call=[^)]*|\d+)\) ([^(]*[^( ])(.*)/,
+    (key, text, details) => result(keyed(key, ''), text, '', details),
+  ],
+  [/^(\S+_\d+)@\S+ output \[ (.*) \]$/, agentOutput],
+  [
+    /^Updating failcount for (\S+) on (\S+) after failed (\w+): rc=(\d+) /,
+    (resource, node, task, rc) => ({
+      kind: 'failure-echo',
+      ...named(task, resource, node),
+      result: rcText(Number(rc)),
+      timeoutMs: null,
+    }),
   ],
   [
     /^Requesting local execution of (\S+) operation for (\S+) on (\S+)/,
@@ -170,7 +208,7 @@ const CONTROLLER: readonly Wording[] = [
     /^(?:Creating shutdown request for (\S+)|do_shutdown of peer (\S+) is complete)/,
     (asked, done) => ({ kind: 'shutdown', node: asked || done }),
   ],
-  [/^Our peer on the DC \((\S+)\) is dead/, (node) => ({ kind: 'dc-lost', node })],
+  [/^Our (?:peer on the DC|DC node) \((\S+)\) (?:is dead|left the cluster)/, (node) => ({ kind: 'dc-lost', node })],
   [/^(?:Starting Pacemaker controller|CRM Git Version)/, () => ({ kind: 'start' })],
 ];
 
@@ -197,16 +235,28 @@ const SCHEDULER: readonly Wording[] = [
     (node, reason) => ({ kind: 'unclean', node, reason, canFence: false }),
   ],
   [
-    /^Unexpected result \(([^:)]*).*\) was recorded for (\S+) of (\S+) on (\S+)/,
-    (text, task, resource, node) => ({
+    /^Unexpected result \((.*?)(?:: (.*))?\) was recorded for (\S+) of (\S+) on (\S+)(?: at (\w+ +\d+ [\d:]+ \d{4}))?/,
+    (text, reason, task, resource, node, date) => ({
       kind: 'recorded-failure',
       ...named(task, resource, node),
       result: resultName(text),
+      reason,
+      date,
     }),
   ],
   [
     /^Processing failed (?:op )?(\S+) (?:of|for) (\S+) on (\S+): ([^(|]*?)(?: [(|].*)?$/,
-    (task, resource, node, text) => ({ kind: 'recorded-failure', ...named(task, resource, node), result: text }),
+    (task, resource, node, text) => ({
+      kind: 'recorded-failure',
+      ...named(task, resource, node),
+      result: text,
+      reason: '',
+      date: '',
+    }),
+  ],
+  [
+    /^(?:Action )?(\S+_(?:stop|demote)_0) on (\S+) is unrunnable \((?:node is )?offline\)/,
+    (key, node) => ({ kind: 'stranded', ...keyed(key, node) }),
   ],
   [
     /^(\S+) cannot run on (\S+) due to reaching migration threshold/,
@@ -226,7 +276,19 @@ const SCHEDULER: readonly Wording[] = [
 const deviceResult = (action: string, node: string, device: string, status: string): Statement | null =>
   /^(reboot|off|poweroff)$/.test(action) ? { kind: 'device-result', node, device, isOk: status === '0' } : null;
 
+const EXECUTOR: readonly Wording[] = [
+  [
+    /^(\S+_\d+)(?::\d+ -|\[\d+\]) timed out after (\d+)ms/,
+    (key, ms) => ({ kind: 'failure-echo', ...keyed(key, ''), result: 'Timed Out', timeoutMs: Number(ms) }),
+  ],
+  [/^(\S+_\d+)(?::\d+:stderr|\[\d+\] error output) \[ (.*) \]$/, agentOutput],
+];
+
 const FENCER: readonly Wording[] = [
+  [
+    /^Delaying '?(?:reboot|off)'? (?:action )?(?:targeting (\S+) )?(?:using|on) \S+ for (\d+)(m?)s/,
+    (node, time, milli) => ({ kind: 'fence-delay', node, ms: Number(time) * (milli ? 1 : 1000) }),
+  ],
   [
     /^Operation '?(\w+)'? (?:targeting|of) (\S+) (?:(?:by|on) (.+?) )?for (\S+): ([^|]*?)(?: \||$)/,
     (action, node, by, client, text) => fenceResult(node, action, by, client, text),
@@ -293,6 +355,9 @@ const COROSYNC: readonly Wording[] = [
     (ms) => ({ kind: 'token', isLost: true, ms: Number(ms) || null }),
   ],
   [/main process was not scheduled (?:\(@\d+\) )?for (\d+)/, (ms) => ({ kind: 'stall', ms: Number(ms) })],
+  [/\] Members\[(\d+)\]:/, (count) => ({ kind: 'members', count: Number(count) })],
+  [/Marking (?:seqid \d+ )?ringid (\d+) interface \S+ FAULTY/, (link) => ({ kind: 'link', id: '', link, isUp: false })],
+  [/Automatically recovered ring (\d+)/, (link) => ({ kind: 'link', id: '', link, isUp: true })],
   [/host: (\d+) link: (\d+) is (up|down)/, (id, link, state) => ({ kind: 'link', id, link, isUp: state === 'up' })],
 ];
 
@@ -312,13 +377,15 @@ const SYSTEMD: readonly Wording[] = [
 ];
 
 /** Any program can log a line that looks like one of these, so the daemon's name has to fit. */
-export const WORDINGS: ReadonlyMap<string, readonly Wording[]> = new Map(
+const WORDINGS: ReadonlyMap<string, readonly Wording[]> = new Map(
   Object.entries({
     'pacemaker-controld crmd': [...CONTROLLER, ...PEERS],
     'pacemaker-schedulerd pengine': SCHEDULER,
     'pacemaker-fenced stonith-ng stonithd': [...FENCER, ...PEERS],
     'pacemaker-attrd attrd': [...ATTRIBUTES, ...PEERS],
     'pacemaker-based cib': [...CIB, ...PEERS],
+    'pacemaker-execd lrmd pacemaker-remoted pacemaker_remoted': EXECUTOR,
+    sbd: [],
     corosync: COROSYNC,
     'corosync-qdevice': QDEVICE,
     pacemakerd: MASTER,
@@ -326,6 +393,41 @@ export const WORDINGS: ReadonlyMap<string, readonly Wording[]> = new Map(
     kernel: [[/^(?:\[ *[\d.]+\] )?Linux version /, () => ({ kind: 'boot' })]],
     journal: [[/^-- (?:Boot|Reboot)/, () => ({ kind: 'boot' })]],
   } satisfies Record<string, readonly Wording[]>).flatMap(([names, wordings]) =>
-    names.split(' ').map((name): [string, readonly Wording[]] => [name, wordings]),
+    names.split(' ').map((name): [string, readonly Wording[]] => [name, [...wordings, ...symptomsOf(name)]]),
   ),
 );
+
+function symptomsOf(daemon: string): Wording[] {
+  return SYMPTOMS.filter(([, daemons]) => daemons.split(' ').includes(daemon)).map(([symptom, , pattern]) => [
+    pattern,
+    (...names) => ({ kind: 'symptom', symptom, names }),
+  ]);
+}
+
+/** A resource agent logs under its own name and its resource's. */
+const AGENT = /^[\w.-]+\(([\w.:-]+)\)$/;
+/** Pacemaker 1.1 begins a line in syslog with the name of the function. */
+const FUNCTION = /^(?:[a-z]+(?:_\w+)+|Log[A-Z]\w+|stage\d):\s+/;
+/** A pager or `systemctl status` has shortened the message, perhaps within a name. */
+const SHORTENED = /^[^|<(]*(?:…|\w\.{3}\w|>$)/;
+
+export const isClusterDaemon = (daemon: string): boolean =>
+  WORDINGS.has(daemon) ? !['systemd', 'kernel', 'journal'].includes(daemon) : AGENT.test(daemon);
+
+export function statementIn({ daemon, text }: { readonly daemon: string; readonly text: string }): Statement | null {
+  const wordings = WORDINGS.get(daemon);
+  if (!wordings) {
+    const [resource, error] = [AGENT.exec(daemon)?.[1], /^(?:ERROR|CRIT): +(.+)/.exec(text)?.[1]];
+    return resource && error
+      ? { kind: 'agent-output', resource: withoutNumber(resource), text: error, weight: 1 }
+      : null;
+  }
+  const message = text.replace(FUNCTION, '');
+  for (const [pattern, read] of wordings) {
+    const match = pattern.exec(message);
+    if (!match) continue;
+    const isShortened = SHORTENED.test(match[0]) || /^[^|]*…$/.test(message);
+    return isShortened ? null : read(...match.slice(1).map((group = '') => group));
+  }
+  return null;
+}

@@ -165,3 +165,14 @@ export const ASSUMPTIONS = {
     ko: `시계는 파일에서 알 수 있는 마지막 시각인 ${time}에서 시작합니다.`,
   }),
 };
+
+export const IGNORED_PARAMETERS = {
+  'manual-return': (resource: string, setting: string) => ({
+    en: `The stand-in for ${resource} ignores ${setting}. In the real cluster, a former primary stays out until an administrator makes it a replica.`,
+    ko: `${resource}의 대역은 ${setting} 설정을 무시합니다. 실제 클러스터에서는 관리자가 복제본으로 등록할 때까지 이전 프라이머리가 복귀하지 않습니다.`,
+  }),
+  'local-restart': (resource: string, setting: string) => ({
+    en: `The stand-in for ${resource} ignores ${setting}. The real agent prefers restarting a failed primary to a takeover.`,
+    ko: `${resource}의 대역은 ${setting} 설정을 무시합니다. 실제 에이전트는 프라이머리가 실패하면 인수보다 재시작을 우선합니다.`,
+  }),
+};

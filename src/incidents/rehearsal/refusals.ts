@@ -13,9 +13,13 @@ const REFUSALS = {
     en: `The CIB is not well-formed XML (line ${line}).`,
     ko: `CIB가 올바른 XML이 아닙니다(${line}번째 줄).`,
   }),
+  invalid: (problem: string) => ({
+    en: `Pacemaker would refuse this CIB as not valid (${problem}). It may have been edited. Correct it, and try again.`,
+    ko: `Pacemaker가 유효하지 않다고 거부할 CIB입니다(${problem}). 편집된 파일일 수 있습니다. 고친 뒤 다시 시도하십시오.`,
+  }),
   'no-nodes': () => ({
-    en: 'The CIB names no cluster node, so there is nothing to run.',
-    ko: 'CIB에 클러스터 노드가 없어 실행할 것이 없습니다.',
+    en: 'The CIB names no cluster node, so there is nothing to run. To configuration text, add the output of "pcs status".',
+    ko: 'CIB에 클러스터 노드가 없어 실행할 것이 없습니다. 구성 텍스트라면 "pcs status"의 출력을 추가하십시오.',
   }),
   'too-many-nodes': (count: string) => ({
     en: `The cluster has ${count} nodes. A rehearsal can have ${NODES_MAX}, remote nodes included.`,

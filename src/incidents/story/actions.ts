@@ -60,6 +60,20 @@ function intentsOf(plans: readonly Plan[], settle: (intent: Intent, next: Plan |
       if (!isSettled && !wanted.has(key)) intent.dropped ??= plan;
     }
     for (const [key, goal] of wanted) {
+      // A new DC sees only the start that is left of its predecessor's move.
+      const isRestOf = (each: Intent) =>
+        goal.decision.verb === 'Start' &&
+        !goal.decision.isBlocked &&
+        each.decision.verb === 'Move' &&
+        !each.decision.isBlocked &&
+        each.plan.dc !== plan.dc &&
+        goalKey(each) === goalKey(goal);
+      const move = open.has(key) ? undefined : [...open.values()].find(isRestOf);
+      if (move) {
+        move.lastWanted = plan.time;
+        wanted.delete(key);
+        continue;
+      }
       const intent = open.get(key) ?? { ...goal, plan, lastWanted: 0, dropped: null, result: null, others: [] };
       Object.assign(intent, { lastWanted: plan.time, dropped: null });
       if (!open.has(key)) intents.push(intent);

@@ -6,6 +6,7 @@ import { explainResult } from '../../pacemaker/explain/index';
 import type { SchedulerResult } from '../../pacemaker/scheduler/index';
 import { Exit, type HistoryEntry } from '../../pacemaker/scheduler/model/history';
 import type { Primitive, Resource } from '../../pacemaker/scheduler/model/resource';
+import { INFINITY } from '../../pacemaker/scheduler/model/score';
 import { isActive, primitivesOf } from '../../pacemaker/scheduler/model/tree';
 import { isFailureCopy } from '../../pacemaker/scheduler/state/status/operation-log';
 import { inBoth } from '../../text/translated';
@@ -24,7 +25,9 @@ export function conditionsOf(
   };
   for (const finding of result.findings()) {
     if (finding.kind === 'migration-threshold') {
-      const { resource, node, threshold } = finding;
+      const { resource, node, failures } = finding;
+      // One failed start sets the count to INFINITY, whatever the threshold is.
+      const threshold = failures >= INFINITY ? INFINITY : finding.threshold;
       add(node.name, resource.baseId, 'threshold', { nodes: [node.name], threshold });
     } else if (finding.kind === 'multiple-active') {
       const nodes = nodesSeenRunning(finding.resource);

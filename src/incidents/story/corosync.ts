@@ -40,7 +40,10 @@ export function corosyncEvents(facts: LogFacts): CorosyncEvent[] {
       between(facts.of('token'), fact.time, fact.time + (fact.ms ?? 0)).some(({ isLost }) => isLost) ||
       (ring && ring.left.length > 0 && ring.time < fact.time + 3 * (fact.ms ?? 0));
     const goesOn =
-      (facts.coverage.get(fact.witness)?.to ?? 0) > fact.time && after(fact, 'boot', CONSENSUS_MS).length === 0;
+      // Only a log that would have shown the timeout shows that the token came.
+      facts.isWhole(fact.witness) &&
+      (facts.coverage.get(fact.witness)?.to ?? 0) > fact.time + 2 * (fact.ms ?? 0) &&
+      after(fact, 'boot', CONSENSUS_MS).length === 0;
     if (
       fact.isLost
         ? ring?.left.length === 0 && after(fact, 'start', ring.time - fact.time + SAME_MS).length === 0
@@ -50,7 +53,7 @@ export function corosyncEvents(facts: LogFacts): CorosyncEvent[] {
   }
   for (const fact of facts.of('link').filter(({ isUp }) => !isUp)) {
     const { id, link, time, witness } = fact;
-    const peer = facts.names.get(id) ?? `nodeid ${id}`;
+    const peer = id && (facts.names.get(id) ?? `nodeid ${id}`);
     const left = between(facts.of('ring'), time - 2 * SAME_MS, time + CONSENSUS_MS / 3).flatMap((ring) => ring.left);
     if (left.includes(id) || left.some((each) => facts.names.get(each) === witness)) continue;
     const back = facts

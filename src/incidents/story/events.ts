@@ -45,6 +45,8 @@ export interface DeviceResult {
   /** What its agent printed at the last failure. */
   error: string | null;
   hasSucceeded: boolean;
+  /** How often it carried the fencing out, if more than once. */
+  successes?: number;
 }
 
 export interface FencingEvent extends Timed {

@@ -4,7 +4,14 @@ import type { Plan } from '../evidence/plans';
 import { between, byTime } from '../evidence/source';
 import type { Fact, LogFacts } from '../logs/facts';
 import type { Secrets } from '../secrets';
-import { type FailedOperation, type FailureEvent, type FenceNeed, type FencingEvent, isAttempted } from './events';
+import {
+  type DeviceResult,
+  type FailedOperation,
+  type FailureEvent,
+  type FenceNeed,
+  type FencingEvent,
+  isAttempted,
+} from './events';
 import type { Membership } from './membership';
 
 /** Nodes log one result at slightly different times. */
@@ -51,6 +58,7 @@ class FencingTracker {
   /** How many failures each daemon has reported of each event. */
   readonly #reports = new Map<FencingEvent, Map<string, number>>();
   readonly #lastResult = new Map<string, Fact<'fence-result'>>();
+  readonly #succeededAt = new Map<DeviceResult, number>();
 
   constructor(sources: FencingSources) {
     this.#sources = sources;
@@ -91,6 +99,8 @@ class FencingTracker {
     };
     if (!known) event.devices.push(result);
     if (!known) event.sources.push(source);
+    if (isOk && time - (this.#succeededAt.get(result) ?? time) > 3_000) result.successes = (result.successes ?? 1) + 1;
+    if (isOk && this.#sources.facts.isWhole(witness)) this.#succeededAt.set(result, time);
     if (isOk) result.hasSucceeded = true;
     else result.failures++;
     if (!isOk) result.error = this.#agentError(time - SAME_RESULT_MS, time, witness) ?? result.error;
@@ -132,27 +142,23 @@ class FencingTracker {
   }
 
   finish(): FencingEvent[] {
+    const done = this.#events
+      .flatMap((event) => (event.doneAt === null ? [] : { time: event.doneAt, event }))
+      .sort(byTime);
+    const doneNear = (node: string, time: number) =>
+      between(done, time - 2_999, time + 2_999).flatMap(({ event }) => (event.node === node ? event : []));
     const events = this.#events.filter((event) => {
       // The scheduler may run once more before it hears of the result.
-      const isStale =
-        !this.#requested.has(event) &&
-        this.#events.some(
-          (other) => other !== event && other.node === event.node && Math.abs((other.doneAt ?? 0) - event.time) < 3_000,
-        );
+      const isStale = !this.#requested.has(event) && doneNear(event.node, event.time).some((other) => other !== event);
       // While a cluster starts, the nodes that are still to come are unclean.
       const isStartUp = event.cause === 'never-seen' && !this.#requested.has(event) && !isAttempted(event);
-      return !isStale && !isStartUp && !this.#isEarlyEcho(event);
+      // In logs with whole seconds, another node's line about a quick fencing may be sorted before the DC's decision.
+      const isEarlyEcho =
+        event.cause === 'logged' && doneNear(event.node, event.doneAt ?? 0).some(({ cause }) => cause !== 'logged');
+      return !isStale && !isStartUp && !isEarlyEcho;
     });
     for (const event of events) event.failure ??= this.#failureBehind(event);
     return events;
-  }
-
-  /** In logs with whole seconds, another node's line about a quick fencing may be sorted before the DC's decision. */
-  #isEarlyEcho({ node, cause, doneAt }: FencingEvent): boolean {
-    if (cause !== 'logged' || doneAt === null) return false;
-    return this.#events.some(
-      (other) => other.node === node && other.cause !== 'logged' && Math.abs((other.doneAt ?? 0) - doneAt) < 3_000,
-    );
   }
 
   /** A later run of the scheduler no longer wants the node fenced. */

@@ -1,6 +1,7 @@
 /** Joins what the inputs and the logs tell into one list of events. Where both tell of one, the log has the better time. */
 
 import { groupBy } from '../../kernel/group';
+import { addAgentReasons } from '../evidence/agent-reasons';
 import { failuresMet, loggedRuns } from '../evidence/logged-runs';
 import type { Plan } from '../evidence/plans';
 import { mergeRuns, type Run } from '../evidence/run';
@@ -29,6 +30,8 @@ export interface Evidence extends Pick<FencingSources, 'levelOf'> {
   /** Corosync's token timeout; null if corosync.conf is not among the files. */
   readonly tokenMs: number | null;
   readonly secrets: Secrets;
+  /** How far the logs' clocks are ahead of UTC, in ms. */
+  readonly zone: number;
 }
 
 export interface Gathered {
@@ -41,7 +44,8 @@ export interface Gathered {
 export function gather(evidence: Evidence): Gathered {
   const { narrator, facts, plans, secrets } = evidence;
   const known = mergeRuns(loggedRuns(facts), evidence.recorded);
-  const runs = [...known, ...failuresMet(known, facts)].sort(byTime);
+  const runs = [...known, ...failuresMet(known, facts, evidence.zone)].sort(byTime);
+  addAgentReasons(runs, facts);
   const [firstStep = 0] = narrator.memberships.keys();
   const actions = actionEvents(plans, runs, (run) => narrator.sightings.wasActive(run, firstStep), facts.isComplete);
   const failures = failureEvents(runs, secrets);

@@ -1,7 +1,7 @@
 /** What the logs tell of nodes that leave and join, and of quorum. */
 
 import { groupBy } from '../../kernel/group';
-import { between, byTime, NEVER } from '../evidence/source';
+import { between, byTime, lastBefore, NEVER } from '../evidence/source';
 import type { Fact, LogFacts } from '../logs/facts';
 import type { FencingEvent, NodeEvent, QuorumEvent } from './events';
 
@@ -47,7 +47,7 @@ export function loggedMembership(
   const losses = departures.filter(({ isLoss }) => isLoss);
   const byNode = groupBy(losses, ({ node }) => node);
   const lacksQuorum = (node: string, time: number) =>
-    facts.of('quorum').findLast((each) => each.witness === node && each.time <= time + SAME_MS)?.isQuorate === false;
+    lastBefore(facts.of('quorum'), time + SAME_MS + 1, ({ witness }) => witness === node)?.isQuorate === false;
   const standing = (node: string, time: number) =>
     (byNode.get(node) ?? []).filter(
       (each) => each.time < time + SPLIT_MS && (each.back?.time ?? NEVER) >= time - SAME_MS,
@@ -139,7 +139,6 @@ export function loggedMembership(
 
 function departuresOf(facts: LogFacts): Departure[] {
   const ofWitness = groupBy(facts.of('peer', 'ring', 'failed', 'start'), ({ witness }) => witness);
-  const namesOf = (ids: readonly string[]) => ids.flatMap((id) => facts.names.get(id) ?? []);
   return [...ofWitness]
     .flatMap(([witness, own]) => {
       const gone = new Map<string, { -readonly [Key in keyof Departure]: Departure[Key] }>();
@@ -148,7 +147,7 @@ function departuresOf(facts: LogFacts): Departure[] {
         const { time } = fact;
         const near = () => between(own, time - SAME_MS, time + SAME_MS);
         const leave = (node: string, isLoss: boolean) => {
-          const isTold = all.some((each) => each.node === node && time - each.time <= SAME_MS && each.back);
+          const isTold = between(all, time - SAME_MS, time).some((each) => each.node === node && each.back);
           if (gone.has(node) || isTold || node === witness) return;
           const departure = { time, node, witness, isLoss, fact, back: null };
           gone.set(node, departure);
@@ -159,6 +158,13 @@ function departuresOf(facts: LogFacts): Departure[] {
           if (departure) departure.back = fact;
           gone.delete(node);
         };
+        // A node whose name no line tells goes by its id.
+        const namesOf = (ids: readonly string[]) =>
+          ids.flatMap(
+            (id) =>
+              facts.names.get(id) ??
+              (gone.has(`nodeid ${id}`) || !near().some(({ kind }) => kind === 'peer') ? `nodeid ${id}` : []),
+          );
         const failedIds = () => near().flatMap((each) => (each.kind === 'failed' ? each.ids : []));
         if (fact.kind === 'ring') {
           const failed = failedIds();
@@ -177,7 +183,8 @@ function departuresOf(facts: LogFacts): Departure[] {
           const isUnnamed = failedIds().some((id) => !facts.names.has(id));
           leave(
             fact.node,
-            (isUnnamed || (!hasRing && wasUnclean(facts, fact.node, time))) && !wasShutDown(facts, fact.node, time),
+            (isUnnamed || hasLostToken(facts, witness, time) || (!hasRing && wasUnclean(facts, fact.node, time))) &&
+              !wasShutDown(facts, fact.node, time),
           );
         }
       }
@@ -236,7 +243,7 @@ function tokenStop(facts: LogFacts, { witness, time }: Departure, tokenMs: numbe
 
 /** Tells a cut network from a dead machine. */
 function ownLogOf(
-  { node, cause, time, outcome, doneAt }: FencingEvent,
+  { node, cause, time, outcome, doneAt, decidedBy }: FencingEvent,
   facts: LogFacts,
   losses: readonly Departure[],
 ): FencingEvent['ownLog'] {
@@ -245,13 +252,22 @@ function ownLogOf(
   const isOwn = ({ witness }: { witness: string }) => witness === node;
   const from = time - SPLIT_MS / 3;
   if (between(facts.of('stall', 'daemon'), from, end).some(isOwn)) return null;
+  // It may have lost a third node, and died itself afterwards.
+  const own = between(losses, from, end).filter(isOwn);
+  const isThird = (loss: Departure) =>
+    between(losses, loss.time - SAME_MS, loss.time + SAME_MS).some(
+      (each) => each.witness === decidedBy && each.node === loss.node,
+    );
+  const since = own.findLast(isThird)?.time ?? from;
   if (
-    between(losses, from, end).some(isOwn) ||
-    between(facts.of('token'), from, end).some((line) => isOwn(line) && line.isLost)
+    own.some((loss) => !isThird(loss)) ||
+    between(facts.of('token'), since, end).some((line) => isOwn(line) && line.isLost)
   )
     return 'cut-off';
   const coverage = facts.coverage.get(node);
-  return coverage?.daemons.has('corosync') && coverage.from < time && coverage.to > end ? 'silent' : null;
+  return coverage?.isWhole && coverage.daemons.has('corosync') && coverage.from < time && coverage.to > end
+    ? 'silent'
+    : null;
 }
 
 function quorumEvents(facts: LogFacts): QuorumEvent[] {

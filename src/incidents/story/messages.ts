@@ -1,5 +1,6 @@
 import { shortNode } from '../../analysis/why/sentence';
 import type { Catalog } from '../../text/translated';
+import { isUnnamed } from '../logs/writer';
 import type { CorosyncEvent, Decision, FailedOperation, FencingEvent, NodeEvent } from './events';
 
 /** A node that is named by its address has no domain to drop. */
@@ -14,13 +15,18 @@ type CorosyncChanges = Record<
   (node: string, time: string, link: string, peer: string) => string
 >;
 
+/** Pacemaker's own reasons for a timeout add nothing. */
+const isTelling = (reason: string) =>
+  reason !== '' && !/did not (complete|exit)|^Investigate reason|^Timed out$/i.test(reason);
+
 const en = {
-  node,
+  node: (name: string): string => (isUnnamed(name) ? '(unnamed host)' : node(name)),
   /** Follows "because" as well as it stands alone. `where` is '' if the sentence has named the node. */
   failure: ({ operation, resource, timedOut, timeoutMs, result, expected, reason }: FailedOperation, where: string) => {
     const subject = `the ${operation} of ${resource}`;
     const on = where && ` on ${where}`;
-    if (timedOut) return `${subject} timed out${on}${timeoutMs ? ` after ${timeoutMs / 1000} s` : ''}`;
+    if (timedOut)
+      return `${subject} timed out${on}${timeoutMs ? ` after ${timeoutMs / 1000} s` : ''}${isTelling(reason) ? ` (${reason})` : ''}`;
     if (result === 'ok' && expected === 'promoted')
       return `${subject}${on} found it unpromoted, though it had been promoted`;
     if (result === 'promoted' && operation === 'monitor')
@@ -62,6 +68,8 @@ const en = {
     level === null ? `Device ${device}` : `Level ${level} (${device})`,
   deviceFailed: (device: string, times: number, error: string | null) =>
     `${device} failed${times > 1 ? ` ${times} times` : ''}${error ? `: "${error}"` : ''}.`,
+  deviceRepeated: (device: string, name: string, times: number) =>
+    `${device} fenced ${name} ${times === 2 ? 'twice' : `${times} times`} before the cluster accepted a result.`,
   deviceSucceeded: (device: string) => `${device} succeeded.`,
   fenceInferred:
     'That is inferred from a later input, which shows it cleanly down; an administrator may have confirmed it instead.',
@@ -102,7 +110,7 @@ const en = {
     stalled: (name, time) =>
       `Corosync on ${name} did not get to run for ${time}, as when a machine is paused or overloaded.`,
     'link-down': (name, time, link, peer) =>
-      `Corosync’s link ${link} from ${name} to ${peer} ${time ? `was down for ${time}` : 'went down, and these files don’t show it up again'}.`,
+      `Corosync’s link ${link} ${peer ? `from ${name} to ${peer}` : `on ${name}`} ${time ? `was down for ${time}` : 'went down, and these files don’t show it up again'}.`,
   } as CorosyncChanges,
   daemon: (name: string, daemon: string, how: string) => `${daemon} failed on ${name} (${how}).`,
   attribute: (name: string, attribute: string, before: string, after: string) =>
@@ -179,10 +187,11 @@ const en = {
 };
 
 const ko: typeof en = {
-  node,
+  node: (name) => (isUnnamed(name) ? '(이름 없는 호스트)' : node(name)),
   failure: ({ operation, resource, timedOut, timeoutMs, result, expected, reason }, where) => {
     const subject = `${where && `${where}에서 `}${resource} 리소스의 ${operation} 작업이`;
-    if (timedOut) return `${subject} 제한 시간${timeoutMs ? `(${timeoutMs / 1000}초)` : ''}을 초과했`;
+    if (timedOut)
+      return `${subject} ${isTelling(reason) ? `"${reason}" 메시지와 함께 ` : ''}제한 시간${timeoutMs ? `(${timeoutMs / 1000}초)` : ''}을 초과했`;
     if (result === 'ok' && expected === 'promoted')
       return `${subject} 승격되어 있어야 할 인스턴스가 승격되지 않은 것을 발견했`;
     if (result === 'promoted' && operation === 'monitor')
@@ -222,6 +231,8 @@ const ko: typeof en = {
   device: (device, level) => (level === null ? `${device} 장치` : `레벨 ${level}의 ${device} 장치`),
   deviceFailed: (device, times, error) =>
     `${device}가 ${times > 1 ? `${times}번 ` : ''}실패했습니다${error ? `("${error}")` : ''}.`,
+  deviceRepeated: (device, name, times) =>
+    `클러스터가 결과를 받아들이기까지 ${device}가 ${name} 노드를 ${times}번 펜싱했습니다.`,
   deviceSucceeded: (device) => `${device}가 성공했습니다.`,
   fenceInferred:
     '이후 입력에서 노드가 정상적으로 꺼진 상태여서 그렇게 추정합니다. 관리자가 직접 확인했을 수도 있습니다.',
@@ -262,7 +273,7 @@ const ko: typeof en = {
     stalled: (name, time) =>
       `${name}의 corosync가 ${time} 동안 실행되지 못했습니다. 머신이 일시 정지되거나 과부하일 때 생기는 일입니다.`,
     'link-down': (name, time, link, peer) =>
-      `${name}에서 ${peer} 노드로 가는 corosync ${link}번 링크가 ${time ? `${time} 동안 끊겼습니다` : '끊겼고, 복구된 기록은 이 파일에 없습니다'}.`,
+      `${name}에서 ${peer && `${peer} 노드로 가는 `}corosync ${link}번 링크가 ${time ? `${time} 동안 끊겼습니다` : '끊겼고, 복구된 기록은 이 파일에 없습니다'}.`,
   },
   daemon: (name, daemon, how) => `${name}에서 ${daemon} 데몬이 실패했습니다(${how}).`,
   attribute: (name, attribute, before, after) =>

@@ -87,8 +87,10 @@ function fencingText(event: FencingEvent, language: Language, zone: number): str
   const failed = devices.filter(({ failures }) => failures > 0);
   for (const each of failed)
     sentences.push(t.deviceFailed(t.device(each.device, each.level), each.failures, each.error));
-  for (const each of failed.length > 0 && outcome === 'done' ? devices : [])
+  for (const each of (failed.length > 0 && outcome === 'done') || outcome === 'unconfirmed' ? devices : [])
     if (each.hasSucceeded) sentences.push(t.deviceSucceeded(t.device(each.device, each.level)));
+  for (const { device, level, successes } of devices)
+    if (successes) sentences.push(t.deviceRepeated(t.device(device, level), t.node(node), successes));
   if (outcome === 'done' && doneAt === null) sentences.push(t.fenceInferred);
   if (outcome === 'done' && doneAt !== null) sentences.push(t.fenceDone(event.action, t.node(by ?? 'Pacemaker'), time));
   const isTold = failed.some((each) => each.error === error);

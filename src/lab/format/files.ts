@@ -9,6 +9,8 @@ import { LabError, lineAt, problemIn } from './problem';
 /** The files of a lab by path (`lab.yaml`, `wrong/forgot-hosts.sh`). Binary files are `data:` URLs. */
 export type LabFiles = Readonly<Record<string, string>>;
 
+export type FileEntry = readonly [path: string, bytes: Uint8Array];
+
 const BINARY_TYPES = new Map([
   ['png', 'image/png'],
   ['jpg', 'image/jpeg'],
@@ -77,7 +79,7 @@ export function tally(): (path: string, size: number) => void {
 }
 
 /** Decodes the files of a folder or zip, and strips the directories that enclose all of them. Throws LabError. */
-export function filesOf(entries: readonly (readonly [path: string, bytes: Uint8Array])[]): LabFiles {
+export function filesOf(entries: readonly FileEntry[]): LabFiles {
   const count = tally();
   const listed = entries
     .map(([path, bytes]) => ({ path: path.replaceAll('\\', '/').normalize('NFC'), bytes }))

@@ -3,9 +3,11 @@ import type { Language } from '../../text/translated';
 import { labSchema } from './schema';
 import { meanings } from './schema-fields';
 
-/** The JSON Schema of `lab.yaml` for editors, with a description of each field. */
-export function labJsonSchema(language: Language): z.core.JSONSchema.BaseSchema {
-  return z.toJSONSchema(labSchema, {
+export const labJsonSchema = (language: Language) => jsonSchemaOf(labSchema, language);
+
+/** A JSON Schema for editors, with a description of each field. */
+export function jsonSchemaOf(schema: z.ZodMiniType, language: Language): z.core.JSONSchema.BaseSchema {
+  return z.toJSONSchema(schema, {
     target: 'draft-7',
     override: ({ zodSchema, jsonSchema }) => {
       const meaning = meanings.get(zodSchema);

@@ -2,7 +2,7 @@ import { Gunzip, gzipSync, strFromU8, strToU8, zipSync } from 'fflate';
 import { entryOf } from '../../kernel/records';
 import { RELEASE } from '../../kernel/release';
 import type { Mistake } from '../../text/mistake';
-import { bytesOf, filesOf, fromBase64, isLitter, type LabFiles, tally, toBase64 } from './files';
+import { bytesOf, type FileEntry, filesOf, fromBase64, isLitter, type LabFiles, tally, toBase64 } from './files';
 import { LIMITS } from './limits';
 import { FILES } from './mistakes';
 import { LabError, problemIn } from './problem';
@@ -24,25 +24,31 @@ export function packZip(files: LabFiles): Uint8Array<ArrayBuffer> {
 }
 
 /** `name` identifies the zip in error messages. Throws LabError. */
-export function unpackZip(bytes: Uint8Array, name = 'zip'): LabFiles {
+export const unpackZip = (bytes: Uint8Array, name = 'zip'): LabFiles => filesOf(entriesOfZip(bytes, name));
+
+/** The undecoded files of a zip, within a lab's limits. Throws LabError. */
+export function entriesOfZip(bytes: Uint8Array, name: string): FileEntry[] {
   tally()(name, bytes.length);
   const count = tally();
   const entries = zipEntries(bytes, name).filter(({ path }) => !isLitter(path) && !path.endsWith('/'));
   for (const { path, size } of entries) count(path, size);
-  return filesOf(entries.map(({ path, read }) => [path, read()]));
+  return entries.map(({ path, read }) => [path, read()]);
 }
 
 /** The URL fragment for a lab. All files share one gzip stream, because they have many words in common. */
-export function packLink(files: LabFiles): string {
+export function packLink(files: LabFiles, key = LINK): string {
   const packed = toBase64(gzipSync(strToU8(JSON.stringify(files)), { level: 9, mtime: 0 }));
-  return `${LINK}=${packed.replaceAll('+', '-').replaceAll('/', '_').replaceAll('=', '')}&release=${RELEASE}`;
+  return `${key}=${packed.replaceAll('+', '-').replaceAll('/', '_').replaceAll('=', '')}&release=${RELEASE}`;
 }
 
 /** Accepts a fragment or a whole URL. Throws LabError. */
-export function unpackLink(address: string): LabFiles {
-  const name = `#${LINK}`;
+export const unpackLink = (address: string): LabFiles => filesOf(entriesOfLink(address, LINK));
+
+/** The undecoded files that a link has under `key`. Throws LabError. */
+export function entriesOfLink(address: string, key: string): FileEntry[] {
+  const name = `#${key}`;
   // Mail wraps long lines, and punctuation may follow a link.
-  const text = new URLSearchParams(address.slice(address.indexOf('#') + 1)).get(LINK)?.replace(/[^\w-]/g, '') ?? '';
+  const text = new URLSearchParams(address.slice(address.indexOf('#') + 1)).get(key)?.replace(/[^\w-]/g, '') ?? '';
   const files: unknown = unpacking(name, FILES.cutLink(), () =>
     JSON.parse(
       strFromU8(
@@ -53,7 +59,7 @@ export function unpackLink(address: string): LabFiles {
   const entries = Object.entries(typeof files === 'object' && files !== null ? files : {});
   if (entries.length === 0 || entries.some(([, content]) => typeof content !== 'string'))
     throw new LabError([problemIn(name, FILES.cutLink())]);
-  return filesOf(entries.slice(0, LIMITS.files + 1).map(([path, content]) => [path, bytesOf(content as string)]));
+  return entries.slice(0, LIMITS.files + 1).map(([path, content]) => [path, bytesOf(content as string)]);
 }
 
 /** Stops at `most` bytes. Throws LabError. */

@@ -16,21 +16,20 @@ export interface ExamResult {
   readonly faults: readonly ExplainedTrial[];
 }
 
+export type ExamProgress = (done: number, of: number, attempt?: Attempt) => void | Promise<void>;
+
 /**
  * Runs each trial on its own copy of the world, provided that all required goals are met. `progress` is called and
  * awaited after each trial, which lets the caller yield.
  */
-export async function runExam(
-  lab: Lab,
-  world: World,
-  progress: (done: number, of: number) => void | Promise<void> = () => {},
-): Promise<ExamResult> {
+export async function runExam(lab: Lab, world: World, progress: ExamProgress = () => {}): Promise<ExamResult> {
   const examined = await settle(lab, worldToGrade(world));
   if (unmetRequiredGoals(lab, await grade(lab, examined)).length > 0) return { passed: false, faults: [] };
   const faults: ExplainedTrial[] = [];
   for (const trial of lab.exam) {
-    faults.push(await explained(await attemptTrial(trial, examined)));
-    await progress(faults.length, lab.exam.length);
+    const attempt = await attemptTrial(trial, examined);
+    faults.push(await explained(attempt));
+    await progress(faults.length, lab.exam.length, attempt);
   }
   return { passed: faults.every((fault) => fault.verdict === 'passed'), faults };
 }

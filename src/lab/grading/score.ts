@@ -90,3 +90,6 @@ export function isScored(
 export const goalsToReach = <Goal extends { readonly weight?: number; readonly guard?: boolean }>(
   goals: readonly Goal[],
 ): Goal[] => goals.filter(({ guard, weight }) => !guard || Boolean(weight));
+
+/** Orders the results of one lab. */
+export const rankOf = ({ passed, points, of }: Score): number => Number(passed) + points / (of || 1);

@@ -12,11 +12,12 @@ import { eraseFromHistory, REPORT_DELAY } from '../executor/report';
 import { locksOn } from '../executor/shutdown-lock';
 import { logMessage } from '../journal';
 import { executorNamed, hasPacemaker, holderOf, type PacemakerMachine, partitionDc, peerNamed } from '../peers';
+import { isTrue } from '../scheduler/values/interval';
 import { unixSeconds } from '../time';
 import { abortTransition, requestDecision } from './decide';
 import { fence } from './fencing-request';
 import { findAction } from './graph';
-import { setOption } from './options';
+import { liveOption, setOption } from './options';
 import { scheduleExit } from './shutdown';
 
 declare module '../../kernel/events' {
@@ -213,10 +214,11 @@ function forgetOperation(world: World, target: PacemakerMachine, resource: strin
   eraseFromHistory(world, target.name, target.pacemaker.nodeName, 'lrm_rsc_op', key);
 }
 
-/** Clears a resource's shutdown lock on a node. Returns whether the resource was locked to that node. */
+/** Clears a resource's shutdown lock on a node. Returns false if the cluster doesn't use such locks. */
 export function clearShutdownLock(world: World, dc: PacemakerMachine, node: string, resource: string): boolean {
   const cib = liveCib(dc);
-  if (!cib || !locksOn(cib, node).some(({ attributes }) => attributes.id === resource)) return false;
+  if (!cib || !locksOn(cib, node).some(({ attributes }) => attributes.id === resource))
+    return isTrue(liveOption(dc, 'shutdown-lock'));
   eraseFromHistory(world, dc.name, node, 'lrm_resource', resource);
   onHistoryRemoved(world, dc, resource);
   return true;

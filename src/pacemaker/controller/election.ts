@@ -13,7 +13,7 @@ import { releaseOf } from '../release/profile';
 import { writeEarlierFencing } from './fenced-nodes';
 import { setOption } from './options';
 import { eventOf, waitForDc } from './startup';
-import { recordEvent, setState } from './state';
+import { isFreshlyStarted, recordEvent, setState } from './state';
 
 declare module '../../kernel/events' {
   interface EventMap {
@@ -61,12 +61,16 @@ export function onDcTimeout(world: World, payload: { machine: string }): void {
 }
 
 /**
- * Picks the election winner: the controller that has done the most work. A tie goes to the node name that sorts last.
+ * Picks the election winner: the controller that has done the most work. In a tie, one that has just started loses,
+ * and then the node name that sorts last wins.
  */
 function electionWinner(candidates: readonly PacemakerMachine[]): PacemakerMachine | undefined {
   const most = Math.max(...candidates.map((machine) => machine.pacemaker.controller.work));
   const level = candidates.filter((machine) => machine.pacemaker.controller.work > most - WORK_TOLERANCE);
-  return [...level].sort((a, b) => (a.pacemaker.nodeName < b.pacemaker.nodeName ? 1 : -1))[0];
+  const established = level.filter((machine) => !isFreshlyStarted(machine));
+  return (established.length > 0 ? established : level).sort((a, b) =>
+    a.pacemaker.nodeName < b.pacemaker.nodeName ? 1 : -1,
+  )[0];
 }
 
 export function decideElection(world: World, payload: { machine: string }): void {

@@ -1,16 +1,18 @@
 /** Handles fatal errors, after which Pacemaker cannot safely continue on a node. */
 
+import { isAlive } from '../../corosync/nodes';
+import { shutDown } from '../../corosync/services';
 import { crash, reset } from '../../machine/power';
 import { settingsOf } from '../../machine/systemd/sysconfig';
-import { serviceExited, stopUnit } from '../../machine/units';
+import { serviceExited } from '../../machine/units';
 import { syncAll } from '../../storage/cache';
 import type { World } from '../../world/world';
 import { reliesOnWatchdog } from '../fencer/registry';
 import { logMessage } from '../journal';
 import { controllers, isDc, type PacemakerMachine } from '../peers';
 import { parseInterval } from '../scheduler/values/interval';
+import { departGroup } from './departure';
 import { liveOption } from './options';
-import { departGroup } from './shutdown';
 
 /** The exit status that tells pacemakerd and systemd not to restart a daemon. */
 const FATAL = 100;
@@ -40,7 +42,7 @@ export function stayDown(world: World, machine: PacemakerMachine): void {
   serviceExited(world, machine.name, 'pacemaker.service', { kind: 'exited', status: FATAL });
   // pacemakerd stops corosync too, so that peers see the node as lost. With sbd this is skipped, because stopping the
   // unit would also stop sbd, which must keep running and reset the node.
-  if (!machine.sbd) stopUnit(world, machine.name, 'corosync.service');
+  if (!machine.sbd && isAlive(machine)) shutDown(world, machine);
 }
 
 /** Explains why this node cannot guarantee to self-fence within stonith-watchdog-timeout; null if it can. */

@@ -1,14 +1,20 @@
 /** The DC's requests to the fencer for the fencing actions of a transition. */
+
 import { plain } from '../../kernel/plain';
 import type { FencingAction } from '../../world/fencing';
 import type { ActiveAction } from '../../world/pacemaker';
 import type { World } from '../../world/world';
+import { isCoordinated } from '../fencer/history';
 import { requestFencing } from '../fencer/request';
 import { logMessage } from '../journal';
 import type { PacemakerMachine } from '../peers';
+import { failActions } from './abandon';
+import { requestDecision } from './decide';
 import { timeOption } from './options';
 
 const STONITH_TIMEOUT = 60_000;
+/** The delay in ms before the scheduler runs after a fencer was lost, which lets a new one start. */
+const RETRY_DECISION = 1000;
 
 /** Starts a transition's fencing action, which stays pending until the fencer reports its result. */
 export function fence(world: World, dc: PacemakerMachine, action: ActiveAction): void {
@@ -35,4 +41,11 @@ export function fencingsOf({ pacemaker }: PacemakerMachine): ActiveAction[] {
   const fired = plain(pacemaker.controller.transition)?.synapses.filter((synapse) => synapse.state === 'fired') ?? [];
   const actions = fired.flatMap((synapse) => synapse.actions);
   return actions.filter((action) => action.operation === 'stonith' && action.state === 'fired');
+}
+
+/** Fails the DC's fencing actions that no fencer coordinates any more, so that they are requested again. */
+export function failOrphanedFencing(world: World, dc: PacemakerMachine): void {
+  const isOrphaned = ({ extra }: ActiveAction) =>
+    extra.fencing !== undefined && !isCoordinated(world, dc, extra.fencing);
+  if (failActions(dc, isOrphaned)) requestDecision(world, dc, RETRY_DECISION, 'Stonith failure');
 }

@@ -10,15 +10,19 @@ import { hasController, isMember } from '../cib/node-state';
 import { nodeStateOf, withNodeState, withNodeStateChild, withTransientAttribute } from '../cib/status';
 import { editLiveCib, synchronizeCib } from '../cib/write';
 import { withLocks } from '../executor/shutdown-lock';
+import { scheduleHistorySync } from '../fencer/history';
 import { controllers, hasPacemaker, isDc, type PacemakerMachine } from '../peers';
 import { releaseOf } from '../release/profile';
-import { REREAD_PAUSE, requestDecision } from './decide';
+import { failActionsOn } from './abandon';
+import { abortTransition, REREAD_PAUSE, requestDecision } from './decide';
 import { dcAttributes, startElection } from './election';
 import { checkWatchdogTimeout } from './fatal';
 import { presenceFacts } from './presence';
+import { stallJoin } from './stalled-join';
 import { forceStartState } from './start-state';
 import { addNodes, eventOf, hasRestarted } from './startup';
-import { recordEvent, setState } from './state';
+import { isFreshlyStarted, recordEvent, setState } from './state';
+import { inFlight } from './throttle';
 
 /**
  * The delay in ms before the scheduler runs after a join. Histories are usually still being written, so the CIB is read
@@ -50,7 +54,7 @@ export function joinMembers(world: World, payload: { machine: string }): void {
   }
   if (!fresh) setState(world, dc, 'S_INTEGRATION');
   setState(world, dc, 'S_FINALIZE_JOIN');
-  controller.transition = null;
+  const isBusy = interruptTransition(world, dc, joining);
   const returned = !fresh && joining.every((member) => isFreshlyStarted(member) && hasRestarted(dc, member));
   const source = synchronizeCib(world, dc, members);
   // A CIB from another partition lists this partition's nodes as lost, so all of them must join again.
@@ -74,14 +78,26 @@ export function joinMembers(world: World, payload: { machine: string }): void {
   invariant(members.filter(isDc).length <= 1, 'a completed join leaves one designated controller');
   controller.joined = members.map((member) => member.pacemaker.nodeName);
   setState(world, dc, 'S_POLICY_ENGINE');
+  if (isBusy) stallJoin(world, dc, joining);
+  scheduleHistorySync(world, dc);
   for (const { pacemaker } of joining) delete pacemaker.controller.respawned;
   requestDecision(world, dc, returned ? PROMPT_DECISION : JOIN_DECISION, 'Node join');
   checkWatchdogTimeout(world, dc.name);
 }
 
-/** Whether all of a node's daemons have just started, so that it has no state to report. */
-function isFreshlyStarted({ pacemaker: { controller } }: PacemakerMachine): boolean {
-  return !controller.respawned && controller.expected?.length === 0;
+/**
+ * Aborts the running transition, and returns whether it still has actions in flight. The DC plans nothing until those
+ * have ended, not even when the joining node is the one whose fencing is pending.
+ */
+function interruptTransition(world: World, dc: PacemakerMachine, joining: readonly PacemakerMachine[]): boolean {
+  const { controller } = dc.pacemaker;
+  abortTransition(world, dc, 'Peer Halt', null);
+  failActionsOn(
+    dc,
+    joining.map(({ pacemaker }) => pacemaker.nodeName),
+  );
+  if (controller.transition && inFlight(controller.transition) === 0) controller.transition = null;
+  return controller.transition !== null;
 }
 
 /**

@@ -10,6 +10,7 @@ import { startDelayOf } from '../executor/start-delay';
 import { logMessage } from '../journal';
 import { executorNamed, hasPacemaker, type PacemakerMachine } from '../peers';
 import { orderOf } from './action';
+import { failOrphanedFencing } from './fencing-request';
 import { timeOption } from './options';
 import { eventOf } from './startup';
 
@@ -65,5 +66,6 @@ export function failOverdueActions(world: World, payload: { machine: string }, a
     logMessage(world, dc, 'controld', 'error', text);
     reportLost(world, target, orderOf(dc, transition, action, action.primitive, agents));
   }
+  failOrphanedFencing(world, dc);
   startActionTimer(world, dc);
 }

@@ -1,19 +1,23 @@
 import type { Member, MembershipChange } from '../../corosync/membership';
 import { cancelEvent, cancelEvents, schedule } from '../../kernel/events';
+import { entryOf } from '../../kernel/records';
 import type { World } from '../../world/world';
 import { withAttributes } from '../../xml/tree';
+import { descendant } from '../../xml/walk';
 import { sendAlert } from '../alerts/send';
 import { exchangeAttributes, forgetNode } from '../attributes/attributes';
 import { nodeStateOf, withNodeState, withNodeStateChild } from '../cib/status';
 import { editLiveCib } from '../cib/write';
 import { logMessage } from '../journal';
 import { controllers, hasPacemaker, isDc, type PacemakerMachine, partition } from '../peers';
+import { failActionsOn } from './abandon';
 import { REREAD_PAUSE, requestDecision } from './decide';
+import { onPeerRestarted } from './departure';
 import { dcAttributes, scheduleJoin, startElection } from './election';
 import { isBeingFenced } from './fencing-request';
 import { presenceFacts } from './presence';
 import { eventOf } from './startup';
-import { recordEvent } from './state';
+import { isFreshlyStarted, recordEvent } from './state';
 import { onCorosyncLost } from './subdaemons';
 
 /** The delay in ms before the scheduler runs after a node is lost. */
@@ -31,7 +35,7 @@ export function onCorosyncChange(world: World, machineName: string, change: Memb
   if (!hasPacemaker(machine)) return;
   if (change.kind === 'ended') onCorosyncLost(world, machine);
   else if (machine.pacemaker.controller.state === 'S_STARTING') return;
-  else if (change.kind === 'membership') onMembershipChange(world, machine, change.members, change.quorate);
+  else if (change.kind === 'membership') onMembershipChange(world, machine, change);
   else if (change.kind === 'quorum') quorumChanged(world, machine, change.quorate);
 }
 
@@ -51,8 +55,7 @@ function quorumChanged(world: World, machine: PacemakerMachine, quorate: boolean
 function onMembershipChange(
   world: World,
   machine: PacemakerMachine,
-  members: readonly Member[],
-  quorate: boolean,
+  { members, left, quorate }: Extract<MembershipChange, { kind: 'membership' }>,
 ): void {
   const { controller, nodeName } = machine.pacemaker;
   const before = controller.members;
@@ -66,6 +69,8 @@ function onMembershipChange(
     forgetNode(world, machine, name);
     announceNodeState(world, machine, id, name, 'lost');
   }
+  for (const member of members)
+    if (left.includes(member.nodeId) && hasLostController(world, member)) onPeerRestarted(world, machine, member);
   controller.peers = controllers(world, machine.name).map((peer) => peer.pacemaker.nodeName);
   if (lost.length + arrived.length > 0)
     recordEvent(world, machine, 'pacemaker.membership', {
@@ -76,6 +81,12 @@ function onMembershipChange(
   for (const peer of partition(world, machine.name)) if (peer.name !== machine.name) exchangeAttributes(peer, machine);
   if (isDc(machine)) updateDcMembership(world, machine, lost, arrived.length > 0);
   else updateNonDcMembership(world, machine, lost);
+}
+
+/** Whether a node that left and joined in one membership was reset. One that was only cut off just joins again. */
+function hasLostController(world: World, member: Member): boolean {
+  const peer = entryOf(world.machines, member.machine);
+  return !hasPacemaker(peer) || isFreshlyStarted(peer);
 }
 
 /** Logs that a node joined or was lost, and sends a node alert. */
@@ -106,6 +117,10 @@ function updateDcMembership(
     markLost(world, machine, id, name);
   }
   editLiveCib(world, machine.name, (cib) => withAttributes(cib, dcAttributes(machine)));
+  const hadActions = failActionsOn(
+    machine,
+    lost.map(([, name]) => name),
+  );
   const rival = controllers(world, machine.name).find((peer) => isDc(peer) && peer.name !== machine.name);
   if (rival) {
     logMessage(world, machine, 'controld', 'warning', `Another DC detected: ${rival.pacemaker.nodeName} (op=noop)`);
@@ -113,42 +128,24 @@ function updateDcMembership(
     return;
   }
   if (newcomers) scheduleJoin(world, machine, OFFER_DELAY);
-  if (lost.length > fenced.length) {
-    failActionsOn(
-      machine,
-      lost.map(([, name]) => name),
-    );
-    requestDecision(world, machine, controller.quorate ? LOSS_DECISION : QUORUM_DECISION, 'Node lost');
+  if (hadActions || lost.length > fenced.length) {
+    requestDecision(world, machine, controller.quorate ? LOSS_DECISION : QUORUM_DECISION, 'Node failure');
   } else if (controller.ringsAwaited) requestDecision(world, machine, LOSS_DECISION, 'Restart');
 }
 
-/** Fails the pending actions that a lost node was executing or routing to a remote node. */
-export function failActionsOn(machine: PacemakerMachine, names: readonly string[]): void {
-  const { transition } = machine.pacemaker.controller;
-  if (!transition) return;
-  transition.aborted = true;
-  for (const synapse of transition.synapses) {
-    if (synapse.state !== 'fired') continue;
-    for (const action of synapse.actions) {
-      if (action.operation === 'stonith') continue;
-      const isLost = names.some((name) => name === action.node || name === action.extra.router_node);
-      if (action.state === 'fired' && isLost) action.state = 'failed';
-    }
-    if (synapse.actions.every((action) => action.state === 'done' || action.state === 'failed')) {
-      synapse.state = 'failed';
-      transition.incomplete++;
-    }
-  }
-}
-
-/** Marks a lost node as offline in the CIB. Its `expected` state is kept, and determines whether it is unclean. */
+/** Marks a lost node as offline in the CIB. It is unclean unless it had asked to shut down and runs nothing. */
 function markLost(world: World, machine: PacemakerMachine, id: string, name: string): void {
   editLiveCib(world, machine.name, (cib) => {
-    if (!nodeStateOf(cib, name)) return cib;
+    const before = nodeStateOf(cib, name);
+    if (!before) return cib;
+    const wasStopping = descendant(before, 'transient_attributes', 'instance_attributes')?.children.some(
+      ({ attributes }) => attributes.name === 'shutdown' && attributes.value !== '0',
+    );
     const state = withNodeState(cib, id, name, {
       ...presenceFacts(world, undefined, { member: false, controller: false }),
       'crm-debug-origin': 'post_cache_update',
       join: 'down',
+      ...(wasStopping && { expected: 'down' }),
     });
     return withNodeStateChild(state, name, 'transient_attributes', null);
   });

@@ -1,16 +1,14 @@
 import { schedule } from '../../kernel/events';
 import { serviceExited } from '../../machine/units';
 import type { World } from '../../world/world';
-import { forgetNode, setAttribute } from '../attributes/attributes';
-import { nodeStateOf, withNodeState, withNodeStateChild } from '../cib/status';
-import { closeCib, editLiveCib } from '../cib/write';
+import { setAttribute } from '../attributes/attributes';
+import { closeCib } from '../cib/write';
 import { logMessage } from '../journal';
-import { controllers, hasPacemaker, isDc, type PacemakerMachine, partition, partitionDc } from '../peers';
+import { hasPacemaker, isDc, type PacemakerMachine, partitionDc } from '../peers';
 import { unixSeconds } from '../time';
 import { requestDecision } from './decide';
-import { startElection } from './election';
+import { departGroup } from './departure';
 import { timeOption } from './options';
-import { presenceFacts } from './presence';
 import { eventOf } from './startup';
 import { recordEvent, setState } from './state';
 
@@ -24,8 +22,6 @@ const LEAVE_DELAY = 20;
 /** The time in ms between the controller's exit and pacemakerd's. */
 const EXIT_DELAY = 170;
 const SHUTDOWN_DECISION = 20;
-/** The delay in ms before the scheduler runs after a peer's controller exits. */
-const DEPARTURE_DECISION = 1000;
 /** The default of shutdown-escalation, after which a node exits without the DC's permission. */
 const ESCALATION = 20 * 60_000;
 const UNIT = 'pacemaker.service';
@@ -98,53 +94,4 @@ function disconnectController(world: World, machine: PacemakerMachine): void {
   logMessage(world, machine, 'controld', 'notice', 'Disconnected from the CIB manager');
   departGroup(world, machine, wasDc, { join: 'down', expected: 'down' });
   closeCib(machine);
-}
-
-/**
- * Notifies peers that a controller left its process group. `states` holds extra `node_state` attributes; after an
- * unexpected exit it is empty, so `join` and `expected` keep their values. `attributesStay` is true if the node's
- * attribute manager is still running.
- */
-export function departGroup(
-  world: World,
-  machine: PacemakerMachine,
-  wasDc: boolean,
-  states: Readonly<Record<string, string>>,
-  attributesStay = false,
-): void {
-  const { nodeName } = machine.pacemaker;
-  const others = controllers(world, machine.name).filter((peer) => peer.name !== machine.name);
-  for (const peer of partition(world, machine.name)) {
-    if (peer.name === machine.name) continue;
-    if (!attributesStay) forgetNode(world, peer, nodeName);
-    peer.pacemaker.controller.peers = peer.pacemaker.controller.peers.filter((name) => name !== nodeName);
-  }
-  const writer = others[0];
-  if (writer) markDeparted(world, writer, machine, states);
-  for (const peer of others) {
-    if (wasDc) {
-      logMessage(world, peer, 'controld', 'notice', `Our peer on the DC (${nodeName}) is dead`);
-      startElection(world, peer);
-    } else if (isDc(peer)) {
-      peer.pacemaker.controller.joined = peer.pacemaker.controller.joined.filter((name) => name !== nodeName);
-      requestDecision(world, peer, DEPARTURE_DECISION, 'Peer halt');
-    }
-  }
-}
-
-function markDeparted(
-  world: World,
-  writer: PacemakerMachine,
-  machine: PacemakerMachine,
-  states: Readonly<Record<string, string>>,
-): void {
-  const { nodeId, nodeName } = machine.pacemaker;
-  editLiveCib(world, writer.name, (cib) => {
-    const state = withNodeState(cib, String(nodeId), nodeName, {
-      ...presenceFacts(world, nodeStateOf(cib, nodeName), { member: true, controller: false }),
-      'crm-debug-origin': 'peer_update_callback',
-      ...states,
-    });
-    return withNodeStateChild(state, nodeName, 'transient_attributes', null);
-  });
 }

@@ -11,6 +11,7 @@ const SILENT: readonly string[] = [
   'S_FINALIZE_JOIN S_POLICY_ENGINE',
   'S_POLICY_ENGINE S_TRANSITION_ENGINE',
   'S_TRANSITION_ENGINE S_POLICY_ENGINE',
+  'S_TRANSITION_ENGINE S_INTEGRATION',
   'S_RELEASE_DC S_PENDING',
 ];
 
@@ -51,4 +52,9 @@ export function recordEvent(
   facts: Record<string, string | number | boolean | readonly string[]>,
 ): void {
   record(world, kind, machine.name, facts);
+}
+
+/** Whether all of a node's daemons have just started, so that it has no state to report. */
+export function isFreshlyStarted({ pacemaker: { controller } }: PacemakerMachine): boolean {
+  return !controller.respawned && controller.expected?.length === 0;
 }

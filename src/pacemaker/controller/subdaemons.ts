@@ -10,12 +10,14 @@ import type { PacemakerDaemon } from '../../world/pacemaker';
 import type { World } from '../../world/world';
 import { closeCib } from '../cib/write';
 import { endFencer } from '../fencer/handlers';
+import { scheduleHistorySync } from '../fencer/history';
 import { logLogfilePath, logMessage } from '../journal';
 import { hasPacemaker, isDc, type PacemakerMachine } from '../peers';
 import { releaseOf } from '../release/profile';
 import { isTrue } from '../scheduler/values/interval';
+import { departGroup } from './departure';
 import { panic } from './fatal';
-import { departGroup } from './shutdown';
+import { failOrphanedFencing } from './fencing-request';
 import { daemonCommands, eventOf, resumeStartup } from './startup';
 import { newController } from './state';
 
@@ -80,6 +82,10 @@ export function daemonKilled(world: World, machine: Machine, pid: number): void 
     departGroup(world, machine, wasDc, {}, !ended.includes('attrd'));
   }
   endDaemons(world, machine, ended);
+  if (killed === 'fenced') {
+    failOrphanedFencing(world, machine);
+    scheduleHistorySync(world, machine);
+  }
   if (watched) respawn(world, machine, ended);
 }
 

@@ -12,6 +12,7 @@ import { requestDecision, waitsForRing } from './decide';
 import { dependentsOf, findAction, synapseOf, synapsesBefore } from './graph';
 import { startActionTimer } from './lost-actions';
 import { timeOption } from './options';
+import { resumeJoin } from './stalled-join';
 import { eventOf } from './startup';
 import { recordEvent, setState } from './state';
 import { inFlight, throttleOf } from './throttle';
@@ -31,6 +32,7 @@ const NEXT_STEP = 10;
 export function decide(world: World, payload: { machine: string }): void {
   const dc = world.machines[payload.machine];
   if (!hasPacemaker(dc) || dc.pacemaker.controller.state !== 'S_POLICY_ENGINE') return;
+  resumeJoin(world, dc);
   const cib = liveCib(dc);
   if (!cib || waitsForRing(dc)) return;
   const { controller } = dc.pacemaker;

@@ -5,7 +5,7 @@ import type { World } from '../../world/world';
 import type { Agents } from '../executor/agent';
 import { logMessage } from '../journal';
 import { hasPacemaker, type PacemakerMachine, partition } from '../peers';
-import { notifyController, shareHistory, storeRecord } from './history';
+import { failSuperseded, notifyController, shareHistory, storeRecord } from './history';
 import { awaitToken, flushOutbox, receive } from './messages';
 import { executionText, outcomeOf } from './outcome';
 import { onFenceRunEnded, onRunPurged, performFencing } from './perform';
@@ -24,6 +24,7 @@ export function fencerHandlers(agents: Agents): EventHandlers {
     },
     'fencer.begin': (world, payload) => beginRun(world, payload, agents, runEnded),
     'fencer.agent': (world, payload) => onAgentEnded(world, payload, agents, runEnded),
+    'fencer.history': (world, { machine }) => shareHistory(world, machine),
     'fencer.timeout': onFencingTimeout,
   };
 }
@@ -44,6 +45,7 @@ function onMessage(
       return;
     }
     case 'ask':
+      failSuperseded(world, to, message.record);
       if (from !== to) storeRecord(to, message.record);
       handleQuery(world, to, queryOf(from, message.record), message.timeoutMs, agents);
       return;
@@ -74,10 +76,10 @@ function onFencingEnded(world: World, machine: PacemakerMachine, record: Fencing
   forgetRequest(machine, record.id);
   const { action, client, delegate, origin, target } = record;
   const outcome = outcomeOf(record);
-  const what = `Operation '${action}'${merged ? ' (merged)' : ''} targeting ${target} by ${delegate ?? 'unknown node'}`;
+  const what = `Operation '${action}' targeting ${target} by ${delegate ?? 'unknown node'}`;
   const how = `${outcome.ok ? 'OK' : 'Error occurred'} (${executionText(outcome)})`;
   const level = !outcome.ok && leads(machine, record) ? 'error' : 'notice';
-  logMessage(world, machine, 'fenced', level, `${what} for ${client}@${origin}: ${how}`);
+  logMessage(world, machine, 'fenced', level, `${what} for ${client}@${origin}${merged ? ' (merged)' : ''}: ${how}`);
   notifyController(world, machine, record);
 }
 
@@ -98,12 +100,11 @@ export function configurationChanged(world: World, machineName: string): void {
   }
 }
 
-/** Handles a new corosync ring: sends the queued messages and synchronizes the fencing history. */
+/** Handles a new corosync ring by sending the queued messages. */
 export function onFencerRingChange(world: World, machineName: string): void {
   const machine = world.machines[machineName];
   if (!hasPacemaker(machine)) return;
   flushOutbox(world, machine);
-  shareHistory(world, machineName);
 }
 
 /** Discards the fencer's state, history and pending events when it exits. */

@@ -1,8 +1,7 @@
 import { beforeAll, expect, it } from 'vitest';
 import type { FencingRecord } from '../../world/fencing';
 import { confirmFencing } from './client';
-import { onFencerRingChange } from './handlers';
-import { forgetHistory, storeRecord } from './history';
+import { forgetHistory, shareHistory, storeRecord } from './history';
 import { Fencers, listed, MACHINES, prepareFencers } from './testfencers';
 
 beforeAll(prepareFencers);
@@ -30,7 +29,7 @@ function remembering(...histories: FencingRecord[][]): Fencers {
   return test;
 }
 
-const meet = (test: Fencers) => test.on('node1', (world) => onFencerRingChange(world, 'node1'));
+const meet = (test: Fencers) => test.on('node1', (world) => shareHistory(world, 'node1'));
 const states = (test: Fencers, name = 'node1') => test.history(name).map(({ id, state }) => `${id} ${state}`);
 
 it('nodes that meet learn what the others know, and an end outweighs a pending entry', () => {

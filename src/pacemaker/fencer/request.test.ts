@@ -127,8 +127,8 @@ describe('a second request', () => {
     expect(test.calls.slice(1)).toEqual(['1206 node2 pdu reboot n3']);
     expect(test.results('node2').slice(1)).toEqual(Array(2).fill('success at 1208 by n2'));
     expect(test.journal().filter((line) => /merg/i.test(line))).toEqual([
-      "notice: Merging fencing action 'reboot' targeting n3 originating from client controller with identical fencing request from admin",
-      "notice: Operation 'reboot' (merged) targeting n3 by n2 for controller@n1: OK (complete)",
+      "notice: Merging fencing action 'reboot' targeting n3 originating from client controller with identical request from admin@n1",
+      "notice: Operation 'reboot' targeting n3 by n2 for controller@n1 (merged): OK (complete)",
     ]);
   });
 

@@ -13,6 +13,7 @@ import { logMessage } from '../journal';
 import { hasPacemaker, type PacemakerMachine, partition, peerNamed } from '../peers';
 import { unixMs } from '../time';
 import { leaderOf, storeRecord } from './history';
+import { mergeWithPending } from './merge';
 import { broadcast, send } from './messages';
 import { executionText, NO_DEVICE, noDevice, SUCCESS, TIMED_OUT, timedOut } from './outcome';
 import { choosePeer, currentAction, insertOffer, peerTimeout } from './peer';
@@ -100,16 +101,8 @@ export function leadFencing(
   const { action, target } = record;
   const fencer = fencerOf(machine);
   storeRecord(machine, record);
-  const equal = plain(fencer.requests).findIndex((request) => isDuplicate(machine, request, record));
-  const leading = fencer.requests[equal];
-  if (leading) {
-    leading.followers.push(record.id);
-    const original = machine.pacemaker.fencing.find((each) => each.id === leading.id)?.client;
-    const what = `fencing action '${action}' targeting ${target} originating from client ${record.client}`;
-    logMessage(world, machine, 'fenced', 'notice', `Merging ${what} with identical fencing request from ${original}`);
-  }
+  if (mergeWithPending(world, machine, record)) return;
   logMessage(world, machine, 'fenced', 'notice', `Requesting peer fencing (${action}) targeting ${target}`);
-  if (leading) return;
   const { client, origin } = record;
   note(world, 'pacemaker.fencing', machine.name, { node: target, action, client, origin });
   const awaited = broadcast(world, machine, { kind: 'ask', record, timeoutMs });
@@ -132,12 +125,6 @@ export function leadFencing(
   });
   if (levels) beginLevel(world, machine, fencer.requests.at(-1) as FencingRequest, 0);
   startTimer(world, machine, record.id, 'answers', Math.ceil(timeoutMs * ALLOWANCE));
-}
-
-/** Whether a new request duplicates a pending operation from another client. */
-function isDuplicate(machine: PacemakerMachine, request: FencingRequest, record: FencingRecord): boolean {
-  if (request.ended || request.target !== record.target || request.action !== record.action) return false;
-  return machine.pacemaker.fencing.find((each) => each.id === request.id)?.client !== record.client;
 }
 
 function startTimer(world: World, machine: PacemakerMachine, request: string, of: Deadline, delay: Millis) {

@@ -1,4 +1,4 @@
-import { useState } from 'react';
+import { lazy, Suspense, useState } from 'react';
 import { refusalText } from '../../engine/class/roster/refusal-messages';
 import { RELEASE } from '../../kernel/release';
 import { problemText } from '../../lab/format/problem';
@@ -11,19 +11,31 @@ import { LicensesButton } from '../shared/ui/LicensesButton';
 import { useRecords } from './gradebook/records';
 import { HandOut } from './HandOut';
 import { LabChoice, ResultChoice, takeDropped } from './Inputs';
+import { SECRET } from './live/secret';
 import { classMessages } from './messages';
 import { Overview } from './Overview';
 import { SavedResults } from './SavedResults';
 import { type Printout, Sheets } from './Sheets';
 import { showFailure, useClass } from './state';
+import { useView, VIEWS } from './view';
 
 const OTHER_LANGUAGE = { ko: 'en', en: 'ko' } as const;
 
-/** The instructor's page: inputs and handouts on the left, the class's results on the right. */
+const CONTENTS = {
+  lab: LabResults,
+  live: lazy(() => import('./live/LiveView')),
+  gradebook: lazy(() => import('./gradebook/GradebookView')),
+  course: lazy(() => import('./gradebook/CourseView')),
+};
+const ConnectionBanner = lazy(() => import('./live/ConnectionBanner'));
+
+/** The instructor's page. */
 export function ClassPage() {
   const words = useMessages(classMessages);
   const language = useSettings((settings) => settings.language);
-  const { lab, submissions, problems, failure, opening } = useClass();
+  const { lab, problems, failure, opening } = useClass();
+  const view = useView();
+  const Content = CONTENTS[view];
   const isUnsaved = useRecords(({ saving, records }) => saving === 'failed' && records.size > 0);
   const [printout, setPrintout] = useState<Printout | null>(null);
   return (
@@ -45,6 +57,13 @@ export function ClassPage() {
           <h1 className="brand">
             <img src="favicon.svg" alt="" width={20} /> Quorate {RELEASE} · {words.title}
           </h1>
+          <nav className="class-views">
+            {VIEWS.map((each) => (
+              <a key={each} className="bar-button" href={`#${each}`} aria-current={each === view && 'page'}>
+                {words.views[each]}
+              </a>
+            ))}
+          </nav>
           <span className="bar-space" />
           <a className="bar-button" href="./" target="_blank" rel="noopener">
             {words.toLab}
@@ -58,15 +77,17 @@ export function ClassPage() {
           </button>
           <LicensesButton />
         </header>
-        <aside className="class-panel">
-          <LabChoice />
-          <ResultChoice />
-          {lab && <HandOut lab={lab} print={setPrintout} />}
-        </aside>
+        {view === 'lab' && (
+          <aside className="class-panel">
+            <LabChoice />
+            <ResultChoice />
+            {lab && <HandOut lab={lab} print={setPrintout} />}
+          </aside>
+        )}
         <main>
           {isUnsaved && <Banner isWarning>{words.saved.failed}</Banner>}
-          <EvictionWarning page="class" />
-          <SavedResults />
+          <Suspense>{SECRET ? <ConnectionBanner /> : <EvictionWarning page="class" />}</Suspense>
+          {view === 'lab' && <SavedResults />}
           {opening && (
             <p role="status" className="status-wait">
               <span className="spinner" /> {words.opening}
@@ -79,21 +100,34 @@ export function ClassPage() {
                 : problems.map((problem) => problemText(problem, language)).join('\n')}
             </p>
           )}
-          {lab && (
-            <div className="class-lab">
-              <h2>{lab.title[language]}</h2>
-              <span>
-                {words.revision} <code>{lab.revision}</code>
-              </span>
-            </div>
-          )}
-          {lab && submissions.length > 0 ? (
-            <Overview lab={lab} />
-          ) : (
-            <p className="class-empty">{submissions.length > 0 ? words.needsLab(submissions.length) : words.empty}</p>
-          )}
+          <Suspense>
+            <Content />
+          </Suspense>
         </main>
       </div>
+    </>
+  );
+}
+
+function LabResults() {
+  const words = useMessages(classMessages);
+  const language = useSettings((settings) => settings.language);
+  const { lab, submissions } = useClass();
+  return (
+    <>
+      {lab && (
+        <div className="class-lab">
+          <h2>{lab.title[language]}</h2>
+          <span>
+            {words.revision} <code>{lab.revision}</code>
+          </span>
+        </div>
+      )}
+      {lab && submissions.length > 0 ? (
+        <Overview lab={lab} />
+      ) : (
+        <p className="class-empty">{submissions.length > 0 ? words.needsLab(submissions.length) : words.empty}</p>
+      )}
     </>
   );
 }

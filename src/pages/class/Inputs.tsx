@@ -7,6 +7,7 @@ import { durationText } from '../shared/time-text';
 import { labAt } from './lab-address';
 import { classMessages } from './messages';
 import { addSubmissions, openLab, setRegrade, setTimeLimit, showFailure, useClass } from './state';
+import { useView } from './view';
 import './student/class.css';
 
 const LIMITS_SECONDS = [10, 60, 300, 1800];
@@ -53,14 +54,12 @@ export function ResultChoice() {
   const words = useMessages(classMessages);
   const language = useSettings((settings) => settings.language);
   const { seconds, regrade } = useClass();
-  const take = (files: File[]) =>
-    void takeFiles(files.map((file) => [file.webkitRelativePath || file.name, file])).catch(showFailure);
   return (
     <>
       <h2>{words.results}</h2>
       <div className="class-buttons">
-        <FileButton name="results" label={words.files} take={take} />
-        <FileButton name="results-folder" label={words.folder} take={take} folder />
+        <FileButton name="results" label={words.files} take={takeResults} />
+        <FileButton name="results-folder" label={words.folder} take={takeResults} folder />
       </div>
       <form
         className="class-codes"
@@ -93,14 +92,32 @@ export function ResultChoice() {
 }
 
 async function takeFiles(files: readonly (readonly [path: string, file: File])[]): Promise<void> {
-  for (const [path, file] of files) addSubmissions(await submissionsInFile(path, file));
+  for (const [path, file] of files) {
+    const submissions = await submissionsInFile(path, file);
+    // A student's work file has results of many labs.
+    const isWorkFile = submissions.some(({ source }) => /\.quorate\b.*\/results\//.test(source));
+    if (useView.getState() === 'lab' && !isWorkFile) addSubmissions(submissions);
+    else {
+      await (await import('./gradebook/filing')).fileResults(submissions);
+      location.hash = '#gradebook';
+    }
+  }
 }
+
+export const takeResults = (files: readonly File[]): void =>
+  void takeFiles(files.map((file) => [file.webkitRelativePath || file.name, file])).catch(showFailure);
 
 /** Dropped files are always results: the lab that grades them must never come from a student's folder. */
 export const takeDropped = async (dropped: DataTransfer): Promise<void> =>
   takeFiles(await listDroppedFiles([...dropped.items].map((item) => item.webkitGetAsEntry() ?? item.getAsFile())));
 
-function FileButton(props: { name: string; label: string; folder?: boolean; take: (files: File[]) => void }) {
+export function FileButton(props: {
+  name: string;
+  label: string;
+  folder?: boolean;
+  single?: boolean;
+  take: (files: File[]) => void;
+}) {
   const input = useRef<HTMLInputElement>(null);
   return (
     <>
@@ -111,7 +128,7 @@ function FileButton(props: { name: string; label: string; folder?: boolean; take
         ref={input}
         name={props.name}
         type="file"
-        multiple
+        multiple={!props.single}
         hidden
         {...(props.folder && { webkitdirectory: '' })}
         onChange={({ target }) => {

@@ -3,6 +3,7 @@ import { useSettings } from '../shared/state/settings';
 import { DeleteButton } from './DeleteButton';
 import { useRecords } from './gradebook/records';
 import { storedLabs } from './gradebook/tables';
+import { SECRET } from './live/secret';
 import { classMessages } from './messages';
 import { clearAll, reopenLab, useClass } from './state';
 
@@ -29,8 +30,13 @@ export function SavedResults() {
           {lab.title[language]} ({rows})
         </button>
       ))}
-      <small>{saving !== 'failed' && words.about}</small>
-      <DeleteButton label={words.deleteAll} warning={words.deleteAllText} onDelete={clearAll} />
+      {/* A class server would send everything again. */}
+      {!SECRET && (
+        <>
+          <small>{saving !== 'failed' && words.about}</small>
+          <DeleteButton label={words.deleteAll} warning={words.deleteAllText} onDelete={clearAll} />
+        </>
+      )}
     </section>
   );
 }

@@ -11,7 +11,7 @@ import { GoalText } from './GoalText';
 import { classMessages } from './messages';
 import { setSubmissions, useClass } from './state';
 
-const STANDINGS = {
+export const STANDINGS = {
   passed: ['✓', 'is-good'],
   open: ['○', 'is-warn'],
   unverified: ['?', 'is-warn'],
@@ -116,7 +116,7 @@ export function StudentRow({
   );
 }
 
-function Replayed({ verdicts, exam, steps, goals }: VerifiedResult & { goals: ClassLab['goals'] }) {
+export function Replayed({ verdicts, exam, steps, goals }: VerifiedResult & { goals: ClassLab['goals'] }) {
   const language = useSettings((settings) => settings.language);
   return (
     <>
@@ -143,7 +143,7 @@ function Replayed({ verdicts, exam, steps, goals }: VerifiedResult & { goals: Cl
   );
 }
 
-function AsRecorded({ verdicts, steps }: Recorded) {
+export function AsRecorded({ verdicts, steps }: Recorded) {
   const words = useMessages(classMessages);
   const claims = Object.entries(verdicts).map(([goal, verdict]) => `${goal}: ${words.verdicts[verdict]}`);
   return (

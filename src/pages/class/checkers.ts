@@ -1,5 +1,6 @@
 import type { CheckerRequests } from '../../engine/class/checker';
-import { RefusalError } from '../../engine/class/refusal';
+import { orRefused, RefusalError } from '../../engine/class/refusal';
+import type { Submission } from '../../engine/class/roster/submissions';
 import type { RetryingWorker } from '../shared/downloads/retrying-worker';
 import { setTimeLimit } from '../shared/downloads/time-limit';
 import { startWorker } from '../shared/state/worker';
@@ -25,6 +26,19 @@ export class Checker {
         'error' in data ? this.end(new RefusalError('crash', data.error)) : resolve(data.answer);
       worker.postMessage([name, ...params]);
     }).finally(cancelLimit) as ReturnType<CheckerRequests[Name]>;
+  }
+
+  async grade(
+    submission: Submission,
+    { lab, seconds, regrade }: { lab: ClassLab; seconds: number; regrade: boolean },
+  ): Promise<Submission> {
+    // Read the name first, so that a run that times out still shows whose it is.
+    const labelled = await orRefused(() => this.ask(seconds, 'label', submission.text));
+    const checked =
+      'refused' in labelled
+        ? {}
+        : await orRefused(() => this.ask(seconds, 'check', lab.files, submission.text, { regrade }));
+    return { ...submission, ...labelled, ...checked };
   }
 
   end(why = new RefusalError('time')): void {

@@ -9,7 +9,9 @@ import { askOnce } from './checkers';
 import { flushRecords, loadRecords, useRecords } from './gradebook/records';
 import { storedLabs } from './gradebook/tables';
 import { labAt } from './lab-address';
+import { SECRET } from './live/secret';
 import { openLab, reopenLab, showFailure, showStoredRows, useClass } from './state';
+import { useView, viewInAddress } from './view';
 import '../shared/styles/fonts.css';
 import '../shared/styles/interface-font.generated.css';
 import '../shared/styles/tokens.css';
@@ -20,8 +22,12 @@ import './page.css';
 applySettings();
 askOnce('labs').then((course) => useClass.setState({ course }), showFailure);
 
+const namesLab = () => location.hash.length > 1 && !viewInAddress();
+
 function followAddress(): void {
-  if (location.hash.length > 1) void openLab(() => labAt(location.href), location.hash);
+  // Another class has another database.
+  if (location.hash.startsWith('#secret=')) location.reload();
+  else if (namesLab()) void openLab(() => labAt(location.href), location.hash);
 }
 
 /** Opens the lab of the address, or else the one that was graded last, preferably in this tab. */
@@ -32,9 +38,10 @@ async function restore(): Promise<void> {
   const last = labs.find(({ lab }) => lab.id === history.state?.lab) ?? labs[0];
   // Results that were added before a lab was open would join the last lab's table.
   const needsLab = useClass.getState().submissions.length > 0;
-  if (last && !needsLab && location.hash.length <= 1) void reopenLab(last.lab);
+  if (last && !needsLab && !namesLab() && useView.getState() === 'lab') void reopenLab(last.lab);
   followAddress();
   addEventListener('hashchange', followAddress);
+  if (SECRET) (await import('./live/connection')).connect();
 }
 
 beforeReload(flushRecords, () => useRecords.getState().saving !== 'failed');

@@ -4,6 +4,7 @@ import type { Catalog } from '../../text/translated';
 const en = {
   ...rosterMessages.en,
   title: 'Class',
+  views: { live: 'Live', lab: 'By lab', gradebook: 'Gradebook', course: 'Course' },
   toLab: 'Student page',
   lab: 'Lab',
   course: 'Built-in lab',
@@ -36,7 +37,7 @@ const en = {
     failed: 'Not saved: browser storage is blocked or full. Export the CSV before you reload or close this page.',
     deleteAll: 'Delete all results',
     deleteAllText:
-      'This deletes the results of every lab from this browser, with its copies of your labs. Your files are not affected.',
+      'This deletes the results of every lab from this browser, with the roster, your comments, and its copies of your course and labs. Your files are not affected.',
   },
   remove: 'Remove this result',
   students: 'Students',
@@ -69,6 +70,7 @@ const en = {
 const ko: typeof en = {
   ...rosterMessages.ko,
   title: '수업',
+  views: { live: '실시간', lab: '실습별', gradebook: '성적표', course: '과정' },
   toLab: '학생 페이지',
   lab: '실습',
   course: '내장 실습',
@@ -101,7 +103,8 @@ const ko: typeof en = {
     failed:
       '브라우저 저장소가 차단되었거나 가득 차서 저장하지 못했습니다. 페이지를 새로 고치거나 닫기 전에 CSV를 내보내십시오.',
     deleteAll: '모든 결과 삭제',
-    deleteAllText: '이 브라우저에 보관된 모든 실습의 결과와 실습 사본을 삭제합니다. 원본 파일에는 영향이 없습니다.',
+    deleteAllText:
+      '이 브라우저에 보관된 모든 실습의 결과, 명단, 메모, 과정과 실습의 사본을 삭제합니다. 원본 파일에는 영향이 없습니다.',
   },
   remove: '이 결과 삭제',
   students: '학생',

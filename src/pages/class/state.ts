@@ -1,5 +1,5 @@
 import { create } from 'zustand';
-import { orRefused, type Refusal, RefusalError } from '../../engine/class/refusal';
+import { type Refusal, RefusalError } from '../../engine/class/refusal';
 import { isChecked, type Submission, unchecked } from '../../engine/class/roster/submissions';
 import type { LabSummary } from '../../engine/ports';
 import type { LabFiles } from '../../lab/format/files';
@@ -7,6 +7,7 @@ import { LabError, type Problem } from '../../lab/format/problem';
 import { requestPersistence } from '../shared/storage/eviction';
 import { askOnce, Checker, type ClassLab } from './checkers';
 import { clearTables, collectRows, storedLabs, storedSubmissions, storeTable } from './gradebook/tables';
+import { useView } from './view';
 
 interface ClassState {
   readonly course: readonly LabSummary[];
@@ -62,7 +63,11 @@ export async function openLab(find: () => string | LabFiles | Promise<LabFiles>,
   set({ opening: false, ...(answer?.problems && { problems: answer.problems }) });
   if (!answer?.lab) return;
   // A reload returns to this tab's lab, and not to one that the address named earlier.
-  history.replaceState({ lab: answer.lab.id }, '', location.pathname + location.search + hash);
+  history.replaceState(
+    { lab: answer.lab.id },
+    '',
+    location.pathname + location.search + (useView.getState() === 'lab' ? hash : location.hash),
+  );
   showTable(answer.lab);
 }
 
@@ -143,16 +148,11 @@ function showSubmissions(submissions: readonly Submission[], stopped: boolean): 
 async function check(submission: Submission, lab: ClassLab, checker: Checker): Promise<void> {
   const { seconds, regrade, busy } = get();
   set({ busy: new Map(busy).set(submission, checker) });
-  // Read the name first, so that a run that times out still shows whose it is.
-  const labelled = await orRefused(() => checker.ask(seconds, 'label', submission.text));
-  const checked =
-    'refused' in labelled
-      ? {}
-      : await orRefused(() => checker.ask(seconds, 'check', lab.files, submission.text, { regrade }));
+  const graded = await checker.grade(submission, { lab, seconds, regrade });
   idle.push(checker);
   set({ busy: new Map([...get().busy].filter(([each]) => each !== submission)) });
   setSubmissions(
-    get().submissions.map((each) => (each === submission ? { ...submission, ...labelled, ...checked } : each)),
+    get().submissions.map((each) => (each === submission ? graded : each)),
     get().stopped,
   );
 }

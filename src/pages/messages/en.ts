@@ -120,7 +120,9 @@ export const en = {
   terminal: {
     title: (machine: string) => `Terminal of ${machine}`,
     off: (machine: string) => `${machine} is powered off.`,
-    notRunning: (machine: string) => `${machine} isn't running yet.`,
+    notRunning: (machine: string) => `${machine} isn't running.`,
+    hostLocked:
+      'In this lab you administer the nodes, but not their hypervisor. Choose a node’s tab. Fence agents still reach the hypervisor from there.',
     powerOn: 'Power on',
     ended: 'The session has ended. Press Enter to log in again.',
     replaced: 'Lab state restored. A new session has started.',

@@ -120,7 +120,9 @@ export const ko: Messages = {
   terminal: {
     title: (machine) => `${machine} 터미널`,
     off: (machine) => `${machine}의 전원이 꺼져 있습니다.`,
-    notRunning: (machine) => `${machine} 머신이 아직 실행 중이 아닙니다.`,
+    notRunning: (machine) => `${machine} 머신이 실행 중이 아닙니다.`,
+    hostLocked:
+      '이 실습에서는 노드만 관리하고 하이퍼바이저는 관리하지 않습니다. 노드의 탭을 선택하십시오. 펜스 에이전트는 노드에서 하이퍼바이저에 접속할 수 있습니다.',
     powerOn: '전원 켜기',
     ended: '세션이 끝났습니다. Enter를 누르면 다시 로그인합니다.',
     replaced: '실습 상태를 복원하고 새 세션을 시작했습니다.',

@@ -1,4 +1,4 @@
-import { enterClassroom, isClassLink } from '../class/student/classroom';
+import { enterClassroom, hasJoinedClass, isClassLink } from '../class/student/classroom';
 import { usePresenting } from '../class/student/presenting';
 import { act, applyChosenTools, showError } from '../shared/state/actions';
 import { engineStarted, replacesWorld } from '../shared/state/engine';
@@ -78,7 +78,9 @@ async function followAddress(address = new URLSearchParams(location.hash.slice(1
     if (address.has(name)) openExtra(name);
   if (address.has('faults') || address.has('stress')) openFaults(address.has('stress') ? 'stress' : 'inject');
   const lecture = address.get('follow');
-  if (lecture) await (await import('../class/student/following')).follow(lecture);
+  if (lecture) await (await import('../class/student/following')).follow(lecture, address.has('copy'));
+  if (address.has('join') || (hasJoinedClass() && !address.has('copy')))
+    (await import('../class/student/live/start')).startClass(address.get('join'));
   const run = address.get('run');
   if (run) await (await import('./timeline/share')).openSharedRun(run);
 }

@@ -1,3 +1,4 @@
+import { memoize } from '../../kernel/memoize';
 import { lookup, readFileIfThere } from '../../machine/files';
 import { globFiles } from '../../shell/fnmatch';
 import type { Machine } from '../../world/machine';
@@ -201,11 +202,11 @@ function matching(machine: Machine, pattern: string): string[] {
 }
 
 /** Words of a line: quotes keep blanks. */
-function splitWords(text: string): string[] {
+const splitWords = memoize((text: string): readonly string[] => {
   const words: string[] = [];
   for (const match of text.matchAll(/"((?:\\.|[^"\\])*)"|'((?:\\.|[^'\\])*)'|(\S+)/g)) {
     const quoted = match[1] ?? match[2];
     words.push(quoted === undefined ? (match[3] ?? '') : quoted.replace(/\\(["'])/g, '$1'));
   }
   return words;
-}
+}, 1000);

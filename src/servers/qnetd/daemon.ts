@@ -1,7 +1,7 @@
 /** corosync-qdevice: asks qnetd whether this node's partition gets the device's votes, and tells votequorum. */
 import { pollDevice, registerDevice, startDeviceTimeout, unregisterDevice } from '../../corosync/device';
 import type { CorosyncMachine } from '../../corosync/nodes';
-import { cancelEvent, schedule } from '../../kernel/events';
+import { cancelEvent, isPending, schedule } from '../../kernel/events';
 import { randomInteger } from '../../kernel/random';
 import { entryOf } from '../../kernel/records';
 import { logTo } from '../../machine/log';
@@ -23,7 +23,7 @@ declare module '../../kernel/events' {
     'qdevice.connect': { machine: string; stage: ConnectStage };
     /** qnetd hasn't answered heartbeats for too long. */
     'qdevice.silent': { machine: string };
-    /** The first word to votequorum when there is no qnetd to ask. */
+    /** The daemon polls votequorum without an answer from qnetd. */
     'qdevice.poll': { machine: string };
   }
 }
@@ -191,16 +191,22 @@ function fail(world: World, machine: QdeviceMachine): void {
 
 /** There is no connection: the node has no vote of the device, and tries again after a while. */
 function pause(world: World, machine: QdeviceMachine): void {
-  const { qdevice, name } = machine;
+  const { qdevice } = machine;
   const wasConnected = qdevice.link.state === 'connected';
   qdevice.link = { state: 'connecting' };
   step(world, machine, Math.round(qdevice.settings.heartbeat * PAUSE), 'try');
   if (wasConnected) tell(world, machine);
-  else if (qdevice.castVote === null) {
-    const options = { key: `qdevice.poll/${name}`, machine: name };
-    schedule(world, Math.round(qdevice.settings.timeout / 2), 'qdevice.poll', { machine: name }, options);
-  }
+  else if (qdevice.castVote === null) schedulePoll(world, machine);
   qdevice.castVote = false;
+}
+
+/** Without qnetd the daemon polls only on its timer, so a new ring waits for up to half the device's timeout. */
+function schedulePoll(world: World, { qdevice, name }: QdeviceMachine): void {
+  const key = `qdevice.poll/${name}`;
+  if (isPending(world, key)) return;
+  const interval = Math.max(1, Math.round(qdevice.settings.timeout / 2));
+  const elapsed = (world.now - (qdevice.polledSince ?? world.now)) % interval;
+  schedule(world, interval - elapsed, 'qdevice.poll', { machine: name }, { key, machine: name });
 }
 
 /** Tells votequorum for its present ring. */
@@ -224,7 +230,7 @@ export function hearVote(world: World, machine: QdeviceMachine, ring: RingId, ca
 /** corosync has a new ring and waits until the device has spoken. */
 export function newRing(world: World, machine: QdeviceMachine): void {
   const { link } = machine.qdevice;
-  if (link.state !== 'connected') tell(world, machine);
+  if (link.state !== 'connected') schedulePoll(world, machine);
   else if (link.cutSince === null && !beginHeuristics(world, machine, 'membership'))
     report(world, machine, link.server);
 }

@@ -85,7 +85,8 @@ const knowsPeersOutdated = (resource: DrbdResource) =>
 export function attach(side: Side, disk: DrbdDisk): Outcome {
   const { resource } = side;
   const { meta } = disk;
-  if ((meta.size ?? 0) > disk.room) return 'tooSmall';
+  // A diskless device that a peer serves keeps its size.
+  if (Math.max(meta.size ?? 0, hasGoodData(resource) ? sizeOf(side) : 0) > disk.room) return 'tooSmall';
   if (resource.exposed && resource.exposed !== meta.current && !hasGoodData(resource)) return 'otherData';
   // With fencing configured, an attaching disk is only Consistent unless its peers are known to be outdated.
   if (meta.state === 'UpToDate' || meta.state === 'Consistent')

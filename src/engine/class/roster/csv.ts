@@ -4,10 +4,7 @@ import type { Goal } from '../../ports';
 import { rosterMessages } from './messages';
 import { modeText, namesTools, notesOf, type Row, toolsText } from './roster';
 
-/**
- * Starts with a byte order mark, so that Excel reads UTF-8. Only results that count have points, so a column can be summed or
- * looked up by name.
- */
+/** Only results that count have points, so a column can be summed or looked up by name. */
 export function csvOf(
   goals: readonly Pick<Goal, 'id'>[],
   roster: readonly Row[],
@@ -61,7 +58,12 @@ export function csvOf(
       ...(hasTools ? [toolsText(row)] : []),
     ];
   });
-  return `\ufeff${[head, ...lines].map((cells) => `${cells.map(cellOf).join(',')}\r\n`).join('')}`;
+  return csvText([head, ...lines]);
+}
+
+/** Starts with a byte order mark, so that Excel reads UTF-8. */
+export function csvText(rows: readonly (readonly (string | number | Date | undefined)[])[]): string {
+  return `\ufeff${rows.map((cells) => `${cells.map(cellOf).join(',')}\r\n`).join('')}`;
 }
 
 /** Local time, as the page shows it, in the form that spreadsheets read as a date. */

@@ -43,6 +43,10 @@ export interface Recorded extends RecordedOutcome {
 export const isChecked = ({ verified, refused }: Submission): boolean => Boolean(verified ?? refused);
 export const unchecked = ({ source, text, label }: Submission): Submission => ({ source, text, label });
 
+/** What the file of a student's whole work has besides results. It may arrive unpacked. */
+const WORK_INDEX = 'quorate-work.json';
+const WORK_PARTS = [WORK_INDEX, 'worlds.txt.gz'];
+
 const BYTES_MAX = 100_000_000;
 const FILES_MAX = 5_000;
 /** An LMS's export may hold a student's zip, which holds a mail with an attachment. */
@@ -99,6 +103,7 @@ export async function submissionsInFile(source: string, file: Blob): Promise<Sub
 }
 
 function submissionsInBytes(source: string, bytes: Uint8Array, budget: Budget, depth: number): Submission[] {
+  if (WORK_PARTS.includes(source.replace(/^.*[/\\]/, ''))) return [];
   if (depth > DEPTH_MAX) return blank(source);
   try {
     if (isZip(bytes)) return submissionsInZip(source, bytes, budget, depth);
@@ -122,9 +127,12 @@ function submissionsInZip(source: string, bytes: Uint8Array, budget: Budget, dep
   if (budget.files < 0 || budget.bytes < 0 || entries.length === 0) return blank(source);
   const document = officeText(entries);
   if (document !== null) return submissionsInText(source, document);
-  return entries.flatMap(({ path, read }) =>
-    submissionsInBytes(depth === 0 ? path : `${source}/${path}`, read(), budget, depth + 1),
+  const isWorkFile = entries.some(({ path }) => path === WORK_INDEX);
+  // Its results have the same paths for every student.
+  const found = entries.flatMap(({ path, read }) =>
+    submissionsInBytes(depth === 0 && !isWorkFile ? path : `${source}/${path}`, read(), budget, depth + 1),
   );
+  return found.length > 0 ? found : blank(source);
 }
 
 const isGzip = (bytes: Uint8Array) => bytes[0] === 0x1f && bytes[1] === 0x8b;

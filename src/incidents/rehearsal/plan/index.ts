@@ -16,6 +16,7 @@ import { withoutContainers } from './containers';
 import { defaultConfig, readCorosyncConf } from './corosync';
 import { withNewDigests } from './digests';
 import { completeHistories } from './history';
+import { ignoredParameters } from './ignored-parameters';
 import { withoutInstanceNumbers } from './instance-names';
 import { planMachines } from './machines';
 import { withoutSecrets } from './masking';
@@ -44,7 +45,7 @@ export function planRehearsal(files: ClusterFiles): Rehearsal {
   const { cib: given, newer, tools } = readCib(files.cib, secrets, files.tools);
   const { cib: reduced, bundles, guests } = withoutContainers(readCluster(given, time));
   const plain = withoutInstanceNumbers(readCluster(reduced, time));
-  const busy = completeHistories(plain);
+  const busy = completeHistories(plain, time);
   const real = readCluster(plain, time);
   const { cib: safe, masked } = withoutSecrets(plain, secrets);
   const cluster = readCluster(safe, time);
@@ -100,7 +101,7 @@ export function planRehearsal(files: ClusterFiles): Rehearsal {
     masked,
     unused: files.unused ?? [],
   };
-  return { ...plan, notes: notesOf(plan, facts) };
+  return { ...plan, notes: [...ignoredParameters(real), ...notesOf(plan, facts)] };
 }
 
 /** Pacemaker refuses a stonith-watchdog-timeout that is shorter than sbd's, and twice as long is usual. */

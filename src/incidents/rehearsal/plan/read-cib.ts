@@ -9,6 +9,7 @@ import { element } from '../../../xml/new';
 import { parseXml, XmlError } from '../../../xml/parse';
 import { childNamed, descendant, walk } from '../../../xml/walk';
 import { translateNewer } from '../../newer-cib';
+import { repeatedId } from '../../schedule';
 import type { Secrets } from '../../secrets';
 import { laterVersions, toolSetOfCib } from '../../tool-set';
 import { NODES_MAX, RESOURCES_MAX, RehearsalError } from '../refusals';
@@ -19,6 +20,8 @@ export function readCib(text: string, secrets: Secrets, chosen?: ToolSetName) {
   if (given.name !== 'cib' || !childNamed(given, 'configuration')) throw new RehearsalError('no-cib');
   checkSize(given);
   checkNames(given, secrets);
+  const twice = repeatedId(given);
+  if (twice !== null) throw new RehearsalError('invalid', secrets.mask(`ID ${twice} redefined`));
   const tools = chosen ?? toolSetOfCib(given);
   const newer = laterVersions(given, tools);
   const { cib } = upgradeOld(given);

@@ -1,6 +1,7 @@
 import { type DBSchema, type IDBPDatabase, openDB } from 'idb';
 import type { Submission } from '../../../engine/class/roster/submissions';
 import type { ClassLab } from '../checkers';
+import { DATABASE } from '../live/secret';
 
 /** A lab that has rows, and how they are graded. */
 export interface StoredLab {
@@ -19,7 +20,19 @@ export interface StoredRow {
   readonly basis: string;
 }
 
-export type StoredRecord = StoredLab | StoredRow;
+/** One of the gradebook's `Entries`. */
+export interface StoredEntry {
+  readonly key: string;
+  readonly value: string;
+  readonly isOnServer: boolean;
+}
+
+/** The number of the last result that was fetched from the class server. */
+interface StoredCursor {
+  readonly received: number;
+}
+
+export type StoredRecord = StoredLab | StoredRow | StoredEntry | StoredCursor;
 
 /** New records by key; null deletes one. Each row is a record, so that two tabs never overwrite each other's rows. */
 export type Changes = ReadonlyMap<string, StoredRecord | null>;
@@ -30,7 +43,7 @@ interface Schema extends DBSchema {
 
 /** A browser may close a connection at any time, so each access has its own. Rejects if storage is refused. */
 async function withDatabase<R>(access: (database: IDBPDatabase<Schema>) => Promise<R>): Promise<R> {
-  const database = await openDB<Schema>('quorate-class', 1, {
+  const database = await openDB<Schema>(DATABASE, 1, {
     upgrade: (created) => void created.createObjectStore('records'),
   });
   return access(database).finally(() => database.close());

@@ -1,4 +1,5 @@
 import { create } from 'zustand';
+import { DATABASE } from '../live/secret';
 import { type Changes, readRecords, type StoredRecord, writeRecords } from './database';
 
 const RETRY_MS = 3_000;
@@ -11,7 +12,7 @@ interface Records {
 /** A copy of the database in memory, which is all there is while the browser refuses storage. */
 export const useRecords = create<Records>()(() => ({ records: new Map(), saving: 'saved' }));
 
-const otherTabs = new BroadcastChannel('quorate-class');
+const otherTabs = new BroadcastChannel(DATABASE);
 const unwritten = new Map<string, StoredRecord | null>();
 let writing = Promise.resolve();
 let retry: ReturnType<typeof setTimeout> | undefined;

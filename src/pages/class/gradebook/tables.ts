@@ -12,11 +12,11 @@ interface Table {
 }
 
 const labKey = (id: string) => `lab/${id}`;
-const rowKey = (table: string, { source, text }: Submission) => `row/${table}/${source}/${fingerprint(text)}`;
+export const rowKey = (table: string, { source, text }: Submission) => `row/${table}/${source}/${fingerprint(text)}`;
 const idOf = ({ lab }: Table) => lab?.id ?? '';
-const basisOf = ({ lab, regrade }: Table) => `${lab?.revision} ${regrade}`;
+export const basisOf = ({ lab, regrade }: Table) => `${lab?.revision} ${regrade}`;
 const allRecords = () => [...useRecords.getState().records.values()];
-const allRows = () => allRecords().filter((record) => 'table' in record);
+export const allRows = () => allRecords().filter((record) => 'table' in record);
 const rowsOf = (id: string) => allRows().filter(({ table }) => table === id);
 
 /** The labs that have rows, the last used first. */
@@ -34,6 +34,8 @@ export const storedSubmissions = (table: Table): Submission[] =>
   rowsOf(idOf(table)).map(({ submission, basis }) =>
     basis === basisOf(table) && submission.refused?.reason !== 'crash' ? submission : unchecked(submission),
   );
+
+export const storeLab = (stored: StoredLab): void => changeRecords(new Map([[labKey(stored.lab.id), stored]]));
 
 /** Stores a table's lab and settings, and the rows that differ from `before`. */
 export function storeTable(table: Table, submissions: readonly Submission[], before: readonly Submission[]): void {

@@ -8,7 +8,11 @@ import { showError } from '../../shared/state/actions';
 import { useSession } from '../../shared/state/session';
 import { useSettings } from '../../shared/state/settings';
 import { copyText } from '../../shared/terminals/clipboard';
+import { SaveAllButton } from '../../student/portfolio/SaveAllButton';
 import { askClass } from './ask';
+import { Delivery } from './live/Delivery';
+import { useLive } from './live/membership';
+import { enqueue } from './live/outbox';
 import { classroomMessages } from './messages';
 import { useName } from './name';
 import './class.css';
@@ -21,6 +25,9 @@ export default function HandIn() {
   return (
     <section className="class-panel hand-in" aria-label={words.title}>
       {lab && !isUnfinished ? <Form key={lab} /> : <p className="empty">{lab ? words.unfinished : words.noLab}</p>}
+      <div>
+        <SaveAllButton />
+      </div>
     </section>
   );
 }
@@ -28,11 +35,13 @@ export default function HandIn() {
 interface Made extends HandedIn {
   readonly name: string;
   readonly actions: number;
+  readonly isForServer: boolean;
 }
 
 function Form() {
   const words = useMessages(classroomMessages).handIn;
   const { name, id } = useName();
+  const isInClass = useLive(({ member }) => member !== null);
   const [made, setMade] = useState<Made | 'making' | null>(null);
   const make = async () => {
     if (made === 'making') return;
@@ -41,7 +50,8 @@ function Form() {
     // The store is only written on a change, and the name may be from an earlier release.
     useName.setState({ id });
     const handed = await askClass('handIn', name, true, id).catch(showError);
-    setMade(handed ? { ...handed, name, actions } : null);
+    if (handed && isInClass) await enqueue({ sender: id, text: handed.file });
+    setMade(handed ? { ...handed, name, actions, isForServer: isInClass } : null);
   };
   return (
     <>
@@ -56,6 +66,7 @@ function Form() {
           {words.name}
           <input
             required
+            readOnly={isInClass}
             pattern=".*\S.*"
             maxLength={100}
             autoComplete="name"
@@ -75,6 +86,7 @@ function Form() {
         ) : (
           made?.name === name && <Standing made={made} />
         )}
+        {made !== 'making' && made?.isForServer && <Delivery file={made.file} />}
       </div>
       {made !== 'making' && made?.name === name && <Copies made={made} />}
     </>

@@ -4,6 +4,8 @@ import { useSession } from '../../shared/state/session';
 import { isImported } from '../../student/lab/import-state';
 
 const KEY = 'quorate.class';
+/** Has a value while this browser is signed in to a class server. */
+export const MEMBERSHIP_KEY = 'quorate.membership';
 
 /** Parts of an address that only an instructor hands out. `class` does nothing else. */
 const CLASS_KEYS = ['class', 'student', 'lms', 'labzip', 'laburl', 'follow', 'hand-in', 'present'];
@@ -25,3 +27,5 @@ export function enterClassroom(): void {
 }
 
 export const isClassLink = (address: URLSearchParams): boolean => CLASS_KEYS.some((key) => address.has(key));
+
+export const hasJoinedClass = (): boolean => Boolean(browserStorage.read(MEMBERSHIP_KEY));

@@ -5,6 +5,7 @@ import type { Refusal } from '../../../engine/class/refusal';
 import type { ReplayDifference } from '../../../engine/protocol';
 import { act, showError } from '../../shared/state/actions';
 import { onActivityEnd } from '../../shared/state/activity';
+import { prepareWorld } from '../../shared/state/entry';
 import { isOpen } from '../../student/dock/panels';
 import { askClass } from './ask';
 
@@ -24,14 +25,16 @@ export const useFollowing = create<Following>()(() => NOBODY);
 // A lecture opens its own lab, so it ends with its panel instead.
 onActivityEnd(() => !isOpen('follow') && useFollowing.setState(NOBODY));
 
-/** Follows the lecture in a link, a file's text or a code. */
-export async function follow(text: string): Promise<void> {
+/** Follows the lecture in a link, a file's text or a code. `isCopy` continues from its end at once. */
+export async function follow(text: string, isCopy = false): Promise<void> {
   useFollowing.setState({ ...NOBODY, playing: true });
   const answer = await askClass('follow', codesIn(text)[0] ?? '').catch((error: Error) => ({
     refused: { reason: 'crash', about: error.message } as const,
   }));
-  useFollowing.setState({ ...NOBODY, ...answer });
-  goToStep(0);
+  const at = isCopy && 'scenes' in answer ? answer.scenes.length : null;
+  if (at !== null) await prepareWorld(() => askClass('takeOver', at)).catch(showError);
+  useFollowing.setState({ ...NOBODY, ...answer, at: at ?? 0 });
+  if (at === null) goToStep(0);
 }
 
 export function goToStep(at: number): void {

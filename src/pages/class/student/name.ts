@@ -12,3 +12,5 @@ const randomId = () => [...crypto.getRandomValues(new Uint32Array(2))].map((part
 
 /** Who hands in results from this browser. */
 export const useName = create<Sender>()(persist(() => ({ name: '', id: randomId() }), { name: 'quorate.hand-in' }));
+
+export const forgetName = (): void => void useName.setState({ name: '', id: randomId() });

@@ -62,13 +62,16 @@ export const act = {
     const { activity } = useSession.getState();
     const show = (exam: Session['exam']) =>
       useSession.getState().activity === activity && useSession.setState({ exam });
+    const run = async () => {
+      const examining = engine().ask('lab.exam', null);
+      const { actions } = engine();
+      const [result, { playFinale }] = await Promise.all([examining, import('../../student/finale/play-finale')]);
+      // A student who has gone on working meanwhile needs to see their own cluster.
+      if (engine().actions === actions) await playFinale(result.passed, revealTopology);
+      show({ state: 'done', result });
+    };
     show({ state: 'running', done: 0, of: 0 });
-    engine()
-      .ask('lab.exam', null)
-      .then(
-        (result) => show({ state: 'done', result }),
-        (error: Error) => show({ state: 'failed', message: error.message }),
-      );
+    run().catch((error: Error) => show({ state: 'failed', message: error.message }));
   },
   /** Plays a scenario of the stress test in the topology panel. */
   watchScenario: (params: Requests['stress.watch']['params']) => {
@@ -86,6 +89,9 @@ export const act = {
     terminalOf(machine).type(text);
   },
   showTerminal: (machine: string) => showTerminal(machine),
+  showTopology: () => revealTopology(),
+  /** Brings the lab panel to the front, unless the user has opened another one. */
+  returnToLab: () => revealLab(true),
   /** Opens the placement explanation of a resource beside the topology. */
   explain: (resource: string) => {
     revealTopology();
@@ -122,9 +128,9 @@ export function onShowTopology(reveal: () => void): void {
 }
 
 /** Registered by the layout: brings the lab panel to the front, and closes the optional panels. */
-let revealLab: () => void = () => {};
+let revealLab: (unlessOthersOpen?: boolean) => void = () => {};
 
-export function onShowLab(reveal: () => void): void {
+export function onShowLab(reveal: typeof revealLab): void {
   revealLab = reveal;
 }
 

@@ -4,8 +4,8 @@ import type { Language } from '../../../text/translated';
 
 export type Theme = 'system' | 'light' | 'dark';
 export type Preset = 'student' | 'two-terminals' | 'picture-first' | 'timeline';
-/** `reading` is the form that the student preset takes while the course is in front. */
-export type LayoutName = Preset | 'reading';
+/** The student preset takes the form `reading` while the course is in front, and `stage` where the subject is faults. */
+export type LayoutName = Preset | 'reading' | 'stage';
 
 export interface Settings {
   language: Language;
@@ -15,6 +15,8 @@ export interface Settings {
   /** Announces terminal output to screen readers. */
   screenReader: boolean;
   preset: Preset;
+  /** Whether the latest activity was about faults, so that a reload begins in its layout. */
+  isAboutFaults?: boolean;
   /** Dock layouts customised by the user. */
   layouts: Partial<Record<LayoutName, unknown>>;
   set(change: Partial<Omit<Settings, 'set'>>): void;

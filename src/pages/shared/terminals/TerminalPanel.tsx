@@ -5,9 +5,8 @@ import { useMessages } from '../../messages';
 import { act } from '../state/actions';
 import { useErratum } from '../state/erratum';
 import { useLocked } from '../state/locks';
-import { useSession } from '../state/session';
+import { type Session, useSession } from '../state/session';
 import { useTransfer } from '../transfer/state';
-import { LockedNote } from '../ui/LockedNote';
 import { terminalOf } from './pool';
 
 const TerminalMenu = lazy(async () => ({ default: (await import('./TerminalMenu')).TerminalMenu }));
@@ -15,6 +14,7 @@ const TouchKeys = lazy(async () => ({ default: (await import('./TouchKeys')).Tou
 const PasteDialog = lazy(async () => ({ default: (await import('./PasteDialog')).PasteDialog }));
 const FenceNotice = lazy(() => import('../../student/topology/FenceNotice'));
 const ErratumNote = lazy(() => import('../../student/errata/ErratumNote'));
+const CopyTerminal = lazy(() => import('../../student/finale/CopyTerminal'));
 const TransferView = lazy(() => import('../transfer/TransferView'));
 
 const explain = async (failure: Failure) => (await import('../../student/errata/explain')).explainFailure(failure);
@@ -28,15 +28,20 @@ interface Props {
 
 export function TerminalPanel(props: Props) {
   const isHost = useSession(({ view }) => view.machines[props.machine]?.kind === 'hypervisor');
-  return useLocked('host') && isHost ? <LockedNote /> : <Terminal {...props} />;
+  const isDebugging = useSession(({ view }) => view.playback?.isDebugging);
+  const { hostLocked } = useMessages().terminal;
+  if (useLocked('host') && isHost) return <p className="empty locked-note">{hostLocked}</p>;
+  return <Suspense>{isDebugging ? <CopyTerminal {...props} /> : <Terminal {...props} />}</Suspense>;
 }
 
 function Terminal({ machine, visible }: Props) {
   const areFaultsLocked = useLocked('faults');
   const t = useMessages();
   const panel = useRef<HTMLDivElement>(null);
-  const power = useSession((session) => entryOf(session.view.machines, machine)?.power);
-  const fence = useSession((session) => entryOf(session.view.machines, machine)?.fence);
+  // What happens to a copy on the stage doesn't happen to this terminal's machine.
+  const own = ({ view }: Session) => (view.playback ? undefined : entryOf(view.machines, machine));
+  const power = useSession((session) => own(session)?.power);
+  const fence = useSession((session) => own(session)?.fence);
   const [pasting, setPasting] = useState<string | null>(null);
   const [offer, setOffer] = useState<Correction | null>(null);
   const isErratumShown = useErratum(({ note }) => note !== null);

@@ -1,3 +1,4 @@
+import { chooseFile } from '../../shared/files/choose-file';
 import { download } from '../../shared/files/download';
 import { showError } from '../../shared/state/actions';
 import { engine } from '../../shared/state/engine';
@@ -21,14 +22,11 @@ export async function exportWorld(): Promise<void> {
 
 /** Opens a file picker and replaces the current world with the chosen file. */
 export function importWorld(): void {
-  const input = document.createElement('input');
-  input.type = 'file';
-  input.accept = '.json,.gz,application/json,application/gzip';
-  input.onchange = () => input.files?.[0] && openWorldFile(input.files[0]);
-  input.click();
+  chooseFile('.json,.gz,.zip,application/json,application/gzip', openWorldFile);
 }
 
 export async function openWorldFile(file: File): Promise<void> {
+  if (/\.zip$/i.test(file.name)) return (await import('../portfolio/opening')).openWorkFile(file);
   const open = async () => {
     const answer = await engine().ask('import', { bytes: new Uint8Array(await file.arrayBuffer()) });
     if (answer.error === null && answer.restored) {

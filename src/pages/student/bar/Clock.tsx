@@ -6,7 +6,7 @@ import { clockText } from '../../shared/time-text';
 import { PauseIcon, PlayIcon } from '../../shared/ui/icons';
 import { MenuButton } from '../../shared/ui/MenuButton';
 
-const SPEEDS: readonly Speed[] = [1, 10, 60];
+const SPEEDS: readonly Speed[] = [0.25, 1, 10, 60];
 
 /** The simulated time and the speed controls. */
 export function Clock() {

@@ -35,7 +35,7 @@ export function StatusLine() {
       ? t.status.savingOff[saving.reason]
       : t.status.unsaved;
   return (
-    <footer className="status-line">
+    <footer className="status-line" data-split={partitions.length > 1}>
       {!main && !preparing && <span className="status-item">{t.status.noCluster}</span>}
       {partitionCount(partitions) > 0 && (
         <span className="status-item is-bad">{t.status.partitions(partitionCount(partitions))}</span>
@@ -43,13 +43,15 @@ export function StatusLine() {
       {partitions.slice(0, 2).map(({ id, belief }, at) => (
         <span className="status-island" key={id}>
           <span className="status-item status-detail">
-            <span className="status-name">{t.status.dc}</span> {belief.dc ?? t.status.noDc}
+            <span className="status-name">{t.status.dc}</span>{' '}
+            {(partitions.length > 1 ? belief.dc?.replace(/^([a-z][\w-]*)\..*/i, '$1') : belief.dc) ?? t.status.noDc}
           </span>
           <span
             className={`status-item ${belief.quorate && !isInSplitBrain(view, partitions[at] as Partition) ? 'is-good' : 'is-bad'}`}
           >
             <span className="status-name">{t.status.quorum}</span>{' '}
             {belief.quorate ? t.status.quorate : t.status.inquorate}
+            {!belief.quorate && belief.waitsForAll && <code> (wait_for_all)</code>}
           </span>
           <span className="status-item status-detail">
             <span className="status-name">{t.status.votes}</span>{' '}

@@ -6,7 +6,7 @@ import { useMessages, useTranslate } from '../../messages';
 import { useSession } from '../../shared/state/session';
 import { ToolChoice } from '../../shared/tools/ToolChoice';
 import { useProgress } from '../course/progress';
-import { completion } from '../course/statistics';
+import { PAGES } from '../pages';
 import { catalogueMessages } from './messages';
 import { ChapterRow, LabRow } from './rows';
 import './catalogue.css';
@@ -34,7 +34,6 @@ export default function CataloguePage() {
     (filter === 'labs' ? 0 : entries.reduce((sum, { minutes }) => sum + minutes, 0)) +
     (filter === 'chapters' ? 0 : labsOf(entries).reduce((sum, { duration = 0 }) => sum + duration, 0));
 
-  const whole = completion(ENTRIES, progress, marks);
   const last = ENTRIES.find(({ id }) => id === progress.chapter);
   const parts = partsOf(progress.order);
   const ordered = parts.flatMap(({ chapters }) => chapters);
@@ -55,10 +54,10 @@ export default function CataloguePage() {
         <a className="button" href="#course=glossary">
           {t.glossary}
         </a>
-        <label className="catalogue-progress">
-          <progress value={whole.done} max={whole.of} />
-          {t.whole(whole.done, whole.of)}
-        </label>
+        <a className="button" href="#skills">
+          {translate(PAGES.skills.title)}
+        </a>
+        <span className="bar-space" />
         <fieldset className="site-switch" aria-label={t.show}>
           {FILTERS.map((name) => (
             <button type="button" key={name} aria-pressed={name === filter} onClick={() => setFilter(name)}>

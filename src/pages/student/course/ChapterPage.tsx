@@ -4,6 +4,8 @@ import { entryOf } from '../../../kernel/records';
 import { useMessages, useTranslate } from '../../messages';
 import { act } from '../../shared/state/actions';
 import { useSession } from '../../shared/state/session';
+import { navigate } from '../pages';
+import { useSyllabus } from '../syllabus/state';
 import { ChapterText } from './ChapterText';
 import { ExplainerCard } from './ExplainerCard';
 import { courseMessages } from './messages';
@@ -18,6 +20,9 @@ export function ChapterPage({ entry }: { entry: Entry }) {
   const entries = partsOf(useProgress(({ order }) => order)).flatMap(({ chapters }) => chapters);
   const index = entries.indexOf(entry);
   const [previous, next] = [entries[index - 1], entries[index + 1]];
+  // An instructor's course has its own order, which its home page shows.
+  const syllabus = useSyllabus((state) => state.syllabus);
+  const onward = syllabus ?? next;
   return (
     <>
       <p className="course-note">
@@ -45,8 +50,12 @@ export function ChapterPage({ entry }: { entry: Entry }) {
         <button type="button" className="button" onClick={() => goTo(previous ?? 'contents')}>
           ← {previous ? translate(previous.title) : t.pages.contents}
         </button>
-        <button type="button" className="button primary" onClick={() => goTo(next ?? 'strengths')}>
-          {next ? translate(next.title) : t.pages.strengths} →
+        <button
+          type="button"
+          className="button primary"
+          onClick={() => (next && !syllabus ? goTo(next) : navigate(syllabus ? '#home' : '#skills'))}
+        >
+          {onward ? translate(onward.title) : t.pages.skills} →
         </button>
       </nav>
     </>

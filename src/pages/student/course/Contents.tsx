@@ -11,17 +11,12 @@ export function Contents() {
   const translate = useTranslate();
   const progress = useProgress();
   const marks = useSession((session) => session.view.marks);
-  const whole = completion(ENTRIES, progress, marks);
   const last = ENTRIES.find(({ id }) => id === progress.chapter);
   const parts = partsOf(progress.order);
   const entries = parts.flatMap(({ chapters }) => chapters);
   const next = last ?? entries[0];
   return (
     <>
-      <label className="course-note">
-        {t.done(whole.done, whole.of)}
-        <progress value={whole.done} max={whole.of} />
-      </label>
       {next && (
         <button type="button" className="button primary" onClick={() => goTo(next)}>
           {last ? t.resume : t.begin}: {translate(next.title)}

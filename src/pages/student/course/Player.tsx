@@ -3,9 +3,10 @@ import type { ExplainerFrames, Frame } from '../../../engine/labs/explainer-fram
 import { useMessages } from '../../messages';
 import { useSettings } from '../../shared/state/settings';
 import { entryText, toneOf } from '../timeline/entry-text';
+import { reducedMotion, StageClock } from '../topology/mechanism/StageClock';
 import { keyFrames, stepText } from './key-frames';
 import { courseMessages } from './messages';
-import { PlayerTopology, reducedMotion } from './PlayerTopology';
+import { PlayerTopology } from './PlayerTopology';
 
 /** Limits on how long a frame is shown, in real ms. Long waits are shortened and fast events are slowed down. */
 const FRAME_MS = { min: 400, max: 1300 };
@@ -21,16 +22,19 @@ export function Player({ recording, onEnd }: { recording: ExplainerFrames; onEnd
   const frame = frames[index] as Frame;
   const next = frames[index + 1];
   const isPlaying = next !== undefined && !isPaused;
+  const length = (next ?? frame).elapsed - frame.elapsed;
+  const shownMs = index === 0 || frame.step ? FRAME_MS.max : Math.min(FRAME_MS.max, Math.max(FRAME_MS.min, length));
+  const now = (frames[0] as Frame).view.clock.now + frame.elapsed;
+  const view = useMemo(() => ({ ...frame.view, clock: { ...frame.view.clock, now } }), [frame, now]);
   const ended = useEffectEvent(onEnd);
 
   useEffect(() => {
     log.current?.scrollTo(0, log.current.scrollHeight);
     if (!next) ended();
     if (!next || isPaused) return;
-    const wanted = index === 0 || frame.step ? FRAME_MS.max : next.elapsed - frame.elapsed;
-    const timer = setTimeout(() => setIndex(index + 1), Math.min(FRAME_MS.max, Math.max(FRAME_MS.min, wanted)));
+    const timer = setTimeout(() => setIndex(index + 1), shownMs);
     return () => clearTimeout(timer);
-  }, [index, frame, next, isPaused]);
+  }, [index, shownMs, next, isPaused]);
 
   const seek = (to: number, paused: boolean) => {
     setIndex(to);
@@ -39,7 +43,13 @@ export function Player({ recording, onEnd }: { recording: ExplainerFrames; onEnd
   const time = t.seconds(secondsOf(frame));
   return (
     <div className="course-player">
-      <PlayerTopology view={frame.view} />
+      <StageClock
+        now={now}
+        until={now + length}
+        rate={isPlaying && view.mechanism.waits.length > 0 ? length / shownMs : 0}
+      >
+        <PlayerTopology view={view} />
+      </StageClock>
       <div className="course-controls">
         <button type="button" className="quiet-button" data-autofocus onClick={() => seek(next ? index : 0, isPlaying)}>
           {isPlaying ? t.pause : t.play}

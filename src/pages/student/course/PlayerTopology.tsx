@@ -1,15 +1,13 @@
 import type { PublicView } from '../../../engine/views/view';
 import { Topology } from '../topology/Topology';
 
-export const reducedMotion = matchMedia('(prefers-reduced-motion: reduce)');
-
-const HEIGHT = 380;
+const HEIGHT = 430;
 
 /** A read-only topology. It is hidden from screen readers because the player's log has the same information. */
 export function PlayerTopology({ view }: { view: PublicView }) {
   return (
     <div className="course-screen" inert>
-      <Topology view={view} height={HEIGHT} networks={false} />
+      <Topology view={view} height={HEIGHT} networks={false} narration />
     </div>
   );
 }

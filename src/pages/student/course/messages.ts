@@ -2,7 +2,7 @@ import type { Catalog } from '../../../text/translated';
 
 const en = {
   course: 'Course',
-  pages: { contents: 'Contents', review: 'Review', strengths: 'Strengths', glossary: 'Glossary', errata: 'Errata' },
+  pages: { contents: 'Contents', skills: 'Your skills', glossary: 'Glossary', errata: 'Errata' },
   done: (done: number, of: number) => `${done} of ${of} questions and labs completed`,
   begin: 'Start',
   resume: 'Continue',
@@ -66,22 +66,13 @@ const en = {
   noEffect: 'The result is not what the question asks for. Try again: each attempt starts from the same state.',
   solution: 'Show a solution',
   seeEvidence: 'See the note in the output above.',
-  nextQuestion: 'Next question',
-  noCards: 'Questions that you answer at the end of a chapter return here for review, at increasing intervals.',
-  noneDue: (when: string) => `Nothing to review now. The next question is due ${when}.`,
-  basis: 'Based on your recent answers in the course and your predictions about faults.',
-  level: { unknown: 'too few answers', strong: 'strong', fair: 'fair', weak: 'needs practice' },
-  answers: (right: number, of: number) => `${right} of ${of} right`,
-  reread: 'Chapters to review:',
-  forget: 'Delete my answers',
-  forgetNote: 'This deletes all your answers in the course and the review schedule. Your work in labs is kept.',
 };
 
 export type CourseMessages = typeof en;
 
 const ko: CourseMessages = {
   course: '과정',
-  pages: { contents: '목차', review: '복습', strengths: '성취도', glossary: '용어집', errata: '정오표' },
+  pages: { contents: '목차', skills: '내 역량', glossary: '용어집', errata: '정오표' },
   done: (done, of) => `문제와 실습 ${of}개 중 ${done}개 완료`,
   begin: '시작하기',
   resume: '이어서 하기',
@@ -145,15 +136,6 @@ const ko: CourseMessages = {
   noEffect: '문제에서 요구한 결과가 아닙니다. 매번 같은 상태에서 시작하므로 다시 시도해 보십시오.',
   solution: '예시 답안 보기',
   seeEvidence: '위 출력에 표시된 설명을 확인하십시오.',
-  nextQuestion: '다음 문제',
-  noCards: '각 장 끝의 문제를 풀면 간격을 늘려 가며 여기에 다시 나옵니다.',
-  noneDue: (when) => `지금은 복습할 문제가 없습니다. 다음 복습: ${when}`,
-  basis: '과정에서 최근에 푼 문제와 장애 예측 결과를 바탕으로 합니다.',
-  level: { unknown: '답안 부족', strong: '우수', fair: '보통', weak: '연습 필요' },
-  answers: (right, of) => `${of}개 중 ${right}개 정답`,
-  reread: '다시 볼 장:',
-  forget: '답안 삭제',
-  forgetNote: '과정의 모든 답안과 복습 일정을 삭제합니다. 실습에서 한 작업은 그대로 남습니다.',
 };
 
 export const courseMessages: Catalog<typeof en> = { en, ko };

@@ -2,8 +2,8 @@ import { expect, test } from 'vitest';
 import { isCorrectAnswer } from '../../../course/answers';
 import { ENTRIES } from '../../../course/contents';
 import { scheduleCard, variantOf } from './cards';
-import { parseProgress } from './progress';
-import { completion, reviewQueue, strengthsOf } from './statistics';
+import { mergeProgress, parseProgress } from './progress';
+import { completion, reviewQueue } from './statistics';
 
 const DAY = 86_400_000;
 const known = scheduleCard(undefined, 0, true, 0);
@@ -47,12 +47,15 @@ test('a chapter that was completed before it had more questions stays completed,
   expect(completion(quorum, finishedNow, {})).toEqual({ done: 2, of: 4 });
 });
 
-test('strengths include fault predictions and list the chapters whose last answer was wrong', () => {
-  const marks = { votes: [true, false], token: [false, true], keys: [true] };
-  const strengths = strengthsOf({ ...parseProgress(null), marks }, [{ quorate: false, fenced: true }]);
-  const of = (name: string) => strengths.find(({ topic }) => topic === name);
-  expect(of('quorum')).toMatchObject({ right: 2, of: 5, level: 'weak', missed: [{ id: 'quorum' }] });
-  expect(of('fencing')).toMatchObject({ right: 2, level: 'unknown' });
+test('merging keeps every passed question and the schedule that is further on, whichever side has them', () => {
+  const reviewed = scheduleCard(known, 1, true, known.due);
+  const missed = scheduleCard(undefined, 0, false, 5 * DAY);
+  const home = parseProgress(JSON.stringify({ cards: { votes: reviewed, token: missed, keys: known } }));
+  const school = parseProgress(JSON.stringify({ chapter: 'quorum', cards: { votes: known, token: known } }));
+  const merged = mergeProgress(home, school);
+  expect(merged).toMatchObject({ chapter: 'quorum', cards: { votes: reviewed, token: known, keys: known } });
+  expect(mergeProgress(school, home).cards).toEqual(merged.cards);
+  expect(mergeProgress(merged, school)).toEqual(merged);
 });
 
 test('a time within 20 % counts as correct', () => {

@@ -1,12 +1,12 @@
 import * as z from 'zod/mini';
 import { create } from 'zustand';
 import { ORDERS } from '../../../course/contents';
-import { entryOf } from '../../../kernel/records';
+import { entryOf, setEntry } from '../../../kernel/records';
 import { browserStorage } from '../../shared/state/browser-storage';
 import { cardSchema, scheduleCard } from './cards';
 
 const KEY = 'quorate.course';
-/** Only this many recent answers per question count towards strengths. */
+/** Only this many recent answers per question are kept. */
 const MARKS_MAX = 4;
 
 /** A record keyed by question id. An invalid entry is dropped without losing the others. */
@@ -73,6 +73,31 @@ function save(change: Partial<Progress>): void {
 export const recordChapter = (chapter: string) => save({ chapter });
 export const recordOrder = (order: Progress['order']) => save({ order });
 export const clearProgress = () => save(NONE);
+
+/** Of a question that both have, the schedule with more reviews behind it stays. What either has passed stays passed. */
+export function mergeProgress(ours: Progress, theirs: Progress): Progress {
+  const cards = { ...ours.cards };
+  const marks = { ...theirs.marks, ...ours.marks };
+  for (const [id, card] of Object.entries(theirs.cards)) {
+    if (!card) continue;
+    const own = entryOf(cards, id) ?? card;
+    const isFurther = (card.turn - own.turn || card.due - own.due) > 0;
+    setEntry(cards, id, { ...(isFurther ? card : own), passed: card.passed || own.passed });
+    if (isFurther) setEntry(marks, id, entryOf(theirs.marks, id));
+  }
+  const union = (a: string[] = [], b: string[] = []) => [...new Set([...a, ...b])];
+  const { chapter, order } = ours.chapter === null && theirs.chapter !== null ? theirs : ours;
+  return {
+    chapter,
+    order,
+    cards,
+    marks,
+    passedEarlier: union(ours.passedEarlier, theirs.passedEarlier),
+    passedBeforeNew: union(ours.passedBeforeNew, theirs.passedBeforeNew),
+  };
+}
+
+export const addProgress = (text: string) => save(mergeProgress(useProgress.getState(), parseProgress(text)));
 
 export function recordMark(id: string, right: boolean): void {
   const { marks } = useProgress.getState();

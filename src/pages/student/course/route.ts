@@ -5,7 +5,7 @@ import { ENTRIES } from '../../../course/contents';
 import type { Chapter, Entry, Outputs } from '../../../course/schema';
 import { recordChapter } from './progress';
 
-export const PAGES = ['contents', 'review', 'strengths', 'glossary', 'errata'] as const;
+export const PAGES = ['contents', 'glossary', 'errata'] as const;
 
 type Route = Entry | (typeof PAGES)[number];
 

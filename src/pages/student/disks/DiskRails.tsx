@@ -5,6 +5,7 @@ import { Control } from '../topology/Control';
 import { useDrawing } from '../topology/drawing';
 import { Rail } from '../topology/Rail';
 import { DiskMark } from './DiskMark';
+import { diskLabel, hasRivalWriters } from './disk-state';
 import { diskMessages } from './messages';
 
 /** Further disks are replaced by a count that opens the list. */
@@ -13,18 +14,18 @@ const SHOWN_MAX = 4;
 /** One rail per shared disk, with a mark below each machine that sees it. */
 export function DiskRails({ row, disks }: { row: Row; disks: readonly DiskView[] }) {
   const t = useMessages(diskMessages);
-  const { selectDisk, showList } = useDrawing().actions;
+  const { view, actions } = useDrawing();
+  const { selectDisk, showList } = actions;
   const shown = disks.slice(0, disks.length > SHOWN_MAX ? SHOWN_MAX - 1 : SHOWN_MAX);
   return (
     <>
-      {shown.map(({ id, name, users }) => {
-        const label = [t.disk(name), ...users.map(({ machine, access }) => `${machine} ${t.access[access]}`)].join(
-          ', ',
-        );
+      {shown.map((disk) => {
+        const { id, name, users } = disk;
+        const label = diskLabel(disk, t);
         return (
           <Control
             key={id}
-            className="disk"
+            className={hasRivalWriters(view, disk) ? 'disk is-at-risk' : 'disk'}
             aria-label={label}
             title={label}
             onClick={selectDisk && (() => selectDisk(id))}

@@ -12,6 +12,7 @@ import { PanelBoundary } from '../../shared/ui/PanelBoundary';
 import { StateMark } from '../../shared/ui/StateMark';
 import { selectTab } from './extra-tabs';
 import { extraNamed } from './extras';
+import { firstMachineOf } from './first-machine';
 import { type PanelKind, TOPOLOGY, terminalTab, terminalTabId } from './layouts';
 import { useDock } from './presets';
 import { SidePanel } from './SidePanel';
@@ -141,7 +142,7 @@ export function Dock() {
     // A new lab starts on its first machine. Don't switch terminals in a resumed session, or if the user has already
     // picked one or started typing: the lab loads some time after its machines show a prompt.
     const stays = chosen.current === true || terminalOf(useSession.getState().activeMachine).hasUserInput;
-    if (startedFresh && !stays) act.showTerminal(labMachine);
+    if (startedFresh && !stays) act.showTerminal(firstMachineOf(useSession.getState().view) ?? labMachine);
     else if (chosen.current === false && document.activeElement === document.body) focusVisibleTerminal();
     chosen.current = null;
   }, [labMachine, startedFresh]);

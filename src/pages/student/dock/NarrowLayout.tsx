@@ -1,8 +1,11 @@
 import { useEffect, useState } from 'react';
 import { useMessages, useTranslate } from '../../messages';
 import { onShowTerminal, onShowTopology } from '../../shared/state/actions';
+import { useSettings } from '../../shared/state/settings';
 import { PanelBoundary } from '../../shared/ui/PanelBoundary';
+import { useSize } from '../../shared/ui/use-size';
 import { EXTRAS, type ExtraName, extraNamed } from './extras';
+import { GoalStrip } from './GoalStrip';
 import { TOPOLOGY } from './layouts';
 import { NarrowTerminals } from './NarrowTerminals';
 import { isOpen, useRequestedPanel } from './panels';
@@ -11,6 +14,9 @@ import '../../shared/ui/small-tabs.css';
 import './narrow.css';
 
 const FIXED = ['lab', 'terminal', TOPOLOGY, 'timeline'];
+/** In CSS pixels: a tablet held upright, which has room for the stage above the terminal and the panel. */
+const STAGE_WIDTH_MIN = 600;
+const STAGE_HEIGHT_MIN = 860;
 
 /** The layout below 900 px: one panel at a time, chosen from a bar. A tablet keeps the terminal above it. */
 export function NarrowLayout() {
@@ -20,7 +26,12 @@ export function NarrowLayout() {
   // Panels stay mounted once shown, so that a text keeps its scroll position while a command is typed.
   const [shown, setShown] = useState([asked?.name ?? 'lab']);
   const [show] = useState(() => (name: string) => setShown((all) => [name, ...all.filter((each) => each !== name)]));
-  const [front] = shown;
+  const isAboutFaults = useSettings((settings) => settings.isAboutFaults);
+  const [page, { width, height }] = useSize<HTMLDivElement>();
+  // A text that says "click the line" needs the line in sight.
+  const hasStage = isAboutFaults === true && width >= STAGE_WIDTH_MIN && height >= STAGE_HEIGHT_MIN;
+  const front = shown.find((name) => !hasStage || name !== TOPOLOGY) ?? 'lab';
+  const isStage = (name: string) => hasStage && name === TOPOLOGY;
 
   useEffect(() => {
     if (asked) show(asked.name);
@@ -39,12 +50,12 @@ export function NarrowLayout() {
     return name === 'terminal' ? t.landmarks.terminals : t[name as 'lab' | 'timeline'].title;
   };
   return (
-    <div className="small-page" data-front={front}>
-      <NarrowTerminals />
+    <div className="small-page" ref={page} data-front={front} data-stage={hasStage}>
+      <NarrowTerminals>{front === 'terminal' && <GoalStrip />}</NarrowTerminals>
       {names
-        .filter((name) => name !== 'terminal' && shown.includes(name))
+        .filter((name) => name !== 'terminal' && (shown.includes(name) || isStage(name)))
         .map((name) => (
-          <div key={name} className="small-panel" inert={name !== front}>
+          <div key={name} className="small-panel" data-panel={name} inert={name !== front && !isStage(name)}>
             <PanelBoundary>
               <SidePanel kind={extraNamed(name) ? 'extra' : (name as SideKind)} name={name} />
             </PanelBoundary>
@@ -52,7 +63,7 @@ export function NarrowLayout() {
         ))}
       <nav className="small-tabs small-switch" aria-label={t.app.drawer}>
         {names.map((name) => (
-          <button type="button" key={name} aria-pressed={name === front} onClick={() => show(name)}>
+          <button type="button" key={name} aria-pressed={name === front || isStage(name)} onClick={() => show(name)}>
             {titleOf(name)}
           </button>
         ))}

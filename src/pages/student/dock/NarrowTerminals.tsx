@@ -1,3 +1,4 @@
+import type { ReactNode } from 'react';
 import { entryOf } from '../../../kernel/records';
 import { useMessages } from '../../messages';
 import { useSession } from '../../shared/state/session';
@@ -7,7 +8,7 @@ import { StateMark } from '../../shared/ui/StateMark';
 import { COURSE_MACHINES } from './layouts';
 
 /** One terminal, with a button for each machine. */
-export function NarrowTerminals() {
+export function NarrowTerminals({ children }: { children: ReactNode }) {
   const t = useMessages();
   const active = useSession((session) => session.activeMachine);
   const machines = useSession((session) => session.view.machines);
@@ -31,6 +32,7 @@ export function NarrowTerminals() {
           );
         })}
       </nav>
+      {children}
       <div className="small-terminal">
         <PanelBoundary key={machine}>
           <TerminalPanel machine={machine} visible />

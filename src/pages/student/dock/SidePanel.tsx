@@ -7,13 +7,13 @@ import { TOPOLOGY } from './layouts';
 
 export type SideKind = 'lab' | typeof TOPOLOGY | 'timeline' | 'extra';
 
-const later = (name: 'TopologyPanel' | 'TimelinePanel') =>
+const later = (name: 'StagePanel' | 'TimelinePanel') =>
   lazy(async () => ({ default: (await afterFirstScreen.then(() => import('./later-panels')))[name] }));
 
 const PANELS: Record<SideKind, ComponentType<{ name: string }>> = {
   extra: ExtraPanel,
   lab: LabPanel,
-  [TOPOLOGY]: later('TopologyPanel'),
+  [TOPOLOGY]: later('StagePanel'),
   timeline: later('TimelinePanel'),
 };
 

@@ -1,5 +1,6 @@
 import { Actions, DockLocation, type Model, TabNode, type TabSetNode } from 'flexlayout-react';
 import { extraNamed } from './extras';
+import { STAGE } from './layouts';
 
 /** Where the optional panels go in a dock's model. */
 
@@ -30,7 +31,9 @@ export function addExtra(model: Model, name: string, select: boolean): void {
   // Terminals that have a whole column can spare its lower part, and stay in sight.
   const isBelow = terminals !== undefined && terminals.getParent()?.getParent() === undefined;
   const tab = { type: 'tab', id: name, name, component: 'extra', enableClose: true, config: extra.title };
-  if (place)
+  // Below the stage there is no height to spare.
+  if (terminals && model.getNodeById(STAGE)) model.doAction(Actions.addTab(tab, STAGE, DockLocation.RIGHT, -1, select));
+  else if (place)
     model.doAction(Actions.addTab(tab, place.getId(), isBelow ? DockLocation.BOTTOM : DockLocation.CENTER, -1, select));
 }
 
@@ -44,10 +47,18 @@ export function pinLab(model: Model): void {
   if (dropped.includes(front)) model.doAction(Actions.selectTab('lab'));
 }
 
-/** Gives a panel that is alone below the terminals `share` percent of their column. */
-export function shareColumn(model: Model, name: string, share: number): void {
-  const column = tabSetOf(model, name)?.getParent();
-  const [above, below, ...others] = column?.getChildren() ?? [];
-  if (column?.getParent() && above?.getId() === 'terminals' && below?.getChildren().length === 1 && others.length === 0)
-    model.doAction(Actions.adjustWeights(column.getId(), [100 - share, share]));
+/** A panel's part, in percent, of the room that it shares with one neighbour. */
+export interface Share {
+  readonly belowTerminals: number;
+  readonly besideStage: number;
+}
+
+/** Sizes a panel that is still where `addExtra` has put it. */
+export function shareRoom(model: Model, name: string, { belowTerminals, besideStage }: Share): void {
+  const row = tabSetOf(model, name)?.getParent();
+  const [neighbour, own, ...others] = row?.getChildren() ?? [];
+  const id = neighbour?.getId();
+  const share = id === STAGE ? besideStage : id === 'terminals' && belowTerminals;
+  if (share && row?.getParent() && own?.getChildren().length === 1 && others.length === 0)
+    model.doAction(Actions.adjustWeights(row.getId(), [100 - share, share]));
 }

@@ -1,4 +1,5 @@
 import type { PublicView } from '../../../engine/views/view';
+import { entryOf } from '../../../kernel/records';
 import { onActivityEnd } from '../../shared/state/activity';
 import { afterPaint } from '../../shared/state/after-paint';
 import { FIRST_TERMINAL } from '../../shared/state/engine';
@@ -8,9 +9,14 @@ import { selectTab } from './extra-tabs';
 import { terminalTabId } from './layouts';
 import { useDock } from './presets';
 
-const firstMachineOf = ({ lab, machines }: PublicView): string | undefined =>
-  lab?.machines[0] ??
-  (Object.hasOwn(machines, FIRST_TERMINAL.machine) ? FIRST_TERMINAL.machine : Object.keys(machines)[0]);
+/** The lab's own choice, unless that machine is down, as it may be in a drill. */
+export function firstMachineOf({ lab, machines }: PublicView): string | undefined {
+  const names = [...(lab?.machines ?? []), FIRST_TERMINAL.machine, ...Object.keys(machines)];
+  const known = names.flatMap((name) => entryOf(machines, name) ?? []);
+  const [first] = known;
+  if (first?.power === 'running') return first.name;
+  return (known.find(({ kind, power }) => kind === 'guest' && power === 'running') ?? first)?.name;
+}
 
 /** Opens each new activity on its own first machine. The focus follows only if a terminal had it. */
 export function startOnFirstMachine(): void {

@@ -1,3 +1,3 @@
 // One download, which follows the first screen.
 export { TimelinePanel } from '../timeline/TimelinePanel';
-export { TopologyPanel } from '../topology/TopologyPanel';
+export { StagePanel } from './StagePanel';

@@ -4,6 +4,11 @@ import type { LayoutName } from '../../shared/state/settings';
 /** Saved layouts know the topology panel by its former name. */
 export const TOPOLOGY = 'picture';
 
+/** The id of the topology's tab set in the stage layout. */
+export const STAGE = 'stage';
+/** That layout's share of the width for the lab, in percent. */
+const LAB_SHARE = 28;
+
 /** These names are stored in saved layouts. */
 export type PanelKind = 'lab' | typeof TOPOLOGY | 'timeline' | 'extra' | 'terminal';
 
@@ -72,12 +77,21 @@ const COLUMNS: Record<LayoutName, (screen: Screen) => Children> = {
       column(topology, [tabset(68, [panel(TOPOLOGY)]), tabset(32, [panel('timeline')])]),
     ];
   },
+  stage(screen) {
+    const terminal = Math.max(60, (100 * terminalWidth(screen)) / ((1 - LAB_SHARE / 100) * screen.width));
+    const hasRoomBeside = terminal <= 70;
+    const stage = { ...tabset(60, [panel(TOPOLOGY), ...(hasRoomBeside ? [] : [panel('timeline')])]), id: STAGE };
+    const below = hasRoomBeside
+      ? column(40, [terminals(terminal), tabset(100 - terminal, [panel('timeline')])])
+      : terminals(40);
+    return [tabset(LAB_SHARE, [panel('lab')]), column(100 - LAB_SHARE, [stage, below])];
+  },
   reading(screen) {
     const affordable = Math.min(READING_WIDTH, screen.width - terminalWidth(screen));
     const text = Math.max(40, (100 * affordable) / screen.width);
     return [
       tabset(text, [panel('lab')]),
-      column(100 - text, [terminals(52), tabset(48, [panel(TOPOLOGY), panel('timeline')])]),
+      column(100 - text, [tabset(55, [panel(TOPOLOGY), panel('timeline')]), terminals(45)]),
     ];
   },
   'two-terminals'(screen) {

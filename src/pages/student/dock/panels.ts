@@ -2,7 +2,7 @@ import { Actions } from 'flexlayout-react';
 import { create } from 'zustand';
 import { onShowLab } from '../../shared/state/actions';
 import { onActivityEnd } from '../../shared/state/activity';
-import { addExtra, extrasOf, frontOf, pinLab, selectTab, shareColumn, tabSetOf } from './extra-tabs';
+import { addExtra, extrasOf, frontOf, pinLab, type Share, selectTab, shareRoom, tabSetOf } from './extra-tabs';
 import { type ExtraName, extraNamed } from './extras';
 import { useDock } from './presets';
 
@@ -15,8 +15,11 @@ export const useRequestedPanel = create<{ asked: { name: string } | null }>()(()
 export type FaultsView = 'inject' | 'stress';
 export const useFaultsView = create<{ view: FaultsView }>()(() => ({ view: 'inject' }));
 
-/** In percent of the terminals' column. While injecting faults one watches a terminal, but the matrix needs the height. */
-const FAULTS_SHARE: Record<FaultsView, number> = { inject: 52, stress: 80 };
+/** While injecting faults one watches their effect, but the matrix needs the room. */
+const FAULTS_SHARE: Record<FaultsView, Share> = {
+  inject: { belowTerminals: 52, besideStage: 36 },
+  stress: { belowTerminals: 80, besideStage: 59 },
+};
 
 // Any change of the model may switch to another layout, and with it to another model.
 const dock = () => useDock.getState().model;
@@ -42,7 +45,7 @@ export function openFaults(view: FaultsView): void {
   const isNew = !isOpen('faults') || view !== useFaultsView.getState().view;
   useFaultsView.setState({ view });
   openExtra('faults');
-  if (isNew) shareColumn(dock(), 'faults', FAULTS_SHARE[view]);
+  if (isNew) shareRoom(dock(), 'faults', FAULTS_SHARE[view]);
 }
 
 function closeExtras(isOver: (name: string) => boolean): void {
@@ -60,7 +63,9 @@ export function showLab(): void {
   bringToFront('lab');
 }
 
-onShowLab(showLab);
+onShowLab((unlessOthersOpen) => {
+  if (!unlessOthersOpen || extrasOf(dock()).length === 0) showLab();
+});
 onActivityEnd(() => {
   const front = frontOf(dock()) ?? 'lab';
   if (extraNamed(front)?.isActivity) closeExtras((name) => name !== front);

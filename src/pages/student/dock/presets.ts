@@ -1,9 +1,12 @@
 import { Actions, type IJsonModel, Model } from 'flexlayout-react';
 import { create } from 'zustand';
+import { afterPaint } from '../../shared/state/after-paint';
 import { useSession } from '../../shared/state/session';
 import { type LayoutName, type Preset, useSettings } from '../../shared/state/settings';
+import { terminalOf } from '../../shared/terminals/pool';
 import { addExtra, extrasOf, frontOf, pinLab } from './extra-tabs';
 import { defaultLayout, refitted, type Screen, terminalTabId } from './layouts';
+import { isAboutFaults } from './subject';
 
 export const PRESETS: readonly Preset[] = ['student', 'two-terminals', 'picture-first', 'timeline'];
 
@@ -23,9 +26,15 @@ function loadModel(name: LayoutName): Model {
   return Model.fromJson(defaultLayout(name, screen()));
 }
 
-/** The student preset has a second form while the course is in front, because chapters need a wider column. */
-const layoutFor = (preset: Preset, model: Model): LayoutName =>
-  preset === 'student' && frontOf(model) === 'course' ? 'reading' : preset;
+/** The preset's layout for the current activity. */
+function baseLayout(): LayoutName {
+  const { preset, isAboutFaults } = useSettings.getState();
+  return preset === 'student' && isAboutFaults ? 'stage' : preset;
+}
+
+/** The student preset has another form while the course is in front, because chapters need a wider column. */
+const layoutFor = (model: Model): LayoutName =>
+  useSettings.getState().preset === 'student' && frontOf(model) === 'course' ? 'reading' : baseLayout();
 
 /** Gives `to` the optional panels that `from` has open, with the same text and terminal in front. */
 function carryPanels(from: Model, to: Model): void {
@@ -48,7 +57,7 @@ function watched(name: LayoutName, model: Model): { model: Model } {
     const before = front;
     front = frontOf(model);
     if (front === before || action.type === Actions.MOVE_NODE) return;
-    const wanted = layoutFor(useSettings.getState().preset, model);
+    const wanted = layoutFor(model);
     if (wanted !== name) switchTo(wanted);
   });
   return { model };
@@ -62,9 +71,13 @@ function switchTo(name: LayoutName): void {
 }
 
 function firstLayout(): { model: Model } {
-  const { preset, layouts } = useSettings.getState();
-  const model = loadModel(preset);
-  if (layoutFor(preset, model) === preset) return watched(preset, model);
+  const { layouts, set } = useSettings.getState();
+  // The engine has yet to name the activity, but a link already does.
+  const address = new URLSearchParams(location.hash.slice(1));
+  if (address.has('lab') || address.has('cluster'))
+    set({ isAboutFaults: address.has('cluster') || isAboutFaults(`lab ${address.get('lab')}`) });
+  const model = loadModel(baseLayout());
+  if (layoutFor(model) !== 'reading') return watched(baseLayout(), model);
   const reading = loadModel('reading');
   if (!layouts.reading) carryPanels(model, reading);
   return watched('reading', reading);
@@ -76,12 +89,32 @@ export function choosePreset(preset: Preset): void {
   const { model } = useDock.getState();
   useSettings.getState().set({ preset });
   // A reload looks at the preset's own layout to see whether the course was in front.
-  switchTo(preset);
-  if (layoutFor(preset, model) !== preset) switchTo('reading');
+  switchTo(baseLayout());
+  if (layoutFor(model) === 'reading') switchTo('reading');
 }
 
 export function resetLayout(): void {
   const { preset, layouts, set } = useSettings.getState();
-  set({ layouts: { ...layouts, [preset]: undefined, reading: undefined } });
+  set({ layouts: { ...layouts, [preset]: undefined, reading: undefined, stage: undefined } });
   choosePreset(preset);
 }
+
+// Only once an entry has ended, since it may pass through other activities.
+useSession.subscribe(({ activity, entering }, before) => {
+  if (entering || !before.entering || activity === null) return;
+  const former = baseLayout();
+  useSettings.getState().set({ isAboutFaults: isAboutFaults(activity) });
+  if (baseLayout() === former) return;
+  const { model } = useDock.getState();
+  if (layoutFor(model) === 'reading') {
+    // The chapter must keep its place, so only the layout that a reload begins with is brought up to date.
+    const base = loadModel(baseLayout());
+    carryPanels(model, base);
+    return save(baseLayout(), base);
+  }
+  // The new layout moves the terminal, which loses its focus. Keys are kept only until one has it, so it gives it up now.
+  const typing = document.querySelector<HTMLElement>('.terminal-panel :focus');
+  typing?.blur();
+  switchTo(baseLayout());
+  if (typing) afterPaint(() => terminalOf(useSession.getState().activeMachine).focus());
+});

@@ -9,7 +9,9 @@ import { CauseReport } from './CauseReport';
 import { ModelRepair } from './ModelRepair';
 import { drillMessages } from './messages';
 import { NextDrill } from './NextDrill';
+import { prepareNewDrill } from './open-drill';
 import { RepairReport } from './RepairReport';
+import { suggestionOf } from './suggestion';
 import './drills.css';
 
 /** After a drill, below its ticket: its causes, the evidence in this run, and what the student changed. */
@@ -31,6 +33,10 @@ function Report({ attempt: { outcome, isHinted, difficulty } }: { attempt: Attem
   useEffect(() => {
     askDrill('debrief', isSolved).then(setDebrief, showError);
   }, [isSolved]);
+  useEffect(() => {
+    // Which drill comes next depends on how this one went, so it is built while the debrief is read.
+    if (debrief) prepareNewDrill(suggestionOf(useAttempts.getState().attempts)).catch(showError);
+  }, [debrief]);
   if (!debrief)
     return (
       <p className="empty" role="status">

@@ -4,7 +4,7 @@ import { DIFFICULTIES, TOPIC_IDS } from '../../../drills/topics';
 import { browserStorage } from '../../shared/state/browser-storage';
 
 const KEY = 'quorate.drills';
-const ATTEMPTS_MAX = 200;
+const ATTEMPTS_MAX = 1_000;
 
 export const attemptSchema = z.object({
   /** The key of the drill's lab. */
@@ -43,6 +43,20 @@ function save(attempts: readonly Attempt[]): void {
 }
 
 export const clearAttempts = (): void => save([]);
+
+/** An attempt that has ended here stays as it is. Otherwise a hint that was used in either browser stays used. */
+export function mergeAttempts(ours: readonly Attempt[], theirs: readonly Attempt[]): Attempt[] {
+  const merged = new Map(ours.map((attempt) => [attempt.lab, attempt]));
+  for (const attempt of theirs) {
+    const own = merged.get(attempt.lab);
+    if (!own || own.outcome === 'open')
+      merged.set(attempt.lab, { ...attempt, isHinted: attempt.isHinted || own?.isHinted === true });
+  }
+  return [...merged.values()];
+}
+
+export const addAttempts = (text: string): void =>
+  save(mergeAttempts(useAttempts.getState().attempts, parseAttempts(text)));
 
 export function beginAttempt(drill: Pick<Attempt, 'lab' | 'difficulty' | 'causes'>): void {
   const { attempts } = useAttempts.getState();

@@ -69,9 +69,6 @@ const en = {
   next: 'Next drill',
   suggested: (topic: string, level: string) => `Suggested: ${topic}, ${level.toLowerCase()}`,
   choose: 'Choose another',
-  results: 'Troubleshooting drills',
-  noResults: 'You have not finished a drill yet.',
-  unaided: (solved: number, of: number) => `${solved} of ${of} solved without hints`,
 };
 
 const ko: typeof en = {
@@ -137,9 +134,6 @@ const ko: typeof en = {
   next: '다음 드릴',
   suggested: (topic, level) => `추천: ${topic}, ${level}`,
   choose: '직접 고르기',
-  results: '문제 해결 드릴',
-  noResults: '아직 마친 드릴이 없습니다.',
-  unaided: (solved, of) => `${of}개 가운데 ${solved}개를 힌트 없이 해결`,
 };
 
 export const drillMessages: Catalog<typeof en> = { en, ko };

@@ -3,6 +3,7 @@ import { toolsParameter } from '../../../kernel/tool-set';
 import { LabError } from '../../../lab/format/problem';
 import type { ToolSetName } from '../../../world/tool-set';
 import { importLab } from '../lab/import-lab';
+import { useImportState } from '../lab/import-state';
 import { showWorkspace } from '../pages';
 import { askDrill } from './ask';
 import { useAttempts } from './attempts';
@@ -20,8 +21,9 @@ const newSeed = () => Math.floor(Math.random() * SEEDS);
 
 async function open(code: () => Promise<string>, student?: string): Promise<void> {
   const files = async () => {
-    const answer = await askDrill('files', await code());
+    const answer = await askDrill('files', await code(), student);
     if (!answer.files) throw new LabError(answer.problems);
+    useImportState.setState({ ticket: answer.ticket });
     return answer.files;
   };
   if (await importLab(files, student)) showWorkspace();
@@ -29,10 +31,35 @@ async function open(code: () => Promise<string>, student?: string): Promise<void
 
 export const openCode = (code: string, student?: string): Promise<void> => open(async () => code, student);
 
-export function openNewDrill(choice: Choice): Promise<void> {
+function draw(choice: Choice): Promise<string> {
   const recent = useAttempts.getState().attempts.slice(-RECENT_DRILLS);
   const avoid = recent.flatMap(({ causes }) => causes.map(({ id }) => id));
-  return open(() => askDrill('draw', { ...choice, seed: newSeed() }, avoid));
+  return askDrill('draw', { ...choice, seed: newSeed() }, avoid);
+}
+
+let prepared: (Choice & { readonly code: Promise<string> }) | undefined;
+
+const preparedCode = ({ topic, difficulty }: Choice) =>
+  prepared?.difficulty === difficulty && prepared.topic === topic ? prepared.code : undefined;
+
+/** Has the engine build the drill that `openNewDrill` will open for this choice. */
+export async function prepareNewDrill(choice: Choice): Promise<void> {
+  if (preparedCode(choice)) return;
+  prepared = { ...choice, code: draw(choice) };
+  await askDrill('prepare', await prepared.code);
+}
+
+export function openNewDrill(choice: Choice): Promise<void> {
+  const code = preparedCode(choice);
+  prepared = undefined;
+  return open(() => code ?? draw(choice));
+}
+
+/** Opens a drill with the one of `causes` that the student had longest ago. */
+export function openDrillAmong(causes: readonly string[], difficulty: Difficulty): Promise<void> {
+  const had = useAttempts.getState().attempts.flatMap((attempt) => attempt.causes.map(({ id }) => id));
+  const [cause] = causes.toSorted((a, b) => had.lastIndexOf(a) - had.lastIndexOf(b));
+  return open(() => askDrill('draw', { cause, difficulty, seed: newSeed() }, []));
 }
 
 export const linkTo = (code: string, tools: ToolSetName, page = location.pathname): string =>

@@ -3,7 +3,7 @@ import type { Attempt } from './attempts';
 
 const RECENT = 5;
 
-export interface TopicResult {
+interface TopicResult {
   readonly topic: Topic;
   /** The latest finished drills that had a cause of this topic. */
   readonly attempts: readonly Attempt[];
@@ -13,7 +13,7 @@ export interface TopicResult {
 
 const isUnaided = ({ outcome, isHinted }: Attempt) => outcome === 'solved' && !isHinted;
 
-export const resultsOf = (all: readonly Attempt[]): TopicResult[] =>
+const resultsOf = (all: readonly Attempt[]): TopicResult[] =>
   TOPIC_IDS.map((topic) => {
     const attempts = all
       .filter(({ outcome, causes }) => outcome !== 'open' && causes.some((cause) => cause.topic === topic))

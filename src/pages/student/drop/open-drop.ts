@@ -25,7 +25,7 @@ async function listed({ entries, files }: Drop): Promise<ChosenFile[]> {
   return found.map(([path, file]) => ({ path, file }));
 }
 
-/** Opens dropped files as what they are, or uploads them. A lab is of no use on a machine, so it opens anywhere. */
+/** Opens dropped files as what they are, or uploads them. Labs, courses and work are of no use on a machine, so they open anywhere. */
 export async function openDrop(drop: Drop): Promise<void> {
   const files = await listed(drop);
   const kind = (await kindOf(files)) ?? (usePage.getState().page === 'incident' ? 'incident' : null);
@@ -33,6 +33,15 @@ export async function openDrop(drop: Drop): Promise<void> {
     navigate('#incident');
     await (await import('../incident/session')).openFiles(files);
   };
+  if (kind === 'work') return (await import('../portfolio/dropped-work')).openDroppedWork(files);
+  if (kind === 'syllabus') {
+    const [{ joinSyllabus }, { readSyllabusFiles }] = await Promise.all([
+      import('../syllabus/state'),
+      import('../../shared/files/syllabus-files'),
+    ]);
+    await joinSyllabus(readSyllabusFiles(files));
+    return navigate('#home');
+  }
   if (drop.machine && kind !== 'lab') {
     const { uploadFiles } = await import('../../shared/transfer/upload');
     return uploadFiles(drop.machine, drop.files, kind === 'incident' ? openIncident : undefined);

@@ -9,6 +9,7 @@ import { engine } from '../../shared/state/engine';
 import { type Question, usePredictions } from '../../shared/state/predictions';
 import { useSession } from '../../shared/state/session';
 import { useSettings } from '../../shared/state/settings';
+import { seekTo } from '../timeline/seek';
 import { faultText } from './fault-text';
 import { faultMessages } from './messages';
 import { isRight, type Outcome, outcomeOf, serviceOf } from './outcome';
@@ -116,7 +117,16 @@ export default function Prediction({ fault }: { fault: FaultRequest }) {
       )}
       <div className="prediction-foot" role="status">
         {refused && faultMessages[language].refused}
-        {!refused && since !== null && (outcome ? <Tally t={t} /> : <Watching since={since} t={t} />)}
+        {!refused &&
+          since !== null &&
+          (outcome ? (
+            <>
+              <Tally t={t} />
+              <Explanations />
+            </>
+          ) : (
+            <Watching since={since} t={t} />
+          ))}
       </div>
     </section>
   );
@@ -190,17 +200,31 @@ function Tally({ t }: { t: PredictionMessages }) {
     return asked.length === 0 ? [] : `${t.topic[question]} ${asked.filter(Boolean).length}/${asked.length}`;
   });
   return (
-    <>
-      <p>
-        {t.record(marks.length)} {parts.join(' · ')}
-      </p>
-      <button
-        type="button"
-        className="quiet-button"
-        onClick={() => useSession.setState({ selection: { kind: 'quorum' } })}
-      >
-        {t.why}
-      </button>
-    </>
+    <p>
+      {t.record(marks.length)} {parts.join(' · ')}
+    </p>
   );
+}
+
+/** Leads to the reason behind each wrong answer, or behind every answer if all were right. */
+function Explanations() {
+  const t = useMessages(predictionMessages);
+  const { before, predicted, since, outcome } = useProgress();
+  const service = serviceOf(before);
+  const asked = QUESTIONS.filter((question) => service || question !== 'place');
+  const wrong = asked.filter((question) => outcome && !isRight(predicted[question], outcome[question]));
+  const explain = async (question: Question) => {
+    if (question === 'place') return act.explain(service?.id ?? '');
+    act.showTopology();
+    useSession.setState({ selection: question === 'quorate' ? { kind: 'quorum' } : null });
+    if (question === 'quorate') return;
+    const after = useSession.getState().history.filter(({ time }) => time >= (since ?? 0));
+    const first = (kind: string) => after.find((entry) => entry.kind === kind);
+    await seekTo('present', (first('pacemaker.fencing') ?? first('membership.formed'))?.time ?? since);
+  };
+  return (wrong.length > 0 ? wrong : asked).map((question) => (
+    <button key={question} type="button" className="quiet-button" onClick={() => void explain(question)}>
+      {t.why[question]}
+    </button>
+  ));
 }

@@ -19,7 +19,11 @@ const en = {
   nobody: 'none',
   was: (names: string) => `Actual result: ${names}`,
   record: (count: number) => (count === 1 ? 'Your first prediction:' : `Your last ${count} predictions:`),
-  why: 'Explain the quorum',
+  why: {
+    quorate: 'Explain the quorum',
+    fenced: 'Show the moment of the fencing decision',
+    place: 'Explain the placement',
+  },
 };
 
 export type PredictionMessages = typeof en;
@@ -43,7 +47,7 @@ const ko: PredictionMessages = {
   nobody: '없음',
   was: (names) => `실제 결과: ${names}`,
   record: (count) => `최근 예측 ${count}회:`,
-  why: '쿼럼 설명 보기',
+  why: { quorate: '쿼럼 설명 보기', fenced: '펜싱 여부를 결정한 순간 보기', place: '리소스 위치 설명 보기' },
 };
 
 export const predictionMessages: Catalog<typeof en> = { en, ko };

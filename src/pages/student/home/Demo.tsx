@@ -1,8 +1,8 @@
 import { useEffect, useMemo, useRef, useState } from 'react';
 import { useMessages } from '../../messages';
 import { BoltIcon, UndoIcon } from '../../shared/ui/icons';
-import { useSize } from '../../shared/ui/use-size';
 import type { TopologyActions } from '../topology/actions';
+import { StageClock } from '../topology/mechanism/StageClock';
 import { Topology } from '../topology/Topology';
 import { DemoEngine, LOADING } from './demo-engine';
 import { demoMessages } from './demo-messages';
@@ -11,8 +11,8 @@ import { NarrationList } from './NarrationList';
 import { narrate } from './narration';
 import './home-demo.css';
 
-/** In CSS px. These clusters need less height than the topology reserves, so a taller stage can enlarge them more. */
-const TALL = 440;
+/** The demo's state follows the clock about once a second. */
+const REPORT_MS = 1400;
 const FIRST: ScenarioId = 'failover';
 
 /** A running cluster that one click breaks, and the story of what follows. */
@@ -22,7 +22,6 @@ export function Demo() {
   const [{ view, events, isReady, error }, setState] = useState(LOADING);
   const [scenario, setScenario] = useState<ScenarioId>(FIRST);
   const card = useRef<HTMLElement>(null);
-  const [stage, { height }] = useSize<HTMLDivElement>();
   const steps = useMemo(() => narrate(events), [events]);
 
   const [actions] = useState<TopologyActions>({
@@ -78,7 +77,7 @@ export function Demo() {
           {isBroken ? t.reset : t.scenarios[scenario].action}
         </button>
       </div>
-      <div className="demo-stage" ref={stage}>
+      <div className="demo-stage">
         {error !== null ? (
           <p className="demo-note" role="alert" title={error}>
             {t.failed}
@@ -88,12 +87,9 @@ export function Demo() {
             <span className="spinner" /> {t.loading}
           </p>
         ) : (
-          <Topology
-            view={view}
-            actions={actions}
-            networks={false}
-            layoutHeight={height > TALL ? height * 1.15 : undefined}
-          />
+          <StageClock now={view.clock.now} until={view.clock.now + REPORT_MS} rate={view.clock.speed}>
+            <Topology view={view} actions={actions} networks={false} />
+          </StageClock>
         )}
       </div>
       <NarrationList steps={steps} />

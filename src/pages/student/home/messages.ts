@@ -11,6 +11,8 @@ const en = {
   practice: { title: 'Practice', text: 'Running clusters to experiment with and troubleshoot.' },
   instructors: { title: 'For instructors', text: 'Write labs, present them and grade a class.' },
   note: 'Nothing to install and no account. Your work stays in this browser.',
+  welcomeBack: 'Welcome back',
+  next: 'Next',
   resume: 'Continue',
 };
 
@@ -25,6 +27,8 @@ const ko: typeof en = {
   practice: { title: '연습', text: '실행 중인 클러스터로 실험하고 장애를 해결합니다.' },
   instructors: { title: '강사용', text: '실습을 만들고, 시연하고, 결과를 채점합니다.' },
   note: '설치도 계정도 필요 없습니다. 작업 내용은 이 브라우저에 저장됩니다.',
+  welcomeBack: '이어서 학습하기',
+  next: '다음',
   resume: '이어서 하기',
 };
 

@@ -3,6 +3,7 @@ import { Dialog } from '../../shared/ui/Dialog';
 import { ChooseButton } from './ChooseButton';
 import { IncidentView } from './IncidentView';
 import { incidentMessages } from './messages';
+import { PasteBox } from './PasteBox';
 import { cancelOpening, useIncident } from './session';
 import './incident.css';
 
@@ -51,6 +52,7 @@ function Invitation() {
     <div className="site-content incident-invitation">
       <h1>{t.title}</h1>
       <p className="site-lead">{t.lead}</p>
+      <PasteBox />
       <div className="incident-drop">
         <strong>{t.drop}</strong>
         <ChooseButton label={t.choose} isPrimary />

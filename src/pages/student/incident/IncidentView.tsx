@@ -14,7 +14,8 @@ import { closeIncident } from './session';
 export function IncidentView({ story, name }: { story: Story; name: string }) {
   const t = useMessages(incidentMessages);
   const translate = useTranslate();
-  const { cluster, version, steps, zone, dates, notices } = story;
+  const { cluster, version, steps, zone, dates } = story;
+  const notices = story.notices.filter(({ kind }) => kind !== 'coverage');
   const facts = [cluster, version && `Pacemaker ${version}`, dates.join(' – '), t.about(steps.length, zoneText(zone))];
   // These change what the decisions mean, so they are never folded away.
   const urgent = notices.filter(({ kind }) => kind === 'newer' || kind === 'no-status' || kind === 'invalid');

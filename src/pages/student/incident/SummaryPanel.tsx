@@ -17,6 +17,7 @@ export function SummaryPanel({ story }: { story: Story }) {
     ...new Map(summary.flatMap(({ episode }) => (episode ? [[episode.en, episode] as const] : []))).values(),
   ];
   const [chosen, setChosen] = useState(episodes[0]?.en);
+  const coverage = story.notices.find(({ kind }) => kind === 'coverage');
   const shown = summary.filter(({ episode }) => !episode || episode.en === chosen);
   return (
     <section className={`incident-panel incident-summary ${turningPoint ? 'is-trouble' : ''}`} aria-label={t.summary}>
@@ -42,6 +43,7 @@ export function SummaryPanel({ story }: { story: Story }) {
       {/* biome-ignore lint/a11y/noNoninteractiveTabindex: scrolled by keyboard */}
       {/* biome-ignore lint/a11y/useSemanticElements: text, not a form */}
       <div className="incident-answers" role="group" tabIndex={0} aria-label={t.summary}>
+        {coverage && <p className="incident-coverage">{translate(coverage.text)}</p>}
         {shown.map(({ topic, title, episode, statements }) => (
           <div key={`${topic} ${episode?.en}`} data-topic={topic}>
             <h3>{translate(title)}</h3>

@@ -6,6 +6,11 @@ const [GIVEN, UNPACKED] = [GIVEN_BYTES_MAX / MEGABYTE, UNPACKED_BYTES_MAX / MEGA
 const en = {
   title: 'Open your own incident',
   lead: 'See what was down in a real cluster, for how long and why. Each sentence leads to the log lines and scheduler inputs that support it.',
+  paste: {
+    label: 'Paste what you have',
+    hint: 'Log lines, pcs status, crm_mon, pcs config or crm configure show.\nSeveral outputs and their prompts can go in together.',
+    submit: 'Explain this text',
+  },
   drop: 'Drop a report, a sosreport, logs, scheduler inputs or a CIB anywhere on this page',
   choose: 'Choose files',
   limits: `tar with bzip2, gzip, xz or no compression, zip, or a folder. Up to ${GIVEN} MB, and ${UNPACKED} MB unpacked.`,
@@ -59,6 +64,11 @@ const en = {
 const ko: typeof en = {
   title: '내 장애 열기',
   lead: '실제 클러스터에서 무엇이 얼마 동안 왜 중단되었는지 살펴봅니다. 문장마다 근거가 되는 로그와 스케줄러 입력을 확인할 수 있습니다.',
+  paste: {
+    label: '가지고 있는 텍스트 붙여 넣기',
+    hint: '로그, pcs status, crm_mon, pcs config, crm configure show의 출력을 붙여 넣으십시오.\n여러 출력을 프롬프트와 함께 넣어도 됩니다.',
+    submit: '텍스트 분석',
+  },
   drop: '보고서, sosreport, 로그, 스케줄러 입력, CIB를 이 페이지 아무 곳에나 놓으십시오',
   choose: '파일 선택',
   limits: `tar(bzip2, gzip, xz, 무압축), zip, 폴더를 읽습니다. 최대 ${GIVEN} MB, 압축을 푼 크기는 ${UNPACKED} MB까지입니다.`,

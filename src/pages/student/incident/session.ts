@@ -19,6 +19,8 @@ interface IncidentSession {
   /** While other files are being read, the open incident stays. */
   readonly opening: { readonly reader: IncidentReader; readonly name: string; readonly progress: Progress } | null;
   readonly refusal: Translated | null;
+  /** The text of the paste box. It stays, so that what the notes ask for can be added. */
+  readonly pasted: string;
   readonly step: number;
   /** The moment that the logs show: the step's, or that of the chosen event. */
   readonly time: number;
@@ -32,6 +34,7 @@ export const useIncident = create<IncidentSession>()(() => ({
   open: null,
   opening: null,
   refusal: null,
+  pasted: '',
   step: 0,
   time: 0,
   cited: [],

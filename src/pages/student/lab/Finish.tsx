@@ -39,6 +39,8 @@ export function Finish({ lab }: { lab: LabView }) {
   if (lab.gradeAfterRestart || !isReached) return null;
   const isTestOpen = !lab.without?.exam && !exam?.passed;
   const openNext = async () => {
+    // An instructor's course has its own order, which its home page shows.
+    if (await (await import('../syllabus/state')).storedSyllabus()) return navigate('#home');
     const next = (await import('./next-lab')).nextLab(lab.id, marks);
     if (next === undefined) return navigate('#practice');
     if (isChallenge) chooseMode(next, 'challenge');

@@ -33,7 +33,10 @@ export function Goals({ lab, goals, isCompact, expand }: Props) {
     if (isCompact && row instanceof HTMLElement) list.current?.scrollTo(0, row.offsetTop);
   }, [at, isCompact]);
   return (
-    <section className={`goals ${isCompact ? 'is-compact' : 'is-expanded'}`} aria-label={t.goals}>
+    <section
+      className={`goals ${isCompact ? 'is-compact' : 'is-expanded'}${lab.hasChallenge && goals.length === lab.goals.length ? ' is-whole' : ''}`}
+      aria-label={t.goals}
+    >
       <h2 hidden={isCompact}>{t.goals}</h2>
       <ul ref={list} className="goal-list" tabIndex={isCompact ? 0 : undefined} aria-label={t.goals}>
         {goals.map((goal) => (

@@ -1,4 +1,4 @@
-import { useEffect } from 'react';
+import { lazy, Suspense, useEffect } from 'react';
 import { useMessages, useTranslate } from '../../messages';
 import { showError } from '../../shared/state/actions';
 import { engine } from '../../shared/state/engine';
@@ -10,11 +10,13 @@ import { labMessages } from './messages';
 import { reportStoppedLab, stopLab, watchEngine } from './watchdog';
 import './lab.css';
 
+const Markdown = lazy(() => import('../../shared/markdown/Markdown'));
+
 /** Handles imported labs: restores stored labs and reports problems. */
 export function ImportedLabs() {
   const t = useMessages(labMessages);
   const translate = useTranslate();
-  const { isOpening, problems, stall } = useImportState();
+  const { isOpening, ticket, problems, stall } = useImportState();
   const unknown = useSession(({ view }) => view.unknownLab);
   const setupProgress = useSession((session) => session.setupProgress);
   const isWatched = useSession(
@@ -60,12 +62,19 @@ export function ImportedLabs() {
   // Cover the page while loading, because the terminals still belong to the previous lab.
   if (isOpening)
     return (
-      <p className="lab-overlay" role="status">
-        <span>
+      <div className="lab-overlay" data-ticket={ticket !== undefined}>
+        {/* Mounted before the ticket is there, so that its code loads meanwhile. */}
+        {/* biome-ignore lint/a11y/noNoninteractiveTabindex: scrolled by keyboard */}
+        <section className="early-ticket" hidden={!ticket} tabIndex={0} aria-label={t.text}>
+          <Suspense>
+            <Markdown text={ticket ? translate(ticket) : ''} />
+          </Suspense>
+        </section>
+        <span role="status">
           {t.opening}
           <progress value={setupProgress} aria-label={t.opening} />
         </span>
-      </p>
+      </div>
     );
   if (problems.length === 0) return null;
   return (

@@ -1,11 +1,11 @@
 import { lazy, type ReactNode, Suspense } from 'react';
 import type { LabView } from '../../../engine/views/view';
 import { awaitsGrading } from '../../../lab/grading/display';
-import { goalsToReach, isScored, scoreOf } from '../../../lab/grading/score';
+import { isScored, scoreOf } from '../../../lab/grading/score';
 import { useMessages } from '../../messages';
 import { act } from '../../shared/state/actions';
 import { useSession } from '../../shared/state/session';
-import { isChecking, isOpen } from './goal-state';
+import { countedGoals, isChecking, isOpen } from './goal-state';
 import { labMessages } from './messages';
 
 const FinishWork = lazy(() => import('./FinishWork'));
@@ -26,7 +26,7 @@ export function LabFooter({ lab, children }: { lab: LabView; children: ReactNode
 function Progress({ lab }: { lab: LabView }) {
   const { progress } = useMessages().lab;
   const t = useMessages(labMessages);
-  const goals = goalsToReach(lab.goals);
+  const goals = countedGoals(lab);
   const met = goals.filter((goal) => !isOpen(goal, lab)).length;
   const hasPoints = isScored(lab.goals) || Boolean(lab.trials?.length);
   const score = scoreOf(lab.goals, lab.verdicts, lab.trials, lab.exam);

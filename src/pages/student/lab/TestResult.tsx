@@ -5,6 +5,7 @@ import { useSession } from '../../shared/state/session';
 import { labMessages } from './messages';
 import { scrollToTop } from './scrolling';
 
+const DowntimeCard = lazy(() => import('../finale/DowntimeCard'));
 const TrialList = lazy(() => import('./TrialList'));
 const FaultsBeforeExam = lazy(async () => ({ default: (await import('../faults/ActiveFaults')).FaultsBeforeExam }));
 
@@ -13,7 +14,8 @@ export function TestResult({ lab: { exam: lastResult } }: { lab: LabView }) {
   const t = useMessages(labMessages);
   const running = useSession((session) => session.exam);
   const exam = running ?? (lastResult && { state: 'done', result: lastResult });
-  const isBroken = useSession((session) => session.view.repairs.length > 0);
+  // During playback the view has the test's own faults.
+  const isBroken = useSession(({ view }) => view.playback === null && view.repairs.length > 0);
   const isRunning = exam?.state === 'running';
   const resultBox = useRef<HTMLDivElement>(null);
   const state = running?.state;
@@ -49,6 +51,7 @@ export function TestResult({ lab: { exam: lastResult } }: { lab: LabView }) {
           <p className={exam.result.passed ? 'exam-passed' : 'exam-failed'}>
             {exam.result.passed ? t.examPassed : exam.result.faults.length > 0 ? t.examFailed : t.examEarly}
           </p>
+          <Suspense>{exam.result.passed && <DowntimeCard />}</Suspense>
           {isBroken && !exam.result.passed && (
             <Suspense>
               <FaultsBeforeExam />

@@ -1,6 +1,7 @@
 import type { Goal } from '../../../engine/ports';
 import type { LabView } from '../../../engine/views/view';
 import type { Verdict } from '../../../lab/grading/goals';
+import { goalsToReach } from '../../../lab/grading/score';
 
 export const verdictOn = ({ id }: Goal, { verdicts }: LabView): Verdict | undefined =>
   verdicts.find(({ goal }) => goal === id);
@@ -23,3 +24,7 @@ export function isStepDone(goals: readonly Goal[], lab: LabView): boolean {
   const required = goals.filter(({ level }) => level === 'required');
   return goals.length > 0 && !(required.length > 0 ? required : goals).some((goal) => isOpen(goal, lab));
 }
+
+/** The goals in "3 of 4". An optional prediction without points may be wrong for good, and mustn't make the lab look unfinished. */
+export const countedGoals = ({ goals }: LabView): Goal[] =>
+  goalsToReach(goals).filter(({ level, question, weight }) => level === 'required' || !question || Boolean(weight));

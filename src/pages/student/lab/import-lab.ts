@@ -37,7 +37,7 @@ export async function importLab(
     else showError(error);
     return false;
   } finally {
-    useImportState.setState({ isOpening: false });
+    useImportState.setState({ isOpening: false, ticket: undefined });
   }
 }
 

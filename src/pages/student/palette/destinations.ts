@@ -27,6 +27,9 @@ const panel = (name: ExtraName): Destination => ({
 export const DESTINATIONS: readonly Destination[] = [
   { title: CATALOGUE, run: () => navigate('#catalogue') },
   { title: PAGES.practice.title, run: () => navigate('#practice') },
+  { title: titleOf('skills'), run: () => navigate('#skills') },
+  { title: titleOf('session'), run: () => navigate('#session') },
+  { title: titleOf('work'), run: () => navigate('#skills') },
   ...(['course', 'browser', 'support'] as const).map(panel),
   { title: EXTRAS.faults.title, run: inWorkspace(() => openFaults('inject')) },
   { title: titleOf('stress'), run: inWorkspace(() => openFaults('stress')) },

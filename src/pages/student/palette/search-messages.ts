@@ -2,6 +2,9 @@ import type { Catalog } from '../../../text/translated';
 
 const en = {
   destinations: {
+    skills: 'Your skills and progress',
+    session: 'Review in a ten-minute session',
+    work: 'Save all my work, or open saved work',
     stress: 'Stress test',
     debrief: 'Debrief',
     checkpoints: 'Classroom checkpoints',
@@ -22,6 +25,9 @@ const en = {
 
 const ko: typeof en = {
   destinations: {
+    skills: '내 역량과 진도',
+    session: '10분 복습',
+    work: '내 작업 모두 저장, 저장한 작업 열기',
     stress: '스트레스 테스트',
     debrief: '해설',
     checkpoints: '수업 체크포인트',

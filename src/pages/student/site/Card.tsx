@@ -1,7 +1,8 @@
 import type { ReactNode } from 'react';
 
 interface Props {
-  readonly href: string;
+  /** A function makes it a button, for a place that has no address. */
+  readonly href: string | (() => void);
   readonly title: string;
   readonly text: string;
   /** An icon or a small drawing. */
@@ -12,8 +13,8 @@ interface Props {
 
 /** A large link with a title and one or two sentences. */
 export function Card({ href, title, text, figure, badge, className = '' }: Props) {
-  return (
-    <a className={`site-card ${className}`} href={href}>
+  const content = (
+    <>
       <span className="site-card-figure">{figure}</span>
       <span className="site-card-body">
         <strong>
@@ -21,6 +22,15 @@ export function Card({ href, title, text, figure, badge, className = '' }: Props
         </strong>
         <span>{text}</span>
       </span>
+    </>
+  );
+  return typeof href === 'string' ? (
+    <a className={`site-card ${className}`} href={href}>
+      {content}
     </a>
+  ) : (
+    <button type="button" className={`site-card ${className}`} onClick={href}>
+      {content}
+    </button>
   );
 }

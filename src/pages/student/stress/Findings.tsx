@@ -8,7 +8,7 @@ import { CommandLine } from '../../shared/markdown/CommandLine';
 import { InlineCode } from '../../shared/ui/InlineCode';
 import { stressMessages } from './messages';
 
-function Labelled({ label, text, isNote }: { label: string; text?: Translated; isNote?: boolean }) {
+export function Labelled({ label, text, isNote }: { label: string; text?: Translated; isNote?: boolean }) {
   const translate = useTranslate();
   return (
     text && (

@@ -3,10 +3,10 @@ import type { ScenarioResult } from '../../../analysis/stress/run';
 import type { Scenario, StressFault } from '../../../analysis/stress/scenarios';
 import { useMessages } from '../../messages';
 import { useSettings } from '../../shared/state/settings';
-import { durationText } from '../../shared/time-text';
 import { stressMessages } from './messages';
+import { rangeText } from './range-text';
 
-const MARKS = { waiting: '·', passed: '✓', failed: '✗', 'single-point': '!', skipped: '–' };
+const MARKS = { waiting: '·', passed: '✓', failed: '✗', 'single-point': '!', skipped: '–', unjudged: '?' };
 
 interface Props {
   readonly scenarios: readonly Scenario[];
@@ -52,9 +52,8 @@ export function Matrix({ scenarios, results, selected, select }: Props) {
     const result = results.get(id);
     const verdict = result?.verdict ?? 'waiting';
     const outages = result?.outages ?? [];
-    const longest = Math.max(0, ...outages.map(({ ms }) => ms));
-    const outage =
-      longest > 0 && outages.every(({ recovered }) => recovered) ? durationText(Math.max(longest, 1000), language) : '';
+    const [longest] = outages.toSorted((a, b) => b.worstMs - a.worstMs);
+    const outage = longest && outages.every(({ recovered }) => recovered) ? rangeText(longest, language) : '';
     const subject =
       faults.map((fault) => subjectOf(fault, t)).join(' + ') || (result?.rules ? t.rules(result.rules.length) : t.all);
     return (

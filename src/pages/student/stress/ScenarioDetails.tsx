@@ -4,9 +4,9 @@ import type { World } from '../../../world/world';
 import { useMessages, useTranslate } from '../../messages';
 import { act } from '../../shared/state/actions';
 import { useSettings } from '../../shared/state/settings';
-import { durationText } from '../../shared/time-text';
 import { FindingText } from './Findings';
 import { stressMessages } from './messages';
+import { rangeText } from './range-text';
 import { Story } from './Story';
 
 /** What happened in one scenario of the tested world, with a button to replay it. */
@@ -25,10 +25,8 @@ export function ScenarioDetails({ world, result }: { world: World; result: Scena
       </h2>
       {reason && <p>{translate(reason)}</p>}
       {hasRun && outages.length === 0 && <p>{t.noOutage}</p>}
-      {outages.map(({ service, ms, recovered }) => (
-        <p key={service}>
-          {recovered ? t.outage(service, durationText(Math.max(ms, 1000), language)) : t.down(service)}
-        </p>
+      {outages.map(({ service, recovered, ...range }) => (
+        <p key={service}>{recovered ? t.outage(service, rangeText(range, language)) : t.down(service)}</p>
       ))}
       {unjudged.length > 0 && <p>{t.unjudged(unjudged.join(', '))}</p>}
       {fenced.length > 0 && (

@@ -3,7 +3,7 @@ import { useMessages, useTranslate } from '../../messages';
 import { stressMessages } from './messages';
 
 /** What was done to which node, what the client saw, and that copy's `pcs status`. */
-export function Story({ result: { story, status } }: { result: ScenarioResult }) {
+export function Story({ result: { story, status } }: { result: Pick<ScenarioResult, 'story' | 'status'> }) {
   const t = useMessages(stressMessages);
   const translate = useTranslate();
   return (

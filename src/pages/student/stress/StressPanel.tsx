@@ -10,6 +10,7 @@ import { Findings } from './Findings';
 import { Matrix } from './Matrix';
 import { stressMessages } from './messages';
 import { ScenarioDetails } from './ScenarioDetails';
+import { SearchButton, SearchResults } from './Search';
 import { cancelStressTest, runStressTest, useStress } from './state';
 import './stress.css';
 
@@ -51,7 +52,9 @@ export default function StressPanel() {
         <label>
           <input type="checkbox" checked={pairs} disabled={isRunning} onChange={() => setPairs(!pairs)} /> {t.pairs}
         </label>
+        <SearchButton />
       </div>
+      <SearchResults hidesCauses={isHidden} />
       {phase === 'idle' && <p className="stress-note">{t.explained}</p>}
       <p className="stress-status" role="status" aria-busy={isRunning}>
         {status()}

@@ -1,12 +1,12 @@
 import { create } from 'zustand';
 import type { ScenarioResult } from '../../../analysis/stress/run';
 import type { Scenario } from '../../../analysis/stress/scenarios';
-import { runOnWorkers, type StressAnswer, type StressWorker, WORKERS_MAX } from '../../../engine/stress/pool';
+import { runOnWorkers } from '../../../engine/stress/pool';
 import type { World } from '../../../world/world';
 import type { RetryingWorker } from '../../shared/downloads/retrying-worker';
 import { onActivityEnd } from '../../shared/state/activity';
 import { engine } from '../../shared/state/engine';
-import { startWorker } from '../../shared/state/worker';
+import { askerOf, startWorkers } from './workers';
 
 /** The latest stress test. It is kept outside the panel, so that it goes on while another tab is in front. */
 interface StressState {
@@ -40,10 +40,7 @@ const show = (result: ScenarioResult) =>
 
 export async function runStressTest(pairs: boolean): Promise<void> {
   end({ ...IDLE, phase: 'running' });
-  // The terminals' own worker is mostly idle, so it needs no core of its own.
-  const own = Array.from({ length: Math.min(navigator.hardwareConcurrency || 1, WORKERS_MAX) }, () =>
-    startWorker('stress'),
-  );
+  const own = startWorkers();
   workers = own;
   try {
     const world = await engine().ask('stress.world', null);
@@ -63,16 +60,4 @@ export async function runStressTest(pairs: boolean): Promise<void> {
   } catch (error) {
     if (workers === own) end({ phase: 'cancelled', error: error instanceof Error ? error.message : String(error) });
   }
-}
-
-/** A terminated worker never answers, which is what ends a cancelled test. */
-function askerOf(worker: RetryingWorker): StressWorker {
-  let settle: (answer: StressAnswer) => void = () => {};
-  worker.onmessage = ({ data }) => settle(data);
-  worker.onCrash((error) => settle({ error }));
-  return (request) =>
-    new Promise((resolve) => {
-      settle = resolve;
-      worker.postMessage(request);
-    });
 }

@@ -47,6 +47,8 @@ function changeText(change: string, language: Language): string {
 
 /** Names the template for an entry whose kind has several. */
 function variantOf({ kind, facts }: HistoryEntry): unknown {
+  if (facts.hit !== undefined) return 'missed';
+  if (facts.insteadOf !== undefined) return 'mistaken';
   switch (kind) {
     case 'pacemaker.transition':
       return `${facts.changes ?? ''}` === '' && 'unchanged';

@@ -2,7 +2,7 @@ import type { HistoryEntry } from '../../../world/history';
 import type { Millis } from '../../../world/time';
 import type { Range } from './axis';
 
-export type PhaseName = 'token' | 'detection' | 'membership' | 'ticket' | 'fencing' | 'recovery';
+export type PhaseName = 'token' | 'detection' | 'membership' | 'ticket' | 'fencing' | 'recovery' | 'danger';
 
 export interface Phase extends Range {
   readonly name: PhaseName;
@@ -66,6 +66,7 @@ class IncidentBuilder {
   /** The resources that the scheduler has decided to start. That may take minutes. */
   readonly #planned = new Set<string>();
   #plannedAt: Millis = 0;
+  #isActiveTwice = false;
 
   constructor(symptom: HistoryEntry, faults: readonly HistoryEntry[]) {
     const { kind, time, facts } = symptom;
@@ -132,6 +133,7 @@ class IncidentBuilder {
       if (this.#awaited === 'fencing') this.#close('fencing', this.#plannedAt);
       this.#close('recovery', time);
     }
+    if (kind === 'danger.active-twice' || kind === 'danger.mounted-twice') this.#isActiveTwice = true;
     if (kind === 'pacemaker.transition') this.#plannedAt = time;
   }
 
@@ -145,7 +147,9 @@ class IncidentBuilder {
   finish(end: Millis, isLast: boolean): Incident {
     const open: Phase[] =
       this.#awaited && isLast ? [{ name: this.#awaited, from: this.#end, to: end, isOpen: true }] : [];
-    const phases = [...this.#phases, ...open];
+    const phases = [...this.#phases, ...open].map(
+      (phase): Phase => (phase.name === 'recovery' && this.#isActiveTwice ? { ...phase, name: 'danger' } : phase),
+    );
     return { fault: this.fault, from: this.from, to: phases.at(-1)?.to ?? this.#active, phases };
   }
 }

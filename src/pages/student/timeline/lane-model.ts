@@ -3,7 +3,7 @@ import type { HistoryEntry } from '../../../world/history';
 import type { Millis } from '../../../world/time';
 
 /** A machine's state in the cluster. `blocked` means a member of a partition without quorum. */
-export type NodeState = 'off' | 'booting' | 'running' | 'quorate' | 'blocked';
+export type NodeState = 'off' | 'frozen' | 'booting' | 'running' | 'quorate' | 'blocked';
 
 export interface Span<S> {
   readonly from: Millis;
@@ -79,6 +79,7 @@ class LaneBuilder {
   readonly dc: Span<true>[] = [];
   readonly marks: Mark[] = [];
   #power: 'off' | 'booting' | 'running' = 'running';
+  #isFrozen = false;
   #member = false;
   #quorate = false;
   #since: Millis;
@@ -90,6 +91,7 @@ class LaneBuilder {
   }
 
   get #state(): NodeState {
+    if (this.#isFrozen) return 'frozen';
     if (this.#power !== 'running') return this.#power;
     if (!this.#member) return 'running';
     return this.#quorate ? 'quorate' : 'blocked';
@@ -103,6 +105,7 @@ class LaneBuilder {
   }
 
   #change({ kind, time }: HistoryEntry): void {
+    if (/^power\.(?!shutdown)/.test(kind)) this.#isFrozen = kind === 'power.paused';
     switch (kind) {
       case 'power.on':
         this.#power = 'booting';
@@ -156,7 +159,7 @@ class LaneBuilder {
 }
 
 /** Several machines report the same fencing. Reports within this interval are merged. */
-const SAME_FENCING_MS = 1_000;
+export const SAME_FENCING_MS = 1_000;
 /** Pacemaker's default stonith-timeout. */
 const FENCING_MS_MAX = 60_000;
 
@@ -170,8 +173,9 @@ function typeOf({ kind, facts }: HistoryEntry): MarkType | undefined {
   const type = entryOf(MARK_TYPES, kind);
   if (kind === 'power.off' && facts.how !== undefined && facts.how !== 'plug' && facts.how !== 'reset')
     return 'stopped';
+  if (facts.insteadOf !== undefined) return 'fence';
   if (type !== 'fence') return type;
-  if (facts.ok === false) return 'failed';
+  if (facts.ok === false || facts.hit !== undefined) return 'failed';
   if (facts.action !== 'on') return 'fence';
   return kind === 'pacemaker.fenced' ? 'unfence' : undefined;
 }
@@ -180,9 +184,19 @@ function addMark(marks: Mark[], entry: HistoryEntry): void {
   const type = typeOf(entry);
   if (!type) return;
   const last = marks.findLast((mark) => mark.entry.kind.startsWith('pacemaker.fenc'))?.entry;
-  if (type === 'fence' && last?.kind === entry.kind && entry.time - last.time < SAME_FENCING_MS) return;
+  if (
+    (type === 'fence' || entry.facts.hit !== undefined) &&
+    last?.kind === entry.kind &&
+    entry.time - last.time < SAME_FENCING_MS
+  )
+    return;
   // The power cut that carries a fencing out is no fault.
-  if (entry.kind === 'power.off' && last?.kind === 'pacemaker.fencing' && entry.time - last.time < FENCING_MS_MAX)
+  if (
+    entry.kind === 'power.off' &&
+    type !== 'fence' &&
+    last?.kind === 'pacemaker.fencing' &&
+    entry.time - last.time < FENCING_MS_MAX
+  )
     return;
   marks.push({ entry, type });
 }

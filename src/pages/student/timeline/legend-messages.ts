@@ -16,6 +16,7 @@ export const legendMessages: Catalog<LegendMessages> = {
       dc: 'DC',
       running: 'not in a cluster',
       booting: 'booting',
+      frozen: 'frozen',
       off: 'off',
     },
     marks: {
@@ -42,6 +43,7 @@ export const legendMessages: Catalog<LegendMessages> = {
       dc: 'DC',
       running: '클러스터 밖',
       booting: '부팅 중',
+      frozen: '멈춤',
       off: '꺼짐',
     },
     marks: {

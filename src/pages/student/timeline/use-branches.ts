@@ -1,21 +1,29 @@
 import { useEffect, useMemo, useRef, useState } from 'react';
 import type { BranchHistories } from '../../../engine/protocol';
 import { withMergedFaults } from '../../../engine/views/causes';
+import type { HistoryEntry } from '../../../world/history';
 import { engine } from '../../shared/state/engine';
+import { useLocked } from '../../shared/state/locks';
 import { useSession } from '../../shared/state/session';
+import { withMissedFencings } from './missed-fencings';
+
+/** In a drill, a wrong host map is for the student to find. */
+const prepared = (history: readonly HistoryEntry[], areCausesLocked: boolean) =>
+  withMergedFaults(areCausesLocked ? history : withMissedFencings(history));
 
 /** The history of the current branch and of the other one; null until the engine has answered. */
 export function useBranches(): BranchHistories | null {
   const [known, setKnown] = useState<BranchHistories | null>(null);
   const course = useSession((session) => session.view.timelineRevision);
+  const areCausesLocked = useLocked('causes');
   const history = useSession((session) => session.history);
-  const past = useSession((session) => session.view.past);
+  const isElsewhere = useSession(({ view }) => view.past !== null || view.playback !== null);
   // Rounded to seconds to avoid rendering on every clock tick.
   const now = useSession((session) => Math.ceil(session.view.clock.now / 1000) * 1000);
 
-  // While the past is shown, the view's clock is not the present time, so remember the last present one.
+  // While the past or a copy is shown, the view's clock is not the present time, so remember the last present one.
   const latest = useRef(0);
-  if (!past) latest.current = now;
+  if (!isElsewhere) latest.current = now;
   const end = latest.current;
 
   // biome-ignore lint/correctness/useExhaustiveDependencies: asked again for each course
@@ -30,14 +38,14 @@ export function useBranches(): BranchHistories | null {
   }, [course]);
 
   const other = useMemo(
-    () => known?.other && { ...known.other, history: withMergedFaults(known.other.history) },
-    [known],
+    () => known?.other && { ...known.other, history: prepared(known.other.history, areCausesLocked) },
+    [known, areCausesLocked],
   );
   const entries = useMemo(() => {
     const before = known?.present.history ?? [];
     const last = before.at(-1)?.id ?? -1;
-    return withMergedFaults([...before, ...history.filter(({ id }) => id > last)]);
-  }, [known, history]);
+    return prepared([...before, ...history.filter(({ id }) => id > last)], areCausesLocked);
+  }, [known, history, areCausesLocked]);
   return useMemo(
     () =>
       known && {

@@ -9,7 +9,11 @@ import { Glyph } from './Glyph';
 import { LinkArcs } from './LinkArcs';
 import { cutOffFrom, linksIn } from './links';
 import { MachineCard } from './MachineCard';
+import { mechanismMessages } from './mechanism/messages';
+import { Votes } from './mechanism/Votes';
 import { topologyMessages } from './messages';
+
+const VOTE_WIDTH = 15;
 
 interface CardRowProps {
   readonly row: Row;
@@ -47,7 +51,7 @@ export function CardRow({ row, room, hasTitles, drawn }: CardRowProps) {
           </div>
         ))}
       </div>
-      <LinkArcs links={links} />
+      <LinkArcs row={row} links={links} />
     </>
   );
 }
@@ -80,15 +84,25 @@ function SiteTitle({ span }: { span: Row['sites'][number] }) {
 
 function PartitionFrame({ frame }: { frame: Frame }) {
   const t = useMessages(topologyMessages).topology;
-  const { view, actions, column } = useDrawing();
+  const { view, actions, column, isWide, isRoomy } = useDrawing();
+  const { lastCount } = useMessages(mechanismMessages);
   const { belief, members } = frame.partition;
   const isSplit = isInSplitBrain(view, frame.partition);
   const word = isSplit ? t.splitBrain : belief.quorate ? t.quorate : t.inquorate;
   const full = `${word} · ${t.votes(belief.votes, belief.expectedVotes)}`;
-  const isNarrow = (frame.to - frame.from + 1) * column < NARROW + 12;
-  const text = isNarrow ? `${word} ${belief.votes}/${belief.expectedVotes}` : full;
+  const width = isWide && isRoomy ? column : (frame.to - frame.from + 1) * column;
+  const text = width < NARROW + 12 ? `${word} ${belief.votes}/${belief.expectedVotes}` : full;
+  // The votes are counted again only when a new membership has formed.
+  const isStale = view.mechanism.waits.some(
+    ({ kind, machine }) =>
+      ['token', 'consensus', 'qdevice'].includes(kind) && members.some(({ name }) => name === machine),
+  );
   return (
-    <div className={classes('hull', isSplit ? 'is-split' : !belief.quorate && 'is-blocked')} style={over(frame)}>
+    <div
+      className={classes('hull', isSplit ? 'is-split' : !belief.quorate ? 'is-blocked' : isStale && 'is-stale')}
+      style={over(frame)}
+    >
+      {!frame.isContinued && width > NARROW + 12 + VOTE_WIDTH * belief.expectedVotes && <Votes belief={belief} />}
       <Control
         className="hull-votes"
         title={`${members.map(({ name }) => name).join(', ')}: ${full}`}
@@ -96,6 +110,7 @@ function PartitionFrame({ frame }: { frame: Frame }) {
       >
         {frame.isContinued ? t.samePartition(members[0]?.name ?? '') : text}
       </Control>
+      {isStale && width > 2.1 * NARROW && <small>{lastCount}</small>}
     </div>
   );
 }

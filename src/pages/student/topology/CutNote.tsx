@@ -40,7 +40,7 @@ export function CutNote({ cut, close }: { cut: Cut; close: () => void }) {
     close();
   };
   return (
-    <p className="topology-notice" role="status">
+    <p className="topology-notice cut-note" role="status">
       {cut.kind === 'link'
         ? t.topology.linkIsCut(`${cut.from} ${cut.oneWay ? '→' : '–'} ${cut.to}`)
         : t.topology.cableIsOut(cut.machine, cut.network)}{' '}

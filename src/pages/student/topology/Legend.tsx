@@ -8,7 +8,7 @@ import { Glyph } from './Glyph';
 import { LINK_GLYPHS } from './LinkArcs';
 import { legendMessages } from './legend-messages';
 import { topologyMessages } from './messages';
-import { PLUG_GLYPHS } from './NetworkRails';
+import { PLUG_GLYPHS } from './Plugs';
 import { ResourceMark } from './ResourceMark';
 import './topology-legend.css';
 
@@ -43,6 +43,18 @@ export default function Legend() {
         [<span className="hull is-blocked" />, t.inquorate],
         [<span className="hull is-split" />, t.splitBrain],
         [<span className="card-dc">DC</span>, topology.dc],
+      ])}
+      {section(t.mechanism, [
+        [<span className="token" />, t.token],
+        [
+          <span className="votes">
+            <i className="is-cast" />
+            <i className="is-device is-quorum" />
+          </span>,
+          t.votes,
+        ],
+        [<span className="step-number">1</span>, t.step],
+        [<span className="card-belief" />, t.belief],
       ])}
       {section(
         t.machines,

@@ -1,24 +1,25 @@
 import { useMessages } from '../../messages';
-import type { Span } from './arrange';
+import type { Row, Span } from './arrange';
 import { Control } from './Control';
-import { useDrawing } from './drawing';
+import { classes, useDrawing } from './drawing';
 import { Glyph, type GlyphName } from './Glyph';
-import type { Link } from './links';
+import { ARC, depthOf, type Link, linksHeight } from './links';
+import { Token } from './mechanism/Token';
 import { topologyMessages } from './messages';
 
 export const LINK_GLYPHS: Record<Link['state'], GlyphName> = { up: 'link', idle: 'dash', poor: 'wave', cut: 'cross' };
 
-/** Longer links hang lower, so that no two handles meet. */
-const depthOf = ({ from, to }: Span): number => 12 * (to - from);
-const HANDLE_RADIUS = 11;
-
-/** The links between the nodes of a row, each with a handle that cuts or restores it. */
-export function LinkArcs({ links }: { links: readonly (Link & { readonly span: Span })[] }) {
+/** The links between the nodes of a row, each with a handle that cuts or restores it, and the tokens on them. */
+export function LinkArcs({ row, links }: { row: Row; links: readonly (Link & { readonly span: Span })[] }) {
   const t = useMessages(topologyMessages).topology;
-  const { column, actions } = useDrawing();
+  const { view, column, actions } = useDrawing();
   if (links.length === 0) return null;
+  const hasArc = (a: number, b: number) =>
+    links.some(({ span }) => span.from === Math.min(a, b) && span.to === Math.max(a, b));
+  const carriesToken = ({ from, to }: Link) =>
+    view.mechanism.rings.some(({ members, lostAt }) => !lostAt && members.includes(from) && members.includes(to));
   return (
-    <div className="links" style={{ height: Math.max(...links.map(({ span }) => depthOf(span))) + HANDLE_RADIUS }}>
+    <div className="links" style={{ height: linksHeight(view, row) }}>
       {links.map((link) => {
         const { from, to, state, span, repairs } = link;
         const toggle = actions.toggleLink;
@@ -28,15 +29,15 @@ export function LinkArcs({ links }: { links: readonly (Link & { readonly span: S
         return (
           <Control
             key={`${from} ${to}`}
-            className={`link link-${state}`}
+            className={classes(`link link-${state}`, state === 'up' && carriesToken(link) && 'is-ring')}
             style={size}
             aria-label={toggle ? action : status}
             title={[status, toggle && action, toggle && repairs.length === 0 && t.oneWay].filter(Boolean).join('\n')}
             onClick={toggle && ((event) => toggle(link, event.shiftKey))}
           >
             <svg viewBox="0 0 100 3" preserveAspectRatio="none" aria-hidden="true" className="link-arc">
-              <path className="link-line" d="M0 0C8 4 92 4 100 0" />
-              <path className="link-target" d="M0 0C8 4 92 4 100 0" />
+              <path className="link-line" d={ARC} />
+              <path className="link-target" d={ARC} />
             </svg>
             <span className="link-handle">
               <Glyph name={LINK_GLYPHS[state]} />
@@ -44,6 +45,9 @@ export function LinkArcs({ links }: { links: readonly (Link & { readonly span: S
           </Control>
         );
       })}
+      {view.mechanism.rings.map((ring) => (
+        <Token key={ring.members.join()} ring={ring} row={row} hasArc={hasArc} />
+      ))}
     </div>
   );
 }

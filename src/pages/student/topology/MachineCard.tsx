@@ -3,19 +3,18 @@ import { useMessages } from '../../messages';
 import { isInSplitBrain } from '../../shared/state/health';
 import { StateMark } from '../../shared/ui/StateMark';
 import type { Column } from './arrange';
+import { CardBody, type CardProps } from './CardBody';
 import { Control } from './Control';
-import { chipsOn } from './chips';
 import { classes, NARROW, useDrawing } from './drawing';
 import { fenceText } from './fence-text';
 import { Glyph } from './Glyph';
+import { mechanismMessages } from './mechanism/messages';
+import { strayShotAt } from './mechanism/shot-phase';
 import { topologyMessages } from './messages';
-import { ResourceChip } from './ResourceChip';
+import { CardPlugs } from './Plugs';
 
-/** More names than this are replaced by their count. */
-const NAMES_MAX = 3;
 /** From this column width on, the address fits beside the state. */
 const WIDE = 180;
-const FENCE_NOTE_HEIGHT = 62;
 
 /** The machine's own address on a network other than the management one, if it has such a network. */
 function addressOf({ nics }: MachineView): string {
@@ -29,28 +28,14 @@ function stateOf({ machine, remote }: Column): MachineState {
   return remote.state === 'unclean' || machine.power === 'running' ? remote.state : machine.state;
 }
 
-interface CardProps {
-  readonly column: Column;
-  /** The height reserved for resources. */
-  readonly room: number;
-  /** The machines that it is cut off from, where no drawn link says so. */
-  readonly cutOff: readonly string[];
-}
-
 /** A machine with the resources that are active on it. */
 export function MachineCard({ column, room, cutOff }: CardProps) {
   const core = useMessages();
   const t = useMessages(topologyMessages);
-  const { view, actions, column: width, selectedMachine, selectedResource } = useDrawing();
-  const { machine, remote, partition, site } = column;
+  const { view, column: width, hasCardPlugs, selectedMachine } = useDrawing();
+  const { machine, partition, site } = column;
   const { name, cluster, fence } = machine;
   const state = stateOf(column);
-  const { chips, hidden } = chipsOn(view, name, {
-    column: width,
-    room: room - (fence ? FENCE_NOTE_HEIGHT : 0),
-    selected: selectedResource,
-  });
-  const departed = Object.values(view.resources).filter(({ movedFrom }) => movedFrom === name);
   const stateText = state === 'running' && site !== '' ? t.topology.offline : core.state[state];
   const isDc = cluster !== null && cluster.dc === cluster.nodeName;
   const fenced = fence && fenceText(fence, t);
@@ -59,7 +44,8 @@ export function MachineCard({ column, room, cutOff }: CardProps) {
       className={classes(
         'card',
         `state-${state}`,
-        fence && 'is-fenced',
+        ((fence && !fence.hasMissed) || strayShotAt(view, name)) && 'is-fenced',
+        machine.power === 'off' && 'is-dark',
         !partition && 'is-outside',
         partition && !partition.belief.quorate && 'is-blocked',
         partition && isInSplitBrain(view, partition) && 'is-split',
@@ -71,7 +57,10 @@ export function MachineCard({ column, room, cutOff }: CardProps) {
     >
       <MachineHead machine={machine} state={state} label={[stateText, isDc && 'DC', fenced?.who]} />
       <p className="card-state">
-        <span>{stateText}</span>
+        <span>
+          {stateText}
+          {state === 'unclean' && machine.power !== 'running' && ` · ${core.state[machine.power]}`}
+        </span>
         {isDc && (
           <abbr className="card-dc" title={t.topology.dc}>
             DC
@@ -79,35 +68,8 @@ export function MachineCard({ column, room, cutOff }: CardProps) {
         )}
         {(width >= WIDE || site === '') && <span className="card-address">{addressOf(machine)}</span>}
       </p>
-      <div className="card-body" style={{ minHeight: room }}>
-        {remote && <p className="card-remote">{t.topology.remote(remote.kind, remote.host)}</p>}
-        {fenced && (
-          <p className="card-fence">
-            <strong>
-              <Glyph name="bolt" /> {fenced.who}
-            </strong>{' '}
-            {fenced.why}
-          </p>
-        )}
-        {chips.map((chip) => (
-          <ResourceChip key={chip.key} chip={chip} />
-        ))}
-        {hidden > 0 && (
-          <Control className="chip-more" onClick={actions.select && (() => actions.select?.(name))}>
-            {t.resource.more(hidden)}
-          </Control>
-        )}
-        {departed.slice(0, NAMES_MAX - 1).map(({ id, places }) => (
-          <p className="chip-ghost" key={id}>
-            {t.resource.moved(id.replace(/@.*/, ''), places[0]?.machine ?? '')}
-          </p>
-        ))}
-        {cutOff.length > 0 && (
-          <p className="card-cut" title={cutOff.join(', ')}>
-            {t.topology.cutOff(cutOff.length > NAMES_MAX ? t.topology.machines(cutOff.length) : cutOff.join(', '))}
-          </p>
-        )}
-      </div>
+      <CardBody column={column} room={room} cutOff={cutOff} />
+      {hasCardPlugs && <CardPlugs machine={machine} />}
     </div>
   );
 }
@@ -157,11 +119,14 @@ function MachineHead(props: {
 export function SmallCard({ machine, note }: { machine: MachineView; note?: string }) {
   const { name, state } = machine;
   const stateText = useMessages().state[state];
+  const t = useMessages(mechanismMessages);
+  const stray = strayShotAt(useDrawing().view, name);
   return (
-    <div className={`card is-small state-${state}`} data-machine={name} data-state={state}>
+    <div className={classes(`card is-small state-${state}`, stray && 'is-hit')} data-machine={name} data-state={state}>
       <MachineHead machine={machine} state={state} label={[note, stateText]} />
       {note && <span className="card-note">{note}</span>}
       {state !== 'running' && <span className="card-state">{stateText}</span>}
+      {stray && <span className="card-fence">{t.stray(stray.by, stray.target)}</span>}
     </div>
   );
 }

@@ -1,7 +1,7 @@
 import type { MachineView, PublicView } from '../../../engine/views/view';
 import { useMessages } from '../../messages';
 import type { TopologyActions } from './actions';
-import { fencingOf } from './FenceRail';
+import { fencingOf } from './Fencing';
 import { fenceText } from './fence-text';
 import { isNetworkHidden, linkBetween } from './links';
 import { topologyMessages } from './messages';

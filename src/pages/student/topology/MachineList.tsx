@@ -12,6 +12,7 @@ import { clientText } from './client-text';
 import { issueTexts } from './headline-text';
 import { healthMessages } from './health-messages';
 import { MachineFacts } from './MachineFacts';
+import { narrate } from './mechanism/narrate';
 import { topologyMessages } from './messages';
 import { powerItems } from './power';
 import { ResourceButton } from './ResourceButton';
@@ -61,6 +62,7 @@ function ClusterList({ view }: { view: PublicView }) {
   const lines = [
     ...view.health.violations.map(({ kind, what, machines }) => health.violation[kind]([what], machines)),
     ...issueTexts(view, health).map(health.alone),
+    ...narrate(view, language).map(({ text }) => text),
     ...groupByPartition(view).partitions.map((partition) => {
       const { site, quorate, votes, expectedVotes, dc } = partition.belief;
       const facts = [

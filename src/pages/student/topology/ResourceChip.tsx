@@ -4,6 +4,7 @@ import { Control } from './Control';
 import type { Chip } from './chips';
 import { classes, useDrawing } from './drawing';
 import { Glyph } from './Glyph';
+import { StepNumber } from './mechanism/Steps';
 import { topologyMessages } from './messages';
 import { ResourceMark } from './ResourceMark';
 
@@ -25,6 +26,7 @@ export function ResourceChip({ chip, isMember = false }: { chip: Chip; isMember?
     !managed && t.unmanaged,
     machine === null && state === 'stopped' && lacksTicket && t.noTicket,
   ].filter(Boolean);
+  const step = view.mechanism.steps.find((each) => each.machine === machine && each.resource === id.replace(/@.*/, ''));
   const label = t.chip(id, [...new Set([t.state[state], ...note])].join(', '), machine, address);
   return (
     <div
@@ -49,7 +51,13 @@ export function ResourceChip({ chip, isMember = false }: { chip: Chip; isMember?
         onClick={actions.selectResource && (() => actions.selectResource?.(id))}
       >
         <span className="chip-name">
-          {resource.isFenceDevice && state === 'started' ? <Glyph name="bolt" /> : <ResourceMark state={state} />}
+          {step ? (
+            <StepNumber step={step} />
+          ) : resource.isFenceDevice && state === 'started' ? (
+            <Glyph name="bolt" />
+          ) : (
+            <ResourceMark state={state} />
+          )}
           {/* Zero-width spaces let a long name wrap at its separators. */}
           <span>{chip.label.length > WRAP_FROM ? chip.label.replace(/[._]/g, '$&\u200b') : chip.label}</span>
         </span>

@@ -4,31 +4,34 @@ import { useMessages } from '../../messages';
 import { useSession } from '../../shared/state/session';
 import { useSize } from '../../shared/ui/use-size';
 import type { TopologyActions } from './actions';
-import { type Arrangement, arrange } from './arrange';
+import type { Arrangement } from './arrange';
 import { CardRow } from './CardRow';
-import { Clients, shownClients } from './Clients';
+import { Clients } from './Clients';
 import { Control } from './Control';
-import { heightForAll, idleChips } from './chips';
-import { DrawingContext, useDrawing } from './drawing';
-import { FenceRail, fencingOf } from './FenceRail';
+import { idleChips } from './chips';
+import { Constraints } from './constraints/Constraints';
+import { classes, DrawingContext, NARROW, SIDE, useDrawing } from './drawing';
+import { Fencing } from './Fencing';
 import { Headline } from './Headline';
+import { hasDrbd, hasServers, layOut } from './layout';
 import { SmallCard } from './MachineCard';
+import { Narration } from './mechanism/Narration';
 import { topologyMessages } from './messages';
-import { NetworkRails, networksOf } from './NetworkRails';
+import { NetworkRails } from './NetworkRails';
 import { ResourceChip } from './ResourceChip';
 import { useScrollToSelection } from './use-scroll-to-selection';
 import { useSlide } from './use-slide';
 import '../../shared/styles/resources.css';
+import './mechanism/mechanism.css';
+import './wide.css';
 
 const Replication = lazy(() => import('./services/Replication'));
 const Servers = lazy(() => import('./services/Servers'));
+const SideServers = lazy(() => import('./services/SideServers'));
 
-/** A box larger than this (CSS px) usually means a projector, so the drawing grows with it, at most by SCALE_MAX. */
-const SCALE_FROM = { width: 420, height: 440 } as const;
-const SCALE_MAX = 1.6;
-const PADDING = 4;
-/** The least height for a card's resources: enough for a fence notice and one chip. */
-const ROOM_MIN = 74;
+/** From the top of a partition's outline to its cards. */
+const VOTES_HEIGHT = 23;
+const TITLE_HEIGHT = 24;
 const TRAY_MAX = 8;
 const NO_ACTIONS: TopologyActions = {};
 
@@ -38,32 +41,16 @@ export interface TopologyProps {
   readonly actions?: TopologyActions;
   /** In CSS px; by default that of the parent. What doesn't fit is scrolled. */
   readonly height?: number;
-  /** Whether the network rails are drawn. By default they are if there is room. */
+  /** Whether the network plugs are drawn. By default they are if there is room. */
   readonly networks?: boolean;
   /** Whether it begins with a sentence about the cluster's state. */
   readonly headline?: boolean;
+  /** Whether it ends with a sentence about what the cluster is waiting for. */
+  readonly narration?: boolean;
   /** The height to lay out for, if the box is only smaller for a while. */
   readonly layoutHeight?: number;
   readonly selectedMachine?: string | null;
   readonly selectedResource?: string | null;
-}
-
-const hasDrbd = (view: PublicView) => Object.values(view.machines).some(({ roles }) => roles?.includes('drbd'));
-
-/** Estimates the height of everything but the resources on the cards and the network rails. */
-function fixedHeight(view: PublicView, { rows, servers, unused }: Arrangement, hasTitles: boolean): number {
-  const perRow = rows.map(({ columns, sites }) => {
-    const links = 12 * Math.min(3, Math.max(...sites.map(({ from, to }) => to - from))) + 11;
-    const fencing = sites.some(({ site }) => fencingOf(view, site) !== null) ? 38 : 0;
-    const shared =
-      (hasDrbd(view) ? 52 : 0) +
-      Math.min(4, view.disks.length) * 22 +
-      servers.filter(({ roles }) => !roles?.includes('target')).length * 22;
-    return 72 + (hasTitles ? 24 : 0) + (columns.length > 1 ? links : 0) + fencing + shared;
-  });
-  const clients = shownClients(view.clients).length;
-  const footer = servers.length * 30 + (unused.length > 0 ? 28 : 0) + (hasTitles ? 30 : 0);
-  return perRow.reduce((sum, each) => sum + each, clients * 39 + (clients > 0 ? 12 : 0) + footer);
 }
 
 /** Draws a cluster from a view. It needs no engine: `sceneViewOf` makes a view of any world. */
@@ -75,25 +62,33 @@ export function Topology(props: TopologyProps) {
   useSlide(root);
   useScrollToSelection(box, selectedMachine ?? selectedResource, size.height);
   const fullHeight = props.layoutHeight ?? size.height;
-  const scale = Math.max(1, Math.min(SCALE_MAX, size.width / SCALE_FROM.width, fullHeight / SCALE_FROM.height));
-  const arrangement = useMemo(() => arrange(view, size.width / scale - 2 * PADDING), [view, size.width, scale]);
-  const { rows, column, servers, unused } = arrangement;
-  const drawing = useMemo(
-    () => ({ view, actions, column, selectedMachine, selectedResource }),
-    [view, actions, column, selectedMachine, selectedResource],
+  const layout = useMemo(
+    () => layOut(view, size.width, fullHeight, props.networks),
+    [view, size.width, fullHeight, props.networks],
   );
-
-  const sites = new Set(rows.flatMap((row) => row.sites.map(({ site }) => site)).filter(Boolean));
-  const hasTitles = sites.size > 1 || view.sites.some(({ tickets }) => tickets.length > 0);
-  const wanted = Math.max(0, ...[...sites].map((site) => Math.max(ROOM_MIN, heightForAll(view, site, column))));
-  const free = (fullHeight / scale - fixedHeight(view, arrangement, hasTitles)) / Math.max(1, rows.length);
-  const rails = 21 * Math.max(0, ...rows.map((row) => networksOf(view, row).length));
-  const hasNetworks = props.networks ?? free - rails >= Math.min(wanted, 1.6 * ROOM_MIN);
-  const room = Math.min(wanted, Math.max(rows.length > 2 ? 48 : ROOM_MIN, free - (hasNetworks ? rails : 0)));
+  const { rows, column, servers, unused, scale, isWide, isRoomy, hasTitles, plugs, room } = layout;
+  // In narrow columns a wire would run through the votes, so it ends at their outline.
+  const cardTop = SIDE.top + (hasTitles ? TITLE_HEIGHT : 0) + (column >= 2 * NARROW ? VOTES_HEIGHT : 4);
+  const drawing = useMemo(
+    () => ({
+      view,
+      actions,
+      column,
+      isWide,
+      isRoomy,
+      hasCardPlugs: plugs === 'cards',
+      cardTop,
+      selectedMachine,
+      selectedResource,
+    }),
+    [view, actions, column, isWide, isRoomy, plugs, cardTop, selectedMachine, selectedResource],
+  );
   const drawn = [...rows.flatMap(({ columns }) => columns.map(({ machine }) => machine)), ...servers];
   const columns = Math.max(1, ...rows.map((row) => row.columns.length));
-  const style = { zoom: scale, width: columns * column, '--column': `${column}px`, '--columns': columns };
+  const style = { zoom: scale, '--column': `${column}px`, '--columns': columns };
   const [first] = rows;
+  const clients = first && <Clients row={first} />;
+  const footer = <Footer unused={first ? unused : [...servers, ...unused]} hasCluster={first !== undefined} />;
   return (
     <div className="topology" style={{ height: props.height }}>
       {headline && <Headline view={view} />}
@@ -101,27 +96,46 @@ export function Topology(props: TopologyProps) {
       {/* biome-ignore lint/a11y/useSemanticElements: a drawing, not a form */}
       <div className="topology-box" ref={box} role="group" tabIndex={0} aria-label={landmarks.topology}>
         {size.width > 0 && (
-          <div className="drawing" ref={root} style={style as CSSProperties}>
+          <div
+            className={classes('drawing', isWide && 'is-wide', isRoomy && 'is-roomy')}
+            ref={root}
+            style={style as CSSProperties}
+          >
             <DrawingContext value={drawing}>
-              {first && <Clients row={first} />}
+              {isWide ? (
+                <div className="drawing-side">
+                  {clients}
+                  {footer}
+                </div>
+              ) : (
+                clients
+              )}
               {rows.map((row) => (
                 <div className="drawing-row" key={row.columns[0]?.machine.name}>
                   <CardRow row={row} room={room} hasTitles={hasTitles} drawn={drawn} />
+                  <Fencing row={row} />
                   <Suspense>{hasDrbd(view) && <Replication row={row} />}</Suspense>
-                  <FenceRail row={row} isLast={row === rows.at(-1)} />
-                  {hasNetworks && <NetworkRails row={row} />}
+                  {plugs === 'rails' && <NetworkRails row={row} />}
                   <Suspense>
-                    {(servers.length > 0 || view.disks.length > 0) && (
+                    {!isWide && hasServers(view, layout) && (
                       <Servers row={row} servers={servers} isLast={row === rows.at(-1)} />
                     )}
                   </Suspense>
                 </div>
               ))}
-              <Footer unused={first ? unused : [...servers, ...unused]} hasCluster={first !== undefined} />
+              {!isWide && footer}
+              {isWide && first && hasServers(view, layout) && (
+                <div className="drawing-side">
+                  <Suspense>
+                    <SideServers row={first} servers={servers} />
+                  </Suspense>
+                </div>
+              )}
             </DrawingContext>
           </div>
         )}
       </div>
+      {props.narration && <Narration view={view} />}
     </div>
   );
 }
@@ -141,6 +155,7 @@ function Footer({ unused, hasCluster }: Pick<Arrangement, 'unused'> & { hasClust
           {idle.slice(0, TRAY_MAX).map((chip) => (
             <ResourceChip key={chip.key} chip={chip} />
           ))}
+          <Constraints machine={null} />
           {idle.length > TRAY_MAX && (
             <Control className="chip-more" onClick={actions.showList}>
               {t.resource.more(idle.length - TRAY_MAX)}

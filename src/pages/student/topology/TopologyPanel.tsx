@@ -10,8 +10,10 @@ import { useSize } from '../../shared/ui/use-size';
 import { PlaybackBar } from '../lab/PlaybackBar';
 import type { TopologyActions } from './actions';
 import { type Cut, CutNote } from './CutNote';
+import { classes } from './drawing';
 import { Headline } from './Headline';
 import { liveActions } from './live-actions';
+import { LiveClock } from './mechanism/LiveClock';
 import { topologyMessages } from './messages';
 import { powerItems } from './power';
 import { Topology } from './Topology';
@@ -24,15 +26,18 @@ const MachineDetails = lazy(() => import('./MachineDetails'));
 const MachineList = lazy(() => import('./MachineList'));
 const Legend = lazy(() => import('./Legend'));
 
-const HEADLINE_HEIGHT = 40;
+/** The headline and the narration. */
+const TEXT_HEIGHT = 84;
+/** From this width on, the details of a selection stand beside the drawing. */
+const WIDE_FROM = 760;
 
-/** The running lab's topology, as a drawing or a list, above the details of what is selected in it. */
+/** The running lab's topology, as a drawing or a list, with the details of what is selected in it. */
 export function TopologyPanel() {
   const core = useMessages();
   const t = useMessages(topologyMessages).topology;
   const view = useDrawnView();
   const selection = useSession((session) => session.selection);
-  const [panel, { height }] = useSize<HTMLElement>();
+  const [panel, { width, height }] = useSize<HTMLElement>();
   const [asList, setAsList] = useState(false);
   const [cut, setCut] = useState<Cut | null>(null);
   const closeNote = useCallback(() => setCut(null), []);
@@ -48,8 +53,13 @@ export function TopologyPanel() {
   );
   const menuMachine = menu && view.machines[menu.machine];
   const hasLegend = selection?.kind === 'legend';
+  const isWide = width >= WIDE_FROM;
   return (
-    <section className="topology-panel" ref={panel} aria-label={core.landmarks.topology}>
+    <section
+      className={classes('topology-panel', isWide && 'is-wide')}
+      ref={panel}
+      aria-label={core.landmarks.topology}
+    >
       <PlaybackBar />
       <Headline view={view}>
         <button
@@ -78,14 +88,17 @@ export function TopologyPanel() {
           <MachineList view={view} actions={actions} />
         </Suspense>
       ) : (
-        <Topology
-          view={view}
-          actions={actions}
-          headline={false}
-          layoutHeight={height - HEADLINE_HEIGHT}
-          selectedMachine={selection && 'machine' in selection ? selection.machine : null}
-          selectedResource={selection?.kind === 'resource' ? selection.resource : null}
-        />
+        <LiveClock>
+          <Topology
+            view={view}
+            actions={actions}
+            headline={false}
+            narration={isWide || !selection}
+            layoutHeight={isWide ? undefined : height - TEXT_HEIGHT}
+            selectedMachine={selection && 'machine' in selection ? selection.machine : null}
+            selectedResource={selection?.kind === 'resource' ? selection.resource : null}
+          />
+        </LiveClock>
       )}
       {cut ? <CutNote key={JSON.stringify(cut)} cut={cut} close={closeNote} /> : !selection && <Notice view={view} />}
       <Suspense>

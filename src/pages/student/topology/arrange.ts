@@ -39,7 +39,7 @@ export interface Arrangement {
   readonly unused: readonly MachineView[];
 }
 
-const COLUMN = { min: 86, max: 230 } as const;
+const COLUMN = { min: 86, max: 320 } as const;
 const SERVER_ROLES: readonly string[] = ['qnetd', 'arbitrator', 'target'];
 
 const byName = (a: MachineView, b: MachineView) => a.name.localeCompare(b.name, 'en', { numeric: true });
@@ -118,6 +118,10 @@ function sitesOf(columns: readonly Column[]): Row['sites'] {
     to: columns.findLastIndex((each) => each.site === site),
   }));
 }
+
+/** The index of a machine's column, or -1 if it has none in this row. */
+export const columnOf = ({ columns }: Row, name: string | null): number =>
+  columns.findIndex(({ machine }) => machine.name === name);
 
 /** The style that places an element of a row's grid over these columns. */
 export const over = ({ from, to }: Span) => ({ gridColumn: `${from + 1} / ${to + 2}` });

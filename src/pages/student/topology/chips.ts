@@ -23,6 +23,7 @@ export interface Chip {
 const HEIGHT = { chip: 23, line: 13, group: 2 } as const;
 /** What a column's width loses to margins, borders and the state mark. */
 const INSET = 42;
+const MEMBER_INSET = 27;
 const FONT_SIZE = 11.5;
 
 /** On a card the cluster is evident, and in a group so is a prefix that the member shares with it. */
@@ -55,7 +56,18 @@ function chipOf(view: PublicView, resource: ResourceView, machine: string | null
   };
 }
 
-function heightOf({ label, resource, members, isCollapsed }: Chip, column: number): number {
+/** The lines that a group's members take when they stand side by side. */
+function linesOf(members: readonly Chip[], width: number): number {
+  let [lines, used] = [1, 0];
+  for (const { label } of members) {
+    const needed = textWidth(label, FONT_SIZE) + MEMBER_INSET;
+    if (used > 0 && used + needed > width) [lines, used] = [lines + 1, 0];
+    used += needed;
+  }
+  return lines;
+}
+
+function heightOf({ label, resource, members, isCollapsed }: Chip, column: number, isRoomy: boolean): number {
   const room = column - INSET;
   const hasAddressLine =
     !resource.isFenceDevice &&
@@ -63,20 +75,23 @@ function heightOf({ label, resource, members, isCollapsed }: Chip, column: numbe
     textWidth(label, FONT_SIZE) + 5.3 * resource.address.length + 6 > room;
   const own = HEIGHT.chip + HEIGHT.line * (Number(textWidth(label, FONT_SIZE) > room) + Number(hasAddressLine));
   if (members.length === 0 || isCollapsed) return own;
-  return own + HEIGHT.group + totalHeight(members, column - 6);
+  return (
+    own + HEIGHT.group + (isRoomy ? HEIGHT.chip * linesOf(members, room + 4) : totalHeight(members, column - 6, false))
+  );
 }
 
-const totalHeight = (chips: readonly Chip[], column: number): number =>
-  chips.reduce((sum, chip) => sum + heightOf(chip, column), 0);
+const totalHeight = (chips: readonly Chip[], column: number, isRoomy: boolean): number =>
+  chips.reduce((sum, chip) => sum + heightOf(chip, column, isRoomy), 0);
 
 const topLevel = (view: PublicView) => Object.values(view.resources).filter(({ parent }) => parent === null);
 
 /** The height that a card needs if all resources of its cluster come to it. Reserving it keeps the cards still. */
-export function heightForAll(view: PublicView, site: string, column: number): number {
+export function heightForAll(view: PublicView, site: string, column: number, isRoomy = false): number {
   const own = topLevel(view).filter((resource) => (resource.site ?? site) === site);
   return totalHeight(
     own.map((resource) => chipOf(view, resource, '', column)),
     column,
+    isRoomy,
   );
 }
 
@@ -89,8 +104,13 @@ const needsAttention = ({ state }: Chip) => state === 'failed' || state === 'blo
 export function chipsOn(
   view: PublicView,
   machine: string,
-  { column, room, selected }: { column: number; room: number; selected: string | null },
-): { chips: Chip[]; hidden: number } {
+  {
+    column,
+    room,
+    selected,
+    isRoomy = false,
+  }: { isRoomy?: boolean; column: number; room: number; selected: string | null },
+): { chips: Chip[]; hidden: number; height: number } {
   const chips = topLevel(view)
     .filter(({ places }) => places.some((place) => place.machine === machine))
     .map((resource) => chipOf(view, resource, machine, column))
@@ -99,17 +119,20 @@ export function chipsOn(
     needsAttention(chip) || chip.resource.id === selected || chip.members.some(isPinned);
   for (const [at, chip] of chips.entries())
     if (chip.members.some(isPinned)) chips[at] = { ...chip, isCollapsed: false };
-  for (let at = chips.length - 1; at >= 0 && totalHeight(chips, column) > room; at--) {
+  for (let at = chips.length - 1; at >= 0 && totalHeight(chips, column, isRoomy) > room; at--) {
     const chip = chips[at] as Chip;
     if (chip.members.length > 0 && !chip.members.some(isPinned)) chips[at] = { ...chip, isCollapsed: true };
   }
   const count = chips.length;
-  if (totalHeight(chips, column) <= room) return { chips, hidden: 0 };
+  const height = totalHeight(chips, column, isRoomy);
+  if (height <= room) return { chips, hidden: 0, height };
   const shown = [...chips];
-  for (let at = count - 1; at > 0 && totalHeight(shown, column) + HEIGHT.chip > room; at--)
+  for (let at = count - 1; at > 0 && totalHeight(shown, column, isRoomy) + HEIGHT.chip > room; at--)
     if (!isPinned(shown[at] as Chip)) shown.splice(at, 1);
   // The count takes as much space as a single chip.
-  return count - shown.length > 1 ? { chips: shown, hidden: count - shown.length } : { chips, hidden: 0 };
+  return count - shown.length > 1
+    ? { chips: shown, hidden: count - shown.length, height: room }
+    : { chips, hidden: 0, height };
 }
 
 /** The resources that run nowhere. */

@@ -67,8 +67,10 @@ function violationText({ violations }: Health, t: HealthMessages): string | unde
 
 /** A clause for each kind of issue. Subjects share one if they have the issue on the same nodes. */
 export function issueTexts({ health: { issues }, machines }: PublicView, t: HealthMessages): string[] {
-  const wordingOf = ({ kind, node = '' }: Issue) =>
-    kind === 'offline' && entryOf(machines, node)?.fence?.state === 'done' ? 'fenced' : kind;
+  const wordingOf = ({ kind, node = '' }: Issue) => {
+    const fence = entryOf(machines, node)?.fence;
+    return kind === 'offline' && fence?.state === 'done' && !fence.hasMissed ? 'fenced' : kind;
+  };
   const nodesOf = (one: Issue) =>
     issues.flatMap((each) => (wordingOf(each) === wordingOf(one) && each.subject === one.subject && each.node) || []);
   const texts = issues.map((one) => {

@@ -5,6 +5,11 @@ const en = {
   quorate: 'Nodes that hear each other and have quorum',
   inquorate: 'Nodes that hear each other but lack quorum',
   splitBrain: 'Split brain: several partitions act on their own',
+  mechanism: 'Mechanism',
+  token: 'Corosync’s token, much slowed down. It turns red on the hop that it cannot pass.',
+  votes: 'Votes. They must reach the line for quorum. The square one is the quorum device’s.',
+  step: 'The order in which the DC stops and starts resources',
+  belief: 'What other nodes believe, where that is not true',
   machines: 'Machines',
   network: 'Network',
   link: {
@@ -20,7 +25,8 @@ const en = {
   },
   services: 'Services',
   client: 'A client that keeps trying a virtual IP. The arrow points to the node that answers.',
-  fence: 'Fence device. Below a node: the devices that can fence it, dashed if the cluster has yet to ask them.',
+  fence:
+    'Fence device. Below a node: the devices that can fence it, dashed if the cluster has yet to ask them. A fencing’s arrow ends at the machine that it hits.',
   drbd: 'DRBD replica with its role and disk state. The arrow shows where the data flows.',
   ticket: 'Ticket. Only the site that holds it may run the service.',
   disks: 'Shared disks',
@@ -32,6 +38,11 @@ const ko: typeof en = {
   quorate: '서로 통신하며 쿼럼이 있는 노드',
   inquorate: '서로 통신하지만 쿼럼이 없는 노드',
   splitBrain: '스플릿 브레인: 여러 파티션이 따로 동작',
+  mechanism: '동작 원리',
+  token: 'Corosync 토큰. 실제보다 훨씬 느리게 표시하며, 지나갈 수 없는 구간에서 빨갛게 바뀝니다.',
+  votes: '표. 세로선까지 채워야 쿼럼이 됩니다. 네모는 쿼럼 장치의 표입니다.',
+  step: 'DC가 리소스를 정지하고 시작하는 순서',
+  belief: '다른 노드가 사실과 다르게 알고 있는 내용',
   machines: '머신',
   network: '네트워크',
   link: {
@@ -47,7 +58,8 @@ const ko: typeof en = {
   },
   services: '서비스',
   client: '가상 IP에 계속 접속하는 클라이언트. 화살표는 응답하는 노드를 가리킵니다.',
-  fence: '펜스 장치. 노드 아래에는 그 노드를 펜싱할 수 있는 장치가 나오며, 아직 확인되지 않았으면 점선입니다.',
+  fence:
+    '펜스 장치. 노드 아래에는 그 노드를 펜싱할 수 있는 장치가 나오며, 아직 확인되지 않았으면 점선입니다. 펜싱 화살표는 실제로 펜싱된 머신을 가리킵니다.',
   drbd: 'DRBD 복제본의 역할과 디스크 상태. 화살표는 복제 방향입니다.',
   ticket: '티켓. 티켓을 가진 사이트만 서비스를 실행할 수 있습니다.',
   disks: '공유 디스크',

@@ -80,6 +80,24 @@ export function linksIn(view: PublicView, { columns }: Row): (Link & { readonly 
   });
 }
 
+/** Longer links hang lower, so that no two handles meet. */
+export const depthOf = ({ from, to }: Span): number => 2 + 14 * Math.abs(to - from);
+
+const HANDLE_RADIUS = 11;
+
+export const linksHeight = (view: PublicView, row: Row): number =>
+  Math.max(0, ...linksIn(view, row).map(({ span }) => depthOf(span) + HANDLE_RADIUS));
+
+/** A link's curve, in a box of 100 × 3. */
+export const ARC = 'M0 0C8 4 92 4 100 0';
+
+/** The point of `ARC` at a share of the way from one column to another. */
+export function arcPoint(from: number, to: number, share: number, column: number): [x: number, y: number] {
+  const rest = 1 - share;
+  const along = 3 * rest * share * (0.08 * rest + 0.92 * share) + share ** 3;
+  return [(from + 0.5 + (to - from) * along) * column, 4 * rest * share * depthOf({ from, to })];
+}
+
 /** Those of `others` that a machine is cut off from. */
 export const cutOffFrom = (view: PublicView, machine: MachineView, others: readonly MachineView[]): string[] =>
   view.faults.length + view.blocks.length === 0

@@ -17,6 +17,7 @@ export function useDrawnView(): PublicView {
         sites,
         clients,
         view.services,
+        view.mechanism,
         disks,
         faults,
         blocks,

@@ -9,7 +9,7 @@ interface Position {
 }
 
 /** Offsets ignore a running animation, unlike a bounding box. */
-function positionOf(element: HTMLElement, root: HTMLElement): Position {
+export function positionOf(element: HTMLElement, root: HTMLElement): Position {
   let [x, y] = [0, 0];
   for (let at: Element | null = element; at instanceof HTMLElement && at !== root; at = at.offsetParent) {
     x += at.offsetLeft;

@@ -3,7 +3,7 @@
 import { ringText } from '../../../corosync/membership';
 import type { CorosyncMachine } from '../../../corosync/nodes';
 import { nodeLabel } from '../../../corosync/nodes';
-import { acceptsExpectedVotes, highestExpected, quorumFlags } from '../../../corosync/quorum';
+import { acceptsExpectedVotes, acceptsNodeVotes, highestExpected, quorumFlags } from '../../../corosync/quorum';
 import { requestExpectedVotes, requestNodeVotes } from '../../../corosync/services';
 import { COROSYNC_VERSION } from '../../../corosync/startup';
 import { entryOf } from '../../../kernel/records';
@@ -114,14 +114,14 @@ async function changeVotes(process: Process, machine: CorosyncMachine, options: 
   }
   const votes = positive(options.value('v'), 0) ?? 0;
   const nodeId = options.has('n') ? (positive(options.value('n')) ?? 0) : machine.corosync.nodeId;
+  const refuse = (code: string) => failWith(process, `Unable to set votes ${votes} for nodeid: ${nodeId}: ${code}`);
+  if (!machine.corosync.settings.nodes.some((node) => node.nodeId === nodeId)) return refuse('CS_ERR_NAME_NOT_FOUND');
   const done = withDaemon(process, (world, daemon) => {
-    if (!daemon.corosync.settings.nodes.some((node) => node.nodeId === nodeId)) return false;
+    if (!acceptsNodeVotes(daemon, nodeId, votes)) return false;
     requestNodeVotes(world, daemon, nodeId, votes);
     return true;
   });
-  if (!done) {
-    return failWith(process, `Unable to set votes ${votes} for nodeid: ${nodeId}: CS_ERR_NOT_EXIST`);
-  }
+  if (!done) return refuse('CS_ERR_INVALID_PARAM');
   await settle(process);
   return 0;
 }

@@ -81,6 +81,8 @@ function readRequest(tool: Tool, cib: Element): Request {
   const isClusterWide = ['crm_config', 'rsc_defaults', 'tickets'].includes(scope);
   const node = isClusterWide ? null : (args.value('node') ?? localNode(tool));
   const uuid = node === null ? null : nodeUuid(cib, node);
+  if (!isClusterWide && !['nodes', 'status', 'op_defaults'].includes(scope))
+    throw new ToolError('Error performing operation: No message of desired type', 76);
   const name = nameOf(tool);
   const pattern = args.value('pattern');
   if (command === 'delete' && name === undefined && pattern === undefined)

@@ -39,6 +39,8 @@ export interface AgentSource {
   absence?(standard: string, provider: string | null, type: string): string;
   /** What is wrong with an agent's own metadata; `whole`: the reason is all that pcs says. */
   problem?(standard: string, provider: string | null, type: string): { reason: string; whole: boolean } | undefined;
+  /** The same agents with their descriptions, if those have to be loaded first. */
+  withDescriptions?(): Promise<AgentSource>;
   standards(): readonly string[];
   /** Providers of OCF agents. */
   providers(): readonly string[];

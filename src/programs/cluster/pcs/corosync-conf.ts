@@ -65,6 +65,7 @@ const PREFIX: Readonly<Record<OptionGroup, string>> = {
 
 /** Link options that have `knet_` before their name in the file. */
 const KNET_LINK = ['link_priority', 'ping_interval', 'ping_precision', 'ping_timeout', 'pong_count', 'transport'];
+const UDP_LINK = ['bindnetaddr', 'broadcast', 'mcastaddr', 'mcastport', 'ttl'];
 
 /** A corosync.conf as pcs looks at it. Changes are made in place. */
 export class CorosyncConf {
@@ -245,13 +246,14 @@ export function nodeSection(name: string, nodeId: number, addresses: ReadonlyMap
 }
 
 function linkOptionsOf(section: ConfigSection, transport: Transport): Map<string, string> {
+  const isKnet = transport === 'knet';
+  const known = isKnet ? [...KNET_LINK, 'linknumber', 'mcastport'] : UDP_LINK;
   const options = new Map<string, string>();
   for (const [key, value] of section.values) {
-    if (key === 'linknumber') {
-      if (transport === 'knet') options.set(key, value);
-    } else if (key === 'broadcast') options.set(key, value === 'yes' ? '1' : '0');
-    else options.set(transport === 'knet' ? key.replace(/^knet_/, '') : key, value);
+    const name = isKnet ? key.replace(/^knet_/, '') : key;
+    if (known.includes(name)) options.set(name, name === 'broadcast' ? String(Number(value === 'yes')) : value);
   }
+  if (isKnet && !options.has('linknumber')) options.set('linknumber', '0');
   return options;
 }
 

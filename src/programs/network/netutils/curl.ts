@@ -16,6 +16,7 @@ import { CookieJar } from './cookies';
 import { type Outcome, withRetries } from './curl-retry';
 import { type Transfer, writeOut } from './curl-write-out';
 import { exchange, locationOf, type Silence } from './exchange';
+import { noticeProxy } from './proxy';
 
 const OPTIONS = optionList(
   's: -s, --silent',
@@ -220,6 +221,7 @@ async function request(
   message: Message,
 ): Promise<Pick<Transfer, 'response' | 'localAddress' | 'remoteAddress'>> {
   const { host, port } = target;
+  noticeProxy(process, 'curl', target.scheme);
   const found = await resolve(process, host);
   if (found.kind !== 'found') {
     throw new TransferError(6, `Could not resolve host: ${host}`);

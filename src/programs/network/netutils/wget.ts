@@ -7,6 +7,7 @@ import { harmless, optionList, type ParsedArgs, unsimulated } from '../../kit/op
 import { withOptions } from '../../options';
 import { connectError, lookupError, openConnection, resolve } from './client';
 import { exchange } from './exchange';
+import { noticeProxy } from './proxy';
 
 /** Exit statuses of wget. */
 const STATUS = { generic: 1, parse: 2, file: 3, network: 4, certificate: 5, response: 8 } as const;
@@ -68,6 +69,7 @@ class Download {
     const name = address === target.host ? '' : `${target.host} (${target.host})|${address}|`;
     await this.#say(`Connecting to ${name === '' ? address : name}:${target.port}... `);
     const patience = Number(this.#options.value('timeout') ?? '0') * 1000;
+    noticeProxy(this.#process, 'wget', target.scheme);
     const way = await openConnection(this.#process, address, target.port, 'tcp', patience > 0 ? patience : undefined);
     if (way.kind !== 'connected') {
       await this.#say(`failed: ${connectError(way)}.\n`);

@@ -1,5 +1,6 @@
 import { notSimulated } from '../../../kernel/support';
 import { exists } from '../../../machine/files';
+import { noticeNotSimulated } from '../../../machine/support-notice';
 import { fetchAtOnce } from '../../../network/http-client';
 import { parseUrl } from '../../../network/url';
 import { OCF } from '../../../pacemaker/executor/agent';
@@ -7,6 +8,8 @@ import { runningNginx } from '../../../servers/nginx/server';
 import type { Actions, AgentProcess } from '../../cluster/agents/scripted';
 
 const BINARY = '/usr/sbin/nginx';
+/** The agent checks once a second whether the server has exited. */
+const EXIT_WAIT_MS = 1000;
 
 const pathOf = ({ parameters }: AgentProcess) => parameters.configfile || '/etc/nginx/nginx.conf';
 const pidOf = (run: AgentProcess) => runningNginx(run.process.machine, pathOf(run));
@@ -30,7 +33,11 @@ async function monitor(run: AgentProcess): Promise<number> {
   // pcs adds a monitor for each depth by default; one whose test nobody has set up looks only at the process.
   const { test20url, test20conffile } = run.parameters;
   const tests = [undefined, status10url, test20url || test20conffile, command];
-  if (!tests[Math.min(3, Math.floor(Number(depth) / 10))]) return OCF.ok;
+  if (!tests[Math.min(3, Math.floor(Number(depth) / 10))]) {
+    const what = `the failure of an nginx monitor of depth ${depth} that has no test`;
+    if (Number(depth) >= 10) run.process.transact((world, { name }) => noticeNotSimulated(world, name, what));
+    return OCF.ok;
+  }
   if (Number(depth) >= 30) return (await run.logged('sh', '-c', command)) ? OCF.ok : OCF.error;
   if (Number(depth) >= 20) return run.exit(OCF.notConfigured, notSimulated('A monitor of depth 20', 'depth 10 or 30'));
   const target = parseUrl(status10url ?? '');
@@ -60,7 +67,12 @@ export const actions: Actions = {
     const options = run.parameters.options?.match(/\S+/g) ?? [];
     return (await run.logged(BINARY, ...options, '-c', pathOf(run))) ? OCF.ok : OCF.error;
   },
-  stop: signal('TERM'),
+  async stop(run) {
+    if (pidOf(run) === undefined) return OCF.ok;
+    const rc = await signal('TERM')(run);
+    await run.process.sleep(EXIT_WAIT_MS);
+    return rc;
+  },
   reload: signal('HUP'),
   monitor,
   status: (run) => (pidOf(run) === undefined ? OCF.notRunning : OCF.ok),

@@ -7,7 +7,7 @@ import { onDisk } from '../../../servers/sql/server';
 import type { Process } from '../../../shell/process';
 import { orRefuse, readScript } from '../../kit/database';
 import { refuse } from '../../kit/errors';
-import { optionList } from '../../kit/options';
+import { harmless, optionList, unsimulated } from '../../kit/options';
 import { newPassword, postgresTool } from './client';
 
 const INIT_MS = 1200;
@@ -24,6 +24,20 @@ const options = optionList(
   '-U, --username=NAME  the superuser',
   '-W, --pwprompt  ask for its password',
   '--pwfile=FILE  read it from a file',
+  harmless('-N, --no-sync'),
+  unsimulated(
+    '-k, --data-checksums',
+    '--no-locale',
+    '--locale=LOCALE',
+    '--lc-collate=LOCALE',
+    '--lc-ctype=LOCALE',
+    '--lc-messages=LOCALE',
+    '--lc-monetary=LOCALE',
+    '--lc-numeric=LOCALE',
+    '--lc-time=LOCALE',
+    '-T, --text-search-config=CFG',
+    '--wal-segsize=SIZE',
+  ),
 );
 
 const failure = (text: string) => refuse(`initdb: error: ${text}`);

@@ -154,7 +154,7 @@ class Action {
     const { machine, action, intervalMs, log } = this.call;
     // The cluster probes every node, also those that are never to have a copy.
     if (action === 'monitor' && intervalMs === 0 && !log && !this.side) return { rc: OCF.notRunning };
-    const isChecked = action === 'start' || (action === 'monitor' && !this.side);
+    const isChecked = action === 'start' || (action === 'monitor' && (!this.side || !log));
     const reason = this.name === '' ? 'No resource name specified!' : isChecked && this.#misconfiguration();
     if (reason && action !== 'stop') return { rc: OCF.notConfigured, reason };
     const plans = caught(() => plansFor(machine, readConfig(machine, this.file), this.name));

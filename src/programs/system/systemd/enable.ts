@@ -9,13 +9,11 @@ import {
   unmaskUnits,
 } from '../../../machine/enablement';
 import { lookup, makeSymlink, normalizePath, removeDirectory } from '../../../machine/files';
-import { realUnitName } from '../../../machine/systemd/state';
-import { mangleUnitName } from '../../../machine/unitfile';
-import { reloadDaemon, requestJob } from '../../../machine/units';
+import { reloadDaemon } from '../../../machine/units';
 import type { Process } from '../../../shell/process';
 import type { Machine } from '../../../world/machine';
 import { authorized, type Call, unitNames } from './call';
-import { finish, refusal } from './jobs';
+import { changeUnits } from './jobs';
 
 const NO_INSTALL = `The unit files have no installation config (WantedBy=, RequiredBy=, Also=,
 Alias= settings in the [Install] section, and DefaultInstance= for template
@@ -54,7 +52,7 @@ export async function changeFiles(call: Call): Promise<number> {
     if (useless && verb !== 'preset' && verb !== 'link' && !quiet) await process.stderr.write(NO_INSTALL);
   }
   process.transact((world) => reloadDaemon(world, process.machineName));
-  return options.has('now') && process.env.SYSTEMD_OFFLINE !== '1' ? startOrStop(process, verb, units) : 0;
+  return options.has('now') && process.env.SYSTEMD_OFFLINE !== '1' ? startOrStop(call) : 0;
 }
 
 const FAILURES: Readonly<Record<string, string>> = {
@@ -175,18 +173,6 @@ function changeText(changes: readonly LinkChange[]): string {
 }
 
 /** `--now`: starts what was enabled, stops what was disabled or masked. */
-async function startOrStop(process: Process, verb: string, units: readonly string[]): Promise<number> {
-  const type = verb === 'enable' || verb === 'reenable' || verb === 'unmask' ? 'start' : 'stop';
-  const pending: { unit: string; job: number }[] = [];
-  for (const name of units) {
-    const unit = realUnitName(process.machine, mangleUnitName(name));
-    const answer = process.transact((world) => requestJob(world, process.machineName, unit, type));
-    if (answer.kind === 'job') pending.push({ unit, job: answer.id });
-    if (answer.kind === 'error') {
-      const { text, status } = refusal(answer.error, type);
-      await process.stderr.write(`Failed to ${type} ${name}: ${text}\n`);
-      return status;
-    }
-  }
-  return finish(process, pending);
+function startOrStop(call: Call): Promise<number> {
+  return changeUnits({ ...call, verb: ['enable', 'reenable', 'unmask'].includes(call.verb) ? 'start' : 'stop' });
 }

@@ -12,7 +12,6 @@ import { warn } from '../../kit/program';
 import { table } from '../../kit/table';
 import { plain } from '../../kit/table-styles';
 import { authorized, type RunVerb, unitNames } from './call';
-import { edit, setProperty } from './edit';
 import { isRealProperty } from './property-names';
 import { unitProperties } from './show';
 import { dot, neededBy, needs } from './status';
@@ -32,7 +31,7 @@ function stateVerb(good: readonly string[], bad: number): RunVerb {
   };
 }
 
-const isEnabled: RunVerb = async (call) => {
+export const isEnabled: RunVerb = async (call) => {
   const { process, options } = call;
   let enabled = false;
   for (const unit of unitNames(call)) {
@@ -47,7 +46,7 @@ const isEnabled: RunVerb = async (call) => {
   return enabled ? 0 : 1;
 };
 
-const cat: RunVerb = async (call) => {
+export const cat: RunVerb = async (call) => {
   const { process } = call;
   let status = 0;
   let first = true;
@@ -72,7 +71,7 @@ const cat: RunVerb = async (call) => {
   return status;
 };
 
-const show: RunVerb = async (call) => {
+export const show: RunVerb = async (call) => {
   const { process, options } = call;
   const wanted = options.values('property').flatMap((value) => value.split(','));
   const units = call.operands.length === 0 ? [] : unitNames(call);
@@ -94,7 +93,7 @@ const show: RunVerb = async (call) => {
   return 0;
 };
 
-const listDependencies: RunVerb = async (call) => {
+export const listDependencies: RunVerb = async (call) => {
   const { process, options } = call;
   const { machine } = process;
   const step = options.has('reverse') ? neededBy : needs;
@@ -114,13 +113,13 @@ const listDependencies: RunVerb = async (call) => {
   return 0;
 };
 
-const daemonReload: RunVerb = async (call) => {
+export const daemonReload: RunVerb = async (call) => {
   if (!(await authorized(call, 'reload daemon'))) return 1;
   call.process.transact((world) => reloadDaemon(world, call.process.machineName));
   return 0;
 };
 
-const resetFailed: RunVerb = async (call) => {
+export const resetFailed: RunVerb = async (call) => {
   const { process } = call;
   if (!(await authorized(call, 'reset failed state'))) return 1;
   const names = call.operands.length === 0 ? Object.keys(process.machine.units) : unitNames(call);
@@ -151,12 +150,12 @@ const resetFailed: RunVerb = async (call) => {
   return status;
 };
 
-const getDefault: RunVerb = async ({ process }) => {
+export const getDefault: RunVerb = async ({ process }) => {
   await process.stdout.write(`${realUnitName(process.machine, 'default.target')}\n`);
   return 0;
 };
 
-const setDefault: RunVerb = async (call) => {
+export const setDefault: RunVerb = async (call) => {
   const { process } = call;
   if (!(await authorized(call, 'set default target'))) return 1;
   const operand = call.operands[0] ?? '';
@@ -178,13 +177,13 @@ const setDefault: RunVerb = async (call) => {
   return 0;
 };
 
-const isSystemRunning: RunVerb = async ({ process }) => {
+export const isSystemRunning: RunVerb = async ({ process }) => {
   const state = systemState(process);
   await process.stdout.write(`${state}\n`);
   return state === 'running' ? 0 : 1;
 };
 
-const kill: RunVerb = async (call) => {
+export const kill: RunVerb = async (call) => {
   const { process, options } = call;
   const signal = (options.value('signal') ?? 'SIGTERM').replace(/^SIG/, '');
   for (const name of unitNames(call)) {
@@ -210,7 +209,7 @@ const kill: RunVerb = async (call) => {
   return 0;
 };
 
-const listJobs: RunVerb = async ({ process }) => {
+export const listJobs: RunVerb = async ({ process }) => {
   const { jobs } = process.machine;
   if (jobs.length === 0) {
     await process.stdout.write('No jobs running.\n');
@@ -222,28 +221,5 @@ const listJobs: RunVerb = async ({ process }) => {
   return 0;
 };
 
-/** Verbs that ask, and small changes of the manager. */
-export const queryVerbs = {
-  'is-active PATTERN...  Tell whether units run': stateVerb(['active', 'reloading'], 3),
-  'is-failed PATTERN...  Tell whether units failed': stateVerb(['failed'], 1),
-  'show [PATTERN...|JOB...]  Show properties of units or of the manager': show,
-  'cat PATTERN...  Show files and drop-ins of units': cat,
-  'list-dependencies [UNIT...]  Show what units need, as a tree': listDependencies,
-  'kill UNIT...  Send a signal to the processes of units': kill,
-  'reset-failed [PATTERN...]  Forget that units failed': resetFailed,
-};
-
-export const fileVerbs = {
-  'is-enabled UNIT...  Tell whether units start at boot': isEnabled,
-  'edit UNIT...  Write drop-ins for units': edit,
-  'set-property UNIT PROPERTY=VALUE...  Set limits of a unit': setProperty,
-  'get-default  Show what the machine boots to': getDefault,
-  'set-default TARGET  Set what the machine boots to': setDefault,
-};
-
-export const managerVerbs = {
-  'list-jobs [PATTERN...]  Show what is being started or stopped': listJobs,
-  'daemon-reload  Read all unit files again': daemonReload,
-  'daemon-reexec  The same, in a new process': daemonReload,
-  'is-system-running  Tell whether everything is up': isSystemRunning,
-};
+export const isActive = stateVerb(['active', 'reloading'], 3);
+export const isFailed = stateVerb(['failed'], 1);

@@ -14,10 +14,8 @@ import { type Verb, type Verbs, verbLines, verbTable } from '../../kit/verbs';
 import { type Call, type RunVerb, readVerb } from './call';
 import { changeFiles } from './enable';
 import { changeUnits } from './jobs';
-import { type ListOptions, listFiles, listSockets, listTimers, listUnits } from './lists';
+import type { ListOptions } from './lists';
 import { powerVerbs, shutdownProgram } from './poweroff';
-import { fileVerbs, managerVerbs, queryVerbs } from './queries';
-import { unitVerbStatus } from './statusverb';
 
 const specs = optionList(
   '--now',
@@ -80,9 +78,9 @@ function listOptions({ operands, options }: Call): ListOptions {
 }
 
 const print =
-  (make: (call: Call) => string): RunVerb =>
+  (list: 'listUnits' | 'listSockets' | 'listTimers' | 'listFiles'): RunVerb =>
   async (call) => {
-    await call.process.stdout.write(make(call));
+    await call.process.stdout.write((await import('./lists'))[list](call.process, listOptions(call)));
     return 0;
   };
 
@@ -104,15 +102,47 @@ async function remotely(process: Process, host: string, { given, operands }: Par
   return 1;
 }
 
+/** pcs starts and enables units through systemctl, and shouldn't wait for the download of the other verbs. */
+const query =
+  (name: keyof typeof import('./queries')): RunVerb =>
+  async (call) =>
+    (await import('./queries'))[name](call);
+
+/** Verbs that ask, and small changes of the manager. */
+const queryVerbs: Readonly<Record<string, RunVerb>> = {
+  'is-active PATTERN...  Tell whether units run': query('isActive'),
+  'is-failed PATTERN...  Tell whether units failed': query('isFailed'),
+  'show [PATTERN...|JOB...]  Show properties of units or of the manager': query('show'),
+  'cat PATTERN...  Show files and drop-ins of units': query('cat'),
+  'list-dependencies [UNIT...]  Show what units need, as a tree': query('listDependencies'),
+  'kill UNIT...  Send a signal to the processes of units': query('kill'),
+  'reset-failed [PATTERN...]  Forget that units failed': query('resetFailed'),
+};
+
+const fileVerbs: Readonly<Record<string, RunVerb>> = {
+  'is-enabled UNIT...  Tell whether units start at boot': query('isEnabled'),
+  'edit UNIT...  Write drop-ins for units': async (call) => (await import('./edit')).edit(call),
+  'set-property UNIT PROPERTY=VALUE...  Set limits of a unit': async (call) =>
+    (await import('./edit')).setProperty(call),
+  'get-default  Show what the machine boots to': query('getDefault'),
+  'set-default TARGET  Set what the machine boots to': query('setDefault'),
+};
+
+const managerVerbs: Readonly<Record<string, RunVerb>> = {
+  'list-jobs [PATTERN...]  Show what is being started or stopped': query('listJobs'),
+  'daemon-reload  Read all unit files again': query('daemonReload'),
+  'daemon-reexec  The same, in a new process': query('daemonReload'),
+  'is-system-running  Tell whether everything is up': query('isSystemRunning'),
+};
+
 /** Every verb, as the usage screen groups them. */
 const GROUPS: Readonly<Record<string, Verbs<Verb<RunVerb>>>> = {
   'Unit Commands': verbTable({
-    'list-units [PATTERN...]  Show units in memory': print((call) => listUnits(call.process, listOptions(call))),
-    'list-sockets [PATTERN...]  Show sockets and what they start': print((call) => listSockets(call.process)),
-    'list-timers [PATTERN...]  Show timers, the next one first': print((call) =>
-      listTimers(call.process, listOptions(call)),
-    ),
-    'status [PATTERN...|PID...]  Show how units are doing, with their last messages': unitVerbStatus,
+    'list-units [PATTERN...]  Show units in memory': print('listUnits'),
+    'list-sockets [PATTERN...]  Show sockets and what they start': print('listSockets'),
+    'list-timers [PATTERN...]  Show timers, the next one first': print('listTimers'),
+    'status [PATTERN...|PID...]  Show how units are doing, with their last messages': async (call: Call) =>
+      (await import('./statusverb')).unitVerbStatus(call),
     ...queryVerbs,
     'start UNIT...  Start units': changeUnits,
     'stop UNIT...  Stop units': changeUnits,
@@ -126,9 +156,7 @@ const GROUPS: Readonly<Record<string, Verbs<Verb<RunVerb>>>> = {
     'isolate UNIT  Start a unit and stop all others': changeUnits,
   }),
   'Unit File Commands': verbTable({
-    'list-unit-files [PATTERN...]  Show unit files and whether they are enabled': print((call) =>
-      listFiles(call.process, listOptions(call)),
-    ),
+    'list-unit-files [PATTERN...]  Show unit files and whether they are enabled': print('listFiles'),
     'enable UNIT...  Start units at boot': changeFiles,
     'disable UNIT...  Leave units out at boot': changeFiles,
     'reenable UNIT...  Disable and enable units': changeFiles,

@@ -1,5 +1,5 @@
 import { useMessages } from '../../../messages';
-import type { Row } from '../arrange';
+import { columnOf, type Row } from '../arrange';
 import { classes, useDrawing } from '../drawing';
 import { Glyph } from '../Glyph';
 import { arrowFrom, between, Rail } from '../Rail';
@@ -11,7 +11,6 @@ import './services.css';
 export default function Replication({ row }: { row: Row }) {
   const t = useMessages(serviceMessages);
   const { view } = useDrawing();
-  const columnOf = (name: string | null) => row.columns.findIndex(({ machine }) => machine.name === name);
   return volumeNames(view).map((volume) => {
     const { copies, tone, text, source } = replicationOf(view, volume, t);
     const copyOn = (name: string) => copies.find(({ machine }) => machine === name);
@@ -38,13 +37,13 @@ export default function Replication({ row }: { row: Row }) {
         {({ machine: { name } }, at) => {
           const copy = copyOn(name);
           if (!copy) return hosts.includes(at) && <span className="rail-tag is-absent">{t.drbd.down}</span>;
-          const receives = source !== null && copy.peers.includes(source) && columnOf(source) >= 0;
+          const receives = source !== null && copy.peers.includes(source) && columnOf(row, source) >= 0;
           return (
             <span
               className={classes(
                 'rail-tag replica',
                 `is-${copy.role.toLowerCase()}`,
-                receives && arrowFrom(columnOf(source), at),
+                receives && arrowFrom(columnOf(row, source), at),
               )}
               data-replica={name}
             >

@@ -11,7 +11,7 @@ const STATE = { pending: 'pending', success: 'successful', failed: 'failed' } as
 export function sortHistory(records: readonly FencingRecord[]): FencingRecord[] {
   const pending = records.filter((record) => record.state === 'pending').reverse();
   const ended = records.filter((record) => record.state !== 'pending');
-  return [...pending, ...ended.toSorted((a, b) => b.completedAt - a.completedAt)];
+  return [...pending, ...ended.reverse().sort((a, b) => b.completedAt - a.completedAt)];
 }
 
 /** Who has done later what an attempt failed to do: the same node, if it was that, else the latest. */

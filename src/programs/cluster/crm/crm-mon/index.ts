@@ -1,6 +1,7 @@
 import { entryOf } from '../../../../kernel/records';
 import { CibError } from '../../../../pacemaker/cib/errors';
 import { mayUseCluster } from '../../../../pacemaker/cib/live';
+import { shownHistory } from '../../../../pacemaker/fencer/history';
 import { hasPacemaker, isFencerStarting } from '../../../../pacemaker/peers';
 import type { Cluster } from '../../../../pacemaker/scheduler/model/cluster';
 import { readStatus } from '../../../../pacemaker/scheduler/state';
@@ -145,7 +146,7 @@ function viewOf(tool: Tool, cib: Element, sections: ReadonlySet<Section>): Statu
     now: tool.now,
     sections,
     launcher: tool.isLive && !machine.pacemaker?.remote ? launcherState(machine) : null,
-    fencing: tool.isLive && hasPacemaker(machine) ? machine.pacemaker.fencing : null,
+    fencing: tool.isLive && hasPacemaker(machine) ? shownHistory(machine) : null,
     fencerStarts: tool.isLive && hasPacemaker(machine) && isFencerStarting(machine),
     inactive: args.has('inactive') || tool.isXml,
     byNode: args.has('group-by-node'),

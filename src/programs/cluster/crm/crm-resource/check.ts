@@ -12,7 +12,7 @@ export function checkLines(resource: Resource, id: string): string[] {
   else if (isPromotable(resource) && (role === 'unpromoted' || role === 'slave'))
     lines.push(`Configuration specifies '${id}' should not be promoted`);
   if (isUnmanaged(resource)) lines.push(`Configuration prevents cluster from stopping or starting unmanaged '${id}'`);
-  const lock = lockedTo(resource);
+  const lock = lockedTo(resource.top);
   if (lock !== null) lines.push(`'${id}' is locked to node ${lock} due to shutdown`);
   return lines;
 }
@@ -26,7 +26,8 @@ export function isUnmanaged(resource: Resource): boolean {
 }
 
 /** The node that was shut down under the resource and that it waits for. */
-export const lockedTo = ({ top }: Resource) => (top.kind === 'primitive' && top.status.lock?.node.name) || null;
+export const lockedTo = (resource: Resource) =>
+  (resource.kind === 'primitive' && resource.status.lock?.node.name) || null;
 
 /** Whether its health keeps resources off the named node or, with none named, off every node. */
 export function isUnhealthy({ options, nodes }: Cluster, node: Node | null): boolean {

@@ -47,7 +47,7 @@ function reasonsOf({ release }: Cluster, resource: Resource) {
     stopped: role === 'stopped',
     unpromotable: explainsMembers && isPromotable(top) && role === 'unpromoted',
     unmanaged: isUnmanaged(asked),
-    lock: lockedTo(top),
+    lock: lockedTo(resource),
   };
 }
 

@@ -1,4 +1,4 @@
-import { forgetHistory, shareHistory } from '../../../../pacemaker/fencer/history';
+import { forgetHistory, shareHistory, shownHistory } from '../../../../pacemaker/fencer/history';
 import { hasPacemaker } from '../../../../pacemaker/peers';
 import { ctime } from '../../../../pacemaker/time';
 import type { FencingRecord } from '../../../../world/fencing';
@@ -11,7 +11,7 @@ import { needFencer, tellFencer } from './fencer';
 
 function recordsOf({ process }: Tool, node: string): FencingRecord[] {
   const { machine } = process;
-  const all = hasPacemaker(machine) ? machine.pacemaker.fencing : [];
+  const all = hasPacemaker(machine) ? shownHistory(machine) : [];
   return sortHistory(all.filter((record) => node === '*' || record.target === node));
 }
 

@@ -1,14 +1,7 @@
-import { upgradeCib } from '../../../../pacemaker/cib/upgrade';
 import { compareDotted } from '../../../../pacemaker/cib/version';
 import { releaseOf } from '../../../../pacemaker/release/profile';
 import type { Element } from '../../../../world/xml';
-import { copyElement } from '../../../../xml/walk';
 import type { Pcs } from '../context';
-
-/** Brings a CIB to the newest schema that the installed Pacemaker knows. */
-export function upgradeToNewest(pcs: Pcs, cib: Element): void {
-  Object.assign(cib, copyElement(upgradeCib(cib, releaseOf(pcs.process.world)).cib));
-}
 
 /** Upgrades a CIB whose schema is older than a feature needs; says whether it did. */
 export function upgradeSchema(pcs: Pcs, cib: Element, needed: string): boolean {

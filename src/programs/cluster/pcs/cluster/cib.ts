@@ -12,7 +12,6 @@ import { parseXml, XmlError } from '../../../../xml/parse';
 import { childNamed } from '../../../../xml/walk';
 import { applyOperation, LIVE } from '../cib/apply';
 import { waitSilently } from '../cib/live';
-import { upgradeToNewest } from '../cib/upgrade';
 import type { Pcs } from '../context';
 import { runCrm } from '../crm';
 import { NoCibError, PcsError } from '../errors';
@@ -258,8 +257,8 @@ export async function upgradeCib(pcs: Pcs, args: string[]): Promise<void> {
   }
   const isNewest = cib.attributes['validate-with'] === releaseOf(pcs.process.world).cib.newestSchema;
   if (!isNewest) {
-    upgradeToNewest(pcs, cib);
-    await pcs.push(cib);
+    const { status, stderr } = await runCrm(pcs, ['cibadmin', '--upgrade', '--force']);
+    if (status !== 0) throw new PcsError(`unable to upgrade cluster: ${stderr}`);
   }
   // Of a cluster that needed nothing no word is said; of a file it is.
   if (!isNewest || pcs.store.file !== null) pcs.note('Cluster CIB has been upgraded to latest version');

@@ -1,14 +1,16 @@
+import { notSimulated } from '../../../../kernel/support';
 import type { Pcs } from '../context';
-import { UsageScreenError } from '../errors';
+import { PcsError, UsageScreenError } from '../errors';
 import { certkey, status as pcsdStatus } from '../pcsd';
 import { command, lazy, type Router } from '../router';
 import { clusterStatus } from '../status/status';
-import { printCib, pushCib, upgradeCib, verify } from './cib';
-import { showConfig } from './config';
 import { destroy } from './destroy';
 import { setup } from './setup';
 import { enablement, kill, start, stop } from './start';
-import { generateUuid, printConf, reload, sync, updateConfig } from './sync';
+
+async function addOutside(): Promise<void> {
+  throw new PcsError(notSimulated('pcs cluster node add-outside', 'pcs cluster node add on a node of the cluster'));
+}
 
 async function oldPcsdStatus(pcs: Pcs, args: string[]): Promise<number> {
   pcs.deprecated(
@@ -36,9 +38,22 @@ export const cluster: Router = {
     config: {
       otherwise: 'show',
       commands: {
-        show: command('--corosync_conf --output-format', showConfig),
-        update: command('--corosync_conf', updateConfig),
-        uuid: { commands: { generate: command('--corosync_conf --force', generateUuid) } },
+        show: command(
+          '--corosync_conf --output-format',
+          lazy(async () => (await import('./config')).showConfig),
+        ),
+        update: command(
+          '--corosync_conf',
+          lazy(async () => (await import('./sync')).updateConfig),
+        ),
+        uuid: {
+          commands: {
+            generate: command(
+              '--corosync_conf --force',
+              lazy(async () => (await import('./sync')).generateUuid),
+            ),
+          },
+        },
       },
     },
     authkey: {
@@ -61,14 +76,31 @@ export const cluster: Router = {
     status: command('--request-timeout -f', clusterStatus),
     'pcsd-status': command('--request-timeout -f', oldPcsdStatus),
     certkey: { run: oldCertkey, options: 'any' },
-    sync: { otherwise: 'corosync', commands: { corosync: command('--request-timeout', sync) } },
-    cib: command('--config -f', printCib),
-    'cib-push': command('--config --wait -f', pushCib),
+    sync: {
+      otherwise: 'corosync',
+      commands: {
+        corosync: command(
+          '--request-timeout',
+          lazy(async () => (await import('./sync')).sync),
+        ),
+      },
+    },
+    cib: command(
+      '--config -f',
+      lazy(async () => (await import('./cib')).printCib),
+    ),
+    'cib-push': command(
+      '--config --wait -f',
+      lazy(async () => (await import('./cib')).pushCib),
+    ),
     edit: command(
       '--config --wait -f',
       lazy(async () => (await import('./edit')).edit),
     ),
-    'cib-upgrade': command('-f', upgradeCib),
+    'cib-upgrade': command(
+      '-f',
+      lazy(async () => (await import('./cib')).upgradeCib),
+    ),
     link: {
       commands: {
         add: command(
@@ -107,6 +139,10 @@ export const cluster: Router = {
           '--force',
           lazy(async () => (await import('./node')).clear),
         ),
+        'add-outside': command(
+          '--enable --force --no-watchdog-validation --request-timeout --skip-offline --start --wait',
+          addOutside,
+        ),
         'add-remote': command(
           '--corosync_conf --force --no-default-ops --request-timeout --skip-offline --wait -f',
           lazy(async () => (await import('./remote')).addRemote),
@@ -137,13 +173,22 @@ export const cluster: Router = {
       '',
       lazy(async () => (await import('./uidgid')).uidgid),
     ),
-    corosync: command('--request-timeout', printConf),
-    reload: command('', reload),
+    corosync: command(
+      '--request-timeout',
+      lazy(async () => (await import('./sync')).printConf),
+    ),
+    reload: command(
+      '',
+      lazy(async () => (await import('./sync')).reload),
+    ),
     report: command(
       '--force --from --to',
       lazy(async () => (await import('./report')).report),
     ),
     destroy: command('--all --force --request-timeout', destroy),
-    verify: command('--full -f', verify),
+    verify: command(
+      '--full -f',
+      lazy(async () => (await import('./cib')).verify),
+    ),
   },
 };

@@ -1,3 +1,4 @@
+import { valueUnder } from '../../../../corosync/config';
 import { isAddress, isIpv4 } from '../../../../network/addresses';
 import type { Pcs } from '../context';
 import { type ConfNode, type CorosyncConf, loadCorosyncConf } from '../corosync-conf';
@@ -17,6 +18,7 @@ export function showConfig(pcs: Pcs, args: string[]): void {
     );
   }
   const conf = loadCorosyncConf(pcs);
+  requireExportable(conf);
   if (format === 'json') {
     pcs.print(jsonText(conf));
     return;
@@ -27,6 +29,21 @@ export function showConfig(pcs: Pcs, args: string[]): void {
     return;
   }
   for (const line of textLines(conf)) pcs.print(line);
+}
+
+/** pcs shows only a configuration that `pcs cluster setup` could have written. */
+function requireExportable({ config, nodes }: CorosyncConf): void {
+  const transport = valueUnder(config, ['totem'], 'transport') ?? 'knet';
+  const supported = ['knet', 'udp', 'udpu'];
+  if (!supported.includes(transport.toLowerCase()))
+    throw new PcsError(
+      `Transport '${transport}' currently configured in corosync.conf is unsupported. Supported transport types are: ${quoteList(supported)}`,
+    );
+  const advice = (key: string) => `Edit corosync.conf and make sure all nodes have their ${key} set.`;
+  if (nodes.some(({ name }) => name === ''))
+    throw new PcsError(`Some nodes are missing names in corosync.conf, unable to continue. ${advice('name')}`);
+  if (nodes.some(({ nodeId }) => nodeId === ''))
+    throw new PcsError(`Some nodes are missing IDs in corosync.conf. ${advice('nodeid')}`);
 }
 
 const byNumber = (first: string, second: string) => Number(first) - Number(second);

@@ -11,7 +11,7 @@ import { type IdLabel, idLabel, ruleLines } from '../constraint/rule';
 import type { Pcs } from '../context';
 import { LibraryError } from '../errors';
 import { compareText, error, warning } from '../reports';
-import { type Command, command, PcsUsageError, type Router } from '../router';
+import { PcsUsageError } from '../router';
 import { readRule } from '../rule/check';
 import { ruleElement } from '../rule/element';
 import { kindsIn } from '../rule/parse';
@@ -65,7 +65,7 @@ export function setsLines(sets: readonly Element[], view: View): string[] {
   return lines;
 }
 
-function show(kind: Kind) {
+export function show(kind: Kind) {
   return async (pcs: Pcs, args: string[]): Promise<void> => {
     if (args.length > 0) throw new PcsUsageError(null, null, false, ['']);
     const { options } = pcs;
@@ -104,11 +104,11 @@ async function updateSets(pcs: Pcs, kind: Kind, values: ReadonlyMap<string, stri
   await pcs.push(cib);
 }
 
-function update(kind: Kind) {
+export function update(kind: Kind) {
   return (pcs: Pcs, args: string[]): Promise<void> => updateSets(pcs, kind, parseOptions(args));
 }
 
-function create(kind: Kind) {
+export function create(kind: Kind) {
   return async (pcs: Pcs, args: string[]): Promise<void> => {
     const groups = groupByKeywords(args, ['meta', 'rule']);
     const options = parseOptions(wordsOf(groups, ''));
@@ -167,7 +167,7 @@ function findSet(pcs: Pcs, cib: Element, kind: Kind, id: string): Element | unde
   return undefined;
 }
 
-function deleteSets(kind: Kind) {
+export function deleteSets(kind: Kind) {
   return async (pcs: Pcs, args: string[]): Promise<void> => {
     const cib = await pcs.cib();
     const sets = args.map((id) => findSet(pcs, cib, kind, id));
@@ -180,7 +180,7 @@ function deleteSets(kind: Kind) {
   };
 }
 
-function updateSet(kind: Kind) {
+export function updateSet(kind: Kind) {
   return async (pcs: Pcs, args: string[]): Promise<void> => {
     const [id, ...rest] = args;
     if (id === undefined) throw new PcsUsageError();
@@ -198,30 +198,9 @@ function updateSet(kind: Kind) {
 }
 
 /** The older form: `defaults name=value`. */
-function assign(kind: Kind) {
+export function assign(kind: Kind) {
   return async (pcs: Pcs, args: string[]): Promise<void> => {
     pcs.deprecated(`This command is deprecated and will be removed. Please use 'pcs ${COMMAND[kind]} update' instead.`);
     await updateSets(pcs, kind, parseOptions(args));
-  };
-}
-
-/** `pcs resource defaults` and `pcs resource op defaults`. */
-export function defaults(kind: Kind): Router {
-  const assignment: Command = command('-f', assign(kind));
-  return {
-    otherwise: 'config',
-    assignment,
-    commands: {
-      config: command('--all --full --no-expire-check -f', show(kind)),
-      update: command('-f', update(kind)),
-      set: {
-        commands: {
-          create: command('--force -f', create(kind)),
-          delete: command('-f', deleteSets(kind)),
-          remove: command('-f', deleteSets(kind)),
-          update: command('-f', updateSet(kind)),
-        },
-      },
-    },
   };
 }

@@ -82,8 +82,8 @@ export function missingAgent(pcs: Pcs, id: AgentId): string {
 }
 
 /** An installed agent as pcs sees it: pacemaker fills in some options of fence agents itself. */
-export function installedAgent(pcs: Pcs, id: AgentId): Agent | undefined {
-  const agent = pcs.installation.agents.agent(id.standard, id.provider, id.type);
+export function installedAgent(pcs: Pcs, id: AgentId, source = pcs.installation.agents): Agent | undefined {
+  const agent = source.agent(id.standard, id.provider, id.type);
   if (!agent || id.standard !== 'stonith') return agent;
   const parameters = agent.parameters
     .filter(({ name }) => name !== 'help' && name !== 'version')

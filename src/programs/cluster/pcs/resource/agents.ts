@@ -49,6 +49,8 @@ export function agents(pcs: Pcs, args: string[]): void {
   for (const type of [...types].sort(byCase)) pcs.print(type);
 }
 
+const describedAgents = async ({ installation: { agents } }: Pcs) => (await agents.withDescriptions?.()) ?? agents;
+
 const WIDTH = 80;
 
 /** A name and its description, wrapped with the description's own indent. */
@@ -69,7 +71,7 @@ function listLine(name: string, description: string | null): string[] {
 }
 
 /** `pcs resource list`. */
-export function list(pcs: Pcs, args: string[]): void {
+export async function list(pcs: Pcs, args: string[]): Promise<void> {
   if (args.length > 1) throw new PcsUsageError();
   const [filter] = args;
   const matching = agentIds(pcs)
@@ -83,8 +85,9 @@ export function list(pcs: Pcs, args: string[]): void {
     );
   }
   matching.sort((first, second) => compareText(first.name, second.name));
+  const source = await describedAgents(pcs);
   for (const { id, name } of matching) {
-    const agent = pcs.installation.agents.agent(id.standard, id.provider, id.type);
+    const agent = source.agent(id.standard, id.provider, id.type);
     if (pcs.options.has('--nodesc')) pcs.print(name);
     else if (!agent && id.standard === 'ocf') pcs.report(warning(missingAgent(pcs, id)));
     else for (const line of listLine(name, agent?.shortdesc ?? null)) pcs.print(line);
@@ -97,7 +100,7 @@ const NOT_AGENTS: readonly string[] = [
 ].flatMap((names) => names.split(' ').map((name) => `fence_${name}`));
 
 /** `pcs stonith list`. */
-export function listFence(pcs: Pcs, args: string[]): void {
+export async function listFence(pcs: Pcs, args: string[]): Promise<void> {
   if (args.length > 1) throw new PcsUsageError();
   const [filter] = args;
   const types = pcs.installation.agents
@@ -112,8 +115,9 @@ export function listFence(pcs: Pcs, args: string[]): void {
         : 'No stonith agents matching the filter.',
     );
   }
+  const source = await describedAgents(pcs);
   for (const type of [...types].sort(byCase)) {
-    const agent = pcs.installation.agents.agent('stonith', null, type);
+    const agent = source.agent('stonith', null, type);
     if (pcs.options.has('--nodesc')) pcs.print(type);
     else for (const line of listLine(type, agent?.shortdesc ?? null)) pcs.print(line);
   }
@@ -148,7 +152,7 @@ function describedAgent(pcs: Pcs, name: string): AgentId {
 
 /** `pcs resource describe` and `pcs stonith describe`. */
 export function describeAgent(stonith: boolean) {
-  return (pcs: Pcs, args: string[]): void => {
+  return async (pcs: Pcs, args: string[]): Promise<void> => {
     const [name, ...rest] = args;
     if (name === undefined || rest.length > 0) throw new PcsUsageError();
     if (!stonith && name.startsWith('stonith:')) {
@@ -157,7 +161,7 @@ export function describeAgent(stonith: boolean) {
       );
     }
     const id = stonith ? { standard: 'stonith', provider: null, type: name } : describedAgent(pcs, name);
-    const agent = installedAgent(pcs, id);
+    const agent = installedAgent(pcs, id, await describedAgents(pcs));
     if (!agent) {
       pcs.report(error(missingAgent(pcs, id)));
       throw new LibraryError();

@@ -246,12 +246,18 @@ export async function move(pcs: Pcs, args: string[]): Promise<void> {
     pcs.report(error(`Node '${node}' does not appear to exist in configuration`));
     pcs.stopOnErrors();
   }
+  if (isUnmanaged(pcs, cib, id)) throw new PcsError(`'${id}' is unmanaged`);
   const before = await whereRunning(pcs, id);
-  if (pcs.options.has('--promoted') && node === undefined ? !before.has('promoted') : !runningSomewhere(cib, resource))
+  // A group counts as running only if its last member does.
+  const last = resource.name === 'group' ? resource.children.findLast(({ name }) => name === 'primitive') : undefined;
+  if (
+    pcs.options.has('--promoted') && node === undefined
+      ? !before.has('promoted')
+      : !runningSomewhere(cib, last ?? resource)
+  )
     throw new PcsError(
       `It is not possible to move resource '${id}' as it is not running at the moment, use 'pcs resource move-with-constraint' or 'pcs constraint location' commands instead`,
     );
-  if (isUnmanaged(pcs, cib, id)) throw new PcsError(`'${id}' is unmanaged`);
   await pcs.profile.resource.checkInstances?.(pcs, resource, 'move', node);
   const argv = ['--resource', id, '--move'];
   if (node !== undefined) argv.push('--node', node);

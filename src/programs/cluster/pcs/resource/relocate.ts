@@ -12,7 +12,7 @@ import { newElement, removeElement, updateSet } from '../cib/nvset';
 import { constraintsOf } from '../constraint/common';
 import type { Pcs } from '../context';
 import { PcsError } from '../errors';
-import { command, PcsUsageError, type Router } from '../router';
+import { PcsUsageError } from '../router';
 import { findResource, idOf, primitivesOf, resourcesOf } from './find';
 
 /** Constraints that relocation makes are called so. */
@@ -76,7 +76,7 @@ function removeConstraints(pcs: Pcs, cib: Element): void {
 }
 
 /** Moves resources by constraints, which go again once the resources have moved. */
-function relocate(dry: boolean) {
+export function relocate(dry: boolean) {
   return async (pcs: Pcs, args: string[]): Promise<void> => {
     const cib = await pcs.cib();
     const moves = relocations(pcs, cib, chosen(cib, args));
@@ -97,7 +97,7 @@ function relocate(dry: boolean) {
   };
 }
 
-async function show(pcs: Pcs, args: string[]): Promise<void> {
+export async function show(pcs: Pcs, args: string[]): Promise<void> {
   if (args.length > 0) throw new PcsUsageError();
   const cib = await pcs.cib();
   if (!childNamed(cib, 'configuration')) return;
@@ -108,19 +108,9 @@ async function show(pcs: Pcs, args: string[]): Promise<void> {
   pcs.print(told.trimEnd());
 }
 
-async function clear(pcs: Pcs, args: string[]): Promise<void> {
+export async function clear(pcs: Pcs, args: string[]): Promise<void> {
   if (args.length > 0) throw new PcsUsageError();
   const cib = await pcs.cib();
   removeConstraints(pcs, cib);
   await pcs.push(cib);
 }
-
-/** `pcs resource relocate`. */
-export const relocateCommands: Router = {
-  commands: {
-    show: command('', show),
-    'dry-run': command('-f', relocate(true)),
-    run: command('', relocate(false)),
-    clear: command('-f', clear),
-  },
-};

@@ -1,5 +1,5 @@
 import type { Pcs } from '../context';
-import { defaults } from '../defaults/defaults';
+import { defaults } from '../defaults/commands';
 import { oldShow } from '../replaced';
 import { describeAgent, listFence } from '../resource/agents';
 import { deleteCommand } from '../resource/delete';

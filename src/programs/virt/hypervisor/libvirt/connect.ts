@@ -10,7 +10,6 @@ import { offerPackages } from '../../../families';
 import { adoptGuests, strays } from './adopt';
 import type { Connection } from './connection';
 import { LibvirtError } from './errors';
-import { mockWorld } from './mock';
 
 declare module '../../../../world/world' {
   interface World {
@@ -42,12 +41,8 @@ export async function connect(process: Process, wanted?: string, readOnly = fals
   else if (transport || !isMock) checkLocal(process, readOnly);
   if (transport || !isMock) await wakeDaemon(process);
   if (!isMock) return directly(process, uri, readOnly);
-  return over(
-    process,
-    transport ? daemonsMock(process) : new Kernel(mockWorld(process.world, process.machine), {}),
-    uri,
-    readOnly,
-  );
+  const fresh = (await import('./mock')).mockWorld(process.world, process.machine);
+  return over(process, transport ? daemonsMock(process, fresh) : new Kernel(fresh, {}), uri, readOnly);
 }
 
 /** The world's hypervisor, for who needn't ask libvirtd. */
@@ -76,8 +71,7 @@ function over(process: Process, store: Store, uri: string, readOnly: boolean): C
   };
 }
 
-function daemonsMock(process: Process): Store {
-  const fresh = mockWorld(process.world, process.machine);
+function daemonsMock(process: Process, fresh: World): Store {
   return {
     get world() {
       return { ...(process.world.mock ?? fresh), now: process.world.now };

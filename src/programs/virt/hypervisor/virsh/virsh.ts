@@ -5,17 +5,15 @@ import { getopt } from '../../../kit/dialects';
 import { type Dialect, harmless, optionList, type ParsedArgs, unsimulated } from '../../../kit/options';
 import { program, warn } from '../../../kit/program';
 import { Prompter } from '../../../kit/prompter';
-import { findVerb } from '../../../kit/verbs';
+import { findVerb, verbTable } from '../../../kit/verbs';
 import { absolute } from '../../../system/coreutils/common';
 import { connect } from '../libvirt/connect';
 import type { Connection } from '../libvirt/connection';
 import { attempt, LibvirtError, notSimulated, onFiles } from '../libvirt/errors';
 import { type Arguments, ignoredIn, readArguments, refusedIn, splitLine } from './arguments';
 import type { Answer, Command } from './command';
-import { commands } from './commands';
-import { proposals } from './completion';
-import { help, LONG_VERSION, usage } from './help';
-import { testDriver } from './test-driver';
+import type { proposals } from './completion';
+import { powerCommands } from './power';
 import { fallbackOptions, unsimulatedCommand } from './unsimulated';
 
 const OPTIONS = optionList(
@@ -52,9 +50,12 @@ interface Parsed {
   readonly ignored: readonly string[];
 }
 
+/** Most labs only switch machines on and off, so the other commands are downloaded when they are typed. */
+const POWER_COMMANDS = verbTable(powerCommands);
+
 /** Throws LibvirtError. */
-function parse([name = '', ...words]: readonly string[]): Parsed {
-  const verb = findVerb(commands, [name])?.entry;
+async function parse([name = '', ...words]: readonly string[]): Promise<Parsed> {
+  const verb = entryOf(POWER_COMMANDS, name) ?? findVerb((await import('./commands')).commands, [name])?.entry;
   if (!verb) throw unsimulatedCommand(name) ?? new LibvirtError(`unknown command: '${name}'`);
   if (words.includes('--help')) return parse(['help', name]);
   const typed = words
@@ -84,7 +85,9 @@ class Session {
     let status = 0;
     const isRight = await this.#reporting(async () => {
       if ('error' in line) throw new LibvirtError(line.error);
-      for (const command of line.map(parse)) if (!this.#isOver) status = await this.#execute(command);
+      const commands: Parsed[] = [];
+      for (const words of line) commands.push(await parse(words));
+      for (const command of commands) if (!this.#isOver) status = await this.#execute(command);
     });
     return isRight ? status : 1;
   }
@@ -92,10 +95,11 @@ class Session {
   async converse(): Promise<number> {
     const { process, options } = this;
     const prompter = new Prompter(process);
+    const completion = await import('./completion');
     if (!options.has('quiet')) await process.stdout.write(WELCOME);
     while (!this.#isOver) {
       const typed = await prompter.ask(options.has('readonly') ? 'virsh > ' : 'virsh # ', (before, current) =>
-        this.#complete(before, current),
+        this.#complete(completion.proposals, before, current),
       );
       if (typed.kind === 'interrupt') return 130;
       if (typed.kind === 'end') return this.run([['quit']]);
@@ -106,13 +110,13 @@ class Session {
     return 0;
   }
 
-  #complete(before: readonly string[], current: string): string[] {
+  #complete(propose: typeof proposals, before: readonly string[], current: string): string[] {
     const { process } = this;
     const words = before.slice(before.findLastIndex((word) => word.endsWith(';')) + 1);
     const path = current.replace(/[^/]*$/, '');
     const folder = peekInode(process.machine, absolute(process, path || '.'));
     const files = folder?.kind === 'directory' ? Object.keys(folder.entries).map((name) => path + name) : [];
-    return proposals((this.#libvirt ?? process).world, words, current) ?? files;
+    return propose((this.#libvirt ?? process).world, words, current) ?? files;
   }
 
   async #execute(command: Parsed): Promise<number> {
@@ -134,7 +138,7 @@ class Session {
     if (!run) return this.#own(name, args);
     const libvirt = this.#libvirt ?? (await this.#connect(options.value('connect'), options.has('readonly')));
     await process.sleep(15);
-    const variant = libvirt.isMock ? entryOf(testDriver, name) : undefined;
+    const variant = libvirt.isMock ? entryOf((await import('./test-driver')).testDriver, name) : undefined;
     return (variant?.(run) ?? run)({
       process,
       libvirt,
@@ -146,7 +150,7 @@ class Session {
 
   async #own(name: string, args: Arguments): Promise<string> {
     const { process } = this;
-    if (name === 'help') return help(args.value('command'));
+    if (name === 'help') return (await import('./help')).help(args.value('command'));
     if (name === 'echo') return args.rest.join(' ');
     if (name === 'pwd') return `${process.cwd}\n`;
     if (name === 'connect') await this.#connect(args.value('name'), args.has('readonly'));
@@ -184,19 +188,19 @@ class Session {
 }
 
 /** `virsh COMMAND …`, `virsh 'COMMAND; COMMAND'`, or a shell of its own. */
-export const virsh: Program = program(
-  { options: OPTIONS, dialect, order: 'first', answers: { help: usage(), V: LONG_VERSION } },
-  async (process, options) => {
-    const session = new Session(process, options);
-    const { operands } = options;
-    if (options.has('version')) {
-      await process.stdout.write(options.value('version') === 'long' ? LONG_VERSION : '9.0.0\n');
-      return 0;
-    }
-    const key = options.value('escape') ?? '^]';
-    if (!/^\^[@-_a-z]$/.test(key)) return session.run({ error: `Invalid string '${key}' for escape sequence` });
-    if (!(await session.open())) return 1;
-    if (operands.length === 0) return session.converse();
-    return session.run(operands.length === 1 ? splitLine(operands[0] ?? '') : [operands]);
-  },
-);
+export const virsh: Program = program({ options: OPTIONS, dialect, order: 'first' }, async (process, options) => {
+  const session = new Session(process, options);
+  const { operands } = options;
+  const asked = options.given.find(({ key }) => key === 'help' || key === 'V')?.key;
+  if (asked || options.has('version')) {
+    const { LONG_VERSION, usage } = await import('./help');
+    const isLong = options.has('V') || options.value('version') === 'long';
+    await process.stdout.write(asked === 'help' ? usage() : isLong ? LONG_VERSION : '9.0.0\n');
+    return 0;
+  }
+  const key = options.value('escape') ?? '^]';
+  if (!/^\^[@-_a-z]$/.test(key)) return session.run({ error: `Invalid string '${key}' for escape sequence` });
+  if (!(await session.open())) return 1;
+  if (operands.length === 0) return session.converse();
+  return session.run(operands.length === 1 ? splitLine(operands[0] ?? '') : [operands]);
+});

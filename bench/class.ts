@@ -1,0 +1,142 @@
+// `node tools/run.mjs bench/class.ts [--minutes N] [--kills N] [--command FILE]`: the class server under load, then under
+// crashes. It needs a built page, and Linux for the peak of memory. `--command` names an installed package's bin/quorate.mjs.
+import { randomBytes, randomInt, randomUUID } from 'node:crypto';
+import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { setTimeout as sleep } from 'node:timers/promises';
+import { parseArgs } from 'node:util';
+import { startClassServer } from '../e2e/class-server';
+import { readClass } from '../src/cli/grade/class-inputs';
+import { classClient } from '../src/engine/class/live/client';
+import { HEARTBEAT_MS, type Member, POLL_MS, REPORT_MS } from '../src/engine/class/live/protocol';
+import { asTranslated } from '../src/text/translated';
+
+const STUDENTS = 200;
+const DELAY_MS_MAX = 2_000;
+const MEMORY_MB_MAX = 300;
+
+const { values } = parseArgs({
+  options: {
+    minutes: { type: 'string', default: '10' },
+    kills: { type: 'string', default: '20' },
+    command: { type: 'string' },
+  },
+  allowPositionals: true,
+});
+const folder = mkdtempSync(join(tmpdir(), 'quorate-bench-'));
+const clientOf = (link: string) => classClient(link, link.replace(/.*=/, ''));
+const filler = (bytes: number) => randomBytes(bytes / 2).toString('hex');
+const resultOf = ({ id, name }: Member) =>
+  JSON.stringify({ quorate: 'result', name, sender: id, lab: randomUUID(), run: filler(30_000) });
+
+function report(line: string, isMet: boolean): void {
+  process.stdout.write(`${isMet ? 'ok    ' : 'FAILED'} ${line}\n`);
+  if (!isMet) process.exitCode = 1;
+}
+
+/** A delay runs from a student's change until the instructor's poll has it, with the waits of both pages but without painting. */
+async function load(minutes: number): Promise<void> {
+  const server = await startClassServer(join(folder, 'load.db'), '0', values.command);
+  const end = Date.now() + minutes * 60_000;
+  const unseen = new Map<string, number[]>();
+  const delays: number[] = [];
+  const [text, work] = [asTranslated(filler(100)), randomBytes(500_000)];
+  let failures = 0;
+  const every = async (ms: number, step: () => Promise<unknown>, until = end) => {
+    for (let wait = randomInt(ms); Date.now() + wait < until; wait = ms) {
+      await sleep(wait);
+      await step().catch(() => failures++);
+    }
+  };
+  const study = async (member: Member) => {
+    const client = classClient(server.students, member.code);
+    let [changedAt, sentAt, version] = [0, 0, 0];
+    unseen.set(member.id, []);
+    const change = async () => {
+      changedAt = Date.now();
+      unseen.get(member.id)?.push(changedAt);
+      await client.shareCluster(`QR1.${filler(8_000)}.Q`);
+    };
+    const tell = async () => {
+      if (changedAt < sentAt && Date.now() < sentAt + HEARTBEAT_MS) return;
+      sentAt = Date.now();
+      const error = { machine: 'node1', line: text.en, output: text.en, age: 0 };
+      await client.report({
+        activity: { id: 'lab', title: text },
+        goal: { id: String(changedAt), text, reason: text, age: 0 },
+        error,
+      });
+    };
+    await Promise.all([
+      every(10_000, change, end - 3 * DELAY_MS_MAX),
+      every(REPORT_MS, tell),
+      every(120_000, () => client.handIn(resultOf(member), 1)),
+      every(120_000, async () => {
+        version = await client.saveWork(work, version);
+      }),
+    ]);
+  };
+  const instructor = clientOf(server.instructor);
+  let received = 0;
+  const collect = async () => {
+    received = (await instructor.results(received)).at(-1)?.number ?? received;
+  };
+  const watch = async () => {
+    for (const { id, status } of (await instructor.view()).students) {
+      const times = unseen.get(id) ?? [];
+      while (Number(times[0]) <= Number(status?.goal?.id)) delays.push(Date.now() - Number(times.shift()));
+    }
+  };
+  try {
+    const members = await Promise.all(
+      Array.from({ length: STUDENTS }, (_, at) => clientOf(server.students).join(`Student ${at}`)),
+    );
+    await Promise.all([...members.map(study), every(POLL_MS, watch), every(POLL_MS, collect)]);
+    delays.sort((a, b) => a - b);
+    const at = (share: number) => Number(delays[Math.ceil(share * delays.length) - 1]);
+    const missed = [...unseen.values()].flat().length;
+    const peak = (Number(/VmHWM:\s*(\d+)/.exec(readFileSync(`/proc/${server.pid}/status`, 'utf8'))?.[1]) * 1024) / 1e6;
+    report(
+      `${STUDENTS} students, ${minutes} min: ${received} results, ${failures} failed requests, ${missed} changes never seen`,
+      failures + missed === 0,
+    );
+    report(
+      `${delays.length} changes seen after: median ${at(0.5)} ms, 99 % ${at(0.99)} ms, slowest ${at(1)} ms`,
+      at(1) <= DELAY_MS_MAX,
+    );
+    report(`peak memory of the server: ${Math.round(peak)} MB`, peak <= MEMORY_MB_MAX);
+  } finally {
+    await server.kill();
+  }
+}
+
+async function crashes(kills: number): Promise<void> {
+  const file = join(folder, 'crashes.db');
+  const confirmed: string[] = [];
+  for (let round = 0; round < kills; round++) {
+    const server = await startClassServer(file, '0', values.command);
+    const handInUntilKilled = async () => {
+      const member = await clientOf(server.students).join('Student');
+      for (;;) {
+        const text = resultOf(member);
+        await classClient(server.students, member.code).handIn(text);
+        confirmed.push(text);
+      }
+    };
+    await Promise.allSettled([
+      ...Array.from({ length: 4 }, handInUntilKilled),
+      sleep(randomInt(1_500)).then(server.kill),
+    ]);
+  }
+  const kept = new Set((await readClass(file)).results.map(({ text }) => text));
+  const lost = confirmed.filter((text) => !kept.has(text)).length;
+  report(`${kills} kills: ${lost} of ${confirmed.length} confirmed results lost`, lost === 0 && confirmed.length > 0);
+}
+
+try {
+  if (Number(values.minutes) > 0) await load(Number(values.minutes));
+  if (Number(values.kills) > 0) await crashes(Number(values.kills));
+} finally {
+  rmSync(folder, { recursive: true });
+}

@@ -1,0 +1,58 @@
+import { readFileSync } from 'node:fs';
+import { expect, test } from '@playwright/test';
+import { parseScript } from '../src/simulation/scripts/script';
+import { Student } from './student';
+
+test.use({ viewport: { width: 1366, height: 768 } });
+
+test('a passed test is played, and ends on the downtime beside that of the author’s solution', async ({ page }) => {
+  const student = new Student(page);
+  await student.open('en', { lab: 'first-cluster' });
+  for (const { machine, command } of parseScript(readFileSync('labs/first-cluster/solution.sh', 'utf8'))) {
+    await student.focusTerminal(machine);
+    await student.type(command, machine);
+  }
+  await student.waitForGoals();
+  await page.getByRole('button', { name: 'Test my cluster' }).click();
+  await expect(page.locator('.downtime-counter[data-down="true"]')).toBeVisible({ timeout: 120_000 });
+  await page.getByRole('button', { name: 'Skip', exact: true }).click();
+  await expect(page.locator('.playback-bar')).toBeHidden();
+  const card = page.locator('.downtime-card');
+  await expect(card).toContainText('about as long as with the author’s solution', { timeout: 120_000 });
+  await expect(
+    card
+      .locator('td:last-child')
+      .filter({ hasText: /^[1-9]/ })
+      .first(),
+  ).toBeVisible();
+});
+
+test('the wide stage steps through a failure, and plays it again in slow motion', async ({ page }) => {
+  const student = new Student(page);
+  await student.open('en', { address: './#cluster=trio' });
+  const stage = await page.locator('.topology-panel').boundingBox();
+  expect(stage?.width).toBeGreaterThan(900);
+  await student.focusTerminal('host');
+  await student.type('virsh destroy node1; sleep 30', 'host');
+  await expect(page.locator('.scrubber [data-phase="recovery"]')).toBeAttached();
+  const slider = page.getByRole('slider', { name: 'Time in the topology' });
+  const position = async () => Number(await slider.inputValue());
+  await slider.press('Home');
+  await expect(page.locator('.timeline-past')).toBeVisible();
+  const start = await position();
+  await page.getByRole('button', { name: 'Step forward one event' }).click();
+  await expect.poll(position).toBeGreaterThan(start);
+  const fault = await position();
+  await page.getByRole('button', { name: 'Slow motion' }).click();
+  await expect.poll(position).toBeGreaterThan(fault);
+  await page.getByRole('button', { name: 'Back to now' }).click();
+  await expect(slider).toHaveAttribute('aria-valuetext', 'now');
+});
+
+test('a drill’s ticket can be read while its cluster is built, and it opens on a running node', async ({ page }) => {
+  await page.goto('./#drill=267012-c16i81');
+  await expect(page.locator('.early-ticket p').first()).toBeVisible();
+  await expect(page.locator('.lab-overlay')).toBeHidden({ timeout: 120_000 });
+  await expect(page.locator('.terminal-panel:visible')).toContainText('[root@rack2 ~]#');
+  await expect(page.locator('.standing-frozen').first()).toBeAttached();
+});

@@ -1,0 +1,208 @@
+import { execFileSync } from 'node:child_process';
+import { readFileSync, writeFileSync } from 'node:fs';
+import { type Browser, expect, type Page, test } from '@playwright/test';
+import config from '../playwright.config';
+import { packZip } from '../src/lab/format/pack';
+import { accessibilityProblems } from './axe';
+import { checkResults, downloaded, handIn } from './class';
+import { COMMAND, startClassServer } from './class-server';
+import { drop } from './drop';
+import { Student } from './student';
+
+// Under this name, loopback is no secure context, like a laptop's address in a classroom.
+const HOST = 'classroom.test';
+const launch = config.use?.launchOptions;
+test.use({
+  actionTimeout: 60_000,
+  launchOptions: {
+    ...launch,
+    args: [...(launch?.args ?? []), '--no-proxy-server', `--host-resolver-rules=MAP ${HOST} 127.0.0.1`],
+  },
+});
+
+const goal = (file: string) => `
+  - id: ${file}
+    text: Create the file ${file}
+    checks: [{probe: {machine: node1, run: test -f /root/${file}}, otherwise: There is no ${file} yet.}]`;
+const LAB = {
+  'lab.yaml': `id: two-files\ntitle: Two files\nworld: ready\nmachines: [node1]\ngoals:${goal('one')}${goal('two')}\n`,
+  'en.md': 'Create two files.\n',
+  'ko.md': '파일 두 개를 만드십시오.\n',
+  'solution.sh': 'node1# touch one two\n',
+};
+const CHO = '<b>Cho</b>';
+const ROSTER = `ID;Name\r\n1;Ann\r\n2;김민수\r\n3;${CHO}\r\n4;Dee\r\n`;
+
+const button = (page: Page, name: string | RegExp) => page.getByRole('button', { name, exact: true });
+const show = (page: Page, name: string) => page.getByRole('link', { name, exact: true }).click();
+const rowOf = (page: Page, name: string) => page.locator(`tr[data-student="${name}"]`);
+
+function saved(name: string, content: string | Uint8Array): string {
+  writeFileSync(test.info().outputPath(name), content);
+  return test.info().outputPath(name);
+}
+
+async function choose(page: Page, name: string, path: string): Promise<void> {
+  const [chooser] = await Promise.all([page.waitForEvent('filechooser'), button(page, name).first().click()]);
+  await chooser.setFiles(path);
+}
+
+async function join(browser: Browser, link: string, field: string, text: string): Promise<Student> {
+  const page = await browser.newPage();
+  await page.goto(link.replace('127.0.0.1', HOST));
+  await page.getByRole('dialog').getByLabel(field).fill(text);
+  await page.keyboard.press('Enter');
+  await expect(page.locator('.class-bar')).toBeVisible();
+  await page.locator('.syllabus').getByText('Two files').last().click();
+  await expect(page.locator('[data-goal="one"]')).toBeVisible();
+  const student = new Student(page);
+  await student.focusTerminal('node1');
+  return student;
+}
+
+async function saveWorkAndLeave({ page }: Student, name: string): Promise<string> {
+  await page.goto(new URL('#home', page.url()).href);
+  const path = saved(`${name}.quorate.zip`, await downloaded(button(page, /^Save all/)));
+  await page.context().close();
+  return path;
+}
+
+async function exportGrades(page: Page): Promise<string> {
+  await expect(page.locator('td[data-lab="two-files"]')).toHaveText([/1 \/ 2/, /2 \/ 2/, /2 \/ 2/, ''], {
+    timeout: 90_000,
+  });
+  await expect(page.locator('.class-toolbar .spinner')).toHaveCount(0);
+  return String(await downloaded(button(page, 'Export CSV')));
+}
+
+test('a live class gives the same gradebook as its students’ files', async ({ page, browser }) => {
+  test.slow();
+  const [file, roster] = [test.info().outputPath('class.db'), saved('roster.csv', ROSTER)];
+  const work: string[] = [];
+  let [course, grades] = ['', ''];
+  let server = await startClassServer(file);
+  try {
+    await test.step('the instructor makes a course of three days', async () => {
+      await page.goto(server.instructor);
+      await expect(page.locator('.invitation code')).toHaveText(server.students);
+      expect(page.url()).not.toContain('secret');
+      await show(page, 'Course');
+      await button(page, 'New course').click();
+      await choose(page, 'Add your own lab (zip)…', saved('lab.zip', packZip(LAB)));
+      for (const list of ['Add a lab', 'Add a drill set']) {
+        await button(page, 'Add a day').click();
+        await page.getByLabel(list).last().selectOption({ index: 1 });
+      }
+      await expect(page.locator('.composer-day li')).toHaveCount(3);
+      course = saved('course.zip', await downloaded(button(page, 'Zip with solutions')));
+      await show(page, 'Gradebook');
+      await choose(page, 'Roster…', roster);
+      await rowOf(page, 'Dee').getByRole('textbox').fill('Ill');
+      await show(page, 'Live');
+    });
+
+    await test.step('a student gets stuck and is seen', async () => {
+      const ann = await join(browser, server.students, 'Your name', 'Ann');
+      const row = rowOf(page, 'Ann');
+      expect(await ann.page.evaluate(() => isSecureContext)).toBe(false);
+      await ann.type('echo mine > one', 'node1');
+      await ann.type('cat "<img src=x>"', 'node1');
+      await expect(row).toContainText(/Create the file two.*<img src=x>.*No such file/s);
+      await ann.page.evaluate(() => {
+        const { now } = Date;
+        Date.now = () => now() + 6 * 60_000;
+      });
+      await expect(row).toHaveAttribute('data-state', 'stuck');
+      await expect(page.locator('.bottlenecks')).toContainText('1 stuckCreate the file two');
+      await button(ann.page, 'Raise hand').click();
+      await expect(row).toHaveAttribute('data-state', 'hand');
+      expect(await accessibilityProblems(page)).toEqual([]);
+      await button(page, 'Lower hand').click();
+      await expect(button(ann.page, 'Raise hand')).toBeVisible();
+
+      const [tab] = await Promise.all([page.context().waitForEvent('page'), button(page, 'Open cluster').click()]);
+      const copy = new Student(tab);
+      await expect(tab.locator('.follow-steps')).toContainText('echo mine');
+      await copy.focusTerminal('node1');
+      expect(await copy.type('cat one', 'node1')).toContain('mine');
+      await tab.close();
+
+      await button(ann.page, 'What is shared').click();
+      await button(ann.page, 'Pause sharing').click();
+      await expect(row).toHaveAttribute('data-state', 'paused');
+      await expect(row).not.toContainText('Two files');
+      await ann.page.keyboard.press('Escape');
+      work.push(await saveWorkAndLeave(ann, 'ann'));
+    });
+
+    await test.step('another changes computers', async () => {
+      const first = await join(browser, server.students, 'Your name', '김민수');
+      await first.type('touch one', 'node1');
+      await button(first.page, 'What is shared').click();
+      await expect(first.page.getByRole('dialog')).toContainText('The class server has your latest work');
+      const code = await first.page.locator('.personal-code').innerText();
+      await first.page.context().close();
+      const second = await join(browser, server.students, 'Personal code', code);
+      await second.type('touch two', 'node1');
+      await expect(rowOf(page, '김민수')).toHaveAttribute('data-state', 'done');
+      await handIn(second.page);
+      await expect(second.page.locator('.hand-in')).toContainText('The class server has received');
+      work.push(await saveWorkAndLeave(second, 'kim'));
+    });
+
+    await test.step('a third works through a restart of the server', async () => {
+      const cho = await join(browser, server.students, 'Your name', CHO);
+      await expect(cho.page.locator('.class-bar')).not.toContainText('Downloading', { timeout: 90_000 });
+      await server.kill();
+      await expect(page.getByRole('alert')).toContainText('not reachable');
+      await cho.type(`awk 'BEGIN { print 1 }' | tee one two`, 'node1');
+      await cho.waitForGoals();
+      await expect(cho.page.locator('.class-bar')).toContainText(/not reachable.*waiting to be sent/);
+      server = await startClassServer(file, server.port);
+      await expect(rowOf(page, CHO)).toHaveAttribute('data-state', 'done');
+      await expect(cho.page.locator('.class-bar')).toHaveAttribute('data-state', 'sharing');
+      work.push(await saveWorkAndLeave(cho, 'cho'));
+    });
+
+    await show(page, 'Gradebook');
+    await page.reload();
+    grades = await exportGrades(page);
+    expect(grades).toMatch(/\n"Ann","1",,0,1,1,2,"Not complete",.*\n"Dee","4",,0,0,+"Absent","Ill"\r\n$/s);
+    expect(await accessibilityProblems(page)).toEqual([]);
+  } finally {
+    await server.kill();
+  }
+
+  await test.step('without a server, and without a browser', async () => {
+    await page.goto('./class.html#course');
+    await choose(page, 'Open a course…', course);
+    await expect(page.locator('.composer-day li')).toHaveCount(3);
+    await show(page, 'Gradebook');
+    await choose(page, 'Roster…', roster);
+    await rowOf(page, 'Dee').getByRole('textbox').fill('Ill');
+    for (const path of work) await drop(page, path);
+    expect(await exportGrades(page)).toBe(grades);
+
+    const backup = saved('backup.json', await downloaded(button(page, 'Save backup')));
+    const other = await browser.newPage();
+    await other.goto(page.url());
+    await choose(other, 'Restore backup…', backup);
+    expect(await exportGrades(other)).toBe(grades);
+
+    const grade = (...args: string[]) =>
+      String(execFileSync(process.execPath, [COMMAND, 'grade', '--csv', '--jobs', '1', ...args]));
+    expect(grade('--class', file)).toBe(grades);
+    expect(grade('--course', course, '--roster', roster, ...work)).toBe(grades.replace('"Ill"', ''));
+  });
+});
+
+test('results of the first release, graded by lab, appear in the gradebook', async ({ page }) => {
+  const released = (name: string) => readFileSync(`test/released/0.1.0/${name}`, 'utf8').trim();
+  const files = ['monday-full', 'monday-namesake', 'first-full'].map((name) => [name, released(`${name}.result.json`)]);
+  await checkResults(page, released('monday.link.txt'), Object.fromEntries(files));
+  await show(page, 'Gradebook');
+  await expect(page.locator('td[data-lab="first-cluster"][data-standing="passed"]')).toHaveCount(1, {
+    timeout: 90_000,
+  });
+  await expect(page.locator('td[data-standing]')).toHaveText([/\d \/ \d/, /\d \/ \d/, /\d \/ \d/]);
+});

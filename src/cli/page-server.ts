@@ -1,0 +1,54 @@
+import { existsSync } from 'node:fs';
+import { createServer, type RequestListener } from 'node:http';
+import { join } from 'node:path';
+import { fileURLToPath } from 'node:url';
+import { CliError } from './cli-error';
+import { StaticFiles } from './static-files';
+
+/** The built page. */
+export const PAGE = fileURLToPath(new URL('../../dist/', import.meta.url));
+
+export const LISTENING = {
+  host: { type: 'string', default: '127.0.0.1' },
+  port: { type: 'string', default: '4173' },
+} as const;
+
+export type Listening = Readonly<Record<keyof typeof LISTENING, string>>;
+
+/** Serves the built page, except for the URLs that `handlerOf` has a handler for. Throws CliError. */
+export async function listen(values: Listening, handlerOf: (url: string) => RequestListener | null) {
+  const port = Number(values.port);
+  if (!Number.isInteger(port) || port < 0 || port > 65_535)
+    throw new CliError(`--port takes 0 to 65535, not "${values.port}"`);
+  if (!existsSync(join(PAGE, 'index.html'))) throw new CliError('the page has not been built: npm run build');
+  const files = new StaticFiles(PAGE);
+  const server = createServer((request, response) => {
+    const handler = handlerOf(request.url ?? '/');
+    if (handler) handler(request, response);
+    else void files.respond(request, response);
+  });
+  await new Promise<void>((resolve, reject) => {
+    server.once('error', (error) => reject(new CliError(error.message)));
+    server.listen(port, values.host, resolve);
+  });
+  return { server, files };
+}
+
+/** `fragment` is appended to the printed URL. `made` supplies files that are generated for each request. */
+export async function servePage(
+  values: Listening,
+  fragment = '',
+  made: (url: string) => Uint8Array | null = () => null,
+): Promise<number> {
+  const { server, files } = await listen(values, (url) => {
+    const bytes = made(url);
+    const headers = { 'content-type': 'application/octet-stream', 'cache-control': 'no-store' };
+    return bytes && ((_, response) => response.writeHead(200, headers).end(bytes));
+  });
+  const bound = server.address();
+  const shown = values.host.includes(':') ? `[${values.host}]` : values.host;
+  process.stdout.write(`http://${shown}:${typeof bound === 'object' ? bound?.port : values.port}/${fragment}\n`);
+  void files.precompress();
+  await new Promise((resolve) => server.once('close', resolve));
+  return 0;
+}

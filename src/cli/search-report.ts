@@ -1,0 +1,34 @@
+/** The text that `quorate stress --search` adds. */
+import type { SearchFinding, SearchResult } from '../search/finding';
+import { searchMessages } from '../search/report-messages';
+import type { Language } from '../text/translated';
+import { stressMessages } from './stress-messages';
+import { commandLines, storyLines } from './stress-report';
+
+function findingLines(finding: SearchFinding, language: Language, isFull: boolean): string[] {
+  const { text, when, cause, suspect, dependsOn, others, story, transcript } = finding;
+  const [words, common] = [searchMessages[language], stressMessages[language]];
+  const details = [
+    `${words.when}: ${when[language]}`,
+    `${words.cause}: ${cause?.text[language] ?? (suspect ? words.suspected(suspect[language]) : words.unknown)}`,
+    ...commandLines(cause?.commands ?? []).map((line) => `${common.cure}: ${line}`),
+    ...(cause ? [`${common.check}: ${words.proof(cause.schedules)}`] : []),
+    ...(dependsOn ? [`${common.dependsOn}: ${dependsOn[language]}`] : []),
+    ...(others.length > 0 ? [`${words.others}: ${others.map((title) => title[language]).join('; ')}`] : []),
+    ...(isFull ? [`${words.story}:`, ...storyLines(story, language)] : []),
+    `${words.transcript}:`,
+    ...transcript.split('\n').flatMap((line) => (line ? `  ${line}` : [])),
+  ];
+  return [`- ${text[language]}`, ...details.map((line) => `    ${line}`)];
+}
+
+export function searchReport({ findings, coverage }: SearchResult, language: Language, isFull: boolean): string {
+  const words = searchMessages[language];
+  return [
+    `\n${words.heading}:`,
+    ...findings.flatMap((finding) => [...findingLines(finding, language, isFull), '']),
+    ...words.covered(coverage),
+    ...(coverage.schedules < coverage.budget ? [words.cancelled] : []),
+    `${words.total(coverage.schedules, findings.length)}\n`,
+  ].join('\n');
+}

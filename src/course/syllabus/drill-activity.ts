@@ -1,0 +1,28 @@
+import { ANY, codeOfSet } from '../../drills/set-code';
+import { TOPICS } from '../../drills/topics';
+import { inBoth, translated } from '../../text/translated';
+import type { Activity } from './model';
+import type { ActivityEntry } from './schema';
+
+/** Fixed by the file format, so that an update in the middle of a course changes nobody's drill. */
+const EDITION = 3;
+
+const ANY_TOPIC = translated('모든 주제', 'Any topic');
+const LEVELS = {
+  beginner: translated('초급', 'beginner'),
+  intermediate: translated('중급', 'intermediate'),
+  advanced: translated('고급', 'advanced'),
+};
+
+export function drillActivity({
+  drills,
+  difficulty = 'beginner',
+  seed = 1,
+}: Extract<ActivityEntry, { drills: string }>): Activity {
+  const topic = drills === ANY ? undefined : drills;
+  const code = codeOfSet({ edition: EDITION, seed, topic, difficulty });
+  const title = inBoth(
+    (language) => `${(topic ? TOPICS[topic] : ANY_TOPIC)[language]} (${LEVELS[difficulty][language]})`,
+  );
+  return { kind: 'drills', id: `drill-${code}`, code, title };
+}

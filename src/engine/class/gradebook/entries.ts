@@ -1,0 +1,24 @@
+/**
+ * What a gradebook holds besides results, as texts by key. The browser, the backup and the class server all keep this form.
+ * An empty text is a deleted entry.
+ */
+export type Entries = ReadonlyMap<string, string>;
+
+/** The course's files as JSON, and the same without solutions for students. */
+export const COURSE = 'course';
+export const HANDOUT = 'handout';
+/** `RosterEntry[]` as JSON. */
+export const ROSTER = 'roster';
+
+const MEMBER = 'member/';
+
+/** The name of a student who has joined the class server. */
+export const memberKey = (id: string): string => MEMBER + id;
+export const commentKey = (person: string): string => `comment/${person}`;
+/** The person whose row the instructor has put this one's results into. */
+export const assignmentKey = (person: string): string => `assigned/${person}`;
+
+export const membersIn = (entries: Entries): { sender: string; name: string }[] =>
+  [...entries].flatMap(([key, name]) =>
+    key.startsWith(MEMBER) && name ? { sender: key.slice(MEMBER.length), name } : [],
+  );

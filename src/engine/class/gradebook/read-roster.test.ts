@@ -1,0 +1,40 @@
+import { strToU8, zipSync } from 'fflate';
+import { expect, test } from 'vitest';
+import { readRoster } from './read-roster';
+
+const read = (file: string | Uint8Array) =>
+  readRoster(typeof file === 'string' ? strToU8(file) : file).map(({ name, id }) => `${name} ${id}`.trim());
+
+const workbook = zipSync({
+  'xl/sharedStrings.xml': strToU8(
+    '<sst><si><t>Name</t></si><si><r><t>김</t></r><r><t>민수</t></r><rPh><t>x</t></rPh></si></sst>',
+  ),
+  'xl/worksheets/sheet1.xml': strToU8('<worksheet/>'),
+  'xl/worksheets/sheet2.xml': strToU8(`<worksheet><sheetData>
+    <row><c r="B1" t="s"><v>0</v></c><c r="D1" t="str"><v>ID</v></c></row>
+    <row><c r="A2"><v>1</v></c><c r="B2" t="s"><v>1</v></c><c r="D2"><v>2.024E3</v></c></row>
+    <row><c r="B3" t="inlineStr"><is><t>Jane Doe</t></is></c><c r="D3" t="str"><v>0007</v></c></row></sheetData></worksheet>`),
+});
+
+test.each([
+  [
+    'semicolons below a title',
+    "sep=;\r\nStudents;;\r\n\r\n번호;학번;성 명\r\n1;2024;김민수\r\n;;\r\n2;'0007;Jane  Doe\r\n합계;;2",
+  ],
+  ['an LMS export', 'First name,Surname,"ID number"\n민수,김,2024\nJane,Doe,0007\n'],
+  ['UTF-16 with tabs', Buffer.from('\ufeffName\tID\n김민수\t2024\nJane Doe\t0007'.normalize('NFD'), 'utf16le')],
+  ['no header', '2024.0,김민수\n0007,Jane Doe'],
+  ['a workbook', workbook],
+])('reads %s', (_, file) => expect(read(file)).toEqual(['김민수 2024', 'Jane Doe 0007']));
+
+test('a list of names keeps commas, namesakes and Western letters', () => {
+  expect(read('Doe, Jane\nKim\nKim\n')).toEqual(['Doe, Jane', 'Kim', 'Kim']);
+  expect(read(Buffer.from('Name\nÁlvaro Müller', 'latin1'))).toEqual(['Álvaro Müller']);
+});
+
+test.each([
+  ['Kim,Sales\nLee,Support', 'Put the heading'],
+  ['Name,ID\n"Kim,1\nLee,2', 'never closed'],
+  ['Name\n', 'no students'],
+  ['%PDF-1.7', 'Save it as CSV'],
+])('refuses %j', (file, message) => expect(() => read(file)).toThrow(message));

@@ -1,0 +1,63 @@
+import {
+  ClassError,
+  type ClassView,
+  HTTP_STATUS,
+  type Member,
+  type ReceivedEntry,
+  type ReceivedResult,
+  type Status,
+  type StatusAnswer,
+} from './protocol';
+
+const TIMEOUT_MS = 30_000;
+
+/** The class server's routes, for the holder of one credential. Every call rejects with ClassError. */
+export function classClient(page: string, credential: string, send: (request: Request) => Promise<Response> = fetch) {
+  async function call<Answer>(
+    route: string,
+    body?: BodyInit,
+    read: (response: Response) => Promise<Answer> = (response) => response.json(),
+  ): Promise<Answer> {
+    const [method, path] = route.split(' ');
+    const request = new Request(new URL(`api/${path}`, page), {
+      method,
+      body,
+      // People type a code in groups and in either case.
+      headers: { authorization: `Bearer ${credential.toUpperCase().replace(/[^A-Z0-9]/g, '')}` },
+      signal: AbortSignal.timeout(TIMEOUT_MS),
+    });
+    try {
+      const response = await send(request);
+      if (response.ok) return await read(response);
+      // A proxy may have a lower limit, and answers in its own format.
+      const { problem } = response.status === 413 ? { problem: 'too-large' } : await response.json();
+      throw new ClassError(Object.hasOwn(HTTP_STATUS, problem) ? problem : 'unreachable');
+    } catch (error) {
+      throw error instanceof ClassError ? error : new ClassError('unreachable');
+    }
+  }
+  return {
+    join: (name: string) => call<Member>('POST join', JSON.stringify({ name })),
+
+    member: () => call<Member>('GET student'),
+    course: () => call<string>('GET student/course'),
+    report: (status: Status) => call<StatusAnswer>('PUT student/status', JSON.stringify(status)),
+    /** With `rank` the result is automatic, and is kept only if it outranks the student's earlier ones for its lab. */
+    handIn: (text: string, rank?: number) =>
+      call<null>(`POST student/results${rank === undefined ? '' : `?rank=${rank}`}`, text),
+    shareCluster: (code: string) => call<null>('PUT student/cluster', code),
+    work: () => call('GET student/work', undefined, async (response) => new Uint8Array(await response.arrayBuffer())),
+    /** Answers the new version. Refused if the stored one is newer than `base`. */
+    saveWork: (bytes: Uint8Array, base: number) => call<number>(`PUT student/work?base=${base}`, bytes.slice()),
+
+    view: () => call<ClassView>('GET class'),
+    results: (after: number) => call<ReceivedResult[]>(`GET class/results?after=${after}`),
+    entries: (after: number) => call<ReceivedEntry[]>(`GET class/entries?after=${after}`),
+    saveEntry: (key: string, value: string) => call<null>(`PUT class/entries?${new URLSearchParams({ key })}`, value),
+    cluster: (student: string) => call<string>(`GET class/students/${student}/cluster`),
+    lowerHand: (student: string) => call<null>(`DELETE class/students/${student}/hand`),
+    remove: (student: string) => call<null>(`DELETE class/students/${student}`),
+  };
+}
+
+export type ClassClient = ReturnType<typeof classClient>;

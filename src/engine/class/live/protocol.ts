@@ -1,0 +1,127 @@
+import * as z from 'zod/mini';
+
+/** What the pages and the class server (`quorate serve --class`) send each other. */
+
+export const LIMITS = {
+  students: 500,
+  nameLength: 100,
+  textLength: 400,
+  statusBytes: 16_000,
+  /** A result, or a copy of a cluster. */
+  runBytes: 2_000_000,
+  /** A student's work file, or the course. */
+  fileBytes: 8_000_000,
+  resultsPerStudent: 1_000,
+  resultBytesPerStudent: 50_000_000,
+  requestsPerMinute: 600,
+  bytesPerMinute: 40_000_000,
+} as const;
+
+/** A student's page looks for changes this often, and reports at least every `HEARTBEAT_MS`. */
+export const REPORT_MS = 400;
+export const HEARTBEAT_MS = 4_000;
+/** The instructor's page asks this often. */
+export const POLL_MS = 700;
+/** Browsers run the timers of a hidden tab only once a minute. */
+export const OFFLINE_MS = 75_000;
+
+/** The ids that the server gives to students begin with this. They are the `sender` of their results. */
+export const MEMBER_PREFIX = 'class-';
+
+const text = z.string().check(z.maxLength(LIMITS.textLength));
+const translated = z.object({ ko: text, en: text });
+const count = z.number().check(z.minimum(0), z.maximum(Number.MAX_SAFE_INTEGER));
+
+/** Times are durations in ms, because the clocks of a classroom differ. */
+export const statusSchema = z.object({
+  isPaused: z.optional(z.boolean()),
+  /** Identifies one raising of the hand, so that the instructor's answer doesn't lower the next. */
+  hand: z.optional(z.object({ id: count, age: count })),
+  activity: z.optional(z.object({ id: text, title: translated })),
+  progress: z.optional(z.object({ met: count, of: count })),
+  goal: z.optional(z.object({ id: text, text: translated, reason: z.optional(translated), age: count })),
+  error: z.optional(z.object({ machine: text, line: text, output: text, age: count })),
+});
+export type Status = z.infer<typeof statusSchema>;
+
+export const joinSchema = z.object({
+  name: z
+    .string()
+    .check(
+      z.trim(),
+      z.normalize('NFC'),
+      z.maxLength(LIMITS.nameLength),
+      z.regex(/^\P{Cc}+$/u),
+      z.regex(/[\p{L}\p{N}]/u),
+    ),
+});
+
+export interface Member {
+  readonly id: string;
+  readonly name: string;
+  /** The student's credential, which they type to continue at another computer. */
+  readonly code: string;
+}
+
+export interface StatusAnswer {
+  /** Versions, which are 0 while there is nothing. */
+  readonly course: number;
+  readonly work: number;
+  readonly answeredHand?: number;
+}
+
+export interface LiveStudent extends Member {
+  readonly hasCluster: boolean;
+  /** Absent until the student's first report since the server started. */
+  readonly status?: Status;
+  /** Ms since that report. */
+  readonly silence?: number;
+}
+
+export interface ClassView {
+  readonly links: readonly string[];
+  readonly students: readonly LiveStudent[];
+  /** The number of the latest result, and the version of the latest entry of the gradebook. */
+  readonly results: number;
+  readonly entries: number;
+  readonly isStorageFailing: boolean;
+}
+
+export interface ReceivedResult {
+  readonly number: number;
+  readonly text: string;
+  /** The page sent it because the student's score rose. */
+  readonly isAutomatic: boolean;
+}
+
+export interface ReceivedEntry {
+  readonly key: string;
+  readonly value: string;
+  readonly version: number;
+}
+
+export const HTTP_STATUS = {
+  invalid: 400,
+  credential: 401,
+  origin: 403,
+  'other-student': 403,
+  'class-full': 403,
+  quota: 403,
+  missing: 404,
+  conflict: 409,
+  'too-large': 413,
+  rate: 429,
+  storage: 507,
+} as const;
+
+export type ServerRefusal = keyof typeof HTTP_STATUS;
+export type ClassProblem = ServerRefusal | 'unreachable';
+
+export class ClassError<Problem extends ClassProblem = ClassProblem> extends Error {
+  constructor(readonly problem: Problem) {
+    super(problem);
+  }
+}
+
+/** A student's code as it is shown. */
+export const groupedCode = ({ code }: Member): string => code.replace(/.{4}(?!$)/g, '$&-');

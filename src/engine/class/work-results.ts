@@ -1,0 +1,57 @@
+import { RELEASE } from '../../kernel/release';
+import { runFormatOf } from '../../kernel/tool-set';
+import { labPrint } from '../../lab/format/files';
+import { labRevision } from '../../lab/format/revision';
+import type { LabMode } from '../../lab/grading/display';
+import type { World } from '../../world/world';
+import { labIdOf, originalLabFiles, stageWithLab } from '../replay/lab-stage';
+import { recordOutcome } from '../replay/outcome';
+import type { Stage } from '../replay/stage';
+import { NAME_MAX, printOf, type Result, sealed } from './result';
+import { momentOf, type Run } from './run';
+
+/** An attempt at a lab, which need not be the open one. */
+interface Work {
+  readonly world: World;
+  /** The same world with its terminals closed. */
+  readonly closed: World;
+  readonly run: Run | null;
+  readonly mode: LabMode;
+}
+
+export type Author = Pick<Result, 'name' | 'sender'>;
+
+export const cleanName = (name: string): string => name.trim().normalize('NFC').slice(0, NAME_MAX);
+
+/** Work that began before an update changed its lab was done for two revisions, so it has a result for each. */
+export async function resultsOf({ world, closed, run, mode }: Work, stage: Stage, { name, sender }: Author) {
+  const current = await stage.lab(world);
+  if (!current) throw new Error('no lab is open');
+  const currentFiles = (await stage.labs.files?.(current.id)) ?? {};
+  const revisions = [{ lab: current, files: currentFiles }];
+  const original = run && (await originalLabFiles(momentOf(run)));
+  if (original && labRevision(original) !== labRevision(currentFiles))
+    revisions.push({ lab: (await stageWithLab(stage, current.id, original)).onlyLab, files: original });
+  const results = [];
+  for (const { lab, files } of revisions) {
+    const verdicts = await lab.grade(world);
+    const result = sealed({
+      quorate: 'result',
+      format: runFormatOf(run?.start ?? {}),
+      release: RELEASE,
+      name: cleanName(name),
+      date: new Date().toISOString(),
+      lab: labIdOf(lab.id),
+      labPrint: labPrint(files),
+      revision: labRevision(files),
+      locked: world.lab?.locked,
+      mode: current.display?.(world).hasChallenge ? mode : undefined,
+      sender,
+      ...recordOutcome(verdicts),
+      worldPrint: printOf(closed),
+      run,
+    });
+    results.push({ result, files, lab, verdicts });
+  }
+  return results;
+}

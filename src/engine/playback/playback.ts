@@ -1,0 +1,20 @@
+import type { Fault } from '../../faults/fault';
+import type { World } from '../../world/world';
+import type { PlaybackView, Speed } from '../views/view';
+
+export type Moments = readonly [World, ...World[]];
+
+export type PlaybackName = Pick<PlaybackView, 'trial' | 'title'>;
+
+/** A world that the stage shows in place of the user's own, which keeps running. */
+export interface Playback {
+  readonly world: World;
+  readonly view: PlaybackView;
+  /** The worlds before `shown`, newest first. */
+  leadingTo(shown: World): Iterable<World>;
+  /** If it has a clock, the page's time controls act on that. */
+  readonly clock?: { readonly speed: Speed; setSpeed(speed: Speed): void; step(): void | Promise<void> };
+  /** Only in a copy that runs. Answers as the request `fault` does. */
+  inject?(fault: Fault): Promise<string | null>;
+  close?(): void;
+}

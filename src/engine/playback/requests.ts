@@ -1,0 +1,74 @@
+import { observe } from '../../analysis/judge/observe';
+import { isContentRedefined } from '../../analysis/judge/redefinition';
+import type { Engine } from '../engine';
+import { hasNotableEvent } from '../timeline/notable';
+import { authorTrial } from './author-trials';
+import { DebugCopy } from './debug-copy';
+import { type Downtime, downtimeOf } from './downtime';
+import type { Moments } from './playback';
+import { RecordingPlayer } from './player';
+import { Recording } from './recording';
+
+/** As the stage's client counts it. */
+function downtimeIn([first, ...later]: Moments): Downtime | null {
+  const { services, world } = later.reduce((before, each) => observe(each, before, isContentRedefined), observe(first));
+  return downtimeOf(
+    services.map((state) => ({ ...state, isDisabled: state.service.isDisabled })),
+    first.now,
+    world.now,
+  );
+}
+
+function answersOf(engine: Engine) {
+  const { labSession } = engine;
+  const { playback } = labSession;
+  const player = playback instanceof RecordingPlayer ? playback : undefined;
+  const copy = playback instanceof DebugCopy ? playback : undefined;
+  /** The latest exam's trials in which there is something to see. */
+  const watchable = () =>
+    labSession.attempts.filter(
+      ({ result, moments }) => result.verdict === 'failed' || hasNotableEvent(moments[0], moments.at(-1) ?? moments[0]),
+    );
+  return {
+    /** Plays the latest exam up to its first failure. Answers whether there is anything to play. */
+    async finale() {
+      const attempts = watchable();
+      const failure = attempts.findIndex(({ result }) => result.verdict === 'failed');
+      const shown = failure < 0 ? attempts : attempts.slice(0, failure + 1);
+      if (shown.length === 0) return false;
+      engine.show(null);
+      const recordings = shown.map(({ result, moments }) => new Recording({ trial: result.id }, moments));
+      labSession.show(new RecordingPlayer(recordings, engine.options.wallClock, true));
+      return true;
+    },
+    skip: async () => player?.skipToEnd(),
+    seek: async (position: number) => player?.seek(position),
+    downtimes: async () =>
+      watchable().flatMap(({ result: { id, title }, moments }) => {
+        const downtime = downtimeIn(moments);
+        return downtime ? { id, title, downtime } : [];
+      }),
+    async authorDowntime(trial: string) {
+      const moments = await authorTrial(engine, trial);
+      return moments && downtimeIn(moments);
+    },
+    async debug() {
+      if (player) labSession.show(new DebugCopy(engine, player.recording));
+    },
+    open: async (terminal: number, machine: string, columns: number, rows: number) =>
+      copy?.act(() => copy.openTerminal(terminal, machine, columns, rows)),
+    input: async (terminal: number, data: string) => copy?.act(() => copy.terminals.input(terminal, data)),
+    resize: async (terminal: number, columns: number, rows: number) =>
+      copy?.act(() => copy.terminals.resize(terminal, columns, rows)),
+    ack: async (terminal: number, characters: number) => copy?.act(() => copy.terminals.ack(terminal, characters)),
+    close: async (terminal: number) => copy?.act(() => copy.terminals.close(terminal)),
+  };
+}
+
+/** The requests behind the protocol's single `playback` request. This module is loaded on demand. */
+export type PlaybackRequests = ReturnType<typeof answersOf>;
+
+export function answerPlayback(engine: Engine, [name, ...params]: readonly unknown[]): Promise<unknown> {
+  const answer = answersOf(engine)[name as keyof PlaybackRequests] as (...params: unknown[]) => Promise<unknown>;
+  return answer(...params).finally(() => engine.wake());
+}

@@ -1,0 +1,76 @@
+import { LabError } from '../../lab/format/problem';
+import { runOf } from '../class/run';
+import type { Author } from '../class/work-results';
+import { seedOf } from '../labs/lab-switching';
+import { withBackup } from '../persistence/backup';
+import type { ImportedLabs } from '../persistence/imported-labs';
+import { slotOf } from '../persistence/lab-progress';
+import { serializeWorld, WorldTooLargeError } from '../persistence/world-size';
+import type { KeptResult } from '../persistence/world-store';
+import type { SimulationFactory } from '../ports';
+import { stageOf } from '../replay/stage';
+import { packPortfolio } from './file';
+import { hasWork, stateOf } from './lab-work';
+import { bestOf, gradeAttempts, keepResults, signed } from './results';
+
+/** A lab of which the file has less than the learner would expect. */
+export interface Omission {
+  readonly lab: string;
+  readonly why: 'other-learner' | 'no-result' | 'too-large' | 'unreadable';
+}
+
+/**
+ * Packs a learner's work in every lab. It opens none of them, so the learner can work on meanwhile. Unless it `isGraded`, the
+ * file has only the results that were kept earlier.
+ */
+export async function collectWork(
+  labs: ImportedLabs,
+  factory: SimulationFactory,
+  author: Author,
+  page: unknown,
+  isGraded = true,
+) {
+  const { engine, store } = labs;
+  const { progress } = engine.persistence;
+  const stage = stageOf(engine, factory);
+  const own = seedOf(author.name);
+  const isOwn = ({ learner = own }: { learner?: number }) => own === undefined || learner === own;
+  const marks = new Map(Object.entries(progress.marks));
+  const backups: { lab: string; text: string }[] = [];
+  const graded: KeptResult[] = [];
+  const omitted: Omission[] = [];
+  for (const { id: lab } of stage.labs.labs) {
+    const present = await stateOf(engine, lab);
+    if (!present) continue;
+    // On a shared computer, the learner's own work may have been put aside for someone else's.
+    const state = own === undefined || isOwn(present) ? present : await progress.find(slotOf(lab, own));
+    if (state !== present) marks.delete(lab);
+    if (!state) {
+      if (hasWork(present)) omitted.push({ lab, why: 'other-learner' });
+      continue;
+    }
+    try {
+      if (isGraded) graded.push(...(await gradeAttempts(engine, stage, lab, state, author)));
+      if (!hasWork(state)) continue;
+      const run = state.moment ? runOf(state.moment) : null;
+      const backup = { run, attempt: marks.get(lab)?.attempt, learner: state.learner };
+      backups.push({ lab, text: serializeWorld(withBackup(await labs.embedLab(state.world), backup)) });
+    } catch (error) {
+      if (!(error instanceof WorldTooLargeError || error instanceof LabError)) throw error;
+      omitted.push({ lab, why: error instanceof LabError ? 'unreadable' : 'too-large' });
+    }
+  }
+  const kept = (await keepResults(store, graded)).filter(isOwn);
+  const results = bestOf(kept, ({ lab }) => lab).map((result) => signed(result, author));
+  for (const { lab } of backups)
+    if (!results.some((result) => result.lab === lab)) omitted.push({ lab, why: 'no-result' });
+  const bytes = packPortfolio({
+    ...author,
+    open: engine.lab,
+    marks: Object.fromEntries(marks),
+    page,
+    backups,
+    results,
+  });
+  return { bytes, results: results.length, omitted };
+}

@@ -1,0 +1,40 @@
+import { canonical } from '../../lab/format/revision';
+import { entriesOf, type Run } from '../class/run';
+import type { Engine } from '../engine';
+import type { LabState } from '../persistence/world-store';
+import { type InputAction, isUntouched } from '../replay/input-log';
+import type { Checkpoint } from '../timeline/checkpoints';
+
+/** A lab's state, whether or not it is open. */
+export async function stateOf(engine: Engine, lab: string): Promise<LabState | null> {
+  const { persistence } = engine;
+  const { closedWorld: world, moment } = await persistence.snapshot();
+  if (world.lab?.id !== lab) return persistence.progress.find(lab);
+  return { world, moment, undo: persistence.checkpoints.all, exam: persistence.exam, learner: persistence.learner };
+}
+
+export const hasWork = ({ moment }: Pick<LabState, 'moment'>): boolean =>
+  !moment || !isUntouched(moment.branch, moment.entries);
+
+/** The labels of undo steps that replaced a whole attempt. */
+const REPLACEMENTS = ['reset', 'import', 'backup', 'other tab', 'shared run'];
+
+/** The ends of the attempts before the present one, as far as undo reaches. */
+export const earlierAttempts = ({ undo }: LabState): Checkpoint[] =>
+  undo.filter((step) => REPLACEMENTS.includes(step.label) && hasWork(step));
+
+const WORK: readonly InputAction['kind'][] = ['fault', 'answer', 'upload', 'visit', 'finish'];
+
+/** Merely opening a lab adds to its log, but not to this. */
+const stepsOf = ({ legs }: Run): string[] =>
+  legs
+    .flatMap(entriesOf)
+    .filter(({ deed }) => (deed.kind === 'keys' ? /[\r\n]/.test(deed.data) : WORK.includes(deed.kind)))
+    .map(({ time, deed }) => canonical([time, deed]));
+
+/** Whether `later` has all the work of `earlier`. */
+export function continues(later: Run | null, earlier: Run | null): boolean {
+  if (!later || later.start.seed !== earlier?.start.seed) return false;
+  const steps = stepsOf(later);
+  return stepsOf(earlier).every((step, at) => step === steps[at]);
+}

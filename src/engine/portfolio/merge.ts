@@ -1,0 +1,91 @@
+import { entryOf } from '../../kernel/records';
+import { runOf } from '../class/run';
+import { seedOf, switchLab } from '../labs/lab-switching';
+import { changeLearner } from '../labs/learners';
+import { type Backup, readBackup } from '../persistence/backup';
+import { importWorld } from '../persistence/import-world';
+import type { ImportedLabs } from '../persistence/imported-labs';
+import type { LabState } from '../persistence/world-store';
+import type { SimulationFactory } from '../ports';
+import type { PracticeReason } from '../protocol';
+import type { Portfolio } from './file';
+import { continues, earlierAttempts, hasWork, stateOf } from './lab-work';
+import { keepResults } from './results';
+
+export interface MergedLab {
+  readonly lab: string;
+  /** `known`: this browser had all of it. `conflict`: each has work that the other lacks, and this browser's stays. */
+  readonly outcome: 'restored' | 'known' | 'conflict' | 'damaged';
+  readonly practice?: PracticeReason | null;
+  readonly endedChallenge?: boolean;
+}
+
+/** Adds a file's work to this browser's. A lab's world is replaced only by a later state of the same attempt. */
+export async function mergeWork(labs: ImportedLabs, factory: SimulationFactory, file: Portfolio): Promise<MergedLab[]> {
+  const { engine, store } = labs;
+  const { persistence } = engine;
+  const wasOpen = engine.lab;
+  const wasInUse = hasWork(await persistence.snapshot());
+  const merged: MergedLab[] = [];
+  for (const { lab, text } of file.backups) {
+    const backup = backupIn(text);
+    if (backup) await claimLab(labs, lab, backup, file.name);
+    const outcome = backup ? compare(await stateOf(engine, lab), backup) : 'damaged';
+    merged.push(outcome === 'newer' ? await restoreLab(labs, factory, { lab, text }) : { lab, outcome });
+  }
+  const resumed = merged.find(({ lab, outcome }) => lab === file.open && outcome === 'restored');
+  await switchLab(engine, resumed && !wasInUse ? resumed.lab : wasOpen);
+  await engine.settle();
+  for (const [lab, mark] of Object.entries(file.marks)) {
+    const isRestored = merged.some((each) => each.lab === lab && each.outcome === 'restored');
+    // The count of goals describes the world that the lab has now.
+    const { met, of } = isRestored ? mark : (entryOf(persistence.progress.marks, lab) ?? mark);
+    persistence.progress.mark(lab, { ...mark, met, of });
+  }
+  await keepResults(store, file.results);
+  await engine.save();
+  return merged;
+}
+
+/** Opens one lab's work by the rules of a backup. What it replaces becomes an undo step. */
+export async function restoreLab(
+  labs: ImportedLabs,
+  factory: SimulationFactory,
+  { lab, text }: Portfolio['backups'][number],
+): Promise<MergedLab> {
+  const answer = await importWorld(new TextEncoder().encode(text), factory, labs);
+  if (answer.error !== null) return { lab, outcome: 'damaged' };
+  await labs.engine.settle();
+  return {
+    lab,
+    outcome: 'restored',
+    practice: answer.restored?.practice,
+    endedChallenge: answer.restored?.endedChallenge,
+  };
+}
+
+function backupIn(text: string): Backup | null {
+  try {
+    const backup = text.startsWith('{') ? readBackup(text) : 'edited';
+    return typeof backup === 'string' ? null : backup;
+  } catch (error) {
+    if (!(error instanceof SyntaxError)) throw error;
+    return null;
+  }
+}
+
+/** On a shared computer, puts another learner's work aside, as a link with the file's name would. */
+async function claimLab({ engine }: ImportedLabs, lab: string, { learner }: Backup, name: string): Promise<void> {
+  const owner = (await stateOf(engine, lab))?.learner;
+  const isListed = engine.labSession.catalogue.labs.some(({ id }) => id === lab);
+  if (!isListed || owner === undefined || owner === learner || learner !== seedOf(name)) return;
+  await engine.openLab(lab);
+  await changeLearner(engine, name);
+}
+
+function compare(here: LabState | null, { run }: Backup): 'known' | 'newer' | 'conflict' {
+  if (!here) return 'newer';
+  const runs = [here, ...earlierAttempts(here)].map(({ moment }) => (moment ? runOf(moment) : null));
+  if (runs.some((own) => continues(own, run))) return 'known';
+  return !hasWork(here) || continues(run, runs[0] ?? null) ? 'newer' : 'conflict';
+}

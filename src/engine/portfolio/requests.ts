@@ -1,0 +1,44 @@
+import type { Author } from '../class/work-results';
+import type { ImportedLabs } from '../persistence/imported-labs';
+import type { SimulationFactory } from '../ports';
+import { collectWork } from './collect';
+import { type Portfolio, readPortfolio } from './file';
+import { mergeWork, restoreLab } from './merge';
+
+/** For a file that `inspect` has accepted. */
+function accepted(bytes: Uint8Array): Portfolio {
+  const file = readPortfolio(bytes);
+  if (typeof file === 'string') throw new Error(`the work file can't be read: ${file}`);
+  return file;
+}
+
+const answersOf = (labs: ImportedLabs, factory: SimulationFactory) => ({
+  collect: (author: Author, page: unknown, isGraded: boolean) => collectWork(labs, factory, author, page, isGraded),
+  /** Checks a file and changes nothing. */
+  async inspect(bytes: Uint8Array) {
+    const file = readPortfolio(bytes);
+    return typeof file === 'string' ? file : { name: file.name, sender: file.sender, page: file.page };
+  },
+  merge: (bytes: Uint8Array) => mergeWork(labs, factory, accepted(bytes)),
+  /** Settles a conflict in favour of the file. */
+  async take(bytes: Uint8Array, lab: string) {
+    const text = accepted(bytes).backups.find((backup) => backup.lab === lab)?.text ?? '';
+    const merged = await restoreLab(labs, factory, { lab, text });
+    await labs.engine.save();
+    return merged;
+  },
+});
+
+/** The requests behind the protocol's single `portfolio` request. This module is loaded on demand. */
+export type PortfolioRequests = ReturnType<typeof answersOf>;
+
+export async function answerPortfolio(
+  labs: ImportedLabs,
+  factory: SimulationFactory,
+  [name, ...params]: readonly unknown[],
+): Promise<unknown> {
+  await labs.restore();
+  await labs.engine.persistence.restore(labs.engine.lab);
+  const answer = answersOf(labs, factory)[name as keyof PortfolioRequests];
+  return (answer as (...params: unknown[]) => Promise<unknown>)(...params);
+}

@@ -1,0 +1,20 @@
+import type { World } from '../../world/world';
+import type { MechanismView } from './mechanism-view';
+import { ringsOf } from './rings';
+import { shotsOf } from './shots';
+import { stepsOf } from './steps';
+import type { MachineView } from './view';
+import { waitsOf } from './waits';
+
+/** Reads the cluster's moving parts from the daemons' state and the event queue. */
+export function mechanismOf(world: World, machines: Readonly<Record<string, MachineView>>): MechanismView {
+  const { shots, waits } = shotsOf(world, machines);
+  return {
+    rings: ringsOf(world, machines),
+    waits: [...waits, ...waitsOf(world)],
+    shots,
+    steps: Object.values(world.machines).flatMap(({ pacemaker }) =>
+      pacemaker?.controller.transition ? stepsOf(world, pacemaker.controller.transition) : [],
+    ),
+  };
+}

@@ -1,0 +1,124 @@
+/** What the logs say beyond the events: other signs of trouble, and the important lines that were not understood. */
+
+import { groupBy } from '../../kernel/group';
+import { placeKey } from '../evidence/sightings';
+import { between, byTime } from '../evidence/source';
+import type { Fact, LogFacts } from '../logs/facts';
+import type { LogLine } from '../logs/parse';
+import { ofKind, type StoryEvent } from '../story/events';
+import { asSentence, storyMessages } from '../story/messages';
+import { type Statement, statement, type Words } from './statement';
+import { symptomMessages } from './symptom-messages';
+
+/** Makes a program's words fit to be shown. */
+type Quote = (text: string) => string;
+
+const SHOWN_MAX = 5;
+const KINDS_MAX = 100;
+const QUOTE_LENGTH_MAX = 240;
+/** A token that stays away changes the membership within this time. */
+const CONSENSUS_MS = 90_000;
+/** Warnings that come with every start of a cluster or election. */
+const ROUTINE =
+  /Blind faith|Input I_\w+ (?:received|from)|has no active links|^No quorum|stderr: \[\s*\]|Could not verify cluster configuration|Please use '-h'|^\[WD +\]|RLIMIT_MEMLOCK|^Either configure some|^NOTE: Clusters with shared|Primary configuration corrupt|Continuing with an empty/;
+/** Warnings that only repeat a loss or a fencing. */
+const REPEATS_LOSS = /is unclean|was not expected|is unrunnable|No reason to expect node|No match for shutdown action/;
+
+const withoutNumbers = (text: string) => text.replace(/\d+/g, '');
+const shortened = (text: string) => (text.length > QUOTE_LENGTH_MAX ? `${text.slice(0, QUOTE_LENGTH_MAX)}…` : text);
+
+function counted(lines: readonly LogLine[], say: (words: Words) => string): Statement & { time: number } {
+  const told = statement(
+    (words) => (lines.length > 1 ? `${say(words)} ${words.t.times(lines.length)}` : say(words)),
+    lines,
+  );
+  return { ...told, time: lines[0]?.time ?? 0 };
+}
+
+/** One statement for all facts with the same key. */
+function alike<Each extends Fact>(
+  facts: readonly Each[],
+  keyOf: (fact: Each) => string,
+  say: (fact: Each, words: Words) => string,
+) {
+  return [...groupBy(facts, keyOf).values()].slice(0, KINDS_MAX).map((same) =>
+    counted(
+      same.map(({ source }) => source),
+      (words) => say(same[0] as Each, words),
+    ),
+  );
+}
+
+/** They are not offered as causes, since nothing but their time links them to an event. */
+export function otherSigns(facts: LogFacts, events: readonly StoryEvent[], quote: Quote): Statement[] {
+  const failures = ofKind(events, 'failure');
+  const failed = new Set(failures.map((each) => `${placeKey(each)} ${each.operation}`));
+  const fenced = new Set(ofKind(events, 'fencing').map(({ node }) => node));
+  const kinds = new Set(events.map(({ kind }) => kind));
+  const cited = new Set(events.flatMap(({ sources }) => sources));
+  const reasons = new Set(failures.map(({ reason }) => reason));
+  const isTold = ({ symptom, time, names: [name = ''] }: Fact<'symptom'>) =>
+    (symptom === 'noFenceDevice' && (facts.of('device').at(-1)?.time ?? 0) > time) ||
+    (symptom === 'toBeFenced' && fenced.has(name)) ||
+    (symptom === 'noQuorum' && (kinds.has('quorum') || facts.of('start').length > 0)) ||
+    (symptom === 'corosyncLost' && kinds.has('daemon'));
+  const isFollowed = ({ time, source }: Fact) =>
+    cited.has(source) || between(facts.of('ring'), time, time + CONSENSUS_MS).length > 0;
+  return [
+    ...alike(
+      facts.of('symptom').filter((fact) => !isTold(fact)),
+      ({ symptom, witness, names }) => `${symptom} ${witness} ${names}`,
+      ({ symptom, witness, names: [first = '', second = ''] }, { language, nodes }) =>
+        symptomMessages[language][symptom](nodes([witness]), first, second),
+    ),
+    ...alike(
+      facts.of('recorded-failure').filter((fact) => !failed.has(`${placeKey(fact)} ${fact.task}`)),
+      (fact) => `${placeKey(fact)} ${fact.task}`,
+      (fact, { t, language, nodes }) => {
+        const failure = {
+          ...fact,
+          operation: fact.task,
+          reason: quote(fact.reason),
+          timedOut: false,
+          timeoutMs: null,
+          expected: null,
+        };
+        return t.earlierFailure(
+          asSentence[language](storyMessages[language].failure(failure, nodes([fact.node]))),
+          fact.date,
+        );
+      },
+    ),
+    ...alike(
+      facts.of('agent-output').filter(({ source, text }) => !cited.has(source) && !reasons.has(text)),
+      ({ resource, witness, text }) => `${resource} ${witness} ${withoutNumbers(text)}`,
+      ({ resource, witness, text }, { t, nodes }) => t.agentSaid(resource, nodes([witness]), shortened(quote(text))),
+    ),
+    ...alike(
+      kinds.has('fencing') ? [] : facts.of('agent-error').filter(({ text }) => !ROUTINE.test(text)),
+      ({ witness, text }) => `${witness} ${withoutNumbers(text)}`,
+      ({ witness, text }, { t, nodes }) => t.fenceAgentSaid(nodes([witness]), shortened(quote(text))),
+    ),
+    ...alike(
+      facts.of('token').filter((fact) => !isFollowed(fact)),
+      ({ witness, isLost }) => `${witness} ${isLost}`,
+      ({ witness, isLost }, { t, nodes }) => t.token(nodes([witness]), isLost),
+    ),
+  ].sort(byTime);
+}
+
+/** Their number, and one of each kind, errors first. Without `quote` they are only counted. */
+export function unrecognisedLines(facts: LogFacts, events: readonly StoryEvent[], quote: Quote | null): Statement[] {
+  const hasLoss = events.some(
+    (event) => event.kind === 'fencing' || (event.kind === 'node' && event.change === 'lost'),
+  );
+  const lines = facts.unrecognised.filter(({ text }) => !ROUTINE.test(text) && !(hasLoss && REPEATS_LOSS.test(text)));
+  if (lines.length === 0) return [];
+  const total = statement(({ t }) => t.unrecognised(lines.length), lines);
+  if (!quote) return [total];
+  const examples = [...groupBy(lines, ({ text }) => withoutNumbers(text).slice(0, 60)).values()]
+    .sort(([a], [b]) => Number(b?.level === 'error') - Number(a?.level === 'error'))
+    .slice(0, SHOWN_MAX)
+    .map((same) => counted(same, () => shortened(quote(`${same[0]?.daemon}: ${same[0]?.text}`))));
+  return [total, ...examples.sort(byTime)];
+}

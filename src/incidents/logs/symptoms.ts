@@ -1,0 +1,43 @@
+/** Lines that tell of a trouble in or around the cluster, but of no event whose effects an account could follow. */
+
+const SCHEDULER = 'pacemaker-schedulerd pengine';
+const CONTROLLER = 'pacemaker-controld crmd';
+const FENCER = 'pacemaker-fenced stonith-ng stonithd';
+
+/** The daemons that say it, and its wording. The groups are the names that it is about. */
+export const SYMPTOMS = [
+  ['noFenceDevice', SCHEDULER, /^Resource start-up disabled since no STONITH/],
+  ['noQuorum', SCHEDULER, /^(?:Fencing and resource management disabled due to lack of quorum|We do not have quorum)/],
+  ['fatalFailure', SCHEDULER, /^Preventing (\S+) from re-?starting anywhere/],
+  ['hardFailure', SCHEDULER, /^Preventing (\S+) from re-?starting on ([^\s:]+)[ :]/],
+  ['toBeFenced', SCHEDULER, /^Scheduling [Nn]ode (\S+) for (?:STONITH|fencing)/],
+  ['gaveUp', CONTROLLER, /^Too many failures (?:\(\d+\) )?to fence ([^\s,]+)[ ,]/],
+  ['survivedFencing', CONTROLLER, /^We were alleg\w+ just fenced by (\S+) /],
+  ['unfencingFailed', CONTROLLER, /^Unfencing of (\S+) (?:by \S+ )?failed/],
+  [
+    'remoteLost',
+    CONTROLLER,
+    /^(?:Lost connection to Pacemaker Remote node|Unexpected disconnect on remote-node) (\S+)/,
+  ],
+  ['highLoad', CONTROLLER, /^High CPU load detected/],
+  ['noDeviceFor', FENCER, /^Couldn't find anyone to fence (?:\((?!on\))\w+\) )?([\w.-]+) /],
+  [
+    'corosyncLost',
+    `${CONTROLLER} ${FENCER} pacemakerd pacemaker-attrd attrd pacemaker-based cib`,
+    /^Connection to the CPG API failed/,
+  ],
+  ['retransmits', 'corosync', /Retransmit List/],
+  ['noMembership', 'corosync', /Totem is unable to form a cluster/],
+  ['badPackets', 'corosync', /Digest does not match|invalid digest|Invalid packet data|Unable to decrypt/],
+  ['noQuorum', 'corosync', /This node is within the non-primary component/],
+  ['slowSbd', 'sbd', /Latency: /],
+  ['sbdReset', 'sbd', /Rebooting system|Received command (?:reset|off) from/],
+  ['outOfMemory', 'kernel', /[Oo]ut of memory: Kill(?:ed)? process \d+ \(([\w.-]+)\)/],
+  ['hungTask', 'kernel', /task ([\w./-]+):\d+ blocked for more than/],
+  ['lockup', 'kernel', /soft lockup - CPU/],
+  ['ioError', 'kernel', /I\/O error,? (?:on )?dev(?:ice)? ([\w-]+)/],
+  ['interfaceDown', 'kernel', /\b([\w.-]{1,15}):? (?:NIC )?Link is Down/],
+  ['splitBrain', 'kernel', /Split-Brain detected but unresolved/],
+] as const;
+
+export type Symptom = (typeof SYMPTOMS)[number][0];

@@ -1,0 +1,93 @@
+/** What people paste: the text of status and configuration commands, in any number and order. */
+
+import type { Translated } from '../../text/translated';
+import { formatXml } from '../../xml/format';
+import type { Notice } from '../problems';
+import { type PastedConfiguration, readConfiguration } from './configuration';
+import { type Line, placesOf } from './lines';
+import { say } from './messages';
+import type { Output } from './split';
+import { readStatusText, type StatusText } from './status';
+import { listsAllResources, newestStatus, timeOfStatus } from './status/account';
+
+export interface Pasted {
+  readonly statuses: readonly StatusText[];
+  /** The configuration, as the file of a CIB without a status. */
+  readonly cib: { readonly path: string; readonly text: string; readonly time: number } | null;
+  /** What that CIB is known to lack. */
+  readonly gaps: readonly Translated[];
+  /** What it may lack. */
+  readonly caveats: readonly Translated[];
+  readonly unread: readonly Line[];
+}
+
+const isEmpty = ({ dc, nodes, instances, failures, fencing }: StatusText) =>
+  dc === undefined && nodes.length + instances.length + failures.length + fencing.length === 0;
+
+/** A real CIB says more than any text of it, which is then left unread. */
+export function readPasted(outputs: readonly Output[], others: readonly Line[], hasCib: boolean): Pasted {
+  const read = outputs
+    .filter(({ kind }) => kind === 'status')
+    .map(({ lines }) => ({ lines, status: readStatusText(lines) }));
+  const statuses = read.map(({ status }) => status).filter((status) => !isEmpty(status));
+  const newest = newestStatus(statuses);
+  const texts = outputs.filter(({ kind }) => kind === 'pcs' || kind === 'crmsh');
+  const configuration = readConfiguration(hasCib ? [] : texts, newest);
+  const source = texts.at(-1);
+  const cib =
+    configuration.cib && source
+      ? {
+          path: source.lines[0]?.file ?? '',
+          text: formatXml(configuration.cib),
+          time: (newest && timeOfStatus(newest, 0)) ?? source.time,
+        }
+      : null;
+  const unread = [
+    ...others,
+    ...read.flatMap(({ lines, status }) => (isEmpty(status) ? lines : status.unread)),
+    ...(hasCib ? texts.flatMap(({ lines }) => lines) : configuration.stray),
+  ];
+  const caveats = [
+    say((t) => t.configuration),
+    ...(configuration.lacksNodeAttributes ? [say((t) => t.nodeAttributes)] : []),
+  ];
+  return {
+    statuses,
+    cib,
+    caveats: cib ? caveats : [],
+    gaps: cib ? gapsOf(configuration) : [],
+    unread: unread.filter(({ text }) => /[^=-]/.test(text)),
+  };
+}
+
+function gapsOf({ lacking, lost }: PastedConfiguration): Translated[] {
+  return [
+    ...(lacking.length > 0 ? [say((t) => t.lacking(lacking.map((part) => t.part[part]).join(', ')))] : []),
+    ...(lost.length > 0 ? [say((t) => t.lost(placesOf(lost)))] : []),
+  ];
+}
+
+export const unreadNotes = ({ unread }: Pasted): Translated[] =>
+  unread.length > 0 ? [say((t) => t.unread(placesOf(unread)))] : [];
+
+export function pastedNotices(pasted: Pasted): Notice[] {
+  const { statuses, caveats, gaps } = pasted;
+  const newest = newestStatus(statuses);
+  const undated = [
+    ...(newest && !newest.updated ? [newest.first] : []),
+    ...statuses
+      .flatMap(({ failures, fencing }) => [...failures, ...fencing])
+      .flatMap(({ fields, line }) => ((fields['last-rc-change'] ?? fields.completed) ? [] : line)),
+  ];
+  const texts = [
+    newest && say((t) => t.status),
+    newest && !listsAllResources(newest) && say((t) => t.noResources),
+    newest && statuses.length > 1 && say((t) => t.several(statuses.length, placesOf([newest.first]))),
+    undated.length > 0 && say((t) => t.undated(placesOf(undated))),
+    ...caveats,
+    ...gaps,
+    gaps.length > 0 && say((t) => t.notReviewed),
+    ...unreadNotes(pasted),
+  ];
+  return texts.flatMap((text) => (text ? { kind: 'pasted', text } : []));
+}

@@ -1,0 +1,77 @@
+import { type Catalog, inBoth, type Translated } from '../../text/translated';
+import { printable } from '../problems';
+
+const en = {
+  status:
+    'A status shows one moment, and the failures that have not been cleaned up. It does not show how long anything was down. "pcs cluster report" collects the logs, which do.',
+  noResources: 'Resources may be missing from this status. "crm_mon -1rf" lists all.',
+  undated: (places: string) =>
+    `These lines have no date, so the time shown for them is not when it happened: ${places}.`,
+  several: (count: number, place: string) => `There are ${count} statuses. The state at the end is that of ${place}.`,
+  unread: (places: string) => `These lines were not used: ${places}.`,
+  configuration:
+    'The configuration was read from text, which lacks the operation history and the order of the resources. Where nodes tie, the placement may differ. "pcs cluster cib" or "cibadmin --query" prints all of it.',
+  lost: (places: string) =>
+    `These lines of the configuration could not be read, or name something that the text lacks, and are left out: ${places}.`,
+  lacking: (parts: string) => `The text does not show these parts of the configuration: ${parts}.`,
+  nodeAttributes:
+    'The text of pcs lacks the attributes of the nodes, such as standby. Add the output of "pcs node attribute".',
+  notReviewed: 'An incomplete configuration is not reviewed.',
+  part: {
+    nodes: 'nodes',
+    resources: 'resources',
+    fencing: 'fence devices',
+    constraints: 'constraints',
+    properties: 'cluster properties',
+    utilization: 'node capacities ("pcs node utilization")',
+  },
+  disabled: (names: string) => `Disabled in the configuration: ${names}.`,
+  unclean: (names: string, nodes: string) => `The state of ${names} on ${nodes} is unknown until fencing succeeds.`,
+  pending: (names: string, nodes: string, state: string) => `The status shows ${names} as "${state}" on ${nodes}.`,
+  doubled: (names: string, nodes: string) => `Active on several nodes at once (${nodes}): ${names}.`,
+  absent: (names: string, nodes: string) => `No instance of ${names} is running on ${nodes}.`,
+  noDc: 'No DC has been elected, so the states of the nodes and resources are not known yet.',
+  warning: (text: string) => `The status reports: "${text}"`,
+  down: (names: string) => `The status shows ${names} as stopped or failed. It does not show since when.`,
+  unpromoted: (names: string) => `The status shows no promoted instance of ${names}. It does not show since when.`,
+  nothingDown: 'No enabled resource that the status lists is down. An earlier outage would not show in it.',
+};
+
+const ko: typeof en = {
+  status:
+    '상태 출력에는 한 시점의 상태와 아직 정리하지 않은 실패만 나오며, 중단된 기간은 나오지 않습니다. 기간을 알려면 "pcs cluster report"로 로그를 수집하십시오.',
+  noResources: '이 상태 출력에는 빠진 리소스가 있을 수 있습니다. "crm_mon -1rf"는 모든 리소스를 보여 줍니다.',
+  undated: (places) => `다음 줄에는 날짜가 없으므로 표시된 시각은 실제 발생 시각이 아닙니다: ${places}.`,
+  several: (count, place) => `상태 출력이 ${count}개 있습니다. 마지막 상태는 ${place}의 출력을 따릅니다.`,
+  unread: (places) => `사용하지 않은 줄: ${places}.`,
+  configuration:
+    '구성을 텍스트에서 읽었습니다. 텍스트에는 작업 이력과 리소스 순서가 없어, 노드의 점수가 같으면 배치가 다를 수 있습니다. 전체 구성은 "pcs cluster cib"나 "cibadmin --query"로 얻을 수 있습니다.',
+  lost: (places) => `읽을 수 없거나 텍스트에 없는 대상을 가리켜서 구성에서 제외한 줄: ${places}.`,
+  lacking: (parts) => `텍스트에 나오지 않는 구성: ${parts}.`,
+  nodeAttributes: 'pcs의 출력에는 standby 같은 노드 속성이 없습니다. "pcs node attribute"의 출력을 추가하십시오.',
+  notReviewed: '불완전한 구성은 검토하지 않습니다.',
+  part: {
+    nodes: '노드',
+    resources: '리소스',
+    fencing: '펜스 장치',
+    constraints: '제약 조건',
+    properties: '클러스터 속성',
+    utilization: '노드 용량("pcs node utilization")',
+  },
+  disabled: (names) => `구성에서 비활성화한 리소스: ${names}.`,
+  unclean: (names, nodes) => `${nodes}에 있던 ${names}의 상태는 펜싱이 성공할 때까지 알 수 없습니다.`,
+  pending: (names, nodes, state) => `${nodes}에서 ${names}의 상태는 "${state}"입니다.`,
+  doubled: (names, nodes) => `여러 노드(${nodes})에서 동시에 활성화된 리소스: ${names}.`,
+  absent: (names, nodes) => `${nodes}에는 실행 중인 ${names} 인스턴스가 없습니다.`,
+  noDc: 'DC가 선출되지 않아 노드와 리소스의 상태를 아직 알 수 없습니다.',
+  warning: (text) => `상태 출력의 경고: "${text}"`,
+  down: (names) => `상태 출력에서 ${names} 리소스는 중지 또는 실패 상태입니다. 언제부터인지는 알 수 없습니다.`,
+  unpromoted: (names) => `상태 출력에 ${names}의 승격된 인스턴스가 없습니다. 언제부터인지는 알 수 없습니다.`,
+  nothingDown:
+    '상태 출력에 나온 리소스 중 비활성화한 것 외에는 중단된 것이 없습니다. 이전의 중단은 이 출력으로 알 수 없습니다.',
+};
+
+const pastedMessages: Catalog<typeof en> = { en, ko };
+
+export const say = (words: (t: typeof en) => string): Translated =>
+  inBoth((language) => printable(words(pastedMessages[language])));

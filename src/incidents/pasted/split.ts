@@ -1,0 +1,70 @@
+/** Finds the outputs of cluster tools in a text, among prompts, logs and prose. */
+
+import { readStamp } from '../logs/stamp';
+import { isCrmStatement } from './crmsh';
+import { type Line, linesOf } from './lines';
+import { isPcsHeading } from './pcs';
+import { isStatusHeader, isStatusLine } from './status';
+
+export interface Output {
+  readonly kind: 'status' | 'pcs' | 'crmsh' | 'corosync';
+  readonly lines: Line[];
+  /** When its file was last changed, in Unix ms. */
+  readonly time: number;
+}
+
+const PROMPTS = [
+  /^\[[^\]@]{1,64}@[^\]]{1,200}\] ?[#$]/,
+  /^(?:[\w.-]{1,64}@)?[\w.-]{1,200}(?::[~/]\S{0,200} ?)?[#$](?: |$)/,
+  /^crm\([^)]{1,200}\)\w*#/,
+  /^(?:[#$%] ?)?(?:sudo )?(?:pcs |crm |crm_mon\b)/,
+  /^(?:[#$] (?:sudo |cat |grep |journalctl|systemctl)|[#$]$|```|~~~)/,
+];
+const XML_START = /^<(?:\?xml|cib\b|configuration>|crm_mon\b|pacemaker-result\b)/;
+const COROSYNC_SECTION = /^(?:totem|nodelist|quorum|logging) ?\{/;
+
+function kindOf(text: string, next = ''): Output['kind'] | null {
+  if (isPcsHeading(text)) return 'pcs';
+  // A status has a section with the heading of "pcs node attribute".
+  if (text === 'Node Attributes:' && /^\S+: [^ =]+=/.test(next)) return 'pcs';
+  if (text.startsWith('Meta Attrs: ') && /^\S+ \S+ (?:rsc_|op_|build-resource-)defaults/.test(text)) return 'pcs';
+  if (isCrmStatement(text)) return 'crmsh';
+  if (COROSYNC_SECTION.test(text)) return 'corosync';
+  return isStatusLine(text) ? 'status' : null;
+}
+
+/** A date that was wrapped onto a line of its own is followed by its year, not by a daemon. */
+const isLogLine = (text: string) => /^(?!\d{4}\b).*[:\]] /.test(readStamp(text.slice(0, 300))?.rest ?? '');
+
+/** `others` are the lines that are neither a prompt nor part of an output. */
+export function splitOutputs(file: string, text: string, time: number): { outputs: Output[]; others: Line[] } {
+  const outputs: Output[] = [];
+  const others: Line[] = [];
+  let open = null as Output | null;
+  let [hasBody, isAfterLog, depth] = [false, false, 0];
+  const lines = linesOf(file, text);
+  for (const [at, line] of lines.entries()) {
+    if (PROMPTS.some((prompt) => prompt.test(line.text))) {
+      open = null;
+      isAfterLog = false;
+      continue;
+    }
+    const isLog = isLogLine(line.text);
+    const isHeader = isStatusHeader(line.text);
+    let kind: Output['kind'] | null = isLog ? null : kindOf(line.text, lines[at + 1]?.text);
+    // Older schedulers log the status, so a wrapped log has lines that look like one.
+    if (isAfterLog && kind === 'status' && !isHeader && !line.text.endsWith(':')) kind = null;
+    isAfterLog = isLog || (isAfterLog && kind === null && line.text !== '');
+    const endsConf: boolean = open?.kind === 'corosync' && depth <= 0 && !/^(?:#|$|\w+ ?\{)/.test(line.text);
+    if (isLog || endsConf || XML_START.test(line.text)) open = null;
+    if (kind && (kind !== open?.kind || (isHeader && hasBody) || line.text.startsWith('Cluster Name:'))) {
+      open = { kind, lines: [], time };
+      outputs.push(open);
+      [hasBody, depth] = [false, 0];
+    }
+    hasBody ||= kind !== null && !isHeader;
+    if (!line.text.startsWith('#')) depth += Number(line.text.endsWith('{')) - Number(line.text === '}');
+    (open?.lines ?? others).push(line);
+  }
+  return { outputs, others };
+}

@@ -1,0 +1,104 @@
+/** Pasted statuses as evidence: the state that the newest shows, and the failures and fencing of all. */
+
+import type { Translated } from '../../../text/translated';
+import type { ResourceState } from '../../account/cluster-state';
+import type { MonitorStatus } from '../../files/crm-mon';
+import { failureEvent, fencingEvent, timeIn } from '../../files/status-events';
+import type { LogLine } from '../../logs/parse';
+import type { Secrets } from '../../secrets';
+import type { Line } from '../lines';
+import { say } from '../messages';
+import type { StatusText } from './index';
+import { explanationsOf, resourcesOf } from './state';
+
+/** Its own time, else that of its latest entry. */
+export function timeOfStatus({ updated, failures, fencing }: StatusText, zone: number): number | null {
+  const times = [...failures, ...fencing].flatMap(
+    ({ fields }) => timeIn(fields['last-rc-change'] ?? fields.completed, zone) ?? [],
+  );
+  return timeIn(updated, zone) ?? times.sort((a, b) => b - a)[0] ?? null;
+}
+
+/** By their dates if all have one, else as they were pasted. A whole one outranks a few lines that were quoted from it. */
+export function newestStatus(statuses: readonly StatusText[]): StatusText | undefined {
+  const partsOf = ({ nodes, instances }: StatusText) => Math.sign(nodes.length) + 2 * Math.sign(instances.length);
+  const most = statuses.reduce((parts, each) => Math.max(parts, partsOf(each)), 0);
+  const states = statuses.filter((each) => (each.dc && each.nodes.length > 0) || partsOf(each) === most);
+  if (states.every(({ updated }) => updated))
+    states.sort((a, b) => Number(timeOfStatus(a, 0)) - Number(timeOfStatus(b, 0)));
+  return states.at(-1);
+}
+
+/** `otherwise` is the time to show if no status has any. */
+export function monitorStatusOf(
+  statuses: readonly StatusText[],
+  otherwise: number,
+  zone: number,
+  secrets: Secrets,
+): MonitorStatus | null {
+  const newest = newestStatus(statuses);
+  if (!newest) return null;
+  const [time = otherwise] = statuses.flatMap((each) => timeOfStatus(each, zone) ?? []).sort((a, b) => b - a);
+  const cite = ({ file, number, text }: Line): LogLine[] => [
+    { time, node: '', daemon: 'crm_mon', level: 'notice', text, file, line: number, blur: 999 },
+  ];
+  const contextOf = (status: StatusText) => ({ time: timeIn(status.updated, zone) ?? time, zone, secrets });
+  const entriesOf = (list: 'failures' | 'fencing') => [
+    ...new Map(
+      statuses
+        .toReversed()
+        .flatMap((status) => status[list].map((entry) => [JSON.stringify(entry.fields), { ...entry, status }])),
+    ).values(),
+  ];
+  const events = [
+    ...entriesOf('failures').map(({ fields, line, status }) => failureEvent(fields, cite(line), contextOf(status))),
+    ...entriesOf('fencing')
+      .filter(({ fields, status }) => fields.action !== 'on' && (fields.status !== 'pending' || status === newest))
+      .map(({ fields, line, status }) => fencingEvent(fields, cite(line), contextOf(status))),
+  ];
+  const recorded = newest.failures.map(({ fields }) => failureEvent(fields, [], contextOf(newest)));
+  const hasNoDc = newest.dc === 'NONE';
+  const resources = resourcesOf(newest, [...recorded, ...newest.failCounts]);
+  const warnings = newest.warnings.map(({ text }) => say((t) => t.warning(secrets.mask(text))));
+  const state = {
+    time,
+    dc: hasNoDc ? null : (newest.dc ?? null),
+    isQuorate: newest.isQuorate ?? null,
+    isInMaintenance: newest.isInMaintenance,
+    nodes: [...new Map(newest.nodes.map(({ name, condition }) => [name, { name, condition }])).values()],
+    resources,
+    explanations: [
+      ...[...(hasNoDc ? [say((t) => t.noDc)] : []), ...warnings].map((text) => ({ text, isDisabled: false })),
+      ...explanationsOf(newest, resources),
+    ],
+    sources: cite(newest.first),
+  };
+  const down = downIn(resources, newest).map((text) => ({ text, time: null, sources: state.sources }));
+  const isPartial = !listsAllResources(newest) || newest.nodes.length === 0;
+  return {
+    state,
+    version: newest.version ?? null,
+    events,
+    pasted: { cluster: newest.cluster ?? null, down, isPartial },
+  };
+}
+
+export const listsAllResources = ({ instances, isActiveOnly, unread }: StatusText): boolean =>
+  instances.length > 0 && !isActiveOnly && !unread.some(({ text }) => /Stopped|FAILED|\(\w+:|: \[/.test(text));
+
+function downIn(resources: readonly ResourceState[], status: StatusText): Translated[] {
+  const namesOf = (some: readonly ResourceState[]) => some.map(({ id }) => id).join(', ');
+  const placeless = resources.filter(({ places, condition }) => places.length === 0 && condition !== 'explained');
+  const down = namesOf(placeless.filter(({ condition }) => ['stopped', 'failed', 'blocked'].includes(condition)));
+  const unpromoted = namesOf(resources.filter(({ condition }) => condition === 'unpromoted'));
+  const isWell =
+    listsAllResources(status) &&
+    placeless.length === 0 &&
+    resources.every(({ condition }) => ['sound', 'explained', 'unmanaged'].includes(condition)) &&
+    status.nodes.every(({ condition }) => condition !== 'unclean');
+  return [
+    down && say((t) => t.down(down)),
+    unpromoted && say((t) => t.unpromoted(unpromoted)),
+    isWell && say((t) => t.nothingDown),
+  ].flatMap((text) => text || []);
+}

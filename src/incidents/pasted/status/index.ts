@@ -1,0 +1,145 @@
+/** Reads the text of `pcs status`, `crm status` and crm_mon, in the layouts of Pacemaker 1.0 to 3. */
+
+import { printable } from '../../problems';
+import { type Line, unwrap } from '../lines';
+import { dateIn, FAILURE_START, FENCING_START, failureIn, fencingIn } from './history';
+import { type ListedNode, nodesIn } from './nodes';
+import { COLLECTIVE, instanceReader, type ListedInstance, PRIMITIVE } from './resources';
+
+interface Entry {
+  readonly fields: Record<string, string | undefined>;
+  readonly line: Line;
+}
+
+/** What one output says. A field is absent if its line is. */
+export interface StatusText {
+  readonly first: Line;
+  cluster?: string;
+  updated?: string;
+  /** `NONE` while there is none. */
+  dc?: string;
+  version?: string;
+  isQuorate?: boolean;
+  isInMaintenance: boolean;
+  /** crm_mon hides stopped resources by default. */
+  isActiveOnly: boolean;
+  readonly nodes: ListedNode[];
+  readonly instances: ListedInstance[];
+  readonly failures: Entry[];
+  readonly fencing: Entry[];
+  readonly failCounts: { readonly resource: string; readonly node: string }[];
+  /** pcs's warnings, and the daemons that it shows as not running. */
+  readonly warnings: Line[];
+  readonly unread: Line[];
+}
+
+const HEADER =
+  /^(?:Cluster name:|Cluster (?:Summary|Status):$|Status of pacemakerd:|Stack: \w|Current DC: |Last updated: \w{3} \w{3} )/;
+const LIST_HEADING =
+  /^(?:Node List|Full list of resources|(?:In)?active resources|Failed (?:resource |fencing )?actions|(?:Pending fencing actions|Fencing history)):$/i;
+const OTHER_HEADING =
+  /^(?:Node Attributes|Migration Summary|Operations|Tickets|PCSD Status|Daemon Status|Negative Location Constraints|WARNINGS|Transition Summary|Revised cluster status):$/i;
+/** Lines that add nothing to the others. */
+const REDUNDANT =
+  /^(?:Last change:|\d+ (?:nodes?|resources?) .*configured|[=-]{3,}$|No (?:(?:in)?active )?resources$|Resources:$|Replica\[\d+\]$|\S+: active\/\w+$|\S+: Online$)/i;
+
+const plain = (text: string) =>
+  text
+    .replace(/\s+/g, ' ')
+    .replace(/^[*+•-] /, '')
+    .replace(/[‘’]/g, "'");
+
+export const isStatusHeader = (text: string): boolean => HEADER.test(plain(text));
+
+export function isStatusLine(given: string): boolean {
+  const text = plain(given);
+  return (
+    [HEADER, LIST_HEADING, COLLECTIVE, PRIMITIVE, FAILURE_START, FENCING_START].some((start) => start.test(text)) ||
+    /^(?:Remote|Guest)?(?:(?:Online|OFFLINE): \[|Node:? \S+(?: \(\S+\))?: (?:online|OFFLINE|UNCLEAN|standby|maintenance|pending))/.test(
+      text,
+    )
+  );
+}
+
+/** Older releases break their own long lines, and mail breaks more. */
+function continues(line: Line, before: Line): boolean {
+  const { text } = line;
+  if (line.number - before.number > 8 || /^\* |: \[/.test(text) || isStatusLine(text) || OTHER_HEADING.test(text))
+    return false;
+  const start = plain(before.text);
+  if (FAILURE_START.test(start) || FENCING_START.test(start))
+    return !/(?:exec=\d+ms|after [\d.hms]+|succeeded\)|\): [a-z ]+)$/.test(start) || text.startsWith(')');
+  if (start.startsWith('Current DC:')) return !/(?:quorum|NONE)$/.test(start) && /quorum$|partition/.test(text);
+  if (/^Last (?:updated|change)/.test(start)) return / by | via |^via |^on |^\S+ on \S+$|^[\w.-]+$/.test(text);
+  if (start.lastIndexOf('[') > start.lastIndexOf(']')) return true;
+  return (
+    PRIMITIVE.test(start) &&
+    (/^\(/.test(text) ||
+      start.endsWith('):') ||
+      (/ (?:Started|Master|Slave|Promoted|Unpromoted|FAILED)$/.test(start) && /^[\w.-]+(?: \(.*\))?$/.test(text)))
+  );
+}
+
+/** Returns whether the line is one of the summary. */
+function readSummary(status: StatusText, text: string): boolean {
+  const [, name, value = ''] = /^([A-Za-z ]+): ?(.*)$/.exec(text) ?? [];
+  if (name === 'Cluster name') status.cluster = value;
+  else if (name === 'Last updated') status.updated = dateIn(value.replace(/Last change.*/, ''));
+  else if (name === 'Version') status.version = /^[\w.+~-]+/.exec(value)?.[0];
+  else if (name === 'Current DC') {
+    status.dc = value.split(' ')[0];
+    status.version ??= /\(version ([^ )]+)\)/.exec(value)?.[1];
+    const quorum = /partition (with|WITHOUT) quorum/.exec(value);
+    if (quorum) status.isQuorate = quorum[1] === 'with';
+  } else if (text.startsWith('The cluster will not attempt')) status.isInMaintenance = true;
+  else return HEADER.test(text) || text.includes('Resource management is DISABLED');
+  return true;
+}
+
+export function readStatusText(lines: readonly Line[]): StatusText {
+  const status: StatusText = {
+    first: lines[0] as Line,
+    isInMaintenance: false,
+    isActiveOnly: !lines.some(({ text }) => /(?:Full list of|Inactive) resources:/i.test(text)),
+    ...{ nodes: [], instances: [], failures: [], fencing: [], failCounts: [], warnings: [], unread: [] },
+  };
+  const instancesIn = instanceReader();
+  let heading = '';
+  /** The node under which resources or fail counts are listed. */
+  let host: Pick<ListedNode, 'name' | 'line'> | undefined;
+
+  function read(line: Line): boolean {
+    const { text } = line;
+    // What crm_simulate prints from here on has not happened.
+    if (/^(?:transition|revised)/.test(heading)) return false;
+    if (LIST_HEADING.test(text) || OTHER_HEADING.test(text) || HEADER.test(text))
+      [heading, host] = [text.toLowerCase(), undefined];
+    if (readSummary(status, text) || heading === text.toLowerCase() || REDUNDANT.test(text)) return true;
+    const [failure, fencing, nodes] = [failureIn(text), fencingIn(text), nodesIn(line)];
+    const [, owner] = /^Node:? (\S+?)(?: \(\S+\))?:$/.exec(text) ?? [];
+    const [, counted] = /^(\S+?)(?::\d+)?: migration-threshold=/.exec(text) ?? [];
+    if (failure) status.failures.push({ fields: failure, line });
+    else if (fencing) status.fencing.push({ fields: fencing, line });
+    else if (nodes) {
+      status.nodes.push(...nodes);
+      host = text.includes('[') ? undefined : nodes[0];
+    } else if (owner) host = { name: owner, line };
+    else if (counted && host) {
+      if (/fail-count=[1-9I]/.test(text)) status.failCounts.push({ resource: counted, node: host.name });
+    } else if (
+      heading === 'warnings:' ||
+      /^(?:WARNING: |The cluster will keep |(?:corosync|pacemaker|sbd): (?:inactive|failed)\/)/.test(text)
+    )
+      status.warnings.push(line);
+    else {
+      const instances = instancesIn(line, host && line.indent > host.line.indent ? host.name : undefined);
+      status.instances.push(...(instances ?? []));
+      return instances !== null;
+    }
+    return true;
+  }
+
+  for (const line of unwrap(lines, continues))
+    if (!read({ ...line, text: printable(plain(line.text)) })) status.unread.push(line);
+  return status;
+}

@@ -1,0 +1,55 @@
+import { stringify } from 'yaml';
+import { ownLabsOf, syllabusFiles } from '../../../course/syllabus/files';
+import { parseSyllabus } from '../../../course/syllabus/read';
+import type { ActivityEntry, SyllabusFile } from '../../../course/syllabus/schema';
+import type { LabFiles } from '../../../lab/format/files';
+
+export const SCHEMA_FILE = '.course.schema.json';
+
+/** A copy of a course that an edit may change. */
+export interface Draft {
+  readonly file: SyllabusFile;
+  readonly labs: Map<string, LabFiles>;
+}
+
+export type Edit = (change: (draft: Draft) => unknown) => void;
+
+const entriesOf = ({ days }: SyllabusFile) => days.flatMap(({ activities }) => activities);
+const lists = (file: SyllabusFile, lab: string) => entriesOf(file).some((entry) => 'lab' in entry && entry.lab === lab);
+
+function filesOf({ file, labs }: Draft): LabFiles {
+  const text = `# yaml-language-server: $schema=${SCHEMA_FILE}\n${stringify(file)}`;
+  return syllabusFiles(text, new Map([...labs].filter(([name]) => lists(file, name))));
+}
+
+export const newCourse = (title: string): LabFiles =>
+  filesOf({ file: { title, days: [{ activities: [] }] }, labs: new Map() });
+
+export function edited(files: LabFiles, change: (draft: Draft) => unknown): LabFiles {
+  const draft = { file: parseSyllabus(files).file, labs: new Map(ownLabsOf(files)) };
+  change(draft);
+  return filesOf(draft);
+}
+
+/** A further set on one topic gets another seed, so that its drills differ. */
+export function addActivity({ file }: Draft, day: number, entry: ActivityEntry): void {
+  const seeds = entriesOf(file).flatMap((other) =>
+    'drills' in other && 'drills' in entry && other.drills === entry.drills ? (other.seed ?? 1) : [],
+  );
+  file.days[day]?.activities.push({ ...entry, ...(seeds.length > 0 && { seed: Math.max(...seeds) + 1 }) });
+}
+
+/** A lab that the course already has is replaced where it is. */
+export function addOwnLab(draft: Draft, day: number, id: string, files: LabFiles): void {
+  draft.labs.set(id, files);
+  if (!lists(draft.file, id)) addActivity(draft, day, { lab: id });
+}
+
+/** At either end of its day, an activity moves on to the neighbouring day. */
+export function moveActivity({ file: { days } }: Draft, day: number, index: number, step: -1 | 1): void {
+  const from = days[day]?.activities ?? [];
+  const to = from[index + step] ? from : days[day + step]?.activities;
+  if (!to) return;
+  const endOfOtherDay = step === 1 ? 0 : to.length;
+  to.splice(to === from ? index + step : endOfOtherDay, 0, ...from.splice(index, 1));
+}

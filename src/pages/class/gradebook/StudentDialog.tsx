@@ -1,0 +1,74 @@
+import { assignmentKey } from '../../../engine/class/gradebook/entries';
+import { cellNotes, type Gradebook, type GradebookRow } from '../../../engine/class/gradebook/gradebook';
+import type { Person } from '../../../engine/class/gradebook/students';
+import { useMessages } from '../../messages';
+import { useSettings } from '../../shared/state/settings';
+import { Dialog } from '../../shared/ui/Dialog';
+import { AsRecorded, Replayed, StandingMark } from '../StudentRow';
+import { storedEntry, storeEntries } from './entry-store';
+import { bookMessages } from './messages';
+import { storedLabs } from './tables';
+
+interface Props extends Gradebook {
+  readonly row: GradebookRow;
+  /** The lab whose details are open at first. */
+  readonly lab?: string;
+  readonly close: () => void;
+}
+
+/** A student's results with their commands, and whose they are. */
+export function StudentDialog({ row, lab, columns, rows, close }: Props) {
+  const language = useSettings((settings) => settings.language);
+  const words = useMessages(bookMessages);
+  const senders = row.student.filter(({ listed }) => !listed);
+  return (
+    <Dialog title={row.student[0].name} className="student-dialog" close={close}>
+      <div className="class-panel roll-detail">
+        {!row.cells.some(Boolean) && <p>{words.nothing}</p>}
+        {columns.map((column, at) => {
+          const cell = row.cells[at];
+          if (!cell) return null;
+          const { verified, recorded, label, source } = cell.best.submission;
+          const goals = storedLabs().find((stored) => stored.lab.id === column.id)?.lab.goals ?? [];
+          return (
+            <details key={column.id} open={column.id === lab}>
+              <summary>
+                <b>{column.title[language]}</b> <StandingMark standing={cell.best.standing} />{' '}
+                {verified && `${verified.score.points} / ${verified.score.of}`}
+              </summary>
+              <small>
+                {source} · {label && new Date(label.date).toLocaleString(language)}
+              </small>
+              <p className="is-warn">{cellNotes(cell, column, language)}</p>
+              {verified && <Replayed {...verified} goals={goals} />}
+              {recorded && <AsRecorded {...recorded} />}
+            </details>
+          );
+        })}
+        {senders.map((person) => (
+          <Assignment key={person.key} person={person} rows={rows} />
+        ))}
+      </div>
+    </Dialog>
+  );
+}
+
+function Assignment({ person, rows }: { person: Person; rows: Gradebook['rows'] }) {
+  const words = useMessages(bookMessages);
+  const key = assignmentKey(person.key);
+  const others = rows.map(({ student }) => student[0]).filter((other) => other !== person);
+  return (
+    <label>
+      {words.assign(person.name, person.submissions.length)}
+      <select value={storedEntry(key)?.value ?? ''} onChange={({ target }) => storeEntries([[key, target.value]])}>
+        <option value="">{words.byName}</option>
+        <option value={person.key}>{words.ownRow}</option>
+        {others.map(({ key, name, listed }) => (
+          <option key={key} value={key}>
+            {name} {listed && `(${listed.id || listed.email || words.listed})`}
+          </option>
+        ))}
+      </select>
+    </label>
+  );
+}

@@ -1,0 +1,22 @@
+import type { Entries } from '../../../engine/class/gradebook/entries';
+import { requestPersistence } from '../../shared/storage/eviction';
+import type { StoredEntry } from './database';
+import { changeRecords, useRecords } from './records';
+
+const recordKey = (key: string) => `entry/${key}`;
+
+export const storedEntries = (records = useRecords.getState().records): StoredEntry[] =>
+  [...records.values()].filter((record) => 'value' in record);
+
+export const entriesIn = (records = useRecords.getState().records): Entries =>
+  new Map(storedEntries(records).map(({ key, value }) => [key, value]));
+
+export function storedEntry(key: string): StoredEntry | undefined {
+  const record = useRecords.getState().records.get(recordKey(key));
+  return record && 'value' in record ? record : undefined;
+}
+
+export function storeEntries(entries: readonly (readonly [key: string, value: string])[], isOnServer = false): void {
+  changeRecords(new Map(entries.map(([key, value]) => [recordKey(key), { key, value, isOnServer }])));
+  if (entries.length > 0) void requestPersistence();
+}

@@ -1,0 +1,51 @@
+import { backupText, readGradebookBackup } from '../../../engine/class/gradebook/backup';
+import { commentKey, ROSTER } from '../../../engine/class/gradebook/entries';
+import { readRoster } from '../../../engine/class/gradebook/read-roster';
+import { LabError } from '../../../lab/format/problem';
+import { download } from '../../shared/files/download';
+import { askOnce } from '../checkers';
+import { entriesIn, storeEntries } from './entry-store';
+import { fileResults } from './filing';
+import { allRows, storedLabs, storeLab } from './tables';
+
+const bytesOf = async (file: File) => new Uint8Array(await file.arrayBuffer());
+
+/** Rejects with GradebookError. */
+export async function openRoster(file: File): Promise<void> {
+  storeEntries([[ROSTER, JSON.stringify(readRoster(await bytesOf(file)))]]);
+}
+
+export function saveBackup(): void {
+  const text = backupText({
+    entries: [...entriesIn()],
+    labs: storedLabs().map(({ lab, seconds, regrade }) => ({
+      lab: lab.isCourse ? lab.id : lab.files,
+      seconds,
+      regrade,
+    })),
+    results: allRows().map(({ submission: { source, text } }) => ({ source, text })),
+  });
+  download(`gradebook-${new Date().toLocaleDateString('sv')}.json`, text, 'application/json');
+}
+
+/** Adds what this browser lacks, and replaces nothing. Rejects with GradebookError, LabError or RefusalError. */
+export async function restoreBackup(file: File): Promise<void> {
+  const { entries, labs, results } = readGradebookBackup(await bytesOf(file));
+  const tables = [];
+  for (const table of labs) {
+    const { lab, problems } = await askOnce('open', table.lab);
+    if (!lab) throw new LabError(problems);
+    tables.push({ ...table, lab, usedAt: 0 });
+  }
+  const [own, ownLabs] = [entriesIn(), storedLabs().map(({ lab }) => lab.id)];
+  storeEntries(
+    entries.flatMap(([key, value]): [string, string][] => {
+      const kept = own.get(key);
+      if (!kept) return [[key, value]];
+      return key.startsWith(commentKey('')) && !kept.includes(value) ? [[key, `${kept} ${value}`]] : [];
+    }),
+  );
+  // First, because a lab without results is not kept.
+  await fileResults(results);
+  for (const table of tables) if (!ownLabs.includes(table.lab.id)) storeLab(table);
+}

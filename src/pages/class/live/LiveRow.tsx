@@ -1,0 +1,68 @@
+import { stateOf } from '../../../engine/class/live/attention';
+import type { LiveStudent } from '../../../engine/class/live/protocol';
+import { useMessages, useTranslate } from '../../messages';
+import { GoalText } from '../GoalText';
+import { lowerHand, openCluster } from './actions';
+import { monitorMessages } from './messages';
+
+export function LiveRow({ student, open }: { student: LiveStudent; open: () => void }) {
+  const words = useMessages(monitorMessages);
+  const translate = useTranslate();
+  const { id, name, status = {}, silence = 0, hasCluster } = student;
+  const { activity, progress, goal, error, hand } = status;
+  const state = stateOf(student);
+  const minutes = (age: number) => Math.floor((age + silence) / 60_000);
+  return (
+    <tr data-student={name} data-state={state}>
+      <th scope="row">
+        <button type="button" onClick={open}>
+          {name}
+        </button>
+      </th>
+      <td>
+        <span className="live-state" data-state={state}>
+          {words.states[state]}
+        </span>
+        {state === 'hand' && hand && <small>{words.ago(minutes(hand.age))}</small>}
+        {state === 'offline' && student.status && <small>{words.ago(minutes(0))}</small>}
+      </td>
+      <td className="live-activity">
+        {activity && translate(activity.title)}
+        {progress && (
+          <small>
+            <progress aria-hidden="true" value={progress.met} max={progress.of || 1} /> {progress.met} / {progress.of}
+          </small>
+        )}
+      </td>
+      <td className="live-goal">
+        {goal && <GoalText text={translate(goal.text)} />}
+        {goal?.reason && (
+          <small>
+            <GoalText text={translate(goal.reason)} />
+          </small>
+        )}
+      </td>
+      <td>{goal && state !== 'offline' && words.minutes(minutes(goal.age))}</td>
+      <td className="live-error">
+        {error && (
+          <>
+            <samp title={error.output}>{`${error.machine}# ${error.line}\n${error.output}`}</samp>
+            <small>{words.ago(minutes(error.age))}</small>
+          </>
+        )}
+      </td>
+      <td>
+        <div className="class-buttons">
+          <button type="button" className="button" disabled={!hasCluster} onClick={() => openCluster(id)}>
+            {words.cluster}
+          </button>
+          {state === 'hand' && (
+            <button type="button" className="button" onClick={() => lowerHand(id)}>
+              {words.lower}
+            </button>
+          )}
+        </div>
+      </td>
+    </tr>
+  );
+}

@@ -1,0 +1,100 @@
+import { useState } from 'react';
+import { bottlenecksOf, byNeed, STATES, stateOf } from '../../../engine/class/live/attention';
+import type { LiveStudent } from '../../../engine/class/live/protocol';
+import { useMessages, useTranslate } from '../../messages';
+import { Dialog } from '../../shared/ui/Dialog';
+import { GoalText } from '../GoalText';
+import { useCourse } from '../gradebook/course';
+import { useConnection } from './connection';
+import { Invitation } from './Invitation';
+import { LiveRow } from './LiveRow';
+import { MemberDialog } from './MemberDialog';
+import { monitorMessages } from './messages';
+import './live.css';
+
+const BOTTLENECKS_SHOWN = 3;
+
+/** Who needs the instructor now. */
+export default function LiveView() {
+  const words = useMessages(monitorMessages);
+  const { view, problem } = useConnection();
+  const course = useCourse();
+  const [isInviting, setInviting] = useState(false);
+  const [openId, setOpenId] = useState<string | null>(null);
+  if (!view) return null;
+  const { students, links } = view;
+  const opened = students.find(({ id }) => id === openId);
+  return (
+    <>
+      <div className="class-toolbar">
+        <p className="live-counts">
+          {STATES.map((state) => {
+            const count = students.filter((student) => stateOf(student) === state).length;
+            return (
+              <span key={state} className="live-state" data-state={count > 0 ? state : undefined}>
+                {words.states[state]} <b>{count}</b>
+              </span>
+            );
+          })}
+        </p>
+        {!course && <a href="#course">{words.noCourse}</a>}
+        <button type="button" className="button primary" onClick={() => setInviting(true)}>
+          {words.invite}
+        </button>
+      </div>
+      <Bottlenecks students={students} />
+      <div className="class-card" data-stale={problem !== undefined}>
+        {students.length === 0 ? (
+          <Invitation links={links} />
+        ) : (
+          <table className="roll live-table" aria-label={words.students}>
+            <thead>
+              <tr>
+                {words.columns.map((column) => (
+                  <th key={column}>{column}</th>
+                ))}
+              </tr>
+            </thead>
+            <tbody>
+              {byNeed(students).map((student) => {
+                const namesakes = students.filter(({ name }) => name === student.name);
+                const name =
+                  namesakes.length > 1 ? `${student.name} (${namesakes.indexOf(student) + 1})` : student.name;
+                return <LiveRow key={student.id} student={{ ...student, name }} open={() => setOpenId(student.id)} />;
+              })}
+            </tbody>
+          </table>
+        )}
+      </div>
+      {opened && <MemberDialog student={opened} close={() => setOpenId(null)} />}
+      {isInviting && (
+        <Dialog title={words.invite} className="invitation-dialog" close={() => setInviting(false)}>
+          <Invitation links={links} />
+        </Dialog>
+      )}
+    </>
+  );
+}
+
+function Bottlenecks({ students }: { students: readonly LiveStudent[] }) {
+  const words = useMessages(monitorMessages);
+  const translate = useTranslate();
+  const goals = bottlenecksOf(students).slice(0, BOTTLENECKS_SHOWN);
+  if (goals.length === 0) return null;
+  return (
+    <ol className="bottlenecks" aria-label={words.bottlenecks}>
+      {goals.map(({ key, activity, goal, students: here, held }) => (
+        <li key={key} className="class-card" data-held={held > 0}>
+          <b>{words.onGoal(here.length, held)}</b>
+          <GoalText text={translate(goal)} />
+          <small>
+            {translate(activity)} ·{' '}
+            {byNeed(here)
+              .map(({ name }) => name)
+              .join(', ')}
+          </small>
+        </li>
+      ))}
+    </ol>
+  );
+}

@@ -1,0 +1,20 @@
+import { problemMessages } from '../../../engine/class/live/messages';
+import type { ClassError } from '../../../engine/class/live/protocol';
+import { useSettings } from '../../shared/state/settings';
+import { showFailure, useClass } from '../state';
+import { server } from './connection';
+
+function attempt(request: Promise<unknown>): void {
+  useClass.setState({ failure: null });
+  request.catch(({ problem }: ClassError) =>
+    showFailure(new Error(problemMessages[useSettings.getState().language][problem])),
+  );
+}
+
+export const lowerHand = (student: string): void => attempt(server.lowerHand(student));
+export const removeStudent = (student: string): void => attempt(server.remove(student));
+
+export function openCluster(student: string): void {
+  // The tab runs a student's input, so it gets neither this page nor its session storage.
+  attempt(server.cluster(student).then((code) => window.open(`./#follow=${code}&copy`, '_blank', 'noopener')));
+}

@@ -1,0 +1,87 @@
+import { create } from 'zustand';
+import { classClient } from '../../../engine/class/live/client';
+import { ClassError, type ClassProblem, type ClassView, POLL_MS } from '../../../engine/class/live/protocol';
+import { storedEntries, storedEntry, storeEntries } from '../gradebook/entry-store';
+import { fileResults } from '../gradebook/filing';
+import { AUTOMATIC, gradeInBackground } from '../gradebook/grading';
+import { changeRecords, useRecords } from '../gradebook/records';
+import { showFailure } from '../state';
+import { SECRET } from './secret';
+
+interface Connection {
+  readonly view: ClassView | null;
+  readonly problem?: ClassProblem;
+  /** Why the gradebook and the server's file differ. */
+  readonly syncProblem?: ClassProblem;
+}
+
+export const useConnection = create<Connection>()(() => ({ view: null }));
+export const server = classClient(location.href, SECRET ?? '');
+
+const RECEIVED = 'received';
+/** Keeps catching up within the server's limit on requests. */
+const REQUESTS_PER_ROUND = 4;
+let entriesVersion = 0;
+
+/** Follows the class, and keeps the gradebook and the server's file in step. */
+export function connect(): void {
+  gradeInBackground();
+  void repeat('problem', async () => useConnection.setState({ view: await server.view() }));
+  void repeat('syncProblem', async () => {
+    const { view, problem } = useConnection.getState();
+    if (!view || problem) return;
+    if (view.entries !== entriesVersion) await fetchEntries(view.entries);
+    await fetchResults(view.results);
+    await sendEntries();
+  });
+}
+
+async function repeat(field: 'problem' | 'syncProblem', step: () => Promise<void>): Promise<void> {
+  for (;;) {
+    const problem = await step().catch((error) => (error instanceof ClassError ? error.problem : showFailure(error)));
+    if (problem !== useConnection.getState()[field]) useConnection.setState({ [field]: problem });
+    await new Promise((resolve) => setTimeout(resolve, POLL_MS));
+  }
+}
+
+async function fetchEntries(latest: number): Promise<void> {
+  const entries = await server.entries(entriesVersion);
+  // An edit that hasn't been sent yet is newer.
+  const news = entries.filter(
+    ({ key, value }) => storedEntry(key)?.isOnServer !== false && storedEntry(key)?.value !== value,
+  );
+  storeEntries(
+    news.map(({ key, value }) => [key, value]),
+    true,
+  );
+  entriesVersion = latest;
+}
+
+async function sendEntries(): Promise<void> {
+  // Small ones first, so that a course that is too large holds up no comment.
+  const unsent = storedEntries()
+    .filter(({ isOnServer }) => !isOnServer)
+    .sort((a, b) => a.value.length - b.value.length);
+  for (const { key, value } of unsent.slice(0, REQUESTS_PER_ROUND)) {
+    await server.saveEntry(key, value);
+    if (storedEntry(key)?.value === value) storeEntries([[key, value]], true);
+  }
+}
+
+async function fetchResults(latest: number): Promise<void> {
+  for (let round = 0; round < REQUESTS_PER_ROUND; round++) {
+    const record = useRecords.getState().records.get(RECEIVED);
+    const received = record && 'received' in record ? record.received : 0;
+    if (received === latest) return;
+    // A file that was restored from a copy counts from an earlier number.
+    if (received > latest && received <= (await server.view()).results) return;
+    const results = await server.results(received > latest ? 0 : received);
+    await fileResults(
+      results.map(({ number, text, isAutomatic }) => ({
+        source: `${isAutomatic ? AUTOMATIC : 'class/'}${number}`,
+        text,
+      })),
+    );
+    changeRecords(new Map([[RECEIVED, { received: results.at(-1)?.number ?? 0 }]]));
+  }
+}

@@ -1,0 +1,22 @@
+import { fingerprint } from '../../../engine/replay/fingerprint';
+
+const KEY = 'quorate.class-secret';
+
+/** The secret moves from the address to this tab's storage, since the page may be on a projector. */
+function takeSecret(): string | null {
+  const given = new URLSearchParams(location.hash.slice(1)).get('secret');
+  try {
+    if (!given) return sessionStorage.getItem(KEY);
+    sessionStorage.setItem(KEY, given);
+  } catch {
+    // Storage is blocked, so a reload needs the link again.
+  }
+  if (given) history.replaceState(null, '', `${location.pathname}${location.search}#live`);
+  return given;
+}
+
+/** The instructor's credential, if the page was opened by the link that `quorate serve --class` prints. */
+export const SECRET = typeof location === 'undefined' ? null : takeSecret();
+
+/** Each served class has its own gradebook, although all have the same address. */
+export const DATABASE = SECRET ? `quorate-class-${fingerprint(SECRET)}` : 'quorate-class';

@@ -1,0 +1,57 @@
+import { useState } from 'react';
+import { problemMessages } from '../../../../engine/class/live/messages';
+import { useMessages } from '../../../messages';
+import { JoinDialog } from './JoinDialog';
+import { changeMembership, useLive } from './membership';
+import { liveMessages } from './messages';
+import { useOutbox } from './outbox';
+import { usePrefetching } from './prefetch';
+import { SharingDialog } from './SharingDialog';
+import '../class.css';
+import './class-bar.css';
+
+/** Stays on screen for as long as the page is in a class. */
+export function ClassBar() {
+  const words = useMessages(liveMessages);
+  const problemTexts = useMessages(problemMessages);
+  const { member, invitation, problems, needsReview } = useLive();
+  const waiting = useOutbox(({ unsent }) => unsent.filter(({ sender }) => sender === member?.id).length);
+  const isPrefetching = usePrefetching();
+  const [isOpen, setOpen] = useState(false);
+  if (invitation !== null) return <JoinDialog invitation={invitation} />;
+  if (!member) return null;
+  const problem = problems.status ?? problems.results ?? problems.work ?? problems.cluster;
+  const isRaised = member.handSince !== undefined;
+  const state = member.isPaused ? 'paused' : 'sharing';
+  return (
+    <aside className="class-bar" aria-label={words.title} data-state={problem ? 'problem' : state}>
+      <b>{member.name}</b>
+      <span role="status">
+        {problem ? `${problemTexts[problem]} ${problem === 'credential' ? words.rejoin : words.kept}` : words[state]}{' '}
+        {waiting > 0 && (problem || member.isPaused) && words.waiting(waiting)}
+      </span>
+      {isPrefetching && !problem && <small>{words.prefetching}</small>}
+      {needsReview && (
+        <button type="button" className="button" onClick={review}>
+          {words.review}
+        </button>
+      )}
+      <button
+        type="button"
+        className={isRaised ? 'button primary' : 'button'}
+        onClick={() => changeMembership(member, { handSince: isRaised ? undefined : Date.now() })}
+      >
+        {isRaised ? words.lower : words.raise}
+      </button>
+      <button type="button" className="button" onClick={() => setOpen(true)}>
+        {words.details}
+      </button>
+      {isOpen && <SharingDialog member={member} close={() => setOpen(false)} />}
+    </aside>
+  );
+}
+
+function review(): void {
+  useLive.setState({ needsReview: false });
+  location.hash = '#skills';
+}

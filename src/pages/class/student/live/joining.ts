@@ -1,0 +1,40 @@
+import type { Member } from '../../../../engine/class/live/protocol';
+import { navigate } from '../../../student/pages';
+import { enterClassroom } from '../classroom';
+import { forgetName, useName } from '../name';
+import { serverFor, setMembership, useLive } from './membership';
+import { fetchCourse } from './reporting';
+import { fetchWork, sendWorkSoon } from './work-sync';
+
+/** Makes this browser a student's, with the class's course and their work so far. Rejects with ClassError. */
+export async function enterClass(student: Member, invitation: string): Promise<void> {
+  const member = { ...student, invitation, course: 0, work: 0 };
+  setMembership(member);
+  enterClassroom();
+  try {
+    const { course, work } = await serverFor(member).report({});
+    await fetchCourse(member, course);
+    await fetchWork(member, work);
+  } finally {
+    // Reporting catches up after a failure. Asking again would enrol the student twice.
+    useLive.setState({ invitation: null, isWorkSent: false });
+    sendWorkSoon();
+    navigate('#home');
+  }
+}
+
+export function leaveClass(): void {
+  setMembership(null);
+  forgetName();
+}
+
+/** The server takes results only under the name that joined, whatever a link or a file says later. */
+export function keepName(): void {
+  const restore = () => {
+    const [{ member }, { name, id }] = [useLive.getState(), useName.getState()];
+    if (member && (member.name !== name || member.id !== id)) useName.setState({ name: member.name, id: member.id });
+  };
+  useLive.subscribe(restore);
+  useName.subscribe(restore);
+  restore();
+}

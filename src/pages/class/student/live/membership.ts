@@ -1,0 +1,53 @@
+import { create } from 'zustand';
+import { classClient } from '../../../../engine/class/live/client';
+import type { ClassProblem, Member } from '../../../../engine/class/live/protocol';
+import { browserStorage } from '../../../shared/state/browser-storage';
+import { MEMBERSHIP_KEY } from '../classroom';
+
+export interface Membership extends Member {
+  readonly invitation: string;
+  readonly isPaused?: boolean;
+  /** When the hand was raised, in ms since 1970. */
+  readonly handSince?: number;
+  /** The versions of the server's course and work file that this browser has. */
+  readonly course: number;
+  readonly work: number;
+}
+
+interface Live {
+  readonly member: Membership | null;
+  /** The invitation that the student is being asked about. */
+  readonly invitation: string | null;
+  /** What keeps each kind of data from the server. */
+  readonly problems: Partial<Record<'status' | 'results' | 'cluster' | 'work', ClassProblem>>;
+  /** The server has everything that was done in this tab. */
+  readonly isWorkSent: boolean;
+  /** Work from another computer was not merged whole. */
+  readonly needsReview: boolean;
+}
+
+const stored = (): Membership | null => JSON.parse(browserStorage.read(MEMBERSHIP_KEY) || 'null');
+
+export const useLive = create<Live>()(() => ({
+  member: stored(),
+  invitation: null,
+  problems: {},
+  isWorkSent: false,
+  needsReview: false,
+}));
+
+// Pausing or leaving in one tab applies to all.
+addEventListener('storage', ({ key }) => key === MEMBERSHIP_KEY && useLive.setState({ member: stored() }));
+
+export function setMembership(member: Membership | null): void {
+  browserStorage.write(MEMBERSHIP_KEY, member ? JSON.stringify(member) : '');
+  useLive.setState({ member });
+}
+
+/** Does nothing if that student has left meanwhile. */
+export function changeMembership({ id }: Member, change: Partial<Membership>): void {
+  const { member } = useLive.getState();
+  if (member?.id === id) setMembership({ ...member, ...change });
+}
+
+export const serverFor = ({ code }: Pick<Member, 'code'>) => classClient(location.href, code);

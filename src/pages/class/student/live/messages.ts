@@ -1,0 +1,73 @@
+import type { Catalog } from '../../../../text/translated';
+
+const en = {
+  title: 'Class',
+  joinTitle: 'Join the class',
+  shared:
+    'Your instructor sees your activity, your current goal and the time on it, and your last error. Their server keeps your results, your progress and everything you type in labs. You can pause this at any time.',
+  name: 'Your name',
+  join: 'Join',
+  joining: 'Joining…',
+  joinedBefore: 'Already joined at another computer?',
+  code: 'Personal code',
+  goOn: 'Continue',
+  whereCode: 'It is under “What is shared” on that computer. Your instructor can look it up too.',
+  aboutCode: 'To continue at another computer, open the class link there and enter this code. Keep it to yourself.',
+  sharing: 'Your progress is shared with the instructor.',
+  paused: 'Sharing is paused.',
+  whilePaused:
+    'Only your name, a raised hand and results that you hand in yourself are sent. When you resume, the work that you did meanwhile is sent too.',
+  kept: 'Keep working: your work stays in this browser.',
+  rejoin: 'Your work stays in this browser. Sign out under “What is shared”, then open the class link again.',
+  waiting: (count: number) => `Results waiting to be sent: ${count}.`,
+  prefetching: 'Downloading the labs…',
+  raise: 'Raise hand',
+  lower: 'Lower hand',
+  details: 'What is shared',
+  pause: 'Pause sharing',
+  resume: 'Resume sharing',
+  leave: 'Sign out on this computer',
+  workSent: 'The class server has your latest work.',
+  workUnsent: 'Your latest work has not been sent yet.',
+  review: 'Review work from your other computer',
+  delivered: 'The class server has received this result.',
+  undelivered: 'The class server has not received this result yet. The page keeps trying, or you can hand in the file.',
+  passTest: 'Pass the test',
+};
+
+const ko: typeof en = {
+  title: '수업',
+  joinTitle: '수업 참여',
+  shared:
+    '강사는 현재 활동, 진행 중인 목표와 걸린 시간, 마지막 오류를 볼 수 있습니다. 결과와 진도, 실습에서 입력한 모든 내용은 강사의 서버에 보관됩니다. 공유는 언제든지 일시 중지할 수 있습니다.',
+  name: '이름',
+  join: '참여',
+  joining: '참여하는 중…',
+  joinedBefore: '다른 컴퓨터에서 이미 참여했습니까?',
+  code: '개인 코드',
+  goOn: '이어서 하기',
+  whereCode: '코드는 그 컴퓨터의 “공유 내용”에 있습니다. 강사도 확인할 수 있습니다.',
+  aboutCode:
+    '다른 컴퓨터에서 이어서 하려면 수업 링크를 열고 이 코드를 입력하십시오. 다른 사람에게는 알려 주지 마십시오.',
+  sharing: '진행 상황을 강사와 공유하고 있습니다.',
+  paused: '공유를 일시 중지했습니다.',
+  whilePaused: '이름, 손 들기, 직접 제출한 결과만 전송합니다. 공유를 다시 시작하면 그동안의 작업도 전송됩니다.',
+  kept: '작업은 이 브라우저에 보관되므로 계속 진행하십시오.',
+  rejoin: '작업은 이 브라우저에 보관됩니다. “공유 내용”에서 로그아웃한 뒤 수업 링크를 다시 여십시오.',
+  waiting: (count) => `결과 ${count}개가 전송 대기 중입니다.`,
+  prefetching: '실습을 내려받는 중…',
+  raise: '손 들기',
+  lower: '손 내리기',
+  details: '공유 내용',
+  pause: '공유 일시 중지',
+  resume: '공유 다시 시작',
+  leave: '이 컴퓨터에서 로그아웃',
+  workSent: '최신 작업이 수업 서버에 저장되었습니다.',
+  workUnsent: '최신 작업이 아직 전송되지 않았습니다.',
+  review: '다른 컴퓨터의 작업 확인',
+  delivered: '수업 서버가 이 결과를 받았습니다.',
+  undelivered: '수업 서버가 아직 이 결과를 받지 못했습니다. 자동으로 다시 전송하며, 파일로 제출해도 됩니다.',
+  passTest: '테스트 통과',
+};
+
+export const liveMessages: Catalog<typeof en> = { en, ko };

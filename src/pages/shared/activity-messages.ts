@@ -1,0 +1,13 @@
+import type { Catalog } from '../../text/translated';
+
+const en = {
+  day: (number: number) => `Day ${number}`,
+  kinds: { chapter: 'Chapter', lab: 'Lab', drills: 'Drill' },
+};
+
+const ko: typeof en = {
+  day: (number) => `${number}일차`,
+  kinds: { chapter: '본문', lab: '실습', drills: '문제 해결' },
+};
+
+export const activityMessages: Catalog<typeof en> = { en, ko };

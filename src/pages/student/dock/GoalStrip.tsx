@@ -1,0 +1,24 @@
+import { awaitsGrading, HIDDEN, isConcealed } from '../../../lab/grading/display';
+import { useMessages, useTranslate } from '../../messages';
+import { useSession } from '../../shared/state/session';
+import { countedGoals, isOpen } from '../lab/goal-state';
+
+/** The progress and the next goal, for a screen on which the terminal hides the lab. */
+export function GoalStrip() {
+  const { progress } = useMessages().lab;
+  const translate = useTranslate();
+  const lab = useSession(({ view }) => view.lab);
+  if (!lab || awaitsGrading(lab)) return null;
+  const goals = countedGoals(lab);
+  const open = goals.filter((goal) => isOpen(goal, lab));
+  const [next] = open;
+  const met = goals.length - open.length;
+  return (
+    <p className="goal-strip" role="status">
+      <b key={met} data-met={met}>
+        {progress(met, goals.length)}
+      </b>{' '}
+      {next && translate(isConcealed(next, 'unmet', lab) ? HIDDEN : next.text)}
+    </p>
+  );
+}

@@ -1,0 +1,93 @@
+import { useEffect } from 'react';
+import { downtimeOf } from '../../../engine/playback/downtime';
+import type { PlaybackView } from '../../../engine/views/view';
+import { failureReport } from '../../../lab/grading/failure-report';
+import { useMessages, useTranslate } from '../../messages';
+import { act, showError } from '../../shared/state/actions';
+import { useSession } from '../../shared/state/session';
+import { useSettings } from '../../shared/state/settings';
+import { durationText } from '../../shared/time-text';
+import { askPlayback } from './ask';
+import { downtimeText } from './downtime-text';
+import { finaleMessages } from './messages';
+import './finale.css';
+
+/** How long the last frame of a passed test stays before the result takes over. */
+const LAST_FRAME_MS = 1_200;
+
+function showResult(): void {
+  act.watchTrial(null);
+  act.returnToLab();
+}
+
+async function debug(): Promise<void> {
+  await askPlayback('debug');
+  const { view, activeMachine } = useSession.getState();
+  const running = Object.values(view.machines).filter(({ kind, power }) => kind === 'guest' && power === 'running');
+  act.showTerminal((running.find(({ name }) => name === activeMachine) ?? running[0])?.name ?? activeMachine);
+}
+
+/** Says what the stage is playing, counts the clients' downtime, and leads on from there. */
+export default function PlaybackBanner({ playback }: { playback: PlaybackView }) {
+  const t = useMessages(finaleMessages);
+  const translate = useTranslate();
+  const language = useSettings((settings) => settings.language);
+  const exam = useSession(({ view }) => view.lab?.exam);
+  const { trial, elapsed, over, finale, isDebugging } = playback;
+  const result = playback.title ? undefined : exam?.faults.find(({ id }) => id === trial);
+  const title = playback.title ?? result?.title;
+  const isFailed = result?.verdict === 'failed';
+  const time = durationText(elapsed, language);
+  const isPassedFinale = finale !== undefined && exam?.passed === true;
+  useEffect(() => {
+    if (!isPassedFinale || !over) return;
+    const timer = setTimeout(showResult, LAST_FRAME_MS);
+    return () => clearTimeout(timer);
+  }, [isPassedFinale, over]);
+  const isFrozen = isFailed && over && !isDebugging;
+  const heading = isFailed && (over || !finale) ? failureReport(result, language).headline : title && translate(title);
+  return (
+    <div className="playback-bar" data-failed={isFrozen}>
+      <p>
+        <b aria-live="polite">{trial === '' ? t.lecture : heading}</b>{' '}
+        <small>
+          {finale && !isFrozen && `${t.part(finale.indexOf(trial) + 1, finale.length)} · `}
+          {trial !== '' && (isDebugging ? t.debugging : isFrozen ? t.playbackFailed(time) : t.playback(time, over))}
+        </small>
+      </p>
+      {trial !== '' && <DowntimeCounter elapsed={elapsed} />}
+      {isFrozen && (
+        <button type="button" className="button primary" onClick={() => debug().catch(showError)}>
+          {t.debug}
+        </button>
+      )}
+      {finale && !isFrozen ? (
+        <button
+          type="button"
+          className="button"
+          onClick={isPassedFinale ? showResult : () => askPlayback('skip').catch(showError)}
+        >
+          {t.skip}
+        </button>
+      ) : (
+        <button type="button" className="button" onClick={() => act.watchTrial(null)}>
+          {t.endPlayback}
+        </button>
+      )}
+    </div>
+  );
+}
+
+function DowntimeCounter({ elapsed }: { elapsed: number }) {
+  const t = useMessages(finaleMessages);
+  const language = useSettings((settings) => settings.language);
+  const services = useSession(({ view }) => view.services);
+  const now = useSession(({ view }) => view.clock.now);
+  const downtime = downtimeOf(services, now - elapsed, now);
+  if (!downtime) return null;
+  return (
+    <span className="downtime-counter" role="timer" data-down={downtime.isDown}>
+      <strong>{downtimeText(downtime.ms, language)}</strong> <small>{downtime.isDown ? t.downNow : t.downtime}</small>
+    </span>
+  );
+}

@@ -1,0 +1,6 @@
+import type { Language } from '../../../text/translated';
+import { timeMessages } from '../../shared/time-messages';
+
+/** Always in seconds, so that a running counter keeps its shape and two values compare at a glance. */
+export const downtimeText = (ms: number, language: Language): string =>
+  `${(ms / 1000).toFixed(1)}${timeMessages[language].seconds}`;

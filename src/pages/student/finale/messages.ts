@@ -1,0 +1,53 @@
+import type { Catalog } from '../../../text/translated';
+
+const en = {
+  playback: (time: string, over: boolean) => `A copy of your cluster, ${over ? 'at the end, ' : ''}after ${time}`,
+  playbackFailed: (time: string) => `A copy of your cluster, at the moment of failure, after ${time}`,
+  lecture: 'The lecturer’s cluster',
+  endPlayback: 'Back to my cluster',
+  part: (at: number, of: number) => `Test ${at} of ${of}`,
+  skip: 'Skip',
+  debug: 'Debug this copy',
+  debugging: 'The copy is running again. Changes in it are not kept.',
+  copyOf: (machine: string) => `${machine} in the test’s copy`,
+  downtime: 'Client downtime',
+  downNow: 'Down for clients',
+  fault: 'Test',
+  yours: 'Yours',
+  author: 'Author’s solution',
+  stillDown: 'down at the end',
+  measuring: 'Measuring…',
+  unavailable: 'not available',
+  level: 'Your clients waited about as long as with the author’s solution, or less.',
+  slower: (time: string) =>
+    `In one test your clients waited ${time} longer. Replay it to see what the cluster was waiting for.`,
+  replay: 'Replay this test',
+  stress: 'Try more faults',
+};
+
+const ko: typeof en = {
+  playback: (time, over) => `클러스터의 복사본, ${time} 뒤${over ? ' (끝)' : ''}`,
+  playbackFailed: (time) => `클러스터의 복사본, ${time} 뒤 (실패한 순간)`,
+  lecture: '강사의 클러스터',
+  endPlayback: '내 클러스터로 돌아가기',
+  part: (at, of) => `테스트 ${at}/${of}`,
+  skip: '건너뛰기',
+  debug: '이 복사본 디버그',
+  debugging: '복사본이 다시 실행되고 있습니다. 여기서 변경한 내용은 저장되지 않습니다.',
+  copyOf: (machine) => `테스트 복사본의 ${machine}`,
+  downtime: '서비스 중단 시간',
+  downNow: '서비스 중단 중',
+  fault: '테스트',
+  yours: '내 구성',
+  author: '작성자의 풀이',
+  stillDown: '끝까지 중단',
+  measuring: '확인하는 중…',
+  unavailable: '자료 없음',
+  level: '서비스 중단 시간이 작성자의 풀이와 거의 같거나 더 적습니다.',
+  slower: (time) =>
+    `서비스가 ${time} 더 오래 중단된 테스트가 있습니다. 재생하여 클러스터가 무엇을 기다리는지 확인하십시오.`,
+  replay: '이 테스트 재생',
+  stress: '다른 장애도 시험하기',
+};
+
+export const finaleMessages: Catalog<typeof en> = { en, ko };

@@ -1,0 +1,47 @@
+import { create } from 'zustand';
+import type { PortfolioDefect } from '../../../engine/portfolio/file';
+import type { MergedLab } from '../../../engine/portfolio/merge';
+import { studentSeed } from '../../../lab/format/variables';
+import { useName } from '../../class/student/name';
+import { showError } from '../../shared/state/actions';
+import { prepareWorld } from '../../shared/state/entry';
+import { navigate } from '../pages';
+import { askPortfolio, mergeWork } from './work';
+
+export type Opening =
+  | { readonly step: 'busy' }
+  | { readonly step: 'refused'; readonly defect: PortfolioDefect }
+  | { readonly step: 'other-name'; readonly bytes: Uint8Array; readonly name: string }
+  | { readonly step: 'merged'; readonly bytes: Uint8Array; readonly labs: readonly MergedLab[] };
+
+/** How far opening a file of all work has come. */
+export const useOpening = create<{ opening: Opening | null }>()(() => ({ opening: null }));
+
+async function advance(next: () => Promise<Opening>): Promise<void> {
+  useOpening.setState({ opening: { step: 'busy' } });
+  useOpening.setState({ opening: (await next().catch(showError)) ?? null });
+}
+
+async function merged(bytes: Uint8Array): Promise<Opening> {
+  const labs = await mergeWork(bytes);
+  return typeof labs === 'string' ? { step: 'refused', defect: labs } : { step: 'merged', bytes, labs };
+}
+
+export function openWorkFile(chosen: Blob): Promise<void> {
+  navigate('#skills');
+  return advance(async () => {
+    const bytes = new Uint8Array(await chosen.arrayBuffer());
+    const file = await askPortfolio('inspect', bytes);
+    if (typeof file === 'string') return { step: 'refused', defect: file };
+    const names = [file.name, useName.getState().name].filter((name) => name.trim());
+    return new Set(names.map(studentSeed)).size > 1 ? { step: 'other-name', bytes, name: file.name } : merged(bytes);
+  });
+}
+
+export const mergeAnyway = (bytes: Uint8Array) => advance(() => merged(bytes));
+
+export const takeFromFile = (opening: Extract<Opening, { step: 'merged' }>, lab: string) =>
+  advance(async () => {
+    const taken = await prepareWorld(() => askPortfolio('take', opening.bytes, lab), 'file');
+    return { ...opening, labs: opening.labs.map((each) => (each.lab === lab ? taken : each)) };
+  });

@@ -1,0 +1,34 @@
+import type { PortfolioDefect } from '../../../engine/portfolio/file';
+import type { MergedLab } from '../../../engine/portfolio/merge';
+import type { PortfolioRequests } from '../../../engine/portfolio/requests';
+import { useName } from '../../class/student/name';
+import { engine } from '../../shared/state/engine';
+import { prepareWorld } from '../../shared/state/entry';
+import { mergePageState, pageState } from './page-state';
+
+export function askPortfolio<Name extends keyof PortfolioRequests>(
+  name: Name,
+  ...params: Parameters<PortfolioRequests[Name]>
+) {
+  return engine().ask('portfolio', [name, ...params]) as ReturnType<PortfolioRequests[Name]>;
+}
+
+/** All of the learner's work as one file. Grading takes most of the time, and a file that only moves work can do without it. */
+export async function exportWork({ isGraded = true } = {}) {
+  const { name, id } = useName.getState();
+  // The store is only written on a change, and the id must be the same in the next file.
+  useName.setState({ id });
+  return askPortfolio('collect', { name, sender: id }, await pageState(), isGraded);
+}
+
+/** Adds a file's work to this browser, which then hands in as the file's learner. A file with a defect changes nothing. */
+export async function mergeWork(bytes: Uint8Array): Promise<MergedLab[] | PortfolioDefect> {
+  const file = await askPortfolio('inspect', bytes);
+  if (typeof file === 'string') return file;
+  return prepareWorld(async () => {
+    // Before any lab is shown, because its guided text would end a challenge.
+    await mergePageState(file.page);
+    if (file.name.trim() && file.sender) useName.setState({ name: file.name, id: file.sender });
+    return askPortfolio('merge', bytes);
+  }, 'file');
+}

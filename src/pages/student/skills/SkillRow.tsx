@@ -1,0 +1,105 @@
+import { useMessages, useTranslate } from '../../messages';
+import { LabTitle } from '../lab/LabTitle';
+import { type Evidence, hasDrills, heightOf, LEVELS, type Level, type Standing } from './levels';
+import { skillMessages } from './messages';
+import { SkillDrill } from './SkillDrill';
+
+/** A skill's row of the map. It opens to the evidence for each level, or the way to get some. */
+export function SkillRow({ standing }: { standing: Standing }) {
+  const t = useMessages(skillMessages);
+  const translate = useTranslate();
+  const { skill, level: reached, evidence } = standing;
+  const at = (level: Level) => evidence.filter((each) => each.level === level);
+  return (
+    <details className="skill" data-skill={skill.id} data-level={reached}>
+      <summary className="skill-columns">
+        <strong>{translate(skill.title)}</strong>
+        {LEVELS.map((level) => (
+          <span
+            key={level}
+            className="skill-step"
+            data-reached={heightOf(level) <= heightOf(reached)}
+            data-current={level === reached}
+          >
+            {level === reached && t.levels[level]}
+            {!reached && level === 'seen' && t.notStarted}
+          </span>
+        ))}
+      </summary>
+      <dl className="skill-columns">
+        {LEVELS.map((level) => (
+          <div key={level}>
+            <dt>{t.levels[level]}</dt>
+            {at(level).map((each) => (
+              <dd key={keyOf(each)}>
+                <EvidenceText evidence={each} />
+              </dd>
+            ))}
+            <dd>
+              <Suggestion standing={standing} level={level} />
+            </dd>
+          </div>
+        ))}
+      </dl>
+    </details>
+  );
+}
+
+function keyOf(evidence: Evidence): string {
+  if (evidence.kind === 'lab') return `lab ${evidence.lab}`;
+  return evidence.kind === 'questions' ? `chapter ${evidence.chapter.id}` : evidence.kind;
+}
+
+function EvidenceText({ evidence }: { evidence: Evidence }) {
+  const t = useMessages(skillMessages);
+  const translate = useTranslate();
+  switch (evidence.kind) {
+    case 'questions':
+      return (
+        <>
+          <a href={`#course=${evidence.chapter.id}`}>{translate(evidence.chapter.title)}</a>:{' '}
+          {t.right(evidence.right, evidence.of)}
+        </>
+      );
+    case 'predictions':
+      return `${t.predictions}: ${t.right(evidence.right, evidence.of)}`;
+    case 'lab':
+      return (
+        <>
+          <LabTitle id={evidence.lab} />:{' '}
+          {evidence.mark.done ? t.completed : t.goals(evidence.mark.met, evidence.mark.of)}
+        </>
+      );
+    case 'drills':
+      if (evidence.level === 'seen') return t.drills.givenUp(evidence.count);
+      return (evidence.level === 'guided' ? t.drills.hinted : t.drills.unaided)(evidence.count);
+  }
+}
+
+/** The next thing that would count at a level. */
+function Suggestion({ standing: { skill, evidence }, level }: { standing: Standing; level: Level }) {
+  const t = useMessages(skillMessages);
+  const translate = useTranslate();
+  if (level === 'diagnosed') return hasDrills(skill) ? <SkillDrill skill={skill} className="button" /> : t.noDrills;
+  if (level === 'seen') {
+    const chapter = skill.chapters.find(
+      (entry) => !evidence.some((each) => each.kind === 'questions' && each.chapter === entry),
+    );
+    return (
+      chapter && (
+        <a className="button" href={`#course=${chapter.id}`}>
+          {t.read}: {translate(chapter.title)}
+        </a>
+      )
+    );
+  }
+  const heightIn = (lab: string) => heightOf(evidence.find((each) => each.kind === 'lab' && each.lab === lab)?.level);
+  const [lab] = skill.labs.filter((id) => heightIn(id) < heightOf(level)).sort((a, b) => heightIn(b) - heightIn(a));
+  return (
+    lab && (
+      <a className="button" href={`#lab=${lab}${level === 'unaided' ? '&mode=challenge' : ''}`}>
+        {level === 'unaided' ? t.challenge : t.lab}: <LabTitle id={lab} />
+      </a>
+    )
+  );
+}

@@ -1,0 +1,92 @@
+import { questionsOf } from '../../../course/contents';
+import type { Entry } from '../../../course/schema';
+import { SKILLS, type Skill } from '../../../course/skills';
+import { activitiesOf } from '../../../course/syllabus/model';
+import type { Mark } from '../../../engine/persistence/marks';
+import { entryOf } from '../../../kernel/records';
+import type { Attempt } from '../drills/attempts';
+import { isLabOf } from '../syllabus/activity-status';
+import type { LearnerRecord } from './record';
+
+export const LEVELS = ['seen', 'guided', 'unaided', 'diagnosed'] as const;
+export type Level = (typeof LEVELS)[number];
+
+/** Something that the learner has done, and the level that it shows. */
+export type Evidence = { readonly level: Level } & (
+  | { readonly kind: 'questions'; readonly chapter: Entry; readonly right: number; readonly of: number }
+  | { readonly kind: 'predictions'; readonly right: number; readonly of: number }
+  | { readonly kind: 'lab'; readonly lab: string; readonly mark: Mark }
+  | { readonly kind: 'drills'; readonly count: number }
+);
+
+export interface Standing {
+  readonly skill: Skill;
+  /** The highest level that has evidence. */
+  readonly level: Level | undefined;
+  readonly evidence: readonly Evidence[];
+}
+
+/** The exam shows no commands, so it has no challenge mode to choose. */
+const EXAM = 'mock-exam';
+
+const tally = (answers: readonly boolean[]) => ({ right: answers.filter(Boolean).length, of: answers.length });
+
+function fromAnswers({ chapters, prediction }: Skill, { progress, predictions }: LearnerRecord): Evidence[] {
+  const latest = (id: string) => entryOf(progress.marks, id)?.at(-1) ?? entryOf(progress.cards, id)?.passed ?? [];
+  const predicted = prediction ? predictions.flatMap((each) => each[prediction] ?? []) : [];
+  return [
+    ...chapters.map((chapter) => ({
+      kind: 'questions' as const,
+      chapter,
+      ...tally(questionsOf(chapter).flatMap(latest)),
+    })),
+    { kind: 'predictions' as const, ...tally(predicted) },
+  ]
+    .filter(({ of }) => of > 0)
+    .map((answers) => ({ ...answers, level: 'seen' }));
+}
+
+function fromLabs(skill: Skill, { marks, syllabus }: LearnerRecord): Evidence[] {
+  const tagged = (syllabus ? activitiesOf(syllabus) : []).filter(
+    (each) => each.kind === 'lab' && each.skills?.includes(skill.id),
+  );
+  return Object.entries(marks)
+    .filter(([lab]) => skill.labs.includes(lab) || tagged.some((activity) => isLabOf(activity, lab)))
+    .filter(([, { done, met }]) => done || met > 0)
+    .map(([lab, mark]) => {
+      const completed = mark.challenge || lab === EXAM ? 'unaided' : 'guided';
+      return { kind: 'lab', lab, mark, level: mark.done ? completed : 'seen' };
+    });
+}
+
+export const hasDrills = ({ topic, causes }: Skill): boolean => topic !== undefined || causes.length > 0;
+
+/** An open drill is left out, since its place on the map would give its causes away. */
+export const drillsOf = (skill: Skill, attempts: readonly Attempt[]): Attempt[] =>
+  attempts.filter(
+    ({ outcome, causes }) =>
+      outcome !== 'open' && causes.some(({ id, topic }) => topic === skill.topic || skill.causes.includes(id)),
+  );
+
+export function levelOfDrill({ outcome, isHinted }: Attempt): Level {
+  if (outcome !== 'solved') return 'seen';
+  return isHinted ? 'guided' : 'diagnosed';
+}
+
+function fromDrills(skill: Skill, { attempts }: LearnerRecord): Evidence[] {
+  const levels = drillsOf(skill, attempts).map(levelOfDrill);
+  return [...new Set(levels)].map((level) => ({
+    kind: 'drills',
+    level,
+    count: levels.filter((each) => each === level).length,
+  }));
+}
+
+export const skillMap = (record: LearnerRecord): Standing[] =>
+  SKILLS.map((skill) => {
+    const evidence = [fromAnswers, fromLabs, fromDrills].flatMap((from) => from(skill, record));
+    return { skill, evidence, level: LEVELS.findLast((level) => evidence.some((each) => each.level === level)) };
+  });
+
+/** 0 for a skill that hasn't been started. */
+export const heightOf = (level: Level | undefined): number => (level ? LEVELS.indexOf(level) + 1 : 0);

@@ -1,0 +1,98 @@
+import type { Catalog } from '../../../text/translated';
+
+const drills = (count: number) => (count === 1 ? '1 drill' : `${count} drills`);
+
+const en = {
+  title: 'Your skills',
+  lead: 'Each level comes from something that you have done. Open a skill to see what, and how to reach the next level.',
+  levels: { seen: 'Seen', guided: 'Guided', unaided: 'Unaided', diagnosed: 'Diagnosed' },
+  notStarted: 'Not started',
+  meanings: {
+    seen: 'You answered a question or began a lab.',
+    guided: 'You completed a lab or drill with help.',
+    unaided: 'You completed a lab as a challenge.',
+    diagnosed: 'You solved a drill without hints.',
+  },
+  right: (right: number, of: number) => `${right} of ${of} right`,
+  predictions: 'Fault predictions',
+  goals: (met: number, of: number) => `${met} of ${of} goals`,
+  completed: 'completed',
+  drills: {
+    givenUp: (count: number) => `${drills(count)} given up`,
+    hinted: (count: number) => `${drills(count)} solved with hints`,
+    unaided: (count: number) => `${drills(count)} solved without hints`,
+  },
+  read: 'Read',
+  lab: 'Lab',
+  challenge: 'Challenge',
+  drill: (level: string) => `Start a drill (${level.toLowerCase()})`,
+  noDrills: 'This skill has no drills.',
+  work: 'Your work',
+  workText: 'One file holds your progress, unfinished labs and results. Opening it adds to what this browser has.',
+  forget: 'Delete my answers',
+  forgetNote: 'This deletes your answers, predictions, drill results and review schedule. Your work in labs is kept.',
+  session: {
+    title: 'Ten-minute session',
+    lead: 'Review the questions that are due, then find a fault in your weakest skill.',
+    summary: (questions: number, skill: string) =>
+      `${questions === 0 ? 'A' : `${questions} ${questions === 1 ? 'question' : 'questions'} to review, then a`} drill: ${skill}.`,
+    review: 'Review',
+    position: (number: number, of: number) => `Question ${number} of ${of}`,
+    next: 'Next question',
+    finish: 'Finish the review',
+    skip: 'Skip',
+    more: 'Review more',
+    noCards: 'Questions that you answer at the end of a chapter return here for review, at increasing intervals.',
+    noneDue: (when: string) => `Nothing to review now. The next question is due ${when}.`,
+    drill: (skill: string) => `Drill: ${skill}`,
+    drillText: 'You get a ticket and a broken cluster. Repair it without hints to reach the level Diagnosed.',
+  },
+};
+
+const ko: typeof en = {
+  title: '내 역량',
+  lead: '각 단계는 직접 해 본 것으로 정해집니다. 역량을 펼치면 근거와 다음 단계로 가는 방법이 나옵니다.',
+  levels: { seen: '접해 봄', guided: '따라 함', unaided: '혼자 함', diagnosed: '진단함' },
+  notStarted: '시작 전',
+  meanings: {
+    seen: '문제를 풀거나 실습을 시작했습니다.',
+    guided: '도움을 받아 실습이나 드릴을 마쳤습니다.',
+    unaided: '도전 모드로 실습을 마쳤습니다.',
+    diagnosed: '힌트 없이 드릴을 해결했습니다.',
+  },
+  right: (right, of) => `${of}개 중 ${right}개 정답`,
+  predictions: '장애 예측',
+  goals: (met, of) => `목표 ${of}개 중 ${met}개`,
+  completed: '완료',
+  drills: {
+    givenUp: (count) => `드릴 ${count}개 포기`,
+    hinted: (count) => `드릴 ${count}개를 힌트를 보고 해결`,
+    unaided: (count) => `드릴 ${count}개를 힌트 없이 해결`,
+  },
+  read: '읽기',
+  lab: '실습',
+  challenge: '도전',
+  drill: (level) => `드릴 시작(${level})`,
+  noDrills: '이 역량에는 드릴이 없습니다.',
+  work: '내 작업',
+  workText: '진도, 진행 중인 실습, 결과를 파일 하나에 담습니다. 파일을 열면 이 브라우저의 작업과 합쳐집니다.',
+  forget: '답안 삭제',
+  forgetNote: '답안, 예측, 드릴 결과와 복습 일정을 삭제합니다. 실습에서 한 작업은 그대로 남습니다.',
+  session: {
+    title: '10분 복습',
+    lead: '복습할 때가 된 문제를 풀고, 가장 약한 역량의 장애를 찾아봅니다.',
+    summary: (questions, skill) => `${questions === 0 ? '' : `복습 문제 ${questions}개와 `}${skill} 드릴을 풉니다.`,
+    review: '복습',
+    position: (number, of) => `문제 ${number}/${of}`,
+    next: '다음 문제',
+    finish: '복습 마치기',
+    skip: '건너뛰기',
+    more: '더 복습하기',
+    noCards: '각 장 끝의 문제를 풀면 간격을 늘려 가며 여기에 다시 나옵니다.',
+    noneDue: (when) => `지금은 복습할 문제가 없습니다. 다음 복습: ${when}`,
+    drill: (skill) => `드릴: ${skill}`,
+    drillText: '티켓과 고장 난 클러스터가 주어집니다. 힌트 없이 고치면 “진단함” 단계가 됩니다.',
+  },
+};
+
+export const skillMessages: Catalog<typeof en> = { en, ko };

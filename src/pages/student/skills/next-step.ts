@@ -1,0 +1,56 @@
+import { partsOf } from '../../../course/contents';
+import { type Activity, activitiesOf, type Summary } from '../../../course/syllabus/model';
+import { entryOf } from '../../../kernel/records';
+import { isLabOf, statusOf } from '../syllabus/activity-status';
+import type { LearnerRecord } from './record';
+
+/** What the workspace holds. */
+export interface OpenLab {
+  readonly id: string;
+  readonly hasWork: boolean;
+}
+
+export interface NextStep {
+  readonly activity: Activity;
+  readonly isStarted: boolean;
+}
+
+/** The built-in course as one list. A learner who does labs and answers no questions isn't sent to the chapters. */
+function builtInPath({ progress, marks }: LearnerRecord, labs: readonly Summary[]): Activity[] {
+  const isReader =
+    Object.keys(progress.cards).length > 0 ||
+    (progress.chapter !== null && !Object.values(marks).some(({ done }) => done));
+  return partsOf(progress.order)
+    .flatMap(({ chapters }) => chapters)
+    .flatMap(({ id, title, minutes, labs: own }): Activity[] => [
+      ...(isReader ? [{ kind: 'chapter' as const, id, title, duration: minutes }] : []),
+      ...own.flatMap((name) => labs.filter((lab) => lab.id === name)).map((lab) => ({ ...lab, kind: 'lab' as const })),
+    ]);
+}
+
+/**
+ * Unfinished work in the open lab comes first. Otherwise it is the first unfinished activity from where the learner is, and
+ * after the last one, whatever was skipped. Null when everything is completed.
+ */
+export function nextStep(record: LearnerRecord, labs: readonly Summary[], open?: OpenLab): NextStep | null {
+  const { syllabus, marks, attempts, progress } = record;
+  const path = syllabus ? activitiesOf(syllabus) : builtInPath(record, labs);
+  const givenUp = attempts.filter(({ outcome }) => outcome === 'gave-up').map(({ lab }) => lab);
+  const isOver = (activity: Activity) =>
+    statusOf(activity, record).done || givenUp.some((lab) => isLabOf(activity, lab));
+  const isOpen = (activity: Activity) => open !== undefined && isLabOf(activity, open.id);
+
+  if (open?.hasWork && !givenUp.includes(open.id)) {
+    const mark = entryOf(marks, open.id);
+    const isUnfinished = !mark?.done || (mark.attempt === 'challenge' && !mark.challenge);
+    const activity = (syllabus ? path : labs.map((lab): Activity => ({ ...lab, kind: 'lab' }))).find(isOpen);
+    if (isUnfinished && activity) return { activity, isStarted: true };
+  }
+  // A class moves on by the day. Alone, a learner may have jumped ahead once and come back.
+  const current = path.findLastIndex((activity) =>
+    activity.kind === 'chapter' ? activity.id === progress.chapter : isOpen(activity) && isOver(activity),
+  );
+  const from = Math.max(syllabus || current < 0 ? path.findLastIndex(isOver) : current, 0);
+  const activity = [...path.slice(from), ...path].find((each) => !isOver(each));
+  return activity ? { activity, isStarted: statusOf(activity, record).met > 0 } : null;
+}

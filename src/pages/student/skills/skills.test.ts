@@ -1,0 +1,94 @@
+import { labs } from 'virtual:labs';
+import { expect, test } from 'vitest';
+import { readSyllabus } from '../../../course/syllabus/read';
+import { parseProgress } from '../course/progress';
+import { type Attempt, mergeAttempts } from '../drills/attempts';
+import { skillMap } from './levels';
+import { nextStep } from './next-step';
+import type { LearnerRecord } from './record';
+import { dueQuestions, nextDifficulty, weakestSkill } from './session-plan';
+
+const DONE = { met: 3, of: 3, done: true, examPassed: true };
+const BEGUN = { ...DONE, met: 1, done: false };
+/** As release 0.1.0 stored it. */
+const RELEASED = parseProgress(
+  '{"chapter":"first-cluster","cards":{"forming":{"streak":1,"due":1798286576321,"turn":1,"passed":true}},"marks":{"forming":[true]}}',
+);
+
+const recordOf = (parts: Partial<LearnerRecord>): LearnerRecord => ({
+  progress: parseProgress(null),
+  marks: {},
+  attempts: [],
+  predictions: [],
+  ...parts,
+});
+const drill = (topic: Attempt['causes'][0]['topic'], outcome: Attempt['outcome'], isHinted = false): Attempt => ({
+  lab: `drill-${topic}@1`,
+  difficulty: 'beginner',
+  causes: [{ id: 'cause', topic }],
+  isHinted,
+  outcome,
+});
+const levelsOf = (record: LearnerRecord) =>
+  Object.fromEntries(skillMap(record).map(({ skill, level }) => [skill.id, level]));
+
+test('questions, predictions, labs, challenges and finished drills each give their level', () => {
+  const record = recordOf({
+    progress: RELEASED,
+    predictions: [{ quorate: false }],
+    marks: { score: { ...DONE, challenge: true }, iscsi: DONE, booth: BEGUN, acl: { ...BEGUN, met: 0 } },
+    attempts: [
+      drill('fencing', 'solved'),
+      drill('lvm', 'solved', true),
+      drill('gfs2', 'gave-up'),
+      drill('drbd', 'open'),
+    ],
+  });
+  expect(levelsOf(record)).toEqual({
+    membership: 'seen',
+    quorum: 'seen',
+    placement: 'unaided',
+    iscsi: 'guided',
+    sites: 'seen',
+    fencing: 'diagnosed',
+    lvm: 'guided',
+    gfs2: 'seen',
+  });
+});
+
+test('the next step is unfinished work, or else what follows the last lab', () => {
+  const marks = { 'first-cluster': DONE, 'cluster-lab': DONE, 'node-add-remove': DONE };
+  const next = (open: string, parts = {}) => nextStep(recordOf({ marks, ...parts }), labs, { id: open, hasWork: true });
+  expect(next('node-add-remove')).toMatchObject({ activity: { id: 'broken-fence' }, isStarted: false });
+  expect(next('drbd')).toMatchObject({ activity: { id: 'drbd' }, isStarted: true });
+  expect(next('cluster-lab', { progress: RELEASED })?.activity).toMatchObject({ kind: 'chapter', id: 'spof' });
+  expect(next('drbd', { marks: Object.fromEntries(labs.map(({ id }) => [id, DONE])) })).toBeNull();
+});
+
+test("an instructor's course sets the order, and its own lab counts in any version", () => {
+  const files = {
+    'course.yaml': 'title: A\ndays: [{activities: [{chapter: intro}, {lab: notes, skills: [lvm]}, {lab: score}]}]',
+    'labs/notes/lab.yaml': 'id: notes\ntitle: Notes',
+  };
+  const record = recordOf({ syllabus: readSyllabus(files, labs), marks: { 'notes@1': DONE, 'notes@2': BEGUN } });
+  expect(levelsOf(record)).toEqual({ lvm: 'guided' });
+  expect(nextStep(record, labs)?.activity.id).toBe('score');
+  expect(nextStep({ ...record, marks: { ...record.marks, score: DONE } }, labs)?.activity.id).toBe('intro');
+});
+
+test('a session has the due questions, and drills the weakest skill that was started', () => {
+  const reader = recordOf({ progress: RELEASED });
+  expect([0, 2e12].map((now) => dueQuestions(reader, now).length)).toEqual([0, 1]);
+  const attempts = [drill('fencing', 'solved')];
+  expect(weakestSkill(recordOf({ marks: { iscsi: DONE, booth: BEGUN }, attempts })).id).toBe('iscsi');
+  const relapsed = weakestSkill(
+    recordOf({ marks: { iscsi: DONE }, attempts: [...attempts, drill('fencing', 'gave-up')] }),
+  );
+  expect(relapsed.id).toBe('fencing');
+  expect(nextDifficulty(relapsed, attempts)).toBe('intermediate');
+});
+
+test('a hint on one computer counts when the drill is solved on another', () => {
+  const attempts = mergeAttempts([drill('lvm', 'open', true)], [drill('lvm', 'solved'), drill('drbd', 'solved')]);
+  expect(levelsOf(recordOf({ attempts }))).toEqual({ lvm: 'guided', drbd: 'diagnosed' });
+});

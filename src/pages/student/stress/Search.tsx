@@ -1,0 +1,65 @@
+import { searchMessages } from '../../../search/report-messages';
+import { useMessages } from '../../messages';
+import { stressMessages } from './messages';
+import { SearchFindingItem } from './SearchFindingItem';
+import { cancelSearch, runSearch, useSearch } from './search-state';
+
+export function SearchButton() {
+  const t = useMessages(searchMessages);
+  const isRunning = useSearch(({ phase }) => phase === 'running');
+  return (
+    <button
+      type="button"
+      className="button"
+      title={t.explained}
+      onClick={isRunning ? cancelSearch : () => void runSearch()}
+    >
+      {isRunning ? t.cancel : t.run}
+    </button>
+  );
+}
+
+/** The progress of the latest search, and then what it found and covered. */
+export function SearchResults({ hidesCauses }: { hidesCauses: boolean }) {
+  const t = useMessages(searchMessages);
+  const common = useMessages(stressMessages);
+  const { phase, world, coverage, findings, error } = useSearch();
+  if (phase === 'idle') return null;
+
+  const status = () => {
+    if (error !== null) return common.failed(error);
+    if (phase === 'cancelled') return `${t.cancelled} ${coverage ? t.progress(coverage) : ''}`;
+    if (!coverage) return common.preparing;
+    if (phase === 'running') return coverage.schedules < coverage.budget ? t.progress(coverage) : t.explaining;
+    return coverage.schedules === 0 ? common.noCluster : t.total(coverage.schedules, findings.length);
+  };
+
+  return (
+    <section className="stress-details stress-search" aria-label={t.heading} data-phase={phase}>
+      <h2>{t.heading}</h2>
+      <p className="stress-note">{t.explained}</p>
+      <p className="stress-status" role="status" aria-busy={phase === 'running'}>
+        {status()}
+      </p>
+      {phase === 'running' && <progress aria-label={t.heading} value={coverage?.schedules} max={coverage?.budget} />}
+      {world && coverage && coverage.schedules > 0 && (
+        <>
+          <ul className="stress-findings">
+            {findings.map((finding) => (
+              <SearchFindingItem
+                key={finding.harm.kind + finding.title.en}
+                world={world}
+                finding={finding}
+                hidesCause={hidesCauses}
+              />
+            ))}
+          </ul>
+          <p className="stress-note">{t.covered(coverage).join(' ')}</p>
+          <button type="button" className="button" onClick={() => void runSearch(10 * coverage.budget)}>
+            {t.further}
+          </button>
+        </>
+      )}
+    </section>
+  );
+}

@@ -1,0 +1,48 @@
+import { create } from 'zustand';
+import { searchOnWorkers } from '../../../engine/stress/pool';
+import type { Coverage, SearchFinding } from '../../../search/finding';
+import type { World } from '../../../world/world';
+import type { RetryingWorker } from '../../shared/downloads/retrying-worker';
+import { onActivityEnd } from '../../shared/state/activity';
+import { engine } from '../../shared/state/engine';
+import { askerOf, startWorkers } from './workers';
+
+/** The latest search. Like the stress test, it goes on while another tab is in front. */
+interface SearchState {
+  readonly phase: 'idle' | 'running' | 'cancelled' | 'done';
+  /** The copy that is searched, from which a finding is replayed. */
+  readonly world: World | null;
+  readonly coverage: Coverage | null;
+  readonly findings: readonly SearchFinding[];
+  readonly error: string | null;
+}
+
+const IDLE: SearchState = { phase: 'idle', world: null, coverage: null, findings: [], error: null };
+
+export const useSearch = create<SearchState>()(() => IDLE);
+
+let workers: readonly RetryingWorker[] = [];
+
+function end(state: Partial<SearchState>): void {
+  for (const worker of workers) worker.terminate();
+  workers = [];
+  useSearch.setState(state);
+}
+
+export const cancelSearch = () => end({ phase: 'cancelled' });
+
+onActivityEnd(() => end(IDLE));
+
+export async function runSearch(budget?: number): Promise<void> {
+  end({ ...IDLE, phase: 'running' });
+  const own = startWorkers();
+  workers = own;
+  try {
+    const world = await engine().ask('stress.world', null);
+    if (workers !== own) return;
+    const onProgress = (coverage: Coverage) => useSearch.setState({ coverage });
+    end({ phase: 'done', world, ...(await searchOnWorkers(own.map(askerOf), world, { budget, onProgress })) });
+  } catch (error) {
+    if (workers === own) end({ phase: 'cancelled', error: error instanceof Error ? error.message : String(error) });
+  }
+}

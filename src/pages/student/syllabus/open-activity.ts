@@ -1,0 +1,34 @@
+import type { Activity, Syllabus } from '../../../course/syllabus/model';
+import { entryOf } from '../../../kernel/records';
+import { toolSetOf } from '../../../kernel/tool-set';
+import { labPrint } from '../../../lab/format/files';
+import { nameLearner } from '../../class/student/learner';
+import { useName } from '../../class/student/name';
+import { act } from '../../shared/state/actions';
+import { prepareWorld } from '../../shared/state/entry';
+import { chooseMode, useLabModes } from '../../shared/state/lab-modes';
+import { chooseTools } from '../../shared/state/tool-choice';
+import { openCode } from '../drills/open-drill';
+import { importLab } from '../lab/import-lab';
+import { navigate, showWorkspace } from '../pages';
+
+/** Opens an activity under the learner's name, with the course's tools. */
+export async function openActivity(activity: Activity, syllabus: Syllabus): Promise<void> {
+  const student = useName.getState().name.trim();
+  chooseTools(toolSetOf(syllabus));
+  if (activity.kind === 'chapter') return navigate(`#course=${activity.id}`);
+  if (activity.kind === 'drills') return openCode(activity.code, student);
+  const { id, files, mode = null } = activity;
+  const key = files ? `${id}@${labPrint(files)}` : id;
+  // Returning to a lab in guided mode would end a challenge that the learner chose.
+  if (!entryOf(useLabModes.getState(), key)) chooseMode(key, mode);
+  if (files) {
+    if (await importLab(() => files, student)) showWorkspace();
+    return;
+  }
+  await prepareWorld(async () => {
+    showWorkspace();
+    await act.openLab(id, student);
+    await nameLearner(student);
+  });
+}

@@ -1,0 +1,74 @@
+import { openDB } from 'idb';
+import { create } from 'zustand';
+import type { Syllabus } from '../../../course/syllabus/model';
+import { toolSetOf } from '../../../kernel/tool-set';
+import type { LabFiles } from '../../../lab/format/files';
+import { LabError, type Problem } from '../../../lab/format/problem';
+import { enterClassroom } from '../../class/student/classroom';
+import { chooseTools } from '../../shared/state/tool-choice';
+
+interface State {
+  /** Undefined until storage has been read. */
+  readonly syllabus?: Syllabus | null;
+  readonly isSaved: boolean;
+  /** Why the course that was last opened was refused. */
+  readonly problems: readonly Problem[];
+}
+
+/** The instructor's course that this learner follows. */
+export const useSyllabus = create<State>()(() => ({ isSaved: true, problems: [] }));
+
+const [STORE, KEY] = ['syllabus', 'files'];
+
+/** With its labs, a course may be too large for local storage. */
+const database = async () =>
+  openDB('quorate-syllabus', 1, { upgrade: (created) => void created.createObjectStore(STORE) });
+
+/** Returns whether the browser allowed it. */
+const store = (files: LabFiles | null): Promise<boolean> =>
+  database()
+    .then((opened) => opened.put(STORE, files, KEY))
+    .then(
+      () => true,
+      () => false,
+    );
+
+async function read(files: LabFiles | Promise<LabFiles>): Promise<Syllabus | null> {
+  try {
+    const [given, { readSyllabus }, { labs }] = await Promise.all([
+      files,
+      import('../../../course/syllabus/read'),
+      import('virtual:labs'),
+    ]);
+    return readSyllabus(given, labs);
+  } catch (error) {
+    if (!(error instanceof LabError)) throw error;
+    useSyllabus.setState({ problems: error.problems });
+    return null;
+  }
+}
+
+const loaded = database()
+  .then((opened): Promise<LabFiles | null | undefined> => opened.get(STORE, KEY))
+  .catch(() => null)
+  .then(async (files) => useSyllabus.setState({ syllabus: files ? await read(files) : null }));
+
+export async function storedSyllabus(): Promise<Syllabus | null> {
+  await loaded;
+  return useSyllabus.getState().syllabus ?? null;
+}
+
+/** Makes a course the learner's home page. One that can't be read changes nothing, and the home page says why. */
+export async function joinSyllabus(files: LabFiles | Promise<LabFiles>): Promise<void> {
+  const [syllabus] = await Promise.all([read(files), loaded]);
+  if (!syllabus) return;
+  enterClassroom();
+  chooseTools(toolSetOf(syllabus));
+  useSyllabus.setState({ syllabus, problems: [], isSaved: await store(syllabus.files) });
+}
+
+/** The work in its labs stays. */
+export async function leaveSyllabus(): Promise<void> {
+  await store(null);
+  useSyllabus.setState({ syllabus: null });
+}

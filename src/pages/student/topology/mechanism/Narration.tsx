@@ -1,0 +1,19 @@
+import type { PublicView } from '../../../../engine/views/view';
+import { useSettings } from '../../../shared/state/settings';
+import { narrate } from './narrate';
+
+/** One sentence about what the cluster is doing. It has no running number, so a screen reader says it only once. */
+export function Narration({ view }: { view: PublicView }) {
+  const language = useSettings((settings) => settings.language);
+  const lines = narrate(view, language);
+  if (!Object.values(view.machines).some(({ site }) => site)) return null;
+  return (
+    <p
+      className={`stage-narration tone-${lines[0]?.tone ?? 'plain'}`}
+      aria-live="polite"
+      title={lines.map(({ text }) => text).join('\n')}
+    >
+      {lines[0]?.text}
+    </p>
+  );
+}

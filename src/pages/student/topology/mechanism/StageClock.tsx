@@ -1,0 +1,53 @@
+import { createContext, type ReactNode, use, useEffect, useState } from 'react';
+import type { Millis } from '../../../../world/time';
+import { useDrawing } from '../drawing';
+
+/** The engine reports its clock at least this often. If it doesn't, it has stopped, and so does the drawing. */
+const REPORT_MS_MAX = 320;
+const SECOND = 1000;
+
+export const reducedMotion = matchMedia('(prefers-reduced-motion: reduce)');
+
+const NowContext = createContext<Millis | null>(null);
+
+/** The simulated time to draw. Only the small parts that move should use it, since it changes with every frame. */
+export function useNow(): Millis {
+  const { now } = useDrawing().view.clock;
+  return use(NowContext) ?? now;
+}
+
+interface StageClockProps {
+  readonly now: Millis;
+  /** Simulated milliseconds per real one. */
+  readonly rate: number;
+  /** An idle cluster moves once a second, which leaves the processor to the terminal. */
+  readonly isIdle?: boolean;
+  /** For a recording, which sends no reports: the time of its next frame. */
+  readonly until?: Millis;
+  readonly children: ReactNode;
+}
+
+/** Fills the time between the engine's reports, so that timers and the token move smoothly. */
+export function StageClock({
+  now,
+  rate,
+  isIdle = false,
+  until = now + rate * REPORT_MS_MAX,
+  children,
+}: StageClockProps) {
+  const [ahead, setAhead] = useState(now);
+  const isSmooth = rate > 0 && !isIdle && !reducedMotion.matches;
+  useEffect(() => {
+    if (!isSmooth) return;
+    const began = performance.now();
+    let frame = requestAnimationFrame(function advance() {
+      const time = Math.min(until, now + (performance.now() - began) * rate);
+      // A late report must not make the drawing run backwards.
+      setAhead((shown) => (shown > time && shown <= until ? shown : time));
+      if (time < until) frame = requestAnimationFrame(advance);
+    });
+    return () => cancelAnimationFrame(frame);
+  }, [now, rate, until, isSmooth]);
+  const still = isIdle && rate > 0 ? now - (now % SECOND) : now;
+  return <NowContext value={isSmooth && ahead > now && ahead <= until ? ahead : still}>{children}</NowContext>;
+}

@@ -1,0 +1,29 @@
+import type { StepView } from '../../../../engine/views/mechanism-view';
+import { useMessages } from '../../../messages';
+import { classes } from '../drawing';
+import { mechanismMessages } from './messages';
+
+/** A resource's place in the order of the running transition. */
+export function StepNumber({ step: { order, isRunning, operation, resource } }: { step: StepView }) {
+  const t = useMessages(mechanismMessages);
+  return (
+    <span className={classes('step-number', isRunning && 'is-running')} title={t.step[operation](resource)}>
+      {order}
+    </span>
+  );
+}
+
+/** What the DC has planned for a machine on which the resources have yet to arrive. */
+export function Steps({ steps }: { steps: readonly StepView[] }) {
+  const t = useMessages(mechanismMessages);
+  if (steps.length === 0) return null;
+  return (
+    <p className="card-steps">
+      {steps.map((step) => (
+        <span key={`${step.operation} ${step.resource}`}>
+          <StepNumber step={step} /> {t.step[step.operation](step.resource)}
+        </span>
+      ))}
+    </p>
+  );
+}

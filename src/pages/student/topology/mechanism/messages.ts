@@ -1,0 +1,184 @@
+import type { Operation, ShotView, WaitKind } from '../../../../engine/views/mechanism-view';
+import type { Catalog } from '../../../../text/translated';
+import type { ShotPhase } from './shot-phase';
+
+const through = (device: string | null) => (device === null ? '' : ` through the device “${device}”`);
+
+const en = {
+  token: 'token',
+  tokenLost: 'token lost',
+  lastCount: 'last count',
+  needed: (votes: number, device: number) =>
+    `Votes needed for quorum: ${votes}.${device > 0 ? ` The quorum device gives ${device}.` : ''}`,
+  stillCounted: (nodes: string) => `Still counted by ${nodes}`,
+  stray: (by: string, target: string) => `Hit by ${by} instead of ${target}`,
+  timer: {
+    token: () => 'token timeout',
+    consensus: () => 'consensus timeout',
+    qdevice: () => 'asking the quorum device',
+    'last-man': () => 'last man standing',
+    election: () => 'looking for a DC',
+    watchdog: () => 'watchdog resets it in',
+    'fence-delay': (node) => `delay before fencing ${node}`,
+    'fence-agent': (node) => `fencing ${node}`,
+    'self-fence': (node) => `waiting for ${node}’s watchdog`,
+    monitor: (id) => `next monitor of ${id}`,
+    start: (id) => `starting ${id}`,
+    stop: (id) => `stopping ${id}`,
+    promote: (id) => `promoting ${id}`,
+    demote: (id) => `demoting ${id}`,
+  } as Record<WaitKind, (subject: string) => string>,
+  step: {
+    start: (id) => `start ${id}`,
+    stop: (id) => `stop ${id}`,
+    promote: (id) => `promote ${id}`,
+    demote: (id) => `demote ${id}`,
+  } as Record<Operation, (id: string) => string>,
+  phase: {
+    requested: 'requested',
+    delayed: 'delayed',
+    watchdog: 'waiting',
+    firing: 'fencing',
+    done: 'fenced',
+    assumed: 'assumed off',
+    astray: 'wrong machine',
+    missed: 'no effect',
+    failed: 'failed',
+    abandoned: 'too late',
+  } as Record<ShotPhase, string>,
+  shot: {
+    requested: ({ by, target }) => `${by} has asked for ${target} to be fenced. Recovery waits for the result.`,
+    delayed: ({ by, target }) => `${by} waits out its fence delay before it fences ${target}.`,
+    watchdog: ({ by, target }) => `${by} cannot see ${target}, so it waits until ${target}’s watchdog must have fired.`,
+    firing: ({ by, target, device }) => `${by} is fencing ${target}${through(device)}. Recovery waits for the result.`,
+    done: ({ by, target, device }) => `${by} fenced ${target}${through(device)}.`,
+    assumed: ({ by, target }) => `${by} has waited long enough to assume that ${target}’s watchdog reset it.`,
+    astray: ({ by, target, hit, action, state }, keptRunning) =>
+      state !== 'done'
+        ? `${by} meant to fence ${target}, but the device cut the power of ${hit}.`
+        : `${by} believed that it fenced ${target}. In fact ${keptRunning ? `${target} kept running, and ` : ''}${hit} was ${action === 'off' ? 'switched off' : 'reset'}.`,
+    missed: ({ by, target }) => `${by} believed that it fenced ${target}. In fact ${target} kept running.`,
+    failed: ({ by, target }) => `${by} could not fence ${target}. A lost node’s resources wait until fencing succeeds.`,
+    abandoned: ({ by, target }) => `${by} went down before it could fence ${target}.`,
+  } as Record<ShotPhase, (shot: ShotView, keptRunning?: boolean) => string>,
+  wait: {
+    token: (nodes) => `The token no longer reaches ${nodes}. Nobody reacts until the token timeout runs out.`,
+    consensus: (nodes) =>
+      `A new membership is forming on ${nodes}. Silent nodes have until the consensus timeout to answer.`,
+    qdevice: (nodes) => `The votes of ${nodes} cannot be counted until the quorum device answers.`,
+    'last-man': (nodes) => `When the last man standing window ends, ${nodes} will expect fewer votes.`,
+    watchdog: (nodes) => `Nothing feeds the watchdog of ${nodes}. When it runs out, it resets the machine.`,
+    monitor: (nodes, id) => `${id} was killed on ${nodes}. The cluster will find out at the next monitor.`,
+    start: (nodes, id) => `The cluster waits for ${id} to start on ${nodes}.`,
+    stop: (nodes, id) => `The cluster waits for ${id} to stop on ${nodes}.`,
+    promote: (nodes, id) => `The cluster waits for ${id} to be promoted on ${nodes}.`,
+    demote: (nodes, id) => `The cluster waits for ${id} to be demoted on ${nodes}.`,
+  } as Record<Exclude<WaitKind, `${string}fence${string}` | 'election'>, (nodes: string, id: string) => string>,
+  danger: {
+    'mounted-twice': (nodes) => `Several machines (${nodes}) write to one disk, each unaware of the others’ changes.`,
+    'active-twice': (nodes, id) => `${id} runs on several nodes at once (${nodes}).`,
+  } as Record<'mounted-twice' | 'active-twice', (nodes: string, id: string) => string>,
+  race: (one: string, other: string, delayed?: string) =>
+    `Fence race: ${one} and ${other} try to fence each other. ${delayed ? `${delayed} must wait out a delay first.` : 'The faster one survives.'}`,
+  raceWon: (winner: string, loser: string) => `${winner} won the fence race: it cut ${loser}’s power first.`,
+  next: (step: string, node: string) => `Next step: ${step} on ${node}.`,
+  blocked: (id: string, node: string) => `${id} is blocked on ${node}, and waits for an administrator.`,
+  noQuorum: (nodes: string, votes: number, needed: number) =>
+    `The partition of ${nodes} has ${votes} of the ${needed} votes needed, and waits for quorum.`,
+  waitsForAll: (nodes: string) => `No quorum on ${nodes} until all nodes have been seen together (wait_for_all).`,
+  election: (nodes: string) => `Nothing is decided on ${nodes} until a DC has been elected.`,
+  circles: (ring: string) => `The token circles ${ring}, which tells each node that the others are there.`,
+};
+
+export type MechanismMessages = typeof en;
+
+const withDevice = (device: string | null) => (device === null ? '' : `${device} 장치로 `);
+
+const ko: MechanismMessages = {
+  token: '토큰',
+  tokenLost: '토큰 유실',
+  lastCount: '이전 집계',
+  needed: (votes, device) => `쿼럼에 ${votes}표가 필요합니다.${device > 0 ? ` 쿼럼 장치가 ${device}표를 줍니다.` : ''}`,
+  stillCounted: (nodes) => `${nodes}에서는 아직 멤버로 인식`,
+  stray: (by, target) => `${by}에서 ${target} 대신 펜싱함`,
+  timer: {
+    token: () => '토큰 타임아웃',
+    consensus: () => '합의 타임아웃',
+    qdevice: () => '쿼럼 장치 응답 대기',
+    'last-man': () => 'last man standing',
+    election: () => 'DC 찾는 중',
+    watchdog: () => '워치독 리셋까지',
+    'fence-delay': (node) => `지연: ${node} 펜싱까지`,
+    'fence-agent': (node) => `${node} 펜싱 중`,
+    'self-fence': (node) => `${node} 워치독 대기`,
+    monitor: (id) => `${id} 다음 모니터`,
+    start: (id) => `${id} 시작 중`,
+    stop: (id) => `${id} 정지 중`,
+    promote: (id) => `${id} 승격 중`,
+    demote: (id) => `${id} 강등 중`,
+  },
+  step: {
+    start: (id) => `${id} 시작`,
+    stop: (id) => `${id} 정지`,
+    promote: (id) => `${id} 승격`,
+    demote: (id) => `${id} 강등`,
+  },
+  phase: {
+    requested: '요청됨',
+    delayed: '지연 중',
+    watchdog: '대기 중',
+    firing: '펜싱 중',
+    done: '펜싱 완료',
+    assumed: '꺼졌다고 간주',
+    astray: '엉뚱한 머신',
+    missed: '효과 없음',
+    failed: '실패',
+    abandoned: '한발 늦음',
+  },
+  shot: {
+    requested: ({ by, target }) => `${by}에서 ${target} 펜싱을 요청했습니다. 결과가 나와야 복구를 시작합니다.`,
+    delayed: ({ by, target }) => `${by} 노드는 펜싱 지연 시간이 지나면 ${target} 노드를 펜싱합니다.`,
+    watchdog: ({ by, target }) =>
+      `${by} 노드는 ${target}의 상태를 알 수 없어, 워치독이 동작하고도 남을 시간만큼 기다립니다.`,
+    firing: ({ by, target, device }) =>
+      `${by}에서 ${withDevice(device)}${target} 노드를 펜싱하고 있습니다. 결과가 나와야 복구를 시작합니다.`,
+    done: ({ by, target, device }) => `${by}에서 ${withDevice(device)}${target} 노드를 펜싱했습니다.`,
+    assumed: ({ by, target }) => `${by} 노드는 충분히 기다렸으므로 워치독이 ${target} 노드를 리셋했다고 간주합니다.`,
+    astray: ({ by, target, hit, action, state }, keptRunning) =>
+      state !== 'done'
+        ? `${by}에서 ${target} 노드를 펜싱하려 했지만, 장치는 ${hit}의 전원을 끊었습니다.`
+        : `${by} 노드는 ${target} 노드를 펜싱했다고 믿었습니다. 실제로는 ${keptRunning ? `${target} 노드가 계속 동작했고 ` : ''}${hit} 머신이 ${action === 'off' ? '꺼졌습니다' : '리셋되었습니다'}.`,
+    missed: ({ by, target }) => `${by} 노드는 ${target} 노드를 펜싱했다고 믿었지만, 그 노드는 계속 동작했습니다.`,
+    failed: ({ by, target }) =>
+      `${by}에서 ${target} 펜싱에 실패했습니다. 응답 없는 노드의 리소스는 펜싱에 성공해야 복구됩니다.`,
+    abandoned: ({ by, target }) => `${by} 노드는 ${target} 노드를 펜싱하기 전에 다운되었습니다.`,
+  },
+  wait: {
+    token: (nodes) => `${nodes}에 토큰이 오지 않습니다. 토큰 타임아웃이 지날 때까지는 아무도 대응하지 않습니다.`,
+    consensus: (nodes) =>
+      `${nodes}에서 새 멤버십을 구성합니다. 응답 없는 노드는 합의(consensus) 타임아웃까지 기다립니다.`,
+    qdevice: (nodes) => `쿼럼 장치가 응답해야 ${nodes}의 표를 집계할 수 있습니다.`,
+    'last-man': (nodes) => `last man standing 대기 시간이 지나면 ${nodes}에서 기대 표 수를 낮춥니다.`,
+    watchdog: (nodes) => `${nodes}의 워치독이 갱신되지 않습니다. 시간이 다 되면 머신이 리셋됩니다.`,
+    monitor: (nodes, id) => `${nodes}에서 ${id} 프로세스가 종료되었습니다. 클러스터는 다음 모니터 때 알게 됩니다.`,
+    start: (nodes, id) => `${nodes}에서 ${id} 리소스가 시작되기를 기다립니다.`,
+    stop: (nodes, id) => `${nodes}에서 ${id} 리소스가 정지되기를 기다립니다.`,
+    promote: (nodes, id) => `${nodes}에서 ${id} 리소스가 승격되기를 기다립니다.`,
+    demote: (nodes, id) => `${nodes}에서 ${id} 리소스가 강등되기를 기다립니다.`,
+  },
+  danger: {
+    'mounted-twice': (nodes) => `${nodes} 머신이 서로의 변경 내용을 모른 채 같은 디스크에 쓰고 있습니다.`,
+    'active-twice': (nodes, id) => `${id} 리소스가 ${nodes}에서 동시에 실행되고 있습니다.`,
+  },
+  race: (one, other, delayed) =>
+    `펜스 레이스: ${one}, ${other} 노드가 서로를 펜싱하려 합니다. ${delayed ? `${delayed} 노드는 지연 시간을 기다려야 합니다.` : '빠른 쪽이 살아남습니다.'}`,
+  raceWon: (winner, loser) => `${winner} 노드가 ${loser}의 전원을 먼저 끊어 펜스 레이스에서 이겼습니다.`,
+  next: (step, node) => `다음 단계: ${node}에서 ${step}`,
+  blocked: (id, node) => `${id} 리소스가 ${node}에서 차단되어 관리자의 조치를 기다립니다.`,
+  noQuorum: (nodes, votes, needed) => `${nodes} 파티션은 필요한 ${needed}표 중 ${votes}표뿐이어서 쿼럼을 기다립니다.`,
+  waitsForAll: (nodes) => `모든 노드가 한 번 모이기 전에는 ${nodes}에 쿼럼이 없습니다(wait_for_all).`,
+  election: (nodes) => `${nodes}에서는 DC가 선출될 때까지 아무것도 결정하지 않습니다.`,
+  circles: (ring) => `토큰이 ${ring} 순서로 돌며 노드들이 서로 살아 있음을 확인합니다.`,
+};
+
+export const mechanismMessages: Catalog<MechanismMessages> = { en, ko };

@@ -1,0 +1,89 @@
+import type { WaitKind } from '../../../../engine/views/mechanism-view';
+import type { PublicView } from '../../../../engine/views/view';
+import { entryOf } from '../../../../kernel/records';
+import type { Language } from '../../../../text/translated';
+import { groupByPartition } from '../../../shared/state/cluster';
+import { type MechanismMessages, mechanismMessages } from './messages';
+import { phaseOf, type ShotPhase } from './shot-phase';
+
+export interface Line {
+  readonly tone: 'bad' | 'warn' | 'plain';
+  readonly text: string;
+}
+
+type ToldWait = Extract<WaitKind, keyof MechanismMessages['wait']>;
+
+/** Machines that wait for the same thing share a sentence. */
+function waitTexts({ mechanism }: PublicView, t: MechanismMessages, kinds: readonly ToldWait[]): string[] {
+  return kinds.flatMap((kind) => {
+    const waits = mechanism.waits.filter((wait) => wait.kind === kind);
+    return [...new Set(waits.map(({ subject }) => subject))].map((subject) => {
+      const machines = waits.flatMap((wait) => (wait.subject === subject ? wait.machine : []));
+      return t.wait[kind](machines.sort().join(', '), subject ?? '');
+    });
+  });
+}
+
+function raceTexts(view: PublicView, t: MechanismMessages): string[] {
+  const { shots } = view.mechanism;
+  return shots.flatMap((shot) => {
+    const rival = shots.find(({ by, target }) => by === shot.target && target === shot.by);
+    if (!rival || rival === shot) return [];
+    if (shot.hit === shot.target && phaseOf(view, rival) === 'abandoned') return t.raceWon(shot.by, rival.by);
+    if (shot.state !== 'pending' || rival.state !== 'pending' || shot.by > rival.by) return [];
+    const delayed = [shot, rival].filter((each) => phaseOf(view, each) === 'delayed');
+    return t.race(shot.by, rival.by, delayed.length === 1 ? delayed[0]?.by : undefined);
+  });
+}
+
+function quorumTexts(view: PublicView, t: MechanismMessages): string[] {
+  return groupByPartition(view).partitions.flatMap(({ members, belief: { quorate, waitsForAll, votes, quorum } }) => {
+    const names = members.map(({ name }) => name).join(', ');
+    return quorate ? [] : waitsForAll ? t.waitsForAll(names) : t.noQuorum(names, votes, quorum);
+  });
+}
+
+/** What the cluster is doing and waiting for, in sentences. The one that matters most comes first. */
+export function narrate(view: PublicView, language: Language): Line[] {
+  const t = mechanismMessages[language];
+  const { rings, shots, steps } = view.mechanism;
+  const waits = (...kinds: ToldWait[]) => waitTexts(view, t, kinds);
+  const shotsIn = (...phases: ShotPhase[]) =>
+    phases.flatMap((phase) =>
+      shots
+        .filter((shot) => phaseOf(view, shot) === phase)
+        .map((shot) => t.shot[phase](shot, entryOf(view.machines, shot.target)?.fence?.hasMissed)),
+    );
+  const dangers = (['mounted-twice', 'active-twice'] as const).flatMap((kind) => {
+    const found = view.health.violations.find((each) => each.kind === kind);
+    return found ? t.danger[kind](found.machines.join(', '), found.what) : [];
+  });
+  const blocked = Object.values(view.resources).flatMap(({ id, kind, places }) =>
+    places.flatMap(({ state, machine }) => (state === 'blocked' && kind !== 'group' ? t.blocked(id, machine) : [])),
+  );
+  const isFencing = shots.some(({ state }) => state === 'pending');
+  const races = raceTexts(view, t);
+  const leaderless = groupByPartition(view).partitions.filter(({ belief }) => belief.pacemaker && belief.dc === null);
+  const lines = (tone: Line['tone'], ...texts: string[][]) => texts.flat().map((text) => ({ tone, text }));
+  return [
+    ...lines('bad', shotsIn('astray', 'missed'), dangers),
+    ...lines(
+      'warn',
+      waits('token', 'consensus', 'qdevice'),
+      isFencing ? races : [],
+      waits('watchdog'),
+      shotsIn('firing', 'delayed', 'watchdog', 'requested', 'failed'),
+      waits('demote', 'stop', 'promote', 'start', 'monitor', 'last-man'),
+      steps.slice(0, 1).map(({ operation, resource, machine }) => t.next(t.step[operation](resource), machine)),
+      blocked,
+      quorumTexts(view, t),
+      leaderless.map(({ members }) => t.election(members.map(({ name }) => name).join(', '))),
+    ),
+    ...lines(
+      'plain',
+      isFencing ? [] : races,
+      shotsIn('done', 'assumed', 'abandoned'),
+      rings.flatMap(({ members, lostAt }) => (members.length > 1 && !lostAt ? t.circles(members.join(' → ')) : [])),
+    ),
+  ];
+}

@@ -1,0 +1,63 @@
+import { Workload } from '../analysis/clients/workload';
+import { type Observation, observe } from '../analysis/judge/observe';
+import type { Service } from '../analysis/judge/services';
+import type { Runtime } from '../kernel/runtime';
+import type { WorldCopy } from '../network/clients';
+import type { World } from '../world/world';
+import type { Harm } from './harm';
+
+/** Sessions keep the copy that they were opened with, so all forks share one, and point it at their own world. */
+class SharedCopy implements WorldCopy {
+  constructor(public runtime: Runtime) {}
+
+  get world(): World {
+    return this.runtime.world;
+  }
+
+  transact<R>(change: (draft: World) => R): R {
+    return this.runtime.transact(change);
+  }
+}
+
+const served = ({ services }: Observation) =>
+  services.flatMap(({ service, isUp, missing }) => (isUp && missing === null && !service.isDisabled ? service : []));
+
+/** The clients of a run and all that they have been told. Like a world, it is never changed. */
+export interface Clients {
+  readonly copy: SharedCopy;
+  /** The services that worked when they connected. */
+  readonly expected: readonly Service[];
+  readonly workload: Workload;
+  readonly observation: Observation;
+}
+
+export function connect(runtime: Runtime, before?: Observation): Clients {
+  const copy = new SharedCopy(runtime);
+  const observation = observe(runtime.world, before);
+  const expected = served(observation);
+  return { copy, expected, observation, workload: new Workload(copy, observation, expected, false) };
+}
+
+export const looked = (clients: Clients, world: World): Clients => ({
+  ...clients,
+  observation: observe(world, clients.observation),
+});
+
+/** Each client writes once, and reads back all that it has written. */
+export function written(before: Clients, runtime: Runtime): Clients {
+  const clients = looked(before, runtime.world);
+  const workload = clients.workload.fork(clients.observation);
+  clients.copy.runtime = runtime;
+  workload.use(clients.observation);
+  return { ...clients, workload };
+}
+
+export const lostWrites = ({ expected, workload }: Clients): Harm[] =>
+  expected
+    .flatMap(({ id }) => workload.symptomsOf(id, { isUp: false, mayInterrupt: false }))
+    .filter((symptom) => symptom.kind === 'lost-writes');
+
+export function missedServices({ expected, observation }: Clients): string[] {
+  const working = served(observation);
+  return expected.flatMap(({ id }) => (working.some((service) => service.id === id) ? [] : id));
+}

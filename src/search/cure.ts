@@ -1,0 +1,62 @@
+/** Finds the cause of a harm by trying cures. One that only moves the window is none, so every moment is tried again. */
+import { afterCures, commandsOf } from '../analysis/causes/cure';
+import type { Cause } from '../analysis/diagnosis/cause';
+import { distinctBy } from '../analysis/review/rule';
+import type { Baseline } from '../analysis/stress/baseline';
+import { chanceOf } from './chance';
+import { Explorer, type States } from './explorer';
+import { votersOf } from './faults';
+import type { Lead, SearchFinding } from './finding';
+import { type Harm, isOutage } from './harm';
+
+const SUSPECTS_MAX = 12;
+/** A single fault has no moments to vary, so its luck is varied. */
+const DRAWS = 12;
+
+interface Cure extends Pick<SearchFinding, 'cause' | 'suspect'> {
+  readonly cured: Explorer;
+}
+
+export async function findCure(
+  baseline: Baseline,
+  lead: Lead,
+  harm: Harm,
+  suspects: readonly Cause[],
+): Promise<Cure | undefined> {
+  let partial: Cure | undefined;
+  const curable = suspects.filter((each) => commandsOf(each).length > 0);
+  for (const suspect of distinctBy(curable, (each) => JSON.stringify(commandsOf(each))).slice(0, SUSPECTS_MAX)) {
+    const after = await afterCures(baseline, [suspect]);
+    if (!after) continue;
+    const cured = new Explorer(after);
+    const { schedules, isAll } = await harmlessSchedules(cured, lead, harm);
+    const { kind, text } = suspect;
+    if (schedules > 0 && isAll) return { cause: { kind, text, commands: commandsOf(suspect), schedules }, cured };
+    if (schedules > 0 && lead.second) partial ??= { suspect: text, cured };
+  }
+  return partial;
+}
+
+/** How many schedules like the lead's are harmless, up to the first that is as bad. */
+async function harmlessSchedules(cured: Explorer, lead: Lead, harm: Harm) {
+  const { baseline } = cured;
+  const variants = lead.second
+    ? (await cured.recovery(lead)).passes.flat().map((atMs) => ({ ...lead, atMs }))
+    : Array.from({ length: DRAWS }, (_, at) => ({
+        ...lead,
+        chance: chanceOf(baseline.world, votersOf(baseline), at + 1),
+      }));
+  // Stopping a service is a fair price for its data.
+  const isAsBad = (other: Harm) => !isOutage(other) || isOutage(harm);
+  const states: States = new Map();
+  let schedules = 0;
+  for (const variant of [lead, ...variants]) {
+    const trial = await cured.try(variant, variant.atMs, states);
+    if (!trial) continue;
+    // A cluster that bears less has more excuses, and is no better.
+    const isStillOut = variant === lead && isOutage(harm) && trial.isExcused;
+    if (isStillOut || trial.end === 'unfinished' || trial.harms.some(isAsBad)) return { schedules, isAll: false };
+    schedules++;
+  }
+  return { schedules, isAll: true };
+}

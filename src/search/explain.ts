@@ -1,0 +1,95 @@
+/** Turns the harmful schedules of one kind into findings. Those that one cure removes are one finding. */
+import { suspectsOf } from '../analysis/causes/suspects';
+import { weaknessesOf } from '../analysis/causes/weaknesses';
+import type { Baseline } from '../analysis/stress/baseline';
+import type { StressSymptom } from '../analysis/stress/finding';
+import type { Millis } from '../world/time';
+import { findCure } from './cure';
+import { unexcused } from './excuses';
+import type { Explorer } from './explorer';
+import type { Lead, SearchFinding } from './finding';
+import type { Harm } from './harm';
+import { harmText, pairTitle, STAND_INS, whenText } from './messages';
+import { replay } from './replay';
+import { scheduleOf } from './schedule';
+import { doesHarm, shrink, windowOf } from './shrink';
+import { timingSuspects } from './suspects';
+
+/** Each takes as long as a few hundred schedules. The last one lists all that remain. */
+const FINDINGS_MAX = 3;
+
+export interface Subject {
+  readonly baseline: Baseline;
+  readonly explorer: Explorer;
+  /** The time of the world that was given, before it settled. */
+  readonly since: Millis;
+}
+
+export async function explain(
+  subject: Subject,
+  kind: Harm['kind'],
+  leads: readonly Lead[],
+  findsCures: boolean,
+): Promise<SearchFinding[]> {
+  const findings: SearchFinding[] = [];
+  const waiting = [...leads];
+  for (let lead = waiting.shift(); lead; lead = waiting.shift()) {
+    const shortest = await shrink(subject.explorer, lead, kind);
+    const isNew = shortest && !findings.some(({ title }) => title.en === pairTitle(shortest).en);
+    const found = isNew && (await examine(subject, shortest, kind, findsCures));
+    if (!found) continue;
+    const others: Lead[] = [];
+    for (const other of waiting.splice(0)) {
+      const isSeparate =
+        findsCures &&
+        findings.length + 1 < FINDINGS_MAX &&
+        (found.cured ? await doesHarm(found.cured, other, kind) : other.second?.kind !== lead.second?.kind);
+      if (isSeparate) waiting.push(other);
+      else if (await doesHarm(subject.explorer, other, kind)) others.push(other);
+    }
+    const titles = new Map(others.map(pairTitle).map((title) => [title.en, title]));
+    titles.delete(found.finding.title.en);
+    findings.push({ ...found.finding, others: [...titles.values()] });
+  }
+  return findings;
+}
+
+async function examine({ baseline, explorer, since }: Subject, found: Lead, kind: Harm['kind'], findsCures: boolean) {
+  const window = found.second && (await windowOf(explorer, found, kind));
+  // The middle of the window is the moment most likely to do the same on a real cluster.
+  const middle = window?.toMs ? { ...found, atMs: Math.round((window.fromMs + window.toMs) / 200) * 100 } : found;
+  const lead = (await doesHarm(explorer, middle, kind)) ? middle : found;
+  const schedule = scheduleOf(lead, lead.atMs);
+  const { outcome, world, observer, story, transcript } = await replay(baseline, schedule, since);
+  const harm = outcome && (await unexcused(explorer.baseline, lead, outcome)).find((each) => each.kind === kind);
+  if (!harm) return undefined;
+  const suspects = findsCures
+    ? [
+        ...weaknessesOf(baseline),
+        ...timingSuspects(baseline.world, harm),
+        ...(await suspectsOf(symptomOf(harm), { world, observer, faults: [] })),
+      ]
+    : [];
+  const cure = await findCure(baseline, lead, harm, suspects);
+  const finding: Omit<SearchFinding, 'others'> = {
+    harm,
+    text: harmText(harm),
+    schedule,
+    title: pairTitle(lead),
+    window,
+    when: whenText(lead, window),
+    cause: cure?.cause,
+    suspect: cure?.suspect,
+    dependsOn: baseline.world.rehearsal && STAND_INS,
+    story,
+    transcript,
+  };
+  return { finding, cured: cure?.cured };
+}
+
+/** The nearest symptom of the stress test, whose suspects are then tried too. */
+function symptomOf(harm: Harm): StressSymptom {
+  if (harm.kind === 'lost-writes') return harm;
+  if (harm.kind === 'stays-down') return { kind: 'not-recovered', service: harm.service };
+  return harm.kind === 'no-node-left' ? { kind: 'fence-race', machines: [] } : { ...harm, kind: 'active-twice' };
+}

@@ -1,0 +1,78 @@
+/** Tries a pair of faults at many moments. Each run begins at a checkpoint, and ends at the first state that is known. */
+import type { Baseline } from '../analysis/stress/baseline';
+import { memoize } from '../kernel/memoize';
+import type { Millis } from '../world/time';
+import { unexcused } from './excuses';
+import type { Harm } from './harm';
+import { type Recovery, recoveryFrom } from './moments';
+import { type Outcome, Run } from './run';
+import { type Pair, scheduleOf } from './schedule';
+
+/** What follows each state, by its key. */
+export type States = Map<number, Outcome>;
+
+/** One schedule of a pair, as it was played. */
+export interface Trial {
+  readonly atMs: Millis;
+  readonly harms: readonly Harm[];
+  /** `merged`: it reached a state whose outcome was known. */
+  readonly end: 'played' | 'merged' | 'unfinished';
+  /** It had an outage that the faults excuse. */
+  readonly isExcused: boolean;
+}
+
+/** Each holds a hundred worlds or so. */
+const RECOVERIES_MAX = 48;
+/** Keeps a long search within its memory. States beyond it are just played again. */
+const STATES_MAX = 1_000_000;
+
+export class Explorer {
+  readonly baseline: Baseline;
+  readonly #known: States = new Map();
+  readonly #recoveries = memoize((key: string) => recoveryFrom(this.baseline, JSON.parse(key)), RECOVERIES_MAX);
+
+  constructor(baseline: Baseline) {
+    // Each new entry copies the history, and no run reads the old ones.
+    this.baseline = { ...baseline, world: { ...baseline.world, history: [] } };
+  }
+
+  learn(states: States): void {
+    for (const [key, outcome] of states) if (this.#known.size < STATES_MAX) this.#known.set(key, outcome);
+  }
+
+  recovery({ chance, first }: Pair): Promise<Recovery> {
+    return this.#recoveries(JSON.stringify({ chance, first }));
+  }
+
+  /** Null if it is impossible at that moment. With `found`, the run is merged if it can be, and adds its states there. */
+  async try(pair: Pair, atMs: Millis, found?: States): Promise<Trial | null> {
+    const visited: { key: number; before: readonly Harm[] }[] = [];
+    let known: Outcome | undefined;
+    const lull = (key: number, before: readonly Harm[]) => {
+      known = found?.get(key) ?? this.#known.get(key);
+      if (!known) visited.push({ key, before });
+      return known;
+    };
+    const from = pair.second && (await this.recovery(pair)).checkpointAt(atMs);
+    const outcome = await new Run(this.baseline, found && { lull }, from).play(scheduleOf(pair, atMs));
+    if (!outcome) return null;
+    for (const { key, before } of visited) {
+      const later = outcome.harms.filter((harm) => !before.includes(harm));
+      found?.set(key, later.length === outcome.harms.length ? outcome : { ...outcome, harms: later });
+    }
+    const harms = await unexcused(this.baseline, pair, outcome);
+    const end = outcome.isUnfinished ? 'unfinished' : known ? 'merged' : 'played';
+    return { atMs, harms, end, isExcused: harms.length < outcome.harms.length };
+  }
+
+  /** Tries at most `limit` moments of a pass. It learns nothing itself, or results would depend on who ran what. */
+  async sweep(pair: Pair, pass: number, limit: number): Promise<{ trials: Trial[]; states: States }> {
+    const states: States = new Map();
+    const trials: Trial[] = [];
+    for (const atMs of pair.second ? ((await this.recovery(pair)).passes[pass] ?? []) : [0]) {
+      const trial = trials.length < limit && (await this.try(pair, atMs, states));
+      if (trial) trials.push(trial);
+    }
+    return { trials, states };
+  }
+}

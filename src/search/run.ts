@@ -1,0 +1,304 @@
+/** Plays a schedule in a copy of a cluster, from its start or from a checkpoint in the middle of a recovery. */
+import { type Kill, nextKills, RESOURCE_KILLED } from '../analysis/judge/kills';
+import { holderOf, runsOn } from '../analysis/judge/roles';
+import { type Baseline, forkOf } from '../analysis/stress/baseline';
+import { BUSY_MS, isWorking, QUIET_MS, RECOVERY_MS } from '../analysis/stress/fork';
+import type { Fault } from '../faults/fault';
+import { injectFault } from '../faults/inject';
+import { newEntries } from '../faults/watchers/watcher';
+import { record } from '../kernel/history';
+import { weakMemoize } from '../kernel/memoize';
+import { entryOf } from '../kernel/records';
+import { recordsOf } from '../machine/process-records';
+import type { Sandbox } from '../simulation/scripts/sandbox';
+import { MistakeError } from '../text/mistake';
+import type { Machine } from '../world/machine';
+import type { Millis } from '../world/time';
+import type { World } from '../world/world';
+import { applyChance, type Chance } from './chance';
+import { type Clients, connect, looked, lostWrites, missedServices, written } from './clients';
+import { injectionsOf, isPossible } from './faults';
+import { type Harm, harmsIn, isOutage, nodesOf } from './harm';
+import type { Action, Schedule, Step } from './schedule';
+import { roughly, stateKey } from './state-key';
+import { isTimer, nextTimer } from './timers';
+
+/** States are compared, and clients write, when the cluster has nothing to do for this long. */
+const LULL_MS = 400;
+const POLL_MS = 10_000;
+
+export interface Outcome {
+  /** The first of each kind, and each service that is down. */
+  readonly harms: readonly Harm[];
+  /** The nodes that have quorum at the end. */
+  readonly quorate: readonly string[];
+  /** The copy used up its work budget, so nothing is known. */
+  readonly isUnfinished?: true;
+}
+
+/** What a run does to its world, as a line of a transcript. */
+export type Input =
+  | { readonly fault: Fault }
+  | { readonly node: string; readonly cmd: string }
+  | { readonly chance: Omit<Chance, 'leadMs'> }
+  | { readonly clients: 'write' };
+
+/** What a run knows beyond its world. The fields are replaced, never changed, so a shallow copy forks it. */
+interface Progress {
+  /** The world that was last looked at. */
+  world: World;
+  /** The world after the last input or history entry. */
+  changed: World;
+  /** The time of the first fault. */
+  origin: Millis;
+  stepsDone: number;
+  clients: Clients;
+  harms: readonly Harm[];
+  kills: readonly Kill[];
+  /** Machines that stay off, even if fencing switches them on. */
+  dead: readonly string[];
+  /** Something has happened since the last lull. */
+  isDirty: boolean;
+  /** Where the services ran, and who could reach whom, at the last write. */
+  placement: string;
+  /** Who has had a promoted instance while another node was away. Their replicas may differ. */
+  loneWriters: readonly string[];
+  /** The seed, until the first fencing has shown what it draws. */
+  seed?: number;
+}
+
+export type Checkpoint = Readonly<Progress>;
+
+export interface Listener {
+  /** Called after each instant. */
+  instant?(run: Run): void;
+  /** Called in each lull. An answer is what is known to follow this state, and ends the run. */
+  lull?(key: number, harms: readonly Harm[]): Outcome | undefined;
+  input?(input: Input, from: Millis, to: Millis): void;
+  action?(action: Action, now: Millis): void;
+}
+
+const hasAgent = weakMemoize((processes: Machine['processes']) =>
+  recordsOf(processes).some(({ execute }) => execute?.call !== undefined || execute?.fenceRun !== undefined),
+);
+
+export class Run {
+  readonly #baseline: Baseline;
+  readonly #sandbox: Sandbox;
+  readonly #listener: Listener;
+  readonly #progress: Progress;
+
+  constructor(baseline: Baseline, listener: Listener = {}, from?: Checkpoint) {
+    this.#baseline = baseline;
+    this.#listener = listener;
+    this.#sandbox = forkOf(from?.world ?? baseline.world);
+    const { world, runtime } = this.#sandbox;
+    this.#progress = from
+      ? { ...from }
+      : {
+          world,
+          changed: world,
+          origin: world.now,
+          stepsDone: 0,
+          clients: connect(runtime, baseline.observation),
+          harms: [],
+          kills: [],
+          dead: [],
+          isDirty: false,
+          placement: '',
+          loneWriters: [],
+        };
+  }
+
+  get world(): World {
+    return this.#sandbox.world;
+  }
+
+  /** Since the first fault. */
+  get elapsedMs(): Millis {
+    return this.world.now - this.#progress.origin;
+  }
+
+  /** Null while an agent's program runs, since a fork would start it again. */
+  checkpoint(): Checkpoint | null {
+    return Object.values(this.world.machines).some(({ processes }) => hasAgent(processes))
+      ? null
+      : { ...this.#progress };
+  }
+
+  /**
+   * Takes the steps that are still to come, and lets the cluster settle. Null if one of them is impossible. Unless
+   * `isWhole`, the run ends at the first harm that nothing can excuse.
+   */
+  async play({ chance, steps }: Schedule, isWhole = false): Promise<Outcome | null> {
+    try {
+      if (this.#progress.stepsDone === 0) await this.#begin(chance);
+      return await this.#follow(steps, isWhole);
+    } catch (error) {
+      if (!(error instanceof MistakeError)) throw error;
+      return { harms: [], quorate: [], isUnfinished: true };
+    }
+  }
+
+  async #begin(chance?: Chance): Promise<void> {
+    await this.#write();
+    if (!chance) return;
+    const { leadMs, ...draw } = chance;
+    await this.#sandbox.wait(leadMs);
+    this.#sandbox.runtime.transact((world) => applyChance(world, draw));
+    this.#tell({ chance: draw });
+    this.#progress.origin = this.world.now;
+    this.#progress.seed = draw.seed;
+  }
+
+  async #follow(steps: readonly Step[], isWhole: boolean): Promise<Outcome | null> {
+    const [progress, { runtime }] = [this.#progress, this.#sandbox];
+    for (;;) {
+      const step = steps[progress.stepsDone];
+      const due = progress.origin + (step?.atMs ?? Number.POSITIVE_INFINITY);
+      if (step && due <= this.world.now) {
+        if (!(await this.#perform(step.action))) return null;
+        progress.stepsDone++;
+        progress.changed = this.world;
+        await runtime.run(this.world.now);
+      } else if (!step && this.#isOver(steps.at(-1)?.atMs ?? 0)) return this.#finish();
+      else {
+        const next = Math.min(runtime.nextTime ?? due, due, this.world.now + POLL_MS);
+        progress.isDirty ||= nextTimer(this.world) <= next;
+        await runtime.run(next);
+      }
+      if (this.#keepDead()) await runtime.run(this.world.now);
+      this.#look();
+      const known = this.#isLull() ? await this.#rest(steps[progress.stepsDone]) : undefined;
+      if (known) return { ...known, harms: this.#add(known.harms) };
+      this.#listener.instant?.(this);
+      if (!isWhole && !progress.harms.every(isOutage))
+        return { harms: progress.harms.filter((harm) => !isOutage(harm)), quorate: [] };
+    }
+  }
+
+  async #perform(action: Action): Promise<boolean> {
+    const progress = this.#progress;
+    this.#listener.action?.(action, this.world.now);
+    if (action.kind === 'kill') return this.#kill(action.resource);
+    if (action.kind === 'power-off') progress.dead = [...progress.dead, action.machine].sort();
+    if (action.kind === 'repair' && action.of.kind === 'power-off') progress.dead = [];
+    return injectionsOf(action).every((fault) => this.#inject(fault));
+  }
+
+  #inject(fault: Fault): boolean {
+    const isDone =
+      isPossible(this.world, fault) && this.#sandbox.runtime.transact((world) => injectFault(world, fault)) === null;
+    if (isDone) this.#tell({ fault });
+    return isDone;
+  }
+
+  /** What has no process is stopped by its agent, behind the cluster's back. */
+  async #kill(resource: string): Promise<boolean> {
+    const machine = holderOf(nodesOf(this.#baseline, this.world), resource)?.name;
+    if (!machine) return false;
+    if (this.#inject({ kind: 'process', machine, resource, action: 'kill' })) return true;
+    const [from, command] = [this.world.now, `crm_resource --resource ${resource} --force-stop --force`];
+    this.#sandbox.runtime.transact((world) => record(world, RESOURCE_KILLED, machine, { resource }));
+    const { status } = await this.#sandbox.type({ machine, command });
+    this.#tell({ node: machine, cmd: command }, from);
+    return status === 0;
+  }
+
+  #tell(input: Input, from = this.world.now): void {
+    this.#listener.input?.(input, from, this.world.now);
+  }
+
+  /** The fence agent may first see the power come on, as it does with a machine that then fails to boot. */
+  #keepDead(): boolean {
+    const isFencing = ({ pacemaker }: Machine) => pacemaker?.fencer?.runs.length;
+    const risen = this.#progress.dead.filter((name) => {
+      const { power } = entryOf(this.world.machines, name) as Machine;
+      return power === 'running' || (power !== 'off' && !Object.values(this.world.machines).some(isFencing));
+    });
+    for (const machine of risen) this.#inject({ kind: 'power', machine, action: 'off' });
+    return risen.length > 0;
+  }
+
+  #look(): void {
+    const [progress, { world }] = [this.#progress, this];
+    const before = progress.world;
+    progress.world = world;
+    if (world.history === before.history) return;
+    progress.changed = world;
+    progress.isDirty = true;
+    progress.kills = nextKills(progress.kills, before, world);
+    if (newEntries(before, world).some(({ kind }) => kind === 'pacemaker.fenced')) progress.seed = undefined;
+    this.#add(harmsIn(this.#baseline, world));
+  }
+
+  #add(harms: readonly Harm[]): readonly Harm[] {
+    const progress = this.#progress;
+    for (const harm of harms)
+      if (harm.kind === 'stays-down' || !progress.harms.some(({ kind }) => kind === harm.kind))
+        progress.harms = [...progress.harms, harm];
+    return progress.harms;
+  }
+
+  #isLull(): boolean {
+    return this.#progress.isDirty && nextTimer(this.world) - this.world.now >= LULL_MS;
+  }
+
+  async #rest(pending?: Step): Promise<Outcome | undefined> {
+    const progress = this.#progress;
+    const { dead, kills, loneWriters, seed, harms } = progress;
+    const next = pending && [roughly(pending.atMs - this.elapsedMs), pending.action];
+    const context = JSON.stringify([dead, kills, loneWriters, seed, next]);
+    // The second action is what is being tried, so no run is merged before it.
+    const isComparable = !pending || progress.stepsDone > 1;
+    const known = isComparable ? this.#listener.lull?.(stateKey(this.world, context), harms) : undefined;
+    if (!known) await this.#write();
+    progress.isDirty = false;
+    return known;
+  }
+
+  /** One write for each placement shows all that can be lost, and each makes every monitor run again. */
+  async #write(isLast = false): Promise<void> {
+    const [progress, { runtime }] = [this.#progress, this.#sandbox];
+    const { expected, workload } = progress.clients;
+    if (workload.isIdle) return;
+    const nodes = nodesOf(this.#baseline, this.world);
+    const holders = expected.map((service) => nodes.flatMap((each) => (runsOn(each, service) ? each.name : [])));
+    const promoted = holders.filter((_, at) => expected[at]?.kind === 'promotable').flat();
+    const replicas = nodes.map(({ power, drbd = {} }) => [power, Object.values(drbd).map(({ peer }) => peer?.disk)]);
+    const placement = [holders.join('|'), promoted.length > 0 && [this.world.faults.length, replicas]].join();
+    if (placement === progress.placement && !isLast) return;
+    progress.placement = placement;
+    if (holders.flat().length === 0) return;
+    if (this.world.faults.length > 0 || nodes.some(({ power }) => power !== 'running'))
+      progress.loneWriters = [...new Set([...progress.loneWriters, ...promoted])];
+    progress.clients = written(progress.clients, runtime);
+    this.#tell({ clients: 'write' });
+    this.#add(lostWrites(progress.clients));
+    await runtime.run(this.world.now);
+    this.#look();
+  }
+
+  #isOver(lastStepMs: Millis): boolean {
+    const [progress, { world }] = [this.#progress, this];
+    const elapsed = this.elapsedMs - lastStepMs;
+    const quietMs = world.now - progress.changed.now;
+    if (elapsed >= BUSY_MS) return true;
+    if ((quietMs < QUIET_MS && elapsed < RECOVERY_MS) || isWorking(world)) return false;
+    progress.clients = looked(progress.clients, world);
+    if (missedServices(progress.clients).length > 0) return elapsed >= RECOVERY_MS && quietMs >= QUIET_MS;
+    // A timer that was set in the quiet time is only a retry.
+    const isWaiting = world.queue.some((event) => event.sequence < progress.changed.sequence && isTimer(world, event));
+    return elapsed >= RECOVERY_MS || !isWaiting;
+  }
+
+  async #finish(): Promise<Outcome> {
+    await this.#write(true);
+    const { clients, harms } = this.#progress;
+    const down = missedServices(looked(clients, this.world)).map((service): Harm => ({ kind: 'stays-down', service }));
+    const quorate = nodesOf(this.#baseline, this.world)
+      .filter(({ power, pacemaker, corosync }) => power === 'running' && pacemaker && corosync?.quorum.quorate)
+      .map(({ name }) => name);
+    return { harms: [...harms, ...down], quorate };
+  }
+}

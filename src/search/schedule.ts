@@ -1,0 +1,43 @@
+import type { StressFault } from '../analysis/stress/scenarios';
+import type { Millis } from '../world/time';
+import type { Chance } from './chance';
+
+/** One thing that goes wrong. Nodes are named by their machines. */
+export type SearchFault =
+  | Extract<StressFault, { kind: 'power-off' | 'freeze' | 'isolate' | 'split' | 'kill' | 'storage-path' }>
+  | { readonly kind: 'reset' | 'reboot' | 'corosync' | 'quorum-device' | 'fence-outage'; readonly machine: string }
+  /** A node loses its peers on one of several networks, or its quorum device on all. */
+  | { readonly kind: 'link'; readonly machine: string; readonly peers: readonly string[]; readonly network?: string };
+
+export type Action = SearchFault | { readonly kind: 'repair'; readonly of: SearchFault };
+
+export interface Step {
+  /** Since the first fault. */
+  readonly atMs: Millis;
+  readonly action: Action;
+}
+
+/** Everything that decides one run of a cluster. */
+export interface Schedule {
+  /** Absent if the world is left as it is. */
+  readonly chance?: Chance;
+  readonly steps: readonly Step[];
+}
+
+/** The schedules that differ only in the moment of their second action. */
+export interface Pair {
+  readonly chance?: Chance;
+  readonly first: SearchFault;
+  readonly second?: Action;
+}
+
+/** No cluster recovers without fencing, so a power control fails only for a while. */
+const FENCE_OUTAGE_MS = 10_000;
+
+export function scheduleOf({ chance, first, second }: Pair, atMs: Millis = 0): Schedule {
+  const steps: Step[] = [{ atMs: 0, action: first }];
+  if (second) steps.push({ atMs, action: second });
+  if (second?.kind === 'fence-outage')
+    steps.push({ atMs: atMs + FENCE_OUTAGE_MS, action: { kind: 'repair', of: second } });
+  return { ...(chance && { chance }), steps };
+}

@@ -1,0 +1,139 @@
+/** Settings that sound clusters have too, but that can decide a race. Only an experiment makes one the cause. */
+import { type Cause, on, onEach } from '../analysis/diagnosis/cause';
+import { clustersOf } from '../analysis/facts/clusters';
+import { namesOf, ofType, originOf } from '../analysis/review/cib/configuration';
+import { forcefulMethodsOf } from '../analysis/review/cib/fence-coverage';
+import { setMeta, whileStopped } from '../analysis/review/commands';
+import { type Site, siteOf } from '../analysis/review/machines/site';
+import type { Translated } from '../text/translated';
+import type { World } from '../world/world';
+import { walk } from '../xml/walk';
+import { type Harm, isOutage } from './harm';
+
+/** `prepare` is typed on every node, and then `fix` on one. */
+type Suspect = Translated & { readonly prepare?: string; readonly fix: string };
+type Detector = (site: Site) => Suspect | Suspect[];
+
+const PROPERTIES = [
+  'stonith-max-attempts',
+  'stonith-timeout',
+  'stonith-action',
+  'priority-fencing-delay',
+  'no-quorum-policy',
+  'dc-deadtime',
+  'shutdown-escalation',
+  'transition-delay',
+];
+const META_ATTRIBUTES = ['migration-threshold', 'multiple-active'];
+
+const settingOf = ({ configuration }: Site, name: string) =>
+  [...walk(configuration.cluster.cib)].find(({ attributes }) => attributes.name === name)?.attributes.value;
+
+const changedDefaults: Detector = (site) =>
+  [...PROPERTIES, ...META_ATTRIBUTES].flatMap((name) => {
+    const value = settingOf(site, name);
+    if (value === undefined) return [];
+    const holders = [...new Set(site.configuration.services.map((each) => originOf(each, name)))];
+    return {
+      ko: `${name} 설정이 기본값이 아닌 ${value}입니다.`,
+      en: `${name} is set to ${value} instead of its default.`,
+      fix: PROPERTIES.includes(name)
+        ? `pcs property set ${name}=`
+        : holders.map((holder) => setMeta(holder, `${name}=`)).join(' && '),
+    };
+  });
+
+const fenceRace: Detector = ({ configuration }) => {
+  const [favoured] = configuration.members;
+  const device = favoured && forcefulMethodsOf(configuration, favoured)[0]?.devices[0];
+  if (!device || configuration.members.length !== 2) return [];
+  const delayOf = (id: string) => (id === device.baseId ? `${favoured.name}:15s` : '');
+  return {
+    ko: '양쪽이 거의 동시에 서로를 펜싱할 수 있습니다. 한쪽에만 충분한 고정 지연을 두어야 살아남을 노드가 정해집니다.',
+    en: 'Both sides can fence each other at about the same time. Only a long enough fixed delay for one side decides which survives.',
+    fix: configuration.devices
+      .map(({ baseId }) => `pcs stonith update ${baseId} pcmk_delay_max= pcmk_delay_base=${delayOf(baseId)}`)
+      .join(' && '),
+  };
+};
+
+const lastingFailures: Detector = () => ({
+  ko: '실패 기록이 제때 만료되지 않아, 원인이 사라진 뒤에도 리소스가 그 노드에서 실행되지 못합니다.',
+  en: "Failures don't expire in time, so a resource stays barred from a node after the reason has gone.",
+  fix: setMeta('rsc_defaults', 'failure-timeout=60s'),
+});
+
+const abandonedFencing: Detector = () => ({
+  ko: '펜싱이 거듭 실패하면 클러스터는 다음 재검사(cluster-recheck-interval)까지 다시 시도하지 않습니다.',
+  en: "After fencing has failed repeatedly, the cluster doesn't try again until its next recheck (cluster-recheck-interval).",
+  fix: 'pcs property set cluster-recheck-interval=60s',
+});
+
+const stopsWhenFenced: Detector = () => ({
+  ko: '자신이 펜싱되었다는 통지를 받은 노드가 재부팅하지 않고 Pacemaker만 중지합니다(fence-reaction=stop).',
+  en: 'A node that hears of its own fencing only stops Pacemaker, and does not reboot (fence-reaction=stop).',
+  fix: 'pcs property set fence-reaction=panic',
+});
+
+const slowLastMan: Detector = ({ members: [machine] }) => {
+  const quorum = machine?.corosync?.settings.quorum;
+  if (!quorum?.lastManStanding) return [];
+  const seconds = quorum.lastManStandingWindow / 1000;
+  return {
+    ko: `last_man_standing은 노드를 잃고 ${seconds}초가 지나야 쿼럼을 낮춥니다.`,
+    en: `last_man_standing lowers the quorum only ${seconds} s after a node is lost.`,
+    fix: whileStopped('pcs quorum update auto_tie_breaker=1 last_man_standing_window=1000'),
+  };
+};
+
+const sbdTimes: Detector = ({ members: [machine] }) => {
+  if (!machine?.sbd) return [];
+  const { disks, watchdogMs } = machine.sbd;
+  const seconds = Math.ceil(watchdogMs / 1000);
+  const devices = disks.map((disk) => `-d ${disk}`).join(' ');
+  return [
+    {
+      ko: `워치독(${seconds}초)이 노드를 리셋하기 전에 펜싱이 끝난 것으로 간주될 수 있습니다.`,
+      en: `Fencing can count as done before the watchdog (${seconds} s) has reset the node.`,
+      fix: devices
+        ? `pcs property set stonith-timeout=${3 * seconds + 60} && ${whileStopped(`sbd ${devices} -1 ${seconds} -4 ${2 * seconds} create`)}`
+        : `pcs property set stonith-watchdog-timeout=${3 * seconds}`,
+    },
+    {
+      ko: '리셋된 노드가 자신의 펜싱이 끝나기 전에 클러스터로 돌아옵니다(SBD_DELAY_START).',
+      en: 'A node that was reset returns to the cluster before its fencing is over (SBD_DELAY_START).',
+      prepare:
+        "sed -i 's/^SBD_DELAY_START=.*/SBD_DELAY_START=yes/' $(ls /etc/sysconfig/sbd /etc/default/sbd 2> /dev/null)",
+      fix: 'pcs cluster stop --all && pcs cluster start --all --wait=300',
+    },
+  ];
+};
+
+const DRBD_FENCING =
+  'common { net { protocol C; fencing resource-and-stonith; } handlers { fence-peer "/usr/lib/drbd/crm-fence-peer.9.sh"; unfence-peer "/usr/lib/drbd/crm-unfence-peer.9.sh"; } }';
+
+const staleReplica: Detector = ({ configuration }) =>
+  ofType(configuration, 'drbd')
+    .slice(0, 1)
+    .map(() => ({
+      ko: 'DRBD에 펜싱 정책이 없어, 쓰기를 놓친 복제본도 Pacemaker가 승격할 수 있습니다.',
+      en: 'DRBD has no fencing policy, so Pacemaker can promote a replica that has missed writes.',
+      prepare: `cp /etc/drbd.d/global_common.conf /root/ && echo '${DRBD_FENCING}' > /etc/drbd.d/global_common.conf && drbdadm adjust all`,
+      fix: 'drbdadm status',
+    }));
+
+export function timingSuspects(world: World, harm: Harm): Cause[] {
+  const detectors = isOutage(harm)
+    ? [changedDefaults, slowLastMan, sbdTimes, fenceRace, lastingFailures, abandonedFencing, stopsWhenFenced]
+    : [staleReplica, sbdTimes, changedDefaults, stopsWhenFenced, fenceRace];
+  return clustersOf(world).flatMap((cluster) => {
+    const site = siteOf(world, cluster);
+    return detectors
+      .flatMap((detect) => detect(site))
+      .map(({ prepare, fix, ...text }) => ({
+        kind: 'timing' as const,
+        text,
+        commands: [...(prepare ? onEach(namesOf(site.members), prepare) : []), on(cluster.machine, fix)],
+      }));
+  });
+}

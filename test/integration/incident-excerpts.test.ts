@@ -1,0 +1,127 @@
+/** Accounts of what people paste: a few lines, filtered, wrapped or quoted. */
+
+import { describe, expect, test } from 'vitest';
+import { mergeLogs } from '../../src/incidents/logs/merge';
+import { given } from './reports';
+import { log, storyOf, summaryOf } from './written-logs';
+
+const pasted = (text: string) => ({ ...given('ticket4711.log', text), time: Date.UTC(2024, 2, 2) });
+const line = (second: number, rest: string) => `Mar  1 10:00:${String(second).padStart(2, '0')} node1 ${rest}\n`;
+const result = (second: number, task: string, outcome: string) =>
+  line(second, `pacemaker-controld[12]: notice: Result of ${task} operation for webserver on node1: ${outcome}`);
+const sentencesOf = async (text: string) => (await storyOf(pasted(text))).events.map((event) => event.text.en);
+
+describe('damaged lines', () => {
+  const whole =
+    result(0, 'probe', '7 (not running)') + result(1, 'start', 'error (No such directory)') + result(9, 'start', 'ok');
+  const mailed = whole.replace(/(.{1,72})(?: |\n)/g, '$1\n');
+
+  test.each([
+    ...[80, 87, 100].map((width) => [
+      `wrapped at column ${width}`,
+      whole.replace(new RegExp(`.{${width}}(?=.)`, 'g'), '$&\n'),
+    ]),
+    ['wrapped at words', mailed],
+    ['quoted', mailed.replace(/^/gm, '> > ')],
+    ['between omissions', whole.replaceAll('\n', '\n...\n')],
+    ['between remarks', whole.replaceAll('\n', '\nThen we saw this.\n')],
+    ['without hosts', whole.replaceAll(' node1 ', ' ')],
+    ['twice, in two time formats', whole + whole.replace(/Mar {2}1 (\S+)/g, '2024-03-01T$1+02:00')],
+  ])('read the same %s', async (_, text) => {
+    expect(await sentencesOf(text)).toEqual([
+      'The start of webserver failed on node1 (error: No such directory).',
+      'webserver started on node1.',
+    ]);
+  });
+
+  test('are not taken for failures, but shown', async () => {
+    const cut = result(0, 'probe', 'not runn>');
+    expect(await sentencesOf(cut)).toEqual([]);
+    expect(await summaryOf(pasted(cut))).toMatch(/One line looks important.*\n.*not runn>/);
+  });
+
+  test('do not make a node of the file’s name', async () => {
+    const { nodes } = await storyOf(pasted('Mar  1 10:00:00 crmd[1]: notice: Node node2 state is now lost'));
+    expect(nodes).toEqual(['node2']);
+  });
+});
+
+describe('absence', () => {
+  test('of notices is said first, with the command that fetches them', async () => {
+    const { notices, report } = await storyOf(
+      pasted(line(0, 'pengine[1]: warning: Processing failed op start for db on node2: unknown error (1)')),
+    );
+    expect(notices[0]?.text.en).toMatch(/cover node1 .*only warnings.*--since '2024-03-01 09:50:00'.*including node2/);
+    expect(report.en).toMatch(
+      /The logs cover.*not enough to tell whether a resource was down.*start of db failed on node2.*may be an old one/s,
+    );
+  });
+
+  test.each([
+    ['stop', /web (was down|is not running)/, 'It isn’t known whether web and db are running.'],
+    ['start', /web is running on/, 'web was last seen running on a.'],
+  ])('of all but "%s" shows no state', async (task, claim, told) => {
+    const summary = await summaryOf(
+      log('a', `1 crmd Result of ${task} operation for web on a: ok`),
+      log('b', `50 crmd Result of ${task} operation for db on b: ok`),
+    );
+    expect(summary).toContain(told);
+    expect(summary).not.toMatch(claim);
+  });
+});
+
+describe('why', () => {
+  test('is the agent’s error during that operation', async () => {
+    const error = (text: string) => line(1, `apache(webserver)[7]: ERROR: ${text}`);
+    expect(
+      await sentencesOf(
+        error('No status page') + result(1, 'monitor', 'error') + error('Still alive') + result(1, 'stop', 'error'),
+      ),
+    ).toEqual([
+      'The monitor of webserver failed on node1 (error: No status page).',
+      'The stop of webserver failed on node1 (error: Still alive).',
+    ]);
+  });
+
+  test('an outage was long is told part by part', async () => {
+    const { summary } = await storyOf(
+      log(
+        'a',
+        `3 corosync [TOTEM ] A processor failed, forming new configuration: token timed out (3000ms)
+        7 corosync [TOTEM ] A new membership (1.9) was formed. Members left: 2
+        8 pacemaker-schedulerd Cluster node b will be fenced: peer is no longer part of the cluster
+        8 pacemaker-schedulerd Actions: Move web ( b -> a )
+        8 pacemaker-fenced Delaying 'reboot' action targeting b using pdu for 15s
+        28 pacemaker-fenced Operation 'reboot' targeting b by a for pacemaker-controld.1@a: OK
+        28 pacemaker-controld Initiating start operation web_start_0 locally on a
+        53 pacemaker-controld Result of start operation for web on a: ok`,
+      ),
+    );
+    expect(summary.find(({ topic }) => topic === 'durations')?.statements.map(({ text }) => text.en)).toEqual([
+      'Noticing the loss of b took 7 s.',
+      'Fencing b took 20 s.',
+      'The fencing of b had a configured delay of 15 s.',
+      'The start of web on a took 25 s.',
+    ]);
+  });
+});
+
+test.each([
+  ['dbtool -z Tulip4 --host 10.0.0.1 failed', 'dbtool -z **** --host 10.0.0.1 failed'],
+  ['dbtool -zTulip4 --as=Tulip4', 'dbtool -z**** --as=****'],
+  ["'vault-open admin Tulip4' returned 1", "'vault-open **** ****' returned 1"],
+  ['/opt/bin/open Tulip4 webserver', '/opt/bin/open **** webserver'],
+  ["Couldn't find the profile directory", "Couldn't find the profile directory"],
+])('the report shows %j as %j', async (reason, shown) => {
+  const { report } = await storyOf(pasted(result(0, 'start', `error (${reason})`)));
+  expect(report.en.replaceAll('\\', '')).toContain(shown);
+  expect(report.en + report.ko).not.toContain('Tulip4');
+});
+
+test('of a long log only the evidence is kept, and the rest is read on demand', () => {
+  const noise = line(1, 'sshd[5]: 세션을 열었습니다').repeat(1_000);
+  const bytes = new TextEncoder().encode(noise + result(1, 'start', 'ok') + noise);
+  const merged = mergeLogs([given('messages', bytes)], [], () => {}, 100);
+  expect(merged.lines.map((each) => each.line)).toEqual([1, 1_001, 2_001]);
+  expect(merged.allLines().filter(({ text }) => text === '세션을 열었습니다')).toHaveLength(2_000);
+});

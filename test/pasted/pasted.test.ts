@@ -1,0 +1,159 @@
+// The samples are written examples of one cluster in several layouts. FUZZ_RUNS sets the length of a longer fuzzing run.
+import { readFileSync } from 'node:fs';
+import fc from 'fast-check';
+import { describe, expect, test } from 'vitest';
+import { contentsOf } from '../../src/incidents/files/contents';
+import { openIncident } from '../../src/incidents/incident';
+import { IncidentError } from '../../src/incidents/problems';
+import { planOfFiles } from '../../src/incidents/rehearsal/files';
+import { validateCib } from '../../src/pacemaker/cib/schema';
+import { COURSE } from '../../src/pacemaker/release/course';
+import type { Element } from '../../src/world/xml';
+import { parseXml } from '../../src/xml/parse';
+import { walk } from '../../src/xml/walk';
+
+const sample = (name: string) =>
+  readFileSync(new URL(`samples/${name}.txt`, import.meta.url), 'utf8').replaceAll('\r', '');
+const [CONFIGURATIONS, STATUSES] = [
+  ['crmsh', 'pcs-0.9', 'pcs-0.12'],
+  ['status-1.1', 'status-3'],
+];
+const RUNS = { seed: 1, numRuns: Number(process.env.FUZZ_RUNS ?? 60) };
+
+const given = (text: string) => [
+  { path: 'paste', bytes: new TextEncoder().encode(text), time: Date.UTC(2024, 5), isFromArchive: false },
+];
+const pastedOf = (text: string) => contentsOf(given(text)).pasted;
+const cibOf = (text: string) => parseXml(pastedOf(text).cib?.text ?? '');
+const reportOf = async (text: string) => (await openIncident(given(text))).story.report.en.replaceAll('\\', '');
+
+/** Each element with its ancestors, without what the layouts put differently. */
+function factsOf({ name, attributes: { id, ...rest }, children }: Element, above = ''): string[] {
+  if (rest.name === 'promotable') return [];
+  const fields = Object.entries(rest).map((pair) => pair.join('=').replace('Master', 'Promoted'));
+  const path = `${above}/${[name.replace('master', 'clone'), ...(/^(primitive|rsc_|resource_ref)/.test(name) ? [id] : []), ...fields.sort()].join(' ')}`;
+  return [path, ...children.flatMap((child) => factsOf(child, path))].sort();
+}
+
+const mailed = (text: string, width: number) =>
+  text.replace(new RegExp(`(?=.{${width + 1}})(.{1,${width}}) `, 'g'), '$1\n');
+
+describe('configuration text', () => {
+  test.each(CONFIGURATIONS)('%s gives the same valid CIB as the others', (name) => {
+    const cib = cibOf(sample(name));
+    expect(pastedOf(sample(name))).toMatchObject({ gaps: [], unread: [] });
+    expect(validateCib(cib, COURSE)).toEqual([]);
+    expect(factsOf(cib)).toEqual(factsOf(cibOf(sample(name === 'crmsh' ? 'pcs-0.9' : 'crmsh'))));
+    expect(factsOf(cib).join('\n')).toContain(
+      'with-db rsc=site score=INFINITY with-rsc-role=Promoted with-rsc=db-clone',
+    );
+  });
+
+  test('any quoted value is read back', () => {
+    fc.assert(
+      fc.property(
+        fc.constantFrom(...CONFIGURATIONS),
+        fc.stringMatching(/^[\w =:;,<>&'()#$/-]{0,40}$/),
+        (name, value) => {
+          const cib = cibOf(sample(name).replace('"n1 n2"', () => `"${value}"`));
+          expect([...walk(cib)].find(({ attributes }) => attributes.name === 'pcmk_host_list')?.attributes.value).toBe(
+            value,
+          );
+        },
+      ),
+      RUNS,
+    );
+  });
+
+  test('what is unreadable or undefined is listed, and the rest is not reviewed', async () => {
+    const text = sample('crmsh').replace('pingd lt 1', 'pingd below 1').replace('prefer site', 'prefer gone');
+    expect(pastedOf(text).cib?.text).not.toContain('rsc_location');
+    expect(await reportOf(text)).toContain('left out: paste:14-15');
+    expect(await reportOf(text)).not.toContain('Configuration review');
+    expect(await reportOf(sample('crmsh'))).toContain('Configuration review');
+  });
+
+  test('resources alone say what they lack, and a status supplies the nodes and their modes', async () => {
+    const text = `# pcs resource config\n Resource: web (class=systemd type=httpd)\n# crm_mon -1\nNode n2: standby\nOnline: [ n1 ]\n`;
+    const { machines, notes, cib } = await planOfFiles(given(text));
+    expect(machines.map(({ name }) => name).sort()).toEqual(['n1', 'n2']);
+    expect(cib).toContain('name="standby" value="on"');
+    expect(notes[0]?.text.en).toContain('fence devices, constraints, cluster properties');
+  });
+
+  test('a group that lost its indentation is not guessed', () => {
+    expect(pastedOf(sample('pcs-0.9').replace(/^ +/gm, '')).gaps[0]?.en).toMatch(/left out: paste:8\b/);
+  });
+});
+
+describe('status text', () => {
+  test.each(STATUSES)('%s tells the state, the failures and the fencing', async (name) => {
+    const report = await reportOf(sample(name));
+    for (const sentence of [
+      /shows web as stopped/,
+      /start of web failed on n1.*Port \(80\) isn't free/,
+      /monitor of vip timed out on n1/,
+      /n2 had to be fenced/,
+      /db is promoted on n1/,
+      /state of db on n2 is unknown/,
+      /Disabled in the configuration: power/,
+    ])
+      expect(report).toMatch(sentence);
+    expect(report).not.toMatch(/running on n2|no resource down|show no fencing|not used/);
+  });
+
+  test('of several, the newest gives the state', async () => {
+    const later = sample('status-3').replace('10:05:00', '11:00:00').replace('Stopped\n', 'Started n1\n');
+    expect(await reportOf(later + sample('status-3'))).toMatch(/vip and web are running on n1.*There are 2 statuses/s);
+  });
+
+  test('a refusal names the lines', async () => {
+    await expect(reportOf('$ pcs status\nCluster Summary:\n  * Stack: corosync\n')).rejects.toThrow('paste:2-3');
+  });
+});
+
+test('quoting, wrapping, prompts and neighbours change nothing', () => {
+  const log = 'Mar  1 10:00:00 n1 pacemaker-controld[1]:  notice: Node n2 state is now lost\n';
+  const listed = (text: string) =>
+    JSON.stringify(pastedOf(text).statuses, (key, value) => (key === 'line' || key === 'first' ? undefined : value));
+  const layouts = fc.record({
+    texts: fc.tuple(fc.constantFrom(...CONFIGURATIONS).map(sample), fc.constantFrom(...STATUSES).map(sample)),
+    order: fc.shuffledSubarray([0, 1, 2], { minLength: 3 }),
+    prompt: fc.constantFrom('\n', '[root@n1 ~]# show\n', 'n1:~ # show\n', 'root@n1:/etc# show\n'),
+    quote: fc.constantFrom('', '> ', '>> '),
+    width: fc.constantFrom(70, 72, 76, 78, 500),
+  });
+  fc.assert(
+    fc.property(layouts, ({ texts, order, prompt, quote, width }) => {
+      const text = mailed(order.map((at) => texts[at] ?? log).join(prompt), width).replace(/^/gm, quote);
+      expect(factsOf(cibOf(text))).toEqual(factsOf(cibOf(texts[0])));
+      expect(listed(text)).toBe(listed(texts[1]));
+      expect(contentsOf(given(text)).logs).toHaveLength(1);
+    }),
+    RUNS,
+  );
+});
+
+test('a password in configuration text is masked everywhere', async () => {
+  const files = given(sample('pcs-0.9') + sample('status-3').replace('Port (80)', 'Tulip4Harbor9'));
+  expect(JSON.stringify([(await openIncident(files)).story, await planOfFiles(files)])).not.toContain('Tulip4');
+});
+
+test('damaged text is read, or refused by its lines', async () => {
+  const samples = [...CONFIGURATIONS, ...STATUSES].map(sample);
+  const pieces = fc.constantFrom(...samples.join('').split(/(?<=\s)/), ...'"\'()[]{}\\\n=:<\0', '__proto__', '');
+  const edits = fc.array(fc.tuple(fc.nat(), fc.nat(60), pieces, fc.constantFrom(1, 1, 1, 300)), { maxLength: 8 });
+  await fc.assert(
+    fc.asyncProperty(fc.shuffledSubarray(samples, { minLength: 1, maxLength: 2 }), edits, async (texts, changes) => {
+      const text = changes.reduce(
+        (all, [at, cut, piece, times]) =>
+          all.slice(0, at % all.length) + piece.repeat(times) + all.slice((at % all.length) + cut),
+        texts.join(''),
+      );
+      const outcome = await reportOf(text).catch((error: unknown) => error);
+      if (outcome instanceof IncidentError) expect(outcome.message).toMatch(/paste:\d/);
+      else expect(outcome).not.toMatch(/internal error|not well-formed|undefined|NaN/);
+    }),
+    RUNS,
+  );
+});

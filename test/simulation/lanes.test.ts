@@ -1,0 +1,101 @@
+/** The timeline's lanes are built from the history alone. Under random faults they must agree with the machines themselves. */
+import fc from 'fast-check';
+import { expect, test } from 'vitest';
+import { roleOn } from '../../src/analysis/judge/roles';
+import { Projector } from '../../src/engine/views/projector';
+import { visibleHistory } from '../../src/engine/views/visible-history';
+import type { Fault } from '../../src/faults/fault';
+import { everydayIf } from '../../src/kernel/test-runs';
+import { startWorld } from '../../src/lab/worlds/worlds';
+import { markText } from '../../src/pages/student/timeline/entry-text';
+import { incidentsOf } from '../../src/pages/student/timeline/incident';
+import { lanesOf, type NodeState } from '../../src/pages/student/timeline/lane-model';
+import { withMissedFencings } from '../../src/pages/student/timeline/missed-fencings';
+import { LOCKS } from '../../src/simulation/locks';
+import type { Machine } from '../../src/world/machine';
+import type { World } from '../../src/world/world';
+import { machineNames, play } from './driver';
+
+const NODES = machineNames(3);
+
+const faults = NODES.flatMap((machine): Fault[] => [
+  ...(['off', 'on', 'freeze'] as const).map((action): Fault => ({ kind: 'power', machine, action })),
+  { kind: 'split', island: [machine] },
+  { kind: 'process', machine, name: 'corosync', action: 'kill' },
+  { kind: 'fence', machine, state: 'fails' },
+  { kind: 'heal' },
+]);
+
+function stateOf(world: World, name: string): NodeState {
+  const { power, cluster } = new Projector(() => {}).machines(world)[name] ?? {};
+  if (power === 'paused') return 'frozen';
+  if (power !== 'running') return power === 'booting' ? power : 'off';
+  return !cluster?.members.length ? 'running' : cluster.quorate ? 'quorate' : 'blocked';
+}
+
+for (const [seed, numRuns] of [6, 60].entries())
+  test(`lanes tell power, quorum, fencing and placement truly in ${numRuns} runs`, {
+    ...everydayIf(seed === 0),
+    timeout: 600_000,
+  }, async () => {
+    const start = await startWorld('after-practice-trio', 1);
+    const seen = new Set<string>();
+    const check = (world: World) => {
+      const drill: World = { ...world, lab: { id: 'drill', reached: {}, locked: [...LOCKS], began: world.sequence } };
+      for (const { machine, states } of lanesOf(NODES, visibleHistory(drill), world.now + 1))
+        expect(states.at(-1)?.state, `${machine} in a drill`).toBe(stateOf(world, machine));
+      for (const { machine, states, marks } of lanesOf(NODES, withMissedFencings(world.history), world.now + 1)) {
+        const state = stateOf(world, machine);
+        const real = world.machines[machine] as Machine;
+        expect(states.at(-1)?.state, machine).toBe(state);
+        seen.add(state);
+        const fenced = marks.findLast(({ type, entry }) => type === 'fence' && entry.kind === 'pacemaker.fenced');
+        if (fenced && (state === 'quorate' || state === 'blocked' || state === 'running')) {
+          expect(real.bootedAt, `${machine} has booted since its fencing`).toBeGreaterThan(fenced.entry.time - 5_000);
+          seen.add('fenced');
+        }
+        // This cluster's host map is right.
+        expect(marks.filter(({ entry }) => entry.facts.hit ?? entry.facts.insteadOf)).toEqual([]);
+        const last = marks.findLast(({ entry }) => entry.facts.resource === 'vip' && entry.time >= real.bootedAt);
+        if (state === 'quorate' && last?.type !== 'failed')
+          expect(last?.type === 'started', `vip on ${machine}`).toBe(Boolean(roleOn(real, 'vip')));
+      }
+    };
+    const step = fc.tuple(fc.constantFrom(...faults), fc.constantFrom(2, 9, 25, 70));
+    const property = fc.asyncProperty(fc.array(fc.noBias(step), { minLength: 3, maxLength: 4 }), async (steps) => {
+      await play(
+        start,
+        steps.flatMap(([fault, wait]) => [{ fault }, { wait }]),
+        (done, world) => 'wait' in done && check(world),
+      );
+    });
+    await fc.assert(property, { seed, numRuns, endOnFailure: true });
+    expect([...seen]).toEqual(expect.arrayContaining(['quorate', 'frozen', 'off', 'fenced']));
+  });
+
+test('a fencing that hits the wrong machine is drawn on both lanes as what it was', async () => {
+  const { world } = await play(await startWorld('after-practice-trio', 1), [
+    { node: 'node1', cmd: 'pcs stonith update kvm pcmk_host_map=node3:node1' },
+    { wait: 10 },
+    { fault: { kind: 'split', island: ['node3'] } },
+    { wait: 30 },
+  ]);
+  const [target, bystander] = lanesOf(['node3', 'node1'], withMissedFencings(world.history), world.now).map(
+    ({ marks }) => marks.map(({ entry }) => markText(entry, 'en')),
+  );
+  expect(target).toContain('missed: hit node1');
+  expect(target).not.toContain('fenced');
+  expect(bystander).toContain('fenced by mistake');
+});
+
+test('the second start in a split brain is not called a recovery', async () => {
+  const { world } = await play(await startWorld('after-practice-unfenced', 1), [
+    { fault: { kind: 'split', island: ['node1'] } },
+    { wait: 30 },
+  ]);
+  expect(
+    incidentsOf(world.history, world.now)
+      .at(-1)
+      ?.phases.map(({ name }) => name),
+  ).toEqual(['token', 'membership', 'danger']);
+});

@@ -1,0 +1,59 @@
+/*
+ * `node tools/run.mjs tools/stage/animation.ts URL`: films a fence race in the page that is served at URL, and
+ * writes the animated PNGs with which the READMEs open.
+ */
+import { writeFileSync } from 'node:fs';
+import { chromium, type Page } from '@playwright/test';
+import UPNG from 'upng-js';
+import { findChromium } from '../browsers.mjs';
+
+const FILES = { en: 'docs/fence-race.png', ko: 'docs/fence-race.ko.png' };
+const BEFORE_MS = 2000;
+const RACE_MS = 11_000;
+const LAST_FRAME_MS = 2500;
+const FRAME_MS = 100;
+/** A development server compiles the page on its first visit. */
+const LOAD_MS_MAX = 180_000;
+const COLOURS = 256;
+
+async function film(page: Page) {
+  await page.locator('.topology-head.tone-good').waitFor();
+  const panel = page.locator('.topology-panel');
+  await panel.locator('.drawing').hover({ position: { x: 2, y: 2 } });
+  const clip = (await panel.boundingBox()) ?? undefined;
+  const frames: { png: Buffer; ms: number }[] = [];
+  const record = async (ms: number) => {
+    for (const end = performance.now() + ms; performance.now() < end; ) {
+      const began = performance.now();
+      const [png] = await Promise.all([page.screenshot({ clip }), page.waitForTimeout(FRAME_MS)]);
+      frames.push({ png, ms: Math.round(performance.now() - began) });
+    }
+  };
+  await record(BEFORE_MS);
+  await panel.locator('.link-handle').click();
+  await record(RACE_MS);
+  await panel.locator('.shot.is-abandoned').waitFor({ state: 'attached' });
+  return frames;
+}
+
+const [url] = process.argv.slice(2);
+if (url === undefined) throw new Error('Usage: animation.ts URL');
+
+const browser = await chromium.launch({ executablePath: findChromium(), args: ['--no-sandbox', '--disable-lcd-text'] });
+try {
+  for (const [locale, file] of Object.entries(FILES)) {
+    const page = await browser.newPage({ viewport: { width: 1366, height: 768 }, locale, colorScheme: 'dark' });
+    page.setDefaultTimeout(LOAD_MS_MAX);
+    await page.goto(`${url}#cluster=pair`);
+    const frames = await film(page);
+    await page.close();
+    const images = frames.map(({ png }) => UPNG.decode(new Uint8Array(png).buffer));
+    const { width = 0, height = 0 } = images[0] ?? {};
+    const delays = frames.map(({ ms }) => ms).with(-1, LAST_FRAME_MS);
+    const pixels = images.flatMap((image) => UPNG.toRGBA8(image));
+    writeFileSync(file, new Uint8Array(UPNG.encode(pixels, width, height, COLOURS, delays)));
+    console.log(`${file}: ${frames.length} frames`);
+  }
+} finally {
+  await browser.close();
+}
