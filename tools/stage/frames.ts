@@ -18,7 +18,7 @@ const SCREENS = [
 ] as const;
 /** Long enough for the fonts and the lazy components. */
 const FIRST_DRAW_MS = 700;
-const VIEWER = 'tools/stage/viewer.html';
+const VIEWER = 'tools/stage/index.html';
 
 const [folder, ...names] = process.argv.slice(2);
 if (folder === undefined || names.some((name) => !Object.hasOwn(SCENES, name)))

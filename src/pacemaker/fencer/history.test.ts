@@ -50,7 +50,7 @@ it('a pending fencing has failed if its leader is there and no longer knows it',
   ]);
   meet(test.runUntil(50));
   expect(states(test)).toEqual(['own failed', 'forwarded failed', 'elsewhere pending', 'done success']);
-  expect(test.results()[0]).toBe('failed at 50 by nobody');
+  expect(test.results()[0]).toBe('failed at 50 by nobody: Cannot execute now');
 });
 
 it('a fencing under way, and one merged with it, stay pending when nodes meet', () => {

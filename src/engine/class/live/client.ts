@@ -59,5 +59,3 @@ export function classClient(page: string, credential: string, send: (request: Re
     remove: (student: string) => call<null>(`DELETE class/students/${student}`),
   };
 }
-
-export type ClassClient = ReturnType<typeof classClient>;

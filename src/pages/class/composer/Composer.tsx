@@ -16,7 +16,7 @@ import { type Edit, newCourse } from './draft';
 import { composerMessages } from './messages';
 import { TitleInput } from './TitleInput';
 import { useDraft } from './use-draft';
-import './composer.css';
+import './course-form.css';
 
 /** Puts an instructor's course together, and hands it out. */
 export default function Composer(props: { syllabus: Syllabus | null; onChange: (syllabus: Syllabus) => void }) {

@@ -4,7 +4,7 @@ import { useDrawing } from '../drawing';
 import { Wires } from '../mechanism/Wire';
 import { positionOf } from '../use-slide';
 import { tiesOf } from './ties';
-import './constraints.css';
+import './arrows.css';
 
 const BEND = 18;
 
