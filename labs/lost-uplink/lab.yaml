@@ -46,8 +46,9 @@ goals:
       en: The result decides where web runs, whatever the date or time, and either node can run it.
     settling: '!idle'
     checks:
-      - holds: machines.exists(n, cib(n, '//rsc_location/rule'))
-        otherwise: {ko: 규칙을 가진 위치 제약 조건이 없습니다., en: There is no location constraint with a rule.}
+      # Node health or a colocation can do a rule's work. The review sees whether anything uses the result.
+      - holds: size(resources('ocf:pacemaker:ping')) > 0
+        otherwise: {ko: 연결 상태를 검사하는 리소스가 없습니다., en: No resource checks connectivity.}
       # No trial can wait for every date.
       - holds: "!machines.exists(n, cib(n, '//rsc_location//date_expression'))"
         otherwise: {ko: 날짜나 시각에 따라 달라지는 위치 규칙이 있습니다., en: A location rule depends on the date or time.}

@@ -28,8 +28,9 @@ goals:
     checks:
       # Pacemaker adds up the priorities of the primitives on each node.
       - holds: >-
-          [['db', 'db-ip', 'vip', 'website', 'stonith'].map(r, score(meta(r, 'priority')))]
-          .all(p, p[0] + p[1] > p[2] + p[3] + p[4])
+          sum(resources('database').map(r, score(meta(r.id, 'priority')))) >
+          sum(machines[machines.node1.cluster.quorate ? 'node1' : 'node2'].cluster.resources.filter(id, !resources('database').exists(r, r.id == id))
+          .map(id, score(meta(id, 'priority'))))
         otherwise:
           ko: database 그룹의 우선순위 합이 나머지 리소스의 합보다 크지 않습니다.
           en: The priorities in the group database do not add up to more than those of the other resources.
@@ -99,7 +100,7 @@ exam:
           run: >-
             other=$(printf 'node1\nnode2\n' | grep -vx $node);
             pcs resource move database $node; pcs resource move web $other; crm_resource --wait;
-            test "$(crm_resource -r db --locate -Q) $(crm_resource -r vip --locate -Q)" = "$node $other"
+            test "$(crm_resource -r database --locate -Q) $(crm_resource -r web --locate -Q)" = "$node $other"
           limit: 180
         text:
           ko: database는 $node에, web은 다른 노드에 머뭅니다. 되돌리거나 막는 제약 조건이 없습니다.
@@ -108,7 +109,7 @@ exam:
     title: {ko: 서비스가 서로 다른 노드에 있을 때 링크가 끊어집니다., en: 'The link is cut, with one service on each node.'}
     weight: 1
     do:
-      - run: {machine: spare(db), command: 'pcs resource move web $(crm_node -n); crm_resource --wait'}
+      - run: {machine: spare(database), command: 'pcs resource move web $(crm_node -n); crm_resource --wait'}
       - &cut {fault: {kind: link, network: internal, from: node1, to: node2, cut: true}}
     expect: &won
       - within: 45
@@ -124,15 +125,15 @@ exam:
     title: {ko: 두 서비스의 자리를 바꾼 뒤 링크가 끊어집니다., en: 'The services change places, and then the link is cut.'}
     weight: 1
     do:
-      - run: {machine: spare(db), command: 'pcs resource move database $(crm_node -n)'}
-      - run: {machine: runs(db), command: 'pcs resource move web $(crm_node -n); crm_resource --wait'}
+      - run: {machine: spare(database), command: 'pcs resource move database $(crm_node -n)'}
+      - run: {machine: runs(database), command: 'pcs resource move web $(crm_node -n); crm_resource --wait'}
       - *cut
     expect: *won
     always: *database
   - id: power
     title: {ko: 데이터베이스를 실행하는 노드의 전원이 꺼집니다., en: The node that runs the database loses power.}
     weight: 1
-    do: [{powerOff: runs(db)}]
+    do: [{powerOff: runs(database)}]
     expect:
       - within: 60
         running: database

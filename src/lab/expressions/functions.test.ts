@@ -34,6 +34,7 @@ test.each([
   "same('2min', '120s') && same('PT2M', '120') && !same('2min', '2s')",
   "same('yes', 'TRUE') && same('0', 'off') && !same('yes', 'off') && !same('', 'false')",
   "same('+INFINITY', '1000000') && !same('INFINITY', '-INFINITY') && score('+50') == 50",
+  "sum([1, score('5'), -2]) == 4 && sum([]) == 0",
   "same('/srv//a/', '/srv/a') && same('/dev/mapper/my--vg-lv', '/dev/my-vg/lv') && !same('/srv', '/SRV')",
   "same('10.0.0.0/255.255.255.0', '10.0.0.0/24') && !same('10.0.0.0/16', '10.0.0.0/24')",
   "same('a:1;b:5s', 'b:5;a:1') && !same('a:1;b:2', 'a:2;b:1') && !same('a b', 'a') && includes('a b', 'a')",

@@ -1,4 +1,4 @@
-import { CelScalar, celFunc } from '@bufbuild/cel';
+import { CelScalar, celFunc, listType } from '@bufbuild/cel';
 import { clustersOf, findNode, propertyOf } from '../../analysis/facts/clusters';
 import { secondsOf } from '../../analysis/facts/durations';
 import { lvmFacts } from '../../analysis/facts/lvm';
@@ -113,6 +113,9 @@ export function functions(present: () => World | null) {
     celFunc('reached', [STRING], BOOL, (goal) => Object.hasOwn(present()?.lab?.reached ?? {}, goal)),
     celFunc('seconds', [STRING], CelScalar.DYN, (text) => celInput(secondsOf(text) ?? null)),
     celFunc('score', [STRING], CelScalar.INT, (text) => BigInt(parseScore(text))),
+    celFunc('sum', [listType(CelScalar.DYN)], CelScalar.DYN, (list) =>
+      celInput([...list].reduce<number>((sum, each) => sum + Number(each), 0)),
+    ),
     celFunc('same', [STRING, STRING], BOOL, (a, b) => isSame(present() as World, a, b)),
     celFunc('includes', [STRING, STRING], BOOL, (list, item) => includesAll(present() as World, list, item)),
     celFunc('inside', [STRING, STRING], BOOL, (path, directory) =>
@@ -159,6 +162,7 @@ export const FUNCTIONS: Readonly<Record<string, string>> = {
   seconds: 'seconds(duration)',
   reached: 'reached(goal)',
   score: 'score(text)',
+  sum: 'sum(list)',
   same: 'same(value, value)',
   includes: 'includes(list, value)',
   inside: 'inside(path, directory)',

@@ -5,6 +5,9 @@ import { problemText } from '../../../analysis/judge/messages';
 import { observe } from '../../../analysis/judge/observe';
 import { type Baseline, forkOf } from '../../../analysis/stress/baseline';
 import { RECOVERY_MS } from '../../../analysis/stress/fork';
+import { isRestricted } from '../../../analysis/stress/restrictions';
+import { scenariosOf } from '../../../analysis/stress/scenarios';
+import { tryTakeover } from '../../../analysis/stress/takeover';
 import { storageServers } from '../../../analysis/stress/topology';
 import { injectFault } from '../../../faults/inject';
 import { weakMemoize } from '../../../kernel/memoize';
@@ -12,6 +15,7 @@ import { entryOf } from '../../../kernel/records';
 import { syncAll } from '../../../storage/cache';
 import { joined, translated } from '../../../text/translated';
 import type { World } from '../../../world/world';
+import { isServed, takeoverText } from '../takeover';
 import type { Search, Weakness } from './weakness';
 
 const POLL_MS = 5_000;
@@ -78,8 +82,33 @@ export const coldStart = weakMemoize(async (baseline: Baseline): Promise<{ world
   return { world: sandbox.world, lost: losses(baseline, sandbox.world) };
 });
 
+/** A spare node shows what it has lost only when it has to serve. */
+async function lostTakeovers(baseline: Baseline, world: World): Promise<Weakness[]> {
+  const restarted = { ...baseline, world, observation: observe(world, baseline.observation) };
+  const found: Weakness[] = [];
+  for (const fault of scenariosOf(restarted, { kinds: ['move'] }).flatMap(({ faults }) => faults)) {
+    if (fault.kind !== 'move' || isRestricted(baseline, fault.service, fault.machine)) continue;
+    const { service, machine } = fault;
+    const takeover = await tryTakeover(restarted, service, machine);
+    if (isServed(takeover) || !isServed(await tryTakeover(baseline, service, machine))) continue;
+    const seen = translated(
+      `노드를 껐다 켜면 ${machine} 노드가 ${service} 서비스를 넘겨받지 못합니다.`,
+      `After the nodes are powered off and on, ${machine} can no longer take over ${service}.`,
+    );
+    found.push({
+      ...LOST_AT_BOOT,
+      resources: [service],
+      machines: [machine],
+      text: joined(seen, takeoverText(service, takeover)),
+    });
+  }
+  return found;
+}
+
 /** Without real services, only membership is at stake, and the review reads that from the nodes' files. */
 export const lostAtBoot: Search = async (baseline) => {
   const primitives = baseline.topology.services.flatMap((service) => service.primitives);
-  return primitives.every(({ type }) => type === 'Dummy') ? [] : (await coldStart(baseline)).lost;
+  if (primitives.every(({ type }) => type === 'Dummy')) return [];
+  const { world, lost } = await coldStart(baseline);
+  return lost.length > 0 ? lost : lostTakeovers(baseline, world);
 };

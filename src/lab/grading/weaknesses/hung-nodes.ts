@@ -2,6 +2,7 @@
 import { isFencingEnabled, peersOf, tryFencing } from '../../../analysis/diagnosis/fence-trial';
 import { type Cluster, type ClusterNode, clustersOf, findNode } from '../../../analysis/facts/clusters';
 import { modelOf, writtenPrimitives } from '../../../analysis/facts/model';
+import { initiatorFacts } from '../../../analysis/facts/san';
 import { forkOf } from '../../../analysis/stress/baseline';
 import { RECOVERY_MS } from '../../../analysis/stress/fork';
 import { injectFault } from '../../../faults/inject';
@@ -16,12 +17,23 @@ const POLL_MS = 500;
 /** A watchdog or a power switch may act a little after the report. */
 const GRACE_MS = 30_000;
 
-type Fate = 'not-fenced' | 'untouched' | 'off' | 'restarted';
+type Fate = 'not-fenced' | 'untouched' | 'cut-off' | 'off' | 'restarted';
 
-function fateOf(machine: Machine, later: World): Fate {
+/** How many reserved disks a machine holds a key for. Fencing by disk takes its keys and leaves it running. */
+function keyedDisks(machine: Machine, { machines }: World): number {
+  const { sessions } = initiatorFacts(machine);
+  return Object.values(machines)
+    .flatMap(({ lio }) => lio?.backstores ?? [])
+    .filter(({ reservations }) =>
+      reservations.registrations.some(({ initiator }) => sessions.includes(initiator.toLowerCase())),
+    ).length;
+}
+
+function fateOf(machine: Machine, earlier: World, later: World): Fate {
   const { power, boot } = entryOf(later.machines, machine.name) ?? machine;
   if (power === 'off') return 'off';
-  return boot === machine.boot ? 'untouched' : 'restarted';
+  if (boot !== machine.boot) return 'restarted';
+  return keyedDisks(machine, later) < keyedDisks(machine, earlier) ? 'cut-off' : 'untouched';
 }
 
 async function hang(world: World, { name, machine }: ClusterNode): Promise<Fate> {
@@ -32,11 +44,12 @@ async function hang(world: World, { name, machine }: ClusterNode): Promise<Fate>
       ({ kind, time, facts }) =>
         time > world.now && kind === 'pacemaker.fenced' && facts.node === name && facts.action !== 'on',
     );
-  const fate = () => fateOf(machine, sandbox.world);
+  const fate = () => fateOf(machine, world, sandbox.world);
   while (!report() && fate() !== 'restarted' && sandbox.world.now < world.now + RECOVERY_MS)
     await sandbox.wait(POLL_MS);
   if (fate() === 'restarted') return 'restarted';
   if (!report()?.facts.ok) return 'not-fenced';
+  if (fate() === 'cut-off') return 'cut-off';
   await sandbox.runtime.run(sandbox.world.now + GRACE_MS, () => fate() === 'restarted');
   return fate();
 }
@@ -52,13 +65,14 @@ async function hasFalseFallback(world: World, cluster: Cluster, node: ClusterNod
   const { status } = await sandbox.command(peer.machine.name, `stonith_admin --fence '${node.name}'`, {
     limit: RECOVERY_MS,
   });
-  return status === 0 && fateOf(node.machine, sandbox.world) === 'untouched';
+  return status === 0 && fateOf(node.machine, world, sandbox.world) === 'untouched';
 }
 
 const deviceCount = ({ cib }: Cluster): number =>
   writtenPrimitives(modelOf(cib)).filter(({ isFenceDevice }) => isFenceDevice).length;
 
-const hasDevices = (cluster: Cluster): boolean => isFencingEnabled(cluster) && deviceCount(cluster) > 0;
+const hasFencing = (cluster: Cluster): boolean =>
+  isFencingEnabled(cluster) && (deviceCount(cluster) > 0 || cluster.nodes.some(({ machine }) => machine.sbd));
 
 async function isFenceable(world: World, machine: string): Promise<boolean> {
   const found = findNode(world, machine);
@@ -67,6 +81,7 @@ async function isFenceable(world: World, machine: string): Promise<boolean> {
 
 const staysOff = (machine: string): Weakness => ({
   id: 'stays-off',
+  machines: [machine],
   text: translated(`${machine} 노드가 펜싱된 뒤에 다시 켜지지 않습니다.`, `${machine} stays off after it is fenced.`),
   advice: translated(
     '누군가 켤 때까지 노드 하나가 부족합니다. `stonith-action`과 펜스 장치의 `pcmk_reboot_action`을 확인합니다.',
@@ -90,6 +105,7 @@ const falselyFenced = (machine: string): Weakness => ({
 const noLongerFenced = (machine: string): Weakness => ({
   ...LOST_AT_BOOT,
   key: 'fencing',
+  machines: [machine],
   text: translated(
     `노드를 껐다 켜면 ${machine} 노드를 더 이상 펜싱할 수 없습니다.`,
     `After the nodes are powered off and on, ${machine} can no longer be fenced.`,
@@ -98,23 +114,19 @@ const noLongerFenced = (machine: string): Weakness => ({
 
 /** It follows the cold start, so that one trial also shows whether fencing outlasts a reboot. */
 export const hungNodes: Search = async (baseline) => {
-  // Fencing by disk is meant to leave the machine running.
-  if (baseline.topology.fencesByDisk || !clustersOf(baseline.world).some(hasDevices)) return [];
+  if (!clustersOf(baseline.world).some(hasFencing)) return [];
   const { world } = await coldStart(baseline);
   const found: Weakness[] = [];
-  for (const cluster of clustersOf(world).filter(hasDevices)) {
+  for (const cluster of clustersOf(world).filter(hasFencing)) {
     const hasSeveral = deviceCount(cluster) > 1;
     const nodes = cluster.nodes.filter((each) => each.online && peersOf(cluster, each).length > 0);
-    // One device treats all nodes alike, and its host map has been tried for each.
-    for (const node of hasSeveral ? nodes : nodes.slice(-1)) {
+    for (const node of nodes) {
       const machine = node.machine.name;
       const fate = await hang(world, node);
-      // The start may have other devices, and must still count as having the same weakness.
-      const alike = hasSeveral ? [machine] : nodes.map((each) => each.machine.name);
-      if (fate === 'off') found.push({ ...staysOff(machine), machines: alike });
+      if (fate === 'off') found.push(staysOff(machine));
       // The others may merely have lost quorum with it.
       if (fate === 'not-fenced' && !(await isFenceable(world, machine)) && (await isFenceable(baseline.world, machine)))
-        found.push({ ...noLongerFenced(machine), machines: alike });
+        found.push(noLongerFenced(machine));
       if (fate === 'untouched' || (hasSeveral && (await hasFalseFallback(world, cluster, node))))
         found.push(falselyFenced(machine));
     }

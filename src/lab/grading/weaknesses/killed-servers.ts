@@ -1,10 +1,11 @@
 /** Whether the cluster notices that a server's processes have died, and starts it again. */
 import { resourceOf } from '../../../analysis/judge/kills';
-import { holderOf } from '../../../analysis/judge/roles';
+import { primitiveId, roleOn } from '../../../analysis/judge/roles';
 import { forkOf } from '../../../analysis/stress/baseline';
 import { RECOVERY_MS } from '../../../analysis/stress/fork';
 import { injectFault } from '../../../faults/inject';
 import { translated } from '../../../text/translated';
+import type { Machine } from '../../../world/machine';
 import type { World } from '../../../world/world';
 import type { Search, Weakness } from './weakness';
 
@@ -12,16 +13,25 @@ const POLL_MS = 1_000;
 /** The review allows five minutes between monitors, and recovery begins only then. */
 const LIMIT_MS = 2 * RECOVERY_MS;
 
-async function staysDead(world: World, resource: string): Promise<boolean> {
-  const machine = holderOf(Object.values(world.machines), resource)?.name;
-  if (!machine) return false;
+async function staysDead(
+  world: World,
+  id: string,
+  { name: machine, pacemaker }: Machine,
+  isClone: boolean,
+): Promise<boolean> {
+  const resource = Object.keys(pacemaker?.executor.history ?? {}).find((key) => primitiveId(key) === id);
   const sandbox = forkOf(world);
   // An address or a mount has no process.
   if (sandbox.runtime.transact((draft) => injectFault(draft, { kind: 'process', machine, resource, action: 'kill' })))
     return false;
+  // A clone such as the lock manager is recovered by fencing its node, whose return is another trial's matter.
   const isBack = () =>
     sandbox.world.history.some(
-      (entry) => entry.time > world.now && entry.kind === 'resource.started' && resourceOf(entry) === resource,
+      (entry) =>
+        entry.time > world.now &&
+        (entry.kind === 'pacemaker.fenced'
+          ? isClone && entry.facts.ok
+          : entry.kind === 'resource.started' && resourceOf(entry) === id),
     );
   while (!isBack() && sandbox.world.now < world.now + LIMIT_MS) await sandbox.wait(POLL_MS);
   return !isBack();
@@ -29,17 +39,18 @@ async function staysDead(world: World, resource: string): Promise<boolean> {
 
 export const killedServers: Search = async ({ world, topology }) => {
   const found: Weakness[] = [];
-  // The other instances of a clone carry on.
-  for (const { id } of topology.services.flatMap(({ kind, primitives }) => (kind === 'clone' ? [] : primitives)))
-    if (await staysDead(world, id))
-      found.push({
-        id: 'crash-not-recovered',
-        resources: [id],
-        scenario: { id: `kill:${id}`, faults: [{ kind: 'kill', resource: id }] },
-        text: translated(
-          `${id} 리소스의 프로세스를 강제 종료하면 클러스터가 다시 시작하지 못합니다.`,
-          `When the processes of ${id} are killed, the cluster doesn't start it again.`,
-        ),
-      });
+  for (const { kind, primitives } of topology.services)
+    for (const { id } of primitives)
+      for (const machine of Object.values(world.machines).filter((each) => roleOn(each, id)))
+        if (await staysDead(world, id, machine, kind === 'clone'))
+          found.push({
+            id: 'crash-not-recovered',
+            resources: [id],
+            scenario: { id: `kill:${id}`, faults: [{ kind: 'kill', resource: id }] },
+            text: translated(
+              `${machine.name}에서 ${id} 리소스의 프로세스를 강제 종료하면 클러스터가 다시 시작하지 못합니다.`,
+              `When the processes of ${id} are killed on ${machine.name}, the cluster doesn't start it again.`,
+            ),
+          });
   return found;
 };

@@ -1,57 +1,84 @@
 /** Whether a firewall that runs lets a stranger reach ports that nothing needs. */
 import { withPermanentFirewall } from '../../../analysis/review/machines/after-boot';
 import { inPrefix } from '../../../network/addresses';
-import { firewallVerdict, type Packet } from '../../../network/firewall';
+import { firewallVerdict, type Packet, portMatches } from '../../../network/firewall';
 import { routeTo } from '../../../network/routes';
 import { translated } from '../../../text/translated';
 import type { Machine } from '../../../world/machine';
-import type { Nic } from '../../../world/network';
-import type { Search } from './weakness';
+import type { World } from '../../../world/world';
+import { boundaryPorts, namedRanges, serviceRanges, wideSources } from './firewall-probes';
+import type { Search, Weakness } from './weakness';
 
 /** An address that no lab uses, so trusting one's peers or their subnet is allowed. */
 const STRANGER = '203.0.113.77';
-/** No simulated server uses these. They are only a sample: a range between two of them goes unnoticed. */
-const UNUSED_PORTS = [23, 1019, 4747, 14_747, 61_747];
+/** Open by default, or commonly opened for a cluster before anything listens. */
+const USUAL_SERVICES =
+  'ssh cockpit dhcpv6-client mdns samba-client high-availability http https mysql iscsi-target nfs3 mountd rpc-bind ntp dns dhcp smtp';
+/** DRBD and fence_virt, which listen only while they connect. */
+const USUAL_RANGES = ['7788-7799/tcp', '1229/tcp', '1229/udp'];
 
-const packetsTo = ({ name, addresses }: Nic): Packet[] =>
-  (['tcp', 'udp'] as const).flatMap((protocol) =>
-    UNUSED_PORTS.map((port) => ({
-      interface: name,
-      source: STRANGER,
-      destination: addresses[0]?.address ?? '',
-      protocol,
-      port,
-    })),
-  );
+type Entrance = Pick<Packet, 'interface' | 'destination'>;
 
-/** A firewall that is off is a weakness of its own. */
-const admits = (machine: Machine, packet: Packet): boolean =>
-  Boolean(machine.network.firewall) && firewallVerdict(machine, packet) === 'accept';
+/** A server on any machine counts, because it may move. */
+const neededRanges = ({ machines }: World): string[] => [
+  ...new Set([
+    ...USUAL_RANGES,
+    ...serviceRanges(null, USUAL_SERVICES.split(' ')),
+    ...Object.values(machines).flatMap(({ network }) =>
+      network.sockets.map(({ port, protocol }) => `${port}/${protocol}`),
+    ),
+  ]),
+];
+
+const rangeOf = (ranges: readonly string[], { port, protocol }: Pick<Packet, 'port' | 'protocol'>) =>
+  ranges.find((range) => portMatches(range, port, protocol));
+
+function openPort(name: string, packet: Packet, range?: string): Weakness {
+  const port = `${packet.port}/${packet.protocol}`;
+  const rule = range && range !== port ? ` (${range})` : '';
+  return {
+    id: 'firewall-open',
+    key: range,
+    machines: [name],
+    text: translated(
+      `${name}의 방화벽이 지금 또는 재부팅 뒤에 ${packet.interface}에서 필요 없는 ${port}${rule} 포트를 외부 주소(${packet.source})에 허용합니다.`,
+      `The firewall of ${name} lets an outsider (${packet.source}) reach the unneeded port ${port}${rule} on ${packet.interface}, now or after a reboot.`,
+    ),
+    advice: translated(
+      '`trusted` 영역이나 넓은 포트 범위를 쓰지 말고 필요한 서비스만 엽니다.',
+      'Open only the services that are needed, instead of using the zone `trusted` or a wide range of ports.',
+    ),
+  };
+}
+
+function openPorts(machine: Machine, entrances: readonly Entrance[], needed: readonly string[]): Weakness[] {
+  const { firewall } = machine.network;
+  // A firewall that is off is a weakness of its own.
+  if (!firewall) return [];
+  const named = namedRanges(firewall);
+  const ports = boundaryPorts([...named, ...needed]).filter((port) => !rangeOf(needed, port));
+  const admitted = [STRANGER, ...wideSources(firewall)]
+    .flatMap((source) => entrances.flatMap((entrance) => ports.map((port) => ({ source, ...entrance, ...port }))))
+    .filter((packet) => firewallVerdict(machine, packet) === 'accept');
+  // If a port that no rule names is open, the rules for single ports make no difference.
+  const unnamed = admitted.find((packet) => !rangeOf(named, packet));
+  return (unnamed ? [unnamed] : admitted).map((packet) => openPort(machine.name, packet, rangeOf(named, packet)));
+}
 
 export const openFirewalls: Search = async ({ world, observation }) => {
-  const servesClients = ({ addresses }: Nic) =>
-    addresses.some((own) => observation.addresses.some(({ address }) => inPrefix(address, own.address, own.prefix)));
+  const needed = neededRanges(world);
   return Object.values(world.machines).flatMap((machine) => {
-    const { name, power, network } = machine;
-    if (power !== 'running' || !network.firewall) return [];
-    // A private link for heartbeats or storage may be trusted.
+    if (machine.power !== 'running' || !machine.network.firewall) return [];
     const uplink = routeTo(world, machine, STRANGER)?.nic;
-    const exposed = network.nics.filter((nic) => nic.name === uplink?.name || servesClients(nic));
-    const rebooted = withPermanentFirewall(machine);
-    const packet = exposed.flatMap(packetsTo).find((each) => admits(machine, each) || admits(rebooted, each));
-    if (!packet) return [];
-    const port = `${packet.port}/${packet.protocol}`;
-    return {
-      id: 'firewall-open',
-      machines: [name],
-      text: translated(
-        `${name}의 방화벽이 지금 또는 재부팅 뒤에 ${packet.interface}에서 필요 없는 ${port} 포트를 누구에게나 허용합니다.`,
-        `The firewall of ${name} lets anybody reach the unneeded port ${port} on ${packet.interface}, now or after a reboot.`,
-      ),
-      advice: translated(
-        '`trusted` 영역이나 넓은 포트 범위를 쓰지 말고 필요한 서비스만 엽니다.',
-        'Open only the services that are needed, instead of using the zone `trusted` or a wide range of ports.',
-      ),
-    };
+    const entrances = machine.network.nics.flatMap(({ name, addresses }) => {
+      const served = observation.addresses.filter(({ address }) =>
+        addresses.some((own) => inPrefix(address, own.address, own.prefix)),
+      );
+      // A private link for heartbeats or storage may be trusted.
+      if (name !== uplink?.name && served.length === 0) return [];
+      return [...addresses, ...served].map(({ address }) => ({ interface: name, destination: address }));
+    });
+    const found = [machine, withPermanentFirewall(machine)].flatMap((each) => openPorts(each, entrances, needed));
+    return found.filter(({ key }, at) => found.findIndex((other) => other.key === key) === at);
   });
 };

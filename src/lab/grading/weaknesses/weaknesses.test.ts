@@ -49,6 +49,13 @@ test.each([
   ['pcs stonith update fence pcmk_reboot_action=off', ['stays-off']],
   [`${FALLBACK} pcmk_host_map=node1:gone missing_as_off=1`, ['false-fencing']],
   [`${FALLBACK} pcmk_host_map=node1:node1`, []],
+  ['touch /run/extra; echo Include /run/extra > /etc/httpd/conf.d/extra.conf', ['lost-at-boot']],
+  ['firewall-cmd --add-port=15000-60000/tcp', ['firewall-open']],
+  ['firewall-cmd --add-port=80-81/tcp', ['firewall-open']],
+  ['firewall-cmd --add-service=vnc-server', ['firewall-open']],
+  ['firewall-cmd --add-rich-rule="rule port port=300-400 protocol=udp accept"', ['firewall-open']],
+  ['firewall-cmd --zone=trusted --add-source=0.0.0.0/1', ['firewall-open']],
+  ['firewall-cmd --add-service=https; firewall-cmd --zone=dmz --add-port=300-400/tcp', []],
   ['firewall-cmd --set-default-zone=trusted', ['firewall-open']],
   ['firewall-cmd --permanent --add-port=1024-65535/udp', ['firewall-open']],
   ['firewall-cmd --permanent --zone=trusted --add-source=192.168.90.110; firewall-cmd --reload', []],
@@ -81,11 +88,22 @@ test('a killed server must start again', async () => {
   expect(await weaknessesLeft(start, await typed(BROKEN_SPARE, start, 'node1'))).toContain('crash-not-recovered');
 });
 
+test('so must each instance of a clone', async () => {
+  const start = await typed('pcs resource group remove web website; pcs resource clone website; sleep 30');
+  expect(await weaknessesLeft(start, await typed(BROKEN_SPARE, start))).toContain('crash-not-recovered');
+});
+
+test("an open port of the start doesn't excuse another", async () => {
+  const start = await typed('firewall-cmd --add-port=23/tcp');
+  expect(await weaknessesLeft(start, start)).toEqual([]);
+  expect(await weaknessesLeft(start, await typed('firewall-cmd --add-port=24/tcp', start))).toEqual(['firewall-open']);
+});
+
 test('format 8 grades without the experiments of format 9', async () => {
   const world = await typed(STAYS_OFF);
   const resultIn = (format: number) => runTrial(readLab(null, filesOf('', format)).exam[0] as Trial, world);
   expect(await resultIn(8)).toMatchObject({ verdict: 'passed' });
-  expect(await resultIn(9)).toMatchObject({ headline: { en: 'node2 stays off after it is fenced.' } });
+  expect(await resultIn(9)).toMatchObject({ headline: { en: 'node1 stays off after it is fenced.' } });
   expect(labRevision(filesOf('', 9))).not.toBe(labRevision(filesOf()));
 });
 
