@@ -5,6 +5,7 @@ import { modelOf, writtenPrimitives } from '../../../analysis/facts/model';
 import { initiatorFacts } from '../../../analysis/facts/san';
 import { forkOf } from '../../../analysis/stress/baseline';
 import { RECOVERY_MS } from '../../../analysis/stress/fork';
+import type { Fault } from '../../../faults/fault';
 import { injectFault } from '../../../faults/inject';
 import { entryOf } from '../../../kernel/records';
 import { translated } from '../../../text/translated';
@@ -38,7 +39,11 @@ function fateOf(machine: Machine, earlier: World, later: World): Fate {
 
 async function hang(world: World, { name, machine }: ClusterNode): Promise<Fate> {
   const sandbox = forkOf(world);
-  sandbox.runtime.transact((draft) => injectFault(draft, { kind: 'power', machine: machine.name, action: 'freeze' }));
+  // Freezing a virtual machine also freezes its watchdog, which no setting could help.
+  const fault: Fault = machine.sbd
+    ? { kind: 'process', machine: machine.name, name: 'corosync', action: 'stop' }
+    : { kind: 'power', machine: machine.name, action: 'freeze' };
+  sandbox.runtime.transact((draft) => injectFault(draft, fault));
   const report = () =>
     sandbox.world.history.findLast(
       ({ kind, time, facts }) =>
