@@ -1,10 +1,13 @@
 import { expect, test } from 'vitest';
+import { isIdle } from '../../src/analysis/facts/clusters';
 import { appliesTo, runTrials } from '../../src/analysis/health/trials';
 import { observe } from '../../src/analysis/judge/observe';
 import { realWallClock } from '../../src/engine/clock/wall-clock';
 import { concealed } from '../../src/engine/views/concealment';
 import { HealthTrials } from '../../src/engine/views/health-trials';
 import { sceneViewOf } from '../../src/engine/views/scene-view';
+import type { Fault } from '../../src/faults/fault';
+import { injectFault } from '../../src/faults/inject';
 import { everydayIf } from '../../src/kernel/test-runs';
 import { startWorld } from '../../src/lab/worlds/worlds';
 import { headlineOf } from '../../src/pages/student/topology/headline-text';
@@ -61,6 +64,37 @@ for (const [name, line, title] of STATES)
     const headline = headlineOf(await viewOf(await after(await practice(name), line)), 'en');
     expect([headline.title, headline.tone === 'good']).toEqual([title, title === HEALTHY]);
   });
+
+const FAULTS: Record<string, Fault> = {
+  'a link cut': { kind: 'link', from: 'node1', to: 'node2', cut: true },
+  isolation: { kind: 'link', from: 'node1', cut: true },
+  'a freeze': { kind: 'power', machine: 'node2', action: 'freeze' },
+  'a power cut': { kind: 'power', machine: 'node1', action: 'off' },
+  'a reboot': { kind: 'power', machine: 'node1', action: 'reboot' },
+};
+
+for (const name of ['pair', 'trio'])
+  for (const [title, fault] of Object.entries(FAULTS))
+    test(
+      `${name}: sound fencing isn't blamed during the recovery from ${title}`,
+      everydayIf(name === 'pair' && title === 'a link cut'),
+      async () => {
+        const { simulation } = machinesOf(await after(await practice(name)));
+        const start = simulation.world.now;
+        expect(simulation.runtime.transact((world) => injectFault(world, fault))).toBeNull();
+        expect((await viewOf(simulation.world)).health.state).not.toBe('healthy');
+        for (const seconds of [0, 1, 3, 5, 8, 15, 30, 60]) {
+          await simulation.runtime.run(start + seconds * 1000);
+          // The engine tries only idle clusters.
+          if (!isIdle(simulation.world)) continue;
+          const { issues } = (await viewOf(simulation.world)).health;
+          expect(
+            issues.map(({ kind }) => kind),
+            `after ${seconds} s`,
+          ).not.toContain('unfenceable');
+        }
+      },
+    );
 
 test('a trial outlasts idling and looking, but not a change that the cluster has yet to notice', async () => {
   // systemd's daily cleanup, a real change, runs 15 minutes after boot.
