@@ -1,9 +1,12 @@
+import { appliesTo } from '../../analysis/health/trials';
 import type { Verdict } from '../../lab/grading/goals';
+import type { World } from '../../world/world';
 
 /** Runs the goals' slow trials in the background, for one world at a time, so that the other goals needn't wait. */
 export class GoalTrials {
   /** The goals that wait for trials, with the verdict of their last ones. */
   #waiting = new Map<string, { verdict?: Verdict }>();
+  #world: World | null = null;
   #next: (() => Promise<readonly Verdict[]>) | null = null;
   #isRunning = false;
 
@@ -13,13 +16,15 @@ export class GoalTrials {
     return this.#isRunning;
   }
 
-  /** A goal keeps its last verdict while it is tried again, or it would flicker after every command. */
+  /** A verdict outlasts idling and commands that only look. After any other change, its goal is checking again. */
   complete(quick: readonly Verdict[]): readonly Verdict[] {
     return this.#waiting.size === 0 ? quick : quick.map((each) => this.#waiting.get(each.goal)?.verdict ?? each);
   }
 
   /** Has `grade` decide the goals that `quick` left open. It replaces a request that has not begun. */
-  async request(quick: readonly Verdict[], grade: () => Promise<readonly Verdict[]>): Promise<void> {
+  async request(world: World, quick: readonly Verdict[], grade: () => Promise<readonly Verdict[]>): Promise<void> {
+    if (this.#world && !appliesTo(this.#world, world)) this.forget();
+    this.#world = world;
     const open = quick.filter(({ isChecking }) => isChecking);
     this.#waiting = new Map(open.map(({ goal }) => [goal, this.#waiting.get(goal) ?? {}]));
     this.#next = open.length > 0 ? grade : null;

@@ -181,7 +181,7 @@ export class LabSession {
       const verdicts = await (lab.gradeQuickly?.(world, pause) ?? lab.grade(world, pause));
       if (this.#lab !== lab || this.#lastGraded !== world) return;
       this.#accept(lab, verdicts, world);
-      trials = this.#trials.request(verdicts, () => lab.grade(world, inSlices(this.#wallClock)));
+      trials = this.#trials.request(world, verdicts, () => lab.grade(world, inSlices(this.#wallClock)));
       await this.#refreshHints(lab, world);
     } finally {
       this.#grading = false;
