@@ -3,12 +3,13 @@ import { CommandError } from '../../programs/kit/errors';
 import { CONFIG_FILE, isClient, readConfig } from '../../programs/storage/drbd/config';
 import { type Plan, plansFor } from '../../programs/storage/drbd/plans';
 import { findDevice } from '../../storage/devices';
-import { compareGenerations, layoutOf } from '../../storage/drbd/metadata';
+import { layoutOf } from '../../storage/drbd/metadata';
 import { type Side, sidesOn, sidesPerPeer } from '../../storage/drbd/side';
 import { deviceName, diskState } from '../../storage/drbd/states';
 import { placeOf, readContent } from '../../storage/io';
 import type { Machine } from '../../world/machine';
 import type { World } from '../../world/world';
+import { divergedFrom } from '../facts/drbd';
 import { select } from '../facts/primitives';
 import { type Cause, on } from './cause';
 import { connectionCauses } from './connection';
@@ -92,13 +93,9 @@ export function replicationCauses(world: World, machine: Machine): Cause[] {
 
 function separation({ world, machine, resource, connection: { link, peerName } }: Side): Cause[] {
   const { name } = resource;
-  const peer = Object.values(world.machines).find(({ hostname }) => hostname === peerName);
-  const theirs = sidesOn(world, peer).find(
-    (side) => side.resource.name === name && side.resource.volume === resource.volume,
-  );
-  const [own, other] = [resource.disk?.meta, theirs?.resource.disk?.meta];
+  const peer = divergedFrom(world, resource).find(({ hostname }) => hostname === peerName);
   const look = on(machine, `drbdadm status ${name}`);
-  if (peer && own && other && compareGenerations(own, other) === 'split') {
+  if (peer) {
     const machines = [machine.name, peer.name].sort();
     const [a, b] = machines;
     // Either side's changes may be the ones to keep, so there is no fix.

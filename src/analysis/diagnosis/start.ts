@@ -5,8 +5,9 @@ import type { Machine } from '../../world/machine';
 import type { World } from '../../world/world';
 import { notOrdered } from '../causes/catalog';
 import type { Cluster } from '../facts/clusters';
-import { startsBefore } from '../facts/ordering';
+import { modelOf, writtenPrimitives } from '../facts/model';
 import type { Primitive } from '../facts/primitives';
+import { isOrdered } from '../facts/relations';
 import { type Cause, type CauseKind, type Command, on } from './cause';
 import { withNearName } from './near-names';
 
@@ -57,7 +58,9 @@ export function noSuchThing(kind: CauseKind, { primitive, machine }: Placed, nam
 /** Nothing makes the resource wait for one that it needs. Only within a group is there just one way to fix that. */
 export function missingOrder(start: Start, provider: Primitive | undefined, describe = notOrdered): Cause[] {
   const { id, parents } = start.primitive;
-  if (!provider || startsBefore(start.cluster.cib, provider.id, id)) return [];
+  const cluster = modelOf(start.cluster.cib);
+  const [user, needed] = [id, provider?.id].map((each) => writtenPrimitives(cluster).find((it) => it.baseId === each));
+  if (!provider || !user || !needed || isOrdered({ cluster }, user, needed)) return [];
   const group = parents.at(-1);
   const reorder = `pcs resource group add ${group} ${id} --after ${provider.id} && pcs resource cleanup ${id}`;
   const fix = group !== undefined && group === provider.parents.at(-1) ? on(start.machine, reorder) : undefined;

@@ -4,7 +4,7 @@ import { readContent, readSignature } from '../../storage/io';
 import type { Machine } from '../../world/machine';
 import type { World } from '../../world/world';
 import { noSystemId } from '../causes/catalog';
-import { lvmFacts } from '../facts/lvm';
+import { lacksSystemId, lvmFacts } from '../facts/lvm';
 import { select } from '../facts/primitives';
 import { type Cause, on } from './cause';
 import { drbdDeviceCauses, drbdStartCauses } from './drbd';
@@ -106,12 +106,11 @@ async function volumeGroupCauses(start: Start): Promise<Cause[]> {
   if (mode !== undefined && !modes.includes(mode))
     return [noSuchThing('bad-parameter', start, 'vg_access_mode', nearName(mode, modes))];
   if (mode === 'lvmlockd') return lockedGroupCauses(start, group.shared);
-  if (mode !== 'system_id') return [];
-  if (systemId === '') {
+  if (lacksSystemId({ systemId }, mode)) {
     const why = noSystemId(primitive.id, machine.name);
     return [{ ...cannotStart('system-id', start, why), look: on(machine, 'lvm systemid') }];
   }
-  if (group.systemId !== '' || group.shared) return [];
+  if (mode !== 'system_id' || group.systemId !== '' || group.shared) return [];
   const why = {
     ko: `볼륨 그룹(${vgname})에 시스템 ID가 없습니다.`,
     en: `The volume group ${vgname} has no system ID.`,

@@ -1,6 +1,9 @@
-import { connectionsOf, diskState } from '../../storage/drbd/states';
+import { entryOf } from '../../kernel/records';
+import { compareGenerations } from '../../storage/drbd/metadata';
+import { connectionsOf, diskState, keyOf } from '../../storage/drbd/states';
 import type { DrbdResource } from '../../world/drbd';
 import type { Machine } from '../../world/machine';
+import type { World } from '../../world/world';
 
 /** The DRBD resources that are up on a machine. The lists hold their names. */
 export interface DrbdFacts {
@@ -17,6 +20,14 @@ export interface DrbdFacts {
 const isReplicating = (volume: DrbdResource): boolean =>
   (volume.isClient || diskState(volume) === 'UpToDate') &&
   connectionsOf(volume).every(({ peer, isPeerClient }) => peer && (isPeerClient || peer.disk === 'UpToDate'));
+
+/** A split brain: the machines whose disconnected copy of a volume has been written to, as the volume itself has. */
+export const divergedFrom = (world: World, volume: DrbdResource | undefined): Machine[] =>
+  Object.values(world.machines).filter(({ name, drbd }) => {
+    if (!volume?.disk || connectionsOf(volume).some(({ peer }) => peer?.machine === name)) return false;
+    const copy = entryOf(drbd, keyOf(volume));
+    return copy?.disk && copy !== volume && compareGenerations(volume.disk.meta, copy.disk.meta) === 'split';
+  });
 
 export function drbdFacts({ drbd = {} }: Machine): DrbdFacts {
   const volumes = Object.values(drbd);

@@ -58,6 +58,10 @@ function groupFacts(host: Host, group: Group): GroupFacts {
   };
 }
 
+/** Whether a machine has no system ID to take a volume group over with, though the resource's access mode needs one. */
+export const lacksSystemId = (config: { readonly systemId: string } | undefined, accessMode?: string): boolean =>
+  accessMode === 'system_id' && config?.systemId === '';
+
 /** Each machine's facts, with the texts of the configuration files that they were read with. */
 type Known = Map<string, { readonly files: readonly (string | undefined)[]; readonly facts: LvmFacts }>;
 

@@ -3,7 +3,7 @@
 import type { Cluster } from '../../pacemaker/scheduler/model/cluster';
 import type { Primitive, Resource } from '../../pacemaker/scheduler/model/resource';
 import { INFINITY } from '../../pacemaker/scheduler/model/score';
-import { primitivesOf } from '../../pacemaker/scheduler/model/tree';
+import { isPromotable, primitivesOf } from '../../pacemaker/scheduler/model/tree';
 
 export type Configuration = { readonly cluster: Cluster };
 type Named = Pick<Primitive, 'baseId'>;
@@ -38,6 +38,15 @@ export function predecessorsOf(configuration: Configuration, primitive: Named): 
       : [],
   );
   return reachable([...groupEdges(configuration, 'ordered'), ...ordered], primitive.baseId);
+}
+
+/** Whether a primitive waits until one that it needs is ready: started or, if that is promotable, promoted. */
+export function isOrdered(configuration: Configuration, user: Primitive, provider: Primitive): boolean {
+  if (!predecessorsOf(configuration, user).has(provider.baseId)) return false;
+  if (!isPromotable(provider) || user.top === provider.top) return true;
+  return configuration.cluster.constraints.orderings.some(
+    (each) => each.form === 'pair' && each.first.resource.top === provider.top && each.first.task === 'promote',
+  );
 }
 
 /** The ids of the primitives without which this one can't stay on a node. With `eitherWay`, of all that share its node. */

@@ -1,4 +1,4 @@
-import { hasDiverged } from '../../analysis/health/violations';
+import { divergedFrom } from '../../analysis/facts/drbd';
 import type { DrbdResource } from '../../world/drbd';
 import type { Machine } from '../../world/machine';
 import type { World } from '../../world/world';
@@ -14,7 +14,7 @@ function drbdView(world: World, name: string, volume: DrbdResource): DrbdView {
     disk: volume.disk?.meta.state ?? 'Diskless',
     peers,
     isStandAlone: connections.every(({ link }) => !link),
-    hasDiverged: hasDiverged(world, name, volume),
+    hasDiverged: divergedFrom(world, volume).length > 0,
     sync:
       sync && peer
         ? {

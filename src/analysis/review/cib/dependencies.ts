@@ -7,7 +7,7 @@ import { cloneOf, isPromotable, primitivesOf } from '../../../pacemaker/schedule
 import type { Translated } from '../../../text/translated';
 import { notOrdered } from '../../causes/catalog';
 import { pathOf } from '../../facts/meaning';
-import { companionsOf, predecessorsOf } from '../../facts/relations';
+import { companionsOf, isOrdered, predecessorsOf } from '../../facts/relations';
 import { colocateWith, orderAfter, setMeta } from '../commands';
 import { bySubject, groupBy, listed, type Observation, type Rule, run } from '../rule';
 import { type Configuration, idsOf, isDisabled, ofType, originOf, parameterOf } from './configuration';
@@ -79,14 +79,6 @@ function isColocated(configuration: Configuration, user: Primitive, provider: Pr
       score >= INFINITY &&
       ((primary.top === provider.top && primaryRole === Role.Promoted) ||
         (dependent.top === provider.top && dependentRole === Role.Promoted)),
-  );
-}
-
-function isOrdered(configuration: Configuration, user: Primitive, provider: Primitive): boolean {
-  if (!predecessorsOf(configuration, user).has(provider.baseId)) return false;
-  if (!isPromotable(provider) || user.top === provider.top) return true;
-  return configuration.cluster.constraints.orderings.some(
-    (each) => each.form === 'pair' && each.first.resource.top === provider.top && each.first.task === 'promote',
   );
 }
 

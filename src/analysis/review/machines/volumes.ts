@@ -13,6 +13,7 @@ import type { Translated } from '../../../text/translated';
 import type { Machine } from '../../../world/machine';
 import { noSystemId } from '../../causes/catalog';
 import { onEach } from '../../diagnosis/cause';
+import { lacksSystemId } from '../../facts/lvm';
 import { namesOf, ofType, parameterOf } from '../cib/configuration';
 import { listed, type Observation, type Rule, run } from '../rule';
 import type { Site } from './site';
@@ -137,8 +138,10 @@ export const VOLUME_RULES = {
     check: onHosts(
       'LVM-activate',
       (site, primitive, machine) =>
-        parameterOf(site.configuration, primitive, 'vg_access_mode') === 'system_id' &&
-        groupOn(site, primitive, machine).config?.systemId === '',
+        lacksSystemId(
+          groupOn(site, primitive, machine).config,
+          parameterOf(site.configuration, primitive, 'vg_access_mode'),
+        ),
       noSystemId,
     ),
   },
