@@ -50,15 +50,9 @@ export function connectionCauses(
   const filter = filteringMachine(world, from.name, address, port, protocol, {});
   if (filter !== null) return [packetFilter(filter, name)];
   const other = to.network.sockets.find((each) => each.port === port && each.protocol === protocol);
-  const elsewhere = other
-    ? {
-        ko: ` ${other.process} 프로세스는 ${other.address} 주소에서 대기합니다.`,
-        en: ` ${other.process} listens on ${other.address} instead.`,
-      }
-    : { ko: '', en: '' };
   const text = {
-    ko: `${to.name}의 ${address} 주소 ${name} 포트에서 응답하는 프로그램이 없습니다.${elsewhere.ko}`,
-    en: `Nothing on ${to.name} answers on port ${name} of ${address}.${elsewhere.en}`,
+    ko: `${to.name}의 ${address} 주소 ${name} 포트에서 응답하는 프로그램이 없습니다.${other ? ` ${other.process} 프로세스는 ${other.address} 주소에서 대기합니다.` : ''}`,
+    en: `Nothing on ${to.name} answers on port ${name} of ${address}.${other ? ` ${other.process} listens on ${other.address} instead.` : ''}`,
   };
   return [localCause('not-listening', to, { subject: `${address}:${name}`, ...text, look: 'ss -tulnp' })];
 }
@@ -104,14 +98,9 @@ function unreachable(world: World, from: Machine, address: string): Cause {
   if (holder.power !== 'running') return machineDown(world, holder);
   const bare = unconfigured(world, from, address);
   if (bare) return bare;
-  const ends = [
-    { machine: from, nic: routeTo(world, from, address)?.nic },
-    {
-      machine: holder,
-      nic: holder.network.nics.find(({ addresses }) => addresses.some((own) => own.address === address)),
-    },
-  ];
-  for (const { machine, nic } of ends) {
+  const farEnd = holder.network.nics.find(({ addresses }) => addresses.some((own) => own.address === address));
+  for (const machine of [from, holder]) {
+    const nic = machine === holder ? farEnd : routeTo(world, from, address)?.nic;
     if (!nic || (nic.up && nic.plugged)) continue;
     const text = nic.plugged
       ? {

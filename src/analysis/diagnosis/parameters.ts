@@ -25,29 +25,17 @@ export async function definitionCauses(start: Start): Promise<Cause[]> {
   const misspelt = Object.entries(parameters).flatMap(([name, value]) => {
     const near = known.some((each) => each.name === name) ? undefined : nearName(name, unset);
     if (near === undefined) return [];
-    const why = withNearName(
-      { ko: `에이전트에 ${name} 매개변수가 없습니다.`, en: `Its agent has no parameter ${name}.` },
-      near,
-    );
-    return {
-      ...cannotStart('unknown-parameter', start, why, update(machine, primitive, near, value, name)),
-      ...at(name),
-    };
+    const why = { ko: `에이전트에 ${name} 매개변수가 없습니다.`, en: `Its agent has no parameter ${name}.` };
+    const fix = update(machine, primitive, near, value, name);
+    return { ...cannotStart('unknown-parameter', start, withNearName(why, near), fix), ...at(name) };
   });
   // The fencer supplies some required parameters, and others have two spellings.
   if (misspelt.length > 0 || primitive.class === 'stonith') return misspelt;
-  return known
-    .filter(
-      ({ name, required, deprecated, default: fallback }) =>
-        required && !deprecated && !fallback && unset.includes(name),
-    )
-    .map(({ name }) => ({
-      ...at(name),
-      ...cannotStart('missing-parameter', start, {
-        ko: `필수 매개변수 ${name} 값이 없습니다.`,
-        en: `The required parameter ${name} is not set.`,
-      }),
-    }));
+  return known.flatMap(({ name, required, deprecated, default: fallback }) => {
+    if (!required || deprecated || fallback || !unset.includes(name)) return [];
+    const why = { ko: `필수 매개변수 ${name} 값이 없습니다.`, en: `The required parameter ${name} is not set.` };
+    return { ...at(name), ...cannotStart('missing-parameter', start, why) };
+  });
 }
 
 /** Parameters that name a file which must exist before the start. */

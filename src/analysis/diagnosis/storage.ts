@@ -134,12 +134,8 @@ async function unseenGroup(start: Start): Promise<Cause[]> {
     .filter(({ type }) => type === 'disk')
     .map(devicePath)
     .join(' ');
-  const rescans = [`partprobe ${disks}`, `partprobe ${disks}; vgimportdevices --foreign ${vgname}`];
-  const fix = await firstCure(
-    world,
-    rescans.map((text) => on(machine, text)),
-    (after) => finds(after, machine),
-  );
+  const rescans = ['', `; vgimportdevices --foreign ${vgname}`].map((then) => on(machine, `partprobe ${disks}${then}`));
+  const fix = await firstCure(world, rescans, (after) => finds(after, machine));
   const why = {
     ko: `${other.name}에서 보이는 볼륨 그룹(${vgname})이 이 노드에서는 보이지 않습니다.`,
     en: `It doesn't find the volume group ${vgname}, which ${other.name} finds.`,

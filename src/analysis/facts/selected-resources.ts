@@ -34,11 +34,9 @@ const isStarting = (world: World, machine: string, id: string): boolean =>
 
 /** A node that has just lost its power is still online in the CIB. */
 const machinesOf = ({ nodes }: Cluster, names: readonly string[]): string[] =>
-  names.flatMap((name) =>
-    nodes.flatMap((node) =>
-      node.name === name && node.online && node.machine.power === 'running' ? node.machine.name : [],
-    ),
-  );
+  names
+    .flatMap((name) => nodes.filter((node) => node.name === name && node.online))
+    .flatMap(({ machine }) => (machine.power === 'running' ? machine.name : []));
 
 /** The machine that runs a resource. */
 export const machineRunning = (world: World, selector: string): string | undefined =>

@@ -151,9 +151,8 @@ export const worldFacts = weakMemoize((world: World): WorldFacts => {
 /** Facts parsed from a machine's files. They are expensive, so they are cached until the files change. */
 interface FileFacts {
   readonly enablement: Readonly<Record<string, Omit<UnitFacts, 'active'>>>;
-  /** Services allowed by firewalld's permanent configuration. */
-  readonly permanent: readonly string[];
-  readonly permanentPorts: readonly string[];
+  /** What firewalld's permanent configuration allows. */
+  readonly openings: ReturnType<typeof openingsOf>;
   readonly cluster: Pick<ClusterFacts, 'configured' | 'name' | 'nodes'>;
 }
 
@@ -166,12 +165,9 @@ function fileFacts(machine: Machine): FileFacts {
   const sources = [packages, mounts, usr, peekInode(machine, '/run/systemd')];
   const known = fileCache.get(etc);
   if (known?.sources.every((source, at) => source === sources[at])) return known.facts;
-  const firewall = packages.firewalld ? loadState(machine) : null;
-  const zone = firewall && entryOf(firewall.zones, firewall.defaultZone);
   const facts = {
     enablement: Object.fromEntries(UNITS.map((unit) => [unit, enablementFacts(machine, `${unit}.service`)])),
-    permanent: zone?.services ?? [],
-    permanentPorts: zone?.ports ?? [],
+    openings: openingsOf(packages.firewalld ? loadState(machine) : null),
     cluster: configuredCluster(machine),
   };
   fileCache.set(etc, { sources, facts });
@@ -184,7 +180,12 @@ const facts = new WeakMap<Machine, MachineFacts>();
 function machineFacts(machine: Machine, now: number): MachineFacts {
   let known = facts.get(machine);
   if (!known) {
-    const { enablement, permanent, permanentPorts, cluster } = fileFacts(machine);
+    const { enablement, openings, cluster } = fileFacts(machine);
+    const [permanent, permanentPorts] = openings;
+    const { nics, sockets, routes, firewall } = machine.network;
+    const byNic = <T>(read: (nic: (typeof nics)[number]) => T) =>
+      Object.fromEntries(nics.map((nic) => [nic.name, read(nic)]));
+    const [runtime, runtimePorts] = openingsOf(firewall);
     known = {
       running: machine.power === 'running',
       booting: machine.power === 'booting',
@@ -194,21 +195,13 @@ function machineFacts(machine: Machine, now: number): MachineFacts {
       cpus: machine.cpus,
       memoryMib: machine.memoryMib,
       diskGib: (machine.systemDisk?.size ?? 0) / 2 ** 30,
-      networks: Object.fromEntries(machine.network.nics.map(({ name, network }) => [name, network ?? ''])),
-      listening: machine.network.sockets.flatMap(({ protocol, address, port }) =>
-        protocol === 'tcp' ? `${address}:${port}` : [],
-      ),
-      defaultRoutes: machine.network.routes.flatMap(({ destination, device }) =>
-        destination === 'default' ? device : [],
-      ),
+      networks: byNic(({ network }) => network ?? ''),
+      listening: sockets.flatMap(({ protocol, address, port }) => (protocol === 'tcp' ? `${address}:${port}` : [])),
+      defaultRoutes: routes.flatMap(({ destination, device }) => (destination === 'default' ? device : [])),
       mounted: Object.entries(machine.volumes ?? {}).flatMap(([device, { disk }]) => (disk ? device : [])),
       hostname: machine.hostname,
-      addresses: Object.fromEntries(
-        machine.network.nics.map((nic) => [nic.name, nic.addresses.map((each) => each.address)]),
-      ),
-      cidrs: Object.fromEntries(
-        machine.network.nics.map((nic) => [nic.name, nic.addresses.map((each) => `${each.address}/${each.prefix}`)]),
-      ),
+      addresses: byNic(({ addresses }) => addresses.map(({ address }) => address)),
+      cidrs: byNic(({ addresses }) => addresses.map(({ address, prefix }) => `${address}/${prefix}`)),
       packages: Object.keys(machine.packages).sort(),
       units: Object.fromEntries(
         Object.entries(enablement).map(([unit, facts]) => [
@@ -216,7 +209,7 @@ function machineFacts(machine: Machine, now: number): MachineFacts {
           { active: machine.units[`${unit}.service`]?.active === 'active', ...facts },
         ]),
       ),
-      firewall: { ...runtimeFirewall(machine), permanent, permanentPorts },
+      firewall: { running: firewall !== null, runtime, runtimePorts, permanent, permanentPorts },
       cluster: clusterFacts(machine, cluster, now),
       site: siteFacts(machine),
       alerts: alertFacts(machine),
@@ -230,10 +223,9 @@ function machineFacts(machine: Machine, now: number): MachineFacts {
   return known;
 }
 
-function runtimeFirewall({ network }: Machine): Pick<MachineFacts['firewall'], 'running' | 'runtime' | 'runtimePorts'> {
-  const state = network.firewall;
-  const zone = state && entryOf(state.zones, state.defaultZone);
-  return { running: state !== null, runtime: [...(zone?.services ?? [])], runtimePorts: [...(zone?.ports ?? [])] };
+function openingsOf(firewall: Machine['network']['firewall']): [services: string[], ports: string[]] {
+  const zone = firewall && entryOf(firewall.zones, firewall.defaultZone);
+  return [zone?.services ?? [], zone?.ports ?? []];
 }
 
 function clusterFacts(machine: Machine, conf: FileFacts['cluster'], now: number): ClusterFacts {

@@ -80,12 +80,17 @@ export function observe(world: World, before?: Observation, forgets = isRedefine
     const now = services.find(({ id }) => id === answer.service);
     return !(answer.expected ? forgets : isRedefined)(then, now);
   };
+  const askAt = (entrance: Entrance, earlier: AddressState['answers']): AddressState['answers'] =>
+    endpointsAt(world, entrance, names, earlier).map((endpoint) => {
+      const last = earlier.find(({ service, port }) => service === endpoint.service && port === endpoint.port);
+      const answer = ask(world, endpoint, services, last);
+      return { ...answer, provenOn: answer.machine ?? endpoint.provenOn };
+    });
   const asked = entrances.map((entrance) => {
     const earlier = before?.addresses.find(({ address }) => address === entrance.address);
-    const isKnown = isSameOutside && isSameConfiguration;
     const known = earlier?.answers ?? [];
-    const answers = isKnown ? known : askAt(world, entrance, names, services, known.filter(isRemembered));
-    return { entrance, earlier, answers };
+    if (isSameOutside && isSameConfiguration) return { entrance, earlier, answers: known };
+    return { entrance, earlier, answers: askAt(entrance, known.filter(isRemembered)) };
   });
   const reachable = nodes.filter((machine) => isWithinReach(world, machine, names));
   const states = services.map((service) => {
@@ -119,20 +124,6 @@ function servicesIn(clusters: readonly KnownCluster[]): Service[] {
   for (const service of clusters.flatMap(({ configuration }) => configuration.services))
     if (services.get(service.id)?.isDisabled ?? true) services.set(service.id, service);
   return [...services.values()];
-}
-
-function askAt(
-  world: World,
-  entrance: Entrance,
-  nodes: ReadonlySet<string>,
-  services: readonly Service[],
-  earlier: readonly (Answer & KnownEndpoint)[],
-): (Answer & KnownEndpoint)[] {
-  return endpointsAt(world, entrance, nodes, earlier).map((endpoint) => {
-    const last = earlier.find(({ service, port }) => service === endpoint.service && port === endpoint.port);
-    const answer = ask(world, endpoint, services, last);
-    return { ...answer, provenOn: answer.machine ?? endpoint.provenOn };
-  });
 }
 
 function stateOf(

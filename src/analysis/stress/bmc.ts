@@ -1,8 +1,8 @@
 import type { Translated } from '../../text/translated';
 import { findResources } from '../facts/primitives';
 import { mayCover } from '../review/cib/fence-coverage';
-import type { Baseline } from './baseline';
-import type { StressFault } from './scenarios';
+import { fencedMachines } from './fencing';
+import type { Run } from './symptoms';
 
 const BMC_AGENT = /(^|[_/])(ipmi|r?ilo|i?drac|redfish|imm|irmc|rsa|rsb|alom|amt|ibmrsa)/;
 
@@ -12,16 +12,12 @@ const POWERED_BMC: Translated = {
 };
 
 /** Set in a rehearsal if a node that lost its power was fenced, and a BMC is among its fence devices. */
-export function bmcAssumption(
-  { world, topology }: Baseline,
-  faults: readonly StressFault[],
-  fenced: readonly string[],
-): Translated | undefined {
-  const unplugged = topology.nodes.filter(
-    ({ machine }) =>
-      fenced.includes(machine) && faults.some((each) => each.kind === 'power-off' && each.machine === machine),
-  );
+export function bmcAssumption({ observer, faults }: Run): Translated | undefined {
+  const { world, topology } = observer.baseline;
   if (!world.rehearsal) return undefined;
+  const off = faults.flatMap((fault) => (fault.kind === 'power-off' ? fault.machine : []));
+  const fenced = fencedMachines(observer);
+  const unplugged = topology.nodes.filter(({ machine }) => off.includes(machine) && fenced.includes(machine));
   const bmcs = findResources(world, 'stonith')?.primitives.filter(({ type }) => BMC_AGENT.test(type)) ?? [];
   return bmcs.some(({ parameters }) => unplugged.some((node) => mayCover(parameters, node))) ? POWERED_BMC : undefined;
 }

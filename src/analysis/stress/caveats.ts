@@ -3,9 +3,8 @@ import { entryOf } from '../../kernel/records';
 import type { Translated } from '../../text/translated';
 import type { RehearsalNote } from '../../world/rehearsal';
 import { isCibRule } from '../review/rule-ids';
-import type { Baseline } from './baseline';
 import type { StressSymptom } from './finding';
-import type { StressFault } from './scenarios';
+import type { Run } from './symptoms';
 
 const ASSUMED: Readonly<Record<string, Translated>> = {
   corosync: { en: 'the assumed corosync.conf', ko: '가정한 corosync.conf' },
@@ -28,11 +27,8 @@ const OF_NETWORK = ['split', 'isolate', 'uplink'];
 const OF_BOOT = ['cold-restart', 'reboot', 'second-fault', 'fence-loop', 'not-rejoined', 'disturbed'];
 
 /** What of the copy a finding depends on. Undefined if it follows from the CIB alone, and outside a rehearsal. */
-export function caveatOf(
-  { world, topology }: Baseline,
-  symptom: StressSymptom,
-  faults: readonly StressFault[],
-): Translated | undefined {
+export function caveatOf(symptom: StressSymptom, { observer, faults }: Run): Translated | undefined {
+  const { world, topology } = observer.baseline;
   if (!world.rehearsal || symptom.kind === 'unprotected-dependency') return undefined;
   if (symptom.kind === 'rule' && isCibRule(symptom.rule)) return undefined;
   const kinds: string[] = [symptom.kind, ...faults.map(({ kind }) => kind)];

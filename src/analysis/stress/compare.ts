@@ -118,12 +118,13 @@ async function regressionOf(result: ScenarioResult, healthy: Baseline): Promise<
   const known = before.flatMap(({ findings }) => findings);
   const added = result.findings.find((finding) => !known.some((other) => covers(other, finding)));
   if (added) return told(added.text);
+  const ofKind = () => counterparts(healthy, { id: '', faults });
   const [point] = result.singlePoints;
   // Which node has the service decides whether the loss of a single point shows, so it is looked for in all of them.
-  if (point && !(await hasSinglePoint(healthy, result))) return told(point.text);
+  if (point && !(await ofKind()).some(({ singlePoints }) => singlePoints.length > 0)) return told(point.text);
   // The outage of a reboot grows with each move, and how many there are depends on where the services began.
   if (!isUneventful(result) || faults[0]?.kind === 'reboot') return undefined;
-  const longest = await longestOutage(healthy, result);
+  const longest = Math.max(0, ...(await ofKind()).flatMap(({ outages }) => outages.map(({ ms }) => ms)));
   const slow = result.outages.find(({ ms }) => ms > longest + SLACK_MS);
   if (!slow) return undefined;
   const [now, then] = [slow.ms, longest].map((ms) => Math.round(ms / 1000));
@@ -132,14 +133,6 @@ async function regressionOf(result: ScenarioResult, healthy: Baseline): Promise<
     en: `${slow.service} is down for ${now} s, against ${then} s in the healthy cluster.`,
   });
 }
-
-const ofKind = (healthy: Baseline, { faults }: Scenario) => counterparts(healthy, { id: '', faults });
-
-const hasSinglePoint = async (healthy: Baseline, scenario: Scenario) =>
-  (await ofKind(healthy, scenario)).some(({ singlePoints }) => singlePoints.length > 0);
-
-const longestOutage = async (healthy: Baseline, scenario: Scenario) =>
-  Math.max(0, ...(await ofKind(healthy, scenario)).flatMap(({ outages }) => outages.map(({ ms }) => ms)));
 
 /** Whether the healthy cluster could run a service of that id on a node. */
 async function couldHost(healthy: Baseline, service: string, machine: string): Promise<boolean> {

@@ -15,11 +15,7 @@ const MARGIN_MS = 2_000;
  * Whether the side that lost a split came close to winning it. The split is run again with the losers' power out of
  * reach, to see when their own fencing would have struck.
  */
-export async function fenceRace(
-  { baseline, entries }: Observer,
-  faults: readonly StressFault[],
-): Promise<StressSymptom[]> {
-  const [fault] = faults;
+export async function fenceRace({ baseline, entries }: Observer, fault?: StressFault): Promise<StressSymptom[]> {
   if (fault?.kind !== 'split' || !entries.some(({ kind }) => kind === 'pacemaker.fencing')) return [];
   const cut = entries.find(({ kind }) => kind === 'power.off');
   const losers = fault.sides.find((side) => side.includes(cut?.machine ?? ''));

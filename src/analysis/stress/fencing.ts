@@ -6,6 +6,7 @@ import type { World } from '../../world/world';
 import type { StressSymptom } from './finding';
 import type { Observer } from './observer';
 import type { StressFault } from './scenarios';
+import { machinesOf } from './topology';
 
 /** A device's `on` undoes fencing. */
 const isFencing = (action: unknown) => action !== 'on';
@@ -21,11 +22,8 @@ export function fencedMachines({ entries, baseline }: Observer, until = Number.P
 }
 
 /** The nodes that run and have quorum. */
-export function quorateNodes(world: World, { baseline }: Observer): Machine[] {
-  return baseline.topology.nodes
-    .map(({ machine }) => entryOf(world.machines, machine) as Machine)
-    .filter(({ power, pacemaker, corosync }) => power === 'running' && pacemaker && corosync?.quorum.quorate);
-}
+export const quorateNodes = (world: World, { baseline: { topology } }: Observer): Machine[] =>
+  machinesOf(topology, world).filter((it) => it.power === 'running' && it.pacemaker && it.corosync?.quorum.quorate);
 
 /** Nodes that a quorate partition has lost and not fenced. Without quorum, nobody is expected to fence. */
 export function unfencedMachines(world: World, observer: Observer): string[] {
@@ -66,7 +64,7 @@ function powerCuts({ entries, resets }: Observer, faults: readonly StressFault[]
 const GUARDS_DATA = ['controld', 'lvmlockd', 'clvm', 'LVM-activate', 'LVM', 'Filesystem', 'drbd', 'iscsi'];
 
 /** The machines that a fault gives the cluster reason to fence. Null if that may be any. */
-function suspectsOf(fault: StressFault, { baseline, entries }: Observer): string[] | null {
+function suspectsOf(fault: StressFault, { baseline: { topology }, entries }: Observer): string[] | null {
   switch (fault.kind) {
     case 'power-off':
     case 'freeze':
@@ -75,10 +73,10 @@ function suspectsOf(fault: StressFault, { baseline, entries }: Observer): string
       return [fault.machine];
     case 'uplink':
       return entries.some(({ kind }) => kind === 'token.lost') ? null : [fault.machine];
-    case 'kill': {
-      const primitives = baseline.topology.services.flatMap(({ primitives }) => primitives);
-      return primitives.some(({ id, type }) => id === fault.resource && GUARDS_DATA.includes(type)) ? null : [];
-    }
+    case 'kill':
+      return topology.primitives.some(({ id, type }) => id === fault.resource && GUARDS_DATA.includes(type))
+        ? null
+        : [];
     case 'move':
     case 'slow-start':
     case 'reboot':

@@ -1,22 +1,20 @@
 import { record } from '../../kernel/history';
-import { entryOf } from '../../kernel/records';
-import type { Machine } from '../../world/machine';
 import { RESOURCE_KILLED, resourceOf } from '../judge/kills';
 import { holderOf } from '../judge/roles';
 import type { Fork } from './fork';
 import type { Skip } from './skip';
+import { machinesOf } from './topology';
 
 /** A primitive dies without the cluster being told: the promoted instance, if there is one. */
 export async function kill(fork: Fork, resource: string): Promise<Skip | null> {
-  const { nodes, services } = fork.baseline.topology;
-  const machines = nodes.map(({ machine }) => entryOf(fork.world.machines, machine) as Machine);
-  const holder = holderOf(machines, resource);
+  const { topology } = fork.baseline;
+  const holder = holderOf(machinesOf(topology, fork.world), resource);
   if (!holder) return 'gone';
   const machine = holder.name;
   fork.tell({ ko: `${machine}에서 ${resource} 강제 종료`, en: `${resource} is killed on ${machine}` });
   if (!fork.inject({ kind: 'process', machine, resource, action: 'kill' }) && !(await stop(fork, machine, resource))) {
     // A volume under a mount, or a mount under an export, takes down the members that stand on it.
-    const members = services
+    const members = topology.services
       .map(({ primitives }) => primitives.map(({ id }) => id))
       .find((ids) => ids.includes(resource));
     const later = members?.slice(members.indexOf(resource) + 1) ?? [];

@@ -8,7 +8,6 @@ import type { Baseline } from './baseline';
 
 /** Follows one fork: what happens in it, and what the judge makes of each instant. */
 export class Observer {
-  readonly baseline: Baseline;
   /** Everything recorded since the baseline. */
   readonly entries: HistoryEntry[] = [];
   /** Machines that the test has cut off from everything. */
@@ -21,8 +20,7 @@ export class Observer {
   readonly lostFiles = new Map<string, number>();
   latest: Observation;
 
-  constructor(baseline: Baseline) {
-    this.baseline = baseline;
+  constructor(readonly baseline: Baseline) {
     this.latest = baseline.observation;
   }
 

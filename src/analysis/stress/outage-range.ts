@@ -5,7 +5,7 @@ import type { World } from '../../world/world';
 import { clustersOf } from '../facts/clusters';
 import { primitivesIn } from '../facts/primitives';
 import { resourceOf } from '../judge/kills';
-import { type Baseline, forkOf } from './baseline';
+import { forkOf } from './baseline';
 import type { Fork } from './fork';
 import { playScenario } from './play';
 import type { Scenario } from './scenarios';
@@ -22,8 +22,12 @@ export async function otherPhases(fork: Fork, scenario: Scenario): Promise<Fork[
   if (!expected.some((service) => observer.stateOf(service).isUp && observer.outageMs(service) > 0)) return [];
   const worlds = redrawn(fork);
   const due = decidingMonitor(fork, scenario);
-  for (const time of due === undefined ? [] : OFFSETS_MS.map((offset) => due + offset))
-    if (time > baseline.world.now) worlds.push(await worldAt(baseline, time));
+  for (const time of due === undefined ? [] : OFFSETS_MS.map((offset) => due + offset)) {
+    if (time <= baseline.world.now) continue;
+    const sandbox = forkOf(baseline.world);
+    await sandbox.runtime.run(time);
+    worlds.push(sandbox.world);
+  }
   const forks: Fork[] = [];
   for (const world of worlds) {
     const play = await playScenario({ ...baseline, world }, scenario);
@@ -37,9 +41,7 @@ function decidingMonitor({ baseline, observer }: Fork, { faults: [fault] }: Scen
   const failure = observer.entries.find(
     ({ kind, facts }) => kind === 'resource.failed' && facts.operation === 'monitor',
   );
-  const watcher = baseline.topology.services
-    .flatMap(({ primitives }) => primitives)
-    .find(({ type }) => LINK_MONITORS.includes(type));
+  const watcher = baseline.topology.primitives.find(({ type }) => LINK_MONITORS.includes(type));
   const [machine, resource] =
     fault?.kind === 'uplink' && watcher
       ? [fault.machine, watcher.id]
@@ -53,12 +55,6 @@ function decidingMonitor({ baseline, observer }: Fork, { faults: [fault] }: Scen
   });
   // A monitor that is not in the queue is running.
   return due?.time ?? baseline.world.now;
-}
-
-async function worldAt({ world }: Baseline, time: Millis): Promise<World> {
-  const sandbox = forkOf(world);
-  await sandbox.runtime.run(time);
-  return sandbox.world;
 }
 
 function redrawn({ baseline: { world }, observer }: Fork): World[] {

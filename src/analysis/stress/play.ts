@@ -38,7 +38,7 @@ export async function playScenario(
       if (skip !== null) return { ...only([]), skip };
     }
     const { symptoms, singlePoints } = await excuse(symptomsOf(fork, faults), fork, faults);
-    return { fork, symptoms: [...symptoms, ...(await fenceRace(observer, faults))], singlePoints };
+    return { fork, symptoms: [...symptoms, ...(await fenceRace(observer, faults[0]))], singlePoints };
   } catch (error) {
     if (!(error instanceof MistakeError)) throw error;
     return only([{ kind: 'unfinished' }]);

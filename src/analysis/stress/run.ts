@@ -81,6 +81,7 @@ export async function runScenario(
   const { fork, ...outcome } = await playScenario(baseline, scenario, onMoment);
   const { observer } = fork;
   const { faults } = scenario;
+  const run = { world: fork.world, observer, faults };
   const common = {
     ...scenario,
     title: scenarioTitle(scenario),
@@ -100,18 +101,15 @@ export async function runScenario(
     (outcome.symptoms as Seen[]).map((symptom) => ({ ...symptom, text: symptomText(symptom) }));
   const findings: Finding[] = [];
   for (const symptom of seen) {
-    const causes = explain ? await suspectsOf(symptom, { world: fork.world, observer, faults }) : [];
-    const dependsOn = caveatOf(baseline, symptom, faults);
+    const causes = explain ? await suspectsOf(symptom, run) : [];
+    const dependsOn = caveatOf(symptom, run);
     findings.push({ ...symptom, causes, ...(dependsOn && { dependsOn }) });
   }
   const verdict = findings.length > 0 ? 'failed' : outcome.singlePoints.length > 0 ? 'single-point' : 'passed';
   const blindSpot = verdict === 'passed' && blindSpotIn(observer, faults);
-  const judgement: Pick<ScenarioResult, 'verdict' | 'reason'> = blindSpot
-    ? { verdict: 'unjudged', reason: blindSpot.text }
-    : { verdict };
+  const judgement = blindSpot ? ({ verdict: 'unjudged', reason: blindSpot.text } as const) : ({ verdict } as const);
   if (review) return { ...common, ...judgement, findings, rules: review.rules };
-  const fenced = fencedMachines(observer);
-  const assumption = bmcAssumption(baseline, faults, fenced);
+  const assumption = bmcAssumption(run);
   const phases = explain ? await otherPhases(fork, scenario) : [];
   const hasRun = common.watchedMs > 0;
   return {
@@ -126,7 +124,7 @@ export async function runScenario(
       })
       .filter(({ ms }) => ms > 0),
     unjudged: baseline.topology.services.flatMap((each) => (hasRun && !fork.expected.includes(each) ? each.id : [])),
-    fenced,
+    fenced: fencedMachines(observer),
     ...(assumption && { bmcAssumption: assumption }),
     findings,
     singlePoints: outcome.singlePoints.map((point) => {

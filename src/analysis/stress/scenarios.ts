@@ -5,7 +5,7 @@ import { roleOn } from '../judge/roles';
 import type { Baseline } from './baseline';
 import { isRestricted } from './restrictions';
 import { REVIEW } from './review-row';
-import { type StoragePath, storageServers } from './topology';
+import { machinesOf, type StoragePath, storageServers } from './topology';
 
 /** One thing that goes wrong. Nodes are named by their machines. */
 export type StressFault =
@@ -82,9 +82,8 @@ export function scenariosOf(baseline: Baseline, options: ScenarioOptions = {}): 
 
 function faultsOf(baseline: Baseline): StressFault[] {
   const { world, topology, observation } = baseline;
-  const { nodes, services, paths, quorumDevices } = topology;
+  const { nodes, primitives, paths, quorumDevices } = topology;
   const machines = nodes.map(({ machine }) => machine);
-  const members = Object.values(world.machines).filter(({ name }) => machines.includes(name));
   const clusters = [...new Set(nodes.map(({ cluster }) => cluster))].map((id) =>
     nodes.filter(({ cluster }) => cluster === id).map(({ machine }) => machine),
   );
@@ -97,9 +96,8 @@ function faultsOf(baseline: Baseline): StressFault[] {
   return [
     ...(['power-off', 'freeze', 'isolate'] as const).flatMap((kind) => machines.map((machine) => ({ kind, machine }))),
     ...clusters.flatMap((cluster) => splitsOf(cluster.filter((machine) => voters.includes(machine)))),
-    ...services
-      .flatMap(({ primitives }) => primitives)
-      .filter(({ id }) => members.some((machine) => roleOn(machine, id)))
+    ...primitives
+      .filter(({ id }) => machinesOf(topology, world).some((machine) => roleOn(machine, id)))
       .map(({ id }) => ({ kind: 'kill' as const, resource: id })),
     ...movable.flatMap(({ service, others }) => others.map((machine) => ({ kind: 'move' as const, service, machine }))),
     ...paths.map((path) => ({ kind: 'storage-path' as const, ...path })),

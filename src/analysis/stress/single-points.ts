@@ -6,7 +6,7 @@ import { quorateNodes, unfencedMachines } from './fencing';
 import type { SinglePoint, StressSymptom } from './finding';
 import { Fork } from './fork';
 import { type StressFault, uplinksOf } from './scenarios';
-import { storageServers } from './topology';
+import { type StoragePath, storageServers } from './topology';
 
 /** Takes the symptoms that the loss of a single point of failure explains out of the others. */
 export async function excuse(symptoms: readonly StressSymptom[], fork: Fork, faults: readonly StressFault[]) {
@@ -86,11 +86,9 @@ function lostStorage({ world, observer }: Fork, faults: readonly StressFault[]):
       return TAKE_MACHINE.includes(fault.kind) && 'machine' in fault && fault.machine === server;
     }),
   );
-  const cut = faults.filter((fault) => fault.kind === 'storage-path');
-  const paths = cut.filter(({ machine, server }) => {
-    const between = (path: { machine: string; server: string }) => path.machine === machine && path.server === server;
-    return topology.paths.filter(between).length === 1;
-  });
+  const isOnly = ({ machine, server }: StoragePath) =>
+    topology.paths.filter((path) => path.machine === machine && path.server === server).length === 1;
+  const paths = faults.filter((fault) => fault.kind === 'storage-path').filter(isOnly);
   return [
     ...servers.map((machine) => ({ kind: 'storage-server' as const, machine })),
     ...paths.map(({ machine, server }) => ({ kind: 'storage-path' as const, machine, server })),

@@ -16,6 +16,7 @@ import type { StressSymptom } from './finding';
 import type { Fork } from './fork';
 import type { Observer } from './observer';
 import type { StressFault } from './scenarios';
+import { machinesOf } from './topology';
 
 export interface Run {
   /** The world at the end. */
@@ -36,9 +37,7 @@ export function baselineSymptoms(observer: Observer): StressSymptom[] {
   const out = unwell.map((service) => symptomOf(observer, service, 'not-running'));
   // A clone is never moved, so a node on which it has failed shows only here.
   const clones = topology.services.filter((service) => service.kind === 'clone' && !unwell.includes(service));
-  const failures = topology.nodes.flatMap(({ machine }) =>
-    clones.flatMap((clone) => cannotStart(entryOf(world.machines, machine) as Machine, clone) ?? []),
-  );
+  const failures = machinesOf(topology, world).flatMap((node) => clones.flatMap((it) => cannotStart(node, it) ?? []));
   const doubles = (world.watch?.standing ?? [])
     .filter(({ kind }) => DOUBLES.includes(`danger.${kind}`))
     .map(({ what, machines }) => activeTwice(what, machines));
@@ -140,14 +139,8 @@ export function clientSymptoms(
   const lost = observer.lostFiles.get(service.id) ?? 0;
   if (lost === 0) return baseline.isBasic ? [] : seen;
   // Files from before the test count too, as on a disk that the test can't write to.
-  return [
-    seen.find(({ kind }) => kind === 'lost-writes') ?? {
-      kind: 'lost-writes',
-      service: service.id,
-      lost,
-      written: lost,
-    },
-  ];
+  const own = seen.find(({ kind }) => kind === 'lost-writes');
+  return [own ?? { kind: 'lost-writes', service: service.id, lost, written: lost }];
 }
 
 /** A service runs as configured, but its server is disabled, so that clients are refused. */
@@ -191,10 +184,8 @@ function promotedTwice({ world, observer, baseline, expected }: Fork): StressSym
 
 /** Fencing by disk leaves a node running. What it still has active can do no harm, unless that is an address. */
 function isHarmless({ id, kind, facts }: HistoryEntry, observer: Observer, faults: readonly StressFault[]): boolean {
-  const { fencesByDisk, services } = observer.baseline.topology;
-  const isAddress = services.some(({ primitives }) =>
-    primitives.some((each) => each.id === facts.what && each.address),
-  );
+  const { fencesByDisk, primitives } = observer.baseline.topology;
+  const isAddress = primitives.some((each) => each.id === facts.what && each.address);
   if (kind !== 'danger.active-twice' || !fencesByDisk) return false;
   const unplugged = faults.flatMap((fault) => (fault.kind === 'uplink' ? fault.machine : []));
   const harmless = isAddress ? [...observer.isolated, ...unplugged] : fencedMachines(observer, id);

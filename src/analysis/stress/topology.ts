@@ -15,6 +15,7 @@ export interface Topology {
   readonly nodes: readonly ClusterNode[];
   /** Those that are not disabled. */
   readonly services: readonly Service[];
+  readonly primitives: Service['primitives'];
   readonly paths: readonly StoragePath[];
   /** Machines that serve as a quorum device. */
   readonly quorumDevices: readonly string[];
@@ -54,13 +55,13 @@ export function topologyOf(world: World, observation: Observation): Topology {
     return host && pacemaker ? [{ machine, name: pacemaker.nodeName, cluster: host.cluster, isRemote: true }] : [];
   });
   const nodes = [...voters, ...remotes];
-  const members = nodes.map(({ machine }) => entryOf(world.machines, machine) as Machine);
   const services = observation.services.flatMap(({ service }) => (service.isDisabled ? [] : service));
   const floating = services.flatMap(addressesOf);
   return {
     nodes,
     services,
-    paths: members.flatMap((machine) => pathsOf(world, machine, floating)),
+    primitives: services.flatMap(({ primitives }) => primitives),
+    paths: machinesOf({ nodes }, world).flatMap((machine) => pathsOf(world, machine, floating)),
     quorumDevices: machines.filter(({ qnetd }) => qnetd?.clients.length).map(({ name }) => name),
     times: ruleTimes(cibs, Math.floor((world.epoch + world.now) / 1000)),
     fencesByDisk: cibs.flatMap(primitivesIn).some(({ type }) => DISK_FENCING.test(type)),
@@ -77,5 +78,8 @@ function pathsOf(world: World, machine: Machine, floating: readonly string[]): S
   }
   return [...paths.values()];
 }
+
+export const machinesOf = ({ nodes }: Pick<Topology, 'nodes'>, world: World): Machine[] =>
+  nodes.map(({ machine }) => entryOf(world.machines, machine) as Machine);
 
 export const storageServers = ({ paths }: Topology): string[] => [...new Set(paths.map(({ server }) => server))];

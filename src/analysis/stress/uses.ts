@@ -14,6 +14,7 @@ import { ask } from '../judge/request';
 import { holderOf } from '../judge/roles';
 import { addressesOf, type Service } from '../judge/services';
 import type { Baseline } from './baseline';
+import { machinesOf } from './topology';
 
 /** A primitive in its service, on a node where it runs. */
 export interface Member {
@@ -33,10 +34,9 @@ export interface Use {
 
 export function usesIn(baseline: Baseline): Use[] {
   const { world, topology } = baseline;
-  const machines = topology.nodes.map(({ machine }) => entryOf(world.machines, machine) as Machine);
   const members = topology.services.flatMap((service) =>
     service.primitives.flatMap((primitive): Member[] => {
-      const machine = holderOf(machines, primitive.id);
+      const machine = holderOf(machinesOf(topology, world), primitive.id);
       return machine ? [{ primitive, service, machine }] : [];
     }),
   );

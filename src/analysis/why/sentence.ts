@@ -1,13 +1,5 @@
 import { rcText } from '../../pacemaker/exit-status';
-import type {
-  Choice,
-  ConstraintView,
-  Failure,
-  Outcome,
-  ResourceExplanation,
-  RuledOut,
-  Why,
-} from '../../pacemaker/explain/index';
+import type { Choice, Failure, Outcome, ResourceExplanation, RuledOut, Why } from '../../pacemaker/explain/index';
 import { Exit } from '../../pacemaker/scheduler/model/history';
 import { INFINITY } from '../../pacemaker/scheduler/model/score';
 import type { ScoreTerm } from '../../pacemaker/scheduler/placement/terms';
@@ -83,7 +75,12 @@ function locationText({ id, outcome }: ResourceExplanation, t: WhyMessages): str
   const settled = PLACED_NORMALLY.includes(why.is);
   const subject = settled ? id : outcome.about;
   const nodes = t.list(running.map(shortNode));
-  if (why.is === 'clone') return cloneLocationText(outcome, why, subject, t);
+  if (why.is === 'clone') {
+    const nodesOf = (instances: typeof why.instances) => t.list(instances.map(({ node }) => shortNode(node)));
+    if (running.length === 0) return where.toStart(subject, nodesOf(why.instances));
+    const leaders = why.instances.filter((each) => each.promoted);
+    return leaders.length > 0 ? where.promoted(subject, nodesOf(leaders)) : where.runs(subject, nodes);
+  }
   if (running.length === 0) {
     if (!settled || next === null) return where.stopped(subject);
     return (pending === 'start' ? where.starting : where.toStart)(subject, shortNode(next));
@@ -94,19 +91,6 @@ function locationText({ id, outcome }: ResourceExplanation, t: WhyMessages): str
   if (failed) return where.recovering(subject, nodes);
   if (pending === 'start') return where.starting(subject, nodes);
   return promoted ? where.promoted(subject, nodes) : where.runs(subject, nodes);
-}
-
-function cloneLocationText(
-  { running }: Outcome,
-  why: Extract<Why, { is: 'clone' }>,
-  id: string,
-  t: WhyMessages,
-): string {
-  const nodes = running.length > 0 ? running : why.instances.map(({ node }) => node);
-  const promoted = why.instances.filter((each) => each.promoted).map(({ node }) => shortNode(node));
-  if (promoted.length > 0 && running.length > 0) return t.where.promoted(id, t.list(promoted));
-  const text = t.list(nodes.map(shortNode));
-  return running.length > 0 ? t.where.runs(id, text) : t.where.toStart(id, text);
 }
 
 /** What follows "because". */
@@ -120,16 +104,11 @@ export function reasonClause(explanation: ResourceExplanation, why: Why, t: WhyM
     case 'clone':
       return why.promotion ? clause.promotion(countText(why.promotion.score)) : clause.clone(why.most);
     case 'unmanaged':
-      return unmanagedClause(why, explanation.outcome.about, t);
-    case 'no-fencing':
-      return clause.noFencing;
-    case 'orphan':
-      return clause.orphan;
+      if (why.by === 'is-managed' && why.on === explanation.outcome.about) return clause.unmanagedItself;
+      return clause[why.by](why.by === 'node-maintenance' ? shortNode(why.on) : why.on);
     case 'disabled':
       if (why.on === null) return clause.disabledByDefault;
       return why.on === explanation.outcome.about ? clause.disabledItself : clause.disabled(why.on);
-    case 'stop-all':
-      return clause.stopAll;
     case 'no-quorum':
       return clause.noQuorum(why.policy);
     case 'blocked':
@@ -154,29 +133,14 @@ export function reasonClause(explanation: ResourceExplanation, why: Why, t: WhyM
       return clause.withoutPrimary(why.other);
     case 'waits-for':
       return clause.waitsFor(why.other, why.task);
-    case 'waits-for-enough':
-      return clause.waitsForEnough;
     case 'waits-for-probe':
       return clause.waitsForProbe(shortNode(why.node));
-    case 'no-capacity':
-      return clause.noCapacity;
     case 'waits-for-fencing':
       return clause.waitsForFencing(shortNode(why.node));
     case 'unknown':
       return why.reason === null ? clause.unknown : clause.opt(why.reason);
-  }
-}
-
-function unmanagedClause(why: Extract<Why, { is: 'unmanaged' }>, about: string, { clause }: WhyMessages): string {
-  switch (why.by) {
-    case 'maintenance-mode':
-      return clause.maintenanceMode;
-    case 'node-maintenance':
-      return clause.nodeMaintenance(shortNode(why.on));
-    case 'maintenance':
-      return clause.maintenance(why.on);
-    case 'is-managed':
-      return why.on === about ? clause.unmanagedItself : clause.unmanaged(why.on);
+    default:
+      return clause[why.is];
   }
 }
 
@@ -200,15 +164,13 @@ function choiceClause(explanation: ResourceExplanation, choice: Choice, t: WhyMe
       return choice.ruledOut.length === 0
         ? clause.onlyNode
         : clause.only(exclusionList(explanation, choice.ruledOut, t));
-    case 'stays':
-      return clause.stays;
-    case 'equal':
-      return clause.equal;
+    default:
+      return clause[choice.by];
   }
 }
 
 /** Whether a colocation constraint has a negative score. */
-function isAntiColocation(constraints: readonly ConstraintView[], id: string | null): boolean {
+function isAntiColocation({ constraints }: ResourceExplanation, id: string | null): boolean {
   const found = constraints.find((each) => each.kind === 'colocation' && each.id === id);
   return found?.kind === 'colocation' && found.score.startsWith('-');
 }
@@ -225,7 +187,7 @@ function termClause(explanation: ResourceExplanation, term: ScoreTerm, rival: st
     case 'stickiness':
       return clause.stickiness(value);
     case 'colocation': {
-      const apart = isAntiColocation(explanation.constraints, term.from);
+      const apart = isAntiColocation(explanation, term.from);
       if (mandatory) return (apart ? clause.mustNotBeWith : clause.mustBeWith)(other, from);
       return (apart ? clause.ratherNotWith : clause.likesToBeWith)(other, value);
     }
@@ -251,7 +213,7 @@ function exclusionList(explanation: ResourceExplanation, ruledOut: readonly Rule
 }
 
 export function exclusionText(
-  { constraints }: ResourceExplanation,
+  explanation: ResourceExplanation,
   { node, obstacle, term }: RuledOut,
   t: WhyMessages,
 ): string {
@@ -266,7 +228,7 @@ export function exclusionText(
       return out.failures(name);
     case 'colocation':
     case 'group':
-      return (isAntiColocation(constraints, term.from) ? out.apart : out.with)(name, term.other ?? '');
+      return (isAntiColocation(explanation, term.from) ? out.apart : out.with)(name, term.other ?? '');
     case 'ticket':
       return out.ticket(name, term.from ?? '');
     case 'health':

@@ -41,14 +41,10 @@ const ruleOf = (configuration: Configuration, { rule }: Location) =>
 
 /** The nodes that have an attribute in the configuration, as opposed to the status. */
 const permanentOn = (configuration: Configuration, attribute: string): string[] =>
-  (descendant(configurationOf(configuration), 'nodes')?.children ?? []).flatMap((node) =>
-    node.children.some(
-      (set) =>
-        set.name === 'instance_attributes' && set.children.some(({ attributes }) => attributes.name === attribute),
-    )
-      ? (node.attributes.uname ?? [])
-      : [],
-  );
+  (descendant(configurationOf(configuration), 'nodes')?.children ?? []).flatMap((node) => {
+    const pairs = node.children.flatMap((set) => (set.name === 'instance_attributes' ? set.children : []));
+    return pairs.some(({ attributes }) => attributes.name === attribute) ? (node.attributes.uname ?? []) : [];
+  });
 
 const isMaintained = (configuration: Configuration, attribute: string) =>
   configuration.services.some((each) => attributeOf(configuration, each) === attribute);
@@ -196,13 +192,10 @@ export const ATTRIBUTE_RULES = {
           .filter(([, value]) => scoreOf(value) < 0)
           .map(([subject, value]) => ({ subject, machine: node, value }));
       });
-      return bySubject(bad, ({ subject: name, value, machines }) => {
-        const setting = `node-health-strategy=${options.nodeHealthStrategy}`;
-        return {
-          ko: `${listed(machines)} 노드의 ${name} 속성이 ${value}입니다(${setting}).`,
-          en: `${name} is ${value} on ${listed(machines)} (${setting}).`,
-        };
-      });
+      return bySubject(bad, ({ subject: name, value, machines }) => ({
+        ko: `${listed(machines)} 노드의 ${name} 속성이 ${value}입니다(node-health-strategy=${options.nodeHealthStrategy}).`,
+        en: `${name} is ${value} on ${listed(machines)} (node-health-strategy=${options.nodeHealthStrategy}).`,
+      }));
     },
   },
 } satisfies Record<string, Rule<Configuration>>;

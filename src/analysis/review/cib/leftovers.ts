@@ -104,12 +104,11 @@ export const LEFTOVER_RULES = {
     fix: ({ machines }) => `pcs cluster start ${machines.join(' ')}`,
     check: ({ members }) =>
       // A configuration without a status says nothing about who is online.
-      members.some(({ online }) => online)
-        ? aboutNodes(
-            members.filter(({ online, pending }) => !online && !pending),
-            (names) => ({ ko: `${names} 노드가 오프라인입니다.`, en: `The cluster is running without ${names}.` }),
-          )
-        : [],
+      members.some(({ online }) => online) &&
+      aboutNodes(
+        members.filter(({ online, pending }) => !online && !pending),
+        (names) => ({ ko: `${names} 노드가 오프라인입니다.`, en: `The cluster is running without ${names}.` }),
+      ),
   },
   'leftover-ban': {
     reason: {
@@ -177,14 +176,11 @@ export const LEFTOVER_RULES = {
       const locked = services
         .map((primitive) => ({ primitive, machine: primitive.status.lock?.node }))
         .filter(({ machine }) => machine && !machine.online);
-      if (locked.length === 0)
-        return (
-          options.shutdownLock &&
-          options.shutdownLockLimit === 0 && {
-            ko: 'shutdown-lock 속성이 시간 제한 없이 켜져 있습니다.',
-            en: 'shutdown-lock is on, without a time limit.',
-          }
-        );
+      if (locked.length === 0 && options.shutdownLock && options.shutdownLockLimit === 0)
+        return {
+          ko: 'shutdown-lock 속성이 시간 제한 없이 켜져 있습니다.',
+          en: 'shutdown-lock is on, without a time limit.',
+        };
       return bySubject(locked, ({ resources, machines }) => ({
         ko: `shutdown-lock 때문에 ${listed(resources)} 리소스가 종료된 ${listed(machines)} 노드에 묶여 있습니다.`,
         en: `shutdown-lock holds ${listed(resources)} for ${listed(machines)}, where the cluster was shut down.`,

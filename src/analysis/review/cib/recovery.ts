@@ -47,6 +47,9 @@ function byOrigin(actions: readonly Action[], name: 'on-fail' | 'timeout' = 'on-
   });
 }
 
+const actionsThat = (isWeak: (action: Action) => boolean, name?: 'timeout') => (configuration: Configuration) =>
+  byOrigin(actionsOf(configuration).filter(isWeak), name);
+
 /** Without fencing, on-fail=fence stops the resource, but the cause of that is stonith-enabled. */
 const givesUp = ({ task, onFail, meta, primitive }: Action) =>
   task === 'monitor' &&
@@ -86,7 +89,7 @@ export const RECOVERY_RULES = {
       ko: 'monitor 작업의 `on-fail` 설정을 지워 기본값인 `restart`를 사용합니다.',
       en: "Remove the monitor's `on-fail`, whose default is `restart`.",
     },
-    check: (configuration) => byOrigin(actionsOf(configuration).filter(givesUp)),
+    check: actionsThat(givesUp),
   },
   'stop-not-fenced': {
     reason: {
@@ -119,13 +122,10 @@ export const RECOVERY_RULES = {
       ko: 'monitor 작업의 `on-fail=fence` 설정을 지웁니다. 이 값은 DLM이나 GFS2 같은 스토리지에 사용합니다.',
       en: "Remove the monitor's `on-fail=fence`. It is meant for storage such as the DLM and GFS2.",
     },
-    check: (configuration) =>
-      byOrigin(
-        actionsOf(configuration).filter(
-          ({ task, onFail, primitive }) =>
-            task === 'monitor' && onFail === 'fence' && STATELESS_SERVER.test(primitive.agent.type),
-        ),
-      ),
+    check: actionsThat(
+      ({ task, onFail, primitive }) =>
+        task === 'monitor' && onFail === 'fence' && STATELESS_SERVER.test(primitive.agent.type),
+    ),
   },
   'short-timeout': {
     reason: {
@@ -137,10 +137,6 @@ export const RECOVERY_RULES = {
       ko: '`pcs resource describe` 명령이 보여 주는 제한 시간 이상으로 설정합니다.',
       en: 'Use at least the timeouts that `pcs resource describe` shows.',
     },
-    check: (configuration) =>
-      byOrigin(
-        actionsOf(configuration).filter(({ timeoutMs }) => timeoutMs > 0 && timeoutMs < TIMEOUT_MS_MIN),
-        'timeout',
-      ),
+    check: actionsThat(({ timeoutMs }) => timeoutMs > 0 && timeoutMs < TIMEOUT_MS_MIN, 'timeout'),
   },
 } satisfies Record<string, Rule<Configuration>>;

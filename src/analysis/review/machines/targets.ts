@@ -127,12 +127,11 @@ export const TARGET_RULES = {
         const memory = exported.includes(backstore.id) && memoryOf(server, backstore);
         return memory ? `${backstore.name} (${memory})` : [];
       });
-      return (
-        volatile.length > 0 && {
-          ko: `${server.name}의 ${target} 타깃이 메모리에만 있는 백스토어를 내보냅니다: ${listed(volatile)}.`,
-          en: `${target} on ${server.name} exports backstores that exist only in memory: ${listed(volatile)}.`,
-        }
-      );
+      if (volatile.length === 0) return false;
+      return {
+        ko: `${server.name}의 ${target} 타깃이 메모리에만 있는 백스토어를 내보냅니다: ${listed(volatile)}.`,
+        en: `${target} on ${server.name} exports backstores that exist only in memory: ${listed(volatile)}.`,
+      };
     }),
   },
 } satisfies Record<string, Rule<San>>;

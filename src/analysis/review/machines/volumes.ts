@@ -15,7 +15,7 @@ import { noSystemId } from '../../causes/catalog';
 import { onEach } from '../../diagnosis/cause';
 import { lacksSystemId } from '../../facts/lvm';
 import { namesOf, ofType, parameterOf } from '../cib/configuration';
-import { listed, type Observation, type Rule, run } from '../rule';
+import { about, listed, type Observation, type Rule, run } from '../rule';
 import type { Site } from './site';
 
 /** A check that gives one observation for each resource of a type that is faulty on some of its hosts. */
@@ -28,12 +28,11 @@ const onHosts =
   ) =>
   (site: Site): Observation[] =>
     ofType(site.configuration, type).flatMap((primitive) => {
-      const { baseId } = primitive;
       const machines = namesOf(site.hostsOf(primitive).filter((machine) => isFaulty(site, primitive, machine)));
       if (machines.length === 0) return [];
       const parameter = (name: string) => parameterOf(site.configuration, primitive, name);
       const fix = command && onEach(machines, command(parameter));
-      return { subject: baseId, resources: [baseId], machines, fix, ...text(baseId, listed(machines), parameter) };
+      return { ...about(primitive), machines, fix, ...text(primitive.baseId, listed(machines), parameter) };
     });
 
 function isInFstab({ configuration }: Site, primitive: Primitive, machine: Machine): boolean {
@@ -180,8 +179,7 @@ export const VOLUME_RULES = {
         if (!isShared || mounts < 2 || protocol === 'lock_dlm') return [];
         const kind = listed([signature.type, ...(protocol === undefined ? [] : [String(protocol)])]);
         return {
-          subject: id,
-          resources: [id],
+          ...about({ baseId: id }),
           ko: `${id} 클론이 클러스터 잠금이 없는 파일 시스템(${kind})을 여러 노드에 마운트합니다.`,
           en: `The clone of ${id} mounts a file system without cluster locking (${kind}) on several nodes.`,
         };
@@ -201,8 +199,7 @@ export const VOLUME_RULES = {
             superblock.lockproto === 'lock_dlm' && Number(superblock.journals) < mounts,
         )
         .map(({ id, filesystem: { superblock }, mounts }) => ({
-          subject: id,
-          resources: [id],
+          ...about({ baseId: id }),
           ko: `${id} 리소스는 노드 ${mounts}대에서 마운트하는데 GFS2의 저널은 ${superblock.journals}개입니다.`,
           en: `${id} is to be mounted on ${mounts} nodes, but its GFS2 has journals for ${superblock.journals}.`,
         })),
