@@ -31,7 +31,7 @@ export function listen(machine: Machine, request: SocketRequest): boolean {
   return true;
 }
 
-function portTaken(machine: Machine, request: SocketRequest): boolean {
+export function portTaken(machine: Machine, request: SocketRequest): boolean {
   const every = (address: string) => address === '0.0.0.0' || address === '::' || address === '*';
   const family = (address: string) => (address.includes(':') ? 6 : 4);
   return machine.network.sockets.some(

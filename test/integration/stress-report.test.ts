@@ -4,6 +4,7 @@ import { conclusionOf } from '../../src/analysis/stress/conclusion';
 import { summarize } from '../../src/analysis/stress/summary';
 import { RELEASE_ONLY } from '../../src/kernel/test-runs';
 import { startWorld } from '../../src/lab/worlds/worlds';
+import type { World } from '../../src/world/world';
 import { after, causesIn, resultOf, resultsOf } from './stress-runs';
 
 const pairAfter = (...lines: string[]) => after(startWorld('after-practice-pair', 1), ...lines);
@@ -36,4 +37,46 @@ test('a mistake on both nodes is blamed on both', RELEASE_ONLY, async () => {
   expect(findings.map((each) => answerOf(each).headline.en)).toEqual([
     expect.stringMatching(/on node2\..*KeepAlve.*found on node1/),
   ]);
+});
+
+const findingsIn = async (world: Promise<World>, ...ids: string[]) =>
+  summarize([...(await resultsOf(await world, ...ids)).values()]).findings;
+
+test('swapped plugs are one cause with one cure', RELEASE_ONLY, async () => {
+  const world = pairAfter("node1# pcs stonith update fence pcmk_host_map='node1:node2;node2:node1'");
+  expect(await findingsIn(world, 'power-off:node1', 'power-off:node2', 'isolate:node1')).toMatchObject([
+    { cause: { commands: [{ text: expect.stringContaining("'node1:node1;node2:node2'") }] } },
+  ]);
+});
+
+test('a node that shoots itself in a race is explained by the plug of the other', RELEASE_ONLY, async () => {
+  const world = pairAfter("node1# pcs stonith update fence pcmk_host_map='node1:node2;node2:node2'");
+  expect(await findingsIn(world, 'isolate:node1')).toMatchObject([
+    { cause: { kind: 'wrong-machine', machine: 'node1', proof: { isReplay: true } } },
+  ]);
+});
+
+test("the program that holds a server's port is named", RELEASE_ONLY, async () => {
+  const world = pairAfter('node2# dnf -y install nginx && systemctl enable --now nginx');
+  expect(await causesIn(world, 'move:web:node2')).toMatchObject([
+    { kind: 'port-taken', commands: [{ machine: 'node2', text: 'systemctl disable --now nginx.service' }] },
+  ]);
+});
+
+test('a cause that another one hides is given its own effect', RELEASE_ONLY, async () => {
+  const world = pairAfter('node2# echo shop > /root/index.html; mv -f /root/index.html /var/www/html');
+  const findings = await findingsIn(world, 'move:web:node2');
+  expect(findings.map(({ cause, effects }) => [cause?.kind, effects[0]?.text.en.includes('403')])).toEqual([
+    ['wrong-label', true],
+    ['local-content', false],
+  ]);
+});
+
+test('the cures for a stopped and disabled quorum daemon leave no weakness', async () => {
+  const lines = ['node1# pcs cluster enable --all', 'node2# systemctl disable --now corosync-qdevice'];
+  const world = after(startWorld('after-practice-qdevice', 1), ...lines);
+  const commands = (await findingsIn(world, 'review')).flatMap(({ cause }) => cause?.commands ?? []);
+  expect(commands).toContainEqual({ machine: 'node2', text: 'systemctl enable corosync-qdevice' });
+  const cured = after(world, ...commands.map(({ machine, text }) => `${machine}# ${text}`));
+  expect(await findingsIn(cured, 'review')).toEqual([]);
 });

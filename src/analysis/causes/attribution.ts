@@ -5,6 +5,7 @@ import { distinctBy, groupBy } from '../review/rule';
 import type { Baseline } from '../stress/baseline';
 import { type Explanation, type Finding, isWeakness, symptomKey } from '../stress/finding';
 import { Fork } from '../stress/fork';
+import { symptomText } from '../stress/messages';
 import { type Play, playScenario } from '../stress/play';
 import type { ScenarioResult } from '../stress/run';
 import { afterCures, commandsOf } from './cure';
@@ -21,10 +22,8 @@ export async function attribute(baseline: Baseline, result: ScenarioResult): Pro
   const broken = findings.length > 0 ? await brokenIn(baseline) : [];
   const common = new Experiment(baseline, result, findings, broken);
   const causes: Explanation[][] = [];
-  for (const finding of findings)
-    causes.push(
-      await (isWeakness(finding) ? new Experiment(baseline, result, [finding], []) : common).explain(finding),
-    );
+  const alone = (finding: Finding) => new Experiment(baseline, result, [finding], []);
+  for (const finding of findings) causes.push(await (isWeakness(finding) ? alone(finding) : common).explain(finding));
   return causes;
 }
 
@@ -86,7 +85,7 @@ class Experiment {
       if (rest.some((each) => behind.includes(keyOf(each)))) continue;
       if (await this.#helps(rest, [finding])) cures = rest;
     }
-    return this.#proved(cures);
+    return this.#proved(cures, symptomKey(finding));
   }
 
   /** Some suspects whose cures together remove the symptoms. */
@@ -128,14 +127,21 @@ class Experiment {
     return !play.skip && isBetter(this.#findings.map(symptomKey), play.symptoms.map(symptomKey));
   }
 
-  async #proved(cures: readonly Cause[]): Promise<Explanation[]> {
+  async #proved(cures: readonly Cause[], symptom: string): Promise<Explanation[]> {
     const left = weaknessKeys((await afterCures(this.#baseline, cures)) as Baseline);
     const removes = weaknessKeys(this.#baseline).filter((key) => !left.includes(key));
     const roots = cures.every(isAftermath) ? cures : cures.filter((each) => !isAftermath(each));
     const cleanup = cures.filter((each) => !roots.includes(each)).flatMap(commandsOf);
     const { id: scenario, title } = this.#result;
     const proof = { scenario, title, isReplay: !this.#findings.every(isWeakness), isJoint: roots.length > 1, removes };
-    return roots.map((cause) => ({ key: keyOf(cause), ...cause, commands: [...commandsOf(cause), ...cleanup], proof }));
+    const causes: Explanation[] = [];
+    for (const cause of roots) {
+      const others = proof.isJoint && (await afterCures(this.#baseline, cures.toSpliced(cures.indexOf(cause), 1)));
+      const own = others && this.#plays.get(others)?.symptoms.find((each) => symptomKey(each) === symptom);
+      const effect = own && own.kind !== 'rule' ? symptomText(own) : undefined;
+      causes.push({ key: keyOf(cause), ...cause, commands: [...commandsOf(cause), ...cleanup], proof, effect });
+    }
+    return causes;
   }
 
   /** The likely suspects, except those whose cure was applied and changed nothing. */

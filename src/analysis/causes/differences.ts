@@ -1,13 +1,15 @@
-/** How a node on which a service fails differs from another one, or from itself before, in what the resources read. */
+/** How a node on which a service fails differs from another one, or from itself before, in what the resources use. */
 
 import { entryOf } from '../../kernel/records';
 import { parentPath, peekInode, readFileIfThere, volumeAt } from '../../machine/files';
+import { portTaken } from '../../network/sockets';
 import { groupName, userName } from '../../programs/system/coreutils/accounts';
 import { quoteIfNeeded } from '../../shell/bash/quote';
 import { isUnder } from '../../storage/mounts';
 import type { Machine } from '../../world/machine';
 import type { World } from '../../world/world';
 import { type Cause, on, onEach } from '../diagnosis/cause';
+import { isSocketOf } from '../judge/listeners';
 import { directoriesOf } from '../judge/services';
 import type { StressSymptom } from '../stress/finding';
 import type { Run } from '../stress/symptoms';
@@ -42,9 +44,25 @@ export function differences(symptom: StressSymptom, run: Run, diagnosed: readonl
     const files = new Set(paths.flatMap((path) => [...filesAt(working, path), ...filesAt(failing, path)]));
     const directories = read.flatMap((path) => [path, parentPath(path)]);
     return [
+      ...takenPorts(primitive, failing, working),
       ...[...new Set(directories)].flatMap((path) => lostDirectory(path, failing, run)),
       ...[...files].flatMap((path) => [fileDifference, accessDifference].flatMap((by) => by(path, failing, working))),
     ];
+  });
+}
+
+/** The other programs that listen where a resource's server does on the node that works. */
+function takenPorts({ id, type }: { id: string; type: string }, failing: Machine, working: Machine): Cause[] {
+  const needed = working.network.sockets.filter((socket) => isSocketOf(type, socket) && portTaken(failing, socket));
+  return failing.network.sockets.flatMap((socket): Cause[] => {
+    const { port, protocol, process, unit } = socket;
+    if (isSocketOf(type, socket) || !needed.some((each) => each.port === port && each.protocol === protocol)) return [];
+    const text = {
+      ko: `${id} 리소스에 필요한 ${port}번 포트를 ${failing.name}에서는 ${process} 프로세스가 사용하고 있습니다.`,
+      en: `On ${failing.name}, ${process} already listens on port ${port}, which ${id} needs.`,
+    };
+    const fix = unit && unit !== 'pacemaker.service' ? on(failing, `systemctl disable --now ${unit}`) : undefined;
+    return [{ kind: 'port-taken', subject: `${failing.name}:${port}`, resource: id, text, fix }];
   });
 }
 

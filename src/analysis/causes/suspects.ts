@@ -6,7 +6,7 @@ import { byId } from '../../xml/walk';
 import { type Cause, type CauseKind, diagnose, type Symptom } from '../diagnosis';
 import { clustersOf } from '../facts/clusters';
 import type { Baseline } from '../stress/baseline';
-import { quorateNodes, unfencedMachines } from '../stress/fencing';
+import { fencedMachines, quorateNodes, unfencedMachines } from '../stress/fencing';
 import type { StressSymptom } from '../stress/finding';
 import type { Run } from '../stress/symptoms';
 import { designCauses } from './design';
@@ -59,8 +59,11 @@ export async function suspectsOf(symptom: StressSymptom, run: Run): Promise<Caus
 
 function fencingTargets(symptom: StressSymptom, { world, observer }: Run): readonly string[] {
   if (symptom.kind === 'wrong-machine-fenced') return [symptom.target];
-  if (symptom.kind === 'not-fenced') return [symptom.machine];
-  return symptom.kind === 'active-twice' && unfencedMachines(world, observer).length === 0 ? symptom.machines : [];
+  if (symptom.kind === 'active-twice') return unfencedMachines(world, observer).length === 0 ? symptom.machines : [];
+  // A node that shoots itself by mistake leaves no other trace than its request.
+  const asked = observer.entries.flatMap(({ kind, facts }) => (kind === 'pacemaker.fencing' ? `${facts.node}` : []));
+  if (symptom.kind === 'not-fenced') return [...new Set([symptom.machine, ...asked])];
+  return fencedMachines(observer).length === 0 ? [...new Set(asked)] : [];
 }
 
 function questionsAbout(symptom: StressSymptom, { world, observer }: Run): Symptom[] {

@@ -35,7 +35,7 @@ interface CauseKinds {
   failures: 'blocked' | 'active-twice';
   quorum: 'no-quorum' | 'machine-down' | 'cluster-stopped' | 'corosync-config' | 'authkey';
   names: 'unresolved' | 'wrong-address';
-  network: 'no-such-address' | 'no-address' | 'link-down' | 'not-listening' | 'packet-filter';
+  network: 'no-such-address' | 'no-address' | 'link-down' | 'not-listening' | 'port-taken' | 'packet-filter';
   storage: 'no-device' | 'no-filesystem' | 'wrong-fstype' | 'no-volume-group' | 'system-id' | 'iscsi-acl';
   nfs: 'no-directory';
   locking: 'no-lock-manager' | 'lock-table' | 'no-journal' | 'not-shared' | 'exclusive-lock';

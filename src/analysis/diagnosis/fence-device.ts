@@ -4,8 +4,10 @@ import { reach } from '../../network/reach';
 import { resolveHost } from '../../network/resolve';
 import { hostMapIn } from '../../pacemaker/fencer/hosts';
 import { firstOutputLine } from '../../simulation/scripts/sandbox';
+import { joined } from '../../text/translated';
 import type { ClusterNode } from '../facts/clusters';
 import type { Primitive } from '../facts/primitives';
+import { mayCover } from '../review/cib/fence-coverage';
 import { type Cause, on } from './cause';
 import { allAddresses, connectionCauses, hostNamesOf } from './connection';
 import { experiment } from './experiment';
@@ -20,9 +22,10 @@ const BY_MACHINE_NAME = ['fence_virsh', 'fence_xvm', 'fence_virt'];
 
 export const hostMapOf = ({ parameters }: Primitive) => [...hostMapIn(parameters.pcmk_host_map)];
 
-/** A device's pcmk_host_map in which a node leads to its own machine, instead of the entry for `replaced`. */
-export const withMapping = (device: Primitive, { name, machine }: ClusterNode, replaced = name): string =>
-  [...hostMapOf(device).filter(([node]) => node !== replaced), [name, machine.name]]
+/** A device's pcmk_host_map in which these nodes lead to their own machines, without the entry for `stray`. */
+export const withMapping = (device: Primitive, nodes: readonly ClusterNode[], stray?: string): string =>
+  [...new Map([...hostMapOf(device), ...nodes.map(({ name, machine }) => [name, machine.name] as const)])]
+    .filter(([node]) => node !== stray)
     .map((entry) => entry.join(':'))
     .sort()
     .join(';');
@@ -30,6 +33,8 @@ export const withMapping = (device: Primitive, { name, machine }: ClusterNode, r
 /** The name under which a device has a parameter that has a deprecated spelling too. */
 const spelling = ({ parameters }: Primitive, ...names: string[]) =>
   names.find((name) => Object.hasOwn(parameters, name));
+
+const showConfig = ({ machine, primitive }: Start) => on(machine, `pcs stonith config ${primitive.id}`);
 
 /** Runs the device's agent as the fencer would. */
 async function ask({ world, primitive: { type, parameters }, machine }: Start, options: Record<string, string>) {
@@ -63,14 +68,12 @@ export async function deviceCauses(start: Start): Promise<Cause[]> {
     return [{ subject: network.machine, ...network, resource: id, text, ...typo }];
   }
   const login = port === undefined ? undefined : loginCause(start, host);
-  if (login) return [login];
+  if (login) return [{ ...login, look: showConfig(start) }];
   const text = {
     ko: `${from.name}에서 펜스 장치(${id})의 에이전트가 실패합니다: ${answer.said}`,
     en: `The agent of the fence device ${id} fails on ${from.name}: ${answer.said}`,
   };
-  return [
-    { kind: 'device-failed', resource: id, machine: from.name, text, look: on(from, `pcs stonith config ${id}`) },
-  ];
+  return [{ kind: 'device-failed', resource: id, machine: from.name, text, look: showConfig(start) }];
 }
 
 /** The right password is never told: an administrator couldn't read it from the cluster either. */
@@ -81,13 +84,7 @@ function loginCause({ world, primitive: device, machine: from }: Start, host: st
   const user = parameters.username ?? parameters.login ?? 'root';
   const password = parameters.password ?? parameters.passwd;
   if (!server) return undefined;
-  const base = {
-    kind: 'device-login',
-    subject: `${user}@${server.name}`,
-    resource: id,
-    machine: server.name,
-    look: on(from, `pcs stonith config ${id}`),
-  } as const;
+  const base = { kind: 'device-login', subject: `${user}@${server.name}`, resource: id, machine: server.name } as const;
   if (!findUser(server, user)) {
     const text = {
       ko: `펜스 장치(${id})가 로그인하는 ${user} 계정이 ${server.name}에 없습니다.`,
@@ -111,28 +108,29 @@ function loginCause({ world, primitive: device, machine: from }: Start, host: st
 
 /** Why a device that works doesn't switch off this node: its plug doesn't exist, or is another machine. */
 export async function plugCauses(start: Start, target: ClusterNode): Promise<Cause[]> {
-  const { world, cluster, primitive: device, machine: from } = start;
+  const { world, cluster, primitive: device } = start;
   const { id, type, parameters } = device;
   const fixed = spelling(device, 'plug', 'port');
-  const plug = entryOf(parameters, fixed ?? '') ?? hostMapIn(parameters.pcmk_host_map).get(target.name) ?? target.name;
-  const { name, uuid } = target.machine;
-  const base = { subject: `${id}@${name}`, resource: id, machine: name, look: on(from, `pcs stonith config ${id}`) };
-  if (BY_MACHINE_NAME.includes(type) && plug !== name && plug !== uuid) {
-    const fix = fixed
-      ? update(cluster.machine, device, fixed, name)
-      : update(cluster.machine, device, 'pcmk_host_map', withMapping(device, target));
-    const isOther = Object.hasOwn(world.machines, plug);
-    const text = {
-      ko: `펜스 장치(${id})가 ${target.name} 노드를 ${isOther ? '다른' : '존재하지 않는'} 머신(${plug})에 대응시킵니다. 이 노드의 머신 이름은 ${name}입니다.`,
-      en: `The fence device ${id} maps ${target.name} to ${plug}, which is ${isOther ? 'another' : 'no'} machine. The node's machine is called ${name}.`,
-    };
+  const map = hostMapIn(parameters.pcmk_host_map);
+  const plugOf = ({ name }: ClusterNode) => entryOf(parameters, fixed ?? '') ?? map.get(name) ?? name;
+  const isWrong = (node: ClusterNode) => ![node.machine.name, node.machine.uuid].includes(plugOf(node));
+  const { name } = target.machine;
+  const base = { subject: `${id}@${name}`, resource: id, machine: name, look: showConfig(start) };
+  if (BY_MACHINE_NAME.includes(type) && isWrong(target)) {
+    // The map is one value, so cures for single entries would undo each other.
+    const covered = cluster.nodes.filter((node) => node === target || mayCover(parameters, node));
+    const wrong = covered.filter(isWrong);
+    const fix = update(cluster.machine, device, fixed ?? 'pcmk_host_map', fixed ? name : withMapping(device, wrong));
+    const isOther = (node: ClusterNode) => Object.hasOwn(world.machines, plugOf(node));
+    const texts = wrong.map((node) => ({
+      ko: `펜스 장치(${id})가 ${node.name} 노드를 ${isOther(node) ? '다른' : '존재하지 않는'} 머신(${plugOf(node)})에 대응시킵니다. 이 노드의 머신 이름은 ${node.machine.name}입니다.`,
+      en: `The fence device ${id} maps ${node.name} to ${plugOf(node)}, which is ${isOther(node) ? 'another' : 'no'} machine. The node's machine is called ${node.machine.name}.`,
+    }));
+    const kind = isOther(target) ? 'wrong-machine' : 'unknown-plug';
     // A fixed plug on a device for several nodes can't be right for all of them.
-    const isShared =
-      fixed !== undefined &&
-      cluster.nodes.some((node) => node !== target && (parameters.pcmk_host_list ?? node.name).includes(node.name));
-    return [{ ...base, kind: isOther ? 'wrong-machine' : 'unknown-plug', text, ...(!isShared && { fix }) }];
+    return [{ ...base, kind, text: joined(...texts), ...((!fixed || covered.length === 1) && { fix }) }];
   }
-  const answer = await ask(start, { action: 'reboot', plug, nodename: target.name });
+  const answer = await ask(start, { action: 'reboot', plug: plugOf(target), nodename: target.name });
   if (!answer || answer.status === 0) return [];
   const text = {
     ko: `펜스 장치(${id})가 ${name} 노드를 펜싱하지 못합니다: ${answer.said}`,

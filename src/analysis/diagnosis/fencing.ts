@@ -73,15 +73,13 @@ export const noFenceDevice = (cluster: Cluster): Cause =>
 
 /** No device lists the node. An entry that names no node at all was probably meant for it. */
 async function notCovered(world: World, cluster: Cluster, node: ClusterNode, devices: Primitive[]): Promise<Cause> {
-  const cause: Cause = {
+  const cause = causeOn(cluster.machine, {
     kind: 'node-not-covered',
     machine: node.machine.name,
-    text: {
-      ko: `${node.name} 노드를 담당하는 펜스 장치가 없습니다.`,
-      en: `No fence device is responsible for ${node.name}.`,
-    },
-    look: on(cluster.machine, 'pcs stonith config'),
-  };
+    ko: `${node.name} 노드를 담당하는 펜스 장치가 없습니다.`,
+    en: `No fence device is responsible for ${node.name}.`,
+    look: 'pcs stonith config',
+  });
   const names = cluster.nodes.map(({ name }) => name);
   const isMeant = (word: string) => shortName(word) === shortName(node.name) || nearName(word, names) === node.name;
   const isFenceable = async (after: World) => {
@@ -99,7 +97,7 @@ async function notCovered(world: World, cluster: Cluster, node: ClusterNode, dev
     const value =
       mapped === undefined
         ? list.map((word) => (word === stray ? node.name : word)).join(',')
-        : withMapping(device, node, stray);
+        : withMapping(device, [node], stray);
     const form =
       mapped === undefined ? { ko: '', en: '' } : { ko: ' 형식은 노드:플러그입니다.', en: ' The form is NODE:PLUG.' };
     return {
@@ -114,6 +112,6 @@ async function notCovered(world: World, cluster: Cluster, node: ClusterNode, dev
   }
   const [only] = devices;
   if (!only || devices.length > 1 || only.parameters.pcmk_host_map === undefined) return cause;
-  const extended = update(cluster.machine, only, 'pcmk_host_map', withMapping(only, node));
+  const extended = update(cluster.machine, only, 'pcmk_host_map', withMapping(only, [node]));
   return { ...cause, resource: only.id, fix: await firstCure(world, [extended], isFenceable) };
 }

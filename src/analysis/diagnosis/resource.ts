@@ -149,7 +149,5 @@ async function failureCauses(
     en: `The ${operation} of ${id} fails on ${where}: ${said}${journal ? `. Run ${journal} there to see why.` : ''}`,
   };
   const look = journal ? on({ name: where }, journal) : base.look;
-  return [
-    { kind: outcome.why.is === 'blocked' ? 'blocked' : 'agent-failed', resource: id, machine: where, text, look },
-  ];
+  return [{ ...base, kind: outcome.why.is === 'blocked' ? 'blocked' : 'agent-failed', machine: where, text, look }];
 }

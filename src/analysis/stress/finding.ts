@@ -80,8 +80,8 @@ export interface Proof {
   readonly removes: readonly string[];
 }
 
-/** Without `proof`, a cause is only suspected. */
-export type Explanation = Cause & { readonly key?: string; readonly proof?: Proof };
+/** Without `proof`, a cause is only suspected. `effect` is the symptom that it leaves once the other causes are cured. */
+export type Explanation = Cause & { readonly key?: string; readonly proof?: Proof; readonly effect?: Translated };
 
 export type Finding = StressSymptom & {
   readonly text: Translated;

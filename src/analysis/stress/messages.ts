@@ -214,11 +214,11 @@ export function singlePointText(point: SinglePoint): Translated {
     return point.isShared
       ? {
           ko: `클라이언트와 corosync가 모두 ${point.network} 네트워크를 쓰므로, 연결을 잃은 ${point.machine} 노드가 살아남을 수 있습니다. 본딩이나 두 번째 corosync 링크와 ping 규칙이 필요합니다.`,
-          en: `Clients and corosync share the network ${point.network}, so ${point.machine} can be the survivor although it has lost its link. That takes a bond, or a second corosync link and a ping rule.`,
+          en: `Clients and corosync share the network ${point.network}, so ${point.machine} can be the survivor although it has lost its link. To prevent an outage, use a bond, or a second corosync link and a ping rule.`,
         }
       : {
           ko: `${point.machine} 노드가 클라이언트와 연결되는 링크(${point.network})는 하나뿐이고 이를 감시하는 리소스가 없습니다. 본딩이나 ocf:pacemaker:ping 리소스와 위치 규칙이 필요합니다.`,
-          en: `${point.machine} has one link to its clients (${point.network}), and nothing watches it. That takes a bond, or ocf:pacemaker:ping with a location rule.`,
+          en: `${point.machine} has one link to its clients (${point.network}), and nothing watches it. To prevent an outage, use a bond, or ocf:pacemaker:ping with a location rule.`,
         };
   return point.kind === 'storage-server'
     ? {
@@ -227,6 +227,6 @@ export function singlePointText(point: SinglePoint): Translated {
       }
     : {
         ko: `${point.machine}에서 ${point.server}의 디스크로 가는 경로가 하나뿐입니다. 두 번째 경로나, 쓰기까지 확인하는 Filesystem monitor(OCF_CHECK_LEVEL=20, on-fail=fence)가 필요합니다.`,
-        en: `${point.machine} has only one path to the disks of ${point.server}. That takes a second path, or a Filesystem monitor that writes (OCF_CHECK_LEVEL=20, on-fail=fence).`,
+        en: `${point.machine} has only one path to the disks of ${point.server}. To prevent an outage, use a second path, or a Filesystem monitor that writes (OCF_CHECK_LEVEL=20, on-fail=fence).`,
       };
 }

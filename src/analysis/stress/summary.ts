@@ -50,7 +50,8 @@ export function summarize(results: readonly ScenarioResult[]): Summary {
     return scenario.findings.flatMap((finding) =>
       causesOf(finding).map((cause) => {
         const key = cause ? keyOf(cause) : symptomKey(isWeakness(finding) ? finding : (unknown ?? finding));
-        return { key, cause, finding, scenario };
+        const text = finding.causes.find((each) => keyOf(each) === key)?.effect;
+        return { key, cause, finding: text ? { ...finding, text } : finding, scenario };
       }),
     );
   });

@@ -63,7 +63,7 @@ function helpersOf({ world, members }: Site): { machine: Machine; subject: strin
   return Object.values(world.machines).flatMap((machine) => {
     const isMember = names.includes(machine.name);
     return [
-      ...(isMember && machine.qdevice && joinsAtBoot(machine) ? ['corosync-qdevice'] : []),
+      ...(isMember && machine.corosync?.settings.quorum.device && joinsAtBoot(machine) ? ['corosync-qdevice'] : []),
       ...(isMember && machine.sbd ? ['sbd'] : []),
       ...(isMember && has(machine, 'mpath') ? ['multipathd'] : []),
       ...(isServing(machine) ? ['corosync-qnetd'] : []),
@@ -176,8 +176,8 @@ export const UNIT_RULES = {
       bySubject(
         helpersOf(site).filter(({ machine, subject }) => !unitFacts(machine, subject).enabled),
         ({ subject: unit, machines }) => ({
-          ko: `${listed(machines)}에서 ${unit} 서비스를 사용하고 있지만 부팅할 때 시작되지 않습니다.`,
-          en: `${unit} is in use on ${listed(machines)}, but isn't enabled at boot.`,
+          ko: `${listed(machines)}에서 ${unit} 서비스가 필요하지만 부팅할 때 시작되지 않습니다.`,
+          en: `${unit} is needed on ${listed(machines)}, but isn't enabled at boot.`,
         }),
       ),
   },
