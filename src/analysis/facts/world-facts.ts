@@ -174,6 +174,19 @@ function fileFacts(machine: Machine): FileFacts {
   return facts;
 }
 
+// The largest facts rarely change, and an exam reads the facts after every event.
+const packageNames = weakMemoize((packages: Machine['packages']) => Object.keys(packages).sort());
+const commonUnits = weakMemoize((enablement: FileFacts['enablement']) =>
+  weakMemoize((units: Machine['units']) =>
+    Object.fromEntries(
+      Object.entries(enablement).map(([unit, facts]) => [
+        unit,
+        { active: units[`${unit}.service`]?.active === 'active', ...facts },
+      ]),
+    ),
+  ),
+);
+
 const facts = new WeakMap<Machine, MachineFacts>();
 
 /** `now` in unix milliseconds. */
@@ -202,13 +215,8 @@ function machineFacts(machine: Machine, now: number): MachineFacts {
       hostname: machine.hostname,
       addresses: byNic(({ addresses }) => addresses.map(({ address }) => address)),
       cidrs: byNic(({ addresses }) => addresses.map(({ address, prefix }) => `${address}/${prefix}`)),
-      packages: Object.keys(machine.packages).sort(),
-      units: Object.fromEntries(
-        Object.entries(enablement).map(([unit, facts]) => [
-          unit,
-          { active: machine.units[`${unit}.service`]?.active === 'active', ...facts },
-        ]),
-      ),
+      packages: packageNames(machine.packages),
+      units: commonUnits(enablement)(machine.units),
       firewall: { running: firewall !== null, runtime, runtimePorts, permanent, permanentPorts },
       cluster: clusterFacts(machine, cluster, now),
       site: siteFacts(machine),
