@@ -59,10 +59,12 @@ goals:
       - holds: apart('web_group', 'ha_httpd')
         otherwise: {ko: 두 웹 그룹이 한 노드에 배치될 수 있습니다., en: Nothing keeps the two web groups on different nodes.}
       - running: &fs Filesystem directory=/var/www/html
-      - running: IPaddr2 ip=192.168.90.254
+      - holds: size(resources('ocf ip=192.168.90.254')) > 0
+        otherwise: {ko: 192.168.90.254를 관리하는 리소스가 없습니다., en: No resource manages 192.168.90.254.}
+      - running: ocf ip=192.168.90.254
       - running: web_srv
       - holds: >-
-          ['LVM-activate vgname=vg_web', 'Filesystem directory=/var/www/html', 'IPaddr2 ip=192.168.90.254', 'web_srv'].all(r, 'web_group' in resource(r).parents)
+          ['LVM-activate vgname=vg_web', 'Filesystem directory=/var/www/html', 'ocf ip=192.168.90.254', 'web_srv'].all(r, 'web_group' in resource(r).parents)
         otherwise: {ko: '볼륨, 파일 시스템, 가상 IP, 웹 서버가 모두 web_group에 있어야 합니다.', en: 'web_group must contain the volume, the file system, the virtual IP and the server.'}
       - startsBefore: [*lvm, *fs, web_srv]
       - running: {resource: web_group, on: node1}
@@ -228,12 +230,12 @@ hints:
     diagnosis: {ko: 마운트 지점이 /var/www/html이 아닙니다., en: The mount point is not /var/www/html.}
     command: {machine: node1, type: pcs resource update resource(Filesystem) directory=/var/www/html}
   - goal: service
-    when: size(resources('IPaddr2 ip=192.168.90.254')) == 0 && size(resources('web_vip')) > 0
+    when: size(resources('ocf ip=192.168.90.254')) == 0 && size(resources('web_vip')) > 0
     nudge: *config
     diagnosis: {ko: web_vip의 주소가 192.168.90.254가 아닙니다., en: The address of web_vip is not 192.168.90.254.}
     command: {machine: node1, type: pcs resource update web_vip ip=192.168.90.254}
   - goal: service
-    when: size(resources('IPaddr2 ip=192.168.90.254')) == 0
+    when: size(resources('ocf ip=192.168.90.254')) == 0
     nudge: *status
     diagnosis: {ko: 서비스와 함께 이동할 가상 IP가 없습니다., en: There is no virtual IP to move with the service.}
     command: {machine: node1, type: pcs resource create web_vip ocf:heartbeat:IPaddr2 ip=192.168.90.254 cidr_netmask=24 --group web_group}
@@ -245,14 +247,14 @@ hints:
   - goal: service
     when: >-
       size(resources('web_srv')) > 0 && !cib('node1',
-      "//group[@id='web_group'][*/@type='IPaddr2']/*[@type='LVM-activate']/following-sibling::*[@type='Filesystem']/following-sibling::*[@id='web_srv']")
+      "//group[@id='web_group'][*[starts-with(@type, 'IPaddr')]]/*[@type='LVM-activate']/following-sibling::*[@type='Filesystem']/following-sibling::*[@id='web_srv']")
     nudge: *status
     diagnosis:
       ko: 그룹은 나열된 순서대로 시작합니다. web_group에 볼륨, 파일 시스템, 가상 IP, 웹 서버 순서로 넣습니다.
       en: 'A group starts its members in order. Put them in web_group as volume, file system, virtual IP, server.'
     command:
       machine: node1
-      type: pcs resource group add web_group resource(LVM-activate); pcs resource group add web_group resource(Filesystem) resource(IPaddr2 ip=192.168.90.254) web_srv --after resource(LVM-activate)
+      type: pcs resource group add web_group resource(LVM-activate); pcs resource group add web_group resource(Filesystem) resource(ocf ip=192.168.90.254) web_srv --after resource(LVM-activate)
   - goal: service
     when: size(resources('web_srv')) > 0 && resources('web_srv').exists(r, r.parameters.exists(p, p == 'statusurl' && !r.parameters[p].matches('^https?://(127.0.0.1|localhost)(:80)?/server-status')))
     nudge: *config
@@ -304,7 +306,7 @@ exam:
       - run: {machine: node2, command: pcs node standby node1.example.com node3.example.com}
     expect:
       - within: 60
-        holds: (runs('web_srv') == 'node2') != (runs('website') == 'node2') && size(resources('IPaddr2').filter(r, r.machines == ['node2'])) == 1
+        holds: (runs('web_srv') == 'node2') != (runs('website') == 'node2') && size(resources('ocf').filter(r, 'ip' in r.parameters && r.machines == ['node2'])) == 1
         text: {ko: 두 그룹 가운데 하나만 node2에서 실행됩니다., en: Exactly one of the two groups runs on node2.}
   - id: reboot
     title: {ko: node1을 재부팅합니다., en: node1 reboots.}

@@ -56,6 +56,8 @@ goals:
         otherwise: {ko: 사이트가 미러를 사용하지 않습니다., en: The site doesn't use the mirror.}
       - holds: "['1001', '1002', '1003', '1004'].all(order, file(runs('fs'), '/var/www/html/orders/' + order) != '')"
         otherwise: {ko: 빠진 주문이 있습니다., en: An order is missing.}
+      - holds: file(runs('fs'), '/var/www/html/orders/1001').contains('2 chairs for Han')
+        otherwise: {ko: 주문 1001의 내용이 처음 받은 것과 다릅니다., en: Order 1001 differs from the one that was taken.}
       - holds: *lamp
         otherwise: {ko: 주문 1004의 내용이 처음 받은 것과 다릅니다., en: Order 1004 differs from the one that was taken.}
       - servedAt: {address: 'http://192.168.90.200/orders/1004', from: host}
@@ -76,13 +78,13 @@ goals:
           'fence-peer' in machines.$node.drbd.options.r0
           && machines.$node.drbd.options.r0.exists(name, name in ['unfence-peer', 'after-resync-target'])
         otherwise: {ko: $node에 Pacemaker의 제약 조건을 만들고 지우는 핸들러가 모두 있지는 않습니다., en: $node lacks one of the handlers that add and remove Pacemaker's constraint.}
-      # A dump lists the resource after the common section, so the last value is the one that counts. A handler may be a link or a wrapper.
+      # A dump lists the resource after the common section, so the last value is the one that counts. A handler may be a link or a wrapper, or be passed to a shell.
       - each: *nodes
         probe:
           machine: $node
           run: >-
             config=$(drbdadm dump all);
-            value() { local pattern=".*[[:space:]]$1[[:space:]]+\"?([^\";[:space:]]+)"; [[ $config =~ $pattern ]] && found=${BASH_REMATCH[1]}; };
+            value() { local pattern=".*[[:space:]]$1[[:space:]]+\"?((/usr)?(/bin/)?(ba)?sh +)?([^\";[:space:]]+)"; [[ $config =~ $pattern ]] && found=${BASH_REMATCH[5]}; };
             calls() { value $1 && test -x "$found" && { [[ $(readlink -f $found) == */drbd/$2* ]] || grep -q "^[^#]*/$2" $found || cmp -s $found /usr/lib/drbd/$2.9.sh; }; };
             value fencing && [[ $found == resource-* ]] && calls fence-peer crm-fence-peer
             && { calls unfence-peer crm-unfence-peer || calls after-resync-target crm-unfence-peer; }
@@ -192,6 +194,11 @@ hints:
     nudge: {ko: 사이트의 주문 1004를 처음 받은 주문과 비교합니다., en: Compare the site's order 1004 with the one that was taken.}
     diagnosis: {ko: 저장해 둔 파일을 복사하거나 주문을 다시 입력합니다., en: 'Copy the file that you saved, or enter the order again.'}
     command: {machine: runs(fs), type: "echo '1 lamp for Park' > /var/www/html/orders/1004"}
+  - goal: recover
+    when: reached('split') && file(runs('fs'), '/var/www/html/orders/1002') != '' && !file(runs('fs'), '/var/www/html/orders/1001').contains('2 chairs for Han')
+    nudge: {ko: 사이트의 주문 1001을 읽어 봅니다., en: Read the site's order 1001.}
+    diagnosis: {ko: 주문 1001이 없어졌거나 바뀌었습니다. 다시 입력합니다., en: Order 1001 is missing or has changed. Enter it again.}
+    command: {machine: runs(fs), type: "echo '2 chairs for Han' > /var/www/html/orders/1001"}
   - goal: prevent
     each: *nodes
     when: >-

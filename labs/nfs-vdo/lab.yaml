@@ -54,8 +54,8 @@ goals:
         holds: "'nfs-utils' in machines.$node.packages"
         otherwise: {ko: $node에 nfs-utils가 설치되어 있지 않습니다., en: nfs-utils is not installed on $node.}
       - each: *nodes
-        holds: allows('$node', '192.168.90.140', 2049)
-        otherwise: {ko: $node의 방화벽이 지금 또는 재부팅 뒤에 NFS를 막습니다., en: 'The firewall of $node blocks NFS, now or after a reboot.'}
+        holds: "['192.168.90.1', '192.168.90.140', '192.168.90.254'].all(client, allows('$node', client, 2049))"
+        otherwise: {ko: $node의 방화벽이 지금 또는 재부팅 뒤에 192.168.90.0/24의 NFS 클라이언트를 막습니다., en: 'The firewall of $node blocks NFS clients in 192.168.90.0/24, now or after a reboot.'}
       - each: *nodes
         holds: "!machines.$node.units['nfs-server'].enabled"
         otherwise: {ko: $node에서 부팅할 때 systemd가 nfs-server를 시작합니다., en: systemd starts nfs-server at boot on $node.}
@@ -80,6 +80,8 @@ goals:
         otherwise: {ko: 내보내는 대상이 192.168.90.0/24가 아닙니다., en: The clients of the export are not 192.168.90.0/24.}
       - holds: resources('nfsserver').all(r, has(r.parameters.nfs_shared_infodir) && inside(r.parameters.nfs_shared_infodir, resource('Filesystem').parameters.directory))
         otherwise: {ko: nfs_shared_infodir이 공유 볼륨에 있지 않습니다., en: nfs_shared_infodir is not on the shared volume.}
+      - holds: resources('nfsnotify').all(r, !has(r.parameters.source_host) || same(r.parameters.source_host, '192.168.90.250'))
+        otherwise: {ko: 클라이언트에 보내는 알림의 source_host가 가상 IP가 아닙니다., en: The source_host of the notifications is not the virtual IP.}
       - holds: >-
           ['node1', 'node2'].all(n, preference('node3', 'vdo_group') > preference(n, 'vdo_group'))
         otherwise: {ko: vdo_group이 node3을 선호하지 않습니다., en: vdo_group does not prefer node3.}
@@ -104,8 +106,8 @@ goals:
     checks:
       - holds: file('node4', '/proc/mounts').matches(' /mnt/vdo nfs.*[ ,]addr=192.168.90.250')
         otherwise: {ko: node4의 /mnt/vdo가 가상 IP로 마운트되어 있지 않습니다., en: /mnt/vdo on node4 is not mounted from the virtual IP.}
-      - probe: {machine: node4, run: touch /mnt/vdo/.probe, limit: 100}
-        otherwise: {ko: node4의 root가 /mnt/vdo에 쓸 수 없습니다., en: root on node4 cannot write to /mnt/vdo.}
+      - probe: {machine: node4, run: touch /mnt/vdo/.probe && chown root /mnt/vdo/.probe, limit: 100}
+        otherwise: {ko: node4에서 /mnt/vdo에 root 권한으로 쓸 수 없습니다., en: node4 cannot write to /mnt/vdo with root's privileges.}
 
   - id: fencing
     guard: true
@@ -223,7 +225,7 @@ hints:
     command: {machine: $node, type: dnf install -y nfs-utils}
   - goal: group
     each: *nodes
-    when: "!allows('$node', '192.168.90.140', 2049)"
+    when: "!['192.168.90.1', '192.168.90.140', '192.168.90.254'].all(client, allows('$node', client, 2049))"
     nudge:
       ko: $node에서 firewall-cmd --list-all의 출력을 --permanent가 있을 때와 없을 때 비교합니다.
       en: On $node, compare firewall-cmd --list-all with and without --permanent.
@@ -326,6 +328,16 @@ hints:
     nudge: {ko: pcs resource config로 exportfs의 매개변수를 확인합니다., en: Check the parameters of exportfs with pcs resource config.}
     diagnosis: {ko: 마운트할 수 있는 클라이언트는 clientspec으로 정합니다., en: clientspec says which clients may mount the export.}
     command: {machine: node3, type: pcs resource update resource(exportfs) clientspec=192.168.90.0/24}
+  - goal: group
+    when: "!resources('nfsnotify').all(r, !has(r.parameters.source_host) || same(r.parameters.source_host, '192.168.90.250'))"
+    nudge: {ko: pcs resource config로 nfsnotify의 매개변수를 확인합니다., en: Check the parameters of nfsnotify with pcs resource config.}
+    diagnosis: {ko: 클라이언트는 자신이 마운트한 주소에서 온 알림에만 반응합니다., en: A client heeds only notifications from the address that it mounted.}
+    # Changing the parameter of the running resource fails with "unimplemented feature".
+    command:
+      machine: node3
+      type: >-
+        pcs resource disable resource(nfsnotify) --wait=60; pcs resource update resource(nfsnotify) source_host=192.168.90.250;
+        pcs resource enable resource(nfsnotify) --wait=60
 
   - goal: client
     when: size(resources('exportfs')) > 0 && size(resources('exportfs clientspec=192.168.90.0/24 options=rw,sync,no_root_squash fsid=0')) == 0

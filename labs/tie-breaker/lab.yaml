@@ -27,7 +27,7 @@ goals:
           en: auto_tie_breaker is not set in corosync.conf on $node.
       - each: *nodes
         holds: >-
-          !file('$node', '/etc/corosync/corosync.conf').matches(r'\n\s*auto_tie_breaker_node:\s*(highest|[2-9])')
+          !file('$node', '/etc/corosync/corosync.conf').matches(r'\n\s*auto_tie_breaker_node:\s*(highest|[2-9]|1\d)')
         otherwise:
           ko: $node의 corosync.conf에서는 node1이 아닌 노드가 동률을 해소합니다.
           en: In corosync.conf on $node, a node other than node1 breaks the tie.
@@ -72,7 +72,7 @@ hints:
     command: {machine: host, type: virsh start $node}
   - goal: option
     each: *nodes
-    when: file('$node', '/etc/corosync/corosync.conf').matches(r'\n\s*auto_tie_breaker_node:\s*(highest|[2-9])')
+    when: file('$node', '/etc/corosync/corosync.conf').matches(r'\n\s*auto_tie_breaker_node:\s*(highest|[2-9]|1\d)')
     nudge: {ko: $node의 corosync.conf에서 quorum 섹션을 읽어 봅니다., en: Read the quorum section of corosync.conf on $node.}
     diagnosis: {ko: auto_tie_breaker_node가 없으면 노드 ID가 가장 낮은 노드가 동률을 해소합니다., en: 'Without auto_tie_breaker_node, the node with the lowest ID breaks the tie.'}
     command: {machine: $node, type: pcs cluster stop --all; sed -i /auto_tie_breaker_node/d /etc/corosync/corosync.conf; pcs cluster sync}
