@@ -73,7 +73,7 @@ function register(reservations: Reservations, own: Registration | undefined, pat
   else unregister(reservations, (each) => samePath(each, path));
 }
 
-/** A reservation goes with its holder's key; one of all registrants with the last key. */
+/** A reservation ends with its holder's key. An all-registrants reservation ends with the last key. */
 function unregister(reservations: Reservations, fits: (registration: Registration) => boolean): void {
   const { registrations } = reservations;
   discard(registrations, fits);

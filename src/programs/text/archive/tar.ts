@@ -409,7 +409,7 @@ class Tar {
         const mode = isRoot || given.has('permissions') ? member.mode : member.mode & ~process.umask & 0o777;
         changeMode(machine, path, mode, change);
         if (isRoot && !given.has('noOwner')) {
-          // Names count before numbers: accounts may have others here.
+          // Prefer the owner's name, since ids differ between machines.
           const uid = findUser(machine, member.user)?.uid ?? member.uid;
           const gid = findGroup(machine, member.group)?.gid ?? member.gid;
           changeOwner(machine, path, uid, gid, change);
