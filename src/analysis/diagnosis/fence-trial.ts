@@ -45,7 +45,12 @@ async function fence(
     if (isHit(target.machine, moment)) seen.hitAt ??= moment.now;
     seen.bystander ??= bystanders.find((machine) => isHit(machine, moment));
   };
-  const reboot = on(peer.machine, `stonith_admin --reboot '${target.name}'`);
+  const request = `stonith_admin --reboot '${target.name}'`;
+  // A request shares the result of a pending one, which may have tried the device before it was repaired.
+  const merges = peer.machine.pacemaker?.fencing.some(
+    (each) => each.target === target.name && each.state === 'pending',
+  );
+  const reboot = on(peer.machine, merges ? `${request} || ${request}` : request);
   const result = await experiment({ ...world, discardsLogs: true }, reboot, { onLeave: watch, pause });
   if (!result) return { is: 'failed' };
   watch(result.world);
