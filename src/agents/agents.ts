@@ -1,7 +1,7 @@
 import { peekInode } from '../machine/files';
 import type { AgentBehaviour, AgentFacts, AgentFinder, Agents } from '../pacemaker/executor/agent';
 import type { Machine } from '../world/machine';
-import { RESTART_PARAMETERS, SECRET_PARAMETERS } from './facts/digest-facts';
+import { RESTART_PARAMETERS, SECRET_PARAMETERS, WITH_RELOAD_AGENT } from './facts/digest-facts';
 import { isOwnScript } from './installed';
 import { hasInitFile, hasInitScript } from './lsb';
 import { absent } from './ocf/absent';
@@ -49,6 +49,7 @@ const agentFacts: AgentFacts = (agent) => {
   const name = fullName(agent);
   return {
     restart: Object.hasOwn(RESTART_PARAMETERS, name) ? (RESTART_PARAMETERS[name] ?? null) : null,
+    hasReloadAgent: WITH_RELOAD_AGENT.test(name),
     secret: Object.hasOwn(SECRET_PARAMETERS, name) ? (SECRET_PARAMETERS[name] ?? []) : [],
   };
 };

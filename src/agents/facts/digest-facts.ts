@@ -26,6 +26,9 @@ export const RESTART_PARAMETERS: Readonly<Record<string, readonly string[]>> = {
   'ocf:booth:sharedrsc': ['dir'],
 };
 
+/** The agents that advertise OCF 1.1's `reload-agent`. The others that can reload have only `reload`. */
+export const WITH_RELOAD_AGENT = /^ocf:pacemaker:(Dummy|HealthCPU|HealthSMART|Stateful|SysInfo|ping|remote)$/;
+
 /** Parameters that are passwords by their names. */
 export const SECRET_PARAMETERS: Readonly<Record<string, readonly string[]>> = {
   'ocf:heartbeat:openstack-cinder-volume': ['password'],

@@ -105,14 +105,16 @@ export function orderOf(
   const number = (name: string) => Number.parseInt(entryOf(action.attributes, name) ?? '0', 10) || 0;
   const intervalMs = number('CRM_meta_interval');
   const shutdownLock = action.extra['shutdown-lock'];
+  const facts = agents.facts(primitive);
+  const operation = action.operation === 'reload-agent' && !facts.hasReloadAgent ? 'reload' : action.operation;
   return {
     resource,
-    operation: action.operation,
-    operationKey: `${resource}_${action.operation}_${intervalMs}`,
+    operation,
+    operationKey: `${resource}_${operation}_${intervalMs}`,
     intervalMs,
     timeoutMs: number('CRM_meta_timeout'),
     primitive,
-    digests: operationDigests(action.operation, intervalMs, action.attributes, agents.facts(primitive)),
+    digests: operationDigests(action.operation, intervalMs, action.attributes, facts),
     parameters: { ...action.attributes },
     transitionKey: `${action.id}:${transition.id}:${number('CRM_meta_op_target_rc')}:${dc.pacemaker.controller.uuid}`,
     ...(shutdownLock !== undefined && { shutdownLock }),

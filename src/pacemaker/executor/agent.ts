@@ -89,6 +89,8 @@ export type AgentFinder = (
 export interface AgentDigestFacts {
   /** The parameters whose change requires a restart instead of a reload; null if the agent does not support reload. */
   restart: readonly string[] | null;
+  /** Whether the agent advertises `reload-agent`. If not, it is asked to `reload` instead. */
+  hasReloadAgent?: boolean;
   /** The parameters that hold secrets, such as passwords. */
   secret: readonly string[];
 }

@@ -31,7 +31,7 @@ export function operationDigests(
   const all = diskDigest(parametersElement(parameters, (name) => isDigested(name, intervalMs)));
   const digests: Record<string, string> = { 'op-digest': all };
   const isOneShot = intervalMs === 0;
-  if (facts.restart !== null && isOneShot && ['start', 'monitor'].includes(operation)) {
+  if (facts.restart !== null && isOneShot && ['start', 'monitor', 'reload', 'reload-agent'].includes(operation)) {
     const restart = facts.restart;
     digests['op-force-restart'] = restart.length > 0 ? `  ${restart.join('  ')}  ` : '';
     digests['op-restart-digest'] = diskDigest(parametersElement(parameters, (name) => restart.includes(name)));
