@@ -263,11 +263,19 @@ export function recalculateAndNotify(world: World, machine: CorosyncMachine): vo
   announce(world, machine, { kind: 'quorum', quorate: quorum.quorate });
 }
 
+/** votequorum's own verdict. While a new ring waits for the quorum device, it is ahead of what clients were told. */
+export function hasEnoughVotes({ settings, quorum, totem }: CorosyncState): boolean {
+  if (!totem.synchronizing || quorum.device === null) return quorum.quorate;
+  const next = { ...quorum, members: totem.members, previousMembers: quorum.members };
+  return decideQuorum(quorumInputsOf({ settings, quorum: next })).quorate;
+}
+
 /** votequorum's flags as corosync-quorumtool prints them. */
-export function quorumFlags(settings: CorosyncSettings, quorum: VotequorumState): string[] {
+export function quorumFlags(corosync: CorosyncState): string[] {
+  const { settings, quorum } = corosync;
   return [
     quorum.twoNode ? '2Node' : '',
-    quorum.quorate ? 'Quorate' : '',
+    hasEnoughVotes(corosync) ? 'Quorate' : '',
     settings.quorum.waitForAll ? 'WaitForAll' : '',
     settings.quorum.lastManStanding ? 'LastManStanding' : '',
     settings.quorum.autoTieBreaker && settings.quorum.device === null ? 'AutoTieBreaker' : '',

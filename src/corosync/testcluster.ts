@@ -228,8 +228,7 @@ export class TestCluster {
   }
 
   flags(name: string): string {
-    const { settings, quorum } = this.corosync(name);
-    return quorumFlags(settings, quorum).join(' ');
+    return quorumFlags(this.corosync(name)).join(' ');
   }
 
   /** Returns a machine's journal lines from time `since` onwards, each prefixed with the ms elapsed. */

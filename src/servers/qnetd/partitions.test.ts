@@ -123,3 +123,15 @@ describe.each([2, 3, 4])('%i nodes', (count) => {
     }
   });
 });
+
+it('votequorum counts a new ring before the device has polled, and tells its clients afterwards', () => {
+  const test = ready(4, RULES[0] as Rule);
+  const nodes = [1, 2, 3, 4].map(name);
+  test.kernel.transact((world) => cutBetween(world, [nodes, [QNETD]], null));
+  test.run(30_000);
+  test.partition(nodes.slice(0, 2), nodes.slice(2));
+  while (test.corosync('node1').totem.members.length === 4 && test.kernel.step());
+  expect([test.flags('node1'), test.corosync('node1').quorum.quorate]).toEqual(['Qdevice', true]);
+  test.run(6000);
+  expect(test.corosync('node1').quorum.quorate).toBe(false);
+});

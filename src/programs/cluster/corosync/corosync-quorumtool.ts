@@ -3,7 +3,13 @@
 import { ringText } from '../../../corosync/membership';
 import type { CorosyncMachine } from '../../../corosync/nodes';
 import { nodeLabel } from '../../../corosync/nodes';
-import { acceptsExpectedVotes, acceptsNodeVotes, highestExpected, quorumFlags } from '../../../corosync/quorum';
+import {
+  acceptsExpectedVotes,
+  acceptsNodeVotes,
+  hasEnoughVotes,
+  highestExpected,
+  quorumFlags,
+} from '../../../corosync/quorum';
 import { requestExpectedVotes, requestNodeVotes } from '../../../corosync/services';
 import { COROSYNC_VERSION } from '../../../corosync/startup';
 import { entryOf } from '../../../kernel/records';
@@ -184,8 +190,8 @@ function statusText(process: Process, machine: CorosyncMachine, options: ParsedA
       `Expected votes:   ${quorum.expectedVotes}`,
       `Highest expected: ${highestExpected(quorum)}`,
       `Total votes:      ${quorum.totalVotes}`,
-      `Quorum:           ${quorum.needed} ${quorum.quorate ? ' ' : 'Activity blocked'}`,
-      `Flags:            ${quorumFlags(settings, quorum)
+      `Quorum:           ${quorum.needed} ${hasEnoughVotes(machine.corosync) ? ' ' : 'Activity blocked'}`,
+      `Flags:            ${quorumFlags(machine.corosync)
         .map((flag) => `${flag} `)
         .join('')}`,
     );
