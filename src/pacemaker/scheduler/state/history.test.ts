@@ -67,6 +67,11 @@ describe('one resource on one node', () => {
     expect(bansOf(cluster)).toEqual(bans);
   });
 
+  it('orders entries of one call by their time, even a time of 0', () => {
+    const node1 = history('start=0 stop=0').replace(/call-id="2"(.*?last-rc-change=)"\d+"/s, 'call-id="1"$1"0"');
+    expect(shown(read({ history: { node1 } }))).toEqual(['Started node1']);
+  });
+
   it.each([
     ['probe=7 start=0 monitor=0', [2, 3]],
     ['start=0 stop=0 monitor=0', []],

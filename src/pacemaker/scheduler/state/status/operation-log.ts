@@ -59,7 +59,9 @@ function isOfLaterTransition(entry: HistoryEntry, other: HistoryEntry): boolean 
 }
 
 const isEarlier = (a: HistoryEntry, b: HistoryEntry): boolean =>
-  a.callId === b.callId ? !!a.changedAt && !!b.changedAt && a.changedAt < b.changedAt : a.callId < b.callId;
+  a.callId === b.callId
+    ? a.changedAt !== null && b.changedAt !== null && a.changedAt < b.changedAt
+    : a.callId < b.callId;
 
 /**
  * Reads a history's entries, oldest first. A pending operation has no call id, so it is placed before the first entry
