@@ -1,0 +1,2 @@
+# The recording machine was busy: the journals report "High CPU load detected".
+load: 10
