@@ -4,6 +4,7 @@ import { sampleSizes } from '../../src/kernel/test-runs';
 import { startWorld } from '../../src/lab/worlds/worlds';
 import { Simulation } from '../../src/simulation/simulation';
 import type { World } from '../../src/world/world';
+import { TWO_NODE_CLUSTER } from './machines';
 
 const NODES = ['node1', 'node2'] as const;
 const RESOURCE = `resource r0 { device /dev/drbd0; disk /dev/vdb; meta-disk internal;
@@ -61,6 +62,23 @@ describe('DRBD', { timeout: 60_000 }, () => {
       'node2',
       'drbdadm primary r0 && lvmdevices --adddev /dev/drbd0 && vgchange -ay top && test -b /dev/top/a',
     );
+  });
+
+  it('refuses a smaller replacement disk', async () => {
+    const { run, attempt } = labOf(mirrored);
+    await run(
+      'host',
+      'f=/var/lib/libvirt/images/small.img; qemu-img create -f raw $f 300M; virsh attach-disk node2 $f vdc',
+    );
+    await run('node2', 'drbdadm detach r0; sed -i s/vdb/vdc/ /etc/drbd.d/r0.res; drbdadm create-md r0');
+    expect((await attempt('node2', 'drbdadm attach r0')).stderr).toContain('(111) Low.dev. smaller');
+  });
+
+  it('is not configured as a clone that cannot be promoted', async () => {
+    const { run } = labOf(mirrored);
+    await run('node1', `${TWO_NODE_CLUSTER}; pcs property set stonith-enabled=false`);
+    await run('node1', 'pcs resource create data ocf:linbit:drbd drbd_resource=r0 clone notify=true; sleep 30');
+    expect(await run('node1', 'pcs status')).toMatch(/not configured.*meta parameter misconfigured/);
   });
 
   it('has no timer while nothing happens', () => {

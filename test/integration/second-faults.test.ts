@@ -1,0 +1,57 @@
+import { beforeAll, describe, expect, it } from 'vitest';
+import { startWorld } from '../../src/lab/worlds/worlds';
+import type { World } from '../../src/world/world';
+import { INSTALL, machinesOf, POWER_FENCING } from './machines';
+
+const NODES = 'node1.example.com node2.example.com node3.example.com';
+const HOSTS = "'pcmk_host_map=node1.example.com:node1;node2.example.com:node2;node3.example.com:node3'";
+
+/** Three nodes whose fencing waits a minute. node3 is the DC, and `app` runs on node2. */
+let cluster: World;
+
+beforeAll(async () => {
+  const { simulation, run } = machinesOf(await startWorld('ready', 1));
+  for (const node of ['node1', 'node2', 'node3']) await run(node, `${INSTALL} fence-agents-virsh`);
+  await run('node1', `pcs host auth -u hacluster -p centos ${NODES}`);
+  await run('node1', `pcs cluster setup trio ${NODES} --enable --start --wait=120`);
+  await run('node1', `${POWER_FENCING} && pcs stonith update power ${HOSTS} pcmk_delay_base=60s`);
+  await run('node1', 'pcs resource create app ocf:heartbeat:Delay startdelay=0 stopdelay=3 mondelay=0');
+  await run('node1', 'pcs constraint location app prefers node2.example.com=100 node3.example.com=50; sleep 15');
+  expect(await run('node1', 'crmadmin -D; pcs resource')).toMatch(/is: node3.*Started node2/s);
+  cluster = simulation.closed();
+}, 120_000);
+
+describe('while a fencing is pending', { timeout: 60_000 }, () => {
+  async function pending() {
+    const lab = machinesOf(cluster);
+    await lab.run('host', 'virsh destroy node2; sleep 12');
+    return lab;
+  }
+
+  it('nothing starts, even if the target has joined again', async () => {
+    const { run, wait } = await pending();
+    await run('host', 'virsh start node2; sleep 50');
+    expect(await run('node1', 'crm_mon -1r')).toMatch(/Online: [^\n]*node2.*Delay\):\s+Stopped.*Pending Fencing/s);
+    await wait(70);
+    expect(await run('node1', 'pcs resource')).toContain('Started node2');
+  });
+
+  it("another node's request is merged with it", async () => {
+    const { run } = await pending();
+    await run('node1', 'pcs stonith fence node2.example.com');
+    expect(await run('node1', 'journalctl -u pacemaker')).toContain('(merged): OK');
+  });
+
+  it('the DC asks again if its fencer is killed', async () => {
+    const { run } = await pending();
+    await run('node3', 'killall -9 pacemaker-fenced; sleep 130');
+    expect(await run('node1', 'pcs stonith history; pcs resource')).toMatch(/successful.*presumed failed.*Started/s);
+  });
+});
+
+it('a DC that is back before it was missed is replaced at once', async () => {
+  const { run } = machinesOf(cluster);
+  await run('node1', 'pcs stonith update power pcmk_delay_base=0; pcs cluster config update totem token=20000');
+  await run('host', 'virsh reset node3; sleep 50');
+  expect(await run('node1', 'journalctl -u pacemaker -S -50s')).toMatch(/DC.*node3.*S_NOT_DC -> S_ELECTION/s);
+}, 60_000);
