@@ -166,7 +166,7 @@ words narrow the search: quorate support curl --retry. Without a name it counts 
   conformance: {
     synopsis: ['conformance AREA --data DIR [--tools NAME] [--json] [--failures N] [--filter TEXT] [--no-aids]'],
     does: 'replays recordings of the real tools',
-    help: `Areas: scheduler, pcs, pcs-course, cli, cluster, faults, troubles, host, agents, course, shell.
+    help: `AREA is scheduler, pcs, cluster or another; the command lists them all if none is given.
 
   --data DIR     where the recordings are
   --tools NAME   course (default) or current: the tool set with which the recordings were made
