@@ -8,6 +8,7 @@ const labels = {
     passed: '1 test passed',
     headline: /^Failed: web is not running/,
     end: 'moment of failure',
+    typeForMe: 'Type it for me',
     debug: 'Debug this copy',
     back: 'Back to my cluster',
   },
@@ -17,6 +18,7 @@ const labels = {
     passed: '1개 항목 통과',
     headline: /^실패: web 리소스가 실행되고 있지/,
     end: '실패한 순간',
+    typeForMe: '대신 입력',
     debug: '이 복사본 디버그',
     back: '내 클러스터로 돌아가기',
   },
@@ -64,9 +66,23 @@ for (const language of ['en', 'ko'] as const) {
       await page.keyboard.insertText('pcs constraint remove location-web-node1.example.com--INFINITY');
       await page.keyboard.press('Enter');
       await expect(page.locator('.downtime-counter')).toHaveAttribute('data-down', 'false');
+      await expect(page.locator('.playback-bar b')).not.toHaveText(words.headline);
+      await page.getByTitle(/node1# pcs constraint remove.*Ctrl/).click();
+      await expect(page.locator('.downtime-counter')).toHaveAttribute('data-down', 'true');
+      await page.getByRole('button', { name: words.typeForMe }).first().click();
+      await expect(page.locator('.copy-terminal[data-machine="node1"]')).toContainText('# fence_virsh');
       await page.getByRole('button', { name: words.back }).click();
       await student.focusTerminal('node1');
       expect(await student.type('pcs constraint', 'node1')).toContain('-INFINITY');
+    });
+
+    await test.step('a replay after a repair and a reload no longer claims the old failure', async () => {
+      await student.type('pcs constraint remove location-web-node1.example.com--INFINITY', 'node1');
+      await expect(page.locator('.status-line')).toContainText(/저장됨|Saved/);
+      await page.reload();
+      await failure.getByRole('button').click();
+      await expect(page.locator('.playback-bar')).toContainText(/at the end|\(끝\)/, { timeout: 60_000 });
+      await expect(page.locator('.playback-bar')).toHaveAttribute('data-failed', 'false');
     });
   });
 }

@@ -25,6 +25,10 @@ test('a passed test is played, and ends on the downtime beside that of the autho
       .filter({ hasText: /^[1-9]/ })
       .first(),
   ).toBeVisible();
+  const figures = await card.locator('td').allTextContents();
+  await expect(page.locator('.status-line')).toContainText('Saved');
+  await page.reload();
+  await expect(card.locator('td')).toHaveText(figures);
 });
 
 test('the wide stage steps through a failure, and plays it again in slow motion', async ({ page }) => {

@@ -329,7 +329,7 @@ export class Engine implements EngineContext {
   }
 
   undo(): Promise<string | null> {
-    return undo(this);
+    return this.labSession.playback?.undo?.() ?? undo(this);
   }
 
   look(branch: BranchName, time: number | null): Promise<void> {

@@ -128,9 +128,23 @@ export interface ExamFault {
   readonly evidence?: Evidence;
 }
 
+export interface Downtime {
+  /** How long at least one service was down for its clients. */
+  readonly ms: Millis;
+  readonly isDown: boolean;
+}
+
+export interface TrialDowntime extends Pick<ExamFault, 'id' | 'title'> {
+  readonly downtime: Downtime;
+  /** With the author's solution. Undefined until it has been measured. */
+  readonly author?: Downtime | null;
+}
+
 export interface ExamResult {
   readonly passed: boolean;
   readonly faults: readonly ExamFault[];
+  /** Of a pass, once the page has asked for them. */
+  readonly downtimes?: readonly TrialDowntime[];
 }
 
 /** A loaded lab. */
@@ -160,8 +174,8 @@ export interface LabPort {
   latchedGoalsMet(world: World): readonly string[];
   /** Runs each trial on a copy of the world. `progress` is called and awaited after each. */
   exam(world: World, progress: ExamProgress): Promise<ExamResult>;
-  /** The worlds in which something happens during one trial, from before its fault to its end. */
-  recordTrial(world: World, trial: string): Promise<readonly [World, ...World[]]>;
+  /** The worlds in which something happens during one trial, from before its fault to its end, and its verdict. */
+  recordTrial(world: World, trial: string): Promise<{ moments: readonly [World, ...World[]]; result?: ExamFault }>;
 }
 
 export interface LabCatalogue {

@@ -3,6 +3,7 @@ import { realWallClock } from '../../src/engine/clock/wall-clock';
 import { Engine } from '../../src/engine/engine';
 import { labCatalogue } from '../../src/engine/labs/catalogue';
 import { memoryStore } from '../../src/engine/persistence/stores';
+import { answerPlayback } from '../../src/engine/playback/requests';
 import { simulations } from '../../src/engine/simulations';
 
 const engine = new Engine({
@@ -64,4 +65,18 @@ test('undo reaches a fault past the commands that watched the cluster react to i
   expect(engine.world.history.some(({ kind }) => kind === 'pacemaker.fenced')).toBe(true);
   expect(await engine.undo()).toBe('split: node1');
   expect(engine.world.faults).toEqual([]);
+});
+
+test('undo in a debugged copy takes back the copy’s changes, and never the user’s own', async () => {
+  await type('touch /root/mine');
+  await engine.labSession.play({ trial: 'any' }, [engine.world]);
+  await answerPlayback(engine, ['debug']);
+  await engine.fault({ kind: 'power', machine: 'node3', action: 'off' });
+  expect(engine.displayedWorld.machines.node3?.power).toBe('off');
+  await engine.undo();
+  expect(engine.displayedWorld.machines.node3?.power).toBe('running');
+  expect(await engine.undo()).toBeNull();
+  expect(engine.labSession.playback?.view.isDebugging).toBe(true);
+  engine.show(null);
+  expect(await engine.undo()).toBe('node1# touch /root/mine');
 });

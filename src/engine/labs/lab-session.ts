@@ -224,9 +224,8 @@ export class LabSession {
   /** Plays a trial of the latest exam as it ran. After a reload, it is run again on a copy of `world`. */
   async playTrial(world: World, trial: string): Promise<void> {
     const lab = this.#lab;
-    const moments =
-      this.attempts.find(({ result }) => result.id === trial)?.moments ?? (await lab?.recordTrial(world, trial));
-    if (moments && this.#lab === lab) await this.play({ trial }, moments);
+    const attempt = this.attempts.find(({ result }) => result.id === trial) ?? (await lab?.recordTrial(world, trial));
+    if (attempt && this.#lab === lab) await this.play({ trial, result: attempt.result }, attempt.moments);
   }
 
   /** Plays recorded worlds in the topology view, with or without a lab. */

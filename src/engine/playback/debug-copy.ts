@@ -10,6 +10,9 @@ import type { Engine } from '../engine';
 import type { SimulationPort } from '../ports';
 import { Terminals } from '../terminals/terminals';
 import { TimelineBranch } from '../timeline/branch';
+import { Checkpoints } from '../timeline/checkpoints';
+import { checkpointOnChange } from '../timeline/command-steps';
+import { faultLabel } from '../timeline/fault-label';
 import type { PlaybackView } from '../views/view';
 import type { Playback } from './playback';
 import type { Recording } from './recording';
@@ -27,18 +30,21 @@ const noLab = (language: Language): LabHost => ({
   reset: nothing,
 });
 
-/** The end of a recording, running on with terminals of its own. Nothing done in it is logged, graded or saved. */
+/** The end of a recording, running on with terminals and undo steps of its own. Nothing done in it is logged, graded or saved. */
 export class DebugCopy implements Playback {
   readonly clock: RunLoop;
   readonly terminals: Terminals;
-  readonly #simulation: SimulationPort;
+  readonly #run: (world: World) => SimulationPort;
+  readonly #checkpoints = new Checkpoints();
   readonly #recording: Recording;
-  readonly #branch = new TimelineBranch();
+  #simulation: SimulationPort;
+  #branch = new TimelineBranch();
 
   constructor(engine: Engine, recording: Recording) {
     const { factory, wallClock, emit } = engine.options;
     this.#recording = recording;
-    this.#simulation = factory.run(factory.without(recording.worldAt(recording.length)), noLab(engine.language));
+    this.#run = (world) => factory.run(world, noLab(engine.language));
+    this.#simulation = this.#run(factory.without(recording.worldAt(recording.length)));
     this.#branch.follow(this.#simulation.runtime);
     this.terminals = new Terminals(emit);
     this.clock = new RunLoop({
@@ -49,7 +55,7 @@ export class DebugCopy implements Playback {
       hasPendingView: () => false,
       beforeRun: nothing,
       afterSlice: () => this.terminals.flush((machine) => this.#isRunning(machine)),
-      onIdle: nothing,
+      onIdle: () => this.#checkpoints.trim(),
       housekeeping: () => engine.wake(),
       onError: (error) => engine.reportFailure(error),
     });
@@ -63,7 +69,13 @@ export class DebugCopy implements Playback {
 
   get view(): PlaybackView {
     const { name, moments } = this.#recording;
-    return { ...name, elapsed: this.world.now - moments[0].now, over: true, isDebugging: true };
+    return {
+      ...name,
+      elapsed: this.world.now - moments[0].now,
+      over: true,
+      isDebugging: true,
+      undo: this.#checkpoints.newest?.label,
+    };
   }
 
   *leadingTo(shown: World): Generator<World> {
@@ -84,8 +96,31 @@ export class DebugCopy implements Playback {
       this.terminals.open(this.#simulation, terminal, machine, columns, rows);
   }
 
+  input(terminal: number, data: string): void {
+    if (this.terminals.startsCommand(terminal, data)) checkpointOnChange(this.#simulation.runtime, this.#checkpoints);
+    this.terminals.input(terminal, data);
+  }
+
   inject(fault: Fault): Promise<string | null> {
-    return this.act(() => this.#simulation.runtime.transact((world) => injectFault(world, fault)));
+    return this.act(() => {
+      const before = this.world;
+      const problem = this.#simulation.runtime.transact((world) => injectFault(world, fault));
+      if (problem === null) this.#checkpoints.push(faultLabel(fault), before);
+      return problem;
+    });
+  }
+
+  undo(): Promise<string | null> {
+    return this.act(() => {
+      const step = this.#checkpoints.pop();
+      if (!step) return null;
+      this.terminals.dropAll('replaced');
+      this.#simulation = this.#run(this.#simulation.rewindTo(step.world).world);
+      this.#branch = this.#branch.until(step.world);
+      this.#branch.follow(this.#simulation.runtime);
+      this.clock.rebase();
+      return step.label;
+    });
   }
 
   close(): void {

@@ -1,11 +1,6 @@
 import type { Millis } from '../../world/time';
+import type { Downtime } from '../ports';
 import type { ServiceView } from '../views/view';
-
-export interface Downtime {
-  /** How long at least one service was down for its clients. */
-  readonly ms: Millis;
-  readonly isDown: boolean;
-}
 
 type Service = Pick<ServiceView, 'isDisabled' | 'outages' | 'downSince'> & { readonly problem: unknown };
 

@@ -4,7 +4,7 @@ import type { PlaybackView, Speed } from '../views/view';
 
 export type Moments = readonly [World, ...World[]];
 
-export type PlaybackName = Pick<PlaybackView, 'trial' | 'title'>;
+export type PlaybackName = Pick<PlaybackView, 'trial' | 'title' | 'result'>;
 
 /** A world that the stage shows in place of the user's own, which keeps running. */
 export interface Playback {
@@ -16,5 +16,6 @@ export interface Playback {
   readonly clock?: { readonly speed: Speed; setSpeed(speed: Speed): void; step(): void | Promise<void> };
   /** Only in a copy that runs. Answers as the request `fault` does. */
   inject?(fault: Fault): Promise<string | null>;
+  undo?(): Promise<string | null>;
   close?(): void;
 }

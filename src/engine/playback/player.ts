@@ -20,7 +20,8 @@ export class RecordingPlayer implements Playback {
   constructor(
     recordings: readonly Recording[],
     wallClock: WallClock,
-    readonly isFinale = false,
+    /** All trials of the exam that is played, also those after a failure. */
+    readonly finale?: readonly string[],
   ) {
     this.#recordings = recordings;
     this.#wallClock = wallClock;
@@ -44,7 +45,7 @@ export class RecordingPlayer implements Playback {
       elapsed: this.recording.worldAt(this.#position).now - moments[0].now,
       over: this.#isOver,
       track: { position: Math.min(length, this.#position), length, events },
-      ...(this.isFinale && { finale: this.#recordings.map((each) => each.name.trial) }),
+      finale: this.finale,
     };
   }
 

@@ -1,10 +1,11 @@
 import { observe } from '../../analysis/judge/observe';
 import { isContentRedefined } from '../../analysis/judge/redefinition';
 import type { Engine } from '../engine';
+import type { Downtime } from '../ports';
 import { hasNotableEvent } from '../timeline/notable';
 import { authorTrial } from './author-trials';
 import { DebugCopy } from './debug-copy';
-import { type Downtime, downtimeOf } from './downtime';
+import { downtimeOf } from './downtime';
 import type { Moments } from './playback';
 import { RecordingPlayer } from './player';
 import { Recording } from './recording';
@@ -20,7 +21,7 @@ function downtimeIn([first, ...later]: Moments): Downtime | null {
 }
 
 function answersOf(engine: Engine) {
-  const { labSession } = engine;
+  const { labSession, persistence } = engine;
   const { playback } = labSession;
   const player = playback instanceof RecordingPlayer ? playback : undefined;
   const copy = playback instanceof DebugCopy ? playback : undefined;
@@ -37,27 +38,38 @@ function answersOf(engine: Engine) {
       const shown = failure < 0 ? attempts : attempts.slice(0, failure + 1);
       if (shown.length === 0) return false;
       engine.show(null);
-      const recordings = shown.map(({ result, moments }) => new Recording({ trial: result.id }, moments));
-      labSession.show(new RecordingPlayer(recordings, engine.options.wallClock, true));
+      const recordings = shown.map(({ result, moments }) => new Recording({ trial: result.id, result }, moments));
+      const trials = attempts.map(({ result }) => result.id);
+      labSession.show(new RecordingPlayer(recordings, engine.options.wallClock, trials));
       return true;
     },
     skip: async () => player?.skipToEnd(),
     seek: async (position: number) => player?.seek(position),
-    downtimes: async () =>
-      watchable().flatMap(({ result: { id, title }, moments }) => {
+    /** Kept with the exam's result, since a reload loses the trials that they were measured in. */
+    async downtimes() {
+      const { exam } = persistence;
+      if (!exam || exam.downtimes) return exam?.downtimes ?? [];
+      const downtimes = watchable().flatMap(({ result: { id, title }, moments }) => {
         const downtime = downtimeIn(moments);
         return downtime ? { id, title, downtime } : [];
-      }),
+      });
+      if (downtimes.length > 0) persistence.setExam({ ...exam, downtimes });
+      return downtimes;
+    },
     async authorDowntime(trial: string) {
+      const { exam } = persistence;
       const moments = await authorTrial(engine, trial);
-      return moments && downtimeIn(moments);
+      const author = moments && downtimeIn(moments);
+      const downtimes = exam?.downtimes?.map((row) => (row.id === trial ? { ...row, author } : row));
+      if (exam && exam === persistence.exam) persistence.setExam({ ...exam, downtimes });
+      return author;
     },
     async debug() {
       if (player) labSession.show(new DebugCopy(engine, player.recording));
     },
     open: async (terminal: number, machine: string, columns: number, rows: number) =>
       copy?.act(() => copy.openTerminal(terminal, machine, columns, rows)),
-    input: async (terminal: number, data: string) => copy?.act(() => copy.terminals.input(terminal, data)),
+    input: async (terminal: number, data: string) => copy?.act(() => copy.input(terminal, data)),
     resize: async (terminal: number, columns: number, rows: number) =>
       copy?.act(() => copy.terminals.resize(terminal, columns, rows)),
     ack: async (terminal: number, characters: number) => copy?.act(() => copy.terminals.ack(terminal, characters)),

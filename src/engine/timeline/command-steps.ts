@@ -8,7 +8,7 @@ import { hasLastingChange } from './lasting-change';
  * Makes the present world an undo step as soon as a typed command changes something. Only the command's own transactions
  * count, since the cluster goes on working while the user looks at it. Call it at each Enter.
  */
-export function checkpointOnChange(runtime: Runtime, checkpoints: Checkpoints, moment: Moment): void {
+export function checkpointOnChange(runtime: Runtime, checkpoints: Checkpoints, moment?: Moment): void {
   const { world } = runtime;
   const known = checkpoints.newest;
   /** A step that was made since, such as a fault's, already leads back to before the change. */

@@ -5,7 +5,7 @@ import type { BranchName } from '../views/view';
 import type { TimelineBranch } from './branch';
 import type { Checkpoint } from './checkpoints';
 
-/** Restores the newest checkpoint, and returns what that undid. While the past or a copy is displayed, only returns to the present. */
+/** Restores the newest checkpoint, and returns what that undid. While the past or a recording is displayed, only returns to the present. */
 export function undo(engine: EngineContext): Promise<string | null> {
   return engine.act(() => {
     const { timeline, world: present } = engine;

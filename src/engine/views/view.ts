@@ -14,7 +14,7 @@ import type { Millis } from '../../world/time';
 import type { ToolSetName } from '../../world/tool-set';
 import type { Marks } from '../persistence/marks';
 import type { LargeFile } from '../persistence/world-size';
-import type { ExamResult, Hint, LabSummary } from '../ports';
+import type { ExamFault, ExamResult, Hint, LabSummary } from '../ports';
 import type { DiskView } from './disk-view';
 import type { MachineDetails } from './machine-details';
 import { type MechanismView, NO_MECHANISM } from './mechanism-view';
@@ -223,8 +223,10 @@ export interface SavingView {
 /** An exam trial or a stress scenario that is being played in place of the current world. */
 export interface PlaybackView {
   readonly trial: string;
-  /** Absent for an exam trial, whose title is in the exam's result. */
+  /** Absent for an exam trial, whose title is in `result`. */
   readonly title?: Translated;
+  /** Of the run that is shown. A trial that was run again may have ended otherwise than in the exam. */
+  readonly result?: ExamFault;
   readonly elapsed: Millis;
   readonly over: boolean;
   /** Of a recording, in ms of playing time. */
@@ -233,6 +235,8 @@ export interface PlaybackView {
   readonly finale?: readonly string[];
   /** The copy runs on, and has terminals. */
   readonly isDebugging?: true;
+  /** What undo would take back in that copy. */
+  readonly undo?: string;
 }
 
 /** The timeline branch that led to the current world, or the most recently abandoned one. */

@@ -72,7 +72,7 @@ test('a failed trial tells what was done where, what the client saw and the stat
     status: { text: expect.stringMatching(/website.*Started node1/) },
   });
   expect(rest).toEqual(expect.not.objectContaining({ evidence: expect.anything() }));
-  const last = (await recordTrial(lab, 'kill', unmonitored)).at(-1);
+  const last = (await recordTrial(lab, 'kill', unmonitored)).moments.at(-1);
   expect(Math.round(((last?.now ?? 0) - unmonitored.now) / 1000)).toBe(20);
 });
 
@@ -80,7 +80,7 @@ test('the replay of a failed survives shows the scenario that failed', async () 
   const lab = labWith('{running: web}', '[{id: stress, title: Stress, expect: [{survives: [kill], text: None.}]}]');
   const [stress] = (await runExam(lab, unmonitored)).faults;
   expect(stress?.evidence?.done.at(-1)?.en).toContain('website');
-  const last = (await recordTrial(lab, 'stress', unmonitored)).at(-1) as World;
+  const last = (await recordTrial(lab, 'stress', unmonitored)).moments.at(-1) as World;
   expect(await reasonOf('{works: web}', last)).toMatch(/no answer/);
 }, 120_000);
 

@@ -41,9 +41,9 @@ export async function explained(attempt: Attempt): Promise<ExplainedTrial> {
   return { ...result, evidence: await (await import('./evidence')).evidenceOf(attempt) };
 }
 
-/** The worlds in which something happens during a trial, from before its first action to its end or its failure. */
-export async function recordTrial(lab: Lab, id: string, world: World): Promise<readonly [World, ...World[]]> {
+/** Runs one trial of the exam by itself. */
+export async function recordTrial(lab: Lab, id: string, world: World): Promise<Attempt> {
   const trial = lab.exam.find((each) => each.id === id);
   if (!trial) throw new Error(`the exam has no trial ${id}`);
-  return (await attemptTrial(trial, await settle(lab, worldToGrade(world)))).moments;
+  return attemptTrial(trial, await settle(lab, worldToGrade(world)));
 }

@@ -39,6 +39,7 @@ export const en = {
     paused: 'paused',
   },
   undo: {
+    leave: 'Back to my cluster as it is now',
     action: 'Undo',
     nothing: 'Nothing to undo',
     what: (label: string) => `Undo: ${label}`,
@@ -89,6 +90,7 @@ export const en = {
     votesOf: (have: number, of: number, need: number) => `${have} of ${of}, ${need} needed`,
     waiting: 'Waiting for',
     saved: 'Saved',
+    copy: 'Unsaved copy',
     notSimulated: (what: string, alternative: string) =>
       `${what} is not simulated and has no effect.${alternative && ` Try: ${alternative}`}`,
     mayPurge: 'The browser may delete your saved work when disk space is low.',

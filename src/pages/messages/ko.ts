@@ -40,6 +40,7 @@ export const ko: Messages = {
     paused: '일시 정지됨',
   },
   undo: {
+    leave: '현재의 내 클러스터로 돌아가기',
     action: '실행 취소',
     nothing: '취소할 작업이 없습니다',
     what: (label) => `실행 취소: ${label}`,
@@ -90,6 +91,7 @@ export const ko: Messages = {
     votesOf: (have, of, need) => `${of}표 중 ${have}표, ${need}표 필요`,
     waiting: '완료 대기',
     saved: '저장됨',
+    copy: '임시 복사본',
     notSimulated: (what: string, alternative: string) =>
       `${what}: 시뮬레이션되지 않아 효과가 없습니다.${alternative && ` 대안: ${alternative}`}`,
     mayPurge: '디스크 공간이 부족하면 브라우저가 저장된 작업을 지울 수 있습니다.',

@@ -86,7 +86,8 @@ export const act = {
   /** Types text into a machine's terminal without running it. */
   type: (machine: string, text: string) => {
     showTerminal(machine);
-    terminalOf(machine).type(text);
+    if (useSession.getState().view.playback?.isDebugging) useSession.setState({ textForCopy: text });
+    else terminalOf(machine).type(text);
   },
   showTerminal: (machine: string) => showTerminal(machine),
   showTopology: () => revealTopology(),

@@ -57,6 +57,8 @@ export interface Session {
   readonly restored: RestoredWork | null;
   /** The machine whose terminal was used last. */
   readonly activeMachine: string;
+  /** To be typed on the active machine of a debugged copy, whose terminal may not be open yet. */
+  readonly textForCopy?: string;
   /** Machines whose hidden terminals have new output. */
   readonly unseen: ReadonlySet<string>;
 }

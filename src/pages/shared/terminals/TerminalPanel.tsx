@@ -111,7 +111,7 @@ function Terminal({ machine, visible }: Props) {
       <Suspense>
         {isErratumShown && isActive && offer === null && <ErratumNote machine={machine} />}
         {fence && <FenceNotice fence={fence} />}
-        {visible && touchScreen.matches && <TouchKeys machine={machine} />}
+        {visible && touchScreen.matches && <TouchKeys terminal={terminalOf(machine)} />}
         {menu && <TerminalMenu machine={machine} at={menu} close={() => setMenu(null)} />}
         {pasting !== null && <PasteDialog text={pasting} onClose={finishPaste} />}
         {isTransferring && <TransferView />}

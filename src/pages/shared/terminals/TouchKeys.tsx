@@ -1,6 +1,6 @@
 import { useState } from 'react';
 import { useMessages } from '../../messages';
-import { terminalOf } from './pool';
+import type { MachineTerminal } from './machine-terminal';
 
 const KEYS: readonly (readonly [label: string, data: string])[] = [
   ['Esc', '\x1b'],
@@ -12,11 +12,10 @@ const KEYS: readonly (readonly [label: string, data: string])[] = [
 ];
 
 /** A toolbar with the keys that on-screen keyboards lack. */
-export function TouchKeys({ machine }: { machine: string }) {
+export function TouchKeys({ terminal }: { terminal: Pick<MachineTerminal, 'control' | 'press'> }) {
   const t = useMessages().terminal;
   const [control, setControl] = useState(false);
-  const terminal = terminalOf(machine);
-  terminal.onControlUsed = () => setControl(false);
+  terminal.control.onUsed = () => setControl(false);
   return (
     // Taking focus would dismiss the on-screen keyboard.
     <div className="touch-keys" role="toolbar" aria-label={t.keys} onPointerDown={(event) => event.preventDefault()}>
@@ -24,7 +23,7 @@ export function TouchKeys({ machine }: { machine: string }) {
         type="button"
         aria-pressed={control}
         onClick={() => {
-          terminal.holdControl(!control);
+          terminal.control.isHeld = !control;
           setControl(!control);
         }}
       >

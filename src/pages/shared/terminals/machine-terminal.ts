@@ -11,6 +11,7 @@ import { copyText } from './clipboard';
 import { hasKeptKeys, keepKey, keepKeysForCommand, takeKeptKeys } from './kept-keys';
 import { renderEarly } from './render-early';
 import { ShellConnection } from './shell-connection';
+import { StickyControl } from './sticky-control';
 import { TERMINAL_FONT, TERMINAL_THEME } from './theme';
 import { hasHardwareWebgl } from './webgl-support';
 
@@ -44,8 +45,7 @@ export class MachineTerminal {
   hasUserInput = false;
   /** Set by the panel: asks the user to confirm a multi-line paste. */
   confirmPaste: (text: string) => void = (text) => this.xterm.paste(text);
-  onControlUsed: () => void = () => {};
-  #controlHeld = false;
+  readonly control = new StickyControl();
   /** True between pressing Enter and the first output. */
   #awaitingOutput = false;
   /** Set by the panel: shows a corrected command line, for example for one typed in Hangul mode. Null hides it. */
@@ -200,19 +200,9 @@ export class MachineTerminal {
     this.#handleInput(data);
   }
 
-  /** Applies Ctrl to the next letter. */
-  holdControl(on: boolean): void {
-    this.#controlHeld = on;
-  }
-
   #handleInput(typed: string): void {
     this.offer(null);
-    let data = typed;
-    if (this.#controlHeld && /^[a-z[\\\]^_@ ]$/i.test(typed)) {
-      data = String.fromCharCode(typed.toUpperCase().charCodeAt(0) & 0x1f);
-      this.#controlHeld = false;
-      this.onControlUsed();
-    }
+    const data = this.control.apply(typed);
     if (useSession.getState().entering) keepKey(data);
     else this.#send(data);
   }

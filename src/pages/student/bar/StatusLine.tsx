@@ -30,7 +30,9 @@ export function StatusLine() {
   const [pcs, pacemaker] = versionsOf(view.tools);
   const allSaved = useSession(isSaved);
   const saved = allSaved
-    ? t.status.saved
+    ? view.playback?.isDebugging
+      ? t.status.copy
+      : t.status.saved
     : saving.reason !== null
       ? t.status.savingOff[saving.reason]
       : t.status.unsaved;

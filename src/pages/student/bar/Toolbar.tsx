@@ -21,11 +21,18 @@ const Presenter = lazy(() => import('../../class/student/Presenter'));
 
 export function Toolbar({ openPalette, openKeys }: ShortcutHandlers) {
   const t = useMessages();
-  const undo = useSession((session) => session.view.undo);
+  const undo = useSession(({ view }) => (view.playback?.isDebugging ? view.playback.undo : view.undo?.label));
+  const isWatching = useSession(
+    ({ view }) => view.past !== null || (view.playback !== null && !view.playback.isDebugging),
+  );
   const presenting = usePresenting();
   const isNarrow = useNarrow();
   const translate = useTranslate();
-  const undoTitle = undo ? t.undo.what(entryOf(t.terminal.steps, undo.label) ?? undo.label) : t.undo.nothing;
+  const undoTitle = isWatching
+    ? t.undo.leave
+    : undo
+      ? t.undo.what(entryOf(t.terminal.steps, undo) ?? undo)
+      : t.undo.nothing;
   return (
     <>
       <Clock />
@@ -34,7 +41,7 @@ export function Toolbar({ openPalette, openKeys }: ShortcutHandlers) {
         <button
           type="button"
           className="bar-button"
-          disabled={!undo}
+          disabled={!undo && !isWatching}
           aria-label={t.undo.action}
           title={`${undoTitle} (Ctrl+Shift+Z)`}
           onClick={act.undo}

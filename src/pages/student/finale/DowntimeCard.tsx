@@ -1,6 +1,5 @@
 import { useEffect, useState } from 'react';
-import type { Downtime } from '../../../engine/playback/downtime';
-import type { Translated } from '../../../text/translated';
+import type { Downtime, TrialDowntime } from '../../../engine/ports';
 import { useMessages, useTranslate } from '../../messages';
 import { act, showError } from '../../shared/state/actions';
 import { useLocked } from '../../shared/state/locks';
@@ -15,17 +14,9 @@ import './finale.css';
 /** The moment at which a fault happens to strike accounts for differences up to this, in ms. */
 const TOLERANCE_MS = 2_000;
 
-interface Row {
-  readonly id: string;
-  readonly title: Translated;
-  readonly downtime: Downtime;
-  /** Undefined until it has been measured. */
-  readonly author?: Downtime | null;
-}
-
 /** The author's figures follow one by one. Measuring them would make a playing recording stutter, so they wait for its end. */
-function useRows(): readonly Row[] {
-  const [rows, setRows] = useState<readonly Row[]>([]);
+function useRows(): readonly TrialDowntime[] {
+  const [rows, setRows] = useState<readonly TrialDowntime[]>([]);
   const isPlaying = useSession(({ view }) => view.playback?.over === false);
   const next = isPlaying ? undefined : rows.find(({ author }) => author === undefined)?.id;
   useEffect(() => {
@@ -51,6 +42,7 @@ export default function DowntimeCard() {
   const language = useSettings((settings) => settings.language);
   const rows = useRows();
   const playing = useSession(({ view }) => view.playback?.trial);
+  const isFresh = useSession(({ exam }) => exam !== null);
   const isStressLocked = useLocked('stress');
   if (rows.length === 0) return null;
   const longest = Math.max(1, ...rows.flatMap(({ downtime, author }) => [downtime.ms, author?.ms ?? 0]));
@@ -63,7 +55,7 @@ export default function DowntimeCard() {
     </>
   );
   return (
-    <div className="downtime-card" ref={scrollToResult}>
+    <div className="downtime-card" ref={isFresh ? scrollToResult : undefined}>
       <table>
         <caption>{t.downtime}</caption>
         <thead>

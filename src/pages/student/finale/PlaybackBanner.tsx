@@ -33,8 +33,7 @@ export default function PlaybackBanner({ playback }: { playback: PlaybackView })
   const translate = useTranslate();
   const language = useSettings((settings) => settings.language);
   const exam = useSession(({ view }) => view.lab?.exam);
-  const { trial, elapsed, over, finale, isDebugging } = playback;
-  const result = playback.title ? undefined : exam?.faults.find(({ id }) => id === trial);
+  const { trial, result, elapsed, over, finale, isDebugging } = playback;
   const title = playback.title ?? result?.title;
   const isFailed = result?.verdict === 'failed';
   const time = durationText(elapsed, language);
@@ -45,7 +44,8 @@ export default function PlaybackBanner({ playback }: { playback: PlaybackView })
     return () => clearTimeout(timer);
   }, [isPassedFinale, over]);
   const isFrozen = isFailed && over && !isDebugging;
-  const heading = isFailed && (over || !finale) ? failureReport(result, language).headline : title && translate(title);
+  // The failure is true of its own moment only: not before it, and not after a repair in the copy.
+  const heading = isFrozen ? failureReport(result, language).headline : title && translate(title);
   return (
     <div className="playback-bar" data-failed={isFrozen}>
       <p>
@@ -61,7 +61,7 @@ export default function PlaybackBanner({ playback }: { playback: PlaybackView })
           {t.debug}
         </button>
       )}
-      {finale && !isFrozen ? (
+      {(finale ? !isFrozen : isFailed && !over) && (
         <button
           type="button"
           className="button"
@@ -69,7 +69,8 @@ export default function PlaybackBanner({ playback }: { playback: PlaybackView })
         >
           {t.skip}
         </button>
-      ) : (
+      )}
+      {(!finale || isFrozen) && (
         <button type="button" className="button" onClick={() => act.watchTrial(null)}>
           {t.endPlayback}
         </button>

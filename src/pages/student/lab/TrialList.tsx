@@ -5,6 +5,7 @@ import type { Translated } from '../../../text/translated';
 import { useMessages, useTranslate } from '../../messages';
 import { act } from '../../shared/state/actions';
 import { useSettings } from '../../shared/state/settings';
+import { InlineCode } from '../../shared/ui/InlineCode';
 import { trialMessages } from './trial-messages';
 import './trial-list.css';
 
@@ -32,8 +33,14 @@ function FailedTrial({ trial }: { trial: ExamFault }) {
   const isInspection = watchedMs === 0 && evidence?.done.length === 0;
   return (
     <li className="trial trial-failed">
-      <p className="trial-title">{headline}</p>
-      {rest !== '' && <p>{rest}</p>}
+      <p className="trial-title">
+        <InlineCode text={headline} />
+      </p>
+      {rest !== '' && (
+        <p>
+          <InlineCode text={rest} />
+        </p>
+      )}
       <p className="goal-reason">{test}</p>
       {evidence && !isInspection && (
         <dl>

@@ -201,6 +201,7 @@ function TimeControls() {
   const past = useSession((session) => session.view.past);
   const isFinal = useSession(({ view }) => isFinishedExam(view.lab));
   const epoch = useSession((session) => session.view.clock.epoch);
+  const isCopyShown = useSession(({ view }) => view.playback !== null);
   const shared = useShareStatus();
   const isPast = past !== null;
 
@@ -209,6 +210,7 @@ function TimeControls() {
     return () => document.documentElement.removeAttribute('data-past');
   }, [isPast]);
 
+  if (isCopyShown) return <span className="timeline-status">{t.notCopy}</span>;
   if (!past)
     return (
       <>

@@ -1,6 +1,7 @@
 import type { Catalog } from '../../../text/translated';
 
 const en = {
+  notCopy: 'Your own cluster, not the copy',
   empty: 'Boots, membership changes, elections and faults appear here as they happen.',
   why: 'Why?',
   everything: 'Show all events',
@@ -74,6 +75,7 @@ const en = {
 export type TimelineMessages = typeof en;
 
 const ko: TimelineMessages = {
+  notCopy: '복사본이 아닌 내 클러스터',
   empty: '부팅, 멤버십 변경, DC 선출, 장애가 일어나면 여기에 표시됩니다.',
   why: '이유',
   everything: '모든 이벤트 표시',

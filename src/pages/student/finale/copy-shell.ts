@@ -1,0 +1,107 @@
+import { FitAddon } from '@xterm/addon-fit';
+import { Terminal } from '@xterm/xterm';
+import type { EngineNotice } from '../../../engine/protocol';
+import { getMessages } from '../../messages';
+import { engine } from '../../shared/state/engine';
+import { useSettings } from '../../shared/state/settings';
+import { StickyControl } from '../../shared/terminals/sticky-control';
+import { TERMINAL_FONT, TERMINAL_THEME } from '../../shared/terminals/theme';
+import { awaitWidths } from '../../shared/terminals/unicode-widths';
+import { askPlayback } from './ask';
+import { finaleMessages } from './messages';
+
+/** The copy's terminals count downwards, so that their notices are never taken for those of the user's own. */
+let lastId = 0;
+
+/** A terminal with a shell in the copy that is being debugged. */
+export class CopyShell {
+  readonly control = new StickyControl();
+  readonly #id = --lastId;
+  readonly #machine: string;
+  readonly #xterm: Terminal;
+  readonly #observer: ResizeObserver;
+  readonly #stopListening: () => void;
+  #hasOutput = false;
+  /** Before the first prompt, a paste isn't bracketed, and its lines would run. */
+  #pendingText = '';
+
+  constructor(element: HTMLElement, machine: string) {
+    const { fontSize, screenReader } = useSettings.getState();
+    const xterm = new Terminal({
+      allowProposedApi: true,
+      fontFamily: TERMINAL_FONT,
+      fontSize,
+      lineHeight: 1.15,
+      screenReaderMode: screenReader,
+      theme: TERMINAL_THEME,
+      minimumContrastRatio: 4.5,
+    });
+    this.#machine = machine;
+    this.#xterm = xterm;
+    const fit = new FitAddon();
+    xterm.loadAddon(fit);
+    xterm.open(element);
+    xterm.textarea?.setAttribute('aria-label', getMessages().terminal.title(machine));
+    // Copying, pasting and leaving the terminal by keyboard are left to the browser and the page.
+    xterm.attachCustomKeyEventHandler(
+      ({ ctrlKey, key }) => !(ctrlKey && (key === 'v' || key === 'F6' || (key === 'c' && xterm.hasSelection()))),
+    );
+    xterm.onData((data) => this.press(this.control.apply(data)));
+    xterm.onResize(({ cols, rows }) => void askPlayback('resize', this.#id, cols, rows));
+    this.#stopListening = engine().listen((notice) => this.#receive(notice));
+    this.#observer = new ResizeObserver(() => element.clientHeight > 0 && fit.fit());
+    this.#observer.observe(element);
+    this.#open();
+  }
+
+  press(data: string): void {
+    void askPlayback('input', this.#id, data);
+  }
+
+  /** Types text without running it. */
+  type(text: string): void {
+    this.#pendingText = this.#hasOutput ? '' : text;
+    if (this.#hasOutput) this.#xterm.paste(text.trimEnd());
+    this.focus();
+  }
+
+  focus(): void {
+    this.#xterm.focus();
+  }
+
+  close(): void {
+    this.#observer.disconnect();
+    this.#stopListening();
+    void askPlayback('close', this.#id);
+    this.#xterm.dispose();
+  }
+
+  #open(): void {
+    void askPlayback('open', this.#id, this.#machine, this.#xterm.cols, this.#xterm.rows);
+  }
+
+  #receive(notice: EngineNotice): void {
+    if (!('terminal' in notice) || notice.terminal !== this.#id) return;
+    if (notice.kind === 'terminal.output') this.#write(notice.data);
+    if (notice.kind === 'terminal.unread' && notice.data === '\r') this.#open();
+    if (notice.kind !== 'terminal.closed') return;
+    if (notice.why === 'replaced') this.#reopenAfterUndo();
+    else this.#xterm.writeln(getMessages().terminal.ended);
+  }
+
+  #reopenAfterUndo(): void {
+    // An editor had no chance to restore the screen.
+    if (this.#xterm.buffer.active.type === 'alternate') this.#xterm.reset();
+    this.#xterm.writeln(`\r\n${finaleMessages[useSettings.getState().language].undone}`);
+    this.#open();
+  }
+
+  #write(data: string): void {
+    awaitWidths(this.#xterm, data);
+    this.#xterm.write(data, () => {
+      void askPlayback('ack', this.#id, data.length);
+      this.#hasOutput = true;
+      if (this.#pendingText !== '') this.type(this.#pendingText);
+    });
+  }
+}
