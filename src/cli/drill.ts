@@ -16,7 +16,8 @@ import type { Language } from '../text/translated';
 import type { ToolSetName } from '../world/tool-set';
 import { parseArguments } from './arguments';
 import { CliError } from './cli-error';
-import { LANGUAGE, languageOf, newLabId, writeLab } from './lab-author';
+import { newLabId, writeLab } from './lab-author';
+import { LANGUAGE, languageOf } from './language-option';
 import { chosenTools, TOOLS_OPTION } from './tools-option';
 
 const TEXT = { type: 'string' } as const;

@@ -9,21 +9,15 @@ import { labKey, readLab } from '../lab/format/read-lab';
 import { studentEdition } from '../lab/format/student-edition';
 import { TEMPLATES } from '../lab/format/templates';
 import { reviewLab } from '../lab/prover/check';
-import { isLanguage, type Language } from '../text/translated';
+import type { Language } from '../text/translated';
 import { parseArguments } from './arguments';
 import { CliError } from './cli-error';
 import { labCatalogue, readLabFiles } from './labs';
+import { LANGUAGE, languageOf } from './language-option';
 import { LISTENING, servePage } from './page-server';
 import { chosenTools, TOOLS_OPTION } from './tools-option';
 
 /** `quorate lab new|pack|serve`: for authors with an editor of their own. */
-
-export const LANGUAGE = { language: { type: 'string', default: 'en' } } as const;
-
-export function languageOf(word: string): Language {
-  if (!isLanguage(word)) throw new CliError(`--language takes ko or en, not "${word}"`);
-  return word;
-}
 
 function onlyFolder(verb: string, [folder, extra]: readonly string[]): string {
   if (folder === undefined || extra !== undefined) throw new CliError(`lab ${verb} takes one folder`);

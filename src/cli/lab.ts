@@ -12,9 +12,10 @@ import type { Language } from '../text/translated';
 import { parseArguments } from './arguments';
 import { CliError } from './cli-error';
 import { evidenceLines } from './evidence-lines';
-import { LANGUAGE, languageOf, newLab, packLab, serveLab } from './lab-author';
+import { newLab, packLab, serveLab } from './lab-author';
 import { labMessages } from './lab-messages';
 import { labCatalogue, readLabFiles } from './labs';
+import { LANGUAGE, languageOf } from './language-option';
 import { chosenTools, TOOLS_OPTION } from './tools-option';
 import { expandWildcards } from './wildcards';
 

@@ -1,6 +1,6 @@
 import { parseArguments } from './arguments';
 import { CliError } from './cli-error';
-import { LANGUAGE, languageOf } from './lab-author';
+import { LANGUAGE, languageOf } from './language-option';
 import { LISTENING, servePage } from './page-server';
 
 /** `quorate serve`: the page for this computer, or for a classroom. */

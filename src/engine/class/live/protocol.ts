@@ -21,7 +21,7 @@ export const LIMITS = {
 export const REPORT_MS = 400;
 export const HEARTBEAT_MS = 4_000;
 /** The instructor's page asks this often. */
-export const POLL_MS = 700;
+export const POLL_MS = 500;
 /** Browsers run the timers of a hidden tab only once a minute. */
 export const OFFLINE_MS = 75_000;
 
