@@ -62,6 +62,13 @@ test.each([
   expect(lines(results, roster('Kim'), [assignmentKey(sender), listed])).toEqual(['Kim 2 namesake', 'Kim 5 namesake']);
 });
 
+test('a namesake who has only joined leaves the points on the roster', () => {
+  expect(lines([result('Kim', 'class-2', 'a', 2)], roster('Kim'), [memberKey('class-1'), 'kim'])).toEqual([
+    'Kim 2 namesake',
+    'kim 0 nothing namesake',
+  ]);
+});
+
 test('a comment survives a roster, and stays text in the CSV', () => {
   const results = [result('Kim', 'x', 'b', 5)];
   const comment: Entry = [commentKey(book(results).rows[0]?.student[0].key ?? ''), '=1+1'];

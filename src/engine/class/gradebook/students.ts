@@ -51,13 +51,16 @@ export function studentsOf(submissions: readonly Submission[], entries: Entries)
     for (const { key } of moved) students.set(key, target);
   };
   const free = senders.filter((person) => !assigned.includes(person));
-  for (const group of groupBy(
+  for (const namesakes of groupBy(
     free,
     ({ name }) =>
       matchesOf(name)
         .map(({ key }) => key)
         .join() || nameKey(name),
   ).values()) {
+    // Merely joining under a name must not take the results off its line of the roster.
+    const active = namesakes.filter((person) => person.submissions.length > 0);
+    const group = namesakes.filter((a) => active.includes(a) || !active.some((b) => mayDiffer(a, b)));
     const [first] = group as Student;
     const [match, namesake] = matchesOf(first.name);
     // Giving a line of the roster to one namesake must not hand it to the other as well.
