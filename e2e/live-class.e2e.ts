@@ -196,6 +196,50 @@ test('a live class gives the same gradebook as its students’ files', async ({ 
   });
 });
 
+test('students who take turns at a computer each have their own progress', async ({ page }) => {
+  const server = await startClassServer(test.info().outputPath('class.db'));
+  const joinAs = async (name: string) => {
+    await page.goto(server.students);
+    await page.getByRole('dialog').getByLabel('Your name').fill(name);
+    await page.keyboard.press('Enter');
+    await expect(page.locator('.class-bar')).toContainText(name);
+    await expect(page.getByRole('dialog')).toHaveCount(0);
+  };
+  const signOut = async () => {
+    await button(page, 'What is shared').click();
+    await button(page, 'Sign out on this computer').click();
+  };
+  const expectSkill = async (level: string) => {
+    await page.goto(new URL('#skills', page.url()).href);
+    await expect(page.locator('summary', { hasText: 'Setup and membership' })).toContainText(level);
+  };
+  try {
+    await joinAs('Ann');
+    await page.goto(new URL('#lab=first-cluster', page.url()).href);
+    const student = new Student(page);
+    await student.waitForPrompt('node1');
+    await student.focusTerminal('node1');
+    await student.type('pcs cluster setup hello node{1,2,3}.example.com --enable --start --wait=90', 'node1');
+    await expect(page.locator('[data-goal]').first()).toHaveAttribute('data-verdict', 'met');
+    await expectSkill('Seen');
+    const work = saved('ann.quorate.zip', await downloaded(button(page, /^Save all/)));
+    await signOut();
+    await joinAs('Bob');
+    await drop(page, work);
+    await expect(page.locator('.work-report')).toContainText('not the one you joined the class with');
+    await expectSkill('Not started');
+    await signOut();
+    await joinAs('Ann');
+    await expectSkill('Seen');
+    await signOut();
+    await joinAs('Bob');
+    await page.goto(new URL('#lab=first-cluster', page.url()).href);
+    await expect(page.locator('[data-goal]').first()).toContainText('There is no cluster yet');
+  } finally {
+    await server.kill();
+  }
+});
+
 test('results of the first release, graded by lab, appear in the gradebook', async ({ page }) => {
   const released = (name: string) => readFileSync(`test/released/0.1.0/${name}`, 'utf8').trim();
   const files = ['monday-full', 'monday-namesake', 'first-full'].map((name) => [name, released(`${name}.result.json`)]);

@@ -1,5 +1,7 @@
 import type { Author } from '../class/work-results';
+import { switchLab } from '../labs/lab-switching';
 import type { ImportedLabs } from '../persistence/imported-labs';
+import type { Marks } from '../persistence/marks';
 import type { SimulationFactory } from '../ports';
 import { collectWork } from './collect';
 import { type Portfolio, readPortfolio } from './file';
@@ -20,6 +22,19 @@ const answersOf = (labs: ImportedLabs, factory: SimulationFactory) => ({
     return typeof file === 'string' ? file : { name: file.name, sender: file.sender, page: file.page };
   },
   merge: (bytes: Uint8Array) => mergeWork(labs, factory, accepted(bytes)),
+  /** Installs another learner's marks and returns the present ones. The open lab is left, or it would be marked again. */
+  async exchangeMarks(marks: Marks) {
+    const { engine } = labs;
+    const { progress } = engine.persistence;
+    await switchLab(engine, null);
+    await engine.settle();
+    const previous = progress.marks;
+    for (const lab of Object.keys(previous)) progress.clearMark(lab);
+    for (const [lab, { examEnds: _, ...mark }] of Object.entries(marks)) progress.mark(lab, mark);
+    engine.wake();
+    await engine.save();
+    return previous;
+  },
   /** Settles a conflict in favour of the file. */
   async take(bytes: Uint8Array, lab: string) {
     const text = accepted(bytes).backups.find((backup) => backup.lab === lab)?.text ?? '';

@@ -17,6 +17,8 @@ const en = {
   defects: {
     'other-file': 'This file was not made by “Save all my work”. Nothing was changed.',
     damaged: 'The file is damaged, or is not a zip. Nothing was changed. Copy or save it again.',
+    classmate:
+      'The name in this file is not the one you joined the class with. Nothing was changed. To open it, first sign out under “What is shared”.',
     newer: 'The file was made by a later release of Quorate. Nothing was changed. Open it on an updated site.',
   },
   otherName: (name: string) =>
@@ -52,6 +54,8 @@ const ko: typeof en = {
   defects: {
     'other-file': '“내 작업 모두 저장”으로 만든 파일이 아닙니다. 바뀐 것은 없습니다.',
     damaged: '파일이 손상되었거나 zip이 아닙니다. 바뀐 것은 없습니다. 다시 복사하거나 저장하십시오.',
+    classmate:
+      '파일의 이름이 수업에 참여한 이름과 다릅니다. 바뀐 것은 없습니다. 파일을 열려면 먼저 “공유 내용”에서 로그아웃하십시오.',
     newer: '더 새로운 버전의 Quorate에서 만든 파일입니다. 바뀐 것은 없습니다. 업데이트된 사이트에서 여십시오.',
   },
   otherName: (name) =>

@@ -2,6 +2,7 @@ import { create } from 'zustand';
 import type { PortfolioDefect } from '../../../engine/portfolio/file';
 import type { MergedLab } from '../../../engine/portfolio/merge';
 import { studentSeed } from '../../../lab/format/variables';
+import { hasJoinedClass } from '../../class/student/classroom';
 import { useName } from '../../class/student/name';
 import { showError } from '../../shared/state/actions';
 import { prepareWorld } from '../../shared/state/entry';
@@ -10,7 +11,7 @@ import { askPortfolio, mergeWork } from './work';
 
 export type Opening =
   | { readonly step: 'busy' }
-  | { readonly step: 'refused'; readonly defect: PortfolioDefect }
+  | { readonly step: 'refused'; readonly defect: PortfolioDefect | 'classmate' }
   | { readonly step: 'other-name'; readonly bytes: Uint8Array; readonly name: string }
   | { readonly step: 'merged'; readonly bytes: Uint8Array; readonly labs: readonly MergedLab[] };
 
@@ -34,7 +35,9 @@ export function openWorkFile(chosen: Blob): Promise<void> {
     const file = await askPortfolio('inspect', bytes);
     if (typeof file === 'string') return { step: 'refused', defect: file };
     const names = [file.name, useName.getState().name].filter((name) => name.trim());
-    return new Set(names.map(studentSeed)).size > 1 ? { step: 'other-name', bytes, name: file.name } : merged(bytes);
+    if (new Set(names.map(studentSeed)).size <= 1) return merged(bytes);
+    // A member of a class can't take the file's name.
+    return hasJoinedClass() ? { step: 'refused', defect: 'classmate' } : { step: 'other-name', bytes, name: file.name };
   });
 }
 

@@ -1,20 +1,12 @@
 import { useMessages } from '../../messages';
-import { usePredictions } from '../../shared/state/predictions';
-import { clearProgress } from '../course/progress';
-import { clearAttempts } from '../drills/attempts';
 import { MergeReport } from '../portfolio/MergeReport';
 import { WorkButtons } from '../portfolio/WorkButtons';
+import { clearAnswers } from './clear-answers';
 import { LEVELS, skillMap } from './levels';
 import { skillMessages } from './messages';
 import { SkillRow } from './SkillRow';
 import { useRecord } from './use-record';
 import './skills.css';
-
-function forget(): void {
-  clearProgress();
-  clearAttempts();
-  usePredictions.setState({ marks: [] });
-}
 
 export default function SkillsPage() {
   const t = useMessages(skillMessages);
@@ -48,7 +40,7 @@ export default function SkillsPage() {
       <details className="skills-forget">
         <summary>{t.forget}…</summary>
         <p>{t.forgetNote}</p>
-        <button type="button" className="button" onClick={forget}>
+        <button type="button" className="button" onClick={clearAnswers}>
           {t.forget}
         </button>
       </details>

@@ -7,7 +7,7 @@ import type { LearnerRecord } from './record';
 /** What the workspace holds. */
 export interface OpenLab {
   readonly id: string;
-  readonly hasWork: boolean;
+  readonly canUndo: boolean;
 }
 
 export interface NextStep {
@@ -40,8 +40,9 @@ export function nextStep(record: LearnerRecord, labs: readonly Summary[], open?:
     statusOf(activity, record).done || givenUp.some((lab) => isLabOf(activity, lab));
   const isOpen = (activity: Activity) => open !== undefined && isLabOf(activity, open.id);
 
-  if (open?.hasWork && !givenUp.includes(open.id)) {
-    const mark = entryOf(marks, open.id);
+  const mark = open && entryOf(marks, open.id);
+  // Work from another computer has no undo steps.
+  if (open && (open.canUndo || mark?.met) && !givenUp.includes(open.id)) {
     const isUnfinished = !mark?.done || (mark.attempt === 'challenge' && !mark.challenge);
     const activity = (syllabus ? path : labs.map((lab): Activity => ({ ...lab, kind: 'lab' }))).find(isOpen);
     if (isUnfinished && activity) return { activity, isStarted: true };

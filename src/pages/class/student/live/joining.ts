@@ -2,6 +2,7 @@ import type { Member } from '../../../../engine/class/live/protocol';
 import { navigate } from '../../../student/pages';
 import { enterClassroom } from '../classroom';
 import { forgetName, useName } from '../name';
+import { handOverTo } from './hand-over';
 import { serverFor, setMembership, useLive } from './membership';
 import { fetchCourse } from './reporting';
 import { fetchWork, sendWorkSoon } from './work-sync';
@@ -9,6 +10,7 @@ import { fetchWork, sendWorkSoon } from './work-sync';
 /** Makes this browser a student's, with the class's course and their work so far. Rejects with ClassError. */
 export async function enterClass(student: Member, invitation: string): Promise<void> {
   const member = { ...student, invitation, course: 0, work: 0 };
+  await handOverTo(member.name);
   setMembership(member);
   enterClassroom();
   try {

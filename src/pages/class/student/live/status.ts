@@ -10,6 +10,7 @@ import { useRoute } from '../../../student/course/route';
 import { isOpen as isPanelOpen } from '../../../student/dock/panels';
 import { isChecking, isOpen, verdictOn } from '../../../student/lab/goal-state';
 import { PAGES, usePage } from '../../../student/pages';
+import { errorExcerpt } from './error-excerpt';
 import { type Membership, useLive } from './membership';
 import { liveMessages } from './messages';
 
@@ -32,8 +33,6 @@ export function watchStatus(): void {
 
 const short = (text: string) => text.slice(0, LIMITS.textLength);
 const shortInBoth = (text: Translated) => inBoth((language) => short(text[language]));
-const plain = (output: string) =>
-  output.replace(/\x1b\[[0-?]*[ -/]*[@-~]|\x1b\][^\x07]*\x07|[\x00-\x08\x0b-\x1f]/g, '').trim();
 const ageOf = (time: number) => Math.max(Date.now() - time, 0);
 const activityOf = (id: string, title: Translated) => ({ id: short(id), title: shortInBoth(title) });
 
@@ -62,7 +61,7 @@ export function currentStatus({ isPaused, handSince }: Membership): Status {
       error: {
         machine: short(failure.machine),
         line: short(failure.line),
-        output: short(plain(failure.output)),
+        output: short(errorExcerpt(failure.output)),
         age: ageOf(failure.at),
       },
     }),
