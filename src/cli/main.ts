@@ -1,5 +1,5 @@
 import { RELEASE } from '../kernel/release';
-import { CliError } from './cli-error';
+import { CliError, reportCliError } from './cli-error';
 
 interface Command {
   /** The usage lines, without the leading `quorate`. */
@@ -222,8 +222,6 @@ export async function main(argv: readonly string[]): Promise<number> {
     }
     return await command.run(rest);
   } catch (error) {
-    if (!(error instanceof CliError)) throw error;
-    process.stderr.write(`quorate: ${error.message.trimEnd()}\n`);
-    return 2;
+    return reportCliError(error);
   }
 }
