@@ -22,8 +22,10 @@ const expectAccessible = async (page: Page) => expect(await accessibilityProblem
 async function type(page: Page, line: string): Promise<string> {
   const student = new Student(page);
   await expect(page.locator('.lab-title')).toBeVisible();
-  await student.focusTerminal('node1');
-  return student.type(line, 'node1');
+  // A drill's machines have names of their own.
+  const machine = String(await page.locator('.terminal-panel:visible').first().getAttribute('data-machine'));
+  await student.focusTerminal(machine);
+  return student.type(line, machine);
 }
 
 async function downloadFrom(page: Page, button: string): Promise<string> {
@@ -68,9 +70,11 @@ test("a student follows an instructor's course, and takes all work to another co
   await expect.poll(() => new Student(page).verdict('one')).toBe('met');
   await goHome(page);
   await page.locator('[data-activity^="drills"]').click();
+  await expect(page.getByRole('button', { name: 'Give up' })).toBeVisible({ timeout: 90_000 });
   await type(page, 'hostname');
   await goHome(page);
   await page.locator('[data-activity="lab score"]').click();
+  await new Student(page).focusTerminal('node1');
   await type(page, 'echo halfway > note');
   await goHome(page);
   const file = await downloadFrom(page, 'Save all my work');
