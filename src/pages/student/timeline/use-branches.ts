@@ -24,7 +24,8 @@ export function useBranches(): BranchHistories | null {
   // While the past or a copy is shown, the view's clock is not the present time, so remember the last present one.
   const latest = useRef(0);
   if (!isElsewhere) latest.current = now;
-  const end = latest.current;
+  // A panel that was opened meanwhile has seen none.
+  const end = latest.current || (known?.present.end ?? 0);
 
   // biome-ignore lint/correctness/useExhaustiveDependencies: asked again for each course
   useEffect(() => {
