@@ -328,7 +328,7 @@ parts:
         keywords: [fence_sbd, poison pill, msgwait, diskless, sync_timeout, SBD_DELAY_START, watchdog, 워치독, 공유 디스크]
         explainers: [sbd-disk]
         questions: [sbd-timeouts, sbd-header]
-        labs: [sbd]
+        labs: [sbd, break-sbd]
       - id: lvm
         title: {ko: HA-LVM과 시스템 ID, en: HA-LVM and system IDs}
         topic: storage
@@ -367,7 +367,7 @@ parts:
         keywords: [promotable, StandAlone, discard-my-data, fence-peer, crm-fence-peer, DRBD quorum, 승격, 복제]
         explainers: [fence-peer]
         questions: [drbd-cluster-standalone, drbd-cluster-discard]
-        labs: [drbd, drbd-split-brain]
+        labs: [drbd, drbd-split-brain, break-mirror]
   - title: {ko: 장애에서 살아남기, en: Surviving failures}
     chapters:
       - id: fence-levels
@@ -378,7 +378,7 @@ parts:
         keywords: [pcs stonith level, PDU, BMC, fence_apc, priority-fencing-delay, 전원 분배 장치, 이중 전원]
         explainers: [priority-race]
         questions: [fence-levels-second, fence-levels-survived]
-        labs: [fence-levels, priority-fencing]
+        labs: [fence-levels, priority-fencing, break-fencing, break-startup]
       - id: links
         title: {ko: 두 번째 링크와 업링크, en: A second link and the uplink}
         topic: quorum
@@ -396,7 +396,7 @@ parts:
         keywords: [pcs stonith confirm, pcs quorum unblock, wait_for_all, rolling update, 수동 펜싱, 롤링 업데이트]
         explainers: [second-node]
         questions: [outages-unblock, outages-refused]
-        labs: [lone-survivor, rolling-maintenance]
+        labs: [lone-survivor, rolling-maintenance, break-restart, break-reboot]
   - title: {ko: 서비스, en: Services}
     chapters:
       - id: apache

@@ -10,7 +10,7 @@
 - id: resources
   title: {ko: 리소스와 에이전트, en: Resources and agents}
   chapters: [intro, resource, stack, nines]
-  labs: [first-cluster, apache, mysql]
+  labs: [first-cluster, apache, mysql, break-restart]
   topic: agents
 - id: quorum
   title: {ko: 쿼럼, en: Quorum}

@@ -24,3 +24,8 @@
     ko: 스플릿 브레인이 손상시킨 공유 디스크와 미러를 복구하고 재발을 막습니다.
     en: Repair a shared disk and a mirror after a split brain, and prevent the next one.
   labs: [torn-disk, drbd, drbd-split-brain]
+- title: {ko: 무너뜨리기, en: Break it}
+  text:
+    ko: 장애 두 개를 알맞은 순간에 주입해 튼튼해 보이는 클러스터를 무너뜨린 뒤, 설계를 고칩니다.
+    en: Break a cluster that looks sound with two well-timed faults, then repair its design.
+  labs: [break-restart, break-reboot, break-fencing, break-startup, break-mirror, break-sbd]

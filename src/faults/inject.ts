@@ -14,6 +14,13 @@ import { repairsOf } from './standing';
 
 /** Applies a fault to a draft world. Returns null on success, or else the reason, such as an unknown machine. */
 export function injectFault(world: World, fault: Fault): string | null {
+  const problem = apply(world, fault);
+  // A preset is noted as the faults that it consists of.
+  if (problem === null && fault.kind !== 'preset') world.lab?.injected?.push({ at: world.now, fault });
+  return problem;
+}
+
+function apply(world: World, fault: Fault): string | null {
   const unknown = machinesOf(fault).find((name) => !entryOf(world.machines, name));
   if (unknown !== undefined) return `there is no machine ${unknown}`;
   if ('network' in fault && fault.network !== undefined && !entryOf(world.networks, fault.network))
@@ -50,7 +57,7 @@ export function injectFault(world: World, fault: Fault): string | null {
       );
     case 'heal':
       removeFaults(world);
-      for (const each of repairsOf(world)) injectFault(world, each);
+      for (const each of repairsOf(world)) apply(world, each);
       return null;
   }
 }

@@ -18,6 +18,8 @@ export interface LabProgress<World> {
   /** When each latched goal was first met, by goal id. */
   reached: Record<string, Millis>;
   invariants?: Invariant[];
+  /** Every fault and repair since the lab began, if a goal judges them. */
+  injected?: { at: Millis; fault: unknown }[];
   /** The seed of the student's variables; absent in a lab without variables. */
   seed?: number;
   /** The seed of the lab's set-up, if its test builds the healthy cluster again to compare with it. */

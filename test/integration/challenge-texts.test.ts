@@ -43,8 +43,10 @@ function demandedValues(lab: Lab): string[] {
   );
   // Expressions name volume groups and volumes as fields.
   const checked = wordsOf(literals.join(' ').replace(/\.(vgs|lvs)\./g, ' '));
-  // The answer to a question is for the student to find.
-  const steps = lab.solutions[0]!.steps.filter(({ command }) => !command.startsWith('lab answer '));
+  // The answer to a question is for the student to find, and faults are chosen from a menu.
+  const steps = lab.solutions[0]!.steps.filter(
+    ({ machine, command }) => machine !== 'fault' && !command.startsWith('lab answer '),
+  );
   const typed = wordsOf(steps.map(({ command }) => command).join(' '));
   return [...typed].filter(
     (word) => checked.has(word) && !VOCABULARY.has(word) && !/^(node\d(\.example\.com)?|\d)$/.test(word),

@@ -29,7 +29,7 @@ const SHOWN = [
   ...labs.flatMap(({ text, hints, solutions }) => [
     ...blocksIn(text.en),
     ...blocksIn(text.ko),
-    ...hints.map(({ command }) => command.type),
+    ...hints.flatMap(({ command }) => command?.type ?? []),
     ...solutions.flatMap(({ steps }) => steps.map(({ command }) => command)),
   ]),
   ...chapters.flatMap(({ text, questions }) => [

@@ -17,12 +17,14 @@ import type {
   TopologyFile,
   VariablesFile,
 } from './schema';
+import type { SearchKind } from './search-kinds';
 import type { StressKind } from './stress-kinds';
 import type { Values } from './variables';
 import type { WeaknessId } from './weakness-ids';
 
 /** A check of what the cluster does. Exactly one check is set. */
-export type Behaviour = Omit<BehaviourFile, 'servedAt' | 'survives'> & {
+export type Behaviour = Omit<BehaviourFile, 'servedAt' | 'survives' | 'brokenBy'> & {
+  readonly brokenBy?: { readonly kinds: readonly SearchKind[]; readonly lab: () => Lab };
   readonly survives?: readonly StressKind[];
   /** With `survives`: the stress test as older formats know it. */
   readonly isBasic?: boolean;
@@ -73,7 +75,9 @@ export interface HintLadder {
   readonly when: Predicate | null;
   readonly nudge: Translated;
   readonly diagnosis: Translated;
-  readonly command: { readonly machine: string; readonly type: string };
+  /** Exactly one of `command` and `do` is set. */
+  readonly command?: { readonly machine: string; readonly type: string };
+  readonly do?: readonly ActionFile[];
 }
 
 /** A weakness that students may leave: anywhere, or only for a resource or on some machines. */

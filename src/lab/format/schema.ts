@@ -6,6 +6,7 @@ import { TOOL_SETS } from '../../world/tool-set';
 import { LAB_FORMAT } from './features';
 import { LIMITS } from './limits';
 import { field, list, machine, machineName, optional } from './schema-fields';
+import { SEARCH_KINDS } from './search-kinds';
 import { STRESS_KINDS } from './stress-kinds';
 import { topology } from './topology-schema';
 import { WEAKNESS_IDS } from './weakness-ids';
@@ -150,6 +151,16 @@ const behaviour = z.strictObject({
     'The stress test has no finding for these kinds of faults, or for all. It is slow, so it belongs in the exam.',
     '지정한 종류의 장애(또는 all)에서 스트레스 테스트가 문제를 찾지 못합니다. 오래 걸리므로 시험에 씁니다.',
   ),
+  withstands: optional(
+    list(z.enum(SEARCH_KINDS), 2).check(z.maxLength(2)),
+    'In the exam: the search finds no harm when a fault of the first kind is followed by one of the second.',
+    '시험에 씁니다. 첫째 종류의 장애에 둘째 종류의 장애가 이어져도 탐색이 피해를 찾지 못합니다.',
+  ),
+  brokenBy: optional(
+    list(z.enum(SEARCH_KINDS), 1),
+    "In a goal: at most two such faults of the student's harm the lab's unchanged start.",
+    '목표에 씁니다. 학생이 주입한 이 종류의 장애(두 개까지)가 실습의 시작 상태에 피해를 줍니다.',
+  ),
 });
 
 const each = optional(
@@ -254,26 +265,6 @@ const goal = z.strictObject({
   ),
 });
 
-const hint = z.strictObject({
-  goal: field(z.string(), 'The id of the goal that it helps with.', '이 힌트가 돕는 목표의 id입니다.'),
-  each,
-  when: optional(
-    expression,
-    'The state in which it fits (CEL); the first that fits is taken. Default: always.',
-    '이 힌트가 맞는 상태(CEL)입니다. 처음 맞는 힌트를 씁니다. 없으면 항상 맞습니다.',
-  ),
-  nudge: field(translated, 'Where to look.', '어디를 볼지 알려 줍니다.'),
-  diagnosis: field(translated, 'What is wrong.', '무엇이 잘못되었는지 알려 줍니다.'),
-  command: field(
-    z.strictObject({
-      machine: field(machineReference, 'The machine to type on.', '입력할 머신입니다.'),
-      type: command,
-    }),
-    'What to type, and where.',
-    '어디에 무엇을 입력할지 알려 줍니다.',
-  ),
-});
-
 const cable = z.string().check(z.regex(/^(\S+|(runs|spare)\(.+\)) \S+$/));
 
 /** Any fault, and short forms of the frequent ones. */
@@ -318,6 +309,31 @@ const action = z.union([
     run: field(z.strictObject({ machine: anyMachine, command }), 'Types a command.', '명령을 입력합니다.'),
   }),
 ]);
+
+const hint = z.strictObject({
+  goal: field(z.string(), 'The id of the goal that it helps with.', '이 힌트가 돕는 목표의 id입니다.'),
+  each,
+  when: optional(
+    expression,
+    'The state in which it fits (CEL); the first that fits is taken. Default: always.',
+    '이 힌트가 맞는 상태(CEL)입니다. 처음 맞는 힌트를 씁니다. 없으면 항상 맞습니다.',
+  ),
+  nudge: field(translated, 'Where to look.', '어디를 볼지 알려 줍니다.'),
+  diagnosis: field(translated, 'What is wrong.', '무엇이 잘못되었는지 알려 줍니다.'),
+  command: optional(
+    z.strictObject({
+      machine: field(machineReference, 'The machine to type on.', '입력할 머신입니다.'),
+      type: command,
+    }),
+    'What to type, and where.',
+    '어디에 무엇을 입력할지 알려 줍니다.',
+  ),
+  do: optional(
+    list(action, 1),
+    'Instead of a command: faults and waits that meet the goal from the start.',
+    'command 대신 씁니다. 시작 상태에서 목표를 이루는 장애와 대기입니다.',
+  ),
+});
 
 const expected = { text: field(translated, 'The condition in words.', '조건을 설명하는 글입니다.'), holds: condition };
 

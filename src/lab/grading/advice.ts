@@ -7,6 +7,7 @@ import { joined, type Translated } from '../../text/translated';
 import type { World } from '../../world/world';
 import { holds } from '../expressions/predicate';
 import type { HintLadder, Lab } from '../format/model';
+import { actionText } from './action-text';
 import { failureOf } from './checks';
 import type { Failure } from './failure';
 import { grade, unmetVisibleGoals } from './goals';
@@ -19,11 +20,17 @@ export interface Advice {
   readonly diagnosis: Translated;
   /** Null if no command is known to help. */
   readonly command: Command | null;
+  /** What to do instead of typing a command. */
+  readonly instruction?: Translated;
   /** The author's hint that fits the world, whether or not it helps. */
   readonly ladder?: HintLadder;
 }
 
 const PREREQUISITE = { ko: '먼저 할 일이 있습니다.', en: 'Something else comes first.' };
+const FROM_START = {
+  ko: '실습을 초기화하고 다음 과정을 재현하십시오.',
+  en: 'Reset the lab, and reproduce this run:',
+};
 const PERHAPS = { ko: '다음 문제와 관련이 있을 수 있습니다.', en: 'This may be related:' };
 const NO_EFFECT = {
   ko: '흔한 원인은 다음과 같지만, 그 조치를 해도 지금은 달라지는 것이 없습니다.',
@@ -50,6 +57,8 @@ export async function latentAdvice(lab: Lab, world: World, goal: string): Promis
  */
 export async function adviceFor(lab: Lab, world: World, goal: string): Promise<Advice | null> {
   const own = ladderFor(lab, world, goal);
+  if (own?.do)
+    return { ...own, ladder: own, command: null, instruction: joined(FROM_START, ...own.do.map(actionText)) };
   const others = (await unmetVisibleGoals(lab, world)).flatMap((open) =>
     open.goal === goal ? [] : (ladderFor(lab, world, open.goal) ?? []),
   );

@@ -48,6 +48,9 @@ export async function behaviourFailure(
   if (behaviour.servedAt) return servedAt(behaviour.servedAt, world);
   if (behaviour.startsBefore) return ordered(behaviour.startsBefore, world);
   if (behaviour.reviewed) return reviewed(behaviour.reviewed, world);
+  if (behaviour.brokenBy) return (await import('./timing/broken-by')).unbroken(behaviour.brokenBy, world);
+  if (behaviour.withstands)
+    return (await import('./timing/withstands')).searchFailure(behaviour.withstands, world, pause);
   return behaviour.survives ? survives(behaviour.survives, world, behaviour.isBasic) : null;
 }
 

@@ -14,6 +14,7 @@ const FACT = /\bfact\(((?:[^()]|\((?:[^()]|\([^()]*\))*\))+)\)/g;
 
 /** A hint's command with the student's own names in it, in the syntax of their tools. Null if it is meant for a node that runs nothing yet. */
 export async function commandOf({ command }: HintLadder, world: World): Promise<Command | null> {
+  if (!command) return null;
   const filled = command.type
     .replace(FACT, (written, source: string) => factIn(world, source) ?? written)
     .replace(RESOURCE, (written, selector: string) => findResources(world, selector)?.primitives[0]?.id ?? written);

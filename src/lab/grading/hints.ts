@@ -64,8 +64,8 @@ async function latestAdvice(lab: Lab, world: World, goal: string): Promise<Advic
   return advice;
 }
 
-function hintStep({ nudge, diagnosis, command }: Advice, goal: string, step: number): Hint {
-  const typed = command ? { ko: `${command.machine}에서 입력합니다.`, en: `Type on ${command.machine}:` } : NO_COMMAND;
+function hintStep({ nudge, diagnosis, command, instruction = NO_COMMAND }: Advice, goal: string, step: number): Hint {
+  const typed = command ? { ko: `${command.machine}에서 입력합니다.`, en: `Type on ${command.machine}:` } : instruction;
   const text = [nudge, diagnosis, typed][step] as Translated;
   return { goal, step, steps: STEPS, text, type: step === LAST_HINT_STEP ? command : null };
 }

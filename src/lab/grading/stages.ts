@@ -10,7 +10,8 @@ interface Stages {
   readonly settling: readonly Check[];
 }
 
-const isTrial = ({ behaviour }: Check) => Boolean(behaviour?.takesOver ?? behaviour?.survives ?? behaviour?.fenceable);
+const isTrial = ({ behaviour }: Check) =>
+  Boolean(behaviour?.takesOver ?? behaviour?.survives ?? behaviour?.withstands ?? behaviour?.fenceable);
 
 export function stagesOf(goal: Goal, lab: Lab): Stages {
   const { checks } = goal;

@@ -1,10 +1,14 @@
+import { Sandbox } from '../../simulation/scripts/sandbox';
 import type { World } from '../../world/world';
 import { HINTS } from '../format/mistakes';
 import type { Lab } from '../format/model';
 import { type Problem, placed } from '../format/problem';
+import type { ActionFile } from '../format/schema';
+import { performAction } from '../grading/actions';
 import { adviceFor, afterTyping } from '../grading/advice';
 import { unmetVisibleGoals } from '../grading/goals';
-import { settle } from '../grading/settle';
+import { latchGoals, settle } from '../grading/settle';
+import { startOf } from '../worlds/start-of';
 
 /** A path of more hints than this counts as a loop. */
 const HINTS_MAX = 60;
@@ -25,6 +29,7 @@ export async function followHints(lab: Lab, start: World, ask: 0 | -1): Promise<
       : { ...start, lab: { ...start.lab, deadline: undefined, handedIn: undefined } };
   world = await settle(lab, world);
   let former = '';
+  let wasReset = false;
   for (let typed = 0; ; typed++) {
     const unmet = await unmetVisibleGoals(lab, world);
     const open = unmet.at(ask);
@@ -42,13 +47,29 @@ export async function followHints(lab: Lab, start: World, ask: 0 | -1): Promise<
       const last = lab.hints.findLast((each) => each.goal === goal)?.at ?? -1;
       return { typed, stuck: { ...lab.source.place(['hints', last, 'when']), ...HINTS.noneFits(goal, reason) } };
     }
+    if (ladder?.do) {
+      const [actions, place] = [ladder.do, lab.source.place(['hints', ladder.at, 'do'])];
+      if (wasReset) return { typed, stuck: { ...place, ...HINTS.useless('do', goal, reason) } };
+      [wasReset, former] = [true, ''];
+      world = await placed(place, () => fromStart(lab, start, actions));
+      continue;
+    }
     const place = lab.source.place(ladder ? ['hints', ladder.at, 'command'] : ['hints']);
     const line = command
       ? `${command.machine}# ${command.text}`
-      : `${ladder?.command.machine}# ${ladder?.command.type}`;
+      : `${ladder?.command?.machine}# ${ladder?.command?.type}`;
     if (!command || line === former || typed === HINTS_MAX)
       return { typed, stuck: { ...place, ...HINTS.useless(line, goal, reason) } };
     former = line;
     world = await placed(place, () => afterTyping(lab, world, command));
   }
+}
+
+async function fromStart(lab: Lab, student: World, actions: readonly ActionFile[]): Promise<World> {
+  const sandbox = new Sandbox(await startOf(lab, { seed: student.lab?.seed, tools: student.tools }));
+  for (const action of actions) {
+    await performAction(sandbox, action);
+    await latchGoals(lab, sandbox);
+  }
+  return settle(lab, sandbox.world);
 }

@@ -229,7 +229,7 @@ class Prover {
     const [before, after] = states.slice(at) as [World, World];
     // One line can stand for several machines.
     const on = steps.some((other) => other !== step && other.line === line) ? ` (${step.machine})` : '';
-    const end = await this.#after(before, { file, steps: steps.slice(at + 1) });
+    const end = await this.#afterPossible(before, { file, steps: steps.slice(at + 1) });
     if (this.log.wants('omission')) {
       const goals = ids((await grade(this.lab, end)).filter(({ verdict }) => verdict !== 'met'));
       const isExcused = goals.length === 0 && (await isInessential(step, before, after));
@@ -296,6 +296,18 @@ class Prover {
   async #failedTrial(world: World): Promise<string[]> {
     const trial = await failedTrial(this.lab, world);
     return trial ? [trial.id] : [];
+  }
+
+  /** Passes over a fault that needed the step that was left out, as the page would refuse it. */
+  async #afterPossible(world: World, { file, steps }: Script): Promise<World> {
+    try {
+      return await this.#after(world, { file, steps });
+    } catch (error) {
+      if (!(error instanceof LabError)) throw error;
+      const possible = steps.filter(({ machine, line }) => machine !== 'fault' || line !== error.problems[0]?.line);
+      if (possible.length === steps.length) throw error;
+      return this.#afterPossible(world, { file, steps: possible });
+    }
   }
 
   async #after(world: World, { file, steps }: Script, failed?: Failed): Promise<World> {

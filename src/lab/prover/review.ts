@@ -116,7 +116,9 @@ function unknownMachines(lab: Lab, start: World): Problem[] {
     ),
     ...probesOf(checks).flatMap(({ probe, path }) => inYaml(probe.machine, ...path, 'machine')),
     ...checks.flatMap(({ behaviour, path }) => machinesIn(behaviour).flatMap((name) => inYaml(name, ...path))),
-    ...lab.hints.flatMap(({ command, at }) => inYaml(command.machine, 'hints', at, 'command', 'machine')),
+    ...lab.hints.flatMap(({ command, at }) =>
+      command ? inYaml(command.machine, 'hints', at, 'command', 'machine') : [],
+    ),
     ...lab.exam.flatMap(({ actions }, trial) =>
       actions.flatMap((action, at) => machinesOf(action).flatMap((name) => inYaml(name, 'exam', trial, 'do', at))),
     ),
@@ -146,7 +148,9 @@ function unknownMachines(lab: Lab, start: World): Problem[] {
 function lockedTerminals({ machines, solutions, hints, source }: Lab, start: World): Problem[] {
   const uses = [
     ...machines.map((machine, at) => ({ machine, place: () => source.place(['machines', at]) })),
-    ...hints.map(({ command: { machine }, at }) => ({ machine, place: () => source.place(['hints', at, 'command']) })),
+    ...hints.flatMap(({ command, at }) =>
+      command ? { machine: command.machine, place: () => source.place(['hints', at, 'command']) } : [],
+    ),
     ...solutions.flatMap(({ file, steps }) =>
       steps.map(({ machine, line }) => ({ machine, place: () => ({ file, line }) })),
     ),

@@ -71,6 +71,7 @@ export async function labWorld(
     id: lab.id,
     reached: {},
     ...(invariants.length > 0 && { invariants }),
+    ...(lab.goals.some(({ checks }) => checks.some(({ behaviour }) => behaviour?.brokenBy)) && { injected: [] }),
     ...(lab.values.size > 0 && { seed }),
     ...(isCompared && { setupSeed: seed }),
     ...(locked.length > 0 && { locked: [...locked] }),

@@ -22,6 +22,8 @@ const BEHAVIOURS = Object.keys({
   startsBefore: true,
   reviewed: true,
   survives: true,
+  withstands: true,
+  brokenBy: true,
 } satisfies Record<keyof BehaviourFile, true>) as (keyof BehaviourFile)[];
 
 const OBSERVATIONS = ['holds', 'probe', ...BEHAVIOURS] as const;
@@ -71,6 +73,7 @@ export class Compiler {
       }),
       hints: (file.hints ?? []).flatMap((hint, at): HintLadder[] => {
         if (!ids.includes(hint.goal)) this.#note(['hints', at, 'goal'], unknown('goal', hint.goal, ids));
+        if (!hint.command === !hint.do) this.#note(['hints', at], FIELDS.oneOf(['command', 'do']));
         return repeated(hint).map(({ when, ...rest }) => ({
           ...rest,
           at,
@@ -142,7 +145,7 @@ export class Compiler {
   }
 
   #check(check: CheckFile, path: Path, goal = ''): Check {
-    const { always, holds = always, probe, answer, servedAt, survives, otherwise = null } = check;
+    const { always, holds = always, probe, answer, servedAt, survives, brokenBy, otherwise = null } = check;
     const name = BEHAVIOURS.find((each) => check[each] !== undefined);
     const served = servedAt && {
       servedAt: {
@@ -155,6 +158,7 @@ export class Compiler {
       survives: survives === 'all' ? allStressKinds(this.#features) : survives,
       ...(!this.#features.effects && { isBasic: true }),
     };
+    const broken = brokenBy && { brokenBy: { kinds: brokenBy, lab: this.lab } };
     return {
       path,
       expression: holds ?? answer ?? null,
@@ -164,7 +168,7 @@ export class Compiler {
           : this.#predicate(answer, [...path, 'answer'], (formula) => answerPredicate(goal, formula)),
       ...(always !== undefined && { invariant: always }),
       probe: probe ? { ...probe, pattern: this.#pattern(probe.shows, [...path, 'probe', 'shows']) } : null,
-      behaviour: served ?? survived ?? (name ? { [name]: check[name] } : null),
+      behaviour: served ?? survived ?? broken ?? (name ? { [name]: check[name] } : null),
       otherwise,
     };
   }

@@ -4,13 +4,12 @@
  */
 import { type Baseline, baselineOf } from '../../../analysis/stress/baseline';
 import { weakMemoize } from '../../../kernel/memoize';
-import { withToolSet } from '../../../simulation/tool-set';
 import { joined, translated } from '../../../text/translated';
 import type { World } from '../../../world/world';
 import { type Features, featuresOf, LAB_FORMAT } from '../../format/features';
-import type { Lab, Tolerance, Trial } from '../../format/model';
+import type { Tolerance, Trial } from '../../format/model';
 import type { WeaknessId } from '../../format/weakness-ids';
-import { knownStart } from '../../worlds/starts';
+import { startOf } from '../../worlds/start-of';
 import type { Comparison } from '../failure';
 import { unwatched } from '../invariants';
 import { lostAtBoot } from './cold-start';
@@ -70,18 +69,17 @@ export async function weaknessesLeft(
   return [...ids];
 }
 
-async function startOf(lab: Lab, world: World): Promise<World> {
-  const start =
-    knownStart(lab) ?? (await import('../../worlds/lab-world')).labWorld(lab, world.lab?.seed ?? 1, async () => lab);
-  return withToolSet(await start, world.tools);
-}
-
 export async function compareWithStart(
   { lab, tolerated }: NonNullable<Trial['weaknesses']>,
   world: World,
   explains: boolean,
 ): Promise<Comparison> {
-  for await (const found of newWeaknesses(() => startOf(lab(), world), world, tolerated, lab().features)) {
+  for await (const found of newWeaknesses(
+    () => startOf(lab(), { seed: world.lab?.seed, tools: world.tools }),
+    world,
+    tolerated,
+    lab().features,
+  )) {
     const shown = found.slice(0, SHOWN_MAX);
     const advice = new Map(shown.flatMap(({ id, advice }) => (advice ? [[id, advice]] : [])));
     const detail = joined(...shown.map(({ text }) => text), ...advice.values());

@@ -95,7 +95,7 @@ function Goal({ goal }: { goal: GoalTest }) {
           </summary>
           {when && <Condition outcome={when} />}
           <p>{translate(diagnosis)}</p>
-          <CommandLine machine={command.machine} text={command.type} />
+          {command && <CommandLine machine={command.machine} text={command.type} />}
         </details>
       ))}
     </li>

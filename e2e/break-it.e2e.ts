@@ -1,0 +1,42 @@
+import { expect, test } from '@playwright/test';
+import { checkResults, handIn, rowOf } from './class';
+import { Student } from './student';
+
+test.use({ viewport: { width: 1366, height: 768 }, locale: 'en-US', contextOptions: { reducedMotion: 'reduce' } });
+
+test('a student breaks a cluster by stepping, repairs it and hands the result in', async ({ page }) => {
+  test.slow();
+  const student = new Student(page);
+  const power = async (action: string) => {
+    await page.getByRole('button', { name: 'Power of node1' }).click();
+    await page.getByRole('menuitem', { name: action }).click();
+  };
+  const pause = page.locator('.top-bar').getByRole('button', { name: 'Pause' });
+  await student.open('en', { lab: 'break-reboot' });
+  const link = page.url();
+
+  await pause.click();
+  await power('Reboot');
+  await expect(async () => {
+    await page.keyboard.press('Alt+.');
+    await expect(page.locator('.card[data-machine="node1"]')).toHaveAttribute('data-state', 'booting', {
+      timeout: 700,
+    });
+  }).toPass({ intervals: [0] });
+  await power('Pull the plug');
+  await pause.click();
+  await student.focusTerminal('node2');
+  expect(await student.type('sleep 40; pcs resource', 'node2')).toContain('LOCKED');
+  await expect.poll(() => student.verdict('broken'), { timeout: 60_000 }).toBe('met');
+
+  await power('Power on');
+  await student.focusTerminal('node2');
+  await student.type('sleep 60; pcs property set shutdown-lock=false', 'node2');
+  await student.waitForGoals();
+  await page.getByRole('button', { name: 'Test my cluster' }).click();
+  await expect(page.locator('.exam-result')).toHaveAttribute('data-exam', 'passed', { timeout: 120_000 });
+
+  const { file } = await handIn(page, 'Kim');
+  await checkResults(page, link, { 'kim.json': file });
+  await expect(rowOf(page, 'kim.json')).toHaveText(/Complete\D*4 \/ 4/);
+});

@@ -1,0 +1,82 @@
+id: break-fencing
+format: 9
+title:
+  ko: "무너뜨리기: 성급한 클러스터"
+  en: "Break it: the impatient cluster"
+duration: 20
+difficulty: advanced
+world: after-practice-qdevice
+machines: [node1, node2]
+
+goals:
+  - id: broken
+    text:
+      ko: 펜스 장치가 복구된 뒤에도 웹 사이트가 복구되지 않게 합니다.
+      en: Keep the web site down even after the fence device works again.
+    latched: true
+    # The check itself says when waiting won't help.
+    settling: 'true'
+    checks:
+      - brokenBy: [freeze, fence-outage]
+
+  - id: repaired
+    text:
+      ko: 서비스가 다시 동작하고, 고친 설계가 같은 장애를 견딥니다.
+      en: The service works again, and the repaired design withstands such faults.
+    latent: true
+    settling: reached('broken') && !idle
+    checks:
+      - holds: reached('broken')
+        otherwise: {ko: 먼저 클러스터를 무너뜨리십시오., en: Break the cluster first.}
+      - holds: size(machines.node1.cluster.online) == 2
+        otherwise: {ko: 온라인이 아닌 노드가 있습니다., en: Not every node is online.}
+      - works: website
+
+hints:
+  - goal: broken
+    nudge: &look
+      ko: node1의 펜싱이 실패하면 node2는 몇 번 더 시도합니까?
+      en: When fencing node1 fails, how often does node2 try again?
+    diagnosis: &window
+      ko: node1을 멈추고, 펜싱이 요청되기 전에 node1의 펜싱이 실패하게 합니다. 두 번째 실패를 본 뒤 펜싱 장애만 해제합니다.
+      en: Freeze node1, and make its fencing fail before that is requested. After the second failure, clear only the fencing fault.
+    do: &run
+      - fault: {kind: power, machine: node1, action: freeze}
+      - wait: 2
+      - fault: {kind: fence, machine: node1, state: fails}
+      - wait: 25
+      - fault: {kind: fence, machine: node1, state: works}
+      - wait: 40
+      - fault: {kind: power, machine: node1, action: reset}
+      - wait: 90
+  - {goal: repaired, when: "!reached('broken')", nudge: *look, diagnosis: *window, do: *run}
+  - goal: repaired
+    when: size(machines.node1.cluster.online) == 2 && property('stonith-max-attempts') == '2'
+    nudge:
+      ko: pcs property config와 pcs stonith config를 확인합니다.
+      en: Read pcs property config and pcs stonith config.
+    diagnosis:
+      ko: 5초짜리 시도 두 번이면 클러스터가 포기합니다. 기본값인 열 번으로 되돌립니다.
+      en: The cluster gives up after two attempts of 5 seconds. Go back to the default of ten attempts.
+    command:
+      machine: node1
+      type: >-
+        pcs property set stonith-max-attempts=10
+  - goal: repaired
+    nudge: {ko: 아직 남아 있는 장애가 있습니까?, en: Is a fault still active?}
+    diagnosis:
+      ko: 모든 장애를 해제하고 꺼진 노드를 켠 뒤, 노드가 합류할 때까지 시계를 진행시킵니다.
+      en: Clear all faults, power on any node that is off, and let the clock run until it has joined.
+    do: *run
+
+exam:
+  - id: search
+    title:
+      ko: "탐색: 노드가 멈춘 뒤 그 노드의 펜싱이 10초 동안 실패합니다."
+      en: "Search: a node freezes, and then its fencing fails for ten seconds."
+    weight: 2
+    expect:
+      - withstands: [freeze, fence-outage]
+        text:
+          ko: 시도한 어느 시점에도 피해가 없습니다. 다른 장애는 탐색하지 않았습니다.
+          en: No harm at any moment that was tried. Other faults were not searched.

@@ -1,0 +1,9 @@
+fault# {kind: power, machine: node1, action: freeze}
+wait# 2
+fault# {kind: fence, machine: node1, state: fails}
+wait# 25
+fault# {kind: fence, machine: node1, state: works}
+wait# 40
+fault# {kind: power, machine: node1, action: reset}
+wait# 90
+node1# pcs property set stonith-max-attempts=10

@@ -1,0 +1,96 @@
+id: break-mirror
+format: 9
+title:
+  ko: "무너뜨리기: 사라진 주문"
+  en: "Break it: the missing order"
+duration: 20
+difficulty: advanced
+world: after-mirror-service
+machines: [node1, node2]
+
+goals:
+  - id: broken
+    text:
+      ko: 완료 응답을 받은 쓰기가 사라지게 합니다.
+      en: Make the cluster lose a confirmed write.
+    latched: true
+    # The check itself says when waiting won't help.
+    settling: 'true'
+    checks:
+      - brokenBy: [link, power-off]
+
+  - id: repaired
+    text:
+      ko: 서비스가 다시 동작하고, 고친 설계가 같은 장애를 견딥니다.
+      en: The service works again, and the repaired design withstands such faults.
+    latent: true
+    settling: reached('broken') && !idle
+    checks:
+      - holds: reached('broken')
+        otherwise: {ko: 먼저 클러스터를 무너뜨리십시오., en: Break the cluster first.}
+      - holds: size(machines.node1.cluster.online) == 2
+        otherwise: {ko: 온라인이 아닌 노드가 있습니다., en: Not every node is online.}
+      - works: website
+      - reviewed: [drbd-disconnected]
+
+hints:
+  - goal: broken
+    nudge: &look
+      ko: 복제만 끊어지면 Pacemaker가 그 사실을 압니까?
+      en: If only replication fails, does Pacemaker know?
+    diagnosis: &window
+      ko: node1의 eth2 케이블을 뽑습니다. node1이 혼자 쓰도록 시계를 진행시킨 뒤 node1의 전원을 뽑습니다.
+      en: Pull node1's eth2 cable. Let the clock run so that node1 writes alone, and then pull its plug.
+    do: &run
+      - fault: {kind: cable, machine: node1, nic: eth2, plugged: false}
+      - wait: 20
+      - fault: {kind: power, machine: node1, action: off}
+      - wait: 60
+      - fault: {kind: heal}
+      - wait: 30
+  - {goal: repaired, when: "!reached('broken')", nudge: *look, diagnosis: *window, do: *run}
+  - goal: repaired
+    when: size(machines.node1.drbd.standAlone + machines.node2.drbd.standAlone) > 0 && runs('fs') == 'node2'
+    nudge: {ko: 두 노드에서 drbdadm status를 확인합니다., en: Read drbdadm status on both nodes.}
+    diagnosis:
+      ko: 복제본이 갈라졌습니다. node2가 서비스 중이므로 node1의 변경을 버리고 다시 연결합니다.
+      en: The replicas have diverged. node2 is serving, so discard node1's changes and reconnect.
+    command:
+      machine: node1
+      type: >-
+        drbdadm disconnect r0; drbdadm connect --discard-my-data r0; sshpass -p centos ssh -o StrictHostKeyChecking=no node2 drbdadm adjust r0; sleep 20
+  - goal: repaired
+    each: [node1, node2]
+    when: size(machines.node1.cluster.online) == 2 && 'r0' in machines.$node.drbd.replicating && !file('$node', '/etc/drbd.d/r0.res').contains('fence-peer')
+    nudge:
+      ko: $node의 /etc/drbd.d/r0.res에 펜싱 정책이 있습니까?
+      en: Does /etc/drbd.d/r0.res on $node have a fencing policy?
+    diagnosis:
+      ko: crm-fence-peer.9.sh는 복제가 끊어진 동안 상대 노드의 승격을 막는 제약 조건을 만듭니다.
+      en: While replication is down, crm-fence-peer.9.sh keeps the peer from promotion with a constraint.
+    command:
+      machine: $node
+      type: >-
+        sed -i '/^resource/a\  net { fencing resource-only; }\n  handlers { fence-peer /usr/lib/drbd/crm-fence-peer.9.sh; unfence-peer /usr/lib/drbd/crm-unfence-peer.9.sh; }' /etc/drbd.d/r0.res; drbdadm adjust r0
+  - goal: repaired
+    nudge: {ko: 아직 남아 있는 장애가 있습니까?, en: Is a fault still active?}
+    diagnosis:
+      ko: 모든 장애를 해제하고 꺼진 노드를 켠 뒤, 노드가 합류할 때까지 시계를 진행시킵니다.
+      en: Clear all faults, power on any node that is off, and let the clock run until it has joined.
+    do: *run
+
+exam:
+  - id: search
+    title:
+      ko: "탐색: 링크가 끊어진 뒤 노드의 전원이 끊깁니다."
+      en: "Search: a link is cut, and then a node loses power."
+    weight: 2
+    expect:
+      - withstands: [link, power-off]
+        text:
+          ko: 시도한 어느 시점에도 피해가 없습니다. 다른 장애는 탐색하지 않았습니다.
+          en: No harm at any moment that was tried. Other faults were not searched.
+      # The search cuts the link only under the present primary.
+      - each: [node1, node2]
+        holds: "'fence-peer' in machines.$node.drbd.options.r0 && machines.$node.drbd.options.r0.fencing.startsWith('resource-')"
+        text: {ko: $node에 펜싱 정책과 핸들러가 있습니다., en: $node has a fencing policy and its handler.}

@@ -1,0 +1,8 @@
+# Protocol C waits only for a peer that is connected.
+fault# {kind: cable, machine: node1, nic: eth2, plugged: false}
+wait# 20
+fault# {kind: power, machine: node1, action: off}
+wait# 60
+fault# {kind: heal}
+wait# 30
+node1-2# sed -i '/^resource/a\  net { protocol C; }' /etc/drbd.d/r0.res; drbdadm adjust r0

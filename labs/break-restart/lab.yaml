@@ -1,0 +1,78 @@
+id: break-restart
+format: 9
+title:
+  ko: "무너뜨리기: 재시작은 없다"
+  en: "Break it: no second chance"
+duration: 20
+difficulty: intermediate
+world: after-practice-qdevice
+machines: [node1, node2]
+
+goals:
+  - id: broken
+    text:
+      ko: 두 노드가 정상인데도 웹 사이트가 복구되지 않게 합니다.
+      en: Keep the web site down although both nodes are healthy.
+    latched: true
+    # The check itself says when waiting won't help.
+    settling: 'true'
+    checks:
+      - brokenBy: [kill]
+
+  - id: repaired
+    text:
+      ko: 서비스가 다시 동작하고, 고친 설계가 같은 장애를 견딥니다.
+      en: The service works again, and the repaired design withstands such faults.
+    latent: true
+    settling: reached('broken') && !idle
+    checks:
+      - holds: reached('broken')
+        otherwise: {ko: 먼저 클러스터를 무너뜨리십시오., en: Break the cluster first.}
+      - holds: size(machines.node1.cluster.online) == 2
+        otherwise: {ko: 온라인이 아닌 노드가 있습니다., en: Not every node is online.}
+      - works: website
+
+hints:
+  - goal: broken
+    nudge: &look
+      ko: website를 한 번 강제 종료합니다. 어디에서 다시 시작합니까?
+      en: Kill website once. Where does it start again?
+    diagnosis: &window
+      ko: node1은 한 시간 동안 website를 실행할 수 없습니다. node2에서 시작할 때까지 기다렸다가 그곳에서도 강제 종료합니다.
+      en: node1 may not run website for an hour. Wait until it has started on node2, and kill it there too.
+    do: &run
+      - fault: {kind: process, machine: node1, resource: website, action: kill}
+      - wait: 20
+      - fault: {kind: process, machine: node2, resource: website, action: kill}
+      - wait: 40
+  - {goal: repaired, when: "!reached('broken')", nudge: *look, diagnosis: *window, do: *run}
+  - goal: repaired
+    when: size(machines.node1.cluster.online) == 2 && meta('website', 'migration-threshold') == '1'
+    nudge:
+      ko: pcs resource config website에서 메타 속성을 확인합니다.
+      en: Read the meta attributes in pcs resource config website.
+    diagnosis:
+      ko: 실패 한 번으로 노드가 제외됩니다. 같은 노드에서 몇 번은 재시작하도록 허용합니다.
+      en: A single failure bars a node. Allow a few restarts in place.
+    command:
+      machine: node1
+      type: >-
+        pcs resource meta website migration-threshold=3 --wait
+  - goal: repaired
+    nudge: {ko: 아직 남아 있는 장애가 있습니까?, en: Is a fault still active?}
+    diagnosis:
+      ko: 모든 장애를 해제하고 꺼진 노드를 켠 뒤, 노드가 합류할 때까지 시계를 진행시킵니다.
+      en: Clear all faults, power on any node that is off, and let the clock run until it has joined.
+    do: *run
+
+exam:
+  - id: search
+    title:
+      ko: "탐색: 리소스가 두 번 강제 종료됩니다."
+      en: "Search: resources are killed twice in a row."
+    weight: 2
+    expect:
+      - withstands: [kill, kill]
+        text:
+          ko: 시도한 어느 시점에도 피해가 없습니다. 다른 장애는 탐색하지 않았습니다.
+          en: No harm at any moment that was tried. Other faults were not searched.

@@ -1,0 +1,80 @@
+id: break-sbd
+format: 9
+title:
+  ko: "무너뜨리기: 읽지 못한 메시지"
+  en: "Break it: the unread message"
+duration: 20
+difficulty: advanced
+world: after-shared
+machines: [node1, node2, node3]
+
+goals:
+  - id: broken
+    text:
+      ko: 가상 IP가 두 노드에서 동시에 실행되게 합니다.
+      en: Make the virtual IP active on two nodes at once.
+    latched: true
+    # The check itself says when waiting won't help.
+    settling: 'true'
+    checks:
+      - brokenBy: [corosync, storage-path]
+
+  - id: repaired
+    text:
+      ko: 서비스가 다시 동작하고, 고친 설계가 같은 장애를 견딥니다.
+      en: The service works again, and the repaired design withstands such faults.
+    latent: true
+    settling: reached('broken') && !idle
+    checks:
+      - holds: reached('broken')
+        otherwise: {ko: 먼저 클러스터를 무너뜨리십시오., en: Break the cluster first.}
+      - holds: size(machines.node1.cluster.online) == 3
+        otherwise: {ko: 온라인이 아닌 노드가 있습니다., en: Not every node is online.}
+      - works: vip
+
+hints:
+  - goal: broken
+    nudge: &look
+      ko: SBD는 디스크에 메시지를 쓰고 기다리기만 합니다. 대상 노드가 그 메시지를 읽지 못하면 어떻게 됩니까?
+      en: SBD only writes a message to the disk, and waits. What if its target cannot read it?
+    diagnosis: &window
+      ko: vip를 실행하는 node2의 corosync를 강제 종료하고, 펜싱이 요청되기 전에 node2와 node4 사이의 링크를 끊습니다.
+      en: Kill corosync on node2, which runs vip. Cut its link to node4 before fencing is requested.
+    do: &run
+      - fault: {kind: process, machine: node2, name: corosync, action: kill}
+      - wait: 2
+      - fault: {kind: link, from: node2, to: node4, cut: true}
+      - wait: 25
+      - fault: {kind: heal}
+      - wait: 90
+  - {goal: repaired, when: "!reached('broken')", nudge: *look, diagnosis: *window, do: *run}
+  - goal: repaired
+    when: size(machines.node1.cluster.online) == 3 && machines.node1.sbd.timeout == 30
+    nudge:
+      ko: sbd -d /dev/sdb dump에서 타임아웃을 비교합니다.
+      en: Compare the timeouts in sbd -d /dev/sdb dump.
+    diagnosis:
+      ko: 펜싱은 10초 뒤에 끝난 것으로 간주되지만 워치독은 30초가 걸립니다. 클러스터를 중지하고 헤더를 다시 씁니다.
+      en: Fencing counts as done after 10 seconds, but the watchdog takes 30. Stop the cluster, and write the header again.
+    command:
+      machine: node1
+      type: >-
+        pcs cluster stop --all; sbd -d /dev/sdb -1 10 -4 20 create; pcs cluster start --all --wait=200
+  - goal: repaired
+    nudge: {ko: 아직 남아 있는 장애가 있습니까?, en: Is a fault still active?}
+    diagnosis:
+      ko: 모든 장애를 해제하고 꺼진 노드를 켠 뒤, 노드가 합류할 때까지 시계를 진행시킵니다.
+      en: Clear all faults, power on any node that is off, and let the clock run until it has joined.
+    do: *run
+
+exam:
+  - id: search
+    title:
+      ko: "탐색: 스토리지 경로가 끊어진 뒤 corosync가 강제 종료됩니다."
+      en: "Search: a storage path is cut, and then corosync is killed."
+    weight: 2
+    expect:
+      - withstands: [storage-path, corosync]
+        text:
+          ko: 시도한 어느 시점에도 피해가 없습니다. 다른 장애는 탐색하지 않았습니다.
+          en: No harm at any moment that was tried. Other faults were not searched.

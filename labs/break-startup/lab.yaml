@@ -1,0 +1,80 @@
+id: break-startup
+format: 9
+title:
+  ko: "무너뜨리기: 기억을 잃은 노드"
+  en: "Break it: the node that forgot"
+duration: 20
+difficulty: advanced
+world: after-practice-qdevice
+machines: [node1, node2]
+
+goals:
+  - id: broken
+    text:
+      ko: 가상 IP가 두 노드에서 동시에 실행되게 합니다.
+      en: Make the virtual IP active on two nodes at once.
+    latched: true
+    # The check itself says when waiting won't help.
+    settling: 'true'
+    checks:
+      - brokenBy: [corosync, reset]
+
+  - id: repaired
+    text:
+      ko: 서비스가 다시 동작하고, 고친 설계가 같은 장애를 견딥니다.
+      en: The service works again, and the repaired design withstands such faults.
+    latent: true
+    settling: reached('broken') && !idle
+    checks:
+      - holds: reached('broken')
+        otherwise: {ko: 먼저 클러스터를 무너뜨리십시오., en: Break the cluster first.}
+      - holds: size(machines.node1.cluster.online) == 2
+        otherwise: {ko: 온라인이 아닌 노드가 있습니다., en: Not every node is online.}
+      - works: website
+
+hints:
+  - goal: broken
+    nudge: &look
+      ko: corosync가 죽어도 리소스는 계속 실행됩니다. 그 노드를 펜싱해야 한다는 것은 누가 기억합니까?
+      en: Resources go on running when corosync dies. Who remembers that the node must be fenced?
+    diagnosis: &window
+      ko: node1의 corosync를 강제 종료하고, node1이 펜싱되기 전에 node2를 리셋합니다.
+      en: Kill corosync on node1, and reset node2 before it has fenced node1.
+    do: &run
+      - fault: {kind: process, machine: node1, name: corosync, action: kill}
+      - wait: 3
+      - fault: {kind: power, machine: node2, action: reset}
+      - wait: 90
+      - fault: {kind: power, machine: node1, action: reset}
+      - wait: 60
+  - {goal: repaired, when: "!reached('broken')", nudge: *look, diagnosis: *window, do: *run}
+  - goal: repaired
+    when: size(machines.node1.cluster.online) == 2 && property('startup-fencing') == 'false'
+    nudge:
+      ko: pcs property config에서 펜싱과 관련된 속성을 찾습니다.
+      en: Look for a property about fencing in pcs property config.
+    diagnosis:
+      ko: startup-fencing이 꺼져 있으면 보이지 않는 노드를 꺼진 것으로 간주합니다.
+      en: Without startup-fencing, an unseen node is assumed to be off.
+    command:
+      machine: node1
+      type: >-
+        pcs property set startup-fencing=true
+  - goal: repaired
+    nudge: {ko: 아직 남아 있는 장애가 있습니까?, en: Is a fault still active?}
+    diagnosis:
+      ko: 모든 장애를 해제하고 꺼진 노드를 켠 뒤, 노드가 합류할 때까지 시계를 진행시킵니다.
+      en: Clear all faults, power on any node that is off, and let the clock run until it has joined.
+    do: *run
+
+exam:
+  - id: search
+    title:
+      ko: "탐색: corosync가 강제 종료된 뒤 노드가 리셋됩니다."
+      en: "Search: corosync is killed, and then a node is reset."
+    weight: 2
+    expect:
+      - withstands: [corosync, reset]
+        text:
+          ko: 시도한 어느 시점에도 피해가 없습니다. 다른 장애는 탐색하지 않았습니다.
+          en: No harm at any moment that was tried. Other faults were not searched.

@@ -1,0 +1,114 @@
+/**
+ * The check `brokenBy`. It plays the student's faults again in a copy of the lab's start, so nothing that was typed can
+ * have a part in the harm.
+ */
+import { baselineOf, forkOf } from '../../../analysis/stress/baseline';
+import { type Fault, faultProblem } from '../../../faults/fault';
+import { memoize, weakMemoize } from '../../../kernel/memoize';
+import { unexcused } from '../../../search/excuses';
+import { isOutage } from '../../../search/harm';
+import { actionTitle } from '../../../search/messages';
+import { Run } from '../../../search/run';
+import type { Step } from '../../../search/schedule';
+import { inBoth, type Translated, translated } from '../../../text/translated';
+import type { Millis } from '../../../world/time';
+import type { World } from '../../../world/world';
+import type { Behaviour } from '../../format/model';
+import { startOf } from '../../worlds/start-of';
+import type { Failure } from '../failure';
+import { isAmong, kindsText } from './kinds';
+import { type Injection, isRepair, stepsOf } from './student-schedule';
+
+type Challenge = NonNullable<Behaviour['brokenBy']>;
+
+const FAULTS_MAX = 2;
+/** The student sees an outage for this long before it counts. The copy has waited much longer. */
+const OUTAGE_SHOWN_MS = 30_000;
+/** The copy idles as the student's cluster did, which keeps the phase of the monitors. Whole hours are skipped. */
+const HOUR_MS = 3_600_000;
+const ATTEMPTS_KEPT = 16;
+
+const NO_FAULT = translated('아직 장애를 주입하지 않았습니다.', 'You have not injected a fault yet.');
+const TOO_MANY = translated(
+  '장애는 두 개까지 쓸 수 있습니다. 실행을 취소하거나 실습을 초기화하고 다시 시도하십시오.',
+  'You have only two faults. Undo them or reset the lab, and try again.',
+);
+const NO_FENCING = translated(
+  '펜싱이 계속 실패하면 어떤 클러스터도 복구하지 못합니다. 펜스 장치를 복구한 뒤에도 피해가 남아야 합니다.',
+  'No cluster recovers while fencing fails. The harm must remain after the fence device works again.',
+);
+const WATCH = translated('시계를 진행시키고 클러스터를 지켜보십시오.', 'Let the clock run, and watch the cluster.');
+const ENDINGS = {
+  survived: translated('클러스터가 견뎌 냅니다.', 'The cluster survives that.'),
+  excused: translated(
+    '설계상 견딜 수 없는 손실이므로 인정되지 않습니다.',
+    "That is a greater loss than the design is meant to bear, so it doesn't count.",
+  ),
+  impossible: translated(
+    '그 시점에 실행할 수 없는 동작이 있습니다.',
+    'One of these steps is impossible at its moment.',
+  ),
+  unfinished: translated('재생이 끝나지 않아 결과를 알 수 없습니다.', 'The replay did not end, so nothing is known.'),
+};
+
+/** Goals are graded after every change, but the faults rarely differ. */
+const judgeOf = weakMemoize((challenge: Challenge) =>
+  memoize((key: string) => {
+    const { injections, ...student } = JSON.parse(key);
+    return startOf(challenge.lab(), student).then((start) => harmTime(challenge, injections, start));
+  }, ATTEMPTS_KEPT),
+);
+
+export async function unbroken(challenge: Challenge, { lab, tools, now }: World): Promise<Failure | null> {
+  // An imported world can hold anything here.
+  const all = (lab?.injected ?? []).filter(({ fault }) => faultProblem(fault) === null);
+  const first = all.findIndex(({ fault }) => !isRepair(fault as Fault));
+  if (first < 0) return { reason: NO_FAULT, isLasting: true };
+  const found = await judgeOf(challenge)(JSON.stringify({ injections: all.slice(first), tools, seed: lab?.seed }));
+  if (typeof found !== 'number') return { reason: found, isLasting: true };
+  return now < found ? { reason: WATCH } : null;
+}
+
+/** When the harm shows, or why there is none. */
+async function harmTime({ kinds }: Challenge, injections: Injection[], start: World): Promise<Millis | Translated> {
+  const settled = await baselineOf(start);
+  const steps = stepsOf(injections, settled);
+  if (!steps?.every(({ action }) => isAmong(action, kinds))) {
+    const { ko, en } = kindsText(kinds);
+    return translated(
+      `이 과제에서 노드에 쓸 수 있는 장애: ${ko}. 다른 장애는 실행 취소하십시오.`,
+      `This challenge allows only these faults of nodes: ${en}. Undo the others.`,
+    );
+  }
+  const faults = steps.flatMap(({ action }) => (action.kind === 'repair' ? [] : action));
+  if (faults.length > FAULTS_MAX) return TOO_MANY;
+  const repairs = steps.flatMap(({ action }) => (action.kind === 'repair' ? action : []));
+  const outages = faults.filter(({ kind }) => kind === 'fence-outage');
+  if (!outages.every((outage) => repairs.some(({ of }) => of === outage))) return NO_FENCING;
+
+  const origin = (injections[0] as Injection).at;
+  const idle = forkOf(start);
+  await idle.wait(Math.max(origin - start.now, 0) % HOUR_MS);
+  const run = new Run({ ...settled, world: idle.world });
+  const outcome = await run.play({ steps });
+  if (!outcome || outcome.isUnfinished) return replayText(steps, outcome ? 'unfinished' : 'impossible');
+  // The search knows an outage of fencing only as a second fault.
+  const [first, second = repairs[0]] = [...faults.filter((each) => !outages.includes(each)), ...outages];
+  const harms = first ? await unexcused(settled, { first, second }, outcome) : [];
+  if (harms.length === 0)
+    return replayText(steps, outcome.harms.some(({ kind }) => kind === 'stays-down') ? 'excused' : 'survived');
+  return origin + (harms.every(isOutage) ? (steps.at(-1) as Step).atMs + OUTAGE_SHOWN_MS : run.elapsedMs);
+}
+
+function replayText(steps: readonly Step[], ending: keyof typeof ENDINGS): Translated {
+  const unit = translated('초', ' s');
+  const { ko, en } = inBoth((language) =>
+    steps
+      .map(({ atMs, action }) => `${actionTitle(action)[language]} (${(atMs / 1000).toFixed(1)}${unit[language]})`)
+      .join(', '),
+  );
+  return translated(
+    `원래 설계에서 재생한 장애: ${ko}. ${ENDINGS[ending].ko}`,
+    `Replayed on the original design: ${en}. ${ENDINGS[ending].en}`,
+  );
+}

@@ -1,0 +1,62 @@
+/** The check `withstands`: a search over two kinds of faults, which ends at the first harm. */
+import { baselineOf } from '../../../analysis/stress/baseline';
+import type { Pause } from '../../../kernel/runtime';
+import { Explorer } from '../../../search/explorer';
+import type { Lead } from '../../../search/finding';
+import type { Harm } from '../../../search/harm';
+import { harmText, pairTitle, whenText } from '../../../search/messages';
+import { PASSES } from '../../../search/moments';
+import { planOf, type Sweep } from '../../../search/plan';
+import { replay } from '../../../search/replay';
+import { scheduleOf } from '../../../search/schedule';
+import { joined } from '../../../text/translated';
+import type { World } from '../../../world/world';
+import type { SearchKind } from '../../format/search-kinds';
+import type { Failure } from '../failure';
+import { keepMoment } from '../moments';
+import { isAmong } from './kinds';
+
+const NOTHING_TO_TRY = {
+  ko: '장애를 주입해 볼 서비스나 노드가 없습니다.',
+  en: 'There is no service or node to try these faults on.',
+};
+const UNFINISHED = {
+  ko: '복사본에서 프로그램이 끝없이 실행되어 탐색을 마치지 못했습니다.',
+  en: 'The search could not finish, because a program runs without end in the copy.',
+};
+
+export async function searchFailure(
+  kinds: readonly SearchKind[],
+  world: World,
+  pause?: Pause,
+): Promise<Failure | null> {
+  const baseline = await baselineOf(world);
+  const isWanted = ({ chance, first, second, pass }: Sweep) =>
+    !chance &&
+    // The last pass only adds moments that are less than a second from these.
+    pass < PASSES - 1 &&
+    isAmong(first, kinds.slice(0, 1)) &&
+    (!second || isAmong(second, kinds.slice(1)));
+  const plan = planOf(baseline, 0).filter(isWanted);
+  if (!plan.some(({ second }) => second) || baseline.topology.services.length === 0) return { reason: NOTHING_TO_TRY };
+  const explorer = new Explorer(baseline);
+  for (const sweep of plan)
+    for (const atMs of sweep.second ? ((await explorer.recovery(sweep)).passes[sweep.pass] ?? []) : [0]) {
+      await pause?.();
+      // A grade depends on it, so no run is cut short because it resembles another.
+      const trial = await explorer.try(sweep, atMs);
+      if (trial?.end === 'unfinished') return { reason: UNFINISHED };
+      if (trial?.harms[0]) return recorded({ ...sweep, atMs }, trial.harms[0], world);
+    }
+  return null;
+}
+
+async function recorded(lead: Lead, harm: Harm, world: World): Promise<Failure> {
+  const baseline = await baselineOf(world);
+  const moments = [baseline.world];
+  const end = await replay(baseline, scheduleOf(lead, lead.atMs), world.now, (moment) => keepMoment(moments, moment));
+  return {
+    reason: joined(whenText(lead, lead.second && { fromMs: lead.atMs, toMs: lead.atMs }), harmText(harm)),
+    scenario: { title: pairTitle(lead), moments: [...moments, end.world] },
+  };
+}
