@@ -115,11 +115,15 @@ export function loggedState(events: readonly StoryEvent[], availability: Availab
     return last !== undefined && last.to !== null && last.to !== node && !reachesEnd(node);
   };
   const places = availability.places.filter((place) => !hasLeft(place));
+  const decider = facts.of('transition').at(-1)?.witness;
+  // A DC that has lost a node, even as the minority, only remembers what ran there.
+  const isInSight = (node: string) =>
+    facts.of('peer').findLast((each) => each.witness === decider && each.node === node)?.isMember !== false;
   const isCurrent = ({ resource, node }: Place) =>
     !threatened.has(node) &&
     (reachesEnd(node) || !gone.some((event) => event.node === node)) &&
     !threatened.has(resource) &&
-    (reachesEnd(node) || reachesEnd(facts.of('transition').at(-1)?.witness));
+    (reachesEnd(node) || (reachesEnd(decider) && isInSight(node)));
   const credible = ofKind(events, 'node').filter(({ isMinorityView }) => !isMinorityView);
   const lastOf = (changes: readonly string[]) => [
     ...new Map(credible.filter(({ change }) => changes.includes(change)).map((event) => [event.node, event])).values(),
