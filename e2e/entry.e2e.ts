@@ -173,7 +173,7 @@ test('links in an open tab lead to the first machine with every key, and a step 
   await page.goto('./#catalogue');
   await page.locator('a[href="#lab=second-link"]').first().click();
   await expectKeysKept(page, 'node1');
-  await expect(page.locator('.goals-count')).toContainText('0 of 3');
+  await expect(page.locator('.goals-count')).toContainText('0 of 2');
 
   const steps = page.locator('.step');
   for (const machine of ['node1', 'node2']) {
