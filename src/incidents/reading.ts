@@ -14,7 +14,7 @@ import { piecesOf } from './logs/log-file';
 import { type MergedLog, mergeLogs } from './logs/merge';
 import { isUnnamed } from './logs/writer';
 import { pastedNotices } from './pasted';
-import { monitorStatusOf } from './pasted/status/account';
+import { monitorStatusOf, timeOfStatus } from './pasted/status/account';
 import { IncidentError, type Notice, notice, skipped } from './problems';
 import { type Replay, replay } from './replay';
 import { Secrets } from './secrets';
@@ -60,7 +60,8 @@ export async function read(
   };
   const { inputs, notices } = inputsOf(contents.cibs);
   const secrets = new Secrets(piecesOf(...contents.cibs, ...contents.logs));
-  const merged = mergeLogs(contents.logs, inputs, (fraction) => onProgress('logs', fraction));
+  const [statusTime] = contents.pasted.statuses.flatMap((each) => timeOfStatus(each, 0) ?? []);
+  const merged = mergeLogs(contents.logs, inputs, (fraction) => onProgress('logs', fraction), statusTime);
   const replayed = replay(inputs, merged.offsets, secrets, (fraction) => onProgress('scheduling', fraction));
   errors.push(...replayed.errors);
   const conf = newestConf(contents.corosyncConfs, inputs.at(-1)?.path);

@@ -81,6 +81,16 @@ describe('configuration text', () => {
     expect(notes[0]?.text.en).toContain('fence devices, constraints, cluster properties');
   });
 
+  test.each([
+    ['node n1\nprimitive a Dummy\nproperty options: \\\n  have-watchdog=false \\\n  stonith-ena', 3],
+    ['node n1\nprimitive a Dummy\nproperty stonith-enabled=', 3],
+    ['node n1\nprimitive a Dummy \\\n  params', 2],
+    ['node n1\nprimitive a Dummy \\', 2],
+    ['Resource: a (class=systemd type=a)\n  Operations:\n    stop: a-st', 3],
+  ])('a definition that breaks off is named: %j', (text, line) => {
+    expect(pastedOf(text).gaps.at(-1)?.en).toContain(`cut off, so settings may be missing: paste:${line}`);
+  });
+
   test('a group that lost its indentation is not guessed', () => {
     expect(pastedOf(sample('pcs-0.9').replace(/^ +/gm, '')).gaps[0]?.en).toMatch(/left out: paste:8\b/);
   });
@@ -105,6 +115,27 @@ describe('status text', () => {
   test('of several, the newest gives the state', async () => {
     const later = sample('status-3').replace('10:05:00', '11:00:00').replace('Stopped\n', 'Started n1\n');
     expect(await reportOf(later + sample('status-3'))).toMatch(/vip and web are running on n1.*There are 2 statuses/s);
+  });
+
+  test('its own counts show that it was cut off', async () => {
+    const head = 'Stack: corosync\n2 nodes and 2 resources configured\nOnline: [ n1 ]\n';
+    const cut = `${head}OFFLINE: [ n2 ]\nFull list of resources:\n a (systemd:a): Started n1\n`;
+    expect(await reportOf(head)).toContain('Nodes are missing');
+    expect(await reportOf(cut)).toContain('Resources may be missing');
+    expect(await reportOf(`${cut} b (systemd:b): Started n1\n`)).not.toContain('missing');
+  });
+
+  test('lost connectivity is told with its node', async () => {
+    const text = 'Online: [ n1 ]\nNode Attributes:\n* Node n1:\n  + pingd : 0 : Connectivity is lost\n';
+    expect(await reportOf(text)).toContain('n1: pingd : 0 : Connectivity is lost');
+  });
+
+  test('it gives its year to logs, and a dated failure is not called undated', async () => {
+    const report = await reportOf(
+      "* a start on n1 returned 'error' at Wed Mar  1 09:59:00 2017 after 1s\n\nMar  1 10:00:00 n1 crmd[1]:  notice: Node n2 state is now lost\n",
+    );
+    expect(report).toContain("--since '2017-03-01");
+    expect(report).not.toMatch(/2024|no date/);
   });
 
   test('a refusal names the lines', async () => {

@@ -48,16 +48,18 @@ function evidenceTest(): (line: LogLine) => boolean {
   };
 }
 
+/** `statusTime` is that of a status given with the logs, which tells their year if nothing else does. */
 export function mergeLogs(
   files: readonly LogFile[],
   inputs: readonly Input[],
   onProgress: (fraction: number) => void,
+  statusTime: number | null = null,
   keptRows = KEPT_ROWS_MAX,
 ): MergedLog {
   const rows = files.map(rowCount);
   const share = fairShare(rows);
   const keepsAll = rows.reduce((sum, count) => sum + count, 0) <= keptRows;
-  const dated = inputs[inputs.length >> 1]?.time || dateWithin(files);
+  const dated = inputs[inputs.length >> 1]?.time || dateWithin(files) || statusTime;
   const byFile = files.map((file, at) => {
     onProgress(at / files.length);
     return parseLog(file, {
@@ -82,7 +84,7 @@ export function mergeLogs(
   const lines = distinctLines(logs);
   return {
     lines,
-    allLines: () => (keepsAll ? lines : mergeLogs(files, inputs, () => {}, Number.POSITIVE_INFINITY).lines),
+    allLines: () => (keepsAll ? lines : mergeLogs(files, inputs, () => {}, statusTime, Number.POSITIVE_INFINITY).lines),
     zone: zone ?? 0,
     offsets,
     unread: files.filter((_, at) => !byFile[at]?.some((log) => logs.includes(log))).map(({ path }) => path),

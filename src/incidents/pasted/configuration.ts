@@ -20,6 +20,8 @@ export interface PastedConfiguration {
   readonly lacksNodeAttributes: boolean;
   /** Lines of the configuration that are left out. */
   readonly lost: readonly Line[];
+  /** Where a definition breaks off. */
+  readonly cut: readonly Line[];
   /** Other lines that were not used. */
   readonly stray: readonly Line[];
 }
@@ -67,6 +69,7 @@ export function readConfiguration(outputs: readonly Output[], status?: StatusTex
       ({ kind, lines }) => kind === 'pcs' && !lines.some(({ text }) => text === 'Node Attributes:'),
     ),
     lost: [...drafts.flatMap((draft) => draft.lost), ...lost],
+    cut: drafts.flatMap((draft) => draft.cut),
     stray: [...unused, ...drafts.flatMap((draft) => draft.stray)],
   };
 }

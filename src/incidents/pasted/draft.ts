@@ -34,6 +34,8 @@ export class Draft {
   readonly shown = new Set<Part>();
   /** Lines of the configuration that are left out. */
   readonly lost: Line[] = [];
+  /** Definitions that are kept as far as they go, but break off. */
+  readonly cut: Line[] = [];
   /** Other lines that were not read, such as prose. */
   readonly stray: Line[] = [];
 

@@ -8,7 +8,7 @@ import { type Line, placesOf } from './lines';
 import { say } from './messages';
 import type { Output } from './split';
 import { readStatusText, type StatusText } from './status';
-import { listsAllResources, newestStatus, timeOfStatus } from './status/account';
+import { listsAllNodes, listsAllResources, newestStatus, timeOfStatus } from './status/account';
 
 export interface Pasted {
   readonly statuses: readonly StatusText[];
@@ -60,10 +60,11 @@ export function readPasted(outputs: readonly Output[], others: readonly Line[], 
   };
 }
 
-function gapsOf({ lacking, lost }: PastedConfiguration): Translated[] {
+function gapsOf({ lacking, lost, cut }: PastedConfiguration): Translated[] {
   return [
     ...(lacking.length > 0 ? [say((t) => t.lacking(lacking.map((part) => t.part[part]).join(', ')))] : []),
     ...(lost.length > 0 ? [say((t) => t.lost(placesOf(lost)))] : []),
+    ...(cut.length > 0 ? [say((t) => t.cut(placesOf(cut)))] : []),
   ];
 }
 
@@ -74,7 +75,8 @@ export function pastedNotices(pasted: Pasted): Notice[] {
   const { statuses, caveats, gaps } = pasted;
   const newest = newestStatus(statuses);
   const undated = [
-    ...(newest && !newest.updated ? [newest.first] : []),
+    // A list of failures alone has no state to date.
+    ...(newest && !newest.updated && newest.nodes.length + newest.instances.length > 0 ? [newest.first] : []),
     ...statuses
       .flatMap(({ failures, fencing }) => [...failures, ...fencing])
       .flatMap(({ fields, line }) => ((fields['last-rc-change'] ?? fields.completed) ? [] : line)),
@@ -82,6 +84,7 @@ export function pastedNotices(pasted: Pasted): Notice[] {
   const texts = [
     newest && say((t) => t.status),
     newest && !listsAllResources(newest) && say((t) => t.noResources),
+    newest && !listsAllNodes(newest) && say((t) => t.noNodes),
     newest && statuses.length > 1 && say((t) => t.several(statuses.length, placesOf([newest.first]))),
     undated.length > 0 && say((t) => t.undated(placesOf(undated))),
     ...caveats,

@@ -5,6 +5,7 @@ const en = {
   status:
     'A status shows one moment, and the failures that have not been cleaned up. It does not show how long anything was down. "pcs cluster report" collects the logs, which do.',
   noResources: 'Resources may be missing from this status. "crm_mon -1rf" lists all.',
+  noNodes: 'Nodes are missing from this status.',
   undated: (places: string) =>
     `These lines have no date, so the time shown for them is not when it happened: ${places}.`,
   several: (count: number, place: string) => `There are ${count} statuses. The state at the end is that of ${place}.`,
@@ -13,6 +14,7 @@ const en = {
     'The configuration was read from text, which lacks the operation history and the order of the resources. Where nodes tie, the placement may differ. "pcs cluster cib" or "cibadmin --query" prints all of it.',
   lost: (places: string) =>
     `These lines of the configuration could not be read, or name something that the text lacks, and are left out: ${places}.`,
+  cut: (places: string) => `These definitions seem to be cut off, so settings may be missing: ${places}.`,
   lacking: (parts: string) => `The text does not show these parts of the configuration: ${parts}.`,
   nodeAttributes:
     'The text of pcs lacks the attributes of the nodes, such as standby. Add the output of "pcs node attribute".',
@@ -41,12 +43,14 @@ const ko: typeof en = {
   status:
     '상태 출력에는 한 시점의 상태와 아직 정리하지 않은 실패만 나오며, 중단된 기간은 나오지 않습니다. 기간을 알려면 "pcs cluster report"로 로그를 수집하십시오.',
   noResources: '이 상태 출력에는 빠진 리소스가 있을 수 있습니다. "crm_mon -1rf"는 모든 리소스를 보여 줍니다.',
+  noNodes: '이 상태 출력에는 빠진 노드가 있습니다.',
   undated: (places) => `다음 줄에는 날짜가 없으므로 표시된 시각은 실제 발생 시각이 아닙니다: ${places}.`,
   several: (count, place) => `상태 출력이 ${count}개 있습니다. 마지막 상태는 ${place}의 출력을 따릅니다.`,
   unread: (places) => `사용하지 않은 줄: ${places}.`,
   configuration:
     '구성을 텍스트에서 읽었습니다. 텍스트에는 작업 이력과 리소스 순서가 없어, 노드의 점수가 같으면 배치가 다를 수 있습니다. 전체 구성은 "pcs cluster cib"나 "cibadmin --query"로 얻을 수 있습니다.',
   lost: (places) => `읽을 수 없거나 텍스트에 없는 대상을 가리켜서 구성에서 제외한 줄: ${places}.`,
+  cut: (places) => `다음 정의는 중간에 잘린 것으로 보이므로 빠진 설정이 있을 수 있습니다: ${places}.`,
   lacking: (parts) => `텍스트에 나오지 않는 구성: ${parts}.`,
   nodeAttributes: 'pcs의 출력에는 standby 같은 노드 속성이 없습니다. "pcs node attribute"의 출력을 추가하십시오.',
   notReviewed: '불완전한 구성은 검토하지 않습니다.',

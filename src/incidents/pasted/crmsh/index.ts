@@ -3,7 +3,8 @@
 import type { Element } from '../../../world/xml';
 import { element } from '../../../xml/new';
 import { parseXml, XmlError } from '../../../xml/parse';
-import { Draft, type Section } from '../draft';
+import { walk } from '../../../xml/walk';
+import { type Definition, Draft, type Section } from '../draft';
 import { references } from '../elements';
 import { type Line, unwrap } from '../lines';
 import { isPair, required, Unreadable, unquoted, wordsOf } from '../words';
@@ -70,6 +71,8 @@ export function readCrmsh(lines: readonly Line[]): Draft {
     else if (isClause(keywordOf(line)) || isPair(keywordOf(line))) draft.lost.push(line);
     else if (!line.text.startsWith('#')) draft.stray.push(line);
   }
+  const last = draft.definitions.at(-1);
+  if (last && endsWithoutValue(last)) draft.cut.push(last.line);
   nestMembers(draft);
   const has = (wanted: Section) => draft.definitions.some(({ section }) => section === wanted);
   // Nodes are printed first and properties after the constraints, so nothing between them was cut off.
@@ -77,10 +80,16 @@ export function readCrmsh(lines: readonly Line[]): Draft {
   return draft;
 }
 
+/** crmsh allows a name without a value, but at the end of a text it is more likely half of a pair. */
+function endsWithoutValue({ element: defined, line }: Definition): boolean {
+  const { name, attributes } = [...walk(defined)].findLast((each) => each.name !== 'resource_ref') ?? defined;
+  if (name === 'nvpair') return line.text.endsWith('=') || (attributes.value ?? attributes['id-ref']) === undefined;
+  return /_(?:set|attributes)$/.test(name) && attributes['id-ref'] === undefined;
+}
+
 function readStatement(line: Line, draft: Draft): void {
   required(line.text.length <= STATEMENT_LENGTH_MAX);
-  // The text ends within this statement.
-  if (line.text.endsWith('\\')) draft.lost.push(line);
+  if (line.text.endsWith('\\')) draft.cut.push(line);
   const text = line.text.replace(/\\(?= |$)/g, '');
   const keyword = keywordOf(line);
   const rest = text.slice(keyword.length);

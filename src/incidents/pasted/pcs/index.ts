@@ -41,6 +41,9 @@ const INNER_HEADINGS: typeof HEADINGS = [
 export const isPcsHeading = (text: string): boolean =>
   RESOURCE.test(text) || HEADINGS.some(([heading]) => heading.test(text));
 
+/** The heading of an operation or a set, which pcs prints only with values below it. */
+const AWAITS_VALUES = /^(?:[a-z_-]+|Operations|(?:Meta )?Attributes|Utilization):(?: [^ =]+)?$/;
+
 const headingOf = (text: string) => [...HEADINGS, ...INNER_HEADINGS].find(([heading]) => heading.test(text));
 const isProse = ({ indent, text }: Line) =>
   indent === 0 &&
@@ -78,7 +81,10 @@ export function readPcsConfig(lines: readonly Line[]): Draft {
       draft.attempt(line, () => read(line));
     }
   }
+  const last = lines.findLast(({ text }) => text);
+  if (last && section === resourceReader && AWAITS_VALUES.test(last.text)) draft.cut.push(last);
   // Newer releases print no empty sections. Those between these two were therefore not cut off.
   if (draft.shown.has('resources') && draft.shown.has('properties')) draft.shown.add('fencing').add('constraints');
+  if (last?.text.startsWith('Cluster Properties:')) draft.shown.delete('properties');
   return draft;
 }

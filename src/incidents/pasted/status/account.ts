@@ -74,7 +74,7 @@ export function monitorStatusOf(
     sources: cite(newest.first),
   };
   const down = downIn(resources, newest).map((text) => ({ text, time: null, sources: state.sources }));
-  const isPartial = !listsAllResources(newest) || newest.nodes.length === 0;
+  const isPartial = !listsAllResources(newest) || !listsAllNodes(newest);
   return {
     state,
     version: newest.version ?? null,
@@ -83,8 +83,23 @@ export function monitorStatusOf(
   };
 }
 
-export const listsAllResources = ({ instances, isActiveOnly, unread }: StatusText): boolean =>
-  instances.length > 0 && !isActiveOnly && !unread.some(({ text }) => /Stopped|FAILED|\(\w+:|: \[/.test(text));
+export const listsAllNodes = ({ nodes, nodeCount = 1, instances }: StatusText): boolean =>
+  // Stopped guest nodes are counted but not listed, so a short list is whole if the resources follow it.
+  nodes.length >= (instances.length > 0 ? 1 : nodeCount);
+
+export function listsAllResources({
+  instances,
+  instanceCount = 0,
+  isListClosed,
+  isActiveOnly,
+  unread,
+}: StatusText): boolean {
+  const listed = instances.reduce((sum, { isList, nodes }) => sum + (isList ? nodes.length : 1), 0);
+  const mayBeCut = !isListClosed && listed < instanceCount;
+  return (
+    listed > 0 && !mayBeCut && !isActiveOnly && !unread.some(({ text }) => /Stopped|FAILED|\(\w+:|: \[/.test(text))
+  );
+}
 
 function downIn(resources: readonly ResourceState[], status: StatusText): Translated[] {
   const namesOf = (some: readonly ResourceState[]) => some.map(({ id }) => id).join(', ');

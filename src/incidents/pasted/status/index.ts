@@ -20,6 +20,10 @@ export interface StatusText {
   dc?: string;
   version?: string;
   isQuorate?: boolean;
+  nodeCount?: number;
+  instanceCount?: number;
+  /** Another section follows the resources, so their list wasn't cut off. */
+  isListClosed?: boolean;
   isInMaintenance: boolean;
   /** crm_mon hides stopped resources by default. */
   isActiveOnly: boolean;
@@ -28,7 +32,7 @@ export interface StatusText {
   readonly failures: Entry[];
   readonly fencing: Entry[];
   readonly failCounts: { readonly resource: string; readonly node: string }[];
-  /** pcs's warnings, and the daemons that it shows as not running. */
+  /** pcs's warnings, the daemons that it shows as not running, and lost connectivity. */
   readonly warnings: Line[];
   readonly unread: Line[];
 }
@@ -41,7 +45,7 @@ const OTHER_HEADING =
   /^(?:Node Attributes|Migration Summary|Operations|Tickets|PCSD Status|Daemon Status|Negative Location Constraints|WARNINGS|Transition Summary|Revised cluster status):$/i;
 /** Lines that add nothing to the others. */
 const REDUNDANT =
-  /^(?:Last change:|\d+ (?:nodes?|resources?) .*configured|[=-]{3,}$|No (?:(?:in)?active )?resources$|Resources:$|Replica\[\d+\]$|\S+: active\/\w+$|\S+: Online$)/i;
+  /^(?:Last change:|[=-]{3,}$|No (?:(?:in)?active )?resources$|Resources:$|Replica\[\d+\]$|\S+: active\/\w+$|\S+: Online$)/i;
 
 const plain = (text: string) =>
   text
@@ -91,6 +95,9 @@ function readSummary(status: StatusText, text: string): boolean {
     status.version ??= /\(version ([^ )]+)\)/.exec(value)?.[1];
     const quorum = /partition (with|WITHOUT) quorum/.exec(value);
     if (quorum) status.isQuorate = quorum[1] === 'with';
+  } else if (/^\d+ (?:nodes?|resources?) .*configured/i.test(text)) {
+    for (const [, count, node] of text.matchAll(/\b(\d+) (?:(node)|resource)/gi))
+      status[node ? 'nodeCount' : 'instanceCount'] ??= Number(count);
   } else if (text.startsWith('The cluster will not attempt')) status.isInMaintenance = true;
   else return HEADER.test(text) || text.includes('Resource management is DISABLED');
   return true;
@@ -112,8 +119,10 @@ export function readStatusText(lines: readonly Line[]): StatusText {
     const { text } = line;
     // What crm_simulate prints from here on has not happened.
     if (/^(?:transition|revised)/.test(heading)) return false;
-    if (LIST_HEADING.test(text) || OTHER_HEADING.test(text) || HEADER.test(text))
+    if (LIST_HEADING.test(text) || OTHER_HEADING.test(text) || HEADER.test(text)) {
       [heading, host] = [text.toLowerCase(), undefined];
+      status.isListClosed = status.instances.length > 0 && !heading.endsWith('resources:');
+    }
     if (readSummary(status, text) || heading === text.toLowerCase() || REDUNDANT.test(text)) return true;
     const [failure, fencing, nodes] = [failureIn(text), fencingIn(text), nodesIn(line)];
     const [, owner] = /^Node:? (\S+?)(?: \(\S+\))?:$/.exec(text) ?? [];
@@ -126,7 +135,9 @@ export function readStatusText(lines: readonly Line[]): StatusText {
     } else if (owner) host = { name: owner, line };
     else if (counted && host) {
       if (/fail-count=[1-9I]/.test(text)) status.failCounts.push({ resource: counted, node: host.name });
-    } else if (
+    } else if (host && /: Connectivity is (?:lost|degraded)/.test(text))
+      status.warnings.push({ ...line, text: `${host.name}: ${text}` });
+    else if (
       heading === 'warnings:' ||
       /^(?:WARNING: |The cluster will keep |(?:corosync|pacemaker|sbd): (?:inactive|failed)\/)/.test(text)
     )
