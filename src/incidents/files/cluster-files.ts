@@ -2,8 +2,9 @@
 
 import { parentPath } from '../../machine/files';
 import { IncidentError } from '../problems';
-import { type Contents, contentsOf, type TextFile } from './contents';
+import { type Contents, contentsOf } from './contents';
 import { type Input, inputsOf } from './inputs';
+import type { TextFile } from './unpack';
 import { type GivenFile, unpack } from './unpack';
 
 /** Nothing in them is masked, and the CIB has not been parsed yet. */

@@ -8,11 +8,7 @@ import { type Pasted, readPasted } from '../pasted';
 import { type Line, placesOf } from '../pasted/lines';
 import { type Output, splitOutputs } from '../pasted/split';
 import { IncidentError } from '../problems';
-import type { GivenFile } from './unpack';
-
-export interface TextFile extends Omit<GivenFile, 'bytes'> {
-  readonly text: string;
-}
+import type { GivenFile, TextFile } from './unpack';
 
 export interface Contents {
   readonly cibs: TextFile[];

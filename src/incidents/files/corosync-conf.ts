@@ -2,7 +2,7 @@
 
 import { ConfigSyntaxError, lastValue, parseCorosyncConf, sectionsOf, valueUnder } from '../../corosync/config';
 import { IncidentError } from '../problems';
-import type { TextFile } from './contents';
+import type { TextFile } from './unpack';
 
 export interface CorosyncSettings {
   readonly cluster: string | null;

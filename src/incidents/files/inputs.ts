@@ -4,7 +4,7 @@ import { baseName } from '../../machine/files';
 import { INPUTS_MAX } from '../limits';
 import { readStamp } from '../logs/stamp';
 import { type Notice, notice } from '../problems';
-import type { TextFile } from './contents';
+import type { TextFile } from './unpack';
 
 export interface Input {
   readonly path: string;

@@ -19,6 +19,10 @@ export interface GivenFile {
   readonly isFromArchive: boolean;
 }
 
+export interface TextFile extends Omit<GivenFile, 'bytes'> {
+  readonly text: string;
+}
+
 export interface Unpacked {
   readonly files: GivenFile[];
   /** What could not be unpacked. */
