@@ -101,7 +101,7 @@ for (const language of ['en', 'ko'] as const) {
       await expect(page.locator('.fault-panel')).toBeVisible();
       await expectRoomyText('faults');
       await button(page, words.stress).click();
-      await page.locator('.stress-controls button').click();
+      await page.locator('.stress-controls .primary').click();
       await expect(page.locator('.stress-matrix')).toBeVisible();
       expect((await page.locator('.stress-panel').boundingBox())?.width).toBeGreaterThan(550);
       await expect(page.locator('.terminal-panel[data-machine="node1"]')).toBeVisible();
