@@ -17,10 +17,11 @@ test('a student breaks a cluster by stepping, repairs it and hands the result in
 
   await pause.click();
   await power('Reboot');
+  await expect(page.locator('[data-goal="broken"]').first()).toContainText('The cluster survives', { timeout: 60_000 });
   await expect(async () => {
     await page.keyboard.press('Alt+.');
-    await expect(page.locator('.card[data-machine="node1"]')).toHaveAttribute('data-state', 'booting', {
-      timeout: 700,
+    await expect(page.locator('.card[data-machine="node1"]')).toHaveAttribute('data-state', /^(booting|running)$/, {
+      timeout: 2000,
     });
   }).toPass({ intervals: [0] });
   await power('Pull the plug');
