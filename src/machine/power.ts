@@ -203,7 +203,7 @@ export function cancelShutdown(world: World, name: string): void {
 function checkShutdown(world: World, machine: Machine): void {
   if (machine.power !== 'stopping') return;
   const key = `shutdown:${machine.name}`;
-  const busy = Object.values(machine.units).some((state) => state.active === 'deactivating' || isUp(state));
+  const busy = Object.values(plain(machine.units)).some((state) => state.active === 'deactivating' || isUp(state));
   if (busy && machine.jobs.length > 0) {
     schedule(world, 50, 'machine.shutdown.check', { machine: machine.name }, { machine: machine.name, key });
     return;

@@ -3,6 +3,7 @@ import { afterCures, commandsOf } from '../analysis/causes/cure';
 import type { Cause } from '../analysis/diagnosis/cause';
 import { distinctBy } from '../analysis/review/rule';
 import type { Baseline } from '../analysis/stress/baseline';
+import type { Millis } from '../world/time';
 import { chanceOf } from './chance';
 import { Explorer, type States } from './explorer';
 import { votersOf } from './faults';
@@ -18,12 +19,12 @@ interface Cure extends Pick<SearchFinding, 'cause' | 'suspect'> {
 }
 
 export async function findCure(
-  baseline: Baseline,
+  { baseline, explorer }: { baseline: Baseline; explorer: Explorer },
   lead: Lead,
   harm: Harm,
   suspects: readonly Cause[],
 ): Promise<Cure | undefined> {
-  let partial: Cure | undefined;
+  const partial: Cure[] = [];
   const curable = suspects.filter((each) => commandsOf(each).length > 0);
   for (const suspect of distinctBy(curable, (each) => JSON.stringify(commandsOf(each))).slice(0, SUSPECTS_MAX)) {
     const after = await afterCures(baseline, [suspect]);
@@ -32,13 +33,29 @@ export async function findCure(
     const { schedules, isAll } = await harmlessSchedules(cured, lead, harm);
     const { kind, text } = suspect;
     if (schedules > 0 && isAll) return { cause: { kind, text, commands: commandsOf(suspect), schedules }, cured };
-    if (schedules > 0 && lead.second) partial ??= { suspect: text, cured };
+    if (schedules > 0 && lead.second) partial.push({ suspect: text, cured });
   }
-  return partial;
+  if (partial.length === 0) return undefined;
+  // Typing any command shifts the monitors, and with them the window. A suspect must at least halve it.
+  const before = await harmfulMs(explorer, lead, harm);
+  for (const cure of partial) if (2 * (await harmfulMs(cure.cured, lead, harm)) < before) return cure;
+  return undefined;
+}
+
+/** For how much of the recovery the second action does the harm. */
+async function harmfulMs(explorer: Explorer, lead: Lead, { kind }: Harm): Promise<Millis> {
+  const { moments } = await explorer.recovery(lead);
+  const states: States = new Map();
+  let total = 0;
+  for (const [at, moment] of moments.entries()) {
+    const trial = await explorer.try(lead, moment, states);
+    if (trial?.harms.some((harm) => harm.kind === kind)) total += (moments[at + 1] ?? moment) - moment;
+  }
+  return total;
 }
 
 /** How many schedules like the lead's are harmless, up to the first that is as bad. */
-async function harmlessSchedules(cured: Explorer, lead: Lead, harm: Harm) {
+export async function harmlessSchedules(cured: Explorer, lead: Lead, harm: Pick<Harm, 'kind'>) {
   const { baseline } = cured;
   const variants = lead.second
     ? (await cured.recovery(lead)).passes.flat().map((atMs) => ({ ...lead, atMs }))

@@ -6,10 +6,13 @@ import { weakMemoizeBy } from '../kernel/memoize';
 import { votersOf } from './faults';
 import { type Harm, isOutage, nodesOf } from './harm';
 import { type Outcome, Run } from './run';
-import type { Pair, SearchFault, Step } from './schedule';
+import { isBrief, type Pair, type SearchFault, type Step } from './schedule';
 
 /** These last until somebody repairs them. Fencing or a restart ends the others. */
 const LASTING = ['power-off', 'isolate', 'split', 'link', 'storage-path', 'quorum-device'];
+
+/** The others pass by themselves and cost no node, so they excuse nothing. */
+const isLoss = (fault: SearchFault) => !isBrief(fault) && fault.kind !== 'quorum-device-reset';
 
 /** How it ends if the cluster has settled before each fault. */
 const spacedOut = weakMemoizeBy(
@@ -29,7 +32,6 @@ const spacedOut = weakMemoizeBy(
 /** The machines that a fault may cost. Either side may lose an even split, so beside another fault both count. */
 function victimsOf(baseline: Baseline, fault: SearchFault, isAlone: boolean): readonly string[] {
   const voters = votersOf(baseline);
-  if (fault.kind === 'fence-outage') return [];
   // Its second victim would be wherever the first fault has moved it.
   if (fault.kind === 'kill')
     return isAlone ? [holderOf(nodesOf(baseline, baseline.world), fault.resource)?.name ?? []].flat() : voters;
@@ -46,10 +48,15 @@ export async function unexcused(baseline: Baseline, pair: Pair, outcome: Outcome
   return harms;
 }
 
-async function isAvoidable(baseline: Baseline, pair: Pair, { quorate }: Outcome, harm: Harm): Promise<boolean> {
+async function isAvoidable(
+  baseline: Baseline,
+  pair: Pair,
+  { quorate, waitsForAll }: Outcome,
+  harm: Harm,
+): Promise<boolean> {
   const { first, second } = pair;
   const { topology } = baseline;
-  const faults = !second || second.kind === 'repair' || second.kind === 'fence-outage' ? [first] : [first, second];
+  const faults = (!second || second.kind === 'repair' ? [first] : [first, second]).filter(isLoss);
   const lasting = second?.kind === 'repair' ? [] : faults.filter(({ kind }) => LASTING.includes(kind));
   const isSame = (other: Harm) =>
     other.kind === 'stays-down' && (harm.kind !== 'stays-down' || other.service === harm.service);
@@ -66,7 +73,7 @@ async function isAvoidable(baseline: Baseline, pair: Pair, { quorate }: Outcome,
     (lasting.length > 0 && topology.services.some(({ kind }) => kind === 'promotable')) ||
     storageServers(topology).some((server) => victims.includes(server));
   const isEnoughLeft =
-    (harm.kind === 'stays-down' && quorate.length > 0 && !lacksData) ||
+    (harm.kind === 'stays-down' && (quorate.length > 0 || waitsForAll) && !lacksData) ||
     (votersOf(baseline).some((voter) => !victims.includes(voter)) &&
       (await survives(victims.map((machine) => ({ kind: 'power-off', machine })))));
   if (!isEnoughLeft) return false;

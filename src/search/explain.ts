@@ -4,7 +4,7 @@ import { weaknessesOf } from '../analysis/causes/weaknesses';
 import type { Baseline } from '../analysis/stress/baseline';
 import type { StressSymptom } from '../analysis/stress/finding';
 import type { Millis } from '../world/time';
-import { findCure } from './cure';
+import { findCure, harmlessSchedules } from './cure';
 import { unexcused } from './excuses';
 import type { Explorer } from './explorer';
 import type { Lead, SearchFinding } from './finding';
@@ -31,27 +31,39 @@ export async function explain(
   leads: readonly Lead[],
   findsCures: boolean,
 ): Promise<SearchFinding[]> {
-  const findings: SearchFinding[] = [];
+  const findings = new Map<SearchFinding, readonly Lead[]>();
   const waiting = [...leads];
   for (let lead = waiting.shift(); lead; lead = waiting.shift()) {
     const shortest = await shrink(subject.explorer, lead, kind);
-    const isNew = shortest && !findings.some(({ title }) => title.en === pairTitle(shortest).en);
+    const isNew = shortest && ![...findings.keys()].some(({ title }) => title.en === pairTitle(shortest).en);
     const found = isNew && (await examine(subject, shortest, kind, findsCures));
     if (!found) continue;
     const others: Lead[] = [];
     for (const other of waiting.splice(0)) {
       const isSeparate =
         findsCures &&
-        findings.length + 1 < FINDINGS_MAX &&
+        findings.size + 1 < FINDINGS_MAX &&
         (found.cured ? await doesHarm(found.cured, other, kind) : other.second?.kind !== lead.second?.kind);
       if (isSeparate) waiting.push(other);
       else if (await doesHarm(subject.explorer, other, kind)) others.push(other);
     }
+    // A cure that also removes an earlier finding is nearer to the root of both.
+    for (const [earlier, its] of findings)
+      if (found.finding.cause && found.cured && (await curesAll(found.cured, its, kind))) {
+        findings.delete(earlier);
+        others.push(...its);
+      }
     const titles = new Map(others.map(pairTitle).map((title) => [title.en, title]));
     titles.delete(found.finding.title.en);
-    findings.push({ ...found.finding, others: [...titles.values()] });
+    findings.set({ ...found.finding, others: [...titles.values()] }, [shortest, ...others]);
   }
-  return findings;
+  return [...findings.keys()];
+}
+
+/** A cure may only have moved a window, so the finding's own pair is tried at every moment. */
+async function curesAll(cured: Explorer, leads: readonly Lead[], kind: Harm['kind']): Promise<boolean> {
+  for (const lead of leads) if (await doesHarm(cured, lead, kind)) return false;
+  return (await harmlessSchedules(cured, leads[0] as Lead, { kind })).isAll;
 }
 
 async function examine({ baseline, explorer, since }: Subject, found: Lead, kind: Harm['kind'], findsCures: boolean) {
@@ -70,7 +82,7 @@ async function examine({ baseline, explorer, since }: Subject, found: Lead, kind
         ...(await suspectsOf(symptomOf(harm), { world, observer, faults: [] })),
       ]
     : [];
-  const cure = await findCure(baseline, lead, harm, suspects);
+  const cure = await findCure({ baseline, explorer }, lead, harm, suspects);
   const finding: Omit<SearchFinding, 'others'> = {
     harm,
     text: harmText(harm),

@@ -21,7 +21,20 @@ export function faultsOf(baseline: Baseline): SearchFault[] {
       voters.map((machine) => ({ kind, machine })),
     ),
     ...voters.flatMap((machine) => linksOf(baseline, machine)),
+    ...voters.flatMap((name) => networkOutagesOf(entryOf(baseline.world.machines, name) as Machine)),
+    ...baseline.topology.quorumDevices.flatMap((machine): SearchFault[] =>
+      voters.includes(machine) ? [] : [{ kind: 'quorum-device-reset', machine }],
+    ),
   ];
+}
+
+function networkOutagesOf(machine: Machine): SearchFault[] {
+  const shared = peerNetworks(machine);
+  return machine.network.nics.flatMap(({ network, addresses }): SearchFault[] =>
+    network && addresses.length > 0 && !shared.includes(network)
+      ? [{ kind: 'network-outage', machine: machine.name, network }]
+      : [],
+  );
 }
 
 function linksOf(baseline: Baseline, machine: string): SearchFault[] {
@@ -64,6 +77,10 @@ export function injectionsOf(action: Action): Fault[] {
       return [{ kind: 'fence', machine: action.machine, state: 'fails' }];
     case 'quorum-device':
       return [{ kind: 'power', machine: action.machine, action: 'off' }];
+    case 'quorum-device-reset':
+      return [{ kind: 'power', machine: action.machine, action: 'reset' }];
+    case 'network-outage':
+      return [{ kind: 'link', network: action.network, from: action.machine, cut: true }];
     case 'link': {
       const { machine: from, peers, network } = action;
       return peers.map((to) => ({ kind: 'link', ...(network && { network }), from, to, cut: true }));

@@ -19,7 +19,7 @@ export type Harm =
   | { readonly kind: 'stays-down'; readonly service: string };
 
 /** Enough faults excuse an outage. Nothing excuses the other kinds. */
-export const isOutage = ({ kind }: Harm): boolean => kind === 'no-node-left' || kind === 'stays-down';
+export const isOutage = ({ kind }: Pick<Harm, 'kind'>): boolean => kind === 'no-node-left' || kind === 'stays-down';
 
 export const nodesOf = ({ topology }: Baseline, world: World): Machine[] =>
   topology.nodes.map(({ machine }) => entryOf(world.machines, machine) as Machine);

@@ -9,6 +9,7 @@ export function actionTitle(action: Action): Translated {
     case 'repair':
       return repairTitle(action.of);
     case 'reset':
+    case 'quorum-device-reset':
       return { ko: `${action.machine} 리셋`, en: `${action.machine} is reset` };
     case 'reboot':
       return { ko: `${action.machine} 재부팅`, en: `${action.machine} reboots` };
@@ -16,6 +17,15 @@ export function actionTitle(action: Action): Translated {
       return { ko: `${action.machine}의 corosync 강제 종료`, en: `corosync is killed on ${action.machine}` };
     case 'fence-outage':
       return { ko: `${action.machine}의 전원 제어 일시 장애`, en: `${action.machine}'s power control fails briefly` };
+    case 'network-outage':
+      return {
+        ko: `${action.machine}의 ${action.network} 네트워크 일시 단절`,
+        en: `${action.machine} briefly loses the network ${action.network}`,
+      };
+    case 'split': {
+      const [one, other] = action.sides.map((side) => side.join(', '));
+      return { ko: faultTitle(action).ko, en: `the network splits (${one} | ${other})` };
+    }
     case 'quorum-device':
       return faultTitle({ kind: action.kind, machine: action.machine });
     case 'link': {
@@ -70,6 +80,7 @@ export function whenText(pair: Pair, window?: Window): Translated {
 
 function spanText({ fromMs, toMs }: Window): Translated {
   const [from, to] = [fromMs, toMs ?? 0].map((ms) => (ms / 1000).toFixed(1));
+  if (toMs === null && fromMs === 0) return { ko: '시점과 무관', en: 'at any time' };
   if (toMs === null) return { ko: `첫 장애 후 ${from}초부터`, en: `${from} s or more later` };
   if (from === to) return { ko: `첫 장애 ${from}초 후`, en: `${from} s later` };
   return { ko: `첫 장애 ${from}~${to}초 후`, en: `${from} to ${to} s later` };

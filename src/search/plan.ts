@@ -4,7 +4,7 @@ import { isBystander } from '../analysis/stress/symptoms';
 import { chanceOf } from './chance';
 import { faultsOf, injectionsOf, votersOf } from './faults';
 import { PASSES } from './moments';
-import type { Action, Pair, SearchFault } from './schedule';
+import { type Action, isBrief, type Pair, type SearchFault } from './schedule';
 
 /** A pair at the moments of one pass. */
 export interface Sweep extends Pair {
@@ -25,6 +25,8 @@ const RANKS: Record<SearchFault['kind'], readonly [first: number, second: number
   corosync: [3, 4],
   isolate: [3, 4],
   'fence-outage': [0, 1],
+  'network-outage': [0, 2],
+  'quorum-device-reset': [1, 2],
 };
 const PASS_RANK = 2;
 /** How often each fault is tried alone with other luck in one round. A split gets more, since both sides draw a delay. */
@@ -49,7 +51,7 @@ export function planOf(baseline: Baseline, round: number): Sweep[] {
     const alike = faults.filter((each) => each.kind === fault.kind && isIdle(each) === isIdle(fault));
     return (fault.kind === 'kill' ? alike.reverse() : alike).indexOf(fault) / 2;
   };
-  for (const first of faults.filter(({ kind }) => kind !== 'fence-outage')) {
+  for (const first of faults.filter((fault) => !isBrief(fault))) {
     const own = RANKS[first.kind][0] + turnOf(first) + Number(isIdle(first));
     const add = (second: Action, rank: number) => {
       for (let pass = 0; pass < PASSES; pass++)

@@ -19,6 +19,7 @@ import { applyChance, type Chance } from './chance';
 import { type Clients, connect, looked, lostWrites, missedServices, written } from './clients';
 import { injectionsOf, isPossible } from './faults';
 import { type Harm, harmsIn, isOutage, nodesOf } from './harm';
+import { quorumOf } from './quorum';
 import type { Action, Schedule, Step } from './schedule';
 import { roughly, stateKey } from './state-key';
 import { isTimer, nextTimer } from './timers';
@@ -32,6 +33,8 @@ export interface Outcome {
   readonly harms: readonly Harm[];
   /** The nodes that have quorum at the end. */
   readonly quorate: readonly string[];
+  /** A node has the votes for quorum, and only an optional `wait_for_all` withholds it. */
+  readonly waitsForAll?: boolean;
   /** The copy used up its work budget, so nothing is known. */
   readonly isUnfinished?: true;
 }
@@ -61,7 +64,7 @@ interface Progress {
   isDirty: boolean;
   /** Where the services ran, and who could reach whom, at the last write. */
   placement: string;
-  /** Who has had a promoted instance while another node was away. Their replicas may differ. */
+  /** Who has had a promoted instance while another node was away, and whether it still waited for that replica. */
   loneWriters: readonly string[];
   /** The seed, until the first fencing has shown what it draws. */
   seed?: number;
@@ -81,6 +84,8 @@ export interface Listener {
 const hasAgent = weakMemoize((processes: Machine['processes']) =>
   recordsOf(processes).some(({ execute }) => execute?.call !== undefined || execute?.fenceRun !== undefined),
 );
+
+const peerDisks = (drbd: Machine['drbd'] = {}) => Object.values(drbd).map(({ peer }) => peer?.disk);
 
 export class Run {
   readonly #baseline: Baseline;
@@ -265,13 +270,14 @@ export class Run {
     const nodes = nodesOf(this.#baseline, this.world);
     const holders = expected.map((service) => nodes.flatMap((each) => (runsOn(each, service) ? each.name : [])));
     const promoted = holders.filter((_, at) => expected[at]?.kind === 'promotable').flat();
-    const replicas = nodes.map(({ power, drbd = {} }) => [power, Object.values(drbd).map(({ peer }) => peer?.disk)]);
+    const replicas = nodes.map(({ power, drbd }) => [power, peerDisks(drbd)]);
     const placement = [holders.join('|'), promoted.length > 0 && [this.world.faults.length, replicas]].join();
     if (placement === progress.placement && !isLast) return;
     progress.placement = placement;
     if (holders.flat().length === 0) return;
+    const writers = nodes.flatMap(({ name, drbd }) => (promoted.includes(name) ? `${name} ${peerDisks(drbd)}` : []));
     if (this.world.faults.length > 0 || nodes.some(({ power }) => power !== 'running'))
-      progress.loneWriters = [...new Set([...progress.loneWriters, ...promoted])];
+      progress.loneWriters = [...new Set([...progress.loneWriters, ...writers])];
     progress.clients = written(progress.clients, runtime);
     this.#tell({ clients: 'write' });
     this.#add(lostWrites(progress.clients));
@@ -296,9 +302,6 @@ export class Run {
     await this.#write(true);
     const { clients, harms } = this.#progress;
     const down = missedServices(looked(clients, this.world)).map((service): Harm => ({ kind: 'stays-down', service }));
-    const quorate = nodesOf(this.#baseline, this.world)
-      .filter(({ power, pacemaker, corosync }) => power === 'running' && pacemaker && corosync?.quorum.quorate)
-      .map(({ name }) => name);
-    return { harms: [...harms, ...down], quorate };
+    return { harms: [...harms, ...down], ...quorumOf(nodesOf(this.#baseline, this.world)) };
   }
 }

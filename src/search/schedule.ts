@@ -6,6 +6,9 @@ import type { Chance } from './chance';
 export type SearchFault =
   | Extract<StressFault, { kind: 'power-off' | 'freeze' | 'isolate' | 'split' | 'kill' | 'storage-path' }>
   | { readonly kind: 'reset' | 'reboot' | 'corosync' | 'quorum-device' | 'fence-outage'; readonly machine: string }
+  | { readonly kind: 'quorum-device-reset'; readonly machine: string }
+  /** A node briefly loses a network over which it doesn't talk to its peers. */
+  | { readonly kind: 'network-outage'; readonly machine: string; readonly network: string }
   /** A node loses its peers on one of several networks, or its quorum device on all. */
   | { readonly kind: 'link'; readonly machine: string; readonly peers: readonly string[]; readonly network?: string };
 
@@ -31,13 +34,15 @@ export interface Pair {
   readonly second?: Action;
 }
 
-/** No cluster recovers without fencing, so a power control fails only for a while. */
-const FENCE_OUTAGE_MS = 10_000;
+const BRIEF_MS = 10_000;
+
+/** These are repaired after a while. They matter only to a cluster that is busy, so they are never a first fault. */
+export const isBrief = ({ kind }: Action): boolean => kind === 'fence-outage' || kind === 'network-outage';
 
 export function scheduleOf({ chance, first, second }: Pair, atMs: Millis = 0): Schedule {
   const steps: Step[] = [{ atMs: 0, action: first }];
   if (second) steps.push({ atMs, action: second });
-  if (second?.kind === 'fence-outage')
-    steps.push({ atMs: atMs + FENCE_OUTAGE_MS, action: { kind: 'repair', of: second } });
+  if (second && second.kind !== 'repair' && isBrief(second))
+    steps.push({ atMs: atMs + BRIEF_MS, action: { kind: 'repair', of: second } });
   return { ...(chance && { chance }), steps };
 }

@@ -9,6 +9,7 @@ import type { Translated } from '../text/translated';
 import type { World } from '../world/world';
 import { walk } from '../xml/walk';
 import { type Harm, isOutage } from './harm';
+import { needsWaitForAll } from './quorum';
 
 /** `prepare` is typed on every node, and then `fix` on one. */
 type Suspect = Translated & { readonly prepare?: string; readonly fix: string };
@@ -86,6 +87,16 @@ const slowLastMan: Detector = ({ members: [machine] }) => {
   };
 };
 
+const waitsForAll: Detector = ({ members: [machine] }) => {
+  const quorum = machine?.corosync?.settings.quorum;
+  if (!quorum?.waitForAll || needsWaitForAll(quorum)) return [];
+  return {
+    ko: 'wait_for_all 때문에, 다시 시작한 노드는 표가 충분해도 모든 노드를 볼 때까지 쿼럼을 얻지 못합니다.',
+    en: 'With wait_for_all, a node that has restarted gets no quorum until it has seen every node, even with enough votes.',
+    fix: whileStopped('pcs quorum update wait_for_all=0'),
+  };
+};
+
 const sbdTimes: Detector = ({ members: [machine] }) => {
   if (!machine?.sbd) return [];
   const { disks, watchdogMs } = machine.sbd;
@@ -124,7 +135,16 @@ const staleReplica: Detector = ({ configuration }) =>
 
 export function timingSuspects(world: World, harm: Harm): Cause[] {
   const detectors = isOutage(harm)
-    ? [changedDefaults, slowLastMan, sbdTimes, fenceRace, lastingFailures, abandonedFencing, stopsWhenFenced]
+    ? [
+        changedDefaults,
+        slowLastMan,
+        waitsForAll,
+        sbdTimes,
+        fenceRace,
+        lastingFailures,
+        abandonedFencing,
+        stopsWhenFenced,
+      ]
     : [staleReplica, sbdTimes, changedDefaults, stopsWhenFenced, fenceRace];
   return clustersOf(world).flatMap((cluster) => {
     const site = siteOf(world, cluster);

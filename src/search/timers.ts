@@ -1,4 +1,4 @@
-/** Tells the events that a recovery waits for from those that an idle cluster has too. */
+/** Tells the events that a recovery waits for from polls, and from those that an idle cluster has too. */
 import { entryOf } from '../kernel/records';
 import type { PendingEvent } from '../world/event';
 import type { World } from '../world/world';
@@ -11,6 +11,7 @@ const ROUTINE = new Set([
   'corosync.pmtud',
   'cron.wake',
   'haproxy.check',
+  'machine.shutdown.check',
   'network.renew',
   'pacemaker.action-timer',
   'pacemaker.held',

@@ -1,11 +1,83 @@
 import { expect, test } from 'vitest';
 import { baselineOf } from '../../src/analysis/stress/baseline';
+import { startWorld } from '../../src/lab/worlds/worlds';
 import { Explorer } from '../../src/search/explorer';
+import { faultsOf } from '../../src/search/faults';
+import { searchWorker } from '../../src/search/worker';
 import { healthy } from './planted';
+import { after } from './stress-runs';
+
+const practice = (name: string, ...lines: string[]) => after(startWorld(`after-practice-${name}`, 1), lines.join('\n'));
+const explorerOf = async (name: string, ...lines: string[]) =>
+  new Explorer(await baselineOf(await practice(name, ...lines)));
+
+const powerOff = (machine: string) => ({ kind: 'power-off', machine }) as const;
+const split = { kind: 'split', sides: [['node1'], ['node2']] } as const;
+const kill = { kind: 'kill', resource: 'vip' } as const;
 
 test('a node that resumes after the others have written to GFS2 does not corrupt it', async () => {
   const baseline = await baselineOf({ ...(await healthy('gfs2')), lab: undefined });
   const first = { kind: 'freeze', machine: baseline.topology.nodes[0]?.machine ?? '' } as const;
   const trial = await new Explorer(baseline).try({ first, second: { kind: 'repair', of: first } }, 2500);
   expect(trial).toMatchObject({ harms: [], isExcused: false, end: 'played' });
+});
+
+test.each([
+  ['a resource restarts', kill],
+  ['a node joins', { kind: 'reboot', machine: 'node1' } as const],
+])('losing the DC while %s does no harm', async (_, first) => {
+  const explorer = await explorerOf('qdevice', 'node1# pcs resource delete website');
+  const pair = { first, second: powerOff('node2') };
+  const { moments } = await explorer.recovery(pair);
+  expect(moments.length).toBeGreaterThan(5);
+  const states = new Map();
+  for (const atMs of moments) expect((await explorer.try(pair, atMs, states))?.harms).toEqual([]);
+});
+
+test('a reset of the quorum device excuses no outage', async () => {
+  const explorer = await explorerOf('qdevice', 'node1# pcs property set no-quorum-policy=suicide stonith-action=off');
+  const first = { kind: 'quorum-device-reset', machine: 'qdevice' } as const;
+  expect(faultsOf(explorer.baseline)).toContainEqual(first);
+  expect((await explorer.try({ first, second: split }, 1000))?.harms).toContainEqual({ kind: 'no-node-left' });
+  expect((await explorer.try({ first, second: split }, 120_000))?.harms).toEqual([]);
+});
+
+test('wait_for_all excuses an outage only where the quorum needs it', async () => {
+  const pair = { first: { kind: 'reset', machine: 'node1' }, second: powerOff('node2') } as const;
+  const optional = await explorerOf(
+    'qdevice',
+    'node1# pcs cluster stop --all && pcs quorum update wait_for_all=1 && pcs cluster start --all --wait',
+  );
+  expect((await optional.try(pair, 1000))?.harms).toEqual([{ kind: 'stays-down', service: 'web' }]);
+  const needed = await explorerOf('pair', 'node1# pcs cluster enable --all');
+  expect(await needed.try(pair, 1000)).toMatchObject({ harms: [], isExcused: true });
+});
+
+test('a cure that removes two findings makes them one', async () => {
+  const ask = searchWorker();
+  const settings = 'node1# pcs property set stonith-action=off && pcs resource meta vip migration-threshold=1';
+  await ask({ world: await practice('pair', 'node1# pcs cluster enable --all', settings) });
+  const leads = [{ kind: 'freeze', machine: 'node2' } as const, split].map((first) => ({
+    first,
+    second: kill,
+    atMs: 0,
+  }));
+  const { findings = [] } = await ask({ kind: 'stays-down', leads, findsCures: true });
+  expect(findings.map(({ cause }) => cause?.text.en)).toEqual([
+    'migration-threshold is set to 1 instead of its default.',
+  ]);
+});
+
+test('a write that only one replica has keeps its run from being merged', async () => {
+  const addresses = ['node1', 'node2'].map(
+    (node, at) => `s/192.168.90.1${at + 1}0/$(ssh ${node} hostname -I | cut -d' ' -f1)/`,
+  );
+  const explorer = await explorerOf(
+    'drbd',
+    `node1-2# sed -i "${addresses.join(';')}" /etc/drbd.d/r0.res && drbdadm adjust r0`,
+  );
+  const first = { kind: 'link', machine: 'node1', peers: ['node2'], network: 'default' } as const;
+  const [pair, states] = [{ first, second: powerOff('node1') }, new Map()];
+  expect((await explorer.try(pair, 0, states))?.harms).toEqual([]);
+  expect((await explorer.try(pair, 30_000, states))?.harms).toMatchObject([{ kind: 'lost-writes' }]);
 });

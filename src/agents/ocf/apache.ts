@@ -1,3 +1,4 @@
+import { weakMemoize } from '../../kernel/memoize';
 import { profileOf } from '../../machine/distribution/profile';
 import { lookup } from '../../machine/files';
 import { killProcess } from '../../machine/units';
@@ -44,14 +45,15 @@ function missing(call: AgentCall): string | null {
   return lookup(call.machine, config)?.kind === 'file' ? null : `Configuration file ${config} not found!`;
 }
 
-function configuration(call: AgentCall): HttpdConfig | null {
+/** One call needs it several times. */
+const configuration = weakMemoize((call: AgentCall): HttpdConfig | null => {
   try {
     return loadConfig(call.machine, placeOf(call).config, ['STATUS']);
   } catch (error) {
     if (error instanceof HttpdConfigError) return null;
     throw error;
   }
-}
+});
 
 /** Only Debian's default configuration is tested before a start. A syntax error in any other ends in a timeout. */
 function failsConfigTest(call: AgentCall): boolean {

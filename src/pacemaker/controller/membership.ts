@@ -1,5 +1,5 @@
 import type { Member, MembershipChange } from '../../corosync/membership';
-import { cancelEvent, cancelEvents, schedule } from '../../kernel/events';
+import { cancelEvent, cancelEvents, isPending, schedule } from '../../kernel/events';
 import { entryOf } from '../../kernel/records';
 import type { World } from '../../world/world';
 import { withAttributes } from '../../xml/tree';
@@ -16,7 +16,7 @@ import { onPeerRestarted } from './departure';
 import { dcAttributes, scheduleJoin, startElection } from './election';
 import { isBeingFenced } from './fencing-request';
 import { presenceFacts } from './presence';
-import { eventOf } from './startup';
+import { eventOf, waitForDc } from './startup';
 import { isFreshlyStarted, recordEvent } from './state';
 import { onCorosyncLost } from './subdaemons';
 
@@ -171,6 +171,9 @@ function updateNonDcMembership(
   } else if (dc && controller.dc !== null && controller.dc !== dc.pacemaker.nodeName) {
     controller.dc = null;
     scheduleJoin(world, dc, OFFER_DELAY);
+  } else if (controller.state === 'S_PENDING' && !isPending(world, eventOf(machine, 'dc-timeout').key)) {
+    // The DC was lost before it could make its join offer.
+    waitForDc(world, machine);
   }
 }
 

@@ -16,14 +16,14 @@ import { liveOption } from './options';
 import { recordEvent } from './state';
 import { advance, settleAction } from './transition';
 
-/** Handles an operation result on the DC. */
+/** Handles an operation result on the DC. The history gets it even if no DC is there to hear of it. */
 export function onOperationResult(world: World, report: OperationReport): void {
   const source = world.machines[report.machine];
   if (!hasPacemaker(source)) return;
-  const dc = partitionDc(world, report.machine);
-  if (!dc) return;
   const failed = isFailure(report, targetRcOf(report.transitionKey));
   recordResultEvent(world, source, report, failed);
+  const dc = partitionDc(world, report.machine);
+  if (!dc) return;
   const [action, transitionId, , uuid] = report.transitionKey.split(':');
   const { transition, uuid: ours } = dc.pacemaker.controller;
   const current = uuid === ours && transition !== null && String(transition.id) === transitionId ? transition : null;
