@@ -1,6 +1,7 @@
 /** Turns the harmful schedules of one kind into findings. Those that one cure removes are one finding. */
 import { suspectsOf } from '../analysis/causes/suspects';
 import { weaknessesOf } from '../analysis/causes/weaknesses';
+import { distinctBy } from '../analysis/review/rule';
 import type { Baseline } from '../analysis/stress/baseline';
 import type { StressSymptom } from '../analysis/stress/finding';
 import type { Millis } from '../world/time';
@@ -48,16 +49,24 @@ export async function explain(
       else if (await doesHarm(subject.explorer, other, kind)) others.push(other);
     }
     // A cure that also removes an earlier finding is nearer to the root of both.
+    const { cause, suspect } = found.finding;
     for (const [earlier, its] of findings)
-      if (found.finding.cause && found.cured && (await curesAll(found.cured, its, kind))) {
+      if (found.cured && (cause ? await curesAll(found.cured, its, kind) : suspect?.en === earlier.suspect?.en)) {
         findings.delete(earlier);
         others.push(...its);
       }
-    const titles = new Map(others.map(pairTitle).map((title) => [title.en, title]));
-    titles.delete(found.finding.title.en);
-    findings.set({ ...found.finding, others: [...titles.values()] }, [shortest, ...others]);
+    findings.set({ ...found.finding, others: otherTitles(shortest, others) }, [shortest, ...others]);
   }
   return [...findings.keys()];
+}
+
+/** Leaves out the pairs in which one fault does the harm alone. */
+function otherTitles(lead: Lead, others: readonly Lead[]): SearchFinding['others'] {
+  const enough = new Set([lead, ...others].flatMap(({ first, second }) => (second ? [] : JSON.stringify(first))));
+  const shortest = others.filter(
+    ({ first, second }) => !second || ![first, second].some((action) => enough.has(JSON.stringify(action))),
+  );
+  return distinctBy([lead, ...shortest].map(pairTitle), ({ en }) => en).slice(1);
 }
 
 /** A cure may only have moved a window, so the finding's own pair is tried at every moment. */

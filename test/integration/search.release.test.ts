@@ -7,7 +7,7 @@ import { searchWorker } from '../../src/search/worker';
 import { healthy } from './planted';
 import { after } from './stress-runs';
 
-const practice = (name: string, ...lines: string[]) => after(startWorld(`after-practice-${name}`, 1), lines.join('\n'));
+const practice = (name: string, ...lines: string[]) => after(startWorld(`after-practice-${name}`, 1), ...lines);
 const explorerOf = async (name: string, ...lines: string[]) =>
   new Explorer(await baselineOf(await practice(name, ...lines)));
 
@@ -69,12 +69,14 @@ test('a cure that removes two findings makes them one', async () => {
 });
 
 test('a write that only one replica has keeps its run from being merged', async () => {
-  const addresses = ['node1', 'node2'].map(
-    (node, at) => `s/192.168.90.1${at + 1}0/$(ssh ${node} hostname -I | cut -d' ' -f1)/`,
-  );
+  const { machines } = await practice('drbd');
+  const edits = [machines.node1, machines.node2].map((machine) => {
+    const addressOn = (nic: string) => machine?.network.nics.find(({ name }) => name === nic)?.addresses[0]?.address;
+    return `s/${addressOn('eth1')}/${addressOn('eth0')}/`;
+  });
   const explorer = await explorerOf(
     'drbd',
-    `node1-2# sed -i "${addresses.join(';')}" /etc/drbd.d/r0.res && drbdadm adjust r0`,
+    `node1,node2# sed -i '${edits.join(';')}' /etc/drbd.d/r0.res && drbdadm adjust r0`,
   );
   const first = { kind: 'link', machine: 'node1', peers: ['node2'], network: 'default' } as const;
   const [pair, states] = [{ first, second: powerOff('node1') }, new Map()];
