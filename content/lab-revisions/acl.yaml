@@ -3,6 +3,7 @@
 - revision: ce2072a744621d38
   releases:
     - 0.10.0
+    - 0.11.0
   lab:
     id: acl
     format: 9

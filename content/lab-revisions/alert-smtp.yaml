@@ -3,6 +3,7 @@
 - revision: 593c1493cf15ffee
   releases:
     - 0.10.0
+    - 0.11.0
   lab:
     id: alert-smtp
     format: 9

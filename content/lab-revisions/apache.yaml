@@ -1,8 +1,8 @@
 # Written by `npm run keep-revisions`. Results are graded by these definitions: do not edit them.
 # The newest comes first. Each of the others is the one above it with its `changes` (src/lab/format/changes.ts).
-- revision: 001fa511ba124441
+- revision: 303972a5da5dd1dd
   releases:
-    - 0.10.0
+    - 0.11.0
   lab:
     id: apache
     format: 9
@@ -95,9 +95,13 @@
               ko: 두 웹 그룹이 한 노드에 배치될 수 있습니다.
               en: Nothing keeps the two web groups on different nodes.
           - running: Filesystem directory=/var/www/html
-          - running: IPaddr2 ip=192.168.90.254
+          - holds: size(resources('ocf ip=192.168.90.254')) > 0
+            otherwise:
+              ko: 192.168.90.254를 관리하는 리소스가 없습니다.
+              en: No resource manages 192.168.90.254.
+          - running: ocf ip=192.168.90.254
           - running: web_srv
-          - holds: "['LVM-activate vgname=vg_web', 'Filesystem directory=/var/www/html', 'IPaddr2 ip=192.168.90.254', 'web_srv'].all(r, 'web_group' in resource(r).parents)"
+          - holds: "['LVM-activate vgname=vg_web', 'Filesystem directory=/var/www/html', 'ocf ip=192.168.90.254', 'web_srv'].all(r, 'web_group' in resource(r).parents)"
             otherwise:
               ko: 볼륨, 파일 시스템, 가상 IP, 웹 서버가 모두 web_group에 있어야 합니다.
               en: web_group must contain the volume, the file system, the virtual IP and the server.
@@ -212,7 +216,7 @@
               command: pcs node standby node1.example.com node3.example.com
         expect:
           - within: 60
-            holds: (runs('web_srv') == 'node2') != (runs('website') == 'node2') && size(resources('IPaddr2').filter(r, r.machines == ['node2'])) == 1
+            holds: (runs('web_srv') == 'node2') != (runs('website') == 'node2') && size(resources('ocf').filter(r, 'ip' in r.parameters && r.machines == ['node2'])) == 1
             text:
               ko: 두 그룹 가운데 하나만 node2에서 실행됩니다.
               en: Exactly one of the two groups runs on node2.
@@ -266,6 +270,23 @@
       node1# pcs resource create httpd_vip ocf:heartbeat:IPaddr2 ip=192.168.90.210 cidr_netmask=24 --group ha_httpd
       node1# pcs constraint location ha_httpd avoids node1.example.com
       node1# pcs resource create website ocf:heartbeat:apache configfile=/etc/httpd/conf/httpd.conf statusurl=http://127.0.0.1/server-status --group ha_httpd --wait=60
+- revision: 001fa511ba124441
+  releases:
+    - 0.10.0
+  changes:
+    lab/goals/service/checks/6..8:
+      - running: IPaddr2 ip=192.168.90.254
+    lab/goals/service/checks/9..10:
+      - holds: "['LVM-activate vgname=vg_web', 'Filesystem directory=/var/www/html', 'IPaddr2 ip=192.168.90.254', 'web_srv'].all(r, 'web_group' in resource(r).parents)"
+        otherwise:
+          ko: 볼륨, 파일 시스템, 가상 IP, 웹 서버가 모두 web_group에 있어야 합니다.
+          en: web_group must contain the volume, the file system, the virtual IP and the server.
+    lab/exam/apart/expect/0..1:
+      - within: 60
+        holds: (runs('web_srv') == 'node2') != (runs('website') == 'node2') && size(resources('IPaddr2').filter(r, r.machines == ['node2'])) == 1
+        text:
+          ko: 두 그룹 가운데 하나만 node2에서 실행됩니다.
+          en: Exactly one of the two groups runs on node2.
 - revision: eb23537cd69f9afc
   releases:
     - 0.9.0

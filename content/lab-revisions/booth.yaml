@@ -3,6 +3,7 @@
 - revision: 23528348731353f9
   releases:
     - 0.10.0
+    - 0.11.0
   lab:
     id: booth
     format: 9

@@ -3,6 +3,7 @@
 - revision: 4ad1c7ec65390ac8
   releases:
     - 0.10.0
+    - 0.11.0
   lab:
     id: broken-fence
     format: 9

@@ -3,6 +3,7 @@
 - revision: 4684c57cb1f944d3
   releases:
     - 0.10.0
+    - 0.11.0
   lab:
     id: building
     format: 9

@@ -3,6 +3,7 @@
 - revision: 2a6fc1ebc24d2e00
   releases:
     - 0.10.0
+    - 0.11.0
   lab:
     id: cluster-lab
     format: 9

@@ -3,6 +3,7 @@
 - revision: 0ec1f5edd8387381
   releases:
     - 0.10.0
+    - 0.11.0
   lab:
     id: dr
     format: 9

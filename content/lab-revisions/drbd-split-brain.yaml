@@ -1,8 +1,8 @@
 # Written by `npm run keep-revisions`. Results are graded by these definitions: do not edit them.
 # The newest comes first. Each of the others is the one above it with its `changes` (src/lab/format/changes.ts).
-- revision: d6f5121b1049937b
+- revision: 24dec4f1f2ffae4f
   releases:
-    - 0.10.0
+    - 0.11.0
   lab:
     id: drbd-split-brain
     format: 9
@@ -79,6 +79,10 @@
             otherwise:
               ko: 빠진 주문이 있습니다.
               en: An order is missing.
+          - holds: file(runs('fs'), '/var/www/html/orders/1001').contains('2 chairs for Han')
+            otherwise:
+              ko: 주문 1001의 내용이 처음 받은 것과 다릅니다.
+              en: Order 1001 differs from the one that was taken.
           - holds: file(runs('fs'), '/var/www/html/orders/1004').contains('1 lamp for Park')
             otherwise:
               ko: 주문 1004의 내용이 처음 받은 것과 다릅니다.
@@ -117,7 +121,7 @@
               - node2
             probe:
               machine: $node
-              run: config=$(drbdadm dump all); value() { local pattern=".*[[:space:]]$1[[:space:]]+\"?([^\";[:space:]]+)"; [[ $config =~ $pattern ]] && found=${BASH_REMATCH[1]}; }; calls() { value $1 && test -x "$found" && { [[ $(readlink -f $found) == */drbd/$2* ]] || grep -q "^[^#]*/$2" $found || cmp -s $found /usr/lib/drbd/$2.9.sh; }; }; value fencing && [[ $found == resource-* ]] && calls fence-peer crm-fence-peer && { calls unfence-peer crm-unfence-peer || calls after-resync-target crm-unfence-peer; }
+              run: config=$(drbdadm dump all); value() { local pattern=".*[[:space:]]$1[[:space:]]+\"?((/usr)?(/bin/)?(ba)?sh +)?([^\";[:space:]]+)"; [[ $config =~ $pattern ]] && found=${BASH_REMATCH[5]}; }; calls() { value $1 && test -x "$found" && { [[ $(readlink -f $found) == */drbd/$2* ]] || grep -q "^[^#]*/$2" $found || cmp -s $found /usr/lib/drbd/$2.9.sh; }; }; value fencing && [[ $found == resource-* ]] && calls fence-peer crm-fence-peer && { calls unfence-peer crm-unfence-peer || calls after-resync-target crm-unfence-peer; }
             otherwise:
               ko: $node의 설정 파일에 정책이 없거나, 핸들러가 Pacemaker용 스크립트를 호출하지 않습니다.
               en: The configuration files on $node lack the policy, or a handler there doesn't call the script for Pacemaker.
@@ -211,6 +215,21 @@
       node1-2# firewall-cmd --permanent --remove-port=7788/tcp; firewall-cmd --reload
       node1# drbdadm disconnect r0; drbdadm connect r0
       node1# cd /var/www/html/orders; echo '1 sofa for Kim, paid, ref 58213' > 1002; echo '6 stools for Lee, paid, ref 90477' > 1003; sync
+- revision: d6f5121b1049937b
+  releases:
+    - 0.10.0
+  changes:
+    lab/goals/recover/checks/4..5: []
+    lab/goals/prevent/checks/2..3:
+      - each:
+          - node1
+          - node2
+        probe:
+          machine: $node
+          run: config=$(drbdadm dump all); value() { local pattern=".*[[:space:]]$1[[:space:]]+\"?([^\";[:space:]]+)"; [[ $config =~ $pattern ]] && found=${BASH_REMATCH[1]}; }; calls() { value $1 && test -x "$found" && { [[ $(readlink -f $found) == */drbd/$2* ]] || grep -q "^[^#]*/$2" $found || cmp -s $found /usr/lib/drbd/$2.9.sh; }; }; value fencing && [[ $found == resource-* ]] && calls fence-peer crm-fence-peer && { calls unfence-peer crm-unfence-peer || calls after-resync-target crm-unfence-peer; }
+        otherwise:
+          ko: $node의 설정 파일에 정책이 없거나, 핸들러가 Pacemaker용 스크립트를 호출하지 않습니다.
+          en: The configuration files on $node lack the policy, or a handler there doesn't call the script for Pacemaker.
 - revision: 02bd6c3024b5d259
   releases:
     - 0.9.0

@@ -3,6 +3,7 @@
 - revision: c4a0dda36431c6ce
   releases:
     - 0.10.0
+    - 0.11.0
   lab:
     id: drbd
     format: 9

@@ -3,6 +3,7 @@
 - revision: cdee3d3e95ffdfa1
   releases:
     - 0.10.0
+    - 0.11.0
   lab:
     id: fence-levels
     format: 9

@@ -3,6 +3,7 @@
 - revision: 0796afcb45655128
   releases:
     - 0.10.0
+    - 0.11.0
   lab:
     id: fence-loop
     format: 9

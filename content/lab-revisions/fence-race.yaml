@@ -1,8 +1,8 @@
 # Written by `npm run keep-revisions`. Results are graded by these definitions: do not edit them.
 # The newest comes first. Each of the others is the one above it with its `changes` (src/lab/format/changes.ts).
-- revision: 7385adcbff48eba2
+- revision: 2592af12392374a5
   releases:
-    - 0.10.0
+    - 0.11.0
   lab:
     id: fence-race
     format: 9
@@ -41,6 +41,8 @@
               node: node1
               notBefore: 5
               within: 6.5
+          - fenceable:
+              node: node2
           - fenceable:
               node: node2
               within: 1.5
@@ -135,6 +137,11 @@
       node1# dnf install -y fence-agents-virsh
       node2# dnf install -y fence-agents-virsh
       node1# pcs resource create web ocf:pacemaker:Dummy --wait=30
+- revision: 7385adcbff48eba2
+  releases:
+    - 0.10.0
+  changes:
+    lab/goals/head-start/checks/1..2: []
 - revision: 799922434b277c0d
   releases:
     - 0.9.0

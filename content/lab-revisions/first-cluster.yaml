@@ -3,6 +3,7 @@
 - revision: fc0dc0edadc6cd4c
   releases:
     - 0.10.0
+    - 0.11.0
   lab:
     id: first-cluster
     format: 9

@@ -3,6 +3,7 @@
 - revision: 0e4f5d0139b23f5c
   releases:
     - 0.10.0
+    - 0.11.0
   lab:
     id: gfs2
     format: 9

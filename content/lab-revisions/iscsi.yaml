@@ -3,6 +3,7 @@
 - revision: ab5ad84bc72d4878
   releases:
     - 0.10.0
+    - 0.11.0
   lab:
     id: iscsi
     format: 9

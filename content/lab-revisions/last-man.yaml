@@ -3,6 +3,7 @@
 - revision: cace101972fbfb06
   releases:
     - 0.10.0
+    - 0.11.0
   lab:
     id: last-man
     format: 9

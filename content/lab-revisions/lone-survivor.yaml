@@ -3,6 +3,7 @@
 - revision: 7ecf0962b53fad1e
   releases:
     - 0.10.0
+    - 0.11.0
   lab:
     id: lone-survivor
     format: 9

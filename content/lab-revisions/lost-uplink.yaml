@@ -1,8 +1,8 @@
 # Written by `npm run keep-revisions`. Results are graded by these definitions: do not edit them.
 # The newest comes first. Each of the others is the one above it with its `changes` (src/lab/format/changes.ts).
-- revision: 698ed87109f6d7ec
+- revision: 02cde221cd9bd8b6
   releases:
-    - 0.10.0
+    - 0.11.0
   lab:
     id: lost-uplink
     format: 9
@@ -61,10 +61,10 @@
           en: The result decides where web runs, whatever the date or time, and either node can run it.
         settling: "!idle"
         checks:
-          - holds: machines.exists(n, cib(n, '//rsc_location/rule'))
+          - holds: size(resources('ocf:pacemaker:ping')) > 0
             otherwise:
-              ko: 규칙을 가진 위치 제약 조건이 없습니다.
-              en: There is no location constraint with a rule.
+              ko: 연결 상태를 검사하는 리소스가 없습니다.
+              en: No resource checks connectivity.
           - holds: "!machines.exists(n, cib(n, '//rsc_location//date_expression'))"
             otherwise:
               ko: 날짜나 시각에 따라 달라지는 위치 규칙이 있습니다.
@@ -163,6 +163,15 @@
               ko: 펜싱이 여전히 동작합니다.
               en: Fencing still works.
   files: {}
+- revision: 698ed87109f6d7ec
+  releases:
+    - 0.10.0
+  changes:
+    lab/goals/follow/checks/0..1:
+      - holds: machines.exists(n, cib(n, '//rsc_location/rule'))
+        otherwise:
+          ko: 규칙을 가진 위치 제약 조건이 없습니다.
+          en: There is no location constraint with a rule.
 - revision: 5e63379061e8312c
   releases:
     - 0.9.0

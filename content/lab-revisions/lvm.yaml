@@ -3,6 +3,7 @@
 - revision: 46bfef0c19b91488
   releases:
     - 0.10.0
+    - 0.11.0
   lab:
     id: lvm
     format: 9

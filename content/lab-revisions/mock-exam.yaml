@@ -3,6 +3,7 @@
 - revision: 52878d52942ef35e
   releases:
     - 0.10.0
+    - 0.11.0
   lab:
     id: mock-exam
     format: 9

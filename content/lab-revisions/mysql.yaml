@@ -3,6 +3,7 @@
 - revision: a1f16afbbb28678b
   releases:
     - 0.10.0
+    - 0.11.0
   lab:
     id: mysql
     format: 9

@@ -1,8 +1,8 @@
 # Written by `npm run keep-revisions`. Results are graded by these definitions: do not edit them.
 # The newest comes first. Each of the others is the one above it with its `changes` (src/lab/format/changes.ts).
-- revision: a0c740d03d653fdc
+- revision: 47d8ffddc328376d
   releases:
-    - 0.10.0
+    - 0.11.0
   lab:
     id: nfs-vdo
     format: 9
@@ -86,10 +86,10 @@
               - node1
               - node2
               - node3
-            holds: allows('$node', '192.168.90.140', 2049)
+            holds: "['192.168.90.1', '192.168.90.140', '192.168.90.254'].all(client, allows('$node', client, 2049))"
             otherwise:
-              ko: $node의 방화벽이 지금 또는 재부팅 뒤에 NFS를 막습니다.
-              en: The firewall of $node blocks NFS, now or after a reboot.
+              ko: $node의 방화벽이 지금 또는 재부팅 뒤에 192.168.90.0/24의 NFS 클라이언트를 막습니다.
+              en: The firewall of $node blocks NFS clients in 192.168.90.0/24, now or after a reboot.
           - each:
               - node1
               - node2
@@ -135,6 +135,10 @@
             otherwise:
               ko: nfs_shared_infodir이 공유 볼륨에 있지 않습니다.
               en: nfs_shared_infodir is not on the shared volume.
+          - holds: resources('nfsnotify').all(r, !has(r.parameters.source_host) || same(r.parameters.source_host, '192.168.90.250'))
+            otherwise:
+              ko: 클라이언트에 보내는 알림의 source_host가 가상 IP가 아닙니다.
+              en: The source_host of the notifications is not the virtual IP.
           - holds: "['node1', 'node2'].all(n, preference('node3', 'vdo_group') > preference(n, 'vdo_group'))"
             otherwise:
               ko: vdo_group이 node3을 선호하지 않습니다.
@@ -173,11 +177,11 @@
               en: /mnt/vdo on node4 is not mounted from the virtual IP.
           - probe:
               machine: node4
-              run: touch /mnt/vdo/.probe
+              run: touch /mnt/vdo/.probe && chown root /mnt/vdo/.probe
               limit: 100
             otherwise:
-              ko: node4의 root가 /mnt/vdo에 쓸 수 없습니다.
-              en: root on node4 cannot write to /mnt/vdo.
+              ko: node4에서 /mnt/vdo에 root 권한으로 쓸 수 없습니다.
+              en: node4 cannot write to /mnt/vdo with root's privileges.
       - id: fencing
         guard: true
         text:
@@ -276,6 +280,28 @@
       node3# pcs cluster setup ha_cluster_lab node1.example.com node2.example.com node3.example.com --enable --start --wait=120
       node3# pcs stonith create kvm fence_virsh ip=192.168.122.1 username=root password=centos 'pcmk_host_map=node1.example.com:node1;node2.example.com:node2;node3.example.com:node3' --wait=30
       node4# dnf install -y nfs-utils
+- revision: a0c740d03d653fdc
+  releases:
+    - 0.10.0
+  changes:
+    lab/goals/group/checks/1..2:
+      - each:
+          - node1
+          - node2
+          - node3
+        holds: allows('$node', '192.168.90.140', 2049)
+        otherwise:
+          ko: $node의 방화벽이 지금 또는 재부팅 뒤에 NFS를 막습니다.
+          en: The firewall of $node blocks NFS, now or after a reboot.
+    lab/goals/group/checks/16..17: []
+    lab/goals/client/checks/1..2:
+      - probe:
+          machine: node4
+          run: touch /mnt/vdo/.probe
+          limit: 100
+        otherwise:
+          ko: node4의 root가 /mnt/vdo에 쓸 수 없습니다.
+          en: root on node4 cannot write to /mnt/vdo.
 - revision: f0fcb4a168c2bf67
   releases:
     - 0.9.0

@@ -3,6 +3,7 @@
 - revision: 315e7c11f3ec26f5
   releases:
     - 0.10.0
+    - 0.11.0
   lab:
     id: node-add-remove
     format: 9

@@ -3,6 +3,7 @@
 - revision: 10252fde961f396a
   releases:
     - 0.10.0
+    - 0.11.0
   lab:
     id: pcs-lab
     format: 9

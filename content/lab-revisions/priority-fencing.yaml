@@ -1,8 +1,8 @@
 # Written by `npm run keep-revisions`. Results are graded by these definitions: do not edit them.
 # The newest comes first. Each of the others is the one above it with its `changes` (src/lab/format/changes.ts).
-- revision: 1848d2aced525527
+- revision: 7dc46791793cb3e8
   releases:
-    - 0.10.0
+    - 0.11.0
   lab:
     id: priority-fencing
     format: 9
@@ -34,7 +34,7 @@
           ko: 데이터베이스의 우선순위가 다른 모든 리소스의 합보다 높습니다.
           en: The database has a higher priority than all other resources together.
         checks:
-          - holds: "[['db', 'db-ip', 'vip', 'website', 'stonith'].map(r, score(meta(r, 'priority')))] .all(p, p[0] + p[1] > p[2] + p[3] + p[4])"
+          - holds: "sum(resources('database').map(r, score(meta(r.id, 'priority')))) > sum(machines[machines.node1.cluster.quorate ? 'node1' : 'node2'].cluster.resources.filter(id, !resources('database').exists(r, r.id == id)) .map(id, score(meta(id, 'priority'))))"
             otherwise:
               ko: database 그룹의 우선순위 합이 나머지 리소스의 합보다 크지 않습니다.
               en: The priorities in the group database do not add up to more than those of the other resources.
@@ -84,7 +84,7 @@
               - node2
             probe:
               machine: $node
-              run: other=$(printf 'node1\nnode2\n' | grep -vx $node); pcs resource move database $node; pcs resource move web $other; crm_resource --wait; test "$(crm_resource -r db --locate -Q) $(crm_resource -r vip --locate -Q)" = "$node $other"
+              run: other=$(printf 'node1\nnode2\n' | grep -vx $node); pcs resource move database $node; pcs resource move web $other; crm_resource --wait; test "$(crm_resource -r database --locate -Q) $(crm_resource -r web --locate -Q)" = "$node $other"
               limit: 180
             text:
               ko: database는 $node에, web은 다른 노드에 머뭅니다. 되돌리거나 막는 제약 조건이 없습니다.
@@ -96,7 +96,7 @@
         weight: 1
         do:
           - run:
-              machine: spare(db)
+              machine: spare(database)
               command: pcs resource move web $(crm_node -n); crm_resource --wait
           - fault:
               kind: link
@@ -129,10 +129,10 @@
         weight: 1
         do:
           - run:
-              machine: spare(db)
+              machine: spare(database)
               command: pcs resource move database $(crm_node -n)
           - run:
-              machine: runs(db)
+              machine: runs(database)
               command: pcs resource move web $(crm_node -n); crm_resource --wait
           - fault:
               kind: link
@@ -164,7 +164,7 @@
           en: The node that runs the database loses power.
         weight: 1
         do:
-          - powerOff: runs(db)
+          - powerOff: runs(database)
         expect:
           - within: 60
             running: database
@@ -178,6 +178,39 @@
       node1# pcs resource create db-ip IPaddr2 ip=192.168.90.201 cidr_netmask=24 --group database
       node1# pcs resource create db ocf:pacemaker:Dummy --group database --wait
       node1# for pair in 'web node1' 'database node2'; do set -- $pair; crm_resource -r $1 --locate -Q | grep -qx $2 || pcs resource move $1 $2; done
+- revision: 1848d2aced525527
+  releases:
+    - 0.10.0
+  changes:
+    lab/goals/priority/checks/0..1:
+      - holds: "[['db', 'db-ip', 'vip', 'website', 'stonith'].map(r, score(meta(r, 'priority')))] .all(p, p[0] + p[1] > p[2] + p[3] + p[4])"
+        otherwise:
+          ko: database 그룹의 우선순위 합이 나머지 리소스의 합보다 크지 않습니다.
+          en: The priorities in the group database do not add up to more than those of the other resources.
+    lab/exam/free/expect/0..1:
+      - each:
+          - node1
+          - node2
+        probe:
+          machine: $node
+          run: other=$(printf 'node1\nnode2\n' | grep -vx $node); pcs resource move database $node; pcs resource move web $other; crm_resource --wait; test "$(crm_resource -r db --locate -Q) $(crm_resource -r vip --locate -Q)" = "$node $other"
+          limit: 180
+        text:
+          ko: database는 $node에, web은 다른 노드에 머뭅니다. 되돌리거나 막는 제약 조건이 없습니다.
+          en: database stays on $node and web on the other node. No constraint prevents or reverses that.
+    lab/exam/race/do/0..1:
+      - run:
+          machine: spare(db)
+          command: pcs resource move web $(crm_node -n); crm_resource --wait
+    lab/exam/swapped/do/0..2:
+      - run:
+          machine: spare(db)
+          command: pcs resource move database $(crm_node -n)
+      - run:
+          machine: runs(db)
+          command: pcs resource move web $(crm_node -n); crm_resource --wait
+    lab/exam/power/do/0..1:
+      - powerOff: runs(db)
 - revision: 17b9d5d7e9bf913d
   releases:
     - 0.9.0

@@ -3,6 +3,7 @@
 - revision: 7acaef77ee5cacf2
   releases:
     - 0.10.0
+    - 0.11.0
   lab:
     id: rolling-maintenance
     format: 9

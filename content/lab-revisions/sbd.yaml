@@ -3,6 +3,7 @@
 - revision: 164c0ee6cfc40309
   releases:
     - 0.10.0
+    - 0.11.0
   lab:
     id: sbd
     format: 9

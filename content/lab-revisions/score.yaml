@@ -3,6 +3,7 @@
 - revision: 8427341f5a0d3220
   releases:
     - 0.10.0
+    - 0.11.0
   lab:
     id: score
     format: 9

@@ -3,6 +3,7 @@
 - revision: d409a38f9c484fa5
   releases:
     - 0.10.0
+    - 0.11.0
   lab:
     id: second-link
     format: 9

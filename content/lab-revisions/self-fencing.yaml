@@ -3,6 +3,7 @@
 - revision: 19568e066c4e5721
   releases:
     - 0.10.0
+    - 0.11.0
   lab:
     id: self-fencing
     format: 9

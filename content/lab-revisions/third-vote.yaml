@@ -3,6 +3,7 @@
 - revision: efe51cd59a8c4b0b
   releases:
     - 0.10.0
+    - 0.11.0
   lab:
     id: third-vote
     format: 9

@@ -1,8 +1,8 @@
 # Written by `npm run keep-revisions`. Results are graded by these definitions: do not edit them.
 # The newest comes first. Each of the others is the one above it with its `changes` (src/lab/format/changes.ts).
-- revision: 9680bf82e8b91987
+- revision: 4594bded4e20cbd3
   releases:
-    - 0.10.0
+    - 0.11.0
   lab:
     id: tie-breaker
     format: 9
@@ -39,7 +39,7 @@
               - node2
               - node3
               - node4
-            holds: "!file('$node', '/etc/corosync/corosync.conf').matches(r'\\n\\s*auto_tie_breaker_node:\\s*(highest|[2-9])')"
+            holds: "!file('$node', '/etc/corosync/corosync.conf').matches(r'\\n\\s*auto_tie_breaker_node:\\s*(highest|[2-9]|1\\d)')"
             otherwise:
               ko: $node의 corosync.conf에서는 node1이 아닌 노드가 동률을 해소합니다.
               en: In corosync.conf on $node, a node other than node1 breaks the tie.
@@ -139,6 +139,20 @@
       node1# pcs cluster setup quartet node1.example.com node2.example.com node3.example.com node4.example.com --enable --start --wait=120
       node1# pcs property set stonith-enabled=false
       node1# pcs resource create web ocf:pacemaker:Dummy --wait=30
+- revision: 9680bf82e8b91987
+  releases:
+    - 0.10.0
+  changes:
+    lab/goals/option/checks/1..2:
+      - each:
+          - node1
+          - node2
+          - node3
+          - node4
+        holds: "!file('$node', '/etc/corosync/corosync.conf').matches(r'\\n\\s*auto_tie_breaker_node:\\s*(highest|[2-9])')"
+        otherwise:
+          ko: $node의 corosync.conf에서는 node1이 아닌 노드가 동률을 해소합니다.
+          en: In corosync.conf on $node, a node other than node1 breaks the tie.
 - revision: 644b353663b6e376
   releases:
     - 0.9.0

@@ -3,6 +3,7 @@
 - revision: 4fd7c94c77cff2c6
   releases:
     - 0.10.0
+    - 0.11.0
   lab:
     id: torn-disk
     format: 9

@@ -3,6 +3,7 @@
 - revision: e33dc66077c20076
   releases:
     - 0.10.0
+    - 0.11.0
   lab:
     id: wordpress
     format: 9

@@ -1,0 +1,59 @@
+# Written by `npm run keep-revisions`. Results are graded by these definitions: do not edit them.
+# The newest comes first. Each of the others is the one above it with its `changes` (src/lab/format/changes.ts).
+- revision: f4fe6927f6dc14ae
+  releases:
+    - 0.11.0
+  lab:
+    id: break-fencing
+    format: 9
+    title:
+      ko: "무너뜨리기: 성급한 클러스터"
+      en: "Break it: the impatient cluster"
+    world: after-practice-qdevice
+    machines:
+      - node1
+      - node2
+    goals:
+      - id: broken
+        text:
+          ko: 펜스 장치가 복구된 뒤에도 웹 사이트가 복구되지 않게 합니다.
+          en: Keep the web site down even after the fence device works again.
+        latched: true
+        settling: "true"
+        checks:
+          - brokenBy:
+              - freeze
+              - fence-outage
+      - id: repaired
+        text:
+          ko: 서비스가 다시 동작하고, 고친 설계가 같은 장애를 견딥니다.
+          en: The service works again, and the repaired design withstands such faults.
+        latent: true
+        settling: reached('broken') && !idle
+        checks:
+          - holds: reached('broken')
+            otherwise:
+              ko: 먼저 클러스터를 무너뜨리십시오.
+              en: Break the cluster first.
+          - holds: size(machines.node1.cluster.online) == 2
+            otherwise:
+              ko: 온라인이 아닌 노드가 있습니다.
+              en: Not every node is online.
+          - works: website
+    exam:
+      - id: search
+        title:
+          ko: "탐색: 노드가 멈춘 뒤 그 노드의 펜싱이 10초 동안 실패합니다."
+          en: "Search: a node freezes, and then its fencing fails for ten seconds."
+        weight: 2
+        expect:
+          - withstands:
+              - freeze
+              - fence-outage
+            text:
+              ko: 시도한 어느 시점에도 피해가 없습니다. 다른 장애는 탐색하지 않았습니다.
+              en: No harm at any moment that was tried. Other faults were not searched.
+  files:
+    before.sh: |
+      # Fencing is given up after two short attempts.
+      node1# pcs property set stonith-max-attempts=2; pcs stonith update fence pcmk_reboot_timeout=5s

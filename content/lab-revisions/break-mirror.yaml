@@ -1,0 +1,73 @@
+# Written by `npm run keep-revisions`. Results are graded by these definitions: do not edit them.
+# The newest comes first. Each of the others is the one above it with its `changes` (src/lab/format/changes.ts).
+- revision: 22725bbf9a3d1af1
+  releases:
+    - 0.11.0
+  lab:
+    id: break-mirror
+    format: 9
+    title:
+      ko: "무너뜨리기: 사라진 주문"
+      en: "Break it: the missing order"
+    world: after-mirror-service
+    machines:
+      - node1
+      - node2
+    goals:
+      - id: broken
+        text:
+          ko: 완료 응답을 받은 쓰기가 사라지게 합니다.
+          en: Make the cluster lose a confirmed write.
+        latched: true
+        settling: "true"
+        checks:
+          - brokenBy:
+              - link
+              - power-off
+      - id: repaired
+        text:
+          ko: 서비스가 다시 동작하고, 고친 설계가 같은 장애를 견딥니다.
+          en: The service works again, and the repaired design withstands such faults.
+        latent: true
+        settling: reached('broken') && !idle
+        checks:
+          - holds: reached('broken')
+            otherwise:
+              ko: 먼저 클러스터를 무너뜨리십시오.
+              en: Break the cluster first.
+          - holds: size(machines.node1.cluster.online) == 2
+            otherwise:
+              ko: 온라인이 아닌 노드가 있습니다.
+              en: Not every node is online.
+          - works: website
+          - reviewed:
+              - drbd-disconnected
+    exam:
+      - id: search
+        title:
+          ko: "탐색: 링크가 끊어진 뒤 노드의 전원이 끊깁니다."
+          en: "Search: a link is cut, and then a node loses power."
+        weight: 2
+        expect:
+          - withstands:
+              - link
+              - power-off
+            text:
+              ko: 시도한 어느 시점에도 피해가 없습니다. 다른 장애는 탐색하지 않았습니다.
+              en: No harm at any moment that was tried. Other faults were not searched.
+          - each:
+              - node1
+              - node2
+            holds: "'fence-peer' in machines.$node.drbd.options.r0 && machines.$node.drbd.options.r0.fencing.startsWith('resource-')"
+            text:
+              ko: $node에 펜싱 정책과 핸들러가 있습니다.
+              en: $node has a fencing policy and its handler.
+  files:
+    before.sh: |
+      # DRBD replicates over a network of its own, and has no fencing policy.
+      host# echo '<network><name>replication</name></network>' > /tmp/replication.xml; virsh net-define /tmp/replication.xml && virsh net-start replication && virsh net-autostart replication
+      host# for n in node1 node2; do virsh attach-interface $n network replication --model virtio --live --config; done
+      node1# nmcli con add type ethernet ifname eth2 con-name replication ipv4.method manual ipv4.addresses 192.168.110.110/24
+      node2# nmcli con add type ethernet ifname eth2 con-name replication ipv4.method manual ipv4.addresses 192.168.110.120/24
+      node1-2# sed -i s/192.168.90/192.168.110/ /etc/drbd.d/r0.res; drbdadm adjust r0
+      wait# 40

@@ -1,0 +1,59 @@
+# Written by `npm run keep-revisions`. Results are graded by these definitions: do not edit them.
+# The newest comes first. Each of the others is the one above it with its `changes` (src/lab/format/changes.ts).
+- revision: 722081f795b8fcf6
+  releases:
+    - 0.11.0
+  lab:
+    id: break-reboot
+    format: 9
+    title:
+      ko: "무너뜨리기: 잠깐의 재부팅"
+      en: "Break it: just a quick reboot"
+    world: after-practice-qdevice
+    machines:
+      - node1
+      - node2
+    goals:
+      - id: broken
+        text:
+          ko: 쿼럼을 가진 노드가 있는데도 웹 사이트가 복구되지 않게 합니다.
+          en: Keep the web site down although a node with quorum is left.
+        latched: true
+        settling: "true"
+        checks:
+          - brokenBy:
+              - reboot
+              - power-off
+      - id: repaired
+        text:
+          ko: 서비스가 다시 동작하고, 고친 설계가 같은 장애를 견딥니다.
+          en: The service works again, and the repaired design withstands such faults.
+        latent: true
+        settling: reached('broken') && !idle
+        checks:
+          - holds: reached('broken')
+            otherwise:
+              ko: 먼저 클러스터를 무너뜨리십시오.
+              en: Break the cluster first.
+          - holds: size(machines.node1.cluster.online) == 2
+            otherwise:
+              ko: 온라인이 아닌 노드가 있습니다.
+              en: Not every node is online.
+          - works: website
+    exam:
+      - id: search
+        title:
+          ko: "탐색: 재부팅에 이어 노드의 전원이 끊깁니다."
+          en: "Search: a node reboots, and then one loses power."
+        weight: 2
+        expect:
+          - withstands:
+              - reboot
+              - power-off
+            text:
+              ko: 시도한 어느 시점에도 피해가 없습니다. 다른 장애는 탐색하지 않았습니다.
+              en: No harm at any moment that was tried. Other faults were not searched.
+  files:
+    before.sh: |
+      # Resources wait half an hour for a node that was shut down.
+      node1# pcs property set shutdown-lock=true shutdown-lock-limit=30min

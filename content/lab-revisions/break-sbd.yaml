@@ -1,0 +1,66 @@
+# Written by `npm run keep-revisions`. Results are graded by these definitions: do not edit them.
+# The newest comes first. Each of the others is the one above it with its `changes` (src/lab/format/changes.ts).
+- revision: f26a0596fa2840d6
+  releases:
+    - 0.11.0
+  lab:
+    id: break-sbd
+    format: 9
+    title:
+      ko: "무너뜨리기: 읽지 못한 메시지"
+      en: "Break it: the unread message"
+    world: after-shared
+    machines:
+      - node1
+      - node2
+      - node3
+    goals:
+      - id: broken
+        text:
+          ko: 가상 IP가 두 노드에서 동시에 실행되게 합니다.
+          en: Make the virtual IP active on two nodes at once.
+        latched: true
+        settling: "true"
+        checks:
+          - brokenBy:
+              - corosync
+              - storage-path
+      - id: repaired
+        text:
+          ko: 서비스가 다시 동작하고, 고친 설계가 같은 장애를 견딥니다.
+          en: The service works again, and the repaired design withstands such faults.
+        latent: true
+        settling: reached('broken') && !idle
+        checks:
+          - holds: reached('broken')
+            otherwise:
+              ko: 먼저 클러스터를 무너뜨리십시오.
+              en: Break the cluster first.
+          - holds: size(machines.node1.cluster.online) == 3
+            otherwise:
+              ko: 온라인이 아닌 노드가 있습니다.
+              en: Not every node is online.
+          - works: vip
+    exam:
+      - id: search
+        title:
+          ko: "탐색: 스토리지 경로가 끊어진 뒤 corosync가 강제 종료됩니다."
+          en: "Search: a storage path is cut, and then corosync is killed."
+        weight: 2
+        expect:
+          - withstands:
+              - storage-path
+              - corosync
+            text:
+              ko: 시도한 어느 시점에도 피해가 없습니다. 다른 장애는 탐색하지 않았습니다.
+              en: No harm at any moment that was tried. Other faults were not searched.
+  files:
+    before.sh: |
+      # The watchdog timeout was raised for a slow SAN, and msgwait was not.
+      node1-3# dnf -y --enablerepo=highavailability install sbd fence-agents-sbd
+      node1# pcs cluster enable --all; pcs stonith delete kvm
+      node1# pcs stonith sbd device setup device=/dev/sdb watchdog-timeout=30 msgwait-timeout=10 --force
+      node1# pcs stonith sbd enable device=/dev/sdb SBD_WATCHDOG_TIMEOUT=30 SBD_DELAY_START=yes
+      node1# pcs cluster stop --all; pcs cluster start --all --wait=200
+      node1# pcs stonith create disk fence_sbd devices=/dev/sdb --wait; pcs resource defaults update resource-stickiness=100
+      node1# pcs resource create vip IPaddr2 ip=192.168.90.200 cidr_netmask=24 --wait

@@ -1,0 +1,59 @@
+# Written by `npm run keep-revisions`. Results are graded by these definitions: do not edit them.
+# The newest comes first. Each of the others is the one above it with its `changes` (src/lab/format/changes.ts).
+- revision: 1401fd84544c358b
+  releases:
+    - 0.11.0
+  lab:
+    id: break-startup
+    format: 9
+    title:
+      ko: "무너뜨리기: 기억을 잃은 노드"
+      en: "Break it: the node that forgot"
+    world: after-practice-qdevice
+    machines:
+      - node1
+      - node2
+    goals:
+      - id: broken
+        text:
+          ko: 가상 IP가 두 노드에서 동시에 실행되게 합니다.
+          en: Make the virtual IP active on two nodes at once.
+        latched: true
+        settling: "true"
+        checks:
+          - brokenBy:
+              - corosync
+              - reset
+      - id: repaired
+        text:
+          ko: 서비스가 다시 동작하고, 고친 설계가 같은 장애를 견딥니다.
+          en: The service works again, and the repaired design withstands such faults.
+        latent: true
+        settling: reached('broken') && !idle
+        checks:
+          - holds: reached('broken')
+            otherwise:
+              ko: 먼저 클러스터를 무너뜨리십시오.
+              en: Break the cluster first.
+          - holds: size(machines.node1.cluster.online) == 2
+            otherwise:
+              ko: 온라인이 아닌 노드가 있습니다.
+              en: Not every node is online.
+          - works: website
+    exam:
+      - id: search
+        title:
+          ko: "탐색: corosync가 강제 종료된 뒤 노드가 리셋됩니다."
+          en: "Search: corosync is killed, and then a node is reset."
+        weight: 2
+        expect:
+          - withstands:
+              - corosync
+              - reset
+            text:
+              ko: 시도한 어느 시점에도 피해가 없습니다. 다른 장애는 탐색하지 않았습니다.
+              en: No harm at any moment that was tried. Other faults were not searched.
+  files:
+    before.sh: |
+      # A node that starts alone takes the other for dead.
+      node1# pcs property set startup-fencing=false
