@@ -102,7 +102,7 @@ class Experiment {
     const all: Cause[] = [];
     for (const cause of [...roots.slice(0, TOGETHER_MAX), ...aftermath])
       if (await afterCures(this.#baseline, [...all, cause])) all.push(cause);
-    if (await this.#helps(all, symptoms)) return all;
+    for (const cures of [all, aftermath]) if (await this.#helps(cures, symptoms)) return cures;
     // One cause can hide another, which shows only once the first is cured.
     const cured = isFirstRound && all.length > 0 && (await afterCures(this.#baseline, all));
     const play = cured && this.#plays.get(cured);

@@ -4,8 +4,7 @@ import { parentPath } from '../../machine/files';
 import { IncidentError } from '../problems';
 import { type Contents, contentsOf } from './contents';
 import { type Input, inputsOf } from './inputs';
-import type { TextFile } from './unpack';
-import { type GivenFile, unpack } from './unpack';
+import { type GivenFile, type TextFile, unpack } from './unpack';
 
 /** Nothing in them is masked, and the CIB has not been parsed yet. */
 export interface ClusterFiles {

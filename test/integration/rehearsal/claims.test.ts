@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { attribute } from '../../../src/analysis/causes/attribution';
 import { baselineOf } from '../../../src/analysis/stress/baseline';
 import { conclusionOf } from '../../../src/analysis/stress/conclusion';
 import { runScenario } from '../../../src/analysis/stress/run';
@@ -76,4 +77,18 @@ test('a resource that an old release found by a probe, and recorded without time
 
 test('a CIB that Pacemaker would refuse is not copied', async () => {
   await expect(planOf(cibOf(WEB + WEB))).rejects.toThrow('ID web redefined');
+});
+
+test('a fail count that bars the survivor is the cause, even without fencing', async () => {
+  const barred = `<node_state id="2" uname="n2" in_ccm="true" crmd="online" join="member" expected="member">
+    <transient_attributes id="2"><instance_attributes id="status-2">
+      <nvpair id="count" name="fail-count-web#start_0" value="INFINITY"/>
+    </instance_attributes></transient_attributes></node_state>`;
+  const cib = cibOf(WEB).replace('</nodes>', '<node id="2" uname="n2"/>$&').replace('</status>', `${barred}$&`);
+  const baseline = await baselineOf(await rehearsalWorld(await planOf(cib), 1));
+  const result = await runScenario(baseline, { id: 'power-off:n1', faults: [{ kind: 'power-off', machine: 'n1' }] });
+  const causes = await attribute(baseline, result);
+  expect(causes[result.findings.findIndex(({ kind }) => kind === 'not-recovered')]).toMatchObject([
+    { kind: 'fail-count' },
+  ]);
 });
