@@ -91,6 +91,23 @@ describe('configuration text', () => {
     expect(pastedOf(text).gaps.at(-1)?.en).toContain(`cut off, so settings may be missing: paste:${line}`);
   });
 
+  test('crmsh’s bundles, empty statements and defaults in XML are read', () => {
+    const text = `${sample('crmsh')}primitive inner Dummy
+bundle box \\
+  podman image=shop \\
+  network control-port=3121 port-mapping id=http port=80 \\
+  primitive inner \\
+  meta priority=1
+fencing_topology
+xml <meta_attributes id="slow"><nvpair id="long" name="timeout" value="90s"/></meta_attributes>
+op_defaults empty:`;
+    const facts = factsOf(cibOf(text)).join('\n');
+    expect(pastedOf(text)).toMatchObject({ gaps: [], unread: [] });
+    expect(facts).toContain('bundle/network control-port=3121/port-mapping port=80');
+    expect(facts).toContain('bundle/primitive inner');
+    expect(facts).toContain('op_defaults/meta_attributes/nvpair name=timeout value=90s');
+  });
+
   test('a group that lost its indentation is not guessed', () => {
     expect(pastedOf(sample('pcs-0.9').replace(/^ +/gm, '')).gaps[0]?.en).toMatch(/left out: paste:8\b/);
   });

@@ -9,7 +9,7 @@ import { references } from '../elements';
 import { type Line, unwrap } from '../lines';
 import { isPair, required, Unreadable, unquoted, wordsOf } from '../words';
 import { colocationOf, locationOf, orderOf, ticketOf } from './constraints';
-import { collectiveOf, isClause, nodeOf, primitiveOf, takeSet } from './resources';
+import { bundleOf, collectiveOf, isClause, nodeOf, primitiveOf, takeSet } from './resources';
 
 const STATEMENT_LENGTH_MAX = 50_000;
 
@@ -38,6 +38,7 @@ const STATEMENTS = new Map<string, [Section, (words: string[]) => Element]>([
   ['clone', ['resources', (words) => collectiveOf('clone', words)]],
   ['ms', ['resources', (words) => collectiveOf('master', words)]],
   ['master', ['resources', (words) => collectiveOf('master', words)]],
+  ['bundle', ['resources', bundleOf]],
   ['location', ['constraints', locationOf]],
   ['colocation', ['constraints', colocationOf]],
   ['order', ['constraints', orderOf]],
@@ -50,11 +51,12 @@ const STATEMENTS = new Map<string, [Section, (words: string[]) => Element]>([
 ]);
 
 const keywordOf = ({ text }: Line) => /^\S*/.exec(text)?.[0] ?? '';
-const isKnown = (line: Line) => STATEMENTS.has(keywordOf(line)) || /^(?:xml|fencing_topology|bundle) /.test(line.text);
+const isKnown = (line: Line) => STATEMENTS.has(keywordOf(line)) || /^(?:xml |fencing_topology\b)/.test(line.text);
 
 /** Mail wraps lines, and web pages lose the backslashes. */
-function continues(line: Line, _: Line, last: Line): boolean {
-  if (last.text.endsWith('\\')) return !isCrmStatement(line.text);
+function continues(line: Line, before: Line, last: Line): boolean {
+  if (last.text.endsWith('\\'))
+    return !isCrmStatement(line.text) || (keywordOf(before) === 'bundle' && line.indent > before.indent);
   const word = keywordOf(line);
   if (isKnown(line) || word.startsWith('#')) return false;
   const isWrapped =
@@ -84,7 +86,7 @@ export function readCrmsh(lines: readonly Line[]): Draft {
 function endsWithoutValue({ element: defined, line }: Definition): boolean {
   const { name, attributes } = [...walk(defined)].findLast((each) => each.name !== 'resource_ref') ?? defined;
   if (name === 'nvpair') return line.text.endsWith('=') || (attributes.value ?? attributes['id-ref']) === undefined;
-  return /_(?:set|attributes)$/.test(name) && attributes['id-ref'] === undefined;
+  return /_(?:set|attributes)$/.test(name) && (attributes.id ?? attributes['id-ref']) === undefined;
 }
 
 function readStatement(line: Line, draft: Draft): void {
@@ -115,8 +117,19 @@ function readXml(text: string, line: Line, draft: Draft): void {
   if (name === 'fencing-topology' || name === 'rsc_defaults' || name === 'op_defaults')
     for (const child of children) draft.add(name, child, line);
   else if (name === 'cluster_property_set') draft.add('crm_config', root, line);
-  else if (name === 'template' || name === 'bundle') draft.add('resources', root, line);
+  else if (name === 'meta_attributes') draft.add(defaultsSectionOf(root), root, line);
+  else if (name === 'template') draft.add('resources', root, line);
   else draft.add(name.startsWith('rsc_') ? 'constraints' : required(STATEMENTS.get(name))[0], root, line);
+}
+
+/** The XML of a set of defaults doesn't say whether they are those of resources or of operations, but its options may. */
+function defaultsSectionOf({ children }: Element): Section {
+  const has = (option: RegExp) => children.some(({ attributes }) => option.test(attributes.name ?? ''));
+  const isOfOperations = has(/^(?:timeout|on-fail|record-pending)$/);
+  required(
+    isOfOperations !== has(/^(?:resource-stickiness|migration-threshold|failure-timeout|is-managed|target-role)$/),
+  );
+  return isOfOperations ? 'op_defaults' : 'rsc_defaults';
 }
 
 function levelsOf(words: readonly string[]): Element[] {

@@ -75,6 +75,21 @@ function agentOf(word: string): Record<string, string> {
   return { class: standard, provider: rest.at(-2) ?? 'heartbeat', type: required(rest.at(-1)) };
 }
 
+const BUNDLE_PART = /^(?:docker|podman|rkt|network|storage)$/;
+
+export function bundleOf([id = '', ...words]: string[]): Element {
+  const bundle = withClauses(element('bundle', { id }), takeWhile(words, isPair));
+  const takeElement = (name: string) => element(name, attributesOf(takeWhile(words, isPair)));
+  for (let name = words.shift(); name !== undefined; name = words.shift()) {
+    if (name === 'primitive') bundle.children.push(...references('resource_ref', [required(words.shift())]));
+    else if (name === 'meta') bundle.children.push(takeSet('meta_attributes', takeWhile(words, isPair)));
+    else if (name === 'port-mapping') ensureChild(bundle, 'network').children.push(takeElement(name));
+    else if (name === 'storage-mapping') ensureChild(bundle, 'storage').children.push(takeElement(name));
+    else bundle.children.push(takeElement(required(BUNDLE_PART.test(name) && name)));
+  }
+  return bundle;
+}
+
 /** Its members are references, until all statements have been read. */
 export function collectiveOf(name: 'group' | 'clone' | 'master', [id = '', ...words]: string[]): Element {
   const members = takeWhile(words, (word) => !isClause(word) && !isPair(word));
