@@ -21,13 +21,16 @@ async function wait(student: Student, seconds: number): Promise<void> {
 
 const clickLine = (page: Page, name: string) => button(page, name).locator('.link-handle').click();
 
-/** Counts the overlapping pairs among cards, vote labels, link handles, plugs and tags. */
+/** Counts the overlapping pairs among cards, their contents, vote labels, link handles, plugs and tags. */
 function overlaps(page: Page): Promise<number> {
-  return page.locator('.card, .hull-votes, .plug, .link-handle, .rail-tag').evaluateAll((parts) => {
-    const boxes = parts.map((part) => part.getBoundingClientRect());
-    const meet = (a: DOMRect, b: DOMRect) =>
-      a.left < b.right && b.left < a.right && a.top < b.bottom && b.top < a.bottom;
-    return boxes.flatMap((a, at) => boxes.slice(at + 1).filter((b) => meet(a, b))).length;
+  return page.locator('.card, .card-body > *, .hull-votes, .plug, .link-handle, .rail-tag').evaluateAll((parts) => {
+    const collide = (one: Element, other: Element) => {
+      const [a, b] = [one.getBoundingClientRect(), other.getBoundingClientRect()];
+      // What belongs to a card must lie wholly inside it.
+      if (one.contains(other)) return b.left < a.left || b.right > a.right || b.top < a.top || b.bottom > a.bottom;
+      return a.left < b.right && b.left < a.right && a.top < b.bottom && b.top < a.bottom;
+    };
+    return parts.flatMap((one, at) => parts.slice(at + 1).filter((other) => collide(one, other))).length;
   });
 }
 

@@ -77,3 +77,30 @@ test('the headline is green only after fencing was tried, and says what is wrong
   await page.getByRole('button', { name: /^Undo/ }).click();
   await expect(title).toHaveText('The cluster is healthy');
 });
+
+test('a hidden or paused page leaves the drawing alone', async ({ page }) => {
+  await new Student(page).open('en', { address: '/#cluster=pair' });
+  await expect(page.locator('.topology-head.tone-good')).toBeVisible();
+  // A running cluster moves at least once a second.
+  const changes = () =>
+    page.locator('.drawing').evaluate(async (drawing) => {
+      let count = 0;
+      const observer = new MutationObserver(() => count++);
+      observer.observe(drawing, { subtree: true, childList: true, attributes: true, characterData: true });
+      await new Promise((resolve) => setTimeout(resolve, 1500));
+      observer.disconnect();
+      return count;
+    });
+  // A headless browser never hides a page by itself.
+  const setHidden = (value: boolean) =>
+    page.evaluate((value) => {
+      Object.defineProperty(document, 'hidden', { value, configurable: true });
+      document.dispatchEvent(new Event('visibilitychange'));
+    }, value);
+  await setHidden(true);
+  expect(await changes()).toBe(0);
+  await setHidden(false);
+  await expect.poll(changes).toBeGreaterThan(0);
+  await page.getByRole('button', { name: 'Pause' }).first().click();
+  await expect.poll(changes).toBe(0);
+});

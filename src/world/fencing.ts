@@ -189,3 +189,6 @@ export type FencerMessage =
     }
   | { kind: 'fenced'; request: string; outcome: FencingOutcome }
   | { kind: 'ended'; record: FencingRecord; merged: boolean };
+
+/** The delegate recorded for a manually confirmed fencing. */
+export const HUMAN = 'a human';

@@ -1,7 +1,9 @@
 import { describe, expect, it } from 'vitest';
 import { concealed } from '../../src/engine/views/concealment';
 import { sceneViewOf } from '../../src/engine/views/scene-view';
+import type { MachineView } from '../../src/engine/views/view';
 import { tiesOf } from '../../src/pages/student/topology/constraints/ties';
+import { linkBetween } from '../../src/pages/student/topology/links';
 import { narrate } from '../../src/pages/student/topology/mechanism/narrate';
 import type { World } from '../../src/world/world';
 import { playScene, SCENES, type Scene } from './scenes';
@@ -70,6 +72,60 @@ describe('the mechanism in the topology', () => {
     const setup = [['node1', 'pcs stonith update fence "pcmk_host_map=node1:node2;node2:node1"']] as const;
     const { story } = await watch({ ...SCENES['fence-race'], setup, seconds: 10 });
     expect(story).toContain('node1 meant to fence node2, but the device cut the power of node1.');
+  });
+
+  it('does not credit a fencing with a power cut that somebody else made meanwhile', async () => {
+    const setup = [
+      ['node1', 'pcs stonith update kvm pcmk_host_map=node2:node3 pcmk_delay_base=3'],
+      ['host', '(sleep 2; virsh destroy node2) >/dev/null 2>&1 &'],
+      ['node1', 'pcs stonith fence node2 --off >/dev/null 2>&1 &'],
+    ] as const;
+    const { last } = await watch({ cluster: 'trio', setup, faults: [], seconds: 0 });
+    expect(last.machines.node2?.power).toBe('off');
+    expect(last.mechanism.shots).toMatchObject([{ target: 'node2', hit: 'node3' }]);
+  });
+
+  it('names one shooter from the delay until the result', async () => {
+    const setup = [
+      [
+        'node1',
+        'pcs stonith update kvm pcmk_delay_base=12 && pcs constraint location kvm avoids node1 node2 && sleep 5',
+      ],
+      ['node1', 'pcs stonith fence node2 --off >/dev/null 2>&1 &'],
+    ] as const;
+    const { views, story } = await watch({ cluster: 'trio', setup, faults: [], seconds: 8 });
+    const named = views.flatMap(({ machines, mechanism }) => [machines.node2?.fence?.by, mechanism.shots[0]?.by]);
+    expect([...new Set(named)]).toEqual(['node3']);
+    expect(story).toContain('node3 waits out its fence delay');
+  });
+
+  it('credits no node with a confirmation by hand, and shows that it was mistaken', async () => {
+    const setup = [
+      [
+        'node1',
+        'pcs stonith disable kvm --wait && iptables -I INPUT -p udp -j DROP && iptables -I OUTPUT -p udp -j DROP',
+      ],
+      ['node2', 'sleep 20 && pcs stonith confirm node1 --force'],
+    ] as const;
+    const { last } = await watch({ cluster: 'trio', setup, faults: [], seconds: 0 });
+    expect(last.machines.node1?.fence).toMatchObject({ state: 'done', isConfirmed: true, hasMissed: true });
+    expect(last.mechanism.shots).toEqual([]);
+  });
+
+  it('tells a lost node from one that left, although no quorum is left to fence it', async () => {
+    const setup = [['node2', 'pcs cluster stop node3']] as const;
+    const { last } = await watch({ ...SCENES['power-loss'], setup });
+    expect(last.machines).toMatchObject({ node1: { state: 'unclean' }, node3: { state: 'running' } });
+  });
+
+  it.each([
+    ['udp', 'up'],
+    ['tcp', 'cut'],
+  ])('calls the link to a quorum device that drops %s %s', async (protocol, state) => {
+    const setup = [['qdevice', `iptables -I INPUT -p ${protocol} -j DROP`]] as const;
+    const { last } = await watch({ cluster: 'qdevice', setup, faults: [], seconds: 0 });
+    const { node1, qdevice } = last.machines;
+    expect(linkBetween(last, node1 as MachineView, qdevice as MachineView).state).toBe(state);
   });
 
   it('waits for the monitor, and then for a stop that times out', async () => {

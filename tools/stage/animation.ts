@@ -8,8 +8,7 @@ import UPNG from 'upng-js';
 import { findChromium } from '../browsers.mjs';
 
 const FILES = { en: 'docs/fence-race.png', ko: 'docs/fence-race.ko.png' };
-const BEFORE_MS = 2000;
-const RACE_MS = 11_000;
+const FIRST_FRAME_MS = 1500;
 const LAST_FRAME_MS = 2500;
 const FRAME_MS = 100;
 /** A development server compiles the page on its first visit. */
@@ -19,20 +18,24 @@ const COLOURS = 256;
 async function film(page: Page) {
   await page.locator('.topology-head.tone-good').waitFor();
   const panel = page.locator('.topology-panel');
-  await panel.locator('.drawing').hover({ position: { x: 2, y: 2 } });
   const clip = (await panel.boundingBox()) ?? undefined;
-  const frames: { png: Buffer; ms: number }[] = [];
-  const record = async (ms: number) => {
-    for (const end = performance.now() + ms; performance.now() < end; ) {
-      const began = performance.now();
-      const [png] = await Promise.all([page.screenshot({ clip }), page.waitForTimeout(FRAME_MS)]);
-      frames.push({ png, ms: Math.round(performance.now() - began) });
-    }
-  };
-  await record(BEFORE_MS);
+  const frames = [await page.screenshot({ clip })];
   await panel.locator('.link-handle').click();
-  await record(RACE_MS);
+  await page.mouse.move(0, 0);
   await panel.locator('.shot.is-abandoned').waitFor({ state: 'attached' });
+  await panel.locator('.shot.is-done').waitFor({ state: 'attached' });
+  await page
+    .getByRole('button', { name: /^(Pause|일시 ?정지)/ })
+    .first()
+    .click();
+  // Stepping through the past gives even frames, however long a screenshot takes.
+  const slider = panel.locator('.scrubber input');
+  const [from, to] = [Number(await slider.getAttribute('min')), Number(await slider.getAttribute('max'))];
+  for (let time = from; time < to; time += FRAME_MS) {
+    await slider.fill(String(time));
+    await slider.and(page.locator(`[value="${time}"]`)).blur();
+    frames.push(await page.screenshot({ clip, animations: 'disabled' }));
+  }
   return frames;
 }
 
@@ -47,9 +50,12 @@ try {
     await page.goto(`${url}#cluster=pair`);
     const frames = await film(page);
     await page.close();
-    const images = frames.map(({ png }) => UPNG.decode(new Uint8Array(png).buffer));
+    const images = frames.map((png) => UPNG.decode(new Uint8Array(png).buffer));
     const { width = 0, height = 0 } = images[0] ?? {};
-    const delays = frames.map(({ ms }) => ms).with(-1, LAST_FRAME_MS);
+    const delays = frames
+      .map(() => FRAME_MS)
+      .with(0, FIRST_FRAME_MS)
+      .with(-1, LAST_FRAME_MS);
     const pixels = images.flatMap((image) => UPNG.toRGBA8(image));
     writeFileSync(file, new Uint8Array(UPNG.encode(pixels, width, height, COLOURS, delays)));
     console.log(`${file}: ${frames.length} frames`);

@@ -119,6 +119,18 @@ function resultOf({ ended = '', stdout, stderr }: FenceRun): AgentResult {
   return { rc: Number(ended), ...said };
 }
 
+/** The history entry of the fencing that the program carries out; null for a monitor or a query. */
+export function fenceRunCause(world: World, machine: string, key: string): number | null {
+  const task = entryOf(world.machines, machine)?.pacemaker?.fencer?.runs.find(
+    ({ scratch }) => scratch.run === key,
+  )?.task;
+  if (task?.kind !== 'fence') return null;
+  const request = world.history.findLast(
+    (entry) => entry.kind === 'pacemaker.fencing' && entry.machine === task.leader && entry.facts.node === task.target,
+  );
+  return request?.id ?? null;
+}
+
 /** The shell runs the program, under another number than the record had. */
 export function fenceRunTaken(world: World, machine: string, key: string, taken: number): void {
   const run = entryOf(entryOf(world.machines, machine)?.pacemaker?.fenceRuns, key);

@@ -1,6 +1,7 @@
 import { clusterOf } from '../../corosync/identity';
 import { entryOf } from '../../kernel/records';
 import { hasController, hasJoined } from '../../pacemaker/cib/node-state';
+import { isTrue } from '../../pacemaker/scheduler/values/interval';
 import type { CorosyncState } from '../../world/corosync';
 import type { Machine } from '../../world/machine';
 import type { World } from '../../world/world';
@@ -41,16 +42,32 @@ export function nodeState(machine: Machine, cluster: ClusterView): MachineState 
   return 'member';
 }
 
-/** Whether a quorate partition has lost this machine and hasn't yet succeeded in fencing it. */
-export function isUnclean(world: World, { hostname, pacemaker: own }: Machine): boolean {
+/** Whether its cluster has lost this machine and hasn't yet succeeded in fencing it. */
+export function isUnclean(world: World, { hostname, power, pacemaker: own }: Machine): boolean {
   const names = own ? [own.nodeName] : [hostname, hostname.replace(/\..*/, '')];
-  return Object.values(world.machines).some(({ power, pacemaker }) => {
-    if (power !== 'running' || !pacemaker?.cib || !pacemaker.controller.quorate) return false;
-    const last = pacemaker.fencing.findLast(({ target, action }) => action !== 'on' && names.includes(target));
-    if (!last || last.state === 'success') return false;
-    const state = child(child(pacemaker.cib, 'status'), 'node_state', 'uname', last.target);
-    return !hasController(state) && state?.attributes.expected !== 'down';
+  const observers = Object.values(world.machines).flatMap(({ power, pacemaker }) => {
+    if (power !== 'running' || !pacemaker?.cib) return [];
+    const { cib, controller, fencing } = pacemaker;
+    const state = names.map((name) => child(child(cib, 'status'), 'node_state', 'uname', name)).find(Boolean);
+    const last = fencing.findLast(({ target, action }) => action !== 'on' && names.includes(target));
+    return state || last ? { cib, state, last, isQuorate: controller.quorate } : [];
   });
+  const quorate = observers.filter(({ isQuorate }) => isQuorate);
+  // A partition without quorum asks for no fencing. Its opinion counts only where there is no other.
+  if (quorate.length === 0 && (power !== 'running' || !own))
+    return observers.some(
+      ({ cib, state }) => !hasController(state) && state?.attributes.expected === 'member' && isFencingEnabled(cib),
+    );
+  return quorate.some(
+    ({ state, last }) =>
+      last && last.state !== 'success' && !hasController(state) && state?.attributes.expected !== 'down',
+  );
+}
+
+function isFencingEnabled(cib: Element): boolean {
+  const sets = child(child(cib, 'configuration'), 'crm_config')?.children ?? [];
+  const option = sets.map((set) => child(set, 'nvpair', 'name', 'stonith-enabled')).find(Boolean);
+  return isTrue(option?.attributes.value ?? 'true');
 }
 
 function nodeName(corosync: CorosyncState, id: number): string {

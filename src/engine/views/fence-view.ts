@@ -1,7 +1,8 @@
 import { entryOf, setEntry } from '../../kernel/records';
-import type { FencingAction } from '../../world/fencing';
+import { type FencingAction, HUMAN } from '../../world/fencing';
 import type { HistoryEntry } from '../../world/history';
 import type { Machine } from '../../world/machine';
+import type { Millis } from '../../world/time';
 import type { World } from '../../world/world';
 import { deviceOf, hasMissed } from './fence-effect';
 import { fencingsOf } from './fencings';
@@ -61,6 +62,19 @@ export function isRejoin({ kind, machine, facts }: HistoryEntry, node: string, t
   return kind === 'resource.started' && facts.resource === node;
 }
 
+/** The machine that `leader` has asked to fence a node, or `leader` itself until it has chosen one. */
+export const executorOf = (world: World, leader: string, node: string): string =>
+  entryOf(world.machines, leader)?.pacemaker?.fencer?.requests.find(({ target }) => target === node)?.executor ??
+  leader;
+
+/** A confirmation by hand is mistaken if the machine has been running ever since its fencing was requested. */
+function confirmation(world: World, target: string, since: Millis): Pick<FenceView, 'isConfirmed' | 'hasMissed'> {
+  const keptRunning =
+    entryOf(world.machines, target)?.power === 'running' &&
+    !world.history.some(({ kind, machine, time }) => machine === target && time >= since && kind.startsWith('power.'));
+  return { isConfirmed: true, ...(keptRunning && { hasMissed: true }) };
+}
+
 /** The fenced nodes that have not rejoined, and those being fenced, by machine. */
 export function fencesOf(world: World): Record<string, FenceView> {
   const { history } = world;
@@ -82,7 +96,7 @@ export function fencesOf(world: World): Record<string, FenceView> {
     const record = entryOf(world.machines, machine ?? '')?.pacemaker?.fencing.findLast((each) => each.target === node);
     if (state !== 'done' && !record) continue;
     const request = requests.get(node);
-    const by = facts.by ? machineNamed(world, String(facts.by)) : (machine ?? '');
+    const by = facts.by ? machineNamed(world, String(facts.by)) : executorOf(world, machine ?? '', node);
     const fencing = fencingsOf(history, (name) => machineNamed(world, name)).find(({ end }) => end === history[at]);
     setEntry(fences, target, {
       state: record?.state === 'success' ? 'done' : state,
@@ -90,6 +104,7 @@ export function fencesOf(world: World): Record<string, FenceView> {
       by,
       time,
       ...(fencing && hasMissed(world, fencing, deviceOf(world, fencing, by)) && { hasMissed: true }),
+      ...(record?.delegate === HUMAN && confirmation(world, target, request?.time ?? time)),
       ...(request ? reasonFor(world, request) : { reason: null }),
     });
   }

@@ -1,7 +1,4 @@
-/**
- * Compares each fencing with what happened to the machines' power. A fence agent is an ordinary program, so the history
- * doesn't link it to the power that it cuts: the two are matched by time.
- */
+/** Compares each fencing with what its agent did to the machines' power. */
 import type { HistoryEntry } from '../../world/history';
 
 export interface Fencing {
@@ -14,13 +11,18 @@ export interface Fencing {
   readonly hit: HistoryEntry | null;
 }
 
-/** A command that is on its way to the device takes effect although its sender has gone down. */
-const IN_FLIGHT_MS = 1000;
-
 export const isDown = ({ kind }: HistoryEntry): boolean => kind === 'power.off' || kind === 'power.crash';
 
-const isPowerCut = ({ kind, facts }: HistoryEntry) =>
-  kind === 'power.off' && (facts.how === 'plug' || facts.how === 'reset');
+/** The causes of the entry at an index, back to the first that lies before its own instant. */
+function directCauses(history: readonly HistoryEntry[], index: number): (number | null)[] {
+  const { time, cause } = history[index] as HistoryEntry;
+  const causes = [cause];
+  for (let at = index - 1; history[at]?.time === time; at--) {
+    const entry = history[at] as HistoryEntry;
+    if (entry.id === causes.at(-1)) causes.push(entry.cause);
+  }
+  return causes;
+}
 
 function ends(request: HistoryEntry, entry: HistoryEntry): boolean {
   if (entry.id < request.id || entry.machine !== request.machine) return false;
@@ -33,22 +35,13 @@ export function fencingsOf(history: readonly HistoryEntry[], machineOf: (node: s
   const requests = history.filter(({ kind, facts }) => kind === 'pacemaker.fencing' && facts.action !== 'on');
   if (requests.length === 0) return [];
   const entries = history.filter(({ kind }) => /^(power\.|pacemaker\.(fenced|stopped))/.test(kind));
-  const fencings = requests.map((request) => {
+  const cuts = entries
+    .filter(({ kind }) => kind === 'power.off')
+    .map((cut) => ({ cut, causes: directCauses(history, history.indexOf(cut)) }));
+  return requests.map((request) => {
     const end = entries.find((entry) => ends(request, entry)) ?? null;
-    const until = end ? end.time + (isDown(end) ? IN_FLIGHT_MS : 0) : Number.POSITIVE_INFINITY;
-    const cuts = entries.filter((entry) => isPowerCut(entry) && entry.id > request.id && entry.time <= until);
     const target = machineOf(String(request.facts.node));
-    return { request, target, end, cuts, hit: cuts.findLast(({ machine }) => machine === target) ?? null };
-  });
-  return fencings.map(({ cuts, ...fencing }) => {
-    const { request, target, end, hit } = fencing;
-    if (hit || !end?.facts.ok) return fencing;
-    const wasSwitchedOn = (machine: string | null) =>
-      entries.some((on) => on.kind === 'power.on' && on.machine === machine && on.id > request.id && on.id < end.id);
-    // A reboot that has switched a dead target on has found the right machine.
-    if (wasSwitchedOn(target)) return fencing;
-    const fits = (cut: HistoryEntry) =>
-      request.facts.action === 'off' || cut.facts.how === 'reset' || wasSwitchedOn(cut.machine);
-    return { ...fencing, hit: cuts.findLast((cut) => fits(cut) && !fencings.some((each) => each.hit === cut)) ?? null };
+    const own = cuts.flatMap(({ cut, causes }) => (causes.includes(request.id) ? cut : []));
+    return { request, target, end, hit: own.findLast(({ machine }) => machine === target) ?? own.at(-1) ?? null };
   });
 }

@@ -21,6 +21,8 @@ export interface FenceView {
   readonly resource?: string;
   /** The cluster believes that it was switched off, but it kept running. */
   readonly hasMissed?: true;
+  /** Nobody fenced it: an administrator confirmed that it is off. */
+  readonly isConfirmed?: true;
 }
 
 /** One DRBD volume on one machine. */

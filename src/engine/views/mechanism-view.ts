@@ -47,7 +47,7 @@ export interface ShotView {
   readonly state: 'pending' | 'done' | 'failed' | 'abandoned';
   /** A resource id or `watchdog`; null if it is unknown or withheld. */
   readonly device: string | null;
-  /** The machine that really lost power; null if none has, or if that is withheld. */
+  /** The machine whose power the agent cut; null if there is none, or if that is withheld. */
   readonly hit: string | null;
 }
 

@@ -1,8 +1,7 @@
 import { entryOf } from '../../kernel/records';
-import { isListed, plugOf } from '../../pacemaker/fencer/hosts';
 import type { World } from '../../world/world';
 import { deviceOf, victimOf } from './fence-effect';
-import { isRejoin, machineNamed } from './fence-view';
+import { executorOf, isRejoin, machineNamed } from './fence-view';
 import { type Fencing, fencingsOf } from './fencings';
 import type { ShotView, WaitView } from './mechanism-view';
 import type { MachineView } from './view';
@@ -26,23 +25,6 @@ function progressOf(world: World, { request, target }: Fencing): { device: strin
   return timeout ? { device: 'watchdog', wait: { ...base, kind: 'self-fence', machine, until: timeout.time } } : null;
 }
 
-/**
- * The machine that a host map has sent a fencing to instead of its target, once that machine has lost power. This needs
- * no result, which a node that cuts its own power never gets.
- */
-function misdirectionOf(world: World, { request, end }: Fencing, fencings: readonly Fencing[]) {
-  const node = String(request.facts.node);
-  const devices = Object.values(world.machines).flatMap(({ pacemaker }) =>
-    Object.entries(pacemaker?.fencer?.devices ?? {}),
-  );
-  for (const cut of world.history) {
-    if (cut.kind !== 'power.off' || cut.id < request.id || (end && cut.id > end.id)) continue;
-    const [device] = devices.find(([, each]) => isListed(each, node) && plugOf(each, node) === cut.machine) ?? [];
-    if (device && !fencings.some(({ hit }) => hit === cut)) return { device, hit: cut.machine };
-  }
-  return null;
-}
-
 function stateOf({ end }: Fencing): ShotView['state'] {
   if (!end) return 'pending';
   if (end.kind !== 'pacemaker.fenced') return 'abandoned';
@@ -52,8 +34,6 @@ function stateOf({ end }: Fencing): ShotView['state'] {
 /** The latest attempt to fence each node, while it still explains the state of the cluster, and its timer. */
 export function shotsOf(world: World, machines: Readonly<Record<string, MachineView>>) {
   const fencings = fencingsOf(world.history, (node) => machineNamed(world, node));
-  // A fencing that is still in its delay cannot have cut anyone's power.
-  const fired = fencings.filter((each) => each.end || progressOf(world, each)?.wait.kind !== 'fence-delay');
   const shots: ShotView[] = [];
   const waits: WaitView[] = [];
   for (const fencing of new Map(fencings.map((each) => [each.target, each])).values()) {
@@ -66,18 +46,21 @@ export function shotsOf(world: World, machines: Readonly<Record<string, MachineV
         : entryOf(machines, target)?.fence?.state === state;
     const progress = end ? null : progressOf(world, fencing);
     if (!isCurrent && !progress) continue;
-    const by = progress?.wait.machine ?? (end?.facts.by ? machineNamed(world, String(end.facts.by)) : leader);
+    const by =
+      progress?.wait.machine ??
+      (end?.facts.by
+        ? machineNamed(world, String(end.facts.by))
+        : executorOf(world, leader, String(request.facts.node)));
     const device = deviceOf(world, fencing, by);
-    const misdirection = misdirectionOf(world, fencing, fired);
-    const hit = victimOf(fencing, device) ?? misdirection?.hit ?? null;
+    const hit = victimOf(fencing, device);
     if (progress) waits.push(progress.wait);
     shots.push({
       by,
       target,
       state,
       action: request.facts.action === 'off' ? 'off' : 'reboot',
-      device: progress?.device ?? device?.id ?? misdirection?.device ?? null,
-      hit: progress?.wait.kind === 'fence-delay' || state === 'failed' ? null : hit,
+      device: progress?.device ?? device?.id ?? null,
+      hit: state === 'failed' && hit === target ? null : hit,
     });
   }
   return { shots: shots.sort((a, b) => Number(a.target > b.target) - Number(a.target < b.target)), waits };

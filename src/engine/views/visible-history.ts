@@ -6,7 +6,7 @@ import type { BranchHistories, BranchHistory } from '../protocol';
 const INJECTED = /^(fault\.|link\.(un)?plugged)/;
 /** What the cluster's own status and logs show of the time before the lab began. */
 const SYMPTOM =
-  /^(power\.(on|off|booted|crash|paused|resumed)$|membership|quorum|resource|danger|ticket|corosync\.ended|pacemaker\.(?!configured))/;
+  /^(power\.(on|off|booted|crash|paused|resumed)$|membership|quorum|resource|ticket|corosync\.ended|pacemaker\.(?!configured))/;
 
 /** Cached, because views are compared by identity. */
 const filtered = new WeakMap<readonly HistoryEntry[], { key: string; entries: readonly HistoryEntry[] }>();

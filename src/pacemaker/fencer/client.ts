@@ -1,7 +1,8 @@
 /** Client requests to the local fencer other than fencing: device queries, manual confirmation and registration. */
+
 import { randomUuid } from '../../kernel/random';
 import { entryOf } from '../../kernel/records';
-import type { ClientAnswer, FencingLevel, FencingRecord } from '../../world/fencing';
+import { type ClientAnswer, type FencingLevel, type FencingRecord, HUMAN } from '../../world/fencing';
 import type { Millis } from '../../world/time';
 import type { World } from '../../world/world';
 import type { Agents } from '../executor/agent';
@@ -13,9 +14,6 @@ import { addDevice, countText, fencerOf, refreshDevices } from './registry';
 import { addRun } from './runs';
 import { handleQuery } from './search';
 import { targetKey, updateClientLevels } from './topology';
-
-/** The delegate recorded for a manually confirmed fencing. */
-const HUMAN = 'a human';
 
 /**
  * Runs a device's `list` or `monitor` action. Returns the key of the reply, or null if the device is not registered.

@@ -1,4 +1,4 @@
-import type { PublicView, ResourceView } from '../../../engine/views/view';
+import type { PlaceState, PublicView, ResourceView } from '../../../engine/views/view';
 
 export interface ResourceSummary {
   readonly running: number;
@@ -16,6 +16,8 @@ const FAILED = ['failed', 'blocked', 'lost'] as const;
 const isFailed = ({ idle, places }: ResourceView): boolean =>
   [idle, ...places.map(({ state }) => state)].some((state) => FAILED.some((each) => each === state));
 
+const NOT_RUNNING: readonly PlaceState[] = ['lost', 'failed', 'starting', 'stopping'];
+
 const sum = (list: readonly { readonly instances: number }[]) =>
   list.reduce((all, { instances }) => all + instances, 0);
 
@@ -26,7 +28,7 @@ export function summarizeResources({ resources, sites }: Pick<PublicView, 'resou
   const enabled = all.filter(({ idle }) => idle !== 'disabled');
   // A resource that is active twice is still one instance.
   const active = all.map(({ places, instances }) => ({
-    instances: Math.min(instances, sum(places.filter(({ state }) => state !== 'lost'))),
+    instances: Math.min(instances, sum(places.filter(({ state }) => !NOT_RUNNING.includes(state)))),
   }));
   return {
     running: enabled.filter(({ places }) => places.some(({ state }) => state !== 'lost')).length,

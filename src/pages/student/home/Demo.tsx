@@ -87,7 +87,12 @@ export function Demo() {
             <span className="spinner" /> {t.loading}
           </p>
         ) : (
-          <StageClock now={view.clock.now} until={view.clock.now + REPORT_MS} rate={view.clock.speed}>
+          <StageClock
+            now={view.clock.now}
+            until={view.clock.now + REPORT_MS}
+            rate={view.clock.speed}
+            isIdle={view.mechanism.waits.length === 0}
+          >
             <Topology view={view} actions={actions} networks={false} />
           </StageClock>
         )}

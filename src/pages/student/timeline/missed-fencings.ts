@@ -9,8 +9,9 @@ export function withMissedFencings(history: readonly HistoryEntry[]): readonly H
     node.replace(/\..*/, '');
   const added = new Map<HistoryEntry, HistoryEntry['facts']>();
   for (const { target, end, hit } of fencingsOf(history, machineOf)) {
-    if (!end || !hit?.machine || hit.machine === target) continue;
+    if (!hit?.machine || hit.machine === target) continue;
     added.set(hit, { insteadOf: target });
+    if (!end?.facts.ok) continue;
     for (const entry of history)
       if (
         entry.kind === end.kind &&

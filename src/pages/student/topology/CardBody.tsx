@@ -10,6 +10,7 @@ import { Glyph } from './Glyph';
 import { TIMER_HEIGHT } from './layout';
 import { Countdown } from './mechanism/Countdown';
 import { mechanismMessages } from './mechanism/messages';
+import { Peers } from './mechanism/Peers';
 import { Steps } from './mechanism/Steps';
 import { strayShotAt } from './mechanism/shot-phase';
 import { topologyMessages } from './messages';
@@ -57,6 +58,8 @@ export function CardBody({ column: { machine, remote }, room, cutOff }: CardProp
   const steps = view.mechanism.steps.filter((step) => step.machine === name && !here.includes(step.resource));
   const lines = Math.max(0, Math.floor((free - height) / LINE_HEIGHT));
   const departed = Object.values(view.resources).filter(({ movedFrom }) => movedFrom === name);
+  const peers = machine.cluster?.members.filter((member) => member !== name);
+  const hasSpareLine = isRoomy && !wait && lines > steps.length + departed.length + cutOff.length;
   return (
     <div className="card-body" style={{ minHeight: room }}>
       {remote && <p className="card-remote">{t.topology.remote(remote.kind, remote.host)}</p>}
@@ -97,6 +100,7 @@ export function CardBody({ column: { machine, remote }, room, cutOff }: CardProp
         </p>
       )}
       {wait && <Countdown wait={wait} />}
+      {peers && hasSpareLine && selectedResource === null && <Peers names={namesOf(peers)} />}
     </div>
   );
 }

@@ -2,7 +2,11 @@ import type { FenceView } from '../../../engine/views/machine-details';
 import type { TopologyMessages } from './messages';
 
 /** Who fenced a node or is trying to, and why. */
-export function fenceText({ state, by, reason, resource, hasMissed }: FenceView, { fence: t }: TopologyMessages) {
+export function fenceText(
+  { state, by, reason, resource, hasMissed, isConfirmed }: FenceView,
+  { fence: t }: TopologyMessages,
+) {
+  if (isConfirmed) return { who: t.confirmed, why: hasMissed ? t.keptRunning : '' };
   if (hasMissed) return { who: t.believedOff(by), why: t.keptRunning };
   return { who: t[state](by), why: reason === null ? '' : t.reason[reason](resource ?? '') };
 }

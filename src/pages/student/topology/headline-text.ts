@@ -69,7 +69,7 @@ function violationText({ violations }: Health, t: HealthMessages): string | unde
 export function issueTexts({ health: { issues }, machines }: PublicView, t: HealthMessages): string[] {
   const wordingOf = ({ kind, node = '' }: Issue) => {
     const fence = entryOf(machines, node)?.fence;
-    return kind === 'offline' && fence?.state === 'done' && !fence.hasMissed ? 'fenced' : kind;
+    return kind === 'offline' && fence?.state === 'done' && !fence.hasMissed && !fence.isConfirmed ? 'fenced' : kind;
   };
   const nodesOf = (one: Issue) =>
     issues.flatMap((each) => (wordingOf(each) === wordingOf(one) && each.subject === one.subject && each.node) || []);

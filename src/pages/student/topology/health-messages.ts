@@ -65,7 +65,7 @@ const en = {
   notes: {
     fencing: 'Recovery waits until the node is fenced.',
     unclean: 'Recovery waits until the node is fenced.',
-    silent: 'The other nodes wait for the token timeout.',
+    silent: 'It counts as a member until a new membership forms.',
     withheld: 'Finding it is part of the exercise.',
   } as Partial<Record<Issue['kind'], string>>,
   failedOver: (resource: string, node: string) => `${resource} failed over to ${node}`,
@@ -133,7 +133,7 @@ const ko: HealthMessages = {
   notes: {
     fencing: '펜싱이 끝나야 복구를 시작합니다.',
     unclean: '펜싱이 끝나야 복구를 시작합니다.',
-    silent: '다른 노드는 토큰 타임아웃이 지나야 알아챕니다.',
+    silent: '새 멤버십이 구성될 때까지는 멤버로 간주됩니다.',
     withheld: '무엇이 문제인지 직접 찾아보십시오.',
   },
   failedOver: (resource, node) => `${resource} 페일오버 → ${node}`,

@@ -1,5 +1,6 @@
 import type { MachineView, PublicView } from '../../../engine/views/view';
 import type { Fault } from '../../../faults/fault';
+import type { BlockedService } from '../../../network/blocks';
 import { clusterNetwork } from '../../shared/state/cluster';
 import type { Row, Span } from './arrange';
 
@@ -37,10 +38,19 @@ const isUnplugged = ({ nics }: MachineView, network: string): boolean => {
   return own.length > 0 && own.every(({ plugged }) => !plugged);
 };
 
+/** The traffic that matters between two machines. A server has no part in corosync's. */
+function servicesBetween(a: MachineView, b: MachineView): BlockedService[] {
+  const roles = [a, b].flatMap(({ site, roles = [] }) => (site === undefined ? roles : []));
+  const served = roles.flatMap((role) => (role === 'qnetd' ? 'qnetd' : role === 'target' ? 'iscsi' : []));
+  return served.length > 0 ? served : ['corosync'];
+}
+
 function stateOn(view: PublicView, network: string, a: MachineView, b: MachineView): Link['state'] {
   const faults = view.faults.filter((fault) => affects(fault, network, a.name, b.name));
   const isFiltered = view.blocks.some(
-    (block) => block.services.includes('corosync') && affects(block, network, a.name, b.name),
+    (block) =>
+      servicesBetween(a, b).some((service) => block.services.includes(service)) &&
+      affects(block, network, a.name, b.name),
   );
   const drops = faults.some(({ verdict, flaps, lossPercent, now }) =>
     flaps ? now !== 'pass' : verdict === 'drop' && lossPercent === undefined,

@@ -1,11 +1,11 @@
 import { useMemo } from 'react';
 import { useShallow } from 'zustand/react/shallow';
 import type { PublicView } from '../../../engine/views/view';
-import { useSession } from '../../shared/state/session';
+import { useVisibleView } from './use-visible-view';
 
 /** The live view, but only as often as something that is drawn changes. Its clock alone changes 20 times a second. */
 export function useDrawnView(): PublicView {
-  const parts = useSession(
+  const parts = useVisibleView(
     useShallow(({ view }) => {
       const { machines, networks, resources, sites, clients, disks, faults, blocks, repairs, locked, health, hold } =
         view;
@@ -30,5 +30,5 @@ export function useDrawnView(): PublicView {
     }),
   );
   // biome-ignore lint/correctness/useExhaustiveDependencies: read again when a drawn part has changed
-  return useMemo(() => useSession.getState().view, [parts]);
+  return useMemo(() => useVisibleView.getState().view, [parts]);
 }

@@ -58,7 +58,10 @@ export class UnitRunner {
           await table.ready();
           if (isAgent(work.execute))
             this.#runListenerOf ??= (await import('../../../agents/run-listener')).runListenerOf;
+          // The new process inherits the cause, which ties a power cut to the fencing that made it.
+          task.cause = this.#listener(work.execute)?.cause?.(table.runtime.world, work.machine) ?? null;
           this.#start(work.machine, work.pid, work.execute);
+          task.cause = null;
         } else if (work.kind === 'signal') this.#signal(work.machine, work.pid);
         else table.runtime.transact((world) => unitEmptied(world, work.machine, work.unit));
       }

@@ -1,19 +1,16 @@
-import { type ReactNode, useState } from 'react';
-import { useSession } from '../../../shared/state/session';
+import type { ReactNode } from 'react';
+import { useVisibleView } from '../use-visible-view';
 import { StageClock } from './StageClock';
 
-/** Drives a drawing by the running lab's clock. An idle cluster moves smoothly only while the user points at it. */
+/** Drives a drawing by the running lab's clock. */
 export function LiveClock({ children }: { children: ReactNode }) {
-  const now = useSession(({ view }) => view.clock.now);
+  const now = useVisibleView(({ view }) => view.clock.now);
   // A replay and the past have their own pace, which only the engine knows.
-  const rate = useSession(({ view }) => (view.past || view.playback ? 0 : view.clock.speed));
-  const isWaiting = useSession(({ view }) => view.mechanism.waits.length > 0);
-  const [isWatched, setWatched] = useState(false);
+  const rate = useVisibleView(({ view }) => (view.past || view.playback ? 0 : view.clock.speed));
+  const isWaiting = useVisibleView(({ view }) => view.mechanism.waits.length > 0);
   return (
-    <div className="stage-clock" onPointerEnter={() => setWatched(true)} onPointerLeave={() => setWatched(false)}>
-      <StageClock now={now} rate={rate} isIdle={!isWaiting && !isWatched}>
-        {children}
-      </StageClock>
-    </div>
+    <StageClock now={now} rate={rate} isIdle={!isWaiting}>
+      {children}
+    </StageClock>
   );
 }

@@ -20,7 +20,7 @@ interface StageClockProps {
   readonly now: Millis;
   /** Simulated milliseconds per real one. */
   readonly rate: number;
-  /** An idle cluster moves once a second, which leaves the processor to the terminal. */
+  /** An idle cluster moves once a second unless the user points at it, which leaves the processor to the terminal. */
   readonly isIdle?: boolean;
   /** For a recording, which sends no reports: the time of its next frame. */
   readonly until?: Millis;
@@ -36,7 +36,9 @@ export function StageClock({
   children,
 }: StageClockProps) {
   const [ahead, setAhead] = useState(now);
-  const isSmooth = rate > 0 && !isIdle && !reducedMotion.matches;
+  const [isWatched, setWatched] = useState(false);
+  const isResting = isIdle && !isWatched;
+  const isSmooth = rate > 0 && !isResting && !reducedMotion.matches;
   useEffect(() => {
     if (!isSmooth) return;
     const began = performance.now();
@@ -48,6 +50,10 @@ export function StageClock({
     });
     return () => cancelAnimationFrame(frame);
   }, [now, rate, until, isSmooth]);
-  const still = isIdle && rate > 0 ? now - (now % SECOND) : now;
-  return <NowContext value={isSmooth && ahead > now && ahead <= until ? ahead : still}>{children}</NowContext>;
+  const still = isResting && rate > 0 ? now - (now % SECOND) : now;
+  return (
+    <div className="stage-clock" onPointerEnter={() => setWatched(true)} onPointerLeave={() => setWatched(false)}>
+      <NowContext value={isSmooth && ahead > now && ahead <= until ? ahead : still}>{children}</NowContext>
+    </div>
+  );
 }

@@ -64,7 +64,7 @@ const en = {
   wait: {
     token: (nodes) => `The token no longer reaches ${nodes}. Nobody reacts until the token timeout runs out.`,
     consensus: (nodes) =>
-      `A new membership is forming on ${nodes}. Silent nodes have until the consensus timeout to answer.`,
+      `Corosync on ${nodes} is finding out who is left. Silent nodes have until the consensus timeout to answer.`,
     qdevice: (nodes) => `The votes of ${nodes} cannot be counted until the quorum device answers.`,
     'last-man': (nodes) => `When the last man standing window ends, ${nodes} will expect fewer votes.`,
     watchdog: (nodes) => `Nothing feeds the watchdog of ${nodes}. When it runs out, it resets the machine.`,
@@ -85,8 +85,12 @@ const en = {
   blocked: (id: string, node: string) => `${id} is blocked on ${node}, and waits for an administrator.`,
   noQuorum: (nodes: string, votes: number, needed: number) =>
     `The partition of ${nodes} has ${votes} of the ${needed} votes needed, and waits for quorum.`,
+  noQuorumAnywhere: (partitions: string) => `No partition (${partitions}) has enough votes, so all wait for quorum.`,
   waitsForAll: (nodes: string) => `No quorum on ${nodes} until all nodes have been seen together (wait_for_all).`,
   election: (nodes: string) => `Nothing is decided on ${nodes} until a DC has been elected.`,
+  sees: 'Sees',
+  nobody: 'no other node',
+  unserved: (ring: string) => `The token circles ${ring}, but a client is not being served.`,
   circles: (ring: string) => `The token circles ${ring}, which tells each node that the others are there.`,
 };
 
@@ -156,7 +160,7 @@ const ko: MechanismMessages = {
   wait: {
     token: (nodes) => `${nodes}에 토큰이 오지 않습니다. 토큰 타임아웃이 지날 때까지는 아무도 대응하지 않습니다.`,
     consensus: (nodes) =>
-      `${nodes}에서 새 멤버십을 구성합니다. 응답 없는 노드는 합의(consensus) 타임아웃까지 기다립니다.`,
+      `${nodes}에서 남은 노드를 확인합니다. 응답 없는 노드는 합의(consensus) 타임아웃까지 기다립니다.`,
     qdevice: (nodes) => `쿼럼 장치가 응답해야 ${nodes}의 표를 집계할 수 있습니다.`,
     'last-man': (nodes) => `last man standing 대기 시간이 지나면 ${nodes}에서 기대 표 수를 낮춥니다.`,
     watchdog: (nodes) => `${nodes}의 워치독이 갱신되지 않습니다. 시간이 다 되면 머신이 리셋됩니다.`,
@@ -176,8 +180,12 @@ const ko: MechanismMessages = {
   next: (step, node) => `다음 단계: ${node}에서 ${step}`,
   blocked: (id, node) => `${id} 리소스가 ${node}에서 차단되어 관리자의 조치를 기다립니다.`,
   noQuorum: (nodes, votes, needed) => `${nodes} 파티션은 필요한 ${needed}표 중 ${votes}표뿐이어서 쿼럼을 기다립니다.`,
+  noQuorumAnywhere: (partitions) => `어느 파티션(${partitions})도 표가 충분하지 않아 모두 쿼럼을 기다립니다.`,
   waitsForAll: (nodes) => `모든 노드가 한 번 모이기 전에는 ${nodes}에 쿼럼이 없습니다(wait_for_all).`,
   election: (nodes) => `${nodes}에서는 DC가 선출될 때까지 아무것도 결정하지 않습니다.`,
+  sees: '보이는 노드',
+  nobody: '없음',
+  unserved: (ring) => `토큰은 ${ring} 순서로 돌지만 클라이언트는 서비스를 받지 못합니다.`,
   circles: (ring) => `토큰이 ${ring} 순서로 돌며 노드들이 서로 살아 있음을 확인합니다.`,
 };
 

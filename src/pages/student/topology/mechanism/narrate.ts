@@ -37,7 +37,12 @@ function raceTexts(view: PublicView, t: MechanismMessages): string[] {
 }
 
 function quorumTexts(view: PublicView, t: MechanismMessages): string[] {
-  return groupByPartition(view).partitions.flatMap(({ members, belief: { quorate, waitsForAll, votes, quorum } }) => {
+  const { partitions } = groupByPartition(view);
+  if (partitions.length > 1 && partitions.every(({ belief }) => !belief.quorate && !belief.waitsForAll))
+    return [
+      t.noQuorumAnywhere(partitions.map(({ members }) => members.map(({ name }) => name).join(', ')).join(' | ')),
+    ];
+  return partitions.flatMap(({ members, belief: { quorate, waitsForAll, votes, quorum } }) => {
     const names = members.map(({ name }) => name).join(', ');
     return quorate ? [] : waitsForAll ? t.waitsForAll(names) : t.noQuorum(names, votes, quorum);
   });
@@ -64,6 +69,7 @@ export function narrate(view: PublicView, language: Language): Line[] {
   const isFencing = shots.some(({ state }) => state === 'pending');
   const races = raceTexts(view, t);
   const leaderless = groupByPartition(view).partitions.filter(({ belief }) => belief.pacemaker && belief.dc === null);
+  const circles = view.clients.some(({ downSince }) => downSince !== null) ? t.unserved : t.circles;
   const lines = (tone: Line['tone'], ...texts: string[][]) => texts.flat().map((text) => ({ tone, text }));
   return [
     ...lines('bad', shotsIn('astray', 'missed'), dangers),
@@ -83,7 +89,7 @@ export function narrate(view: PublicView, language: Language): Line[] {
       'plain',
       isFencing ? [] : races,
       shotsIn('done', 'assumed', 'abandoned'),
-      rings.flatMap(({ members, lostAt }) => (members.length > 1 && !lostAt ? t.circles(members.join(' → ')) : [])),
+      rings.flatMap(({ members, lostAt }) => (members.length > 1 && !lostAt ? circles(members.join(' → ')) : [])),
     ),
   ];
 }

@@ -25,7 +25,7 @@ export function phaseOf({ mechanism, machines }: PublicView, { by, target, state
   if (hit !== null && hit !== target) return 'astray';
   if (state === 'pending') {
     const wait = mechanism.waits.find(({ machine, subject }) => machine === by && subject === target);
-    return (wait && WAITING[wait.kind]) ?? 'requested';
+    return (wait && WAITING[wait.kind]) ?? (hit === null ? 'requested' : 'firing');
   }
   if (state !== 'done') return hit === null ? state : 'done';
   if (entryOf(machines, target)?.fence?.hasMissed) return 'missed';
