@@ -51,7 +51,11 @@ for (const [seed, numRuns] of [6, 60].entries())
         seen.add(state);
         const fenced = marks.findLast(({ type, entry }) => type === 'fence' && entry.kind === 'pacemaker.fenced');
         if (fenced && (state === 'quorate' || state === 'blocked' || state === 'running')) {
-          expect(real.bootedAt, `${machine} has booted since its fencing`).toBeGreaterThan(fenced.entry.time - 5_000);
+          // A change of membership can hold the result back until long after the boot.
+          const request = world.history.findLast(
+            ({ id, kind, facts }) => id < fenced.entry.id && kind === 'pacemaker.fencing' && facts.node === machine,
+          );
+          expect(real.bootedAt, `${machine} has booted since its fencing`).toBeGreaterThan(request?.time ?? Number.NaN);
           seen.add('fenced');
         }
         // This cluster's host map is right.

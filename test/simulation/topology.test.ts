@@ -1,6 +1,7 @@
 /** Under random faults and host maps, what the topology says of a cluster is what the history says happened. */
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
+import { roleOn } from '../../src/analysis/judge/roles';
 import { mechanismOf } from '../../src/engine/views/mechanism';
 import { Projector } from '../../src/engine/views/projector';
 import { resourcesOf } from '../../src/engine/views/resources';
@@ -8,6 +9,7 @@ import { EMPTY_VIEW, type PublicView } from '../../src/engine/views/view';
 import type { Fault } from '../../src/faults/fault';
 import { everydayIf } from '../../src/kernel/test-runs';
 import { arrange } from '../../src/pages/student/topology/arrange';
+import type { Machine } from '../../src/world/machine';
 import type { World } from '../../src/world/world';
 import { playScene } from '../integration/scenes';
 
@@ -55,7 +57,7 @@ function checkCards({ history }: World, view: PublicView): void {
   }
 }
 
-function checkPlacement({ history }: World, view: PublicView): void {
+function checkPlacement({ history, machines }: World, view: PublicView): void {
   for (const id of ['vip', 'website'])
     for (const node of NODES) {
       const last = history.findLast(({ kind, machine, facts }) =>
@@ -64,7 +66,9 @@ function checkPlacement({ history }: World, view: PublicView): void {
       const place = view.resources[id]?.places.find(({ machine }) => machine === node);
       const isMember = view.machines[node]?.state === 'member';
       if (place?.state === 'started' && isMember) expect(last?.kind).toMatch(/^resource\.(started|found)/);
-      if (last?.kind === 'resource.started' && isMember) expect(place).toBeDefined();
+      // The DC records a stop a few milliseconds after it has happened.
+      if (last?.kind === 'resource.started' && isMember && roleOn(machines[node] as Machine, id))
+        expect(place).toBeDefined();
       if (view.machines[node]?.power !== 'running') expect(place?.state ?? 'lost').toBe('lost');
     }
 }
