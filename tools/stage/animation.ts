@@ -13,6 +13,8 @@ const LAST_FRAME_MS = 2500;
 const FRAME_MS = 100;
 /** A development server compiles the page on its first visit. */
 const LOAD_MS_MAX = 180_000;
+/** The slider's end may lie this far beyond the present. */
+const ROUNDING_MS = 1000;
 const COLOURS = 256;
 
 async function film(page: Page) {
@@ -24,16 +26,17 @@ async function film(page: Page) {
   await page.mouse.move(0, 0);
   await panel.locator('.shot.is-abandoned').waitFor({ state: 'attached' });
   await panel.locator('.shot.is-done').waitFor({ state: 'attached' });
+  await page.waitForTimeout(2 * ROUNDING_MS);
   await page
     .getByRole('button', { name: /^(Pause|일시 ?정지)/ })
     .first()
     .click();
   // Stepping through the past gives even frames, however long a screenshot takes.
-  const slider = panel.locator('.scrubber input');
+  const slider = page.locator('.scrubber input');
   const [from, to] = [Number(await slider.getAttribute('min')), Number(await slider.getAttribute('max'))];
-  for (let time = from; time < to; time += FRAME_MS) {
+  for (let time = from; time < to - ROUNDING_MS; time += FRAME_MS) {
     await slider.fill(String(time));
-    await slider.and(page.locator(`[value="${time}"]`)).blur();
+    await slider.and(page.locator(`[value="${time}"]`)).waitFor();
     frames.push(await page.screenshot({ clip, animations: 'disabled' }));
   }
   return frames;

@@ -13,6 +13,8 @@ const TALL_BOX = { width: 420, height: 440 } as const;
 const SCALE_MAX = 1.7;
 /** In a lower box the wide form shrinks a little, to keep the fencings at its bottom in sight. */
 const WIDE_HEIGHT_MIN = 290;
+/** A large cluster has deeper links and more resources on each card. */
+const LARGE = { nodes: 7, heightMin: 345 } as const;
 const SCALE_MIN = 0.85;
 const WIDE_FROM = 660;
 const ROOMY_FROM = { width: 500, column: 176 } as const;
@@ -55,7 +57,9 @@ function shapeOf(view: PublicView, width: number, height: number) {
     Math.max(1, Math.min(SCALE_MAX, width / box.width, height / box.height));
   const tall = arrange(view, width / scaleIn(TALL_BOX) - 2 * PADDING);
   if (width >= WIDE_FROM && width > 1.9 * height && tall.rows[0]?.sites[0]?.site) {
-    const scale = Math.max(SCALE_MIN, Math.min(scaleIn(WIDE_BOX), height / WIDE_HEIGHT_MIN));
+    const heightMin =
+      tall.rows.flatMap(({ columns }) => columns).length >= LARGE.nodes ? LARGE.heightMin : WIDE_HEIGHT_MIN;
+    const scale = Math.max(SCALE_MIN, Math.min(scaleIn(WIDE_BOX), height / heightMin));
     const sides = (hasServers(view, tall) ? 2 : 1) * (SIDE.width + SIDE.gap);
     const wide = arrange(view, width / scale - sides - 4 * PADDING);
     if (wide.rows.length === 1) return { ...wide, scale, isWide: true };
