@@ -2,11 +2,11 @@
 import type { Why } from '../../pacemaker/explain/index';
 import type { Node } from '../../pacemaker/scheduler/model/resource';
 
-export const FENCING_DISABLED = {
+export const fencingDisabled = (hasFenceDevice: boolean) => ({
   ko: 'stonith-enabled가 false여서 어떤 노드도 펜싱되지 않습니다.',
   en: 'stonith-enabled is false, so no node is ever fenced.',
-  fix: 'pcs property set stonith-enabled=true',
-};
+  fix: hasFenceDevice ? 'pcs property set stonith-enabled=true' : undefined, // Without one, nothing would be managed.
+});
 
 export const NO_FENCE_DEVICE = { ko: '클러스터에 펜스 장치가 없습니다.', en: 'The cluster has no fence device.' };
 

@@ -3,7 +3,7 @@ import { hostNames } from '../../pacemaker/fencer/hosts';
 import { levelsFor } from '../../pacemaker/fencer/topology';
 import type { PacemakerMachine } from '../../pacemaker/peers';
 import type { World } from '../../world/world';
-import { FENCING_DISABLED, NO_FENCE_DEVICE } from '../causes/catalog';
+import { fencingDisabled, NO_FENCE_DEVICE } from '../causes/catalog';
 import { type Cluster, type ClusterNode, findNode, shortName } from '../facts/clusters';
 import { type Primitive, select } from '../facts/primitives';
 import { mayCover } from '../review/cib/fence-coverage';
@@ -26,7 +26,7 @@ export async function fencingCauses(world: World, name: string): Promise<Cause[]
   const devices = select(cluster.cib, 'stonith');
   if (devices.length === 0) return [noFenceDevice(cluster)];
   if (outcome.is === 'disabled')
-    return [causeOn(cluster.machine, { kind: 'fencing-disabled', ...FENCING_DISABLED, look: 'pcs property' })];
+    return [causeOn(cluster.machine, { kind: 'fencing-disabled', ...fencingDisabled(true), look: 'pcs property' })];
   const levels = levelsFor(cluster.machine as PacemakerMachine, node.name)?.flat();
   const capable = devices.filter(({ id, parameters }) => mayCover(parameters, node) && (levels?.includes(id) ?? true));
   if (capable.length === 0) return [await notCovered(world, cluster, node, devices)];

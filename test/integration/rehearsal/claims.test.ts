@@ -1,5 +1,7 @@
 import { expect, test } from 'vitest';
 import { attribute } from '../../../src/analysis/causes/attribution';
+import { commandsOf } from '../../../src/analysis/causes/cure';
+import { weaknessesOf } from '../../../src/analysis/causes/weaknesses';
 import { baselineOf } from '../../../src/analysis/stress/baseline';
 import { conclusionOf } from '../../../src/analysis/stress/conclusion';
 import { runScenario } from '../../../src/analysis/stress/run';
@@ -77,6 +79,17 @@ test('a resource that an old release found by a probe, and recorded without time
 
 test('a CIB that Pacemaker would refuse is not copied', async () => {
   await expect(planOf(cibOf(WEB + WEB))).rejects.toThrow('ID web redefined');
+});
+
+test('switching fencing on is a cure only where there is a fence device', async () => {
+  const cureOf = async (resources: string) =>
+    weaknessesOf(await baselineOf(await rehearsalWorld(await planOf(cibOf(resources)), 1)))
+      .filter(({ kind }) => kind === 'fencing-disabled')
+      .map((cause) => commandsOf(cause).map(({ text }) => text));
+  expect(await cureOf(WEB)).toEqual([[]]);
+  expect(await cureOf(`${WEB}<primitive id="power" class="stonith" type="fence_ipmilan"/>`)).toEqual([
+    ['pcs property set stonith-enabled=true'],
+  ]);
 });
 
 test('a fail count that bars the survivor is the cause, even without fencing', async () => {

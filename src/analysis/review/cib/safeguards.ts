@@ -2,7 +2,7 @@
 
 import type { Primitive } from '../../../pacemaker/scheduler/model/resource';
 import { cloneOf } from '../../../pacemaker/scheduler/model/tree';
-import { FENCING_DISABLED, wrongProperty } from '../../causes/catalog';
+import { fencingDisabled, wrongProperty } from '../../causes/catalog';
 import { setMeta } from '../commands';
 import { about, bySubject, curedBy, listed, type Rule } from '../rule';
 import { type Configuration, idsOf, isObserver, ofType, originOf, parameterOf } from './configuration';
@@ -28,7 +28,7 @@ export const SAFEGUARD_RULES = {
       ko: '펜스 장치를 구성한 뒤 `pcs property set stonith-enabled=true` 명령을 실행합니다.',
       en: 'Configure fence devices, then run `pcs property set stonith-enabled=true`.',
     },
-    check: ({ cluster }) => !cluster.options.stonithEnabled && FENCING_DISABLED,
+    check: ({ cluster }) => !cluster.options.stonithEnabled && fencingDisabled(cluster.hasFenceDevice),
   },
   'startup-fencing-off': {
     reason: {
