@@ -3,6 +3,8 @@
 import { MASK } from './secrets';
 
 const PROGRAM = String.raw`[\w./-]{1,200}`;
+/** A word that shows a sentence, where a program or its first argument would stand. */
+const PROSE = '(?:the|an?|to|of|for|on|in|with|is|was|has|does|did|not|cannot|could|failed) ';
 /** Where a command line's arguments begin. */
 const BEGINNING = new RegExp(
   [
@@ -11,6 +13,10 @@ const BEGINNING = new RegExp(
     String.raw`(?:/s?bin/${PROGRAM}|\.(?:sh|py|pl))(?= )`,
     String.raw`(?<!\w)["'\x60][a-z/.]${PROGRAM}(?= )`,
     String.raw`\b(?:[Cc]ommand(?: failed)?|cmd|[Ee]xecut(?:e|ing)|[Cc]all(?:ed|ing)|to run|Running)[:=]? +[[(]?(?!(?:failed|not|timed|returned)\b)${PROGRAM}(?= )`,
+    // Without any of these: behind the usual name of a tool, and behind the first word of what is said to have failed
+    String.raw`\b[a-z][\w-]{0,40}(?:ctl|adm|admin|cli|cmd|tool|passwd|password)(?= (?!${PROSE}))`,
+    String.raw`(?<=^|: )(?!${PROSE})[a-z]${PROGRAM}(?= (?!${PROSE}).{1,400} (?:failed|returned|exited|timed out)\b)`,
+    String.raw`\b(?:Failed|(?:not|n't) run):? (?!${PROSE})[a-z]${PROGRAM}(?= (?!${PROSE}))`,
   ].join('|'),
 );
 /** Nothing tells where a command line ends, so the usual words of a message stay wherever they stand. */

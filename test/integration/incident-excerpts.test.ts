@@ -111,6 +111,10 @@ test.each([
   ['dbtool -zTulip4 --as=Tulip4', 'dbtool -z**** --as=****'],
   ["'vault-open admin Tulip4' returned 1", "'vault-open **** ****' returned 1"],
   ['/opt/bin/open Tulip4 webserver', '/opt/bin/open **** webserver'],
+  ['no answer from mqctl login Tulip4', 'no answer from mqctl **** ****'],
+  ['unlock admin Tulip4 failed', 'unlock **** **** failed'],
+  ['Could not run unlock Tulip4', 'Could not run unlock ****'],
+  ['lookup of the profile failed', 'lookup of the profile failed'],
   ["Couldn't find the profile directory", "Couldn't find the profile directory"],
 ])('the report shows %j as %j', async (reason, shown) => {
   const { report } = await storyOf(pasted(result(0, 'start', `error (${reason})`)));
