@@ -20,7 +20,7 @@ import { clusterOption } from './newer-cib';
 import { type Notice, printable } from './problems';
 import { type Phase, read } from './reading';
 import { schedule } from './schedule';
-import type { Step } from './step';
+import { asTextStep, type Step } from './step';
 import type { StoryEvent } from './story/events';
 import { storyMessages } from './story/messages';
 import { sentenceOf } from './story/sentences';
@@ -74,7 +74,9 @@ export async function openIncident(
   const reading = await read(given, onProgress);
   const { contents, secrets, merged, facts, replayed, corosync, status } = reading;
   const notices = [...coverageNotices(reading), ...reading.notices];
-  const { steps, inputs, last, narrator } = replayed;
+  const { inputs, last, narrator } = replayed;
+  const { pasted } = contents;
+  const steps = replayed.steps.map((step) => (pasted.cib ? asTextStep(step, pasted.gaps.length === 0) : step));
   const { zone } = merged;
   const findings = findingsOf(reading);
   const { episodes } = findings;
@@ -101,7 +103,8 @@ export async function openIncident(
     [...gravest.events.filter(({ kind }) => kind === 'fencing'), gravest.cause, ...gravest.events].find(Boolean);
   const turningPoint = (decisive && told.get(decisive)) ?? null;
 
-  const times = [events[0], events.at(-1), steps[0], steps.at(-1), status?.state]
+  const dated = steps.filter(({ fromText }) => !fromText);
+  const times = [events[0], events.at(-1), dated[0], dated.at(-1), status?.state]
     .flatMap((each) => each?.time ?? [])
     .sort((a, b) => a - b);
   const dates = [

@@ -19,6 +19,8 @@ export interface Step {
   readonly time: number;
   /** A CIB that somebody saved. Its decisions are what the scheduler would do. */
   readonly isSnapshot: boolean;
+  /** Set if it was read from configuration text. It has no time of its own then, and its decisions are those of a fresh start. */
+  readonly fromText?: 'whole' | 'partial';
   readonly dc: string | null;
   readonly isQuorate: boolean;
   readonly fencing: readonly (FenceNeed & { readonly text: Translated })[];
@@ -26,6 +28,12 @@ export interface Step {
   /** As `crm_simulate` prints it. */
   readonly transition: readonly string[];
 }
+
+/** What the text lacks could change any decision, so part of a configuration has none. */
+export const asTextStep = (step: Step, isWhole: boolean): Step =>
+  isWhole
+    ? { ...step, fromText: 'whole' }
+    : { ...step, fromText: 'partial', fencing: [], decisions: [], transition: [] };
 
 /** `time` is the input's, corrected for its DC's clock. Nothing is decided for a CIB that Pacemaker would refuse. */
 export function stepOf({ path, isSnapshot }: Input, time: number, result: SchedulerResult, isValid: boolean): Step {

@@ -2,6 +2,7 @@
 import { readFileSync } from 'node:fs';
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
+import { incidentText } from '../../src/cli/incident/report';
 import { contentsOf } from '../../src/incidents/files/contents';
 import { openIncident } from '../../src/incidents/incident';
 import { IncidentError } from '../../src/incidents/problems';
@@ -108,6 +109,21 @@ op_defaults empty:`;
     expect(facts).toContain('op_defaults/meta_attributes/nvpair name=timeout value=90s');
   });
 
+  test('it has no date, and only a whole one tells what a fresh start would do', async () => {
+    const printed = async (text: string) => incidentText((await openIncident(given(text))).story, null, 'en');
+    const whole = await printed(sample('crmsh'));
+    expect(whole).toMatch(/started afresh with this configuration\n.*would start/);
+    expect(whole + (await reportOf(sample('crmsh')))).not.toMatch(/2024|saved CIB/);
+    expect(await printed(sample('crmsh').replace('prefer site', 'prefer gone'))).not.toMatch(
+      /would start|No resource or/,
+    );
+  });
+
+  test('node attributes that rules test and pcs omits are named', async () => {
+    const text = sample('pcs-0.12').replace(/^Node Attributes:\n(?: .*\n)*/m, '');
+    expect(await reportOf(text)).toContain('node attributes that the text lacks: pingd.');
+  });
+
   test('a group that lost its indentation is not guessed', () => {
     expect(pastedOf(sample('pcs-0.9').replace(/^ +/gm, '')).gaps[0]?.en).toMatch(/left out: paste:8\b/);
   });
@@ -140,6 +156,14 @@ describe('status text', () => {
     expect(await reportOf(head)).toContain('Nodes are missing');
     expect(await reportOf(cut)).toContain('Resources may be missing');
     expect(await reportOf(`${cut} b (systemd:b): Started n1\n`)).not.toContain('missing');
+  });
+
+  test('lines that ran together are read apart', async () => {
+    const report = await reportOf(
+      'Stack: corosync\n1 resource configuredOnline: [ n1 ]Full list of resources: a (systemd:a): Started n1Daemon Status:\n',
+    );
+    expect(report).toMatch(/n1 is online.*a is running on n1\./s);
+    expect(report).not.toMatch(/missing|not used/);
   });
 
   test('lost connectivity is told with its node', async () => {

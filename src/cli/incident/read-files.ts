@@ -30,6 +30,7 @@ export function readFiles(operands: readonly string[]): GivenFile[] {
   checkGivenSize(found.map((file) => (isNameOnly(file) ? 0 : (file.stats?.size ?? 0))));
   return found.map(({ stats, ...file }) => ({
     ...file,
+    path: stats ? file.path : 'stdin',
     bytes: isNameOnly(file) ? new Uint8Array() : readFileSync(stats ? file.path : 0),
     time: stats?.mtimeMs ?? Date.now(),
   }));

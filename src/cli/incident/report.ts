@@ -14,7 +14,9 @@ import { reportMessages } from './messages';
 
 export function incidentText(story: Story, log: readonly LogLine[] | null, language: Language): string {
   const t = reportMessages[language];
-  const { cluster, version, nodes, zone, notices, summary, topics, steps, events } = story;
+  const { cluster, version, nodes, zone, notices, summary, topics, events } = story;
+  const steps = story.steps.filter(({ fromText }) => !fromText);
+  const freshStart = story.steps.flatMap(({ fromText, decisions }) => (fromText ? decisions : []));
   const clock = clockFor(story.dates, zone);
   const sectionLines = ({ title, episode, statements }: CitedSection, at: number) => {
     const indent = episode ? '    ' : '  ';
@@ -42,7 +44,12 @@ export function incidentText(story: Story, log: readonly LogLine[] | null, langu
     ];
   };
   const lines = [
-    [cluster, nodes.map(shortNode).join(' '), version && `Pacemaker ${version}`, t.about(steps.length, zoneText(zone))]
+    [
+      cluster,
+      nodes.map(shortNode).join(' '),
+      version && `Pacemaker ${version}`,
+      t.about(story.steps.length, zoneText(zone)),
+    ]
       .filter(Boolean)
       .join(' | '),
     ...notices.map(({ text }) => `${t.note}: ${text[language]}`),
@@ -57,8 +64,9 @@ export function incidentText(story: Story, log: readonly LogLine[] | null, langu
       ),
       ...(omitted > 0 ? [`  ${t.more(omitted)}`] : []),
     ]),
-    '',
-    t.sequence,
+    ...(freshStart.length > 0 ? ['', t.freshStart] : []),
+    ...freshStart.map(({ text }) => `  ${text[language]}`),
+    ...(steps.length + events.length > 0 ? ['', t.sequence] : []),
     ...steps.flatMap(stepLines),
     ...(steps.length > 0 ? [] : events).map(({ time, text }) => `  ${stamp(time)}  ${text[language]}`),
     ...(log ? ['', t.logs] : []),

@@ -58,7 +58,7 @@ export function referencesOf(evidence: readonly Citation[]): string {
     if (step !== null) return text;
     return line === null
       ? baseName(file)
-      : `${isUnnamed(node) ? '' : `${node} `}${baseName(file).replace('.extract.txt', '')}:${line}`;
+      : `${!node || isUnnamed(node) ? '' : `${node} `}${baseName(file).replace('.extract.txt', '')}:${line}`;
   });
   return [...new Set(references)].join('; ');
 }

@@ -18,6 +18,8 @@ export interface PastedConfiguration {
   readonly lacking: readonly (Part | 'utilization')[];
   /** Newer releases of pcs print none, so a node may be in standby without the text showing it. */
   readonly lacksNodeAttributes: boolean;
+  /** The node attributes that constraints test, except Pacemaker's own. */
+  readonly testedAttributes: readonly string[];
   /** Lines of the configuration that are left out. */
   readonly lost: readonly Line[];
   /** Where a definition breaks off. */
@@ -55,6 +57,9 @@ export function readConfiguration(outputs: readonly Output[], status?: StatusTex
     (option('placement-strategy') ?? 'default') !== 'default' &&
     partsIn('resources').some(({ name }) => name === 'utilization') &&
     !partsIn('nodes').some(({ name }) => name === 'utilization');
+  const tested = partsIn('constraints').flatMap(
+    ({ attributes }) => attributes.attribute ?? attributes['node-attribute'] ?? [],
+  );
   const isUsable = partsIn('resources').length > 0 || drafts.some(isWhole);
   const unused = (isUsable ? outputs.slice(0, first) : outputs).flatMap(({ lines }) =>
     lines.filter(({ text }) => text),
@@ -68,6 +73,7 @@ export function readConfiguration(outputs: readonly Output[], status?: StatusTex
     lacksNodeAttributes: outputs.every(
       ({ kind, lines }) => kind === 'pcs' && !lines.some(({ text }) => text === 'Node Attributes:'),
     ),
+    testedAttributes: [...new Set(tested)].filter((name) => !name.startsWith('#')),
     lost: [...drafts.flatMap((draft) => draft.lost), ...lost],
     cut: drafts.flatMap((draft) => draft.cut),
     stray: [...unused, ...drafts.flatMap((draft) => draft.stray)],

@@ -47,17 +47,21 @@ export function readPasted(outputs: readonly Output[], others: readonly Line[], 
     ...read.flatMap(({ lines, status }) => (isEmpty(status) ? lines : status.unread)),
     ...(hasCib ? texts.flatMap(({ lines }) => lines) : configuration.stray),
   ];
-  const caveats = [
-    say((t) => t.configuration),
-    ...(configuration.lacksNodeAttributes ? [say((t) => t.nodeAttributes)] : []),
-  ];
   return {
     statuses,
     cib,
-    caveats: cib ? caveats : [],
+    caveats: cib ? caveatsOf(configuration) : [],
     gaps: cib ? gapsOf(configuration) : [],
     unread: unread.filter(({ text }) => /[^=-]/.test(text)),
   };
+}
+
+function caveatsOf({ lacksNodeAttributes, testedAttributes }: PastedConfiguration): Translated[] {
+  return [
+    say((t) => t.configuration),
+    lacksNodeAttributes && say((t) => t.nodeAttributes),
+    lacksNodeAttributes && testedAttributes.length > 0 && say((t) => t.testedAttributes(testedAttributes.join(', '))),
+  ].flatMap((text) => text || []);
 }
 
 function gapsOf({ lacking, lost, cut }: PastedConfiguration): Translated[] {

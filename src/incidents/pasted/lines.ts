@@ -63,5 +63,5 @@ export function placesOf(lines: readonly Line[]): string {
       ranges.slice(0, RANGES_MAX).join(', ') + (ranges.length > RANGES_MAX ? ` (+${ranges.length - RANGES_MAX})` : '')
     );
   };
-  return files.map((file) => `${file === '-' ? 'stdin' : file}:${rangesIn(file)}`).join('; ');
+  return files.map((file) => `${file}:${rangesIn(file)}`).join('; ');
 }

@@ -18,6 +18,8 @@ const en = {
   lacking: (parts: string) => `The text does not show these parts of the configuration: ${parts}.`,
   nodeAttributes:
     'The text of pcs lacks the attributes of the nodes, such as standby. Add the output of "pcs node attribute".',
+  testedAttributes: (names: string) =>
+    `The placement may be wrong, since constraints depend on node attributes that the text lacks: ${names}.`,
   notReviewed: 'An incomplete configuration is not reviewed.',
   part: {
     nodes: 'nodes',
@@ -53,6 +55,8 @@ const ko: typeof en = {
   cut: (places) => `다음 정의는 중간에 잘린 것으로 보이므로 빠진 설정이 있을 수 있습니다: ${places}.`,
   lacking: (parts) => `텍스트에 나오지 않는 구성: ${parts}.`,
   nodeAttributes: 'pcs의 출력에는 standby 같은 노드 속성이 없습니다. "pcs node attribute"의 출력을 추가하십시오.',
+  testedAttributes: (names) =>
+    `텍스트에 없는 노드 속성을 제약 조건이 사용하므로 배치가 실제와 다를 수 있습니다: ${names}.`,
   notReviewed: '불완전한 구성은 검토하지 않습니다.',
   part: {
     nodes: '노드',

@@ -84,6 +84,12 @@ function continues(line: Line, before: Line): boolean {
   );
 }
 
+/** Where a line begins that has lost its break, as in tickets that drop blank lines. */
+const LOST_BREAK =
+  /(?<=configured|quorum|[)\]]) ?(?=(?:Remote|Guest)?(?:Online|OFFLINE): \[|Node \S+(?: \(\S+\))?: |(?:Full [Ll]ist of|Active) [Rr]esources:)|(?<=(?:of|ctive) [Rr]esources:) |(?<=[\w)\]])(?=Failed (?:Resource )?Actions:|Daemon Status:)/;
+
+const separated = (line: Line): Line[] => line.text.split(LOST_BREAK).map((text) => ({ ...line, text: text.trim() }));
+
 /** Returns whether the line is one of the summary. */
 function readSummary(status: StatusText, text: string): boolean {
   const [, name, value = ''] = /^([A-Za-z ]+): ?(.*)$/.exec(text) ?? [];
@@ -150,7 +156,7 @@ export function readStatusText(lines: readonly Line[]): StatusText {
     return true;
   }
 
-  for (const line of unwrap(lines, continues))
+  for (const line of unwrap(lines.flatMap(separated), continues))
     if (!read({ ...line, text: printable(plain(line.text)) })) status.unread.push(line);
   return status;
 }

@@ -41,9 +41,9 @@ export function StepPanel({ story: { steps, zone } }: { story: Story }) {
       <div className="incident-bar">
         {turn(-1, t.previous, 'M10 3L5 8l5 5')}
         <select aria-label={t.step} title={step?.file} value={at} onChange={({ target }) => goTo(Number(target.value))}>
-          {steps.map(({ file, name, time, fencing, decisions }, index) => (
+          {steps.map(({ file, name, time, fencing, decisions, fromText }, index) => (
             <option key={`${file} ${time}`} value={index}>
-              {`${index + 1}/${steps.length} · ${clockText(time, zone)} · ${name}`}
+              {fromText ? name : `${index + 1}/${steps.length} · ${clockText(time, zone)} · ${name}`}
               {[...new Set([...fencing.map(() => 'Fence'), ...decisions.map(({ verb }) => verb)])].map(
                 (verb) => ` · ${verb}`,
               )}
@@ -70,13 +70,14 @@ export function StepPanel({ story: { steps, zone } }: { story: Story }) {
 }
 
 function Decisions({ step, resources }: { step: Step; resources: readonly string[] }) {
-  const { fencing, decisions, transition, isSnapshot } = step;
+  const { fencing, decisions, transition, isSnapshot, fromText } = step;
   const t = useMessages(incidentMessages);
   const translate = useTranslate();
+  if (fromText === 'partial') return <p>{t.undecidable}</p>;
   return (
     <>
       <div className="incident-why-head">
-        <h2>{isSnapshot ? t.wouldDo : t.decisions}</h2>
+        <h2>{fromText ? t.freshStart : isSnapshot ? t.wouldDo : t.decisions}</h2>
         {/* A large cluster's topology has no room for every resource. */}
         <select aria-label={t.explain} value="" onChange={({ target }) => explain(target.value)}>
           <option value="">{t.explain}</option>
