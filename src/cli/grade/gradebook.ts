@@ -3,9 +3,10 @@ import type { Summary } from '../../course/syllabus/model';
 import { readSyllabus } from '../../course/syllabus/read';
 import { labelOf } from '../../engine/class/check-text';
 import { labInCourse } from '../../engine/class/gradebook/course-labs';
-import { COURSE, ROSTER } from '../../engine/class/gradebook/entries';
+import { COURSE } from '../../engine/class/gradebook/entries';
 import { gradebookOf } from '../../engine/class/gradebook/gradebook';
 import { readRoster } from '../../engine/class/gradebook/read-roster';
+import { rosterChanges } from '../../engine/class/gradebook/replace-roster';
 import type { Submission } from '../../engine/class/roster/submissions';
 import { readLab } from '../../lab/format/read-lab';
 import { labCatalogue } from '../labs';
@@ -24,7 +25,10 @@ export async function gradeClass(options: ClassOptions, added: readonly Submissi
   const catalogue = labCatalogue();
   const kept = options.class === undefined ? { entries: [], labs: [], results: [] } : await readClass(options.class);
   const entries = new Map(kept.entries);
-  if (options.roster !== undefined) entries.set(ROSTER, JSON.stringify(readRoster(readFileSync(options.roster))));
+  if (options.roster !== undefined) {
+    const roster = JSON.stringify(readRoster(readFileSync(options.roster)));
+    for (const [key, value] of rosterChanges(entries, roster)) entries.set(key, value);
+  }
   const courseFiles =
     options.course === undefined ? JSON.parse(entries.get(COURSE) || 'null') : readCourseFiles(options.course);
   const course = courseFiles ? readSyllabus(courseFiles, catalogue.labs) : null;

@@ -1,7 +1,8 @@
 import * as z from 'zod/mini';
 import { decodeText, EncodingError } from '../../../text/decode';
-import { COURSE, ROSTER } from './entries';
+import { COURSE, commentKey, type Entries, ROSTER } from './entries';
 import { GradebookError } from './messages';
+import { rosterChanges } from './replace-roster';
 import { rosterSchema } from './students';
 
 const FORMAT = 1;
@@ -38,4 +39,16 @@ export function readGradebookBackup(bytes: Uint8Array): GradebookBackup {
       error instanceof SyntaxError || error instanceof EncodingError || error instanceof z.core.$ZodError;
     throw isDamaged ? new GradebookError('backup') : error;
   }
+}
+
+/** What a backup adds to a gradebook's entries. Of two comments on a student, neither is lost. */
+export function restoredEntries(own: Entries, saved: Entries): [string, string][] {
+  const roster = own.get(ROSTER);
+  const entries = new Map([...saved, ...(roster ? rosterChanges(saved, roster) : [])]);
+  return [...entries].flatMap(([key, value]): [string, string][] => {
+    const kept = own.get(key);
+    if (!kept) return [[key, value]];
+    if (!key.startsWith(commentKey('')) || kept.includes(value)) return [];
+    return [[key, value.includes(kept) ? value : `${kept} ${value}`]];
+  });
 }

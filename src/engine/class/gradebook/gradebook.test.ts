@@ -4,9 +4,10 @@ import type { Syllabus } from '../../../course/syllabus/model';
 import { asTranslated } from '../../../text/translated';
 import type { VerifiedResult } from '../check';
 import type { Submission } from '../roster/submissions';
-import { backupText, readGradebookBackup } from './backup';
+import { backupText, readGradebookBackup, restoredEntries } from './backup';
 import { assignmentKey, commentKey, memberKey, ROSTER } from './entries';
 import { gradebookCsv, gradebookOf } from './gradebook';
+import { rosterChanges } from './replace-roster';
 
 type Entry = [string, string];
 
@@ -83,4 +84,25 @@ test('a backup is read whole or refused', () => {
   expect(read(backupText(backup))).toEqual(backup);
   expect(() => read(backupText({ ...backup, entries: [[ROSTER, '[1]']] }))).toThrow('damaged');
   expect(() => read('{"quorate":"gradebook","format":2}')).toThrow('newer release');
+});
+
+test.each([
+  ['a corrected name', ['Kimm', 'Lee'], ['Ill 5', ' 0']],
+  ['a new namesake', ['Kim', 'Lee', 'Kim'], ['Ill 5', ' 0', ' 0']],
+  ['renumbered rows', ['Lee', 'Kim'], [' 0', 'Ill 5']],
+])('comments and assigned results survive %s in the roster, also from a backup', (_, names, expected) => {
+  const [results, before, after] = [[result('Guest', 'x', 'a', 5)], roster('Kim', 'Lee'), roster(...names)];
+  const [kim = '', , guest = ''] = book(results, before).rows.map(({ student }) => student[0].key);
+  const saved = new Map([before, [commentKey(kim), 'Ill'], [assignmentKey(guest), kim]]);
+  const shown = (...entries: Entry[]) => book(results, ...entries).rows.map((row) => `${row.comment} ${row.points}`);
+  expect(shown(...saved, ...rosterChanges(saved, after[1]))).toEqual(expected);
+  expect(shown(after, ...restoredEntries(new Map([after]), saved))).toEqual(expected);
+});
+
+test.each([
+  ['Ill on Monday', 'Ill on Monday'],
+  ['Late', 'Ill Late'],
+])('restoring the comment %j repeats and loses nothing', (saved, merged) => {
+  const comments = (text: string) => new Map([[commentKey('kim'), text]]);
+  expect(restoredEntries(comments('Ill'), comments(saved))).toEqual([...comments(merged)]);
 });

@@ -38,3 +38,10 @@ test.each([
   ['Name\n', 'no students'],
   ['%PDF-1.7', 'Save it as CSV'],
 ])('refuses %j', (file, message) => expect(() => read(file)).toThrow(message));
+
+test('skips totals, but no student who only resembles one', () => {
+  expect(read('Company,Name\nAcme,Sum Yi Wong\nTotal Energies,Kim\nTotal students:,2\n,합계 2명')).toEqual([
+    'Sum Yi Wong',
+    'Kim',
+  ]);
+});

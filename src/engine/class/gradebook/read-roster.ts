@@ -22,8 +22,9 @@ const HEADINGS = {
   id: /^((student|employee|user|sisuser)?id(number)?|(student|employee)(no|number)|학번|사번|아이디|id번호)$/,
   email: /^(e?mail(address)?|이?메일(주소)?)$/,
 };
-/** Rows that spreadsheets and LMS exports add. */
-const NO_STUDENT = /^(#|((grand |sub)?total|sum|points possible|합계|총계|총원)($|[\s:])|[^\p{L}\p{N}]*$)/iu;
+/** Rows that spreadsheets and LMS exports add. A name or a company may begin with the same word. */
+const NO_STUDENT =
+  /^(#|((grand |sub)?total|sum|points possible|합계|총계|총원)( (students|participants|count))?\P{L}*(students|명)?$|[^\p{L}\p{N}]*$)/iu;
 
 type Columns = Partial<Record<'name' | 'family' | 'id' | 'email', number>>;
 

@@ -72,7 +72,7 @@ export function studentsOf(submissions: readonly Submission[], entries: Entries)
   return [...new Set(students.values())];
 }
 
-function listedIn(entries: Entries): Person[] {
+export function listedIn(entries: Entries): Person[] {
   const roster: RosterEntry[] = JSON.parse(entries.get(ROSTER) || '[]');
   const counts = new Map<string, number>();
   return roster.map((listed) => {

@@ -1,6 +1,6 @@
-import { backupText, readGradebookBackup } from '../../../engine/class/gradebook/backup';
-import { commentKey, ROSTER } from '../../../engine/class/gradebook/entries';
+import { backupText, readGradebookBackup, restoredEntries } from '../../../engine/class/gradebook/backup';
 import { readRoster } from '../../../engine/class/gradebook/read-roster';
+import { rosterChanges } from '../../../engine/class/gradebook/replace-roster';
 import { LabError } from '../../../lab/format/problem';
 import { download } from '../../shared/files/download';
 import { askOnce } from '../checkers';
@@ -12,7 +12,8 @@ const bytesOf = async (file: File) => new Uint8Array(await file.arrayBuffer());
 
 /** Rejects with GradebookError. */
 export async function openRoster(file: File): Promise<void> {
-  storeEntries([[ROSTER, JSON.stringify(readRoster(await bytesOf(file)))]]);
+  const roster = JSON.stringify(readRoster(await bytesOf(file)));
+  storeEntries(rosterChanges(entriesIn(), roster));
 }
 
 export function saveBackup(): void {
@@ -37,14 +38,8 @@ export async function restoreBackup(file: File): Promise<void> {
     if (!lab) throw new LabError(problems);
     tables.push({ ...table, lab, usedAt: 0 });
   }
-  const [own, ownLabs] = [entriesIn(), storedLabs().map(({ lab }) => lab.id)];
-  storeEntries(
-    entries.flatMap(([key, value]): [string, string][] => {
-      const kept = own.get(key);
-      if (!kept) return [[key, value]];
-      return key.startsWith(commentKey('')) && !kept.includes(value) ? [[key, `${kept} ${value}`]] : [];
-    }),
-  );
+  const ownLabs = storedLabs().map(({ lab }) => lab.id);
+  storeEntries(restoredEntries(entriesIn(), new Map(entries)));
   // First, because a lab without results is not kept.
   await fileResults(results);
   for (const table of tables) if (!ownLabs.includes(table.lab.id)) storeLab(table);
