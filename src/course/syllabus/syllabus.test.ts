@@ -63,6 +63,7 @@ test.each([
   ['lab: first-cluster', 'lab: frist-cluster', /^course.yaml:7: .*→.*first-cluster/],
   ['lab: notes', 'lab: monday', /^course.yaml:10: .*labs\/monday\//],
   ['lab: notes', 'lab: first-cluster', /^course.yaml:10: .*already in the course/],
+  ['title: Basics', 'title: 2027', /^course.yaml:4: .*2027.*→.*quot/],
   ['drills:', 'drill:', /^course.yaml:12: .*→.*drills/],
   ['    activities', '\tactivities', /^course.yaml:\d: .*tab/],
 ])('a mistake is reported with its line and remedy: %s as %s', (right, wrong, message) => {

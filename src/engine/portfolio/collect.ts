@@ -19,6 +19,14 @@ export interface Omission {
   readonly why: 'other-learner' | 'no-result' | 'too-large' | 'unreadable';
 }
 
+const isOwn = ({ learner }: { learner?: number }, own: number | undefined) =>
+  own === undefined || (learner ?? own) === own;
+
+export async function bestResults(store: ImportedLabs['store'], author: Author, graded: KeptResult[] = []) {
+  const kept = (await keepResults(store, graded)).filter((result) => isOwn(result, seedOf(author.name)));
+  return bestOf(kept, ({ lab }) => lab).map((result) => signed(result, author));
+}
+
 /**
  * Packs a learner's work in every lab. It opens none of them, so the learner can work on meanwhile. Unless it `isGraded`, the
  * file has only the results that were kept earlier.
@@ -34,7 +42,6 @@ export async function collectWork(
   const { progress } = engine.persistence;
   const stage = stageOf(engine, factory);
   const own = seedOf(author.name);
-  const isOwn = ({ learner = own }: { learner?: number }) => own === undefined || learner === own;
   const marks = new Map(Object.entries(progress.marks));
   const backups: { lab: string; text: string }[] = [];
   const graded: KeptResult[] = [];
@@ -43,7 +50,7 @@ export async function collectWork(
     const present = await stateOf(engine, lab);
     if (!present) continue;
     // On a shared computer, the learner's own work may have been put aside for someone else's.
-    const state = own === undefined || isOwn(present) ? present : await progress.find(slotOf(lab, own));
+    const state = own === undefined || isOwn(present, own) ? present : await progress.find(slotOf(lab, own));
     if (state !== present) marks.delete(lab);
     if (!state) {
       if (hasWork(present)) omitted.push({ lab, why: 'other-learner' });
@@ -60,8 +67,7 @@ export async function collectWork(
       omitted.push({ lab, why: error instanceof LabError ? 'unreadable' : 'too-large' });
     }
   }
-  const kept = (await keepResults(store, graded)).filter(isOwn);
-  const results = bestOf(kept, ({ lab }) => lab).map((result) => signed(result, author));
+  const results = await bestResults(store, author, graded);
   for (const { lab } of backups)
     if (!results.some((result) => result.lab === lab)) omitted.push({ lab, why: 'no-result' });
   const bytes = packPortfolio({

@@ -3,7 +3,7 @@ import { switchLab } from '../labs/lab-switching';
 import type { ImportedLabs } from '../persistence/imported-labs';
 import type { Marks } from '../persistence/marks';
 import type { SimulationFactory } from '../ports';
-import { collectWork } from './collect';
+import { bestResults, collectWork } from './collect';
 import { type Portfolio, readPortfolio } from './file';
 import { mergeWork, restoreLab } from './merge';
 
@@ -16,6 +16,8 @@ function accepted(bytes: Uint8Array): Portfolio {
 
 const answersOf = (labs: ImportedLabs, factory: SimulationFactory) => ({
   collect: (author: Author, page: unknown, isGraded: boolean) => collectWork(labs, factory, author, page, isGraded),
+  /** The best result that is kept for each lab, in the author's name. */
+  results: (author: Author) => bestResults(labs.store, author),
   /** Checks a file and changes nothing. */
   async inspect(bytes: Uint8Array) {
     const file = readPortfolio(bytes);

@@ -1,5 +1,6 @@
 import { toolSetOf } from '../../kernel/tool-set';
 import type { EngineContext } from '../context';
+import { isUntouched } from '../replay/input-log';
 import { concealed } from './concealment';
 import type { PublicView } from './view';
 
@@ -39,6 +40,7 @@ export function publicViewOf(engine: EngineContext): PublicView {
     repairs: projector.repairs(world),
     locked: engine.world.lab?.locked ?? NO_LOCKS,
     undo: undo ? { label: undo.label, count: checkpoints.count } : null,
+    hasWork: !isUntouched(timeline.log.branch),
     past: timeline.past,
     playback: labSession.playback?.view ?? null,
     timelineRevision: timeline.revision,

@@ -273,6 +273,8 @@ export interface PublicView {
   readonly locked: readonly Lock[];
   readonly health: Health;
   readonly undo: UndoView | null;
+  /** Something was done since the start world. Work from another computer has no undo steps to show it. */
+  readonly hasWork: boolean;
   readonly past: PastView | null;
   readonly playback: PlaybackView | null;
   /** Changes whenever the timeline is replaced: by undo, a fork or another lab. */
@@ -424,6 +426,7 @@ export const EMPTY_VIEW: PublicView = {
   locked: [],
   health: NO_CLUSTER,
   undo: null,
+  hasWork: false,
   past: null,
   playback: null,
   timelineRevision: 0,

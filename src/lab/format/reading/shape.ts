@@ -95,6 +95,11 @@ function problemsOf(issue: Issue, path: Path, source: Source, root: Schema): Pro
   if (issue.code !== 'unrecognized_keys' && (issue.code !== 'invalid_union' || fields.length === 0)) {
     return [source.problem(path, mistakeOf(issue, value, fields, meaning))];
   }
+  if (issue.code === 'invalid_union' && typeof value !== 'object') {
+    // YAML reads a title such as 2027 as a number.
+    const asText = issue.errors.flat().find((inner) => inner.code === 'invalid_type' && inner.expected === 'string');
+    if (asText) return [source.problem(path, mistakeOf(asText, value, [], meaning))];
+  }
   const strange = strangers(path, source, root).map(({ key, meant }) => {
     const isCutOff = meant === undefined && source.valueAt([...path, key]) === null;
     const mistake = isCutOff ? FIELDS.comma(key) : unknown('field', key, fields, meant);

@@ -25,7 +25,10 @@ export async function kindOf(
   if (paths.some(isSyllabusPath)) return 'syllabus';
   if (paths.some((path) => LAB.test(path))) return 'lab';
   if (paths.some((path) => INCIDENT.test(path))) return 'incident';
-  return /^\s*<.*\bcib\s|^\s*<cib\s/s.test(await first.file.slice(0, HEAD_BYTES).text()) ? 'incident' : null;
+  const head = await first.file.slice(0, HEAD_BYTES).text();
+  // A zip that was cut short has no directory, but still begins with its first file's name.
+  if (/^PK.*quorate-work\.json/s.test(head)) return 'work';
+  return /^\s*<.*\bcib\s|^\s*<cib\s/s.test(head) ? 'incident' : null;
 }
 
 async function pathsInZip(zip: File): Promise<string[]> {

@@ -7,7 +7,7 @@ import type { LearnerRecord } from './record';
 /** What the workspace holds. */
 export interface OpenLab {
   readonly id: string;
-  readonly canUndo: boolean;
+  readonly hasWork: boolean;
 }
 
 export interface NextStep {
@@ -41,8 +41,7 @@ export function nextStep(record: LearnerRecord, labs: readonly Summary[], open?:
   const isOpen = (activity: Activity) => open !== undefined && isLabOf(activity, open.id);
 
   const mark = open && entryOf(marks, open.id);
-  // Work from another computer has no undo steps.
-  if (open && (open.canUndo || mark?.met) && !givenUp.includes(open.id)) {
+  if (open && (open.hasWork || mark?.met) && !givenUp.includes(open.id)) {
     const isUnfinished = !mark?.done || (mark.attempt === 'challenge' && !mark.challenge);
     const activity = (syllabus ? path : labs.map((lab): Activity => ({ ...lab, kind: 'lab' }))).find(isOpen);
     if (isUnfinished && activity) return { activity, isStarted: true };

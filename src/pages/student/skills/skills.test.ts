@@ -58,7 +58,7 @@ test('questions, predictions, labs, challenges and finished drills each give the
 
 test('the next step is unfinished work, or else what follows the last lab', () => {
   const marks = { 'first-cluster': DONE, 'cluster-lab': DONE, 'node-add-remove': DONE };
-  const next = (open: string, parts = {}) => nextStep(recordOf({ marks, ...parts }), labs, { id: open, canUndo: true });
+  const next = (open: string, parts = {}) => nextStep(recordOf({ marks, ...parts }), labs, { id: open, hasWork: true });
   expect(next('node-add-remove')).toMatchObject({ activity: { id: 'broken-fence' }, isStarted: false });
   expect(next('drbd')).toMatchObject({ activity: { id: 'drbd' }, isStarted: true });
   expect(next('cluster-lab', { progress: RELEASED })?.activity).toMatchObject({ kind: 'chapter', id: 'spof' });
@@ -67,7 +67,7 @@ test('the next step is unfinished work, or else what follows the last lab', () =
 
 test('a lab that was begun on another computer is the next step, unlike one that was only opened', () => {
   const next = (met: number) =>
-    nextStep(recordOf({ marks: { drbd: { ...BEGUN, met } } }), labs, { id: 'drbd', canUndo: false });
+    nextStep(recordOf({ marks: { drbd: { ...BEGUN, met } } }), labs, { id: 'drbd', hasWork: false });
   expect([1, 0].map((met) => next(met)?.activity.id)).toEqual(['drbd', 'first-cluster']);
 });
 

@@ -5,6 +5,6 @@ import type { LearnerRecord } from './record';
 export function useNextStep(record: LearnerRecord): NextStep | null {
   const labs = useSession(({ view }) => view.labs);
   const id = useSession(({ view }) => view.labId);
-  const canUndo = useSession(({ view }) => view.undo !== null);
-  return nextStep(record, labs, id ? { id, canUndo } : undefined);
+  const hasWork = useSession(({ view }) => view.hasWork);
+  return nextStep(record, labs, id ? { id, hasWork } : undefined);
 }

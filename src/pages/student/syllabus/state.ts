@@ -60,7 +60,11 @@ export async function storedSyllabus(): Promise<Syllabus | null> {
 
 /** Makes a course the learner's home page. One that can't be read changes nothing, and the home page says why. */
 export async function joinSyllabus(files: LabFiles | Promise<LabFiles>): Promise<void> {
-  const [syllabus] = await Promise.all([read(files), loaded]);
+  const [given] = await Promise.all([read(files), loaded]);
+  if (!given) return;
+  // Work is kept by a lab's files, so the instructor's own zip must give the same labs as their link.
+  const edition = import('../../../course/syllabus/student-edition');
+  const syllabus = await read(edition.then(({ syllabusForStudents }) => syllabusForStudents(given.files)));
   if (!syllabus) return;
   enterClassroom();
   chooseTools(toolSetOf(syllabus));
