@@ -65,7 +65,7 @@ const en = {
   notes: {
     fencing: 'Recovery waits until the node is fenced.',
     unclean: 'Recovery waits until the node is fenced.',
-    silent: 'It counts as a member until a new membership forms.',
+    silent: 'Pacemaker has not registered the loss yet.',
     withheld: 'Finding it is part of the exercise.',
   } as Partial<Record<Issue['kind'], string>>,
   failedOver: (resource: string, node: string) => `${resource} failed over to ${node}`,
@@ -133,7 +133,7 @@ const ko: HealthMessages = {
   notes: {
     fencing: '펜싱이 끝나야 복구를 시작합니다.',
     unclean: '펜싱이 끝나야 복구를 시작합니다.',
-    silent: '새 멤버십이 구성될 때까지는 멤버로 간주됩니다.',
+    silent: 'Pacemaker에는 아직 반영되지 않았습니다.',
     withheld: '무엇이 문제인지 직접 찾아보십시오.',
   },
   failedOver: (resource, node) => `${resource} 페일오버 → ${node}`,
