@@ -2,6 +2,7 @@ import { HandlerError } from '../../kernel/kernel';
 import { withLabelEnforcement } from '../../kernel/label-enforcement';
 import { seedRandom } from '../../kernel/random';
 import { entryOf } from '../../kernel/records';
+import type { Pause } from '../../kernel/runtime';
 import { toolSetOf } from '../../kernel/tool-set';
 import { FileError } from '../../machine/errno';
 import { writeFile } from '../../machine/files';
@@ -39,6 +40,8 @@ export interface SetupObserver {
   readonly onStage?: (world: World) => void;
   /** Awaited after each command of `before.sh` and each fault. */
   readonly onProgress?: (done: number, of: number) => unknown;
+  /** Lets other work run in the middle of a command. */
+  readonly pause?: Pause;
 }
 
 /**
@@ -163,9 +166,10 @@ async function preparedWorld(lab: Lab, base: World, observer: SetupObserver): Pr
 async function applySetup(
   { handouts, before, faults, source }: Lab,
   base: World,
-  { onMoment, onProgress, onStage }: SetupObserver,
+  { onMoment, onProgress, onStage, pause }: SetupObserver,
 ): Promise<World> {
   const sandbox = new Sandbox(base);
+  if (pause) sandbox.runtime.pause = pause;
   if (onMoment) sandbox.runtime.onLeave = onMoment;
   for (const [at, handout] of handouts.entries())
     await placed(source.place(['files', at]), async () => installHandout(sandbox, handout));

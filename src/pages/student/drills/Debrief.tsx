@@ -34,7 +34,7 @@ function Report({ attempt: { outcome, isHinted, difficulty } }: { attempt: Attem
     askDrill('debrief', isSolved).then(setDebrief, showError);
   }, [isSolved]);
   useEffect(() => {
-    // Which drill comes next depends on how this one went, so it is built while the debrief is read.
+    // The drill that was built meanwhile is the wrong one if this one ended otherwise than foreseen.
     if (debrief) prepareNewDrill(suggestionOf(useAttempts.getState().attempts)).catch(showError);
   }, [debrief]);
   if (!debrief)

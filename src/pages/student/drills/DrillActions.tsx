@@ -8,10 +8,13 @@ import { Dialog } from '../../shared/ui/Dialog';
 import { askDrill } from './ask';
 import { beginAttempt, updateAttempt, useAttempts } from './attempts';
 import { drillMessages } from './messages';
-import { linkTo } from './open-drill';
+import { linkTo, prepareNewDrill } from './open-drill';
+import { suggestionAfter } from './suggestion';
 import './drills.css';
 
 const COPIED_MS = 2000;
+/** The next drill is built only for a student who stays with this one. */
+const PREPARE_AFTER_MS = 20_000;
 
 /** In the lab panel's header: records how a drill goes, and lets the student give up or share it. */
 export default function DrillActions({ lab }: { lab: LabView }) {
@@ -34,6 +37,13 @@ export default function DrillActions({ lab }: { lab: LabView }) {
     if (outcome === 'open' && (isHinted || isPassed))
       updateAttempt(id, { ...(isHinted && { isHinted }), ...(isPassed && { outcome: 'solved' }) });
   }, [id, outcome, isHinted, isPassed]);
+  // biome-ignore lint/correctness/useExhaustiveDependencies: a hint changes what will be suggested
+  useEffect(() => {
+    if (outcome !== 'open') return;
+    const prepare = () => prepareNewDrill(suggestionAfter(useAttempts.getState().attempts, id)).catch(showError);
+    const timer = setTimeout(prepare, PREPARE_AFTER_MS);
+    return () => clearTimeout(timer);
+  }, [id, outcome, isHinted]);
   useEffect(() => {
     if (!isCopied) return;
     const timer = setTimeout(() => setCopied(false), COPIED_MS);

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { type Difficulty, TOPIC_IDS, type Topic } from '../../../drills/topics';
 import { type Attempt, parseAttempts } from './attempts';
-import { suggestionOf } from './suggestion';
+import { suggestionAfter, suggestionOf } from './suggestion';
 
 const attempt = (
   topic: Topic,
@@ -31,6 +31,11 @@ test('an untried topic is offered at the level that the student has mastered', (
 
 test('an unfinished drill counts for nothing', () => {
   expect(suggestionOf([attempt('lvm', 'open')])).toEqual(suggestionOf([]));
+});
+
+test('the drill after an open one is foreseen, with the hints taken so far', () => {
+  expect(suggestionAfter([attempt('membership', 'open')], 'membership').topic).toBe('quorum');
+  expect(suggestionAfter([attempt('nfs', 'open', 'advanced', true)], 'nfs').topic).toBe('nfs');
 });
 
 test('once every topic is solved, drills get harder, up to advanced', () => {

@@ -37,3 +37,7 @@ export function suggestionOf(all: readonly Attempt[]): { topic: Topic; difficult
   const level = DIFFICULTIES.indexOf(last?.difficulty ?? 'beginner') + step;
   return { topic, difficulty: DIFFICULTIES[level] ?? last?.difficulty ?? 'beginner' };
 }
+
+/** What will be suggested once the drill `lab` is solved. */
+export const suggestionAfter = (all: readonly Attempt[], lab: string): ReturnType<typeof suggestionOf> =>
+  suggestionOf(all.map((each) => (each.lab === lab ? { ...each, outcome: 'solved' } : each)));
