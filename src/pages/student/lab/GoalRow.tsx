@@ -69,6 +69,7 @@ export function GoalRow({ goal, lab, isCurrent, onSelect, onHint }: Props) {
     <li
       ref={row}
       className={`goal goal-${shown} ${isCurrent || goal.question ? 'is-open' : ''}`}
+      data-guard={goal.guard}
       data-goal={goal.id}
       data-verdict={state}
       onClick={onSelect}
