@@ -22,11 +22,14 @@ const NEED_THE_LAB: readonly RequestName[] = [
   'class',
 ];
 
-/** The time controls act on what the stage shows, and so do faults and undo in a copy that runs. */
-function isForPlayback(message: ToEngine, playback: Playback | null): boolean {
+/** These act on a copy that runs, except for an answer, whose effect shows in the lab panel. */
+const KEEP_THE_COPY: readonly RequestName[] = ['fault', 'undo', 'visit', 'file.upload', 'lab.answer'];
+
+/** The time controls act on whatever the stage shows. */
+function keepsPlayback(message: ToEngine, playback: Playback | null): boolean {
   const request = 'request' in message ? message.request : null;
   if (request === 'speed' || request === 'step') return playback?.clock !== undefined;
-  return (request === 'fault' || request === 'undo') && playback?.inject !== undefined;
+  return request !== null && KEEP_THE_COPY.includes(request) && playback?.inject !== undefined;
 }
 
 /** Implements the protocol for an engine: passes the page's messages to it, and sends back the answers. */
@@ -47,7 +50,7 @@ export class EngineHost {
     if (isUserAction(message)) {
       this.#engine.persistence.noteAction();
       // The user expects to see the effect, which exam playback would hide.
-      if (!isForPlayback(message, this.#engine.labSession.playback)) this.#engine.labSession.endPlayback();
+      if (!keepsPlayback(message, this.#engine.labSession.playback)) this.#engine.labSession.endPlayback();
     }
     if ('notice' in message) {
       this.#engine.notice(message.notice);

@@ -23,6 +23,8 @@ import { isScored, scoreOf, topicScores } from './grading/score';
 /** The services that the `lab` command needs from the engine or a replay. */
 export interface LabHost {
   readonly language: Language;
+  /** Why the command can't be used here at all. */
+  readonly refusal?: Translated;
   readonly labs: readonly { readonly id: string; readonly title: Translated }[];
   /** The open lab, or null. */
   readonly open: {
@@ -105,6 +107,7 @@ export function labProgram(host: LabHost): Program {
   return async (process) => {
     const [action, operand, extra] = process.argv.slice(1);
     const { language } = host;
+    if (host.refusal) return fail(process, host.refusal[language], 1);
     await host.loaded?.();
     if (action === undefined || (extra !== undefined) !== (action === 'answer'))
       return fail(process, messages.usage[language], 2);

@@ -1,6 +1,7 @@
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { realWallClock } from '../../src/engine/clock/wall-clock';
 import { Engine } from '../../src/engine/engine';
+import { EngineHost } from '../../src/engine/host';
 import { labCatalogue } from '../../src/engine/labs/catalogue';
 import { memoryStore } from '../../src/engine/persistence/stores';
 import { answerPlayback } from '../../src/engine/playback/requests';
@@ -79,4 +80,25 @@ test('undo in a debugged copy takes back the copy’s changes, and never the use
   expect(engine.labSession.playback?.view.isDebugging).toBe(true);
   engine.show(null);
   expect(await engine.undo()).toBe('node1# touch /root/mine');
+});
+
+test('the browser and uploads act on a debugged copy, and keep it open', async () => {
+  const answers: unknown[] = [];
+  const host = new EngineHost(engine, engine.options, (answer) => answers.push(answer));
+  await engine.labSession.play({ trial: 'any' }, [engine.world]);
+  await answerPlayback(engine, ['debug']);
+  await engine.fault({ kind: 'power', machine: 'node3', action: 'off' });
+  await host.receive({ id: 1, request: 'visit', params: { machine: 'node3', url: 'http://192.168.90.200/' } });
+  expect(answers.pop()).toMatchObject({ answer: { trouble: 'off' } });
+
+  await answerPlayback(engine, ['open', -1, 'node1', 80, 24]);
+  const upload = async () => {
+    const file = { name: 'note', content: 'YQ==', replace: false };
+    await host.receive({ id: 2, request: 'file.upload', params: { terminal: -1, file } });
+    return answers.pop();
+  };
+  await expect.poll(upload, { timeout: 60_000 }).toMatchObject({ answer: { problem: null } });
+  expect(engine.labSession.playback?.view.undo).toBe('node1: upload note');
+  expect(engine.persistence.checkpoints.newest?.label).not.toBe('node1: upload note');
+  engine.show(null);
 });

@@ -2,6 +2,7 @@ import type { Fault } from '../../faults/fault';
 import { injectFault } from '../../faults/inject';
 import { entryOf } from '../../kernel/records';
 import type { LabHost } from '../../lab/lab-command';
+import type { Outcome, Visit } from '../../programs/network/browser/page';
 import { isTerminalLocked } from '../../simulation/locks';
 import type { Language } from '../../text/translated';
 import type { World } from '../../world/world';
@@ -9,6 +10,7 @@ import { RunLoop } from '../clock/run-loop';
 import type { Engine } from '../engine';
 import type { SimulationPort } from '../ports';
 import { Terminals } from '../terminals/terminals';
+import type { Transfer, Upload } from '../terminals/transfer-types';
 import { TimelineBranch } from '../timeline/branch';
 import { Checkpoints } from '../timeline/checkpoints';
 import { checkpointOnChange } from '../timeline/command-steps';
@@ -19,9 +21,13 @@ import type { Recording } from './recording';
 
 const nothing = () => {};
 
-/** The `lab` command finds no lab in a copy, or answers could be tried out there for free. */
+/** The `lab` command is refused in a copy, or answers could be tried out there for free. */
 const noLab = (language: Language): LabHost => ({
   language,
+  refusal: {
+    ko: 'lab: 테스트 복사본에서는 사용할 수 없습니다. 먼저 내 클러스터로 돌아가십시오.\n',
+    en: "lab: not available in the test's copy; go back to your cluster first\n",
+  },
   labs: [],
   open: null,
   grade: async () => [],
@@ -39,6 +45,7 @@ export class DebugCopy implements Playback {
   readonly #recording: Recording;
   #simulation: SimulationPort;
   #branch = new TimelineBranch();
+  #isClosed = false;
 
   constructor(engine: Engine, recording: Recording) {
     const { factory, wallClock, emit } = engine.options;
@@ -84,7 +91,7 @@ export class DebugCopy implements Playback {
   }
 
   /** Runs an action between two turns of the copy. */
-  act<R>(action: () => R): Promise<R> {
+  act<R>(action: () => R | Promise<R>): Promise<R> {
     return this.clock.betweenTurns(() => {
       this.clock.wake();
       return action();
@@ -110,6 +117,25 @@ export class DebugCopy implements Playback {
     });
   }
 
+  async visit(visit: Visit | null): Promise<Outcome | null> {
+    const { visitWhile } = await import('../terminals/page-loads');
+    return this.act(() => {
+      const simulation = this.#simulation;
+      if (visit?.form !== undefined) this.#checkpoints.push(`${visit.machine}: POST ${visit.url}`, this.world);
+      return visitWhile(simulation, visit, () => !this.#isClosed && this.#simulation === simulation);
+    });
+  }
+
+  async upload(terminal: number, file: Upload): Promise<Transfer> {
+    const { upload } = await import('../terminals/transfers');
+    return this.act(() => {
+      const shell = this.terminals.portOf(terminal)?.shell;
+      return upload(this.#simulation.runtime, shell, file, () =>
+        this.#checkpoints.push(`${shell?.machineName}: upload ${file.name}`, this.world),
+      );
+    });
+  }
+
   undo(): Promise<string | null> {
     return this.act(() => {
       const step = this.#checkpoints.pop();
@@ -124,6 +150,7 @@ export class DebugCopy implements Playback {
   }
 
   close(): void {
+    this.#isClosed = true;
     void this.clock.stop();
   }
 

@@ -1,5 +1,7 @@
 import type { Fault } from '../../faults/fault';
+import type { Outcome, Visit } from '../../programs/network/browser/page';
 import type { World } from '../../world/world';
+import type { Transfer, Upload } from '../terminals/transfer-types';
 import type { PlaybackView, Speed } from '../views/view';
 
 export type Moments = readonly [World, ...World[]];
@@ -17,5 +19,7 @@ export interface Playback {
   /** Only in a copy that runs. Answers as the request `fault` does. */
   inject?(fault: Fault): Promise<string | null>;
   undo?(): Promise<string | null>;
+  visit?(visit: Visit | null): Promise<Outcome | null>;
+  upload?(terminal: number, file: Upload): Promise<Transfer>;
   close?(): void;
 }

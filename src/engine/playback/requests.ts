@@ -1,5 +1,6 @@
 import { observe } from '../../analysis/judge/observe';
 import { isContentRedefined } from '../../analysis/judge/redefinition';
+import type { Attempt } from '../../lab/grading/trial';
 import type { Engine } from '../engine';
 import type { Downtime } from '../ports';
 import { hasNotableEvent } from '../timeline/notable';
@@ -9,6 +10,8 @@ import { downtimeOf } from './downtime';
 import type { Moments } from './playback';
 import { RecordingPlayer } from './player';
 import { Recording } from './recording';
+
+const POLL_MS = 100;
 
 /** As the stage's client counts it. */
 function downtimeIn([first, ...later]: Moments): Downtime | null {
@@ -20,22 +23,21 @@ function downtimeIn([first, ...later]: Moments): Downtime | null {
   );
 }
 
+/** A fault that the cluster rides out leaves no event, and is worth showing all the same. */
+const hasFault = ({ actions, moments }: Attempt) =>
+  actions.some((action) => !('wait' in action)) || hasNotableEvent(moments[0], moments.at(-1) ?? moments[0]);
+
 function answersOf(engine: Engine) {
   const { labSession, persistence } = engine;
   const { playback } = labSession;
   const player = playback instanceof RecordingPlayer ? playback : undefined;
   const copy = playback instanceof DebugCopy ? playback : undefined;
-  /** The latest exam's trials in which there is something to see. */
-  const watchable = () =>
-    labSession.attempts.filter(
-      ({ result, moments }) => result.verdict === 'failed' || hasNotableEvent(moments[0], moments.at(-1) ?? moments[0]),
-    );
   return {
     /** Plays the latest exam up to its first failure. Answers whether there is anything to play. */
     async finale() {
-      const attempts = watchable();
-      const failure = attempts.findIndex(({ result }) => result.verdict === 'failed');
-      const shown = failure < 0 ? attempts : attempts.slice(0, failure + 1);
+      const failed = labSession.attempts.find(({ result }) => result.verdict === 'failed');
+      const attempts = labSession.attempts.filter((attempt) => attempt === failed || hasFault(attempt));
+      const shown = failed ? attempts.slice(0, attempts.indexOf(failed) + 1) : attempts;
       if (shown.length === 0) return false;
       engine.show(null);
       const recordings = shown.map(({ result, moments }) => new Recording({ trial: result.id, result }, moments));
@@ -43,13 +45,17 @@ function answersOf(engine: Engine) {
       labSession.show(new RecordingPlayer(recordings, engine.options.wallClock, trials));
       return true;
     },
+    /** Answers once the playback has reached its end, or was left. */
+    async ended() {
+      while (labSession.playback === player && !player.view.over) await engine.options.wallClock.sleep(POLL_MS).done;
+    },
     skip: async () => player?.skipToEnd(),
     seek: async (position: number) => player?.seek(position),
     /** Kept with the exam's result, since a reload loses the trials that they were measured in. */
     async downtimes() {
       const { exam } = persistence;
       if (!exam || exam.downtimes) return exam?.downtimes ?? [];
-      const downtimes = watchable().flatMap(({ result: { id, title }, moments }) => {
+      const downtimes = labSession.attempts.filter(hasFault).flatMap(({ result: { id, title }, moments }) => {
         const downtime = downtimeIn(moments);
         return downtime ? { id, title, downtime } : [];
       });

@@ -17,19 +17,29 @@ export async function beginVisit(simulation: SimulationPort, visit: Visit | null
   return browsing.outcome;
 }
 
+/** Gives up once the simulation is no longer current. It never runs again then, so its load would never finish. */
+export function visitWhile(
+  simulation: SimulationPort,
+  visit: Visit | null,
+  isCurrent: () => boolean,
+): Promise<Outcome | null> {
+  let poll: ReturnType<typeof setInterval>;
+  const replaced = new Promise<null>((done) => {
+    poll = setInterval(() => isCurrent() || done(null), POLL_MS);
+  });
+  return Promise.race([beginVisit(simulation, visit), replaced]).finally(() => clearInterval(poll));
+}
+
 /** Every visit is logged, since even a GET adds a line to the server's log. Submitting a form is also an undo step. */
 export async function answerVisit(engine: Engine, visit: Visit | null): Promise<Outcome | null> {
+  const { playback } = engine.labSession;
+  if (playback?.visit) return playback.visit(visit);
   if (engine.timeline.shown) await engine.look('present', null);
   return engine.act(() => {
     const { simulation, timeline, persistence, world } = engine;
     if (visit?.form !== undefined)
       persistence.checkpoints.push(`${visit.machine}: POST ${visit.url}`, world, timeline.log.moment);
     timeline.log.write({ kind: 'visit', visit });
-    let poll: ReturnType<typeof setInterval>;
-    // A replaced simulation never runs again, so its load would never finish.
-    const replaced = new Promise<null>((done) => {
-      poll = setInterval(() => engine.simulation !== simulation && done(null), POLL_MS);
-    });
-    return Promise.race([beginVisit(simulation, visit), replaced]).finally(() => clearInterval(poll));
+    return visitWhile(simulation, visit, () => engine.simulation === simulation);
   });
 }

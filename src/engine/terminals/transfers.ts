@@ -98,6 +98,8 @@ function uploadedBytes({ branch: { entries, origin }, entries: count }: Moment):
 
 /** Only an upload that succeeds is logged, and is an undo step. */
 export async function answerUpload(engine: Engine, terminal: number, file: Upload): Promise<Transfer> {
+  const { playback } = engine.labSession;
+  if (playback?.upload) return playback.upload(terminal, file);
   if (engine.timeline.shown) await engine.look('present', null);
   return engine.act(() => {
     const { log } = engine.timeline;

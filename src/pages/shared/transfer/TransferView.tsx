@@ -1,11 +1,11 @@
 import { useEffect } from 'react';
 import type { Transfer } from '../../../engine/terminals/transfer-types';
 import { useMessages } from '../../messages';
-import { terminalOf } from '../terminals/pool';
 import { Dialog } from '../ui/Dialog';
 import { DownloadDialog } from './DownloadDialog';
 import { transferMessages } from './messages';
 import { type TransferDisplay, useTransfer } from './state';
+import { targetOf } from './target';
 import './transfer.css';
 
 const NOTICE_MS = 10_000;
@@ -21,7 +21,7 @@ export default function TransferView() {
   if (!shown) return null;
   const close = () => {
     hide();
-    terminalOf(shown.machine).focus();
+    targetOf(shown.machine).focus();
   };
   if (shown.kind === 'download') return <DownloadDialog machine={shown.machine} close={close} />;
   if (shown.kind === 'uploaded') return <Uploaded shown={shown} close={close} />;

@@ -2,8 +2,8 @@ import { type Transfer, UPLOAD_BYTES_MAX } from '../../../engine/terminals/trans
 import { toBase64 } from '../../../lab/format/files';
 import { showError } from '../state/actions';
 import { engine } from '../state/engine';
-import { terminalOf } from '../terminals/pool';
 import { useTransfer } from './state';
+import { targetOf } from './target';
 
 async function uploadOne(machine: string, file: File): Promise<Transfer | null> {
   if (file.size > UPLOAD_BYTES_MAX) return { machine, path: file.name, problem: 'too-large' };
@@ -13,7 +13,7 @@ async function uploadOne(machine: string, file: File): Promise<Transfer | null> 
   // macOS gives Hangul names as separate jamo, which nobody could type.
   const [name, content] = [file.name.normalize('NFC'), toBase64(new Uint8Array(bytes))];
   const send = (replace: boolean) =>
-    engine().ask('file.upload', { terminal: terminalOf(machine).id, file: { name, content, replace } });
+    engine().ask('file.upload', { terminal: targetOf(machine).id, file: { name, content, replace } });
   const first = await send(false);
   if (first.problem !== 'EEXIST') return first;
   const replace = await new Promise<boolean>((answer) =>
@@ -31,7 +31,7 @@ export async function uploadFiles(machine: string, chosen: readonly File[], open
     if (result) files.push(result);
   }
   useTransfer.setState({ shown: files.length > 0 ? { kind: 'uploaded', machine, files, openInstead } : null });
-  if (files.every(({ problem }) => problem === null)) terminalOf(machine).focus();
+  if (files.every(({ problem }) => problem === null)) targetOf(machine).focus();
 }
 
 export function chooseUploads(machine: string): void {

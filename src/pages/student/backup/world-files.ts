@@ -1,9 +1,11 @@
+import { getMessages } from '../../messages';
 import { chooseFile } from '../../shared/files/choose-file';
 import { download } from '../../shared/files/download';
 import { showError } from '../../shared/state/actions';
 import { engine } from '../../shared/state/engine';
 import { prepareWorld } from '../../shared/state/entry';
 import { useSession } from '../../shared/state/session';
+import { finaleMessages } from '../finale/messages';
 
 const timestamp = () => new Date().toISOString().slice(0, 16).replace(/[-:]/g, '').replace('T', '-');
 
@@ -18,6 +20,7 @@ export async function exportWorld(): Promise<void> {
     new Uint8Array(bytes),
     'application/gzip',
   );
+  if (useSession.getState().view.playback) useSession.setState({ notice: getMessages(finaleMessages).exportedOwn });
 }
 
 /** Opens a file picker and replaces the current world with the chosen file. */

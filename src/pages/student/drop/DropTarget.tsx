@@ -4,7 +4,7 @@ import { showError } from '../../shared/state/actions';
 const DropHint = lazy(() => import('./DropHint'));
 
 const terminalAt = ({ target }: Event) =>
-  target instanceof Element ? target.closest<HTMLElement>('.terminal-panel') : null;
+  target instanceof Element ? target.closest<HTMLElement>('.terminal-panel, .copy-terminal') : null;
 
 /** Accepts files anywhere on the page. */
 export function DropTarget() {

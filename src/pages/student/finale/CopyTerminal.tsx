@@ -1,12 +1,16 @@
-import { useEffect, useRef, useState } from 'react';
+import { lazy, Suspense, useEffect, useRef, useState } from 'react';
 import { entryOf } from '../../../kernel/records';
 import { useMessages } from '../../messages';
 import { act } from '../../shared/state/actions';
 import { useSession } from '../../shared/state/session';
 import { TouchKeys } from '../../shared/terminals/TouchKeys';
+import { useTransfer } from '../../shared/transfer/state';
+import { copyTerminals } from '../../shared/transfer/target';
 import { CopyShell } from './copy-shell';
 import { finaleMessages } from './messages';
 import './finale.css';
+
+const TransferView = lazy(() => import('../../shared/transfer/TransferView'));
 
 const touchScreen = matchMedia('(pointer: coarse)');
 
@@ -18,10 +22,16 @@ export default function CopyTerminal({ machine, visible }: { machine: string; vi
   const [shell, setShell] = useState<CopyShell | null>(null);
   const isRunning = useSession(({ view }) => entryOf(view.machines, machine)?.power === 'running');
   const text = useSession(({ textForCopy, activeMachine }) => (activeMachine === machine ? textForCopy : undefined));
+  const isTransferring = useTransfer(({ shown }) => shown?.machine === machine);
   useEffect(() => {
     const opened = isRunning && host.current ? new CopyShell(host.current, machine) : null;
     setShell(opened);
-    return () => opened?.close();
+    if (!opened) return;
+    copyTerminals.set(machine, opened);
+    return () => {
+      copyTerminals.delete(machine);
+      opened.close();
+    };
   }, [machine, isRunning]);
   useEffect(() => {
     if (visible) shell?.focus();
@@ -42,6 +52,7 @@ export default function CopyTerminal({ machine, visible }: { machine: string; vi
       <div className="terminal-host" ref={host} />
       {!isRunning && <div className="terminal-notice">{notRunning(machine)}</div>}
       {shell && visible && touchScreen.matches && <TouchKeys terminal={shell} />}
+      <Suspense>{isTransferring && <TransferView />}</Suspense>
     </div>
   );
 }

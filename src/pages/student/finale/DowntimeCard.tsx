@@ -8,11 +8,9 @@ import { useSettings } from '../../shared/state/settings';
 import { scrollToTop } from '../lab/scrolling';
 import { askPlayback } from './ask';
 import { downtimeText } from './downtime-text';
+import { lagsOf } from './lag';
 import { finaleMessages } from './messages';
 import './finale.css';
-
-/** The moment at which a fault happens to strike accounts for differences up to this, in ms. */
-const TOLERANCE_MS = 2_000;
 
 /** The author's figures follow one by one. Measuring them would make a playing recording stutter, so they wait for its end. */
 function useRows(): readonly TrialDowntime[] {
@@ -46,7 +44,7 @@ export default function DowntimeCard() {
   const isStressLocked = useLocked('stress');
   if (rows.length === 0) return null;
   const longest = Math.max(1, ...rows.flatMap(({ downtime, author }) => [downtime.ms, author?.ms ?? 0]));
-  const lag = Math.max(...rows.map(({ downtime, author }) => (author ? downtime.ms - author.ms : 0)));
+  const lags = lagsOf(rows);
   const figure = ({ ms, isDown }: Downtime) => (
     <>
       <b>{downtimeText(ms, language)}</b>
@@ -80,7 +78,9 @@ export default function DowntimeCard() {
         </tbody>
       </table>
       <p>
-        {lag > TOLERANCE_MS ? t.slower(downtimeText(lag, language)) : rows.every(({ author }) => author) && t.level}{' '}
+        {lags.length > 0
+          ? t.slower(lags.length, downtimeText(Math.max(...lags), language))
+          : rows.every(({ author }) => author) && t.level}{' '}
         {!isStressLocked && <a href="#stress">{t.stress}</a>}
       </p>
     </div>

@@ -51,6 +51,7 @@ export default function PlaybackBanner({ playback }: { playback: PlaybackView })
       <p>
         <b aria-live="polite">{trial === '' ? t.lecture : heading}</b>{' '}
         <small>
+          {isFrozen && `${translate(result.title)} `}
           {finale && !isFrozen && `${t.part(finale.indexOf(trial) + 1, finale.length)} · `}
           {trial !== '' && (isDebugging ? t.debugging : isFrozen ? t.playbackFailed(time) : t.playback(time, over))}
         </small>

@@ -16,7 +16,7 @@ let lastId = 0;
 /** A terminal with a shell in the copy that is being debugged. */
 export class CopyShell {
   readonly control = new StickyControl();
-  readonly #id = --lastId;
+  readonly id = --lastId;
   readonly #machine: string;
   readonly #xterm: Terminal;
   readonly #observer: ResizeObserver;
@@ -47,7 +47,7 @@ export class CopyShell {
       ({ ctrlKey, key }) => !(ctrlKey && (key === 'v' || key === 'F6' || (key === 'c' && xterm.hasSelection()))),
     );
     xterm.onData((data) => this.press(this.control.apply(data)));
-    xterm.onResize(({ cols, rows }) => void askPlayback('resize', this.#id, cols, rows));
+    xterm.onResize(({ cols, rows }) => void askPlayback('resize', this.id, cols, rows));
     this.#stopListening = engine().listen((notice) => this.#receive(notice));
     this.#observer = new ResizeObserver(() => element.clientHeight > 0 && fit.fit());
     this.#observer.observe(element);
@@ -55,7 +55,7 @@ export class CopyShell {
   }
 
   press(data: string): void {
-    void askPlayback('input', this.#id, data);
+    void askPlayback('input', this.id, data);
   }
 
   /** Types text without running it. */
@@ -72,16 +72,16 @@ export class CopyShell {
   close(): void {
     this.#observer.disconnect();
     this.#stopListening();
-    void askPlayback('close', this.#id);
+    void askPlayback('close', this.id);
     this.#xterm.dispose();
   }
 
   #open(): void {
-    void askPlayback('open', this.#id, this.#machine, this.#xterm.cols, this.#xterm.rows);
+    void askPlayback('open', this.id, this.#machine, this.#xterm.cols, this.#xterm.rows);
   }
 
   #receive(notice: EngineNotice): void {
-    if (!('terminal' in notice) || notice.terminal !== this.#id) return;
+    if (!('terminal' in notice) || notice.terminal !== this.id) return;
     if (notice.kind === 'terminal.output') this.#write(notice.data);
     if (notice.kind === 'terminal.unread' && notice.data === '\r') this.#open();
     if (notice.kind !== 'terminal.closed') return;
@@ -99,7 +99,7 @@ export class CopyShell {
   #write(data: string): void {
     awaitWidths(this.#xterm, data);
     this.#xterm.write(data, () => {
-      void askPlayback('ack', this.#id, data.length);
+      void askPlayback('ack', this.id, data.length);
       this.#hasOutput = true;
       if (this.#pendingText !== '') this.type(this.#pendingText);
     });

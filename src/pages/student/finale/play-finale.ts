@@ -1,9 +1,12 @@
 import { askPlayback } from './ask';
 
-/** Plays the test that has just run. With reduced motion, only a failure is shown, as a still. */
+/** Plays the test that has just run, and resolves when its verdict is due. With reduced motion, only a failure is shown, as a still. */
 export async function playFinale(isPassed: boolean, showStage: () => void): Promise<void> {
   const isStill = matchMedia('(prefers-reduced-motion: reduce)').matches;
+  // Stored first, so that a reload during the playback keeps them.
+  if (isPassed) await askPlayback('downtimes');
   if ((isStill && isPassed) || !(await askPlayback('finale'))) return;
   if (isStill) await askPlayback('skip');
   showStage();
+  await askPlayback('ended');
 }

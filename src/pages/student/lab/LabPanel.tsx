@@ -70,9 +70,12 @@ function NoLab() {
   );
 }
 
-function Lab({ lab }: { lab: LabView }) {
+function Lab({ lab: graded }: { lab: LabView }) {
+  // The verdict is stored before the test has been played, and would give its end away.
+  const isTesting = useSession(({ exam }) => exam?.state === 'running');
+  const lab = isTesting ? { ...graded, exam: null } : graded;
   const t = useMessages(labMessages);
-  const sections = useLabText(lab);
+  const sections = useLabText(graded);
   const linked = sections?.flatMap(({ goals }) => goals) ?? [];
   const listed = lab.goals.filter(({ id }) => !linked.includes(id));
   const [isExpanded, setExpanded] = useState(false);
@@ -96,7 +99,7 @@ function Lab({ lab }: { lab: LabView }) {
           {lab.downloads && <Handouts paths={lab.downloads} />}
           <TestResult lab={lab} />
           {!awaitsGrading(lab) && <Finish lab={lab} />}
-          <Suspense>{lab.isDrill && sections && <Debrief lab={lab.id} />}</Suspense>
+          <Suspense>{lab.isDrill && sections && !isTesting && <Debrief lab={lab.id} />}</Suspense>
         </div>
         {sections && listed.length > 0 && (
           <Goals lab={lab} goals={listed} isCompact={isListWanted && !isExpanded} expand={() => setExpanded(true)} />

@@ -6,6 +6,7 @@ import { labMessages } from './messages';
 import { scrollToTop } from './scrolling';
 
 const DowntimeCard = lazy(() => import('../finale/DowntimeCard'));
+const PlayingNote = lazy(() => import('../finale/PlayingNote'));
 const TrialList = lazy(() => import('./TrialList'));
 const FaultsBeforeExam = lazy(async () => ({ default: (await import('../faults/ActiveFaults')).FaultsBeforeExam }));
 
@@ -17,6 +18,7 @@ export function TestResult({ lab: { exam: lastResult } }: { lab: LabView }) {
   // During playback the view has the test's own faults.
   const isBroken = useSession(({ view }) => view.playback === null && view.repairs.length > 0);
   const isRunning = exam?.state === 'running';
+  const isPlaying = useSession(({ view }) => view.playback?.finale !== undefined);
   const resultBox = useRef<HTMLDivElement>(null);
   const state = running?.state;
 
@@ -33,7 +35,8 @@ export function TestResult({ lab: { exam: lastResult } }: { lab: LabView }) {
       data-exam={exam?.state === 'done' ? (exam.result.passed ? 'passed' : 'failed') : exam?.state}
     >
       {exam && <h2>{t.testResult}</h2>}
-      {isRunning && (
+      <Suspense>{isRunning && isPlaying && <PlayingNote />}</Suspense>
+      {isRunning && !isPlaying && (
         <>
           <progress
             value={exam.of === 0 ? undefined : exam.done}
