@@ -23,6 +23,8 @@ export interface Verdict {
 }
 
 const TOLERANCE_MS = 2_000;
+/** A node logs a start a moment before the DC hears of it and the history has it. */
+const REPORTING_MS = 50;
 const PAST = Number.NEGATIVE_INFINITY;
 
 export async function storyOf({ files, to }: Generated, sources: 'report' | 'logs'): Promise<Story | null> {
@@ -99,7 +101,9 @@ function names(event: ToldEvent, { kind, node, resource }: Root): boolean {
 
 /** All real downtime that the claim touches lies within its bounds, and is at least as long as it says. */
 function holds(incident: Generated, { resource, role, from, to, minMs }: Story['outages'][number]): boolean {
-  const real = downtimes(incident, resource, role).filter(([a, b]) => a <= to.latest && b >= from.earliest);
+  const real = downtimes(incident, resource, role).filter(
+    ([a, b]) => a <= to.latest && b >= from.earliest + (a < from.earliest - TOLERANCE_MS ? REPORTING_MS : 0),
+  );
   const [first, last] = [real[0], real.at(-1)];
   if (!first || !last) return minMs <= TOLERANCE_MS;
   const total = real.reduce((sum, [a, b]) => sum + Math.min(b, to.latest, incident.to) - Math.max(a, from.earliest), 0);

@@ -23,6 +23,7 @@ describe('damaged lines', () => {
     ]),
     ['wrapped at words', mailed],
     ['quoted', mailed.replace(/^/gm, '> > ')],
+    ['behind a label', whole.replace(/^(?=.)/gm, 'cluster_1  | ')],
     ['between omissions', whole.replaceAll('\n', '\n...\n')],
     ['between remarks', whole.replaceAll('\n', '\nThen we saw this.\n')],
     ['without hosts', whole.replaceAll(' node1 ', ' ')],
@@ -128,4 +129,48 @@ test('of a long log only the evidence is kept, and the rest is read on demand', 
   const merged = mergeLogs([given('messages', bytes)], [], () => {}, null, 100);
   expect(merged.lines.map((each) => each.line)).toEqual([1, 1_001, 2_001]);
   expect(merged.allLines().filter(({ text }) => text === '세션을 열었습니다')).toHaveLength(2_000);
+});
+
+describe('corosync’s lines alone', () => {
+  const summary = (rows: string) => summaryOf(log('node1', rows));
+  const leaves = '30 corosync [TOTEM ] A new membership (1.a) was formed. Members left: 2';
+
+  test('tell a shutdown on request', async () => {
+    expect(await summary(`30 corosync [CFG   ] Node 2 was shut down by sysadmin\n${leaves}`)).toContain(
+      'nodeid 2 left the cluster. Its corosync was shut down on request.',
+    );
+  });
+
+  test('tell a link that was back before its node left', async () => {
+    const flap = '10 corosync [KNET  ] link: host: 2 link: 0 is down\n13 corosync [KNET  ] rx: host: 2 link: 0 is up';
+    expect(await summary(`${flap}\n${leaves}`)).toContain('link 0 from node1 to nodeid 2 was down for 3 s');
+  });
+
+  test('tell a node without links only if the token was late', async () => {
+    const row = '1 corosync [KNET  ] host: host: 2 has no active links';
+    expect(await summary(row)).not.toContain('no active link');
+    expect(await summary(`${row}\n4 corosync [TOTEM ] Token has not been received in 2250 ms`)).toContain(
+      'Corosync on node1 had no active link to nodeid 2.',
+    );
+  });
+
+  test('leave quorum missing until it is back', async () => {
+    const row = '1 corosync [QUORUM] This node is within the non-primary component';
+    expect(await summary(row)).toContain('don’t show node1 with quorum again');
+    expect(await summary(`${row}\n9 corosync [QUORUM] This node is within the primary component`)).not.toContain(
+      'quorum again',
+    );
+  });
+});
+
+test('a decision cites its own line', async () => {
+  const { events } = await storyOf(
+    log(
+      'node1',
+      `1 pengine Cluster node node2 will be fenced: peer is no longer part of the cluster
+      1 pengine * Move web ( node2 -> node1 )
+      1 pengine * Stop db ( node2 )`,
+    ),
+  );
+  expect(events.map(({ evidence }) => evidence.map((each) => each.line))).toEqual([[1], [2], [3]]);
 });

@@ -1,13 +1,33 @@
-import { readdirSync, readFileSync, statSync } from 'node:fs';
+import { closeSync, openSync, readdirSync, readFileSync, readSync, statSync } from 'node:fs';
 import { basename, join, relative, resolve, sep } from 'node:path';
+import { isLongLog } from '../../incidents/files/long-log';
 import { isBinaryJournal, isRelevant } from '../../incidents/files/relevance';
 import type { GivenFile } from '../../incidents/files/unpack';
+import { UNPACKED_BYTES_MAX } from '../../incidents/limits';
 import { checkGivenSize, printable } from '../../incidents/problems';
 import { CliError } from '../cli-error';
 import { expandWildcards } from '../wildcards';
 
 /** A file's kind and node are read from its path, which must look as it would in an archive. */
 const withSlashes = (path: string) => path.replaceAll(sep, '/');
+
+const CHUNK_BYTES = 32_768;
+
+/** Up to `size`, so that a log that is still being written reads the same each time. */
+function* chunksOf(path: string, size: number): Generator<Uint8Array> {
+  const descriptor = openSync(path, 'r');
+  try {
+    for (let at = 0; at < size; ) {
+      const chunk = new Uint8Array(Math.min(CHUNK_BYTES, size - at));
+      const length = readSync(descriptor, chunk, 0, chunk.length, at);
+      if (length === 0) return;
+      at += length;
+      yield chunk.subarray(0, length);
+    }
+  } finally {
+    closeSync(descriptor);
+  }
+}
 
 /** A folder is an unpacked report, of which only the relevant files are read. Throws IncidentError and CliError. */
 export function readFiles(operands: readonly string[]): GivenFile[] {
@@ -27,11 +47,17 @@ export function readFiles(operands: readonly string[]): GivenFile[] {
   if (device) throw new CliError(`${printable(device.path)} is a device, not a file`);
   // Of a binary journal in a folder only the name is needed, for a note.
   const isNameOnly = ({ path, isFromArchive }: (typeof files)[number]) => isFromArchive && isBinaryJournal(path);
-  checkGivenSize(found.map((file) => (isNameOnly(file) ? 0 : (file.stats?.size ?? 0))));
-  return found.map(({ stats, ...file }) => ({
+  const sized = found.map((file): typeof file & Pick<GivenFile, 'chunks'> & { size: number } => {
+    const size = isNameOnly(file) ? 0 : (file.stats?.size ?? 0);
+    const chunks = () => chunksOf(file.path, size);
+    // The limit protects the memory, and a long log stays on disk.
+    return size <= UNPACKED_BYTES_MAX && isLongLog(size, chunks) ? { ...file, chunks, size: 0 } : { ...file, size };
+  });
+  checkGivenSize(sized.map(({ size }) => size));
+  return sized.map(({ stats, size, ...file }) => ({
     ...file,
     path: stats ? file.path : 'stdin',
-    bytes: isNameOnly(file) ? new Uint8Array() : readFileSync(stats ? file.path : 0),
+    bytes: isNameOnly(file) || file.chunks ? new Uint8Array() : readFileSync(stats ? file.path : 0),
     time: stats?.mtimeMs ?? Date.now(),
   }));
 }

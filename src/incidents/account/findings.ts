@@ -15,7 +15,7 @@ import { otherSigns, unrecognisedLines } from './loose-ends';
 import { availabilityOf, type Outage, serviceTest } from './outages';
 import { type Statement, statement } from './statement';
 import type { Findings } from './summary';
-import { brokenConnections, brokenDevices, openFailures } from './unresolved';
+import { brokenConnections, brokenDevices, missingQuorum, openFailures } from './unresolved';
 
 /** crm_mon's times are those of the history, which may be of an operation's beginning. */
 const SAME_MS = 120_000;
@@ -103,7 +103,7 @@ export function findingsOf(reading: Reading): Findings & { readonly outages: rea
     end: final.end,
     wrong: [
       ...final.wrong,
-      ...(isFromLogs ? openFailures(events, gathered.runs, facts) : []),
+      ...(isFromLogs ? [...missingQuorum(facts), ...openFailures(events, gathered.runs, facts)] : []),
       ...brokenDevices(events),
       ...brokenConnections(events),
     ],

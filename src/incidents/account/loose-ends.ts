@@ -20,7 +20,7 @@ const QUOTE_LENGTH_MAX = 240;
 const CONSENSUS_MS = 90_000;
 /** Warnings that come with every start of a cluster or election. */
 const ROUTINE =
-  /Blind faith|Input I_\w+ (?:received|from)|has no active links|^No quorum|stderr: \[\s*\]|Could not verify cluster configuration|Please use '-h'|^\[WD +\]|RLIMIT_MEMLOCK|^Either configure some|^NOTE: Clusters with shared|Primary configuration corrupt|Continuing with an empty/;
+  /Blind faith|Input I_\w+ (?:received|from)|downlist left_list|^No quorum|stderr: \[\s*\]|Could not verify cluster configuration|Please use '-h'|^\[WD +\]|RLIMIT_MEMLOCK|^Either configure some|^NOTE: Clusters with shared|Primary configuration corrupt|Continuing with an empty/;
 /** Warnings that only repeat a loss or a fencing. */
 const REPEATS_LOSS = /is unclean|was not expected|is unrunnable|No reason to expect node|No match for shutdown action/;
 
@@ -64,7 +64,15 @@ export function otherSigns(facts: LogFacts, events: readonly StoryEvent[], quote
     (symptom === 'corosyncLost' && kinds.has('daemon'));
   const isFollowed = ({ time, source }: Fact) =>
     cited.has(source) || between(facts.of('ring'), time, time + CONSENSUS_MS).length > 0;
+  // Corosync has no link to any node while it starts, so only a late token makes that a sign.
+  const delaysToken = ({ time, witness }: Fact) =>
+    between(facts.of('token'), time, time + CONSENSUS_MS).some((each) => each.witness === witness && !isFollowed(each));
   return [
+    ...alike(
+      facts.of('unreachable').filter((fact) => !isFollowed(fact) && delaysToken(fact)),
+      ({ witness, id }) => `${witness} ${id}`,
+      ({ witness, id }, { t, nodes }) => t.unreachable(nodes([witness]), nodes([facts.nameOf(id)])),
+    ),
     ...alike(
       facts.of('symptom').filter((fact) => !isTold(fact)),
       ({ symptom, witness, names }) => `${symptom} ${witness} ${names}`,

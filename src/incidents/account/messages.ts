@@ -72,6 +72,7 @@ const en = {
     `${failure} The scheduler lists this failure${date ? `, dated ${date}` : ' without a date, so it may be an old one'}.`,
   agentSaid: (name: string, node: string, text: string) => `The agent of ${name} on ${node} reported: "${text}"`,
   fenceAgentSaid: (node: string, text: string) => `A fence agent on ${node} reported: "${text}"`,
+  unreachable: (node: string, peer: string) => `Corosync on ${node} had no active link to ${peer}.`,
   token: (node: string, isLost: boolean) =>
     `Corosync on ${node} ${isLost ? 'lost the token' : 'had to wait for the token'}. These files show no new membership after that.`,
   unrecognised: (count: number) =>
@@ -204,6 +205,7 @@ const ko: typeof en = {
     `${failure} 스케줄러가 나열한 실패 기록이며, ${date ? `시각은 ${date}입니다` : '시각이 없어서 오래된 것일 수 있습니다'}.`,
   agentSaid: (name, node, text) => `${node}에서 ${name} 리소스의 에이전트가 남긴 메시지: "${text}"`,
   fenceAgentSaid: (node, text) => `${node}에서 펜스 에이전트가 남긴 메시지: "${text}"`,
+  unreachable: (node, peer) => `${node}의 corosync에 ${peer} 노드로 가는 활성 링크가 없었습니다.`,
   token: (node, isLost) =>
     `${node}의 corosync가 토큰을 ${isLost ? '잃었습니다' : '제때 받지 못했습니다'}. 그 뒤에 멤버십이 바뀐 기록은 이 파일에 없습니다.`,
   unrecognised: (count) => `중요해 보이지만 Quorate가 해석하지 못한 줄이 ${count}개 있습니다.`,

@@ -56,6 +56,16 @@ export function openFailures(events: readonly StoryEvent[], runs: readonly Run[]
   ];
 }
 
+/** The nodes whose corosync last reported no quorum, where no controller's log tells more. */
+export function missingQuorum(facts: LogFacts): Statement[] {
+  const reports = facts
+    .of('symptom', 'primary-component')
+    .filter((fact) => fact.source.daemon === 'corosync' && (fact.kind !== 'symptom' || fact.symptom === 'noQuorum'));
+  return [...new Map(reports.map((fact) => [fact.witness, fact])).values()]
+    .filter(({ kind, witness }) => kind === 'symptom' && !facts.hasController(witness))
+    .map(({ witness, source }) => statement(({ t, nodes }) => t.lacksQuorum(nodes([witness])), [source]));
+}
+
 /** The links and the quorum device. No CIB shows them. */
 export function brokenConnections(events: readonly StoryEvent[]): Statement[] {
   const troubles = ofKind(events, 'corosync');

@@ -18,6 +18,16 @@ export interface Plan {
   readonly decisions: readonly Decision[];
   readonly fencing: readonly FenceNeed[];
   readonly sources: readonly Source[];
+  /** The scheduler's own lines, where no input stands for them. */
+  readonly lines?: readonly Fact<'action' | 'unclean'>[];
+}
+
+/** The evidence for what a plan does with these resources or nodes. */
+export function sourcesFor({ lines = [], sources }: Plan, names: readonly string[]): readonly Source[] {
+  const own = lines.filter((line) =>
+    names.includes(line.kind === 'action' ? line.instance.replace(/:\d+$/, '') : line.node),
+  );
+  return own.length > 0 ? own.slice(0, 1).map(({ source }) => source) : sources;
 }
 
 /** The operation that completes a decision for one primitive. */
@@ -155,6 +165,7 @@ export function plansOf(derived: readonly Plan[], steps: readonly Step[], facts:
       decisions: [...confirmed, ...joined(others)],
       fencing,
       sources,
+      lines: own ? [] : lines,
     });
   };
   for (const fact of facts.of('action', 'unclean', 'transition')) {

@@ -42,8 +42,9 @@ const COMPANIONS =
   /^(?:(?:events|analysis|cib|crm_mon|crm_verify|members|sysinfo|sysstats|description|permissions|backtraces|time|dlm_dump|drbd_info|ocfs2|sbd|ccm_tool|corosync-blackbox-live)\.txt|corosync\.(?:dump|quorum)|report\.(?:summary|out)|\.env|collector|RUNNING|STOPPED|DC)$/;
 
 export function contentsOf(given: readonly GivenFile[]): Contents {
-  const parts = given.map(partsOf);
+  const parts = given.filter(({ chunks }) => !chunks).map(partsOf);
   const contents = sorted(parts.flatMap(({ files }) => files));
+  contents.logs.push(...given.filter(({ chunks }) => chunks));
   const pasted = readPasted(
     parts.flatMap(({ outputs }) => outputs),
     parts.flatMap(({ prose }) => prose),

@@ -17,6 +17,8 @@ export interface Codec {
   readonly mark: readonly number[];
   /** Throws IncidentError or Bzip2Error. */
   unpack(packed: Uint8Array, path: string, sink: Sink): void | Promise<void>;
+  /** For a format that is quick enough to unpack several times. */
+  chunks?(packed: Uint8Array, path: string): Iterable<Uint8Array>;
   /** The unpacked size, where the format states it. */
   declaredSize?(packed: Uint8Array): number;
   /** That of an ordinary file. It may be wrong. */
@@ -28,34 +30,41 @@ const GZIP_STEP = 16_384;
 const littleEndian = (bytes: Uint8Array, end: number) =>
   bytes.subarray(end - 4, end).reduceRight((sum, byte) => sum * 256 + byte, 0);
 
+function* gunzipped(packed: Uint8Array, path: string, advance?: Sink['advance']): Generator<Uint8Array> {
+  let sum = 0;
+  const pieces: Uint8Array[] = [];
+  const stream = new Gunzip((piece) => {
+    sum = crc32(piece, sum);
+    pieces.push(piece);
+  });
+  stream.onmember = () => {
+    sum = 0;
+  };
+  // Zeros may pad the file, but the size that closes it ends with up to three zeros too.
+  const content = packed.findLastIndex(Boolean) + 1;
+  const end = Math.min(packed.length, content + 3);
+  try {
+    for (let at = 0; at < end; at += GZIP_STEP) {
+      stream.push(packed.subarray(at, Math.min(end, at + GZIP_STEP)));
+      yield* pieces.splice(0);
+      advance?.(Math.min(end, at + GZIP_STEP));
+    }
+  } catch (error) {
+    // fflate's errors have no class, but a code.
+    if (error instanceof Error && 'code' in error) throw new IncidentError('damaged', path);
+    throw error;
+  }
+  // fflate doesn't compare the checksum. That of an empty file is among the zeros.
+  const isWhole = [0, 1, 2, 3].some((zeros) => littleEndian(packed, content + zeros - 4) === sum);
+  if (!isWhole && !(sum === 0 && packed.length - content >= 8)) throw new IncidentError('damaged', path);
+}
+
 const gzip: Codec = {
   mark: [0x1f, 0x8b],
   unpack(packed, path, sink) {
-    let sum = 0;
-    const stream = new Gunzip((piece) => {
-      sum = crc32(piece, sum);
-      sink.write(piece);
-    });
-    stream.onmember = () => {
-      sum = 0;
-    };
-    // Zeros may pad the file, but the size that closes it ends with up to three zeros too.
-    const content = packed.findLastIndex(Boolean) + 1;
-    const end = Math.min(packed.length, content + 3);
-    try {
-      for (let at = 0; at < end; at += GZIP_STEP) {
-        stream.push(packed.subarray(at, Math.min(end, at + GZIP_STEP)));
-        sink.advance(Math.min(end, at + GZIP_STEP));
-      }
-    } catch (error) {
-      // fflate's errors have no class, but a code.
-      if (error instanceof Error && 'code' in error) throw new IncidentError('damaged', path);
-      throw error;
-    }
-    // fflate doesn't compare the checksum. That of an empty file is among the zeros.
-    const isWhole = [0, 1, 2, 3].some((zeros) => littleEndian(packed, content + zeros - 4) === sum);
-    if (!isWhole && !(sum === 0 && packed.length - content >= 8)) throw new IncidentError('damaged', path);
+    for (const piece of gunzipped(packed, path, sink.advance)) sink.write(piece);
   },
+  chunks: gunzipped,
   likelySize: (packed) => littleEndian(packed, packed.length),
   /** Of the members before the last, whose size in a damaged file would be any number. Each is followed by a header. */
   declaredSize(packed) {

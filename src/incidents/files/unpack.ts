@@ -8,11 +8,14 @@ import { ArchiveReader, isArchive } from '../../programs/text/archive/format';
 import { DEPTH_MAX, UNPACKED_BYTES_MAX } from '../limits';
 import { checkGivenSize, IncidentError } from '../problems';
 import { beginsWith, type Codec, codecOf, expansionLimit } from './decompress';
+import { type Chunks, isLongLog } from './long-log';
 import { isBinaryJournal, isRelevant } from './relevance';
 
 export interface GivenFile {
   readonly path: string;
+  /** Empty for a long log, which has `chunks` instead. */
   readonly bytes: Uint8Array;
+  readonly chunks?: Chunks;
   /** When it was last changed, in Unix ms. */
   readonly time: number;
   /** It was in an archive or a folder, and not chosen by itself. */
@@ -97,17 +100,35 @@ class Unpacker implements Unpacked {
   /** What a file contains; null for a plain one. */
   async #open(file: GivenFile, advance: (read: number) => void): Promise<GivenFile[] | null> {
     const { path, bytes } = file;
+    if (file.chunks) return null;
     if (isArchive(bytes)) {
       const reader = new ArchiveReader(({ name, kind }) => kind === 'file' && this.#admit(name));
       reader.push(bytes);
       return membersOf(reader, path);
     }
     const codec = codecOf(bytes);
-    if (codec) return this.#decompress(file, codec, advance);
+    if (codec) {
+      const chunks = () => codec.chunks?.(bytes, path) ?? [];
+      if (!isLongLog(codec.likelySize?.(bytes) ?? 0, chunks)) return this.#decompress(file, codec, advance);
+      await this.#verify(file, codec, advance);
+      return [{ ...file, bytes: new Uint8Array(), chunks }];
+    }
     if (isZip(bytes)) return this.#unzip(file);
     for (const [format, mark] of Object.entries(UNREAD_FORMATS))
       if (beginsWith(bytes, mark)) throw new IncidentError('compression', path, format);
     return null;
+  }
+
+  /** Unpacks a file without keeping it, so that damage and a passed limit show before it is read. */
+  async #verify({ path, bytes }: GivenFile, codec: Codec, advance: (read: number) => void): Promise<void> {
+    if ((codec.declaredSize?.(bytes) ?? 0) > UNPACKED_BYTES_MAX) throw new IncidentError('expands-too-much', path);
+    let size = 0;
+    const write = ({ length }: Uint8Array) => {
+      size += length;
+      if (size > expansionLimit(bytes)) throw new IncidentError('expands-too-much', path);
+      this.#keep(length, path);
+    };
+    await codec.unpack(bytes, path, { write, advance });
   }
 
   /** A compressed tar is read as it comes, since most of a sosreport is not wanted. */
@@ -120,24 +141,13 @@ class Unpacker implements Unpacked {
     });
     const pieces: Uint8Array[] = [];
     let size = 0;
-    // Where the size can be foreseen, the pieces go straight to their place, so that a large log is not in memory twice.
-    let whole = new Uint8Array();
-    let filled = 0;
     let isTar: boolean | undefined;
     const write = (piece: Uint8Array) => {
       size += piece.length;
       if (size > expansionLimit(bytes)) throw new IncidentError('expands-too-much', path);
       if (isTar) return tar.push(piece);
       pieces.push(piece);
-      if (isTar === false) {
-        if (whole.length === 0)
-          whole = new Uint8Array(Math.min(codec.likelySize?.(bytes) ?? 0, expansionLimit(bytes), UNPACKED_BYTES_MAX));
-        for (const each of size <= whole.length ? pieces.splice(0) : []) {
-          whole.set(each, filled);
-          filled += each.length;
-        }
-        return this.#keep(piece.length, path);
-      }
+      if (isTar === false) return this.#keep(piece.length, path);
       if (size < TAR_BLOCK) return;
       isTar = isArchive(pieces.length === 1 ? piece : concatenated(pieces));
       if (isTar) for (const each of pieces.splice(0)) tar.push(each);
@@ -147,8 +157,7 @@ class Unpacker implements Unpacked {
     };
     await codec.unpack(bytes, path, { write, advance });
     if (isTar) return membersOf(tar, path);
-    const placed = whole.subarray(0, filled);
-    return [{ ...file, bytes: pieces.length > 0 ? concatenated([placed, ...pieces]) : placed }];
+    return [{ ...file, bytes: concatenated(pieces) }];
   }
 
   #unzip({ path, bytes }: GivenFile): GivenFile[] {

@@ -84,6 +84,11 @@ export class LogFacts {
     return (found ?? []) as Fact<Kind>[];
   }
 
+  /** A node whose name no line tells goes by its id. */
+  nameOf(id: string): string {
+    return this.names.get(id) ?? `nodeid ${id}`;
+  }
+
   /** Whether the node's logs include its controller's. */
   hasController(node: string): boolean {
     return this.coverage.get(node)?.hasController ?? false;

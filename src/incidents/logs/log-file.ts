@@ -1,5 +1,6 @@
 /** A log's text, piece by piece, so that a large log is never in memory as one string. */
 
+import { concatenated } from '../../machine/bytes';
 import { decodeText, EncodingError } from '../../text/decode';
 import type { GivenFile } from '../files/unpack';
 
@@ -25,15 +26,26 @@ export function* piecesOf(...files: readonly LogFile[]): Generator<string> {
       yield file.text;
       continue;
     }
-    const { bytes } = file;
+    const { bytes, chunks } = file;
     // UTF-16 cannot be cut at a single byte.
-    const isWide = (bytes[0] ?? 0) >= 0xfe || bytes.subarray(0, 2).includes(0);
-    for (let start = 0; start < bytes.length; ) {
-      const end = (!isWide && bytes.indexOf(LINE_FEED, start + PIECE_BYTES) + 1) || bytes.length;
-      yield textIn(bytes.subarray(start, end));
+    if ((bytes[0] ?? 0) >= 0xfe || bytes.subarray(0, 2).includes(0)) yield textIn(bytes);
+    else yield* piecesIn(chunks?.() ?? [bytes]);
+  }
+}
+
+function* piecesIn(chunks: Iterable<Uint8Array>): Generator<string> {
+  const pending: Uint8Array[] = [];
+  for (const chunk of chunks) {
+    const rowsEnd = chunk.lastIndexOf(LINE_FEED) + 1;
+    for (let start = 0; start < rowsEnd; ) {
+      const end = chunk.indexOf(LINE_FEED, start + PIECE_BYTES) + 1 || rowsEnd;
+      const rows = chunk.subarray(start, end);
+      yield textIn(pending.length > 0 ? concatenated([...pending.splice(0), rows]) : rows);
       start = end;
     }
+    if (rowsEnd < chunk.length) pending.push(chunk.subarray(rowsEnd));
   }
+  if (pending.length > 0) yield textIn(concatenated(pending));
 }
 
 export function* rowsOf(file: LogFile): Generator<string> {

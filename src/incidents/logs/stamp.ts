@@ -47,6 +47,11 @@ const UPTIME = /^\[ *(\d+\.\d{6})\] +(?=(?:\S+ )?\S+\[\d+\]: )/;
 const PREFIX =
   /^(?:[ \t]*[\w./-]{1,200}:(?:\d+:)? ?| ?(?:> ?)+[ \t]*|[ \t]*\d{1,9}(?:-(?!\d\d-)|[ \t]+)|[\w./-]{1,200}-(?=[A-Z][a-z]{2} |\d{4}-)|[ \t`]+)/;
 
+/** Behind any other label, such as that of a container or a test run, only a whole header marks a line. */
+const LABELLED =
+  /(?<=[:|\]]\s{1,8})(?:[A-Z][a-z]{2} +\d\d? |\d{4}-\d\d-\d\dT)\d\d:\d\d:\d\d\S* [\w.-]+ [\w.:()-]+ *\[\d+\]/;
+const LABEL_LENGTH_MAX = 200;
+
 const millis = (hour = '', minute = '', second = '', fraction = '') =>
   ((Number(hour) * 60 + Number(minute)) * 60 + Number(second)) * 1000 + Number(fraction.padEnd(3, '0').slice(0, 3));
 
@@ -59,7 +64,10 @@ function zoneOf(text = ''): number | null {
 export function readStamp(line: string): Stamp | null {
   const stamp = stampAtStart(line.replace(AGENT_FIRST, '$2-$3-$4 $5 $1'));
   const prefix = stamp ? null : PREFIX.exec(line);
-  return prefix ? stampAtStart(line.slice(prefix[0].length)) : stamp;
+  const found = prefix ? stampAtStart(line.slice(prefix[0].length)) : stamp;
+  if (found) return found;
+  const start = line.slice(0, LABEL_LENGTH_MAX).search(LABELLED);
+  return start > 0 ? stampAtStart(line.slice(start)) : null;
 }
 
 /** `Mar  1 10:00:00 2024`, as if that were UTC. */

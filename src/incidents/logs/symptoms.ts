@@ -19,6 +19,7 @@ export const SYMPTOMS = [
     CONTROLLER,
     /^(?:Lost connection to Pacemaker Remote node|Unexpected disconnect on remote-node) (\S+)/,
   ],
+  ['fatalExit', 'pacemakerd', /^Shutting cluster down because ([\w-]+)\[\d+\] had fatal failure/],
   ['highLoad', CONTROLLER, /^High CPU load detected/],
   ['noDeviceFor', FENCER, /^Couldn't find anyone to fence (?:\((?!on\))\w+\) )?([\w.-]+) /],
   [

@@ -59,6 +59,9 @@ export type Statement =
   | { kind: 'stall'; ms: number }
   /** Corosync 2 names no peer, and `id` is then ''. */
   | { kind: 'link'; id: string; link: string; isUp: boolean }
+  | { kind: 'primary-component' }
+  | { kind: 'unreachable'; id: string }
+  | { kind: 'stopped-by-admin'; id: string }
   | { kind: 'qdevice-lost' }
   | { kind: 'quorum'; isQuorate: boolean }
   | { kind: 'shutdown'; node: string }
@@ -357,6 +360,9 @@ const COROSYNC: readonly Wording[] = [
   [/main process was not scheduled (?:\(@\d+\) )?for (\d+)/, (ms) => ({ kind: 'stall', ms: Number(ms) })],
   [/\] Members\[(\d+)\]:/, (count) => ({ kind: 'members', count: Number(count) })],
   [/Marking (?:seqid \d+ )?ringid (\d+) interface \S+ FAULTY/, (link) => ({ kind: 'link', id: '', link, isUp: false })],
+  [/host: (\d+) has no active links/, (id) => ({ kind: 'unreachable', id })],
+  [/Node (\d+) was shut down by sysadmin/, (id) => ({ kind: 'stopped-by-admin', id })],
+  [/This node is within the primary component/, () => ({ kind: 'primary-component' })],
   [/Automatically recovered ring (\d+)/, (link) => ({ kind: 'link', id: '', link, isUp: true })],
   [/host: (\d+) link: (\d+) is (up|down)/, (id, link, state) => ({ kind: 'link', id, link, isUp: state === 'up' })],
 ];

@@ -1,7 +1,7 @@
 /** Sets the operations that ran against the decisions. Only a result makes a decision something that happened. */
 
 import { groupBy } from '../../kernel/group';
-import { type Goal, goalKey, goalsOf, type Plan } from '../evidence/plans';
+import { type Goal, goalKey, goalsOf, type Plan, sourcesFor } from '../evidence/plans';
 import type { Run } from '../evidence/run';
 import { between, NEVER } from '../evidence/source';
 import type { ActionEvent, Decision } from './events';
@@ -128,16 +128,17 @@ function plannedEvents(intents: readonly Intent[]): ActionEvent[] {
   return [...groupBy(intents, ({ plan }) => plan)].flatMap(([plan, ofPlan]) =>
     [...groupBy(ofPlan, ({ decision }) => decision)].flatMap(([decision, own]) =>
       [...groupBy(own, outcomeOf)].map(([outcome, alike]): ActionEvent => {
+        const resources = alike.map(({ resource }) => resource);
         const results = alike.flatMap(({ result }) => result ?? []);
         return {
           kind: 'action',
           time: plan.time,
           ...decision,
-          resources: alike.map(({ resource }) => resource),
+          resources,
           outcome,
           doneAt: results.length > 0 ? Math.max(...results.map(({ time }) => time)) : null,
           isHypothetical: plan.isHypothetical,
-          sources: [...results.flatMap(({ sources }) => sources.slice(0, 1)), ...plan.sources],
+          sources: [...results.flatMap(({ sources }) => sources.slice(0, 1)), ...sourcesFor(plan, resources)],
         };
       }),
     ),

@@ -1,6 +1,7 @@
 /** Trouble below Pacemaker's resources: the token, the links, the quorum device, and daemons that die. */
 
-import { between } from '../evidence/source';
+import { groupBy } from '../../kernel/group';
+import { between, indexAt, NEVER } from '../evidence/source';
 import type { Fact, LogFacts } from '../logs/facts';
 import type { CorosyncEvent, DaemonEvent } from './events';
 
@@ -51,16 +52,20 @@ export function corosyncEvents(facts: LogFacts): CorosyncEvent[] {
     )
       tell(fact, fact.isLost ? 'token-lost' : 'token-late', fact.ms);
   }
+  const linkKey = ({ witness, id, link }: Fact<'link'>) => `${witness} ${id} ${link}`;
+  const recoveries = groupBy(
+    facts.of('link').filter(({ isUp }) => isUp),
+    linkKey,
+  );
   for (const fact of facts.of('link').filter(({ isUp }) => !isUp)) {
     const { id, link, time, witness } = fact;
-    const peer = id && (facts.names.get(id) ?? `nodeid ${id}`);
-    const left = between(facts.of('ring'), time - 2 * SAME_MS, time + CONSENSUS_MS / 3).flatMap((ring) => ring.left);
+    const peer = id && facts.nameOf(id);
+    const ups = recoveries.get(linkKey(fact)) ?? [];
+    const back = ups[indexAt(ups, time)];
+    // A link that was back well before the node left had a trouble of its own.
+    const until = Math.min(time + CONSENSUS_MS / 3, (back?.time ?? NEVER) + SAME_MS);
+    const left = between(facts.of('ring'), time - 2 * SAME_MS, until).flatMap((ring) => ring.left);
     if (left.includes(id) || left.some((each) => facts.names.get(each) === witness)) continue;
-    const back = facts
-      .of('link')
-      .find(
-        (each) => each.time >= time && each.isUp && each.witness === witness && each.id === id && each.link === link,
-      );
     tell(fact, 'link-down', back ? back.time - time : null, { number: link, peer });
   }
   const tried = new Map<string, number>();

@@ -107,6 +107,8 @@ export interface NodeEvent extends Timed {
   readonly isMinorityView?: boolean;
   /** For a loss: the logs say that the node was the DC. */
   readonly wasDc?: boolean;
+  /** For a node that left: corosync says that it was told to stop there. */
+  readonly isOnRequest?: boolean;
 }
 
 /** Trouble in the cluster layer. It is a near miss unless a node is lost with it. */

@@ -1,6 +1,6 @@
 /** Follows the fencing of each node from the decision or the request to its result. */
 
-import type { Plan } from '../evidence/plans';
+import { type Plan, sourcesFor } from '../evidence/plans';
 import { between, byTime } from '../evidence/source';
 import type { Fact, LogFacts } from '../logs/facts';
 import type { Secrets } from '../secrets';
@@ -73,7 +73,7 @@ class FencingTracker {
       const wasEarly =
         event.cause === 'controller-lost' && need.cause === 'left-cluster' && plan.time - event.time <= 2_000;
       if (wasEarly) event.cause = need.cause;
-      if (event.decidedBy === null) event.sources.push(...plan.sources);
+      if (event.decidedBy === null) event.sources.push(...sourcesFor(plan, [need.node]));
       event.decidedBy ??= plan.dc;
     }
   }

@@ -98,6 +98,10 @@ export function loggedMembership(
     const token = isLoss ? tokenStop(facts, departure, tokenMs) : null;
     const event = plain(fact, node, isLoss ? 'lost' : 'left');
     if (token) event.sources.push(token.source);
+    const order = between(facts.of('stopped-by-admin'), time - SAME_MS, time).find(
+      ({ id }) => facts.nameOf(id) === node,
+    );
+    if (order) event.sources.push(order.source);
     const wasDc = between(facts.of('dc-lost'), time - SAME_MS, time + SAME_MS).some((each) => each.node === node);
     tell(
       isLoss
@@ -108,7 +112,7 @@ export function loggedMembership(
             ...(wasDc && { wasDc }),
             ...(token && { silentAt: token.time }),
           }
-        : event,
+        : { ...event, ...(order && { isOnRequest: true }) },
     );
     if (back && !isOutvoted) tell(plain(back, node, 'joined'));
     if (isLoss && !isOutvoted)

@@ -100,6 +100,7 @@ const en = {
   } as NodeChanges,
   silentAt: (time: string) => `Corosync’s token had stopped at about ${time}.`,
   wasDc: (name: string) => `${name} was the DC.`,
+  onRequest: 'Its corosync was shut down on request.',
   lasted: (from: string, to: string) => `That lasted from ${from} until ${to}.`,
   corosync: {
     'qdevice-lost': (name) => `${name} could not reach the quorum device (qnetd).`,
@@ -263,6 +264,7 @@ const ko: typeof en = {
   },
   silentAt: (time) => `corosync 토큰은 ${time}쯤부터 멈춰 있었습니다.`,
   wasDc: (name) => `${name} 노드는 DC였습니다.`,
+  onRequest: '이 노드의 corosync는 종료 요청을 받아 정지했습니다.',
   lasted: (from, to) => `${from}부터 ${to}까지 이어졌습니다.`,
   corosync: {
     'qdevice-lost': (name) => `${name} 노드가 쿼럼 장치(qnetd)에 연결하지 못했습니다.`,

@@ -38,7 +38,9 @@ function wordsOf(event: StoryEvent, language: Language, zone: number): string {
         return t.already[change](t.node(event.node));
       const sentence = t.nodeChange[change](t.node(event.node), t.node(event.seenBy ?? ''));
       const silence = silentAt !== undefined && t.silentAt(clockText(silentAt, zone));
-      return [sentence, silence, event.wasDc && t.wasDc(t.node(event.node))].filter(Boolean).join(' ');
+      return [sentence, silence, event.wasDc && t.wasDc(t.node(event.node)), event.isOnRequest && t.onRequest]
+        .filter(Boolean)
+        .join(' ');
     }
     case 'corosync': {
       const { change, node, ms, link } = event;

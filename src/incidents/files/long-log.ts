@@ -1,0 +1,24 @@
+/** A long log is read again from its source whenever it is needed, so that it is never in memory whole. */
+
+import { concatenated } from '../../machine/bytes';
+import { MEGABYTE } from '../limits';
+import { readStamp } from '../logs/stamp';
+
+/** Each call starts from the beginning. */
+export type Chunks = () => Iterable<Uint8Array>;
+
+const LONG_BYTES = 4 * MEGABYTE;
+const HEAD_BYTES = 4_096;
+
+/** Whether a file of this size is a long log in a byte-wide encoding. Reads only its beginning. */
+export function isLongLog(size: number, chunks: Chunks): boolean {
+  if (size <= LONG_BYTES) return false;
+  let head: Uint8Array = new Uint8Array();
+  for (const chunk of chunks()) {
+    head = concatenated([head, chunk.subarray(0, HEAD_BYTES - head.length)]);
+    if (head.length === HEAD_BYTES) break;
+  }
+  const rows = new TextDecoder().decode(head).split('\n');
+  // The header of an archive has zeros, and so has UTF-16.
+  return !head.includes(0) && rows.filter((row) => readStamp(row)).length > rows.length / 2;
+}
