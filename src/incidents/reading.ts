@@ -71,7 +71,11 @@ export async function read(
   const pasted = monitorStatusOf(contents.pasted.statuses, latest, merged.zone, secrets);
   if (pasted) statuses.push(pasted);
   const [status = null] = statuses.sort((a, b) => b.state.time - a.state.time);
-  const facts = new LogFacts(merged.lines, replayed.names.size > 0 ? replayed.names : (corosync?.names ?? new Map()));
+  const facts = new LogFacts(
+    merged.lines,
+    replayed.names.size > 0 ? replayed.names : (corosync?.names ?? new Map()),
+    merged.controllerSpans,
+  );
   const { steps } = replayed;
   if (steps.length === 0 && facts.coverage.size === 0 && !corosync && !status)
     throw errors[0] ?? new IncidentError('no-cib', named(given.map(({ path }) => path)));

@@ -174,3 +174,39 @@ test('a decision cites its own line', async () => {
   );
   expect(events.map(({ evidence }) => evidence.map((each) => each.line))).toEqual([[1], [2], [3]]);
 });
+
+describe('logs that are cut at different times', () => {
+  const routine = (second: number, node: string) =>
+    `${second} crmd State transition S_IDLE -> S_POLICY_ENGINE
+    ${second} crmd Result of start operation for other on ${node}: ok\n`;
+  const stopped = log(
+    'node1',
+    `${routine(0, 'node1')}20 crmd Result of stop operation for web on node1: ok\n${routine(90, 'node1')}`,
+  );
+  const isOngoing = async (...files: ReturnType<typeof log>[]) =>
+    (await storyOf(stopped, ...files)).outages.some((outage) => outage.resource === 'web' && outage.isOngoing);
+
+  test('show an outage going on only where they would have shown a start', async () => {
+    const corosync = { ...log('node2', '90 corosync [QUORUM] Members[2]: 1 2'), path: 'corosync.log' };
+    const decided = '80 pengine Calculated transition 1, saving inputs in pe-input-1.bz2\n';
+    expect(await isOngoing(log('node2', routine(0, 'node2') + routine(90, 'node2')))).toBe(true);
+    expect(await isOngoing(log('node2', routine(0, 'node2')), corosync)).toBe(false);
+    expect(await isOngoing(log('node2', routine(23, 'node2') + decided + routine(90, 'node2')))).toBe(false);
+  });
+});
+
+test('a failed probe does not show that a resource ran twice', async () => {
+  const twice = '1 pengine ocf resource web might be active on 2 nodes (attempting recovery)';
+  const probe = '1 pengine Unexpected result (error) was recorded for probe of web on node2';
+  expect(await summaryOf(log('node1', twice))).toContain('at once');
+  expect(await summaryOf(log('node1', `${probe}\n${twice}`))).not.toContain('at once');
+});
+
+test('a request that a restarted fencer writes off is no new fencing', async () => {
+  const file = log(
+    'node1',
+    '1 crmd Peer node2 was not terminated (reboot) by the cluster on behalf of crmd.6: Cannot execute now (Initiated by earlier fencer process and presumed failed)',
+  );
+  expect((await storyOf(file)).events).toEqual([]);
+  expect(await summaryOf(file)).toContain('an earlier request to fence node2 as presumed failed');
+});

@@ -98,7 +98,8 @@ export function loggedState(events: readonly StoryEvent[], availability: Availab
     (last, event) => Math.max(last, event.time, ('doneAt' in event && event.doneAt) || 0),
     0,
   );
-  const reachesEnd = (node = '') => facts.isWhole(node) && (facts.coverage.get(node)?.to ?? 0) >= lastEvent - 1_000;
+  const reachesEnd = (node = '') =>
+    facts.isWhole(node) && (facts.coverage.get(node)?.watched.to ?? 0) >= lastEvent - 1_000;
   const threatened = new Set(
     events.flatMap((event) => {
       if (event.kind === 'fencing')

@@ -75,7 +75,10 @@ export function findingsOf(reading: Reading): Findings & { readonly outages: rea
   // Unlike a CIB, a pasted status has no history of what the cluster did.
   const pasted = !isFromLogs && state === status?.state ? status?.pasted : undefined;
   const hasHistory = !isFromLogs && !pasted;
-  const isWatched = (time: number) => hasHistory || (concluded ? concluded.time >= time - 1_000 || hasAllLogs : false);
+  const watchedFrom = facts.coverage.get(concluded?.witness ?? '')?.watched.from ?? NEVER;
+  const isWatched = (time: number, since = NEVER) =>
+    hasHistory ||
+    (concluded !== undefined && (concluded.time >= time - 1_000 || hasAllLogs) && watchedFrom <= since + 1_000);
   // A node that left may have been the DC, and taken the record of its resources with it.
   const showsOutages =
     hasHistory ||

@@ -32,7 +32,7 @@ export interface Findings extends FinalState {
   readonly signs: readonly Statement[];
   readonly unrecognised: readonly Statement[];
   /** Whether the files would show an outage or a response at a time, so that their silence means something. */
-  isWatched(time: number): boolean;
+  isWatched(time: number, since?: number): boolean;
   durationsOf(episode: Episode): Statement[];
   /** False for a fence device. */
   isService(resource: string): boolean;
@@ -130,7 +130,7 @@ export function summaryOf(findings: Findings, { tell, clock }: Voice): Section[]
   const full = episodes.slice(0, EPISODES_MAX);
   const inFull = (episode: Episode, at: number) => {
     const { time, outages, cause, events: own } = episode;
-    const isWatched = findings.isWatched(own.at(-1)?.time ?? time);
+    const isWatched = findings.isWatched(own.at(-1)?.time ?? time, own[0]?.time);
     const earlierLosses = ofKind(own, 'fencing')
       .filter((event) => event.cause === 'left-cluster' && !ofKind(own, 'node').some(({ change }) => change === 'lost'))
       .map(({ node, sources }) => statement(({ t, nodes }) => t.earlierLoss(nodes([node])), sources));

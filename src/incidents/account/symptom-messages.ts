@@ -17,6 +17,8 @@ export const symptomMessages: Catalog<Record<Symptom, (node: string, first: stri
     remoteLost: (node, remote) => `${node} lost its connection to the remote node ${remote}.`,
     fatalExit: (node, daemon) => `Pacemaker on ${node} began to shut down after a fatal failure of ${daemon}.`,
     highLoad: (node) => `Pacemaker reported a high CPU load on ${node}.`,
+    staleFencing: (node, target) =>
+      `${node} reported an earlier request to fence ${target} as presumed failed, since the fencer that began it had restarted.`,
     noDeviceFor: (_, target) => `No node was left with a device that could fence ${target}.`,
     corosyncLost: (node) => `Pacemaker on ${node} lost its connection to corosync.`,
     retransmits: (node) => `Corosync on ${node} reported retransmissions, as when packets are lost or a node is slow.`,
@@ -46,6 +48,8 @@ export const symptomMessages: Catalog<Record<Symptom, (node: string, first: stri
     remoteLost: (node, remote) => `${node}에서 원격 노드 ${remote}에 대한 연결이 끊겼습니다.`,
     fatalExit: (node, daemon) => `${daemon}의 치명적 오류로 ${node}의 Pacemaker가 종료를 시작했습니다.`,
     highLoad: (node) => `Pacemaker가 ${node}의 CPU 부하가 높다고 보고했습니다.`,
+    staleFencing: (node, target) =>
+      `펜싱을 시작한 데몬이 재시작되어, ${node} 노드가 ${target} 노드에 대한 이전 펜싱 요청을 실패로 간주했습니다.`,
     noDeviceFor: (_, target) => `${target} 노드를 펜싱할 수 있는 장치를 가진 노드가 남아 있지 않았습니다.`,
     corosyncLost: (node) => `${node}에서 Pacemaker와 corosync의 연결이 끊겼습니다.`,
     retransmits: (node) =>

@@ -228,8 +228,8 @@ function addDoubt(changes: Change[], { from, noticed, to, sources }: Absence, ow
   const proven = lastBefore(own, noticed, ({ cause }) => cause !== 'sighting')?.time ?? PAST;
   // The doubt begins just after the last operation, so that a start still ends the outage before it.
   const start = from ?? proven + 1;
-  // What has to be started after the node's return did not survive its absence.
-  const hasSurvived = own[indexAt(own, to)]?.before !== 'down';
+  // A node that returns is probed, so only what is then seen there has survived its absence.
+  const hasSurvived = (own[indexAt(own, to)]?.before ?? 'down') !== 'down';
   const first = Math.max(0, indexAt(changes, start) - 1);
   const touched = changes.slice(first, indexAt(changes, to));
   const doubted = touched.flatMap((change, at): Change[] => {

@@ -29,6 +29,9 @@ const DECISION_MS = 600_000;
 /** The nodes log one event within this time. */
 const SAME_MS = 3_000;
 
+/** A stamp may have whole seconds. A log that begins any later may have missed a start. */
+const STAMP_MS = 999;
+
 const isStart = ({ task }: { readonly task: string }) => /^(start|promote|migrate_from)$/.test(task);
 
 /** Returns what the files show of a resource in a span of time. `isOpen` says that no start ends the span. */
@@ -49,9 +52,9 @@ export function watcher({
   const showsStarts = (resource: string, node: string) =>
     facts.isWhole(node) || started.has(placeKey({ resource, node }));
   const covers = (resource: string, node: string, from: number, to: number) => {
-    const coverage = facts.coverage.get(node);
+    const coverage = facts.coverage.get(node)?.watched;
     return (
-      coverage !== undefined && showsStarts(resource, node) && coverage.from <= from + SAME_MS && coverage.to >= to
+      coverage !== undefined && showsStarts(resource, node) && coverage.from <= from + STAMP_MS && coverage.to >= to
     );
   };
   const results = groupBy(runs.filter(isStart), placeKey);
@@ -59,13 +62,14 @@ export function watcher({
   const looks: (Plan | { readonly time: number })[] = [...sightings.times, ...plans].sort(byTime);
   const changes = events.filter(({ kind }) => kind === 'node' || kind === 'quorum' || kind === 'fencing');
   const lastActivity = Math.max(runs.at(-1)?.time ?? 0, plans.at(-1)?.time ?? 0) - SAME_MS;
-  const awaited = ofKind(events, 'action').filter(
-    ({ outcome, isBlocked, to }) => outcome === 'planned' && !isBlocked && to !== null,
-  );
+  const awaited = [
+    ...ofKind(events, 'action').filter(({ outcome }) => outcome === 'planned'),
+    ...(plans.at(-1)?.decisions ?? []),
+  ].filter(({ isBlocked, to }) => !isBlocked && to !== null);
   const { isComplete } = facts;
   return (resource, from, to, isOpen) => {
     const seenFrom = (time: number) => (node: string) =>
-      covers(resource, node, time, isOpen ? lastActivity : time - SAME_MS);
+      covers(resource, node, time, Math.max(isOpen ? lastActivity : 0, time - SAME_MS));
     // A start whose result is missing may have succeeded.
     const unansweredAt =
       between(begins.get(resource) ?? [], from - SAME_MS, to).find(
@@ -85,10 +89,10 @@ export function watcher({
     if (!last) return { until: from, cutOffAt: NEVER };
     const dc = 'dc' in last ? last.dc : null;
     const logged = dc !== null && showsStarts(resource, dc) ? endOfTerm(dc, last.time, to, facts) : 0;
-    const isTermOver = dc !== null && logged > 0 && logged < Math.min(to, facts.coverage.get(dc)?.to ?? 0);
+    const isTermOver = dc !== null && logged > 0 && logged < Math.min(to, facts.coverage.get(dc)?.watched.to ?? 0);
     const reach = Math.max(last.time + 999, logged);
     const endsEarly = isOpen
-      ? isTermOver || reach < lastActivity
+      ? isTermOver || reach < Math.max(lastActivity, from - SAME_MS)
       : sightings.times.length === 0 && reach < to - SAME_MS;
     const deciderAt = (time: number) =>
       (between(plans, from - DECISION_MS, time).at(-1) ?? between(plans, time, to)[0])?.dc ?? '';
@@ -96,7 +100,10 @@ export function watcher({
       [from, ...between(changes, from, to).map(({ time }) => time)].find((time) =>
         isCutOff(deciderAt(time), time, changes, facts, seenFrom(time)),
       ) ?? NEVER;
-    const cutOffAt = Math.min(splitAt, unansweredAt, endsEarly ? reach : NEVER);
+    // The last DC may have started it before its log begins.
+    const beginsLate =
+      isOpen && sightings.times.length === 0 && dc !== null && !covers(resource, dc, from, from) && logged > from;
+    const cutOffAt = Math.min(beginsLate ? from : splitAt, unansweredAt, endsEarly ? reach : NEVER);
     return { until: Math.min(to, cutOffAt, reach), cutOffAt };
   };
 }
@@ -111,8 +118,15 @@ function endOfTerm(dc: string, decidedAt: number, to: number, facts: LogFacts): 
   const ends = (['start', 'boot', 'daemon', 'stall'] as const).flatMap(
     (kind) => between<Fact>(facts.of(kind), decidedAt + 1, to).find(isOwn)?.time ?? [],
   );
-  if (!isLeaving && ends.length === 0) return facts.coverage.get(dc)?.to ?? 0;
+  if (!isLeaving && ends.length === 0) return facts.coverage.get(dc)?.watched.to ?? 0;
   return between(facts.of('begin'), decidedAt, Math.min(to, ...ends)).findLast(isOwn)?.time ?? decidedAt;
+}
+
+/** An excerpt that begins after the loss of quorum shows it only by its return. */
+function regainsQuorum(node: string, time: number, facts: LogFacts): boolean {
+  const isOwn = ({ witness }: Fact) => witness === node;
+  const first = facts.of('quorum').find(isOwn);
+  return first?.isQuorate === true && first.time > time && !between(facts.of('start'), 0, first.time).some(isOwn);
 }
 
 /** Whether nodes without a log may be running a partition of their own. One that was shut down or fenced is not. */
@@ -138,7 +152,8 @@ function isCutOff(
   }
   const unseen = facts.nodes.filter((node) => node !== dc && !isSeen(node) && states.get(node) !== 'down');
   const quorum = ofKind(past, 'quorum').findLast(({ members }) => members.includes(dc));
-  if (quorum && !quorum.isQuorate && !quorum.isStartUp) return unseen.length > 0 || facts.nodes.length === 1;
+  if (quorum ? !quorum.isQuorate && !quorum.isStartUp : regainsQuorum(dc, time, facts))
+    return unseen.length > 0 || facts.nodes.length === 1;
   // Both halves may keep quorum, as with two_node.
   const lost = [...states].filter(([, state]) => state === 'lost').map(([node]) => node);
   return 2 * lost.length >= facts.nodes.length && lost.some((node) => unseen.includes(node));

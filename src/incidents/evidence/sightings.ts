@@ -21,9 +21,11 @@ export const placeKey = ({ resource, node }: { readonly resource: string; readon
   `${resource} ${node}`;
 
 /** Null while an operation is pending or a failure is still to be handled. */
-function stateOf({ resource, node, role, failure }: History): Sighting['state'] | null {
+function stateOf({ resource, node, role, failure, entries }: History): Sighting['state'] | null {
   const isActive = resource.status.activeOn.includes(node);
   if (resource.status.pending || role === Role.Unknown || (failure && isActive && resource.status.failed)) return null;
+  // A failed stop counts as active, even of what never ran.
+  if (isActive && entries.at(-1)?.task === 'stop') return null;
   return !isActive ? 'stopped' : role === Role.Promoted ? 'promoted' : 'running';
 }
 

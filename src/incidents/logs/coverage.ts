@@ -1,6 +1,6 @@
 /** What a node's log covers, and so what its silence means. */
 
-import type { LogLine } from './parse';
+import type { Log, LogLine } from './parse';
 
 /** Lines of a healthy cluster that have no word in common. A search for a word or a severity leaves at most one kind. */
 const ROUTINES = [
@@ -13,6 +13,30 @@ const ROUTINES = [
 /** Which kind of routine line it is; -1 for none. */
 export const routineIn = ({ text }: LogLine): number => ROUTINES.findIndex((pattern) => pattern.test(text));
 
+const CONTROLLERS = ['pacemaker-controld', 'crmd'];
+
+export interface Span {
+  readonly from: number;
+  readonly to: number;
+}
+
+/** By host, the time covered by the logs that its controller writes to. A corosync.log that goes on for longer shows no resource. */
+export function controllerSpans(logs: readonly Log[]): Map<string, Span> {
+  const spans = new Map<string, { from: number; to: number }>();
+  for (const { lines } of logs) {
+    const hosts = new Set<string>();
+    for (const { node, daemon } of lines) if (CONTROLLERS.includes(daemon)) hosts.add(node);
+    for (const { node, time } of lines) {
+      if (!hosts.has(node)) continue;
+      const span = spans.get(node) ?? { from: time, to: time };
+      span.from = Math.min(span.from, time);
+      span.to = Math.max(span.to, time);
+      spans.set(node, span);
+    }
+  }
+  return spans;
+}
+
 export class Coverage {
   /** The time of the first line from the cluster's daemons. */
   readonly from: number;
@@ -22,8 +46,10 @@ export class Coverage {
   /** Whether it has lines that are less severe than warnings. */
   hasNotices = false;
   readonly #routines = new Set<number>();
+  readonly #controllerSpan: Span | undefined;
 
-  constructor(from: number) {
+  constructor(from: number, controllerSpan?: Span) {
+    this.#controllerSpan = controllerSpan;
     this.from = from;
     this.to = from;
   }
@@ -36,8 +62,14 @@ export class Coverage {
     if (routine >= 0) this.#routines.add(routine);
   }
 
+  /** The part in which the controller's lines would show. */
+  get watched(): Span {
+    const { from, to } = this.#controllerSpan ?? this;
+    return { from: Math.max(from, this.from), to };
+  }
+
   get hasController(): boolean {
-    return this.daemons.has('pacemaker-controld') || this.daemons.has('crmd');
+    return CONTROLLERS.some((daemon) => this.daemons.has(daemon));
   }
 
   /** Whether it looks unfiltered, so that what it doesn't tell of its node did not happen there. */

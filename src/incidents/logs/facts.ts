@@ -3,7 +3,7 @@
 import { shortNode } from '../../analysis/why/sentence';
 import { groupBy } from '../../kernel/group';
 import { between } from '../evidence/source';
-import { Coverage } from './coverage';
+import { Coverage, type Span } from './coverage';
 import type { LogLine } from './parse';
 import { isClusterDaemon, type Statement, statementIn } from './wordings';
 import { isUnnamed } from './writer';
@@ -37,14 +37,18 @@ export class LogFacts {
   readonly unrecognised: LogLine[] = [];
 
   /** `configured` are the nodes' names by their ids. */
-  constructor(lines: readonly LogLine[], configured: ReadonlyMap<string, string>) {
+  constructor(
+    lines: readonly LogLine[],
+    configured: ReadonlyMap<string, string>,
+    controllerSpans?: ReadonlyMap<string, Span>,
+  ) {
     const hosts = new Map<string, Coverage>();
     const last = new Map<string, number>();
     for (const source of lines) {
       const { time, node: witness, daemon } = source;
       const isOfCluster = isClusterDaemon(daemon) && !source.isUnstamped;
       if (isOfCluster) {
-        if (!hosts.has(witness)) hosts.set(witness, new Coverage(time));
+        if (!hosts.has(witness)) hosts.set(witness, new Coverage(time, controllerSpans?.get(witness)));
         hosts.get(witness)?.add(source);
       }
       const coverage = hosts.get(witness);

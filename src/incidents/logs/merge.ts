@@ -7,7 +7,7 @@ import { LOG_LINES_MAX } from '../limits';
 import { type Notice, notice } from '../problems';
 import { alignLogs, tellsTime } from './align';
 import { correctClocks } from './clocks';
-import { routineIn } from './coverage';
+import { controllerSpans, routineIn, type Span } from './coverage';
 import { type LogFile, piecesOf, rowCount } from './log-file';
 import { type Log, type LogLine, parseLog } from './parse';
 import { readDate } from './stamp';
@@ -23,6 +23,7 @@ export interface MergedLog {
   readonly zone: number;
   /** How far each host's clock was ahead, in ms. `lines` are corrected by it. */
   readonly offsets: ReadonlyMap<string, number>;
+  readonly controllerSpans: ReadonlyMap<string, Span>;
   /** The paths of the files that could not be placed in time. */
   readonly unread: string[];
   readonly notices: Notice[];
@@ -87,6 +88,7 @@ export function mergeLogs(
     allLines: () => (keepsAll ? lines : mergeLogs(files, inputs, () => {}, statusTime, Number.POSITIVE_INFINITY).lines),
     zone: zone ?? 0,
     offsets,
+    controllerSpans: controllerSpans(logs),
     unread: files.filter((_, at) => !byFile[at]?.some((log) => logs.includes(log))).map(({ path }) => path),
     notices,
   };

@@ -21,6 +21,7 @@ export const SYMPTOMS = [
   ],
   ['fatalExit', 'pacemakerd', /^Shutting cluster down because ([\w-]+)\[\d+\] had fatal failure/],
   ['highLoad', CONTROLLER, /^High CPU load detected/],
+  ['staleFencing', `${FENCER} ${CONTROLLER}`, /^(?:Operation \S+ targeting|Peer) (\S+) .*Initiated by earlier fencer/],
   ['noDeviceFor', FENCER, /^Couldn't find anyone to fence (?:\((?!on\))\w+\) )?([\w.-]+) /],
   [
     'corosyncLost',

@@ -191,7 +191,10 @@ const CONTROLLER: readonly Wording[] = [
   [/^Transition \d+ \(Complete=.*\): (\w+)/, (how) => ({ kind: 'transition-end', isComplete: how === 'Complete' })],
   [/^Transition (?:\d+ )?aborted by (.*?): (?:Configuration|Non-status) change/, (text) => ({ kind: 'change', text })],
   [/^Transition (?:\d+ )?aborted/, () => ({ kind: 'abort' })],
-  [/^Peer (\S+) was (?:not )?terminated \((\w+)\) by (.+?) (?:on behalf of|for) (\S+): ([^|]*?)(?: \||$)/, fenceResult],
+  [
+    /^Peer (?!.*earlier fencer)(\S+) was (?:not )?terminated \((\w+)\) by (.+?) (?:on behalf of|for) (\S+): ([^|]*?)(?: \||$)/,
+    fenceResult,
+  ],
   [
     /^(?:Requesting fencing \((\w+)\) (?:of|targeting) node|Executing (\w+) fencing operation \(\d+\) on) (\S+)/,
     (action, older, node) =>
@@ -293,7 +296,7 @@ const FENCER: readonly Wording[] = [
     (node, time, milli) => ({ kind: 'fence-delay', node, ms: Number(time) * (milli ? 1 : 1000) }),
   ],
   [
-    /^Operation '?(\w+)'? (?:targeting|of) (\S+) (?:(?:by|on) (.+?) )?for (\S+): ([^|]*?)(?: \||$)/,
+    /^Operation (?!.*earlier fencer)'?(\w+)'? (?:targeting|of) (\S+) (?:(?:by|on) (.+?) )?for (\S+): ([^|]*?)(?: \||$)/,
     (action, node, by, client, text) => fenceResult(node, action, by, client, text),
   ],
   [

@@ -47,15 +47,20 @@ export function conditionsOf(
   return conditions;
 }
 
-/** The scheduler also counts a failed start as active, which doesn't show that anything ran. */
+/** The scheduler also counts a failed start or probe as active, which doesn't show that anything ran. */
 function nodesSeenRunning({ status }: Primitive): string[] {
-  const failedStarts = status.histories.filter(({ entries }) => entries.some(isFailedStart)).map(({ node }) => node);
-  return status.activeOn.filter((node) => !failedStarts.includes(node)).map(({ name }) => name);
+  const unproven = status.histories
+    .filter(({ entries }) => entries.some(isFailedStart) || isFailedProbe(entries.at(-1)))
+    .map(({ node }) => node);
+  return status.activeOn.filter((node) => !unproven.includes(node)).map(({ name }) => name);
 }
 
 /** The copy of a failure stays in the history after a later start has succeeded. */
 const isFailedStart = (entry: HistoryEntry): boolean =>
   entry.task === 'start' && entry.exit !== Exit.Success && !isFailureCopy(entry);
+
+const isFailedProbe = (entry: HistoryEntry | undefined): boolean =>
+  entry?.task === 'monitor' && entry.intervalMs === 0 && entry.exit === Exit.Error;
 
 /** Whether it is blocked, or doesn't run and is not about to. A clone needs only one instance. */
 function isIdle({ plan }: SchedulerResult, resource: Resource): boolean {

@@ -43,10 +43,10 @@ export function loggedConditions(facts: LogFacts, told: readonly ResourceEvent[]
     // The line names a clone where the input names its primitive.
     const isSame = (each: ResourceEvent) =>
       each.change === change && each.time < time + 2_000 && (each.resource === resource || each.time > time - 2_000);
-    // The scheduler counts a failed start as active, which doesn't show that anything ran.
-    const isFailedStart = (each: (typeof failures)[number]) =>
-      each.resource === resource && each.task === 'start' && Math.abs(each.time - time) < REPEAT_MS;
-    if (isRepeated || told.some(isSame) || (change === 'multiple-active' && failures.some(isFailedStart))) return [];
+    // The scheduler counts a failed start or probe as active, which doesn't show that anything ran.
+    const isUnproven = (each: (typeof failures)[number]) =>
+      each.resource === resource && /^(start|probe)$/.test(each.task) && Math.abs(each.time - time) < REPEAT_MS;
+    if (isRepeated || told.some(isSame) || (change === 'multiple-active' && failures.some(isUnproven))) return [];
     return [{ kind: 'resource', time, resource, change, nodes, threshold: null, why: null, sources: [source] }];
   });
 }
