@@ -122,7 +122,9 @@ export function loggedState(events: readonly StoryEvent[], availability: Availab
     facts.of('peer').findLast((each) => each.witness === decider && each.node === node)?.isMember !== false;
   const isCurrent = ({ resource, node }: Place) =>
     !threatened.has(node) &&
-    (reachesEnd(node) || !gone.some((event) => event.node === node)) &&
+    !gone.some(
+      (event) => event.node === node && (!reachesEnd(node) || (event.kind === 'node' && event.change === 'left')),
+    ) &&
     !threatened.has(resource) &&
     (reachesEnd(node) || (reachesEnd(decider) && isInSight(node)));
   const credible = ofKind(events, 'node').filter(({ isMinorityView }) => !isMinorityView);

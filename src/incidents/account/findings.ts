@@ -1,10 +1,11 @@
 /** Draws the conclusions from the evidence: the outages, the episodes, the final state and the review. */
 
 import { reviewCib } from '../../analysis/review/cib';
+import { groupBy } from '../../kernel/group';
 import { byTime, NEVER } from '../evidence/source';
 import type { Reading } from '../reading';
 import { levelOf } from '../replay';
-import type { StoryEvent } from '../story/events';
+import { ofKind, type StoryEvent } from '../story/events';
 import { gather } from '../story/gather';
 import { storyMessages } from '../story/messages';
 import { type ClusterState, stateOf } from './cluster-state';
@@ -79,10 +80,15 @@ export function findingsOf(reading: Reading): Findings & { readonly outages: rea
   const isWatched = (time: number, since = NEVER) =>
     hasHistory ||
     (concluded !== undefined && (concluded.time >= time - 1_000 || hasAllLogs) && watchedFrom <= since + 1_000);
+  const runsOf = groupBy(gathered.runs, ({ resource }) => resource);
+  // A service that starts without a probe or a stop before it was down when the logs begin.
+  const beginsInOutage = ofKind(events, 'action')
+    .flatMap(({ verb, resources }) => (verb === 'Start' ? resources : []))
+    .some((resource) => isService(resource) && (runsOf.get(resource)?.[0]?.task ?? 'start') === 'start');
   // A node that left may have been the DC, and taken the record of its resources with it.
   const showsOutages =
     hasHistory ||
-    hasAllLogs ||
+    (hasAllLogs && !beginsInOutage) ||
     !(facts.of('peer').length > 0 || gathered.runs.some(({ task }) => task === 'start' || task === 'stop'));
   const mask = (text: string) => secrets.mask(text);
   return {

@@ -130,7 +130,7 @@ export function summaryOf(findings: Findings, { tell, clock }: Voice): Section[]
   const full = episodes.slice(0, EPISODES_MAX);
   const inFull = (episode: Episode, at: number) => {
     const { time, outages, cause, events: own } = episode;
-    const isWatched = findings.isWatched(own.at(-1)?.time ?? time, own[0]?.time);
+    const isWatched = findings.isWatched(own.at(-1)?.time ?? time, (cause ?? own[0])?.time);
     const earlierLosses = ofKind(own, 'fencing')
       .filter((event) => event.cause === 'left-cluster' && !ofKind(own, 'node').some(({ change }) => change === 'lost'))
       .map(({ node, sources }) => statement(({ t, nodes }) => t.earlierLoss(nodes([node])), sources));

@@ -208,8 +208,12 @@ export function timelineOf(evidence: PlaceEvidence, role: Role): Change[] {
     if (mark.state !== last.state) {
       const absence = absences.findLast(({ noticed, to }) => noticed <= mark.time && to >= known);
       const fallback = mark.cause === 'failure' ? proven : absence ? (absence.from ?? proven) : known;
+      // An excerpt may lack the stop between the scheduler's belief and a start.
+      const lacksStop =
+        mark === first && isBelievedFirst && evidence.sightings.length === 0 && runs[0]?.task === 'start';
+      const from = lacksStop ? fallback : (mark.since ?? fallback);
       // A start ends the outage before it, even if nothing shows for how long the resource then ran.
-      const since = Math.min(mark.time, Math.max(mark.since ?? fallback, last.time + Number(last.state === 'up')));
+      const since = Math.min(mark.time, Math.max(from, last.time + Number(last.state === 'up')));
       if (last.state !== 'maybe') changes.push({ ...mark, time: since, state: 'maybe' });
       if (mark.state !== 'maybe') changes.push(mark);
     } else if (mark.cause === 'failure' && mark.state !== 'up') {

@@ -44,6 +44,7 @@ const SECTIONS = {
   ],
   'Incidents and rehearsals': [
     ['the given files', size(incident.GIVEN_BYTES_MAX)],
+    ['a plain log, for the command', size(incident.UNPACKED_BYTES_MAX)],
     [
       'what they unpack to',
       `${size(incident.UNPACKED_BYTES_MAX)}, ${incident.EXPANSION_MAX} times a large file's size`,
