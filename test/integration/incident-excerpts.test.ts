@@ -169,7 +169,7 @@ test('a decision cites its own line', async () => {
       'node1',
       `1 pengine Cluster node node2 will be fenced: peer is no longer part of the cluster
       1 pengine * Move web ( node2 -> node1 )
-      1 pengine * Stop db ( node2 )`,
+      1 pengine * Start db ( node1 )`,
     ),
   );
   expect(events.map(({ evidence }) => evidence.map((each) => each.line))).toEqual([[1], [2], [3]]);
@@ -181,7 +181,9 @@ describe('logs that are cut at different times', () => {
     ${second} crmd Result of start operation for other on ${node}: ok\n`;
   const stopped = log(
     'node1',
-    `${routine(0, 'node1')}20 crmd Result of stop operation for web on node1: ok\n${routine(90, 'node1')}`,
+    `${routine(0, 'node1')}1 crmd Result of start operation for web on node1: ok
+    20 crmd Result of stop operation for web on node1: ok
+    ${routine(90, 'node1')}`,
   );
   const isOngoing = async (...files: ReturnType<typeof log>[]) =>
     (await storyOf(stopped, ...files)).outages.some((outage) => outage.resource === 'web' && outage.isOngoing);
