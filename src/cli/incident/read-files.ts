@@ -56,7 +56,6 @@ export function readFiles(operands: readonly string[]): GivenFile[] {
   checkGivenSize(sized.map(({ size }) => size));
   return sized.map(({ stats, size, ...file }) => ({
     ...file,
-    path: stats ? file.path : 'stdin',
     bytes: isNameOnly(file) || file.chunks ? new Uint8Array() : readFileSync(stats ? file.path : 0),
     time: stats?.mtimeMs ?? Date.now(),
   }));
