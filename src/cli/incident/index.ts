@@ -3,7 +3,6 @@ import { IncidentError, printable } from '../../incidents/problems';
 import { isLanguage } from '../../text/translated';
 import { parseArguments } from '../arguments';
 import { CliError } from '../cli-error';
-import { keepHeapSmall } from './heap';
 import { readFiles } from './read-files';
 import { incidentJson, incidentText } from './report';
 
@@ -20,7 +19,6 @@ export async function incidentCommand(args: readonly string[]): Promise<number> 
   if (!isLanguage(language)) throw new CliError(`--language takes en or ko, not "${language}"`);
   if (positionals.length === 0)
     throw new CliError('incident needs a FILE: a report, a scheduler input, a CIB, a log, or - for pasted text');
-  keepHeapSmall();
   try {
     const incident = await openIncident(readFiles(positionals));
     const { story } = incident;
