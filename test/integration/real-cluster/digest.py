@@ -24,6 +24,7 @@ def d_nodes(names):
     """!nodes node1,node2: boots fresh nodes"""
     nodes[:] = names.split(",")
     d_repair("")
+    d_lag(0)
     record.d_up(names)
 
 
@@ -67,6 +68,16 @@ def d_mains(line):
 def d_silence(plug):
     """!silence bmc1: that BMC stops answering"""
     rack.silent.add(plug)
+
+
+def d_unsilence(plug):
+    """!unsilence bmc1: that BMC answers again"""
+    rack.silent.discard(plug)
+
+
+def d_lag(seconds):
+    """!lag 0.3: the power hardware takes this long to carry out a command that it has accepted"""
+    rack.lag_seconds = float(seconds)
 
 
 def d_drop(match):

@@ -19,6 +19,7 @@ CLONE_NEWNET = 0x40000000
 unpowered = set()
 outlets_off = set()
 silent = set()
+lag_seconds = 0
 lock = threading.RLock()
 
 
@@ -57,6 +58,7 @@ def answer(action, plug):
         return "ERR Failed: Unable to obtain correct plug status or plug is not available"
     if action == "status":
         return "on" if (plug not in outlets_off if kind in ("a", "b") else lab.leader(node)) else "off"
+    time.sleep(lag_seconds)
     with lock:
         for on in {"off": [False], "on": [True], "reboot": [False, True]}[action]:
             switch(kind, node, on)
