@@ -8,7 +8,7 @@ const BUILD_TIMEOUT = { timeout: 60_000 };
 const button = (within: Locator, name: string | RegExp) => within.getByRole('button', { name, exact: true });
 
 async function expectAccessible(page: Page): Promise<void> {
-  const { violations } = await new AxeBuilder({ page }).include('.course').analyze();
+  const { violations } = await new AxeBuilder({ page }).include('.course, .site-content').analyze();
   expect(violations.flatMap(({ id, nodes }) => nodes.map(({ html }) => `${id}: ${html}`))).toEqual([]);
 }
 
