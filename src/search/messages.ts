@@ -92,8 +92,8 @@ export function harmText(harm: Harm): Translated {
     return { ko: '모든 노드가 동시에 펜싱되거나 중단됩니다.', en: 'Every node is fenced or down at the same time.' };
   if (harm.kind === 'stays-down')
     return {
-      ko: `클러스터가 충분히 남아 있는데도 ${harm.service} 서비스가 복구되지 않습니다.`,
-      en: `${harm.service} stays down although enough of the cluster is left.`,
+      ko: `클러스터가 충분히 남아 있는데도 ${harm.service} 서비스가 5분이 지나도록 복구되지 않습니다.`,
+      en: `${harm.service} stays down for five minutes or more, although enough of the cluster is left.`,
     };
   if (harm.kind === 'active-twice') return symptomText({ ...harm, kind: harm.kind });
   const machines = harm.machines.join(', ');
