@@ -24,12 +24,11 @@ const cache = new WeakMap<Element, Readonly<Record<string, ResourceFacts>>>();
 
 /** Every primitive by id, cached per CIB. `now` is in Unix milliseconds. */
 export function resourceFacts(cib: Element, now: number): Readonly<Record<string, ResourceFacts>> {
-  let facts = cache.get(cib);
-  if (!facts) {
-    const instances = groupBy(readStatus(cib, now).resources.flatMap(primitivesOf), ({ baseId }) => baseId);
-    facts = Object.fromEntries([...instances].map(([id, each]) => [id, factsOf(each)]));
-    cache.set(cib, facts);
-  }
+  const known = cache.get(cib);
+  if (known) return known;
+  const instances = groupBy(readStatus(cib, now).resources.flatMap(primitivesOf), ({ baseId }) => baseId);
+  const facts = Object.fromEntries([...instances].map(([id, each]) => [id, factsOf(each)]));
+  cache.set(cib, facts);
   return facts;
 }
 

@@ -1,6 +1,6 @@
 import { lastValue, parseCorosyncConf, sectionsOf } from '../../corosync/config';
 import { weakMemoize } from '../../kernel/memoize';
-import { entryOf } from '../../kernel/records';
+import { entryOf, mapValues } from '../../kernel/records';
 import { peekInode, readFileIfThere } from '../../machine/files';
 import { isTrue } from '../../pacemaker/scheduler/values/interval';
 import { loadState } from '../../programs/network/firewall/permanent';
@@ -137,12 +137,10 @@ export const worldFacts = weakMemoize((world: World): WorldFacts => {
     now: world.now / 1000,
     enforcesLabels: world.enforcesLabels === true,
     idle: isIdle(world),
-    networks: Object.fromEntries(Object.values(world.networks).map((each) => [each.name, networkFacts(each)])),
+    networks: mapValues(world.networks, networkFacts),
     // By far the most expensive part, which many conditions don't read.
     get machines() {
-      machines ??= Object.fromEntries(
-        Object.values(world.machines).map((each) => [each.name, machineFacts(each, world.epoch + world.now)]),
-      );
+      machines ??= mapValues(world.machines, (each) => machineFacts(each, world.epoch + world.now));
       return machines;
     },
   };
@@ -178,12 +176,7 @@ function fileFacts(machine: Machine): FileFacts {
 const packageNames = weakMemoize((packages: Machine['packages']) => Object.keys(packages).sort());
 const commonUnits = weakMemoize((enablement: FileFacts['enablement']) =>
   weakMemoize((units: Machine['units']) =>
-    Object.fromEntries(
-      Object.entries(enablement).map(([unit, facts]) => [
-        unit,
-        { active: units[`${unit}.service`]?.active === 'active', ...facts },
-      ]),
-    ),
+    mapValues(enablement, (facts, unit) => ({ active: units[`${unit}.service`]?.active === 'active', ...facts })),
   ),
 );
 

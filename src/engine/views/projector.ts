@@ -1,7 +1,7 @@
 import { NO_CLUSTER } from '../../analysis/health/state';
 import type { Fault } from '../../faults/fault';
 import { repairsOf } from '../../faults/standing';
-import { entryOf } from '../../kernel/records';
+import { entryOf, mapValues } from '../../kernel/records';
 import { type Block, blocksOf } from '../../network/blocks';
 import { familyLoader } from '../../simulation/families';
 import type { Machine } from '../../world/machine';
@@ -198,10 +198,6 @@ export class Projector {
     }
     return this.#repairs;
   }
-}
-
-function mapValues<A, B>(record: Record<string, A>, map: (value: A) => B): Record<string, B> {
-  return Object.fromEntries(Object.entries(record).map(([key, value]) => [key, map(value)]));
 }
 
 function viewOf(world: World, machine: Machine): MachineView {
