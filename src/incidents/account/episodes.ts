@@ -3,12 +3,15 @@
 import { between, byTime, NEVER } from '../evidence/source';
 import { beginningOf, isAttempted, type StoryEvent } from '../story/events';
 import type { Outage } from './outages';
+import type { Statement } from './statement';
 
 export interface Episode {
   readonly time: number;
   readonly outages: readonly Outage[];
   /** Inferred from the order of events; null if the files show nothing that could be it. */
   readonly cause: StoryEvent | null;
+  /** Why no cause is named, though the files may hold one. */
+  readonly doubt?: Statement;
   /** In the order of time, without the cause. */
   readonly events: readonly StoryEvent[];
   readonly impact: number;

@@ -4,6 +4,8 @@ import { groupBy } from '../../kernel/group';
 import type { LogFacts } from '../logs/facts';
 import { isAttempted, ofKind, type StoryEvent } from '../story/events';
 import type { ClusterState } from './cluster-state';
+import { unreadFate } from './doubts';
+import { stillGone } from './member-lists';
 import type { Availability } from './outages';
 import { type Statement, statement } from './statement';
 
@@ -171,8 +173,12 @@ export function loggedState(events: readonly StoryEvent[], availability: Availab
         own.flatMap(({ sources }) => sources),
       ),
     ),
-    ...unfenced.map(({ node, sources }) => statement(({ t, nodes }) => t.notFenced(nodes([node])), sources)),
-    ...gone.map(({ node, sources }) => statement(({ t, nodes }) => t.node.gone(nodes([node])), sources)),
+    ...unfenced.map(
+      ({ node, time, sources }) =>
+        unreadFate(facts, node, time, /was (?:terminated|fenced)|: OK\b/) ??
+        statement(({ t, nodes }) => t.notFenced(nodes([node])), sources),
+    ),
+    ...gone.flatMap((event) => stillGone(event, facts)),
     ...(['standby', 'maintenance'] as const).flatMap((mode) =>
       lastOf([mode, `un${mode}`])
         .filter(({ change }) => change === mode)

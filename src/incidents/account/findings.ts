@@ -9,6 +9,7 @@ import { ofKind, type StoryEvent } from '../story/events';
 import { gather } from '../story/gather';
 import { storyMessages } from '../story/messages';
 import { type ClusterState, stateOf } from './cluster-state';
+import { unreadResult, withDoubt } from './doubts';
 import { durationsOf } from './durations';
 import { episodesOf } from './episodes';
 import { loggedState, recordedState } from './final-state';
@@ -51,7 +52,11 @@ export function findingsOf(reading: Reading): Findings & { readonly outages: rea
   // A resource that was deleted is not down.
   const exists = (id: string) =>
     !last || last.cluster.instancesOf(id).some(({ orphan }) => !orphan) || !narrator.sightings.kinds.has(id);
-  const outages = availability.outages.filter(({ resource, to }) => to.latest < NEVER || exists(resource));
+  const outages = availability.outages
+    .filter(({ resource, to }) => to.latest < NEVER || exists(resource))
+    .map((outage) =>
+      outage.to.latest === NEVER && unreadResult(facts, outage) ? { ...outage, isEndInDoubt: true } : outage,
+    );
 
   const states = [
     status?.state,
@@ -101,7 +106,7 @@ export function findingsOf(reading: Reading): Findings & { readonly outages: rea
     signs: otherSigns(facts, events, mask),
     unrecognised: unrecognisedLines(facts, events, mask),
     outages,
-    episodes: episodesOf(events, outages, isService),
+    episodes: episodesOf(events, outages, isService).map((episode) => withDoubt(episode, facts)),
     isService,
     calm:
       !showsOutages ||

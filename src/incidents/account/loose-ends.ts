@@ -4,9 +4,11 @@ import { groupBy } from '../../kernel/group';
 import { placeKey } from '../evidence/sightings';
 import { between, byTime } from '../evidence/source';
 import type { Fact, LogFacts } from '../logs/facts';
+import { REPEATS_LOSS, ROUTINE } from '../logs/importance';
 import type { LogLine } from '../logs/parse';
 import { ofKind, type StoryEvent } from '../story/events';
 import { asSentence, storyMessages } from '../story/messages';
+import { untoldMemberships } from './member-lists';
 import { type Statement, statement, type Words } from './statement';
 import { symptomMessages } from './symptom-messages';
 
@@ -18,13 +20,9 @@ const KINDS_MAX = 100;
 const QUOTE_LENGTH_MAX = 240;
 /** A token that stays away changes the membership within this time. */
 const CONSENSUS_MS = 90_000;
-/** Warnings that come with every start of a cluster or election. */
-const ROUTINE =
-  /Blind faith|Input I_\w+ (?:received|from)|downlist left_list|^No quorum|stderr: \[\s*\]|Could not verify cluster configuration|Please use '-h'|^\[WD +\]|RLIMIT_MEMLOCK|^Either configure some|^NOTE: Clusters with shared|Primary configuration corrupt|Continuing with an empty/;
-/** Warnings that only repeat a loss or a fencing. */
-const REPEATS_LOSS = /is unclean|was not expected|is unrunnable|No reason to expect node|No match for shutdown action/;
 
 const withoutNumbers = (text: string) => text.replace(/\d+/g, '');
+const withDaemon = ({ daemon, text, isUnstamped }: LogLine) => (daemon && !isUnstamped ? `${daemon}: ${text}` : text);
 const shortened = (text: string) => (text.length > QUOTE_LENGTH_MAX ? `${text.slice(0, QUOTE_LENGTH_MAX)}…` : text);
 
 function counted(lines: readonly LogLine[], say: (words: Words) => string): Statement & { time: number } {
@@ -67,7 +65,9 @@ export function otherSigns(facts: LogFacts, events: readonly StoryEvent[], quote
   // Corosync has no link to any node while it starts, so only a late token makes that a sign.
   const delaysToken = ({ time, witness }: Fact) =>
     between(facts.of('token'), time, time + CONSENSUS_MS).some((each) => each.witness === witness && !isFollowed(each));
+  const lastMembership = facts.of('ring', 'members', 'formed', 'failed', 'peer', 'quorum').at(-1)?.time ?? 0;
   return [
+    ...untoldMemberships(facts, events),
     ...alike(
       facts.of('unreachable').filter((fact) => !isFollowed(fact) && delaysToken(fact)),
       ({ witness, id }) => `${witness} ${id}`,
@@ -110,7 +110,8 @@ export function otherSigns(facts: LogFacts, events: readonly StoryEvent[], quote
     ...alike(
       facts.of('token').filter((fact) => !isFollowed(fact)),
       ({ witness, isLost }) => `${witness} ${isLost}`,
-      ({ witness, isLost }, { t, nodes }) => t.token(nodes([witness]), isLost),
+      ({ witness, isLost, time }, { t, nodes }) =>
+        t.token(nodes([witness]), isLost) + (lastMembership < time ? ` ${t.noMembership}` : ''),
     ),
   ].sort(byTime);
 }
@@ -127,6 +128,6 @@ export function unrecognisedLines(facts: LogFacts, events: readonly StoryEvent[]
   const examples = [...groupBy(lines, ({ text }) => withoutNumbers(text).slice(0, 60)).values()]
     .sort(([a], [b]) => Number(b?.level === 'error') - Number(a?.level === 'error'))
     .slice(0, SHOWN_MAX)
-    .map((same) => counted(same, () => shortened(quote(`${same[0]?.daemon}: ${same[0]?.text}`))));
+    .map((same) => counted(same, () => shortened(quote(withDaemon(same[0] as LogLine)))));
   return [total, ...examples.sort(byTime)];
 }

@@ -37,7 +37,8 @@ const en = {
   unfinished: (subject: string, from: string, until: string, duration: string) =>
     `${subject} from ${from} until ${until} or later${duration && `, ${duration}`}. What came after that isn’t known.`,
   possible: (subject: string, duration: string, from: string, to: string) =>
-    `${[subject, duration, from && `from ${from}`].filter(Boolean).join(' ')}${to ? `, and served again by ${to}` : '. These files don’t show it back'}.`,
+    `${[subject, duration, from && `from ${from}`].filter(Boolean).join(' ')}${to ? `, and served again by ${to}` : ''}.`,
+  notBack: 'These files don’t show it back.',
   ifSilent: (node: string) => `The longer time holds if ${node} served nothing once it had stopped answering.`,
   fromStop: 'The longer time counts from when it was told to stop.',
   untilMonitor: 'It failed at some time before the monitor noticed.',
@@ -74,7 +75,14 @@ const en = {
   fenceAgentSaid: (node: string, text: string) => `A fence agent on ${node} reported: "${text}"`,
   unreachable: (node: string, peer: string) => `Corosync on ${node} had no active link to ${peer}.`,
   token: (node: string, isLost: boolean) =>
-    `Corosync on ${node} ${isLost ? 'lost the token' : 'had to wait for the token'}. These files show no new membership after that.`,
+    `Corosync on ${node} ${isLost ? 'lost the token' : 'had to wait for the token'}.`,
+  noMembership: 'These files show no new membership after that.',
+  members: (node: string, members: string) => `Corosync on ${node} listed these members: ${members}.`,
+  maybeListed: (node: string) => `It isn’t known whether ${node} is in corosync’s last member list.`,
+  unknownWhy: 'It isn’t known why.',
+  unreadCause: 'No first cause is named: an earlier line looks important, but Quorate could not interpret it.',
+  unreadFate: (name: string) =>
+    `It isn’t known what became of ${name}: Quorate could not interpret a later line about it.`,
   unrecognised: (count: number) =>
     `${count === 1 ? 'One line looks' : `${count} lines look`} important, but Quorate could not interpret ${count === 1 ? 'it' : 'them'}.`,
   unknownOutage: 'These files are not enough to tell whether a resource was down.',
@@ -173,7 +181,8 @@ const ko: typeof en = {
   unfinished: (subject, from, until, duration) =>
     `${duration && `${duration} 동안 `}${subject}. 시작은 ${from}이고, ${until} 이후의 상태는 알 수 없습니다.`,
   possible: (subject, duration, from, to) =>
-    `${from && `${from}부터 `}${duration && `${duration} 동안 `}${subject}. ${to ? `늦어도 ${to}에는 다시 동작했습니다` : '복구된 기록은 이 파일에 없습니다'}.`,
+    `${from && `${from}부터 `}${duration && `${duration} 동안 `}${subject}.${to ? ` 늦어도 ${to}에는 다시 동작했습니다.` : ''}`,
+  notBack: '복구된 기록은 이 파일에 없습니다.',
   ifSilent: (node) => `${node} 노드가 응답을 멈춘 때부터 서비스하지 못했다면 긴 쪽이 맞습니다.`,
   fromStop: '긴 쪽은 정지를 시작한 때부터 센 시간입니다.',
   untilMonitor: '실제로 실패한 때는 모니터가 발견하기 전입니다.',
@@ -206,8 +215,13 @@ const ko: typeof en = {
   agentSaid: (name, node, text) => `${node}에서 ${name} 리소스의 에이전트가 남긴 메시지: "${text}"`,
   fenceAgentSaid: (node, text) => `${node}에서 펜스 에이전트가 남긴 메시지: "${text}"`,
   unreachable: (node, peer) => `${node}의 corosync에 ${peer} 노드로 가는 활성 링크가 없었습니다.`,
-  token: (node, isLost) =>
-    `${node}의 corosync가 토큰을 ${isLost ? '잃었습니다' : '제때 받지 못했습니다'}. 그 뒤에 멤버십이 바뀐 기록은 이 파일에 없습니다.`,
+  token: (node, isLost) => `${node}의 corosync가 토큰을 ${isLost ? '잃었습니다' : '제때 받지 못했습니다'}.`,
+  noMembership: '그 뒤에 멤버십이 바뀐 기록은 이 파일에 없습니다.',
+  members: (node, members) => `${node}의 corosync가 보고한 멤버는 ${members}입니다.`,
+  maybeListed: (node) => `corosync의 마지막 멤버 목록에 ${node} 노드가 있는지는 알 수 없습니다.`,
+  unknownWhy: '이유는 알 수 없습니다.',
+  unreadCause: '중요해 보이는 앞선 줄을 해석하지 못해 최초 원인을 판단하지 않았습니다.',
+  unreadFate: (name) => `${name}에 관한 이후의 줄을 해석하지 못해 그 뒤의 상태는 알 수 없습니다.`,
   unrecognised: (count) => `중요해 보이지만 Quorate가 해석하지 못한 줄이 ${count}개 있습니다.`,
   unknownOutage: '이 파일만으로는 중단된 리소스가 있었는지 알 수 없습니다.',
   unknownResponse: '이 파일만으로는 클러스터가 어떻게 대응했는지 알 수 없습니다.',

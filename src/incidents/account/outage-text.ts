@@ -30,7 +30,8 @@ function sentenceOf(same: readonly Outage[], words: Words, clock: (time: number)
     latest - earliest <= EXACT_MS ? clock((earliest + latest) / 2) : t.moment(at(earliest), clock(latest));
   const duration = durationOf(outage, words);
   if (minMs === 0 || (duration === '' && to.latest < NEVER)) {
-    const possible = t.possible(minMs > 0 ? subject.was : subject.mayHave, duration, at(from.earliest), at(to.latest));
+    const span = t.possible(minMs > 0 ? subject.was : subject.mayHave, duration, at(from.earliest), at(to.latest));
+    const possible = to.latest < NEVER || outage.isEndInDoubt ? span : `${span} ${t.notBack}`;
     if (Number.isFinite(from.earliest)) return possible;
     const noticed = t.noticed[cause === 'node' || cause === 'failure' ? cause : 'other'](clock(outage.time));
     return `${possible} ${noticed}`;

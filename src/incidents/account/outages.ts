@@ -20,6 +20,8 @@ export interface Outage {
   readonly to: Bounds;
   /** For how long it was certainly down. With 0 it may not have been down at all. */
   readonly minMs: number;
+  /** A line that was not understood may tell its end. */
+  readonly isEndInDoubt?: boolean;
   /** It was certainly still down when the files end. */
   readonly isOngoing: boolean;
   /** When the cluster noticed or caused it. */

@@ -163,7 +163,10 @@ export function summaryOf(findings: Findings, { tell, clock }: Voice): Section[]
       ...section(
         'cause',
         [
-          ...orElse(cause ? told([cause]) : earlierLosses.slice(0, 1), 'unknownCause'),
+          ...orElse(
+            cause ? told([cause]) : episode.doubt ? [episode.doubt] : earlierLosses.slice(0, 1),
+            'unknownCause',
+          ),
           ...cut(told(chain.sort(inChainOrder))),
         ],
         heading,

@@ -7,6 +7,7 @@ import { between, NEVER, type Source } from '../evidence/source';
 import type { LogFacts } from '../logs/facts';
 import { type FailureEvent, ofKind, type StoryEvent } from '../story/events';
 import { asSentence, storyMessages } from '../story/messages';
+import { unreadResult } from './doubts';
 import { type Statement, statement } from './statement';
 
 /** The lines of one run of the scheduler lie within this time. */
@@ -33,12 +34,14 @@ export function openFailures(events: readonly StoryEvent[], runs: readonly Run[]
   const last = new Map(ofKind(events, 'failure').map((event) => [placeKey(event), event]));
   const failures = [...last.values()]
     .filter((event) => !isSettled(event))
-    .map((event) =>
-      statement(({ t, language, nodes }) => {
-        // What the agent said is left to the event, where the report can withhold the values in it.
-        const failure = storyMessages[language].failure({ ...event, reason: '' }, nodes([event.node]));
-        return t[event.operation === 'stop' ? 'notStopped' : 'notRecovered'](asSentence[language](failure));
-      }, event.sources),
+    .map(
+      (event) =>
+        unreadResult(facts, event) ??
+        statement(({ t, language, nodes }) => {
+          // What the agent said is left to the event, where the report can withhold the values in it.
+          const failure = storyMessages[language].failure({ ...event, reason: '' }, nodes([event.node]));
+          return t[event.operation === 'stop' ? 'notStopped' : 'notRecovered'](asSentence[language](failure));
+        }, event.sources),
     );
   // The scheduler repeats a ban in every run for as long as it holds.
   const lastRun = facts.of('transition').at(-1)?.time ?? 0;

@@ -4,6 +4,7 @@ import { shortNode } from '../../analysis/why/sentence';
 import { groupBy } from '../../kernel/group';
 import { between } from '../evidence/source';
 import { Coverage, type Span } from './coverage';
+import { looksImportant } from './importance';
 import type { LogLine } from './parse';
 import { isClusterDaemon, type Statement, statementIn } from './wordings';
 import { isUnnamed } from './writer';
@@ -33,7 +34,7 @@ export class LogFacts {
   readonly names: Map<string, string>;
   /** The cluster's name for each host that has a log. */
   readonly nodeOfHost = new Map<string, string>();
-  /** The warnings and errors of the cluster's daemons that state nothing known. */
+  /** The lines that look important and state nothing known. */
   readonly unrecognised: LogLine[] = [];
 
   /** `configured` are the nodes' names by their ids. */
@@ -56,7 +57,7 @@ export class LogFacts {
       const statement = statementIn(source);
       if (statement)
         this.#all.push(Object.assign(statement, { time, witness, source, previous: last.get(witness) ?? null }));
-      else if (isOfCluster && looksImportant(source)) this.unrecognised.push(source);
+      else if (looksImportant(source)) this.unrecognised.push(source);
       last.set(witness, time);
     }
     this.#byKind = groupBy(this.#all, ({ kind }) => kind);
@@ -142,9 +143,3 @@ export class LogFacts {
     );
   }
 }
-
-/** Corosync states no level in syslog, and Pacemaker logs results as notices. */
-const looksImportant = ({ level, text }: LogLine): boolean =>
-  level === 'error' ||
-  level === 'warning' ||
-  (level === 'notice' && /^Result of |^\[[A-Z ]+\].*(?:fail|error|unable|could not)/i.test(text));

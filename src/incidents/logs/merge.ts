@@ -8,6 +8,7 @@ import { type Notice, notice } from '../problems';
 import { alignLogs, tellsTime } from './align';
 import { correctClocks } from './clocks';
 import { controllerSpans, routineIn, type Span } from './coverage';
+import { looksImportant } from './importance';
 import { type LogFile, piecesOf, rowCount } from './log-file';
 import { type Log, type LogLine, parseLog } from './parse';
 import { readDate } from './stamp';
@@ -43,6 +44,7 @@ function evidenceTest(): (line: LogLine) => boolean {
   const routines = new Set<string>();
   return (line) => {
     if (line.level === 'error' || line.level === 'warning' || tellsTime(line) || statementIn(line)) return true;
+    if (looksImportant(line)) return true;
     const { size } = routines;
     const routine = routineIn(line);
     return routine >= 0 && routines.add(`${line.node} ${routine}`).size > size;

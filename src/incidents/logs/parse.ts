@@ -1,6 +1,7 @@
 /** Reads one log file into lines with a time, a node, a daemon and a level. */
 
 import { shortNode } from '../../analysis/why/sentence';
+import { statesError } from './importance';
 import type { Level } from './levels';
 import { detached, type LogFile } from './log-file';
 import type { Stamp } from './stamp';
@@ -73,13 +74,22 @@ function fieldsIn(rest: string) {
   return { host: undefined, daemon: '', level: undefined, text: rest.trim(), isDetailed: false };
 }
 
-/** Of the two readings of a wrapped line, the less likely one counts if only it makes sense. */
-function fieldsOf({ text, alternative }: Entry) {
+const BREAKS_TRIED_MAX = 4;
+
+/** Of the readings of a wrapped line, the likeliest that makes sense. A `remainder` was no part of the line after all. */
+function fieldsOf({ text, alternative, breaks, line }: Entry): ReturnType<typeof fieldsIn> & { remainder?: Row } {
   const likely = fieldsIn(text);
   if (alternative === null || statementIn(likely)) return likely;
   const other = fieldsIn(alternative);
-  return statementIn(other) ? other : likely;
+  if (statementIn(other)) return other;
+  for (const [at, end] of [...breaks.slice(0, BREAKS_TRIED_MAX).entries()].reverse()) {
+    const alone = fieldsIn(text.slice(0, end));
+    if (statementIn(alone)) return { ...alone, remainder: { text: text.slice(end).trim(), line: line + at + 1 } };
+  }
+  return likely;
 }
+
+type Row = Pick<LogLine, 'text' | 'line'>;
 
 interface ParseOptions {
   /** How many rows to skip. */
@@ -117,6 +127,7 @@ export function parseLog(file: LogFile, { skipped, near, writer, isNeeded }: Par
   let previous: { log: Log; line: LogLine } | undefined;
   // The journal marks a boot without a stamp. It belongs to the line that follows.
   let boot: string | null = null;
+  const leadingErrors: Row[] = [];
   for (const entry of entriesOf(file)) {
     const { stamp } = entry;
     if (entry.line <= skipped) continue;
@@ -125,12 +136,13 @@ export function parseLog(file: LogFile, { skipped, near, writer, isNeeded }: Par
       if (/^-- (Boot|Reboot)\b/.test(text)) boot = text;
       else if (previous && text !== '')
         add(previous.log, { ...previous.line, text, line: entry.line, isUnstamped: true });
+      else if (statesError(text)) leadingErrors.push({ text: detached(text), line: entry.line });
       continue;
     }
     const { zone, kind, hasFraction } = stamp;
     const distance = stamp.wallTime(year) - near;
     const wallTime = stamp.wallTime(Math.abs(distance) > HALF_YEAR_MS ? year - Math.sign(distance) : year);
-    const { host, daemon, level, text, isDetailed } = fieldsOf(entry);
+    const { host, daemon, level, text, isDetailed, remainder } = fieldsOf(entry);
     const format = `${kind} ${zone === null} ${hasFraction} ${isDetailed}`;
     const log: Log = logs.get(format) ?? {
       lines: [],
@@ -154,8 +166,11 @@ export function parseLog(file: LogFile, { skipped, near, writer, isNeeded }: Par
     };
     if (boot) add(log, { ...line, daemon: 'journal', level: 'notice', text: boot, line: entry.line - 1 });
     boot = null;
+    for (const row of leadingErrors.splice(0))
+      add(log, { ...line, ...row, daemon: '', level: 'error', isUnstamped: true });
     add(log, line);
     if (!level && daemon === 'corosync' && log.lines.at(-1) === line) log.unlevelled.add(line);
+    if (remainder) add(log, { ...line, ...remainder, isUnstamped: true });
     previous = { log, line };
   }
   for (const { log, line } of held.values()) log.lines.push(line);

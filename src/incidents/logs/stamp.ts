@@ -40,6 +40,7 @@ const ISO = new RegExp(
 const STRUCTURED = /^(\S+) (\S+) \S+ \S+ (?:-|(?:\[[^\]]*\])+) ?/;
 /** Older resource agents write their name first: `Filesystem(data)[812]: 2019/03/01_10:00:00 ERROR: …`. */
 const AGENT_FIRST = /^([\w-]+\([\w.:-]+\)\[\d+\]:)\s+(\d{4})\/(\d\d)\/(\d\d)_(\S+)/;
+const AGENT_FIRST_YEARLESS = /^([\w-]+\([\w.:-]+\)\[\d+\]:)\s+([A-Z][a-z]{2} +\d\d? [\d:]{8})/;
 const UNIX = /^(\d{10}\.\d{3,6}) +/;
 /** The kernel's own buffer has such stamps too, but names no process. */
 const UPTIME = /^\[ *(\d+\.\d{6})\] +(?=(?:\S+ )?\S+\[\d+\]: )/;
@@ -62,7 +63,7 @@ function zoneOf(text = ''): number | null {
 }
 
 export function readStamp(line: string): Stamp | null {
-  const stamp = stampAtStart(line.replace(AGENT_FIRST, '$2-$3-$4 $5 $1'));
+  const stamp = stampAtStart(line.replace(AGENT_FIRST, '$2-$3-$4 $5 $1').replace(AGENT_FIRST_YEARLESS, '$2 $1'));
   const prefix = stamp ? null : PREFIX.exec(line);
   const found = prefix ? stampAtStart(line.slice(prefix[0].length)) : stamp;
   if (found) return found;

@@ -12,6 +12,8 @@ export interface Entry {
   text: string;
   /** A row may have been broken within a word or between two. This is the less likely reading; null if it was not broken. */
   alternative: string | null;
+  /** Where in `text` each further row begins. */
+  readonly breaks: number[];
 }
 
 interface Wrapping {
@@ -83,6 +85,8 @@ function wrappingOf(file: LogFile): Wrapping {
 function continues(previous: string, row: string, { kind, width, widthOf }: Wrapping): boolean {
   if (kind === 'none' || kind === 'cut' || INTERJECTION.test(row)) return false;
   if (kind === 'column' && widthOf(previous) >= width - 1) return true;
+  // Some mail programs fold single rows, and carry the space over to the next.
+  if (previous.length >= 0.75 * MAIL_WIDTH_MAX && /^ \S/.test(row) && !PROSE.test(row)) return true;
   // A row is broken only where the next word would not have fitted. Quoting a mail again makes the rows uneven.
   return previous.length + (/^\s*\S*/.exec(row)?.[0].length ?? 0) >= (kind === 'word' ? 0.75 : 1) * width;
 }
@@ -101,11 +105,12 @@ export function* entriesOf(file: LogFile): Generator<Entry> {
       const joined = (text: string, isTight: boolean) =>
         isTight ? text + row : `${text.trimEnd()} ${row.trimStart()}`;
       open.alternative = joined(open.alternative ?? open.text, !isInWord && widthOf(previous) >= width);
+      open.breaks.push((isInWord ? open.text : open.text.trimEnd()).length);
       open.text = joined(open.text, isInWord);
     } else {
       if (open) yield open;
       const isCut = kind === 'cut' && row.length === width;
-      open = { line, stamp, text: (stamp?.rest ?? row) + (isCut ? '…' : ''), alternative: null };
+      open = { line, stamp, text: (stamp?.rest ?? row) + (isCut ? '…' : ''), alternative: null, breaks: [] };
     }
     previous = row;
   }

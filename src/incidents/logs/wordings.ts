@@ -33,7 +33,10 @@ export type Statement =
   | { kind: 'agent-output'; resource: string; text: string; weight: number }
   | { kind: 'symptom'; symptom: Symptom; names: string[] }
   | { kind: 'fence-delay'; node: string; ms: number }
-  | { kind: 'members'; count: number }
+  /** `ids` is empty if the list was cut off. */
+  | { kind: 'members'; count: number; ids: string[] }
+  /** A new membership, without a word on who joined or left. */
+  | { kind: 'formed' }
   | ({ kind: 'fail-count' } & Operation)
   /** The CIB's history of a resource on the node `id` changes. `operation` is null if it is the same as before. */
   | { kind: 'history'; id: string; resource: string; operation: string | null; key: string; isOk: boolean }
@@ -211,9 +214,10 @@ const CONTROLLER: readonly Wording[] = [
     (change) => ({ kind: 'quorum', isQuorate: change === 'acquired' }),
   ],
   [
-    /^(?:Creating shutdown request for (\S+)|do_shutdown of peer (\S+) is complete)/,
+    /^(?:Creating shutdown request for (\S+)|do_shutdown of (?:peer )?(\S+) (?:\(op \d+\) )?is complete)/,
     (asked, done) => ({ kind: 'shutdown', node: asked || done }),
   ],
+  [/^Node \d+\/(\S+) was not seen in the previous transition/, (node) => ({ kind: 'peer', node, isMember: false })],
   [/^Our (?:peer on the DC|DC node) \((\S+)\) (?:is dead|left the cluster)/, (node) => ({ kind: 'dc-lost', node })],
   [/^(?:Starting Pacemaker controller|CRM Git Version)/, () => ({ kind: 'start' })],
 ];
@@ -361,7 +365,15 @@ const COROSYNC: readonly Wording[] = [
     (ms) => ({ kind: 'token', isLost: true, ms: Number(ms) || null }),
   ],
   [/main process was not scheduled (?:\(@\d+\) )?for (\d+)/, (ms) => ({ kind: 'stall', ms: Number(ms) })],
-  [/\] Members\[(\d+)\]:/, (count) => ({ kind: 'members', count: Number(count) })],
+  [
+    /\] (?:Sync m|M)embers\[(\d+)\]:([\d ]*)/,
+    (count, list) => ({
+      kind: 'members',
+      count: Number(count),
+      ids: ids(list).length === Number(count) ? ids(list) : [],
+    }),
+  ],
+  [/A processor joined or left|A new membership/, () => ({ kind: 'formed' })],
   [/Marking (?:seqid \d+ )?ringid (\d+) interface \S+ FAULTY/, (link) => ({ kind: 'link', id: '', link, isUp: false })],
   [/host: (\d+) has no active links/, (id) => ({ kind: 'unreachable', id })],
   [/Node (\d+) was shut down by sysadmin/, (id) => ({ kind: 'stopped-by-admin', id })],

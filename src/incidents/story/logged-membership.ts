@@ -114,7 +114,8 @@ export function loggedMembership(
           }
         : { ...event, ...(order && { isOnRequest: true }) },
     );
-    if (back && !isOutvoted) tell(plain(back, node, 'joined'));
+    // A member list shows that a node is back, but not since when.
+    if (back && back.kind !== 'members' && !isOutvoted) tell(plain(back, node, 'joined'));
     if (isLoss && !isOutvoted)
       found.absences.push({
         node,
@@ -142,7 +143,7 @@ export function loggedMembership(
 }
 
 function departuresOf(facts: LogFacts): Departure[] {
-  const ofWitness = groupBy(facts.of('peer', 'ring', 'failed', 'start'), ({ witness }) => witness);
+  const ofWitness = groupBy(facts.of('peer', 'ring', 'failed', 'start', 'members'), ({ witness }) => witness);
   return [...ofWitness]
     .flatMap(([witness, own]) => {
       const gone = new Map<string, { -readonly [Key in keyof Departure]: Departure[Key] }>();
@@ -180,7 +181,10 @@ function departuresOf(facts: LogFacts): Departure[] {
               );
           for (const node of namesOf(fact.joined)) join(node);
         } else if (fact.kind === 'failed') for (const node of namesOf(fact.ids)) leave(node, true);
-        else if (fact.kind === 'peer' && fact.isMember) join(fact.node);
+        else if (fact.kind === 'members') {
+          for (const node of listedOnly(fact, near(), facts))
+            if ((gone.get(node)?.time ?? NEVER) < time - SAME_MS) join(node);
+        } else if (fact.kind === 'peer' && fact.isMember) join(fact.node);
         else if (fact.kind === 'peer') {
           // Without corosync's own lines, only the scheduler's verdict or a fencing tells a loss from leaving in good order.
           const hasRing = near().some(({ kind }) => kind === 'ring');
@@ -195,6 +199,13 @@ function departuresOf(facts: LogFacts): Departure[] {
       return all;
     })
     .sort(byTime);
+}
+
+/** The members of a list whose joining no line near it tells. */
+function listedOnly({ ids }: Fact<'members'>, near: readonly Fact[], facts: LogFacts): string[] {
+  const tellsJoin = (fact: Fact, id: string) =>
+    fact.kind === 'ring' ? fact.joined.includes(id) : fact.kind === 'peer' && fact.node === facts.nameOf(id);
+  return ids.filter((id) => !near.some((fact) => tellsJoin(fact, id))).map((id) => facts.nameOf(id));
 }
 
 /** A remote node also leaves when its connection is stopped. */

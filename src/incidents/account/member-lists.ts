@@ -1,0 +1,40 @@
+/** What corosync's member lists show where the lines about joining and leaving are missing. */
+
+import { between } from '../evidence/source';
+import type { LogFacts } from '../logs/facts';
+import { ofKind, type StoryEvent } from '../story/events';
+import { unreadFate } from './doubts';
+import { type Statement, statement } from './statement';
+
+/** The lines about one membership lie within this time. */
+const SAME_MS = 3_000;
+
+/** The lists of an excerpt that differ from the one before, and that no event accounts for. */
+export function untoldMemberships(facts: LogFacts, events: readonly StoryEvent[]): (Statement & { time: number })[] {
+  const moves = ofKind(events, 'node');
+  const last = new Map<string, string>();
+  return facts.of('members').flatMap(({ ids, witness, time, source }) => {
+    if (ids.length === 0 || facts.isWhole(witness) || last.get(witness) === ids.join()) return [];
+    last.set(witness, ids.join());
+    if (between(moves, time - SAME_MS, time + SAME_MS).length > 0) return [];
+    const names = ids.map((id) => facts.nameOf(id));
+    return { ...statement(({ t, nodes }) => t.members(nodes([witness]), nodes(names)), [source]), time };
+  });
+}
+
+/** What is left to say of a node whose last event is its departure or fencing. */
+export function stillGone(event: StoryEvent & { node: string }, facts: LogFacts): Statement[] {
+  const { node, sources } = event;
+  const since = (('doneAt' in event && event.doneAt) || event.time) + SAME_MS;
+  // The node's own side of a split lists it all along.
+  const hosts = new Set(sources.flatMap((source) => (typeof source === 'object' ? source.node : [])));
+  const lists = facts.of('members').filter(({ witness, source }) => witness !== node && hosts.has(source.node));
+  const last = lists.findLast(({ time }) => time > since);
+  if (last?.ids.some((id) => facts.nameOf(id) === node)) return [];
+  const hasId = node.startsWith('nodeid ') || [...facts.names.values()].includes(node);
+  if (last && last.count > 1 && (last.ids.length === 0 || (!hasId && last.ids.some((id) => !facts.names.has(id)))))
+    return [statement(({ t, nodes }) => t.maybeListed(nodes([node])), [last.source])];
+  return [
+    unreadFate(facts, node, since, /join|member/i) ?? statement(({ t, nodes }) => t.node.gone(nodes([node])), sources),
+  ];
+}

@@ -1,0 +1,33 @@
+/** Which lines must not be passed over in silence. */
+
+import type { Level } from './levels';
+import { isClusterDaemon } from './wordings';
+
+interface Line {
+  readonly daemon: string;
+  readonly level: Level;
+  readonly text: string;
+  readonly isUnstamped?: true;
+}
+
+/** Older agents log under a bare name, and may report a forced stop as mere information. */
+const AGENT_TROUBLE = /^(?:ERROR|CRIT): |^(?:INFO|WARN|WARNING): .*SIGKILL/;
+/** Corosync states no level in syslog, and Pacemaker logs results as notices. */
+const QUIET_TROUBLE = /^Result of |^\[[A-Z ]+\].*(?:fail|error|unable|could not)/i;
+
+/** For a line in an unknown layout, whose level may stand anywhere. */
+export const statesError = (text: string): boolean =>
+  /\b(?:ERROR|CRIT|CRITICAL|FATAL)\b|(?:^|[\s[])(?:error|crit|emerg)[:\]]/.test(text);
+
+export function looksImportant({ daemon, level, text, isUnstamped }: Line): boolean {
+  if (isUnstamped || daemon === '') return statesError(text);
+  if (AGENT_TROUBLE.test(text)) return true;
+  return isClusterDaemon(daemon) && (level === 'notice' ? QUIET_TROUBLE.test(text) : level !== 'info');
+}
+
+/** Warnings that come with every start of a cluster or election. */
+export const ROUTINE =
+  /Blind faith|Input I_\w+ (?:received|from)|downlist left_list|^No quorum|stderr: \[\s*\]|Could not verify cluster configuration|Please use '-h'|^\[WD +\]|RLIMIT_MEMLOCK|^Either configure some|^NOTE: Clusters with shared|Primary configuration corrupt|Continuing with an empty/;
+/** Warnings that only repeat a loss or a fencing. */
+export const REPEATS_LOSS =
+  /is unclean|was not expected|is unrunnable|No reason to expect node|No match for shutdown action/;
