@@ -31,7 +31,7 @@ test('a dropped report becomes a copy that fails over', async ({ page }, info) =
 
   await student.focusTerminal('host');
   await student.type('sleep 30; virsh destroy db-b; sleep 60', 'host');
-  await expect(page.locator('.card[data-machine="db-a"]')).toContainText('web');
+  await expect(page.getByRole('button', { name: 'front: started, on db-a' })).toBeVisible();
   await student.focusTerminal('db-a');
   expect(await student.type('pcs resource; pcs stonith history', 'db-a')).toMatch(
     /Promoted: \[ db-a.*reboot of db-b.shop.example successful/s,
