@@ -293,35 +293,10 @@ export interface PublicView {
 }
 
 /** The parts that changed. Machines, networks and resources are listed individually; null removes one. */
-export interface ViewDiff {
-  world?: string;
-  tools?: ToolSetName;
-  clock?: ClockView;
+export interface ViewDiff extends Partial<Omit<PublicView, 'machines' | 'networks' | 'resources'>> {
   machines?: Record<string, MachineView | null>;
   networks?: Record<string, NetworkView | null>;
   resources?: Record<string, ResourceView | null>;
-  hold?: ClusterHold;
-  sites?: readonly SiteView[];
-  mechanism?: MechanismView;
-  clients?: readonly ClientView[];
-  services?: readonly ServiceView[];
-  disks?: readonly DiskView[];
-  faults?: readonly FaultView[];
-  blocks?: readonly Block[];
-  repairs?: readonly Fault[];
-  locked?: readonly Lock[];
-  health?: Health;
-  undo?: UndoView | null;
-  past?: PastView | null;
-  playback?: PlaybackView | null;
-  timelineRevision?: number;
-  saving?: SavingView;
-  labs?: readonly LabSummary[];
-  labId?: string | null;
-  lab?: LabView | null;
-  isOutsideLabs?: boolean;
-  unknownLab?: string | null;
-  marks?: Marks;
   /** New history entries. With `restart`, they replace the existing ones. */
   history?: { restart: boolean; entries: readonly HistoryEntry[] };
 }
@@ -339,38 +314,11 @@ function diffRecord<T>(
   return Object.keys(changed).length > 0 ? changed : undefined;
 }
 
-const WHOLE_PARTS = [
-  'world',
-  'tools',
-  'clock',
-  'hold',
-  'sites',
-  'mechanism',
-  'clients',
-  'services',
-  'disks',
-  'faults',
-  'blocks',
-  'repairs',
-  'locked',
-  'health',
-  'undo',
-  'past',
-  'playback',
-  'timelineRevision',
-  'saving',
-  'labs',
-  'labId',
-  'lab',
-  'isOutsideLabs',
-  'unknownLab',
-  'marks',
-] as const;
-
 /** Returns undefined if nothing changed. */
 export function diffViews(before: PublicView | null, after: PublicView): ViewDiff | undefined {
   const diff: ViewDiff = {};
-  for (const part of WHOLE_PARTS) {
+  const { machines: _machines, networks: _networks, resources: _resources, ...whole } = after;
+  for (const part of Object.keys(whole) as (keyof typeof whole)[]) {
     if (before === null || !same(before[part], after[part])) Object.assign(diff, { [part]: after[part] });
   }
   const machines = diffRecord(before?.machines ?? {}, after.machines);
