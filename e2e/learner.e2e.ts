@@ -94,6 +94,7 @@ test("a student follows an instructor's course, and takes all work to another co
   await expect(home.getByText('Working as 김민준')).toBeVisible();
   await expect(home.locator('[data-activity="lab notes"]')).toContainText('Completed');
   await press(home, /^Continue:/);
+  await new Student(home).focusTerminal('node1');
   expect(await type(home, 'cat note')).toContain('halfway');
   await home.context().close();
 });
