@@ -63,7 +63,6 @@ test('a missed question is kept, comes again later, and shows on the skills map'
   await expectAccessible(page);
   await button(course, 'Your skills').click();
   const skill = page.locator('[data-skill="membership"]');
-  await skill.getByText('Setup and membership').click();
   await expect(skill.getByText('Setting up a cluster: 0 of 1 right')).toBeVisible();
   await expectAccessible(page);
   await page.getByRole('link', { name: 'Ten-minute session' }).click();

@@ -2,6 +2,7 @@ import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { ensureChromium } from '../../browsers.mjs';
 import { node } from '../commands';
+import { copyHanded, handedCopyOf } from './handed-copy';
 import { readRunnerOutput } from './runner-output';
 import type { Suite } from './suite';
 
@@ -18,6 +19,7 @@ export function runnerSuites(shared: string): Suite[] {
       command: runner.opensPage ? node('tools/check/ratchet/with-page.mjs', ...command) : command,
       needs: [runner.opensPage ? 'build' : 'command'],
       setUp: async () => {
+        runner.prepare?.(path);
         const browser = runner.opensPage ? ensureChromium() : undefined;
         return { ...(browser && { CHROMIUM_PATH: browser }), ...env, ...runner.env?.(path) };
       },
@@ -61,6 +63,7 @@ export function runnerSuites(shared: string): Suite[] {
 /** How to call a runner for a folder, and how to read what it prints: see `readRunnerOutput`. */
 interface Runner {
   readonly script: string;
+  readonly prepare?: (folder: string) => void;
   /** The default is the folder alone. */
   readonly args?: (folder: string) => string[];
   readonly env?: (folder: string) => Record<string, string>;
@@ -141,6 +144,8 @@ const GRADES: Runner = {
 
 const HANDED: Runner = {
   script: 'released/check-handed.mjs',
+  prepare: copyHanded,
+  args: (folder) => [handedCopyOf(folder)],
   opensPage: true,
   names: (folder) => handed(folder).flatMap((item) => papersOf(item) ?? item.name),
   failure: WRONG,

@@ -34,7 +34,7 @@ export function SaveAllButton() {
       <button type="button" className="button" onClick={() => void save()}>
         {t.save}
       </button>
-      <div role="status" className="work-status">
+      <div aria-live="polite" className="work-status">
         {saved === 'saving' && (
           <p className="status-wait">
             <span className="spinner" /> {t.saving}

@@ -5,13 +5,13 @@ import { skillMessages } from './messages';
 import { SkillDrill } from './SkillDrill';
 
 /** A skill's row of the map. It opens to the evidence for each level, or the way to get some. */
-export function SkillRow({ standing }: { standing: Standing }) {
+export function SkillRow({ standing, startsOpen }: { standing: Standing; startsOpen: boolean }) {
   const t = useMessages(skillMessages);
   const translate = useTranslate();
   const { skill, level: reached, evidence } = standing;
   const at = (level: Level) => evidence.filter((each) => each.level === level);
   return (
-    <details className="skill" data-skill={skill.id} data-level={reached}>
+    <details className="skill" data-skill={skill.id} data-level={reached} open={startsOpen}>
       <summary className="skill-columns">
         <strong>{translate(skill.title)}</strong>
         {LEVELS.map((level) => (

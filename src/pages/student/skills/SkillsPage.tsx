@@ -11,6 +11,8 @@ import './skills.css';
 export default function SkillsPage() {
   const t = useMessages(skillMessages);
   const standings = skillMap(useRecord());
+  // One open row shows what the others hold.
+  const firstBegun = standings.find(({ level }) => level !== undefined);
   return (
     <div className="site-content skills">
       <div className="site-heading">
@@ -31,7 +33,7 @@ export default function SkillsPage() {
           ))}
         </dl>
         {standings.map((standing) => (
-          <SkillRow key={standing.skill.id} standing={standing} />
+          <SkillRow key={standing.skill.id} standing={standing} startsOpen={standing === firstBegun} />
         ))}
       </div>
       <h2>{t.work}</h2>
