@@ -76,7 +76,7 @@ export function listedIn(entries: Entries): Person[] {
   const roster: RosterEntry[] = JSON.parse(entries.get(ROSTER) || '[]');
   const counts = new Map<string, number>();
   return roster.map((listed) => {
-    // Comments are stored under this key, so it must survive a roster that is sorted anew or gains a column.
+    // Comments are stored under this key, so it must survive a roster that is sorted again or gains a column.
     const isShared = roster.some((other) => other !== listed && other.name === listed.name);
     const stem = `roster/${nameKey(listed.name)}/${isShared ? listed.id || listed.email : ''}`;
     counts.set(stem, (counts.get(stem) ?? 0) + 1);

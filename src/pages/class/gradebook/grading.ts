@@ -46,7 +46,7 @@ async function wake(): Promise<void> {
 
 const tableOf = (id: string) => storedLabs().find(({ lab }) => lab.id === id);
 
-/** The course's lab comes before one that was opened by hand. A built-in lab is read anew, since an update may change it. */
+/** The course's lab comes before one that was opened by hand. A built-in lab is read again, since an update may change it. */
 async function readLabOf(id: string): Promise<void> {
   const [course, stored, last] = [storedCourse(), tableOf(id), opened.get(id)];
   if (last?.course === course && (stored || last.hasFailed)) return;

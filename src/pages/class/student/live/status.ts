@@ -15,7 +15,7 @@ import { type Membership, useLive } from './membership';
 import { liveMessages } from './messages';
 
 const GOAL_KEY = 'quorate.class-goal';
-/** A reload keeps the time on a goal. A longer absence starts it anew. */
+/** A reload keeps the time on a goal. A longer absence resets it. */
 const BREAK_MS = 600_000;
 
 let failure: (Failure & { readonly at: number }) | null = null;
