@@ -1,6 +1,6 @@
 # Written by `npm run keep-revisions`. Results are graded by these definitions: do not edit them.
 # The newest comes first. Each of the others is the one above it with its `changes` (src/lab/format/changes.ts).
-- revision: 722081f795b8fcf6
+- revision: d20ccc773d0dc8e6
   releases:
     - 0.11.0
   lab:
@@ -40,6 +40,12 @@
               ko: 온라인이 아닌 노드가 있습니다.
               en: Not every node is online.
           - works: website
+          - probe:
+              machine: node1
+              run: curl -fs -m 3 http://192.168.90.200/
+            otherwise:
+              ko: 192.168.90.200의 웹 사이트가 응답하지 않습니다.
+              en: The website at 192.168.90.200 doesn't answer.
     exam:
       - id: search
         title:

@@ -1,6 +1,6 @@
 # Written by `npm run keep-revisions`. Results are graded by these definitions: do not edit them.
 # The newest comes first. Each of the others is the one above it with its `changes` (src/lab/format/changes.ts).
-- revision: f26a0596fa2840d6
+- revision: 03b06617113a97ce
   releases:
     - 0.11.0
   lab:
@@ -41,6 +41,12 @@
               ko: 온라인이 아닌 노드가 있습니다.
               en: Not every node is online.
           - works: vip
+          - probe:
+              machine: node1
+              run: ping -c 1 -W 2 192.168.90.200
+            otherwise:
+              ko: 192.168.90.200 주소가 응답하지 않습니다.
+              en: The address 192.168.90.200 doesn't answer.
     exam:
       - id: search
         title:

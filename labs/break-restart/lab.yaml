@@ -31,6 +31,10 @@ goals:
       - holds: size(machines.node1.cluster.online) == 2
         otherwise: {ko: 온라인이 아닌 노드가 있습니다., en: Not every node is online.}
       - works: website
+      - probe: {machine: node1, run: 'curl -fs -m 3 http://192.168.90.200/'}
+        otherwise:
+          ko: 192.168.90.200의 웹 사이트가 응답하지 않습니다.
+          en: The website at 192.168.90.200 doesn't answer.
 
 hints:
   - goal: broken

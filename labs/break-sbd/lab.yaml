@@ -31,6 +31,10 @@ goals:
       - holds: size(machines.node1.cluster.online) == 3
         otherwise: {ko: 온라인이 아닌 노드가 있습니다., en: Not every node is online.}
       - works: vip
+      - probe: {machine: node1, run: 'ping -c 1 -W 2 192.168.90.200'}
+        otherwise:
+          ko: 192.168.90.200 주소가 응답하지 않습니다.
+          en: The address 192.168.90.200 doesn't answer.
 
 hints:
   - goal: broken
