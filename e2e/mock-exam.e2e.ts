@@ -27,6 +27,10 @@ test('a second tab does not grade the running exam', async ({ page, context }) =
   await expect(second.locator('.attempt-note')).toContainText('open in another tab');
   await second.getByRole('button', { name: 'Finish and grade' }).click();
   await expect(second.getByRole('button', { name: 'Grade now' })).toBeDisabled();
+  await second.keyboard.press('Escape');
   await page.close();
+  // Taking over the closed tab's work would close an open dialog.
+  await expect(second.locator('.attempt-note')).toBeHidden();
+  await second.getByRole('button', { name: 'Finish and grade' }).click();
   await expect(second.getByRole('button', { name: 'Grade now' })).toBeEnabled();
 });
