@@ -1,7 +1,7 @@
-import { CAUSES } from '../lab/format/mistakes';
-import { LabError, problemIn } from '../lab/format/problem';
 import type { Cause } from './cause';
-import { causeIdOf, readCause } from './read-cause';
+
+/** A cause's id is the name of its file. */
+export const causeIdOf = (file: string): string => file.replace(/^.*[/\\]|\.ya?ml$/g, '');
 
 /** They aren't validated here, where a student waits: a test reads each like an instructor's file. */
 const FILES = import.meta.glob<Omit<Cause, 'id'>>('../../content/drills/causes/*.yaml', {
@@ -18,15 +18,4 @@ const CAUSE_LIST: readonly Cause[] = Object.entries(FILES).map(([path, cause]) =
 /** The causes that come with Quorate, as of an edition. */
 export function builtInCauses(edition = EDITION): Cause[] {
   return CAUSE_LIST.filter((cause) => (cause.edition ?? 1) <= edition);
-}
-
-/** A library with an instructor's causes, given as the texts of their files by path. Throws LabError. */
-export function withOwnCauses(library: readonly Cause[], files: Readonly<Record<string, string>>): Cause[] {
-  const all = [...library];
-  for (const [path, text] of Object.entries(files)) {
-    const cause = readCause(path, text);
-    if (all.some(({ id }) => id === cause.id)) throw new LabError([problemIn(path, CAUSES.taken(cause.id))]);
-    all.push(cause);
-  }
-  return all;
 }

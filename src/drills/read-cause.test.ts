@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { builtInCauses, withOwnCauses } from './library';
-import { readCause } from './read-cause';
+import { builtInCauses } from './library';
+import { readCause, withOwnCauses } from './read-cause';
 
 const GOOD = `topic: constraints
 bases: [pair]

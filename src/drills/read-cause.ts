@@ -1,5 +1,5 @@
 import { CAUSES, unknown } from '../lab/format/mistakes';
-import { LabError, type Problem } from '../lab/format/problem';
+import { LabError, type Problem, problemIn } from '../lab/format/problem';
 import { shapedBy } from '../lab/format/reading/shape';
 import { type Path, Source } from '../lab/format/reading/source';
 import { PLACEHOLDER } from '../lab/format/variables';
@@ -8,14 +8,12 @@ import { DIRECTIVES, isDirective, parseScript, ScriptError } from '../simulation
 import type { Mistake } from '../text/mistake';
 import { BASES } from './bases';
 import { type Cause, causeSchema } from './cause';
+import { causeIdOf } from './library';
 import { siteOf } from './site';
 import { fill, MACHINE_ROLES } from './steps';
 
 const SAMPLE = siteOf(1, BASES.san);
 const VALUES = [...SAMPLE.values.keys(), 'node'];
-
-/** A cause's id is the name of its file. */
-export const causeIdOf = (file: string): string => file.replace(/^.*[/\\]|\.ya?ml$/g, '');
 
 /** Reads a cause's file. Throws LabError. */
 export function readCause(file: string, text: string): Cause {
@@ -89,4 +87,15 @@ function patternMistake(pattern: string): Mistake | null {
     if (!(error instanceof SyntaxError)) throw error;
     return CAUSES.pattern(error.message);
   }
+}
+
+/** A library with an instructor's causes, given as the texts of their files by path. Throws LabError. */
+export function withOwnCauses(library: readonly Cause[], files: Readonly<Record<string, string>>): Cause[] {
+  const all = [...library];
+  for (const [path, text] of Object.entries(files)) {
+    const cause = readCause(path, text);
+    if (all.some(({ id }) => id === cause.id)) throw new LabError([problemIn(path, CAUSES.taken(cause.id))]);
+    all.push(cause);
+  }
+  return all;
 }

@@ -9,7 +9,7 @@ import { visibleHistories } from './views/visible-history';
 
 type Answers = { [N in RequestName]: (params: Requests[N]['params']) => Promise<Requests[N]['answer']> };
 
-const ANSWERED_DURING_START: readonly RequestName[] = ['pulse', 'save'];
+const ANSWERED_DURING_START: readonly RequestName[] = ['pulse', 'save', 'drill.ticket'];
 /** The page offers these before the lab has been read. */
 const NEED_THE_LAB: readonly RequestName[] = [
   'lab.text',
@@ -106,6 +106,7 @@ function answersOf(engine: Engine, { factory, store }: Pick<EngineOptions, 'fact
     replay: async ({ run }) => (await import('./replay/shared-run')).openRun(engine, run, factory),
     class: async (request) => (await import('./class/requests')).answerClass(await importedLabs(), factory, request),
     drill: async (request) => (await import('./drills/requests')).answerDrill(engine, request),
+    'drill.ticket': async ({ code }) => (await import('./drills/linked-ticket')).linkedTicket(code),
     portfolio: async (request) =>
       (await import('./portfolio/requests')).answerPortfolio(await importedLabs(), factory, request),
     playback: async (request) => (await import('./playback/requests')).answerPlayback(engine, request),

@@ -67,6 +67,8 @@ export interface Requests {
   class: { params: readonly unknown[]; answer: unknown };
   /** Drills: the name of a request in drills/requests.ts, followed by its parameters. */
   drill: { params: readonly unknown[]; answer: unknown };
+  /** The ticket of the drill with this code. Null for a set or a damaged code. */
+  'drill.ticket': { params: { code: string }; answer: Translated | null };
   /** The file of all work: the name of a request in portfolio/requests.ts, followed by its parameters. */
   portfolio: { params: readonly unknown[]; answer: unknown };
   /** Recordings on the stage: the name of a request in playback/requests.ts, followed by its parameters. */
@@ -317,6 +319,7 @@ const READ_ONLY_REQUESTS: readonly RequestName[] = [
   'share',
   'class',
   'drill',
+  'drill.ticket',
   'portfolio',
   'playback',
 ];

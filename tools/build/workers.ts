@@ -49,7 +49,8 @@ const VIRSH = ['src/programs/virt/hypervisor/virsh/virsh.ts'];
 /** Code that is loaded together. A request costs a slow computer more than a few unused kilobytes do. */
 const GROUPS: readonly Group[] = [
   ['dispatch', [WORKERS.worker]],
-  ['engine', ['src/engine/serve.ts']],
+  // With the variables, a drill's ticket needn't wait for the lab reader.
+  ['engine', ['src/engine/serve.ts', 'src/lab/format/variables.ts']],
   ['studio', [WORKERS['studio-worker']]],
   [
     'families',
@@ -69,6 +70,7 @@ const GROUPS: readonly Group[] = [
   ['virsh', VIRSH],
   ['trials', ['src/engine/views/health-trials.ts', 'src/lab/grading/behaviours.ts']],
   ['weaknesses', ['src/lab/grading/weaknesses/index.ts']],
+  ['drill-ticket', ['src/engine/drills/linked-ticket.ts']],
 ];
 
 /** For both bundles. Lazy imports of modules that other code imports statically are intended. */

@@ -9,7 +9,7 @@ import { drillLab } from '../drill-lab';
 import { drillOfSet, readSet, setOfStudent } from '../drill-set';
 import { setupOf } from '../history';
 import { SET_FILE } from '../lab-files';
-import { withOwnCauses } from '../library';
+import { withOwnCauses } from '../read-cause';
 import { definitionsOf, FIRST_RELEASE, RELEASES } from './definitions';
 import { asInFirstRelease } from './first-release';
 

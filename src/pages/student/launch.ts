@@ -1,5 +1,5 @@
 import '../shared/downloads/page-setup';
-import { launchEngine } from '../shared/state/engine';
+import { engine, launchEngine } from '../shared/state/engine';
 import { returnToLastPage } from './arrival';
 import { fetchBuiltText } from './lab/built-text';
 
@@ -8,6 +8,9 @@ launchEngine();
 const address = new URLSearchParams(location.hash.slice(1));
 const lab = address.get('lab');
 if (lab) void fetchBuiltText(lab);
+const code = address.get('drill');
 // The drill's page asks again, and reports a failure.
-if (address.get('drill'))
-  import('./drills/early-ticket').then(({ showLinkedTicket }) => showLinkedTicket(address)).catch(() => {});
+if (code)
+  Promise.all([import('./drills/early-ticket'), engine().ask('drill.ticket', { code })])
+    .then(([{ showLinkedTicket }, ticket]) => showLinkedTicket(address, ticket))
+    .catch(() => {});

@@ -12,10 +12,10 @@ function Ticket({ text }: { text: Translated }) {
 export const showTicket = (text: Translated): void => useImportState.setState({ ticket: <Ticket text={text} /> });
 
 /** Shows the ticket of the drill that the page was loaded with, before the drill's page is there to open it. */
-export async function showLinkedTicket(address: URLSearchParams): Promise<void> {
+export async function showLinkedTicket(address: URLSearchParams, single: Translated | null): Promise<void> {
   const [code, student] = [address.get('drill') ?? '', address.get('student')?.trim() || undefined];
   if (code.startsWith('set-') && student === undefined) return;
-  const { ticket } = await askDrill('files', code, student);
+  const ticket = single ?? (await askDrill('files', code, student)).ticket;
   if (!ticket || new URLSearchParams(location.hash.slice(1)).get('drill') !== code) return;
   showTicket(ticket);
   addEventListener('hashchange', () => useImportState.setState({ ticket: undefined }), { once: true });
