@@ -6,12 +6,11 @@ import { type Citation, type CitedSection, cite } from './account/citations';
 import { coverageNotices } from './account/coverage';
 import { isTrouble } from './account/episodes';
 import { findingsOf } from './account/findings';
-import { otherSigns, unrecognisedLines } from './account/loose-ends';
+import { lineAccount } from './account/line-account';
 import { markdownOf } from './account/markdown';
 import type { Outage } from './account/outage';
 import { type Statement, statement } from './account/statement';
 import { type Findings, summaryOf } from './account/summary';
-import { untimedAccount } from './account/untimed';
 import type { Source } from './evidence/source';
 import type { GivenFile } from './files/unpack';
 import { Withholder } from './harmless';
@@ -53,6 +52,8 @@ export interface Story {
   readonly outages: readonly (Omit<Outage, 'sources'> & { readonly evidence: readonly Citation[] })[];
   readonly topics: readonly Topic[];
   readonly events: readonly ToldEvent[];
+  /** A status's failures without a date. They have no place among `events`, and their time is NaN. */
+  readonly undated: readonly ToldEvent[];
   /** None if there are only logs. */
   readonly steps: readonly Step[];
   /** The nodes that have logs. */
@@ -90,16 +91,12 @@ export async function openIncident(
     evidence: cite(sources, steps, secrets),
   });
   const tell = (event: StoryEvent) => inBoth((language) => sentenceOf(event, language, zone));
-  const told = new Map(
-    findings.events.map((event): [StoryEvent, ToldEvent] => {
-      const { sources, ...fields } = event;
-      const evidence = cite(sources, steps, secrets);
-      return [
-        event,
-        { ...fields, step: stepOf(event, steps), text: tell(event), isTrouble: isTrouble(event), evidence },
-      ];
-    }),
-  );
+  const toldEvent = (event: StoryEvent): ToldEvent => {
+    const { sources, ...fields } = event;
+    const evidence = cite(sources, steps, secrets);
+    return { ...fields, step: stepOf(event, steps), text: tell(event), isTrouble: isTrouble(event), evidence };
+  };
+  const told = new Map(findings.events.map((event) => [event, toldEvent(event)]));
   const events = [...told.values()];
   const indexes = new Map(findings.events.map((event, at) => [event, at]));
   const [gravest] = episodes;
@@ -143,9 +140,7 @@ export async function openIncident(
     {
       ...findings,
       review: findings.review.map(withheld),
-      signs: otherSigns(facts, findings.events, quoted),
-      untimed: untimedAccount(contents.untimed, quoted, false),
-      unrecognised: unrecognisedLines(facts, findings.events, null),
+      ...lineAccount(reading, findings, quoted, null),
     },
     (event) => tell(withholder.event(event)),
   );
@@ -167,6 +162,7 @@ export async function openIncident(
   };
   const story: Story = {
     ...{ cluster, version, nodes, zone, dates, notices, report, turningPoint, events, steps },
+    undated: findings.undated.map((event) => ({ ...toldEvent(event), time: Number.NaN })),
     unread: reading.unread.map(printable),
     summary: sectionsOf(findings, (event) => told.get(event)?.text ?? tell(event)),
     incidents: episodes.map(({ time, cause }) => ({ time, cause: (cause && indexes.get(cause)) ?? null })),

@@ -67,7 +67,7 @@ test.each([
     [row, FAILED],
     [FAILED, row],
   ])
-    expect(await pasted(...rows)).toMatch(/One line looks important.*\n.*disk gone/);
+    expect(await pasted(...rows)).toMatch(/disk gone"\n.*One line looks important/s);
 });
 
 test.each([

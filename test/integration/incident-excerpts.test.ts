@@ -39,7 +39,7 @@ describe('damaged lines', () => {
   test('are not taken for failures, but shown', async () => {
     const cut = result(0, 'probe', 'not runn>');
     expect(await sentencesOf(cut)).toEqual([]);
-    expect(await summaryOf(pasted(cut))).toMatch(/One line looks important.*\n.*not runn>/);
+    expect(await summaryOf(pasted(cut))).toMatch(/not runn>"\n.*One line looks important/s);
   });
 
   test('do not make a node of the file’s name', async () => {
@@ -207,9 +207,11 @@ describe('corosync’s lines alone', () => {
     expect(await summary(`${flap}\n${leaves}`)).toContain('link 0 from node1 to nodeid 2 was down for 3 s');
   });
 
-  test('tell a node without links only if the token was late', async () => {
+  test('tell a node without links as a sign only if the token was late', async () => {
     const row = '1 corosync [KNET  ] host: host: 2 has no active links';
-    expect(await summary(row)).not.toContain('no active link');
+    const { summary: sections } = await storyOf(log('node1', row));
+    const telling = sections.filter(({ statements }) => statements.some(({ text }) => /no active link/.test(text.en)));
+    expect(telling.map(({ topic }) => topic)).toEqual(['lines']);
     expect(await summary(`${row}\n4 corosync [TOTEM ] Token has not been received in 2250 ms`)).toContain(
       'Corosync on node1 had no active link to nodeid 2.',
     );

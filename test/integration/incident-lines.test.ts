@@ -2,6 +2,7 @@
 
 import { expect, test } from 'vitest';
 import { CIB_RULES } from '../../src/analysis/review/cib';
+import { incidentJson } from '../../src/cli/incident/report';
 import { given } from './reports';
 import { log, storyOf, summaryOf } from './written-logs';
 
@@ -25,4 +26,81 @@ test('a known cause has the id and the advice of the review', async () => {
   expect(summary.find(({ topic }) => topic === 'wrong')?.statements).toMatchObject([
     { cause: 'fail-count', text: { en: expect.stringContaining(CIB_RULES['fail-count'].cure.en) } },
   ]);
+});
+
+const pasted = (...rows: string[]) => given('mail.txt', `${rows.join('\n')}\n`);
+
+test('unknown lines lead the account, gravest first and with repeats folded', async () => {
+  const { summary, report } = await storyOf(
+    pasted(
+      'Mar  1 10:00:00 n1 crmd[7]: warning: Odd widget',
+      'Mar  1 10:00:01 n2 sbd[8]: error: Widget 4711 is gone',
+      'Mar  1 10:00:02 n2 sbd[8]: error: Widget 4712 is gone',
+    ),
+  );
+  expect(summary[0]?.statements.map(({ text }) => text.en)).toEqual([
+    'sbd (fences its own node with a watchdog) on n2 logged an error: "Widget 4711 is gone" (2 times)',
+    'crmd (coordinates the cluster’s actions) on n1 logged a warning: "Odd widget"',
+  ]);
+  expect(report.en).toContain('On n2, run "journalctl -u sbd".');
+  expect(report.en).not.toMatch(/widget/i);
+});
+
+test.each([
+  ['10:00:58 n1', true],
+  ['10:00:58 n2', false],
+  ['10:00:00 n1', false],
+  ['10:01:01 n1', false],
+])('an error at %s is just before an exit at 10:01:00 on n1: %s', async (header, isBefore) => {
+  const summary = await summaryOf(
+    pasted(
+      `Mar  1 ${header} corosync[7]: [MAIN  ] Cannot read the widget`,
+      'Mar  1 10:01:00 n1 systemd[1]: Failed to start Corosync Cluster Engine.',
+    ),
+  );
+  expect(/Just before, though not proven.*widget/.test(summary)).toBe(isBefore);
+});
+
+test.each([
+  'Mar  1 10:00:00 n1 systemd[1]: pacemaker.service: widget missing',
+  'Mar  1 10:00:00 n1 kernel: drbd r0: widget missing',
+  'Mar  1 10:00:00 n1 <daemon.err> sbd[3]: error: widget missing',
+  '01.03.24 10h00 n1 pacemakerd[3]: error: widget missing',
+  '[TOTEM ] widget missing',
+  'error: unpack_widgets: widget missing',
+])('"%s" is not refused', async (row) => {
+  expect((await storyOf(pasted(row))).summary[0]?.statements[0]?.text.en).toContain('widget missing');
+});
+
+test.each(['Mar  1 10:00:00 n1 sshd[1]: error: no key', 'We run Pacemaker, and it failed.'])(
+  '"%s" is no cluster log',
+  (row) => expect(storyOf(pasted(row))).rejects.toMatchObject({ kind: 'no-cib' }),
+);
+
+test('the scheduler’s status lines are told', async () => {
+  const summary = await summaryOf(
+    log('n1', '0 pengine web (ocf::heartbeat:apache): FAILED n2\n0 pengine Leave ip (Started n1)'),
+  );
+  expect(summary).toContain('listed web as "FAILED n2".\nThe scheduler planned no change for ip (Started n1).');
+});
+
+test.each([
+  ['n2.xx.org', 7, 1],
+  ['n2.xx.org', 8, 2],
+])('a second result for %s by client %i makes %i fencings', async (node, client, count) => {
+  const { events } = await storyOf(
+    pasted(
+      'Mar  1 10:00:00 n1 stonith-ng[1]: error: Operation reboot of n2.x.org by n1 for stonith_admin.7@n1: No such device',
+      `Mar  1 10:00:00 n1 crmd[2]: notice: Peer ${node} was not terminated (reboot) by n1 on behalf of stonith_admin.${client}: No such device`,
+    ),
+  );
+  expect(events).toHaveLength(count);
+});
+
+test('JSON has an undated failure among its events, and an end for any log', async () => {
+  const json = async (file: ReturnType<typeof given>) => JSON.parse(incidentJson(await storyOf(file), null, 'en'));
+  const status = pasted('Failed actions:', '    web_start_0 (node=n1, call=5, rc=1, status=complete): unknown error');
+  expect((await json(status)).events).toMatchObject([{ kind: 'failure', resource: 'web', time: null }]);
+  const { account } = await json(log('n1', '0 pacemakerd Shutdown complete'));
+  expect(account).toContainEqual(expect.objectContaining({ topic: 'end' }));
 });

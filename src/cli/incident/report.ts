@@ -93,7 +93,7 @@ export function incidentJson(story: Story, log: readonly LogLine[] | null, langu
     account: summary,
     incidents,
     outages: outages.map((outage) => ({ ...outage, maxMs: maxMsOf(outage) })),
-    events,
+    events: [...events, ...story.undated],
     steps,
   };
   const plain = (key: string, value: unknown) => {

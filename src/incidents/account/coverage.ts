@@ -17,8 +17,8 @@ export function coverageNotices({ facts, merged: { zone }, replayed }: Reading):
   const from = logs.reduce((first, [, log]) => Math.min(first, log.from), Number.POSITIVE_INFINITY);
   const to = logs.reduce((last, [, log]) => Math.max(last, log.to), 0);
   const clock = clockFor([...new Set([dateText(from, zone), dateText(to, zone)])], zone);
-  const daemons = [...new Set(logs.flatMap(([, log]) => [...log.daemons]))].map((name) =>
-    name.replace(/^pacemaker-|\(.*/, ''),
+  const daemons = [...new Set(logs.flatMap(([, log]) => [...log.daemons]))].map(
+    (name) => name.replace(/^pacemaker-|\(.*/, '') || '?',
   );
   const partial = logs.filter(([, { isWhole }]) => !isWhole).map(([node]) => node);
   const stamp = (time: number) => `'${dateText(time, zone)} ${clockText(time, zone)}'`;

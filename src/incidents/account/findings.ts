@@ -2,6 +2,7 @@
 
 import { reviewCib } from '../../analysis/review/cib';
 import { groupBy } from '../../kernel/group';
+import type { Run } from '../evidence/run';
 import { byTime, NEVER } from '../evidence/source';
 import type { Reading } from '../reading';
 import { levelOf } from '../replay';
@@ -14,21 +15,20 @@ import { unreadResult, withDoubt } from './doubts';
 import { durationsOf } from './durations';
 import { episodesOf } from './episodes';
 import { loggedState, recordedState } from './final-state';
-import { otherSigns, unrecognisedLines } from './loose-ends';
+import { EXCERPT_LINES_MAX, lineAccount } from './line-account';
 import { beginsWithNodeAway, lossBefore } from './member-lists';
-import { otherLines } from './other-lines';
 import type { Outage } from './outage';
 import { availabilityOf, serviceTest } from './outages';
 import { type Statement, statement } from './statement';
 import type { Findings } from './summary';
 import { brokenConnections, brokenDevices, missingQuorum, openFailures } from './unresolved';
-import { untimedAccount } from './untimed';
 
 /** crm_mon's times are those of the history, which may be of an operation's beginning. */
 const HISTORY_TIME_TOLERANCE_MS = 120_000;
-const EXCERPT_LINES_MAX = 300;
 
-export function findingsOf(reading: Reading): Findings & { readonly outages: readonly Outage[] } {
+export function findingsOf(
+  reading: Reading,
+): Findings & { readonly outages: readonly Outage[]; readonly runs: readonly Run[] } {
   const { replayed, facts, plans, secrets, corosync, status } = reading;
   const { narrator, recorded, steps, last, lastWithStatus } = replayed;
   const tokenMs = corosync?.tokenMs ?? null;
@@ -108,14 +108,12 @@ export function findingsOf(reading: Reading): Findings & { readonly outages: rea
     status: pasted && { ...pasted, isAlone: gathered.events.length === 0 },
     showsOutages,
     isExcerpt,
-    lines: isExcerpt ? otherLines(facts, events, gathered.runs) : [],
+    runs: gathered.runs,
+    ...lineAccount(reading, { events, runs: gathered.runs }, mask, mask),
     isFromLogs,
     durationsOf: (episode) => durationsOf(episode, gathered.runs, facts),
     lossBefore: (fencing) => lossBefore(fencing, facts),
-    untimed: untimedAccount(reading.contents.untimed, mask, true),
     undated: status?.pasted?.undated ?? [],
-    signs: otherSigns(facts, events, mask),
-    unrecognised: unrecognisedLines(facts, events, mask),
     outages,
     episodes: episodesOf(events, outages, isService).map((episode) => withDoubt(episode, facts)),
     isService,

@@ -26,7 +26,19 @@ const en = {
   lost: (daemon: string, node: string, peer: string) => `${daemon} on ${node} reported ${peer} as lost.`,
   link: (link: string, node: string, peer: string, isUp: boolean) =>
     `Corosync’s link ${link} ${peer ? `from ${node} to ${peer}` : `on ${node}`} ${isUp ? 'came up' : 'went down'}.`,
-  unread: (text: string) => `Not interpreted: "${text}"`,
+  severity: { error: 'an error', warning: 'a warning', none: 'a message' },
+  logged: (daemon: string, role: string, node: string, kind: string) =>
+    `${daemon}${role && ` (${role})`}${node && ` on ${node}`} logged ${kind}`,
+  bare: (kind: string) => `The text has ${kind}`,
+  justBefore: (sentence: string) => `Just before, though not proven to be the cause: ${sentence}`,
+  quiet: 'Quorate found no line that is marked as an error or a warning.',
+  fetch: (commands: string, node: string) => `On ${node || 'the node that wrote these lines'}, run ${commands}.`,
+  status: {
+    listed: (name: string, state: string) => `The scheduler listed ${name} as "${state}".`,
+    left: (name: string, state: string) => `The scheduler planned no change for ${name} (${state}).`,
+    nowhere: (name: string) => `The scheduler found no node on which ${name} may run.`,
+    failures: (name: string, count: string, node: string) => `The fail count of ${name} on ${node} was ${count}.`,
+  },
   omitted: (count: number) => `Lines left out here: ${count}.`,
 };
 
@@ -52,7 +64,19 @@ const ko: typeof en = {
   lost: (daemon, node, peer) => `${node}의 ${daemon} 데몬이 ${peer} 노드와 연결이 끊겼다고 보고했습니다.`,
   link: (link, node, peer, isUp) =>
     `${peer ? `${node}에서 ${peer} 노드로 가는` : `${node}의`} corosync ${link}번 링크가 ${isUp ? '연결되었습니다' : '끊겼습니다'}.`,
-  unread: (text) => `해석하지 못한 줄: "${text}"`,
+  severity: { error: '오류', warning: '경고', none: '메시지' },
+  logged: (daemon, role, node, kind) =>
+    `${node && `${node}에서 `}${daemon}${role && `(${role})`} 프로그램이 ${kind}를 기록했습니다`,
+  bare: (kind) => `입력에 ${kind}가 있습니다`,
+  justBefore: (sentence) => `그 직전의 기록이며, 원인으로 확인된 것은 아닙니다. ${sentence}`,
+  quiet: '오류나 경고로 표시된 줄은 찾지 못했습니다.',
+  fetch: (commands, node) => `${node || '이 로그를 남긴 노드'}에서 ${commands} 명령을 실행하십시오.`,
+  status: {
+    listed: (name, state) => `스케줄러가 ${name}의 상태를 "${state}" 값으로 기록했습니다.`,
+    left: (name, state) => `스케줄러가 ${name} 리소스를 그대로 두기로 했습니다(${state}).`,
+    nowhere: (name) => `스케줄러가 ${name} 리소스를 실행할 수 있는 노드를 찾지 못했습니다.`,
+    failures: (name, count, node) => `당시 ${node}에서 ${name} 리소스의 실패 횟수는 ${count}입니다.`,
+  },
   omitted: (count) => `여기서 ${count}줄을 생략했습니다.`,
 };
 

@@ -142,8 +142,8 @@ export function otherSigns(facts: LogFacts, events: readonly StoryEvent[], quote
   ].sort(byTime);
 }
 
-/** Their number, and one of each kind, errors first. Without `quote` they are only counted. */
-export function unrecognisedLines(facts: LogFacts, events: readonly StoryEvent[], quote: Quote | null): Statement[] {
+/** Returns a test for the lines that only repeat one of the events. */
+export function echoTest(events: readonly StoryEvent[]): (line: LogLine) => boolean {
   const hasLoss = events.some(
     (event) => event.kind === 'fencing' || (event.kind === 'node' && event.change === 'lost'),
   );
@@ -151,9 +151,13 @@ export function unrecognisedLines(facts: LogFacts, events: readonly StoryEvent[]
   const repeatsTimeout = ({ text, time }: LogLine) =>
     / process \(PID \d+\) timed out/.test(text) &&
     between(timeouts, time, time + KILL_MS).some(({ resource }) => text.includes(`${resource}_`));
-  const lines = facts.unrecognised.filter(
-    (line) => !ROUTINE.test(line.text) && !(hasLoss && REPEATS_LOSS.test(line.text)) && !repeatsTimeout(line),
-  );
+  return (line) => (hasLoss && REPEATS_LOSS.test(line.text)) || repeatsTimeout(line);
+}
+
+/** Their number, and one of each kind, errors first. Without `quote` they are only counted. */
+export function unrecognisedLines(facts: LogFacts, events: readonly StoryEvent[], quote: Quote | null): Statement[] {
+  const isEcho = echoTest(events);
+  const lines = facts.unrecognised.filter((line) => !ROUTINE.test(line.text) && !isEcho(line));
   if (lines.length === 0) return [];
   const total = statement(({ t }) => t.unrecognised(lines.length), lines);
   if (!quote) return [total];

@@ -11,6 +11,8 @@ const en = {
     untimed: 'Lines without times, in the order given',
     lines: 'What other lines say',
     signs: 'Other signs of trouble',
+    gravest: 'Reported trouble, gravest first',
+    next: 'What to fetch next',
     unrecognised: 'Lines not understood',
     others: 'Also in these files',
     recorded: 'Recorded failures and fencing',
@@ -106,6 +108,7 @@ const en = {
   runs: (names: string, many: boolean, nodes: string) => `${names} ${many ? 'are' : 'is'} running on ${nodes}.`,
   promoted: (names: string, many: boolean, nodes: string) => `${names} ${many ? 'are' : 'is'} promoted on ${nodes}.`,
   online: (nodes: string, many: boolean) => `${nodes} ${many ? 'are' : 'is'} online.`,
+  noState: 'These logs don’t show what runs where at their end.',
   fromLogs: 'This is what the logs last show. It may be incomplete.',
   node: {
     unclean: (node: string) => `${node} is unclean: its state is unknown until it is fenced.`,
@@ -158,6 +161,8 @@ const ko: typeof en = {
     untimed: '시각이 없는 줄(주어진 순서대로)',
     lines: '그 밖의 줄에 기록된 내용',
     signs: '그 밖의 이상 징후',
+    gravest: '로그에 기록된 문제(심각한 순)',
+    next: '더 수집할 자료',
     unrecognised: '해석하지 못한 줄',
     others: '그 밖의 일',
     recorded: '기록된 실패와 펜싱',
@@ -248,6 +253,7 @@ const ko: typeof en = {
   runs: (names, _, nodes) => `${names} 리소스는 ${nodes}에서 실행 중입니다.`,
   promoted: (names, _, nodes) => `${names} 리소스는 ${nodes}에서 승격되어 있습니다.`,
   online: (nodes) => `${nodes} 노드가 온라인입니다.`,
+  noState: '이 로그로는 마지막에 어느 리소스가 어디서 실행 중이었는지 알 수 없습니다.',
   fromLogs: '로그에 마지막으로 나타난 상태이므로 빠진 것이 있을 수 있습니다.',
   node: {
     unclean: (node) => `${node} 노드는 펜싱되기 전까지 상태를 알 수 없습니다(unclean).`,

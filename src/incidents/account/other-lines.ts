@@ -13,7 +13,13 @@ const TOLD_MAX = 12;
 /** The daemons log one change within this time. */
 const SAME_CHANGE_MS = 5_000;
 
-export function otherLines(facts: LogFacts, events: readonly StoryEvent[], runs: readonly Run[]): Statement[] {
+export function otherLines(
+  facts: LogFacts,
+  events: readonly StoryEvent[],
+  runs: readonly Run[],
+  signs: readonly Statement[],
+): Statement[] {
+  const cited = new Set(signs.flatMap(({ sources }) => sources));
   const hasEvent = (node: string) =>
     events.some((event) => (event.kind === 'node' || event.kind === 'fencing') && event.node === node);
   const near = <Item extends { readonly time: number }>(items: readonly Item[], { time }: Fact) =>
@@ -42,6 +48,12 @@ export function otherLines(facts: LogFacts, events: readonly StoryEvent[], runs:
         return near(facts.of('quorum'), fact).length === 0;
       case 'link':
         return events.length + facts.of('token').length === 0;
+      case 'action':
+      case 'members':
+      case 'unreachable':
+      case 'token':
+      case 'failed':
+        return events.length === 0 && !cited.has(fact.source);
       default:
         return false;
     }

@@ -6,6 +6,7 @@ import { beginningOf, type FencingEvent, ofKind, type StoryEvent } from '../stor
 import { adviser, causeIn } from './causes';
 import type { Episode } from './episodes';
 import type { FinalState } from './final-state';
+import type { LineAccount } from './line-account';
 import { accountMessages } from './messages';
 import { outageStatements } from './outage-text';
 import { type Statement, statement } from './statement';
@@ -18,7 +19,7 @@ export interface Section {
   readonly statements: readonly Statement[];
 }
 
-export interface Findings extends FinalState {
+export interface Findings extends FinalState, LineAccount {
   /** The gravest first. */
   readonly episodes: readonly Episode[];
   readonly events: readonly StoryEvent[];
@@ -32,13 +33,8 @@ export interface Findings extends FinalState {
   readonly isExcerpt: boolean;
   /** A status's failures whose time is unknown. */
   readonly undated: readonly StoryEvent[];
-  readonly untimed: readonly Statement[];
-  /** What single lines of an excerpt add to its events. */
-  readonly lines: readonly Statement[];
   /** The final state is that of the logs, not of a status. */
   readonly isFromLogs: boolean;
-  readonly signs: readonly Statement[];
-  readonly unrecognised: readonly Statement[];
   /** Whether the files would show an outage or a response at a time, so that their silence means something. */
   isWatched(time: number, since?: number): boolean;
   lossBefore(fencing: FencingEvent): Statement;
@@ -210,7 +206,7 @@ export function summaryOf(findings: Findings, { tell, clock }: Voice): Section[]
     };
   };
   const isOpenEnded =
-    episodes.length + findings.signs.length + findings.unrecognised.length > 0 &&
+    episodes.length + findings.signs.length + findings.unrecognised.length + findings.gravest.length > 0 &&
     !findings.isWatched(events.at(-1)?.time ?? 0);
   const covered = new Set(full.flatMap(({ cause, events: own }) => [cause, ...own]));
   // Somebody chose the lines of a short excerpt, so each of its events matters.
@@ -231,13 +227,20 @@ export function summaryOf(findings: Findings, { tell, clock }: Voice): Section[]
         ...section('others', cut([...episodes.slice(EPISODES_MAX).map(inBrief), ...told(untold)])),
         ...section('recorded', cut(undated)),
       ];
+  const gravest = section('gravest', findings.gravest);
+  const isGravestFirst = findings.isGravestFirst && !status && episodes.every(({ doubt }) => doubt);
   return [
+    ...(isGravestFirst ? gravest : []),
     ...happened,
     ...section('untimed', findings.untimed),
     ...section('near-misses', cut(told(nearMisses))),
     ...section('signs', advised(cut(findings.signs))),
+    ...(isGravestFirst ? [] : gravest),
     ...section('lines', findings.lines),
-    ...section('end', cut(findings.isFromLogs && end.length > 0 ? [statement(({ t }) => t.fromLogs), ...end] : end)),
+    ...section(
+      'end',
+      cut(findings.isFromLogs ? [statement(({ t }) => (end.length > 0 ? t.fromLogs : t.noState)), ...end] : end),
+    ),
     ...section(
       'wrong',
       findings.isFromLogs || end.length + wrong.length > 0
@@ -245,6 +248,7 @@ export function summaryOf(findings: Findings, { tell, clock }: Voice): Section[]
         : [],
     ),
     ...section('unrecognised', findings.unrecognised),
+    ...section('next', findings.next),
     ...section('review', review),
   ];
 }

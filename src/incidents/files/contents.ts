@@ -4,7 +4,7 @@ import { baseName } from '../../machine/files';
 import { CIB_BYTES_MAX, MEGABYTE } from '../limits';
 import { type LogFile, textIn } from '../logs/log-file';
 import { readStamp } from '../logs/stamp';
-import { isUntimedLog } from '../logs/untimed';
+import { isUntimedLog, mayBeUntimedLog } from '../logs/untimed';
 import { type Pasted, readPasted } from '../pasted';
 import { type Line, placesOf } from '../pasted/lines';
 import { type Output, splitOutputs } from '../pasted/split';
@@ -46,7 +46,11 @@ const COMPANIONS =
 
 export function contentsOf(given: readonly GivenFile[]): Contents {
   const parts = given.filter(({ chunks }) => !chunks).map(partsOf);
-  const contents = sorted(parts.flatMap(({ files }) => files));
+  const contents = sorted(
+    parts.flatMap(({ files }) => files),
+    // An archive has many other files that mention the cluster.
+    (file) => (file.isFromArchive ? isUntimedLog(file) : mayBeUntimedLog(file)),
+  );
   contents.logs.push(...given.filter(({ chunks }) => chunks));
   const pasted = readPasted(
     parts.flatMap(({ outputs }) => outputs),
@@ -75,7 +79,7 @@ function partsOf(file: GivenFile): { files: GivenFile[]; outputs: Output[]; pros
   };
   const conf = outputs.findLast(({ kind }) => kind === 'corosync');
   const rest = only(others);
-  const { unknown, empty } = sorted([rest]);
+  const { unknown, empty } = sorted([rest], isUntimedLog);
   const isProse = unknown.length + empty.length > 0;
   return {
     files: [...(conf ? [only(conf.lines)] : []), ...(isProse ? [] : [rest])],
@@ -84,7 +88,7 @@ function partsOf(file: GivenFile): { files: GivenFile[]; outputs: Output[]; pros
   };
 }
 
-function sorted(files: readonly GivenFile[]): Omit<Contents, 'pasted'> {
+function sorted(files: readonly GivenFile[], isUntimed: (file: LogFile) => boolean): Omit<Contents, 'pasted'> {
   const contents: Omit<Contents, 'pasted'> = {
     cibs: [],
     logs: [],
@@ -114,7 +118,7 @@ function sorted(files: readonly GivenFile[]): Omit<Contents, 'pasted'> {
     else if (COROSYNC_CONF.test(head)) contents.corosyncConfs.push({ ...file, text: textIn(bytes) });
     else if (countStamps(head) > 0) contents.logs.push({ ...file, text: textIn(bytes) });
     else if (/^pe-(input|warn|error)-\d+(\.bz2)?$/.test(name)) refuse('damaged');
-    else if (bytes.length <= PASTED_BYTES_MAX && isUntimedLog({ ...file, text: head }))
+    else if (bytes.length <= PASTED_BYTES_MAX && isUntimed({ ...file, text: head }))
       contents.untimed.push({ ...file, bytes });
     else contents.unknown.push(file.path);
   }

@@ -3,6 +3,7 @@
 import { shortNode } from '../../analysis/why/sentence';
 import { groupBy } from '../../kernel/group';
 import { between } from '../evidence/source';
+import { subjectOf } from './components';
 import { Coverage, type Span } from './coverage';
 import { looksImportant } from './importance';
 import type { LogLine } from './parse';
@@ -61,9 +62,11 @@ export class LogFacts {
     const hosts = new Map<string, Coverage>();
     const last = new Map<string, number>();
     const read = cachedReader();
+    // Where the cluster's own daemons are silent, what systemd or the kernel says of them is all there is.
+    const hasDaemons = lines.some(({ daemon }) => isClusterDaemon(daemon));
     for (const source of lines) {
       const { time, node: witness, daemon } = source;
-      const isOfCluster = isClusterDaemon(daemon) && !source.isUnstamped;
+      const isOfCluster = (hasDaemons ? isClusterDaemon(daemon) : subjectOf(source)) && !source.isUnstamped;
       if (isOfCluster) {
         if (!hosts.has(witness)) hosts.set(witness, new Coverage(time, controllerSpans?.get(witness)));
         hosts.get(witness)?.add(source);

@@ -37,3 +37,6 @@ export const ROUTINE =
 /** Warnings that only repeat a loss or a fencing. */
 export const REPEATS_LOSS =
   /is unclean|was not expected|is unrunnable|No reason to expect node|No match for shutdown action/;
+/** What the daemons log about their own workings at every change. */
+export const BOOKKEEPING =
+  /State transition |Transition \d|Processing graph|Diff: |On loss of |Sending (?:flush|quorum)|Sent (?:update|delete)|best link|Completed (?:service sync|cib_)/;

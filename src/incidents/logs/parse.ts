@@ -1,6 +1,7 @@
 /** Reads one log file into lines with a time, a node, a daemon and a level. */
 
 import { shortNode } from '../../analysis/why/sentence';
+import { COMPONENT_NAME } from './components';
 import { statesError } from './importance';
 import type { Level } from './levels';
 import { detached, type LogFile } from './log-file';
@@ -41,6 +42,7 @@ export interface Log {
 }
 
 const LEVEL = '(emerg|alert|crit|err|error|warn|warning|notice|info|debug|trace)';
+const FACILITY = String.raw`[<[]?(?:\w+[.:])?(?:emerg|alert|crit|err|error|warn|warning|notice|info|debug)[>\]]?`;
 /** What follows the stamp. The groups are the node, the daemon, the level and the message. */
 const LAYOUTS = [
   // pacemaker.log
@@ -53,6 +55,10 @@ const LAYOUTS = [
   // syslog and the journal, without and with the host
   String.raw`()([^\s:[]+)(?:\[\d+\])?:\s+(?:${LEVEL}: )?(.*)`,
   String.raw`(\S+) +(\S+?)(?:\[\d+\])?:\s+(?:${LEVEL}: )?(.*)`,
+  // A facility or a level beside the host, as in BusyBox and many templates of rsyslog
+  String.raw`(?:${FACILITY} +)?(?:(\S+) +)??(?:${FACILITY} +)?([^\s:[]+)(?:\[\d+\])?:\s+(?:${LEVEL}: +)?(.*)`,
+  // Any other header, if it ends with a program of the cluster and its process or level
+  String.raw`()(?:.{0,120}?[\s|])??(${COMPONENT_NAME})(?=:? *\[\d+\]|: +${LEVEL.replace('(', '(?:')}:)(?::? *\[\d+\])?:?\s+(?:\(\S+\)\s+)?(?:${LEVEL}: +)?(.*)`,
 ].map((source) => new RegExp(`^${source}`, 's'));
 
 export function levelOf(stated: string | undefined, text: string): Level {

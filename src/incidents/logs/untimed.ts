@@ -1,18 +1,34 @@
 /** Excerpts whose time stamps were cut off. They stay apart from the merged log, where every conclusion rests on times. */
 
 import { shortNode } from '../../analysis/why/sentence';
+import { componentOf, subjectOf } from './components';
 import type { LogFile } from './log-file';
 import { fieldsIn, type LogLine, levelOf } from './parse';
 import { cleanRows } from './unwrap';
 import { isClusterDaemon, statementIn } from './wordings';
 
-const BARE_MESSAGE = /^(?:\(\w+\)\s+)?(crit|error|warning|notice|info):\s+(.*)/;
+const BARE_MESSAGE = /^(?:\(\w+\)\s+)?(crit|error|warning|notice|info):\s+(.*)/i;
+/** What sets a line of a log, or a command's complaint, apart from prose and settings. */
+const HEADER =
+  /\[\d+\]|\[[A-Z]{2,6} *\]|\b(?:crit|error|warn|warning|notice|info|kernel|systemd): |^Job for |^\W*\S+\.service[: ]|^\[ *\d+\.\d+\]/i;
+const CLUSTER_TERM = /\b(?:cluster|quorum|fenc(?:e|ing)|cib)\b|\b(?:crm|pcmk|pe|unpack|qb)_\w+[:)]/i;
 const DAEMONS = ['controld', 'schedulerd', 'fenced', 'execd', 'attrd'].map((name) => `pacemaker-${name}`);
+
+/** Without a stamp, any words before a colon would pass for a host and a daemon. */
+function headedFields(row: string) {
+  const [, kernelText] = /^\[ *\d+\.\d+\] +(.*)/.exec(row) ?? [];
+  if (kernelText) return { host: undefined, daemon: 'kernel', level: undefined, text: kernelText };
+  const fields = fieldsIn(row);
+  const { daemon, host = '' } = fields;
+  if (componentOf(daemon) || /^(?:systemd|kernel)$/.test(daemon) || row.includes(`${daemon}[`))
+    return { ...fields, host: /^[a-z][\w.-]*$/i.test(host) ? host : undefined };
+  return { host: undefined, daemon: '', level: undefined, text: row.trim() };
+}
 
 /** Where the daemon's name was cut off too, the wording tells it. */
 function fieldsOf(row: string) {
   const [, level, text = ''] = BARE_MESSAGE.exec(row.trimEnd()) ?? [];
-  if (!level) return fieldsIn(row);
+  if (!level) return headedFields(row);
   const daemon = DAEMONS.find((each) => statementIn({ daemon: each, text })) ?? '';
   return { host: undefined, daemon, level, text: daemon ? text : row };
 }
@@ -33,4 +49,11 @@ export function* untimedLines(file: LogFile): Generator<LogLine> {
 export function isUntimedLog(file: LogFile): boolean {
   for (const line of untimedLines(file)) if (isClusterDaemon(line.daemon) && statementIn(line)) return true;
   return false;
+}
+
+/** Whether it has a line from or about a cluster, even in an unknown wording. */
+export function mayBeUntimedLog(file: LogFile): boolean {
+  for (const row of cleanRows(file))
+    if (HEADER.test(row) && (subjectOf(fieldsOf(row.trim())) || CLUSTER_TERM.test(row))) return true;
+  return isUntimedLog(file);
 }

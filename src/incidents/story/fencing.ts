@@ -1,5 +1,6 @@
 /** Follows the fencing of each node from the decision or the request to its result. */
 
+import { shortNode } from '../../analysis/why/sentence';
 import { type Plan, sourcesFor } from '../evidence/plans';
 import { between, byTime } from '../evidence/source';
 import type { Fact, LogFacts } from '../logs/facts';
@@ -22,6 +23,14 @@ const ATTEMPT_MS = 300_000;
 /** `pacemaker-controld` of `pacemaker-controld.353@node3`. */
 const programOf = (client: string) => client.replace(/[.@].*/, '');
 const isController = (client: string) => /^(pacemaker-controld|crmd)/.test(client);
+
+/** People mask a domain differently from line to line. One run of stonith_admin fences only one node. */
+const isRespelled = (a: Fact<'fence-result'>, b: Fact<'fence-result'>) =>
+  a.node !== b.node &&
+  shortNode(a.node) === shortNode(b.node) &&
+  !isController(a.client) &&
+  a.client.split('@')[0] === b.client.split('@')[0] &&
+  b.time - a.time < SAME_RESULT_MS;
 
 export interface FencingSources {
   readonly plans: readonly Plan[];
@@ -115,6 +124,7 @@ class FencingTracker {
     // Every node logs each result, one that was away even much later. An attempt may also time out after another has succeeded.
     if (isEcho && (!open || (isOk && time - last.time < SAME_RESULT_MS && !this.#requested.has(open)))) return;
     if (!open && (this.#recent(node, time) || (!isOk && last && time - last.time < ATTEMPT_MS))) return;
+    if (!open && [...this.#lastResult.values()].some((each) => isRespelled(each, fact))) return;
     this.#lastResult.set(node, fact);
     const isConfirmed = by === 'a human';
     const event =

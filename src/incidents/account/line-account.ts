@@ -1,0 +1,99 @@
+/** Accounts for the lines that the events leave untold, so that no excerpt gets an empty answer. */
+
+import type { Run } from '../evidence/run';
+import { GRAVITY, gravityOf, severityOf } from '../logs/gravity';
+import { BOOKKEEPING, ROUTINE } from '../logs/importance';
+import type { LogLine } from '../logs/parse';
+import { untimedLines } from '../logs/untimed';
+import { statementIn } from '../logs/wordings';
+import type { Reading } from '../reading';
+import type { StoryEvent } from '../story/events';
+import { isTrouble } from './episodes';
+import { lineMessages } from './line-messages';
+import { abridged } from './line-sentences';
+import { echoTest, otherSigns, type Quote, unrecognisedLines } from './loose-ends';
+import { nextSteps } from './next-steps';
+import { otherLines } from './other-lines';
+import { endAndLead, quotedLines } from './quoted-lines';
+import { schedulerStatus } from './scheduler-status';
+import { type Statement, statement } from './statement';
+import { untimedAccount } from './untimed';
+
+/** By the topics of their sections. */
+export type LineAccount = Readonly<
+  Record<'gravest' | 'untimed' | 'signs' | 'lines' | 'unrecognised' | 'next', readonly Statement[]>
+> & {
+  /** No line that is told elsewhere is graver than the first of `gravest`. */
+  readonly isGravestFirst: boolean;
+};
+
+export const EXCERPT_LINES_MAX = 300;
+const STATUS_MAX = 8;
+/** An account with fewer statements is filled up with ordinary lines. */
+const TOLD_MIN = 3;
+
+/** `quote` is for what agents printed. Whole lines are quoted only with `quoteLine`. */
+export function lineAccount(
+  { facts, merged, contents, replayed }: Reading,
+  { events, runs }: { readonly events: readonly StoryEvent[]; readonly runs: readonly Run[] },
+  quote: Quote,
+  quoteLine: Quote | null,
+): LineAccount {
+  const isShort = merged.lines.length <= EXCERPT_LINES_MAX && replayed.steps.length <= 1;
+  const isUnexplained = events.length === 0 && ![...facts.coverage.values()].some(({ isWhole }) => isWhole);
+  const timeless = contents.untimed.flatMap((file) => [...untimedLines(file)]);
+  const given = [...(isShort || isUnexplained ? merged.lines : []), ...timeless];
+  const hasTrouble = events.some(isTrouble);
+
+  const signs = otherSigns(facts, events, quote);
+  const untimed = untimedAccount(timeless, quote);
+  const others = isShort ? otherLines(facts, events, runs, signs) : [];
+  const status = schedulerStatus(given);
+  const told = [...events, ...signs, ...untimed, ...others, ...status];
+  const cited = new Set(told.flatMap(({ sources }) => sources));
+  const unrecognised = new Set(facts.unrecognised);
+  const isEcho = echoTest(events);
+  const isCovered = (line: LogLine) =>
+    // Of an unrecognised line, a sign tells only the system error.
+    (cited.has(line) && !unrecognised.has(line)) ||
+    isEcho(line) ||
+    (told.length > 0 && ROUTINE.test(line.text)) ||
+    (statementIn(line) !== null && (hasTrouble || (told.length > 0 && !severityOf(line))));
+  const untold = given.filter((line) => !isCovered(line));
+
+  const least = hasTrouble ? GRAVITY.warning : GRAVITY.slight;
+  const grave = byGravity(untold.filter((line) => unrecognised.has(line) || gravityOf(line) >= least));
+  const troubles = byGravity(given.filter((line) => gravityOf(line) >= GRAVITY.warning && !ROUTINE.test(line.text)));
+  const found = endAndLead(given.filter((line) => !ROUTINE.test(line.text) && !isEcho(line)));
+  const pair = found?.some((line) => grave.includes(line)) ? found : null;
+  const gravest = quotedLines(grave, quoteLine, pair);
+  const isThin = !hasTrouble && told.length + gravest.length < TOLD_MIN;
+  const isQuiet = given.length > 0 && told.length + gravest.length === 0;
+  const isWorthQuoting = (line: LogLine) =>
+    gravityOf(line) < least &&
+    !unrecognised.has(line) &&
+    (isQuiet || (line.daemon !== '' && !line.isUnstamped && !BOOKKEEPING.test(line.text)));
+  const ordinary = isThin ? untold.filter(isWorthQuoting) : [];
+  const topOf = ([first]: readonly LogLine[]) => (first ? gravityOf(first) : GRAVITY.none);
+  return {
+    isGravestFirst: pair !== null || topOf(grave) >= topOf(troubles),
+    gravest,
+    signs,
+    untimed,
+    lines: [
+      ...(isQuiet ? [statement(({ language }) => lineMessages[language].quiet)] : []),
+      ...others,
+      ...(hasTrouble ? [] : abridged(status, STATUS_MAX)),
+      ...quotedLines(ordinary, quoteLine),
+    ],
+    unrecognised: unrecognisedLines(facts, events, gravest.length > 0 ? null : quoteLine),
+    next: nextSteps(troubles),
+  };
+}
+
+/** Equally grave lines keep their order. */
+const byGravity = (lines: readonly LogLine[]): LogLine[] =>
+  lines
+    .map((line) => ({ line, gravity: gravityOf(line) }))
+    .sort((a, b) => b.gravity - a.gravity)
+    .map(({ line }) => line);

@@ -1,0 +1,65 @@
+/** Tells lines whose wording is unknown by what any line shows: who wrote it, where, how gravely and how often. */
+
+import { groupBy } from '../../kernel/group';
+import { componentOf } from '../logs/components';
+import { GRAVITY, gravityOf, isBadEnd, severityOf } from '../logs/gravity';
+import type { LogLine } from '../logs/parse';
+import { isUnnamed } from '../logs/writer';
+import { componentMessages } from './component-messages';
+import { lineMessages } from './line-messages';
+import { type Quote, shortened } from './loose-ends';
+import { type Statement, statement, type Words } from './statement';
+
+const QUOTED_MAX = 8;
+/** An error is "just before" a bad end within this time. */
+const JUST_BEFORE_MS = 30_000;
+
+/** Lines are repeats if they differ only in process ids and counters. A small number may be that of a node or a link. */
+const repeatKey = ({ node, daemon, text }: LogLine) => `${node} ${daemon} ${text.replace(/\b(?:0x\w+|\d{4,})\b/g, '')}`;
+
+/** The first bad end that an error precedes on its host, and the earliest such error. */
+export function endAndLead(lines: readonly LogLine[]): [end: LogLine, lead: LogLine] | null {
+  const errors: LogLine[] = [];
+  const ended = new Set<string>();
+  for (const line of lines) {
+    if (line.isUnstamped || ended.has(line.node) || gravityOf(line) < GRAVITY.trouble) continue;
+    if (isBadEnd(line)) {
+      const lead = errors.find(({ node, time }) => node === line.node && line.time - time <= JUST_BEFORE_MS);
+      if (lead) return [line, lead];
+      ended.add(line.node);
+    } else errors.push(line);
+  }
+  return null;
+}
+
+/** Keeps the order of `lines`, with `pair` before them. Without `quote`, their words are left out. */
+export function quotedLines(
+  lines: readonly LogLine[],
+  quote: Quote | null,
+  pair: ReturnType<typeof endAndLead> = null,
+): Statement[] {
+  const all = [...new Set([...(pair ?? []), ...lines])];
+  const groups = [...groupBy(all, repeatKey).values()];
+  const describe = (same: (typeof groups)[number], { t, language }: Words) => {
+    const [line] = same;
+    const own = lineMessages[language];
+    const component = componentOf(line.daemon);
+    // In an unknown layout, any word of the message may have been taken for the program.
+    const isNamed = !line.isUnstamped && (quote || component || /^(?:systemd|kernel)$/.test(line.daemon));
+    const daemon = isNamed ? (quote?.(line.daemon) ?? line.daemon) : '';
+    const isFirst = all.find((each) => each.daemon === line.daemon && !each.isUnstamped) === line;
+    const role = component && isFirst ? componentMessages[language][component] : '';
+    const kind = own.severity[severityOf(line) ?? 'none'];
+    const head = daemon ? own.logged(daemon, role, isUnnamed(line.node) ? '' : line.node, kind) : own.bare(kind);
+    const words = quote ? `: "${shortened(quote(line.text))}"` : '.';
+    const sentence = `${head}${words}${same.length > 1 ? ` ${t.times(same.length)}` : ''}`;
+    return line === pair?.[1] ? own.justBefore(sentence) : sentence;
+  };
+  const told = groups.slice(0, QUOTED_MAX).map((same) => ({
+    ...statement((words) => describe(same, words), same),
+    time: same[0].isUnstamped ? null : same[0].time || null,
+  }));
+  const rest = groups.slice(QUOTED_MAX).flat();
+  if (rest.length === 0) return told;
+  return [...told, statement(({ language }) => lineMessages[language].omitted(rest.length), rest)];
+}
