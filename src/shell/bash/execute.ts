@@ -196,7 +196,6 @@ export interface SubshellOptions {
   fds?: Map<number, OpenFile>;
   group?: ProcessGroup | 'new';
   source?: Source;
-  keepErrexit?: boolean;
   /** Signals ignored from the start. */
   ignored?: ReadonlySet<'INT' | 'QUIT'>;
 }

@@ -4,7 +4,7 @@ import { FileError, removeFileIfThere, writeFile } from '../../machine/files';
 import { BoundInput } from '../bound';
 import { Collector, NullFile, type OpenFile, streamFailure, TextFile, Waiters } from '../openfile';
 import { openPath } from '../openpath';
-import { runSubshell } from './execute';
+import { forkShell, runStatements, runSubshell } from './execute';
 import { expandText } from './expand';
 import type { Shell } from './shell';
 
@@ -39,7 +39,12 @@ export async function runSubstitution(shell: Shell, part: CommandExpansionPart):
   const fds = new Map(shell.running.fds);
   fds.set(1, capture);
   const source = script?.source === undefined ? shell.source : { ...shell.source, text: script.source };
-  const child = runSubshell(shell, statements, { fds, source, keepErrexit: shell.options.has('inherit_errexit') });
+  const run = (copy: Shell) => {
+    // Unlike other subshells, a command substitution doesn't inherit `set -e` by default.
+    if (!copy.shopts.has('inherit_errexit') && !copy.options.has('posix')) copy.options.delete('errexit');
+    return runStatements(copy, statements);
+  };
+  const child = forkShell(shell, run, { fds, source });
   shell.status = await shell.process.waitFor(child);
   shell.substituted = shell.status;
   shell.pipeStatus = [shell.status];
