@@ -34,6 +34,7 @@ test.each([
   "same('2min', '120s') && same('PT2M', '120') && !same('2min', '2s')",
   "same('yes', 'TRUE') && same('0', 'off') && !same('yes', 'off') && !same('', 'false')",
   "same('+INFINITY', '1000000') && !same('INFINITY', '-INFINITY') && score('+50') == 50",
+  'now - 1 < now - 0.5 && 2 - 0.5 == 1.5 && 0.5 + 1 == 1.5 && 3 * 0.5 == 1.5 && 4.5 / 3 == 1.5 && 3 / 2 == 1',
   "sum([1, score('5'), -2]) == 4 && sum([]) == 0",
   "same('/srv//a/', '/srv/a') && same('/dev/mapper/my--vg-lv', '/dev/my-vg/lv') && !same('/srv', '/SRV')",
   "same('10.0.0.0/255.255.255.0', '10.0.0.0/24') && !same('10.0.0.0/16', '10.0.0.0/24')",

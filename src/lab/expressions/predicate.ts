@@ -8,6 +8,7 @@ import { MistakeError } from '../../text/mistake';
 import { nearest } from '../../text/nearest';
 import type { World } from '../../world/world';
 import { EXPRESSIONS, unknown } from '../format/mistakes';
+import { mixedArithmetic } from './arithmetic';
 import { celInput } from './cel-input';
 import { FUNCTIONS, functions } from './functions';
 import { meter, metered, meterFunction } from './meter';
@@ -52,7 +53,7 @@ const VIEW: Readonly<Record<keyof WorldFacts, true>> = {
 
 /** The world that the functions read. A module variable is safe because evaluation is synchronous. */
 let currentWorld: World | null = null;
-const environment = celEnv({ funcs: [...functions(() => currentWorld), meterFunction] });
+const environment = celEnv({ funcs: [...functions(() => currentWorld), ...mixedArithmetic, meterFunction] });
 const CALLABLE = [
   ...new Set([...environment.funcs].map(({ name }) => name)),
   'all',
