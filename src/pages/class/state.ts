@@ -4,6 +4,7 @@ import { isChecked, type Submission, unchecked } from '../../engine/class/roster
 import type { LabSummary } from '../../engine/ports';
 import type { LabFiles } from '../../lab/format/files';
 import { LabError, type Problem } from '../../lab/format/problem';
+import { errorText } from '../shared/error-text';
 import { requestPersistence } from '../shared/storage/eviction';
 import { askOnce, Checker, type ClassLab } from './checkers';
 import { clearTables, collectRows, storedLabs, storedSubmissions, storeTable } from './gradebook/tables';
@@ -47,7 +48,7 @@ const idle = Array.from({ length: Math.min(WORKERS_MAX, navigator.hardwareConcur
 
 export function showFailure(error: Error): void {
   if (error instanceof LabError) set({ problems: error.problems });
-  else set({ failure: error instanceof RefusalError ? error.refused : { reason: 'crash', about: error.message } });
+  else set({ failure: error instanceof RefusalError ? error.refused : { reason: 'crash', about: errorText(error) } });
 }
 
 const isSame = (a: Submission, b: Submission) => a.source === b.source && a.text === b.text;

@@ -235,6 +235,7 @@ export const en = {
     importTitle: 'The file cannot be opened',
     import: 'Your current lab is unchanged.',
     defects: {
+      inaccessible: 'The file cannot be read. It may have been moved, changed or deleted.',
       unreadable: 'The file is incomplete, or it is not a file that Quorate exported.',
       size: 'The file is too large.',
       format: 'The file has a format that this release of Quorate cannot read.',

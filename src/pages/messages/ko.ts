@@ -240,6 +240,7 @@ export const ko: Messages = {
     importTitle: '파일을 열 수 없습니다',
     import: '현재 실습은 바뀌지 않았습니다.',
     defects: {
+      inaccessible: '파일을 읽을 수 없습니다. 이동, 변경 또는 삭제되었을 수 있습니다.',
       unreadable: '파일이 불완전하거나 Quorate에서 내보낸 파일이 아닙니다.',
       size: '파일이 너무 큽니다.',
       format: '이 버전의 Quorate가 읽을 수 없는 형식입니다.',

@@ -1,5 +1,6 @@
 import { create } from 'zustand';
 import { LabError, problemText } from '../../lab/format/problem';
+import { errorText } from '../shared/error-text';
 import { useSettings } from '../shared/state/settings';
 
 /** The notice at the bottom of the page. It stays until it is closed or replaced. */
@@ -10,8 +11,6 @@ export const showNotice = (text: string): void => useNotice.setState({ text, isE
 export function showErrorNotice(error: unknown): void {
   const { language } = useSettings.getState();
   const lines =
-    error instanceof LabError
-      ? error.problems.map((problem) => problemText(problem, language))
-      : [error instanceof Error ? error.message : String(error)];
+    error instanceof LabError ? error.problems.map((problem) => problemText(problem, language)) : [errorText(error)];
   useNotice.setState({ text: lines.join('\n'), isError: true });
 }

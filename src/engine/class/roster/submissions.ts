@@ -94,12 +94,10 @@ function endOfObject(text: string): number {
 export async function submissionsInFile(source: string, file: Blob): Promise<Submission[]> {
   if (file.size > BYTES_MAX) return blank(source);
   if (isLitter(source.replace(/^.*\//, '')) || source.includes('__MACOSX')) return [];
-  return submissionsInBytes(
-    source,
-    new Uint8Array(await file.arrayBuffer()),
-    { bytes: BYTES_MAX, files: FILES_MAX },
-    0,
-  );
+  // A file that was deleted meanwhile is listed as unreadable, and the others are still read.
+  const content = await file.arrayBuffer().catch(() => null);
+  if (!content) return blank(source);
+  return submissionsInBytes(source, new Uint8Array(content), { bytes: BYTES_MAX, files: FILES_MAX }, 0);
 }
 
 function submissionsInBytes(source: string, bytes: Uint8Array, budget: Budget, depth: number): Submission[] {

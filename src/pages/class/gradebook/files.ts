@@ -3,12 +3,11 @@ import { readRoster } from '../../../engine/class/gradebook/read-roster';
 import { rosterChanges } from '../../../engine/class/gradebook/replace-roster';
 import { LabError } from '../../../lab/format/problem';
 import { download } from '../../shared/files/download';
+import { bytesOf } from '../../shared/files/read-file';
 import { askOnce } from '../checkers';
 import { entriesIn, storeEntries } from './entry-store';
 import { fileResults } from './filing';
 import { allRows, storedLabs, storeLab } from './tables';
-
-const bytesOf = async (file: File) => new Uint8Array(await file.arrayBuffer());
 
 /** Rejects with GradebookError. */
 export async function openRoster(file: File): Promise<void> {

@@ -1,6 +1,7 @@
 import type { FaultRequest, PowerAction, Requests } from '../../../engine/protocol';
 import type { Speed } from '../../../engine/views/view';
 import { getMessages } from '../../messages';
+import { InaccessibleFileError } from '../files/read-file';
 import { terminalOf } from '../terminals/pool';
 import { engine } from './engine';
 import { prepareWorld, undoStep } from './entry';
@@ -8,8 +9,12 @@ import { requestPrediction } from './predictions';
 import { type Session, useSession } from './session';
 import { chosenTools } from './tool-choice';
 
-/** Shows an error from the engine in the error dialog. */
+/** Shows an error in the error dialog. */
 export function showError(error: unknown): void {
+  if (error instanceof InaccessibleFileError) {
+    useSession.setState({ trouble: { kind: 'import', defect: 'inaccessible', message: '', detail: error.path } });
+    return;
+  }
   const message = error instanceof Error ? error.message : String(error);
   useSession.setState({ trouble: { kind: 'failure', message, detail: '' } });
 }

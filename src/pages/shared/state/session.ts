@@ -21,7 +21,7 @@ export interface Trouble {
   readonly message: string;
   readonly detail: string;
   /** Why a file was refused. */
-  readonly defect?: WorldDefect;
+  readonly defect?: WorldDefect | 'inaccessible';
 }
 
 /** The item selected in the topology or in a list. */

@@ -1,6 +1,7 @@
 import { getMessages } from '../../messages';
 import { chooseFile } from '../../shared/files/choose-file';
 import { download } from '../../shared/files/download';
+import { bytesOf } from '../../shared/files/read-file';
 import { showError } from '../../shared/state/actions';
 import { engine } from '../../shared/state/engine';
 import { prepareWorld } from '../../shared/state/entry';
@@ -31,7 +32,7 @@ export function importWorld(): void {
 export async function openWorldFile(file: File): Promise<void> {
   if (/\.zip$/i.test(file.name)) return (await import('../portfolio/opening')).openWorkFile(file);
   const open = async () => {
-    const answer = await engine().ask('import', { bytes: new Uint8Array(await file.arrayBuffer()) });
+    const answer = await engine().ask('import', { bytes: await bytesOf(file) });
     if (answer.error === null && answer.restored) {
       const { restored } = answer;
       // Before the lab is shown, because its guided text would end a challenge.

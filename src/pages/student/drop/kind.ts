@@ -3,6 +3,7 @@ import type { ChosenFile } from '../../../engine/incident/protocol';
 import { GIVEN_BYTES_MAX } from '../../../incidents/limits';
 import { LabError } from '../../../lab/format/problem';
 import { zipEntries } from '../../../lab/format/zip';
+import { bytesOf } from '../../shared/files/read-file';
 
 const LAB = /(^|[/\\])lab\.ya?ml$/i;
 const WORK = /(^|[/\\])quorate-work\.json$|\.quorate( ?\(\d+\))?\.zip$/i;
@@ -25,7 +26,7 @@ export async function kindOf(
   if (paths.some(isSyllabusPath)) return 'syllabus';
   if (paths.some((path) => LAB.test(path))) return 'lab';
   if (paths.some((path) => INCIDENT.test(path))) return 'incident';
-  const head = await first.file.slice(0, HEAD_BYTES).text();
+  const head = new TextDecoder().decode(await bytesOf(first.file, HEAD_BYTES));
   // A zip that was cut short has no directory, but still begins with its first file's name.
   if (/^PK.*quorate-work\.json/s.test(head)) return 'work';
   return /^\s*<.*\bcib\s|^\s*<cib\s/s.test(head) ? 'incident' : null;
@@ -33,7 +34,7 @@ export async function kindOf(
 
 async function pathsInZip(zip: File): Promise<string[]> {
   try {
-    return zipEntries(new Uint8Array(await zip.arrayBuffer()), zip.name).map(({ path }) => path);
+    return zipEntries(await bytesOf(zip), zip.name).map(({ path }) => path);
   } catch (error) {
     if (error instanceof LabError) return [];
     throw error;

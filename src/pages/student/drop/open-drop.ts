@@ -1,5 +1,6 @@
 import type { ChosenFile } from '../../../engine/incident/protocol';
 import { listDroppedFiles } from '../../shared/files/dropped-files';
+import { bytesOf } from '../../shared/files/read-file';
 import { openWorldFile } from '../backup/world-files';
 import { navigate, showWorkspace, usePage } from '../pages';
 import { kindOf } from './kind';
@@ -17,7 +18,11 @@ const FILES_MAX = 20_000;
 
 async function listed({ entries, files }: Drop): Promise<ChosenFile[]> {
   const hasFolder = entries.some((entry) => entry && 'isDirectory' in entry && entry.isDirectory);
-  if (!hasFolder) return files.map((file) => ({ path: file.name, file }));
+  if (!hasFolder) {
+    // Otherwise an upload would take a deleted file for a folder, and the incident reader for a damaged one.
+    await Promise.all(files.map((file) => bytesOf(file, 1)));
+    return files.map((file) => ({ path: file.name, file }));
+  }
   let count = 0;
   const found = await listDroppedFiles(entries, () => {
     if (++count > FILES_MAX) throw new RangeError();

@@ -5,6 +5,8 @@ import type { Erratum } from '../../../course/errata/erratum';
 import { contentOf } from '../../../lab/format/files';
 import { LabError, type Problem, problemText } from '../../../lab/format/problem';
 import { useMessages } from '../../messages';
+import { bytesOf } from '../../shared/files/read-file';
+import { showError } from '../../shared/state/actions';
 import { useSettings } from '../../shared/state/settings';
 import { addedErrata, keepAddedErrata } from './added-errata';
 import { ErrataList } from './ErrataList';
@@ -41,7 +43,7 @@ export default function ErrataPage() {
   const [{ errata, problems, isNotKept }, setState] = useState(stored);
   const picker = useRef<HTMLInputElement>(null);
   const add = async (file: File) => {
-    const bytes = new Uint8Array(await file.arrayBuffer());
+    const bytes = await bytesOf(file);
     const read = (): State => {
       const content = contentOf(FILE, bytes);
       const extended = withAdded(file.name, content);
@@ -75,7 +77,7 @@ export default function ErrataPage() {
           accept=".yaml,.yml"
           hidden
           onChange={({ target }) => {
-            if (target.files?.[0]) void add(target.files[0]);
+            if (target.files?.[0]) add(target.files[0]).catch(showError);
             // Otherwise choosing the same file after correcting it would be no change.
             target.value = '';
           }}

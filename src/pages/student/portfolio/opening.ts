@@ -4,6 +4,7 @@ import type { MergedLab } from '../../../engine/portfolio/merge';
 import { studentSeed } from '../../../lab/format/variables';
 import { hasJoinedClass } from '../../class/student/classroom';
 import { useName } from '../../class/student/name';
+import { bytesOf } from '../../shared/files/read-file';
 import { showError } from '../../shared/state/actions';
 import { prepareWorld } from '../../shared/state/entry';
 import { navigate } from '../pages';
@@ -28,10 +29,10 @@ async function merged(bytes: Uint8Array): Promise<Opening> {
   return typeof labs === 'string' ? { step: 'refused', defect: labs } : { step: 'merged', bytes, labs };
 }
 
-export function openWorkFile(chosen: Blob): Promise<void> {
+export function openWorkFile(chosen: File): Promise<void> {
   navigate('#skills');
   return advance(async () => {
-    const bytes = new Uint8Array(await chosen.arrayBuffer());
+    const bytes = await bytesOf(chosen);
     const file = await askPortfolio('inspect', bytes);
     if (typeof file === 'string') return { step: 'refused', defect: file };
     const names = [file.name, useName.getState().name].filter((name) => name.trim());
