@@ -7,6 +7,8 @@ import type { DisplayedGoal, LabDisplay, LabMode } from '../lab/grading/display'
 import type { Evidence } from '../lab/grading/evidence';
 import type { ExamProgress } from '../lab/grading/exam';
 import type { Verdict } from '../lab/grading/goals';
+import type { Hint } from '../lab/grading/hints';
+import type { TrialResult } from '../lab/grading/trial';
 import type { LabHost } from '../lab/lab-command';
 import type { RunningProcess } from '../shell/running';
 import type { ProcessTable } from '../shell/table';
@@ -103,27 +105,9 @@ export interface LabSummary {
 
 export type Goal = DisplayedGoal;
 
-/** One step of a hint: a nudge, a diagnosis, or the command. */
-export interface Hint {
-  readonly goal: string;
-  /** Zero-based. */
-  readonly step: number;
-  readonly steps: number;
-  readonly text: Translated;
-  /** The command to type, if this step reveals it. */
-  readonly type: { readonly machine: string; readonly text: string } | null;
-}
+export type { Hint };
 
-export interface ExamFault {
-  readonly id: string;
-  readonly title: Translated;
-  readonly verdict: 'passed' | 'failed';
-  /** The observation behind the verdict. */
-  readonly detail: Translated;
-  /** Of a failure: the start of `detail`, which says what happened. Results stored by release 0.8 lack it. */
-  readonly headline?: Translated;
-  /** How long the trial ran, in simulated time. */
-  readonly watchedMs: Millis;
+export interface ExamFault extends TrialResult {
   /** What happened in a trial that failed. It isn't stored. */
   readonly evidence?: Evidence;
 }

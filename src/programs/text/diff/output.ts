@@ -46,14 +46,19 @@ export function normal(old: Side, recent: Side, changes: readonly Change[], look
 }
 
 /** Changes whose surroundings touch are shown together. */
-function hunks(changes: readonly Change[], context: number): Change[][] {
+function hunks(old: Side, changes: readonly Change[], context: number) {
   const groups: Change[][] = [];
   for (const change of changes) {
     const last = groups.at(-1);
     if (last && change.from - (last.at(-1) as Change).to <= 2 * context) last.push(change);
     else groups.push([change]);
   }
-  return groups;
+  return groups.map((group) => {
+    const [first, last] = [group[0] as Change, group.at(-1) as Change];
+    const from = Math.max(0, first.from - context);
+    const to = Math.min(old.lines.length, last.to + context);
+    return { group, from, to, newFrom: first.newFrom - (first.from - from), newTo: last.newTo + (to - last.to) };
+  });
 }
 
 function functionBefore(old: Side, at: number, look: Look): string {
@@ -67,12 +72,7 @@ export function unified(old: Side, recent: Side, changes: readonly Change[], loo
   let out = `${paint(look, '1', `--- ${old.label}`)}\n${paint(look, '1', `+++ ${recent.label}`)}\n`;
   const count = (from: number, size: number) =>
     size === 1 ? `${from + 1}` : `${size === 0 ? from : from + 1},${size}`;
-  for (const group of hunks(changes, look.context)) {
-    const [first, last] = [group[0] as Change, group.at(-1) as Change];
-    const from = Math.max(0, first.from - look.context);
-    const to = Math.min(old.lines.length, last.to + look.context);
-    const newFrom = first.newFrom - (first.from - from);
-    const newTo = last.newTo + (to - last.to);
+  for (const { group, from, to, newFrom, newTo } of hunks(old, changes, look.context)) {
     const place = `@@ -${count(from, to - from)} +${count(newFrom, newTo - newFrom)} @@`;
     out += `${paint(look, '36', place)}${functionBefore(old, from, look)}\n`;
     let at = from;
@@ -89,12 +89,7 @@ export function unified(old: Side, recent: Side, changes: readonly Change[], loo
 export function contextual(old: Side, recent: Side, changes: readonly Change[], look: Look): string {
   let out = `${paint(look, '1', `*** ${old.label}`)}\n${paint(look, '1', `--- ${recent.label}`)}\n`;
   const place = (from: number, to: number) => (to - from <= 1 ? String(to) : `${from + 1},${to}`);
-  for (const group of hunks(changes, look.context)) {
-    const [first, last] = [group[0] as Change, group.at(-1) as Change];
-    const from = Math.max(0, first.from - look.context);
-    const to = Math.min(old.lines.length, last.to + look.context);
-    const newFrom = first.newFrom - (first.from - from);
-    const newTo = last.newTo + (to - last.to);
+  for (const { group, from, to, newFrom, newTo } of hunks(old, changes, look.context)) {
     out += `***************${functionBefore(old, from, look)}\n*** ${place(from, to)} ****\n`;
     const show = (
       side: Side,

@@ -3,7 +3,7 @@ import type { Element } from '../../../../world/xml';
 import { IdMaker } from '../cib/ids';
 import { newElement } from '../cib/nvset';
 import type { Pcs } from '../context';
-import { LibraryError, PcsError } from '../errors';
+import { LibraryError, NoCibError, PcsError } from '../errors';
 import { overridable } from '../reports';
 import { capitalize, findResource, idOf, isClone, parentResource } from '../resource/find';
 import { PcsUsageError } from '../router';
@@ -80,3 +80,13 @@ export function warnOldRole(pcs: Pcs, typed: string): void {
 }
 
 export const isSet = (constraint: Element) => constraint.children.some((child) => child.name === 'resource_set');
+
+/** The commands that list constraints have their own message for a missing CIB. */
+export async function cibToList(pcs: Pcs): Promise<Element> {
+  try {
+    return await pcs.cib();
+  } catch (failure) {
+    if (!(failure instanceof NoCibError)) throw failure;
+    throw new PcsError('unable to process cib');
+  }
+}

@@ -3,13 +3,12 @@ import type { Element } from '../../../../world/xml';
 import { walk } from '../../../../xml/walk';
 import { removeElement } from '../cib/nvset';
 import type { Pcs } from '../context';
-import { NoCibError, PcsError } from '../errors';
 import { compareText } from '../reports';
 import { findResource, idOf, isClone, parentResource } from '../resource/find';
 import { below, command, PcsUsageError, type Router } from '../router';
 import { indent } from '../text';
 import { addColocation, colocationLines, removeColocation } from './colocation';
-import { constraintsOf } from './common';
+import { cibToList, constraintsOf } from './common';
 import { linesByResource, location, rule } from './location';
 import { order, orderLines, removeOrder } from './order';
 import { setCommand } from './sets';
@@ -31,13 +30,7 @@ export function allLines(pcs: Pcs, cib: Element, ids: boolean, all: boolean): st
 
 async function config(pcs: Pcs, args: string[]): Promise<void> {
   if (args.length > 0) throw new PcsUsageError();
-  let cib: Element;
-  try {
-    cib = await pcs.cib();
-  } catch (failure) {
-    if (!(failure instanceof NoCibError)) throw failure;
-    throw new PcsError('unable to process cib');
-  }
+  const cib = await cibToList(pcs);
   for (const line of allLines(pcs, cib, pcs.options.has('--full'), pcs.options.has('--all'))) pcs.print(line);
 }
 
@@ -95,13 +88,7 @@ async function orderCommand(pcs: Pcs, args: string[]): Promise<void> {
 /** `pcs constraint delete`: constraints or rules by id. */
 async function remove(pcs: Pcs, args: string[]): Promise<number> {
   if (args.length === 0) throw new PcsUsageError();
-  let cib: Element;
-  try {
-    cib = await pcs.cib();
-  } catch (failure) {
-    if (!(failure instanceof NoCibError)) throw failure;
-    throw new PcsError('unable to process cib');
-  }
+  const cib = await cibToList(pcs);
   const section = constraintsOf(cib);
   let missing = 0;
   for (const id of args) {

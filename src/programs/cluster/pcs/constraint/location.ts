@@ -4,12 +4,12 @@ import { cleanId, IdMaker, idComplaint } from '../cib/ids';
 import { clusterNodes } from '../cib/nodes';
 import { newElement, removeElement } from '../cib/nvset';
 import type { Pcs } from '../context';
-import { LibraryError, NoCibError, PcsError } from '../errors';
+import { LibraryError, PcsError } from '../errors';
 import { compareText, error, type Report } from '../reports';
 import { idOf, roleForCib, roleToShow } from '../resource/find';
 import { below, PcsUsageError } from '../router';
 import { isScore } from '../text';
-import { checkResource, constraintsOf } from './common';
+import { checkResource, cibToList, constraintsOf } from './common';
 import { ruleState } from './effect';
 import { deprecatedRole, idLabel, parseRule, ruleElement, ruleLines } from './rule';
 
@@ -383,13 +383,7 @@ function linesByNode(pcs: Pcs, cib: Element, ids: boolean, all: boolean, only: r
 
 async function config(pcs: Pcs, args: string[]): Promise<void> {
   const [by, ...only] = args;
-  let cib: Element;
-  try {
-    cib = await pcs.cib();
-  } catch (failure) {
-    if (!(failure instanceof NoCibError)) throw failure;
-    throw new PcsError('unable to process cib');
-  }
+  const cib = await cibToList(pcs);
   const [ids, all] = [pcs.options.has('--full'), pcs.options.has('--all')];
   pcs.print('Location Constraints:');
   const lines =
