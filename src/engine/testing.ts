@@ -1,5 +1,6 @@
 import { Kernel } from '../kernel/kernel';
 import { Runtime } from '../kernel/runtime';
+import { blankWorld } from '../kernel/testing';
 import type { Machine } from '../world/machine';
 import type { Network } from '../world/network';
 import type { World } from '../world/world';
@@ -68,18 +69,10 @@ export function fakeWorld(): World {
     autostart: true,
   };
   return {
-    format: 3,
-    name: 'fake',
-    now: 0,
-    epoch: Date.UTC(2023, 4, 8),
+    ...blankWorld('fake', Date.UTC(2023, 4, 8)),
     random: [1, 2, 3, 4],
-    sequence: 1,
-    queue: [],
-    cause: null,
-    history: [],
     machines: Object.fromEntries(machines.map((machine) => [machine.name, machine])),
     networks: { internal },
-    faults: [],
   };
 }
 

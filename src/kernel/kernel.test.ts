@@ -4,6 +4,7 @@ import { cancelEvent, cancelMachineEvents, type EventHandlers, isPending, schedu
 import { causesOf, record } from './history';
 import { HandlerError, Kernel } from './kernel';
 import { randomInteger, randomUuid, seedRandom } from './random';
+import { blankWorld } from './testing';
 
 declare module './events' {
   interface EventMap {
@@ -14,20 +15,7 @@ declare module './events' {
 }
 
 function emptyWorld(): World {
-  return {
-    format: 3,
-    name: 'test',
-    now: 0,
-    epoch: 0,
-    random: seedRandom(7),
-    sequence: 1,
-    queue: [],
-    cause: null,
-    history: [],
-    machines: {},
-    networks: {},
-    faults: [],
-  };
+  return { ...blankWorld('test', 0), random: seedRandom(7) };
 }
 
 const handlers: EventHandlers = {

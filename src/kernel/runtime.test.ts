@@ -1,10 +1,9 @@
 import { describe, expect, it } from 'vitest';
-import type { World } from '../world/world';
 import { type EventHandlers, schedule } from './events';
 import { Kernel } from './kernel';
-import { seedRandom } from './random';
 import { Runtime } from './runtime';
 import { InterruptedError } from './tasks';
+import { blankWorld } from './testing';
 
 declare module './events' {
   interface EventMap {
@@ -19,21 +18,7 @@ const handlers: EventHandlers = {
 };
 
 function runtime(): Runtime {
-  const world: World = {
-    format: 3,
-    name: 'test',
-    now: 0,
-    epoch: 0,
-    random: seedRandom(1),
-    sequence: 1,
-    queue: [],
-    cause: null,
-    history: [],
-    machines: {},
-    networks: {},
-    faults: [],
-  };
-  return new Runtime(new Kernel(world, handlers));
+  return new Runtime(new Kernel(blankWorld('test', 0), handlers));
 }
 
 describe('runtime', () => {

@@ -1,8 +1,8 @@
 import { expect } from 'vitest';
 import type { EventHandlers } from '../kernel/events';
 import { Kernel } from '../kernel/kernel';
-import { seedRandom } from '../kernel/random';
 import { entryOf } from '../kernel/records';
+import { blankWorld } from '../kernel/testing';
 import type { Machine } from '../world/machine';
 import type { World } from '../world/world';
 import { handlers as daemonHandlers, idleDaemon, oneshot, services } from './daemons';
@@ -34,18 +34,8 @@ const standIns: ServiceTable = {
 /** A world of freshly installed machines that are switched off. */
 export function imageWorld(...machines: Machine[]): World {
   return {
-    format: 3,
-    name: 'machine-test',
-    now: 0,
-    epoch: TEST_EPOCH,
-    random: seedRandom(1),
-    sequence: 1,
-    queue: [],
-    cause: null,
-    history: [],
+    ...blankWorld('machine-test', TEST_EPOCH),
     machines: Object.fromEntries(machines.map((machine) => [machine.name, machine])),
-    networks: {},
-    faults: [],
   };
 }
 

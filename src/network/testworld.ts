@@ -1,4 +1,4 @@
-import { seedRandom } from '../kernel/random';
+import { blankWorld } from '../kernel/testing';
 import type { Machine } from '../world/machine';
 import type { Network, Nic } from '../world/network';
 import type { World } from '../world/world';
@@ -50,21 +50,12 @@ export function testWorld(...machines: Machine[]): World {
     autostart: true,
   });
   return {
-    format: 3,
-    name: 'test',
-    now: 0,
-    epoch: 1_700_000_000_000,
-    random: seedRandom(1),
-    sequence: 1,
-    queue: [],
-    cause: null,
-    history: [],
+    ...blankWorld('test', 1_700_000_000_000),
     machines: Object.fromEntries(machines.map((machine) => [machine.name, machine])),
     networks: {
       default: network('default', 'virbr0', '192.168.122.1/24', true),
       internal: network('internal', 'virbr1', '192.168.90.1/24', false),
     },
-    faults: [],
   };
 }
 

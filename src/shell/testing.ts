@@ -1,5 +1,5 @@
-import { seedRandom } from '../kernel/random';
 import { setEntry } from '../kernel/records';
+import { blankWorld } from '../kernel/testing';
 import type { Directory, Inode } from '../world/file';
 import type { Machine } from '../world/machine';
 import type { World } from '../world/world';
@@ -74,17 +74,7 @@ export function testMachine(name: string, programs: ProgramTable): Machine {
 /** A world of `node1` and `node2` with nothing running but what a test starts. */
 export function testWorld(programs: ProgramTable): World {
   return {
-    format: 3,
-    name: 'shell-test',
-    now: 0,
-    epoch: TEST_EPOCH,
-    random: seedRandom(1),
-    sequence: 1,
-    queue: [],
-    cause: null,
-    history: [],
+    ...blankWorld('shell-test', TEST_EPOCH),
     machines: { node1: testMachine('node1', programs), node2: testMachine('node2', programs) },
-    networks: {},
-    faults: [],
   };
 }

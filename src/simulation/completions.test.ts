@@ -1,7 +1,7 @@
 import { beforeAll, describe, expect, it } from 'vitest';
 import { COROSYNC_CONF } from '../corosync/config';
 import { clusterConf } from '../corosync/testcluster';
-import { seedRandom } from '../kernel/random';
+import { blankWorld } from '../kernel/testing';
 import { writeFile } from '../machine/files';
 import { makeMachine } from '../machine/image';
 import { powerOn } from '../machine/power';
@@ -30,20 +30,7 @@ function world(): World {
   );
   writeFile(node, '/root/.ssh/config', 'Host storage web*\n  User root\n', { time: EPOCH, makeParents: true });
   writeFile(node, COROSYNC_CONF, clusterConf(2), { time: EPOCH, makeParents: true });
-  return {
-    format: 3,
-    name: 'completion',
-    now: 0,
-    epoch: EPOCH,
-    random: seedRandom(1),
-    sequence: 1,
-    queue: [],
-    cause: null,
-    history: [],
-    machines: { node1: node, host },
-    networks: {},
-    faults: [],
-  };
+  return { ...blankWorld('completion', EPOCH), machines: { node1: node, host } };
 }
 
 async function open(machine: string, columns = 80) {

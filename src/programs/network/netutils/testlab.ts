@@ -1,8 +1,8 @@
 import type { EventHandlers } from '../../../kernel/events';
 import { Kernel } from '../../../kernel/kernel';
-import { seedRandom } from '../../../kernel/random';
 import { entryOf } from '../../../kernel/records';
 import { Runtime } from '../../../kernel/runtime';
+import { blankWorld } from '../../../kernel/testing';
 import { makeMachine } from '../../../machine/image';
 import type { ImageNic } from '../../../machine/image/options';
 import type { ServiceBehaviour } from '../../../machine/service';
@@ -55,21 +55,12 @@ export function labWorld(options: LabOptions = {}): World {
   }
   for (const machine of machines) machine.power = 'running';
   return {
-    format: 3,
-    name: 'network-test',
-    now: 0,
-    epoch: EPOCH,
-    random: seedRandom(1),
-    sequence: 1,
-    queue: [],
-    cause: null,
-    history: [],
+    ...blankWorld('network-test', EPOCH),
     machines: Object.fromEntries(machines.map((machine) => [machine.name, machine])),
     networks: {
       default: network('default', 'virbr0', '192.168.122.1/24', 'nat'),
       internal: network('internal', 'virbr1', '192.168.90.1/24', 'none'),
     },
-    faults: [],
   };
 }
 
