@@ -104,3 +104,15 @@ test('a hidden or paused page leaves the drawing alone', async ({ page }) => {
   await page.getByRole('button', { name: 'Pause' }).first().click();
   await expect.poll(changes).toBe(0);
 });
+
+test('a link to an unknown cluster says so, and offers those that exist', async ({ page }) => {
+  for (const name of ['troi', 'constructor']) {
+    await page.goto(`./#cluster=${name}`);
+    await expect(page.locator('.unknown-cluster')).toContainText(name);
+  }
+  await page.locator('a[href="#cluster=pair"]').click();
+  await expect(page.locator('.client')).toBeVisible();
+  await page.goBack();
+  await expect(page.locator('a[href="#cluster=pair"]')).toBeVisible();
+  await expect(page.locator('.unknown-cluster')).toHaveCount(0);
+});

@@ -48,6 +48,7 @@ export function clientsOf(
         port: answer.port,
         client: answer.client,
         servedBy: problem ? null : answer.machine,
+        ...(!problem && answer.port !== null && !answer.seen && { onlyConnects: true }),
         holders,
         problem: problem && { kind: problem.kind, text: problemText(problem) },
         downSince,

@@ -90,7 +90,9 @@ export function concealed(world: World, view: PublicView): PublicView {
       services: view.services.map(withoutReason),
     }),
     ...((causes || isLocked(world, 'why')) && {
-      sites: view.sites.map(({ constraints: _constraints, ...site }) => (causes ? { ...site, fencing: null } : site)),
+      sites: view.sites.map(({ constraints: _constraints, ignoresQuorum: _ignoresQuorum, ...site }) =>
+        causes ? { ...site, fencing: null } : site,
+      ),
     }),
     ...(isLocked(world, 'why') && { hold: null }),
   };

@@ -30,6 +30,8 @@ export interface RouterView {
 export interface RolesView {
   readonly copies: readonly CopyView[];
   readonly routers: readonly RouterView[];
+  /** The primaries whose commits wait for a synchronous standby that they don't hear. */
+  readonly stalled: readonly { readonly machine: string; readonly port: number }[];
 }
 
-export const NO_ROLES: RolesView = { copies: [], routers: [] };
+export const NO_ROLES: RolesView = { copies: [], routers: [], stalled: [] };

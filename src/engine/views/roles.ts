@@ -1,6 +1,9 @@
 import { failedTracks } from '../../servers/keepalived/tracks';
 import { copiesOn } from '../../servers/postgresql/copies';
 import { lsnText } from '../../servers/postgresql/lsn';
+import type { Postmaster } from '../../servers/postgresql/postmaster';
+import { stallsCommits } from '../../servers/postgresql/stall';
+import { serversOn } from '../../servers/sql/server';
 import type { Machine } from '../../world/machine';
 import type { World } from '../../world/world';
 import type { CopyView, RolesView, RouterView } from './role-view';
@@ -25,6 +28,11 @@ function copiesIn(machines: readonly Machine[]): CopyView[] {
       timeline,
     };
   });
+}
+
+function stalledOn(machine: Machine): RolesView['stalled'] {
+  const servers = machine.power === 'running' ? serversOn<Postmaster>(machine, 'postgres') : [];
+  return servers.filter(stallsCommits).map(({ port }) => ({ machine: machine.name, port }));
 }
 
 function routersOn({ queue }: World, { name: machine, keepalived, power }: Machine): RouterView[] {
@@ -54,5 +62,9 @@ function routersOn({ queue }: World, { name: machine, keepalived, power }: Machi
 /** Reads the roles from the servers themselves, so they are there without a cluster too. */
 export function serverRolesOf(world: World): RolesView {
   const machines = Object.values(world.machines);
-  return { copies: copiesIn(machines), routers: machines.flatMap((machine) => routersOn(world, machine)) };
+  return {
+    copies: copiesIn(machines),
+    routers: machines.flatMap((machine) => routersOn(world, machine)),
+    stalled: machines.flatMap(stalledOn),
+  };
 }

@@ -29,6 +29,8 @@ export interface SiteView {
   readonly site: string;
   /** By machine; `off` with stonith-enabled=false; null if the lab withholds it. */
   readonly fencing: Readonly<Record<string, readonly FencePath[]>> | 'off' | null;
+  /** Whether no-quorum-policy is `ignore`. Absent if the lab withholds it. */
+  readonly ignoresQuorum?: boolean;
   readonly tickets: readonly { readonly name: string; readonly isGranted: boolean }[];
   readonly remotes: readonly RemoteView[];
   /** Absent if the lab withholds them. */

@@ -58,6 +58,7 @@ export function siteViewOf(
     fencing: cluster.options.stonithEnabled
       ? Object.fromEntries(nodes.map(({ node, machine }) => [machine, pathsTo(world, cluster, node)]))
       : 'off',
+    ignoresQuorum: cluster.options.noQuorumPolicy === 'ignore',
     tickets: [...cluster.tickets.values()].map(({ id, granted, standby }) => ({
       name: id,
       isGranted: granted && !standby,

@@ -141,6 +141,8 @@ export interface ClientView {
   readonly client: string;
   /** The machine that answers rightly; null if none does. */
   readonly servedBy: string | null;
+  /** The client only opened a connection, and sent no request. */
+  readonly onlyConnects?: boolean;
   /** The running machines that have the address. More than one is an address conflict. */
   readonly holders: readonly string[];
   /** What is wrong, if nothing is served. */

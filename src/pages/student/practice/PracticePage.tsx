@@ -8,12 +8,14 @@ import { ACTIVITIES } from './activities';
 import { ClusterSketch } from './ClusterSketch';
 import { CLUSTER_IDS, CLUSTERS, clusterOf } from './clusters';
 import { practiceMessages } from './messages';
+import { useUnknownCluster } from './unknown-cluster';
 import './practice.css';
 
 export default function PracticePage() {
   const t = useMessages(practiceMessages);
   const translate = useTranslate();
   const isInClass = useClassroom();
+  const unknown = useUnknownCluster();
   const open = useSession(({ view }) => view.isOutsideLabs && clusterOf(view.world));
   return (
     <div className="site-content">
@@ -22,6 +24,11 @@ export default function PracticePage() {
         <ToolChoice />
       </div>
       <p className="site-lead">{t.lead}</p>
+      {unknown !== null && (
+        <p className="unknown-cluster" role="alert">
+          {t.unknown(unknown)}
+        </p>
+      )}
       <h2>{t.clusters}</h2>
       <div className="site-cards">
         {CLUSTER_IDS.map((id) => (

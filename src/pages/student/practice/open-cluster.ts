@@ -3,6 +3,7 @@ import { act } from '../../shared/state/actions';
 import { latestView, type Session, useSession } from '../../shared/state/session';
 import { showLab } from '../dock/panels';
 import { CLUSTERS } from './clusters';
+import { showUnknownCluster } from './unknown-cluster';
 
 function until(isMet: (session: Session) => boolean): Promise<void> {
   return new Promise((resolve) => {
@@ -18,7 +19,7 @@ function until(isMet: (session: Session) => boolean): Promise<void> {
 /** Opens `#cluster=ID`: a practice cluster or a checkpoint of the slides. One that is already open is not reset. */
 export async function openCluster(id: string): Promise<void> {
   const stage = Object.hasOwn(CLUSTERS, id) ? `practice-${id}` : Object.hasOwn(CHAPTERS, id) ? id : null;
-  if (stage === null) return;
+  if (stage === null) return showUnknownCluster(id);
   const isOpen = ({ view }: Pick<Session, 'view'>) => view.world === `after-${stage}` && view.isOutsideLabs;
   showLab();
   if (!isOpen({ view: latestView() })) await act.openChapter(stage);

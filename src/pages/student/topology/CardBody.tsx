@@ -9,6 +9,7 @@ import { fenceText } from './fence-text';
 import { Glyph } from './Glyph';
 import { TIMER_HEIGHT } from './layout';
 import { Countdown } from './mechanism/Countdown';
+import { recentShots } from './mechanism/conditions';
 import { mechanismMessages } from './mechanism/messages';
 import { Peers } from './mechanism/Peers';
 import { Steps } from './mechanism/Steps';
@@ -65,7 +66,9 @@ export function CardBody({ column: { machine, remote }, room, cutOff }: CardProp
   const lines = Math.max(0, Math.floor((free - height) / LINE_HEIGHT));
   const departed = Object.values(view.resources).filter(({ movedFrom }) => movedFrom === name);
   const peers = machine.cluster?.members.filter((member) => member !== name);
-  const hasSpareLine = isRoomy && !wait && lines > steps.length + departed.length + cutOff.length;
+  const spare = lines - Math.ceil(steps.length / (isRoomy ? 2 : 1)) - departed.length - cutOff.length;
+  const pastShot = isRoomy && spare > 0 && !fence && recentShots(view).find(({ target }) => target === name);
+  const hasSpareLine = isRoomy && !wait && spare > (pastShot ? 1 : 0);
   return (
     <div className={classes('card-body', isDense && 'is-dense')} style={{ minHeight: room }}>
       {remote && <p className="card-remote">{t.topology.remote(remote.kind, remote.host)}</p>}
@@ -101,6 +104,11 @@ export function CardBody({ column: { machine, remote }, room, cutOff }: CardProp
           {t.resource.moved(id.replace(/@.*/, ''), places[0]?.machine ?? '')}
         </p>
       ))}
+      {pastShot && (
+        <p className="chip-ghost">
+          <Glyph name="bolt" /> {mechanism.wasFenced(pastShot.by)}
+        </p>
+      )}
       {cutOff.length > 0 && (
         <p className="card-cut" title={cutOff.join(', ')}>
           {t.topology.cutOff(namesOf(cutOff))}

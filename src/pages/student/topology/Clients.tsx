@@ -27,11 +27,11 @@ export function Clients({ row }: { row: Row }) {
   return (
     <>
       {clients.map((client) => {
-        const { target, isWell, status, reason, outage } = clientText(client, view.clock.now, language);
+        const { target, mark, status, reason, note } = clientText(client, view, language);
         return (
           <p
             key={client.address}
-            className={isWell ? 'client' : 'client is-down'}
+            className={mark === 'check' ? 'client' : 'client is-down'}
             title={[t.about(client.client), reason].filter(Boolean).join('\n')}
           >
             <span className="client-name">
@@ -39,9 +39,9 @@ export function Clients({ row }: { row: Row }) {
             </span>
             <code>{target}</code>
             <strong>
-              <Glyph name={isWell ? 'check' : 'cross'} /> {status}
+              <Glyph name={mark} /> {status}
             </strong>
-            <span className="client-outage">{outage}</span>
+            <span className="client-outage">{note}</span>
           </p>
         );
       })}

@@ -86,8 +86,8 @@ function ClusterList({ view }: { view: PublicView }) {
       ...members.map(({ machine, role, detail }) => `${name}, ${machine}: ${role}, ${detail}`),
     ]),
     ...view.clients.map((each) => {
-      const { target, status: answer, outage } = clientText(each, view.clock.now, language);
-      return `${client.name}, ${target}: ${[answer, outage].filter(Boolean).join(', ')}`;
+      const { target, status: answer, note } = clientText(each, view, language);
+      return `${client.name}, ${target}: ${[answer, note].filter(Boolean).join(', ')}`;
     }),
   ];
   return (

@@ -1,21 +1,23 @@
-import type { ClientView } from '../../../engine/views/view';
+import type { ClientView, PublicView } from '../../../engine/views/view';
 import type { Language } from '../../../text/translated';
-import type { Millis } from '../../../world/time';
 import { preciseDuration } from '../../shared/time-text';
 import { topologyMessages } from './messages';
 
-export function clientText(client: ClientView, now: Millis, language: Language) {
+export function clientText(client: ClientView, { clock: { now }, roles }: PublicView, language: Language) {
   const t = topologyMessages[language].client;
   const { address, port, servedBy, holders, problem, downSince, lastOutage } = client;
   const isConflict = holders.length > 1;
   const failure = t.failures[problem?.kind ?? 'no-answer'];
   const down = downSince === null ? failure : t.downFor(failure, preciseDuration(now - downSince, language, 0));
+  const isStalled = roles.stalled.some((server) => server.machine === servedBy && server.port === port);
+  const warning = isConflict ? t.conflict(holders.length) : isStalled ? t.stalled : '';
+  const outage =
+    lastOutage && servedBy !== null ? t.lastOutage(preciseDuration(lastOutage.to - lastOutage.from, language)) : '';
   return {
     target: port === null ? `ping ${address}` : `${address.includes(':') ? `[${address}]` : address}:${port}`,
-    isWell: servedBy !== null && !isConflict,
-    status: isConflict ? t.conflict(holders.length) : servedBy === null ? down : t.answers(servedBy),
+    mark: servedBy === null ? 'cross' : warning ? 'warning' : 'check',
+    status: servedBy === null ? down : client.onlyConnects ? t.connects(servedBy) : t.answers(servedBy),
     reason: problem?.text[language],
-    outage:
-      lastOutage && servedBy !== null ? t.lastOutage(preciseDuration(lastOutage.to - lastOutage.from, language)) : '',
-  };
+    note: warning || outage,
+  } as const;
 }

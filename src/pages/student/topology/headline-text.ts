@@ -31,6 +31,10 @@ export function headlineOf(view: PublicView, language: Language): HeadlineText {
   const note = kind && t.notes[kind];
   const counts = countsOf(view, language);
   if (awaitsFencing(view)) return { tone: 'bad', title: t.twoQuorums, detail: line(outage, t.fencingDecides) };
+  // The verdict rests on a connection, which such a database still accepts.
+  const [stalled] = view.roles.stalled;
+  if (stalled && ['healthy', 'checking', 'unknown', 'degraded'].includes(state))
+    return { tone: 'bad', title: t.stalled(stalled.machine), detail: line(first, counts) };
   // A recording moves on before any check could finish.
   if (state === 'checking' && (view.playback || view.past)) return { tone: 'plain', title: t.running, detail: counts };
   switch (state) {

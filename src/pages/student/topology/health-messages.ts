@@ -28,6 +28,7 @@ const en = {
   healthy: 'The cluster is healthy',
   checking: 'Checking the cluster…',
   unknown: 'Everything is running; fencing is untested',
+  stalled: (machine: string) => `Commits wait on ${machine}`,
   servingBut: (issue: string) => `Serving, but ${issue}`,
   /** An issue as a title. Names keep their case. */
   alone: (issue: string) =>
@@ -103,6 +104,7 @@ const ko: HealthMessages = {
   healthy: '클러스터 정상',
   checking: '클러스터 확인 중…',
   unknown: '모두 실행 중, 펜싱은 미확인',
+  stalled: (machine) => `${machine}에서 커밋 대기`,
   servingBut: (issue) => `서비스 중이지만 ${issue}`,
   alone: (issue) => issue,
   issue: {

@@ -64,6 +64,8 @@ const en = {
     name: 'Client',
     about: (machine: string) => `A client on ${machine} that keeps trying this address`,
     answers: (machine: string) => `${machine} answers`,
+    connects: (machine: string) => `connects to ${machine}`,
+    stalled: 'commits would wait',
     failures: {
       'no-answer': 'no answer',
       'not-running': 'service not running',
@@ -179,6 +181,8 @@ const ko: TopologyMessages = {
     name: '클라이언트',
     about: (machine) => `${machine}에서 이 주소로 계속 접속을 시도하는 클라이언트`,
     answers: (machine) => `${machine}에서 응답`,
+    connects: (machine) => `${machine}에 연결됨`,
+    stalled: '커밋하면 대기',
     failures: {
       'no-answer': '응답 없음',
       'not-running': '서비스 미실행',

@@ -5,6 +5,10 @@ import type { MechanismMessages } from './messages';
 /** A node reboots in seconds, which is too short to read who fenced it. */
 const FENCING_TOLD_MS = 60_000;
 
+/** The fencings whose targets have only just come back. */
+export const recentShots = ({ clock, mechanism }: PublicView) =>
+  mechanism.pastShots?.filter(({ time }) => clock.now - time < FENCING_TOLD_MS) ?? [];
+
 /** Why resources have nowhere to run. */
 export function obstacleTexts({ machines, resources, sites }: PublicView, t: MechanismMessages): string[] {
   const granted = sites.flatMap(({ tickets }) => tickets.flatMap(({ name, isGranted }) => (isGranted ? name : [])));
@@ -17,8 +21,9 @@ export function obstacleTexts({ machines, resources, sites }: PublicView, t: Mec
 }
 
 /** What a failure has left behind. It is one text, because the stage shows only one. */
-export function aftermathTexts({ clock, health, mechanism, roles }: PublicView, t: MechanismMessages): string[] {
-  const shot = mechanism.pastShots?.find(({ time }) => clock.now - time < FENCING_TOLD_MS);
+export function aftermathTexts(view: PublicView, t: MechanismMessages): string[] {
+  const { health, roles } = view;
+  const [shot] = recentShots(view);
   const hasFailure = (node: string) => health.issues.some((each) => each.kind === 'failure' && each.node === node);
   const [damage] = health.issues.flatMap(({ kind, subject = '', node }) => {
     if (kind === 'barred' && node && hasFailure(node)) return t.barred(subject, node);

@@ -58,13 +58,21 @@ function mastersOf({ roles }: PublicView): string[][] {
 
 function quorumTexts(view: PublicView, t: MechanismMessages): string[] {
   const { partitions } = groupByPartition(view);
-  if (partitions.length > 1 && partitions.every(({ belief }) => !belief.quorate && !belief.waitsForAll))
+  const ignores = (site: string) => view.sites.find((each) => each.site === site)?.ignoresQuorum;
+  // A policy that is withheld allows neither claim.
+  const waits = (site: string) => ignores(site) === false;
+  if (
+    partitions.length > 1 &&
+    partitions.every(({ belief }) => !belief.quorate && !belief.waitsForAll && waits(belief.site))
+  )
     return [
       t.noQuorumAnywhere(partitions.map(({ members }) => members.map(({ name }) => name).join(', ')).join(' | ')),
     ];
-  return partitions.flatMap(({ members, belief: { quorate, waitsForAll, votes, quorum } }) => {
+  return partitions.flatMap(({ members, belief: { site, quorate, waitsForAll, votes, quorum } }) => {
     const names = members.map(({ name }) => name).join(', ');
-    return quorate ? [] : waitsForAll ? t.waitsForAll(names) : t.noQuorum(names, votes, quorum);
+    if (quorate) return [];
+    if (ignores(site)) return t.ignoresQuorum(names);
+    return waitsForAll ? t.waitsForAll(names) : t.noQuorum(names, votes, quorum, waits(site));
   });
 }
 
@@ -113,6 +121,7 @@ export function narrate(view: PublicView, language: Language): Line[] {
       delayTexts(view, t),
       steps.slice(0, 1).map(({ operation, resource, machine }) => t.next(t.step[operation](resource), machine)),
       blocked,
+      view.roles.stalled.map(({ machine }) => t.stalled(machine)),
       quorumTexts(view, t),
       leaderless.map(({ members }) => t.election(members.map(({ name }) => name).join(', '))),
     ),
