@@ -66,6 +66,11 @@ timeout 3 su - postgres -c "psql -c 'create table t(a int)'"; test $? = ${status
   },
 );
 
+test('the fencing of a node that was already off is recalled after its return', async () => {
+  const { text } = await endOf({ ...SCENES['power-loss'], seconds: 25 });
+  expect(text).toBe('node1 came back after node3 fenced it.');
+});
+
 test('a partition that ignores quorum does not wait for it, and one of the two holders answers', async () => {
   const { view, drill } = await endOf(SCENES['two-writers']);
   const told = [view, drill].map((each) => narrate(each, 'en').find(({ text }) => text.includes('partition'))?.text);

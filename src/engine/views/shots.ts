@@ -1,6 +1,6 @@
 import { entryOf } from '../../kernel/records';
 import type { World } from '../../world/world';
-import { deviceOf, victimOf } from './fence-effect';
+import { deviceOf, hasMissed, victimOf } from './fence-effect';
 import { executorOf, isRejoin, machineNamed } from './fence-view';
 import { type Fencing, fencingsOf } from './fencings';
 import type { PastShotView, ShotView, WaitView } from './mechanism-view';
@@ -51,12 +51,14 @@ export function shotsOf(world: World, machines: Readonly<Record<string, MachineV
       (end?.facts.by
         ? machineNamed(world, String(end.facts.by))
         : executorOf(world, leader, String(request.facts.node)));
-    if (!isCurrent && !progress) {
-      if (state === 'done' && fencing.hit?.machine === target) pastShots.push({ by, target, time: fencing.hit.time });
-      continue;
-    }
     const device = deviceOf(world, fencing, by);
     const hit = victimOf(fencing, device);
+    if (!isCurrent && !progress) {
+      // Nothing is hit if the target was already off.
+      const hasWorked = hit === null ? device && !hasMissed(world, fencing, device) : hit === target;
+      if (end && state === 'done' && hasWorked) pastShots.push({ by, target, time: (fencing.hit ?? end).time });
+      continue;
+    }
     if (progress) waits.push(progress.wait);
     shots.push({
       by,

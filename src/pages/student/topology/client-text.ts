@@ -8,7 +8,10 @@ export function clientText(client: ClientView, { clock: { now }, roles }: Public
   const { address, port, servedBy, holders, problem, downSince, lastOutage } = client;
   const isConflict = holders.length > 1;
   const failure = t.failures[problem?.kind ?? 'no-answer'];
-  const down = downSince === null ? failure : t.downFor(failure, preciseDuration(now - downSince, language, 0));
+  const down =
+    downSince === null || now - downSince < 1000
+      ? failure
+      : t.downFor(failure, preciseDuration(now - downSince, language, 0));
   const isStalled = roles.stalled.some((server) => server.machine === servedBy && server.port === port);
   const warning = isConflict ? t.conflict(holders.length) : isStalled ? t.stalled : '';
   const outage =
