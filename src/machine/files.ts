@@ -301,6 +301,8 @@ export function makeDirectory(machine: Machine, path: string, options: MakeDirec
     if (options.parents && at.inode.kind === 'directory') return;
     throw new FileError('EEXIST', path);
   }
+  // Only the kernel, which has no actor, adds names to procfs.
+  if (options.as && normalized.startsWith('/proc/')) throw new FileError('ENOENT', path);
   const directory: Directory = {
     kind: 'directory',
     entries: {},

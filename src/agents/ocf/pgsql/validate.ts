@@ -58,9 +58,11 @@ function replicationProblem(call: AgentCall, { uid }: Actor): AgentResult | unde
     includeModeFile(call);
   }
   try {
-    makeDirectory(machine, tmpdir, { time: world.epoch + world.now, uid, mode: 0o700, parents: true });
+    const as = credentialsFor(machine, 'root') as Actor;
+    makeDirectory(machine, tmpdir, { as, time: world.epoch + world.now, uid, mode: 0o700, parents: true });
   } catch (error) {
     if (!(error instanceof FileError)) throw error;
+    agentPrints(call, `mkdir: cannot create directory '${tmpdir}': ${error.text}\n`);
     return {
       rc: OCF.insufficientPrivileges,
       reason: `Can't create directory ${tmpdir} or it is not readable by ${pgdba}`,

@@ -26,6 +26,14 @@ export const runuser: Program = ownSyntax(
       await reportMissing(process, command[0] as string, `failed to execute ${command[0]}: No such file or directory`);
       return 127;
     }
-    return process.run(command, { credentials: accountCredentials(process.machine, account) });
+    const child = await process.spawn(command, { credentials: accountCredentials(process.machine, account) });
+    let isTerminated = false;
+    process.onSignal('TERM', () => {
+      isTerminated = true;
+      child.signal('TERM');
+    });
+    const status = await child.wait();
+    if (isTerminated) await process.stderr.write('\nSession terminated, killing shell... ...killed.\n');
+    return status;
   },
 );
