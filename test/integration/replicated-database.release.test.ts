@@ -1,8 +1,11 @@
 import { expect, test } from 'vitest';
+import { attribute } from '../../src/analysis/causes/attribution';
 import { type Baseline, baselineOf } from '../../src/analysis/stress/baseline';
 import { Fork } from '../../src/analysis/stress/fork';
+import { limitsOf } from '../../src/analysis/stress/limits';
 import { playScenario } from '../../src/analysis/stress/play';
-import { scenariosOf } from '../../src/analysis/stress/scenarios';
+import { runScenario } from '../../src/analysis/stress/run';
+import { type Scenario, scenariosOf } from '../../src/analysis/stress/scenarios';
 import { drawn } from '../../src/drills/site';
 import type { Fault } from '../../src/faults/fault';
 import { planRehearsal } from '../../src/incidents/rehearsal/plan';
@@ -97,6 +100,7 @@ test('a rehearsal runs the database itself, and so sees what asynchronous replic
     expect(Object.keys(plan.agents)).not.toContain('ocf:heartbeat:pgsql');
     const copy = await baselineOf(await rehearsalWorld(plan, 1));
     expect(copy.world.history.filter(({ kind }) => kind === 'resource.failed')).toEqual([]);
+    expect(limitsOf(copy).map(({ en }) => en)).toContainEqual(expect.stringContaining('writes to PostgreSQL'));
     const [split] = scenariosOf(copy, { kinds: ['split'] }).filter(({ faults }) => faults.length > 0);
     return split && (await playScenario(copy, split)).symptoms.map(({ kind }) => kind);
   };
@@ -115,4 +119,36 @@ test('the stress test rebuilds a rebooted primary, and a rehearsal follows the n
   const copy = await rehearsalWorld(planRehearsal({ cib, time: world.epoch + world.now, corosyncConf: null }), 1);
   const look = `sleep 20; su - postgres -c "psql -Atc 'SELECT application_name, sync_state FROM pg_stat_replication'"`;
   expect((await Simulation.ofFork(copy).command('node2', look)).stdout).toBe('node1|sync\n');
+});
+
+async function explained(baseline: Baseline, id: string) {
+  const result = await runScenario(baseline, scenariosOf(baseline).find((each) => each.id === id) as Scenario);
+  return { ...result, causes: (await attribute(baseline, result)).flat() };
+}
+
+test('a standby that will not wait for commits is found once it is the primary, and cured', async () => {
+  const id = 'second-fault:node1:service';
+  expect((await explained(await pair(), id)).verdict).toBe('passed');
+  const lax = "psql -h node2 -U postgres -c 'ALTER SYSTEM SET synchronous_commit = off' -c 'SELECT pg_reload_conf()'";
+  const { findings, causes, story } = await explained(await pair(lax), id);
+  const afterMs = story.find(({ text }) => text.en === 'node2 freezes')?.ms;
+  expect(findings).toMatchObject([{ kind: 'lost-writes', afterMs }]);
+  expect(causes).toMatchObject([{ kind: 'unreplicated-commits', machine: 'node2', proof: { isReplay: true } }]);
+});
+
+test('asynchronous replication gets a proved cure', async () => {
+  const { findings, causes } = await explained(
+    await pair(`${ASYNC} && pcs resource cleanup && pcs resource meta db migration-threshold=1`),
+    'power-off:node1',
+  );
+  expect(findings[0]?.text.en).toContain('at the last instant before the fault');
+  expect(causes).toMatchObject([
+    { commands: [{ text: expect.stringContaining('rep_mode=sync') }], proof: { isReplay: true } },
+  ]);
+});
+
+test('a former primary is rebuilt even if only root may write beside its data', async () => {
+  expect(
+    (await explained(await pair('chown root: /var/lib/pgsql; chmod 755 /var/lib/pgsql'), 'reboot:node1')).findings,
+  ).toEqual([]);
 });

@@ -9,7 +9,8 @@ import { isUnder } from '../../storage/mounts';
 import type { Machine } from '../../world/machine';
 import type { World } from '../../world/world';
 import { type Cause, on, onEach } from '../diagnosis/cause';
-import { isReplicatedDatabase, missingAccessRules, unreplicatedCommits } from '../diagnosis/pgsql';
+import { missingAccessRules, unreplicatedCommits } from '../diagnosis/pgsql';
+import { isReplicatedDatabase } from '../facts/primitives';
 import { isSocketOf } from '../judge/listeners';
 import { directoriesOf } from '../judge/services';
 import type { StressSymptom } from '../stress/finding';
@@ -23,7 +24,7 @@ const CONFIG_NAMES = { apache: ['httpd', 'apache2'], mysql: ['my.cnf'], mariadb:
 /** Nodes rightly differ here. The data of a database must never be copied over another's. */
 const RUNTIME_PATH = /^\/($|root$|(var\/)?(run|log|lib|tmp)\b|dev\b|proc\b|sys\b)|\/logs\//;
 
-export function differences(symptom: StressSymptom, run: Run, diagnosed: readonly Cause[]): Cause[] {
+export async function differences(symptom: StressSymptom, run: Run, diagnosed: readonly Cause[]): Promise<Cause[]> {
   const { world, topology, observation } = run.observer.baseline;
   const id = 'service' in symptom ? symptom.service : 'resource' in symptom ? symptom.resource : diagnosed[0]?.resource;
   const { service, holders = [] } =
@@ -31,9 +32,7 @@ export function differences(symptom: StressSymptom, run: Run, diagnosed: readonl
   if (!service) return [];
   const database = service.primitives.find(isReplicatedDatabase);
   if (symptom.kind === 'lost-writes')
-    return database
-      ? [unreplicatedCommits(database, machinesOf(topology, world))]
-      : unsharedData(symptom, run, holders);
+    return database ? unreplicatedCommits(database, machinesOf(topology, world)) : unsharedData(symptom, run, holders);
   const rules = database ? missingAccessRules(database, machinesOf(topology, world)) : [];
   if (rules.length > 0) return rules;
   const name = 'machine' in symptom ? symptom.machine : diagnosed.find((each) => each.resource)?.machine;

@@ -54,7 +54,7 @@ export async function suspectsOf(symptom: StressSymptom, run: Run): Promise<Caus
     diagnosed.push(...causes.filter((cause) => faults.length === 0 || !isDueToTest(cause)));
   }
   const direct = diagnosed.filter(({ kind }) => !INDIRECT.includes(kind));
-  return [...losses(run), ...designCauses(symptom, run), ...direct, ...differences(symptom, run, direct)];
+  return [...losses(run), ...designCauses(symptom, run), ...direct, ...(await differences(symptom, run, direct))];
 }
 
 function fencingTargets(symptom: StressSymptom, { world, observer }: Run): readonly string[] {

@@ -11,6 +11,8 @@ export interface HistoryCheck {
   readonly confirmed: number;
   /** Confirmed writes that some later read lacked. A failback that brings them back is no excuse. */
   readonly lost: number;
+  /** The key of the first of them. */
+  readonly firstLost?: string;
   /** The first error of what the client held open. */
   readonly interruption?: string;
   /** Why the last write was refused, if the first one was confirmed. */
@@ -29,6 +31,7 @@ export function checkHistory(history: readonly Operation[]): HistoryCheck {
   return {
     confirmed: confirmed.size,
     lost: lost.size,
+    firstLost: writes.find(({ key }) => lost.has(key))?.key,
     interruption: history.find((operation) => operation.kind === 'error')?.error,
     refusal: writes[0]?.outcome === 'confirmed' && last?.outcome === 'refused' ? last.error : undefined,
   };

@@ -1,9 +1,11 @@
 /** The clients that use a cluster's services during one scenario. */
+
 import { entryOf } from '../../kernel/records';
 import { type ClientSession, clientFor, type Untried, type WorldCopy } from '../../network/clients';
 import { fileSession, mountAt } from '../../servers/clients/files';
 import type { Translated } from '../../text/translated';
 import type { Machine } from '../../world/machine';
+import type { Millis } from '../../world/time';
 import { nodesIn } from '../judge/clusters';
 import { clientsFor, machinesWith } from '../judge/endpoints';
 import { socketsOf } from '../judge/listeners';
@@ -20,19 +22,23 @@ interface Client {
 }
 
 export type ClientSymptom =
-  /** Files or rows that were confirmed are missing. `directory` is where the server keeps them. */
+  /** Files or rows that were confirmed are missing. `directory` is where the server keeps them. The first was written `afterMs` into the scenario. */
   | {
       readonly kind: 'lost-writes';
       readonly service: string;
       readonly directory?: string;
       readonly lost: number;
       readonly written: number;
+      readonly afterMs?: Millis;
     }
   /** A client that was using the service gets an `error` instead of a delay, or can no longer write. */
   | { readonly kind: 'session-broken'; readonly service: string; readonly directory: string; readonly error: string };
 
 const holdersOf = ({ services }: Observation, id: string) =>
   services.find(({ service }) => service.id === id)?.holders ?? [];
+
+/** A write's key begins with its time. */
+const timeOf = (key: string): Millis => Number.parseFloat(key);
 
 export class Workload {
   readonly #copy: WorldCopy;
@@ -123,13 +129,19 @@ export class Workload {
       }
   }
 
-  /** `mayInterrupt`: errors count only if they last. */
-  symptomsOf(service: string, { isUp, mayInterrupt }: { isUp: boolean; mayInterrupt: boolean }): ClientSymptom[] {
+  /** `mayInterrupt`: errors count only if they last. `since`: when the scenario began. */
+  symptomsOf(
+    service: string,
+    { isUp, mayInterrupt, since }: { isUp: boolean; mayInterrupt: boolean; since?: Millis },
+  ): ClientSymptom[] {
     const clients = this.#clients.filter((client) => client.service === service);
     return clients.flatMap(({ session, history }): ClientSymptom[] => {
       const { directory } = session;
-      const { confirmed, lost, interruption, refusal } = checkHistory(history);
-      if (lost > 0) return [{ kind: 'lost-writes', service, directory, lost, written: confirmed }];
+      const { confirmed, lost, firstLost, interruption, refusal } = checkHistory(history);
+      if (firstLost !== undefined) {
+        const when = since !== undefined && { afterMs: timeOf(firstLost) - since };
+        return [{ kind: 'lost-writes', service, directory, lost, written: confirmed, ...when }];
+      }
       const error = (mayInterrupt ? session.error?.() : interruption) ?? refusal;
       return isUp && error ? [{ kind: 'session-broken', service, directory, error }] : [];
     });

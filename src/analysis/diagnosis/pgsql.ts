@@ -1,14 +1,13 @@
 /** What keeps a copy of a replicated PostgreSQL database from taking over. */
-import { isReplicated, settingsOf } from '../../agents/ocf/pgsql/settings';
+
+import { settingsOf } from '../../agents/ocf/pgsql/settings';
 import { exists, parentPath, readFileIfThere } from '../../machine/files';
+import type { Postmaster } from '../../servers/postgresql/postmaster';
 import { quoteIfNeeded as quote } from '../../shell/bash/quote';
 import type { Machine } from '../../world/machine';
-import type { Primitive } from '../facts/primitives';
-import { roleOn } from '../judge/roles';
-import { type Cause, localCause, on } from './cause';
-
-export const isReplicatedDatabase = ({ type, parameters }: Primitive): boolean =>
-  type === 'pgsql' && isReplicated(parameters.rep_mode);
+import { isReplicatedDatabase, type Primitive } from '../facts/primitives';
+import { holderOf, roleOn } from '../judge/roles';
+import { type Cause, type Description, localCause, on } from './cause';
 
 /** A former primary stays out until an administrator has replaced its data. The old data is kept, for rows to rescue. */
 export function lockedOut(primitive: Primitive, machine: Machine): Cause[] {
@@ -22,7 +21,9 @@ export function lockedOut(primitive: Primitive, machine: Machine): Cause[] {
   const password = /\bpassword=(\S+)/.exec(primary_conninfo_opt)?.[1];
   const copy = `${password ? `PGPASSWORD=${quote(password)} ` : ''}pg_basebackup -h ${master_ip} -p ${pgport} -U ${repuser} -D ${data}.new`;
   const swap = `mv ${data} ${data}.$(date +%s) && mv ${data}.new ${data} && rm ${quote(lockFile)}`;
-  const rebuild = `su - ${pgdba} -c ${quote(copy)} && ${swap} && pcs resource cleanup ${id} && sleep 60`;
+  // Only root may be able to write beside the data directory.
+  const prepare = `mkdir -p -m 700 ${data}.new && chown ${pgdba}: ${data}.new`;
+  const rebuild = `${prepare} && su - ${pgdba} -c ${quote(copy)} && ${swap} && pcs resource cleanup ${id} && sleep 60`;
   return [
     localCause('former-primary', machine, {
       ko: `${machine.name} 노드는 ${id}의 프라이머리였으므로 ${lockFile} 파일이 시작을 막습니다. 현재 프라이머리에서 데이터를 복사한 뒤에 이 파일을 지웁니다.`,
@@ -50,16 +51,45 @@ export function missingAccessRules({ parameters }: Primitive, nodes: readonly Ma
   });
 }
 
-export function unreplicatedCommits({ id, parameters }: Primitive, nodes: readonly Machine[]): Cause {
-  const wait = `su - ${parameters.pgdba ?? 'postgres'} -c "psql -c 'ALTER SYSTEM SET synchronous_commit = on' -c 'SELECT pg_reload_conf()'"`;
-  const commands = parameters.rep_mode === 'sync' ? nodes.map((node) => on(node, wait)) : undefined;
-  const text = {
-    ko: `${id} 리소스가 승격된 스탠바이에 도착하지 않은 트랜잭션을 완료했다고 응답했습니다. 이 시험은 장애가 일어나는 바로 그 순간에 커밋합니다.`,
-    en: `${id} confirmed transactions that had not reached the standby that was promoted. The test commits at the very moment of the fault.`,
-  };
-  const cure = {
-    ko: 'rep_mode=sync와 synchronous_commit=on을 사용하고, 펜싱이 동작하게 합니다.',
-    en: 'Use rep_mode=sync and synchronous_commit=on, with fencing that works.',
-  };
-  return { kind: 'unreplicated-commits', resource: id, text, cure, commands };
+/** The settings with which a primary confirms a commit before a standby has it. */
+export async function unreplicatedCommits(
+  { id, parents, parameters }: Primitive,
+  nodes: readonly Machine[],
+): Promise<Cause[]> {
+  const { serversOn } = await import('../../servers/sql/server');
+  const cause = (machine: Machine, subject: string, rest: Omit<Description, 'kind'>) =>
+    localCause('unreplicated-commits', machine, { resource: id, subject, ...rest });
+  const local = nodes.flatMap((machine) => {
+    const { pgdba, pgport } = settingsOf({ machine, parameters });
+    const server = serversOn<Postmaster>(machine, 'postgres').find(({ port }) => port === Number(pgport));
+    const level = server?.settings.synchronous_commit ?? 'on';
+    if (level !== 'off' && level !== 'local') return [];
+    const psql = (...sql: string[]) => `su - ${pgdba} -c "psql -p ${pgport} -c ${sql.map(quote).join(' -c ')}"`;
+    return cause(machine, `${id}:${machine.name}`, {
+      ko: `${machine.name}의 synchronous_commit 값이 ${level}이므로, 이 노드가 ${id}의 프라이머리일 때 커밋이 스탠바이를 기다리지 않습니다.`,
+      en: `synchronous_commit is ${level} on ${machine.name}, so commits wait for no standby while it is the primary of ${id}.`,
+      look: psql('SHOW synchronous_commit'),
+      fix: psql('ALTER SYSTEM SET synchronous_commit = on', 'SELECT pg_reload_conf()'),
+    });
+  });
+  const primary = holderOf(nodes, id);
+  if (parameters.rep_mode === 'sync' || !primary) return local;
+  // The primary keeps its lock file unless the standbys have stopped before it.
+  const [clone] = parents;
+  const standbys = nodes.flatMap((node) => (node !== primary && roleOn(node, id) && node.pacemaker?.nodeName) || []);
+  const steps = [
+    ...standbys.map((node) => `ban ${clone} ${node} --wait`),
+    `disable ${clone} --wait`,
+    `update ${id} rep_mode=sync`,
+    ...standbys.map((node) => `clear ${clone} ${node}`),
+    `enable ${clone}`,
+  ];
+  const mode = cause(primary, id, {
+    ko: `${id} 리소스가 rep_mode=async로 복제하므로, 커밋이 스탠바이를 기다리지 않습니다. 모드를 바꾸면 데이터베이스가 재시작됩니다.`,
+    en: `${id} replicates with rep_mode=async, so commits wait for no standby. Changing the mode restarts the database.`,
+    look: `pcs resource config ${id}`,
+    cure: { ko: 'rep_mode=sync를 사용합니다.', en: 'Use rep_mode=sync.' },
+    fix: steps.map((step) => `pcs resource ${step}`).join(' && '),
+  });
+  return [mode, ...local];
 }

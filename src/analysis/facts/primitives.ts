@@ -45,6 +45,9 @@ const flatten = weakMemoize((model: Model) =>
 /** The primitives of a CIB, in the order of its configuration. */
 export const primitivesIn = (cib: Element): readonly Primitive[] => flatten(modelOf(cib));
 
+export const isReplicatedDatabase = ({ type, parameters }: Primitive): boolean =>
+  type === 'pgsql' && /^a?sync$/.test(parameters.rep_mode ?? '');
+
 const withoutTrailingSlash = (value?: string) => value?.replace(/(.)\/+$/, '$1');
 
 /**

@@ -1,6 +1,6 @@
 /** What a stress test of this cluster has not tried, to be shown beside its result. */
 
-import type { Translated } from '../../text/translated';
+import { joined, type Translated } from '../../text/translated';
 import { clustersOf } from '../facts/clusters';
 import { endpointText } from '../judge/messages';
 import { noteText } from '../rehearsal-notes';
@@ -20,13 +20,22 @@ const OF_CLIENT: Translated = {
   ko: '클라이언트는 웹 페이지를 읽고, 파일 시스템과 NFS 공유, 데이터베이스에 쓴 내용을 다시 읽습니다. 그 밖의 서버에는 연결만 합니다.',
   en: 'Clients fetch a web page, and read back what they write to file systems, NFS exports and databases. To other servers they only connect.',
 };
-const OF_REHEARSAL: Translated = {
-  ko: '클라이언트는 가상 IP에 ping만 보냅니다. 파일에서 알 수 없는 디스크, 방화벽, 유닛에 관한 규칙은 적용하지 않았습니다.',
-  en: 'The client only pings the virtual IPs. Rules about disks, firewalls and units, which the files don’t show, were not applied.',
+const OF_PING: Translated = {
+  ko: '클라이언트는 가상 IP에 ping만 보냅니다.',
+  en: 'The client only pings the virtual IPs.',
+};
+const OF_DATABASE: Translated = {
+  ko: '클라이언트는 가상 IP에 ping을 보내고, PostgreSQL에 쓴 행을 다시 읽습니다.',
+  en: 'The client pings the virtual IPs, and reads back the rows that it writes to PostgreSQL.',
+};
+const OF_RULES: Translated = {
+  ko: '파일에서 알 수 없는 디스크, 방화벽, 유닛에 관한 규칙은 적용하지 않았습니다.',
+  en: 'Rules about disks, firewalls and units, which the files don’t show, were not applied.',
 };
 
 export function limitsOf(baseline: Baseline): Translated[] {
   const { world, topology, observation, endpoints } = baseline;
+  const { rehearsal } = world;
   const later = [...new Set(topology.times.slice(TIMES_MAX).flatMap(({ rules }) => rules))];
   const asked = [...observation.addresses.map(({ owner }) => owner), ...endpoints.map(({ service }) => service)];
   const unseen = topology.services.map(({ id }) => id).filter((id) => !asked.includes(id));
@@ -51,8 +60,10 @@ export function limitsOf(baseline: Baseline): Translated[] {
       en: 'Without an address for clients, and judged only by whether they run',
     }),
     ...about(later, { ko: '일부 시점만 시험한 규칙', en: 'Rules that were tried at only some of their times' }),
-    ...(world.rehearsal ? [] : new Fork(baseline).write().untried),
-    ...(world.rehearsal ? [ONCE, OF_REHEARSAL, ...world.rehearsal.notes.map(noteText)] : [ONCE, OF_CLIENT]),
+    ...(rehearsal && !rehearsal.database ? [] : new Fork(baseline).write().untried),
+    ONCE,
+    rehearsal ? joined(rehearsal.database ? OF_DATABASE : OF_PING, OF_RULES) : OF_CLIENT,
+    ...(rehearsal?.notes.map(noteText) ?? []),
   ];
 }
 

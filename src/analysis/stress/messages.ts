@@ -1,5 +1,5 @@
 import { formatMoment } from '../../pacemaker/scheduler/values/iso8601';
-import type { Translated } from '../../text/translated';
+import { joined, type Translated } from '../../text/translated';
 import { endpointText, problemText } from '../judge/messages';
 import type { UnprotectedDependency } from './dependencies';
 import type { SinglePoint, StressSymptom } from './finding';
@@ -14,6 +14,12 @@ export function scenarioTitle({ id, faults }: Scenario): Translated {
   const titles = faults.map(faultTitle);
   return { ko: titles.map(({ ko }) => ko).join(' → '), en: titles.map(({ en }) => en).join(', then ') };
 }
+
+const SECOND_FAULTS = {
+  fencing: { ko: '첫 펜싱 실패', en: 'the first fencing fails' },
+  recovery: { ko: '복구 중인 노드 리셋', en: 'the node that takes over is reset' },
+  service: { ko: '복제 복구 후 새 프라이머리도 멈춤', en: 'so does each new primary once replication is restored' },
+};
 
 export function faultTitle(fault: StressFault): Translated {
   switch (fault.kind) {
@@ -65,13 +71,10 @@ export function faultTitle(fault: StressFault): Translated {
         ko: `${fault.machine}에서 ${fault.service} 시작이 ${SLOW_START_S}초씩 지연`,
         en: `${fault.service} starts slowly on ${fault.machine} (${SLOW_START_S} s more for each action)`,
       };
-    case 'second-fault':
-      return fault.during === 'fencing'
-        ? { ko: `${fault.machine} 멈춤, 첫 펜싱 실패`, en: `${fault.machine} freezes, and the first fencing fails` }
-        : {
-            ko: `${fault.machine} 멈춤, 복구 중인 노드 리셋`,
-            en: `${fault.machine} freezes, and the node that takes over is reset`,
-          };
+    case 'second-fault': {
+      const { ko, en } = SECOND_FAULTS[fault.during];
+      return { ko: `${fault.machine} 멈춤, ${ko}`, en: `${fault.machine} freezes, and ${en}` };
+    }
     case 'dependency':
       return { ko: '리소스 사이의 의존 관계', en: 'What the resources use of each other' };
   }
@@ -170,10 +173,16 @@ export function symptomText(symptom: Exclude<StressSymptom, { kind: 'rule' }>): 
       };
     case 'lost-writes': {
       const where = symptom.directory ? ` (${symptom.directory})` : '';
-      return {
+      const loss = {
         ko: `${symptom.service} 서비스에서 완료된 쓰기 ${symptom.written}건 중 ${symptom.lost}건이 사라집니다${where}.`,
         en: `${symptom.service} loses ${symptom.lost} of ${symptom.written} confirmed writes${where}.`,
       };
+      if (symptom.afterMs === undefined) return loss;
+      const seconds = (symptom.afterMs / 1000).toFixed(1);
+      return joined(loss, {
+        ko: `처음 사라진 쓰기는 ${symptom.afterMs > 0 ? `첫 장애 ${seconds}초 후` : '장애 직전'}에 보낸 것입니다.`,
+        en: `The first that is lost was made ${symptom.afterMs > 0 ? `${seconds} s after the first fault` : 'at the last instant before the fault'}.`,
+      });
     }
     case 'session-broken':
       return {

@@ -21,8 +21,7 @@ export async function move(fork: Fork, id: string, machine: string, meanwhile?: 
 }
 
 export async function force(fork: Fork, service: Service, machine: string, meanwhile?: Step): Promise<Skip | null> {
-  if (service.primitives.some(({ type }) => type === 'pgsql') && isSpareStandby(fork.world, machine))
-    return 'forbidden';
+  if (service.primitives.some(({ type }) => type === 'pgsql') && isSpareStandby(fork.world, machine)) return 'spare';
   const known = fork.observer.entries.length;
   fork.tell(faultTitle({ kind: 'move', service: service.id, machine }));
   if (!(await banElsewhere(fork, service, machine))) return 'forbidden';

@@ -1,7 +1,7 @@
 /** A node reboots in good order, rejoins, and then has to take each service. */
 
 import { isReplicationSettling } from '../../agents/ocf/pgsql/settling';
-import { isSpareStandby } from '../../agents/ocf/pgsql/spare';
+import { isWaitingStandby } from '../../agents/ocf/pgsql/spare';
 import { entryOf } from '../../kernel/records';
 import type { Machine } from '../../world/machine';
 import type { World } from '../../world/world';
@@ -31,10 +31,7 @@ export async function reboot(fork: Fork, machine: string): Promise<null> {
   if (!isBack()) symptoms.push({ kind: 'not-rejoined', machine });
   symptoms.push(...availability(fork, { kind: 'reboot', machine }));
   if (!fork.isWell()) return null;
-  if (!isBack()) await startByHand(fork, machine, isBack);
-  if (!isBack() || !fork.isWell()) return null;
-  await rebuildByHand(fork, machine);
-  if (isSpareStandby(fork.world, machine)) return null;
+  if (!(await bringBack(fork, machine, isBack)) || isWaitingStandby(fork.world, machine)) return null;
 
   const rebooted = fork.asBaseline();
   const clusterOf = (name?: string) => baseline.topology.nodes.find((node) => node.machine === name)?.cluster;
@@ -58,6 +55,14 @@ export async function reboot(fork: Fork, machine: string): Promise<null> {
 const canMove = async (from: Baseline, { id }: Service, machine: string): Promise<boolean> =>
   (await move(new Fork(from), id, machine)) === null;
 
+/** Does what an administrator would do for a node that has booted. False if it stays away, or a service is down. */
+export async function bringBack(fork: Fork, machine: string, isBack = () => isOnline(fork.world, machine)) {
+  if (!isBack()) await startByHand(fork, machine, isBack);
+  if (!isBack() || !fork.isWell()) return false;
+  await rebuildByHand(fork, machine);
+  return true;
+}
+
 /** A node that merely isn't enabled must not hide what else its reboot has changed. */
 async function startByHand(fork: Fork, machine: string, isBack: () => boolean): Promise<void> {
   const { power, corosync } = entryOf(fork.world.machines, machine) ?? {};
@@ -73,7 +78,9 @@ async function rebuildByHand(fork: Fork, machine: string): Promise<void> {
   const causes = fork.baseline.topology.primitives.flatMap((primitive) => lockedOut(primitive, node));
   for (const { text } of causes.flatMap(({ commands = [] }) => commands)) {
     fork.tell({ ko: `${machine}에서 pg_basebackup 실행`, en: `pg_basebackup is typed on ${machine}` });
-    await fork.sandbox.type({ machine, command: text });
+    const { status, stderr } = await fork.sandbox.type({ machine, command: text });
+    if (status !== 0) fork.tell({ ko: `명령 실패: ${stderr.trim()}`, en: `The command fails: ${stderr.trim()}` });
+    await fork.until((world) => !isReplicationSettling(world));
   }
 }
 

@@ -5,7 +5,7 @@ import { roleOn } from '../judge/roles';
 import type { Baseline } from './baseline';
 import { isRestricted } from './restrictions';
 import { REVIEW } from './review-row';
-import { machinesOf, type StoragePath, storageServers } from './topology';
+import { machinesOf, primaryIn, type StoragePath, storageServers } from './topology';
 
 /** One thing that goes wrong. Nodes are named by their machines. */
 export type StressFault =
@@ -24,8 +24,8 @@ export type StressFault =
   | { readonly kind: 'uplink'; readonly machine: string; readonly nic: string; readonly network: string }
   /** A service moves to a node on which every action takes longer. */
   | { readonly kind: 'slow-start'; readonly service: string; readonly machine: string }
-  /** The node freezes. Then the first attempt to fence it fails, or the node that is taking over is reset. */
-  | { readonly kind: 'second-fault'; readonly machine: string; readonly during: 'fencing' | 'recovery' }
+  /** The node freezes. Then the first attempt to fence it fails, or the node that is taking over is reset, or each later primary freezes too. */
+  | { readonly kind: 'second-fault'; readonly machine: string; readonly during: 'fencing' | 'recovery' | 'service' }
   /** The clocks advance to a time at which rules of the CIB have other values. */
   | ({ readonly kind: 'rule-time' } & RuleTime)
   /** Nothing is broken: what each resource uses is compared with the constraints. */
@@ -93,6 +93,7 @@ function faultsOf(baseline: Baseline): StressFault[] {
     return holder && others?.length && service.kind !== 'clone' ? { service: service.id, holder, others } : [];
   });
   const busiest = movable.find(({ holder }) => !storageServers(topology).includes(holder))?.holder;
+  const primary = primaryIn(topology, world);
   return [
     ...(['power-off', 'freeze', 'isolate'] as const).flatMap((kind) => machines.map((machine) => ({ kind, machine }))),
     ...clusters.flatMap((cluster) => splitsOf(cluster.filter((machine) => voters.includes(machine)))),
@@ -115,6 +116,7 @@ function faultsOf(baseline: Baseline): StressFault[] {
     ...(['fencing', 'recovery'] as const).flatMap((during) =>
       busiest === undefined ? [] : { kind: 'second-fault' as const, machine: busiest, during },
     ),
+    ...(primary ? [{ kind: 'second-fault', machine: primary.name, during: 'service' } as const] : []),
     { kind: 'dependency' },
     ...topology.times
       .slice(0, baseline.isBasic ? 0 : TIMES_MAX)

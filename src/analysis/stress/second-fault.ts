@@ -1,4 +1,5 @@
 /** A node freezes, and something else goes wrong while the cluster deals with that. A sound cluster survives both. */
+import { isStreaming } from '../../agents/ocf/pgsql/spare';
 import { newEntries } from '../../faults/watchers/watcher';
 import { entryOf } from '../../kernel/records';
 import type { HistoryEntry } from '../../world/history';
@@ -6,8 +7,10 @@ import type { World } from '../../world/world';
 import { primitiveId } from '../judge/roles';
 import type { Fork } from './fork';
 import { faultTitle } from './messages';
+import { bringBack } from './reboot';
 import type { StressFault } from './scenarios';
 import type { Skip } from './skip';
+import { primaryIn } from './topology';
 
 /** A cluster that fences at all asks for it well within this time. */
 const REQUEST_MS = 120_000;
@@ -16,11 +19,34 @@ export async function secondFault(
   fork: Fork,
   { machine, during }: Extract<StressFault, { kind: 'second-fault' }>,
 ): Promise<Skip | null> {
-  fork.tell(faultTitle({ kind: 'freeze', machine }));
-  fork.inject({ kind: 'power', machine, action: 'freeze' });
-  const skip = during === 'fencing' ? await failFirstFencing(fork, machine) : await resetSuccessor(fork, machine);
+  freeze(fork, machine);
+  const skip = await { fencing: failFirstFencing, recovery: resetSuccessor, service: freezeSuccessors }[during](
+    fork,
+    machine,
+  );
   if (skip === null) await fork.settle();
   return skip;
+}
+
+function freeze(fork: Fork, machine: string): void {
+  fork.tell(faultTitle({ kind: 'freeze', machine }));
+  fork.inject({ kind: 'power', machine, action: 'freeze' });
+}
+
+/** Each copy of a database has settings of its own, and those of a standby show only once it is the primary. */
+async function freezeSuccessors(fork: Fork, first: string): Promise<Skip | null> {
+  const { topology } = fork.baseline;
+  const frozen = new Set([first]);
+  for (const former of frozen) {
+    if (frozen.size === topology.nodes.length) break;
+    await fork.settle();
+    const successor = (await bringBack(fork, former)) && primaryIn(topology, fork.world);
+    if (!successor || frozen.has(successor.name) || !isStreaming(fork.world, former)) break;
+    fork.write();
+    freeze(fork, successor.name);
+    frozen.add(successor.name);
+  }
+  return frozen.size > 1 ? null : 'no-standby';
 }
 
 function untilEntry(fork: Fork, kind: HistoryEntry['kind'], within?: number): Promise<boolean> {

@@ -6,6 +6,10 @@ export const SKIPS = {
     ko: '다른 리소스의 현재 위치에서는 구성이 서비스를 그 노드에서 실행하도록 허용하지 않습니다.',
     en: "With the other resources where they are, the configuration doesn't let the service run on that node.",
   },
+  spare: {
+    ko: '이 노드는 비동기 스탠바이이며, 동기 스탠바이만 승격될 수 있습니다.',
+    en: 'That node is an asynchronous standby, and only the synchronous one can be promoted.',
+  },
   'in-use': {
     ko: '다른 리소스가 사용 중이어서 이 리소스만 따로 종료할 수 없습니다.',
     en: "The resource can't die on its own while another one uses it.",
@@ -18,6 +22,10 @@ export const SKIPS = {
   'no-takeover': {
     ko: '인수를 시작한 노드가 없어 두 번째 장애를 일으킬 시점이 없습니다.',
     en: 'No node began to take over, so the moment for the second fault never came.',
+  },
+  'no-standby': {
+    ko: '이전 프라이머리가 스탠바이로 돌아오지 않아 두 번째 장애를 일으킬 시점이 없습니다.',
+    en: 'The former primary did not return as a standby, so the moment for the second fault never came.',
   },
 } as const satisfies Record<string, Translated>;
 

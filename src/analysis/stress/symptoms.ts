@@ -4,9 +4,9 @@ import { entryOf } from '../../kernel/records';
 import type { HistoryEntry } from '../../world/history';
 import type { Machine } from '../../world/machine';
 import type { World } from '../../world/world';
-import { isReplicatedDatabase } from '../diagnosis/pgsql';
 import { clustersOf } from '../facts/clusters';
 import { modelOf } from '../facts/model';
+import { isReplicatedDatabase } from '../facts/primitives';
 import { resourceOf } from '../judge/kills';
 import { endpointText } from '../judge/messages';
 import { failedOn, roleOn, runsOn } from '../judge/roles';
@@ -135,8 +135,9 @@ export function clientSymptoms(
   { observer, workload, baseline }: Fork,
   service: Service,
   mayInterrupt: boolean,
+  since?: number,
 ): StressSymptom[] {
-  const seen = workload?.symptomsOf(service.id, { isUp: observer.isWell(service), mayInterrupt }) ?? [];
+  const seen = workload?.symptomsOf(service.id, { isUp: observer.isWell(service), mayInterrupt, since }) ?? [];
   const lost = observer.lostFiles.get(service.id) ?? 0;
   if (lost === 0) return baseline.isBasic ? [] : seen;
   // Files from before the test count too, as on a disk that the test can't write to.
@@ -162,7 +163,7 @@ function safety(fork: Fork, faults: readonly StressFault[]): StressSymptom[] {
     .map(({ facts }) => activeTwice(String(facts.what), facts.machines as string[]));
   // No order of resources spares the clients an error if the export itself is taken away.
   const isKill = faults.some(({ kind }) => kind === 'kill');
-  return [...doubles, ...expected.flatMap((service) => clientSymptoms(fork, service, isKill))];
+  return [...doubles, ...expected.flatMap((service) => clientSymptoms(fork, service, isKill, fork.baseline.world.now))];
 }
 
 /** Neither a stand-in nor a database reports that its data has diverged, so only the roles show a second primary. */

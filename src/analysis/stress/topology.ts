@@ -5,8 +5,9 @@ import { type RuleTime, ruleTimes } from '../../pacemaker/scheduler/values/rule-
 import type { Machine } from '../../world/machine';
 import type { World } from '../../world/world';
 import { clustersOf } from '../facts/clusters';
-import { primitivesIn } from '../facts/primitives';
+import { isReplicatedDatabase, primitivesIn } from '../facts/primitives';
 import type { Observation } from '../judge/observe';
+import { roleOn } from '../judge/roles';
 import { addressesOf, type Service } from '../judge/services';
 
 /** The parts of a running cluster that can fail, and the services that should outlive them. */
@@ -83,3 +84,9 @@ export const machinesOf = ({ nodes }: Pick<Topology, 'nodes'>, world: World): Ma
   nodes.map(({ machine }) => entryOf(world.machines, machine) as Machine);
 
 export const storageServers = ({ paths }: Topology): string[] => [...new Set(paths.map(({ server }) => server))];
+
+/** The primary of a replicated database. */
+export function primaryIn(topology: Topology, world: World): Machine | undefined {
+  const database = topology.primitives.find(isReplicatedDatabase);
+  return database && machinesOf(topology, world).find((machine) => roleOn(machine, database.id) === 'promoted');
+}
