@@ -1,4 +1,5 @@
 import { groupBy } from '../../kernel/group';
+import { weakMemoizeBy } from '../../kernel/memoize';
 import { agentName } from '../../pacemaker/display/agent-name';
 import type { Primitive } from '../../pacemaker/scheduler/model/resource';
 import { Role } from '../../pacemaker/scheduler/model/role';
@@ -20,16 +21,12 @@ export interface ResourceFacts {
   readonly meta: Readonly<Record<string, string>>;
 }
 
-const cache = new WeakMap<Element, Readonly<Record<string, ResourceFacts>>>();
-
 /** Every primitive by id, cached per CIB. `now` is in Unix milliseconds. */
-export function resourceFacts(cib: Element, now: number): Readonly<Record<string, ResourceFacts>> {
-  const known = cache.get(cib);
-  if (known) return known;
+export const resourceFacts = weakMemoizeBy(read, (_now) => '');
+
+function read(cib: Element, now: number): Readonly<Record<string, ResourceFacts>> {
   const instances = groupBy(readStatus(cib, now).resources.flatMap(primitivesOf), ({ baseId }) => baseId);
-  const facts = Object.fromEntries([...instances].map(([id, each]) => [id, factsOf(each)]));
-  cache.set(cib, facts);
-  return facts;
+  return Object.fromEntries([...instances].map(([id, each]) => [id, factsOf(each)]));
 }
 
 function factsOf(instances: readonly Primitive[]): ResourceFacts {

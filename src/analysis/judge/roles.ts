@@ -3,6 +3,7 @@
 import { weakMemoize } from '../../kernel/memoize';
 import type { Machine } from '../../world/machine';
 import type { ExecutorState } from '../../world/pacemaker';
+import type { World } from '../../world/world';
 import type { Primitive } from '../facts/primitives';
 import type { Service } from './services';
 
@@ -44,6 +45,9 @@ export function haveSameRoles(before: ExecutorState | undefined, after: Executor
 export function roleOn({ power, pacemaker }: Machine, id: string): Role | null {
   return power === 'running' && pacemaker ? (rolesOf(pacemaker.executor).get(id) ?? null) : null;
 }
+
+export const promotedOn = ({ machines }: World, id: string): string[] =>
+  Object.values(machines).flatMap((each) => (roleOn(each, id) === 'promoted' ? each.name : []));
 
 /** Where a primitive does its work: in the promoted instance, if there is one. */
 export const holderOf = (machines: readonly Machine[], id: string): Machine | undefined =>

@@ -1,6 +1,8 @@
 /** The services of keepalived: each virtual IP, with the web server or load balancer that answers there. */
+
 import { memoize } from '../../kernel/memoize';
 import type { Machine } from '../../world/machine';
+import { addressesOn } from '../facts/network';
 import type { Primitive } from '../facts/primitives';
 import { isSocketOf } from './listeners';
 import type { Configuration, Service } from './services';
@@ -50,6 +52,4 @@ export function virtualRoutersOf(nodes: readonly Machine[], before?: Configurati
 
 /** Whether a machine has a virtual router's address, or runs its server. */
 export const provides = (machine: Machine, { address, type }: Primitive): boolean =>
-  address === undefined
-    ? listens(machine, type)
-    : machine.network.nics.some((nic) => nic.addresses.some((own) => own.address === address));
+  address === undefined ? listens(machine, type) : addressesOn(machine).includes(address);

@@ -1,6 +1,5 @@
 /** The configuration review: weaknesses that can be read from a cluster without trying anything. See docs/reference/review-rules.md. */
 import { clusterOf } from '../../corosync/identity';
-import { groupBy } from '../../kernel/group';
 import type { World } from '../../world/world';
 import { clustersOf, machineOfNode } from '../facts/clusters';
 import { CIB_RULES } from './cib';
@@ -8,7 +7,7 @@ import { NODE_RULES, SAN_RULES } from './machines';
 import { dlmFileObservations } from './machines/fencing';
 import { sanOf } from './machines/san';
 import { type Site, siteOf } from './machines/site';
-import { applyRules, type Review, type ReviewFinding } from './rule';
+import { applyRules, distinctBy, type Review, type ReviewFinding } from './rule';
 import { REHEARSAL_RULE_IDS, RULE_IDS } from './rule-ids';
 
 export { reviewCib } from './cib';
@@ -21,10 +20,8 @@ export { RULE_IDS } from './rule-ids';
  */
 export function reviewCluster(world: World): Review {
   // Of the partitions of a cluster, the first is the one with quorum.
-  const clusters = [
-    ...groupBy(clustersOf(world), ({ machine }) => (machine.corosync ? clusterOf(machine.corosync) : '')),
-  ];
-  const sites = clusters.map(([, [cluster]]) => siteOf(world, cluster));
+  const clusters = distinctBy(clustersOf(world), ({ machine: { corosync } }) => (corosync ? clusterOf(corosync) : ''));
+  const sites = clusters.map((cluster) => siteOf(world, cluster));
   const san = applyRules(SAN_RULES, sanOf(world, sites));
   const findings = sites.flatMap((site) =>
     reviewSite(site).map((finding) => (sites.length > 1 ? inCluster(site, finding) : finding)),

@@ -3,7 +3,7 @@
 import type { RehearsalNote } from '../../world/rehearsal';
 import type { World } from '../../world/world';
 import { resourceOf } from '../judge/kills';
-import { roleOn } from '../judge/roles';
+import { promotedOn } from '../judge/roles';
 import type { Observer } from './observer';
 import type { StressFault } from './scenarios';
 
@@ -14,9 +14,7 @@ const always: Dependence = () => true;
 /** Whether a node that gave up the promoted role had to rejoin, or to take the role again. */
 const formerPrimaryReturns: Dependence = (resource, { baseline, entries }, faults) => {
   const primaries = [
-    ...Object.values(baseline.world.machines).flatMap((each) =>
-      roleOn(each, resource) === 'promoted' ? each.name : [],
-    ),
+    ...promotedOn(baseline.world, resource),
     ...entries.flatMap((each) =>
       each.kind === 'resource.promoted' && resourceOf(each) === resource ? each.machine : [],
     ),

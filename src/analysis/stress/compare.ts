@@ -50,7 +50,7 @@ export async function* regressions(
 ): AsyncGenerator<Regression> {
   const healthy = await baselineOf(healthyWorld, { basic });
   const repaired = await baselineOf(repairedWorld, { basic });
-  yield* missingParts(healthy, repaired);
+  for (const text of missingParts(healthy, repaired)) yield { text };
   const scenarios = scenariosOf(repaired, { review }).sort((a, b) => rankOf(a) - rankOf(b));
   for (const scenario of scenarios) {
     const result = await runUnexplained(repaired, scenario);
@@ -61,30 +61,29 @@ export async function* regressions(
   }
 }
 
-function* missingParts(healthy: Baseline, repaired: Baseline): Generator<Regression> {
-  const gone = (text: Translated): Regression => ({ text });
+function* missingParts(healthy: Baseline, repaired: Baseline): Generator<Translated> {
   const ids = scenariosOf(repaired, { kinds: PARTS }).map(({ id }) => id);
   for (const { id, faults } of scenariosOf(healthy, { kinds: PARTS })) {
     const [fault] = faults;
     if (ids.includes(id) || !fault || !('machine' in fault)) continue;
     const { machine } = fault;
     if (fault.kind === 'power-off')
-      yield gone({ ko: `${machine} 노드가 클러스터에 없습니다.`, en: `${machine} is not in the cluster.` });
+      yield { ko: `${machine} 노드가 클러스터에 없습니다.`, en: `${machine} is not in the cluster.` };
     else if (fault.kind === 'quorum-device')
-      yield gone({
+      yield {
         ko: `쿼럼 장치 ${machine}에 연결되어 있지 않습니다.`,
         en: `The quorum device on ${machine} is not in use.`,
-      });
+      };
     else if (fault.kind === 'storage-path' && ids.includes(`power-off:${machine}`))
-      yield gone({
+      yield {
         ko: `${machine} 노드에서 ${fault.network} 네트워크를 거쳐 디스크로 가는 경로가 없습니다.`,
         en: `${machine} has no path to its disks over ${fault.network}.`,
-      });
+      };
   }
   for (const { address, port } of healthy.endpoints) {
     const at = endpointText(address, port);
     if (!repaired.endpoints.some((each) => each.address === address && (port === null || each.port === port)))
-      yield gone({ ko: `${at}에서 제공하던 서비스가 없습니다.`, en: `Nothing is served at ${at} any more.` });
+      yield { ko: `${at}에서 제공하던 서비스가 없습니다.`, en: `Nothing is served at ${at} any more.` };
   }
 }
 

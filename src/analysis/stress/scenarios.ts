@@ -116,7 +116,7 @@ function faultsOf(baseline: Baseline): StressFault[] {
     ...(['fencing', 'recovery'] as const).flatMap((during) =>
       busiest === undefined ? [] : { kind: 'second-fault' as const, machine: busiest, during },
     ),
-    ...(primary ? [{ kind: 'second-fault', machine: primary.name, during: 'service' } as const] : []),
+    ...(primary ? [{ kind: 'second-fault', machine: primary, during: 'service' } as const] : []),
     { kind: 'dependency' },
     ...topology.times
       .slice(0, baseline.isBasic ? 0 : TIMES_MAX)

@@ -20,10 +20,8 @@ export async function secondFault(
   { machine, during }: Extract<StressFault, { kind: 'second-fault' }>,
 ): Promise<Skip | null> {
   freeze(fork, machine);
-  const skip = await { fencing: failFirstFencing, recovery: resetSuccessor, service: freezeSuccessors }[during](
-    fork,
-    machine,
-  );
+  const second = { fencing: failFirstFencing, recovery: resetSuccessor, service: freezeSuccessors }[during];
+  const skip = await second(fork, machine);
   if (skip === null) await fork.settle();
   return skip;
 }
@@ -41,10 +39,10 @@ async function freezeSuccessors(fork: Fork, first: string): Promise<Skip | null>
     if (frozen.size === topology.nodes.length) break;
     await fork.settle();
     const successor = (await bringBack(fork, former)) && primaryIn(topology, fork.world);
-    if (!successor || frozen.has(successor.name) || !isStreaming(fork.world, former)) break;
+    if (!successor || frozen.has(successor) || !isStreaming(fork.world, former)) break;
     fork.write();
-    freeze(fork, successor.name);
-    frozen.add(successor.name);
+    freeze(fork, successor);
+    frozen.add(successor);
   }
   return frozen.size > 1 ? null : 'no-standby';
 }

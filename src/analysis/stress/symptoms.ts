@@ -9,7 +9,7 @@ import { modelOf } from '../facts/model';
 import { isReplicatedDatabase } from '../facts/primitives';
 import { resourceOf } from '../judge/kills';
 import { endpointText } from '../judge/messages';
-import { failedOn, roleOn, runsOn } from '../judge/roles';
+import { failedOn, promotedOn, runsOn } from '../judge/roles';
 import type { Service } from '../judge/services';
 import type { Baseline } from './baseline';
 import { fencedMachines, fencingSymptoms, healthyFenced } from './fencing';
@@ -174,9 +174,7 @@ function promotedTwice({ world, observer, baseline, expected }: Fork): StressSym
   return expected.flatMap((service) => {
     const clone = modelOf(cib).all.find(({ id }) => id === service.id);
     return service.primitives.flatMap(({ id }) => {
-      const machines = Object.values(world.machines).flatMap((each) =>
-        roleOn(each, id) === 'promoted' && !harmless.includes(each.name) ? each.name : [],
-      );
+      const machines = promotedOn(world, id).filter((name) => !harmless.includes(name));
       return clone?.kind === 'clone' && machines.length > Math.max(1, clone.promotedMax)
         ? { ...activeTwice(id, machines), isPromoted: true as const }
         : [];

@@ -7,7 +7,7 @@ import type { World } from '../../world/world';
 import { clustersOf } from '../facts/clusters';
 import { isReplicatedDatabase, primitivesIn } from '../facts/primitives';
 import type { Observation } from '../judge/observe';
-import { roleOn } from '../judge/roles';
+import { promotedOn } from '../judge/roles';
 import { addressesOf, type Service } from '../judge/services';
 
 /** The parts of a running cluster that can fail, and the services that should outlive them. */
@@ -86,7 +86,5 @@ export const machinesOf = ({ nodes }: Pick<Topology, 'nodes'>, world: World): Ma
 export const storageServers = ({ paths }: Topology): string[] => [...new Set(paths.map(({ server }) => server))];
 
 /** The primary of a replicated database. */
-export function primaryIn(topology: Topology, world: World): Machine | undefined {
-  const database = topology.primitives.find(isReplicatedDatabase);
-  return database && machinesOf(topology, world).find((machine) => roleOn(machine, database.id) === 'promoted');
-}
+export const primaryIn = ({ primitives }: Topology, world: World): string | undefined =>
+  primitives.filter(isReplicatedDatabase).flatMap(({ id }) => promotedOn(world, id))[0];
