@@ -20,13 +20,19 @@ const GENERATED = new Map<string, (world: World, machine: Machine) => string>([
   ['/proc/sys/kernel/random/uuid', randomUuid],
 ]);
 
+/** Writes rsyslog's logs if a path names one, or their directory. Until then they may not even exist. */
+export function refreshLogs(process: Process, paths: readonly string[]): void {
+  if (paths.some((path) => isSyslogPath(process.machine, normalizePath(path, process.cwd))))
+    process.transact(flushSyslog);
+}
+
 /**
  * Brings up to date those of these files that change all the time: rsyslog's logs and some of /proc. Writing them at
  * every change would slow down each simulated cluster, so it is done when a program is about to use them.
  */
 export async function refreshLazyFiles(process: Process, words: readonly string[], writes = false): Promise<void> {
   const paths = words.map((word) => normalizePath(word, process.cwd));
-  if ([process.cwd, ...paths].some((path) => isSyslogPath(process.machine, path))) process.transact(flushSyslog);
+  refreshLogs(process, [process.cwd, ...paths]);
   for (const path of paths) {
     if (!GENERATED.has(path) && INCOMPLETE.test(path)) {
       const { explainMissing, explainWrite, refreshViews } = await import('./kernel-views');

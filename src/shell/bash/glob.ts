@@ -1,5 +1,6 @@
 import { recover } from '../../kernel/expected-errors';
 import { FileError, listDirectory, stat } from '../../machine/files';
+import { refreshLogs } from '../lazy-files';
 import { hasPattern, matchesPattern, unescapePattern } from './pattern';
 import type { Shell } from './shell';
 
@@ -80,6 +81,7 @@ function absolutePath(shell: Shell, path: string): string {
 }
 
 function names(shell: Shell, base: string): string[] {
+  refreshLogs(shell.process, [absolutePath(shell, base)]);
   return recover(FileError, [], () =>
     listDirectory(shell.process.machine, absolutePath(shell, base), shell.process.credentials),
   );
