@@ -26,17 +26,22 @@ export const isHarmless = (name: string): boolean => HARMLESS.has(name) || /^(ma
 const VALUE_LENGTH_MIN = 4;
 const VALUES_MAX = 5_000;
 
+/** The elements of CIBs and logs that hold a value. */
+export function pairsIn(texts: Iterable<string>): Set<string> {
+  const pairs = new Set<string>();
+  for (const text of texts)
+    for (const [pair] of text.matchAll(/<(?:nvpair|recipient)\s[^<]{0,4000}/g))
+      pairs.add(detached(pair.replace(/"\/>\n.*/s, '"')));
+  return pairs;
+}
+
 export class Withholder {
   readonly #values: string[];
   readonly #names: ReadonlySet<string>;
 
-  /** `texts` are the CIBs and logs. `names` are those of the nodes and resources, which a value may equal. */
-  constructor(texts: Iterable<string>, names: ReadonlySet<string>) {
+  /** `names` are those of the nodes and resources, which a value may equal. */
+  constructor(pairs: ReadonlySet<string>, names: ReadonlySet<string>) {
     this.#names = names;
-    const pairs = new Set<string>();
-    for (const text of texts)
-      for (const [pair] of text.matchAll(/<(?:nvpair|recipient)\s[^<]{0,4000}/g))
-        pairs.add(detached(pair.replace(/"\/>\n.*/s, '"')));
     const values = [...pairs].flatMap((pair) => {
       const [name = '', value = ''] = [/\sname=(["'])(.*?)\1/, /\svalue=(["'])(.*?)\1/].map((at) => at.exec(pair)?.[2]);
       const isOwn = /^(fail-count-|last-failure-|shutdown$|#)/.test(name) || /^(true|false|none)$/i.test(value);

@@ -14,7 +14,6 @@ import { type Findings, summaryOf } from './account/summary';
 import type { Source } from './evidence/source';
 import type { GivenFile } from './files/unpack';
 import { Withholder } from './harmless';
-import { piecesOf } from './logs/log-file';
 import type { LogLine } from './logs/parse';
 import { clusterOption } from './newer-cib';
 import { type Notice, printable } from './problems';
@@ -130,7 +129,7 @@ export async function openIncident(
     ...narrator.sightings.kinds.keys(),
     ...findings.outages.map(({ resource }) => resource),
   ]);
-  const withholder = new Withholder(piecesOf(...contents.cibs, ...contents.logs, ...contents.untimed), names);
+  const withholder = new Withholder(reading.pairs, names);
   const withheld = (told: Statement): Statement => ({
     ...told,
     text: statement(({ language }) => withholder.text(told.text[language])).text,

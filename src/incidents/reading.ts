@@ -8,6 +8,7 @@ import { type CorosyncSettings, readCorosyncConf } from './files/corosync-conf';
 import { type MonitorStatus, readMonitorStatus } from './files/crm-mon';
 import { assumptionsFor, inputsOf } from './files/inputs';
 import { type GivenFile, unpack } from './files/unpack';
+import { pairsIn } from './harmless';
 import { LogFacts } from './logs/facts';
 import { type LogGap, logGaps } from './logs/gaps';
 import { piecesOf } from './logs/log-file';
@@ -26,6 +27,8 @@ export type Phase = 'unpacking' | 'logs' | 'scheduling';
 export interface Reading {
   readonly contents: Contents;
   readonly secrets: Secrets;
+  /** Collected before the logs are parsed, so that unpacking them again does not add to the peak of memory. */
+  readonly pairs: ReadonlySet<string>;
   readonly merged: MergedLog;
   readonly facts: LogFacts;
   readonly replayed: Replay;
@@ -59,7 +62,9 @@ export async function read(
     }
   };
   const { inputs, notices } = inputsOf(contents.cibs);
-  const secrets = new Secrets(piecesOf(...contents.cibs, ...contents.logs, ...contents.untimed));
+  const texts = [...contents.cibs, ...contents.logs, ...contents.untimed];
+  const secrets = new Secrets(piecesOf(...texts));
+  const pairs = pairsIn(piecesOf(...texts));
   const [statusTime] = contents.pasted.statuses.flatMap((each) => timeOfStatus(each, 0) ?? []);
   const merged = mergeLogs(contents.logs, inputs, (fraction) => onProgress('logs', fraction), statusTime);
   const replayed = replay(inputs, merged.offsets, secrets, (fraction) => onProgress('scheduling', fraction));
@@ -105,7 +110,7 @@ export async function read(
   const isNews = ({ kind }: Notice) =>
     !contents.pasted.cib || (kind !== 'no-logs' && (kind !== 'no-status' || !pasted));
   return {
-    ...{ contents, secrets, merged, facts, replayed, plans, corosync, status },
+    ...{ contents, secrets, pairs, merged, facts, replayed, plans, corosync, status },
     notices: [
       ...pastedNotices(contents.pasted),
       ...replayed.notices,

@@ -1,13 +1,13 @@
 /** Accounts for the lines that the events leave untold, so that no excerpt gets an empty answer. */
 
 import type { Run } from '../evidence/run';
-import { GRAVITY, gravityOf, severityOf } from '../logs/gravity';
+import { GRAVITY, gravityOf } from '../logs/gravity';
 import { BOOKKEEPING, ROUTINE } from '../logs/importance';
 import type { LogLine } from '../logs/parse';
 import { untimedLines } from '../logs/untimed';
 import { statementIn } from '../logs/wordings';
 import type { Reading } from '../reading';
-import type { StoryEvent } from '../story/events';
+import { ofKind, type StoryEvent } from '../story/events';
 import { isTrouble } from './episodes';
 import { lineMessages } from './line-messages';
 import { abridged } from './line-sentences';
@@ -53,12 +53,19 @@ export function lineAccount(
   const cited = new Set(told.flatMap(({ sources }) => sources));
   const unrecognised = new Set(facts.unrecognised);
   const isEcho = echoTest(events);
+  // The events sum up the lines that were understood, except those that say why a device was of no use.
+  const isSummedUp = (line: LogLine) => {
+    const kind = statementIn(line)?.kind;
+    if (kind === 'device')
+      return told.length > 0 && ofKind(events, 'fencing').every(({ outcome }) => outcome === 'done');
+    return kind !== undefined && (hasTrouble || (told.length > 0 && gravityOf(line) < GRAVITY.warning));
+  };
   const isCovered = (line: LogLine) =>
     // Of an unrecognised line, a sign tells only the system error.
     (cited.has(line) && !unrecognised.has(line)) ||
     isEcho(line) ||
     (told.length > 0 && ROUTINE.test(line.text)) ||
-    (statementIn(line) !== null && (hasTrouble || (told.length > 0 && !severityOf(line))));
+    isSummedUp(line);
   const untold = given.filter((line) => !isCovered(line));
 
   const least = hasTrouble ? GRAVITY.warning : GRAVITY.slight;
@@ -83,10 +90,10 @@ export function lineAccount(
     lines: [
       ...(isQuiet ? [statement(({ language }) => lineMessages[language].quiet)] : []),
       ...others,
-      ...(hasTrouble ? [] : abridged(status, STATUS_MAX)),
+      ...(hasTrouble && status.length > STATUS_MAX ? [] : abridged(status, STATUS_MAX)),
       ...quotedLines(ordinary, quoteLine),
     ],
-    unrecognised: unrecognisedLines(facts, events, gravest.length > 0 ? null : quoteLine),
+    unrecognised: unrecognisedLines(facts, events, given.length > timeless.length ? null : quoteLine),
     next: nextSteps(troubles),
   };
 }

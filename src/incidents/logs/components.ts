@@ -40,5 +40,7 @@ export const componentOf = (daemon: string): Component | undefined =>
 /** The component that wrote a line, or else the one that it names, as systemd and the kernel do. */
 export function subjectOf({ daemon, text }: { readonly daemon: string; readonly text: string }): Component | undefined {
   const named = MENTION.exec(text)?.[0].toLowerCase().replace(' ', '-') ?? '';
+  if (!named && !componentOf(daemon))
+    return /\bfence_\w|fencing device|plug status/.test(text) ? 'fenceAgent' : undefined;
   return componentOf(daemon) ?? (/dlm|fs2/.test(named) ? 'dlm' : componentOf(named));
 }

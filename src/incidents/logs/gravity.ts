@@ -10,18 +10,21 @@ const anyOf = (words: string) => new RegExp(String.raw`(?<![\w/=@-])(?:${words})
 const TROUBLE = anyOf(
   "fail(?:s|ed|ing|ures?)?|errors?|unable|can ?not|can't|could ?not|couldn't|denied|refus(?:ed|ing)|reject(?:ed|ing)|invalid|" +
     'timed? out|lost|dead|unreachable|faulty|corrupt(?:ed)?|mismatch|missing|no such|too (?:many|long|quickly)|' +
-    'not (?:found|running|permitted|available|supported|installed|connected|responding|reachable)|did not|is down|unclean',
+    'not (?:found|running|permitted|available|supported|installed|connected|responding|reachable)|not eligible|did not|is down|unclean',
 );
 const FATAL = anyOf('fatal|panic|segfault|segmentation fault|dumped core|core.dump(?:ed)?|assert(?:ion)?|split.brain');
 const EXIT = anyOf('exit(?:ing|ed)|shutting down|terminating|rebooting|failed to start|failed with result|giving up');
 const FAILED_OPERATION = /^(?:\w+: +)?(?:Result of|(?:LRM o|O)peration) /;
+/** What an agent printed may be the reason for a failure, whatever its words. */
+const AGENT_OUTPUT = /(?:stderr:?|error output) \[ *[^\s\]]|ocf-exit-reason:/;
+const FAIL_COUNT = /fail-count-.*-> [1-9I]/;
 const UNIT_FAILED =
-  /^(?:Active: failed|Job for \S+ failed|Error: )|code=(?:exited|killed|dumped),? status=[1-9]|with status -?[1-9]/;
+  /^(?:Active: failed|Job for \S+ failed|Error: )|code=(?:exited|killed|dumped),? status=[1-9]|\bfailed: |with status -?[1-9]/;
 
 /** Only what the line itself states. A row without a stamp merely inherits its level. */
 export function severityOf({ level, text, isUnstamped }: LogLine): 'error' | 'warning' | null {
   if (!isUnstamped && (level === 'error' || level === 'warning')) return level;
-  if (/^(?:\S+: +)?(?:error|crit|emerg|fatal):/i.test(text)) return 'error';
+  if (/^(?:\S+: +)?(?:error|crit|emerg|fatal)(?::| {2})/i.test(text)) return 'error';
   return /^(?:\S+: +)?warn(?:ing)?:/i.test(text) ? 'warning' : null;
 }
 
@@ -35,7 +38,7 @@ export function gravityOf(line: LogLine): number {
   if (!severity && (isUnstamped || (!daemon && Number.isNaN(time)))) return isMarked ? GRAVITY.trouble : GRAVITY.none;
   if (level !== 'info' && FATAL.test(text)) return GRAVITY.fatal;
   if (severity === 'error') return GRAVITY.error;
-  const isTrouble = isMarked || TROUBLE.test(text);
+  const isTrouble = isMarked || TROUBLE.test(text) || AGENT_OUTPUT.test(text) || FAIL_COUNT.test(text);
   if (severity) return isTrouble ? GRAVITY.trouble : GRAVITY.warning;
   if (!isTrouble) return looksImportant(line) && !FAILED_OPERATION.test(text) ? GRAVITY.slight : GRAVITY.none;
   return level !== 'info' && (daemon === 'kernel' || subjectOf(line)) ? GRAVITY.trouble : GRAVITY.slight;

@@ -73,7 +73,9 @@ const HALF_YEAR_MS = 183 * 24 * 3600 * 1000;
 const SHARED_TEXTS_MAX = 50_000;
 
 export function fieldsIn(rest: string) {
-  for (const [layout, pattern] of LAYOUTS.entries()) {
+  // A fence agent that is run by hand prints only a level, which would pass for a program's name.
+  const layouts = /^(?:ERROR|WARNING|INFO|DEBUG): /.test(rest) ? [] : LAYOUTS;
+  for (const [layout, pattern] of layouts.entries()) {
     const [matched, host, daemon, level, text = ''] = pattern.exec(rest) ?? [];
     if (matched) return { host, daemon: daemon || 'corosync', level, text: text.trim(), isDetailed: layout < 2 };
   }
@@ -117,18 +119,25 @@ export function parseLog(file: LogFile, { skipped, near, writer, isNeeded }: Par
   const shared = textPool();
   const seen = new Set<string>();
   const held = new Map<string, { log: Log; line: LogLine }>();
-  const add = (log: Log, line: LogLine) => {
+  // A copy is kept. Engines put all objects from one place in the code into long-lived memory if many of them survive,
+  // and there the dropped lines would hold on to their pieces of the file.
+  const keep = (log: Log, { time, node, daemon, level, text, line, blur, isUnstamped }: LogLine) => {
+    const copy: LogLine = { time, node, daemon, level, text: shared(text), file: file.path, line, blur };
+    log.lines.push(isUnstamped ? { ...copy, isUnstamped } : copy);
+    return copy;
+  };
+  const add = (log: Log, line: LogLine, isUnlevelled = false) => {
     const { node, daemon, level, time } = line;
     log.counts.set(node, (log.counts.get(node) ?? 0) + 1);
     const last = held.get(node);
     if (last && Math.abs(time - last.line.time) > PAUSE_MS && /^(kernel|journal)$/.test(daemon))
-      last.log.lines.push(last.line);
+      keep(last.log, last.line);
     const kind = `${node} ${daemon} ${level}`;
     if (seen.has(kind) && !isNeeded(line)) return void held.set(node, { log, line });
     held.delete(node);
     seen.add(kind);
-    line.text = shared(line.text);
-    log.lines.push(line);
+    const kept = keep(log, line);
+    if (isUnlevelled) log.unlevelled.add(kept);
   };
   let previous: { log: Log; line: LogLine } | undefined;
   // The journal marks a boot without a stamp. It belongs to the line that follows.
@@ -174,12 +183,11 @@ export function parseLog(file: LogFile, { skipped, near, writer, isNeeded }: Par
     boot = null;
     for (const row of leadingErrors.splice(0))
       add(log, { ...line, ...row, daemon: '', level: 'error', isUnstamped: true });
-    add(log, line);
-    if (!level && daemon === 'corosync' && log.lines.at(-1) === line) log.unlevelled.add(line);
+    add(log, line, !level && daemon === 'corosync');
     if (remainder) add(log, { ...line, ...remainder, isUnstamped: true });
     previous = { log, line };
   }
-  for (const { log, line } of held.values()) log.lines.push(line);
+  for (const { log, line } of held.values()) keep(log, line);
   return [...logs.values()];
 }
 

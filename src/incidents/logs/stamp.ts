@@ -38,8 +38,8 @@ const ISO = new RegExp(
 );
 /** What follows the stamp in RFC 5424: host, program, process, message id and structured data. */
 const STRUCTURED = /^(\S+) (\S+) \S+ \S+ (?:-|(?:\[[^\]]*\])+) ?/;
-/** Older resource agents write their name first: `Filesystem(data)[812]: 2019/03/01_10:00:00 ERROR: …`. */
-const AGENT_FIRST = /^([\w-]+\([\w.:-]+\)\[\d+\]:)\s+(\d{4})\/(\d\d)\/(\d\d)_(\S+)/;
+/** Heartbeat and older resource agents write their name first: `Filesystem(data)[812]: 2019/03/01_10:00:00 ERROR: …`. */
+const AGENT_FIRST = /^([\w-]+(?:\([\w.:-]+\))?\[\d+\]:)\s+(\d{4})\/(\d\d)\/(\d\d)_(\S+)/;
 const AGENT_FIRST_YEARLESS = /^([\w-]+\([\w.:-]+\)\[\d+\]:)\s+([A-Z][a-z]{2} +\d\d? [\d:]{8})/;
 const UNIX = /^(\d{10}\.\d{3,6}) +/;
 /** The kernel's own buffer has such stamps too, but names no process. */

@@ -10,7 +10,7 @@ import { isClusterDaemon, statementIn } from './wordings';
 const BARE_MESSAGE = /^(?:\(\w+\)\s+)?(crit|error|warning|notice|info):\s+(.*)/i;
 /** What sets a line of a log, or a command's complaint, apart from prose and settings. */
 const HEADER =
-  /\[\d+\]|\[[A-Z]{2,6} *\]|\b(?:crit|error|warn|warning|notice|info|kernel|systemd): |^Job for |^\W*\S+\.service[: ]|^\[ *\d+\.\d+\]/i;
+  /\[\d+\]|\[[A-Z]{2,6} *\]|\b(?:crit|error|warn|warning|notice|info|kernel|systemd): |\b(?:failed|error --) ?: |^Job for |^\W*\S+\.service[: ]|^\[ *\d+\.\d+\]/i;
 const CLUSTER_TERM = /\b(?:cluster|quorum|fenc(?:e|ing)|cib)\b|\b(?:crm|pcmk|pe|unpack|qb)_\w+[:)]/i;
 const DAEMONS = ['controld', 'schedulerd', 'fenced', 'execd', 'attrd'].map((name) => `pacemaker-${name}`);
 
@@ -36,9 +36,15 @@ function fieldsOf(row: string) {
 /** All rows that are not blank. Their time is NaN. */
 export function* untimedLines(file: LogFile): Generator<LogLine> {
   let line = 0;
+  let unit = '';
   for (const row of cleanRows(file)) {
     line++;
-    const { host, daemon, level, text } = fieldsOf(row.replace(/^[\s>]*(?:[-*] +)?/, ''));
+    // `systemctl status` names its unit only in the heading.
+    unit = /^\W*([\w@.-]+\.service) - /.exec(row)?.[1] ?? unit;
+    const isOfUnit = unit !== '' && /^\s*(?:Active|Process|Main PID): /.test(row);
+    const { host, daemon, level, text } = fieldsOf(
+      isOfUnit ? `systemd: ${unit}: ${row.trim()}` : row.replace(/^[\s>]*(?:[-*] +)?/, ''),
+    );
     if (text === '') continue;
     const node = host ? shortNode(host) : '?';
     yield { time: Number.NaN, node, daemon, level: levelOf(level, text), text, file: file.path, line, blur: 0 };
