@@ -16,10 +16,10 @@ const CHUNK_BYTES = 32_768;
 /** Up to `size`, so that a log that is still being written reads the same each time. */
 function* chunksOf(path: string, size: number): Generator<Uint8Array> {
   const descriptor = openSync(path, 'r');
+  const chunk = new Uint8Array(CHUNK_BYTES);
   try {
     for (let at = 0; at < size; ) {
-      const chunk = new Uint8Array(Math.min(CHUNK_BYTES, size - at));
-      const length = readSync(descriptor, chunk, 0, chunk.length, at);
+      const length = readSync(descriptor, chunk, 0, Math.min(CHUNK_BYTES, size - at), at);
       if (length === 0) return;
       at += length;
       yield chunk.subarray(0, length);

@@ -1,10 +1,10 @@
 /** The compressed formats, each as a stream of pieces. */
 
-import { Gunzip } from 'fflate';
 import { unpackBzip2 } from '../../machine/bzip2/unpack';
 import { crc32 } from '../../machine/crc32';
 import { EXPANSION_MAX, MEGABYTE, UNPACKED_BYTES_MAX } from '../limits';
 import { IncidentError } from '../problems';
+import { InflateError, Inflater } from './inflate';
 
 export interface Sink {
   /** Both may throw, which ends the unpacking. */
@@ -17,8 +17,8 @@ export interface Codec {
   readonly mark: readonly number[];
   /** Throws IncidentError or Bzip2Error. */
   unpack(packed: Uint8Array, path: string, sink: Sink): void | Promise<void>;
-  /** For a format that is quick enough to unpack several times. */
-  chunks?(packed: Uint8Array, path: string): Iterable<Uint8Array>;
+  /** For a format that is quick enough to unpack several times. Each chunk is overwritten by the next. */
+  chunks?(packed: Uint8Array, path: string, advance?: Sink['advance']): Iterable<Uint8Array>;
   /** The unpacked size, where the format states it. */
   declaredSize?(packed: Uint8Array): number;
   /** That of an ordinary file. It may be wrong. */
@@ -26,43 +26,49 @@ export interface Codec {
 }
 
 const DEFLATE_RATIO_MAX = 1_032;
-const GZIP_STEP = 16_384;
+const XZ_STEP = 65_536;
 const littleEndian = (bytes: Uint8Array, end: number) =>
   bytes.subarray(end - 4, end).reduceRight((sum, byte) => sum * 256 + byte, 0);
 
+const GZIP_FLAG = { checksum: 2, extra: 4, name: 8, comment: 16 };
+
+/** Where the data of the member at `start` begins (RFC 1952). */
+function gzipDataOffset(packed: Uint8Array, start: number): number {
+  if (!beginsWith(packed.subarray(start), [0x1f, 0x8b, 8])) throw new InflateError();
+  const flags = packed[start + 3] ?? 0;
+  let at = start + 10;
+  if (flags & GZIP_FLAG.extra) at += 2 + (packed[at] ?? 0) + 256 * (packed[at + 1] ?? 0);
+  for (const flag of [GZIP_FLAG.name, GZIP_FLAG.comment])
+    if (flags & flag) at = packed.indexOf(0, at) + 1 || packed.length;
+  return flags & GZIP_FLAG.checksum ? at + 2 : at;
+}
+
 function* gunzipped(packed: Uint8Array, path: string, advance?: Sink['advance']): Generator<Uint8Array> {
-  let sum = 0;
-  const pieces: Uint8Array[] = [];
-  const stream = new Gunzip((piece) => {
-    sum = crc32(piece, sum);
-    pieces.push(piece);
-  });
-  stream.onmember = () => {
-    sum = 0;
-  };
-  // Zeros may pad the file, but the size that closes it ends with up to three zeros too.
-  const content = packed.findLastIndex(Boolean) + 1;
-  const end = Math.min(packed.length, content + 3);
+  const inflater = new Inflater(packed);
+  // Zeros may pad the file.
+  const end = packed.findLastIndex(Boolean) + 1;
   try {
-    for (let at = 0; at < end; at += GZIP_STEP) {
-      stream.push(packed.subarray(at, Math.min(end, at + GZIP_STEP)));
-      yield* pieces.splice(0);
-      advance?.(Math.min(end, at + GZIP_STEP));
+    for (let at = 0; at < end; ) {
+      let sum = 0;
+      for (const piece of inflater.pieces(gzipDataOffset(packed, at))) {
+        sum = crc32(piece, sum);
+        yield piece;
+        advance?.(inflater.offset);
+      }
+      // A member ends with its checksum and its size.
+      at = inflater.offset + 8;
+      if (at > packed.length || littleEndian(packed, at - 4) !== sum) throw new InflateError();
     }
   } catch (error) {
-    // fflate's errors have no class, but a code.
-    if (error instanceof Error && 'code' in error) throw new IncidentError('damaged', path);
+    if (error instanceof InflateError) throw new IncidentError('damaged', path);
     throw error;
   }
-  // fflate doesn't compare the checksum. That of an empty file is among the zeros.
-  const isWhole = [0, 1, 2, 3].some((zeros) => littleEndian(packed, content + zeros - 4) === sum);
-  if (!isWhole && !(sum === 0 && packed.length - content >= 8)) throw new IncidentError('damaged', path);
 }
 
 const gzip: Codec = {
   mark: [0x1f, 0x8b],
   unpack(packed, path, sink) {
-    for (const piece of gunzipped(packed, path, sink.advance)) sink.write(piece);
+    for (const piece of gunzipped(packed, path, sink.advance)) sink.write(piece.slice());
   },
   chunks: gunzipped,
   likelySize: (packed) => littleEndian(packed, packed.length),
@@ -125,8 +131,8 @@ const xz: Codec = {
     const source = new ReadableStream<Uint8Array>({
       pull(controller) {
         if (read >= packed.length) return controller.close();
-        controller.enqueue(packed.subarray(read, read + 4 * GZIP_STEP));
-        read = Math.min(packed.length, read + 4 * GZIP_STEP);
+        controller.enqueue(packed.subarray(read, read + XZ_STEP));
+        read = Math.min(packed.length, read + XZ_STEP);
       },
     });
     const reader = new XzReadableStream(source).getReader();

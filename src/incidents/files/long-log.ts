@@ -4,7 +4,7 @@ import { concatenated } from '../../machine/bytes';
 import { MEGABYTE } from '../limits';
 import { readStamp } from '../logs/stamp';
 
-/** Each call starts from the beginning. */
+/** Each call starts from the beginning. A chunk may be overwritten by the next. */
 export type Chunks = () => Iterable<Uint8Array>;
 
 const LONG_BYTES = 4 * MEGABYTE;

@@ -110,7 +110,7 @@ class Unpacker implements Unpacked {
     if (codec) {
       const chunks = () => codec.chunks?.(bytes, path) ?? [];
       if (!isLongLog(codec.likelySize?.(bytes) ?? 0, chunks)) return this.#decompress(file, codec, advance);
-      await this.#verify(file, codec, advance);
+      this.#verify(file, codec, advance);
       return [{ ...file, bytes: new Uint8Array(), chunks }];
     }
     if (isZip(bytes)) return this.#unzip(file);
@@ -120,15 +120,14 @@ class Unpacker implements Unpacked {
   }
 
   /** Unpacks a file without keeping it, so that damage and a passed limit show before it is read. */
-  async #verify({ path, bytes }: GivenFile, codec: Codec, advance: (read: number) => void): Promise<void> {
+  #verify({ path, bytes }: GivenFile, codec: Codec, advance: (read: number) => void): void {
     if ((codec.declaredSize?.(bytes) ?? 0) > UNPACKED_BYTES_MAX) throw new IncidentError('expands-too-much', path);
     let size = 0;
-    const write = ({ length }: Uint8Array) => {
+    for (const { length } of codec.chunks?.(bytes, path, advance) ?? []) {
       size += length;
       if (size > expansionLimit(bytes)) throw new IncidentError('expands-too-much', path);
       this.#keep(length, path);
-    };
-    await codec.unpack(bytes, path, { write, advance });
+    }
   }
 
   /** A compressed tar is read as it comes, since most of a sosreport is not wanted. */

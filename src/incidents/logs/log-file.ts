@@ -38,12 +38,13 @@ function* piecesIn(chunks: Iterable<Uint8Array>): Generator<string> {
   for (const chunk of chunks) {
     const rowsEnd = chunk.lastIndexOf(LINE_FEED) + 1;
     for (let start = 0; start < rowsEnd; ) {
-      const end = chunk.indexOf(LINE_FEED, start + PIECE_BYTES) + 1 || rowsEnd;
+      // A row that began in an earlier chunk is a piece by itself, so that only it is copied.
+      const end = chunk.indexOf(LINE_FEED, pending.length > 0 ? start : start + PIECE_BYTES) + 1 || rowsEnd;
       const rows = chunk.subarray(start, end);
       yield textIn(pending.length > 0 ? concatenated([...pending.splice(0), rows]) : rows);
       start = end;
     }
-    if (rowsEnd < chunk.length) pending.push(chunk.subarray(rowsEnd));
+    if (rowsEnd < chunk.length) pending.push(chunk.slice(rowsEnd));
   }
   if (pending.length > 0) yield textIn(concatenated(pending));
 }
