@@ -17,8 +17,8 @@ export function coverageNotices({ facts, merged: { zone }, replayed }: Reading):
   const from = logs.reduce((first, [, log]) => Math.min(first, log.from), Number.POSITIVE_INFINITY);
   const to = logs.reduce((last, [, log]) => Math.max(last, log.to), 0);
   const clock = clockFor([...new Set([dateText(from, zone), dateText(to, zone)])], zone);
-  const daemons = [...new Set(logs.flatMap(([, log]) => [...log.daemons]))].map(
-    (name) => name.replace(/^pacemaker-|\(.*/, '') || '?',
+  const daemons = [...new Set(logs.flatMap(([, log]) => [...log.daemons]))].map((name) =>
+    name.replace(/^pacemaker-|\(.*/, ''),
   );
   const partial = logs.filter(([, { isWhole }]) => !isWhole).map(([node]) => node);
   const stamp = (time: number) => `'${dateText(time, zone)} ${clockText(time, zone)}'`;
@@ -29,7 +29,7 @@ export function coverageNotices({ facts, merged: { zone }, replayed }: Reading):
         list(
           logs.map(([node, log]) => `${nodes([node])} (${[...new Set([clock(log.from), clock(log.to)])].join('–')})`),
         ),
-        list([...new Set(daemons)].sort()),
+        list([...new Set(daemons)].map((name) => name || t.unnamed).sort()),
       ),
       logs.every(([, { hasNotices }]) => !hasNotices)
         ? t.onlyWarnings

@@ -66,8 +66,12 @@ export function episodesOf(
   outages: readonly Outage[],
   isService: (resource: string) => boolean,
 ): Episode[] {
+  // A failed stop gets the node fenced, whatever the resource.
+  const isFailedStop = (event: StoryEvent) => event.kind === 'failure' && event.operation === 'stop';
   const isOfDevice = (event: StoryEvent) =>
-    event.kind === 'action' ? !event.resources.some(isService) : 'resource' in event && !isService(event.resource);
+    event.kind === 'action'
+      ? !event.resources.some(isService)
+      : 'resource' in event && !isService(event.resource) && !isFailedStop(event);
   const ofDevices = all.filter((event) => isOfDevice(event) || event.kind === 'configuration');
   const episodes = [
     ...grouped(
@@ -216,6 +220,10 @@ function causeOf(
       (each) => each.kind === 'node' && each.change === 'joined' && each.node === event.node && each.time > event.time,
     );
   if (trigger) return isShutdown(trigger) ? (triggers.filter(isShutdown).sort(byTime)[0] ?? trigger) : trigger;
+  // A transition that is under way holds back the decision on a change. A restart without a failure shows that there was one.
+  const change = earlier.findLast(({ kind, time }) => kind === 'configuration' && decidedAt - time <= TRIGGER_MS);
+  const isRestart = reaction?.kind === 'action' && reaction.verb === 'Restart';
+  if (change && isRestart && !within.some(isTrouble)) return change;
   const first = within.find((event) => (extentOf(event)?.[0] ?? NEVER) <= from + 2_000);
   return first && first.kind !== 'fencing' ? first : null;
 }

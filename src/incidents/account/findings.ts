@@ -25,6 +25,8 @@ import { brokenConnections, brokenDevices, missingQuorum, openFailures } from '.
 
 /** crm_mon's times are those of the history, which may be of an operation's beginning. */
 const HISTORY_TIME_TOLERANCE_MS = 120_000;
+/** The nodes of a cluster start within this time of each other. */
+const START_UP_MS = 30_000;
 
 export function findingsOf(
   reading: Reading,
@@ -100,6 +102,8 @@ export function findingsOf(
     hasHistory ||
     (hasAllLogs && !beginsInOutage) ||
     !(facts.of('peer').length > 0 || gathered.runs.some(({ task }) => task === 'start' || task === 'stop'));
+  // What the DC saw before its log begins is unknown, though another node's log covers that time.
+  const isDcLogLate = [...facts.coverage.values()].some(({ watched }) => watched.from < watchedFrom - START_UP_MS);
   const mask = (text: string) => secrets.mask(text);
   const isExcerpt = !state && reading.merged.lines.length <= EXCERPT_LINES_MAX;
   return {
@@ -119,7 +123,7 @@ export function findingsOf(
     isService,
     calm:
       !showsOutages ||
-      (isFromLogs && beginsWithNodeAway(facts)) ||
+      (isFromLogs && (beginsWithNodeAway(facts) || isDcLogLate)) ||
       reading.contents.untimed.length > 0 ||
       !isWatched(events.at(-1)?.time ?? 0) ||
       (isFromLogs && facts.of('recorded-failure', 'symptom', 'agent-output').length > 0)

@@ -61,6 +61,7 @@ const en = {
   },
   coverage: {
     spans: (nodes: string, daemons: string) => `The logs cover ${nodes}, with lines from ${daemons}.`,
+    unnamed: 'an unnamed program',
     onlyWarnings: 'They have only warnings and errors, so they would not show a recovery.',
     partial: (nodes: string) => `The lines of ${nodes} are few or filtered, so more may have happened there.`,
     noScheduler: 'They have no decisions, which only the DC logs.',
@@ -211,6 +212,7 @@ const ko: typeof en = {
   },
   coverage: {
     spans: (nodes, daemons) => `로그의 범위는 ${nodes}이고, ${daemons}의 기록이 들어 있습니다.`,
+    unnamed: '이름 없는 프로그램',
     onlyWarnings: '경고와 오류만 있어서 복구되었더라도 나타나지 않습니다.',
     partial: (nodes) => `${nodes}의 로그는 짧거나 걸러져 있어서 다른 일이 더 있었을 수 있습니다.`,
     noScheduler: 'DC만 기록하는 스케줄러의 결정이 없습니다.',

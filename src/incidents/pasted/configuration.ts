@@ -93,10 +93,13 @@ function nodesFromStatus(definitions: readonly Definition[], status: StatusText 
   });
 }
 
-/** Both tools sort resources by kind. Their order in the CIB, which a status keeps, breaks ties in the placement. */
+/**
+ * Both tools sort resources by kind. Their order in the CIB, which a status keeps, breaks ties in the placement.
+ * Without a status, fence devices come first, since they are usually configured first.
+ */
 function inListedOrder(definitions: readonly Definition[], status: StatusText | undefined): Definition[] {
   const ranks = new Map(status?.instances.map(({ top }, at) => [top, at]));
   const rankOf = ({ section, element: { attributes } }: Definition) =>
-    section === 'resources' ? (ranks.get(attributes.id ?? '') ?? -1) : -1;
+    section === 'resources' ? (ranks.get(attributes.id ?? '') ?? (attributes.class === 'stonith' ? -2 : -1)) : -1;
   return definitions.toSorted((a, b) => rankOf(a) - rankOf(b));
 }
