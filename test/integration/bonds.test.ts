@@ -39,6 +39,11 @@ test('an active-backup bond keeps corosync up through a pulled cable, and return
   await run('host', 'virsh destroy node1; virsh start node1; sleep 60');
   expect(await run('node2', PING)).toBe('0\n');
   expect(await run('node1', 'cat /sys/class/net/bond0/bonding/slaves')).toBe('eth1 eth2\n');
+  await run('node1', 'pcs cluster start --wait');
+  expect(await run('node1', `nmcli con down "$(nmcli -g GENERAL.CONNECTION dev show eth1)"; ${ACTIVE}`)).toContain(
+    'Slave: eth2',
+  );
+  expect(await run('node2', 'sleep 20; corosync-quorumtool')).toMatch(/^Nodes: +2$/m);
 });
 
 test.each([
@@ -90,6 +95,8 @@ test('corosync starts on a bridge', async () => {
 
 test.each([
   ['nmcli con add type bond ifname b bond.options mode=fast', "'fast' not among [balance-rr"],
+  ['nmcli con add type bond ifname b bond.options mode=1,arp_interval=200', 'arp_interval is not simulated'],
+  ['nmcli con add type bond ifname b arp-interval 200', 'arp_interval is not simulated'],
   ['nmcli con add type ethernet ifname eth1 master nothing', "Cannot set 'master' without 'slave-type'"],
   ['ip link add link eth1 name v type vlan id 5', 'the link type vlan is not simulated'],
   ['ip link set eth1 down; cat /sys/class/net/eth{0,1}/operstate', 'up\ndown\n'],

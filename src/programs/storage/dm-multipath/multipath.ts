@@ -74,6 +74,9 @@ export const multipath = program(
     if (action && action !== 'f') return register(process, action, word ?? '');
     const wanted = word && wwidFor(process, word);
     const maps = mapsOf(process.machine).filter(({ backing: { wwid } }) => wwid === (wanted ?? wwid));
+    const level = Number(given.value('v') ?? 2);
+    if (given.has('l') && level < 2)
+      return process.stdout.write(level === 1 ? maps.map(({ mapping }) => `${mapping}\n`).join('') : '');
     if (given.has('l')) return process.stdout.write(drawn(process, maps, given.count('l') > 1));
     if (action || given.has('F')) {
       if (action && maps.length === 0) refuse(stamped(process, 'device not found'));
@@ -84,7 +87,6 @@ export const multipath = program(
     }
     const paths = pathsOf(process.machine).filter((path) => !wanted || wwidOf(path) === wanted);
     const made = process.transact((world, machine) => assemble(world, machine, paths, !!wanted));
-    const level = Number(given.value('v') ?? 2);
     for (const map of mapsOf(process.machine).filter(({ mapping = '' }) => level > 0 && made.includes(mapping)))
       await process.stdout.write(level === 1 ? `${map.mapping}\n` : `create: ${drawn(process, [map])}`);
     return 0;

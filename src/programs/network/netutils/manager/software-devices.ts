@@ -30,6 +30,9 @@ const DEFAULT_MIIMON = '100';
 
 const milliseconds = (text = '') => (/^\d{1,10}$/.test(text) ? Number(text) : 0);
 
+export const isUnsimulatedBondOption = (name: string, value: string) =>
+  /^(arp_|updelay|primary_reselect|active_slave|min_links)/.test(name) && !['0', 'always'].includes(value);
+
 export function applyBondOptions(world: World, machine: Machine, profile: Profile, { bond }: Nic): void {
   if (!bond) return;
   const { mode = '', miimon, downdelay, primary, ...others } = Object.fromEntries(profile.file.get('bond') ?? []);
@@ -39,7 +42,7 @@ export function applyBondOptions(world: World, machine: Machine, profile: Profil
   bond.downdelay = bond.miimon && Math.floor(milliseconds(downdelay) / bond.miimon) * bond.miimon;
   bond.primary = primary ?? null;
   for (const [name, value] of Object.entries(others)) {
-    if (/^(arp_|updelay|primary_reselect|active_slave|min_links)/.test(name) && !['0', 'always'].includes(value))
+    if (isUnsimulatedBondOption(name, value))
       noticeNotSimulated(
         world,
         machine.name,

@@ -1,11 +1,12 @@
 import { namesIn, notSimulated } from '../../../../kernel/support';
+import { isUnsimulatedBondOption } from '../manager/software-devices';
 import type { Property } from './properties';
 
 /** The properties that NetworkManager acts on here, and those that would change nothing observable. */
 const SIMULATED = `connection.id connection.uuid connection.type connection.interface-name connection.autoconnect
   connection.autoconnect-priority connection.autoconnect-slaves connection.timestamp connection.zone connection.master
   connection.slave-type connection.stable-id connection.metered 802-3-ethernet.mac-address 802-3-ethernet.mtu
-  bond.options ipv4.method
+  ipv4.method
   ipv4.addresses ipv4.gateway ipv4.routes ipv4.route-metric ipv4.dns ipv4.dns-search ipv4.ignore-auto-dns
   ipv4.ignore-auto-routes ipv4.never-default ipv6.method ipv6.addresses ipv6.ignore-auto-dns ipv6.ignore-auto-routes
   ipv6.never-default`;
@@ -31,6 +32,12 @@ export function unsimulatedArgument(word: string): string | undefined {
 /** The message for a value that is stored in the profile and has no effect. Undefined for a default. */
 export function unreadValue({ setting, name, unset }: Property, value: string): string | undefined {
   const full = `${setting}.${name}`;
+  if (full === 'bond.options') {
+    const ignored = [...value.matchAll(/(\w+)=([^,]*)/g)].flatMap(([, option = '', text = '']) =>
+      isUnsimulatedBondOption(option, text) ? option : [],
+    );
+    return ignored.length > 0 ? notSimulated(`the effect of ${ignored.join(', ')}`) : undefined;
+  }
   // Bridges here forward at once, as they do without the spanning tree protocol.
   if (full === 'bridge.stp' && /^(no|off|false)$/.test(value)) return undefined;
   if (value === '' || value === unset.split(' ')[0] || namesIn(SIMULATED).includes(full)) return undefined;
