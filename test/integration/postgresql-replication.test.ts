@@ -288,3 +288,40 @@ test('pg_archivecleanup removes the older segments of every timeline', async () 
   expect(await run('node1', `pg_archivecleanup -n -x .gz /tmp/a ${kept}`)).toBe(`/tmp/a/${older}`);
   expect(await run('node1', `pg_archivecleanup -x .gz /tmp/a ${kept}; ls /tmp/a`)).toBe(`${later}\n${kept}`);
 });
+
+const LOGIN = "PGPASSWORD='p w' psql -h 127.0.0.1 -U rep postgres -Atc 'SELECT 1'";
+const demanding = (method: string) => `sed -i '1i host all rep all ${method}' ${DATA}/pg_hba.conf; pg_ctl -s reload`;
+
+test('a scram rule refuses an MD5 password, and an md5 rule accepts either kind', async () => {
+  const { run, sql } = await pair();
+  expect(await run('node1', `${demanding('scram-sha-256')}; ${LOGIN}`)).toContain('password authentication failed');
+  await sql('node1', "SET password_encryption = 'scram-sha-256'", "ALTER USER rep PASSWORD 'p w'");
+  expect(await run('node1', LOGIN)).toBe('1');
+  expect(await run('node1', `${demanding('md5')}; ${LOGIN}`)).toBe('1');
+  expect(await run('node1', LOGIN.replace('p w', 'other'))).toContain('password authentication failed');
+});
+
+test('a world of 0.8 gains the replication programs, and its passwords still work', async () => {
+  const { run, simulation } = await pair();
+  await run('node1', 'rm -f /usr/bin/pg_{basebackup,controldata,rewind}', 'root');
+  await run('node1', demanding('scram-sha-256'));
+  const savedBy = (release: string) => driving(parseWorld(JSON.stringify({ ...simulation.closed(), release })));
+  expect(await savedBy('0.8.1').run('node1', `${LOGIN}; pg_controldata`)).toMatch(/^1\n.*in production/s);
+  expect(await savedBy('0.12.1').run('node1', `${LOGIN}; pg_controldata`)).toMatch(/failed.*command not found/s);
+});
+
+test.each(['', 'WITH (FORMAT csv, HEADER)'])('\\copy %s carries rows through a file unchanged', async (options) => {
+  const { run, sql } = await pair();
+  await sql('node1', `INSERT INTO t VALUES (1, NULL), (2, ''), (3, 'a,\\"b\nc'), (4, 'left out')`);
+  await sql('node1', `\\copy (SELECT * FROM t WHERE id < 4) TO /tmp/t ${options}`, 'DELETE FROM t');
+  expect(await run('node1', `psql -c "\\copy t (id, note) FROM '/tmp/t' ${options}"`)).toBe('COPY 3');
+  expect(await sql('node1', "SELECT id, coalesce(note, 'null') FROM t")).toBe('1|null\n2|\n3|a,"b\nc');
+  expect(await sql('node1', '\\copy t TO /tmp/t BINARY')).toContain('not simulated');
+});
+
+test('a stopped primary is no standby until it has run as one', async () => {
+  const { run, simulation } = await pair();
+  for (const node of ['node1', 'node2']) await run(node, `pg_ctl stop -m immediate; touch ${DATA}/standby.signal`);
+  const { node1, node2 } = simulation.world.machines;
+  expect([node1!, node2!].flatMap(copiesOn).map(({ role }) => role)).toEqual(['primary', 'standby']);
+});

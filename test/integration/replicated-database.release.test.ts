@@ -70,6 +70,10 @@ test.each(['true', STANDBY_WINS])(
 
 test.each([
   ['synchronous replication', `${STANDBY_WINS} && ${ASYNC}`],
+  [
+    'synchronous commit in one database',
+    `${STANDBY_WINS} && ${PSQL} 'ALTER DATABASE shop SET synchronous_commit = local'`,
+  ],
   ['fencing', 'pcs property set stonith-enabled=false'],
 ])('without %s, the loss that is reported equals the missing rows', async (_, change) => {
   const baseline = await pair(change);

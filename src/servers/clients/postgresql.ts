@@ -1,7 +1,30 @@
+import { recover } from '../../kernel/expected-errors';
 import { parentPath } from '../../machine/files';
 import type { ServiceClient } from '../../network/clients';
+import { databasesIn, sessionDefaultsFor, sessionDefaultsIn, tablesIn } from '../postgresql/catalogue';
 import { Connection } from '../postgresql/connection';
+import { storeOf } from '../postgresql/instance';
+import { hashOf, SCRAM } from '../postgresql/passwords';
+import { SqlError } from '../sql/errors';
+import type { Store } from '../sql/store';
 import { openSql, type SqlDriver, TEST } from './sql';
+
+/**
+ * The weakest `synchronous_commit` that ALTER DATABASE or ALTER ROLE gives to anyone who may write to a table.
+ * Undefined if the server's setting decides.
+ */
+function weakestCommitLevel(store: Store): string | undefined {
+  if (sessionDefaultsIn(store).length === 0) return undefined;
+  const levels = databasesIn(store).flatMap((database) =>
+    tablesIn(store, database)
+      .flatMap(({ owner = '', grants = [] }) => [
+        owner,
+        ...grants.flatMap(([role, privilege]) => (privilege === 'SELECT' ? [] : role)),
+      ])
+      .map((role): string | undefined => sessionDefaultsFor(store, role, database.datname).synchronous_commit),
+  );
+  return ['off', 'local', undefined, 'remote_write', 'on', 'remote_apply'].find((level) => levels.includes(level));
+}
 
 const driver: SqlDriver = {
   dialect: 'postgres',
@@ -9,7 +32,12 @@ const driver: SqlDriver = {
     new Connection(world, name, { host: parentPath(socket), port, user: 'postgres', osUser: 'postgres', database }),
   asApplication: (world, from, host, port) =>
     new Connection(world, from, { host, port, user: TEST, password: TEST, database: TEST, osUser: TEST }),
-  grants: [`CREATE USER ${TEST} PASSWORD '${TEST}'`, `GRANT SELECT, INSERT ON writes TO ${TEST}`],
+  // Every kind of password rule accepts a SCRAM secret.
+  grants: [`CREATE USER ${TEST} PASSWORD '${hashOf(TEST, TEST, SCRAM)}'`, `GRANT SELECT, INSERT ON writes TO ${TEST}`],
+  commitSettings(world, machine, server) {
+    const level = recover(SqlError, undefined, () => weakestCommitLevel(storeOf(world, machine, server)));
+    return level ? [`ALTER DATABASE ${TEST} SET synchronous_commit = '${level}'`] : [];
+  },
   isMissing: ({ message }) => /(database|relation) "\w+" does not exist/.test(message),
 };
 

@@ -30,6 +30,8 @@ export interface SqlDriver {
   asApplication(world: World, from: string, host: string, port: number): Connection;
   /** Statements that create the account, and let it use the table `writes`. */
   readonly grants: readonly string[];
+  /** Statements that make the account commit as the server's applications do. */
+  commitSettings?(world: World, machine: Machine, server: Server): string[];
   /** Whether the error says that the database or the table doesn't exist. */
   isMissing(error: DatabaseError): boolean;
 }
@@ -91,7 +93,12 @@ export function openSql(driver: SqlDriver, copy: WorldCopy, target: Target): Cli
       const en = `Writes to the database in ${directory} were not tried: the test can't create a database as the administrator${why}.`;
       return { untried: { ko, en } };
     }
-    for (const sql of ['CREATE TABLE writes (id varchar(255))', ...driver.grants])
+    const settings = copy.transact((world) => {
+      const machine = entryOf(world.machines, server.name) as Machine;
+      const instance = instanceOn(machine);
+      return (instance && driver.commitSettings?.(world, machine, instance)) ?? [];
+    });
+    for (const sql of ['CREATE TABLE writes (id varchar(255))', ...driver.grants, ...settings])
       query(copy, local(server.name, TEST), sql);
   }
   const remote = clients

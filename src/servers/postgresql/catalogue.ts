@@ -1,4 +1,3 @@
-import { md5 } from '../../machine/md5';
 import type { Store } from '../sql/store';
 import { rowsOf, tableOf } from '../sql/table';
 
@@ -27,7 +26,6 @@ export const putDatabases = (store: Store, databases: readonly Database[]) =>
   store.put('global', tableOf('pg_database', DATABASE, databases));
 export const sessionDefaultsIn = (store: Store) => rowsOf(store.table('global', 'pg_db_role_setting'), SESSION_DEFAULT);
 export const folderOf = ({ oid }: Database) => `base/${oid}`;
-export const hashOf = (password: string, role: string) => `md5${md5(password + role)}`;
 
 export function replaceSessionDefaults(
   store: Store,

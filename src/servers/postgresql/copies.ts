@@ -32,7 +32,9 @@ export function copiesOn(machine: Machine): Copy[] {
     if (!control) return [];
     const { system, timeline, position } = control;
     const server = servers.find((each) => each.datadir === datadir);
-    const isStandby = server ? server.isStandby : exists(machine, `${datadir}/standby.signal`);
+    // The pgsql agent writes standby.signal even for an old primary that it then refuses to start.
+    const isCopy = control.state.endsWith('recovery') || exists(machine, `${datadir}/backup_label`);
+    const isStandby = server ? server.isStandby : isCopy && exists(machine, `${datadir}/standby.signal`);
     const { receiver, senders = [], settings } = server ?? {};
     const isStreaming = receiver && !receiver.silentSince && (receiver.target ?? timeline) === timeline;
     return {

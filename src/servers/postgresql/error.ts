@@ -1,3 +1,4 @@
+import { notSimulated } from '../../kernel/support';
 import type { FaultKind, SqlError } from '../sql/errors';
 import { DatabaseError } from '../sql/link';
 
@@ -29,7 +30,7 @@ export function errorOf({ kind, subject, details }: SqlError, sql: string): Post
   const isNull = `null value in column "${subject}" of relation "${table}" violates not-null constraint${row}`;
   const texts: Record<FaultKind, string> = {
     syntax: `syntax error at ${subject ? `or near "${subject}"` : 'end of input'}`,
-    unsupported: `${subject} is not supported`,
+    unsupported: notSimulated(subject),
     'no-table': `relation "${subject}" does not exist`,
     'nothing-to-drop': `table "${subject}" does not exist`,
     'table-exists': `relation "${subject}" already exists`,

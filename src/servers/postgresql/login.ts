@@ -1,4 +1,5 @@
 import { entryOf } from '../../kernel/records';
+import { isWaived, MD5_UNDER_SCRAM } from '../../kernel/waivers';
 import { profileOf } from '../../machine/distribution/profile';
 import { inPrefix } from '../../network/addresses';
 import { interfacesOf, LOOPBACK } from '../../network/interfaces';
@@ -6,10 +7,11 @@ import { reverseLookup } from '../../network/resolve';
 import type { Machine } from '../../world/machine';
 import type { World } from '../../world/world';
 import { delayOf, dial, dialSocket, type Link, type NoLink, peerOf } from '../sql/link';
-import { accessTo, databasesIn, hashOf, rolesIn } from './catalogue';
+import { accessTo, databasesIn, rolesIn } from './catalogue';
 import { ruleFor } from './config';
 import { PostgresError } from './error';
 import { Instance } from './instance';
+import { encryptionOf, hashOf, SCRAM } from './passwords';
 import { socketIn } from './paths';
 import type { Postmaster } from './postmaster';
 
@@ -98,7 +100,10 @@ function objection(
     if (source || user !== osUser) return `${source ? 'Ident' : 'Peer'} authentication failed for user "${user}"`;
   } else if (method !== 'trust') {
     if (!password) return NO_PASSWORD;
-    if (role?.rolpassword !== hashOf(password, user)) return `password authentication failed for user "${user}"`;
+    const encryption =
+      method === SCRAM && !isWaived(store.world, MD5_UNDER_SCRAM) ? SCRAM : encryptionOf(role?.rolpassword ?? '');
+    if (role?.rolpassword !== hashOf(password, user, encryption))
+      return `password authentication failed for user "${user}"`;
   }
   if (!role?.rolcanlogin) return `role "${user}" ${role ? 'is not permitted to log in' : 'does not exist'}`;
   if (isReplication)

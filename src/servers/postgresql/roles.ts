@@ -6,7 +6,6 @@ import type { Cursor, TableName } from '../sql/tokens';
 import {
   accessTo,
   databasesIn,
-  hashOf,
   putDatabases,
   putRoles,
   ROLE,
@@ -16,6 +15,7 @@ import {
   tablesIn,
 } from './catalogue';
 import { fail } from './error';
+import { encryptionOf, hashOf } from './passwords';
 import { type Session, TABLE_PRIVILEGES } from './session';
 import { alterSessionDefault } from './set-statements';
 
@@ -40,7 +40,8 @@ function readAttributes(session: Session, cursor: Cursor, name: string): Partial
   while (cursor.token) {
     if (cursor.take('ENCRYPTED PASSWORD|PASSWORD')) {
       const password = cursor.take('NULL') ? '' : cursor.next('string').text;
-      role.rolpassword = /^(md5[\da-f]{32}|)$/.test(password) ? password : hashOf(password, name);
+      role.rolpassword =
+        !password || encryptionOf(password) ? password : hashOf(password, name, session.setting('password_encryption'));
     } else if (cursor.take('CONNECTION LIMIT')) {
       if (!cursor.take('-')) session.notice(notSimulated('CONNECTION LIMIT'));
       cursor.next('number');

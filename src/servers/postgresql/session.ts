@@ -11,6 +11,7 @@ import type { TableName } from '../sql/tokens';
 import { type Database, databasesIn, folderOf, ROLE, type Role, rolesIn, tablesIn } from './catalogue';
 import { fail } from './error';
 import { type Instance, storeOf } from './instance';
+import { defaultEncryption } from './passwords';
 import { FILE_STEPS, ROW_FUNCTIONS, replicationFunctions } from './replication-functions';
 import { REPLICATION_VIEWS } from './replication-views';
 import { reload } from './server';
@@ -90,8 +91,9 @@ export class Session implements Scope {
 
   get #settings(): Map<string, string> {
     const { settings, isStandby } = this.instance.server;
-    const given = {
+    const given: Record<string, string> = {
       ...DEFAULTS,
+      password_encryption: defaultEncryption(profileOf(this.store.machine).postgresql.major),
       ...settings,
       ...this.state.defaults,
       ...this.state.settings,

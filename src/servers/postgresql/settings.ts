@@ -9,6 +9,7 @@ export const DEFAULTS: Readonly<Record<string, string>> = {
   client_encoding: 'UTF8',
   cluster_name: '',
   default_transaction_read_only: 'off',
+  fsync: 'on',
   full_page_writes: 'on',
   hot_standby: 'on',
   hot_standby_feedback: 'off',
@@ -42,7 +43,7 @@ export const DEFAULTS: Readonly<Record<string, string>> = {
 };
 
 const OTHER_SETTINGS =
-  /^(fsync|timezone|datestyle|search_path|password_encryption|application_name|data_directory|standard_conforming_strings|ssl|autovacuum|recovery_end_command|recovery_target(_(lsn|name|time|xid|action|inclusive))?)$|^(max|min|log|wal|lc|ssl|archive|checkpoint|autovacuum|default|effective|maintenance|dynamic|client|tcp|track|enable|shared)_|_(timeout|file|cost)$/;
+  /^(timezone|datestyle|search_path|password_encryption|application_name|data_directory|standard_conforming_strings|ssl|autovacuum|recovery_end_command|recovery_target(_(lsn|name|time|xid|action|inclusive))?)$|^(max|min|log|wal|lc|ssl|archive|checkpoint|autovacuum|default|effective|maintenance|dynamic|client|tcp|track|enable|shared)_|_(timeout|file|cost)$/;
 /** Older guides still have these. */
 const REMOVED = namesIn('wal_keep_segments checkpoint_segments trigger_file replication_timeout');
 
@@ -69,6 +70,7 @@ export function unsimulatedIn(settings: Readonly<Record<string, string>>): strin
 
 const CHOICES: Readonly<Record<string, readonly string[]>> = {
   archive_mode: ['always', 'on', 'off'],
+  password_encryption: ['md5', 'scram-sha-256'],
   synchronous_commit: ['local', 'remote_write', 'remote_apply', 'on', 'off'],
   wal_level: ['minimal', 'replica', 'logical'],
 };
@@ -99,6 +101,7 @@ const isSwitch = (name: string) => /^(on|off)$/.test(entryOf(DEFAULTS, name) ?? 
 export function canonical(name: string, value: string): string {
   const word = value.toLowerCase();
   if (name === 'wal_level') return word.replace(/^(archive|hot_standby)$/, 'replica');
+  if (name === 'password_encryption') return word.replace(/^(on|true|yes|1)$/, 'md5');
   if (isSwitch(name)) return word.replace(/^(t|true|y|yes|1)$/, 'on').replace(/^(f|false|n|no|0)$/, 'off');
   const amount = amountOf(name, value);
   const unit = Object.entries(entryOf(UNITS, name) ?? {}).findLast(([, size]) => amount > 0 && amount % size === 0);

@@ -1,7 +1,7 @@
 import { COROSYNC_CONF } from '../../corosync/config';
 import { loadConfig } from '../../corosync/problems';
 import { isBefore } from '../../kernel/release';
-import { SBD_SYNC_TIMEOUT } from '../../kernel/waivers';
+import { MD5_UNDER_SCRAM, SBD_SYNC_TIMEOUT } from '../../kernel/waivers';
 import { readFileIfThere } from '../../machine/files';
 import { readServerConfig } from '../../programs/network/ssh/server-config';
 import type { Machine } from '../../world/machine';
@@ -27,6 +27,7 @@ export function findWaivers(world: World, machine: Machine, release: string): st
     ...corosyncWaivers(world, machine, release),
     ...(isBefore(release, '0.8.0') ? readServerConfig(machine).errors : []),
     ...(hasUncheckedSbd(machine, release) ? [SBD_SYNC_TIMEOUT] : []),
+    ...(isBefore(release, '0.12.1') && hasPostgresql(machine) ? [MD5_UNDER_SCRAM] : []),
   ];
 }
 
@@ -45,6 +46,8 @@ function corosyncWaivers(world: World, machine: Machine, release: string, waiver
   const withKey = SHORT_KEY.test(message) ? load(message) : loaded;
   return withKey.kind === 'ok' && withKey.key === machine.corosync?.key ? [...waivers, message] : waivers;
 }
+
+const hasPostgresql = ({ packages }: Machine) => 'postgresql-server' in packages || 'postgresql-15' in packages;
 
 function hasUncheckedSbd(machine: Machine, release: string): boolean {
   const isUnchecked = machine.sbd

@@ -4,6 +4,7 @@ import { peekInode, readFileIfThere } from '../../machine/files';
 import type { Machine } from '../../world/machine';
 import type { World } from '../../world/world';
 import { findWaivers } from './find-waivers';
+import { addPostgresqlPrograms } from './postgresql-programs';
 import { changeDirectory, type DirectoryChange, machineStates, mapEntries, mapSystems, withFields } from './systems';
 
 /**
@@ -16,6 +17,7 @@ export function migrateWorld(saved: World, release: string): World {
   if (!world.buildDefaults && !world.migration && machineStates(world).some(logsToDebianFolder))
     world = mapSystems(world, addLogFolder);
   if (isBefore(release, '0.8.0')) world = mapSystems(world, protectKeyfiles);
+  if (isBefore(release, '0.12.1')) world = mapSystems(world, addPostgresqlPrograms);
   const { lab } = world;
   if (lab?.handedIn)
     world = withFields(world, { lab: withFields(lab, { handedIn: migrateWorld(lab.handedIn, release) }) });

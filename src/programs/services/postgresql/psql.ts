@@ -1,15 +1,17 @@
+import { notSimulated } from '../../../kernel/support';
 import { profileOf } from '../../../machine/distribution/profile';
-import { PostgresError } from '../../../servers/postgresql/error';
+import { fail, PostgresError } from '../../../servers/postgresql/error';
 import { done, type Result } from '../../../servers/sql/table';
-import { quoted, unescaped } from '../../../servers/sql/tokens';
+import { quoted } from '../../../servers/sql/tokens';
 import type { Process } from '../../../shell/process';
-import { cancellable, linesOf, orRefuse, readScript, StatementBuffer } from '../../kit/database';
+import { cancellable, linesOf, orRefuse, readScript, StatementBuffer, writeDump } from '../../kit/database';
 import { attempt, refuse } from '../../kit/errors';
 import { harmless, optionList, type ParsedArgs } from '../../kit/options';
 import { Prompter } from '../../kit/prompter';
 import { Client, CONNECTING, identifier, loginOf, newPassword, postgresTool } from './client';
+import { type Copy, exportRows, importRows, parseCopy } from './copy';
 import { DESCRIPTIONS } from './describe';
-import { copied, type Format, printed, tagOf } from './results';
+import { type Format, printed, tagOf } from './results';
 
 const options = [
   ...optionList(
@@ -34,12 +36,15 @@ const HELP = `  \\l, \\du, \\dt [PATTERN]  list databases, roles, tables
   \\c [DBNAME [USER]]      connect anew
   \\conninfo               tell of the connection
   \\password [USER]        set a password
+  \\copy TABLE TO FILE     export rows; FROM imports them
   \\i FILE                 run a file
   \\g, \\r                  send, or forget, what is typed so far
   \\a, \\t, \\x              switch alignment, headings, a line for each column
   \\echo TEXT, \\! COMMAND  print a text, run a command of the shell
   \\q                      leave
 `;
+const UNSIMULATED_COMMANDS =
+  /^(d[a-zA-Z]{0,3}\+?|l\+|[efhopswzCHT]|cd|ir|gx|gset|gexec|p?set|unset|timing|watch|encoding|prompt|if|elif|else|endif)$/;
 const MOST_FILES = 16;
 
 type Lines = () => Promise<string | null>;
@@ -212,21 +217,22 @@ class Psql {
     await this.#tell(tagOf(result));
   }
 
-  /** The rows of a COPY pass through the client, which makes an INSERT or a SELECT of it. */
   async #query(sql: string): Promise<Result> {
-    const [, table, columns, from] =
-      /^copy\s+([^(]+?)\s*(?:\((.*)\)\s*)?\b(?:(from)\s+stdin|to\s+stdout);?$/is.exec(sql) ?? [];
-    if (!table) return this.client.query(sql);
-    if (!from) {
-      await this.process.stdout.write(copied(await this.client.query(`SELECT ${columns ?? '*'} FROM ${table}`)));
-      return done();
+    const copy = parseCopy(sql);
+    if (copy?.file !== undefined) fail(notSimulated('COPY with a file on the server', '\\copy'));
+    return copy ? this.#copy(copy) : this.client.query(sql);
+  }
+
+  async #copy(copy: Copy): Promise<Result> {
+    const { file } = copy;
+    const complaint = (reason: string) => `${file}: ${reason}`;
+    if (copy.isImport) {
+      const text = file === undefined ? undefined : orRefuse(() => readScript(this.process, file), complaint);
+      return done('COPY', text === '' ? 0 : await importRows(this.client, copy, text ? linesOf(text) : this.#lines));
     }
-    const rows: string[] = [];
-    for (let line = await this.#lines(); line !== null && line !== '\\.'; line = await this.#lines())
-      rows.push(`(${line.split('\t').map((cell) => (cell === '\\N' ? 'NULL' : quoted(unescaped(cell))))})`);
-    if (rows.length > 0)
-      await this.client.query(`INSERT INTO ${table} ${columns ? `(${columns})` : ''} VALUES\n${rows.join(',\n')}`);
-    return done('COPY', rows.length);
+    const { text, count } = await exportRows(this.client, copy);
+    await writeDump(this.process, text, file, complaint);
+    return file === undefined ? done() : done('COPY', count);
   }
 
   async #command(line: string): Promise<unknown> {
@@ -262,6 +268,9 @@ class Psql {
           `ALTER ROLE ${identifier(role)} PASSWORD ${quoted(await newPassword(process, `Enter new password for user "${role}": `))}`,
         );
       }
+      case 'copy':
+      case 'COPY':
+        return this.#show(await this.#copy(parseCopy(`copy ${rest}`) ?? refuse('\\copy: parse error at end of line')));
       case 'i':
         return this.#include(first ?? refuse('\\i: missing required argument'));
       case 'g':
@@ -282,6 +291,7 @@ class Psql {
       case '?':
         return process.stdout.write(HELP);
       default:
+        if (UNSIMULATED_COMMANDS.test(name)) refuse(notSimulated(`\\${name}`));
         return refuse(`invalid command \\${name}${this.#isInteractive ? '\nTry \\? for help.' : ''}`);
     }
   }
