@@ -17,7 +17,7 @@ goals:
           run: |
             log=/var/log/cluster/membership.log
             test -f $log && : > $log && sleep 1 && since=$(date '+%F %T') && pkill -x corosync && sleep 0.5 &&
-              grep -F '[MAIN' $log && journalctl -t corosync --since "$since" | grep -F '[MAIN'
+              grep -F '[SERV' $log && journalctl -t corosync --since "$since" | grep -F '[SERV'
         otherwise:
           ko: 복사본에서 $node의 Corosync를 중지해 보았지만 파일이나 저널에 기록되지 않았습니다.
           en: Corosync on $node was stopped in a copy, and the file or the journal has no word of it.

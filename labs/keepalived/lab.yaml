@@ -107,13 +107,13 @@ hints:
     when: "!('192.168.90.200' in machines.$node.addresses.eth1)"
     nudge: {ko: 백업은 마스터가 살아 있다는 것을 어떻게 압니까?, en: How does the backup know that the master is alive?}
     diagnosis: {ko: 광고를 받지 못하는 백업은 마스터가 됩니다., en: A backup that gets no advertisements becomes master.}
-    command: {machine: $node, type: firewall-cmd --add-rich-rule='rule protocol value=vrrp drop'; sleep 10}
+    command: {machine: $node, type: iptables -I INPUT -p vrrp -j DROP; sleep 10}
   - {goal: serve, each: [node1, node2], when: *misconfigured, nudge: *log, diagnosis: *settings, command: *configure}
   - {goal: serve, each: [node1, node2], when: *closed, nudge: *rules, diagnosis: *protocol, command: *open}
   - goal: serve
-    nudge: {ko: 두 노드에서 firewall-cmd --list-all을 확인합니다., en: Read firewall-cmd --list-all on both nodes.}
+    nudge: {ko: 두 노드에서 iptables -S와 firewall-cmd --list-all을 확인합니다., en: Read iptables -S and firewall-cmd --list-all on both nodes.}
     diagnosis: {ko: 광고가 아직 전달되지 않습니다. 끊은 링크와 방화벽 규칙을 되돌립니다., en: Advertisements still don't arrive. Undo any cut link or firewall rule.}
-    command: {machine: node1, type: firewall-cmd --reload; ssh node2 firewall-cmd --reload; sleep 5}
+    command: {machine: node1, type: iptables -F; firewall-cmd --reload; ssh node2 'iptables -F; firewall-cmd --reload'; sleep 5}
   - goal: choose
     nudge: {ko: 클라이언트가 보낸 것을 저장하는 서비스는 무엇입니까?, en: Which of them stores what clients send?}
     diagnosis: {ko: 두 데이터베이스가 각자 받은 쓰기는 저절로 합쳐지지 않습니다., en: Nothing merges the writes that two databases have each accepted.}

@@ -45,6 +45,6 @@ END
 node1-2# firewall-cmd --permanent --add-protocol=vrrp; firewall-cmd --reload
 node1-2# systemctl enable --now keepalived
 wait# 10
-node2# firewall-cmd --add-rich-rule='rule protocol value=vrrp drop'; sleep 10
-node2# firewall-cmd --reload; sleep 10
+node2# iptables -I INPUT -p vrrp -j DROP; sleep 10
+node2# iptables -D INPUT -p vrrp -j DROP; sleep 10
 node1# lab answer choose database

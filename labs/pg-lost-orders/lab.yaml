@@ -52,6 +52,10 @@ goals:
       - each: &nodes [node1, node2]
         probe: {machine: $node, run: psql -h $node -U postgres -c 'SELECT pg_reload_conf()'; psql -h $node -U postgres shop -Atc 'SHOW synchronous_commit', shows: '^(on|remote_)'}
         otherwise: {ko: $node의 서버는 승격되면 대기 서버를 기다리지 않습니다., en: 'As the primary, $node would not wait for its standby.'}
+      # The simulated disk loses nothing without fsync, so no trial would show this.
+      - each: *nodes
+        probe: {machine: $node, run: psql -h $node -U postgres -c 'SELECT pg_reload_conf()'; psql -h $node -U postgres -Atc 'SHOW fsync', shows: ^on$}
+        otherwise: {ko: $node의 fsync가 꺼져 있어서 정전되면 확정된 주문도 사라질 수 있습니다., en: 'With fsync off on $node, a power cut can lose confirmed orders.'}
       - holds: parameter('pgsql', 'rep_mode') == 'sync'
         otherwise: {ko: 에이전트는 여전히 뒤처진 대기 서버도 승격합니다., en: The agent would still promote a standby that lags behind.}
 
@@ -91,7 +95,7 @@ hints:
     diagnosis: {ko: local이면 동기 대기 서버가 있어도 기다리지 않습니다., en: "With local, a commit doesn't wait even for a synchronous standby."}
     command:
       machine: node2
-      type: for n in node1 node2; do psql -h $n -U postgres -c 'ALTER SYSTEM SET synchronous_commit = on' -c 'SELECT pg_reload_conf()'; done
+      type: for n in node1 node2; do psql -h $n -U postgres -c 'ALTER SYSTEM SET synchronous_commit = on' -c 'ALTER SYSTEM SET fsync = on' -c 'SELECT pg_reload_conf()'; done
   - goal: cost
     nudge: {ko: 커밋은 누구의 응답을 기다립니까?, en: Whose answer does a commit need?}
     diagnosis: {ko: 에이전트가 대기 서버를 포기할 때까지 모든 커밋이 기다립니다., en: Every commit waits until the agent gives up on the standby.}

@@ -156,3 +156,18 @@ exam:
     always:
       holds: "!['node1', 'node2'].all(n, '192.168.90.200' in machines[n].addresses.eth1)"
       text: {ko: 두 노드가 가상 IP를 동시에 갖지 않습니다., en: The virtual IP is never on both nodes.}
+  - id: synchronous
+    title: {ko: 대기 서버가 멈춘 동안 주문이 들어옵니다., en: An order arrives while the standby hangs.}
+    weight: 1
+    do: [{wait: 60}]
+    expect:
+      - within: 0
+        probe:
+          machine: host
+          run: |
+            sql() { timeout 2 psql -h 192.168.90.$1 -U postgres shop -Atc "$2"; }
+            follower=node1; [ "$(sql 110 'SELECT pg_is_in_recovery()')" = t ] || follower=node2
+            virsh -q suspend $follower
+            sql 200 "INSERT INTO orders (item) VALUES ('check')"
+          status: 124
+        text: {ko: 복제가 동기식이어서 주문이 대기 서버를 기다립니다., en: 'The replication is synchronous, so the order waits for the standby.'}
