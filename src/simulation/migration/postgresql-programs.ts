@@ -1,3 +1,4 @@
+import { entryOf } from '../../kernel/records';
 import { changeDirectory, type DirectoryChange, withFields } from './systems';
 
 /** The programs that the server packages have gained, each list beside a program that shows the package is installed. */
@@ -15,10 +16,10 @@ export const addPostgresqlPrograms: DirectoryChange = (root) =>
   ADDED.reduce(
     (tree, { folder, beside, names }) =>
       changeDirectory(tree, folder.split('/'), (directory) => {
-        const sibling = directory.entries[beside];
+        const sibling = entryOf(directory.entries, beside);
         if (sibling?.kind !== 'file' || sibling.program !== beside) return directory;
         const added = names.split(' ').flatMap((program) => {
-          const old = directory.entries[program];
+          const old = entryOf(directory.entries, program);
           // An empty file was a placeholder. Anything else of that name is the student's.
           const isMissing = !old || (old.kind === 'file' && !old.content && !old.link && old.program !== program);
           return isMissing ? [[program, { ...sibling, program }] as const] : [];
