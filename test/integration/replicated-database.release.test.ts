@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
 import { attribute } from '../../src/analysis/causes/attribution';
+import { diagnose } from '../../src/analysis/diagnosis';
 import { type Baseline, baselineOf } from '../../src/analysis/stress/baseline';
 import { Fork } from '../../src/analysis/stress/fork';
 import { limitsOf } from '../../src/analysis/stress/limits';
@@ -155,4 +156,34 @@ test('a former primary is rebuilt even if only root may write beside its data', 
   expect(
     (await explained(await pair('chown root: /var/lib/pgsql; chmod 755 /var/lib/pgsql'), 'reboot:node1')).findings,
   ).toEqual([]);
+});
+
+test('a frozen standby is not promoted when its primary dies', async () => {
+  const fork = new Fork(await pair());
+  fork.inject(
+    { kind: 'power', machine: 'node2', action: 'freeze' },
+    { kind: 'process', machine: 'node1', resource: 'db', action: 'kill' },
+  );
+  expect(await fork.until(({ machines }) => machines.node2?.power !== 'paused')).toBe(true);
+  expect(
+    fork.observer.entries.filter(({ kind, machine }) => machine === 'node2' && kind.startsWith('resource.')),
+  ).toEqual([]);
+  await fork.settle();
+  expect(fork.isWell()).toBe(true);
+});
+
+test('when every copy is locked out, the diagnosis says which lock to remove, and that works', async () => {
+  const fork = new Fork(await pair());
+  for (const machine of ['node1', 'node2']) {
+    fork.inject({ kind: 'process', machine, resource: 'db', action: 'kill' });
+    await fork.sandbox.wait(30_000);
+  }
+  const cause = (await diagnose(fork.world, { kind: 'resource', resource: 'db' })).find(
+    ({ kind }) => kind === 'former-primary',
+  );
+  expect(cause?.cure?.en).toContain('LATEST');
+  expect(cause?.commands).toBeUndefined();
+  await fork.sandbox.type({ machine: 'node2', command: 'rm /var/lib/pgsql/tmp/PGSQL.lock; pcs resource cleanup db' });
+  await fork.settle();
+  expect(fork.isWell()).toBe(true);
 });

@@ -4,13 +4,24 @@ import { settingsOf } from '../../agents/ocf/pgsql/settings';
 import { exists, parentPath, readFileIfThere } from '../../machine/files';
 import type { Postmaster } from '../../servers/postgresql/postmaster';
 import { quoteIfNeeded as quote } from '../../shell/bash/quote';
+import { joined } from '../../text/translated';
 import type { Machine } from '../../world/machine';
+import type { World } from '../../world/world';
 import { isReplicatedDatabase, type Primitive } from '../facts/primitives';
-import { holderOf, roleOn } from '../judge/roles';
+import { holderOf, promotedOn, roleOn } from '../judge/roles';
 import { type Cause, type Description, localCause, on } from './cause';
 
+const COPY = {
+  ko: '현재 프라이머리에서 데이터를 복사한 뒤에 이 파일을 지웁니다.',
+  en: 'Copy the data from the present primary, then remove that file.',
+};
+const CHOOSE = {
+  ko: '남은 프라이머리가 없습니다. data-status가 LATEST인 노드에서만 이 파일을 지우고 리소스를 cleanup한 뒤, 그 데이터를 다른 노드에 복사합니다.',
+  en: 'No primary is left. Remove that file only on the node whose data-status is LATEST, clean the resource up, and copy its data to the others.',
+};
+
 /** A former primary stays out until an administrator has replaced its data. The old data is kept, for rows to rescue. */
-export function lockedOut(primitive: Primitive, machine: Machine): Cause[] {
+export function lockedOut(world: World, primitive: Primitive, machine: Machine): Cause[] {
   const { id, parameters } = primitive;
   const { lockFile, pgdata, pgdba, master_ip, pgport, repuser, primary_conninfo_opt } = settingsOf({
     machine,
@@ -24,14 +35,15 @@ export function lockedOut(primitive: Primitive, machine: Machine): Cause[] {
   // Only root may be able to write beside the data directory.
   const prepare = `mkdir -p -m 700 ${data}.new && chown ${pgdba}: ${data}.new`;
   const rebuild = `${prepare} && su - ${pgdba} -c ${quote(copy)} && ${swap} && pcs resource cleanup ${id} && sleep 60`;
-  return [
-    localCause('former-primary', machine, {
-      ko: `${machine.name} 노드는 ${id}의 프라이머리였으므로 ${lockFile} 파일이 시작을 막습니다. 현재 프라이머리에서 데이터를 복사한 뒤에 이 파일을 지웁니다.`,
-      en: `${machine.name} was the primary of ${id}, so ${lockFile} keeps it from starting. Copy the data from the present primary, then remove that file.`,
-      look: `ls -l ${quote(lockFile)}`,
-      commands: [on(machine, rebuild)],
-    }),
-  ];
+  const locked = {
+    ko: `${machine.name} 노드는 ${id}의 프라이머리였으므로 ${lockFile} 파일이 시작을 막습니다.`,
+    en: `${machine.name} was the primary of ${id}, so ${lockFile} keeps it from starting.`,
+  };
+  const told =
+    promotedOn(world, id).length > 0
+      ? { ...joined(locked, COPY), commands: [on(machine, rebuild)] }
+      : { ...locked, cure: CHOOSE };
+  return [localCause('former-primary', machine, { ...told, look: `ls -l ${quote(lockFile)}` })];
 }
 
 /** Replication doesn't carry pg_hba.conf, so a rule may be on some nodes only. */

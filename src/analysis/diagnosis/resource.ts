@@ -107,7 +107,7 @@ async function startCauses(start: Start): Promise<Cause[]> {
   if (programs.length > 0) return programs;
   const values = valueCauses(start);
   const server = values.length > 0 ? [] : await webServerCauses(start);
-  return [...values, ...server, ...lockedOut(primitive, machine), ...(await storageCauses(start))];
+  return [...values, ...server, ...lockedOut(start.world, primitive, machine), ...(await storageCauses(start))];
 }
 
 /** Cleans up in a copy of the world, to tell a failure whose cause is gone from one that comes back. */

@@ -75,7 +75,7 @@ async function startByHand(fork: Fork, machine: string, isBack: () => boolean): 
 /** A former primary is meant to wait for an administrator, so the test does what one would. */
 async function rebuildByHand(fork: Fork, machine: string): Promise<void> {
   const node = entryOf(fork.world.machines, machine) as Machine;
-  const causes = fork.baseline.topology.primitives.flatMap((primitive) => lockedOut(primitive, node));
+  const causes = fork.baseline.topology.primitives.flatMap((primitive) => lockedOut(fork.world, primitive, node));
   for (const { text } of causes.flatMap(({ commands = [] }) => commands)) {
     fork.tell({ ko: `${machine}에서 pg_basebackup 실행`, en: `pg_basebackup is typed on ${machine}` });
     const { status, stderr } = await fork.sandbox.type({ machine, command: text });

@@ -76,7 +76,7 @@ export function checkLiveness(world: World, check: EventMap['pacemakerd.liveness
 
 /**
  * Wraps a handler so that its events are deferred while one of these daemons hangs, or while the machine is an
- * unreachable remote node.
+ * unreachable remote node or frozen. A freeze holds back only the events that were pending, and peers add more.
  */
 export function requiringDaemons<T extends EventType>(
   daemons: readonly PacemakerDaemon[],
@@ -86,7 +86,8 @@ export function requiringDaemons<T extends EventType>(
     const machine = entryOf(world.machines, event.machine ?? '');
     if (
       hasPacemaker(machine) &&
-      (peek(machine.pacemaker, 'remote')?.cutOff ||
+      (machine.power === 'paused' ||
+        peek(machine.pacemaker, 'remote')?.cutOff ||
         daemons.some((daemon) => isStopped(machine, peek(machine.pacemaker, 'daemons')[daemon])))
     )
       insertEvent(world, { ...event, time: world.now + RETRY_INTERVAL - (world.now % RETRY_INTERVAL) });
