@@ -16,8 +16,8 @@ const COPY = {
   en: 'Copy the data from the present primary, then remove that file.',
 };
 const CHOOSE = {
-  ko: '남은 프라이머리가 없습니다. data-status가 LATEST인 노드에서만 이 파일을 지우고 리소스를 cleanup한 뒤, 그 데이터를 다른 노드에 복사합니다.',
-  en: 'No primary is left. Remove that file only on the node whose data-status is LATEST, clean the resource up, and copy its data to the others.',
+  ko: '남은 프라이머리가 없습니다. data-status가 LATEST인 노드(없으면 STREAMING|SYNC인 노드)에서만 이 파일을 지우고 리소스를 cleanup한 뒤, 그 데이터를 다른 노드에 복사합니다.',
+  en: 'No primary is left. Remove that file only on the node whose data-status is LATEST (or else STREAMING|SYNC), clean the resource up, and copy its data to the others.',
 };
 
 /** A former primary stays out until an administrator has replaced its data. The old data is kept, for rows to rescue. */
