@@ -33,16 +33,17 @@ const pasted = (...rows: string[]) => given('mail.txt', `${rows.join('\n')}\n`);
 test('unknown lines lead the account, gravest first and with repeats folded', async () => {
   const { summary, report } = await storyOf(
     pasted(
-      'Mar  1 10:00:00 n1 crmd[7]: warning: Odd widget',
+      'Mar  1 10:00:00 n1 crmd[7]: warning: Odd widget device',
       'Mar  1 10:00:01 n2 sbd[8]: error: Widget 4711 is gone',
       'Mar  1 10:00:02 n2 sbd[8]: error: Widget 4712 is gone',
     ),
   );
   expect(summary[0]?.statements.map(({ text }) => text.en)).toEqual([
     'sbd (fences its own node with a watchdog) on n2 logged an error: "Widget 4711 is gone" (2 times)',
-    'crmd (coordinates the cluster’s actions) on n1 logged a warning: "Odd widget"',
+    'crmd (coordinates the cluster’s actions) on n1 logged a warning: "Odd widget device"',
   ]);
   expect(report.en).toContain('On n2, run "journalctl -u sbd".');
+  expect(report.en).toContain('logged a warning (keywords: device).');
   expect(report.en).not.toMatch(/widget/i);
 });
 

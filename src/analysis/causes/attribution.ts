@@ -145,17 +145,20 @@ class Experiment {
     return causes;
   }
 
-  /** The likely suspects, except those whose cure was applied and changed nothing. */
+  /** The likely suspects, except those whose cure was applied and changed nothing. An old fail count that decides stands alone. */
   async #unrefuted(finding: Finding): Promise<Explanation[]> {
     const causes: Explanation[] = [];
-    for (const cause of distinctBy(this.#likely, keyOf).filter((each) => !isAftermath(each))) {
+    const before = weaknessKeys(this.#baseline);
+    for (const [key, [cause]] of groupBy(this.#likely, keyOf)) {
+      if (isAftermath(cause) && !(cause.kind === 'fail-count' && before.includes(key))) continue;
       const cured = commandsOf(cause).length > 0 && (await afterCures(this.#baseline, [cause]));
-      const left = cured && this.#plays.get(cured)?.symptoms.map(symptomKey);
-      const key = keyOf(cause);
+      const play = cured && this.#plays.get(cured);
+      const isGone = play && !play.symptoms.map(symptomKey).includes(symptomKey(finding));
+      const suspect = { key, ...cause, fix: undefined, commands: undefined };
+      if (isAftermath(cause) && isGone && !play.skip) return [suspect];
       // A cure that brings a new weakness was incomplete, so its failure proves nothing.
-      const isComplete = cured && weaknessKeys(cured).every((each) => weaknessKeys(this.#baseline).includes(each));
-      if (!isComplete || key === symptomKey(finding) || (left && !left.includes(symptomKey(finding))))
-        causes.push({ key, ...cause, fix: undefined, commands: undefined });
+      const isComplete = cured && weaknessKeys(cured).every((each) => before.includes(each));
+      if (!isAftermath(cause) && (!isComplete || key === symptomKey(finding) || isGone)) causes.push(suspect);
     }
     return causes.sort((a, b) => Number(isVague(a)) - Number(isVague(b)));
   }

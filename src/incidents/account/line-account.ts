@@ -80,7 +80,7 @@ export function lineAccount(
     gravityOf(line) < least &&
     !unrecognised.has(line) &&
     (isQuiet || (line.daemon !== '' && !line.isUnstamped && !BOOKKEEPING.test(line.text)));
-  const ordinary = isThin ? untold.filter(isWorthQuoting) : [];
+  const ordinary = isThin && quoteLine ? untold.filter(isWorthQuoting) : [];
   const topOf = ([first]: readonly LogLine[]) => (first ? gravityOf(first) : GRAVITY.none);
   return {
     isGravestFirst: pair !== null || topOf(grave) >= topOf(troubles),

@@ -30,6 +30,7 @@ const en = {
   logged: (daemon: string, role: string, node: string, kind: string) =>
     `${daemon}${role && ` (${role})`}${node && ` on ${node}`} logged ${kind}`,
   bare: (kind: string) => `The text has ${kind}`,
+  keywords: (words: string) => `${words && ` (keywords: ${words})`}.`,
   justBefore: (sentence: string) => `Just before, though not proven to be the cause: ${sentence}`,
   quiet: 'Quorate found no line that is marked as an error or a warning.',
   fetch: (commands: string, node: string) => `On ${node || 'the node that wrote these lines'}, run ${commands}.`,
@@ -68,6 +69,7 @@ const ko: typeof en = {
   logged: (daemon, role, node, kind) =>
     `${node && `${node}에서 `}${daemon}${role && `(${role})`} 프로그램이 ${kind}를 기록했습니다`,
   bare: (kind) => `입력에 ${kind}가 있습니다`,
+  keywords: (words) => `${words && `(주요 단어: ${words})`}.`,
   justBefore: (sentence) => `그 직전의 기록이며, 원인으로 확인된 것은 아닙니다. ${sentence}`,
   quiet: '오류나 경고로 표시된 줄은 찾지 못했습니다.',
   fetch: (commands, node) => `${node || '이 로그를 남긴 노드'}에서 ${commands} 명령을 실행하십시오.`,

@@ -2,7 +2,7 @@
 
 import { groupBy } from '../../kernel/group';
 import { componentOf } from '../logs/components';
-import { GRAVITY, gravityOf, isBadEnd, severityOf } from '../logs/gravity';
+import { GRAVITY, gravityOf, isBadEnd, keywordsIn, severityOf } from '../logs/gravity';
 import type { LogLine } from '../logs/parse';
 import { isUnnamed } from '../logs/writer';
 import { componentMessages } from './component-messages';
@@ -32,7 +32,7 @@ export function endAndLead(lines: readonly LogLine[]): [end: LogLine, lead: LogL
   return null;
 }
 
-/** Keeps the order of `lines`, with `pair` before them. Without `quote`, their words are left out. */
+/** Keeps the order of `lines`, with `pair` before them. Without `quote`, only their keywords are given. */
 export function quotedLines(
   lines: readonly LogLine[],
   quote: Quote | null,
@@ -51,7 +51,7 @@ export function quotedLines(
     const role = component && isFirst ? componentMessages[language][component] : '';
     const kind = own.severity[severityOf(line) ?? 'none'];
     const head = daemon ? own.logged(daemon, role, isUnnamed(line.node) ? '' : line.node, kind) : own.bare(kind);
-    const words = quote ? `: "${shortened(quote(line.text))}"` : '.';
+    const words = quote ? `: "${shortened(quote(line.text))}"` : own.keywords(keywordsIn(line.text).join(', '));
     const sentence = `${head}${words}${same.length > 1 ? ` ${t.times(same.length)}` : ''}`;
     return line === pair?.[1] ? own.justBefore(sentence) : sentence;
   };

@@ -92,16 +92,19 @@ test('switching fencing on is a cure only where there is a fence device', async 
   ]);
 });
 
-test('a fail count that bars the survivor is the cause, even without fencing', async () => {
-  const barred = `<node_state id="2" uname="n2" in_ccm="true" crmd="online" join="member" expected="member">
+test.each(['power-off', 'isolate'] as const)(
+  'a fail count that bars the survivor of %s is the cause, even without fencing',
+  async (fault) => {
+    const barred = `<node_state id="2" uname="n2" in_ccm="true" crmd="online" join="member" expected="member">
     <transient_attributes id="2"><instance_attributes id="status-2">
       <nvpair id="count" name="fail-count-web#start_0" value="INFINITY"/>
     </instance_attributes></transient_attributes></node_state>`;
-  const cib = cibOf(WEB).replace('</nodes>', '<node id="2" uname="n2"/>$&').replace('</status>', `${barred}$&`);
-  const baseline = await baselineOf(await rehearsalWorld(await planOf(cib), 1));
-  const result = await runScenario(baseline, { id: 'power-off:n1', faults: [{ kind: 'power-off', machine: 'n1' }] });
-  const causes = await attribute(baseline, result);
-  expect(causes[result.findings.findIndex(({ kind }) => kind === 'not-recovered')]).toMatchObject([
-    { kind: 'fail-count' },
-  ]);
-});
+    const cib = cibOf(WEB).replace('</nodes>', '<node id="2" uname="n2"/>$&').replace('</status>', `${barred}$&`);
+    const baseline = await baselineOf(await rehearsalWorld(await planOf(cib), 1));
+    const result = await runScenario(baseline, { id: `${fault}:n1`, faults: [{ kind: fault, machine: 'n1' }] });
+    const causes = await attribute(baseline, result);
+    expect(causes[result.findings.findIndex(({ kind }) => kind === 'not-recovered')]).toMatchObject([
+      { kind: 'fail-count' },
+    ]);
+  },
+);
