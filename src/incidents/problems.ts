@@ -138,8 +138,8 @@ const NOTICES = {
     ko: '로그에 시간대가 없습니다. 시각은 로그에 적힌 그대로이며 UTC로 표기합니다.',
   }),
   'year-unknown': () => ({
-    en: 'The logs name no year. It was taken from the date of the files.',
-    ko: '로그에 연도가 없어서 파일의 날짜에서 가져왔습니다.',
+    en: 'The logs name no year. It was guessed from the date of the files, or from today’s for pasted text.',
+    ko: '로그에 연도가 없어서 파일의 날짜(붙여 넣은 글은 오늘 날짜)로 추정했습니다.',
   }),
   untimed: (files: string) => ({
     en: `Quorate could read no times in ${files}, so it tells those lines in order and infers no cause or duration from them. "journalctl -o short-iso-precise" prints them with times.`,
