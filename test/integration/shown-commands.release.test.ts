@@ -56,7 +56,7 @@ async function warningsOf(lines: readonly string[], tools: ToolSetName): Promise
   const commands = lines.flatMap((line) => readCommandLine(line).commands.map(textOf));
   const warnings: string[] = [];
   for (const command of new Set(commands.filter((each) => each.startsWith('pcs ') && !EXEMPT.test(each)))) {
-    const line = `n=node1 node=node1 r=a s=1 id=kvm; ${command.replace(/(?<=stonith \w+ )web\b/, 'kvm')}`;
+    const line = `n=node1 node=node1 r=a s=1 id=kvm device=kvm; ${command.replace(/(?<=stonith \w+ )web\b/, 'kvm')}`;
     const { stderr } = await Simulation.ofFork(world).command('node1', line, { limit: 2000 });
     const [warning] = WARNING.exec(stderr) ?? [];
     if (warning) warnings.push(`${command}: ${warning}`);

@@ -83,8 +83,7 @@ for (const name of ['trio', 'san', 'drbd'])
               ({ service, to }) => service === 'web' && to === world.now,
             ),
           }).toEqual({ headline: isUp, client: isUp, timeline: isUp });
-          if (!isUp)
-            expect([tone === 'good', client && clientText(client, world.now, 'en').isWell]).toEqual([false, false]);
+          if (!isUp) expect([tone === 'good', client && clientText(client, view, 'en').mark]).toEqual([false, 'cross']);
 
           // A server may still have a page in its cache when its disk is gone.
           const curl = await experiment(world, { machine: 'host', text: 'curl -fsS -m 1 http://192.168.90.200/' });
