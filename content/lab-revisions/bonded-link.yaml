@@ -3,6 +3,7 @@
 - revision: 1a210c72b1b3e901
   releases:
     - 0.12.0
+    - 0.12.1
   lab:
     id: bonded-link
     format: 9

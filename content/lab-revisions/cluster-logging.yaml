@@ -1,8 +1,8 @@
 # Written by `npm run keep-revisions`. Results are graded by these definitions: do not edit them.
 # The newest comes first. Each of the others is the one above it with its `changes` (src/lab/format/changes.ts).
-- revision: ee61adf5bc75ba49
+- revision: 0f1c12ec8299770b
   releases:
-    - 0.12.0
+    - 0.12.1
   lab:
     id: cluster-logging
     format: 9
@@ -28,7 +28,7 @@
               run: |
                 log=/var/log/cluster/membership.log
                 test -f $log && : > $log && sleep 1 && since=$(date '+%F %T') && pkill -x corosync && sleep 0.5 &&
-                  grep -F '[MAIN' $log && journalctl -t corosync --since "$since" | grep -F '[MAIN'
+                  grep -F '[SERV' $log && journalctl -t corosync --since "$since" | grep -F '[SERV'
             otherwise:
               ko: 복사본에서 $node의 Corosync를 중지해 보았지만 파일이나 저널에 기록되지 않았습니다.
               en: Corosync on $node was stopped in a copy, and the file or the journal has no word of it.
@@ -144,3 +144,11 @@
       node1-2# printf '\n# Saves disk space.\nPCMK_logfile=none\nPCMK_logfacility=none\n' >> /etc/sysconfig/pacemaker; rm -f /var/log/cluster/*.log /var/log/pacemaker/*.log
       node1# pcs cluster start --all --wait; crm_resource --wait
       host# printf '#!/bin/bash\necho Backing up node2...\nvirsh suspend node2 > /dev/null\nsleep 20\nvirsh resume node2 &> /dev/null\necho Done.\n' > /usr/local/bin/nightly-backup; chmod +x /usr/local/bin/nightly-backup
+- revision: ee61adf5bc75ba49
+  releases:
+    - 0.12.0
+  changes:
+    lab/goals/corosync/checks/0/probe/run: |
+      log=/var/log/cluster/membership.log
+      test -f $log && : > $log && sleep 1 && since=$(date '+%F %T') && pkill -x corosync && sleep 0.5 &&
+        grep -F '[MAIN' $log && journalctl -t corosync --since "$since" | grep -F '[MAIN'

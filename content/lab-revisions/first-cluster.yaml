@@ -5,6 +5,7 @@
     - 0.10.0
     - 0.11.0
     - 0.12.0
+    - 0.12.1
   lab:
     id: first-cluster
     format: 9

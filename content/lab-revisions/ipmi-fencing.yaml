@@ -3,6 +3,7 @@
 - revision: 9904cf788d12208a
   releases:
     - 0.12.0
+    - 0.12.1
   lab:
     id: ipmi-fencing
     format: 9

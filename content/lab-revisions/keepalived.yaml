@@ -3,6 +3,7 @@
 - revision: d5373019fcde8027
   releases:
     - 0.12.0
+    - 0.12.1
   lab:
     id: keepalived
     format: 9

@@ -3,6 +3,7 @@
 - revision: 5df4337901950321
   releases:
     - 0.12.0
+    - 0.12.1
   lab:
     id: multipath
     format: 9

@@ -1,8 +1,8 @@
 # Written by `npm run keep-revisions`. Results are graded by these definitions: do not edit them.
 # The newest comes first. Each of the others is the one above it with its `changes` (src/lab/format/changes.ts).
-- revision: 096f74e3abca1db4
+- revision: 7f4c9f9bc8da9fb8
   releases:
-    - 0.12.0
+    - 0.12.1
   lab:
     id: pg-lost-orders
     format: 9
@@ -86,6 +86,16 @@
             otherwise:
               ko: $node의 서버는 승격되면 대기 서버를 기다리지 않습니다.
               en: As the primary, $node would not wait for its standby.
+          - each:
+              - node1
+              - node2
+            probe:
+              machine: $node
+              run: psql -h $node -U postgres -c 'SELECT pg_reload_conf()'; psql -h $node -U postgres -Atc 'SHOW fsync'
+              shows: ^on$
+            otherwise:
+              ko: $node의 fsync가 꺼져 있어서 정전되면 확정된 주문도 사라질 수 있습니다.
+              en: With fsync off on $node, a power cut can lose confirmed orders.
           - holds: parameter('pgsql', 'rep_mode') == 'sync'
             otherwise:
               ko: 에이전트는 여전히 뒤처진 대기 서버도 승격합니다.
@@ -276,6 +286,44 @@
       pcs node unstandby
       sleep 20
     files/rush-hour: |
+      #!/bin/bash
+      # Takes orders while the standby's link fails, and then cuts the primary's power.
+      # An order gets a receipt only if the database has confirmed it.
+      primary=node1 standby=node2
+      if [ "$(psql -h 192.168.90.110 -U postgres -Atc 'SELECT pg_is_in_recovery()')" != f ]; then primary=node2 standby=node1; fi
+      cable=$(virsh domiflist $standby | awk '/internal/ {print $1}')
+
+      order() {
+        for product in "$@"; do
+          item=$product-$(date +%H%M%S)
+          if ! timeout 2 psql -h 192.168.90.200 -U postgres shop -qc "INSERT INTO orders (item) VALUES ('$item')"; then
+            echo "not confirmed: $item"
+            return
+          fi
+          echo "confirmed: $item"
+          echo $item >> /root/receipts
+        done
+      }
+
+      if [ -f /root/receipts ]; then
+        cat /root/receipts >> /root/receipts.old
+        echo 'Earlier receipts are now in /root/receipts.old.'
+      fi
+      : > /root/receipts
+      order kettle lamp chair radio clock
+      sleep 1
+      echo "The link of $standby fails."
+      virsh domif-setlink $standby $cable down > /dev/null
+      order piano sofa camera tent guitar bicycle wedding-ring
+      echo "$primary loses its power."
+      virsh destroy $primary > /dev/null
+      virsh domif-setlink $standby $cable up > /dev/null
+- revision: 096f74e3abca1db4
+  releases:
+    - 0.12.0
+  changes:
+    lab/goals/zero/checks/3..4: []
+    files/files%2Frush-hour: |
       #!/bin/bash
       # Takes orders while the standby's link fails, and then cuts the primary's power.
       # An order gets a receipt only if the database has confirmed it.

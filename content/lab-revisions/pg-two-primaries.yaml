@@ -3,6 +3,7 @@
 - revision: ef9f1f7d8de76265
   releases:
     - 0.12.0
+    - 0.12.1
   lab:
     id: pg-two-primaries
     format: 9

@@ -4,6 +4,7 @@
   releases:
     - 0.11.0
     - 0.12.0
+    - 0.12.1
   lab:
     id: tie-breaker
     format: 9
