@@ -27,7 +27,7 @@ text:
 
       ### 두 마스터
 
-      백업은 죽은 마스터와 들리지 않는 마스터를 구별하지 못합니다. 방화벽 규칙 하나만 빠져도 마스터가 둘이 됩니다.
+      백업은 죽은 마스터와 들리지 않는 마스터를 구별하지 못합니다. 방화벽 규칙 하나만 빠져도 마스터가 둘이 됩니다. 유니캐스트 구성에서도 이를 재현하려면 백업에서 `iptables -I INPUT -p vrrp -j DROP`을 실행합니다.
     en: |
       keepalived doesn't start the server, and watches it only through a `track_script`. A node whose script fails gives the address up. If the script has a `weight`, only the priority changes, by that much.
 
@@ -35,7 +35,7 @@ text:
 
       ### Two masters
 
-      A backup can't tell a dead master from one that it doesn't hear. One missing firewall rule makes two masters.
+      A backup can't tell a dead master from one that it doesn't hear. One missing firewall rule makes two masters. To provoke this with unicast peers too, type `iptables -I INPUT -p vrrp -j DROP` on the backup.
   - diagram:
       ko: 광고가 끊어지면 두 노드가 같은 주소에 응답합니다.
       en: Without advertisements, both nodes answer for the same address.
