@@ -21,4 +21,5 @@ test.each([
   ['a service may be dead before it is stopped', 78_014],
   ['the old history of a node that returns is no news', 78_089],
   ['a stop counts even if its node has gone offline since', 78_165],
+  ['a log that begins in the next second may have missed a promotion', 83_055],
 ])('%s', (_, seed) => expectTrueAccount(seed));

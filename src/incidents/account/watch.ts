@@ -29,7 +29,7 @@ const DECISION_MS = 600_000;
 /** The nodes log one event within this time. */
 const SAME_EVENT_WINDOW_MS = 3_000;
 
-/** A stamp may have whole seconds. A log that begins any later may have missed a start. */
+/** A stamp may have whole seconds. A log that begins in a later second may have missed a start. */
 const STAMP_MS = 999;
 
 const isStart = ({ task }: { readonly task: string }) => /^(start|promote|migrate_from)$/.test(task);
@@ -53,9 +53,8 @@ export function watcher({
     facts.isWhole(node) || started.has(placeKey({ resource, node }));
   const covers = (resource: string, node: string, from: number, to: number) => {
     const coverage = facts.coverage.get(node)?.watched;
-    return (
-      coverage !== undefined && showsStarts(resource, node) && coverage.from <= from + STAMP_MS && coverage.to >= to
-    );
+    const endOfSecond = from - (from % 1_000) + STAMP_MS;
+    return coverage !== undefined && showsStarts(resource, node) && coverage.from <= endOfSecond && coverage.to >= to;
   };
   const results = groupBy(runs.filter(isStart), placeKey);
   const begins = groupBy(facts.of('begin').filter(isStart), ({ resource }) => resource);
