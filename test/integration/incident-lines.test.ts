@@ -105,3 +105,48 @@ test('JSON has an undated failure among its events, and an end for any log', asy
   const { account } = await json(log('n1', '0 pacemakerd Shutdown complete'));
   expect(account).toContainEqual(expect.objectContaining({ topic: 'end' }));
 });
+
+const AGENT_ERROR =
+  'Mar  1 10:00:00 n1 pgsql(db)[7]: ERROR: the control file of this instance could not be read at all';
+
+test.each([
+  [`\`${AGENT_ERROR}\``, 'so n1 was fenced'],
+  [AGENT_ERROR, '=> so n1 was fenced'],
+  [AGENT_ERROR, '^^^ so n1 was fenced'],
+])('a remark is not quoted as the words of the agent: %s %s', async (row, remark) => {
+  expect(await summaryOf(pasted(row, remark))).toContain('could not be read at all"');
+});
+
+test.each([
+  ['lrmd RA output: (fs:stop:stderr) /srv is busy', 'The agent of fs on n1 reported: "/srv is busy"'],
+  ['pacemaker-attrd Setting terminate[n2]: (unset) -> true', 'Fencing of n2 was requested'],
+  ['corosync [TOTEM ] A processor joined or left the membership', 'Corosync on n1 formed a new membership.'],
+])('"%s" is put into words', async (row, sentence) => {
+  expect(await summaryOf(log('n1', `0 ${row}`))).toContain(sentence);
+});
+
+test('the output of an agent that was run by hand is read', async () => {
+  const output = pasted('Mar 01 10:00:00 ERROR: No volume', 'ocf-exit-reason:Volume is absent');
+  expect(await summaryOf(output)).toContain('No volume');
+});
+
+test('a status in a comment counts only where there is no other', async () => {
+  const comment = '# web (ocf:heartbeat:apache): Started n1';
+  expect(await summaryOf(pasted(comment))).toContain('web is running on n1.');
+  expect(await summaryOf(pasted('db (ocf:heartbeat:pgsql): Stopped', comment))).not.toContain('web');
+});
+
+test('a failed resource comes before a recorded failure, which cites its own line', async () => {
+  const { summary } = await storyOf(
+    pasted(
+      'web (ocf:heartbeat:apache): Started n1',
+      'db (ocf:heartbeat:pgsql): FAILED n1',
+      'Failed Resource Actions:',
+      "  * web start on n2 returned 'error' at Fri Mar  1 10:00:00 2024",
+    ),
+  );
+  expect(summary.find(({ topic }) => topic === 'wrong')?.statements).toMatchObject([
+    { text: { en: expect.stringContaining('db has failed') } },
+    { evidence: [{ line: 4 }] },
+  ]);
+});

@@ -1,7 +1,8 @@
 import type { Catalog } from '../../text/translated';
 
 const en = {
-  about: (inputs: number, zone: string) => `${inputs} ${inputs === 1 ? 'input' : 'inputs'}, times in ${zone}`,
+  about: (inputs: number, zone: string) =>
+    `${inputs > 0 ? `${inputs} ${inputs === 1 ? 'input' : 'inputs'}, ` : ''}times in ${zone}`,
   note: 'Note',
   summary: 'Summary',
   times: (count: number) => `(${count} times)`,
@@ -15,7 +16,7 @@ const en = {
 };
 
 const ko: typeof en = {
-  about: (inputs, zone) => `입력 ${inputs}개, 시각은 ${zone} 기준`,
+  about: (inputs, zone) => `${inputs > 0 ? `입력 ${inputs}개, ` : ''}시각은 ${zone} 기준`,
   note: '참고',
   summary: '요약',
   times: (count) => `(${count}번)`,

@@ -15,6 +15,8 @@ export interface ResourceState {
   readonly condition: 'sound' | 'stopped' | 'explained' | 'unpromoted' | 'failed' | 'blocked' | 'unmanaged';
   /** The nodes on which a failure is recorded. */
   readonly failedOn: readonly string[];
+  /** The lines that record those failures, where the status is text. */
+  readonly failureSources?: readonly Source[];
 }
 
 export interface ClusterState {

@@ -72,6 +72,7 @@ export function recordedState(state: ClusterState): FinalState {
     names: readonly string[],
     words: 'blocked' | 'unmanaged' | 'stopped' | 'stoppedHere' | 'notPromoted',
   ) => (names.length > 0 ? [say(({ t, list }) => t[words](list(names), names.length > 1))] : []);
+  const withFailures = resources.filter(({ failedOn }) => failedOn.length > 0);
   const wrong = [
     ...(state.isInMaintenance
       ? [
@@ -102,11 +103,17 @@ export function recordedState(state: ClusterState): FinalState {
     ...having('unpromoted').flatMap((id) => each([id], 'notPromoted')),
     ...each(having('blocked'), 'blocked').map((told) => causedBy('blocked', told)),
     ...each(state.isInMaintenance ? [] : having('unmanaged'), 'unmanaged').map((told) => causedBy('unmanaged', told)),
-    ...resources.flatMap(({ id, failedOn, condition }) =>
-      failedOn.length > 0
-        ? say(({ t, nodes }) => t[condition === 'failed' ? 'failed' : 'recordedFailure'](id, nodes(failedOn)))
-        : [],
-    ),
+    ...withFailures
+      .filter(({ condition }) => condition === 'failed')
+      .map(({ id, failedOn }) => say(({ t, nodes }) => t.failed(id, nodes(failedOn)))),
+    ...withFailures
+      .filter(({ condition }) => condition !== 'failed')
+      .map(({ id, failedOn, failureSources }) =>
+        statement(
+          ({ t, nodes }) => t.recordedFailure(id, nodes(failedOn)),
+          failureSources?.length ? failureSources : sources,
+        ),
+      ),
   ];
   return { end, wrong };
 }

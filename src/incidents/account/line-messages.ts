@@ -9,6 +9,7 @@ const en = {
     `The ${task} of ${name} could not run, since ${node} was offline.`,
   dcLost: (node: string, dc: string) => `${node} reported that the DC, ${dc}, was gone.`,
   fenceDelayed: (node: string, time: string) => `${node} delayed a fencing by ${time}, as configured.`,
+  formed: (node: string) => `Corosync on ${node} formed a new membership.`,
   hadQuorum: (node: string) => `${node} was in a partition with quorum.`,
   service: {
     starting: (name: string, node: string) => `${name} was starting on ${node}.`,
@@ -49,6 +50,7 @@ const ko: typeof en = {
   stranded: (task, name, node) => `${node} 노드가 오프라인이어서 ${name} 리소스의 ${task} 작업을 실행할 수 없었습니다.`,
   dcLost: (node, dc) => `${node} 노드가 DC인 ${dc} 노드의 이탈을 보고했습니다.`,
   fenceDelayed: (node, time) => `${node} 노드가 설정에 따라 펜싱을 ${time} 늦췄습니다.`,
+  formed: (node) => `${node}의 corosync가 새 멤버십을 구성했습니다.`,
   hadQuorum: (node) => `${node} 노드가 속한 파티션에 쿼럼이 있었습니다.`,
   service: {
     starting: (name, node) => `${node}에서 ${name} 서비스가 시작 중이었습니다.`,

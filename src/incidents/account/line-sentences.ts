@@ -108,6 +108,8 @@ function ofNode(stated: Stated, line: LogLine, { t, language, nodes }: Words, qu
         .filter((change) => stated[change].length > 0)
         .map((change) => story.nodeChange[change](named(stated[change]), ''))
         .join(' ');
+    case 'formed':
+      return own.formed(witness);
     case 'failed':
       return story.nodeChange.lost(named(stated.ids), witness);
     case 'members':

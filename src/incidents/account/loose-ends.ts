@@ -77,7 +77,7 @@ export function otherSigns(facts: LogFacts, events: readonly StoryEvent[], quote
   const reasons = new Set(failures.map(({ reason }) => reason));
   const isTold = ({ symptom, time, names: [name = ''] }: Fact<'symptom'>) =>
     (symptom === 'noFenceDevice' && (facts.of('device').at(-1)?.time ?? 0) > time) ||
-    (symptom === 'toBeFenced' && fenced.has(name)) ||
+    ((symptom === 'toBeFenced' || symptom === 'fenceAsked') && fenced.has(name)) ||
     (symptom === 'noQuorum' && (kinds.has('quorum') || facts.of('start').length > 0)) ||
     (symptom === 'corosyncLost' && kinds.has('daemon'));
   const isFollowed = ({ time, source }: Fact) =>

@@ -49,6 +49,7 @@ export function otherLines(
       case 'link':
         return events.length + facts.of('token').length === 0;
       case 'action':
+      case 'formed':
       case 'members':
       case 'unreachable':
       case 'token':

@@ -11,6 +11,8 @@ export const symptomMessages: Catalog<Record<Symptom, (node: string, first: stri
     fatalFailure: (_, resource) => `${resource} was barred from all nodes, since its agent reported a fatal error.`,
     hardFailure: (_, resource, node) => `${resource} was barred from ${node} by an error that a retry cannot fix.`,
     toBeFenced: (_, target) => `The scheduler decided to fence ${target}. These files show neither why nor the result.`,
+    fenceAsked: (_, target) =>
+      `Fencing of ${target} was requested through its "terminate" attribute, as "crm node fence" does.`,
     gaveUp: (node, target) => `${node} gave up fencing ${target} after too many failures.`,
     survivedFencing: (node, by) =>
       `${node} was running when it heard that ${by} had fenced it. Either the device did not reset it, or it was back before the result.`,
@@ -52,6 +54,8 @@ export const symptomMessages: Catalog<Record<Symptom, (node: string, first: stri
     hardFailure: (_, resource, node) =>
       `재시도로 해결되지 않는 오류 때문에 ${node}에서 ${resource} 리소스의 실행이 금지되었습니다.`,
     toBeFenced: (_, target) => `스케줄러가 ${target} 노드를 펜싱하기로 했습니다. 이유와 결과는 이 파일에 없습니다.`,
+    fenceAsked: (_, target) =>
+      `"terminate" 속성으로 ${target} 노드의 펜싱이 요청되었습니다. "crm node fence"가 쓰는 방식입니다.`,
     gaveUp: (node, target) => `실패가 너무 많아 ${node} 노드가 ${target} 노드의 펜싱을 포기했습니다.`,
     survivedFencing: (node, by) =>
       `${node} 노드가 실행 중에 ${by} 노드에 의해 펜싱되었다는 통보를 받았습니다. 장치가 노드를 재시작하지 않았거나, 결과가 나오기 전에 노드가 돌아온 것입니다.`,

@@ -70,7 +70,8 @@ function partsOf(file: GivenFile): { files: GivenFile[]; outputs: Output[]; pros
   if (bytes.length > PASTED_BYTES_MAX || (isFromArchive && COMPANIONS.test(baseName(path)))) return whole;
   const text = textIn(bytes);
   if (isFromArchive && (text.startsWith('<') || countStamps(text) >= STAMPS_MIN)) return whole;
-  const { outputs, others } = splitOutputs(path, text, time);
+  // A script in an archive may have a sample status in its comments.
+  const { outputs, others } = splitOutputs(path, text, time, !isFromArchive);
   if (outputs.every(({ kind }) => kind === 'corosync')) return whole;
   const only = (lines: readonly Line[]) => {
     const numbers = new Set(lines.map(({ number }) => number));

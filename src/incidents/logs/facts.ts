@@ -64,9 +64,12 @@ export class LogFacts {
     const read = cachedReader();
     // Where the cluster's own daemons are silent, what systemd or the kernel says of them is all there is.
     const hasDaemons = lines.some(({ daemon }) => isClusterDaemon(daemon));
+    // An agent that is run by hand doesn't name itself, and only its exit reason shows what it is.
+    const isAgentRun = !hasDaemons && lines.some(({ text }) => text.startsWith('ocf-exit-reason:'));
     for (const source of lines) {
       const { time, node: witness, daemon } = source;
-      const isOfCluster = (hasDaemons ? isClusterDaemon(daemon) : subjectOf(source)) && !source.isUnstamped;
+      const isOfCluster =
+        (hasDaemons ? isClusterDaemon(daemon) : isAgentRun || subjectOf(source)) && !source.isUnstamped;
       if (isOfCluster) {
         if (!hosts.has(witness)) hosts.set(witness, new Coverage(time, controllerSpans?.get(witness)));
         hosts.get(witness)?.add(source);

@@ -12,6 +12,7 @@ export const SYMPTOMS = [
   ['fatalFailure', SCHEDULER, /^Preventing (\S+) from re-?starting anywhere/],
   ['hardFailure', SCHEDULER, /^Preventing (\S+) from re-?starting on ([^\s:]+)[ :]/],
   ['toBeFenced', SCHEDULER, /^Scheduling [Nn]ode (\S+) for (?:STONITH|fencing)/],
+  ['fenceAsked', 'pacemaker-attrd attrd', /^Setting terminate\[(\S+)\][^:]*: \S+ -> (?:true|yes|on|1)\b/],
   ['gaveUp', CONTROLLER, /^Too many failures (?:\(\d+\) )?to fence ([^\s,]+)[ ,]/],
   ['survivedFencing', CONTROLLER, /^We were alleg\w+ just fenced by (\S+) /],
   ['unfencingFailed', CONTROLLER, /^Unfencing of (\S+) (?:by \S+ )?failed/],

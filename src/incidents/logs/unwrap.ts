@@ -28,9 +28,11 @@ const TERMINAL_WIDTH_MIN = 79;
 const MAIL_WIDTH_MAX = 80;
 const PROSE = /^\s*[A-Z][a-z]*,? [a-z']+ [\w']+/;
 const QUOTATION = /^ ?(?:> ?)+/;
-/** Omissions, prompts, fences of Markdown, the journal's marks, and a sentence that introduces the next excerpt. */
+/** Omissions, prompts, fences of Markdown, the journal's marks, a remark's arrow, and a sentence that introduces the next excerpt. */
 const INTERJECTION =
-  /^\s*(?:$|[[(<]?(?:\.{3}|…|snip)|[#$] |```|[-=]{4}|--$|-- [A-Z]|==> |\[?\w+@[\w.-]+[ :].*[#$] |[\w-]+:\S+ # |[A-Z][a-z]+ [\w ,'-]+:$)/;
+  /^\s*(?:$|[[(<]?(?:\.{3}|…|snip)|[#$] |```|[-=]{4}|--$|-- [A-Z]|(?:=+>|-{2,}>|<[-=]+|\^+|[→←↑]) |\[?\w+@[\w.-]+[ :].*[#$] |[\w-]+:\S+ # |[A-Z][a-z]+ [\w ,'-]+:$)/;
+/** Markdown's backticks show where a line ends, however long it is. */
+const INLINE_CODE = /^\s*`[^`]+`\s*$/;
 /** A date within a message may come to stand at the beginning of a row. */
 const INNER_DATE = /^(?:\d{4}\b|[A-Z]+:|[^:[]*$)/;
 
@@ -86,8 +88,10 @@ function wrappingOf(file: LogFile): Wrapping {
 }
 
 function continues(previous: string, row: string, { kind, width, widthOf }: Wrapping): boolean {
-  if (kind === 'none' || kind === 'cut' || INTERJECTION.test(row)) return false;
+  if (kind === 'none' || kind === 'cut' || INTERJECTION.test(row) || INLINE_CODE.test(previous)) return false;
   if (kind === 'column' && widthOf(previous) >= width - 1) return true;
+  // An agent prints its exit reason on a row of its own, and a daemon repeats it in brackets.
+  if (row.startsWith('ocf-exit-reason:') && !previous.includes('[')) return false;
   // Some mail programs fold single rows, and carry the space over to the next.
   if (previous.length >= 0.75 * MAIL_WIDTH_MAX && /^ \S/.test(row) && !PROSE.test(row)) return true;
   // A row is broken only where the next word would not have fitted. Quoting a mail again makes the rows uneven.
@@ -113,7 +117,8 @@ export function* entriesOf(file: LogFile): Generator<Entry> {
     } else {
       if (open) yield open;
       const isCut = kind === 'cut' && row.length === width;
-      open = { line, stamp, text: (stamp?.rest ?? row) + (isCut ? '…' : ''), alternative: null, breaks: [] };
+      const text = stamp && INLINE_CODE.test(row) ? stamp.rest.replace(/`\s*$/, '') : (stamp?.rest ?? row);
+      open = { line, stamp, text: text + (isCut ? '…' : ''), alternative: null, breaks: [] };
     }
     previous = row;
   }

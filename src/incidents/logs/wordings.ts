@@ -309,6 +309,7 @@ const EXECUTOR: readonly Wording[] = [
     (key, ms) => ({ kind: 'failure-echo', ...keyed(key, ''), result: 'Timed Out', timeoutMs: Number(ms) }),
   ],
   [/^(\S+_\d+)(?::\d+:stderr|\[\d+\] error output) \[ (.*) \]$/, agentOutput],
+  [/^RA output: \((\S+):(\w+):stderr\) (.*)/, (resource, task, text) => agentOutput(`${resource}_${task}_0`, text)],
 ];
 
 const FENCER: readonly Wording[] = [

@@ -36,13 +36,29 @@ function kindOf(text: string, next = ''): Output['kind'] | null {
 /** A date that was wrapped onto a line of its own is followed by its year, not by a daemon. */
 const isLogLine = (text: string) => /^(?!\d{4}\b).*[:\]] /.test(readStamp(text.slice(0, 300))?.rest ?? '');
 
+/** A status may be quoted as a comment. Beside a live status or a configuration, a comment tells of something else. */
+function uncommented(lines: Line[]): Line[] {
+  const isLive = ({ text }: Line) => !text.startsWith('#') && !text.endsWith(':') && kindOf(text) !== null;
+  if (lines.some(isLive)) return lines;
+  const bare = lines.map((line) => {
+    const { length } = /^#\s*/.exec(line.text)?.[0] ?? '';
+    return { ...line, indent: line.indent + length, text: line.text.slice(length) };
+  });
+  return bare.some((line) => isLive(line) && isStatusLine(line.text)) ? bare : lines;
+}
+
 /** `others` are the lines that are neither a prompt nor part of an output. */
-export function splitOutputs(file: string, text: string, time: number): { outputs: Output[]; others: Line[] } {
+export function splitOutputs(
+  file: string,
+  text: string,
+  time: number,
+  readsComments = true,
+): { outputs: Output[]; others: Line[] } {
   const outputs: Output[] = [];
   const others: Line[] = [];
   let open = null as Output | null;
   let [hasBody, isAfterLog, depth] = [false, false, 0];
-  const lines = linesOf(file, text);
+  const lines = readsComments ? uncommented(linesOf(file, text)) : linesOf(file, text);
   for (const [at, line] of lines.entries()) {
     if (PROMPTS.some((prompt) => prompt.test(line.text))) {
       open = null;

@@ -60,7 +60,7 @@ export function monitorStatusOf(
       .filter(({ fields, status }) => fields.action !== 'on' && (fields.status !== 'pending' || status === newest))
       .map(({ fields, line, status }) => fencingEvent(fields, cite(line), contextOf(status))),
   ];
-  const recorded = newest.failures.map(({ fields }) => failureEvent(fields, [], contextOf(newest)));
+  const recorded = newest.failures.map(({ fields, line }) => failureEvent(fields, cite(line), contextOf(newest)));
   const hasNoDc = newest.dc === 'NONE';
   const resources = resourcesOf(newest, [...recorded, ...newest.failCounts]);
   const warnings = newest.warnings.map(({ text }) => say((t) => t.warning(secrets.mask(text))));

@@ -2,6 +2,7 @@
 
 import { groupBy } from '../../../kernel/group';
 import type { ClusterState, ResourceState } from '../../account/cluster-state';
+import type { Source } from '../../evidence/source';
 import { say } from '../messages';
 import type { StatusText } from './index';
 import type { ListedInstance } from './resources';
@@ -22,7 +23,7 @@ function lostNodes({ nodes, instances }: StatusText): Set<string> {
 
 export function resourcesOf(
   status: StatusText,
-  failures: readonly { resource: string; node: string }[],
+  failures: readonly { resource: string; node: string; sources?: readonly Source[] }[],
 ): ResourceState[] {
   const lost = lostNodes(status);
   const failuresOf = groupBy(failures, ({ resource }) => resource);
@@ -52,6 +53,7 @@ export function resourcesOf(
         )
         .filter(({ node }) => !lost.has(node)),
       condition: (Object.keys(conditions) as (keyof typeof conditions)[]).find((name) => conditions[name]) ?? 'sound',
+      failureSources: failuresOf.get(id)?.flatMap(({ sources = [] }) => sources),
       failedOn: [...new Set(failedNow.length > 0 ? failedNow : failuresOf.get(id)?.map(({ node }) => node))],
     };
   });

@@ -26,7 +26,8 @@ const en = {
   refused: 'The files could not be opened',
   another: 'Open other files',
   close: 'Close',
-  about: (inputs: number, zone: string) => `${inputs} ${inputs === 1 ? 'input' : 'inputs'} · times in ${zone}`,
+  about: (inputs: number, zone: string) =>
+    `${inputs > 0 ? `${inputs} ${inputs === 1 ? 'input' : 'inputs'} · ` : ''}times in ${zone}`,
   summary: 'Summary',
   evidence: 'Evidence',
   copy: 'Copy as Markdown',
@@ -87,7 +88,7 @@ const ko: typeof en = {
   refused: '파일을 열지 못했습니다',
   another: '다른 파일 열기',
   close: '닫기',
-  about: (inputs, zone) => `입력 ${inputs}개 · 시각은 ${zone} 기준`,
+  about: (inputs, zone) => `${inputs > 0 ? `입력 ${inputs}개 · ` : ''}시각은 ${zone} 기준`,
   summary: '요약',
   evidence: '근거',
   copy: 'Markdown으로 복사',
