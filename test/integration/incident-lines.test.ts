@@ -126,8 +126,12 @@ test.each([
 });
 
 test('the output of an agent that was run by hand is read', async () => {
-  const output = pasted('Mar 01 10:00:00 ERROR: No volume', 'ocf-exit-reason:Volume is absent');
-  expect(await summaryOf(output)).toContain('No volume');
+  const output = pasted(
+    'Mar 01 09:59:59 INFO: Looking for it',
+    'Mar 01 10:00:00 ERROR: No volume',
+    'ocf-exit-reason:Volume is absent',
+  );
+  expect(await summaryOf(output)).toContain('"ERROR: No volume"');
 });
 
 test('a status in a comment counts only where there is no other', async () => {

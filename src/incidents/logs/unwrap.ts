@@ -35,6 +35,8 @@ const INTERJECTION =
 const INLINE_CODE = /^\s*`[^`]+`\s*$/;
 /** A date within a message may come to stand at the beginning of a row. */
 const INNER_DATE = /^(?:\d{4}\b|[A-Z]+:|[^:[]*$)/;
+/** Such a line is the agent's own, so the next date is not one that a daemon quotes. */
+const BARE_LEVEL = /^(?:ERROR|WARNING|INFO|DEBUG): /;
 
 const characters = (row: string) => row.length;
 const columns = (row: string) =>
@@ -107,7 +109,7 @@ export function* entriesOf(file: LogFile): Generator<Entry> {
     line++;
     const stamp = readStamp(row);
     const isOpen = open?.stamp && open.text.length < LINE_LENGTH_MAX && continues(previous, row, wrapping);
-    if (open && isOpen && (!stamp || INNER_DATE.test(stamp.rest))) {
+    if (open && isOpen && (!stamp || (INNER_DATE.test(stamp.rest) && !BARE_LEVEL.test(open.text)))) {
       const isInWord = kind === 'column' && widthOf(previous) >= width;
       const joined = (text: string, isTight: boolean) =>
         isTight ? text + row : `${text.trimEnd()} ${row.trimStart()}`;
