@@ -76,4 +76,4 @@ pgsql-lock-file: '{{a}} was the primary.*PGSQL.lock'
 replication-refused: 'On {{a}}.*pg_hba.conf lacks.*host replication'
 sql-port-closed: firewall of {{b}} blocks port 5432/tcp
 standby-refuses-clients: 'On {{b}}.*pg_hba.conf lacks.*host all all'
-local-commit: confirmed transactions that had not reached the standby
+local-commit: '^synchronous_commit is local on \w+, so commits wait for no standby'
