@@ -154,3 +154,22 @@ test('a failed resource comes before a recorded failure, which cites its own lin
     { evidence: [{ line: 4 }] },
   ]);
 });
+
+const topicsOf = async (...rows: string[]) =>
+  (await storyOf(pasted(...rows.map((row, at) => `Mar  1 10:00:0${at} n1 corosync[7]: ${row}`)))).summary.map(
+    ({ topic }) => topic,
+  );
+
+test('a trouble whose outcome is cut off is no near miss', async () => {
+  const topics = await topicsOf(
+    '[TOTEM ] Marking ringid 0 interface 10.0.0.1 FAULTY',
+    '[TOTEM ] A processor failed, forming new configuration.',
+  );
+  expect(topics).toContain('signs');
+  expect(topics).not.toContain('near-misses');
+});
+
+test('the member list after a join is no sign of trouble', async () => {
+  const joined = '[TOTEM ] A new membership (1.9) was formed. Members joined: 2';
+  expect(await topicsOf('[QUORUM] Sync members[2]: 1 2', joined)).not.toContain('signs');
+});

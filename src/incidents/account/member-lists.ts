@@ -21,6 +21,10 @@ export function untoldMemberships(facts: LogFacts, events: readonly StoryEvent[]
     if (ids.length === 0 || facts.isWhole(witness) || last.get(witness) === ids.join()) return [];
     last.set(witness, ids.join());
     if (between(moves, time - SAME_MEMBERSHIP_WINDOW_MS, time + SAME_MEMBERSHIP_WINDOW_MS).length > 0) return [];
+    const rings = between(facts.of('ring'), time, time + SAME_MEMBERSHIP_WINDOW_MS);
+    // A list that only grew is no sign of trouble.
+    if (ids.length > 1 && rings.length > 0 && rings.every(({ joined, left }) => joined.length > 0 && left.length === 0))
+      return [];
     const names = ids.map((id) => facts.nameOf(id));
     return { ...statement(({ t, nodes }) => t.members(nodes([witness]), nodes(names)), [source]), time };
   });

@@ -215,6 +215,9 @@ export function summaryOf(findings: Findings, { tell, clock }: Voice): Section[]
       ? events.filter((event) => event.kind !== 'corosync' && !covered.has(event))
       : [];
   const nearMisses = events.filter((event) => event.kind === 'corosync' && !covered.has(event));
+  // An excerpt that goes on to more trouble doesn't show that it ended well.
+  const isNearMiss =
+    !findings.isExcerpt || findings.signs.every(({ time }) => (time ?? 0) < (nearMisses[0]?.time ?? 0));
   const undated = told(findings.undated).map((each) => ({ ...each, time: null }));
   const advised = adviser(review);
   const happened = status?.isAlone
@@ -233,8 +236,8 @@ export function summaryOf(findings: Findings, { tell, clock }: Voice): Section[]
     ...(isGravestFirst ? gravest : []),
     ...happened,
     ...section('untimed', findings.untimed),
-    ...section('near-misses', cut(told(nearMisses))),
-    ...section('signs', advised(cut(findings.signs))),
+    ...section('near-misses', isNearMiss ? cut(told(nearMisses)) : []),
+    ...section('signs', advised(cut([...(isNearMiss ? [] : told(nearMisses)), ...findings.signs]))),
     ...(isGravestFirst ? [] : gravest),
     ...section('lines', findings.lines),
     ...section(
