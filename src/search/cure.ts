@@ -24,31 +24,70 @@ interface Cure extends Pick<SearchFinding, 'cause' | 'suspect'> {
   readonly cured: Explorer;
 }
 
+export interface CureTrial {
+  readonly suspect: Cause;
+  readonly lead: Lead;
+  readonly harm: Harm;
+  readonly window?: Window;
+}
+
+export interface CureVerdict {
+  /** How many were harmless, up to the first that was as bad. */
+  readonly schedules: number;
+  readonly isAll: boolean;
+}
+
+export interface Cluster {
+  readonly baseline: Baseline;
+  readonly explorer: Explorer;
+  /** Has other workers help, and gives the verdicts up to the first cure that works. */
+  readonly share?: (cures: readonly CureTrial[]) => Promise<readonly CureVerdict[] | undefined>;
+}
+
+const NO_CURE: CureVerdict = { schedules: 0, isAll: false };
+
+export async function tryCure(
+  baseline: Baseline,
+  { suspect, lead, harm, window }: CureTrial,
+  pause: Explorer['pause'],
+): Promise<CureVerdict> {
+  const after = await afterCures(baseline, [suspect]);
+  if (!after || addsWeakness(baseline, after)) return NO_CURE;
+  const verdict = await harmlessSchedules(new Explorer(after, pause), lead, harm, window);
+  return verdict.schedules === 0 || (isOutage(harm) && (await bearsLess(baseline, after))) ? NO_CURE : verdict;
+}
+
 export async function findCure(
-  { baseline, explorer }: { baseline: Baseline; explorer: Explorer },
+  { baseline, explorer, share }: Cluster,
   lead: Lead,
   harm: Harm,
   suspects: readonly Cause[],
   window?: Window,
 ): Promise<Cure | undefined> {
-  const partial: Cure[] = [];
+  const partial: Cause[] = [];
   const curable = suspects.filter((each) => commandsOf(each).length > 0);
-  for (const suspect of distinctBy(curable, (each) => JSON.stringify(commandsOf(each))).slice(0, SUSPECTS_MAX)) {
-    const after = await afterCures(baseline, [suspect]);
-    if (!after || addsWeakness(baseline, after)) continue;
-    const cured = new Explorer(after);
-    cured.pause = explorer.pause;
-    const { schedules, isAll } = await harmlessSchedules(cured, lead, harm, window);
-    if (schedules === 0 || (isOutage(harm) && (await bearsLess(baseline, after)))) continue;
+  const trials = distinctBy(curable, (each) => JSON.stringify(commandsOf(each)))
+    .slice(0, SUSPECTS_MAX)
+    .map((suspect) => ({ suspect, lead, harm, window }));
+  const curedOf = async (suspect: Cause) =>
+    new Explorer((await afterCures(baseline, [suspect])) as Baseline, explorer.pause);
+  const verdicts = await share?.(trials);
+  for (const [at, trial] of trials.entries()) {
+    const { schedules, isAll } = verdicts?.[at] ?? (await tryCure(baseline, trial, explorer.pause));
+    const { suspect } = trial;
     const { kind, text } = suspect;
-    if (isAll) return { cause: { kind, text, commands: commandsOf(suspect), schedules }, cured };
-    if (lead.second) partial.push({ suspect: text, cured });
+    if (isAll)
+      return { cause: { kind, text, commands: commandsOf(suspect), schedules }, cured: await curedOf(suspect) };
+    if (schedules > 0 && lead.second) partial.push(suspect);
   }
   // The moments are too far apart to measure a narrow window by.
   if (partial.length === 0 || closeTimes(lead, window).length > 0) return undefined;
   // Typing any command shifts the monitors, and with them the window. A suspect must at least halve it.
   const before = await harmfulMs(explorer, lead, harm);
-  for (const cure of partial) if (2 * (await harmfulMs(cure.cured, lead, harm)) < before) return cure;
+  for (const suspect of partial) {
+    const cured = await curedOf(suspect);
+    if (2 * (await harmfulMs(cured, lead, harm)) < before) return { suspect: suspect.text, cured };
+  }
   return undefined;
 }
 
@@ -88,8 +127,13 @@ function closeTimes({ atMs }: Lead, window?: Window): Millis[] {
     .filter((time) => time >= 0);
 }
 
-/** How many schedules like the lead's are harmless, up to the first that is as bad. */
-export async function harmlessSchedules(cured: Explorer, lead: Lead, harm: Pick<Harm, 'kind'>, window?: Window) {
+/** Plays the schedules that are like the lead's. */
+export async function harmlessSchedules(
+  cured: Explorer,
+  lead: Lead,
+  harm: Pick<Harm, 'kind'>,
+  window?: Window,
+): Promise<CureVerdict> {
   const { baseline } = cured;
   const close = closeTimes(lead, window);
   const variants = lead.second

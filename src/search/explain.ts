@@ -4,10 +4,9 @@ import { suspectsOf } from '../analysis/causes/suspects';
 import { weaknessesOf } from '../analysis/causes/weaknesses';
 import type { Cause } from '../analysis/diagnosis/cause';
 import { distinctBy } from '../analysis/review/rule';
-import type { Baseline } from '../analysis/stress/baseline';
 import type { StressSymptom } from '../analysis/stress/finding';
 import type { Millis } from '../world/time';
-import { findCure, harmlessSchedules } from './cure';
+import { type Cluster, findCure, harmlessSchedules } from './cure';
 import { unexcused } from './excuses';
 import type { Explorer } from './explorer';
 import type { Lead, SearchFinding } from './finding';
@@ -21,9 +20,7 @@ import { timingSuspects } from './suspects';
 /** Each takes as long as a few hundred schedules. The last one lists all that remain. */
 const FINDINGS_MAX = 3;
 
-export interface Subject {
-  readonly baseline: Baseline;
-  readonly explorer: Explorer;
+export interface Subject extends Cluster {
   /** The time of the world that was given, before it settled. */
   readonly since: Millis;
 }
@@ -77,7 +74,8 @@ async function curesAll(cured: Explorer, leads: readonly Lead[], { harm, window 
   return (await harmlessSchedules(cured, leads[0] as Lead, harm, window)).isAll;
 }
 
-async function examine({ baseline, explorer, since }: Subject, found: Lead, kind: Harm['kind'], findsCures: boolean) {
+async function examine(subject: Subject, found: Lead, kind: Harm['kind'], findsCures: boolean) {
+  const { baseline, explorer, since } = subject;
   const window = found.second && (await windowOf(explorer, found, kind));
   // The middle of the window is the moment most likely to do the same on a real cluster.
   const middle = window?.toMs ? { ...found, atMs: Math.round((window.fromMs + window.toMs) / 200) * 100 } : found;
@@ -88,7 +86,7 @@ async function examine({ baseline, explorer, since }: Subject, found: Lead, kind
   if (!harm) return undefined;
   const diagnosed = findsCures ? await suspectsOf(symptomOf(harm), { world, observer, faults: [] }) : [];
   const suspects = findsCures ? [...weaknessesOf(baseline), ...timingSuspects(baseline.world, harm), ...diagnosed] : [];
-  const cure = await findCure({ baseline, explorer }, lead, harm, suspects, window);
+  const cure = await findCure(subject, lead, harm, suspects, window);
   const finding: Omit<SearchFinding, 'others'> = {
     harm,
     text: harmText(harm),

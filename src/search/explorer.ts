@@ -29,11 +29,12 @@ const STATES_MAX = 1_000_000;
 export class Explorer {
   readonly baseline: Baseline;
   /** Awaited before each schedule. */
-  pause?: () => Promise<void>;
+  pause?: () => Promise<unknown>;
   readonly #known: States = new Map();
   readonly #recoveries = memoize((key: string) => recoveryFrom(this.baseline, JSON.parse(key)), RECOVERIES_MAX);
 
-  constructor(baseline: Baseline) {
+  constructor(baseline: Baseline, pause?: Explorer['pause']) {
+    this.pause = pause;
     // Each new entry copies the history, and no run reads the old ones.
     this.baseline = { ...baseline, world: { ...baseline.world, history: [] } };
   }

@@ -1,38 +1,12 @@
 /** Shares a search among workers. It imports no simulator, so a page can run it. */
 import type { World } from '../world/world';
-import type { States, Trial } from './explorer';
-import type { Coverage, Lead, SearchFinding, SearchResult } from './finding';
+import { Explanations } from './explanations';
+import type { States } from './explorer';
+import type { Coverage, SearchResult } from './finding';
 import type { Harm } from './harm';
 import type { Sweep } from './plan';
+import type { SearchAnswer, SearchWorker } from './protocol';
 import { Tally } from './tally';
-
-export interface ExplainRequest {
-  readonly kind: Harm['kind'];
-  readonly leads: readonly Lead[];
-  readonly findsCures: boolean;
-  /** The worker answers without findings before each schedule, and waits to be resumed. */
-  readonly pauses?: boolean;
-}
-
-export type SearchRequest =
-  | { readonly world: World }
-  | { readonly round: number }
-  | { readonly sweep: Sweep; readonly limit: number; readonly learned: readonly States[] }
-  | ExplainRequest
-  | { readonly resume: true };
-
-export interface SearchAnswer {
-  readonly plan?: readonly Sweep[];
-  readonly trials?: readonly Trial[];
-  readonly states?: States;
-  readonly findings?: readonly SearchFinding[];
-}
-
-/**
- * Runs part of a search. Requests and answers are data, so that the caller can choose threads, web workers or its own
- * thread.
- */
-export type SearchWorker = (request: SearchRequest) => Promise<SearchAnswer>;
 
 export interface SearchOptions {
   /** The number of schedules. */
@@ -77,27 +51,11 @@ export async function search(
     await sweepAll(unsent, plan, tally, options);
     if (tally.remaining > 0) plan = await planOf(round);
   }
-  const waiting = tally.leads;
-  const found = new Map<Harm['kind'], SearchAnswer>();
-  await onEach(workers, async (ask) => {
-    for (let next = waiting.shift(); next; next = waiting.shift())
-      found.set(next[0], await explainOn(ask, { kind: next[0], leads: next[1], findsCures }, isCancelled));
-  });
-  const findings = GRAVEST_FIRST.flatMap((kind) => found.get(kind)?.findings ?? []);
+  const requests = tally.leads.map(([kind, leads]) => ({ kind, leads, findsCures }));
+  const explanations = new Explanations(requests, isCancelled);
+  await onEach(workers, (ask) => explanations.employ(ask));
+  const findings = GRAVEST_FIRST.flatMap((kind) => explanations.found.get(kind) ?? []);
   return { findings, coverage: tally.coverage, ...(isCancelled?.() && { isCancelled: true }) };
-}
-
-async function explainOn(
-  ask: SearchWorker,
-  request: ExplainRequest,
-  isCancelled?: () => boolean,
-): Promise<SearchAnswer> {
-  if (!isCancelled) return ask(request);
-  for (let next: SearchRequest = { ...request, pauses: true }; !isCancelled(); next = { resume: true }) {
-    const answer = await ask(next);
-    if (answer.findings) return answer;
-  }
-  return ask({ ...request, findsCures: false });
 }
 
 /** Runs one round. `unsent` has the states that each worker has yet to be told. */

@@ -1,23 +1,30 @@
 import { baselineOf } from '../analysis/stress/baseline';
 import { invariant } from '../kernel/invariant';
 import { offerPackages } from '../programs/families';
+import { type CureTrial, type CureVerdict, tryCure } from './cure';
 import { explain, type Subject } from './explain';
 import { Explorer } from './explorer';
-import type { SearchFinding } from './finding';
 import { Pausable } from './pausable';
 import { planOf } from './plan';
-import type { ExplainRequest, SearchWorker } from './search';
+import type { ExplainRequest, SearchAnswer, SearchWorker } from './protocol';
 
-const explanationOf = (subject: Subject, { kind, leads, findsCures, pauses }: ExplainRequest) =>
-  new Pausable((pause) => {
-    subject.explorer.pause = pauses ? pause : undefined;
-    return explain(subject, kind, leads, findsCures);
+type Job = Pausable<SearchAnswer, readonly CureVerdict[]>;
+
+const explanationOf = (subject: Subject, { kind, leads, findsCures, pauses }: ExplainRequest): Job =>
+  new Pausable(async (pause) => {
+    subject.explorer.pause = pauses ? () => pause({}) : undefined;
+    const share = pauses ? (cures: readonly CureTrial[]) => pause({ cures }) : undefined;
+    return { findings: await explain({ ...subject, share }, kind, leads, findsCures) };
   });
+
+const trialOf = ({ baseline }: Subject, cure: CureTrial): Job =>
+  new Pausable(async (pause) => ({ verdict: await tryCure(baseline, cure, () => pause({})) }));
 
 /** A worker for `search` that runs in the calling thread. */
 export function searchWorker(): SearchWorker {
   let subject: Subject | undefined;
-  let explaining: Pausable<SearchFinding[]> | undefined;
+  let explanation: Job | undefined;
+  let job: Job | undefined;
   return async (request) => {
     if ('world' in request) {
       await offerPackages();
@@ -27,8 +34,10 @@ export function searchWorker(): SearchWorker {
     }
     invariant(subject !== undefined, 'a worker is given its world first');
     if ('round' in request) return { plan: planOf(subject.baseline, request.round) };
-    if ('leads' in request) explaining = explanationOf(subject, request);
-    if (!('sweep' in request)) return { findings: await explaining?.next() };
+    if ('leads' in request) explanation = explanationOf(subject, request);
+    if ('leads' in request || 'verdicts' in request) job = explanation;
+    if ('cure' in request) job = trialOf(subject, request.cure);
+    if (!('sweep' in request)) return job?.next('verdicts' in request ? request.verdicts : undefined) ?? {};
     for (const states of request.learned) subject.explorer.learn(states);
     return subject.explorer.sweep(request.sweep, request.sweep.pass, request.limit);
   };

@@ -4,7 +4,8 @@ import { scenariosOf } from '../../analysis/stress/scenarios';
 import { startWorld } from '../../lab/worlds/worlds';
 import { Explorer, type Trial } from '../../search/explorer';
 import type { Sweep } from '../../search/plan';
-import { DEFAULT_BUDGET, type SearchWorker, search } from '../../search/search';
+import type { SearchWorker } from '../../search/protocol';
+import { DEFAULT_BUDGET, search } from '../../search/search';
 import { searchWorker } from '../../search/worker';
 import type { Bench, Figure } from './figure';
 

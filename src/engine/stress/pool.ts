@@ -3,7 +3,8 @@ import type { Explanation } from '../../analysis/stress/finding';
 import type { ScenarioResult } from '../../analysis/stress/run';
 import type { Scenario, ScenarioOptions } from '../../analysis/stress/scenarios';
 import type { SearchResult } from '../../search/finding';
-import { type SearchAnswer, type SearchOptions, type SearchRequest, search } from '../../search/search';
+import type { SearchAnswer, SearchRequest } from '../../search/protocol';
+import { type SearchOptions, search } from '../../search/search';
 import type { World } from '../../world/world';
 
 /** A worker is first given the world, and answers with its scenarios. Each further request runs a scenario, or explains one. */
