@@ -35,3 +35,28 @@ export function assignPlain<T extends object, K extends keyof T>(target: T, key:
   if (child) state?.detach(child);
   define(state ? state.writable() : (target as Fields), key, value);
 }
+
+/** Descends through a possible draft as a chain of `peek` would, but without asking a proxy at each step. */
+export class Cursor {
+  #state: ReturnType<typeof stateOf>;
+  /** As `fieldsOf` gives them. */
+  #fields: unknown;
+
+  constructor(value: object) {
+    this.#state = stateOf(value);
+    this.#fields = this.#state?.fields ?? value;
+  }
+
+  /** As `peek` gives it. */
+  get value(): unknown {
+    return this.#state?.proxy ?? this.#fields;
+  }
+
+  /** Moves to a property, and gives its fields. */
+  enter(key: string): unknown {
+    const value = entryOf(this.#fields as Fields, key);
+    this.#state = this.#state?.child(key);
+    this.#fields = this.#state?.fields ?? value;
+    return this.#fields;
+  }
+}

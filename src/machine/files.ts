@@ -12,6 +12,7 @@ import {
   actorOn,
   type LookupOptions,
   permitted,
+  plainInode,
   type Resolved,
   resolveHardLink,
   type WalkOptions,
@@ -109,6 +110,8 @@ export function lookup(machine: Machine, path: string, options: LookupOptions = 
 
 /** Like `lookup`, but for an inode that will not be modified, which is much cheaper inside a transaction. */
 export function peekInode(machine: Machine, path: string, options: LookupOptions = {}): Readonly<Inode> | undefined {
+  const inode = options.as ? null : plainInode(machine, path);
+  if (inode !== null) return inode;
   const at = walk(machine, path, options, true);
   return typeof at === 'string' ? undefined : at.inode;
 }

@@ -1,5 +1,5 @@
 import { memoize } from '../kernel/memoize';
-import { isDraft, peek, plain } from '../kernel/plain';
+import { Cursor, isDraft, peek, plain } from '../kernel/plain';
 import { entryOf } from '../kernel/records';
 import type { Directory, FileTree, Inode } from '../world/file';
 import type { Graft, Volume } from '../world/filesystem';
@@ -162,6 +162,22 @@ export function walk(
   }
   const { name, directory, on, above } = level;
   return { path: level.path || '/', inode: directory, parent: (above ?? top).directory, name, on };
+}
+
+/** The inode that `walk` would look at, for the many paths without a link, a mount or `..`. Null for the others. */
+export function plainInode(machine: Machine, path: string): Inode | undefined | null {
+  const { names, prefixes } = partsOf(path);
+  if (!prefixes || path === '' || path.endsWith('/') || names[0] === 'proc') return null;
+  if (plain(peek(machine, 'mounts'))?.some(({ target }) => prefixes.includes(target))) return null;
+  const cursor = new Cursor(machine);
+  let inode = cursor.enter('root') as Inode | undefined;
+  for (const name of names) {
+    if (inode?.kind !== 'directory') return undefined;
+    cursor.enter('entries');
+    inode = cursor.enter(name) as Inode | undefined;
+    if (inode?.kind === 'symlink' || (inode?.kind === 'file' && inode.link !== undefined)) return null;
+  }
+  return cursor.value as Inode | undefined;
 }
 
 /** Finds the latest mount at a path. Mounts older than the enclosing mount `within` are hidden by it. */

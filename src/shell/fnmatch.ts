@@ -1,4 +1,4 @@
-import { lookup } from '../machine/files';
+import { peekInode } from '../machine/files';
 import type { Machine } from '../world/machine';
 import { escapePattern, patternRegExp } from './bash/pattern';
 
@@ -19,7 +19,7 @@ export function fnmatch(pattern: string, text: string, options: FnmatchOptions =
 export function globFiles(machine: Machine, pattern: string): string[] {
   const at = pattern.lastIndexOf('/');
   const [folder, last] = [pattern.slice(0, at), pattern.slice(at + 1)];
-  const directory = lookup(machine, folder || '/');
+  const directory = peekInode(machine, folder || '/');
   if (directory?.kind !== 'directory') return [];
   return Object.keys(directory.entries)
     .filter((name) => (!name.startsWith('.') || last.startsWith('.')) && fnmatch(last, name))

@@ -35,6 +35,7 @@ export type DependencyKind =
  */
 export class UnitGraph {
   readonly #known = new Map<string, Map<DependencyKind, readonly string[]>>();
+  readonly #order = new Map<string, Map<string, boolean>>();
   readonly #definitions = new Map<string, UnitDefinition>();
   readonly #realNames = new Map<string, string>();
   readonly #search: SearchPath;
@@ -63,10 +64,13 @@ export class UnitGraph {
 
   /** Whether `first` is ordered before `second`. */
   isBefore(machine: Machine, first: string, second: string): boolean {
-    return (
+    const known = this.#order.get(second)?.get(first);
+    if (known !== undefined) return known;
+    const isBefore =
       this.dependencies(machine, second, 'After').includes(first) ||
-      this.dependencies(machine, first, 'Before').includes(second)
-    );
+      this.dependencies(machine, first, 'Before').includes(second);
+    this.#order.set(second, (this.#order.get(second) ?? new Map()).set(first, isBefore));
+    return isBefore;
   }
 
   #definition(machine: Machine, unit: string): UnitDefinition {

@@ -6,7 +6,7 @@ import type { World } from '../../world/world';
 import { profileOf } from '../distribution/profile';
 import { systemdLog } from '../log';
 import { UnitDefinition, unitType } from '../unitfile';
-import { definitionOf, findUnitFile, readUnit } from '../unitload';
+import { definitionOf, findUnitFile, readUnit, type SearchPath, searchPathOf } from '../unitload';
 import { badSettingError, ignoredLines } from './verify';
 
 /** The units that systemd creates internally, without a unit file. */
@@ -60,27 +60,28 @@ export type LoadState = 'loaded' | 'not-found' | 'masked' | 'bad-setting';
 
 export function loadStateOf(machine: Machine, unit: string): LoadState {
   if (entryOf(BUILTIN, unit)) return 'loaded';
-  const found = findUnitFile(machine, unit);
+  const search = searchPathOf(machine);
+  const found = findUnitFile(machine, unit, search);
   if (found.kind === 'masked') return 'masked';
   if (found.kind !== 'file' && !entryOf(machine.units, unit)?.loaded) return 'not-found';
-  return badSettingError(unit, unitDefinition(machine, unit)) === null ? 'loaded' : 'bad-setting';
+  return badSettingError(unit, unitDefinition(machine, unit, search)) === null ? 'loaded' : 'bad-setting';
 }
 
 /** Returns a unit's text as systemd loaded it, or from disk if the unit is not loaded. */
-export function loadedUnit(machine: Machine, unit: string): LoadedUnit | undefined {
+export function loadedUnit(machine: Machine, unit: string, search?: SearchPath): LoadedUnit | undefined {
   const kept = entryOf(machine.units, unit)?.loaded;
   if (kept) return kept;
   const builtin = entryOf(BUILTIN, unit);
   if (builtin) return { path: '', mtime: 0, texts: [builtin], dropIns: [] };
-  return readUnit(machine, unit)?.loaded;
+  return readUnit(machine, unit, search)?.loaded;
 }
 
 const EMPTY = new UnitDefinition([]);
 
 /** Parsed settings of a unit; empty when there is no such unit. */
-export function unitDefinition(machine: Machine, unit: string): UnitDefinition {
+export function unitDefinition(machine: Machine, unit: string, search?: SearchPath): UnitDefinition {
   const state = peekUnit(machine, unit);
-  const loaded = (state && peek(state, 'loaded')) ?? loadedUnit(machine, unit);
+  const loaded = (state && peek(state, 'loaded')) ?? loadedUnit(machine, unit, search);
   return loaded ? definitionOf(loaded) : EMPTY;
 }
 

@@ -148,10 +148,9 @@ export function rearmTimers(world: World, machine: Machine, trigger: string): vo
   for (const unit of unitNames(machine)) {
     if (!unit.endsWith('.timer')) continue;
     const state = entryOf(machine.units, unit);
-    if (!state?.timer || state.active !== 'active' || triggeredUnit(machine, unit) !== trigger) continue;
-    if (state.sub === 'running' ? isInactive(entryOf(machine.units, trigger)) : countsFromUnit(machine, unit)) {
-      scheduleElapse(world, machine, unit, state.timer, false);
-    }
+    if (!state?.timer || state.active !== 'active') continue;
+    const isDue = state.sub === 'running' ? isInactive(entryOf(machine.units, trigger)) : countsFromUnit(machine, unit);
+    if (isDue && triggeredUnit(machine, unit) === trigger) scheduleElapse(world, machine, unit, state.timer, false);
   }
 }
 

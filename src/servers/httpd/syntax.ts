@@ -1,5 +1,5 @@
 import { memoize } from '../../kernel/memoize';
-import { lookup, readFileIfThere } from '../../machine/files';
+import { peekInode, readFileIfThere } from '../../machine/files';
 import { globFiles } from '../../shell/fnmatch';
 import type { Machine } from '../../world/machine';
 import { COMMANDS, UNSIMULATED_COMMAND } from './directive-names';
@@ -57,8 +57,8 @@ export function readConfigFile(machine: Machine, path: string, context: Context)
     variables: new Map(),
     depth: 0,
   };
-  if (lookup(machine, path)?.kind !== 'file') {
-    const reason = lookup(machine, path) ? 'Is a directory' : 'No such file or directory';
+  if (peekInode(machine, path)?.kind !== 'file') {
+    const reason = peekInode(machine, path) ? 'Is a directory' : 'No such file or directory';
     throw new HttpdConfigError(null, `Could not open configuration file ${path}: ${reason}`);
   }
   return readText(reader, path);
@@ -69,18 +69,25 @@ export function sectionText(word: string): string {
   return word.replace(/^"(.*)"$/, '$1');
 }
 
-function readText(reader: Reader, file: string): ConfigLine[] {
-  const source = (readFileIfThere(reader.machine, file) ?? '').split('\n');
-  const stack: { line: ConfigLine & { body: ConfigLine[] }; kept: boolean }[] = [];
-  const top: ConfigLine[] = [];
+/** The lines of a file that say something, with their continuations. Each monitor reads every file again. */
+const statementsOf = memoize((content: string) => {
+  const source = content.split('\n');
+  const statements: { number: number; text: string; close: RegExpExecArray | null }[] = [];
   for (let at = 0; at < source.length; at++) {
     const number = at + 1;
     let text = source[at] ?? '';
     while (text.endsWith('\\') && at + 1 < source.length) text = text.slice(0, -1) + source[++at];
     text = text.trim();
-    if (text === '' || text.startsWith('#')) continue;
+    if (text !== '' && !text.startsWith('#')) statements.push({ number, text, close: /^<\/(\w+)>$/.exec(text) });
+  }
+  return statements;
+});
+
+function readText(reader: Reader, file: string): ConfigLine[] {
+  const stack: { line: ConfigLine & { body: ConfigLine[] }; kept: boolean }[] = [];
+  const top: ConfigLine[] = [];
+  for (let { number, text, close } of statementsOf(readFileIfThere(reader.machine, file) ?? '')) {
     const place = { file, line: number };
-    const close = /^<\/(\w+)>$/.exec(text);
     if (close) {
       const open = stack.pop();
       if (open?.line.name !== `<${(close[1] ?? '').toLowerCase()}`)
@@ -88,10 +95,18 @@ function readText(reader: Reader, file: string): ConfigLine[] {
       if (open.kept) emit(reader, stack, top, open.line);
       continue;
     }
-    text = text.replace(/\$\{(\w+)\}/g, (whole, name: string) => reader.variables.get(name) ?? whole);
+    if (text.includes('$'))
+      text = text.replace(/\$\{(\w+)\}/g, (whole, name: string) => reader.variables.get(name) ?? whole);
     const words = splitWords(text.startsWith('<') ? text.replace(/>\s*$/, '') : text);
     const written = words[0] ?? '';
-    const line = { name: written.toLowerCase(), written, words: words.slice(1), body: [] as ConfigLine[], ...place };
+    const line = {
+      name: written.toLowerCase(),
+      written,
+      words: words.slice(1),
+      body: [] as ConfigLine[],
+      file,
+      line: number,
+    };
     const outside = stack.every(({ kept }) => kept);
     if (text.startsWith('<')) {
       if (outside && !isKnown(line.name)) throw unknown(place, written);
@@ -104,10 +119,7 @@ function readText(reader: Reader, file: string): ConfigLine[] {
     emit(reader, stack, top, line);
   }
   const open = stack.pop();
-  if (open) {
-    const { name, written } = open.line;
-    throw new HttpdConfigError(open.line, `${written}> was not closed.`.replace(name, name));
-  }
+  if (open) throw new HttpdConfigError(open.line, `${open.line.written}> was not closed.`);
   return top;
 }
 
@@ -129,11 +141,11 @@ function emit(
 ): void {
   const target = stack.at(-1)?.line.body ?? top;
   if (line.name === 'include' || line.name === 'includeoptional') target.push(...include(reader, line));
-  else if (/^<if/.test(line.name)) target.push(...line.body);
+  else if (line.name.startsWith('<if')) target.push(...line.body);
   else {
     if (line.name === 'serverroot') {
       const root = line.words[0] ?? '';
-      if (lookup(reader.machine, root)?.kind !== 'directory')
+      if (peekInode(reader.machine, root)?.kind !== 'directory')
         throw new HttpdConfigError(line, 'ServerRoot must be a valid directory');
       reader.root = () => root;
     }
@@ -158,7 +170,7 @@ function loadModule(reader: Reader, line: ConfigLine): void {
 
 function checkDocumentRoot(reader: Reader, line: ConfigLine): void {
   const path = line.words[0] ?? '';
-  if (lookup(reader.machine, absolute(reader, path))?.kind !== 'directory')
+  if (peekInode(reader.machine, absolute(reader, path))?.kind !== 'directory')
     throw new HttpdConfigError(line, `DocumentRoot '${path}' is not a directory, or is not readable`);
 }
 
@@ -198,7 +210,7 @@ function include(reader: Reader, line: ConfigLine): ConfigLine[] {
 /** Files of a pattern whose last part may have wildcards, in the order of their names. */
 function matching(machine: Machine, pattern: string): string[] {
   const files = /[*?[]/.test(pattern.slice(pattern.lastIndexOf('/'))) ? globFiles(machine, pattern) : [pattern];
-  return files.filter((path) => lookup(machine, path)?.kind === 'file');
+  return files.filter((path) => peekInode(machine, path)?.kind === 'file');
 }
 
 /** Words of a line: quotes keep blanks. */

@@ -21,11 +21,15 @@ export const CONFIG_DIRECTORY = '/etc/firewalld';
 const PACKAGED_DIRECTORY = '/usr/lib/firewalld';
 const CONFIG_FILE = `${CONFIG_DIRECTORY}/firewalld.conf`;
 
-function filesIn(machine: Machine, directory: string): { name: string; content: string }[] {
+function filesIn(
+  machine: Machine,
+  directory: string,
+  except?: { has(name: string): boolean },
+): { name: string; content: string }[] {
   const inode = lookup(machine, directory);
   if (inode?.kind !== 'directory') return [];
   return listDirectory(machine, directory)
-    .filter((name) => name.endsWith('.xml'))
+    .filter((name) => name.endsWith('.xml') && !except?.has(name.slice(0, -4)))
     .map((name) => ({ name: name.slice(0, -4), content: readFileIfThere(machine, `${directory}/${name}`) ?? '' }));
 }
 
@@ -52,8 +56,8 @@ export function permanentZones(
 /** Services that the administrator has defined, or that other packages bring along. */
 export function ownServices(machine: Machine): Record<string, FirewallService> {
   const services: Record<string, FirewallService> = {};
-  for (const { name, content } of filesIn(machine, `${PACKAGED_DIRECTORY}/services`)) {
-    const service = PACKAGED_SERVICES.has(name) ? undefined : unlessRefused(readService, content);
+  for (const { name, content } of filesIn(machine, `${PACKAGED_DIRECTORY}/services`, PACKAGED_SERVICES)) {
+    const service = unlessRefused(readService, content);
     if (service) setEntry(services, name, service);
   }
   for (const { name, content } of filesIn(machine, `${CONFIG_DIRECTORY}/services`)) {

@@ -1,3 +1,4 @@
+import { memoize } from '../../../kernel/memoize';
 import { entryOf } from '../../../kernel/records';
 import { isWaived } from '../../../kernel/waivers';
 import { profileOf } from '../../../machine/distribution/profile';
@@ -45,12 +46,14 @@ export function makeHostKeys(world: World, machine: Machine): KeyType[] {
   return made;
 }
 
+const publicKeyIn = memoize((text: string) => parsePrivate(text)?.publicKey ?? parsePublic(text));
+
 /** The keys by which a host proves who it is, in the order in which clients prefer them. */
 export function hostKeys(machine: Machine): PublicKey[] {
   const keys: PublicKey[] = [];
   for (const type of ['ed25519', 'rsa', 'ecdsa'] as const) {
     const text = readFileIfThere(machine, hostKeyPath(type));
-    const key = text === undefined ? null : (parsePrivate(text)?.publicKey ?? parsePublic(text));
+    const key = text === undefined ? null : publicKeyIn(text);
     if (key) keys.push({ ...key, comment: '' });
   }
   return keys;
