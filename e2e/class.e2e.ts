@@ -9,6 +9,9 @@ async function expectAccessible(page: Page): Promise<void> {
   expect(violations.filter(({ impact }) => impact === 'serious' || impact === 'critical')).toEqual([]);
 }
 
+// A page that is left open goes on simulating, and slows every later test.
+test.afterAll(({ browser }) => Promise.all(browser.contexts().map((context) => context.close())));
+
 test.use({ viewport: { width: 1366, height: 768 } });
 
 const SETUP =

@@ -18,6 +18,8 @@ test('the tool set is chosen, remembered and shown, and switching loses no work'
   await page.reload();
   await expect(page.getByLabel('Versions')).toHaveValue('current');
   await page.locator('a[href="#lab=first-cluster"]').click();
+  // The terminals are cleared when the lab opens.
+  await expect(page.getByText('There is no cluster yet.').first()).toBeVisible();
   await expect(inUse).toHaveText(CURRENT);
   expect(await type('rpm -q pcs')).toContain('pcs-0.12');
 
