@@ -118,6 +118,7 @@ export class Engine implements EngineContext {
       hasPendingView: () => this.#publisher.pending || this.labSession.isPlaying,
       beforeRun: () => this.#savePoint.mark(),
       afterSlice: () => this.#afterSlice(),
+      onSecond: () => this.labSession.observe(this.world),
       onIdle: () => this.#onIdle(),
       housekeeping: () => this.#housekeeping(),
       onError: (error) => this.reportFailure(error),

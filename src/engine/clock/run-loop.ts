@@ -24,6 +24,9 @@ const STEP_MS_MAX = 60_000;
 /** Wall-clock ms after which it ends anyway, as it must while a shell loops for ever. */
 const STEP_WORK_MS_MAX = 2_000;
 
+const isEndOfSecond = ({ tasks, world, nextTime = 0 }: SimulationPort['runtime']) =>
+  tasks.idle && Math.floor(nextTime / 1000) > Math.floor(world.now / 1000);
+
 export interface RunLoopOptions {
   readonly wallClock: WallClock;
   readonly terminals: Terminals;
@@ -36,6 +39,8 @@ export interface RunLoopOptions {
   /** Called between two turns, just before the simulation runs. */
   readonly beforeRun: () => void;
   readonly afterSlice: () => void;
+  /** Called with the state that each simulated second ends in. On a fast computer, one slice can span minutes. */
+  readonly onSecond?: () => void;
   /** Called after a slice that left nothing to do. */
   readonly onIdle: () => void;
   /** Grades, saves and publishes. Deferred briefly while a command runs. */
@@ -193,7 +198,11 @@ export class RunLoop {
     const simulation = this.#options.simulation();
     const { runtime } = simulation;
     const end = Math.max(wallClock.now() + SLICE_MS, this.#commandStartedAt + ENTER_SLICE_MS);
-    const isOver = () => wallClock.now() >= end || this.#options.simulation() !== simulation;
+    const isOver = () => {
+      if (this.#options.simulation() !== simulation) return true;
+      if (isEndOfSecond(runtime)) this.#options.onSecond?.();
+      return wallClock.now() >= end;
+    };
     const mayFastForward = () => this.#mayFastForward(runtime.world.now);
     this.#fastForwarding = mayFastForward();
     if (!this.#fastForwarding) {
