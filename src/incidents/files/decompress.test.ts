@@ -20,7 +20,7 @@ test.each([0, 1, 9] as const)('gzip of level %i is read, with several members an
 
 test('gzip that is cut or changed anywhere in its data is refused', () => {
   const packed = gzipSync(bytesOf(rows(60)), { mtime: 0 });
-  for (let at = 10; at < packed.length - 4; at++) {
+  for (let at = 10; at < packed.length; at++) {
     expect(() => gunzip(packed.subarray(0, at))).toThrow(IncidentError);
     expect(() => gunzip(packed.map((byte, index) => (index === at ? ~byte : byte)))).toThrow(IncidentError);
   }

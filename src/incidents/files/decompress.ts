@@ -1,10 +1,9 @@
 /** The compressed formats, each as a stream of pieces. */
 
+import { Z_NO_FLUSH, Z_OK, Z_STREAM_END, ZStream, zlibInflate, zlibInflateInit2, zlibInflateReset } from 'pako3';
 import { unpackBzip2 } from '../../machine/bzip2/unpack';
-import { crc32 } from '../../machine/crc32';
 import { EXPANSION_MAX, MEGABYTE, UNPACKED_BYTES_MAX } from '../limits';
 import { IncidentError } from '../problems';
-import { InflateError, Inflater } from './inflate';
 
 export interface Sink {
   /** Both may throw, which ends the unpacking. */
@@ -30,38 +29,27 @@ const XZ_STEP = 65_536;
 const littleEndian = (bytes: Uint8Array, end: number) =>
   bytes.subarray(end - 4, end).reduceRight((sum, byte) => sum * 256 + byte, 0);
 
-const GZIP_FLAG = { checksum: 2, extra: 4, name: 8, comment: 16 };
+/** zlib's way to ask for the largest window and a gzip wrapper. */
+const GZIP_WINDOW_BITS = 15 + 16;
+const GZIP_PIECE_BYTES = 65_536;
 
-/** Where the data of the member at `start` begins (RFC 1952). */
-function gzipDataOffset(packed: Uint8Array, start: number): number {
-  if (!beginsWith(packed.subarray(start), [0x1f, 0x8b, 8])) throw new InflateError();
-  const flags = packed[start + 3] ?? 0;
-  let at = start + 10;
-  if (flags & GZIP_FLAG.extra) at += 2 + (packed[at] ?? 0) + 256 * (packed[at + 1] ?? 0);
-  for (const flag of [GZIP_FLAG.name, GZIP_FLAG.comment])
-    if (flags & flag) at = packed.indexOf(0, at) + 1 || packed.length;
-  return flags & GZIP_FLAG.checksum ? at + 2 : at;
-}
-
+/** A long log is unpacked once for each pass over it. pako can reuse one buffer, where fflate's stream leaves some 80 MB of garbage. */
 function* gunzipped(packed: Uint8Array, path: string, advance?: Sink['advance']): Generator<Uint8Array> {
-  const inflater = new Inflater(packed);
+  const output = new Uint8Array(GZIP_PIECE_BYTES);
+  const stream = Object.assign(new ZStream(), { input: packed, avail_in: packed.length, output });
+  zlibInflateInit2(stream, GZIP_WINDOW_BITS);
   // Zeros may pad the file.
   const end = packed.findLastIndex(Boolean) + 1;
-  try {
-    for (let at = 0; at < end; ) {
-      let sum = 0;
-      for (const piece of inflater.pieces(gzipDataOffset(packed, at))) {
-        sum = crc32(piece, sum);
-        yield piece;
-        advance?.(inflater.offset);
-      }
-      // A member ends with its checksum and its size.
-      at = inflater.offset + 8;
-      if (at > packed.length || littleEndian(packed, at - 4) !== sum) throw new InflateError();
-    }
-  } catch (error) {
-    if (error instanceof InflateError) throw new IncidentError('damaged', path);
-    throw error;
+  for (;;) {
+    stream.next_out = 0;
+    stream.avail_out = output.length;
+    const status = zlibInflate(stream, Z_NO_FLUSH);
+    if (status !== Z_OK && status !== Z_STREAM_END) throw new IncidentError('damaged', path);
+    yield output.subarray(0, stream.next_out);
+    advance?.(stream.next_in);
+    if (status !== Z_STREAM_END) continue;
+    if (stream.next_in >= end) return;
+    zlibInflateReset(stream);
   }
 }
 
