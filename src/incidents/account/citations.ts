@@ -6,7 +6,7 @@ import { isUnnamed } from '../logs/writer';
 import { printable } from '../problems';
 import type { Secrets } from '../secrets';
 import type { Step } from '../step';
-import type { Statement } from './statement';
+import { CITATIONS_MAX, type Statement } from './statement';
 import type { Section } from './summary';
 
 /** A line of a log, or an input. */
@@ -32,7 +32,6 @@ export interface CitedSection extends Omit<Section, 'statements'> {
   readonly statements: readonly CitedStatement[];
 }
 
-const CITATIONS_MAX = 8;
 const REFERENCES_MAX = 3;
 
 export function cite(sources: readonly Source[], steps: readonly Step[], secrets: Secrets): Citation[] {

@@ -16,6 +16,9 @@ export interface Statement {
   readonly sources: readonly Source[];
 }
 
+/** So many of a statement's sources are cited. */
+export const CITATIONS_MAX = 8;
+
 export interface Words {
   readonly t: typeof accountMessages.en;
   readonly language: Language;

@@ -9,7 +9,7 @@ import type { FinalState } from './final-state';
 import type { LineAccount } from './line-account';
 import { accountMessages } from './messages';
 import { outageStatements } from './outage-text';
-import { type Statement, statement } from './statement';
+import { CITATIONS_MAX, type Statement, statement } from './statement';
 
 export interface Section {
   readonly topic: keyof typeof accountMessages.en.topic;
@@ -96,18 +96,21 @@ function responseOf(events: readonly StoryEvent[], isService: (resource: string)
     .sort((a, b) => Math.floor(a.time / 1000) - Math.floor(b.time / 1000) || endOf(a) - endOf(b));
 }
 
-function cut(statements: readonly Statement[]): Statement[] {
-  if (statements.length <= STATEMENTS_MAX + 1) return [...statements];
-  const rest = statements.slice(STATEMENTS_MAX - 2, -2);
+/** Only the items that are shown or cited are put into words, since a long log has thousands. */
+function cutAndTell<Item>(items: readonly Item[], tell: (item: Item) => Statement): Statement[] {
+  if (items.length <= STATEMENTS_MAX + 1) return items.map(tell);
+  const rest = items.slice(STATEMENTS_MAX - 2, -2);
   return [
-    ...statements.slice(0, STATEMENTS_MAX - 2),
+    ...items.slice(0, STATEMENTS_MAX - 2).map(tell),
     statement(
       ({ t }) => t.more(rest.length),
-      rest.flatMap(({ sources }) => sources),
+      rest.slice(0, CITATIONS_MAX).flatMap((item) => tell(item).sources),
     ),
-    ...statements.slice(-2),
+    ...items.slice(-2).map(tell),
   ];
 }
+
+const cut = (statements: readonly Statement[]): Statement[] => cutAndTell(statements, (each) => each);
 
 export function summaryOf(findings: Findings, { tell, clock }: Voice): Section[] {
   const { isService, episodes, events, calm, end, wrong, review, status } = findings;
@@ -227,7 +230,7 @@ export function summaryOf(findings: Findings, { tell, clock }: Voice): Section[]
       ]
     : [
         ...(episodes.length > 0 ? full.flatMap(inFull) : section('down', status?.down.length ? status.down : [calm])),
-        ...section('others', cut([...episodes.slice(EPISODES_MAX).map(inBrief), ...told(untold)])),
+        ...section('others', [...cutAndTell(episodes.slice(EPISODES_MAX), inBrief), ...cut(told(untold))]),
         ...section('recorded', cut(undated)),
       ];
   const gravest = section('gravest', findings.gravest);

@@ -274,7 +274,7 @@ function ownLogOf(
   const end = Math.min(doneAt ?? NEVER, time + SPLIT_MS);
   const isOwn = ({ witness }: { witness: string }) => witness === node;
   const from = time - SPLIT_MS / 3;
-  if (between(facts.of('stall', 'daemon'), from, end).some(isOwn)) return null;
+  if ((['stall', 'daemon'] as const).some((kind) => between(facts.of(kind), from, end).some(isOwn))) return null;
   // It may have lost a third node, and died itself afterwards.
   const own = between(losses, from, end).filter(isOwn);
   const isThird = (loss: Departure) =>
