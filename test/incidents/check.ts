@@ -6,7 +6,7 @@ import type { ToldEvent } from '../../src/incidents/story/topics';
 import { bytesOf } from '../../src/machine/bytes';
 import type { HistoryEntry } from '../../src/world/history';
 import type { Generated } from './generate';
-import { activity, downtimes, type Root, resourceOf, rootOf, servicesOf, wasNoticed } from './truth';
+import { activity, downtimes, type Root, resourceOf, rootOf, servicesOf, wasNoticed, withFound } from './truth';
 
 export interface Verdict {
   readonly events: number;
@@ -185,6 +185,10 @@ function isTrue(incident: Generated, event: ToldEvent): boolean {
       const isOutcome =
         outcome !== 'done' ||
         (doneAt === null ? ended(true, time, cleanAt ?? time) : ended(true, doneAt, doneAt)).length > 0;
+      // Where an excerpt lacks the request, the event has the time of its result. The request is then one that was still open.
+      const isResultOnly = doneAt !== null && doneAt - time < TOLERANCE_MS;
+      const lastResult = find(/^pacemaker\.fenced$/, on(node), PAST, time - 2 * TOLERANCE_MS).at(-1)?.time ?? PAST;
+      const askedSince = isResultOnly ? lastResult + TOLERANCE_MS : time;
       const isCause =
         cause === 'left-cluster'
           ? has(MEMBERSHIP, leaves(node), PAST)
@@ -194,8 +198,7 @@ function isTrue(incident: Generated, event: ToldEvent): boolean {
               has(
                 /^pacemaker\.fencing$/,
                 (entry) => on(node)(entry) && String(entry.facts.client).startsWith('stonith_admin'),
-                // Where an excerpt lacks the request, the event has the time of its result.
-                isLogged ? time - (doneAt !== null && doneAt - time < TOLERANCE_MS ? 60_000 : 0) : PAST,
+                isLogged ? askedSince : PAST,
               );
       const isOwnLog =
         ownLog !== 'cut-off' ||
@@ -268,11 +271,14 @@ function isTrue(incident: Generated, event: ToldEvent): boolean {
         (event.resource === resourceOf(entry) || event.resource.endsWith('-clone'));
       if (event.change === 'threshold' || event.change === 'cleared') return has(/^resource\.failed$/, isOwn, PAST);
       if (event.change !== 'multiple-active') return true;
-      // One that was started by hand is not in the history.
-      const places = [...activity(incident, event.resource, 'running').values()].filter((spans) =>
-        spans.some(([from]) => from <= time),
-      );
-      return places.length > 1 || incident.what.includes('enabled-outside');
+      const places = [...activity(withFound(incident), event.resource, 'running').values()];
+      const isActiveTwice = (at: number) =>
+        places.filter((spans) => spans.some(([from, to]) => from <= at && at < to)).length > 1;
+      // A stamp may have whole seconds.
+      const starts = places.flat().flatMap(([from]) => (from > time && from < time + 1_000 ? from : []));
+      if ([time, ...starts].some(isActiveTwice)) return true;
+      const hasRunTwice = places.filter((spans) => spans.some(([from]) => from <= time)).length > 1;
+      return hasRunTwice && event.text.en.includes('may have been');
     }
   }
 }

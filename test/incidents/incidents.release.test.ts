@@ -22,4 +22,12 @@ test.each([
   ['the old history of a node that returns is no news', 78_089],
   ['a stop counts even if its node has gone offline since', 78_165],
   ['a log that begins in the next second may have missed a promotion', 83_055],
+  ['a fencing may end minutes after it was requested', 83_093],
+  ['a stop does not show that a resource survived its node’s absence', 83_127],
+  ['a resource may be active twice for less than a second', 83_235],
+  ['a fenced node’s own log does not rule out its fencing', 83_246],
+  ['logs in which a node restarts for no known reason are not called calm', 91_012],
+  ['the stop of a move ends before its start begins', 91_026],
+  ['a promotion may have been planned long before a gap', 91_027],
+  ['a resource that was told to stop is not said to run', 91_282],
 ])('%s', (_, seed) => expectTrueAccount(seed));

@@ -2,7 +2,7 @@
 
 import type { Story } from '../../src/incidents/incident';
 import type { Generated } from './generate';
-import { activity, downtimes, type Span, servicesOf, wasNoticed } from './truth';
+import { activity, downtimes, type Span, servicesOf, wasNoticed, withFound } from './truth';
 
 const TOLERANCE_MS = 2_000;
 
@@ -29,17 +29,13 @@ export function falseStates(incident: Generated, story: Story, [first, last]: Sp
   const wasFenced = incident.history.some(
     ({ kind, time, facts }) => kind === 'pacemaker.fenced' && facts.ok && time > first && time < last,
   );
-  // A service that was started by hand enters the history when a probe finds it.
-  const history = incident.history.map((entry) =>
-    entry.kind === 'resource.found' && entry.facts.rc === 0 ? { ...entry, kind: 'resource.started' } : entry,
-  );
   const isTrue = (sentence: string) => {
     const [, resources = '', role, nodes = ''] = /^(.+) (?:is|are) (running|promoted) on (.+)\.$/.exec(sentence) ?? [];
     if (role === 'running' || role === 'promoted')
       return namesIn(resources).every(
         (id) =>
           !servicesOf(incident).has(id) ||
-          namesIn(nodes).every((node) => holdsAtEnd(activity({ ...incident, history }, id, role).get(node))),
+          namesIn(nodes).every((node) => holdsAtEnd(activity(withFound(incident), id, role).get(node))),
       );
     const [, stopped, unpromoted] = /^(?:(\S+) is not running|(\S+) has no promoted instance)\.$/.exec(sentence) ?? [];
     const down = stopped ?? unpromoted;

@@ -7,6 +7,14 @@ export type Span = readonly [from: number, to: number];
 
 export const resourceOf = ({ facts }: HistoryEntry): string => String(facts.resource ?? '').replace(/:\d+$/, '');
 
+/** A service that was started by hand enters the history when a probe finds it. */
+export const withFound = (incident: Generated): Generated => ({
+  ...incident,
+  history: incident.history.map((entry) =>
+    entry.kind === 'resource.found' && entry.facts.rc === 0 ? { ...entry, kind: 'resource.started' } : entry,
+  ),
+});
+
 /** When a resource ran, or was promoted, on each node. */
 export function activity(
   { history, commands }: Generated,

@@ -148,13 +148,20 @@ export function loggedState(events: readonly StoryEvent[], availability: Availab
   // A DC that has lost a node, even as the minority, only remembers what ran there.
   const isInSight = (node: string) =>
     facts.of('peer').findLast((each) => each.witness === decider && each.node === node)?.isMember !== false;
+  // Only the node's own log is sure to have the result of a stop.
+  const wasToldToStop = (resource: string, node: string) =>
+    facts
+      .of('begin')
+      .findLast(
+        (each) => each.resource === resource && each.node === node && /^(start|stop|migrate_from)$/.test(each.task),
+      )?.task === 'stop';
   const isCurrent = ({ resource, node }: Place) =>
     !threatened.has(node) &&
     !gone.some(
       (event) => event.node === node && (!reachesEnd(node) || (event.kind === 'node' && event.change === 'left')),
     ) &&
     !threatened.has(resource) &&
-    (reachesEnd(node) || (reachesEnd(decider) && isInSight(node)));
+    (reachesEnd(node) || (reachesEnd(decider) && isInSight(node) && !wasToldToStop(resource, node)));
   const credible = ofKind(events, 'node').filter(({ isMinorityView }) => !isMinorityView);
   const lastOf = (changes: readonly string[]) => [
     ...new Map(credible.filter(({ change }) => changes.includes(change)).map((event) => [event.node, event])).values(),

@@ -22,6 +22,7 @@ import { availabilityOf, serviceTest } from './outages';
 import { type Statement, statement } from './statement';
 import type { Findings } from './summary';
 import { brokenConnections, brokenDevices, missingQuorum, openFailures } from './unresolved';
+import { wasOutOfTouch } from './watch';
 
 /** crm_mon's times are those of the history, which may be of an operation's beginning. */
 const HISTORY_TIME_TOLERANCE_MS = 120_000;
@@ -91,12 +92,15 @@ export function findingsOf(
   const watchedFrom = facts.coverage.get(concluded?.witness ?? '')?.watched.from ?? NEVER;
   const isWatched = (time: number, since = NEVER) =>
     hasHistory ||
-    (concluded !== undefined && (concluded.time >= time - 1_000 || hasAllLogs) && watchedFrom <= since + 1_000);
+    (concluded !== undefined &&
+      (concluded.time >= time - 1_000 || hasAllLogs) &&
+      watchedFrom <= since + 1_000 &&
+      !wasOutOfTouch(concluded.witness, since, Math.max(time, concluded.time), facts));
   const runsOf = groupBy(gathered.runs, ({ resource }) => resource);
-  // A service that starts without a probe or a stop before it was down when the logs begin.
+  // A service that starts or is promoted without a probe or a stop before it was down when the logs begin.
   const beginsInOutage = ofKind(events, 'action')
-    .flatMap(({ verb, resources }) => (verb === 'Start' ? resources : []))
-    .some((resource) => isService(resource) && (runsOf.get(resource)?.[0]?.task ?? 'start') === 'start');
+    .flatMap(({ verb, resources }) => (verb === 'Start' || verb === 'Promote' ? resources : []))
+    .some((resource) => isService(resource) && /^(start|promote)$/.test(runsOf.get(resource)?.[0]?.task ?? 'start'));
   // A node that left may have been the DC, and taken the record of its resources with it.
   const showsOutages =
     hasHistory ||

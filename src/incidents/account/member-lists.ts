@@ -2,7 +2,7 @@
 
 import { groupBy } from '../../kernel/group';
 import { between } from '../evidence/source';
-import type { LogFacts } from '../logs/facts';
+import type { Fact, LogFacts } from '../logs/facts';
 import { type FencingEvent, ofKind, type StoryEvent } from '../story/events';
 import { unreadFate } from './doubts';
 import { lineMessages } from './line-messages';
@@ -60,9 +60,15 @@ export function stillGone(event: StoryEvent & { node: string }, facts: LogFacts)
   ];
 }
 
-/** Whether a node joins a running cluster before any has left. Such logs may begin in the aftermath of a failure. */
+/** Whether a node starts or joins in a running cluster before it has left. Such logs may begin in the aftermath of a failure. */
 export function beginsWithNodeAway(facts: LogFacts): boolean {
-  return [...groupBy(facts.of('peer', 'start'), ({ witness }) => witness).values()].some(
-    ([first]) => first?.kind === 'peer' && first.isMember,
+  const firstOfEach = (all: readonly Fact[]) =>
+    [...groupBy(all, ({ witness }) => witness).values()].map(([first]) => first);
+  const wasRunning = firstOfEach(facts.of('start', 'transition-end', 'result')).some(({ kind }) => kind !== 'start');
+  const wasShutDown = ({ witness, time }: Fact) =>
+    facts.of('shutdown').some((each) => each.node === witness && each.time <= time);
+  return (
+    firstOfEach(facts.of('peer', 'start')).some((first) => first.kind === 'peer' && first.isMember) ||
+    (wasRunning && !firstOfEach(facts.of('start', 'boot')).every(wasShutDown))
   );
 }

@@ -235,7 +235,9 @@ function addDoubt(changes: Change[], { from, noticed, to, sources }: Absence, ow
   // The doubt begins just after the last operation, so that a start still ends the outage before it.
   const start = from ?? proven + 1;
   // A node that returns is probed, so only what is then seen there has survived its absence.
-  const hasSurvived = (own[indexAt(own, to)]?.before ?? 'down') !== 'down';
+  // A stop shows nothing, since one also follows a probe that failed.
+  const next = own[indexAt(own, to)];
+  const hasSurvived = next?.before === 'up' && (next.state === 'up' || next.cause === 'failure');
   const first = Math.max(0, indexAt(changes, start) - 1);
   const touched = changes.slice(first, indexAt(changes, to));
   const doubted = touched.flatMap((change, at): Change[] => {

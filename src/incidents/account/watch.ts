@@ -5,6 +5,7 @@ import type { Plan } from '../evidence/plans';
 import type { Run } from '../evidence/run';
 import { placeKey, type Sightings } from '../evidence/sightings';
 import { between, byTime, NEVER } from '../evidence/source';
+import type { Coverage } from '../logs/coverage';
 import type { Fact, LogFacts } from '../logs/facts';
 import { ofKind, type StoryEvent } from '../story/events';
 
@@ -68,7 +69,7 @@ export function watcher({
   const { isComplete } = facts;
   /** When the logs lose sight of a start that a DC still wanted, since its own and the target's both end before the result. */
   const lostSightAt = (resource: string, from: number, to: number) => {
-    const lastPlans = new Map(between(plans, from - SAME_EVENT_WINDOW_MS, to).map((plan) => [plan.dc, plan]));
+    const lastPlans = new Map(between(plans, from - DECISION_MS, to).map((plan) => [plan.dc, plan]));
     const ends = [...lastPlans.values()].flatMap(({ dc, step, time, decisions }) =>
       decisions.flatMap(({ resources, isBlocked, to: node }) => {
         if (step !== null || isBlocked || node === null || !resources.includes(resource)) return [];
@@ -134,6 +135,16 @@ function endOfTerm(dc: string, decidedAt: number, to: number, facts: LogFacts): 
   );
   if (!isLeaving && ends.length === 0) return facts.coverage.get(dc)?.watched.to ?? 0;
   return between(facts.of('begin'), decidedAt, Math.min(to, ...ends)).findLast(isOwn)?.time ?? decidedAt;
+}
+
+/** Whether a node was without quorum or restarted in a span of time, so that others may have acted without its log showing it. */
+export function wasOutOfTouch(node: string, from: number, to: number, facts: LogFacts): boolean {
+  const isCovered = ({ watched, isWhole }: Coverage) =>
+    isWhole && watched.from <= from + SAME_EVENT_WINDOW_MS && watched.to >= to - SAME_EVENT_WINDOW_MS;
+  if (facts.isComplete && [...facts.coverage.values()].every(isCovered)) return false;
+  return between(facts.of('start', 'boot', 'quorum'), from - STAMP_MS, to).some(
+    (fact) => fact.witness === node && !(fact.kind === 'quorum' && fact.isQuorate),
+  );
 }
 
 /** An excerpt that begins after the loss of quorum shows it only by its return. */

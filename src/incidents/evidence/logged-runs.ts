@@ -7,7 +7,7 @@ import type { Operation } from '../logs/wordings';
 import { nodesIn } from './plans';
 import type { Run } from './run';
 import { placeKey } from './sightings';
-import { type Bounds, between, boundsOf, byTime } from './source';
+import { type Bounds, between, boundsOf, byTime, lastBefore } from './source';
 
 const TASKS = /^(start|stop|monitor|probe|promote|demote|migrate_(to|from)|reload(-agent)?)$/;
 /** Within this time two nodes log the same operation. */
@@ -116,7 +116,7 @@ function addVerdicts(runs: Run[], facts: LogFacts): void {
 
 /**
  * At its usual level the DC logs only the failures on other nodes. An action has succeeded if its transition completed undisturbed,
- * and a start or promotion also if the monitor that follows it was begun.
+ * and a start or promotion also if the monitor that follows it was begun. The stop of a move has if its start was begun.
  */
 function addImplied(runs: Run[], facts: LogFacts): void {
   const known = groupBy(runs.toSorted(byTime), keyOf);
@@ -137,6 +137,7 @@ function addImplied(runs: Run[], facts: LogFacts): void {
       const before = [...pending].filter(
         ({ resource, node, task }) => resource === fact.resource && node === fact.node && task !== 'stop',
       );
+      for (const begin of pending) if (isMove(begin, fact, facts)) succeed(begin, fact);
       if (fact.task === 'monitor') for (const begin of before) succeed(begin, fact);
       else if (fact.node !== fact.witness && fact.intervalMs === 0 && /^(start|stop|promote|demote)$/.test(fact.task))
         pending.add(fact);
@@ -148,6 +149,20 @@ function addImplied(runs: Run[], facts: LogFacts): void {
       disturbed.delete(fact.witness);
     }
   }
+}
+
+/** Whether a stop and a start are those of one decision. Different instances of a clone don't wait for each other. */
+function isMove(stop: Fact<'begin'>, start: Fact<'begin'>, facts: LogFacts): boolean {
+  const { resource, witness } = stop;
+  if (stop.task !== 'stop' || start.task !== 'start' || start.resource !== resource || !facts.isWhole(witness))
+    return false;
+  const decision = lastBefore(
+    facts.of('action'),
+    stop.time + 1,
+    (action) => action.witness === witness && action.instance.replace(/:\d+$/, '') === resource,
+  );
+  const nodes = decision ? nodesIn(decision) : [];
+  return nodes[0] === stop.node && nodes.at(-1) === start.node;
 }
 
 /** Every node's pacemaker.log has the changes of the CIB, and with them the successes on the nodes that have no log. */

@@ -171,7 +171,10 @@ const en = {
     threshold >= 1_000_000
       ? `${resource} may no longer run on ${name}: its fail count there is INFINITY.`
       : `${resource} may no longer run on ${name}: it reached its migration-threshold${threshold ? ` of ${threshold}` : ''}.`,
-  multipleActive: (resource: string, nodes: string) => `${resource} was active on ${nodes || 'several nodes'} at once.`,
+  multipleActive: (resource: string, nodes: string) =>
+    nodes
+      ? `${resource} was active on ${nodes} at once.`
+      : `According to the scheduler, ${resource} may have been active on several nodes at once.`,
   cleared: (resource: string, nodes: string) => `The failures of ${resource} on ${nodes} were cleaned up or expired.`,
   added: (setting: string, value: string) => `Added ${setting} (${value}).`,
   set: (setting: string, value: string) => (value ? `Set ${setting} to ${value}.` : `Added or changed ${setting}.`),
@@ -326,7 +329,10 @@ const ko: typeof en = {
     threshold >= 1_000_000
       ? `${resource} 리소스는 ${name}에서 실패 횟수가 INFINITY가 되어 더는 그곳에서 실행할 수 없습니다.`
       : `${resource} 리소스는 ${name}에서 migration-threshold${threshold ? `(${threshold})` : ''}에 도달해 더는 그곳에서 실행할 수 없습니다.`,
-  multipleActive: (resource, nodes) => `${resource} 리소스가 ${nodes || '여러 노드'}에서 동시에 실행 중이었습니다.`,
+  multipleActive: (resource, nodes) =>
+    nodes
+      ? `${resource} 리소스가 ${nodes}에서 동시에 실행 중이었습니다.`
+      : `스케줄러에 따르면 ${resource} 리소스가 여러 노드에서 동시에 실행 중이었을 수 있습니다.`,
   cleared: (resource, nodes) => `${nodes}에서 ${resource} 리소스의 실패 기록이 정리되었거나 만료되었습니다.`,
   added: (setting, value) => `${setting} 항목을 추가했습니다(${value}).`,
   set: (setting, value) =>
