@@ -2,7 +2,7 @@
 
 import type { SchedulerResult } from '../pacemaker/scheduler/index';
 import { inBoth, type Translated } from '../text/translated';
-import { type Citation, type CitedSection, cite } from './account/citations';
+import { type Citation, type CitedSection, citer } from './account/citations';
 import { coverageNotices } from './account/coverage';
 import { isTrouble } from './account/episodes';
 import { findingsOf } from './account/findings';
@@ -85,14 +85,15 @@ export async function openIncident(
   const { zone } = merged;
   const findings = findingsOf(reading);
   const { episodes } = findings;
+  const cite = citer(steps, secrets);
   const cited = <Item extends { readonly sources: readonly Source[] }>({ sources, ...item }: Item) => ({
     ...item,
-    evidence: cite(sources, steps, secrets),
+    evidence: cite(sources),
   });
   const tell = (event: StoryEvent) => inBoth((language) => sentenceOf(event, language, zone));
   const toldEvent = (event: StoryEvent): ToldEvent => {
     const { sources, ...fields } = event;
-    const evidence = cite(sources, steps, secrets);
+    const evidence = cite(sources);
     return { ...fields, step: stepOf(event, steps), text: tell(event), isTrouble: isTrouble(event), evidence };
   };
   const told = new Map(findings.events.map((event) => [event, toldEvent(event)]));

@@ -1,6 +1,6 @@
 import { closeSync, openSync, readdirSync, readFileSync, readSync, statSync } from 'node:fs';
 import { basename, join, relative, resolve, sep } from 'node:path';
-import { isLongLog } from '../../incidents/files/long-log';
+import { asLongLog } from '../../incidents/files/long-log';
 import { isBinaryJournal, isRelevant } from '../../incidents/files/relevance';
 import type { GivenFile } from '../../incidents/files/unpack';
 import { UNPACKED_BYTES_MAX } from '../../incidents/limits';
@@ -47,11 +47,11 @@ export function readFiles(operands: readonly string[]): GivenFile[] {
   if (device) throw new CliError(`${printable(device.path)} is a device, not a file`);
   // Of a binary journal in a folder only the name is needed, for a note.
   const isNameOnly = ({ path, isFromArchive }: (typeof files)[number]) => isFromArchive && isBinaryJournal(path);
-  const sized = found.map((file): typeof file & Pick<GivenFile, 'chunks'> & { size: number } => {
+  const sized = found.map((file): typeof file & Pick<GivenFile, 'chunks' | 'isPacked'> & { size: number } => {
     const size = isNameOnly(file) ? 0 : (file.stats?.size ?? 0);
-    const chunks = () => chunksOf(file.path, size);
+    const log = size <= UNPACKED_BYTES_MAX && asLongLog(file.path, size, () => chunksOf(file.path, size));
     // The limit protects the memory, and a long log stays on disk.
-    return size <= UNPACKED_BYTES_MAX && isLongLog(size, chunks) ? { ...file, chunks, size: 0 } : { ...file, size };
+    return log ? { ...file, ...log, size: 0 } : { ...file, size };
   });
   checkGivenSize(sized.map(({ size }) => size));
   return sized.map(({ stats, size, ...file }) => ({

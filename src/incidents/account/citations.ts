@@ -34,22 +34,30 @@ export interface CitedSection extends Omit<Section, 'statements'> {
 
 const REFERENCES_MAX = 3;
 
-export function cite(sources: readonly Source[], steps: readonly Step[], secrets: Secrets): Citation[] {
-  return [...new Set(sources)].slice(0, CITATIONS_MAX).map((source) => {
-    if (typeof source === 'number') {
-      const { file, time, dc, name } = steps[source] as Step;
-      return { file, line: null, time, node: dc ?? '', text: name, step: source };
-    }
-    const { file, line, time, node, daemon, text } = source;
-    return {
-      file: printable(file),
-      line: line || null,
-      time,
-      node: printable(node),
-      text: secrets.mask(`${daemon}: ${text}`),
-      step: null,
-    };
-  });
+/** Returns a function that cites sources. Logs repeat themselves, so the citations of equal lines share their text. */
+export function citer(steps: readonly Step[], secrets: Secrets): (sources: readonly Source[]) => Citation[] {
+  const texts = new Map<string, string>();
+  const masked = (text: string) => {
+    const shared = texts.get(text) ?? secrets.mask(text);
+    texts.set(text, shared);
+    return shared;
+  };
+  return (sources) =>
+    [...new Set(sources)].slice(0, CITATIONS_MAX).map((source) => {
+      if (typeof source === 'number') {
+        const { file, time, dc, name } = steps[source] as Step;
+        return { file, line: null, time, node: dc ?? '', text: name, step: source };
+      }
+      const { file, line, time, node, daemon, text } = source;
+      return {
+        file: printable(file),
+        line: line || null,
+        time,
+        node: printable(node),
+        text: masked(`${daemon}: ${text}`),
+        step: null,
+      };
+    });
 }
 
 /** The first few, short: `node2 journal.log:412; pe-warn-0`. */

@@ -34,31 +34,41 @@ const GZIP_WINDOW_BITS = 15 + 16;
 const GZIP_PIECE_BYTES = 65_536;
 
 /** A long log is unpacked once for each pass over it. pako can reuse one buffer, where fflate's stream leaves some 80 MB of garbage. */
-function* gunzipped(packed: Uint8Array, path: string, advance?: Sink['advance']): Generator<Uint8Array> {
+export function* gunzipped(
+  packed: Iterable<Uint8Array>,
+  path: string,
+  advance?: Sink['advance'],
+): Generator<Uint8Array> {
   const output = new Uint8Array(GZIP_PIECE_BYTES);
-  const stream = Object.assign(new ZStream(), { input: packed, avail_in: packed.length, output });
+  const stream = Object.assign(new ZStream(), { output });
   zlibInflateInit2(stream, GZIP_WINDOW_BITS);
-  // Zeros may pad the file.
-  const end = packed.findLastIndex(Boolean) + 1;
-  for (;;) {
-    stream.next_out = 0;
-    stream.avail_out = output.length;
-    const status = zlibInflate(stream, Z_NO_FLUSH);
-    if (status !== Z_OK && status !== Z_STREAM_END) throw new IncidentError('damaged', path);
-    yield output.subarray(0, stream.next_out);
-    advance?.(stream.next_in);
-    if (status !== Z_STREAM_END) continue;
-    if (stream.next_in >= end) return;
-    zlibInflateReset(stream);
+  let status: number = Z_OK;
+  let read = 0;
+  for (const input of packed) {
+    Object.assign(stream, { input, next_in: 0, avail_in: input.length });
+    while (stream.avail_in > 0) {
+      if (status === Z_STREAM_END) {
+        // Zeros may pad the file. Anything else is another member.
+        if (!input.subarray(stream.next_in).some(Boolean)) break;
+        zlibInflateReset(stream);
+      }
+      Object.assign(stream, { next_out: 0, avail_out: output.length });
+      status = zlibInflate(stream, Z_NO_FLUSH);
+      if (status !== Z_OK && status !== Z_STREAM_END) throw new IncidentError('damaged', path);
+      yield output.subarray(0, stream.next_out);
+      advance?.(read + stream.next_in);
+    }
+    read += input.length;
   }
+  if (status !== Z_STREAM_END) throw new IncidentError('damaged', path);
 }
 
 const gzip: Codec = {
   mark: [0x1f, 0x8b],
   unpack(packed, path, sink) {
-    for (const piece of gunzipped(packed, path, sink.advance)) sink.write(piece.slice());
+    for (const piece of gunzipped([packed], path, sink.advance)) sink.write(piece.slice());
   },
-  chunks: gunzipped,
+  chunks: (packed, path, advance) => gunzipped([packed], path, advance),
   likelySize: (packed) => littleEndian(packed, packed.length),
   /** Of the members before the last, whose size in a damaged file would be any number. Each is followed by a header. */
   declaredSize(packed) {

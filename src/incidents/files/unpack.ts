@@ -16,6 +16,8 @@ export interface GivenFile {
   /** Empty for a long log, which has `chunks` instead. */
   readonly bytes: Uint8Array;
   readonly chunks?: Chunks;
+  /** Its `chunks` are unpacked as they are read, so damage and their size show only then. */
+  readonly isPacked?: boolean;
   /** When it was last changed, in Unix ms. */
   readonly time: number;
   /** It was in an archive or a folder, and not chosen by itself. */
@@ -100,7 +102,10 @@ class Unpacker implements Unpacked {
   /** What a file contains; null for a plain one. */
   async #open(file: GivenFile, advance: (read: number) => void): Promise<GivenFile[] | null> {
     const { path, bytes } = file;
-    if (file.chunks) return null;
+    if (file.chunks) {
+      if (file.isPacked) for (const { length } of file.chunks()) this.#keep(length, path);
+      return null;
+    }
     if (isArchive(bytes)) {
       const reader = new ArchiveReader(({ name, kind }) => kind === 'file' && this.#admit(name));
       reader.push(bytes);

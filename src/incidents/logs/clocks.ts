@@ -40,23 +40,22 @@ export function correctClocks(logs: readonly Log[], inputs: readonly Input[]): M
   const length = (host: string) => logs.reduce((sum, { counts }) => sum + (counts.get(host) ?? 0), 0);
   const hosts = [
     ...groupBy(
-      logs.flatMap(({ lines }) => lines),
+      logs.flatMap(({ lines }) => lines.filter(({ text }) => SHARED.test(text))),
       ({ node }) => node,
     ),
   ]
     .sort(([a], [b]) => weight(b) - weight(a) || length(b) - length(a))
-    .map(([host, lines]) => ({ host, lines, times: sharedTimes(lines) }))
-    .filter(({ times }) => times.size > 0);
+    .map(([host, lines]) => ({ host, times: sharedTimes(lines) }));
   const offsets = new Map<string, number>();
   const reference = new Map(hosts[0]?.times);
-  for (const { host, lines, times } of hosts.slice(1)) {
+  for (const { host, times } of hosts.slice(1)) {
     const offset = offsetBetween(times, reference);
     if (offset === null) continue;
     const shift = Math.abs(offset) < OFFSET_MIN_MS ? 0 : offset;
     for (const [event, time] of times) if (!reference.has(event)) reference.set(event, time - shift);
     if (shift === 0) continue;
     offsets.set(host, shift);
-    for (const line of lines) line.time -= shift;
+    for (const { lines } of logs) for (const line of lines) if (line.node === host) line.time -= shift;
   }
   return offsets;
 }

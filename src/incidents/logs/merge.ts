@@ -126,6 +126,10 @@ function distinctLines(logs: readonly Log[]): LogLine[] {
   let kept: LogLine[] = [];
   const messageOf = ({ node, text }: LogLine) => `${node} ${withoutDetails(text).replace(/\s+/g, ' ')}`;
   for (const { lines, isPrecise, unlevelled } of logs.toSorted((a, b) => Number(b.isPrecise) - Number(a.isPrecise))) {
+    if (kept.length === 0) {
+      kept = lines.toSorted(byTime);
+      continue;
+    }
     const matched = new Set<LogLine>();
     // Only the seconds at hand are indexed. An index of all lines would be larger than the lines.
     const seconds = new Map<number, Map<string, LogLine[]>>();

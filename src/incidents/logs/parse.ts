@@ -118,7 +118,8 @@ export function parseLog(file: LogFile, { skipped, near, writer, isNeeded }: Par
   const logs = new Map<string, Log>();
   const shared = textPool();
   const seen = new Set<string>();
-  const held = new Map<string, { log: Log; line: LogLine }>();
+  // Entries are emptied, not deleted. A map that shrinks leaves its old tables behind, and they would keep every piece of the file alive.
+  const held = new Map<string, { log: Log; line: LogLine } | null>();
   // A copy is kept. Engines put all objects from one place in the code into long-lived memory if many of them survive,
   // and there the dropped lines would hold on to their pieces of the file.
   const keep = (log: Log, { time, node, daemon, level, text, line, blur, isUnstamped }: LogLine) => {
@@ -134,7 +135,7 @@ export function parseLog(file: LogFile, { skipped, near, writer, isNeeded }: Par
       keep(last.log, last.line);
     const kind = `${node} ${daemon} ${level}`;
     if (seen.has(kind) && !isNeeded(line)) return void held.set(node, { log, line });
-    held.delete(node);
+    held.set(node, null);
     seen.add(kind);
     const kept = keep(log, line);
     if (isUnlevelled) log.unlevelled.add(kept);
@@ -187,7 +188,7 @@ export function parseLog(file: LogFile, { skipped, near, writer, isNeeded }: Par
     if (remainder) add(log, { ...line, ...remainder, isUnstamped: true });
     previous = { log, line };
   }
-  for (const { log, line } of held.values()) keep(log, line);
+  for (const last of held.values()) if (last) keep(last.log, last.line);
   return [...logs.values()];
 }
 
