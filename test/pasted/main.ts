@@ -45,14 +45,20 @@ function placementOf(given: Element, original: Element, isFresh: boolean): strin
   return places.sort().join('\n');
 }
 
+/** Whether the nodes' attributes and capacities account for a difference. */
+function isAlikeWithNodes(cib: Element, original: Element): boolean {
+  (descendant(cib, 'configuration', 'nodes') as Element).children = structuredClone(nodesOf(original));
+  return placementOf(cib, original, false) === placementOf(original, original, false);
+}
+
 const names = readdirSync(folder).flatMap((file) => (file.endsWith('.done') ? file.slice(0, -5) : []));
-for (const tools of [['pcs'], ['crm'], ['mon', 'pcs'], ['mon', 'crm']]) {
+for (const tools of [['pcs'], ['crm'], ['mon', 'pcs'], ['mon', 'crm'], ['status', 'pcs', 'attribute', 'utilization']]) {
   const counts = { printed: 0, recorded: 0, fresh: 0 };
   for (const name of names) {
     const paths = tools.map((tool) => join(folder, `${name}.${tool}`));
     if (!paths.every(existsSync)) continue;
     const original = parseXml(readFileSync(join(folder, `${name}.xml`), 'utf8'));
-    const outputs = paths.flatMap((path) => splitOutputs(path, readFileSync(path, 'utf8'), NOW).outputs);
+    const { outputs } = splitOutputs(name, paths.map((path) => readFileSync(path, 'utf8')).join(''), NOW);
     const { cib, gaps, caveats, unread } = readPasted(outputs, [], false);
     const [recorded, fresh] = [false, true].map(
       (isFresh) =>
@@ -63,6 +69,8 @@ for (const tools of [['pcs'], ['crm'], ['mon', 'pcs'], ['mon', 'crm']]) {
     counts.fresh += Number(fresh);
     const remarks = [
       !recorded && 'placed differently',
+      !recorded && cib && isAlikeWithNodes(parseXml(cib.text), original) && 'alike once the nodes are the original’s',
+      recorded && !fresh && 'placed differently from a fresh start',
       ...[...gaps, ...(recorded ? [] : caveats)].map(({ en }) => en),
       unread[0] && `unread: ${unread[0].text}`,
       ...(cib ? validateCib(upgradeOld(parseXml(cib.text)).cib, COURSE).slice(0, 1) : []).map(({ message }) => message),

@@ -124,6 +124,27 @@ op_defaults empty:`;
     expect(await reportOf(text)).toContain('node attributes that the text lacks: pingd.');
   });
 
+  test.each(['', '[root@n1 ~]# show\n'])(
+    'the outputs that a note asks for settle it, after the prompt %j',
+    (prompt) => {
+      const config = sample('pcs-0.12').replace(/^Node Attributes:\n(?: .*\n)*/m, '');
+      const completed = (values: string) =>
+        pastedOf([config, `Node Attributes:\n${values}`, 'Node Utilization:\n n1: cpu=2\n'].join(prompt));
+      expect(completed(' n2: standby=on\n').cib?.text).toMatch(/name="cpu" value="2".*name="standby" value="on"/s);
+      expect(JSON.stringify(pastedOf(config).caveats)).toContain('pcs node attribute');
+      expect(JSON.stringify(completed('').caveats)).not.toContain('pcs node attribute');
+      expect(completed('')).toMatchObject({ gaps: [], unread: [] });
+    },
+  );
+
+  test('one that is cut off says what it has', async () => {
+    const report = await reportOf('node n1\nprimitive a systemd:a\nclone all a\nlocation l all 5: n1\nproperty x=1 \\');
+    expect(report).toMatch(
+      /nodes: n1\..*resources: all \(clone: a \(systemd:a\)\)\..*constraints: location \(all, n1\)/s,
+    );
+    expect(report).not.toContain('has these fence devices');
+  });
+
   test('a group that lost its indentation is not guessed', () => {
     expect(pastedOf(sample('pcs-0.9').replace(/^ +/gm, '')).gaps[0]?.en).toMatch(/left out: paste:8\b/);
   });

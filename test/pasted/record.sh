@@ -16,5 +16,9 @@ md5sum "$1"/*.xml.gz | sort | while read -r _ file; do
   CIB_file=$2/scratch unshare -n crm_mon -1rf > "$out.mon" || rm "$out.mon"
   CIB_file=$2/scratch unshare -n crm -D plain configure show > "$out.crm" < /dev/null || rm "$out.crm"
   unshare -n pcs -f "$2/scratch" --corosync_conf "$2/corosync.conf" config > "$out.pcs" < /dev/null || rm "$out.pcs"
+  unshare -n pcs -f "$2/scratch" --corosync_conf "$2/corosync.conf" status > "$out.status" < /dev/null || rm "$out.status"
+  for part in attribute utilization; do
+    unshare -n pcs -f "$2/scratch" node "$part" > "$out.$part" < /dev/null || rm "$out.$part"
+  done
   touch "$out.done"
 done

@@ -140,6 +140,7 @@ export function findingsOf(
       ...brokenDevices(events),
       ...brokenConnections(events),
     ],
+    inventory: reading.contents.pasted.inventory.map((text) => statement(({ language }) => mask(text[language]))),
     review: reviewOf(reading),
   };
 }

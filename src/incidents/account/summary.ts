@@ -27,6 +27,8 @@ export interface Findings extends FinalState, LineAccount {
   readonly calm: Statement;
   /** The pasted status that gives the final state. If it `isAlone`, all events are its own, and nothing links them. */
   readonly status?: { readonly down: readonly Statement[]; readonly isPartial: boolean; readonly isAlone: boolean };
+  /** What an incomplete configuration text defines. */
+  readonly inventory: readonly Statement[];
   readonly review: readonly Statement[];
   /** False if a resource may have been down on a node without a log. */
   readonly showsOutages: boolean;
@@ -255,6 +257,7 @@ export function summaryOf(findings: Findings, { tell, clock }: Voice): Section[]
     ),
     ...section('unrecognised', findings.unrecognised),
     ...section('next', findings.next),
+    ...section('inventory', findings.inventory),
     ...section('review', review),
   ];
 }

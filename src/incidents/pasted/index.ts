@@ -4,6 +4,7 @@ import type { Translated } from '../../text/translated';
 import { formatXml } from '../../xml/format';
 import type { Notice } from '../problems';
 import { type PastedConfiguration, readConfiguration } from './configuration';
+import { inventoryOf } from './inventory';
 import { type Line, placesOf } from './lines';
 import { say } from './messages';
 import type { Output } from './split';
@@ -16,6 +17,8 @@ export interface Pasted {
   readonly cib: { readonly path: string; readonly text: string; readonly time: number } | null;
   /** What that CIB is known to lack. */
   readonly gaps: readonly Translated[];
+  /** What it has, if it has gaps. A whole one is reviewed and scheduled instead. */
+  readonly inventory: readonly Translated[];
   /** What it may lack. */
   readonly caveats: readonly Translated[];
   readonly unread: readonly Line[];
@@ -47,11 +50,13 @@ export function readPasted(outputs: readonly Output[], others: readonly Line[], 
     ...read.flatMap(({ lines, status }) => (isEmpty(status) ? lines : status.unread)),
     ...(hasCib ? texts.flatMap(({ lines }) => lines) : configuration.stray),
   ];
+  const gaps = cib ? gapsOf(configuration) : [];
   return {
     statuses,
     cib,
     caveats: cib ? caveatsOf(configuration) : [],
-    gaps: cib ? gapsOf(configuration) : [],
+    gaps,
+    inventory: configuration.cib && gaps.length > 0 ? inventoryOf(configuration.cib) : [],
     unread: unread.filter(({ text }) => /[^=-]/.test(text)),
   };
 }

@@ -17,10 +17,11 @@ const en = {
   cut: (places: string) => `These definitions seem to be cut off, so settings may be missing: ${places}.`,
   lacking: (parts: string) => `The text does not show these parts of the configuration: ${parts}.`,
   nodeAttributes:
-    'The text of pcs lacks the attributes of the nodes, such as standby. Add the output of "pcs node attribute".',
+    'The text of pcs lacks the attributes of the nodes, such as standby, so the placement may differ. Add the output of "pcs node attribute".',
   testedAttributes: (names: string) =>
     `The placement may be wrong, since constraints depend on node attributes that the text lacks: ${names}.`,
   notReviewed: 'An incomplete configuration is not reviewed.',
+  defined: (part: string, items: string) => `The text has these ${part}: ${items}.`,
   part: {
     nodes: 'nodes',
     resources: 'resources',
@@ -54,10 +55,12 @@ const ko: typeof en = {
   lost: (places) => `읽을 수 없거나 텍스트에 없는 대상을 가리켜서 구성에서 제외한 줄: ${places}.`,
   cut: (places) => `다음 정의는 중간에 잘린 것으로 보이므로 빠진 설정이 있을 수 있습니다: ${places}.`,
   lacking: (parts) => `텍스트에 나오지 않는 구성: ${parts}.`,
-  nodeAttributes: 'pcs의 출력에는 standby 같은 노드 속성이 없습니다. "pcs node attribute"의 출력을 추가하십시오.',
+  nodeAttributes:
+    'pcs의 출력에는 standby 같은 노드 속성이 없어 배치가 다를 수 있습니다. "pcs node attribute"의 출력을 추가하십시오.',
   testedAttributes: (names) =>
     `텍스트에 없는 노드 속성을 제약 조건이 사용하므로 배치가 실제와 다를 수 있습니다: ${names}.`,
   notReviewed: '불완전한 구성은 검토하지 않습니다.',
+  defined: (part, items) => `텍스트에 나오는 ${part}: ${items}.`,
   part: {
     nodes: '노드',
     resources: '리소스',

@@ -68,6 +68,13 @@ export function splitOutputs(
     const isLog = isLogLine(line.text);
     const isHeader = isStatusHeader(line.text);
     let kind: Output['kind'] | null = isLog ? null : kindOf(line.text, lines[at + 1]?.text);
+    // Where no node has attributes, "pcs node attribute" prints only its heading.
+    if (
+      line.text === 'Node Attributes:' &&
+      open?.kind !== 'status' &&
+      !/^(?:\* )?Node(?!.*Utilization)/.test(lines[at + 1]?.text ?? '')
+    )
+      kind = 'pcs';
     // Older schedulers log the status, so a wrapped log has lines that look like one.
     if (isAfterLog && kind === 'status' && !isHeader && !line.text.endsWith(':')) kind = null;
     isAfterLog = isLog || (isAfterLog && kind === null && line.text !== '');
