@@ -166,7 +166,10 @@ function isTrue(incident: Generated, event: ToldEvent): boolean {
       );
       const wasThere = (id: string) =>
         has(/^resource\.(started|failed)$/, (entry) => on(from ?? '')(entry) && resourceOf(entry) === id, PAST);
-      const isTimed = results.flat().some((entry) => Math.abs(entry.time - (doneAt ?? 0)) <= TOLERANCE_MS);
+      // "Done by" claims only the span, to which `results` are held.
+      const isTimed =
+        event.text.en.includes(' Done by ') ||
+        results.flat().some((entry) => Math.abs(entry.time - (doneAt ?? 0)) <= TOLERANCE_MS);
       return (
         results.every(({ length }) => length > 0) &&
         isTimed &&

@@ -3,6 +3,11 @@ import { judge, storyOf } from './check';
 import { judgeExcerpts } from './excerpts';
 import { generate } from './generate';
 
+export async function expectTrueExcerpts(seed: number, rounds: number): Promise<void> {
+  const verdicts = await judgeExcerpts(await generate(seed), rounds);
+  expect(verdicts.filter(({ falsehoods }) => falsehoods.length > 0)).toEqual([]);
+}
+
 export async function expectTrueAccount(seed: number): Promise<void> {
   const incident = await generate(seed);
   for (const { how, falsehoods } of await judgeExcerpts(incident))

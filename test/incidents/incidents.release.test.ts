@@ -1,5 +1,5 @@
 import { test } from 'vitest';
-import { expectTrueAccount } from './expect-true';
+import { expectTrueAccount, expectTrueExcerpts } from './expect-true';
 
 test.each(Array.from({ length: 60 }, (_, at) => at + 1))(
   'the account of generated incident %i is true',
@@ -31,3 +31,13 @@ test.each([
   ['a promotion may have been planned long before a gap', 91_027],
   ['a resource that was told to stop is not said to run', 91_282],
 ])('%s', (_, seed) => expectTrueAccount(seed));
+
+test.each([
+  ['a stop and a start may share a second', 91_042],
+  ['a failure may share a second with its recovery', 91_082],
+  ['logs that begin within a transition are not called calm', 91_097],
+  ['a node that restarted may have lost its resources', 91_120],
+  ['an implied end is only a bound', 91_161],
+  ['the next DC may have started a resource unseen', 91_232],
+  ['a promotion score shows a clone', 83_296],
+])('%s', (_, seed) => expectTrueExcerpts(seed, 20));

@@ -1,6 +1,7 @@
 /** The state when the files end, and what is still wrong then. */
 
 import { groupBy } from '../../kernel/group';
+import { NEVER } from '../evidence/source';
 import type { LogFacts } from '../logs/facts';
 import { isAttempted, ofKind, type StoryEvent } from '../story/events';
 import { causedBy, nodeInMode } from './causes';
@@ -155,7 +156,17 @@ export function loggedState(events: readonly StoryEvent[], availability: Availab
       .findLast(
         (each) => each.resource === resource && each.node === node && /^(start|stop|migrate_from)$/.test(each.task),
       )?.task === 'stop';
-  const isCurrent = ({ resource, node }: Place) =>
+  // A node that has left or restarted since may have come back without it.
+  const isOutdated = (node: string, sources: Place['sources']) => {
+    const seen = Math.max(0, ...sources.map((source) => (typeof source === 'number' ? NEVER : source.time)));
+    const restart = facts.of('start').findLast(({ witness }) => witness === node);
+    const loss = reachesEnd(node)
+      ? undefined
+      : facts.of('peer').findLast((each) => each.witness === decider && each.node === node && !each.isMember);
+    return Math.max(restart?.time ?? 0, loss?.time ?? 0) > seen;
+  };
+  const isCurrent = ({ resource, node, sources }: Place) =>
+    !isOutdated(node, sources) &&
     !threatened.has(node) &&
     !gone.some(
       (event) => event.node === node && (!reachesEnd(node) || (event.kind === 'node' && event.change === 'left')),

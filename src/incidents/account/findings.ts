@@ -107,7 +107,12 @@ export function findingsOf(
     (hasAllLogs && !beginsInOutage) ||
     !(facts.of('peer').length > 0 || gathered.runs.some(({ task }) => task === 'start' || task === 'stop'));
   // What the DC saw before its log begins is unknown, though another node's log covers that time.
-  const isDcLogLate = [...facts.coverage.values()].some(({ watched }) => watched.from < watchedFrom - START_UP_MS);
+  const beginsInTransition =
+    facts.of('transition', 'transition-end').find(({ witness }) => witness === concluded?.witness)?.kind ===
+    'transition-end';
+  const isDcLogLate = [...facts.coverage.values()].some(
+    ({ watched }) => watched.from < watchedFrom - (beginsInTransition ? 1_000 : START_UP_MS),
+  );
   const mask = (text: string) => secrets.mask(text);
   const isExcerpt = !state && reading.merged.lines.length <= EXCERPT_LINES_MAX;
   return {

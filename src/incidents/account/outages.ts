@@ -8,6 +8,7 @@ import type { LogFacts } from '../logs/facts';
 import { ofKind } from '../story/events';
 import type { Gathered } from '../story/gather';
 import type { Absence } from '../story/logged-membership';
+import { clonedResources } from './clones';
 import { withKilledUnit } from './killed-units';
 import type { Outage } from './outage';
 import { type Change, type Reset, type Role, type State, timelineOf, unknownTimeline } from './timeline';
@@ -63,9 +64,7 @@ export function availabilityOf(evidence: OutageEvidence): Availability {
     ],
     placeKey,
   );
-  const cloned = new Set(actions.flatMap(({ instance }) => /^(.*):\d+$/.exec(instance)?.[1] ?? []));
-  for (const { resource, source } of facts.of('stranded'))
-    if (source.text.includes(`${resource}:`)) cloned.add(resource);
+  const cloned = clonedResources(facts);
   const isService = serviceTest(sightings, facts);
   const [absences, resets] = [
     groupBy([...evidence.absences, ...impliedAbsences(evidence)], ({ node }) => node),
@@ -108,8 +107,8 @@ export function availabilityOf(evidence: OutageEvidence): Availability {
       for (const [node, changes] of timelines)
         if (changes.at(-1)?.state === 'up')
           found.places.push({ resource, role, node, sources: changes.at(-1)?.sources ?? [] });
-    // Logs say nothing of the instances of a clone that just keep running.
-    if (!isPromotable && !kind && cloned.has(resource) && own.length < facts.nodes.length) continue;
+    // Logs say nothing of the instances of a clone that just keep running, and may not even name their nodes.
+    if (!isPromotable && !kind && cloned.has(resource) && own.length < Math.max(2, facts.nodes.length)) continue;
     const role = isPromotable ? 'promoted' : 'running';
     const timelines = isPromotable ? promoted : running;
     const departure = departureBefore(timelines, departures);
@@ -139,9 +138,12 @@ const REACTION_MS = 3_000;
 function widened(outage: Outage, { facts, sightings, events, absences }: OutageEvidence): Outage {
   const { cause, from, before, time } = outage;
   const isTokenTimed = cause === 'node' && absences.some((each) => each.from === from.earliest);
-  if (cause === 'failure' || isTokenTimed || sightings.times.length > 0) return outage;
+  if (cause === 'failure' || sightings.times.length > 0) return outage;
   const isExplained = between(events, time - REACTION_MS, time).some(
-    ({ kind }) => kind === 'configuration' || kind === 'node' || kind === 'failure',
+    (event) =>
+      event.kind === 'configuration' ||
+      event.kind === 'node' ||
+      (event.kind === 'failure' && event.resource !== outage.resource),
   );
   const deciders = between(facts.of('transition'), time - TAKEOVER_MS, time + TAKEOVER_MS).map(
     ({ witness }) => witness,
@@ -151,13 +153,18 @@ function widened(outage: Outage, { facts, sightings, events, absences }: OutageE
       facts.isWhole(node) &&
       (isExplained || cause === 'node' || (facts.coverage.get(node)?.from ?? NEVER) < time - REACTION_MS),
   );
-  // A recovery answers a failure, which the files must lack if the outage begins with the stop.
-  const lacksFailure =
+  // A recovery answers a failure, which the files must lack if the outage begins with the stop or the fencing.
+  const lacksFailure = between(
+    facts.of('action'),
+    time - REACTION_MS,
+    cause === 'node' ? time + REACTION_MS : time,
+  ).some(({ verb, instance }) => verb === 'Recover' && instance.replace(/:\d+$/, '') === outage.resource);
+  // A recovery may wait long for a fencing, and only the DC's log tells it from an orderly stop.
+  const mayBeRecovery =
     cause === 'operation' &&
-    between(facts.of('action'), time - REACTION_MS, time).some(
-      ({ verb, instance }) => verb === 'Recover' && instance.replace(/:\d+$/, '') === outage.resource,
-    );
-  if (isWatched && !lacksFailure) return outage;
+    between(facts.of('fence-result'), time - REACTION_MS, time).length > 0 &&
+    between(facts.of('action'), time - TAKEOVER_MS, time).length === 0;
+  if ((isWatched || isTokenTimed) && !lacksFailure && !mayBeRecovery) return outage;
   const earliest = Number.NEGATIVE_INFINITY;
   return { ...outage, from: { ...from, earliest }, to: outage.minMs > 0 ? outage.to : { ...outage.to, earliest } };
 }

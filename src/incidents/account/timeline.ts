@@ -78,7 +78,7 @@ function monitorMark(run: Run, role: Role, { stalls }: PlaceEvidence): Pick<Mark
   };
 }
 
-function marksOf(run: Run, role: Role, evidence: PlaceEvidence): Mark[] {
+function marksOf(run: Run, previous: Run | undefined, role: Role, evidence: PlaceEvidence): Mark[] {
   const { task, isFailure, ended, began, plannedAt, isRecordedOnly, sources } = run;
   const common = {
     time: ended.latest,
@@ -103,7 +103,10 @@ function marksOf(run: Run, role: Role, evidence: PlaceEvidence): Mark[] {
     return task === 'start' ? [{ ...common, state: 'down', since: plannedAt, before: 'down' }] : [];
   // It was not up when this began, whatever was known before. The history keeps only the last of several starts.
   const isGap = isRecordedOnly && plannedAt === null;
-  const start = Math.min(began ?? NEVER, ended.earliest);
+  // With stamps of whole seconds, it may seem to begin before the stop that it follows has ended.
+  const stopped =
+    previous && loses.includes(previous.task) && !isRecordedOnly ? Math.min(previous.ended.latest, ended.latest) : PAST;
+  const start = Math.max(stopped, Math.min(began ?? NEVER, ended.earliest));
   const first: Mark = {
     ...common,
     time: start,
@@ -173,7 +176,7 @@ export const unknownTimeline = ({ time, sources }: Pick<Reset, 'time' | 'sources
 export function timelineOf(evidence: PlaceEvidence, role: Role): Change[] {
   const { runs, resets, absences } = evidence;
   const sighted = sightingMarks(evidence, role);
-  const own = [...runs.flatMap((run) => marksOf(run, role, evidence)), ...sighted.marks].sort(byTime);
+  const own = [...runs.flatMap((run, at) => marksOf(run, runs[at - 1], role, evidence)), ...sighted.marks].sort(byTime);
   const [first] = own;
   const isBelievedFirst =
     sighted.initial &&
@@ -210,9 +213,13 @@ export function timelineOf(evidence: PlaceEvidence, role: Role): Change[] {
     if (mark.state !== last.state) {
       const absence = absences.findLast(({ noticed, to }) => noticed <= mark.time && to >= known);
       const fallback = mark.cause === 'failure' ? proven : absence ? (absence.from ?? proven) : known;
-      // An excerpt may lack the stop between the scheduler's belief and a start.
+      // An excerpt may lack the stop before a start.
       const lacksStop =
-        mark === first && isBelievedFirst && evidence.sightings.length === 0 && runs[0]?.task === 'start';
+        last.state === 'up' &&
+        mark.before === 'down' &&
+        mark.cause === 'operation' &&
+        evidence.sightings.length === 0 &&
+        (role === 'running' || (mark === first && runs[0]?.task === 'start'));
       const from = lacksStop ? fallback : (mark.since ?? fallback);
       // A start ends the outage before it, even if nothing shows for how long the resource then ran.
       const since = Math.min(mark.time, Math.max(from, last.time + Number(last.state === 'up')));

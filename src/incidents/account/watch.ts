@@ -80,6 +80,18 @@ export function watcher({
     );
     return Math.min(...ends);
   };
+  /** When a DC's term ended without the log of its successor taking over. */
+  const handedOverAt = (resource: string, from: number, to: number) => {
+    const { dc, time = from } = between(plans, from - DECISION_MS, from).at(-1) ?? {};
+    if (!dc || sightings.times.length > 0) return NEVER;
+    const restart = between(facts.of('start'), time + 1, to).find(({ witness }) => witness === dc);
+    const end = endOfTerm(dc, time, to, facts);
+    const successor = between(plans, end + 1, to)[0]?.dc;
+    if (!successor) return NEVER;
+    return (successor === dc ? restart : !covers(resource, successor, Math.max(from, end) + SAME_EVENT_WINDOW_MS, end))
+      ? end
+      : NEVER;
+  };
   return (resource, from, to, isOpen) => {
     const seenFrom = (time: number) => (node: string) =>
       covers(resource, node, time, Math.max(isOpen ? lastActivity : 0, time - SAME_EVENT_WINDOW_MS));
@@ -118,7 +130,12 @@ export function watcher({
     // The last DC may have started it before its log begins.
     const beginsLate =
       isOpen && sightings.times.length === 0 && dc !== null && !covers(resource, dc, from, from) && logged > from;
-    const cutOffAt = Math.min(beginsLate ? from : splitAt, unansweredAt, endsEarly ? reach : NEVER);
+    const cutOffAt = Math.min(
+      beginsLate ? from : splitAt,
+      unansweredAt,
+      handedOverAt(resource, from, to),
+      endsEarly ? reach : NEVER,
+    );
     return { until: Math.min(to, cutOffAt, reach), cutOffAt };
   };
 }
@@ -137,11 +154,12 @@ function endOfTerm(dc: string, decidedAt: number, to: number, facts: LogFacts): 
   return between(facts.of('begin'), decidedAt, Math.min(to, ...ends)).findLast(isOwn)?.time ?? decidedAt;
 }
 
-/** Whether a node was without quorum or restarted in a span of time, so that others may have acted without its log showing it. */
+/** Whether a node's log ends early, or it lost quorum or restarted in a span of time, so that the cluster may have acted unseen. */
 export function wasOutOfTouch(node: string, from: number, to: number, facts: LogFacts): boolean {
   const isCovered = ({ watched, isWhole }: Coverage) =>
     isWhole && watched.from <= from + SAME_EVENT_WINDOW_MS && watched.to >= to - SAME_EVENT_WINDOW_MS;
   if (facts.isComplete && [...facts.coverage.values()].every(isCovered)) return false;
+  if (from < NEVER && (facts.coverage.get(node)?.watched.to ?? 0) < to - SAME_EVENT_WINDOW_MS) return true;
   return between(facts.of('start', 'boot', 'quorum'), from - STAMP_MS, to).some(
     (fact) => fact.witness === node && !(fact.kind === 'quorum' && fact.isQuorate),
   );

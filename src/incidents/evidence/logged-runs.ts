@@ -156,6 +156,7 @@ function isMove(stop: Fact<'begin'>, start: Fact<'begin'>, facts: LogFacts): boo
   const { resource, witness } = stop;
   if (stop.task !== 'stop' || start.task !== 'start' || start.resource !== resource || !facts.isWhole(witness))
     return false;
+  if (stop.node === start.node) return true;
   const decision = lastBefore(
     facts.of('action'),
     stop.time + 1,

@@ -3,7 +3,7 @@
 import { groupBy } from '../../kernel/group';
 import { type Goal, goalKey, goalsOf, type Plan, sourcesFor } from '../evidence/plans';
 import type { Run } from '../evidence/run';
-import { between, NEVER } from '../evidence/source';
+import { between, byTime, NEVER } from '../evidence/source';
 import type { ActionEvent, Decision } from './events';
 
 /** How long after the last run of the scheduler that wanted it an operation may end. */
@@ -122,6 +122,11 @@ function settle(intent: Intent, byGoal: ReadonlyMap<string, Run[]>, next: Plan |
   return true;
 }
 
+/** An end that is known within this time is told as exact. */
+const EXACT_MS = 2_000;
+
+const isEndImplied = ({ ended, isRecordedOnly }: Run) => !isRecordedOnly && ended.latest - ended.earliest > EXACT_MS;
+
 function plannedEvents(intents: readonly Intent[]): ActionEvent[] {
   const outcomeOf = ({ result, dropped, decision }: Intent): ActionEvent['outcome'] =>
     result ? 'done' : dropped && !decision.isBlocked ? 'abandoned' : 'planned';
@@ -130,13 +135,15 @@ function plannedEvents(intents: readonly Intent[]): ActionEvent[] {
       [...groupBy(own, outcomeOf)].map(([outcome, alike]): ActionEvent => {
         const resources = alike.map(({ resource }) => resource);
         const results = alike.flatMap(({ result }) => result ?? []);
+        const last = results.toSorted(byTime).at(-1);
         return {
           kind: 'action',
           time: plan.time,
           ...decision,
           resources,
           outcome,
-          doneAt: results.length > 0 ? Math.max(...results.map(({ time }) => time)) : null,
+          doneAt: last?.time ?? null,
+          ...(last && isEndImplied(last) && { isEndImplied: true }),
           isHypothetical: plan.isHypothetical,
           sources: [...results.flatMap(({ sources }) => sources.slice(0, 1)), ...sourcesFor(plan, resources)],
         };
@@ -163,12 +170,14 @@ const isNews = ({ task, isRecordedOnly, plannedAt }: Run, wasActive: boolean | n
 function unplannedEvents(runs: readonly Run[], hasAllLogs: boolean): ActionEvent[] {
   const events = new Set<ActionEvent>();
   const stops = new Map<string, ActionEvent>();
-  for (const { resource, node, task, time, step, sources } of runs) {
+  for (const run of runs) {
+    const { resource, node, task, time, step, sources } = run;
     const verb = VERBS.get(task) as Decision['verb'];
     const isEnd = verb === 'Stop' || verb === 'Demote';
     const event: ActionEvent = {
       ...{ kind: 'action', time, verb, resources: [resource], from: isEnd ? node : null, to: isEnd ? null : node },
       ...{ isBlocked: false, reason: null, outcome: 'done', doneAt: time, isHypothetical: false, sources },
+      ...(isEndImplied(run) && { time: run.ended.earliest, isEndImplied: true }),
     };
     const stop = stops.get(resource);
     stops.delete(resource);

@@ -39,6 +39,8 @@ export function corosyncEvents(facts: LogFacts): CorosyncEvent[] {
     // The timeout comes a third of the warning's time later, and the consensus after less than twice that.
     const isWarning =
       between(facts.of('token'), fact.time, fact.time + (fact.ms ?? 0)).some(({ isLost }) => isLost) ||
+      // corosync.log may end before pacemaker.log does.
+      after(fact, 'peer', 3 * (fact.ms ?? 0) + fact.source.blur).some(({ isMember }) => !isMember) ||
       (ring && ring.left.length > 0 && ring.time < fact.time + 3 * (fact.ms ?? 0));
     const goesOn =
       // Only a log that would have shown the timeout shows that the token came.

@@ -167,6 +167,8 @@ export interface ActionEvent extends Timed, Decision {
    */
   outcome: 'done' | 'abandoned' | 'planned';
   doneAt: number | null;
+  /** Its end is only implied by a later line, so it may have been well before `doneAt`. */
+  readonly isEndImplied?: true;
   /** It is what the scheduler would do with a saved CIB. */
   readonly isHypothetical: boolean;
 }

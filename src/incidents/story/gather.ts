@@ -44,7 +44,8 @@ export interface Gathered {
 export function gather(evidence: Evidence): Gathered {
   const { narrator, facts, plans, secrets } = evidence;
   const known = mergeRuns(loggedRuns(facts), evidence.recorded);
-  const runs = [...known, ...failuresMet(known, facts, evidence.zone)].sort(byTime);
+  // Within one second, a failure comes before its recovery.
+  const runs = [...failuresMet(known, facts, evidence.zone), ...known].sort(byTime);
   addAgentReasons(runs, facts);
   const [firstStep = 0] = narrator.memberships.keys();
   const actions = actionEvents(plans, runs, (run) => narrator.sightings.wasActive(run, firstStep), facts.isComplete);

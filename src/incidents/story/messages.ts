@@ -155,6 +155,7 @@ const en = {
     hypothetical: (names: string, _many: boolean, what: string) => `${names} would ${what}`,
     blocked: (names: string, _many: boolean, what: string) => `${names} could not ${what}`,
   },
+  doneBy: (time: string) => `Done by ${time}.`,
   doneAt: (time: string) => `Done at ${time}.`,
   notShown: 'That was a plan; these files don’t show it carried out.',
   reason: {
@@ -313,6 +314,7 @@ const ko: typeof en = {
     hypothetical: (names, _, what) => `${names} 리소스를 ${what}하게 됩니다`,
     blocked: (names, _, what) => `${names} 리소스를 ${what}할 수 없었습니다`,
   },
+  doneBy: (time) => `늦어도 ${time}에는 끝났습니다.`,
   doneAt: (time) => `${time}에 끝났습니다.`,
   notShown: '계획일 뿐이며, 실행되었다는 기록은 이 파일에 없습니다.',
   reason: {

@@ -129,7 +129,7 @@ function actionText(event: ActionEvent, language: Language, zone: number): strin
   );
   if (outcome !== 'done') return isBlocked || isHypothetical ? sentence : `${sentence} ${t.notShown}`;
   const tookLong = doneAt !== null && doneAt - event.time >= 1_500;
-  return tookLong ? `${sentence} ${t.doneAt(clockText(doneAt, zone))}` : sentence;
+  return tookLong ? `${sentence} ${t[event.isEndImplied ? 'doneBy' : 'doneAt'](clockText(doneAt, zone))}` : sentence;
 }
 
 function resourceText({ resource, change, nodes, threshold, why }: ResourceEvent, language: Language): string {
