@@ -90,10 +90,13 @@ export function findingsOf(
   const pasted = !isFromLogs && state === status?.state ? status?.pasted : undefined;
   const hasHistory = !isFromLogs && !pasted;
   const watchedFrom = facts.coverage.get(concluded?.witness ?? '')?.watched.from ?? NEVER;
+  const endsInLoss = facts
+    .of('ring')
+    .some(({ time, left }) => left.length > 0 && time > (concluded?.time ?? 0) + 1_000);
   const isWatched = (time: number, since = NEVER) =>
     hasHistory ||
     (concluded !== undefined &&
-      (concluded.time >= time - 1_000 || hasAllLogs) &&
+      (concluded.time >= time - 1_000 || (hasAllLogs && !endsInLoss)) &&
       watchedFrom <= since + 1_000 &&
       !wasOutOfTouch(concluded.witness, since, Math.max(time, concluded.time), facts));
   const runsOf = groupBy(gathered.runs, ({ resource }) => resource);

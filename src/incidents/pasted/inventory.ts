@@ -20,11 +20,18 @@ function resourceText({ name, attributes, children }: Element): string {
 
 function constraintText(constraint: Element): string {
   const subjects = [...walk(constraint)].flatMap(({ name, attributes }) =>
-    (name === 'resource_ref' ? ['id'] : ['rsc', 'rsc-pattern', 'with-rsc', 'first', 'then', 'node']).flatMap(
-      (key) => attributes[key] ?? [],
-    ),
+    name === 'resource_ref'
+      ? [attributes.id]
+      : [
+          attributes.rsc,
+          attributes['rsc-pattern'],
+          attributes['with-rsc'],
+          attributes.first,
+          attributes.then,
+          attributes.node,
+        ],
   );
-  return `${constraint.name.replace('rsc_', '')} (${listed(subjects)})`;
+  return `${constraint.name.replace('rsc_', '')} (${listed(subjects.filter((subject) => subject !== undefined))})`;
 }
 
 /** Names only, since a value may be a secret. */
