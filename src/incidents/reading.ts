@@ -82,7 +82,17 @@ export async function read(
     merged.controllerSpans,
   );
   const { steps } = replayed;
-  if (steps.length === 0 && facts.coverage.size === 0 && contents.untimed.length === 0 && !corosync && !status)
+  // A log that somebody chose is told even without the cluster's lines. Any archive may hold such a log.
+  const hasChosenLog =
+    errors.length === 0 &&
+    contents.logs.some(({ isFromArchive }) => !isFromArchive) &&
+    merged.lines.some(
+      (line) =>
+        line.daemon !== '' ||
+        line.level !== 'notice' ||
+        /\b(?:LOG|INFO|WARN|WARNING|ERROR|FATAL|PANIC)\b/.test(line.text),
+    );
+  if (steps.length + facts.coverage.size + contents.untimed.length === 0 && !hasChosenLog && !corosync && !status)
     throw errors[0] ?? new IncidentError('no-cib', named(given.map(({ path }) => path)));
 
   const { plans, missing, differing } = plansOf(replayed.plans, steps, facts);

@@ -113,9 +113,9 @@ describe('absence', () => {
     const { notices, report } = await storyOf(
       pasted(line(0, 'pengine[1]: warning: Processing failed op start for db on node2: unknown error (1)')),
     );
-    expect(notices[0]?.text.en).toMatch(/cover node1 .*only warnings.*--since '2024-03-01 09:50:00'.*including node2/);
+    expect(notices[0]?.text.en).toMatch(/cover node1 .*only warnings.*--since 'YYYY-03-01 09:50:00'.*including node2/);
     expect(report.en).toMatch(
-      /The logs cover.*not enough to tell whether a resource was down.*start of db failed on node2.*may be an old one/s,
+      /The logs cover.*start of db failed on node2.*may be an old one.*not enough to tell whether a resource was down/s,
     );
   });
 

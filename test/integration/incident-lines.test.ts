@@ -68,14 +68,17 @@ test.each([
   'Mar  1 10:00:00 n1 <daemon.err> sbd[3]: error: widget missing',
   '01.03.24 10h00 n1 pacemakerd[3]: error: widget missing',
   '[TOTEM ] widget missing',
+  'Mar  1 10:00:00 n1 sshd[1]: error: widget missing',
+  'Mar 01 10:00:00 error   widget missing',
+  'ocf-exit-reason:widget missing',
+  'Error: unable to start: widget missing',
   'error: unpack_widgets: widget missing',
 ])('"%s" is not refused', async (row) => {
   expect((await storyOf(pasted(row))).summary[0]?.statements[0]?.text.en).toContain('widget missing');
 });
 
-test.each(['Mar  1 10:00:00 n1 sshd[1]: error: no key', 'We run Pacemaker, and it failed.'])(
-  '"%s" is no cluster log',
-  (row) => expect(storyOf(pasted(row))).rejects.toMatchObject({ kind: 'no-cib' }),
+test.each(['Mar  1 10:00:00 is when we met', 'We run Pacemaker, and it failed.'])('"%s" is no cluster log', (row) =>
+  expect(storyOf(pasted(row))).rejects.toMatchObject({ kind: 'no-cib' }),
 );
 
 test('the scheduler’s status lines are told', async () => {
@@ -172,4 +175,39 @@ test('a trouble whose outcome is cut off is no near miss', async () => {
 test('the member list after a join is no sign of trouble', async () => {
   const joined = '[TOTEM ] A new membership (1.9) was formed. Members joined: 2';
   expect(await topicsOf('[QUORUM] Sync members[2]: 1 2', joined)).not.toContain('signs');
+});
+
+test('an unknown notice opens the summary, and nothing reassures', async () => {
+  const summary = await summaryOf(log('n1', '0 corosync [TOTEM ] The widget went sideways'));
+  expect(summary).toMatch(/^.*went sideways/);
+  expect(summary).not.toMatch(/found no line|no remaining problem/);
+});
+
+test('a well-known message is explained once, in the copied report too', async () => {
+  const { report } = await storyOf(
+    log('n1', '0 corosync [TOTEM ] FAILED TO RECEIVE\n9 corosync [TOTEM ] FAILED TO RECEIVE'),
+  );
+  expect(report.en.match(/Check multicast/g)).toHaveLength(1);
+  expect(report.en).not.toContain('could not interpret');
+});
+
+test('a fault in the last line is no near miss', async () => {
+  const { summary } = await storyOf(log('n1', '0 corosync [KNET  ] link: host: 2 link: 0 is down'));
+  expect(summary[0]?.statements[0]?.text.en).toContain('went down');
+  expect(summary.map(({ topic }) => topic)).not.toContain('near-misses');
+});
+
+test.each([
+  ['Mar  1 10:00:00 n1 sbd[1]: error: no disk <--- I pulled it', /: "no disk"/],
+  ['2024-03-01 10:00:00.123 UTC [12] FATAL:  no disk', /^The text has .*FATAL: +no disk/],
+  [
+    'Mar  1 10:00:00 n1 corosync[1]: [TOTEM ] A new membership (1.9) was formed. Members\n'.repeat(3),
+    /membership 3 times/,
+  ],
+  [
+    "Failed Resource Actions:\n* db_start_0 on n1 'error' (1): call=5, status='complete', exitreason=''",
+    /failure of db on n1 is still recorded/,
+  ],
+])('"%s" is read as it was meant', async (text, sentence) => {
+  expect(await summaryOf(pasted(text))).toMatch(sentence);
 });

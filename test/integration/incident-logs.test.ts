@@ -75,7 +75,8 @@ describe('logs alone', () => {
         'a',
         `1 corosync [TOTEM ] A processor failed, forming new configuration: token timed out (3000ms), waiting 3600ms for consensus.
         2 corosync [TOTEM ] A new membership (1.9) was formed. Members
-        50 corosync [MAIN  ] Corosync main process was not scheduled (@1) for 2500.1 ms (threshold is 2400.0 ms).`,
+        50 corosync [MAIN  ] Corosync main process was not scheduled (@1) for 2500.1 ms (threshold is 2400.0 ms).
+        90 crmd State transition S_IDLE -> S_POLICY_ENGINE`,
       ),
     );
     expect(summary.find(({ topic }) => topic === 'near-misses')?.statements).toMatchObject([

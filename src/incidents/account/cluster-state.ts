@@ -30,6 +30,8 @@ export interface ClusterState {
     readonly condition: 'online' | 'pending' | 'offline' | 'unclean' | 'standby' | 'standby-on-fail' | 'maintenance';
   }[];
   readonly resources: readonly ResourceState[];
+  /** Recorded failures of resources that a cut-off status doesn't list. */
+  readonly unlisted?: readonly Pick<ResourceState, 'id' | 'failedOn' | 'failureSources'>[];
   /** Why resources don't run. */
   readonly explanations: readonly { readonly text: Translated; readonly isDisabled: boolean }[];
   readonly sources: readonly Source[];

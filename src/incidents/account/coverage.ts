@@ -9,7 +9,7 @@ import { statement } from './statement';
 const MARGIN_MS = 600_000;
 
 /** None for a report that has its inputs and lacks no log. */
-export function coverageNotices({ facts, merged: { zone }, replayed }: Reading): Notice[] {
+export function coverageNotices({ facts, merged: { zone, notices }, replayed }: Reading): Notice[] {
   const logs = [...facts.coverage].sort(([a], [b]) => (a < b ? -1 : 1));
   const unlogged = facts.nodes.filter((node) => !facts.coverage.has(node));
   const isAnyWhole = logs.some(([, { isWhole }]) => isWhole);
@@ -21,7 +21,9 @@ export function coverageNotices({ facts, merged: { zone }, replayed }: Reading):
     name.replace(/^pacemaker-|\(.*/, ''),
   );
   const partial = logs.filter(([, { isWhole }]) => !isWhole).map(([node]) => node);
-  const stamp = (time: number) => `'${dateText(time, zone)} ${clockText(time, zone)}'`;
+  const isYearGuessed = notices.some(({ kind }) => kind === 'year-unknown');
+  const date = (time: number) => (isYearGuessed ? dateText(time, zone).replace(/^\d+/, 'YYYY') : dateText(time, zone));
+  const stamp = (time: number) => `'${date(time)} ${clockText(time, zone)}'`;
   const [since, until] = [stamp(from - MARGIN_MS), stamp(to + MARGIN_MS)];
   const { text } = statement(({ t: { coverage: t }, list, nodes }) =>
     [
@@ -37,6 +39,7 @@ export function coverageNotices({ facts, merged: { zone }, replayed }: Reading):
       !daemons.some((name) => name === 'schedulerd' || name === 'pengine') && t.noScheduler,
       !daemons.includes('corosync') && t.noCorosync,
       t.fetch(`journalctl -o short-iso-precise --since ${since} --until ${until}`, nodes(unlogged)),
+      isYearGuessed && t.year,
     ]
       .filter(Boolean)
       .join(' '),

@@ -107,14 +107,13 @@ export function recordedState(state: ClusterState): FinalState {
     ...withFailures
       .filter(({ condition }) => condition === 'failed')
       .map(({ id, failedOn }) => say(({ t, nodes }) => t.failed(id, nodes(failedOn)))),
-    ...withFailures
-      .filter(({ condition }) => condition !== 'failed')
-      .map(({ id, failedOn, failureSources }) =>
+    ...[...withFailures.filter(({ condition }) => condition !== 'failed'), ...(state.unlisted ?? [])].map(
+      ({ id, failedOn, failureSources }) =>
         statement(
           ({ t, nodes }) => t.recordedFailure(id, nodes(failedOn)),
           failureSources?.length ? failureSources : sources,
         ),
-      ),
+    ),
   ];
   return { end, wrong };
 }

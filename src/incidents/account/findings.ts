@@ -121,6 +121,7 @@ export function findingsOf(
   return {
     events,
     isWatched,
+    lastTime: end,
     status: pasted && { ...pasted, isAlone: gathered.events.length === 0 },
     showsOutages,
     isExcerpt,
@@ -137,6 +138,7 @@ export function findingsOf(
       !showsOutages ||
       (isFromLogs && (beginsWithNodeAway(facts) || isDcLogLate)) ||
       reading.contents.untimed.length > 0 ||
+      (!state && facts.coverage.size === 0 && reading.merged.lines.length > 0) ||
       !isWatched(events.at(-1)?.time ?? 0) ||
       (isFromLogs && facts.of('recorded-failure', 'symptom', 'agent-output').length > 0)
         ? statement(({ t }) => t.unknownOutage)

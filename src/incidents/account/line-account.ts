@@ -1,9 +1,11 @@
 /** Accounts for the lines that the events leave untold, so that no excerpt gets an empty answer. */
 
 import type { Run } from '../evidence/run';
+import { subjectOf } from '../logs/components';
 import { GRAVITY, gravityOf } from '../logs/gravity';
 import { BOOKKEEPING, ROUTINE } from '../logs/importance';
 import type { LogLine } from '../logs/parse';
+import { isUnusual, NOISE } from '../logs/routine';
 import { untimedLines } from '../logs/untimed';
 import { statementIn } from '../logs/wordings';
 import type { Reading } from '../reading';
@@ -12,23 +14,31 @@ import { isTrouble } from './episodes';
 import { lineMessages } from './line-messages';
 import { abridged } from './line-sentences';
 import { echoTest, otherSigns, type Quote, unrecognisedLines } from './loose-ends';
+import { meaningsOf } from './meanings';
 import { nextSteps } from './next-steps';
 import { otherLines } from './other-lines';
 import { endAndLead, quotedLines } from './quoted-lines';
+import { reformingsIn } from './reforming';
 import { schedulerStatus } from './scheduler-status';
 import { type Statement, statement } from './statement';
 import { untimedAccount } from './untimed';
 
 /** By the topics of their sections. */
 export type LineAccount = Readonly<
-  Record<'gravest' | 'untimed' | 'signs' | 'lines' | 'unrecognised' | 'next', readonly Statement[]>
+  Record<
+    'gravest' | 'untimed' | 'signs' | 'meaning' | 'unusual' | 'lines' | 'unrecognised' | 'next',
+    readonly Statement[]
+  >
 > & {
   /** No line that is told elsewhere is graver than the first of `gravest`. */
   readonly isGravestFirst: boolean;
+  /** Some lines are not known to be routine, whether or not they may be quoted. */
+  readonly hasUnusual: boolean;
 };
 
 export const EXCERPT_LINES_MAX = 300;
 const STATUS_MAX = 8;
+const UNUSUAL_MAX = 4;
 /** An account with fewer statements is filled up with ordinary lines. */
 const TOLD_MIN = 3;
 
@@ -45,7 +55,10 @@ export function lineAccount(
   const given = [...(isShort || isUnexplained ? merged.lines : []), ...timeless];
   const hasTrouble = events.some(isTrouble);
 
-  const signs = otherSigns(facts, events, quote);
+  const chosen = given.length <= EXCERPT_LINES_MAX ? given : [];
+  const meaning = meaningsOf(chosen);
+  const explained = new Set(meaning.flatMap(({ sources }) => sources));
+  const signs = [...reformingsIn(chosen), ...otherSigns(facts, events, quote)];
   const untimed = untimedAccount(timeless, quote);
   const others = isShort ? otherLines(facts, events, runs, signs) : [];
   const status = schedulerStatus(given);
@@ -60,43 +73,85 @@ export function lineAccount(
       return told.length > 0 && ofKind(events, 'fencing').every(({ outcome }) => outcome === 'done');
     return kind !== undefined && (hasTrouble || (told.length > 0 && gravityOf(line) < GRAVITY.warning));
   };
+  const repeatsReason = reasonTest(chosen.filter((line) => cited.has(line)));
   const isCovered = (line: LogLine) =>
     // Of an unrecognised line, a sign tells only the system error.
     (cited.has(line) && !unrecognised.has(line)) ||
     isEcho(line) ||
+    NOISE.test(line.text) ||
+    repeatsReason(line) ||
     (told.length > 0 && ROUTINE.test(line.text)) ||
     isSummedUp(line);
   const untold = given.filter((line) => !isCovered(line));
 
   const least = hasTrouble ? GRAVITY.warning : GRAVITY.slight;
-  const grave = byGravity(untold.filter((line) => unrecognised.has(line) || gravityOf(line) >= least));
-  const troubles = byGravity(given.filter((line) => gravityOf(line) >= GRAVITY.warning && !ROUTINE.test(line.text)));
+  const grave = byGravity(
+    untold.filter((line) => unrecognised.has(line) || explained.has(line) || gravityOf(line) >= least),
+  );
+  const troubles = byGravity(
+    given.filter((line) => (explained.has(line) || gravityOf(line) >= GRAVITY.warning) && !ROUTINE.test(line.text)),
+  );
   const found = endAndLead(given.filter((line) => !ROUTINE.test(line.text) && !isEcho(line)));
   const pair = found?.some((line) => grave.includes(line)) ? found : null;
   const gravest = quotedLines(grave, quoteLine, pair);
   const isThin = !hasTrouble && told.length + gravest.length < TOLD_MIN;
-  const isQuiet = given.length > 0 && told.length + gravest.length === 0;
+  const isBare = told.length + gravest.length === 0;
+  const mayMatter = (line: LogLine) =>
+    hasTrouble
+      ? line.daemon === 'kernel' || subjectOf(line) || gravityOf(line) > GRAVITY.none
+      : isBare || line.daemon !== '';
+  const unusual = byGravity(
+    chosen.filter((line) => !isCovered(line) && !grave.includes(line) && isUnusual(line) && mayMatter(line)),
+  );
   const isWorthQuoting = (line: LogLine) =>
     gravityOf(line) < least &&
     !unrecognised.has(line) &&
-    (isQuiet || (line.daemon !== '' && !line.isUnstamped && !BOOKKEEPING.test(line.text)));
+    !explained.has(line) &&
+    !unusual.includes(line) &&
+    (isBare || (line.daemon !== '' && !line.isUnstamped && !BOOKKEEPING.test(line.text)));
   const ordinary = isThin && quoteLine ? untold.filter(isWorthQuoting) : [];
+  const next = nextSteps(troubles);
   const topOf = ([first]: readonly LogLine[]) => (first ? gravityOf(first) : GRAVITY.none);
   return {
     isGravestFirst: pair !== null || topOf(grave) >= topOf(troubles),
     gravest,
     signs,
+    meaning,
+    // Without their words, these lines would tell nothing.
+    unusual: quoteLine || isBare ? quotedLines(unusual, quoteLine, null, isBare ? undefined : UNUSUAL_MAX) : [],
+    hasUnusual: unusual.length > 0,
     untimed,
     lines: [
-      ...(isQuiet ? [statement(({ language }) => lineMessages[language].quiet)] : []),
+      ...(isBare ? levelsOf(given) : []),
       ...others,
       ...(hasTrouble && status.length > STATUS_MAX ? [] : abridged(status, STATUS_MAX)),
       ...quotedLines(ordinary, quoteLine),
     ],
-    unrecognised: unrecognisedLines(facts, events, given.length > timeless.length ? null : quoteLine),
-    next: nextSteps(troubles),
+    unrecognised: unrecognisedLines(facts, events, given.length > timeless.length ? null : quoteLine, explained),
+    next:
+      next.length === 0 && given.length > 0 && facts.coverage.size === 0
+        ? [statement(({ language }) => lineMessages[language].fetchCluster)]
+        : next,
   };
 }
+
+/** Finding no error means something only if every line is known. */
+function levelsOf(lines: readonly LogLine[]): Statement[] {
+  if (lines.length === 0) return [];
+  if (!lines.some((line) => isUnusual(line) || NOISE.test(line.text)))
+    return [statement(({ language }) => lineMessages[language].quiet)];
+  return lines.every(({ level }) => level === 'info')
+    ? [statement(({ language }) => lineMessages[language].verbose)]
+    : [];
+}
+
+/** The executor and the controller both repeat an agent's exit reason. */
+const reasonTest =
+  (told: readonly LogLine[]) =>
+  ({ text }: LogLine): boolean => {
+    const reason = /\[ ocf-exit-reason:(.+?)(?:\\n)? \]$/.exec(text)?.[1];
+    return reason !== undefined && told.some((line) => line.text.includes(reason));
+  };
 
 /** Equally grave lines keep their order. */
 const byGravity = (lines: readonly LogLine[]): LogLine[] =>

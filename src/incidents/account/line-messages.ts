@@ -10,6 +10,9 @@ const en = {
   dcLost: (node: string, dc: string) => `${node} reported that the DC, ${dc}, was gone.`,
   fenceDelayed: (node: string, time: string) => `${node} delayed a fencing by ${time}, as configured.`,
   formed: (node: string) => `Corosync on ${node} formed a new membership.`,
+  reformed: (node: string, count: number) =>
+    `Corosync on ${node} formed a new membership ${count} times, and those lines name no node that joined or left.`,
+  fetchCluster: 'For the cluster’s side, run "journalctl -u pacemaker -u corosync" on every node.',
   hadQuorum: (node: string) => `${node} was in a partition with quorum.`,
   service: {
     starting: (name: string, node: string) => `${name} was starting on ${node}.`,
@@ -33,6 +36,7 @@ const en = {
   bare: (kind: string) => `The text has ${kind}`,
   keywords: (words: string) => `${words && ` (keywords: ${words})`}.`,
   justBefore: (sentence: string) => `Just before, though not proven to be the cause: ${sentence}`,
+  verbose: 'All these lines are at the level info or debug. Any warnings or errors would be elsewhere in the log.',
   quiet: 'Quorate found no line that is marked as an error or a warning.',
   fetch: (commands: string, node: string) => `On ${node || 'the node that wrote these lines'}, run ${commands}.`,
   status: {
@@ -51,6 +55,9 @@ const ko: typeof en = {
   dcLost: (node, dc) => `${node} 노드가 DC인 ${dc} 노드의 이탈을 보고했습니다.`,
   fenceDelayed: (node, time) => `${node} 노드가 설정에 따라 펜싱을 ${time} 늦췄습니다.`,
   formed: (node) => `${node}의 corosync가 새 멤버십을 구성했습니다.`,
+  reformed: (node, count) =>
+    `${node}의 corosync가 멤버십을 ${count}번 새로 구성했으며, 해당 줄에는 합류하거나 이탈한 노드가 적혀 있지 않습니다.`,
+  fetchCluster: '클러스터 쪽 기록을 보려면 모든 노드에서 "journalctl -u pacemaker -u corosync" 명령을 실행하십시오.',
   hadQuorum: (node) => `${node} 노드가 속한 파티션에 쿼럼이 있었습니다.`,
   service: {
     starting: (name, node) => `${node}에서 ${name} 서비스가 시작 중이었습니다.`,
@@ -73,6 +80,7 @@ const ko: typeof en = {
   bare: (kind) => `입력에 ${kind}가 있습니다`,
   keywords: (words) => `${words && `(주요 단어: ${words})`}.`,
   justBefore: (sentence) => `그 직전의 기록이며, 원인으로 확인된 것은 아닙니다. ${sentence}`,
+  verbose: '모두 info나 debug 수준의 줄입니다. 경고나 오류가 있다면 로그의 다른 부분에 있습니다.',
   quiet: '오류나 경고로 표시된 줄은 찾지 못했습니다.',
   fetch: (commands, node) => `${node || '이 로그를 남긴 노드'}에서 ${commands} 명령을 실행하십시오.`,
   status: {

@@ -2,10 +2,11 @@
 
 import { groupBy } from '../../kernel/group';
 import { placeKey } from '../evidence/sightings';
-import { between, byTime } from '../evidence/source';
+import { between, byTime, type Source } from '../evidence/source';
 import type { Fact, LogFacts } from '../logs/facts';
 import { REPEATS_LOSS, ROUTINE, systemErrorIn } from '../logs/importance';
 import type { LogLine } from '../logs/parse';
+import { NOISE } from '../logs/routine';
 import { ofKind, type StoryEvent } from '../story/events';
 import { asSentence, storyMessages } from '../story/messages';
 import { causeOfSymptom } from './causes';
@@ -155,9 +156,16 @@ export function echoTest(events: readonly StoryEvent[]): (line: LogLine) => bool
 }
 
 /** Their number, and one of each kind, errors first. Without `quote` they are only counted. */
-export function unrecognisedLines(facts: LogFacts, events: readonly StoryEvent[], quote: Quote | null): Statement[] {
+export function unrecognisedLines(
+  facts: LogFacts,
+  events: readonly StoryEvent[],
+  quote: Quote | null,
+  explained: ReadonlySet<Source>,
+): Statement[] {
   const isEcho = echoTest(events);
-  const lines = facts.unrecognised.filter((line) => !ROUTINE.test(line.text) && !isEcho(line));
+  const lines = facts.unrecognised.filter(
+    (line) => !ROUTINE.test(line.text) && !NOISE.test(line.text) && !isEcho(line) && !explained.has(line),
+  );
   if (lines.length === 0) return [];
   const total = statement(({ t }) => t.unrecognised(lines.length), lines);
   if (!quote) return [total];

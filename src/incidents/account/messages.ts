@@ -12,6 +12,8 @@ const en = {
     lines: 'What other lines say',
     signs: 'Other signs of trouble',
     gravest: 'Reported trouble, gravest first',
+    meaning: 'What it means, and what to check',
+    unusual: 'Lines not known to be routine',
     next: 'What to fetch next',
     unrecognised: 'Lines not understood',
     others: 'Also in these files',
@@ -22,6 +24,7 @@ const en = {
     inventory: 'What the configuration has',
     review: 'Configuration review',
   },
+  opening: 'What the lines show',
   episode: (number: number, of: number, time: string) => `Incident ${number} of ${of}, at ${time}`,
   subject: (names: string, many: boolean, isRole: boolean) => ({
     was: isRole ? `${names} had no promoted instance` : `${names} ${many ? 'were' : 'was'} down`,
@@ -67,6 +70,7 @@ const en = {
     partial: (nodes: string) => `The lines of ${nodes} are few or filtered, so more may have happened there.`,
     noScheduler: 'They have no decisions, which only the DC logs.',
     noCorosync: 'They have nothing from corosync.',
+    year: 'Replace YYYY with the year.',
     fetch: (command: string, nodes: string) =>
       `For more, run "${command}" on every node${nodes && `, including ${nodes}`}.`,
   },
@@ -88,7 +92,8 @@ const en = {
   membersLeft: (node: string, members: string) => `Corosync on ${node} reported that ${members} had left.`,
   maybeListed: (node: string) => `It isn’t known whether ${node} is in corosync’s last member list.`,
   unknownWhy: 'It isn’t known why.',
-  unreadCause: 'No first cause is named: an earlier line looks important, but Quorate could not interpret it.',
+  unreadCause:
+    'No first cause is named: an earlier line looks important, but Quorate could not link it to these events.',
   unreadFate: (name: string) =>
     `It isn’t known what became of ${name}: Quorate could not interpret a later line about it.`,
   unrecognised: (count: number) =>
@@ -164,6 +169,8 @@ const ko: typeof en = {
     lines: '그 밖의 줄에 기록된 내용',
     signs: '그 밖의 이상 징후',
     gravest: '로그에 기록된 문제(심각한 순)',
+    meaning: '의미와 확인할 점',
+    unusual: '일상적인 기록인지 알 수 없는 줄',
     next: '더 수집할 자료',
     unrecognised: '해석하지 못한 줄',
     others: '그 밖의 일',
@@ -174,6 +181,7 @@ const ko: typeof en = {
     inventory: '구성에 있는 항목',
     review: '구성 검토',
   },
+  opening: '로그에 기록된 내용',
   episode: (number, of, time) => `장애 ${number}/${of}, ${time}`,
   subject: (names, _, isRole) => ({
     was: isRole ? `${names} 리소스에 승격된 인스턴스가 없었습니다` : `${names} 리소스가 중단되었습니다`,
@@ -219,6 +227,7 @@ const ko: typeof en = {
     partial: (nodes) => `${nodes}의 로그는 짧거나 걸러져 있어서 다른 일이 더 있었을 수 있습니다.`,
     noScheduler: 'DC만 기록하는 스케줄러의 결정이 없습니다.',
     noCorosync: 'corosync의 기록이 없습니다.',
+    year: 'YYYY는 해당 연도로 바꾸십시오.',
     fetch: (command, nodes) =>
       `더 알아보려면 ${nodes && `${nodes} 노드를 포함한 `}모든 노드에서 "${command}" 명령을 실행하십시오.`,
   },
@@ -237,7 +246,7 @@ const ko: typeof en = {
   membersLeft: (node, members) => `${node}의 corosync가 ${members} 노드가 빠졌다고 보고했습니다.`,
   maybeListed: (node) => `corosync의 마지막 멤버 목록에 ${node} 노드가 있는지는 알 수 없습니다.`,
   unknownWhy: '이유는 알 수 없습니다.',
-  unreadCause: '중요해 보이는 앞선 줄을 해석하지 못해 최초 원인을 판단하지 않았습니다.',
+  unreadCause: '중요해 보이는 앞선 줄과의 관계를 알 수 없어 최초 원인을 판단하지 않았습니다.',
   unreadFate: (name) => `${name}에 관한 이후의 줄을 해석하지 못해 그 뒤의 상태는 알 수 없습니다.`,
   unrecognised: (count) => `중요해 보이지만 Quorate가 해석하지 못한 줄이 ${count}개 있습니다.`,
   unknownOutage: '이 파일만으로는 중단된 리소스가 있었는지 알 수 없습니다.',

@@ -37,6 +37,7 @@ export function quotedLines(
   lines: readonly LogLine[],
   quote: Quote | null,
   pair: ReturnType<typeof endAndLead> = null,
+  max = QUOTED_MAX,
 ): Statement[] {
   const all = [...new Set([...(pair ?? []), ...lines])];
   const groups = [...groupBy(all, repeatKey).values()];
@@ -55,11 +56,11 @@ export function quotedLines(
     const sentence = `${head}${words}${same.length > 1 ? ` ${t.times(same.length)}` : ''}`;
     return line === pair?.[1] ? own.justBefore(sentence) : sentence;
   };
-  const told = groups.slice(0, QUOTED_MAX).map((same) => ({
+  const told = groups.slice(0, max).map((same) => ({
     ...statement((words) => describe(same, words), same),
     time: same[0].isUnstamped ? null : same[0].time || null,
   }));
-  const rest = groups.slice(QUOTED_MAX).flat();
+  const rest = groups.slice(max).flat();
   if (rest.length === 0) return told;
   return [...told, statement(({ language }) => lineMessages[language].omitted(rest.length), rest)];
 }

@@ -39,6 +39,8 @@ export interface Findings extends FinalState, LineAccount {
   readonly isFromLogs: boolean;
   /** Whether the files would show an outage or a response at a time, so that their silence means something. */
   isWatched(time: number, since?: number): boolean;
+  /** Of the last line or input. */
+  readonly lastTime: number;
   lossBefore(fencing: FencingEvent): Statement;
   durationsOf(episode: Episode): Statement[];
   /** False for a fence device. */
@@ -113,6 +115,30 @@ function cutAndTell<Item>(items: readonly Item[], tell: (item: Item) => Statemen
 }
 
 const cut = (statements: readonly Statement[]): Statement[] => cutAndTell(statements, (each) => each);
+
+const { unknownOutage, unknownCause, unknownResponse } = accountMessages.en;
+const isUnanswered = ({ episode, statements }: Section): boolean =>
+  !episode && statements.every(({ text }) => [unknownOutage, unknownCause, unknownResponse].includes(text.en));
+
+/** A title such as "Other signs" needs something before it. */
+const asOpening = (section: Section): Section =>
+  ['others', 'signs', 'lines', 'unusual'].includes(section.topic)
+    ? { ...section, title: inBoth((language) => accountMessages[language].opening) }
+    : section;
+
+/** An excerpt that stops at the fault, or goes on to more trouble, doesn't show that. */
+const endedWell = (fault: StoryEvent, { isExcerpt, lastTime, wrong, signs, gravest }: Findings): boolean =>
+  !isExcerpt ||
+  (wrong.length === 0 && fault.time < lastTime && [...signs, ...gravest].every(({ time }) => (time ?? 0) < fault.time));
+
+function isOpenEnded(findings: Findings): boolean {
+  const { isExcerpt, hasUnusual, events, episodes, signs, unrecognised, gravest, meaning } = findings;
+  if (isExcerpt && (hasUnusual || gravest.length > 0)) return true;
+  const hasDoubt =
+    (isExcerpt && events.length === 0) ||
+    [episodes, signs, unrecognised, gravest, meaning].some(({ length }) => length > 0);
+  return hasDoubt && !findings.isWatched(events.at(-1)?.time ?? 0);
+}
 
 export function summaryOf(findings: Findings, { tell, clock }: Voice): Section[] {
   const { isService, episodes, events, calm, end, wrong, review, status } = findings;
@@ -210,19 +236,15 @@ export function summaryOf(findings: Findings, { tell, clock }: Voice): Section[]
       time,
     };
   };
-  const isOpenEnded =
-    episodes.length + findings.signs.length + findings.unrecognised.length + findings.gravest.length > 0 &&
-    !findings.isWatched(events.at(-1)?.time ?? 0);
   const covered = new Set(full.flatMap(({ cause, events: own }) => [cause, ...own]));
   // Somebody chose the lines of a short excerpt, so each of its events matters.
   const untold =
     findings.isExcerpt && episodes.length <= EPISODES_MAX
       ? events.filter((event) => event.kind !== 'corosync' && !covered.has(event))
       : [];
-  const nearMisses = events.filter((event) => event.kind === 'corosync' && !covered.has(event));
-  // An excerpt that goes on to more trouble doesn't show that it ended well.
-  const isNearMiss =
-    !findings.isExcerpt || findings.signs.every(({ time }) => (time ?? 0) < (nearMisses[0]?.time ?? 0));
+  const faults = events.filter((event) => event.kind === 'corosync' && !covered.has(event));
+  const nearMisses = faults.filter((fault) => endedWell(fault, findings));
+  const openFaults = faults.filter((fault) => !endedWell(fault, findings));
   const undated = told(findings.undated).map((each) => ({ ...each, time: null }));
   const advised = adviser(review);
   const happened = status?.isAlone
@@ -237,14 +259,19 @@ export function summaryOf(findings: Findings, { tell, clock }: Voice): Section[]
       ];
   const gravest = section('gravest', findings.gravest);
   const isGravestFirst = findings.isGravestFirst && !status && episodes.every(({ doubt }) => doubt);
-  return [
+  // An excerpt opens with what it shows. What it cannot show comes afterwards.
+  const unanswered = findings.isExcerpt ? happened.filter(isUnanswered) : [];
+  const sections = [
     ...(isGravestFirst ? gravest : []),
-    ...happened,
+    ...happened.filter((each) => !unanswered.includes(each)),
     ...section('untimed', findings.untimed),
-    ...section('near-misses', isNearMiss ? cut(told(nearMisses)) : []),
-    ...section('signs', advised(cut([...(isNearMiss ? [] : told(nearMisses)), ...findings.signs]))),
+    ...section('near-misses', cut(told(nearMisses))),
+    ...section('signs', advised(cut([...told(openFaults), ...findings.signs]))),
     ...(isGravestFirst ? [] : gravest),
+    ...section('meaning', findings.meaning),
     ...section('lines', findings.lines),
+    ...section('unusual', findings.unusual),
+    ...unanswered,
     ...section(
       'end',
       cut(findings.isFromLogs ? [statement(({ t }) => (end.length > 0 ? t.fromLogs : t.noState)), ...end] : end),
@@ -252,7 +279,7 @@ export function summaryOf(findings: Findings, { tell, clock }: Voice): Section[]
     ...section(
       'wrong',
       findings.isFromLogs || end.length + wrong.length > 0
-        ? orElse(advised(wrong), (status?.isPartial ?? isOpenEnded) ? 'unknownEnd' : 'nothingWrong')
+        ? orElse(advised(wrong), (status?.isPartial ?? isOpenEnded(findings)) ? 'unknownEnd' : 'nothingWrong')
         : [],
     ),
     ...section('unrecognised', findings.unrecognised),
@@ -260,4 +287,5 @@ export function summaryOf(findings: Findings, { tell, clock }: Voice): Section[]
     ...section('inventory', findings.inventory),
     ...section('review', review),
   ];
+  return sections.map((each, at) => (at === 0 ? asOpening(each) : each));
 }

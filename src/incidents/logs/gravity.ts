@@ -3,6 +3,7 @@
 import { subjectOf } from './components';
 import { looksImportant, statesError } from './importance';
 import type { LogLine } from './parse';
+import { NOISE } from './routine';
 
 /** Not as a part of a name, such as `fail-count` or `timeout=20s`. */
 const anyOf = (words: string) => new RegExp(String.raw`(?<![\w/=@-])(?:${words})(?![\w=-])`, 'i');
@@ -10,7 +11,8 @@ const anyOf = (words: string) => new RegExp(String.raw`(?<![\w/=@-])(?:${words})
 const TROUBLE = anyOf(
   "fail(?:s|ed|ing|ures?)?|errors?|unable|can ?not|can't|could ?not|couldn't|denied|refus(?:ed|ing)|reject(?:ed|ing)|invalid|" +
     'timed? out|lost|dead|unreachable|faulty|corrupt(?:ed)?|mismatch|missing|no such|too (?:many|long|quickly)|' +
-    'not (?:found|running|permitted|available|supported|installed|connected|responding|reachable)|not eligible|did not|is down|unclean',
+    'not (?:found|running|permitted|available|supported|installed|connected|responding|reachable)|not eligible|did not|is down|unclean|' +
+    "is busy|expired|not (?:ready|allowed|authorized|authenticated)|does(?: not|n't) exist|no (?:route|response|space)|crashed|stuck|hung",
 );
 const FATAL = anyOf('fatal|panic|segfault|segmentation fault|dumped core|core.dump(?:ed)?|assert(?:ion)?|split.brain');
 const EXIT = anyOf('exit(?:ing|ed)|shutting down|terminating|rebooting|failed to start|failed with result|giving up');
@@ -19,7 +21,7 @@ const FAILED_OPERATION = /^(?:\w+: +)?(?:Result of|(?:LRM o|O)peration) /;
 const AGENT_OUTPUT = /(?:stderr:?|error output) \[ *[^\s\]]|ocf-exit-reason:/;
 const FAIL_COUNT = /fail-count-.*-> [1-9I]/;
 const UNIT_FAILED =
-  /^(?:Active: failed|Job for \S+ failed|Error: )|code=(?:exited|killed|dumped),? status=[1-9]|\bfailed: |with status -?[1-9]/;
+  /^(?:Active: failed|Job for \S+ failed|[\w.]*Error(?: performing operation)?: |ocf-exit-reason:)|^Operation \S+ for .* returned:? (?:[1-6]|'[^']+' \([1-6])|code=(?:exited|killed|dumped),? status=[1-9]|\bfailed: |with status -?[1-9]/;
 
 /** Only what the line itself states. A row without a stamp merely inherits its level. */
 export function severityOf({ level, text, isUnstamped }: LogLine): 'error' | 'warning' | null {
@@ -32,6 +34,7 @@ export const GRAVITY = { none: 0, slight: 1, warning: 2, trouble: 3, error: 4, f
 
 export function gravityOf(line: LogLine): number {
   const { text, level, daemon, time, isUnstamped } = line;
+  if (NOISE.test(text)) return GRAVITY.none;
   const severity = severityOf(line);
   const isMarked = statesError(text) || UNIT_FAILED.test(text);
   // A row without a header may be the poster's own remark.

@@ -1,7 +1,7 @@
 /** Reads one log file into lines with a time, a node, a daemon and a level. */
 
 import { shortNode } from '../../analysis/why/sentence';
-import { COMPONENT_NAME } from './components';
+import { COMPONENT_NAME, componentOf } from './components';
 import { statesError } from './importance';
 import type { Level } from './levels';
 import { detached, type LogFile } from './log-file';
@@ -72,12 +72,23 @@ const HALF_YEAR_MS = 183 * 24 * 3600 * 1000;
 
 const SHARED_TEXTS_MAX = 50_000;
 
+/** The quorum device and its server, run in the foreground, print only a level that is padded to eight columns. */
+const PADDED_LEVEL = new RegExp(String.raw`^(?=[a-z ]{7} )${LEVEL}(?: {2,}|(?<=warning) )(?![ []|.*\[\d+\]:)(.*)`);
+
+/** In an application's own log, its level or process id stands where syslog has the program or the host. */
+const isMisread = (host = '', daemon = '') =>
+  /^(?:LOG|FATAL|PANIC|ERROR|WARN(?:ING)?|INFO|DEBUG|DETAIL|HINT|Error|Warning)$/.test(daemon) ||
+  (/^(?:\[|\d+$|(?:ERROR|WARN(?:ING)?|INFO|DEBUG)$)/.test(host) && !componentOf(daemon) && daemon !== 'kernel');
+
 export function fieldsIn(rest: string) {
+  const [, padded, message = ''] = PADDED_LEVEL.exec(rest) ?? [];
+  if (padded) return { host: undefined, daemon: '', level: padded, text: message.trim(), isDetailed: false };
   // A fence agent that is run by hand prints only a level, which would pass for a program's name.
   const layouts = /^(?:ERROR|WARNING|INFO|DEBUG): /.test(rest) ? [] : LAYOUTS;
   for (const [layout, pattern] of layouts.entries()) {
     const [matched, host, daemon, level, text = ''] = pattern.exec(rest) ?? [];
-    if (matched) return { host, daemon: daemon || 'corosync', level, text: text.trim(), isDetailed: layout < 2 };
+    if (matched && !isMisread(host, daemon))
+      return { host, daemon: daemon || 'corosync', level, text: text.trim(), isDetailed: layout < 2 };
   }
   return { host: undefined, daemon: '', level: undefined, text: rest.trim(), isDetailed: false };
 }

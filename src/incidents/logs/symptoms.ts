@@ -22,6 +22,7 @@ export const SYMPTOMS = [
     /^(?:Lost connection to Pacemaker Remote node|Unexpected disconnect on remote-node) (\S+)/,
   ],
   ['fatalExit', 'pacemakerd', /^Shutting cluster down because ([\w-]+)\[\d+\] had fatal failure/],
+  ['noQuorum', 'pacemakerd', /^Quorum lost/],
   ['highLoad', CONTROLLER, /^High CPU load detected/],
   ['staleFencing', `${FENCER} ${CONTROLLER}`, /^(?:Operation \S+ targeting|Peer) (\S+) .*Initiated by earlier fencer/],
   ['noDeviceFor', FENCER, /^Couldn't find anyone to fence (?:\((?!on\))\w+\) )?([\w.-]+) /],

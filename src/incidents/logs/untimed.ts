@@ -12,13 +12,20 @@ const BARE_MESSAGE = /^(?:\(\w+\)\s+)?(crit|error|warning|notice|info):\s+(.*)/i
 const HEADER =
   /\[\d+\]|\[[A-Z]{2,6} *\]|\b(?:crit|error|warn|warning|notice|info|kernel|systemd): |\b(?:failed|error --) ?: |^Job for |^\W*\S+\.service[: ]|^\[ *\d+\.\d+\]/i;
 const CLUSTER_TERM = /\b(?:cluster|quorum|fenc(?:e|ing)|cib)\b|\b(?:crm|pcmk|pe|unpack|qb)_\w+[:)]/i;
+/** Rows that only a program writes, whatever they are about. */
+const PROGRAM_OUTPUT =
+  /^[\s>]*(?:Operation \S+ for \S+ \(\S+\) returned|ocf-exit-reason:|Error performing operation|Call cib_\w+ failed|Failed: (?:Unable|Timed)|Unable to connect\/login|(?:\S+ )?[\w().:-]+\[\d+\]: |\[(?:TOTEM|KNET|QUORUM|VOTEQ|MAIN|QB|SERV|CPG) *\] |(?:block )?drbd[\w /]*: \w+[ (]|\S+\(\S+\):\s+(?:ERROR|WARNING|INFO): )/;
+/** What pcs, dlm_tool and the agents that are written in Python print. */
+const TOOL_OUTPUT =
+  /^[\s>]*(?:Error: (?:[Uu]nable to|.*\b(?:cluster|node|resource|[Aa]gent|cib|corosync))|\d+ (?:fence (?:result|request|status) \d|\S+ wait for (?:fencing|quorum))|File "\S*(?:fence|pcs|crm)\S*", line \d)/;
 const DAEMONS = ['controld', 'schedulerd', 'fenced', 'execd', 'attrd'].map((name) => `pacemaker-${name}`);
 
 /** Without a stamp, any words before a colon would pass for a host and a daemon. */
 function headedFields(row: string) {
   const [, kernelText] = /^\[ *\d+\.\d+\] +(.*)/.exec(row) ?? [];
   if (kernelText) return { host: undefined, daemon: 'kernel', level: undefined, text: kernelText };
-  const fields = fieldsIn(row);
+  // People mask process ids too.
+  const fields = fieldsIn(row.replace(/\[(?:pid|x+|\*+)\]:/i, '[0]:'));
   const { daemon, host = '' } = fields;
   if (componentOf(daemon) || /^(?:systemd|kernel)$/.test(daemon) || row.includes(`${daemon}[`))
     return { ...fields, host: /^[a-z][\w.-]*$/i.test(host) ? host : undefined };
@@ -57,9 +64,14 @@ export function isUntimedLog(file: LogFile): boolean {
   return false;
 }
 
-/** Whether it has a line from or about a cluster, even in an unknown wording. */
+/** Whether it has a program's line or one about a cluster, even in an unknown wording. */
 export function mayBeUntimedLog(file: LogFile): boolean {
   for (const row of cleanRows(file))
-    if (HEADER.test(row) && (subjectOf(fieldsOf(row.trim())) || CLUSTER_TERM.test(row))) return true;
+    if (
+      PROGRAM_OUTPUT.test(row) ||
+      TOOL_OUTPUT.test(row) ||
+      (HEADER.test(row) && (subjectOf(fieldsOf(row.trim())) || CLUSTER_TERM.test(row)))
+    )
+      return true;
   return isUntimedLog(file);
 }

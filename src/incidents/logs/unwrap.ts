@@ -31,6 +31,8 @@ const QUOTATION = /^ ?(?:> ?)+/;
 /** Omissions, prompts, fences of Markdown, the journal's marks, a remark's arrow, and a sentence that introduces the next excerpt. */
 const INTERJECTION =
   /^\s*(?:$|[[(<]?(?:\.{3}|…|snip)|[#$] |```|[-=]{4}|--$|-- [A-Z]|(?:=+>|-{2,}>|<[-=]+|\^+|[→←↑]) |\[?\w+@[\w.-]+[ :].*[#$] |[\w-]+:\S+ # |[A-Z][a-z]+ [\w ,'-]+:$)/;
+/** A poster's arrow and remark at the end of a row. */
+const MARGIN_NOTE = /\s(?:<{3}|<[-=]{2}|←).*/;
 /** Markdown's backticks show where a line ends, however long it is. */
 const INLINE_CODE = /^\s*`[^`]+`\s*$/;
 /** A date within a message may come to stand at the beginning of a row. */
@@ -120,7 +122,7 @@ export function* entriesOf(file: LogFile): Generator<Entry> {
       if (open) yield open;
       const isCut = kind === 'cut' && row.length === width;
       const text = stamp && INLINE_CODE.test(row) ? stamp.rest.replace(/`\s*$/, '') : (stamp?.rest ?? row);
-      open = { line, stamp, text: text + (isCut ? '…' : ''), alternative: null, breaks: [] };
+      open = { line, stamp, text: text.replace(MARGIN_NOTE, '') + (isCut ? '…' : ''), alternative: null, breaks: [] };
     }
     previous = row;
   }

@@ -1,5 +1,6 @@
 /** Pasted statuses as evidence: the state that the newest shows, and the failures and fencing of all. */
 
+import { groupBy } from '../../../kernel/group';
 import type { Translated } from '../../../text/translated';
 import type { ResourceState } from '../../account/cluster-state';
 import type { MonitorStatus } from '../../files/crm-mon';
@@ -71,6 +72,20 @@ export function monitorStatusOf(
     isInMaintenance: newest.isInMaintenance,
     nodes: [...new Map(newest.nodes.map(({ name, condition }) => [name, { name, condition }])).values()],
     resources,
+    unlisted: [...groupBy(recorded, ({ resource }) => resource)]
+      .map(([id, own]) => ({
+        id,
+        failedOn: [...new Set(own.map(({ node }) => node))],
+        failureSources: own.flatMap(({ sources }) => sources),
+      }))
+      .filter(
+        (failed) =>
+          failed.id !== '' &&
+          !resources.some(
+            ({ id, failureSources }) =>
+              id === failed.id || failureSources?.some((source) => failed.failureSources.includes(source)),
+          ),
+      ),
     explanations: [
       ...[...(hasNoDc ? [say((t) => t.noDc)] : []), ...warnings].map((text) => ({ text, isDisabled: false })),
       ...explanationsOf(newest, resources),

@@ -1,0 +1,22 @@
+/** What a healthy cluster logs. The ways to fail cannot be listed, so any other line may matter. */
+
+import { BOOKKEEPING, ROUTINE } from './importance';
+import type { LogLine } from './parse';
+import { statementIn } from './wordings';
+
+/** Logged as errors or warnings by programs that had nothing to do. */
+export const NOISE = /\b(?:ALREADY_ENABLED|NOT_ENABLED|ZONE_ALREADY_SET)\b|% Total +% Received|Dload +Upload|--:--:--/;
+
+const HEALTHY = [
+  ROUTINE,
+  BOOKKEEPING,
+  NOISE,
+  /Service engine (?:un)?loaded|Sync (?:members|joined|left)|server name: |withdrawing server|Using quorum provider|built-in features/,
+  /Resetting MTU|pmtud: (?:Global|PMTUD link change|MTU manually)|Configur(?:ing|ed) link|Initializing trans|totemknet init|crypto_\w+\.so/,
+  /Additional +logging|Starting Pacemaker|successfully (?:started|connected)|Connecting to|OCF resource agent search|Stopping pacemaker-/,
+  /Setting [^:]+: \(unset\) ->|Recorded (?:new|local)|Purged \d|Removing all \S+ attributes|attribute writer|Added '\S+' to|state is now member/,
+  /executing - rsc:|finished - rsc:.* exit-code:0 |does not have watchdog fencing|Requesting that \S+ perform|Performing key=|is now up|Changed active dir|Current ping state|Forwarding cib_|^\+{1,2} |^(?:Started|New|Removed) [Ss]ession/,
+];
+
+export const isUnusual = (line: LogLine): boolean =>
+  !line.isUnstamped && !statementIn(line) && !HEALTHY.some((pattern) => pattern.test(line.text));
