@@ -211,3 +211,31 @@ test.each([
 ])('"%s" is read as it was meant', async (text, sentence) => {
   expect(await summaryOf(pasted(text))).toMatch(sentence);
 });
+
+const FAILED_START = 'notice: Result of start operation for ip on n1: error';
+
+test.each([
+  [
+    `2024-03-01T10:00:00+09:00, notice, daemon, n1, crmd[7]:, ${FAILED_START}`,
+    /^ip .*10:00:00.\nThe start of ip failed on n1/,
+  ],
+  ['2024-03-01 10:00:00 | n2 | daemon.err | sbd[7] | error: no disk', /^sbd .* on n2 logged an error/],
+  ['2024-03-01T10:00:00Z,seoul,n2,sbd[7], error: no disk', /^The text has/],
+  ['corosync Mar 01 10:00:00 error   [MAIN   no memory', /^corosync .*an error.*no memory/],
+  ['ERROR:probe:no answer\nFile "/usr/lib/ocf/resource.d/acme/probe", line 3', /^.*no answer/],
+  ['My ocf:acme:db cannot start:\n`Unable to bind`', /^.*Unable to bind/],
+  [
+    'warning: Blind faith\nOperation force-check for ip (ocf:acme:ip) returned 7 (not running: no label)',
+    /^.*no label/,
+  ],
+])('the summary of "%s" opens with its trouble', async (text, sentence) => {
+  expect(await summaryOf(pasted(text))).toMatch(sentence);
+});
+
+test('a unit’s exit status is told instead of the lines that repeat it', async () => {
+  const echo = "Mar  1 10:00:00 n1 systemd[1]: sbd.service: Failed with result 'exit-code'.";
+  const summary = await summaryOf(pasted(`Process: 7 ExecStart=/usr/sbin/sbd (code=exited, status=3)\n${echo}`));
+  expect(summary).toMatch(/^.*status=3/);
+  expect(summary).not.toContain('exit-code');
+  expect(await summaryOf(pasted(echo))).toContain('exit-code');
+});

@@ -74,12 +74,14 @@ export function lineAccount(
     return kind !== undefined && (hasTrouble || (told.length > 0 && gravityOf(line) < GRAVITY.warning));
   };
   const repeatsReason = reasonTest(chosen.filter((line) => cited.has(line)));
+  const shown = chosen.filter((line) => cited.has(line) || !isSummedUp(line));
   const isCovered = (line: LogLine) =>
     // Of an unrecognised line, a sign tells only the system error.
     (cited.has(line) && !unrecognised.has(line)) ||
     isEcho(line) ||
     NOISE.test(line.text) ||
     repeatsReason(line) ||
+    repeatsExit(line, shown) ||
     (told.length > 0 && ROUTINE.test(line.text)) ||
     isSummedUp(line);
   const untold = given.filter((line) => !isCovered(line));
@@ -152,6 +154,17 @@ const reasonTest =
     const reason = /\[ ocf-exit-reason:(.+?)(?:\\n)? \]$/.exec(text)?.[1];
     return reason !== undefined && told.some((line) => line.text.includes(reason));
   };
+
+/** systemd follows a unit's exit status with lines that add nothing to it. */
+function repeatsExit({ text, node }: LogLine, lines: readonly LogLine[]): boolean {
+  const unit = /^(\S+)\.service: (?:Unit entered failed|Failed with result '(?:exit-code|core-dump|signal)')/.exec(
+    text,
+  )?.[1];
+  return (
+    unit !== undefined &&
+    lines.some((line) => line.node === node && line.text.includes(unit) && /code=\w+,? status=[1-9]/.test(line.text))
+  );
+}
 
 /** Equally grave lines keep their order. */
 const byGravity = (lines: readonly LogLine[]): LogLine[] =>

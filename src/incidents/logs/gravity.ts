@@ -1,9 +1,10 @@
 /** How grave a line is, judged without knowing its wording. */
 
 import { subjectOf } from './components';
-import { looksImportant, statesError } from './importance';
+import { looksImportant, statesFailure } from './importance';
 import type { LogLine } from './parse';
 import { NOISE } from './routine';
+import { INLINE_CODE } from './unwrap';
 
 /** Not as a part of a name, such as `fail-count` or `timeout=20s`. */
 const anyOf = (words: string) => new RegExp(String.raw`(?<![\w/=@-])(?:${words})(?![\w=-])`, 'i');
@@ -20,8 +21,6 @@ const FAILED_OPERATION = /^(?:\w+: +)?(?:Result of|(?:LRM o|O)peration) /;
 /** What an agent printed may be the reason for a failure, whatever its words. */
 const AGENT_OUTPUT = /(?:stderr:?|error output) \[ *[^\s\]]|ocf-exit-reason:/;
 const FAIL_COUNT = /fail-count-.*-> [1-9I]/;
-const UNIT_FAILED =
-  /^(?:Active: failed|Job for \S+ failed|[\w.]*Error(?: performing operation)?: |ocf-exit-reason:)|^Operation \S+ for .* returned:? (?:[1-6]|'[^']+' \([1-6])|code=(?:exited|killed|dumped),? status=[1-9]|\bfailed: |with status -?[1-9]/;
 
 /** Only what the line itself states. A row without a stamp merely inherits its level. */
 export function severityOf({ level, text, isUnstamped }: LogLine): 'error' | 'warning' | null {
@@ -36,8 +35,8 @@ export function gravityOf(line: LogLine): number {
   const { text, level, daemon, time, isUnstamped } = line;
   if (NOISE.test(text)) return GRAVITY.none;
   const severity = severityOf(line);
-  const isMarked = statesError(text) || UNIT_FAILED.test(text);
-  // A row without a header may be the poster's own remark.
+  const isMarked = statesFailure(text) || (INLINE_CODE.test(text) && TROUBLE.test(text));
+  // A row without a header may be the poster's own remark, unless it is set off as code.
   if (!severity && (isUnstamped || (!daemon && Number.isNaN(time)))) return isMarked ? GRAVITY.trouble : GRAVITY.none;
   if (level !== 'info' && FATAL.test(text)) return GRAVITY.fatal;
   if (severity === 'error') return GRAVITY.error;

@@ -16,8 +16,19 @@ const AGENT_TROUBLE = /^(?:ERROR|CRIT): |^(?:INFO|WARN|WARNING): .*SIGKILL/;
 const QUIET_TROUBLE = /^Result of |fatal error|^\[[A-Z ]+\].*(?:fail|error|unable|could not)/i;
 
 /** For a line in an unknown layout, whose level may stand anywhere. */
-export const statesError = (text: string): boolean =>
+const statesError = (text: string): boolean =>
   /\b(?:ERROR|CRIT|CRITICAL|FATAL)\b|(?:^|[\s[])(?:error|crit|emerg)[:\]]/.test(text);
+
+const BAD_RESULTS = [
+  /^(?:Active: failed|Job for \S+ failed)|code=(?:exited|killed|dumped),? status=[1-9]/,
+  /^[\w.]*Error(?: performing operation)?: |\bfailed: |with status -?[1-9]|ocf-exit-reason:/,
+  // Of an agent that was run by hand. 7 means stopped, which is a failure only if it gives a reason.
+  /^Operation \S+ for .* returned:? (?:(?:'[^']+' \()?[1-69]|7 \(not running: )/,
+];
+
+/** In a form that only a program uses, so it counts even in a row without a header. */
+export const statesFailure = (text: string): boolean =>
+  statesError(text) || BAD_RESULTS.some((pattern) => pattern.test(text));
 
 export function looksImportant({ daemon, level, text, isUnstamped }: Line): boolean {
   if (isUnstamped || daemon === '') return statesError(text);

@@ -2,7 +2,7 @@
 
 import { shortNode } from '../../analysis/why/sentence';
 import { COMPONENT_NAME, componentOf } from './components';
-import { statesError } from './importance';
+import { statesFailure } from './importance';
 import type { Level } from './levels';
 import { detached, type LogFile } from './log-file';
 import type { Stamp } from './stamp';
@@ -49,7 +49,7 @@ const LAYOUTS = [
   String.raw`(?:(\S+) +)?([^\s[]+) *\[\d+\] +(?:\([^)]+\)\s*)?${LEVEL}: (.*)`,
   // corosync.log, and Pacemaker 1.1 in it
   String.raw`\[\d+\] (?:(\S+) +)?? *([\w-]+?):? *(?:\([^)]*\) +)?${LEVEL}:? +(?:\w+:\s+)?(.*)`,
-  String.raw`()()(?:corosync +)?(?:${LEVEL} +)?(\[[A-Z]+ *\].*)`,
+  String.raw`()()(?:corosync +)?(?:${LEVEL} +)?(\[(?:[A-Z]+ *\]|[A-Z ]{6} ).*)`,
   // Pacemaker 1.1.7 and older
   String.raw`(\S+) (\S+): \[\d+\]: (\w+): (.*)`,
   // syslog and the journal, without and with the host
@@ -163,7 +163,7 @@ export function parseLog(file: LogFile, { skipped, near, writer, isNeeded }: Par
       if (/^-- (Boot|Reboot)\b/.test(text)) boot = text;
       else if (previous && text !== '')
         add(previous.log, { ...previous.line, text, line: entry.line, isUnstamped: true });
-      else if (statesError(text)) leadingErrors.push({ text: detached(text), line: entry.line });
+      else if (statesFailure(text)) leadingErrors.push({ text: detached(text), line: entry.line });
       continue;
     }
     const { zone, kind, hasFraction } = stamp;

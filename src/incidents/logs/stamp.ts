@@ -1,5 +1,7 @@
 /** The time stamps of pacemaker.log, corosync.log, syslog and the journal's output formats. */
 
+import { withoutColumns } from './columns';
+
 export interface Stamp {
   /** What the writer's clock showed, as if that were UTC, in ms. `year` serves where the stamp has none. */
   wallTime(year: number): number;
@@ -44,9 +46,9 @@ const AGENT_FIRST_YEARLESS = /^([\w-]+\([\w.:-]+\)\[\d+\]:)\s+([A-Z][a-z]{2} +\d
 const UNIX = /^(\d{10}\.\d{3,6}) +/;
 /** The kernel's own buffer has such stamps too, but names no process. */
 const UPTIME = /^\[ *(\d+\.\d{6})\] +(?=(?:\S+ )?\S+\[\d+\]: )/;
-/** What grep, or a quotation in a mail, puts before a line. */
+/** What grep, a quotation in a mail, or a viewer of containers' logs puts before a line. */
 const PREFIX =
-  /^(?:[ \t]*[\w./-]{1,200}:(?:\d+:)? ?| ?(?:> ?)+[ \t]*|[ \t]*\d{1,9}(?:-(?!\d\d-)|[ \t]+)|[\w./-]{1,200}-(?=[A-Z][a-z]{2} |\d{4}-)|[ \t`]+)/;
+  /^(?:[ \t]*[\w./-]{1,200}:(?:\d+:)? ?| ?(?:> ?)+[ \t]*|[ \t]*\d{1,9}(?:-(?!\d\d-)|[ \t]+)|[\w./-]{1,200}-(?=[A-Z][a-z]{2} |\d{4}-)|[ \t`]+|(?:corosync|pacemaker) +(?:\| +)?)/;
 
 /** Behind any other label, such as that of a container or a test run, only a whole header marks a line. */
 const LABELLED =
@@ -63,7 +65,9 @@ function zoneOf(text = ''): number | null {
 }
 
 export function readStamp(line: string): Stamp | null {
-  const stamp = stampAtStart(line.replace(AGENT_FIRST, '$2-$3-$4 $5 $1').replace(AGENT_FIRST_YEARLESS, '$2 $1'));
+  const stamp = stampAtStart(
+    withoutColumns(line).replace(AGENT_FIRST, '$2-$3-$4 $5 $1').replace(AGENT_FIRST_YEARLESS, '$2 $1'),
+  );
   const prefix = stamp ? null : PREFIX.exec(line);
   const found = prefix ? stampAtStart(line.slice(prefix[0].length)) : stamp;
   if (found) return found;

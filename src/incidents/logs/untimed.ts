@@ -2,6 +2,7 @@
 
 import { shortNode } from '../../analysis/why/sentence';
 import { componentOf, subjectOf } from './components';
+import { GRAVITY, gravityOf } from './gravity';
 import type { LogFile } from './log-file';
 import { fieldsIn, type LogLine, levelOf } from './parse';
 import { cleanRows } from './unwrap';
@@ -18,6 +19,7 @@ const PROGRAM_OUTPUT =
 /** What pcs, dlm_tool and the agents that are written in Python print. */
 const TOOL_OUTPUT =
   /^[\s>]*(?:Error: (?:[Uu]nable to|.*\b(?:cluster|node|resource|[Aa]gent|cib|corosync))|\d+ (?:fence (?:result|request|status) \d|\S+ wait for (?:fencing|quorum))|File "\S*(?:fence|pcs|crm)\S*", line \d)/;
+const AGENT_NAME = /\bocf::?\w+:|\/ocf\/resource\.d\//;
 const DAEMONS = ['controld', 'schedulerd', 'fenced', 'execd', 'attrd'].map((name) => `pacemaker-${name}`);
 
 /** Without a stamp, any words before a colon would pass for a host and a daemon. */
@@ -64,6 +66,15 @@ export function isUntimedLog(file: LogFile): boolean {
   return false;
 }
 
+/** The row that reports a failure need not be the one that names the cluster's software. */
+function tellsClusterTrouble(file: LogFile): boolean {
+  const lines = [...untimedLines(file)];
+  return (
+    lines.some((line) => subjectOf(line) || AGENT_NAME.test(line.text)) &&
+    lines.some((line) => gravityOf(line) >= GRAVITY.trouble)
+  );
+}
+
 /** Whether it has a program's line or one about a cluster, even in an unknown wording. */
 export function mayBeUntimedLog(file: LogFile): boolean {
   for (const row of cleanRows(file))
@@ -73,5 +84,5 @@ export function mayBeUntimedLog(file: LogFile): boolean {
       (HEADER.test(row) && (subjectOf(fieldsOf(row.trim())) || CLUSTER_TERM.test(row)))
     )
       return true;
-  return isUntimedLog(file);
+  return isUntimedLog(file) || tellsClusterTrouble(file);
 }

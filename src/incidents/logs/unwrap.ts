@@ -34,7 +34,7 @@ const INTERJECTION =
 /** A poster's arrow and remark at the end of a row. */
 const MARGIN_NOTE = /\s(?:<{3}|<[-=]{2}|←).*/;
 /** Markdown's backticks show where a line ends, however long it is. */
-const INLINE_CODE = /^\s*`[^`]+`\s*$/;
+export const INLINE_CODE = /^\s*`[^`]+`\s*$/;
 /** A date within a message may come to stand at the beginning of a row. */
 const INNER_DATE = /^(?:\d{4}\b|[A-Z]+:|[^:[]*$)/;
 /** Such a line is the agent's own, so the next date is not one that a daemon quotes. */

@@ -12,9 +12,9 @@ export const pacemakerMeanings = [
     ko: '파일 시스템이 사용 중이어서 마운트를 해제하지 못했습니다. "fuser -vm"으로 확인하십시오.',
   },
   {
-    pattern: /\[findif\] failed|Unable to find nic or netmask/,
-    en: 'The agent found no interface for the address. Compare ip, cidr_netmask and nic with "ip route".',
-    ko: '에이전트가 주소에 맞는 인터페이스를 찾지 못했습니다. ip, cidr_netmask, nic 값을 "ip route"와 비교하십시오.',
+    pattern: /\[findif\] failed|Unable to find nic or netmask|More than 1 routes match/,
+    en: 'The agent could not choose an interface for the address, as when no route matches it or several do. Compare ip, cidr_netmask and nic with "ip route".',
+    ko: '에이전트가 주소에 쓸 인터페이스를 정하지 못했습니다. 일치하는 경로가 없거나 여러 개일 때 생기는 일입니다. ip, cidr_netmask, nic 값을 "ip route"와 비교하십시오.',
   },
   {
     pattern: /Setup problem: couldn't find command/,
