@@ -40,4 +40,7 @@ test.each([
   ['an implied end is only a bound', 91_161],
   ['the next DC may have started a resource unseen', 91_232],
   ['a promotion score shows a clone', 83_296],
+  ['a node may have run an instance before its restart', 92_009],
+  ['logs that begin with a probe are not called calm', 92_089],
+  ['a boot may come after the last line of the cluster', 92_256],
 ])('%s', (_, seed) => expectTrueExcerpts(seed, 20));

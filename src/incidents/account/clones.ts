@@ -1,4 +1,4 @@
-/** Without a CIB, only a few details of the logs tell a clone from a primitive. */
+/** What logs show of clones, where there is no CIB. */
 
 import type { LogFacts } from '../logs/facts';
 
@@ -13,4 +13,10 @@ export function clonedResources(facts: LogFacts): Set<string> {
     if (scored) cloned.add(scored);
   }
   return cloned;
+}
+
+/** What a node reports after a restart says nothing of the instance that it may have run before. */
+export function hasRestartedBy(node: string, time: number, facts: LogFacts): boolean {
+  const activeAt = facts.of('peer').find(({ witness }) => witness === node)?.time ?? time;
+  return facts.of('start').some((start) => start.witness === node && start.time > activeAt && start.time <= time);
 }

@@ -54,7 +54,12 @@ export function findingsOf(
         Math.abs(each.time - listed.time) < HISTORY_TIME_TOLERANCE_MS,
     );
   const events = [...gathered.events, ...(status?.events ?? []).filter((each) => !isTold(each))].sort(byTime);
-  const end = Math.max(0, steps.at(-1)?.time ?? 0, ...[...facts.coverage.values()].map(({ to }) => to));
+  const end = Math.max(
+    0,
+    steps.at(-1)?.time ?? 0,
+    facts.of('boot').at(-1)?.time ?? 0,
+    ...[...facts.coverage.values()].map(({ to }) => to),
+  );
   const availability = availabilityOf({ ...gathered, facts, plans, sightings: narrator.sightings, end });
   const isService = serviceTest(narrator.sightings, facts);
   // A resource that was deleted is not down.

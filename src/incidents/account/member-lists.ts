@@ -64,7 +64,10 @@ export function stillGone(event: StoryEvent & { node: string }, facts: LogFacts)
 export function beginsWithNodeAway(facts: LogFacts): boolean {
   const firstOfEach = (all: readonly Fact[]) =>
     [...groupBy(all, ({ witness }) => witness).values()].map(([first]) => first);
-  const wasRunning = firstOfEach(facts.of('start', 'transition-end', 'result')).some(({ kind }) => kind !== 'start');
+  const openings = firstOfEach(facts.of('start', 'transition-end', 'result'));
+  const wasRunning = openings.some(({ kind }) => kind !== 'start');
+  // A node is probed when it joins.
+  if (openings.some((first) => first.kind === 'result' && first.task === 'probe')) return true;
   const wasShutDown = ({ witness, time }: Fact) =>
     facts.of('shutdown').some((each) => each.node === witness && each.time <= time);
   return (

@@ -8,7 +8,7 @@ import type { LogFacts } from '../logs/facts';
 import { ofKind } from '../story/events';
 import type { Gathered } from '../story/gather';
 import type { Absence } from '../story/logged-membership';
-import { clonedResources } from './clones';
+import { clonedResources, hasRestartedBy } from './clones';
 import { withKilledUnit } from './killed-units';
 import type { Outage } from './outage';
 import { type Change, type Reset, type Role, type State, timelineOf, unknownTimeline } from './timeline';
@@ -107,8 +107,11 @@ export function availabilityOf(evidence: OutageEvidence): Availability {
       for (const [node, changes] of timelines)
         if (changes.at(-1)?.state === 'up')
           found.places.push({ resource, role, node, sources: changes.at(-1)?.sources ?? [] });
+    const seen = own.filter(
+      ({ node, runs, beliefs }) => beliefs.length > 0 || !hasRestartedBy(node, runs[0]?.time ?? 0, facts),
+    );
     // Logs say nothing of the instances of a clone that just keep running, and may not even name their nodes.
-    if (!isPromotable && !kind && cloned.has(resource) && own.length < Math.max(2, facts.nodes.length)) continue;
+    if (!isPromotable && !kind && cloned.has(resource) && seen.length < Math.max(2, facts.nodes.length)) continue;
     const role = isPromotable ? 'promoted' : 'running';
     const timelines = isPromotable ? promoted : running;
     const departure = departureBefore(timelines, departures);

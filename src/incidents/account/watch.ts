@@ -82,8 +82,10 @@ export function watcher({
   };
   /** When a DC's term ended without the log of its successor taking over. */
   const handedOverAt = (resource: string, from: number, to: number) => {
-    const { dc, time = from } = between(plans, from - DECISION_MS, from).at(-1) ?? {};
+    const { dc, time = from } = between(plans, from - DECISION_MS, from).at(-1) ?? between(plans, from, to)[0] ?? {};
     if (!dc || sightings.times.length > 0) return NEVER;
+    // A filter may let the next DC's decisions pass, and not this one's.
+    if (!showsStarts(resource, dc) && between(plans, from, to).some((plan) => plan.dc !== dc)) return from;
     const restart = between(facts.of('start'), time + 1, to).find(({ witness }) => witness === dc);
     const end = endOfTerm(dc, time, to, facts);
     const successor = between(plans, end + 1, to)[0]?.dc;
