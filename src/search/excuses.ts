@@ -29,6 +29,13 @@ const spacedOut = weakMemoizeBy(
   (faults) => JSON.stringify(faults),
 );
 
+/** A failed node that doesn't rejoin after its fencing is as lost as one without power. */
+async function leavesNodeOut(baseline: Baseline, fault: SearchFault): Promise<boolean> {
+  if (fault.kind !== 'freeze' && fault.kind !== 'reset' && fault.kind !== 'corosync') return false;
+  const { quorate } = await spacedOut(baseline, [fault]);
+  return votersOf(baseline).includes(fault.machine) && !quorate.includes(fault.machine);
+}
+
 /** The machines that a fault may cost. Either side may lose an even split, so beside another fault both count. */
 function victimsOf(baseline: Baseline, fault: SearchFault, isAlone: boolean): readonly string[] {
   const voters = votersOf(baseline);
@@ -80,5 +87,8 @@ async function isAvoidable(
   if (harm.kind === 'no-node-left' && !second && first.kind === 'split') return true;
   // What one fault does alone is for the ordinary stress test to report, or to list as a single point of failure.
   for (const fault of faults) if (!(await survives([fault]))) return false;
-  return lasting.length < 2 || survives(lasting);
+  const permanent: SearchFault[] = [];
+  for (const fault of faults)
+    if (lasting.includes(fault) || (await leavesNodeOut(baseline, fault))) permanent.push(fault);
+  return permanent.length < 2 || survives(permanent);
 }

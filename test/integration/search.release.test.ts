@@ -144,3 +144,13 @@ test('a fence delay that only moves a narrow window is no cure, nor is removing 
   expect(findings.map(({ cause }) => cause?.commands)).toEqual([undefined]);
   expect(findings[0]?.advice?.en).toMatch(/Add a quorum device/);
 });
+
+test('a node that fencing leaves off counts as lost', async () => {
+  const settings = 'node1# pcs property set stonith-action=off && pcs constraint location web avoids node3';
+  const explorer = await explorerOf('san', settings);
+  const second = faultsOf(explorer.baseline).find((each) => each.kind === 'storage-path' && each.machine === 'node2');
+  expect(await explorer.try({ first: { kind: 'freeze', machine: 'node1' }, second }, 0)).toMatchObject({
+    harms: [],
+    excused: expect.arrayContaining([{ kind: 'stays-down', service: 'web' }]),
+  });
+});
