@@ -42,6 +42,12 @@ const PATTERNS = [
   // user/password@database, and the path of a webhook
   String.raw`((?:^|[\s="'])[\w$#]{1,64}/)[^\s/@"']+(?=@\w)`,
   String.raw`(https?://[^\s/]{0,100}hook[^\s/]{0,100}/|https?://[^\s]{1,200}?/(?:incoming)?(?:web)?hooks?\w{0,2}/)[^\s"'<]+`,
+  // In a traceback: a command as a list, and the last argument of a login
+  String.raw`(["'](?:-p|--[\w-]{0,40}${NAME})["'], )(?:"[^"]*"|'[^']*')`,
+  String.raw`(["'](?:-u|--user)["'], ["'][^\s:"']{1,200}:)[^"']+`,
+  String.raw`((?:login|auth|authenticate)\([^()]{1,200}, ?)(?:"[^"]*"|'[^']*')(?=\))`,
+  // In a sentence, what follows the word is the password unless it is a plain word.
+  String.raw`(\b(?:with|using) password )(?![a-z]+[.,:;]?(?:\s|$))${VALUE}`,
   // An nvpair, its change in a CIB diff, and the tools that set one
   String.raw`(name=\\?["'][\w.-]{0,80}${NAME}[^<>]{0,200}?\svalue=\\?)${VALUE}`,
   String.raw`(\svalue=)(?:"[^"]*"|'[^']*')(?=[^<>]{0,200}\sname=["'][\w.-]{0,80}${NAME})`,
@@ -59,7 +65,7 @@ const PATTERNS = [
 ].map((source) => new RegExp(source, 'gi'));
 /** Most lines match none of the patterns, and this tells so quickly. */
 const SUSPECT = new RegExp(
-  String.raw`${NAME}|pass=|pw=|token=|\s-[pcaxykuw]|hdbuserstore|db2|--user|${ACCOUNT}=|${ORACLE}|\bconn(?:ect)?\s|://|curl\s|Authorization|IDENTIFIED|/\S+@\w|@value=`,
+  String.raw`${NAME}|pass=|pw=|token=|[\s"']-[pcaxykuw]|(?:login|auth|authenticate)\(|hdbuserstore|db2|--user|${ACCOUNT}=|${ORACLE}|\bconn(?:ect)?\s|://|curl\s|Authorization|IDENTIFIED|/\S+@\w|@value=`,
   'i',
 );
 

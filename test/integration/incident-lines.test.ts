@@ -39,7 +39,7 @@ test('unknown lines lead the account, gravest first and with repeats folded', as
     ),
   );
   expect(summary[0]?.statements.map(({ text }) => text.en)).toEqual([
-    'sbd (fences its own node with a watchdog) on n2 logged an error: "Widget 4711 is gone" (2 times)',
+    'sbd (fences its own node with a watchdog) on n2 logged an error: "Widget 4711 is gone" (2 similar lines)',
     'crmd (coordinates the cluster’s actions) on n1 logged a warning: "Odd widget device"',
   ]);
   expect(report.en).toContain('On n2, run "journalctl -u sbd".');
@@ -223,6 +223,9 @@ test.each([
   ['2024-03-01T10:00:00Z,seoul,n2,sbd[7], error: no disk', /^The text has/],
   ['corosync Mar 01 10:00:00 error   [MAIN   no memory', /^corosync .*an error.*no memory/],
   ['ERROR:probe:no answer\nFile "/usr/lib/ocf/resource.d/acme/probe", line 3', /^.*no answer/],
+  ['parse error in config: this needs knet', /^.*needs knet/],
+  ['> < 2024-03-01 10:00:00.261 KST >LOG:  entering standby mode', /^.*"LOG: +entering standby/],
+  ['[2024-03-01 10:00:00] FATAL:  no WAL\n[2024-03-01 10:00:01] FATAL:  terminating connection', /^.*no WAL/],
   ['My ocf:acme:db cannot start:\n`Unable to bind`', /^.*Unable to bind/],
   [
     'warning: Blind faith\nOperation force-check for ip (ocf:acme:ip) returned 7 (not running: no label)',
@@ -238,4 +241,40 @@ test('a unit’s exit status is told instead of the lines that repeat it', async
   expect(summary).toMatch(/^.*status=3/);
   expect(summary).not.toContain('exit-code');
   expect(await summaryOf(pasted(echo))).toContain('exit-code');
+});
+
+test('a traceback is told by its exception, or by its frames if that was cut off', async () => {
+  const rows = [
+    'Traceback (most recent call last):',
+    'File "/sbin/fence_x", line 3',
+    'send()',
+    'OSError: no reply',
+  ].map((row) => `Mar  1 10:00:00 n1 pacemaker-fenced[7]: warning: fence_x[8] stderr: [ ${row} ]`);
+  expect(await summaryOf(pasted(...rows))).toMatch(/^.*OSError: no reply/);
+  expect(await summaryOf(pasted(...rows.slice(0, -1)))).toContain('send()');
+});
+
+test('the network is not blamed for a connection that a split brain ended', async () => {
+  const split = 'kernel block drbd0: Split-Brain detected, dropping connection!';
+  const broken = 'kernel block drbd0: conn( WFReportParams -> NetworkFailure )';
+  const summary = await summaryOf(log('n1', `0 ${split}\n1 ${broken}`));
+  expect(summary).toContain('copies diverged');
+  expect(summary).not.toContain('replication network');
+  expect(await summaryOf(log('n1', `0 ${broken}\n1 ${split}`))).toContain('replication network');
+});
+
+test('a fence agent’s error is told beside a fencing that succeeded', async () => {
+  const { report } = await storyOf(
+    pasted(
+      'Mar  1 10:00:00 n1 pacemaker-fenced[7]: warning: fence_x[8] stderr: [ ERROR: Failed: fence_x -p hunter2 ]',
+      "Mar  1 10:00:01 n1 pacemaker-fenced[7]: notice: Operation 'reboot' targeting n2 by n1 for stonith_admin.9@n1: OK",
+    ),
+  );
+  expect(report.en).toContain('Failed: fence_x');
+  expect(report.en).not.toContain('hunter2');
+});
+
+test('each planned action of a clone cites its own line', async () => {
+  const { report } = await storyOf(log('n1', '0 pengine Demote db:0 (Master -> Slave n1)\n0 pengine Stop db:1 (n2)'));
+  expect(report.en).toMatch(/db was to stop on n2.*n1\.log:2/);
 });

@@ -6,6 +6,7 @@ import { GRAVITY, gravityOf } from '../logs/gravity';
 import { BOOKKEEPING, ROUTINE } from '../logs/importance';
 import type { LogLine } from '../logs/parse';
 import { isUnusual, NOISE } from '../logs/routine';
+import { framesIn } from '../logs/traceback';
 import { untimedLines } from '../logs/untimed';
 import { statementIn } from '../logs/wordings';
 import type { Reading } from '../reading';
@@ -75,10 +76,12 @@ export function lineAccount(
   };
   const repeatsReason = reasonTest(chosen.filter((line) => cited.has(line)));
   const shown = chosen.filter((line) => cited.has(line) || !isSummedUp(line));
+  const frames = framesIn(chosen);
   const isCovered = (line: LogLine) =>
     // Of an unrecognised line, a sign tells only the system error.
     (cited.has(line) && !unrecognised.has(line)) ||
     isEcho(line) ||
+    frames.has(line) ||
     NOISE.test(line.text) ||
     repeatsReason(line) ||
     repeatsExit(line, shown) ||
@@ -93,7 +96,7 @@ export function lineAccount(
   const troubles = byGravity(
     given.filter((line) => (explained.has(line) || gravityOf(line) >= GRAVITY.warning) && !ROUTINE.test(line.text)),
   );
-  const found = endAndLead(given.filter((line) => !ROUTINE.test(line.text) && !isEcho(line)));
+  const found = endAndLead(given.filter((line) => !ROUTINE.test(line.text) && !isEcho(line) && !frames.has(line)));
   const pair = found?.some((line) => grave.includes(line)) ? found : null;
   const gravest = quotedLines(grave, quoteLine, pair);
   const isThin = !hasTrouble && told.length + gravest.length < TOLD_MIN;

@@ -86,6 +86,10 @@ export function otherSigns(facts: LogFacts, events: readonly StoryEvent[], quote
   // Corosync has no link to any node while it starts, so only a late token makes that a sign.
   const delaysToken = ({ time, witness }: Fact) =>
     between(facts.of('token'), time, time + CONSENSUS_MS).some((each) => each.witness === witness && !isFollowed(each));
+  // A fencing gives the agent's error only as the reason for a failed attempt.
+  const hasFailedFencing =
+    ofKind(events, 'fencing').some(({ error }) => error !== null) ||
+    (kinds.has('fencing') && facts.of('device-result').some(({ isOk }) => !isOk));
   const lastMembership = facts.of('ring', 'members', 'formed', 'failed', 'peer', 'quorum').at(-1)?.time ?? 0;
   return [
     ...untoldMemberships(facts, events),
@@ -130,7 +134,7 @@ export function otherSigns(facts: LogFacts, events: readonly StoryEvent[], quote
       ({ resource, witness, text }, { t, nodes }) => t.agentSaid(resource, nodes([witness]), shortened(quote(text))),
     ),
     ...alike(
-      kinds.has('fencing') ? [] : facts.of('agent-error').filter(({ text }) => !ROUTINE.test(text)),
+      hasFailedFencing ? [] : facts.of('agent-error').filter(({ text }) => !ROUTINE.test(text)),
       ({ witness, text }) => `${witness} ${withoutNumbers(text)}`,
       ({ witness, text }, { t, nodes }) => t.fenceAgentSaid(nodes([witness]), shortened(quote(text))),
     ),

@@ -53,7 +53,8 @@ export function quotedLines(
     const kind = own.severity[severityOf(line) ?? 'none'];
     const head = daemon ? own.logged(daemon, role, isUnnamed(line.node) ? '' : line.node, kind) : own.bare(kind);
     const words = quote ? `: "${shortened(quote(line.text))}"` : own.keywords(keywordsIn(line.text).join(', '));
-    const sentence = `${head}${words}${same.length > 1 ? ` ${t.times(same.length)}` : ''}`;
+    const count = same.every(({ text }) => text === line.text) ? t.times : own.similar;
+    const sentence = `${head}${words}${same.length > 1 ? ` ${count(same.length)}` : ''}`;
     return line === pair?.[1] ? own.justBefore(sentence) : sentence;
   };
   const told = groups.slice(0, max).map((same) => ({

@@ -23,11 +23,21 @@ export interface Plan {
 }
 
 /** The evidence for what a plan does with these resources or nodes. */
-export function sourcesFor({ lines = [], sources }: Plan, names: readonly string[]): readonly Source[] {
+export function sourcesFor(
+  { lines = [], sources }: Plan,
+  names: readonly string[],
+  decision?: Decision,
+): readonly Source[] {
   const own = lines.filter((line) =>
     names.includes(line.kind === 'action' ? line.instance.replace(/:\d+$/, '') : line.node),
   );
-  return own.length > 0 ? own.slice(0, 1).map(({ source }) => source) : sources;
+  // A clone has a line for each instance.
+  const line =
+    own.find(
+      (each) =>
+        each.kind === 'action' && each.verb === decision?.verb && nodesIn(each)[0] === (decision.from ?? decision.to),
+    ) ?? own[0];
+  return line ? [line.source] : sources;
 }
 
 /** The operation that completes a decision for one primitive. */

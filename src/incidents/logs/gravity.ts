@@ -15,8 +15,12 @@ const TROUBLE = anyOf(
     'not (?:found|running|permitted|available|supported|installed|connected|responding|reachable)|not eligible|did not|is down|unclean|' +
     "is busy|expired|not (?:ready|allowed|authorized|authenticated)|does(?: not|n't) exist|no (?:route|response|space)|crashed|stuck|hung",
 );
-const FATAL = anyOf('fatal|panic|segfault|segmentation fault|dumped core|core.dump(?:ed)?|assert(?:ion)?|split.brain');
-const EXIT = anyOf('exit(?:ing|ed)|shutting down|terminating|rebooting|failed to start|failed with result|giving up');
+const FATAL = anyOf(
+  'fatal|panic|segfault|segmentation fault|dumped core|core.dump(?:ed)?|assert(?:ion)?|(?<!drbdadm )split.brain',
+);
+const EXIT = anyOf(
+  'exit(?:ing|ed)|shutting down|terminating(?! connection)|rebooting|failed to start|failed with result|giving up',
+);
 const FAILED_OPERATION = /^(?:\w+: +)?(?:Result of|(?:LRM o|O)peration) /;
 /** What an agent printed may be the reason for a failure, whatever its words. */
 const AGENT_OUTPUT = /(?:stderr:?|error output) \[ *[^\s\]]|ocf-exit-reason:/;

@@ -43,6 +43,8 @@ const STRUCTURED = /^(\S+) (\S+) \S+ \S+ (?:-|(?:\[[^\]]*\])+) ?/;
 /** Heartbeat and older resource agents write their name first: `Filesystem(data)[812]: 2019/03/01_10:00:00 ERROR: …`. */
 const AGENT_FIRST = /^([\w-]+(?:\([\w.:-]+\))?\[\d+\]:)\s+(\d{4})\/(\d\d)\/(\d\d)_(\S+)/;
 const AGENT_FIRST_YEARLESS = /^([\w-]+\([\w.:-]+\)\[\d+\]:)\s+([A-Z][a-z]{2} +\d\d? [\d:]{8})/;
+/** Applications enclose their stamps: `< 2016-09-04 17:29:34.261 EEST >LOG:`, or `[2016-09-04 17:29:34]`. */
+const ENCLOSED = /^[<[] ?(\d{4}-\d\d-\d\d[T ][\w:.,+ -]{8,30})[>\]]/;
 const UNIX = /^(\d{10}\.\d{3,6}) +/;
 /** The kernel's own buffer has such stamps too, but names no process. */
 const UPTIME = /^\[ *(\d+\.\d{6})\] +(?=(?:\S+ )?\S+\[\d+\]: )/;
@@ -81,7 +83,8 @@ export function readDate(text: string): number | null {
   return stamp?.wallTime(Number(stamp.rest)) || null;
 }
 
-function stampAtStart(line: string): Stamp | null {
+function stampAtStart(row: string): Stamp | null {
+  const line = row.replace(ENCLOSED, '$1 ');
   const syslog = SYSLOG.exec(line);
   if (syslog) {
     const [{ length }, name = '', day, hour, minute, second, fraction] = syslog;

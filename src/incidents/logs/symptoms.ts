@@ -62,7 +62,7 @@ export const SYMPTOMS = [
   ['lockup', 'kernel', /soft lockup - CPU/],
   ['ioError', 'kernel', /I\/O error,? (?:on )?dev(?:ice)? ([\w-]+)/],
   ['interfaceDown', 'kernel', /\b([\w.-]{1,15}):? (?:NIC )?Link is Down/],
-  ['splitBrain', 'kernel', /Split-Brain detected but unresolved/],
+  ['splitBrain', 'kernel', /Split-Brain detected(?: but unresolved|, dropping)/],
 ] as const;
 
 export type Symptom = (typeof SYMPTOMS)[number][0];

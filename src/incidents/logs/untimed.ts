@@ -11,8 +11,9 @@ import { isClusterDaemon, statementIn } from './wordings';
 const BARE_MESSAGE = /^(?:\(\w+\)\s+)?(crit|error|warning|notice|info):\s+(.*)/i;
 /** What sets a line of a log, or a command's complaint, apart from prose and settings. */
 const HEADER =
-  /\[\d+\]|\[[A-Z]{2,6} *\]|\b(?:crit|error|warn|warning|notice|info|kernel|systemd): |\b(?:failed|error --) ?: |^Job for |^\W*\S+\.service[: ]|^\[ *\d+\.\d+\]/i;
-const CLUSTER_TERM = /\b(?:cluster|quorum|fenc(?:e|ing)|cib)\b|\b(?:crm|pcmk|pe|unpack|qb)_\w+[:)]/i;
+  /\[\d+\]|\[[A-Z]{2,6} *\]|\b(?:crit|error|warn|warning|notice|info|kernel|systemd): |\b(?:failed|error --|error in \w+) ?: |^Job for |^\W*\S+\.service[: ]|^\[ *\d+\.\d+\]/i;
+const CLUSTER_TERM =
+  /\b(?:cluster|quorum|knet|totem|nodelist|fenc(?:e|ing)|cib)\b|\b(?:crm|pcmk|pe|unpack|qb)_\w+[:)]/i;
 /** Rows that only a program writes, whatever they are about. */
 const PROGRAM_OUTPUT =
   /^[\s>]*(?:Operation \S+ for \S+ \(\S+\) returned|ocf-exit-reason:|Error performing operation|Call cib_\w+ failed|Failed: (?:Unable|Timed)|Unable to connect\/login|(?:\S+ )?[\w().:-]+\[\d+\]: |\[(?:TOTEM|KNET|QUORUM|VOTEQ|MAIN|QB|SERV|CPG) *\] |(?:block )?drbd[\w /]*: \w+[ (]|\S+\(\S+\):\s+(?:ERROR|WARNING|INFO): )/;

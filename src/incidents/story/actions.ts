@@ -145,7 +145,7 @@ function plannedEvents(intents: readonly Intent[]): ActionEvent[] {
           doneAt: last?.time ?? null,
           ...(last && isEndImplied(last) && { isEndImplied: true }),
           isHypothetical: plan.isHypothetical,
-          sources: [...results.flatMap(({ sources }) => sources.slice(0, 1)), ...sourcesFor(plan, resources)],
+          sources: [...results.flatMap(({ sources }) => sources.slice(0, 1)), ...sourcesFor(plan, resources, decision)],
         };
       }),
     ),

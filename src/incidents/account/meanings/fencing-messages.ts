@@ -53,7 +53,7 @@ export const fencingMeanings = [
     ko: '공유 볼륨 그룹의 록스페이스가 시작 중이어서 아직 쓸 수 없었습니다. 이를 쓰는 리소스들의 순서를 확인하십시오.',
   },
   {
-    pattern: /Split-Brain detected but unresolved/,
+    pattern: /Split-Brain detected(?: but unresolved|, dropping)/,
     en: 'The DRBD copies diverged while apart. Back up both, choose whose changes to give up, and reconnect that side as a secondary with --discard-my-data.',
     ko: '연결이 끊긴 동안 DRBD 사본이 서로 달라졌습니다. 양쪽을 백업하고, 변경을 버릴 쪽을 secondary로 바꿔 --discard-my-data로 연결하십시오.',
   },
@@ -74,6 +74,7 @@ export const fencingMeanings = [
   },
   {
     pattern: /PingAck did not arrive in time|conn\( \w+ -> (?:NetworkFailure|BrokenPipe|Timeout) /,
+    unlessAfter: /Split-Brain detected|Unrelated data/,
     en: 'DRBD’s connection to its peer broke. Check the peer and the replication network.',
     ko: 'DRBD와 상대 노드의 연결이 끊겼습니다. 상대 노드와 복제 네트워크를 확인하십시오.',
   },

@@ -7,12 +7,26 @@ import { corosyncMeanings } from './corosync-messages';
 import { fencingMeanings } from './fencing-messages';
 import { pacemakerMeanings } from './pacemaker-messages';
 
-const MEANINGS = [...corosyncMeanings, ...fencingMeanings, ...pacemakerMeanings];
-const TOLD_MAX = 4;
+interface Meaning {
+  readonly pattern: RegExp;
+  /** Just after such a line on its node, the message is only a consequence, and its advice would mislead. */
+  readonly unlessAfter?: RegExp;
+  readonly en: string;
+  readonly ko: string;
+}
 
-const meaningOf = ({ text }: LogLine) => MEANINGS.find(({ pattern }) => pattern.test(text));
+const MEANINGS: readonly Meaning[] = [...corosyncMeanings, ...fencingMeanings, ...pacemakerMeanings];
+const TOLD_MAX = 4;
+const JUST_AFTER_MS = 5_000;
+
+function meaningOf(line: LogLine, lines: readonly LogLine[]): Meaning | undefined {
+  const meaning = MEANINGS.find(({ pattern }) => pattern.test(line.text));
+  const isCause = ({ text, node, time }: LogLine) =>
+    meaning?.unlessAfter?.test(text) && node === line.node && (Number.isNaN(time) || line.time - time <= JUST_AFTER_MS);
+  return lines.slice(0, lines.indexOf(line)).some(isCause) ? undefined : meaning;
+}
 
 export const meaningsOf = (lines: readonly LogLine[]): Statement[] =>
-  [...groupBy(lines, meaningOf)]
+  [...groupBy(lines, (line) => meaningOf(line, lines))]
     .flatMap(([meaning, same]) => (meaning ? statement(({ language }) => meaning[language], same) : []))
     .slice(0, TOLD_MAX);
