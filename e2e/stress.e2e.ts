@@ -44,8 +44,9 @@ test('the search can be cancelled, and shows and replays what it finds', async (
   await page.getByRole('button', { name: 'Stress test', exact: true }).click();
   const search = page.locator('.stress-search');
   await page.getByRole('button', { name: 'Search deeper' }).click();
-  await expect(search).toContainText(/\d+ of \d+ schedules tried/, { timeout: 60_000 });
+  await expect(search).toContainText(/\d+ of \d+ schedules tried, [1-9]/, { timeout: 60_000 });
   await page.getByRole('button', { name: 'Cancel the search' }).click();
+  await expect(search).toContainText(/active on several nodes.*cancelled before a cure/, { timeout: 60_000 });
   await expect.poll(() => page.workers().length).toBe(1);
 
   await page.getByRole('button', { name: 'Search deeper' }).click();

@@ -23,12 +23,12 @@ export function SearchButton() {
 export function SearchResults({ hidesCauses }: { hidesCauses: boolean }) {
   const t = useMessages(searchMessages);
   const common = useMessages(stressMessages);
-  const { phase, world, coverage, findings, error } = useSearch();
+  const { phase, world, coverage, findings, error, isCancelled } = useSearch();
   if (phase === 'idle') return null;
 
   const status = () => {
     if (error !== null) return common.failed(error);
-    if (phase === 'cancelled') return `${t.cancelled} ${coverage ? t.progress(coverage) : ''}`;
+    if (phase === 'cancelled' || isCancelled) return `${t.cancelled} ${coverage ? t.progress(coverage) : ''}`;
     if (!coverage) return common.preparing;
     if (phase === 'running') return coverage.schedules < coverage.budget ? t.progress(coverage) : t.explaining;
     return coverage.schedules === 0 ? common.noCluster : t.total(coverage.schedules, findings.length);

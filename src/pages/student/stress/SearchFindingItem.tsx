@@ -7,6 +7,7 @@ import { act } from '../../shared/state/actions';
 import { Labelled } from './Findings';
 import { stressMessages } from './messages';
 import { Story } from './Story';
+import { useSearch } from './search-state';
 
 interface Props {
   readonly world: World;
@@ -17,6 +18,7 @@ interface Props {
 
 export function SearchFindingItem({ world, finding, hidesCause }: Props) {
   const t = useMessages(searchMessages);
+  const isCancelled = useSearch((state) => state.isCancelled);
   const common = useMessages(stressMessages);
   const translate = useTranslate();
   const { text, title, schedule, when, cause, suspect, advice, dependsOn, others, transcript } = finding;
@@ -26,7 +28,14 @@ export function SearchFindingItem({ world, finding, hidesCause }: Props) {
       <Labelled label={t.when} text={when} />
       {!hidesCause && (
         <p>
-          {t.cause}: {cause ? translate(cause.text) : suspect ? t.suspected(translate(suspect)) : t.unknown}
+          {t.cause}:{' '}
+          {cause
+            ? translate(cause.text)
+            : suspect
+              ? t.suspected(translate(suspect))
+              : isCancelled
+                ? t.untried
+                : t.unknown}
         </p>
       )}
       {!hidesCause && cause && (

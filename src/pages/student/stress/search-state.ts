@@ -15,9 +15,10 @@ interface SearchState {
   readonly coverage: Coverage | null;
   readonly findings: readonly SearchFinding[];
   readonly error: string | null;
+  readonly isCancelled: boolean;
 }
 
-const IDLE: SearchState = { phase: 'idle', world: null, coverage: null, findings: [], error: null };
+const IDLE: SearchState = { phase: 'idle', world: null, coverage: null, findings: [], error: null, isCancelled: false };
 
 export const useSearch = create<SearchState>()(() => IDLE);
 
@@ -29,7 +30,12 @@ function end(state: Partial<SearchState>): void {
   useSearch.setState(state);
 }
 
-export const cancelSearch = () => end({ phase: 'cancelled' });
+/** What was found is still confirmed and shown, unless the user cancels that too. */
+export function cancelSearch(): void {
+  const { coverage, isCancelled } = useSearch.getState();
+  if (coverage?.harmful && !isCancelled) useSearch.setState({ isCancelled: true });
+  else end({ phase: 'cancelled' });
+}
 
 onActivityEnd(() => end(IDLE));
 
@@ -41,7 +47,9 @@ export async function runSearch(budget?: number): Promise<void> {
     const world = await engine().ask('stress.world', null);
     if (workers !== own) return;
     const onProgress = (coverage: Coverage) => useSearch.setState({ coverage });
-    end({ phase: 'done', world, ...(await searchOnWorkers(own.map(askerOf), world, { budget, onProgress })) });
+    const isCancelled = () => useSearch.getState().isCancelled;
+    const result = await searchOnWorkers(own.map(askerOf), world, { budget, onProgress, isCancelled });
+    end({ phase: result.isCancelled ? 'cancelled' : 'done', world, ...result });
   } catch (error) {
     if (workers === own) end({ phase: 'cancelled', error: error instanceof Error ? error.message : String(error) });
   }
