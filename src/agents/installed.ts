@@ -63,18 +63,23 @@ export function unitPurpose(machine: Machine, type: string): string | undefined 
 }
 
 /** MD5 of the scripts that earlier releases installed, which the worlds they saved still hold. */
-const FORMER_SCRIPTS: Readonly<Record<string, string>> = {
-  'heartbeat/Dummy': 'f0e13704e820a97e82d0e7c99acfac14',
-  'heartbeat/Stateful': '138cea6646bed1af738e6668aab03de1',
-  'pacemaker/Stateful': '138cea6646bed1af738e6668aab03de1',
-  'pacemaker/Dummy': 'c39e8594c4ebcb6e6be36b614d48b4f8',
+const FORMER_SCRIPTS: Readonly<Record<string, readonly string[]>> = {
+  'heartbeat/Dummy': ['f0e13704e820a97e82d0e7c99acfac14', '0b50830bf539ab1046854b30ae03529f'],
+  'heartbeat/Stateful': [
+    '138cea6646bed1af738e6668aab03de1',
+    '492cd45b15e79eabbdb6ae8359b13dd1',
+    '7948c94316a980d044c4d53781740cb5',
+  ],
+  'pacemaker/Stateful': [
+    '138cea6646bed1af738e6668aab03de1',
+    '35fd6b8b3ff811f8e0a37bbe1f7a24d4',
+    'a88db9a851ade7202c3b086a5c244f4c',
+  ],
+  'pacemaker/Dummy': ['c39e8594c4ebcb6e6be36b614d48b4f8', 'd6668ee021b464eabf4ddca9f410bff9'],
 };
 
 function isPackagedText(agent: string, text: string): boolean {
-  return (
-    text === entryOf(agentScripts, agent) ||
-    (Object.hasOwn(FORMER_SCRIPTS, agent) && md5(text) === entryOf(FORMER_SCRIPTS, agent))
-  );
+  return text === entryOf(agentScripts, agent) || (entryOf(FORMER_SCRIPTS, agent)?.includes(md5(text)) ?? false);
 }
 
 /** An agent whose file isn't the packaged one: only it can say what it is. */

@@ -1,3 +1,4 @@
+import { createHash } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import { brotliDecompressSync } from 'node:zlib';
 import { expect, test } from 'vitest';
@@ -21,3 +22,17 @@ test.each(['heartbeat', 'pacemaker'])(
     expect(isOwn()).toBe(true);
   },
 );
+
+// Saved worlds hold these texts. Before changing a digest here, add the old one to FORMER_SCRIPTS.
+test('no packaged script changes unnoticed', () => {
+  const digests = Object.entries(agentScripts).map(([agent, text]) => [
+    agent,
+    createHash('md5').update(text).digest('hex'),
+  ]);
+  expect(Object.fromEntries(digests)).toEqual({
+    'heartbeat/Dummy': '574a2e0ebc9d8247ef87807abef3851f',
+    'heartbeat/Stateful': 'd7c26e412f14143bc2b9218dbcfe1a12',
+    'pacemaker/Dummy': '8bb97f4ac9d92e43677888727e39eb66',
+    'pacemaker/Stateful': 'd2bd4041ea157e07e88ca3896d04fb76',
+  });
+});

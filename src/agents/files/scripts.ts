@@ -176,7 +176,14 @@ stateful_monitor() {
     return $OCF_ERR_GENERIC
 }
 
+# refuse_if STATUS: ends the action with the monitor's status if it is that one.
+refuse_if() {
+    stateful_monitor 2>/dev/null
+    [ $? -ne "$1" ] || exit "$1"
+}
+
 stateful_stop() {
+    refuse_if $OCF_RUNNING_PROMOTED
     ocf_promotion_score -D
     rm -f "\${OCF_RESKEY_state}"
     return $OCF_SUCCESS
@@ -184,8 +191,9 @@ stateful_stop() {
 
 case $__OCF_ACTION in
     meta-data)      stateful_meta_data; exit $OCF_SUCCESS;;
-    start|demote)   become ${unpromoted} 5;;
-    promote)        become ${promoted} 10;;
+    start)          refuse_if $OCF_RUNNING_PROMOTED; become ${unpromoted} 5;;
+    demote)         refuse_if $OCF_NOT_RUNNING; become ${unpromoted} 5;;
+    promote)        refuse_if $OCF_NOT_RUNNING; become ${promoted} 10;;
     stop)           stateful_stop;;
     monitor|status) stateful_monitor;;
     notify|reload|reload-agent|validate-all) true;;

@@ -38,19 +38,22 @@ function status(call: AgentCall): number {
 export const stateful: AgentBehaviour = {
   begin: () => RUN_TIME,
   finish(call) {
+    const rc = status(call);
     switch (call.action) {
       case 'start':
+        return rc === OCF.promoted ? { rc } : become(call, 'unpromoted');
       case 'demote':
-        return become(call, 'unpromoted');
+        return rc === OCF.notRunning ? { rc } : become(call, 'unpromoted');
       case 'promote':
-        return become(call, 'promoted');
+        return rc === OCF.notRunning ? { rc } : become(call, 'promoted');
       case 'stop':
+        if (rc === OCF.promoted) return { rc };
         prefer(call, null);
         removeState(call, statePath(call));
         return { rc: OCF.ok };
       case 'monitor':
       case 'status':
-        return { rc: status(call) };
+        return { rc };
       case 'notify':
       case 'reload-agent':
       case 'validate-all':
