@@ -77,6 +77,8 @@ export function goOn(world: World, machine: QdeviceMachine, stage: ConnectStage)
   if (way === null || way.kind === 'refused' || way.kind === 'network-unreachable' || way.kind === 'prohibited') {
     say(world, machine, "Can't connect to qnetd host");
     fail(world, machine);
+    // The daemon sits out its timeout even though the attempt has failed already.
+    step(world, machine, settings.connectTimeout, 'try');
   } else if (way.kind !== 'connected') step(world, machine, settings.connectTimeout, 'timeout');
   else if (stage === 'try') step(world, machine, HANDSHAKE_MS + Math.ceil(2 * way.latencyMs), 'arrive');
   else if (stage === 'enter' || !beginHeuristics(world, machine, 'connect'))
