@@ -94,3 +94,23 @@ describe('as recorded on the real cluster', { timeout: 60_000 }, () => {
     expect(await run('node1', 'sleep 20; pcs resource; pcs property')).toMatch(/Started node2.*last-lrm-refresh/s);
   });
 });
+
+describe('a resource that dies during a transition', { timeout: 60_000 }, () => {
+  it('stays failed and uncounted if that transition started its monitor, until the scheduler runs again', async () => {
+    const { run } = machinesOf(cluster);
+    await run('node2', 'pcs resource create base ocf:heartbeat:Dummy op monitor interval=2s --group g --disabled');
+    await run('node2', 'pcs resource group add g app; pcs resource update app startdelay=12; sleep 10');
+    await run('node2', 'pcs resource enable base; sleep 4; rm /run/resource-agents/Dummy-base.state; sleep 40');
+    const status = await run('node1', 'crm_mon -1f');
+    expect(status).toMatch(/Dummy\):\s+FAILED node2/);
+    expect(status).not.toContain('fail-count');
+    await run('node1', 'pcs property set cluster-recheck-interval=14min; sleep 20');
+    expect(await run('node1', 'pcs resource')).toMatch(/Dummy\):\s+Started node2/);
+  });
+
+  it('cannot be promoted or demoted by the Stateful agent, which does not stop a promoted one either', async () => {
+    const agent = 'OCF_ROOT=/usr/lib/ocf OCF_RESOURCE_INSTANCE=x /usr/lib/ocf/resource.d/pacemaker/Stateful';
+    const loop = `for a in promote demote start promote start stop; do ${agent} $a &>/dev/null; printf $?; done`;
+    expect(await machinesOf(cluster).run('node1', loop)).toBe('770088');
+  });
+});

@@ -12,6 +12,7 @@ import { releaseOf } from '../release/profile';
 import { parseBoolean } from '../scheduler/values/interval';
 import { unixSeconds } from '../time';
 import { abortTransition, requestDecision } from './decide';
+import { findAction } from './graph';
 import { liveOption } from './options';
 import { recordEvent } from './state';
 import { advance, settleAction } from './transition';
@@ -27,6 +28,8 @@ export function onOperationResult(world: World, report: OperationReport): void {
   const [action, transitionId, , uuid] = report.transitionKey.split(':');
   const { transition, uuid: ours } = dc.pacemaker.controller;
   const current = uuid === ours && transition !== null && String(transition.id) === transitionId ? transition : null;
+  const isConfirmed = current && report.intervalMs > 0 && findAction(current, Number(action))?.state === 'done';
+  if (isConfirmed && releaseOf(world).daemons.overlooksConfirmedMonitors) return;
   if (current) settleAction(current, Number(action), failed ? 'failed' : 'done');
   if (failed) onUnexpectedResult(world, dc, report, current);
   else if (current) {

@@ -6,5 +6,6 @@ export const daemons: DaemonFacts = {
   origins: { result: 'do_update_resource', history: 'do_lrm_query_internal' },
   updateClient: ({ client }) => client,
   reword: (_, text) => [text],
+  overlooksConfirmedMonitors: true,
   remembersConfigurationErrors: false,
 };

@@ -9,5 +9,6 @@ export const daemons: DaemonFacts = {
   origins: { result: 'controld_update_resource_history', history: 'controld_query_executor_state' },
   updateClient: ({ user }) => user,
   reword,
+  overlooksConfirmedMonitors: false,
   remembersConfigurationErrors: true,
 };

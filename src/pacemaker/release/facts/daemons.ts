@@ -14,4 +14,9 @@ export interface DaemonFacts {
   readonly reword: (daemon: PacemakerDaemon | 'pacemakerd', text: string) => readonly string[];
   /** Once a scheduler process has met a configuration error, it calculates every transition "with errors". */
   readonly remembersConfigurationErrors: boolean;
+  /**
+   * The DC overlooks a monitor's later results while the transition that started it runs. Such a failure is not counted,
+   * and nothing is recovered until the scheduler runs for another reason. Recorded with 2.1.5 only.
+   */
+  readonly overlooksConfirmedMonitors: boolean;
 }
