@@ -31,8 +31,8 @@ test('no packaged script changes unnoticed', () => {
   ]);
   expect(Object.fromEntries(digests)).toEqual({
     'heartbeat/Dummy': '574a2e0ebc9d8247ef87807abef3851f',
-    'heartbeat/Stateful': 'd7c26e412f14143bc2b9218dbcfe1a12',
+    'heartbeat/Stateful': '50a8e0e45cb07ae7b7c69ba06fe3c991',
     'pacemaker/Dummy': '8bb97f4ac9d92e43677888727e39eb66',
-    'pacemaker/Stateful': 'd2bd4041ea157e07e88ca3896d04fb76',
+    'pacemaker/Stateful': '058b1e52092f4a7483791cbd87a0204d',
   });
 });

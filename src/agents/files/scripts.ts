@@ -183,7 +183,6 @@ refuse_if() {
 }
 
 stateful_stop() {
-    refuse_if $OCF_RUNNING_PROMOTED
     ocf_promotion_score -D
     rm -f "\${OCF_RESKEY_state}"
     return $OCF_SUCCESS

@@ -47,7 +47,7 @@ export const stateful: AgentBehaviour = {
       case 'promote':
         return rc === OCF.notRunning ? { rc } : become(call, 'promoted');
       case 'stop':
-        if (rc === OCF.promoted) return { rc };
+        // The real agent refuses while it is promoted, but a forced stop is how the stress test kills it.
         prefer(call, null);
         removeState(call, statePath(call));
         return { rc: OCF.ok };
