@@ -187,3 +187,18 @@ test('when every copy is locked out, the diagnosis says which lock to remove, an
   await fork.settle();
   expect(fork.isWell()).toBe(true);
 });
+
+test('a standby that dies just before its promotion is restarted and promoted after the notify timeout', async () => {
+  const fork = new Fork(await pair());
+  const statusAfter = async (ms: number) => {
+    await fork.sandbox.wait(ms);
+    return (await Simulation.ofFork(fork.sandbox.world).command('node2', 'crm_mon -1f')).stdout;
+  };
+  fork.inject({ kind: 'power', machine: 'node1', action: 'freeze' });
+  await fork.sandbox.wait(8600);
+  fork.inject({ kind: 'process', machine: 'node2', resource: 'db', action: 'kill' });
+  expect(await statusAfter(80_000)).not.toContain('db promote');
+  const status = await statusAfter(70_000);
+  expect(status).toMatch(/Promoted: \[ node2 \].*fail-count=1 .*db promote on node2 returned 'error'/s);
+  expect(status).not.toContain('notify');
+});

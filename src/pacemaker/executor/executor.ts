@@ -347,8 +347,8 @@ function reportResult(
 ): void {
   const { nodeName } = machine.pacemaker;
   logResult(world, machine, operation, outcome);
-  // Pacemaker logs a failed notification and otherwise ignores it.
-  if (operation.operation === 'notify' && outcome.rc !== OCF.ok && outcome.status === STATUS.done) {
+  // Pacemaker logs a failed notification and otherwise ignores it, even if it timed out.
+  if (operation.operation === 'notify' && outcome.rc !== OCF.ok) {
     sendReport(world, machine, operation, { rc: OCF.ok, status: STATUS.done, reason: '' });
     return;
   }

@@ -6,7 +6,7 @@ import { isTrue } from '../../../pacemaker/scheduler/values/interval';
 import { promote } from '../../../servers/postgresql/recovery';
 import { agentLog } from '../agent-log';
 import { DONE, isProbe, type Outcome } from '../database';
-import { attribute, dataStatus, otherNodes, SCORES, setDataStatus, update } from './attributes';
+import { attribute, dataStatus, otherNodes, ownNode, SCORES, setDataStatus, update } from './attributes';
 import { keepNotes, positionOf, standForElection } from './election';
 import { configureStandby, remove, setSynchronousNode, write } from './files';
 import { query, querying, running, serverOf, start, stop } from './server';
@@ -50,6 +50,8 @@ function prepareStart(call: AgentCall): Outcome {
 
 function preparePromotion(call: AgentCall): void {
   const { lockFile } = settingsOf(call);
+  // A dead server fails here, so no lock file keeps it from starting again.
+  isPrimary(call);
   keepNotes(call, []);
   for (const node of otherNodes(call)) {
     setDataStatus(call, 'DISCONNECT', node);
@@ -146,7 +148,12 @@ function monitor(call: AgentCall): Outcome {
 
 function notify(call: AgentCall): Outcome {
   const { CRM_meta_notify_type: type, CRM_meta_notify_operation: operation } = call.parameters;
-  if (type !== 'post' || !serverOf(call)) return DONE;
+  if (type !== 'post') return DONE;
+  if (!serverOf(call)) {
+    const demoted = call.parameters.CRM_meta_notify_demote_uname?.split(' ') ?? [];
+    // A dead standby has no baseline, and the agent tries to publish it until the timeout.
+    return operation === 'demote' && !demoted.includes(ownNode(call)) ? AGAIN : DONE;
+  }
   if (operation === 'promote') update(call, 'xlog-loc', '');
   if (isPrimary(call)) return operation === 'start' || operation === 'stop' ? superviseStandbys(call) : DONE;
   if (operation === 'promote') update(call, 'master-baseline', '');
