@@ -16,7 +16,7 @@ import { readEntries, sinceStart } from './operation-log';
 import { noteActivityOnDownNode } from './presence';
 import { mostSevere, respond } from './responses';
 import type { Timeline } from './timeline';
-import { type Assessment, enterVerdict, verdictOn } from './verdicts';
+import { type Assessment, enterVerdict, limitRole, verdictOn } from './verdicts';
 
 const NONE: readonly HistoryEntry[] = [];
 
@@ -65,6 +65,8 @@ function judgeEntries(
     const hasLeft = isMigration(verdict.entry) && followHandover(ledger, resource, node, verdict, timelineOf(id));
     if (hasLeft) state = { role: Role.Stopped, open: state.open };
   }
+  // A failed promotion bars the next one only until the resource has been recovered.
+  if (state.open.some(({ roleLimit }) => roleLimit === Role.Unpromoted)) limitRole(ledger, resource, Role.Unpromoted);
   return [state, verdicts];
 }
 

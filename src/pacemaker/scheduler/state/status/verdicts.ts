@@ -79,7 +79,7 @@ function notePending(ledger: Ledger, resource: Primitive, node: Node, entry: His
   status.pendingOn ??= node;
 }
 
-function limitRole(ledger: Ledger, resource: Primitive, limit: Role): void {
+export function limitRole(ledger: Ledger, resource: Primitive, limit: Role): void {
   const status = ledger.status(resource);
   status.roleLimit = Math.min(status.roleLimit ?? limit, limit) as Role;
 }
@@ -96,7 +96,7 @@ export function enterVerdict(ledger: Ledger, resource: Primitive, node: Node, ve
     findings.push({ kind: 'stop-failed-unfenced', resource, node, entry });
   }
   if (outcome === 'pending') notePending(ledger, resource, node, entry);
-  if (roleLimit !== null) limitRole(ledger, resource, roleLimit);
+  if (roleLimit === Role.Stopped) limitRole(ledger, resource, roleLimit);
   if (outcome === 'expired') findings.push({ kind: 'failure-expired', resource, node, entry });
   if (excused) ledger.status(resource).failureIgnored = true;
   if (excused || outcome === 'failure') ledger.list({ resource, node, entry, onFail });
