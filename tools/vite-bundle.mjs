@@ -27,7 +27,7 @@ await build({
   publicDir: false,
   plugins: [ownAddresses, worldCache(), contentFiles()],
   // Node takes longer to load the libraries' hundreds of files than the whole simulator.
-  ssr: { noExternal: ['yaml', 'zod', /^@bufbuild\//, /^@noble\//, 'unbash', 'diff', 'fflate', 'pako3', /^@replit\//] },
+  ssr: { noExternal: ['yaml', 'zod', /^@bufbuild\//, /^@noble\//, 'unbash', 'diff', 'fflate', 'pako', /^@replit\//] },
   build: {
     ssr: resolve(root, file),
     outDir: folder,

@@ -4,6 +4,7 @@
   releases:
     - 0.12.0
     - 0.12.1
+    - 0.12.2
   lab:
     id: bonded-link
     format: 9

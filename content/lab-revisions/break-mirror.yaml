@@ -5,6 +5,7 @@
     - 0.11.0
     - 0.12.0
     - 0.12.1
+    - 0.12.2
   lab:
     id: break-mirror
     format: 9

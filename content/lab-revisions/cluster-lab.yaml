@@ -6,6 +6,7 @@
     - 0.11.0
     - 0.12.0
     - 0.12.1
+    - 0.12.2
   lab:
     id: cluster-lab
     format: 9

@@ -3,6 +3,7 @@
 - revision: 0f1c12ec8299770b
   releases:
     - 0.12.1
+    - 0.12.2
   lab:
     id: cluster-logging
     format: 9

@@ -5,6 +5,7 @@
     - 0.11.0
     - 0.12.0
     - 0.12.1
+    - 0.12.2
   lab:
     id: drbd-split-brain
     format: 9

@@ -6,6 +6,7 @@
     - 0.11.0
     - 0.12.0
     - 0.12.1
+    - 0.12.2
   lab:
     id: fence-levels
     format: 9

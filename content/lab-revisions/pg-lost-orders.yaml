@@ -3,6 +3,7 @@
 - revision: 7f4c9f9bc8da9fb8
   releases:
     - 0.12.1
+    - 0.12.2
   lab:
     id: pg-lost-orders
     format: 9

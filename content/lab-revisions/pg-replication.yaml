@@ -3,6 +3,7 @@
 - revision: d8f1036507e8c391
   releases:
     - 0.12.1
+    - 0.12.2
   lab:
     id: pg-replication
     format: 9

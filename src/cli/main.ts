@@ -53,7 +53,7 @@ Exits with 0 without findings, 1 with findings, and 2 for bad input.
     help: `FILE is the archive of "pcs cluster report" or crm_report, a sosreport (tar with bzip2, gzip, xz or none, or zip), a folder,
 a scheduler input such as pe-input-6.bz2, a CIB, a log, corosync.conf, crm_mon's XML, or - for standard input.
 It may also hold the text of "pcs status", crm_mon, "pcs config" and "crm configure show", with prompts and log lines.
-Prints a summary with its evidence, then each input's events and decisions with their reasons. Passwords are masked.
+Prints a summary with its evidence, then each input's events and decisions with their reasons. Recognised passwords are masked.
 Exits with 0, and with 2 for bad input.
 
   --json         prints one JSON object

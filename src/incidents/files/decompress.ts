@@ -1,6 +1,6 @@
 /** The compressed formats, each as a stream of pieces. */
 
-import { Z_NO_FLUSH, Z_OK, Z_STREAM_END, ZStream, zlibInflate, zlibInflateInit2, zlibInflateReset } from 'pako3';
+import { Z_NO_FLUSH, Z_OK, Z_STREAM_END, ZStream, zlibInflate, zlibInflateInit2, zlibInflateReset } from 'pako';
 import { unpackBzip2 } from '../../machine/bzip2/unpack';
 import { EXPANSION_MAX, MEGABYTE, UNPACKED_BYTES_MAX } from '../limits';
 import { IncidentError } from '../problems';

@@ -14,7 +14,8 @@ const en = {
   drop: 'Drop a report, a sosreport, logs, scheduler inputs or a CIB anywhere on this page',
   choose: 'Choose files',
   limits: `tar with bzip2, gzip, xz or no compression, zip, or a folder. Up to ${GIVEN} MB, and ${UNPACKED} MB unpacked.`,
-  privacy: 'Nothing leaves this browser and nothing is saved. Passwords are masked. Your own work stays as it is.',
+  privacy:
+    'Nothing leaves this browser and nothing is saved. Recognised passwords are masked. Your own work stays as it is.',
   sources: 'Where to get the files',
   report: 'A report has the inputs and logs of all nodes, and tells the most. It is collected over ssh.',
   inputs: 'Scheduler inputs are on the node that was the DC. Choose several, with any logs.',
@@ -76,7 +77,7 @@ const ko: typeof en = {
   choose: '파일 선택',
   limits: `tar(bzip2, gzip, xz, 무압축), zip, 폴더를 읽습니다. 최대 ${GIVEN} MB, 압축을 푼 크기는 ${UNPACKED} MB까지입니다.`,
   privacy:
-    '파일은 이 브라우저 밖으로 나가지 않고 저장되지도 않습니다. 비밀번호는 가려지며, 하던 작업은 그대로 남습니다.',
+    '파일은 이 브라우저 밖으로 나가지 않고 저장되지도 않습니다. 비밀번호로 인식된 값은 가려지며, 하던 작업은 그대로 남습니다.',
   sources: '파일을 얻는 방법',
   report: '보고서에는 모든 노드의 입력과 로그가 있어서 가장 많은 것을 알 수 있습니다. ssh로 수집합니다.',
   inputs: '스케줄러 입력은 DC였던 노드에 있습니다. 여러 개를 로그와 함께 선택할 수 있습니다.',
