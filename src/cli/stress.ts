@@ -19,6 +19,8 @@ import { play, readTranscript, WORLD_OPTIONS, worldFor } from './transcript';
 
 const WORKER = 'stress worker';
 const INTERRUPTED = 130;
+/** With Node 24's own size, a long search in two threads takes a gigabyte. */
+const THREAD_LIMITS = { maxYoungGenerationSizeMb: 48 };
 
 /** `quorate stress`: plays a transcript, then tests the cluster. Exits with 1 if there are findings. */
 export async function stressCommand(args: readonly string[]): Promise<number> {
@@ -61,7 +63,7 @@ export async function stressCommand(args: readonly string[]): Promise<number> {
   // A thread runs this same command, whether that is the sources' bundle or the installed one.
   const threads = Array.from(
     { length: jobs - own.length },
-    () => new Worker(process.argv[1] ?? '', { argv: ['stress'], workerData: WORKER }),
+    () => new Worker(process.argv[1] ?? '', { argv: ['stress'], workerData: WORKER, resourceLimits: THREAD_LIMITS }),
   );
   const workers = [...own, ...threads.map(inThread)];
   try {
