@@ -18,9 +18,12 @@ interface Meaning {
 const MEANINGS: readonly Meaning[] = [...corosyncMeanings, ...fencingMeanings, ...pacemakerMeanings];
 const TOLD_MAX = 4;
 const JUST_AFTER_MS = 5_000;
+/** A command that was pasted, or logged by sudo or cron, may only be looking for a message. */
+const COMMAND = /(?:\bCOMMAND=|\bCMD \(|\b(?:[a-z]{0,3}grep|awk|sed|journalctl) ).*/;
 
 function meaningOf(line: LogLine, lines: readonly LogLine[]): Meaning | undefined {
-  const meaning = MEANINGS.find(({ pattern }) => pattern.test(line.text));
+  const message = line.text.replace(COMMAND, '');
+  const meaning = MEANINGS.find(({ pattern }) => pattern.test(message));
   const isCause = ({ text, node, time }: LogLine) =>
     meaning?.unlessAfter?.test(text) && node === line.node && (Number.isNaN(time) || line.time - time <= JUST_AFTER_MS);
   return lines.slice(0, lines.indexOf(line)).some(isCause) ? undefined : meaning;
