@@ -3,7 +3,8 @@ import { GENERATED } from './markdown';
 import { allPages } from './pages';
 import { GENERATED_PAGES } from './reference';
 
-const WORDS_MAX = 22_000;
+/** A longer page has more than one topic, and should be split. */
+const PAGE_WORDS_MAX = 4_000;
 
 const pages = allPages();
 
@@ -19,8 +20,8 @@ test('exactly the generated pages say that they are generated', () => {
   expect(marked.sort()).toEqual(Object.keys(GENERATED_PAGES).sort());
 });
 
-test(`the pages written by hand for users have at most ${WORDS_MAX} words`, () => {
+test(`each page written for users has at most ${PAGE_WORDS_MAX} words`, () => {
   const written = pages.filter(({ path }) => isForUsers(path) && !Object.hasOwn(GENERATED_PAGES, path));
   expect(written.map(({ path }) => path)).toContain('docs/students/README.md');
-  expect(written.reduce((sum, { text }) => sum + wordsIn(text), 0)).toBeLessThanOrEqual(WORDS_MAX);
+  expect(written.filter(({ text }) => wordsIn(text) > PAGE_WORDS_MAX).map(({ path }) => path)).toEqual([]);
 });
