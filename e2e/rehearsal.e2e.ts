@@ -5,7 +5,7 @@ import { zipSync } from 'fflate';
 import { drop } from './drop';
 import { Student } from './student';
 
-const fixture = (name: string) => readFileSync(`test/integration/rehearsal/${name}`);
+const fixture = (name: string) => readFileSync(`test/integration/incidents/rehearsal/${name}`);
 
 test.use({ viewport: { width: 1366, height: 768 } });
 

@@ -15,5 +15,5 @@ async function load(path: string): Promise<unknown> {
 
 export const loadChapter = async (id: string): Promise<Chapter> => chapterSchema.parse(await load(`chapters/${id}`));
 
-/** The outputs are recorded by test/integration/course.release.test.ts, so that readers don't wait for a simulation. */
+/** The outputs are recorded by test/integration/course/course.release.test.ts, so that readers don't wait for a simulation. */
 export const loadOutputs = async (id: string): Promise<Outputs> => outputsSchema.parse(await load(`outputs/${id}`));

@@ -52,7 +52,7 @@ describe('on data of this test', () => {
   });
 
   it.skipIf(spawnSync('crm_simulate', ['--version']).error)('rehearsal compares where resources run', async () => {
-    const cib = readFileSync(new URL('../integration/rehearsal/shop.xml', import.meta.url), 'utf8');
+    const cib = readFileSync(new URL('../integration/incidents/rehearsal/shop.xml', import.meta.url), 'utf8');
     const scoreOf = (text: string) => score('rehearsal', { 'scheduler/xml/shop.xml.gz': gzipSync(text) });
     expect(await scoreOf(cib)).toEqual({ passed: 2, total: 2 });
     // crm_simulate takes fencing for granted, while the copy finds no device for the node.

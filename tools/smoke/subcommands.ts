@@ -8,7 +8,7 @@ import { verify } from './steps';
 /** SQLite is loaded differently in a checkout and in the package. */
 const SQL = "node1# dnf -y install mariadb-server; systemctl start mariadb; mysql -Ne 'select 6 * 7'\r\n";
 const RESULT = join(ROOT, 'test/released/0.1.0/first-full.result.json');
-const REPORT = join(ROOT, 'test/integration/pacemaker-3/power-loss-and-partition.tar.bz2');
+const REPORT = join(ROOT, 'test/integration/incidents/pacemaker-3/power-loss-and-partition.tar.bz2');
 
 const CALLS: readonly (readonly [args: string[], status: number, output: RegExp])[] = [
   [['run', '--world', 'ready', 'sql.txt'], 0, /\\n42\\n"/],

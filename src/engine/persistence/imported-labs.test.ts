@@ -129,7 +129,7 @@ test("an exported world includes its lab, and can be another lab's start world",
 
 test("a rehearsal is reset to its recorded state, and can be a lab's start world", async () => {
   const { engine, importedLabs } = await visit();
-  const cib = readFileSync('test/integration/rehearsal/shop.xml', 'utf8').replaceAll('db-a', 'node1');
+  const cib = readFileSync('test/integration/incidents/rehearsal/shop.xml', 'utf8').replaceAll('db-a', 'node1');
   const plan = planRehearsal({ cib, time: Date.UTC(2025, 2, 1), corosyncConf: null });
   await openRehearsal(plan, (world) => engine.replace(world, 'reset'));
   const powers = () => Object.values(engine.world.machines).map(({ name, power }) => `${name} ${power}`);

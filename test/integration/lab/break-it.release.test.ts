@@ -1,0 +1,47 @@
+import { describe, expect, test } from 'vitest';
+import { baselineOf } from '../../../src/analysis/stress/baseline';
+import { runScenario } from '../../../src/analysis/stress/run';
+import { scenariosOf } from '../../../src/analysis/stress/scenarios';
+import { labCatalogue } from '../../../src/cli/labs';
+import { hasNotableEvent } from '../../../src/engine/timeline/notable';
+import type { ActionFile } from '../../../src/lab/format/schema';
+import { performAction } from '../../../src/lab/grading/actions';
+import type { Directive } from '../../../src/simulation/scripts/directive';
+import { performDirective } from '../../../src/simulation/scripts/perform-directive';
+import { Sandbox } from '../../../src/simulation/scripts/sandbox';
+
+const catalogue = labCatalogue();
+
+const STEPS_MAX = 20;
+
+describe.each(catalogue.labs.map(({ id }) => id).filter((id) => id.startsWith('break-')))('%s', (id) => {
+  test('survives every fault of the ordinary stress test', async () => {
+    const baseline = await baselineOf(await (await catalogue.load(id)).start(1));
+    const failed: string[] = [];
+    for (const scenario of scenariosOf(baseline, {}))
+      if ((await runScenario(baseline, scenario, { explain: false })).findings.length > 0) failed.push(scenario.id);
+    // That lab's text tells of the review's warning.
+    expect(failed).toEqual(id === 'break-startup' ? ['review'] : []);
+  });
+
+  test('can be broken by stepping from event to event', async () => {
+    const lab = await catalogue.load(id);
+    const [first, _wait, second, ...rest] = lab.lab.hints[0]?.do ?? [];
+    const stepped = new Sandbox(await lab.start(1));
+    await stepped.wait(47_300);
+    await performAction(stepped, first as ActionFile);
+    let isBroken = false;
+    for (let step = 0; step < STEPS_MAX && !isBroken; step++) {
+      const { runtime, world } = stepped;
+      await runtime.run(world.now + 60_000, () => runtime.settled && hasNotableEvent(world, runtime.world));
+      const copy = new Sandbox(stepped.world);
+      // A resource can't be killed before it has started.
+      if (await performDirective(copy, second as Directive)) continue;
+      for (const action of rest) {
+        await performAction(copy, action);
+        isBroken ||= (await lab.grade(copy.world))[0]?.verdict === 'met';
+      }
+    }
+    expect(isBroken).toBe(true);
+  });
+});

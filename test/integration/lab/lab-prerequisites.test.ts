@@ -1,0 +1,78 @@
+import { readFileSync } from 'node:fs';
+import { basename } from 'node:path';
+import { expect, test } from 'vitest';
+import { loadChapter } from '../../../src/course/chapters';
+import { ENTRIES } from '../../../src/course/contents';
+import type { Chapter } from '../../../src/course/schema';
+import { allCommands } from '../../../src/simulation/families';
+import { listFolder } from '../../../tools/folders';
+
+/** The course assumes that its readers can use a shell. */
+const SHELL_BASICS = new Set('cat cp echo grep ls mkdir mv printf rm sed sleep test touch'.split(' '));
+
+/** The words that name what a program is asked to do. */
+const SUBCOMMAND: Readonly<Record<string, RegExp>> = {
+  pcs: /^(cluster (node|config)|acl (role|user|permission)|alert recipient|booth ticket|constraint (colocation|ticket)|quorum device|resource (defaults|group|op)|stonith (sbd|level)) \S+|^\S+ \S+/,
+  nmcli: /^\S+ \S+/,
+  iscsiadm: /-m \S+/,
+  targetcli: /(fileio|block|iscsi\/|luns|acls|portals) \w+|^\w+$/,
+  ...Object.fromEntries(
+    ['dnf', 'drbdadm', 'hostnamectl', 'systemctl', 'virsh'].map((program) => [program, /(?<=^| )[a-z][\w-]*/]),
+  ),
+};
+
+/** Whatever may stand before a program's name: a prompt, a keyword, or a program that runs another. */
+const PREFIX = /^(\s|\\|\S+# |do |then |sshpass -p \S+ |ssh (-o \S+ )*\S+ )*/;
+
+const programs = new Set(Object.keys((await allCommands()).programs));
+
+/** The programs and subcommands in shell text, including quoted commands for `ssh`. */
+function commandsIn(script: string): string[] {
+  const segments = script.replace(/^# .*/gm, '').split(/[;|&\n()'"]/);
+  return segments.flatMap((segment) => {
+    const wrappers = segment.match(/\b(sshpass|ssh) /g)?.map((word) => word.trim()) ?? [];
+    const [path = '', ...rest] = segment.replace(PREFIX, '').trim().split(/\s+/);
+    const program = basename(path);
+    if (!programs.has(program) || SHELL_BASICS.has(program)) return wrappers;
+    const subcommand = SUBCOMMAND[program]?.exec(rest.join(' '))?.[0];
+    return [...wrappers, subcommand ? `${program} ${subcommand}` : program];
+  });
+}
+
+/** A chapter teaches the commands that it has the reader type, and those that its prose explains. */
+function taughtBy({ text }: Chapter): string[] {
+  return text.flatMap((block) => {
+    if ('type' in block) return commandsIn(block.type);
+    if ('show' in block) return commandsIn(block.show);
+    return 'en' in block
+      ? commandsIn(
+          block.en
+            .match(/`[^`]+`/g)
+            ?.join('\n')
+            .replaceAll('`', '') ?? '',
+        )
+      : [];
+  });
+}
+
+const taught = await Promise.all(ENTRIES.map(async ({ id }) => taughtBy(await loadChapter(id))));
+const labs = ENTRIES.flatMap(({ labs }, chapter) => labs.map((lab) => ({ lab, chapter })));
+
+test('commands are found in loops, in quotes and behind ssh', () => {
+  expect(commandsIn("node1# for n in a b; do ssh $n 'dnf -y install pcs && pcs cluster node add x'; done")).toEqual([
+    'ssh',
+    'dnf install',
+    'pcs cluster node add',
+  ]);
+});
+
+test('every lab belongs to one chapter', () => {
+  expect(labs.map(({ lab }) => lab).sort()).toEqual(listFolder('labs'));
+});
+
+test.each(labs)('the commands that solve $lab are taught before it', ({ lab, chapter }) => {
+  const known = new Set(taught.slice(0, chapter + 1).flat());
+  const needed = new Set(commandsIn(readFileSync(`labs/${lab}/solution.sh`, 'utf8')));
+  expect(needed.size).toBeGreaterThan(0);
+  expect([...needed].filter((command) => !known.has(command))).toEqual([]);
+});

@@ -1,0 +1,26 @@
+import { expect, test } from 'vitest';
+import { labCatalogue } from '../../../src/cli/labs';
+import type { LabFiles } from '../../../src/lab/format/files';
+import { problemText } from '../../../src/lab/format/problem';
+import { reviewLab } from '../../../src/lab/prover/check';
+
+const catalogue = labCatalogue();
+const find = (id: string) => catalogue.lab(id);
+
+async function problems(id: string, change: (files: LabFiles) => LabFiles = (files) => files): Promise<string[]> {
+  const files = change(await catalogue.files(id));
+  return (await reviewLab(files, { id, find })).map((problem) => problemText(problem, 'en'));
+}
+
+test.each(catalogue.labs.map(({ id }) => id))(
+  '%s names nothing that it has not',
+  async (id) => {
+    expect(await problems(id)).toEqual([]);
+  },
+  120_000,
+);
+
+test('a misspelt machine is named with its place', async () => {
+  const misspelt = (files: LabFiles) => ({ ...files, 'solution.sh': `\nnod1# hostname\n${files['solution.sh']}` });
+  expect(await problems('cluster-lab', misspelt)).toEqual(['solution.sh:2: there is no machine nod1 → write node1']);
+}, 60_000);
