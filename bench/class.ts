@@ -7,9 +7,9 @@ import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { parseArgs } from 'node:util';
 import { startClassServer } from '../e2e/class-server';
+import { classClient } from '../src/classroom/live/client';
+import { HEARTBEAT_MS, type Member, POLL_MS, REPORT_MS } from '../src/classroom/live/protocol';
 import { readClass } from '../src/cli/grade/class-inputs';
-import { classClient } from '../src/engine/class/live/client';
-import { HEARTBEAT_MS, type Member, POLL_MS, REPORT_MS } from '../src/engine/class/live/protocol';
 import { asTranslated } from '../src/text/translated';
 
 const STUDENTS = 200;

@@ -9,5 +9,5 @@ export async function serveCommand(args: readonly string[]): Promise<number> {
   if (positionals.length > 0) throw new CliError(`serve takes no "${positionals[0]}"`);
   const language = languageOf(values.language);
   if (values.class === undefined) return servePage(values);
-  return (await import('./class-server')).serveClass(values.class, values, language);
+  return (await import('./serve-class')).serveClass(values.class, values, language);
 }

@@ -22,6 +22,7 @@ export const LAYERS = [
   'course',
   'incidents',
   'engine',
+  'classroom',
   'pages',
   'cli',
 ];

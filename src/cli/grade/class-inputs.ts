@@ -1,12 +1,12 @@
 import { existsSync, readFileSync, statSync } from 'node:fs';
 import { basename, dirname, join, relative } from 'node:path';
+import { type GradebookBackup, readGradebookBackup } from '../../classroom/gradebook/backup';
+import { isSqlite, openClassFile } from '../../classroom/server/database';
+import { ClassStore } from '../../classroom/server/store';
 import { SYLLABUS_FILE } from '../../course/syllabus/model';
 import { syllabusFilesOf, syllabusOfLink } from '../../course/syllabus/pack';
-import { type GradebookBackup, readGradebookBackup } from '../../engine/class/gradebook/backup';
 import type { FileEntry, LabFiles } from '../../lab/format/files';
 import { isZip } from '../../lab/format/zip';
-import { isSqlite, openClassFile } from '../class-server/database';
-import { ClassStore } from '../class-server/store';
 import { filesAt } from './inputs';
 
 /** A course's link, zip or folder, or its file with `labs/` beside it. Throws LabError. */

@@ -1,6 +1,6 @@
-import { allNotes, type Gradebook } from '../../engine/class/gradebook/gradebook';
-import { gradebookMessages } from '../../engine/class/gradebook/messages';
-import { rosterMessages } from '../../engine/class/roster/messages';
+import { allNotes, type Gradebook } from '../../classroom/gradebook/gradebook';
+import { gradebookMessages } from '../../classroom/gradebook/messages';
+import { rosterMessages } from '../../classroom/roster/messages';
 import type { Language } from '../../text/translated';
 import { printable } from './report';
 

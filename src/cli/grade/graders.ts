@@ -1,8 +1,8 @@
 import { once } from 'node:events';
 import { parentPort, Worker, workerData } from 'node:worker_threads';
+import type { Submission } from '../../classroom/roster/submissions';
 import type { CheckOptions } from '../../engine/class/check';
 import { checkText, labelOf } from '../../engine/class/check-text';
-import type { Submission } from '../../engine/class/roster/submissions';
 import type { LabFiles } from '../../lab/format/files';
 import { courseStage } from './course-stage';
 

@@ -1,8 +1,8 @@
 import { availableParallelism } from 'node:os';
-import { gradebookCsv } from '../../engine/class/gradebook/gradebook';
-import { GradebookError } from '../../engine/class/gradebook/messages';
-import { csvOf } from '../../engine/class/roster/csv';
-import { namesTools, rosterOf } from '../../engine/class/roster/roster';
+import { gradebookCsv } from '../../classroom/gradebook/gradebook';
+import { GradebookError } from '../../classroom/gradebook/messages';
+import { csvOf } from '../../classroom/roster/csv';
+import { namesTools, rosterOf } from '../../classroom/roster/roster';
 import { LabError, problemText } from '../../lab/format/problem';
 import { type Lab, readLab } from '../../lab/format/read-lab';
 import type { Language } from '../../text/translated';

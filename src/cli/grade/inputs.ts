@@ -1,7 +1,7 @@
 import { readdirSync, readFileSync, statSync } from 'node:fs';
 import { join } from 'node:path';
+import { type Submission, submissionsInFile, submissionsInText } from '../../classroom/roster/submissions';
 import { CODE_MARK } from '../../engine/class/code-text';
-import { type Submission, submissionsInFile, submissionsInText } from '../../engine/class/roster/submissions';
 import { isLitter } from '../../lab/format/files';
 import { CliError } from '../cli-error';
 import { expandWildcards } from '../wildcards';

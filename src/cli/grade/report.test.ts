@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
+import { rosterOf } from '../../classroom/roster/roster';
 import type { VerifiedResult } from '../../engine/class/check';
-import { rosterOf } from '../../engine/class/roster/roster';
 import type { ExamFault } from '../../engine/ports';
 import { textLine } from './report';
 

@@ -1,5 +1,5 @@
-import { rosterMessages } from '../../engine/class/roster/messages';
-import { modeText, notesOf, type Row, toolsText } from '../../engine/class/roster/roster';
+import { rosterMessages } from '../../classroom/roster/messages';
+import { modeText, notesOf, type Row, toolsText } from '../../classroom/roster/roster';
 import type { ExamFault } from '../../engine/ports';
 import { entryOf } from '../../kernel/records';
 import { toolSetOf } from '../../kernel/tool-set';

@@ -1,5 +1,5 @@
 import { lazy, Suspense, useState } from 'react';
-import { refusalText } from '../../engine/class/roster/refusal-messages';
+import { refusalText } from '../../classroom/roster/refusal-messages';
 import { RELEASE } from '../../kernel/release';
 import { problemText } from '../../lab/format/problem';
 import { useMessages } from '../messages';

@@ -1,5 +1,5 @@
 import { useRef } from 'react';
-import { submissionsInFile, submissionsInText } from '../../engine/class/roster/submissions';
+import { submissionsInFile, submissionsInText } from '../../classroom/roster/submissions';
 import { useMessages } from '../messages';
 import { chosenFiles, listDroppedFiles } from '../shared/files/dropped-files';
 import { useSettings } from '../shared/state/settings';

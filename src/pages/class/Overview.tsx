@@ -1,7 +1,7 @@
 import { useMemo } from 'react';
-import { csvOf } from '../../engine/class/roster/csv';
-import { goalSummaryOf, namesTools, rosterOf } from '../../engine/class/roster/roster';
-import { isChecked } from '../../engine/class/roster/submissions';
+import { csvOf } from '../../classroom/roster/csv';
+import { goalSummaryOf, namesTools, rosterOf } from '../../classroom/roster/roster';
+import { isChecked } from '../../classroom/roster/submissions';
 import { useMessages } from '../messages';
 import { download } from '../shared/files/download';
 import { useSettings } from '../shared/state/settings';

@@ -1,7 +1,7 @@
 import { useState } from 'react';
+import { modeText, notesOf, type Row, type Standing, toolsText, verdictOf } from '../../classroom/roster/roster';
+import type { Recorded } from '../../classroom/roster/submissions';
 import type { VerifiedResult } from '../../engine/class/check';
-import { modeText, notesOf, type Row, type Standing, toolsText, verdictOf } from '../../engine/class/roster/roster';
-import type { Recorded } from '../../engine/class/roster/submissions';
 import { failureReport } from '../../lab/grading/failure-report';
 import { useMessages } from '../messages';
 import { useSettings } from '../shared/state/settings';

@@ -1,5 +1,5 @@
-import { rosterMessages } from '../../engine/class/roster/messages';
-import type { Row } from '../../engine/class/roster/roster';
+import { rosterMessages } from '../../classroom/roster/messages';
+import type { Row } from '../../classroom/roster/roster';
 import { useMessages, useTranslate } from '../messages';
 import type { ClassLab } from './checkers';
 

@@ -1,6 +1,6 @@
+import type { Submission } from '../../classroom/roster/submissions';
 import type { CheckerRequests } from '../../engine/class/checker';
 import { orRefused, RefusalError } from '../../engine/class/refusal';
-import type { Submission } from '../../engine/class/roster/submissions';
 import type { RetryingWorker } from '../shared/downloads/retrying-worker';
 import { setTimeLimit } from '../shared/downloads/time-limit';
 import { startWorker } from '../shared/state/worker';

@@ -1,4 +1,4 @@
-import { rosterMessages } from '../../engine/class/roster/messages';
+import { rosterMessages } from '../../classroom/roster/messages';
 import type { Catalog } from '../../text/translated';
 
 const en = {

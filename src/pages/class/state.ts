@@ -1,6 +1,6 @@
 import { create } from 'zustand';
+import { isChecked, type Submission, unchecked } from '../../classroom/roster/submissions';
 import { type Refusal, RefusalError } from '../../engine/class/refusal';
-import { isChecked, type Submission, unchecked } from '../../engine/class/roster/submissions';
 import type { LabSummary } from '../../engine/ports';
 import type { LabFiles } from '../../lab/format/files';
 import { LabError, type Problem } from '../../lab/format/problem';

@@ -22,6 +22,7 @@ const DOCUMENTS = [
 const SOURCES = [
   'src/cli',
   'src/engine',
+  'src/classroom',
   'src/faults',
   'src/simulation',
   'src/analysis',

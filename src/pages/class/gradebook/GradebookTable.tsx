@@ -1,5 +1,5 @@
 import { useState } from 'react';
-import { commentKey } from '../../../engine/class/gradebook/entries';
+import { commentKey } from '../../../classroom/gradebook/entries';
 import {
   type Cell,
   type Column,
@@ -7,7 +7,7 @@ import {
   type Gradebook,
   type GradebookRow,
   studentNotes,
-} from '../../../engine/class/gradebook/gradebook';
+} from '../../../classroom/gradebook/gradebook';
 import { useMessages } from '../../messages';
 import { activityMessages } from '../../shared/activity-messages';
 import { useSettings } from '../../shared/state/settings';

@@ -1,9 +1,9 @@
 import { labs } from 'virtual:labs';
 import { useEffect, useMemo, useState } from 'react';
-import { gradebookCsv, gradebookOf } from '../../../engine/class/gradebook/gradebook';
-import { GradebookError } from '../../../engine/class/gradebook/messages';
-import { refusalText } from '../../../engine/class/roster/refusal-messages';
-import { isChecked } from '../../../engine/class/roster/submissions';
+import { gradebookCsv, gradebookOf } from '../../../classroom/gradebook/gradebook';
+import { GradebookError } from '../../../classroom/gradebook/messages';
+import { refusalText } from '../../../classroom/roster/refusal-messages';
+import { isChecked } from '../../../classroom/roster/submissions';
 import type { Translated } from '../../../text/translated';
 import { useMessages } from '../../messages';
 import { download } from '../../shared/files/download';

@@ -1,6 +1,6 @@
-import { assignmentKey } from '../../../engine/class/gradebook/entries';
-import { cellNotes, type Gradebook, type GradebookRow } from '../../../engine/class/gradebook/gradebook';
-import type { Person } from '../../../engine/class/gradebook/students';
+import { assignmentKey } from '../../../classroom/gradebook/entries';
+import { cellNotes, type Gradebook, type GradebookRow } from '../../../classroom/gradebook/gradebook';
+import type { Person } from '../../../classroom/gradebook/students';
 import { useMessages } from '../../messages';
 import { useSettings } from '../../shared/state/settings';
 import { Dialog } from '../../shared/ui/Dialog';

@@ -1,8 +1,8 @@
 import { labs } from 'virtual:labs';
+import { COURSE, HANDOUT } from '../../../classroom/gradebook/entries';
 import type { Syllabus } from '../../../course/syllabus/model';
 import { readSyllabus } from '../../../course/syllabus/read';
 import { syllabusForStudents } from '../../../course/syllabus/student-edition';
-import { COURSE, HANDOUT } from '../../../engine/class/gradebook/entries';
 import { LabError } from '../../../lab/format/problem';
 import { showFailure } from '../state';
 import { storedEntry, storeEntries } from './entry-store';

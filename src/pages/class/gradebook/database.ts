@@ -1,5 +1,5 @@
 import { type DBSchema, type IDBPDatabase, openDB } from 'idb';
-import type { Submission } from '../../../engine/class/roster/submissions';
+import type { Submission } from '../../../classroom/roster/submissions';
 import type { ClassLab } from '../checkers';
 import { DATABASE } from '../live/secret';
 

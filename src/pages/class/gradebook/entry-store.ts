@@ -1,4 +1,4 @@
-import type { Entries } from '../../../engine/class/gradebook/entries';
+import type { Entries } from '../../../classroom/gradebook/entries';
 import { requestPersistence } from '../../shared/storage/eviction';
 import type { StoredEntry } from './database';
 import { changeRecords, useRecords } from './records';

@@ -1,6 +1,6 @@
-import { backupText, readGradebookBackup, restoredEntries } from '../../../engine/class/gradebook/backup';
-import { readRoster } from '../../../engine/class/gradebook/read-roster';
-import { rosterChanges } from '../../../engine/class/gradebook/replace-roster';
+import { backupText, readGradebookBackup, restoredEntries } from '../../../classroom/gradebook/backup';
+import { readRoster } from '../../../classroom/gradebook/read-roster';
+import { rosterChanges } from '../../../classroom/gradebook/replace-roster';
 import { LabError } from '../../../lab/format/problem';
 import { download } from '../../shared/files/download';
 import { bytesOf } from '../../shared/files/read-file';

@@ -1,4 +1,4 @@
-import { type Submission, unchecked } from '../../../engine/class/roster/submissions';
+import { type Submission, unchecked } from '../../../classroom/roster/submissions';
 import { requestPersistence } from '../../shared/storage/eviction';
 import { Checker } from '../checkers';
 import { showStoredRows } from '../state';

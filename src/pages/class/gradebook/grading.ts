@@ -1,6 +1,6 @@
 import { labs } from 'virtual:labs';
-import { labInCourse } from '../../../engine/class/gradebook/course-labs';
-import { isChecked, type Submission, unchecked } from '../../../engine/class/roster/submissions';
+import { labInCourse } from '../../../classroom/gradebook/course-labs';
+import { isChecked, type Submission, unchecked } from '../../../classroom/roster/submissions';
 import { labPrint } from '../../../lab/format/files';
 import { LabError } from '../../../lab/format/problem';
 import { rankOf } from '../../../lab/grading/score';

@@ -1,4 +1,4 @@
-import { gradebookMessages } from '../../../engine/class/gradebook/messages';
+import { gradebookMessages } from '../../../classroom/gradebook/messages';
 import type { Catalog } from '../../../text/translated';
 
 const en = {

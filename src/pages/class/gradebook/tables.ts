@@ -1,4 +1,4 @@
-import { isChecked, type Submission, unchecked } from '../../../engine/class/roster/submissions';
+import { isChecked, type Submission, unchecked } from '../../../classroom/roster/submissions';
 import { fingerprint } from '../../../engine/replay/fingerprint';
 import type { ClassLab } from '../checkers';
 import type { StoredLab, StoredRecord, StoredRow } from './database';

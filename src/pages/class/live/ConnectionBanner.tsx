@@ -1,4 +1,4 @@
-import { problemMessages } from '../../../engine/class/live/messages';
+import { problemMessages } from '../../../classroom/live/messages';
 import { useMessages } from '../../messages';
 import { Banner } from '../../shared/ui/Banner';
 import { useConnection } from './connection';

@@ -1,5 +1,5 @@
-import { stateOf } from '../../../engine/class/live/attention';
-import type { LiveStudent } from '../../../engine/class/live/protocol';
+import { stateOf } from '../../../classroom/live/attention';
+import type { LiveStudent } from '../../../classroom/live/protocol';
 import { useMessages, useTranslate } from '../../messages';
 import { GoalText } from '../GoalText';
 import { lowerHand, openCluster } from './actions';

@@ -1,6 +1,6 @@
 import { useState } from 'react';
-import { bottlenecksOf, byNeed, STATES, stateOf } from '../../../engine/class/live/attention';
-import type { LiveStudent } from '../../../engine/class/live/protocol';
+import { bottlenecksOf, byNeed, STATES, stateOf } from '../../../classroom/live/attention';
+import type { LiveStudent } from '../../../classroom/live/protocol';
 import { useMessages, useTranslate } from '../../messages';
 import { Dialog } from '../../shared/ui/Dialog';
 import { GoalText } from '../GoalText';

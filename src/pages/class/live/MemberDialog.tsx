@@ -1,4 +1,4 @@
-import { groupedCode, type Member } from '../../../engine/class/live/protocol';
+import { groupedCode, type Member } from '../../../classroom/live/protocol';
 import { useMessages } from '../../messages';
 import { Dialog } from '../../shared/ui/Dialog';
 import { DeleteButton } from '../DeleteButton';

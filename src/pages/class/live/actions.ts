@@ -1,5 +1,5 @@
-import { problemMessages } from '../../../engine/class/live/messages';
-import type { ClassError } from '../../../engine/class/live/protocol';
+import { problemMessages } from '../../../classroom/live/messages';
+import type { ClassError } from '../../../classroom/live/protocol';
 import { useSettings } from '../../shared/state/settings';
 import { showFailure, useClass } from '../state';
 import { server } from './connection';

@@ -1,6 +1,6 @@
 import { create } from 'zustand';
-import { classClient } from '../../../engine/class/live/client';
-import { ClassError, type ClassProblem, type ClassView, POLL_MS } from '../../../engine/class/live/protocol';
+import { classClient } from '../../../classroom/live/client';
+import { ClassError, type ClassProblem, type ClassView, POLL_MS } from '../../../classroom/live/protocol';
 import { storedEntries, storedEntry, storeEntries } from '../gradebook/entry-store';
 import { fileResults } from '../gradebook/filing';
 import { AUTOMATIC, gradeInBackground } from '../gradebook/grading';

@@ -1,4 +1,4 @@
-import { STUCK_MINUTES } from '../../../engine/class/live/attention';
+import { STUCK_MINUTES } from '../../../classroom/live/attention';
 import type { Catalog } from '../../../text/translated';
 
 const en = {

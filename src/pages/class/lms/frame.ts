@@ -1,5 +1,5 @@
 import '../../shared/downloads/page-setup';
-import { refusalText } from '../../../engine/class/roster/refusal-messages';
+import { refusalText } from '../../../classroom/roster/refusal-messages';
 import { isLanguage } from '../../../text/translated';
 import { browserStorage } from '../../shared/state/browser-storage';
 import { applySettings, useSettings } from '../../shared/state/settings';

@@ -1,7 +1,7 @@
 import { useEffect, useState } from 'react';
+import { refusalText } from '../../../classroom/roster/refusal-messages';
 import { TEXT_MAX } from '../../../engine/class/code-text';
 import type { Scene } from '../../../engine/class/lecture';
-import { refusalText } from '../../../engine/class/roster/refusal-messages';
 import { useMessages } from '../../messages';
 import { download } from '../../shared/files/download';
 import { CommandLine } from '../../shared/markdown/CommandLine';

@@ -1,6 +1,6 @@
 import { useState } from 'react';
+import { refusalText } from '../../../classroom/roster/refusal-messages';
 import type { HandedIn } from '../../../engine/class/hand-in';
-import { refusalText } from '../../../engine/class/roster/refusal-messages';
 import { awaitsGrading } from '../../../lab/grading/display';
 import { useMessages } from '../../messages';
 import { download } from '../../shared/files/download';

@@ -1,5 +1,5 @@
 import { useState } from 'react';
-import { problemMessages } from '../../../../engine/class/live/messages';
+import { problemMessages } from '../../../../classroom/live/messages';
 import { useMessages } from '../../../messages';
 import { JoinDialog } from './JoinDialog';
 import { changeMembership, useLive } from './membership';

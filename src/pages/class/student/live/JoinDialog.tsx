@@ -1,6 +1,6 @@
 import { useState } from 'react';
-import { problemMessages } from '../../../../engine/class/live/messages';
-import { ClassError, type ClassProblem, LIMITS } from '../../../../engine/class/live/protocol';
+import { problemMessages } from '../../../../classroom/live/messages';
+import { ClassError, type ClassProblem, LIMITS } from '../../../../classroom/live/protocol';
 import { useMessages } from '../../../messages';
 import { showError } from '../../../shared/state/actions';
 import { Dialog } from '../../../shared/ui/Dialog';

@@ -1,5 +1,5 @@
 import { useEffect } from 'react';
-import { groupedCode } from '../../../../engine/class/live/protocol';
+import { groupedCode } from '../../../../classroom/live/protocol';
 import { useMessages, useTranslate } from '../../../messages';
 import { Dialog } from '../../../shared/ui/Dialog';
 import { GoalText } from '../../GoalText';

@@ -1,4 +1,4 @@
-import type { Member } from '../../../../engine/class/live/protocol';
+import type { Member } from '../../../../classroom/live/protocol';
 import { navigate } from '../../../student/pages';
 import { enterClassroom } from '../classroom';
 import { forgetName, useName } from '../name';

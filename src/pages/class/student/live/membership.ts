@@ -1,6 +1,6 @@
 import { create } from 'zustand';
-import { classClient } from '../../../../engine/class/live/client';
-import type { ClassProblem, Member } from '../../../../engine/class/live/protocol';
+import { classClient } from '../../../../classroom/live/client';
+import type { ClassProblem, Member } from '../../../../classroom/live/protocol';
 import { browserStorage } from '../../../shared/state/browser-storage';
 import { MEMBERSHIP_KEY } from '../classroom';
 

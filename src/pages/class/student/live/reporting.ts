@@ -4,7 +4,7 @@ import {
   HEARTBEAT_MS,
   REPORT_MS,
   type StatusAnswer,
-} from '../../../../engine/class/live/protocol';
+} from '../../../../classroom/live/protocol';
 import { showError } from '../../../shared/state/actions';
 import { browserStorage } from '../../../shared/state/browser-storage';
 import { useSession } from '../../../shared/state/session';

@@ -1,4 +1,4 @@
-import { LIMITS, type Status } from '../../../../engine/class/live/protocol';
+import { LIMITS, type Status } from '../../../../classroom/live/protocol';
 import type { LabView } from '../../../../engine/views/view';
 import { awaitsGrading, HIDDEN, isConcealed } from '../../../../lab/grading/display';
 import type { Failure } from '../../../../shell/tty';

@@ -1,4 +1,4 @@
-import { ClassError, LIMITS } from '../../../../engine/class/live/protocol';
+import { ClassError, LIMITS } from '../../../../classroom/live/protocol';
 import { useSession } from '../../../shared/state/session';
 import { useOpening } from '../../../student/portfolio/opening';
 import { exportWork, mergeWork } from '../../../student/portfolio/work';

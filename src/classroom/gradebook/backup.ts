@@ -1,0 +1,54 @@
+import * as z from 'zod/mini';
+import { decodeText, EncodingError } from '../../text/decode';
+import { COURSE, commentKey, type Entries, ROSTER } from './entries';
+import { GradebookError } from './messages';
+import { rosterChanges } from './replace-roster';
+import { rosterSchema } from './students';
+
+const FORMAT = 1;
+const files = z.record(z.string(), z.string());
+const header = z.object({ quorate: z.literal('gradebook'), format: z.int() });
+
+/** It has no grades: they are made again by replay. */
+const backupSchema = z.object({
+  entries: z.array(z.tuple([z.string(), z.string()])),
+  /** A built-in lab's id or the files of the instructor's own, and how its results are graded. */
+  labs: z.array(
+    z.object({ lab: z.union([z.string(), files]), seconds: z.number().check(z.positive()), regrade: z.boolean() }),
+  ),
+  results: z.array(z.object({ source: z.string(), text: z.string() })),
+});
+
+export type GradebookBackup = z.infer<typeof backupSchema>;
+
+export const backupText = (backup: GradebookBackup): string =>
+  `${JSON.stringify({ quorate: 'gradebook', format: FORMAT, ...backup })}\n`;
+
+/** Throws GradebookError. */
+export function readGradebookBackup(bytes: Uint8Array): GradebookBackup {
+  try {
+    const value: unknown = JSON.parse(decodeText(bytes));
+    if (z.parse(header, value).format > FORMAT) throw new GradebookError('release');
+    const backup = z.parse(backupSchema, value);
+    const entries = new Map(backup.entries);
+    z.parse(rosterSchema, JSON.parse(entries.get(ROSTER) || '[]'));
+    z.parse(files, JSON.parse(entries.get(COURSE) || '{}'));
+    return backup;
+  } catch (error) {
+    const isDamaged =
+      error instanceof SyntaxError || error instanceof EncodingError || error instanceof z.core.$ZodError;
+    throw isDamaged ? new GradebookError('backup') : error;
+  }
+}
+
+/** What a backup adds to a gradebook's entries. Of two comments on a student, neither is lost. */
+export function restoredEntries(own: Entries, saved: Entries): [string, string][] {
+  const roster = own.get(ROSTER);
+  const entries = new Map([...saved, ...(roster ? rosterChanges(saved, roster) : [])]);
+  return [...entries].flatMap(([key, value]): [string, string][] => {
+    const kept = own.get(key);
+    if (!kept) return [[key, value]];
+    if (!key.startsWith(commentKey('')) || kept.includes(value)) return [];
+    return [[key, value.includes(kept) ? value : `${kept} ${value}`]];
+  });
+}

@@ -1,0 +1,108 @@
+import { strToU8 } from 'fflate';
+import { expect, test } from 'vitest';
+import type { Syllabus } from '../../course/syllabus/model';
+import type { VerifiedResult } from '../../engine/class/check';
+import { asTranslated } from '../../text/translated';
+import type { Submission } from '../roster/submissions';
+import { backupText, readGradebookBackup, restoredEntries } from './backup';
+import { assignmentKey, commentKey, memberKey, ROSTER } from './entries';
+import { gradebookCsv, gradebookOf } from './gradebook';
+import { rosterChanges } from './replace-roster';
+
+type Entry = [string, string];
+
+const course: Syllabus = {
+  title: asTranslated(''),
+  files: {},
+  days: ['a', 'b'].map((id) => ({ activities: [{ kind: 'lab', id, title: asTranslated(id) }] })),
+};
+
+function result(name: string, sender: string, lab: string, points: number, date = '1'): Submission {
+  const runId = `${sender} ${lab} ${date}`;
+  const verified = { score: { points, of: 5, passed: points === 5 }, runId } as VerifiedResult;
+  return { source: runId, text: runId, label: { name, sender, lab, date, release: '' }, verified };
+}
+
+const roster = (...names: string[]): Entry => [
+  ROSTER,
+  JSON.stringify(names.map((name, at) => ({ name, id: `00${at}`, email: '' }))),
+];
+const book = (results: Submission[], ...entries: Entry[]) => gradebookOf(results, new Map(entries), course, []);
+const lines = (...given: Parameters<typeof book>) =>
+  book(...given).rows.map(({ student, points, flags }) => [student[0].name, points, ...flags].join(' '));
+
+test('matches names as students type them, and shows absentees and strangers', () => {
+  const results = [
+    result('jose diaz', 'x', 'a', 5),
+    result('José Díaz', 'y', 'b', 2),
+    result('001 김 민수', 'z', 'a', 1),
+    result('Guest', 'g', 'a', 3),
+  ];
+  expect(lines(results, roster('Díaz, José', '김민수', 'Lee', 'Park'), [memberKey('class-1'), 'park'])).toEqual([
+    'Díaz, José 7',
+    '김민수 1',
+    'Lee 0 absent',
+    'Park 0 nothing',
+    'Guest 3 unlisted',
+  ]);
+});
+
+test('the best result counts, and only for the course’s activities', () => {
+  expect(lines([result('Kim', 'x', 'a', 5), result('Kim', 'x', 'a', 1, '2'), result('Kim', 'x', 'other', 5)])).toEqual([
+    'Kim 5',
+  ]);
+});
+
+test.each([
+  ['did the same lab', 'x', 'y', 'a'],
+  ['have both joined the class', 'class-1', 'class-2', 'b'],
+])('namesakes who %s stay apart until one is assigned', (_, first, second, lab) => {
+  const results = [result('Kim', first, 'a', 2), result('Kim', second, lab, 5)];
+  expect(lines(results, roster('Kim'))).toEqual(['Kim 0 nothing namesake', 'Kim 2 namesake', 'Kim 5 namesake']);
+  const [listed = '', sender = ''] = book(results, roster('Kim')).rows.map(({ student }) => student[0].key);
+  expect(lines(results, roster('Kim'), [assignmentKey(sender), listed])).toEqual(['Kim 2 namesake', 'Kim 5 namesake']);
+});
+
+test('a namesake who has only joined leaves the points on the roster', () => {
+  expect(lines([result('Kim', 'class-2', 'a', 2)], roster('Kim'), [memberKey('class-1'), 'kim'])).toEqual([
+    'Kim 2 namesake',
+    'kim 0 nothing namesake',
+  ]);
+});
+
+test('a comment survives a roster, and stays text in the CSV', () => {
+  const results = [result('Kim', 'x', 'b', 5)];
+  const comment: Entry = [commentKey(book(results).rows[0]?.student[0].key ?? ''), '=1+1'];
+  expect(gradebookCsv(book(results, roster('Kim'), comment), 'en').split('\r\n')[1]).toBe(
+    `"Kim","'000",,1,5,,,,5,5,"Complete",,"'=1+1"`,
+  );
+});
+
+test('a backup is read whole or refused', () => {
+  const backup = { entries: [roster('Kim')], labs: [], results: [{ source: 's', text: 't' }] };
+  const read = (text: string) => readGradebookBackup(strToU8(text));
+  expect(read(backupText(backup))).toEqual(backup);
+  expect(() => read(backupText({ ...backup, entries: [[ROSTER, '[1]']] }))).toThrow('damaged');
+  expect(() => read('{"quorate":"gradebook","format":2}')).toThrow('newer release');
+});
+
+test.each([
+  ['a corrected name', ['Kimm', 'Lee'], ['Ill 5', ' 0']],
+  ['a new namesake', ['Kim', 'Lee', 'Kim'], ['Ill 5', ' 0', ' 0']],
+  ['renumbered rows', ['Lee', 'Kim'], [' 0', 'Ill 5']],
+])('comments and assigned results survive %s in the roster, also from a backup', (_, names, expected) => {
+  const [results, before, after] = [[result('Guest', 'x', 'a', 5)], roster('Kim', 'Lee'), roster(...names)];
+  const [kim = '', , guest = ''] = book(results, before).rows.map(({ student }) => student[0].key);
+  const saved = new Map([before, [commentKey(kim), 'Ill'], [assignmentKey(guest), kim]]);
+  const shown = (...entries: Entry[]) => book(results, ...entries).rows.map((row) => `${row.comment} ${row.points}`);
+  expect(shown(...saved, ...rosterChanges(saved, after[1]))).toEqual(expected);
+  expect(shown(after, ...restoredEntries(new Map([after]), saved))).toEqual(expected);
+});
+
+test.each([
+  ['Ill on Monday', 'Ill on Monday'],
+  ['Late', 'Ill Late'],
+])('restoring the comment %j repeats and loses nothing', (saved, merged) => {
+  const comments = (text: string) => new Map([[commentKey('kim'), text]]);
+  expect(restoredEntries(comments('Ill'), comments(saved))).toEqual([...comments(merged)]);
+});

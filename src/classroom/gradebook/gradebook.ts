@@ -1,0 +1,165 @@
+import type { Summary, Syllabus } from '../../course/syllabus/model';
+import { groupBy } from '../../kernel/group';
+import { rankOf } from '../../lab/grading/score';
+import { asTranslated, type Language } from '../../text/translated';
+import { csvText } from '../roster/csv';
+import { rosterMessages } from '../roster/messages';
+import { notesOf, type Row, rosterOf } from '../roster/roster';
+import type { Submission } from '../roster/submissions';
+import { commentKey, type Entries } from './entries';
+import { gradebookMessages } from './messages';
+import { nameKey, type Student, studentsOf } from './students';
+
+export interface Column extends Summary {
+  /** Counted from 1. Absent for a lab outside the course. */
+  readonly day?: number;
+  /** Its results can't be graded, because nobody has given us the lab. */
+  readonly isUnknown?: boolean;
+}
+
+/** One student's results for one lab. The best counts, so that practising again costs nothing. */
+export interface Cell {
+  readonly best: Row;
+  readonly latest: Row;
+}
+
+export interface GradebookRow {
+  readonly student: Student;
+  readonly cells: readonly (Cell | undefined)[];
+  /** If there is a course, these two count only its activities. */
+  readonly completed: number;
+  readonly points: number;
+  readonly comment: string;
+  readonly flags: readonly ('absent' | 'nothing' | 'unlisted' | 'namesake')[];
+}
+
+export interface Gradebook {
+  readonly columns: readonly Column[];
+  readonly rows: readonly GradebookRow[];
+}
+
+const rankOfRow = ({ submission: { verified, refused } }: Row) =>
+  verified ? rankOf(verified.score) : refused ? -2 : -1;
+
+/** Students by activities. `labs` are those that can be graded besides the course's. */
+export function gradebookOf(
+  submissions: readonly Submission[],
+  entries: Entries,
+  course: Syllabus | null,
+  labs: readonly Summary[],
+): Gradebook {
+  const byLab = groupBy(
+    submissions.filter(({ label }) => label),
+    ({ label }) => label?.lab ?? '',
+  );
+  const columns = columnsOf([...byLab.keys()], course, labs);
+  const compared = new Map([...byLab.values()].flatMap(rosterOf).map((row) => [row.submission, row]));
+  const students = studentsOf(submissions, entries);
+  const names = groupBy(students, ([{ name }]) => nameKey(name));
+  const hasRoster = students.some(([{ listed }]) => listed);
+  const rows = students.map((student): GradebookRow => {
+    const [{ name, listed }] = student;
+    const own = student.flatMap((person) => person.submissions.flatMap((each) => compared.get(each) ?? []));
+    const cells = columns.map(({ id }) => cellOf(own.filter(({ submission }) => submission.label?.lab === id)));
+    const scores = cells.flatMap((cell, at) =>
+      course && !columns[at]?.day ? [] : (cell?.best.submission.verified?.score ?? []),
+    );
+    const hasNamesake = names.get(nameKey(name))?.length !== 1;
+    const flags: GradebookRow['flags'][number][] = [];
+    if (own.length === 0) flags.push(listed && student.length === 1 && !hasNamesake ? 'absent' : 'nothing');
+    if (hasNamesake) flags.push('namesake');
+    else if (hasRoster && !listed) flags.push('unlisted');
+    return {
+      student,
+      cells,
+      completed: scores.filter(({ passed }) => passed).length,
+      points: Math.round(scores.reduce((sum, { points }) => sum + points, 0) * 100) / 100,
+      comment: student.flatMap(({ key }) => entries.get(commentKey(key)) || []).join(' '),
+      flags,
+    };
+  });
+  return { columns, rows };
+}
+
+function columnsOf(handedIn: readonly string[], course: Syllabus | null, labs: readonly Summary[]): Column[] {
+  const planned = (course?.days ?? []).flatMap(({ activities }, day) =>
+    activities.flatMap(({ kind, id, title }) => (kind === 'chapter' ? [] : { id, title, day: day + 1 })),
+  );
+  const others = handedIn.filter((id) => !planned.some((column) => column.id === id)).sort();
+  return [
+    ...planned,
+    ...others.map((id) => {
+      const title = labs.find((lab) => lab.id === id)?.title;
+      return { id, title: title ?? asTranslated(id), isUnknown: !title };
+    }),
+  ];
+}
+
+function cellOf(rows: readonly Row[]): Cell | undefined {
+  const dateOf = ({ submission }: Row) => submission.label?.date ?? '';
+  const newestFirst = rows.toSorted((a, b) => dateOf(b).localeCompare(dateOf(a)));
+  const [[latest], [best]] = [newestFirst, newestFirst.toSorted((a, b) => rankOfRow(b) - rankOfRow(a))];
+  return best && latest && { best, latest };
+}
+
+export function cellNotes({ best, latest }: Cell, column: Column, language: Language): string {
+  const words = gradebookMessages[language];
+  const { verified, refused } = latest.submission;
+  const notes = [
+    column.isUnknown && words.unknownLab,
+    // The gradebook has its own rules for namesakes and for earlier results.
+    notesOf({ ...best, superseded: false, hasNamesake: false }, language),
+    latest !== best && ((verified && words.best) || (refused && words.alsoRefused)),
+  ];
+  return notes.filter(Boolean).join(' ');
+}
+
+export function studentNotes({ flags, student }: GradebookRow, language: Language): string[] {
+  const words = gradebookMessages[language];
+  const senders = student.filter(({ sender }) => sender).length;
+  return [...flags.map((flag) => words[flag]), ...(senders > 1 ? [words.merged(senders)] : [])];
+}
+
+/** The notes on a student and on each of their results. */
+export function allNotes(row: GradebookRow, columns: readonly Column[], language: Language): string[] {
+  const onCells = columns.flatMap((column, at) => {
+    const cell = row.cells[at];
+    const notes = cell && cellNotes(cell, column, language);
+    return notes ? `${column.title[language]}: ${notes}` : [];
+  });
+  return [...studentNotes(row, language), ...onCells];
+}
+
+/** The maximum is given for each student, since each has their own drill of a set. */
+export function gradebookCsv({ columns, rows }: Gradebook, language: Language): string {
+  const words = gradebookMessages[language];
+  const {
+    columns: { name, points, of, standing, notes },
+    standings,
+  } = rosterMessages[language];
+  const titles = columns.map(({ title }) => title[language]);
+  const headings = titles.flatMap((title, at) => {
+    const unique = titles.indexOf(title) === titles.lastIndexOf(title) ? title : `${title} (${columns[at]?.id})`;
+    return [points, of, standing].map((part) => `${unique}: ${part}`);
+  });
+  return csvText([
+    [name, words.id, words.email, words.completed, words.total, ...headings, notes, words.comment],
+    ...rows.map((row) => {
+      const [{ name, listed }] = row.student;
+      const cells = row.cells.flatMap((cell) => {
+        const score = cell?.best.submission.verified?.score;
+        return [score?.points, score?.of, cell && standings[cell.best.standing]];
+      });
+      return [
+        name,
+        listed?.id,
+        listed?.email,
+        row.completed,
+        row.points,
+        ...cells,
+        allNotes(row, columns, language).join('; '),
+        row.comment,
+      ];
+    }),
+  ]);
+}

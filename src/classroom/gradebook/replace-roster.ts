@@ -1,0 +1,49 @@
+import { groupBy } from '../../kernel/group';
+import { assignmentKey, commentKey, type Entries, ROSTER } from './entries';
+import { listedIn, nameKey, type Person } from './students';
+
+/** Names come before IDs alone, which may be mere row numbers. */
+const IDENTIFIERS: ((person: Person) => string | undefined)[] = [
+  ({ name, listed }) => `${nameKey(name)}/${listed?.id}`,
+  ({ listed }) => listed?.email.toLowerCase(),
+  ({ name }) => nameKey(name),
+  ({ listed }) => listed?.id,
+];
+
+/** The new key of each student who can be told in both rosters, by their old key. */
+function matchKeys(before: readonly Person[], after: readonly Person[]): Map<string, string> {
+  const keys = new Map<string, string>();
+  for (const identify of IDENTIFIERS) {
+    const taken = new Set(keys.values());
+    const identifierOf = (person: Person) => identify(person) ?? '';
+    const candidates = groupBy(
+      after.filter(({ key }) => !taken.has(key)),
+      identifierOf,
+    );
+    for (const [identifier, [person, twin]] of groupBy(
+      before.filter(({ key }) => !keys.has(key)),
+      identifierOf,
+    )) {
+      const [match, rival] = candidates.get(identifier) ?? [];
+      if (identifier && person && match && !twin && !rival) keys.set(person.key, match.key);
+    }
+  }
+  return keys;
+}
+
+/** The entries that change with a new roster. Comments and assigned results follow a student whose line has changed. */
+export function rosterChanges(entries: Entries, roster: string): [string, string][] {
+  const changes = new Map([[ROSTER, roster]]);
+  const moves = new Map([...matchKeys(listedIn(entries), listedIn(changes))].filter(([from, to]) => from !== to));
+  for (const [from, to] of moves) {
+    const comment = entries.get(commentKey(from));
+    if (!comment) continue;
+    if (!changes.has(commentKey(from))) changes.set(commentKey(from), '');
+    changes.set(commentKey(to), comment);
+  }
+  for (const [key, target] of entries) {
+    const moved = key.startsWith(assignmentKey('')) && moves.get(target);
+    if (moved) changes.set(key, moved);
+  }
+  return [...changes];
+}

@@ -1,0 +1,55 @@
+import type { Translated } from '../../text/translated';
+import { type LiveStudent, OFFLINE_MS } from './protocol';
+
+/** So long on one goal counts as stuck. */
+export const STUCK_MINUTES = 5;
+
+/** In the order in which students need the instructor. */
+export const STATES = ['hand', 'stuck', 'working', 'done', 'paused', 'offline'] as const;
+export type StudentState = (typeof STATES)[number];
+
+export function stateOf({ status, silence = 0 }: LiveStudent): StudentState {
+  if (!status || silence > OFFLINE_MS) return 'offline';
+  const { hand, isPaused, goal, progress } = status;
+  if (hand) return 'hand';
+  if (isPaused) return 'paused';
+  if (goal) return goal.age + silence >= STUCK_MINUTES * 60_000 ? 'stuck' : 'working';
+  return progress && progress.met === progress.of ? 'done' : 'working';
+}
+
+/** Who has waited longest for help comes first. The others stay in the order of their names, so that rows don't jump. */
+export function byNeed(students: readonly LiveStudent[]): LiveStudent[] {
+  const rank = (student: LiveStudent) => STATES.indexOf(stateOf(student));
+  const wait = (student: LiveStudent) => {
+    const since = stateOf(student) === 'stuck' ? student.status?.goal : student.status?.hand;
+    return since ? since.age + (student.silence ?? 0) : 0;
+  };
+  return students.toSorted((a, b) => rank(a) - rank(b) || wait(b) - wait(a) || a.name.localeCompare(b.name));
+}
+
+export interface Bottleneck {
+  readonly key: string;
+  readonly activity: Translated;
+  readonly goal: Translated;
+  readonly students: readonly LiveStudent[];
+  /** How many of them are stuck or have raised their hand. */
+  readonly held: number;
+}
+
+/** The goals that students are on, beginning with the one that holds most of them up. */
+export function bottlenecksOf(students: readonly LiveStudent[]): Bottleneck[] {
+  const goals = new Map<string, Bottleneck>();
+  for (const student of students) {
+    const { activity, goal } = student.status ?? {};
+    const state = stateOf(student);
+    if (!activity || !goal || state === 'offline') continue;
+    const key = `${activity.id}/${goal.id}`;
+    const known = goals.get(key) ?? { key, activity: activity.title, goal: goal.text, students: [], held: 0 };
+    goals.set(key, {
+      ...known,
+      students: [...known.students, student],
+      held: known.held + Number(state !== 'working'),
+    });
+  }
+  return [...goals.values()].sort((a, b) => b.held - a.held || b.students.length - a.students.length);
+}

@@ -1,0 +1,35 @@
+import type { Catalog } from '../../text/translated';
+import { type ClassProblem, LIMITS } from './protocol';
+
+const mb = (bytes: number) => `${bytes / 1e6} MB`;
+
+export const problemMessages: Catalog<Record<ClassProblem, string>> = {
+  en: {
+    invalid: `The class server can’t read this. A name needs a letter or digit, and has at most ${LIMITS.nameLength} characters.`,
+    credential: 'The class server doesn’t accept this link or code.',
+    origin: 'The class server answers only its own pages. A proxy must pass on the Host header.',
+    'other-student': 'This result has another name than the one that joined the class.',
+    'class-full': `The class is full: it has ${LIMITS.students} students.`,
+    quota: `A student can hand in at most ${LIMITS.resultsPerStudent} results, or ${mb(LIMITS.resultBytesPerStudent)}. Hand in a file instead.`,
+    missing: 'The class server has no such item.',
+    conflict: 'Another computer has saved newer work, which must be merged first.',
+    'too-large': `Too large for the class server: a result may have ${mb(LIMITS.runBytes)}, and a work file or course ${mb(LIMITS.fileBytes)}. Use a file instead.`,
+    rate: `Too many requests: the limit is ${LIMITS.requestsPerMinute}, or ${mb(LIMITS.bytesPerMinute)}, a minute.`,
+    storage: 'The class server can’t save: its disk is full or not writable.',
+    unreachable: 'The class server is not reachable.',
+  },
+  ko: {
+    invalid: `수업 서버가 읽을 수 없는 내용입니다. 이름은 글자나 숫자를 포함하여 ${LIMITS.nameLength}자 이하여야 합니다.`,
+    credential: '수업 서버에서 사용할 수 없는 링크 또는 코드입니다.',
+    origin: '수업 서버는 자신이 제공한 페이지에만 응답합니다. 프록시는 Host 헤더를 그대로 전달해야 합니다.',
+    'other-student': '결과의 이름이 수업에 참여한 이름과 다릅니다.',
+    'class-full': `수업 정원 ${LIMITS.students}명이 모두 찼습니다.`,
+    quota: `결과는 학생마다 ${LIMITS.resultsPerStudent}개, ${mb(LIMITS.resultBytesPerStudent)}까지 제출할 수 있습니다. 파일로 제출하십시오.`,
+    missing: '수업 서버에 없는 항목입니다.',
+    conflict: '다른 컴퓨터에서 저장한 작업을 먼저 합쳐야 합니다.',
+    'too-large': `수업 서버의 크기 제한을 넘었습니다. 결과는 ${mb(LIMITS.runBytes)}, 작업 파일과 과정은 ${mb(LIMITS.fileBytes)}까지입니다. 파일로 전달하십시오.`,
+    rate: `요청이 너무 많습니다. 1분에 ${LIMITS.requestsPerMinute}회, ${mb(LIMITS.bytesPerMinute)}까지 보낼 수 있습니다.`,
+    storage: '수업 서버의 디스크가 가득 찼거나 쓸 수 없어 저장하지 못했습니다.',
+    unreachable: '수업 서버에 연결할 수 없습니다.',
+  },
+};

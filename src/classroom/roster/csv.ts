@@ -1,0 +1,82 @@
+import type { Goal } from '../../engine/ports';
+import type { Topic } from '../../lab/grading/score';
+import type { Language } from '../../text/translated';
+import { rosterMessages } from './messages';
+import { modeText, namesTools, notesOf, type Row, toolsText } from './roster';
+
+/** Only results that count have points, so a column can be summed or looked up by name. */
+export function csvOf(
+  goals: readonly Pick<Goal, 'id'>[],
+  roster: readonly Row[],
+  language: Language,
+  topics: readonly Topic[] = [],
+  hasModes = false,
+): string {
+  const words = rosterMessages[language];
+  const { name, standing, points, of, exam, minutes, date, source, notes, release, recorded, examPoints } =
+    words.columns;
+  const hasTools = namesTools(roster);
+  const head = [
+    name,
+    standing,
+    points,
+    of,
+    ...goals.map(({ id }) => id),
+    exam,
+    minutes,
+    date,
+    source,
+    notes,
+    release,
+    recorded,
+    examPoints,
+    ...topics.map(({ title }) => title[language]),
+    ...(hasModes ? [words.columns.mode] : []),
+    ...(hasTools ? [words.columns.tools] : []),
+  ];
+  const lines = roster.map((row) => {
+    const { verified, label, source } = row.submission;
+    const claimed = Object.entries(row.submission.recorded?.verdicts ?? {});
+    const counted = row.superseded ? undefined : verified;
+    const earned = new Map(Object.entries(counted?.points ?? {}));
+    return [
+      row.name,
+      row.superseded ? words.supersededStanding : words.standings[row.standing],
+      counted?.score.points,
+      counted?.score.of,
+      ...goals.map(({ id }) => earned.get(id)),
+      verified?.exam ? words.exam(verified.exam.passed) : '',
+      verified && Math.round(verified.elapsed / 60_000),
+      label && new Date(label.date),
+      source,
+      notesOf(row, language),
+      label && `Quorate ${label.release}`,
+      claimed.map(([goal, verdict]) => `${goal}: ${words.verdicts[verdict]}`).join('; '),
+      counted?.examPoints,
+      ...topics.map((topic) => counted?.topics?.find(({ id }) => id === topic.id)?.points),
+      ...(hasModes ? [modeText(row, language)] : []),
+      ...(hasTools ? [toolsText(row)] : []),
+    ];
+  });
+  return csvText([head, ...lines]);
+}
+
+/** Starts with a byte order mark, so that Excel reads UTF-8. */
+export function csvText(rows: readonly (readonly (string | number | Date | undefined)[])[]): string {
+  return `\ufeff${rows.map((cells) => `${cells.map(cellOf).join(',')}\r\n`).join('')}`;
+}
+
+/** Local time, as the page shows it, in the form that spreadsheets read as a date. */
+function timeText(date: Date): string {
+  if (Number.isNaN(date.getTime())) return '';
+  return new Date(date.getTime() - date.getTimezoneOffset() * 60_000).toISOString().slice(0, 19).replace('T', ' ');
+}
+
+/** What a spreadsheet would run as a formula, or change as a number or a date, unless an apostrophe stands before it. */
+const NOT_TEXT = /^\s*[=+\-@＝＋－＠]|^[\t\r]|^(?![1-9]\d{0,10}$)\d[\d\s.,:/eE+-]*$/;
+
+function cellOf(value: string | number | Date = ''): string {
+  if (value instanceof Date) return timeText(value);
+  if (typeof value === 'number' || value === '') return String(value);
+  return `"${NOT_TEXT.test(value) ? "'" : ''}${value.replaceAll('"', '""')}"`;
+}

@@ -1,0 +1,43 @@
+import { once } from 'node:events';
+import type { AddressInfo } from 'node:net';
+import { getRequestListener } from '@hono/node-server';
+import { addressesOf } from '../classroom/server/addresses';
+import { openClassFile } from '../classroom/server/database';
+import { serverMessages } from '../classroom/server/messages';
+import { classRoutes } from '../classroom/server/routes';
+import { ClassStore } from '../classroom/server/store';
+import type { Language } from '../text/translated';
+import { type Listening, listen } from './page-server';
+
+/** `quorate serve --class FILE`: the page, and the routes that collect a class's work. */
+export async function serveClass(path: string, listening: Listening, language: Language): Promise<number> {
+  const words = serverMessages[language];
+  const file = await openClassFile(path);
+  try {
+    const store = new ClassStore(file.database, (why) => process.stderr.write(`${words.notWritten(path, why)}\n`));
+    // Looked up each time, because a laptop may join the classroom's network after the start.
+    const links = (): string[] => addressesOf(bound).students.map((page) => `${page}#join=${store.invitation}`);
+    const api = getRequestListener(classRoutes(store, links).fetch);
+    // Files are compressed on demand: a class needs one encoding, and not the studio.
+    const { server } = await listen(listening, (url) => (url.startsWith('/api/') ? api : null));
+    const bound = server.address() as AddressInfo;
+    const { instructor, isLoopback } = addressesOf(bound);
+    const lines = [
+      words.students,
+      ...links().map((link) => `  ${link}`),
+      words.instructor,
+      `  ${instructor}class.html#secret=${store.secret}`,
+      '',
+      isLoopback ? words.loopback : words.plain,
+      words.kept(path),
+    ];
+    // Closing the file moves the write-ahead log into it, so that it can be copied alone.
+    for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP'])
+      process.once(signal, () => server.close().closeAllConnections());
+    process.stdout.write(`${lines.join('\n')}\n`);
+    await once(server, 'close');
+    return 0;
+  } finally {
+    file.close();
+  }
+}
