@@ -14,7 +14,7 @@ export async function serveClass(path: string, listening: Listening, language: L
   const words = serverMessages[language];
   const file = await openClassFile(path);
   try {
-    const store = new ClassStore(file.database, (why) => process.stderr.write(`${words.notWritten(path, why)}\n`));
+    const store = new ClassStore(file, (why) => process.stderr.write(`${words.notWritten(path, why)}\n`));
     // Looked up each time, because a laptop may join the classroom's network after the start.
     const links = (): string[] => addressesOf(bound).students.map((page) => `${page}#join=${store.invitation}`);
     const api = getRequestListener(classRoutes(store, links).fetch);
@@ -31,7 +31,7 @@ export async function serveClass(path: string, listening: Listening, language: L
       isLoopback ? words.loopback : words.plain,
       words.kept(path),
     ];
-    // Closing the file moves the write-ahead log into it, so that it can be copied alone.
+    // Closing the file removes its spare copy and its lock.
     for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP'])
       process.once(signal, () => server.close().closeAllConnections());
     process.stdout.write(`${lines.join('\n')}\n`);

@@ -1,5 +1,5 @@
-import { closeSync, openSync, readSync, realpathSync } from 'node:fs';
-import type { Database } from 'node-sqlite3-wasm';
+import { closeSync, openSync, readSync, realpathSync, statSync } from 'node:fs';
+import { AtomicDatabase, StorageError } from './atomic-database';
 import { ClassFileError } from './class-file-error';
 import { randomCode } from './codes';
 import { lockFile } from './file-lock';
@@ -23,34 +23,41 @@ const SCHEMA = `
 
 export const isSqlite = (head: Buffer): boolean => head.toString('latin1', 0, 16) === 'SQLite format 3\0';
 
-export interface ClassFile {
-  readonly database: Database;
-  close(): void;
-}
-
 /** Opens a class file for this process alone, and creates it if there is none. Throws ClassFileError. */
-export async function openClassFile(name: string): Promise<ClassFile> {
+export async function openClassFile(name: string): Promise<AtomicDatabase> {
   const { default: sqlite } = await import('node-sqlite3-wasm');
-  let database: Database | undefined;
-  let unlock = () => {};
-  const close = () => {
-    database?.close();
-    unlock();
-  };
+  let database: AtomicDatabase | undefined;
   try {
     if (!isSqliteOrNew(name)) throw notAClass(name);
     const path = realpathSync(name);
-    unlock = lockFile(path);
-    database = new sqlite.Database(path);
-    prepare(database, name);
-    return { database, close };
+    database = new AtomicDatabase(path, (file) => new sqlite.Database(file), lockFile(path));
+    if (statSync(path).size === 0) create(database);
+    else validate(database, name);
+    // This moves the write-ahead log of a file from 0.12 into it.
+    database.all('PRAGMA journal_mode = MEMORY');
+    return database;
   } catch (error) {
-    close();
-    if (error instanceof sqlite.SQLite3Error || (error instanceof Error && 'syscall' in error))
+    database?.close();
+    if (error instanceof sqlite.SQLite3Error && error.message.includes('malformed')) throw damaged(name);
+    if (
+      error instanceof sqlite.SQLite3Error ||
+      error instanceof StorageError ||
+      (error instanceof Error && 'syscall' in error)
+    )
       throw new ClassFileError(`can't open ${name}: ${error.message}`);
     throw error;
   }
 }
+
+const damaged = (name: string) =>
+  new ClassFileError(
+    `${name} is damaged or incomplete. If it is a copy, stop the server and copy it again, with any file beside it that ends in -wal or -recovery`,
+  );
+
+const lacksLog = (name: string) =>
+  new ClassFileError(
+    `${name} lacks its log. Quorate 0.12 kept the class in a second file, ending in -wal, until the server was stopped. Copy that file to ${name}-wal`,
+  );
 
 const notAClass = (name: string) =>
   new ClassFileError(`${name} is not a class file. To start a class, name a new file, such as class.db`);
@@ -66,17 +73,16 @@ function isSqliteOrNew(path: string): boolean {
   }
 }
 
-function prepare(database: Database, name: string): void {
-  // WebAssembly has no shared memory for a write-ahead log, and in this mode SQLite needs none.
-  database.exec('PRAGMA locking_mode = EXCLUSIVE');
-  const isNew = database.get('SELECT 1 FROM sqlite_schema') === null;
-  if (!isNew && database.get('PRAGMA application_id')?.application_id !== APPLICATION_ID) throw notAClass(name);
-  if (Number(database.get('PRAGMA user_version')?.user_version) > FORMAT)
-    throw new ClassFileError(`${name} needs a newer release of Quorate`);
-  // A student is told that a result has arrived only when it is on the disk.
-  database.exec('PRAGMA journal_mode = WAL; PRAGMA synchronous = FULL');
-  if (!isNew) return;
-  database.exec(`BEGIN; ${SCHEMA}`);
-  database.run('INSERT INTO class VALUES (?, ?)', [randomCode(26), randomCode(8)]);
-  database.exec('COMMIT');
+function create(database: AtomicDatabase): void {
+  database.write([[SCHEMA], ['INSERT INTO class VALUES (?, ?)', randomCode(26), randomCode(8)]]);
+}
+
+function validate(database: AtomicDatabase, name: string): void {
+  const pragma = (setting: string) => Object.values(database.all(`PRAGMA ${setting}`)[0] ?? {})[0];
+  const isEmpty = database.all('SELECT 1 FROM sqlite_schema').length === 0;
+
+  if (isEmpty && pragma('journal_mode') === 'wal') throw lacksLog(name);
+  if (pragma('application_id') !== APPLICATION_ID) throw notAClass(name);
+  if (Number(pragma('user_version')) > FORMAT) throw new ClassFileError(`${name} needs a newer release of Quorate`);
+  if (pragma('quick_check') !== 'ok') throw damaged(name);
 }

@@ -19,7 +19,6 @@ export function lockFile(path: string): () => void {
     rmSync(pidFile);
   }
   writeFileSync(pidFile, String(process.pid), { flag: 'wx' });
-  rmSync(`${path}.lock`, { recursive: true, force: true });
   return () => rmSync(pidFile, { force: true });
 }
 

@@ -23,8 +23,8 @@ function newPath(): string {
 /** Requests go straight to the routes, without a socket. */
 async function openClass(path = newPath()) {
   const file = await openClassFile(path);
-  onTestFinished(() => void (file.database.isOpen && file.close()));
-  const store = new ClassStore(file.database);
+  onTestFinished(() => file.close());
+  const store = new ClassStore(file);
   const app = classRoutes(store, () => []);
   const as = (code: string) => classClient(PAGE, code, async (request) => app.fetch(request));
   const enrol = async (name: string) => {
@@ -100,7 +100,8 @@ test('a full disk refuses a result, tells the instructor, and leaves the live vi
   const { enrol, file, instructor } = await openClass();
   const kim = await enrol('Kim');
   const result = resultOf(kim, 'x'.repeat(50_000));
-  file.database.exec('PRAGMA max_page_count = 1');
+  const write = file.write.bind(file);
+  vi.spyOn(file, 'write').mockImplementationOnce((statements) => write([['PRAGMA max_page_count = 1'], ...statements]));
   await expect(kim.handIn(result)).rejects.toThrow('storage');
   await kim.report({ isPaused: true });
   expect(await instructor.view()).toMatchObject({
@@ -108,7 +109,6 @@ test('a full disk refuses a result, tells the instructor, and leaves the live vi
     results: 0,
     students: [{ status: { isPaused: true } }],
   });
-  file.database.exec('PRAGMA max_page_count = 1000');
   await kim.handIn(result);
   expect(await instructor.results(0)).toMatchObject([{ text: result }]);
 });
@@ -157,7 +157,7 @@ test('raised hands come first, then those who are stuck, and an answer lowers on
 
 test('another kind of file, a newer format and a file in use are refused unchanged', async () => {
   const { path, file } = await openClass();
-  file.database.exec('PRAGMA user_version = 2');
+  file.write([['PRAGMA user_version = 2']]);
   file.close();
   await expect(openClassFile(path)).rejects.toThrow('needs a newer release');
   writeFileSync(`${path}.pid`, String(process.ppid));

@@ -1,4 +1,3 @@
-import type { Database, JSValue } from 'node-sqlite3-wasm';
 import { memberKey } from '../gradebook/entries';
 import {
   ClassError,
@@ -8,10 +7,10 @@ import {
   type ReceivedEntry,
   type ReceivedResult,
 } from '../live/protocol';
+import { type AtomicDatabase, type Statement, StorageError } from './atomic-database';
 import { digestOf, randomCode } from './codes';
 
 type FileKind = 'work' | 'cluster';
-type Statement = readonly [sql: string, ...values: JSValue[]];
 
 const RESULTS_PER_PAGE = 10;
 const SAVE_ENTRY = 'REPLACE INTO entries (key, value) VALUES (?, ?)';
@@ -24,17 +23,17 @@ export class ClassStore {
   readonly secret: string;
   /** The credential in the students' link, which allows nothing but joining. */
   readonly invitation: string;
-  readonly #database: Database;
+  readonly #database: AtomicDatabase;
   readonly #warn: (message: string) => void;
   /** Every report asks the same few questions, so their answers are kept until the next write that concerns them. */
   readonly #members = new Map<string, Member>();
   readonly #versions = new Map<string, number>();
   #failedAt = 0;
 
-  constructor(database: Database, warn: (message: string) => void = () => {}) {
+  constructor(database: AtomicDatabase, warn: (message: string) => void = () => {}) {
     this.#database = database;
     this.#warn = warn;
-    const row = database.get('SELECT secret, invitation FROM class');
+    const [row] = database.all('SELECT secret, invitation FROM class');
     if (!row) throw new Error('the class file has no credentials');
     this.secret = String(row.secret);
     this.invitation = String(row.invitation);
@@ -168,15 +167,10 @@ export class ClassStore {
   }
 
   #write(...statements: readonly Statement[]): void {
-    const database = this.#database;
     try {
-      database.exec('BEGIN');
-      for (const [sql, ...values] of statements) database.run(sql, values);
-      database.exec('COMMIT');
+      this.#database.write(statements);
     } catch (error) {
-      if (database.inTransaction) database.exec('ROLLBACK');
-      // The library gives SQLite's message, but not its code.
-      if (!(error instanceof Error && /disk|readonly|unable to open/.test(error.message))) throw error;
+      if (!(error instanceof StorageError)) throw error;
       if (!this.isFailing) this.#warn(error.message);
       this.#failedAt = Date.now();
       throw new ClassError('storage');

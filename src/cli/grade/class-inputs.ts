@@ -28,7 +28,7 @@ export async function readClass(path: string): Promise<GradebookBackup> {
   if (!isSqlite(bytes)) return readGradebookBackup(bytes);
   const file = await openClassFile(path);
   try {
-    const store = new ClassStore(file.database);
+    const store = new ClassStore(file);
     const received = store.resultsAfter(0, Number.MAX_SAFE_INTEGER);
     return {
       entries: store.entriesAfter(0).map(({ key, value }) => [key, value]),
