@@ -23,8 +23,8 @@ import { mapStackTraces } from './stack-traces.mjs';
 const ROOT = resolve(import.meta.dirname, '..');
 /** What a bundle can be made of. */
 const SOURCES = ['src', 'content', 'test', 'bench', 'tools', 'package-lock.json'];
-/** No bundle has them, and a test run may rewrite them while other checks use a bundle. */
-const BASELINES = join(ROOT, 'test/conformance/baseline');
+/** No bundle has these many files, and a test run may rewrite the baselines while other checks use a bundle. */
+const TEST_DATA = ['cases', 'recordings', 'released', 'conformance/baseline'].map((path) => join(ROOT, 'test', path));
 /** A process reads its bundle's few files early on: one that nobody started for so long is in nobody's way. */
 const UNUSED_MS = 3_600_000;
 const MAIN = 'main.mjs';
@@ -101,15 +101,10 @@ function cache() {
 function fingerprint() {
   const hash = createHash('sha1').update(ROOT);
   const add = (path) => {
-    const { size, mtimeMs } = statSync(path);
-    hash.update(`${path} ${size} ${mtimeMs}\n`);
+    const stats = statSync(path, { throwIfNoEntry: false });
+    if (stats?.isFile()) hash.update(`${path} ${stats.size} ${stats.mtimeMs}\n`);
+    if (stats?.isDirectory() && !TEST_DATA.includes(path)) for (const name of readdirSync(path)) add(join(path, name));
   };
-  for (const source of SOURCES) {
-    const path = join(ROOT, source);
-    if (!statSync(path).isDirectory()) add(path);
-    else
-      for (const entry of readdirSync(path, { recursive: true, withFileTypes: true }))
-        if (entry.isFile() && !entry.parentPath.startsWith(BASELINES)) add(join(entry.parentPath, entry.name));
-  }
+  for (const source of SOURCES) add(join(ROOT, source));
   return hash.digest('hex').slice(0, 16);
 }

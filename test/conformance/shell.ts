@@ -3,6 +3,7 @@ import { join } from 'node:path';
 import { startWorld } from '../../src/lab/worlds/worlds';
 import { Simulation } from '../../src/simulation/simulation';
 import type { World } from '../../src/world/world';
+import { equalsRecorded } from './cut-text';
 import { lineDifferences } from './differences';
 import { type ConformanceResult, readJsonLines } from './recording';
 
@@ -55,7 +56,7 @@ async function replay(world: World, folder: string, snippet: Snippet): Promise<s
   const parts: string[] = [];
   if (result.status !== snippet.rc) parts.push(`rc: ${snippet.rc} wanted, ${result.status} got`);
   for (const stream of ['stdout', 'stderr'] as const) {
-    if (snippet[stream] !== result[stream])
+    if (!equalsRecorded(snippet[stream], result[stream]))
       parts.push(`${stream}:\n${lineDifferences(snippet[stream], result[stream])}`);
   }
   return parts.length > 0 ? parts.join('\n') : null;

@@ -3,6 +3,7 @@ import { join } from 'node:path';
 import { TerminalSession } from '../../src/shell/terminal';
 import { Simulation } from '../../src/simulation/simulation';
 import type { World } from '../../src/world/world';
+import { equalsRecorded } from './cut-text';
 import { lineDifferences } from './differences';
 import { normalise } from './normalise';
 import { type ConformanceOptions, type ConformanceResult, type Failure, readJsonLines } from './recording';
@@ -138,7 +139,7 @@ class Replay {
           .replace('Virtualization: qemu', 'Virtualization: kvm'),
       );
       const got = normalise(result[stream]);
-      if (wanted !== got) parts.push(`${stream}:\n${lineDifferences(wanted, got)}`);
+      if (!equalsRecorded(wanted, got)) parts.push(`${stream}:\n${lineDifferences(wanted, got)}`);
     }
     return parts.length > 0 ? parts.join('\n') : null;
   }

@@ -7,6 +7,8 @@ const PATH_LENGTH_MAX = 120;
 /** Windows refuses some other characters and drops a final dot. macOS may decompose letters outside ASCII. */
 const PORTABLE_NAME = /^[\w.@+-]*[\w@+-]$/;
 const DEVICE_NAME = /^(con|prn|aux|nul|com\d|lpt\d)(\.|$)/i;
+/** Nothing imports these files, so their extensions tell them apart. */
+const TEST_DATA = /^test\/(cases|recordings|released)\/[^/]+\//;
 const FOLDERS = ['.github', 'bench', 'bin', 'content', 'docs', 'e2e', 'labs', 'public', 'src', 'test', 'tools'];
 
 /** Checks that the project in `root` can be checked out and built on Linux, macOS and Windows. */
@@ -34,7 +36,10 @@ function nameProblems(path: string): string[] {
 /** Imports leave out extensions, so where case is ignored, `./Lanes` finds lanes.ts before Lanes.tsx. */
 function clashes(files: readonly string[]): string[] {
   const folders = new Set(files.flatMap((path) => [...path.matchAll(/\//g)].map(({ index }) => path.slice(0, index))));
-  const stems = files.map((path) => ({ path, stem: path.replace(/(?<=[^/])\.[^./]+$/, '') }));
+  const stems = files.map((path) => ({
+    path,
+    stem: TEST_DATA.test(path) ? path : path.replace(/(?<=[^/])\.[^./]+$/, ''),
+  }));
   // A file beside a folder of exactly its name is found first on every system.
   for (const { stem } of stems) folders.delete(stem);
   const seen = new Map<string, string>();

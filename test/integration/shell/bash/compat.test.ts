@@ -12,6 +12,7 @@ import { runCommand } from '../../../../src/shell/command';
 import type { Program, ProgramTable } from '../../../../src/shell/process';
 import { ProcessTable } from '../../../../src/shell/table';
 import { testWorld } from '../../../../src/shell/testing';
+import { equalsRecorded } from '../../../conformance/cut-text';
 
 /** What bash did with each snippet. `COMPAT=record` records again with the installed bash. */
 interface Case {
@@ -126,7 +127,7 @@ for (const area of areas) {
       const { stdout, stderr, status } = one;
       const ours = await askOurs(preparation + one.snippet);
       if (preparation === '') expect(comparable(ours)).toEqual(comparable(one));
-      else expect(ours).toEqual({ stdout, stderr, status });
+      else expect(ours).toEqual({ stdout, stderr: equalsRecorded(stderr, ours.stderr) ? ours.stderr : stderr, status });
     });
   });
   // The text tools of another distribution may be of another version.
