@@ -69,7 +69,7 @@ test.describe('with Safari’s user agent', () => {
     await student.focusTerminal('node1');
     await student.type('touch note', 'node1');
     await expect(page.locator('.page-banner')).toContainText('after 7 days without a visit');
-    await openFile(page, 'test/released/0.1.0/cluster.world.json.gz');
+    await openFile(page, 'test/released/0.1.0/worlds/3-cluster.json.gz');
     await expect(page.locator('.page-banner').first()).toContainText('would not count');
     await expect(page.locator('.lab-title')).not.toContainText('Your first cluster');
   });

@@ -1,4 +1,4 @@
-import { existsSync, readFileSync, writeFileSync } from 'node:fs';
+import { readFileSync, writeFileSync } from 'node:fs';
 import AxeBuilder from '@axe-core/playwright';
 import { expect, type Page, test } from '@playwright/test';
 import { gzipSync } from 'fflate';
@@ -8,7 +8,7 @@ import { formatXml } from '../src/xml/format';
 import { drop } from './drop';
 import { Student } from './student';
 
-const REAL_REPORT = '../shared/oracle/troubles/reports/failed-stop/failed-stop.tar.bz2';
+const REAL_REPORT = 'test/recordings/troubles/reports/failed-stop/failed-stop.tar.bz2';
 const TOP_BAR = { x: 600, y: 12 };
 
 test.use({ viewport: { width: 1366, height: 768 } });
@@ -98,7 +98,6 @@ test(
 );
 
 test('a real report tells why node2 was fenced, in Korean', async ({ page }) => {
-  test.skip(!existsSync(REAL_REPORT), 'the recordings are not in ../shared');
   await page.addInitScript(() =>
     localStorage.setItem('quorate.settings', JSON.stringify({ state: { language: 'ko' }, version: 1 })),
   );

@@ -13,9 +13,16 @@ export class Student {
     language: Language = 'ko',
     options: { theme?: 'light' | 'dark'; lab?: string; machine?: string; address?: string } = {},
   ): Promise<void> {
+    await this.chooseSettings(language, options.theme);
+    await this.page.goto(options.address ?? (options.lab ? `./#lab=${options.lab}` : './'));
+    await this.waitForPrompt(options.machine ?? 'node1');
+  }
+
+  /** Sets what the page starts with, unless the profile has settings already. */
+  async chooseSettings(language: Language, theme: 'light' | 'dark' = 'light'): Promise<void> {
     const settings = {
       language,
-      theme: options.theme ?? 'light',
+      theme,
       fontSize: 14,
       screenReader: false,
       preset: 'student',
@@ -25,8 +32,6 @@ export class Student {
       if (localStorage.getItem('quorate.settings') === null)
         localStorage.setItem('quorate.settings', JSON.stringify({ state, version: 1 }));
     }, settings);
-    await this.page.goto(options.address ?? (options.lab ? `./#lab=${options.lab}` : './'));
-    await this.waitForPrompt(options.machine ?? 'node1');
   }
 
   screen(machine: string): Promise<string> {
@@ -49,7 +54,7 @@ export class Student {
   }
 
   /** Types a line and Enter, waits for the next prompt and returns the new output. */
-  async type(line: string, machine: string): Promise<string> {
+  async type(line: string, machine: string, timeout = 60_000): Promise<string> {
     const before = await this.screen(machine);
     // Every key costs a round trip and a frame, so a long line is inserted at once.
     await (line.length > KEYS_MAX ? this.page.keyboard.insertText(line) : this.page.keyboard.type(line));
@@ -61,7 +66,7 @@ export class Student {
           const now = await this.screen(machine);
           return countPrompts(now) > prompts && /[#$]$/.test(lastLine(now));
         },
-        { timeout: 60_000, intervals: [20, 40, 80, 160, 250] },
+        { timeout, intervals: [20, 40, 80, 160, 250] },
       )
       .toBe(true);
     return (await this.screen(machine)).slice(before.length);

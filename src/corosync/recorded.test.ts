@@ -1,11 +1,10 @@
-import { existsSync, readFileSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import type { CorosyncMachine } from './nodes';
 import { requestExpectedVotes } from './services';
 import { clusterConf, clusterWorld, TestCluster } from './testcluster';
 
-/** Folder of recordings of a real cluster (`NN-name.jsonl`); without it these tests are skipped. */
-const RECORDINGS = process.env.QUORATE_RECORDINGS;
+const RECORDINGS = 'test/recordings/cluster';
 
 interface Line {
   t: number;
@@ -183,7 +182,7 @@ function showed(states: readonly { t: number; state: string }[], state: string, 
   );
 }
 
-describe.skipIf(RECORDINGS === undefined || !existsSync(RECORDINGS))('recorded partitions', () => {
+describe('recorded partitions', () => {
   it.each(['05a-three-node-partition', '05b-four-node-partition', '05c-two-node'])(
     'shows what every poll of %s showed, within 20 % of the time since the fault',
     (name) => {

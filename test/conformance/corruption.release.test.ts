@@ -1,24 +1,22 @@
 /** Every area must be able to fail: each test replays a few cases, corrupts an input, and expects a lower score. */
 import { spawnSync } from 'node:child_process';
-import { cpSync, existsSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { cpSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
-import { fileURLToPath } from 'node:url';
 import { gunzipSync, gzipSync } from 'node:zlib';
 import { afterAll, describe, expect, it } from 'vitest';
 import { parse, stringify } from 'yaml';
+import { externalPath, whyMissing } from '../../tools/external-data';
 import { areaRunner } from '.';
 import type { CourseCommand } from './course-expectations';
 import type { ConformanceOptions } from './recording';
-
-const SHARED = fileURLToPath(new URL('../../../shared', import.meta.url));
 
 const scratch = mkdtempSync(join(tmpdir(), 'quorate-conformance-'));
 afterAll(() => rmSync(scratch, { recursive: true }));
 
 type Files = Record<string, string | Buffer>;
 
-/** Replays an area on a folder with these files and copies of these shared paths. */
+/** Replays an area on a folder with these files and copies of these paths. */
 async function score(
   area: string,
   files: Files,
@@ -26,8 +24,7 @@ async function score(
   copies: Record<string, string> = {},
 ) {
   const data = mkdtempSync(join(scratch, `${area}-`));
-  for (const [path, source] of Object.entries(copies))
-    cpSync(join(SHARED, source), join(data, path), { recursive: true });
+  for (const [path, source] of Object.entries(copies)) cpSync(source, join(data, path), { recursive: true });
   for (const [path, content] of Object.entries(files)) {
     mkdirSync(dirname(join(data, path)), { recursive: true });
     writeFileSync(join(data, path), content);
@@ -39,7 +36,7 @@ async function score(
 }
 
 const jsonLines = (...lines: object[]) => lines.map((line) => `${JSON.stringify(line)}\n`).join('');
-const readShared = (path: string) => readFileSync(join(SHARED, path), 'utf8');
+const readText = (path: string) => readFileSync(path, 'utf8');
 
 describe('on data of this test', () => {
   const step = { id: 'a', t: 0, node: 'node1', stdout: 'one\n', stderr: '', rc: 0 };
@@ -92,29 +89,29 @@ describe('on data of this test', () => {
 });
 
 describe('on slices of the recordings', () => {
-  /** A test that is skipped, with a note, if the recordings are not beside the repository. */
-  function withShared(name: string, test: () => Promise<void>): void {
-    it(name, ({ skip }) => (existsSync(SHARED) ? test() : skip('../shared is not here')));
-  }
-
-  withShared('course: no case passes when its command does not exist', async () => {
-    const { commands } = parse(readShared('course/commands.yaml')) as { commands: CourseCommand[] };
-    const replaced = commands.map(({ id, expect, message, run_on }) => {
-      const machine = run_on[0] === 'workstation' ? 'workstation' : 'node1';
-      return { id, expect, message, chapter: { slug: 'net' }, run_on: [machine], run: 'no-such-command' };
-    });
-    const files = { 'commands.yaml': stringify({ commands: replaced }) };
-    expect(await score('course', files, { aids: false })).toEqual({ passed: 0, total: commands.length });
-  });
+  it.skipIf(whyMissing('course'))(
+    'course (external data): no case passes when its command does not exist',
+    async () => {
+      const { commands } = parse(readText(externalPath('course/commands.yaml'))) as { commands: CourseCommand[] };
+      const replaced = commands.map(({ id, expect, message, run_on }) => {
+        const machine = run_on[0] === 'workstation' ? 'workstation' : 'node1';
+        return { id, expect, message, chapter: { slug: 'net' }, run_on: [machine], run: 'no-such-command' };
+      });
+      const files = { 'commands.yaml': stringify({ commands: replaced }) };
+      expect(await score('course', files, { aids: false })).toEqual({ passed: 0, total: commands.length });
+    },
+  );
 
   for (const area of ['pcs', 'pcs-course', 'cli']) {
-    withShared(`${area}: a call with an unknown option fails`, async () => {
-      const copies = {
-        agents: 'conformance/agents',
-        'pcs/mock-agents': 'conformance/pcs/mock-agents',
-        [`${area}/blobs.json.gz`]: `conformance/${area}/blobs.json.gz`,
-      };
-      const lines = readShared(`conformance/${area}/records.jsonl`).split('\n').slice(100, 103);
+    const isExternal = area !== 'pcs-course';
+    const title = `${area}${isExternal ? ' (external data)' : ''}: a call with an unknown option fails`;
+    it.skipIf(isExternal && whyMissing('conformance'))(title, async () => {
+      const data = isExternal ? externalPath('conformance') : 'test/recordings';
+      const paths = [`${area}/blobs.json.gz`, ...(isExternal ? ['agents', 'pcs/mock-agents'] : [])];
+      const copies = Object.fromEntries(paths.map((path) => [path, join(data, path)]));
+      const lines = readText(join(data, area, 'records.jsonl'))
+        .split('\n')
+        .slice(100, 103);
       const records = lines.map((line) => JSON.parse(line) as { argv: string[] });
       const corrupted = records.map((record) => ({ ...record, argv: record.argv.toSpliced(1, 0, '--no-such-option') }));
       const scoreOf = (slice: object[]) => score(area, { [`${area}/records.jsonl`]: jsonLines(...slice) }, {}, copies);
@@ -123,23 +120,26 @@ describe('on slices of the recordings', () => {
     });
   }
 
-  withShared('scheduler: a CIB in maintenance mode gives another transition', async () => {
-    const paths = ['xml', 'scores', 'exp', 'summary'].map((part) => `${part}/simple2.${part}.gz`);
-    const copies = Object.fromEntries(paths.map((path) => [path, `conformance/scheduler/${path}`]));
-    const cib = gunzipSync(readFileSync(join(SHARED, 'conformance/scheduler/xml/simple2.xml.gz'))).toString();
-    const option = '<nvpair id="corrupted" name="maintenance-mode" value="true"/>';
-    const files = { 'xml/simple2.xml.gz': gzipSync(cib.replace('</cluster_property_set>', `${option}$&`)) };
-    expect(await score('scheduler', {}, {}, copies)).toEqual({ passed: 1, total: 1 });
-    expect(await score('scheduler', files, {}, copies)).toEqual({ passed: 0, total: 1 });
-  });
+  it.skipIf(whyMissing('conformance'))(
+    'scheduler (external data): a CIB in maintenance mode gives another transition',
+    async () => {
+      const paths = ['xml', 'scores', 'exp', 'summary'].map((part) => `${part}/simple2.${part}.gz`);
+      const copies = Object.fromEntries(paths.map((path) => [path, externalPath(`conformance/scheduler/${path}`)]));
+      const cib = gunzipSync(readFileSync(externalPath('conformance/scheduler/xml/simple2.xml.gz'))).toString();
+      const option = '<nvpair id="corrupted" name="maintenance-mode" value="true"/>';
+      const files = { 'xml/simple2.xml.gz': gzipSync(cib.replace('</cluster_property_set>', `${option}$&`)) };
+      expect(await score('scheduler', {}, {}, copies)).toEqual({ passed: 1, total: 1 });
+      expect(await score('scheduler', files, {}, copies)).toEqual({ passed: 0, total: 1 });
+    },
+  );
 
   for (const area of ['cluster', 'faults']) {
-    withShared(`${area}: a partition that isolates another node lowers the score`, async () => {
+    it(`${area}: a partition that isolates another node lowers the score`, async () => {
       const name = '05f-suicide';
-      const journals = readdirSync(join(SHARED, 'oracle/cluster/journal')).filter((file) => file.startsWith(name));
+      const journals = readdirSync('test/recordings/cluster/journal').filter((file) => file.startsWith(name));
       const paths = [`${name}.jsonl`, ...journals.map((file) => `journal/${file}`)];
-      const copies = Object.fromEntries(paths.map((path) => [path, `oracle/cluster/${path}`]));
-      const scenario = readShared(`oracle/cluster/recorder/scenarios/${name}.scn`);
+      const copies = Object.fromEntries(paths.map((path) => [path, `test/recordings/cluster/${path}`]));
+      const scenario = readText(`test/recordings/cluster/scenarios/${name}.scn`);
       const scoreOf = (text: string) => score(area, { [`scenarios/${name}.scn`]: text }, {}, copies);
       const intact = await scoreOf(scenario);
       const corrupted = await scoreOf(scenario.replace('node1,node2|node3', 'node1|node2,node3'));

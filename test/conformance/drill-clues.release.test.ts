@@ -1,4 +1,4 @@
-import { existsSync, readFileSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { parse } from 'yaml';
 import { BASES } from '../../src/drills/bases';
@@ -19,7 +19,7 @@ interface Excerpt {
 }
 
 const EXCERPTS: Excerpt[] = parse(readFileSync(new URL('drill-clues.yaml', import.meta.url), 'utf8'));
-const TROUBLES = new URL('../../../shared/oracle/troubles/', import.meta.url);
+const TROUBLES = new URL('../recordings/troubles/', import.meta.url);
 
 const spaced = (text: string) => text.replace(/[ \t]+/g, ' ');
 
@@ -42,10 +42,10 @@ test.each(EXCERPTS)(
   },
 );
 
-test.skipIf(!existsSync(TROUBLES))('the excerpts of ../shared are in its recordings', () => {
-  const shared = EXCERPTS.filter(({ recording }) => !recording.startsWith('round'));
-  expect(shared).not.toEqual([]);
-  for (const { recording, lines } of shared) {
+test('the excerpts are in the recordings that they name', () => {
+  const kept = EXCERPTS.filter(({ recording }) => !recording.startsWith('round'));
+  expect(kept).not.toEqual([]);
+  for (const { recording, lines } of kept) {
     const steps = readFileSync(new URL(`${recording}.jsonl`, TROUBLES), 'utf8')
       .trim()
       .split('\n');

@@ -1,6 +1,6 @@
 # Lines that the real Debian 12 cluster printed when it had a drill's cause. Each was recorded by typing `look` (with the
 # recording's names) after the cluster had been broken by hand, with the recorder of the troubleshooting recordings.
-# `recording` is a file of oracle/troubles, or one of the troubleshooting scenarios under "First tries" in docs/figures.md, which are not kept.
+# `recording` is a file of test/recordings/troubles, or one of the troubleshooting scenarios under "First tries" in docs/figures.md, which are not kept.
 # `names` turns the recording's names into the drill's. Runs of spaces count as one.
 - cause: stale-authkey
   recording: t1-stale-config

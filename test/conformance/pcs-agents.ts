@@ -1,9 +1,13 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { loadAgentSource } from '../../src/agents/source';
 import type { Agent, AgentAction, AgentParameter, AgentSource } from '../../src/programs/cluster/pcs/agents';
+import { familyLoader } from '../../src/simulation/families';
+import type { ToolSetName } from '../../src/world/tool-set';
 import type { Element } from '../../src/world/xml';
 import { parseXml } from '../../src/xml/parse';
 import { childNamed } from '../../src/xml/walk';
+import { recordingPrograms, recordingWorld } from './pcs-world';
 
 /** How `agents/agents.json` holds an agent. */
 interface RecordedParameter {
@@ -54,6 +58,13 @@ function splitName(name: string): { standard: string; provider: string | null; t
   const [standard = '', second = '', ...rest] = parts;
   if (standard === 'ocf') return { standard, provider: second, type: rest.join(':') };
   return { standard, provider: null, type: parts.slice(1).join(':') };
+}
+
+/** The simulator's own agents, for recordings that come without their agents' metadata. */
+export async function simulatedAgents(tools?: ToolSetName): Promise<AgentSource> {
+  const world = recordingWorld(await recordingPrograms(), tools);
+  await familyLoader.missing(world);
+  return (await loadAgentSource()).of(world);
 }
 
 /** The agents of the recording machine, from the recorded facts. */

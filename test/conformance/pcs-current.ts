@@ -1,10 +1,8 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { brotliDecompressSync } from 'node:zlib';
-import { loadAgentSource } from '../../src/agents/source';
-import { familyLoader } from '../../src/simulation/families';
 import { matches, type PcsFailure, type PcsRecord, replay } from './pcs';
-import { recordingPrograms, recordingWorld } from './pcs-world';
+import { simulatedAgents } from './pcs-agents';
 import type { ConformanceOptions, ConformanceResult } from './recording';
 
 interface Recording {
@@ -21,8 +19,7 @@ export function currentPcsRunner(name: 'pcs-course' | 'pcs-admin' | 'pcs-resourc
   return async (data: string, { filter }: ConformanceOptions): Promise<ConformanceResult> => {
     const text = brotliDecompressSync(readFileSync(join(data, `${name}.json.br`))).toString('utf8');
     const { records, blobs } = JSON.parse(text) as Recording;
-    await familyLoader.missing(recordingWorld(await recordingPrograms(), 'current'));
-    const agents = (await loadAgentSource()).of({ tools: 'current' });
+    const agents = await simulatedAgents('current');
     const chosen = records.filter((record) => matches(record, filter));
     const failures: PcsFailure[] = [];
     for (const record of chosen) {

@@ -1,4 +1,4 @@
-import { readFileSync } from 'node:fs';
+import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { gunzipSync } from 'node:zlib';
 import { Kernel } from '../../src/kernel/kernel';
@@ -13,7 +13,7 @@ import type { ToolSetName } from '../../src/world/tool-set';
 import type { World } from '../../src/world/world';
 import type { Element } from '../../src/world/xml';
 import { parseXml } from '../../src/xml/parse';
-import { mockAgents, recordedAgents } from './pcs-agents';
+import { mockAgents, recordedAgents, simulatedAgents } from './pcs-agents';
 import { programOf, recordingPrograms, recordingWorld } from './pcs-world';
 import { readJsonLines } from './recording';
 
@@ -87,7 +87,9 @@ export async function runPcsConformance(
   const records = readJsonLines<PcsRecord>(join(folder, 'records.jsonl')).filter((record) =>
     matches(record, options.filter),
   );
-  const agents = { debian: recordedAgents(dataDirectory), mock: mockAgents(dataDirectory) };
+  const hasAgents = existsSync(join(dataDirectory, 'agents', 'agents.json'));
+  const debian = hasAgents ? recordedAgents(dataDirectory) : await simulatedAgents(options.tools);
+  const agents = { debian, mock: mockAgents(dataDirectory) };
   const failures: PcsFailure[] = [];
   for (const record of records) {
     const failure = await replay(record, blobs, agents[record.agents ?? 'debian'], options.tools);

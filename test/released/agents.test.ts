@@ -8,7 +8,8 @@ import { parseWorld } from '../../src/simulation/saved-world';
 import { Simulation } from '../../src/simulation/simulation';
 import { pathOf } from './specimens';
 
-const { current } = JSON.parse(brotliDecompressSync(readFileSync(pathOf('first-half.storage.json.br'))).toString());
+const { current } = JSON.parse(brotliDecompressSync(readFileSync(pathOf('first-half.storage.json.br'))).toString()).idb
+  .stores.worlds;
 
 test.each(['heartbeat', 'pacemaker'])(
   'ocf:%s:Dummy of 0.1.0 is the packaged agent until it is edited',

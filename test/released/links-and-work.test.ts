@@ -54,7 +54,8 @@ test.each([
   ['goals that were rewritten meanwhile', STRICTER, 3, { kind: 'released', release: '0.1.0' }],
 ])('work begun in 0.1.0 is finished in a changed simulator and counts, with %s', async (_, files, points, gradedBy) => {
   const store = memoryStore();
-  await store.write(JSON.parse(brotliDecompressSync(readFileSync(pathOf('first-half.storage.json.br'))).toString()));
+  const { idb } = JSON.parse(brotliDecompressSync(readFileSync(pathOf('first-half.storage.json.br'))).toString());
+  await store.write(idb.stores.worlds);
   const engine = await started(files, store);
   await engine.openTerminal(1, 'host', 80, 24);
   engine.notice({ kind: 'terminal.input', terminal: 1, data: 'virsh destroy node1; sleep 30\r' });

@@ -11,8 +11,8 @@ import { Simulation } from '../../src/simulation/simulation';
 import { expectRestart } from './restart';
 import { pathOf } from './specimens';
 
-const stored = (name: string) => gunzipSync(readFileSync(pathOf(`${name}.world.json.gz`))).toString();
-const CLUSTER = stored('cluster');
+const stored = (name: string) => gunzipSync(readFileSync(pathOf(`worlds/${name}.json.gz`))).toString();
+const CLUSTER = stored('3-cluster');
 const open = (text: string) => new Simulation(parseWorld(text));
 const savedBy = (release: string, simulation: Simulation) => JSON.stringify({ ...simulation.closed(), release });
 const succeeds = async (simulation: Simulation, command: string, machine = 'node2') =>
@@ -20,7 +20,7 @@ const succeeds = async (simulation: Simulation, command: string, machine = 'node
 
 test('what ran in a world of the first release runs after all nodes restart', () => expectRestart(open(CLUSTER)));
 
-test('so does WordPress on shared storage', RELEASE_ONLY, () => expectRestart(open(stored('wordpress'))));
+test('so does WordPress on shared storage', RELEASE_ONLY, () => expectRestart(open(stored('9-wordpress'))));
 
 test('a first-release world that 0.8.1 saved again is migrated, with its snapshots, and as a lab that wasn’t open', async () => {
   const unmigrated = new Simulation(fromFormat2(JSON.parse(CLUSTER)));

@@ -1,4 +1,3 @@
-import { existsSync } from 'node:fs';
 import { type AddressInfo, createServer } from 'node:net';
 import { join } from 'node:path';
 import { DEMANDS, type Demand } from '../../src/lab/prover/demands';
@@ -11,8 +10,6 @@ import { node, npm, quorate, tool } from './commands';
 import { byPlaywrightReport, byVitestReport } from './reports';
 
 interface Setting {
-  /** The folder of recordings and cases that are kept outside the repository. It may be missing. */
-  readonly shared: string;
   /** An empty folder that lasts for this run. */
   readonly scratch: string;
   readonly cores: number;
@@ -121,10 +118,8 @@ function checkoutOnNode(major: number): Check {
   };
 }
 
-function vitest(name: string, filters: readonly string[], cores: number, { shared, scratch }: Setting): Check {
+function vitest(name: string, filters: readonly string[], cores: number, { scratch }: Setting): Check {
   const report = join(scratch, `${name}.json`);
-  const recordings = join(shared, 'oracle', 'cluster');
-  const released = join(shared, 'released');
   const reporters = ['--reporter=default', '--reporter=./tools/check/vitest-reporter.ts'];
   return {
     name,
@@ -133,8 +128,6 @@ function vitest(name: string, filters: readonly string[], cores: number, { share
     setUp: async () => ({
       VITEST_MAX_WORKERS: String(cores),
       QUORATE_REPORT: report,
-      ...(existsSync(recordings) && { QUORATE_RECORDINGS: recordings }),
-      ...(existsSync(released) && { QUORATE_RELEASED: released }),
     }),
     judge: byVitestReport(report),
   };

@@ -6,7 +6,7 @@ const SLOWEST_MAX = 20;
 const ifMeasured = (processorSeconds: number) => (MEASURES_PROCESSOR_TIME ? processorSeconds : '-');
 
 /** The end of a run: the slowest tests, a table of durations, what needs attention, and `N passed, N failed` as the last line. */
-export function summary(outcomes: readonly Outcome[], seconds: number, notes: readonly string[] = []): string {
+export function summary(outcomes: readonly Outcome[], seconds: number): string {
   const sum = (count: (outcome: Outcome) => number) => outcomes.reduce((total, each) => total + count(each), 0);
   const width = Math.max(...outcomes.map(({ name }) => name.length), 'whole run'.length);
   const row = (name: string, ...cells: (string | number)[]) =>
@@ -22,7 +22,6 @@ export function summary(outcomes: readonly Outcome[], seconds: number, notes: re
     ),
     row('whole run', seconds, ifMeasured(sum(({ processorSeconds }) => processorSeconds))),
     '',
-    ...notes,
     ...labelled('skipped', ({ skipped }) => skipped),
     ...labelled('note', ({ notes }) => notes),
     ...labelled('FLAKY', ({ flaky }) => flaky),

@@ -46,7 +46,7 @@ test('zips nested without end give one unreadable row', async () => {
 });
 
 test('a backup is refused as one, however it is packed', async () => {
-  const backup = readFileSync('test/released/0.1.0/cluster.world.json.gz');
+  const backup = readFileSync('test/released/0.1.0/worlds/3-cluster.json.gz');
   for (const bytes of [backup, gunzipSync(backup), zip({ 'kim.json.gz': backup })]) {
     const rows = await submissionsInFile('file', new Blob([Buffer.from(bytes)]));
     expect(await Promise.all(rows.map(({ text }) => labelOf(text)))).toMatchObject([{ refused: { reason: 'backup' } }]);

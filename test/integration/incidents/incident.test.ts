@@ -1,4 +1,4 @@
-import { existsSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { gzipSync, zipSync } from 'fflate';
@@ -16,7 +16,7 @@ import { INSTALL } from '../machines';
 import { type Act, given, power, reportAfter } from '../reports';
 import { install } from '../trio';
 
-const REAL_REPORT = '../shared/oracle/troubles/reports/failed-stop/failed-stop.tar.bz2';
+const REAL_REPORT = 'test/recordings/troubles/reports/failed-stop/failed-stop.tar.bz2';
 
 const storyOf = async (...files: GivenFile[]) => (await openIncident(files)).story;
 /** The summary without the review, one sentence a line. */
@@ -336,7 +336,7 @@ describe('bad input', () => {
   });
 });
 
-test.skipIf(!existsSync(REAL_REPORT))('the real report of a failed stop (needs ../shared)', async () => {
+test('the real report of a failed stop', async () => {
   const [status, text] = await quorate(REAL_REPORT);
   expect(status).toBe(0);
   expect(text).toMatch(

@@ -1,4 +1,4 @@
-import { existsSync, readdirSync, readFileSync } from 'node:fs';
+import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { gunzipSync } from 'node:zlib';
 import { expect, test } from 'vitest';
@@ -96,9 +96,9 @@ test('a world whose guests and networks were removed with virsh is valid', async
   expect(() => validateWorld(simulation.world)).not.toThrow();
 });
 
-const released = join(import.meta.dirname, '../../../../shared/released');
+const released = join(import.meta.dirname, '../../released');
 
-test.skipIf(!existsSync(released))('worlds exported by earlier releases are valid (needs ../shared)', () => {
+test('worlds exported by earlier releases are valid', () => {
   const files = readdirSync(released, { recursive: true, encoding: 'utf8' }).filter((file) =>
     /(?<!indexeddb)\.json\.gz$/.test(file),
   );

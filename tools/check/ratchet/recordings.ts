@@ -1,9 +1,10 @@
 import { spawnSync } from 'node:child_process';
 import { copyFileSync, mkdirSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
+import { externalPath, whyMissing } from '../../external-data';
 import { listFiles } from '../../folders';
 import { quorate } from '../commands';
-import type { Results, Suite } from './suite';
+import type { Suite } from './suite';
 
 /** The recordings of a cluster in trouble. */
 const FAULTS = ['04', '05', '07', '09'];
@@ -11,50 +12,46 @@ const FAULTS = ['04', '05', '07', '09'];
 const releaseOnly = true;
 
 /** The recordings of the real tools, which `quorate conformance` replays. */
-export function recordingSuites(shared: string, scratch: string): Suite[] {
-  const suite = (name: string, area: string, data: string, ...filters: string[]): Suite => ({
-    name,
-    covers: [data],
-    command: replay(area, join(shared, data), filters),
-    read,
-  });
-  /** These areas are given the folder above their own. */
-  const inside = (name: string, area: string, data: string): Suite => ({
-    ...suite(name, area, data),
-    covers: [`${data}/${area}`],
-  });
+export function recordingSuites(scratch: string): Suite[] {
   return [
-    { ...suite('cluster', 'cluster', 'oracle/cluster', '01-', '02-', '03', '06-', '08-', ...FAULTS), releaseOnly },
-    { ...suite('faults', 'faults', 'oracle/cluster', ...FAULTS), releaseOnly },
-    { ...suite('usage', 'cluster', 'oracle/cluster', '00-'), releaseOnly },
-    { ...suite('host', 'host', 'oracle/host'), releaseOnly },
-    { ...suite('agents', 'agents', 'oracle/agents'), releaseOnly },
-    { ...suite('course', 'course', 'course'), releaseOnly },
-    suite('troubles', 'troubles', 'oracle/troubles'),
-    suite('operations', 'cluster', 'oracle/operations'),
-    { ...suite('recovery', 'cluster', 'oracle/recovery'), releaseOnly },
-    { ...suite('moments', 'cluster', 'oracle/moments'), releaseOnly },
-    suite('shell', 'shell', 'oracle/shell'),
-    { ...inside('pcs', 'pcs', 'conformance'), covers: ['conformance/pcs', 'conformance/agents'], releaseOnly },
-    morePcs(shared, join(scratch, 'pcs-2')),
-    { ...inside('pcs-course', 'pcs-course', 'conformance'), releaseOnly },
+    { ...recorded('cluster', 'cluster', 'cluster', '01-', '02-', '03', '06-', '08-', ...FAULTS), releaseOnly },
+    { ...recorded('faults', 'faults', 'cluster', ...FAULTS), releaseOnly },
+    { ...recorded('usage', 'cluster', 'cluster', '00-'), releaseOnly },
+    { ...recorded('host'), releaseOnly },
+    { ...recorded('agents'), releaseOnly },
+    recorded('troubles'),
+    recorded('operations', 'cluster'),
+    { ...recorded('recovery', 'cluster'), releaseOnly },
+    { ...recorded('moments', 'cluster'), releaseOnly },
+    recorded('shell'),
+    { ...recorded('pcs-course', 'pcs-course', '.'), releaseOnly },
     { ...currentPcs('pcs-course-current'), releaseOnly },
     currentPcs('pcs-admin-current'),
     currentPcs('pcs-resources-current'),
     onDebian13('operations'),
     { ...onDebian13('lifecycle'), releaseOnly },
-    { ...inside('cli', 'cli', 'conformance'), releaseOnly },
-    inside('cli-2', 'cli', 'conformance-2'),
-    inside('scheduler', 'scheduler', 'conformance'),
-    inside('scheduler-2', 'scheduler', 'conformance-2'),
-    ...['', '-2'].map((suffix) => ({
-      ...suite(`rehearsal${suffix}`, 'rehearsal', `conformance${suffix}`),
-      covers: [`conformance${suffix}/scheduler`],
-      unavailable: withoutCrmSimulate(),
-      releaseOnly,
-    })),
-    { ...oneMoreFault(shared, join(scratch, 'one-more-fault')), releaseOnly },
+
+    { ...external('course', 'course', 'course', 'commands.yaml'), releaseOnly },
+    { ...external('pcs', 'pcs', 'conformance'), releaseOnly },
+    morePcs(join(scratch, 'pcs-2')),
+    { ...external('cli', 'cli', 'conformance'), releaseOnly },
+    external('cli-2', 'cli', 'conformance-2'),
+    external('scheduler', 'scheduler', 'conformance'),
+    external('scheduler-2', 'scheduler', 'conformance-2'),
+    { ...withCrmSimulate(external('rehearsal', 'rehearsal', 'conformance', 'scheduler')), releaseOnly },
+    { ...withCrmSimulate(external('rehearsal-2', 'rehearsal', 'conformance-2', 'scheduler')), releaseOnly },
+    { ...withCrmSimulate(oneMoreFault(join(scratch, 'one-more-fault'))), releaseOnly },
   ];
+}
+
+/** A folder of our own recordings. */
+function recorded(name: string, area = name, folder = name, ...filters: string[]): Suite {
+  return { name, command: replay(area, join('test/recordings', folder), filters) };
+}
+
+/** A folder of the external data, in which the area reads `part`. */
+function external(name: string, area: string, folder: string, part = area): Suite {
+  return { name, command: replay(area, externalPath(folder)), unavailable: whyMissing(`${folder}/${part}`) };
 }
 
 function replay(area: string, data: string, filters: readonly string[] = []): Suite['command'] {
@@ -62,29 +59,28 @@ function replay(area: string, data: string, filters: readonly string[] = []): Su
   return quorate('conformance', area, ...options);
 }
 
-/** Commands of the current pcs. They are in the repository. */
+/** Commands of the current pcs. */
 function currentPcs(area: string): Suite {
-  return { name: area, covers: [], command: replay(area, 'test/conformance/debian-13'), read };
+  return { name: area, command: replay(area, 'test/conformance/debian-13') };
 }
 
-/** Scenarios of a live cluster with the current tools. They are in the repository. */
+/** Scenarios of a live cluster with the current tools. */
 function onDebian13(folder: string): Suite {
   const command = replay('operations-current', `test/conformance/debian-13/${folder}`);
-  return { name: `${folder}-current`, covers: [], command, read };
+  return { name: `${folder}-current`, command };
 }
 
 /** The second set of pcs's cases uses the agents of the first, so both are copied into one folder. */
-function morePcs(shared: string, joined: string): Suite {
-  const covers = ['conformance-2/pcs', 'conformance/agents'];
+function morePcs(joined: string): Suite {
+  const parts = ['conformance-2/pcs', 'conformance/agents'];
   return {
     name: 'pcs-2',
-    covers,
+    unavailable: whyMissing(...parts),
     command: replay('pcs', joined),
     setUp: async () => {
-      for (const path of covers) copyFolder(join(shared, path), join(joined, basename(path)));
+      for (const path of parts) copyFolder(externalPath(path), join(joined, basename(path)));
       return {};
     },
-    read,
   };
 }
 
@@ -97,27 +93,17 @@ function copyFolder(from: string, to: string): void {
 }
 
 /** Cases that the real `crm_simulate` answers for this run. The seed is fixed, because the baseline names them. */
-function oneMoreFault(shared: string, out: string): Suite {
-  const covers = ['conformance-2/one-more-fault.mjs', 'conformance/scheduler', 'conformance-2/scheduler'];
-  const [script = '', ...inputs] = covers.map((path) => join(shared, path));
-  const generate = 'node "$1" "$2" 20261226 200 "$3" "$4" >&2 && shift 4 && "$@"';
+function oneMoreFault(out: string): Suite {
+  const parts = ['conformance/scheduler', 'conformance-2/scheduler'];
+  const generate = 'node tools/run.mjs tools/one-more-fault.ts "$1" 20261226 200 "$2" "$3" >&2 && shift 3 && "$@"';
   return {
     name: 'one-more-fault',
-    covers,
-    command: ['sh', '-c', generate, 'sh', script, out, ...inputs, ...replay('scheduler', out)],
-    unavailable: withoutCrmSimulate(),
-    read,
+    command: ['sh', '-c', generate, 'sh', out, ...parts.map(externalPath), ...replay('scheduler', out)],
+    unavailable: whyMissing(...parts),
   };
 }
 
-function withoutCrmSimulate(): string | undefined {
-  const isThere = spawnSync('crm_simulate', ['--version']).stdout?.includes('Pacemaker 2.1.5');
-  return isThere ? undefined : 'crm_simulate 2.1.5 is not installed';
-}
-
-function read(stdout: string): Results {
-  const lines = stdout.split('\n').flatMap((line) => (line.startsWith('{') ? [JSON.parse(line)] : []));
-  const { passed, total } = lines.pop() ?? {};
-  if (!(total > 0) || total - passed !== lines.length) throw new Error('no count, or one that its failures contradict');
-  return { total, failures: new Map(lines.map(({ id, detail }) => [id, detail])) };
+function withCrmSimulate(suite: Suite): Suite {
+  if (suite.unavailable || spawnSync('crm_simulate', ['--version']).stdout?.includes('Pacemaker 2.1.5')) return suite;
+  return { ...suite, unavailable: 'crm_simulate 2.1.5 is not installed' };
 }

@@ -1,17 +1,18 @@
 import type { Check } from '../check';
 
+/** A call of `quorate conformance --json`. Its name is also that of its baseline. */
+export type Suite = Pick<Check, 'name' | 'command' | 'releaseOnly' | 'unavailable' | 'setUp'>;
+
 export interface Results {
   readonly total: number;
   /** What went wrong, by the name of the case. */
   readonly failures: ReadonlyMap<string, string>;
-  /** Every case. The recordings have thousands and name only their failures. */
-  readonly names?: readonly string[];
 }
 
-/** A runner and a folder of cases outside the repository. Its name is also that of its baseline. */
-export interface Suite extends Pick<Check, 'name' | 'command' | 'releaseOnly' | 'needs' | 'unavailable' | 'setUp'> {
-  /** The folders and runners that it uses, below the shared folder. */
-  readonly covers: readonly string[];
-  /** Throws if the output doesn't account for every case, as after a crash. */
-  readonly read: (stdout: string) => Results;
+/** Throws if the output doesn't account for every case, as after a crash. */
+export function readResults(stdout: string): Results {
+  const lines = stdout.split('\n').flatMap((line) => (line.startsWith('{') ? [JSON.parse(line)] : []));
+  const { passed, total } = lines.pop() ?? {};
+  if (!(total > 0) || total - passed !== lines.length) throw new Error('no count, or one that its failures contradict');
+  return { total, failures: new Map(lines.map(({ id, detail }) => [id, detail])) };
 }

@@ -5,7 +5,7 @@ import { assemble, IMAGE_TIME, network } from '../assemble';
 import { withPowerController } from './power-controller';
 
 /**
- * The topology of the recorded clusters (`oracle/cluster/README`): five Debian nodes in containers, two NICs, pcsd
+ * The topology of the recorded clusters (`test/recordings/cluster`): five Debian nodes in containers, two NICs, pcsd
  * running, no cluster. All are powered off until a scenario boots them.
  */
 export function clusterWorld(packages: string[] = []): World {

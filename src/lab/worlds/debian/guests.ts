@@ -14,7 +14,7 @@ const LOCAL_HOSTS = `127.0.0.1   localhost localhost.localdomain localhost4 loca
 const DISK_TOOLS = ['parted', 'gdisk', 'xfsprogs', 'e2fsprogs', 'dosfstools', 'gfs2-utils', 'drbd-utils'];
 
 /**
- * The machines on which storage and host tools were recorded (`oracle/host/README`): Debian guests with one NIC, and the
+ * The machines on which storage and host tools were recorded (`test/recordings/host`): Debian guests with one NIC, and the
  * hypervisor `kvmhost` without systemd units of its own.
  */
 export function hostsWorld(): World {
@@ -80,7 +80,7 @@ function addDisks(hypervisor: Machine, guest: Machine, sizes: Readonly<Record<st
   }
 }
 
-/** The machine on which resource agents were recorded (`oracle/agents/README`), and the hypervisor that holds its disks. */
+/** The machine on which resource agents were recorded (`test/recordings/agents`), and the hypervisor that holds its disks. */
 export function agentsWorld(): World {
   const time = Date.UTC(2026, 11, 18, 2, 0, 0);
   const node = makeMachine({

@@ -1,0 +1,142 @@
+import { readFileSync } from 'node:fs';
+import { basename, join } from 'node:path';
+import { brotliDecompressSync } from 'node:zlib';
+import { type Locator, type Page, test } from '@playwright/test';
+import { strFromU8, unzipSync } from 'fflate';
+import { type Paper, type Progress, storedWork } from '../test/released/stored';
+import { chooseFile, expect, expectTexts, expectVerdicts, PATIENCE_MS, restoreStorage } from './released';
+import { Student } from './student';
+
+/** A release's list names that release's buttons. */
+const RENAMED_BUTTONS = new Map([['^Strengths$', '^Your skills$']]);
+/** A lab's goals appear a moment before its terminals are replaced. */
+const SETTLE_MS = 1000;
+
+test.use({ locale: 'en-US', contextOptions: { reducedMotion: 'reduce' } });
+test.describe.configure({ timeout: 3 * PATIENCE_MS });
+test.beforeEach(({ page }) => {
+  page.on('dialog', (dialog) => dialog.accept());
+});
+
+function textOf(folder: string, file: string): string {
+  const bytes = readFileSync(join(folder, file));
+  return (file.endsWith('.br') ? brotliDecompressSync(bytes) : bytes).toString().trim();
+}
+
+const hashOf = (folder: string, link = '') => (link === '' || link.startsWith('#') ? link : textOf(folder, link));
+
+async function visit(page: Page, hash: string): Promise<void> {
+  await new Student(page).chooseSettings('en');
+  await page.goto(`./${hash}`);
+}
+
+/** Returns the path of the saved file. */
+async function download(button: Locator, name: string): Promise<string> {
+  const started = button.page().waitForEvent('download');
+  const path = test.info().outputPath(name);
+  await button.click();
+  await (await started).saveAs(path);
+  return path;
+}
+
+async function expectToContinue(page: Page, { goals, shows, goon = [], after }: Progress): Promise<void> {
+  await expectVerdicts(page, goals);
+  await expectTexts(page, shows);
+  await page.waitForTimeout(SETTLE_MS);
+
+  const student = new Student(page);
+  for (const { node, cmd, matches = '' } of goon) {
+    await student.focusTerminal(node);
+    expect(await student.type(cmd, node, PATIENCE_MS), cmd).toMatch(new RegExp(matches, 'm'));
+  }
+  await expectVerdicts(page, after);
+}
+
+async function expectGrades(page: Page, hash: string, papers: readonly Paper[]): Promise<void> {
+  await page.goto(`class.html${hash}`);
+  const timeLimit = page.locator('select:has(option[value="60"])');
+  await timeLimit.selectOption(await timeLimit.locator('option').last().getAttribute('value'));
+  await page.locator('input[name="results"]').setInputFiles(papers.map(({ file }) => file));
+
+  for (const { file, name, standing, points } of papers) {
+    const row = page.locator(`tr[data-source="${basename(file)}"]`);
+    await expect(row).toHaveAttribute('data-standing', standing);
+    await expect(row).toContainText(name);
+    if (points) await expect(row).toContainText(points, { useInnerText: true });
+  }
+}
+
+for (const { name, folder, lab, papers } of storedWork('results'))
+  test(`${name}: the class page gives the same grades`, async ({ page }) => {
+    const located = papers.map((paper) => ({ ...paper, file: join(folder, paper.file) }));
+    await expectGrades(page, hashOf(folder, lab), located);
+  });
+
+for (const { name, folder, link, zip, student, ...progress } of storedWork('lab'))
+  test(`${name}: the lab opens`, async ({ page }) => {
+    await visit(page, hashOf(folder, link) + (student ? `&student=${student}` : ''));
+    if (zip) {
+      await new Student(page).waitForPrompt('node1', PATIENCE_MS);
+      await page.locator('[data-goal]').first().waitFor();
+      await page.locator('.lab-title').click();
+      await chooseFile(page, /zip/i, join(folder, zip));
+    }
+    await expectToContinue(page, progress);
+  });
+
+for (const { name, folder, link, lab, ...progress } of storedWork('run'))
+  test(`${name}: the run is replayed`, async ({ page }) => {
+    await visit(page, hashOf(folder, lab ?? link));
+    // The run of an instructor's own lab needs that lab to be open.
+    if (lab) {
+      await expectVerdicts(page, Object.fromEntries(Object.keys(progress.goals).map((id) => [id, null])));
+      await page.waitForTimeout(SETTLE_MS);
+      await page.evaluate((hash) => location.assign(hash), hashOf(folder, link));
+    }
+    await expectToContinue(page, progress);
+  });
+
+for (const { name, folder, link, storage, steps } of storedWork('page'))
+  test(`${name}: the page shows the same`, async ({ page }) => {
+    if (storage) await restoreStorage(page, textOf(folder, storage));
+    await visit(page, hashOf(folder, link));
+    for (const { click, shows } of steps) {
+      if (click)
+        await page
+          .getByRole('button', { name: new RegExp(RENAMED_BUTTONS.get(click) ?? click) })
+          .first()
+          .click();
+      await expectTexts(page, shows);
+    }
+  });
+
+for (const { name, folder, lab, storage, points, ...progress } of storedWork('work'))
+  test(`${name}: the work can be finished and handed in`, async ({ page }) => {
+    await restoreStorage(page, textOf(folder, storage));
+    await page.goto('./');
+    await expectToContinue(page, progress);
+
+    await page.locator('.top-bar .palette-button').click();
+    await page
+      .getByRole('option', { name: /Hand in|결과 제출/ })
+      .first()
+      .click();
+    await page.locator('.hand-in input').first().fill('Student');
+    await page.keyboard.press('Enter');
+    const file = await download(page.locator('.hand-in-save'), 'result.json');
+    await expectGrades(page, hashOf(folder, lab), [{ file, name: 'Student', standing: 'passed', points }]);
+  });
+
+for (const { name, folder, storage, shows } of storedWork('draft'))
+  test(`${name}: the studio saves the draft unchanged`, async ({ page }) => {
+    const stored = textOf(folder, storage);
+    const [{ key, files }] = JSON.parse(stored).drafts;
+    await restoreStorage(page, stored);
+    await page.goto(`studio.html#draft=${key}`);
+    await expectTexts(page, shows);
+
+    await page.getByRole('button', { name: 'Save as', exact: true }).click();
+    const saved = unzipSync(readFileSync(await download(page.getByRole('menuitem', { name: 'Zip' }), 'lab.zip')));
+    for (const file of ['lab.yaml', 'ko.md', 'en.md', 'before.sh'])
+      expect(saved[file] && strFromU8(saved[file]), file).toBe(files[file]);
+  });

@@ -1,0 +1,66 @@
+// What the tests of earlier releases' stored work have in common.
+import { expect as baseExpect, type Page } from '@playwright/test';
+import type { Verdicts } from '../test/released/stored';
+
+/** Stored work is replayed before it shows, which takes minutes on a busy machine. */
+export const PATIENCE_MS = 180_000;
+
+export const expect = baseExpect.configure({ timeout: PATIENCE_MS });
+
+export async function expectTexts(page: Page, texts: readonly string[] = []): Promise<void> {
+  for (const text of texts) await expect(page.locator('body')).toContainText(text, { useInnerText: true });
+}
+
+/** Goals that a later release has added to the lab don't matter. */
+export async function expectVerdicts(page: Page, verdicts: Verdicts = {}): Promise<void> {
+  const shown = () =>
+    page
+      .locator('[data-goal]')
+      .evaluateAll((goals) => Object.fromEntries(goals.map(({ dataset }) => [dataset.goal, dataset.verdict])));
+  const wanted = Object.entries(verdicts).map(([id, verdict]) => [id, verdict ?? expect.any(String)]);
+  await expect.poll(shown).toMatchObject(Object.fromEntries(wanted));
+  await expect(page.getByText(/can’t be played/)).toHaveCount(0);
+}
+
+interface BrowserStorage {
+  readonly local?: Record<string, string>;
+  readonly idb?: { name: string; version?: number; stores: Record<string, Record<string, unknown>> };
+  /** The studio's drafts. */
+  readonly drafts?: readonly object[];
+}
+
+/** Fills a new profile before any of our pages has run. `json` is a BrowserStorage, which is faster to send as text. */
+export async function restoreStorage(page: Page, json: string): Promise<void> {
+  await page.goto('favicon.svg');
+  await page.evaluate(async (text) => {
+    const { local = {}, idb, drafts }: BrowserStorage = JSON.parse(text);
+    const create = (name: string, version: number, fill: (database: IDBDatabase) => void) =>
+      new Promise((resolve, reject) => {
+        const request = indexedDB.open(name, version);
+        request.onupgradeneeded = () => fill(request.result);
+        request.onsuccess = () => resolve(request.result.close());
+        request.onerror = () => reject(request.error);
+      });
+
+    for (const [key, value] of Object.entries(local)) localStorage.setItem(key, value);
+    if (idb)
+      await create(idb.name, idb.version ?? 1, (database) => {
+        for (const [name, entries] of Object.entries(idb.stores)) {
+          const store = database.createObjectStore(name);
+          for (const [key, value] of Object.entries(entries)) store.put(value, key);
+        }
+      });
+    if (drafts)
+      await create('quorate-studio', 1, (database) => {
+        const store = database.createObjectStore('drafts', { keyPath: 'key' });
+        for (const draft of drafts) store.put(draft);
+      });
+  }, json);
+}
+
+/** Picks a file in the dialog that an item of the open menu brings up. */
+export async function chooseFile(page: Page, item: string | RegExp, path: string): Promise<void> {
+  const chooser = page.waitForEvent('filechooser');
+  await page.getByRole('menuitem', { name: item }).click();
+  await (await chooser).setFiles(path);
+}

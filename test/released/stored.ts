@@ -1,0 +1,79 @@
+// The lists of what each release stored, and of what it must still show. README.md describes the files.
+import { existsSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { listFolder } from '../../tools/folders';
+
+/** The verdicts of goals, by id. Null stands for any verdict. */
+export type Verdicts = Readonly<Record<string, string | null>>;
+
+/** A command with which the student goes on, and a regular expression for its output. */
+export interface NextCommand {
+  readonly node: string;
+  readonly cmd: string;
+  readonly matches?: string;
+  readonly flags?: string;
+}
+
+export interface Paper {
+  readonly file: string;
+  readonly name: string;
+  readonly standing: string;
+  /** For example `4 / 6`. */
+  readonly points?: string;
+  readonly topics?: Readonly<Record<string, number>>;
+}
+
+export interface Progress {
+  readonly goals: Verdicts;
+  readonly shows?: readonly string[];
+  readonly goon?: readonly NextCommand[];
+  /** The verdicts after those commands. */
+  readonly after?: Verdicts;
+}
+
+/** The kinds of entry in handed.json. A `lab` or `link` is an address from its # on, or a file that holds one. */
+interface Kinds {
+  results: { lab: string; zip?: string; papers: Paper[] };
+  lab: Progress & { link?: string; zip?: string; student?: string };
+  run: Progress & { link: string; lab?: string };
+  page: { link: string; storage?: string; steps: { click?: string; shows?: string[] }[] };
+  work: Progress & { lab: string; storage: string; points?: string };
+  draft: { storage: string; shows: string[] };
+}
+
+export interface WorldFacts extends Progress {
+  /** The first machine, if it is not node1. */
+  readonly machine?: string;
+  readonly facts: readonly { node: string; cmd: string; out: string }[];
+}
+
+const ROOT = 'test/released';
+const RELEASES = listFolder(ROOT).filter((name) => /^\d+\.\d+\.\d+$/.test(name));
+
+const readJson = (path: string) => JSON.parse(readFileSync(path, 'utf8'));
+
+/** The entries of a list in every release that has it. Their files are in `folder`. */
+function entriesOf<Entry>(list: string): (Entry & { name: string; folder: string })[] {
+  return RELEASES.flatMap((release) => {
+    const folder = join(ROOT, release);
+    const entries: (Entry & { name: string })[] = existsSync(join(folder, list)) ? readJson(join(folder, list)) : [];
+    return entries.map((entry) => ({ ...entry, name: `${release} ${entry.name}`, folder }));
+  });
+}
+
+export const storedWork = <Kind extends keyof Kinds>(kind: Kind) =>
+  entriesOf<Kinds[Kind] & { kind: string }>('handed.json').filter((entry) => entry.kind === kind);
+
+export const storedClasses = () => entriesOf<{ args: string[]; csv: string }>('class.json');
+
+/** The paths of a world's files begin with its `stem`. */
+export function storedWorlds(): (WorldFacts & { name: string; stem: string })[] {
+  return RELEASES.flatMap((release) => {
+    const folder = join(ROOT, release, 'worlds');
+    const names = listFolder(folder).flatMap((file) => /^(.*)\.facts\.json$/.exec(file)?.[1] ?? []);
+    return names.map((name) => {
+      const stem = join(folder, name);
+      return { ...readJson(`${stem}.facts.json`), name: `${release} ${name}`, stem };
+    });
+  });
+}
