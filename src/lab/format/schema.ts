@@ -298,7 +298,10 @@ const hint = z.strictObject({
       machine: field(machineReference, { en: 'The machine to type on.', ko: '입력할 머신입니다.' }),
       type: command,
     }),
-    { en: 'What to type, and where.', ko: '어디에 무엇을 입력할지 알려 줍니다.' },
+    {
+      en: 'What to type, and where. Required unless the hint has do.',
+      ko: '어디에 무엇을 입력할지 알려 줍니다. do가 없으면 필수입니다.',
+    },
   ),
   do: optional(list(action, 1), {
     en: 'Instead of a command: faults and waits that meet the goal from the start.',

@@ -1,6 +1,7 @@
 import { readCommandLine, textOf } from '../../shell/bash/command-line';
 import { Sandbox } from '../../simulation/scripts/sandbox';
 import { isDirective, type ScriptStep } from '../../simulation/scripts/script';
+import type { Translated } from '../../text/translated';
 import type { World } from '../../world/world';
 import { worldsDiffer } from './world-difference';
 
@@ -8,8 +9,20 @@ import { worldsDiffer } from './world-difference';
 const CLEANUP = /^(pcs (resource|stonith) (cleanup|refresh)|crm_resource .*(--cleanup|--refresh))\b/;
 const READ_ONLY_COMMAND = /^(sleep|crm_mon|pcs status|pcs (resource|stonith)( status)?$)/;
 
-/** Whether a step only looks, waits or cleans up, which a solution may do without any goal noticing. */
-export async function isInessential(step: ScriptStep, before: World, after: World): Promise<boolean> {
+/** Why a solution may have this step without any goal noticing it; null if it may not. */
+export async function excuseFor(
+  step: ScriptStep,
+  later: readonly ScriptStep[],
+  before: World,
+  after: World,
+): Promise<Translated | null> {
+  if (isImplied(step, later)) return { en: 'is implied by a later step', ko: '뒤의 명령에 포함되는 작업입니다' };
+  if (await isInessential(step, before, after))
+    return { en: 'only looks, waits or cleans up', ko: '조회, 대기 또는 정리만 합니다' };
+  return null;
+}
+
+async function isInessential(step: ScriptStep, before: World, after: World): Promise<boolean> {
   if (step.machine === 'wait' && isDirective(step, Object.keys(before.machines))) return true;
   const commands = readCommandLine(step.command).commands.map(textOf);
   // An agent that is at work starts again in a copy of the world, so the comparison below can't excuse every wait.
@@ -19,4 +32,18 @@ export async function isInessential(step: ScriptStep, before: World, after: Worl
   const idle = new Sandbox(before);
   await idle.wait(after.now - before.now);
   return !worldsDiffer({ ...idle.world, lab: undefined }, { ...after, lab: undefined });
+}
+
+const commandsOf = ({ command }: ScriptStep) =>
+  readCommandLine(command).commands.map((each) => textOf(each).split(' '));
+
+/** Whether later steps would do this one's work anyway. `pvcreate` is customary, although `vgcreate` and `vgextend` imply it. */
+function isImplied(step: ScriptStep, later: readonly ScriptStep[]): boolean {
+  const added = later
+    .filter(({ machine }) => machine === step.machine)
+    .flatMap(commandsOf)
+    .flatMap(([name, ...words]) => (name === 'vgcreate' || name === 'vgextend' ? words : []));
+  const isImpliedWord = (word: string) => added.includes(word) || /^(-[fy]+|--yes|--force)$/.test(word);
+  const commands = commandsOf(step);
+  return commands.length > 0 && commands.every(([name, ...words]) => name === 'pvcreate' && words.every(isImpliedWord));
 }

@@ -159,6 +159,17 @@ describe('prover', () => {
     expect(found.findings.filter(({ demand }) => demand.includes('only looks'))).toHaveLength(2);
   });
 
+  it.each([
+    ['vgcreate data /dev/loop0', true],
+    ['vgcreate data /dev/loop1; vgextend data /dev/loop0', true],
+    ['vgcreate data /dev/loop1', false],
+  ])('pvcreate before `%s` is accepted: %s', async (later, isAccepted) => {
+    const disks = 'dnf install -y lvm2; for disk in a b; do truncate -s 64M $disk; losetup -f $disk; done';
+    const script = `node1# ${disks}\nnode1# pvcreate /dev/loop0\nnode1# ${later}\n${solution}`;
+    const { findings } = await proof({ 'solution.sh': script }, ['omission']);
+    expect(findings.find(({ demand }) => demand.includes('solution.sh:2'))?.holds).toBe(isAccepted);
+  });
+
   it('names the command of a solution that failed, where goals are missed', async () => {
     const found = await proof({ 'solution.sh': solution.replace('set-hostname', 'set-hostnam') });
     expect(found.findings.find((finding) => !finding.holds)?.problems[0]).toMatchObject({

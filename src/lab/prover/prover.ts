@@ -25,7 +25,7 @@ import { type FindLab, labWorld, withChosenTools } from '../worlds/lab-world';
 import { earlyExam } from './early-exam';
 import { type Finding, findingOf, type Observed, type Proof, ProofLog, type ProofOptions } from './finding';
 import { followHints, type Way } from './follow-hints';
-import { isInessential } from './inessential';
+import { excuseFor } from './inessential';
 import { PROOFS } from './messages';
 import { MUTANT_KINDS, type MutantKind } from './mutants/mutant';
 import { proveMutants } from './mutants/prove';
@@ -243,17 +243,17 @@ class Prover {
     const end = await this.#afterPossible(before, { file, steps: steps.slice(at + 1) });
     if (this.log.wants('omission')) {
       const goals = ids((await grade(this.lab, end)).filter(({ verdict }) => verdict !== 'met'));
-      const isExcused = goals.length === 0 && (await isInessential(step, before, after));
-      if (goals.length === 0 && !isExcused) goals.push(...(await this.#failedTrial(end)));
+      const excuse = goals.length === 0 ? await excuseFor(step, steps.slice(at + 1), before, after) : null;
+      if (goals.length === 0 && !excuse) goals.push(...(await this.#failedTrial(end)));
       const subject = `${file}:${line}${on}`;
       this.#find(
         'omission',
         {
-          en: isExcused ? `${subject} only looks, waits or cleans up` : `leaving out ${subject} is noticed`,
-          ko: isExcused ? `${subject} 줄은 조회, 대기 또는 정리만 합니다` : `${subject} 줄을 빼면 알아챕니다`,
+          en: excuse ? `${subject} ${excuse.en}` : `leaving out ${subject} is noticed`,
+          ko: excuse ? `${subject} 줄은 ${excuse.ko}` : `${subject} 줄을 빼면 알아챕니다`,
         },
-        goals.length > 0 || isExcused ? [] : [problemIn(file, PROOFS.unnoticed(command), line)],
-        { detail: isExcused ? '' : `by ${goals.join(', ')}`, step: { file, line, command }, goals },
+        goals.length > 0 || excuse ? [] : [problemIn(file, PROOFS.unnoticed(command), line)],
+        { detail: excuse ? '' : `by ${goals.join(', ')}`, step: { file, line, command }, goals },
       );
     }
     await this.hints(end, { ko: `${file}:${line}${on} 줄을 뺀 상태`, en: `${file} without line ${line}${on}` });
