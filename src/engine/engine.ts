@@ -12,6 +12,7 @@ import { ExamClock } from './labs/exam-clock';
 import { labHostOf } from './labs/lab-host';
 import { LabSession } from './labs/lab-session';
 import { replaceWorld, resetLab, switchLab } from './labs/lab-switching';
+import { LatchWatcher } from './labs/latch-watcher';
 import type { LabPreview } from './labs/preview';
 import { Persistence } from './persistence/persistence';
 import { SavePoint } from './persistence/save-point';
@@ -82,6 +83,7 @@ export class Engine implements EngineContext {
     betweenTurns: (action) => this.loop.betweenTurns(action),
   });
   #simulation: SimulationPort | null = null;
+  #latchWatcher: LatchWatcher | undefined;
   #language: Language = 'en';
   /** A lab to load once the loop is idle. Grading needs a lot of code, and the first prompt must not wait for it. */
   #labToLoad: string | null = null;
@@ -114,11 +116,11 @@ export class Engine implements EngineContext {
       wallClock,
       terminals: this.terminals,
       simulation: () => this.simulation,
-      isFrozen: () => this.timeline.shown !== null,
+      isFrozen: () => this.timeline.shown !== null || this.#latchWatcher?.isBehind === true,
       hasPendingView: () => this.#publisher.pending || this.labSession.isPlaying,
       beforeRun: () => this.#savePoint.mark(),
       afterSlice: () => this.#afterSlice(),
-      onSecond: () => this.labSession.observe(this.world),
+      onSecond: () => this.#latchWatcher?.observe(this.world),
       onIdle: () => this.#onIdle(),
       housekeeping: () => this.#housekeeping(),
       onError: (error) => this.reportFailure(error),
@@ -182,6 +184,7 @@ export class Engine implements EngineContext {
   /** Stops the loop. Only tests and the command line need this. */
   close(): Promise<void> {
     this.projector.cancelTrials();
+    this.#latchWatcher?.close();
     return this.loop.stop();
   }
 
@@ -217,6 +220,7 @@ export class Engine implements EngineContext {
     if (left) keepSpentTries(this, left);
     const id = labs.labs.find((lab) => lab.id === world.lab?.id)?.id ?? null;
     if (id === null) this.labSession.close();
+    this.#watchLatchedGoals(id);
     this.labSession.preview = undefined;
     this.#labToLoad = id === this.labSession.lab?.id ? null : id;
     this.#publisher.restart();
@@ -241,6 +245,13 @@ export class Engine implements EngineContext {
   async labLoaded(): Promise<void> {
     if (this.#labToLoad !== null) this.#labLoading = this.#loadLab(this.#labToLoad);
     await this.#labLoading;
+  }
+
+  /** Resolves when every latched goal that was met so far is recorded, or queued ahead of the next action. */
+  async goalsLatched(): Promise<void> {
+    await this.labLoaded();
+    const { lab } = this.labSession;
+    if (lab?.id === this.lab) await this.#latchWatcher?.catchUp(lab);
   }
 
   /** Displays a past moment, which freezes the clock, or with null the present. */
@@ -268,6 +279,7 @@ export class Engine implements EngineContext {
       if (entryOf(this.world.machines, machine)?.power !== 'running') throw new Error(`${machine} is not running`);
       if (isTerminalLocked(this.world, machine)) throw new LockedError('host');
       this.terminals.open(this.timeline.log, terminal, machine, columns, rows);
+      this.loop.allowLogin();
     });
   }
 
@@ -373,10 +385,13 @@ export class Engine implements EngineContext {
       emit({ kind: 'exam.progress', done, of });
       await wallClock.yieldToEventLoop();
     });
-    if (this.lab === examined)
-      this.persistence.setExam({ ...result, faults: result.faults.map(({ evidence: _evidence, ...fault }) => fault) });
-    this.wake();
+    if (this.lab === examined) this.recordExam(result);
     return result;
+  }
+
+  recordExam(result: ExamResult): void {
+    this.persistence.setExam({ ...result, faults: result.faults.map(({ evidence: _evidence, ...fault }) => fault) });
+    this.wake();
   }
 
   /** Explains a resource's placement in the displayed world. Null if there is no cluster or no such resource. */
@@ -415,10 +430,21 @@ export class Engine implements EngineContext {
     this.terminals.input(terminal, data);
   }
 
+  #watchLatchedGoals(lab: string | null): void {
+    this.#latchWatcher?.close();
+    if (lab === null) return;
+    this.#latchWatcher = new LatchWatcher({
+      wallClock: this.options.wallClock,
+      latch: (goals) => this.#latchGoals(lab, goals),
+      wake: () => this.wake(),
+    });
+  }
+
   #latchGoals(lab: string, goals: readonly string[]): void {
     void this.act(() => {
       // The world may have been replaced by another lab's since it was graded.
       if (lab !== this.lab) return;
+      if (goals.every((goal) => entryOf(this.world.lab?.reached, goal) !== undefined)) return;
       this.timeline.log.write({ kind: 'reached', lab, goals });
       this.simulation.runtime.transact((world) => recordReached(world, lab, goals));
     });
@@ -429,6 +455,7 @@ export class Engine implements EngineContext {
     try {
       await this.labSession.open(id, () => this.lab === id);
     } catch (error) {
+      if (this.lab === id) this.#latchWatcher?.close();
       this.reportFailure(error);
     }
     this.wake();
@@ -438,6 +465,9 @@ export class Engine implements EngineContext {
     const { machines } = this.world;
     this.terminals.flush((machine) => entryOf(machines, machine)?.power === 'running');
     this.labSession.observe(this.world);
+    this.#latchWatcher?.observe(this.world);
+    const { lab } = this.labSession;
+    if (lab?.id === this.lab) this.#latchWatcher?.check(lab)?.catch((error: unknown) => this.reportFailure(error));
   }
 
   #onIdle(): void {

@@ -156,6 +156,8 @@ export interface LabPort {
   hint(world: World, goal: string | null, step: number): Promise<Hint | null>;
   /** The latched goals that this world meets, among those that need no probe. */
   latchedGoalsMet(world: World): readonly string[];
+  /** The same, with those that need a probe but no trial. */
+  probeLatchedGoals(world: World): Promise<readonly string[]>;
   /** Runs each trial on a copy of the world. `progress` is called and awaited after each. */
   exam(world: World, progress: ExamProgress): Promise<ExamResult>;
   /** The worlds in which something happens during one trial, from before its fault to its end, and its verdict. */

@@ -210,6 +210,7 @@ export const fakeLabs: LabCatalogue = {
       ];
     },
     latchedGoalsMet: () => [],
+    probeLatchedGoals: async () => [],
     hint: async (_world, goal, step) => ({
       goal: goal ?? 'g1',
       step,

@@ -23,6 +23,8 @@ const FAST_FORWARD_MS_MAX = 60 * 60 * 1000;
 const STEP_MS_MAX = 60_000;
 /** Wall-clock ms after which it ends anyway, as it must while a shell loops for ever. */
 const STEP_WORK_MS_MAX = 2_000;
+/** Simulated ms that a paused clock gives a new terminal to reach its prompt. */
+const LOGIN_MS_MAX = 250;
 
 const isEndOfSecond = ({ tasks, world, nextTime = 0 }: SimulationPort['runtime']) =>
   tasks.idle && Math.floor(nextTime / 1000) > Math.floor(world.now / 1000);
@@ -63,6 +65,8 @@ export class RunLoop {
   #cancelSleep: (() => void) | null = null;
   #fastForwarding = false;
   #held = false;
+  /** Simulated time until which the newest terminal may log in. */
+  #loginEnd = 0;
   /** Simulated time at which the current command began to fast-forward. */
   #fastForwardStart: number | null = null;
   /** Wall-clock deadline of deferred housekeeping; null while none is deferred. */
@@ -133,7 +137,11 @@ export class RunLoop {
     const from = runtime.world;
     const isReplaced = () => this.#options.simulation().runtime !== runtime;
     const end = this.#options.wallClock.now() + STEP_WORK_MS_MAX;
-    const isOver = () => isReplaced() || this.#options.wallClock.now() >= end;
+    const isOver = () => {
+      if (isReplaced()) return true;
+      if (isEndOfSecond(runtime)) this.#options.onSecond?.();
+      return this.#options.wallClock.now() >= end;
+    };
     await this.#gate.run(
       runtime,
       from.now + STEP_MS_MAX,
@@ -151,6 +159,11 @@ export class RunLoop {
   /** Gives the next command a full fast-forward allowance. */
   resetFastForward(): void {
     this.#fastForwardStart = null;
+  }
+
+  /** A shell needs a few simulated milliseconds to start. Without them, its terminal would stay blank during a pause. */
+  allowLogin(): void {
+    this.#loginEnd = this.#now + LOGIN_MS_MAX;
   }
 
   noteCommandStart(): void {
@@ -193,7 +206,7 @@ export class RunLoop {
 
   /** Returns whether the slice ended with work left to do. */
   async #runSlice(): Promise<boolean> {
-    const { wallClock, isFrozen } = this.#options;
+    const { wallClock, isFrozen, terminals } = this.#options;
     if (isFrozen()) return false;
     const simulation = this.#options.simulation();
     const { runtime } = simulation;
@@ -201,8 +214,13 @@ export class RunLoop {
     const isOver = () => {
       if (this.#options.simulation() !== simulation) return true;
       if (isEndOfSecond(runtime)) this.#options.onSecond?.();
-      return wallClock.now() >= end;
+      return wallClock.now() >= end || isFrozen();
     };
+    if (this.speed === 0 && terminals.isLoggingIn && runtime.world.now < this.#loginEnd) {
+      await this.#gate.run(runtime, this.#loginEnd, () => isOver() || !terminals.isLoggingIn);
+      return true;
+    }
+
     const mayFastForward = () => this.#mayFastForward(runtime.world.now);
     this.#fastForwarding = mayFastForward();
     if (!this.#fastForwarding) {

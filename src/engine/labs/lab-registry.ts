@@ -4,7 +4,7 @@ import type { LabFiles } from '../../lab/format/files';
 import type { Lab } from '../../lab/format/model';
 import type { LabDisplay } from '../../lab/grading/display';
 import { recordTrial } from '../../lab/grading/exam';
-import { gradeQuickly, latchedGoalsMet } from '../../lab/grading/goals';
+import { gradeQuickly, latchedGoalsMet, probeLatchedGoals } from '../../lab/grading/goals';
 import type { LabPort, LabRegistryPort, LabSummary } from '../ports';
 
 /** All labs that an engine can open: the built-in ones, followed by the imported ones. */
@@ -94,6 +94,7 @@ export function portOf(loaded: LoadedLab): LabPort {
     grade: (world, pause) => loaded.grade(world, pause),
     gradeQuickly: (world, pause) => gradeQuickly(loaded.variantFor(world), world, pause),
     latchedGoalsMet: (world) => latchedGoalsMet(loaded.variantFor(world), world),
+    probeLatchedGoals: (world) => probeLatchedGoals(loaded.variantFor(world), world),
     hint: (world, goal, step) => loaded.hint(world, goal, step),
     recordTrial: (world, trial) => recordTrial(loaded.variantFor(world), trial, world),
     exam: (world, progress) => loaded.exam(world, progress),

@@ -1,15 +1,19 @@
 import type { World } from '../../world/world';
+import { BACKLOG_MAX, goalFinder, PastSeconds } from '../labs/past-seconds';
 import type { LabPort } from '../ports';
 
 /** A goal is logged shortly after it was met. A fast-forwarding clock makes this many worlds in that time. */
 const WORLDS_KEPT = 4_000;
 /** Probes are slower than expressions: they run in this many of the latest worlds, and in as many spread over the rest. */
 const WORLDS_PROBED = 40;
+/** A claim may be a whole backlog late, and so may the claim of a goal that it requires. */
+const SECONDS_KEPT = 3 * BACKLOG_MAX;
 
 /** Finds the latched goals that a replay has met. The log's own claims only say which goals to look for, and when. */
 export class LatchedGoals {
   readonly #lab: LabPort;
   readonly #wanted = new Set<string>();
+  readonly #seconds = new PastSeconds();
   #recent: World[] = [];
 
   constructor(lab: LabPort) {
@@ -30,6 +34,9 @@ export class LatchedGoals {
   }
 
   observe(world: World): void {
+    this.#seconds.observe(world);
+    if (this.#seconds.worlds.length > SECONDS_KEPT) this.#seconds.worlds.shift();
+
     const last = this.#recent.at(-1);
     if (world.machines === last?.machines && world.lab === last.lab) this.#recent.pop();
     if (this.#recent.push(world) > 2 * WORLDS_KEPT) this.#recent = this.#recent.slice(-WORLDS_KEPT);
@@ -58,5 +65,8 @@ export class LatchedGoals {
     if (!probePast) return;
     const stride = Math.ceil(worlds.length / WORLDS_PROBED);
     for (const [at, world] of worlds.entries()) if (at < WORLDS_PROBED || at % stride === 0) yield met(world);
+
+    const find = goalFinder(this.#lab);
+    for (const world of this.#seconds.worlds) yield find(world);
   }
 }

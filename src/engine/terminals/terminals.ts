@@ -6,6 +6,7 @@ interface OpenTerminal {
   /** `number` is its number in the input log. */
   readonly port: TerminalPort & { readonly number?: number };
   readonly output: OutputBuffer;
+  hasPrompted?: boolean;
 }
 
 const INTERRUPT = '\x03';
@@ -87,10 +88,16 @@ export class Terminals {
   flush(isRunning: (machine: string) => boolean): void {
     for (const [terminal, entry] of this.#open) {
       entry.output.flush();
+      entry.hasPrompted ||= entry.port.state === 'prompt';
       if (entry.port.state !== 'closed') continue;
       this.#open.delete(terminal);
       this.#emit({ kind: 'terminal.closed', terminal, why: isRunning(entry.port.machine) ? 'exit' : 'power' });
     }
+  }
+
+  /** Whether a shell has yet to show its first prompt. */
+  get isLoggingIn(): boolean {
+    return [...this.#open.values()].some(({ port, hasPrompted }) => !hasPrompted && port.state === 'work');
   }
 
   get states(): TerminalState[] {

@@ -162,6 +162,21 @@ export function latchedGoalsMet(lab: Lab, world: World): string[] {
     .map((goal) => goal.id);
 }
 
+const isQuick = ({ behaviour }: Check) => !behaviour || Boolean(behaviour.servedAt ?? behaviour.running);
+
+/** Like `latchedGoalsMet`, but also runs the probes of goals whose expressions hold. Trials are too slow for every second. */
+export async function probeLatchedGoals(lab: Lab, world: World): Promise<string[]> {
+  if (lab.gradeAfterRestart || world.lab?.handedIn) return latchedGoalsMet(lab, world);
+
+  const found: string[] = [];
+  for (const goal of lab.goals) {
+    if (!goal.latched || isReached(goal, lab, world) || !goal.checks.every(isQuick)) continue;
+    if (goal.checks.some(({ predicate }) => predicate && !holds(predicate, worldFacts(world), world))) continue;
+    if ((await gradeGoal(goal, goal.checks, lab, world, probeBudget())).verdict === 'met') found.push(goal.id);
+  }
+  return found;
+}
+
 /** The latched goals that are met now and not yet recorded as reached. */
 export async function newlyReached(lab: Lab, world: World): Promise<string[]> {
   const budget = probeBudget();
