@@ -12,10 +12,11 @@ import { simulations } from '../simulations';
 import { checkResult } from './check';
 import { readAs } from './code';
 import { codesIn, piecesOf } from './code-text';
-import { type HandedIn, handIn, resume } from './hand-in';
+import { type HandedIn, handIn } from './hand-in';
 import { readLecture, recordLecture } from './lecture';
 import { orRefused } from './refusal';
 import { type Result, resultSchema, sealed } from './result';
+import { resume } from './resume';
 import type { Run } from './run';
 
 const both = (text: string) => `{ ko: ${text}, en: ${text} }`;
@@ -232,6 +233,17 @@ describe('a result', PATIENT, () => {
     await resume(engine, stage(engine), handed.code);
     await type(engine, 'date >> note');
     expect(await handIn(engine, stage(engine), 'x', true)).toMatchObject({ refused: null, score: { points: 3 } });
+  });
+
+  test('is offered at a computer with other work, and replaces that only when chosen', async () => {
+    const engine = await visit();
+    const points = async () => (await handIn(engine, stage(engine), 'x', false)).score.points;
+    await type(engine, 'touch note');
+    expect([await resume(engine, stage(engine), handed.code), await points()]).toEqual(['conflict', 2]);
+    expect([await resume(engine, stage(engine), handed.code, true), await points()]).toEqual(['resumed', 3]);
+    expect(await resume(engine, stage(engine), handed.code)).toBe('nothing-new');
+    await engine.undo();
+    expect(await points()).toBe(2);
   });
 
   test('is found in a quoted mail, and in the columns of a report', () => {

@@ -1,19 +1,18 @@
 import { RELEASE } from '../../kernel/release';
 import type { LabFiles } from '../../lab/format/files';
-import { labRevision } from '../../lab/format/revision';
 import { WITHHELD } from '../../lab/grading/display';
 import { rankOf, type Score, scoreOf } from '../../lab/grading/score';
 import type { Engine } from '../engine';
 import { modeOf } from '../labs/attempt';
-import { labIdOf, stageWithOriginalStart } from '../replay/lab-stage';
+import { labIdOf } from '../replay/lab-stage';
 import type { ReplayObserver } from '../replay/player';
 import type { Stage } from '../replay/stage';
 import { verify } from './check';
-import { codeOf, readAs } from './code';
+import { codeOf } from './code';
 import { orRefused, type Refusal } from './refusal';
-import { reproduceRun, watchdog } from './reproduce-run';
-import { type Result, resultSchema, sealed } from './result';
-import { compacted, momentOf, runIdOf, runOf } from './run';
+import { watchdog } from './reproduce-run';
+import { type Result, sealed } from './result';
+import { compacted, runOf } from './run';
 import { resultsOf } from './work-results';
 
 export interface HandedIn {
@@ -66,7 +65,9 @@ const handed = ({ result, score }: Candidate, refused: Refusal | null): HandedIn
 
 /** The one with the better grade comes first. */
 async function candidatesOf(engine: Engine, stage: Stage, name: string, sender?: string): Promise<Candidate[]> {
-  const { world, closed, run } = await engine.act(() => ({
+  await engine.goalsLatched();
+  const { world, closed, run, log } = await engine.act(() => ({
+    log: engine.timeline.log,
     world: engine.world,
     closed: engine.simulation.closed(),
     run: runOf(engine.timeline.log.moment),
@@ -78,7 +79,13 @@ async function candidatesOf(engine: Engine, stage: Stage, name: string, sender?:
   for (const { result, files, lab, verdicts } of await resultsOf(work, stage, { name, sender })) {
     const isExamDue = lab.trials?.length && scoreOf(lab.goals, verdicts).passed;
     const exam = isExamDue ? await lab.exam(world, async () => {}) : null;
-    candidates.push({ result, files, score: scoreOf(lab.goals, verdicts, lab.trials, exam, lab.passMark) });
+    const score = scoreOf(lab.goals, verdicts, lab.trials, exam, lab.passMark);
+    candidates.push({ result, files, score });
+
+    // The test that completes the lab for the instructor completes it for the student too.
+    const shown = scoreOf(lab.goals, verdicts, lab.trials, engine.persistence.exam, lab.passMark);
+    const isOnScreen = lab === engine.labSession.lab && log === engine.timeline.log;
+    if (exam && isOnScreen && score.passed && rankOf(score) > rankOf(shown)) engine.recordExam(exam);
   }
   return candidates.sort((a, b) => rankOf(b.score) - rankOf(a.score));
 }
@@ -97,23 +104,4 @@ async function rehearse(whole: Candidate, stage: Stage, limit: ReplayObserver): 
   const second = await attempt(whole);
   if (!('refused' in second)) return handed(second.isExact || !isVerified ? whole : short, null);
   return isVerified ? handed(short, null) : handed(whole, second.refused);
-}
-
-/** Continues a result of the open lab that was made elsewhere, unless something was typed here. Throws RefusalError. */
-export async function resume(engine: Engine, stage: Stage, code: string): Promise<void> {
-  const result = readAs(resultSchema, code);
-  const here = await engine.act(() => runOf(engine.timeline.log.moment));
-  const lab = engine.lab;
-  if (!result.run?.start.lab || lab === null || !here || runIdOf(here) !== null) return;
-  const isSameLab =
-    result.run.start.lab === lab || result.revision === labRevision((await stage.labs.files?.(lab)) ?? {});
-  if (!isSameLab) return;
-  const run = { ...result.run, start: { ...result.run.start, lab } };
-  const { closed, moment } = await reproduceRun(run, result.worldPrint, {
-    stage: stageWithOriginalStart(stage, momentOf(run)),
-    recorded: result,
-    observe: () => ({}),
-    watchdog: watchdog(),
-  });
-  await engine.replace(closed, 'shared run', { from: moment });
 }

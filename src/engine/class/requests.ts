@@ -6,9 +6,10 @@ import { changeLearner } from '../labs/learners';
 import type { ImportedLabs } from '../persistence/imported-labs';
 import type { SimulationFactory } from '../ports';
 import { stageOf } from '../replay/stage';
-import { handIn, resume } from './hand-in';
+import { handIn } from './hand-in';
 import { type Lecture, readLecture, recordLecture } from './lecture';
 import { orRefused } from './refusal';
+import { resume } from './resume';
 
 const followed = new WeakMap<Engine, Lecture>();
 
@@ -34,7 +35,7 @@ function answersOf(importedLabs: ImportedLabs, factory: SimulationFactory) {
         ? handIn(engine, stage, name, false, sender)
         : null;
     },
-    resume: (code: string) => orRefused(() => resume(engine, stage, code)),
+    resume: (code: string, isChosen?: boolean) => orRefused(() => resume(engine, stage, code, isChosen)),
     record: () => orRefused(async () => ({ code: await recordLecture(engine, stage) })),
     follow: (code: string) =>
       orRefused(async () => {

@@ -131,7 +131,7 @@ export async function cmi5Session(launch: URLSearchParams): Promise<Lms> {
       await say('progressed', { score, extensions: { [RESULT]: code } });
       if (best.passed) await sayOnce('completed', { completion: true });
       if (final || (best.passed && isSettled(best, final))) await judge(best.passed, score, code);
-      return { isResumable: true, isReported: true };
+      return { isResumable: true, isReported: true, isConfirmed: true };
     },
     async end() {
       session.said.push('terminated');

@@ -3,23 +3,32 @@ import { refusalText } from '../../../classroom/roster/refusal-messages';
 import { isLanguage } from '../../../text/translated';
 import { browserStorage } from '../../shared/state/browser-storage';
 import { applySettings, useSettings } from '../../shared/state/settings';
-import type { LmsFrame } from '../student/lms-link';
+import type { LmsFrame, LmsPage } from '../student/lms-link';
 import { cmi5Session, isCmi5 } from './cmi5';
-import { type Grade, gradeOf, isSettled, isWorse, type Lms, type Receipt } from './lms';
+import { deliveryCheckFor } from './delivery';
+import { isSettled, type Lms, LmsError } from './lms';
 import { lmsMessages } from './messages';
-import { findScormApi, scormSession } from './scorm';
+import { Reporter, type Standing } from './reporter';
+import { findScormHost, scormSession } from './scorm';
 import '../../shared/styles/tokens.css';
 import '../../shared/styles/page.css';
 import './lms-page.css';
 
 /** lms.html, which an LMS launches. It owns the LMS session and shows the student's page in a frame. */
 
+const RETRY_MS = 10_000;
+
 applySettings();
 let { language } = useSettings.getState();
 let words = lmsMessages[language];
 const page = document.querySelector('iframe') as HTMLIFrameElement;
 const statusLine = document.querySelector('output') as HTMLOutputElement;
-const finishButton = document.querySelector('button') as HTMLButtonElement;
+const offer = document.querySelector('aside') as HTMLElement;
+
+function showButton(name: 'finish' | 'fullScreen' | 'takeOver' | 'keep', press: () => void): HTMLButtonElement {
+  const button = document.querySelector(`button[name="${name}"]`) as HTMLButtonElement;
+  return Object.assign(button, { textContent: words[name], onclick: press, hidden: false });
+}
 
 function showStatus(text: string, isError = false): void {
   statusLine.textContent = text;
@@ -31,8 +40,8 @@ const fail = (error: Error) => showStatus(words.failed(error.message), true);
 async function connect(): Promise<Lms | undefined> {
   const launch = new URLSearchParams(location.search);
   if (isCmi5(launch)) return cmi5Session(launch);
-  const api = findScormApi();
-  if (api) return scormSession(api);
+  const host = findScormHost();
+  if (host) return scormSession(host.API, deliveryCheckFor(host));
   showStatus(words.none, true);
 }
 
@@ -44,60 +53,96 @@ function adoptLanguage({ languages }: Lms): void {
   [language, words] = [preferred, lmsMessages[preferred]];
 }
 
-function standing(grade: Grade | null, final: boolean): string {
-  if (grade?.passed && !isSettled(grade, final)) return words.mayHandIn(grade.percent);
-  return words.reported(grade?.percent ?? 0, grade?.passed ?? false);
+function offerFullScreen(): void {
+  const button = showButton(
+    'fullScreen',
+    () => void (document.fullscreenElement ? document.exitFullscreen() : document.documentElement.requestFullscreen()),
+  );
+  document.addEventListener('fullscreenchange', () => {
+    button.textContent = document.fullscreenElement ? words.exitFullScreen : words.fullScreen;
+  });
+}
+
+function showStanding({ best, receipt, refused }: Standing, final: boolean): void {
+  const mayHandIn = best?.passed && !isSettled(best, final);
+  const grade = `${best?.percent ?? 0}%, ${best?.passed && !mayHandIn ? words.complete : words.incomplete}`;
+  const sentences = refused
+    ? [words.refused, refusalText(refused, language)]
+    : [
+        receipt.isConfirmed ? words.reported(grade) : words.sent(grade),
+        mayHandIn && words.mayHandIn,
+        !receipt.isReported && words.codeTooLong,
+      ];
+  showStatus(sentences.filter(Boolean).join(' '), Boolean(refused) || !receipt.isReported);
+}
+
+/** Asks whether to open the work that the LMS has. */
+function offerOtherWork(takeOver: NonNullable<LmsPage['takeOver']>, reporter: Reporter): void {
+  const question = offer.querySelector('p') as HTMLElement;
+  const setOpen = (isOpen: boolean) => {
+    offer.hidden = !isOpen;
+    reporter.hasOtherWork = isOpen;
+  };
+  question.textContent = words.otherWork;
+  showButton('keep', () => setOpen(false));
+  const button = showButton('takeOver', async () => {
+    button.disabled = true;
+    const refused = await takeOver().catch((error: Error) => ({ reason: 'crash', about: error.message }) as const);
+    button.disabled = false;
+    if (refused) question.textContent = refusalText(refused, language);
+    else setOpen(false);
+  });
+  setOpen(true);
+}
+
+function showEnd({ returnTo }: Lms): void {
+  for (const element of [page, offer, ...document.querySelectorAll('button')]) element.hidden = true;
+  statusLine.append(` ${words.ended}`);
+  if (document.fullscreenElement) void document.exitFullscreen();
+  if (returnTo && /^(https?:|\/)/i.test(returnTo)) location.assign(returnTo);
 }
 
 function frameFor(lms: Lms): LmsFrame {
-  let handIn: Parameters<LmsFrame['ready']>[0] = async () => null;
-  let { best, code } = lms;
-  /** Not yet accepted by the LMS. */
-  let isUnreported = false;
-  let receipt: Receipt = { isResumable: true, isReported: true };
-  let ended = false;
+  const reporter = new Reporter(lms);
+  let lab: LmsPage | undefined;
+  let retry: ReturnType<typeof setTimeout> | undefined;
+
   /** Reports are sent one at a time, in order. */
   let queue = Promise.resolve();
   const enqueue = (send: () => Promise<void>) => {
-    queue = queue.then(() => (ended ? undefined : send())).catch(fail);
+    queue = queue
+      .then(() => {
+        clearTimeout(retry);
+        return reporter.isEnded ? undefined : send();
+      })
+      .catch((error: Error) => {
+        fail(error);
+        if (error instanceof LmsError) retry = setTimeout(resend, RETRY_MS);
+      });
   };
-
-  const report = async (final: boolean, rehearsed = final): Promise<void> => {
-    if (!lms.counts) return showStatus(words.review);
-    const submission = await handIn(rehearsed);
-    // In these two cases the work is the student's own, and only its replay is in doubt.
-    const refused = ['time', 'unverified'].includes(submission?.refused?.reason ?? '') ? null : submission?.refused;
-    const improves = submission && !refused && !isWorse(gradeOf(submission.score), best);
-    if (improves) [best, code, isUnreported] = [gradeOf(submission.score), submission.code, true];
-    if (best && code && (isUnreported || final) && !ended) receipt = await lms.report({ grade: best, code }, final);
-    isUnreported = false;
-    // A rehearsal drops the times of single keys, which make up most of a code.
-    if (improves && !receipt.isResumable && !rehearsed) return report(final, true);
-    if (refused) showStatus(`${words.refused} ${refusalText(refused, language)}`, true);
-    else if (!receipt.isReported) showStatus(`${standing(best, final)} ${words.codeTooLong}`, true);
-    else showStatus(standing(best, final));
+  const resend = () => {
+    if (lab && lms.counts) enqueue(async () => showStanding(await reporter.send(false), false));
+  };
+  const report = async (final: boolean) => {
+    if (!lms.counts) showStatus(words.review);
+    else if (lab) showStanding(await reporter.report(lab, final), final);
   };
   const leave = async () => {
     showStatus(words.working);
     await report(true);
-    await lms.end();
-    ended = true;
-    page.hidden = finishButton.hidden = true;
-    statusLine.append(` ${words.ended}`);
-    if (lms.returnTo && /^(https?:|\/)/i.test(lms.returnTo)) location.assign(lms.returnTo);
+    await reporter.end();
+    showEnd(lms);
   };
 
-  finishButton.onclick = () => enqueue(leave);
-  addEventListener('pagehide', () => {
-    if (!ended) lms.end().catch(fail);
-    ended = true;
-  });
+  addEventListener('online', resend);
+  addEventListener('pagehide', () => void reporter.end().catch(fail));
   return {
     learner: lms.learner,
-    code,
-    ready(ask) {
-      handIn = ask;
-      finishButton.hidden = false;
+    code: lms.code,
+    ready(opened) {
+      lab = opened;
+      showButton('finish', () => enqueue(leave));
+      if (lab.takeOver) offerOtherWork(lab.takeOver, reporter);
     },
     changed: () => enqueue(() => report(false)),
   };
@@ -105,7 +150,7 @@ function frameFor(lms: Lms): LmsFrame {
 
 const lms = await connect().catch(fail);
 if (lms) adoptLanguage(lms);
-finishButton.textContent = words.finish;
+if (document.fullscreenEnabled) offerFullScreen();
 if (lms) Object.assign(window, { quorateLms: frameFor(lms) });
 const tools = new URLSearchParams(location.search).get('tools');
 page.src = `index.html#${new URLSearchParams({ laburl: 'lab.zip', ...(tools && { tools }), ...(lms ? { student: lms.learner, lms: '' } : {}) })}`;

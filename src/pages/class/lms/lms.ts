@@ -11,6 +11,8 @@ export interface Receipt {
   readonly isResumable: boolean;
   /** The instructor's report has it. */
   readonly isReported: boolean;
+  /** The LMS's server was seen to accept the report. */
+  readonly isConfirmed: boolean;
 }
 
 /** A session with a learning management system. Its methods reject with LmsError. */

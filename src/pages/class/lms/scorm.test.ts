@@ -1,28 +1,37 @@
 import { Scorm12API } from 'scorm-again';
 import { expect, test } from 'vitest';
 import { codesIn } from '../../../engine/class/code-text';
+import type { DeliveryCheck } from './delivery';
 import { isWorse } from './lms';
 import { scormSession } from './scorm';
 
 const codeOf = (length: number) => `QR1.${'x'.repeat(length)}.Q`;
 const HALF = { percent: 50, passed: false };
 
+const unobserved: DeliveryCheck = async (commit) => {
+  commit();
+  return 'unknown';
+};
+
 /** An LMS that keeps so many characters of `suspend_data`, silently, and may have no interactions. */
 function limitedLms(suspendMax: number, hasInteractions: boolean) {
   const data = new Map<string, string>();
   const yes = () => 'true';
-  const lms = scormSession({
-    LMSInitialize: yes,
-    LMSFinish: yes,
-    LMSCommit: yes,
-    LMSGetLastError: () => '401',
-    LMSGetValue: (element) => data.get(element) ?? '',
-    LMSSetValue(element, value) {
-      if (element.includes('interactions') && !hasInteractions) return 'false';
-      data.set(element, value.slice(0, suspendMax));
-      return 'true';
+  const lms = scormSession(
+    {
+      LMSInitialize: yes,
+      LMSFinish: yes,
+      LMSCommit: yes,
+      LMSGetLastError: () => '401',
+      LMSGetValue: (element) => data.get(element) ?? '',
+      LMSSetValue(element, value) {
+        if (element.includes('interactions') && !hasInteractions) return 'false';
+        data.set(element, value.slice(0, suspendMax));
+        return 'true';
+      },
     },
-  });
+    unobserved,
+  );
   return { lms, data };
 }
 
@@ -31,12 +40,14 @@ test('a long code is resumable where the LMS has room; elsewhere the score and t
   expect(await moodle.lms.report({ grade: HALF, code: codeOf(9000) }, false)).toEqual({
     isResumable: true,
     isReported: true,
+    isConfirmed: false,
   });
   const { lms, data } = limitedLms(4096, false);
   await lms.report({ grade: { percent: 0, passed: false }, code: codeOf(100) }, false);
   expect(await lms.report({ grade: HALF, code: codeOf(9000) }, false)).toEqual({
     isResumable: false,
     isReported: false,
+    isConfirmed: false,
   });
   expect([data.get('cmi.core.score.raw'), data.get('cmi.suspend_data')]).toEqual(['50', codeOf(100)]);
 });
@@ -53,7 +64,7 @@ test.each([
 
 test('the interactions of scorm-again hold a code of any length, and only the last one', async () => {
   const api = new Scorm12API({});
-  const lms = scormSession(api);
+  const lms = scormSession(api, unobserved);
   for (const length of [100, 9000, 5000, 200]) {
     await lms.report({ grade: { percent: 33.33, passed: false }, code: codeOf(length) }, false);
     const { interactions } = JSON.parse(api.renderCMIToJSONString()).cmi;

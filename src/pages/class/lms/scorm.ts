@@ -1,4 +1,5 @@
 import { codesIn, piecesOf } from '../../../engine/class/code-text';
+import type { DeliveryCheck } from './delivery';
 import { isSettled, type Lms, LmsError } from './lms';
 
 /** The run-time API of SCORM 1.2. */
@@ -11,13 +12,14 @@ export interface ScormApi {
   LMSGetLastError(): unknown;
 }
 
+type ScormHost = typeof window & { readonly API: ScormApi };
+
 /** Searches the enclosing frames, then those around the window that opened them. */
-export function findScormApi(): ScormApi | null {
+export function findScormHost(): ScormHost | null {
   for (const first of [window, window.top?.opener as Window | null]) {
     for (let frame: Window | null = first; frame; frame = frame.parent === frame ? null : frame.parent) {
       try {
-        const { API } = frame as { API?: ScormApi };
-        if (API) return API;
+        if ((frame as { API?: ScormApi }).API) return frame as ScormHost;
       } catch (error) {
         // A frame of another origin.
         if ((error as Error).name !== 'SecurityError') throw error;
@@ -28,7 +30,7 @@ export function findScormApi(): ScormApi | null {
 }
 
 /** Throws LmsError. */
-export function scormSession(api: ScormApi): Lms {
+export function scormSession(api: ScormApi, deliver: DeliveryCheck): Lms {
   const demand = (what: string, answer: unknown) => {
     if (String(answer) !== 'true') throw new LmsError(`${what}: SCORM error ${api.LMSGetLastError()}`);
   };
@@ -48,7 +50,7 @@ export function scormSession(api: ScormApi): Lms {
 
   /** The standard promises 4,096 characters, and Moodle takes 64,000. An LMS may refuse more, or cut it off silently. */
   const suspend = (code: string) => {
-    const earlier = get('suspend_data');
+    const earlier = get('suspend_data').trim();
     if (offer('suspend_data', code) && get('suspend_data') === code) return true;
     offer('suspend_data', earlier);
     return false;
@@ -70,6 +72,24 @@ export function scormSession(api: ScormApi): Lms {
     return true;
   };
 
+  /**
+   * Moodle sends only the values that differ from the last commit, even if that one was lost. So other values are committed just
+   * before the real ones. Should only these arrive, they overstate nothing and still resume the work.
+   */
+  const commitOtherValues = (percent: number, isPassed: boolean) => {
+    offer('core.score.raw', percent > 0 ? (percent - 0.01).toFixed(2) : '');
+    if (isPassed && status !== 'passed') offer('core.lesson_status', 'incomplete');
+    offer('core.exit', '');
+    offer('suspend_data', `${get('suspend_data').trim()} `);
+    for (let at = 0; first !== undefined && at < used; at++) {
+      offer(`interactions.${first + at}.id`, `part-${at + 1}`);
+      offer(`interactions.${first + at}.student_response`, '-');
+    }
+    api.LMSCommit('');
+    offer('core.exit', 'suspend');
+  };
+  let isConfirmed = true;
+
   return {
     learner: `${get('core.student_name')} ${get('core.student_id')}`.trim(),
     code: codesIn(get('suspend_data'))[0] ?? null,
@@ -78,16 +98,22 @@ export function scormSession(api: ScormApi): Lms {
     returnTo: null,
     languages: [],
     async report({ grade, code }, final) {
+      const isPassed = grade.passed && (isSettled(grade, final) || get('core.lesson_status') === 'passed');
+      if (final || !isConfirmed) commitOtherValues(grade.percent, isPassed);
+      isConfirmed = false;
+
       set('core.score.raw', String(grade.percent));
       // An LMS need not have these two.
       offer('core.score.min', '0');
       offer('core.score.max', '100');
-      const isPassed = grade.passed && (isSettled(grade, final) || get('core.lesson_status') === 'passed');
       set('core.lesson_status', isPassed ? 'passed' : 'incomplete');
       const isResumable = suspend(code);
       const isReported = record(code) || isResumable;
-      commit();
-      return { isResumable, isReported };
+
+      const delivery = await deliver(commit);
+      if (delivery === 'failed') throw new LmsError('LMSCommit: no answer');
+      isConfirmed = delivery === 'confirmed';
+      return { isResumable, isReported, isConfirmed };
     },
     async end() {
       set('core.session_time', timespan(Date.now() - begun));

@@ -1,6 +1,7 @@
 import { create } from 'zustand';
 import { persist } from 'zustand/middleware';
 import type { HandedIn } from '../../../engine/class/hand-in';
+import type { Refusal } from '../../../engine/class/refusal';
 import { entryOf } from '../../../kernel/records';
 import { showError } from '../../shared/state/actions';
 import { useSession } from '../../shared/state/session';
@@ -8,13 +9,19 @@ import { useImportState } from '../../student/lab/import-state';
 import { askClass } from './ask';
 import { nameLearner } from './learner';
 
+/** What the page does for the frame. */
+export interface LmsPage {
+  handIn(rehearsed: boolean): Promise<HandedIn | null>;
+  /** Present if the LMS has work that this browser lacks. It opens that work, or answers why it can't. */
+  readonly takeOver?: () => Promise<Refusal | null>;
+}
+
 /** The interface that the frame of a SCORM or cmi5 package offers the page inside it, as `quorateLms`. */
 export interface LmsFrame {
   readonly learner: string;
   /** The result that the LMS has. */
   readonly code: string | null;
-  /** Receives a function that makes a result at any time. */
-  ready(handIn: (rehearsed: boolean) => Promise<HandedIn | null>): void;
+  ready(page: LmsPage): void;
   /** Called whenever the verdict on a goal or a trial changes. */
   changed(): void;
 }
@@ -33,9 +40,19 @@ export async function joinLms(): Promise<void> {
     await nameLearner(frame.learner, previous);
     useLearners.setState({ [lab]: undefined });
   }
-  if (frame.code) await askClass('resume', frame.code).catch(showError);
+
+  const { code, learner } = frame;
+  const resumed = code ? await askClass('resume', code).catch(showError) : 'nothing-new';
+  const takeOver = async () => {
+    const outcome = await askClass('resume', code ?? '', true);
+    return typeof outcome === 'string' ? null : outcome.refused;
+  };
   const isOpen = () => useSession.getState().view.lab?.id === lab;
-  frame.ready(async (rehearsed) => (isOpen() ? askClass('handIn', frame.learner, rehearsed, 'lms') : null));
+  frame.ready({
+    handIn: async (rehearsed) => (isOpen() ? askClass('handIn', learner, rehearsed, 'lms') : null),
+    takeOver: resumed === 'resumed' || resumed === 'nothing-new' ? undefined : takeOver,
+  });
+
   let told = '';
   useSession.subscribe(({ view }) => {
     const verdicts = view.lab?.verdicts.map(({ verdict, credit }) => verdict === 'met' || credit || 0).join() ?? '';

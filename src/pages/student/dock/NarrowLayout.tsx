@@ -17,6 +17,9 @@ const FIXED = ['lab', 'terminal', TOPOLOGY, 'timeline'];
 /** In CSS pixels: a tablet held upright, which has room for the stage above the terminal and the panel. */
 const STAGE_WIDTH_MIN = 600;
 const STAGE_HEIGHT_MIN = 860;
+/** Room for the terminal above a panel, as in the frame of an LMS. */
+const SPLIT_WIDTH_MIN = 600;
+const SPLIT_HEIGHT_MIN = 420;
 
 /** The layout below 900 px: one panel at a time, chosen from a bar. A tablet keeps the terminal above it. */
 export function NarrowLayout() {
@@ -30,6 +33,7 @@ export function NarrowLayout() {
   const [page, { width, height }] = useSize<HTMLDivElement>();
   // A text that says "click the line" needs the line in sight.
   const hasStage = isAboutFaults === true && width >= STAGE_WIDTH_MIN && height >= STAGE_HEIGHT_MIN;
+  const isSingle = width < SPLIT_WIDTH_MIN || height < SPLIT_HEIGHT_MIN;
   const front = shown.find((name) => !hasStage || name !== TOPOLOGY) ?? 'lab';
   const isStage = (name: string) => hasStage && name === TOPOLOGY;
 
@@ -37,9 +41,11 @@ export function NarrowLayout() {
     if (asked) show(asked.name);
   }, [asked, show]);
   useEffect(() => {
-    onShowTerminal(() => show('terminal'));
+    onShowTerminal(() => {
+      if (isSingle) show('terminal');
+    });
     onShowTopology(() => show(TOPOLOGY));
-  }, [show]);
+  }, [show, isSingle]);
 
   const extras = (Object.keys(EXTRAS) as ExtraName[]).filter((name) => shown.includes(name) && isOpen(name));
   const names = [...extras, ...FIXED];
@@ -50,7 +56,7 @@ export function NarrowLayout() {
     return name === 'terminal' ? t.landmarks.terminals : t[name as 'lab' | 'timeline'].title;
   };
   return (
-    <div className="small-page" ref={page} data-front={front} data-stage={hasStage}>
+    <div className="small-page" ref={page} data-front={front} data-single={isSingle} data-stage={hasStage}>
       <NarrowTerminals>{front === 'terminal' && <GoalStrip />}</NarrowTerminals>
       {names
         .filter((name) => name !== 'terminal' && (shown.includes(name) || isStage(name)))
