@@ -9,9 +9,12 @@ export async function copyText(text: string): Promise<boolean> {
     field.setAttribute('aria-hidden', 'true');
     field.style.cssText = 'position:fixed;opacity:0;pointer-events:none';
     const focused = document.activeElement;
-    document.body.append(field);
+    // Everything outside a modal dialog is inert, and can't be selected.
+    const dialog = focused?.closest('dialog') ?? document.querySelector('dialog:modal');
+    (dialog ?? document.body).append(field);
+    field.focus({ preventScroll: true });
     field.select();
-    const copied = document.execCommand('copy');
+    const copied = document.activeElement === field && document.execCommand('copy');
     field.remove();
     if (focused instanceof HTMLElement) focused.focus();
     return copied;
