@@ -121,7 +121,7 @@ check proves each named cause, or every cause, alone on each of its bases. With 
     does: "replays and grades students' results",
     help: `LAB is a lab of the course, a folder, a zip or a drill's link. RESULT is a code, a result file, any file with codes in it
 (text, mail, .xlsx, zip), a folder of those, or - for standard input.
-Exits with 0 if every result was graded, 1 if one was refused or not verified, and 2 for bad input.
+Exits with 0 if every result was graded, 1 if one is refused, pending or not verified, and 2 for bad input.
 
   --gradebook      grades each result by its own lab, and prints students by activities. The next three imply it
   --course COURSE  your course: its file, folder, zip or link
@@ -130,7 +130,7 @@ Exits with 0 if every result was graded, 1 if one was refused or not verified, a
   --csv            prints the class page's CSV
   --json           prints a JSON line for each result, or for each student of a gradebook
   --regrade        grades results of other revisions by this lab's goals
-  --limit SECONDS  time for each replay (default 60)
+  --limit SECONDS  time for each replay, after which it is pending (default: 60, then 240, then 960)
   --jobs N         grades so many results at once (default: one a core, at most 4)
   --language ko    prints in Korean`,
     run: async (args) => (await import('./grade')).gradeCommand(args),

@@ -106,3 +106,10 @@ test.each([
   const comments = (text: string) => new Map([[commentKey('kim'), text]]);
   expect(restoredEntries(comments('Ill'), comments(saved))).toEqual([...comments(merged)]);
 });
+
+test('a pending result leaves the points open, unless another has full marks', () => {
+  const pending = { ...result('Ann', 'x', 'a', 5, '2'), verified: undefined, pending: { seconds: 60, retries: 0 } };
+  const csvWith = (points: number) => gradebookCsv(book([result('Ann', 'x', 'a', points), pending]), 'en');
+  expect(csvWith(2)).toMatch(/"Ann",,,,,,,"Pending",.*Another result has earned 2 \/ 5/);
+  expect(csvWith(5)).toContain('"Ann",,,1,5,5,5,"Complete"');
+});

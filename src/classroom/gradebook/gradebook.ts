@@ -1,11 +1,11 @@
 import type { Summary, Syllabus } from '../../course/syllabus/model';
 import { groupBy } from '../../kernel/group';
-import { rankOf } from '../../lab/grading/score';
+import { rankOf, type Score } from '../../lab/grading/score';
 import { asTranslated, type Language } from '../../text/translated';
 import { csvText } from '../roster/csv';
 import { rosterMessages } from '../roster/messages';
 import { notesOf, type Row, rosterOf } from '../roster/roster';
-import type { Submission } from '../roster/submissions';
+import { isChecked, type Submission } from '../roster/submissions';
 import { commentKey, type Entries } from './entries';
 import { gradebookMessages } from './messages';
 import { nameKey, type Student, studentsOf } from './students';
@@ -21,14 +21,16 @@ export interface Column extends Summary {
 export interface Cell {
   readonly best: Row;
   readonly latest: Row;
+  /** The best grade so far, while `best` is a pending result that may exceed it. */
+  readonly earned?: Score;
 }
 
 export interface GradebookRow {
   readonly student: Student;
   readonly cells: readonly (Cell | undefined)[];
-  /** If there is a course, these two count only its activities. */
-  readonly completed: number;
-  readonly points: number;
+  /** If there is a course, these two count only its activities. They are null until each of its cells is graded. */
+  readonly completed: number | null;
+  readonly points: number | null;
   readonly comment: string;
   readonly flags: readonly ('absent' | 'nothing' | 'unlisted' | 'namesake')[];
 }
@@ -61,8 +63,10 @@ export function gradebookOf(
     const [{ name, listed }] = student;
     const own = student.flatMap((person) => person.submissions.flatMap((each) => compared.get(each) ?? []));
     const cells = columns.map(({ id }) => cellOf(own.filter(({ submission }) => submission.label?.lab === id)));
-    const scores = cells.flatMap((cell, at) =>
-      course && !columns[at]?.day ? [] : (cell?.best.submission.verified?.score ?? []),
+    const counted = cells.filter((_, at) => !course || columns[at]?.day);
+    const scores = counted.flatMap((cell) => cell?.best.submission.verified?.score ?? []);
+    const isGraded = counted.every(
+      (cell) => !cell || isChecked(cell.best.submission) || columns[cells.indexOf(cell)]?.isUnknown,
     );
     const hasNamesake = names.get(nameKey(name))?.length !== 1;
     const flags: GradebookRow['flags'][number][] = [];
@@ -72,8 +76,8 @@ export function gradebookOf(
     return {
       student,
       cells,
-      completed: scores.filter(({ passed }) => passed).length,
-      points: Math.round(scores.reduce((sum, { points }) => sum + points, 0) * 100) / 100,
+      completed: isGraded ? scores.filter(({ passed }) => passed).length : null,
+      points: isGraded ? Math.round(scores.reduce((sum, { points }) => sum + points, 0) * 100) / 100 : null,
       comment: student.flatMap(({ key }) => entries.get(commentKey(key)) || []).join(' '),
       flags,
     };
@@ -99,17 +103,23 @@ function cellOf(rows: readonly Row[]): Cell | undefined {
   const dateOf = ({ submission }: Row) => submission.label?.date ?? '';
   const newestFirst = rows.toSorted((a, b) => dateOf(b).localeCompare(dateOf(a)));
   const [[latest], [best]] = [newestFirst, newestFirst.toSorted((a, b) => rankOfRow(b) - rankOfRow(a))];
-  return best && latest && { best, latest };
+  if (!best || !latest) return undefined;
+
+  const pending = newestFirst.find(({ standing }) => standing === 'pending');
+  const earned = best.submission.verified?.score;
+  const isFullMarks = earned?.passed && earned.points === earned.of;
+  return pending && !isFullMarks ? { best: pending, latest, earned } : { best, latest };
 }
 
-export function cellNotes({ best, latest }: Cell, column: Column, language: Language): string {
+export function cellNotes({ best, latest, earned }: Cell, column: Column, language: Language): string {
   const words = gradebookMessages[language];
   const { verified, refused } = latest.submission;
   const notes = [
     column.isUnknown && words.unknownLab,
     // The gradebook has its own rules for namesakes and for earlier results.
     notesOf({ ...best, superseded: false, hasNamesake: false }, language),
-    latest !== best && ((verified && words.best) || (refused && words.alsoRefused)),
+    earned && words.atLeast(earned.points, earned.of),
+    latest !== best && ((verified && !earned && words.best) || (refused && words.alsoRefused)),
   ];
   return notes.filter(Boolean).join(' ');
 }
@@ -154,8 +164,8 @@ export function gradebookCsv({ columns, rows }: Gradebook, language: Language): 
         name,
         listed?.id,
         listed?.email,
-        row.completed,
-        row.points,
+        row.completed ?? '',
+        row.points ?? '',
         ...cells,
         allNotes(row, columns, language).join('; '),
         row.comment,

@@ -13,6 +13,7 @@ const en = {
   merged: (count: number) => `Results from ${count} browsers or names`,
   best: 'The best result counts; a later one earned less.',
   alsoRefused: 'A later result was refused or not verified.',
+  atLeast: (points: number, of: number) => `Another result has earned ${points} / ${of}.`,
   unknownLab: 'This lab is neither built in nor in the course.',
   problems: {
     unreadable: 'The roster can’t be read. Save it as CSV or .xlsx, with at most 5 MB.',
@@ -38,6 +39,7 @@ const ko: typeof en = {
   merged: (count) => `브라우저 또는 이름 ${count}개의 결과를 합침`,
   best: '가장 좋은 결과를 집계했으며, 나중에 낸 결과는 이보다 낮습니다.',
   alsoRefused: '나중에 낸 결과는 인정되지 않았거나 검증되지 않았습니다.',
+  atLeast: (points, of) => `다른 결과에서 확인된 점수는 ${points} / ${of}입니다.`,
   unknownLab: '내장 실습에도 과정에도 없는 실습입니다.',
   problems: {
     unreadable: '명단을 읽을 수 없습니다. 5 MB 이하의 CSV 또는 .xlsx 파일로 저장하십시오.',

@@ -9,6 +9,7 @@ const en = {
     unverified: 'Not verified',
     refused: 'Refused',
     waiting: 'Not checked yet',
+    pending: 'Pending',
   },
   verdicts: { met: 'met', unmet: 'not met', unsettled: 'not settled yet' },
   columns: {
@@ -36,6 +37,8 @@ const en = {
     regraded: 'Regraded with the current goals.',
     lost: (goals: string) => `Recorded as met, but not met now: ${goals}.`,
   },
+  pending: (seconds: number) =>
+    `The replay needs more than the time limit (${seconds} s) on this computer, so there is no grade yet.`,
   recorded: (met: number, of: number) => `It records ${met} of ${of} goals as met.`,
   exam: (passed: boolean): string => (passed ? 'passed' : 'failed'),
   copies: (names: string) => `The same run as ${names}.`,
@@ -47,7 +50,14 @@ const en = {
 };
 
 const ko: typeof en = {
-  standings: { passed: '완료', open: '미완료', unverified: '검증 안 됨', refused: '인정 불가', waiting: '확인 전' },
+  standings: {
+    passed: '완료',
+    open: '미완료',
+    unverified: '검증 안 됨',
+    refused: '인정 불가',
+    waiting: '확인 전',
+    pending: '채점 보류',
+  },
   verdicts: { met: '달성', unmet: '미달성', unsettled: '판정 대기' },
   columns: {
     name: '이름',
@@ -74,6 +84,7 @@ const ko: typeof en = {
     regraded: '현재 목표로 다시 채점했습니다.',
     lost: (goals) => `달성으로 기록되었지만 지금은 미달성인 목표: ${goals}.`,
   },
+  pending: (seconds) => `이 컴퓨터에서 재실행이 제한 시간(${seconds}초) 안에 끝나지 않아 아직 점수가 없습니다.`,
   recorded: (met, of) => `기록상으로는 목표 ${of}개 중 ${met}개를 달성했습니다.`,
   exam: (passed) => (passed ? '통과' : '실패'),
   copies: (names) => `같은 실행을 제출한 학생: ${names}.`,

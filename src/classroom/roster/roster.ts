@@ -7,7 +7,7 @@ import { refusalText } from './refusal-messages';
 import type { Submission } from './submissions';
 
 type Goals = readonly Pick<Goal, 'id' | 'level' | 'text'>[];
-export type Standing = 'passed' | 'open' | 'unverified' | 'refused' | 'waiting';
+export type Standing = 'passed' | 'open' | 'unverified' | 'refused' | 'waiting' | 'pending';
 
 /** A submission, compared with the others. */
 export interface Row {
@@ -38,7 +38,8 @@ function isSameStudent(a: Submission, b: Submission): boolean {
   );
 }
 
-function standingOf({ verified, refused }: Submission): Standing {
+function standingOf({ verified, refused, pending }: Submission): Standing {
+  if (pending) return 'pending';
   if (refused) return refused.reason === 'unverified' ? 'unverified' : 'refused';
   if (!verified) return 'waiting';
   return verified.score.passed ? 'passed' : 'open';
@@ -109,10 +110,11 @@ export function goalSummaryOf(goals: Goals, roster: readonly Row[]) {
 /** What the instructor should know about a row. */
 export function notesOf({ submission, copies, otherValues, superseded, hasNamesake }: Row, language: Language): string {
   const words = rosterMessages[language];
-  const { refused, recorded, verified } = submission;
+  const { refused, recorded, verified, pending } = submission;
   const claimed = Object.values(recorded?.verdicts ?? {});
   const notes = [
     refused && refusalText(refused, language),
+    pending && words.pending(pending.seconds),
     recorded && words.recorded(claimed.filter((verdict) => verdict === 'met').length, claimed.length),
     verified?.gradedBy && gradedByText(verified.gradedBy, language),
     copies.length > 0 && words.copies(copies.join(', ')),

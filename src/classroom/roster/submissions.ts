@@ -33,6 +33,8 @@ export interface Submission {
   readonly verified?: VerifiedResult;
   readonly refused?: Refusal;
   readonly recorded?: Recorded;
+  /** Its replay ran out of time, at a limit of `seconds`. It is tried `retries` more times without being asked. */
+  readonly pending?: { readonly seconds: number; readonly retries: number };
 }
 
 /** What a result of another release says, shown when it cannot be verified. */

@@ -60,8 +60,8 @@ export const gradeBench: Bench = async () => {
   });
   const before = process.cpuUsage();
   const began = performance.now();
-  const graders = Array.from({ length: JOBS }, () => threadGrader(RESULT_LIMIT_S));
-  const graded = await gradeAll(submissions, () => ({ files }), graders);
+  const graders = Array.from({ length: JOBS }, () => threadGrader());
+  const graded = await gradeAll(submissions, () => ({ files }), graders, RESULT_LIMIT_S);
   const seconds = (performance.now() - began) / 1000;
   const { user, system } = process.cpuUsage(before);
   const failed = graded.find(({ verified }) => !verified?.score.passed || verified.elapsed < HOUR_MS);

@@ -20,7 +20,7 @@ export function gradebookText({ columns, rows }: Gradebook, language: Language):
       ...(row.comment ? [`${words.comment}: ${row.comment}`] : []),
     ];
     return [
-      `${name}${listed?.id ? ` (${listed.id})` : ''}: ${words.completed} ${row.completed}, ${words.total} ${row.points}`,
+      `${name}${listed?.id ? ` (${listed.id})` : ''}: ${words.completed} ${row.completed ?? '?'}, ${words.total} ${row.points ?? '?'}`,
       ...details.map((line) => `  ${line}`),
     ];
   });

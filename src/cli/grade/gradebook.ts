@@ -18,6 +18,7 @@ export interface ClassOptions {
   readonly roster?: string;
   readonly class?: string;
   readonly regrade: boolean;
+  readonly limit?: number;
 }
 
 /** Grades each result by its own lab, and makes the class page's gradebook. Throws LabError and GradebookError. */
@@ -47,6 +48,6 @@ export async function gradeClass(options: ClassOptions, added: readonly Submissi
     tasks.set(id, { files, regrade: options.regrade || tables.get(id)?.regrade });
     labs.push({ id, title: readLab(null, files).title });
   }
-  const graded = await gradeAll(submissions, (lab) => tasks.get(lab), graders);
+  const graded = await gradeAll(submissions, (lab) => tasks.get(lab), graders, options.limit);
   return { graded, gradebook: gradebookOf(graded, entries, course, labs) };
 }

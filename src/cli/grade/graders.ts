@@ -1,5 +1,6 @@
 import { once } from 'node:events';
 import { parentPort, Worker, workerData } from 'node:worker_threads';
+import { DEFAULT_LIMIT_SECONDS, isDue, limitFor, withOutcome } from '../../classroom/roster/pending';
 import type { Submission } from '../../classroom/roster/submissions';
 import type { CheckOptions } from '../../engine/class/check';
 import { checkText, labelOf } from '../../engine/class/check-text';
@@ -15,7 +16,7 @@ export type Outcome = Pick<Submission, 'verified' | 'refused' | 'recorded'>;
 
 /** Grades one result at a time. */
 export interface Grader {
-  grade(task: Task): Promise<Outcome>;
+  grade(task: Task, seconds: number): Promise<Outcome>;
   close(): Promise<unknown>;
 }
 
@@ -31,13 +32,15 @@ export const isGradingThread = (): boolean => workerData === THREAD;
 
 export function serveGrading(): number {
   const grader = localGrader();
-  parentPort?.on('message', async (task: Task) => parentPort?.postMessage(await grader.grade(task)));
+  parentPort?.on('message', async (task: Task) =>
+    parentPort?.postMessage(await grader.grade(task, Number.POSITIVE_INFINITY)),
+  );
   parentPort?.postMessage('ready');
   return 0;
 }
 
-/** Grades in a thread, which is replaced when a result crashes it or takes longer than `seconds`. */
-export function threadGrader(seconds: number): Grader {
+/** Grades in a thread, which is replaced when a result crashes it or runs out of time. */
+export function threadGrader(): Grader {
   let thread: Worker | undefined;
   const close = async () => {
     await thread?.terminate();
@@ -45,7 +48,7 @@ export function threadGrader(seconds: number): Grader {
   };
   return {
     close,
-    async grade(task) {
+    async grade(task, seconds) {
       if (!thread) {
         // The thread runs this same command, whether that is the sources' bundle or the installed one.
         thread = new Worker(process.argv[1] ?? '', { argv: ['grade'], workerData: THREAD });
@@ -67,20 +70,28 @@ export function threadGrader(seconds: number): Grader {
   };
 }
 
-/** Each grader takes the next waiting result, and is closed when none is left. */
+/**
+ * Each grader takes the next waiting result, and is closed when none is left. Without a `limit` in seconds, a result that runs out
+ * of time queues again for a longer try.
+ */
 export async function gradeAll(
   submissions: readonly Submission[],
   taskOf: (lab: string) => Omit<Task, 'text'> | undefined,
   graders: readonly Grader[],
+  limit?: number,
 ): Promise<Submission[]> {
   const graded: Submission[] = [];
-  const waiting = submissions.entries();
+  const waiting = [...submissions.entries()];
   const work = async (grader: Grader) => {
-    for (const [at, submission] of waiting) {
+    for (let next = waiting.shift(); next; next = waiting.shift()) {
+      const [at, submission] = next;
       const labelled = await labelOf(submission.text);
       const task = 'label' in labelled ? taskOf(labelled.label.lab) : undefined;
-      const outcome = task && (await grader.grade({ ...task, text: submission.text }));
-      graded[at] = { ...submission, ...labelled, ...outcome };
+      const seconds = limit ?? limitFor(submission, DEFAULT_LIMIT_SECONDS);
+      const outcome = task && (await grader.grade({ ...task, text: submission.text }, seconds));
+      const result = withOutcome(submission, { ...labelled, ...outcome }, seconds);
+      graded[at] = result;
+      if (limit === undefined && result.pending && isDue(result)) waiting.push([at, result]);
     }
   };
   await Promise.all(graders.map((grader) => work(grader).finally(grader.close)));

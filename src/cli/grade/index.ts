@@ -2,6 +2,7 @@ import { availableParallelism } from 'node:os';
 import { gradebookCsv } from '../../classroom/gradebook/gradebook';
 import { GradebookError } from '../../classroom/gradebook/messages';
 import { csvOf } from '../../classroom/roster/csv';
+import { LIMIT_SECONDS_MAX } from '../../classroom/roster/pending';
 import { namesTools, rosterOf } from '../../classroom/roster/roster';
 import { LabError, problemText } from '../../lab/format/problem';
 import { type Lab, readLab } from '../../lab/format/read-lab';
@@ -20,7 +21,7 @@ import { jsonLine, textLine } from './report';
 /** Each thread keeps its own worlds in memory. */
 const DEFAULT_JOBS_MAX = 4;
 
-/** `quorate grade`: what the class page does, without a browser. Exits with 1 if a result is refused or not verified. */
+/** `quorate grade`: what the class page does, without a browser. Exits with 1 if a result is refused, pending or not verified. */
 export async function gradeCommand(args: readonly string[], makeGrader = threadGrader): Promise<number> {
   if (isGradingThread()) return serveGrading();
   const { values, positionals } = parseArguments(args, {
@@ -31,19 +32,27 @@ export async function gradeCommand(args: readonly string[], makeGrader = threadG
     roster: { type: 'string' },
     class: { type: 'string' },
     regrade: { type: 'boolean', default: false },
-    limit: { type: 'string', default: '60' },
+    limit: { type: 'string' },
     jobs: { type: 'string', default: String(Math.min(availableParallelism(), DEFAULT_JOBS_MAX)) },
     ...LANGUAGE,
   });
-  const [language, jobs, limit] = [languageOf(values.language), Number(values.jobs), Number(values.limit)];
+  const [language, jobs] = [languageOf(values.language), Number(values.jobs)];
+  const limit = values.limit === undefined ? undefined : Number(values.limit);
   if (values.csv && values.json) throw new CliError('grade takes --csv or --json, not both');
   if (!Number.isInteger(jobs) || jobs < 1 || jobs > 64)
     throw new CliError(`--jobs takes a whole number from 1 to 64, not "${values.jobs}"`);
-  if (!(limit > 0 && limit <= 86_400)) throw new CliError(`--limit takes seconds up to 86400, not "${values.limit}"`);
-  const graders = Array.from({ length: jobs }, () => makeGrader(limit));
+  if (limit !== undefined && !(limit > 0 && limit <= LIMIT_SECONDS_MAX))
+    throw new CliError(`--limit takes seconds up to ${LIMIT_SECONDS_MAX}, not "${values.limit}"`);
+  const graders = Array.from({ length: jobs }, () => makeGrader());
   const isGradebook = values.gradebook || (values.course ?? values.roster ?? values.class) !== undefined;
   try {
-    const graded = await (isGradebook ? printGradebook : printLab)(positionals, { ...values, language }, graders);
+    const graded = await (isGradebook ? printGradebook : printLab)(
+      positionals,
+      { ...values, language, limit },
+      graders,
+    );
+    if (graded.some(({ pending }) => pending))
+      process.stderr.write('quorate: some results are pending; run it again with a higher --limit\n');
     return graded.every(({ verified }) => verified) ? 0 : 1;
   } catch (error) {
     if (error instanceof Error && 'syscall' in error) throw new CliError(error.message);
@@ -61,14 +70,14 @@ interface Options extends ClassOptions {
 
 async function printLab(
   [name, ...results]: readonly string[],
-  { csv, json, regrade, language }: Options,
+  { csv, json, regrade, language, limit }: Options,
   graders: readonly Grader[],
 ) {
   if (name === undefined || results.length === 0) throw new CliError('grade takes a lab and at least one result');
   const { files, goals, topics, challenge } = await openLab(name);
   const submissions = await readSubmissions(results);
   if (submissions.length === 0) throw new CliError(`there are no results in ${results.join(', ')}`);
-  const graded = await gradeAll(submissions, () => ({ files, regrade }), graders);
+  const graded = await gradeAll(submissions, () => ({ files, regrade }), graders, limit);
   const roster = rosterOf(graded);
   const line = json ? jsonLine : textLine;
   const hasModes = challenge !== null;

@@ -1,7 +1,7 @@
 import { useMemo } from 'react';
 import { csvOf } from '../../classroom/roster/csv';
+import { isDue, needsRetry, retried } from '../../classroom/roster/pending';
 import { goalSummaryOf, namesTools, rosterOf } from '../../classroom/roster/roster';
-import { isChecked } from '../../classroom/roster/submissions';
 import { useMessages } from '../messages';
 import { download } from '../shared/files/download';
 import { useSettings } from '../shared/state/settings';
@@ -19,14 +19,14 @@ export function Overview({ lab }: { lab: ClassLab }) {
   const language = useSettings((settings) => settings.language);
   const { submissions, stopped } = useClass();
   const roster = useMemo(() => rosterOf(submissions), [submissions]);
-  const checked = submissions.filter(isChecked).length;
+  const checked = submissions.filter((submission) => !isDue(submission)).length;
   const { columns } = words;
   const hasTools = namesTools(roster);
   return (
     <>
       <div className="class-summary">
         <p role="status">
-          {(['passed', 'open', 'unverified', 'refused'] as const).map((standing) => (
+          {(['passed', 'open', 'unverified', 'refused', 'pending'] as const).map((standing) => (
             <span key={standing}>
               <StandingMark standing={standing} />{' '}
               <b>{roster.filter((row) => row.standing === standing && !row.superseded).length}</b>
@@ -40,6 +40,11 @@ export function Overview({ lab }: { lab: ClassLab }) {
               {stopped ? words.goOn : words.stop}
             </button>
           </>
+        )}
+        {submissions.some(needsRetry) && (
+          <button type="button" className="button" onClick={() => setSubmissions(submissions.map(retried))}>
+            {words.retry}
+          </button>
         )}
         <DeleteButton label={words.clear} warning={words.clearText} onDelete={() => setSubmissions([])} />
         <button

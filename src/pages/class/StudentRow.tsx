@@ -16,6 +16,7 @@ export const STANDINGS = {
   open: ['○', 'is-warn'],
   unverified: ['?', 'is-warn'],
   refused: ['✗', 'is-bad'],
+  pending: ['…', 'is-warn'],
   waiting: ['', ''],
 } as const;
 const VERDICTS = { met: '✓', unmet: '○', unsettled: '…' };

@@ -1,3 +1,4 @@
+import { limitFor, withOutcome } from '../../classroom/roster/pending';
 import type { Submission } from '../../classroom/roster/submissions';
 import type { CheckerRequests } from '../../engine/class/checker';
 import { orRefused, RefusalError } from '../../engine/class/refusal';
@@ -32,13 +33,14 @@ export class Checker {
     submission: Submission,
     { lab, seconds, regrade }: { lab: ClassLab; seconds: number; regrade: boolean },
   ): Promise<Submission> {
+    const limit = limitFor(submission, seconds);
     // Read the name first, so that a run that times out still shows whose it is.
-    const labelled = await orRefused(() => this.ask(seconds, 'label', submission.text));
+    const labelled = await orRefused(() => this.ask(limit, 'label', submission.text));
     const checked =
       'refused' in labelled
         ? {}
-        : await orRefused(() => this.ask(seconds, 'check', lab.files, submission.text, { regrade }));
-    return { ...submission, ...labelled, ...checked };
+        : await orRefused(() => this.ask(limit, 'check', lab.files, submission.text, { regrade }));
+    return withOutcome(submission, { ...labelled, ...checked }, limit);
   }
 
   end(why = new RefusalError('time')): void {

@@ -1,4 +1,5 @@
 import { create } from 'zustand';
+import { DEFAULT_LIMIT_SECONDS, isDue, retried } from '../../classroom/roster/pending';
 import { isChecked, type Submission, unchecked } from '../../classroom/roster/submissions';
 import { type Refusal, RefusalError } from '../../engine/class/refusal';
 import type { LabSummary } from '../../engine/ports';
@@ -36,7 +37,7 @@ export const useClass = create<ClassState>()(() => ({
   submissions: [],
   busy: new Map(),
   stopped: false,
-  seconds: 60,
+  seconds: DEFAULT_LIMIT_SECONDS,
   regrade: false,
 }));
 
@@ -44,7 +45,12 @@ const { getState: get, setState: set } = useClass;
 
 /** Limited because each worker keeps its own worlds in memory. */
 const WORKERS_MAX = 4;
-const idle = Array.from({ length: Math.min(WORKERS_MAX, navigator.hardwareConcurrency || 1) }, () => new Checker());
+/** One stays free for new results while another retries. */
+const WORKERS_MIN = 2;
+const idle = Array.from(
+  { length: Math.min(WORKERS_MAX, Math.max(WORKERS_MIN, navigator.hardwareConcurrency || 1)) },
+  () => new Checker(),
+);
 
 export function showFailure(error: Error): void {
   if (error instanceof LabError) set({ problems: error.problems });
@@ -93,12 +99,10 @@ export function addSubmissions(more: readonly Submission[]): void {
   setSubmissions([...submissions, ...more.filter(isNew)]);
 }
 
-/** Submissions that ran out of time are tried again with the new limit. */
+/** Submissions that ran out of time are tried again. */
 export function setTimeLimit(seconds: number): void {
   set({ seconds });
-  setSubmissions(
-    get().submissions.map((submission) => (submission.refused?.reason === 'time' ? unchecked(submission) : submission)),
-  );
+  setSubmissions(get().submissions.map(retried));
 }
 
 export function setRegrade(regrade: boolean): void {
@@ -106,9 +110,10 @@ export function setRegrade(regrade: boolean): void {
   setSubmissions(get().submissions.map(unchecked));
 }
 
+/** A check ends when its submission is replaced, even by a copy. */
 export function stop(): void {
   setSubmissions(
-    get().submissions.map((submission) => (isChecked(submission) ? submission : unchecked(submission))),
+    get().submissions.map((submission) => (isChecked(submission) ? submission : { ...submission })),
     true,
   );
 }
@@ -140,8 +145,12 @@ function showSubmissions(submissions: readonly Submission[], stopped: boolean): 
   for (const [submission, checker] of get().busy) if (!submissions.includes(submission)) checker.end();
   const { lab } = get();
   if (stopped || !lab) return;
-  for (const submission of submissions) {
-    const checker = isChecked(submission) || get().busy.has(submission) ? undefined : idle.pop();
+  for (const submission of submissions.filter(isDue)) {
+    const busy = [...get().busy.keys()];
+    // A retry may take minutes, so they run one at a time, after the first tries.
+    const mustWait =
+      submission.pending && (busy.length > 0 || submissions.some((each) => isDue(each) && !each.pending));
+    const checker = mustWait || busy.includes(submission) ? undefined : idle.pop();
     if (checker) void check(submission, lab, checker);
   }
 }

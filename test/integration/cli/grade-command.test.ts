@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, test, vi } from 'vitest';
 import { gradeCommand } from '../../../src/cli/grade';
-import { localGrader } from '../../../src/cli/grade/graders';
+import { type Grader, localGrader } from '../../../src/cli/grade/graders';
 import { readTranscript } from '../../../src/cli/transcript';
 import { codeOf } from '../../../src/engine/class/code';
 import { packZip } from '../../../src/lab/format/pack';
@@ -17,10 +17,12 @@ function file(name: string, content: string | Uint8Array): string {
   return join(folder, name);
 }
 
-async function grade(...args: string[]): Promise<[status: number, stdout: string]> {
+const grade = (...args: string[]) => gradeWith(localGrader, ...args);
+
+async function gradeWith(makeGrader: () => Grader, ...args: string[]): Promise<[status: number, stdout: string]> {
   const spy = vi.spyOn(process.stdout, 'write').mockReturnValue(true);
   try {
-    return [await gradeCommand([...args, '--jobs', '1'], localGrader), spy.mock.calls.map(([text]) => text).join('')];
+    return [await gradeCommand([...args, '--jobs', '1'], makeGrader), spy.mock.calls.map(([text]) => text).join('')];
   } finally {
     spy.mockRestore();
   }
@@ -44,6 +46,23 @@ test('a course lab grades a code, and a file that is no result is listed as refu
     { standing: 'refused', points: null, refused: { reason: 'unreadable' } },
     { source: 'code 1', standing: 'passed', counts: true, points: 3, of: 3, tools: 'course' },
   ]);
+});
+
+test.each([
+  [200, [], [60, 240], { standing: 'passed', points: 3 }],
+  [5000, [], [60, 240, 960], { standing: 'pending', points: null }],
+  [200, ['--limit', '90'], [90], { standing: 'pending', points: null }],
+])('a replay that needs %i s with %j is given %j s, and never refused', async (needed, options, limits, expected) => {
+  const given: number[] = [];
+  const slow: Grader = {
+    close: async () => {},
+    async grade(task, seconds) {
+      given.push(seconds);
+      return seconds < needed ? { refused: { reason: 'time', about: '' } } : localGrader().grade(task, seconds);
+    },
+  };
+  const [, stdout] = await gradeWith(() => slow, 'first-cluster', codeOf(resultOf('first-full')), '--json', ...options);
+  expect([given, JSON.parse(stdout)]).toMatchObject([limits, { ...expected, refused: null }]);
 });
 
 test('a zipped lab grades namesakes apart, with points in the goals’ columns', async () => {

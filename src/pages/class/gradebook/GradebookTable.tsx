@@ -65,8 +65,8 @@ export function GradebookTable({ columns, rows }: Gradebook) {
                     open={() => setOpen({ person: key, lab: column.id })}
                   />
                 ))}
-                <td>{row.completed}</td>
-                <td>{row.points}</td>
+                <td>{row.completed ?? '…'}</td>
+                <td>{row.points ?? '…'}</td>
                 <td className="roll-notes">
                   <input
                     aria-label={`${words.comment}: ${name}`}

@@ -2,9 +2,9 @@ import { labs } from 'virtual:labs';
 import { useEffect, useMemo, useState } from 'react';
 import { gradebookCsv, gradebookOf } from '../../../classroom/gradebook/gradebook';
 import { GradebookError } from '../../../classroom/gradebook/messages';
+import { isDue, needsRetry } from '../../../classroom/roster/pending';
 import { refusalText } from '../../../classroom/roster/refusal-messages';
-import { isChecked } from '../../../classroom/roster/submissions';
-import type { Translated } from '../../../text/translated';
+import { inBoth, type Translated } from '../../../text/translated';
 import { useMessages } from '../../messages';
 import { download } from '../../shared/files/download';
 import { useSettings } from '../../shared/state/settings';
@@ -16,7 +16,7 @@ import { entriesIn } from './entry-store';
 import { openRoster, restoreBackup, saveBackup } from './files';
 import { fileStrayResults, removeRows } from './filing';
 import { GradebookTable } from './GradebookTable';
-import { currentSubmission, gradeInBackground } from './grading';
+import { currentSubmission, gradeInBackground, retryPending } from './grading';
 import { bookMessages } from './messages';
 import { useRecords } from './records';
 import { storedLabs } from './tables';
@@ -36,7 +36,8 @@ function useGradebook() {
       unknown,
       title: course?.title,
       unreadable: rows.filter(({ submission }) => !submission.label && submission.refused),
-      waiting: submissions.filter((each) => !isChecked(each) && !unknown.includes(each.label?.lab ?? '')).length,
+      canRetry: submissions.some(needsRetry),
+      waiting: submissions.filter((each) => isDue(each) && !unknown.includes(each.label?.lab ?? '')).length,
     };
   }, [records, course]);
 }
@@ -46,7 +47,7 @@ export default function GradebookView() {
   const [words, general] = [useMessages(bookMessages), useMessages(classMessages)];
   const language = useSettings((settings) => settings.language);
   const saving = useRecords((state) => state.saving);
-  const { gradebook, title, unknown, unreadable, waiting } = useGradebook();
+  const { gradebook, title, unknown, unreadable, waiting, canRetry } = useGradebook();
   const [problem, setProblem] = useState<Translated | null>(null);
   useEffect(() => void fileStrayResults().catch(showFailure).then(gradeInBackground), []);
   const reading = (read: (file: File) => Promise<void>) => (files: File[]) => {
@@ -55,6 +56,14 @@ export default function GradebookView() {
       error instanceof GradebookError ? setProblem(error.text) : showFailure(error),
     );
   };
+  const [isSaving, setSaving] = useState(false);
+  const backUp = async () => {
+    setProblem(null);
+    setSaving(true);
+    const isComplete = await saveBackup().catch(showFailure);
+    if (isComplete === false) setProblem(inBoth((each) => bookMessages[each].partialBackup));
+    setSaving(false);
+  };
   return (
     <>
       <div className="class-toolbar" data-saving={saving}>
@@ -62,11 +71,16 @@ export default function GradebookView() {
         <span role="status" className="status-wait">
           {waiting > 0 && <span className="spinner" />} {waiting > 0 && words.grading(waiting)}
         </span>
+        {canRetry && (
+          <button type="button" className="button" onClick={retryPending}>
+            {general.retry}
+          </button>
+        )}
         <FileButton name="roster" label={words.roster} take={reading(openRoster)} single />
         <FileButton name="work" label={general.files} take={takeResults} />
         <FileButton name="backup" label={words.restore} take={reading(restoreBackup)} single />
-        <button type="button" className="button" onClick={saveBackup}>
-          {words.backup}
+        <button type="button" className="button" disabled={isSaving} onClick={() => void backUp()}>
+          {isSaving && <span className="spinner" />} {words.backup}
         </button>
         <button
           type="button"

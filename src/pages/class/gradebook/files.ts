@@ -5,9 +5,10 @@ import { LabError } from '../../../lab/format/problem';
 import { download } from '../../shared/files/download';
 import { bytesOf } from '../../shared/files/read-file';
 import { askOnce } from '../checkers';
+import { SECRET } from '../live/secret';
 import { entriesIn, storeEntries } from './entry-store';
-import { fileResults } from './filing';
-import { allRows, storedLabs, storeLab } from './tables';
+import { fileResults, unfiledResults } from './filing';
+import { allRows, rowKey, storedLabs, storeLab } from './tables';
 
 /** Rejects with GradebookError. */
 export async function openRoster(file: File): Promise<void> {
@@ -15,7 +16,12 @@ export async function openRoster(file: File): Promise<void> {
   storeEntries(rosterChanges(entriesIn(), roster));
 }
 
-export function saveBackup(): void {
+/** Includes the results that are still on their way. Returns false if a class server could not be asked for those. */
+export async function saveBackup(): Promise<boolean> {
+  const unread = SECRET ? await (await import('../live/connection')).unreadResults() : [];
+  const results = [...allRows().map(({ submission }) => submission), ...unfiledResults(), ...(unread ?? [])];
+  const distinct = new Map(results.map(({ source, text }) => [rowKey('', { source, text }), { source, text }]));
+
   const text = backupText({
     entries: [...entriesIn()],
     labs: storedLabs().map(({ lab, seconds, regrade }) => ({
@@ -23,9 +29,10 @@ export function saveBackup(): void {
       seconds,
       regrade,
     })),
-    results: allRows().map(({ submission: { source, text } }) => ({ source, text })),
+    results: [...distinct.values()],
   });
   download(`gradebook-${new Date().toLocaleDateString('sv')}.json`, text, 'application/json');
+  return unread !== null;
 }
 
 /** Adds what this browser lacks, and replaces nothing. Rejects with GradebookError, LabError or RefusalError. */

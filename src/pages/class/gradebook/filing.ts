@@ -12,6 +12,10 @@ const UNREADABLE = '?';
 const READ_SECONDS = 60;
 const reader = new Checker();
 let reading: Promise<unknown> = Promise.resolve();
+const unfiled = new Set<readonly Submission[]>();
+
+/** The results that are still being read, and are in no table yet. */
+export const unfiledResults = (): Submission[] => [...unfiled].flat();
 
 /** The worker takes one request at a time. Rejects with RefusalError. */
 function labelOf(text: string) {
@@ -37,7 +41,9 @@ export async function fileResults(
   const changes = new Map<string, StoredRecord | null>(
     replaced.map((row) => [rowKey(row.table, row.submission), null]),
   );
-  for (const row of await Promise.all(submissions.map(filed))) {
+  unfiled.add(submissions);
+  const rows = await Promise.all(submissions.map(filed)).finally(() => unfiled.delete(submissions));
+  for (const row of rows) {
     const key = rowKey(row.table, row.submission);
     if (!useRecords.getState().records.has(key)) changes.set(key, row);
     else if (changes.get(key) === null) changes.delete(key);

@@ -1,11 +1,13 @@
 import { labs } from 'virtual:labs';
 import { labInCourse } from '../../../classroom/gradebook/course-labs';
-import { isChecked, type Submission, unchecked } from '../../../classroom/roster/submissions';
+import { isDue, needsRetry, retried, withoutTimeRefusal } from '../../../classroom/roster/pending';
+import { type Submission, unchecked } from '../../../classroom/roster/submissions';
+import { RefusalError } from '../../../engine/class/refusal';
 import { labPrint } from '../../../lab/format/files';
 import { LabError } from '../../../lab/format/problem';
 import { rankOf } from '../../../lab/grading/score';
 import { Checker } from '../checkers';
-import { reopenLab, showFailure, showStoredRows, useClass } from '../state';
+import { reopenLab, setSubmissions, showFailure, showStoredRows, useClass } from '../state';
 import { storedCourse } from './course';
 import type { StoredLab, StoredRow } from './database';
 import { changeRecords, useRecords } from './records';
@@ -16,6 +18,9 @@ export const AUTOMATIC = 'class/auto-';
 
 const OPEN_SECONDS = 60;
 const checker = new Checker();
+/** Retries have their own worker, so that an endless run holds up no new result. */
+const retryChecker = new Checker();
+let isRetrying = false;
 /** What each table's lab was last read from in this tab, and whether that failed. */
 const opened = new Map<string, { course: unknown; hasFailed?: boolean }>();
 /** A check that crashed is repeated once for each visit. */
@@ -54,7 +59,11 @@ async function readLabOf(id: string): Promise<void> {
   const isBuiltIn = stored?.lab.isCourse !== false && labs.some((lab) => lab.id === id);
   const source = (await labInCourse(course, id)) ?? (isBuiltIn ? id : undefined);
   if (source === undefined) return;
-  const { lab, problems } = await checker.ask(OPEN_SECONDS, 'open', source);
+  const { lab, problems } = await checker.ask(OPEN_SECONDS, 'open', source).catch((error: unknown) => {
+    // On a busy computer, the next round tries again.
+    if (error instanceof RefusalError && error.refused.reason === 'time') opened.delete(id);
+    throw error;
+  });
   if (!lab) throw new LabError(problems);
   opened.set(id, { course });
   if (stored && labPrint(stored.lab.files) === labPrint(lab.files)) return;
@@ -66,7 +75,9 @@ async function readLabOf(id: string): Promise<void> {
 /** A row's result, without a grade that other goals gave it. */
 export function currentSubmission({ table, submission, basis }: StoredRow, tables: readonly StoredLab[]): Submission {
   const stored = tables.find(({ lab }) => lab.id === table);
-  return !submission.label || (stored && basis === basisOf(stored)) ? submission : unchecked(submission);
+  return !submission.label || (stored && basis === basisOf(stored))
+    ? withoutTimeRefusal(submission)
+    : unchecked(submission);
 }
 
 /** The newest comes first, because it may make a student's earlier automatic results unnecessary. */
@@ -76,14 +87,41 @@ async function gradeNext(): Promise<void> {
   const isWaiting = (row: StoredRow) =>
     row.table !== useClass.getState().lab?.id &&
     tables.some(({ lab }) => lab.id === row.table) &&
-    (!isChecked(currentSubmission(row, tables)) ||
+    (isDue(currentSubmission(row, tables)) ||
       (row.submission.refused?.reason === 'crash' && !tried.has(rowKey(row.table, row.submission))));
-  const row = allRows().findLast(isWaiting);
-  const table = row && tableOf(row.table);
-  if (!row || !table) return;
+  const waiting = allRows().filter(isWaiting);
+  const firstTry = waiting.findLast((row) => !currentSubmission(row, tables).pending);
+  if (firstTry) return gradeRow(firstTry, checker);
+
+  const retry = waiting.at(-1);
+  if (retry && !isRetrying) retryRow(retry).then(wake, showFailure);
+}
+
+async function retryRow(row: StoredRow): Promise<void> {
+  isRetrying = true;
+  try {
+    await gradeRow(row, retryChecker);
+  } finally {
+    retryChecker.end();
+    isRetrying = false;
+  }
+}
+
+/** Gives each pending result of every lab another, longer try. */
+export function retryPending(): void {
+  setSubmissions(useClass.getState().submissions.map(retried));
+  const rows = allRows().filter(({ submission }) => needsRetry(submission));
+  changeRecords(
+    new Map(rows.map((row) => [rowKey(row.table, row.submission), { ...row, submission: retried(row.submission) }])),
+  );
+}
+
+async function gradeRow(row: StoredRow, worker: Checker): Promise<void> {
+  const table = tableOf(row.table);
+  if (!table) return;
   const key = rowKey(row.table, row.submission);
   tried.add(key);
-  const submission = await checker.grade(unchecked(row.submission), table);
+  const submission = await worker.grade(currentSubmission(row, [table]), table);
   if (useRecords.getState().records.get(key) === row)
     changeRecords(new Map([[key, { ...row, submission, basis: basisOf(table) }]]));
 }

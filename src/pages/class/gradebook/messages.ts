@@ -5,6 +5,7 @@ const en = {
   ...gradebookMessages.en,
   roster: 'Roster…',
   backup: 'Save backup',
+  partialBackup: 'The class server didn’t answer, so the backup has only the results that this browser had received.',
   restore: 'Restore backup…',
   empty:
     'Drop the students’ work files or results here, for any labs. Add a roster (CSV or .xlsx) to see who is absent.',
@@ -23,6 +24,7 @@ const ko: typeof en = {
   ...gradebookMessages.ko,
   roster: '명단…',
   backup: '백업 저장',
+  partialBackup: '수업 서버가 응답하지 않아 이 브라우저가 받은 결과만 백업했습니다.',
   restore: '백업 복원…',
   empty:
     '학생들의 작업 파일이나 결과를 실습 구분 없이 여기에 놓으십시오. 명단(CSV 또는 .xlsx)을 추가하면 결석자도 표시됩니다.',

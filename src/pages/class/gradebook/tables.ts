@@ -1,3 +1,4 @@
+import { withoutTimeRefusal } from '../../../classroom/roster/pending';
 import { isChecked, type Submission, unchecked } from '../../../classroom/roster/submissions';
 import { fingerprint } from '../../../engine/replay/fingerprint';
 import type { ClassLab } from '../checkers';
@@ -32,7 +33,9 @@ export const storedLabs = (records = allRecords()): (StoredLab & { readonly rows
 /** A table's rows. Grades by other goals, and checks that crashed, have to be made again. */
 export const storedSubmissions = (table: Table): Submission[] =>
   rowsOf(idOf(table)).map(({ submission, basis }) =>
-    basis === basisOf(table) && submission.refused?.reason !== 'crash' ? submission : unchecked(submission),
+    basis === basisOf(table) && submission.refused?.reason !== 'crash'
+      ? withoutTimeRefusal(submission)
+      : unchecked(submission),
   );
 
 export const storeLab = (stored: StoredLab): void => changeRecords(new Map([[labKey(stored.lab.id), stored]]));

@@ -1,6 +1,13 @@
 import { create } from 'zustand';
 import { classClient } from '../../../classroom/live/client';
-import { ClassError, type ClassProblem, type ClassView, POLL_MS } from '../../../classroom/live/protocol';
+import {
+  ClassError,
+  type ClassProblem,
+  type ClassView,
+  POLL_MS,
+  type ReceivedResult,
+} from '../../../classroom/live/protocol';
+import type { Submission } from '../../../classroom/roster/submissions';
 import { storedEntries, storedEntry, storeEntries } from '../gradebook/entry-store';
 import { fileResults } from '../gradebook/filing';
 import { AUTOMATIC, gradeInBackground } from '../gradebook/grading';
@@ -70,18 +77,41 @@ async function sendEntries(): Promise<void> {
 
 async function fetchResults(latest: number): Promise<void> {
   for (let round = 0; round < REQUESTS_PER_ROUND; round++) {
-    const record = useRecords.getState().records.get(RECEIVED);
-    const received = record && 'received' in record ? record.received : 0;
+    const received = lastReceived();
     if (received === latest) return;
     // A file that was restored from a copy counts from an earlier number.
     if (received > latest && received <= (await server.view()).results) return;
     const results = await server.results(received > latest ? 0 : received);
-    await fileResults(
-      results.map(({ number, text, isAutomatic }) => ({
-        source: `${isAutomatic ? AUTOMATIC : 'class/'}${number}`,
-        text,
-      })),
-    );
+    await fileResults(results.map(submissionOf));
     changeRecords(new Map([[RECEIVED, { received: results.at(-1)?.number ?? 0 }]]));
+  }
+}
+
+function lastReceived(): number {
+  const record = useRecords.getState().records.get(RECEIVED);
+  return record && 'received' in record ? record.received : 0;
+}
+
+const submissionOf = ({ number, text, isAutomatic }: ReceivedResult): Submission => ({
+  source: `${isAutomatic ? AUTOMATIC : 'class/'}${number}`,
+  text,
+});
+
+/** Updates the entries, and returns the server's results that the gradebook has yet to read. Null if the server doesn't answer. */
+export async function unreadResults(): Promise<Submission[] | null> {
+  const received = lastReceived();
+  const unread: Submission[] = [];
+  try {
+    const latest = await server.view();
+    await fetchEntries(latest.entries);
+    for (let after = received > latest.results ? 0 : received; after < latest.results; ) {
+      const results = await server.results(after);
+      unread.push(...results.map(submissionOf));
+      after = results.at(-1)?.number ?? latest.results;
+    }
+    return unread;
+  } catch (error) {
+    if (!(error instanceof ClassError)) throw error;
+    return null;
   }
 }
