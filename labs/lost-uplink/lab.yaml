@@ -12,6 +12,8 @@ machines: [node1, node2]
 
 # A ping resource measures the node that it runs on, so each node may have its own.
 tolerated: [{weakness: takeover-forbidden, resource: 'ocf:pacemaker:ping'}]
+# With `prefers`, the two ping resources of solution-per-node.sh only trade nodes.
+exempt: [avoids → prefers]
 
 goals:
   - id: measure
