@@ -3,6 +3,13 @@
 #   causes   the files of causes/
 #   scripts  the lines of the files of bases/
 #   lab      the generated lab.yaml, before {{names}} are filled in
+- release: 0.12.2
+  edition: 4
+  causes:
+    pgsql-lock-file/cure/0/type: >-
+      a# su - postgres -c 'pg_basebackup -h {{b}} -D copy && rm -r data && mv copy data && rm tmp/PGSQL.lock' && pcs resource cleanup
+      {{server}} && sleep 30
+
 - release: 0.8.1
   edition: 3
   lab:

@@ -162,7 +162,7 @@ hints:
       machine: node1
       type: >-
         vgchange -ay vg_web;
-        lv=$(ls /dev/vg_web/*); copy=$(mktemp -d); mount $lv /mnt && cp -a /mnt/. $copy && umount /mnt &&
+        lv=$(ls /dev/vg_web/*); copy=$(mktemp -d) && mount $lv /mnt && cp -a /mnt/. $copy && umount /mnt &&
         mkfs.xfs -f $lv && mount $lv /mnt && cp -a $copy/. /mnt && umount /mnt
   - goal: service
     when: >-
@@ -173,8 +173,8 @@ hints:
     command:
       machine: runs(LVM-activate)
       type: >-
-        pcs resource disable resource(Filesystem) --wait=120;
-        lv=$(ls /dev/vg_web/*); copy=$(mktemp -d); mount $lv /mnt && cp -a /mnt/. $copy && umount /mnt &&
+        pcs resource disable resource(Filesystem) --wait=120 &&
+        lv=$(ls /dev/vg_web/*) && copy=$(mktemp -d) && mount $lv /mnt && cp -a /mnt/. $copy && umount /mnt &&
         mkfs.xfs -f $lv && mount $lv /mnt && cp -a $copy/. /mnt && umount /mnt &&
         pcs resource update resource(Filesystem) fstype=xfs; pcs resource enable resource(Filesystem) --wait=120
   - goal: service

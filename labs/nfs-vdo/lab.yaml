@@ -202,7 +202,7 @@ hints:
       machine: node3
       type: >-
         vgchange -ay ha_lvm_vg_vdo;
-        lv=/dev/ha_lvm_vg_vdo/ha_lvm_lv_vdo; copy=$(mktemp -d); mount $lv /mnt && cp -a /mnt/. $copy && umount /mnt &&
+        lv=/dev/ha_lvm_vg_vdo/ha_lvm_lv_vdo; copy=$(mktemp -d) && mount $lv /mnt && cp -a /mnt/. $copy && umount /mnt &&
         mkfs.xfs -f $lv && mount $lv /mnt && cp -a $copy/. /mnt && umount /mnt
   - goal: group
     when: >-
@@ -213,8 +213,8 @@ hints:
     command:
       machine: runs(LVM-activate)
       type: >-
-        pcs resource disable resource(Filesystem) --wait=120;
-        lv=/dev/ha_lvm_vg_vdo/ha_lvm_lv_vdo; copy=$(mktemp -d); mount $lv /mnt && cp -a /mnt/. $copy && umount /mnt &&
+        pcs resource disable resource(Filesystem) --wait=120 &&
+        lv=/dev/ha_lvm_vg_vdo/ha_lvm_lv_vdo && copy=$(mktemp -d) && mount $lv /mnt && cp -a /mnt/. $copy && umount /mnt &&
         mkfs.xfs -f $lv && mount $lv /mnt && cp -a $copy/. /mnt && umount /mnt &&
         pcs resource update resource(Filesystem) fstype=xfs; pcs resource enable resource(Filesystem) --wait=120
   - goal: group

@@ -77,7 +77,7 @@ hints:
   - goal: copy
     nudge: {ko: pg_basebackup --help를 읽어 봅니다., en: Read pg_basebackup --help.}
     diagnosis: {ko: 대기 서버는 initdb가 아니라 실행 중인 주 서버의 사본으로 만듭니다., en: 'A standby begins as a copy of the running primary, not with initdb.'}
-    command: {machine: node2, type: "systemctl stop postgresql; rm -rf /var/lib/pgsql/data; su - postgres -c 'pg_basebackup -h node1 -D /var/lib/pgsql/data'; pcs resource cleanup; sleep 20"}
+    command: {machine: node2, type: "systemctl stop postgresql; su - postgres -c 'pg_ctl status -D data; [[ $? = [34] ]] && pg_basebackup -h node1 -D fresh && rm -rf data && mv fresh data'; pcs resource cleanup; sleep 20"}
   - goal: managed
     each: *nodes
     when: machines.$node.units.postgresql.enabled || machines.$node.units.postgresql.active
@@ -104,8 +104,9 @@ hints:
     command:
       machine: $node
       type: >-
-        pcs node standby; crm_resource --wait; rm -rf /var/lib/pgsql/data; su - postgres -c 'pg_basebackup -h 192.168.90.200 -D /var/lib/pgsql/data';
-        rm -f /var/lib/pgsql/tmp/PGSQL.lock; pcs resource cleanup; pcs node unstandby; sleep 20
+        pcs node standby; crm_resource --wait;
+        su - postgres -c 'pg_ctl status -D data; [[ $? = [34] ]] && pg_basebackup -h 192.168.90.200 -D fresh && rm -rf data && mv fresh data && rm -f tmp/PGSQL.lock';
+        pcs resource cleanup; pcs node unstandby; sleep 20
 
 # The agent's lock file rightly keeps a primary that died from starting again. The trials blackout and crash allow for that.
 tolerated: [lost-at-boot, crash-not-recovered]

@@ -73,8 +73,8 @@ hints:
       machine: $node
       type: >-
         pcs cluster stop --force; su - postgres -c 'pg_ctl stop -D /var/lib/pgsql/data';
-        rm -rf /var/lib/pgsql/data; su - postgres -c 'pg_basebackup -h 192.168.90.200 -D /var/lib/pgsql/data';
-        rm -f /var/lib/pgsql/tmp/PGSQL.lock; pcs cluster start --wait; sleep 20
+        su - postgres -c 'pg_ctl status -D data; [[ $? = [34] ]] && pg_basebackup -h 192.168.90.200 -D fresh && rm -rf data && mv fresh data && rm -f tmp/PGSQL.lock';
+        pcs cluster start --wait; sleep 20
 
 # The agent's lock file rightly keeps a primary that died from starting again. The trials blackout and crash allow for that.
 tolerated: [lost-at-boot, crash-not-recovered]

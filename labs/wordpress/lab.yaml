@@ -357,7 +357,7 @@ hints:
       machine: node1
       type: >-
         vgchange -ay wp-vg;
-        lv=/dev/wp-vg/wp-lv; copy=$(mktemp -d); mount $lv /mnt && cp -a /mnt/. $copy && umount /mnt &&
+        lv=/dev/wp-vg/wp-lv; copy=$(mktemp -d) && mount $lv /mnt && cp -a /mnt/. $copy && umount /mnt &&
         mkfs.xfs -f $lv && mount $lv /mnt && cp -a $copy/. /mnt && umount /mnt
   - goal: volume
     when: >-
@@ -368,8 +368,8 @@ hints:
     command:
       machine: runs(LVM-activate)
       type: >-
-        pcs resource disable resource(Filesystem) --wait=120;
-        lv=/dev/wp-vg/wp-lv; copy=$(mktemp -d); mount $lv /mnt && cp -a /mnt/. $copy && umount /mnt &&
+        pcs resource disable resource(Filesystem) --wait=120 &&
+        lv=/dev/wp-vg/wp-lv && copy=$(mktemp -d) && mount $lv /mnt && cp -a /mnt/. $copy && umount /mnt &&
         mkfs.xfs -f $lv && mount $lv /mnt && cp -a $copy/. /mnt && umount /mnt &&
         pcs resource update resource(Filesystem) fstype=xfs; pcs resource enable resource(Filesystem) --wait=120
   - goal: volume

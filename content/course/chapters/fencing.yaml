@@ -131,8 +131,8 @@ explainers:
     title: {ko: 예약 키, en: Reservation keys}
     after: fencing
     story:
-      ko: "`fence_scsi`가 네 노드의 키를 등록해 두었습니다. 마지막에 node2가 디스크에 직접 씁니다."
-      en: "`fence_scsi` has registered the keys of four nodes. At the end, node2 writes directly to the disk."
+      ko: "`fence_scsi`가 네 노드의 키를 등록해 두었습니다. 마지막에 node2가 디스크에 직접 씁니다. 디스크의 첫 블록이 지워지므로 데이터가 있는 디스크에서는 절대 실행하면 안 됩니다."
+      en: "`fence_scsi` has registered the keys of four nodes. At the end, node2 writes directly to the disk. That erases the disk's first block, so never try it on a disk that holds data."
     knob: {ko: node1에서 실행하는 명령, en: Command run on node1}
     play: |
       node1# {{knob}}

@@ -51,11 +51,11 @@ text:
   - ko: |
       ### 파일 시스템 생성과 마운트
 
-      공유 볼륨 그룹을 만들고 볼륨을 공유 모드(`sy`)로 활성화합니다. `mkfs.gfs2`의 `-j`는 저널의 수로, 마운트할 노드마다 하나씩 필요합니다. `-t`에는 클러스터 이름과 파일 시스템 이름을 콜론으로 이어 적습니다.
+      공유 볼륨 그룹을 만들고 볼륨을 공유 모드(`sy`)로 활성화합니다. `mkfs.gfs2`의 `-j`는 저널의 수로, 마운트할 노드마다 하나씩 필요합니다. `-t`에는 클러스터 이름과 파일 시스템 이름을 콜론으로 이어 적습니다. `-O`는 볼륨에 데이터가 있어도 확인 질문을 생략합니다.
     en: |
       ### Create and mount the file system
 
-      Create a shared volume group, and activate the volume in shared mode (`sy`). For `mkfs.gfs2`, `-j` is the number of journals: one for each node that will mount it. `-t` is the cluster's name, a colon and a name for the file system.
+      Create a shared volume group, and activate the volume in shared mode (`sy`). For `mkfs.gfs2`, `-j` is the number of journals: one for each node that will mount it. `-t` is the cluster's name, a colon and a name for the file system. `-O` skips the confirmation, even if the volume already holds data.
   - type: |
       node1# vgcreate --shared vg_gfs2 /dev/sdd; lvcreate --activate sy -l 100%FREE -n lv_gfs2 vg_gfs2
       node1# mkfs.gfs2 -O -j4 -p lock_dlm -t ha_cluster_lab:gfs2disk /dev/vg_gfs2/lv_gfs2

@@ -29,11 +29,11 @@ text:
   - ko: |
       ### 볼륨 준비
 
-      모든 노드가 호스트 이름을 시스템 ID로 쓰게 합니다. 그런 다음 한 노드에서만 파티션, 볼륨 그룹, 논리 볼륨, 파일 시스템을 차례로 만듭니다. `--setautoactivation n`은 부팅할 때 활성화되지 않게 합니다. 끝으로 볼륨 그룹을 비활성화해 클러스터에 넘깁니다.
+      모든 노드가 호스트 이름을 시스템 ID로 쓰게 합니다. 그런 다음 한 노드에서만 파티션, 볼륨 그룹, 논리 볼륨, 파일 시스템을 차례로 만듭니다. `--setautoactivation n`은 부팅할 때 활성화되지 않게 합니다. 끝으로 볼륨 그룹을 비활성화해 클러스터에 넘깁니다. `parted --script`는 묻지 않고 파티션 테이블을 덮어쓰므로, 먼저 `lsblk -f`로 빈 디스크인지 확인합니다.
     en: |
       ### Prepare the volume
 
-      Make every node use its host name as its system ID. Then, on one node only, create a partition, a volume group, a logical volume and a file system. `--setautoactivation n` prevents activation at boot. Finally, deactivate the group to hand it to the cluster.
+      Make every node use its host name as its system ID. Then, on one node only, create a partition, a volume group, a logical volume and a file system. `--setautoactivation n` prevents activation at boot. Finally, deactivate the group to hand it to the cluster. `parted --script` replaces a partition table without asking, so check with `lsblk -f` that the disk is empty.
   - type: |
       node1-4# sed -i 's/^.*system_id_source = .*/system_id_source = "uname"/' /etc/lvm/lvm.conf; lvm systemid
       node1# parted --script /dev/sdb mklabel gpt mkpart primary 0% 100% set 1 lvm on

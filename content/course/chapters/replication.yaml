@@ -76,12 +76,12 @@ text:
         ko: 승격할 때 만든 잠금 파일 때문에 node1의 서버는 관리자가 확인하기 전까지 시작되지 않습니다.
         en: The lock file from its promotion keeps node1 out until someone has looked at its data.
   - ko: |
-      필요한 행이 있으면 `pg_ctl`로 서버를 따로 시작해 먼저 꺼냅니다. 그다음 데이터를 새로 복사하거나 `pg_rewind`로 갈라진 지점까지 되감습니다. 되감으려면 `wal_log_hints`나 데이터 체크섬이 미리 켜져 있어야 합니다. 아래의 `pg_isready`는 실행 중인 서버의 데이터를 교체하는 실수를 막습니다.
+      필요한 행이 있으면 `pg_ctl`로 서버를 따로 시작해 먼저 꺼냅니다. 그다음 데이터를 새로 복사하거나 `pg_rewind`로 갈라진 지점까지 되감습니다. 되감으려면 `wal_log_hints`나 데이터 체크섬이 미리 켜져 있어야 합니다. 아래 명령은 `pg_ctl status`의 종료 코드가 3일 때, 즉 서버가 중지되어 있을 때만 진행합니다. `pg_isready`는 실행 중인 서버가 복구하는 동안에도 실패하므로 안전장치가 되지 못합니다.
     en: |
-      If it has rows that you need, start it apart with `pg_ctl` and save them first. Then copy the data afresh, or take it back to the fork with `pg_rewind`, which needs `wal_log_hints` or data checksums to have been on. Here `pg_isready` guards against replacing a running server's data.
+      If it has rows that you need, start it apart with `pg_ctl` and save them first. Then copy the data afresh, or take it back to the fork with `pg_rewind`, which needs `wal_log_hints` or data checksums to have been on. The command below goes on only if `pg_ctl status` exits with 3, which means that the server is stopped. `pg_isready` would be no guard: it also fails while a running server is recovering.
   - type: |
-      node1# su - postgres -c 'pg_isready || { pg_basebackup -h node2 -D fresh && rm -rf data && mv fresh data; }'
-      node1# rm -f /var/lib/pgsql/tmp/PGSQL.lock; pcs resource cleanup db; sleep 20
+      node1# su - postgres -c 'pg_ctl status -D data; test $? = 3 && pg_basebackup -h node2 -D fresh && rm -rf data && mv fresh data && rm -f tmp/PGSQL.lock'
+      node1# pcs resource cleanup db; sleep 20
 mistakes:
   ko: |
     - **잠금 파일만 지우기.** 갈라진 사본은 시작되더라도 주 서버를 따라가지 못합니다.

@@ -27,7 +27,7 @@ clues:
 cure:
   - while: cib('{{b}}', "//lrm_rsc_op[contains(@exit-reason, 'PGSQL.lock')]")
     type: >-
-      a# su - postgres -c 'pg_basebackup -h {{b}} -D copy && rm -r data && mv copy data && rm tmp/PGSQL.lock' && pcs resource cleanup
-      {{server}} && sleep 30
+      a# su - postgres -c 'pg_ctl status -D data; test $? = 3 && pg_basebackup -h {{b}} -D copy && rm -r data && mv copy data &&
+      rm tmp/PGSQL.lock' && pcs resource cleanup {{server}} && sleep 30
 wrong:
   cleanup-only: b# pcs resource cleanup {{server}}

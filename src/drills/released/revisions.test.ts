@@ -63,7 +63,10 @@ test('the sets of 0.8.1 can be rebuilt, and read', () => {
 });
 
 // The exam of a drill with several causes contains their cures, in an order that follows from what they break and need.
-test('the causes of 0.8.1 combine as they did', () => {
-  const fields = definitionsOf('0.8.1').causes.map(({ cure, breaks, needs }) => ({ cure, breaks, needs }));
-  expect(labPrint({ causes: canonical(fields) })).toBe('784acaa85a5af72f');
+test.each([
+  ['0.8.1', '784acaa85a5af72f'],
+  ['0.12.2', '385384ef30ca46c1'],
+])('the causes of %s combine as they did', (release, hash) => {
+  const fields = definitionsOf(release).causes.map(({ cure, breaks, needs }) => ({ cure, breaks, needs }));
+  expect(labPrint({ causes: canonical(fields) })).toBe(hash);
 });
