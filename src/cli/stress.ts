@@ -14,6 +14,7 @@ import { parseArguments } from './arguments';
 import { CliError } from './cli-error';
 import { searchWithProgress } from './search';
 import { searchReport } from './search-report';
+import { scenarioJson } from './stress-json';
 import { reportText } from './stress-report';
 import { play, readTranscript, WORLD_OPTIONS, worldFor } from './transcript';
 
@@ -55,7 +56,7 @@ export async function stressCommand(args: readonly string[]): Promise<number> {
     const result = finished.get(scenarios[results.length]?.id ?? '');
     if (!result) return;
     results.push(result);
-    if (json) process.stdout.write(`${JSON.stringify(result)}\n`);
+    if (json) process.stdout.write(`${JSON.stringify(scenarioJson(result, world))}\n`);
     collect();
   };
   // A search's jobs are short, so the other threads would mostly wait for this one to hand them out.

@@ -73,6 +73,20 @@ test('exits with 1 with findings, and prints a JSON line for each scenario', asy
   });
 });
 
+test('a cause that is a broken rule has the keys look and fix, as in 0.8.1', async () => {
+  const banned = 'node1# pcs resource create app ocf:pacemaker:Dummy; pcs resource ban app node1\n';
+  const [, stdout] = await stress(ONE_NODE + banned, '--json');
+  const causes = stdout
+    .trim()
+    .split('\n')
+    .flatMap((line) => JSON.parse(line).findings)
+    .flatMap((finding) => finding.causes);
+  expect(causes.find(({ kind }) => kind === 'leftover-ban')).toMatchObject({
+    look: { machine: 'node1', text: 'pcs constraint --full' },
+    fix: { machine: 'node1', text: expect.stringMatching(/^pcs (resource clear|constraint)/) },
+  });
+});
+
 test.each([
   ['', [], 'no cluster is running'],
   ['node9# true\n', [], 'there is no machine node9'],
