@@ -67,3 +67,9 @@ export function messages(kernel: Kernel, machine = 'node1', unit?: string): stri
     .filter((entry) => entry.boot === own?.boot && (unit === undefined || entry.unit === unit))
     .map((entry) => entry.message);
 }
+
+/** A new machine in a world of its own, for tests that change both directly. */
+export function loneMachine(name = 'node1'): { world: World; machine: Machine } {
+  const machine = structuredClone(makeMachine({ name, time: TEST_EPOCH }));
+  return { world: imageWorld(machine), machine };
+}

@@ -25,5 +25,13 @@ export const MODULES = {
     sources: beside('engine/persistence', 'autosave.ts', 'persistence.ts', 'save-point.ts', 'write-lock.ts'),
     tests: beside('engine/persistence', 'autosave', 'persistence', 'save-point', 'write-lock'),
   },
+  iscsi: {
+    sources: beside('servers/lio', 'login.ts', 'reservations.ts'),
+    tests: beside('servers/lio', 'login', 'reservations'),
+  },
+  storage: {
+    sources: beside('storage', 'drbd/handshake.ts', 'lvm/volume-lists.ts'),
+    tests: beside('storage', 'drbd/handshake', 'lvm/volume-lists'),
+  },
   masking: { sources: beside('incidents', 'secrets.ts'), tests: beside('incidents', 'secrets') },
 };

@@ -207,6 +207,7 @@ function rejected(held: Held, rejection: Rejection): void {
       `Login authentication failed with target ${target}, T bit set on response, but authenticaton not complete`,
       `${connection} Login error (Login status 5)`,
     ],
+    unproven: [`Login authentication failed with target ${target}`],
   };
   for (const line of lines[rejection]) say(held, line, 3);
   if (state === 'NEW' && rejection !== 'unavailable') {

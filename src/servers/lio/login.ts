@@ -1,4 +1,3 @@
-import { entryOf } from '../../kernel/records';
 import { kernelLog } from '../../machine/log';
 import type { Backstore, Lio, MappedLun, Path, Portal, PortalGroup, Settings, TargetSession } from '../../world/lio';
 import type { Machine } from '../../world/machine';
@@ -10,8 +9,11 @@ import { groupAt, lioOf, openLio } from './state';
 /** An initiator's CHAP secrets, under the names that the target has for them; undefined: it offers no CHAP. */
 export type Secrets = Readonly<Settings> | undefined;
 
-/** Why a login fails. `skipped`: the target has left out the CHAP that the initiator insists on. */
-export type Rejection = 'not-found' | 'unavailable' | 'authorization' | 'authentication' | 'skipped';
+/**
+ * Why a login fails. In the last two cases it is the initiator that refuses: the target has `skipped` the CHAP that the
+ * initiator insists on, or is `unproven` because its answer in mutual CHAP was wrong.
+ */
+export type Rejection = 'not-found' | 'unavailable' | 'authorization' | 'authentication' | 'skipped' | 'unproven';
 
 /** A target as discovery names it. */
 export interface Offer {
@@ -34,8 +36,13 @@ function chapProblem(auth: Settings, secrets: Secrets): string | undefined {
     return 'Initiator is requesting CSG: 1, has not been successfully authenticated, and the Target is enforcing iSCSI Authentication, login failed.';
   if (!auth.userid || !auth.password) return `CHAP user or password not set for Initiator ACL\n${failed}`;
   if (auth.userid !== secrets.userid) return `CHAP_N values do not match!\n${failed}`;
-  const compared = secrets.mutual_password ? ['password', 'mutual_userid', 'mutual_password'] : ['password'];
-  return compared.every((name) => entryOf(auth, name) === entryOf(secrets, name)) ? undefined : failed;
+  return auth.password === secrets.password ? undefined : failed;
+}
+
+/** Whether an initiator that asks for mutual CHAP gets another answer than it expects. */
+function failsMutualChap(auth: Settings, secrets: Secrets): boolean {
+  if (!secrets?.mutual_password) return false;
+  return auth.mutual_userid !== secrets.mutual_userid || auth.mutual_password !== secrets.mutual_password;
 }
 
 /** The answer to SendTargets at an address; undefined: the initiator may not ask. */
@@ -52,6 +59,7 @@ export function sendTargets(
     complain(world, machine, problem);
     return undefined;
   }
+  if (discovery.enable === '1' && failsMutualChap(discovery, secrets)) return undefined;
   const isTold = (group: PortalGroup) =>
     (group.enabled || !isOn(group, 'tpg_enabled_sendtargets')) &&
     (isOn(group, 'demo_mode_discovery') || isOn(group, 'generate_node_acls') || aclOf(group, initiator));
@@ -87,8 +95,10 @@ export function admit(
       `iSCSI Initiator Node: ${initiator} is not authorized to access iSCSI target portal group: ${group.tag}.`,
     );
   if ((acl?.attributes.authentication ?? group.attributes.authentication) === '1') {
-    const problem = chapProblem((acl ?? group).auth, secrets);
+    const { auth } = acl ?? group;
+    const problem = chapProblem(auth, secrets);
     if (problem) return reject('authentication', problem);
+    if (failsMutualChap(auth, secrets)) return 'unproven';
   } else if (secrets && Number.parseInt(machine.kernel, 10) >= 6) return 'skipped';
   // Session reinstatement: who comes with the same name and ISID is taken for the same initiator, back after a failure.
   closeSessions(machine, group, (old) => old.initiator === initiator && old.isid === isid);

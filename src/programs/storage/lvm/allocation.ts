@@ -59,7 +59,8 @@ export function amountOf({ given }: Session, vg: VolumeGroup, lv: LogicalVolume,
   };
   const whole = wholes[of.charAt(0) as keyof typeof wholes];
   if (whole === undefined) throw new UsageError('Specified LV does not have an origin LV.');
-  return { sign, extents: Math.floor((whole * Number(count)) / 100), isRounded: false, isShare: true };
+  const round = sign === '+' ? Math.ceil : Math.floor;
+  return { sign, extents: round((whole * Number(count)) / 100), isRounded: false, isShare: true };
 }
 
 /** Adds an area to segments, as part of the last one where it follows that. */
