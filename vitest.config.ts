@@ -26,6 +26,13 @@ export default defineConfig({
     tags: [{ name: 'release', description: 'Repeats what another test covers: see src/kernel/test-runs.ts.' }],
     setupFiles: ['tools/build/plain-exports-setup.ts'],
     execArgv: [...V8_FLAGS],
+    coverage: {
+      include: ['src/**/*.ts'],
+      exclude: ['src/pages/**'],
+      reporter: ['html', 'json', 'text-summary'],
+      reportsDirectory: 'coverage/tests',
+      reportOnFailure: true,
+    },
     projects: [
       {
         extends: true,

@@ -13,10 +13,10 @@ import { MONDAY, pathOf, reworded } from './specimens';
 const course = labCatalogue();
 
 describe.each(course.labs.map(({ id }) => id))('%s', (id) => {
-  test('its current revision is kept', RELEASE_ONLY, async () => {
+  test('its current revision is kept for a release, and not for a development version', RELEASE_ONLY, async () => {
     const current = labRevision(await course.files(id));
-    const kept = releasedRevisions(id).find(({ revision }) => revision === current);
-    expect(kept?.releases ?? [], 'run: npm run keep-revisions').toContain(RELEASE);
+    const kept = releasedRevisions(id).find(({ releases }) => releases.includes(RELEASE));
+    expect(kept?.revision, 'see: npm run keep-revisions').toBe(RELEASE.endsWith('-dev') ? undefined : current);
   });
 
   test('its released revisions have the hashes that results name', () => {

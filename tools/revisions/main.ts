@@ -6,6 +6,11 @@ import { RELEASE } from '../../src/kernel/release';
 import { readHistory } from '../../src/lab/format/released-revisions';
 import { historyText, withRelease } from './history';
 
+if (RELEASE.endsWith('-dev')) {
+  console.error(`${RELEASE} is a development version. Set the release's version in package.json first.`);
+  process.exit(1);
+}
+
 const catalogue = labCatalogue();
 for (const { id } of catalogue.labs) {
   const path = `content/lab-revisions/${id}.yaml`;
