@@ -74,7 +74,7 @@ test('exits with 1 with findings, and prints a JSON line for each scenario', asy
 });
 
 test('a cause that is a broken rule has the keys look and fix, as in 0.8.1', async () => {
-  const banned = 'node1# pcs resource create app ocf:pacemaker:Dummy; pcs resource ban app node1\n';
+  const banned = 'node1# pcs resource create app ocf:pacemaker:Dummy; pcs resource ban app node1.example.com\n';
   const [, stdout] = await stress(ONE_NODE + banned, '--json');
   const causes = stdout
     .trim()
