@@ -122,7 +122,7 @@ mdns|Multicast DNS (mDNS)|5353/udp ipv4=224.0.0.251 ipv6=ff02::fb
 memcache|memcache|11211/tcp 11211/udp
 minidlna|MiniDLNA|8200/tcp include=ssdp
 mongodb|mongodb|27017/tcp
-mosh|Mobile shell that supports roaming and intelligent local echo.|60000-61000/udp
+mosh|Mosh|60000-61000/udp
 mountd|mountd|20048/tcp 20048/udp
 mqtt|mqtt|1883/tcp
 mqtt-tls|mqtt-tls|8883/tcp

@@ -62,19 +62,22 @@ interface PackagedZone {
   masquerade?: boolean;
 }
 
-/** firewalld's packaged zones, and NetworkManager's `nm-shared`. The descriptions were written for this simulator. */
+/**
+ * firewalld's packaged zones, and NetworkManager's `nm-shared`. Names, titles, targets and services are those of the
+ * real zone files. The descriptions are not: they say what each zone's settings do.
+ */
 const ZONES: Readonly<Record<string, PackagedZone>> = {
-  block: { short: 'Block', description: 'Every incoming connection is rejected.', target: 'REJECT' },
+  block: { short: 'Block', description: 'Nothing is open, and a client gets an error at once.', target: 'REJECT' },
   dmz: {
     short: 'DMZ',
-    description: 'For computers that are reached from outside, with little access inwards.',
+    description: 'Starts with only SSH open.',
     services: ['ssh'],
   },
-  drop: { short: 'Drop', description: 'Every incoming packet is dropped without an answer.', target: 'DROP' },
+  drop: { short: 'Drop', description: 'Nothing is open, and a client waits until it times out.', target: 'DROP' },
   external: { short: 'External', description: 'For the outer side of a router.', services: ['ssh'], masquerade: true },
   home: {
     short: 'Home',
-    description: 'For home networks whose other computers are mostly trusted.',
+    description: 'Starts with SSH and the discovery of neighbours open.',
     services: ['ssh', 'mdns', 'samba-client', 'dhcpv6-client'],
   },
   internal: {
@@ -90,13 +93,13 @@ const ZONES: Readonly<Record<string, PackagedZone>> = {
   },
   public: {
     short: 'Public',
-    description: 'For public places: only selected incoming connections are accepted.',
+    description: 'The default zone. A service stays unreachable until you add it or its port.',
     services: ['ssh', 'dhcpv6-client'],
   },
-  trusted: { short: 'Trusted', description: 'Every connection is accepted.', target: 'ACCEPT' },
+  trusted: { short: 'Trusted', description: 'All ports are open, as if there were no firewall.', target: 'ACCEPT' },
   work: {
     short: 'Work',
-    description: 'For work places whose other computers are mostly trusted.',
+    description: 'Starts with the same services open as public.',
     services: ['ssh', 'dhcpv6-client'],
   },
 };

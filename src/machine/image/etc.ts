@@ -100,22 +100,22 @@ fi
 
 const rootBashrc = `# .bashrc
 
-# User specific aliases and functions
+# Ask before a file is removed or overwritten.
 
 alias rm='rm -i'
 alias cp='cp -i'
 alias mv='mv -i'
 
-# Source global definitions
+# Read the settings that all users share.
 if [ -f /etc/bashrc ]; then
 \t. /etc/bashrc
 fi
 `;
 
-const selinux = `# This file controls the state of SELinux on the system.
-# SELINUX= can take one of these three values: enforcing, permissive, disabled.
+const selinux = `# The mode from the next boot on; setenforce changes it until then.
+# enforcing blocks what the policy forbids, permissive only logs it, disabled does neither.
 SELINUX=enforcing
-# SELINUXTYPE= can take one of these values: targeted, minimum, mls.
+# The policy to load, by the name of its directory in /etc/selinux.
 SELINUXTYPE=targeted
 `;
 
@@ -163,7 +163,7 @@ export function centosFiles(options: Required<Pick<ImageOptions, 'hostname'>>): 
     ['/root/.bashrc', rootBashrc],
     [
       '/root/.bash_profile',
-      '# .bash_profile\n\n# Get the aliases and functions\nif [ -f ~/.bashrc ]; then\n\t. ~/.bashrc\nfi\n\n# User specific environment and startup programs\n',
+      '# .bash_profile\n\n# A login shell skips ~/.bashrc unless it is read from here.\nif [ -f ~/.bashrc ]; then\n\t. ~/.bashrc\nfi\n\n# Add below what should happen once at each login.\n',
     ],
     ['/root/.bash_logout', '# ~/.bash_logout\n\n'],
     ['/etc/selinux/config', selinux],
@@ -190,9 +190,9 @@ export function debianFiles(options: Required<Pick<ImageOptions, 'hostname'>>): 
     ['/etc/profile', profile.replaceAll('/etc/bashrc', '/etc/bash.bashrc')],
     [
       '/etc/bash.bashrc',
-      '# System-wide .bashrc file for interactive bash(1) shells.\n[ -z "$PS1" ] && return\nPS1=\'${debian_chroot:+($debian_chroot)}\\u@\\h:\\w\\$ \'\n',
+      "# Every user's shell reads this before ~/.bashrc.\n[ -z \"$PS1\" ] && return\nPS1='${debian_chroot:+($debian_chroot)}\\u@\\h:\\w\\$ '\n",
     ],
-    ['/root/.bashrc', '# ~/.bashrc: executed by bash(1) for non-login shells.\n'],
+    ['/root/.bashrc', '# Put your own aliases and prompt here.\n'],
     ['/root/.profile', 'if [ "$BASH" ]; then\n  if [ -f ~/.bashrc ]; then\n    . ~/.bashrc\n  fi\nfi\n'],
     ['/etc/issue', 'Debian GNU/Linux 12 \\n \\l\n\n'],
   ];

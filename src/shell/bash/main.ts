@@ -125,13 +125,7 @@ function longOption(line: CommandLine, arg: string, next: string | undefined): n
   }
 }
 
-const VERSION_TEXT = `GNU bash, version ${BASH_VERSION} (x86_64-redhat-linux-gnu)
-Copyright (C) 2020 Free Software Foundation, Inc.
-License GPLv3+: GNU GPL version 3 or later <http://gnu.org/licenses/gpl.html>
-
-This is free software; you are free to change and redistribute it.
-There is NO WARRANTY, to the extent permitted by law.
-`;
+const VERSION_TEXT = `GNU bash, version ${BASH_VERSION} (x86_64-redhat-linux-gnu)\n`;
 
 const interpreter: Interpreter = {
   builtins,

@@ -48,11 +48,11 @@ export const base: readonly Package[] = packagesFrom('baseos', [
       configFile('/etc/skel/.bash_logout', '# ~/.bash_logout\n\n'),
       configFile(
         '/etc/skel/.bash_profile',
-        '# .bash_profile\n\n# Get the aliases and functions\nif [ -f ~/.bashrc ]; then\n    . ~/.bashrc\nfi\n\n# User specific environment and startup programs\n',
+        '# .bash_profile\n\n# A login shell skips ~/.bashrc unless it is read from here.\nif [ -f ~/.bashrc ]; then\n    . ~/.bashrc\nfi\n\n# Add below what should happen once at each login.\n',
       ),
       configFile(
         '/etc/skel/.bashrc',
-        '# .bashrc\n\n# Source global definitions\nif [ -f /etc/bashrc ]; then\n    . /etc/bashrc\nfi\n\n# User specific environment\nif ! [[ "$PATH" =~ "$HOME/.local/bin:$HOME/bin:" ]]\nthen\n    PATH="$HOME/.local/bin:$HOME/bin:$PATH"\nfi\nexport PATH\n',
+        '# .bashrc\n\n# Read the settings that all users share.\nif [ -f /etc/bashrc ]; then\n    . /etc/bashrc\nfi\n\n# Look for commands in your own directories first.\nif ! [[ "$PATH" =~ "$HOME/.local/bin:$HOME/bin:" ]]\nthen\n    PATH="$HOME/.local/bin:$HOME/bin:$PATH"\nfi\nexport PATH\n',
       ),
     ],
   },

@@ -278,22 +278,22 @@ pool 2.centos.pool.ntp.org iburst
 # NTP servers from DHCP.
 sourcedir /run/chrony-dhcp
 
-# Where the rate at which the system clock gains/losses time is kept.
+# What chronyd has learned about this clock survives a restart here.
 driftfile /var/lib/chrony/drift
 
-# Step the clock in the first three updates if it is off by more than 1 second.
+# Jumps in time upset running services, so jump only just after the start: SECONDS-OFF UPDATES.
 makestep 1.0 3
 
-# Let the kernel synchronize the real-time clock.
+# Keep the hardware clock right too, for the next boot.
 rtcsync
 
-# Serve time to these networks only when uncommented.
+# Uncomment this to be the time server of the other nodes.
 #allow 192.168.0.0/16
 
-# Authentication keys.
+# Secrets shared with time servers.
 keyfile /etc/chrony.keys
 
-# NTS keys and cookies.
+# Secure (NTS) sessions survive a restart here.
 ntsdumpdir /var/lib/chrony
 
 # Leap seconds from the time zone database.

@@ -26,7 +26,6 @@ export const corosync = program(
     if (options.has('v')) {
       const lines = [
         `Corosync Cluster Engine, version '${COROSYNC_VERSION}'`,
-        'Copyright (c) 2006-2021 Red Hat, Inc.',
         '',
         `Built-in features: ${profileOf(process.machine).corosync.features}`,
         'Available crypto models: nss openssl',

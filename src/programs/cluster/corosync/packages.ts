@@ -34,7 +34,7 @@ export const packages: readonly Package[] = packagesFrom('highavailability', [
       ),
       configFile(
         '/etc/sysconfig/corosync',
-        '# COROSYNC_INIT_TIMEOUT specifies number of seconds to wait for corosync\n# initialization (default is one minute).\nCOROSYNC_INIT_TIMEOUT=60\n# COROSYNC_OPTIONS specifies options passed to corosync command\n# (default is no options).\nCOROSYNC_OPTIONS=""\n',
+        '# Only an init script uses this limit on the start, in seconds.\n# Under systemd, the unit has its own timeout.\nCOROSYNC_INIT_TIMEOUT=60\n# corosync.service appends these words to the command that it starts.\n# The cluster itself is configured in /etc/corosync/corosync.conf.\nCOROSYNC_OPTIONS=""\n',
       ),
       textFile(
         '/etc/corosync/corosync.conf.example',

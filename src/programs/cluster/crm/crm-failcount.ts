@@ -28,7 +28,7 @@ Common options:
 
 Commands:
  -G, --query            Print the fail count
- -D, --delete           Delete resource's recorded failures
+ -D, --delete           Set it back to 0, so that the node may run the resource again
 
 Additional Options:
  -r, --resource=value   Name of the resource (required)

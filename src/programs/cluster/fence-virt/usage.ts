@@ -22,9 +22,15 @@ export function usage(program: string, { options }: FenceFacts): string {
   const names = options
     .filter(({ key }) => key !== 'help' && key !== 'version')
     .map(({ key, words }) => [key, words] as const);
-  return (
-    `usage: ${program} [args]\n\nNOTE: reboot-action does not power on nodes that are powered off.\n\n${rows(letters)}\n` +
-    'With no command line argument, arguments are read from standard input.\n' +
-    `Arguments read from standard input take the form of:\n\n    arg1=value1\n    arg2=value2\n\n${rows(names)}\n`
-  );
+  return `usage: ${program} [args]
+
+Asks fence_virtd on the hypervisor to switch a virtual machine off or on.
+To start a machine that is off, use the action on, not reboot.
+
+${rows(letters)}
+Pacemaker gives no options, but pipes in a name=value line for each setting.
+These are also the names to use in "pcs stonith create":
+
+${rows(names)}
+`;
 }

@@ -8,11 +8,11 @@ const USAGE = `Usage: fence_kdump_send [options] [nodes]
 
 Options:
 
-  -p, --ipport=PORT            Port number (default: 7410)
-  -c, --count=COUNT            Number of messages to send (default: 0)
-  -i, --interval=INTERVAL      Interval in seconds (default: 10)
-  -v, --verbose                Print verbose output
-  -h, --help                   Print usage
+  -p, --ipport=PORT            The UDP port where fence_kdump listens, if not ${KDUMP_PORT}
+  -c, --count=COUNT            Stop after so many reports instead of going on for ever
+  -i, --interval=INTERVAL      Pause so many seconds between reports instead of ${INTERVAL_SECONDS}
+  -v, --verbose                Print a line for each report
+  -h, --help                   Show the help
 
 `;
 

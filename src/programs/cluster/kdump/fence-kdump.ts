@@ -15,14 +15,14 @@ const USAGE = `Usage: fence_kdump [options]
 
 Options:
 
-  -n, --nodename=NODE          List of names or IP addresses of node to be fenced
-  -p, --ipport=PORT            IP port number (default: 7410)
-  -f, --family=FAMILY          Network family: ([auto], ipv4, ipv6)
-  -o, --action=ACTION          Fencing action: ([off], monitor, metadata, validate-all)
-  -t, --timeout=TIMEOUT        Timeout in seconds (default: 60)
-  -v, --verbose                Print verbose output
-  -V, --version                Print version
-  -h, --help                   Print usage
+  -n, --nodename=NODE          The crashed node that should report
+  -p, --ipport=PORT            Listen on this UDP port instead of ${KDUMP_PORT}
+  -f, --family=FAMILY          auto or ipv4; ipv6 is not simulated
+  -o, --action=ACTION          off waits for the report; also monitor, metadata, validate-all
+  -t, --timeout=TIMEOUT        Fail after so many seconds of silence instead of 60
+  -v, --verbose                Changes nothing here
+  -V, --version                Show the version
+  -h, --help                   Show the help
 
 `;
 const SYNOPSES = USAGE.match(/-\w, --\S+/g) ?? [];

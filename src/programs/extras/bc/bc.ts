@@ -1,8 +1,10 @@
+import manualPage from '../../../../content/man/commands/bc.txt?raw';
 import { entryOf } from '../../../kernel/records';
 import { FileError } from '../../../machine/files';
 import { Heap, ITEM, OutOfMemoryError, sizeOf } from '../../../shell/memory';
 import type { Process } from '../../../shell/process';
 import { failWith } from '../../kit/errors';
+import { helpFrom } from '../../kit/help';
 import { BufferedWriter } from '../../kit/lines';
 import { harmless, optionList, unsimulated } from '../../kit/options';
 import { program } from '../../kit/program';
@@ -26,20 +28,8 @@ import {
 import { mathLibrary } from './functions';
 import { BcSyntaxError, type Command, type Node, parseBc } from './parse';
 
-const usage = `usage: bc [options] [file ...]
-  -h  --help         print this usage and exit
-  -i  --interactive  force interactive mode
-  -l  --mathlib      use the predefined math routines
-  -q  --quiet        don't print initial banner
-  -s  --standard     non-standard bc constructs are errors
-  -w  --warn         warn about non-standard bc constructs
-  -v  --version      print version information and exit
-`;
-const banner = `bc 1.07.1
-Copyright 1991-1994, 1997, 1998, 2000, 2004, 2006, 2008, 2012-2017 Free Software Foundation, Inc.
-This is free software with ABSOLUTELY NO WARRANTY.
-For details type \`warranty'.
-`;
+const usage = helpFrom(manualPage, 'usage: bc [options] [file ...]');
+const banner = 'bc 1.07.1\n';
 
 /** Digits on a line before it is broken. */
 const LINE = 69;

@@ -13,16 +13,15 @@ import { unsimulatedModule } from './standard-library';
 import { jsonTool } from './tool';
 
 const USAGE = (name: string) => `usage: ${name} [option] ... [-c cmd | -m mod | file | -] [arg] ...
-Options and arguments (and corresponding environment variables):
--c cmd : program passed in as string (terminates option list)
--h     : print this help message and exit (also --help)
--i     : inspect interactively after running script
--m mod : run library module as a script (terminates option list)
--u     : force the stdout and stderr streams to be unbuffered
--V     : print the Python version number and exit (also --version)
-file   : program read from script file
--      : program read from stdin (default; interactive mode if a tty)
-arg ...: arguments passed to program in sys.argv[1:]
+Say where the code comes from, or leave that out to get the >>> prompt:
+  file           a script
+  -c cmd         the next word, as in -c 'print(6 * 7)'
+  -m mod         a module, such as http.server or json.tool
+  -              a pipe or a here-document
+The code finds any further words in sys.argv.
+
+  -h, --help     show the help
+  -V, --version  show the version
 `;
 
 /** Modules that are run by `-m`. */
@@ -110,7 +109,7 @@ async function prompt(process: Process): Promise<number> {
   const session = new Session(process, [''], '<stdin>', process.cwd);
   const { python, main } = session;
   await process.stdout.write(
-    `Python ${VERSION} (main, Dec  8 2022, 00:00:00) \n[GCC 11.3.1 20221121 (Red Hat 11.3.1-4)] on linux\nType "help", "copyright", "credits" or "license" for more information.\n`,
+    `Python ${VERSION} (main, Dec  8 2022, 00:00:00) \n[GCC 11.3.1 20221121 (Red Hat 11.3.1-4)] on linux\n`,
   );
   let text = '';
   for (;;) {

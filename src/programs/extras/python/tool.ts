@@ -14,8 +14,8 @@ const HELP = `usage: python -m json.tool [-h] [--sort-keys] [--no-ensure-ascii]
                            --no-indent | --compact]
                            [infile] [outfile]
 
-A simple command line interface for json module to validate and pretty-print
-JSON objects.
+Indents JSON so that it is easy to read, or says where its syntax is wrong.
+Without file names, it works in a pipe.
 `;
 
 /** `python3 -m json.tool`: JSON, indented. */

@@ -33,7 +33,7 @@ Entries of the administrative databases.
 
   -A, --no-addrconfig        addresses of all families (with ahosts*)
   -i, --no-idn               names as they are
-  -s, --service=CONFIG       service configuration to be used
+  -s, --service=CONFIG       not simulated
   -?, --help                 this text
       --usage                short usage
   -V, --version              version

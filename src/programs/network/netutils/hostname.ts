@@ -22,16 +22,16 @@ const OPTIONS = optionList(
   'V: -V, --version',
 );
 
-const USAGE = `Usage: hostname [-b] {hostname|-F file}         set host name (from file)
-       hostname [-a|-A|-d|-f|-i|-I|-s|-y]       display formatted name
-       hostname                                 display host name
+const USAGE = `Usage: hostname [-b] {hostname|-F file}
+       hostname [-a|-A|-d|-f|-i|-I|-s|-y]
+       hostname
+       {yp,nis,}domainname {nisdomain|-F file}
+       {yp,nis,}domainname
+       dnsdomainname
+       hostname -V|--version|-h|--help
 
-       {yp,nis,}domainname {nisdomain|-F file}  set NIS domain name (from file)
-       {yp,nis,}domainname                      display NIS domain name
-
-       dnsdomainname                            display dns domain name
-
-       hostname -V|--version|-h|--help          print info and exit
+Prints what this machine is called, or renames it until the next boot.
+Use hostnamectl for a name that lasts.
 
 Options:
     -a, --alias            aliases of the host name

@@ -1,3 +1,4 @@
+import manualPage from '../../../../content/man/commands/tracepath.txt?raw';
 import { OUTSIDE, OUTSIDE_LAN } from '../../../network/outside';
 import { managementPortAt } from '../../../network/rack';
 import { ping } from '../../../network/reach';
@@ -5,6 +6,7 @@ import { reverseLookup } from '../../../network/resolve';
 import { routeTo } from '../../../network/routes';
 import type { Process } from '../../../shell/process';
 import { refuse } from '../../kit/errors';
+import { helpFrom } from '../../kit/help';
 import type { Option, ParsedArgs } from '../../kit/options';
 import { program } from '../../kit/program';
 import { lookupError, resolve } from './client';
@@ -14,23 +16,7 @@ const OPTIONS: readonly Option[] = [
   ...['l', 'm', 'p'].map((letter) => ({ key: letter, short: letter, value: 'required' as const })),
 ];
 
-const USAGE = `
-Usage
-  tracepath [options] <destination>
-
-Options:
-  -4             use IPv4
-  -6             use IPv6
-  -b             print both name and IP
-  -l <length>    use packet <length>
-  -m <hops>      use maximum <hops>
-  -n             no reverse DNS name resolution
-  -p <port>      use destination <port>
-  -V             print version and exit
-  <destination>  DNS name or IP address
-
-For more details see tracepath(8).
-`;
+const USAGE = helpFrom(manualPage, '\nUsage\n  tracepath [options] <destination>');
 
 /** tracepath: the routers on the way to a host. */
 export const tracepath = program({ options: OPTIONS, usage: USAGE, status: 2 }, async (process, options) => {

@@ -1,3 +1,4 @@
+import manualPage from '../../../../content/man/commands/sshpass.txt?raw';
 import { entryOf } from '../../../kernel/records';
 import { FileError, pathFrom, readFile } from '../../../machine/files';
 import { boundProcess } from '../../../shell/bound';
@@ -6,6 +7,7 @@ import { type Caller, OpenFile, Waiters } from '../../../shell/openfile';
 import type { Child, Process, Program, Tty } from '../../../shell/process';
 import type { TerminalTty } from '../../../shell/terminaltty';
 import { exitWith } from '../../kit/errors';
+import { helpFrom } from '../../kit/help';
 import { letters } from '../../kit/options';
 import { readCommandLine } from '../../kit/program';
 import { reportMissing } from '../../system/shell/run';
@@ -81,19 +83,7 @@ export class SshpassTty implements TerminalTty {
   }
 }
 
-const USAGE = `Usage: sshpass [-f|-d|-p|-e] [-hV] command parameters
-   -f filename   Take password to use from file
-   -d number     Use number as file descriptor for getting password
-   -p password   Provide password as argument (security unwise)
-   -e            Password is passed as env-var "SSHPASS"
-   With no parameters - password will be taken from stdin
-
-   -P prompt     Which string should sshpass search for to detect a password prompt
-   -v            Be verbose about what you're doing
-   -h            Show help (this screen)
-   -V            Print version information
-At most one of -f, -d, -p or -e should be used
-`;
+const USAGE = helpFrom(manualPage, 'Usage: sshpass [-f|-d|-p|-e] [-hV] command parameters');
 
 const CONFLICT = 'Conflicting password source\n';
 

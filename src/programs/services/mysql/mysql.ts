@@ -81,8 +81,6 @@ class Monitor {
 Your ${flavour.product} connection id is ${state.id}
 Server version: ${flavour.version} ${flavour.comment}
 
-Copyright (c) 2000, ${isMariadb(machine) ? '2018, Oracle, MariaDB Corporation Ab and others' : '2023, Oracle and/or its affiliates'}.
-
 Type 'help;' or '\\h' for help. Type '\\c' to clear the current input statement.\n\n`);
     const prompter = new Prompter(this.#process);
     await this.#read(async () => {

@@ -21,7 +21,7 @@ const USAGE = `Usage: /usr/bin/targetcli [--version|--help|CMD|--disable-daemon]
   --disable-daemon\tTurn-off the global auto use daemon flag
 See man page for more information.
 `;
-const GREETING = `targetcli shell version ${VERSION}\nCopyright 2011-2013 by Datera, Inc and others.\nFor help on commands, type 'help'.\n`;
+const GREETING = `targetcli shell version ${VERSION}\nFor help on commands, type 'help'.\n`;
 const STARTUP_MS = 250;
 const HISTORY_LINES = 500;
 

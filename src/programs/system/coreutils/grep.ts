@@ -1,8 +1,10 @@
+import manualPage from '../../../../content/man/commands/grep.txt?raw';
 import { byteLength } from '../../../machine/bytes';
 import { FileError, lookup } from '../../../machine/files';
 import { escapeRegExp } from '../../../shell/bash/pattern';
 import { fnmatch } from '../../../shell/fnmatch';
 import type { Process, Program } from '../../../shell/process';
+import { helpFrom } from '../../kit/help';
 import { BufferedWriter, LineReader } from '../../kit/lines';
 import { harmless, optionList, type ParsedArgs, unsimulated } from '../../kit/options';
 import { program } from '../../kit/program';
@@ -61,11 +63,7 @@ const specs = optionList(
 type GrepOptions = ParsedArgs<(typeof specs)[number]['key']>;
 
 const usage = "Usage: grep [OPTION]... PATTERNS [FILE]...\nTry 'grep --help' for more information.\n";
-const help = `Usage: grep [OPTION]... PATTERNS [FILE]...
-Search for PATTERNS in each FILE.
-Example: grep -i 'hello world' menu.h main.c
-PATTERNS can contain multiple patterns separated by newlines.
-`;
+const help = helpFrom(manualPage, 'Usage: grep [OPTION]... PATTERNS [FILE]...');
 
 type Syntax = 'basic' | 'extended' | 'fixed';
 

@@ -1,3 +1,4 @@
+import manualPage from '../../../../content/man/commands/crontab.txt?raw';
 import { randomWord } from '../../../kernel/random';
 import { findUser } from '../../../machine/accounts';
 import {
@@ -11,6 +12,7 @@ import {
 } from '../../../machine/files';
 import { logTo } from '../../../machine/log';
 import type { Process, Program } from '../../../shell/process';
+import { helpFrom } from '../../kit/help';
 import { letters, UsageError } from '../../kit/options';
 import { programName, readCommandLine } from '../../kit/program';
 import { storeFile } from '../../kit/store-file';
@@ -18,26 +20,7 @@ import { absolute, changing, unixNow } from '../coreutils/common';
 import { spoolOf } from './daemon';
 import { readTable } from './table';
 
-const USAGE = `Usage:
- crontab [options] file
- crontab [options]
- crontab -n [hostname]
-
-Options:
- -u <user>  define user
- -e         edit user's crontab
- -l         list user's crontab
- -r         delete user's crontab
- -i         prompt before deleting
- -n <host>  set host in cluster to run users' crontabs
- -c         get host in cluster to run users' crontabs
- -T <file>  test a crontab file syntax
- -s         selinux context
- -V         print version and exit
- -x <mask>  enable debugging
-
-Default operation is replace, per 1003.2
-`;
+const USAGE = helpFrom(manualPage, 'Usage:\n crontab [options] file\n crontab [options]\n crontab -n [hostname]');
 
 /** Ends the program with a message. */
 class CrontabError extends Error {}

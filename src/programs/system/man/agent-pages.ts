@@ -4,7 +4,7 @@ import { type AgentCatalogue, type AgentParameter, loadAgents } from '../../../a
 import { entryOf } from '../../../kernel/records';
 import type { Machine } from '../../../world/machine';
 import type { World } from '../../../world/world';
-import type { Page } from './page';
+import type { Page } from '../../kit/manual-page';
 
 function meaningOf(
   { name, required, values, deprecatedBy, default: value }: AgentParameter,

@@ -1,10 +1,11 @@
 import type { Process } from '../../../shell/process';
 import { TextInput } from '../../kit/lines';
+import type { Page } from '../../kit/manual-page';
 import { harmless, optionList, unsimulated } from '../../kit/options';
 import { program } from '../../kit/program';
 import { searchPages } from './apropos';
 import { pagesOn } from './manual';
-import { type Page, showPage } from './page';
+import { showPage } from './page';
 import { describePages } from './whatis';
 
 const manOptions = optionList(

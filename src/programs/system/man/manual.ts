@@ -2,10 +2,10 @@ import type { Process } from '../../../shell/process';
 import { loadProfile } from '../../cluster/pcs/profile/profile';
 import { screens as course } from '../../cluster/pcs/usage/screens';
 import type { UsageScreens } from '../../cluster/pcs/usage/types';
+import { type OptionList, type Page, readPages } from '../../kit/manual-page';
 import { agentPages } from './agent-pages';
-import { type OptionList, type Page, readPages } from './page';
 
-const files = import.meta.glob<string>('../../../../content/man/*.txt', {
+const files = import.meta.glob<string>('../../../../content/man/**/*.txt', {
   query: '?raw',
   import: 'default',
   eager: true,

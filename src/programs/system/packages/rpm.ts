@@ -69,9 +69,7 @@ export const rpm = program(
       if (options.operands.length === 0) await process.stderr.write('rpm: no packages given for install\n');
       return options.operands.length === 0 ? 1 : options.operands.length;
     }
-    refuse(
-      'RPM version 4.16.1.3\nCopyright (C) 1998-2002 - Red Hat, Inc.\nThis program may be freely redistributed under the terms of the GNU GPL\n\nUsage: rpm [-afgpqlsiv?] ...',
-    );
+    refuse('RPM version 4.16.1.3\n\nUsage: rpm [-afgpqlsiv?] ...');
   },
 );
 

@@ -9,8 +9,8 @@ Usage:
  pwdx [options] pid...
 
 Options:
- -h, --help     display this help and exit
- -V, --version  output version information and exit
+ -h, --help     show the help
+ -V, --version  show the version
 
 For more details see pwdx(1).
 `;

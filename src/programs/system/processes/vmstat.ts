@@ -17,8 +17,8 @@ Options:
  -t, --timestamp        the time behind each line
  -w, --wide             wide columns
 
- -h, --help     display this help and exit
- -V, --version  output version information and exit
+ -h, --help             show the help
+ -V, --version          show the version
 
 For more details see vmstat(8).
 `;

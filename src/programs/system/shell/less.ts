@@ -414,14 +414,7 @@ class Pager {
   }
 }
 
-const VERSION = `less 590 (GNU regular expressions)
-Copyright (C) 1984-2021  Mark Nudelman
-
-less comes with NO WARRANTY, to the extent permitted by law.
-For information about the terms of redistribution,
-see the file named README in the less distribution.
-Home page: https://greenwoodsoftware.com/less
-`;
+const VERSION = 'less 590 (GNU regular expressions)\n';
 
 /** Files and standard input of a call, with the complaints about those that can't be read. */
 async function sourcesOf(process: Process, names: readonly string[]): Promise<Source[]> {

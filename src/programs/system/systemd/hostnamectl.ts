@@ -131,7 +131,10 @@ export const hostVerbs = verbTable<RunTool>({
   'set-location NAME': factVerb('location'),
 });
 
-export const hostnamectl = tool('Query or change system hostname.', hostVerbs);
+export const hostnamectl = tool(
+  'Shows what this machine is called, or gives it a name that survives a reboot.',
+  hostVerbs,
+);
 
 function staticName(process: Process): string {
   return readFileIfThere(process.machine, '/etc/hostname')?.trim() || process.machine.hostname;

@@ -48,4 +48,4 @@ export const localeVerbs = verbTable<RunTool>({
   'list-keymaps  Show the keyboards that can be set': print(() => KEYMAPS.map((name) => `${name}\n`).join('')),
 });
 
-export const localectl = tool('Query or change system locale and keyboard settings.', localeVerbs);
+export const localectl = tool('Shows or chooses the language of messages and the layout of the keys.', localeVerbs);

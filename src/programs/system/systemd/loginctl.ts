@@ -93,4 +93,4 @@ export const loginVerbs = verbTable<RunTool>({
   ),
 });
 
-export const loginctl = tool('Send control commands to or query the login manager.', loginVerbs);
+export const loginctl = tool('Shows who is logged in, and ends their sessions.', loginVerbs);

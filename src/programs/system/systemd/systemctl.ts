@@ -179,7 +179,7 @@ export const verbs: Verbs<Verb<RunVerb>> = Object.assign({}, ...Object.values(GR
 
 const USAGE = `systemctl [OPTIONS...] COMMAND ...
 
-Query or send control commands to the system manager.
+Starts, stops and inspects services, and chooses which of them start at boot.
 ${Object.entries(GROUPS)
   .map(([title, group]) => `\n${title}:\n${verbLines(group, 38)}`)
   .join('')}`;

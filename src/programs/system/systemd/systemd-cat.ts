@@ -36,7 +36,7 @@ export const systemdCat = program(
     order: 'first',
     answers: {
       version: 'systemd 252\n',
-      help: 'systemd-cat [OPTIONS...] COMMAND...\n\nExecute process with stdout/stderr connected to the journal.\n',
+      help: 'systemd-cat [OPTIONS...] COMMAND...\n\nLogs what a command prints, or what is piped in, for journalctl to show.\n',
     },
   },
   async (process, given) => {

@@ -122,7 +122,7 @@ const timed = (given: ParsedArgs) => Object.keys(TIMES).some((key) => given.has(
 
 const USAGE = `systemd-run [OPTIONS...] COMMAND [ARGUMENTS...]
 
-Run the specified command in a transient scope or service.
+Makes a service of a command, now or on a timer, without your writing a unit file.
 
 ${options
   .filter(({ help }) => help !== undefined)

@@ -56,7 +56,7 @@ export const timeVerbs = verbTable<RunTool>({
   'show-timesync  Show the same as properties': noTimesync,
 });
 
-export const timedatectl = tool('Query or change system time and date settings.', timeVerbs);
+export const timedatectl = tool('Shows or sets the clock, its time zone, and whether NTP keeps it right.', timeVerbs);
 
 async function changeTime(process: Process, verb: string, value: string): Promise<number> {
   if (verb === 'set-timezone') {

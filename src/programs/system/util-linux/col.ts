@@ -1,24 +1,11 @@
+import manualPage from '../../../../content/man/commands/col.txt?raw';
 import type { Program } from '../../../shell/process';
+import { helpFrom } from '../../kit/help';
 import { harmless, optionList, unsimulated } from '../../kit/options';
 import { program } from '../../kit/program';
 import { filterLines } from '../coreutils/common';
 
-const COL_USAGE = `
-Usage:
- col [options]
-
-Filter out reverse line feeds from standard input.
-
-Options:
- -b, --no-backspaces    do not output backspaces
- -f, --fine             permit forward half line feeds
- -p, --pass             pass unknown control sequences
- -h, --tabs             convert spaces to tabs
- -x, --spaces           convert tabs to spaces
- -l, --lines NUM        buffer at least NUM lines
- -H, --help             display this help
- -V, --version          display version
-`;
+const COL_USAGE = helpFrom(manualPage, '\nUsage:\n col [options]');
 
 /** col: text that was meant for a printer, as `man` once made it: what was struck over is gone with `-b`. */
 export const col: Program = program(

@@ -1,7 +1,9 @@
+import manualPage from '../../../../content/man/commands/gzip.txt?raw';
 import { bytesOf, textOf } from '../../../machine/bytes';
 import { FileError, lookup, removeFile, writeFile } from '../../../machine/files';
 import type { Process, Program } from '../../../shell/process';
 import { exitWith, failWith } from '../../kit/errors';
+import { helpFrom } from '../../kit/help';
 import { harmless, optionList, type ParsedArgs } from '../../kit/options';
 import { programName, readCommandLine } from '../../kit/program';
 import { absolute, changing, openOperand } from '../../system/coreutils/common';
@@ -43,7 +45,7 @@ export const compressor =
     const { name, version } = codec;
     const called = programName(process);
     const preset = called.endsWith('cat') ? ['unpack', 'stdout'] : called.includes('un') ? ['unpack'] : [];
-    const help = `Usage: ${name} [OPTION]... [FILE]...\nCompress or uncompress FILEs (by default, compress FILES in-place).\n`;
+    const help = helpFrom(manualPage, `Usage: ${name} [OPTION]... [FILE]...`);
     const given = await readCommandLine(process, {
       options: options.filter(({ key }) => name === 'gzip' || !GZIP_ONLY.includes(key)),
       name,

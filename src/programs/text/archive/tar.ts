@@ -1,3 +1,4 @@
+import manualPage from '../../../../content/man/commands/tar.txt?raw';
 import { findGroup, findUser } from '../../../machine/accounts';
 import { bytesOf, textOf } from '../../../machine/bytes';
 import {
@@ -16,6 +17,7 @@ import {
 import { fnmatch } from '../../../shell/fnmatch';
 import type { Process, Program } from '../../../shell/process';
 import type { Inode } from '../../../world/file';
+import { helpFrom } from '../../kit/help';
 import { harmless, optionList, type ParsedArgs } from '../../kit/options';
 import { readCommandLine } from '../../kit/program';
 import { storeFile } from '../../kit/store-file';
@@ -66,10 +68,7 @@ const options = optionList(
 type TarOptions = ParsedArgs<(typeof options)[number]['key']>;
 
 const hint = "Try 'tar --help' or 'tar --usage' for more information.\n";
-const help = `Usage: tar [OPTION...] [FILE]...
-GNU 'tar' saves many files together into a single tape or disk archive, and can
-restore individual files from the archive.
-`;
+const help = helpFrom(manualPage, 'Usage: tar [OPTION...] [FILE]...');
 const UNRECOVERABLE = 'Error is not recoverable: exiting now';
 
 /** A failure that ends tar with status 2. */

@@ -32,18 +32,9 @@ Short options:		GNU long options: (extensions)
 	-t			--lint-old
 	-V			--version
 
-To report bugs, use the \`gawkbug' program.
-For full instructions, see the node \`Bugs' in \`gawk.info'
-which is section \`Reporting Problems and Bugs' in the
-printed version.  This same information may be found at
-https://www.gnu.org/software/gawk/manual/html_node/Bugs.html.
-PLEASE do NOT try to report bugs by posting in comp.lang.awk,
-or by using a web forum such as Stack Overflow.
+A program is a list of rules, each written as: pattern { action }
+The action runs for each line that fits the pattern, with the line's words in
+$1, $2 and so on. This prints the address of node1:
 
-gawk is a pattern scanning and processing language.
-By default it reads standard input and writes standard output.
-
-Examples:
-	${name} '{ sum += $1 }; END { print sum }' file
-	${name} -F: '{ print $1 }' /etc/passwd
+	awk '/node1/ { print $1 }' /etc/hosts
 `;

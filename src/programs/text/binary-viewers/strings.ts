@@ -1,25 +1,15 @@
+import manualPage from '../../../../content/man/commands/strings.txt?raw';
 import { entryOf } from '../../../kernel/records';
 import { FileError } from '../../../machine/files';
 import type { Input, Program } from '../../../shell/process';
 import { refuse } from '../../kit/errors';
+import { helpFrom } from '../../kit/help';
 import { harmless, optionList } from '../../kit/options';
 import { program } from '../../kit/program';
 import { openOperand } from '../../system/coreutils/common';
 import { eachString } from './rows';
 
-const USAGE = `Usage: strings [option(s)] [file(s)]
- Display printable strings in [file(s)] (stdin by default)
- The options are:
-  -a - --all                Scan the entire file, not just the data section [default]
-  -f --print-file-name      Print the name of the file before each string
-  -n --bytes=[number]       Locate & print any NUL-terminated sequence of at
-  -<number>                   least [number] characters (default 4).
-  -t --radix={o,d,x}        Print the location of the string in base 8, 10 or 16
-  -o                        An alias for --radix=o
-  -s --output-separator=<string> String used to separate strings in output.
-  -h --help                 Display this information
-  -v -V --version           Print the program's version number
-`;
+const USAGE = helpFrom(manualPage, 'Usage: strings [option(s)] [file(s)]');
 
 /** strings of binutils: what can be read in a file that isn't a text. */
 export const strings: Program = program(

@@ -1,7 +1,9 @@
+import manualPage from '../../../../content/man/commands/cmp.txt?raw';
 import { bytesOf } from '../../../machine/bytes';
 import { FileError, fileSize, peekInode } from '../../../machine/files';
 import { readQuantity } from '../../../machine/quantity';
 import type { Input, Process } from '../../../shell/process';
+import { helpFrom } from '../../kit/help';
 import { BufferedWriter } from '../../kit/lines';
 import { optionList, type ParsedArgs } from '../../kit/options';
 import { program } from '../../kit/program';
@@ -20,7 +22,7 @@ const options = optionList(
 );
 
 const hint = "cmp: Try 'cmp --help' for more information.\n";
-const help = 'Usage: cmp [OPTION]... FILE1 [FILE2 [SKIP1 [SKIP2]]]\nCompare two files byte by byte.\n';
+const help = helpFrom(manualPage, 'Usage: cmp [OPTION]... FILE1 [FILE2 [SKIP1 [SKIP2]]]');
 
 export const cmp = program(
   {

@@ -1,7 +1,9 @@
+import manualPage from '../../../../content/man/commands/diff.txt?raw';
 import { FileError, lookup } from '../../../machine/files';
 import { fnmatch } from '../../../shell/fnmatch';
 import type { Process } from '../../../shell/process';
 import type { Inode } from '../../../world/file';
+import { helpFrom } from '../../kit/help';
 import { harmless, optionList, type ParsedArgs } from '../../kit/options';
 import { program } from '../../kit/program';
 import { posixRegex } from '../../posix-regex';
@@ -47,7 +49,7 @@ const options = optionList(
 type DiffOptions = ParsedArgs<(typeof options)[number]['key']>;
 
 const hint = "diff: Try 'diff --help' for more information.\n";
-const help = 'Usage: diff [OPTION]... FILES\nCompare FILES line by line.\n';
+const help = helpFrom(manualPage, 'Usage: diff [OPTION]... FILES');
 
 /** Status 0: the same, 1: not the same, 2: trouble. */
 export const diff = program(

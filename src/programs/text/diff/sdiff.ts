@@ -1,8 +1,10 @@
+import manualPage from '../../../../content/man/commands/sdiff.txt?raw';
+import { helpFrom } from '../../kit/help';
 import { optionList } from '../../kit/options';
 import { program } from '../../kit/program';
 
 const HINT = "sdiff: Try 'sdiff --help' for more information.\n";
-const HELP = 'Usage: sdiff [OPTION]... FILE1 FILE2\nSide-by-side merge of differences between FILE1 and FILE2.\n';
+const HELP = helpFrom(manualPage, 'Usage: sdiff [OPTION]... FILE1 FILE2');
 
 /** sdiff: diff side by side. Merging by hand (`-o`) it leaves to an editor. */
 export const sdiff = program(

@@ -1,7 +1,9 @@
+import manualPage from '../../../../content/man/commands/sed.txt?raw';
 import { FileError, lookup, placeInode, realPath, removeFile, rename, stat } from '../../../machine/files';
 import { openOutput } from '../../../shell/openpath';
 import type { Process } from '../../../shell/process';
 import type { RegularFile } from '../../../world/file';
+import { helpFrom } from '../../kit/help';
 import { BufferedWriter, LineReader } from '../../kit/lines';
 import { harmless, optionList, type ParsedArgs } from '../../kit/options';
 import { program } from '../../kit/program';
@@ -9,7 +11,8 @@ import { absolute, changing, complain, openOperand } from '../../system/coreutil
 import { parseScript, ScriptError, type Source as ScriptSource } from './parse';
 import { Run, type Settings, Sink, type Source, type Surroundings } from './run';
 import type { Command } from './script';
-import { brief, usage, version } from './usage';
+
+const usage = helpFrom(manualPage, 'Usage: sed [OPTION]... {script-only-if-no-other-script} [input-file]...');
 
 const options = optionList(
   '-n, --quiet, --silent',
@@ -30,9 +33,9 @@ const options = optionList(
 export const sed = program(
   {
     options,
-    usage: brief,
+    usage,
     status: 1,
-    answers: { help: usage, version },
+    answers: { help: usage, version: 'sed (GNU sed) 4.8\n' },
   },
   async (process, given) => {
     try {
@@ -54,7 +57,7 @@ async function edit(process: Process, given: ParsedArgs): Promise<number> {
   if (sources.length === 0) {
     const first = operands.shift();
     if (first === undefined) {
-      await process.stderr.write(brief);
+      await process.stderr.write(usage);
       return 1;
     }
     sources.push({ text: first, file: null });

@@ -4,12 +4,11 @@ import { BASH_VERSION } from '../shell';
 import { topics } from './topics';
 
 const HEADING = `GNU bash, version ${BASH_VERSION} (x86_64-redhat-linux-gnu)
-These shell commands are defined internally.  Type \`help' to see this list.
-Type \`help name' to find out more about the function \`name'.
-Use \`info bash' to find out more about the shell in general.
-Use \`man -k' or \`info' to find out more about commands not in this list.
+The shell runs the commands below by itself, without starting a program.
+"help cd" explains one of them. Programs have manual pages instead: "man ls".
 
-A star (*) next to a name means that the command is disabled.
+A line that ends in > was cut short. One that begins with * was switched off
+by "enable -n".
 
 `;
 

@@ -2,28 +2,28 @@
 export const USAGE = `Usage: nmcli [OPTIONS] OBJECT { COMMAND | help }
 
 OPTIONS
-  -a, --ask                                ask for missing parameters
-  -c, --colors auto|yes|no                 whether to use colors in output
-  -e, --escape yes|no                      escape columns separators in values
-  -f, --fields <field,...>|all|common      specify fields to output
-  -g, --get-values <field,...>|all|common  shortcut for -m tabular -t -f
-  -h, --help                               print this help
-  -m, --mode tabular|multiline             output mode
-  -o, --overview                           overview mode
-  -p, --pretty                             pretty output
-  -s, --show-secrets                       allow displaying passwords
-  -t, --terse                              terse output
-  -v, --version                            show program version
-  -w, --wait <seconds>                     set timeout waiting for finishing operations
+  -a, --ask                                prompt for what the command line leaves out
+  -c, --colors auto|yes|no                 when to colour the rows
+  -e, --escape yes|no                      with -t, write a colon inside a value as \\:
+  -f, --fields <field,...>|all|common      show only these columns or properties
+  -g, --get-values <field,...>|all|common  print their bare values, for a script
+  -h, --help                               show the help
+  -m, --mode tabular|multiline             a table, or a line for each property
+  -o, --overview                           not simulated
+  -p, --pretty                             add a title and rules
+  -s, --show-secrets                       changes nothing here
+  -t, --terse                              no headings, and colons between the values
+  -v, --version                            show the version
+  -w, --wait <seconds>                     give up after so long
 
 OBJECT
-  g[eneral]       NetworkManager's general status and operations
-  n[etworking]    overall networking control
-  r[adio]         NetworkManager radio switches
-  c[onnection]    NetworkManager's connections
-  d[evice]        devices managed by NetworkManager
-  a[gent]         NetworkManager secret agent or polkit agent
-  m[onitor]       monitor NetworkManager changes
+  g[eneral]       whether this machine is connected, and its host name
+  n[etworking]    switch all interfaces off or on
+  r[adio]         wireless links, which these machines don't have
+  c[onnection]    saved settings, such as addresses, to apply to an interface
+  d[evice]        the interfaces, and the connection that each one uses
+  a[gent]         answer requests for passwords
+  m[onitor]       print events as they happen
 
 `;
 

@@ -1,3 +1,4 @@
+import manualPage from '../../../../../content/man/commands/mkfs.xfs.txt?raw';
 import { entryOf } from '../../../../kernel/records';
 import { notSimulated } from '../../../../kernel/support';
 import { profileOf } from '../../../../machine/distribution/profile';
@@ -6,6 +7,7 @@ import type { Process } from '../../../../shell/process';
 import { BLOCK } from '../../../../storage/filesystem';
 import { getopt } from '../../../kit/dialects';
 import { refuse } from '../../../kit/errors';
+import { helpFrom } from '../../../kit/help';
 import { type Dialect, letters, type ParsedArgs } from '../../../kit/options';
 import { program, warn } from '../../../kit/program';
 import { imageSize } from '../../../kit/size';
@@ -13,33 +15,7 @@ import { isUuid, newUuid, RawDevice } from '../../storage-utils/raw-device';
 import { format, labelled, MIB, occupant } from '../device';
 import { describe, type Geometry, groupsOf, layoutOf, usualGeometry, versionOf } from './geometry';
 
-const USAGE = `Usage: mkfs.xfs
-/* blocksize */\t\t[-b size=num]
-/* config file */\t[-c options=xxx]
-/* metadata */\t\t[-m crc=0|1,finobt=0|1,uuid=xxx,rmapbt=0|1,reflink=0|1,
-\t\t\t    inobtcount=0|1,bigtime=0|1]
-/* data subvol */\t[-d agcount=n,agsize=n,file,name=xxx,size=num,
-\t\t\t    (sunit=value,swidth=value|su=num,sw=num|noalign),
-\t\t\t    sectsize=num
-/* force overwrite */\t[-f]
-/* inode size */\t[-i perblock=n|size=num,maxpct=n,attr=0|1|2,
-\t\t\t    projid32bit=0|1,sparse=0|1,nrext64=0|1]
-/* no discard */\t[-K]
-/* log subvol */\t[-l agnum=n,internal,size=num,logdev=xxx,version=n
-\t\t\t    sunit=value|su=num,sectsize=num,lazy-count=0|1]
-/* label */\t\t[-L label (maximum 12 characters)]
-/* naming */\t\t[-n size=num,version=2|ci,ftype=0|1]
-/* no-op info only */\t[-N]
-/* prototype file */\t[-p fname]
-/* quiet */\t\t[-q]
-/* realtime subvol */\t[-r extsize=num,size=num,rtdev=xxx]
-/* sectorsize */\t[-s size=num]
-/* version */\t\t[-V]
-\t\t\tdevicename
-<devicename> is required unless -d name=xxx is given.
-<num> is xxx (bytes), xxxs (sectors), xxxb (fs blocks), xxxk (xxx KiB),
-      xxxm (xxx MiB), xxxg (xxx GiB), xxxt (xxx TiB) or xxxp (xxx PiB).
-<value> is xxx (512 byte blocks).`;
+const USAGE = helpFrom(manualPage, 'Usage: mkfs.xfs').trimEnd();
 
 function wrong(message: string): never {
   refuse(`${message}\n${USAGE}`);

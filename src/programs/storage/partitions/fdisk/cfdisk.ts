@@ -30,13 +30,13 @@ import { cellsOf, columnsOf, extent } from './reports';
 import { inverse, moved, Screen } from './screen';
 
 const HINTS = {
-  Bootable: 'Toggle bootable flag of the current partition',
-  Delete: 'Delete the current partition',
-  Resize: 'Reduce or enlarge the current partition',
-  New: 'Create new partition from free space',
-  Quit: 'Quit program without writing changes',
-  Type: 'Change the partition type',
-  Write: 'Write partition table to disk (this might destroy data)',
+  Bootable: 'Mark this partition as the one to boot from, or unmark it',
+  Delete: 'Turn this partition into free space',
+  Resize: 'Move the end of this partition',
+  New: 'Make a partition in this gap',
+  Quit: 'Leave; whatever you have not written is discarded',
+  Type: 'Say what this partition is for, such as LVM or swap',
+  Write: 'Apply your changes: until now, the disk is untouched',
 };
 type Button = keyof typeof HINTS;
 
@@ -122,11 +122,7 @@ class Editor {
   /** The last sector for a size that is asked for, or a message. */
   async #end(prompt: string, region: Span): Promise<number | string> {
     const all = formatSize(bytesOf(region), utilLinuxSize);
-    const text = await this.screen.text(
-      prompt,
-      all,
-      'May be followed by M for MiB, G for GiB, T for TiB, or S for sectors.',
-    );
+    const text = await this.screen.text(prompt, all, 'Examples: 500M, 2G, or 2048S to count in sectors.');
     if (text === undefined) return '';
     if (text === all) return usualEnd(this.label, region);
     const sectors = /^\d+$/.test(text) ? Math.floor(Number(text) / SECTOR) : readSectors(text.replace(/s$/i, ''));
@@ -176,7 +172,7 @@ class Editor {
     const answer = await this.screen.text(
       'Are you sure you want to write the partition table to disk? ',
       '',
-      'Type "yes" or "no", or press ESC to leave this dialog.',
+      'Only the whole word "yes" changes the disk.',
     );
     if (answer?.toLowerCase() !== 'yes') return 'Did not write partition table to disk.';
     if (await this.label.write()) return 'Failed to write disklabel.';

@@ -23,24 +23,25 @@ import {
 import { Questions } from './questions';
 import { describeAll, describeEntry, describeFree, describeTypes, listDisks, marked, verify } from './reports';
 
-const MENU: Readonly<Record<string, readonly string[]>> = {
-  'DOS (MBR)': ['a   toggle a bootable flag'],
-  Generic: [
-    'd   delete a partition',
-    'F   list free unpartitioned space',
-    'l   list known partition types',
-    'n   add a new partition',
-    'p   print the partition table',
-    't   change a partition type',
-    'v   verify the partition table',
-    'i   print information about a partition',
+/** The first section is shown only for a DOS table. */
+const MENU = {
+  'DOS (MBR)': ['a   mark a partition as the one to boot from, or unmark it'],
+  Look: [
+    'p   show the table with your changes so far',
+    'i   show one partition in detail',
+    'F   show the gaps where a partition could go',
+    'l   show the types that t accepts',
+    'v   look for mistakes in the table',
+    'm   show these keys',
   ],
-  Misc: ['m   print this menu'],
-  'Save & Exit': ['w   write table to disk and exit', 'q   quit without saving changes'],
-  'Create a new label': [
-    'g   create a new empty GPT partition table',
-    'o   create a new empty MBR (DOS) partition table',
+  Change: [
+    'n   make a partition in a gap',
+    'd   take a partition out of the table',
+    't   say what a partition is for, such as lvm or swap',
+    'g   drop all partitions and start again with GPT',
+    'o   drop all partitions and start again with DOS',
   ],
+  Leave: ['w   apply your changes: until now, the disk is untouched', 'q   discard your changes'],
 };
 
 const wipeWarning = (type: string) =>

@@ -26,18 +26,18 @@ import {
   versionOf,
 } from './gpt';
 
-const MENU = `c\tchange a partition's name
-d\tdelete a partition
-i\tshow detailed information on a partition
-l\tlist known partition types
-n\tadd a new partition
-o\tcreate a new empty GUID partition table (GPT)
-p\tprint the partition table
-q\tquit without saving changes
-t\tchange a partition's type code
-v\tverify disk
-w\twrite table to disk and exit
-?\tprint this menu
+const MENU = `p\tshow the table with your changes so far
+i\tshow one partition in detail
+l\tshow the codes that t accepts
+v\tlook for mistakes in the table
+n\tmake a partition in a gap
+d\ttake a partition out of the table
+t\tsay what a partition is for, such as 8e00 for LVM
+c\tlabel a partition
+o\tdrop all partitions and start again
+w\tapply your changes and leave: until now, the disk is untouched
+q\tdiscard your changes and leave
+?\tshow these keys
 `;
 
 async function ask(process: Process, prompt: string): Promise<string> {

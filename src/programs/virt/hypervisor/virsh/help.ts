@@ -52,15 +52,14 @@ virsh [options]... <command> [args...]
     -q | --quiet            say less
     -r | --readonly         change nothing
     -t | --timing           tell how long it took
-    -v                      short version
-    -V                      long version
-         --version[=TYPE]   version, TYPE is short or long (default short)
-  commands (non interactive mode):
+    -v | --version[=short]  show the version number
+    -V | --version=long     show the supported drivers too
+
+  commands:
 
 ${groups.map((group) => groupText(group, '')).join('')}
-  (specify help <group> for details about the commands in the group)
-
-  (specify help <command> for details about the command)
+  "virsh help start" explains one command, and "virsh help domain" lists one group.
+  Without a command, virsh opens a prompt of its own.
 
 `;
 }
