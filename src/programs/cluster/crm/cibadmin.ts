@@ -43,9 +43,9 @@ type Command = (typeof COMMANDS)[number] | 'empty' | 'md5-sum' | 'md5-sum-versio
 const USAGE = `cibadmin - query and edit the Pacemaker configuration
 Usage: cibadmin <command> [options]
 Options:
- -?, --help		This text
- -$, --version		Version information
- -V, --verbose		Increase debug output
+ -?, --help		Show this screen
+ -$, --version		Show the version
+ -V, --verbose		Tell more
 
 Commands:
  -u, --upgrade		Upgrade to the newest schema

@@ -21,8 +21,8 @@ const MASTER = optionList(
 
 const MASTER_USAGE = `Usage: crm_master <command> [<options>]
 
-This command is deprecated. Use crm_attribute with the --promotion option
-instead.
+Older agents call this to say how fit a node is for promotion.
+It is deprecated: new ones call "crm_attribute --promotion".
 `;
 
 /** `crm_master`: the promotion score of a resource, by way of crm_attribute. */

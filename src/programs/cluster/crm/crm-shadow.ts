@@ -41,9 +41,9 @@ left alone until the copy is committed.
 
 Usage: crm_shadow <query>|<command> [options]
 Options:
- -?, --help			This text
- -$, --version			Version information
- -V, --verbose			Increase debug output
+ -?, --help			Show this screen
+ -$, --version			Show the version
+ -V, --verbose			Tell more
 
 Queries:
  -w, --which			Name of the copy in use

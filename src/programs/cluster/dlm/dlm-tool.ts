@@ -19,8 +19,8 @@ ls, status, dump, dump_config, fence_ack
 join, leave
 
 Options:
-  -h               Print help, then exit
-  -V               Print program version information, then exit
+  -h               Show the help
+  -V               Show the version
 `;
 
 /** The CRC-32 of the name of a lockspace's process group. */

@@ -116,18 +116,13 @@ function respond(world: World, name: string, request: HttpRequest): HttpResponse
 const HELP = `usage: server.py [-h] [--cgi] [--bind ADDRESS] [--directory DIRECTORY]
                  [port]
 
-positional arguments:
-  port                  Specify alternate port [default: 8000]
+Serves a directory's files over HTTP until you press Ctrl-C.
 
-optional arguments:
-  -h, --help            show this help message and exit
-  --cgi                 Run as CGI Server
-  --bind ADDRESS, -b ADDRESS
-                        Specify alternate bind address [default: all
-                        interfaces]
-  --directory DIRECTORY, -d DIRECTORY
-                        Specify alternative directory [default:current
-                        directory]
+  port                       listen here instead of on 8000
+  -b, --bind ADDRESS         answer on this address only
+  -d, --directory DIRECTORY  serve this directory instead of the one you are in
+  --cgi                      not simulated
+  -h, --help                 show the help
 `;
 
 /** `python3 -m http.server`: gives out a folder until it is interrupted. */

@@ -14,12 +14,11 @@ import { keep, loadPreferences, ownFile, type Preferences, preference, prefers, 
 import { rootNode, VERSION } from './root';
 
 const USAGE = `Usage: /usr/bin/targetcli [--version|--help|CMD|--disable-daemon]
-  --version\t\tPrint version
-  --help\t\tPrint this information
-  CMD\t\t\tRun targetcli shell command and exit
-  <nothing>\t\tEnter configuration shell
-  --disable-daemon\tTurn-off the global auto use daemon flag
-See man page for more information.
+Shares this machine's disks over iSCSI. Without CMD, it opens a prompt of its own.
+  CMD\t\t\tOne line as you would type it at that prompt, such as ls
+  --disable-daemon\tShort for: set global auto_use_daemon=false
+  --version\t\tShow the version
+  --help\t\tShow the help
 `;
 const GREETING = `targetcli shell version ${VERSION}\nFor help on commands, type 'help'.\n`;
 const STARTUP_MS = 250;

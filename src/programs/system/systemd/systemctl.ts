@@ -113,7 +113,7 @@ const queryVerbs: Readonly<Record<string, RunVerb>> = {
   'is-active PATTERN...  Tell whether units run': query('isActive'),
   'is-failed PATTERN...  Tell whether units failed': query('isFailed'),
   'show [PATTERN...|JOB...]  Show properties of units or of the manager': query('show'),
-  'cat PATTERN...  Show files and drop-ins of units': query('cat'),
+  'cat PATTERN...  Print the text that defines units': query('cat'),
   'list-dependencies [UNIT...]  Show what units need, as a tree': query('listDependencies'),
   'kill UNIT...  Send a signal to the processes of units': query('kill'),
   'reset-failed [PATTERN...]  Forget that units failed': query('resetFailed'),

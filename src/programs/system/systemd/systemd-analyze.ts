@@ -165,7 +165,7 @@ const options = optionList('-h, --help', '--version', harmless('--no-pager', '-q
 
 const USAGE = `systemd-analyze [OPTIONS...] COMMAND ...
 
-Profile systemd, show unit dependencies, check unit files.
+Finds mistakes in units, and shows how systemd reads a time or a schedule.
 
 Commands:
 ${verbLines(analyzeVerbs, 29)}`;

@@ -30,7 +30,7 @@ export const systemdEscape = program(
     options: escapeOptions,
     answers: {
       version: 'systemd 252\n',
-      help: 'systemd-escape [OPTIONS...] [NAME...]\n\nEscape strings for usage in systemd unit names.\n',
+      help: 'systemd-escape [OPTIONS...] [NAME...]\n\nSpells a text or a path as a unit name must: with -p, /var/www is var-www.\n',
     },
   },
   async (process, given) => {

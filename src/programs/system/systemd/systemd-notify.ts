@@ -19,7 +19,7 @@ const options = optionList(
 
 const USAGE = `systemd-notify [OPTIONS...] [VARIABLE=VALUE...]
 
-Notify the service manager about service status updates.
+Lets a service's script tell systemd that it is ready, or what it is doing.
 
      --ready           Tell that the service has started
      --status=TEXT     Set what systemctl status shows

@@ -49,7 +49,7 @@ export const topics: readonly (readonly [name: string, synopsis: string, purpose
     'enable [-a] [-dnps] [-f filename] [name ...]',
     "Switch one of the shell's own commands off (-n) or on again.",
   ],
-  ['eval', 'eval [arg ...]', 'Treat text as if it had been typed at the prompt.'],
+  ['eval', 'eval [arg ...]', 'Run a command line that you have built as text.'],
   [
     'exec',
     'exec [-cl] [-a name] [command [argument ...]] [redirection ...]',

@@ -22,7 +22,7 @@ export function writeEntries(lvm: Session, entries: readonly DeviceEntry[]): str
   const path = requirePath(lvm);
   const version = `1.1.${Number(/^VERSION=1\.1\.(\d+)/m.exec(readFileIfThere(lvm.machine, path) ?? '')?.[1] ?? 0) + 1}`;
   const lines = [
-    '# LVM uses devices listed in this file.',
+    '# A disk that is missing here is invisible to LVM.',
     `# Created by LVM command ${lvm.command} pid ${lvm.process.pid} at ${dateText(lvm, time / 1000)}`,
     ...(config.systemId ? [`SYSTEMID=${config.systemId}`] : []),
     `VERSION=${version}`,

@@ -87,7 +87,7 @@ export const constraint: UsageScreen = {
         'rule add <constraint id> [id=<rule id>] [role=Promoted|Unpromoted]',
         '         [score=<score>|score-attribute=<attribute>] <expression>',
       ],
-      "Add a rule to a location constraint; expressions as in 'location ... rule'.",
+      "Give a location constraint one more rule; expressions as in 'location ... rule'.",
     ],
     ...deleteOrRemove(['rule delete <rule id>'], 'Remove a rule; the last one takes its constraint along.'),
   ],
