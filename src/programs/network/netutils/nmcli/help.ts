@@ -22,8 +22,8 @@ OBJECT
   r[adio]         wireless links, which these machines don't have
   c[onnection]    saved settings, such as addresses, to apply to an interface
   d[evice]        the interfaces, and the connection that each one uses
-  a[gent]         answer requests for passwords
-  m[onitor]       print events as they happen
+  a[gent]         not simulated
+  m[onitor]       not simulated
 
 `;
 
