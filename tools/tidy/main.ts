@@ -1,7 +1,8 @@
-// `node tools/run.mjs tools/tidy/main.ts` checks the sources against the project's own lint rules in this folder.
+// `node tools/run.mjs tools/tidy/main.ts [FILE…]` checks the sources against the project's own lint rules in this folder.
+// Given files, it checks only their folders or program families, and so misses import cycles that lead elsewhere.
 
 import { readFileSync } from 'node:fs';
-import { join, resolve } from 'node:path';
+import { dirname, join, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { listFiles } from '../folders';
 import { catches } from './catches';
@@ -24,11 +25,16 @@ import { unreadOptions } from './unread-options';
 const ROOT = resolve(fileURLToPath(import.meta.url), '../../..');
 const FOLDERS = ['src', 'test', 'tools', 'bench', 'e2e'];
 
+/** An option may be read anywhere in its command's family. */
+const scopeOf = (path: string) => /^src\/programs\/[^/]+\/[^/]+(?=\/)/.exec(path)?.[0] ?? dirname(path);
+const scopes = new Set(process.argv.slice(2).map(scopeOf));
+const isChosen = (path: string) => scopes.size === 0 || scopes.has(scopeOf(path));
+
 const files = FOLDERS.flatMap((folder) =>
   listFiles(join(ROOT, folder))
     .filter((path) => /\.tsx?$/.test(path) && !/\bfixtures\b/.test(path))
     .map((path) => `${folder}/${path}`),
-);
+).filter(isChosen);
 const sources = files.sort().map((path) => new Source(path, readFileSync(join(ROOT, path), 'utf8')));
 const problems = [...sourceTreeProblems(ROOT), ...fileNameProblems(ROOT)];
 for (const source of sources)
@@ -46,7 +52,7 @@ for (const source of sources)
   ])
     for (const { line, problem } of rule(source)) problems.push(`${source.path}:${line}: ${problem}`);
 problems.push(...unreadOptions(sources));
-problems.push(...(await recordKeys(ROOT)));
+problems.push(...(await recordKeys(ROOT, isChosen)));
 const cycle = importCycle(sources);
 if (cycle.length > 0) problems.push(`import cycle: ${cycle.join(' > ')}`);
 for (const problem of problems) console.error(problem);

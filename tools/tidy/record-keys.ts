@@ -87,7 +87,7 @@ async function unsafeKeyUses(source: SourceFile, checker: Checker): Promise<KeyU
 }
 
 /** Checks the sources below `src` of the TypeScript project in `root`. Unlike the other rules, this one needs types. */
-export async function recordKeys(root: string): Promise<string[]> {
+export async function recordKeys(root: string, isChosen: (path: string) => boolean = () => true): Promise<string[]> {
   // The synchronous API hangs under Wine.
   const api = new API();
   try {
@@ -97,7 +97,7 @@ export async function recordKeys(root: string): Promise<string[]> {
     for (const file of project.rootFiles) {
       const path = relative(root, file).replaceAll('\\', '/');
       const isChecked = path.startsWith('src/') && !/\.test\.tsx?$/.test(path) && !EXEMPT.test(path);
-      const source = isChecked ? await project.program.getSourceFile(file) : undefined;
+      const source = isChecked && isChosen(path) ? await project.program.getSourceFile(file) : undefined;
       if (!source) continue;
       for (const { kind, node, key } of await unsafeKeyUses(source, project.checker)) {
         const line = source.text.slice(0, node.getStart()).split('\n').length;
