@@ -1,4 +1,5 @@
 import { writeFileSync } from 'node:fs';
+import { resolve } from 'node:path';
 import { beforeAll, describe, expect, it } from 'vitest';
 import { exampleFiles } from './files';
 import { play } from './play';
@@ -14,16 +15,21 @@ const { QUORATE_REAL, QUORATE_REAL_CURRENT } = process.env;
 const ROOTS = { recorded: QUORATE_REAL, recordedCurrent: QUORATE_REAL_CURRENT, snapshot: undefined };
 const MINUTE = 60_000;
 
-describe.each(exampleFiles())('$name', { timeout: MINUTE }, ({ path, text, transcript }) => {
+/** `npm run check:changed` names the transcripts to play, separated by commas. */
+const chosen = process.env.QUORATE_TRANSCRIPTS?.match(/[^,]+/g)?.map((path) => resolve(path));
+const files = exampleFiles().filter(({ path }) => chosen?.includes(path) ?? true);
+
+describe.each(files)('$name', { timeout: MINUTE }, ({ path, text, transcript }) => {
   if ((QUORATE_REAL ?? QUORATE_REAL_CURRENT) !== undefined) {
     const root = ROOTS[transcript.source];
     it.runIf(root !== undefined)(
       'is recorded again',
-      () => {
-        const examples = transcript.examples.map((example) => record(example, root as string));
+      async () => {
+        const examples = [];
+        for (const example of transcript.examples) examples.push(await record(example, root as string));
         writeFileSync(path, formatTranscript({ ...transcript, examples }));
       },
-      10 * MINUTE,
+      30 * MINUTE,
     );
     return;
   }

@@ -1,9 +1,9 @@
-// `npm run search -- [NAME…] [--minutes N] [--seed N] [--rounds N]` runs the random searches with fresh seeds until the time is up.
+// `npm run fuzz -- [NAME…] [--minutes N] [--seed N] [--rounds N]` runs the random searches with fresh seeds until the time is up.
 import { randomInt } from 'node:crypto';
 import { parseArgs } from 'node:util';
 import { SEARCHES, type SearchName } from './searches';
 
-const USAGE = `Usage: npm run search -- [${Object.keys(SEARCHES).join('|')}]… [--minutes N] [--seed N] [--rounds N]`;
+const USAGE = `Usage: npm run fuzz -- [${Object.keys(SEARCHES).join('|')}]… [--minutes N] [--seed N] [--rounds N]`;
 
 function readOptions() {
   const text = { type: 'string' } as const;
@@ -48,7 +48,7 @@ for (; round < rounds && Date.now() < deadline; round++) {
       await SEARCHES[name](seed + round);
     } catch (error) {
       failures++;
-      console.log(`\nFAIL ${explain(error)}\nReproduce: npm run search -- ${name} --seed ${seed + round} --rounds 1`);
+      console.log(`\nFAIL ${explain(error)}\nReproduce: npm run fuzz -- ${name} --seed ${seed + round} --rounds 1`);
     }
   }
 }

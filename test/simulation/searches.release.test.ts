@@ -1,4 +1,4 @@
-/** A few fixed rounds of each random search. `npm run search` tries fresh seeds. */
+/** A few fixed rounds of each random search. `npm run fuzz` tries fresh seeds. */
 import { describe, expect, it } from 'vitest';
 import { SEARCHES, type SearchName } from './searches';
 import { configurationOf } from './searches/fencing';

@@ -31,7 +31,7 @@ const labs = readdirSync(new URL('.', import.meta.url)).flatMap((name) => /^(.+)
 async function stateOf(world: World, before: World, node: string): Promise<string> {
   const { power, boot } = world.machines[node]!;
   if (power === 'off') return 'off';
-  const { stdout } = await new Sandbox(world).command(node, read('observe.sh'));
+  const { stdout } = await new Sandbox(world).command(node, read('../../../tools/recorder/scenario/observe.sh'));
   return [boot === before.machines[node]!.boot ? 'up' : 'rebooted', ...(stdout.match(/\S+/g) ?? [])].join(' ');
 }
 

@@ -1,6 +1,6 @@
 /**
  * Commands and `.service` units of real packages, by package. They apply only where the machine has no file of that name,
- * and the catalogue takes precedence. Remove a name when you implement it.
+ * and the catalogue takes precedence, so a name may stay here once it is implemented.
  */
 export const UNSIMULATED_CONTENTS: Readonly<Record<string, string>> = {
   // Packages that are installable in the simulation. Commands of minimal-install packages that the catalogue lacks are

@@ -1,0 +1,85 @@
+// Two bridges in the sandbox's network namespace, and a namespace for each node with an interface on both.
+import { existsSync, writeFileSync } from 'node:fs';
+import { system } from '../processes';
+
+/** eth0 leads to the power controller. Host names resolve to eth1, so Corosync uses that. */
+const NICS = [0, 1];
+const SUBNETS = ['10.0.0', '192.168.90'];
+
+export const CONTROLLER_ADDRESS = '10.0.0.1';
+
+export const namespacePath = (node: string): string => `/run/netns/${node}`;
+
+const ip = (...commands: string[]) => system('ip', ['-batch', '-'], commands);
+/** The commands form one transaction, so all cuts of a partition happen at the same instant. */
+const nft = (...commands: string[]) => system('nft', [commands.join(';')]);
+const port = (node: string, nic: number) => `${node}e${nic}`;
+
+export function createNetwork(): void {
+  const ipv6Switch = '/proc/sys/net/ipv6/conf/all/disable_ipv6';
+  if (existsSync(ipv6Switch)) writeFileSync(ipv6Switch, '1');
+
+  ip(
+    'link set lo up',
+    ...NICS.map((nic) => `link add br${nic} address 52:54:00:0f:00:0${nic} up type bridge forward_delay 0`),
+    `addr add ${CONTROLLER_ADDRESS}/24 dev br0`,
+  );
+  nft(
+    'add table bridge cuts',
+    'add chain bridge cuts forward { type filter hook forward priority 0; }',
+    'add table ip site',
+    'add chain ip site input { type filter hook input priority 0; }',
+  );
+}
+
+/** Gives the nodes something to ping on eth1. It forwards nothing. */
+export const addGateway = (): void => ip('addr replace 192.168.90.1/24 dev br1');
+
+/** Gives a node new interfaces, without the addresses and firewall rules of its last boot. */
+export function attach(node: string): void {
+  detach(node);
+  ip(`netns add ${node}`);
+
+  const host = 100 + 10 * Number(node.at(-1));
+  for (const nic of NICS) {
+    const peer = `name eth${nic} address 52:54:00:0${nic}:90:${host.toString(16)} netns ${node}`;
+    ip(`link add ${port(node, nic)} type veth peer ${peer}`, `link set ${port(node, nic)} master br${nic} up`);
+  }
+
+  const commands = NICS.flatMap((nic) => [
+    `addr add ${SUBNETS[nic]}.${host}/24 brd + dev eth${nic}`,
+    `link set eth${nic} up`,
+  ]);
+  system('ip', ['-netns', node, '-batch', '-'], [...commands, 'link set lo up']);
+}
+
+/** Without this, the kernel would go on answering for the addresses of a node that is off. */
+export function detach(node: string): void {
+  if (existsSync(namespacePath(node))) ip(...NICS.map((nic) => `link del ${port(node, nic)}`), `netns del ${node}`);
+}
+
+/** The cable of a node that is off has no state: `attach` plugs it in. */
+export function setLink(node: string, nic: number, state: string): void {
+  if (existsSync(namespacePath(node))) ip(`link set ${port(node, nic)} ${state}`);
+}
+
+/** Cuts match bridge ports rather than addresses, so they stop multicast too. */
+const cutRule = (from: string, to: string, nic: number) =>
+  `add rule bridge cuts forward iifname ${port(from, nic)} oifname ${port(to, nic)} drop`;
+
+export const cutOneWay = (from: string, to: string, nic: number): void => nft(cutRule(from, to, nic));
+
+export function partition(sides: readonly (readonly string[])[], nics: readonly number[]): void {
+  const rules = sides.flatMap((side) => {
+    const others = sides.flat().filter((node) => !side.includes(node));
+    return side.flatMap((from) => others.flatMap((to) => nics.map((nic) => cutRule(from, to, nic))));
+  });
+  nft(...rules);
+}
+
+export const heal = (): void => nft('flush table bridge cuts');
+
+/** Makes the gateway and the power controller ignore the packets that an nftables expression matches. */
+export const dropAtSite = (match: string): void => nft(`add rule ip site input ${match} drop`);
+
+export const repairSite = (): void => nft('flush table ip site');

@@ -1,0 +1,52 @@
+#!/usr/bin/env bash
+# build-guest.sh agents|hosts FOLDER: builds a Debian 12 guest, as the tree FOLDER/root and the disk FOLDER/disk.img.
+set -eu
+kind=$1
+folder=$2
+root=$folder/root
+
+bootstrap() {
+  mkdir "$folder"
+  mmdebstrap --variant=apt --include="systemd-sysv udev dbus kmod iproute2 linux-image-amd64 python3 $*" bookworm "$root"
+}
+
+build_hosts() {
+  bootstrap targetcli-fb open-iscsi libvirt-daemon-system libvirt-clients qemu-system-x86 qemu-utils dnsmasq-base iptables
+}
+
+build_agents() {
+  bootstrap pacemaker pcs pacemaker-cli-utils corosync resource-agents fence-agents \
+    lvm2 lvm2-lockd dlm-controld gfs2-utils xfsprogs e2fsprogs parted drbd-utils \
+    targetcli-fb open-iscsi sg3-utils nfs-kernel-server nfs-common \
+    apache2 mariadb-server postgresql tomcat10 default-jre-headless \
+    curl wget iputils-ping iputils-arping net-tools ethtool libnss-myhostname \
+    libpam-systemd procps psmisc less bc sudo util-linux-extra strace
+  bash "$(dirname "$0")/../configure-node.sh" "$root"
+  chroot "$root" systemctl --quiet disable pcsd
+
+  # As on CentOS, the NFS agents work through systemd, and every local address has a name, which nfsnotify needs.
+  rm -f "$root"/etc/init.d/{nfs-kernel-server,nfs-common}
+  sed -i 's/^hosts:.*/hosts: files dns myhostname/' "$root/etc/nsswitch.conf"
+}
+
+"build_$kind"
+
+# The host name comes from the kernel's command line.
+rm -f "$root/etc/hostname"
+install -m 755 "$(dirname "$0")/guest-agent.py" "$root/usr/local/sbin/guest-agent"
+cat > "$root/etc/systemd/system/guest-agent.service" <<UNIT
+[Unit]
+After=multi-user.target
+[Service]
+ExecStart=/usr/local/sbin/guest-agent
+KillMode=process
+OOMScoreAdjust=-900
+TasksMax=infinity
+LimitMEMLOCK=infinity
+Restart=on-failure
+RestartSec=3
+[Install]
+WantedBy=multi-user.target
+UNIT
+chroot "$root" systemctl --quiet enable guest-agent
+mkfs.ext4 -qF -L labroot -d "$root" "$folder/disk.img" 12G
