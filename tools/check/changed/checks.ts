@@ -7,7 +7,8 @@ import type { Selection } from './selection';
 
 /** More paths might not fit into a command line on Windows, so the whole project is linted instead. */
 const PATHS_MAX = 200;
-const BUILD_INFO = 'node_modules/.cache/tsbuildinfo';
+/** Further threads would each resolve the shared types again. */
+const INCREMENTAL = ['--singleThreaded', '--incremental', '--tsBuildInfoFile', 'node_modules/.cache/tsbuildinfo'];
 
 const asOperands = (paths: readonly string[]) => (paths.length <= PATHS_MAX ? paths : []);
 
@@ -24,7 +25,7 @@ export function checksFor(changed: readonly string[], selection: Selection, scra
       command: quorate('lab', 'check', '--strict', '--only=solution,exam', ...labs),
     });
   if (changed.some((path) => /\.(m?ts|tsx|json)$/.test(path)))
-    checks.push({ name: 'types', command: tool('tsc', '--noEmit', '--incremental', '--tsBuildInfoFile', BUILD_INFO) });
+    checks.push({ name: 'types', command: tool('tsc', '--noEmit', ...INCREMENTAL) });
   if (sources.length > 0)
     checks.push({
       name: 'lint by own rules',
