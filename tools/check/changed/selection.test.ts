@@ -28,7 +28,7 @@ test.each<[string, Partial<Selection>]>([
   ['src/programs/system/util-linux/col.ts', { transcripts: [`${CRM}/examples/verify.txt`] }],
   ['labs/acl/wrong/sudo.sh', { labs: ['acl'] }],
   ['labs/deleted/lab.yaml', {}],
-  ['docs/deleted.md', { tests: ['tools/manual/links.test.ts'] }],
+  ['src/pages/README.md', { tests: ['tools/manual/links.test.ts'] }],
   ['src/pages/page.css', { untested: ['src/pages/page.css'] }],
 ])('a change to %s selects %j', (path, expected) => {
   expect(select([path], project)).toEqual({ tests: [], transcripts: [], labs: [], untested: [], ...expected });
