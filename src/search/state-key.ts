@@ -73,7 +73,7 @@ const pacemakerKey = part(({ phase, cib, controller, executor, fencer, connectio
     [status && statusKey(status), configuration && configurationKey(configuration)],
     historyKey(executor.history),
     executor.running.flatMap(({ repeated, operationKey }) => (repeated ? [] : operationKey)),
-    fencer?.requests.map(({ target, phase, level, tried }) => [target, phase, level, tried]),
+    fencer?.requests.map(({ target, plan, attempts }) => [target, plan, attempts]),
     fencer?.runs.map(({ device, action, begun }) => [device, action, begun]),
     fencer?.outbox.map(({ message }) => message.kind),
     Object.values(connections).map(({ state }) => state),

@@ -91,39 +91,58 @@ export interface FencingRequest {
   /** Id of its record in the history. */
   id: string;
   target: string;
-  /** The target's machine, if it was a peer at some time during this fencing. */
+  /** The target's machine, if it has answered the device query. */
   targetMachine?: string;
   action: FencingAction;
-  /** The current phase. A reboot through several devices runs `off` on each, then `on` on each. */
-  phase: 'asked' | 'off' | 'on';
   timeoutMs: Millis;
   /** Delay added to the first device's own; null disables all delays. */
   delayMs: Millis | null;
   /** Machines whose fencers haven't answered the device query yet. */
   awaited: string[];
-  /** The devices offered by each machine that answered, in order of preference. */
-  answers: { machine: string; devices: OfferedDevice[] }[];
-  /** Index of the level being tried; null if there is no topology. */
-  level: number | null;
-  /** Devices still to run on this level. */
-  left: string[];
-  /** Attempts so far: `machine`, or `machine device` with a topology. */
-  tried: string[];
-  /** The machine that is executing it. */
-  executor: string | null;
-  /** How the last attempt ended. */
-  last: FencingOutcome | null;
+  /** The answers so far, in order of arrival. */
+  offers: FencingOffer[];
+  plan: FencingPlan;
+  /** The steps that machines have been asked to execute. */
+  attempts: { machine: string; step: FencingStep }[];
+  state: FencingState;
   /** Records of duplicate requests, which finish with this one. */
   followers: string[];
-  /** Finished, and the result is being broadcast. */
-  ended?: true;
+}
+
+export type FencingState =
+  /** No node has the current step. `failure`: how the previous node failed at it. */
+  | { kind: 'choosing'; failure: FencingOutcome | null }
+  | { kind: 'executing'; machine: string }
+  /** No device is left, and the target's watchdog is given time to reset it. */
+  | { kind: 'watchdog' }
+  /** The result is being broadcast. */
+  | { kind: 'ended' };
+
+/** The remaining steps of each remaining level, beginning with the current one. One completed level is a success. */
+export type FencingPlan = FencingStep[][];
+
+export interface FencingStep {
+  /**
+   * `any`: the target has no levels, and the executing node tries its devices. `level`: a device that must succeed.
+   * `restore`: turns a device on again during a reboot; the target is fenced even if this fails.
+   */
+  kind: 'any' | 'level' | 'restore';
+  action: FencingAction;
+  /** Absent for `any`. */
+  device?: string;
+}
+
+/** The devices with which a machine can fence a target. */
+export interface FencingOffer {
+  machine: string;
+  devices: OfferedDevice[];
 }
 
 /** A device that a node offers for fencing a target. */
 export interface OfferedDevice {
   id: string;
   verified: boolean;
-  /** The device's `on` action must not be skipped. */
+  /** Every unfencing of the target must include this device. */
   required: boolean;
   /** The device's timeout for each action, where it overrides the request's. */
   timeoutMs: Partial<Record<FencingAction, Millis>>;
@@ -187,7 +206,7 @@ export type FencerMessage =
       timeoutMs: Millis;
       delayMs: Millis | null;
     }
-  | { kind: 'fenced'; request: string; outcome: FencingOutcome }
+  | { kind: 'fenced'; request: string; device?: string; outcome: FencingOutcome }
   | { kind: 'ended'; record: FencingRecord; merged: boolean };
 
 /** The delegate recorded for a manually confirmed fencing. */

@@ -144,6 +144,6 @@ export function isWorking({ machines }: World): boolean {
       power === 'stopping' ||
       (power === 'running' &&
         (pacemaker?.executor.running.some(({ repeated }) => !repeated) ||
-          pacemaker?.fencer?.requests.some(({ ended }) => !ended))),
+          pacemaker?.fencer?.requests.some(({ state }) => state.kind !== 'ended'))),
   );
 }

@@ -63,9 +63,11 @@ export function isRejoin({ kind, machine, facts }: HistoryEntry, node: string, t
 }
 
 /** The machine that `leader` has asked to fence a node, or `leader` itself until it has chosen one. */
-export const executorOf = (world: World, leader: string, node: string): string =>
-  entryOf(world.machines, leader)?.pacemaker?.fencer?.requests.find(({ target }) => target === node)?.executor ??
-  leader;
+export function executorOf(world: World, leader: string, node: string): string {
+  const requests = entryOf(world.machines, leader)?.pacemaker?.fencer?.requests;
+  const state = requests?.find(({ target }) => target === node)?.state;
+  return state?.kind === 'executing' ? state.machine : leader;
+}
 
 /** A confirmation by hand is mistaken if the machine has been running ever since its fencing was requested. */
 function confirmation(world: World, target: string, since: Millis): Pick<FenceView, 'isConfirmed' | 'hasMissed'> {

@@ -1,6 +1,7 @@
 import { plain } from '../../kernel/plain';
+import type { FencingRecord } from '../../world/fencing';
 import type { World } from '../../world/world';
-import type { liveCib } from '../cib/live';
+import { liveCib } from '../cib/live';
 import { isRemoteNode, nodeStateOf, withNodeState, withNodeStateChild, withRemoteState } from '../cib/status';
 import { editLiveCib } from '../cib/write';
 import { logMessage } from '../journal';
@@ -32,6 +33,21 @@ export function writeFenced(world: World, machine: PacemakerMachine, target: str
 function idOf(cib: NonNullable<ReturnType<typeof liveCib>>, target: string): string | undefined {
   const nodes = cib.children[0]?.children.find((child) => child.name === 'nodes');
   return nodes?.children.find((node) => node.attributes.uname === target)?.attributes.id;
+}
+
+/** Whether the CIB has the node. The fencer accepts any name as a target. */
+export function isKnownNode(machine: PacemakerMachine, name: string): boolean {
+  const cib = liveCib(machine);
+  return cib !== null && Boolean(nodeStateOf(cib, name) ?? idOf(cib, name) ?? isRemoteNode(cib, name));
+}
+
+/** Keeps a fencing that no DC can record. Meanwhile the node that executed it writes it to the CIB. */
+export function rememberForNextDc(world: World, machine: PacemakerMachine, { delegate, target }: FencingRecord): void {
+  const { controller, nodeName } = machine.pacemaker;
+  controller.fenced = [...new Set(controller.fenced).add(target)];
+  const was = controller.dc === target ? 'was' : 'may have been';
+  logMessage(world, machine, 'controld', 'notice', `Fencing target ${target} ${was} our leader`);
+  if (delegate === nodeName) writeFenced(world, machine, target);
 }
 
 /** Makes a new DC record earlier fencing results, in case the previous DC was lost before it wrote them. */

@@ -152,6 +152,8 @@ function acknowledgeJoin(world: World, dc: PacemakerMachine, member: PacemakerMa
   cancelEvent(world, eventOf(member, 'election').key);
   for (const other of controllers(world, dc.name)) if (other.name !== member.name) exchangeAttributes(other, member);
   controller.dc = dc.pacemaker.nodeName;
+  // The DC has recorded these fencings. Recording them again in a later term would mark a running node as down.
+  delete controller.fenced;
   expectMember(dc, nodeName);
   expectMember(member, dc.pacemaker.nodeName);
   if (member.name !== dc.name) setState(world, member, 'S_NOT_DC');

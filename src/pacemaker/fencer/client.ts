@@ -1,10 +1,12 @@
 /** Client requests to the local fencer other than fencing: device queries, manual confirmation and registration. */
 
+import { plain } from '../../kernel/plain';
 import { randomUuid } from '../../kernel/random';
 import { entryOf } from '../../kernel/records';
 import { type ClientAnswer, type FencingLevel, type FencingRecord, HUMAN } from '../../world/fencing';
 import type { Millis } from '../../world/time';
 import type { World } from '../../world/world';
+import { liveCib } from '../cib/live';
 import type { Agents } from '../executor/agent';
 import { logMessage } from '../journal';
 import type { PacemakerMachine } from '../peers';
@@ -13,7 +15,7 @@ import { broadcast } from './messages';
 import { addDevice, countText, fencerOf, refreshDevices } from './registry';
 import { addRun } from './runs';
 import { handleQuery } from './search';
-import { targetKey, updateClientLevels } from './topology';
+import { configuredLevels, targetKey } from './topology';
 
 /**
  * Runs a device's `list` or `monitor` action. Returns the key of the reply, or null if the device is not registered.
@@ -96,6 +98,14 @@ export function unregisterDevice(world: World, machine: PacemakerMachine, id: st
   if (device.configured) return;
   delete devices[id];
   logMessage(world, machine, 'fenced', 'notice', `Removed '${id}' from device list (${countText(machine)})`);
+}
+
+/** Updates the fencing levels that clients registered on this node. */
+function updateClientLevels(machine: PacemakerMachine, change: (own: readonly FencingLevel[]) => FencingLevel[]): void {
+  const cib = liveCib(machine);
+  const fencer = fencerOf(machine);
+  const beside = cib !== null && configuredLevels(cib).length > 0;
+  fencer.levels = { beside, own: change(plain(fencer.levels)?.own ?? []) };
 }
 
 /** Adds devices to a fencing level, on this node only. */

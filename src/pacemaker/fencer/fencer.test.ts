@@ -181,6 +181,22 @@ describe('a node that loses its power', () => {
   });
 });
 
+it('a fenced DC is remembered only until the next one has recorded it', () => {
+  const cluster = prepared(new Power(), device('fl', { pcmk_host_list: ALL }));
+  const survivors = ['node1', 'node2'];
+  const remembered = () => survivors.flatMap((name) => cluster.pacemaker(name).controller.fenced ?? []);
+  cluster.kernel.transact((world) => {
+    const machine = world.machines.node1;
+    if (hasPacemaker(machine)) confirmFencing(world, machine, 'node3.example.com', 'stonith_admin.1');
+  });
+  cluster.run(4);
+  expect(remembered()).toEqual(['node3.example.com', 'node3.example.com']);
+
+  cluster.run(30_000);
+  expect(remembered()).toEqual([]);
+  expect(nodeStateOf(cluster.cib('node1'), 'node3.example.com')?.attributes.expected).toBe('down');
+});
+
 describe('a cut-off node', () => {
   it('shoots itself, where the policy without quorum says so', () => {
     const power = new Power();

@@ -5,12 +5,13 @@ import type { World } from '../../world/world';
 import type { Agents } from '../executor/agent';
 import { logMessage } from '../journal';
 import { hasPacemaker, type PacemakerMachine, partition } from '../peers';
+import { onDeadline, onOffer, onPeerResult } from './coordinator';
 import { failSuperseded, notifyController, shareHistory, storeRecord } from './history';
 import { awaitToken, flushOutbox, receive } from './messages';
 import { executionText, outcomeOf } from './outcome';
 import { onFenceRunEnded, onRunPurged, performFencing } from './perform';
-import { answerClient, refreshDevices } from './registry';
-import { forgetRequest, leadFencing, leads, onFencingTimeout, onPeerResult, onQueryReply } from './request';
+import { answerClient, markVerified, refreshDevices } from './registry';
+import { forgetRequest, leadFencing, leads } from './request';
 import { beginRun, onAgentEnded, purgeRuns, type RunEnd } from './runs';
 import { handleQuery, onSearchRunEnded } from './search';
 
@@ -25,7 +26,7 @@ export function fencerHandlers(agents: Agents): EventHandlers {
     'fencer.begin': (world, payload) => beginRun(world, payload, agents, runEnded),
     'fencer.agent': (world, payload) => onAgentEnded(world, payload, agents, runEnded),
     'fencer.history': (world, { machine }) => shareHistory(world, machine),
-    'fencer.timeout': onFencingTimeout,
+    'fencer.timeout': onDeadline,
   };
 }
 
@@ -50,7 +51,7 @@ function onMessage(
       handleQuery(world, to, queryOf(from, message.record), message.timeoutMs, agents);
       return;
     case 'offer':
-      onQueryReply(world, to, from.name, message);
+      onOffer(world, to, from.name, message);
       return;
     case 'fence':
       performFencing(world, to, from.name, message, agents);
@@ -86,8 +87,11 @@ function onFencingEnded(world: World, machine: PacemakerMachine, record: Fencing
 const runEnded: RunEnd = (world, machine, run, result, agents) => {
   const { task } = run;
   if (task.kind === 'fence') onFenceRunEnded(world, machine, { ...run, task }, result, agents);
-  else if (task.kind === 'search') onSearchRunEnded(world, machine, { ...run, task }, result, agents);
-  else answerClient(machine, String(run.number), { ok: result.ok, stdout: result.stdout, rc: result.rc });
+  else {
+    if (result.ok) markVerified(machine, run.device);
+    if (task.kind === 'search') onSearchRunEnded(world, machine, { ...run, task }, result, agents);
+    else answerClient(machine, String(run.number), { ok: result.ok, stdout: result.stdout, rc: result.rc });
+  }
 };
 
 /** Updates each fencer's devices after a configuration change, and cancels the queued actions of removed devices. */

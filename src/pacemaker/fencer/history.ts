@@ -7,7 +7,7 @@ import type { World } from '../../world/world';
 import { logMessage } from '../journal';
 import { type PacemakerMachine, partition, peerNamed } from '../peers';
 import { broadcast } from './messages';
-import { currentAction } from './peer';
+import { currentAction } from './plan';
 
 declare module '../../kernel/events' {
   interface EventMap {
@@ -44,7 +44,7 @@ export function storeRecord(machine: PacemakerMachine, record: FencingRecord): v
 
 /** The history as tools show it. The coordinator of a reboot that was split into `off` and `on` shows its phase. */
 export function shownHistory({ pacemaker }: PacemakerMachine): FencingRecord[] {
-  const split = pacemaker.fencer?.requests.filter(({ phase }) => phase !== 'asked') ?? [];
+  const split = pacemaker.fencer?.requests.filter((request) => currentAction(request) !== request.action) ?? [];
   return pacemaker.fencing.map((record) => {
     const request = split.find((each) => isOf(each, record.id));
     if (!request || record.state !== 'pending') return record;

@@ -1,6 +1,6 @@
 /** The delays, timeouts and retry limits of fence devices. */
 import { randomInteger } from '../../kernel/random';
-import type { FenceDevice } from '../../world/fencing';
+import type { AgentRun, FenceDevice } from '../../world/fencing';
 import type { Millis } from '../../world/time';
 import type { World } from '../../world/world';
 import { readInterval } from '../scheduler/values/interval';
@@ -14,6 +14,10 @@ export const RETRY_PAUSE = 1000;
 const RETRY_CUTOFF = 0.7;
 
 export const hasTimeToRetry = (spent: Millis, timeoutMs: Millis): boolean => spent < timeoutMs * RETRY_CUTOFF;
+
+/** Whether a failed run has attempts and time left. One that timed out has spent all its time. */
+export const mayRetry = ({ attempts, begun, timeoutMs }: AgentRun, spent: Millis): boolean =>
+  begun < attempts && hasTimeToRetry(spent, timeoutMs);
 
 /** The action to pass to the agent: pcmk_ACTION_action if set, the deprecated parameter `action`, or `off` in place of an unsupported `reboot`. */
 export function agentAction(

@@ -17,7 +17,7 @@ export function mergeWithPending(world: World, machine: PacemakerMachine, record
   for (const leader of partition(world, machine.name))
     for (const request of leader.pacemaker.fencer?.requests ?? []) {
       const first = alike.find(({ id }) => id === request.id);
-      if (!first || request.ended) continue;
+      if (!first || request.state.kind === 'ended') continue;
       request.followers.push(record.id);
       storeRecord(leader, record);
       const what = `fencing action '${action}' targeting ${target} originating from client ${client}`;

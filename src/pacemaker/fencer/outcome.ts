@@ -23,6 +23,11 @@ export function executionText({ execution, reason }: FencingOutcome): string {
   return reason === null ? execution : `${execution}: ${reason}`;
 }
 
+/** The outcome of one device's action, such as `Timed Out (Fence agent did not complete within 60s)`. */
+export function statusText({ execution, reason }: FencingOutcome): string {
+  return reason === null ? execution : `${execution} (${reason})`;
+}
+
 /** The outcome as controllers log it, such as `OK`, `Error` or `No fence device (No device configured …)`. */
 export function verdictText({ ok, execution, reason }: FencingOutcome): string {
   const word = ok ? 'OK' : execution === COMPLETE ? 'Error' : execution;

@@ -1,10 +1,9 @@
 import { describe, expect, it } from 'vitest';
 import { testWorld } from '../../network/testworld';
-import type { FenceDevice, FencingRequest, OfferedDevice } from '../../world/fencing';
+import type { FenceDevice } from '../../world/fencing';
 import { hostArgumentIn, hostCheck, hostNames, isListed, plugOf } from './hosts';
 import { actionAttempts, agentAction, chooseDelay, delayRange, parallelRuns } from './limits';
 import { AGENT_FAILED, executionText, failureText, noDevice, SUCCESS, timedOut, verdictText } from './outcome';
-import { choosePeer, insertOffer, peerTimeout } from './peer';
 
 const device = (parameters: Record<string, string>): FenceDevice => ({
   agent: 'fence_test',
@@ -102,59 +101,6 @@ describe('delays', () => {
     const [world, random] = [testWorld(), device({ pcmk_delay_base: '2s', pcmk_delay_max: '5s' })];
     const drawn = new Set(Array.from({ length: 40 }, () => chooseDelay(world, random, 'off', 'n3')));
     expect([...drawn].sort()).toEqual([2000, 3000, 4000]);
-  });
-});
-
-describe('offers', () => {
-  const offered = (id: string, more: Partial<OfferedDevice> = {}): OfferedDevice => ({
-    id,
-    verified: false,
-    required: false,
-    timeoutMs: {},
-    delayMs: 0,
-    ...more,
-  });
-  const request = (more: Partial<FencingRequest>) =>
-    ({
-      action: 'off',
-      phase: 'asked',
-      timeoutMs: 60_000,
-      delayMs: 0,
-      awaited: [],
-      tried: [],
-      ...more,
-    }) as FencingRequest;
-
-  it('with more devices come first, and of equal ones the latest', () => {
-    const offers = Object.entries({ a: 2, b: 1, c: 2, d: 3 }).map(([machine, count]) => ({
-      machine,
-      devices: Array(count).fill(offered('x')),
-    }));
-    expect(offers.reduce(insertOffer, [] as typeof offers).map(({ machine }) => machine)).toEqual(['d', 'c', 'a', 'b']);
-  });
-
-  it('of the target are taken last, even with a verified device', () => {
-    const answers = [
-      { machine: 'target', devices: [offered('x', { verified: true })] },
-      { machine: 'plain', devices: [offered('x')] },
-      { machine: 'proven', devices: [offered('y'), offered('x', { verified: true })] },
-    ];
-    const next = (...tried: string[]) => choosePeer(request({ answers, tried }), null, 'target')?.machine;
-    expect([next(), next('proven'), next('proven', 'plain'), next('proven', 'plain', 'target')]).toEqual([
-      'proven',
-      'plain',
-      'target',
-      undefined,
-    ]);
-  });
-
-  it("give a node the sum of its devices' timeouts and delays", () => {
-    const offer = {
-      machine: 'a',
-      devices: [offered('x', { timeoutMs: { off: 10_000 }, delayMs: 3000 }), offered('y')],
-    };
-    expect([null, 'x', 'z'].map((id) => peerTimeout(request({}), offer, id))).toEqual([73_000, 13_000, 60_000]);
-    expect(peerTimeout(request({ delayMs: null }), offer, 'x')).toBe(10_000);
   });
 });
 

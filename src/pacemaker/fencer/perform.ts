@@ -10,10 +10,10 @@ import type { PacemakerMachine } from '../peers';
 import { readableDuration } from '../time';
 import { chooseDelay } from './limits';
 import { send } from './messages';
-import { AGENT_FAILED, executionText, noDevice, SUCCESS, timedOut } from './outcome';
+import { AGENT_FAILED, noDevice, SUCCESS, statusText, timedOut } from './outcome';
 import { fencerOf } from './registry';
 import { addRun, type RunResult } from './runs';
-import { capableDevices } from './search';
+import { capableDevices, providesUnfencing } from './search';
 
 type FenceTask = Extract<RunTask, { kind: 'fence' }>;
 
@@ -31,9 +31,9 @@ export function performFencing(
   if (first === undefined) {
     const outcome = noDevice(`No device configured for target '${target}'`);
     const what = `Operation '${action}' targeting ${target} could not be executed`;
-    const text = executionText(outcome).replace(/: (.*)$/, ' ($1)');
+    const text = statusText(outcome);
     logMessage(world, machine, 'fenced', 'error', `${what}: ${text}`);
-    reply(world, machine, leader, request, outcome);
+    reply(world, machine, leader, request, outcome, device);
     return;
   }
   const task: FenceTask = { kind: 'fence', request, leader, target, action, others };
@@ -75,17 +75,19 @@ export function onFenceRunEnded(
   const { devices } = fencerOf(machine);
   const what = `Operation '${action}' [${run.scratch.pid ?? '0'}] targeting ${target} using ${id}`;
   logMessage(world, machine, 'fenced', result.ok ? 'notice' : 'error', `${what} returned ${result.rc}`);
-  const needed = (other: string) => action === 'on' && entryOf(devices, other)?.unfencing === true;
-  const left = task.others.filter((other) => Object.hasOwn(devices, other));
-  // After a success, only required unfencing devices still run. If a required device fails, no other device is tried.
-  const candidates = result.ok ? left.filter(needed) : needed(id) ? [] : left;
-  const [next, ...others] = candidates;
+
+  // One device is enough, except that an unfencing needs every device that provides it.
+  const isEssential = (each: string) => action === 'on' && providesUnfencing(machine, each, agents);
+  const remaining = task.others.filter((each) => Object.hasOwn(devices, each));
+  const fallbacks = isEssential(id) ? [] : remaining;
+  const [next, ...others] = result.ok ? remaining.filter(isEssential) : fallbacks;
   if (next !== undefined) {
     runDevice(world, machine, next, { ...task, others }, run.timeoutMs, 0, agents);
     return;
   }
+
   const late = timedOut(`Fence agent did not complete within ${readableDuration(run.timeoutMs)}`);
-  reply(world, machine, leader, request, result.ok ? SUCCESS : result.timedOut ? late : AGENT_FAILED);
+  reply(world, machine, leader, request, result.ok ? SUCCESS : result.timedOut ? late : AGENT_FAILED, id);
 }
 
 /** Fails a queued fencing action whose device was removed. */
@@ -95,10 +97,17 @@ export function onRunPurged(world: World, machine: PacemakerMachine, run: AgentR
   logMessage(world, machine, 'fenced', 'warning', `Removal of device '${device}' purged operation '${task.action}'`);
   const outcome = noDevice('Device was removed before action could be executed');
   const what = `Operation '${task.action}' targeting ${task.target} using ${device} could not be executed`;
-  logMessage(world, machine, 'fenced', 'error', `${what}: ${executionText(outcome).replace(/: (.*)$/, ' ($1)')}`);
-  reply(world, machine, task.leader, task.request, outcome);
+  logMessage(world, machine, 'fenced', 'error', `${what}: ${statusText(outcome)}`);
+  reply(world, machine, task.leader, task.request, outcome, device);
 }
 
-function reply(world: World, machine: PacemakerMachine, leader: string, request: string, outcome: FencingOutcome) {
-  send(world, machine, leader, { kind: 'fenced', request, outcome });
+function reply(
+  world: World,
+  machine: PacemakerMachine,
+  leader: string,
+  request: string,
+  outcome: FencingOutcome,
+  device: string | null,
+) {
+  send(world, machine, leader, { kind: 'fenced', request, outcome, ...(device !== null && { device }) });
 }

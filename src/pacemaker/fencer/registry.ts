@@ -125,6 +125,12 @@ export function addDevice(world: World, machine: PacemakerMachine, id: string, d
   logMessage(world, machine, 'fenced', 'notice', `Added '${id}' to device list (${countText(machine)})`);
 }
 
+/** Notes that a device has answered on this node, which makes the node a preferred one to fence with it. */
+export function markVerified(machine: PacemakerMachine, id: string): void {
+  const device = entryOf(fencerOf(machine).devices, id);
+  if (device) device.verified = true;
+}
+
 /** The device count for log messages, such as `2 active devices`. */
 export function countText(machine: PacemakerMachine): string {
   const count = Object.keys(fencerOf(machine).devices).length;

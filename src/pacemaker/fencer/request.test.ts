@@ -2,9 +2,9 @@
 // starts at 6 ms, and its result arrives at 208 ms.
 import { beforeAll, describe, expect, it } from 'vitest';
 import { powerOff } from '../../machine/power';
+import { onPeerResult } from './coordinator';
 import { endFencer, onFencerRingChange } from './handlers';
 import { SUCCESS } from './outcome';
-import { onPeerResult } from './request';
 import { Fencers, listed, MACHINES, prepareFencers } from './testfencers';
 
 beforeAll(prepareFencers);
@@ -171,7 +171,7 @@ describe('timeouts', () => {
       .runUntil();
     expect(test.results()[1]).toBe('failed at 18004 by n1: Timed Out');
     expect(test.history()[1]?.exitReason).toBe('Peer did not return fence result within timeout');
-    expect(test.journal()).toContain("notice: Peer's 'reboot' targeting n3 for client admin timed out");
+    expect(test.journal()).toContain("notice: Peer's 'reboot' action targeting n3 for client admin timed out");
   });
 
   it('without levels, all nodes together have the time of the first', () => {

@@ -11,7 +11,7 @@ import type { AgentBehaviour, AgentCall, AgentResult, Agents } from '../executor
 import { logMessage } from '../journal';
 import { hasPacemaker, type PacemakerMachine } from '../peers';
 import { hostArgumentIn, plugOf } from './hosts';
-import { actionAttempts, actionTimeout, agentAction, hasTimeToRetry, parallelRuns, RETRY_PAUSE } from './limits';
+import { actionAttempts, actionTimeout, agentAction, mayRetry, parallelRuns, RETRY_PAUSE } from './limits';
 import { fencerOf } from './registry';
 
 declare module '../../kernel/events' {
@@ -188,8 +188,7 @@ export function onAgentEnded(
   }
   const result = { ok: rc === 0, timedOut: payload.timeout === true, rc, stdout, stderr: output };
   if (!result.ok) logStderr(world, machine, run, output);
-  const spent = world.now - run.startedAt;
-  if (!result.ok && !result.timedOut && run.begun < run.attempts && hasTimeToRetry(spent, run.timeoutMs)) {
+  if (!result.ok && mayRetry(run, world.now - run.startedAt)) {
     beginLater(world, machine, run.number, RETRY_PAUSE);
     return;
   }
@@ -239,8 +238,6 @@ function endRun(
   const ended = plain(run);
   invariant(!(result.ok && result.timedOut), 'an agent that timed out has not succeeded');
   const fencer = fencerOf(machine);
-  const device = entryOf(fencer.devices, ended.device);
-  if (result.ok && device && ['list', 'monitor', 'status'].includes(ended.action)) device.verified = true;
   dropRun(world, machine, ended.number);
   // Start the runs that were waiting for this device.
   for (const waiting of plain(fencer.runs))

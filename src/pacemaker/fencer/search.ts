@@ -8,7 +8,7 @@ import type { Agents } from '../executor/agent';
 import { hashOrder } from '../hash-order';
 import { logMessage } from '../journal';
 import type { PacemakerMachine } from '../peers';
-import { hostCheck, hostNames, isListed, plugOf } from './hosts';
+import { type HostCheck, hostCheck, hostNames, isListed, plugOf } from './hosts';
 import { actionTimeout, delayRange } from './limits';
 import { send } from './messages';
 import { answerClient, fencerOf, refreshDevices } from './registry';
@@ -17,40 +17,43 @@ import { addRun, type RunResult } from './runs';
 /** The time in ms for which a device's target list is cached. */
 const LIST_AGE = 60_000;
 
-/** Whether this node may run the action with this device. An `on_target` action can run only on the target itself. */
-export function isEligible(
-  machine: PacemakerMachine,
-  device: FenceDevice,
-  action: string,
-  target: string,
-  agents: Agents,
-): boolean {
-  const onTarget = agents.fence(machine, device.agent)?.onTarget?.includes(action) === true;
-  return !onTarget || target === machine.pacemaker.nodeName;
-}
-
-/**
- * Whether a device can fence the target, from its configuration or cached list. Null means that the agent must be
- * queried.
- */
-function canFence(world: World, machine: PacemakerMachine, device: FenceDevice, target: string, agents: Agents) {
-  switch (hostCheck(device, agents.fence(machine, device.agent)?.actions)) {
-    case 'none':
-      return true;
-    case 'static-list':
-      return isListed(device, target);
-    case 'dynamic-list': {
-      const { hosts } = device;
-      return hosts && world.now - hosts.at < LIST_AGE ? hosts.names.includes(plugOf(device, target)) : null;
-    }
-    case 'status':
-      return null;
-  }
-}
-
 /** The ids of the registered devices, in the fencer's hash table order. */
 export function deviceIds(machine: PacemakerMachine): string[] {
   return hashOrder(Object.keys(machine.pacemaker.fencer?.devices ?? {}), (id) => id);
+}
+
+/** What this node knows of whether a device can fence a target. */
+interface Coverage {
+  readonly id: string;
+  /** The answer, by the configuration or else by what the device said last. */
+  readonly covers: boolean;
+  /** The agent's action that would bring the answer up to date, if it needs that. */
+  readonly refresh?: 'list' | 'status';
+}
+
+/** The coverage of each device with which this node may run the action. */
+function surveyDevices(
+  world: World,
+  machine: PacemakerMachine,
+  action: FencingAction,
+  target: string,
+  agents: Agents,
+): Coverage[] {
+  return deviceIds(machine).flatMap((id) => {
+    const device = entryOf(plain(fencerOf(machine).devices), id) as FenceDevice;
+    const agent = agents.fence(machine, device.agent);
+    if (agent?.onTarget?.includes(action) && target !== machine.pacemaker.nodeName) return [];
+
+    const { names = [], at = Number.NEGATIVE_INFINITY } = device.hosts ?? {};
+    const covers = names.includes(plugOf(device, target));
+    const byCheck: Record<HostCheck, Coverage> = {
+      'static-list': { id, covers: isListed(device, target) },
+      'dynamic-list': { id, covers, refresh: world.now - at < LIST_AGE ? undefined : 'list' },
+      status: { id, covers, refresh: 'status' },
+      none: { id, covers: true },
+    };
+    return byCheck[hostCheck(device, agent?.actions)];
+  });
 }
 
 /** The local devices that are known to be able to fence the target, without running any agent. */
@@ -61,14 +64,14 @@ export function capableDevices(
   target: string,
   agents: Agents,
 ): string[] {
-  const { devices } = fencerOf(machine);
-  return deviceIds(machine).filter((id) => {
-    const device = entryOf(devices, id) as FenceDevice;
-    if (!isEligible(machine, device, action, target, agents)) return false;
-    return (
-      canFence(world, machine, device, target, agents) ?? (device.hosts?.names ?? []).includes(plugOf(device, target))
-    );
-  });
+  return surveyDevices(world, machine, action, target, agents).flatMap(({ id, covers }) => (covers ? id : []));
+}
+
+/** Whether nodes need the device's `on` before they can work: by its meta attribute, or by the kind of its agent. */
+export function providesUnfencing(machine: PacemakerMachine, id: string, agents: Agents): boolean {
+  const device = entryOf(fencerOf(machine).devices, id);
+  if (!device) return false;
+  return device.unfencing || agents.fence(machine, device.agent)?.onTarget?.includes('on') === true;
 }
 
 /** Replies to a fencing query, after running `list` or `status` on the devices whose targets are unknown. */
@@ -81,16 +84,10 @@ export function handleQuery(
 ): void {
   refreshDevices(world, machine);
   const { action, target } = question;
-  const { devices } = fencerOf(machine);
-  const open = deviceIds(machine).filter((id) => {
-    const device = entryOf(devices, id) as FenceDevice;
-    if (!isEligible(machine, device, action, target, agents)) return false;
-    return canFence(world, machine, device, target, agents) === null;
-  });
-  for (const id of open) {
-    const device = entryOf(devices, id) as FenceDevice;
-    const check = hostCheck(device, agents.fence(machine, device.agent)?.actions);
-    const how = check === 'dynamic-list' ? 'list' : 'status';
+  const open = surveyDevices(world, machine, action, target, agents).flatMap(({ id, refresh }) =>
+    refresh ? { id, how: refresh } : [],
+  );
+  for (const { id, how } of open) {
     const task = { kind: 'search', how, question } as const;
     addRun(
       world,
@@ -150,19 +147,19 @@ function replyToQuery(world: World, machine: PacemakerMachine, question: Fencing
     answerClient(machine, id, { ok: true, stdout: found.join('\n'), rc: 0 });
     return;
   }
-  const devices = found.map((each) => describeDevice(machine, each, action, target));
+  const devices = found.map((each) => offerOf(machine, each, question, agents));
   send(world, machine, leader, { kind: 'offer', request: id, devices });
 }
 
-function describeDevice(machine: PacemakerMachine, id: string, action: FencingAction, target: string): OfferedDevice {
+function offerOf(machine: PacemakerMachine, id: string, question: FencingQuestion, agents: Agents): OfferedDevice {
   const device = entryOf(fencerOf(machine).devices, id) as FenceDevice;
-  const timeoutMs: OfferedDevice['timeoutMs'] = {};
-  for (const each of ['reboot', 'off', 'on'] as const) {
-    const own = actionTimeout(device, each);
-    if (own !== undefined) timeoutMs[each] = own;
-  }
-  const { most } = delayRange(device, action, target);
-  // A device counts as verified on the node where its resource runs, because it is monitored there.
-  const verified = device.verified || machine.pacemaker.devices?.includes(id) === true;
-  return { id, verified, required: action === 'on' && device.unfencing, timeoutMs, delayMs: most };
+  const timeouts = ['reboot', 'off', 'on'].map((action) => [action, actionTimeout(device, action)] as const);
+  return {
+    id,
+    // A device's resource monitors it on the node where it runs.
+    verified: device.verified || machine.pacemaker.devices?.includes(id) === true,
+    required: providesUnfencing(machine, id, agents),
+    timeoutMs: Object.fromEntries(timeouts.filter(([, ms]) => ms !== undefined)),
+    delayMs: delayRange(device, question.action, question.target).most,
+  };
 }

@@ -7,7 +7,6 @@ import type { Element } from '../../world/xml';
 import { descendant } from '../../xml/walk';
 import { liveCib } from '../cib/live';
 import type { PacemakerMachine } from '../peers';
-import { fencerOf } from './registry';
 
 /** The highest allowed index of a fencing level. */
 export const LAST_LEVEL = 9;
@@ -24,7 +23,7 @@ function readLevel({ attributes }: Element): FencingLevel | null {
 }
 
 /** The fencing levels configured in the CIB. */
-function configuredLevels(cib: Element): FencingLevel[] {
+export function configuredLevels(cib: Element): FencingLevel[] {
   const section = descendant(cib, 'configuration', 'fencing-topology');
   return (section?.children ?? []).flatMap((child) => {
     const level = child.name === 'fencing-level' ? readLevel(child) : null;
@@ -36,17 +35,6 @@ function allLevels(machine: PacemakerMachine, cib: Element): FencingLevel[] {
   const configured = configuredLevels(cib);
   const byHand = plain(machine.pacemaker.fencer?.levels);
   return byHand && (!byHand.beside || configured.length > 0) ? [...configured, ...byHand.own] : configured;
-}
-
-/** Updates the fencing levels that clients registered on this node. */
-export function updateClientLevels(
-  machine: PacemakerMachine,
-  change: (own: readonly FencingLevel[]) => FencingLevel[],
-): void {
-  const cib = liveCib(machine);
-  const fencer = fencerOf(machine);
-  const beside = cib !== null && configuredLevels(cib).length > 0;
-  fencer.levels = { beside, own: change(plain(fencer.levels)?.own ?? []) };
 }
 
 export const targetKey = ({ target }: Pick<FencingLevel, 'target'>): string =>

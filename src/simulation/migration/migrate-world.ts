@@ -3,6 +3,7 @@ import { isBefore } from '../../kernel/release';
 import { peekInode, readFileIfThere } from '../../machine/files';
 import type { Machine } from '../../world/machine';
 import type { World } from '../../world/world';
+import { migrateFencingRequests } from './fencing-requests';
 import { findWaivers } from './find-waivers';
 import { addPostgresqlPrograms } from './postgresql-programs';
 import { changeDirectory, type DirectoryChange, machineStates, mapEntries, mapSystems, withFields } from './systems';
@@ -26,7 +27,8 @@ export function migrateWorld(saved: World, release: string): World {
     ...known,
     ...machineStates(world).flatMap((machine) => findWaivers(world, machine, release)),
   ]);
-  return world === saved && waivers.size === known.length ? saved : { ...world, migration: { waivers: [...waivers] } };
+  const isUnchanged = world === saved && waivers.size === known.length;
+  return migrateFencingRequests(isUnchanged ? saved : { ...world, migration: { waivers: [...waivers] } });
 }
 
 /** The first release's pcs wrote Debian's path on CentOS too, whose package has /var/log/cluster. */

@@ -10,12 +10,12 @@ export function withFields<T extends object>(value: T, fields: Partial<T>): T {
   return changed.length === 0 ? value : { ...value, ...Object.fromEntries(changed) };
 }
 
-function mapList<T>(list: readonly T[], change: (item: T) => T): T[] {
+export function mapList<T>(list: readonly T[], change: (item: T) => T): T[] {
   const changed = list.map(change);
   return changed.every((item, at) => item === list[at]) ? (list as T[]) : changed;
 }
 
-const mapRecord = <T>(record: Record<string, T>, change: (item: T, name: string) => T): Record<string, T> =>
+export const mapRecord = <T>(record: Record<string, T>, change: (item: T, name: string) => T): Record<string, T> =>
   withFields(record, Object.fromEntries(Object.entries(record).map(([name, item]) => [name, change(item, name)])));
 
 export const mapEntries = (directory: Directory, change: (inode: Inode, name: string) => Inode): Directory =>

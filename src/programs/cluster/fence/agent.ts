@@ -1,13 +1,16 @@
 import { namesIn } from '../../../kernel/support';
 import { noticeNotSimulated } from '../../../machine/support-notice';
 import type { Process, Program } from '../../../shell/process';
-import { exitWith } from '../../kit/errors';
 import { programName } from '../../kit/program';
-import { addDefaults, needsPlug, problems, readSettings, type Settings } from './call';
-import { type Device, Operator, seconds } from './device';
+import { performAction } from './actions';
+import { readOptions } from './call';
+import type { Device } from './device';
 import { type FenceFacts, factsOf } from './facts';
+import { misuse } from './failures';
 import { AgentLog, FenceError } from './log';
+import { resolveSettings, type Settings, seconds } from './settings';
 import { metadata, usage } from './usage';
+import { findProblems, knowsAction } from './validation';
 
 const VERSION = '4.12.1';
 
@@ -21,8 +24,6 @@ export type Connect = (
   facts: FenceFacts,
   log: AgentLog,
 ) => Promise<Device> | Device;
-
-const TRUE = ['1', 'yes', 'on', 'true'];
 
 /** Builds a fence agent, which reads its options, connects to its device and performs one action. */
 export function fenceAgent(synopses: readonly string[], connect: Connect): Program {
@@ -52,32 +53,52 @@ async function run(
   connect: Connect,
   began: number,
 ): Promise<number> {
-  const settings = await readSettings(process, facts, log);
-  addDefaults(settings, facts);
-  const asked = (settings.get('action') ?? '').toLowerCase().replace('meta-data', 'metadata');
-  if (settings.has('help')) return exitWith(process, usage(facts));
-  if (asked === 'metadata' || asked === 'manpage') return exitWith(process, metadata(facts));
-  if (settings.has('version')) return exitWith(process, `${VERSION}\n`);
-  log.ready();
-  log.quiet = settings.has('quiet');
-  log.verbose = settings.has('verbose') || Number(settings.get('verbose_level')) > 0;
+  const given = await readOptions(process, facts, log);
+  const settings = resolveSettings(given, facts, process.env.PCMK_service === 'pacemaker-fenced');
+  const description = selfDescription(settings, facts);
+  if (description !== undefined) {
+    await process.stdout.write(description);
+    return 0;
+  }
+
+  log.ready(settings);
+  const action = settings.get('action') ?? '';
+  if (!knowsAction(facts, action)) misuse(`Failed: Unrecognised action '${action}'`);
+  const problems = findProblems(process, given, settings, facts);
+  if (action === 'validate-all') return reportProblems(problems, log);
+  if (problems[0]) misuse(problems[0]);
+
   const debugFile = settings.get('debug_file');
-  if (debugFile) log.copyTo(debugFile);
+  if (debugFile !== undefined) log.copyTo(debugFile);
   noticeUnreadOptions(process, settings, facts);
-  // Every agent with plugs takes `list`, whether or not its metadata offers it.
-  if (!facts.actions.includes(asked) && !(asked === 'list' && needsPlug(facts)))
-    throw new FenceError(`Failed: Unrecognised action '${asked}'`, true);
-  settings.set('action', asked);
-  if (asked === 'validate-all') return validate(process, settings, facts, log);
-  for (const problem of problems(process, settings, facts)) throw new FenceError(problem, true);
+  if (action === 'off' || action === 'reboot') await holdBack(process, seconds(settings, 'delay'), began, log);
+
+  const device = await connect(process, await withPassword(process, settings), facts, log);
+  return performAction(process, settings, device, log);
+}
+
+/** The answer to a call that asks about the agent itself. */
+function selfDescription(settings: Settings, facts: FenceFacts): string | undefined {
+  if (settings.has('help')) return usage(facts);
+  if (settings.has('version')) return `${VERSION}\n`;
+  return settings.get('action') === 'metadata' ? metadata(facts) : undefined;
+}
+
+/** Gives the other node a head start in a fence race. A real agent was timed at a second more than its delay. */
+async function holdBack(process: Process, delay: number, began: number, log: AgentLog): Promise<void> {
+  if (delay <= 0) return;
+  await log.say('INFO', `Delay ${delay} second(s) before logging in to the fence device`);
+  await process.sleep(Math.max(0, began + 1000 * (delay + 1) - process.world.now));
+}
+
+/** The settings for logging in, in which a password script's output replaces the password. */
+async function withPassword(process: Process, settings: Settings): Promise<Settings> {
   const script = settings.get('password_script');
-  if (script !== undefined) settings.set('password', (await process.capture(['sh', '-c', script])).stdout.trimEnd());
-  forgetTimeouts(process, settings);
-  await delay(process, settings, asked, began);
-  const device = await connect(process, settings, facts, log);
-  const operator = new Operator(process, settings, device);
-  operator.onLateStart = () => log.say('ERROR', 'Timed out waiting to power ON\n');
-  return operator.run(asked, needsPlug(facts));
+  if (script === undefined) return settings;
+
+  const { stdout, stderr } = await process.capture(['/bin/sh', '-c', script]);
+  await process.stderr.write(stderr);
+  return new Map(settings).set('password', stdout.trimEnd());
 }
 
 /** Options that no simulated agent reads. */
@@ -90,23 +111,7 @@ function noticeUnreadOptions(process: Process, settings: Settings, { options, ty
   }
 }
 
-async function validate(process: Process, settings: Settings, facts: FenceFacts, log: AgentLog): Promise<number> {
-  const all = [...problems(process, settings, facts)];
-  if (all.length === 0) return 0;
-  for (const problem of all) await log.say('ERROR', `${problem}\n`);
-  throw new FenceError('validate-all failed', true);
-}
-
-/** The fencer has limits of its own: an agent that it runs waits without any. */
-function forgetTimeouts(process: Process, settings: Settings): void {
-  const disabled = settings.get('disable_timeout') ?? (process.env.PCMK_service === 'pacemaker-fenced' ? '1' : '');
-  if (!TRUE.includes(disabled.toLowerCase())) return;
-  for (const key of ['power_timeout', 'shell_timeout', 'login_timeout']) settings.set(key, '0');
-}
-
-/** `delay`: before a machine is switched off, so that of two nodes that fence each other one is later. */
-async function delay(process: Process, settings: Settings, action: string, began: number): Promise<void> {
-  if (settings.get('delay') === '0' || (action !== 'off' && action !== 'reboot')) return;
-  const left = 1000 * (1 + seconds(settings, 'delay')) - (process.world.now - began);
-  if (left > 0) await process.sleep(left);
+async function reportProblems(problems: readonly string[], log: AgentLog): Promise<number> {
+  for (const problem of problems) await log.say('ERROR', `${problem}\n`);
+  return problems.length === 0 ? 0 : misuse('validate-all failed');
 }

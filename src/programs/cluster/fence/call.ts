@@ -1,12 +1,9 @@
-import { lookup, pathFrom } from '../../../machine/files';
 import type { Process } from '../../../shell/process';
 import { type Dialect, UsageError } from '../../kit/options';
 import { readCommandLine } from '../../kit/program';
-import type { FenceFacts, FenceOption } from './facts';
+import type { FenceFacts } from './facts';
 import { type AgentLog, FenceError } from './log';
-
-/** What an agent was told, by the names that its options have on standard input; defaults are in it. */
-export type Settings = Map<string, string>;
+import { isNo, isYes, type Settings } from './settings';
 
 /** Python's getopt. */
 const python: Dialect = {
@@ -27,11 +24,8 @@ const python: Dialect = {
   },
 };
 
-const YES = ['1', 'yes', 'on', 'true'];
-const NO = ['0', 'no', 'off', 'false'];
-
 /** Words behind the name, or, without any, lines `name=value` on standard input. */
-export async function readSettings(process: Process, facts: FenceFacts, log: AgentLog): Promise<Settings> {
+export async function readOptions(process: Process, facts: FenceFacts, log: AgentLog): Promise<Settings> {
   return process.argv.length > 1 ? fromWords(process, facts, log) : fromInput(process, facts, log);
 }
 
@@ -57,77 +51,30 @@ async function fromWords(process: Process, facts: FenceFacts, log: AgentLog): Pr
 }
 
 async function fromInput(process: Process, facts: FenceFacts, log: AgentLog): Promise<Settings> {
-  const settings: Settings = new Map();
-  for (const raw of (await process.stdin.readAll()).split('\n')) {
-    const line = raw.trim();
-    if (line === '' || line.startsWith('#')) continue;
-    const at = line.indexOf('=');
-    const name = (at < 0 ? line : line.slice(0, at)).replaceAll('-', '_');
-    const value = at < 0 ? '' : line.slice(at + 1).replace(/^"(.*)"$/, '$1');
-    const option = facts.options.find(({ key }) => key === (facts.oldNames.get(name) ?? name));
-    if (!option) {
-      if (name !== 'nodename') await log.say('WARNING', `Parse error: Ignoring unknown option '${line}'\n`);
-    } else if (option.value === 'required') settings.set(option.key, value);
-    else if (YES.includes(value.toLowerCase())) settings.set(option.key, '1');
-    else if (NO.includes(value.toLowerCase())) settings.set(option.key, '0');
-    else await log.say('WARNING', `Parse error: Ignoring option '${name}' because it does not have value\n`);
+  const given = new Map<string, string>();
+  const lines = (await process.stdin.readAll()).match(/(?<=^\s*)[^#\s].*/gm) ?? [];
+  for (const line of lines) {
+    const parsed = parseLine(line.trimEnd(), facts);
+    if ('ignored' in parsed) await log.say('WARNING', `Parse error: Ignoring ${parsed.ignored}\n`);
+    else given.set(parsed.key, parsed.value);
   }
-  return settings;
+  return given;
 }
 
-/** Fills in what wasn't said. */
-export function addDefaults(settings: Settings, facts: FenceFacts): void {
-  for (const { key, default: value } of facts.options) {
-    if (value !== null && !settings.has(key)) settings.set(key, value);
+function parseLine(line: string, facts: FenceFacts): { key: string; value: string } | { ignored: string } {
+  const [, name = line, , value = ''] = /^(.*?)=("?)(.*)\2$/.exec(line) ?? [];
+  const spelled = name.replaceAll('-', '_');
+  const key = facts.oldNames.get(spelled) ?? spelled;
+  // The fencer tells every agent the target's name.
+  const type = key === 'nodename' ? 'string' : facts.options.find((option) => option.key === key)?.type;
+  switch (type) {
+    case undefined:
+      return { ignored: `unknown option '${line}'` };
+    case 'boolean':
+      return isYes(value) || isNo(value)
+        ? { key, value }
+        : { ignored: `option '${name}' because it does not have value` };
+    default:
+      return { key, value };
   }
-  if (!settings.has('action')) settings.set('action', 'reboot');
-  if (settings.has('port_as_ip') && settings.has('plug')) settings.set('ip', settings.get('plug') ?? '');
-}
-
-/** Actions that aren't about one machine. */
-const FOR_ALL = ['list', 'list-status', 'monitor'];
-
-/** What is wrong with a call, in the order in which agents look at it. */
-export function* problems(process: Process, settings: Settings, facts: FenceFacts): Generator<string> {
-  const has = (key: string) => facts.options.some((option) => option.key === key);
-  if (facts.logsIn && !settings.has('username')) yield 'Failed: You have to set login name';
-  if (has('ip') && !settings.has('ip') && !settings.has('target')) yield 'Failed: You have to enter fence address';
-  if (facts.logsIn && !['password', 'password_script', 'identity_file'].some((key) => settings.has(key))) {
-    yield has('identity_file')
-      ? 'Failed: You have to enter password, password script or identity file'
-      : 'Failed: You have to enter password or password script';
-  }
-  const identity = settings.get('identity_file');
-  if (identity !== undefined && lookup(process.machine, absolute(process, identity))?.kind !== 'file')
-    yield `Failed: Identity file ${identity} does not exist`;
-  // Agents that take a key instead of a plug see to that themselves.
-  if (needsPlug(facts) && !has('key') && !settings.has('plug') && !FOR_ALL.includes(settings.get('action') ?? ''))
-    yield 'Failed: You have to enter plug number or machine identification';
-  for (const option of facts.options) {
-    const value = settings.get(option.key);
-    const complaint = value === undefined ? null : valueProblem(option, value);
-    if (complaint !== null) yield complaint;
-  }
-}
-
-/** Whether a device has several outlets, of which one is meant. */
-export function needsPlug(facts: FenceFacts): boolean {
-  const has = (key: string) => facts.options.some((option) => option.key === key);
-  return has('plug') && !has('port_as_ip');
-}
-
-function absolute(process: Process, path: string): string {
-  return pathFrom(process.cwd, path);
-}
-
-function valueProblem({ key, type, values }: FenceOption, value: string): string | null {
-  const name = `--${key.replaceAll('_', '-')}`;
-  if (values !== null && !values.some((each) => each.toUpperCase() === value.toUpperCase())) {
-    const list = values.map((each) => `'${each}'`).join(', ');
-    return `Failed: You have to enter a valid choice for ${name} from the valid values: [${list}]`;
-  }
-  if ((type !== 'integer' && type !== 'second') || /^\s*[+-]?\d+\s*$/.test(value)) return null;
-  return type === 'second'
-    ? `Failed: The value you have entered for ${name} is not a valid time in seconds`
-    : `Failed: The value you have entered for ${name} is not a valid integer`;
 }

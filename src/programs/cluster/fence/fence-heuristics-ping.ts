@@ -2,10 +2,9 @@ import { ping } from '../../../network/reach';
 import { resolveHost } from '../../../network/resolve';
 import type { Process } from '../../../shell/process';
 import { fenceAgent } from './agent';
-import type { Settings } from './call';
 import { OUTPUT_OPTIONS, TIMING_OPTIONS } from './common-options';
-import { seconds } from './device';
 import type { AgentLog } from './log';
+import { type Settings, seconds } from './settings';
 
 const OPTIONS = [
   '--ping-count=[number]',
@@ -49,6 +48,6 @@ async function hasNetwork(process: Process, settings: Settings, log: AgentLog): 
 
 /** fence_heuristics_ping fences nobody. Put before a real device on one level, it stops a node that has lost its uplink from using that. */
 export const fenceHeuristicsPing = fenceAgent(OPTIONS, (process, settings, _facts, log) => ({
-  changeNow: async (_plug, to) => to === 'on' || hasNetwork(process, settings, log),
+  change: async (_plug, to) => to === 'on' || hasNetwork(process, settings, log),
   cycle: () => hasNetwork(process, settings, log),
 }));

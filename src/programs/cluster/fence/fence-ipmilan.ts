@@ -1,11 +1,11 @@
 import { lookup } from '../../../machine/files';
 import type { Process } from '../../../shell/process';
 import { fenceAgent } from './agent';
-import type { Settings } from './call';
 import { LOGIN_OPTIONS, OUTPUT_OPTIONS, TIMING_OPTIONS } from './common-options';
 import type { PowerState } from './device';
-import { fail, seconds } from './device';
+import { fail } from './failures';
 import { type AgentLog, FenceError } from './log';
+import { type Settings, seconds } from './settings';
 
 const OPTIONS = [
   ...LOGIN_OPTIONS,
@@ -40,7 +40,7 @@ function words(settings: Settings): string[] {
   };
   return [
     '-I',
-    settings.has('lanplus') && settings.get('lanplus') !== '0' ? 'lanplus' : 'lan',
+    settings.has('lanplus') ? 'lanplus' : 'lan',
     ...given('-H', 'ip'),
     ...given('-p', 'ipport'),
     ...given('-t', 'target'),

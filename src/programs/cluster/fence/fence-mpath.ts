@@ -1,9 +1,10 @@
 import { FileError, normalizePath, peekInode, readFileIfThere, writeFile } from '../../../machine/files';
 import type { Process } from '../../../shell/process';
 import { fenceAgent } from './agent';
-import type { Settings } from './call';
 import { OUTPUT_OPTIONS, TIMING_OPTIONS } from './common-options';
+import { misuse } from './failures';
 import { FenceError } from './log';
+import type { Settings } from './settings';
 
 const OPTIONS = [
   '-d, --devices=[devices]',
@@ -23,10 +24,6 @@ const OPTIONS = [
 
 /** "Write Exclusive, registrants only". */
 const TYPE = '--prout-type=5';
-
-function misuse(text: string): never {
-  throw new FenceError(text, true);
-}
 
 /** The reservations of one multipath device, by way of mpathpersist. */
 class Reservations {

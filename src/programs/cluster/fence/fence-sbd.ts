@@ -2,10 +2,10 @@ import { entryOf } from '../../../kernel/records';
 import { lookup } from '../../../machine/files';
 import type { Process } from '../../../shell/process';
 import { fenceAgent } from './agent';
-import type { Settings } from './call';
 import { OUTPUT_OPTIONS, TIMING_OPTIONS } from './common-options';
 import type { Outlet, PowerState } from './device';
 import { FenceError } from './log';
+import type { Settings } from './settings';
 
 const OPTIONS = [
   '--devices=[device_a,device_b]',

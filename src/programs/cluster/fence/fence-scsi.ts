@@ -5,10 +5,11 @@ import type { Process } from '../../../shell/process';
 import { findDevice } from '../../../storage/devices';
 import { storeFile } from '../../kit/store-file';
 import { fenceAgent } from './agent';
-import type { Settings } from './call';
 import { OUTPUT_OPTIONS, TIMING_OPTIONS } from './common-options';
-import { fail, type PowerState, seconds } from './device';
+import type { PowerState } from './device';
+import { fail, misuse } from './failures';
 import { type AgentLog, FenceError } from './log';
+import { type Settings, seconds } from './settings';
 
 const OPTIONS = [
   '-d, --devices=[devices]',
@@ -35,10 +36,6 @@ const TYPE = ['-T', '5'];
 /** What one of its tools takes. */
 const TOOL_MS = 8;
 
-function misuse(text: string): never {
-  throw new FenceError(text, true);
-}
-
 /** The agent's dealings with the disks, all by other programs. */
 class Registrar {
   constructor(
@@ -55,7 +52,7 @@ class Registrar {
     await this.process.sleep(TOOL_MS);
     const { status, stdout, stderr } = await this.process.capture(limit > 0 ? ['timeout', `${limit}`, ...argv] : argv);
     if (status === 124) fail('timedOut');
-    if (status === 127) misuse(`Unable to run ${argv.join(' ')}`);
+    if (status === 127) misuse(`Unable to run ${argv.join(' ')}\n`);
     await this.log.say('DEBUG', `${status} ${stdout} ${stderr}\n`);
     return status === 0 ? stdout : undefined;
   }
@@ -108,8 +105,25 @@ class Registrar {
     }
   }
 
+  /** A node can fence if its tools work and it was unfenced itself. The disks aren't asked: see examples/keys.txt. */
+  async checkReadiness(): Promise<void> {
+    for (const tool of ['sg_persist', 'sg_turs'] as const) {
+      const version = await this.run(tool, '-V');
+      if (version === undefined) throw new FenceError(`Unable to run ${this.settings.get(`${tool}_path`)}`);
+    }
+    this.noted('key');
+  }
+
+  /** The target's key, spelled as sg_persist prints it. */
+  async targetKey(): Promise<string> {
+    const { settings } = this;
+    const node = settings.get('plug') || settings.get('nodename');
+    const key = settings.get('key') || (await this.#keyOf(node || misuse('Failed: nodename or key is required')));
+    return key.toLowerCase().replace(/^(0x)?0*/, '') || misuse('Failed: key cannot be 0');
+  }
+
   /** Four digits for the cluster, and four for the node: its place in the node list, or a hash of its name. */
-  async keyOf(node: string): Promise<string> {
+  async #keyOf(node: string): Promise<string> {
     const cluster = /= (\S+)/.exec((await this.run('corosync_cmap', 'totem.cluster_name')) ?? '')?.[1];
     const prefix = md5(cluster ?? misuse('Failed: cannot get cluster name')).slice(0, 4);
     if (this.settings.get('key_value') === 'hash') return prefix + md5(node).slice(0, 4);
@@ -155,12 +169,12 @@ class Registrar {
     }
     if (!(await this.#has(disk, key))) return false;
     this.#note('dev', disk);
-    // Another node may reserve it in between, which is as good.
-    return (
-      ((await this.#holder(disk)) ??
-        (await this.#persist(disk, '-o', '-R', ...TYPE, '-K', key)) ??
-        (await this.#holder(disk))) !== undefined
-    );
+
+    const isReserved = async () => (await this.#holder(disk)) !== undefined;
+    if (await isReserved()) return true;
+    // Another node may reserve the disk first, so only the disk can tell whether it is protected.
+    await this.#persist(disk, '-o', '-R', ...TYPE, '-K', key);
+    return isReserved();
   }
 
   /** Takes a node's key away. Without a reservation that would keep nobody out, so that counts as a failure. */
@@ -177,16 +191,11 @@ export const fenceScsi = fenceAgent(OPTIONS, async (process, settings, _facts, l
   const registrar = new Registrar(process, settings, log);
   log.quiet ||= settings.has('suppress_errors');
   if (settings.get('action') === 'monitor') {
-    // A node that was never unfenced can fence nobody.
-    registrar.noted('key');
-    registrar.noted('dev');
-    return { list: async () => [] };
+    await registrar.checkReadiness();
+    return {};
   }
-  const given =
-    settings.get('key') ||
-    (await registrar.keyOf(settings.get('plug') || misuse('Failed: nodename or key is required')));
-  const key = given.toLowerCase().replace(/^(0x)?0*/, '') || misuse('Failed: key cannot be 0');
-  if (!['id', 'hash'].includes(settings.get('key_value') ?? 'id')) misuse("Failed: key-value has to be 'id' or 'hash'");
+
+  const key = await registrar.targetKey();
   const disks = await registrar.disks();
   if (disks.length === 0) misuse('Failed: No devices found');
   return {

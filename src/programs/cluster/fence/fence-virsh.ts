@@ -1,7 +1,7 @@
 import { fenceAgent } from './agent';
 import { LOGIN_OPTIONS, OUTPUT_OPTIONS, SHELL_OPTIONS, TIMING_OPTIONS } from './common-options';
 import type { Outlet, PowerState } from './device';
-import { FenceError } from './log';
+import { misuse } from './failures';
 import { ShellSession } from './shell-session';
 
 const OPTIONS = [
@@ -19,36 +19,30 @@ const OPTIONS = [
   '--sudo-path=[path]',
 ];
 
-/** States of a domain that count as on. */
-const ON = ['running', 'blocked', 'idle', 'no state', 'paused'];
+/** Any other answer counts as off, even "command not found": see examples/plugs.txt. */
+const powerOf = (state: string): PowerState =>
+  /^(blocked|idle|no state|paused|running)\b/m.test(state) ? 'on' : 'off';
 
-function outletsOf(listing: string): Outlet[] {
-  const rows = listing.split('\n').map((line) => /^\s*(\S+)\s+(\S+)\s+(\S+)/.exec(line)?.slice(1) ?? []);
-  const head = rows.findIndex(([id = '', name = '']) => id.toLowerCase() === 'id' && name.toLowerCase() === 'name');
-  return rows.slice(head + 1).flatMap(([, name, state = '']) => {
-    if (head < 0 || name === undefined) return [];
-    return [{ name, alias: '', state: ON.includes(state.toLowerCase()) ? ('on' as const) : ('off' as const) }];
-  });
+/** The rows of `virsh list`, which begin with a number or a dash. */
+function outletsOf(table: string): Outlet[] {
+  const rows = [...table.matchAll(/^ *(?:\d+|-) +(\S+) +(.+)$/gm)];
+  return rows.map(([, name = '', state = '']) => ({ name, alias: '', state: powerOf(state) }));
 }
 
-/** fence_virsh: logs in to the hypervisor and has virsh switch its domains. `plug` is a domain's name or UUID there. */
+const VERBS: Record<PowerState, string> = { on: 'start', off: 'destroy' };
+
+/** fence_virsh: logs in to a hypervisor, whose domains are the plugs. */
 export const fenceVirsh = fenceAgent(OPTIONS, async (process, settings, _facts, log) => {
   const shell = await ShellSession.open(process, settings, log);
-  const state = async (plug: string): Promise<PowerState> => {
-    for (const line of (await shell.run(`virsh domstate ${plug}`)).split('\n')) {
-      if (ON.includes(line.trim())) return 'on';
-      if (line.includes('error: failed to get domain') && settings.has('missing_as_off')) return 'off';
-      if (line.includes('error:'))
-        throw new FenceError('Failed: You have to enter existing name/UUID of virtual machine!', true);
-    }
-    return 'off';
-  };
   return {
-    state,
-    async change(plug, to) {
-      await shell.run(`virsh ${to === 'on' ? 'start' : 'destroy'} ${plug}`, 'power_timeout');
-      await process.sleep(1000 * Number(settings.get('power_wait') ?? 0));
+    async state(domain) {
+      const answer = await shell.run(`virsh domstate ${domain}`);
+      const isExcused = settings.has('missing_as_off') && answer.includes('failed to get domain');
+      if (answer.includes('error:') && !isExcused)
+        misuse('Failed: You have to enter existing name/UUID of virtual machine!');
+      return powerOf(answer);
     },
+    change: (domain, to) => shell.run(`virsh ${VERBS[to]} ${domain}`, 'power_timeout'),
     list: async () => outletsOf(await shell.run('virsh list --all')),
   };
 });

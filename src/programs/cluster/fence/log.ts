@@ -4,6 +4,7 @@ import { logTo } from '../../../machine/log';
 import type { Process } from '../../../shell/process';
 import { storeFile } from '../../kit/store-file';
 import { formatDate } from '../../system/coreutils/dates';
+import type { Settings } from './settings';
 
 /** An agent has failed. `usage`: the call itself is wrong. */
 export class FenceError extends Error {
@@ -35,7 +36,9 @@ export class AgentLog {
   ) {}
 
   /** The options are read: lines have a time from now on, and the journal gets them too. */
-  ready(): void {
+  ready(settings: Settings): void {
+    this.quiet = settings.has('quiet');
+    this.verbose = settings.has('verbose') || Number(settings.get('verbose_level')) > 0;
     this.#ready = true;
   }
 

@@ -2,9 +2,9 @@ import type { Process } from '../../../shell/process';
 import { ClientError, isAlive, openSession, type Session } from '../../network/ssh/client';
 import { type ClientOptions, ConfigError, readClientConfig } from '../../network/ssh/config';
 import { loginOptions } from '../../network/ssh/remote';
-import type { Settings } from './call';
-import { fail, seconds } from './device';
+import { fail } from './failures';
 import { type AgentLog, FenceError } from './log';
+import { type Settings, seconds } from './settings';
 
 /** sshd ends a login that doesn't get anywhere after two minutes. */
 const LOGIN_GRACE_MS = 120_000;

@@ -2,7 +2,9 @@ import { switchOutlet } from '../../../../machine/mains';
 import { openConnection, resolve } from '../../../network/netutils/client';
 import { type Connect, fenceAgent } from '../agent';
 import { LOGIN_OPTIONS, OUTPUT_OPTIONS, TIMING_OPTIONS } from '../common-options';
-import { fail, type Outlet, seconds } from '../device';
+import type { Outlet } from '../device';
+import { fail } from '../failures';
+import { seconds } from '../settings';
 import { unansweredLogin } from './unreachable';
 
 const OPTIONS = [
@@ -44,7 +46,7 @@ const logIn: Connect = async (process, settings, facts, log) => {
   };
   await exchange('login');
   // These PDUs have only their telnet console enabled.
-  const bySsh = settings.has('ssh') && settings.get('ssh') !== '0';
+  const bySsh = settings.has('ssh');
   if (bySsh || settings.get('username') !== pdu.username || settings.get('password') !== pdu.password) fail('login');
   const list = async (): Promise<Outlet[]> => {
     await exchange('timedOut');

@@ -1,7 +1,8 @@
 import { openConnection, resolve } from '../../../network/netutils/client';
 import type { Connect } from '../agent';
-import { fail, seconds } from '../device';
+import { fail } from '../failures';
 import { FenceError } from '../log';
+import { seconds } from '../settings';
 
 /** snmpget asks six times, a second apart. */
 const SNMP_MS = 6000;
