@@ -39,7 +39,8 @@ async function main(scratch: string): Promise<void> {
   const start = performance.now();
   const checks = checksFor(changed, selection, scratch);
   const outcomes = await runChecks(checks, availableParallelism(), (text) => process.stdout.write(text));
-  console.log(`\n${summary(outcomes, (performance.now() - start) / 1000, describe(selection))}`);
+  console.log(`\n${summary(outcomes, (performance.now() - start) / 1000)}`);
+  console.log(`\n${describe(selection).join('\n')}`);
   process.exitCode = outcomes.every(({ failed }) => failed === 0) ? 0 : 1;
 }
 
