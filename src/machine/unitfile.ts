@@ -7,6 +7,10 @@ export interface UnitSections {
   [section: string]: [string, string][];
 }
 
+/** Names the list that a setting adds to. All the times of a timer share one. */
+const listOf = (section: string, name: string) =>
+  section === 'Timer' && /^On(\w+Sec|Calendar)$/.test(name) ? 'times' : name;
+
 /** Settings of [Unit], [Service], [Install] … with drop-ins applied. */
 export class UnitDefinition {
   readonly sections: UnitSections = {};
@@ -43,7 +47,7 @@ export class UnitDefinition {
       setEntry(
         this.sections,
         section,
-        settings.filter(([other]) => other !== name),
+        settings.filter(([other]) => listOf(section, other) !== listOf(section, name)),
       );
   }
 

@@ -1,6 +1,7 @@
 import { Simulation } from '../../src/simulation/simulation';
 import { normalise } from '../conformance/normalise';
 import { sameText, synopsis } from '../conformance/pcs';
+import { withoutPadding } from './side-by-side';
 import { startOf } from './starts';
 import type { Example, Output } from './transcript';
 
@@ -18,7 +19,8 @@ export async function play(example: Example): Promise<Example> {
   for (const step of example.steps) {
     const { machine, command, user } = step;
     const result = await simulation.command(machine, command, { user, env: ENVIRONMENT, limit: LIMIT_MS });
-    steps.push({ ...step, ...unlessSame(step, result) });
+    const isSame = withoutPadding(command, result.stdout) === withoutPadding(command, step.stdout);
+    steps.push({ ...step, ...unlessSame(step, result), ...(isSame && { stdout: step.stdout }) });
   }
   return { ...example, steps };
 }

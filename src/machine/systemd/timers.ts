@@ -2,16 +2,14 @@ import { cancelEvent, schedule } from '../../kernel/events';
 import { randomInteger } from '../../kernel/random';
 import { entryOf } from '../../kernel/records';
 import type { Machine } from '../../world/machine';
-import type { JobResult, TimerState, UnitState } from '../../world/unit';
+import type { JobResult, TimerState } from '../../world/unit';
 import type { World } from '../../world/world';
-import { DAY, MINUTE, systemdSpan } from '../duration';
+import { DAY, MINUTE } from '../duration';
 import { makeDirectory, peekInode, writeFile } from '../files';
-import { machineZone } from '../localtime';
-import { readQuantity } from '../quantity';
-import { nextElapse, parseCalendar } from './calendar';
 import { graphOf } from './dependencies';
 import { forgetUnit } from './forget';
 import { ensureState, loadStateOf, setActive, statusName, unitDefinition, unitLog, unitNames } from './state';
+import { isInactive, openDeadlines } from './timer-deadlines';
 
 declare module '../../kernel/events' {
   interface EventMap {
@@ -20,17 +18,10 @@ declare module '../../kernel/events' {
   }
 }
 
-/** The monotonic timer settings, each of which counts from a different event. */
-const SPANS = ['OnActiveSec', 'OnBootSec', 'OnStartupSec', 'OnUnitActiveSec', 'OnUnitInactiveSec'] as const;
-type Base = (typeof SPANS)[number];
-
 /** The unit that a timer, path or socket unit starts. */
 export function triggeredUnit(machine: Machine, unit: string): string | undefined {
   return graphOf(machine).dependencies(machine, unit, 'Triggers')[0];
 }
-
-const isInactive = (state: UnitState | undefined) =>
-  state === undefined || state.active === 'inactive' || state.active === 'failed';
 
 /** Starts a timer unit. */
 export function startTimer(world: World, machine: Machine, unit: string): JobResult {
@@ -46,7 +37,7 @@ export function startTimer(world: World, machine: Machine, unit: string): JobRes
   state.timer = { last: stampOf(world, machine, unit), next: null };
   setActive(world, machine, unit, 'active', 'waiting');
   unitLog(world, machine, unit, `Started ${statusName(machine, unit)}.`);
-  scheduleElapse(world, machine, unit, state.timer, true);
+  scheduleElapse(world, machine, unit, state.timer);
   return 'done';
 }
 
@@ -55,81 +46,45 @@ export function stopTimer(world: World, machine: Machine, unit: string): void {
   delete entryOf(machine.units, unit)?.timer;
 }
 
-/** Schedules a timer's next elapse. `fresh` is true if the timer has just been started. */
-function scheduleElapse(world: World, machine: Machine, unit: string, timer: TimerState, fresh: boolean): void {
-  const definition = unitDefinition(machine, unit);
-  const now = world.epoch + world.now;
-  const since = world.epoch + (entryOf(machine.units, unit)?.activeSince ?? world.now);
-  const bootedAt = world.epoch + machine.bootedAt;
-  const trigger = entryOf(machine.units, triggeredUnit(machine, unit) ?? '');
-  const begun = trigger?.starts.at(-1);
-  const latest = (time: number | null | undefined) =>
-    Math.max(time === null || time === undefined ? 0 : world.epoch + time, timer.last ?? 0);
-  const bases: Record<Base, number> = {
-    OnActiveSec: since,
-    OnBootSec: bootedAt,
-    OnStartupSec: bootedAt,
-    OnUnitActiveSec: latest(begun),
-    OnUnitInactiveSec: latest(begun === undefined || !isInactive(trigger) ? undefined : trigger?.since),
-  };
-  const moments: number[] = [];
-  let lasting = false;
-  for (const base of SPANS) {
-    const again = base === 'OnUnitActiveSec' || base === 'OnUnitInactiveSec';
-    for (const text of definition.all('Timer', base)) {
-      const span = readQuantity(text, systemdSpan);
-      if (span === undefined || !Number.isFinite(span)) continue;
-      lasting ||= again;
-      if (bases[base] === 0) continue;
-      const next = bases[base] + Math.round(span);
-      // Timers relative to boot or to their own activation elapse only once.
-      if (again || fresh || next > now) moments.push(next);
-    }
-  }
-  for (const text of definition.all('Timer', 'OnCalendar')) {
-    const spec = parseCalendar(text);
-    const next = spec && nextElapse(spec, timer.last ?? since, machineZone(machine));
-    if (next !== undefined && next !== null) moments.push(Math.max(next, bootedAt));
-  }
-  cancelEvent(world, elapseKey(machine, unit));
+/** Schedules a timer's next elapse, or retires the timer if there is none. */
+function scheduleElapse(world: World, machine: Machine, unit: string, timer: TimerState): void {
   const state = ensureState(world, machine, unit);
-  if (moments.length === 0) {
+  const definition = unitDefinition(machine, unit);
+  const service = entryOf(machine.units, triggeredUnit(machine, unit) ?? '');
+  const deadlines = openDeadlines(world, machine, definition, state, service);
+  const key = elapseKey(machine, unit);
+
+  if (deadlines.length > 0) {
+    const delay = definition.span('Timer', 'RandomizedDelaySec', 0) ?? 0;
+    const due = Math.min(...deadlines) + (delay > 0 ? randomInteger(world, 0, delay) : 0);
+    timer.next = world.epoch + due;
+    state.sub = 'waiting';
+    const accuracy = definition.span('Timer', 'AccuracySec', MINUTE) ?? DAY;
+    const wait = due > world.now ? nextTick(machine, due, accuracy) - world.now : 0;
+    schedule(world, wait, 'unit.elapse', { machine: machine.name, unit }, { machine: machine.name, key });
+  } else if (definition.flag('Timer', 'RemainAfterElapse', true) || !isInactive(service)) {
+    cancelEvent(world, key);
     timer.next = null;
     state.sub = 'elapsed';
-    if (!lasting && !definition.flag('Timer', 'RemainAfterElapse', true)) {
-      const started = triggeredUnit(machine, unit);
-      setActive(world, machine, unit, 'inactive', 'dead');
-      forgetUnit(world, machine, unit);
-      if (started !== undefined) forgetUnit(world, machine, started);
-    }
-    return;
+  } else {
+    retire(world, machine, unit);
   }
-  const delay = definition.span('Timer', 'RandomizedDelaySec', 0) ?? 0;
-  timer.next = Math.min(...moments) + (delay > 0 ? randomInteger(world, 0, delay) : 0);
-  state.sub = 'waiting';
-  const accuracy = definition.span('Timer', 'AccuracySec', MINUTE) ?? DAY;
-  schedule(
-    world,
-    Math.max(0, wakeTime(machine, Math.max(timer.next, now), accuracy) - now),
-    'unit.elapse',
-    { machine: machine.name, unit },
-    { machine: machine.name, key: elapseKey(machine, unit) },
-  );
 }
 
-/**
- * Returns when a timer actually fires within its `AccuracySec=` window. Like systemd, it prefers a machine-specific
- * offset within the minute, then within ten seconds, and so on.
- */
-function wakeTime(machine: Machine, moment: number, accuracy: number): number {
-  const latest = moment + accuracy;
-  const own = Number.parseInt(machine.machineId.slice(0, 8), 16) % MINUTE;
-  for (const step of [MINUTE, 10_000, 1000, 250]) {
-    let time = Math.floor(latest / step) * step + (own % step);
-    if (time >= latest) time -= step;
-    if (time >= moment) return time;
-  }
-  return latest;
+/** `AccuracySec=` allows any stable position in its window. Ours is the next multiple of it since the boot. */
+function nextTick({ bootedAt }: Machine, time: number, accuracy: number): number {
+  const tick = Math.max(1, Math.floor(accuracy));
+  return bootedAt + Math.ceil((time - bootedAt) / tick) * tick;
+}
+
+/** Unloads a spent timer, and its service if nothing else refers to it. */
+function retire(world: World, machine: Machine, unit: string): void {
+  const service = triggeredUnit(machine, unit);
+  stopTimer(world, machine, unit);
+  setActive(world, machine, unit, 'inactive', 'dead');
+  unitLog(world, machine, unit, `${unit}: Deactivated successfully.`);
+  forgetUnit(world, machine, unit);
+  if (service) forgetUnit(world, machine, service);
 }
 
 /** Marks a timer as elapsed and returns the unit to start. Returns undefined if the timer is no longer active. */
@@ -150,7 +105,7 @@ export function rearmTimers(world: World, machine: Machine, trigger: string): vo
     const state = entryOf(machine.units, unit);
     if (!state?.timer || state.active !== 'active') continue;
     const isDue = state.sub === 'running' ? isInactive(entryOf(machine.units, trigger)) : countsFromUnit(machine, unit);
-    if (isDue && triggeredUnit(machine, unit) === trigger) scheduleElapse(world, machine, unit, state.timer, false);
+    if (isDue && triggeredUnit(machine, unit) === trigger) scheduleElapse(world, machine, unit, state.timer);
   }
 }
 

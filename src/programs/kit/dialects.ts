@@ -65,7 +65,8 @@ export const argparse: Dialect = {
   optionalNext: true,
   rejectsOptionAsValue: true,
   collectsUnknown: true,
-  operand: /^-\d+$|^-\d*\.\d+$|^-[^=]* /,
+  // Observed: -1, -1.5 and -.5 are operands, but -1. and -1e3 are options.
+  operand: /^-(?:\d*\.)?\d+$/,
   status: 2,
   complaint: (program, said, usage) => `${usage}${program}: error: ${said}\n`,
   say: ({ kind, word, candidates = [], names = [], value }) => {

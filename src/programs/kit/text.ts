@@ -17,5 +17,6 @@ export function twoDigits(number: number): string {
  * Quotes a word for the shell if necessary. `apostrophe` replaces each `'`; Python's shlex uses a different sequence.
  */
 export function quoteShellWord(word: string, apostrophe = "'\\''"): string {
-  return /^[\w@%+=:,./-]+$/.test(word) ? word : `'${word.replaceAll("'", apostrophe)}'`;
+  const isLiteral = /^[%+,\-./0-9:=@A-Z_a-z]+$/.test(word);
+  return isLiteral ? word : `'${word.split("'").join(apostrophe)}'`;
 }

@@ -12,6 +12,11 @@ export function displayWidth(text: string): number {
   return cells;
 }
 
+/** Replaces the tabs of a line with spaces, up to the next multiple of eight cells. */
+export function expandTabs(line: string): string {
+  return line.split('\t').reduce((before, after) => before + ' '.repeat(8 - (displayWidth(before) % 8)) + after);
+}
+
 /** Pads a text with spaces to `width` cells. A wider text is returned unchanged. */
 export function fill(text: string, width: number, align: 'left' | 'right' = 'left'): string {
   const blanks = ' '.repeat(Math.max(0, width - displayWidth(text)));

@@ -70,6 +70,10 @@ export function readType(cursor: Cursor, dialect: Dialect): Type {
 const NUMBER = /^\s*[-+]?(\d+(\.\d*)?|\.\d+)(e[-+]?\d+)?\s*$/i;
 const MOMENT = /^(\d{4})[-/](\d\d?)[-/](\d\d?)(?:[ T](\d\d?):(\d\d?)(?::(\d\d?)(\.\d+)?)?([-+]\d\d(?::\d\d)?)?)?$/;
 
+/** The most decimal places that `toFixed` prints, and that PostgreSQL lets a column declare. */
+const PLACES_MAX = 100;
+const SCALE_MAX = 1000;
+
 /** Halves go away from zero, also those that a double has a hair too small. */
 const rounded = (value: number, scale = 0) =>
   (Math.sign(value) * Math.round(Number((Math.abs(value) * 10 ** scale).toPrecision(15)))) / 10 ** scale;
@@ -97,7 +101,8 @@ export function converted(value: Value, type: Type, column = '', where: FaultDet
     return /^(1|t|true|y|yes|on)$/i.test(text) ? 1 : /^(0|f|false|n|no|off)$/i.test(text) ? 0 : wrong('bad-value');
   if (!isNumeric(type)) return moment(text, type) ?? wrong('bad-value');
   if (!NUMBER.test(text)) wrong('bad-value');
-  const number = kind === 'integer' || scale !== undefined ? rounded(Number(text), scale) : Number(text);
+  const number =
+    kind === 'integer' || scale !== undefined ? rounded(Number(text), Math.min(scale ?? 0, PLACES_MAX)) : Number(text);
   if (!Number.isFinite(number) || (scale !== undefined && Math.abs(number) >= 10 ** (size - scale)))
     wrong('out-of-range');
   if (kind !== 'integer') return number;
@@ -110,6 +115,9 @@ export function converted(value: Value, type: Type, column = '', where: FaultDet
 export function shown(value: Value, type?: Pick<Type, 'kind' | 'scale'>): string | null {
   if (value === null || typeof value === 'string') return value;
   if (type?.kind === 'boolean') return value ? 't' : 'f';
-  if (type?.scale !== undefined) return rounded(Number(value), type.scale).toFixed(type.scale);
+  if (type?.scale !== undefined) {
+    const places = Math.min(type.scale, PLACES_MAX);
+    return rounded(Number(value), places).toFixed(places) + '0'.repeat(Math.min(type.scale, SCALE_MAX) - places);
+  }
   return String(typeof value === 'number' ? Number(value.toPrecision(15)) : value);
 }

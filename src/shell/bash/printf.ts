@@ -1,5 +1,6 @@
 import { decodeRawBytes } from '../../machine/bytes';
 import { strftime } from '../../machine/strftime';
+import { exponentNotation, fixedNotation, generalNotation } from '../decimal';
 import { holding } from '../memory';
 import { unescapeEcho } from './escapes';
 import { quoteBackslash } from './quote';
@@ -208,41 +209,19 @@ export function formatInteger(
 /** A number as `%e`, `%f` and `%g` print it. */
 export function formatReal(value: number, directive: Omit<Directive, 'time'>): string {
   const { flags, width, conversion } = directive;
-  const precision = directive.precision ?? 6;
+  // A negative precision, which `*` can supply, counts as none.
+  const precision = directive.precision !== null && directive.precision >= 0 ? directive.precision : 6;
   const lower = conversion.toLowerCase();
   const size = Math.abs(value);
   let digits: string;
   if (!Number.isFinite(value)) digits = Number.isNaN(value) ? 'nan' : 'inf';
-  else if (lower === 'f') digits = fixed(size, precision);
-  else if (lower === 'e') digits = exponent(size.toExponential(precision));
-  else digits = general(size, precision || 1, flags.includes('#'));
+  else if (lower === 'f') digits = fixedNotation(size, precision);
+  else if (lower === 'e') digits = exponentNotation(size, precision);
+  else digits = generalNotation(size, precision, flags.includes('#'));
   const prefix = value < 0 || Object.is(value, -0) ? '-' : flags.includes('+') ? '+' : flags.includes(' ') ? ' ' : '';
   if (flags.includes('0') && !flags.includes('-') && width !== null && Number.isFinite(value)) {
     digits = digits.padStart(width - prefix.length, '0');
   }
   const made = pad(prefix + digits, directive);
   return conversion === lower ? made : made.toUpperCase();
-}
-
-/** Rounds to the nearest, and to the even digit where both are as near, as C does. */
-function fixed(value: number, precision: number): string {
-  const text = value.toFixed(Math.min(100, precision));
-  if (value >= 1e21) return BigInt(value).toString() + (precision > 0 ? `.${'0'.repeat(precision)}` : '');
-  const exact = value.toFixed(Math.min(100, precision + 30));
-  const point = exact.indexOf('.');
-  const rest = exact.slice(precision === 0 ? point + 1 : point + 1 + precision);
-  if (!/^50*$/.test(rest) || /[02468]$/.test(text)) return text;
-  return precision === 0 ? exact.slice(0, point) : exact.slice(0, point + 1 + precision);
-}
-
-function exponent(text: string): string {
-  return text.replace(/e([-+])(\d)$/, 'e$10$2');
-}
-
-function general(value: number, precision: number, keepZeros: boolean): string {
-  const power = value === 0 ? 0 : Number(value.toExponential(precision - 1).split('e')[1]);
-  const fixed = power < -4 || power >= precision;
-  const text = fixed ? value.toExponential(precision - 1) : value.toFixed(Math.max(0, precision - 1 - power));
-  const trimmed = keepZeros ? text : text.replace(/(\.\d*?)0+(e|$)/, '$1$2').replace(/\.(e|$)/, '$1');
-  return exponent(trimmed);
 }

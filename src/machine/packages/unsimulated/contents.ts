@@ -75,6 +75,8 @@ export const UNSIMULATED_CONTENTS: Readonly<Record<string, string>> = {
     var-lib-nfs-rpc_pipefs.mount`,
   'httpd-tools': 'ab htdbm htdigest htpasswd logresolve',
   httpd: 'htcacheclean rotatelogs htcacheclean.service httpd.socket',
+  tomcat: 'tomcat tomcat-digest tomcat-tool-wrapper tomcat@.service',
+  'java-11-openjdk-headless': 'java jjs keytool pack200 rmid rmiregistry unpack200',
   mariadb: 'mariadb-binlog mariadb-check mariadb-import mariadb-show mysqlbinlog mysqlcheck mysqlimport mysqlshow',
   'mariadb-server': 'mariadb-upgrade mysql_upgrade mariadb.socket',
   postgresql: 'clusterdb pg_restore reindexdb vacuumdb',

@@ -3,8 +3,9 @@
 import { entryOf } from '../../../kernel/records';
 import { namesIn, notSimulated } from '../../../kernel/support';
 import type { Machine } from '../../../world/machine';
-import { catalogue, packagesFor } from '../catalogue';
+import { packagesFor } from '../catalogue';
 import { UNSIMULATED_CONTENTS } from './contents';
+import { ownersOf } from './owners';
 import { PACKAGE_ALTERNATIVES, UNSIMULATED_PACKAGES } from './packages';
 
 export interface Lack {
@@ -27,9 +28,7 @@ export function unsimulatedContent(machine: Machine, name: string): Lack | undef
   if (owner === undefined) return undefined;
   const message = unsimulatedPackage(owner);
   if (message) return { message, isInstalled: false };
-  const isImplemented = [...catalogue.values()].some(({ files }) =>
-    files?.some(({ path }) => path.endsWith(`/${name}`)),
-  );
+  const isImplemented = ownersOf(name).length > 0;
   return entryOf(machine.packages, owner) && !isImplemented
     ? { message: notSimulated(name), isInstalled: true }
     : undefined;

@@ -1,8 +1,8 @@
 import { entryOf } from '../../../kernel/records';
 import { notSimulated } from '../../../kernel/support';
 import type { Machine } from '../../../world/machine';
-import { catalogue } from '../catalogue';
 import type { Lack } from './index';
+import { ownersOf } from './owners';
 
 /** Installable packages that a real minimal server has from the start, and the machines here don't. */
 const PREINSTALLED = ['initscripts-service', 'iproute-tc', 'kexec-tools', 'libxml2', 'lsscsi', 'sg3_utils', 'xz'];
@@ -12,8 +12,7 @@ const PREINSTALLED = ['initscripts-service', 'iproute-tc', 'kexec-tools', 'libxm
  * packages that are simply not installed.
  */
 export async function explainMissing(machine: Machine, name: string): Promise<Lack | undefined> {
-  const isIt = ({ path }: { path: string }) => path.endsWith(`bin/${name}`) || path.endsWith(`system/${name}`);
-  const owners = [...catalogue].flatMap(([owner, { files }]) => (files?.some(isIt) ? owner : []));
+  const owners = ownersOf(name);
   if (owners.length === 0) return (await import('./index')).unsimulatedContent(machine, name);
   const owner = owners.find((each) => PREINSTALLED.includes(each) && !entryOf(machine.packages, each));
   if (owner === undefined || !entryOf(machine.packages, 'dnf')) return undefined;

@@ -82,6 +82,8 @@ function floatFrom(value: Value): number {
 /** Half-way cases go to the even neighbour, as the value really is. */
 function rounded(value: number, places: number): number {
   const exact = value * 10 ** places;
+  if (!Number.isFinite(exact)) return value;
+  if (exact === 0) return exact;
   const floor = Math.floor(exact);
   if (exact - floor === 0.5) return (floor % 2 === 0 ? floor : floor + 1) / 10 ** places;
   return places > 0 && places < 20 ? Number(value.toFixed(places)) : Math.round(exact) / 10 ** places;
@@ -312,7 +314,9 @@ function functions(python: () => Interpreter): Readonly<Record<string, NativeCal
     abs: async ([value = null]) => {
       if (typeof value === 'bigint') return value < 0n ? -value : value;
       const own = python().special(value, '__abs__');
-      return own === undefined ? Math.abs(Number(value)) : python().call(own);
+      if (own !== undefined) return python().call(own);
+      if (typeof value === 'number' || typeof value === 'boolean') return Math.abs(Number(value));
+      return raise('TypeError', `bad operand type for abs(): '${typeOf(value).name}'`);
     },
     round: ([value = null, places]) => {
       if (typeof value === 'bigint') return value;

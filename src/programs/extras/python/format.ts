@@ -1,4 +1,5 @@
 import { entryOf } from '../../../kernel/records';
+import { exponentNotation, fixedNotation, generalNotation } from '../../../shell/decimal';
 import { raise, typeOf } from './classes';
 import { Dict, type Runner, Tuple, type Value } from './values';
 
@@ -30,17 +31,6 @@ const SPEC = /^(?:(.)?([<>=^]))?([-+ ])?(#)?(0)?(\d+)?([,_])?(?:\.(\d+))?([a-zA-
 
 const grouped = (digits: string, sign: string) => digits.replace(/\B(?=(\d{3})+$)/g, sign);
 
-function general(value: number, precision: number, alternate = false): string {
-  if (value === 0) return '0';
-  const digits = precision || 1;
-  const exponent = Number(value.toExponential(digits - 1).split('e')[1]);
-  const text =
-    exponent < -4 || exponent >= digits ? value.toExponential(digits - 1) : value.toFixed(digits - 1 - exponent);
-  const [mantissa = '', power] = text.split('e');
-  const short = alternate || !mantissa.includes('.') ? mantissa : mantissa.replace(/\.?0+$/, '');
-  return power === undefined ? short : `${short}e${power.replace(/^([-+])(\d)$/, '$10$2')}`;
-}
-
 function digitsOf(value: bigint | number, type: string, precision: number | undefined): string {
   if (typeof value === 'bigint' && !/[eEfFgG%]/.test(type)) {
     const radix = entryOf({ b: 2, o: 8, x: 16, X: 16 }, type);
@@ -49,21 +39,13 @@ function digitsOf(value: bigint | number, type: string, precision: number | unde
     return type === 'X' ? text.toUpperCase() : text;
   }
   const number = Number(value);
+  if (type === '%') return `${digitsOf(number * 100, 'f', precision)}%`;
+  if (/[EFG]/.test(type)) return digitsOf(number, type.toLowerCase(), precision).toUpperCase();
   if (!Number.isFinite(number)) return floatText(number);
-  switch (type.toLowerCase()) {
-    case 'f':
-      return number.toFixed(precision ?? 6);
-    case '%':
-      return `${(number * 100).toFixed(precision ?? 6)}%`;
-    case 'e': {
-      const text = number.toExponential(precision ?? 6).replace(/e([-+])(\d)$/, 'e$10$2');
-      return type === 'E' ? text.toUpperCase() : text;
-    }
-    case 'g':
-      return general(number, precision ?? 6);
-    default:
-      return precision === undefined ? floatText(number) : general(number, precision);
-  }
+  const places = Math.max(0, precision ?? 6);
+  if (type === 'f') return fixedNotation(number, places);
+  if (type === 'e') return exponentNotation(number, places);
+  return type === 'g' || precision !== undefined ? generalNotation(number, places) : floatText(number);
 }
 
 /** `format(value, spec)`. */

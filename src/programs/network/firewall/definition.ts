@@ -1,101 +1,12 @@
-import { entryOf, setEntry } from '../../../kernel/records';
+import { setEntry } from '../../../kernel/records';
 import type { PolicyFile, ZoneFile } from '../../../network/firewall-files';
 import { emptyService } from '../../../network/firewall-services';
 import { emptyZone } from '../../../network/firewall-zones';
 import type { FirewallPolicy, FirewallService, FirewallSet, FirewallZone } from '../../../world/network';
 import type { Element } from '../../../world/xml';
-import { ExpatError, parseWithExpat } from '../../../xml/expat';
 import { checkPort, checkSource } from './check';
-import { type ErrorName, FirewallError } from './errors';
-
-/** Attributes that an element must have, and those that it may have. */
-type Grammar = Readonly<Record<string, readonly [must: readonly string[], may: readonly string[]]>>;
-
-const NONE: readonly string[] = [];
-const PORT = ['port', 'protocol'] as const;
-
-const ZONE: Grammar = {
-  zone: [NONE, ['name', 'immutable', 'target', 'version']],
-  short: [NONE, NONE],
-  description: [NONE, NONE],
-  service: [['name'], NONE],
-  port: [PORT, NONE],
-  protocol: [['value'], NONE],
-  'source-port': [PORT, NONE],
-  'forward-port': [PORT, ['to-port', 'to-addr']],
-  'icmp-block': [['name'], NONE],
-  'icmp-type': [['name'], NONE],
-  'icmp-block-inversion': [NONE, NONE],
-  masquerade: [NONE, ['enabled']],
-  forward: [NONE, NONE],
-  interface: [['name'], NONE],
-  source: [NONE, ['address', 'mac', 'invert', 'family', 'ipset']],
-  destination: [NONE, ['address', 'invert', 'ipset']],
-  rule: [NONE, ['family', 'priority']],
-  log: [NONE, ['prefix', 'level']],
-  nflog: [NONE, ['group', 'prefix', 'queue-size']],
-  audit: [NONE, NONE],
-  accept: [NONE, NONE],
-  reject: [NONE, ['type']],
-  drop: [NONE, NONE],
-  mark: [['set'], NONE],
-  limit: [['value'], NONE],
-};
-
-const POLICY: Grammar = {
-  ...ZONE,
-  policy: [['target'], ['version', 'priority']],
-  'ingress-zone': [['name'], NONE],
-  'egress-zone': [['name'], NONE],
-};
-
-const SET: Grammar = {
-  ipset: [['type'], ['version']],
-  short: [NONE, NONE],
-  description: [NONE, NONE],
-  option: [['name'], ['value']],
-  entry: [NONE, NONE],
-};
-
-const SERVICE: Grammar = {
-  service: [NONE, ['name', 'version']],
-  short: [NONE, NONE],
-  description: [NONE, NONE],
-  port: [PORT, NONE],
-  protocol: [['value'], NONE],
-  'source-port': [PORT, NONE],
-  module: [['name'], NONE],
-  destination: [NONE, ['ipv4', 'ipv6']],
-  include: [['service'], NONE],
-  helper: [['name'], NONE],
-};
-
-/** Reads a file's text. Throws FirewallError for what firewalld refuses. */
-function read(text: string, kind: 'zone' | 'service' | 'policy' | 'ipset', grammar: Grammar): Element {
-  let root: Element;
-  try {
-    root = parseWithExpat(text);
-  } catch (error) {
-    if (!(error instanceof ExpatError)) throw error;
-    const code = `INVALID_${kind.toUpperCase()}` as ErrorName;
-    throw new FirewallError(code, `not a valid ${kind} file: ${error.message}`);
-  }
-  check(root, grammar);
-  return root;
-}
-
-function check(element: Element, grammar: Grammar): void {
-  const { name, attributes, children } = element;
-  const [must, may] = (Object.hasOwn(grammar, name) ? grammar[name] : undefined) ?? [];
-  if (!must || !may) throw new FirewallError('PARSE_ERROR', `Unexpected element ${name}`);
-  for (const wanted of must)
-    if (entryOf(attributes, wanted) === undefined)
-      throw new FirewallError('PARSE_ERROR', `Missing attribute ${wanted} for ${name}`);
-  for (const given of Object.keys(attributes))
-    if (!must.includes(given) && !may.includes(given))
-      throw new FirewallError('PARSE_ERROR', `${name}: Unexpected attribute ${given}`);
-  for (const child of children) check(child, grammar);
-}
+import { FirewallError } from './errors';
+import { parseFile } from './file-syntax';
 
 const TARGETS: Readonly<Record<string, FirewallZone['target']>> = {
   ACCEPT: 'ACCEPT',
@@ -117,7 +28,7 @@ function portText({ attributes }: Element): string {
 
 /** Reads a zone file. Throws FirewallError. */
 export function readZone(text: string): ZoneFile {
-  const root = read(text, 'zone', ZONE);
+  const root = parseFile(text, 'zone');
   const zone = emptyZone();
   const { target } = root.attributes;
   if (target !== undefined) {
@@ -132,7 +43,7 @@ export function readZone(text: string): ZoneFile {
 
 /** Reads a policy file. Throws FirewallError. */
 export function readPolicy(text: string): PolicyFile {
-  const root = read(text, 'policy', POLICY);
+  const root = parseFile(text, 'policy');
   const file = { zone: emptyZone(), short: '', description: '' };
   for (const element of root.children) readPart(file, element);
   const names = (kind: string) =>
@@ -159,7 +70,7 @@ export function policyTarget(text: string): FirewallPolicy['target'] {
 
 /** Reads the file of a set of addresses. Throws FirewallError. */
 export function readSet(text: string): FirewallSet {
-  const root = read(text, 'ipset', SET);
+  const root = parseFile(text, 'ipset');
   const set: FirewallSet = { type: root.attributes.type ?? '', options: {}, entries: [] };
   for (const { name, attributes, text: entry = '' } of root.children) {
     if (name === 'option') setEntry(set.options, attributes.name ?? '', attributes.value ?? '');
@@ -223,7 +134,7 @@ function ruleText(rule: Element): string {
 
 /** Reads a service file. Throws FirewallError. */
 export function readService(text: string): FirewallService {
-  const root = read(text, 'service', SERVICE);
+  const root = parseFile(text, 'service');
   const service = emptyService();
   for (const element of root.children) {
     const { name, attributes } = element;

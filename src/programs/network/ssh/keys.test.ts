@@ -2,16 +2,8 @@ import { describe, expect, it } from 'vitest';
 import { sha256Bytes } from '../../../machine/digests';
 import { testWorld } from '../../../network/testworld';
 import { decodeBase64, encodeBase64, textBytes } from './bytes';
-import {
-  bitsOf,
-  fingerprint,
-  formatPrivate,
-  formatPublic,
-  generateKey,
-  parsePrivate,
-  parsePublic,
-  randomArt,
-} from './keys';
+import { bitsOf, fingerprint, formatPrivate, formatPublic, generateKey, parsePrivate, parsePublic } from './keys';
+import { randomArt } from './random-art';
 
 describe('keys', () => {
   it('hashes as SHA-256 does', () => {

@@ -185,30 +185,3 @@ export function parsePrivate(text: string): SealedKey | null {
   const plain = cipher === 'none' ? open('') : null;
   return { publicKey: plain?.publicKey ?? publicKey, encrypted: cipher !== 'none', open };
 }
-
-/** The picture of a fingerprint: the walk of a drunken bishop over a board of 17 by 9. */
-export function randomArt(key: PublicKey): string {
-  const [columns, rows] = [17, 9];
-  const marks = ' .o+=*BOX@%&#/^SE';
-  const board = Array.from({ length: rows }, () => new Array<number>(columns).fill(0));
-  let [x, y] = [8, 4];
-  for (const byte of sha256Bytes(decodeBase64(key.blob) ?? [])) {
-    for (let pair = 0; pair < 4; pair++) {
-      const bits = (byte >> (2 * pair)) & 3;
-      x = Math.min(columns - 1, Math.max(0, x + (bits & 1 ? 1 : -1)));
-      y = Math.min(rows - 1, Math.max(0, y + (bits & 2 ? 1 : -1)));
-      const line = board[y];
-      if (line && (line[x] ?? 0) < marks.length - 3) line[x] = (line[x] ?? 0) + 1;
-    }
-  }
-  const start = board[4];
-  if (start) start[8] = marks.length - 2;
-  const end = board[y];
-  if (end) end[x] = marks.length - 1;
-  const frame = (label: string) => {
-    const left = Math.floor((columns - label.length) / 2);
-    return `+${'-'.repeat(left)}${label}${'-'.repeat(columns - left - label.length)}+\n`;
-  };
-  const body = board.map((line) => `|${line.map((count) => marks.charAt(count)).join('')}|\n`).join('');
-  return frame(`[${kindName(key)} ${bitsOf(key)}]`) + body + frame('[SHA256]');
-}

@@ -14,6 +14,18 @@ const USAGE = `Usage: ${SELF} [-h|-?|-f|-n|-s] [-i [identity_file]] [-p port] [-
 \t-h|-?: show this help
 `;
 
+/**
+ * Runs in the remote account, with the key as its input. grep and wc count differently only if the last line lacks its
+ * newline. Machines without SELinux have no restorecon.
+ */
+const APPEND_KEY = `set -e
+keys=~/.ssh/authorized_keys
+test -d ~/.ssh || mkdir -m 700 ~/.ssh
+test -e "$keys" || install -m 600 /dev/null "$keys"
+restorecon -R ~/.ssh 2> /dev/null || true
+test "$(grep -c '' "$keys")" = "$(wc -l < "$keys")" || echo >> "$keys"
+cat >> "$keys"`;
+
 interface Request {
   identity: string | null;
   force: boolean;
@@ -113,17 +125,8 @@ export const sshCopyId: Program = ownSyntax(
 
 /** Whether the key is there already, is refused, or why nothing can be said. */
 async function tryKey(process: Process, request: Request, target: string, identity: string): Promise<string> {
-  const probe = [
-    '-o',
-    'ControlPath=none',
-    '-o',
-    'LogLevel=INFO',
-    '-o',
-    'PreferredAuthentications=publickey',
-    '-o',
-    'IdentitiesOnly=yes',
-  ];
-  const argv = ['ssh', '-i', identity, ...probe, ...request.sshOptions, target, 'exit'];
+  const onlyThisKey = ['-oPasswordAuthentication=no', '-i', identity];
+  const argv = ['ssh', ...onlyThisKey, ...request.sshOptions, target, 'true'];
   const result = await process.capture(argv, { stdin: textInput(process, '') });
   if (result.status === 0) return 'installed';
   const lines = result.stderr.split('\n').filter((line) => line !== '' && !line.startsWith('Warning: '));
@@ -133,9 +136,7 @@ async function tryKey(process: Process, request: Request, target: string, identi
 
 async function install(process: Process, request: Request, target: string, key: string): Promise<number> {
   if (!parsePublic(key)) return exitWith(process, `\n${SELF}: ERROR: failed to open ID file: not a public key\n`, 1);
-  const remote =
-    'cd; umask 077; mkdir -p .ssh && { [ -z "$(tail -1c .ssh/authorized_keys 2>/dev/null)" ] || echo >> .ssh/authorized_keys || exit 1; } && cat >> .ssh/authorized_keys || exit 1';
-  return process.run(['ssh', ...request.sshOptions, target, `exec sh -c '${remote}'`], {
+  return process.run(['ssh', ...request.sshOptions, target, APPEND_KEY], {
     stdin: textInput(process, key.endsWith('\n') ? key : `${key}\n`),
   });
 }

@@ -25,10 +25,10 @@ import {
   type PublicKey,
   parsePrivate,
   parsePublic,
-  randomArt,
 } from './keys';
 import { isAbout, readKnownHosts, removeKnownHost } from './knownhosts';
 import { report, reportLines } from './log';
+import { randomArt } from './random-art';
 import { makeHostKeys } from './server';
 import { askOnTerminal } from './terminal';
 

@@ -1,3 +1,4 @@
+import { notSimulated } from '../../../kernel/support';
 import { FileError } from '../../../machine/files';
 import { Status } from '../../../servers/iscsid/state';
 import { attempt } from '../../kit/errors';
@@ -6,6 +7,7 @@ import { Call, complaint, errorText, OPERATIONS, OPTIONS } from './call';
 import { versionOf } from './database';
 import { discoveryMode } from './discovery';
 import { ifaceMode } from './iface';
+import probed from './modes.json';
 import { nodeMode } from './node';
 import { hostMode, sessionMode } from './session';
 
@@ -24,15 +26,24 @@ async function firmwareMode(): Promise<void> {
   throw complaint(Status.nothingFound, 'Could not get list of targets from firmware. (err 21)');
 }
 
-/** Each with the letters of the options that it takes. */
-const MODES = new Map([
-  ['discovery', { run: discoveryMode, takes: 'DSIPdmntplovW' }],
-  ['discoverydb', { run: discoveryMode, takes: 'DSIPdmntplovW' }],
-  ['node', { run: nodeMode, takes: 'RsPIdmlSonvupTULW' }],
-  ['session', { run: sessionMode, takes: 'PRdrmusonSv' }],
-  ['host', { run: hostMode, takes: 'HdmP' }],
-  ['iface', { run: ifaceMode, takes: 'IdnvmPo' }],
-  ['fw', { run: firmwareMode, takes: 'dmlWnv' }],
+interface Mode {
+  run(call: Call): Promise<void>;
+  /** The letters of the options that the real tool was seen to reject. */
+  readonly rejects: string;
+  /** Those that it takes for offload adapters, which are not simulated. */
+  readonly lacks?: string;
+}
+
+const { rejected } = probed;
+const MODES = new Map<string, Mode>([
+  // The synopsis offers -W for a discovery, so it is accepted although version 2.1.8 rejects it.
+  ['discovery', { run: discoveryMode, rejects: rejected.discovery.replace('W', '') }],
+  ['discoverydb', { run: discoveryMode, rejects: rejected.discoverydb.replace('W', '') }],
+  ['fw', { run: firmwareMode, rejects: rejected.fw }],
+  ['host', { run: hostMode, rejects: rejected.host, lacks: 'nov' }],
+  ['iface', { run: ifaceMode, rejects: rejected.iface, lacks: 'H' }],
+  ['node', { run: nodeMode, rejects: rejected.node }],
+  ['session', { run: sessionMode, rejects: rejected.session }],
 ]);
 
 const notAllowed = (mode: string, letter?: string) => `${mode} mode: option '-${letter}' is not allowed/supported`;
@@ -43,8 +54,11 @@ async function run(call: Call, name: string): Promise<void> {
   if (strange !== undefined) throw complaint(Status.invalid, `can not recognize operation: '${strange}'`);
   const mode = MODES.get(name);
   if (!mode) throw complaint(Status.invalid, 'mode -1 is not yet supported');
-  const foreign = OPTIONS.find(({ key, short = '' }) => given.has(key) && !mode.takes.includes(short));
-  if (foreign) throw complaint(Status.invalid, notAllowed(name, foreign.short));
+  const letters = given.given.flatMap(({ key }) => OPTIONS.find((option) => option.key === key)?.short ?? []);
+  const foreign = letters.find((letter) => mode.rejects.includes(letter));
+  if (foreign) throw complaint(Status.invalid, notAllowed(name, foreign));
+  const lacking = letters.find((letter) => mode.lacks?.includes(letter));
+  if (lacking) throw complaint(Status.invalid, notSimulated(`option -${lacking} in ${name} mode`));
   if (Number(given.value('debug')) > 0) await call.complain('Max file limits 1024 524288');
   const onlyLooks =
     (name === 'session' || name === 'host') && given.given.every(({ key }) => key === 'mode' || key === 'print');

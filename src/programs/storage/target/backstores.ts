@@ -1,5 +1,5 @@
 import { plain } from '../../../kernel/plain';
-import { FileError, fileSize, peekInode, realPath, removeFileIfThere, setLength } from '../../../machine/files';
+import { FileError, fileSize, peekInode, realPath, setLength } from '../../../machine/files';
 import {
   type BackstoreRequest,
   capacity,
@@ -11,7 +11,7 @@ import {
 import { BACKSTORE_ATTRIBUTES, isOn } from '../../../servers/lio/settings';
 import { allGroups, LioError } from '../../../servers/lio/state';
 import { findDevice } from '../../../storage/devices';
-import { reserve } from '../../../storage/space';
+import { reserve, spaceLeft } from '../../../storage/space';
 import type { Backstore, Plugin } from '../../../world/lio';
 import { formatSize } from '../../kit/size';
 import { type Arguments, type Command, type Context, infoCommand, kernelGroup, type Node, truth } from './node';
@@ -37,17 +37,14 @@ function create({ world, machine, preferences }: Context, request: BackstoreRequ
   return backstore;
 }
 
-function makeImage({ world, machine }: Context, path: string, size: number): void {
-  const time = world.epoch + world.now;
-  const tooLarge = new LioError(`Could not expand file to ${size} bytes`);
-  if (size === 0) throw tooLarge;
+/** Creates a backing file with its space reserved. The space is checked first, so that a refusal leaves no file. */
+function makeImage({ world, machine }: Context, path: string, length: number): void {
+  if (length === 0 || length > (spaceLeft(machine, path) ?? length))
+    throw new LioError(`Could not expand file to ${length} bytes`);
   try {
-    setLength(reserve(machine, path, size, { time }), size);
+    setLength(reserve(machine, path, length, { time: world.epoch + world.now }), length);
   } catch (error) {
-    if (!(error instanceof FileError)) throw error;
-    if (error.code !== 'ENOSPC') throw new LioError(`Could not open ${path}`);
-    removeFileIfThere(machine, path, time);
-    throw tooLarge;
+    throw error instanceof FileError ? new LioError(`Could not open ${path}`) : error;
   }
 }
 

@@ -1,4 +1,4 @@
-import { setEntry } from '../../../kernel/records';
+import { entryOf, setEntry } from '../../../kernel/records';
 import { notSimulated } from '../../../kernel/support';
 import { LioError } from '../../../servers/lio/state';
 import { commandsAt, goTo } from './commands';
@@ -67,23 +67,37 @@ function bind(command: Command, words: readonly string[]): [Arguments, string[]]
   return [given, [...positional.slice(names.length), ...unexpected]];
 }
 
-/** Runs a line at the current object; a path that ends with `*` at each child. Throws LioError. */
-export function runLine(context: Context, here: Trail, line: Line): void {
-  const { path = '.', words } = line;
-  if (!line.path && !line.name) return;
-  const isEach = path.endsWith('*');
-  const { name = isEach ? 'ls' : 'cd' } = line;
-  const place = walk(context, here, path.replace(/\*$/, ''));
-  for (const trail of isEach ? sortedChildren(endOf(place)).map((child) => [...place, child]) : [place]) {
-    if (isEach) context.out.display(`[${pathOf(trail)}]`);
-    const commands = commandsAt(context, trail);
-    const command = Object.hasOwn(commands, name) ? commands[name] : undefined;
-    if (!command && FALLBACK_COMMANDS.get(name)?.test(pathOf(trail)))
-      throw new LioError(notSimulated(`${name} in ${pathOf(trail)}`));
-    if (!command) throw new LioError(`Command not found ${name}`);
-    const made = command.run(...bind(command, words));
-    if (!made || !prefers(context.preferences, 'auto_cd_after_create')) continue;
-    context.out.info(`Entering new node ${pathOf(trail)}/${made}`);
-    goTo(context, `${pathOf(trail)}/${made}`);
+function findCommand(context: Context, trail: Trail, name: string): Command {
+  const command = entryOf(commandsAt(context, trail), name);
+  if (command) return command;
+  const path = pathOf(trail);
+  const isReal = FALLBACK_COMMANDS.get(name)?.test(path);
+  throw new LioError(isReal ? notSimulated(`${name} in ${path}`) : `Command not found ${name}`);
+}
+
+/** `PATH/* COMMAND` stands for the same line with each child's path. Without a command, it lists them. */
+function runAtChildren(context: Context, parent: Trail, line: Line): void {
+  for (const child of sortedChildren(endOf(parent))) {
+    const trail = [...parent, child];
+    context.out.display(`[${pathOf(trail)}]`);
+    runLine(context, trail, { name: 'ls', ...line, path: '.' });
   }
+}
+
+/** Runs a line at the current object. A path alone becomes the current one. Throws LioError. */
+export function runLine(context: Context, here: Trail, line: Line): void {
+  const { path = '', name, words } = line;
+  const trail = walk(context, here, path.replace(/\*$/, ''));
+  if (path.endsWith('*')) runAtChildren(context, trail, line);
+  else if (name !== undefined) {
+    const command = findCommand(context, trail, name);
+    const made = command.run(...bind(command, words));
+    if (made && prefers(context.preferences, 'auto_cd_after_create'))
+      enter(context, pathOf([...trail, { name: made }]));
+  } else if (path) goTo(context, pathOf(trail));
+}
+
+function enter(context: Context, path: string): void {
+  context.out.info(`Entering new node ${path}`);
+  goTo(context, path);
 }

@@ -1,82 +1,74 @@
 import { optionList } from '../../kit/options';
 import { program } from '../../kit/program';
-import { displayWidth } from '../../kit/width';
+import { displayWidth, expandTabs } from '../../kit/width';
 import { gnu } from '../../options';
 import { complain, eachInput, linesOf, quoted } from './common';
 
-interface Word {
+interface Line {
+  /** The prefix with the white space around it, or just the indentation. */
+  readonly margin: string;
+  /** Empty for a line that is copied as it is. */
   readonly text: string;
-  readonly width: number;
-  /** Blanks behind it when no line ends there. */
-  readonly space: number;
-  /** It ends as a sentence does. */
-  readonly hasStop: boolean;
-  /** It ends a sentence. */
-  readonly isFinal: boolean;
 }
 
-const squared = (value: number) => value * value;
+type Paragraph = [Line, ...Line[]];
 
-/** How bad it is to end a line before a word: sentences stay whole, and no short word stands alone. */
-function breakCost(words: readonly Word[], at: number): number {
-  let cost = squared(70);
-  const [before, word] = [words[at - 1], words[at] as Word];
-  if (before) {
-    if (before.hasStop) cost += before.isFinal ? -squared(50) : squared(600);
-    else if (/[!-/:-@[-`{-~]$/.test(before.text)) cost -= squared(40);
-    else if (words[at - 2]?.isFinal) cost += Math.floor(squared(200) / before.width);
+/** Whether a paragraph's second line may have this margin, for each way of joining lines. */
+const JOINS = {
+  plain: (first: string, second: string) => first === second,
+  crown: () => true,
+  tagged: (first: string, second: string) => first !== second,
+  split: () => false,
+};
+
+const columns = (text: string) => displayWidth(expandTabs(text));
+
+function splitMargin(line: string, prefix: string): Line {
+  if (!line.trimStart().startsWith(prefix)) return { margin: line, text: '' };
+  const text = line.trimStart().slice(prefix.length).trimStart();
+  return { margin: text === '' ? line.trimEnd() : line.slice(0, -text.length), text: text.trimEnd() };
+}
+
+function paragraphsOf(lines: readonly Line[], joins: typeof JOINS.plain): Paragraph[] {
+  const paragraphs: Paragraph[] = [];
+  for (const line of lines) {
+    const [first, second] = paragraphs.at(-1) ?? [];
+    const fits = second ? JOINS.plain : joins;
+    if (first?.text && line.text && fits(expandTabs((second ?? first).margin), expandTabs(line.margin)))
+      paragraphs.at(-1)?.push(line);
+    else paragraphs.push([line]);
   }
-  if (/^[(['`"]/.test(word.text)) cost -= squared(40);
-  else if (word.isFinal) cost += Math.floor(squared(150) / word.width);
-  return cost;
+  return paragraphs;
 }
 
-/** Lines of a paragraph, as even as they can be: from the last word to the first the best way on is found. */
-function filled(words: readonly Word[], indent: number, width: number, goal: number): string[] {
-  const count = words.length;
-  const best: { cost: number; next: number; length: number }[] = [];
-  best[count] = { cost: 0, next: count, length: 0 };
-  for (let start = count - 1; start >= 0; start--) {
-    let chosen = { cost: Number.POSITIVE_INFINITY, next: count, length: 0 };
-    let length = indent + (words[start] as Word).width;
-    for (let next = start + 1; ; next++) {
-      const after = best[next] as (typeof best)[number];
-      let cost = after.cost;
-      if (next < count) {
-        cost += squared((goal - length) * 10);
-        if (after.next < count) cost += Math.floor(squared((length - after.length) * 10) / 2);
-      }
-      if (cost < chosen.cost) chosen = { cost, next, length };
-      if (next === count) break;
-      length += (words[next - 1] as Word).space + (words[next] as Word).width;
-      if (length >= width) break;
+/** Returns a line's words, each with the spaces that follow it. */
+function wordsOf({ text }: Line, isUniform: boolean): string[] {
+  return (expandTabs(text).match(/[^ ]+ */g) ?? []).map((word) => {
+    if (word.endsWith(' ') && !isUniform) return word;
+    const endsSentence = /[.?!][)\]'"]*( {2,})?$/.test(word);
+    return word.trimEnd() + (endsSentence ? '  ' : ' ');
+  });
+}
+
+/** Adds words to a line until it reaches `goal`, or the next word would pass `width`. */
+function wrap(paragraph: Paragraph, isUniform: boolean, width: number, goal: number): string {
+  const [first, second = first] = paragraph;
+  const [opening, ...words] = paragraph.flatMap((each) => wordsOf(each, isUniform));
+  if (opening === undefined) return `${first.margin}\n`;
+
+  let done = '';
+  let line = first.margin + opening;
+  for (const word of words) {
+    if (columns(line) > goal || columns(line + word.trimEnd()) > width) {
+      done += `${line.trimEnd()}\n`;
+      line = second.margin;
     }
-    best[start] = { ...chosen, cost: chosen.cost + breakCost(words, start) };
+    line += word;
   }
-  const lines: string[] = [];
-  for (let at = 0; at < count; ) {
-    const { next } = best[at] as (typeof best)[number];
-    const line = words
-      .slice(at, next)
-      .map(({ text, space }, i, all) => text + ' '.repeat(i < all.length - 1 ? space : 0));
-    lines.push(' '.repeat(indent) + line.join(''));
-    at = next;
-  }
-  return lines;
+  return `${done}${line.trimEnd()}\n`;
 }
 
-function wordsOf(lines: readonly string[], uniform: boolean): Word[] {
-  return lines.flatMap((line) =>
-    [...line.trimEnd().matchAll(/(\S+)(\s*)/g)].map(([, text = '', blanks = '']) => {
-      const hasStop = /[.?!][)\]'"]*$/.test(text);
-      const isFinal = hasStop && blanks.length !== 1;
-      const space = uniform || blanks === '' ? (isFinal ? 2 : 1) : blanks.length;
-      return { text, width: displayWidth(text), space, hasStop, isFinal };
-    }),
-  );
-}
-
-/** fmt: paragraphs with lines of even length. */
+/** fmt: refills paragraphs. It fills one line at a time, so its breaks can differ from GNU's, which evens them out. */
 export const fmt = program(
   gnu(
     optionList(
@@ -91,41 +83,18 @@ export const fmt = program(
     { rewrite: (argv) => argv.map((word, i) => (i === 1 && /^-\d+$/.test(word) ? `-w${word.slice(1)}` : word)) },
   ),
   async (process, options) => {
-    const given = options.value('width') ?? '75';
-    const width = Number(given);
-    if (!/^\d+$/.test(given) || width > 2500) return complain(process, `invalid width: ${quoted(given)}`);
-    const goal = Number(options.value('goal') ?? Math.floor((width * 187) / 200));
-    const prefix = options.value('prefix') ?? '';
+    const sizes = [...options.values('width'), ...options.values('goal')];
+    const invalid = sizes.find((size) => !/^\d+$/.test(size) || Number(size) > 2500);
+    if (invalid !== undefined) return complain(process, `invalid width: ${quoted(invalid)}`);
+
+    const width = Number(options.value('width') ?? (options.has('goal') ? Number(options.value('goal')) + 10 : 75));
+    const goal = Number(options.value('goal') ?? width);
+    const prefix = options.value('prefix')?.trim() ?? '';
+    const joins = JOINS[(['split', 'crown', 'tagged'] as const).find((mode) => options.has(mode)) ?? 'plain'];
     return eachInput(process, options.operands, async (text) => {
-      const out: string[] = [];
-      let paragraph: string[] = [];
-      let indent = -1;
-      const flush = () => {
-        if (paragraph.length === 0) return;
-        const words = wordsOf(paragraph, options.has('uniform'));
-        const available = width - prefix.length;
-        out.push(...filled(words, indent, available, goal - prefix.length).map((line) => prefix + line));
-        paragraph = [];
-      };
-      for (const whole of linesOf(text)) {
-        const line = whole.startsWith(prefix) ? whole.slice(prefix.length) : null;
-        const blanks = line === null ? 0 : (/^\s*/.exec(line)?.[0] ?? '').replaceAll('\t', '        ').length;
-        if (line === null || line.trim() === '') {
-          flush();
-          out.push(line === null ? whole : prefix.trimEnd());
-          indent = -1;
-          continue;
-        }
-        const goesOn =
-          paragraph.length > 0 &&
-          !options.has('split') &&
-          (blanks === indent || ((options.has('crown') || options.has('tagged')) && paragraph.length === 1));
-        if (!goesOn) flush();
-        if (paragraph.length === 0) indent = blanks;
-        paragraph.push(line.trimStart());
-      }
-      flush();
-      if (out.length > 0) await process.stdout.write(`${out.join('\n')}\n`);
+      const lines = linesOf(text).map((line) => splitMargin(line, prefix));
+      const wrapped = paragraphsOf(lines, joins).map((each) => wrap(each, options.has('uniform'), width, goal));
+      await process.stdout.write(wrapped.join(''));
     });
   },
 );

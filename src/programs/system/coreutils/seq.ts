@@ -1,4 +1,5 @@
 import { formatPrintf } from '../../../shell/bash/printf';
+import { fixedNotation } from '../../../shell/decimal';
 import { BufferedWriter } from '../../kit/lines';
 import { optionList } from '../../kit/options';
 import { program } from '../../kit/program';
@@ -32,11 +33,11 @@ export const seq = program(
     const digits = operands.slice(0, -1).reduce((most, operand) => Math.max(most, decimals(operand)), 0);
     const final = first + Math.floor((last - first) / step + 1e-9) * step;
     const width = options.has('equal')
-      ? Math.max(first.toFixed(digits).length, Number.isFinite(final) ? final.toFixed(digits).length : 0)
+      ? Math.max(withPlaces(first, digits).length, Number.isFinite(final) ? withPlaces(final, digits).length : 0)
       : 0;
     const shown = (value: number) => {
       if (format !== undefined) return formatPrintf(format, [String(value)], 0).text;
-      const text = value.toFixed(digits);
+      const text = withPlaces(value, digits);
       return text.startsWith('-') ? `-${text.slice(1).padStart(width - 1, '0')}` : text.padStart(width, '0');
     };
     const out = new BufferedWriter(process.stdout);
@@ -54,6 +55,12 @@ export const seq = program(
     return 0;
   },
 );
+
+function withPlaces(value: number, places: number): string {
+  // Whole numbers are by far the most common, and need no exact arithmetic.
+  if (places === 0 && Number.isSafeInteger(value)) return String(value);
+  return Number.isFinite(value) ? fixedNotation(value, places) : 'inf';
+}
 
 function decimals(operand: string): number {
   const match = NUMBER.exec(operand);

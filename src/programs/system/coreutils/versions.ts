@@ -1,28 +1,23 @@
-/** Rank of a character that isn't a digit: `~` before the end, then letters, then everything else. */
-function rank(text: string, at: number): number {
-  const character = text.charAt(at);
-  if (character === '~') return -1;
-  if (character === '' || /\d/.test(character)) return 0;
-  return /[a-zA-Z]/.test(character) ? character.charCodeAt(0) : character.charCodeAt(0) + 256;
+// The order of `sort -V` and `ls -v`, from "Version-sort ordering rules" in the coreutils manual.
+
+/** Prefixes that put the classes of characters in order. */
+const TILDE = '0';
+const END_OF_TEXT = '1';
+const LETTER = '2';
+const OTHER = '3';
+
+const classOf = (character: string) => (character === '~' ? TILDE : /[A-Za-z]/.test(character) ? LETTER : OTHER);
+
+/** Encodes a name so that plain string order is version order. A number follows its length, so it can be of any size. */
+function sortKey(name: string): string {
+  return name.replace(/(\D*)0*(\d*)/g, (_part, text: string, number: string) => {
+    const classified = text.replace(/./gs, (character) => classOf(character) + character);
+    return classified + END_OF_TEXT + String.fromCharCode(number.length) + number;
+  });
 }
 
-/** The order of `sort -V` and `ls -v`: numbers within names count as numbers. */
+const compareStrings = (left: string, right: string) => Number(left > right) - Number(left < right);
+
 export function compareVersions(left: string, right: string): number {
-  let i = 0;
-  let j = 0;
-  while (i < left.length || j < right.length) {
-    while ((i < left.length && !/\d/.test(left.charAt(i))) || (j < right.length && !/\d/.test(right.charAt(j)))) {
-      const order = rank(left, i) - rank(right, j);
-      if (order !== 0) return order;
-      i++;
-      j++;
-    }
-    const a = /^\d*/.exec(left.slice(i))?.[0] ?? '';
-    const b = /^\d*/.exec(right.slice(j))?.[0] ?? '';
-    const order = Number(a) - Number(b);
-    if (order !== 0) return order;
-    i += a.length;
-    j += b.length;
-  }
-  return left < right ? -1 : left > right ? 1 : 0;
+  return compareStrings(sortKey(left), sortKey(right)) || compareStrings(left, right);
 }

@@ -1,6 +1,9 @@
+import { entryOf } from '../../../kernel/records';
 import { findUser } from '../../../machine/accounts';
-import type { Program } from '../../../shell/process';
-import { exitWith, failWith } from '../../kit/errors';
+import type { Process, Program } from '../../../shell/process';
+import type { Machine } from '../../../world/machine';
+import type { ProcessRecord } from '../../../world/unit';
+import { attempt, CommandError, exitWith, failWith } from '../../kit/errors';
 import { ownSyntax } from '../../kit/own-syntax';
 
 const RENICE_USAGE = `
@@ -9,7 +12,7 @@ Usage:
  renice [-n] <priority>  -g|--pgrp <pgid>...
  renice [-n] <priority>  -u|--user <user>...
 
-Alter the priority of running processes.
+Gives processes that are already running a new nice value.
 
 Options:
  -n, --priority <num>   the nice value
@@ -23,58 +26,77 @@ Options:
 For more details see renice(1).
 `;
 
+/** What an operand names, in the words of the output. */
+type Scope = 'process' | 'process group' | 'user';
+
+const SCOPES: Readonly<Record<string, Scope>> = {
+  '-p': 'process',
+  '--pid': 'process',
+  '-g': 'process group',
+  '--pgrp': 'process group',
+  '-u': 'user',
+  '--user': 'user',
+};
+
+interface Selection {
+  readonly label: string;
+  readonly members: readonly ProcessRecord[];
+}
+
+const refusal = (text: string) => new CommandError(`renice: ${text}`, 1);
+
+/** Finds the processes that an operand names. Process groups are not modelled, so a group is just its leader. */
+function select(machine: Machine, scope: Scope, word: string): Selection {
+  const number = /^\+?\d+$/.test(word) ? Number(word) : undefined;
+  const id = scope === 'user' ? (findUser(machine, word)?.uid ?? number) : number;
+  if (id === undefined) throw refusal(scope === 'user' ? `unknown user ${word}` : `bad ${scope} ID value: ${word}`);
+
+  const label = `${id} (${scope} ID)`;
+  const members = Object.values(machine.processes).filter(({ pid, uid }) => (scope === 'user' ? uid : pid) === id);
+  if (members.length === 0) throw refusal(`failed to get priority for ${label}: No such process`);
+  return { label, members };
+}
+
+async function setNice(process: Process, { label, members }: Selection, nice: number): Promise<void> {
+  const caller = process.credentials.uid;
+  const before = members.map((member) => member.nice ?? 0);
+  const ownsAll = members.every(({ uid }) => uid === caller);
+  const isAllowed = caller === 0 || (ownsAll && nice >= Math.max(...before));
+  if (!isAllowed)
+    throw refusal(`failed to set priority for ${label}: ${ownsAll ? 'Permission denied' : 'Operation not permitted'}`);
+
+  process.transact((_world, machine) => {
+    for (const { pid } of members) (machine.processes[pid] as ProcessRecord).nice = nice;
+  });
+  await process.stdout.write(`${label} old priority ${Math.min(...before)}, new priority ${nice}\n`);
+}
+
+/** Pairs each operand with the scope of the nearest option before it. */
+function operandsOf(words: readonly string[]): { word: string; scope: Scope }[] {
+  const scopes = words.map((word) => entryOf(SCOPES, word));
+  return words.flatMap((word, at) =>
+    scopes[at] ? [] : { word, scope: scopes.slice(0, at).findLast(Boolean) ?? 'process' },
+  );
+}
+
 /** renice: how much a running process yields to others. */
 export const renice: Program = ownSyntax(
   {
     works: '-n --priority -p --pid -g --pgrp -u --user -h --help -V --version',
   },
   async (process, words) => {
-    const fail = (message: string) => failWith(process, `renice: ${message}`);
-    if (words[0] === '-h' || words[0] === '--help') return exitWith(process, RENICE_USAGE);
-    if (words[0] === '-V' || words[0] === '--version') return exitWith(process, 'renice from util-linux 2.37.4\n');
-    if (words[0] === '-n' || words[0] === '--priority') words.shift();
-    if (words.length < 2) return fail("not enough arguments\nTry 'renice --help' for more information.");
-    const wanted = words.shift() as string;
-    if (!/^[-+]?\d+$/.test(wanted))
-      return fail(`invalid priority '${wanted}'\nTry 'renice --help' for more information.`);
-    const priority = Math.max(-20, Math.min(19, Number(wanted)));
-    let kind = 'process ID';
-    let status = 0;
-    for (const word of words) {
-      if (word === '-p' || word === '--pid') kind = 'process ID';
-      else if (word === '-u' || word === '--user') kind = 'user ID';
-      else if (word === '-g' || word === '--pgrp') kind = 'process group ID';
-      else {
-        const user = kind === 'user ID' ? findUser(process.machine, word) : undefined;
-        if (kind === 'user ID' ? !user && !/^\d+$/.test(word) : !/^\d+$/.test(word)) {
-          status = await fail(kind === 'user ID' ? `unknown user ${word}` : `bad ${kind} value: ${word}`);
-          continue;
-        }
-        const id = user?.uid ?? Number(word);
-        const chosen = Object.values(process.machine.processes).filter(({ uid, pid }) =>
-          kind === 'user ID' ? uid === id : pid === id,
-        );
-        const [first] = chosen;
-        if (!first) {
-          status = await fail(`failed to get priority for ${id} (${kind}): No such process`);
-          continue;
-        }
-        const old = Math.min(...chosen.map(({ nice }) => nice ?? 0));
-        const { uid } = process.credentials;
-        if (uid !== 0 && (first.uid !== uid || priority < old)) {
-          const reason = first.uid === uid ? 'Permission denied' : 'Operation not permitted';
-          status = await fail(`failed to set priority for ${id} (${kind}): ${reason}`);
-          continue;
-        }
-        process.transact((_, machine) => {
-          for (const { pid } of chosen) {
-            const record = machine.processes[pid];
-            if (record) record.nice = priority;
-          }
-        });
-        await process.stdout.write(`${id} (${kind}) old priority ${old}, new priority ${priority}\n`);
-      }
+    const [priority = '', ...rest] = words.filter((word, at) => at > 0 || !['-n', '--priority'].includes(word));
+    if (rest.length === 0 || !/^[-+]?\d+$/.test(priority)) {
+      if (['-h', '--help'].includes(priority)) return exitWith(process, RENICE_USAGE);
+      if (['-V', '--version'].includes(priority)) return exitWith(process, 'renice from util-linux 2.37.4\n');
+      const problem = rest.length === 0 ? 'not enough arguments' : `invalid priority '${priority}'`;
+      return failWith(process, `renice: ${problem}\nTry 'renice --help' for more information.`);
     }
-    return status;
+
+    const nice = Math.max(-20, Math.min(19, Number(priority)));
+    const statuses = [0];
+    for (const { word, scope } of operandsOf(rest))
+      statuses.push(await attempt(process, async () => setNice(process, select(process.machine, scope, word), nice)));
+    return Math.max(...statuses);
   },
 );

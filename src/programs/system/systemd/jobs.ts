@@ -1,4 +1,3 @@
-import { entryOf } from '../../../kernel/records';
 import { graphOf } from '../../../machine/systemd/dependencies';
 import type { JobError } from '../../../machine/systemd/jobs';
 import { canReload } from '../../../machine/systemd/stages';
@@ -9,6 +8,7 @@ import type { Machine } from '../../../world/machine';
 import type { JobResult, JobType } from '../../../world/unit';
 import type { World } from '../../../world/world';
 import { authorized, type Call, unitNames } from './call';
+import { jobFailure } from './job-failure';
 import { needsReload, reloadWarning } from './reload';
 
 /** What systemd says when it refuses a job; exit status beside it. */
@@ -95,7 +95,8 @@ export async function changeUnits(call: Call): Promise<number> {
     const error = await request(process, unit, type, pending, verb === 'isolate');
     if (error) {
       const { text, status: code } = refusal(error, verb);
-      await process.stderr.write(`Failed to ${verb === 'isolate' ? 'start' : verb} ${name}: ${text}\n`);
+      const lead = error.kind === 'inactive' ? '' : `Failed to ${verb === 'isolate' ? 'start' : verb} ${name}: `;
+      await process.stderr.write(`${lead}${text}\n`);
       if (['bad-setting', 'refused', 'not-isolatable'].includes(error.kind) && !options.has('quiet'))
         await process.stderr.write(`See system logs and 'systemctl status ${name}' for details.\n`);
       status = code;
@@ -182,28 +183,7 @@ export async function finish(process: Process, pending: readonly Pending[]): Pro
     });
     if (result === undefined || result === 'done' || result === 'skipped') continue;
     status = 1;
-    await process.stderr.write(failureText(process, unit, result));
+    await process.stderr.write(jobFailure(process.machine, unit, result));
   }
   return status;
-}
-
-const REASONS: Readonly<Record<string, string>> = {
-  resources: 'of unavailable resources or another system error',
-  protocol: 'the service did not take the steps required by its unit configuration',
-  timeout: 'a timeout was exceeded',
-  'exit-code': 'the control process exited with error code',
-  signal: 'a fatal signal was delivered to the control process',
-  watchdog: 'the service failed to send watchdog ping',
-};
-
-function failureText(process: Process, unit: string, result: JobResult): string {
-  if (result === 'canceled') return `Job for ${unit} canceled.\n`;
-  if (result === 'timeout') return `Job for ${unit} timed out.\n`;
-  if (result === 'dependency') return `A dependency job for ${unit} failed. See 'journalctl -xe' for details.\n`;
-  if (result === 'invalid') return `${unit} is not active, cannot reload.\n`;
-  if (result === 'assert') return `Assertion failed on job for ${unit}.\n`;
-  const how = entryOf(process.machine.units, unit)?.result ?? '';
-  const see = `See "systemctl status ${unit}" and "journalctl -xeu ${unit}" for details.\n`;
-  const reason = entryOf(REASONS, how);
-  return reason === undefined ? `Job for ${unit} failed.\n${see}` : `Job for ${unit} failed because ${reason}.\n${see}`;
 }

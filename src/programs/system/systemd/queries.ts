@@ -1,7 +1,6 @@
 import { entryOf } from '../../../kernel/records';
 import { notSimulated } from '../../../kernel/support';
 import { profileOf } from '../../../machine/distribution/profile';
-import { enablementOf } from '../../../machine/enablement';
 import { lookup, makeSymlink, readFileIfThere, removeFileIfThere } from '../../../machine/files';
 import { forgetUnit } from '../../../machine/systemd/forget';
 import { processName, unitProcesses } from '../../../machine/systemd/processes';
@@ -17,33 +16,6 @@ import { isRealProperty } from './property-names';
 import { unitProperties } from './show';
 import { dot, neededBy, needs } from './status';
 import { systemState } from './statusverb';
-
-/** `is-active`, `is-failed`: prints each state; 0 when one matches. */
-function stateVerb(good: readonly string[], bad: number): RunVerb {
-  return async (call) => {
-    let found = false;
-    for (const name of unitNames(call)) {
-      const unit = realUnitName(call.process.machine, name);
-      const state = entryOf(call.process.machine.units, unit)?.active ?? 'inactive';
-      found ||= good.includes(state);
-      if (!call.options.has('quiet')) await call.process.stdout.write(`${state}\n`);
-    }
-    return found ? 0 : bad;
-  };
-}
-
-export const isEnabled: RunVerb = async (call) => {
-  const { process, options } = call;
-  let enabled = false;
-  for (const unit of unitNames(call)) {
-    const state = enablementOf(process.machine, unit);
-    if (state === 'not-found')
-      return failWith(process, `Failed to get unit file state for ${unit}: No such file or directory`);
-    enabled ||= ['enabled', 'enabled-runtime', 'static', 'alias', 'indirect', 'generated'].includes(state);
-    if (!options.has('quiet')) await process.stdout.write(`${state}\n`);
-  }
-  return enabled ? 0 : 1;
-};
 
 export const cat: RunVerb = async (call) => {
   const { process } = call;
@@ -210,6 +182,3 @@ export const listJobs: RunVerb = async ({ process }) => {
   await process.stdout.write(`${table(plain, columns, rows)}\n${jobs.length} jobs listed.\n`);
   return 0;
 };
-
-export const isActive = stateVerb(['active', 'reloading'], 3);
-export const isFailed = stateVerb(['failed'], 1);

@@ -17,6 +17,7 @@ import { changeFiles } from './enable';
 import { changeUnits } from './jobs';
 import type { ListOptions } from './lists';
 import { powerVerbs, shutdownProgram } from './poweroff';
+import { isActive, isEnabled, isFailed } from './state-verbs';
 
 const specs = optionList(
   '--now',
@@ -110,8 +111,8 @@ const query =
 
 /** Verbs that ask, and small changes of the manager. */
 const queryVerbs: Readonly<Record<string, RunVerb>> = {
-  'is-active PATTERN...  Tell whether units run': query('isActive'),
-  'is-failed PATTERN...  Tell whether units failed': query('isFailed'),
+  'is-active PATTERN...  Tell whether units run': isActive,
+  'is-failed PATTERN...  Tell whether units failed': isFailed,
   'show [PATTERN...|JOB...]  Show properties of units or of the manager': query('show'),
   'cat PATTERN...  Print the text that defines units': query('cat'),
   'list-dependencies [UNIT...]  Show what units need, as a tree': query('listDependencies'),
@@ -120,7 +121,7 @@ const queryVerbs: Readonly<Record<string, RunVerb>> = {
 };
 
 const fileVerbs: Readonly<Record<string, RunVerb>> = {
-  'is-enabled UNIT...  Tell whether units start at boot': query('isEnabled'),
+  'is-enabled UNIT...  Tell whether units start at boot': isEnabled,
   'edit UNIT...  Write drop-ins for units': async (call) => (await import('./edit')).edit(call),
   'set-property UNIT PROPERTY=VALUE...  Set limits of a unit': async (call) =>
     (await import('./edit')).setProperty(call),

@@ -2,7 +2,7 @@ import { systemdSpan } from '../../../machine/duration';
 import { pathFrom, readFileIfThere } from '../../../machine/files';
 import { machineZone } from '../../../machine/localtime';
 import { readQuantity } from '../../../machine/quantity';
-import { nextElapse, parseCalendar } from '../../../machine/systemd/calendar';
+import { parseCalendar } from '../../../machine/systemd/calendar';
 import { execCommands } from '../../../machine/systemd/commandline';
 import { badSettingError, ignoredLines } from '../../../machine/systemd/verify';
 import { mangleUnitName, UnitDefinition, unitType } from '../../../machine/unitfile';
@@ -14,7 +14,6 @@ import { harmless, optionList } from '../../kit/options';
 import { program } from '../../kit/program';
 import { verbLines, verbTable } from '../../kit/verbs';
 import { formatDate } from '../coreutils/dates';
-import { calendarText } from './calendartext';
 import { type RunVerb, readVerb } from './call';
 import { left, timestamp, unixTime } from './format';
 
@@ -63,13 +62,13 @@ const calendar: RunVerb = async ({ process, operands, options }) => {
       status = 1;
       continue;
     }
-    const normal = calendarText(spec);
+    const normal = spec.normalized;
     const now = unixTime(process, process.world.now);
     const rows: [string, string | undefined][] = [
       ['Original form', normal === text ? undefined : text],
       ['Normalized form', normal],
     ];
-    let next = nextElapse(spec, now, zone);
+    let next = spec.nextAfter(now, zone);
     const times = Number(options.value('iterations') ?? 1);
     for (let turn = 1; turn <= times; turn++) {
       rows.push([
@@ -80,7 +79,7 @@ const calendar: RunVerb = async ({ process, operands, options }) => {
       const universal = formatDate({ machine: process.machine, env: { TZ: 'UTC' } }, next, '%a %Y-%m-%d %H:%M:%S UTC');
       rows.push(['(in UTC)', universal === timestamp(process, next) ? undefined : universal]);
       rows.push(['From now', left(next - now)]);
-      next = nextElapse(spec, next, zone);
+      next = spec.nextAfter(next, zone);
     }
     await process.stdout.write(`${at > 0 ? '\n' : ''}${labels(rows, STYLE)}`);
   }

@@ -10,7 +10,8 @@ import { posixRegex } from '../../posix-regex';
 import { absolute, complain, linesOf, openOperand, unixNow } from '../../system/coreutils/common';
 import { formatDate } from '../../system/coreutils/dates';
 import { type Change, changesBetween } from './changes';
-import { contextual, edScript, type Look, normal, rcsScript, type Side, sideBySide, unified } from './output';
+import { contextual, edScript, type Look, normal, rcsScript, type Side, unified } from './output';
+import { sideBySide } from './side-by-side';
 
 const options = optionList(
   '--normal',
@@ -211,6 +212,7 @@ class Comparison {
     const look: Look = {
       colour: given.has('color') && (when === 'always' || (when === 'auto' && process.stdout.isTerminal)),
       context: Number(given.value('lines') ?? given.value('context') ?? 3),
+      expandsTabs: given.has('expand'),
       showsFunction: given.has('function'),
     };
     if (given.has('unified') || given.has('lines')) return unified(old, recent, changes, look);
@@ -226,7 +228,6 @@ class Comparison {
       case 'columns':
         return sideBySide(old, recent, changes, {
           width: Number(given.value('width') ?? 130),
-          tabs: !given.has('expand'),
           hidesCommon: given.has('hidesCommon'),
           leftOnly: given.has('left'),
         });

@@ -1,3 +1,4 @@
+import { expandTabs } from '../../kit/width';
 import type { Change } from './changes';
 
 /** Two texts that are compared. A last line without its newline is marked. */
@@ -10,6 +11,7 @@ export interface Side {
 
 export interface Look {
   readonly colour: boolean;
+  readonly expandsTabs?: boolean;
   /** Lines around changes. */
   readonly context: number;
   /** Finds the function in which a change is, for `-p`. */
@@ -19,7 +21,8 @@ export interface Look {
 const MISSING = '\\ No newline at end of file\n';
 
 function line(side: Side, at: number, mark: string, look: Look, colour: string | null): string {
-  const text = `${mark}${side.lines[at]}`;
+  const content = side.lines[at] as string;
+  const text = mark + (look.expandsTabs ? expandTabs(content) : content);
   const painted = look.colour && colour !== null ? `\x1b[${colour}m${text}\x1b[0m` : text;
   return `${painted}\n${!side.terminated && at === side.lines.length - 1 ? MISSING : ''}`;
 }
@@ -147,58 +150,4 @@ export function rcsScript(_old: Side, recent: Side, changes: readonly Change[]):
       return removed + (newTo > newFrom ? `a${to} ${newTo - newFrom}\n${text.join('')}` : '');
     })
     .join('');
-}
-
-export interface Columns {
-  readonly width: number;
-  readonly tabs: boolean;
-  readonly hidesCommon: boolean;
-  readonly leftOnly: boolean;
-}
-
-/** Both texts side by side. */
-export function sideBySide(old: Side, recent: Side, changes: readonly Change[], columns: Columns): string {
-  const stop = columns.tabs ? 8 : 1;
-  const offset = Math.floor((columns.width + stop + 3) / (2 * stop)) * stop;
-  const half = Math.max(0, Math.min(offset - 3, columns.width - offset));
-  const second = half > 0 ? offset : columns.width;
-  const blanks = (from: number, to: number) => {
-    let out = '';
-    let at = from;
-    for (let next = at + 8 - (at % 8); columns.tabs && next <= to; next = at + 8 - (at % 8)) {
-      out += '\t';
-      at = next;
-    }
-    return out + ' '.repeat(Math.max(0, to - at));
-  };
-  const row = (left: string | undefined, mark: string, right: string | undefined) => {
-    let out = (left ?? '').slice(0, half);
-    let at = out.length;
-    if (mark !== ' ') {
-      const column = Math.floor((half + second - 1) / 2);
-      out += blanks(at, column) + mark;
-      at = column + 1;
-    }
-    if (right !== undefined && right !== '') out += blanks(at, second) + right.slice(0, half);
-    return `${out}\n`;
-  };
-  let out = '';
-  let [i, j] = [0, 0];
-  const common = (to: number) => {
-    for (; i < to; i++, j++) {
-      if (!columns.hidesCommon)
-        out += columns.leftOnly ? row(old.lines[i], '(', undefined) : row(old.lines[i], ' ', recent.lines[j]);
-    }
-  };
-  for (const change of changes) {
-    common(change.from);
-    while (i < change.to && j < change.newTo) {
-      const [left, right] = [old.lines[i++], recent.lines[j++]];
-      out += row(left, left !== right ? '|' : old.terminated ? '/' : '\\', right);
-    }
-    while (i < change.to) out += row(old.lines[i++], '<', undefined);
-    while (j < change.newTo) out += row(undefined, '>', recent.lines[j++]);
-  }
-  common(old.lines.length);
-  return out;
 }

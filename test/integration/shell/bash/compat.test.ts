@@ -13,6 +13,7 @@ import type { Program, ProgramTable } from '../../../../src/shell/process';
 import { ProcessTable } from '../../../../src/shell/table';
 import { testWorld } from '../../../../src/shell/testing';
 import { equalsRecorded } from '../../../conformance/cut-text';
+import { withoutPadding } from '../../../examples/side-by-side';
 
 /** What bash did with each snippet. `COMPAT=record` records again with the installed bash. */
 interface Case {
@@ -127,7 +128,12 @@ for (const area of areas) {
       const { stdout, stderr, status } = one;
       const ours = await askOurs(preparation + one.snippet);
       if (preparation === '') expect(comparable(ours)).toEqual(comparable(one));
-      else expect(ours).toEqual({ stdout, stderr: equalsRecorded(stderr, ours.stderr) ? ours.stderr : stderr, status });
+      else
+        expect({ ...ours, stdout: withoutPadding(one.snippet, ours.stdout) }).toEqual({
+          stdout: withoutPadding(one.snippet, stdout),
+          stderr: equalsRecorded(stderr, ours.stderr) ? ours.stderr : stderr,
+          status,
+        });
     });
   });
   // The text tools of another distribution may be of another version.

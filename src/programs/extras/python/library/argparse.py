@@ -8,6 +8,15 @@ class Namespace:
         return 'Namespace(' + ', '.join('%s=%r' % pair for pair in vars(self).items()) + ')'
 class ArgumentTypeError(Exception):
     pass
+class _BadValue(Exception):
+    pass
+def _as_typed(some, words):
+    left, ordered = list(some), []
+    for word in reversed(words):
+        if word in left:
+            left.remove(word)
+            ordered.insert(0, word)
+    return ordered + left
 class _Argument:
     def __init__(self, flags, action='store', nargs=None, const=None, default=None, type=None, choices=None, required=False, help=None, metavar=None, dest=None, version=None):
         self.flags, self.action, self.nargs, self.const, self.default = flags, action, nargs, const, default
@@ -34,6 +43,15 @@ class _Argument:
         return {'*': '[%s ...]' % name, '+': '%s [%s ...]' % (name, name), '?': '[%s]' % name, None: name}.get(self.nargs, ' '.join([name] * self.nargs) if isinstance(self.nargs, int) else name)
     def name(self):
         return '/'.join(self.flags) if self.is_option else self.value_name()
+    def convert(self, text):
+        try:
+            value = self.type(text) if self.type else text
+            if self.choices is None or value in self.choices:
+                return value
+            problem = f'invalid choice: {value!r} (choose from {repr(list(self.choices))[1:-1]})'
+        except (ArgumentTypeError, TypeError, ValueError) as error:
+            problem = error if isinstance(error, ArgumentTypeError) else f'invalid {self.type.__name__} value: {text!r}'
+        raise _BadValue(f'argument {self.name()}: {problem}')
 class _Commands:
     def __init__(self, parser, dest, required, help):
         self.parser, self.dest, self.required, self.parsers, self.help = parser, dest, required, {}, help
@@ -123,33 +141,26 @@ class ArgumentParser:
     def print_usage(self, file=None):
         (file or sys.stdout).write(self.format_usage())
     def exit(self, status=0, message=None):
-        if message:
-            sys.stderr.write(message)
-        sys.exit(status)
+        print(message or '', end='', file=sys.stderr)
+        raise SystemExit(status)
     def error(self, message):
-        self.print_usage(sys.stderr)
-        self.exit(2, '%s: error: %s\n' % (self.prog, message))
-    def _value(self, argument, text):
-        value = text
-        if argument.type:
-            try:
-                value = argument.type(text)
-            except ArgumentTypeError as problem:
-                self.error('argument %s: %s' % (argument.name(), problem))
-            except (TypeError, ValueError):
-                name = getattr(argument.type, '__name__', repr(argument.type))
-                self.error('argument %s: invalid %s value: %r' % (argument.name(), name, text))
-        if argument.choices is not None and value not in argument.choices:
-            choices = ', '.join(repr(choice) for choice in argument.choices)
-            self.error('argument %s: invalid choice: %r (choose from %s)' % (argument.name(), value, choices))
-        return value
+        self.exit(2, f'{self.format_usage()}{self.prog}: error: {message}\n')
     def parse_args(self, args=None, namespace=None):
-        found, rest = self.parse_known_args(args, namespace)
-        if rest:
-            self.error('unrecognized arguments: ' + ' '.join(rest))
-        return found
+        return self._parse(args, namespace, allows_unknown=False)[0]
     def parse_known_args(self, args=None, namespace=None):
+        return self._parse(args, namespace, allows_unknown=True)
+    def _parse(self, args, namespace, allows_unknown):
         words = list(sys.argv[1:] if args is None else args)
+        try:
+            found, unknown = self._read(list(words), namespace)
+            unknown = _as_typed(unknown, words)
+            if allows_unknown or not unknown:
+                return found, unknown
+            problem = 'unrecognized arguments: ' + ' '.join(unknown)
+        except _BadValue as bad:
+            problem = str(bad)
+        self.error(problem)
+    def _read(self, words, namespace):
         options, places = self._parts()
         found = namespace or Namespace()
         for each in self._arguments:
@@ -210,7 +221,7 @@ class ArgumentParser:
                     continue
                 if len(given) < (each.nargs if isinstance(each.nargs, int) else 0 if each.nargs == '*' else 1):
                     self.error('argument %s: expected %s' % (each.name(), 'at least one argument' if each.nargs == '+' else 'one argument' if each.nargs is None else '%s arguments' % each.nargs))
-                given = [self._value(each, text) for text in given]
+                given = [each.convert(text) for text in given]
                 given = given[0] if each.nargs in (None, '?') else given
                 if each.action == 'append':
                     given = (getattr(found, each.dest) or []) + [given]
@@ -239,7 +250,7 @@ class ArgumentParser:
             if (each.nargs in (None, '+') and not given) or (isinstance(each.nargs, int) and len(given) < each.nargs):
                 self._missing.append(each.value_name())
             elif given or each.nargs == '*':
-                values = [self._value(each, text) for text in given]
+                values = [each.convert(text) for text in given]
                 if values or each.default is None:
                     setattr(found, each.dest, values[0] if each.nargs in (None, '?') else values)
         rest += plain

@@ -1,3 +1,4 @@
+// Units and locations, from the section "unit" of parted's manual and from units.recorded.json.
 import type { RawDevice } from '../../storage-utils/raw-device';
 import { SECTOR, type Span, sectorsOf } from '../label';
 
@@ -19,12 +20,23 @@ export const UNITS = [...Object.keys(SIZES), '%', 'compact'] as readonly Unit[];
 const sizeOf = (disk: RawDevice, unit: Exclude<Unit, 'compact'>) =>
   unit === '%' ? Math.floor(disk.device.size / 100) : SIZES[unit];
 
-export function showByte(disk: RawDevice, byte: number, asked: Unit): string {
-  if (asked === 's' || asked === 'B') return `${Math.floor(byte / SIZES[asked])}${asked}`;
-  const unit =
-    asked === 'compact' ? ((['TB', 'GB', 'MB', 'kB'] as const).find((each) => byte >= 10 * SIZES[each]) ?? 'B') : asked;
-  const value = (byte / sizeOf(disk, unit)) * (1 + Number.EPSILON);
-  return `${value.toFixed(value < 9.995 ? 2 : value < 99.95 ? 1 : 0)}${unit}`;
+/** `compact` prints up to four digits before it changes to the next of these. */
+const COMPACT = ['B', 'kB', 'MB', 'GB'] as const;
+
+/** Prints a position or a size. Bytes and sectors are whole; other units get three digits, or more before the point. */
+export function showByte(disk: RawDevice, byte: number, wanted: Unit): string {
+  const unit = wanted === 'compact' ? (COMPACT.find((each) => byte / SIZES[each] < 10_000) ?? 'TB') : wanted;
+  const amount = byte / sizeOf(disk, unit);
+  if (unit === 's' || unit === 'B') return `${Math.floor(amount)}${unit}`;
+  const short = [amount.toFixed(2), amount.toFixed(1)].find((text) => text.length === 4);
+  return `${short ?? Math.round(amount)}${unit}`;
+}
+
+/** Finds the unit that a suffix abbreviates. An unknown suffix counts as none. */
+function unitOf(suffix: string, current: Unit): Exclude<Unit, 'compact'> {
+  const stem = /^([kmgt]i?|[sb%])/.exec(suffix.toLowerCase())?.[0];
+  const unit = UNITS.find((each) => stem && each.toLowerCase().startsWith(stem)) ?? current;
+  return unit === 'compact' ? 'MB' : unit;
 }
 
 /** A place as it was asked for: `500MB` means anything within half a MB of it, `500MiB` just that. */
@@ -37,21 +49,22 @@ export function readLocation(
   disk: RawDevice,
   path: string,
   text: string,
-  usual: Unit,
+  current: Unit,
   isEnd: boolean,
 ): Location | string {
-  const [, digits, suffix = ''] = /^([-+]?(?:\d+\.?\d*|\.\d+))(.*)/.exec(text) ?? [];
+  const [, minus, digits, suffix = ''] = /^(-?)(\d+\.?\d*|\.\d+)(.*)$/.exec(text) ?? [];
   if (digits === undefined) return 'Invalid number.';
-  const number = Number(digits);
-  if (number > 0 && number < 1) return 'Use a smaller unit instead of a value < 1';
-  const lead = /^([kmgt]i|[sbkmgt%])/.exec(suffix.toLowerCase())?.[0];
-  const named = UNITS.find((each) => lead && each.toLowerCase().startsWith(lead)) ?? usual;
-  const unit = named === 'compact' ? 'MB' : named;
-  const size = sizeOf(disk, unit);
-  const radius = Number.isInteger(Math.log2(size)) ? 0 : Math.max(0, Math.floor(Math.ceil(size / SECTOR) / 2) - 1);
-  const end = sectorsOf(disk) - 1;
-  const exact = Math.trunc((number * size) / SECTOR) + (digits.startsWith('-') ? end + 1 : 0);
-  if (exact - radius > end || exact + radius < 0) return `The location ${text} is outside of the device ${path}.`;
-  const near = (by: number) => Math.max(0, Math.min(end, exact + by - (isEnd && unit.endsWith('iB') ? 1 : 0)));
-  return { sector: near(0), first: near(-radius), last: near(radius) };
+  if (/^0*\.0*[1-9]/.test(text)) return 'Use a smaller unit instead of a value < 1';
+
+  const unit = unitOf(suffix, current);
+  const sectorsIn = (amount: number) => Math.floor((amount * sizeOf(disk, unit)) / SECTOR);
+  const total = sectorsOf(disk);
+  const asked = minus ? total - sectorsIn(Number(digits)) : sectorsIn(Number(digits));
+  const tolerance = unit.endsWith('iB') ? 0 : sectorsIn(0.5);
+  const first = Math.max(0, asked - tolerance);
+  const last = Math.min(total - 1, asked + tolerance);
+  if (first > last) return `The location ${text} is outside of the device ${path}.`;
+
+  const back = isEnd && /^[kMGT]iB$/.test(suffix || unit) ? 1 : 0;
+  return { first: first - back, last: last - back, sector: Math.max(first, Math.min(last, asked)) - back };
 }

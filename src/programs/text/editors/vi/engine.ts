@@ -1,5 +1,5 @@
 import { type CodeMirrorConstructor, initVim, type Vim } from '@replit/codemirror-vim-core';
-import type { Place } from './document';
+import { isBefore, type Place } from './document';
 import { Pos, type Surface } from './surface';
 
 const WORD = /[\w\p{Alphabetic}\p{Number}_]/u;
@@ -45,6 +45,8 @@ export interface Duties {
   say(message: string): void;
 }
 
+const earliest = (places: readonly Place[]) => places.reduce((first, each) => (isBefore(each, first) ? each : first));
+
 interface Yank {
   readonly linewise?: boolean;
   readonly registerName?: string | null;
@@ -85,16 +87,21 @@ export function keyEngine(duties: Duties): Vim {
   // What `/` becomes once its pattern is typed: it may be the end of an operator.
   vim.mapCommand('<Search>', 'motion', 'findNext', { forward: true, toJumplist: true }, {});
   const operator = vim.defineOperator as (name: string, act: (...args: never[]) => Place | undefined) => void;
-  operator('yank', (surface: Surface, args: Yank, ranges: { anchor: Place; head: Place }[], before: Place) => {
-    const state = surface.state.vim as { visualMode: boolean; visualBlock: boolean; visualLine: boolean };
-    const lines = Math.abs(surface.getCursor('end').line - surface.getCursor('start').line) || 1;
-    const block = state.visualBlock;
-    vim.getRegisterController().pushText(args.registerName, 'yank', surface.getSelection(), args.linewise, block);
-    if (block && ranges.length > 2) duties.say(`block of ${ranges.length} lines yanked`);
-    else if (lines > 2 && args.linewise) duties.say(`${lines} lines yanked`);
-    const first = ranges[0] as { anchor: Place; head: Place };
-    if (!state.visualMode) return args.linewise ? before : surface.getCursor('start');
-    return first.anchor.line < first.head.line || first.anchor.ch <= first.head.ch ? first.anchor : first.head;
+  // The engine's own operator reports to a web page.
+  operator('yank', (surface: Surface, how: Yank, _ranges: unknown, from: Place, to: Place = from) => {
+    const pieces = surface.getSelections();
+    const isBlock = pieces.length > 1;
+    const text = pieces.join('\n');
+    vim.getRegisterController().pushText(how.registerName, 'yank', text, how.linewise, isBlock);
+
+    const lines = (how.linewise ? text.replace(/\n$/, '') : text).split('\n').length;
+    if (lines > 2) duties.say(`${isBlock ? 'block of ' : ''}${lines} lines yanked`);
+
+    // Vim leaves the cursor at the start of the text. A motion over whole lines keeps its column.
+    const keepsColumn = how.linewise && !vim.maybeInitVimState_(surface as never).visualMode;
+    const start = earliest(surface.listSelections().flatMap(({ anchor, head }) => [anchor, head]));
+    const moved = earliest([from, to]);
+    return keepsColumn && moved.line === start.line ? moved : start;
   });
   return vim;
 }

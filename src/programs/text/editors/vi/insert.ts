@@ -58,10 +58,13 @@ function type({ surface, options }: Editor, text: string): void {
     surface.replaceSelection(' '.repeat(options.tabstop - (ch % options.tabstop)));
     return;
   }
-  if (surface.state.overwrite && ch < surface.getLine(line).length) {
-    surface.setSelection({ line, ch }, { line, ch: ch + 1 });
-  }
-  surface.replaceSelection(text);
+  // A selection of its own would count as a move, which ends what `.` repeats.
+  surface.operation(() => {
+    if (surface.state.overwrite && ch < surface.getLine(line).length) {
+      surface.setSelection({ line, ch }, { line, ch: ch + 1 });
+    }
+    surface.replaceSelection(text);
+  });
   const width = options.textwidth;
   const now = surface.getLine(line);
   if (width === 0 || now.length <= width || text === ' ') return;

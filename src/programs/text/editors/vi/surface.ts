@@ -14,6 +14,8 @@ export interface Range {
   readonly head: Place;
 }
 
+const BRACKETS = ['()', '[]', '{}', '<>'];
+
 type Handler = (...args: never[]) => void;
 
 /** What is listened to: the editor itself, and the field that keys come from. */
@@ -34,19 +36,6 @@ export class Emitter {
   signal(type: string, ...args: unknown[]): void {
     for (const handler of this.of(type)) (handler as (...args: unknown[]) => void)(...args);
   }
-}
-
-interface Change {
-  readonly text: readonly string[];
-  next?: Change;
-}
-
-interface Operation {
-  $d: number;
-  isVimOp?: boolean;
-  change: Change | null;
-  last: Change | null;
-  moved: boolean;
 }
 
 /** A line is so many "pixels" high for the key engine, which thinks in those of a browser. */
@@ -75,7 +64,8 @@ export interface Settings {
 export class Surface extends Emitter {
   readonly state: { overwrite?: boolean; [name: string]: unknown } = {};
   readonly field = new Emitter();
-  curOp: Operation | null = null;
+  /** Present during an operation. The key engine keeps notes of its own in it. */
+  curOp: object | null = null;
   /** What the last undo or redo did; null: there was nothing. Undefined: nothing was asked. */
   travelled: Travelled | null | undefined;
   #selections: Range[] = [{ anchor: new Pos(0, 0), head: new Pos(0, 0) }];
@@ -137,17 +127,15 @@ export class Surface extends Emitter {
   setCursor(line: number | Place, ch = 0): void {
     const place = this.#at(typeof line === 'number' ? { line, ch } : line);
     this.#select([{ anchor: place, head: place }], 0);
-    if (this.curOp && !this.curOp.isVimOp) this.#endOperation();
   }
 
   setSelection = (anchor: Place, head: Place) => this.#select([{ anchor, head }], 0);
   setSelections = (ranges: readonly Range[], primary = 0) => this.#select(ranges, primary);
 
   #select(ranges: readonly Range[], primary: number): void {
-    this.#selections = ranges.map(({ anchor, head }) => ({ anchor: this.#at(anchor), head: this.#at(head) }));
-    this.#primary = Math.max(0, Math.min(primary, ranges.length - 1));
-    this.#note((operation) => {
-      operation.moved = true;
+    this.operation(() => {
+      this.#selections = ranges.map(({ anchor, head }) => ({ anchor: this.#at(anchor), head: this.#at(head) }));
+      this.#primary = Math.max(0, Math.min(primary, ranges.length - 1));
     });
   }
 
@@ -165,7 +153,7 @@ export class Surface extends Emitter {
   // Changes.
 
   replaceRange(text: string, from: Place, to: Place = from): void {
-    this.#replace(text, from, to, true);
+    this.operation(() => this.#replace(text, from, to, true));
   }
 
   #replace(text: string, from: Place, to: Place, staysBefore: boolean): Pos {
@@ -177,13 +165,7 @@ export class Surface extends Emitter {
     for (const mark of marks) document.marks.delete(mark);
     const placeOf = (at: number) => this.#at(marks[at]?.place ?? this.#at(from));
     this.#selections = this.#selections.map((_, at) => ({ anchor: placeOf(2 * at), head: placeOf(2 * at + 1) }));
-    this.#note((operation) => {
-      const change: Change = { text: text.split('\n') };
-      if (operation.last) operation.last.next = change;
-      else operation.change = change;
-      operation.last = change;
-      operation.moved = true;
-    });
+    this.signal('change', this, { text: text.split('\n') });
     return this.#at(end);
   }
 
@@ -276,15 +258,21 @@ export class Surface extends Emitter {
   /** The bracket that belongs to the one at or behind a place. */
   findMatchingBracket(place: Place): { to: Pos | undefined } {
     const bracket = this.getLine(place.line)[place.ch] ?? '';
-    const forward = '([{<'.includes(bracket);
-    const other = entryOf({ '(': ')', ')': '(', '[': ']', ']': '[', '{': '}', '}': '{', '<': '>', '>': '<' }, bracket);
-    if (other === undefined) return { to: undefined };
-    let depth = 0;
-    for (const { character, at } of this.#characters(place, forward)) {
-      if (character === bracket) depth++;
-      else if (character === other && --depth === 0) return { to: at };
+    const pair = BRACKETS.find((each) => [...each].includes(bracket));
+    if (!pair) return { to: undefined };
+    const forward = pair.startsWith(bracket);
+    return { to: this.#unpaired(new Pos(place.line, place.ch + (forward ? 1 : -1)), forward, [pair]) };
+  }
+
+  /** Finds where the text, read from a place, has left more brackets than it has entered. */
+  #unpaired(from: Place, forward: boolean, pairs: readonly string[]): Pos | undefined {
+    let balance = 0;
+    for (const { character, at } of this.#characters(from, forward)) {
+      if (pairs.some(([opening]) => character === opening)) balance++;
+      if (pairs.some(([, closing]) => character === closing)) balance--;
+      if (balance === (forward ? -1 : 1)) return at;
     }
-    return { to: undefined };
+    return undefined;
   }
 
   *#characters(from: Place, forward: boolean): Generator<{ character: string; at: Pos }> {
@@ -298,16 +286,11 @@ export class Surface extends Emitter {
   }
 
   /** The next bracket without its partner between: what a text object begins or ends with. */
-  scanForBracket(place: Place, direction: 1 | -1, _style: unknown, config: { bracketRegex: RegExp }) {
-    const from = direction > 0 ? place : { line: place.line, ch: place.ch - 1 };
-    const open: string[] = [];
-    for (const { character, at } of this.#characters(from, direction > 0)) {
-      if (!config.bracketRegex.test(character)) continue;
-      if ('([{<'.includes(character) === direction > 0) open.push(character);
-      else if (open.length === 0) return { pos: at, ch: character };
-      else open.pop();
-    }
-    return null;
+  scanForBracket(place: Place, direction: 1 | -1, _style: unknown, { bracketRegex }: { bracketRegex: RegExp }) {
+    const forward = direction > 0;
+    const kinds = BRACKETS.filter((pair) => bracketRegex.test(pair));
+    const pos = this.#unpaired(forward ? place : new Pos(place.line, place.ch - 1), forward, kinds);
+    return pos && { pos, ch: this.getLine(pos.line).charAt(pos.ch) };
   }
 
   /** Only asked for the next single character of a text object. */
@@ -391,29 +374,18 @@ export class Surface extends Emitter {
     return entryOf(options, name);
   }
 
+  /** Runs edits as one. Every edit and move replaces the selections, which tells whether there is activity to report. */
   operation<T>(run: () => T): T {
-    this.curOp ??= { $d: 0, change: null, last: null, moved: false };
-    this.curOp.$d++;
+    if (this.curOp) return run();
+    const before = this.#selections;
+    this.curOp = {};
     try {
-      return run();
+      const result = run();
+      if (this.#selections !== before) this.signal('cursorActivity', this);
+      return result;
     } finally {
-      if (this.curOp && --this.curOp.$d === 0) this.#endOperation();
+      this.curOp = null;
     }
-  }
-
-  #note(note: (operation: Operation) => void): void {
-    const inside = this.curOp !== null;
-    this.curOp ??= { $d: 0, change: null, last: null, moved: false };
-    note(this.curOp);
-    if (!inside) this.#endOperation();
-  }
-
-  #endOperation(): void {
-    const operation = this.curOp;
-    if (!operation) return;
-    if (operation.change) this.signal('change', this, operation.change);
-    if (operation.moved) this.signal('cursorActivity', this);
-    this.curOp = null;
   }
 
   undo(): void {

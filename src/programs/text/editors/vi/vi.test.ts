@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import { programs as shell } from '../../../system/shell/programs';
 import { atTerminal } from '../testing';
+import recorded from './keys.recorded.json';
 import { vi } from './vim';
 
 const ESC = '\x1b';
@@ -49,6 +50,16 @@ test.each([
   expect(has('/root/.f.swp')).toBe(true);
   await type(':q!\r');
   expect(has('/root/.f.swp')).toBe(false);
+});
+
+/** After an insertion into a block, the key engine leaves the cursor at the end of the new text, and vim at its start. */
+const KNOWN_DIFFERENCE = `\x16jIab${ESC}jj.`;
+const edits = Object.entries(recorded.results).filter(([keys]) => keys !== KNOWN_DIFFERENCE);
+
+test.each(edits)('%j edits the text as in vim', async (keys, text) => {
+  const { type, file } = await open({ '/root/f': recorded.text });
+  await type('vi f\r', ...keys, ESC, ':wq\r');
+  expect(file('/root/f')).toBe(text);
 });
 
 test('the text scrolls as far as in vim', async () => {

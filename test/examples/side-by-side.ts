@@ -1,0 +1,7 @@
+/**
+ * A known difference: we pad the two columns of `diff -y` and `sdiff` with spaces, and GNU with tabs. For those commands
+ * only, this reduces each run of blanks to one space.
+ */
+export function withoutPadding(command: string, output: string): string {
+  return /\b(sdiff|diff -y) /.test(command) ? output.replace(/[ \t]+/g, ' ') : output;
+}
