@@ -43,7 +43,11 @@ export function parsePage(path: string, text: string): Page {
   };
 }
 
+/** These labs have mistakes on purpose. */
+const FAULTY_LABS = 'test/cases/authors';
+
 function markdownIn(folder: string): string[] {
+  if (folder === FAULTY_LABS) return [];
   return readdirSync(folder, { withFileTypes: true }).flatMap((entry) => {
     const path = join(folder, entry.name);
     if (entry.isDirectory()) return /^(\.|node_modules$|dist($|-))/.test(entry.name) ? [] : markdownIn(path);
