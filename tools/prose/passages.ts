@@ -17,6 +17,9 @@ const PROSE_NAME =
 /** So is any string that has a usage line, a comment, or a name followed by a column of explanation. */
 const PROSE_SHAPE = /^\s*usage\b|\[OPTION|^\s*(#|;|<!--)|[^\s.:]( {2,}|\t+)[a-z]+ [a-z]+ |<(description|longdesc)/im;
 
+/** A copyright or licence notice. From a simulated tool, it would be a false claim about Quorate's code. */
+export const LEGAL_NOTICE = /copyright (\(c\)|©|\d{4})|no warranty|GNU GPL|General Public License/i;
+
 /** Stands for a computed value. A space would make it look like the gap between two columns. */
 const COMPUTED = '…';
 
@@ -47,7 +50,11 @@ export function passagesInCode(path: string, code: string): Passage[] {
   const add = (node: ESTree.Node) => {
     const { start } = node;
     const text = stringOf(node);
-    if (PROSE_SHAPE.test(text) || named.some((span) => span.start <= start && start < span.end))
+    if (
+      PROSE_SHAPE.test(text) ||
+      LEGAL_NOTICE.test(text) ||
+      named.some((span) => span.start <= start && start < span.end)
+    )
       passages.push({ path, text });
   };
 

@@ -3,7 +3,7 @@ import { delimiter } from 'node:path';
 import { expect, test } from 'vitest';
 import { parse } from 'yaml';
 import { findOriginal, textOf } from './originals';
-import { passagesOf } from './passages';
+import { LEGAL_NOTICE, passagesOf } from './passages';
 import { sharedRuns } from './runs';
 
 const read = (name: string) => readFileSync(new URL(name, import.meta.url), 'utf8');
@@ -14,10 +14,14 @@ const originals = read('packages.txt')
   .split(/\s+/)
   .map((name) => findOriginal(name, roots));
 const files = originals.flatMap((original) => original.files);
+const passages = passagesOf(process.env.QUORATE_PROSE_CHECKOUT ?? '.');
+
+test('no simulated tool prints a copyright or licence notice', () => {
+  expect(passages.filter(({ text }) => LEGAL_NOTICE.test(text)).map(({ path }) => path)).toEqual([]);
+});
 
 test.skipIf(files.length === 0)("no prose repeats eight words of Debian's originals", () => {
   const reproduced = Object.values<string[]>(parse(read('reproduced.yaml'))).flat();
-  const passages = passagesOf(process.env.QUORATE_PROSE_CHECKOUT ?? '.');
 
   const copied = sharedRuns(passages, files, textOf)
     .filter(({ text }) => !reproduced.some((allowed) => allowed.includes(text)))
