@@ -8,7 +8,10 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { parseArgs } from 'node:util';
 import { startClassServer } from '../e2e/class-server';
 import { classClient } from '../src/classroom/live/client';
-import { HEARTBEAT_MS, type Member, POLL_MS, REPORT_MS } from '../src/classroom/live/protocol';
+import { randomId } from '../src/classroom/live/joining';
+import { HEARTBEAT_MS, type Member, POLL_MS, REPORT_MS, SEND_MS } from '../src/classroom/live/protocol';
+import { Outbox } from '../src/classroom/record/outbox';
+import type { Part } from '../src/classroom/record/parts';
 import { readClass } from '../src/cli/grade/class-inputs';
 import { asTranslated } from '../src/text/translated';
 
@@ -35,7 +38,10 @@ function report(line: string, isMet: boolean): void {
   if (!isMet) process.exitCode = 1;
 }
 
-/** A delay runs from a student's change until the instructor's poll has it, with the waits of both pages but without painting. */
+/**
+ * A delay runs from a student's change until the instructor's poll has it both in their status and in their record.
+ * It includes the waits of both pages, but neither the student's engine nor painting.
+ */
 async function load(minutes: number): Promise<void> {
   const server = await startClassServer(join(folder, 'load.db'), '0', values.command);
   const end = Date.now() + minutes * 60_000;
@@ -51,12 +57,28 @@ async function load(minutes: number): Promise<void> {
   };
   const study = async (member: Member) => {
     const client = classClient(server.students, member.code);
-    let [changedAt, sentAt, version] = [0, 0, 0];
+    const outbox = new Outbox({ all: async () => [], put: async () => {}, delete: async () => {} });
+    let changedAt = 0;
+    let capturedAt = 0;
+    let sentAt = 0;
+    let sequence = 0;
+    const add = (kind: Part['kind'], content: string | Uint8Array) =>
+      outbox.add({
+        sender: member.id,
+        slot: kind,
+        part: { kind, lab: '', device: 'bench', sequence: ++sequence, base: 0 },
+        content,
+      });
     unseen.set(member.id, []);
     const change = async () => {
       changedAt = Date.now();
       unseen.get(member.id)?.push(changedAt);
-      await client.shareCluster(`QR1.${filler(8_000)}.Q`);
+    };
+    const capture = async () => {
+      if (capturedAt === changedAt) return;
+      capturedAt = changedAt;
+      const summary = { activity: { id: String(changedAt), title: text } };
+      await add('run', JSON.stringify({ code: `QR1.${filler(8_000)}.Q`, summary }));
     };
     const tell = async () => {
       if (changedAt < sentAt && Date.now() < sentAt + HEARTBEAT_MS) return;
@@ -71,10 +93,10 @@ async function load(minutes: number): Promise<void> {
     await Promise.all([
       every(10_000, change, end - 3 * DELAY_MS_MAX),
       every(REPORT_MS, tell),
-      every(120_000, () => client.handIn(resultOf(member), 1)),
-      every(120_000, async () => {
-        version = await client.saveWork(work, version);
-      }),
+      every(REPORT_MS, capture),
+      every(SEND_MS, () => outbox.send(member.id, client, () => false)),
+      every(120_000, () => outbox.add({ sender: member.id, text: resultOf(member), rank: 1 })),
+      every(120_000, () => add('work', work)),
     ]);
   };
   const instructor = clientOf(server.instructor);
@@ -83,14 +105,17 @@ async function load(minutes: number): Promise<void> {
     received = (await instructor.results(received)).at(-1)?.number ?? received;
   };
   const watch = async () => {
-    for (const { id, status } of (await instructor.view()).students) {
+    for (const { id, status, recorded } of (await instructor.view()).students) {
       const times = unseen.get(id) ?? [];
-      while (Number(times[0]) <= Number(status?.goal?.id)) delays.push(Date.now() - Number(times.shift()));
+      const seen = Math.min(Number(status?.goal?.id), Number(recorded?.activity?.id));
+      while (Number(times[0]) <= seen) delays.push(Date.now() - Number(times.shift()));
     }
   };
   try {
     const members = await Promise.all(
-      Array.from({ length: STUDENTS }, (_, at) => clientOf(server.students).join(`Student ${at}`)),
+      Array.from({ length: STUDENTS }, (_, at) =>
+        clientOf(server.students).join(`Student ${at}`, { ticket: randomId() }),
+      ),
     );
     await Promise.all([...members.map(study), every(POLL_MS, watch), every(POLL_MS, collect)]);
     delays.sort((a, b) => a - b);

@@ -1,63 +1,26 @@
 import { execFileSync } from 'node:child_process';
-import { readFileSync, writeFileSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import { type Browser, expect, type Page, test } from '@playwright/test';
-import config from '../playwright.config';
 import { packZip } from '../src/lab/format/pack';
 import { accessibilityProblems } from './axe';
 import { checkResults, downloaded, handIn } from './class';
 import { COMMAND, startClassServer } from './class-server';
 import { drop } from './drop';
+import { button, choose, classroomAt, LAB, openLab, rowOf, saved, show } from './live-class';
 import { Student } from './student';
 
-// Under this name, loopback is no secure context, like a laptop's address in a classroom.
 const HOST = 'classroom.test';
-const launch = config.use?.launchOptions;
-test.use({
-  actionTimeout: 60_000,
-  launchOptions: {
-    ...launch,
-    args: [...(launch?.args ?? []), '--no-proxy-server', `--host-resolver-rules=MAP ${HOST} 127.0.0.1`],
-  },
-});
+test.use(classroomAt(HOST));
 
-const goal = (file: string) => `
-  - id: ${file}
-    text: Create the file ${file}
-    checks: [{probe: {machine: node1, run: test -f /root/${file}}, otherwise: There is no ${file} yet.}]`;
-const LAB = {
-  'lab.yaml': `id: two-files\ntitle: Two files\nworld: ready\nmachines: [node1]\ngoals:${goal('one')}${goal('two')}\n`,
-  'en.md': 'Create two files.\n',
-  'ko.md': '파일 두 개를 만드십시오.\n',
-  'solution.sh': 'node1# touch one two\n',
-};
 const CHO = '<b>Cho</b>';
 const ROSTER = `ID;Name\r\n1;Ann\r\n2;김민수\r\n3;${CHO}\r\n4;Dee\r\n`;
-
-const button = (page: Page, name: string | RegExp) => page.getByRole('button', { name, exact: true });
-const show = (page: Page, name: string) => page.getByRole('link', { name, exact: true }).click();
-const rowOf = (page: Page, name: string) => page.locator(`tr[data-student="${name}"]`);
-
-function saved(name: string, content: string | Uint8Array): string {
-  writeFileSync(test.info().outputPath(name), content);
-  return test.info().outputPath(name);
-}
-
-async function choose(page: Page, name: string, path: string): Promise<void> {
-  const [chooser] = await Promise.all([page.waitForEvent('filechooser'), button(page, name).first().click()]);
-  await chooser.setFiles(path);
-}
 
 async function join(browser: Browser, link: string, field: string, text: string): Promise<Student> {
   const page = await browser.newPage();
   await page.goto(link.replace('127.0.0.1', HOST));
   await page.getByRole('dialog').getByLabel(field).fill(text);
   await page.keyboard.press('Enter');
-  await expect(page.locator('.class-bar')).toBeVisible();
-  await page.locator('.syllabus').getByText('Two files').last().click();
-  await expect(page.locator('[data-goal="one"]')).toBeVisible();
-  const student = new Student(page);
-  await student.focusTerminal('node1');
-  return student;
+  return openLab(page);
 }
 
 async function saveWorkAndLeave({ page }: Student, name: string): Promise<string> {
@@ -123,6 +86,8 @@ test('a live class gives the same gradebook as its students’ files', async ({ 
       const [tab] = await Promise.all([page.context().waitForEvent('page'), button(page, 'Open cluster').click()]);
       const copy = new Student(tab);
       await expect(tab.locator('.follow-steps')).toContainText('echo mine');
+      await expect(tab.locator('.follow')).toContainText('Copy of the cluster of Ann');
+      await expect(tab.locator('.follow')).not.toContainText('lectur');
       await copy.focusTerminal('node1');
       expect(await copy.type('cat one', 'node1')).toContain('mine');
       await tab.close();
@@ -198,10 +163,12 @@ test('a live class gives the same gradebook as its students’ files', async ({ 
 
 test('students who take turns at a computer each have their own progress', async ({ page }) => {
   const server = await startClassServer(test.info().outputPath('class.db'));
-  const joinAs = async (name: string) => {
+  const instructor = await page.context().newPage();
+  const joinAs = async (name: string, isReturning = false) => {
     await page.goto(server.students);
     await page.getByRole('dialog').getByLabel('Your name').fill(name);
     await page.keyboard.press('Enter');
+    if (isReturning) await button(instructor, 'Approve').click();
     await expect(page.locator('.class-bar')).toContainText(name);
     await expect(page.getByRole('dialog')).toHaveCount(0);
   };
@@ -229,10 +196,11 @@ test('students who take turns at a computer each have their own progress', async
     await expect(page.locator('.work-report')).toContainText('not the one you joined the class with');
     await expectSkill('Not started');
     await signOut();
-    await joinAs('Ann');
+    await instructor.goto(server.instructor);
+    await joinAs('Ann', true);
     await expectSkill('Seen');
     await signOut();
-    await joinAs('Bob');
+    await joinAs('Bob', true);
     await page.goto(new URL('#lab=first-cluster', page.url()).href);
     await expect(page.locator('[data-goal]').first()).toContainText('There is no cluster yet');
   } finally {

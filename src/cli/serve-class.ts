@@ -5,6 +5,7 @@ import { addressesOf } from '../classroom/server/addresses';
 import { openClassFile } from '../classroom/server/database';
 import { serverMessages } from '../classroom/server/messages';
 import { classRoutes } from '../classroom/server/routes';
+import { upgradeClass } from '../classroom/server/schema';
 import { ClassStore } from '../classroom/server/store';
 import type { Language } from '../text/translated';
 import { type Listening, listen } from './page-server';
@@ -14,6 +15,7 @@ export async function serveClass(path: string, listening: Listening, language: L
   const words = serverMessages[language];
   const file = await openClassFile(path);
   try {
+    upgradeClass(file);
     const store = new ClassStore(file, (why) => process.stderr.write(`${words.notWritten(path, why)}\n`));
     // Looked up each time, because a laptop may join the classroom's network after the start.
     const links = (): string[] => addressesOf(bound).students.map((page) => `${page}#join=${store.invitation}`);

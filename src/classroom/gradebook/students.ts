@@ -31,7 +31,7 @@ const wordsOf = (name: string) =>
 export const nameKey = (name: string): string => wordsOf(name).join('');
 
 /** "Doe, Jane" is Jane Doe. */
-const spellingsOf = (name: string) => [nameKey(name), wordsOf(name).sort().join(' ')];
+export const spellingsOf = (name: string): string[] => [nameKey(name), wordsOf(name).sort().join(' ')];
 
 const isMember = ({ sender }: Person) => sender?.startsWith(MEMBER_PREFIX) === true;
 
@@ -98,11 +98,11 @@ function sendersOf(submissions: readonly Submission[], entries: Entries): Person
   return [...people.values()].sort((a, b) => a.key.localeCompare(b.key, 'ko', { numeric: true }));
 }
 
-/** Finds lines of the roster by what a student typed: a name, an ID, both, or an email address. */
-function rosterIndex(people: readonly Person[]): (name: string) => Person[] {
+/** Finds lines of the roster by what a student typed: a name, an ID or an email address, or the name with either. */
+export function rosterIndex(people: readonly Person[]): (name: string) => Person[] {
   const forms = people.flatMap((person) => {
     const { name = '', id = '', email = '' } = person.listed ?? {};
-    return [name, id, email, `${name} ${id}`, `${id} ${name}`]
+    return [name, id, email, `${name} ${id}`, `${id} ${name}`, `${name} ${email}`]
       .filter(Boolean)
       .flatMap(spellingsOf)
       .map((form) => ({ form, person }));

@@ -1,5 +1,5 @@
 import type { Translated } from '../../text/translated';
-import { type LiveStudent, OFFLINE_MS } from './protocol';
+import { type LiveStudent, OFFLINE_MS, type RunSummary } from './protocol';
 
 /** So long on one goal counts as stuck. */
 export const STUCK_MINUTES = 5;
@@ -10,11 +10,25 @@ export type StudentState = (typeof STATES)[number];
 
 export function stateOf({ status, silence = 0 }: LiveStudent): StudentState {
   if (!status || silence > OFFLINE_MS) return 'offline';
-  const { hand, isPaused, goal, progress } = status;
+  const { hand, isPaused, goal, isDone } = status;
   if (hand) return 'hand';
   if (isPaused) return 'paused';
   if (goal) return goal.age + silence >= STUCK_MINUTES * 60_000 ? 'stuck' : 'working';
-  return progress && progress.met === progress.of ? 'done' : 'working';
+  return isDone ? 'done' : 'working';
+}
+
+/** While a student types, some work is always on its way. */
+const OVERDUE_MS = 30_000;
+
+export const hasOverdueWork = ({ status, silence = 0 }: LiveStudent): boolean =>
+  status?.unsent !== undefined && status.unsent.age + silence >= OVERDUE_MS;
+
+/** While a student has unsent work, or hasn't reported since a restart, the count of goals is that of their record. */
+export function recordedProgress({ status, recorded = {} }: LiveStudent): RunSummary {
+  if (!status) return recorded;
+  const { activity, progress, unsent } = status;
+  if (!unsent) return { activity, progress };
+  return activity?.id === recorded.activity?.id ? recorded : { activity };
 }
 
 /** Who has waited longest for help comes first. The others stay in the order of their names, so that rows don't jump. */

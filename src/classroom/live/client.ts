@@ -1,3 +1,5 @@
+import type { Part, RecordIndex } from '../record/parts';
+import type { Application, Decision } from './joining';
 import {
   ClassError,
   type ClassView,
@@ -30,32 +32,43 @@ export function classClient(page: string, credential: string, send: (request: Re
       const response = await send(request);
       if (response.ok) return await read(response);
       // A proxy may have a lower limit, and answers in its own format.
-      const { problem } = response.status === 413 ? { problem: 'too-large' } : await response.json();
+      const { problem } = await response.json().catch(() => ({}));
+      if (response.status === 413 && !problem) throw new ClassError('proxy-limit');
       throw new ClassError(Object.hasOwn(HTTP_STATUS, problem) ? problem : 'unreachable');
     } catch (error) {
       throw error instanceof ClassError ? error : new ClassError('unreachable');
     }
   }
   return {
-    join: (name: string) => call<Member>('POST join', JSON.stringify({ name })),
+    join: (name: string, details?: Omit<Application, 'name'>) =>
+      call<Member>('POST join', JSON.stringify({ ...details, name })),
 
     member: () => call<Member>('GET student'),
     course: () => call<string>('GET student/course'),
     report: (status: Status) => call<StatusAnswer>('PUT student/status', JSON.stringify(status)),
-    /** With `rank` the result is automatic, and is kept only if it outranks the student's earlier ones for its lab. */
+    /** With `rank` the result is automatic, and is dropped if the student has a better one for its lab. */
     handIn: (text: string, rank?: number) =>
       call<null>(`POST student/results${rank === undefined ? '' : `?rank=${rank}`}`, text),
-    shareCluster: (code: string) => call<null>('PUT student/cluster', code),
-    work: () => call('GET student/work', undefined, async (response) => new Uint8Array(await response.arrayBuffer())),
-    /** Answers the new version. Refused if the stored one is newer than `base`. */
-    saveWork: (bytes: Uint8Array, base: number) => call<number>(`PUT student/work?base=${base}`, bytes.slice()),
+    record: () => call<RecordIndex>('GET student/record'),
+    part: (version: number) =>
+      call(
+        `GET student/parts?version=${version}`,
+        undefined,
+        async (response) => new Uint8Array(await response.arrayBuffer()),
+      ),
+    savePart: (part: Part, content: string | Uint8Array) =>
+      call<null>(`PUT student/parts?${new URLSearchParams({ part: JSON.stringify(part) })}`, content.slice()),
 
     view: () => call<ClassView>('GET class'),
     results: (after: number) => call<ReceivedResult[]>(`GET class/results?after=${after}`),
     entries: (after: number) => call<ReceivedEntry[]>(`GET class/entries?after=${after}`),
     saveEntry: (key: string, value: string) => call<null>(`PUT class/entries?${new URLSearchParams({ key })}`, value),
+    decide: (request: string, decision: Decision) =>
+      call<null>(`PUT class/requests/${request}`, JSON.stringify(decision)),
     cluster: (student: string) => call<string>(`GET class/students/${student}/cluster`),
     lowerHand: (student: string) => call<null>(`DELETE class/students/${student}/hand`),
     remove: (student: string) => call<null>(`DELETE class/students/${student}`),
   };
 }
+
+export type ClassClient = ReturnType<typeof classClient>;

@@ -13,6 +13,9 @@ export const LIMITS = {
   fileBytes: 8_000_000,
   resultsPerStudent: 1_000,
   resultBytesPerStudent: 50_000_000,
+  /** The runs and work files of all of a student's browsers. */
+  partsPerStudent: 2_000,
+  partBytesPerStudent: 50_000_000,
   requestsPerMinute: 600,
   bytesPerMinute: 40_000_000,
 } as const;
@@ -20,6 +23,8 @@ export const LIMITS = {
 /** A student's page looks for changes this often, and reports at least every `HEARTBEAT_MS`. */
 export const REPORT_MS = 400;
 export const HEARTBEAT_MS = 4_000;
+/** It looks into its outbox this often. */
+export const SEND_MS = 100;
 /** The instructor's page asks this often. */
 export const POLL_MS = 500;
 /** Browsers run the timers of a hidden tab only once a minute. */
@@ -28,33 +33,25 @@ export const OFFLINE_MS = 75_000;
 /** The ids that the server gives to students begin with this. They are the `sender` of their results. */
 export const MEMBER_PREFIX = 'class-';
 
-const text = z.string().check(z.maxLength(LIMITS.textLength));
+export const text = z.string().check(z.maxLength(LIMITS.textLength));
 const translated = z.object({ ko: text, en: text });
-const count = z.number().check(z.minimum(0), z.maximum(Number.MAX_SAFE_INTEGER));
+export const count = z.number().check(z.minimum(0), z.maximum(Number.MAX_SAFE_INTEGER));
 
 /** Times are durations in ms, because the clocks of a classroom differ. */
 export const statusSchema = z.object({
   isPaused: z.optional(z.boolean()),
   /** Identifies one raising of the hand, so that the instructor's answer doesn't lower the next. */
   hand: z.optional(z.object({ id: count, age: count })),
+  /** The browser has work that the server has not confirmed. */
+  unsent: z.optional(z.object({ age: count })),
+  isDone: z.optional(z.boolean()),
   activity: z.optional(z.object({ id: text, title: translated })),
   progress: z.optional(z.object({ met: count, of: count })),
   goal: z.optional(z.object({ id: text, text: translated, reason: z.optional(translated), age: count })),
   error: z.optional(z.object({ machine: text, line: text, output: text, age: count })),
 });
 export type Status = z.infer<typeof statusSchema>;
-
-export const joinSchema = z.object({
-  name: z
-    .string()
-    .check(
-      z.trim(),
-      z.normalize('NFC'),
-      z.maxLength(LIMITS.nameLength),
-      z.regex(/^\P{Cc}+$/u),
-      z.regex(/[\p{L}\p{N}]/u),
-    ),
-});
+export type RunSummary = Pick<Status, 'activity' | 'progress'>;
 
 export interface Member {
   readonly id: string;
@@ -64,21 +61,34 @@ export interface Member {
 }
 
 export interface StatusAnswer {
-  /** Versions, which are 0 while there is nothing. */
+  /** The course's version, or 0 while there is none. */
   readonly course: number;
-  readonly work: number;
+  /** The latest version in the student's record from each of their browsers. */
+  readonly record: readonly { readonly device: string; readonly version: number }[];
   readonly answeredHand?: number;
 }
 
 export interface LiveStudent extends Member {
   readonly hasCluster: boolean;
+  /** The latest run in the student's record. */
+  readonly recorded?: RunSummary;
   /** Absent until the student's first report since the server started. */
   readonly status?: Status;
   /** Ms since that report. */
   readonly silence?: number;
 }
 
+/** Somebody asks to continue as a student who has joined before. */
+export interface JoinRequest {
+  readonly id: string;
+  readonly name: string;
+  readonly number: number;
+  /** The ids of the students who they may be. */
+  readonly candidates: readonly string[];
+}
+
 export interface ClassView {
+  readonly requests: readonly JoinRequest[];
   readonly links: readonly string[];
   readonly students: readonly LiveStudent[];
   /** The number of the latest result, and the version of the latest entry of the gradebook. */
@@ -107,15 +117,18 @@ export const HTTP_STATUS = {
   'other-student': 403,
   'class-full': 403,
   quota: 403,
+  declined: 403,
   missing: 404,
-  conflict: 409,
+  'needs-id': 409,
+  unlisted: 409,
+  waiting: 409,
   'too-large': 413,
   rate: 429,
   storage: 507,
 } as const;
 
 export type ServerRefusal = keyof typeof HTTP_STATUS;
-export type ClassProblem = ServerRefusal | 'unreachable';
+export type ClassProblem = ServerRefusal | 'proxy-limit' | 'unreachable';
 
 export class ClassError<Problem extends ClassProblem = ClassProblem> extends Error {
   constructor(readonly problem: Problem) {

@@ -1,25 +1,8 @@
 import { closeSync, openSync, readSync, realpathSync, statSync } from 'node:fs';
 import { AtomicDatabase, StorageError } from './atomic-database';
 import { ClassFileError } from './class-file-error';
-import { randomCode } from './codes';
 import { lockFile } from './file-lock';
-
-/** "QRTC", which tells a class from other SQLite files. */
-const APPLICATION_ID = 0x51525443;
-const FORMAT = 1;
-
-// Long values come last in each row, so that reading the other columns doesn't read them.
-const SCHEMA = `
-  CREATE TABLE class (secret TEXT NOT NULL, invitation TEXT NOT NULL);
-  CREATE TABLE students (id TEXT PRIMARY KEY, name TEXT NOT NULL, code TEXT NOT NULL, digest BLOB NOT NULL UNIQUE);
-  CREATE TABLE results (
-    number INTEGER PRIMARY KEY AUTOINCREMENT, student TEXT NOT NULL, lab TEXT NOT NULL, rank REAL,
-    digest BLOB NOT NULL, size INTEGER NOT NULL, text TEXT NOT NULL, UNIQUE (student, digest));
-  CREATE TABLE files (
-    student TEXT NOT NULL, kind TEXT NOT NULL, version INTEGER NOT NULL, content BLOB NOT NULL, PRIMARY KEY (student, kind));
-  CREATE TABLE entries (version INTEGER PRIMARY KEY AUTOINCREMENT, key TEXT NOT NULL UNIQUE, value TEXT NOT NULL);
-  PRAGMA application_id = ${APPLICATION_ID};
-  PRAGMA user_version = ${FORMAT};`;
+import { APPLICATION_ID, createClass, FORMAT } from './schema';
 
 export const isSqlite = (head: Buffer): boolean => head.toString('latin1', 0, 16) === 'SQLite format 3\0';
 
@@ -31,7 +14,7 @@ export async function openClassFile(name: string): Promise<AtomicDatabase> {
     if (!isSqliteOrNew(name)) throw notAClass(name);
     const path = realpathSync(name);
     database = new AtomicDatabase(path, (file) => new sqlite.Database(file), lockFile(path));
-    if (statSync(path).size === 0) create(database);
+    if (statSync(path).size === 0) createClass(database);
     else validate(database, name);
     // This moves the write-ahead log of a file from 0.12 into it.
     database.all('PRAGMA journal_mode = MEMORY');
@@ -71,10 +54,6 @@ function isSqliteOrNew(path: string): boolean {
   } finally {
     closeSync(file);
   }
-}
-
-function create(database: AtomicDatabase): void {
-  database.write([[SCHEMA], ['INSERT INTO class VALUES (?, ?)', randomCode(26), randomCode(8)]]);
 }
 
 function validate(database: AtomicDatabase, name: string): void {

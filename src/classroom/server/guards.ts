@@ -17,14 +17,14 @@ export class Allowances {
   readonly #used = new Map<string, { readonly until: number; requests: number; bytes: number }>();
 
   /** Counts a request. Throws ClassError. */
-  admit(context: Context): void {
-    if (++this.#usageOf(context).requests > LIMITS.requestsPerMinute) throw new ClassError('rate');
+  admit(credential: string): void {
+    if (++this.#usageOf(credential).requests > LIMITS.requestsPerMinute) throw new ClassError('rate');
   }
 
   /** Reads a request's body, counting as it arrives, so that parallel uploads can't fill the memory. Throws ClassError. */
   async body(context: Context, bytesMax: number): Promise<Buffer> {
     if (Number(context.req.header('content-length')) > bytesMax) throw new ClassError('too-large');
-    const usage = this.#usageOf(context);
+    const usage = this.#usageOf(credentialOf(context));
     const reader = context.req.raw.body?.getReader();
     const chunks: Uint8Array[] = [];
     for (let size = 0; ; ) {
@@ -38,8 +38,7 @@ export class Allowances {
     }
   }
 
-  #usageOf(context: Context) {
-    const credential = credentialOf(context);
+  #usageOf(credential: string) {
     const known = this.#used.get(credential);
     const usage = known && Date.now() < known.until ? known : { until: Date.now() + 60_000, requests: 0, bytes: 0 };
     this.#used.set(credential, usage);

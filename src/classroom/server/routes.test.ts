@@ -4,12 +4,14 @@ import { join } from 'node:path';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { asTranslated } from '../../text/translated';
 import { COURSE, HANDOUT } from '../gradebook/entries';
-import { bottlenecksOf, byNeed, stateOf } from '../live/attention';
+import { bottlenecksOf, byNeed, hasOverdueWork, recordedProgress, stateOf } from '../live/attention';
 import { classClient } from '../live/client';
 import { groupedCode, LIMITS, type Member } from '../live/protocol';
+import type { Part } from '../record/parts';
 import { addressesOf } from './addresses';
 import { openClassFile } from './database';
 import { classRoutes } from './routes';
+import { FORMAT } from './schema';
 import { ClassStore } from './store';
 
 const PAGE = 'http://127.0.0.1:4173/';
@@ -33,6 +35,9 @@ async function openClass(path = newPath()) {
   };
   return { path, file, store, app, enrol, instructor: as(store.secret) };
 }
+
+const WORK: Part = { kind: 'work', lab: '', device: 'a', sequence: 1, base: 0 };
+const RUN: Part = { ...WORK, kind: 'run', lab: 'a' };
 
 const resultOf = ({ id, name }: Member, run = '') =>
   JSON.stringify({ quorate: 'result', name, sender: id, lab: 'a', run });
@@ -71,13 +76,13 @@ test('every route refuses a missing or foreign credential, and another origin', 
 test('a namesake can neither read nor overwrite a student’s work, and nobody gets the solutions', async () => {
   const { enrol, instructor } = await openClass();
   const [first, second] = [await enrol('Kim'), await enrol('Kim')];
-  await first.saveWork(Uint8Array.of(1), 0);
-  await expect(second.work()).rejects.toThrow('missing');
-  await second.saveWork(Uint8Array.of(2), 0);
+  await first.savePart(WORK, Uint8Array.of(1));
+  const { version } = (await first.record()).parts[0]!;
+  await expect(second.part(version)).rejects.toThrow('missing');
+  await second.savePart({ ...WORK, sequence: 2, base: version }, Uint8Array.of(2));
   await expect(second.handIn(resultOf(first))).rejects.toThrow('other-student');
   await expect(second.handIn(resultOf({ ...second, name: 'Lee' }))).rejects.toThrow('other-student');
-  await expect(first.saveWork(Uint8Array.of(3), 0)).rejects.toThrow('conflict');
-  expect(await first.work()).toEqual(Uint8Array.of(1));
+  expect(await first.part(version)).toEqual(Uint8Array.of(1));
   await instructor.saveEntry(HANDOUT, 'tasks');
   await instructor.saveEntry(COURSE, 'solutions');
   expect(await first.course()).toBe('tasks');
@@ -94,6 +99,49 @@ test('results are kept once, automatic ones only if better, and all outlast a re
   const again = await openClass(path);
   expect((await again.instructor.results(0)).map(({ text }) => JSON.parse(text).run)).toEqual(['half', 'own', 'full']);
   expect([again.store.secret, again.store.memberWith(kim.code)?.name]).toEqual([store.secret, '김민수']);
+});
+
+test('a result for a corrected lab is kept, although the earlier lab’s was better', async () => {
+  const { enrol, instructor } = await openClass();
+  const kim = await enrol('Kim');
+  for (const [revision, rank] of [
+    ['first', 2],
+    ['corrected', 0.5],
+  ] as const)
+    await kim.handIn(JSON.stringify({ ...JSON.parse(resultOf(kim)), revision }), rank);
+  expect(await instructor.results(0)).toHaveLength(2);
+});
+
+test('a part replaces only what its browser has merged, and a late copy changes nothing', async () => {
+  const kim = await (await openClass()).enrol('Kim');
+  const stored = async () => (await kim.record()).parts.map(({ device, sequence }) => device + sequence);
+  for (const [device, sequence] of [
+    ['a', 2],
+    ['b', 1],
+    ['a', 1],
+  ] as const)
+    await kim.savePart({ ...WORK, device, sequence }, 'x');
+  expect(await stored()).toEqual(['b1', 'a2']);
+
+  const base = (await kim.record()).parts[1]!.version;
+  await kim.savePart({ ...WORK, device: 'c', base }, 'x');
+  await kim.savePart({ ...WORK, sequence: 2 }, 'x');
+  expect(await stored()).toEqual(['c1', 'b1']);
+});
+
+test('the live view counts no goal that the record lacks', async () => {
+  const { enrol, instructor } = await openClass();
+  const kim = await enrol('Kim');
+  const at = (met: number) => ({ activity: { id: 'a', title: asTranslated('') }, progress: { met, of: 4 } });
+  await kim.savePart(RUN, JSON.stringify({ code: 'QR1.a.Q', summary: at(1) }));
+  await kim.report({ ...at(4), unsent: { age: 60_000 } });
+  const student = (await instructor.view()).students[0]!;
+  expect([recordedProgress(student), hasOverdueWork(student)]).toEqual([at(1), true]);
+});
+
+test('a proxy’s size limit is told from the server’s', async () => {
+  const behindProxy = classClient(PAGE, '', async () => new Response('<html>', { status: 413 }));
+  await expect(behindProxy.savePart(WORK, 'x')).rejects.toThrow('proxy-limit');
 });
 
 test('a full disk refuses a result, tells the instructor, and leaves the live view working', async () => {
@@ -121,7 +169,7 @@ test('bad, large and frequent requests are refused, for their sender only', asyn
     await expect(enrol(name)).rejects.toThrow('invalid');
   const [kim, lee] = [await enrol('Kim'), await enrol('Lee')];
   await expect(lee.handIn('{')).rejects.toThrow('invalid');
-  await expect(lee.shareCluster('QR1.a.Q&lab=b')).rejects.toThrow('invalid');
+  await expect(lee.savePart(RUN, '{"code":"QR1.a.Q&lab=b"}')).rejects.toThrow('invalid');
   await expect(lee.handIn(resultOf(lee, 'x'.repeat(LIMITS.runBytes)))).rejects.toThrow('too-large');
   for (let sent = 0; sent < LIMITS.requestsPerMinute; sent++) await kim.member();
   await expect(kim.member()).rejects.toThrow('rate');
@@ -157,7 +205,7 @@ test('raised hands come first, then those who are stuck, and an answer lowers on
 
 test('another kind of file, a newer format and a file in use are refused unchanged', async () => {
   const { path, file } = await openClass();
-  file.write([['PRAGMA user_version = 2']]);
+  file.write([[`PRAGMA user_version = ${FORMAT + 1}`]]);
   file.close();
   await expect(openClassFile(path)).rejects.toThrow('needs a newer release');
   writeFileSync(`${path}.pid`, String(process.ppid));

@@ -1,25 +1,28 @@
-import { type Context, Hono, type MiddlewareHandler } from 'hono';
+import { type Context, Hono } from 'hono';
 import * as z from 'zod/mini';
 import { HANDOUT } from '../gradebook/entries';
+import { applicationSchema, decisionSchema } from '../live/joining';
 import { problemMessages } from '../live/messages';
 import {
   ClassError,
   type ClassView,
   HTTP_STATUS,
-  joinSchema,
   LIMITS,
   type Member,
   type ServerRefusal,
   type StatusAnswer,
   statusSchema,
 } from '../live/protocol';
+import { partSchema, type RecordIndex, runContentSchema } from '../record/parts';
+import { Admissions } from './admissions';
 import { isSameCode } from './codes';
 import { Allowances, credentialOf, sameOrigin } from './guards';
 import { Presence } from './presence';
 import type { ClassStore } from './store';
 
-interface Parts {
+interface Services {
   readonly store: ClassStore;
+  readonly admissions: Admissions;
   readonly presence: Presence;
   readonly allowances: Allowances;
 }
@@ -30,11 +33,12 @@ const resultHeader = z.object({
   name: z.string(),
   sender: z.string(),
   lab: z.string().check(z.maxLength(LIMITS.textLength)),
+  revision: z.optional(z.string().check(z.maxLength(LIMITS.textLength))),
 });
 
 /** The routes below /api. `links` gives the students' link for each address of this computer. */
 export function classRoutes(store: ClassStore, links: () => readonly string[]) {
-  const parts = { store, presence: new Presence(), allowances: new Allowances() };
+  const services = { store, admissions: new Admissions(store), presence: new Presence(), allowances: new Allowances() };
   return new Hono()
     .basePath('/api')
     .use((context, next) => {
@@ -42,12 +46,16 @@ export function classRoutes(store: ClassStore, links: () => readonly string[]) {
       context.header('x-content-type-options', 'nosniff');
       return next();
     }, sameOrigin)
-    .post('/join', requireCode(store.invitation, parts), async (context) => {
-      const { name } = parse(joinSchema, await parts.allowances.body(context, LIMITS.statusBytes));
-      return context.json(store.join(name));
+    .post('/join', async (context) => {
+      const { admissions, allowances } = services;
+      requireCode(context, store.invitation);
+      const application = parse(applicationSchema, await allowances.body(context, LIMITS.statusBytes));
+      // A whole class may be waiting for approval, which the invitation's allowance wouldn't cover.
+      allowances.admit(admissions.isWaiting(application) ? `ticket ${application.ticket}` : store.invitation);
+      return context.json(admissions.apply(application));
     })
-    .route('/student', studentRoutes(parts))
-    .route('/class', instructorRoutes(parts, links))
+    .route('/student', studentRoutes(services))
+    .route('/class', instructorRoutes(services, links))
     .notFound((context) => refuse(context, 'missing'))
     .onError((error, context) => {
       if (error instanceof ClassError) return refuse(context, error.problem);
@@ -57,12 +65,12 @@ export function classRoutes(store: ClassStore, links: () => readonly string[]) {
 }
 
 /** No route names a student: the credential alone decides whose data it reaches. */
-function studentRoutes({ store, presence, allowances }: Parts) {
+function studentRoutes({ store, presence, allowances }: Services) {
   return new Hono<{ Variables: { member: Member } }>()
     .use((context, next) => {
       const member = store.memberWith(credentialOf(context));
       if (!member) throw new ClassError('credential');
-      allowances.admit(context);
+      allowances.admit(member.code);
       context.set('member', member);
       return next();
     })
@@ -73,7 +81,7 @@ function studentRoutes({ store, presence, allowances }: Parts) {
       const answeredHand = presence.report(id, parse(statusSchema, await allowances.body(context, LIMITS.statusBytes)));
       const answer: StatusAnswer = {
         course: store.entryVersion(HANDOUT),
-        work: store.fileVersion(id, 'work'),
+        record: store.parts.head(id).versions,
         answeredHand,
       };
       return context.json(answer);
@@ -81,40 +89,48 @@ function studentRoutes({ store, presence, allowances }: Parts) {
     .post('/results', async (context) => {
       const { member } = context.var;
       const body = await allowances.body(context, LIMITS.runBytes);
-      const { name, sender, lab } = parse(resultHeader, body);
+      const { name, sender, lab, revision } = parse(resultHeader, body);
       if (name !== member.name || sender !== member.id) throw new ClassError('other-student');
       const rank = context.req.query('rank') === undefined ? null : numberIn(context, 'rank');
-      store.addResult(member.id, lab, body.toString().trim(), rank);
+      // A result for a corrected lab counts even if the student got further in the earlier one.
+      store.addResult(member.id, revision ? `${lab} ${revision}` : lab, body.toString().trim(), rank);
       return context.json(null);
     })
-    .put('/cluster', async (context) => {
-      const body = await allowances.body(context, LIMITS.runBytes);
-      // It becomes part of an address that the instructor opens.
-      if (!/^QR1\.[\w-]+\.Q$/.test(body.toString())) throw new ClassError('invalid');
-      store.saveFile(context.var.member.id, 'cluster', body);
-      return context.json(null);
-    })
-    .get('/work', (context) =>
-      context.body(store.file(context.var.member.id, 'work'), 200, { 'content-type': 'application/octet-stream' }),
-    )
-    .put('/work', async (context) => {
+    .get('/record', (context) => {
       const { id } = context.var.member;
-      const body = await allowances.body(context, LIMITS.fileBytes);
-      if (numberIn(context, 'base') < store.fileVersion(id, 'work')) throw new ClassError('conflict');
-      return context.json(store.saveFile(id, 'work', body));
+      const index: RecordIndex = { parts: store.parts.list(id), results: store.bestResults(id) };
+      return context.json(index);
+    })
+    .get('/parts', (context) => {
+      const content = store.parts.content(context.var.member.id, numberIn(context, 'version'));
+      return context.body(content, 200, { 'content-type': 'application/octet-stream' });
+    })
+    .put('/parts', async (context) => {
+      const part = parse(partSchema, context.req.query('part') ?? '');
+      const isRun = part.kind === 'run';
+      const body = await allowances.body(context, isRun ? LIMITS.runBytes : LIMITS.fileBytes);
+      store.parts.save(context.var.member.id, part, body, isRun ? parse(runContentSchema, body).summary : undefined);
+      return context.json(null);
     });
 }
 
-function instructorRoutes(parts: Parts, links: () => readonly string[]) {
-  const { store, presence, allowances } = parts;
+function instructorRoutes({ store, admissions, presence, allowances }: Services, links: () => readonly string[]) {
   const view = (): ClassView => ({
     links: links(),
-    students: store.members().map((member) => ({ ...member, ...presence.of(member.id) })),
+    requests: admissions.requests(),
+    students: store.members().map((member) => {
+      const { open } = store.parts.head(member.id);
+      return { ...member, ...presence.of(member.id), hasCluster: open !== undefined, recorded: open?.summary };
+    }),
     isStorageFailing: store.isFailing,
     ...store.latest(),
   });
   return new Hono()
-    .use(requireCode(store.secret, parts))
+    .use((context, next) => {
+      requireCode(context, store.secret);
+      allowances.admit(store.secret);
+      return next();
+    })
     .get('/', (context) => context.json(view()))
     .get('/results', (context) => context.json(store.resultsAfter(numberIn(context, 'after'))))
     .get('/entries', (context) => context.json(store.entriesAfter(numberIn(context, 'after'))))
@@ -124,9 +140,18 @@ function instructorRoutes(parts: Parts, links: () => readonly string[]) {
       store.saveEntry(key, (await allowances.body(context, LIMITS.fileBytes)).toString());
       return context.json(null);
     })
-    .get('/students/:id/cluster', (context) =>
-      context.json(new TextDecoder().decode(store.file(context.req.param('id'), 'cluster'))),
-    )
+    .put('/requests/:id', async (context) => {
+      admissions.decide(
+        context.req.param('id'),
+        parse(decisionSchema, await allowances.body(context, LIMITS.statusBytes)),
+      );
+      return context.json(null);
+    })
+    .get('/students/:id/cluster', (context) => {
+      const id = context.req.param('id');
+      const run = store.parts.content(id, store.parts.head(id).open?.version ?? 0);
+      return context.json(parse(runContentSchema, Buffer.from(run)).code);
+    })
     .delete('/students/:id/hand', (context) => {
       presence.lowerHand(context.req.param('id'));
       return context.json(null);
@@ -137,12 +162,8 @@ function instructorRoutes(parts: Parts, links: () => readonly string[]) {
     });
 }
 
-function requireCode(code: string, { allowances }: Parts): MiddlewareHandler {
-  return (context, next) => {
-    if (!isSameCode(credentialOf(context), code)) throw new ClassError('credential');
-    allowances.admit(context);
-    return next();
-  };
+function requireCode(context: Context, code: string): void {
+  if (!isSameCode(credentialOf(context), code)) throw new ClassError('credential');
 }
 
 function refuse(context: Context, problem: ServerRefusal): Response {
@@ -150,7 +171,7 @@ function refuse(context: Context, problem: ServerRefusal): Response {
   return context.json({ problem, message: problemMessages.en[problem] }, HTTP_STATUS[problem]);
 }
 
-function parse<Value>(schema: z.ZodMiniType<Value>, body: Buffer): Value {
+function parse<Value>(schema: z.ZodMiniType<Value>, body: Buffer | string): Value {
   try {
     return z.parse(schema, JSON.parse(body.toString()));
   } catch (error) {

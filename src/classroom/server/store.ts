@@ -7,15 +7,15 @@ import {
   type ReceivedEntry,
   type ReceivedResult,
 } from '../live/protocol';
-import { type AtomicDatabase, type Statement, StorageError } from './atomic-database';
+import type { RecordIndex } from '../record/parts';
+import type { Statement } from './atomic-database';
 import { digestOf, randomCode } from './codes';
-
-type FileKind = 'work' | 'cluster';
+import { PartStore } from './part-store';
+import { type ClassDatabase, Tables } from './tables';
 
 const RESULTS_PER_PAGE = 10;
 const SAVE_ENTRY = 'REPLACE INTO entries (key, value) VALUES (?, ?)';
-/** After a failed write, a small one may still succeed. So the warning stays for a while. */
-const FAILING_MS = 15_000;
+const ADMIT = 'REPLACE INTO admissions VALUES (?, ?)';
 
 /** What a class keeps in its file. A method that writes returns once the change is on the disk, or throws ClassError. */
 export class ClassStore {
@@ -23,16 +23,15 @@ export class ClassStore {
   readonly secret: string;
   /** The credential in the students' link, which allows nothing but joining. */
   readonly invitation: string;
-  readonly #database: AtomicDatabase;
-  readonly #warn: (message: string) => void;
+  readonly parts: PartStore;
+  readonly #tables: Tables;
   /** Every report asks the same few questions, so their answers are kept until the next write that concerns them. */
   readonly #members = new Map<string, Member>();
   readonly #versions = new Map<string, number>();
-  #failedAt = 0;
 
-  constructor(database: AtomicDatabase, warn: (message: string) => void = () => {}) {
-    this.#database = database;
-    this.#warn = warn;
+  constructor(database: ClassDatabase, warn: (message: string) => void = () => {}) {
+    this.#tables = new Tables(database, warn);
+    this.parts = new PartStore(this.#tables);
     const [row] = database.all('SELECT secret, invitation FROM class');
     if (!row) throw new Error('the class file has no credentials');
     this.secret = String(row.secret);
@@ -40,26 +39,40 @@ export class ClassStore {
   }
 
   get isFailing(): boolean {
-    return Date.now() < this.#failedAt + FAILING_MS;
+    return this.#tables.isFailing;
   }
 
-  /** Every call makes a new student: a name proves nothing. */
-  join(name: string): Member {
-    if (this.#number('SELECT count(*) FROM students') >= LIMITS.students) throw new ClassError('class-full');
+  /** Makes a new student, and remembers the request that they were made for. */
+  join(name: string, request?: string): Member {
+    if (this.#tables.number('SELECT count(*) FROM students') >= LIMITS.students) throw new ClassError('class-full');
     const [id, code] = [MEMBER_PREFIX + randomCode(12), randomCode(16)];
-    this.#write(
+    const admission: Statement[] = request ? [[ADMIT, request, id]] : [];
+    this.#tables.write(
       ['INSERT INTO students VALUES (?, ?, ?, ?)', id, name, code, digestOf(code)],
       [SAVE_ENTRY, memberKey(id), name],
+      ...admission,
     );
     return { id, name, code };
+  }
+
+  admit(request: string, student: string): void {
+    this.#tables.write([ADMIT, request, student]);
+  }
+
+  admitted(request: string): Member | undefined {
+    return this.#tables.rows<Member>(
+      'SELECT id, name, code FROM students JOIN admissions ON student = id WHERE request = ?',
+      request,
+    )[0];
   }
 
   /** The student's results stay. */
   remove(id: string): void {
     this.#members.clear();
-    this.#write(
+    this.#tables.write(
       ['DELETE FROM students WHERE id = ?', id],
-      ['DELETE FROM files WHERE student = ?', id],
+      ['DELETE FROM parts WHERE student = ?', id],
+      ['DELETE FROM admissions WHERE student = ?', id],
       [SAVE_ENTRY, memberKey(id), ''],
     );
   }
@@ -67,113 +80,78 @@ export class ClassStore {
   memberWith(code: string): Member | undefined {
     const member =
       this.#members.get(code) ??
-      this.#rows<Member>('SELECT id, name, code FROM students WHERE digest = ?', digestOf(code))[0];
+      this.#tables.rows<Member>('SELECT id, name, code FROM students WHERE digest = ?', digestOf(code))[0];
     if (member) this.#members.set(code, member);
     return member;
   }
 
-  members(): (Member & { readonly hasCluster: boolean })[] {
-    return this.#rows<Member & { hasCluster: number }>(
-      `SELECT id, name, code, EXISTS (SELECT 1 FROM files WHERE student = id AND kind = 'cluster') AS hasCluster FROM students`,
-    ).map((row) => ({ ...row, hasCluster: row.hasCluster === 1 }));
+  members(): Member[] {
+    return this.#tables.rows('SELECT id, name, code FROM students');
   }
 
   /** A page that missed the confirmation sends its result again, which adds nothing. */
   addResult(student: string, lab: string, text: string, rank: number | null): void {
     const [digest, size] = [digestOf(text), Buffer.byteLength(text)];
     const own = 'FROM results WHERE student = ?';
-    if (this.#number(`SELECT count(*) ${own} AND (digest = ? OR (lab = ? AND rank >= ?))`, student, digest, lab, rank))
+    if (
+      this.#tables.number(
+        `SELECT count(*) ${own} AND (digest = ? OR (lab = ? AND rank > ?))`,
+        student,
+        digest,
+        lab,
+        rank,
+      )
+    )
       return;
     if (
-      this.#number(`SELECT count(*) ${own}`, student) >= LIMITS.resultsPerStudent ||
-      this.#number(`SELECT sum(size) ${own}`, student) + size > LIMITS.resultBytesPerStudent
+      this.#tables.number(`SELECT count(*) ${own}`, student) >= LIMITS.resultsPerStudent ||
+      this.#tables.number(`SELECT sum(size) ${own}`, student) + size > LIMITS.resultBytesPerStudent
     )
       throw new ClassError('quota');
-    this.#write(['INSERT INTO results VALUES (NULL, ?, ?, ?, ?, ?, ?)', student, lab, rank, digest, size, text]);
+    this.#tables.write(['INSERT INTO results VALUES (NULL, ?, ?, ?, ?, ?, ?)', student, lab, rank, digest, size, text]);
   }
 
   resultsAfter(number: number, count = RESULTS_PER_PAGE): ReceivedResult[] {
-    return this.#rows<{ number: number; text: string; rank: number | null }>(
-      'SELECT number, text, rank FROM results WHERE number > ? ORDER BY number LIMIT ?',
-      number,
-      count,
-    ).map(({ rank, ...result }) => ({ ...result, isAutomatic: rank !== null }));
+    return this.#tables
+      .rows<{ number: number; text: string; rank: number | null }>(
+        'SELECT number, text, rank FROM results WHERE number > ? ORDER BY number LIMIT ?',
+        number,
+        count,
+      )
+      .map(({ rank, ...result }) => ({ ...result, isAutomatic: rank !== null }));
   }
 
   latest(): { results: number; entries: number } {
     return {
-      results: this.#number('SELECT max(number) FROM results'),
-      entries: this.#number('SELECT max(version) FROM entries'),
+      results: this.#tables.number('SELECT max(number) FROM results'),
+      entries: this.#tables.number('SELECT max(version) FROM entries'),
     };
   }
 
-  file(student: string, kind: FileKind): Uint8Array<ArrayBuffer> {
-    const [row] = this.#rows<{ content: Uint8Array<ArrayBuffer> }>(
-      'SELECT content FROM files WHERE student = ? AND kind = ?',
+  /** A lab's automatic results never fall in rank, so the latest is the best. */
+  bestResults(student: string): RecordIndex['results'] {
+    return this.#tables.rows(
+      'SELECT text, rank FROM results WHERE number IN (SELECT max(number) FROM results WHERE student = ? AND rank >= 0 GROUP BY lab)',
       student,
-      kind,
     );
-    if (!row) throw new ClassError('missing');
-    return row.content;
-  }
-
-  fileVersion(student: string, kind: FileKind): number {
-    return this.#version(
-      `${kind} ${student}`,
-      'SELECT version FROM files WHERE student = ? AND kind = ?',
-      student,
-      kind,
-    );
-  }
-
-  /** Returns the new version. */
-  saveFile(student: string, kind: FileKind, content: Uint8Array): number {
-    if (content.length === 0) throw new ClassError('invalid');
-    const version = this.fileVersion(student, kind) + 1;
-    this.#write(['REPLACE INTO files VALUES (?, ?, ?, ?)', student, kind, version, content]);
-    this.#versions.set(`${kind} ${student}`, version);
-    return version;
   }
 
   entry(key: string): string {
-    return this.#rows<ReceivedEntry>('SELECT value FROM entries WHERE key = ?', key)[0]?.value ?? '';
+    return this.#tables.rows<ReceivedEntry>('SELECT value FROM entries WHERE key = ?', key)[0]?.value ?? '';
   }
 
   entryVersion(key: string): number {
-    return this.#version(`entry ${key}`, 'SELECT version FROM entries WHERE key = ?', key);
-  }
-
-  entriesAfter(version: number): ReceivedEntry[] {
-    return this.#rows('SELECT key, value, version FROM entries WHERE version > ? ORDER BY version', version);
-  }
-
-  saveEntry(key: string, value: string): void {
-    this.#write([SAVE_ENTRY, key, value]);
-    this.#versions.delete(`entry ${key}`);
-  }
-
-  #version(name: string, ...statement: Statement): number {
-    const version = this.#versions.get(name) ?? this.#number(...statement);
-    this.#versions.set(name, version);
+    const version = this.#versions.get(key) ?? this.#tables.number('SELECT version FROM entries WHERE key = ?', key);
+    this.#versions.set(key, version);
     return version;
   }
 
-  #rows<Row>(...[sql, ...values]: Statement): Row[] {
-    return this.#database.all(sql, values) as Row[];
+  entriesAfter(version: number): ReceivedEntry[] {
+    return this.#tables.rows('SELECT key, value, version FROM entries WHERE version > ? ORDER BY version', version);
   }
 
-  #number(...statement: Statement): number {
-    return Number(Object.values(this.#rows<object>(...statement)[0] ?? {})[0] ?? 0);
-  }
-
-  #write(...statements: readonly Statement[]): void {
-    try {
-      this.#database.write(statements);
-    } catch (error) {
-      if (!(error instanceof StorageError)) throw error;
-      if (!this.isFailing) this.#warn(error.message);
-      this.#failedAt = Date.now();
-      throw new ClassError('storage');
-    }
+  saveEntry(key: string, value: string): void {
+    this.#tables.write([SAVE_ENTRY, key, value]);
+    this.#versions.delete(key);
   }
 }

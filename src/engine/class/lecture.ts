@@ -15,10 +15,10 @@ import { codeOf, readAs } from './code';
 import { RefusalError } from './refusal';
 import { reproduceRun, watchdog } from './reproduce-run';
 import { outcomeSchema, printOf } from './result';
-import { formatSchema, hasItsFormat, momentOf, releaseSchema, runOf, runSchema } from './run';
+import { formatSchema, hasItsFormat, momentOf, type Run, releaseSchema, runOf, runSchema } from './run';
 import { type Step, Transcript } from './transcript';
 
-const lectureSchema = z
+export const lectureSchema = z
   .object({
     quorate: z.literal('lecture'),
     format: formatSchema,
@@ -53,6 +53,11 @@ export async function recordLecture(engine: Engine, stage: Stage): Promise<strin
     world: engine.simulation.closed(),
   }));
   if (!run) throw new RefusalError('start');
+  return lectureCode(run, world, stage);
+}
+
+/** `world` is where the run ends, with its terminals closed. */
+export async function lectureCode(run: Run, world: World, stage: Stage): Promise<string> {
   const { lab } = run.start;
   const verdicts = await (await stage.lab(world))?.grade(world);
   const lecture: z.infer<typeof lectureSchema> = {

@@ -1,5 +1,4 @@
 import { LabError } from '../../lab/format/problem';
-import { studentSeed } from '../../lab/format/variables';
 import type { World } from '../../world/world';
 import type { Engine } from '../engine';
 import { changeLearner } from '../labs/learners';
@@ -25,16 +24,6 @@ function answersOf(importedLabs: ImportedLabs, factory: SimulationFactory) {
     lab: async () => engine.lab,
     learner: (name: string, previous?: string) => changeLearner(engine, name, previous),
     handIn: (name: string, rehearsed: boolean, sender: string) => handIn(engine, stage, name, rehearsed, sender),
-    /** Null outside a lab, and for work that another learner has left on this computer. Work without an owner gets this one. */
-    async ownResult(name: string, sender: string) {
-      const { persistence, lab } = engine;
-      if (lab === null) return null;
-      await persistence.restore(lab);
-      persistence.learner ??= studentSeed(name);
-      return engine.lab === lab && persistence.learner === studentSeed(name)
-        ? handIn(engine, stage, name, false, sender)
-        : null;
-    },
     resume: (code: string, isChosen?: boolean) => orRefused(() => resume(engine, stage, code, isChosen)),
     record: () => orRefused(async () => ({ code: await recordLecture(engine, stage) })),
     follow: (code: string) =>

@@ -56,6 +56,11 @@ export class ImportedLabs {
     }
   }
 
+  /** Stores a lab that has run elsewhere, without opening it, and returns its id. Throws LabError. */
+  keep(files: LabFiles): Promise<string> {
+    return this.#register(files, async () => null);
+  }
+
   /** Validates and stores a lab. `testWorld` returns a world to test it in, or null if it has run here before. */
   async #register(files: LabFiles, testWorld: (id: string) => Promise<World | null>): Promise<string> {
     const registry = await this.#registry;
@@ -101,7 +106,7 @@ export class ImportedLabs {
   async extractLab(world: World): Promise<World> {
     if (!world.lab?.files) return world;
     const { files, ...progress } = world.lab;
-    return { ...world, lab: { ...progress, id: await this.#register(files, async () => null) } };
+    return { ...world, lab: { ...progress, id: await this.keep(files) } };
   }
 }
 

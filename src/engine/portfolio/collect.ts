@@ -10,7 +10,7 @@ import type { KeptResult } from '../persistence/world-store';
 import type { SimulationFactory } from '../ports';
 import { stageOf } from '../replay/stage';
 import { packPortfolio } from './file';
-import { hasWork, stateOf } from './lab-work';
+import { hasWork, isOwn, stateOf } from './lab-work';
 import { bestOf, gradeAttempts, keepResults, signed } from './results';
 
 /** A lab of which the file has less than the learner would expect. */
@@ -19,10 +19,7 @@ export interface Omission {
   readonly why: 'other-learner' | 'no-result' | 'too-large' | 'unreadable';
 }
 
-const isOwn = ({ learner }: { learner?: number }, own: number | undefined) =>
-  own === undefined || (learner ?? own) === own;
-
-export async function bestResults(store: ImportedLabs['store'], author: Author, graded: KeptResult[] = []) {
+async function bestResults(store: ImportedLabs['store'], author: Author, graded: KeptResult[]) {
   const kept = (await keepResults(store, graded)).filter((result) => isOwn(result, seedOf(author.name)));
   return bestOf(kept, ({ lab }) => lab).map((result) => signed(result, author));
 }
@@ -42,6 +39,7 @@ export async function collectWork(
   const { progress } = engine.persistence;
   const stage = stageOf(engine, factory);
   const own = seedOf(author.name);
+  if (isGraded) await engine.goalsLatched();
   const marks = new Map(Object.entries(progress.marks));
   const backups: { lab: string; text: string }[] = [];
   const graded: KeptResult[] = [];

@@ -19,17 +19,15 @@ const UNPACKED_BYTES_MAX = 2 * WORLD_BYTES_MAX;
 const count = z.int().check(z.minimum(0));
 
 /** Without the running attempt and exam clocks, which belong to one browser. */
-const marksSchema = z.record(
-  z.string(),
-  z.object({
-    met: count,
-    of: count,
-    done: z.boolean(),
-    examPassed: z.boolean(),
-    challenge: z.optional(z.literal(true)),
-    tools: z.optional(z.literal('current')),
-  }),
-);
+export const markSchema = z.object({
+  met: count,
+  of: count,
+  done: z.boolean(),
+  examPassed: z.boolean(),
+  challenge: z.optional(z.literal(true)),
+  tools: z.optional(z.literal('current')),
+});
+const marksSchema = z.record(z.string(), markSchema);
 
 const indexSchema = z.object({
   quorate: z.literal('work'),

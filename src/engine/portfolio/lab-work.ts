@@ -1,17 +1,33 @@
 import { canonical } from '../../lab/format/revision';
+import type { World } from '../../world/world';
 import { entriesOf, type Run } from '../class/run';
 import type { Engine } from '../engine';
 import type { LabState } from '../persistence/world-store';
 import { type InputAction, isUntouched } from '../replay/input-log';
 import type { Checkpoint } from '../timeline/checkpoints';
 
-/** A lab's state, whether or not it is open. */
-export async function stateOf(engine: Engine, lab: string): Promise<LabState | null> {
-  const { persistence } = engine;
-  const { closedWorld: world, moment } = await persistence.snapshot();
-  if (world.lab?.id !== lab) return persistence.progress.find(lab);
-  return { world, moment, undo: persistence.checkpoints.all, exam: persistence.exam, learner: persistence.learner };
+export interface LabWork extends LabState {
+  /** The open lab's world with its terminals, which is the one that the student's verdicts are about. */
+  readonly running?: World;
 }
+
+/** A lab's state, whether or not it is open. */
+export async function stateOf(engine: Engine, lab: string): Promise<LabWork | null> {
+  const { persistence } = engine;
+  const { world: running, closedWorld: world, moment } = await persistence.snapshot();
+  if (world.lab?.id !== lab) return persistence.progress.find(lab);
+  return {
+    world,
+    running,
+    moment,
+    undo: persistence.checkpoints.all,
+    exam: persistence.exam,
+    learner: persistence.learner,
+  };
+}
+
+export const isOwn = ({ learner }: { learner?: number }, own: number | undefined): boolean =>
+  own === undefined || (learner ?? own) === own;
 
 export const hasWork = ({ moment }: Pick<LabState, 'moment'>): boolean =>
   !moment || !isUntouched(moment.branch, moment.entries);
@@ -26,7 +42,7 @@ export const earlierAttempts = ({ undo }: LabState): Checkpoint[] =>
 const WORK: readonly InputAction['kind'][] = ['fault', 'answer', 'upload', 'visit', 'finish'];
 
 /** Merely opening a lab adds to its log, but not to this. */
-const stepsOf = ({ legs }: Run): string[] =>
+export const stepsOf = ({ legs }: Run): string[] =>
   legs
     .flatMap(entriesOf)
     .filter(({ deed }) => (deed.kind === 'keys' ? /[\r\n]/.test(deed.data) : WORK.includes(deed.kind)))

@@ -81,7 +81,7 @@ async function claimLab({ engine }: ImportedLabs, lab: string, { learner }: Back
   await changeLearner(engine, name);
 }
 
-function compare(here: LabState | null, { run }: Backup): 'known' | 'newer' | 'conflict' {
+export function compare(here: LabState | null, { run }: Pick<Backup, 'run'>): 'known' | 'newer' | 'conflict' {
   if (!here) return 'newer';
   const runs = [here, ...earlierAttempts(here)].map(({ moment }) => (moment ? runOf(moment) : null));
   if (runs.some((own) => continues(own, run))) return 'known';

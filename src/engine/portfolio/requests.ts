@@ -3,7 +3,9 @@ import { switchLab } from '../labs/lab-switching';
 import type { ImportedLabs } from '../persistence/imported-labs';
 import type { Marks } from '../persistence/marks';
 import type { SimulationFactory } from '../ports';
-import { bestResults, collectWork } from './collect';
+import { captureLab } from './capture';
+import { catchUp, type WorkElsewhere } from './catch-up';
+import { collectWork } from './collect';
 import { type Portfolio, readPortfolio } from './file';
 import { mergeWork, restoreLab } from './merge';
 
@@ -16,8 +18,9 @@ function accepted(bytes: Uint8Array): Portfolio {
 
 const answersOf = (labs: ImportedLabs, factory: SimulationFactory) => ({
   collect: (author: Author, page: unknown, isGraded: boolean) => collectWork(labs, factory, author, page, isGraded),
-  /** The best result that is kept for each lab, in the author's name. */
-  results: (author: Author) => bestResults(labs.store, author),
+  startedLabs: async () => Object.keys(labs.engine.persistence.progress.marks),
+  capture: (author: Author, lab: string) => captureLab(labs, factory, author, lab),
+  catchUp: (author: Author, work: WorkElsewhere) => catchUp(labs, factory, author, work),
   /** Checks a file and changes nothing. */
   async inspect(bytes: Uint8Array) {
     const file = readPortfolio(bytes);

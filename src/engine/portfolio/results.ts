@@ -8,10 +8,10 @@ import { type Author, cleanName, resultsOf } from '../class/work-results';
 import type { Engine } from '../engine';
 import { ignoreStorageError } from '../persistence/imported-labs';
 import { migrateStored } from '../persistence/migrate-stored';
-import type { KeptResult, LabState, WorldStore } from '../persistence/world-store';
+import type { KeptResult, WorldStore } from '../persistence/world-store';
 import { labIdOf } from '../replay/lab-stage';
 import type { Stage } from '../replay/stage';
-import { earlierAttempts, hasWork } from './lab-work';
+import { earlierAttempts, hasWork, type LabWork } from './lab-work';
 
 /** Between attempts with equal goals, a passed test decides. Running every lab's test again would take minutes. */
 const PASSED_TEST = 1e-6;
@@ -21,7 +21,7 @@ export async function gradeAttempts(
   engine: Engine,
   stage: Stage,
   id: string,
-  state: LabState,
+  state: LabWork,
   author: Author,
 ): Promise<KeptResult[]> {
   const { progress } = engine.persistence;
@@ -44,7 +44,12 @@ export async function gradeAttempts(
     const display = (await stage.lab(world))?.display?.(world);
     if (!display || awaitsGrading(display)) continue;
     const graded = await resultsOf(
-      { world, closed: world, run, mode: isChallenge ? 'challenge' : 'guided' },
+      {
+        world: (world === state.world && state.running) || world,
+        closed: world,
+        run,
+        mode: isChallenge ? 'challenge' : 'guided',
+      },
       stage,
       author,
     );

@@ -78,7 +78,7 @@ async function followAddress(address = new URLSearchParams(location.hash.slice(1
     if (address.has(name)) openExtra(name);
   if (address.has('faults') || address.has('stress')) openFaults(address.has('stress') ? 'stress' : 'inject');
   const lecture = address.get('follow');
-  if (lecture) await (await import('../class/student/following')).follow(lecture, address.has('copy'));
+  if (lecture) await (await import('../class/student/following')).follow(lecture, address.get('copy'));
   if (address.has('join') || (hasJoinedClass() && !address.has('copy')))
     (await import('../class/student/live/start')).startClass(address.get('join'));
   const run = address.get('run');

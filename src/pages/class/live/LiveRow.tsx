@@ -1,4 +1,4 @@
-import { stateOf } from '../../../classroom/live/attention';
+import { hasOverdueWork, recordedProgress, stateOf } from '../../../classroom/live/attention';
 import type { LiveStudent } from '../../../classroom/live/protocol';
 import { useMessages, useTranslate } from '../../messages';
 import { GoalText } from '../GoalText';
@@ -9,7 +9,8 @@ export function LiveRow({ student, open }: { student: LiveStudent; open: () => v
   const words = useMessages(monitorMessages);
   const translate = useTranslate();
   const { id, name, status = {}, silence = 0, hasCluster } = student;
-  const { activity, progress, goal, error, hand } = status;
+  const { goal, error, hand } = status;
+  const { activity, progress } = recordedProgress(student);
   const state = stateOf(student);
   const minutes = (age: number) => Math.floor((age + silence) / 60_000);
   return (
@@ -25,6 +26,7 @@ export function LiveRow({ student, open }: { student: LiveStudent; open: () => v
         </span>
         {state === 'hand' && hand && <small>{words.ago(minutes(hand.age))}</small>}
         {state === 'offline' && student.status && <small>{words.ago(minutes(0))}</small>}
+        {hasOverdueWork(student) && <small className="is-warn">{words.unsent}</small>}
       </td>
       <td className="live-activity">
         {activity && translate(activity.title)}
@@ -53,7 +55,7 @@ export function LiveRow({ student, open }: { student: LiveStudent; open: () => v
       </td>
       <td>
         <div className="class-buttons">
-          <button type="button" className="button" disabled={!hasCluster} onClick={() => openCluster(id)}>
+          <button type="button" className="button" disabled={!hasCluster} onClick={() => openCluster(student)}>
             {words.cluster}
           </button>
           {state === 'hand' && (

@@ -7,12 +7,21 @@ import { GoalText } from '../GoalText';
 import { useCourse } from '../gradebook/course';
 import { useConnection } from './connection';
 import { Invitation } from './Invitation';
+import { JoinRequests } from './JoinRequests';
 import { LiveRow } from './LiveRow';
 import { MemberDialog } from './MemberDialog';
 import { monitorMessages } from './messages';
 import './live.css';
 
 const BOTTLENECKS_SHOWN = 3;
+
+/** For those who joined without an ID. */
+function numberNamesakes(students: readonly LiveStudent[]): LiveStudent[] {
+  return students.map((student) => {
+    const namesakes = students.filter(({ name }) => name === student.name);
+    return namesakes.length > 1 ? { ...student, name: `${student.name} (${namesakes.indexOf(student) + 1})` } : student;
+  });
+}
 
 /** Who needs the instructor now. */
 export default function LiveView() {
@@ -22,7 +31,8 @@ export default function LiveView() {
   const [isInviting, setInviting] = useState(false);
   const [openId, setOpenId] = useState<string | null>(null);
   if (!view) return null;
-  const { students, links } = view;
+  const { links, requests } = view;
+  const students = numberNamesakes(view.students);
   const opened = students.find(({ id }) => id === openId);
   return (
     <>
@@ -42,6 +52,7 @@ export default function LiveView() {
           {words.invite}
         </button>
       </div>
+      <JoinRequests requests={requests} students={students} />
       <Bottlenecks students={students} />
       <div className="class-card" data-stale={problem !== undefined}>
         {students.length === 0 ? (
@@ -56,12 +67,9 @@ export default function LiveView() {
               </tr>
             </thead>
             <tbody>
-              {byNeed(students).map((student) => {
-                const namesakes = students.filter(({ name }) => name === student.name);
-                const name =
-                  namesakes.length > 1 ? `${student.name} (${namesakes.indexOf(student) + 1})` : student.name;
-                return <LiveRow key={student.id} student={{ ...student, name }} open={() => setOpenId(student.id)} />;
-              })}
+              {byNeed(students).map((student) => (
+                <LiveRow key={student.id} student={student} open={() => setOpenId(student.id)} />
+              ))}
             </tbody>
           </table>
         )}

@@ -16,18 +16,25 @@ import { classroomMessages } from './messages';
 import { sceneText } from './scene-text';
 import './class.css';
 
+/** A student's cluster opens in the same panel, in other words. */
+function useWords() {
+  const { follow, studentCopy } = useMessages(classroomMessages);
+  return useFollowing(({ student }) => student === null) ? follow : { ...follow, ...studentCopy };
+}
+
 /** A lecturer's run, step by step beside one's own machines. */
 export default function Follow() {
-  const words = useMessages(classroomMessages).follow;
-  const scenes = useFollowing((following) => following.scenes);
+  const words = useWords();
+  const { scenes, student } = useFollowing();
   return (
     <section className="class-panel follow" aria-label={words.title}>
+      {student && <h2>{words.copyOf(student)}</h2>}
       {scenes ? (
         <Steps scenes={scenes} />
       ) : (
         <>
           <Opening />
-          <Recording />
+          {student === null && <Recording />}
         </>
       )}
     </section>
@@ -35,7 +42,7 @@ export default function Follow() {
 }
 
 function Opening() {
-  const words = useMessages(classroomMessages).follow;
+  const words = useWords();
   const language = useSettings((settings) => settings.language);
   const { playing, refused } = useFollowing();
   if (playing)
@@ -70,7 +77,7 @@ function Opening() {
 }
 
 function Recording() {
-  const words = useMessages(classroomMessages).follow;
+  const words = useWords();
   const language = useSettings((settings) => settings.language);
   const [said, say] = useState('');
   const record = async (asLink: boolean) => {
@@ -100,7 +107,7 @@ function Recording() {
 }
 
 function Steps({ scenes }: { scenes: readonly Scene[] }) {
-  const words = useMessages(classroomMessages).follow;
+  const words = useWords();
   const at = useFollowing((following) => following.at);
   const difference = useFollowing((following) => following.difference);
   const language = useSettings((settings) => settings.language);
@@ -148,7 +155,7 @@ function Steps({ scenes }: { scenes: readonly Scene[] }) {
 }
 
 function Shown({ scene }: { scene: Scene }) {
-  const words = useMessages(classroomMessages).follow;
+  const words = useWords();
   const [text, setText] = useState('');
   useEffect(() => void sceneText(scene).then(setText), [scene]);
   if (scene.machine === null)

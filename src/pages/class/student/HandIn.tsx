@@ -12,7 +12,7 @@ import { SaveAllButton } from '../../student/portfolio/SaveAllButton';
 import { askClass } from './ask';
 import { Delivery } from './live/Delivery';
 import { useLive } from './live/membership';
-import { enqueue } from './live/outbox';
+import { outbox } from './live/outbox';
 import { classroomMessages } from './messages';
 import { useName } from './name';
 import './class.css';
@@ -50,7 +50,7 @@ function Form() {
     // The store is only written on a change, and the name may be from an earlier release.
     useName.setState({ id });
     const handed = await askClass('handIn', name, true, id).catch(showError);
-    if (handed && isInClass) await enqueue({ sender: id, text: handed.file });
+    if (handed && isInClass) await outbox.add({ sender: id, text: handed.file });
     setMade(handed ? { ...handed, name, actions, isForServer: isInClass } : null);
   };
   return (

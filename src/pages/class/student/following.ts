@@ -13,27 +13,29 @@ interface Following {
   readonly scenes: readonly Scene[] | null;
   /** How many scenes have been shown. */
   readonly at: number;
+  /** The student whose cluster this is a copy of. Null for a lecture. */
+  readonly student: string | null;
   readonly playing: boolean;
   readonly refused: Refusal | null;
   readonly difference?: ReplayDifference;
 }
 
-const NOBODY: Following = { scenes: null, at: 0, playing: false, refused: null, difference: undefined };
+const NOBODY: Following = { scenes: null, at: 0, student: null, playing: false, refused: null, difference: undefined };
 
 export const useFollowing = create<Following>()(() => NOBODY);
 
 // A lecture opens its own lab, so it ends with its panel instead.
 onActivityEnd(() => !isOpen('follow') && useFollowing.setState(NOBODY));
 
-/** Follows the lecture in a link, a file's text or a code. `isCopy` continues from its end at once. */
-export async function follow(text: string, isCopy = false): Promise<void> {
-  useFollowing.setState({ ...NOBODY, playing: true });
+/** Follows the lecture in a link, a file's text or a code. A student's run is continued from its end at once. */
+export async function follow(text: string, student: string | null = null): Promise<void> {
+  useFollowing.setState({ ...NOBODY, student, playing: true });
   const answer = await askClass('follow', codesIn(text)[0] ?? '').catch((error: Error) => ({
     refused: { reason: 'crash', about: error.message } as const,
   }));
-  const at = isCopy && 'scenes' in answer ? answer.scenes.length : null;
+  const at = student !== null && 'scenes' in answer ? answer.scenes.length : null;
   if (at !== null) await prepareWorld(() => askClass('takeOver', at)).catch(showError);
-  useFollowing.setState({ ...NOBODY, ...answer, at: at ?? 0 });
+  useFollowing.setState({ ...NOBODY, ...answer, student, at: at ?? 0 });
   if (at === null) goToStep(0);
 }
 

@@ -26,8 +26,15 @@ const en = {
     copied: 'Copied',
     code: (length: number) => `Code, ${length} characters`,
   },
+  studentCopy: {
+    playing: 'Replaying the student’s work…',
+    start: 'This is where the student began. The topology shows this step until you type.',
+    output: 'What the student saw',
+    takeOverAbout: 'You work in a copy. Nothing that you do here reaches the student.',
+  },
   follow: {
     title: 'Follow me',
+    copyOf: (student: string) => `Copy of the cluster of ${student}`,
     about: 'Step through a lecturer’s run at your own pace. Your own machines stay as they are.',
     given: 'The lecturer’s link',
     open: 'Follow',
@@ -87,8 +94,15 @@ const ko: typeof en = {
     copied: '복사했습니다',
     code: (length) => `코드, ${length}자`,
   },
+  studentCopy: {
+    playing: '학생의 작업을 재실행하고 있습니다…',
+    start: '학생이 시작한 상태입니다. 입력하기 전까지 구성도는 이 단계를 보여 줍니다.',
+    output: '학생이 본 출력',
+    takeOverAbout: '사본이므로 여기에서 한 작업은 학생에게 영향을 주지 않습니다.',
+  },
   follow: {
     title: '따라 하기',
+    copyOf: (student) => `${student} 학생의 클러스터 사본`,
     about: '강사의 시연을 원하는 속도로 한 단계씩 봅니다. 작업 중인 머신은 바뀌지 않습니다.',
     given: '강사가 준 링크',
     open: '따라 하기',

@@ -5,7 +5,7 @@ import { isScored, scoreOf } from '../../../lab/grading/score';
 import { useMessages } from '../../messages';
 import { act } from '../../shared/state/actions';
 import { useSession } from '../../shared/state/session';
-import { countedGoals, isChecking, isOpen } from './goal-state';
+import { isChecking, progressOf } from './goal-state';
 import { labMessages } from './messages';
 
 const FinishWork = lazy(() => import('./FinishWork'));
@@ -26,16 +26,13 @@ export function LabFooter({ lab, children }: { lab: LabView; children: ReactNode
 function Progress({ lab }: { lab: LabView }) {
   const { progress } = useMessages().lab;
   const t = useMessages(labMessages);
-  const goals = countedGoals(lab);
-  const met = goals.filter((goal) => !isOpen(goal, lab)).length;
+  const { met, of } = progressOf(lab);
   const hasPoints = isScored(lab.goals) || Boolean(lab.trials?.length);
   const score = scoreOf(lab.goals, lab.verdicts, lab.trials, lab.exam);
-  // Most goals of a drill are met from the start. Its progress is the causes repaired.
-  const [done, all] = lab.isDrill ? [score.points, score.of] : [met, goals.length];
-  const counts = [...(lab.isDrill ? [] : [progress(met, goals.length)]), ...(hasPoints ? [t.points(score)] : [])];
+  const counts = [...(lab.isDrill ? [] : [progress(met, of)]), ...(hasPoints ? [t.points(score)] : [])];
   return (
     <>
-      <progress value={done} max={all} aria-label={t.goals} />
+      <progress value={met} max={of} aria-label={t.goals} />
       <span className="goals-count" role="status">
         {isChecking(lab) ? t.checking : counts.join(' · ')}
       </span>

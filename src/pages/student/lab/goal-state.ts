@@ -1,7 +1,7 @@
 import type { Goal } from '../../../engine/ports';
 import type { LabView } from '../../../engine/views/view';
 import type { Verdict } from '../../../lab/grading/goals';
-import { goalsToReach } from '../../../lab/grading/score';
+import { goalsToReach, scoreOf } from '../../../lab/grading/score';
 
 export const verdictOn = ({ id }: Goal, { verdicts }: LabView): Verdict | undefined =>
   verdicts.find(({ goal }) => goal === id);
@@ -28,3 +28,13 @@ export function isStepDone(goals: readonly Goal[], lab: LabView): boolean {
 /** The goals in "3 of 4". An optional prediction without points may be wrong for good, and mustn't make the lab look unfinished. */
 export const countedGoals = ({ goals }: LabView): Goal[] =>
   goalsToReach(goals).filter(({ level, question, weight }) => level === 'required' || !question || Boolean(weight));
+
+/** What the progress bar shows. Most goals of a drill are met from the start, so its progress is the causes repaired. */
+export function progressOf(lab: LabView): { met: number; of: number } {
+  if (lab.isDrill) {
+    const { points, of } = scoreOf(lab.goals, lab.verdicts, lab.trials, lab.exam);
+    return { met: points, of };
+  }
+  const goals = countedGoals(lab);
+  return { met: goals.filter((goal) => !isOpen(goal, lab)).length, of: goals.length };
+}

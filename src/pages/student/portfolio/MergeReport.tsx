@@ -56,7 +56,7 @@ function MergedLabs({ opening }: { opening: Extract<Opening, { step: 'merged' }>
       <strong>{t.merged}</strong>
       {isUnsaved && <p className="is-warn">{t.unsaved}</p>}
       {opening.labs.map(({ lab, outcome, practice, endedChallenge }) => (
-        <p key={lab} className={practice || outcome === 'damaged' ? 'is-warn' : undefined}>
+        <p key={`${lab} ${outcome}`} className={practice || outcome === 'damaged' ? 'is-warn' : undefined}>
           <LabTitle id={lab} />: {practice ? `${backup.practice} ${backup.reasons[practice]}` : t.outcomes[outcome]}{' '}
           {endedChallenge && backup.endedChallenge}
           {outcome === 'conflict' && (

@@ -13,12 +13,12 @@ export function askPortfolio<Name extends keyof PortfolioRequests>(
   return engine().ask('portfolio', [name, ...params]) as ReturnType<PortfolioRequests[Name]>;
 }
 
-/** All of the learner's work as one file. Grading takes most of the time, and a file that only moves work can do without it. */
-export async function exportWork({ isGraded = true } = {}) {
+/** All of the learner's work as one file. */
+export async function exportWork() {
   const { name, id } = useName.getState();
   // The store is only written on a change, and the id must be the same in the next file.
   useName.setState({ id });
-  return askPortfolio('collect', { name, sender: id }, await pageState(), isGraded);
+  return askPortfolio('collect', { name, sender: id }, await pageState(), true);
 }
 
 /** Adds a file's work to this browser, which then hands in as the file's learner. A file with a defect changes nothing. */

@@ -6,6 +6,7 @@ import { changeMembership, useLive } from './membership';
 import { liveMessages } from './messages';
 import { useOutbox } from './outbox';
 import { usePrefetching } from './prefetch';
+import { reviewOffer } from './record';
 import { SharingDialog } from './SharingDialog';
 import '../class.css';
 import './class-bar.css';
@@ -14,13 +15,15 @@ import './class-bar.css';
 export function ClassBar() {
   const words = useMessages(liveMessages);
   const problemTexts = useMessages(problemMessages);
-  const { member, invitation, problems, needsReview } = useLive();
-  const waiting = useOutbox(({ unsent }) => unsent.filter(({ sender }) => sender === member?.id).length);
+  const { member, invitation, problems, needsReview, unsentSince } = useLive();
+  const waiting = useOutbox(
+    ({ unsent }) => unsent.filter((item) => 'text' in item && item.sender === member?.id).length,
+  );
   const isPrefetching = usePrefetching();
   const [isOpen, setOpen] = useState(false);
   if (invitation !== null) return <JoinDialog invitation={invitation} />;
   if (!member) return null;
-  const problem = problems.status ?? problems.results ?? problems.work ?? problems.cluster;
+  const problem = problems.status ?? problems.send ?? problems.receive;
   const isRaised = member.handSince !== undefined;
   const state = member.isPaused ? 'paused' : 'sharing';
   return (
@@ -29,10 +32,12 @@ export function ClassBar() {
       <span role="status">
         {problem ? `${problemTexts[problem]} ${problem === 'credential' ? words.rejoin : words.kept}` : words[state]}{' '}
         {waiting > 0 && (problem || member.isPaused) && words.waiting(waiting)}
+        {problem === 'unreachable' && ` ${words.newLink}`}
       </span>
+      <small className="class-delivery">{unsentSince === undefined ? words.sent : words.unsent}</small>
       {isPrefetching && !problem && <small>{words.prefetching}</small>}
       {needsReview && (
-        <button type="button" className="button" onClick={review}>
+        <button type="button" className="button primary" onClick={() => reviewOffer(member)}>
           {words.review}
         </button>
       )}
@@ -49,9 +54,4 @@ export function ClassBar() {
       {isOpen && <SharingDialog member={member} close={() => setOpen(false)} />}
     </aside>
   );
-}
-
-function review(): void {
-  useLive.setState({ needsReview: false });
-  location.hash = '#skills';
 }

@@ -1,33 +1,31 @@
 import { useState } from 'react';
 import { problemMessages } from '../../../../classroom/live/messages';
-import { ClassError, type ClassProblem, LIMITS } from '../../../../classroom/live/protocol';
+import { LIMITS } from '../../../../classroom/live/protocol';
 import { useMessages } from '../../../messages';
-import { showError } from '../../../shared/state/actions';
 import { Dialog } from '../../../shared/ui/Dialog';
 import { useName } from '../name';
-import { enterClass } from './joining';
-import { serverFor, useLive } from './membership';
+import { useLive } from './membership';
 import { liveMessages } from './messages';
+import { useApplication } from './use-application';
+
+const focus = (input: HTMLInputElement | null) => input?.focus();
 
 /** Nothing is sent before the student submits one of its forms. */
 export function JoinDialog({ invitation }: { invitation: string }) {
   const words = useMessages(liveMessages);
-  const problems = useMessages(problemMessages);
-  const [state, setState] = useState<ClassProblem | 'busy' | null>(null);
-  const submit = async (event: { preventDefault(): void; currentTarget: HTMLFormElement }) => {
+  const joining = useApplication(invitation);
+  const { state, application, apply } = joining;
+  const [name, setName] = useState(useName.getState().name);
+  const earlier = application?.name === name ? application : null;
+  const asksForId = earlier && (state === 'needs-id' || earlier.studentId !== undefined);
+
+  const submit = (event: { preventDefault(): void; currentTarget: HTMLFormElement }) => {
     event.preventDefault();
     const form = new FormData(event.currentTarget);
-    setState('busy');
-    try {
-      const student = form.has('code')
-        ? await serverFor({ code: String(form.get('code')) }).member()
-        : await serverFor({ code: invitation }).join(String(form.get('name')));
-      await enterClass(student, invitation);
-    } catch (error) {
-      setState(error instanceof ClassError ? error.problem : null);
-      if (!(error instanceof ClassError)) showError(error);
-    }
+    if (form.has('code')) apply({ code: String(form.get('code')) });
+    else apply({ ...earlier, name, studentId: form.get('id')?.toString() });
   };
+
   return (
     <Dialog
       title={words.joinTitle}
@@ -45,14 +43,23 @@ export function JoinDialog({ invitation }: { invitation: string }) {
               data-autofocus
               maxLength={LIMITS.nameLength}
               autoComplete="name"
-              defaultValue={useName.getState().name}
+              value={name}
+              onChange={({ target }) => setName(target.value)}
             />
           </label>
+          {asksForId && (
+            <label>
+              {words.studentId}
+              <input name="id" required ref={focus} maxLength={LIMITS.nameLength} autoComplete="off" />
+            </label>
+          )}
           <button type="submit" className="button primary" disabled={state === 'busy'}>
             {words.join}
           </button>
         </form>
+        {application && <Answer {...joining} />}
         <h2>{words.joinedBefore}</h2>
+        <p>{words.returning}</p>
         <form onSubmit={submit}>
           <label>
             {words.code}
@@ -62,18 +69,38 @@ export function JoinDialog({ invitation }: { invitation: string }) {
             {words.goOn}
           </button>
         </form>
-        <small>{words.whereCode}</small>
-        {state === 'busy' && (
-          <p role="status" className="status-wait">
-            <span className="spinner" /> {words.joining}
-          </p>
-        )}
-        {state !== null && state !== 'busy' && (
-          <p role="alert" className="is-bad">
-            {problems[state]}
-          </p>
-        )}
+        {!application && <Answer {...joining} />}
       </div>
     </Dialog>
+  );
+}
+
+function Answer({ state, application, number, apply }: ReturnType<typeof useApplication>) {
+  const words = useMessages(liveMessages);
+  const problems = useMessages(problemMessages);
+  if (state === null) return null;
+  if (state === 'busy')
+    return (
+      <p role="status" className="status-wait">
+        <span className="spinner" /> {words.joining}
+      </p>
+    );
+
+  const isQuestion = ['waiting', 'needs-id', 'unlisted'].includes(state);
+  return (
+    <div role="alert" className={isQuestion ? 'class-shared join-question' : 'is-bad'}>
+      <p>{problems[state]}</p>
+      {state === 'waiting' && <b>{words.request(number)}</b>}
+      {state === 'waiting' && application && !application.isNamesake && (
+        <button type="button" className="button" onClick={() => apply({ ...application, isNamesake: true })}>
+          {words.namesake}
+        </button>
+      )}
+      {state === 'unlisted' && application && (
+        <button type="button" className="button" onClick={() => apply({ ...application, isUnlisted: true })}>
+          {words.joinAnyway}
+        </button>
+      )}
+    </div>
   );
 }

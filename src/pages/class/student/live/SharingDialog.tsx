@@ -3,20 +3,20 @@ import { groupedCode } from '../../../../classroom/live/protocol';
 import { useMessages, useTranslate } from '../../../messages';
 import { Dialog } from '../../../shared/ui/Dialog';
 import { GoalText } from '../../GoalText';
+import { captureSoon } from './capturing';
 import { leaveClass } from './joining';
 import { changeMembership, type Membership, useLive } from './membership';
 import { liveMessages } from './messages';
 import { currentStatus } from './status';
-import { sendWorkSoon } from './work-sync';
 
 /** Shows the student what the instructor sees, and how to pause, change computers or leave. */
 export function SharingDialog({ member, close }: { member: Membership; close: () => void }) {
   const words = useMessages(liveMessages);
   const translate = useTranslate();
-  const isWorkSent = useLive((live) => live.isWorkSent);
+  const isWorkSent = useLive((live) => live.isWorkPacked && live.unsentSince === undefined);
   const { activity, goal, error } = currentStatus(member);
   // The student may be about to change computers.
-  useEffect(sendWorkSoon, []);
+  useEffect(captureSoon, []);
   const leave = () => {
     close();
     leaveClass();

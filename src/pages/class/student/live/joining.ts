@@ -2,25 +2,26 @@ import type { Member } from '../../../../classroom/live/protocol';
 import { navigate } from '../../../student/pages';
 import { enterClassroom } from '../classroom';
 import { forgetName, useName } from '../name';
+import { captureSoon } from './capturing';
 import { handOverTo } from './hand-over';
 import { serverFor, setMembership, useLive } from './membership';
+import { recordOf } from './record';
 import { fetchCourse } from './reporting';
-import { fetchWork, sendWorkSoon } from './work-sync';
 
 /** Makes this browser a student's, with the class's course and their work so far. Rejects with ClassError. */
 export async function enterClass(student: Member, invitation: string): Promise<void> {
-  const member = { ...student, invitation, course: 0, work: 0 };
+  const member = { ...student, invitation, course: 0 };
   await handOverTo(member.name);
   setMembership(member);
   enterClassroom();
   try {
-    const { course, work } = await serverFor(member).report({});
+    const { course, record } = await serverFor(member).report({});
     await fetchCourse(member, course);
-    await fetchWork(member, work);
+    await recordOf(member).receiver.receive(record);
   } finally {
-    // Reporting catches up after a failure. Asking again would enrol the student twice.
-    useLive.setState({ invitation: null, isWorkSent: false });
-    sendWorkSoon();
+    // Reporting catches up after a failure.
+    useLive.setState({ invitation: null, isWorkPacked: false });
+    captureSoon();
     navigate('#home');
   }
 }

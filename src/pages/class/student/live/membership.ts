@@ -9,9 +9,8 @@ export interface Membership extends Member {
   readonly isPaused?: boolean;
   /** When the hand was raised, in ms since 1970. */
   readonly handSince?: number;
-  /** The versions of the server's course and work file that this browser has. */
+  /** The version of the server's course that this browser has. */
   readonly course: number;
-  readonly work: number;
 }
 
 interface Live {
@@ -19,9 +18,11 @@ interface Live {
   /** The invitation that the student is being asked about. */
   readonly invitation: string | null;
   /** What keeps each kind of data from the server. */
-  readonly problems: Partial<Record<'status' | 'results' | 'cluster' | 'work', ClassProblem>>;
-  /** The server has everything that was done in this tab. */
-  readonly isWorkSent: boolean;
+  readonly problems: Partial<Record<'status' | 'capture' | 'send' | 'receive', ClassProblem>>;
+  /** Since when the server has lacked some work in labs, in ms since 1970. */
+  readonly unsentSince?: number;
+  /** The latest work file has everything that was done in this tab. */
+  readonly isWorkPacked: boolean;
   /** Work from another computer was not merged whole. */
   readonly needsReview: boolean;
 }
@@ -32,7 +33,7 @@ export const useLive = create<Live>()(() => ({
   member: stored(),
   invitation: null,
   problems: {},
-  isWorkSent: false,
+  isWorkPacked: false,
   needsReview: false,
 }));
 

@@ -3,43 +3,36 @@ import {
   type ClassProblem,
   HEARTBEAT_MS,
   REPORT_MS,
+  SEND_MS,
   type StatusAnswer,
 } from '../../../../classroom/live/protocol';
 import { showError } from '../../../shared/state/actions';
 import { browserStorage } from '../../../shared/state/browser-storage';
-import { useSession } from '../../../shared/state/session';
 import { joinSyllabus } from '../../../student/syllabus/state';
-import { askClass } from '../ask';
+import { captureWork, isAtRest } from './capturing';
 import { changeMembership, type Membership, serverFor, useLive } from './membership';
-import { sendOutbox } from './outbox';
+import { recordOf, sendRecord, showRecordState } from './record';
 import { currentStatus } from './status';
-import { sendWorkSoon, syncWork } from './work-sync';
 
-const CLUSTER_MS = 3_000;
 const RETRY_MS = 3_000;
-/** Trying again won't help soon, and would use up the student's allowance. */
-const LASTING: readonly ClassProblem[] = ['too-large', 'quota'];
-const LASTING_RETRY_MS = 60_000;
 const TAB_KEY = 'quorate.class-tab';
 
 const tab = String(Math.random());
 let reported = { text: '', at: 0 };
-let sharedCluster = '';
 let latest: (StatusAnswer & { readonly member: string }) | null = null;
 
-/** Each kind of data has its own loop, so that a large upload doesn't delay a raised hand. */
+/** Each step has its own loop, so that a large upload doesn't delay a raised hand. */
 export function startReporting(): void {
   const claim = () => browserStorage.write(TAB_KEY, tab);
   claim();
   addEventListener('focus', claim);
   addEventListener('pagehide', () => isReportingTab() && browserStorage.write(TAB_KEY, ''));
-  useSession.subscribe(({ activity }, before) => activity === before.activity || sendWorkSoon());
-  void repeat('status', REPORT_MS, sendStatus);
-  void repeat('results', REPORT_MS, sendOutbox);
-  void repeat('cluster', CLUSTER_MS, sendCluster);
-  void repeat('work', REPORT_MS, async (member) =>
-    latest?.member === member.id ? syncWork(member, latest.work) : undefined,
-  );
+  void repeat('status', sendStatus);
+  void repeat('capture', captureWork);
+  void repeat('send', sendRecord, SEND_MS);
+  void repeat('receive', async (member) => {
+    if (latest?.member === member.id && isAtRest()) await recordOf(member).receiver.receive(latest.record);
+  });
 }
 
 /** Of several tabs, the one that was used last speaks for the student. */
@@ -47,9 +40,10 @@ const isReportingTab = () => (browserStorage.read(TAB_KEY) || tab) === tab;
 
 async function repeat(
   kind: keyof ReturnType<typeof useLive.getState>['problems'],
-  everyMs: number,
   send: (member: Membership) => Promise<void>,
+  everyMs = REPORT_MS,
 ) {
+  let shownError = '';
   for (;;) {
     const { member, invitation } = useLive.getState();
     let problem: ClassProblem | undefined;
@@ -58,9 +52,13 @@ async function repeat(
       if (member && invitation === null) await send(member);
     } catch (error) {
       if (error instanceof ClassError) problem = error.problem;
-      else showError(error);
-      wait = problem && !LASTING.includes(problem) ? RETRY_MS : LASTING_RETRY_MS;
+      else if (String(error) !== shownError) {
+        shownError = String(error);
+        showError(error);
+      }
+      wait = RETRY_MS;
     }
+    showRecordState();
     const { problems } = useLive.getState();
     if (problems[kind] !== problem) useLive.setState({ problems: { ...problems, [kind]: problem } });
     await new Promise((resolve) => setTimeout(resolve, wait));
@@ -85,14 +83,4 @@ export async function fetchCourse(member: Membership, version: number): Promise<
   const files = await serverFor(member).course();
   if (files) await joinSyllabus(JSON.parse(files));
   changeMembership(member, { course: version });
-}
-
-async function sendCluster(member: Membership): Promise<void> {
-  const { view, actions, history, entering } = useSession.getState();
-  const state = `${member.id} ${view.lab?.id} ${actions} ${view.clock.waitingFor} ${history.at(-1)?.time}`;
-  const isDown = useLive.getState().problems.status !== undefined;
-  if (!view.lab || entering || member.isPaused || isDown || !isReportingTab() || state === sharedCluster) return;
-  const recorded = await askClass('record');
-  if ('code' in recorded) await serverFor(member).shareCluster(recorded.code);
-  sharedCluster = state;
 }

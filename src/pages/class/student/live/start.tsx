@@ -1,14 +1,13 @@
 import { createRoot } from 'react-dom/client';
 import { navigate } from '../../../student/pages';
-import { handInAutomatically } from './auto-hand-in';
 import { ClassBar } from './ClassBar';
+import { watchWork } from './capturing';
 import { keepName } from './joining';
 import { useLive } from './membership';
-import { loadOutbox } from './outbox';
+import { outbox } from './outbox';
 import { prefetchPage } from './prefetch';
 import { startReporting } from './reporting';
 import { watchStatus } from './status';
-import { watchWork } from './work-sync';
 
 let isStarted = false;
 
@@ -25,8 +24,7 @@ export function startClass(invitation: string | null): void {
   keepName();
   watchStatus();
   watchWork();
-  handInAutomatically();
-  void loadOutbox().then(startReporting);
+  void outbox.load().then(startReporting);
   if (!isSecureContext) void prefetchPage();
   // A root of its own, so that the page of a learner without a class has none of this.
   createRoot(document.body.appendChild(document.createElement('div'))).render(<ClassBar />);

@@ -1,4 +1,4 @@
-import { LIMITS, type Status } from '../../../../classroom/live/protocol';
+import { LIMITS, type RunSummary, type Status } from '../../../../classroom/live/protocol';
 import type { LabView } from '../../../../engine/views/view';
 import { awaitsGrading, HIDDEN, isConcealed } from '../../../../lab/grading/display';
 import type { Failure } from '../../../../shell/tty';
@@ -8,7 +8,7 @@ import { engine } from '../../../shared/state/engine';
 import { useSession } from '../../../shared/state/session';
 import { useRoute } from '../../../student/course/route';
 import { isOpen as isPanelOpen } from '../../../student/dock/panels';
-import { isChecking, isOpen, verdictOn } from '../../../student/lab/goal-state';
+import { isChecking, isOpen, progressOf, verdictOn } from '../../../student/lab/goal-state';
 import { PAGES, usePage } from '../../../student/pages';
 import { errorExcerpt } from './error-excerpt';
 import { type Membership, useLive } from './membership';
@@ -40,23 +40,35 @@ const activityOf = (id: string, title: Translated) => ({ id: short(id), title: s
 export function currentStatus({ isPaused, handSince }: Membership): Status {
   const hand = handSince === undefined ? undefined : { id: handSince, age: ageOf(handSince) };
   if (isPaused) return { hand, isPaused };
-  const [{ page }, { route }, { lab, labs }] = [usePage.getState(), useRoute.getState(), useSession.getState().view];
-  if (page !== null) return { hand, activity: activityOf(page, PAGES[page].title) };
+  const { unsentSince } = useLive.getState();
+  return { hand, unsent: unsentSince === undefined ? undefined : { age: ageOf(unsentSince) }, ...currentActivity() };
+}
+
+const isGraded = (lab: LabView) => !isChecking(lab) && !awaitsGrading(lab);
+
+export function labSummary(lab: LabView): RunSummary {
+  const title = useSession.getState().view.labs.find(({ id }) => id === lab.id)?.title ?? asTranslated(lab.id);
+  // Each student's copy of a drill or an imported lab may have its own fingerprint.
+  return {
+    activity: activityOf(lab.id.replace(/@.*/, ''), title),
+    progress: isGraded(lab) ? progressOf(lab) : undefined,
+  };
+}
+
+function currentActivity(): Status {
+  const { page } = usePage.getState();
+  const { route } = useRoute.getState();
+  const { lab } = useSession.getState().view;
+  if (page !== null) return { activity: activityOf(page, PAGES[page].title) };
   if (!lab) {
     const isReading = typeof route === 'object' && isPanelOpen('course');
     return {
-      hand,
       activity: isReading ? activityOf(route.id, route.title) : activityOf('practice', PAGES.practice.title),
     };
   }
   return {
-    hand,
-    // Each student's copy of a drill or an imported lab may have its own fingerprint.
-    activity: activityOf(
-      lab.id.replace(/@.*/, ''),
-      labs.find(({ id }) => id === lab.id)?.title ?? asTranslated(lab.id),
-    ),
-    ...(!isChecking(lab) && !awaitsGrading(lab) && progressIn(lab)),
+    ...labSummary(lab),
+    ...(isGraded(lab) && goalIn(lab)),
     ...(failure && {
       error: {
         machine: short(failure.machine),
@@ -68,21 +80,16 @@ export function currentStatus({ isPaused, handSince }: Membership): Status {
   };
 }
 
-function progressIn(lab: LabView): Pick<Status, 'progress' | 'goal'> {
-  const required = lab.goals.filter(({ level }) => level === 'required');
-  const open = required.filter((goal) => isOpen(goal, lab));
-  const progress = { met: required.length - open.length, of: required.length };
-  const [next] = open;
+function goalIn(lab: LabView): Pick<Status, 'goal' | 'isDone'> {
+  const next = lab.goals.find((goal) => goal.level === 'required' && isOpen(goal, lab));
   const isTestOpen = lab.exam ? !lab.exam.passed : Boolean(lab.trials?.length);
-  if (lab.isOver || !(next || isTestOpen)) return { progress };
+  if (lab.isOver || !(next || isTestOpen)) return { isDone: !next };
   const age = timeOn(`${lab.id}/${next?.id ?? ''}`);
-  if (!next) return { progress, goal: { id: '', text: inBoth((language) => liveMessages[language].passTest), age } };
+  if (!next) return { goal: { id: '', text: inBoth((language) => liveMessages[language].passTest), age } };
   const verdict = verdictOn(next, lab);
   // Students can read what is shared.
-  if (isConcealed(next, verdict?.verdict ?? '', lab))
-    return { progress, goal: { id: short(next.id), text: HIDDEN, age } };
+  if (isConcealed(next, verdict?.verdict ?? '', lab)) return { goal: { id: short(next.id), text: HIDDEN, age } };
   return {
-    progress,
     goal: { id: short(next.id), text: shortInBoth(next.text), reason: verdict && shortInBoth(verdict.reason), age },
   };
 }

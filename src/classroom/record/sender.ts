@@ -1,0 +1,102 @@
+import type { CapturedResult } from '../../engine/portfolio/capture';
+import type { Bookmark } from './bookmark';
+import type { Outbox } from './outbox';
+import type { Part } from './parts';
+import type { Workspace } from './workspace';
+
+/** Each result costs the instructor a replay and a test, so one with unchanged goals waits until the student pauses. */
+const RETEST_DELAY_MS = 15_000;
+
+/** Puts a student's work into the outbox. A change stays due through errors and reloads until the server has it. */
+export class RecordSender {
+  /** Each lab that has changed since its last capture, with the number of that change. */
+  readonly #changed = new Map<string, number>();
+  readonly #captured = new Set<string>();
+  readonly #best = new Map<string, Omit<CapturedResult, 'text'>>();
+  #changes = 0;
+
+  constructor(
+    readonly student: string,
+    readonly workspace: Workspace,
+    readonly outbox: Outbox,
+    readonly bookmark: Bookmark,
+  ) {
+    for (const lab of bookmark.read().unconfirmed) this.noteChange(lab);
+  }
+
+  get hasChanges(): boolean {
+    return this.#changed.size > 0 || !this.bookmark.read().isScanned;
+  }
+
+  /** Whether the server has everything that was done in labs. */
+  get isConfirmed(): boolean {
+    return !this.hasChanges && this.outbox.itemsOf(this.student).length === 0;
+  }
+
+  noteChange(lab: string): void {
+    this.#changed.set(lab, ++this.#changes);
+    const { unconfirmed } = this.bookmark.read();
+    if (!unconfirmed.includes(lab)) this.bookmark.update({ unconfirmed: [...unconfirmed, lab] });
+  }
+
+  /** For work that came from a file. */
+  noteAllChanged(): void {
+    this.bookmark.update({ isScanned: false });
+  }
+
+  /** Captures the run of each changed lab, and its result if the grade may have risen. */
+  async captureChanges(): Promise<void> {
+    if (!this.bookmark.read().isScanned) {
+      for (const lab of await this.workspace.startedLabs()) this.noteChange(lab);
+      this.bookmark.update({ isScanned: true });
+    }
+
+    // One lab at a time, the latest first, so that a lab that fails holds up no other.
+    const errors: unknown[] = [];
+    for (const [lab, change] of [...this.#changed].sort((a, b) => b[1] - a[1]))
+      await this.#captureLab(lab, change).catch((error) => errors.push(error));
+    if (errors.length > 0) throw errors[0];
+  }
+
+  /** The work file has the course's progress too, and spares another computer the replay of every run. */
+  async captureWorkFile(): Promise<void> {
+    const part = this.#newPart('work', '');
+    await this.#addPart(part, await this.workspace.pack());
+  }
+
+  /** Call after sending. Until then the bookmark lists a lab, in case the browser couldn't store the outbox. */
+  forgetConfirmed(): void {
+    if (!this.isConfirmed || this.#captured.size === 0) return;
+    this.bookmark.update({ unconfirmed: this.bookmark.read().unconfirmed.filter((lab) => !this.#captured.has(lab)) });
+    this.#captured.clear();
+  }
+
+  async #captureLab(lab: string, change: number): Promise<void> {
+    const part = this.#newPart('run', lab);
+    const { result, run, isWithheld } = await this.workspace.capture(lab);
+    if (isWithheld) return;
+
+    if (result) await this.#addResult(lab, result);
+    if (run) await this.#addPart(part, JSON.stringify(run));
+    this.#captured.add(lab);
+    if (this.#changed.get(lab) === change) this.#changed.delete(lab);
+  }
+
+  async #addResult(lab: string, { text, rank, untested }: CapturedResult): Promise<void> {
+    const best = this.#best.get(lab);
+    const item = { sender: this.student, text, rank };
+    if (!best || rank > best.rank) await this.outbox.add(item);
+    else if (untested !== best.untested) await this.outbox.add({ ...item, slot: `retest ${lab}` }, RETEST_DELAY_MS);
+    this.#best.set(lab, { rank, untested });
+  }
+
+  /** Made before the content, so that `base` never claims a merge that the content lacks. */
+  #newPart(kind: Part['kind'], lab: string): Part {
+    const { device, merged } = this.bookmark.read();
+    return { kind, lab, device, sequence: this.bookmark.nextSequence(), base: merged };
+  }
+
+  #addPart(part: Part, content: string | Uint8Array): Promise<void> {
+    return this.outbox.add({ sender: this.student, slot: `${part.kind} ${part.lab}`, part, content });
+  }
+}

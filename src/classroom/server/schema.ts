@@ -1,0 +1,51 @@
+import { StorageError } from './atomic-database';
+import { ClassFileError } from './class-file-error';
+import { randomCode } from './codes';
+import type { ClassDatabase } from './tables';
+
+/** "QRTC", which tells a class from other SQLite files. */
+export const APPLICATION_ID = 0x51525443;
+export const FORMAT = 2;
+
+// Long values come last in each row, so that reading the other columns doesn't read them.
+const SINCE_FORMAT_1 = `
+  CREATE TABLE class (secret TEXT NOT NULL, invitation TEXT NOT NULL);
+  CREATE TABLE students (id TEXT PRIMARY KEY, name TEXT NOT NULL, code TEXT NOT NULL, digest BLOB NOT NULL UNIQUE);
+  CREATE TABLE results (
+    number INTEGER PRIMARY KEY AUTOINCREMENT, student TEXT NOT NULL, lab TEXT NOT NULL, rank REAL,
+    digest BLOB NOT NULL, size INTEGER NOT NULL, text TEXT NOT NULL, UNIQUE (student, digest));
+  CREATE TABLE entries (version INTEGER PRIMARY KEY AUTOINCREMENT, key TEXT NOT NULL UNIQUE, value TEXT NOT NULL);
+  PRAGMA application_id = ${APPLICATION_ID};`;
+
+const SINCE_FORMAT_2 = `
+  CREATE TABLE parts (
+    student TEXT NOT NULL, kind TEXT NOT NULL, lab TEXT NOT NULL, device TEXT NOT NULL, sequence INTEGER NOT NULL,
+    version INTEGER NOT NULL, summary TEXT, content BLOB NOT NULL, PRIMARY KEY (student, kind, lab, device));
+  CREATE TABLE admissions (request TEXT PRIMARY KEY, student TEXT NOT NULL);
+  PRAGMA user_version = 2;`;
+
+// Format 1 had one work file and one more recent run for each student. Its ranks counted the test, so they can't be compared.
+const FROM_FORMAT_1 = `
+  INSERT INTO parts SELECT student, 'work', '', 'format1', 1, 1, NULL, content FROM files WHERE kind = 'work';
+  INSERT INTO parts SELECT student, 'run', '', 'format1', 2, 2, NULL, CAST('{"code":"' || content || '"}' AS BLOB)
+    FROM files WHERE kind = 'cluster';
+  DROP TABLE files;
+  UPDATE results SET rank = -1 WHERE rank IS NOT NULL;`;
+
+export function createClass(database: ClassDatabase): void {
+  database.write([
+    [SINCE_FORMAT_1],
+    [SINCE_FORMAT_2],
+    ['INSERT INTO class VALUES (?, ?)', randomCode(26), randomCode(8)],
+  ]);
+}
+
+/** Only serving needs this. Grading reads either format, and leaves the file usable by the release that made it. Throws ClassFileError. */
+export function upgradeClass(database: ClassDatabase): void {
+  if (database.all('PRAGMA user_version')[0]?.user_version !== 1) return;
+  try {
+    database.write([[SINCE_FORMAT_2], [FROM_FORMAT_1]]);
+  } catch (error) {
+    throw error instanceof StorageError ? new ClassFileError(`can't upgrade the class file: ${error.message}`) : error;
+  }
+}

@@ -1,0 +1,88 @@
+import { entryOf } from '../../kernel/records';
+import { lectureCode } from '../class/lecture';
+import { printOf, type Result } from '../class/result';
+import { runOf } from '../class/run';
+import type { Author } from '../class/work-results';
+import { seedOf } from '../labs/lab-switching';
+import type { ImportedLabs } from '../persistence/imported-labs';
+import { slotOf } from '../persistence/lab-progress';
+import type { KeptResult } from '../persistence/world-store';
+import type { SimulationFactory } from '../ports';
+import { stageOf } from '../replay/stage';
+import type { Checkpoint } from '../timeline/checkpoints';
+import { isOwn, stateOf, stepsOf } from './lab-work';
+import { bestOf, gradeAttempts, keepResults, signed } from './results';
+
+/** A lab's work in a few kB. Replaying it gives the world back. */
+export interface CapturedRun {
+  readonly code: string;
+  readonly mark?: unknown;
+}
+
+export interface CapturedResult extends Pick<KeptResult, 'text' | 'rank'> {
+  /** A fingerprint of the work, while further work can change the test's points without changing the rank. */
+  readonly untested?: string;
+}
+
+export interface Capture<Run = CapturedRun> {
+  readonly run?: Run;
+  /** The one that a work file would have now. */
+  readonly result?: CapturedResult;
+  /** Also true for an imported lab that has no world to tell by. */
+  readonly mayBeDrill?: boolean;
+  /** The lab can't be graded until an exam on this computer is over. */
+  readonly isWithheld?: boolean;
+  /** The lab holds what another learner has left on this computer. */
+  readonly isOccupied?: boolean;
+}
+
+/** Earlier attempts don't change, and their best result is kept. */
+const gradedSteps = new WeakSet<Checkpoint>();
+
+/** A learner's work in one lab, open or not. It runs no test, so it is quick. Open work without an owner gets this one. */
+export async function captureLab(
+  { engine, store }: ImportedLabs,
+  factory: SimulationFactory,
+  author: Author,
+  lab: string,
+): Promise<Capture> {
+  const { persistence } = engine;
+  const { progress } = persistence;
+  const stage = stageOf(engine, factory);
+  const own = seedOf(author.name);
+  if (engine.lab === lab) persistence.learner ??= own;
+  const bestWith = async (graded: readonly KeptResult[]) => {
+    const kept = (await keepResults(store, graded)).filter((result) => result.lab === lab && isOwn(result, own));
+    return bestOf(kept, () => lab).map((result) => signed(result, author))[0];
+  };
+
+  const present = stage.labs.labs.some(({ id }) => id === lab) ? await stateOf(engine, lab) : null;
+  const isOccupied = present !== null && !isOwn(present, own);
+  const state = isOccupied && own !== undefined ? await progress.find(slotOf(lab, own)) : present;
+  // A work file may have brought a result without a world.
+  if (!state) return { isOccupied, mayBeDrill: lab.includes('@'), result: await bestWith([]) };
+
+  const isInExam = progress.hasExamAt(lab, Date.now());
+  if (isInExam && state.world.lab?.handedIn) return { isWithheld: true };
+
+  const undo = state.undo.filter((step) => !gradedSteps.has(step));
+  const best = await bestWith(await gradeAttempts(engine, stage, lab, { ...state, undo }, author));
+  if (!isInExam) for (const step of undo) gradedSteps.add(step);
+
+  const loaded = await stage.lab(state.world);
+  const isTestOpen = !state.exam?.passed && loaded?.trials?.length;
+  const run = state.moment && runOf(state.moment);
+  const mark = isOccupied ? undefined : entryOf(progress.marks, lab);
+  return {
+    isOccupied,
+    mayBeDrill: loaded?.display?.(state.world).isDrill,
+    result: best && { ...best, untested: isTestOpen ? workPrint(best) : undefined },
+    run: run ? { code: await lectureCode(run, state.world, stage), mark } : undefined,
+  };
+}
+
+/** The test runs only where the required goals are met, which gives a rank of at least 1. */
+function workPrint({ text, rank }: KeptResult): string | undefined {
+  const { run }: Result = JSON.parse(text);
+  return run && rank >= 1 ? printOf(stepsOf(run)) : undefined;
+}

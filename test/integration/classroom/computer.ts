@@ -1,0 +1,76 @@
+import { vi } from 'vitest';
+import type { Workspace } from '../../../src/classroom/record/workspace';
+import type { Author } from '../../../src/engine/class/work-results';
+import { realWallClock } from '../../../src/engine/clock/wall-clock';
+import { Engine } from '../../../src/engine/engine';
+import { labCatalogue } from '../../../src/engine/labs/catalogue';
+import { ImportedLabs } from '../../../src/engine/persistence/imported-labs';
+import { memoryStore } from '../../../src/engine/persistence/stores';
+import { answerPortfolio, type PortfolioRequests } from '../../../src/engine/portfolio/requests';
+import { simulations } from '../../../src/engine/simulations';
+import { readFileIfThere } from '../../../src/machine/files';
+import { defined } from './defined';
+
+export const LABS = ['monday', 'tuesday'];
+export const GOALS = ['one', 'two', 'three'];
+
+const goal = (id: string) =>
+  `  - {id: ${id}, text: ${id}, checks: [{probe: {machine: node1, run: test -f /root/${id}}, otherwise: missing}]}`;
+
+export const labFiles = (id: string) => ({
+  'lab.yaml': `id: ${id}\ntitle: ${id}\nworld: bare\nmachines: [node1]\ngoals:\n${GOALS.map(goal).join('\n')}\n`,
+  'en.md': '# Notes',
+  'solution.sh': `node1# touch ${GOALS.join(' ')}\n`,
+});
+
+/** A workspace, and what a student does in it. */
+export interface Computer extends Workspace {
+  /** Returns the lab's id in this workspace. */
+  open(lab: string): Promise<string>;
+  /** How many goals of the open lab are met. */
+  met(): number;
+  meetNextGoal(): Promise<void>;
+  reset(): Promise<void>;
+  /** *Save all my work*. */
+  saveAll(): Promise<Uint8Array>;
+  close(): Promise<void>;
+}
+
+const PATIENT = { timeout: 60_000, interval: 5 };
+let seeds = 0;
+
+/** The real engine, asked as the page asks it. */
+export async function realComputer(author: Author): Promise<Computer> {
+  const store = memoryStore();
+  const options = { factory: simulations, labs: labCatalogue([], async () => ({})), store, world: 'bare' };
+  const engine = new Engine({ ...options, wallClock: realWallClock(), seed: () => ++seeds, emit: () => {} });
+  await engine.start(null, false);
+
+  const labs = new ImportedLabs(engine, store);
+  const ask = <Name extends keyof PortfolioRequests>(name: Name, ...params: Parameters<PortfolioRequests[Name]>) =>
+    answerPortfolio(labs, simulations, [name, ...params]) as ReturnType<PortfolioRequests[Name]>;
+  const met = () =>
+    GOALS.filter((name) => readFileIfThere(defined(engine.world.machines.node1), `/root/${name}`) === '').length;
+
+  return {
+    met,
+    open: async (lab) => defined((await labs.add({ files: labFiles(lab), student: author.name })).lab),
+    async meetNextGoal() {
+      const before = met();
+      if (engine.terminals.states.length === 0) await engine.openTerminal(1, 'node1', 80, 24);
+      await vi.waitUntil(() => engine.terminals.states[0] === 'prompt', PATIENT);
+      engine.notice({ kind: 'terminal.input', terminal: 1, data: `touch ${GOALS[before]} # ${++seeds}\r` });
+      await vi.waitUntil(() => met() > before, PATIENT);
+    },
+    reset: () => engine.reset(),
+    close: () => engine.close(),
+    saveAll: async () => (await ask('collect', author, null, true)).bytes,
+    startedLabs: () => ask('startedLabs'),
+    capture: (lab) => ask('capture', author, lab),
+    pack: async () => (await ask('collect', author, null, false)).bytes,
+    async merge(work) {
+      const bytes = await ask('catchUp', author, work);
+      return bytes && { bytes, labs: await ask('merge', bytes) };
+    },
+  };
+}

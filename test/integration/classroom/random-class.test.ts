@@ -1,0 +1,35 @@
+import { test } from 'vitest';
+import { type Grader, localGrader, type Outcome } from '../../../src/cli/grade/graders';
+import { RELEASE_ONLY, sampleSizes } from '../../../src/kernel/test-runs';
+import { realComputer } from './computer';
+import { modelComputers } from './model-computer';
+import { RandomClass } from './random-class';
+
+const TIMEOUT_MS = 900_000;
+
+/** Replays each run once. */
+function cachingGrader(): Grader {
+  const grader = localGrader();
+  const outcomes = new Map<string, Outcome>();
+  return {
+    close: grader.close,
+    async grade(task) {
+      const run = JSON.stringify(JSON.parse(task.text).run);
+      const outcome = outcomes.get(run) ?? (await grader.grade(task));
+      outcomes.set(run, outcome);
+      return outcome;
+    },
+  };
+}
+
+for (const { size, options } of sampleSizes(10, 1_000))
+  test(`no grade is lost in ${size} classes with random faults`, { ...options, timeout: TIMEOUT_MS }, async () => {
+    const computers = await modelComputers();
+    const grader = cachingGrader();
+    for (let seed = 1; seed <= size; seed++) await new RandomClass(seed, computers, grader).play();
+  });
+
+for (const seed of [1, 2, 3])
+  test(`no grade is lost on real engines, seed ${seed}`, { ...RELEASE_ONLY, timeout: TIMEOUT_MS }, () =>
+    new RandomClass(seed, realComputer, cachingGrader()).play(),
+  );

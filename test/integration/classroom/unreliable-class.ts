@@ -1,0 +1,71 @@
+import sqlite from 'node-sqlite3-wasm';
+import { classClient } from '../../../src/classroom/live/client';
+import { StorageError } from '../../../src/classroom/server/atomic-database';
+import { classRoutes } from '../../../src/classroom/server/routes';
+import { createClass } from '../../../src/classroom/server/schema';
+import { ClassStore } from '../../../src/classroom/server/store';
+import type { ClassDatabase } from '../../../src/classroom/server/tables';
+
+/** A failure that the test has caused. */
+export class InjectedFault extends Error {}
+
+/** The real routes and store on SQLite in memory, behind a network that misbehaves while `isFaulty`. No socket is opened. */
+export class UnreliableClass {
+  isFaulty = false;
+  store!: ClassStore;
+  #routes!: ReturnType<typeof classRoutes>;
+  readonly #sqlite = new sqlite.Database();
+  readonly #delayed: Request[] = [];
+  readonly #database: ClassDatabase = {
+    all: (sql, values) => this.#sqlite.all(sql, values),
+    write: (statements) => {
+      if (this.fails(0.05)) throw new StorageError('the disk is full');
+      for (const [sql, ...values] of statements) {
+        if (values.length > 0) this.#sqlite.run(sql, values);
+        else this.#sqlite.exec(sql);
+      }
+    },
+  };
+
+  constructor(readonly random: () => number = () => 0) {
+    createClass(this.#database);
+    this.restart();
+  }
+
+  get instructor() {
+    return this.client(this.store.secret);
+  }
+
+  fails(chance: number): boolean {
+    return this.isFaulty && this.random() < chance;
+  }
+
+  /** Forgets all that the server held in memory. */
+  restart(): void {
+    this.store = new ClassStore(this.#database);
+    this.#routes = classRoutes(this.store, () => []);
+  }
+
+  /** `meanwhile` runs while a response is on its way. */
+  client(credential: string, meanwhile = async () => {}) {
+    return classClient('http://127.0.0.1/', credential, async (request) => {
+      if (request.method !== 'GET' && this.fails(0.3)) this.#delayed.push(request.clone());
+      if (this.fails(0.15)) throw new InjectedFault('the request is lost');
+      const response = await this.#routes.fetch(request);
+      await meanwhile();
+      if (this.fails(0.15)) throw new InjectedFault('the response is lost');
+      return response;
+    });
+  }
+
+  /** Delivers copies of earlier requests, in any order. */
+  async deliverDelayed(count = this.#delayed.length): Promise<void> {
+    for (let done = 0; done < count; done++)
+      for (const request of this.#delayed.splice(Math.floor(this.random() * this.#delayed.length), 1))
+        await this.#routes.fetch(request);
+  }
+
+  close(): void {
+    this.#sqlite.close();
+  }
+}
