@@ -36,6 +36,8 @@ export type QuorumReason =
   | 'waiting'
   | 'no-majority';
 
+const GRANTING: readonly QuorumReason[] = ['majority', 'two-node', 'tie-won'];
+
 export interface QuorumDecision {
   quorate: boolean;
   reason: QuorumReason;
@@ -50,41 +52,46 @@ export interface QuorumDecision {
  * Returns the votes required for quorum: a majority, or one vote if two_node is set and there are at most two voters.
  */
 export function votesNeeded(expected: number, twoNode: boolean, voters: number): number {
-  return twoNode && voters <= 2 ? 1 : Math.floor(expected / 2) + 1;
+  return isPair(twoNode, voters) ? 1 : half(expected) + 1;
 }
 
-export function decideQuorum(ballot: QuorumInputs): QuorumDecision {
-  const { options, members, deviceVotes } = ballot;
-  const votes = ballot.memberVotes + deviceVotes;
-  const expected = Math.max(ballot.expected, votes);
-  const needed = votesNeeded(expected, options.twoNode, members.length + (deviceVotes > 0 ? 1 : 0));
-  const verdict = (quorate: boolean, reason: QuorumReason): QuorumDecision => ({
-    quorate,
-    reason,
-    votes,
-    expected,
-    needed,
-  });
-  if (ballot.waiting && votes !== expected) return verdict(false, 'waiting');
-  if (votes >= needed) return verdict(true, needed * 2 > expected ? 'majority' : 'two-node');
-  if (!isTie(ballot, votes, expected, needed)) return verdict(false, 'no-majority');
-  return hasTieBreaker(ballot) ? verdict(true, 'tie-won') : verdict(false, 'tie-lost');
-}
+const half = (votes: number) => Math.floor(votes / 2);
+
+const isPair = (twoNode: boolean, voters: number) => twoNode && voters <= 2;
 
 /**
- * Whether auto_tie_breaker applies: the partition has half of the votes (rounded down) and the nodes that left cannot
- * form a majority.
+ * The node whose side wins a tie. Of a list, votequorum(5) takes the first that is on either side of the split.
  */
-function isTie({ options, members, previous }: QuorumInputs, votes: number, expected: number, needed: number) {
-  if (!options.autoTieBreaker || options.device !== null) return false;
-  return votes === Math.floor(expected / 2) && previous.length - members.length < needed;
+function decidingNode({ options, members, previous, ends }: QuorumInputs): number | undefined {
+  const choice = options.autoTieBreakerNode;
+  if (typeof choice === 'string') return ends?.[choice];
+  const bothSides = new Set([...previous, ...members]);
+  return choice.find((node) => bothSides.has(node));
 }
 
-function hasTieBreaker({ options, ends, members, previous }: QuorumInputs): boolean {
-  const { autoTieBreakerNode: wanted } = options;
-  if (wanted === 'lowest' || wanted === 'highest') return ends !== null && members.includes(ends[wanted]);
-  // The partition wins if it contains a listed node, unless a node earlier in the list was in the previous membership
-  // and may therefore be in the other half.
-  const first = wanted.findIndex((nodeId) => members.includes(nodeId));
-  return first >= 0 && !wanted.slice(0, first).some((nodeId) => previous.includes(nodeId));
+/** Whether this side has half of the votes, and the nodes that it has just lost cannot have more. */
+function isTie({ members, previous, memberVotes }: QuorumInputs, expected: number): boolean {
+  const lost = previous.filter((node) => !members.includes(node)).length;
+  const otherSide = Math.min(lost, expected - memberVotes);
+  return memberVotes === half(expected) && otherSide <= memberVotes;
+}
+
+/** Counts a partition's votes, and gives the first reason that applies to it. */
+export function decideQuorum(inputs: QuorumInputs): QuorumDecision {
+  const { options, members, memberVotes, deviceVotes, waiting } = inputs;
+  const votes = memberVotes + deviceVotes;
+  const expected = Math.max(inputs.expected, votes);
+  const voters = members.length + Math.sign(deviceVotes);
+  const needed = votesNeeded(expected, options.twoNode, voters);
+  const breaksTie = options.autoTieBreaker && options.device === null && isTie(inputs, expected);
+
+  const reasons: [QuorumReason, applies: boolean][] = [
+    ['waiting', waiting && votes < expected],
+    ['two-node', votes >= needed && isPair(options.twoNode, voters)],
+    ['majority', votes >= needed],
+    ['tie-won', breaksTie && members.some((node) => node === decidingNode(inputs))],
+    ['tie-lost', breaksTie],
+  ];
+  const reason = reasons.find(([, applies]) => applies)?.[0] ?? 'no-majority';
+  return { quorate: GRANTING.includes(reason), reason, votes, expected, needed };
 }

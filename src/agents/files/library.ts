@@ -1,8 +1,9 @@
 import { type PackageFile, symlink, textFile } from '../../machine/packages/package';
 
 /**
- * The library that OCF scripts source, in this project's own words: names, exit codes and the texts that the functions
- * print are those of resource-agents 4.12, since students' scripts call them.
+ * The library that OCF scripts source. Students' scripts depend on its interface, so the names of its files, functions
+ * and variables, their values, the exit codes and the messages are those of resource-agents 4.12. Its comments are this
+ * project's. `programs/cluster/agents/examples/shell-library.txt` compares some functions with the real ones.
  */
 const RETURN_CODES = `# Exit codes of OCF resource agents.
 OCF_SUCCESS=0
@@ -54,15 +55,16 @@ const BINARIES = `# Names of tools.
 : \${WGET:=wget}
 `;
 
+const LIBRARY = '/usr/lib/ocf/lib/heartbeat';
+
 const FUNCTIONS = `# Functions for OCF resource agents.
 
-: \${OCF_ROOT:=/usr/lib/ocf}
-: \${OCF_FUNCTIONS_DIR:=\${OCF_ROOT}/lib/heartbeat}
+for __OCF_PART in binaries directories returncodes; do
+    . ${LIBRARY}/ocf-$__OCF_PART
+done
 
-. \${OCF_FUNCTIONS_DIR}/ocf-binaries
-. \${OCF_FUNCTIONS_DIR}/ocf-returncodes
-. \${OCF_FUNCTIONS_DIR}/ocf-directories
-
+OCF_FUNCTIONS_DIR=${LIBRARY}
+OCF_ROOT=\${OCF_ROOT:-/usr/lib/ocf}
 __SCRIPT_NAME=\${0##*/}
 __OCF_ACTION=$1
 : \${OCF_RESOURCE_TYPE:=$__SCRIPT_NAME}
@@ -157,26 +159,14 @@ ocf_is_true() {
     return 1
 }
 
-ocf_is_decimal() {
-    case "$1" in
-        ""|*[!0-9]*) return 1;;
-    esac
-    return 0
+# Whether a word is made of the given digits only: __ocf_has_digits DIGITS WORD.
+__ocf_has_digits() {
+    [[ $2 =~ ^[$1]+$ ]]
 }
 
-ocf_is_hex() {
-    case "$1" in
-        ""|*[!0-9a-fA-F]*) return 1;;
-    esac
-    return 0
-}
-
-ocf_is_octal() {
-    case "$1" in
-        ""|*[!0-7]*) return 1;;
-    esac
-    return 0
-}
+ocf_is_octal() { __ocf_has_digits 0-7 "$1"; }
+ocf_is_decimal() { __ocf_has_digits 0-9 "$1"; }
+ocf_is_hex() { __ocf_has_digits 0-9A-Fa-f "$1"; }
 
 ocf_is_root() {
     [ "$(id -u)" = 0 ]
@@ -229,9 +219,6 @@ have_binary() {
 
 check_binary() {
     have_binary "$1" && return 0
-    if [ "$OCF_NOT_RUNNING" = 7 ] && ocf_is_probe; then
-        exit $OCF_NOT_RUNNING
-    fi
     ocf_exit_reason "Setup problem: couldn't find command: $1"
     exit $OCF_ERR_INSTALLED
 }
@@ -271,11 +258,10 @@ ocf_unique_rundir() {
 
 # 0: the process of a pid file runs. 1: it doesn't. 2: there is no such file.
 ocf_pidfile_status() {
-    local file=$1 pid
-    [ -e "$file" ] || return 2
-    pid=$(cat "$file")
-    kill -0 "$pid" >/dev/null 2>&1 && return 0
-    return 1
+    local pid
+    { read -r pid < "$1"; kill -0 "$pid"; } 2>/dev/null && return
+    [ -e "$1" ]
+    return $((1 + $?))
 }
 
 ocf_mk_pid() {
@@ -336,22 +322,18 @@ ocf_stop_trace() {
     set +x
 }
 
-# A resource that is nothing but a file of its name: ha_pseudo_resource NAME start|stop|status|monitor|print.
+# A resource that is nothing but a file of its name: ha_pseudo_resource NAME ACTION [FILE].
 ha_pseudo_resource() {
-    local file=\${HA_RSCTMP}/$1
-    case $2 in
-        start)
-            if [ -f "$file" ]; then
-                echo "INFO: Resource is already running"
-            else
-                touch "$file"
-            fi;;
-        stop)    rm -f "$file";;
-        status|monitor)
-            [ -f "$file" ] && return 0
-            case $2 in status) return 3;; *) return 7;; esac;;
-        print)   echo "ha_pseudo_resource $1";;
-        *)       return 3;;
+    local marker=\${3:-$HA_RSCTMP/$1} state=down
+    [ -f "$marker" ] && state=up
+    case $state:$2 in
+        up:monitor|up:status)       true;;
+        down:monitor)               return $OCF_NOT_RUNNING;;
+        *:print)                    echo "$marker";;
+        *:reload|*:restart|*:start) touch "$marker";;
+        *:stop)                     rm -f "$marker";;
+        # This is both an init script's "stopped" and an agent's "unimplemented".
+        *)                          return 3;;
     esac
 }
 
@@ -372,7 +354,8 @@ crm_mon_no_validation() {
 }
 
 systemd_is_running() {
-    [ "$(cat /proc/1/comm 2>/dev/null)" = systemd ] || command -v systemctl >/dev/null 2>&1
+    # Every simulated machine boots with systemd, so its tool is evidence enough.
+    have_binary systemctl
 }
 
 systemd_drop_in() {
@@ -401,8 +384,6 @@ if ocf_is_true "\${OCF_TRACE_RA:-$OCF_RESKEY_trace_ra}"; then
     exec 9>>"$__OCF_TRACE" && BASH_XTRACEFD=9 && printenv | sort >&9 && set -x
 fi
 `;
-
-const LIBRARY = '/usr/lib/ocf/lib/heartbeat';
 
 const TEXTS: Readonly<Record<string, string>> = {
   'ocf-binaries': BINARIES,

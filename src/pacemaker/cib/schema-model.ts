@@ -1,6 +1,8 @@
 /**
- * A model of the `pacemaker-3.9` schema: each element's attributes and children, and their allowed combinations. It is
- * based on the documentation and on the real validator's output.
+ * A model of the `pacemaker-3.9` schema: each element's attributes and children, and their allowed combinations.
+ *
+ * Its source is Pacemaker's RELAX NG schemas (the `.rng` files in /usr/share/pacemaker), which define the format. The
+ * tables state their facts and follow their order. The messages were compared with the real validator's.
  */
 
 /** An attribute's type: a named type, a list of allowed or forbidden values, or a pattern. */

@@ -1,9 +1,10 @@
+import { entryOf } from '../../kernel/records';
 import type { Element } from '../../world/xml';
 import { element } from '../../xml/new';
 import { withAttributes } from '../../xml/tree';
 import type { Upgraded } from '../release/facts/cib';
 import type { Release } from '../release/types';
-import { CLUSTER_OPTIONS, INSTANCE_ATTRIBUTES, META_ATTRIBUTES, type OptionRule } from './renamed-options';
+import { upgradeOutcome } from './renamed-options';
 import { upgradeAcls } from './upgrade-acls';
 
 /** The id prefix of elements that the upgrade adds. */
@@ -42,15 +43,12 @@ export function upgradeCib(given: Element, release: Release): Upgraded {
   return { cib: withAttributes(cib, { 'validate-with': release.cib.newestSchema }), notes };
 }
 
-const fits = (rule: OptionRule, { name, value = '' }: Readonly<Record<string, string>>): boolean =>
-  rule.old === name && (rule.only === undefined || rule.only.split('|').includes(value));
-
 class Upgrade {
   readonly notes: string[] = [];
   /** Messages about operations, which are printed after all other messages. */
   readonly #ofOperations: string[] = [];
   readonly #hasOldAcls: boolean;
-  readonly #moved = { rsc_defaults: [] as Element[], op_defaults: [] as Element[] };
+  readonly #moved: { section: string; pair: Element }[] = [];
 
   constructor(schema: string) {
     this.#hasOldAcls = schema.startsWith('pacemaker-1.');
@@ -60,7 +58,7 @@ class Upgrade {
     const children = configuration.children.map((section) => this.#section(section));
     this.notes.push(...this.#ofOperations);
     for (const name of ['op_defaults', 'rsc_defaults'] as const) {
-      const pairs = this.#moved[name];
+      const pairs = this.#moved.filter(({ section }) => section === name).map(({ pair }) => pair);
       if (pairs.length === 0) continue;
       const at = children.findIndex((section) => section.name === name);
       const section = withDefaults(children[at] ?? element(name), pairs, `${ADDED}-${name.replace('_', '-')}`);
@@ -73,10 +71,7 @@ class Upgrade {
   #section(section: Element): Element {
     switch (section.name) {
       case 'crm_config':
-        return {
-          ...section,
-          children: section.children.map((set) => this.#options(set, CLUSTER_OPTIONS, 'Cluster properties')),
-        };
+        return { ...section, children: section.children.map((set) => this.#options(set)) };
       case 'acls':
         return this.#hasOldAcls ? upgradeAcls(section) : section;
       case 'nodes':
@@ -88,42 +83,20 @@ class Upgrade {
     }
   }
 
-  /** Records the upgrade message for one option, followed by any advice. */
-  #addNote(table: string, who: string, rule: OptionRule): void {
-    const level = rule.isWarning ? 'WARNING' : rule.name === undefined && rule.advice !== undefined ? 'INFO' : 'DEBUG';
-    const matching = rule.only === undefined ? '' : ` for matching ${rule.only}`;
-    let text = `dropping ${rule.old}${matching}`;
-    if (rule.name !== undefined) {
-      const redefined = rule.value === undefined ? '' : `, redefined as ${rule.value}`;
-      const verb = rule.under
-        ? `moving ${rule.old} under ${rule.under}`
-        : `${rule.name === rule.old ? 'keeping' : 'renaming'} ${rule.old}`;
-      const unless = rule.under ? ' unless already defined there' : '';
-      const comma = rule.value !== undefined && matching !== '' ? ',' : '';
-      text = `${verb} as ${rule.name}${unless}${redefined}${comma}${matching}`;
-    }
-    const notes = table === 'Resources-operation' ? this.#ofOperations : this.notes;
-    notes.push(`${level}: ${table}: ${who}: ${text}`);
-    if (rule.advice !== undefined) notes.push(`${level}: ${table}: ... ${rule.advice}`);
-  }
+  /** Upgrades a set of options. `resource` is its owner's id. */
+  #options(set: Element, resource = ''): Element {
+    const children = set.children.flatMap((old) => {
+      const outcome = upgradeOutcome(set, old);
+      if (!outcome) return old;
 
-  /** Applies the upgrade rules to a set of options. `owner` is the resource to name in the messages. */
-  #options(set: Element, rules: readonly OptionRule[], table: string, owner?: string): Element {
-    const children = set.children.flatMap((pair) => {
-      const rule = pair.name === 'nvpair' ? rules.find((each) => fits(each, pair.attributes)) : undefined;
-      if (!rule) return [pair];
-      this.#addNote(
-        table,
-        owner === undefined ? (pair.attributes.id ?? '') : `${owner} (meta=${set.attributes.id})`,
-        rule,
-      );
-      if (rule.name === undefined) return [];
-      const made = withAttributes(pair, {
-        name: rule.name,
-        ...(rule.value === undefined ? {} : { value: rule.value }),
-      });
-      if (rule.under === undefined) return [made];
-      if (rule.under !== 'meta_attributes') this.#moved[rule.under].push(made);
+      const { says, becomes, section } = outcome;
+      const ids = { pair: old.attributes.id, set: set.attributes.id, resource };
+      for (const line of says) this.notes.push(line.replace(/\{(\w+)\}/g, (_, name) => entryOf(ids, name) ?? ''));
+      if (!becomes) return [];
+
+      const pair = withAttributes(old, becomes);
+      if (section === undefined) return pair;
+      this.#moved.push({ section, pair });
       return [];
     });
     return { ...set, children };
@@ -132,12 +105,9 @@ class Upgrade {
   #node(node: Element): Element {
     const { id, uname, type } = node.attributes;
     if (type !== 'normal') return node;
-    this.#addNote('Cluster node', `${uname} (id=${id})`, {
-      old: 'type',
-      name: 'type',
-      only: 'normal',
-      value: 'member',
-    });
+    this.notes.push(
+      `DEBUG: Cluster node: ${uname} (id=${id}): keeping type as type, redefined as member, for matching normal`,
+    );
     return withAttributes(node, { type: 'member' });
   }
 
@@ -145,10 +115,7 @@ class Upgrade {
     const { id = '' } = resource.attributes;
     const requirements: Element[] = [];
     const children = resource.children.map((child) => {
-      if (child.name === 'instance_attributes')
-        return this.#options(child, INSTANCE_ATTRIBUTES, 'Resource instance_attributes');
-      if (child.name === 'meta_attributes')
-        return this.#options(child, META_ATTRIBUTES, 'Resource meta_attributes', id);
+      if (child.name.endsWith('_attributes')) return this.#options(child, id);
       if (child.name !== 'operations') return child.children.length > 0 ? this.#resource(child) : child;
       return { ...child, children: child.children.map((op) => this.#operation(op, id, requirements)) };
     });
@@ -162,16 +129,18 @@ class Upgrade {
     const { requires, ...attributes } = op.attributes;
     if (requires === undefined) return op;
     const { id = '', name = '' } = attributes;
-    const isKept = name === 'start' || name === 'promote';
-    this.#addNote(
-      'Resources-operation',
-      `${id} (rsc=${resource})`,
-      isKept
-        ? { old: 'requires', name: 'requires', under: 'meta_attributes', only: 'start|promote' }
-        : { old: 'requires', advice: 'only start/promote operation taken into account' },
-    );
-    if (isKept)
+    const subject = `Resources-operation: ${id} (rsc=${resource})`;
+    if (name === 'start' || name === 'promote') {
       requirements.push(element('nvpair', { id: `${ADDED}${id}-meta-requires`, name: 'requires', value: requires }));
+      this.#ofOperations.push(
+        `DEBUG: ${subject}: moving requires under meta_attributes as requires unless already defined there for matching start|promote`,
+      );
+    } else {
+      this.#ofOperations.push(
+        `INFO: ${subject}: dropping requires`,
+        'INFO: Resources-operation: ... only start/promote operation taken into account',
+      );
+    }
     return { ...op, attributes };
   }
 }

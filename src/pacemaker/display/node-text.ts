@@ -19,19 +19,34 @@ export function nodeStatus(node: Node, showHealth = true): string {
   return health === 'green' ? presenceText(node) : `${presenceText(node)} (health is ${health.toUpperCase()})`;
 }
 
+/** The modes that take a node out of normal service. A node in both is shown in the first. */
+export const NODE_MODES = ['standby', 'maintenance'] as const;
+
+export const nodeMode = (node: Node) => NODE_MODES.find((mode) => node[mode]) ?? null;
+
+/** Each condition's text for a node that is online, and for one that is not. */
+const PRESENCE = {
+  normal: ['online', 'OFFLINE'],
+  maintenance: ['maintenance', 'OFFLINE (maintenance)'],
+  standby: ['standby', 'OFFLINE (standby)'],
+  pending: ['pending', 'pending'],
+  unclean: ['UNCLEAN (online)', 'UNCLEAN (offline)'],
+  uncleanPending: ['UNCLEAN (online)', 'UNCLEAN (pending)'],
+} as const;
+
+function conditionOf(node: Node): keyof typeof PRESENCE {
+  if (node.pending) return node.unclean ? 'uncleanPending' : 'pending';
+  return node.unclean ? 'unclean' : (nodeMode(node) ?? 'normal');
+}
+
 function presenceText(node: Node): string {
-  if (node.unclean) {
-    if (node.online) return 'UNCLEAN (online)';
-    return node.pending ? 'UNCLEAN (pending)' : 'UNCLEAN (offline)';
-  }
-  if (node.pending) return 'pending';
-  if (node.standby === 'on-fail' && node.online) return 'standby (on-fail)';
-  if (node.standby) {
-    if (!node.online) return 'OFFLINE (standby)';
-    return node.active.length > 0 ? 'standby (with active resources)' : 'standby';
-  }
-  if (node.maintenance) return node.online ? 'maintenance' : 'OFFLINE (maintenance)';
-  return node.online ? 'online' : 'OFFLINE';
+  const text = PRESENCE[conditionOf(node)][node.online ? 0 : 1];
+  return text === 'standby' ? text + standbyRemark(node) : text;
+}
+
+function standbyRemark({ standby, active }: Node): string {
+  if (standby === 'on-fail') return ' (on-fail)';
+  return active.length > 0 ? ' (with active resources)' : '';
 }
 
 function kindPrefix(node: Node): string {

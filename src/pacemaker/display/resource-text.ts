@@ -47,22 +47,19 @@ export function isDisabled(resource: Resource): boolean {
   return target === Role.Stopped || (target === Role.Unpromoted && isPromotable(resource));
 }
 
-/** The flags shown in parentheses after a primitive's state. */
+/** The flags shown in parentheses after a primitive's state, in their printed order. */
 function flagsOf(resource: Primitive, node: Node | null, release: Release): string[] {
-  const flags: string[] = [];
-  if (node && !node.online && node.unclean) flags.push('UNCLEAN');
-  if (node && node === resource.status.lock?.node) flags.push('LOCKED');
-  if (resource.status.pending?.entry.task === 'monitor') flags.push('Monitoring');
+  const { pending, lock, failureIgnored } = resource.status;
   const target = configuredRole(resource);
-  if (target === Role.Stopped) flags.push('disabled');
-  else if (target === Role.Unpromoted && isPromotable(resource)) {
-    if (release.display.marksEveryUnpromotable || resource.status.role > Role.Unpromoted)
-      flags.push('target-role:Unpromoted');
-  }
-  if (resource.blocked) flags.push('blocked');
-  else flags.push(...managementFlags(resource, release));
-  if (resource.status.failureIgnored) flags.push('failure ignored');
-  return flags;
+  const [management] = resource.blocked ? ['blocked'] : managementFlags(resource, release);
+  return [
+    node?.unclean && !node.online && 'UNCLEAN',
+    lock?.node === node && 'LOCKED',
+    pending?.entry.task === 'monitor' && pending.entry.intervalMs > 0 && 'Monitoring',
+    isDisabled(resource) && (target === Role.Stopped ? 'disabled' : `target-role:${resource.meta.get('target-role')}`),
+    management,
+    failureIgnored && 'failure ignored',
+  ].filter((flag) => typeof flag === 'string');
 }
 
 /** A resource's display name. Anonymous clone instances are shown without their instance number. */

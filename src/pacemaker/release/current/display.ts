@@ -30,7 +30,6 @@ export const display: DisplayFacts = {
   },
   wholeUnits: true,
   marksMaintenance: true,
-  marksEveryUnpromotable: true,
   describesAll: true,
   launcherInSummary: true,
   countsShownMembers: true,

@@ -9,8 +9,6 @@ export interface DisplayFacts {
   readonly wholeUnits: boolean;
   /** Whether resources in maintenance are marked as such instead of as unmanaged. */
   readonly marksMaintenance: boolean;
-  /** Whether every instance shows the target role Unpromoted, instead of only those that are still promoted. */
-  readonly marksEveryUnpromotable?: true;
   /** Whether every kind of resource shows its description, in parentheses, instead of primitives only. */
   readonly describesAll: boolean;
   /** Whether pacemakerd's state is part of the summary, with the local node, instead of a line above it. */

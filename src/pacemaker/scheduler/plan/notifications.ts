@@ -1,108 +1,134 @@
-/** Creates the `notify` operations of a clone's instances before and after each phase. */
+/**
+ * Creates the `notify` operations of clone instances. A transition is a timeline of announcements, and an instance
+ * hears those that fall within one of its stays on a node.
+ */
 
 import type { Clone, Node, Primitive } from '../model/resource';
 import { Role } from '../model/role';
 import type { Phase } from '../model/task';
-import { cloneOf, primitivesOf } from '../model/tree';
-import { type Action, isCancellation } from './action';
+import { cloneOf, isRemote, primitivesOf } from '../model/tree';
+import { type Action, isCancellation, runs } from './action';
 import type { Draft } from './draft';
 import { describeNotification, phasesOf } from './milestones';
 import { notificationVariables } from './notification-variables';
-import { notificationTasks } from './phases';
+import { isPhase, notificationTasks } from './phases';
 
-/** The two pseudo-actions that enclose one round of notifications. */
-interface Round {
+const TIMELINE = [
+  'pre_notify_demote',
+  'post_notify_demote',
+  'pre_notify_stop',
+  'post_notify_stop',
+  'pre_notify_start',
+  'post_notify_start',
+  'pre_notify_promote',
+  'post_notify_promote',
+] as const;
+
+/** A point on the timeline, named as the operation that delivers its announcement. */
+type Moment = (typeof TIMELINE)[number];
+
+/** The part of the timeline that an instance spends on a node. */
+interface Stay {
+  readonly instance: Primitive;
+  readonly node: Node;
+  readonly moments: readonly Moment[];
+}
+
+/** One piece of news, which is delivered between two pseudo-actions. */
+interface Announcement {
+  readonly moment: Moment;
   readonly begin: Action;
   readonly end: Action;
 }
 
-export function addNotifications(draft: Draft, clone: Clone): void {
-  const variables = notificationVariables(draft, clone);
-  for (const phase of phasesOf(clone)) {
-    if (phase !== 'stop' && variables[`notify_${phase}_resource`] === ' ') continue;
-    const [pre, preDone, post, postDone] = notificationTasks(phase).map((task) => draft.find(clone, task) as Action);
-    const before = { begin: pre as Action, end: preDone as Action };
-    const after = { begin: post as Action, end: postDone as Action };
-    for (const instance of primitivesOf(clone)) {
-      addVariables(draft, instance, phase, variables);
-      for (const { node, isBefore, isAfter } of notificationTargets(draft, instance, phase)) {
-        if (isBefore) notify(draft, instance, node, before, variables);
-        if (isAfter) notify(draft, instance, node, after, variables);
-      }
+const span = (first: Moment, last: Moment) => TIMELINE.slice(TIMELINE.indexOf(first), TIMELINE.indexOf(last) + 1);
+
+const isReachable = (draft: Draft, node: Node) => draft.placement.isOnline(node) && !draft.unclean.has(node);
+
+/** Where an instance is found and where it ends up. If it is left running, the two stays join up. */
+function staysOf(draft: Draft, instance: Primitive): Stay[] {
+  const undergoes = (phase: Phase) => draft.all(instance, phase).some(({ required }) => required.holds);
+  const early = span('pre_notify_demote', undergoes('stop') ? 'pre_notify_stop' : 'post_notify_stop');
+  const late = span(undergoes('start') ? 'post_notify_start' : 'pre_notify_start', 'post_notify_promote');
+
+  // No agent is left to listen where a fencing stands in for the stop.
+  const stays = instance.status.activeOn
+    .filter((node) => !(isRemote(node) && draft.find(instance, 'stop', node)?.pseudo))
+    .map((node) => ({ instance, node, moments: early }));
+  const { node, role } = draft.target(instance);
+  const arrives = !undergoes('start') || draft.all(instance, 'start').some(runs);
+  if (node && role > Role.Stopped && (arrives || !isRemote(node))) stays.push({ instance, node, moments: late });
+  return stays;
+}
+
+/** The announcements around a phase that this transition makes. */
+function announcementsOf(draft: Draft, clone: Clone, phase: Phase): Announcement[] {
+  const milestones = notificationTasks(phase).map((task) => draft.find(clone, task));
+  return (['pre', 'post'] as const).flatMap((type, at) => {
+    const [begin, end] = milestones.slice(2 * at);
+    return begin && end && runs(begin) ? { moment: `${type}_notify_${phase}` as const, begin, end } : [];
+  });
+}
+
+type Variables = Readonly<Record<string, string>>;
+
+/** Adds to an agent's environment. What a fencing has put there stays, so the agent sees only the lost instance stop. */
+function tell(action: Action, variables: Variables): void {
+  action.meta = { ...variables, ...action.meta };
+}
+
+/** The planned starts, stops, promotions and demotions of some instances. */
+const changesOf = (draft: Draft, instances: readonly Primitive[]): Action[] =>
+  instances.flatMap((each) => draft.actionsOf(each)).filter(({ task, required }) => isPhase(task) && required.holds);
+
+/** Plans an operation for each pair of a stay and an announcement that meet. */
+function deliver(
+  draft: Draft,
+  announcements: readonly Announcement[],
+  stays: readonly Stay[],
+  variables: Variables,
+): void {
+  for (const { instance, node, moments } of stays.filter((stay) => isReachable(draft, stay.node))) {
+    const monitors = draft.actionsOf(instance).filter((action) => action.intervalMs > 0 && !isCancellation(action));
+    for (const { moment, begin, end } of announcements.filter((each) => moments.includes(each.moment))) {
+      const delivery = draft.operation(instance, moment, node, { kind: 'routine' });
+      delivery.operation = 'notify';
+      tell(delivery, { ...variables, ...begin.meta });
+      draft.link(begin, delivery);
+      draft.link(delivery, end);
+      if (moment.startsWith('post')) for (const monitor of monitors) draft.link(end, monitor);
     }
   }
 }
 
-/** Adds the notification variables to the instance's own start, stop, promote or demote action. */
-function addVariables(draft: Draft, instance: Primitive, phase: Phase, variables: Record<string, string>): void {
-  for (const action of draft.all(instance, phase))
-    if (action.required.holds && action.node) action.meta = { ...variables, ...action.meta };
+/** Announces each phase of a solved plan, and tells the agents what all the instances are doing. */
+export function addNotifications(draft: Draft, clone: Clone): void {
+  const instances = primitivesOf(clone);
+  const stays = instances.flatMap((instance) => staysOf(draft, instance));
+  const variables = notificationVariables(draft, clone);
+  const changes = changesOf(draft, instances);
+  for (const change of changes) tell(change, variables);
+
+  // A change that cannot run is no news, but a stop is announced even then.
+  const news = new Set(changes.filter((change) => runs(change) || change.task === 'stop').map(({ task }) => task));
+  for (const phase of phasesOf(clone))
+    if (news.has(phase)) deliver(draft, announcementsOf(draft, clone, phase), stays, variables);
 }
 
-/** The nodes on which an instance is notified before or after a phase. Only an active instance is notified. */
-function notificationTargets(
-  draft: Draft,
-  instance: Primitive,
-  phase: Phase,
-): { node: Node; isBefore: boolean; isAfter: boolean }[] {
-  if (phase === 'stop' || phase === 'demote') {
-    const stop = draft.find(instance, 'stop');
-    const isAfter = phase === 'demote' || !stop?.required.holds;
-    const isFenced = (node: Node) => stop?.pseudo === true && (draft.unclean.has(node) || node.needsReset);
-    return instance.status.activeOn
-      .filter((node) => !isFenced(node))
-      .map((node) => ({ node, isBefore: true, isAfter }));
-  }
-  const { node, role } = draft.target(instance);
-  if (!node || role === Role.Stopped) return [];
-  const start = draft.find(instance, 'start');
-  if (start && node.connection && draft.find(node.connection, 'start')?.blocked.holds) return [];
-  return [{ node, isBefore: phase === 'promote' || !start?.required.holds, isAfter: true }];
-}
-
-function notify(
-  draft: Draft,
-  instance: Primitive,
-  node: Node,
-  { begin, end }: Round,
-  variables: Record<string, string>,
-): void {
-  if (!draft.placement.isOnline(node) || begin.blocked.holds) return;
-  const { notify_type: type, notify_operation: phase } = begin.meta as {
-    notify_type: 'pre' | 'post';
-    notify_operation: Phase;
-  };
-  const action = draft.operation(
-    instance,
-    `${type}_notify_${phase}`,
-    node,
-    begin.required.holds ? { kind: 'required', other: begin, source: null } : null,
-  );
-  action.operation = 'notify';
-  action.meta = { ...variables, ...begin.meta, ...action.meta };
-  draft.link(begin, action);
-  draft.link(action, end);
-  if (type !== 'post') return;
-  for (const monitor of draft.actionsOf(instance))
-    if (monitor.intervalMs > 0 && !isCancellation(monitor)) draft.link(end, monitor);
-}
-
-/** Sends post-stop notifications to the other instances once fencing has stopped an instance. */
+/** Announces a lost instance as stopped as soon as its node is fenced, without waiting for the clone's stop phase. */
 export function notifyOfFencing(draft: Draft, lost: Primitive, fencing: Action): void {
-  const clone = cloneOf(lost);
-  if (!clone) return;
-  const [begin, end] = (['post', 'confirmed-post'] as const).map((type) => {
-    const milestone = draft.event(lost, `${type}_notify_stonith`, null, true);
+  const begin = draft.event(lost, 'post_notify_stonith', null, true);
+  const end = draft.event(lost, 'confirmed-post_notify_stonith', null, true);
+  for (const milestone of [begin, end]) {
     describeNotification(milestone, 'stop', 'post');
-    milestone.required.assert({ kind: 'required', other: fencing, source: null });
-    return milestone;
-  }) as [Action, Action];
+    milestone.required.assert({ kind: 'routine' });
+  }
   draft.link(fencing, begin);
   draft.link(begin, end);
+
+  const instances = primitivesOf(cloneOf(lost) ?? lost);
   const variables = { notify_stop_resource: lost.id, notify_stop_uname: fencing.node?.name ?? '' };
-  for (const instance of primitivesOf(clone)) {
-    for (const phase of phasesOf(clone)) addVariables(draft, instance, phase, variables);
-    for (const { node, isAfter } of notificationTargets(draft, instance, 'stop'))
-      if (isAfter) notify(draft, instance, node, { begin, end }, variables);
-  }
+  for (const change of changesOf(draft, instances)) tell(change, variables);
+  const stays = instances.flatMap((instance) => staysOf(draft, instance));
+  deliver(draft, [{ moment: 'post_notify_stop', begin, end }], stays, variables);
 }

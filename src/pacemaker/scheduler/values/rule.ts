@@ -29,18 +29,11 @@ export interface RuleContext {
 }
 
 /** A rule holds when all (boolean-op=and, the default) or any of its expressions hold. */
-export function ruleHolds(reference: Element, context: RuleContext): boolean {
-  const rule = context.resolve?.(reference) ?? reference;
-  const any = rule.attributes['boolean-op']?.toLowerCase() === 'or';
-  let empty = true;
-  for (const expression of rule.children) {
-    const holds = expressionHolds(expression, context);
-    if (holds === null) continue;
-    empty = false;
-    if (any && holds) return true;
-    if (!any && !holds) return false;
-  }
-  return empty || !any;
+export function ruleHolds(rule: Element, context: RuleContext): boolean {
+  const { attributes, children } = context.resolve?.(rule) ?? rule;
+  return attributes['boolean-op']?.toLowerCase() === 'or'
+    ? children.some((child) => expressionHolds(child, context) === true)
+    : children.every((child) => expressionHolds(child, context) !== false);
 }
 
 /** Whether an element applies: it has no rules, or at least one of them holds. */

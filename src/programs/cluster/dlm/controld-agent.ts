@@ -2,9 +2,11 @@
 
 import { OCF } from '../../../pacemaker/executor/agent';
 import { releaseOf } from '../../../pacemaker/release/profile';
+import { parseBoolean } from '../../../pacemaker/scheduler/values/interval';
 import type { Actions, AgentProcess } from '../agents/scripted';
 import { awaitsMerge, isNode } from './peers';
 
+const STARTUP_MS = 1000;
 const POLL_INTERVAL_MS = 1000;
 
 const daemonOf = ({ process }: AgentProcess) => process.machine.dlm?.daemon;
@@ -21,55 +23,77 @@ async function validate(run: AgentProcess): Promise<number> {
   return run.process.exit(OCF.notConfigured);
 }
 
-/** Lockspaces without a daemon can't be recovered: only a new boot gets rid of them. */
-async function monitor(run: AgentProcess): Promise<number> {
-  const { process } = run;
-  await validate(run);
-  if (isNode(process.machine) && awaitsMerge(process.machine)) {
-    await run.log('ERROR', 'DLM status is: stateful_merge_wait');
-    return OCF.error;
-  }
-  if (daemonOf(run)) return OCF.ok;
-  if (!process.machine.dlm?.lockspaces.length) return OCF.notRunning;
-  await run.log('ERROR', 'Uncontrolled lockspace exists, system must reboot. Executing suicide fencing');
-  await process.run([
-    'stonith_admin',
-    `--reboot=${process.machine.pacemaker?.nodeName ?? process.machine.hostname}`,
-    '--tag',
-    'controld',
-  ]);
-  return OCF.error;
+/** `split`: partitions have met again unfenced. `abandoned`: the kernel has lockspaces that no daemon looks after. */
+type State = 'stopped' | 'running' | 'split' | 'abandoned';
+
+type Step = (run: AgentProcess) => Promise<number>;
+
+function stateOf(run: AgentProcess): State {
+  const { machine } = run.process;
+  if (daemonOf(run)) return isNode(machine) && awaitsMerge(machine) ? 'split' : 'running';
+  return machine.dlm?.lockspaces.length ? 'abandoned' : 'stopped';
 }
 
-async function start(run: AgentProcess): Promise<number> {
+/** The result of each action in each state, or the step that gives it. */
+const RESPONSES: Readonly<Record<State, Readonly<Record<'start' | 'stop' | 'monitor', number | Step>>>> = {
+  stopped: { start: launch, stop: OCF.ok, monitor: OCF.notRunning },
+  running: { start: OCF.ok, stop: terminate, monitor: OCF.ok },
+  split: { start: OCF.error, stop: terminate, monitor: OCF.error },
+  abandoned: { start: fenceSelf, stop: fenceSelf, monitor: fenceSelf },
+};
+
+const COMPLAINTS: Readonly<Partial<Record<State, string>>> = {
+  split: 'DLM status is: stateful_merge_wait',
+  abandoned: 'Uncontrolled lockspace exists, system must reboot. Executing suicide fencing',
+};
+
+function respondTo(action: keyof (typeof RESPONSES)[State]): Step {
+  return async (run) => {
+    if (action !== 'stop') await validate(run);
+    const state = stateOf(run);
+    const complaint = COMPLAINTS[state];
+    if (complaint) await run.log('ERROR', complaint);
+    const response = RESPONSES[state][action];
+    return typeof response === 'number' ? response : response(run);
+  };
+}
+
+async function launch(run: AgentProcess): Promise<number> {
   const { process, parameters } = run;
-  const state = await monitor(run);
-  if (state !== OCF.notRunning) return state;
-  await process.run(['modprobe', 'dlm']);
-  const fences = await run.output(
-    'crm_attribute',
-    '--type=crm_config',
-    '--name=stonith-enabled',
-    '--query',
-    '--quiet',
-    '--default=true',
-  );
-  if (!run.isTrue('allow_stonith_disabled') && !/^(yes|true|1|on)$/i.test(fences)) {
+  await process.capture(['modprobe', 'dlm']);
+  const fencing = await run.output('crm_attribute', '-Gq', '-n', 'stonith-enabled', '-d', 'true');
+  if (!parseBoolean(fencing) && !run.isTrue('allow_stonith_disabled')) {
     await run.log('ERROR', 'The cluster property stonith-enabled may not be deactivated to use the DLM');
     return OCF.notConfigured;
   }
-  await process.run([parameters.daemon || 'dlm_controld', ...((parameters.args || '-s 0').match(/\S+/g) ?? [])]);
-  await process.sleep(POLL_INTERVAL_MS);
-  return monitor(run);
+  const policy = await process.capture(['crm_attribute', '-Gq', '-n', 'no-quorum-policy']);
+  if (policy.stdout.trim() !== 'freeze')
+    await run.log(
+      'WARNING',
+      'The DLM cluster best practice suggests to set the cluster property "no-quorum-policy=freeze"',
+    );
+
+  await run.output(parameters.daemon || 'dlm_controld', ...((parameters.args || '-s 0').match(/\S+/g) ?? []));
+  await process.sleep(STARTUP_MS);
+  return respondTo('monitor')(run);
 }
 
-async function stop(run: AgentProcess): Promise<number> {
-  const { process } = run;
-  const daemon = daemonOf(run);
-  if (!daemon) return process.machine.dlm?.lockspaces.length ? monitor(run) : OCF.ok;
-  if ((await process.run(['kill', '-TERM', `${daemon.pid}`])) !== 0) return OCF.error;
-  while (daemonOf(run)) await process.sleep(POLL_INTERVAL_MS);
+/** The daemon stays while it has lockspaces, and then the stop times out. */
+async function terminate(run: AgentProcess): Promise<number> {
+  await run.output('kill', String(daemonOf(run)?.pid));
+  while (daemonOf(run)) await run.process.sleep(POLL_INTERVAL_MS);
   return OCF.ok;
 }
 
-export const actions: Actions = { start, stop, monitor, 'validate-all': validate };
+/** Lockspaces without a daemon can't be recovered: only a new boot gets rid of them. */
+async function fenceSelf(run: AgentProcess): Promise<number> {
+  await run.output('stonith_admin', `--reboot=${await run.output('crm_node', '-n')}`, '--tag', 'controld');
+  return OCF.error;
+}
+
+export const actions: Actions = {
+  start: respondTo('start'),
+  stop: respondTo('stop'),
+  monitor: respondTo('monitor'),
+  'validate-all': validate,
+};

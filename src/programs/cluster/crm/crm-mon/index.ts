@@ -22,7 +22,8 @@ import { EX, releaseOptions, Tool, ToolError, usageScreen, versionText } from '.
 import type { StatusView } from './facts';
 import { errorPage, htmlPage } from './html';
 import { defaultSections, exclude, include, type Section, UnknownSectionError } from './sections';
-import { simpleStatus, statusText } from './text';
+import { simpleStatus } from './simple-status';
+import { statusText } from './text';
 import { statusXml } from './xml';
 
 const OPTIONS = optionList(

@@ -1,6 +1,5 @@
 import { entryOf } from '../../../../kernel/records';
 import { briefLines } from '../../../../pacemaker/display/brief-text';
-import { instanceCounts } from '../../../../pacemaker/display/cluster-text';
 import { nodeListLines, nodeStatus } from '../../../../pacemaker/display/node-text';
 import { descriptionText, primitiveLine, resourceLines } from '../../../../pacemaker/display/resource-text';
 import { rcText } from '../../../../pacemaker/exit-status';
@@ -291,28 +290,4 @@ function banBlock(view: StatusView): string[] {
     return bullet(1, `${ban.id}\tprevents ${ban.resource} from running ${as}on ${fullName(view, ban.node)}`);
   });
   return lines.length > 0 ? ['Negative Location Constraints:', ...lines] : [];
-}
-
-/** One line for monitoring systems, and the exit status that goes with it. */
-export function simpleStatus(view: StatusView): string {
-  const { cluster } = view;
-  const problems: string[] = [];
-  let online = 0;
-  let standby = 0;
-  let maintenance = 0;
-  for (const node of cluster.nodes) {
-    if (node.standby && node.online) standby++;
-    else if (node.maintenance && node.online) maintenance++;
-    else if (node.online) online++;
-    else problems.push(`offline node: ${node.name}`);
-  }
-  if (problems.length > 0 || !cluster.dc) {
-    const noDc = cluster.dc ? '' : `No DC${problems.length > 0 ? ', ' : ''}`;
-    return `CLUSTER WARN: ${noDc}${problems.join(' ')}\n`;
-  }
-  const { resources } = instanceCounts(cluster);
-  let text = `CLUSTER OK: ${counted(online, 'node')} online`;
-  if (standby > 0) text += `, ${counted(standby, 'standby node')}`;
-  if (maintenance > 0) text += `, ${counted(maintenance, 'maintenance node')}`;
-  return `${text}, ${counted(resources, 'resource instance')} configured\n`;
 }

@@ -10,7 +10,7 @@ import { descendant } from '../../../../xml/walk';
 import { EX, type Tool, ToolError } from '../tool';
 import { type Context, fail } from './context';
 
-function nodeNamed(context: Context, name: string): Node {
+export function nodeNamed(context: Context, name: string): Node {
   const node = context.cluster.node(name);
   if (!node) fail(`Node '${name}' not found`, EX.noSuch);
   return node;
@@ -51,7 +51,13 @@ function endOfLife(tool: Tool): string | null {
 }
 
 /** A constraint on the resource that was named (not on the group or clone that holds it) for a node with a score, limited in time where there is an end. */
-function constraint(kind: 'ban' | 'prefer', name: string, node: Node, promoted: boolean, end: string | null): Element {
+export function constraint(
+  kind: 'ban' | 'prefer',
+  name: string,
+  node: Node,
+  promoted: boolean,
+  end: string | null,
+): Element {
   const id = kind === 'ban' ? `cli-ban-${name}-on-${node.name}` : `cli-prefer-${name}`;
   const score = kind === 'ban' ? '-INFINITY' : 'INFINITY';
   const base = { id, rsc: name, role: promoted ? 'Promoted' : 'Started' };
@@ -86,7 +92,7 @@ function warn(tool: Tool, name: string, node: Node, promoted: boolean): void {
   );
 }
 
-function put(tool: Tool, input: Element): void {
+export function put(tool: Tool, input: Element): void {
   tool.change({ kind: 'modify', section: 'constraints', input, allowCreate: true });
 }
 

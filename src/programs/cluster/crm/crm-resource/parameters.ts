@@ -7,9 +7,12 @@ import { xml, xmlText } from '../output';
 import { EX, type Tool } from '../tool';
 import { type Context, fail, isConfigured } from './context';
 
+/** A restart works on a meta attribute without -m. */
+const isMeta = ({ args }: Tool) => args.has('meta') || args.has('restart');
+
 /** Kind of attribute set that -m and -z choose. */
 function setName(tool: Tool): string {
-  if (tool.args.has('meta')) return 'meta_attributes';
+  if (isMeta(tool)) return 'meta_attributes';
   return tool.args.has('utilization') ? 'utilization' : 'instance_attributes';
 }
 
@@ -111,7 +114,7 @@ function targetOf(
   );
   const ownId = own.written.attributes.id;
   const mine = all.find((each) => each.owner === ownId) ?? null;
-  if (tool.args.has('force') || !tool.args.has('meta')) return { target: own, found: mine };
+  if (tool.args.has('force') || !isMeta(tool)) return { target: own, found: mine };
   if (all.length > 1) listAmbiguous(tool, name, all);
   if (own.kind === 'clone') {
     const child = all.find((each) => each.owner !== ownId);
@@ -126,13 +129,14 @@ function targetOf(
   }
   if (clone && !mine) {
     const cloneId = clone.written.attributes.id;
-    tool.inform(`Performing ${verb} of '${name}' on '${cloneId}', the parent of '${ownId}'\n`);
+    const child = tool.args.has('restart') ? own.id : ownId;
+    tool.inform(`Performing ${verb} of '${name}' on '${cloneId}', the parent of '${child}'\n`);
     return { target: clone, found: all.find((each) => each.owner === cloneId) ?? null };
   }
   return { target: own, found: mine };
 }
 
-function store(context: Context, target: Resource, name: string, value: string, found: FoundPair | null): void {
+function store(context: Context, target: Resource, name: string, value: string, found: FoundPair | null): FoundPair {
   const { tool } = context;
   const owner = target.written;
   const ownerId = owner.attributes.id ?? '';
@@ -142,7 +146,7 @@ function store(context: Context, target: Resource, name: string, value: string, 
     tool.change({ kind: 'modify', section: 'resources', input, allowCreate: true });
     reportSetting(tool, owner, undefined, input);
     tool.inform(`Set '${found.owner}' option: id=${pairId} name=${name} value=${value}\n`);
-    return;
+    return found;
   }
   const setId = tool.args.value('set-name') ?? `${ownerId}-${setName(tool)}`;
   const pairId = tool.args.value('nvpair') ?? `${setId}-${name}`;
@@ -153,6 +157,7 @@ function store(context: Context, target: Resource, name: string, value: string, 
   tool.inform(
     `Set '${ownerId}' option: id=${tool.args.has('nvpair') ? '(null)' : pairId} set=${setId} name=${name} value=${value}\n`,
   );
+  return { owner: ownerId, set: setId, pair };
 }
 
 /** Adds a changed pair to XML output. `setId` is given only for a new pair. */
@@ -189,7 +194,7 @@ export function setParameter(context: Context): number {
 
 /** What is done to a meta attribute of a group is also done to its members that have a value of their own. */
 function inMembers(tool: Tool, resource: Resource, name: string): { member: Resource; found: FoundPair }[] {
-  if (resource.kind !== 'group' || tool.args.has('force') || !tool.args.has('meta')) return [];
+  if (resource.kind !== 'group' || tool.args.has('force') || !isMeta(tool)) return [];
   return resource.children.flatMap((member) => {
     const [found] = findPairs(member.written, setName(tool), name, false);
     return found ? [{ member, found }] : [];
@@ -202,11 +207,30 @@ export function deleteParameter(context: Context): number {
   if (!resource) return EX.usage;
   const targets = [...inMembers(tool, resource, name), targetOf(context, name, 'delete')];
   if (tool.release.tools.resource.needsParameter && !targets.some(({ found }) => found)) fail('', EX.noSuch);
-  for (const { found } of targets) {
-    if (!found) continue;
-    const pairId = found.pair.attributes.id ?? '';
-    tool.change({ kind: 'delete', section: 'resources', input: element('nvpair', { id: pairId, name }) });
-    tool.inform(`Deleted '${found.owner}' option: id=${pairId} name=${name}\n`);
-  }
+  for (const { found } of targets) if (found) remove(tool, name, found);
   return EX.ok;
+}
+
+function remove(tool: Tool, name: string, { owner, pair }: FoundPair): void {
+  const id = pair.attributes.id ?? '';
+  tool.change({ kind: 'delete', section: 'resources', input: element('nvpair', { id, name }) });
+  tool.inform(`Deleted '${owner}' option: id=${id} name=${name}\n`);
+}
+
+/** Sets a meta attribute wherever `--set-parameter` would. Gives the function that puts back what was there. */
+export function overrideMeta(context: Context, name: string, value: string): () => void {
+  const { tool } = context;
+  const places = (verb: 'update' | 'delete') => [
+    ...inMembers(tool, context.resource as Resource, name).map(({ member, found }) => ({ target: member, found })),
+    targetOf(context, name, verb),
+  ];
+  const changed = places('update');
+  const written = changed.map(({ target, found }) => store(context, target, name, value, found));
+  return () => {
+    // The tool explains its choice of a place once more.
+    for (const [at, { target, found }] of places(changed.at(-1)?.found ? 'update' : 'delete').entries()) {
+      if (found) store(context, target, name, found.pair.attributes.value ?? '', found);
+      else remove(tool, name, written[at] as FoundPair);
+    }
+  };
 }

@@ -21,29 +21,29 @@ const COMPARE = ['eq', 'ne', 'lt', 'gt', 'lte', 'gte'];
 const TYPES = ['string', 'integer', 'number', 'version'];
 const WANTED = "missing one of 'eq', 'ne', 'lt', 'gt', 'lte', 'gte', 'in_range', 'defined', 'not_defined', 'date-spec'";
 
-/** The highest number that each unit takes in a date-spec; undefined: any. */
-const UNITS: Readonly<Record<string, number | undefined>> = {
-  hours: 23,
-  monthdays: 31,
-  weekdays: 7,
-  yeardays: 366,
-  months: 12,
-  weeks: 53,
-  years: undefined,
-  weekyears: 53,
-  moon: 7,
+const CONNECTIVES = ['and', 'or'];
+const RELATIONS = [...COMPARE, 'in_range'];
+
+/** The values that pcs accepts in a date-spec, as `examples/rule-syntax.txt` probes them. Not all make sense. */
+const UNITS: Readonly<Record<string, readonly [least: number, most: number]>> = {
+  hours: [0, 23],
+  monthdays: [0, 31],
+  months: [1, 12],
+  moon: [0, 7],
+  weekdays: [1, 7],
+  weeks: [1, 53],
+  weekyears: [1, 53],
+  yeardays: [1, 366],
+  years: [0, Number.POSITIVE_INFINITY],
 };
 
-/** How tightly operators bind: `and` and `or` alike, from left to right. */
-const BOOLEAN = 10;
-const COMPARISON = 50;
-const PREFIX = 60;
-
-function strength(word: string | undefined): number {
-  if (word === 'and' || word === 'or') return BOOLEAN;
-  return word === 'in_range' || COMPARE.includes(word ?? '') ? COMPARISON : 0;
-}
-
+/**
+ * A recursive descent over this grammar. It is wider than the language, so that errors can name the misplaced part.
+ *
+ *     rule      = condition { CONNECTIVE condition }
+ *     condition = operand { RELATION operand }
+ *     operand   = "(" rule ")" | ("defined" | "not_defined") operand | "date-spec" UNITS | [TYPE] WORD
+ */
 class Parser {
   readonly #words: readonly string[];
   #at = 0;
@@ -56,7 +56,7 @@ class Parser {
   }
 
   parse(): Expression {
-    const part = this.#expression(0);
+    const part = this.#rule();
     if (this.#word !== undefined) throw new RuleError(`unexpected '${this.#word}'`);
     if (part.kind === 'word') throw new RuleError(WANTED);
     return part;
@@ -72,22 +72,24 @@ class Parser {
     return word;
   }
 
-  #expression(binding: number): Part {
-    let left = this.#prefix(this.#next());
-    while (this.#word !== undefined && this.#word !== ')') {
-      const bound = strength(this.#word);
-      if (bound === 0) throw new RuleError(`unexpected '${this.#word}'`);
-      if (bound <= binding) break;
-      left = this.#infix(left, this.#next());
-    }
-    return left;
+  #rule(): Part {
+    let rule = this.#condition();
+    while (CONNECTIVES.includes(this.#word ?? '')) rule = this.#boolean(rule, this.#next() === 'or' ? 'or' : 'and');
+    return rule;
   }
 
-  #prefix(word: string): Part {
+  #condition(): Part {
+    let condition = this.#operand();
+    while (RELATIONS.includes(this.#word ?? '')) condition = this.#relation(condition, this.#next());
+    return condition;
+  }
+
+  #operand(): Part {
+    const word = this.#next();
     if (word === '(') return this.#parenthesis();
-    if (word === ')' || strength(word) > 0) throw new RuleError(`unexpected '${word}'`);
+    if ([')', ...CONNECTIVES, ...RELATIONS].includes(word)) throw new RuleError(`unexpected '${word}'`);
     if (word === 'defined' || word === 'not_defined') {
-      const operand = this.#expression(PREFIX);
+      const operand = this.#operand();
       if (operand.kind !== 'word') throw new RuleError(`unexpected '${shown(operand)}' after '${word}'`);
       return { kind: word, attribute: operand.text };
     }
@@ -99,19 +101,18 @@ class Parser {
   }
 
   #parenthesis(): Part {
-    const inner = this.#expression(0);
+    const inner = this.#rule();
     if (this.#word !== ')') throw new RuleError("missing ')'");
     this.#at++;
     return inner;
   }
 
-  #infix(left: Part, operator: string): Part {
-    if (operator === 'and' || operator === 'or') return this.#boolean(left, operator);
+  #relation(left: Part, operator: string): Part {
     if (left.kind !== 'word' || left.type !== null) {
       throw new RuleError(`unexpected '${shown(left)}' before '${operator}'`);
     }
     if (operator === 'in_range') return this.#range(left.text);
-    const right = this.#expression(COMPARISON);
+    const right = this.#operand();
     if (right.kind !== 'word') throw new RuleError(`unexpected '${shown(right)}' after '${operator}'`);
     if (left.text === 'date' && (operator === 'gt' || operator === 'lt')) {
       if (!isDate(right.text)) throw new RuleError(`'${right.text}' is not an ISO 8601 date`);
@@ -123,7 +124,7 @@ class Parser {
   /** Neighbours joined by the same word are one expression. */
   #boolean(left: Part, kind: 'and' | 'or'): Expression {
     if (left.kind === 'word') throw new RuleError(`unexpected '${left.shown}' before '${kind}'`);
-    const right = this.#expression(BOOLEAN);
+    const right = this.#condition();
     if (right.kind === 'word') throw new RuleError(`unexpected '${right.shown}' after '${kind}'`);
     const parts = [left, right].flatMap((part) => (part.kind === kind ? part.parts : [part]));
     return { kind, parts };
@@ -215,8 +216,8 @@ function isUnitValue(name: string, value: string, duration: boolean): boolean {
   if (!match) return false;
   const first = Number(match[1]);
   const last = Number(match[2] ?? match[1]);
-  const limit = entryOf(UNITS, name);
-  return (match[2] === undefined || first < last) && (limit === undefined || last <= limit);
+  const [least = 0, most = 0] = entryOf(UNITS, name) ?? [];
+  return (match[2] === undefined || first < last) && first >= least && last <= most;
 }
 
 /** Reads a rule's words. Throws RuleError. */

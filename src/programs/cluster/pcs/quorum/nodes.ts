@@ -8,15 +8,8 @@ import { error, overridable } from '../reports';
 import { askHosts, contactReport, RemoteHost } from '../rpc/client';
 import { readKnownHosts } from '../rpc/hosts';
 import { isActive, START_SPREAD_MS, SUBPROCESS_MS } from '../rpc/server';
-import {
-  exportCertificate,
-  give,
-  importCertificate,
-  removeStore,
-  requestCertificate,
-  setUpClient,
-  signRequest,
-} from './certificates';
+import { certify, removeStore } from './certificates';
+import { give } from './tools';
 
 const SERVICE = 'corosync-qdevice';
 
@@ -82,15 +75,15 @@ export async function shareCertificates(
     throw new LibraryError();
   }
   await onNodes(pcs, nodes, async (host) => {
-    await setUpClient(host, text);
+    await certify(host, 'trustAuthority', { document: text });
     return null;
   });
   const here = new RemoteHost('', pcs.process.machineName, pcs.process);
-  const request = await requestCertificate(here, cluster);
-  const signed = await onProvider(pcs, provider, (host) => signRequest(host, request, cluster));
-  const certificate = await exportCertificate(here, signed);
+  const request = await certify(here, 'request', { cluster });
+  const signed = await onProvider(pcs, provider, (host) => certify(host, 'sign', { document: request, cluster }));
+  const certificate = await certify(here, 'bundle', { document: signed });
   await onNodes(pcs, nodes, async (host) => {
-    await importCertificate(host, certificate);
+    await certify(host, 'install', { document: certificate });
     return 'Succeeded';
   });
 }

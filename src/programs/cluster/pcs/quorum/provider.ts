@@ -1,58 +1,48 @@
 /** `pcs qdevice`: the quorum device provider on this machine, corosync-qnetd. */
+import { bytesOf, textOf } from '../../../../machine/bytes';
 import { CLIENT_STORE, hasStore, SERVER_STORE } from '../../../../servers/qnetd/store';
 import type { Pcs } from '../context';
 import { overridable, quoteList } from '../reports';
 import { command, PcsUsageError, type Router, type Run } from '../router';
 import { RemoteHost } from '../rpc/client';
-import {
-  decode,
-  encode,
-  give,
-  importCertificate,
-  QNETD_CERTUTIL,
-  QNETD_TOOL,
-  removeStore,
-  runTool,
-  said,
-  setUpClient,
-  signRequest,
-} from './certificates';
+import { badValue } from '../validate';
+import { type CertificateStep, certify, removeStore, requireStore } from './certificates';
+import { give, runTool, said } from './tools';
 
 const SERVICE = 'corosync-qnetd';
+/** The exit status of its tool when it doesn't run. */
+const NO_DAEMON = 3;
 
 const here = (pcs: Pcs) => new RemoteHost('', pcs.process.machineName, pcs.process);
 
-/** The only word must be a model; the only model is net. */
-function checkModel(model: string | undefined): void {
-  if (model !== 'net') give(`'${model}' is not a valid model value, use 'net'`);
-}
+/** A part of a command. Each ends the command if it fails. */
+type Step = (pcs: Pcs) => Promise<void> | void;
 
-/** A command whose only word is the model. */
-function forModel(run: (pcs: Pcs) => Promise<void>): Run {
-  return async (pcs, args) => {
-    if (args.length !== 1) throw new PcsUsageError();
-    checkModel(args[0]);
-    await run(pcs);
+/** A command that takes a model's name, and goes through its steps. */
+function sequence(...steps: Step[]) {
+  return async (pcs: Pcs, [model, ...rest]: string[]): Promise<void> => {
+    if (model === undefined || rest.length > 0) throw new PcsUsageError();
+    if (model !== 'net') give(badValue('model', model, ['net']).message);
+    for (const step of steps) await step(pcs);
   };
 }
 
-/** Output of corosync-qnetd-tool; null: the daemon doesn't run. */
-async function ask(pcs: Pcs, ...words: string[]): Promise<string | null> {
-  const result = await runTool(here(pcs), [QNETD_TOOL, ...words]);
-  if (result.status === 0) return result.stdout;
-  if (result.status === 3 && /is qnetd running\?/i.test(result.stderr)) return null;
-  return give(`Unable to get status of quorum device 'net': ${said(result)}`);
+/** What the daemon's tool prints; nothing if there is no daemon to ask. */
+async function query(pcs: Pcs, ...options: string[]): Promise<string> {
+  const result = await runTool(here(pcs), ['/usr/bin/corosync-qnetd-tool', ...options]);
+  if (![0, NO_DAEMON].includes(result.status)) give(`Unable to get status of quorum device 'net': ${said(result)}`);
+  return result.stdout;
 }
 
 /** `pcs qdevice status` and `pcs status qdevice`. */
-export async function providerStatus(pcs: Pcs, args: string[]): Promise<void> {
-  const [model, cluster] = args;
-  if (model === undefined || args.length > 2) throw new PcsUsageError();
-  checkModel(model);
+export function providerStatus(pcs: Pcs, args: string[]): Promise<void> {
+  return sequence(() => printStatus(pcs, args[1]))(pcs, args.toSpliced(1, 1));
+}
+
+async function printStatus(pcs: Pcs, cluster: string | undefined): Promise<void> {
   const verbose = pcs.options.has('--full') ? ['-v'] : [];
-  const state = await ask(pcs, '-s', ...verbose);
-  const clusters = state === null ? null : await ask(pcs, '-l', ...verbose, ...(cluster ? ['-c', cluster] : []));
-  if (state === null || clusters === null) give("Quorum device 'net' is not running");
+  const state = (await query(pcs, '-s', ...verbose)) || give("Quorum device 'net' is not running");
+  const clusters = await query(pcs, '-l', ...verbose, ...(cluster ? ['-c', cluster] : []));
   pcs.raw(`${state}${clusters}\n`);
 }
 
@@ -84,88 +74,74 @@ async function disable(pcs: Pcs): Promise<void> {
   pcs.note('quorum device disabled');
 }
 
-async function setup(pcs: Pcs, args: string[]): Promise<void> {
-  const [keyword, model, ...rest] = args;
-  if (keyword !== 'model' || model === undefined || rest.length > 0) throw new PcsUsageError();
-  checkModel(model);
+async function initialize(pcs: Pcs): Promise<void> {
   if (hasStore(pcs.process.machine, SERVER_STORE)) give("Quorum device 'net' has been already initialized");
-  const result = await runTool(here(pcs), [QNETD_CERTUTIL, '-i']);
-  if (result.status !== 0) give(`Unable to initialize quorum device 'net': ${said(result)}`);
+  await certify(here(pcs), 'createAuthority');
   pcs.note("Quorum device 'net' initialized");
   if (pcs.options.has('--enable')) await enable(pcs);
   if (pcs.options.has('--start')) await start(pcs);
 }
 
-/** Clusters that would lose their device: an error unless it is forced. */
-async function checkUnused(pcs: Pcs): Promise<void> {
-  const clusters = [...((await ask(pcs, '-l')) ?? '').matchAll(/^Cluster "(.*)":$/gm)].map(
-    (match) => match[1] as string,
-  );
-  if (clusters.length === 0) return;
-  const text = `Quorum device is currently being used by cluster(s): ${quoteList(clusters)}`;
-  pcs.stopOnErrors(overridable(text, pcs.options.force));
+function setup(pcs: Pcs, [keyword, ...rest]: string[]): Promise<void> {
+  if (keyword !== 'model') throw new PcsUsageError();
+  return sequence(initialize)(pcs, rest);
 }
 
-async function destroy(pcs: Pcs): Promise<void> {
-  await checkUnused(pcs);
-  await stop(pcs);
-  await disable(pcs);
+/** Connected clusters would lose a vote, so it takes --force to go on. */
+async function protectClients(pcs: Pcs): Promise<void> {
+  const clusters = (await query(pcs, '-l')).match(/(?<=^Cluster ").*(?=":$)/gm);
+  if (!clusters) return;
+  const message = `Quorum device is currently being used by cluster(s): ${quoteList(clusters)}`;
+  pcs.stopOnErrors(overridable(message, pcs.options.force));
+}
+
+function erase(pcs: Pcs): void {
   removeStore(here(pcs), SERVER_STORE);
   pcs.note("Quorum device 'net' configuration files removed");
 }
 
 async function kill(pcs: Pcs): Promise<void> {
-  await pcs.flush();
-  await pcs.process.capture(['killall', '--quiet', '--signal', '9', '--', SERVICE]);
+  await pcs.process.capture(['systemctl', 'kill', '--signal=KILL', SERVICE]);
   pcs.note('quorum device killed');
 }
 
-/** What pcsd calls on other hosts takes its input in base64. */
-function forPcsd(run: (pcs: Pcs, input: string) => Promise<void>): Run {
+/** A step of the certificates' exchange as pcsd calls it, with documents in base64. `name` is its input's in errors. */
+function forPcsd(step: CertificateStep, name: string): Run {
   return async (pcs, args) => {
     if (args.length > 0) throw new PcsUsageError();
-    await run(pcs, decode(await pcs.process.stdin.readAll()));
+    const input = await pcs.process.stdin.readAll();
+    const document =
+      fromBase64(input) ??
+      give(badValue(name, `b'${input.replaceAll('\n', '\\n')}'`, ['base64 encoded certificate']).message);
+    const result = await certify(here(pcs), step, { document, cluster: pcs.options.value('--name') });
+    if (result !== '') pcs.print(btoa(String.fromCharCode(...bytesOf(result))));
   };
+}
+
+function fromBase64(text: string): string | null {
+  const digits = text.replace(/[^A-Za-z\d+/=]/g, '');
+  if (digits.length % 4 !== 0 || !/^[^=]*={0,2}$/.test(digits)) return null;
+  return textOf(Uint8Array.from(atob(digits), (letter) => letter.charCodeAt(0)));
 }
 
 export const qdevice: Router = {
   commands: {
     status: command('--full', providerStatus),
     setup: command('--enable --start', setup),
-    destroy: command('--force', forModel(destroy)),
+    destroy: command('--force', sequence(protectClients, stop, disable, erase)),
     start: command(
       '',
-      forModel(async (pcs) => {
-        if (!hasStore(pcs.process.machine, SERVER_STORE)) give("Quorum device 'net' has not been initialized yet");
-        await start(pcs);
-      }),
+      sequence((pcs) => requireStore(here(pcs), SERVER_STORE), start),
     ),
-    stop: command(
-      '--force',
-      forModel(async (pcs) => {
-        await checkUnused(pcs);
-        await stop(pcs);
-      }),
-    ),
-    kill: command('', forModel(kill)),
-    enable: command('', forModel(enable)),
-    disable: command('', forModel(disable)),
-    'sign-net-cert-request': command(
-      '--name',
-      forPcsd(async (pcs, request) => {
-        pcs.print(encode(await signRequest(here(pcs), request, pcs.options.value('--name') ?? '')));
-      }),
-    ),
+    stop: command('--force', sequence(protectClients, stop)),
+    kill: command('', sequence(kill)),
+    enable: command('', sequence(enable)),
+    disable: command('', sequence(disable)),
+    'sign-net-cert-request': command('--name', forPcsd('sign', 'qnetd certificate request')),
     'net-client': {
       commands: {
-        setup: command(
-          '',
-          forPcsd((pcs, authority) => setUpClient(here(pcs), authority)),
-        ),
-        'import-certificate': command(
-          '',
-          forPcsd((pcs, certificate) => importCertificate(here(pcs), certificate)),
-        ),
+        setup: command('', forPcsd('trustAuthority', 'qnetd CA certificate')),
+        'import-certificate': command('', forPcsd('install', 'qnetd client certificate')),
         destroy: command('', (pcs, args) => {
           if (args.length > 0) throw new PcsUsageError();
           removeStore(here(pcs), CLIENT_STORE);

@@ -13,13 +13,13 @@ export interface AgentId {
 
 /** Splits a full name; null where it isn't one. */
 function parseAgentName(name: string, standards: readonly string[]): AgentId | null {
-  const unit = /^(systemd|service):([^:@]+@.*)$/.exec(name);
-  if (unit) return { standard: unit[1] as string, provider: null, type: unit[2] as string };
-  const parts = name.split(':');
-  const [standard = '', second = '', third] = parts;
-  if (!standards.includes(standard) || parts.length > 3 || parts.some((part) => part === '')) return null;
-  if (standard === 'ocf') return third === undefined ? null : { standard, provider: second, type: third };
-  return third === undefined ? { standard, provider: null, type: second } : null;
+  const [standard = '', ...parts] = name.split(':');
+  const provider = standard === 'ocf' ? (parts.shift() ?? '') : null;
+  const type = parts.join(':');
+  // The instance of a unit, as in getty@a:b, is the only place for further colons.
+  const isUnitInstance = ['service', 'systemd'].includes(standard) && (parts[0] ?? '').indexOf('@') > 0;
+  const isComplete = standards.includes(standard) && provider !== '' && type !== '';
+  return isComplete && (parts.length === 1 || isUnitInstance) ? { standard, provider, type } : null;
 }
 
 function invalidName(name: string): Report {

@@ -11,6 +11,7 @@ import { parseXml } from '../../../../xml/parse';
 import { childNamed, copyElement, walk } from '../../../../xml/walk';
 import { storeFile } from '../../../kit/store-file';
 import { plural } from '../../../kit/text';
+import { sameElement } from '../cib/compare';
 import { waitForIdle } from '../cib/live';
 import { clusterNodes } from '../cib/nodes';
 import type { Pcs } from '../context';
@@ -20,7 +21,7 @@ import { compareText, error, quoteList, warning } from '../reports';
 import { PcsUsageError } from '../router';
 import { findResource, idOf, primitivesOf } from './find';
 import type { MoveVerb } from './movable';
-import { hasLeft, hasMoved, MON_STATUS, type Whereabouts, waitAndReport, whereaboutsIn, whereRunning } from './running';
+import { arrivals, hasLeft, MON_STATUS, type Whereabouts, waitAndReport, whereaboutsIn, whereRunning } from './running';
 import { checkWait } from './wait';
 
 interface Words {
@@ -219,8 +220,8 @@ function isUnmanaged({ process: { world } }: Pcs, cib: Element, id: string): boo
   return Boolean(readStatus(cib, world.epoch + world.now).resource(id)?.unmanaged);
 }
 
-/** How often pcs looks whether a moved resource runs, in ms. */
-const POLL_INTERVAL_MS = 500;
+/** The time that pcs takes between the end of its wait and the constraint's removal. */
+const SETTLE_MS = 500;
 
 /**
  * `pcs resource move`: moves by a constraint and removes it once the resource has moved. What would go back then isn't
@@ -254,18 +255,14 @@ export async function move(pcs: Pcs, args: string[]): Promise<void> {
   if (node !== undefined) argv.push('--node', node);
   if (pcs.options.has('--promoted')) argv.push('--promoted');
   const moving = await crmResourceOn(pcs, cib, argv, id);
-  const old = new Set((findSection(cib, 'constraints')?.children ?? []).map(idOf));
-  const made = (findSection(moving, 'constraints')?.children ?? []).map(idOf).filter((name) => !old.has(name));
-  const first = outcome(pcs, moving, resource);
-  const check = { id, resource, node, before, made };
-  await checkMoved(pcs, check, first.after, first.others);
-  await pcs.push(moving);
+  const made = changedConstraints(cib, moving);
+  await rehearse(pcs, moving, { id, resource, node, before, made });
+
+  await crmResource(pcs, argv, 'move', id);
   pcs.note(`Location constraint to move resource '${id}' has been created`);
   await waitForIdle(pcs, wait);
-  await pcs.sleep(POLL_INTERVAL_MS);
-  const moved = await pcs.cib();
-  await checkMoved(pcs, check, moved, []);
-  await pcs.push(withoutConstraints(moved, made));
+  await pcs.sleep(SETTLE_MS);
+  await pcs.push(withoutConstraints(await pcs.cib(), made));
   pcs.note(`Location constraint created to move resource '${id}' has been removed`);
   const left = (nodes: readonly string[]) => pcs.profile.resource.predictsMembers || hasLeft(before, nodes);
   await waitAndReport(pcs, wait, [id], (nodes) => (node === undefined ? left(nodes) : nodes.includes(node)));
@@ -281,23 +278,27 @@ interface Move {
   made: readonly string[];
 }
 
-/**
- * Ends the command where the resource hasn't moved in `cib`, or would go back without the constraint, or with `--strict`
- * where others would be touched; `others` are those that moving it has touched.
- */
-async function checkMoved(pcs: Pcs, move: Move, cib: Element, others: readonly string[]): Promise<void> {
-  const { id, resource, node, before, made } = move;
-  const { stdout } = await runOnCopy(pcs, cib, MON_STATUS);
-  if (!hasMoved(before, whereaboutsIn(stdout, id), node))
+/** The ids of the constraints that are new or different in `after`. */
+function changedConstraints(before: Element, after: Element): string[] {
+  const [old = [], present = []] = [before, after].map((cib) => findSection(cib, 'constraints')?.children);
+  return present.filter((each) => !old.some((other) => sameElement(each, other))).map(idOf);
+}
+
+/** Plays both halves of a move on copies of the CIB `moving`, and ends the command if either would go wrong. */
+async function rehearse(pcs: Pcs, moving: Element, { id, resource, node, before, made }: Move): Promise<void> {
+  const isStrict = pcs.options.has('--strict');
+  const { after: held, others } = outcome(pcs, moving, resource);
+  const released = outcome(pcs, withoutConstraints(held, made), resource);
+  const reached = arrivals(before, whereaboutsIn((await runOnCopy(pcs, held, MON_STATUS)).stdout, id));
+
+  if (!reached.some((name) => name === (node ?? name)))
     throw new PcsError(
       `Unable to move resource '${id}' using a location constraint. Current location of the resource may be affected by some other constraint.`,
     );
-  const back = outcome(pcs, withoutConstraints(cib, made), resource);
-  if (back.moves)
+  if (isStrict && others.length > 0)
+    throw new PcsError(`Moving resource '${id}' affects ${plural(others, 'resource')}: ${quoteList(others)}`);
+  if (released.moves || (isStrict && released.others.length > 0))
     throw new PcsError(
       `Unable to ensure that moved resource '${id}' will stay on the same node after a constraint used for moving it is removed.`,
     );
-  const touched = [...new Set([...others, ...back.others])];
-  if (!pcs.options.has('--strict') || touched.length === 0) return;
-  throw new PcsError(`Moving resource '${id}' affects ${plural(touched, 'resource')}: ${quoteList(touched)}`);
 }

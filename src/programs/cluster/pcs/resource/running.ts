@@ -84,12 +84,9 @@ export function hasLeft(before: Whereabouts, nodes: readonly string[]): boolean 
   return !active(before).some((node) => nodes.includes(node));
 }
 
-/** Whether a resource that ran `before` has gone elsewhere: to `node`, if one was named. */
-export function hasMoved(before: Whereabouts, after: Whereabouts, node: string | undefined): boolean {
-  const nodes = active(after);
-  if (nodes.length === 0 || (node !== undefined && !nodes.includes(node))) return false;
-  const written = (roles: Whereabouts) => JSON.stringify([...roles].sort(([a], [b]) => compareText(a, b)));
-  return written(before) !== written(after);
+/** The nodes on which a resource has a role that it didn't have there `before`. */
+export function arrivals(before: Whereabouts, after: Whereabouts): string[] {
+  return [...after].flatMap(([role, nodes]) => nodes.filter((node) => !before.get(role)?.includes(node)));
 }
 
 /** `running on node …`, `promoted on nodes …`: a part for each role. */

@@ -1,4 +1,5 @@
 import { createPatch } from '../../../../pacemaker/cib/patch';
+import { hostMapIn } from '../../../../pacemaker/fencer/hosts';
 import { deviceDigests } from '../../../../pacemaker/scheduler/plan/device-digests';
 import { readStatus } from '../../../../pacemaker/scheduler/state';
 import { digestTask, parameterDigest } from '../../../../pacemaker/scheduler/state/status/digests';
@@ -11,13 +12,14 @@ import { IdMaker } from '../cib/ids';
 import { setPair, valueIn } from '../cib/nvset';
 import type { Pcs } from '../context';
 import { localConf } from '../corosync-conf';
-import { compareText, error, info, quoteList, type Report } from '../reports';
+import { compareText, error, quoteList } from '../reports';
 import { findResource, isStonith, notFound } from '../resource/find';
 import { whereRunning } from '../resource/running';
 import { PcsUsageError } from '../router';
-import { askHosts, contactReport, type RemoteHost } from '../rpc/client';
+import { askHosts, contactReport } from '../rpc/client';
 import { readKnownHosts } from '../rpc/hosts';
 import { groupByKeywords, wordsOf } from '../text';
+import { unfenceDisks } from './unfence-disks';
 
 /** Agents that keep nodes from disks by reservations. */
 const AGENTS = ['fence_mpath', 'fence_scsi'];
@@ -74,29 +76,6 @@ function* problems({ id, added, removed }: Change, present: readonly string[]): 
     yield `Cannot remove all devices from stonith resource '${id}'`;
 }
 
-/** Registers a node on new disks, unless it is fenced from the old ones: that would let it in again. */
-async function unfence(
-  remote: RemoteHost,
-  old: readonly string[],
-  fresh: readonly string[],
-): Promise<Report | undefined> {
-  if (!remote.machine.corosync || fresh.length === 0) return undefined;
-  const call = (action: string, disks: string) =>
-    remote.capture(['fence_scsi', `--action=${action}`, `--devices=${disks}`, `--plug=${remote.host}`]);
-  const fenced: string[] = [];
-  for (const disk of old) {
-    const { status, stderr } = await call('status', disk);
-    if (status === 2) fenced.push(disk);
-    else if (status !== 0) return error(`Unfencing failed, unable to check status of device '${disk}': ${stderr}`);
-  }
-  if (fenced.length > 0)
-    return info(
-      `Unfencing skipped, ${plural(fenced, 'device')} ${quoteList(fenced)} ${plural(fenced, 'is', 'are')} fenced`,
-    );
-  const { status, stderr } = await call('on', fresh.join(','));
-  return status === 0 ? undefined : error(`Unfencing failed:\n${stderr}`);
-}
-
 /** Makes the status look as if the device had been started, and the nodes unfenced, with its new disks: so nothing restarts. */
 function renewDigests(cib: Element, id: string, now: number): void {
   const cluster = readStatus(copyElement(cib), now);
@@ -115,6 +94,30 @@ function renewDigests(cib: Element, id: string, now: number): void {
         );
     }
   }
+}
+
+/** Has every node register with the disks that are new to a device. */
+async function registerNodes(
+  pcs: Pcs,
+  device: Element,
+  old: readonly string[],
+  disks: readonly string[],
+): Promise<void> {
+  const agent = device.attributes.type ?? '';
+  const kept = disks.filter((disk) => old.includes(disk));
+  const added = disks.filter((disk) => !old.includes(disk));
+  const keys = hostMapIn(
+    agent === 'fence_mpath' ? valueIn(childNamed(device, 'instance_attributes'), 'pcmk_host_map') : '',
+  );
+  const hosts = localConf(pcs).nodes.map(({ name }) => name);
+  const answers = await askHosts(pcs, readKnownHosts(pcs), hosts, async (node) =>
+    added.length === 0 ? null : unfenceDisks(node, { agent, plug: keys.get(node.host) ?? node.host, kept, added }),
+  );
+  for (const { host, contact, value } of answers) {
+    if (contact.kind !== 'connected') pcs.report(contactReport(host, contact, pcs.options.has('--skip-offline'), true));
+    else if (value) pcs.report({ ...value, context: host });
+  }
+  pcs.stopOnErrors();
 }
 
 /** `pcs stonith update-scsi-devices`: other disks for a device that fences by reservations. */
@@ -153,15 +156,7 @@ export async function updateScsiDevices(pcs: Pcs, args: string[]): Promise<void>
   const disks = [...new Set(all ?? [...kept, ...added])].sort(compareText);
   setPair(options, 'devices', disks.join(','), new IdMaker(cib));
   renewDigests(cib, id, pcs.process.world.epoch + pcs.process.world.now);
-  const fresh = disks.filter((disk) => !old.includes(disk));
-  const hosts = localConf(pcs).nodes.map(({ name }) => name);
-  for (const { host, contact, value } of await askHosts(pcs, readKnownHosts(pcs), hosts, (remote) =>
-    unfence(remote, old, fresh),
-  )) {
-    if (contact.kind !== 'connected') pcs.report(contactReport(host, contact, pcs.options.has('--skip-offline'), true));
-    else if (value) pcs.report({ ...value, context: host });
-  }
-  pcs.stopOnErrors();
+  await registerNodes(pcs, resource, old, disks);
   const input = createPatch(before, cib, { withoutVersions: true });
   if (input) applyOperation(pcs.process, LIVE, { kind: 'patch', input });
 }
