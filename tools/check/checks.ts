@@ -1,6 +1,6 @@
 import { type AddressInfo, createServer } from 'node:net';
 import { join } from 'node:path';
-import { DEMANDS, type Demand } from '../../src/lab/prover/demands';
+import type { Demand } from '../../src/lab/prover/demands';
 import { canHaveChromium, ensureChromium, ensureHeadlessShell } from '../browsers.mjs';
 import { NOTICES_FILE } from '../build/notices/notices';
 import { findNode } from '../smoke/node-versions';
@@ -16,11 +16,6 @@ interface Setting {
 }
 
 const EVERYDAY_DEMANDS: readonly Demand[] = ['solution', 'exam'];
-const MUTANT_DEMANDS: readonly Demand[] = ['spelling', 'harm', 'typo', 'variant', 'option', 'weakening'];
-const OTHER_DEMANDS = DEMANDS.filter((demand) => ![...EVERYDAY_DEMANDS, ...MUTANT_DEMANDS].includes(demand));
-
-/** Mutants of every lab would take many minutes, so they are left to `quorate lab check`. These labs are quick. */
-const LABS_WITH_MUTANTS = ['fence-race', 'broken-fence', 'tie-breaker'];
 
 /** The current tools get these labs' hints in another syntax. */
 const LABS_WITH_RESPELLED_HINTS = ['lost-uplink', 'lone-survivor'];
@@ -45,14 +40,13 @@ export function allChecks(setting: Setting, ratchet: readonly Check[]): Check[] 
     // Bundles the command once, instead of in each check that finds no bundle.
     { name: 'command', command: quorate('--version') },
     { name: 'build', command: tool('vite', 'build', '--logLevel', 'warn') },
+    { ...subcommand('lab proofs', 'lab', 'check', '--strict'), releaseOnly },
     vitest('unit tests', ['--project=unit*', '--tagsFilter=!release'], half, setting),
     labs('lab solutions', EVERYDAY_DEMANDS),
     // After the labs, whose start worlds it reads.
     vitest('integration tests', ['--project=integration*', '--tagsFilter=!release'], half, setting),
     // They often wait for simulated time, so they share their cores with other checks.
     { ...playwright('browser tests', '--grep', setting), cores: half, needs: ['build'] },
-    { ...labs('lab proofs', OTHER_DEMANDS), releaseOnly },
-    { ...labs('lab mutants', MUTANT_DEMANDS, LABS_WITH_MUTANTS), releaseOnly },
     { ...subcommand('drills', 'drill', 'check', '--count', '10'), releaseOnly },
     { ...withCurrentTools(labs('lab solutions', [...EVERYDAY_DEMANDS, 'symptom'])), releaseOnly },
     { ...withCurrentTools(labs('lab hints', ['hints'], LABS_WITH_RESPELLED_HINTS)), releaseOnly },
