@@ -39,7 +39,7 @@ function report(line: string, isMet: boolean): void {
 }
 
 /**
- * A delay runs from a student's change until the instructor's poll has it both in their status and in their record.
+ * A delay runs from a changed verdict until the instructor's poll has it both in their status and in their record.
  * It includes the waits of both pages, but neither the student's engine nor painting.
  */
 async function load(minutes: number): Promise<void> {

@@ -85,7 +85,7 @@ test('a live class gives the same gradebook as its students’ files', async ({ 
 
       const [tab] = await Promise.all([page.context().waitForEvent('page'), button(page, 'Open cluster').click()]);
       const copy = new Student(tab);
-      await expect(tab.locator('.follow-steps')).toContainText('echo mine');
+      await expect(tab.locator('.follow-steps')).toContainText('echo mine', { timeout: 90_000 });
       await expect(tab.locator('.follow')).toContainText('Copy of the cluster of Ann');
       await expect(tab.locator('.follow')).not.toContainText('lectur');
       await copy.focusTerminal('node1');

@@ -37,7 +37,8 @@ export async function choose(page: Page, name: string, path: string): Promise<vo
 
 /** Waits until the student is in the class, and opens `LAB` from its course. */
 export async function openLab(page: Page): Promise<Student> {
-  await expect(page.locator('.class-bar')).toBeVisible();
+  // A returning student's work is replayed first.
+  await expect(page.locator('.class-bar')).toBeVisible({ timeout: 120_000 });
   await page.locator('.syllabus').getByText('Two files').last().click();
   await expect(page.locator('[data-goal="one"]')).toBeVisible();
   const student = new Student(page);

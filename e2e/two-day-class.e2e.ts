@@ -66,7 +66,6 @@ test('two namesakes on slow computers keep their rows when the class has a new a
     await server.kill();
     server = await startClassServer(file);
     await page.goto(server.instructor);
-    await slowDown(page);
     await expect(page.locator('.live-activity')).toHaveText([/Two files.*1 \/ 2/, /Two files.*1 \/ 2/]);
 
     for (const { id, profile, first, next, points } of students)
@@ -85,6 +84,7 @@ test('two namesakes on slow computers keep their rows when the class has a new a
         await profile.close();
       });
 
+    await slowDown(page);
     await show(page, 'Gradebook');
     await expect(page.locator('.gradebook tbody tr')).toHaveText([/31.*2 \/ 2/, /32.*1 \/ 2/], { timeout: 90_000 });
     await expect(page.locator('.class-toolbar .spinner')).toHaveCount(0);

@@ -28,7 +28,7 @@ export default function Follow() {
   const { scenes, student } = useFollowing();
   return (
     <section className="class-panel follow" aria-label={words.title}>
-      {student && <h2>{words.copyOf(student)}</h2>}
+      {student && <strong>{words.copyOf(student)}</strong>}
       {scenes ? (
         <Steps scenes={scenes} />
       ) : (

@@ -32,7 +32,7 @@ export function ClassBar() {
       <span role="status">
         {problem ? `${problemTexts[problem]} ${problem === 'credential' ? words.rejoin : words.kept}` : words[state]}{' '}
         {waiting > 0 && (problem || member.isPaused) && words.waiting(waiting)}
-        {problem === 'unreachable' && ` ${words.newLink}`}
+        {problem === 'unreachable' && ` ${unsentSince === undefined ? words.newLink : words.carryOver}`}
       </span>
       <small className="class-delivery">{unsentSince === undefined ? words.sent : words.unsent}</small>
       {isPrefetching && !problem && <small>{words.prefetching}</small>}
