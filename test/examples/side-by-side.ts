@@ -3,5 +3,5 @@
  * only, this reduces each run of blanks to one space.
  */
 export function withoutPadding(command: string, output: string): string {
-  return /\b(sdiff|diff -y) /.test(command) ? output.replace(/[ \t]+/g, ' ') : output;
+  return /\b(sdiff|diff( --\S+)* -y) /.test(command) ? output.replace(/[ \t]+/g, ' ') : output;
 }

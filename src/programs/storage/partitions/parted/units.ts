@@ -27,7 +27,7 @@ const COMPACT = ['B', 'kB', 'MB', 'GB'] as const;
 export function showByte(disk: RawDevice, byte: number, wanted: Unit): string {
   const unit = wanted === 'compact' ? (COMPACT.find((each) => byte / SIZES[each] < 10_000) ?? 'TB') : wanted;
   const amount = byte / sizeOf(disk, unit);
-  if (unit === 's' || unit === 'B') return `${Math.floor(amount)}${unit}`;
+  if (wanted === 's' || wanted === 'B') return `${Math.floor(amount)}${unit}`;
   const short = [amount.toFixed(2), amount.toFixed(1)].find((text) => text.length === 4);
   return `${short ?? Math.round(amount)}${unit}`;
 }
