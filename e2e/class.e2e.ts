@@ -66,6 +66,7 @@ test('results are played again by the class page, which tells the good from the 
   await page.keyboard.press('Tab');
   await page.keyboard.press('Enter');
   await expect(rowOf(page, 'endless.json')).toContainText('time limit (10 s)', { timeout: 30_000 });
+  await expect(rowOf(page, 'endless.json')).toHaveAttribute('data-standing', 'pending');
   await expect(rowOf(page, 'pasted')).toHaveText(/Not complete.*The same run as 학생 가/);
   await expect(page.locator('.hurdles')).toContainText('1 stuck here: =1+1');
   await rowOf(page, 'pasted').getByRole('button').press('Enter');

@@ -1,6 +1,8 @@
 import { readFileSync } from 'node:fs';
 import { expect, type Page, test } from '@playwright/test';
-import { checkResults, rowOf } from './class';
+import { classClient } from '../src/classroom/live/client';
+import { checkResults, downloaded, rowOf } from './class';
+import { startClassServer } from './class-server';
 
 const released = (name: string) => readFileSync(`test/released/0.1.0/${name}`, 'utf8').trim();
 const rows = (page: Page) => page.locator('tr[data-standing]');
@@ -62,4 +64,67 @@ test('refused storage is reported, and the rows are saved once it works', async 
   });
   await reloadWhenSaved(page);
   await expect(rows(page)).toHaveCount(1);
+});
+
+/** Replaces the stored grades with what 0.12 stored on a busy computer, and sets a limit that no replay can meet. */
+function storeTimeRefusals(): Promise<unknown> {
+  return new Promise((resolve) => {
+    const opening = indexedDB.open('quorate-class');
+    opening.onsuccess = () => {
+      const transaction = opening.result.transaction('records', 'readwrite');
+      transaction.oncomplete = resolve;
+      const reading = transaction.objectStore('records').openCursor();
+      reading.onsuccess = () => {
+        const record = reading.result?.value;
+        if (record?.lab) record.seconds = 0.001;
+        if (record?.submission)
+          Object.assign(record.submission, { verified: undefined, refused: { reason: 'time', about: '60 s' } });
+        reading.result?.update(record);
+        reading.result?.continue();
+      };
+    };
+  });
+}
+
+test('results that ran out of time are pending, without points, until a retry grades them', async ({ page }) => {
+  // One lab is the open one, and the other is graded in the background.
+  await checkResults(page, released('monday.link.txt'), { 'monday.json': released('monday-full.result.json') });
+  await page.getByRole('link', { name: 'Gradebook' }).click();
+  await page.locator('input[name="work"]').setInputFiles('test/released/0.1.0/first-full.result.json');
+  await expect(page.locator('td[data-standing="passed"]')).toHaveCount(2, { timeout: 90_000 });
+  await page.getByRole('link', { name: 'By lab' }).click();
+  await expect(page.locator('.class-saved')).toHaveAttribute('data-saving', 'saved');
+  await page.evaluate(storeTimeRefusals);
+  await page.reload();
+  await page.getByRole('link', { name: 'Gradebook' }).click();
+
+  await expect(page.locator('td[data-standing="pending"]')).toHaveCount(2);
+  expect(String(await downloaded(page.getByRole('button', { name: 'CSV' })))).not.toMatch(/Refused|,0,/);
+  await expect(async () => {
+    const retry = page.getByRole('button', { name: 'Retry pending results' });
+    if (await retry.isVisible()) await retry.click({ timeout: 5_000 });
+    expect(await page.locator('td[data-standing="passed"]').count()).toBe(2);
+  }).toPass();
+});
+
+test('a backup has the results of a live class that the page has yet to read', async ({ page }) => {
+  const server = await startClassServer(test.info().outputPath('class.db'));
+  try {
+    const { id, name, code } = await classClient(server.students, server.students.replace(/.*=/, '')).join('Ann');
+    const texts = Array.from({ length: 25 }, (_, at) =>
+      JSON.stringify({ quorate: 'result', name, sender: id, lab: `lab-${at}` }),
+    );
+    for (const text of texts) await classClient(server.students, code).handIn(text);
+    // The workers that read results never get to them.
+    await page.addInitScript(() => {
+      Worker.prototype.postMessage = () => {};
+    });
+    await page.goto(server.instructor);
+    await page.getByRole('link', { name: 'Gradebook' }).click();
+
+    const backup = JSON.parse(String(await downloaded(page.getByRole('button', { name: 'Save backup' }))));
+    expect(backup.results).toMatchObject(texts.map((text) => ({ text })));
+  } finally {
+    await server.kill();
+  }
 });

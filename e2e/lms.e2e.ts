@@ -2,12 +2,13 @@ import { execFileSync } from 'node:child_process';
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import AxeBuilder from '@axe-core/playwright';
 import { expect, type FrameLocator, type Page, test } from '@playwright/test';
-import type { Scorm12API } from 'scorm-again';
+import { codesIn } from '../src/engine/class/code-text';
 import { packLink } from '../src/lab/format/pack';
 import { checkResults, downloaded, rowOf } from './class';
 import { TestLms, verbOf } from './lms';
+import { type PlayerWindow, startScormPlayer } from './scorm-player';
 
-declare const window: Window & { Scorm12API: typeof Scorm12API; API: Scorm12API; refusals: string[] };
+declare const window: PlayerWindow;
 
 const inBothLanguages = (text: string) => ({ ko: text, en: text });
 const goals = ['one', 'two'].map((id) => ({
@@ -59,23 +60,7 @@ const queryManifest = (page: Page, manifest: string, selector: string) =>
 async function launchScorm(page: Page, cmi: Record<string, unknown>): Promise<FrameLocator> {
   await page.goto(`${lms.address}/course.html`);
   const [href] = await queryManifest(page, 'imsmanifest.xml', 'resource');
-  await page.evaluate(
-    ({ cmi, href }) => {
-      const api = new window.Scorm12API({});
-      api.loadFromJSON({ cmi });
-      Object.assign(window, { API: api, refusals: [] });
-      for (const name of ['LMSInitialize', 'LMSGetValue', 'LMSSetValue', 'LMSCommit', 'LMSFinish'] as const) {
-        const call = api[name].bind(api) as (...values: unknown[]) => string;
-        api[name] = (...values: unknown[]) => {
-          const answer = call(...values);
-          if (api.LMSGetLastError() !== '0') window.refusals.push(`${name} ${values[0]}: ${api.LMSGetLastError()}`);
-          return answer;
-        };
-      }
-      document.querySelector('iframe')?.setAttribute('src', `package/${href}`);
-    },
-    { cmi, href },
-  );
+  await page.evaluate(startScormPlayer, { cmi, href: href ?? '' });
   return page.frameLocator('iframe');
 }
 
@@ -88,8 +73,8 @@ async function finishScorm(page: Page) {
 
 const STUDENT = { student_id: 's1', student_name: '학생 가', credit: 'credit' };
 
-/** Downloads the package, solves half of its lab, and returns what the LMS has stored. */
-async function firstScormSitting(page: Page) {
+/** Downloads the package and solves half of its lab. */
+async function solveHalf(page: Page): Promise<FrameLocator> {
   await page.goto(`./class.html${LINK}`);
   lms = new TestLms(await downloaded(page.getByRole('button', { name: 'SCORM 1.2 package' })));
   await lms.listen();
@@ -97,6 +82,12 @@ async function firstScormSitting(page: Page) {
   await expectReported(frame, 'LMS: 0%');
   await type(frame, 'touch one');
   await expectReported(frame, 'LMS: 50%');
+  return frame;
+}
+
+/** Returns what the LMS has stored. */
+async function firstScormSitting(page: Page) {
+  await solveHalf(page);
   return finishScorm(page);
 }
 
@@ -124,12 +115,65 @@ test('a SCORM 1.2 package goes on at another computer', async ({ page, browser }
   expect(whole.core).toMatchObject({ lesson_status: 'passed', score: { raw: '100' } });
   await elsewhere.close();
 
+  await test.step('back at the first computer, the newer work is offered', async () => {
+    frame = await launchScorm(page, whole);
+    const goal = frame.frameLocator('iframe').locator('[data-goal="two"]');
+    await expect(goal).toHaveAttribute('data-verdict', 'unmet');
+    await frame.getByRole('button', { name: 'Open that work' }).click();
+    await expect(goal).toHaveAttribute('data-verdict', 'met');
+    await expect(frame.locator('aside')).toBeHidden();
+  });
+
   // The report has a code from each of the two sittings, and the later one counts.
   await checkResults(page, LINK, { 'report.json': JSON.stringify(whole) }, 2);
   await expect(page.locator('tr[data-source^="report.json"]')).toHaveText([
     /학생 가 s1.*Not complete.*A later result of this student counts/,
     /학생 가 s1.*Complete/,
   ]);
+});
+
+for (const occasion of ['at hand-in', 'unasked'])
+  test(`a score that was lost on its way is not called reported, and is sent afresh ${occasion}`, async ({ page }) => {
+    const frame = await solveHalf(page);
+    lms.isDown = true;
+    await type(frame, 'touch two');
+    await expectReported(frame, 'has not accepted');
+    await leave(frame);
+    await expectReported(frame, 'has not accepted');
+    expect(lms.committed['cmi.core.score.raw']).toBe('50');
+
+    lms.isDown = false;
+    if (occasion === 'at hand-in') await finishScorm(page);
+    await expectReported(frame, 'Score reported to the LMS: 100%, complete');
+    const code = await page.evaluate(() => window.API.cmi.suspend_data);
+    expect(lms.committed).toMatchObject({
+      'cmi.core.score.raw': '100',
+      'cmi.core.lesson_status': 'passed',
+      'cmi.suspend_data': code,
+    });
+    expect(
+      codesIn(JSON.stringify(Object.entries(lms.committed).filter(([key]) => key.includes('interactions')))),
+    ).toEqual([code]);
+  });
+
+test('in Moodle’s frame, the task and a terminal are both in view, and a button fills the screen', async ({ page }) => {
+  await page.goto('./class.html#lab=first-cluster');
+  lms = new TestLms(await downloaded(page.getByRole('button', { name: 'SCORM 1.2 package' })));
+  await lms.listen();
+  const frame = await launchScorm(page, { core: STUDENT });
+  const lab = frame.frameLocator('iframe');
+  await expectReported(frame, 'LMS: 0%');
+  const typeIt = lab.getByRole('button', { name: 'Type it for me' }).first();
+  await typeIt.click();
+  for (const part of [typeIt, lab.locator('.small-terminal .xterm')]) {
+    await expect(part).toBeVisible();
+    await expect(part).toBeInViewport({ ratio: 0.9 });
+  }
+
+  await frame.getByRole('button', { name: 'Full screen' }).click();
+  await expect(lab.locator('.small-page')).toHaveCount(0);
+  await frame.getByRole('button', { name: 'Exit full screen' }).click();
+  await expect(lab.locator('.small-page')).toBeVisible();
 });
 
 test('a cmi5 package from the command line keeps the rules for assignable units', async ({ page }, info) => {

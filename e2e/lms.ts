@@ -59,12 +59,15 @@ export class TestLms {
   readonly files: Record<string, Uint8Array>;
   readonly statements: Statement[] = [];
   readonly violations: string[] = [];
+  /** The SCORM values that have reached the server. */
+  readonly committed: Record<string, string> = {};
   isDown = false;
   readonly #registration = randomUUID();
   readonly #states = new Map<string, string>();
   #session = newSession('Normal');
   readonly #server = createServer(async (request, response) => {
     const url = new URL(request.url ?? '', this.address);
+    if (this.isDown && url.pathname === '/commit') return void request.socket.destroy();
     const answer = await this.#answer(url, request);
     const type = TYPES[url.pathname.split('.').at(-1) ?? ''] ?? 'application/json';
     if (typeof answer === 'number') response.writeHead(answer).end();
@@ -100,8 +103,13 @@ export class TestLms {
     const [, top, ...rest] = url.pathname.split('/');
     if (top === 'package') return this.files[rest.join('/')] ?? 404;
     if (top === 'scorm12.js') return readFileSync(require.resolve('scorm-again/scorm12'));
+    if (top === 'commit') {
+      Object.assign(this.committed, JSON.parse(await text(request)));
+      return 'true';
+    }
+    // The frame has the size of Moodle's on a screen of 1366×768.
     if (top === 'course.html')
-      return '<!doctype html><script src="scorm12.js"></script><iframe width="1300" height="740"></iframe>';
+      return '<!doctype html><script src="scorm12.js"></script><iframe width="714" height="626"></iframe>';
     if (top === 'xapi')
       return this.isDown ? 503 : this.#xapi(rest.join('/'), url.searchParams, request, await text(request));
     if (top !== 'fetch') return 404;

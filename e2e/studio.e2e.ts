@@ -202,3 +202,13 @@ test('the manual is read offline, by keyboard', async ({ page, context }) => {
   await opener.press('Enter');
   await expect(heading('The fields of lab.yaml')).toBeVisible();
 });
+
+test('a dialog copies its link without the clipboard API, as on plain HTTP', async ({ page }) => {
+  await page.addInitScript(() => Object.assign(navigator.clipboard, { writeText: undefined }));
+  const instructor = new Instructor(page);
+  await instructor.startDraft();
+  await instructor.saveAs('Link');
+  const link = await page.getByRole('textbox', { name: 'Link for students' }).inputValue();
+  await page.getByRole('dialog').getByRole('button', { name: 'Copy' }).click();
+  await expect.poll(() => page.evaluate(() => navigator.clipboard.readText())).toBe(link);
+});
