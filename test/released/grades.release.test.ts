@@ -16,8 +16,6 @@ interface Row {
 }
 
 const SLOW = { timeout: 900_000 };
-/** A result gains this note once its lab has been revised. */
-const REVISION_NOTE = /(; )?[^;,"]+: Graded by this lab’s goals in release [\d.]+/g;
 
 const grade = (...args: string[]) => outputOf(() => gradeCommand([...args, '--jobs', '1'], localGrader));
 const rowsOf = (csv: string) => Papa.parse(csv, { header: true, skipEmptyLines: true }).data;
@@ -51,5 +49,5 @@ for (const { name, folder, args, csv } of storedClasses())
     const copies = args.map((argument) => (argument.startsWith('--') ? argument : copyOf(folder, argument)));
     const { rc, stdout, stderr } = await grade(...copies, '--csv');
     expect(rc, stderr).toBe(0);
-    expect(rowsOf(stdout.replace(REVISION_NOTE, ''))).toMatchObject(rowsOf(readFileSync(join(folder, csv), 'utf8')));
+    expect(rowsOf(stdout)).toMatchObject(rowsOf(readFileSync(join(folder, csv), 'utf8')));
   });

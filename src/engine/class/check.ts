@@ -6,7 +6,7 @@ import { toolSetOf, versionsText } from '../../kernel/tool-set';
 import type { LabFiles } from '../../lab/format/files';
 import { LabError } from '../../lab/format/problem';
 import { readLab } from '../../lab/format/read-lab';
-import { hasSameStart, labRevision } from '../../lab/format/revision';
+import { hasSameGrading, hasSameStart, labRevision } from '../../lab/format/revision';
 import { studentSeed } from '../../lab/format/variables';
 import type { Verdict } from '../../lab/grading/goals';
 import { type Score, scoreOf, type TopicScore, topicScores } from '../../lab/grading/score';
@@ -106,7 +106,11 @@ async function checkAgainst(
   if (basis.kind === 'released') {
     // Also before regrading: a run that no longer reproduces would get a wrong grade under any goals.
     const verified = await verify(result, basis.files, stage);
-    if (!regrade) return grade(result, verified, { kind: 'released', release: basis.release });
+    // The instructor needs no warning about other goals if only the lab's start was corrected.
+    const gradedBy: GradedBy | undefined = hasSameGrading(files, basis.files)
+      ? undefined
+      : { kind: 'released', release: basis.release };
+    if (!regrade) return grade(result, verified, gradedBy);
   } else if (!regrade) {
     return grade(result, await verify(result, files, stage, { isOtherRevision: true }), { kind: 'equivalent' });
   }

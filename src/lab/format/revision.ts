@@ -53,6 +53,11 @@ export function hasSameStart(a: LabFiles, b: LabFiles): boolean {
   return labPrint(partsOf(a).start) === labPrint(partsOf(b).start);
 }
 
+/** Whether two labs have the same goals and exam. Throws LabError. */
+export function hasSameGrading(a: LabFiles, b: LabFiles): boolean {
+  return canonical(partsOf(a).grading) === canonical(partsOf(b).grading);
+}
+
 function partsOf(all: LabFiles): { start: LabFiles; grading: unknown } {
   const { lab, files } = gradingDefinition(all);
   // The format counts only through those of its features that decide a grade.
