@@ -40,8 +40,8 @@ const MODES = new Map<string, Mode>([
   ['discovery', { run: discoveryMode, rejects: rejected.discovery.replace('W', '') }],
   ['discoverydb', { run: discoveryMode, rejects: rejected.discoverydb.replace('W', '') }],
   ['fw', { run: firmwareMode, rejects: rejected.fw }],
-  ['host', { run: hostMode, rejects: rejected.host, lacks: 'nov' }],
-  ['iface', { run: ifaceMode, rejects: rejected.iface, lacks: 'H' }],
+  ['host', { run: hostMode, rejects: rejected.host, lacks: 'Anovx' }],
+  ['iface', { run: ifaceMode, rejects: rejected.iface, lacks: 'Habci' }],
   ['node', { run: nodeMode, rejects: rejected.node }],
   ['session', { run: sessionMode, rejects: rejected.session }],
 ]);

@@ -5,7 +5,8 @@ import { topics } from './topics';
 
 const HEADING = `GNU bash, version ${BASH_VERSION} (x86_64-redhat-linux-gnu)
 The shell runs the commands below by itself, without starting a program.
-"help cd" explains one of them. Programs have manual pages instead: "man ls".
+"help cd" explains one of them.
+Programs have manual pages instead: "man ls".
 
 A line that ends in > was cut short. One that begins with * was switched off
 by "enable -n".
