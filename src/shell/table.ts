@@ -1,3 +1,4 @@
+import { entryOf } from '../kernel/records';
 import type { Runtime } from '../kernel/runtime';
 import { notSimulated } from '../kernel/support';
 import { errorText, peekInode } from '../machine/files';
@@ -320,6 +321,7 @@ export class ProcessTable implements Processes {
       if (!machine) throw new Error(`no machine ${machineName}`);
       const number = machine.nextPid++;
       const parent = sameMachine && setup.parent ? machine.processes[setup.parent.pid] : undefined;
+      countForFenceAgent(machine, parent);
       machine.processes[number] = {
         pid: number,
         ppid: sameMachine && setup.parent ? setup.parent.pid : 1,
@@ -429,6 +431,14 @@ export function notExecutable(
 
 function isAgent({ execute }: ProcessRecord): boolean {
   return execute?.call !== undefined || execute?.fenceRun !== undefined;
+}
+
+function countForFenceAgent(machine: Machine, parent: ProcessRecord | undefined): void {
+  let ancestor = parent;
+  while (ancestor?.session && !ancestor.execute) ancestor = machine.processes[ancestor.ppid];
+  const key = ancestor?.execute?.fenceRun;
+  const run = key === undefined ? undefined : entryOf(machine.pacemaker?.fenceRuns, key);
+  if (run) run.descendants = (run.descendants ?? 0) + 1;
 }
 
 function fileOf(stream: Input | Output | OpenFile): OpenFile {

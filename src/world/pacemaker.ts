@@ -69,6 +69,8 @@ export interface RemoteConnection {
 /** A run of a fence agent's program, for one of the daemons. */
 export interface FenceRun {
   pid: number;
+  /** How many processes the agent has started. A monitor that is skipped uses up as many process ids. */
+  descendants?: number;
   stdout: string;
   stderr: string;
   /** Exit status, `signal NAME`, or why it couldn't be run; absent while it runs. */

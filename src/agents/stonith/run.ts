@@ -70,6 +70,7 @@ const fenceProgram: AgentBehaviour = {
   finish({ world, machine, resource, scratch }) {
     const run = takeRun(machine, scratch);
     if (run) scratch.pid = String(run.pid);
+    if (run?.descendants) scratch.descendants = String(run.descendants);
     // A packaged agent that is installed but can't be run is one that the simulation lacks.
     if (run?.ended === 'absent' && isPackaged(machine, resource.type)) {
       noticeNotSimulated(world, machine.name, `the agent ${resource.type}`);

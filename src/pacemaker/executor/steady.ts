@@ -38,7 +38,8 @@ export function noteSteady(
   if (!world.steadyMonitors || entryOf(world.steadyMonitors, key) !== null) return;
   // Count process ids from this agent's own, since other agents may have started after it.
   const nextPid = scratch.pid === undefined ? machine.nextPid : Number(scratch.pid) + 1;
-  setEntry(world.steadyMonitors, key, { periodMs: intervalMs + tookMs, pids: nextPid - Number(scratch.firstPid) });
+  const pids = nextPid - Number(scratch.firstPid) + Number(scratch.descendants ?? 0);
+  setEntry(world.steadyMonitors, key, { periodMs: intervalMs + tookMs, pids });
 }
 
 /** Wraps the recurring-operation handler so that steady monitors are rescheduled without being run. */
