@@ -2,7 +2,7 @@
 
 As root, with a Debian 12 system at ROOT that has Pacemaker:
 
-    python3 tools/probes/renamed-options.py ROOT > src/pacemaker/cib/renamed-options.json && npm run format
+    python3 tools/probes/renamed-options.py ROOT > src/pacemaker/cib/renamed-options.probed.json && npm run format
 
 The names below are only candidates. Each is tried in every kind of set, with hyphens and with underscores.
 """

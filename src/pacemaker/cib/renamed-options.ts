@@ -2,7 +2,7 @@
 
 import { entryOf } from '../../kernel/records';
 import type { Element } from '../../world/xml';
-import observed from './renamed-options.json';
+import observed from './renamed-options.probed.json';
 
 interface Outcome {
   /** The messages, in which `{pair}`, `{set}` and `{resource}` stand for ids. */

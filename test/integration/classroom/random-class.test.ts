@@ -13,9 +13,9 @@ function cachingGrader(): Grader {
   const outcomes = new Map<string, Outcome>();
   return {
     close: grader.close,
-    async grade(task) {
+    async grade(task, ...rest) {
       const run = JSON.stringify(JSON.parse(task.text).run);
-      const outcome = outcomes.get(run) ?? (await grader.grade(task));
+      const outcome = outcomes.get(run) ?? (await grader.grade(task, ...rest));
       outcomes.set(run, outcome);
       return outcome;
     },
