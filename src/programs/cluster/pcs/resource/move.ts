@@ -258,7 +258,7 @@ export async function move(pcs: Pcs, args: string[]): Promise<void> {
   const made = changedConstraints(cib, moving);
   await rehearse(pcs, moving, { id, resource, node, before, made });
 
-  await crmResource(pcs, argv, 'move', id);
+  await pcs.push(moving);
   pcs.note(`Location constraint to move resource '${id}' has been created`);
   await waitForIdle(pcs, wait);
   await pcs.sleep(SETTLE_MS);
