@@ -33,6 +33,8 @@ export const nameKey = (name: string): string => wordsOf(name).join('');
 /** "Doe, Jane" is Jane Doe. */
 export const spellingsOf = (name: string): string[] => [nameKey(name), wordsOf(name).sort().join(' ')];
 
+export const senderKey = (name: string, sender: string): string => `sender/${nameKey(name)}/${sender}`;
+
 const isMember = ({ sender }: Person) => sender?.startsWith(MEMBER_PREFIX) === true;
 
 /** Decides whose each result is. Where that is in doubt, the rows stay apart until the instructor assigns them. */
@@ -88,7 +90,7 @@ function sendersOf(submissions: readonly Submission[], entries: Entries): Person
   const people = new Map<string, Person>();
   const personOf = ({ name, sender }: { name: string; sender?: string }, runId?: string | null) => {
     // Results of 0.1.0 name no browser.
-    const key = `sender/${nameKey(name)}/${sender ?? runId ?? ''}`;
+    const key = senderKey(name, sender ?? runId ?? '');
     const person = people.get(key) ?? { key, name, sender, submissions: [] };
     people.set(key, person);
     return person;

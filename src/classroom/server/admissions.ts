@@ -1,5 +1,5 @@
-import { ROSTER } from '../gradebook/entries';
-import { listedIn } from '../gradebook/students';
+import { assignmentKey, ROSTER } from '../gradebook/entries';
+import { listedIn, type Person, rosterIndex, senderKey } from '../gradebook/students';
 import { type Application, type Decision, requestNumber } from '../live/joining';
 import { ClassError, type JoinRequest, LIMITS, type Member, OFFLINE_MS } from '../live/protocol';
 import { digestOf } from './codes';
@@ -51,8 +51,7 @@ export class Admissions {
     const admitted = store.admitted(id);
     if (admitted) return admitted;
 
-    const roster = listedIn(new Map([[ROSTER, store.entry(ROSTER)]]));
-    const { name, candidates } = identify(application, roster, store.members());
+    const { name, candidates } = identify(application, this.#roster(), store.members());
     if (candidates.length === 0) return store.join(name, id);
 
     if (this.requests().length >= LIMITS.students) throw new ClassError('rate');
@@ -73,8 +72,26 @@ export class Admissions {
       return;
     }
     if (decision === 'new') this.#store.join(waiting.request.name, id);
-    else if (waiting.request.candidates.includes(decision.student)) this.#store.admit(id, decision.student);
+    else if (waiting.request.candidates.includes(decision.student)) this.#approve(waiting.request, decision.student);
     else throw new ClassError('invalid');
     this.#waiting.delete(ticket);
+  }
+
+  #approve(request: JoinRequest, student: string): void {
+    const store = this.#store;
+    const member = store.members().find(({ id }) => id === student);
+    if (!member) throw new ClassError('missing');
+
+    // A namesake who joined before the roster was added has only now given the ID that tells their line.
+    const linesOf = rosterIndex(this.#roster());
+    const [line, rival] = linesOf(request.name);
+    const key = assignmentKey(senderKey(member.name, member.id));
+    if (line && !rival && linesOf(member.name).length > 1 && !store.entry(key)) store.saveEntry(key, line.key);
+
+    store.admit(request.id, student);
+  }
+
+  #roster(): Person[] {
+    return listedIn(new Map([[ROSTER, this.#store.entry(ROSTER)]]));
   }
 }

@@ -81,3 +81,18 @@ test('students who wait for approval don’t use up the invitation’s allowance
     await expect(join('Kim', { ticket })).rejects.toThrow('waiting');
   expect(await join('Lee')).toMatchObject({ name: 'Lee' });
 });
+
+test('a namesake who joined before the roster gets their line when their return is approved', async () => {
+  const { network, join, lastRequest } = classWith();
+  const first = await join('김민수');
+  network.store.saveEntry(ROSTER, JSON.stringify(['31', '32'].map((id) => ({ name: '김민수', id, email: '' }))));
+  await expect(join('김민수', { studentId: '32' })).rejects.toThrow('waiting');
+  await network.instructor.decide((await lastRequest()).id, { student: first.id });
+
+  const entries = new Map(network.store.entriesAfter(0).map(({ key, value }) => [key, value]));
+  const { rows } = gradebookOf([], entries, null, []);
+  expect(rows.map(({ student }) => student.map(({ listed, sender }) => listed?.id ?? sender))).toEqual([
+    ['31'],
+    ['32', first.id],
+  ]);
+});
