@@ -175,6 +175,7 @@ test('students who take turns at a computer each have their own progress', async
   const signOut = async () => {
     await button(page, 'What is shared').click();
     await button(page, 'Sign out on this computer').click();
+    await expect(page.locator('.class-bar')).toHaveCount(0, { timeout: 90_000 });
   };
   const expectSkill = async (level: string) => {
     await page.goto(new URL('#skills', page.url()).href);
@@ -203,6 +204,36 @@ test('students who take turns at a computer each have their own progress', async
     await joinAs('Bob', true);
     await page.goto(new URL('#lab=first-cluster', page.url()).href);
     await expect(page.locator('[data-goal]').first()).toContainText('There is no cluster yet');
+  } finally {
+    await server.kill();
+  }
+});
+
+test('signing out waits for unsent work, and an unknown student is not told that theirs is sent', async ({ page }) => {
+  const server = await startClassServer(test.info().outputPath('class.db'));
+  const delivery = page.locator('.class-delivery');
+  try {
+    await page.goto(server.students);
+    await page.getByRole('dialog').getByLabel('Your name').fill('Ann');
+    await page.keyboard.press('Enter');
+    await expect(delivery).toHaveText('All lab work sent', { timeout: 90_000 });
+
+    await page.route('**/api/student/status', (route) =>
+      route.fulfill({ status: 401, json: { problem: 'credential' } }),
+    );
+    await expect(page.locator('.class-bar')).toContainText('doesn’t accept');
+    await expect(delivery).toHaveText('Lab work not sent yet');
+    await page.unrouteAll();
+    await expect(delivery).toHaveText('All lab work sent');
+
+    await page.route('**/api/student/parts?*', (route) => route.abort());
+    await page.goto(new URL('#lab=first-cluster', page.url()).href);
+    await expect(page.locator('.class-bar')).toHaveAttribute('data-state', 'problem', { timeout: 90_000 });
+    await button(page, 'What is shared').click();
+    await button(page, 'Sign out on this computer').click();
+    await expect(button(page, 'Sign out without sending')).toBeVisible();
+    await page.unrouteAll();
+    await expect(page.locator('.class-bar')).toHaveCount(0, { timeout: 90_000 });
   } finally {
     await server.kill();
   }

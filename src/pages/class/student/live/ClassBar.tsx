@@ -2,7 +2,7 @@ import { useState } from 'react';
 import { problemMessages } from '../../../../classroom/live/messages';
 import { useMessages } from '../../../messages';
 import { JoinDialog } from './JoinDialog';
-import { changeMembership, useLive } from './membership';
+import { changeMembership, isLabWorkSent, useLive } from './membership';
 import { liveMessages } from './messages';
 import { useOutbox } from './outbox';
 import { usePrefetching } from './prefetch';
@@ -19,6 +19,7 @@ export function ClassBar() {
   const waiting = useOutbox(
     ({ unsent }) => unsent.filter((item) => 'text' in item && item.sender === member?.id).length,
   );
+  const isSent = useLive(isLabWorkSent);
   const isPrefetching = usePrefetching();
   const [isOpen, setOpen] = useState(false);
   if (invitation !== null) return <JoinDialog invitation={invitation} />;
@@ -34,7 +35,7 @@ export function ClassBar() {
         {waiting > 0 && (problem || member.isPaused) && words.waiting(waiting)}
         {problem === 'unreachable' && ` ${unsentSince === undefined ? words.newLink : words.carryOver}`}
       </span>
-      <small className="class-delivery">{unsentSince === undefined ? words.sent : words.unsent}</small>
+      <small className="class-delivery">{isSent ? words.sent : words.unsent}</small>
       {isPrefetching && !problem && <small>{words.prefetching}</small>}
       {needsReview && (
         <button type="button" className="button primary" onClick={() => reviewOffer(member)}>

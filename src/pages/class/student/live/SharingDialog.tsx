@@ -4,23 +4,19 @@ import { useMessages, useTranslate } from '../../../messages';
 import { Dialog } from '../../../shared/ui/Dialog';
 import { GoalText } from '../../GoalText';
 import { captureSoon } from './capturing';
-import { leaveClass } from './joining';
-import { changeMembership, type Membership, useLive } from './membership';
+import { changeMembership, isLabWorkSent, type Membership, useLive } from './membership';
 import { liveMessages } from './messages';
+import { SignOut } from './SignOut';
 import { currentStatus } from './status';
 
 /** Shows the student what the instructor sees, and how to pause, change computers or leave. */
 export function SharingDialog({ member, close }: { member: Membership; close: () => void }) {
   const words = useMessages(liveMessages);
   const translate = useTranslate();
-  const isWorkSent = useLive((live) => live.isWorkPacked && live.unsentSince === undefined);
+  const isWorkSent = useLive((live) => live.isWorkPacked && isLabWorkSent(live));
   const { activity, goal, error } = currentStatus(member);
   // The student may be about to change computers.
   useEffect(captureSoon, []);
-  const leave = () => {
-    close();
-    leaveClass();
-  };
   return (
     <Dialog title={words.details} className="class-dialog" close={close}>
       <div className="class-panel">
@@ -47,11 +43,7 @@ export function SharingDialog({ member, close }: { member: Membership; close: ()
         <p role="status" className={isWorkSent ? 'is-good' : 'is-warn'}>
           {isWorkSent ? words.workSent : words.workUnsent}
         </p>
-        <div className="class-buttons">
-          <button type="button" className="button" onClick={leave}>
-            {words.leave}
-          </button>
-        </div>
+        <SignOut close={close} />
       </div>
     </Dialog>
   );

@@ -52,3 +52,7 @@ export function changeMembership({ id }: Member, change: Partial<Membership>): v
 }
 
 export const serverFor = ({ code }: Pick<Member, 'code'>) => classClient(location.href, code);
+
+/** A server that no longer knows the student has none of their work, whatever it confirmed earlier. */
+export const isLabWorkSent = ({ unsentSince, problems }: Live): boolean =>
+  unsentSince === undefined && problems.status !== 'credential';

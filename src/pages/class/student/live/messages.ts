@@ -36,6 +36,9 @@ const en = {
   pause: 'Pause sharing',
   resume: 'Resume sharing',
   leave: 'Sign out on this computer',
+  leaveNow: 'Sign out without sending',
+  leaving:
+    'You will be signed out once your work is sent. Unsent work doesn’t count until you join again in this browser.',
   workSent: 'The class server has your latest work.',
   workUnsent: 'Your latest work has not been sent yet.',
   review: 'Review work from your other computer',
@@ -80,6 +83,9 @@ const ko: typeof en = {
   pause: '공유 일시 중지',
   resume: '공유 다시 시작',
   leave: '이 컴퓨터에서 로그아웃',
+  leaveNow: '전송하지 않고 로그아웃',
+  leaving:
+    '작업 전송이 끝나면 로그아웃됩니다. 전송하지 않은 작업은 이 브라우저에서 다시 참여할 때까지 성적에 반영되지 않습니다.',
   workSent: '최신 작업이 수업 서버에 저장되었습니다.',
   workUnsent: '최신 작업이 아직 전송되지 않았습니다.',
   review: '다른 컴퓨터의 작업 확인',
