@@ -60,7 +60,14 @@ export interface Member {
   readonly code: string;
 }
 
+/** What a student's record held when the server started. The class file may have been replaced by an older copy. */
+export interface RecordAtStart {
+  readonly startId: string;
+  readonly sequences: readonly { readonly device: string; readonly sequence: number }[];
+}
+
 export interface StatusAnswer {
+  readonly atStart: RecordAtStart;
   /** The course's version, or 0 while there is none. */
   readonly course: number;
   /** The latest version in the student's record from each of their browsers. */
@@ -88,6 +95,8 @@ export interface JoinRequest {
 }
 
 export interface ClassView {
+  /** Changes whenever the server starts. */
+  readonly startId: string;
   readonly requests: readonly JoinRequest[];
   readonly links: readonly string[];
   readonly students: readonly LiveStudent[];

@@ -10,6 +10,12 @@ interface Fields {
   readonly unconfirmed: readonly string[];
   /** Whether the work that this browser had before has been looked for. */
   readonly isScanned: boolean;
+  /** The number of the latest part that went into the outbox. */
+  readonly queued?: number;
+  /** Every lab whose changes this browser has noted. The workspace lists only those that it has graded. */
+  readonly labs?: readonly string[];
+  /** The latest start of the server that this browser has seen. */
+  readonly startId?: string;
 }
 
 export interface TextStorage {

@@ -1,4 +1,5 @@
 import type { CapturedResult } from '../../engine/portfolio/capture';
+import type { RecordAtStart } from '../live/protocol';
 import type { Bookmark } from './bookmark';
 import type { Outbox } from './outbox';
 import type { Part } from './parts';
@@ -35,7 +36,8 @@ export class RecordSender {
 
   noteChange(lab: string): void {
     this.#changed.set(lab, ++this.#changes);
-    const { unconfirmed } = this.bookmark.read();
+    const { unconfirmed, labs = [] } = this.bookmark.read();
+    if (!labs.includes(lab)) this.bookmark.update({ labs: [...labs, lab] });
     if (!unconfirmed.includes(lab)) this.bookmark.update({ unconfirmed: [...unconfirmed, lab] });
   }
 
@@ -44,10 +46,24 @@ export class RecordSender {
     this.bookmark.update({ isScanned: false });
   }
 
+  /** Makes all work due again if the server has started without this browser's latest part. Returns whether it did. */
+  noteServerStart({ startId, sequences }: RecordAtStart): boolean {
+    const { device, queued = 0, startId: known } = this.bookmark.read();
+    if (startId === known) return false;
+
+    const kept = sequences.find((each) => each.device === device)?.sequence ?? 0;
+    const isBehind = known !== undefined && kept < queued;
+    if (isBehind) this.noteAllChanged();
+    this.bookmark.update({ startId });
+    return isBehind;
+  }
+
   /** Captures the run of each changed lab, and its result if the grade may have risen. */
   async captureChanges(): Promise<void> {
     if (!this.bookmark.read().isScanned) {
-      for (const lab of await this.workspace.startedLabs()) this.noteChange(lab);
+      this.#best.clear();
+      const { labs = [] } = this.bookmark.read();
+      for (const lab of [...labs, ...(await this.workspace.startedLabs())]) this.noteChange(lab);
       this.bookmark.update({ isScanned: true });
     }
 
@@ -97,6 +113,7 @@ export class RecordSender {
   }
 
   #addPart(part: Part, content: string | Uint8Array): Promise<void> {
+    this.bookmark.update({ queued: part.sequence });
     return this.outbox.add({ sender: this.student, slot: `${part.kind} ${part.lab}`, part, content });
   }
 }

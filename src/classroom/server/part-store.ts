@@ -1,4 +1,4 @@
-import { ClassError, LIMITS, type RunSummary, type StatusAnswer } from '../live/protocol';
+import { ClassError, LIMITS, type RecordAtStart, type RunSummary, type StatusAnswer } from '../live/protocol';
 import type { Part, StoredPart } from '../record/parts';
 import type { Tables } from './tables';
 
@@ -13,6 +13,7 @@ export class PartStore {
   readonly #tables: Tables;
   /** Every report and every poll asks for these, so they are kept until the student's next part. */
   readonly #heads = new Map<string, Head>();
+  readonly #sequencesAtStart = new Map<string, RecordAtStart['sequences']>();
 
   constructor(tables: Tables) {
     this.#tables = tables;
@@ -38,6 +39,7 @@ export class PartStore {
     // The clock keeps versions rising even if the class file is restored from an earlier copy.
     const version = Math.max(Date.now(), ...this.head(student).versions.map((each) => each.version + 1));
     const row = [...slot, device, sequence, version, summary ? JSON.stringify(summary) : null, content];
+    this.sequencesAtStart(student);
     this.#heads.delete(student);
     tables.write(
       // A replaced part keeps its row, so that a late copy of it is recognised.
@@ -62,6 +64,18 @@ export class PartStore {
     );
     if (!row) throw new ClassError('missing');
     return row.content;
+  }
+
+  /** The number of each browser's latest part. It is read once, before this server first changes the record. */
+  sequencesAtStart(student: string): RecordAtStart['sequences'] {
+    const sequences: RecordAtStart['sequences'] =
+      this.#sequencesAtStart.get(student) ??
+      this.#tables.rows(
+        'SELECT device, max(sequence) AS sequence FROM parts WHERE student = ? GROUP BY device',
+        student,
+      );
+    this.#sequencesAtStart.set(student, sequences);
+    return sequences;
   }
 
   head(student: string): Head {

@@ -80,6 +80,7 @@ function studentRoutes({ store, presence, allowances }: Services) {
       const { id } = context.var.member;
       const answeredHand = presence.report(id, parse(statusSchema, await allowances.body(context, LIMITS.statusBytes)));
       const answer: StatusAnswer = {
+        atStart: { startId: store.startId, sequences: store.parts.sequencesAtStart(id) },
         course: store.entryVersion(HANDOUT),
         record: store.parts.head(id).versions,
         answeredHand,
@@ -116,6 +117,7 @@ function studentRoutes({ store, presence, allowances }: Services) {
 
 function instructorRoutes({ store, admissions, presence, allowances }: Services, links: () => readonly string[]) {
   const view = (): ClassView => ({
+    startId: store.startId,
     links: links(),
     requests: admissions.requests(),
     students: store.members().map((member) => {

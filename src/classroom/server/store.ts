@@ -23,6 +23,7 @@ export class ClassStore {
   readonly secret: string;
   /** The credential in the students' link, which allows nothing but joining. */
   readonly invitation: string;
+  readonly startId = randomCode(12);
   readonly parts: PartStore;
   readonly #tables: Tables;
   /** Every report asks the same few questions, so their answers are kept until the next write that concerns them. */

@@ -69,6 +69,8 @@ export class Browser {
   }
 
   async receive(): Promise<void> {
-    await this.receiver.receive((await this.receiver.server.report({})).record);
+    const { atStart, record } = await this.receiver.server.report({});
+    this.sender.noteServerStart(atStart);
+    await this.receiver.receive(record);
   }
 }

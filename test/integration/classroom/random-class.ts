@@ -56,8 +56,8 @@ export class RandomClass {
       for (const { browsers } of this.#students) {
         // Work that is unsent when a browser closes waits there until it is opened again.
         for (const browser of browsers) await browser.flush();
-        await defined(browsers[0]).receive();
         expect(browsers.filter(({ sender }) => !sender.isConfirmed)).toEqual([]);
+        await defined(browsers[0]).receive();
       }
       await this.#expectEqualGrades();
       await this.#expectResumption(this.#pick(this.#students));

@@ -1,5 +1,6 @@
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { LIMITS } from '../../../src/classroom/live/protocol';
+import { cursorAt, isCursorValid } from '../../../src/classroom/live/result-cursor';
 import { Browser } from './browser';
 import { realComputer } from './computer';
 import { UnreliableClass } from './unreliable-class';
@@ -94,4 +95,36 @@ test('work that may change only the test’s points is sent once the student pau
   vi.setSystemTime(60_000);
   await school.send();
   expect(received()).toMatchObject([{ run: 'goals met' }, { run: 'repaired' }]);
+});
+
+test('confirmed work is sent again to an older copy of the class file, but not after a plain restart', async () => {
+  const { network, member, sitDown, received } = await classOfOne();
+  const school = await sitDown();
+  await school.work('monday');
+  await school.flush();
+  network.restart();
+  await school.receive();
+  expect(school.sender.isConfirmed).toBe(true);
+
+  network.restoreEarlyCopy();
+  // Newer work that arrives before the first report must not hide the gap.
+  await school.work('tuesday');
+  await school.flush();
+  await school.receive();
+  await school.flush();
+  expect(received()).toContainEqual(expect.objectContaining({ lab: expect.stringMatching(/^monday/) }));
+  expect(network.store.parts.list(member.id)).toHaveLength(2);
+});
+
+test('the gradebook notices that an older copy of the class file has reused a result’s number', async () => {
+  const { network, member, resultOf } = await classOfOne();
+  await network.client(member.code).handIn(resultOf('before'));
+  const cursor = cursorAt(network.store.resultsAfter(0).at(-1));
+  expect(await isCursorValid(cursor, network.instructor)).toBe(true);
+
+  network.restoreEarlyCopy();
+  expect(await isCursorValid(cursor, network.instructor)).toBe(false);
+  await network.client(member.code).handIn(resultOf('after'));
+  expect(network.store.latest().results).toBe(cursor.received);
+  expect(await isCursorValid(cursor, network.instructor)).toBe(false);
 });

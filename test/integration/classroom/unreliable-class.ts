@@ -46,6 +46,12 @@ export class UnreliableClass {
     this.#routes = classRoutes(this.store, () => []);
   }
 
+  /** Restarts on a class file as it was before anybody sent work. */
+  restoreEarlyCopy(): void {
+    this.#sqlite.exec('DELETE FROM results; DELETE FROM parts; DELETE FROM sqlite_sequence');
+    this.restart();
+  }
+
   /** `meanwhile` runs while a response is on its way. */
   client(credential: string, meanwhile = async () => {}) {
     return classClient('http://127.0.0.1/', credential, async (request) => {

@@ -1,4 +1,5 @@
 import { type DBSchema, type IDBPDatabase, openDB } from 'idb';
+import type { ResultCursor } from '../../../classroom/live/result-cursor';
 import type { Submission } from '../../../classroom/roster/submissions';
 import type { ClassLab } from '../checkers';
 import { DATABASE } from '../live/secret';
@@ -27,12 +28,7 @@ export interface StoredEntry {
   readonly isOnServer: boolean;
 }
 
-/** The number of the last result that was fetched from the class server. */
-interface StoredCursor {
-  readonly received: number;
-}
-
-export type StoredRecord = StoredLab | StoredRow | StoredEntry | StoredCursor;
+export type StoredRecord = StoredLab | StoredRow | StoredEntry | ResultCursor;
 
 /** New records by key; null deletes one. Each row is a record, so that two tabs never overwrite each other's rows. */
 export type Changes = ReadonlyMap<string, StoredRecord | null>;

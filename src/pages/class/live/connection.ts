@@ -7,6 +7,7 @@ import {
   POLL_MS,
   type ReceivedResult,
 } from '../../../classroom/live/protocol';
+import { cursorAt, isCursorValid, type ResultCursor } from '../../../classroom/live/result-cursor';
 import type { Submission } from '../../../classroom/roster/submissions';
 import { storedEntries, storedEntry, storeEntries } from '../gradebook/entry-store';
 import { fileResults } from '../gradebook/filing';
@@ -29,6 +30,7 @@ const RECEIVED = 'received';
 /** Keeps catching up within the server's limit on requests. */
 const REQUESTS_PER_ROUND = 4;
 let entriesVersion = 0;
+let checkedStartId = '';
 
 /** Follows the class, and keeps the gradebook and the server's file in step. */
 export function connect(): void {
@@ -37,6 +39,7 @@ export function connect(): void {
   void repeat('syncProblem', async () => {
     const { view, problem } = useConnection.getState();
     if (!view || problem) return;
+    await checkCursor(view);
     if (view.entries !== entriesVersion) await fetchEntries(view.entries);
     await fetchResults(view.results);
     await sendEntries();
@@ -75,21 +78,25 @@ async function sendEntries(): Promise<void> {
   }
 }
 
+async function checkCursor({ startId }: ClassView): Promise<void> {
+  if (startId === checkedStartId) return;
+  if (!(await isCursorValid(storedCursor(), server))) changeRecords(new Map([[RECEIVED, cursorAt()]]));
+  checkedStartId = startId;
+}
+
 async function fetchResults(latest: number): Promise<void> {
   for (let round = 0; round < REQUESTS_PER_ROUND; round++) {
-    const received = lastReceived();
-    if (received === latest) return;
-    // A file that was restored from a copy counts from an earlier number.
-    if (received > latest && received <= (await server.view()).results) return;
-    const results = await server.results(received > latest ? 0 : received);
+    const { received } = storedCursor();
+    if (received >= latest) return;
+    const results = await server.results(received);
     await fileResults(results.map(submissionOf));
-    changeRecords(new Map([[RECEIVED, { received: results.at(-1)?.number ?? 0 }]]));
+    changeRecords(new Map([[RECEIVED, cursorAt(results.at(-1))]]));
   }
 }
 
-function lastReceived(): number {
+function storedCursor(): ResultCursor {
   const record = useRecords.getState().records.get(RECEIVED);
-  return record && 'received' in record ? record.received : 0;
+  return record && 'received' in record ? record : cursorAt();
 }
 
 const submissionOf = ({ number, text, isAutomatic }: ReceivedResult): Submission => ({
@@ -99,12 +106,13 @@ const submissionOf = ({ number, text, isAutomatic }: ReceivedResult): Submission
 
 /** Updates the entries, and returns the server's results that the gradebook has yet to read. Null if the server doesn't answer. */
 export async function unreadResults(): Promise<Submission[] | null> {
-  const received = lastReceived();
+  const cursor = storedCursor();
   const unread: Submission[] = [];
   try {
     const latest = await server.view();
     await fetchEntries(latest.entries);
-    for (let after = received > latest.results ? 0 : received; after < latest.results; ) {
+    const received = (await isCursorValid(cursor, server)) ? cursor.received : 0;
+    for (let after = received; after < latest.results; ) {
       const results = await server.results(after);
       unread.push(...results.map(submissionOf));
       after = results.at(-1)?.number ?? latest.results;

@@ -73,6 +73,7 @@ async function sendStatus(member: Membership): Promise<void> {
   const answer = await serverFor(member).report(status);
   reported = { text, at: Date.now() };
   latest = { ...answer, member: member.id };
+  if (recordOf(member).sender.noteServerStart(answer.atStart)) useLive.setState({ isWorkPacked: false });
   if (status.hand && answer.answeredHand === useLive.getState().member?.handSince)
     changeMembership(member, { handSince: undefined });
   await fetchCourse(member, answer.course);
