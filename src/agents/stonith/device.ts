@@ -1,7 +1,7 @@
 import { type AgentBehaviour, type AgentCall, OCF } from '../../pacemaker/executor/agent';
 import { readyEvent } from '../../pacemaker/executor/executor';
 import { STATUS } from '../../pacemaker/executor/history';
-import { actionAttempts, hasTimeToRetry, RETRY_PAUSE } from '../../pacemaker/fencer/limits';
+import { actionAttempts, RETRY_PAUSE, retryWindow } from '../../pacemaker/fencer/limits';
 import { WATCHDOG_AGENT } from '../../pacemaker/fencer/registry';
 import { fenceAgent } from './run';
 
@@ -42,9 +42,7 @@ function mayRetry(call: AgentCall): boolean {
   const { scratch, world } = call;
   const failures = Number(scratch.failures ?? 0) + 1;
   scratch.failures = String(failures);
-  return (
-    failures < actionAttempts(call, 'monitor') && hasTimeToRetry(world.now - Number(scratch.since), timeoutOf(call))
-  );
+  return failures < actionAttempts(call, 'monitor') && world.now < Number(scratch.since) + retryWindow(timeoutOf(call));
 }
 
 function askAgain(call: AgentCall): { again: number } {

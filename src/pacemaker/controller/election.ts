@@ -131,7 +131,6 @@ function takeOver(world: World, machine: PacemakerMachine): void {
   controller.transition = null;
   controller.abortReason = null;
   controller.nextTransition = 0;
-  controller.fencingFailures = {};
   controller.uuid = randomUuid(world);
   controller.work += 1;
   writeEarlierFencing(world, machine);

@@ -1,16 +1,15 @@
 import { plain } from '../../kernel/plain';
-import type { FencingRecord } from '../../world/fencing';
 import type { World } from '../../world/world';
-import { liveCib } from '../cib/live';
+import type { liveCib } from '../cib/live';
 import { isRemoteNode, nodeStateOf, withNodeState, withNodeStateChild, withRemoteState } from '../cib/status';
 import { editLiveCib } from '../cib/write';
 import { logMessage } from '../journal';
-import type { PacemakerMachine } from '../peers';
+import { isDc, type PacemakerMachine } from '../peers';
 import { unixSeconds } from '../time';
 import { presenceFacts } from './presence';
 
 /** Records in the CIB that a node was fenced, and clears its resource history. */
-export function writeFenced(world: World, machine: PacemakerMachine, target: string): void {
+function writeFenced(world: World, machine: PacemakerMachine, target: string): void {
   editLiveCib(world, machine.name, (cib) => {
     if (isRemoteNode(cib, target) || nodeStateOf(cib, target)?.attributes.remote_node) {
       const facts = { in_ccm: 'false', 'crm-debug-origin': 'send_stonith_update' };
@@ -35,19 +34,16 @@ function idOf(cib: NonNullable<ReturnType<typeof liveCib>>, target: string): str
   return nodes?.children.find((node) => node.attributes.uname === target)?.attributes.id;
 }
 
-/** Whether the CIB has the node. The fencer accepts any name as a target. */
-export function isKnownNode(machine: PacemakerMachine, name: string): boolean {
-  const cib = liveCib(machine);
-  return cib !== null && Boolean(nodeStateOf(cib, name) ?? idOf(cib, name) ?? isRemoteNode(cib, name));
-}
+/** Gets a fenced node into the CIB. That is the DC's job, so without a surviving DC it waits for the next one. */
+export function noteFenced(world: World, machine: PacemakerMachine, target: string): void {
+  const { controller } = machine.pacemaker;
+  const writer = controller.dc === target ? null : controller.dc;
+  if (isDc(machine)) writeFenced(world, machine, target);
+  if (writer) return;
 
-/** Keeps a fencing that no DC can record. Meanwhile the node that executed it writes it to the CIB. */
-export function rememberForNextDc(world: World, machine: PacemakerMachine, { delegate, target }: FencingRecord): void {
-  const { controller, nodeName } = machine.pacemaker;
   controller.fenced = [...new Set(controller.fenced).add(target)];
-  const was = controller.dc === target ? 'was' : 'may have been';
+  const was = controller.dc ? 'was' : 'may have been';
   logMessage(world, machine, 'controld', 'notice', `Fencing target ${target} ${was} our leader`);
-  if (delegate === nodeName) writeFenced(world, machine, target);
 }
 
 /** Makes a new DC record earlier fencing results, in case the previous DC was lost before it wrote them. */

@@ -10,7 +10,7 @@ import { hasPacemaker, isDc, type PacemakerMachine } from '../peers';
 import { unixSeconds } from '../time';
 import { abortTransition, haltTransition, requestDecision } from './decide';
 import { panic, stayDown } from './fatal';
-import { isKnownNode, rememberForNextDc, writeFenced } from './fenced-nodes';
+import { noteFenced } from './fenced-nodes';
 import { fencingsOf } from './fencing-request';
 import { liveOption } from './options';
 import { advance, settleAction } from './transition';
@@ -28,45 +28,26 @@ export function onFencingResult(world: World, payload: { machine: string; record
   if (!hasPacemaker(machine)) return;
 
   const { record } = payload;
-  const reaction = reactionTo(machine, record);
+  const { state, target } = record;
+  const isDown = state === 'success' && record.action !== 'on';
   sendFencingAlert(world, machine, record);
-  if (reaction === 'leave') {
+  if (isDown && target === machine.pacemaker.nodeName) {
     onOwnFencing(world, machine, record);
     return;
   }
 
-  const failures = countFailures(machine, record);
   const action = fencingsOf(machine).find(({ extra }) => extra.fencing === record.id);
+  // In the recording fencing-attempts, others' requests leave the DC's count alone, even if they succeed.
+  const { fencingFailures } = machine.pacemaker.controller;
+  const failures = state === 'success' ? 0 : (entryOf(fencingFailures, target) ?? 0) + 1;
+  if (action || !isDc(machine)) setEntry(fencingFailures, target, failures);
+
   if (action) settleFencing(world, machine, action, record, failures);
   logResult(world, machine, record);
-
-  if (reaction === 'remember') rememberForNextDc(world, machine, record);
-  if (reaction === 'record') writeFenced(world, machine, record.target);
+  if (isDown) noteFenced(world, machine, target);
 
   if (action) advance(world, machine);
-  else if (reaction === 'record') requestDecision(world, machine, OUTSIDE_DECISION, 'External Fencing Operation');
-}
-
-/**
- * This node's part when a node was fenced. The target must leave the cluster, and the DC records it as down. If there
- * is no DC to do that, the others remember it.
- */
-function reactionTo(machine: PacemakerMachine, record: FencingRecord): 'leave' | 'record' | 'remember' | null {
-  const { action, state, target } = record;
-  const { controller, nodeName } = machine.pacemaker;
-  if (state !== 'success' || action === 'on') return null;
-  if (target === nodeName) return 'leave';
-  if (!isKnownNode(machine, target)) return null;
-  if (isDc(machine)) return 'record';
-  return (controller.dc ?? target) === target ? 'remember' : null;
-}
-
-/** Updates and returns the number of the target's consecutive failures, whoever requested them. */
-function countFailures({ pacemaker }: PacemakerMachine, { state, target }: FencingRecord): number {
-  const { fencingFailures } = pacemaker.controller;
-  const count = state === 'success' ? 0 : (entryOf(fencingFailures, target) ?? 0) + 1;
-  setEntry(fencingFailures, target, count);
-  return count;
+  else if (isDown && isDc(machine)) requestDecision(world, machine, OUTSIDE_DECISION, 'External Fencing Operation');
 }
 
 /** Settles the transition's action. After a failure the scheduler runs again, unless another attempt is hopeless. */

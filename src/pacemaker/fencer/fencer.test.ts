@@ -181,6 +181,7 @@ describe('a node that loses its power', () => {
   });
 });
 
+// Both survivors take note in test/recordings/fencing/dc-confirmed.txt.
 it('a fenced DC is remembered only until the next one has recorded it', () => {
   const cluster = prepared(new Power(), device('fl', { pcmk_host_list: ALL }));
   const survivors = ['node1', 'node2'];

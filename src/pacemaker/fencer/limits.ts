@@ -1,6 +1,6 @@
 /** The delays, timeouts and retry limits of fence devices. */
 import { randomInteger } from '../../kernel/random';
-import type { AgentRun, FenceDevice } from '../../world/fencing';
+import type { FenceDevice } from '../../world/fencing';
 import type { Millis } from '../../world/time';
 import type { World } from '../../world/world';
 import { readInterval } from '../scheduler/values/interval';
@@ -10,14 +10,9 @@ const ATTEMPTS = 2;
 const SECOND = 1000;
 /** The pause in ms before a failed fence agent is run again. */
 export const RETRY_PAUSE = 1000;
-/** A failed action is not retried once this fraction of its timeout has passed. */
-const RETRY_CUTOFF = 0.7;
 
-export const hasTimeToRetry = (spent: Millis, timeoutMs: Millis): boolean => spent < timeoutMs * RETRY_CUTOFF;
-
-/** Whether a failed run has attempts and time left. One that timed out has spent all its time. */
-export const mayRetry = ({ attempts, begun, timeoutMs }: AgentRun, spent: Millis): boolean =>
-  begun < attempts && hasTimeToRetry(spent, timeoutMs);
+/** How long after its start a run may still be retried. Of 40 s, the recording fence-agent-calls allows 26 but not 29. */
+export const retryWindow = (timeoutMs: Millis): Millis => 0.7 * timeoutMs;
 
 /** The action to pass to the agent: pcmk_ACTION_action if set, the deprecated parameter `action`, or `off` in place of an unsupported `reboot`. */
 export function agentAction(
@@ -36,6 +31,12 @@ export function agentAction(
 /** The device's pcmk_ACTION_timeout; undefined if the request's timeout applies. */
 export function actionTimeout({ parameters }: FenceDevice, action: string): Millis | undefined {
   return readInterval(parameters[`pcmk_${action}_timeout`]) ?? undefined;
+}
+
+/** The timeouts that a device sets for switching a node, by action. */
+export function switchingTimeouts(device: FenceDevice): Record<string, Millis> {
+  const timeouts = ['reboot', 'off', 'on'].map((action) => [action, actionTimeout(device, action)]);
+  return Object.fromEntries(timeouts.filter(([, ms]) => ms !== undefined));
 }
 
 export function actionAttempts({ parameters }: Readonly<Pick<FenceDevice, 'parameters'>>, action: string): number {

@@ -13,8 +13,9 @@ describe('an agent that fails', () => {
   it.each([
     ['once more after a second', {}, [206, 1406]],
     ['as often as pcmk_reboot_retries says', { pcmk_reboot_retries: '3' }, [206, 1406, 2606]],
-    ['again while less than 70 % of its time is spent', { takes: '41999' }, [42_005, 60_006]],
-    ['no more after that', { takes: '42000' }, [42_006]],
+    // Both cases are from test/recordings/operations/fence-agent-calls.jsonl.
+    ['again after 26 of its 40 s', { takes: '26000', pcmk_reboot_timeout: '40' }, [26_006, 40_006]],
+    ['no more after 29 s', { takes: '29000', pcmk_reboot_timeout: '40' }, [29_006]],
   ])('is run %s', (_what, parameters, expected) => {
     const test = pdu({ fails: 'reboot', ...parameters })
       .request()

@@ -11,7 +11,7 @@ import type { AgentBehaviour, AgentCall, AgentResult, Agents } from '../executor
 import { logMessage } from '../journal';
 import { hasPacemaker, type PacemakerMachine } from '../peers';
 import { hostArgumentIn, plugOf } from './hosts';
-import { actionAttempts, actionTimeout, agentAction, mayRetry, parallelRuns, RETRY_PAUSE } from './limits';
+import { actionAttempts, actionTimeout, agentAction, parallelRuns, RETRY_PAUSE, retryWindow } from './limits';
 import { fencerOf } from './registry';
 
 declare module '../../kernel/events' {
@@ -188,11 +188,9 @@ export function onAgentEnded(
   }
   const result = { ok: rc === 0, timedOut: payload.timeout === true, rc, stdout, stderr: output };
   if (!result.ok) logStderr(world, machine, run, output);
-  if (!result.ok && mayRetry(run, world.now - run.startedAt)) {
-    beginLater(world, machine, run.number, RETRY_PAUSE);
-    return;
-  }
-  endRun(world, machine, run, result, agents, end);
+  const isFinal = result.ok || run.begun >= run.attempts || world.now >= run.startedAt + retryWindow(run.timeoutMs);
+  if (isFinal) endRun(world, machine, run, result, agents, end);
+  else beginLater(world, machine, run.number, RETRY_PAUSE);
 }
 
 /** Stores the host argument found in the agent's metadata. The metadata call does not count as an attempt. */

@@ -33,9 +33,10 @@ it('static lists are answered at once, without running an agent', () => {
 });
 
 describe('a device that lists its targets', () => {
+  // The ages are those of test/recordings/operations/fence-agent-calls.jsonl.
   it('is asked again after a minute', () => {
     const test = cluster({ id: 'pdu', parameters: { prints: 'n2 n3' } });
-    expect([devicesFor(test, 'n3'), devicesFor(test, 'n1', 10_000), devicesFor(test, 'n2', 60_199)]).toEqual([
+    expect([devicesFor(test, 'n3'), devicesFor(test, 'n1', 10_000), devicesFor(test, 'n2', 55_000)]).toEqual([
       ['pdu'],
       [],
       ['pdu'],
@@ -43,7 +44,7 @@ describe('a device that lists its targets', () => {
     expect([test.calls, test.parameters]).toEqual([['200 node1 pdu list'], [{ prints: 'n2 n3' }]]);
     const later = cluster({ id: 'pdu' });
     devicesFor(later, 'n3');
-    devicesFor(later, 'n3', 60_200);
+    devicesFor(later, 'n3', 63_000);
     expect(later.calls).toHaveLength(2);
   });
 

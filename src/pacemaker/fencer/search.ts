@@ -9,12 +9,12 @@ import { hashOrder } from '../hash-order';
 import { logMessage } from '../journal';
 import type { PacemakerMachine } from '../peers';
 import { type HostCheck, hostCheck, hostNames, isListed, plugOf } from './hosts';
-import { actionTimeout, delayRange } from './limits';
+import { delayRange, switchingTimeouts } from './limits';
 import { send } from './messages';
 import { answerClient, fencerOf, refreshDevices } from './registry';
 import { addRun, type RunResult } from './runs';
 
-/** The time in ms for which a device's target list is cached. */
+/** The time in ms for which a device's target list is cached. The recording fence-agent-calls shows 55 to 63 s. */
 const LIST_AGE = 60_000;
 
 /** The ids of the registered devices, in the fencer's hash table order. */
@@ -147,19 +147,18 @@ function replyToQuery(world: World, machine: PacemakerMachine, question: Fencing
     answerClient(machine, id, { ok: true, stdout: found.join('\n'), rc: 0 });
     return;
   }
-  const devices = found.map((each) => offerOf(machine, each, question, agents));
-  send(world, machine, leader, { kind: 'offer', request: id, devices });
-}
 
-function offerOf(machine: PacemakerMachine, id: string, question: FencingQuestion, agents: Agents): OfferedDevice {
-  const device = entryOf(fencerOf(machine).devices, id) as FenceDevice;
-  const timeouts = ['reboot', 'off', 'on'].map((action) => [action, actionTimeout(device, action)] as const);
-  return {
-    id,
-    // A device's resource monitors it on the node where it runs.
-    verified: device.verified || machine.pacemaker.devices?.includes(id) === true,
-    required: providesUnfencing(machine, id, agents),
-    timeoutMs: Object.fromEntries(timeouts.filter(([, ms]) => ms !== undefined)),
-    delayMs: delayRange(device, question.action, question.target).most,
-  };
+  // Only the coordinator knows the plan, so it gets the same facts about every device and picks what it needs.
+  const devices = found.map((name): OfferedDevice => {
+    const device = entryOf(plain(fencerOf(machine).devices), name) as FenceDevice;
+    return {
+      id: name,
+      // Starting a device's resource monitors the device.
+      verified: device.verified || (machine.pacemaker.devices ?? []).includes(name),
+      required: providesUnfencing(machine, name, agents),
+      timeoutMs: switchingTimeouts(device),
+      delayMs: delayRange(device, action, target).most,
+    };
+  });
+  send(world, machine, leader, { kind: 'offer', request: id, devices });
 }

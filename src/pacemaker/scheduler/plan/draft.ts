@@ -49,6 +49,8 @@ export class Draft {
   readonly migrations = new Map<Resource, Migration>();
   /** The nodes that must be fenced, including those found during planning. */
   readonly unclean = new Map<Node, FencingCause>();
+  /** The resources for whose stop a fencing stands in. */
+  readonly stoppedByFencing: { resource: Primitive; stop: Action; fencing: Action }[] = [];
   /** The top-level resources, in the order in which their actions are numbered and listed. */
   readonly resources: readonly Resource[];
   /** Each resource's actions, indexed by `slotOf(resource)`. */

@@ -75,8 +75,7 @@ export function plan(cluster: Cluster, placement: Placement, { isDaemon = false 
   dropNeedlessReloads(draft);
   settleMigrations(draft);
   breakLoadLoops(draft);
-  for (const resource of cluster.all)
-    if (resource.kind === 'clone' && resource.notify) addNotifications(draft, resource);
+  for (const resource of cluster.all) if (resource.kind === 'clone') addNotifications(draft, resource);
   return draft;
 }
 

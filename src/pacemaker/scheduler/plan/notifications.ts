@@ -5,7 +5,7 @@
 
 import type { Clone, Node, Primitive } from '../model/resource';
 import { Role } from '../model/role';
-import type { Phase } from '../model/task';
+import type { NotificationTask, Phase } from '../model/task';
 import { cloneOf, isRemote, primitivesOf } from '../model/tree';
 import { type Action, isCancellation, runs } from './action';
 import type { Draft } from './draft';
@@ -39,6 +39,8 @@ interface Announcement {
   readonly moment: Moment;
   readonly begin: Action;
   readonly end: Action;
+  /** Overrides the clone's variables, for news of a single instance. */
+  readonly subject?: Variables;
 }
 
 const span = (first: Moment, last: Moment) => TIMELINE.slice(TIMELINE.indexOf(first), TIMELINE.indexOf(last) + 1);
@@ -70,9 +72,28 @@ function announcementsOf(draft: Draft, clone: Clone, phase: Phase): Announcement
   });
 }
 
+/** The announcements that instances have stopped because their nodes were fenced. */
+function lossesOf(draft: Draft, clone: Clone): Announcement[] {
+  const losses = draft.stoppedByFencing.filter(({ resource }) => resource.notify && cloneOf(resource) === clone);
+  return losses.map(({ resource, stop, fencing }) => {
+    const subject = { notify_stop_resource: resource.id, notify_stop_uname: stop.node?.name ?? '' };
+    tell(stop, subject);
+
+    const milestoneAfter = (previous: Action, task: NotificationTask) => {
+      const milestone = draft.event(resource, task, null, true);
+      describeNotification(milestone, 'stop', 'post');
+      milestone.required.assert({ kind: 'routine' });
+      draft.link(previous, milestone);
+      return milestone;
+    };
+    const begin = milestoneAfter(fencing, 'post_notify_stonith');
+    return { moment: 'post_notify_stop', subject, begin, end: milestoneAfter(begin, 'confirmed-post_notify_stonith') };
+  });
+}
+
 type Variables = Readonly<Record<string, string>>;
 
-/** Adds to an agent's environment. What a fencing has put there stays, so the agent sees only the lost instance stop. */
+/** Adds to an agent's environment. An operation that delivers several announcements is named after the first. */
 function tell(action: Action, variables: Variables): void {
   action.meta = { ...variables, ...action.meta };
 }
@@ -90,10 +111,10 @@ function deliver(
 ): void {
   for (const { instance, node, moments } of stays.filter((stay) => isReachable(draft, stay.node))) {
     const monitors = draft.actionsOf(instance).filter((action) => action.intervalMs > 0 && !isCancellation(action));
-    for (const { moment, begin, end } of announcements.filter((each) => moments.includes(each.moment))) {
+    for (const { moment, begin, end, subject } of announcements.filter((each) => moments.includes(each.moment))) {
       const delivery = draft.operation(instance, moment, node, { kind: 'routine' });
       delivery.operation = 'notify';
-      tell(delivery, { ...variables, ...begin.meta });
+      tell(delivery, { ...variables, ...subject, ...begin.meta });
       draft.link(begin, delivery);
       draft.link(delivery, end);
       if (moment.startsWith('post')) for (const monitor of monitors) draft.link(end, monitor);
@@ -103,32 +124,18 @@ function deliver(
 
 /** Announces each phase of a solved plan, and tells the agents what all the instances are doing. */
 export function addNotifications(draft: Draft, clone: Clone): void {
+  // A loss is announced even if only the primitive has notify=true.
+  const losses = lossesOf(draft, clone);
+  if (!clone.notify && losses.length === 0) return;
+
   const instances = primitivesOf(clone);
   const stays = instances.flatMap((instance) => staysOf(draft, instance));
-  const variables = notificationVariables(draft, clone);
+  const variables = clone.notify ? notificationVariables(draft, clone) : {};
   const changes = changesOf(draft, instances);
   for (const change of changes) tell(change, variables);
 
   // A change that cannot run is no news, but a stop is announced even then.
   const news = new Set(changes.filter((change) => runs(change) || change.task === 'stop').map(({ task }) => task));
-  for (const phase of phasesOf(clone))
-    if (news.has(phase)) deliver(draft, announcementsOf(draft, clone, phase), stays, variables);
-}
-
-/** Announces a lost instance as stopped as soon as its node is fenced, without waiting for the clone's stop phase. */
-export function notifyOfFencing(draft: Draft, lost: Primitive, fencing: Action): void {
-  const begin = draft.event(lost, 'post_notify_stonith', null, true);
-  const end = draft.event(lost, 'confirmed-post_notify_stonith', null, true);
-  for (const milestone of [begin, end]) {
-    describeNotification(milestone, 'stop', 'post');
-    milestone.required.assert({ kind: 'routine' });
-  }
-  draft.link(fencing, begin);
-  draft.link(begin, end);
-
-  const instances = primitivesOf(cloneOf(lost) ?? lost);
-  const variables = { notify_stop_resource: lost.id, notify_stop_uname: fencing.node?.name ?? '' };
-  for (const change of changesOf(draft, instances)) tell(change, variables);
-  const stays = instances.flatMap((instance) => staysOf(draft, instance));
-  deliver(draft, [{ moment: 'post_notify_stop', begin, end }], stays, variables);
+  const planned = phasesOf(clone).flatMap((phase) => (news.has(phase) ? announcementsOf(draft, clone, phase) : []));
+  deliver(draft, [...losses, ...planned], stays, variables);
 }

@@ -6,7 +6,6 @@ import type { Task } from '../model/task';
 import { cloneOf } from '../model/tree';
 import type { Action, Implication } from './action';
 import type { Draft } from './draft';
-import { notifyOfFencing } from './notifications';
 import { outermost } from './phases';
 
 /** The actions that wait for fencing on any node, by their resource's `requires` value. */
@@ -54,5 +53,5 @@ function leaveToFencing(draft: Draft, resource: Primitive, action: Action, fenci
     const whole = isStop && draft.find(outermost(resource), 'stop');
     if (whole) draft.link(fencing, whole, ['insists']);
   }
-  if (isStop && resource.notify) notifyOfFencing(draft, resource, fencing);
+  if (isStop) draft.stoppedByFencing.push({ resource, stop: action, fencing });
 }

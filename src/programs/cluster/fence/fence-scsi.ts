@@ -83,6 +83,17 @@ class Registrar {
     return (await this.#read(disk, 'reservation key'))[0];
   }
 
+  async #isReserved(disk: string): Promise<boolean> {
+    return (await this.#holder(disk)) !== undefined;
+  }
+
+  /** Writes to a disk unless a goal is met already. Only the disk's state counts, since another node may get there first. */
+  async #ensure(disk: string, isMet: () => Promise<boolean>, command: readonly string[]): Promise<boolean> {
+    if (await isMet()) return true;
+    await this.#persist(disk, '-o', ...command);
+    return isMet();
+  }
+
   #notePath(kind: 'key' | 'dev'): string {
     return `${profileOf(this.process.machine).fenceScsi.storePath}.${kind}`;
   }
@@ -169,20 +180,15 @@ class Registrar {
     }
     if (!(await this.#has(disk, key))) return false;
     this.#note('dev', disk);
-
-    const isReserved = async () => (await this.#holder(disk)) !== undefined;
-    if (await isReserved()) return true;
-    // Another node may reserve the disk first, so only the disk can tell whether it is protected.
-    await this.#persist(disk, '-o', '-R', ...TYPE, '-K', key);
-    return isReserved();
+    return this.#ensure(disk, () => this.#isReserved(disk), ['-R', ...TYPE, '-K', key]);
   }
 
   /** Takes a node's key away. Without a reservation that would keep nobody out, so that counts as a failure. */
   async fence(disk: string, key: string): Promise<boolean> {
     const own = this.noted('key');
     if (own === key) misuse('Failed: keys cannot be same. You can not fence yourself.');
-    if (await this.#has(disk, key)) await this.#persist(disk, '-o', '-A', ...TYPE, '-K', own, '-S', key);
-    return !(await this.#has(disk, key)) && (await this.#holder(disk)) !== undefined;
+    const isRemoved = async () => !(await this.#has(disk, key));
+    return (await this.#ensure(disk, isRemoved, ['-A', ...TYPE, '-K', own, '-S', key])) && this.#isReserved(disk);
   }
 }
 

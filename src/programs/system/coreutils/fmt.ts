@@ -21,6 +21,11 @@ const JOINS = {
   split: () => false,
 };
 
+/** The real fmt refuses a greater width: see examples/fmt-widths.txt. */
+const MAX_WIDTH = 2500;
+/** The manual's default for how far a line may run past --goal. */
+const GOAL_SLACK = 10;
+
 const columns = (text: string) => displayWidth(expandTabs(text));
 
 function splitMargin(line: string, prefix: string): Line {
@@ -84,10 +89,15 @@ export const fmt = program(
   ),
   async (process, options) => {
     const sizes = [...options.values('width'), ...options.values('goal')];
-    const invalid = sizes.find((size) => !/^\d+$/.test(size) || Number(size) > 2500);
-    if (invalid !== undefined) return complain(process, `invalid width: ${quoted(invalid)}`);
+    const invalid = sizes.find((size) => !/^\d+$/.test(size) || Number(size) > MAX_WIDTH);
+    if (invalid !== undefined) {
+      const reason = /^\d+$/.test(invalid) ? ': Numerical result out of range' : '';
+      return complain(process, `invalid width: ${quoted(invalid)}${reason}`);
+    }
 
-    const width = Number(options.value('width') ?? (options.has('goal') ? Number(options.value('goal')) + 10 : 75));
+    const width = Number(
+      options.value('width') ?? (options.has('goal') ? Number(options.value('goal')) + GOAL_SLACK : 75),
+    );
     const goal = Number(options.value('goal') ?? width);
     const prefix = options.value('prefix')?.trim() ?? '';
     const joins = JOINS[(['split', 'crown', 'tagged'] as const).find((mode) => options.has(mode)) ?? 'plain'];

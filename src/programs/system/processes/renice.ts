@@ -15,13 +15,13 @@ Usage:
 Gives processes that are already running a new nice value.
 
 Options:
- -n, --priority <num>   the nice value
- -p, --pid              arguments are process ids (the default)
- -g, --pgrp             arguments are process group ids
- -u, --user             arguments are users
+ -n, --priority <num>   from -20 (served first) to 19 (served last)
+ -p, --pid              the numbers that follow are PIDs, as without an option
+ -g, --pgrp             change whole process groups
+ -u, --user             change everything that these users are running
 
- -h, --help             display this help
- -V, --version          display version
+ -h, --help             show these lines
+ -V, --version          show which release this is
 
 For more details see renice(1).
 `;

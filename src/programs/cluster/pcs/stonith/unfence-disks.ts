@@ -15,28 +15,37 @@ interface Registration {
   readonly added: readonly string[];
 }
 
-/**
- * Lets a node use the added disks, unless it is locked out of the kept ones. Gives what to report, if anything.
- * `examples/scsi-unfencing.txt` shows each call that the real pcs makes of the agent.
- */
-export async function unfenceDisks(
-  node: RemoteHost,
-  { agent, plug, kept, added }: Registration,
-): Promise<Report | null> {
-  const ask = (action: string, ...disks: string[]) =>
-    node.capture([agent, `--action=${action}`, ...disks, `--plug=${plug}`]);
-  const closed: string[] = [];
-  for (const disk of kept) {
-    const answer = await ask('status', `--devices=${disk}`);
-    if (answer.status === FENCED) closed.push(disk);
-    else if (answer.status !== 0)
-      return error(`Unfencing failed, unable to check status of device '${disk}': ${said(answer)}`);
-  }
+/** One run of the agent, which asks about a disk or else registers. */
+interface Call {
+  readonly asksAbout?: string;
+  readonly options: readonly string[];
+  /** The text before the agent's output, if it fails. */
+  readonly failure: string;
+}
 
-  if (closed.length > 0)
-    return info(
-      `Unfencing skipped, ${plural(closed, 'device')} ${quoteList(closed)} ${plural(closed, 'is', 'are')} fenced`,
-    );
-  const answer = await ask('on', '--devices', added.join(','));
-  return answer.status === 0 ? null : error(`Unfencing failed:\n${said(answer)}`);
+/** The calls for a healthy node, as recorded in examples/scsi-unfencing.txt. */
+const callsFor = ({ kept, added }: Registration): Call[] => [
+  ...kept.map((disk) => ({
+    asksAbout: disk,
+    options: ['--action=status', `--devices=${disk}`],
+    failure: `Unfencing failed, unable to check status of device '${disk}': `,
+  })),
+  { options: ['--action=on', '--devices', added.join(',')], failure: 'Unfencing failed:\n' },
+];
+
+/** Registers a node with the added disks. Returns the reason if it has not done so. */
+export async function unfenceDisks(node: RemoteHost, registration: Registration): Promise<Report | null> {
+  const barred: string[] = [];
+  for (const { asksAbout, options, failure } of callsFor(registration)) {
+    // A fenced node may ask, but must not gain access to anything.
+    if (!asksAbout && barred.length > 0)
+      return info(
+        `Unfencing skipped, ${plural(barred, 'device')} ${quoteList(barred)} ${plural(barred, 'is', 'are')} fenced`,
+      );
+
+    const result = await node.capture([registration.agent, ...options, `--plug=${registration.plug}`]);
+    if (asksAbout && result.status === FENCED) barred.push(asksAbout);
+    else if (result.status !== 0) return error(failure + said(result));
+  }
+  return null;
 }
