@@ -4,6 +4,7 @@ import type { ActiveAction } from '../../world/pacemaker';
 import type { World } from '../../world/world';
 import { sendAlert } from '../alerts/send';
 import { setAttribute } from '../attributes/attributes';
+import { nodeStateOf } from '../cib/status';
 import { failureText, NO_DEVICE, outcomeOf, verdictText } from '../fencer/outcome';
 import { logMessage } from '../journal';
 import { hasPacemaker, isDc, type PacemakerMachine } from '../peers';
@@ -46,8 +47,11 @@ export function onFencingResult(world: World, payload: { machine: string; record
   logResult(world, machine, record);
   if (isDown) noteFenced(world, machine, target);
 
+  // Confirming a name that is no node changes nothing, and in the recording 04-fencing starts no transition.
+  const cib = machine.pacemaker.cib;
   if (action) advance(world, machine);
-  else if (isDown && isDc(machine)) requestDecision(world, machine, OUTSIDE_DECISION, 'External Fencing Operation');
+  else if (isDown && isDc(machine) && cib && nodeStateOf(cib, target))
+    requestDecision(world, machine, OUTSIDE_DECISION, 'External Fencing Operation');
 }
 
 /** Settles the transition's action. After a failure the scheduler runs again, unless another attempt is hopeless. */
