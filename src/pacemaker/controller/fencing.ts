@@ -4,6 +4,7 @@ import type { ActiveAction } from '../../world/pacemaker';
 import type { World } from '../../world/world';
 import { sendAlert } from '../alerts/send';
 import { setAttribute } from '../attributes/attributes';
+import { liveCib } from '../cib/live';
 import { nodeStateOf } from '../cib/status';
 import { failureText, NO_DEVICE, outcomeOf, verdictText } from '../fencer/outcome';
 import { logMessage } from '../journal';
@@ -48,7 +49,7 @@ export function onFencingResult(world: World, payload: { machine: string; record
   if (isDown) noteFenced(world, machine, target);
 
   // Confirming a name that is no node changes nothing, and in the recording 04-fencing starts no transition.
-  const cib = machine.pacemaker.cib;
+  const cib = liveCib(machine);
   if (action) advance(world, machine);
   else if (isDown && isDc(machine) && cib && nodeStateOf(cib, target))
     requestDecision(world, machine, OUTSIDE_DECISION, 'External Fencing Operation');
