@@ -11,6 +11,8 @@ export const MODULES = {
     tests: beside(
       'pacemaker/fencer',
       'parameters',
+      'plan',
+      'candidates',
       'request',
       'levels',
       'watchdog',

@@ -2,6 +2,8 @@
 # An explanation never belongs here.
 
 messages:
+  - "corosync (2+) infrastructure can be used instead, though the value is not of significance"
+  - "i.e. resource at hand disabled; isolation wrappers obsoleted with bundle resources"
   - "ocf_is_probe; then exit $OCF_NOT_RUNNING fi ocf_exit_reason \"Setup problem: couldn't find command"
   - "This agent is deprecated and may be removed from a future release"
   - "Failed: Unable to obtain correct plug status or plug is not available"
