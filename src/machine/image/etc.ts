@@ -1,4 +1,5 @@
 import type { ImageOptions } from './options';
+import { DEBIAN_BASHRC, loginProfile } from './shell-startup';
 
 /** A configuration file of the image, with its mode. */
 export type EtcFile = readonly [path: string, content: string, mode?: number];
@@ -161,10 +162,7 @@ export function centosFiles(options: Required<Pick<ImageOptions, 'hostname'>>): 
     ['/etc/bashrc', bashrc],
     ['/etc/profile.d/colorls.sh', colorAliases],
     ['/root/.bashrc', rootBashrc],
-    [
-      '/root/.bash_profile',
-      '# .bash_profile\n\n# A login shell skips ~/.bashrc unless it is read from here.\nif [ -f ~/.bashrc ]; then\n\t. ~/.bashrc\nfi\n\n# Add below what should happen once at each login.\n',
-    ],
+    ['/root/.bash_profile', loginProfile('.bash_profile')],
     ['/root/.bash_logout', '# ~/.bash_logout\n\n'],
     ['/etc/selinux/config', selinux],
     ['/etc/yum.repos.d/centos.repo', centosRepo],
@@ -188,12 +186,9 @@ export function debianFiles(options: Required<Pick<ImageOptions, 'hostname'>>): 
     ['/etc/hosts', DEBIAN_HOSTS],
     ['/etc/fstab', '# UNCONFIGURED FSTAB FOR BASE SYSTEM\n'],
     ['/etc/profile', profile.replaceAll('/etc/bashrc', '/etc/bash.bashrc')],
-    [
-      '/etc/bash.bashrc',
-      "# Every user's shell reads this before ~/.bashrc.\n[ -z \"$PS1\" ] && return\nPS1='${debian_chroot:+($debian_chroot)}\\u@\\h:\\w\\$ '\n",
-    ],
+    ['/etc/bash.bashrc', DEBIAN_BASHRC],
     ['/root/.bashrc', '# Put your own aliases and prompt here.\n'],
-    ['/root/.profile', 'if [ "$BASH" ]; then\n  if [ -f ~/.bashrc ]; then\n    . ~/.bashrc\n  fi\nfi\n'],
+    ['/root/.profile', loginProfile('.profile')],
     ['/etc/issue', 'Debian GNU/Linux 12 \\n \\l\n\n'],
   ];
 }

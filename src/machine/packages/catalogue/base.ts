@@ -1,3 +1,4 @@
+import { loginProfile, SKELETON_BASHRC } from '../../image/shell-startup';
 import {
   binary,
   configFile,
@@ -46,14 +47,8 @@ export const base: readonly Package[] = packagesFrom('baseos', [
       program('/usr/bin/bash', 'bash', { size: 1_389_064 }),
       symlink('/usr/bin/sh', 'bash'),
       configFile('/etc/skel/.bash_logout', '# ~/.bash_logout\n\n'),
-      configFile(
-        '/etc/skel/.bash_profile',
-        '# .bash_profile\n\n# A login shell skips ~/.bashrc unless it is read from here.\nif [ -f ~/.bashrc ]; then\n    . ~/.bashrc\nfi\n\n# Add below what should happen once at each login.\n',
-      ),
-      configFile(
-        '/etc/skel/.bashrc',
-        '# .bashrc\n\n# Read the settings that all users share.\nif [ -f /etc/bashrc ]; then\n    . /etc/bashrc\nfi\n\n# Look for commands in your own directories first.\nif ! [[ "$PATH" =~ "$HOME/.local/bin:$HOME/bin:" ]]\nthen\n    PATH="$HOME/.local/bin:$HOME/bin:$PATH"\nfi\nexport PATH\n',
-      ),
+      configFile('/etc/skel/.bash_profile', loginProfile('.bash_profile')),
+      configFile('/etc/skel/.bashrc', SKELETON_BASHRC),
     ],
   },
   {

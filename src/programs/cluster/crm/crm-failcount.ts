@@ -24,17 +24,17 @@ Common options:
  --help                 Show this screen
  --version              Show the version
  -V, --verbose          Tell more
- -q, --quiet            Print the value only
+ -q, --quiet            Make -G answer with the bare count
 
 Commands:
  -G, --query            Print the fail count
  -D, --delete           Set it back to 0, so that the node may run the resource again
 
 Additional Options:
- -r, --resource=value   Name of the resource (required)
- -n, --operation=value  This operation only
- -I, --interval=value   Its interval
- -N, --node=value       This node instead of the local one
+ -r, --resource=value   Whose failures to count or clear; always needed
+ -n, --operation=value  Only failures of one action, such as monitor
+ -I, --interval=value   How often the action of -n repeats, such as 10s
+ -N, --node=value       Where the failures happened; this node if left out
 `;
 
 /** `crm_failcount`: failures of a resource on a node. */

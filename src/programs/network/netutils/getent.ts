@@ -29,7 +29,7 @@ const DATABASES = [
 ];
 
 const HELP = `Usage: getent [OPTION...] database [key ...]
-Entries of the administrative databases.
+Looks up users, hosts and other names as programs on this machine would.
 
   -A, --no-addrconfig        addresses of all families (with ahosts*)
   -i, --no-idn               names as they are

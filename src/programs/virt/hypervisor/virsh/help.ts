@@ -41,13 +41,13 @@ virsh [options]... <command> [args...]
 
   options:
     -c | --connect=URI      what to connect to
-    -d | --debug=NUM        debug level [0-4]
+    -d | --debug=NUM        not simulated
     -e | --escape <char>    what leaves a console
-    -h | --help             this help
+    -h | --help             list these options and the commands
     -k | --keepalive-interval=NUM
-                            seconds between signs of life, 0 for none
+                            accepted, but does nothing here
     -K | --keepalive-count=NUM
-                            how many of them may be missed
+                            accepted, but does nothing here
     -l | --log=FILE         where to log to
     -q | --quiet            say less
     -r | --readonly         change nothing
