@@ -99,6 +99,8 @@ export const fmt = program(
       options.value('width') ?? (options.has('goal') ? Number(options.value('goal')) + GOAL_SLACK : 75),
     );
     const goal = Number(options.value('goal') ?? width);
+    if (goal > width) return complain(process, `invalid width: ${quoted(String(goal))}: Numerical result out of range`);
+
     const prefix = options.value('prefix')?.trim() ?? '';
     const joins = JOINS[(['split', 'crown', 'tagged'] as const).find((mode) => options.has(mode)) ?? 'plain'];
     return eachInput(process, options.operands, async (text) => {
