@@ -1,5 +1,5 @@
 import type { ImageOptions } from './options';
-import { DEBIAN_BASHRC, loginProfile } from './shell-startup';
+import { DEBIAN_BASHRC, loginProfile, ROOT_BASHRC } from './shell-startup';
 
 /** A configuration file of the image, with its mode. */
 export type EtcFile = readonly [path: string, content: string, mode?: number];
@@ -99,20 +99,6 @@ if [ "$PS1" ]; then
 fi
 `;
 
-const rootBashrc = `# .bashrc
-
-# Ask before a file is removed or overwritten.
-
-alias rm='rm -i'
-alias cp='cp -i'
-alias mv='mv -i'
-
-# Read the settings that all users share.
-if [ -f /etc/bashrc ]; then
-\t. /etc/bashrc
-fi
-`;
-
 const selinux = `# The mode from the next boot on; setenforce changes it until then.
 # enforcing blocks what the policy forbids, permissive only logs it, disabled does neither.
 SELINUX=enforcing
@@ -161,7 +147,7 @@ export function centosFiles(options: Required<Pick<ImageOptions, 'hostname'>>): 
     ['/etc/profile', profile],
     ['/etc/bashrc', bashrc],
     ['/etc/profile.d/colorls.sh', colorAliases],
-    ['/root/.bashrc', rootBashrc],
+    ['/root/.bashrc', ROOT_BASHRC],
     ['/root/.bash_profile', loginProfile('.bash_profile')],
     ['/root/.bash_logout', '# ~/.bash_logout\n\n'],
     ['/etc/selinux/config', selinux],
@@ -205,7 +191,7 @@ function commonFiles(hostname: string): EtcFile[] {
     ['/etc/environment', ''],
     [
       '/etc/sysctl.conf',
-      '# sysctl settings are defined through files in\n# /usr/lib/sysctl.d/, /run/sysctl.d/, and /etc/sysctl.d/.\n',
+      '# Kernel parameters, as name = value. Load them with "sysctl -p".\n# Prefer a file of your own in /etc/sysctl.d.\n',
     ],
   ];
 }

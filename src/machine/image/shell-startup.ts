@@ -24,3 +24,11 @@ export const DEBIAN_BASHRC = `# /etc/bash.bashrc
 # Scripts have no prompt, and should not get one.
 test -z "$PS1" || PS1='\\u@\\h:\\w\\$ '
 `;
+
+/** Root's `.bashrc` on CentOS. */
+export const ROOT_BASHRC = `# ~/.bashrc
+test ! -e /etc/bashrc || source /etc/bashrc
+
+# Ask before a file is overwritten or deleted.
+alias cp='cp -i' mv='mv -i' rm='rm -i'
+`;
