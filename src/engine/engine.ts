@@ -9,6 +9,7 @@ import type { WallClock } from './clock/wall-clock';
 import type { EngineContext } from './context';
 import { keepSpentTries } from './labs/answer';
 import { ExamClock } from './labs/exam-clock';
+import { HighScores } from './labs/high-scores';
 import { labHostOf } from './labs/lab-host';
 import { LabSession } from './labs/lab-session';
 import { replaceWorld, resetLab, switchLab } from './labs/lab-switching';
@@ -75,6 +76,7 @@ export class Engine implements EngineContext {
   readonly startWorlds: StartWorlds;
   readonly projector: Projector;
   readonly examClock = new ExamClock(this);
+  readonly highScores = new HighScores();
   readonly options: EngineOptions;
   readonly #publisher: Publisher;
   readonly #savePoint = new SavePoint({
@@ -477,12 +479,23 @@ export class Engine implements EngineContext {
 
   #housekeeping(): void {
     // Until a file's lab has loaded, the session still has the previous one, whose mark must not change.
-    if (this.labSession.lab?.id === this.lab) this.labSession.watch(this.world);
+    if (this.labSession.lab?.id === this.lab) this.#watchGoals(this.labSession.lab.id);
     this.examClock.watch();
     this.persistence.watch(this.world, this.lab);
     if (!this.examClock.withheld)
       this.persistence.mark(this.labSession.view, this.timeline.log.branch, this.world.tools);
     this.#publish();
+  }
+
+  #watchGoals(lab: string): void {
+    const { graded } = this.labSession;
+    if (graded) this.highScores.record(graded);
+
+    const { learner, progress } = this.persistence;
+    const mode = entryOf(progress.marks, lab)?.attempt;
+    // A single step may be under way, and no replay ends within a turn.
+    if (!this.loop.isInTurn) this.highScores.observe(this.world, { moment: this.timeline.log.moment, learner, mode });
+    this.labSession.watch(this.world);
   }
 
   #publishNewWorld(): void {

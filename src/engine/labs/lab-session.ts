@@ -1,6 +1,7 @@
 import { entryOf } from '../../kernel/records';
 import type { LabMode } from '../../lab/grading/display';
 import type { Verdict } from '../../lab/grading/goals';
+import { rankOf, scoreOf } from '../../lab/grading/score';
 import type { Attempt } from '../../lab/grading/trial';
 import type { Language } from '../../text/translated';
 import type { World } from '../../world/world';
@@ -11,6 +12,7 @@ import type { ExamResult, Hint, LabCatalogue, LabPort } from '../ports';
 import { sameExceptTime } from '../timeline/checkpoints';
 import type { LabView } from '../views/view';
 import { GoalTrials } from './goal-trials';
+import type { RankedWorld } from './high-scores';
 import type { LabPreview } from './preview';
 
 /** Goals are graded once the world has been unchanged for this long. */
@@ -91,6 +93,13 @@ export class LabSession {
       verdicts: this.#trials.complete(this.#verdicts),
       hints: this.#hints,
     };
+  }
+
+  /** The world that the verdicts on screen are about. */
+  get graded(): RankedWorld | null {
+    if (!this.#lab || !this.#verdictWorld) return null;
+    const score = scoreOf(this.#lab.goals, this.#trials.complete(this.#verdicts));
+    return { world: this.#verdictWorld, rank: rankOf(score) };
   }
 
   /** Whether goals are being graded or tried, or the user is typing. Other background work waits for these. */

@@ -16,7 +16,12 @@ import { earlierAttempts, hasWork, type LabWork } from './lab-work';
 /** Between attempts with equal goals, a passed test decides. Running every lab's test again would take minutes. */
 const PASSED_TEST = 1e-6;
 
-/** The results of a lab's attempts that can be handed in, oldest first. */
+interface Attempt extends Pick<LabWork, 'world' | 'running' | 'moment'> {
+  readonly isChallenge?: boolean;
+  readonly isTested?: boolean;
+}
+
+/** The results of a lab's attempts that can be handed in, oldest first. A higher score that was lost again precedes them. */
 export async function gradeAttempts(
   engine: Engine,
   stage: Stage,
@@ -38,28 +43,35 @@ export async function gradeAttempts(
     { ...state, isChallenge: mark?.attempt === 'challenge', isTested: state.exam?.passed },
   ];
   const results: KeptResult[] = [];
-  for (const { world, moment, isChallenge, isTested } of attempts.filter(hasWork)) {
-    const run = moment && runOf(moment);
-    if (!run || run.start.shared || labIdOf(run.start.lab ?? '') !== labIdOf(id)) continue;
-    const display = (await stage.lab(world))?.display?.(world);
-    if (!display || awaitsGrading(display)) continue;
-    const graded = await resultsOf(
-      {
-        world: (world === state.world && state.running) || world,
-        closed: world,
-        run,
-        mode: isChallenge ? 'challenge' : 'guided',
-      },
-      stage,
-      author,
-    );
-    // Reversed, so that the current revision wins a tie.
-    for (const { result, lab, verdicts } of graded.toReversed()) {
-      const rank = rankOf(scoreOf(lab.goals, verdicts)) + (isTested ? PASSED_TEST : 0);
-      results.push({ lab: id, learner: state.learner, rank, text: JSON.stringify(result) });
-    }
+  const grade = async (attempt: Attempt) =>
+    (await gradeAttempt(stage, id, attempt, author)).map((result) => ({ lab: id, learner: state.learner, ...result }));
+  for (const attempt of attempts) results.push(...(await grade(attempt)));
+
+  const high = engine.highScores.find(id, state.learner);
+  if (!high) return results;
+  if (results.every(({ rank }) => rank < high.rank)) {
+    const { world, moment, mode } = high;
+    const closed = stage.factory.without(world);
+    results.unshift(...(await grade({ world: closed, running: world, moment, isChallenge: mode === 'challenge' })));
   }
+  engine.highScores.forget(high);
   return results;
+}
+
+async function gradeAttempt(stage: Stage, id: string, attempt: Attempt, author: Author) {
+  const { world, running = world, moment, isChallenge, isTested } = attempt;
+  const run = moment && hasWork(attempt) && runOf(moment);
+  if (!run || run.start.shared || labIdOf(run.start.lab ?? '') !== labIdOf(id)) return [];
+  const display = (await stage.lab(world))?.display?.(world);
+  if (!display || awaitsGrading(display)) return [];
+
+  const mode = isChallenge ? 'challenge' : 'guided';
+  const graded = await resultsOf({ world: running, closed: world, run, mode }, stage, author);
+  // Reversed, so that the current revision wins a tie.
+  return graded.toReversed().map(({ result, lab, verdicts }) => ({
+    rank: rankOf(scoreOf(lab.goals, verdicts)) + (isTested ? PASSED_TEST : 0),
+    text: JSON.stringify(result),
+  }));
 }
 
 /** Of equal results, the later one is the best. */
