@@ -3,7 +3,7 @@ import type { World } from '../../world/world';
 import type { SimulationFactory } from '../ports';
 import type { ImportAnswer } from '../protocol';
 import type { ImportedLabs } from './imported-labs';
-import { restoreBackup } from './restore-backup';
+import { restoreBackup, type WorkSource } from './restore-backup';
 import { unpackWorld } from './world-file';
 
 /** Replaces the current world with that of a file. A file that fails any check changes nothing. */
@@ -11,6 +11,7 @@ export async function importWorld(
   bytes: Uint8Array<ArrayBuffer>,
   factory: SimulationFactory,
   labs: ImportedLabs,
+  source: WorkSource = 'file',
 ): Promise<ImportAnswer> {
   let world: World;
   let text: string;
@@ -24,7 +25,10 @@ export async function importWorld(
     return { error: error.message, defect: error.defect };
   }
   if (world.lab)
-    return { error: null, restored: await restoreBackup(labs.engine, factory, { lab: world.lab.id, world, text }) };
+    return {
+      error: null,
+      restored: await restoreBackup(labs.engine, factory, { lab: world.lab.id, world, text }, source),
+    };
   await labs.engine.replace(world, 'import');
   return { error: null };
 }

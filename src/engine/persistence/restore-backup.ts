@@ -11,11 +11,15 @@ import { labIdOf } from '../replay/lab-stage';
 import { stageOf } from '../replay/stage';
 import { type Backup, readBackup } from './backup';
 
+/** A file may be anybody's, so the instructor is told of it. A live class's record is the student's own. */
+export type WorkSource = 'file' | 'record';
+
 /** Installs the world of a lab from the file `text`, and continues the file's run if the work can count here. */
 export async function restoreBackup(
   engine: Engine,
   factory: SimulationFactory,
   { lab, world, text }: { lab: string; world: World; text: string },
+  source: WorkSource,
 ): Promise<RestoredWork> {
   const { persistence } = engine;
   await persistence.restore(engine.lab);
@@ -31,7 +35,7 @@ export async function restoreBackup(
     return { lab, replacedWork, endedChallenge: wasChallenge, practice: backup };
   }
   const restored = { lab, replacedWork, page: backup.page };
-  const run = await runToContinue(engine, lab, world, backup);
+  const run = await runToContinue(engine, lab, world, backup, source);
   if (typeof run === 'string') {
     await engine.replace(world, 'import');
     return { ...restored, endedChallenge: wasChallenge, practice: run };
@@ -51,6 +55,7 @@ async function runToContinue(
   lab: string,
   world: World,
   { run, learner }: Backup,
+  source: WorkSource,
 ): Promise<Run | PracticeReason> {
   if (!run?.start.lab || run.start.shared || labIdOf(run.start.lab) !== labIdOf(lab)) return 'copy';
   const { persistence, labSession } = engine;
@@ -61,7 +66,7 @@ async function runToContinue(
     if (!world.lab.handedIn) return 'unfinished-exam';
     if (persistence.progress.hasExamAt(lab, 0)) return 'other-exam';
   }
-  return { ...run, start: { ...run.start, lab, restored: true } };
+  return { ...run, start: { ...run.start, lab, ...(source === 'file' && { restored: true }) } };
 }
 
 /** Within one release a run always replays. After an update, the student should learn of a failure before working on. */

@@ -6,6 +6,7 @@ import { changeLearner } from '../labs/learners';
 import { type Backup, readBackup } from '../persistence/backup';
 import { importWorld } from '../persistence/import-world';
 import type { ImportedLabs } from '../persistence/imported-labs';
+import type { WorkSource } from '../persistence/restore-backup';
 import type { LabState } from '../persistence/world-store';
 import type { SimulationFactory } from '../ports';
 import type { PracticeReason } from '../protocol';
@@ -22,7 +23,12 @@ export interface MergedLab {
 }
 
 /** Adds a file's work to this browser's. A lab's world is replaced only by a later state of the same attempt. */
-export async function mergeWork(labs: ImportedLabs, factory: SimulationFactory, file: Portfolio): Promise<MergedLab[]> {
+export async function mergeWork(
+  labs: ImportedLabs,
+  factory: SimulationFactory,
+  file: Portfolio,
+  source: WorkSource = 'file',
+): Promise<MergedLab[]> {
   const { engine, store } = labs;
   const { persistence } = engine;
   const wasOpen = engine.lab;
@@ -32,7 +38,7 @@ export async function mergeWork(labs: ImportedLabs, factory: SimulationFactory, 
     const backup = backupIn(text);
     if (backup) await claimLab(labs, lab, backup, file.name);
     const outcome = backup ? compare(await stateOf(engine, lab), backup) : 'damaged';
-    merged.push(outcome === 'newer' ? await restoreLab(labs, factory, { lab, text }) : { lab, outcome });
+    merged.push(outcome === 'newer' ? await restoreLab(labs, factory, { lab, text }, source) : { lab, outcome });
   }
   const resumed = merged.find(({ lab, outcome }) => lab === file.open && outcome === 'restored');
   await switchLab(engine, resumed && !wasInUse ? resumed.lab : wasOpen);
@@ -53,8 +59,9 @@ export async function restoreLab(
   labs: ImportedLabs,
   factory: SimulationFactory,
   { lab, text }: Portfolio['backups'][number],
+  source: WorkSource = 'file',
 ): Promise<MergedLab> {
-  const answer = await importWorld(new TextEncoder().encode(text), factory, labs);
+  const answer = await importWorld(new TextEncoder().encode(text), factory, labs, source);
   if (answer.error !== null) return { lab, outcome: 'damaged' };
   await labs.engine.settle();
   return {

@@ -98,6 +98,39 @@ test('of two attempts the one here stays, and the best result outlasts a reset a
   expect(home.notes()).toEqual(['two']);
 });
 
+test.each(['a command', 'an undo'])(
+  'a score that was shown counts, though %s lowers it before a result is made',
+  async (how) => {
+    const school = await computer();
+    const { engine } = school;
+    await school.work('monday', NOTES);
+    await vi.waitUntil(() => engine.persistence.progress.marks[engine.lab!]?.done, 60_000);
+
+    if (how === 'an undo') await engine.undo();
+    else engine.notice({ kind: 'terminal.input', terminal: 1, data: 'rm -f two\r' });
+    await vi.waitUntil(() => !school.notes().includes('two'), 60_000);
+
+    await school.work('monday', ['one'], 'Lee');
+    expect([await school.grades('Lee'), await school.grades('Kim')]).toEqual([{ monday: 1 }, { monday: 3 }]);
+  },
+);
+
+test('only a file marks work as continued from a backup, and a class’s record keeps that mark', async () => {
+  const school = await computer();
+  await school.work('monday', ['one']);
+
+  let file = await school.save();
+  const marks = [];
+  for (const source of ['record', 'file', 'record'] as const) {
+    const next = await computer();
+    await mergeWork(next.labs, simulations, file, source);
+    expect(await next.grades()).toEqual({ monday: 1 });
+    file = await next.save();
+    marks.push(JSON.parse(file.results[0]!.text).run.start.restored);
+  }
+  expect(marks).toEqual([undefined, true, true]);
+});
+
 test('on a shared computer each learner saves only their own work', async () => {
   const [school, home] = [await computer(), await computer()];
   await home.work('monday', ['one']);

@@ -2,6 +2,7 @@ import type { Author } from '../class/work-results';
 import { switchLab } from '../labs/lab-switching';
 import type { ImportedLabs } from '../persistence/imported-labs';
 import type { Marks } from '../persistence/marks';
+import type { WorkSource } from '../persistence/restore-backup';
 import type { SimulationFactory } from '../ports';
 import { captureLab } from './capture';
 import { catchUp, type WorkElsewhere } from './catch-up';
@@ -26,7 +27,7 @@ const answersOf = (labs: ImportedLabs, factory: SimulationFactory) => ({
     const file = readPortfolio(bytes);
     return typeof file === 'string' ? file : { name: file.name, sender: file.sender, page: file.page };
   },
-  merge: (bytes: Uint8Array) => mergeWork(labs, factory, accepted(bytes)),
+  merge: (bytes: Uint8Array, source: WorkSource) => mergeWork(labs, factory, accepted(bytes), source),
   /** Installs another learner's marks and returns the present ones. The open lab is left, or it would be marked again. */
   async exchangeMarks(marks: Marks) {
     const { engine } = labs;
@@ -41,9 +42,9 @@ const answersOf = (labs: ImportedLabs, factory: SimulationFactory) => ({
     return previous;
   },
   /** Settles a conflict in favour of the file. */
-  async take(bytes: Uint8Array, lab: string) {
+  async take(bytes: Uint8Array, lab: string, source: WorkSource) {
     const text = accepted(bytes).backups.find((backup) => backup.lab === lab)?.text ?? '';
-    const merged = await restoreLab(labs, factory, { lab, text });
+    const merged = await restoreLab(labs, factory, { lab, text }, source);
     await labs.engine.save();
     return merged;
   },

@@ -70,7 +70,7 @@ export async function realComputer(author: Author): Promise<Computer> {
     pack: async () => (await ask('collect', author, null, false)).bytes,
     async merge(work) {
       const bytes = await ask('catchUp', author, work);
-      return bytes && { bytes, labs: await ask('merge', bytes) };
+      return bytes && { bytes, labs: await ask('merge', bytes, 'record') };
     },
   };
 }

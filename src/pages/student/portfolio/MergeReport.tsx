@@ -50,19 +50,21 @@ export function MergeReport() {
 function MergedLabs({ opening }: { opening: Extract<Opening, { step: 'merged' }> }) {
   const t = useMessages(portfolioMessages);
   const backup = useMessages(backupMessages);
+  const words = opening.source === 'record' ? t.fromRecord : t;
+  const outcomes = { ...t.outcomes, ...words.outcomes };
   const isUnsaved = useSession(({ view }) => view.saving.reason !== null);
   return (
     <>
-      <strong>{t.merged}</strong>
+      <strong>{words.merged}</strong>
       {isUnsaved && <p className="is-warn">{t.unsaved}</p>}
       {opening.labs.map(({ lab, outcome, practice, endedChallenge }) => (
         <p key={`${lab} ${outcome}`} className={practice || outcome === 'damaged' ? 'is-warn' : undefined}>
-          <LabTitle id={lab} />: {practice ? `${backup.practice} ${backup.reasons[practice]}` : t.outcomes[outcome]}{' '}
+          <LabTitle id={lab} />: {practice ? `${backup.practice} ${backup.reasons[practice]}` : outcomes[outcome]}{' '}
           {endedChallenge && backup.endedChallenge}
           {outcome === 'conflict' && (
             <>
               <button type="button" className="button" onClick={() => void takeFromFile(opening, lab)}>
-                {t.take}
+                {words.take}
               </button>{' '}
               {t.takeNote}
             </>

@@ -34,6 +34,14 @@ const en = {
   },
   take: 'Switch to the file’s attempt',
   takeNote: 'Undo in the lab brings yours back.',
+  fromRecord: {
+    merged: 'The progress and results from your other computer were added.',
+    outcomes: {
+      conflict: 'your other computer has a different attempt. The one here was kept, and so was the better result.',
+      damaged: 'its machines can’t be restored here.',
+    },
+    take: 'Switch to that attempt',
+  },
   next: 'Go to your next step',
 };
 
@@ -71,6 +79,15 @@ const ko: typeof en = {
   },
   take: '파일의 시도로 바꾸기',
   takeNote: '실습에서 실행 취소를 누르면 되돌릴 수 있습니다.',
+  fromRecord: {
+    merged: '다른 컴퓨터의 진도와 결과를 합쳤습니다.',
+    outcomes: {
+      conflict:
+        '다른 컴퓨터에서 따로 진행한 시도가 있습니다. 여기서 한 작업은 그대로 두고, 결과는 더 좋은 쪽을 보관했습니다.',
+      damaged: '이 컴퓨터에서는 머신을 복원할 수 없습니다.',
+    },
+    take: '그 시도로 바꾸기',
+  },
   next: '다음 단계로 이동',
 };
 

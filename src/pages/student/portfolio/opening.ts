@@ -1,4 +1,5 @@
 import { create } from 'zustand';
+import type { WorkSource } from '../../../engine/persistence/restore-backup';
 import type { PortfolioDefect } from '../../../engine/portfolio/file';
 import type { MergedLab } from '../../../engine/portfolio/merge';
 import { studentSeed } from '../../../lab/format/variables';
@@ -14,7 +15,12 @@ export type Opening =
   | { readonly step: 'busy' }
   | { readonly step: 'refused'; readonly defect: PortfolioDefect | 'classmate' }
   | { readonly step: 'other-name'; readonly bytes: Uint8Array; readonly name: string }
-  | { readonly step: 'merged'; readonly bytes: Uint8Array; readonly labs: readonly MergedLab[] };
+  | {
+      readonly step: 'merged';
+      readonly source: WorkSource;
+      readonly bytes: Uint8Array;
+      readonly labs: readonly MergedLab[];
+    };
 
 /** How far opening a file of all work has come. */
 export const useOpening = create<{ opening: Opening | null }>()(() => ({ opening: null }));
@@ -25,8 +31,8 @@ async function advance(next: () => Promise<Opening>): Promise<void> {
 }
 
 async function merged(bytes: Uint8Array): Promise<Opening> {
-  const labs = await mergeWork(bytes);
-  return typeof labs === 'string' ? { step: 'refused', defect: labs } : { step: 'merged', bytes, labs };
+  const labs = await mergeWork(bytes, 'file');
+  return typeof labs === 'string' ? { step: 'refused', defect: labs } : { step: 'merged', source: 'file', bytes, labs };
 }
 
 export function openWorkFile(chosen: File): Promise<void> {
@@ -46,6 +52,6 @@ export const mergeAnyway = (bytes: Uint8Array) => advance(() => merged(bytes));
 
 export const takeFromFile = (opening: Extract<Opening, { step: 'merged' }>, lab: string) =>
   advance(async () => {
-    const taken = await prepareWorld(() => askPortfolio('take', opening.bytes, lab), 'file');
+    const taken = await prepareWorld(() => askPortfolio('take', opening.bytes, lab, opening.source), 'file');
     return { ...opening, labs: opening.labs.map((each) => (each.lab === lab ? taken : each)) };
   });

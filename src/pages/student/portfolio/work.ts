@@ -1,3 +1,4 @@
+import type { WorkSource } from '../../../engine/persistence/restore-backup';
 import type { PortfolioDefect } from '../../../engine/portfolio/file';
 import type { MergedLab } from '../../../engine/portfolio/merge';
 import type { PortfolioRequests } from '../../../engine/portfolio/requests';
@@ -22,13 +23,13 @@ export async function exportWork() {
 }
 
 /** Adds a file's work to this browser, which then hands in as the file's learner. A file with a defect changes nothing. */
-export async function mergeWork(bytes: Uint8Array): Promise<MergedLab[] | PortfolioDefect> {
+export async function mergeWork(bytes: Uint8Array, source: WorkSource): Promise<MergedLab[] | PortfolioDefect> {
   const file = await askPortfolio('inspect', bytes);
   if (typeof file === 'string') return file;
   return prepareWorld(async () => {
     // Before any lab is shown, because its guided text would end a challenge.
     await mergePageState(file.page);
     if (file.name.trim() && file.sender) useName.setState({ name: file.name, id: file.sender });
-    return askPortfolio('merge', bytes);
+    return askPortfolio('merge', bytes, source);
   }, 'file');
 }

@@ -49,7 +49,8 @@ export function reviewOffer(member: Member): void {
 
   const { bytes, labs } = offer;
   useOpening.setState({
-    opening: typeof labs === 'string' ? { step: 'refused', defect: labs } : { step: 'merged', bytes, labs },
+    opening:
+      typeof labs === 'string' ? { step: 'refused', defect: labs } : { step: 'merged', source: 'record', bytes, labs },
   });
   location.hash = '#skills';
 

@@ -38,7 +38,7 @@ export function workspaceOf({ id, name }: Member): Workspace {
       const bytes = await askPortfolio('catchUp', author, work);
       // The next student may have sat down during the replay.
       if (!isSignedIn()) throw new ClassError('credential');
-      return bytes && { bytes, labs: await mergeWork(bytes) };
+      return bytes && { bytes, labs: await mergeWork(bytes, 'record') };
     },
   };
 }
