@@ -24,7 +24,7 @@ async function running(simulation: Simulation): Promise<string[]> {
 }
 
 /** Turns every guest off and on again, servers before nodes, and demands that what ran before runs again. */
-export async function expectRestart(simulation: Simulation): Promise<void> {
+export async function expectRestart(simulation: Simulation, staysDown: readonly string[] = []): Promise<void> {
   const before = await running(simulation);
   const guests = guestsOf(simulation);
   const nodes = guests.filter(({ corosync }) => corosync);
@@ -48,5 +48,5 @@ export async function expectRestart(simulation: Simulation): Promise<void> {
   for (const { name } of nodes) await simulation.command(name, 'pcs cluster start');
   await wait(120);
   const after = await running(simulation);
-  expect(before.filter((each) => !after.includes(each))).toEqual([]);
+  expect(before.filter((each) => !after.includes(each))).toEqual(staysDown);
 }
