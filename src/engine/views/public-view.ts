@@ -38,6 +38,7 @@ export function publicViewOf(engine: EngineContext): PublicView {
     disks: projector.disks(world),
     faults: projector.faults(world),
     blocks: projector.blocks(world),
+    refusals: [],
     repairs: projector.repairs(world),
     locked: engine.world.lab?.locked ?? NO_LOCKS,
     undo: undo ? { label: undo.label, count: checkpoints.count } : null,

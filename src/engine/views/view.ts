@@ -18,6 +18,7 @@ import type { ExamFault, ExamResult, Hint, LabSummary } from '../ports';
 import type { DiskView } from './disk-view';
 import type { MachineDetails } from './machine-details';
 import { type MechanismView, NO_MECHANISM } from './mechanism-view';
+import type { RefusalView } from './refusal-view';
 import { NO_ROLES, type RolesView } from './role-view';
 import type { SiteView } from './site-view';
 
@@ -278,6 +279,8 @@ export interface PublicView {
   readonly faults: readonly FaultView[];
   /** Traffic that the machines' packet filters stop. */
   readonly blocks: readonly Block[];
+  /** Where recent attempts were refused, newest first. */
+  readonly refusals: readonly RefusalView[];
   /** For each thing that is broken, including the network, the fault request that repairs it. */
   readonly repairs: readonly Fault[];
   /** The aids that the open lab withholds. */
@@ -382,6 +385,7 @@ export const EMPTY_VIEW: PublicView = {
   disks: [],
   faults: [],
   blocks: [],
+  refusals: [],
   repairs: [],
   locked: [],
   health: NO_CLUSTER,
