@@ -7,6 +7,7 @@ title:
   ko: 'ACL: 읽기 전용 사용자'
   en: 'ACL: a read-only user'
 duration: 15
+subject: cluster
 difficulty: beginner
 world: ready
 machines: [node4, node1, node2, node3]

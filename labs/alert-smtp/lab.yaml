@@ -7,6 +7,7 @@ title:
   ko: 이메일 알림
   en: Alerts by email
 duration: 20
+subject: cluster
 difficulty: intermediate
 world: ready
 machines: [node4, node1, node2, node3, host]

@@ -6,6 +6,7 @@ title:
   ko: 아파치 서비스
   en: Apache service
 duration: 25
+subject: cluster
 difficulty: intermediate
 world: san
 machines: [node1, node4, node2, node3]

@@ -7,6 +7,7 @@ title:
   ko: 'Booth: 두 사이트와 티켓 하나'
   en: 'Booth: two sites, one ticket'
 duration: 45
+subject: cluster
 difficulty: advanced
 world: sites
 machines: [node1, node3, arbitrator, node2, node4, host]

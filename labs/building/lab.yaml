@@ -7,6 +7,7 @@ title:
   ko: 실습 환경 구축
   en: Building the lab
 duration: 30
+subject: hypervisor
 difficulty: intermediate
 world: empty
 machines: [host, node1, node2, node3, node4]

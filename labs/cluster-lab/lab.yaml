@@ -7,6 +7,7 @@ title:
   ko: 클러스터 만들기
   en: Create the cluster cluster-lab
 duration: 40
+subject: cluster
 difficulty: beginner
 world: bare
 machines: [node1, node2, node3, node4, host]

@@ -7,6 +7,7 @@ title:
   ko: 'DR: 복구 사이트'
   en: 'DR: a recovery site'
 duration: 15
+subject: cluster
 difficulty: intermediate
 world: ready
 machines: [node1, node2, node3, node4, host]

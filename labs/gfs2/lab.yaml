@@ -7,6 +7,7 @@ title:
   ko: 모든 노드가 함께 쓰는 GFS2
   en: GFS2 on all nodes at once
 duration: 30
+subject: storage
 difficulty: advanced
 world: san
 machines: [node1, node2, node3]

@@ -5,6 +5,7 @@ enforcesLabels: false
 exercise: ex03
 title: {ko: iSCSI로 디스크 함께 쓰기, en: Share disks over iSCSI}
 duration: 30
+subject: storage
 difficulty: intermediate
 world: ready
 machines: [node4, node1, node2, node3]

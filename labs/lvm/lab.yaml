@@ -7,6 +7,7 @@ title:
   ko: 클러스터의 LVM2
   en: LVM2 in a cluster
 duration: 30
+subject: storage
 difficulty: intermediate
 world: san
 machines: [node3, node1, node2]

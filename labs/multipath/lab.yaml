@@ -3,6 +3,7 @@ id: multipath
 format: 9
 title: {ko: 디스크로 가는 두 번째 경로, en: A second path to the disk}
 duration: 20
+subject: storage
 difficulty: intermediate
 world: after-practice-san
 machines: [node1, node2, node3]

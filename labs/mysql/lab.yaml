@@ -6,6 +6,7 @@ title:
   ko: MySQL 서비스
   en: MySQL service
 duration: 25
+subject: cluster
 difficulty: intermediate
 world: ready
 machines: [node3, node2, node1, node4]

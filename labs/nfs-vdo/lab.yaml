@@ -7,6 +7,7 @@ title:
   ko: 동영상 NFS 서비스
   en: NFS service for videos
 duration: 40
+subject: storage
 difficulty: advanced
 world: san
 machines: [node3, node4, node1, node2]

@@ -7,6 +7,7 @@ title:
   ko: 노드 추가와 제거
   en: Add and remove a node
 duration: 20
+subject: cluster
 difficulty: beginner
 world: bare
 after: cluster-lab

@@ -5,6 +5,7 @@ enforcesLabels: false
 exercise: ex04
 title: {ko: 'pcs-lab: 스토리지가 있는 클러스터', en: 'pcs-lab: a cluster with its storage'}
 duration: 25
+subject: cluster
 difficulty: beginner
 world: ready
 machines: [node1, node2, node3, node4]

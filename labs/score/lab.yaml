@@ -7,6 +7,7 @@ title:
   ko: INFINITY와 점수
   en: INFINITY and scores
 duration: 20
+subject: cluster
 difficulty: intermediate
 world: ready
 machines: [node4, node1, node2, node3]

@@ -6,6 +6,7 @@ title:
   ko: '종합문제: WordPress와 MariaDB'
   en: 'Final exercise: WordPress and MariaDB'
 duration: 60
+subject: cluster
 difficulty: advanced
 world: san
 machines: [node1, node2, node3, node4, host]

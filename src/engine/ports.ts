@@ -2,7 +2,7 @@ import type { Patches } from '../kernel/patches';
 import type { Pause, Runtime } from '../kernel/runtime';
 import type { Catalogue } from '../lab/catalogue';
 import type { LabFiles } from '../lab/format/files';
-import type { Difficulty } from '../lab/format/schema';
+import type { Difficulty, StageSubject } from '../lab/format/schema';
 import type { DisplayedGoal, LabDisplay, LabMode } from '../lab/grading/display';
 import type { Evidence } from '../lab/grading/evidence';
 import type { ExamProgress } from '../lab/grading/exam';
@@ -93,6 +93,7 @@ export interface LabSummary {
   /** Expected minutes of work. */
   readonly duration?: number;
   readonly difficulty?: Difficulty;
+  readonly subject?: StageSubject;
   /** Name of the lab's start world. */
   readonly world: string;
   /** The start world needs preparation: another lab's solution, or a set-up script. */

@@ -30,8 +30,8 @@ export class LabRegistry implements LabRegistryPort {
 
   async add(files: LabFiles): Promise<LabSummary> {
     const { labKey, readLab } = await import('../../lab/format/read-lab');
-    const { id, title, duration, difficulty, world, tools } = readLab(labKey(files), files);
-    const summary = { id, title, duration, difficulty, world, prepared: true, tools };
+    const { id, title, duration, difficulty, subject, world, tools } = readLab(labKey(files), files);
+    const summary = { id, title, duration, difficulty, subject, world, prepared: true, tools };
     this.list(summary, async () => files);
     return summary;
   }

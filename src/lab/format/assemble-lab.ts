@@ -72,6 +72,7 @@ export function assembleLab(parts: Parts, problems: Problem[]): Lab {
     title: shownTitle(file.title),
     duration: file.duration,
     difficulty: file.difficulty,
+    subject: file.subject,
     world: file.world,
     topology: file.topology ?? null,
     after: file.after ?? null,

@@ -14,6 +14,7 @@ import type {
   HandoutFile,
   LabFile,
   ProbeFile,
+  StageSubject,
   TopologyFile,
   VariablesFile,
 } from './schema';
@@ -126,6 +127,7 @@ export interface Lab {
   /** Expected minutes of work. */
   readonly duration: number | undefined;
   readonly difficulty: Difficulty | undefined;
+  readonly subject?: StageSubject;
   readonly world: string;
   readonly topology: TopologyFile | null;
   readonly after: string | null;

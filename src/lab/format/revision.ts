@@ -25,9 +25,8 @@ const parseLabFile = memoize((text: string) => new Source(text).value as LabFile
 
 /** Throws LabError. */
 export function gradingDefinition(all: LabFiles): GradingDefinition {
-  const { exercise, duration, difficulty, edition, hints, unaided, symptoms, exempt, files, ...rest } = parseLabFile(
-    all['lab.yaml'] ?? '',
-  );
+  const { exercise, duration, difficulty, subject, edition, hints, unaided, symptoms, exempt, files, ...rest } =
+    parseLabFile(all['lab.yaml'] ?? '');
   const handouts = files?.filter(({ machine }) => machine !== undefined) ?? [];
   const paths = ['before.sh', rest.world, ...handouts.map(({ from }) => from)];
   return {
