@@ -9,6 +9,7 @@ import type { Origin } from './replay/input-log';
 import type { TimelineBranch } from './timeline/branch';
 import type { Timeline } from './timeline/timeline';
 import type { Projector } from './views/projector';
+import type { Refusals } from './views/refusals';
 import type { StartWorlds } from './worlds/start-worlds';
 
 /** The parts of `Engine` that its operations use (start-up, time travel, lab switching). Avoids an import cycle. */
@@ -27,6 +28,7 @@ export interface EngineContext {
   };
   readonly startWorlds: StartWorlds;
   readonly projector: Projector;
+  readonly refusals: Refusals;
   readonly simulation: SimulationPort;
   readonly world: World;
   readonly displayedWorld: World;

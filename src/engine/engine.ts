@@ -40,6 +40,7 @@ import { Timeline } from './timeline/timeline';
 import { Projector } from './views/projector';
 import { publicViewOf } from './views/public-view';
 import { Publisher } from './views/publisher';
+import { Refusals } from './views/refusals';
 import type { BranchName, Speed } from './views/view';
 import { visibleHistory } from './views/visible-history';
 import { StartWorlds } from './worlds/start-worlds';
@@ -75,6 +76,10 @@ export class Engine implements EngineContext {
   readonly persistence: Persistence;
   readonly startWorlds: StartWorlds;
   readonly projector: Projector;
+  readonly refusals = new Refusals(
+    () => this.wake(),
+    (error) => this.reportFailure(error),
+  );
   readonly examClock = new ExamClock(this);
   readonly highScores = new HighScores();
   readonly options: EngineOptions;
@@ -217,6 +222,7 @@ export class Engine implements EngineContext {
     const isNewActivity = !this.#simulation || activityOf(world) !== activityOf(this.world);
     if (isNewActivity) this.options.emit({ kind: 'activity', id: activityOf(world) });
     this.#simulation = factory.run(world, labHostOf(this));
+    this.refusals.watch(this.#simulation.runtime);
     this.timeline.begin(this.#simulation, origin, branch);
     this.timeline.log.write({ kind: 'language', language: this.#language });
     if (left) keepSpentTries(this, left);

@@ -3,6 +3,7 @@ import type { World } from '../world/world';
 import { record } from './history';
 import type { Kernel } from './kernel';
 import { type Task, TaskPool } from './tasks';
+import type { Attempt } from './trace';
 
 /** Lets other work go first. It returns null to go on at once, which is cheap enough to ask after every event. */
 export type Pause = () => Promise<void> | null;
@@ -31,6 +32,8 @@ export class Runtime {
   onLeave: (world: World) => void = () => {};
   /** Called after each transaction of a task, with the world before it and the history entry that the task acts on. */
   onTransaction?: (before: World, cause: number) => void;
+  /** Called when a program on a machine tries something, with the history entry that it acts on. */
+  onAttempt?: (attempt: Attempt, machine: string, cause: number | null) => void;
   /** Called between any two turns or events. Throwing ends the run. */
   onTurn: () => void = () => {};
   /** Awaited between events. A run in the background can let other work go first, which the simulation can't notice. */

@@ -259,3 +259,7 @@ export function makeHome(machine: Machine, user: User, time: number, mode = 0o70
       writeFile(machine, `${user.home}/${name}`, inode.content, { ...owner, mode: inode.mode });
   }
 }
+
+/** Whether an account has a password that is set and not locked. */
+export const hasPassword = (machine: Machine, name: string): boolean =>
+  /^[^!*]/.test(findShadow(machine, name)?.hash ?? '');

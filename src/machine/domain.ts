@@ -1,10 +1,13 @@
 import { schedule } from '../kernel/events';
 import { plain } from '../kernel/plain';
 import { entryOf } from '../kernel/records';
+import { tracePassed, traceRefused } from '../kernel/trace';
 import { hasMains } from '../network/rack';
+import { traceDeadNetwork } from '../network/trace-points';
 import type { DomainDisk, Hardware } from '../world/libvirt';
 import type { Machine, MachineState } from '../world/machine';
 import type { Network, Nic } from '../world/network';
+import type { Reason } from '../world/refusal';
 import type { Disk } from '../world/storage';
 import type { World } from '../world/world';
 import { exists, fileSize, peekInode } from './files';
@@ -111,6 +114,7 @@ export function stopNetwork(world: World, network: Network): void {
 /** Returns libvirt's error for attaching a NIC to a missing or inactive network, if any. */
 export function networkProblem(world: World, name: string | null): string | undefined {
   if (name === null || entryOf(world.networks, name)?.active) return undefined;
+  traceDeadNetwork(world, name);
   return entryOf(world.networks, name)
     ? `Requested operation is not valid: network '${name}' is not active`
     : `Network not found: no network with matching name '${name}'`;
@@ -136,21 +140,54 @@ export function isLocked(world: World, path: string, shared = false): boolean {
 
 /** Returns libvirt's error for a domain that cannot be started, if any. */
 export function startProblem(world: World, host: Machine, guest: MachineState): string | undefined {
-  if (!hasMains(world, guest.name)) return 'Requested operation is not valid: the machine has no power';
+  if (!hasMains(world, guest.name)) {
+    traceRefused('power.mains', guest.name, guest.name);
+    return 'Requested operation is not valid: the machine has no power';
+  }
+
+  const refused = (reason: Reason, subject: string, message: string) => {
+    traceRefused(reason, host.name, subject, guest.name);
+    return message;
+  };
   const exited = 'internal error: process exited while connecting to monitor: qemu-kvm:';
   for (const { source, shared } of imagesOf(guest)) {
     const file = peekInode(host, source);
-    if (file?.kind !== 'file') return `Cannot access storage file '${source}': No such file or directory`;
+    if (file?.kind !== 'file')
+      return refused('image.missing', source, `Cannot access storage file '${source}': No such file or directory`);
     const backing = file.image?.backing?.path;
     if (backing && !exists(host, backing))
-      return `Cannot access backing file '${backing}' of storage file '${source}': No such file or directory`;
+      return refused(
+        'image.backing',
+        backing,
+        `Cannot access backing file '${backing}' of storage file '${source}': No such file or directory`,
+      );
     if (isLocked(world, source, shared))
-      return `${exited} Failed to get "write" lock\nIs another process using the image [${source}]?`;
+      return refused(
+        'image.locked',
+        source,
+        `${exited} Failed to get "write" lock\nIs another process using the image [${source}]?`,
+      );
   }
+  tracePassed('image', host.name);
+
   const total = (of: 'cpus' | 'memoryMib') => activeGuests(world).reduce((sum, other) => sum + other[of], guest[of]);
   if (total('memoryMib') > host.memoryMib)
-    return `${exited} cannot set up guest memory 'pc.ram': Cannot allocate memory`;
+    return refused(
+      'capacity.memory',
+      `${guest.memoryMib} MiB`,
+      `${exited} cannot set up guest memory 'pc.ram': Cannot allocate memory`,
+    );
   if (total('cpus') > CPU_OVERCOMMIT * host.cpus)
-    return `${exited} kvm_init_vcpu failed: Resource temporarily unavailable`;
-  return guest.network.nics.map(({ network }) => networkProblem(world, network)).find(Boolean);
+    return refused(
+      'capacity.cpus',
+      `${guest.cpus} vCPU`,
+      `${exited} kvm_init_vcpu failed: Resource temporarily unavailable`,
+    );
+  tracePassed('capacity', host.name);
+
+  for (const { network } of guest.network.nics) {
+    const problem = networkProblem(world, network);
+    if (problem) return problem;
+  }
+  return undefined;
 }

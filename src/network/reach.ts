@@ -1,4 +1,5 @@
 import { entryOf } from '../kernel/records';
+import { isTracing, tracePassed, traceRefused } from '../kernel/trace';
 import type { Machine } from '../world/machine';
 import type { Network, Nic } from '../world/network';
 import type { World } from '../world/world';
@@ -12,6 +13,7 @@ import {
   type Packet,
   type Protocol,
   redirectionOf,
+  zoneOf,
 } from './firewall';
 import { bridgeInterface, hasCarrier, holdsAddress } from './interfaces';
 import { OUTSIDE, OUTSIDE_LATENCY_MS, outsideAnswers, outsidePort } from './outside';
@@ -20,6 +22,7 @@ import { listensAt, managementPortAt } from './rack';
 import { routeTo } from './routes';
 import { listenerAt } from './sockets';
 import { isSysctlOn } from './sysctl';
+import { portName, traceDeadLink, traceNoHolder, traceNoListener, traceNoRoute } from './trace-points';
 
 /** Round trip on a virtual network, in ms. Callers that sleep round it up to whole ms. */
 export const LAN_LATENCY_MS = 0.3;
@@ -79,14 +82,26 @@ export function reach(world: World, from: string, address: string): Reach {
     return { kind: 'connected', machine: from, latencyMs: LOOPBACK_LATENCY_MS, source, device: 'lo', arrivesBy: 'lo' };
   }
   const hop = routeTo(world, machine, address);
-  if (!hop) return { kind: 'network-unreachable' };
+  if (!hop) {
+    traceNoRoute(world, from, address);
+    return { kind: 'network-unreachable' };
+  }
+  tracePassed('route', from);
+
   // Traffic arriving on a bond or bridge port goes to its master, so an address left on the port gets no replies.
-  if (hop.nic.port) return { kind: 'no-route' };
+  if (hop.nic.port || !hasCarrier(world, hop.nic)) {
+    traceDeadLink(world, machine, hop.nic);
+    return { kind: 'no-route' };
+  }
+  tracePassed('link', from);
+
   if (hop.nic.network === null) return beyondUplink(world, machine, hop.nic, hop.source, address);
-  if (!hasCarrier(world, hop.nic)) return { kind: 'no-route' };
   const neighbour = hop.gateway ?? address;
   if (managementPortAt(world, neighbour)?.network === hop.nic.network && hop.gateway === null) {
-    if (isCut(world, hop.nic.network, from, OUTSIDE)) return { kind: 'timeout' };
+    if (isCut(world, hop.nic.network, from, OUTSIDE)) {
+      traceRefused('link.cut', from, hop.nic.network, address);
+      return { kind: 'timeout' };
+    }
     const { source, nic } = hop;
     return { kind: 'connected', machine: OUTSIDE, latencyMs: LAN_LATENCY_MS, source, device: nic.name, arrivesBy: '' };
   }
@@ -100,9 +115,10 @@ export function reach(world: World, from: string, address: string): Reach {
     device: hop.nic.name,
     arrivesBy: found.nic.name,
   };
-  return hop.gateway === null || hop.gateway === address
-    ? arrival
-    : routeViaGateway(world, arrival, hop.nic.network, found, address);
+  const way = neighbour === address ? arrival : routeViaGateway(world, arrival, hop.nic.network, found, address);
+  if (way.kind === 'connected') tracePassed('address', way.machine);
+  else traceNoRoute(world, from, address, neighbour);
+  return way;
 }
 
 interface Holder {
@@ -120,7 +136,14 @@ function findHolder(world: World, from: Machine, networkName: string, address: s
   if (!network?.active) return { kind: 'no-route' };
   const holders = holdersOf(world, network, address);
   const open = holders.filter((holder) => !isCut(world, networkName, from.name, holder.machine.name));
-  if (open.length === 0) return holders.length === 0 ? { kind: 'no-route' } : { kind: 'timeout' };
+  if (holders.length === 0) {
+    traceNoHolder(world, networkName, address);
+    return { kind: 'no-route' };
+  }
+  if (open.length === 0) {
+    traceRefused('link.cut', from.name, networkName, address);
+    return { kind: 'timeout' };
+  }
   const last = entryOf(network.arp, address);
   return (last === undefined ? undefined : open.find((holder) => holder.nic.mac === last)) ?? (open[0] as Holder);
 }
@@ -165,8 +188,10 @@ function hasUplink(machine: Machine): boolean {
 }
 
 function beyondUplink(world: World, machine: Machine, nic: Nic, source: string, address: string): Reach {
-  if (!hasCarrier(world, nic)) return { kind: 'no-route' };
-  if (!outsideAnswers(address)) return { kind: 'timeout' };
+  if (!outsideAnswers(address)) {
+    traceNoRoute(world, machine.name, address, nic.name);
+    return { kind: 'timeout' };
+  }
   return {
     kind: 'connected',
     machine: machine.kind === 'hypervisor' ? OUTSIDE : machine.name,
@@ -219,9 +244,18 @@ export function connect(
   }
   const refused = inboundFailure(machine, packet);
   if (refused) return refused;
-  if (machine.power === 'booting' && machine.network.sockets.length === 0) return { kind: 'refused' };
-  if (listenerAt(machine, address, port, protocol)) return way;
-  return machine.kind === 'hypervisor' && isDnsmasq(world, address, port, protocol) ? way : { kind: 'refused' };
+  if (!isListening(world, machine, address, port, protocol)) {
+    traceNoListener(machine, packet);
+    return { kind: 'refused' };
+  }
+  tracePassed('listener', machine.name);
+  return way;
+}
+
+function isListening(world: World, machine: Machine, address: string, port: number, protocol: 'tcp' | 'udp'): boolean {
+  if (machine.power === 'booting' && machine.network.sockets.length === 0) return false;
+  if (listenerAt(machine, address, port, protocol)) return true;
+  return machine.kind === 'hypervisor' && isDnsmasq(world, address, port, protocol);
 }
 
 /** Follows an ICMP echo there and back. Returns where it arrives, or why it fails. */
@@ -232,7 +266,10 @@ export function ping(world: World, from: string, address: string): Reach {
   if (stop) return stop.failure;
   if (way.machine === OUTSIDE) return way;
   const machine = world.machines[way.machine];
-  if (!machine || (!address.includes(':') && ignoresEchoes(machine))) return { kind: 'timeout' };
+  if (!machine || (!address.includes(':') && ignoresEchoes(machine))) {
+    traceRefused('firewall.echo', way.machine, 'ICMP');
+    return { kind: 'timeout' };
+  }
   const packet: Packet = {
     interface: way.arrivesBy,
     source: way.source,
@@ -318,6 +355,7 @@ function findFilterBlock(
         ? 'drop'
         : tablesVerdict(end.machine, direction, { ...packet, interface: end.device });
       if (verdict === 'accept') continue;
+      traceRefused(panics(end) ? 'firewall.panic' : 'firewall.rule', end.machine.name, portName(target));
       // Only a rejected first packet gives an immediate error. Later packets are retransmitted until the connection
       // times out.
       const kind = packet.state === 'new' ? FAILURES[verdict] : 'timeout';
@@ -334,9 +372,13 @@ const failureOf = (verdict: FirewallVerdict): Failure | null =>
 
 /** Returns the failure that the destination's firewalld causes for a new connection, or null if it accepts it. */
 function inboundFailure(machine: Machine, packet: Packet): Failure | null {
-  return packet.interface === 'lo' || machine.network.firewall === null
-    ? null
-    : failureOf(firewallVerdict(machine, packet));
+  const { firewall } = machine.network;
+  if (packet.interface === 'lo' || firewall === null) return null;
+  const failure = failureOf(firewallVerdict(machine, packet));
+  if (!failure) tracePassed('firewall', machine.name);
+  else if (isTracing())
+    traceRefused('firewall.zone', machine.name, portName(packet), zoneOf(firewall, packet.interface, packet.source));
+  return failure;
 }
 
 /** Returns the failure that the sender's own firewalld causes for a new connection, or null if it allows it. */
@@ -344,7 +386,9 @@ function outboundFailure(world: World, from: string, way: Arrival, packet: Packe
   const machine = entryOf(world.machines, from);
   if (way.device === 'lo' || !machine || machine.network.firewall === null) return null;
   const { source, destination, protocol, port } = packet;
-  return failureOf(outgoingVerdict(machine, { interface: way.device, source, destination, protocol, port }));
+  const failure = failureOf(outgoingVerdict(machine, { interface: way.device, source, destination, protocol, port }));
+  if (failure) traceRefused('firewall.outgoing', from, portName(packet));
+  return failure;
 }
 
 /**

@@ -1,3 +1,4 @@
+import { untraced } from '../kernel/trace';
 import type { Machine } from '../world/machine';
 import type { Network } from '../world/network';
 import type { World } from '../world/world';
@@ -86,7 +87,7 @@ function lookUpInFile(machine: Machine, name: string): Lookup | null {
 function lookUpInDns(world: World, machine: Machine, name: string): Lookup {
   const servers = nameServers(machine);
   for (const server of servers) {
-    if (connect(world, machine.name, server, 53, 'udp').kind !== 'connected') continue;
+    if (untraced(() => connect(world, machine.name, server, 53, 'udp')).kind !== 'connected') continue;
     const network = Object.values(world.networks).find(({ address }) => address?.startsWith(`${server}/`));
     const address = network && knownToDnsmasq(world, network, name);
     if (address) return { kind: 'found', addresses: [address], canonical: name };

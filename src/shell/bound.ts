@@ -1,4 +1,5 @@
 import { InterruptedError, type Task } from '../kernel/tasks';
+import type { Attempt } from '../kernel/trace';
 import { joinAll } from '../machine/bytes';
 import { FileError } from '../machine/errno';
 import { keepWithinDisk } from '../storage/space';
@@ -214,6 +215,10 @@ export class BoundProcess implements Process, Caller {
       keepWithinDisk(this.running.machine, machine);
       return result;
     });
+  }
+
+  announce(attempt: Attempt): void {
+    this.running.table.runtime.onAttempt?.(attempt, this.machineName, this.task.cause);
   }
 
   occupy(bytes: number): void {

@@ -1,3 +1,4 @@
+import type { Attempt } from '../kernel/trace';
 import type { Machine } from '../world/machine';
 import type { Millis } from '../world/time';
 import type { World } from '../world/world';
@@ -130,6 +131,8 @@ export interface Process extends Resident {
 
   /** One atomic change. An exception inside undoes it and passes through. */
   transact<R>(change: (world: World, machine: Machine) => R): R;
+  /** Tells whoever watches the user's work what the program is trying now. It has no effect on the simulation. */
+  announce(attempt: Attempt): void;
   /** Blocks for simulated milliseconds. */
   sleep(ms: Millis): Promise<void>;
   /** Blocks until `probe` gives something other than undefined; undefined after `timeout` ms. */

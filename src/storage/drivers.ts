@@ -1,3 +1,4 @@
+import { traceRefused } from '../kernel/trace';
 import type { FileErrorCode } from '../machine/files';
 import { kernelLog } from '../machine/log';
 import { loadModule } from '../machine/modules';
@@ -58,7 +59,7 @@ export function checkOptions(
 ): boolean {
   const unknown = options.find((option) => !known.test(option))?.replace(/=.*/, '');
   if (unknown !== undefined) kernelLog(world, machine.name, `${type}: Unknown parameter '${unknown}'`, ERROR);
-  return unknown === undefined;
+  return unknown === undefined || traceRefused('filesystem.option', machine.name, unknown, type);
 }
 
 const XFS_OPTIONS =
@@ -76,11 +77,13 @@ const xfs: FilesystemDriver = {
     if (!checkOptions(site, 'xfs', XFS_OPTIONS, options)) return 'EINVAL';
     const twin = Object.values(site.machine.volumes ?? {}).some(({ disk }) => disk?.uuid === signature.uuid);
     if (twin && !options.includes('nouuid')) {
+      traceRefused('filesystem.duplicate', site.machine.name, signature.uuid);
       logLines(site, 'XFS', [`Filesystem has duplicate UUID ${signature.uuid} - can't mount`], ERROR);
       return 'EINVAL';
     }
     logLines(site, 'XFS', ['Mounting V5 Filesystem']);
     if (damage) {
+      traceRefused('filesystem.damaged', site.machine.name, `/dev/${site.device}`);
       logLines(site, 'XFS', [...XFS_CORRUPT, 'Failed to read root inode 0x80, error 117'], ERROR);
       return 'EUCLEAN';
     }
@@ -112,6 +115,7 @@ const ext: FilesystemDriver = {
   mount(site, { writers, damage, options: own = [] }, options) {
     if (!checkOptions(site, 'ext4', EXT_OPTIONS, options)) return 'EINVAL';
     if (damage) {
+      traceRefused('filesystem.damaged', site.machine.name, `/dev/${site.device}`);
       logLines(site, 'EXT4-fs', ['corrupt root inode, run e2fsck', 'mount failed'], ERROR);
       return 'EUCLEAN';
     }

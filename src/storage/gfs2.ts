@@ -1,6 +1,7 @@
 /** The GFS2 kernel driver. Each mount joins the DLM lockspace named in the superblock and takes its own journal. */
 
 import { entryOf } from '../kernel/records';
+import { tracePassed, traceRefused } from '../kernel/trace';
 import type { FileErrorCode } from '../machine/files';
 import { kernelLog } from '../machine/log';
 import { loadModule } from '../machine/modules';
@@ -38,16 +39,22 @@ function joinCluster(site: Site, table: string, isSpectator: boolean): number | 
     return code;
   };
   if (!name) return refuse('EINVAL', 22);
-  if (!daemon) return refuse('ENOTCONN', 107, 'no local IP address has been set', 'cannot start dlm midcomms -107');
-  if (cluster !== daemon.cluster)
+  if (!daemon) {
+    traceRefused('lock.no-dlm', machine.name, table);
+    return refuse('ENOTCONN', 107, 'no local IP address has been set', 'cannot start dlm midcomms -107');
+  }
+  if (cluster !== daemon.cluster) {
+    traceRefused('lock.cluster', machine.name, table, daemon.cluster);
     return refuse(
       'EBADR',
       53,
       `dlm cluster name '${daemon.cluster}' does not match the application cluster name '${cluster}'`,
     );
+  }
   if (lockspaceOf(machine, name)) return refuse('EEXIST', 17);
   const space = joinLockspace(world, machine, name);
   if (typeof space === 'string') throw new Error(`the lockspace ${name} was ready, and can't be joined: ${space}`);
+  tracePassed('lock', machine.name);
   let journal = 0;
   while (!isSpectator && !setLock(world, machine, name, JOURNAL_LOCK + journal, 'ex')) journal++;
   space.filesystem = { device, fsid: `${table}.${isSpectator ? 's' : journal}` };
@@ -104,13 +111,16 @@ export const gfs2: FilesystemDriver = {
       leaveOwnLockspace(site);
       return code;
     };
-    if (journal >= journals)
+    if (journal >= journals) {
+      traceRefused('journal.none-free', machine.name, `/dev/${device}`, String(journals));
       return refuse(
         'EUSERS',
         `can't mount journal #${journal}`,
         `there are only ${journals} journals (0 - ${journals - 1})`,
       );
+    }
     const lines = journalLines(journal, journals, (spaceFor(site)?.members.length ?? 1) === 1);
+    if (superblock.unfinished || damage) traceRefused('filesystem.damaged', machine.name, `/dev/${device}`);
     if (superblock.unfinished)
       return refuse('ENOENT', ...lines.slice(0, 1), `can't find local "sc" file#${journals}: -2`);
     if (damage) return refuse('EIO', BAD_BLOCK, ...WITHDRAWAL);

@@ -4,6 +4,7 @@
  */
 import { plain } from '../kernel/plain';
 import { entryOf } from '../kernel/records';
+import { isTracing, traceRefused, untraced } from '../kernel/trace';
 import { kernelLog } from '../machine/log';
 import { connect } from '../network/reach';
 import type { DlmLock, Lockspace } from '../world/dlm';
@@ -45,9 +46,11 @@ export function copiesOf(world: World, { dlm }: Machine, name: string): { machin
  */
 function reaches(world: World, from: Machine, to: Machine): boolean {
   const [address] = Object.values(to.corosync?.localAddresses ?? {});
-  return (
-    address !== undefined && ['connected', 'refused'].includes(connect(world, from.name, address, DLM_PORT, 'tcp').kind)
-  );
+  if (address === undefined) return false;
+
+  const isOpen = () => ['connected', 'refused'].includes(connect(world, from.name, address, DLM_PORT, 'tcp').kind);
+  // A trace is to follow only the connection that fails.
+  return untraced(isOpen) || (isTracing() && isOpen());
 }
 
 /** Whether a DLM member has died without being detected yet. Its locks are still held. */
@@ -58,8 +61,10 @@ export const hasUndetectedFailure = (world: World, { dlm }: Machine): boolean =>
 
 /** Whether joining a lockspace would block now. */
 export function wouldJoinBlock(world: World, machine: Machine, name: string): boolean {
+  const blocker = recoveryBlocker(machine);
+  if (blocker) traceRefused(`lock.${blocker}`, machine.name, name);
   // A member that has died undetected may be the only one that knows this lockspace's locks.
-  if (recoveryBlocker(machine) || hasUndetectedFailure(world, machine)) return true;
+  if (blocker || hasUndetectedFailure(world, machine)) return true;
   return copiesOf(world, machine, name).some(
     ({ machine: other, space }) =>
       isStopped(other, space) || !reaches(world, machine, other) || !reaches(world, other, machine),

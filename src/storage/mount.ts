@@ -1,4 +1,5 @@
 import { entryOf, setEntry } from '../kernel/records';
+import { type Attempt, tracePassed, traceRefused } from '../kernel/trace';
 import { profileOf } from '../machine/distribution/profile';
 import { errorText, type FileErrorCode, normalizePath, peekInode, realPath } from '../machine/files';
 import { systemMounts } from '../machine/image/system-disk';
@@ -83,8 +84,12 @@ export function isShare({ source, type }: MountRequest): boolean {
 export function mountTree(world: World, machine: Machine, asked: MountRequest): MountOutcome {
   const { type, options } = asked;
   const point = peekInode(machine, asked.target);
-  if (point?.kind !== 'directory')
+  if (point?.kind !== 'directory') {
+    traceRefused('mount-point.missing', machine.name, asked.target);
     return refusal(asked.target, point ? 'mount point is not a directory' : 'mount point does not exist');
+  }
+  tracePassed('mount-point', machine.name);
+
   const request = { ...asked, target: realPath(machine, asked.target) };
   const context = contextOption(options);
   if (world.enforcesLabels && profileOf(machine).selinux && context !== undefined && !typeInContext(context)) {
@@ -98,9 +103,18 @@ export function mountTree(world: World, machine: Machine, asked: MountRequest): 
   if (type !== null && DEVICELESS.includes(type)) return mountMemory(world, machine, request, type);
   const mounter = peekInode(machine, SHARE_HELPER) && mounters.get(isShare(request) ? 'nfs' : (type ?? ''));
   if (mounter) return mounter.mount(world, machine, request);
-  if (isShare(request)) return refusal(request.target, NO_HELPER);
+  if (isShare(request)) {
+    traceRefused('filesystem.helper', machine.name, SHARE_HELPER);
+    return refusal(request.target, NO_HELPER);
+  }
   return mountSource(world, machine, request);
 }
+
+export const mountAttempt = (request: MountRequest): Attempt => ({
+  kind: 'mount',
+  target: request.source,
+  repeat: (copy) => copy.transact((world, machine) => mountTree(world, machine, request)) === undefined,
+});
 
 /** Formats a mount failure as `mount` prints it. Newer versions add a hint to check dmesg. */
 export function formatMountFailure(machine: Machine, { message, status }: MountFailure): string {
@@ -131,9 +145,12 @@ function mountMemory(
 function mountSource(world: World, machine: Machine, request: MountRequest): MountOutcome {
   const { source, target, type } = request;
   const device = findDevice(machine, source);
+  if (!device) traceRefused('device.missing', machine.name, source);
   if (isTag(source) && !device) return { message: `${target}: can't find ${source}.`, status: 1 };
-  if (type !== null && type !== 'auto' && !filesystemDriver(type))
+  if (type !== null && type !== 'auto' && !filesystemDriver(type)) {
+    traceRefused('filesystem.driver', machine.name, type);
     return refusal(target, `unknown filesystem type '${type}'`);
+  }
   if (device) return mountDevice(world, machine, device, request);
   const node = peekInode(machine, source);
   if (!node) return refusal(target, `special device ${source} does not exist`);
@@ -157,17 +174,30 @@ function readSuperblock(
   const { world, machine, device } = place;
   const failed = (code: FileErrorCode) => refusal(target, reasonOf(code, devicePath(device)));
   const unreadable = ioFailure(place, 'read');
-  if (unreadable) return unreadable === 'blocked' ? unreadable : failed(unreadable);
+  if (unreadable) {
+    traceRefused('device.io', machine.name, devicePath(device));
+    return unreadable === 'blocked' ? unreadable : failed(unreadable);
+  }
+  tracePassed('device', machine.name);
+
   const found = readSignature(place)?.type;
   if (isWrongType(type, found)) {
     if (type === 'xfs') kernelLog(world, machine.name, `XFS (${device.name}): Invalid superblock magic number`, 4);
     if (type === 'ext4') kernelLog(world, machine.name, `EXT4-fs (${device.name}): VFS: Can't find ext4 filesystem`, 3);
   }
-  if (found === undefined || isWrongType(type, found)) return failed('EINVAL');
+  if (found === undefined || isWrongType(type, found)) {
+    traceRefused(found ? 'filesystem.other' : 'filesystem.none', machine.name, devicePath(device), found);
+    return failed('EINVAL');
+  }
   const filesystem = readContent(place, 'filesystem');
   const driver = filesystemDriver(found);
-  if (!filesystem || !driver) return refusal(target, `unknown filesystem type '${found}'`);
+  if (!filesystem || !driver) {
+    if (filesystem) traceRefused('filesystem.driver', machine.name, found);
+    else traceRefused('filesystem.other', machine.name, devicePath(device), found);
+    return refusal(target, `unknown filesystem type '${found}'`);
+  }
   if (filesystem.size > device.size) {
+    traceRefused('filesystem.oversized', machine.name, devicePath(device));
     kernelLog(world, machine.name, 'attempt to access beyond end of device');
     kernelLog(
       world,
@@ -176,6 +206,7 @@ function readSuperblock(
     );
     return failed(found === 'xfs' ? 'EIO' : 'EINVAL');
   }
+  tracePassed('filesystem', machine.name);
   return { found, filesystem, driver };
 }
 
@@ -201,8 +232,10 @@ function mountDevice(world: World, machine: Machine, device: BlockDevice, reques
   }
   // A file system that was unmounted lazily can be mounted again.
   delete entryOf(machine.devices, device.name)?.detached;
-  if (!system && isBusy(machine, { ...device, detached: undefined }))
+  if (!system && isBusy(machine, { ...device, detached: undefined })) {
+    traceRefused('device.busy', machine.name, source);
     return refusal(target, `${source} already mounted or mount point busy`);
+  }
 
   const failed = (code: FileErrorCode) => refusal(target, reasonOf(code, source));
   const place = { world, machine, device };
@@ -210,7 +243,10 @@ function mountDevice(world: World, machine: Machine, device: BlockDevice, reques
   if (superblock === 'blocked' || 'message' in superblock) return superblock;
   const { found, filesystem, driver } = superblock;
   const unwritable = system || isReadOnly(options) ? undefined : writeContent(place, filesystem);
-  if (unwritable && unwritable !== 'EROFS') return unwritable === 'blocked' ? unwritable : failed(unwritable);
+  if (unwritable && unwritable !== 'EROFS') {
+    traceRefused('device.io', machine.name, source);
+    return unwritable === 'blocked' ? unwritable : failed(unwritable);
+  }
   const mounted = driver.mount(site, filesystem, driverOptions(options));
   if (typeof mounted === 'string') return mounted === 'blocked' ? mounted : failed(mounted);
 

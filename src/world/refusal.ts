@@ -8,18 +8,68 @@ export type AttemptKind =
   | 'http'
   | 'ping'
   | 'pcs-auth'
+  | 'ipmi'
   | 'fencing'
   | 'guest-start';
 
-/** A place on an attempt's way that can refuse it. */
-export type Hop =
-  | 'name'
-  | 'route'
-  | 'link'
-  | 'address'
-  | 'firewall'
-  | 'listener'
-  | 'target'
-  | 'acl'
-  | 'password'
-  | 'selinux';
+/** The places on an attempt's way, and why each can refuse it. */
+interface Reasons {
+  name: 'unknown';
+  route: 'none' | 'gateway' | 'interface';
+  link: 'unplugged' | 'down' | 'enslaved' | 'cut' | 'other-network';
+  network: 'inactive' | 'missing';
+  address: 'unused' | 'halted';
+  firewall: 'zone' | 'outgoing' | 'rule' | 'panic' | 'echo';
+  listener: 'none' | 'elsewhere' | 'other' | 'unregistered' | 'version';
+  record: 'missing';
+  target: 'unknown' | 'portal' | 'none-offered';
+  acl: 'missing';
+  lun: 'none';
+  'host-key': 'changed';
+  account: 'unknown' | 'group' | 'expired' | 'policy';
+  password:
+    | 'wrong'
+    | 'pcsd'
+    | 'unset'
+    | 'no-key'
+    | 'chap'
+    | 'chap-missing'
+    | 'chap-mutual'
+    | 'chap-unwanted'
+    | 'bmc'
+    | 'fence-key';
+  selinux: 'label' | 'boolean';
+  page: 'denied' | 'missing' | 'no-index' | 'permissions' | 'status';
+  export: 'denied' | 'missing';
+  'mount-point': 'missing';
+  device: 'missing' | 'busy' | 'io';
+  filesystem: 'none' | 'other' | 'driver' | 'helper' | 'option' | 'damaged' | 'duplicate' | 'oversized';
+  lock: 'no-dlm' | 'cluster' | 'quorum' | 'fencing' | 'no-lvmlockd' | 'not-started' | 'held';
+  journal: 'none-free';
+  'volume-group': 'unseen' | 'exported' | 'partial' | 'duplicate' | 'no-volume';
+  owner: 'foreign' | 'unlisted';
+  guest: 'unknown';
+  image: 'missing' | 'backing' | 'locked';
+  capacity: 'memory' | 'cpus';
+  power: 'mains' | 'stuck';
+  'fence-device': 'none' | 'not-covering';
+}
+
+export type Hop = keyof Reasons;
+
+export type Reason = { [H in Hop]: `${H}.${Reasons[H]}` }[Hop];
+
+/** What the code that refused an attempt says about it. */
+export interface Stop {
+  readonly reason: Reason;
+  readonly machine: string;
+  /** What was refused or is missing, such as a port, an IQN or a path. */
+  readonly subject: string;
+  /** A second particular, such as the firewall's zone. Each reason's text shows what it means. */
+  readonly detail: string;
+}
+
+export interface Refusal {
+  readonly passed: readonly { readonly hop: Hop; readonly machine: string }[];
+  readonly stop: Stop;
+}

@@ -1,10 +1,16 @@
 import { toolSetOf } from '../../kernel/tool-set';
+import { isLocked } from '../../simulation/locks';
 import type { EngineContext } from '../context';
 import { isUntouched } from '../replay/input-log';
 import { concealed } from './concealment';
 import type { PublicView } from './view';
 
 const NO_LOCKS: PublicView['locked'] = [];
+const CAUSE_LOCKS = ['causes', 'diagnosis', 'why', 'faults'] as const;
+
+/** In a drill or a challenge, finding the cause is the student's task. */
+const withholdsCauses = ({ world, lab, labSession }: EngineContext): boolean =>
+  (lab !== null && labSession.mode === 'challenge') || CAUSE_LOCKS.some((lock) => isLocked(world, lock));
 
 /** Collects everything that the page displays. */
 export function publicViewOf(engine: EngineContext): PublicView {
@@ -38,7 +44,7 @@ export function publicViewOf(engine: EngineContext): PublicView {
     disks: projector.disks(world),
     faults: projector.faults(world),
     blocks: projector.blocks(world),
-    refusals: [],
+    refusals: world === engine.world && !withholdsCauses(engine) ? engine.refusals.viewsOf(world) : [],
     repairs: projector.repairs(world),
     locked: engine.world.lab?.locked ?? NO_LOCKS,
     undo: undo ? { label: undo.label, count: checkpoints.count } : null,

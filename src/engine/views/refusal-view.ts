@@ -1,6 +1,5 @@
 import type { Translated } from '../../text/translated';
 import type { AttemptKind, Hop } from '../../world/refusal';
-import type { Millis } from '../../world/time';
 
 export interface HopView {
   readonly hop: Hop;
@@ -19,8 +18,7 @@ export interface RefusalView {
   readonly from: string;
   /** What it asked for: a host, a target's IQN, a device, a volume group, a guest or the node to fence. */
   readonly target: string;
-  readonly time: Millis;
-  /** For example "iSCSI login from node1". */
+  /** For example "SSH login: node1 → node2". */
   readonly title: Translated;
   /** The hops that let it through, in order. */
   readonly passed: readonly HopView[];

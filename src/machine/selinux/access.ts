@@ -2,6 +2,8 @@
  * SELinux access checks for the web and database servers. The checks log denials, so they must run inside a
  * transaction.
  */
+
+import { traceRefused } from '../../kernel/trace';
 import type { Machine } from '../../world/machine';
 import type { World } from '../../world/world';
 import { baseName, peekInode, realPath } from '../files';
@@ -56,7 +58,8 @@ export function mayAccess(subject: Subject, path: string, access: 'read' | 'writ
   const permission = isDirectory || policyAllows(machine, domain, type, 'read') ? access : 'getattr';
   const name = permission === 'getattr' ? `path="${real}"` : `name="${baseName(real)}"`;
   const object = `${name} ino=${inodeNumber(real, inode)}`;
-  return auditDenial(subject, { permission, object, type, objectClass: isDirectory ? 'dir' : 'file' });
+  const isAllowed = auditDenial(subject, { permission, object, type, objectClass: isDirectory ? 'dir' : 'file' });
+  return isAllowed || traceRefused('selinux.label', machine.name, real, type);
 }
 
 const PORT_TYPES: Readonly<Record<number, string>> = {
@@ -69,7 +72,10 @@ const PORT_TYPES: Readonly<Record<number, string>> = {
 export function mayConnect(subject: Subject, port: number, ...booleans: BooleanName[]): boolean {
   if (booleans.some((name) => isOn(subject.machine, name))) return true;
   const type = PORT_TYPES[port] ?? 'unreserved_port_t';
-  return auditDenial(subject, { permission: 'name_connect', object: `dest=${port}`, type, objectClass: 'tcp_socket' });
+  const access = { permission: 'name_connect', object: `dest=${port}`, type, objectClass: 'tcp_socket' } as const;
+  return (
+    auditDenial(subject, access) || traceRefused('selinux.boolean', subject.machine.name, `${port}/tcp`, booleans[0])
+  );
 }
 
 /** Logs an SELinux denial. Returns true if the access proceeds anyway, because SELinux is permissive or disabled. */

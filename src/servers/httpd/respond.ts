@@ -1,6 +1,7 @@
 import { recover } from '../../kernel/expected-errors';
 import { entryOf } from '../../kernel/records';
 import { notSimulated } from '../../kernel/support';
+import { traceRefused, untraced } from '../../kernel/trace';
 import { findUser } from '../../machine/accounts';
 import { byteLength } from '../../machine/bytes';
 import { profileOf } from '../../machine/distribution/profile';
@@ -76,6 +77,7 @@ function answer(exchange: Exchange): HttpResponse {
   const [prefix = '', behind = '!'] = host.proxies?.find(([from]) => path.startsWith(from)) ?? [];
   const allowed = mayEnter(exchange, behind === '!' ? [...directories(config, file), ...places] : places);
   if (!allowed) {
+    traceRefused('page.denied', exchange.machine.name, path, request.client);
     note(exchange, 'authz_core:error', `AH01630: client denied by server configuration: ${file}`);
     return failure(exchange, 403);
   }
@@ -206,6 +208,7 @@ function fromFile(exchange: Exchange, file: string): HttpResponse {
       note(exchange, 'autoindex:error', `(13)Permission denied: AH01275: Can't open directory for index: ${file}`);
       return failure(exchange, 403);
     }
+    traceRefused('page.no-index', machine.name, file);
     note(
       exchange,
       'autoindex:error',
@@ -214,6 +217,7 @@ function fromFile(exchange: Exchange, file: string): HttpResponse {
     return failure(exchange, 403);
   } catch (error) {
     if (!(error instanceof FileError)) throw error;
+    traceRefused(error.code === 'EACCES' ? 'page.permissions' : 'page.missing', machine.name, file, config.user);
     if (error.code !== 'EACCES') return failure(exchange, 404);
     note(exchange, 'core:error', `(13)Permission denied: AH00132: file permissions deny server access: ${file}`);
     return failure(exchange, 403);
@@ -272,7 +276,7 @@ function failure(exchange: Exchange, status: number): HttpResponse {
   const wanted = sections.findLast((section) => entryOf(section.errorDocuments, String(status)) !== undefined);
   const document = entryOf(wanted?.errorDocuments, String(status));
   if (document?.startsWith('/') && path !== document) {
-    const inner = answer({ ...exchange, path: document });
+    const inner = untraced(() => answer({ ...exchange, path: document }));
     if (inner.status === 200) return { ...inner, status, reason: REASONS[status] ?? '' };
   } else if (document !== undefined && !document.startsWith('http')) return page(status, document);
   return page(status, errorPage(machine, request, status, null));

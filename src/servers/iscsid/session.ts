@@ -2,10 +2,11 @@ import { cancelEvent, isPending, schedule } from '../../kernel/events';
 import { plain } from '../../kernel/plain';
 import { randomInteger } from '../../kernel/random';
 import { entryOf } from '../../kernel/records';
+import { traceRefused } from '../../kernel/trace';
 import { kernelLog } from '../../machine/log';
 import { noticeSettings } from '../../machine/support-notice';
+import { addressOfHost } from '../../network/dial';
 import { CONNECT_ERRORS, checkEstablished, connect, type Failure, type Reach } from '../../network/reach';
-import { resolveHost } from '../../network/resolve';
 import type { Session } from '../../world/iscsi';
 import type { Wire } from '../../world/lio';
 import type { Machine } from '../../world/machine';
@@ -139,12 +140,15 @@ export function holdSocket(machine: Machine, { wire, host }: Session): void {
 }
 
 function dial({ world, machine, session }: Held): Wire | Failure {
-  const [address] = resolveHost(world, machine.name, session.portal.address);
+  const address = addressOfHost({ world, machine }, session.portal.address);
   if (address === undefined) return { kind: 'network-unreachable' };
   const { port } = session.portal;
   const way = connect(world, machine.name, address, port, 'tcp');
   if (way.kind !== 'connected') return way;
-  if (way.device !== (session.settings['iface.net_ifacename'] ?? way.device)) return { kind: 'no-route' };
+  if (way.device !== (session.settings['iface.net_ifacename'] ?? way.device)) {
+    traceRefused('route.interface', machine.name, address, session.settings['iface.net_ifacename']);
+    return { kind: 'no-route' };
+  }
   if (!world.machines[way.machine]?.lio) return { kind: 'timeout' };
   const from = { address: way.source, port: randomInteger(world, 32768, 60999) };
   return { id: world.sequence++, client: machine.name, server: way.machine, from, to: { address, port } };

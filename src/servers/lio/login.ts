@@ -1,9 +1,10 @@
+import { tracePassed, traceRefused } from '../../kernel/trace';
 import { kernelLog } from '../../machine/log';
 import type { Backstore, Lio, MappedLun, Path, Portal, PortalGroup, Settings, TargetSession } from '../../world/lio';
 import type { Machine } from '../../world/machine';
 import type { World } from '../../world/world';
 import { isOn } from './settings';
-import { closeSessions, establish, isWildcard } from './sockets';
+import { closeSessions, establish, isWildcard, portalText } from './sockets';
 import { groupAt, lioOf, openLio } from './state';
 
 /** An initiator's CHAP secrets, under the names that the target has for them; undefined: it offers no CHAP. */
@@ -39,6 +40,9 @@ function chapProblem(auth: Settings, secrets: Secrets): string | undefined {
   return auth.password === secrets.password ? undefined : failed;
 }
 
+const traceChap = ({ name }: Machine, initiator: string, secrets: Secrets) =>
+  traceRefused(secrets ? 'password.chap' : 'password.chap-missing', name, initiator, secrets?.userid);
+
 /** Whether an initiator that asks for mutual CHAP gets another answer than it expects. */
 function failsMutualChap(auth: Settings, secrets: Secrets): boolean {
   if (!secrets?.mutual_password) return false;
@@ -56,10 +60,14 @@ export function sendTargets(
   const { targets, discovery } = lioOf(machine);
   const problem = discovery.enable === '1' && chapProblem(discovery, secrets);
   if (problem) {
+    traceChap(machine, initiator, secrets);
     complain(world, machine, problem);
     return undefined;
   }
-  if (discovery.enable === '1' && failsMutualChap(discovery, secrets)) return undefined;
+  if (discovery.enable === '1' && failsMutualChap(discovery, secrets)) {
+    traceRefused('password.chap-mutual', machine.name, initiator);
+    return undefined;
+  }
   const isTold = (group: PortalGroup) =>
     (group.enabled || !isOn(group, 'tpg_enabled_sendtargets')) &&
     (isOn(group, 'demo_mode_discovery') || isOn(group, 'generate_node_acls') || aclOf(group, initiator));
@@ -83,23 +91,46 @@ export function admit(
   const { wire, isid } = session;
   const initiator = session.initiator.toLowerCase();
   const target = openLio(machine).targets.find(({ wwn }) => wwn === name);
-  if (!target) return reject('not-found', `Unable to locate Target IQN: ${name} in Storage Node`);
+  if (!target) {
+    traceRefused('target.unknown', machine.name, name);
+    return reject('not-found', `Unable to locate Target IQN: ${name} in Storage Node`);
+  }
   const isEntrance = (portal: Portal) =>
     portal.port === wire.to.port && (isWildcard(portal) || portal.address === wire.to.address);
   const group = target.groups.find(({ enabled, portals }) => enabled && portals.some(isEntrance));
-  if (!group) return reject('unavailable', `Unable to locate Target Portal Group on ${name}`);
+  if (!group) {
+    traceRefused('target.portal', machine.name, name, portalText(wire.to));
+    return reject('unavailable', `Unable to locate Target Portal Group on ${name}`);
+  }
+  tracePassed('target', machine.name);
+
   const acl = aclOf(group, initiator);
-  if (!acl && !isOn(group, 'generate_node_acls'))
+  if (!acl && !isOn(group, 'generate_node_acls')) {
+    traceRefused('acl.missing', machine.name, initiator, name);
     return reject(
       'authorization',
       `iSCSI Initiator Node: ${initiator} is not authorized to access iSCSI target portal group: ${group.tag}.`,
     );
+  }
+  tracePassed('acl', machine.name);
+
   if ((acl?.attributes.authentication ?? group.attributes.authentication) === '1') {
     const { auth } = acl ?? group;
     const problem = chapProblem(auth, secrets);
-    if (problem) return reject('authentication', problem);
-    if (failsMutualChap(auth, secrets)) return 'unproven';
-  } else if (secrets && Number.parseInt(machine.kernel, 10) >= 6) return 'skipped';
+    if (problem) {
+      traceChap(machine, initiator, secrets);
+      return reject('authentication', problem);
+    }
+    if (failsMutualChap(auth, secrets)) {
+      traceRefused('password.chap-mutual', machine.name, initiator);
+      return 'unproven';
+    }
+    tracePassed('password', machine.name);
+  } else if (secrets && Number.parseInt(machine.kernel, 10) >= 6) {
+    traceRefused('password.chap-unwanted', machine.name, initiator);
+    return 'skipped';
+  }
+
   // Session reinstatement: who comes with the same name and ISID is taken for the same initiator, back after a failure.
   closeSessions(machine, group, (old) => old.initiator === initiator && old.isid === isid);
   group.sessions.push({ ...session, initiator, sid: ++group.lastSid });

@@ -1,11 +1,12 @@
 import { schedule } from '../../kernel/events';
 import { entryOf } from '../../kernel/records';
 import { notSimulated } from '../../kernel/support';
+import { traceRefused } from '../../kernel/trace';
 import { normalizePath } from '../../machine/files';
 import { logTo } from '../../machine/log';
 import { noticeNotSimulated } from '../../machine/support-notice';
 import { enqueue } from '../../machine/systemd/jobs';
-import { resolveHost } from '../../network/resolve';
+import { addressOfHost } from '../../network/dial';
 import type { Site } from '../../storage/drivers';
 import { emptyDirectory } from '../../storage/filesystem';
 import { attach, type Mounter, type MountRequest } from '../../storage/mount';
@@ -44,6 +45,11 @@ type Denial = Silence | 'EACCES' | 'ENOENT' | 'EPROTONOSUPPORT';
 
 const rmtabLine = (client: string, path: string) => `${client}:${path}:0x00000001`;
 
+function denied(denial: 'EACCES' | 'ENOENT', { server, source }: Answer, path: string): Denial {
+  traceRefused(denial === 'EACCES' ? 'export.denied' : 'export.missing', server.name, path, source);
+  return denial;
+}
+
 /** Version 3 gets its first handle from mountd, which it finds by rpcbind. */
 function askMountd({ world, machine, address, path }: Wish): Grant | Denial {
   const answer = callProgram(world, machine.name, address, 'mountd', 'udp');
@@ -56,7 +62,7 @@ function askMountd({ world, machine, address, path }: Wish): Grant | Denial {
     handle === 'EACCES' ? `refused ${what}: ${entry ? 'unmatched host' : 'not exported'}` : `authenticated ${what}`;
   const unit = 'nfs-mountd.service';
   logTo(world, server, { identifier: 'rpc.mountd', pid: server.units[unit]?.mainPid ?? 0, unit, message });
-  if (typeof handle === 'string') return handle;
+  if (typeof handle === 'string') return denied(handle, answer, path);
   noteLine(world, server, RMTAB, rmtabLine(source, path), true);
   return { ...answer, version: '3', handle };
 }
@@ -69,12 +75,15 @@ function negotiate(wish: Wish, wanted: readonly string[]): Grant | Denial {
   const { server, source } = answer;
   const common = wanted.filter((version) => server.nfsd?.versions.includes(version));
   const version = common.at(-1);
-  if (version === undefined) return 'EPROTONOSUPPORT';
+  if (version === undefined) {
+    traceRefused('listener.version', server.name, wanted.join(', '));
+    return 'EPROTONOSUPPORT';
+  }
   if (version === '3') return askMountd(wish);
   const handle = lookUpFromRoot(server, exportsFor(world, server, source), path);
   if (typeof handle === 'object') return { ...answer, version, handle };
-  const older = common.includes('3') ? askMountd(wish) : handle;
-  return typeof older === 'string' && older in SILENCE_TEXT ? handle : older;
+  const older = common.includes('3') ? askMountd(wish) : denied(handle, answer, path);
+  return typeof older === 'string' && older in SILENCE_TEXT ? denied(handle, answer, path) : older;
 }
 
 function refusalOf(denial: Denial, source: string): ShareRefusal {
@@ -110,7 +119,7 @@ export function mountShare(world: World, machine: Machine, request: MountRequest
   for (const word of unsimulatedOptions(options)) noticeNotSimulated(world, machine.name, `the mount option ${word}`);
   const asked = askedVersion(options, request);
   if (!/^([234](\.\d)?)?$/.test(asked)) return { text: "parsing error on 'vers=' option" };
-  const [address] = resolveHost(world, machine.name, host);
+  const address = addressOfHost({ world, machine }, host);
   if (address === undefined) return { text: `Failed to resolve server ${host}: Name or service not known` };
   const path = normalizePath(directory || '/');
   const source = `${host}:${path}`;

@@ -1,4 +1,5 @@
 import { randomInteger } from '../../kernel/random';
+import { traceRefused } from '../../kernel/trace';
 import { type Connection, connect } from '../../network/reach';
 import { listen } from '../../network/sockets';
 import type { Machine } from '../../world/machine';
@@ -78,6 +79,7 @@ export function callProgram(
   const mapper = callAt(world, from, address, 'portmapper', RPCBIND_PORT, protocol);
   if (typeof mapper === 'string') return mapper;
   const found = registrations(mapper.server).findLast((each) => each.program === program && each.protocol === protocol);
+  if (!found) traceRefused('listener.unregistered', mapper.server.name, program);
   return found ? callAt(world, from, address, program, found.port, protocol) : 'unregistered';
 }
 

@@ -6,6 +6,9 @@ import { labCatalogue } from '../../../src/engine/labs/catalogue';
 import { memoryStore } from '../../../src/engine/persistence/stores';
 import { answerPlayback } from '../../../src/engine/playback/requests';
 import { simulations } from '../../../src/engine/simulations';
+import { publicViewOf } from '../../../src/engine/views/public-view';
+import type { LabMode } from '../../../src/lab/grading/display';
+import type { Lock } from '../../../src/world/lab';
 
 const engine = new Engine({
   factory: simulations,
@@ -32,6 +35,26 @@ async function type(line: string, machine = 'node1'): Promise<void> {
   await prompt();
   expect(engine.world.history.findLast(({ kind }) => kind === 'command.typed')?.facts.line).toBe(line);
 }
+
+test('a refusal is shown without making an undo step, and not in a drill or a challenge', async () => {
+  const { count } = engine.persistence.checkpoints;
+  await type('curl node2:81');
+  await expect.poll(() => publicViewOf(engine).refusals[0]?.stop.hop, { timeout: 120_000 }).toBe('firewall');
+  expect(engine.persistence.checkpoints.count).toBe(count);
+
+  const shownIn = async (locked: Lock[], mode: LabMode) =>
+    engine.act(() => {
+      const { world, simulation, labSession } = engine;
+      simulation.runtime.kernel.restore({ ...world, lab: { id: 'lab', reached: {}, locked } });
+      labSession.mode = mode;
+      const { refusals } = publicViewOf(engine);
+      simulation.runtime.kernel.restore(world);
+      return refusals.length;
+    });
+  expect([await shownIn([], 'challenge'), await shownIn(['causes'], 'guided'), await shownIn([], 'guided')]).toEqual([
+    0, 0, 1,
+  ]);
+});
 
 test.each([
   ['pcs status --full; pcs config; crm_mon -1; pcs stonith history', 'node1'],

@@ -1,15 +1,17 @@
 import { entryOf } from '../../../kernel/records';
 import { readFileIfThere } from '../../../machine/files';
-import { connect } from '../../../network/reach';
 import { closeSockets, listen } from '../../../network/sockets';
 import type { Process, Program } from '../../../shell/process';
+import type { Machine } from '../../../world/machine';
+import type { World } from '../../../world/world';
 import { exitWith } from '../../kit/errors';
 import { UsageError } from '../../kit/options';
 import { programName, readCommandLine } from '../../kit/program';
+import { obeysFenceAgent } from '../../virt/hypervisor/attempts';
 import { factsOf } from '../fence/facts';
 import { metadata } from '../fence/usage';
 import { DEFAULT_KEY, DEFAULT_PORT } from './daemon';
-import { ANSWER, carryOut, type FenceRequest, hostOf, listing } from './request';
+import { ANSWER, carryOut, type FenceRequest, isAnswered, listing } from './request';
 import { usage } from './usage';
 
 const OPTIONS = [
@@ -134,26 +136,35 @@ export const fenceXvm: Program = async (process) => {
       port: Number(settings.get('ipport') ?? DEFAULT_PORT),
       address: settings.get('multicast_address') ?? MULTICAST,
     },
+    keyFile,
     1000 * Number(settings.get('timeout') ?? 30),
   );
 };
 
 /** Sends the question again and again until a host connects back, and gives the exit status for its answer. */
-async function ask(process: Process, request: FenceRequest, patience: number): Promise<number> {
+async function ask(process: Process, request: FenceRequest, keyFile: string, patience: number): Promise<number> {
   const { pid, machineName } = process;
   const unit = `fence_xvm.${pid}`;
-  process.transact((_world, machine) =>
-    listen(machine, { protocol: 'tcp', address: '0.0.0.0', port: request.port, process: 'fence_xvm', pid, unit }),
-  );
+  const openPort = (_world: World, machine: Machine) =>
+    listen(machine, { protocol: 'tcp', address: '0.0.0.0', port: request.port, process: 'fence_xvm', pid, unit });
+  process.announce({
+    kind: 'fencing',
+    target: request.domain,
+    repeat(copy) {
+      copy.transact(openPort);
+      const { world, machine } = copy;
+      if (!isAnswered(world, machine, { ...request, key: readFileIfThere(machine, keyFile) })) return false;
+      return WITHOUT_DOMAIN.includes(request.action) || obeysFenceAgent(world, request.domain, request.action);
+    },
+  });
+
+  process.transact(openPort);
   try {
-    const host = await process.until((world) => {
+    const hasAnswer = await process.until((world) => {
       const guest = world.machines[machineName];
-      const found = guest && hostOf(world, guest, request);
-      // The host answers by a connection of its own, which the guest's firewall has to let in.
-      const back = found && connect(world, found.machine.name, found.guest, request.port, 'tcp');
-      return back?.kind === 'connected' ? found : undefined;
+      return (guest && isAnswered(world, guest, request)) || undefined;
     }, patience);
-    if (!host) return await exitWith(process, 'Timed out waiting for response\nOperation failed\n', 1);
+    if (!hasAnswer) return await exitWith(process, 'Timed out waiting for response\nOperation failed\n', 1);
     await process.sleep(20);
   } finally {
     process.transact((_world, machine) => closeSockets(machine, unit));

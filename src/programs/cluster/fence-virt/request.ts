@@ -1,4 +1,5 @@
 import { entryOf } from '../../../kernel/records';
+import { traceRefused } from '../../../kernel/trace';
 import { lookup, readFileIfThere } from '../../../machine/files';
 import { powerOff, powerOn } from '../../../machine/power';
 import { connect } from '../../../network/reach';
@@ -29,15 +30,26 @@ interface Host {
 }
 
 /** A host whose daemon hears the guest, and takes it for one of its own. */
-export function hostOf(world: World, guest: Machine, request: FenceRequest): Host | undefined {
+function hostOf(world: World, guest: Machine, request: FenceRequest): Host | undefined {
   for (const machine of Object.values(world.machines)) {
     const settings = machine.units[UNIT]?.active === 'active' ? daemonSettings(machine) : null;
-    if (!settings || settings.port !== request.port || settings.address !== request.address) continue;
-    if (keyOf(machine, settings) !== request.key) continue;
+    if (!settings || settings.port !== request.port || settings.address !== request.address) {
+      if (machine.kind === 'hypervisor' && settings?.port !== request.port)
+        traceRefused('listener.none', machine.name, `${request.port}/udp`);
+      continue;
+    }
     const address = heardBy(world, guest, settings);
-    if (address !== undefined) return { machine, guest: address };
+    if (address === undefined) continue;
+    if (keyOf(machine, settings) === request.key) return { machine, guest: address };
+    traceRefused('password.fence-key', machine.name, settings.keyFile);
   }
   return undefined;
+}
+
+/** The host answers by a connection of its own, which the guest's firewall has to let in. */
+export function isAnswered(world: World, guest: Machine, request: FenceRequest): boolean {
+  const host = hostOf(world, guest, request);
+  return host !== undefined && connect(world, host.machine.name, host.guest, request.port, 'tcp').kind === 'connected';
 }
 
 /** The key as the daemon read it when it was started: one that is newer is unknown to it. */

@@ -1,3 +1,6 @@
+import { type Attempt, tracePassed } from '../../../kernel/trace';
+import { sshAttempt } from '../../network/ssh/attempts';
+import { obeysFenceAgent } from '../../virt/hypervisor/attempts';
 import { fenceAgent } from './agent';
 import { LOGIN_OPTIONS, OUTPUT_OPTIONS, SHELL_OPTIONS, TIMING_OPTIONS } from './common-options';
 import type { Outlet, PowerState } from './device';
@@ -31,6 +34,14 @@ function outletsOf(table: string): Outlet[] {
 
 const VERBS: Record<PowerState, string> = { on: 'start', off: 'destroy' };
 
+function plugAttempt({ session, settings }: ShellSession, domain: string): Attempt {
+  const attempt = sshAttempt(session.hostName, session.port, ({ world }, server) => {
+    tracePassed('password', server.name);
+    return server.kind === 'hypervisor' && obeysFenceAgent(world, domain, settings.get('action'));
+  });
+  return { ...attempt, kind: 'fencing', target: domain };
+}
+
 /** fence_virsh: logs in to a hypervisor, whose domains are the plugs. */
 export const fenceVirsh = fenceAgent(OPTIONS, async (process, settings, _facts, log) => {
   const shell = await ShellSession.open(process, settings, log);
@@ -38,6 +49,7 @@ export const fenceVirsh = fenceAgent(OPTIONS, async (process, settings, _facts, 
     async state(domain) {
       const answer = await shell.run(`virsh domstate ${domain}`);
       const isExcused = settings.has('missing_as_off') && answer.includes('failed to get domain');
+      if (!isExcused) process.announce(plugAttempt(shell, domain));
       if (answer.includes('error:') && !isExcused)
         misuse('Failed: You have to enter existing name/UUID of virtual machine!');
       return powerOf(answer);

@@ -1,4 +1,5 @@
 import { exists, makeDirectory } from '../../../machine/files';
+import { dialHost } from '../../../network/dial';
 import type { Process } from '../../../shell/process';
 import type { Pcs } from './context';
 import { parseConf } from './corosync-conf';
@@ -6,7 +7,7 @@ import { askCredentials } from './credentials';
 import { PcsError } from './errors';
 import { quoteList } from './reports';
 import { command, PcsUsageError, type Router } from './router';
-import { giveToken } from './rpc/auth';
+import { giveToken, mayLogIn } from './rpc/auth';
 import { askHosts, connectPcsd, PCSD_PORT } from './rpc/client';
 import { formatKnownHosts, type KnownHost, knownHostsPath, parseKnownHosts, readKnownHosts } from './rpc/hosts';
 import { changeKnownHosts } from './rpc/server';
@@ -59,6 +60,16 @@ type Outcome = { kind: 'token'; token: string } | { kind: 'denied' } | { kind: '
 
 /** Logs in at a host's pcsd. */
 async function logIn(branch: Process, pcs: Pcs, at: Destination, user: string, password: string): Promise<Outcome> {
+  branch.announce({
+    kind: 'pcs-auth',
+    target: at.name,
+    repeat(copy) {
+      const way = dialHost(copy, at.addr, at.port);
+      const server = way && copy.world.machines[way.machine];
+      return server !== undefined && mayLogIn(copy.world, server, user, password);
+    },
+  });
+
   const reached = await connectPcsd(branch, pcs, at.addr, at.port);
   if (reached.kind === 'unreachable') return { kind: 'unreachable' };
   const token = branch.transact((world) => {

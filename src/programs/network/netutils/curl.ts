@@ -17,7 +17,7 @@ import { connectError, openConnection, resolve, TCP_GIVES_UP_MS } from './client
 import { CookieJar } from './cookies';
 import { type Outcome, withRetries } from './curl-retry';
 import { type Transfer, writeOut } from './curl-write-out';
-import { exchange, locationOf, type Silence } from './exchange';
+import { exchange, httpAttempt, locationOf, type Silence } from './exchange';
 import { noticeProxy } from './proxy';
 
 const OPTIONS = optionList(
@@ -224,6 +224,7 @@ async function request(
 ): Promise<Pick<Transfer, 'response' | 'localAddress' | 'remoteAddress'>> {
   const { host, port } = target;
   noticeProxy(process, 'curl', target.scheme);
+  process.announce(httpAttempt(target, message));
   const found = await resolve(process, host);
   if (found.kind !== 'found') {
     throw new TransferError(6, `Could not resolve host: ${host}`);

@@ -1,7 +1,9 @@
+import { type Attempt, isRefused, traceRefused } from '../../../kernel/trace';
+import { dialHost } from '../../../network/dial';
 import type { HttpRequest, HttpResponse } from '../../../network/http';
 import { incomingRequest, type Message } from '../../../network/http-client';
 import type { Arrival } from '../../../network/reach';
-import type { Target } from '../../../network/url';
+import { type Target, urlOf } from '../../../network/url';
 import type { Process } from '../../../shell/process';
 import { outsidePage } from './internet';
 
@@ -32,6 +34,25 @@ export async function exchange(
     : process.transact((world) => server?.respond?.(world, way.machine, request));
   return response ?? 'empty';
 }
+
+export const httpAttempt = (target: Target, message: Message): Attempt => ({
+  kind: 'http',
+  target: urlOf(target),
+  repeat(copy) {
+    const way = dialHost(copy, target.host, target.port);
+    if (!way) return false;
+
+    const { server, request } = incomingRequest(copy.world, way, way.address, target, message);
+    if (request.tls !== (target.scheme === 'https')) return false;
+
+    const response = copy.transact((world) => server?.respond?.(world, way.machine, request));
+    if (!response) return false;
+    if (response.status < 400) return true;
+    return (
+      !isRefused() && traceRefused('page.status', way.machine, urlOf(target), `${response.status} ${response.reason}`)
+    );
+  },
+});
 
 /** Where a response sends its client on to. */
 export const locationOf = ({ status, headers }: HttpResponse): string | undefined =>

@@ -1,7 +1,9 @@
 import { randomInteger } from '../../../kernel/random';
 import { entryOf } from '../../../kernel/records';
 import { notSimulated } from '../../../kernel/support';
+import type { Attempt } from '../../../kernel/trace';
 import { isIpv4, isIpv6 } from '../../../network/addresses';
+import { addressOfHost } from '../../../network/dial';
 import { findInterface, holdsAddress } from '../../../network/interfaces';
 import { OUTSIDE } from '../../../network/outside';
 import { managementPortAt } from '../../../network/rack';
@@ -138,6 +140,7 @@ async function readSettings(process: Process, options: ParsedArgs): Promise<Sett
     throw new PingError('cannot flood, minimal interval for user must be >= 2 ms, use -i 0.002 (or higher)', 2);
   }
   if (/^fe80:.*%/i.test(target)) throw new PingError(notSimulated('an address with a %zone'), 2);
+  process.announce(pingAttempt(target));
   const result = await resolve(process, target);
   if (result.kind !== 'found') throw new PingError(`${target}: ${lookupError(result)}`, 2);
   const wanted = options.has('6') ? isIpv6 : options.has('4') ? isIpv4 : () => true;
@@ -145,6 +148,15 @@ async function readSettings(process: Process, options: ParsedArgs): Promise<Sett
   if (address === undefined) throw new PingError(`${target}: Address family for hostname not supported`, 2);
   return { ...settings, target, address, shownName: result.canonical, source: sourceOf(process, options, address) };
 }
+
+const pingAttempt = (target: string): Attempt => ({
+  kind: 'ping',
+  target,
+  repeat(copy) {
+    const address = addressOfHost(copy, target);
+    return address !== undefined && probe(copy.world, copy.machine.name, address).kind === 'connected';
+  },
+});
 
 /** The address to send from with `-I`, which names an interface or an address. */
 function sourceOf(process: Process, options: ParsedArgs, address: string): string | null {
@@ -262,6 +274,7 @@ async function sendOne(process: Process, settings: Settings, tally: Tally, unans
     if (!settings.quiet) await process.stderr.write(`ping: local error: message too long, mtu=${nic.mtu}\n`);
     return;
   }
+  process.announce(pingAttempt(settings.target));
   const way = probe(process.world, process.machineName, settings.address);
   const staysInLoopback = settings.device === 'lo' && nic?.name !== 'lo';
   if (staysInLoopback || (nic?.name !== 'lo' && !fitsReceiver(process, way, Math.min(length, nic?.mtu ?? length))))

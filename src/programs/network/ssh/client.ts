@@ -1,5 +1,6 @@
 import { namesIn, notSimulated } from '../../../kernel/support';
-import { checkPassword, findUser } from '../../../machine/accounts';
+import { traceRefused } from '../../../kernel/trace';
+import { findUser } from '../../../machine/accounts';
 import { profileOf } from '../../../machine/distribution/profile';
 import { lookup, pathFrom, readFileIfThere } from '../../../machine/files';
 import { readQuantity } from '../../../machine/quantity';
@@ -8,13 +9,14 @@ import type { Process } from '../../../shell/process';
 import type { Machine } from '../../../world/machine';
 import { opensshTime } from '../../kit/duration';
 import { connectError, lookupError, openConnection, resolve, TCP_GIVES_UP_MS } from '../netutils/client';
+import { loginStep, type Offered, type Step, sshAttempt } from './attempts';
 import type { ClientOptions } from './config';
 import { fingerprint, kindName, type PublicKey, parsePrivate, parsePublic, type SealedKey } from './keys';
 import { addKnownHost, isAbout, type KnownHost, knownName, readKnownHosts } from './knownhosts';
 import { report } from './log';
 import {
+  acceptsPassword,
   accountRefusal,
-  allowsPassword,
   authorizedLine,
   type LoginPolicy,
   loginPolicy,
@@ -36,6 +38,8 @@ export interface Session {
   boot: number;
   user: string;
   host: string;
+  /** The name that was resolved, which ssh_config may have put in the place of `host`. */
+  hostName: string;
   address: string;
   port: number;
   /** This side's address and port. */
@@ -109,6 +113,7 @@ export async function openSession(process: Process, to: Destination, settings: C
   for (const name of namesIn(UNSIMULATED_OPTIONS))
     if ((setting(settings, name.toLowerCase()) ?? 'none') !== 'none')
       await report(process, `ssh: warning: ${notSimulated(`the option ${name}`)}`);
+  process.announce(sshAttempt(host, port));
   const found = await resolve(process, host);
   if (found.kind !== 'found')
     throw new ClientError(`ssh: Could not resolve hostname ${host.toLowerCase()}: ${lookupError(found)}`);
@@ -133,6 +138,7 @@ export async function openSession(process: Process, to: Destination, settings: C
     boot: remote.boot,
     user,
     host: to.host,
+    hostName: host,
     address,
     port,
     source: connection.source,
@@ -142,11 +148,17 @@ export async function openSession(process: Process, to: Destination, settings: C
   await process.sleep(HANDSHAKE_MS);
   const checked = await checkHostKey(process, settings, session, keys);
   await authenticate(process, settings, session, remote, checked);
+  // An earlier password may have been refused.
+  process.announce(sshAttempt(host, port));
   const refusal = accountRefusal(process.world, remote, user);
   if (refusal !== undefined) throw new ClientError(`${refusal}Connection closed by ${address} port ${port}`);
   if (checked.learn) learnOtherKeys(process, checked, keys);
   session.sourcePort = process.transact((world) => 32768 + (world.sequence++ % 28000));
   return session;
+}
+
+function announceStep(process: Process, { hostName, port }: Session, step: Step): void {
+  process.announce(sshAttempt(hostName, port, step));
 }
 
 /** With ServerAliveInterval, ssh gives up when the last of ServerAliveCountMax messages has gone unanswered. */
@@ -196,6 +208,13 @@ async function checkHostKey(
   const strict = (setting(settings, 'stricthostkeychecking') ?? 'ask').toLowerCase();
   const offending = about.find((entry) => entry.key.type === key.type);
   if (offending) {
+    announceStep(process, session, ({ machine }, server) => {
+      const isKept = readFileIfThere(machine, offending.file)
+        ?.split('\n')
+        [offending.line - 1]?.includes(offending.key.blob);
+      const isCurrent = hostKeys(server).some(({ blob }) => blob === offending.key.blob);
+      return !isKept || isCurrent || traceRefused('host-key.changed', machine.name, name, offending.file);
+    });
     await reportChanged(process, settings, session, key, offending, strict);
     return { ...check, changed: true, learn: false };
   }
@@ -333,14 +352,16 @@ async function authenticate(
     logFailure(process, session, `User ${session.user} from ${session.source} not allowed because ${config.exclusion}`);
   const preferred = (setting(settings, 'preferredauthentications') ?? 'publickey,password').split(',');
   const byKey = preferred.includes('publickey') && setting(settings, 'pubkeyauthentication') !== 'no';
-  if (byKey && (await tryKeys(process, settings, session, config))) return;
+  const tried: Offered = { keys: [] };
+  if (byKey && (await tryKeys(process, settings, session, config, tried))) return;
   const byPassword =
     preferred.includes('password') &&
     setting(settings, 'passwordauthentication') !== 'no' &&
     setting(settings, 'batchmode') !== 'yes' &&
     !check.changed &&
     config.passwordAuthentication;
-  if (byPassword && (await tryPasswords(process, settings, session, config))) return;
+  if (byPassword && (await tryPasswords(process, settings, session, config, tried))) return;
+  if (!check.changed) announceStep(process, session, loginStep(session.user, tried));
   throw new LoginError(`${session.user}@${session.host}: Permission denied (${methodNames(config)}).`);
 }
 
@@ -361,6 +382,7 @@ async function tryKeys(
   settings: ConnectSettings,
   session: Session,
   config: LoginPolicy,
+  tried: Offered,
 ): Promise<boolean> {
   for (const identity of await identities(process, settings)) {
     const { path } = identity;
@@ -374,6 +396,7 @@ async function tryKeys(
     }
     const remote = process.world.machines[session.machine];
     const line = offered && remote && authorizedLine(remote, config, session.user, offered);
+    if (offered) tried.keys.push(offered);
     if (!offered || !line) continue;
     sealed ??= await loadPrivate(process, settings, path, content);
     if (!sealed || sealed.publicKey.blob !== offered.blob) continue;
@@ -438,6 +461,7 @@ async function tryPasswords(
   settings: ConnectSettings,
   session: Session,
   config: LoginPolicy,
+  tried: Offered,
 ): Promise<boolean> {
   const tries = Number(setting(settings, 'numberofpasswordprompts') ?? 3) || 3;
   for (let attempt = 0; attempt < tries; attempt++) {
@@ -447,15 +471,18 @@ async function tryPasswords(
     if (!remote || remote.boot !== session.boot)
       throw new ClientError(`Connection closed by ${session.address} port ${session.port}`);
     const known = findUser(remote, session.user) !== undefined;
-    const right = password !== null && known && checkPassword(remote, session.user, password);
-    if (right && allowsPassword(remote, config, session.user)) {
+    if (password !== null && acceptsPassword(remote, config, session.user, password)) {
       logLogin(process, session, 'password');
       return true;
     }
     const name = known && !config.exclusion ? session.user : `invalid user ${session.user}`;
     logFailure(process, session, `Failed password for ${name} from ${session.source} port 50000 ssh2`);
     // Without a terminal nothing was asked, and the empty answers are refused at once.
-    if (password !== null) await process.sleep(WRONG_PASSWORD_MS);
+    if (password === null) continue;
+
+    tried.password = password;
+    announceStep(process, session, loginStep(session.user, tried));
+    await process.sleep(WRONG_PASSWORD_MS);
   }
   return false;
 }

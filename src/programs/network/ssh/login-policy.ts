@@ -1,4 +1,13 @@
-import { dayNumber, findGroup, findShadow, findUser, groupsOf } from '../../../machine/accounts';
+import { tracePassed, traceRefused } from '../../../kernel/trace';
+import {
+  checkPassword,
+  dayNumber,
+  findGroup,
+  findShadow,
+  findUser,
+  groupsOf,
+  hasPassword,
+} from '../../../machine/accounts';
 import { profileOf } from '../../../machine/distribution/profile';
 import { lookup, readFileIfThere } from '../../../machine/files';
 import { inPrefix, parseCidr } from '../../../network/addresses';
@@ -120,10 +129,21 @@ function isSafe(machine: Machine, path: string, home: string, uid: number): bool
   }
 }
 
-/** Whether a user may come in with a password that is right. */
-export function allowsPassword(machine: Machine, config: LoginPolicy, userName: string): boolean {
-  if (!config.passwordAuthentication || config.exclusion) return false;
-  if (userName === 'root' && config.permitRootLogin !== 'yes') return false;
-  const hash = findShadow(machine, userName)?.hash ?? '';
-  return hash !== '' && !hash.startsWith('!') && !hash.startsWith('*');
+/** Whether the user exists and sshd_config lets it in by some method. */
+export function admitsUser(machine: Machine, config: LoginPolicy, userName: string): boolean {
+  const barredBy = (setting: string) => traceRefused('account.policy', machine.name, userName, setting);
+  if (!findUser(machine, userName)) return traceRefused('account.unknown', machine.name, userName);
+  if (config.exclusion) return barredBy(config.exclusion);
+  if (userName === 'root' && config.permitRootLogin === 'no') return barredBy('PermitRootLogin no');
+  tracePassed('account', machine.name);
+  return true;
+}
+
+export function acceptsPassword(machine: Machine, config: LoginPolicy, userName: string, password: string): boolean {
+  if (!config.passwordAuthentication || !admitsUser(machine, config, userName)) return false;
+  if (userName === 'root' && config.permitRootLogin !== 'yes')
+    return traceRefused('account.policy', machine.name, userName, `PermitRootLogin ${config.permitRootLogin}`);
+
+  if (!hasPassword(machine, userName)) return traceRefused('password.unset', machine.name, userName);
+  return checkPassword(machine, userName, password) || traceRefused('password.wrong', machine.name, userName);
 }

@@ -17,6 +17,7 @@ import {
   setting,
 } from '../../../servers/iscsid/settings';
 import { Status } from '../../../servers/iscsid/state';
+import { samePortal } from '../../../servers/lio/sockets';
 import type { Process } from '../../../shell/process';
 import type { Session } from '../../../world/iscsi';
 import type { Portal, Settings } from '../../../world/lio';
@@ -178,3 +179,6 @@ export function saveIface(process: Process, name: string, settings: Settings | n
   if (settings) write(process, path, IFACE_FIELDS, { ...settings, 'iface.iscsi_ifacename': name });
   else change(process, (machine, time) => removeFileIfThere(machine, path, time));
 }
+
+export const sameNode = (one: NodeRecord, other: NodeRecord): boolean =>
+  one.target === other.target && one.iface === other.iface && samePortal(one.portal, other.portal);

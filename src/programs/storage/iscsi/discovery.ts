@@ -8,6 +8,7 @@ import { type Offer, sendTargets } from '../../../servers/lio/login';
 import { ISCSI_PORT, portalText, samePortal } from '../../../servers/lio/sockets';
 import type { Portal, Settings } from '../../../world/lio';
 import type { Machine } from '../../../world/machine';
+import { discoveryAttempt } from './attempts';
 import { type Call, complaint, errorText } from './call';
 import {
   deleteDiscovery,
@@ -17,11 +18,12 @@ import {
   nodeRecords,
   originOf,
   recordLines,
+  sameNode,
   saveDiscovery,
   saveNode,
   updated,
 } from './database';
-import { activeSessions, logInTo, sameNode } from './login';
+import { activeSessions, logInTo } from './login';
 import { deleteNodes, recordsFor } from './node';
 import { nodeLines } from './reports';
 
@@ -48,9 +50,16 @@ async function ask(call: Call, portal: Portal, settings: Settings): Promise<Offe
   if (!(await call.reachDaemon())) throw failed(Status.noDaemon, 'Cannot perform discovery. Initiatorname required.');
   const name = process.machine.iscsi?.daemon?.name;
   if (!name) throw failed(Status.invalid, 'Cannot perform discovery. Invalid Initiatorname.');
+  const usesRecord = call.given.value('mode') === 'discoverydb' || !call.given.has('type');
+  const discovery = discoveryAttempt(
+    portal,
+    (machine) => (usesRecord && discoveryRecord(machine, portal)) || configured(machine, DISCOVERY_FIELDS),
+  );
+  process.announce(discovery);
   const address = resolve(call, portal.address);
   const number = (field: string) => Number({ ...DISCOVERY_FIELDS, ...settings }[`discovery.sendtargets.${field}`]);
   for (let attempt = 0; attempt <= number('reopen_max'); attempt++) {
+    if (attempt > 0) process.announce(discovery);
     const way = connect(process.world, process.machineName, address, portal.port, 'tcp');
     if (way.kind === 'connected') {
       const server = process.world.machines[way.machine];

@@ -3,23 +3,20 @@ import { rescan } from '../../../servers/iscsid/disks';
 import { changed, logIn, logOut } from '../../../servers/iscsid/session';
 import { configured, setting } from '../../../servers/iscsid/settings';
 import { destination, Status, sessionsOf, withSession } from '../../../servers/iscsid/state';
-import { samePortal } from '../../../servers/lio/sockets';
 import { deviceNamed, devicesOn, isMounted } from '../../../storage/devices';
 import type { Session } from '../../../world/iscsi';
 import type { Machine } from '../../../world/machine';
 import type { BlockDevice } from '../../../world/storage';
 import { counted } from '../../kit/text';
+import { storedLoginAttempt } from './attempts';
 import { type Call, complaint, errorText } from './call';
-import type { NodeRecord } from './database';
+import { type NodeRecord, sameNode } from './database';
 
 export const nodeLabel = (record: NodeRecord): string => `[iface: ${record.iface}, ${destination(record)}]`;
 const sessionLabel = (session: Session) => `[sid: ${session.sid}, ${destination(session)}]`;
 const reported = (status: number) => `initiator reported error (${status} - ${errorText(status)})`;
 /** From a login to udev's having done with its disks. */
 const SETTLE_MS = 50;
-
-export const sameNode = (one: NodeRecord, other: NodeRecord): boolean =>
-  one.target === other.target && one.iface === other.iface && samePortal(one.portal, other.portal);
 
 /** The sessions that have ever been logged in. */
 export const activeSessions = (machine: Machine): Session[] =>
@@ -54,18 +51,21 @@ export async function logInTo(call: Call, records: readonly NodeRecord[], furthe
     );
     for (let made = count; made < wanted; made++) {
       await call.print(`Logging in to ${nodeLabel(record)}${wanted > 1 ? ' (multiple)' : ''}`);
-      if (await call.reachDaemon())
+      if (await call.reachDaemon()) {
+        process.announce(storedLoginAttempt(record));
         begun.push({
           record,
           sid: pending.shift()?.sid ?? process.transact((world, machine) => logIn(world, machine, record)),
         });
-      else begun.push({ record });
+      } else begun.push({ record });
     }
   }
   await process.sleep(SETTLE_MS);
   for (const { record, sid } of begun) {
     if (sid !== undefined && call.given.has('no_wait')) continue;
     const status = sid === undefined ? Status.noDaemon : await outcome(call, sid);
+    // While iscsid kept trying, a repair may have let it get further.
+    if (status !== 0) process.announce(storedLoginAttempt(record));
     if (status === 0) await call.print(`Login to ${nodeLabel(record)} successful.`);
     else await call.complain(`Could not login to ${nodeLabel(record)}.`, reported(status));
     failure ||= status;

@@ -1,9 +1,11 @@
+import { traceRefused } from '../../../kernel/trace';
 import { resolveHost } from '../../../network/resolve';
 import { configured, NODE_FIELDS, setting } from '../../../servers/iscsid/settings';
 import { Status } from '../../../servers/iscsid/state';
 import type { Offer } from '../../../servers/lio/login';
 import { ISCSI_PORT } from '../../../servers/lio/sockets';
 import type { Settings } from '../../../world/lio';
+import type { Machine } from '../../../world/machine';
 import { type Call, complaint, errorText } from './call';
 import {
   BUILT_IN,
@@ -12,10 +14,11 @@ import {
   type NodeRecord,
   nodeRecords,
   recordLines,
+  sameNode,
   saveNode,
   updated,
 } from './database';
-import { activeSessions, actOn, logInTo, nodeLabel, sameNode } from './login';
+import { activeSessions, actOn, logInTo, nodeLabel } from './login';
 import { nodeLines } from './reports';
 
 const NOT_ALL = 'Could not execute operation on all records';
@@ -109,7 +112,17 @@ export async function nodeMode(call: Call): Promise<void> {
     )
   )
     return;
-  const records = nodeRecords(process.machine).filter((record) => isMeant(call, record, startup));
+  const recordsOn = (machine: Machine) => nodeRecords(machine).filter((record) => isMeant(call, record, startup));
+  const records = recordsOn(process.machine);
+  if (records.length === 0 && given.has('login')) {
+    const target = given.value('targetname') ?? '';
+    const asked = [target, given.value('portal')].filter(Boolean).join(', ');
+    process.announce({
+      kind: 'iscsi-login',
+      target,
+      repeat: ({ machine }) => recordsOn(machine).length > 0 || traceRefused('record.missing', machine.name, asked),
+    });
+  }
   if (records.length === 0) throw complaint(Status.nothingFound, 'No records found');
   if (given.has('login') || given.has('loginall')) return logInTo(call, records);
   const isNamed = (['op', 'targetname', 'portal', 'interface'] as const).some((key) => given.has(key));

@@ -1,8 +1,8 @@
 import { Status } from '../../../servers/iscsid/state';
 import type { Session } from '../../../world/iscsi';
 import { type Call, complaint } from './call';
-import { nodeRecords, versionOf } from './database';
-import { activeSessions, actOn, logInTo, sameNode } from './login';
+import { nodeRecords, sameNode, versionOf } from './database';
+import { activeSessions, actOn, logInTo } from './login';
 import { operate } from './node';
 import { heading, indented, sessionLines } from './reports';
 

@@ -1,3 +1,4 @@
+import { traceRefused } from '../../../kernel/trace';
 import { devicesOn, freeMapperDevice, isMounted } from '../../../storage/devices';
 import {
   activateVolume,
@@ -51,14 +52,22 @@ function activate(lvm: Session, group: Group, lv: LogicalVolume, mode: string): 
   const { vg } = group;
   const name = `${vg.name}/${lv.name}`;
   if (lv.activationSkip && !given.has('ignoreactivationskip')) return;
-  if ((mode === 'ay' && !isAutomatic(config, vg, lv)) || !isListed(config, 'volume_list', vg, lv)) return;
-  if (hasDuplicates(lvm.scan(), group))
+  if (mode === 'ay' && !isAutomatic(config, vg, lv)) return;
+  if (!isListed(config, 'volume_list', vg, lv)) {
+    traceRefused('owner.unlisted', lvm.machine.name, name);
+    return;
+  }
+  if (hasDuplicates(lvm.scan(), group)) {
+    traceRefused('volume-group.duplicate', lvm.machine.name, vg.name);
     throw new LvmError(`Cannot activate LVs in VG ${vg.name} while PVs appear on duplicate devices.`);
+  }
   const leniency = given.has('partial')
     ? 'partial'
     : (given.value('activationmode') ?? (config.text('activation/activation_mode') || 'degraded'));
-  if (isPartial(group, lv) && leniency !== 'partial' && !(leniency === 'degraded' && hasIntactImage(group, lv)))
+  if (isPartial(group, lv) && leniency !== 'partial' && !(leniency === 'degraded' && hasIntactImage(group, lv))) {
+    traceRefused('volume-group.partial', lvm.machine.name, vg.name);
     throw new LvmError(`Refusing activation of partial LV ${name}.  Use '--activationmode partial' to override.`);
+  }
   if (isNameTaken(lvm.machine, vg, lv))
     throw new LvmError(`device-mapper: create ioctl on ${mappingOf(vg.name, lv.name)} failed: Device or resource busy`);
   if (isClaimed(lvm.machine, group, lv)) {

@@ -9,11 +9,13 @@ import { ioFailure } from '../../../storage/io';
 import { isStopped } from '../../../storage/lockspaces';
 import { Config, ConfigError } from '../../../storage/lvm/config';
 import { overlay, ParseError, parseText, type Section } from '../../../storage/lvm/text';
+import type { Machine } from '../../../world/machine';
 import { getopt } from '../../kit/dialects';
 import { type Dialect, type Option, optionList, type ParsedArgs, UsageError } from '../../kit/options';
 import { readCommandLine } from '../../kit/program';
 import { optionLines } from '../../kit/usage';
 import { at } from '../storage-utils/access';
+import { activationAttempts } from './attempts';
 import { reportFindings } from './findings';
 import { lockdProcess, lvmLockspaces } from './lockd';
 import { FAILED, LvmError, Session } from './session';
@@ -206,7 +208,8 @@ export async function runCommand(
     return status;
   };
   try {
-    const config = new Config(process.machine, overrides(given));
+    const configOf = (machine: Machine) => new Config(machine, overrides(given));
+    const config = configOf(process.machine);
     const problems = config.isOn('config/checks') ? settingProblems(config.given) : [];
     for (const line of [...problems.map((problem) => `  ${problem}`), ...config.warnings])
       await process.stderr.write(`${line}\n`);
@@ -219,6 +222,7 @@ export async function runCommand(
       );
     if (lvm.isTest) lvm.warn('TEST MODE: Metadata will NOT be updated and volumes will not be (de)activated.');
     if (!command.offline) await reachDisks(lvm);
+    for (const attempt of activationAttempts(lvm, configOf)) process.announce(attempt);
     await command.run(lvm);
     return await end(lvm.status);
   } catch (error) {

@@ -1,4 +1,6 @@
 /** What commands ask of lvmlockd. Only the locks of LVs outlast a command: for the others it is enough that they could be had. */
+
+import { traceRefused } from '../../../kernel/trace';
 import { hasConflictingLock, joinLockspace, leaveLockspace, lockspaceOf, setLock } from '../../../storage/lockspaces';
 import { activeVolumes } from '../../../storage/lvm/mapper';
 import { familyOf } from '../../../storage/lvm/metadata';
@@ -79,9 +81,14 @@ export function requireLock(
   ...more: string[]
 ): void {
   if (!vg.cluster) return;
-  if (!isStarted(lvm, vg)) throw new LvmError(`LV ${vg.name}/${lv.name} lock failed: lockspace is inactive`, ...more);
-  if (hasConflictingLock(lvm.machine, lockspaceName(vg.name), resourceOf(vg, lv), mode))
+  if (!isStarted(lvm, vg)) {
+    traceRefused('lock.not-started', lvm.machine.name, vg.name);
+    throw new LvmError(`LV ${vg.name}/${lv.name} lock failed: lockspace is inactive`, ...more);
+  }
+  if (hasConflictingLock(lvm.machine, lockspaceName(vg.name), resourceOf(vg, lv), mode)) {
+    traceRefused('lock.held', lvm.machine.name, `${vg.name}/${lv.name}`);
     throw new LvmError(`LV locked by other host: ${vg.name}/${lv.name}`, ...more);
+  }
 }
 
 /** Null lets it go. */

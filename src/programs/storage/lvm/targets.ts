@@ -1,4 +1,6 @@
 /** Which VGs, LVs and PVs a command is about, and whether this host may touch them. */
+
+import { tracePassed, traceRefused } from '../../../kernel/trace';
 import { activeVolumes } from '../../../storage/lvm/mapper';
 import { type Group, missingPvs, volumeNamed } from '../../../storage/lvm/metadata';
 import { groupOf } from '../../../storage/lvm/scan';
@@ -25,11 +27,18 @@ export const WRITE: Intent = { writes: true };
 
 /** Why a VG is none of this host's business: said only to who names it. */
 function whyHidden(lvm: Session, vg: VolumeGroup, intent: Intent): string | undefined {
-  const { config, given } = lvm;
-  if (vg.cluster && !usesLockd(lvm) && !given.has('shared') && !intent.unlocked)
+  const { config, given, machine } = lvm;
+  if (vg.cluster && !usesLockd(lvm) && !given.has('shared') && !intent.unlocked) {
+    traceRefused('lock.no-lvmlockd', machine.name, vg.name);
     return `Cannot access VG ${vg.name} with lock type dlm that requires lvmlockd.`;
-  if (vg.exported && !intent.exported) return `Volume group ${vg.name} is exported`;
+  }
+  if (vg.exported && !intent.exported) {
+    traceRefused('volume-group.exported', machine.name, vg.name);
+    return `Volume group ${vg.name} is exported`;
+  }
   if (!config.isForeign(vg.systemId) || given.has('foreign')) return undefined;
+
+  traceRefused('owner.foreign', machine.name, vg.name, vg.systemId);
   const local = config.systemId ? `local system ID ${config.systemId}` : 'unknown local system ID';
   const refusal = `Cannot access VG ${vg.name} with system ID ${vg.systemId} with ${local}.`;
   if (activeVolumes(lvm.machine, vg).length > 0) {
@@ -46,6 +55,7 @@ export function admit(lvm: Session, group: Group, intent: Intent): Group {
   const { vg } = group;
   const hidden = whyHidden(lvm, vg, intent);
   if (hidden) throw new LvmError(hidden);
+  if (vg.systemId) tracePassed('owner', lvm.machine.name);
   if (vg.cluster && usesLockd(lvm) && !intent.unlocked && !isStarted(lvm, vg)) {
     if (intent.writes) throw new LvmError(`Cannot access VG ${vg.name} due to failed lock.`);
     lvm.warnOnce(`Reading VG ${vg.name} without a lock.`);
@@ -76,13 +86,20 @@ export function namedGroup(lvm: Session, operand: string, intent: Intent): Group
       'Use --select vg_uuid=<uuid> in place of the VG name.',
     );
   const group = own[0] ?? all[0];
-  if (!group) throw new LvmError(`Volume group "${name}" not found`, `Cannot process volume group ${name}`);
+  if (!group) {
+    traceRefused('volume-group.unseen', lvm.machine.name, name);
+    throw new LvmError(`Volume group "${name}" not found`, `Cannot process volume group ${name}`);
+  }
+  tracePassed('volume-group', lvm.machine.name);
   return admit(lvm, group, intent);
 }
 
-function volumeIn({ vg }: Group, name: string): LogicalVolume {
+export function volumeIn({ machine }: Session, { vg }: Group, name: string): LogicalVolume {
   const lv = volumeNamed(vg, name);
-  if (!lv) throw new LvmError(`Failed to find logical volume "${vg.name}/${name}"`);
+  if (!lv) {
+    traceRefused('volume-group.no-volume', machine.name, vg.name, name);
+    throw new LvmError(`Failed to find logical volume "${vg.name}/${name}"`);
+  }
   return lv;
 }
 
@@ -90,7 +107,7 @@ export function namedVolume(lvm: Session, operand: string, intent: Intent): { gr
   const [vg, name] = splitName(operand);
   if (name === undefined) throw new UsageError('Please specify a logical volume path.');
   const group = namedGroup(lvm, vg, intent);
-  return { group, lv: volumeIn(group, name) };
+  return { group, lv: volumeIn(lvm, group, name) };
 }
 
 async function visibleGroups(lvm: Session, intent: Intent): Promise<Group[]> {
@@ -126,7 +143,7 @@ export async function eachVolume(
       const named =
         name === undefined
           ? vg.lvs.filter((lv) => !isTag || hasTag(operand, [...vg.tags, ...lv.tags]))
-          : [volumeIn(group, name)];
+          : [volumeIn(lvm, group, name)];
       // A snapshot may have gone with its origin.
       return lvm.each(named, (lv) => vg.lvs.includes(lv) && rowsOf({ group, lv }, level).some(fits) && work(group, lv));
     });

@@ -4,6 +4,7 @@ import { configuredMountOptions } from '../../../servers/nfs/config';
 import { commaList, optionValue } from '../../../servers/nfs/exports';
 import { mountShare } from '../../../servers/nfs/mount';
 import type { Process } from '../../../shell/process';
+import { mountAttempt } from '../../../storage/mount';
 import { followMount } from '../../../storage/mount-units';
 import { refuse } from '../../kit/errors';
 import { letters } from '../../kit/options';
@@ -42,8 +43,10 @@ export const mountNfs = program(
       ...(given.has('r') ? ['ro'] : []),
       ...(given.has('s') ? ['sloppy'] : []),
     ];
+    const type = name.replace('mount.', '');
     const deadline = process.world.now + Number(optionValue(options, 'retry') ?? USUAL_MINUTES) * 60_000;
     for (let pause = 1000; ; pause = Math.min(PAUSE_MAX, 2 * pause)) {
+      process.announce(mountAttempt({ source, target: path, type, options }));
       const kind = peekInode(process.machine, path)?.kind;
       if (kind !== 'directory')
         refuse(`${name}: mount point ${place} ${kind ? 'is not a directory' : 'does not exist'}`, FAILED);
@@ -53,7 +56,7 @@ export const mountNfs = program(
           `${name}: trying text-based options '${[...options, `addr=${source.split(':')[0]}`]}'\n`,
         );
       const refusal = process.transact((world, machine) =>
-        mountShare(world, machine, { source, target, type: name.replace('mount.', ''), options }),
+        mountShare(world, machine, { source, target, type, options }),
       );
       if (!refusal) return process.transact((world, machine) => followMount(world, machine, target));
       if (!refusal.isPassing || process.world.now >= deadline) refuse(`${name}: ${refusal.text}`, FAILED);

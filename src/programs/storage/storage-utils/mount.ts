@@ -3,7 +3,14 @@ import { normalizePath, peekInode } from '../../../machine/files';
 import type { Process } from '../../../shell/process';
 import { findDevice, isTag } from '../../../storage/devices';
 import { readFstab } from '../../../storage/fstab';
-import { formatMountFailure, isShare, type MountRequest, mountTree, SHARE_HELPER } from '../../../storage/mount';
+import {
+  formatMountFailure,
+  isShare,
+  type MountRequest,
+  mountAttempt,
+  mountTree,
+  SHARE_HELPER,
+} from '../../../storage/mount';
 import { isReadOnly } from '../../../storage/mount-options';
 import { followMount } from '../../../storage/mount-units';
 import { graftAt, type Mount, mountTable } from '../../../storage/mounts';
@@ -56,6 +63,7 @@ async function attach(process: Process, request: MountRequest, options: ParsedAr
       request.options.join(','),
     ]);
   }
+  process.announce(mountAttempt(request));
   const failure = await patiently(process, (world, machine) => mountTree(world, machine, request));
   if (failure) {
     await process.stderr.write(formatMountFailure(process.machine, failure));

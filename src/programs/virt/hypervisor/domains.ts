@@ -30,3 +30,12 @@ export function domainState(machine: Powered): 'shut off' | 'paused' | 'running'
   // The guests have no panic device: libvirt doesn't hear that a kernel has crashed.
   return machine.power === 'paused' ? 'paused' : 'running';
 }
+
+/** A domain by name, number or UUID. */
+export function domainByKey(world: World, key: string): Machine | undefined {
+  const all = domains(world);
+  return (
+    all.find(({ name }) => name === key) ??
+    all.find((each) => each.domainId === Number(key) || domainUuid(each) === key)
+  );
+}

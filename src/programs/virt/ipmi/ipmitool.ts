@@ -1,8 +1,10 @@
 import { entryOf } from '../../../kernel/records';
 import { notSimulated } from '../../../kernel/support';
+import { type Attempt, traceRefused } from '../../../kernel/trace';
 import { hypervisorOf } from '../../../machine/domain';
 import { powerOff, reset } from '../../../machine/power';
 import { pressPowerKey } from '../../../machine/power-key';
+import { dialHost } from '../../../network/dial';
 import { IPMI_PORT } from '../../../network/rack';
 import type { Process, Program } from '../../../shell/process';
 import type { World } from '../../../world/world';
@@ -69,14 +71,30 @@ function boardAt(world: World, machine: string, address: string, port: number): 
   );
 }
 
+/** Without `password`, the login as far as the user's name. */
+const loginAttempt = (call: Call, port: number, password?: string): Attempt => ({
+  kind: 'ipmi',
+  target: call.value('H') ?? '',
+  repeat(copy) {
+    const way = dialHost(copy, call.value('H') ?? '', port, 'udp');
+    const board = way && boardAt(copy.world, way.machine, way.address, port);
+    if (!way || !board || call.value('I') !== 'lanplus') return false;
+
+    const user = call.value('U') ?? '';
+    const isRight = user === board.username && (password ?? board.password) === board.password;
+    return isRight || traceRefused('password.bmc', way.machine, user, way.address);
+  },
+});
+
 /** The guest behind the board at an address; throws when there is none, or it doesn't know the caller. */
 async function login(process: Process, call: Call): Promise<Account> {
+  const port = Number(call.value('p') ?? IPMI_PORT);
+  process.announce(loginAttempt(call, port));
   const found = await resolve(process, call.value('H') ?? '');
   const kind = call.value('I') === 'lanplus' ? 'lanplus' : 'lan';
   const address = found.kind === 'found' ? found.addresses[0] : undefined;
   if (address === undefined)
     throw new IpmitoolError(`Address lookup for ${call.value('H')} failed\n${NO_SESSION[kind]}`);
-  const port = Number(call.value('p') ?? IPMI_PORT);
   const began = process.world.now;
   const answer = await openConnection(process, address, port, 'udp', patience(call));
   const board = answer.kind === 'connected' ? boardAt(process.world, answer.machine, address, port) : undefined;
@@ -91,6 +109,7 @@ async function login(process: Process, call: Call): Promise<Account> {
   const password = call.has('E')
     ? process.env.IPMI_PASSWORD
     : (call.value('P') ?? (await askSecret(process, 'Password: ')));
+  process.announce(loginAttempt(call, port, password ?? ''));
   if (password !== board.password) throw new IpmitoolError(`RAKP 2 HMAC is invalid\n${NO_SESSION.lanplus}`);
   return board;
 }

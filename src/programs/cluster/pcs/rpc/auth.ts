@@ -1,5 +1,6 @@
 import { randomUuid } from '../../../../kernel/random';
-import { checkPassword, findGroup, findShadow, findUser, groupsOf } from '../../../../machine/accounts';
+import { tracePassed, traceRefused } from '../../../../kernel/trace';
+import { checkPassword, findGroup, findShadow, findUser, groupsOf, hasPassword } from '../../../../machine/accounts';
 import { writeFile } from '../../../../machine/files';
 import type { Machine } from '../../../../world/machine';
 import type { World } from '../../../../world/world';
@@ -12,10 +13,16 @@ const DAY_MS = 86_400_000;
 export function mayLogIn(world: World, machine: Machine, user: string, password: string): boolean {
   const account = findUser(machine, user);
   const haclient = findGroup(machine, 'haclient');
-  if (!account || !haclient || !checkPassword(machine, user, password)) return false;
+  if (!account) return traceRefused('account.unknown', machine.name, user);
+  tracePassed('account', machine.name);
+  if (!checkPassword(machine, user, password))
+    return traceRefused(hasPassword(machine, user) ? 'password.pcsd' : 'password.unset', machine.name, user);
+
   const expires = findShadow(machine, user)?.expires ?? null;
-  if (expires !== null && expires >= 0 && expires * DAY_MS <= world.epoch + world.now) return false;
-  return groupsOf(machine, account).includes(haclient.gid);
+  if (expires !== null && expires >= 0 && expires * DAY_MS <= world.epoch + world.now)
+    return traceRefused('account.expired', machine.name, user);
+  const isMember = haclient && groupsOf(machine, account).includes(haclient.gid);
+  return isMember || traceRefused('account.group', machine.name, user, 'haclient');
 }
 
 /** Null: wrong name, password or group. */

@@ -20,7 +20,8 @@ import type { Domain, Hardware } from '../../../../world/libvirt';
 import type { Machine } from '../../../../world/machine';
 import type { World } from '../../../../world/world';
 import type { Element } from '../../../../world/xml';
-import { domains, domainUuid, isOn } from '../domains';
+import { startAttempt } from '../attempts';
+import { domainByKey, domains, isOn } from '../domains';
 import { imageAt, unpackImage } from '../images';
 import { stuckDomain } from '../stuck';
 import type { Connection } from './connection';
@@ -41,10 +42,7 @@ export interface Site {
 
 /** A domain by name, number or UUID. Throws LibvirtError. */
 export function findDomain(world: World, key: string): Machine {
-  const all = domains(world);
-  const found =
-    all.find(({ name }) => name === key) ??
-    all.find((each) => each.domainId === Number(key) || domainUuid(each) === key);
+  const found = domainByKey(world, key);
   if (!found) throw new LibvirtError(`failed to get domain '${key}'`);
   return found;
 }
@@ -184,6 +182,7 @@ export function tryStart({ world, host, guest }: Site, isMock = false): string |
 /** Throws LibvirtError. */
 export async function startDomain(connection: Connection, name: string): Promise<void> {
   await connection.process.sleep(700);
+  if (!connection.isMock) connection.process.announce(startAttempt(name));
   const problem = onDomain(connection, name, (site) => tryStart(site, connection.isMock));
   if (problem) throw new LibvirtError(problem);
 }

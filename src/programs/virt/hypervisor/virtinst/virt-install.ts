@@ -1,6 +1,9 @@
+import { recover } from '../../../../kernel/expected-errors';
 import { entryOf } from '../../../../kernel/records';
 import { baseName, exists, parentPath } from '../../../../machine/files';
 import type { Process } from '../../../../shell/process';
+import type { Machine } from '../../../../world/machine';
+import type { World } from '../../../../world/world';
 import type { Element } from '../../../../world/xml';
 import { formatXml, LIBXML2 } from '../../../../xml/format';
 import { element } from '../../../../xml/new';
@@ -176,7 +179,8 @@ async function install(libvirt: Connection, given: ParsedArgs, { definition, dis
   const name = textOf(definition, 'name');
   const seed = await seeded(libvirt, given, disks[0]);
   await libvirt.process.sleep(1500);
-  libvirt.transact((world, host) => {
+
+  const create = (world: World, host: Machine, domain: Element) => {
     if (Object.hasOwn(world.machines, name)) throw new LibvirtError(`Guest name '${name}' is already in use.`);
     for (const { path, fresh } of disks) {
       if (fresh)
@@ -184,12 +188,25 @@ async function install(libvirt: Connection, given: ParsedArgs, { definition, dis
       ensurePool(world, host, parentPath(path));
     }
     if (seed) changeImage(world, host, seed.path, { system: seed.system });
-    const site = defineDomain(world, host, definition);
+    const site = defineDomain(world, host, domain);
     site.guest.autostart = given.has('autostart');
     const problem = !given.has('noreboot') && tryStart(site, libvirt.isMock);
     if (problem) throw new LibvirtError(problem);
     if (given.has('transient')) undefineDomain(site);
-  });
+    return true;
+  };
+  // Defining a domain completes its definition in place, so each repetition needs one of its own.
+  const asPlanned = structuredClone(definition);
+  if (!libvirt.isMock && libvirt.process.machine.kind === 'hypervisor')
+    libvirt.process.announce({
+      kind: 'guest-start',
+      target: name,
+      repeat: (copy) =>
+        recover(LibvirtError, false, () =>
+          copy.transact((world, host) => create(world, host, structuredClone(asPlanned))),
+        ),
+    });
+  libvirt.transact((world, host) => create(world, host, definition));
 }
 
 async function showConsole(libvirt: Connection, given: ParsedArgs, name: string, say: Say): Promise<void> {

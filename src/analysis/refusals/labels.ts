@@ -1,0 +1,48 @@
+import type { Translated } from '../../text/translated';
+import type { AttemptKind, Hop } from '../../world/refusal';
+
+export const HOP_LABELS: Readonly<Record<Hop, Translated>> = {
+  name: { ko: '이름 해석', en: 'Name' },
+  route: { ko: '경로', en: 'Route' },
+  link: { ko: '링크', en: 'Link' },
+  network: { ko: '가상 네트워크', en: 'Virtual network' },
+  address: { ko: '주소', en: 'Address' },
+  firewall: { ko: '방화벽', en: 'Firewall' },
+  listener: { ko: '대기 포트', en: 'Listener' },
+  record: { ko: '노드 레코드', en: 'Node record' },
+  target: { ko: '타깃', en: 'Target' },
+  acl: { ko: 'ACL', en: 'ACL' },
+  lun: { ko: 'LUN', en: 'LUN' },
+  'host-key': { ko: '호스트 키', en: 'Host key' },
+  account: { ko: '계정', en: 'Account' },
+  password: { ko: '인증', en: 'Credentials' },
+  selinux: { ko: 'SELinux', en: 'SELinux' },
+  page: { ko: '웹 페이지', en: 'Page' },
+  export: { ko: '내보내기', en: 'Export' },
+  'mount-point': { ko: '마운트 지점', en: 'Mount point' },
+  device: { ko: '장치', en: 'Device' },
+  filesystem: { ko: '파일 시스템', en: 'File system' },
+  lock: { ko: '잠금', en: 'Lock' },
+  journal: { ko: '저널', en: 'Journal' },
+  'volume-group': { ko: '볼륨 그룹', en: 'Volume group' },
+  owner: { ko: '소유자', en: 'Owner' },
+  guest: { ko: '가상 머신', en: 'Guest' },
+  image: { ko: '이미지', en: 'Image' },
+  capacity: { ko: '호스트 용량', en: 'Host capacity' },
+  power: { ko: '전원', en: 'Power' },
+  'fence-device': { ko: '펜스 장치', en: 'Fence device' },
+};
+
+export const ATTEMPT_LABELS: Readonly<Record<AttemptKind, Translated>> = {
+  'iscsi-discovery': { ko: 'iSCSI 검색', en: 'iSCSI discovery' },
+  'iscsi-login': { ko: 'iSCSI 로그인', en: 'iSCSI login' },
+  mount: { ko: '마운트', en: 'Mount' },
+  'lvm-activation': { ko: 'LVM 활성화', en: 'LVM activation' },
+  ssh: { ko: 'SSH 로그인', en: 'SSH login' },
+  http: { ko: 'HTTP 요청', en: 'HTTP request' },
+  ping: { ko: 'ping', en: 'Ping' },
+  'pcs-auth': { ko: 'pcsd 인증', en: 'pcsd login' },
+  ipmi: { ko: 'IPMI 로그인', en: 'IPMI login' },
+  fencing: { ko: '펜싱', en: 'Fencing' },
+  'guest-start': { ko: '가상 머신 시작', en: 'Guest start' },
+};

@@ -1,0 +1,61 @@
+/** The particulars of a packet's failure, which only a trace has a use for. */
+import { entryOf } from '../kernel/records';
+import { isTracing, traceRefused } from '../kernel/trace';
+import type { Machine } from '../world/machine';
+import type { Nic } from '../world/network';
+import type { World } from '../world/world';
+import { inPrefix, parseCidr } from './addresses';
+import type { Packet } from './firewall';
+import { hasCarrier } from './interfaces';
+
+export const portName = ({ port, protocol }: Pick<Packet, 'port' | 'protocol'>): string =>
+  protocol === 'icmp' ? 'ICMP' : `${port}/${protocol}`;
+
+/** An interface carries no packets. */
+export function traceDeadLink(world: World, { name }: Machine, nic: Nic): void {
+  if (!isTracing()) return;
+  if (nic.network !== null && !entryOf(world.networks, nic.network)?.active) traceDeadNetwork(world, nic.network);
+  else if (!nic.plugged) traceRefused('link.unplugged', name, nic.name);
+  else if (nic.port) traceRefused('link.enslaved', name, nic.name, nic.port.master);
+  else traceRefused('link.down', name, nic.name);
+}
+
+export function traceDeadNetwork(world: World, name: string): void {
+  if (!isTracing()) return;
+  const host = Object.values(world.machines).find(({ kind }) => kind === 'hypervisor');
+  traceRefused(entryOf(world.networks, name) ? 'network.inactive' : 'network.missing', host?.name ?? '', name);
+}
+
+/** No route leads to the address, or only one to a gateway that goes no further. A dead link takes its routes with it. */
+export function traceNoRoute(world: World, from: string, address: string, gateway?: string): void {
+  const machine = isTracing() && entryOf(world.machines, from);
+  if (!machine) return;
+
+  const network = Object.values(world.networks).find((each) => {
+    const range = parseCidr(each.address ?? '');
+    return range !== null && inPrefix(address, range.address, range.prefix);
+  });
+  const nic = machine.network.nics.find((each) => each.network === network?.name && !each.port);
+  if (nic && !(nic.up && hasCarrier(world, nic))) traceDeadLink(world, machine, nic);
+  else if (machine.kind === 'hypervisor' && network?.active === false) traceDeadNetwork(world, network.name);
+  else traceRefused(gateway === undefined ? 'route.none' : 'route.gateway', from, address, gateway);
+}
+
+/** Nobody on a network answers ARP for an address. */
+export function traceNoHolder(world: World, network: string, address: string): void {
+  if (!isTracing()) return;
+
+  const holds = (nic: Nic) => nic.addresses.some((own) => own.address === address);
+  const owner = Object.values(world.machines).find((machine) => machine.network.nics.some(holds));
+  const nic = owner?.network.nics.find(holds);
+  if (!owner || !nic) traceRefused('address.unused', '', address, network);
+  else if (['off', 'paused', 'crashed'].includes(owner.power)) traceRefused('address.halted', owner.name, address);
+  else if (nic.network !== network) traceRefused('link.other-network', owner.name, nic.name, network);
+  else traceDeadLink(world, owner, nic);
+}
+
+export function traceNoListener({ name, network }: Machine, packet: Pick<Packet, 'port' | 'protocol'>): void {
+  if (!isTracing()) return;
+  const other = network.sockets.find(({ port, protocol }) => port === packet.port && protocol === packet.protocol);
+  traceRefused(other ? 'listener.elsewhere' : 'listener.none', name, portName(packet), other?.address);
+}

@@ -1,0 +1,148 @@
+import fc from 'fast-check';
+import { expect, test, vi } from 'vitest';
+import { experiment } from '../../../src/analysis/diagnosis/experiment';
+import { Refusals } from '../../../src/engine/views/refusals';
+import { everydayIf } from '../../../src/kernel/test-runs';
+import { startWorld } from '../../../src/lab/worlds/worlds';
+import { runProgram } from '../../../src/shell/command';
+import type { Program } from '../../../src/shell/process';
+import type { World } from '../../../src/world/world';
+import { startOf } from '../../examples/starts';
+import { machinesOf } from '../machines';
+import { SCENARIOS, type Scenario, type Slip } from './refusal-slips';
+
+const parts = (line: string) => line.split('# ') as [machine: string, command: string];
+
+/** A fork of a world whose refusals are kept as the engine keeps them. */
+function watched(world: World) {
+  const { simulation, run, attempt } = machinesOf(world);
+  const { runtime, processes } = simulation;
+  let hasLoaded = false;
+  const refusals = new Refusals(
+    () => {
+      hasLoaded = true;
+    },
+    (error) => {
+      throw error;
+    },
+  );
+  refusals.watch(runtime);
+
+  return {
+    runtime,
+    attempt,
+    async prepare(...lines: readonly string[]) {
+      for (const line of lines) await run(...parts(line));
+      await runtime.run(runtime.world.now + 5000);
+    },
+    type(typed: string) {
+      const [machine, line] = parts(typed);
+      const shell: Program = (process) => {
+        runtime.begin('command.typed', machine, { line });
+        return process.run(['bash', '-c', line]);
+      };
+      return runProgram(processes, shell, ['bash'], { machine, limit: 600_000 });
+    },
+    async shown() {
+      do {
+        hasLoaded = false;
+        refusals.viewsOf(runtime.world);
+        await vi.dynamicImportSettled();
+      } while (hasLoaded);
+      return refusals.viewsOf(runtime.world);
+    },
+  };
+}
+
+async function worldOf({ start, setup = [] }: Scenario): Promise<World> {
+  const world = await (start.startsWith('after-') ? startWorld(start, 1) : startOf(start));
+  const { prepare, runtime } = watched({ ...world, enforcesLabels: true });
+  await prepare(...setup);
+  return runtime.world;
+}
+
+/** Makes the slips, and repairs them one by one as they are shown. */
+async function repairInTurn(world: World, attempt: string, slips: readonly Slip[]): Promise<void> {
+  const { prepare, type, shown, runtime } = watched(world);
+  await prepare(...slips.map(({ make }) => make).reverse());
+
+  for (const { hop, machine, subject, make, repair } of slips) {
+    expect((await type(attempt)).status, make).not.toBe(0);
+    const [refusal] = await shown();
+    expect(refusal?.stop, make).toMatchObject({ hop, machine, subject: expect.stringContaining(subject) });
+    if (!refusal) return;
+    expect(refusal.passed.map((each) => each.hop)).not.toContain(hop);
+
+    const look = await experiment(runtime.world, { machine: refusal.look.machine, text: refusal.look.command });
+    expect(look?.stderr, refusal.look.command).not.toMatch(/not simulated|command not found|usage|unrecognized/i);
+
+    await prepare(repair);
+    expect(
+      (await shown()).map(({ id }) => id),
+      repair,
+    ).not.toContain(refusal.id);
+  }
+
+  expect(await type(attempt)).toMatchObject({ status: 0 });
+}
+
+for (const [seed, [title, scenario]] of Object.entries(SCENARIOS).entries())
+  test(
+    `${title} shows the first hop that is broken, until it is repaired`,
+    everydayIf(scenario.start === 'san'),
+    async () => {
+      const world = await worldOf(scenario);
+      const all = [...scenario.slips];
+      const property = fc.asyncProperty(fc.subarray(all, { minLength: 1 }), (slips) =>
+        repairInTurn(world, scenario.attempt, slips),
+      );
+      await fc.assert(property, { seed, numRuns: 4, examples: [[all]], endOnFailure: true });
+    },
+  );
+
+test('the hops before the refusal are listed, and an iscsid with an old name is pointed out', async () => {
+  const { prepare, type, shown } = watched(await startOf('san'));
+  const rename = (edit: string) => `node1# sed -i s/${edit}/ /etc/iscsi/initiatorname.iscsi`;
+  await prepare('node1# iscsiadm -m node -u', rename('node1/nod1'), 'node1# systemctl restart iscsid');
+  await type('node1# iscsiadm -m node -l');
+  const [refusal] = await shown();
+  expect(refusal?.passed.map(({ hop, machine }) => `${hop} ${machine}`)).toEqual([
+    'route node1',
+    'link node1',
+    'address node4',
+    'firewall node4',
+    'listener node4',
+    'target node4',
+  ]);
+  expect(refusal?.stop.text.en).toContain('There is iqn.2023-02.com.example:node1.init, however.');
+
+  await prepare(rename('nod1/node1'));
+  expect((await shown())[0]?.stop.text.en).toContain('iscsid reads that file only when it starts');
+});
+
+test("a typed attempt comes before the daemons', a script's is not shown, and a correction replaces a typo", async () => {
+  const { prepare, attempt, type, shown } = watched(await startOf('san'));
+  const kinds = async () => (await shown()).map((each) => each.attempt);
+  await type('node1# ping -c 1 nod2');
+  await attempt('node1', 'curl nowhere');
+  expect(await kinds()).toEqual(['ping']);
+
+  await prepare('node4# targetcli clearconfig confirm=true');
+  expect((await kinds()).slice(0, 2)).toEqual(['ping', 'iscsi-login']);
+
+  await prepare('node4# targetcli restoreconfig');
+  await type('node1# ping -c 1 node2.example.com');
+  expect(await kinds()).toEqual([]);
+});
+
+test('watching changes neither the world nor the number of steps', async () => {
+  const play = async (isWatched: boolean) => {
+    const { type, shown, runtime } = watched(await startOf('san'));
+    if (!isWatched) runtime.onAttempt = undefined;
+    await type('node1# iscsiadm -m node -u; iscsiadm -m node -l; mount /dev/sdb /mnt; vgchange -ay vg; curl node2');
+    if (isWatched) expect(await shown()).toHaveLength(3);
+    await type('node1# sleep 60');
+    return JSON.stringify([runtime.steps, runtime.world]);
+  };
+  expect((await play(true)) === (await play(false))).toBe(true);
+});
