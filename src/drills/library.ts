@@ -1,4 +1,5 @@
 import type { Cause } from './cause';
+import { EDITION } from './edition';
 
 /** A cause's id is the name of its file. */
 export const causeIdOf = (file: string): string => file.replace(/^.*[/\\]|\.ya?ml$/g, '');
@@ -9,9 +10,6 @@ const FILES = import.meta.glob<Omit<Cause, 'id'>>('../../content/drills/causes/*
   import: 'default',
   eager: true,
 });
-
-/** Raise it in a release that adds causes or changes the draw, and give new causes this number as their `edition`. */
-export const EDITION = 4;
 
 const CAUSE_LIST: readonly Cause[] = Object.entries(FILES).map(([path, cause]) => ({ ...cause, id: causeIdOf(path) }));
 

@@ -4,8 +4,13 @@ import { inBoth } from '../../text/translated';
 import type { Activity } from './model';
 import type { ActivityEntry } from './schema';
 
-/** Fixed by the file format, so that an update in the middle of a course changes nobody's drill. */
-const EDITION = 3;
+/** A set that names no edition keeps this one, so that an update in the middle of a course changes nobody's drill. */
+const DEFAULT_EDITION = 3;
+/** These topics have no causes in that edition. */
+const FIRST_EDITIONS = new Map([
+  ['keepalived', 4],
+  ['postgresql', 4],
+]);
 
 const ANY_TOPIC = { ko: '모든 주제', en: 'Any topic' };
 const LEVELS = {
@@ -18,9 +23,10 @@ export function drillActivity({
   drills,
   difficulty = 'beginner',
   seed = 1,
+  edition = FIRST_EDITIONS.get(drills) ?? DEFAULT_EDITION,
 }: Extract<ActivityEntry, { drills: string }>): Activity {
   const topic = drills === ANY ? undefined : drills;
-  const code = codeOfSet({ edition: EDITION, seed, topic, difficulty });
+  const code = codeOfSet({ edition, seed, topic, difficulty });
   const title = inBoth(
     (language) => `${(topic ? TOPICS[topic] : ANY_TOPIC)[language]} (${LEVELS[difficulty][language]})`,
   );

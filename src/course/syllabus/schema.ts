@@ -1,4 +1,5 @@
 import * as z from 'zod/mini';
+import { EDITION } from '../../drills/edition';
 import { ANY } from '../../drills/set-code';
 import { DIFFICULTIES, TOPIC_IDS } from '../../drills/topics';
 import { field, list, optional } from '../../lab/format/schema-fields';
@@ -39,6 +40,10 @@ const drills = z.strictObject({
   seed: optional(z.int().check(z.minimum(0), z.maximum(999_999)), {
     en: 'Another number gives other drills. The default is 1.',
     ko: '숫자를 바꾸면 다른 문제가 나옵니다. 기본값은 1입니다.',
+  }),
+  edition: optional(z.int().check(z.minimum(1), z.maximum(EDITION)), {
+    en: `The edition of the causes to draw from. The newest is ${EDITION}, and the default is 3, or the first with this topic.`,
+    ko: `문제의 원인을 뽑을 판입니다. 최신 판은 ${EDITION}, 기본값은 3입니다. 3판에 없는 주제는 처음 실린 판을 씁니다.`,
   }),
 });
 

@@ -1,13 +1,16 @@
 import { readFileSync } from 'node:fs';
 import { strToU8, zipSync } from 'fflate';
 import { expect, test } from 'vitest';
+import { builtInCauses } from '../../drills/library';
 import { labOfCode } from '../../drills/link';
+import { TOPIC_IDS } from '../../drills/topics';
 import type { LabFiles } from '../../lab/format/files';
 import { jsonSchemaOf } from '../../lab/format/json-schema';
 import { packZip } from '../../lab/format/pack';
 import { readLab } from '../../lab/format/read-lab';
 import { labRevision } from '../../lab/format/revision';
 import { asTranslated } from '../../text/translated';
+import { drillActivity } from './drill-activity';
 import { ownLabsOf, syllabusFiles } from './files';
 import { activitiesOf } from './model';
 import { syllabusFilesOf, syllabusLink, syllabusOfLink } from './pack';
@@ -68,4 +71,9 @@ test.each([
   ['    activities', '\tactivities', /^course.yaml:\d: .*tab/],
 ])('a mistake is reported with its line and remedy: %s as %s', (right, wrong, message) => {
   expect(() => read(course(EXAMPLE.replace(right, wrong)))).toThrow(message);
+});
+
+test.each(TOPIC_IDS)('a drill set on %s that names no edition has causes to draw from', (drills) => {
+  const edition = Number(drillActivity({ drills }).id.split('-')[2]);
+  expect(builtInCauses(edition).map(({ topic }) => topic)).toContain(drills);
 });

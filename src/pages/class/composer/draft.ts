@@ -2,6 +2,7 @@ import { stringify } from 'yaml';
 import { ownLabsOf, syllabusFiles } from '../../../course/syllabus/files';
 import { parseSyllabus } from '../../../course/syllabus/read';
 import type { ActivityEntry, SyllabusFile } from '../../../course/syllabus/schema';
+import { EDITION } from '../../../drills/edition';
 import type { LabFiles } from '../../../lab/format/files';
 
 export const SCHEMA_FILE = '.course.schema.json';
@@ -31,12 +32,16 @@ export function edited(files: LabFiles, change: (draft: Draft) => unknown): LabF
   return filesOf(draft);
 }
 
-/** A further set on one topic gets another seed, so that its drills differ. */
+/** A new drill set draws from the newest causes. A further set on one topic gets another seed, so that its drills differ. */
 export function addActivity({ file }: Draft, day: number, entry: ActivityEntry): void {
   const seeds = entriesOf(file).flatMap((other) =>
     'drills' in other && 'drills' in entry && other.drills === entry.drills ? (other.seed ?? 1) : [],
   );
-  file.days[day]?.activities.push({ ...entry, ...(seeds.length > 0 && { seed: Math.max(...seeds) + 1 }) });
+  file.days[day]?.activities.push({
+    ...entry,
+    ...('drills' in entry && { edition: EDITION }),
+    ...(seeds.length > 0 && { seed: Math.max(...seeds) + 1 }),
+  });
 }
 
 /** A lab that the course already has is replaced where it is. */

@@ -1,0 +1,21 @@
+import { expect, test } from 'vitest';
+import { activitiesOf } from '../../../course/syllabus/model';
+import { readSyllabus } from '../../../course/syllabus/read';
+import { syllabusForStudents } from '../../../course/syllabus/student-edition';
+import { EDITION } from '../../../drills/edition';
+import { addActivity, edited } from './draft';
+
+const courseWith = (entry: string) => ({ 'course.yaml': `title: A\ndays: [{activities: [${entry}]}]` });
+
+test("a new drill set has the newest causes, and an older course's sets stay the same", () => {
+  const files = edited(courseWith('{drills: fencing}'), (draft) => addActivity(draft, 0, { drills: 'quorum' }));
+
+  expect(activitiesOf(readSyllabus(syllabusForStudents(files), [])).map(({ id }) => id)).toEqual([
+    'drill-set-3-1-fencing-beginner',
+    `drill-set-${EDITION}-1-quorum-beginner`,
+  ]);
+});
+
+test('an edition that this release lacks is refused with its line', () => {
+  expect(() => readSyllabus(courseWith(`{drills: any, edition: ${EDITION + 1}}`), [])).toThrow(/^course.yaml:2: /);
+});
