@@ -25,6 +25,7 @@ parts:
         topic: operation
         minutes: 10
         difficulty: beginner
+        requires: [intro]
         keywords: [pcs status, crm_mon, UNCLEAN, OFFLINE, Failed Resource Actions, 상태 확인, 실패 기록]
         questions: [status-disabled, status-unclean]
         newQuestions: [status-minority]
@@ -33,6 +34,7 @@ parts:
         topic: placement
         minutes: 15
         difficulty: beginner
+        requires: [status]
         keywords: [pcs resource create, resource agent, OCF, LSB, service, IPaddr2, virtual IP, group, 리소스 에이전트, 가상 IP, 그룹]
         slides: [resource, stonith-class, status]
         explainers: [group]
@@ -43,6 +45,7 @@ parts:
         topic: placement
         minutes: 12
         difficulty: beginner
+        requires: [resource]
         keywords: [CIB, DC, Corosync, scheduler, daemons, rgmanager, clone, promotable, 스케줄러, 데몬, 클론, 승격]
         explainers: [promotion]
         questions: [stack-clone]
@@ -52,6 +55,7 @@ parts:
         topic: basics
         minutes: 10
         difficulty: beginner
+        requires: [resource]
         keywords: [nines, SLA, downtime, monitor interval, RTO, RPO, 가용성, 중단 시간, 모니터 주기]
         explainers: [nines]
         questions: [nines-interval]
@@ -73,6 +77,7 @@ parts:
         topic: machines
         minutes: 12
         difficulty: beginner
+        requires: [net]
         keywords: [/etc/hosts, ssh, dnf, firewall-cmd, pcsd, hacluster, 방화벽, 패키지, 이름 해석]
         slides: [hosts-ssh]
         explainers: [firewall]
@@ -83,6 +88,7 @@ parts:
         topic: quorum
         minutes: 15
         difficulty: beginner
+        requires: [resource, hosts-ssh]
         keywords: [pcs host auth, pcs cluster setup, pcs cluster start, corosync.conf, 인증, 클러스터 생성]
         slides: [first-cluster]
         explainers: [forming]
@@ -96,6 +102,7 @@ parts:
         topic: fencing
         minutes: 12
         difficulty: beginner
+        requires: [first-cluster]
         keywords: [split brain, SPOF, partition, fencing, 스플릿 브레인, 파티션, 펜싱]
         explainers: [split-brain]
         questions: [spof-twice]
@@ -105,6 +112,7 @@ parts:
         topic: quorum
         minutes: 12
         difficulty: beginner
+        requires: [spof]
         keywords: [pcs quorum status, votes, majority, two_node, 과반수, 투표]
         slides: [quorum]
         explainers: [votes]
@@ -115,6 +123,7 @@ parts:
         topic: quorum
         minutes: 10
         difficulty: beginner
+        requires: [quorum]
         keywords: [pcs cluster node add, pcs cluster node remove, expected votes, 노드 교체]
         slides: [add-vm, node-add, node-remove]
         explainers: [leaving]
@@ -126,6 +135,7 @@ parts:
         topic: quorum
         minutes: 12
         difficulty: intermediate
+        requires: [quorum]
         keywords: [token timeout, consensus, totem, knet, corosync-cfgtool, 토큰 타임아웃, 장애 감지]
         slides: [ha-firewall, ha-rebuild]
         explainers: [token, pause]
@@ -136,6 +146,7 @@ parts:
         topic: operation
         minutes: 10
         difficulty: intermediate
+        requires: [quorum]
         keywords: [pcs property, no-quorum-policy, stonith-enabled, node attribute, 노드 속성]
         slides: [host, node-cmd, property]
         explainers: [policy]
@@ -146,6 +157,7 @@ parts:
         topic: fencing
         minutes: 20
         difficulty: intermediate
+        requires: [nodes, property]
         keywords: [fencing, STONITH, pcs stonith, fence_ipmilan, fence_virsh, fence race, watchdog, 펜스 장치, 펜스 레이스, 워치독]
         slides: [stonith]
         explainers: [reasons]
@@ -159,6 +171,7 @@ parts:
         topic: placement
         minutes: 15
         difficulty: intermediate
+        requires: [first-cluster]
         keywords: [pcs constraint, prefers, avoids, 배치, 의존 관계]
         slides: [constraint]
         explainers: [colocation, order]
@@ -169,6 +182,7 @@ parts:
         topic: placement
         minutes: 15
         difficulty: intermediate
+        requires: [constraint]
         keywords: [INFINITY, resource-stickiness, failback, priority, crm_simulate, 페일백, 우선순위]
         explainers: [arithmetic, stickiness]
         questions: [score-stay]
@@ -179,6 +193,7 @@ parts:
         topic: placement
         minutes: 15
         difficulty: intermediate
+        requires: [score]
         keywords: [pcs resource move, pcs resource ban, pcs resource clear, pcs resource cleanup, fail count, 실패 횟수, 수동 전환]
         questions: [move-cleanup, move-forgotten]
         newQuestions: [move-failed-before]
@@ -189,6 +204,7 @@ parts:
         topic: operation
         minutes: 12
         difficulty: intermediate
+        requires: [first-cluster]
         keywords: [pcs node standby, maintenance-mode, unmanage, rolling update, 점검, 롤링 업데이트]
         explainers: [standby]
         questions: [maintenance-empty]
@@ -198,6 +214,7 @@ parts:
         topic: operation
         minutes: 15
         difficulty: intermediate
+        requires: [stonith]
         keywords: [journalctl, pacemaker.log, troubleshooting, debug-start, exit code, 문제 해결, 종료 코드]
         questions: [logs-restart]
         newQuestions: [logs-bad-address, logs-lost-node]
@@ -207,6 +224,7 @@ parts:
         topic: operation
         minutes: 10
         difficulty: intermediate
+        requires: [first-cluster]
         keywords: [pcs config, checkpoint, backup, restore, cib-push, 체크포인트]
         slides: [config]
         explainers: [copy]
@@ -216,6 +234,7 @@ parts:
         topic: operation
         minutes: 10
         difficulty: intermediate
+        requires: [score]
         keywords: [utilization, placement-strategy, pcs cluster, local-auth, 배치 전략]
         slides: [client, cluster, cluster-cmd]
         explainers: [capacity]
@@ -225,6 +244,7 @@ parts:
         topic: operation
         minutes: 8
         difficulty: beginner
+        requires: [first-cluster]
         keywords: [GUI, port 2224, browser, 브라우저]
         slides: [gui]
         explainers: [pcsd]
@@ -234,6 +254,7 @@ parts:
         topic: operation
         minutes: 10
         difficulty: intermediate
+        requires: [first-cluster]
         keywords: [ACL, pcs acl, role, haclient, permission, 역할, 권한]
         slides: [acl]
         explainers: [roles]
@@ -244,6 +265,7 @@ parts:
         topic: operation
         minutes: 10
         difficulty: intermediate
+        requires: [first-cluster]
         keywords: [pcs alert, alert agent, recipient, SMTP, mail, 메일, 수신자]
         slides: [alert]
         explainers: [alerts]
@@ -256,6 +278,7 @@ parts:
         topic: quorum
         minutes: 12
         difficulty: intermediate
+        requires: [stonith]
         keywords: [qdevice, qnetd, ffsplit, lms, pcs quorum device, 2노드]
         slides: [qdevice]
         explainers: [device]
@@ -267,6 +290,7 @@ parts:
         topic: quorum
         minutes: 12
         difficulty: advanced
+        requires: [stonith]
         keywords: [auto_tie_breaker, last_man_standing, wait_for_all, pcs quorum update, 타이브레이커]
         slides: [split]
         explainers: [tie, last-man]
@@ -278,6 +302,7 @@ parts:
         topic: fencing
         minutes: 10
         difficulty: intermediate
+        requires: [split]
         keywords: [wait_for_all, stonith-action, reboot loop, death match, 재부팅 반복]
         explainers: [loop]
         questions: [fence-loop-waiting, fence-loop-stay-off]
@@ -289,6 +314,7 @@ parts:
         topic: storage
         minutes: 12
         difficulty: intermediate
+        requires: [hosts-ssh]
         keywords: [targetcli, LUN, backstore, IQN, CHAP, SAN, 공유 스토리지]
         slides: [iscsi-server, iscsi-acl, iscsi-chap]
         explainers: [initiator]
@@ -298,6 +324,7 @@ parts:
         topic: storage
         minutes: 10
         difficulty: intermediate
+        requires: [iscsi-server]
         keywords: [iscsiadm, discovery, login, partprobe, WWN, 로그인]
         slides: [iscsid-error, iscsi-client]
         explainers: [stale]
@@ -308,6 +335,7 @@ parts:
         topic: storage
         minutes: 10
         difficulty: intermediate
+        requires: [iscsi-client]
         keywords: [mpathconf, multipathd, WWID, alias, portal, 다중 경로, 별칭]
         questions: [multipath-twice]
       - id: fencing
@@ -315,6 +343,7 @@ parts:
         topic: fencing
         minutes: 15
         difficulty: intermediate
+        requires: [stonith, iscsi-client]
         keywords: [unfencing, SCSI reservation, sg_persist, 언펜싱, 예약]
         slides: [fencing, fence-recover]
         explainers: [fence-first, keys]
@@ -326,6 +355,7 @@ parts:
         topic: fencing
         minutes: 15
         difficulty: advanced
+        requires: [qdevice, iscsi-client]
         keywords: [fence_sbd, poison pill, msgwait, diskless, sync_timeout, SBD_DELAY_START, watchdog, 워치독, 공유 디스크]
         explainers: [sbd-disk]
         questions: [sbd-timeouts, sbd-header]
@@ -335,6 +365,7 @@ parts:
         topic: storage
         minutes: 18
         difficulty: intermediate
+        requires: [constraint, fencing]
         keywords: [LVM-activate, Filesystem, volume group, XFS, xfs_repair, 볼륨 그룹, 파일 시스템]
         slides: [lvm]
         explainers: [system-id]
@@ -346,6 +377,7 @@ parts:
         topic: storage
         minutes: 20
         difficulty: advanced
+        requires: [stack, lvm]
         keywords: [active/active, lvmlockd, journal, cluster file system, 클러스터 파일 시스템, 저널, 잠금]
         slides: [gfs2, dlm]
         explainers: [locks, journals]
@@ -356,6 +388,7 @@ parts:
         topic: storage
         minutes: 15
         difficulty: advanced
+        requires: [hosts-ssh]
         keywords: [drbdadm, replication, mirror, primary, secondary, 복제, 미러]
         slides: [drbd]
         explainers: [mirror]
@@ -365,6 +398,7 @@ parts:
         topic: storage
         minutes: 15
         difficulty: advanced
+        requires: [stack, stonith, constraint, drbd]
         keywords: [promotable, StandAlone, discard-my-data, fence-peer, crm-fence-peer, DRBD quorum, 승격, 복제]
         explainers: [fence-peer]
         questions: [drbd-cluster-standalone, drbd-cluster-discard]
@@ -376,6 +410,7 @@ parts:
         topic: fencing
         minutes: 15
         difficulty: intermediate
+        requires: [score, qdevice]
         keywords: [pcs stonith level, PDU, BMC, fence_apc, priority-fencing-delay, 전원 분배 장치, 이중 전원]
         explainers: [priority-race]
         questions: [fence-levels-second, fence-levels-survived]
@@ -385,6 +420,7 @@ parts:
         topic: quorum
         minutes: 15
         difficulty: intermediate
+        requires: [token, stonith, score]
         keywords: [pcs cluster link, knet, ring, "ocf:pacemaker:ping", pingd, rule, gateway, bond, miimon, 게이트웨이, 네트워크 이중화, 본딩]
         explainers: [uplink]
         questions: [links-add, links-silent]
@@ -394,6 +430,7 @@ parts:
         topic: services
         minutes: 8
         difficulty: intermediate
+        requires: [hosts-ssh]
         keywords: [HAProxy, load balancer, virtual_router_id, track_script, ip_nonlocal_bind, 로드 밸런서]
         questions: [keepalived-firewall]
         labs: [keepalived]
@@ -402,6 +439,7 @@ parts:
         topic: operation
         minutes: 15
         difficulty: advanced
+        requires: [move, maintenance, qdevice, split]
         keywords: [pcs stonith confirm, pcs quorum unblock, wait_for_all, rolling update, 수동 펜싱, 롤링 업데이트]
         explainers: [second-node]
         questions: [outages-unblock, outages-refused]
@@ -413,6 +451,7 @@ parts:
         topic: services
         minutes: 15
         difficulty: intermediate
+        requires: [lvm]
         keywords: [httpd, server-status, website, 웹 사이트]
         slides: [apache-prep, apache]
         explainers: [forgotten]
@@ -423,6 +462,7 @@ parts:
         topic: services
         minutes: 15
         difficulty: advanced
+        requires: [lvm]
         keywords: [nfsserver, exportfs, fsid, nfsnotify, 파일 서버]
         slides: [nfs]
         explainers: [export]
@@ -433,6 +473,7 @@ parts:
         topic: services
         minutes: 15
         difficulty: advanced
+        requires: [stonith, constraint]
         keywords: [MariaDB, MySQL, PostgreSQL, pgsql, datadir, 데이터 디렉터리]
         slides: [pgsql]
         explainers: [datadir]
@@ -443,6 +484,7 @@ parts:
         topic: services
         minutes: 15
         difficulty: advanced
+        requires: [stack, score, databases]
         keywords: [pgsql, rep_mode, WAL, pg_basebackup, pg_rewind, PGSQL.lock, timeline, 동기 복제, 대기 서버]
         explainers: [two-primaries]
         questions: [replication-stale]
@@ -454,6 +496,7 @@ parts:
         topic: basics
         minutes: 10
         difficulty: advanced
+        requires: [first-cluster]
         keywords: [DR, pcs dr, recovery site, 재해 복구]
         slides: [dr]
         explainers: [disaster]
@@ -464,6 +507,7 @@ parts:
         topic: quorum
         minutes: 18
         difficulty: advanced
+        requires: [constraint, qdevice]
         keywords: [pcs booth, arbitrator, geo cluster, loss-policy, crm_ticket, 중재자]
         explainers: [ticket, arbitrator]
         questions: [booth-constraint]
@@ -485,6 +529,7 @@ parts:
         topic: machines
         minutes: 6
         difficulty: beginner
+        requires: [hypervisor]
         keywords: [virsh snapshot-create-as, revert, 되돌리기]
         slides: [snapshot]
         explainers: [revert]
@@ -494,6 +539,7 @@ parts:
         topic: machines
         minutes: 8
         difficulty: intermediate
+        requires: [stonith, hypervisor]
         keywords: [ipmitool, VirtualBMC, vbmc, power, 전원 제어]
         slides: [ipmi]
         explainers: [bmc]
@@ -506,6 +552,7 @@ parts:
         topic: services
         minutes: 15
         difficulty: advanced
+        requires: [apache, databases]
         keywords: [PHP, MariaDB, project, 종합]
         explainers: [blog]
         questions: [final-chain]
@@ -515,6 +562,7 @@ parts:
         topic: operation
         minutes: 10
         difficulty: advanced
+        requires: [logs, final]
         keywords: [checklist, failover test, exam, crm_verify, 점검표, 모의시험]
         questions: [checklist-hidden]
         labs: [mock-exam]
@@ -523,6 +571,7 @@ parts:
         topic: operation
         minutes: 10
         difficulty: intermediate
+        requires: [first-cluster]
         keywords: [pcs 0.12, Pacemaker 3, Deprecation Warning, --future, --yes, pcs status wait, 버전, 사용 중단]
         questions: [versions-warning, versions-defaults, versions-too-new]
 # The same chapters in the order of the lecture slides.
@@ -537,3 +586,5 @@ slideParts:
     chapters: [acl, alert, booth, cluster, maintenance, config, constraint, score, dr, property, qdevice, quorum, resource, move, status, logs, stonith]
   - title: {ko: 서비스, en: Services}
     chapters: [lvm, nfs, apache, gfs2, split, fence-loop, sbd, drbd-cluster, fence-levels, links, keepalived, outages, databases, replication, final, checklist, versions]
+# The exercises of the slides. In their order, all other labs come after these.
+slideLabs: [building, cluster-lab, node-add-remove, iscsi, pcs-lab, acl, alert-smtp, booth, score, dr, lvm, nfs-vdo, apache, mysql, wordpress]

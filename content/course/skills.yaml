@@ -5,7 +5,7 @@
 #   prediction: the question about an injected fault that counts
 - id: membership
   title: {ko: 클러스터 구축과 멤버십, en: Setup and membership}
-  chapters: [net, hosts-ssh, first-cluster, nodes, token, links, hypervisor, snapshot]
+  chapters: [net, hosts-ssh, first-cluster, nodes, token, links]
   topic: membership
 - id: resources
   title: {ko: 리소스와 에이전트, en: Resources and agents}
@@ -66,3 +66,6 @@
 - id: sites
   title: {ko: 여러 사이트, en: Multiple sites}
   chapters: [dr, booth]
+- id: hypervisor
+  title: {ko: 하이퍼바이저와 가상 머신, en: Hypervisor and virtual machines}
+  chapters: [hypervisor, snapshot]

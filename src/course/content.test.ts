@@ -93,3 +93,8 @@ describe.each(chapters)('$entry.id', ({ entry, text, explainers, questions, outp
     expect(boxes.flatMap(({ lines, width }) => lines.filter((line) => labelWidth(line.text) > width - 4))).toEqual([]);
   });
 });
+
+test('a chapter requires only chapters that come before it in the learning order', () => {
+  for (const [at, { id, requires }] of ENTRIES.entries())
+    expect(idsOf(ENTRIES.slice(0, at)), id).toEqual(expect.arrayContaining(requires));
+});

@@ -17,7 +17,17 @@ export const SLIDE_PARTS: typeof PARTS = contents.slideParts.map(({ title, chapt
 }));
 
 export const ORDERS = ['learning', 'slides'] as const;
-export const partsOf = (order: (typeof ORDERS)[number]) => (order === 'slides' ? SLIDE_PARTS : PARTS);
+export type Order = (typeof ORDERS)[number];
+
+export const partsOf = (order: Order) => (order === 'slides' ? SLIDE_PARTS : PARTS);
+
+/** The labs that follow a chapter. The slides keep only their own exercises there, since the others need later chapters. */
+export const labsAfter = ({ labs }: Entry, order: Order): string[] =>
+  labs.filter((id) => order === 'learning' || contents.slideLabs.includes(id));
+
+/** The labs that an order leaves for after its last chapter. */
+export const furtherLabs = (order: Order): string[] =>
+  ENTRIES.flatMap((entry) => entry.labs.filter((id) => !labsAfter(entry, order).includes(id)));
 
 /** The ids of all of a chapter's questions. Each explainer is also asked as a question. */
 export const questionsOf = ({ explainers, questions, newQuestions }: Entry) => [

@@ -146,6 +146,8 @@ const entry = z.strictObject({
   /** Time to read the chapter and try its commands, without its labs. */
   minutes: z.int(),
   difficulty: z.enum(['beginner', 'intermediate', 'advanced']),
+  /** The chapters that it builds on directly. */
+  requires: names,
   /** Search words in both languages, besides the title. */
   keywords: z.array(z.string()),
   /** The slide chapters whose commands this chapter covers. */
@@ -161,6 +163,7 @@ export const contentsSchema = z.strictObject({
   topics: z.record(z.string(), translated),
   parts: z.array(z.strictObject({ title: translated, chapters: z.array(entry) })),
   slideParts: z.array(z.strictObject({ title: translated, chapters: z.array(z.string()) })),
+  slideLabs: z.array(z.string()),
 });
 
 export const trackSchema = z.array(z.strictObject({ title: translated, text: translated, labs: z.array(z.string()) }));

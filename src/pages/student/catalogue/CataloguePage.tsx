@@ -1,11 +1,12 @@
 import { useState } from 'react';
-import { ENTRIES, partsOf } from '../../../course/contents';
+import { ENTRIES, furtherLabs, labsAfter, ORDERS, partsOf } from '../../../course/contents';
 import type { Entry } from '../../../course/schema';
 import type { LabSummary } from '../../../engine/ports';
 import { useMessages, useTranslate } from '../../messages';
 import { useSession } from '../../shared/state/session';
 import { ToolChoice } from '../../shared/tools/ToolChoice';
-import { useProgress } from '../course/progress';
+import { courseMessages } from '../course/messages';
+import { recordOrder, useProgress } from '../course/progress';
 import { PAGES } from '../pages';
 import { catalogueMessages } from './messages';
 import { ChapterRow, LabRow } from './rows';
@@ -15,19 +16,20 @@ import { entryOf } from '../../../kernel/records';
 const FILTERS = ['all', 'chapters', 'labs'] as const;
 type Filter = (typeof FILTERS)[number];
 
-/** Every chapter and lab with the user's progress, in the order that was chosen in the course's contents. */
+/** Every chapter and lab with the user's progress, in the order that the user has chosen. */
 export default function CataloguePage() {
   const t = useMessages(catalogueMessages);
+  const course = useMessages(courseMessages);
   const translate = useTranslate();
   const progress = useProgress();
   const labs = useSession(({ view }) => view.labs);
   const marks = useSession(({ view }) => view.marks);
   const [filter, setFilter] = useState<Filter>('all');
 
-  const labsOf = (entries: readonly Entry[]) =>
-    entries.flatMap((entry) => entry.labs.flatMap((id) => labs.filter((lab) => lab.id === id)));
-  const inCourse = labsOf(ENTRIES);
-  const others = labs.filter((lab) => !inCourse.includes(lab));
+  const named = (ids: readonly string[]) => ids.flatMap((id) => labs.filter((lab) => lab.id === id));
+  const labsOf = (entries: readonly Entry[]) => named(entries.flatMap((entry) => labsAfter(entry, progress.order)));
+  const outside = labs.filter(({ id }) => !ENTRIES.some((entry) => entry.labs.includes(id)));
+  const others = [...named(furtherLabs(progress.order)), ...outside];
   const labRows = (shown: readonly LabSummary[]) =>
     filter === 'chapters' ? [] : shown.map((lab) => <LabRow key={lab.id} lab={lab} mark={entryOf(marks, lab.id)} />);
   const minutesOf = (entries: readonly Entry[]) =>
@@ -58,6 +60,18 @@ export default function CataloguePage() {
           {translate(PAGES.skills.title)}
         </a>
         <span className="bar-space" />
+        <fieldset className="site-switch" aria-label={course.order}>
+          {ORDERS.map((order) => (
+            <button
+              type="button"
+              key={order}
+              aria-pressed={order === progress.order}
+              onClick={() => recordOrder(order)}
+            >
+              {course.orders[order]}
+            </button>
+          ))}
+        </fieldset>
         <fieldset className="site-switch" aria-label={t.show}>
           {FILTERS.map((name) => (
             <button type="button" key={name} aria-pressed={name === filter} onClick={() => setFilter(name)}>

@@ -41,7 +41,8 @@ export function Finish({ lab }: { lab: LabView }) {
   const openNext = async () => {
     // An instructor's course has its own order, which its home page shows.
     if (await (await import('../syllabus/state')).storedSyllabus()) return navigate('#home');
-    const next = (await import('./next-lab')).nextLab(lab.id, marks);
+    const [{ nextLab }, { useProgress }] = await Promise.all([import('./next-lab'), import('../course/progress')]);
+    const next = nextLab(lab.id, marks, useSession.getState().view.labs, useProgress.getState().order);
     if (next === undefined) return navigate('#practice');
     if (isChallenge) chooseMode(next, 'challenge');
     act.openLab(next);

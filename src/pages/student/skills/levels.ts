@@ -68,13 +68,20 @@ export const drillsOf = (skill: Skill, attempts: readonly Attempt[]): Attempt[] 
       outcome !== 'open' && causes.some(({ id, topic }) => topic === skill.topic || skill.causes.includes(id)),
   );
 
-export function levelOfDrill({ outcome, isHinted }: Attempt): Level {
-  if (outcome !== 'solved') return 'seen';
-  return isHinted ? 'guided' : 'diagnosed';
+const isUnaided = ({ outcome, isHinted }: Attempt) => outcome === 'solved' && !isHinted;
+
+/** The level that each of a skill's drills shows. One success may be luck, and beginners' drills are too easy for the top. */
+export function levelsOfDrills(drills: readonly Attempt[]): Level[] {
+  const unaided = drills.filter(isUnaided);
+  const isProven = unaided.length >= 2 && unaided.some(({ difficulty }) => difficulty !== 'beginner');
+  return drills.map((drill) => {
+    if (isUnaided(drill)) return isProven ? 'diagnosed' : 'unaided';
+    return drill.outcome === 'solved' ? 'guided' : 'seen';
+  });
 }
 
 function fromDrills(skill: Skill, { attempts }: LearnerRecord): Evidence[] {
-  const levels = drillsOf(skill, attempts).map(levelOfDrill);
+  const levels = levelsOfDrills(drillsOf(skill, attempts));
   return [...new Set(levels)].map((level) => ({
     kind: 'drills',
     level,

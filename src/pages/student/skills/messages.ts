@@ -10,8 +10,8 @@ const en = {
   meanings: {
     seen: 'You answered a question or began a lab.',
     guided: 'You completed a lab or drill with help.',
-    unaided: 'You completed a lab as a challenge.',
-    diagnosed: 'You solved a drill without hints.',
+    unaided: 'You completed a challenge, or a drill without hints.',
+    diagnosed: 'You solved two drills without hints, one above beginner.',
   },
   right: (right: number, of: number) => `${right} of ${of} right`,
   predictions: 'Fault predictions',
@@ -45,7 +45,7 @@ const en = {
     noCards: 'Questions that you answer at the end of a chapter return here for review, at increasing intervals.',
     noneDue: (when: string) => `Nothing to review now. The next question is due ${when}.`,
     drill: (skill: string) => `Drill: ${skill}`,
-    drillText: 'You get a ticket and a broken cluster. Repair it without hints to reach the level Diagnosed.',
+    drillText: 'You get a ticket and a broken cluster. A repair without hints counts towards the level Diagnosed.',
   },
 };
 
@@ -57,8 +57,8 @@ const ko: typeof en = {
   meanings: {
     seen: '문제를 풀거나 실습을 시작했습니다.',
     guided: '도움을 받아 실습이나 드릴을 마쳤습니다.',
-    unaided: '도전 모드로 실습을 마쳤습니다.',
-    diagnosed: '힌트 없이 드릴을 해결했습니다.',
+    unaided: '도전 모드 실습이나 드릴을 혼자 마쳤습니다.',
+    diagnosed: '중급 이상을 포함해 드릴 두 개를 힌트 없이 해결했습니다.',
   },
   right: (right, of) => `${of}개 중 ${right}개 정답`,
   predictions: '장애 예측',
@@ -91,7 +91,7 @@ const ko: typeof en = {
     noCards: '각 장 끝의 문제를 풀면 간격을 늘려 가며 여기에 다시 나옵니다.',
     noneDue: (when) => `지금은 복습할 문제가 없습니다. 다음 복습: ${when}`,
     drill: (skill) => `드릴: ${skill}`,
-    drillText: '티켓과 고장 난 클러스터가 주어집니다. 힌트 없이 고치면 “진단함” 단계가 됩니다.',
+    drillText: '티켓과 고장 난 클러스터가 주어집니다. 힌트 없이 고치면 “진단함” 단계에 반영됩니다.',
   },
 };
 

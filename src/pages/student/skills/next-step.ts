@@ -1,7 +1,7 @@
-import { partsOf } from '../../../course/contents';
 import { type Activity, activitiesOf, type Summary } from '../../../course/syllabus/model';
 import { entryOf } from '../../../kernel/records';
 import { isLabOf, statusOf } from '../syllabus/activity-status';
+import { coursePath, missingPrerequisite } from './course-path';
 import type { LearnerRecord } from './record';
 
 /** What the workspace holds. */
@@ -15,22 +15,17 @@ export interface NextStep {
   readonly isStarted: boolean;
 }
 
-/** The built-in course as one list. A learner who does labs and answers no questions isn't sent to the chapters. */
+/** A learner who does labs and answers no questions isn't sent to the chapters. */
 function builtInPath({ progress, marks }: LearnerRecord, labs: readonly Summary[]): Activity[] {
   const isReader =
     Object.keys(progress.cards).length > 0 ||
     (progress.chapter !== null && !Object.values(marks).some(({ done }) => done));
-  return partsOf(progress.order)
-    .flatMap(({ chapters }) => chapters)
-    .flatMap(({ id, title, minutes, labs: own }): Activity[] => [
-      ...(isReader ? [{ kind: 'chapter' as const, id, title, duration: minutes }] : []),
-      ...own.flatMap((name) => labs.filter((lab) => lab.id === name)).map((lab) => ({ ...lab, kind: 'lab' as const })),
-    ]);
+  return coursePath(progress.order, labs).filter(({ kind }) => isReader || kind === 'lab');
 }
 
 /**
- * Unfinished work in the open lab comes first. Otherwise it is the first unfinished activity from where the learner is, and
- * after the last one, whatever was skipped. Null when everything is completed.
+ * Unfinished work comes first, that in the open lab before any other. Otherwise it is the first unfinished activity from where
+ * the learner is, or what that builds on, and after the last one, whatever was skipped. Null when everything is completed.
  */
 export function nextStep(record: LearnerRecord, labs: readonly Summary[], open?: OpenLab): NextStep | null {
   const { syllabus, marks, attempts, progress } = record;
@@ -46,11 +41,20 @@ export function nextStep(record: LearnerRecord, labs: readonly Summary[], open?:
     const activity = (syllabus ? path : labs.map((lab): Activity => ({ ...lab, kind: 'lab' }))).find(isOpen);
     if (isUnfinished && activity) return { activity, isStarted: true };
   }
-  // A class moves on by the day. Alone, a learner may have jumped ahead once and come back.
+
+  // A class moves on by the day, whatever is left unfinished.
+  const begun = path.find((each) => each.kind === 'lab' && !isOver(each) && statusOf(each, record).met > 0);
+  if (begun && !syllabus) return { activity: begun, isStarted: true };
+
+  // A learner without a class may have jumped ahead once and come back.
   const current = path.findLastIndex((activity) =>
     activity.kind === 'chapter' ? activity.id === progress.chapter : isOpen(activity) && isOver(activity),
   );
   const from = Math.max(syllabus || current < 0 ? path.findLastIndex(isOver) : current, 0);
-  const activity = [...path.slice(from), ...path].find((each) => !isOver(each));
-  return activity ? { activity, isStarted: statusOf(activity, record).met > 0 } : null;
+  const next = [...path.slice(from), ...path].find((each) => !isOver(each));
+  if (!next) return null;
+
+  const isStarted = (activity: Activity) => statusOf(activity, record).met > 0;
+  const activity = syllabus || isStarted(next) ? next : (missingPrerequisite(next, path, isOver) ?? next);
+  return { activity, isStarted: isStarted(activity) };
 }

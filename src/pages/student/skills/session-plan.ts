@@ -2,7 +2,7 @@ import type { Skill } from '../../../course/skills';
 import { DIFFICULTIES, type Difficulty } from '../../../drills/topics';
 import { reviewQueue } from '../course/statistics';
 import type { Attempt } from '../drills/attempts';
-import { drillsOf, hasDrills, heightOf, levelOfDrill, type Standing, skillMap } from './levels';
+import { drillsOf, hasDrills, heightOf, levelsOfDrills, type Standing, skillMap } from './levels';
 import type { LearnerRecord } from './record';
 
 /** About a minute each, which leaves the rest of ten minutes for the drill. */
@@ -22,10 +22,11 @@ export function weakestSkill(record: LearnerRecord): Skill {
   const started = standings.filter(({ level }) => level);
   const ranked = started
     .map(({ skill, level, evidence }) => {
-      const last = drillsOf(skill, record.attempts).at(-1);
+      const drills = drillsOf(skill, record.attempts);
+      const last = drills.at(-1);
       return {
         skill,
-        height: heightOf(last ? levelOfDrill(last) : level),
+        height: heightOf(levelsOfDrills(drills).at(-1) ?? level),
         drilled: last ? record.attempts.indexOf(last) : -1,
         wrong: evidence.reduce((sum, each) => sum + ('right' in each ? each.of - each.right : 0), 0),
       };

@@ -1,9 +1,15 @@
+import { readFileSync } from 'node:fs';
 import { labs } from 'virtual:labs';
 import { expect, test } from 'vitest';
+import { SKILLS } from '../../../course/skills';
 import { readSyllabus } from '../../../course/syllabus/read';
+import { chooseDrill } from '../../../drills/choose';
+import { difficultyOf } from '../../../drills/drill';
+import { builtInCauses } from '../../../drills/library';
 import { parseProgress } from '../course/progress';
 import { type Attempt, mergeAttempts } from '../drills/attempts';
-import { skillMap } from './levels';
+import { nextLab } from '../lab/next-lab';
+import { hasDrills, skillMap } from './levels';
 import { nextStep } from './next-step';
 import type { LearnerRecord } from './record';
 import { dueQuestions, nextDifficulty, weakestSkill } from './session-plan';
@@ -50,7 +56,7 @@ test('questions, predictions, labs, challenges and finished drills each give the
     placement: 'unaided',
     iscsi: 'guided',
     sites: 'seen',
-    fencing: 'diagnosed',
+    fencing: 'unaided',
     lvm: 'guided',
     gfs2: 'seen',
   });
@@ -96,5 +102,62 @@ test('a session has the due questions, and drills the weakest skill that was sta
 
 test('a hint on one computer counts when the drill is solved on another', () => {
   const attempts = mergeAttempts([drill('lvm', 'open', true)], [drill('lvm', 'solved'), drill('drbd', 'solved')]);
-  expect(levelsOf(recordOf({ attempts }))).toEqual({ lvm: 'guided', drbd: 'diagnosed' });
+  expect(levelsOf(recordOf({ attempts }))).toEqual({ lvm: 'guided', drbd: 'unaided' });
+});
+
+const completed = (...ids: string[]) => Object.fromEntries(ids.map((id) => [id, DONE]));
+
+test('after a jump ahead, a half-done lab comes first, and then what the next one builds on', () => {
+  const marks = completed(
+    'building',
+    'first-cluster',
+    'cluster-lab',
+    'iscsi',
+    'lvm',
+    'break-fencing',
+    'pg-lost-orders',
+  );
+  const next = (more = {}) => nextStep(recordOf({ marks: { ...marks, ...more } }), labs)?.activity.id;
+
+  expect(next({ gfs2: BEGUN })).toBe('gfs2');
+  expect(next()).toBe('node-add-remove');
+  expect(next(completed('node-add-remove'))).toBe('broken-fence');
+  expect(next(completed('fence-race'))).toBe('ipmi-fencing');
+  expect(nextLab('building', {}, labs, 'learning')).toBe('first-cluster');
+});
+
+test("the original order leads through the slides' fifteen exercises, and then through every other lab", () => {
+  const progress = { ...parseProgress(null), order: 'slides' as const };
+  const visited: string[] = [];
+  while (visited.length < labs.length) {
+    const marks = completed(...visited);
+    const { id } = nextStep(recordOf({ progress, marks }), labs)!.activity;
+    expect(nextLab(visited.at(-1) ?? '', marks, labs, 'slides')).toBe(id);
+    visited.push(id);
+  }
+
+  const numberOf = (id: string) => Number(/^exercise: ex(\d+)/m.exec(readFileSync(`labs/${id}/lab.yaml`, 'utf8'))?.[1]);
+  expect(visited.slice(0, 15).map(numberOf)).toEqual([...Array(15).keys()]);
+  expect(new Set(visited).size).toBe(labs.length);
+});
+
+test('building the machines counts for the hypervisor', () => {
+  expect(levelsOf(recordOf({ marks: completed('building') }))).toEqual({ hypervisor: 'guided' });
+});
+
+test('the top level takes two drills without hints, one of them above beginner', () => {
+  const easy = drill('iscsi', 'solved');
+  const hard: Attempt = { ...easy, difficulty: 'intermediate' };
+  const levelAfter = (...attempts: Attempt[]) => levelsOf(recordOf({ attempts })).iscsi;
+
+  expect(levelAfter(hard)).toBe('unaided');
+  expect(levelAfter(easy, easy)).toBe('unaided');
+  expect(levelAfter(easy, { ...hard, isHinted: true })).toBe('unaided');
+  expect(levelAfter(easy, hard)).toBe('diagnosed');
+});
+
+test.each(SKILLS.filter(hasDrills))('$id has a drill that is hard enough for the top level', ({ topic, causes }) => {
+  const subject = topic ? { topic } : { cause: causes[0] };
+  const drawn = chooseDrill(builtInCauses(), { ...subject, seed: 1, difficulty: 'intermediate' });
+  expect(difficultyOf(drawn)).not.toBe('beginner');
 });
