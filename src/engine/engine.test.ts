@@ -98,7 +98,25 @@ test('a request that arrives while the world is loading is answered once it has 
   expect(answers).toMatchObject([{ answerTo: 1 }, { answerTo: 2, answer: { other: null } }]);
 });
 
+test('the first view has the marks of earlier visits', async () => {
+  const marks = { again: { met: 1, of: 1, done: true, examPassed: true } };
+  const returning = new Page();
+  await returning.store.write({ marks });
+  await returning.engine.start(null, false);
+  const { view } = returning;
+  await returning.engine.close();
+  expect(view.marks).toEqual(marks);
+});
+
 describe('the clock', () => {
+  test('stays paused through a reset, and runs again in another lab', async () => {
+    page.engine.setSpeed(0);
+    await page.engine.reset();
+    expect(page.engine.loop.speed).toBe(0);
+    await page.engine.openLab('again');
+    expect(page.engine.loop.speed).toBe(1);
+  });
+
   test('follows the wall clock at a prompt', async () => {
     const before = page.engine.world.now;
     await pause(800);

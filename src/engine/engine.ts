@@ -232,6 +232,8 @@ export class Engine implements EngineContext {
     this.labSession.preview = undefined;
     this.#labToLoad = id === this.labSession.lab?.id ? null : id;
     this.#publisher.restart();
+    // A pause belongs to the activity in which it was chosen.
+    if (isNewActivity && this.loop.speed === 0) this.loop.setSpeed(1);
     this.loop.resetFastForward();
     this.loop.rebase();
   }

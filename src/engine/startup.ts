@@ -24,9 +24,11 @@ export async function installFirstWorld(
   { store, labs, factory, preview }: Sources,
   { lab, student, fresh, first = {} }: StartOrder,
 ): Promise<{ answer: StartAnswer; saved: string | null }> {
-  const { autosave, checkpoints } = engine.persistence;
+  const { autosave, checkpoints, progress } = engine.persistence;
   let saved: string | null = null;
   const storedLog = store.read('way').catch(() => null);
+  // The first view needs them, or it would show completed labs as not started.
+  const marksRead = progress.readMarks().catch(() => {});
   try {
     saved = await store.read('current');
   } catch {
@@ -58,6 +60,7 @@ export async function installFirstWorld(
   }
   if (known !== null && 'start' in engine.timeline.log.branch.origin)
     engine.labSession.preview = (await preview?.(known))?.view;
+  await marksRead;
   return { answer, saved };
 }
 

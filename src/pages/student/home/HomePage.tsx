@@ -2,10 +2,12 @@ import { lazy, Suspense } from 'react';
 import { useMessages, useTranslate } from '../../messages';
 import { useSession } from '../../shared/state/session';
 import { BoltIcon, BookIcon, ListIcon, TypeIcon } from '../../shared/ui/icons';
+import { seemsNew } from '../arrival';
 import { showWorkspace } from '../pages';
 import { CLUSTERS, clusterOf } from '../practice/clusters';
 import { Card } from '../site/Card';
 import { BoardIcon } from '../site/icons';
+import { WithMarks } from '../site/WithMarks';
 import { SyllabusLink } from '../syllabus/SyllabusLink';
 import { useSyllabus } from '../syllabus/state';
 import { Demo } from './Demo';
@@ -30,19 +32,19 @@ export default function HomePage() {
 function Welcome() {
   const t = useMessages(homeMessages);
   const isReturning = useIsReturning();
+  const firstCards = isReturning ? (
+    <PathCards />
+  ) : (
+    <Card href="#lab=first-cluster" {...t.first} figure={<TypeIcon />} className="is-primary" />
+  );
   return (
     <div className="home">
       <div className="home-intro">
         <h1>{isReturning ? t.welcomeBack : t.headline}</h1>
         {!isReturning && <p>{t.sentence}</p>}
         <nav className="home-ways" aria-label={t.ways}>
-          <Suspense>
-            {isReturning ? (
-              <PathCards />
-            ) : (
-              <Card href="#lab=first-cluster" {...t.first} figure={<TypeIcon />} className="is-primary" />
-            )}
-          </Suspense>
+          {/* A newcomer needn't wait for the engine to find that nothing has been done. */}
+          <Suspense>{seemsNew && !isReturning ? firstCards : <WithMarks>{firstCards}</WithMarks>}</Suspense>
           <Card href="#catalogue" {...t.course} figure={<BookIcon />} />
           <Card href="#track" {...t.track} figure={<ListIcon />} />
           {!isReturning && <Card href="#practice" {...t.practice} figure={<BoltIcon />} />}

@@ -1,7 +1,6 @@
 import type { Activity } from '../../../course/syllabus/model';
 import { useMessages, useTranslate } from '../../messages';
 import { activityMessages } from '../../shared/activity-messages';
-import { useSession } from '../../shared/state/session';
 import { Icon, PlayIcon, UndoIcon } from '../../shared/ui/icons';
 import { catalogueMessages } from '../catalogue/messages';
 import { Card } from '../site/Card';
@@ -23,14 +22,11 @@ export function PathCards({ open }: { open?: (activity: Activity) => void }) {
   const translate = useTranslate();
   const record = useRecord();
   const next = useNextStep(record);
-  // The marks of labs come from the engine. Without them, the step would be one that is long done.
-  const isKnown = useSession(({ start }) => start !== null);
   const standings = skillMap(record);
   const counts = LEVELS.flatMap((level) => {
     const { length } = standings.filter((standing) => standing.level === level);
     return length > 0 ? `${skills.levels[level]} ${length}` : [];
   });
-  if (!isKnown) return <progress className="home-waiting" aria-label={t.next} />;
   return (
     <>
       {next && (

@@ -3,7 +3,10 @@ import { PanelBoundary } from '../../shared/ui/PanelBoundary';
 import type { PageName } from '../pages';
 import { CONTENTS } from './contents';
 import { SiteHeader } from './SiteHeader';
+import { WithMarks } from './WithMarks';
 import './site.css';
+
+const ABOUT_PROGRESS: readonly PageName[] = ['skills', 'session', 'track'];
 
 /** The frame of every page outside the workspace. */
 export default function SitePage({ page, openPalette }: { page: PageName; openPalette: () => void }) {
@@ -18,7 +21,13 @@ export default function SitePage({ page, openPalette }: { page: PageName; openPa
       <main className="site-main" key={page} ref={main} tabIndex={-1}>
         <PanelBoundary>
           <Suspense>
-            <Content />
+            {ABOUT_PROGRESS.includes(page) ? (
+              <WithMarks>
+                <Content />
+              </WithMarks>
+            ) : (
+              <Content />
+            )}
           </Suspense>
         </PanelBoundary>
       </main>

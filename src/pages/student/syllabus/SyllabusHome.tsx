@@ -5,6 +5,7 @@ import { useMessages, useTranslate } from '../../messages';
 import { showError } from '../../shared/state/actions';
 import { PathCards } from '../home/PathCards';
 import { WorkButtons } from '../portfolio/WorkButtons';
+import { WithMarks } from '../site/WithMarks';
 import { syllabusMessages } from './messages';
 import { openActivity } from './open-activity';
 import { Schedule } from './Schedule';
@@ -50,7 +51,9 @@ export default function SyllabusHome({ syllabus }: { syllabus: Syllabus }) {
           </form>
         ) : (
           <div className="home-ways">
-            <PathCards open={open} />
+            <WithMarks>
+              <PathCards open={open} />
+            </WithMarks>
           </div>
         )}
         <WorkButtons />
@@ -69,7 +72,9 @@ export default function SyllabusHome({ syllabus }: { syllabus: Syllabus }) {
           {t.leaveNote}
         </details>
       </div>
-      <Schedule syllabus={syllabus} open={open} />
+      <WithMarks>
+        <Schedule syllabus={syllabus} open={open} />
+      </WithMarks>
     </div>
   );
 }
