@@ -44,6 +44,8 @@ export interface TerminalPort {
   readonly command: string;
   /** The program that the shell started for the foreground job, and when. */
   readonly job?: { readonly program: string; readonly startedAt: Millis };
+  /** Since when the foreground job has been waiting for blocked I/O. */
+  readonly blockedSince?: Millis;
   /** The shell that the user types into, which after `su` or `ssh` is not the login shell. */
   readonly shell?: ShellPort;
   close(): void;
@@ -162,7 +164,10 @@ export interface LabPort {
   /** Runs each trial on a copy of the world. `progress` is called and awaited after each. */
   exam(world: World, progress: ExamProgress): Promise<ExamResult>;
   /** The worlds in which something happens during one trial, from before its fault to its end, and its verdict. */
-  recordTrial(world: World, trial: string): Promise<{ moments: readonly [World, ...World[]]; result?: ExamFault }>;
+  recordTrial(
+    world: World,
+    trial: string,
+  ): Promise<{ moments: readonly [World, ...World[]]; result?: ExamFault; scenario?: Translated }>;
 }
 
 export interface LabCatalogue {

@@ -233,6 +233,12 @@ export class BoundProcess implements Process, Caller {
     return this.#blocking(() => this.task.until(() => probe(this.world), timeout));
   }
 
+  noteBlocked(ms: Millis): void {
+    const { now } = this.world;
+    const { blocked } = this.running;
+    this.running.blocked = { since: blocked && blocked.until >= now ? blocked.since : now, until: now + ms };
+  }
+
   /** Lets other tasks run. */
   pass(): Promise<void> {
     return this.#blocking(() => this.task.pass());

@@ -50,7 +50,10 @@ export class DeviceFile extends OpenFile {
   async #answering(by: Caller, access: Access): Promise<void> {
     const wait = (ms: number) => by.wait(new Waiters(), this.#runtime.world.now + ms);
     await wait(1);
-    while (ioFailure(this.#placeIn(this.#runtime.world), access) === 'blocked') await wait(RETRY_MS);
+    while (ioFailure(this.#placeIn(this.#runtime.world), access) === 'blocked') {
+      by.noteBlocked(RETRY_MS);
+      await wait(RETRY_MS);
+    }
   }
 
   async read(by: Caller, limit?: ReadLimit): Promise<string | null> {
@@ -87,6 +90,9 @@ export async function whileCutOff(caller: BoundProcess, path: string): Promise<v
   const volume = volumeAt(caller.machine, path);
   if (!volume?.coherent) return;
   const [device = ''] = Object.entries(caller.machine.volumes ?? {}).find(([, each]) => each === volume) ?? [];
-  while (isCutOff({ world: caller.world, machine: caller.machine, device })) await caller.sleep(RETRY_MS);
+  while (isCutOff({ world: caller.world, machine: caller.machine, device })) {
+    caller.noteBlocked(RETRY_MS);
+    await caller.sleep(RETRY_MS);
+  }
   caller.transact((world, machine) => reread({ world, machine, device }));
 }

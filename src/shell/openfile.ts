@@ -29,6 +29,8 @@ export interface Caller {
   readonly group: ProcessGroup;
   /** Blocks until `waiters` wakes, or until simulated time `deadline`. Gives false when the time ran out. */
   wait(waiters: Waiters, deadline?: Millis): Promise<boolean>;
+  /** Announces a wait of `ms` before I/O that is blocked is tried again. */
+  noteBlocked(ms: Millis): void;
 }
 
 /** Where a read stops early, and how long it waits. */

@@ -1,6 +1,7 @@
 import type { Runtime } from '../kernel/runtime';
 import type { Task } from '../kernel/tasks';
 import type { Machine } from '../world/machine';
+import type { Millis } from '../world/time';
 import type { OpenPath } from '../world/unit';
 import type { World } from '../world/world';
 import type { Completers } from './completion';
@@ -104,6 +105,8 @@ export class RunningProcess {
   /** Tasks that run this process: the main one and its concurrent branches. */
   readonly tasks = new Set<Task>();
   stopped: SignalName | null = null;
+  /** Its latest unbroken wait for blocked I/O. */
+  blocked: { readonly since: Millis; readonly until: Millis } | null = null;
   /** What it runs; null until that is loaded. */
   program: Program | null = null;
   /** Exit status, once it has ended. */

@@ -30,6 +30,7 @@ export async function awaitShare(
       if (nfs) nfs.call = { waited };
     });
     if (!isHeldBack(mountIn(), call)) return;
+    by.noteBlocked(RETRY_MS);
     await by.wait(new Waiters(), runtime.world.now + RETRY_MS);
   }
 }

@@ -109,6 +109,16 @@ export class TerminalSession {
     return record && { program: (leader.argv[0] ?? '').replace(/^.*\//, ''), startedAt: record.startedAt };
   }
 
+  /** Since when the foreground job, or something that it started, has been waiting for blocked I/O. */
+  get blockedSince(): Millis | undefined {
+    const isOfJob = (process: RunningProcess | null): boolean =>
+      process !== null && (process.group === this.device.foreground || isOfJob(process.parent));
+    const { now } = this.#table.runtime.world;
+    for (const process of this.#table.processes)
+      if (process.blocked && process.blocked.until >= now && isOfJob(process)) return process.blocked.since;
+    return undefined;
+  }
+
   /** The innermost interactive shell: after `su` or `ssh`, the one that they started. */
   get shell(): RunningProcess | undefined {
     return [...this.#table.processes].findLast(

@@ -19,6 +19,11 @@ const HOUSEKEEPING_DELAY_MS_MAX = 50;
 const IDLE_MS_MAX = 250;
 /** Simulated ms that one command may fast-forward. Without a limit, an endless `sleep` loop would race ahead forever. */
 const FAST_FORWARD_MS_MAX = 60 * 60 * 1000;
+/**
+ * Simulated ms for which blocked I/O is fast-forwarded. That covers a failover, NFS's grace period and iSCSI's 120 s timeout.
+ * What is still blocked then usually waits for the user.
+ */
+const BLOCKED_MS_MAX = 130_000;
 /** Simulated ms after which a step ends if nothing happens. */
 const STEP_MS_MAX = 60_000;
 /** Wall-clock ms after which it ends anyway, as it must while a shell loops for ever. */
@@ -245,7 +250,7 @@ export class RunLoop {
       this.#fastForwardStart = null;
       return false;
     }
-    if (terminals.working.length === 0) return false;
+    if (terminals.working.every(({ blockedSince = now }) => now - blockedSince >= BLOCKED_MS_MAX)) return false;
     this.#fastForwardStart ??= now;
     return now - this.#fastForwardStart < FAST_FORWARD_MS_MAX;
   }

@@ -188,6 +188,9 @@ export class InputLog {
       get command() {
         return port.command;
       },
+      get blockedSince() {
+        return port.blockedSince;
+      },
       get shell() {
         return port.shell;
       },

@@ -105,9 +105,9 @@ export class Terminals {
   }
 
   /** The running commands that aren't blocked on output. The clock fast-forwards for these. */
-  get working(): { machine: string; command: string }[] {
+  get working(): Pick<TerminalPort, 'machine' | 'command' | 'blockedSince'>[] {
     return [...this.#open.values()]
       .filter((entry) => entry.port.state === 'work' && !entry.output.paused)
-      .map((entry) => ({ machine: entry.port.machine, command: entry.port.command }));
+      .map(({ port }) => port);
   }
 }

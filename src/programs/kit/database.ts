@@ -41,6 +41,7 @@ export async function exchange<T>(
       throw outcome;
     } catch (error) {
       if (!(error instanceof StalledError) || waited >= patience) throw error;
+      process.noteBlocked(RETRY_MS);
       await pause(process, RETRY_MS);
     }
   }

@@ -182,7 +182,10 @@ async function reachDisks(lvm: Session): Promise<void> {
       .scan()
       .devices.some(({ device, excluded }) => !excluded && ioFailure(at(process, device), 'read') === 'blocked');
   await process.sleep(SCAN_MS);
-  while (hangs()) await process.sleep(RETRY_MS);
+  while (hangs()) {
+    process.noteBlocked(RETRY_MS);
+    await process.sleep(RETRY_MS);
+  }
   reportFindings(lvm);
 }
 

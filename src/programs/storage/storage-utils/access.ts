@@ -26,7 +26,10 @@ export async function openDevice(process: Process, path: string, access: Access 
   const real = realPath(machine, full);
   const device = inode.kind === 'file' ? fileDevice(machine, real, real) : findDevice(machine, full);
   if (!device) throw new FileError('ENXIO', path);
-  while (ioFailure(at(process, device), access) === 'blocked') await process.sleep(RETRY_MS);
+  while (ioFailure(at(process, device), access) === 'blocked') {
+    process.noteBlocked(RETRY_MS);
+    await process.sleep(RETRY_MS);
+  }
   const failure = ioFailure(at(process, device), access);
   if (failure === 'EROFS' || failure === 'EMEDIUMTYPE') throw new FileError(failure, path);
   return device;
@@ -40,6 +43,7 @@ export async function patiently<T>(
   for (;;) {
     const outcome = process.transact(change);
     if (outcome !== 'blocked') return outcome;
+    process.noteBlocked(RETRY_MS);
     await process.sleep(RETRY_MS);
   }
 }
