@@ -45,7 +45,11 @@ goals:
     checks:
       - holds: size(resources('ocf ip=192.168.90.200')) > 0
         otherwise: {ko: 이 주소를 관리하는 리소스가 아직 없습니다., en: No resource manages this address yet.}
-      - holds: "['node1', 'node2', 'node3'].exists(n, machines[n].running && '192.168.90.200' in machines[n].addresses.eth1)"
+      # The cluster still manages the address while it fails over, in the next step, from a node that has lost power.
+      - holds: >-
+          ['node1', 'node2', 'node3'].exists(n, machines[n].running && '192.168.90.200' in machines[n].addresses.eth1)
+          || !reached('survived') && ['node1', 'node2', 'node3'].exists(lost, !machines[lost].running && ['node1', 'node2', 'node3'].exists(n, machines[n].cluster.quorate
+          && cib(n, "//node_state[starts-with(@uname, '" + lost + "')]//lrm_resource[starts-with(@type, 'IPaddr')]/lrm_rsc_op[@operation='start' and @rc-code='0']")))
         otherwise: {ko: 이 주소를 가진 노드가 아직 없습니다., en: No node has the address yet.}
 
   - id: survived
