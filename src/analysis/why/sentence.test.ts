@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { explainResource } from '../../pacemaker/explain/index';
 import { dummy, ran, type TestCluster, testCib } from '../../pacemaker/scheduler/testcib';
 import { whyMessages } from './messages';
-import { describePlacement } from './sentence';
+import { describePlacement, failCountText } from './sentence';
 
 const { en, ko } = whyMessages;
 
@@ -151,7 +151,7 @@ describe('the explanation says', () => {
   it('that it failed too often, here or everywhere', () => {
     const everywhere = explain({ resources: vip, transient: { node1: failed, node2: failed, node3: failed } });
     expect(everywhere.en).toContain(
-      'it has reached its migration-threshold on every available node (node1: INFINITY of INFINITY',
+      'it has reached its migration-threshold on every available node (node1: INFINITY, which one failed start or stop sets',
     );
     expect(everywhere.command).toBe('pcs resource cleanup vip');
     const once = explain({ resources: vip, history: { node2: ran('vip', 'start') }, transient: { node1: failed } });
@@ -198,4 +198,17 @@ it('does not quote a value of no-quorum-policy, which may be `suicide` or `fence
     'node1 must be fenced because it has no quorum and no-quorum-policy calls for fencing.',
   );
   expect(ko.fenced.quorum('node1')).not.toContain('no-quorum-policy=');
+});
+
+it.each([
+  [2, 3, '2 of 3', '2회, 한도 3회'],
+  [2, 1_000_000, '2, with no limit', '2회, 한도 없음'],
+  [
+    1_000_000,
+    1_000_000,
+    'INFINITY, which one failed start or stop sets',
+    '시작이나 중지에 한 번만 실패해도 기록되는 INFINITY',
+  ],
+])('words a fail count of %i with a threshold of %i', (count, threshold, ...texts) => {
+  expect([en, ko].map((t) => failCountText(count, threshold, t))).toEqual(texts);
 });

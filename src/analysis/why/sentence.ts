@@ -27,7 +27,7 @@ export function termValue(value: number, t: WhyMessages): string {
   return value < 0 ? `−${-value}` : `+${value}`;
 }
 
-export const countText = (count: number): string => (count >= INFINITY ? 'INFINITY' : String(count));
+const countText = (count: number): string => (count >= INFINITY ? 'INFINITY' : String(count));
 
 /** Drops the domain from a node name. */
 export const shortNode = (node: string): string => node.replace(/\..*$/, '');
@@ -144,10 +144,14 @@ export function reasonClause(explanation: ResourceExplanation, why: Why, t: WhyM
   }
 }
 
+/** INFINITY is no number of failures, and a threshold of INFINITY or 0 is no limit. */
+export function failCountText(count: number, threshold: number, t: WhyMessages): string {
+  if (count >= INFINITY) return t.count.infinite;
+  return threshold >= INFINITY || threshold === 0 ? t.count.unlimited(count) : t.count.limited(count, threshold);
+}
+
 const failureCounts = (counts: readonly { node: string; count: number; threshold: number }[], t: WhyMessages): string =>
-  counts
-    .map(({ node, count, threshold }) => t.clause.failureCount(shortNode(node), countText(count), countText(threshold)))
-    .join('; ');
+  counts.map(({ node, count, threshold }) => `${shortNode(node)}: ${failCountText(count, threshold, t)}`).join('; ');
 
 /** The agent's exit reason, or else the timeout or exit status. */
 export function failureText(failure: Failure, t: WhyMessages): string {

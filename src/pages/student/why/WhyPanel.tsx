@@ -1,6 +1,6 @@
 import { useMemo, useState } from 'react';
 import { type WhyMessages, whyMessages } from '../../../analysis/why/messages';
-import { countText, describePlacement, failureText, type Remedy, shortNode } from '../../../analysis/why/sentence';
+import { describePlacement, failCountText, failureText, type Remedy, shortNode } from '../../../analysis/why/sentence';
 import type { Decision, ResourceAnswer } from '../../../engine/protocol';
 import type { ConstraintView, ResourceExplanation } from '../../../pacemaker/explain/index';
 import { useMessages } from '../../messages';
@@ -197,7 +197,7 @@ function Failures({ explanation, t }: { explanation: ResourceExplanation; t: Why
       <ul className="why-list">
         {failCounts.map(({ node, count, threshold }) => (
           <li key={node} className="is-bad">
-            {t.failCount(shortNode(node), countText(count), countText(threshold))}
+            {t.failCount(shortNode(node), failCountText(count, threshold, t))}
           </li>
         ))}
         {failures.map((failure) => (
