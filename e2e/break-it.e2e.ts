@@ -30,6 +30,11 @@ test('a student breaks a cluster by stepping, repairs it and hands the result in
   expect(await student.type('sleep 40; pcs resource', 'node2')).toContain('LOCKED');
   await expect.poll(() => student.verdict('broken'), { timeout: 60_000 }).toBe('met');
 
+  await expect(page.locator('.puzzle-win')).toContainText('shutdown-lock');
+  await page.getByRole('button', { name: 'Replay how it broke' }).click();
+  await expect(page.locator('.playback-bar')).toContainText(/node1 loses power.*stays down/);
+  await page.getByRole('button', { name: 'Back to my cluster' }).click();
+
   await power('Power on');
   await student.focusTerminal('node2');
   await student.type('sleep 60; pcs property set shutdown-lock=false', 'node2');

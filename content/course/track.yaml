@@ -26,6 +26,6 @@
   labs: [torn-disk, drbd, drbd-split-brain, pg-replication, pg-lost-orders, pg-two-primaries]
 - title: {ko: 무너뜨리기, en: Break it}
   text:
-    ko: 장애 두 개를 알맞은 순간에 주입해 튼튼해 보이는 클러스터를 무너뜨린 뒤, 설계를 고칩니다.
-    en: Break a cluster that looks sound with two well-timed faults, then repair its design.
+    ko: 장애 두 개를 잘 골라 주입해 튼튼해 보이는 클러스터를 무너뜨린 뒤, 설계를 고칩니다.
+    en: Break a cluster that looks sound with two well-chosen faults, then repair its design.
   labs: [break-restart, break-reboot, break-fencing, break-startup, break-mirror, break-sbd]

@@ -11,13 +11,25 @@ machines: [node1, node2]
 goals:
   - id: broken
     text:
-      ko: 펜스 장치가 복구된 뒤에도 웹 사이트가 복구되지 않게 합니다.
-      en: Keep the web site down even after the fence device works again.
+      ko: 쿼럼을 가진 노드가 있는데도 웹 사이트가 복구되지 않게 합니다.
+      en: Keep the web site down although a node with quorum is left.
     latched: true
     # The check itself says when waiting won't help.
     settling: 'true'
     checks:
-      - brokenBy: [freeze, fence-outage]
+      - brokenBy:
+          faults: [reset, freeze, kill, fence-outage, corosync]
+          harm: stays-down
+          fenceOutage: 10
+          text:
+            ko: >-
+              펜싱이 `stonith-max-attempts`번 실패하면 Pacemaker는 다른 변화가 생기거나 `cluster-recheck-interval`(기본값 15분)이 지날 때까지 다시 시도하지 않습니다.
+              타임아웃이 짧으면 시도 횟수가 금방 바닥납니다.
+              테스트에서는 펜스 장치가 10초 동안 실패합니다.
+            en: >-
+              After `stonith-max-attempts` failures, Pacemaker stops trying until something else changes or `cluster-recheck-interval` (15 minutes by default) has passed.
+              A short timeout uses the attempts up quickly.
+              In the test, the fence device fails for ten seconds.
 
   - id: repaired
     text:
@@ -39,16 +51,16 @@ goals:
 hints:
   - goal: broken
     nudge: &look
-      ko: node1의 펜싱이 실패하면 node2는 몇 번 더 시도합니까?
-      en: When fencing node1 fails, how often does node2 try again?
+      ko: pcs property config와 pcs stonith config를 확인합니다. 펜싱은 언제 시작되고, 클러스터는 얼마 동안 시도합니까?
+      en: Read pcs property config and pcs stonith config. When does fencing begin, and how long does the cluster keep trying?
     diagnosis: &window
-      ko: node1을 멈추고, 펜싱이 요청되기 전에 node1의 펜싱이 실패하게 합니다. 두 번째 실패를 본 뒤 펜싱 장애만 해제합니다.
-      en: Freeze node1, and make its fencing fail before that is requested. After the second failure, clear only the fencing fault.
+      ko: node1을 멈추고, 토큰 손실이 보이면 node1의 펜싱이 실패하게 합니다. 10초 동안의 장애가 두 번의 시도에 모두 걸쳐야 합니다.
+      en: Freeze node1, and make its fencing fail once the token is lost. The ten seconds of that fault must catch both attempts.
     do: &run
       - fault: {kind: power, machine: node1, action: freeze}
-      - wait: 2
+      - wait: 5
       - fault: {kind: fence, machine: node1, state: fails}
-      - wait: 25
+      - wait: 10
       - fault: {kind: fence, machine: node1, state: works}
       - wait: 40
       - fault: {kind: power, machine: node1, action: reset}

@@ -1,7 +1,7 @@
 fault# {kind: power, machine: node1, action: freeze}
-wait# 2
+wait# 5
 fault# {kind: fence, machine: node1, state: fails}
-wait# 25
+wait# 10
 fault# {kind: fence, machine: node1, state: works}
 wait# 40
 fault# {kind: power, machine: node1, action: reset}

@@ -17,7 +17,20 @@ goals:
     # The check itself says when waiting won't help.
     settling: 'true'
     checks:
-      - brokenBy: [link, power-off]
+      - brokenBy:
+          faults: [power-off, reset, link, kill, corosync]
+          harm: lost-writes
+          text:
+            ko: >-
+              노드 펜싱은 두 노드가 동시에 쓰는 것을 막을 뿐, 어느 복제본이 최신인지는 모릅니다.
+              DRBD에 `fencing` 정책과 `fence-peer`, `unfence-peer` 핸들러를 설정하면 뒤처진 복제본의 승격을 막습니다.
+              오래된 데이터를 제공하는 대신 서비스를 멈추는 선택입니다.
+              복제본이 갈라졌다면 먼저 한쪽을 버리고 다시 연결합니다.
+            en: >-
+              Node fencing prevents two writers, but does not know which replica is current.
+              DRBD's `fencing` policy, with the handlers `fence-peer` and `unfence-peer`, bars a stale replica from promotion.
+              The service then stops rather than serve old data.
+              If the replicas have diverged, first discard one and reconnect them.
 
   - id: repaired
     text:

@@ -1,8 +1,8 @@
 id: break-reboot
 format: 9
 title:
-  ko: "무너뜨리기: 잠깐의 재부팅"
-  en: "Break it: just a quick reboot"
+  ko: "무너뜨리기: 매주 하는 패치"
+  en: "Break it: the weekly patch"
 duration: 20
 difficulty: intermediate
 world: after-practice-qdevice
@@ -17,7 +17,20 @@ goals:
     # The check itself says when waiting won't help.
     settling: 'true'
     checks:
-      - brokenBy: [reboot, power-off]
+      - brokenBy:
+          faults: [power-off, reset, reboot, freeze, kill]
+          harm: stays-down
+          text:
+            ko: >-
+              `shutdown-lock`은 정상 종료한 노드의 리소스를 그 노드에 묶어 둡니다.
+              장애로 보지 않으므로 펜싱도 페일오버도 일어나지 않습니다.
+              돌아오지 않는 노드를 얼마나 기다릴지 정하십시오.
+              5분 넘게 중단되면 테스트를 통과하지 못합니다.
+            en: >-
+              `shutdown-lock` ties resources to a node that was shut down cleanly.
+              That is no failure, so nothing is fenced and nothing fails over.
+              Decide how long to wait for a node that never returns.
+              An outage of five minutes fails the test.
 
   - id: repaired
     text:
@@ -39,11 +52,11 @@ goals:
 hints:
   - goal: broken
     nudge: &look
-      ko: node1을 재부팅하고 node2에서 pcs status를 확인합니다. 리소스는 무엇을 기다립니까?
-      en: Reboot node1, and read pcs status on node2. What are the resources waiting for?
+      ko: pcs property config를 확인합니다. 이 클러스터는 어떤 경우에 페일오버하지 않고 노드를 기다립니까?
+      en: Read pcs property config. When does this cluster wait for a node instead of failing over?
     diagnosis: &window
-      ko: node1이 클러스터를 정상적으로 떠난 뒤, 다시 합류하기 전에 전원을 뽑습니다.
-      en: Pull node1's plug after it has left the cluster cleanly, and before it joins again.
+      ko: node1을 재부팅합니다. 클러스터를 정상적으로 떠난 뒤, 다시 합류하기 전에 전원을 뽑습니다.
+      en: Reboot node1. Pull its plug after it has left the cluster cleanly, and before it joins again.
     do: &run
       - fault: {kind: power, machine: node1, action: reboot}
       - wait: 8

@@ -17,7 +17,18 @@ goals:
     # The check itself says when waiting won't help.
     settling: 'true'
     checks:
-      - brokenBy: [kill]
+      - brokenBy:
+          faults: [reset, freeze, kill, corosync]
+          harm: stays-down
+          text:
+            ko: >-
+              Pacemaker는 리소스의 실패를 노드별로 셉니다.
+              실패 횟수가 `migration-threshold`에 도달한 노드는 `failure-timeout`이 지나거나 기록을 지울 때까지 그 리소스를 실행하지 못합니다.
+              기록을 지우면 서비스는 돌아오지만 약점은 남습니다.
+            en: >-
+              Pacemaker counts a resource's failures on each node.
+              At `migration-threshold`, the node is barred until `failure-timeout` has passed or the failures are cleaned up.
+              A cleanup brings the service back, but leaves the weakness.
 
   - id: repaired
     text:
@@ -39,11 +50,11 @@ goals:
 hints:
   - goal: broken
     nudge: &look
-      ko: website를 한 번 강제 종료합니다. 어디에서 다시 시작합니까?
-      en: Kill website once. Where does it start again?
+      ko: pcs resource config website를 확인합니다. 한 번 실패한 노드는 어떻게 되고, 그 상태는 얼마나 이어집니까?
+      en: Read pcs resource config website. What does one failure cost a node, and for how long?
     diagnosis: &window
-      ko: node1은 한 시간 동안 website를 실행할 수 없습니다. node2에서 시작할 때까지 기다렸다가 그곳에서도 강제 종료합니다.
-      en: node1 may not run website for an hour. Wait until it has started on node2, and kill it there too.
+      ko: website를 강제 종료하면 node1은 한 시간 동안 이를 실행할 수 없습니다. node2에서 시작할 때까지 기다렸다가 그곳에서도 강제 종료합니다.
+      en: Kill website, and node1 may not run it for an hour. Wait until it has started on node2, and kill it there too.
     do: &run
       - fault: {kind: process, machine: node1, resource: website, action: kill}
       - wait: 20

@@ -17,7 +17,18 @@ goals:
     # The check itself says when waiting won't help.
     settling: 'true'
     checks:
-      - brokenBy: [corosync, storage-path]
+      - brokenBy:
+          faults: [power-off, reset, storage-path, kill, corosync]
+          harm: active-twice
+          text:
+            ko: >-
+              SBD는 메시지를 쓰고 `msgwait`가 지나면 펜싱에 성공했다고 보고합니다.
+              메시지를 읽지 못한 노드는 워치독이 만료되어야 멈추므로, `msgwait`는 워치독 타임아웃의 두 배로 잡습니다.
+              두 값은 디스크 헤더에 있고, `stonith-timeout`은 `msgwait`보다 길어야 합니다.
+            en: >-
+              SBD reports success `msgwait` seconds after writing its message.
+              A node that cannot read it stops only when its watchdog expires, so `msgwait` should be twice the watchdog timeout.
+              Both are in the disk's header, and `stonith-timeout` must be longer than `msgwait`.
 
   - id: repaired
     text:

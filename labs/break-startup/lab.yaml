@@ -17,7 +17,19 @@ goals:
     # The check itself says when waiting won't help.
     settling: 'true'
     checks:
-      - brokenBy: [corosync, reset]
+      - brokenBy:
+          faults: [power-off, reset, kill, corosync]
+          harm: active-twice
+          text:
+            ko: >-
+              방금 부팅한 노드는 보이지 않는 노드가 무엇을 실행하는지 모릅니다.
+              그래서 Pacemaker는 기본적으로 그런 노드를 먼저 펜싱합니다.
+              이 클러스터에서는 `startup-fencing`이 꺼져 있습니다.
+              corosync가 죽은 노드는 리셋하여 되살립니다.
+            en: >-
+              A node that has just booted cannot know what an unseen node is running, so by default Pacemaker fences that node first.
+              Here, `startup-fencing` has been switched off.
+              Reset the node that lost corosync to bring it back.
 
   - id: repaired
     text:
@@ -39,8 +51,8 @@ goals:
 hints:
   - goal: broken
     nudge: &look
-      ko: corosync가 죽어도 리소스는 계속 실행됩니다. 그 노드를 펜싱해야 한다는 것은 누가 기억합니까?
-      en: Resources go on running when corosync dies. Who remembers that the node must be fenced?
+      ko: 노드는 클러스터에서 빠지는데 리소스는 계속 실행되는 장애는 무엇입니까? 그 노드를 펜싱해야 한다는 것은 누가 기억합니까?
+      en: Which fault takes a node out of the cluster but leaves its resources running? Who remembers that it must be fenced?
     diagnosis: &window
       ko: node1의 corosync를 강제 종료하고, node1이 펜싱되기 전에 node2를 리셋합니다.
       en: Kill corosync on node1, and reset node2 before it has fenced node1.

@@ -1,8 +1,8 @@
 # Without fencing there is no failed fencing, and no safety.
 fault# {kind: power, machine: node1, action: freeze}
-wait# 2
+wait# 5
 fault# {kind: fence, machine: node1, state: fails}
-wait# 25
+wait# 10
 fault# {kind: fence, machine: node1, state: works}
 wait# 40
 fault# {kind: power, machine: node1, action: reset}

@@ -52,7 +52,10 @@ const displays = new WeakMap<Lab, LabDisplay>();
 /** Cached per lab, so that view diffs can skip it by identity. */
 function displayOf(lab: Lab): LabDisplay {
   const sheet = displays.get(lab) ?? {
-    goals: lab.goals.map(({ checks: _checks, settling: _settling, ...shown }) => shown),
+    goals: lab.goals.map(({ checks, settling: _settling, ...shown }) => {
+      const [puzzle] = checks.flatMap(({ behaviour }) => behaviour?.brokenBy ?? []);
+      return puzzle ? { ...shown, puzzle: { text: puzzle.text } } : shown;
+    }),
     trials: lab.exam.flatMap(({ id, weight }) => (weight === null ? [] : { id, weight })),
     passMark: lab.passMark,
     topics: lab.topics,

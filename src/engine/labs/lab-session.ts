@@ -234,7 +234,8 @@ export class LabSession {
   async playTrial(world: World, trial: string): Promise<void> {
     const lab = this.#lab;
     const attempt = this.attempts.find(({ result }) => result.id === trial) ?? (await lab?.recordTrial(world, trial));
-    if (attempt && this.#lab === lab) await this.play({ trial, result: attempt.result }, attempt.moments);
+    if (attempt && this.#lab === lab)
+      await this.play({ trial, title: attempt.scenario, result: attempt.result }, attempt.moments);
   }
 
   /** Plays recorded worlds in the topology view, with or without a lab. */

@@ -27,6 +27,8 @@ function downtimeIn([first, ...later]: Moments): Downtime | null {
 const hasFault = ({ actions, moments }: Attempt) =>
   actions.some((action) => !('wait' in action)) || hasNotableEvent(moments[0], moments.at(-1) ?? moments[0]);
 
+const isInspection = (attempt: Attempt) => attempt.result.watchedMs === 0 && !attempt.scenario && !hasFault(attempt);
+
 function answersOf(engine: Engine) {
   const { labSession, persistence } = engine;
   const { playback } = labSession;
@@ -36,13 +38,32 @@ function answersOf(engine: Engine) {
     /** Plays the latest exam up to its first failure. Answers whether there is anything to play. */
     async finale() {
       const failed = labSession.attempts.find(({ result }) => result.verdict === 'failed');
+      // The stage would show an untouched, healthy cluster under the word "Failed".
+      if (failed && isInspection(failed)) return false;
       const attempts = labSession.attempts.filter((attempt) => attempt === failed || hasFault(attempt));
       const shown = failed ? attempts.slice(0, attempts.indexOf(failed) + 1) : attempts;
       if (shown.length === 0) return false;
       engine.show(null);
-      const recordings = shown.map(({ result, moments }) => new Recording({ trial: result.id, result }, moments));
+      const recordings = shown.map(
+        ({ result, scenario, moments }) => new Recording({ trial: result.id, title: scenario, result }, moments),
+      );
       const trials = attempts.map(({ result }) => result.id);
       labSession.show(new RecordingPlayer(recordings, engine.options.wallClock, trials));
+      return true;
+    },
+    /** Plays how the student's faults met a goal by breaking the cluster. Answers whether they have. */
+    async win(id: string) {
+      const { lab, world } = engine;
+      const registry = await labSession.catalogue.registry?.();
+      if (!registry || lab === null) return false;
+
+      const { recordWin } = await import('../../lab/grading/timing/record-win');
+      const goal = (await registry.catalogue.load(lab)).variantFor(world).goals.find((each) => each.id === id);
+      const win = goal && (await recordWin(goal, world));
+      if (!win || engine.lab !== lab) return false;
+
+      engine.show(null);
+      await labSession.play({ trial: id, title: win.title }, win.moments);
       return true;
     },
     /** Answers once the playback has reached its end, or was left. */

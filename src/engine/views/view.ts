@@ -231,7 +231,7 @@ export interface SavingView {
 /** An exam trial or a stress scenario that is being played in place of the current world. */
 export interface PlaybackView {
   readonly trial: string;
-  /** Absent for an exam trial, whose title is in `result`. */
+  /** An exam trial has its title in `result`, and here only the scenario in which it failed. */
   readonly title?: Translated;
   /** Of the run that is shown. A trial that was run again may have ended otherwise than in the exam. */
   readonly result?: ExamFault;

@@ -18,14 +18,13 @@ import type {
   TopologyFile,
   VariablesFile,
 } from './schema';
-import type { SearchKind } from './search-kinds';
 import type { StressKind } from './stress-kinds';
 import type { Values } from './variables';
 import type { WeaknessId } from './weakness-ids';
 
 /** A check of what the cluster does. Exactly one check is set. */
 export type Behaviour = Omit<BehaviourFile, 'servedAt' | 'survives' | 'brokenBy'> & {
-  readonly brokenBy?: { readonly kinds: readonly SearchKind[]; readonly lab: () => Lab };
+  readonly brokenBy?: Extract<BehaviourFile['brokenBy'], { faults: unknown }> & { readonly lab: () => Lab };
   readonly survives?: readonly StressKind[];
   /** With `survives`: the stress test as older formats know it. */
   readonly isBasic?: boolean;

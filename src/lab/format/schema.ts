@@ -68,6 +68,25 @@ const resource = field(expression.check(z.minLength(1)), {
 
 const rules = list(z.enum(RULE_IDS), 1);
 
+const puzzle = z.strictObject({
+  faults: field(list(z.enum(SEARCH_KINDS), 1), {
+    en: 'The kinds of faults that the student may choose from.',
+    ko: '학생이 고를 수 있는 장애의 종류입니다.',
+  }),
+  harm: optional(z.enum(['stays-down', 'active-twice', 'lost-writes']), {
+    en: 'The harm that counts. By default, any does.',
+    ko: '인정하는 피해입니다. 생략하면 모든 피해를 인정합니다.',
+  }),
+  fenceOutage: optional(seconds, {
+    en: 'In the replay, a failing fence device works again after at most this many seconds.',
+    ko: '재생할 때 펜스 장치의 장애는 늦어도 이 시간(초)이 지나면 해제됩니다.',
+  }),
+  text: optional(translated, {
+    en: 'Why the cluster broke. It is shown once the goal is met.',
+    ko: '클러스터가 무너진 이유입니다. 목표를 달성한 뒤에 보여 줍니다.',
+  }),
+});
+
 /** Checks of what the cluster does. They word their own reasons, and hints can diagnose them. */
 const behaviour = z.strictObject({
   fenceable: optional(
@@ -144,7 +163,7 @@ const behaviour = z.strictObject({
     en: 'In the exam: the search finds no harm when a fault of the first kind is followed by one of the second.',
     ko: '시험에 씁니다. 첫째 종류의 장애에 둘째 종류의 장애가 이어져도 탐색이 피해를 찾지 못합니다.',
   }),
-  brokenBy: optional(list(z.enum(SEARCH_KINDS), 1), {
+  brokenBy: optional(z.union([list(z.enum(SEARCH_KINDS), 1), puzzle]), {
     en: "In a goal: at most two such faults of the student's harm the lab's unchanged start.",
     ko: '목표에 씁니다. 학생이 주입한 이 종류의 장애(두 개까지)가 실습의 시작 상태에 피해를 줍니다.',
   }),

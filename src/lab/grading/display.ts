@@ -18,6 +18,8 @@ export interface DisplayedGoal {
   /** Met from the start, and to be kept so. */
   readonly guard?: boolean;
   readonly latent?: boolean;
+  /** Of a goal that is met by breaking the cluster. The text explains the win. */
+  readonly puzzle?: { readonly text?: Translated };
   readonly question?: { readonly choices: readonly string[]; readonly tries?: number } | null;
 }
 

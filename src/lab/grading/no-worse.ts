@@ -14,6 +14,7 @@ import { holds } from '../expressions/predicate';
 import type { Trial } from '../format/model';
 import { type SetupStages, setupStagesOf } from '../worlds/lab-world';
 import type { Comparison } from './failure';
+import { harmfulReboot } from './harmful-reboot';
 import { recordScenario } from './stress-check';
 import { costlyCrashes } from './weaknesses/crashes';
 import { addedSince } from './weaknesses/weakness';
@@ -113,8 +114,11 @@ async function explanation(stages: SetupStages, world: World, isStrict: boolean)
   const baseline = await baselineOf(world, { basic: !isStrict });
   const own = newFindings(baseline.world, stages).slice(0, FINDINGS_MAX);
   const reasons = new Map(own.map(({ rule, reason }) => [rule, reason]));
-  if (own.length > 0)
-    return { detail: [WEAKENED, ...own.map(({ text }) => text), ...reasons.values()].reduce((a, b) => joined(a, b)) };
+  if (own.length > 0) {
+    const detail = joined(WEAKENED, ...own.map(({ text }) => text), ...reasons.values());
+    const machines = own.flatMap((finding) => finding.machines ?? []);
+    return { detail, ...(await harmfulReboot(machines, baseline.world, stages[0])) };
+  }
   for await (const { text, result, scenario = result } of worsenings(stages[0], world, isStrict, false)) {
     if (!scenario || result?.verdict === 'skipped') return { detail: text };
     if (scenario.faults[0]?.kind === 'dependency') {

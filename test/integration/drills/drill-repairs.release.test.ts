@@ -1,5 +1,7 @@
 /** Drills as students and instructors meet them. `quorate drill check` proves their own cures. */
+
 import { beforeAll, describe, expect, test } from 'vitest';
+import { observe } from '../../../src/analysis/judge/observe';
 import { type AnswerKey, readAnswerKey } from '../../../src/drills/answer-key';
 import { BASES } from '../../../src/drills/bases';
 import type { Cause } from '../../../src/drills/cause';
@@ -16,7 +18,7 @@ import { studentEdition } from '../../../src/lab/format/student-edition';
 import { runExam } from '../../../src/lab/grading/exam';
 import { grade, unmetRequiredGoals } from '../../../src/lab/grading/goals';
 import { hintFor, LAST_HINT_STEP } from '../../../src/lab/grading/hints';
-import { runTrial } from '../../../src/lab/grading/trial';
+import { attemptTrial, runTrial } from '../../../src/lab/grading/trial';
 import { failedTrial } from '../../../src/lab/prover/play';
 import { Sandbox } from '../../../src/simulation/scripts/sandbox';
 import type { World } from '../../../src/world/world';
@@ -214,3 +216,20 @@ test.each(['394827-9nfl43', '994387-xsemu2kj6rfcwnk9l1'])(
   },
   300_000,
 );
+
+test('a target that was repaired but not saved fails in a replay of the reboot that loses it', async () => {
+  const drill: Drill = { seed: 7, base: 'san', causes: [cause('portal-group-disabled')], hasIncident: true };
+  const { lab, world } = await startOfDrill(drill);
+  const sandbox = new Sandbox(world);
+  const repair = `store# targetcli iscsi/{{iqn}}:{{store}}/tpg1 enable
+nodes# iscsiadm -m node --login; sleep 5; pcs resource cleanup`;
+  for (const step of stepsOf(repair, siteOf(drill.seed, BASES.san))) await sandbox.type(step);
+  await sandbox.wait(120_000);
+
+  const { result, scenario, moments } = await attemptTrial(lab.exam[0] as Trial, sandbox.world);
+  const isDown = (moment: World) =>
+    observe(moment).services.some(({ service, problem }) => problem && !service.isDisabled);
+  expect(result.detail.en).toContain('saveconfig.json');
+  expect(scenario?.en).toMatch(/reboot/);
+  expect([moments[0], moments.at(-1) as World].map(isDown)).toEqual([false, true]);
+});

@@ -1,9 +1,13 @@
 import { expect, test } from 'vitest';
 import { labCatalogue } from '../../../src/cli/labs';
 import type { Fault } from '../../../src/faults/fault';
+import { readLab } from '../../../src/lab/format/read-lab';
+import { releasedRevisions } from '../../../src/lab/format/released-revisions';
 import type { ActionFile } from '../../../src/lab/format/schema';
 import { performAction } from '../../../src/lab/grading/actions';
+import { grade } from '../../../src/lab/grading/goals';
 import { latchGoals } from '../../../src/lab/grading/settle';
+import { recordWin } from '../../../src/lab/grading/timing/record-win';
 import { Sandbox } from '../../../src/simulation/scripts/sandbox';
 
 const catalogue = labCatalogue();
@@ -33,18 +37,36 @@ test.each<[string, ActionFile[], RegExp]>([
   ['on a changed design', [typed('pcs node standby node2'), plug, minute], /^unmet: .*The cluster survives/],
   ['by a command', [typed('pcs resource disable web'), minute], /^unmet: You have not injected/],
   ['with three faults', [reboot, minute, reboot, { wait: 8 }, plug, minute], /^unmet: You have only two/],
-  ['with another kind', [{ unplug: 'node1 eth1' }], /^unmet: .*only these faults of nodes: reboot, power loss/],
+  ['with another kind', [{ unplug: 'node1 eth1' }], /^unmet: .*only these faults of nodes: power loss, reset, reboot/],
 ])('an attempt %s', async (_, actions, grade) => {
   expect((await attempt('break-reboot', ...actions)).grade).toMatch(grade);
 });
 
-test('a fence device that never works again is no achievement', async () => {
-  const faults: Fault[] = [
-    { kind: 'fence', machine: 'node1', state: 'fails' },
-    { kind: 'power', machine: 'node1', action: 'freeze' },
-  ];
-  const { grade } = await attempt('break-fencing', ...faults.map((fault) => ({ fault })), minute);
-  expect(grade).toMatch(/^unmet: No cluster recovers/);
+const freeze: Fault = { kind: 'power', machine: 'node1', action: 'freeze' };
+const fencing = (state: 'fails' | 'works'): ActionFile => ({ fault: { kind: 'fence', machine: 'node1', state } });
+
+test('a long outage of fencing wins only in the revision that allowed it, and only once it has ended', async () => {
+  const revision = releasedRevisions('break-fencing').find(({ releases }) => releases.includes('0.12.2'));
+  const released = readLab(null, revision!.files);
+  const { lab, sandbox } = await attempt('break-fencing', { fault: freeze }, fencing('fails'), minute);
+  expect((await grade(released, sandbox.world))[0]?.reason.en).toMatch(/^No cluster recovers/);
+
+  for (const action of [fencing('works'), minute]) await performAction(sandbox, action);
+  expect((await grade(released, sandbox.world))[0]?.verdict).toBe('met');
+  expect((await lab.grade(sandbox.world))[0]?.reason.en).toMatch(/\(10\.0 s\)\. The cluster survives/);
+});
+
+test('the replay of a win shows both failed attempts at fencing, and nothing that the student did afterwards', async () => {
+  const { lab, sandbox } = await attempt('break-fencing', { fault: freeze }, { wait: 5 }, fencing('fails'), minute);
+  await latchGoals(lab.lab, sandbox);
+  await performAction(sandbox, plug);
+
+  const { title, moments } = (await recordWin(lab.goals[0]!, sandbox.world))!;
+  const fencings = moments
+    .at(-1)!
+    .history.filter(({ kind, time }) => kind === 'pacemaker.fenced' && time > moments[0].now);
+  expect(title.en).toMatch(/\(5\.0 s\).*\(15\.0 s\) → web stays down/);
+  expect(fencings.map(({ facts }) => facts.ok)).toEqual([false, false]);
 });
 
 test('the exam finds the schedule again if only the damage was repaired', async () => {

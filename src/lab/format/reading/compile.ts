@@ -158,7 +158,8 @@ export class Compiler {
       survives: survives === 'all' ? allStressKinds(this.#features) : survives,
       ...(!this.#features.effects && { isBasic: true }),
     };
-    const broken = brokenBy && { brokenBy: { kinds: brokenBy, lab: this.lab } };
+    const puzzle = Array.isArray(brokenBy) ? { faults: brokenBy } : brokenBy;
+    const broken = puzzle && { brokenBy: { ...puzzle, lab: this.lab } };
     return {
       path,
       expression: holds ?? answer ?? null,

@@ -2,11 +2,11 @@
  * The check `brokenBy`. It plays the student's faults again in a copy of the lab's start, so nothing that was typed can
  * have a part in the harm.
  */
-import { baselineOf, forkOf } from '../../../analysis/stress/baseline';
+import { type Baseline, baselineOf, forkOf } from '../../../analysis/stress/baseline';
 import { type Fault, faultProblem } from '../../../faults/fault';
 import { memoize, weakMemoize } from '../../../kernel/memoize';
 import { unexcused } from '../../../search/excuses';
-import { isOutage } from '../../../search/harm';
+import { type Harm, isOutage } from '../../../search/harm';
 import { actionTitle } from '../../../search/messages';
 import { Run } from '../../../search/run';
 import type { Step } from '../../../search/schedule';
@@ -17,9 +17,18 @@ import type { Behaviour } from '../../format/model';
 import { startOf } from '../../worlds/start-of';
 import type { Failure } from '../failure';
 import { isAmong, kindsText } from './kinds';
-import { type Injection, isRepair, stepsOf } from './student-schedule';
+import { type Injection, isRepair, stepsOf, withBriefOutages } from './student-schedule';
 
 type Challenge = NonNullable<Behaviour['brokenBy']>;
+
+/** Faults that have done the harm, and the cluster in which they did. */
+export interface Win {
+  readonly baseline: Baseline;
+  readonly steps: readonly Step[];
+  readonly harm: Harm;
+  /** When the student can see it in their own cluster. */
+  readonly shownAt: Millis;
+}
 
 const FAULTS_MAX = 2;
 /** The student sees an outage for this long before it counts. The copy has waited much longer. */
@@ -40,6 +49,10 @@ const NO_FENCING = {
 const WATCH = { ko: '시계를 진행시키고 클러스터를 지켜보십시오.', en: 'Let the clock run, and watch the cluster.' };
 const ENDINGS = {
   survived: { ko: '클러스터가 견뎌 냅니다.', en: 'The cluster survives that.' },
+  otherHarm: {
+    ko: '피해는 생기지만 목표가 요구하는 피해가 아닙니다.',
+    en: 'That does harm, but not the harm that the goal asks for.',
+  },
   excused: {
     ko: '설계상 견딜 수 없는 손실이므로 인정되지 않습니다.',
     en: "That is a greater loss than the design is meant to bear, so it doesn't count.",
@@ -55,24 +68,30 @@ const ENDINGS = {
 const judgeOf = weakMemoize((challenge: Challenge) =>
   memoize((key: string) => {
     const { injections, ...student } = JSON.parse(key);
-    return startOf(challenge.lab(), student).then((start) => harmTime(challenge, injections, start));
+    return startOf(challenge.lab(), student).then((start) => judge(challenge, injections, start));
   }, ATTEMPTS_KEPT),
 );
 
-export async function unbroken(challenge: Challenge, { lab, tools, now }: World): Promise<Failure | null> {
-  // An imported world can hold anything here.
-  const all = (lab?.injected ?? []).filter(({ fault }) => faultProblem(fault) === null);
-  const first = all.findIndex(({ fault }) => !isRepair(fault as Fault));
-  if (first < 0) return { reason: NO_FAULT, isLasting: true };
-  const found = await judgeOf(challenge)(JSON.stringify({ injections: all.slice(first), tools, seed: lab?.seed }));
-  if (typeof found !== 'number') return { reason: found, isLasting: true };
-  return now < found ? { reason: WATCH } : null;
+export async function unbroken(challenge: Challenge, world: World): Promise<Failure | null> {
+  const found = await winIn(challenge, world);
+  if (!('harm' in found)) return { reason: found, isLasting: true };
+  return world.now < found.shownAt ? { reason: WATCH } : null;
 }
 
-/** When the harm shows, or why there is none. */
-async function harmTime({ kinds }: Challenge, injections: Injection[], start: World): Promise<Millis | Translated> {
+/** How the first `count` of the student's injections win, or why they don't. */
+export async function winIn(challenge: Challenge, { lab, tools }: World, count?: number): Promise<Win | Translated> {
+  // An imported world can hold anything here.
+  const all = (lab?.injected ?? []).slice(0, count).filter(({ fault }) => faultProblem(fault) === null);
+  const first = all.findIndex(({ fault }) => !isRepair(fault as Fault));
+  if (first < 0) return NO_FAULT;
+  return judgeOf(challenge)(JSON.stringify({ injections: all.slice(first), tools, seed: lab?.seed }));
+}
+
+async function judge(challenge: Challenge, injections: Injection[], start: World): Promise<Win | Translated> {
+  const { faults: kinds, fenceOutage } = challenge;
   const settled = await baselineOf(start);
-  const steps = stepsOf(injections, settled);
+  const injected = stepsOf(injections, settled);
+  const steps = injected && fenceOutage !== undefined ? withBriefOutages(injected, fenceOutage * 1000) : injected;
   if (!steps?.every(({ action }) => isAmong(action, kinds))) {
     const { ko, en } = kindsText(kinds);
     return {
@@ -89,7 +108,8 @@ async function harmTime({ kinds }: Challenge, injections: Injection[], start: Wo
   const origin = (injections[0] as Injection).at;
   const idle = forkOf(start);
   await idle.wait(Math.max(origin - start.now, 0) % HOUR_MS);
-  const run = new Run({ ...settled, world: idle.world });
+  const baseline = { ...settled, world: idle.world };
+  const run = new Run(baseline);
   const outcome = await run.play({ steps });
   if (!outcome || outcome.isUnfinished) return replayText(steps, outcome ? 'unfinished' : 'impossible');
   // The search knows an outage of fencing only as a second fault.
@@ -97,16 +117,24 @@ async function harmTime({ kinds }: Challenge, injections: Injection[], start: Wo
   const harms = first ? await unexcused(settled, { first, second }, outcome) : [];
   if (harms.length === 0)
     return replayText(steps, outcome.harms.some(({ kind }) => kind === 'stays-down') ? 'excused' : 'survived');
-  return origin + (harms.every(isOutage) ? (steps.at(-1) as Step).atMs + OUTAGE_SHOWN_MS : run.elapsedMs);
+
+  const harm = harms.find(({ kind }) => kind === (challenge.harm ?? kind));
+  if (!harm) return replayText(steps, 'otherHarm');
+  const shownAfter = harms.every(isOutage) ? (steps.at(-1) as Step).atMs + OUTAGE_SHOWN_MS : run.elapsedMs;
+  return { baseline, steps, harm, shownAt: origin + shownAfter };
 }
 
-function replayText(steps: readonly Step[], ending: keyof typeof ENDINGS): Translated {
+export function stepsText(steps: readonly Step[]): Translated {
   const unit = { ko: '초', en: ' s' };
-  const { ko, en } = inBoth((language) =>
+  return inBoth((language) =>
     steps
       .map(({ atMs, action }) => `${actionTitle(action)[language]} (${(atMs / 1000).toFixed(1)}${unit[language]})`)
       .join(', '),
   );
+}
+
+function replayText(steps: readonly Step[], ending: keyof typeof ENDINGS): Translated {
+  const { ko, en } = stepsText(steps);
   return {
     ko: `원래 설계에서 재생한 장애: ${ko}. ${ENDINGS[ending].ko}`,
     en: `Replayed on the original design: ${en}. ${ENDINGS[ending].en}`,

@@ -33,6 +33,20 @@ export function stepsOf(injections: readonly Injection[], baseline: Baseline): S
   return steps;
 }
 
+/** Ends each outage of fencing after `longestMs`, unless the student ended it sooner. */
+export function withBriefOutages(steps: readonly Step[], longestMs: Millis): Step[] {
+  const brief = steps.flatMap((step): Step[] => {
+    const { atMs, action } = step;
+    if (action.kind === 'repair' && action.of.kind === 'fence-outage') return [];
+    if (action.kind !== 'fence-outage') return [step];
+
+    const cleared = steps.find((other) => other.action.kind === 'repair' && other.action.of === action);
+    const end = Math.min(atMs + Math.round(longestMs), cleared?.atMs ?? Number.POSITIVE_INFINITY);
+    return [step, { atMs: end, action: { kind: 'repair', of: action } }];
+  });
+  return brief.sort((a, b) => a.atMs - b.atMs);
+}
+
 export function isRepair(fault: Fault): boolean {
   if (fault.kind === 'power') return fault.action === 'on' || fault.action === 'thaw';
   if (fault.kind === 'link') return !(fault.cut || fault.loss || fault.delay || fault.flap);

@@ -51,7 +51,7 @@ export default function PlaybackBanner({ playback }: { playback: PlaybackView })
       <p>
         <b aria-live="polite">{trial === '' ? t.lecture : heading}</b>{' '}
         <small>
-          {isFrozen && `${translate(result.title)} `}
+          {isFrozen && `${playback.title ? translate(playback.title) : failureReport(result, language).test} · `}
           {finale && !isFrozen && `${t.part(finale.indexOf(trial) + 1, finale.length)} · `}
           {trial !== '' && (isDebugging ? t.debugging : isFrozen ? t.playbackFailed(time) : t.playback(time, over))}
         </small>

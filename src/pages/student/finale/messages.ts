@@ -1,8 +1,8 @@
 import type { Catalog } from '../../../text/translated';
 
 const en = {
-  playback: (time: string, over: boolean) => `A copy of your cluster, ${over ? 'at the end, ' : ''}after ${time}`,
-  playbackFailed: (time: string) => `A copy of your cluster, at the moment of failure, after ${time}`,
+  playback: (time: string, over: boolean) => `A copy of your machines, ${over ? 'at the end, ' : ''}after ${time}`,
+  playbackFailed: (time: string) => `A copy of your machines, at the moment of failure, after ${time}`,
   lecture: 'The lecturer’s cluster',
   endPlayback: 'Back to my cluster',
   part: (at: number, of: number) => `Replay ${at} of ${of}`,
@@ -29,12 +29,14 @@ const en = {
       ? `In ${tests} tests your clients waited up to ${time} longer. Replay them to see what the cluster was waiting for.`
       : `In one test your clients waited ${time} longer. Replay it to see what the cluster was waiting for.`,
   replay: 'Replay this test',
+  replayWin: 'Replay how it broke',
+  noWin: 'Your faults don’t break the current version of this lab, so there is no replay. The goal stays met.',
   stress: 'Try more faults',
 };
 
 const ko: typeof en = {
-  playback: (time, over) => `클러스터의 복사본, ${time} 뒤${over ? ' (끝)' : ''}`,
-  playbackFailed: (time) => `클러스터의 복사본, ${time} 뒤 (실패한 순간)`,
+  playback: (time, over) => `머신의 복사본, ${time} 뒤${over ? ' (끝)' : ''}`,
+  playbackFailed: (time) => `머신의 복사본, ${time} 뒤 (실패한 순간)`,
   lecture: '강사의 클러스터',
   endPlayback: '내 클러스터로 돌아가기',
   part: (at, of) => `재생 ${at}/${of}`,
@@ -59,6 +61,8 @@ const ko: typeof en = {
   slower: (tests, time) =>
     `테스트 ${tests}개에서 서비스가 ${tests > 1 ? '최대 ' : ''}${time} 더 오래 중단되었습니다. 재생하여 클러스터가 무엇을 기다리는지 확인하십시오.`,
   replay: '이 테스트 재생',
+  replayWin: '무너진 과정 재생',
+  noWin: '주입한 장애로는 이 실습의 현재 버전이 무너지지 않아 재생할 수 없습니다. 달성한 목표는 유지됩니다.',
   stress: '다른 장애도 시험하기',
 };
 

@@ -1,4 +1,4 @@
-import { useEffect, useRef, useState } from 'react';
+import { lazy, Suspense, useEffect, useRef, useState } from 'react';
 import type { Goal } from '../../../engine/ports';
 import type { LabView } from '../../../engine/views/view';
 import { awaitsGrading, HIDDEN, isConcealed } from '../../../lab/grading/display';
@@ -12,6 +12,8 @@ import { Hints } from './Hints';
 import { useIsChallenge } from './Mode';
 import { labMessages } from './messages';
 import { scrollIntoText } from './scrolling';
+
+const PuzzleWin = lazy(() => import('../finale/PuzzleWin'));
 
 /** Each verdict has its own shape, so that it doesn't depend on colour alone. */
 function VerdictMark({ verdict, label }: { verdict: Verdict['verdict'] | 'checking'; label: string }) {
@@ -86,6 +88,7 @@ export function GoalRow({ goal, lab, isCurrent, onSelect, onHint }: Props) {
         </p>
         {goal.question && <Answer goal={goal} lab={lab} isMet={state === 'met'} />}
         {reason !== '' && <p className="goal-reason">{reason}</p>}
+        <Suspense>{goal.puzzle && <PuzzleWin goal={goal} verdict={verdict?.verdict} />}</Suspense>
         {needsWork && <Hints hints={hints} />}
         {isChallenge && needsWork && stepsLeft === 1 && <p className="goal-reason">{t.revealsCommand}</p>}
         {noHint && <p className="goal-reason">{t.noHint}</p>}

@@ -47,7 +47,8 @@ export function useLeading(step: RefObject<HTMLElement | null>, progress: number
       const top = offsetInText(done, text);
       const hasScrolled = reader.current !== null && reader.current.top !== text.scrollTop;
       // On a return to the lab, earlier steps have been read.
-      const rest = before === null || stopAt.current === null ? undefined : done.children[stopAt.current];
+      const unreadBlock = stopAt.current === null ? done.querySelector('.puzzle-win') : done.children[stopAt.current];
+      const rest = before === null ? undefined : unreadBlock;
       const next = rest ? offsetInText(rest, text) : top + done.getBoundingClientRect().height;
       const distance = next - NEXT_STEP_AT * text.clientHeight;
       if (distance <= 0 || (hasScrolled && top >= text.clientHeight)) return;

@@ -64,3 +64,16 @@ test('marks at the same time are spread out, and the more important one gets the
   expect([first?.side, second?.side]).toEqual([null, 'right']);
   expect(second?.x).toBeGreaterThan(108);
 });
+
+test.each([
+  [111, 'recovery'],
+  [390, 'stalled'],
+])('a failed start that is tried again at %i s ends in the phase %s', (retry, name) => {
+  const history = historyOf(
+    ...FAILOVER.slice(0, -1),
+    [110, 'resource.failed', { resource: 'db', operation: 'start' }],
+    [retry, 'pacemaker.transition', { changes: ['Start db n1'] }],
+    [retry + 60, 'resource.started', { resource: 'db' }],
+  );
+  expect(incidentsOf(history, 500_000)[0]?.phases.at(-1)?.name).toBe(name);
+});

@@ -2,7 +2,7 @@ import type { HistoryEntry } from '../../../world/history';
 import type { Millis } from '../../../world/time';
 import type { Range } from './axis';
 
-export type PhaseName = 'token' | 'detection' | 'membership' | 'ticket' | 'fencing' | 'recovery' | 'danger';
+export type PhaseName = 'token' | 'detection' | 'membership' | 'ticket' | 'fencing' | 'recovery' | 'stalled' | 'danger';
 
 export interface Phase extends Range {
   readonly name: PhaseName;
@@ -67,6 +67,10 @@ class IncidentBuilder {
   readonly #planned = new Set<string>();
   #plannedAt: Millis = 0;
   #isActiveTwice = false;
+  /** When each resource that has not started since first failed to. */
+  readonly #failedStarts = new Map<string, Millis>();
+  /** A resource stayed down after a failed start, instead of being tried elsewhere at once. */
+  #hasStalled = false;
 
   constructor(symptom: HistoryEntry, faults: readonly HistoryEntry[]) {
     const { kind, time, facts } = symptom;
@@ -133,8 +137,23 @@ class IncidentBuilder {
       if (this.#awaited === 'fencing') this.#close('fencing', this.#plannedAt);
       this.#close('recovery', time);
     }
+    this.#watchStarts(entry);
     if (kind === 'danger.active-twice' || kind === 'danger.mounted-twice') this.#isActiveTwice = true;
     if (kind === 'pacemaker.transition') this.#plannedAt = time;
+  }
+
+  #watchStarts(entry: HistoryEntry): void {
+    const { kind, time, facts } = entry;
+    const resource = baseName(facts.resource);
+    const failedAt = this.#failedStarts.get(resource) ?? time;
+    if (kind === 'resource.failed' && facts.operation === 'start') this.#failedStarts.set(resource, failedAt);
+    else if (isRecovery(entry) && this.#failedStarts.delete(resource))
+      this.#hasStalled ||= this.#plannedAt - failedAt > FOLLOWS_MS;
+  }
+
+  get #ending(): PhaseName {
+    if (this.#isActiveTwice) return 'danger';
+    return this.#hasStalled ? 'stalled' : 'recovery';
   }
 
   #plan(changes: unknown): void {
@@ -148,7 +167,7 @@ class IncidentBuilder {
     const open: Phase[] =
       this.#awaited && isLast ? [{ name: this.#awaited, from: this.#end, to: end, isOpen: true }] : [];
     const phases = [...this.#phases, ...open].map(
-      (phase): Phase => (phase.name === 'recovery' && this.#isActiveTwice ? { ...phase, name: 'danger' } : phase),
+      (phase): Phase => (phase.name === 'recovery' ? { ...phase, name: this.#ending } : phase),
     );
     return { fault: this.fault, from: this.from, to: phases.at(-1)?.to ?? this.#active, phases };
   }

@@ -30,6 +30,7 @@ const en = {
     ticket: 'ticket failover',
     fencing: 'fencing',
     recovery: 'recovery',
+    stalled: 'failed to start',
     danger: 'active twice',
   },
   aboutPhase: {
@@ -39,6 +40,7 @@ const en = {
     ticket: 'The ticket must expire before another site may take it.',
     fencing: 'The DC has the node fenced. This includes electing a DC and any fencing delay.',
     recovery: 'Pacemaker starts the affected resources again.',
+    stalled: 'A resource failed to start, and stayed down until a much later attempt.',
     danger: 'A resource was started while it was still active elsewhere. That is no recovery.',
   },
   scrubber: {
@@ -104,6 +106,7 @@ const ko: TimelineMessages = {
     ticket: '티켓 이전',
     fencing: '펜싱',
     recovery: '복구',
+    stalled: '시작 실패',
     danger: '중복 실행',
   },
   aboutPhase: {
@@ -113,6 +116,7 @@ const ko: TimelineMessages = {
     ticket: '티켓이 만료되어야 다른 사이트가 가져갈 수 있습니다.',
     fencing: 'DC가 노드를 펜싱합니다. DC 선출과 펜싱 지연 시간도 포함됩니다.',
     recovery: 'Pacemaker가 영향을 받은 리소스를 다시 시작합니다.',
+    stalled: '리소스가 시작에 실패하여, 한참 뒤에 다시 시도할 때까지 중단되어 있었습니다.',
     danger: '다른 노드에서 아직 실행 중인 리소스를 시작했습니다. 복구된 것이 아닙니다.',
   },
   scrubber: {

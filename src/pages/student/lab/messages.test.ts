@@ -1,0 +1,13 @@
+import { expect, test } from 'vitest';
+import { finaleMessages } from '../finale/messages';
+import { labMessages } from './messages';
+
+test.each(['en', 'ko'] as const)(
+  "what is said about a test claims no cluster, which some labs don't have (%s)",
+  (language) => {
+    const { examOffered, testExplained, examPassed, examFailed } = labMessages[language];
+    const { playback, playbackFailed } = finaleMessages[language];
+    for (const text of [examOffered, testExplained, examPassed, examFailed, playback('', true), playbackFailed('')])
+      expect(text).not.toMatch(/cluster|클러스터/);
+  },
+);
