@@ -32,6 +32,11 @@ export class LabProgress {
     return this.#marks;
   }
 
+  /** Unlike `readMarks`, it leaves marks alone that have been read before. */
+  async loadMarks(): Promise<void> {
+    if (!this.#marksRead) await this.readMarks();
+  }
+
   async readMarks(): Promise<void> {
     this.#marks = { ...this.#marks, ...(await this.#store.read('marks')) };
     this.#marksRead = true;

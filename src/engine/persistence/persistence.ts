@@ -150,7 +150,7 @@ export class Persistence {
     this.autosave.noteAction();
   }
 
-  /** Reads the extras, once. Deferred until after the first prompt. */
+  /** Reads the extras, and the marks if they are still unread, once. Deferred until after the first prompt. */
   restore(lab: string | null): Promise<void> {
     this.#restoring ??= this.#restore(lab);
     return this.#restoring;
@@ -158,7 +158,7 @@ export class Persistence {
 
   async #restore(lab: string | null): Promise<void> {
     this.#storedExtras = [null, null];
-    const extras = await this.#options.store.read('beside').catch(() => null);
+    const [extras] = await Promise.all([this.#options.store.read('beside'), this.progress.loadMarks()]).catch(() => []);
     if (extras?.lab === lab) {
       this.checkpoints.prepend(extras.undo);
       this.#options.onUndoRestored(extras.undo);

@@ -41,7 +41,8 @@ function demandedValues(lab: Lab): string[] {
       expression ?? '',
       probe?.run.replace(/^\s*#.*/gm, '') ?? '',
       probe?.shows ?? '',
-      ...valuesIn(behaviour),
+      // A puzzle's text explains the win, and checks nothing.
+      ...valuesIn(behaviour?.brokenBy?.faults ?? behaviour),
     ]),
   );
   // Expressions name volume groups and volumes as fields.
