@@ -19,6 +19,7 @@ import type { ToolSetName } from '../world/tool-set';
 import type { World } from '../world/world';
 import type { ExamResult, Hint } from './ports';
 import type { RehearsalView } from './rehearsal';
+import type { StageRequest } from './stage/stage-view';
 import type { Download, Transfer, Upload } from './terminals/transfer-types';
 import type { BranchName, PublicView, Speed, ViewDiff } from './views/view';
 
@@ -56,6 +57,8 @@ export interface Requests {
   look: { params: { branch: BranchName; time: Millis | null }; answer: null };
   /** Continues from the displayed past moment. The abandoned future becomes the other branch. */
   fork: { params: null; answer: null };
+  /** Chooses the picture that the view's `stage` holds from now on; null for none. */
+  stage: { params: StageRequest | null; answer: null };
   courses: { params: null; answer: BranchHistories };
   /** The cluster's state at a moment, without displaying it. A null `time` means the end of the branch. */
   glance: { params: { branch: BranchName; time: Millis | null }; answer: ClusterSnapshot };
@@ -314,6 +317,7 @@ const READ_ONLY_REQUESTS: readonly RequestName[] = [
   'erratum',
   'export',
   'look',
+  'stage',
   'courses',
   'glance',
   'share',

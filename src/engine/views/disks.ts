@@ -12,17 +12,22 @@ import type { World } from '../../world/world';
 import type { DiskAccess, DiskUserView, DiskView, LayerView } from './disk-view';
 
 /** A shared disk, whether an iSCSI backstore or an image file. */
-interface SharedDisk extends Pick<DiskView, 'id' | 'name' | 'server' | 'size'> {
+export interface SharedDisk extends Pick<DiskView, 'id' | 'name' | 'server' | 'size'> {
   readonly extents: readonly Extent[];
   readonly registrations: readonly Registration[];
   readonly isSeenAs: (device: BlockDevice) => boolean;
 }
 
+export function sharedDisksOf(world: World): SharedDisk[] {
+  const machines = Object.values(world.machines);
+  const disks = machines.flatMap((machine) => [...exported(world, machine), ...sharedImages(machines, machine)]);
+  return [...disks, ...unserved(machines, disks)];
+}
+
 /** The shared disks, for the topology view. */
 export function disksOf(world: World): DiskView[] {
   const machines = Object.values(world.machines);
-  const disks = machines.flatMap((machine) => [...exported(world, machine), ...sharedImages(machines, machine)]);
-  return [...disks, ...unserved(machines, disks)].map((disk) => {
+  return sharedDisksOf(world).map((disk) => {
     const { id, name, server, size, extents, isSeenAs } = disk;
     const paths = machines
       .map((machine) => ({ machine, devices: Object.values(machine.devices ?? {}).filter(isSeenAs) }))

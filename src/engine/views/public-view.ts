@@ -2,6 +2,7 @@ import { toolSetOf } from '../../kernel/tool-set';
 import { isLocked } from '../../simulation/locks';
 import type { EngineContext } from '../context';
 import { isUntouched } from '../replay/input-log';
+import { withholdsSubjects } from '../stage/stage-view';
 import { concealed } from './concealment';
 import type { PublicView } from './view';
 
@@ -47,6 +48,9 @@ export function publicViewOf(engine: EngineContext): PublicView {
     refusals: world === engine.world && !withholdsCauses(engine) ? engine.refusals.viewsOf(world) : [],
     repairs: projector.repairs(world),
     locked: engine.world.lab?.locked ?? NO_LOCKS,
+    stage: withholdsSubjects(engine.world.lab?.locked ?? NO_LOCKS)
+      ? null
+      : projector.stage(world, labSession.mode === 'challenge' && engine.lab !== null),
     undo: undo ? { label: undo.label, count: checkpoints.count } : null,
     hasWork: !isUntouched(timeline.log.branch),
     past: timeline.past,

@@ -11,6 +11,8 @@ export interface CopyView {
   readonly upstream?: string | undefined;
   readonly lsn: string;
   readonly timeline: number;
+  /** Its commits after the point where the newest primary's timeline branched off, which that primary will never get. */
+  readonly stranded?: { readonly commits: number; readonly missingOn: string };
 }
 
 /** One machine's part in a VRRP instance. */

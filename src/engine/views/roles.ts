@@ -3,6 +3,8 @@ import { copiesOn } from '../../servers/postgresql/copies';
 import { lsnText } from '../../servers/postgresql/lsn';
 import type { Postmaster } from '../../servers/postgresql/postmaster';
 import { stallsCommits } from '../../servers/postgresql/stall';
+import { historyOf } from '../../servers/postgresql/timelines';
+import { commitsOutside } from '../../servers/postgresql/wal';
 import { serversOn } from '../../servers/sql/server';
 import type { Machine } from '../../world/machine';
 import type { World } from '../../world/world';
@@ -10,13 +12,18 @@ import type { CopyView, RolesView, RouterView } from './role-view';
 
 /** A database that exists only once has no roles to tell apart. */
 function copiesIn(machines: readonly Machine[]): CopyView[] {
-  const all = machines.flatMap((machine) => copiesOn(machine).map((copy) => ({ ...copy, machine: machine.name })));
-  return all.flatMap(({ machine, system, role, isRunning, upstream, position, timeline }) => {
+  const all = machines.flatMap((machine) =>
+    copiesOn(machine).map((copy) => ({ ...copy, machine: machine.name, directory: { machine, root: copy.datadir } })),
+  );
+  return all.flatMap(({ machine, system, role, isRunning, upstream, position, timeline, directory }) => {
     const same = all.filter((copy) => copy.system === system);
     if (same.length < 2) return [];
     // A standby notices only after a timeout that its server is gone.
     const source = same.find((copy) => copy.machine === upstream && copy.isRunning);
     const isSync = source?.standbys.some((standby) => standby.machine === machine && standby.isSync) ?? false;
+    const successor = same.find((copy) => copy.isRunning && copy.role === 'primary' && copy.timeline > timeline);
+    const commits =
+      successor && commitsOutside(directory, timeline, historyOf(successor.directory, successor.timeline));
     return {
       machine,
       system,
@@ -26,6 +33,7 @@ function copiesIn(machines: readonly Machine[]): CopyView[] {
       upstream: source?.machine,
       lsn: lsnText(position),
       timeline,
+      ...(successor && commits ? { stranded: { commits, missingOn: successor.machine } } : {}),
     };
   });
 }

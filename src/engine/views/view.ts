@@ -15,6 +15,7 @@ import type { ToolSetName } from '../../world/tool-set';
 import type { Marks } from '../persistence/marks';
 import type { LargeFile } from '../persistence/world-size';
 import type { ExamFault, ExamResult, Hint, LabSummary } from '../ports';
+import type { StageView } from '../stage/stage-view';
 import type { DiskView } from './disk-view';
 import type { MachineDetails } from './machine-details';
 import { type MechanismView, NO_MECHANISM } from './mechanism-view';
@@ -283,6 +284,8 @@ export interface PublicView {
   readonly refusals: readonly RefusalView[];
   /** For each thing that is broken, including the network, the fault request that repairs it. */
   readonly repairs: readonly Fault[];
+  /** The answer to the `stage` request. */
+  readonly stage: StageView<PublicView> | null;
   /** The aids that the open lab withholds. */
   readonly locked: readonly Lock[];
   readonly health: Health;
@@ -387,6 +390,7 @@ export const EMPTY_VIEW: PublicView = {
   blocks: [],
   refusals: [],
   repairs: [],
+  stage: null,
   locked: [],
   health: NO_CLUSTER,
   undo: null,

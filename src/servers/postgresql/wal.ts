@@ -3,7 +3,7 @@ import type { Store } from '../sql/store';
 import { databasesIn, folderOf } from './catalogue';
 import { type Control, decode } from './control';
 import { isSegmentName, segmentName } from './lsn';
-import { type DataDirectory, type History, historyOf, timelineAt } from './timelines';
+import { type DataDirectory, divergence, type History, historyOf, timelineAt } from './timelines';
 
 /** Replaces what lies between a line's first `head` and last `tail` characters. */
 type Splice = readonly [head: number, tail: number, text: string];
@@ -69,6 +69,18 @@ export function recordAt({ machine, root }: DataDirectory, history: History, pos
     if (record?.timeline === timelineAt(history, position)) return record;
   }
   return undefined;
+}
+
+/** Counts the commits that a data directory has logged since its history and another parted. */
+export function commitsOutside(directory: DataDirectory, timeline: number, other: History): number {
+  const history = historyOf(directory, timeline);
+  let commits = 0;
+  let record = recordAt(directory, history, divergence(history, other).end);
+  while (record) {
+    if (record.kind === 'commit') commits++;
+    record = recordAt(directory, history, record.end);
+  }
+  return commits;
 }
 
 export const segmentsIn = (store: Store) => store.entries('pg_wal').filter(isSegmentName).sort();

@@ -15,7 +15,7 @@ export interface Settings {
   /** Announces terminal output to screen readers. */
   screenReader: boolean;
   preset: Preset;
-  /** Whether the latest activity was about faults, so that a reload begins in its layout. */
+  /** Whether the latest activity had the wide stage, so that a reload begins in its layout. The name is stored. */
   isAboutFaults?: boolean;
   /** Dock layouts customised by the user. */
   layouts: Partial<Record<LayoutName, unknown>>;

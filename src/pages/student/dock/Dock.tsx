@@ -16,6 +16,7 @@ import { firstMachineOf } from './first-machine';
 import { type PanelKind, TOPOLOGY, terminalTab, terminalTabId } from './layouts';
 import { useDock } from './presets';
 import { SidePanel } from './SidePanel';
+import { offerStageSlot } from './stage-slot';
 
 function machineOf(node: TabNode): string {
   return (node.getConfig() as { machine?: string } | undefined)?.machine ?? '';
@@ -177,6 +178,9 @@ const DockLayout = memo(function DockLayout({ model }: { model: Model }) {
       realtimeResize={false}
       keyMap={{ closeTab: undefined, renameTab: undefined }}
       i18nTranslator={translator}
+      onRenderTabSet={(node, values) => {
+        if (node.getSelectedNode()?.getId() === TOPOLOGY) values.buttons.push(<div key="stage" ref={offerStageSlot} />);
+      }}
       onRenderTab={(node, values) => {
         if (node.getComponent() === 'terminal') values.content = <TerminalTab machine={machineOf(node)} />;
       }}

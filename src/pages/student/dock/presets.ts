@@ -6,7 +6,7 @@ import { type LayoutName, type Preset, useSettings } from '../../shared/state/se
 import { terminalOf } from '../../shared/terminals/pool';
 import { addExtra, extrasOf, frontOf, pinLab } from './extra-tabs';
 import { defaultLayout, refitted, type Screen, terminalTabId } from './layouts';
-import { isAboutFaults } from './subject';
+import { hasWideStage } from './subject';
 
 export const PRESETS: readonly Preset[] = ['student', 'two-terminals', 'picture-first', 'timeline'];
 
@@ -75,7 +75,7 @@ function firstLayout(): { model: Model } {
   // The engine has yet to name the activity, but a link already does.
   const address = new URLSearchParams(location.hash.slice(1));
   if (address.has('lab') || address.has('cluster'))
-    set({ isAboutFaults: address.has('cluster') || isAboutFaults(`lab ${address.get('lab')}`) });
+    set({ isAboutFaults: address.has('cluster') || hasWideStage(`lab ${address.get('lab')}`) });
   const model = loadModel(baseLayout());
   if (layoutFor(model) !== 'reading') return watched(baseLayout(), model);
   const reading = loadModel('reading');
@@ -100,10 +100,11 @@ export function resetLayout(): void {
 }
 
 // Only once an entry has ended, since it may pass through other activities.
-useSession.subscribe(({ activity, entering }, before) => {
+useSession.subscribe(({ activity, entering, view }, before) => {
   if (entering || !before.entering || activity === null) return;
   const former = baseLayout();
-  useSettings.getState().set({ isAboutFaults: isAboutFaults(activity) });
+  const hasSubject = view.labs.some(({ id, subject }) => id === view.labId && subject);
+  useSettings.getState().set({ isAboutFaults: hasSubject || hasWideStage(activity) });
   if (baseLayout() === former) return;
   const { model } = useDock.getState();
   if (layoutFor(model) === 'reading') {

@@ -1,4 +1,5 @@
 import type { MachineView } from '../../../engine/views/view';
+import { entryOf } from '../../../kernel/records';
 import { useMessages } from '../../messages';
 import { Control } from './Control';
 import { useDrawing } from './drawing';
@@ -11,12 +12,16 @@ export const PLUG_GLYPHS = { up: 'check', down: 'dash', unplugged: 'cross' } as 
 /** A machine's cables to one network. */
 export function Plugs({ machine, network }: { machine: MachineView; network: string }) {
   const t = useMessages(topologyMessages).topology;
-  const toggle = useDrawing().actions.toggleCable;
+  const { view, actions } = useDrawing();
+  const toggle = actions.toggleCable;
+  const isActive = entryOf(view.networks, network)?.active;
   return machine.nics
     .filter((nic) => nic.network === network && !nic.kind)
     .map((nic) => {
-      const state = !nic.plugged ? 'unplugged' : nic.up && machine.power === 'running' ? 'up' : 'down';
-      const facts = [nic.name, ...nic.addresses, !nic.plugged && t.unplugged].filter(Boolean).join(' ');
+      const state = !nic.plugged || !isActive ? 'unplugged' : nic.up && machine.power === 'running' ? 'up' : 'down';
+      const facts = [nic.name, ...nic.addresses, !nic.plugged && t.unplugged, !isActive && t.networkInactive]
+        .filter(Boolean)
+        .join(' ');
       const label = `${toggle ? (nic.plugged ? t.cut : t.plug)(machine.name, network) : machine.name} (${facts})`;
       return (
         <Control

@@ -14,6 +14,8 @@ import { Headline } from './Headline';
 import { liveActions } from './live-actions';
 import { LiveClock } from './mechanism/LiveClock';
 import { topologyMessages } from './messages';
+import { StageBar } from './subjects/StageBar';
+import { useStage } from './subjects/use-stage';
 import { Topology } from './Topology';
 import { useDrawnView } from './use-drawn-view';
 
@@ -24,10 +26,13 @@ const MachineDetails = lazy(() => import('./MachineDetails'));
 const MachineList = lazy(() => import('./MachineList'));
 const CutNote = lazy(() => import('./CutNote'));
 const PowerMenu = lazy(() => import('./PowerMenu'));
+const SubjectPicture = lazy(() => import('./subjects/SubjectPicture'));
+const RebootNote = lazy(() => import('./subjects/RebootNote'));
+const Refusals = lazy(() => import('./subjects/Refusals'));
 const Legend = lazy(() => import('./Legend'));
 
-/** The headline and the narration. */
-const TEXT_HEIGHT = 84;
+/** The subjects, the headline and the narration. */
+const TEXT_HEIGHT = 112;
 /** From this width on, the details of a selection stand beside the drawing. */
 const WIDE_FROM = 760;
 
@@ -35,7 +40,11 @@ const WIDE_FROM = 760;
 export function TopologyPanel() {
   const core = useMessages();
   const t = useMessages(topologyMessages).topology;
-  const view = useDrawnView();
+  const live = useDrawnView();
+  const stage = useStage();
+  const copy = stage.shown?.rebooted?.scene;
+  const view = copy ?? live;
+  const hasRefusals = useSession((session) => session.view.refusals.length > 0);
   const selection = useSession((session) => session.selection);
   const [panel, { width, height }] = useSize<HTMLElement>();
   const [asList, setAsList] = useState(false);
@@ -56,33 +65,49 @@ export function TopologyPanel() {
   const isWide = width >= WIDE_FROM;
   return (
     <section
-      className={classes('topology-panel', isWide && 'is-wide')}
+      className={classes('topology-panel', isWide && 'is-wide', copy && 'is-copy')}
       ref={panel}
       aria-label={core.landmarks.topology}
     >
       <PlaybackBar />
-      <Headline view={view}>
-        <button
-          type="button"
-          className="bar-button"
-          aria-pressed={hasLegend}
-          onClick={() => useSession.setState({ selection: hasLegend ? null : { kind: 'legend' } })}
-        >
-          {t.legend}
-        </button>
-        <button
-          type="button"
-          className="bar-button topology-switch"
-          aria-pressed={asList}
-          aria-label={t.asList}
-          title={t.asList}
-          onClick={() => setAsList(!asList)}
-        >
-          <ListIcon />
-        </button>
+      {stage.isOffered && <StageBar stage={stage} isWide={isWide} />}
+      <Headline view={view} summary={stage.shown?.diagram?.summary}>
+        {stage.subject === 'cluster' && !copy && (
+          <>
+            <button
+              type="button"
+              className="bar-button"
+              aria-pressed={hasLegend}
+              onClick={() => useSession.setState({ selection: hasLegend ? null : { kind: 'legend' } })}
+            >
+              {t.legend}
+            </button>
+            <button
+              type="button"
+              className="bar-button topology-switch"
+              aria-pressed={asList}
+              aria-label={t.asList}
+              title={t.asList}
+              onClick={() => setAsList(!asList)}
+            >
+              <ListIcon />
+            </button>
+          </>
+        )}
       </Headline>
       {Object.keys(view.machines).length === 0 ? (
         <p className="empty">{t.nothing}</p>
+      ) : stage.subject !== 'cluster' ? (
+        <Suspense fallback={<div className="topology" />}>
+          <SubjectPicture
+            subject={stage.subject}
+            diagram={stage.shown?.diagram}
+            view={view}
+            actions={copy ? undefined : actions}
+          />
+        </Suspense>
+      ) : copy ? (
+        <Topology view={copy} headline={false} />
       ) : asList ? (
         <Suspense>
           <MachineList view={view} actions={actions} />
@@ -100,12 +125,13 @@ export function TopologyPanel() {
           />
         </LiveClock>
       )}
+      <Suspense>{stage.reboot ? <RebootNote stage={stage} /> : hasRefusals && <Refusals stage={stage} />}</Suspense>
       {cut ? (
         <Suspense>
           <CutNote key={JSON.stringify(cut)} cut={cut} close={closeNote} />
         </Suspense>
       ) : (
-        !selection && <Notice view={view} />
+        !selection && stage.subject === 'cluster' && !stage.reboot && <Notice view={view} />
       )}
       <Suspense>
         <Selected actions={actions} />

@@ -33,13 +33,20 @@ export default function Roles({ row }: { row: Row }) {
         {(_, column) =>
           placed
             .filter(({ at }) => at === column)
-            .map(({ machine, role, detail, state, from }) => (
+            .map(({ machine, role, detail, loss, state, from }) => (
               <span
                 key={`${role} ${detail}`}
                 className={classes('rail-tag replica', `is-${state}`, from >= 0 && arrowFrom(from, column))}
                 data-role={machine}
               >
-                <strong>{role}</strong> <span>{detail}</span>
+                <strong>{role}</strong>{' '}
+                {loss ? (
+                  <b className="replica-loss" title={detail}>
+                    {loss}
+                  </b>
+                ) : (
+                  <span>{detail}</span>
+                )}
               </span>
             ))
         }

@@ -18,6 +18,8 @@ const en = {
     sync: 'Sync standby',
     stopped: (role: string) => `${role}, stopped`,
     position: (lsn: string, timeline: number) => `${lsn} · timeline\u00a0${timeline}`,
+    stranded: (commits: number, primary: string) =>
+      `${commits} ${commits === 1 ? 'commit' : 'commits'} missing on ${primary}`,
     streaming: (from: string) => `streaming from ${from}`,
     apart: (machines: string) => `not streaming to ${machines}`,
     none: 'no primary is running',
@@ -57,6 +59,7 @@ const ko: ServiceMessages = {
     sync: '동기 스탠바이',
     stopped: (role) => `${role}, 정지됨`,
     position: (lsn, timeline) => `${lsn} · 타임라인\u00a0${timeline}`,
+    stranded: (commits, primary) => `${primary}에 없는 커밋 ${commits}건`,
     streaming: (from) => `${from}에서 복제 중`,
     apart: (machines) => `${machines} 복제 중단`,
     none: '실행 중인 프라이머리 없음',

@@ -6,6 +6,8 @@ interface Member {
   readonly machine: string;
   readonly role: string;
   readonly detail: string;
+  /** Work that only this member has. */
+  readonly loss?: string;
   readonly state: 'primary' | 'secondary' | 'absent';
   /** The machine that it receives data or advertisements from. */
   readonly source?: string | undefined;
@@ -27,10 +29,11 @@ const leadersOf = (members: readonly Member[]) =>
 
 function databaseGroup(key: string, copies: readonly CopyView[], { postgres: t }: ServiceMessages): RoleGroup {
   const members = copies.map(
-    ({ machine, role, isRunning, isSync, upstream, lsn, timeline }): Member => ({
+    ({ machine, role, isRunning, isSync, upstream, lsn, timeline, stranded }): Member => ({
       machine,
       role: isRunning ? t[isSync ? 'sync' : role] : t.stopped(t[role]),
       detail: t.position(lsn, timeline),
+      loss: stranded && t.stranded(stranded.commits, stranded.missingOn),
       state: !isRunning ? 'absent' : role === 'primary' ? 'primary' : 'secondary',
       source: upstream,
     }),

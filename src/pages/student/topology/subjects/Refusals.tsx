@@ -1,0 +1,103 @@
+import { useState } from 'react';
+import type { HopView, RefusalView } from '../../../../engine/views/refusal-view';
+import type { StageSubject } from '../../../../lab/format/schema';
+import type { AttemptKind } from '../../../../world/refusal';
+import { useMessages, useTranslate } from '../../../messages';
+import { useSession } from '../../../shared/state/session';
+import { InlineCode } from '../../../shared/ui/InlineCode';
+import { Glyph } from '../Glyph';
+import { subjectMessages } from './messages';
+import { chooseStage, type Stage } from './use-stage';
+import './refusals.css';
+
+const SUBJECTS: Partial<Record<AttemptKind, StageSubject>> = {
+  'iscsi-discovery': 'storage',
+  'iscsi-login': 'storage',
+  mount: 'storage',
+  'lvm-activation': 'storage',
+  'guest-start': 'hypervisor',
+};
+
+const keyOf = ({ id, time }: RefusalView) => `${id} ${time}`;
+
+/** The latest refused attempt, as a path of the hops that it passed and the one that stopped it. */
+export default function Refusals({ stage }: { stage: Stage }) {
+  const { refusal: t, show, subjects } = useMessages(subjectMessages);
+  const translate = useTranslate();
+  const [dismissed, setDismissed] = useState<readonly string[]>([]);
+  const [paged, setPaged] = useState({ newest: '', at: 0 });
+  const all = useSession(({ view }) => view.refusals);
+  const refusals = all.filter((each) => !dismissed.includes(keyOf(each)));
+  const newest = refusals[0] ? keyOf(refusals[0]) : '';
+  const at = paged.newest === newest ? paged.at % refusals.length : 0;
+  const refusal = refusals[at];
+  if (!refusal) return null;
+
+  const { title, stop, look, attempt } = refusal;
+  const subject = stop.hop === 'link' ? 'hypervisor' : SUBJECTS[attempt];
+  return (
+    <section className="refusal" aria-label={t.title} data-hop={stop.hop}>
+      <p className="refusal-title">
+        <small>{t.title}</small> <strong>{translate(title)}</strong>
+      </p>
+      <Path key={keyOf(refusal)} refusal={refusal} />
+      <div className="refusal-actions">
+        {subject && stage.subject === 'cluster' && (
+          <button type="button" className="refusal-subject" onClick={() => chooseStage({ subject })}>
+            {show(subjects[subject])}
+          </button>
+        )}
+        {refusals.length > 1 && (
+          <button
+            type="button"
+            aria-label={t.next(at + 1, refusals.length)}
+            onClick={() => setPaged({ newest, at: at + 1 })}
+          >
+            {at + 1}/{refusals.length} ›
+          </button>
+        )}
+        <button type="button" aria-label={t.dismiss} title={t.dismiss} onClick={() => setDismissed(all.map(keyOf))}>
+          <Glyph name="cross" />
+        </button>
+      </div>
+      <p className="refusal-text" role="status">
+        <span>
+          <InlineCode text={translate(stop.text)} />
+        </span>{' '}
+        <span className="refusal-look">
+          {t.look} <code>{`${look.machine}# ${look.command}`}</code>
+        </span>
+      </p>
+    </section>
+  );
+}
+
+/** Hops that follow each other on one machine share an outline with its name. */
+function Path({ refusal: { passed, stop } }: { refusal: RefusalView }) {
+  const t = useMessages(subjectMessages).refusal;
+  const translate = useTranslate();
+  const legs: [HopView, ...HopView[]][] = [];
+  for (const hop of [...passed, stop]) {
+    const leg = legs.at(-1);
+    if (leg && leg[0].machine === hop.machine) leg.push(hop);
+    else legs.push([hop]);
+  }
+
+  return (
+    <ol className="refusal-path">
+      {legs.map((leg) => (
+        <li key={`${leg[0].machine} ${leg[0].hop}`}>
+          {leg[0].machine && <b>{leg[0].machine}</b>}
+          {leg.map((hop) => (
+            <span key={hop.hop} className={hop === stop ? 'refusal-hop is-stop' : 'refusal-hop'}>
+              <span role="img" aria-label={hop === stop ? t.stopped : t.passed}>
+                <Glyph name={hop === stop ? 'cross' : 'check'} />
+              </span>
+              {translate(hop.label)}
+            </span>
+          ))}
+        </li>
+      ))}
+    </ol>
+  );
+}

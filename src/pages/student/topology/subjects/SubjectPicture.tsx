@@ -1,0 +1,127 @@
+import { type CSSProperties, useMemo, useState } from 'react';
+import { type Diagram, hasTrouble } from '../../../../engine/stage/diagram';
+import type { PublicView } from '../../../../engine/views/view';
+import { entryOf } from '../../../../kernel/records';
+import type { StageSubject } from '../../../../lab/format/schema';
+import { useMessages } from '../../../messages';
+import { InlineCode } from '../../../shared/ui/InlineCode';
+import { StateMark } from '../../../shared/ui/StateMark';
+import { useSize } from '../../../shared/ui/use-size';
+import type { TopologyActions } from '../actions';
+import { Control } from '../Control';
+import { classes } from '../drawing';
+import { Narration } from '../mechanism/Narration';
+import { FailedResources } from './FailedResources';
+import { Marks } from './Marks';
+import { subjectMessages } from './messages';
+import { Row } from './Row';
+import { useFit } from './use-fit';
+import './diagram.css';
+
+/** In CSS px, on average. It only decides whether minor rows are folded. */
+const ROW_HEIGHT = 30;
+/** Below this width a row's title stands above its marks. */
+const STACKED_BELOW = 560;
+
+interface PictureProps {
+  readonly subject: StageSubject;
+  readonly view: PublicView;
+  /** Without them the picture is read-only. */
+  readonly actions: TopologyActions | undefined;
+}
+
+/** The storage or the hypervisor. The picture is a table, so a screen reader can walk it by row and by machine. */
+export default function SubjectPicture({ diagram, ...props }: PictureProps & { diagram: Diagram | undefined }) {
+  return (
+    <div className="topology subject-picture" data-subject={props.subject} aria-busy={!diagram}>
+      {diagram && (
+        <>
+          <DiagramTable {...props} diagram={diagram} />
+          <FailedResources view={props.view} actions={props.actions} />
+          {props.actions && <Narration view={props.view} />}
+        </>
+      )}
+    </div>
+  );
+}
+
+function DiagramTable({ subject, diagram, view, actions }: PictureProps & { diagram: Diagram }) {
+  const t = useMessages(subjectMessages);
+  const { servers, columns, hint } = diagram;
+  const [box, size] = useSize<HTMLDivElement>();
+  const [isUnfolded, setUnfolded] = useState(false);
+  const major = useMemo(() => diagram.rows.filter((row) => !row.isMinor || hasTrouble(row)), [diagram]);
+  const foldable = (diagram.rows.length + 1) * ROW_HEIGHT > size.height ? diagram.rows.length - major.length : 0;
+  const rows = foldable > 0 && !isUnfolded ? major : diagram.rows;
+  useFit(box, size, rows);
+
+  return (
+    // biome-ignore lint/a11y/noNoninteractiveTabindex: scrolled by keyboard
+    <section className="topology-box diagram-box" ref={box} tabIndex={0} aria-label={t.subjects[subject]}>
+      <div
+        className={classes(
+          'diagram',
+          size.width < STACKED_BELOW && 'is-stacked',
+          columns.length === 0 && 'has-no-columns',
+        )}
+        style={{ '--columns': columns.length } as CSSProperties}
+      >
+        <table aria-label={t.subjects[subject]}>
+          <thead>
+            <tr>
+              <td className="diagram-servers">
+                {servers.map(({ machine, marks }) => (
+                  <span key={machine}>
+                    <strong>{machine}</strong> <Marks marks={marks} />
+                  </span>
+                ))}
+                {foldable > 0 && (
+                  <button
+                    type="button"
+                    className="diagram-fold"
+                    aria-expanded={isUnfolded}
+                    onClick={() => setUnfolded(!isUnfolded)}
+                  >
+                    {isUnfolded ? t.fold : t.unfold(foldable)}
+                  </button>
+                )}
+              </td>
+              {columns.map((machine) => (
+                <MachineHead key={machine} machine={machine} view={view} actions={actions} />
+              ))}
+            </tr>
+          </thead>
+          <tbody>
+            {rows.map((row, at) => (
+              <Row
+                key={row.id}
+                row={row}
+                neighbours={[rows[at - 1], rows[at + 1]]}
+                columns={columns}
+                actions={actions}
+              />
+            ))}
+          </tbody>
+        </table>
+        {hint && (
+          <p className="diagram-hint">
+            <InlineCode text={hint} />
+          </p>
+        )}
+      </div>
+    </section>
+  );
+}
+
+function MachineHead({ machine, view, actions }: Omit<PictureProps, 'subject'> & { machine: string }) {
+  const t = useMessages();
+  const { lost } = useMessages(subjectMessages);
+  const state = entryOf(view.machines, machine)?.state;
+  return (
+    <th scope="col" className={`state-${state ?? 'off'}`}>
+      <Control onClick={actions && (() => actions.select?.(machine))}>
+        <StateMark state={state ?? 'off'} /> <strong>{machine}</strong> <small>{state ? t.state[state] : lost}</small>
+      </Control>
+    </th>
+  );
+}

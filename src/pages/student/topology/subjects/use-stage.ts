@@ -1,0 +1,52 @@
+import { useEffect } from 'react';
+import { type StageRequest, withholdsSubjects } from '../../../../engine/stage/stage-view';
+import type { PublicView } from '../../../../engine/views/view';
+import { entryOf } from '../../../../kernel/records';
+import type { StageSubject } from '../../../../lab/format/schema';
+import { activityStore } from '../../../shared/state/activity';
+import { engine } from '../../../shared/state/engine';
+import { useLabModes } from '../../../shared/state/lab-modes';
+import { useSession } from '../../../shared/state/session';
+import { useSettings } from '../../../shared/state/settings';
+import { useVisibleView } from '../use-visible-view';
+
+type Choice = Partial<Pick<StageRequest, 'subject' | 'reboot'>>;
+
+export interface Stage extends Pick<StageRequest, 'subject' | 'reboot'> {
+  /** Drills and exams show only the cluster. */
+  readonly isOffered: boolean;
+  readonly canReboot: boolean;
+  /** Null until the engine has answered. */
+  readonly shown: PublicView['stage'];
+}
+
+const useChoice = activityStore<Choice>(() => ({}));
+
+export function chooseStage(choice: Choice): void {
+  useChoice.setState(choice);
+  useSession.setState({ selection: null });
+}
+
+/** What the stage shows: the learner's choice, or else the lab's subject. The engine is asked to keep it up to date. */
+export function useStage(): Stage {
+  const choice = useChoice();
+  const language = useSettings((settings) => settings.language);
+  const isOffered = useSession(({ view }) => !withholdsSubjects(view.locked));
+  const labSubject = useSession(({ view }) => view.labs.find(({ id }) => id === view.labId)?.subject);
+  const labWithModes = useSession(({ view }) => (view.lab?.hasChallenge ? view.lab.id : ''));
+  const isChallenge = useLabModes((modes) => entryOf(modes, labWithModes) === 'challenge');
+  const isPlaying = useSession(({ view }) => view.playback !== null);
+
+  const subject: StageSubject = (isOffered && (choice.subject ?? labSubject)) || 'cluster';
+  const canReboot = isOffered && !isChallenge && !isPlaying;
+  const reboot = canReboot ? choice.reboot : undefined;
+  useEffect(() => {
+    if (subject === 'cluster' && !reboot) return;
+    void engine().ask('stage', { subject, language, reboot });
+    return () => void engine().ask('stage', null);
+  }, [subject, language, reboot]);
+
+  const answer = useVisibleView(({ view }) => view.stage);
+  const isAnswered = answer?.request.subject === subject && answer.request.reboot?.machine === reboot?.machine;
+  return { subject, reboot, isOffered, canReboot, shown: isAnswered ? answer : null };
+}
