@@ -7,6 +7,8 @@ test('a LUN in the topology shows who has it, with which key, and who sees an ol
 }) => {
   const student = new Student(page);
   await student.open('en', { lab: 'lvm', machine: 'node3' });
+  const showCluster = () => page.getByRole('button', { name: 'Cluster', exact: true }).click();
+  await showCluster();
   await student.focusTerminal('node1');
   const lun = page.getByRole('button', { name: /^Disk sdb/ });
   await expect(lun).toHaveAccessibleName(/node1 attached, node2 attached/);
@@ -38,6 +40,7 @@ test('a LUN in the topology shows who has it, with which key, and who sees an ol
 
   await expect(page.locator('.status-line')).toContainText('Saved');
   await page.reload();
+  await showCluster();
   await expect(lun).toHaveAccessibleName(/node1 mounted, node2 fenced/);
 });
 

@@ -26,7 +26,7 @@ const en = {
     open: 'admits any name',
     unusedAcl: 'unused',
     unusedAcls: (number: number) => `${number} unused`,
-    noAcl: 'no ACL has this name',
+    noAcl: 'not in the ACL',
     sameName: (machines: string) => `same name as ${machines}`,
     oldName: 'iscsid still uses the old name',
     noName: 'no initiator name',
@@ -67,7 +67,7 @@ const en = {
     exported: 'exported',
     owner: 'owner',
     foreign: 'foreign',
-    noSystemId: 'foreign, has no system ID',
+    noSystemId: 'foreign: no system ID',
     visible: 'visible',
     unlisted: 'not in the devices file',
     excluded: 'ignored by LVM',
@@ -94,7 +94,7 @@ const en = {
   },
   hypervisor: {
     summary: (running: number, guests: number, networks: number) =>
-      `${running} of ${count(guests, 'guest')} running · ${count(networks, 'active network')}`,
+      `${count(guests, 'guest')}, ${running} running · ${count(networks, 'active network')}`,
     noHost: 'These machines have no hypervisor.',
     hint: 'No guests yet. Networks, images and the guests of `virt-install` appear here as you create them.',
     running: 'running',

@@ -23,7 +23,8 @@ export function storageDiagram(world: World, t: DiagramMessages): Diagram {
   const machines = all.filter((each) => each.kind === 'guest' || each.iscsi || nfsMounts(each).length > 0);
   const context = { world, machines, t };
 
-  const shared = sharedDisksOf(world);
+  const created = all.flatMap((server) => lioOf(server).backstores.toReversed()).map(({ serial }) => serial);
+  const shared = sharedDisksOf(world).sort((a, b) => created.indexOf(a.id) - created.indexOf(b.id));
   const disks = [...shared.map((disk) => sharedDiskRows(context, disk)), ...localDiskRows(context, shared)];
   const isInUse = disks.some((rows) => rows.length > 1);
   const rows = [

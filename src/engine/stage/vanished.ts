@@ -3,7 +3,8 @@ import { type Cell, type Diagram, type DiagramRow, type Mark, marksAt } from './
 /** The marks after a reboot, followed by those that stood for something and have no successor. */
 function mergeMarks(before: readonly Mark[], after: readonly Mark[]): Mark[] {
   const lost = before.filter(
-    ({ id, tone }) => (tone === 'plain' || tone === 'good') && !after.some((mark) => mark.id === id),
+    ({ id, tone, isDiagnostic }) =>
+      !isDiagnostic && (tone === 'plain' || tone === 'good') && !after.some((mark) => mark.id === id),
   );
   // "Not logged in" adds nothing to a session that is struck out.
   const kept = lost.length > 0 ? after.filter(({ tone }) => tone !== 'absent') : after;

@@ -4,11 +4,12 @@ import { classes } from '../drawing';
 import { Glyph } from '../Glyph';
 import { subjectMessages } from './messages';
 
-/** A name that wraps only after the colon of an IQN, and never within an address. */
+/** A name that wraps only between the parts of an IQN, and never within an address. */
 export function Name({ text }: { text: string }) {
-  const [, authority, rest] = /^(iqn\.[^:]*:)(.+)$/.exec(text) ?? [];
+  const [, date, authority, rest] = /^(iqn\.[^.]*\.)([^:]*:)(.+)$/.exec(text) ?? [];
   return (
     <code title={text}>
+      {date && <span>{date}</span>}
       {authority && <span>{authority}</span>}
       <span>{rest ?? text}</span>
     </code>

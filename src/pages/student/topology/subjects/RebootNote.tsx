@@ -36,7 +36,7 @@ export default function RebootNote({ stage: { reboot, shown } }: { stage: Stage 
       <ul>
         {losses.map(({ kind, names, machines }) => (
           <li key={`${kind} ${machines}`}>
-            <b>{t.kinds[kind]}</b> <code>{names.join(', ')}</code> {machines.join(', ')}
+            <b>{t.kinds[kind]}</b> <code>{names.join(', ')}</code> {machines.length > 0 && `(${machines.join(', ')})`}
           </li>
         ))}
       </ul>

@@ -18,7 +18,7 @@ const SUBJECTS: Partial<Record<AttemptKind, StageSubject>> = {
   'guest-start': 'hypervisor',
 };
 
-const keyOf = ({ id, time }: RefusalView) => `${id} ${time}`;
+const keyOf = ({ id, stop }: RefusalView) => `${id} ${stop.hop} ${stop.subject}`;
 
 /** The latest refused attempt, as a path of the hops that it passed and the one that stopped it. */
 export default function Refusals({ stage }: { stage: Stage }) {

@@ -1,5 +1,5 @@
 import type { CSSProperties } from 'react';
-import { type DiagramRow, marksAt } from '../../../../engine/stage/diagram';
+import { type DiagramRow, type Mark, marksAt } from '../../../../engine/stage/diagram';
 import { useMessages } from '../../../messages';
 import { useSession } from '../../../shared/state/session';
 import type { TopologyActions } from '../actions';
@@ -20,6 +20,9 @@ interface RowProps {
 /** These exist once for all machines, which a line through the columns says. */
 const SHARED: readonly DiagramRow['kind'][] = ['target', 'disk', 'network', 'image', 'share'];
 
+/** A guest that is off still has its interface, which has a name. */
+const isAttached = ({ tone, code }: Mark) => tone !== 'absent' || code !== undefined;
+
 const isPresent = (row: DiagramRow, machine: string) =>
   marksAt(row.cells, machine).some(({ tone, isLost }) => !isLost && (tone === 'plain' || tone === 'good'));
 
@@ -37,7 +40,7 @@ export function Row({ row, neighbours: [above, below], columns, actions }: RowPr
   const { kind, depth, label, name, detail, notes, cells, disk, isLost } = row;
   const isSelected = useSession(({ selection }) => selection?.kind === 'disk' && selection.disk === disk);
   const railEnd =
-    name && SHARED.includes(kind) ? columns.findLastIndex((machine) => marksAt(cells, machine).length > 0) : -1;
+    name && SHARED.includes(kind) ? columns.findLastIndex((machine) => marksAt(cells, machine).some(isAttached)) : -1;
   const isBroken = isLost || notes.some(({ tone }) => tone === 'bad');
   return (
     <tr
@@ -50,7 +53,7 @@ export function Row({ row, neighbours: [above, below], columns, actions }: RowPr
       data-kind={kind}
       style={{ '--depth': depth } as CSSProperties}
     >
-      <th scope="row" className={classes(railEnd >= 0 && 'has-rail')}>
+      <th scope="row" className={classes((railEnd >= 0 || (kind === 'network' && columns.length === 0)) && 'has-rail')}>
         <div className="diagram-thing">
           <Control
             className="diagram-title"

@@ -19,7 +19,7 @@ import { useFit } from './use-fit';
 import './diagram.css';
 
 /** In CSS px, on average. It only decides whether minor rows are folded. */
-const ROW_HEIGHT = 30;
+const ROW_HEIGHT = 26;
 /** Below this width a row's title stands above its marks. */
 const STACKED_BELOW = 560;
 
@@ -115,12 +115,13 @@ function DiagramTable({ subject, diagram, view, actions }: PictureProps & { diag
 
 function MachineHead({ machine, view, actions }: Omit<PictureProps, 'subject'> & { machine: string }) {
   const t = useMessages();
-  const { lost } = useMessages(subjectMessages);
+  const { lost, running } = useMessages(subjectMessages);
   const state = entryOf(view.machines, machine)?.state;
   return (
     <th scope="col" className={`state-${state ?? 'off'}`}>
       <Control onClick={actions && (() => actions.select?.(machine))}>
-        <StateMark state={state ?? 'off'} /> <strong>{machine}</strong> <small>{state ? t.state[state] : lost}</small>
+        <StateMark state={state ?? 'off'} /> <strong>{machine}</strong>{' '}
+        <small>{state ? { ...t.state, running }[state] : lost}</small>
       </Control>
     </th>
   );

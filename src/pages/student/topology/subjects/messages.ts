@@ -9,6 +9,7 @@ const en = {
   resources: 'Resources',
   tones: { warn: 'warning', bad: 'error' },
   lost: 'gone',
+  running: 'running',
   reboot: {
     title: 'After a reboot',
     explanation: 'Shows a copy that was rebooted. Your machines are not touched.',
@@ -54,6 +55,7 @@ const ko: typeof en = {
   resources: '리소스',
   tones: { warn: '주의', bad: '오류' },
   lost: '사라짐',
+  running: '실행 중',
   reboot: {
     title: '재부팅 후',
     explanation: '복사본을 재부팅한 결과를 보여 줍니다. 실습 중인 머신은 바뀌지 않습니다.',

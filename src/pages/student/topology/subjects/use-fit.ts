@@ -1,7 +1,7 @@
 import { type RefObject, useLayoutEffect } from 'react';
 
 /** In CSS px. A wider box usually means a projector, so the picture grows with it. */
-const NATURAL_WIDTH = 880;
+const NATURAL_WIDTH = 970;
 const ZOOM_MAX = 1.6;
 /** Smaller text can't be read, so the rest is scrolled. */
 const ZOOM_MIN = 0.8;
