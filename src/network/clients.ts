@@ -10,6 +10,8 @@ import type { World } from '../world/world';
  */
 export interface ServiceClient {
   speaksTo(socket: ListeningSocket): boolean;
+  /** The first edition of the stress test that opens its sessions. Checks of earlier editions grade without them. */
+  readonly edition?: number;
   /** One request that leaves no trace, for any instant. Without it, the judge only connects. */
   readonly probe?: Probe;
   /** Starts to use a server, in a copy of the world that is about to suffer a fault. */
@@ -27,6 +29,8 @@ export interface Target {
   readonly directories: readonly string[];
   /** Directories of services that have an address of their own, and are on this machine only by chance. */
   readonly foreign: readonly string[];
+  /** The iSCSI targets of those services. */
+  readonly foreignTargets: readonly string[];
 }
 
 export interface Probe {

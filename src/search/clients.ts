@@ -1,3 +1,4 @@
+import { Edition } from '../analysis/clients/edition';
 import { Workload } from '../analysis/clients/workload';
 import { type Observation, observe } from '../analysis/judge/observe';
 import type { Service } from '../analysis/judge/services';
@@ -35,7 +36,7 @@ export function connect(runtime: Runtime, before?: Observation): Clients {
   const copy = new SharedCopy(runtime);
   const observation = observe(runtime.world, before);
   const expected = served(observation);
-  return { copy, expected, observation, workload: new Workload(copy, observation, expected, false) };
+  return { copy, expected, observation, workload: new Workload(copy, observation, expected, Edition.Sessions) };
 }
 
 export const looked = (clients: Clients, world: World): Clients => ({

@@ -40,6 +40,9 @@ function machinesOf(fault: SearchFault): readonly string[] {
 
 /** Round 0 takes the world as it is. Each further one repeats it with other luck. */
 export function planOf(baseline: Baseline, round: number): Sweep[] {
+  // The moments of a second fault are those of Pacemaker's recovery.
+  if (baseline.topology.isVrrp) return [];
+
   const faults = faultsOf(baseline);
   const draw = (number: number) => (number > 0 ? chanceOf(baseline.world, votersOf(baseline), number) : undefined);
   const chance = draw(round);

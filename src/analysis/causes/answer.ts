@@ -1,6 +1,6 @@
 /** What a report says first about a finding, on the command line and in the page. */
 import { joined, type Translated } from '../../text/translated';
-import type { Proof } from '../stress/finding';
+import type { Proof, SideEffect } from '../stress/finding';
 import type { SummaryFinding } from '../stress/summary';
 
 const UNKNOWN = { ko: '원인을 찾지 못했습니다.', en: 'The cause is unknown.' };
@@ -18,6 +18,19 @@ const replayed = ({ title, isJoint }: Proof): Translated => ({
   en: `In a copy with this cure${isJoint ? ' and the others for the same scenario' : ''}, "${title.en}" no longer has this effect.`,
 });
 
+function stillPassing({ rechecked }: Proof): Translated[] {
+  if (!rechecked) return [];
+  const ko = `다른 시나리오 ${rechecked}개도 여전히 통과합니다.`;
+  return [
+    { ko, en: rechecked === 1 ? 'One other scenario still passes.' : `${rechecked} other scenarios still pass.` },
+  ];
+}
+
+const withdrawn = ({ title, text }: SideEffect): Translated => ({
+  ko: `복사본에서 시험한 조치는 이 문제를 없앴지만, 통과하던 "${title.ko}" 시나리오를 실패하게 하므로 제시하지 않습니다. ${text.ko}`,
+  en: `A cure removed this in a copy, but is not offered, because "${title.en}" then no longer passes. ${text.en}`,
+});
+
 /** The cause, and what was done to confirm it. */
 export function answerOf({ cause, alsoOn, finding, effects }: SummaryFinding): {
   headline: Translated;
@@ -28,6 +41,7 @@ export function answerOf({ cause, alsoOn, finding, effects }: SummaryFinding): {
   const others = alsoOn.join(', ');
   const also = { ko: `(${others}에도 같은 문제가 있습니다.)`, en: `(The same problem was found on ${others}.)` };
   const headline = others ? joined(text, also) : text;
-  if (proof) return { headline, check: proof.isReplay ? replayed(proof) : SILENCED };
+  if (cause.sideEffect) return { headline, check: withdrawn(cause.sideEffect) };
+  if (proof) return { headline, check: joined(proof.isReplay ? replayed(proof) : SILENCED, ...stillPassing(proof)) };
   return { headline, check: effects.length > 0 ? UNCONFIRMED : undefined };
 }

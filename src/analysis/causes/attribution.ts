@@ -10,14 +10,17 @@ import { symptomText } from '../stress/messages';
 import { type Play, playScenario } from '../stress/play';
 import type { ScenarioResult } from '../stress/run';
 import { afterCures, commandsOf } from './cure';
+import { byRelevance, namesIn } from './relevance';
+import { type CureAttempt, isImprovement, onePerCure, remainingSuspects, rootsOf } from './rules';
 import { brokenIn, causesBehind, suspectsOf } from './suspects';
+import { isAftermath } from './traits';
 import { weaknessesOf } from './weaknesses';
 
 /** Each attempt costs a scenario, so only the likeliest suspects are tried alone, and the rest together with them. */
 const ALONE_MAX = 3;
 const TOGETHER_MAX = 12;
 
-/** The causes of each finding of a result. On the way in, a finding's `causes` are its suspects. */
+/** The causes of each finding of a result. On the way in, a finding's `causes` are its suspects. A cure must still pass `recheck`. */
 export async function attribute(baseline: Baseline, result: ScenarioResult): Promise<Explanation[][]> {
   const { findings } = result;
   const broken = findings.length > 0 ? await brokenIn(baseline) : [];
@@ -28,23 +31,11 @@ export async function attribute(baseline: Baseline, result: ScenarioResult): Pro
   return causes;
 }
 
-/** What another cause leaves behind, and what has to be cleared after that one's cure. */
-const isAftermath = ({ kind }: Cause) => kind === 'fail-count' || kind === 'node-offline';
-
-/** What says little more than the symptom does. */
-const isVague = ({ kind }: Cause) => kind === 'no-quorum' || kind === 'agent-failed';
-
-/** No scenario has an intruder, so these explain none. */
-const OF_SECURITY = ['open-export', 'open-target', 'corosync-unauthenticated'];
-
 const isOfClient = ({ kind }: Finding) => kind === 'lost-writes' || kind === 'session-broken';
 
 const idleClients = (baseline: Baseline) => new Fork(baseline).write().untried.length;
 
 const weaknessKeys = (baseline: Baseline) => weaknessesOf(baseline).map(keyOf);
-
-/** The values of the fields, among which are the names of resources and machines. */
-const namesIn = (items: readonly object[]): unknown[] => items.flatMap((item) => Object.values(item).flat());
 
 class Experiment {
   readonly #baseline: Baseline;
@@ -59,26 +50,29 @@ class Experiment {
     this.#baseline = baseline;
     this.#result = result;
     this.#findings = findings;
+
     const weaknesses = weaknessesOf(baseline);
     const evidence = [...findings.flatMap(({ causes }) => causes), ...broken];
-    const names = namesIn([...findings, ...result.faults, ...evidence]);
-    for (const { id, primitives } of baseline.topology.services)
-      if (names.includes(id)) names.push(...namesIn(primitives));
-    const relevance = ({ kind, resources = [], machines = [] }: Cause) =>
-      [[kind], resources, machines].filter((some) => some.some((name) => names.includes(name))).length +
-      Number(resources.length + machines.length === 0);
+    const clues = [...findings, ...result.faults, ...evidence];
+    const { related, unrelated } = byRelevance(weaknesses, clues, baseline.topology.services);
+
+    // A weakness that is the finding itself needs no other suspect, unless something else has left it behind.
     const own = weaknesses.find((each) => findings.some((finding) => symptomKey(finding) === keyOf(each)));
-    const related = weaknesses
-      .filter((each) => relevance(each) && !OF_SECURITY.includes(each.kind))
-      .sort((a, b) => relevance(b) - relevance(a));
     this.#likely = own && !isAftermath(own) ? [own] : [...related, ...evidence];
-    this.#others = own ? [] : weaknesses.filter((each) => !relevance(each));
+    this.#others = own ? [] : unrelated;
   }
 
   async explain(finding: Finding): Promise<Explanation[]> {
     // A cure for the whole scenario comes first. One for a single symptom may only have moved the service out of the way.
-    let cures = (await this.#search(this.#findings)) ?? (await this.#search([finding]));
+    const cures = (await this.#search(this.#findings)) ?? (await this.#search([finding]));
     if (!cures) return this.#unrefuted(finding);
+
+    return this.#proved(await this.#necessary(cures, finding), symptomKey(finding));
+  }
+
+  /** Drops each cure without which the symptom still goes: the least likely first, and the cleanups last. */
+  async #necessary(sufficient: readonly Cause[], finding: Finding): Promise<readonly Cause[]> {
+    let cures = sufficient;
     for (const cause of cures.toReversed().sort((a, b) => Number(isAftermath(a)) - Number(isAftermath(b)))) {
       const rest: Cause[] = cures.filter((each) => each !== cause);
       // Clearing what a cause has left behind is part of its cure, even if this symptom goes without that.
@@ -86,24 +80,23 @@ class Experiment {
       if (rest.some((each) => behind.includes(keyOf(each)))) continue;
       if (await this.#helps(rest, [finding])) cures = rest;
     }
-    return this.#proved(cures, symptomKey(finding));
+    return cures;
   }
 
   /** Some suspects whose cures together remove the symptoms. */
   async #search(symptoms: readonly Finding[], isFirstRound = true): Promise<Cause[] | undefined> {
-    const curable = [...this.#likely, ...this.#others].filter((each) => commandsOf(each).length > 0);
-    const cureOf = (cause: Cause) => JSON.stringify(commandsOf(cause));
-    // Of suspects with the same cure, the one about the failing resource explains most.
-    const isNamed = ({ resources = [] }: Cause) => resources.some((id) => namesIn(symptoms).includes(id));
-    const suspects = [...groupBy(curable, cureOf)].map(([, alike]) => alike.find(isNamed) ?? alike[0]);
+    const suspects = onePerCure([...this.#likely, ...this.#others], namesIn(symptoms));
     const aftermath = distinctBy(suspects.filter(isAftermath), keyOf);
     const roots = suspects.filter((each) => !isAftermath(each));
+
     for (const root of roots.slice(0, ALONE_MAX))
       for (const cures of [[root, ...aftermath], [root]]) if (await this.#helps(cures, symptoms)) return cures;
+
     const all: Cause[] = [];
     for (const cause of [...roots.slice(0, TOGETHER_MAX), ...aftermath])
       if (await afterCures(this.#baseline, [...all, cause])) all.push(cause);
     for (const cures of [all, aftermath]) if (await this.#helps(cures, symptoms)) return cures;
+
     // One cause can hide another, which shows only once the first is cured.
     const cured = isFirstRound && all.length > 0 && (await afterCures(this.#baseline, all));
     const play = cured && this.#plays.get(cured);
@@ -116,25 +109,32 @@ class Experiment {
   async #helps(cures: readonly Cause[], symptoms: readonly Finding[]): Promise<boolean> {
     const cured = cures.length > 0 && (await afterCures(this.#baseline, cures));
     if (!cured) return false;
+
     const keys = symptoms.map(symptomKey);
-    // Trading one weakness or symptom for a new one is no cure.
-    const isBetter = (before: string[], after: string[]) =>
-      after.every((key) => before.includes(key) && !keys.includes(key));
-    if (symptoms.every(isWeakness)) return isBetter(weaknessKeys(this.#baseline), weaknessKeys(cured));
+    if (symptoms.every(isWeakness)) return isImprovement(weaknessKeys(this.#baseline), weaknessKeys(cured), keys);
+
     const play = this.#plays.get(cured) ?? (await playScenario(cured, this.#result));
     this.#plays.set(cured, play);
     // A client that can no longer write has no writes to lose.
     if (symptoms.some(isOfClient) && idleClients(cured) > idleClients(this.#baseline)) return false;
-    return !play.skip && isBetter(this.#findings.map(symptomKey), play.symptoms.map(symptomKey));
+    return !play.skip && isImprovement(this.#findings.map(symptomKey), play.symptoms.map(symptomKey), keys);
   }
 
   async #proved(cures: readonly Cause[], symptom: string): Promise<Explanation[]> {
     const left = weaknessKeys((await afterCures(this.#baseline, cures)) as Baseline);
     const removes = weaknessKeys(this.#baseline).filter((key) => !left.includes(key));
-    const roots = cures.every(isAftermath) ? cures : cures.filter((each) => !isAftermath(each));
+    const roots = rootsOf(cures);
     const cleanup = cures.filter((each) => !roots.includes(each)).flatMap(commandsOf);
     const { id: scenario, title } = this.#result;
-    const proof = { scenario, title, isReplay: !this.#findings.every(isWeakness), isJoint: roots.length > 1, removes };
+    const proof = {
+      scenario,
+      title,
+      isReplay: !this.#findings.every(isWeakness),
+      isJoint: roots.length > 1,
+      removes,
+      commands: cures.flatMap(commandsOf),
+    };
+
     const causes: Explanation[] = [];
     for (const cause of roots) {
       const others = proof.isJoint && (await afterCures(this.#baseline, cures.toSpliced(cures.indexOf(cause), 1)));
@@ -145,21 +145,32 @@ class Experiment {
     return causes;
   }
 
-  /** The likely suspects, except those whose cure was applied and changed nothing. An old fail count that decides stands alone. */
+  /** The likely suspects that no experiment has cleared. Their cures are unproved, and so are left out. */
   async #unrefuted(finding: Finding): Promise<Explanation[]> {
-    const causes: Explanation[] = [];
+    const attempts: CureAttempt[] = [];
+    for (const [suspect] of groupBy(this.#likely, keyOf).values())
+      attempts.push(await this.#attemptOf(suspect, finding));
+
+    return remainingSuspects(attempts).map((cause) => ({
+      key: keyOf(cause),
+      ...cause,
+      fix: undefined,
+      commands: undefined,
+    }));
+  }
+
+  async #attemptOf(suspect: Cause, finding: Finding): Promise<CureAttempt> {
     const before = weaknessKeys(this.#baseline);
-    for (const [key, [cause]] of groupBy(this.#likely, keyOf)) {
-      if (isAftermath(cause) && !(cause.kind === 'fail-count' && before.includes(key))) continue;
-      const cured = commandsOf(cause).length > 0 && (await afterCures(this.#baseline, [cause]));
-      const play = cured && this.#plays.get(cured);
-      const isGone = play && !play.symptoms.map(symptomKey).includes(symptomKey(finding));
-      const suspect = { key, ...cause, fix: undefined, commands: undefined };
-      if (isAftermath(cause) && isGone && !play.skip) return [suspect];
-      // A cure that brings a new weakness was incomplete, so its failure proves nothing.
-      const isComplete = cured && weaknessKeys(cured).every((each) => before.includes(each));
-      if (!isAftermath(cause) && (!isComplete || key === symptomKey(finding) || isGone)) causes.push(suspect);
-    }
-    return causes.sort((a, b) => Number(isVague(a)) - Number(isVague(b)));
+    const cured = commandsOf(suspect).length > 0 ? await afterCures(this.#baseline, [suspect]) : null;
+    const play = cured && this.#plays.get(cured);
+    const isGone = play && !play.symptoms.map(symptomKey).includes(symptomKey(finding));
+
+    return {
+      suspect,
+      isFinding: keyOf(suspect) === symptomKey(finding),
+      isOld: before.includes(keyOf(suspect)),
+      isComplete: cured !== null && weaknessKeys(cured).every((key) => before.includes(key)),
+      symptom: play?.skip ? 'skipped' : isGone ? 'gone' : 'remains',
+    };
   }
 }

@@ -4,6 +4,7 @@ import { groupBy } from '../../kernel/group';
 import { keyOf } from '../diagnosis/cause';
 import { type Explanation, symptomKey } from '../stress/finding';
 import type { ScenarioResult } from '../stress/run';
+import type { Recheck } from './recheck';
 
 /** The failed results, grouped by their symptoms and suspects. Without a suspect, the faults must be of one kind too. */
 export function casesOf(results: readonly ScenarioResult[]): [ScenarioResult, ...ScenarioResult[]][] {
@@ -20,3 +21,15 @@ export const withCauses = (result: ScenarioResult, causes: readonly Explanation[
   ...result,
   findings: result.findings.map((finding, at) => ({ ...finding, causes: causes[at] ?? [] })),
 });
+
+/** Completes a cause's proof with the workers' rechecks, or withdraws its cure if one of them saw it do harm. */
+export function afterRecheck(cause: Explanation, shares: readonly Recheck[]): Explanation {
+  const [failure] = shares.flatMap((share) => share.failure ?? []).sort((a, b) => a.position - b.position);
+  if (failure) {
+    const { sideEffect } = failure;
+    return { ...cause, proof: undefined, fix: undefined, commands: undefined, cure: undefined, sideEffect };
+  }
+
+  const rechecked = shares.reduce((sum, { passed }) => sum + passed, 0);
+  return { ...cause, proof: cause.proof && { ...cause.proof, rechecked } };
+}

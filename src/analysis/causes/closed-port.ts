@@ -1,4 +1,5 @@
 /** A firewall that refuses a connection: how that is detected, worded and cured. */
+import { SERVERS } from '../../agents/facts/servers';
 import { entryOf } from '../../kernel/records';
 import { firewallVerdict, type Packet } from '../../network/firewall';
 import { reach } from '../../network/reach';
@@ -8,13 +9,12 @@ import type { World } from '../../world/world';
 
 /** The firewalld services that administrators open instead of single ports. */
 const SERVICES: Readonly<Record<string, string>> = {
+  ...Object.fromEntries(
+    SERVERS.flatMap(({ port, firewallService }) => (firewallService ? [[`${port}/tcp`, firewallService]] : [])),
+  ),
   '22/tcp': 'ssh',
-  '80/tcp': 'http',
   '443/tcp': 'https',
-  '2049/tcp': 'nfs',
   '2224/tcp': 'high-availability',
-  '3260/tcp': 'iscsi-target',
-  '3306/tcp': 'mysql',
   '5403/tcp': 'high-availability',
   '5405/udp': 'high-availability',
 };

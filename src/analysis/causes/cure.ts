@@ -9,20 +9,23 @@ import { type Baseline, baselineOf, forkOf } from '../stress/baseline';
 
 export const commandsOf = ({ fix, commands = fix ? [fix] : [] }: Cause): readonly Command[] => commands;
 
-/** The settled cluster after the cures. Null if a command fails, or if a service that worked no longer does. */
-export const afterCures = weakMemoizeBy(apply, (causes) => JSON.stringify(causes.flatMap(commandsOf)));
+/** The settled cluster after the commands. Null if one fails, or if a service that worked no longer does. */
+export const afterCommands = weakMemoizeBy(apply, (commands) => JSON.stringify(commands));
+
+export const afterCures = (baseline: Baseline, causes: readonly Cause[]): Promise<Baseline | null> =>
+  afterCommands(baseline, causes.flatMap(commandsOf));
 
 const served = ({ services }: Observation) =>
   services.flatMap(({ service, isUp, missing }) => (isUp && missing === null ? service.id : []));
 
-async function apply(baseline: Baseline, causes: readonly Cause[]): Promise<Baseline | null> {
+async function apply(baseline: Baseline, commands: readonly Command[]): Promise<Baseline | null> {
   const sandbox = forkOf(baseline.world);
   try {
-    for (const { machine, text } of causes.flatMap(commandsOf)) {
+    for (const { machine, text } of commands) {
       if (entryOf(sandbox.world.machines, machine)?.power !== 'running') return null;
       if ((await sandbox.type({ machine, command: text })).status !== 0) return null;
     }
-    const cured = await baselineOf(sandbox.world, { basic: baseline.isBasic });
+    const cured = await baselineOf(sandbox.world, { edition: baseline.edition });
     // Judged against what clients got before: a cure may have moved the service to a node with other content.
     const after = served(observe(cured.world, baseline.observation));
     return served(baseline.observation).every((id) => after.includes(id)) ? cured : null;

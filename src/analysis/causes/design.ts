@@ -69,7 +69,7 @@ const shortTimeouts: Detector = ({ configuration: { services, cluster } }, _symp
 
 const addressBeforeExport: Detector = ({ configuration }, { kind }) =>
   ofType(configuration, 'IPaddr2', 'IPaddr').flatMap((address) => {
-    const late = ofType(configuration, 'nfsserver', 'exportfs').filter(
+    const late = ofType(configuration, 'nfsserver', 'exportfs', 'iSCSITarget', 'iSCSILogicalUnit').filter(
       ({ baseId }) => !startsBefore(configuration.cluster.cib, baseId, address.baseId),
     );
     if (kind !== 'session-broken' || late.length === 0) return [];

@@ -1,13 +1,13 @@
 /** How a node on which a service fails differs from another one, or from itself before, in what the resources use. */
 
+import { serverOf } from '../../agents/facts/servers';
 import { entryOf } from '../../kernel/records';
-import { parentPath, peekInode, readFileIfThere, volumeAt } from '../../machine/files';
+import { parentPath, peekInode, readFileIfThere } from '../../machine/files';
 import { portTaken } from '../../network/sockets';
 import { groupName, userName } from '../../programs/system/coreutils/accounts';
 import { quoteIfNeeded } from '../../shell/bash/quote';
 import { isUnder } from '../../storage/mounts';
 import type { Machine } from '../../world/machine';
-import type { World } from '../../world/world';
 import { type Cause, on, onEach } from '../diagnosis/cause';
 import { missingAccessRules, unreplicatedCommits } from '../diagnosis/pgsql';
 import { isReplicatedDatabase } from '../facts/primitives';
@@ -18,9 +18,8 @@ import type { Run } from '../stress/symptoms';
 import { machinesOf } from '../stress/topology';
 import { pathsOf } from '../stress/uses';
 import { copyCommand } from './copy';
+import { localLuns, unsharedData } from './unshared-data';
 
-/** The servers whose configuration isn't named after their agent. */
-const CONFIG_NAMES = { apache: ['httpd', 'apache2'], mysql: ['my.cnf'], mariadb: ['my.cnf'], nfsserver: ['nfs'] };
 /** Nodes rightly differ here. The data of a database must never be copied over another's. */
 const RUNTIME_PATH = /^\/($|root$|(var\/)?(run|log|lib|tmp)\b|dev\b|proc\b|sys\b)|\/logs\//;
 
@@ -31,6 +30,8 @@ export async function differences(symptom: StressSymptom, run: Run, diagnosed: r
     observation.services.find(({ service }) => [service, ...service.primitives].some((each) => each.id === id)) ?? {};
   if (!service) return [];
   const database = service.primitives.find(isReplicatedDatabase);
+  if (symptom.kind === 'lost-writes' && symptom.directory?.startsWith('/') === false)
+    return localLuns(service, entryOf(world.machines, holders[0] ?? ''));
   if (symptom.kind === 'lost-writes')
     return database ? unreplicatedCommits(database, machinesOf(topology, world)) : unsharedData(symptom, run, holders);
   const rules = database ? missingAccessRules(database, machinesOf(topology, world)) : [];
@@ -40,10 +41,12 @@ export async function differences(symptom: StressSymptom, run: Run, diagnosed: r
   const [failing, working] = [name, other].map((each) => entryOf(world.machines, each ?? ''));
   if (!failing || !working) return [];
   const mounts = topology.services.flatMap(directoriesOf);
-  return service.primitives.flatMap((primitive) => {
+  // Routers are meant to differ in their priority.
+  const alike = service.primitives.filter(({ type }) => !topology.isVrrp || type !== 'keepalived');
+  return alike.flatMap((primitive) => {
     const read = [working, failing].flatMap((machine) => pathsOf({ primitive, service, machine }));
     const local = read.filter((path) => !mounts.some((mount) => isUnder(path, mount)));
-    const names: string[] = entryOf(CONFIG_NAMES, primitive.type) ?? [primitive.type.replace(/\.service$/, '')];
+    const names = [primitive.type, ...(serverOf(primitive.type)?.configNames ?? [])];
     const settings = names
       .flatMap((each) => [each, `${each}.conf`, `sysconfig/${each}`, `systemd/system/${each}.service`])
       .flatMap((path) => [`/etc/${path}`, `/etc/${path}.d`]);
@@ -130,27 +133,4 @@ function fileDifference(path: string, failing: Machine, working: Machine): Cause
   const fix = theirs === undefined ? `mv ${file} /root/` : mkdir + copyCommand(working, failing, file);
   const kind = isUnder(path, '/etc') ? 'file-differs' : 'local-content';
   return [{ kind, subject: `${a}:${path}`, machine: a, text, commands: [on(failing, fix + reload)] }];
-}
-
-function unsharedData(
-  { service: id, directory: path = '/' }: Extract<StressSymptom, { kind: 'lost-writes' }>,
-  { world, observer }: Run,
-  holders: readonly string[],
-): Cause[] {
-  const diskIn = ({ machines }: World, [name = '']: readonly string[]) => {
-    const machine = entryOf(machines, name);
-    return machine && volumeAt(machine, path)?.disk?.uuid;
-  };
-  const [before, after] = [diskIn(observer.baseline.world, holders), diskIn(world, observer.stateOf({ id }).holders)];
-  const isManaged = observer.baseline.topology.services.flatMap(directoriesOf).some((mount) => isUnder(path, mount));
-  if (isManaged && (!after || before === after)) return [];
-  const text = {
-    ko: `${id} 리소스의 데이터 디렉터리(${path})가 노드마다 서로 다른 디스크에 있습니다.`,
-    en: `${path}, the data directory of ${id}, is on a different disk on each node.`,
-  };
-  const cure = {
-    ko: '데이터를 공유 디스크나 DRBD로 옮기고, 모든 노드에서 그 장치를 Filesystem 리소스로 마운트합니다.',
-    en: 'Move the data to a shared disk or DRBD, and have a Filesystem resource mount that same device on every node.',
-  };
-  return [{ kind: 'different-disks', subject: path, resource: id, text, cure }];
 }

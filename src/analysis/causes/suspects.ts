@@ -3,7 +3,7 @@
 import { weakMemoize } from '../../kernel/memoize';
 import type { World } from '../../world/world';
 import { byId } from '../../xml/walk';
-import { type Cause, type CauseKind, diagnose, type Symptom } from '../diagnosis';
+import { type Cause, diagnose, type Symptom } from '../diagnosis';
 import { clustersOf } from '../facts/clusters';
 import type { Baseline } from '../stress/baseline';
 import { fencedMachines, quorateNodes, unfencedMachines } from '../stress/fencing';
@@ -11,16 +11,14 @@ import type { StressSymptom } from '../stress/finding';
 import type { Run } from '../stress/symptoms';
 import { designCauses } from './design';
 import { differences } from './differences';
+import { leftovers } from './leftovers';
 import { losses } from './losses';
-
-/** After a fault, these only describe the damage. */
-const DAMAGE: readonly CauseKind[] = ['machine-down', 'link-down', 'no-such-address', 'cluster-stopped', 'fail-count'];
-/** These only say that something else is wrong. */
-const INDIRECT: readonly CauseKind[] = ['colocated', 'device-unavailable'];
+import { routerCauses } from './routers';
+import { isDamage, isIndirect } from './traits';
 
 /** What was broken before any fault, and so is a suspect in every scenario. */
 export const brokenIn = weakMemoize(async ({ world }: Baseline) =>
-  (await diagnose(world, { kind: 'cluster' })).filter(({ kind }) => ![...DAMAGE, ...INDIRECT].includes(kind)),
+  (await diagnose(world, { kind: 'cluster' })).filter((cause) => !isDamage(cause) && !isIndirect(cause)),
 );
 
 /** What still keeps an offline node away, or would make a resource fail again after its cleanup. */
@@ -46,18 +44,19 @@ export async function suspectsOf(symptom: StressSymptom, run: Run): Promise<Caus
     observer.isolated.has(each.name) ? { ...each, pacemaker: null } : each,
   ]);
   const isDueToTest = ({ kind, subject }: Cause) =>
-    DAMAGE.includes(kind) ||
-    (kind === 'banned' && subject && !clustersOf(before).some(({ cib }) => byId(cib, subject)));
+    isDamage({ kind }) || (kind === 'banned' && subject && !clustersOf(before).some(({ cib }) => byId(cib, subject)));
   // Nothing is recovered until fencing has succeeded, so there is no more to learn.
   for (const question of unfencedMachines(world, observer).length > 0 ? [] : questionsAbout(symptom, run)) {
     const causes = await diagnose({ ...world, machines: Object.fromEntries(machines) }, question);
     diagnosed.push(...causes.filter((cause) => faults.length === 0 || !isDueToTest(cause)));
   }
-  const direct = diagnosed.filter(({ kind }) => !INDIRECT.includes(kind));
-  return [...losses(run), ...designCauses(symptom, run), ...direct, ...(await differences(symptom, run, direct))];
+  const direct = diagnosed.filter((cause) => !isIndirect(cause));
+  const ofDesign = observer.baseline.topology.isVrrp ? routerCauses(symptom, run) : designCauses(symptom, run);
+  return [...losses(run), ...leftovers(run), ...ofDesign, ...direct, ...(await differences(symptom, run, direct))];
 }
 
 function fencingTargets(symptom: StressSymptom, { world, observer }: Run): readonly string[] {
+  if (observer.baseline.topology.isVrrp) return [];
   if (symptom.kind === 'wrong-machine-fenced') return [symptom.target];
   if (symptom.kind === 'active-twice') return unfencedMachines(world, observer).length === 0 ? symptom.machines : [];
   // A node that shoots itself by mistake leaves no other trace than its request.
@@ -69,6 +68,9 @@ function fencingTargets(symptom: StressSymptom, { world, observer }: Run): reado
 function questionsAbout(symptom: StressSymptom, { world, observer }: Run): Symptom[] {
   const { endpoints, topology } = observer.baseline;
   const from = endpoints.find(({ service }) => 'service' in symptom && service === symptom.service)?.client ?? '';
+  // Without Pacemaker, only a client's request can be diagnosed.
+  if (topology.isVrrp && symptom.kind !== 'unreachable' && symptom.kind !== 'wrong-answer') return [];
+
   switch (symptom.kind) {
     case 'not-running':
     case 'not-recovered':

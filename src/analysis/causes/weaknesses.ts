@@ -1,5 +1,7 @@
 /** The causes that can be read from a cluster without any fault: unprotected dependencies and broken rules. */
+
 import { weakMemoize } from '../../kernel/memoize';
+import { isPromotable } from '../../pacemaker/scheduler/model/tree';
 import { type Cause, on } from '../diagnosis/cause';
 import { findResources } from '../facts/primitives';
 import { reviewCluster } from '../review';
@@ -20,10 +22,13 @@ function dependencyCause({ world }: Baseline, dependency: UnprotectedDependency)
   const cluster = findResources(world, dependency.user)?.cluster;
   const primitives = cluster ? siteOf(world, cluster).configuration.primitives : [];
   const [user, provider] = resources.map((id) => primitives.find(({ baseId }) => baseId === id));
-  const commands = dependency.lacks.flatMap((gap) =>
-    cluster && user && provider
-      ? on(cluster.machine, (gap === 'order' ? orderAfter : colocateWith)(user, provider))
-      : [],
-  );
+
+  const commands = dependency.lacks.flatMap((gap) => {
+    if (!cluster || !user || !provider) return [];
+    if (gap === 'order') return on(cluster.machine, orderAfter(user, provider));
+    // An address follows the promoted instance. The other way round, every standby would have to stop.
+    const isFollowed = dependency.through === 'address' && isPromotable(user);
+    return on(cluster.machine, isFollowed ? colocateWith(provider, user) : colocateWith(user, provider));
+  });
   return { kind, subject: resources.join(':'), resources, text: symptomText({ kind, ...dependency }), commands };
 }

@@ -6,13 +6,15 @@ import { fileSession, mountAt } from '../../servers/clients/files';
 import type { Translated } from '../../text/translated';
 import type { Machine } from '../../world/machine';
 import type { Millis } from '../../world/time';
-import { nodesIn } from '../judge/clusters';
+import { nodesIn, serversIn } from '../judge/clusters';
 import { clientsFor, machinesWith } from '../judge/endpoints';
-import { socketsOf } from '../judge/listeners';
 import type { Observation } from '../judge/observe';
-import { directoriesAt } from '../judge/request';
+import { storageAt } from '../judge/request';
 import { directoriesOf, type Service } from '../judge/services';
+import { isBareRouter } from '../judge/virtual-routers';
+import { Edition } from './edition';
 import { checkHistory, type Operation } from './history';
+import { listenersBehindRouter, listenersOf } from './listeners';
 
 interface Client {
   readonly service: string;
@@ -44,10 +46,14 @@ export class Workload {
   readonly #copy: WorldCopy;
   readonly #clients: Client[] = [];
   readonly #untried: Translated[] = [];
+  readonly #obstacles = new Map<string, Translated>();
+  readonly #edition: Edition;
 
-  /** With `disksOnly`, no client uses a server or a share. */
-  constructor(copy: WorldCopy, observation: Observation, services: readonly Service[], disksOnly: boolean) {
+  constructor(copy: WorldCopy, observation: Observation, services: readonly Service[], edition: Edition) {
     this.#copy = copy;
+    this.#edition = edition;
+
+    const disksOnly = edition === Edition.Basic;
     const running = services.flatMap((service) => {
       const holder = entryOf(copy.world.machines, holdersOf(observation, service.id)[0] ?? '');
       return holder ? { service, holder } : [];
@@ -59,26 +65,35 @@ export class Workload {
     if (!disksOnly) for (const { service, holder } of running) this.#connect(observation, service, holder);
   }
 
-  #connect({ world, addresses, services }: Observation, service: Service, holder: Machine): void {
-    const nodes = new Set(nodesIn(world).map(({ name }) => name));
-    const answers = addresses.flatMap(({ answers }) => answers).filter((answer) => answer.service === service.id);
-    const all = services.map((state) => state.service);
-    for (const socket of new Map(socketsOf(holder, service).map((each) => [each.port, each])).values()) {
-      const entrances = answers.filter(({ port }) => port === socket.port);
-      // Without an address, nothing says that the instances of a clone are meant to have the same data.
-      const local = service.kind === 'clone' ? [] : [{ address: undefined, machine: holder.name }];
-      for (const { address, machine } of entrances.length > 0 ? entrances : local) {
-        const server = entryOf(world.machines, machine ?? '') ?? holder;
-        const clients = address ? clientsFor(world, address, nodes) : [];
-        const target = { server, socket, address, clients, ...directoriesAt(address ?? '', all) };
-        for (const session of clientFor(socket)?.open?.(this.#copy, target) ?? []) this.#add(service, session, address);
-      }
+  #connect(observation: Observation, service: Service, holder: Machine): void {
+    const { world } = observation;
+    const knowsRouters = this.#edition >= Edition.AllServices;
+    const nodes = new Set((knowsRouters ? serversIn(world) : nodesIn(world)).map(({ name }) => name));
+    const services = observation.services.map((state) => state.service);
+    const listeners = knowsRouters && isBareRouter(service) ? listenersBehindRouter : listenersOf;
+
+    for (const { server, socket, address } of listeners(observation, service, holder)) {
+      const client = clientFor(socket);
+      if (!client?.open || (client.edition ?? Edition.Sessions) > this.#edition) continue;
+      const clients = address ? clientsFor(world, address, nodes) : [];
+      const target = { server, socket, address, clients, ...storageAt(address ?? '', services) };
+      for (const session of client.open(this.#copy, target)) this.#add(service, session, address);
     }
   }
 
   #add({ id }: Service, session: ClientSession | Untried, address?: string): void {
     if (session.untried) this.#untried.push(session.untried);
     if ('write' in session) this.#clients.push({ service: id, address, session, history: [] });
+    else this.#obstacles.set(id, session.untried);
+  }
+
+  uses(service: string): boolean {
+    return this.#clients.some((client) => client.service === service);
+  }
+
+  /** Why a client could not begin to use one of a service's servers. */
+  obstacleTo(service: string): Translated | undefined {
+    return this.#obstacles.get(service);
   }
 
   /** Whether there is nothing to write to. */
@@ -88,7 +103,7 @@ export class Workload {
 
   /** The same sessions, with histories of their own from here on. */
   fork(observation: Observation): Workload {
-    const fork = new Workload(this.#copy, observation, [], true);
+    const fork = new Workload(this.#copy, observation, [], this.#edition);
     fork.#clients.push(...this.#clients.map((client) => ({ ...client, history: [...client.history] })));
     return fork;
   }

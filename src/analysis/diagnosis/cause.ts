@@ -40,7 +40,8 @@ interface CauseKinds {
   nfs: 'no-directory';
   locking: 'no-lock-manager' | 'lock-table' | 'no-journal' | 'not-shared' | 'exclusive-lock';
   multipath: 'multipath-member' | 'multipath-off';
-  drbd: 'drbd-setup' | 'drbd-no-data' | 'drbd-standalone' | 'split-brain';
+  drbd: 'drbd-setup' | 'drbd-no-data' | 'drbd-standalone' | 'split-brain' | 'drbd-no-unfence';
+  routers: 'vrrp-no-backup' | 'vrrp-blocked' | 'vrrp-router-id' | 'vrrp-no-accept' | 'vrrp-tracking' | 'nonlocal-bind';
   pgsql: 'former-primary' | 'access-rule' | 'unreplicated-commits';
   selinux: 'wrong-label' | 'selinux-boolean';
   sbd: 'sbd-failed';

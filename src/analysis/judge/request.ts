@@ -46,7 +46,7 @@ export function ask(world: World, endpoint: Endpoint, services: readonly Service
   const probe = socket && clientFor(socket)?.probe;
   if (!socket || !probe || port === null) return { ...known, machine: machine.name, problem: null };
   const target = { server: machine, socket, address: arrival.address, clients: [client] };
-  const content = probe.request(world, { ...target, ...directoriesAt(address, services) }, way.source, known.expected);
+  const content = probe.request(world, { ...target, ...storageAt(address, services) }, way.source, known.expected);
   if (!content) return silence('silent', machine.name);
 
   const seen = { content, machine: machine.name, mounts: machine.mounts };
@@ -62,7 +62,15 @@ export function ask(world: World, endpoint: Endpoint, services: readonly Service
   return { ...known, machine: machine.name, problem, seen, expected: problem ? expected : content };
 }
 
-export function directoriesAt(address: string, services: readonly Service[]): Pick<Target, 'directories' | 'foreign'> {
+/** Where the cluster keeps data, and which of it is not meant for the clients of an address. */
+export function storageAt(
+  address: string,
+  services: readonly Service[],
+): Pick<Target, 'directories' | 'foreign' | 'foreignTargets'> {
   const others = services.filter((each) => addressesOf(each).length > 0 && !addressesOf(each).includes(address));
-  return { directories: services.flatMap(directoriesOf), foreign: others.flatMap(directoriesOf) };
+  return {
+    directories: services.flatMap(directoriesOf),
+    foreign: others.flatMap(directoriesOf),
+    foreignTargets: others.flatMap(({ primitives }) => primitives.flatMap(({ parameters }) => parameters.iqn ?? [])),
+  };
 }

@@ -53,3 +53,7 @@ export function virtualRoutersOf(nodes: readonly Machine[], before?: Configurati
 /** Whether a machine has a virtual router's address, or runs its server. */
 export const provides = (machine: Machine, { address, type }: Primitive): boolean =>
   address === undefined ? listens(machine, type) : addressesOn(machine).includes(address);
+
+/** Whether a service is an address of keepalived with neither a web server nor a load balancer behind it. */
+export const isBareRouter = ({ primitives }: Service): boolean =>
+  primitives.every((each) => each.class === VRRP && each.address);

@@ -1,7 +1,8 @@
 import { isReplicationSettling } from '../../agents/ocf/pgsql/settling';
-import { weakMemoize } from '../../kernel/memoize';
+import { weakMemoize, weakMemoizeBy } from '../../kernel/memoize';
 import { Sandbox } from '../../simulation/scripts/sandbox';
 import type { World } from '../../world/world';
+import { type Edition, LATEST_EDITION } from '../clients/edition';
 import { worldFacts } from '../facts/world-facts';
 import { type Observation, observe } from '../judge/observe';
 import type { Endpoint } from '../judge/request';
@@ -14,8 +15,7 @@ export interface Baseline {
   readonly observation: Observation;
   /** What is offered, which leaves out the port of a disabled server. */
   readonly endpoints: readonly Endpoint[];
-  /** The test as labs up to format 7 know it: no SQL or NFS sessions, and no scenarios at other times. */
-  readonly isBasic: boolean;
+  readonly edition: Edition;
 }
 
 /** A cluster has settled once nothing has happened for this long. */
@@ -29,24 +29,30 @@ const TURNS = 200_000;
 export const forkOf = (world: World) => new Sandbox({ ...world, discardsLogs: true }, { turns: TURNS });
 
 const settled = weakMemoize(settle);
-const basicOf = weakMemoize((baseline: Baseline): Baseline => ({ ...baseline, isBasic: true }));
+const inEdition = weakMemoizeBy(
+  async (start: World, edition: Edition) => describe(await settled(start), edition),
+  (edition) => String(edition),
+);
 
 /** Lets a copy of the world finish what it is doing, and reads what there is to test. */
-export const baselineOf = (start: World, { basic = false } = {}): Promise<Baseline> =>
-  basic ? settled(start).then(basicOf) : settled(start);
+export const baselineOf = (start: World, { edition = LATEST_EDITION }: { edition?: Edition } = {}): Promise<Baseline> =>
+  inEdition(start, edition);
 
-async function settle(start: World): Promise<Baseline> {
+async function settle(start: World): Promise<Observation> {
   const sandbox = forkOf(start);
   const isQuiet = (world: World) =>
     world.now - (world.history.at(-1)?.time ?? 0) >= SETTLED_AFTER_MS && !isReplicationSettling(world);
   do await sandbox.wait(POLL_MS);
   while (sandbox.world.now < start.now + SETTLE_MS && !(isQuiet(sandbox.world) && worldFacts(sandbox.world).idle));
-  const { world } = sandbox;
-  const observation = observe(world);
-  const topology = topologyOf(world, observation);
+  return observe(sandbox.world);
+}
+
+function describe(observation: Observation, edition: Edition): Baseline {
+  const { world } = observation;
+  const topology = topologyOf(observation, edition);
   const isEnabled = ({ service }: Endpoint) => topology.services.some(({ id }) => id === service);
   const endpoints = observation.addresses.flatMap(({ owner, answers }) =>
     answers.map((each) => (each.service === owner || isEnabled(each) ? each : { ...each, service: owner, port: null })),
   );
-  return { world, topology, observation, endpoints, isBasic: false };
+  return { world, topology, observation, endpoints, edition };
 }

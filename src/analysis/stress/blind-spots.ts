@@ -1,11 +1,15 @@
-/** What a rehearsal's copy lacks that could change a verdict. A scenario that depends on it is not judged. */
+/** What the test can't see: a service without a client, or what a rehearsal's copy lacks. A scenario that depends on it is not judged. */
 
+import type { Translated } from '../../text/translated';
 import type { RehearsalNote } from '../../world/rehearsal';
 import type { World } from '../../world/world';
+import { unjudgedServices } from '../clients/coverage';
 import { resourceOf } from '../judge/kills';
 import { promotedOn } from '../judge/roles';
+import type { Baseline } from './baseline';
 import type { Observer } from './observer';
-import type { StressFault } from './scenarios';
+import { REVIEW } from './review-row';
+import type { Scenario, StressFault } from './scenarios';
 
 type Dependence = (resource: string, observer: Observer, faults: readonly StressFault[]) => boolean;
 
@@ -37,11 +41,20 @@ const DEPENDENCES = new Map<string, Dependence>([
   ],
 ]);
 
-export const blindSpotsOf = ({ rehearsal }: World): RehearsalNote[] =>
+const gapsOf = ({ rehearsal }: World): RehearsalNote[] =>
   rehearsal?.notes.filter(({ topic }) => DEPENDENCES.has(topic)) ?? [];
 
-/** The first that a finished scenario depends on. */
-export const blindSpotIn = (observer: Observer, faults: readonly StressFault[]): RehearsalNote | undefined =>
-  blindSpotsOf(observer.baseline.world).find(({ topic, resources = [] }) =>
+export const blindSpotsOf = (baseline: Baseline): Translated[] => [
+  ...gapsOf(baseline.world).map(({ text }) => text),
+  ...unjudgedServices(baseline).map(({ reason }) => reason),
+];
+
+/** The first blind spot that a finished scenario depends on. */
+export function blindSpotIn(observer: Observer, { id, faults }: Scenario): Translated | undefined {
+  const { baseline } = observer;
+  const gap = gapsOf(baseline.world).find(({ topic, resources = [] }) =>
     DEPENDENCES.get(topic)?.(resources[0] ?? '', observer, faults),
   );
+  const needsClients = id !== REVIEW && faults[0]?.kind !== 'dependency';
+  return gap?.text ?? (needsClients ? unjudgedServices(baseline)[0]?.reason : undefined);
+}

@@ -3,6 +3,7 @@
 import { weakMemoizeBy } from '../../kernel/memoize';
 import type { Translated } from '../../text/translated';
 import type { World } from '../../world/world';
+import { Edition } from '../clients/edition';
 import { endpointText } from '../judge/messages';
 import { type Baseline, baselineOf } from './baseline';
 import type { Finding } from './finding';
@@ -48,8 +49,9 @@ export async function* regressions(
   repairedWorld: World,
   { review = true, basic = false } = {},
 ): AsyncGenerator<Regression> {
-  const healthy = await baselineOf(healthyWorld, { basic });
-  const repaired = await baselineOf(repairedWorld, { basic });
+  const edition = basic ? Edition.Basic : Edition.Sessions;
+  const healthy = await baselineOf(healthyWorld, { edition });
+  const repaired = await baselineOf(repairedWorld, { edition });
   for (const text of missingParts(healthy, repaired)) yield { text };
   const scenarios = scenariosOf(repaired, { review }).sort((a, b) => rankOf(a) - rankOf(b));
   for (const scenario of scenarios) {

@@ -1,6 +1,6 @@
 import type { Translated } from '../../text/translated';
 import type { ClientSymptom } from '../clients/workload';
-import type { Cause } from '../diagnosis/cause';
+import type { Cause, Command } from '../diagnosis/cause';
 import type { Problem } from '../judge/problem';
 import type { ReviewFinding } from '../review/rule';
 import type { UnprotectedDependency } from './dependencies';
@@ -78,10 +78,27 @@ export interface Proof {
   readonly isJoint: boolean;
   /** The keys of the weaknesses that were gone afterwards. */
   readonly removes: readonly string[];
+  /** All that was typed, the cures of the other causes included. */
+  readonly commands: readonly Command[];
+  /** How many of the scenarios that had passed were played again with the cure, and passed. */
+  readonly rechecked?: number;
+}
+
+/** A scenario that passed without a cure, and fails with it. */
+export interface SideEffect {
+  readonly scenario: string;
+  readonly title: Translated;
+  readonly text: Translated;
 }
 
 /** Without `proof`, a cause is only suspected. `effect` is the symptom that it leaves once the other causes are cured. */
-export type Explanation = Cause & { readonly key?: string; readonly proof?: Proof; readonly effect?: Translated };
+export type Explanation = Cause & {
+  readonly key?: string;
+  readonly proof?: Proof;
+  readonly effect?: Translated;
+  /** Why the cure that removed the symptom is not offered. */
+  readonly sideEffect?: SideEffect;
+};
 
 export type Finding = StressSymptom & {
   readonly text: Translated;

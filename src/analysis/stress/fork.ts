@@ -6,6 +6,7 @@ import type { Translated } from '../../text/translated';
 import type { HistoryEntry } from '../../world/history';
 import type { Millis } from '../../world/time';
 import type { World } from '../../world/world';
+import { Edition } from '../clients/edition';
 import { Workload } from '../clients/workload';
 import type { Service } from '../judge/services';
 import { type Baseline, forkOf } from './baseline';
@@ -88,7 +89,7 @@ export class Fork {
 
   /** Has the clients write, and read back. */
   write(): Workload {
-    this.workload ??= new Workload(this.sandbox.runtime, this.observer.latest, this.expected, this.baseline.isBasic);
+    this.workload ??= new Workload(this.sandbox.runtime, this.observer.latest, this.expected, this.baseline.edition);
     this.workload.use(this.observer.latest);
     this.look();
     return this.workload;
@@ -114,7 +115,7 @@ export class Fork {
       if (!isQuiet && elapsed < RECOVERY_MS) continue;
       if ((elapsed >= RECOVERY_MS || isOver()) && !isWorking(this.world)) break;
     }
-    if (!this.baseline.isBasic) this.write();
+    if (this.baseline.edition > Edition.Basic) this.write();
   }
 
   isWell(): boolean {

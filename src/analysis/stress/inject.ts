@@ -5,6 +5,7 @@ import { kill } from './kill';
 import { faultTitle } from './messages';
 import { move, slowStart } from './move';
 import { reboot } from './reboot';
+import { killBehindRouter, rebootRouter } from './routers';
 import type { StressFault } from './scenarios';
 import { secondFault } from './second-fault';
 import type { Skip } from './skip';
@@ -39,15 +40,16 @@ export function breakdownOf(fault: StressFault): Fault[] {
 
 /** Applies a fault, and lets the cluster deal with it. Returns the reason if it can't happen in this world. */
 export async function perform(fork: Fork, fault: StressFault): Promise<Skip | null> {
+  const { isVrrp } = fork.baseline.topology;
   switch (fault.kind) {
     case 'kill':
-      return kill(fork, fault.resource);
+      return isVrrp ? killBehindRouter(fork, fault.resource) : kill(fork, fault.resource);
     case 'move':
       return move(fork, fault.service, fault.machine);
     case 'slow-start':
       return slowStart(fork, fault);
     case 'reboot':
-      return reboot(fork, fault.machine);
+      return isVrrp ? rebootRouter(fork, fault.machine) : reboot(fork, fault.machine);
     case 'second-fault':
       return secondFault(fork, fault);
   }

@@ -17,8 +17,12 @@ const NO_SERVICE: Translated = {
   en: 'No service is meant to run, so only the nodes were tested.',
 };
 const OF_CLIENT: Translated = {
-  ko: '클라이언트는 웹 페이지를 읽고, 파일 시스템과 NFS 공유, 데이터베이스에 쓴 내용을 다시 읽습니다. 그 밖의 서버에는 연결만 합니다.',
-  en: 'Clients fetch a web page, and read back what they write to file systems, NFS exports and databases. To other servers they only connect.',
+  ko: '클라이언트는 웹 페이지를 읽고, 파일 시스템과 NFS 공유, iSCSI LUN, 데이터베이스에 쓴 내용을 다시 읽습니다.',
+  en: 'Clients fetch a web page, and read back what they write to file systems, NFS exports, iSCSI LUNs and databases.',
+};
+const OF_VRRP: Translated = {
+  ko: '라우터 사이의 네트워크 분할은 시험하지 않았습니다. VRRP에는 쿼럼이 없어, 분할되면 항상 마스터가 둘이 됩니다.',
+  en: 'A split between the routers was not tried. VRRP has no quorum, so a split always gives two masters.',
 };
 const OF_PING: Translated = {
   ko: '클라이언트는 가상 IP에 ping만 보냅니다.',
@@ -61,6 +65,7 @@ export function limitsOf(baseline: Baseline): Translated[] {
     }),
     ...about(later, { ko: '일부 시점만 시험한 규칙', en: 'Rules that were tried at only some of their times' }),
     ...(rehearsal && !rehearsal.database ? [] : new Fork(baseline).write().untried),
+    ...(topology.isVrrp ? [OF_VRRP] : []),
     ONCE,
     rehearsal ? joined(rehearsal.database ? OF_DATABASE : OF_PING, OF_RULES) : OF_CLIENT,
     ...(rehearsal?.notes.map(noteText) ?? []),

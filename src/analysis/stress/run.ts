@@ -24,8 +24,8 @@ export interface ScenarioResult extends Scenario {
   readonly title: Translated;
   /**
    * `single-point`: nothing went wrong but what the loss of a single point of failure explains. `skipped`: the fault
-   * can't happen, such as a move that the constraints forbid. `unjudged`: nothing went wrong, but a rehearsal's copy lacks
-   * something that the outcome depends on.
+   * can't happen, such as a move that the constraints forbid. `unjudged`: nothing went wrong, but a service has no client, or
+   * a rehearsal's copy lacks something that the outcome depends on.
    */
   readonly verdict: 'passed' | 'failed' | 'single-point' | 'skipped' | 'unjudged';
   /** Why it was skipped or not judged. */
@@ -48,7 +48,7 @@ export interface ScenarioResult extends Scenario {
   readonly limits?: readonly Translated[];
   /** In the baseline: the addresses at which a web server has only an error page, each with its status. */
   readonly errorPages?: readonly string[];
-  /** In the baseline: what a rehearsal's copy lacks that could change a verdict. */
+  /** In the baseline: the services without a client, and what a rehearsal's copy lacks that could change a verdict. */
   readonly blindSpots?: readonly Translated[];
   /** In the review: the rules that were applied. */
   readonly rules?: readonly string[];
@@ -106,8 +106,8 @@ export async function runScenario(
     findings.push({ ...symptom, causes, ...(dependsOn && { dependsOn }) });
   }
   const verdict = findings.length > 0 ? 'failed' : outcome.singlePoints.length > 0 ? 'single-point' : 'passed';
-  const blindSpot = verdict === 'passed' && blindSpotIn(observer, faults);
-  const judgement = blindSpot ? ({ verdict: 'unjudged', reason: blindSpot.text } as const) : ({ verdict } as const);
+  const blindSpot = verdict === 'passed' && blindSpotIn(observer, scenario);
+  const judgement = blindSpot ? ({ verdict: 'unjudged', reason: blindSpot } as const) : ({ verdict } as const);
   if (review) return { ...common, ...judgement, findings, rules: review.rules };
   const assumption = bmcAssumption(run);
   const phases = explain ? await otherPhases(fork, scenario) : [];
@@ -134,7 +134,6 @@ export async function runScenario(
     story: fork.story.lines,
     ...(explain && verdict !== 'passed' && { status: await statusText(fork.world) }),
     ...(faults.length === 0 && { limits: limitsOf(baseline), errorPages: errorPagesOf(baseline) }),
-    ...(faults.length === 0 &&
-      baseline.world.rehearsal && { blindSpots: blindSpotsOf(baseline.world).map(({ text }) => text) }),
+    ...(faults.length === 0 && { blindSpots: blindSpotsOf(baseline) }),
   };
 }

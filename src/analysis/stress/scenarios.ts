@@ -1,6 +1,7 @@
 import { entryOf } from '../../kernel/records';
 import { formatMoment } from '../../pacemaker/scheduler/values/iso8601';
 import type { RuleTime } from '../../pacemaker/scheduler/values/rule-times';
+import { Edition } from '../clients/edition';
 import { roleOn } from '../judge/roles';
 import type { Baseline } from './baseline';
 import { isRestricted } from './restrictions';
@@ -64,7 +65,8 @@ const PAIRED: readonly FaultKind[] = ['power-off', 'kill', 'storage-path', 'quor
 export function scenariosOf(baseline: Baseline, options: ScenarioOptions = {}): Scenario[] {
   const { kinds, pairs, review = kinds === undefined } = options;
   if (baseline.topology.nodes.length === 0) return [];
-  const faults = faultsOf(baseline).filter(({ kind }) => kinds?.includes(kind) ?? true);
+  const possible = baseline.topology.isVrrp ? routerFaultsOf(baseline) : faultsOf(baseline);
+  const faults = possible.filter(({ kind }) => kinds?.includes(kind) ?? true);
   const paired = pairs ? faults.filter(({ kind }) => PAIRED.includes(kind)) : [];
   const doubles = paired.flatMap((first, at) =>
     paired.slice(at + 1).flatMap((second) => (isRedundant(first, second) ? [] : [[first, second]])),
@@ -119,8 +121,21 @@ function faultsOf(baseline: Baseline): StressFault[] {
     ...(primary ? [{ kind: 'second-fault', machine: primary, during: 'service' } as const] : []),
     { kind: 'dependency' },
     ...topology.times
-      .slice(0, baseline.isBasic ? 0 : TIMES_MAX)
+      .slice(0, baseline.edition === Edition.Basic ? 0 : TIMES_MAX)
       .map((time) => ({ kind: 'rule-time' as const, ...time })),
+  ];
+}
+
+/** No split is tried: VRRP has no quorum, so a split gives two masters however it is configured. */
+function routerFaultsOf(baseline: Baseline): StressFault[] {
+  const { nodes, primitives } = baseline.topology;
+  const servers = new Set(primitives.flatMap(({ id, address }) => (address ? [] : id)));
+  return [
+    ...(['power-off', 'freeze', 'isolate'] as const).flatMap((kind) => nodes.map(({ machine }) => ({ kind, machine }))),
+    ...[...servers].map((resource) => ({ kind: 'kill' as const, resource })),
+    { kind: 'cold-restart' },
+    ...nodes.map(({ machine }) => ({ kind: 'reboot' as const, machine })),
+    ...uplinksOf(baseline),
   ];
 }
 

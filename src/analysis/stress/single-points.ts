@@ -1,6 +1,7 @@
 /** Losses that no setting of the cluster could have made up for. */
 
 import { entryOf } from '../../kernel/records';
+import { Edition } from '../clients/edition';
 import type { Service } from '../judge/services';
 import { quorateNodes, unfencedMachines } from './fencing';
 import type { SinglePoint, StressSymptom } from './finding';
@@ -33,6 +34,9 @@ const isOnDisks = hasAgent(['Filesystem', 'LVM-activate', 'LVM', 'iscsi']);
 /** The link to the clients on which an outage depends. A cluster that watches the link is meant to survive its loss. */
 async function lostUplinks(fork: Fork, faults: readonly StressFault[]): Promise<SinglePoint[]> {
   const { world, baseline, observer } = fork;
+  // keepalived watches its own interface.
+  if (baseline.topology.isVrrp) return [];
+
   const isShared = observer.entries.some(({ kind }) => kind === 'token.lost');
   const isUnavoidable = (machine: string) =>
     isShared
@@ -48,7 +52,7 @@ async function lostUplinks(fork: Fork, faults: readonly StressFault[]): Promise<
 
 /** Gives a node its clients back in a copy, but not its peers. */
 async function recoversWithLink(fork: Fork, from: string): Promise<boolean> {
-  if (fork.baseline.isBasic || unfencedMachines(fork.world, fork.observer).length > 0) return false;
+  if (fork.baseline.edition === Edition.Basic || unfencedMachines(fork.world, fork.observer).length > 0) return false;
   const trial = new Fork(fork.asBaseline());
   trial.inject({ kind: 'link', from, cut: false });
   for (const { machine: to } of fork.baseline.topology.nodes)
@@ -61,7 +65,7 @@ async function independentOf(lost: readonly SinglePoint[], { baseline, observer,
   const isLost = (name: string) => lost.some(({ kind, machine }) => kind === 'storage-server' && machine === name);
   const node = baseline.topology.nodes.find(({ machine }) => isLost(machine));
   const down = expected.filter((service) => !isOnDisks(service) && !observer.isWell(service));
-  if (baseline.isBasic || !node || down.length === 0) return [];
+  if (baseline.edition === Edition.Basic || !node || down.length === 0) return [];
   const trial = new Fork(baseline);
   for (const { id } of expected.filter(isOnDisks))
     await trial.sandbox.type({ ...node, command: `crm_resource -r ${id} --meta -p target-role -v Stopped` });

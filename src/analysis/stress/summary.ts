@@ -40,7 +40,7 @@ export function summarize(results: readonly ScenarioResult[]): Summary {
 
   function causesOf(finding: Finding): readonly (Explanation | undefined)[] {
     const root = isWeakness(finding) && rootOf(symptomKey(finding));
-    const causes = finding.causes.filter(({ proof }, at) => proof || at === 0);
+    const causes = finding.causes.filter(({ proof, sideEffect }, at) => proof || sideEffect || at === 0);
     if (root) return [root];
     if (causes.length > 0) return causes.map((cause) => rootOf(keyOf(cause)) ?? cause);
     return [finding.kind === 'rule' ? { ...finding, kind: finding.rule } : undefined];

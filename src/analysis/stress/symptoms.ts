@@ -4,6 +4,7 @@ import { entryOf } from '../../kernel/records';
 import type { HistoryEntry } from '../../world/history';
 import type { Machine } from '../../world/machine';
 import type { World } from '../../world/world';
+import { Edition } from '../clients/edition';
 import { clustersOf } from '../facts/clusters';
 import { modelOf } from '../facts/model';
 import { isReplicatedDatabase } from '../facts/primitives';
@@ -43,14 +44,35 @@ export function baselineSymptoms(observer: Observer): StressSymptom[] {
     .filter(({ kind }) => DOUBLES.includes(`danger.${kind}`))
     .map(({ what, machines }) => activeTwice(what, machines));
   const refused = topology.services.flatMap((service) => refusals(observer, service));
-  return [...out, ...refused, ...forbiddenPages(observer.baseline), ...failures, ...doubles];
+  return [
+    ...out,
+    ...refused,
+    ...forbiddenPages(observer.baseline),
+    ...failures,
+    ...doubles,
+    ...doubleMasters(observer, []),
+  ];
+}
+
+/** The addresses that several routers claim. A router that is cut off from the clients may keep its address. */
+export function doubleMasters(
+  { baseline, latest, isolated }: Observer,
+  faults: readonly StressFault[],
+): StressSymptom[] {
+  if (!baseline.topology.isVrrp) return [];
+
+  const unplugged = faults.flatMap((fault) => (fault.kind === 'uplink' ? fault.machine : []));
+  return latest.addresses.flatMap(({ address, holders }) => {
+    const masters = holders.filter((machine) => !isolated.has(machine) && !unplugged.includes(machine));
+    return masters.length > 1 ? activeTwice(address, masters) : [];
+  });
 }
 
 /** The judge trusts an error page that was always there. But a site that refuses its own pages serves nobody. */
-function forbiddenPages({ observation, isBasic }: Baseline): StressSymptom[] {
+function forbiddenPages({ observation, edition }: Baseline): StressSymptom[] {
   const answers = observation.addresses.flatMap((each) => each.answers);
   return answers.flatMap(({ service, machine, address, port, expected }) => {
-    if (isBasic || !machine || !expected?.forbidden) return [];
+    if (edition === Edition.Basic || !machine || !expected?.forbidden) return [];
     const url = `http://${endpointText(address, port)}${expected.forbidden}`;
     return { kind: 'wrong-answer', service, machine, problem: { kind: 'http-error', url, status: 403, machine } };
   });
@@ -139,7 +161,7 @@ export function clientSymptoms(
 ): StressSymptom[] {
   const seen = workload?.symptomsOf(service.id, { isUp: observer.isWell(service), mayInterrupt, since }) ?? [];
   const lost = observer.lostFiles.get(service.id) ?? 0;
-  if (lost === 0) return baseline.isBasic ? [] : seen;
+  if (lost === 0) return baseline.edition === Edition.Basic ? [] : seen;
   // Files from before the test count too, as on a disk that the test can't write to.
   const own = seen.find(({ kind }) => kind === 'lost-writes');
   return [own ?? { kind: 'lost-writes', service: service.id, lost, written: lost }];
@@ -147,7 +169,7 @@ export function clientSymptoms(
 
 /** A service runs as configured, but its server is disabled, so that clients are refused. */
 export function refusals(observer: Observer, service: Service): StressSymptom[] {
-  if (observer.baseline.isBasic || !observer.isWell(service)) return [];
+  if (observer.baseline.edition === Edition.Basic || !observer.isWell(service)) return [];
   const isEnabled = (id: string) => observer.baseline.topology.services.some((each) => each.id === id);
   return observer.latest.addresses.flatMap(({ owner, address, holders: [machine = ''], answers }) =>
     answers
@@ -163,7 +185,11 @@ function safety(fork: Fork, faults: readonly StressFault[]): StressSymptom[] {
     .map(({ facts }) => activeTwice(String(facts.what), facts.machines as string[]));
   // No order of resources spares the clients an error if the export itself is taken away.
   const isKill = faults.some(({ kind }) => kind === 'kill');
-  return [...doubles, ...expected.flatMap((service) => clientSymptoms(fork, service, isKill, fork.baseline.world.now))];
+  return [
+    ...doubles,
+    ...doubleMasters(observer, faults),
+    ...expected.flatMap((service) => clientSymptoms(fork, service, isKill, fork.baseline.world.now)),
+  ];
 }
 
 /** Neither a stand-in nor a database reports that its data has diverged, so only the roles show a second primary. */

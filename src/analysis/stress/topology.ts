@@ -4,16 +4,20 @@ import { reach } from '../../network/reach';
 import { type RuleTime, ruleTimes } from '../../pacemaker/scheduler/values/rule-times';
 import type { Machine } from '../../world/machine';
 import type { World } from '../../world/world';
+import { Edition } from '../clients/edition';
 import { clustersOf } from '../facts/clusters';
 import { isReplicatedDatabase, primitivesIn } from '../facts/primitives';
 import type { Observation } from '../judge/observe';
 import { promotedOn } from '../judge/roles';
 import { addressesOf, type Service } from '../judge/services';
+import { VRRP } from '../judge/virtual-routers';
 
 /** The parts of a running cluster that can fail, and the services that should outlive them. */
 export interface Topology {
   /** The nodes that are online, of every cluster in the world. */
   readonly nodes: readonly ClusterNode[];
+  /** The nodes are keepalived's routers, and no Pacemaker runs. */
+  readonly isVrrp: boolean;
   /** Those that are not disabled. */
   readonly services: readonly Service[];
   readonly primitives: Service['primitives'];
@@ -43,7 +47,8 @@ export interface StoragePath {
 
 const DISK_FENCING = /^fence_(scsi|mpath|sbd)$/;
 
-export function topologyOf(world: World, observation: Observation): Topology {
+export function topologyOf(observation: Observation, edition: Edition): Topology {
+  const { world } = observation;
   const cibs = clustersOf(world).map(({ cib }) => cib);
   const machines = Object.values(world.machines);
   const voters = machines.flatMap(({ name: machine, power, pacemaker, corosync }) =>
@@ -55,11 +60,16 @@ export function topologyOf(world: World, observation: Observation): Topology {
     const host = power === 'running' && voters.find((voter) => voter.machine === pacemaker?.remote?.host);
     return host && pacemaker ? [{ machine, name: pacemaker.nodeName, cluster: host.cluster, isRemote: true }] : [];
   });
-  const nodes = [...voters, ...remotes];
+  const isVrrp = edition >= Edition.AllServices && observation.clusters.some(({ name }) => name === VRRP);
+  const routers = machines.flatMap(({ name, power, keepalived }) =>
+    power === 'running' && keepalived ? { machine: name, name, cluster: VRRP, isRemote: false } : [],
+  );
+  const nodes = isVrrp ? routers : [...voters, ...remotes];
   const services = observation.services.flatMap(({ service }) => (service.isDisabled ? [] : service));
   const floating = services.flatMap(addressesOf);
   return {
     nodes,
+    isVrrp,
     services,
     primitives: services.flatMap(({ primitives }) => primitives),
     paths: machinesOf({ nodes }, world).flatMap((machine) => pathsOf(world, machine, floating)),

@@ -1,4 +1,5 @@
 import { attribute } from '../../analysis/causes/attribution';
+import { recheck } from '../../analysis/causes/recheck';
 import { type Baseline, baselineOf } from '../../analysis/stress/baseline';
 import { runScenario } from '../../analysis/stress/run';
 import { scenariosOf } from '../../analysis/stress/scenarios';
@@ -23,5 +24,6 @@ async function answer(request: StressRequest): Promise<StressAnswer> {
   }
   if (!baseline) throw new Error('a scenario came before its world');
   if ('failed' in request) return { causes: await attribute(baseline, request.failed) };
+  if ('recheck' in request) return { rechecked: await recheck(baseline, request.recheck) };
   return { result: await runScenario(baseline, request.scenario) };
 }

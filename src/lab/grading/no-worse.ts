@@ -2,7 +2,6 @@
 
 import { worldFacts } from '../../analysis/facts/world-facts';
 import { type ReviewFinding, reviewCluster } from '../../analysis/review';
-import { baselineOf } from '../../analysis/stress/baseline';
 import { type Regression, regressions } from '../../analysis/stress/compare';
 import { runScenario } from '../../analysis/stress/run';
 import { type Scenario, scenariosOf } from '../../analysis/stress/scenarios';
@@ -13,6 +12,7 @@ import type { World } from '../../world/world';
 import { holds } from '../expressions/predicate';
 import type { Trial } from '../format/model';
 import { type SetupStages, setupStagesOf } from '../worlds/lab-world';
+import { checkBaseline } from './check-baseline';
 import type { Comparison } from './failure';
 import { harmfulReboot } from './harmful-reboot';
 import { recordScenario } from './stress-check';
@@ -75,8 +75,8 @@ async function afterCommands(commands: NoWorse['after'], world: World): Promise<
 /** A strict comparison also asks how many nodes can take over after a crash. */
 async function* worsenings(healthy: World, world: World, isStrict: boolean, review = true): AsyncGenerator<Worsening> {
   yield* regressions(healthy, world, { review, basic: !isStrict });
-  const found = isStrict ? await costlyCrashes(await baselineOf(world)) : [];
-  if (found.length > 0) yield* addedSince(healthy, await costlyCrashes(await baselineOf(healthy)), world, found);
+  const found = isStrict ? await costlyCrashes(await checkBaseline(world)) : [];
+  if (found.length > 0) yield* addedSince(healthy, await costlyCrashes(await checkBaseline(healthy)), world, found);
 }
 
 const firsts = new WeakMap<
@@ -98,7 +98,7 @@ function firstRegression(healthy: World, world: World, isStrict: boolean): Promi
 type Told = Pick<Comparison, 'detail' | 'scenario'> & Partial<Pick<Comparison, 'moments'>>;
 
 async function tried(world: World, isStrict: boolean): Promise<Told> {
-  const baseline = await baselineOf(world, { basic: !isStrict });
+  const baseline = await checkBaseline(world, { basic: !isStrict });
   const scenarios = scenariosOf(baseline, { review: false }).length;
   const rules = reviewCluster(baseline.world).rules.length;
   return {
@@ -111,7 +111,7 @@ async function tried(world: World, isStrict: boolean): Promise<Told> {
 
 /** A weakness that the student added is named. Of one that the lab planted, only a symptom is told. */
 async function explanation(stages: SetupStages, world: World, isStrict: boolean): Promise<Told> {
-  const baseline = await baselineOf(world, { basic: !isStrict });
+  const baseline = await checkBaseline(world, { basic: !isStrict });
   const own = newFindings(baseline.world, stages).slice(0, FINDINGS_MAX);
   const reasons = new Map(own.map(({ rule, reason }) => [rule, reason]));
   if (own.length > 0) {
@@ -123,7 +123,7 @@ async function explanation(stages: SetupStages, world: World, isStrict: boolean)
     if (!scenario || result?.verdict === 'skipped') return { detail: text };
     if (scenario.faults[0]?.kind === 'dependency') {
       // Its finding is the cause itself.
-      const atStart = await runScenario(await baselineOf(stages.at(-1) as World), scenario, { explain: false });
+      const atStart = await runScenario(await checkBaseline(stages.at(-1) as World), scenario, { explain: false });
       if (atStart.findings.length > 0) continue;
     }
     const { title, moments } = await recordScenario(baseline, scenario);

@@ -1,9 +1,10 @@
-import { type Baseline, baselineOf } from '../../analysis/stress/baseline';
+import type { Baseline } from '../../analysis/stress/baseline';
 import { runScenario, type ScenarioResult } from '../../analysis/stress/run';
 import { type Scenario, scenariosOf } from '../../analysis/stress/scenarios';
 import { weakMemoize } from '../../kernel/memoize';
 import type { World } from '../../world/world';
 import type { StressKind } from '../format/stress-kinds';
+import { checkBaseline } from './check-baseline';
 import type { Failure } from './failure';
 import { keepMoment } from './moments';
 
@@ -32,7 +33,7 @@ export async function stressFailure(
   world: World,
   basic: boolean,
 ): Promise<Failure | null> {
-  const baseline = await baselineOf(world, { basic });
+  const baseline = await checkBaseline(world, { basic });
   const survived = survivedBy(baseline);
   for (const scenario of scenariosOf(baseline, { kinds }).filter(({ id }) => !survived.has(id))) {
     const { title, findings, moments } = await recordScenario(baseline, scenario);

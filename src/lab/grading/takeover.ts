@@ -1,10 +1,10 @@
 import { findResources } from '../../analysis/facts/primitives';
-import { baselineOf } from '../../analysis/stress/baseline';
 import { symptomText } from '../../analysis/stress/messages';
 import { type Takeover, tryTakeover } from '../../analysis/stress/takeover';
 import type { Pause } from '../../kernel/runtime';
 import { joined, type Translated } from '../../text/translated';
 import type { World } from '../../world/world';
+import { checkBaseline } from './check-baseline';
 import type { Failure } from './failure';
 
 /** Lost writes are a weakness of their own, which a lab without shared storage tolerates. */
@@ -33,7 +33,7 @@ export async function takeoverFailure(
   world: World,
   pause?: Pause,
 ): Promise<Failure | null> {
-  const baseline = await baselineOf(world);
+  const baseline = await checkBaseline(world);
   const services = findResources(world, selector)?.primitives.map(({ id, parents }) => parents[0] ?? id);
   for (const service of new Set(services)) {
     const takeover = await tryTakeover(baseline, service, machine, pause);

@@ -1,5 +1,6 @@
 /** Rules about the software of resources, and about what starts at boot. */
 
+import { serverOf } from '../../../agents/facts/servers';
 import { agentName } from '../../../pacemaker/display/agent-name';
 import type { Primitive } from '../../../pacemaker/scheduler/model/resource';
 import { cloneOf } from '../../../pacemaker/scheduler/model/tree';
@@ -13,18 +14,6 @@ import { joinsAtBoot, type Site } from './site';
 
 const SOURCE = 'Pacemaker Explained, Cluster Resources: Resource Classes';
 
-/** The units that start the same server as an OCF agent. */
-const UNITS = new Map([
-  ['apache', ['httpd', 'apache2']],
-  ['nginx', ['nginx']],
-  ['tomcat', ['tomcat']],
-  ['mysql', ['mariadb', 'mysqld']],
-  ['pgsql', ['postgresql']],
-  ['nfsserver', ['nfs-server']],
-  ['drbd', ['drbd']],
-  ['controld', ['dlm']],
-  ['lvmlockd', ['lvmlockd']],
-]);
 const USUAL_CONFIG = /^\/etc\/(httpd\/conf\/httpd|apache2\/apache2|nginx\/nginx)\.conf$/;
 
 const isUnit = ({ agent }: Primitive) => agent.class === 'systemd' || agent.class === 'service';
@@ -34,7 +23,10 @@ function rivalsOf({ configuration }: Site, primitive: Primitive): string[] {
   if (isUnit(primitive)) return cloneOf(primitive) ? [] : [primitive.agent.type];
   // With a configuration of its own, the resource is a second instance beside the unit's.
   const config = parameterOf(configuration, primitive, 'configfile');
-  return config === undefined || USUAL_CONFIG.test(config) ? (UNITS.get(primitive.agent.type) ?? []) : [];
+  if (config !== undefined && !USUAL_CONFIG.test(config)) return [];
+
+  const server = serverOf(primitive.agent.type);
+  return server?.agent === primitive.agent.type ? [...server.units] : [];
 }
 
 /** What a machine lacks to run a resource. */

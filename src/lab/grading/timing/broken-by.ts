@@ -2,7 +2,7 @@
  * The check `brokenBy`. It plays the student's faults again in a copy of the lab's start, so nothing that was typed can
  * have a part in the harm.
  */
-import { type Baseline, baselineOf, forkOf } from '../../../analysis/stress/baseline';
+import { type Baseline, forkOf } from '../../../analysis/stress/baseline';
 import { type Fault, faultProblem } from '../../../faults/fault';
 import { memoize, weakMemoize } from '../../../kernel/memoize';
 import { unexcused } from '../../../search/excuses';
@@ -15,6 +15,7 @@ import type { Millis } from '../../../world/time';
 import type { World } from '../../../world/world';
 import type { Behaviour } from '../../format/model';
 import { startOf } from '../../worlds/start-of';
+import { checkBaseline } from '../check-baseline';
 import type { Failure } from '../failure';
 import { isAmong, kindsText } from './kinds';
 import { type Injection, isRepair, stepsOf, withBriefOutages } from './student-schedule';
@@ -89,7 +90,7 @@ export async function winIn(challenge: Challenge, { lab, tools }: World, count?:
 
 async function judge(challenge: Challenge, injections: Injection[], start: World): Promise<Win | Translated> {
   const { faults: kinds, fenceOutage } = challenge;
-  const settled = await baselineOf(start);
+  const settled = await checkBaseline(start);
   const injected = stepsOf(injections, settled);
   const steps = injected && fenceOutage !== undefined ? withBriefOutages(injected, fenceOutage * 1000) : injected;
   if (!steps?.every(({ action }) => isAmong(action, kinds))) {

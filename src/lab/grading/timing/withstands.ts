@@ -1,5 +1,5 @@
 /** The check `withstands`: a search over two kinds of faults, which ends at the first harm. */
-import { baselineOf } from '../../../analysis/stress/baseline';
+
 import type { Pause } from '../../../kernel/runtime';
 import { Explorer } from '../../../search/explorer';
 import type { Lead } from '../../../search/finding';
@@ -12,6 +12,7 @@ import { scheduleOf } from '../../../search/schedule';
 import { joined } from '../../../text/translated';
 import type { World } from '../../../world/world';
 import type { SearchKind } from '../../format/search-kinds';
+import { checkBaseline } from '../check-baseline';
 import type { Failure } from '../failure';
 import { keepMoment } from '../moments';
 import { isAmong } from './kinds';
@@ -30,7 +31,7 @@ export async function searchFailure(
   world: World,
   pause?: Pause,
 ): Promise<Failure | null> {
-  const baseline = await baselineOf(world);
+  const baseline = await checkBaseline(world);
   const isWanted = ({ chance, first, second, pass }: Sweep) =>
     !chance &&
     // The last pass only adds moments that are less than a second from these.
@@ -52,7 +53,7 @@ export async function searchFailure(
 }
 
 async function recorded(lead: Lead, harm: Harm, world: World): Promise<Failure> {
-  const baseline = await baselineOf(world);
+  const baseline = await checkBaseline(world);
   const moments = [baseline.world];
   const end = await replay(baseline, scheduleOf(lead, lead.atMs), world.now, (moment) => keepMoment(moments, moment));
   return {

@@ -2,7 +2,8 @@
  * The trial `weaknesses`: the student leaves none that the start lacks and the lab doesn't tolerate. The author's solution
  * counts through `tolerated`, so a student edition grades alike without it.
  */
-import { type Baseline, baselineOf } from '../../../analysis/stress/baseline';
+
+import type { Baseline } from '../../../analysis/stress/baseline';
 import { weakMemoize } from '../../../kernel/memoize';
 import { joined } from '../../../text/translated';
 import type { World } from '../../../world/world';
@@ -10,6 +11,7 @@ import { type Features, featuresOf, LAB_FORMAT } from '../../format/features';
 import type { Tolerance, Trial } from '../../format/model';
 import type { WeaknessId } from '../../format/weakness-ids';
 import { startOf } from '../../worlds/start-of';
+import { checkBaseline } from '../check-baseline';
 import type { Comparison } from '../failure';
 import { unwatched } from '../invariants';
 import { lostAtBoot } from './cold-start';
@@ -39,12 +41,12 @@ async function* newWeaknesses(
   tolerated: readonly Tolerance[],
   { experiments }: Features,
 ): AsyncGenerator<Weakness[]> {
-  const baseline = await baselineOf(unwatched(world));
+  const baseline = await checkBaseline(unwatched(world));
   const matters: Parameters<Search>[1] = (subject) => !isTolerated(tolerated, subject, baseline.world);
   for (const search of experiments ? [...SEARCHES, ...EXPERIMENTS] : SEARCHES) {
     const found = (await search(baseline, matters, unwatched(world))).filter(matters);
     if (found.length === 0) continue;
-    const earlier = await baselineOf(unwatched(await start()));
+    const earlier = await checkBaseline(unwatched(await start()));
     const added = addedSince(earlier.world, await foundAtStart(earlier)(search), baseline.world, found);
     if (added.length > 0) yield added;
   }
@@ -87,7 +89,7 @@ export async function compareWithStart(
     if (!scenario) return { isWorse: true, detail, moments: [world] };
     // It brings the whole diagnosis, which a passed test doesn't need.
     const { recordScenario } = await import('../stress-check');
-    const { title, moments } = await recordScenario(await baselineOf(unwatched(world)), scenario);
+    const { title, moments } = await recordScenario(await checkBaseline(unwatched(world)), scenario);
     return { isWorse: true, detail, scenario: title, moments };
   }
   return { isWorse: false, detail: NONE, moments: [world] };

@@ -7,5 +7,5 @@ export const manifest: Manifest = {
     targetcli: { load: async () => (await import('./targetcli')).targetcli },
     targetctl: { load: async () => (await import('./targetctl')).targetctl },
   },
-  services: [{ packages: ['resource-agents'], load: () => import('./services') }],
+  services: [{ packages: ['resource-agents', 'keepalived'], load: () => import('./services') }],
 };

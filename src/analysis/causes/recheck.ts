@@ -1,0 +1,77 @@
+/** A cure must do no harm: the scenarios that passed without it are played again with it. */
+
+import { invariant } from '../../kernel/invariant';
+import type { Command } from '../diagnosis/cause';
+import type { Baseline } from '../stress/baseline';
+import { type Finding, type SideEffect, symptomKey } from '../stress/finding';
+import { runScenario, type ScenarioResult } from '../stress/run';
+import { type Scenario, scenariosOf } from '../stress/scenarios';
+import { afterCommands } from './cure';
+import { namesIn } from './relevance';
+
+/** What a scenario gave without the cure. */
+export type EarlierResult = Pick<ScenarioResult, 'id' | 'faults' | 'verdict' | 'findings'>;
+
+export interface RecheckRequest {
+  readonly commands: readonly Command[];
+  readonly earlier: readonly EarlierResult[];
+  /** Workers divide the scenarios. This one takes every `count`th, beginning at `index`. */
+  readonly share: { readonly index: number; readonly count: number };
+}
+
+export interface Recheck {
+  /** How many scenarios passed again. */
+  readonly passed: number;
+  /** The first that failed, and its place among all that are repeated. */
+  readonly failure?: { readonly position: number; readonly sideEffect: SideEffect };
+}
+
+export async function recheck(baseline: Baseline, { commands, earlier, share }: RecheckRequest): Promise<Recheck> {
+  const cured = await afterCommands(baseline, commands);
+  invariant(cured !== null, 'a cure that has worked once can be applied again');
+  const scenarios = scenariosOf(cured, { pairs: true }).filter((scenario) => passedBefore(scenario, earlier));
+
+  let passed = 0;
+  for (const [position, scenario] of scenarios.entries()) {
+    if (position % share.count !== share.index) continue;
+
+    const { title, findings, verdict } = await runScenario(cured, scenario, { explain: false });
+    const isOld = (finding: Finding) =>
+      wasHidden(finding, baseline) || (hasMoved(baseline, cured) && wasSeen(finding, scenario, earlier));
+    const harm = findings.find((finding) => !isOld(finding));
+    if (harm) return { passed, failure: { position, sideEffect: { scenario: scenario.id, title, text: harm.text } } };
+    if (isPass(verdict)) passed++;
+  }
+  return { passed };
+}
+
+const isPass = (verdict: EarlierResult['verdict']) => verdict === 'passed' || verdict === 'unjudged';
+
+const kindOf = ({ id, faults }: Scenario) => faults.map(({ kind }) => kind).join('+') || id;
+
+/** A cure that moves a service brings new scenarios, such as the move back. The earlier ones of their kind stand for them. */
+export function passedBefore(scenario: Scenario, earlier: readonly EarlierResult[]): boolean {
+  const same = earlier.find(({ id }) => id === scenario.id);
+  const alike = same ? [same] : earlier.filter((each) => kindOf(each) === kindOf(scenario));
+  return alike.length > 0 && alike.every(({ verdict }) => isPass(verdict));
+}
+
+/** No scenario had tested a service that was down, so the cure that starts it only uncovers its weaknesses. */
+function wasHidden(finding: Finding, { observation }: Baseline): boolean {
+  const names = namesIn([finding]);
+  return observation.services
+    .filter(({ isUp, missing }) => !isUp || missing !== null)
+    .some(({ service }) => [service, ...service.primitives].some(({ id }) => names.has(id)));
+}
+
+function hasMoved(before: Baseline, after: Baseline): boolean {
+  const placement = ({ observation }: Baseline) =>
+    JSON.stringify(observation.services.flatMap(({ service, holders }) => (service.kind === 'clone' ? [] : holders)));
+  return placement(before) !== placement(after);
+}
+
+/** When the nodes have changed roles, a known symptom shows in the same fault of another node. */
+const wasSeen = (finding: Finding, scenario: Scenario, earlier: readonly EarlierResult[]): boolean =>
+  earlier
+    .filter((each) => kindOf(each) === kindOf(scenario))
+    .some(({ findings }) => findings.map(symptomKey).includes(symptomKey(finding)));

@@ -1,0 +1,7 @@
+import { Edition } from '../../analysis/clients/edition';
+import { type Baseline, baselineOf } from '../../analysis/stress/baseline';
+import type { World } from '../../world/world';
+
+/** The baseline for a lab's checks. They keep the edition of the stress test that their authors proved them with. */
+export const checkBaseline = (world: World, { basic = false } = {}): Promise<Baseline> =>
+  baselineOf(world, { edition: basic ? Edition.Basic : Edition.Sessions });
