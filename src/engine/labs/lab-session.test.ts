@@ -46,3 +46,25 @@ test('a requested hint restarts when the next command changes, and disappears wh
   await session.grade(named('abc'));
   expect(shown()).toEqual([]);
 });
+
+test('the goals are graded again when one was latched, although nothing else has changed', async () => {
+  let now = 1;
+  const session = new LabSession(
+    fakeLabs,
+    { ...realWallClock(), now: () => now },
+    () => {},
+    () => {},
+  );
+  await session.open('names');
+  const before: World = { ...fakeWorld(), lab: { id: 'names', reached: {} } };
+  const latched: World = { ...before, lab: { id: 'names', reached: { g1: 0 } } };
+
+  for (const world of [before, latched]) {
+    const gradedLater = () => {
+      now += 1_000;
+      session.watch(world);
+      return session.graded?.world;
+    };
+    await expect.poll(gradedLater, { timeout: 30_000 }).toBe(world);
+  }
+});

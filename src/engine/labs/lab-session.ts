@@ -162,7 +162,9 @@ export class LabSession {
     if (this.#grading) return;
     const now = this.#wallClock.now();
     if (world !== this.#latest) {
-      if (this.#latest === null || !sameExceptTime(this.#latest, world)) {
+      // Other goals may depend on one that was just latched.
+      const hasLatched = world.lab?.reached !== this.#latest?.lab?.reached;
+      if (this.#latest === null || hasLatched || !sameExceptTime(this.#latest, world)) {
         if (this.#firstChange === 0) this.#firstChange = now;
         this.#lastChange = now;
       }
