@@ -1,3 +1,4 @@
+import type { ReplicationState } from './database';
 import type { Millis } from './time';
 
 /** Runtime state of a systemd unit. Its definition is in the unit file. */
@@ -176,6 +177,8 @@ export interface DaemonPart {
   ending?: boolean;
   /** The main process's configuration as it was read, as JSON. */
   memory?: string;
+  /** PostgreSQL's main process has it, once there is anything to keep. */
+  replication?: ReplicationState;
 }
 
 /** A command of a unit file, or a script that the cluster's executor runs, ready to be run. */

@@ -1,11 +1,12 @@
 import { entryOf } from '../../kernel/records';
+import type { Link } from '../../world/database';
 import type { MysqlBuild } from '../../machine/distribution/types';
 import { killProcess } from '../../machine/units';
 import { reverseLookup } from '../../network/resolve';
 import type { Machine } from '../../world/machine';
 import type { World } from '../../world/world';
 import { DiskLostError, SqlError } from '../sql/errors';
-import { delayOf, dial, dialSocket, type Link, peerOf } from '../sql/link';
+import { delayOf, dial, dialSocket, peerOf } from '../sql/link';
 import { remember } from '../sql/server';
 import type { Changes, Store } from '../sql/store';
 import type { Result } from '../sql/table';

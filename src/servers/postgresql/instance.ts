@@ -8,10 +8,10 @@ import type { Machine } from '../../world/machine';
 import type { World } from '../../world/world';
 import { DiskLostError, SqlError, StalledError } from '../sql/errors';
 import { clockOf } from '../sql/functions';
-import { appendLog, remember, type Server } from '../sql/server';
+import { appendLog, type Server, serverIn } from '../sql/server';
 import { type Changes, Store } from '../sql/store';
 import { CONTROL_FILE, type Control, encode, NEW_CONTROL, readControl } from './control';
-import type { Postmaster } from './postmaster';
+import { daemonPartOf, type Postmaster } from './postmaster';
 import { amountOf, DEFAULTS } from './settings';
 
 declare module '../../kernel/events' {
@@ -58,7 +58,6 @@ export class Instance {
   /** What it has logged without a log file or a journal. */
   output = '';
   #server: Postmaster;
-  #memory: string | undefined;
 
   constructor(
     readonly world: World,
@@ -75,14 +74,18 @@ export class Instance {
 
   /** Up to date even if another Instance has changed it. */
   get server(): Postmaster {
-    const memory = this.machine.processes[this.#server.pid]?.daemon?.memory;
-    if (memory && memory !== this.#memory) [this.#memory, this.#server] = [memory, JSON.parse(memory)];
+    const daemon = plain(this.machine.processes[this.#server.pid]?.daemon);
+    if (daemon?.memory) this.#server = serverIn(daemon) as Postmaster;
     return this.#server;
   }
 
+  /** Leaves the world alone if nothing differs, so that an idle cluster's monitors can still be skipped. */
   update(change: Partial<Postmaster>): void {
-    const server = { ...this.server, ...change };
-    if (this.isRunning && JSON.stringify(server) !== this.#memory) remember(this.machine, 'postgres', server);
+    const { server } = this;
+    const record = this.machine.processes[server.pid];
+    const fields = Object.keys(change) as (keyof Postmaster)[];
+    if (record?.daemon && fields.some((field) => JSON.stringify(change[field]) !== JSON.stringify(server[field])))
+      record.daemon = daemonPartOf({ ...server, ...change });
   }
 
   get control(): Control {

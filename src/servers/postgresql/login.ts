@@ -1,4 +1,5 @@
 import { entryOf } from '../../kernel/records';
+import type { Link } from '../../world/database';
 import { isWaived, MD5_UNDER_SCRAM } from '../../kernel/waivers';
 import { profileOf } from '../../machine/distribution/profile';
 import { inPrefix } from '../../network/addresses';
@@ -6,7 +7,7 @@ import { interfacesOf, LOOPBACK } from '../../network/interfaces';
 import { reverseLookup } from '../../network/resolve';
 import type { Machine } from '../../world/machine';
 import type { World } from '../../world/world';
-import { delayOf, dial, dialSocket, type Link, type NoLink, peerOf } from '../sql/link';
+import { delayOf, dial, dialSocket, type NoLink, peerOf } from '../sql/link';
 import { accessTo, databasesIn, rolesIn } from './catalogue';
 import { ruleFor } from './config';
 import { PostgresError } from './error';

@@ -1,69 +1,27 @@
-import type { Link } from '../sql/link';
+import type { ReplicationState } from '../../world/database';
+import type { DaemonPart } from '../../world/unit';
 import type { Server } from '../sql/server';
 import type { Rule } from './config';
 
-/** One end of a replication connection. */
-export interface StreamEnd {
-  /** The walsender or walreceiver process. */
-  readonly pid: number;
-  readonly link: Link;
-  readonly slot: string;
-  /** Since when the other end hasn't answered. */
-  readonly silentSince?: number | undefined;
-}
-
-export interface Sender extends StreamEnd {
-  readonly name: string;
-  readonly user: string;
-  readonly clientPort: number;
-  readonly startedAt: string;
-  readonly isStreaming: boolean;
-  /** What the standby last reported. */
-  readonly flushed: number;
-  readonly replayed: number;
-}
-
-export interface Receiver extends StreamEnd {
-  readonly senderPid: number;
-  readonly host: string;
-  readonly port: number;
-  readonly start: number;
-  readonly startTimeline: number;
-  /** The upstream server's timeline when it was last examined. */
-  readonly target?: number;
-}
-
-/** A transaction that is on the primary's disk, and waits for a synchronous standby. */
-export interface WaitingCommit {
-  readonly pid: number;
-  readonly position: number;
-  readonly needsReplay: boolean;
-  readonly user: string;
-  readonly database: string;
-  readonly query: string;
-  /** Its rows, as JSON. Other sessions don't see the changes yet. */
-  readonly tables: readonly { path: string; added: readonly string[]; removed: readonly string[] }[];
-}
-
-/** What a PostgreSQL server keeps in memory. */
-export interface Postmaster extends Server {
+/** What a PostgreSQL server has read at its start or its last reload. */
+interface Configuration extends Server {
   readonly rules: readonly Rule[];
   /** Settings of its command line. */
   readonly overrides: Readonly<Record<string, string>>;
-  readonly isStandby?: boolean;
-  readonly senders?: readonly Sender[];
-  readonly waiting?: readonly WaitingCommit[];
-  /** The positions of the commits whose wait was cancelled. */
-  readonly cancelled?: readonly number[];
-  readonly receiver?: Receiver | undefined;
-  /** Why streaming last failed. */
-  readonly failure?: string | undefined;
-  readonly isPaused?: boolean;
-  readonly hasStreamed?: boolean;
-  /** When the last replayed transaction was committed. */
-  readonly replayedTime?: number;
-  readonly promotedAt?: number;
-  /** The file that archive_command or restore_command is copying. */
-  readonly copying?: string | undefined;
-  readonly archiver?: { archived: number; lastArchived?: string; failed: number; lastFailed?: string };
+}
+
+/** What a PostgreSQL server keeps in memory. */
+export interface Postmaster extends Configuration, ReplicationState {}
+
+/** How the world holds a server. `serverIn` is the inverse. */
+export function daemonPartOf(server: Postmaster): DaemonPart {
+  const { pid, owner, datadir, port, sockets, pidFile, log, settings, rules, overrides, ...replication } = server;
+  const configuration: Configuration = { pid, owner, datadir, port, sockets, pidFile, log, settings, rules, overrides };
+  return {
+    kind: 'postgres',
+    role: 'main',
+    memory: JSON.stringify(configuration),
+    // The copy has no undefined fields, which a saved world would lose.
+    replication: JSON.parse(JSON.stringify(replication)),
+  };
 }

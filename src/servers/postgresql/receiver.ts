@@ -1,4 +1,5 @@
 import { findUser } from '../../machine/accounts';
+import type { Receiver } from '../../world/database';
 import { StalledError } from '../sql/errors';
 import { restoreNext } from './archive';
 import { connectionString, keptPassword } from './conninfo';
@@ -7,7 +8,6 @@ import type { Instance } from './instance';
 import { admit, dialServer, instanceAt, type Login } from './login';
 import { historyName, lsnText, segmentName, segmentStart } from './lsn';
 import { SOCKET_DIRECTORY } from './paths';
-import type { Receiver } from './postmaster';
 import { stopReceiver } from './recovery';
 import { startSender } from './sender';
 import { slotProblem } from './slots';

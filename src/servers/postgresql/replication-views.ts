@@ -1,11 +1,11 @@
 import { namesIn } from '../../kernel/support';
 import { profileOf } from '../../machine/distribution/profile';
+import type { StreamEnd } from '../../world/database';
 import { intervalOf, timestampOf } from '../sql/functions';
 import { type Cell, type Table, tableOf } from '../sql/table';
 import { rolesIn } from './catalogue';
 import type { Instance } from './instance';
 import { lsnText } from './lsn';
-import type { StreamEnd } from './postmaster';
 import { senderUsing, slotsOf } from './slots';
 import { standbysOf } from './synchronous';
 import { historyOf } from './timelines';

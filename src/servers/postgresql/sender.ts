@@ -1,8 +1,7 @@
+import type { Link, Sender } from '../../world/database';
 import { timestampOf } from '../sql/functions';
-import type { Link } from '../sql/link';
 import type { Instance } from './instance';
 import { lsnText } from './lsn';
-import type { Sender } from './postmaster';
 import { saveSlot } from './slots';
 import { announceStandbys } from './synchronous';
 

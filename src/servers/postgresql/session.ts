@@ -1,8 +1,8 @@
 import { notSimulated } from '../../kernel/support';
 import { profileOf } from '../../machine/distribution/profile';
+import type { Link } from '../../world/database';
 import { fault } from '../sql/errors';
 import { onTexts } from '../sql/functions';
-import type { Link } from '../sql/link';
 import type { Scope } from '../sql/scope';
 import { charge, type SqlFunction } from '../sql/sqlite';
 import type { Changes, Store } from '../sql/store';

@@ -1,7 +1,7 @@
+import type { WaitingCommit } from '../../world/database';
 import type { Changes } from '../sql/store';
 import type { Table } from '../sql/table';
 import type { Instance } from './instance';
-import type { WaitingCommit } from './postmaster';
 import { parseStandbyNames, rankStandbys } from './standby-names';
 
 /** Cascading replication is always asynchronous. */

@@ -4,23 +4,12 @@ import { isAddress } from '../../network/addresses';
 import { checkEstablished, connect, type Failure } from '../../network/reach';
 import { lookup } from '../../network/resolve';
 import { listenerAt } from '../../network/sockets';
+import type { Link } from '../../world/database';
 import type { Machine } from '../../world/machine';
 import type { World } from '../../world/world';
 import { StalledError } from './errors';
 import { type Server, serversOn } from './server';
 import type { Dialect } from './tokens';
-
-/** A connection to one run of one server. */
-export interface Link {
-  readonly kind: Dialect;
-  readonly from: string;
-  readonly machine: string;
-  readonly boot: number;
-  readonly pid: number;
-  /** Over TCP: the server's address and the client's. */
-  readonly address?: string;
-  readonly source?: string;
-}
 
 export interface NoLink {
   readonly failure: Failure['kind'] | 'no-socket' | 'unknown-name' | 'no-name-server';

@@ -1,4 +1,5 @@
 import { recover } from '../../kernel/expected-errors';
+import { weakMemoize } from '../../kernel/memoize';
 import { peek, plain } from '../../kernel/plain';
 import { entryOf } from '../../kernel/records';
 import type { DaemonBehaviour } from '../../machine/daemon';
@@ -22,6 +23,7 @@ import { holdsAddress } from '../../network/interfaces';
 import { resolveHost } from '../../network/resolve';
 import { closeSocketsOf, listen } from '../../network/sockets';
 import type { Machine } from '../../world/machine';
+import type { DaemonPart } from '../../world/unit';
 import type { World } from '../../world/world';
 import { DiskLostError, SqlError, StalledError } from './errors';
 import type { Dialect } from './tokens';
@@ -44,9 +46,14 @@ export interface Server {
 /** A server doesn't come up: what it logs before it exits. */
 export class ServerStartError extends Error {}
 
+/** The configuration and the state of a main process, as one object. `daemon` must not be a draft. */
+export const serverIn = weakMemoize(
+  ({ memory = '{}', replication }: DaemonPart): Server => ({ ...JSON.parse(memory), ...replication }),
+);
+
 export function serversOn<S extends Server>(machine: Machine, kind: Dialect): S[] {
   return Object.values(plain(peek(machine, 'processes'))).flatMap(({ daemon }) =>
-    daemon?.kind === kind && daemon.memory ? [JSON.parse(daemon.memory)] : [],
+    daemon?.kind === kind && daemon.memory ? [serverIn(daemon) as S] : [],
   );
 }
 

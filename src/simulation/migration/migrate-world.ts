@@ -6,6 +6,7 @@ import type { World } from '../../world/world';
 import { migrateFencingRequests } from './fencing-requests';
 import { findWaivers } from './find-waivers';
 import { addPostgresqlPrograms } from './postgresql-programs';
+import { migrateReplication } from './postgresql-replication';
 import { changeDirectory, type DirectoryChange, machineStates, mapEntries, mapSystems, withFields } from './systems';
 
 /**
@@ -28,7 +29,8 @@ export function migrateWorld(saved: World, release: string): World {
     ...machineStates(world).flatMap((machine) => findWaivers(world, machine, release)),
   ]);
   const isUnchanged = world === saved && waivers.size === known.length;
-  return migrateFencingRequests(isUnchanged ? saved : { ...world, migration: { waivers: [...waivers] } });
+  const repaired = isUnchanged ? saved : { ...world, migration: { waivers: [...waivers] } };
+  return migrateReplication(migrateFencingRequests(repaired));
 }
 
 /** The first release's pcs wrote Debian's path on CentOS too, whose package has /var/log/cluster. */
