@@ -255,8 +255,11 @@ function awaitRejoin(world: World, dc: PacemakerMachine, { pacemaker }: Pacemake
   );
   cancelEvent(world, eventOf(dc, 'scheduler').key);
   const { controller } = dc.pacemaker;
-  if (controller.transition) controller.transition.halted = true;
-  else setState(world, dc, 'S_INTEGRATION');
+  if (controller.transition) {
+    controller.transition.halted = true;
+    // The node may be fenced before it joins, and the skipped actions must be planned again even then.
+    controller.abortReason ??= 'Peer Halt';
+  } else setState(world, dc, 'S_INTEGRATION');
 }
 
 /** Starts the dc-deadtime timer, which triggers an election if no DC appears. */

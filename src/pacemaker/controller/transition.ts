@@ -1,4 +1,4 @@
-import { cancelEvent, schedule } from '../../kernel/events';
+import { cancelEvent, isPending, schedule } from '../../kernel/events';
 import { invariant } from '../../kernel/invariant';
 import { plain } from '../../kernel/plain';
 import type { ActiveAction, ActiveSynapse, ActiveTransition, ControllerState } from '../../world/pacemaker';
@@ -203,11 +203,9 @@ function finishTransition(
   const again = transition.aborted || controller.abortReason !== null;
   controller.transition = null;
   cancelEvent(world, eventOf(dc, 'action-timer').key);
-  if (again) {
-    requestDecision(world, dc, NEXT_STEP, 'Restart');
-    return;
-  }
-  setState(world, dc, 'S_IDLE');
+  if (!again) setState(world, dc, 'S_IDLE');
+  else if (!transition.aborted && isPending(world, eventOf(dc, 'join').key)) setState(world, dc, 'S_INTEGRATION');
+  else requestDecision(world, dc, NEXT_STEP, 'Restart');
 }
 
 function scheduleRecheck(world: World, dc: PacemakerMachine, recheckAt: number): void {
