@@ -169,7 +169,7 @@ function resumeSynchronization(world: World, machine: CorosyncMachine): void {
       );
 }
 
-function ringDaemons(world: World, machine: CorosyncMachine): Daemon[] {
+export function ringDaemons(world: World, machine: CorosyncMachine): Daemon[] {
   return clusterDaemons(world, machine).filter((each) =>
     sameRing(each.corosync.totem.ring, machine.corosync.totem.ring),
   );

@@ -41,6 +41,8 @@ export interface QdeviceState {
   pid: number;
   settings: QdeviceSettings;
   link: QdeviceLink;
+  /** It is standing still, and misses its timers and messages. */
+  stalled?: true;
   /** Whether the device votes for this node's partition; null if undecided. */
   castVote: boolean | null;
   /** When the current vote was first reported to votequorum; null if it hasn't been. */

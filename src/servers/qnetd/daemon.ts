@@ -14,7 +14,7 @@ import type { HeuristicsOccasion, HeuristicsResult, QdeviceSettings } from '../.
 import type { World } from '../../world/world';
 import { sameRing } from './decision';
 import { beginHeuristics, forgetHeuristics, waitForNext } from './heuristics';
-import { hasQdevice, QDEVICE_UNIT, type QdeviceMachine } from './machine';
+import { hasQdevice, isSuspended, QDEVICE_UNIT, type QdeviceMachine } from './machine';
 import { admit, dismiss, hasQnetd, hearMembers, type Newcomer, type Refusal } from './server';
 import { CLIENT_STORE, readStore, SERVER_STORE, trusts } from './store';
 
@@ -79,7 +79,8 @@ export function goOn(world: World, machine: QdeviceMachine, stage: ConnectStage)
     fail(world, machine);
     // The daemon sits out its timeout even though the attempt has failed already.
     step(world, machine, settings.connectTimeout, 'try');
-  } else if (way.kind !== 'connected') step(world, machine, settings.connectTimeout, 'timeout');
+  } else if (way.kind !== 'connected' || isServerSuspended(world, way.machine))
+    step(world, machine, settings.connectTimeout, 'timeout');
   else if (stage === 'try') step(world, machine, HANDSHAKE_MS + Math.ceil(2 * way.latencyMs), 'arrive');
   else if (stage === 'enter' || !beginHeuristics(world, machine, 'connect'))
     arrive(world, machine, way.machine, way.source);
@@ -89,6 +90,11 @@ function wayToServer(world: World, machine: QdeviceMachine) {
   const { host, port } = machine.qdevice.settings;
   const [address] = isAddress(host) ? [host] : resolveHost(world, machine.name, host);
   return address === undefined ? null : connect(world, machine.name, address, port, 'tcp');
+}
+
+function isServerSuspended(world: World, name: string): boolean {
+  const server = entryOf(world.machines, name);
+  return hasQnetd(server) && isSuspended(server, server.qnetd.pid);
 }
 
 const REFUSALS: Readonly<Record<Refusal, string>> = {
@@ -249,15 +255,22 @@ export function checkLink(world: World, machine: QdeviceMachine): void {
   if (link.state !== 'connected') return;
   const way = wayToServer(world, machine);
   const server = entryOf(world.machines, link.server);
-  const open = way?.kind === 'connected' && way.machine === link.server && server?.qnetd?.pid === link.serverPid;
+  const open =
+    way?.kind === 'connected' &&
+    way.machine === link.server &&
+    server?.qnetd?.pid === link.serverPid &&
+    !isServerSuspended(world, link.server);
+  if (open && !server.qnetd?.clients.some((client) => client.machine === machine.name)) {
+    // qnetd has given this node up, so the node finds the connection closed and must not keep its vote.
+    serverClosed(world, machine);
+    return;
+  }
   if (open === (link.cutSince === null)) return;
   const key = `qdevice.silent/${machine.name}`;
   if (open) {
     link.cutSince = null;
     cancelEvent(world, key);
-    // qnetd times out before the node does. If it has, the node finds the connection closed and must not keep its vote.
-    if (server.qnetd?.clients.some((client) => client.machine === machine.name)) report(world, machine, link.server);
-    else serverClosed(world, machine);
+    report(world, machine, link.server);
     return;
   }
   link.cutSince = world.now;
@@ -265,6 +278,16 @@ export function checkLink(world: World, machine: QdeviceMachine): void {
   const { heartbeat } = settings;
   const next = heartbeat - ((world.now - link.since) % heartbeat);
   schedule(world, next + heartbeat, 'qdevice.silent', { machine: machine.name }, { key, machine: machine.name });
+}
+
+/** Makes up for the timers and messages that the daemon has missed while it stood still. */
+export function catchUp(world: World, machine: QdeviceMachine): void {
+  const { link } = machine.qdevice;
+  if (link.state !== 'connected') {
+    if (!isPending(world, `qdevice.connect/${machine.name}`)) step(world, machine, 0, 'try');
+  } else if (link.cutSince !== null && !isPending(world, `qdevice.silent/${machine.name}`))
+    serverIsSilent(world, machine);
+  newRing(world, machine);
 }
 
 export function serverIsSilent(world: World, machine: QdeviceMachine): void {

@@ -8,6 +8,7 @@ import type { Machine } from '../../world/machine';
 import type { HeuristicsResult, HeuristicsResults, QnetdClient, QnetdState } from '../../world/qdevice';
 import type { World } from '../../world/world';
 import { chooseNodes, isStable } from './decision';
+import { hasQdevice, isStalled } from './machine';
 
 declare module '../../kernel/events' {
   interface EventMap {
@@ -99,8 +100,10 @@ export function checkClients(world: World, machine: QnetdMachine): void {
     const passes =
       checkEstablished(world, name, way.kind === 'connected' ? way.source : address, machine.qnetd.port).kind ===
       'connected';
-    const isHeard =
-      passes && way.kind === 'connected' && way.machine === name && entryOf(world.machines, name)?.qdevice?.pid === pid;
+    const node = entryOf(world.machines, name);
+    const isSending =
+      hasQdevice(node) && node.qdevice.pid === pid && node.qdevice.link.state === 'connected' && !isStalled(node);
+    const isHeard = isSending && passes && way.kind === 'connected' && way.machine === name;
     const key = silenceKey(machine.name, name);
     if (isHeard) cancelEvent(world, key);
     else if (!isPending(world, key)) {

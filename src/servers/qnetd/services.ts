@@ -1,4 +1,6 @@
 /** The two daemons as systemd runs them. */
+
+import { startDeviceTimeout } from '../../corosync/device';
 import { isAlive } from '../../corosync/nodes';
 import type { EventHandlers } from '../../kernel/events';
 import { entryOf } from '../../kernel/records';
@@ -14,6 +16,7 @@ import type { Machine } from '../../world/machine';
 import type { QdeviceSettings, QnetdState } from '../../world/qdevice';
 import type { World } from '../../world/world';
 import {
+  catchUp,
   checkLink,
   endQdevice,
   goOn,
@@ -27,7 +30,7 @@ import {
   tell,
 } from './daemon';
 import { heuristicsEnded, heuristicsTimedOut } from './heuristics';
-import { hasQdevice, QDEVICE_UNIT, type QdeviceMachine } from './machine';
+import { hasQdevice, isStalled, isSuspended, QDEVICE_UNIT, type QdeviceMachine } from './machine';
 import { checkClients, clientIsSilent, closeAll, hasQnetd, QNETD_UNIT, type QnetdMachine, settle } from './server';
 import { deviceSettings, UnusableDeviceError } from './settings';
 import { CLIENT_STORE, openStore, SERVER_STORE } from './store';
@@ -65,6 +68,10 @@ const qdevice: ServiceBehaviour = {
     return { kind: 'starting', readyAfter: 110 };
   },
   stop: () => 40,
+  suspended(world, machine, pid, stopped) {
+    if (stopped && hasQdevice(machine) && pid === machine.qdevice.pid) startDeviceTimeout(world, machine);
+    checkConnections(world);
+  },
   executed(world, machine, execution, how) {
     if (!hasQdevice(machine)) return;
     const before = machine.qdevice.heuristics;
@@ -112,6 +119,7 @@ const qnetd: ServiceBehaviour = {
     return { kind: 'starting', readyAfter: 60 };
   },
   stop: () => 30,
+  suspended: checkConnections,
   ended(world, machine) {
     closeSockets(machine, QNETD_UNIT);
     if (hasQnetd(machine)) closeAll(world, machine);
@@ -123,12 +131,30 @@ export const units: ServiceTable = { [QDEVICE_UNIT]: qdevice, [QNETD_UNIT]: qnet
 
 function onQdevice(world: World, name: string, act: (machine: QdeviceMachine) => void): void {
   const machine = entryOf(world.machines, name);
-  if (hasQdevice(machine) && isAlive(machine)) act(machine);
+  if (hasQdevice(machine) && !machine.qdevice.stalled) act(machine);
 }
 
 function onQnetd(world: World, name: string, act: (machine: QnetdMachine) => void): void {
   const machine = entryOf(world.machines, name);
-  if (hasQnetd(machine)) act(machine);
+  if (hasQnetd(machine) && !isSuspended(machine, machine.qnetd.pid)) act(machine);
+}
+
+function checkConnections(world: World): void {
+  for (const machine of Object.values(world.machines)) {
+    if (hasQdevice(machine)) checkNode(world, machine);
+    onQnetd(world, machine.name, (server) => checkClients(world, server));
+  }
+}
+
+function checkNode(world: World, node: QdeviceMachine): void {
+  if (isStalled(node)) {
+    node.qdevice.stalled = true;
+    return;
+  }
+  checkLink(world, node);
+  if (!node.qdevice.stalled) return;
+  delete node.qdevice.stalled;
+  catchUp(world, node);
 }
 
 const lostCorosync = (world: World, machine: Machine) => {
@@ -136,12 +162,7 @@ const lostCorosync = (world: World, machine: Machine) => {
 };
 
 export const handlers: EventHandlers = {
-  'connectivity.changed': (world) => {
-    for (const name in world.machines) {
-      onQdevice(world, name, (machine) => checkLink(world, machine));
-      onQnetd(world, name, (machine) => checkClients(world, machine));
-    }
-  },
+  'connectivity.changed': checkConnections,
   'corosync.announce': (world, { machine, change }) => {
     if (change.kind === 'device-asked') onQdevice(world, machine, (node) => newRing(world, node));
     const node = entryOf(world.machines, machine);

@@ -1,5 +1,6 @@
 /** corosync-quorumtool: what votequorum thinks, and how to change it. */
 
+import { ringDaemons } from '../../../corosync/device';
 import { ringText } from '../../../corosync/membership';
 import type { CorosyncMachine } from '../../../corosync/nodes';
 import { nodeLabel } from '../../../corosync/nodes';
@@ -217,15 +218,17 @@ function nodeTable(world: World, machine: CorosyncMachine, options: ParsedArgs):
   for (const row of rows) {
     const id = options.has('H') ? hexId(row.nodeId) : String(row.nodeId).padStart(10);
     const votes = votequorum ? `${String(quorum.votes[row.nodeId] ?? 1).padStart(10)} ` : '';
-    const device = withDevice && votequorum ? `${deviceFlags(machine).padStart(10)} ` : '';
+    const device = withDevice && votequorum ? `${deviceFlags(world, machine, row.nodeId).padStart(10)} ` : '';
     lines.push(`${id} ${votes}${device}${row.name}${row.nodeId === nodeId ? ' (local)' : ''}`);
   }
   if (quorum.device !== null) lines.push(deviceRow(machine));
   return `${lines.join('\n')}\n`;
 }
 
-function deviceFlags(machine: CorosyncMachine): string {
-  const { device } = machine.corosync.quorum;
+/** Each member has its own flags. The last ones of a member that has just left the ring aren't kept, so this node's stand in. */
+function deviceFlags(world: World, machine: CorosyncMachine, nodeId: number): string {
+  const member = ringDaemons(world, machine).find(({ corosync }) => corosync.nodeId === nodeId);
+  const { device } = (member ?? machine).corosync.quorum;
   if (device === null) return 'NR';
   return `${device.alive ? 'A' : 'NA'},${device.votesCast ? 'V' : 'NV'},${device.masterWins ? 'MW' : 'NMW'}`;
 }
