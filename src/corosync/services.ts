@@ -2,6 +2,7 @@
 
 import { schedule } from '../kernel/events';
 import { record } from '../kernel/history';
+import { plain } from '../kernel/plain';
 import { randomInteger } from '../kernel/random';
 import { entryOf } from '../kernel/records';
 import { unitLog } from '../machine/systemd/state';
@@ -18,7 +19,7 @@ import { type Message, multicast } from './messages';
 import type { CorosyncMachine } from './nodes';
 import { type ConfigProblem, reloadConfig } from './problems';
 import { cancelWaiting, reloadVotes, setExpected, setVotes } from './quorum';
-import { optionLookup } from './quorum-options';
+import { optionLookup, quorumOptions, quorumWarnings } from './quorum-options';
 import { enterRing } from './ring';
 import { noticeConfiguration } from './setting-support';
 import { logReloadedLinks } from './startup';
@@ -148,12 +149,13 @@ function reload(world: World, machine: CorosyncMachine, requester: number): void
       now.pingTimeout = old.pingTimeout;
     }
   }
-  for (const key of ['autoTieBreaker', 'lastManStanding', 'allowDownscale'] as const) {
+  for (const key of ['lastManStanding', 'allowDownscale'] as const) {
     settings.quorum[key] = before.quorum[key];
   }
   // Unless it was set explicitly, wait_for_all follows two_node.
   const explicit = optionLookup(before.entries)('wait_for_all') !== undefined;
   settings.quorum.waitForAll = explicit ? before.quorum.waitForAll : settings.quorum.twoNode;
+  recheckTieBreaker(world, machine, settings);
   const sameVotes = JSON.stringify([before.nodes, before.quorum]) === JSON.stringify([settings.nodes, settings.quorum]);
   corosync.settings = settings;
   corosync.key = loaded.key;
@@ -169,6 +171,18 @@ function reload(world: World, machine: CorosyncMachine, requester: number): void
   logReloadedLinks(world, machine, added.map(Number), sameCrypto ? null : settings.crypto);
   if (!sameVotes) reloadVotes(world, machine);
   recheckConnectivity(world);
+}
+
+/** A reload can't set or clear auto_tie_breaker, but suspends it for as long as the number of votes is odd. */
+function recheckTieBreaker(world: World, machine: CorosyncMachine, settings: CorosyncSettings): void {
+  const isOption = ({ key }: { key: string }) => key === 'quorum.auto_tie_breaker';
+  const atStart = plain(machine.corosync.settings.entries).filter(isOption);
+  settings.entries = [...settings.entries.filter((entry) => !isOption(entry)), ...atStart];
+
+  const given = optionLookup(settings.entries);
+  settings.quorum.autoTieBreaker = quorumOptions(given, settings.nodes).autoTieBreaker;
+  for (const { priority, text } of quorumWarnings(given, settings.nodes))
+    corosyncLog(world, machine, 'VOTEQ', text, priority);
 }
 
 declare module '../kernel/events' {
