@@ -159,6 +159,8 @@ export interface ManagerState {
   activating: Record<string, string>;
   /** Devices that the user disconnected, on which autoconnect is suspended. */
   blocked: string[];
+  /** The UUIDs of profiles that the user took down. They don't autoconnect until they are modified or activated. */
+  blockedProfiles?: string[];
   /** The DHCP lease of each device. */
   leases: Record<string, DeviceLease>;
   networking: boolean;

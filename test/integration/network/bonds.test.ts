@@ -103,3 +103,21 @@ test.each([
 ])('%s', async (command, output) => {
   expect(await (await networkLab('ready')).run('node1', command)).toContain(output);
 });
+
+test.each([
+  ['con down eth1', 'eth1\n'],
+  ['dev disconnect eth1', '\n'],
+])('after nmcli %s, a new bond has the ports %j', async (command, ports) => {
+  const { run } = await networkLab('cluster');
+  await run('node1', `nmcli ${command}; nmcli con add type bond ifname bond0 ${ADDRESS}`);
+  await run('node1', 'nmcli con add type ethernet ifname eth1 master bond0');
+  expect(await run('node1', 'echo $(cat /sys/class/net/bond0/bonding/slaves)')).toBe(ports);
+});
+
+test('a profile that was taken down stays down until it is modified', async () => {
+  const { run } = await networkLab('cluster');
+  await run('node1', 'nmcli con down eth1; nmcli con reload');
+  expect(await run('node2', PING)).toBe('1\n');
+  await run('node1', 'nmcli con modify eth1 ipv4.dns 192.168.90.1');
+  expect(await run('node2', PING)).toBe('0\n');
+});

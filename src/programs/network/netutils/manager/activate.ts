@@ -77,6 +77,7 @@ export function activate(
     clearDevice(world, machine, manager, nic);
   }
   manager.blocked = manager.blocked.filter((device) => device !== nic.name);
+  unblockProfile(manager, profile);
   manager.lastNumber++;
   setEntry(manager.numbers, nic.name, manager.lastNumber);
   managerLog(world, machine, `device (${nic.name}): Activation: starting connection '${profile.id}' (${profile.uuid})`);
@@ -287,7 +288,14 @@ export function clearDevice(world: World, machine: Machine, manager: ManagerStat
   writeResolvConf(world, machine);
 }
 
-/** Ends a connection as `nmcli con down` does: the device stays as it is until somebody activates one. */
+/** Lets a profile autoconnect again. Returns whether it was blocked. */
+export function unblockProfile(manager: ManagerState, { uuid }: Profile): boolean {
+  if (!manager.blockedProfiles?.includes(uuid)) return false;
+  manager.blockedProfiles = manager.blockedProfiles.filter((each) => each !== uuid);
+  return true;
+}
+
+/** Ends a connection as `nmcli device down` does: the device stays as it is until somebody activates one. */
 export function deactivate(world: World, machine: Machine, manager: ManagerState, nic: Nic): void {
   managerLog(
     world,

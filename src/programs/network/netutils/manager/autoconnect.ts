@@ -1,11 +1,12 @@
 import type { EventHandlers } from '../../../../kernel/events';
 import { plain } from '../../../../kernel/plain';
 import { entryOf } from '../../../../kernel/records';
+import { portsOf } from '../../../../machine/masters';
 import { hasCarrier } from '../../../../network/interfaces';
 import type { Machine } from '../../../../world/machine';
-import type { ManagerState } from '../../../../world/network';
+import type { ManagerState, Nic } from '../../../../world/network';
 import type { World } from '../../../../world/world';
-import { activate, connectSoftwareDevices } from './activate';
+import { activate, connectSoftwareDevices, deactivate } from './activate';
 import { profileFor } from './service';
 
 /** Connects the devices that have nothing active, unless the user has ended it there. */
@@ -18,6 +19,17 @@ export function connectIfWanted(world: World, machine: Machine, manager: Manager
     const profile = profileFor(machine, nic);
     if (profile) activate(world, machine, manager, profile, nic);
   }
+}
+
+/** `nmcli connection down` blocks the profile and not the card, so another profile may take the card over. */
+export function takeProfileDown(world: World, machine: Machine, manager: ManagerState, nic: Nic): void {
+  const cards = [nic, ...portsOf(machine, nic.name)].filter(({ dummy }) => !dummy).map(({ name }) => name);
+  const profiles = cards.flatMap((name) => entryOf(machine.network.activeConnections, name) ?? []);
+  deactivate(world, machine, manager, nic);
+
+  manager.blocked = manager.blocked.filter((name) => !cards.includes(name));
+  manager.blockedProfiles = [...(manager.blockedProfiles ?? []), ...profiles];
+  connectIfWanted(world, machine, manager);
 }
 
 /** A device without a carrier can't be connected at the daemon's start: it is when its cable is plugged in. */

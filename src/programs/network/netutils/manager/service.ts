@@ -99,7 +99,8 @@ export function profileFor(machine: Machine, nic: Nic): Profile | null {
       profile.type === 'ethernet' &&
       isTrue(settingOf(profile, 'connection', 'autoconnect'), true) &&
       fits(profile, nic) &&
-      !taken.has(profile.uuid),
+      !taken.has(profile.uuid) &&
+      !machine.network.manager?.blockedProfiles?.includes(profile.uuid),
   );
   candidates.sort(
     (a, b) =>

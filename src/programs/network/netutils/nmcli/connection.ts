@@ -7,7 +7,7 @@ import type { Machine } from '../../../../world/machine';
 import type { Nic } from '../../../../world/network';
 import type { World } from '../../../../world/world';
 import { activate, deactivate } from '../manager/activate';
-import { connectIfWanted } from '../manager/autoconnect';
+import { connectIfWanted, takeProfileDown } from '../manager/autoconnect';
 import { loadProfile, type Profile, profilesOf, profileText, readProfile, settingOf } from '../manager/profile';
 import { isLoadable, profileFiles } from '../manager/profile-file';
 import { fits, reloadProfiles } from '../manager/service';
@@ -203,7 +203,7 @@ export async function down({ process }: Context, args: readonly string[]): Promi
     const number = entryOf(process.machine.network.manager?.numbers, device) ?? 0;
     process.transact((world, machine) => {
       const nic = machine.network.nics.find((candidate) => candidate.name === device);
-      if (nic) deactivate(world, machine, managerOf(machine), nic);
+      if (nic) takeProfileDown(world, machine, managerOf(machine), nic);
     });
     await process.sleep(40);
     await process.stdout.write(

@@ -1,6 +1,7 @@
 import { entryOf } from '../../../../kernel/records';
 import { notSimulated } from '../../../../kernel/support';
 import { isSoftwareKind } from '../../../../machine/masters';
+import { unblockProfile } from '../manager/activate';
 import { connectIfWanted } from '../manager/autoconnect';
 import type { Keyfile } from '../manager/keyfile';
 import { loadProfile, newUuid, profilesOf, profileText, readProfile } from '../manager/profile';
@@ -257,6 +258,7 @@ export async function modifyConnection({ process }: Context, args: readonly stri
     const id = file.get('connection')?.get('id') ?? profile.id;
     if (loaded && isTemporary) loaded.content = profileText(file);
     else if (loaded) saveProfile(world, machine, loaded, id, profileText(file));
+    if (unblockProfile(managerOf(machine), profile)) connectIfWanted(world, machine, managerOf(machine));
   });
   await process.sleep(20);
   await warnOfUnread(process, assignments);
