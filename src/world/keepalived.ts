@@ -13,6 +13,7 @@ export interface Keepalived {
   /** The interfaces in use that were down when it last looked. */
   downDevices: string[];
   processes: TrackedProcess[];
+  files?: TrackedFile[];
 }
 
 export interface VrrpInstance {
@@ -67,7 +68,7 @@ export interface VirtualAddress {
 }
 
 export interface VrrpTrack {
-  kind: 'script' | 'interface' | 'process';
+  kind: 'script' | 'interface' | 'process' | 'file';
   name: string;
   /** Added while it is up if positive, or while it is down if negative. With 0, being down is a fault. */
   weight: number;
@@ -114,4 +115,14 @@ export interface TrackedScript extends KeepalivedCommand {
   isRunning: boolean;
   /** The world has changed since its last run began. */
   isStale: boolean;
+}
+
+/** A `track_file`, whose number changes an instance's priority or takes it out of service. */
+export interface TrackedFile {
+  name: string;
+  path: string;
+  /** As last read. A missing file, or one without a number, counts as 0. */
+  value: number;
+  /** What `init_file` writes. */
+  initial?: { value: number; overwrites: boolean };
 }

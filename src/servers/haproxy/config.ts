@@ -6,6 +6,7 @@ import type { Machine } from '../../world/machine';
 import type { World } from '../../world/world';
 import type { Member } from '../frontend/proxy';
 import { type Endpoint, type Settings, StartError } from '../frontend/server';
+import { type HeaderRule, parseHeaderRule } from './headers';
 
 export interface Server extends Member {
   name: string;
@@ -28,6 +29,7 @@ export interface ProxySection {
   expectedStatus: number | null;
   redispatch: boolean;
   forwardFor: boolean;
+  headerRules?: HeaderRule[];
   statsUri: string | null;
   statsLogin: string | null;
   serverDefaults: string[];
@@ -47,7 +49,7 @@ const HARMLESS_GLOBAL =
   'log chroot maxconn user group uid gid daemon master-worker nbthread node description ca-base crt-base spread-checks ulimit-n quiet';
 const HARMLESS_OPTIONS = `httplog tcplog dontlognull http-server-close httpclose http-keep-alive tcpka clitcpka srvtcpka abortonclose
   log-health-checks logasap contstats dontlog-normal log-separate-errors`;
-const UNSIMULATED = `cookie stick stick-table http-request http-response tcp-request tcp-response tcp-check redirect errorfile capture
+const UNSIMULATED = `cookie stick stick-table tcp-request tcp-response tcp-check redirect errorfile capture
   monitor-uri monitor source use-server server-template filter http-reuse external-check email-alert retry-on`;
 const SERVER_VALUES =
   'inter rise fall port weight maxconn maxqueue minconn cookie fastinter downinter slowstart id on-marked-down on-marked-up observe verify';
@@ -225,6 +227,13 @@ class Reader {
           if (rest.includes('uri')) proxy.httpCheck.path = rest[rest.indexOf('uri') + 1] ?? '/';
         } else this.#lacks(`http-check ${words.join(' ')}`);
         break;
+      case 'http-request':
+      case 'http-response': {
+        const rule = parseHeaderRule(keyword, words);
+        if (rule) proxy.headerRules = [...(proxy.headerRules ?? []), rule];
+        else this.#lacks(`${keyword} ${first}`);
+        break;
+      }
       case 'stats':
         proxy.statsUri = first === 'uri' ? (rest[0] ?? '') : (proxy.statsUri ?? '/haproxy?stats');
         if (first === 'auth') proxy.statsLogin = rest[0] ?? '';

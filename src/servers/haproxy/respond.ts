@@ -3,6 +3,7 @@ import type { HttpRequest, HttpResponder, HttpResponse } from '../../network/htt
 import { forward, inOrder } from '../frontend/proxy';
 import { accepts, receiver, remember } from '../frontend/server';
 import { findBackend, type HaproxyConfig, type ProxySection } from './config';
+import { applyHeaderRules } from './headers';
 
 const page = (status: number, reason: string, text: string, headers = {}): HttpResponse => ({
   status,
@@ -30,13 +31,15 @@ export const respond: HttpResponder = (world, name, request) => {
       backend.servers.filter(({ isUp }) => isUp),
       turn,
     );
+    const proxies = isHttp ? [frontend, backend] : [];
     const headers = {
-      ...request.headers,
+      ...applyHeaderRules(request.headers, 'http-request', proxies),
       ...(isHttp && (frontend.forwardFor || backend.forwardFor) && { 'X-Forwarded-For': request.client }),
     };
     for (const { address, port } of servers.slice(0, backend.redispatch ? 2 : 1)) {
       const response = forward(world, name, { address, port: port || request.port }, { ...request, headers });
-      if (response) return response;
+      if (response)
+        return { ...response, headers: applyHeaderRules(response.headers, 'http-response', proxies.toReversed()) };
     }
   }
   return isHttp ? page(503, 'Service Unavailable', 'No server is available to handle this request.') : null;

@@ -1,6 +1,8 @@
 /** The VRRP process takes a configuration into use, and shuts down. */
 import { cancelEvents } from '../../kernel/events';
+import { suppress } from '../../kernel/expected-errors';
 import { plain } from '../../kernel/plain';
+import { exists, FileError, writeFile } from '../../machine/files';
 import type { VrrpConfig, VrrpInstance } from '../../world/keepalived';
 import { claimAddresses, releaseAddress, releaseAddresses, updateDropRules } from './addresses';
 import type { Config } from './config/read';
@@ -27,6 +29,8 @@ export function configure(router: Router, config: Config): void {
     state: named(old.groups, group.name)?.state ?? group.state,
   }));
   daemon.processes = config.processes;
+  daemon.files = config.files;
+  initializeFiles(router);
   daemon.scripts = config.scripts.map((script) => {
     const { isUp, status } = named(old.scripts, script.name) ?? script;
     if (isUp) say(router, `VRRP_Script(${script.name}) considered successful on reload`);
@@ -36,6 +40,12 @@ export function configure(router: Router, config: Config): void {
   applyTracking(router, true);
   for (const script of daemon.scripts) runScript(router, script);
   requestReview(router.world);
+}
+
+function initializeFiles({ world, machine, daemon }: Router): void {
+  for (const { path, initial } of daemon.files ?? [])
+    if (initial && (initial.overwrites || !exists(machine, path)))
+      suppress(FileError, () => writeFile(machine, path, `${initial.value}\n`, { time: world.epoch + world.now }));
 }
 
 function instanceFor(router: Router, config: VrrpConfig, old: VrrpInstance | undefined): VrrpInstance {

@@ -1,5 +1,6 @@
-/** Derives each instance's priority and faults from the interfaces, processes and scripts that it tracks. */
+/** Derives each instance's priority and faults from the interfaces, processes, files and scripts that it tracks. */
 import { plain } from '../../kernel/plain';
+import { readFileIfThere } from '../../machine/files';
 import { recordsOf } from '../../machine/process-records';
 import { processName } from '../../machine/systemd/processes';
 import type { VrrpConfig, VrrpInstance } from '../../world/keepalived';
@@ -8,20 +9,18 @@ import { isLinkUp, sourceOf } from './adverts';
 import { OWNER_PRIORITY } from './config/instance';
 import { enter, syncedWith } from './election';
 import { type Router, say } from './router';
-import { failedTracks, isUp, tracksOf, vitalTracks } from './tracks';
+import { adjustmentOf, FILE_FAULT, failedTracks, isUp, tracksOf, vitalTracks } from './tracks';
 
 const isFaulty = (router: Router, instance: VrrpInstance) =>
   failedTracks(router, instance).length > 0 || sourceOf(router, instance.config) === '';
 
 function priorityOf(router: Router, { priority, tracks }: VrrpConfig): number {
   if (priority === OWNER_PRIORITY) return priority;
-  const total = tracks
-    .filter((track) => isUp(router, track) === track.weight > 0)
-    .reduce((sum, { weight, isReversed }) => sum + (isReversed ? -weight : weight), priority);
+  const total = tracks.reduce((sum, track) => sum + adjustmentOf(router, track), priority);
   return Math.min(OWNER_PRIORITY - 1, Math.max(1, total));
 }
 
-/** Looks at the interfaces and processes, and returns the log lines for what has changed. */
+/** Looks at the interfaces, processes and files, and returns the log lines for what has changed. */
 function refresh(router: Router): string[] {
   const { daemon, machine } = router;
   const devices = [
@@ -44,6 +43,8 @@ function refresh(router: Router): string[] {
     tracked.isUp = !tracked.isUp;
     changes.push(`Quorum ${tracked.isUp ? 'gained' : 'lost'} for tracked process ${tracked.name}`);
   }
+  for (const file of daemon.files ?? [])
+    file.value = Number(/^\s*[-+]?\d{1,10}/.exec(readFileIfThere(machine, file.path) ?? '')?.[0]) || 0;
   return changes;
 }
 
@@ -85,6 +86,8 @@ function leaveInit(router: Router, instance: VrrpInstance, isLoading: boolean): 
   } else if (isFaulty(router, instance)) {
     for (const { kind, name } of failedTracks(router, instance)) {
       if (kind === 'interface') say(router, `(${instance.name}): entering FAULT state (interface ${name} down)`);
+      if (kind === 'file')
+        say(router, `(${instance.name}): entering FAULT state (tracked file ${name} has status ${FILE_FAULT})`);
       if (kind === 'process')
         say(router, `(${instance.name}) entering FAULT state (tracked process ${name} quorum not achieved)`);
     }

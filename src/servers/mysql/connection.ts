@@ -1,8 +1,8 @@
 import { entryOf } from '../../kernel/records';
-import type { Link } from '../../world/database';
 import type { MysqlBuild } from '../../machine/distribution/types';
 import { killProcess } from '../../machine/units';
 import { reverseLookup } from '../../network/resolve';
+import type { Link } from '../../world/database';
 import type { Machine } from '../../world/machine';
 import type { World } from '../../world/world';
 import { DiskLostError, SqlError } from '../sql/errors';

@@ -5,10 +5,23 @@ import type { Login } from './login';
 /** A database's name may be a URI, or `key=value` pairs. */
 export function connectionString(text = ''): Partial<Record<string, string>> {
   const uri =
-    /^postgres(?:ql)?:\/\/(?:(?<user>[^:@/]*)(?::(?<password>[^@]*))?@)?(?<host>[^:/?]*)(?::(?<port>\d+))?\/?(?<dbname>[^?]*)/.exec(
+    /^postgres(?:ql)?:\/\/(?:(?<user>[^:@/]*)(?::(?<password>[^@]*))?@)?(?<servers>[^/?]*)\/?(?<dbname>[^?]*)/.exec(
       text,
     );
-  if (uri?.groups) return { ...uri.groups, ...Object.fromEntries(new URLSearchParams(text.split('?')[1])) };
+  if (uri?.groups) {
+    const { servers = '', ...rest } = uri.groups;
+    const column = (at: number) =>
+      servers
+        .split(',')
+        .map((server) => server.split(':')[at] ?? '')
+        .join(',');
+    return {
+      ...rest,
+      host: column(0),
+      port: column(1),
+      ...Object.fromEntries(new URLSearchParams(text.split('?')[1])),
+    };
+  }
   return text.includes('=')
     ? Object.fromEntries(
         [...text.matchAll(/(\w+) *= *(?:'((?:[^'\\]|\\.)*)'|(\S*))/g)].map(([, key, long, short]) => [

@@ -1,10 +1,10 @@
 import { entryOf } from '../../kernel/records';
-import type { Link } from '../../world/database';
 import { isWaived, MD5_UNDER_SCRAM } from '../../kernel/waivers';
 import { profileOf } from '../../machine/distribution/profile';
 import { inPrefix } from '../../network/addresses';
 import { interfacesOf, LOOPBACK } from '../../network/interfaces';
 import { reverseLookup } from '../../network/resolve';
+import type { Link } from '../../world/database';
 import type { Machine } from '../../world/machine';
 import type { World } from '../../world/world';
 import { delayOf, dial, dialSocket, type NoLink, peerOf } from '../sql/link';
@@ -20,6 +20,11 @@ export interface Login {
   /** With a slash first: the directory of the Unix socket. */
   readonly host: string;
   readonly port: number;
+  /** If `host` is a list with a port for each. */
+  readonly ports?: readonly number[];
+  /** `target_session_attrs`. */
+  readonly target?: string | undefined;
+  readonly connectTimeout?: string | undefined;
   readonly user: string;
   readonly password?: string | undefined;
   readonly database: string;
@@ -47,7 +52,7 @@ const REASONS: Readonly<Record<NoLink['failure'], string>> = {
 const hostText = (host: string, address?: string) => `"${host}"${address === host ? '' : ` (${address})`}`;
 
 /** From version 14 on libpq begins with the connection that it speaks of. */
-function preamble(client: Machine, { host, port }: Login, address?: string): string {
+export function preamble(client: Machine, { host, port }: Login, address?: string): string {
   if (profileOf(client).postgresql.major < 14) return '';
   return `connection to server ${address ? `at ${hostText(host, address)}, port ${port}` : `on socket "${socketIn(host, port)}"`} failed: `;
 }

@@ -36,7 +36,7 @@ function loginOf(standby: Instance): Login {
   const { name: osUser = '', home = '' } = findUser(machine, server.owner.uid) ?? {};
   const login = {
     host: given.hostaddr || given.host || SOCKET_DIRECTORY,
-    port: Number(given.port || 5432),
+    port: Number(given.port?.split(',')[0] || 5432),
     user: given.user || osUser,
     database: 'replication',
     isReplication: true,

@@ -16,6 +16,7 @@ import { attempt, refuse } from '../../kit/errors';
 import { type Option, optionList, type ParsedArgs } from '../../kit/options';
 import { program, programName } from '../../kit/program';
 import { optionLines } from '../../kit/usage';
+import { chooseServer } from './failover';
 
 export const CONNECTING = optionList(
   "-h, --host=HOSTNAME  the server, or its socket's directory",
@@ -78,11 +79,15 @@ export const passwordFile = ({ env, credentials }: Process) => env.PGPASSFILE ??
 export function loginOf({ env, credentials }: Process, given: ParsedArgs, database?: string, role?: string): Login {
   const named = connectionString(database);
   const user = named.user || given.value('username') || role || env.PGUSER || credentials.user;
-  const port = named.port || given.value('port') || env.PGPORT || '5432';
-  if (!/^\d+$/.test(port)) throw new PostgresError(`invalid integer value "${port}" for connection option "port"`);
+  const ports = (named.port || given.value('port') || env.PGPORT || '').split(',').map((port) => port || '5432');
+  const invalid = ports.find((port) => !/^\d+$/.test(port));
+  if (invalid) throw new PostgresError(`invalid integer value "${invalid}" for connection option "port"`);
   return {
     host: named.host || given.value('host') || env.PGHOST || SOCKET_DIRECTORY,
-    port: Number(port),
+    port: Number(ports[0]),
+    ...(ports.length > 1 && { ports: ports.map(Number) }),
+    target: named.target_session_attrs || env.PGTARGETSESSIONATTRS || undefined,
+    connectTimeout: named.connect_timeout,
     user,
     password: named.password ?? env.PGPASSWORD,
     database: named.dbname || env.PGDATABASE || user,
@@ -94,7 +99,7 @@ export function loginOf({ env, credentials }: Process, given: ParsedArgs, databa
 export async function reachServer(
   process: Process,
   login: Login,
-  seconds = process.env.PGCONNECT_TIMEOUT,
+  seconds = login.connectTimeout ?? process.env.PGCONNECT_TIMEOUT,
 ): Promise<Connection> {
   try {
     return await exchange(
@@ -118,8 +123,11 @@ export class Client {
 
   /** Never prompts for a password. */
   static async connect(process: Process, login: Login): Promise<Client> {
-    const password = login.password ?? keptPassword(process.machine, passwordFile(process), login);
-    return new Client(process, await reachServer(process, { ...login, password }), login);
+    const connection = await chooseServer(process, login, (candidate) => {
+      const password = login.password ?? keptPassword(process.machine, passwordFile(process), candidate);
+      return reachServer(process, { ...candidate, password });
+    });
+    return new Client(process, connection, login);
   }
 
   static async open(process: Process, given: ParsedArgs, login: Login): Promise<Client> {

@@ -1,6 +1,7 @@
 import { PostgresError } from '../../../servers/postgresql/error';
 import { optionList } from '../../kit/options';
 import { CONNECTING, loginOf, postgresTool, reachServer } from './client';
+import { chooseServer } from './failover';
 
 /** By exit status. */
 const ANSWERS = ['accepting connections', 'rejecting connections', 'no response'];
@@ -19,7 +20,7 @@ export const pgIsready = postgresTool(
     const login = loginOf(process, given, given.value('dbname'));
     let status = 0;
     try {
-      await reachServer(process, login, given.value('timeout') ?? '3');
+      await chooseServer(process, login, (candidate) => reachServer(process, candidate, given.value('timeout') ?? '3'));
     } catch (error) {
       if (!(error instanceof PostgresError)) throw error;
       if (error.kind === 'not-ready') status = 1;

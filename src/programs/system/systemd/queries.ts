@@ -7,6 +7,8 @@ import { processName, unitProcesses } from '../../../machine/systemd/processes';
 import { realUnitName, unitLog } from '../../../machine/systemd/state';
 import { dropInPaths, findUnitFile } from '../../../machine/unitload';
 import { killProcess, reloadDaemon } from '../../../machine/units';
+import type { Machine } from '../../../world/machine';
+import type { World } from '../../../world/world';
 import { exitWith, failWith } from '../../kit/errors';
 import { warn } from '../../kit/program';
 import { table } from '../../kit/table';
@@ -150,6 +152,15 @@ export const isSystemRunning: RunVerb = async ({ process }) => {
   return state === 'running' ? 0 : 1;
 };
 
+/** No process may outlive the others long enough to respawn them or to clean up, so the children are held still first. */
+function killTogether(world: World, machine: Machine, main: number, children: readonly number[]): void {
+  for (const pid of children) {
+    const child = machine.processes[pid];
+    if (child && !child.execute && !child.session) child.state = 'T';
+  }
+  for (const pid of [main, ...children]) killProcess(world, machine.name, pid, 'KILL');
+}
+
 export const kill: RunVerb = async (call) => {
   const { process, options } = call;
   const signal = (options.value('signal') ?? 'SIGTERM').replace(/^SIG/, '');
@@ -161,14 +172,15 @@ export const kill: RunVerb = async (call) => {
     const mainOnly = options.value('kill-whom') === 'main';
     const pids = unitProcesses(process.machine, unit).map(({ pid }) => pid);
     const main = entryOf(process.machine.units, unit)?.mainPid ?? 0;
-    const victims = mainOnly ? [main] : [...pids.filter((pid) => pid !== main), main];
+    const children = mainOnly ? [] : pids.filter((pid) => pid !== main);
     process.transact((world, machine) => {
       const target = machine.processes[main];
       if (target) {
         const sent = `Sent signal SIG${signal} to main process ${main} (${processName(target)})`;
         unitLog(world, machine, unit, `${unit}: ${sent} on client request.`);
       }
-      for (const pid of victims) killProcess(world, process.machineName, pid, signal);
+      if (signal === 'KILL' || signal === '9') killTogether(world, machine, main, children);
+      else for (const pid of [...children, main]) killProcess(world, machine.name, pid, signal);
     });
   }
   return 0;

@@ -1,4 +1,11 @@
-import type { SyncGroup, TrackedProcess, TrackedScript, VrrpConfig, VrrpTrack } from '../../../world/keepalived';
+import type {
+  SyncGroup,
+  TrackedFile,
+  TrackedProcess,
+  TrackedScript,
+  VrrpConfig,
+  VrrpTrack,
+} from '../../../world/keepalived';
 import type { Machine } from '../../../world/machine';
 import type { Parser } from './parser';
 
@@ -10,7 +17,8 @@ export interface Context {
   readonly groups: SyncGroup[];
   readonly scripts: TrackedScript[];
   readonly processes: TrackedProcess[];
-  /** The scripts and processes that can be tracked, with their default weights. */
+  readonly files: TrackedFile[];
+  /** The scripts, processes and files that can be tracked, with their default weights. */
   readonly trackable: VrrpTrack[];
   /** Checks that need the whole file. */
   readonly deferred: (() => void)[];

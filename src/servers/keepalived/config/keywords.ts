@@ -3,8 +3,8 @@ import type { SupportTable } from '../../../kernel/support';
 
 export const TOP_LEVEL: SupportTable = {
   harmless: 'linkbeat_* use_pid_dir child_wait_time garp_group',
-  unsimulated: `virtual_server virtual_server_group SSL static_ipaddress static_routes static_rules track_group track_file
-    vrrp_track_file bfd_instance net_namespace* namespace_with_ipsets instance interface_up_down_delays ~SEQ* ~LST*`,
+  unsimulated: `virtual_server virtual_server_group SSL static_ipaddress static_routes static_rules track_group
+    bfd_instance net_namespace* namespace_with_ipsets instance interface_up_down_delays ~SEQ* ~LST*`,
 };
 
 export const GLOBAL: SupportTable = {
@@ -21,11 +21,11 @@ export const GLOBAL: SupportTable = {
 export const INSTANCE: SupportTable = {
   harmless: `debug garp_master_repeat garp_master_refresh_repeat garp_lower_prio_repeat skip_check_adv_addr kernel_rx_buf_size
     linkbeat_use_polling promote_secondaries old_unicast_checksum unicast_ttl`,
-  unsimulated: `smtp_alert garp_* use_vmac* vmac_xmit_base use_ipvlan native_ipv6 virtual_routes virtual_rules track_file track_bfd
+  unsimulated: `smtp_alert garp_* use_vmac* vmac_xmit_base use_ipvlan native_ipv6 virtual_routes virtual_rules track_bfd
     track_src_ip check_unicast_src unicast_fault_no_peer lower_prio_no_advert higher_prio_send_advert down_timer_adverts
     notify_deleted notify_master_rx_lower_pri notify_priority_changes lvs_sync_daemon_interface mcast_dst_ip vrf`,
 };
 
-export const GROUP: SupportTable = { unsimulated: 'smtp_alert track_file track_bfd notify_priority_changes' };
+export const GROUP: SupportTable = { unsimulated: 'smtp_alert track_bfd notify_priority_changes' };
 
 export const PROCESS: SupportTable = { unsimulated: 'param_match quorum_max delay fork_delay terminate_delay' };

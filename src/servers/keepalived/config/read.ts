@@ -4,6 +4,7 @@ import type { Keepalived, SyncGroup, VrrpConfig, VrrpTrack } from '../../../worl
 import type { Machine } from '../../../world/machine';
 import { notifyKeywords, resolveCommand } from './commands';
 import type { Context } from './context';
+import { readTrackedFile } from './files';
 import { readInstance } from './instance';
 import { GLOBAL, GROUP, TOP_LEVEL } from './keywords';
 import { IncompleteLine, Parser, type Problem } from './parser';
@@ -12,7 +13,7 @@ import { readProcess, readScript, trackKeywords } from './tracks';
 
 export const CONFIG_PATH = '/etc/keepalived/keepalived.conf';
 
-export interface Config extends Pick<Keepalived, 'groups' | 'scripts' | 'processes'> {
+export interface Config extends Pick<Keepalived, 'groups' | 'scripts' | 'processes' | 'files'> {
   readonly instances: VrrpConfig[];
   readonly problems: readonly Problem[];
   readonly unsimulated: readonly string[];
@@ -27,6 +28,7 @@ export function readConfig(machine: Machine, path: string): Config {
     groups: [],
     scripts: [],
     processes: [],
+    files: [],
     trackable: [],
     deferred: [],
     version: 2,
@@ -41,6 +43,8 @@ export function readConfig(machine: Machine, path: string): Config {
     vrrp_instance: by('vrrp', readInstance),
     vrrp_script: by('vrrp', readScript),
     vrrp_track_process: by('vrrp', readProcess),
+    track_file: by('vrrp', readTrackedFile),
+    vrrp_track_file: by('vrrp', readTrackedFile),
     vrrp_sync_group: by('vrrp', readGroup),
   };
   try {
@@ -51,7 +55,7 @@ export function readConfig(machine: Machine, path: string): Config {
     if (!(error instanceof IncompleteLine)) throw error;
     parser.report(error.message, 'incomplete');
   }
-  const { instances, groups, processes } = context;
+  const { instances, groups, processes, files } = context;
   if (instances.some(({ accepts }) => !accepts))
     parser.report('use_vmac or no_accept/strict specified, but no firewall configured - using nftables', 'note');
   const scripts = keepUsableScripts(context);
@@ -59,6 +63,7 @@ export function readConfig(machine: Machine, path: string): Config {
     instances,
     groups,
     processes,
+    files,
     scripts,
     problems: parser.problems,
     unsimulated: [...parser.unsimulated].map((what) => `${what} in ${path}`),

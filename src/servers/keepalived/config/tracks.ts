@@ -9,12 +9,16 @@ import type { Keywords, Parser } from './parser';
 const COUNT_MAX = 2 ** 31 - 1;
 const SECONDS_MAX = 4294;
 
-function readWeight(parser: Parser, track: VrrpTrack, block: string): void {
+export function readWeight(parser: Parser, track: VrrpTrack, block: string): void {
   const { words } = parser;
   if (words.includes('reverse') || words.includes('noreverse')) track.isReversed = words.includes('reverse');
   if (!words.includes('weight')) return;
   const text = parser.value(words.indexOf('weight') + 1);
-  track.weight = parser.number(-253, 253, `${block} ${track.name} weight ${text} must be in [-253, 253]`, text) ?? 0;
+  if (track.kind === 'file') {
+    const complaint = `Weight (${text}) for ${block} ${track.name} must be between [-254..254] inclusive. Ignoring...`;
+    track.weight = parser.number(-254, 254, complaint, text) ?? track.weight;
+  } else
+    track.weight = parser.number(-253, 253, `${block} ${track.name} weight ${text} must be in [-253, 253]`, text) ?? 0;
 }
 
 export function readScript(context: Context): void {
@@ -89,5 +93,10 @@ export function trackKeywords(context: Context, owner: string, tracks: VrrpTrack
       readWeight(parser, track, `track_${kind}`);
       return tracks.push(track);
     });
-  return { track_script: listOf('script'), track_interface: listOf('interface'), track_process: listOf('process') };
+  return {
+    track_script: listOf('script'),
+    track_interface: listOf('interface'),
+    track_process: listOf('process'),
+    track_file: listOf('file'),
+  };
 }
