@@ -19,6 +19,7 @@ or JSON: {"node":"node1","cmd":"hostname"}, {"wait":30},
 {"fault":{"kind":"power","machine":"node2","action":"off"}}. Prints a JSON line a step.
 
   --world NAME  begins in this world: bare (machines just installed), ready (prepared for a cluster), ...
+                A name that ends in .json or .gz is a saved world, which goes on with its own random numbers
   --from FILE   begins in a copy of a real cluster: its report, CIB or corosync.conf. May be repeated.
                 Lists the stand-ins and assumptions on stderr, and ends with a line of the configuration's changes
   --tools NAME  course (pcs 0.11.5, Pacemaker 2.1.5; the default) or current (pcs 0.12, Pacemaker 3.0)

@@ -2,7 +2,8 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
-import { readTranscript } from './transcript';
+import { packWorld } from '../engine/persistence/world-file';
+import { readTranscript, worldFor } from './transcript';
 
 const root = mkdtempSync(join(tmpdir(), 'quorate-transcript-'));
 afterAll(() => rmSync(root, { recursive: true }));
@@ -19,4 +20,14 @@ test('a range of machines in a prompt stands for each of them', () => {
 
 test('a machine that the transcript creates may have a name like a range', () => {
   expect(machinesIn('host# virt-clone -o node1 --name=web1-2\nweb1-2# hostname\n')).toEqual(['host', 'web1-2']);
+});
+
+test('a transcript can begin in a saved world, unless the file is damaged', async () => {
+  const file = join(root, 'saved.json.gz');
+  const saved = await worldFor({ world: 'empty', seed: '7' });
+  writeFileSync(file, packWorld(saved));
+  expect(await worldFor({ world: file, seed: '1' })).toMatchObject({ name: 'empty', random: saved.random });
+
+  writeFileSync(file, '[]');
+  await expect(worldFor({ world: file, seed: '1' })).rejects.toThrow(/can't read .*: it holds no world/);
 });

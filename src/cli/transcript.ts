@@ -69,6 +69,8 @@ export async function worldFor(
   if (!Number.isInteger(seed)) throw new CliError(`--seed takes a whole number, not "${seedText}"`);
   if (from && name !== undefined) throw new CliError('--from and --world exclude each other');
   if (from) return (await import('./rehearsal')).copyOf(from, seed, language, tools);
+  if (name && /\.(json|gz)$/.test(name))
+    return withToolSet(await (await import('./saved-world')).readSavedWorld(name), tools);
   try {
     return await withToolSet(await startWorld(name ?? 'bare', seed), tools);
   } catch (error) {

@@ -14,7 +14,7 @@ function readOptions() {
     });
     const unknown = positionals.find((name) => !Object.hasOwn(SEARCHES, name));
     if (unknown !== undefined) throw new Error(`there is no search "${unknown}"`);
-    const minutes = Number(values.minutes ?? 10);
+    const minutes = Number(values.minutes ?? (values.rounds ? Number.POSITIVE_INFINITY : 10));
     const seed = Number(values.seed ?? randomInt(2 ** 30));
     const rounds = Number(values.rounds ?? Number.POSITIVE_INFINITY);
     if (!(minutes > 0 && rounds > 0 && Number.isInteger(seed)))
@@ -52,5 +52,8 @@ for (; round < rounds && Date.now() < deadline; round++) {
     }
   }
 }
-console.log(`${round} rounds, ${failures} failed`);
+const { user, system } = process.cpuUsage();
+console.log(
+  `${round} rounds, ${failures} failed, ${((user + system) / 1e6 / round).toFixed(2)} processor seconds a round`,
+);
 process.exitCode = failures > 0 ? 1 : 0;

@@ -1,11 +1,13 @@
 /** A few fixed rounds of each random search. `npm run fuzz` tries fresh seeds. */
 import { describe, expect, it } from 'vitest';
+import { STARTS } from './liveness/starts';
 import { SEARCHES, type SearchName } from './searches';
 import { configurationOf } from './searches/fencing';
 
 const SEEDS: Record<SearchName, readonly number[]> = {
   fencing: [1, 2, 7, 8, 11, 5],
   healing: [1, 2],
+  liveness: [...STARTS.keys()],
   storage: [1, 2, 3, 4],
   snapshots: [1, 2],
   commands: [1, 2, 3, 4, 5, 6],

@@ -1,6 +1,7 @@
 import { searchCommands } from './commands';
 import { searchFencing } from './fencing';
 import { searchHealing } from './healing';
+import { searchLiveness } from './liveness';
 import { searchSnapshots } from './snapshots';
 import { searchStorage } from './storage';
 
@@ -8,6 +9,7 @@ import { searchStorage } from './storage';
 export const SEARCHES = {
   fencing: searchFencing,
   healing: searchHealing,
+  liveness: searchLiveness,
   storage: searchStorage,
   snapshots: searchSnapshots,
   commands: searchCommands,

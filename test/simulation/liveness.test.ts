@@ -1,0 +1,42 @@
+import { expect, test } from 'vitest';
+import type { Fault } from '../../src/faults/fault';
+import type { Move } from './liveness/moves';
+import { shrink } from './liveness/shrink';
+import { worldOf } from './liveness/starts';
+import { failureOf } from './liveness/walk';
+import { searchLiveness } from './searches/liveness';
+
+const start = (name: string) => worldOf({ name, tools: 'course' });
+const fault = (fault: Fault, pause: number): Move => ({ step: { fault }, pause });
+const typed = (node: string, cmd: string, pause: number): Move => ({ step: { node, cmd }, pause });
+const freeze = (machine: string, pause: number) => fault({ kind: 'power', machine, action: 'freeze' }, pause);
+const kill = (machine: string, name: string, pause: number) =>
+  fault({ kind: 'process', machine, name, action: 'kill' }, pause);
+
+/** Walks after which something once stayed stuck. Unlike seeds, they outlive a change of the generator. */
+const REGRESSIONS: readonly (readonly [title: string, start: string, moves: readonly Move[]])[] = [
+  ['a node is fenced while it rejoins', 'recorded', [kill('node2', 'pacemaker-based', 30)]],
+  [
+    'qnetd gives a frozen node up',
+    'after-practice-qdevice',
+    [fault({ kind: 'fence', machine: 'node1', state: 'fails' }, 0), freeze('node1', 120)],
+  ],
+  ['a node freezes while it looks for qnetd', 'after-practice-qdevice', [freeze('qdevice', 34), freeze('node2', 2)]],
+];
+
+test.each([554, 557])('the walk of seed %i leaves nothing stuck', async (seed) => {
+  await expect(searchLiveness(seed)).resolves.toBeUndefined();
+});
+
+test.each(REGRESSIONS)('everything returns after %s', async (_title, name, moves) => {
+  expect((await failureOf(await start(name), moves))?.error).toBeUndefined();
+});
+
+test('lasting damage is found, and shrunk to the move that did it', async () => {
+  const world = await start('after-practice-qdevice');
+  const damage = typed('node1', 'pcs resource disable website', 1);
+  const failure = await failureOf(world, [freeze('qdevice', 1), damage, typed('node2', 'pcs resource cleanup', 1)]);
+
+  expect(failure?.error.message).toMatch(/^everything returns.*- website Started/s);
+  expect((await shrink(world, failure!)).moves).toEqual([damage]);
+});
