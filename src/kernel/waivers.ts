@@ -8,3 +8,6 @@ export const isWaived = (world: World, error: string): boolean => world.migratio
 
 /** PostgreSQL once stored every password as an MD5 hash, and accepted it under any rule. */
 export const MD5_UNDER_SCRAM = 'postgresql: MD5 password under a SCRAM rule';
+
+/** virsh once connected every user to qemu:///system, and a stored cluster's fencing may rely on that. */
+export const SYSTEM_URI_FOR_USERS = 'libvirt: qemu:///system for every user';

@@ -185,6 +185,7 @@ ocf_is_clone() {
 }
 
 ocf_is_ms() {
+    ocf_is_true "\${OCF_RESKEY_CRM_meta_promotable:-}" && return 0
     [ "\${OCF_RESKEY_CRM_meta_promoted_max:-\${OCF_RESKEY_CRM_meta_master_max:-0}}" -gt 0 ] 2>/dev/null
 }
 

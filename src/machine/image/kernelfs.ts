@@ -78,9 +78,10 @@ function placeDisks(machine: Machine, time: number): void {
   const devices = systemDevices(machine);
   for (const each of devices) placeNode(machine, each, time);
   listPartitions(machine, devices, time);
-  const place = (path: string, minor: number) =>
-    placeInode(machine, path, { ...device('character', 10, minor, 0o600), mtime: time } as Inode, { time });
+  const place = (path: string, minor: number, mode = 0o600) =>
+    placeInode(machine, path, { ...device('character', 10, minor, mode), mtime: time } as Inode, { time });
   place('/dev/mapper/control', 236);
+  if (machine.virtualization === 'none') place('/dev/kvm', 232, 0o666);
   if (machine.kind === 'guest') for (const path of ['/dev/watchdog', '/dev/watchdog0']) place(path, 130);
 }
 
@@ -149,6 +150,7 @@ function bootModules(machine: Machine): typeof MODULES {
   const modules = MODULES.filter(([name]) => name !== 'xfs' || rootFilesystem === 'xfs');
   if (kernel.modularWatchdog) modules.push(['iTCO_wdt', 16384, '-'], ['watchdog', 45056, 'iTCO_wdt,']);
   if (rootFilesystem === 'ext4') modules.push(['ext4', 983040, '-']);
+  if (machine.virtualization === 'none') modules.push(['kvm_intel', 479232, '-'], ['kvm', 1327104, 'kvm_intel,']);
   return modules;
 }
 
@@ -225,9 +227,10 @@ function meminfo(machine: Machine): string {
 }
 
 function cpuinfo(machine: Machine): string {
+  const flags = `fpu tsc msr pae sse sse2 nx lm ssse3 sse4_1 sse4_2 aes avx avx2 ${machine.virtualization === 'kvm' ? 'hypervisor' : 'vmx ept'}`;
   let text = '';
   for (let cpu = 0; cpu < machine.cpus; cpu++) {
-    text += `processor\t: ${cpu}\nvendor_id\t: GenuineIntel\ncpu family\t: 6\nmodel\t\t: 85\nmodel name\t: Intel Xeon Processor (Skylake, IBRS)\ncpu MHz\t\t: 2394.374\ncpu cores\t: 1\n\n`;
+    text += `processor\t: ${cpu}\nvendor_id\t: GenuineIntel\ncpu family\t: 6\nmodel\t\t: 85\nmodel name\t: Intel Xeon Processor (Skylake, IBRS)\ncpu MHz\t\t: 2394.374\ncpu cores\t: 1\nflags\t\t: ${flags}\n\n`;
   }
   return text;
 }

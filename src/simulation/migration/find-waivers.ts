@@ -1,7 +1,7 @@
 import { COROSYNC_CONF } from '../../corosync/config';
 import { loadConfig } from '../../corosync/problems';
 import { isBefore } from '../../kernel/release';
-import { MD5_UNDER_SCRAM, SBD_SYNC_TIMEOUT } from '../../kernel/waivers';
+import { MD5_UNDER_SCRAM, SBD_SYNC_TIMEOUT, SYSTEM_URI_FOR_USERS } from '../../kernel/waivers';
 import { readFileIfThere } from '../../machine/files';
 import { readServerConfig } from '../../programs/network/ssh/server-config';
 import type { Machine } from '../../world/machine';
@@ -28,6 +28,7 @@ export function findWaivers(world: World, machine: Machine, release: string): st
     ...(isBefore(release, '0.8.0') ? readServerConfig(machine).errors : []),
     ...(hasUncheckedSbd(machine, release) ? [SBD_SYNC_TIMEOUT] : []),
     ...(isBefore(release, '0.12.1') && hasPostgresql(machine) ? [MD5_UNDER_SCRAM] : []),
+    ...(isBefore(release, '0.13.0') && hasLibvirtUsers(machine) ? [SYSTEM_URI_FOR_USERS] : []),
   ];
 }
 
@@ -48,6 +49,12 @@ function corosyncWaivers(world: World, machine: Machine, release: string, waiver
 }
 
 const hasPostgresql = ({ packages }: Machine) => 'postgresql-server' in packages || 'postgresql-15' in packages;
+
+function hasLibvirtUsers(machine: Machine): boolean {
+  const [, gid, members] = /^libvirt:[^:]*:(\d+):(.*)/m.exec(readFileIfThere(machine, '/etc/group') ?? '') ?? [];
+  const accounts = (readFileIfThere(machine, '/etc/passwd') ?? '').split('\n');
+  return gid !== undefined && (members !== '' || accounts.some((line) => line.split(':')[3] === gid));
+}
 
 function hasUncheckedSbd(machine: Machine, release: string): boolean {
   const isUnchecked = machine.sbd

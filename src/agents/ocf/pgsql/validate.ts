@@ -46,7 +46,10 @@ const misconfigured = (reason: string): AgentResult => ({ rc: OCF.notConfigured,
 function replicationProblem(call: AgentCall, { uid }: Actor): AgentResult | undefined {
   const { world, machine, parameters } = call;
   const { rep_mode, master_ip, tmpdir, pgdba, replication_slot_name: slot } = settingsOf(call);
-  const isPromotable = Number(parameters.CRM_meta_promoted_max ?? parameters.CRM_meta_master_max) > 0;
+  // Run by hand, the agent gets only the meta attributes that are configured.
+  const isPromotable =
+    /^(true|yes|on|1)$/i.test(parameters.CRM_meta_promotable ?? '') ||
+    Number(parameters.CRM_meta_promoted_max ?? parameters.CRM_meta_master_max) > 0;
   includeRecoveryFile(call);
   if (!master_ip) return misconfigured("master_ip can't be empty.");
   if (rep_mode === 'slave') {

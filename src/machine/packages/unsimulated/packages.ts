@@ -43,7 +43,7 @@ export const UNSIMULATED_PACKAGES = `
   stress-ng stunnel subscription-manager subversion supervisor swtpm symlinks sysbench sysfsutils syslinux sysstat systemd-container
   systemd-journal-remote systemd-resolved systemtap tang targetd tcl tcmu-runner tcsh teamd telnet-server tftp tftp-server
   tigervnc-server time tlog tomcat-admin-webapps tomcat-docs-webapp toolbox traceroute tuned udisks2 unbound usbguard usbutils
-  util-linux-user valgrind varnish vdo virt-manager virt-top virt-v2v virt-viewer virt-what vsftpd watchdog whois wireguard-tools
+  util-linux-user valgrind varnish vdo virt-manager virt-top virt-v2v virt-viewer virt-what vsftpd whois wireguard-tools
   wireshark wireshark-cli words xfsdump xmlstarlet xorriso xterm yum-utils zabbix-agent zlib-devel zsh zstd
   NetworkManager-initscripts-updown centos-release-samba cronie-anacron crontabs cyrus-sasl-md5 glibc-common kernel-debuginfo libcurl
   mariadb-connector-c mod_ldap net-snmp-agent-libs postfix-mysql python3-dnf-plugins-core python3-pycurl systemd-libs util-linux-core`;

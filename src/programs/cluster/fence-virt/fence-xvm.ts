@@ -60,7 +60,8 @@ async function readCall(process: Process, names: readonly string[]): Promise<Cal
     settings.set(name, value);
   };
   if (process.argv.length > 1) {
-    const { options } = await factsOf('fence_xvm', OPTIONS);
+    // Most guides use -H, the old spelling of -n, which the usage screen no longer lists.
+    const { options } = await factsOf('fence_xvm', [...OPTIONS, 'plug: -H <domain>']);
     for (const { key, value } of (await readCommandLine(process, { options, exitOnError: false })).given)
       take(key, value ?? '1');
     return { settings, mistakes };

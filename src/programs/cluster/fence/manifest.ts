@@ -11,6 +11,8 @@ export const manifest: Manifest = {
     fence_mpath: { load: async () => (await import('./fence-mpath')).fenceMpath },
     fence_sbd: { load: async () => (await import('./fence-sbd')).fenceSbd },
     fence_scsi: { load: async () => (await import('./fence-scsi')).fenceScsi },
+    fence_scsi_check: { load: async () => (await import('./fence-scsi-check')).fenceScsiCheck },
+    fence_scsi_check_hardreboot: { load: async () => (await import('./fence-scsi-check')).fenceScsiCheckHardreboot },
     fence_virsh: { load: async () => (await import('./fence-virsh')).fenceVirsh },
     ...alike(
       'fence_ipmilan fence_idrac fence_ilo3 fence_ilo4 fence_ilo5 fence_imm',

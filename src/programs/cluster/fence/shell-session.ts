@@ -49,7 +49,8 @@ export class ShellSession {
     await this.#open(patience);
     const login = loginOptions(process, session, 'dumb');
     const sudo = this.settings.has('use_sudo') ? `${this.settings.get('sudo_path') ?? 'sudo'} ` : '';
-    const argv = ['/bin/bash', '--noprofile', '--norc', '-c', `${sudo}${command}`];
+    // A user's profile may choose libvirt's URI. Root needs none, and reading it would slow every monitor down.
+    const argv = ['/bin/bash', session.user === 'root' ? '--noprofile' : '--login', '-c', `${sudo}${command}`];
     await this.log.say('DEBUG', `Sent: ${sudo}${command}\n`);
     const { stdout, stderr } = await process.capture(argv, { ...login, executable: '/bin/bash', tty: null });
     if (process.world.machines[session.machine]?.boot !== session.boot) fail('lost');

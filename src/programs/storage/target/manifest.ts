@@ -5,6 +5,7 @@ export const manifest: Manifest = {
   packages: () => import('./packages'),
   programs: {
     targetcli: { load: async () => (await import('./targetcli')).targetcli },
+    targetclid: { load: async () => (await import('./targetclid')).targetclid },
     targetctl: { load: async () => (await import('./targetctl')).targetctl },
   },
   services: [{ packages: ['resource-agents', 'keepalived'], load: () => import('./services') }],

@@ -3,6 +3,18 @@ import { directory, type Package, programs, unitFile } from '../../../machine/pa
 
 const python = { architecture: 'noarch', repository: 'appstream', license: 'ASL 2.0' } as const;
 
+const DAEMON_UNIT = `[Unit]
+Description=Targetcli daemon
+After=network.target
+
+[Service]
+ExecStart=/usr/bin/targetclid
+Restart=on-failure
+
+[Install]
+WantedBy=multi-user.target
+`;
+
 export const packages: readonly Package[] = [
   {
     ...python,
@@ -12,7 +24,7 @@ export const packages: readonly Package[] = [
     installed: 290,
     summary: 'An administration shell for storage targets',
     requires: ['python3-configshell', 'python3-rtslib', 'target-restore'],
-    files: programs('/usr/bin', 'targetcli'),
+    files: [...programs('/usr/bin', 'targetcli targetclid'), unitFile('targetclid.service', DAEMON_UNIT)],
   },
   {
     ...python,

@@ -256,7 +256,7 @@ async function install(call: Call): Promise<number> {
   const { process } = call;
   const wanted: Package[] = [];
   const missing: string[] = [];
-  let isLacking = false;
+  const lacking: string[] = [];
   const plan = emptyTransaction();
   const names = call.operands.flatMap((argument) =>
     argument.startsWith('@') ? (groupPackages(argument.slice(1)) ?? [argument]) : [argument],
@@ -269,8 +269,7 @@ async function install(call: Call): Promise<number> {
     if (found.length === 0 && !present) {
       const unsimulatedMessage = isExcluded(call, argument) ? undefined : unsimulatedArgument(process, argument);
       if (unsimulatedMessage) {
-        await process.stderr.write(`Error: ${unsimulatedMessage}\n`);
-        isLacking = true;
+        lacking.push(unsimulatedMessage);
         continue;
       }
       const reason = isExcluded(call, argument) ? 'All matches were filtered out by exclude filtering' : 'No match';
@@ -293,12 +292,15 @@ async function install(call: Call): Promise<number> {
     for (const entry of found)
       if (!entryOf(process.machine.packages, entry.name) && !wanted.includes(entry)) wanted.push(entry);
   }
+  // The real dnf would install the whole line, so the rest of it goes ahead.
+  const lacksAll = lacking.length > 0 && lacking.length === names.length;
+  for (const message of lacking) await process.stderr.write(`${lacksAll ? 'Error' : 'Warning'}: ${message}\n`);
   if (missing.length > 0 && !call.options.has('skip-broken')) {
     await process.stderr.write(`Error: Unable to find a match: ${missing.join(' ')}\n`);
     await noteSubset(call, missing);
     return 1;
   }
-  if (isLacking && !call.options.has('skip-broken')) return 1;
+  if (lacksAll && !call.options.has('skip-broken')) return 1;
   const problem = planInstall(process.machine, wanted, repositoryIds(call), plan, weak(call.options));
   return finish(call, plan, problem ?? planConflicts(process.machine, plan, call.options.has('allowerasing')));
 }

@@ -1,4 +1,6 @@
 import { Kernel } from '../../../../kernel/kernel';
+import { notSimulated } from '../../../../kernel/support';
+import { isWaived, SYSTEM_URI_FOR_USERS } from '../../../../kernel/waivers';
 import { findGroup } from '../../../../machine/accounts';
 import { hypervisorOf } from '../../../../machine/domain';
 import { readFileIfThere } from '../../../../machine/files';
@@ -25,12 +27,19 @@ interface Store {
   transact<R>(change: (world: World) => R): R;
 }
 
-/** Opens `qemu:///system`, the same through ssh, or the test driver. Throws LibvirtError. */
+/** Without a setting, only root reaches the system's guests. Any other user gets an instance of their own. */
+function defaultUri({ world, machine, env, credentials }: Process): string {
+  const isSystem = credentials.uid === 0 || isWaived(world, SYSTEM_URI_FOR_USERS);
+  const config = readFileIfThere(machine, `${isSystem ? '/etc' : `${credentials.home}/.config`}/libvirt/libvirt.conf`);
+  const configured = /^uri_default *= *"(.*)"/m.exec(config ?? '')?.[1];
+  return env.LIBVIRT_DEFAULT_URI || configured || (isSystem ? 'qemu:///system' : 'qemu:///session');
+}
+
+/** Opens `qemu:///system`, the same through ssh, a user's session, or the test driver. Throws LibvirtError. */
 export async function connect(process: Process, wanted?: string, readOnly = false): Promise<Connection> {
-  const configured = /^uri_default *= *"(.*)"/m.exec(
-    readFileIfThere(process.machine, '/etc/libvirt/libvirt.conf') ?? '',
-  )?.[1];
-  const uri = wanted || process.env.LIBVIRT_DEFAULT_URI || configured || 'qemu:///system';
+  const uri = wanted || defaultUri(process);
+  if (uri === 'qemu:///session' && process.credentials.uid !== 0) return userSession(process, uri);
+
   const [, driver, transport, remote, path] = /^(qemu|test)(?:\+(ssh|unix))?:\/\/([^/]*)(\/[^?]*)/.exec(uri) ?? [];
   const isMock = driver === 'test';
   if (!driver || !remote !== (transport !== 'ssh') || (isMock && path !== '/default'))
@@ -71,6 +80,17 @@ function over(process: Process, store: Store, uri: string, readOnly: boolean): C
   };
 }
 
+/** A user's own instance has no guests, networks or pools. */
+async function userSession(process: Process, uri: string): Promise<Connection> {
+  const store: Store = {
+    world: (await import('./mock')).emptyHost(process.world, process.machine),
+    transact() {
+      throw new LibvirtError(notSimulated(`changing ${uri}`, 'virsh -c qemu:///system'));
+    },
+  };
+  return { ...over(process, store, uri, false), isMock: false };
+}
+
 function daemonsMock(process: Process, fresh: World): Store {
   return {
     get world() {
@@ -88,7 +108,10 @@ function daemonsMock(process: Process, fresh: World): Store {
 }
 
 function checkLocal({ machine, credentials }: Process, readOnly: boolean): void {
-  if (machine.kind !== 'hypervisor') throw new LibvirtError(NO_SOCKET);
+  if (machine.kind !== 'hypervisor') {
+    const listens = isActive(machine, 'libvirtd.service') || isActive(machine, 'libvirtd.socket');
+    throw new LibvirtError(listens ? notSimulated('libvirtd inside a guest', 'virsh on the host') : NO_SOCKET);
+  }
   if (credentials.uid === 0 || readOnly || credentials.groups.includes(findGroup(machine, 'libvirt')?.gid ?? -1))
     return;
   throw new LibvirtError(
@@ -98,7 +121,14 @@ function checkLocal({ machine, credentials }: Process, readOnly: boolean): void 
 
 async function reachOverSsh(process: Process, remote: string): Promise<void> {
   const [target = '', port = '22'] = remote.split(':');
-  const { status, stdout, stderr } = await process.capture(['ssh', '-n', '-p', port, target, 'virsh -q uri']);
+  const { status, stdout, stderr } = await process.capture([
+    'ssh',
+    '-n',
+    '-p',
+    port,
+    target,
+    'virsh -q -c qemu:///system uri',
+  ]);
   if (status === 255) throw new LibvirtError(`Cannot recv data: ${stderr.trim()}: Connection reset by peer`);
   if (!stdout.includes('qemu'))
     throw new LibvirtError(`End of file while reading data: ${stderr.trim()}: Input/output error`);

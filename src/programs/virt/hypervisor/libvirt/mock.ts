@@ -15,29 +15,34 @@ const DOMAIN = `<domain type='test'><name>test</name><uuid>6695eb01-f6a4-8304-79
 const NETWORK = `<network><name>default</name><forward/><ip address='192.168.122.1' netmask='255.255.255.0'>
 <dhcp><range start='192.168.122.2' end='192.168.122.254'/></dhcp></ip></network>`;
 
+/** A world of one hypervisor that has nothing defined. */
+export function emptyHost(
+  { format, now, epoch, random }: World,
+  { hostname, cpus, memoryMib }: Pick<Machine, 'hostname' | 'cpus' | 'memoryMib'>,
+): World {
+  const host = emptyMachine({ name: 'host', kind: 'hypervisor', hostname, cpus, memoryMib, time: epoch + now });
+  return {
+    format,
+    name: 'test',
+    now,
+    epoch,
+    random,
+    sequence: 1,
+    queue: [],
+    cause: null,
+    history: [],
+    machines: { host },
+    networks: {},
+    faults: [],
+  };
+}
+
 /** What `test:///default` begins with: a host to try commands on, with one domain, one network and one pool. */
-export function mockWorld({ format, now, epoch, random }: World, { hostname }: Machine): World {
-  const time = epoch + now;
-  const kernel = new Kernel(
-    {
-      format,
-      name: 'test',
-      now,
-      epoch,
-      random,
-      sequence: 1,
-      queue: [],
-      cause: null,
-      history: [],
-      machines: {},
-      networks: {},
-      faults: [],
-    },
-    {},
-  );
+export function mockWorld(real: World, { hostname }: Machine): World {
+  const time = real.epoch + real.now;
+  const kernel = new Kernel(emptyHost(real, { hostname, cpus: 16, memoryMib: 3072 }), {});
   kernel.transact((world) => {
-    const host = emptyMachine({ name: 'host', kind: 'hypervisor', hostname, cpus: 16, memoryMib: 3072, time });
-    world.machines.host = host;
+    const host = world.machines.host as Machine;
     for (const folder of [IMAGES, '/default-pool']) makeDirectory(host, folder, { time, parents: true });
     defineNetwork(world, host, parseDefinition(NETWORK, 'network')).active = true;
     definePool(world, host, newPool('default-pool', '/default-pool')).active = true;
