@@ -5,7 +5,7 @@ import { type Replay, replayScenario } from './cluster-replay';
 import { lineDifferences } from './differences';
 import { readJournals } from './journals';
 import { normalise } from './normalise';
-import { comparePolls, type Poll } from './polls';
+import { comparePolls, recordedPolls } from './polls';
 import {
   type ConformanceOptions,
   type ConformanceResult,
@@ -114,45 +114,4 @@ function differences(line: RecordedLine, step: StepOutput): string {
     if (wanted !== got) parts.push(`${stream}:\n${lineDifferences(wanted, got)}`);
   }
   return parts.join('\n');
-}
-
-/** The recorded polls, one series for each `!poll`, node and command. `at` numbers the `!poll` directives from 0. */
-function recordedPolls(recorded: readonly RecordedLine[]): { at: number; series: Poll[] }[] {
-  const all: { at: number; series: Poll[] }[] = [];
-  let current = new Map<string, Poll[]>();
-  let at = -1;
-  let inside = false;
-  const last = new Map<string, Poll>();
-  for (const line of recorded) {
-    if (line.background) continue;
-    if (!line.poll) {
-      inside = false;
-      continue;
-    }
-    if (!inside) {
-      inside = true;
-      at++;
-      current = new Map();
-    }
-    const key = `${line.node} ${line.cmd}`;
-    const before = last.get(key);
-    const poll: Poll = {
-      t: line.t,
-      node: line.node ?? '',
-      cmd: line.cmd ?? '',
-      secs: line.secs ?? 0,
-      stdout: line.same ? (before?.stdout ?? '') : (line.stdout ?? ''),
-      stderr: line.same ? (before?.stderr ?? '') : (line.stderr ?? ''),
-      rc: line.rc ?? 0,
-    };
-    last.set(key, poll);
-    const series = current.get(key);
-    if (series) series.push(poll);
-    else {
-      const fresh = [poll];
-      current.set(key, fresh);
-      all.push({ at, series: fresh });
-    }
-  }
-  return all;
 }

@@ -4,7 +4,7 @@ import { expect } from 'vitest';
 import { parse } from 'yaml';
 import type { Failure } from './recording';
 
-interface KnownDifference {
+export interface KnownDifference {
   readonly reason: string;
   /** Each is the name of a case, or `NAME:STEP`. */
   readonly cases: readonly string[];

@@ -1,6 +1,6 @@
 import { lineDifferences } from './differences';
 import { normalise } from './normalise';
-import type { StepOutput } from './recording';
+import type { RecordedLine, StepOutput } from './recording';
 
 /** One sample of a poll. */
 export type Poll = StepOutput;
@@ -95,4 +95,45 @@ function align(wanted: Seen[], got: Seen[]): [Seen, Seen][] {
 /** The state of one run at the midpoint of a state of the other. */
 function stateAt(states: readonly Seen[], { from, until }: Seen): string {
   return states.findLast((seen) => seen.from <= (from + until) / 2)?.state ?? '';
+}
+
+/** The recorded polls, one series for each `!poll`, node and command. `at` numbers the `!poll` directives from 0. */
+export function recordedPolls(recorded: readonly RecordedLine[]): { at: number; series: Poll[] }[] {
+  const all: { at: number; series: Poll[] }[] = [];
+  let current = new Map<string, Poll[]>();
+  let at = -1;
+  let inside = false;
+  const last = new Map<string, Poll>();
+  for (const line of recorded) {
+    if (line.background) continue;
+    if (!line.poll) {
+      inside = false;
+      continue;
+    }
+    if (!inside) {
+      inside = true;
+      at++;
+      current = new Map();
+    }
+    const key = `${line.node} ${line.cmd}`;
+    const before = last.get(key);
+    const poll: Poll = {
+      t: line.t,
+      node: line.node ?? '',
+      cmd: line.cmd ?? '',
+      secs: line.secs ?? 0,
+      stdout: line.same ? (before?.stdout ?? '') : (line.stdout ?? ''),
+      stderr: line.same ? (before?.stderr ?? '') : (line.stderr ?? ''),
+      rc: line.rc ?? 0,
+    };
+    last.set(key, poll);
+    const series = current.get(key);
+    if (series) series.push(poll);
+    else {
+      const fresh = [poll];
+      current.set(key, fresh);
+      all.push({ at, series: fresh });
+    }
+  }
+  return all;
 }

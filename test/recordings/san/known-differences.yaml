@@ -1,12 +1,12 @@
-- reason: lsblk without headings puts one space too few before the size.
+- reason: "wording: lsblk without headings puts one space too few before the size."
   cases: [iscsi-resize:7, iscsi-resize:9, target-mapped:9]
-- reason: sg_readcap is not simulated.
+- reason: "not simulated: sg_readcap is not simulated."
   cases: [iscsi-static-node:8]
-- reason: LVM's option --devices is not simulated.
+- reason: "not simulated: LVM's option --devices is not simulated."
   cases: [lvm-devices-file:7]
-- reason: Thin pools are not simulated.
+- reason: "not simulated: Thin pools are not simulated."
   cases: [lvm-thin:2, lvm-thin:3, lvm-thin:4, lvm-thin:5]
-- reason: Migrating, saving and restoring a domain are not simulated.
+- reason: "not simulated: Migrating, saving and restoring a domain are not simulated."
   cases: [virsh-migrate:2, virsh-migrate:4, virsh-migrate:5, virsh-migrate:6, virsh-migrate:7, virsh-migrate:8]
 - reason: A file in a pool's directory is listed at once, and by the real tool only after pool-refresh.
   cases: [virsh-volumes:8]
