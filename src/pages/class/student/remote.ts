@@ -47,7 +47,9 @@ export function useRemote() {
   const next = () => {
     if (!command) return;
     if (typed) return terminalOf(command.machine).xterm.input('\r');
-    document.querySelectorAll('#lab-text .command:not(.hints *)')[command.block]?.scrollIntoView({ block: 'center' });
+    const block = document.querySelectorAll('#lab-text .command:not(.hints *)')[command.block];
+    block?.closest('details')?.setAttribute('open', '');
+    block?.scrollIntoView({ block: 'center' });
     act.type(command.machine, command.text);
     setPlace({ at, typed: true });
   };

@@ -1,9 +1,9 @@
 import { useMemo } from 'react';
-import { parseBlocks } from './blocks';
+import { parseSections } from './blocks';
 import { Blocks, Prose } from './Prose';
 
 export default function Markdown({ text }: { text: string }) {
-  const blocks = useMemo(() => parseBlocks(text), [text]);
+  const blocks = useMemo(() => parseSections(text).flatMap((section) => section.blocks), [text]);
   if (text === '') return null;
   return (
     <Prose>

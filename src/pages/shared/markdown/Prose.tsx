@@ -28,6 +28,13 @@ export function Blocks({ blocks }: { blocks: readonly Block[] }) {
   return blocks.map((block, index) => {
     const key = `${index} ${block.kind}`;
     if (block.kind === 'command') return <CommandBlock key={key} commands={block.commands} />;
+    if (block.kind === 'details')
+      return (
+        <details key={key} className="reveal">
+          <summary>{block.summary}</summary>
+          <Blocks blocks={block.blocks} />
+        </details>
+      );
     // biome-ignore lint/security/noDangerouslySetInnerHtml: markdown-it escapes raw HTML (html: false)
     return <div key={key} dangerouslySetInnerHTML={{ __html: block.html }} />;
   });

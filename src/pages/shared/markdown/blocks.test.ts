@@ -39,3 +39,22 @@ test('a step runs from its heading to the next one of its rank, and its link is 
     { goals: [], blocks: [{ kind: 'html', html: '<h2>Look</h2>\n' }] },
   ]);
 });
+
+test('details hide prose and commands, up to their closing tag', () => {
+  const text = '<details><summary>Q & A</summary>\n\n```sh node1\nls\n```\nHidden.\n</details>\n\nShown.';
+  const hidden = [
+    { kind: 'command', commands: [{ machine: 'node1', text: 'ls' }] },
+    { kind: 'html', html: '<p>Hidden.</p>\n' },
+  ];
+  const shown = { kind: 'html', html: '<p>Shown.</p>\n' };
+  expect(parseSections(text)[0]?.blocks).toEqual([{ kind: 'details', summary: 'Q & A', blocks: hidden }, shown]);
+  expect(parseBlocks(text)).toEqual([{ kind: 'html', html: '<p><em>Q &amp; A</em></p>' }, ...hidden, shown]);
+});
+
+test.each([
+  '```\n<details><summary>A</summary>\n```',
+  '> <details><summary>A</summary>',
+  '<details><summary><img src=x></summary>',
+])('%j stays text', (text) => {
+  expect(parseSections(text)[0]?.blocks).toEqual([{ kind: 'html', html: expect.stringContaining('&lt;details&gt;') }]);
+});

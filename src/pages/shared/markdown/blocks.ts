@@ -3,9 +3,18 @@ import { LIMITS } from '../../../lab/format/limits';
 import { type Command, commandsFor, fenceMachines, linkedGoals } from '../../../lab/format/text-notation';
 
 /** A piece of lab text: rendered prose, or a command for one or more machines, which gets its own buttons. */
-export type Block =
+export type PlainBlock =
   | { readonly kind: 'html'; readonly html: string }
   | { readonly kind: 'command'; readonly commands: readonly Command[] };
+
+/** Blocks that stay hidden until the reader asks for them, such as the answer to a question. */
+interface Details {
+  readonly kind: 'details';
+  readonly summary: string;
+  readonly blocks: readonly PlainBlock[];
+}
+
+export type Block = PlainBlock | Details;
 
 /** The text from one heading to the next. With goals, it is a step of a guided lab, and includes its subheadings. */
 export interface Section {
@@ -24,6 +33,25 @@ markdown.block.ruler.before('lheading', 'goals', (state, line) => {
   return true;
 });
 markdown.renderer.rules.goals = () => '';
+
+const DETAILS_TAG = /^(?:<details><summary>([^<]+)<\/summary>|<\/details>)\s*$/;
+
+markdown.block.ruler.before(
+  'lheading',
+  'details',
+  (state, line, _end, isLookingAhead) => {
+    const tag = DETAILS_TAG.exec(state.getLines(line, line + 1, 0, false));
+    if (!tag) return false;
+    if (isLookingAhead) return true;
+    if (state.level > 0) return false;
+
+    const [, summary = ''] = tag;
+    state.push(summary ? 'details_open' : 'details_close', '', 0).content = summary;
+    state.line = line + 1;
+    return true;
+  },
+  { alt: ['paragraph'] },
+);
 
 type Tokens = ReturnType<typeof markdown.parse>;
 
@@ -53,7 +81,14 @@ function sanitizeLinks(tokens: Tokens): void {
   }
 }
 
-export const parseBlocks = (text: string): Block[] => parseSections(text).flatMap(({ blocks }) => blocks);
+/** The whole text with its details expanded, as on paper. */
+export const parseBlocks = (text: string): PlainBlock[] =>
+  parseSections(text).flatMap(({ blocks }) => blocks.flatMap(expanded));
+
+export function expanded(block: Block): PlainBlock[] {
+  if (block.kind !== 'details') return [block];
+  return [{ kind: 'html', html: `<p><em>${markdown.utils.escapeHtml(block.summary)}</em></p>` }, ...block.blocks];
+}
 
 /** A text without steps is a single section. */
 export function parseSections(text: string): Section[] {
@@ -75,8 +110,21 @@ export function parseSections(text: string): Section[] {
     .filter(({ blocks }) => blocks.length > 0);
 }
 
+/** Details don't nest: they end at the next tag, or with their section. */
 function blocksOf(tokens: Tokens): Block[] {
-  const blocks: Block[] = [];
+  const parts = [{ summary: '', content: [] as Tokens }];
+  for (const token of tokens) {
+    if (token.type.startsWith('details_')) parts.push({ summary: token.content, content: [] });
+    else parts.at(-1)?.content.push(token);
+  }
+
+  return parts.flatMap(({ summary, content }): Block[] =>
+    summary ? [{ kind: 'details', summary, blocks: plainBlocksOf(content) }] : plainBlocksOf(content),
+  );
+}
+
+function plainBlocksOf(tokens: Tokens): PlainBlock[] {
+  const blocks: PlainBlock[] = [];
   let prose: Tokens = [];
   const flush = () => {
     if (prose.length > 0) blocks.push({ kind: 'html', html: markdown.renderer.render(prose, markdown.options, {}) });
