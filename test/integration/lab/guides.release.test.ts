@@ -1,0 +1,51 @@
+import { describe, expect, test } from 'vitest';
+import { labCatalogue } from '../../../src/cli/labs';
+import type { Lab } from '../../../src/lab/format/model';
+import { grade, unmetRequiredGoals } from '../../../src/lab/grading/goals';
+import { settle } from '../../../src/lab/grading/settle';
+import { failedTrial } from '../../../src/lab/prover/play';
+import { labWorld } from '../../../src/lab/worlds/lab-world';
+import { withToolSet } from '../../../src/simulation/tool-set';
+import { TOOL_SETS, type ToolSetName } from '../../../src/world/tool-set';
+import { followGuide } from './follow-guide';
+import { GuideReader } from './guide-reader';
+
+const catalogue = labCatalogue();
+const EXERCISES = catalogue.labs.filter(({ exercise }) => /^ex\d+$/.test(exercise)).map(({ id }) => id);
+
+const fencesOf = (text: string) => text.match(/^```.*?^```/gms);
+
+async function readerOf(lab: Lab, tools: ToolSetName): Promise<GuideReader> {
+  const start = await labWorld(lab, 1, (id) => catalogue.lab(id));
+  return new GuideReader(await withToolSet(start, tools));
+}
+
+describe.each([...EXERCISES, 'gfs2'])('the guided text of %s', (id) => {
+  test('has the same commands and output in both languages', async () => {
+    const { text } = await catalogue.lab(id);
+    expect(fencesOf(text.ko)).toEqual(fencesOf(text.en));
+  });
+
+  test.each(TOOL_SETS)('prints what it quotes and passes the lab with the %s tools', async (tools) => {
+    const lab = await catalogue.lab(id);
+    const reader = await readerOf(lab, tools);
+    expect(await followGuide(lab, lab.text.en, reader)).toEqual([]);
+
+    const end = await settle(lab, reader.sandbox.closed());
+    expect(unmetRequiredGoals(lab, await grade(lab, end))).toEqual([]);
+    expect(await failedTrial(lab, end)).toBeUndefined();
+  });
+});
+
+test.each([
+  [
+    'a quote that is only in the command',
+    '```sh node1\ntrue hello\n```\n```output\nhello\n```',
+    'doesn\'t print "hello"',
+  ],
+  ['an unplanned failure', '```sh node1\nfalse\ntrue\n```', ': fails'],
+  ['a step that leaves its goal open', '## Disks\n<!-- goals: luns -->', 'luns is open'],
+])('%s is noticed', async (_, text, problem) => {
+  const lab = await catalogue.lab('iscsi');
+  expect(await followGuide(lab, text, await readerOf(lab, 'course'))).toEqual([expect.stringContaining(problem)]);
+});
