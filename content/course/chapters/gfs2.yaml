@@ -16,6 +16,32 @@ text:
       **GFS2** is a file system designed to be mounted by many nodes. Before a node reads or changes anything, it takes a lock from the **DLM** (Distributed Lock Manager). If another node holds that lock, it first writes out its changes. lvmlockd uses the DLM in the same way to protect LVM's metadata.
 
       When a node fails, its locks can't be released until it is certain that the node has stopped writing. GFS2 therefore blocks on all nodes until fencing succeeds. It can't be used without fencing.
+  - ko: |
+      ### 같은 계층을 함께 쓰기
+
+      디스크를 물리 볼륨으로 만들고, 볼륨 그룹으로 묶고, 논리 볼륨을 할당하는 것은 같습니다. 달라지는 것은 각 계층을 누가 쓸 수 있느냐입니다.
+
+      | 계층 | HA-LVM | GFS2 |
+      |---|---|---|
+      | 물리 볼륨 | 모든 노드에 보임 | 모든 노드에 보임 |
+      | 볼륨 그룹 | 소유자가 하나 | 소유자 없음, 변경할 때 잠금 필요 |
+      | 논리 볼륨 | 한 노드에서 활성 | 모든 노드에서 활성 |
+      | 파일 시스템 | 한 노드에서 마운트 | 모든 노드에서 마운트, 파일에 접근할 때 잠금 필요 |
+
+      잠금에는 여러 노드가 함께 읽을 수 있는 **공유 잠금**과 한 노드만 쓸 수 있는 **배타 잠금**이 있습니다. node1이 쓴 파일을 node2가 읽으려 한다고 합시다. DLM이 node1에 배타 잠금을 내놓으라고 요청하면 node1은 캐시에 있던 변경을 디스크에 기록한 뒤 잠금을 내놓습니다. 그제야 node2가 잠금을 얻어 디스크를 읽습니다. 노드 사이에는 잠금만 오가고 데이터는 디스크를 거칩니다.
+    en: |
+      ### The same layers, shared
+
+      The disk is still a physical volume, pooled in a volume group, from which you allocate a logical volume. What changes is who may use each layer.
+
+      | Layer | HA-LVM | GFS2 |
+      |---|---|---|
+      | Physical volume | seen by all nodes | seen by all nodes |
+      | Volume group | has one owner | has no owner; changing it takes a lock |
+      | Logical volume | active on one node | active on all |
+      | File system | mounted on one node | mounted on all; using a file takes a lock |
+
+      A lock is either **shared**, so that many nodes can read, or **exclusive**, so that one can write. Say that node1 has written to a file, and node2 wants to read it. The DLM asks node1 to give up its exclusive lock. node1 writes its cached changes to the disk and does so. Only then does node2 get its lock and read the disk. Locks travel between the nodes, while the data goes through the disk.
   - diagram:
       ko: 클론으로 만든 그룹 두 개가 모든 노드에서 실행됩니다. 잠금 계층이 가장 먼저 시작하고 가장 늦게 정지합니다.
       en: Two cloned groups run on every node. Locking starts first and stops last.
@@ -33,35 +59,94 @@ text:
   - ko: |
       ### 잠금 구성
 
-      쿼럼이 없는 파티션은 잠금을 얻지 못해 마운트 해제조차 할 수 없습니다. `no-quorum-policy=freeze`는 정지를 시도하지 않고 기다리게 합니다. `on-fail=fence`는 잠금 계층이 고장 난 노드를 펜싱합니다. `interleave=true`는 각 노드가 자기 인스턴스만 준비되면 다음 단계로 넘어가게 합니다. Red Hat은 Corosync 링크가 하나일 때만 DLM을 지원하므로 네트워크 이중화에는 본딩을 씁니다.
-
-      패키지는 `resilientstorage` 저장소에 있습니다. CentOS Stream 10에는 이 저장소가 없으므로 GFS2를 쓰려면 배포판이 제공하는지 먼저 확인해야 합니다.
+      볼륨 그룹을 만들 때부터 잠금이 필요하므로 잠금을 먼저 구성합니다. 패키지를 설치하고 LVM이 lvmlockd를 쓰게 합니다. 패키지는 `resilientstorage` 저장소에 있습니다. CentOS Stream 10에는 이 저장소가 없으므로 GFS2를 쓰려면 배포판이 제공하는지 먼저 확인해야 합니다.
     en: |
       ### Set up locking
 
-      A partition without quorum gets no locks, so it can't even unmount. `no-quorum-policy=freeze` makes it wait instead of trying. `on-fail=fence` fences a node whose locking fails. `interleave=true` lets each node proceed as soon as its own instances are ready. Red Hat supports the DLM only with a single Corosync link, so use a bond for a redundant network.
-
-      The packages are in the repository `resilientstorage`. CentOS Stream 10 has no such repository, so check that your distribution offers GFS2 before you plan with it.
+      Locking comes first, because even creating the volume group needs it. Install the packages, and tell LVM to use lvmlockd. They are in the repository `resilientstorage`. CentOS Stream 10 has no such repository, so check that your distribution offers GFS2 before you plan with it.
   - type: |
       node1-4# dnf -y --enablerepo=resilientstorage install gfs2-utils dlm lvm2-lockd; sed -i 's/^.*use_lvmlockd = .*/use_lvmlockd = 1/' /etc/lvm/lvm.conf
+  - ko: |
+      쿼럼이 없는 파티션은 잠금을 얻지 못해 마운트 해제조차 할 수 없습니다. `no-quorum-policy=freeze`는 정지를 시도하지 않고 기다리게 합니다.
+    en: |
+      A partition without quorum gets no locks, so it can't even unmount. `no-quorum-policy=freeze` makes it wait instead of trying.
+  - type: |
       node1# pcs property set no-quorum-policy=freeze
+  - ko: |
+      `controld` 에이전트는 DLM 데몬을 실행합니다. lvmlockd와 그룹으로 묶고, 모든 노드에서 실행되도록 클론으로 만듭니다. 잠금 계층이 고장 난 노드는 다른 노드까지 멈추게 하므로 `on-fail=fence`로 펜싱합니다. `interleave=true`는 각 노드가 자기 인스턴스만 준비되면 다음 단계로 넘어가게 합니다.
+    en: |
+      The agent `controld` runs the DLM's daemon. Group it with lvmlockd, and clone the group so that every node runs a copy. `on-fail=fence` fences a node whose locking fails, since it would hold up all the others. `interleave=true` lets each node proceed as soon as its own instances are ready.
+  - type: |
       node1# pcs resource create dlm ocf:pacemaker:controld op monitor interval=30s on-fail=fence --group gfs2_locking
       node1# pcs resource create lvmlockd lvmlockd op monitor interval=30s on-fail=fence --group gfs2_locking
       node1# pcs resource clone gfs2_locking meta interleave=true --wait
   - ko: |
-      ### 파일 시스템 생성과 마운트
+      Red Hat은 Corosync 링크가 하나일 때만 DLM을 지원하므로 네트워크 이중화에는 본딩을 씁니다.
 
-      공유 볼륨 그룹을 만들고 볼륨을 공유 모드(`sy`)로 활성화합니다. `mkfs.gfs2`의 `-j`는 저널의 수로, 마운트할 노드마다 하나씩 필요합니다. `-t`에는 클러스터 이름과 파일 시스템 이름을 콜론으로 이어 적습니다. `-O`는 볼륨에 데이터가 있어도 확인 질문을 생략합니다.
+      ### 공유 볼륨 만들기
+
+      한 노드에서 디스크 전체를 물리 볼륨으로 삼아 `--shared` 볼륨 그룹을 만듭니다. `--activate sy`는 새 논리 볼륨을 공유 잠금으로 활성화합니다. 기본값인 배타 잠금으로는 다른 노드가 쓸 수 없습니다.
     en: |
-      ### Create and mount the file system
+      Red Hat supports the DLM only with a single Corosync link, so use a bond for a redundant network.
 
-      Create a shared volume group, and activate the volume in shared mode (`sy`). For `mkfs.gfs2`, `-j` is the number of journals: one for each node that will mount it. `-t` is the cluster's name, a colon and a name for the file system. `-O` skips the confirmation, even if the volume already holds data.
+      ### Build the shared volume
+
+      On one node, create a `--shared` volume group. `vgcreate` makes the whole disk a physical volume on the way. `--activate sy` activates the new logical volume with a shared lock. The default, an exclusive one, would keep the other nodes out.
   - type: |
-      node1# vgcreate --shared vg_gfs2 /dev/sdd; lvcreate --activate sy -l 100%FREE -n lv_gfs2 vg_gfs2
-      node1# mkfs.gfs2 -O -j4 -p lock_dlm -t ha_cluster_lab:gfs2disk /dev/vg_gfs2/lv_gfs2
+      node1# vgcreate --shared vg_gfs2 /dev/sdd
+      node1# lvcreate --activate sy -l 100%FREE -n lv_gfs2 vg_gfs2
+  - show: node1# vgs -o pv_name,vg_name,lock_type,systemid
+    notes:
+      - at: vg_gfs2
+        ko: 이 볼륨 그룹은 DLM으로 잠그며 시스템 ID가 없습니다.
+        en: The group is locked through the DLM, and has no system ID.
+  - ko: |
+      DLM은 볼륨 그룹과 파일 시스템마다 **잠금 공간**(lockspace)을 따로 둡니다. 다른 노드에서는 디스크를 LVM의 장치 목록에 추가하고 이 볼륨 그룹의 잠금 공간에 참여합니다.
+    en: |
+      The DLM keeps the locks of each volume group and each file system apart, in a **lockspace**. The other nodes add the disk to LVM's list of devices, and join the group's lockspace.
+  - type: |
       node2-4# lvmdevices --adddev /dev/sdd; vgchange --lock-start vg_gfs2
+  - ko: |
+      ### 파일 시스템 만들기
+
+      노드는 변경할 내용을 **저널**(journal)에 먼저 적어 둡니다. 도중에 죽더라도 다른 노드가 마무리할 수 있게 하기 위해서입니다. 저널은 마운트하는 노드마다 하나씩 필요합니다.
+
+      - `-j4`는 저널을 네 개 만듭니다. 나중에 `gfs2_jadd`로 추가할 수 있습니다.
+      - `-p lock_dlm`은 DLM의 잠금을 쓰게 합니다.
+      - `-t`에는 클러스터 이름과 잠금 공간의 이름을 콜론으로 이어 적습니다. 이름이 다른 클러스터에서는 마운트할 수 없습니다.
+      - `-O`는 볼륨에 데이터가 있어도 확인 질문을 생략합니다.
+    en: |
+      ### Create the file system
+
+      A node notes what it is about to change in a **journal**, so that another can finish the job if it crashes. Each node that mounts the file system needs its own.
+
+      - `-j4` creates four journals. `gfs2_jadd` can add more later.
+      - `-p lock_dlm` takes the locks from the DLM.
+      - `-t` is the cluster's name, a colon and a name for the lockspace. A cluster of another name can't mount it.
+      - `-O` skips the confirmation, even if the volume already holds data.
+  - type: |
+      node1# mkfs.gfs2 -O -j4 -p lock_dlm -t ha_cluster_lab:gfs2disk /dev/vg_gfs2/lv_gfs2
+  - show: node1# tunegfs2 -l /dev/vg_gfs2/lv_gfs2 | grep -i ^lock
+    notes:
+      - at: gfs2disk
+        ko: 디스크에 기록된 값입니다. 어느 노드에서도 마운트되지 않으면 이것부터 확인합니다.
+        en: This is stored on the disk. Check it first when no node can mount the file system.
+  - ko: |
+      ### 모든 노드에 마운트
+
+      리소스는 HA-LVM과 같지만 클론으로 만듭니다. 이번에는 LVM-activate가 소유자를 바꾸는 대신 공유 잠금을 얻습니다. 제약 조건 두 개로 잠금 서비스가 실행 중인 노드에서만, 그보다 나중에 시작하게 합니다.
+    en: |
+      ### Mount it on every node
+
+      The resources are those of HA-LVM, but cloned. LVM-activate now takes a shared lock instead of changing an owner. Two constraints make it start after the lock services, and only where they run.
+  - type: |
       node1# pcs resource create gfs2_lv LVM-activate vgname=vg_gfs2 lvname=lv_gfs2 activation_mode=shared vg_access_mode=lvmlockd --group gfs2_vg; pcs resource clone gfs2_vg meta interleave=true
       node1# pcs constraint order gfs2_locking-clone then gfs2_vg-clone; pcs constraint colocation add gfs2_vg-clone with gfs2_locking-clone
+  - ko: |
+      클론 그룹에 마운트를 추가합니다. 그런 다음 한 노드에서 쓰고 다른 노드에서 읽어 봅니다.
+    en: |
+      Add the mount to the cloned group. Then write on one node, and read on another.
+  - type: |
       node1# pcs resource create gfs2_fs Filesystem device=/dev/vg_gfs2/lv_gfs2 directory=/gfs2-share fstype=gfs2 op monitor interval=10s on-fail=fence --group gfs2_vg --wait
       node1# echo hello > /gfs2-share/note
   - show: node3# cat /gfs2-share/note; dlm_tool ls gfs2disk

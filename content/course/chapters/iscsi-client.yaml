@@ -18,8 +18,13 @@ text:
       검색(discovery)은 서버에 어떤 타깃이 있는지 물어 그 결과를 저장합니다. 로그인하면 세션이 열리고 LUN이 디스크로 나타납니다. 저장된 타깃에는 부팅할 때 자동으로 로그인합니다.
     en: |
       Discovery asks the server which targets it has, and saves a record of each. Logging in opens a session, and the LUNs appear as disks. At boot, the node logs in to the saved targets automatically.
+  - show: node1# iscsiadm -m discovery -t sendtargets -p 192.168.90.140
+    notes:
+      - at: blocks
+        ko: 포털과 타깃의 이름입니다. node1에는 아직 새 디스크가 없습니다.
+        en: The portal and the target's name. node1 has no new disks yet.
   - type: |
-      node1-4# iscsiadm -m discovery -t sendtargets -p 192.168.90.140; iscsiadm -m node --login
+      node1# iscsiadm -m node --login
   - show: node1# iscsiadm -m session; lsblk -d -o NAME,SIZE,WWN
     notes:
       - at: "tcp:"
@@ -28,6 +33,12 @@ text:
       - at: ^sdb
         ko: 장치 이름은 인식된 순서로 정해져 노드마다 다를 수 있습니다. WWN은 어디서나 같은 디스크를 가리키며 `/dev/disk/by-id`에 링크가 있습니다.
         en: Letters are assigned in order of detection, and may differ between nodes. The WWN identifies the disk everywhere, and is linked under `/dev/disk/by-id`.
+  - ko: |
+      나머지 노드에서도 두 단계를 반복합니다.
+    en: |
+      Repeat both steps on the other nodes.
+  - type: |
+      node2-4# iscsiadm -m discovery -t sendtargets -p 192.168.90.140; iscsiadm -m node --login
   - ko: |
       어느 단계에서 실패했는지를 보면 원인을 좁힐 수 있습니다. 검색이 실패하면 주소, 타깃의 방화벽, 타깃의 실행 여부 같은 네트워크 쪽 문제입니다. 검색은 되는데 로그인이 실패하면 타깃이 이니시에이터의 이름이나 암호를 거부한 것입니다. 로그인은 되는데 디스크가 나타나지 않으면 그 이니시에이터에 연결된 LUN이 없는 것입니다.
     en: |
@@ -60,6 +71,38 @@ text:
       같은 이유로 XFS나 ext4 같은 일반 파일 시스템을 두 노드에서 마운트하면 위험합니다. 서로를 모른 채 블록을 할당해 상대의 데이터를 덮어씁니다. iSCSI는 이를 막지 않으므로 클러스터가 막아야 합니다.
     en: |
       The same caching makes it dangerous to mount an ordinary file system, such as XFS or ext4, on two nodes. Each allocates blocks without knowing about the other, and they overwrite each other's data. iSCSI doesn't prevent this. The cluster must.
+  - ko: |
+      ### CHAP으로 암호 요구하기
+
+      node1의 이름은 어느 머신이든 내세울 수 있습니다. **CHAP**을 쓰면 이니시에이터가 암호를 안다는 것도 증명해야 합니다. node1의 ACL에 암호를 저장하고 포털 그룹이 인증을 요구하게 합니다. 인증은 로그인할 때 하므로 node1을 로그아웃해 결과를 확인합니다.
+    en: |
+      ### Require a password with CHAP
+
+      Any machine can claim node1's name. With **CHAP**, an initiator must also prove that it knows a password. Store one in node1's ACL, and make the portal group demand authentication. It is checked at login, so log node1 out to see the effect.
+  - type: |
+      node4# targetcli iscsi/iqn.2023-02.com.example:blocks/tpg1/acls/iqn.2023-02.com.example:node1.init set auth userid=node1 password=practice-only
+      node4# targetcli iscsi/iqn.2023-02.com.example:blocks/tpg1 set attribute authentication=1
+      node1# iscsiadm -m node --logout
+  - show: node1# iscsiadm -m node --login
+    notes:
+      - at: authorization
+        ko: ACL이 없을 때와 같은 오류입니다. 이 오류가 나오면 이름과 암호를 모두 확인합니다.
+        en: The same error as for a missing ACL. Check both the name and the password when you see it.
+  - ko: |
+      node1에 저장된 타깃 레코드에 같은 값을 넣습니다. `/etc/iscsi/iscsid.conf`는 검색할 때 레코드에 복사되므로 지금은 그 파일만 고쳐서는 적용되지 않습니다.
+    en: |
+      Put the same values into node1's record of the target. Editing `/etc/iscsi/iscsid.conf` wouldn't be enough now, because that file is copied into the record at discovery.
+  - type: |
+      node1# iscsiadm -m node -o update -n node.session.auth.authmethod -v CHAP
+      node1# iscsiadm -m node -o update -n node.session.auth.username -v node1
+      node1# iscsiadm -m node -o update -n node.session.auth.password -v practice-only
+      node1# iscsiadm -m node --login
+  - ko: |
+      다른 노드의 세션은 아직 살아 있지만 다음에 재부팅하면 거부됩니다. 운영 환경에서는 노드마다 암호를 따로 주고, CHAP은 데이터를 암호화하지 않으므로 스토리지 네트워크도 분리합니다. 여기서는 인증을 다시 끕니다.
+    en: |
+      The other nodes still have their sessions, but would be refused after their next reboot. In production, give each its own password, and keep storage on a separate network, since CHAP doesn't encrypt the data. Here, switch it off again.
+  - type: |
+      node4# targetcli iscsi/iqn.2023-02.com.example:blocks/tpg1 set attribute authentication=0
   - slides:
       ko: 로그에 connection error 1020이 반복되면 두 노드가 같은 이니시에이터 이름을 써서 서로의 세션을 끊고 있는지 확인하십시오. iscsid를 정지하면 메시지만 사라질 뿐입니다.
       en: If the log repeats connection error 1020, check whether two nodes share an initiator name and keep displacing each other. Stopping iscsid only hides the message.

@@ -42,13 +42,25 @@ text:
       node4# dnf -y install targetcli; systemctl enable --now target; mkdir -p /var/lib/iscsi_disks
       node4# firewall-cmd --permanent --add-service=iscsi-target; firewall-cmd --reload
   - ko: |
-      타깃과, 데이터를 실제로 담을 백스토어 세 개를 만듭니다. 각 백스토어는 번호가 붙은 디스크인 **LUN**으로 타깃에 연결합니다. 이어서 이니시에이터마다 ACL을 추가하고 저장합니다.
+      디스크 하나부터 시작합니다. 데이터는 백스토어에 담깁니다. 백스토어의 이름은 이니시에이터에 디스크의 모델명으로 보이므로 용도에 맞게 짓습니다. 이어서 타깃을 만들고, 백스토어를 번호가 붙은 디스크인 **LUN**으로 연결합니다.
     en: |
-      Create the target and three backstores, which hold the data. Attach each to the target as a **LUN**, a numbered disk. Then add an ACL for each initiator, and save.
+      Begin with one disk. A backstore holds its data: name it after its purpose, since initiators see that name as the model of the disk. Then create the target, and attach the backstore as a **LUN**, a numbered disk.
   - type: |
+      node4# targetcli backstores/fileio create data /var/lib/iscsi_disks/data.img 2G
       node4# targetcli iscsi/ create iqn.2023-02.com.example:blocks
-      node4# for d in sdb sdc sdd; do targetcli backstores/fileio create $d /var/lib/iscsi_disks/$d.img 2G; done
-      node4# for d in sdb sdc sdd; do targetcli iscsi/iqn.2023-02.com.example:blocks/tpg1/luns create /backstores/fileio/$d; done
+      node4# targetcli iscsi/iqn.2023-02.com.example:blocks/tpg1/luns create /backstores/fileio/data
+  - ko: |
+      NFS용과 GFS2용 디스크도 같은 타깃에 추가합니다.
+    en: |
+      The disks for NFS and GFS2 join the same target.
+  - type: |
+      node4# for d in nfs gfs2; do targetcli backstores/fileio create $d /var/lib/iscsi_disks/$d.img 2G; done
+      node4# for d in nfs gfs2; do targetcli iscsi/iqn.2023-02.com.example:blocks/tpg1/luns create /backstores/fileio/$d; done
+  - ko: |
+      아직은 아무도 로그인할 수 없습니다. 이니시에이터마다 ACL을 추가하고 저장합니다.
+    en: |
+      So far, nobody may log in. Add an ACL for each initiator, and save.
+  - type: |
       node4# for n in node{1..4}; do targetcli iscsi/iqn.2023-02.com.example:blocks/tpg1/acls create iqn.2023-02.com.example:$n.init; done
       node4# targetcli saveconfig
   - show: node4# targetcli ls iscsi | grep -v mapped_lun | sed 's/ \.\.\.* / /'
@@ -63,17 +75,44 @@ text:
         ko: 포털입니다. 타깃이 모든 주소에서 접속을 받습니다.
         en: "The portal: the target listens on all addresses."
   - ko: |
-      위 명령의 경로는 `targetcli ls`가 보여 주는 트리를 그대로 따릅니다. `tpg1`은 타깃과 함께 만들어지는 타깃 포털 그룹으로, LUN과 ACL, 접속을 받을 주소가 그 아래에 있습니다. `targetcli`를 인자 없이 실행하면 `cd`와 `ls`로 트리를 둘러볼 수 있습니다.
-
       fileio 백스토어는 일반 파일이어서 연습에 편리합니다. 운영 환경에서는 `backstores/block`으로 논리 볼륨이나 디스크 전체를 내보냅니다. 어느 쪽이든 이니시에이터가 사용하는 동안 스토리지 서버에서 그 백스토어를 마운트하면 안 됩니다.
-    en: |
-      The paths in these commands follow the tree that `targetcli ls` prints. `tpg1` is the target portal group, which is created with the target and holds its LUNs, ACLs and listening addresses. Run `targetcli` without arguments to explore the tree interactively with `cd` and `ls`.
 
-      A fileio backstore is an ordinary file, which is convenient for practice. In production you would export a logical volume or a whole disk, with `backstores/block`. Either way, never mount the backstore on the storage server while initiators are using it.
-  - ko: |
-      ACL은 이니시에이터가 내세우는 이름만 확인합니다. 암호까지 요구하려면 CHAP을 씁니다. ACL에서 `set auth userid=… password=…`를, tpg1에서 `set attribute authentication=1`을 실행하고, 이니시에이터의 `/etc/iscsi/iscsid.conf`에도 같은 값을 적습니다.
+      ### targetcli 셸
+
+      위 명령의 경로는 `targetcli ls`가 보여 주는 트리를 그대로 따릅니다. `tpg1`은 타깃과 함께 만들어지는 타깃 포털 그룹으로, LUN과 ACL, 접속을 받을 주소가 그 아래에 있습니다.
+
+      한 줄 명령은 스크립트에 알맞습니다. 직접 작업할 때는 `targetcli`를 인자 없이 실행해 트리를 옮겨 다니는 편이 쉽고 IQN도 Tab으로 완성됩니다. 지금 해 보십시오.
+
+      | 입력 | 하는 일 |
+      |---|---|
+      | `cd /backstores/fileio` | 해당 객체로 이동 |
+      | `ls` | 그 아래의 내용 표시 |
+      | `help create` | 현재 위치에서 `create`가 받는 인자 확인 |
+      | `data/ info` | 이동하지 않고 다른 객체에 명령 실행 |
+      | `exit` | 저장하고 종료 |
+
+      ACL은 이니시에이터가 내세우는 이름만 확인합니다. CHAP으로 암호까지 요구하는 방법은 이니시에이터 장에서 다룹니다.
     en: |
-      An ACL checks only the name that an initiator claims. To require a password, use CHAP: run `set auth userid=… password=…` on the ACL and `set attribute authentication=1` on tpg1, and put the same values in the initiator's `/etc/iscsi/iscsid.conf`.
+      A fileio backstore is an ordinary file, which is convenient for practice. In production you would export a logical volume or a whole disk, with `backstores/block`. Either way, never mount the backstore on the storage server while initiators are using it.
+
+      ### The targetcli shell
+
+      The paths in these commands follow the tree that `targetcli ls` prints. `tpg1` is the target portal group, which is created with the target and holds its LUNs, ACLs and listening addresses.
+
+      One-line commands suit scripts. By hand, it is easier to run `targetcli` without arguments and walk through the tree, with Tab completing the IQNs. Try it now:
+
+      | Type | To |
+      |---|---|
+      | `cd /backstores/fileio` | go to an object |
+      | `ls` | see what is below it |
+      | `help create` | learn what `create` takes here |
+      | `data/ info` | run a command on another object, without going there |
+      | `exit` | save and leave |
+
+      An ACL checks only the name that an initiator claims. The chapter on initiators adds a password, with CHAP.
+  - slides:
+      ko: 슬라이드와 이후 장의 머신에서는 백스토어 이름이 sdb, sdc, sdd입니다. 이름일 뿐이며, 노드에서 어느 디스크가 `/dev/sdb`가 될지와는 관계가 없습니다.
+      en: In the slides, and on the machines of later chapters, the backstores are named sdb, sdc and sdd. Those are only labels, and don't decide which disk becomes `/dev/sdb` on a node.
 mistakes:
   ko: |
     - **`saveconfig`나 서비스 자동 시작을 빠뜨리는 것.** 재부팅하면 디스크가 사라집니다.

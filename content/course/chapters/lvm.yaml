@@ -1,19 +1,51 @@
 after: fencing
 text:
   - ko: |
-      공유 디스크는 모든 노드에 보이지만 XFS 파일 시스템은 한 번에 한 노드만 마운트해야 안전합니다. 그러므로 모든 단계를 클러스터가 맡아야 합니다. 한 노드에서 볼륨을 활성화해 마운트하고, 다른 노드가 넘겨받기 전에 둘 다 해제합니다.
+      공유 디스크는 모든 노드에 보이지만 XFS 파일 시스템은 한 번에 한 노드만 마운트해야 안전합니다. 그러므로 모든 단계를 클러스터가 맡아야 합니다. 한 노드에서 볼륨을 활성화해 마운트하고, 다른 노드가 넘겨받기 전에 둘 다 해제합니다. 그 첫 단계를 담당하는 것이 LVM(Logical Volume Manager)입니다.
 
-      ### 볼륨 그룹과 시스템 ID
+      ### LVM의 세 계층
 
-      LVM은 디스크를 **볼륨 그룹**(volume group)으로 묶고 거기서 논리 볼륨을 할당합니다. 볼륨은 활성화해야 마운트할 수 있는데, 보통은 그 볼륨이 보이는 모든 머신이 부팅할 때 활성화합니다.
+      디스크에 바로 만든 파일 시스템은 그 디스크의 크기에 묶이고, `/dev/sdb1`처럼 노드마다 다를 수 있는 이름을 써야 합니다. LVM은 그 사이에 세 계층을 둡니다.
+
+      - **물리 볼륨**(physical volume, PV)은 LVM에 맡긴 디스크나 그 일부입니다.
+      - **볼륨 그룹**(volume group, VG)은 하나 이상의 PV를 묶고 그 공간을 4 MiB 단위의 익스텐트(extent)로 나눕니다.
+      - **논리 볼륨**(logical volume, LV)은 거기서 할당받은 익스텐트의 모음입니다. 디스크처럼 쓰이고, 나중에 늘릴 수 있으며, 모든 노드에서 이름이 같습니다.
+
+      이 구성을 기록한 메타데이터는 PV 자체에 저장되므로 디스크가 보이는 노드라면 어디서나 읽을 수 있습니다.
+    en: |
+      All nodes can see the shared disk, but an XFS file system survives only if one node mounts it at a time. The cluster must therefore own every step: it makes the volume available on one node, mounts it there, and undoes both before another node takes over. The first step is the job of LVM, the Logical Volume Manager.
+
+      ### The three layers of LVM
+
+      A file system directly on a disk is tied to that disk's size, and to a name such as `/dev/sdb1` that may differ on the next node. LVM puts three layers in between.
+
+      - A **physical volume** (PV) is a disk, or a part of one, that you have given to LVM.
+      - A **volume group** (VG) pools one or more PVs, and divides their space into extents of 4 MiB.
+      - A **logical volume** (LV) is a set of extents from the pool. It acts as a disk, can grow later, and has the same name on every node.
+
+      The description of all this, the metadata, is stored on the PVs themselves. Any node that sees the disk can read it.
+  - diagram:
+      ko: 아래에서 위로 한 계층씩 만듭니다.
+      en: You build the layers from the bottom up.
+    rows:
+      - - {id: f, text: {ko: "파일 시스템\nXFS", en: "File system\nXFS"}, tone: good}
+      - - {id: l, text: {ko: "논리 볼륨\nlv_ha_lvm", en: "Logical volume\nlv_ha_lvm"}, tone: accent}
+      - - {id: v, text: {ko: "볼륨 그룹\nvg_ha_lvm", en: "Volume group\nvg_ha_lvm"}, tone: accent}
+      - - {id: p, text: {ko: "물리 볼륨\n/dev/sdb1", en: "Physical volume\n/dev/sdb1"}, tone: accent}
+    links:
+      - {from: p, to: v, text: vgcreate}
+      - {from: v, to: l, text: lvcreate}
+      - {from: l, to: f, text: mkfs.xfs}
+  - ko: |
+      ### 활성화와 시스템 ID
+
+      메타데이터를 읽었다고 볼륨을 쓸 수 있는 것은 아닙니다. 볼륨을 **활성화**(activate)해야 그 노드에 `/dev/VG/LV` 장치가 생깁니다. 보통은 모든 머신이 부팅할 때 자기에게 보이는 볼륨을 전부 활성화합니다. 공유 디스크에서 그렇게 하면 어느 노드에서든 `mount` 한 번으로 데이터가 손상될 수 있습니다.
 
       **시스템 ID**(system ID)가 이를 막아 줍니다. 볼륨 그룹에 소유자의 이름을 기록해 두면 다른 머신의 LVM은 그 볼륨 그룹을 무시합니다. 페일오버할 때는 LVM-activate 에이전트가 소유자를 바꾸고 볼륨을 활성화합니다. 이 구성을 HA-LVM이라고 합니다.
     en: |
-      All nodes can see the shared disk, but an XFS file system survives only if one node mounts it at a time. The cluster must therefore own every step: it makes the volume available on one node, mounts it there, and undoes both before another node takes over.
+      ### Activation and system IDs
 
-      ### Volume groups and system IDs
-
-      LVM pools disks into a **volume group**, from which you allocate logical volumes. A volume must be activated before it can be mounted, and normally every machine that sees it activates it at boot.
+      Reading the metadata doesn't make a volume usable. A node must **activate** it, which creates the device `/dev/VG/LV` on that node alone. Normally every machine activates all the volumes that it sees at boot. On a shared disk, each node would then be one `mount` away from corrupting the data.
 
       A **system ID** prevents that. It records the owner's name in the volume group, and LVM on other machines ignores the group. At a failover, the agent LVM-activate changes the owner and activates the volumes. This arrangement is called HA-LVM.
   - diagram:
@@ -27,29 +59,78 @@ text:
       - {from: a, to: d}
       - {from: b, to: d, style: cut}
   - ko: |
-      ### 볼륨 준비
+      ### 볼륨 만들기
 
-      모든 노드가 호스트 이름을 시스템 ID로 쓰게 합니다. 그런 다음 한 노드에서만 파티션, 볼륨 그룹, 논리 볼륨, 파일 시스템을 차례로 만듭니다. `--setautoactivation n`은 부팅할 때 활성화되지 않게 합니다. 끝으로 볼륨 그룹을 비활성화해 클러스터에 넘깁니다. `parted --script`는 묻지 않고 파티션 테이블을 덮어쓰므로, 먼저 `lsblk -f`로 빈 디스크인지 확인합니다.
+      볼륨 그룹의 소유자는 만들 때 정해집니다. 그러므로 먼저 모든 노드가 호스트 이름을 시스템 ID로 쓰게 합니다.
     en: |
-      ### Prepare the volume
+      ### Build the volume
 
-      Make every node use its host name as its system ID. Then, on one node only, create a partition, a volume group, a logical volume and a file system. `--setautoactivation n` prevents activation at boot. Finally, deactivate the group to hand it to the cluster. `parted --script` replaces a partition table without asking, so check with `lsblk -f` that the disk is empty.
+      A volume group gets its owner when it is created. So first make every node use its host name as its system ID.
   - type: |
       node1-4# sed -i 's/^.*system_id_source = .*/system_id_source = "uname"/' /etc/lvm/lvm.conf; lvm systemid
+  - ko: |
+      나머지는 공유 디스크에 기록되므로 한 노드에서만 합니다. `/dev/sdb1`을 만들고 물리 볼륨으로 초기화합니다. `parted --script`는 묻지 않고 덮어쓰므로 먼저 `lsblk -f`로 빈 디스크인지 확인합니다.
+    en: |
+      The rest is written to the shared disk, so do it on one node only. Create `/dev/sdb1`, and make it a physical volume. `parted --script` overwrites without asking, so check with `lsblk -f` that the disk is empty.
+  - type: |
       node1# parted --script /dev/sdb mklabel gpt mkpart primary 0% 100% set 1 lvm on
-      node1# vgcreate --setautoactivation n vg_ha_lvm /dev/sdb1; lvcreate -l 100%FREE -n lv_ha_lvm vg_ha_lvm
-      node1# mkfs.xfs /dev/vg_ha_lvm/lv_ha_lvm; vgchange -an vg_ha_lvm
+      node1# pvcreate /dev/sdb1
+  - show: node1# pvs
+    notes:
+      - at: sdb1
+        ko: VG 열이 비어 있고 공간이 모두 남아 있습니다.
+        en: The column VG is empty, and all the space is free.
+  - ko: |
+      이 PV로 볼륨 그룹을 만듭니다. `--setautoactivation n`을 주면 소유자도 부팅할 때 활성화하지 않습니다.
+    en: |
+      Put it into a new volume group. `--setautoactivation n` keeps even the owner from activating it at boot.
+  - type: |
+      node1# vgcreate --setautoactivation n vg_ha_lvm /dev/sdb1
   - show: node1# vgs -o vg_name,vg_size,systemid
     notes:
       - at: vg_ha_lvm
         ko: node1이 소유자입니다. 마지막 열이 비어 있다면 lvm.conf를 너무 늦게 고친 것입니다.
         en: node1 owns the group. An empty last column means that lvm.conf was changed too late.
   - ko: |
-      나머지 노드는 파티션 테이블을 다시 읽고 LVM이 사용할 장치 목록에 그 파티션을 추가해야 합니다. 그런 다음 볼륨, 파일 시스템의 순서로 리소스 두 개를 만듭니다.
+      논리 볼륨을 할당하고 포맷합니다. `-l 100%FREE`는 남은 익스텐트를 모두 씁니다. 크기로 지정하려면 `-L 500M`처럼 적습니다. 새 볼륨은 만든 노드에서 활성 상태가 됩니다.
     en: |
-      The other nodes must reread the partition table, and add the partition to LVM's list of usable devices. Then create the two resources, volume first.
+      Allocate a logical volume, and format it. `-l 100%FREE` takes all free extents, whereas `-L 500M` would ask for a size. A new volume is active where it was created.
+  - type: |
+      node1# lvcreate -l 100%FREE -n lv_ha_lvm vg_ha_lvm
+      node1# mkfs.xfs /dev/vg_ha_lvm/lv_ha_lvm
+  - show: node1# lsblk -o NAME,TYPE,FSTYPE /dev/sdb
+    notes:
+      - at: LVM2_member
+        ko: 물리 볼륨입니다.
+        en: The physical volume.
+      - at: xfs
+        ko: 논리 볼륨과 그 파일 시스템입니다. 이 줄은 볼륨이 활성화된 노드에서만 보입니다.
+        en: The logical volume with its file system. This line exists only where the volume is active.
+  - ko: |
+      ### 다른 노드에 알리기
+
+      다른 노드의 커널은 아직 `/dev/sdb1`을 모릅니다. `partprobe`로 디스크를 다시 읽게 하고, `lvmdevices`로 각 노드의 LVM이 사용할 장치 목록에 추가합니다.
+    en: |
+      ### Show it to the other nodes
+
+      Their kernels don't know `/dev/sdb1` yet: `partprobe` makes them look at the disk again. `lvmdevices` adds it to each node's list of the devices that LVM may use.
   - type: |
       node2-4# partprobe /dev/sdb; lvmdevices --adddev /dev/sdb1
+  - show: node2# vgchange -ay vg_ha_lvm
+    notes:
+      - at: Cannot access
+        ko: node2는 볼륨 그룹을 찾았지만 활성화할 수는 없습니다. 시스템 ID가 막은 것입니다.
+        en: node2 finds the group, but may not activate it. That is the system ID at work.
+  - ko: |
+      ### 클러스터에 넘기기
+
+      볼륨 그룹을 비활성화합니다. 그런 다음 활성화하는 리소스와 마운트하는 리소스를 차례로 만들고 다른 노드로 옮겨 봅니다.
+    en: |
+      ### Hand it to the cluster
+
+      Deactivate the volume group. Then create one resource that activates it and one that mounts it, in that order, and try a move.
+  - type: |
+      node1# vgchange -an vg_ha_lvm
       node1# pcs resource create lvm_ha_iscsi LVM-activate vgname=vg_ha_lvm vg_access_mode=system_id --group ha_lvm_group
       node1# pcs resource create lvm_ha_mount Filesystem device=/dev/vg_ha_lvm/lv_ha_lvm directory=/home/lvm_directory fstype=xfs --group ha_lvm_group --wait
       node1# pcs resource move ha_lvm_group node3.example.com
@@ -62,13 +143,46 @@ text:
         ko: 같은 파일 시스템이 이제 여기에 마운트되어 있습니다.
         en: The same file system is now mounted here.
   - ko: |
-      ### 두 노드가 마운트해 버렸다면
+      ### XFS 검사와 복구
 
-      시스템 ID는 실수를 막아 줄 뿐이고, 에이전트는 다른 노드가 아직 쓰고 있는 볼륨 그룹도 가져올 수 있습니다. 이를 안전하게 만드는 것은 펜싱뿐입니다. 스플릿 브레인을 겪은 XFS는 마운트되지 않을 수 있습니다. 모든 노드에서 `umount`로 마운트를 해제하고 한 노드에서 그 장치에 `xfs_repair`를 실행합니다. 로그까지 손상되었다면 `xfs_repair -L`로 로그를 버려야 하며 최근 변경도 함께 잃습니다. 이름을 잃은 파일은 `lost+found`에 모이므로 한 노드에서 `mount`해 이름을 되돌린 뒤 다시 마운트를 해제합니다. 펜싱을 먼저 설정한 다음 `pcs resource cleanup`으로 서비스를 다시 시작하십시오.
+      시스템 ID는 실수를 막아 줄 뿐이고, 에이전트는 다른 노드가 아직 쓰고 있는 볼륨 그룹도 가져올 수 있습니다. 이를 안전하게 만드는 것은 펜싱뿐입니다.
+
+      노드가 갑자기 죽기만 했다면 복구할 필요가 없습니다. XFS는 구조의 변경을 로그에 먼저 적어 두고 다음 마운트 때 재생합니다. 두 노드가 함께 썼다면 사정이 다릅니다. 같은 블록을 서로 할당하므로 XFS가 마운트되지 않을 수 있습니다.
+
+      정상인 볼륨으로 검사를 연습해 봅니다. 볼륨은 활성 상태이되 마운트되어 있지 않아야 하므로 마운트 리소스만 비활성화합니다. `-n`을 주면 `xfs_repair`는 아무것도 고치지 않습니다.
     en: |
-      ### If two nodes have mounted it
+      ### Check and repair XFS
 
-      A system ID guards against mistakes, but the agent can take a group from a node that is still using it. Only fencing makes that safe. After a split brain, XFS may refuse to mount. Unmount it everywhere with `umount`, and run `xfs_repair` on the device from one node. If the log is damaged too, `xfs_repair -L` discards it, along with the latest changes. Files that have lost their names end up in `lost+found`: `mount` the device on one node to rename them, and unmount it again. Configure fencing before you restart the service with `pcs resource cleanup`.
+      A system ID guards against mistakes, but the agent can take a group from a node that is still using it. Only fencing makes that safe.
+
+      A crash alone needs no repair. XFS notes changes to its structure in a log first, and the next mount replays that log. Two writers are another matter: they hand out the same blocks, and XFS may then refuse to mount.
+
+      Practice the check on your healthy volume. It must be active but not mounted, so disable only the mount. With `-n`, `xfs_repair` changes nothing.
+  - type: |
+      node3# pcs resource disable lvm_ha_mount --wait
+  - show: node3# xfs_repair -n /dev/vg_ha_lvm/lv_ha_lvm &> report; echo status $?; tail -1 report
+    notes:
+      - at: status 0
+        ko: 손상이 없습니다. 손상이 있으면 종료 상태가 1이고 report 파일에 내역이 나옵니다.
+        en: No damage was found. Otherwise the status would be 1, and the report would list it.
+  - type: |
+      node3# pcs resource enable lvm_ha_mount --wait
+  - ko: |
+      손상되었다면 다음 순서로 진행합니다.
+
+      1. **모든** 노드에서 마운트를 해제합니다. 클러스터가 해제하지 않은 곳에서는 `umount`를 씁니다. 공간이 있으면 장치를 복사해 둡니다.
+      2. 한 노드에서 그 장치에 `xfs_repair`를 실행합니다. 로그를 재생하라고 하면 한 번 `mount`했다가 해제하고 다시 실행합니다.
+      3. 그 마운트마저 실패할 때만 `xfs_repair -L`을 씁니다. 로그를 버리므로 최근 변경도 함께 잃습니다.
+      4. 한 노드에서 마운트해 이름을 잃은 파일이 `lost+found`에 있는지 봅니다. 이름을 되돌린 뒤 마운트를 해제합니다. 복구되는 것은 구조뿐이며 덮어쓴 내용은 백업에서 가져와야 합니다.
+      5. 펜싱이 동작하게 한 다음 `pcs resource cleanup`으로 서비스를 다시 시작합니다.
+    en: |
+      If it is damaged, proceed in this order:
+
+      1. Unmount it on **every** node, with `umount` where the cluster hasn't. Copy the device if you have the space.
+      2. Run `xfs_repair` on the device, from one node. If it asks for the log to be replayed, `mount` and unmount the device once, and try again.
+      3. Only if that mount fails, use `xfs_repair -L`. It discards the log, along with the latest changes.
+      4. Mount it on one node, and look in `lost+found` for files that have lost their names. Rename them, and unmount it. A repair restores the structure, but overwritten contents must come from a backup.
+      5. Make fencing work, and then restart the service with `pcs resource cleanup`.
   - slides:
       ko: "`vgcreate --shared`와 lvmlockd는 여러 노드가 동시에 쓰는 볼륨을 위한 다른 방식입니다. 시스템 ID와 섞어 쓰지 마십시오."
       en: "`vgcreate --shared` with lvmlockd is a different method, for volumes that several nodes use at once. Don't combine it with system IDs."
