@@ -1,5 +1,11 @@
 # Recorded from the simulator; see docs/contributors/chapters.md.
 text:
+  - |2-
+      PV         VG      LockType System ID
+      /dev/sdd   vg_gfs2 dlm
+  - |-
+    Lock protocol: lock_dlm
+    Lock table: ha_cluster_lab:gfs2disk
   - |-
     hello
     dlm lockspaces

@@ -10,9 +10,9 @@ text:
           | o- iqn.2023-02.com.example:node3.init [Mapped LUNs: 3]
           | o- iqn.2023-02.com.example:node4.init [Mapped LUNs: 3]
           o- luns [LUNs: 3]
-          | o- lun0 [fileio/sdb (/var/lib/iscsi_disks/sdb.img) (default_tg_pt_gp)]
-          | o- lun1 [fileio/sdc (/var/lib/iscsi_disks/sdc.img) (default_tg_pt_gp)]
-          | o- lun2 [fileio/sdd (/var/lib/iscsi_disks/sdd.img) (default_tg_pt_gp)]
+          | o- lun0 [fileio/data (/var/lib/iscsi_disks/data.img) (default_tg_pt_gp)]
+          | o- lun1 [fileio/nfs (/var/lib/iscsi_disks/nfs.img) (default_tg_pt_gp)]
+          | o- lun2 [fileio/gfs2 (/var/lib/iscsi_disks/gfs2.img) (default_tg_pt_gp)]
           o- portals [Portals: 1]
             o- 0.0.0.0:3260 [OK]
 questions: {}

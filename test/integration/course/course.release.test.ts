@@ -69,7 +69,7 @@ describe.each(chapters)('$entry.id', { timeout: 240_000 }, ({ entry, after, text
     for (const question of questions.filter((each) => 'show' in each))
       outputs.questions[question.id] = await record(await prepareQuestion(question, after), question.show);
     const file = `# Recorded from the simulator; see docs/contributors/chapters.md.\n${stringify(outputs, { lineWidth: 0 })}`;
-    await expect(file).toMatchFileSnapshot(`../../content/course/outputs/${entry.id}.yaml`);
+    await expect(file).toMatchFileSnapshot(`../../../content/course/outputs/${entry.id}.yaml`);
   });
 
   test.each(questions.filter((each) => 'task' in each))(
