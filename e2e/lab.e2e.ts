@@ -60,3 +60,20 @@ test('the first lab leads a newcomer to a shorter one, and back', async ({ page 
   await page.getByRole('link', { name: 'Create the cluster cluster-lab' }).click();
   await expect(page.locator('[data-goal="keys"]')).toBeVisible();
 });
+
+test("a guide types into targetcli's shell, and hides a solution until it is asked for", async ({ page }, info) => {
+  const student = new Student(page);
+  await student.open('en', { lab: 'iscsi' });
+  const step = page.locator('.step').first();
+  const buttons = step.getByRole('button', { name: 'Type it for me' });
+  await expect(buttons).toHaveCount(3);
+
+  await step.locator('summary', { hasText: 'Solution' }).press('Enter');
+  for (const [at, printed] of ['/>', 'Created fileio data', 'Created LUN 0.', 'Created LUN 2.'].entries()) {
+    await buttons.nth(at).click();
+    await page.keyboard.press('Enter');
+    await expect.poll(() => student.screen('node4')).toContain(printed);
+  }
+  await page.screenshot({ path: info.outputPath('solution.png') });
+  await expect(step).toHaveAttribute('data-done', 'true');
+});

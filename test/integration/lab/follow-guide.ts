@@ -37,7 +37,7 @@ function contradictions({ output, hasFailed }: Response, prose: PlainBlock | und
 async function openGoals(lab: Lab, reader: GuideReader, ids: readonly string[]): Promise<string[]> {
   if (ids.length === 0) return [];
   const verdicts = await grade(lab, await settle(lab, reader.sandbox.closed()));
-  return verdicts.filter(({ id, verdict }) => ids.includes(id) && verdict !== 'met').map(({ id }) => id);
+  return verdicts.filter(({ goal, verdict }) => ids.includes(goal) && verdict !== 'met').map(({ goal }) => goal);
 }
 
 /** Types all commands of a guided text, the hidden ones too, and returns where the text and the machines disagree. */

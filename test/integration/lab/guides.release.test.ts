@@ -11,7 +11,8 @@ import { followGuide } from './follow-guide';
 import { GuideReader } from './guide-reader';
 
 const catalogue = labCatalogue();
-const EXERCISES = catalogue.labs.filter(({ exercise }) => /^ex\d+$/.test(exercise)).map(({ id }) => id);
+const labs = await Promise.all(catalogue.labs.map(({ id }) => catalogue.lab(id)));
+const EXERCISES = labs.filter(({ exercise }) => /^ex\d+$/.test(exercise ?? '')).map(({ id }) => id);
 
 const fencesOf = (text: string) => text.match(/^```.*?^```/gms);
 
