@@ -28,7 +28,10 @@ function onlyFolder(verb: string, [folder, extra]: readonly string[]): string {
 const SCHEMA = '.lab.schema.json';
 
 export function newLab(args: readonly string[]): number {
-  const { values, positionals } = parseArguments(args, { template: { type: 'string', default: 'small' }, ...LANGUAGE });
+  const { values, positionals } = parseArguments(args, {
+    template: { type: 'string', default: 'promises' },
+    ...LANGUAGE,
+  });
   const folder = onlyFolder('new', positionals);
   const template = TEMPLATES.find(({ name }) => name === values.template);
   if (!template)

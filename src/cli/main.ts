@@ -81,7 +81,7 @@ serve shows a folder's lab in the page, as it is at each reload.
                    hints, exam, offer, symptom, spelling, harm, typo, variant, option, weakening, variables, tools
   --all-mutants    tries every mutant of the solutions instead of two of each kind
   --strict         fails on warnings: advice, and demands that are newer than the lab's format
-  --template NAME  small (default), failover, repair or test
+  --template NAME  promises (default), small, failover, repair or test
   --student NAME   proves the lab with that student's values of its variables
   --tools NAME     course or current: the tool set of the proof or the link, unless the lab names its own
   --output FILE    the zip; default ID.zip

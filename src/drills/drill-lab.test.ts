@@ -33,7 +33,7 @@ test.each(BASE_IDS)('on %s, what students read depends on the symptom and on not
     const { title, machines, locked, goals, exam } = parse(files['lab.yaml'] ?? '');
     const texts = (goals as GoalFile[]).map(({ text, checks }) => [
       text,
-      ...new Set(checks.map(({ otherwise }) => otherwise?.en)),
+      ...new Set(checks?.map(({ otherwise }) => otherwise?.en)),
     ]);
     const shown = [title, machines, locked, texts, exam, files['ko.md'], files['en.md']];
     expect(shown).toEqual(seen.get(symptomOf(drill)) ?? shown);

@@ -391,8 +391,8 @@ export class Engine implements EngineContext {
   async exam(): Promise<ExamResult> {
     const { emit, wallClock } = this.options;
     const examined = this.lab;
-    const result = await this.labSession.exam(this.world, async (done, of) => {
-      emit({ kind: 'exam.progress', done, of });
+    const result = await this.labSession.exam(this.world, async (done, of, _attempt, tried) => {
+      emit({ kind: 'exam.progress', done, of, tried });
       await wallClock.yieldToEventLoop();
     });
     if (this.lab === examined) this.recordExam(result);
@@ -400,7 +400,10 @@ export class Engine implements EngineContext {
   }
 
   recordExam(result: ExamResult): void {
-    this.persistence.setExam({ ...result, faults: result.faults.map(({ evidence: _evidence, ...fault }) => fault) });
+    this.persistence.setExam({
+      ...result,
+      faults: result.faults.map(({ evidence: _evidence, tried: _tried, ...fault }) => fault),
+    });
     this.wake();
   }
 

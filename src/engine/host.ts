@@ -145,6 +145,7 @@ function answersOf(engine: Engine, { factory, store }: Pick<EngineOptions, 'fact
     'lab.hint': ({ goal, step }) => showHint(engine, goal, step),
     'lab.finish': () => finish(engine),
     'lab.exam': () => engine.exam(),
+    'lab.cancelExam': done(() => engine.labSession.cancelExam()),
     'lab.watch': ({ trial }) =>
       done(async () => {
         await engine.look('present', null);

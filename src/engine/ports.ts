@@ -113,6 +113,8 @@ export type { Hint };
 export interface ExamFault extends TrialResult {
   /** What happened in a trial that failed. It isn't stored. */
   readonly evidence?: Evidence;
+  /** The trials that were derived from a promise that was kept. They aren't stored either. */
+  readonly tried?: readonly Translated[];
 }
 
 export interface Downtime {

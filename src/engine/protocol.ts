@@ -111,6 +111,8 @@ export interface Requests {
   'lab.finish': { params: null; answer: null };
   'lab.hint': { params: { goal: string | null; step: number }; answer: Hint | null };
   'lab.exam': { params: null; answer: ExamResult };
+  /** Ends the running exam after its present trial. `lab.exam` then fails. */
+  'lab.cancelExam': { params: null; answer: null };
   /** Plays an exam trial in the topology view; null returns to the present. */
   'lab.watch': { params: { trial: string | null }; answer: null };
   /** A copy of the current world, for the stress test's workers. */
@@ -282,7 +284,7 @@ export type EngineNotice =
   /** Another lab, learner or cluster has begun. It is sent before the answer to the request that opened it. */
   | { readonly kind: 'activity'; readonly id: string }
   | { readonly kind: 'setup.progress'; readonly done: number; readonly of: number }
-  | { readonly kind: 'exam.progress'; readonly done: number; readonly of: number }
+  | { readonly kind: 'exam.progress'; readonly done: number; readonly of: number; readonly tried?: Translated }
   /** An internal error. `kept` says whether the world is still intact. */
   | { readonly kind: 'failure'; readonly message: string; readonly detail: string; readonly kept: boolean };
 

@@ -101,6 +101,12 @@ export class Workload {
     return this.#clients.length === 0;
   }
 
+  /** Whether a service has taken a write of some client. */
+  hasWritten(service: string): boolean {
+    const operations = this.#clients.flatMap((client) => (client.service === service ? client.history : []));
+    return operations.some((operation) => operation.kind === 'write' && operation.outcome !== 'refused');
+  }
+
   /** The same sessions, with histories of their own from here on. */
   fork(observation: Observation): Workload {
     const fork = new Workload(this.#copy, observation, [], this.#edition);

@@ -68,3 +68,8 @@ async function banElsewhere({ sandbox, baseline }: Fork, { id, kind }: Service, 
     (await sandbox.command(voter?.machine ?? machine, command, { stdin: ban, limit: 60_000 })).status === 0;
   return (await run('cibadmin --create --scope constraints --xml-pipe')) || run('cibadmin --replace --xml-pipe');
 }
+
+/** Removes the constraint by which `force` holds a service on a machine. */
+export async function liftBan({ sandbox }: Fork, machine: string): Promise<void> {
+  await sandbox.type({ machine, command: `cibadmin --delete --xml-text '<rsc_location id="${BAN}"/>'` });
+}

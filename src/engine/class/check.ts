@@ -6,7 +6,7 @@ import { toolSetOf, versionsText } from '../../kernel/tool-set';
 import type { LabFiles } from '../../lab/format/files';
 import { LabError } from '../../lab/format/problem';
 import { readLab } from '../../lab/format/read-lab';
-import { hasSameGrading, hasSameStart, labRevision } from '../../lab/format/revision';
+import { hasSameStart, labRevision } from '../../lab/format/revision';
 import { studentSeed } from '../../lab/format/variables';
 import type { Verdict } from '../../lab/grading/goals';
 import { type Score, scoreOf, type TopicScore, topicScores } from '../../lab/grading/score';
@@ -17,7 +17,7 @@ import { capped } from '../replay/outcome';
 import type { ReplayObserver } from '../replay/player';
 import type { Reproduction } from '../replay/reproduce';
 import type { Stage } from '../replay/stage';
-import { gradingBasisOf, releasesOf } from './grading-basis';
+import { asksTheSame, gradingBasisOf, releasesOf } from './grading-basis';
 import { RefusalError } from './refusal';
 import { reproduceRun } from './reproduce-run';
 import { type Result, sealed } from './result';
@@ -106,8 +106,7 @@ async function checkAgainst(
   if (basis.kind === 'released') {
     // Also before regrading: a run that no longer reproduces would get a wrong grade under any goals.
     const verified = await verify(result, basis.files, stage);
-    // The instructor needs no warning about other goals if only the lab's start was corrected.
-    const gradedBy: GradedBy | undefined = hasSameGrading(files, basis.files)
+    const gradedBy: GradedBy | undefined = asksTheSame(files, basis.files)
       ? undefined
       : { kind: 'released', release: basis.release };
     if (!regrade) return grade(result, verified, gradedBy);

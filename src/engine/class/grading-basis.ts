@@ -1,6 +1,8 @@
+import { featuresOf } from '../../lab/format/features';
 import { type LabFiles, labPrint } from '../../lab/format/files';
+import { readLab } from '../../lab/format/read-lab';
 import { releasedRevisions } from '../../lab/format/released-revisions';
-import { labRevision } from '../../lab/format/revision';
+import { gradingDefinition, hasSameGrading, labRevision } from '../../lab/format/revision';
 import { releaseOf } from '../replay/input-log';
 import type { Result } from './result';
 
@@ -30,4 +32,25 @@ export function gradingBasisOf(result: Result, files: LabFiles, courseFiles: Lab
     released.some(({ revision }) => revision === current);
   const release = releasesOf(result).find((claimed) => named?.releases.includes(claimed));
   return named && isCourseLab && release ? { kind: 'released', release, files: named.files } : { kind: 'unknown' };
+}
+
+const hasPromises = (files: LabFiles) => featuresOf(gradingDefinition(files).lab).promises;
+
+function pointsOf(files: LabFiles): string {
+  const { goals, exam } = readLab(null, files);
+  const examPoints = exam.reduce((sum, { weight }) => sum + (weight ?? 0), 0);
+  return JSON.stringify([goals.map(({ id, level, weight }) => [id, level, weight]), examPoints]);
+}
+
+/**
+ * Whether a released revision of a course lab has today's goals, so that its results need no warning. That is so if only the
+ * start was corrected, or if the lab has since been restated with promises, for the same goals and points.
+ */
+export function asksTheSame(files: LabFiles, released: LabFiles): boolean {
+  if (hasSameGrading(files, released)) return true;
+  const revisions = releasedRevisions(gradingDefinition(files).lab.id ?? '').map((revision) => revision.files);
+  const before = revisions.findLast((each) => !hasPromises(each));
+  const restated = [...revisions, files].find(hasPromises);
+  if (!before || !restated) return false;
+  return hasSameGrading(before, released) && hasSameGrading(restated, files) && pointsOf(released) === pointsOf(files);
 }

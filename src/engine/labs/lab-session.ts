@@ -1,5 +1,6 @@
 import { entryOf } from '../../kernel/records';
 import type { LabMode } from '../../lab/grading/display';
+import type { ExamProgress } from '../../lab/grading/exam';
 import type { Verdict } from '../../lab/grading/goals';
 import { rankOf, scoreOf } from '../../lab/grading/score';
 import type { Attempt } from '../../lab/grading/trial';
@@ -35,6 +36,7 @@ export class LabSession {
   mode: LabMode = 'guided';
   /** Stands in for the view until the lab has been read and graded. */
   preview: LabPreview['view'];
+  #exam: AbortController | undefined;
   /** The trials of the latest exam, as they ran. */
   attempts: readonly Attempt[] = [];
   readonly #wallClock: WallClock;
@@ -213,14 +215,26 @@ export class LabSession {
     return hint;
   }
 
-  exam(world: World, progress: (done: number, of: number) => Promise<void>): Promise<ExamResult> {
-    if (!this.#lab) return Promise.reject(new Error('no lab is open'));
+  /** Rejects if it is cancelled, or another exam begins. The previous exam's trials are then kept. */
+  async exam(world: World, progress: ExamProgress): Promise<ExamResult> {
+    const lab = this.#lab;
+    if (!lab) throw new Error('no lab is open');
+    this.cancelExam();
+    this.#exam = new AbortController();
+    const { signal } = this.#exam;
+
     const attempts: Attempt[] = [];
-    this.attempts = attempts;
-    return this.#lab.exam(world, (done, of, attempt) => {
+    const result = await lab.exam(world, async (done, of, attempt, tried) => {
       if (attempt) attempts.push(attempt);
-      return progress(done, of);
+      if (!signal.aborted) await progress(done, of, attempt, tried);
+      if (signal.aborted) throw new Error('the test was cancelled');
     });
+    if (this.#lab === lab) this.attempts = attempts;
+    return result;
+  }
+
+  cancelExam(): void {
+    this.#exam?.abort();
   }
 
   get playback(): Playback | null {

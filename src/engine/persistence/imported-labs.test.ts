@@ -20,8 +20,8 @@ import { packWorld } from './world-file';
 
 vi.setConfig({ testTimeout: 60_000 });
 
-const small = TEMPLATES[0]!.files('small');
-const timed = TEMPLATES[3]!.files('test');
+const small = TEMPLATES.find(({ name }) => name === 'small')!.files('small');
+const timed = TEMPLATES.find(({ name }) => name === 'test')!.files('test');
 const numberOf = (student: string) => readLab(null, timed, studentSeed(student)).values.get('number');
 
 const engines: Engine[] = [];

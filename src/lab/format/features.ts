@@ -17,6 +17,8 @@ export const FIRST_FORMAT = {
   effects: 8,
   /** The trial `weaknesses` also restarts and hangs the nodes, kills servers and probes firewalls. */
   experiments: 9,
+  /** A lab may have `promises`, and needs no hints. */
+  promises: 10,
 
   // The prover's demands. Where a lab lacks the feature, an unmet one is only a warning.
   /** No misspelt facts or commands, and goals settle. */

@@ -6,7 +6,7 @@ import type { LabFiles } from './files';
 import { problemText } from './problem';
 import { TEMPLATES } from './templates';
 
-const small = TEMPLATES[0]!.files('small');
+const small = TEMPLATES.find(({ name }) => name === 'small')!.files('small');
 const yaml = (text: string) => ({ 'lab.yaml': text });
 const changed = (from: string, to: string) => yaml(small['lab.yaml']!.replace(from, () => to));
 const before = (command: string) => ({ 'before.sh': `node1# ${command}` });

@@ -6,7 +6,7 @@ import { labJsonSchema } from './json-schema';
 import { problemText } from './problem';
 import { TEMPLATES } from './templates';
 
-const small = TEMPLATES[0]!.files('small');
+const small = TEMPLATES.find(({ name }) => name === 'small')!.files('small');
 const yaml = small['lab.yaml']!;
 
 async function firstProblem(files: LabFiles) {

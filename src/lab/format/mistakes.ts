@@ -305,6 +305,26 @@ export const FIELDS = {
       ko: ['always는 guard에만 쓸 수 있습니다.', '목표에 guard: true를 쓰거나, holds로 바꿉니다.'],
       en: ['always belongs in a guard', 'give the goal guard: true, or write holds'],
     }),
+  noPrompt: () =>
+    say({
+      ko: ['명령 앞에 프롬프트가 없습니다.', 'node1# 또는 node1-3#처럼 실행할 머신을 앞에 씁니다.'],
+      en: ['the command has no prompt', 'begin it with the machine that runs it, such as node1# or node1-3#'],
+    }),
+  needsFormat: (field: string, format: number) =>
+    say({
+      ko: [`이 실습의 형식에는 ${field} 필드가 없습니다.`, `format: ${format} 이상을 씁니다.`],
+      en: [`this lab's format has no ${field}`, `write format: ${format}`],
+    }),
+  noClaim: (fields: readonly string[]) =>
+    say({
+      ko: ['무엇이 유지되어야 하는지 빠져 있습니다.', `다음 중 하나 이상을 씁니다: ${fields.join(', ')}`],
+      en: ["the promise doesn't say what must hold", `add at least one of ${fields.join(', ')}`],
+    }),
+  claimNotTried: (field: string) =>
+    say({
+      ko: [`이 장애로는 ${field} 조건을 시험하지 않습니다.`, 'under에 power-off나 split 같은 장애를 추가합니다.'],
+      en: [`these faults never test ${field}`, 'add a fault such as power-off or split to under'],
+    }),
   nothingToTolerate: () =>
     say({
       ko: [

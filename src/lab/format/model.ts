@@ -6,6 +6,7 @@ import type { Pattern } from '../expressions/pattern';
 import type { Formula, Predicate } from '../expressions/predicate';
 import type { Features } from './features';
 import type { LabFiles } from './files';
+import type { PromiseFile } from './promise-schema';
 import type { Path, Source } from './reading/source';
 import type {
   ActionFile,
@@ -47,6 +48,8 @@ export interface Check {
   readonly probe: (ProbeFile & { readonly pattern: Pattern | null }) | null;
   readonly behaviour: Behaviour | null;
   readonly otherwise: Translated | null;
+  /** A command of `succeeds`, whose failure is told by quoting it. */
+  readonly isQuoted?: true;
 }
 
 export interface Goal {
@@ -87,6 +90,17 @@ export interface Tolerance {
   readonly on?: readonly string[];
 }
 
+/** What must hold under which faults. */
+export interface LabPromise extends PromiseFile {
+  /** Its place in `lab.yaml`. */
+  readonly path: Path;
+  readonly under: NonNullable<PromiseFile['under']>;
+  readonly within: number;
+  /** The probes of `succeeds`. */
+  readonly commands: readonly Check[];
+  readonly lab: () => Lab;
+}
+
 /** One part of the exam: faults, and the conditions that must hold after them. */
 export interface Trial {
   readonly id: string;
@@ -95,6 +109,8 @@ export interface Trial {
   readonly weight: number | null;
   readonly actions: readonly ActionFile[];
   readonly expect: readonly { readonly text: Translated; readonly check: Check; readonly within: number }[];
+  /** The trial stands for those that are derived from a promise, and has no actions or expectations. */
+  readonly promise?: LabPromise;
   /** The trial compares the cluster with that of `lab` before its faults, and has no actions or expectations. */
   readonly noWorse?: {
     readonly lab: () => Lab;

@@ -6,7 +6,7 @@ import { LabError } from './problem';
 import { labKey } from './read-lab';
 import { TEMPLATES } from './templates';
 
-const small = TEMPLATES[0]!.files('small');
+const small = TEMPLATES.find(({ name }) => name === 'small')!.files('small');
 const files = { ...small, '그림/a.png': contentOf('a.png', Uint8Array.of(0x89, 0x50, 13, 10, 0, 255)) };
 
 test('a lab comes out of a zip and of a link as it went in', () => {

@@ -60,7 +60,8 @@ export function hasSameGrading(a: LabFiles, b: LabFiles): boolean {
 function partsOf(all: LabFiles): { start: LabFiles; grading: unknown } {
   const { lab, files } = gradingDefinition(all);
   // The format counts only through those of its features that decide a grade.
-  const { title, machines, format, topics, goals, exam, passMark, gradeAfterRestart, tolerated, ...start } = lab;
+  const { title, machines, format, topics, goals, exam, promises, passMark, gradeAfterRestart, tolerated, ...start } =
+    lab;
   const effects = featuresOf(lab).effects || undefined;
   const experiments = featuresOf(lab).experiments || undefined;
   const script = files['before.sh']?.split(/\r?\n/).filter((line) => !/^(#|\s*$)/.test(line));
@@ -71,7 +72,7 @@ function partsOf(all: LabFiles): { start: LabFiles; grading: unknown } {
       'start:': canonical({ ...start, enforcesLabels: enforcesLabels(lab) || undefined }),
     },
     grading: essenceOf(
-      { goals, exam: exam ?? [], passMark, gradeAfterRestart, tolerated, effects, experiments },
+      { goals, exam: exam ?? [], promises, passMark, gradeAfterRestart, tolerated, effects, experiments },
       featuresOf(lab),
     ),
   };

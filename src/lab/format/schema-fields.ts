@@ -24,3 +24,8 @@ export const machine = field(machineName, {
   en: "A machine's short name in lower case, such as node1.",
   ko: 'node1처럼 소문자로 쓴 머신의 짧은 이름입니다.',
 });
+
+export const translated = z.strictObject({
+  ko: field(z.string(), { en: 'The text in Korean.', ko: '한국어 글입니다.' }),
+  en: field(z.string(), { en: 'The text in English.', ko: '영어 글입니다.' }),
+});

@@ -5,18 +5,14 @@ import { LOCKS } from '../../simulation/locks';
 import { TOOL_SETS } from '../../world/tool-set';
 import { LAB_FORMAT } from './features';
 import { LIMITS } from './limits';
-import { field, list, machine, machineName, optional } from './schema-fields';
+import { commandLines, promise } from './promise-schema';
+import { field, list, machine, machineName, optional, translated } from './schema-fields';
 import { SEARCH_KINDS } from './search-kinds';
 import { STRESS_KINDS } from './stress-kinds';
 import { topology } from './topology-schema';
 import { WEAKNESS_IDS } from './weakness-ids';
 
 /** The schema of `lab.yaml`. Editors and error messages take each field's description from here. */
-
-const translated = z.strictObject({
-  ko: field(z.string(), { en: 'The text in Korean.', ko: '한국어 글입니다.' }),
-  en: field(z.string(), { en: 'The text in English.', ko: '영어 글입니다.' }),
-});
 
 /** Also `$node` in an entry with `each`, and the machine that runs a resource or doesn't. */
 const machineReference = z
@@ -140,6 +136,17 @@ const behaviour = z.strictObject({
       ko: '머신의 클라이언트가 주소에서 응답을 받습니다.',
     },
   ),
+  admits: optional(
+    z.strictObject({
+      machine: anyMachine,
+      from: field(expression, { en: "The client's IP address.", ko: '클라이언트의 IP 주소입니다.' }),
+      port: field(z.int().check(z.minimum(1), z.maximum(65_535)), { en: 'A TCP port.', ko: 'TCP 포트입니다.' }),
+    }),
+    {
+      en: "A connection gets through a machine's firewall, now and after a reboot in a copy. No server has to listen.",
+      ko: '지금도, 복사본을 재부팅한 뒤에도 연결이 머신의 방화벽을 통과합니다. 서버가 실행 중일 필요는 없습니다.',
+    },
+  ),
   startsBefore: optional(list(resource, 2), {
     en: 'Each resource must start before the next, by groups or order constraints.',
     ko: '그룹이나 순서 제약 조건에 따라 각 리소스가 다음 리소스보다 먼저 시작합니다.',
@@ -212,7 +219,15 @@ const goal = z.strictObject({
     ko: '이 목표의 점수가 집계되는 주제의 id입니다.',
   }),
   text: field(translated, { en: 'What is to be true, or the question.', ko: '이루어야 할 상태 또는 질문입니다.' }),
-  checks: field(list(check, 1), {
+  succeeds: optional(commandLines, {
+    en: 'Commands that must succeed in a copy, each behind a prompt: node1-3# systemctl is-active chronyd.',
+    ko: '복사본에서 성공해야 하는 명령입니다. 프롬프트 뒤에 씁니다. 예: node1-3# systemctl is-active chronyd',
+  }),
+  neverStops: optional(resource, {
+    en: 'Makes the goal a guard: this resource runs at every instant while the student works.',
+    ko: '목표를 guard로 만듭니다. 학생이 작업하는 동안 이 리소스가 한순간도 멈추면 안 됩니다.',
+  }),
+  checks: optional(list(check, 1), {
     en: 'All must pass, in this order. Each has one condition, probe, answer or behaviour.',
     ko: '순서대로 모두 통과해야 합니다. 각각 조건, 프로브, 정답, 동작 검사 중 하나를 가집니다.',
   }),
@@ -541,8 +556,12 @@ export const labSchema = z.strictObject({
     en: 'It has no hints at all, and is meant so: a test.',
     ko: '평가처럼 일부러 힌트를 두지 않은 실습입니다.',
   }),
+  promises: optional(list(promise), {
+    en: "What must hold under which faults. The trials are derived from the student's cluster.",
+    ko: '어떤 장애에서 무엇이 유지되어야 하는지 정하는 보장 조건입니다. 시험은 학생의 클러스터에 맞추어 만들어집니다.',
+  }),
   exam: optional(list(trial), {
-    en: "Trials that break copies of the student's cluster.",
+    en: "Scripted trials on copies of the student's cluster, for what no promise can say.",
     ko: '학생 클러스터의 복사본에 장애를 일으키는 시험입니다.',
   }),
   tolerated: optional(z.union([z.literal('all'), list(z.union([weakness, tolerance]))]), {

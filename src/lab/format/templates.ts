@@ -1,7 +1,6 @@
 import { parse, stringify } from 'yaml';
-import type { Translated } from '../../text/translated';
+import { inBoth, type Translated } from '../../text/translated';
 import type { LabFiles } from './files';
-import type { LabFile } from './schema';
 
 /** A starting point for a new lab. Every template passes the prover unchanged. */
 export interface Template {
@@ -16,14 +15,17 @@ const sources = import.meta.glob<string>('../../../content/templates/**', {
   eager: true,
 });
 
-export const TEMPLATES: readonly Template[] = ['small', 'failover', 'repair', 'test'].map((name) => {
+const headingOf = (text = '') => /^# (.*)/.exec(text)?.[1] ?? '';
+
+export const TEMPLATES: readonly Template[] = ['promises', 'small', 'failover', 'repair', 'test'].map((name) => {
   const folder = `../../../content/templates/${name}/`;
   const own = Object.entries(sources).filter(([path]) => path.startsWith(folder));
   const files = Object.fromEntries(own.map(([path, text]) => [path.slice(folder.length), text]));
   const yaml = files['lab.yaml'] as string;
+  const { title } = parse(yaml) as { title: string | Translated };
   return {
     name,
-    title: (parse(yaml) as LabFile).title,
+    title: typeof title === 'string' ? inBoth((language) => headingOf(files[`${language}.md`])) : title,
     files: (id) => ({ ...files, 'lab.yaml': yaml.replace(/^id: .*\n/, () => stringify({ id })) }),
   };
 });

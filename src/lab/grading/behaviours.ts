@@ -46,6 +46,8 @@ export async function behaviourFailure(
   if (behaviour.mayRun) return mayRun(withMachines(behaviour.mayRun, world), world);
   if (behaviour.takesOver) return takesOver(withMachines(behaviour.takesOver, world), world, pause);
   if (behaviour.servedAt) return servedAt(behaviour.servedAt, world);
+  if (behaviour.admits)
+    return (await import('./admits')).admissionFailure(withMachines(behaviour.admits, world), world);
   if (behaviour.startsBefore) return ordered(behaviour.startsBefore, world);
   if (behaviour.reviewed) return reviewed(behaviour.reviewed, world);
   if (behaviour.brokenBy) return (await import('./timing/broken-by')).unbroken(behaviour.brokenBy, world);

@@ -41,6 +41,8 @@ export async function failureOf(
       return { ...observed, reason: joined(otherwise, observed.reason) };
     }
     const result = probe && (await runProbe(probe, world, budget));
+    if (probe && check.isQuoted && result?.status !== 0)
+      return { reason: (await import('./seen')).seenByCommand(withMachines(probe.machine, world), probe.run, result) };
     return result?.status === (probe?.status ?? 0) && (probe?.pattern?.test(result.stdout) ?? true) ? null : stated;
   } catch (error) {
     // The budget ran out, perhaps in a script of the student's, or `runs(…)` stands for no machine.

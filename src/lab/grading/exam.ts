@@ -1,3 +1,4 @@
+import type { Translated } from '../../text/translated';
 import type { World } from '../../world/world';
 import type { Lab } from '../format/model';
 import type { Evidence } from './evidence';
@@ -8,6 +9,8 @@ import { type Attempt, attemptTrial, type TrialResult } from './trial';
 export interface ExplainedTrial extends TrialResult {
   /** Only for a failure, and never stored. */
   readonly evidence?: Evidence;
+  /** The trials that were derived from a promise that was kept. They aren't stored either. */
+  readonly tried?: readonly Translated[];
 }
 
 export interface ExamResult {
@@ -16,18 +19,20 @@ export interface ExamResult {
   readonly faults: readonly ExplainedTrial[];
 }
 
-export type ExamProgress = (done: number, of: number, attempt?: Attempt) => void | Promise<void>;
+export type ExamProgress = (done: number, of: number, attempt?: Attempt, tried?: Translated) => void | Promise<void>;
 
 /**
  * Runs each trial on its own copy of the world, provided that all required goals are met. `progress` is called and
- * awaited after each trial, which lets the caller yield.
+ * awaited after each trial, also a derived one, which lets the caller yield, or cancel by throwing.
  */
 export async function runExam(lab: Lab, world: World, progress: ExamProgress = () => {}): Promise<ExamResult> {
   const examined = await settle(lab, worldToGrade(world));
   if (unmetRequiredGoals(lab, await grade(lab, examined)).length > 0) return { passed: false, faults: [] };
   const faults: ExplainedTrial[] = [];
   for (const trial of lab.exam) {
-    const attempt = await attemptTrial(trial, examined);
+    const attempt = await attemptTrial(trial, examined, {
+      progress: (tried) => progress(faults.length, lab.exam.length, undefined, tried),
+    });
     faults.push(await explained(attempt));
     await progress(faults.length, lab.exam.length, attempt);
   }
@@ -36,8 +41,8 @@ export async function runExam(lab: Lab, world: World, progress: ExamProgress = (
 
 /** A trial's result, with the evidence if it failed. */
 export async function explained(attempt: Attempt): Promise<ExplainedTrial> {
-  const { result } = attempt;
-  if (result.verdict === 'passed') return result;
+  const { result, tried } = attempt;
+  if (result.verdict === 'passed') return tried ? { ...result, tried } : result;
   return { ...result, evidence: await (await import('./evidence')).evidenceOf(attempt) };
 }
 

@@ -2,6 +2,7 @@ import type { Symptom } from '../../analysis/diagnosis/cause';
 import type { ReviewFinding } from '../../analysis/review/rule';
 import type { Translated } from '../../text/translated';
 import type { World } from '../../world/world';
+import type { ActionFile } from '../format/schema';
 
 /** Why a check fails. The reason says what was observed; the symptom leads to its cause. */
 export interface Failure {
@@ -15,11 +16,15 @@ export interface Failure {
   readonly rule?: Pick<ReviewFinding, 'reason' | 'cure'>;
 }
 
-/** The outcome of a trial that compares a cluster with an earlier one. */
+/** The outcome of a trial that compares a cluster with an earlier one, or with a promise. */
 export interface Comparison {
   readonly isWorse: boolean;
   readonly detail: Translated;
   /** The stress scenario that shows it. */
   readonly scenario?: Translated;
+  /** The derived trials that were passed. */
+  readonly tried?: readonly Translated[];
+  /** The faults that `moments` show. */
+  readonly actions?: readonly ActionFile[];
   readonly moments: readonly [World, ...World[]];
 }

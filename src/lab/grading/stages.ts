@@ -11,7 +11,9 @@ interface Stages {
 }
 
 const isTrial = ({ behaviour }: Check) =>
-  Boolean(behaviour?.takesOver ?? behaviour?.survives ?? behaviour?.withstands ?? behaviour?.fenceable);
+  Boolean(
+    behaviour?.takesOver ?? behaviour?.survives ?? behaviour?.withstands ?? behaviour?.fenceable ?? behaviour?.admits,
+  );
 
 export function stagesOf(goal: Goal, lab: Lab): Stages {
   const { checks } = goal;

@@ -13,6 +13,7 @@ import type { Failure } from './failure';
 import { unwatched } from './invariants';
 import { withMachines } from './machine-references';
 import { keepMoment } from './moments';
+import type { TrialProgress } from './promises';
 
 export interface TrialResult {
   readonly id: string;
@@ -35,6 +36,8 @@ export interface Attempt {
   readonly actions: readonly ActionFile[];
   /** The title of the stress scenario that failed after them, if one did. */
   readonly scenario?: Translated;
+  /** The trials that were derived from a promise, if it was kept. */
+  readonly tried?: readonly Translated[];
   /** The worlds in which something happened. The last is the end of the trial, or the moment of its failure. */
   readonly moments: readonly [World, ...World[]];
 }
@@ -49,17 +52,19 @@ const POLL_MS = 500;
 export const runTrial = async (trial: Trial, world: World): Promise<TrialResult> =>
   ((await comparison(trial, world, false)) ?? (await attemptTrial(trial, world))).result;
 
-/** Undefined unless the trial compares the cluster with an earlier one. */
+/** Undefined unless the trial compares the cluster with an earlier one, or with a promise. */
 async function comparison(
-  { id, title, noWorse, weaknesses }: Trial,
+  { id, title, noWorse, weaknesses, promise }: Trial,
   world: World,
   explains: boolean,
+  progress?: TrialProgress,
 ): Promise<Attempt | undefined> {
-  const compared = noWorse
-    ? await (await import('./no-worse')).compareWithHealthy(noWorse, world, explains)
-    : weaknesses && (await (await import('./weaknesses')).compareWithStart(weaknesses, world, explains));
+  const compared =
+    (promise && (await (await import('./promises')).judgePromise(promise, world, explains, progress))) ??
+    (noWorse && (await (await import('./no-worse')).compareWithHealthy(noWorse, world, explains))) ??
+    (weaknesses && (await (await import('./weaknesses')).compareWithStart(weaknesses, world, explains)));
   if (!compared) return undefined;
-  const { isWorse, detail, scenario, moments } = compared;
+  const { isWorse, detail, scenario, moments, tried, actions = [] } = compared;
   const watchedMs = (moments.at(-1) as World).now - moments[0].now;
   return {
     result: {
@@ -70,7 +75,8 @@ async function comparison(
       watchedMs,
       ...(isWorse && { headline: firstSentence(detail) }),
     },
-    actions: [],
+    actions,
+    tried,
     scenario,
     moments,
   };
@@ -84,9 +90,9 @@ async function comparison(
 export async function attemptTrial(
   trial: Trial,
   world: World,
-  wrap: ActionWrapper = (_, perform) => perform(),
+  { wrap = (_, perform) => perform(), progress }: { wrap?: ActionWrapper; progress?: TrialProgress } = {},
 ): Promise<Attempt> {
-  const compared = await comparison(trial, world, true);
+  const compared = await comparison(trial, world, true, progress);
   if (compared) return compared;
   const sandbox = new Sandbox(unwatched(world));
   const untouched = sandbox.world;

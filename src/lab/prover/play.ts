@@ -1,8 +1,9 @@
+import { weakMemoize } from '../../kernel/memoize';
 import type { CommandResult } from '../../shell/command';
 import { Sandbox } from '../../simulation/scripts/sandbox';
 import type { ScriptStep } from '../../simulation/scripts/script';
 import type { World } from '../../world/world';
-import type { Lab } from '../format/model';
+import type { Lab, Trial } from '../format/model';
 import { placed } from '../format/problem';
 import { latchGoals } from '../grading/settle';
 import { runTrial, type TrialResult } from '../grading/trial';
@@ -29,11 +30,14 @@ export async function play(
   return states;
 }
 
-/** The first trial that counts and fails. */
-export async function failedTrial(lab: Lab, world: World): Promise<TrialResult | undefined> {
+const resultsOf = weakMemoize((solved: World) => weakMemoize((trial: Trial) => runTrial(trial, solved)));
+
+/** The first trial that counts and fails. One that the `solved` world fails too notices nothing. */
+export async function failedTrial(lab: Lab, world: World, solved?: World): Promise<TrialResult | undefined> {
   for (const trial of lab.exam.filter(({ weight }) => weight !== null)) {
     const result = await runTrial(trial, world);
-    if (result.verdict === 'failed') return result;
+    if (result.verdict === 'passed') continue;
+    if (!solved || (await resultsOf(solved)(trial)).verdict === 'passed') return result;
   }
   return undefined;
 }

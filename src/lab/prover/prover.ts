@@ -306,7 +306,7 @@ class Prover {
 
   /** The id of the first trial that counts and fails, if there is one. */
   async #failedTrial(world: World): Promise<string[]> {
-    const trial = await failedTrial(this.lab, world);
+    const trial = await failedTrial(this.lab, world, this.#played.get(this.lab.solutions[0] as Script)?.at(-1));
     return trial ? [trial.id] : [];
   }
 
@@ -362,13 +362,15 @@ class Prover {
     for (const [at, trial] of exam.entries()) {
       const problems: Problem[] = [];
       const attempt = await placed(source.place(['exam', at, 'do']), () =>
-        attemptTrial(trial, solved, async (index, run) => {
-          const action = trial.actions[index];
-          const place = source.place(['exam', at, 'do', index]);
-          const result = await placed(place, run);
-          // A fault that never happened is always survived.
-          if (result && action && 'run' in action && (await isTypo(result)))
-            problems.push(failure(place.file, { ...action.run, ...place }, result));
+        attemptTrial(trial, solved, {
+          wrap: async (index, run) => {
+            const action = trial.actions[index];
+            const place = source.place(['exam', at, 'do', index]);
+            const result = await placed(place, run);
+            // A fault that never happened is always survived.
+            if (result && action && 'run' in action && (await isTypo(result)))
+              problems.push(failure(place.file, { ...action.run, ...place }, result));
+          },
         }),
       );
       const { id, verdict, detail, evidence } = await explained(attempt);
@@ -382,7 +384,10 @@ class Prover {
         );
       } else if (verdict === 'failed') {
         const situation = situationOf(solved, attempt.moments.at(-1) as World);
-        problems.push({ ...source.place(['exam', at, 'expect']), ...PROOFS.trial(id, detail, situation) });
+        problems.push({
+          ...source.place(trial.promise?.path ?? ['exam', at, 'expect']),
+          ...PROOFS.trial(id, detail, situation),
+        });
       }
       this.#find('exam', { en: `the exam's ${id} is survived${by}`, ko: `${id} 시험을 통과합니다${by}` }, problems, {
         detail: detail.en,
@@ -397,6 +402,8 @@ class Prover {
     // The panel doesn't call the work done while a fault may be latent, and with a pass mark it doesn't offer the exam.
     if (lab.exam.length === 0 || lab.gradeAfterRestart || lab.passMark || lab.goals.some(({ latent }) => latent))
       return;
+    // Without hints nobody is led from goal to goal, and the promises are a part of the task.
+    if (!lab.hasHints && lab.exam.some(({ promise }) => promise)) return;
     this.#find(
       'offer',
       {

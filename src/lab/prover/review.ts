@@ -81,13 +81,14 @@ const probesOf = (checks: readonly Check[]) =>
   checks.flatMap(({ probe, path }) => (probe ? { probe, path: [...path, 'probe'] } : []));
 
 function machinesIn(behaviour: Behaviour | null): string[] {
-  const { fenceable, running, mayRun, takesOver, servedAt } = behaviour ?? {};
+  const { fenceable, running, mayRun, takesOver, servedAt, admits } = behaviour ?? {};
   const names = [
     typeof fenceable === 'object' ? fenceable.node : fenceable,
     typeof running === 'object' ? running.on : undefined,
     mayRun?.on,
     takesOver?.on,
     servedAt?.from,
+    admits?.machine,
   ];
   return names.flatMap((name) => (name === undefined || name === 'all' ? [] : name));
 }
@@ -104,7 +105,9 @@ function unknownMachines(lab: Lab, start: World): Problem[] {
     name === ANY || isReference(name) || known.includes(name)
       ? []
       : [{ ...place(), ...unknown('machine', name, known) }];
+  const promises = lab.exam.flatMap(({ promise }) => promise ?? []);
   const checks = [
+    ...promises.flatMap(({ commands }) => commands),
     ...lab.goals.flatMap((goal) => goal.checks),
     ...lab.exam.flatMap(({ expect }) => expect.map(({ check }) => check)),
   ];
@@ -121,6 +124,9 @@ function unknownMachines(lab: Lab, start: World): Problem[] {
     ),
     ...lab.exam.flatMap(({ actions }, trial) =>
       actions.flatMap((action, at) => machinesOf(action).flatMap((name) => inYaml(name, 'exam', trial, 'do', at))),
+    ),
+    ...promises.flatMap(({ on = [], staysUp = [], path }) =>
+      [...on, ...staysUp].flatMap((name) => inYaml(name, ...path)),
     ),
     ...lab.symptoms.flatMap(({ machine }, at) => inYaml(machine, 'symptoms', at, 'machine')),
     ...[...lab.solutions, ...lab.nearMisses].flatMap(({ file, steps }) =>

@@ -6,7 +6,7 @@ import { TEMPLATES } from '../format/templates';
 import { checkLab } from './check';
 import { untouchedTranslations } from './translations';
 
-const template = TEMPLATES[0]!.files('tiny');
+const template = TEMPLATES.find(({ name }) => name === 'small')!.files('tiny');
 const TASK = '# No second outage\n\nGive all resources a stickiness.\n';
 
 test.each<[string, LabFiles]>([

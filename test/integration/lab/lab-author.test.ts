@@ -33,7 +33,7 @@ for (const { name } of TEMPLATES)
 
 test("a lab's scripts can wait and inject faults", async () => {
   const folder = join(root, 'directives');
-  await lab('new', folder);
+  await lab('new', folder, '--template', 'small');
   const check = () => lab('check', folder, '--only', 'solution');
   appendFileSync(join(folder, 'solution.sh'), 'wait# 5\n');
   expect(await check()).toEqual([0, expect.any(String)]);
@@ -52,7 +52,7 @@ test("a lab's scripts can wait and inject faults", async () => {
 
 test('a folder is packed as a zip or a link, unless something is wrong with it', async () => {
   const [folder, zip] = [join(root, '2024'), join(root, 'out.zip')];
-  await lab('new', folder);
+  await lab('new', folder, '--template', 'small');
   expect(await lab('new', folder)).toEqual([2, expect.stringContaining("isn't empty")]);
   await lab('pack', folder, '-o', zip);
   expect((await lab('check', zip))[0]).toBe(0);

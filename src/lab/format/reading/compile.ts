@@ -2,12 +2,16 @@ import { type Mistake, MistakeError } from '../../../text/mistake';
 import { compilePattern, type Pattern } from '../../expressions/pattern';
 import { compileFormula, conditionOf, type Formula, type Predicate } from '../../expressions/predicate';
 import { answerPredicate } from '../../grading/question';
-import { featuresOf } from '../features';
+import { FIRST_FORMAT, featuresOf } from '../features';
 import { FIELDS, unknown } from '../mistakes';
 import type { Check, Goal, HintLadder, Lab, Trial } from '../model';
 import type { Problem } from '../problem';
+import type { PromiseFile } from '../promise-schema';
+import { promiseTitle } from '../promise-title';
 import type { BehaviourFile, CheckFile, GoalFile, LabFile, TrialFile } from '../schema';
 import { allStressKinds } from '../stress-kinds';
+import { probesOfLine } from './command-line';
+import { promiseMistakes } from './promises';
 import { repeated } from './repeat';
 import type { Path, Source } from './source';
 
@@ -19,6 +23,7 @@ const BEHAVIOURS = Object.keys({
   mayRun: true,
   takesOver: true,
   servedAt: true,
+  admits: true,
   startsBefore: true,
   reviewed: true,
   survives: true,
@@ -27,6 +32,8 @@ const BEHAVIOURS = Object.keys({
 } satisfies Record<keyof BehaviourFile, true>) as (keyof BehaviourFile)[];
 
 const OBSERVATIONS = ['holds', 'probe', ...BEHAVIOURS] as const;
+
+const DEFAULT_WITHIN_SECONDS = 120;
 
 const WEAKNESS_TRIAL: Trial = {
   id: 'weaknesses',
@@ -37,10 +44,21 @@ const WEAKNESS_TRIAL: Trial = {
   always: null,
 };
 
+/** Spells out `neverStops`. */
+function withGuard({ neverStops, ...goal }: GoalFile): GoalFile {
+  if (neverStops === undefined) return goal;
+  const check = {
+    always: `runs(${JSON.stringify(neverStops)}) != ''`,
+    otherwise: { ko: `${neverStops} 리소스가 중지되었습니다.`, en: `${neverStops} was stopped.` },
+  };
+  return { ...goal, guard: true, checks: [...(goal.checks ?? []), check] };
+}
+
 /** Compiles the expressions and patterns of `lab.yaml`, and collects their errors. */
 export class Compiler {
   readonly #expressions: Lab['expressions'][number][] = [];
   #features = featuresOf({});
+  #machines = new Set<string>();
 
   constructor(
     readonly source: Pick<Source, 'problem'>,
@@ -51,20 +69,24 @@ export class Compiler {
 
   compile(file: LabFile): Pick<Lab, 'goals' | 'hints' | 'hasHints' | 'exam' | 'symptoms' | 'expressions'> {
     this.#features = featuresOf(file);
+    this.#machines = new Set([...file.machines, ...(file.topology?.machines.map(({ name }) => name) ?? [])]);
+    if (file.promises && !this.#features.promises)
+      this.#note(['promises'], FIELDS.needsFormat('promises', FIRST_FORMAT.promises));
     const ids = file.goals.map(({ id }) => id);
     const topics = file.topics?.map(({ id }) => id) ?? [];
     for (const [at, id] of topics.entries())
       if (topics.indexOf(id) < at) this.#note(['topics', at, 'id'], FIELDS.sameId(id));
     const isBehavioural = (check: CheckFile) => BEHAVIOURS.some((name) => check[name] !== undefined);
+    // Where hints are optional, the diagnosis stands in for them only if it covers every goal.
+    const isDiagnosable =
+      file.goals.some(({ checks }) => checks?.some(isBehavioural)) &&
+      (!this.#features.promises || file.goals.every(({ guard, checks }) => guard || checks?.every(isBehavioural)));
     return {
       hasHints:
         !file.locked?.includes('hints') &&
         !file.gradeAfterRestart &&
-        (Boolean(file.hints?.length) ||
-          (!file.unaided &&
-            !file.locked?.includes('diagnosis') &&
-            file.goals.some(({ checks }) => checks.some(isBehavioural)))),
-      goals: file.goals.map((goal, at) => {
+        (Boolean(file.hints?.length) || (!file.unaided && !file.locked?.includes('diagnosis') && isDiagnosable)),
+      goals: file.goals.map(withGuard).map((goal, at) => {
         if (ids.indexOf(goal.id) < at) this.#note(['goals', at, 'id'], FIELDS.sameId(goal.id));
         if (goal.topic !== undefined && !topics.includes(goal.topic))
           this.#note(['goals', at, 'topic'], unknown('topic', goal.topic, topics));
@@ -86,6 +108,7 @@ export class Compiler {
           ...this.#trial(trial, ['exam', at]),
           ...(trial.noWorse && { noWorse: this.#noWorse(trial, file, ['exam', at, 'noWorse']) }),
         })),
+        ...(file.promises ?? []).map((promise, at) => this.#promise(promise, at)),
         ...this.#weaknessTrial(file),
       ],
       symptoms: (file.symptoms ?? []).map((symptom, at) => ({
@@ -97,7 +120,9 @@ export class Compiler {
   }
 
   #goal(goal: GoalFile, level: Goal['level'], path: Path): Goal {
-    const isQuestion = goal.checks.some(({ answer }) => answer !== undefined);
+    const { checks = [], succeeds, settling = succeeds && '!idle' } = goal;
+    if (checks.length === 0 && succeeds === undefined) this.#note(path, FIELDS.oneOf(['succeeds', 'checks']));
+    const isQuestion = checks.some(({ answer }) => answer !== undefined);
     if (goal.choices && !isQuestion) this.#note([...path, 'choices'], FIELDS.noQuestion());
     if (goal.tries && !isQuestion) this.#note([...path, 'tries'], FIELDS.triesWithoutQuestion());
     if (goal.hidden && isQuestion) this.#note([...path, 'hidden'], FIELDS.hiddenQuestion());
@@ -117,25 +142,45 @@ export class Compiler {
       question: isQuestion
         ? { choices: goal.choices?.map(String) ?? [], ...(goal.tries && { tries: goal.tries }) }
         : null,
-      settling: this.#optional(goal.settling, [...path, 'settling']),
-      checks: goal.checks.flatMap((check, at) => {
-        const place = [...path, 'checks', at];
-        if (check.always !== undefined && !goal.guard) this.#note([...place, 'always'], FIELDS.alwaysWithoutGuard());
-        if (
-          this.#hasOne(check, [...OBSERVATIONS, 'always', 'answer'], place) &&
-          !check.otherwise &&
-          (check.holds ?? check.always ?? check.probe ?? check.answer) !== undefined
-        )
-          this.#note(
-            place,
-            FIELDS.missing('otherwise', {
-              ko: '무엇이 빠졌는지 알려 주는 글입니다.',
-              en: 'What is missing when this check fails.',
-            }),
-          );
-        return repeated(check).map((each) => this.#check(each, place, goal.id));
-      }),
+      settling: this.#optional(settling, [...path, 'settling']),
+      checks: [
+        ...this.#commands(succeeds, [...path, 'succeeds']),
+        ...checks.flatMap((check, at) => this.#goalCheck(check, goal, [...path, 'checks', at])),
+      ],
     };
+  }
+
+  #goalCheck(check: CheckFile, goal: GoalFile, path: Path): Check[] {
+    if (check.always !== undefined && !goal.guard) this.#note([...path, 'always'], FIELDS.alwaysWithoutGuard());
+    const needsReason = (check.holds ?? check.always ?? check.probe ?? check.answer) !== undefined;
+    if (this.#hasOne(check, [...OBSERVATIONS, 'always', 'answer'], path) && needsReason && !check.otherwise)
+      this.#note(
+        path,
+        FIELDS.missing('otherwise', {
+          ko: '무엇이 빠졌는지 알려 주는 글입니다.',
+          en: 'What is missing when this check fails.',
+        }),
+      );
+    return repeated(check).map((each) => this.#check(each, path, goal.id));
+  }
+
+  #commands(lines: GoalFile['succeeds'], path: Path): Check[] {
+    return [lines ?? []].flat().flatMap((line, at) => {
+      const place = Array.isArray(lines) ? [...path, at] : path;
+      const probes = probesOfLine(line, this.#machines);
+      if (!probes) this.#note(place, FIELDS.noPrompt());
+      return (probes ?? []).map((probe): Check => ({ ...this.#check({ probe }, place), isQuoted: true }));
+    });
+  }
+
+  #promise(file: PromiseFile, at: number): Trial {
+    const path = ['promises', at];
+    for (const mistake of promiseMistakes(file)) this.#note(path, mistake);
+    const { id = `promise-${at + 1}`, title = promiseTitle(file), weight = 1 } = file;
+    const { under = [], within = DEFAULT_WITHIN_SECONDS } = file;
+    const commands = this.#commands(file.succeeds, [...path, 'succeeds']);
+    const promise = { ...file, path, under, within, commands, lab: this.lab };
+    return { id, title, weight, actions: [], expect: [], always: null, promise };
   }
 
   #hasOne(check: CheckFile, ways: readonly (keyof CheckFile)[], path: Path): boolean {

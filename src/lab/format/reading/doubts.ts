@@ -37,18 +37,22 @@ function ofFields({ goals, exam, values, passMark }: Lab, source: Source): Probl
   const isLatent = goals.some(({ latent }) => latent) && exam.some(({ weight }) => weight !== null);
   if (passMark === undefined && !isLatent && goals.every(({ level, guard }) => level !== 'required' || guard))
     problems.push(source.problem(['goals', 0, 'level'], FIELDS.noneRequired()));
-  for (const [at, { id, expect, always, noWorse, weaknesses }] of exam.entries()) {
+  for (const [at, { id, expect, always, noWorse, weaknesses, promise }] of exam.entries()) {
     if (exam.findIndex((other) => other.id === id) < at)
-      problems.push(source.problem(['exam', at, 'id'], FIELDS.sameId(id)));
-    if (expect.length === 0 && !always && !noWorse && !weaknesses)
+      problems.push(source.problem([...(promise?.path ?? ['exam', at]), 'id'], FIELDS.sameId(id)));
+    if (expect.length === 0 && !always && !noWorse && !weaknesses && !promise)
       problems.push(source.problem(['exam', at, 'expect'], FIELDS.noExpectation()));
+    if (!promise || !Array.isArray(promise.keepsGoals)) continue;
+    const ids = goals.map((goal) => goal.id);
+    for (const goal of promise.keepsGoals.filter((each) => !ids.includes(each)))
+      problems.push(source.problem([...promise.path, 'keepsGoals'], unknown('goal', goal, ids)));
   }
   return problems;
 }
 
-function ofHints({ goals, hints, locked, gradeAfterRestart }: Lab, source: Source): Problem[] {
+function ofHints({ goals, hints, locked, gradeAfterRestart, features }: Lab, source: Source): Problem[] {
   if (locked.includes('hints') || gradeAfterRestart) return [];
-  if (hints.length === 0 && source.valueAt(['unaided']) === true) return [];
+  if (hints.length === 0 && (features.promises || source.valueAt(['unaided']) === true)) return [];
   return [
     ...goals.flatMap(({ id, hidden, guard, checks }, at) => {
       // The diagnosis helps with behaviours, and what a guard protects often can't be brought back.

@@ -1,5 +1,6 @@
 /** The check `withstands`: a search over two kinds of faults, which ends at the first harm. */
 
+import type { Baseline } from '../../../analysis/stress/baseline';
 import type { Pause } from '../../../kernel/runtime';
 import { Explorer } from '../../../search/explorer';
 import type { Lead } from '../../../search/finding';
@@ -10,6 +11,7 @@ import { planOf, type Sweep } from '../../../search/plan';
 import { replay } from '../../../search/replay';
 import { scheduleOf } from '../../../search/schedule';
 import { joined } from '../../../text/translated';
+import type { Millis } from '../../../world/time';
 import type { World } from '../../../world/world';
 import type { SearchKind } from '../../format/search-kinds';
 import { checkBaseline } from '../check-baseline';
@@ -32,14 +34,29 @@ export async function searchFailure(
   pause?: Pause,
 ): Promise<Failure | null> {
   const baseline = await checkBaseline(world);
+  const plan = sweepsOf(kinds, baseline);
+  if (!plan.some(({ second }) => second) || baseline.topology.services.length === 0) return { reason: NOTHING_TO_TRY };
+  return harmfulPair(plan, baseline, world.now, pause);
+}
+
+/** Each fault of the first kind, alone and followed by each of the second. */
+export function sweepsOf(kinds: readonly SearchKind[], baseline: Baseline): Sweep[] {
   const isWanted = ({ chance, first, second, pass }: Sweep) =>
     !chance &&
     // The last pass only adds moments that are less than a second from these.
     pass < PASSES - 1 &&
     isAmong(first, kinds.slice(0, 1)) &&
     (!second || isAmong(second, kinds.slice(1)));
-  const plan = planOf(baseline, 0).filter(isWanted);
-  if (!plan.some(({ second }) => second) || baseline.topology.services.length === 0) return { reason: NOTHING_TO_TRY };
+  return planOf(baseline, 0).filter(isWanted);
+}
+
+/** The first schedule of a plan that does harm. `since` is the time of the world before it settled. */
+export async function harmfulPair(
+  plan: readonly Sweep[],
+  baseline: Baseline,
+  since: Millis,
+  pause?: Pause,
+): Promise<Failure | null> {
   const explorer = new Explorer(baseline);
   for (const sweep of plan)
     for (const atMs of sweep.second ? ((await explorer.recovery(sweep)).passes[sweep.pass] ?? []) : [0]) {
@@ -47,15 +64,14 @@ export async function searchFailure(
       // A grade depends on it, so no run is cut short because it resembles another.
       const trial = await explorer.try(sweep, atMs);
       if (trial?.end === 'unfinished') return { reason: UNFINISHED };
-      if (trial?.harms[0]) return recorded({ ...sweep, atMs }, trial.harms[0], world);
+      if (trial?.harms[0]) return recorded({ ...sweep, atMs }, trial.harms[0], baseline, since);
     }
   return null;
 }
 
-async function recorded(lead: Lead, harm: Harm, world: World): Promise<Failure> {
-  const baseline = await checkBaseline(world);
+async function recorded(lead: Lead, harm: Harm, baseline: Baseline, since: Millis): Promise<Failure> {
   const moments = [baseline.world];
-  const end = await replay(baseline, scheduleOf(lead, lead.atMs), world.now, (moment) => keepMoment(moments, moment));
+  const end = await replay(baseline, scheduleOf(lead, lead.atMs), since, (moment) => keepMoment(moments, moment));
   return {
     reason: joined(whenText(lead, lead.second && { fromMs: lead.atMs, toMs: lead.atMs }), harmText(harm)),
     scenario: { title: pairTitle(lead), moments: [...moments, end.world] },

@@ -74,15 +74,15 @@ interface Miss {
 }
 
 /** The first goal or counting trial that a world misses. No trial runs once a goal has decided. */
-async function firstMiss(lab: Lab, world: World): Promise<Miss | undefined> {
+async function firstMiss(lab: Lab, world: World, solved: World): Promise<Miss | undefined> {
   const unmet = (await grade(lab, world)).find(({ verdict }) => verdict !== 'met');
   if (unmet) return { id: unmet.goal, reason: unmet.reason };
-  const trial = await placed(lab.source.place(['exam']), () => failedTrial(lab, world));
+  const trial = await placed(lab.source.place(['exam']), () => failedTrial(lab, world, solved));
   return trial && { id: trial.id, reason: trial.detail };
 }
 
 async function spelling(lab: Lab, candidate: Candidate): Promise<Outcome> {
-  const miss = await firstMiss(lab, await settle(lab, await endOf(lab, candidate)));
+  const miss = await firstMiss(lab, await settle(lab, await endOf(lab, candidate)), solvedOf(candidate));
   if (!miss) return { problems: [] };
   const { original, changed } = await firstSteps(candidate);
   if (original?.status === 0 && changed.status !== 0) return { problems: [], detail: 'the command itself refuses it' };
@@ -92,7 +92,7 @@ async function spelling(lab: Lab, candidate: Candidate): Promise<Outcome> {
 /** The world once the cluster has acted on a mutant, and what the lab finds wrong with it. */
 async function graded(lab: Lab, candidate: Candidate): Promise<{ end: World; miss: Miss | undefined }> {
   const end = await settle(lab, await placed(placeOf(candidate), async () => aftermath(await endOf(lab, candidate))));
-  return { end, miss: await firstMiss(lab, end) };
+  return { end, miss: await firstMiss(lab, end, solvedOf(candidate)) };
 }
 
 const solvedOf = ({ states }: Candidate) => states.at(-1) as World;

@@ -41,6 +41,9 @@ export async function applyChosenTools(): Promise<void> {
 
 const loadWorld = (request: () => Promise<unknown>): Promise<unknown> => prepareWorld(request).catch(showError);
 
+/** Tells the running exam from a cancelled one, whose answer may still arrive. */
+let examNumber = 0;
+
 /** The commands behind buttons, menus, shortcuts and the command palette. */
 export const act = {
   fault,
@@ -65,18 +68,24 @@ export const act = {
   hint: (goal: string | null, step: number) => engine().ask('lab.hint', { goal, step }),
   exam: () => {
     const { activity } = useSession.getState();
+    const own = ++examNumber;
     const show = (exam: Session['exam']) =>
-      useSession.getState().activity === activity && useSession.setState({ exam });
+      own === examNumber && useSession.getState().activity === activity && useSession.setState({ exam });
     const run = async () => {
       const examining = engine().ask('lab.exam', null);
       const { actions } = engine();
       const [result, { playFinale }] = await Promise.all([examining, import('../../student/finale/play-finale')]);
       // A student who has gone on working meanwhile needs to see their own cluster.
-      if (engine().actions === actions) await playFinale(result.passed, revealTopology);
+      if (own === examNumber && engine().actions === actions) await playFinale(result.passed, revealTopology);
       show({ state: 'done', result });
     };
     show({ state: 'running', done: 0, of: 0 });
     run().catch((error: Error) => show({ state: 'failed', message: error.message }));
+  },
+  cancelExam: () => {
+    examNumber++;
+    useSession.setState({ exam: null });
+    void engine().ask('lab.cancelExam', null).catch(showError);
   },
   /** Plays a scenario of the stress test in the topology panel. */
   watchScenario: (params: Requests['stress.watch']['params']) => {

@@ -3,6 +3,7 @@ import type { ExamResult } from '../../../engine/ports';
 import type { EngineNotice, RestoredWork, StartAnswer } from '../../../engine/protocol';
 import { applyDiff, EMPTY_VIEW, type PublicView, type ViewDiff } from '../../../engine/views/view';
 import type { WorldDefect } from '../../../simulation/saved-world';
+import type { Translated } from '../../../text/translated';
 import type { HistoryEntry } from '../../../world/history';
 import { getMessages } from '../../messages';
 import { afterPaint } from './after-paint';
@@ -12,7 +13,7 @@ import { engine, engineStarted, onEngineDeath } from './engine';
 const HISTORY_MAX = 2_000;
 
 type Exam =
-  | { readonly state: 'running'; readonly done: number; readonly of: number }
+  | { readonly state: 'running'; readonly done: number; readonly of: number; readonly tried?: Translated }
   | { readonly state: 'done'; readonly result: ExamResult }
   | { readonly state: 'failed'; readonly message: string };
 
@@ -155,11 +156,13 @@ function receive(notice: EngineNotice): void {
     case 'setup.progress':
       useSession.setState({ setupProgress: notice.done / notice.of });
       break;
-    case 'exam.progress':
+    case 'exam.progress': {
+      const { exam } = useSession.getState();
       // The test of an activity that has ended runs to its end unseen.
-      if (useSession.getState().exam?.state === 'running')
-        useSession.setState({ exam: { state: 'running', done: notice.done, of: notice.of } });
+      if (exam?.state === 'running')
+        useSession.setState({ exam: { ...exam, done: notice.done, of: notice.of, tried: notice.tried ?? exam.tried } });
       break;
+    }
     case 'failure':
       useSession.setState({ trouble: { kind: 'failure', message: notice.message, detail: notice.detail } });
       break;

@@ -1,6 +1,7 @@
 import { lazy, Suspense, useEffect, useRef } from 'react';
 import type { LabView } from '../../../engine/views/view';
-import { useMessages } from '../../messages';
+import { useMessages, useTranslate } from '../../messages';
+import { act } from '../../shared/state/actions';
 import { useSession } from '../../shared/state/session';
 import { labMessages } from './messages';
 import { scrollToTop } from './scrolling';
@@ -13,6 +14,7 @@ const FaultsBeforeExam = lazy(async () => ({ default: (await import('../faults/A
 /** The result of the test, which injects faults into copies of the cluster. */
 export function TestResult({ lab: { exam: lastResult } }: { lab: LabView }) {
   const t = useMessages(labMessages);
+  const translate = useTranslate();
   const running = useSession((session) => session.exam);
   const exam = running ?? (lastResult && { state: 'done', result: lastResult });
   // During playback the view has the test's own faults.
@@ -46,6 +48,14 @@ export function TestResult({ lab: { exam: lastResult } }: { lab: LabView }) {
           <p>
             {exam.of > 0 && t.examRunning(exam.done, exam.of)} {t.testExplained}
           </p>
+          {exam.tried && (
+            <p className="goal-reason" aria-live="off">
+              {t.examTried(translate(exam.tried))}
+            </p>
+          )}
+          <button type="button" className="button" onClick={act.cancelExam}>
+            {t.cancelExam}
+          </button>
         </>
       )}
       {exam?.state === 'failed' && <p className="exam-failed">{exam.message}</p>}

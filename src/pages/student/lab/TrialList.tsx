@@ -67,13 +67,24 @@ function FailedTrial({ trial }: { trial: ExamFault }) {
   );
 }
 
-function PassedTrial({ trial: { id, title, detail, watchedMs } }: { trial: ExamFault }) {
+function PassedTrial({ trial: { id, title, detail, watchedMs, tried = [] } }: { trial: ExamFault }) {
+  const words = useMessages(evidenceMessages);
   const t = useMessages(trialMessages);
   const translate = useTranslate();
   return (
     <li className="trial trial-passed">
       <p className="trial-title">{translate(title)}</p>
       <p className="goal-reason">{translate(detail)}</p>
+      {tried.length > 1 && (
+        <details>
+          <summary>{words.done}</summary>
+          <ol className="goal-reason">
+            {[...new Set(tried.map((each) => translate(each)))].map((text) => (
+              <li key={text}>{text}</li>
+            ))}
+          </ol>
+        </details>
+      )}
       {watchedMs > 0 && (
         <button type="button" className="quiet-button" onClick={() => act.watchTrial(id)}>
           {t.watch}

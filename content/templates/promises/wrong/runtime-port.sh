@@ -1,0 +1,6 @@
+# The port is open only until the next reboot.
+node1-3# dnf install -y httpd; echo Hello > /var/www/html/index.html
+node1-3# firewall-cmd --add-service=http
+node1# pcs resource create vip IPaddr2 ip=192.168.90.200 --group web
+node1# pcs resource create site systemd:httpd --group web
+node1# pcs cluster enable --all

@@ -1,0 +1,76 @@
+import { isIdle } from '../../../analysis/facts/clusters';
+import type { Baseline } from '../../../analysis/stress/baseline';
+import { Fork, isWorking } from '../../../analysis/stress/fork';
+import { entryOf } from '../../../kernel/records';
+import { type Harm, harmsIn, isOutage } from '../../../search/harm';
+import type { Translated } from '../../../text/translated';
+import type { Millis } from '../../../world/time';
+import type { World } from '../../../world/world';
+import { keepMoment } from '../moments';
+import { MESSAGES } from './messages';
+
+const POLL_MS = 5_000;
+
+/** A fork of the student's cluster, with a record of what shows only for an instant. */
+export class Copy {
+  readonly fork: Fork;
+  /** What was active, promoted or mounted on two nodes at some time. */
+  readonly doubles = new Map<string, Harm>();
+  /** The device that was last asked to fence each node. */
+  readonly fenceDevices = new Map<string, string>();
+  readonly #moments: [World, ...World[]];
+  #actedAt: Millis;
+
+  constructor(baseline: Baseline) {
+    this.#moments = [baseline.world];
+    this.#actedAt = baseline.world.now;
+    this.fork = new Fork(baseline, (world, isNews) => this.#record(world, isNews));
+  }
+
+  /** The worlds that a replay shows. */
+  get moments(): [World, ...World[]] {
+    return [...this.#moments, this.fork.world];
+  }
+
+  #record(world: World, isNews: boolean): void {
+    if (world.history !== this.#moments.at(-1)?.history)
+      for (const harm of harmsIn(this.fork.baseline, world))
+        if (!isOutage(harm)) this.doubles.set(JSON.stringify(harm), harm);
+
+    for (const { pacemaker } of Object.values(world.machines))
+      for (const { target, action, attempts } of pacemaker?.fencer?.requests ?? []) {
+        const device = attempts.at(-1)?.step.device;
+        if (device && action !== 'on') this.fenceDevices.set(target, device);
+      }
+
+    if (isNews) this.#moments.push(world);
+    else keepMoment(this.#moments, world);
+  }
+
+  /** Lets a few seconds pass. */
+  async advance(): Promise<void> {
+    const { fork } = this;
+    await fork.sandbox.wait(POLL_MS);
+    for (const machine of fork.dead)
+      if (entryOf(fork.world.machines, machine)?.power !== 'off')
+        fork.inject({ kind: 'power', machine, action: 'off' });
+    fork.look();
+  }
+
+  /** Whether nothing is under way, and nothing has happened for a while. */
+  isQuietFor(ms: Millis): boolean {
+    const { world, observer } = this.fork;
+    return world.now - Math.max(this.#actedAt, observer.entries.at(-1)?.time ?? 0) >= ms && !isWorking(world);
+  }
+
+  get isIdle(): boolean {
+    return isIdle(this.fork.world) && !isWorking(this.fork.world);
+  }
+
+  /** Types a step of the test. Returns what went wrong, if it fails. */
+  async type(machine: string, command: string): Promise<Translated | null> {
+    const { status, stderr } = await this.fork.sandbox.type({ machine, command });
+    this.#actedAt = this.fork.world.now;
+    return status === 0 ? null : MESSAGES.stepFailed(machine, stderr.trim().split('\n', 1)[0] || command);
+  }
+}

@@ -1,0 +1,126 @@
+/** The faults of one kind that a student's cluster can meet. */
+import { serversIn } from '../../../analysis/judge/clusters';
+import type { Service } from '../../../analysis/judge/services';
+import { type Baseline, forkOf } from '../../../analysis/stress/baseline';
+import { faultTitle } from '../../../analysis/stress/messages';
+import { uplinksOf } from '../../../analysis/stress/scenarios';
+import { storageServers } from '../../../analysis/stress/topology';
+import type { Fault } from '../../../faults/fault';
+import { injectFault } from '../../../faults/inject';
+import { entryOf } from '../../../kernel/records';
+import { faultsOf, injectionsOf } from '../../../search/faults';
+import { actionTitle } from '../../../search/messages';
+import type { SearchFault } from '../../../search/schedule';
+import type { Translated } from '../../../text/translated';
+import type { LabPromise } from '../../format/model';
+import type { PromisedFault } from '../../format/promise-schema';
+import { MESSAGES } from './messages';
+import { holdersOf, isVirtualRouter, servicesOf } from './services';
+
+/** A restart of all machines is a situation, in which the other kinds are tried again. */
+export type SingleKind = Exclude<PromisedFault, 'restart'>;
+
+export interface DerivedFault {
+  readonly title: Translated;
+  /** The machines that it hits. Commands are typed on the first. */
+  readonly machines: readonly string[];
+  readonly injections: readonly Fault[];
+  readonly command?: string;
+  /** The command that ends it. */
+  readonly undo?: string;
+  /** The resource that `command` stops behind the cluster's back. */
+  readonly stops?: string;
+}
+
+/** No setting makes up for a node that also serves the shared disks, so it is hit only if the lab names it. */
+function targetsOf({ on, lab }: LabPromise, { world, topology }: Baseline): readonly string[] {
+  const servers = serversIn(world).map(({ name }) => name);
+  const guests = lab().machines.filter((name) => entryOf(world.machines, name)?.kind !== 'hypervisor');
+  const targets =
+    on ?? (servers.length > 0 ? servers.filter((name) => !storageServers(topology).includes(name)) : guests);
+  return targets.filter((name) => entryOf(world.machines, name)?.power === 'running');
+}
+
+export function machinesHitBy(fault: SearchFault): readonly string[] {
+  if (fault.kind === 'kill') return [];
+  if (fault.kind === 'link' && fault.peers.length === 1) return [fault.machine, ...fault.peers];
+  if (fault.kind !== 'split') return [fault.machine];
+  const [smaller, larger] = fault.sides;
+  return smaller.length === larger.length ? [...smaller, ...larger] : smaller;
+}
+
+const fromSearch = (fault: SearchFault): DerivedFault => ({
+  title: actionTitle(fault),
+  machines: machinesHitBy(fault),
+  injections: injectionsOf(fault),
+});
+
+/** Each server of the services dies. If they have no process at all, their last resources are removed instead. */
+function kills(baseline: Baseline, services: readonly Service[], machine: string): DerivedFault[] {
+  const held = services.filter((service) => holdersOf(baseline, service).includes(machine));
+  const about = (id: string) => ({ title: MESSAGES.killed(id, machine), machines: [machine] });
+  const servers = held.flatMap((service) =>
+    service.primitives.flatMap(({ id, address }): DerivedFault[] => {
+      const isUnit = isVirtualRouter(service);
+      const fault: Fault = { kind: 'process', machine, action: 'kill', ...(isUnit ? { name: id } : { resource: id }) };
+      if (address || forkOf(baseline.world).runtime.transact((draft) => injectFault(draft, fault)) !== null) return [];
+      return [{ ...about(id), injections: [fault], undo: isUnit ? `systemctl restart ${id}` : undefined }];
+    }),
+  );
+  if (servers.length > 0) return servers;
+
+  return held
+    .flatMap((service) => (isVirtualRouter(service) ? [] : service.primitives.slice(-1)))
+    .map(({ id }) => ({
+      ...about(id),
+      injections: [],
+      command: `crm_resource -r ${id} --force-stop --force`,
+      stops: id,
+    }));
+}
+
+/** Each cable towards the clients, so both of a bond. Without a virtual IP, each cable. */
+function uplinks(baseline: Baseline, machine: string): DerivedFault[] {
+  const networks = uplinksOf(baseline).map(({ network }) => network);
+  const nics = entryOf(baseline.world.machines, machine)?.network.nics ?? [];
+  return nics.flatMap(({ name: nic, network, kind }): DerivedFault[] => {
+    if (kind || !network || (networks.length > 0 && !networks.includes(network))) return [];
+    const title = faultTitle({ kind: 'uplink', machine, nic, network });
+    return [{ title, machines: [machine], injections: [{ kind: 'cable', machine, nic, plugged: false }] }];
+  });
+}
+
+export function faultsOfKind(kind: SingleKind, promise: LabPromise, baseline: Baseline): DerivedFault[] {
+  const targets = targetsOf(promise, baseline);
+  switch (kind) {
+    case 'power-off':
+    case 'freeze':
+    case 'isolate':
+    case 'reboot':
+    case 'corosync':
+      return targets.map((machine) => fromSearch({ kind, machine }));
+    case 'panic':
+      return targets.map((machine) => ({
+        title: MESSAGES.panic(machine),
+        machines: [machine],
+        injections: [{ kind: 'power', machine, action: 'crash' }],
+      }));
+    case 'standby':
+      return targets.map((machine) => ({
+        title: MESSAGES.standby(machine),
+        machines: [machine],
+        injections: [],
+        command: 'crm_standby --update on',
+        undo: 'crm_standby --delete',
+      }));
+    case 'kill':
+      return targets.flatMap((machine) => kills(baseline, servicesOf(promise, baseline), machine));
+    case 'uplink':
+      return targets.flatMap((machine) => uplinks(baseline, machine));
+    default:
+      return faultsOf(baseline)
+        .filter((fault) => fault.kind === kind)
+        .map(fromSearch)
+        .filter(({ machines }) => kind === 'quorum-device' || machines.some((name) => targets.includes(name)));
+  }
+}

@@ -1,0 +1,83 @@
+/** Judges a promise. docs/reference/promises.md lists the trials that are derived for one. */
+import { type Baseline, baselineOf } from '../../../analysis/stress/baseline';
+import { Fork } from '../../../analysis/stress/fork';
+import { MistakeError } from '../../../text/mistake';
+import { joined, type Translated } from '../../../text/translated';
+import type { World } from '../../../world/world';
+import type { LabPromise } from '../../format/model';
+import type { Comparison, Failure } from '../failure';
+import { unwatched } from '../invariants';
+import { unserved } from './claims';
+import { MESSAGES } from './messages';
+import { selectorsOf, servicesNamed } from './services';
+import { Derivation, type DerivedTrial } from './trials';
+
+/** Awaited between the derived trials, with the one that has just passed. What it throws ends the test. */
+export type TrialProgress = (tried?: Translated) => void | Promise<void>;
+
+/** A promise about something that isn't there, or that no client can observe, must not pass for lack of evidence. */
+function untestable(promise: LabPromise, baseline: Baseline): Failure | null {
+  const unknown = selectorsOf(promise).find((selector) => servicesNamed(baseline, selector).length === 0);
+  if (unknown !== undefined) return { reason: MESSAGES.noService(unknown) };
+
+  const fork = new Fork(baseline);
+  const [outage] = selectorsOf(promise).flatMap((served) => unserved({ ...promise, served }, fork) ?? []);
+  if (outage || promise.keepsWrites === undefined) return outage ?? null;
+
+  const workload = fork.write();
+  if (servicesNamed(baseline, promise.keepsWrites).some(({ id }) => workload.hasWritten(id))) return null;
+  return { reason: joined(MESSAGES.noWrites(promise.keepsWrites), ...workload.untried) };
+}
+
+async function broken(
+  { steps, moments }: Omit<DerivedTrial, 'failure'>,
+  failure: Failure,
+  explains: boolean,
+): Promise<Comparison> {
+  const { reason, symptom } = failure;
+  const end = moments.at(-1) as World;
+  const [cause] = explains && symptom ? await (await import('../../../analysis/diagnosis')).diagnose(end, symptom) : [];
+  const scenario = steps.length > 0 ? MESSAGES.sequence(steps) : undefined;
+  const detail = joined(
+    reason,
+    scenario ? MESSAGES.tried(scenario) : MESSAGES.beforeAnyFault,
+    ...(cause ? [cause.text] : []),
+  );
+  return { isWorse: true, detail, scenario, moments };
+}
+
+/** Stops at the first trial that fails. With `explains`, that trial's copy is diagnosed. */
+export async function judgePromise(
+  promise: LabPromise,
+  world: World,
+  explains: boolean,
+  progress?: TrialProgress,
+): Promise<Comparison> {
+  const tried: Translated[] = [];
+  let shown: DerivedTrial | undefined;
+  let outageSeconds = 0;
+  try {
+    const baseline = await baselineOf(unwatched(world));
+    const obstacle = untestable(promise, baseline);
+    if (obstacle) return await broken({ steps: [], moments: [baseline.world] }, obstacle, explains);
+
+    for await (const trial of new Derivation(promise, baseline, async () => progress?.()).trials()) {
+      if (trial.failure) return await broken(trial, trial.failure, explains);
+      shown ??= trial;
+      outageSeconds = Math.max(outageSeconds, trial.outageSeconds ?? 0);
+      tried.push(MESSAGES.sequence(trial.steps));
+      await progress?.(tried.at(-1));
+    }
+  } catch (error) {
+    if (!(error instanceof MistakeError)) throw error;
+    return { isWorse: true, detail: joined(MESSAGES.unfinished, error.mistake.message), moments: [world] };
+  }
+
+  return {
+    isWorse: false,
+    detail: joined(MESSAGES.kept(tried), ...(outageSeconds > 0 ? [MESSAGES.longestOutage(outageSeconds)] : [])),
+    tried,
+    actions: shown?.injections?.map((fault) => ({ fault })),
+    moments: shown?.moments ?? [world],
+  };
+}

@@ -1,0 +1,86 @@
+import { RESOURCE_KILLED } from '../../../analysis/judge/kills';
+import { QUIET_MS, RECOVERY_MS } from '../../../analysis/stress/fork';
+import { record } from '../../../kernel/history';
+import { entryOf } from '../../../kernel/records';
+import { joined, type Translated } from '../../../text/translated';
+import type { LabPromise } from '../../format/model';
+import type { Failure } from '../failure';
+import { brokenAtRest, longestOutage, lostWrites, secondHolder, takenDown, unserved, wrongFencing } from './claims';
+import type { Copy } from './copy';
+import type { DerivedFault, SingleKind } from './faults';
+import { MESSAGES } from './messages';
+import { absentNodes, notRejoined } from './recovery';
+
+/** After these, nobody expects the machine that was hit to stay up. */
+const FATAL: readonly SingleKind[] = ['power-off', 'freeze', 'panic', 'reboot', 'corosync'];
+/** The client goes on writing while the cluster has not yet dealt with the fault. */
+const EARLY_WRITES = 2;
+
+/** Returns the reason if the fault can't be caused. */
+async function cause(fault: DerivedFault, copy: Copy): Promise<Translated | null> {
+  const { injections, command, stops, machines } = fault;
+  const machine = machines[0] as string;
+  if (!copy.fork.inject(...injections)) return MESSAGES.impossible;
+  if (stops)
+    copy.fork.sandbox.runtime.transact((world) => record(world, RESOURCE_KILLED, machine, { resource: stops }));
+  copy.fork.look();
+  return command ? copy.type(machine, command) : null;
+}
+
+function overdue(promise: LabPromise, { fork }: Copy): Failure | null {
+  if (longestOutage(promise, fork) <= promise.within) return null;
+  const late = MESSAGES.overdue(promise.within);
+  const outage = unserved(promise, fork);
+  return outage ? { ...outage, reason: joined(outage.reason, late) } : { reason: late };
+}
+
+/** Causes one fault in a copy, and watches until the cluster is at rest. Null if the promise was kept. */
+export async function playFault(
+  promise: LabPromise,
+  kind: SingleKind,
+  fault: DerivedFault,
+  copy: Copy,
+): Promise<Failure | null> {
+  const { fork } = copy;
+  const write = () => promise.keepsWrites !== undefined && fork.write();
+  const isLost = (name: string) =>
+    kind === 'isolate' || (kind !== 'reboot' && entryOf(fork.world.machines, name)?.power !== 'running');
+  const judgeAtRest = async () => {
+    const [absent] = kind === 'reboot' ? absentNodes(fork) : [];
+    if (absent) return notRejoined(absent.name);
+    write();
+    return (
+      wrongFencing(promise, copy) ??
+      (await brokenAtRest(promise, fork, fault.machines.filter(isLost))) ??
+      lostWrites(promise, fork, kind === 'kill')
+    );
+  };
+
+  // The author's commands may read what the fault makes the daemons log.
+  if (promise.succeeds) fork.sandbox.runtime.transact((world) => delete world.discardsLogs);
+  write();
+  if (kind === 'power-off') fork.dead.push(...fault.machines);
+  const refusal = await cause(fault, copy);
+  if (refusal) return { reason: refusal };
+
+  const deadline = fork.world.now + promise.within * 1000;
+  let judgedAt = fork.world.now;
+  for (let polls = 0; ; polls++) {
+    if (polls < EARLY_WRITES) write();
+    await copy.advance();
+    const breach =
+      secondHolder(promise, copy) ??
+      takenDown(promise, fork, FATAL.includes(kind) ? fault.machines : []) ??
+      overdue(promise, copy);
+    if (breach) return breach;
+
+    const { now } = fork.world;
+    const isLast = now >= deadline + RECOVERY_MS;
+    if (!isLast && (!copy.isQuietFor(QUIET_MS) || now < judgedAt + QUIET_MS)) continue;
+    // A takeover that is still to come may lose writes, or add a second holder.
+    if (now < deadline && !promise.served && !fork.expected.every((each) => fork.observer.isWell(each))) continue;
+    judgedAt = now;
+    const failure = await judgeAtRest();
+    if (!failure || now >= deadline) return failure;
+  }
+}

@@ -1,0 +1,109 @@
+/** Brings a copy back to full strength as its administrator would, with the student's own settings. */
+import { isReplicationSettling } from '../../../agents/ocf/pgsql/settling';
+import { lockedOut } from '../../../analysis/diagnosis/pgsql';
+import { findNode } from '../../../analysis/facts/clusters';
+import { unitFacts } from '../../../analysis/facts/units';
+import { failedOn } from '../../../analysis/judge/roles';
+import { type Fork, QUIET_MS, RECOVERY_MS } from '../../../analysis/stress/fork';
+import { machinesOf } from '../../../analysis/stress/topology';
+import { entryOf } from '../../../kernel/records';
+import { joined } from '../../../text/translated';
+import type { Machine } from '../../../world/machine';
+import type { Failure } from '../failure';
+import type { Copy } from './copy';
+import type { DerivedFault } from './faults';
+import { MESSAGES } from './messages';
+
+/** A cluster that is whole again needs no long wait to show that nothing more is coming. */
+const CALM_MS = 10_000;
+
+/** The Pacemaker nodes that were online, and no longer are. */
+export function absentNodes({ baseline, world }: Fork): Machine[] {
+  const wasMember = (name: string) => entryOf(baseline.world.machines, name)?.pacemaker;
+  return machinesOf(baseline.topology, world).filter(
+    ({ name, pacemaker }) => wasMember(name) && !(pacemaker && findNode(world, name)?.node.online),
+  );
+}
+
+export const notRejoined = (node: string): Failure => ({
+  reason: MESSAGES.notRejoined(node),
+  symptom: { kind: 'membership', node },
+});
+
+function isWhole(fork: Fork): boolean {
+  const { world, baseline, expected, observer } = fork;
+  const mirrors = machinesOf(baseline.topology, world).flatMap(({ drbd = {} }) => Object.values(drbd));
+  return (
+    absentNodes(fork).length === 0 &&
+    expected.every((service) => observer.isWell(service)) &&
+    mirrors.every(({ peer }) => peer?.disk === 'UpToDate') &&
+    !isReplicationSettling(world)
+  );
+}
+
+/** A former primary is meant to wait until somebody has replaced its data. */
+async function rebuildStandbys(copy: Copy): Promise<Failure | null> {
+  const { topology } = copy.fork.baseline;
+  for (const node of machinesOf(topology, copy.fork.world).filter(({ pacemaker }) => pacemaker)) {
+    const causes = topology.primitives.flatMap((primitive) => lockedOut(copy.fork.world, primitive, node));
+    for (const { text } of causes.flatMap(({ commands = [] }) => commands)) {
+      const refusal = await copy.type(node.name, text);
+      if (refusal) return { reason: joined(MESSAGES.notRebuilt(node.name), refusal) };
+    }
+  }
+  return null;
+}
+
+/**
+ * Waits until the cluster is whole, or has had its time. Null if every node is back. With `mayReset`, a node that stays out is
+ * reset once, as one has to be after fencing by disk.
+ */
+export async function awaitRecovery(copy: Copy, { mayReset = false } = {}): Promise<Failure | null> {
+  const { fork } = copy;
+  const reset = new Set<string>();
+  let deadline = fork.world.now + RECOVERY_MS;
+  while (fork.world.now < deadline) {
+    await copy.advance();
+    for (const node of absentNodes(fork)) {
+      const { name, power } = node;
+      // A manual start is a weakness of its own, which a lab may tolerate.
+      if (power === 'running' && !node.corosync && !unitFacts(node, 'pacemaker').enabled)
+        await copy.type(name, 'systemctl start --no-block pacemaker');
+      else if (mayReset && !reset.has(name) && (power === 'off' || copy.isQuietFor(QUIET_MS))) {
+        reset.add(name);
+        fork.inject({ kind: 'power', machine: name, action: power === 'off' ? 'on' : 'reset' });
+        deadline = fork.world.now + RECOVERY_MS;
+      }
+    }
+    if (!copy.isIdle || !copy.isQuietFor(CALM_MS)) continue;
+
+    const failure = await rebuildStandbys(copy);
+    if (failure) return failure;
+    if (isWhole(fork)) return null;
+  }
+  const [absent] = absentNodes(fork);
+  return absent ? notRejoined(absent.name) : null;
+}
+
+/** Ends a fault, waits for the nodes, and clears the failures that it has left on record. */
+export async function recoverFrom({ machines, undo }: DerivedFault, copy: Copy): Promise<Failure | null> {
+  const { fork } = copy;
+  fork.inject({ kind: 'heal' });
+  fork.dead.length = 0;
+  for (const machine of machines) {
+    const power = entryOf(fork.world.machines, machine)?.power;
+    if (power === 'off') fork.inject({ kind: 'power', machine, action: 'on' });
+    else if (power === 'paused') fork.inject({ kind: 'power', machine, action: 'thaw' });
+    else if (power !== 'running') fork.inject({ kind: 'power', machine, action: 'reset' });
+  }
+  const refusal = undo && (await copy.type(machines[0] as string, undo));
+  if (refusal) return { reason: refusal };
+
+  const failure = await awaitRecovery(copy, { mayReset: true });
+  const failed = machinesOf(fork.baseline.topology, fork.world).find((node) =>
+    fork.expected.some((service) => failedOn(node, service)),
+  );
+  if (failure || !failed) return failure;
+  await copy.type(failed.name, 'crm_resource --cleanup');
+  return awaitRecovery(copy);
+}

@@ -1,0 +1,205 @@
+/** Derives the trials of a promise from the student's cluster, and runs them one by one. */
+import { unitFacts } from '../../../analysis/facts/units';
+import type { Service } from '../../../analysis/judge/services';
+import type { Baseline } from '../../../analysis/stress/baseline';
+import { machinesOf } from '../../../analysis/stress/topology';
+import type { Fault } from '../../../faults/fault';
+import type { Pause } from '../../../kernel/runtime';
+import type { Sweep } from '../../../search/plan';
+import type { Translated } from '../../../text/translated';
+import type { World } from '../../../world/world';
+import type { LabPromise } from '../../format/model';
+import { FAULT_NAMES } from '../../format/promise-title';
+import type { Failure } from '../failure';
+import { harmfulPair, sweepsOf } from '../timing/withstands';
+import { brokenAtRest, longestOutage, lostGoal, lostWrites, secondHolder, unserved } from './claims';
+import { Copy } from './copy';
+import { type DerivedFault, faultsOfKind, machinesHitBy, type SingleKind } from './faults';
+import { MESSAGES } from './messages';
+import { playFault } from './play';
+import { recoverFrom } from './recovery';
+import { holdersOf, leaderOf, servicesOf } from './services';
+import { afterMove, afterRestart, possibleHolders, type Situation } from './situations';
+
+export interface DerivedTrial {
+  /** What was done to the student's cluster, in order. */
+  readonly steps: readonly Translated[];
+  readonly failure: Failure | null;
+  /** Those of the last step. */
+  readonly moments: readonly [World, ...World[]];
+  readonly injections?: readonly Fault[];
+  readonly outageSeconds?: number;
+}
+
+/** A state of the cluster, and the steps that have led to it. */
+interface Start {
+  readonly baseline: Baseline;
+  readonly steps: readonly Translated[];
+}
+
+type Trials<Result = void> = AsyncGenerator<DerivedTrial, Result>;
+
+export class Derivation {
+  readonly #promise: LabPromise;
+  readonly #present: Start;
+  readonly #leader: Service | undefined;
+  readonly #pause: Pause | undefined;
+  /** The faults that were tried on a node while it didn't hold the service. */
+  readonly #triedOnSpares = new Set<string>();
+
+  constructor(promise: LabPromise, baseline: Baseline, pause?: Pause) {
+    this.#promise = promise;
+    this.#present = { baseline, steps: [] };
+    this.#leader = leaderOf(servicesOf(promise, baseline));
+    this.#pause = pause;
+  }
+
+  /** The simplest come first. Later ones build on earlier ones, so the caller stops at the first failure. */
+  async *trials(): Trials {
+    const kinds = this.#promise.under.filter((kind) => kind !== 'restart');
+    for (const kind of kinds) yield* this.#asItStands(kind);
+    yield* this.#pairs(this.#present, () => true);
+
+    const restarted = yield* this.#restart();
+    const starts = [restarted];
+    for (const machine of this.#otherHolders(restarted)) {
+      const moved = yield* this.#move(restarted, machine);
+      if (moved && this.#holds(moved, [machine])) starts.push(moved);
+    }
+
+    for (const start of starts) {
+      const neverHolds = ({ machines }: DerivedFault) => !starts.some((each) => this.#holds(each, machines));
+      const isDue = (fault: DerivedFault) =>
+        this.#holds(start, fault.machines) ||
+        !this.#triedOnSpares.has(fault.title.en) ||
+        (start === restarted && neverHolds(fault));
+      for (const kind of kinds)
+        for (const fault of this.#faults(kind, start).filter(isDue)) yield* this.#try(start, kind, fault);
+      yield* this.#pairs(start, (sweep) => sweep.pass === 0 && this.#hitsHolderOnly(start, sweep));
+    }
+  }
+
+  #holds({ baseline }: Start, machines: readonly string[]): boolean {
+    return holdersOf(baseline, this.#leader).some((holder) => machines.includes(holder));
+  }
+
+  #hitsHolderOnly(start: Start, { first, second = first }: Sweep): boolean {
+    return [first, second].every(
+      (each) => each.kind === 'repair' || each.kind === 'kill' || this.#holds(start, machinesHitBy(each)),
+    );
+  }
+
+  #otherHolders(start: Start): string[] {
+    const { served, under, underBoth, on } = this.#promise;
+    const mayBeHit = (machine: string) => under.some((kind) => kind !== 'restart') && (on?.includes(machine) ?? true);
+    const possible = this.#leader ? possibleHolders(this.#present.baseline, this.#leader) : [];
+    return possible.filter((machine) => !this.#holds(start, [machine]) && (served || underBoth || mayBeHit(machine)));
+  }
+
+  /** Those that hit the holder come first. */
+  #faults(kind: SingleKind, start: Start): DerivedFault[] {
+    const rank = ({ machines }: DerivedFault) => Number(!this.#holds(start, machines));
+    return faultsOfKind(kind, this.#promise, start.baseline).sort((a, b) => rank(a) - rank(b));
+  }
+
+  /** Every fault of a kind, and one more after the recovery from the first. */
+  async *#asItStands(kind: SingleKind): Trials {
+    const present = this.#present;
+    const [first, ...others] = this.#faults(kind, present);
+    if (!first) return yield this.#refusal(present, { reason: MESSAGES.nothingToHit(FAULT_NAMES[kind]) });
+
+    let recovered = yield* this.#try(present, kind, first, true);
+    for (const fault of others) yield* this.#try(present, kind, fault);
+
+    // A fault that the service rode out may have left the spare node unfit, which only a takeover shows.
+    const [spare] = this.#otherHolders(recovered);
+    if (spare && this.#holds(recovered, holdersOf(present.baseline, this.#leader)))
+      recovered = (yield* this.#move(recovered, spare)) ?? recovered;
+    const next = this.#faults(kind, recovered).at(this.#leader ? 0 : -1);
+    if (next) yield* this.#try(recovered, kind, next);
+  }
+
+  /** Returns the state in which the trial ends. */
+  async *#try(start: Start, kind: SingleKind, fault: DerivedFault, recovers = false): Trials<Start> {
+    const promise = this.#promise;
+    const copy = new Copy(start.baseline);
+    const { fork } = copy;
+    if (!this.#holds(start, fault.machines)) this.#triedOnSpares.add(fault.title.en);
+
+    const steps = [...start.steps, fault.title];
+    const failure = await playFault(promise, kind, fault, copy);
+    const outageSeconds = longestOutage(promise, fork);
+    yield { steps, failure, moments: copy.moments, injections: fault.injections, outageSeconds };
+    if (!recovers && !promise.keepsGoals) return { steps, baseline: fork.asBaseline() };
+
+    const stuck = await recoverFrom(fault, copy);
+    if (promise.keepsWrites) fork.write();
+    const situation = { copy, baseline: fork.asBaseline(), failure: stuck ?? (await lostGoal(promise, fork.world)) };
+    return yield* this.#reach([...steps, MESSAGES.recovery], situation);
+  }
+
+  async *#restart(): Trials<Start> {
+    const { baseline } = this.#present;
+    const situation = await afterRestart(baseline);
+    const { fork } = situation.copy;
+    // A goal that was lost is usually the cause of whatever else went wrong.
+    let failure = (await lostGoal(this.#promise, fork.world)) ?? situation.failure;
+    if (this.#promise.under.includes('restart')) {
+      const startedByHand = machinesOf(baseline.topology, baseline.world).find(
+        (node) => node.corosync && !unitFacts(node, 'pacemaker').enabled,
+      );
+      failure ??= startedByHand
+        ? { reason: MESSAGES.notEnabled(startedByHand.name) }
+        : await brokenAtRest(this.#promise, fork);
+    }
+    return yield* this.#reach([MESSAGES.restart], { ...situation, failure });
+  }
+
+  /** Returns nothing if the student's configuration never lets the service go there, or the promise isn't about that. */
+  async *#move(start: Start, machine: string): Trials<Start | undefined> {
+    const service = this.#leader as Service;
+    const isPromised = this.#promise.served !== undefined;
+    const steps = [...start.steps, MESSAGES.move(service.id, machine)];
+    const moved = await afterMove(start.baseline, service, machine);
+    if (moved && (isPromised || !moved.failure)) return yield* this.#reach(steps, moved);
+
+    if (isPromised && (await afterMove(this.#present.baseline, service, machine))) {
+      const symptom = { kind: 'restriction', resource: service.id, node: machine } as const;
+      yield this.#refusal({ ...start, steps }, { reason: MESSAGES.noLongerMoves(service.id, machine), symptom });
+    }
+    return undefined;
+  }
+
+  /** The way into a situation is a trial too. */
+  async *#reach(steps: Start['steps'], { copy, baseline, failure }: Situation): Trials<Start> {
+    const promise = this.#promise;
+    const broken =
+      failure ?? secondHolder(promise, copy) ?? unserved(promise, copy.fork) ?? lostWrites(promise, copy.fork, true);
+    yield { steps, failure: broken, moments: copy.moments };
+    return { steps, baseline };
+  }
+
+  async *#pairs(start: Start, isWanted: (sweep: Sweep) => boolean): Trials {
+    const { underBoth } = this.#promise;
+    if (!underBoth) return;
+    const { baseline } = start;
+    for (const order of underBoth[0] === underBoth[1] ? [underBoth] : [underBoth, underBoth.toReversed()]) {
+      const title = MESSAGES.search(order.map((kind) => FAULT_NAMES[kind]));
+      const sweeps = sweepsOf(order, baseline);
+      // A brief fault is never the first, so the reverse order may have nothing to try.
+      if (order !== underBoth && sweeps.length === 0) continue;
+      const failure = sweeps.some(({ second }) => second)
+        ? await harmfulPair(sweeps.filter(isWanted), baseline, baseline.world.now, this.#pause)
+        : { reason: MESSAGES.nothingToHit(title) };
+      yield {
+        steps: [...start.steps, title],
+        failure,
+        moments: [baseline.world, ...(failure?.scenario?.moments ?? [])],
+      };
+    }
+  }
+
+  #refusal({ steps, baseline }: Start, failure: Failure): DerivedTrial {
+    return { steps, failure, moments: [baseline.world] };
+  }
+}
