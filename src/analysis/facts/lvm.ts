@@ -5,7 +5,7 @@ import { readContent } from '../../storage/io';
 import { Config, ConfigError, LOCAL_CONF, LVM_CONF } from '../../storage/lvm/config';
 import { devicesFilePath } from '../../storage/lvm/devices-file';
 import { deviceOf, extentsPlace } from '../../storage/lvm/mapper';
-import { freeExtents, type Group, type Host } from '../../storage/lvm/metadata';
+import { freeExtents, type Group, type Host, sizeOf } from '../../storage/lvm/metadata';
 import { scan } from '../../storage/lvm/scan';
 import type { World } from '../../world/world';
 
@@ -32,6 +32,10 @@ interface VolumeFacts {
   readonly active: boolean;
   /** The file system type; empty if there is none. */
   readonly filesystem: string;
+  /** Its size in MiB. */
+  readonly mib: number;
+  /** The size of its file system in MiB; 0 if there is none. */
+  readonly filesystemMib: number;
   /** For GFS2: `lockproto`, `locktable`, `journals`. */
   readonly superblock: Readonly<Record<string, string | number>>;
 }
@@ -45,6 +49,8 @@ function groupFacts(host: Host, group: Group): GroupFacts {
       {
         active: !!deviceOf(host.machine, vg, lv),
         filesystem: found?.signature.type ?? '',
+        mib: sizeOf(vg, lv) / 2 ** 20,
+        filesystemMib: (found?.size ?? 0) / 2 ** 20,
         superblock: found?.superblock ?? {},
       },
     ];

@@ -7,7 +7,7 @@ import type { Proposal, Tolerated } from './sandbox/proposal';
 import type { Step } from './script-text';
 
 /**
- * Adds the chosen proposals to lab.yaml as goals, with hints derived from the solution. Returns null if the file can't
+ * Adds the chosen proposals to lab.yaml as goals and promises, with hints derived from the solution. Returns null if the file can't
  * be extended.
  */
 export function addProposals(
@@ -17,27 +17,38 @@ export function addProposals(
   tolerated: Tolerated,
 ): string | null {
   const ids = goalIds(fieldsOf(source));
-  const named = chosen.map((proposal) => {
-    const id = uniqueId(proposal.name, ids);
-    ids.push(id);
-    return { ...proposal, id };
-  });
+  const named = chosen
+    .filter(({ promise }) => !promise)
+    .map((proposal) => {
+      const id = uniqueId(proposal.name, ids);
+      ids.push(id);
+      return { ...proposal, id };
+    });
   const goals = named.map(({ id, text, settling, checks, invariant }) => ({
     id,
     text,
     ...(settling && { settling }),
     ...(invariant?.guard && { guard: true }),
-    checks: invariant ? [invariant.check] : checks.map(({ holds, otherwise }) => ({ holds, otherwise })),
+    ...(invariant ? { checks: [invariant.check] } : checkFields(checks)),
   }));
   const withGoals = withItems(withTolerated(source, tolerated), 'goals', goals);
+  const promises = chosen.flatMap(({ promise }) => promise ?? []);
+  const withPromises = withGoals && withItems(withGoals, 'promises', promises);
   return (
-    withGoals &&
+    withPromises &&
     withItems(
-      withGoals,
+      withPromises,
       'hints',
       fieldsOf(source).unaided ? [] : [...repairsOf(named, steps), ...hintsOf(named, steps)],
     )
   );
+}
+
+/** Shell commands where they can tell, since every instructor can read and change those. */
+function checkFields(checks: Proposal['checks']) {
+  const commands = checks.flatMap(({ succeeds }) => succeeds ?? []);
+  if (commands.length < checks.length) return { checks: checks.map(({ holds, otherwise }) => ({ holds, otherwise })) };
+  return { succeeds: commands.length === 1 ? commands[0] : commands };
 }
 
 /** The comment marks the line as the studio's, so that it is replaced once the solution builds a cluster. */

@@ -10,8 +10,11 @@ import type { Proposal } from '../sandbox/proposal';
 import { useSandbox } from '../sandbox-client';
 import { Pane } from './Pane';
 
-const checksOf = ({ checks, invariant }: Proposal): string[] =>
-  invariant ? [invariant.check.holds ?? yamlText(invariant.check).trim()] : checks.map(({ holds }) => holds);
+function checksOf({ checks, invariant, promise }: Proposal): string[] {
+  if (promise) return yamlText(promise).trim().split('\n');
+  if (invariant) return [invariant.check.holds ?? yamlText(invariant.check).trim()];
+  return checks.map(({ holds, succeeds }) => succeeds ?? holds);
+}
 
 /** Lists the changes in the world as goals that the author can add. */
 export function Proposals() {

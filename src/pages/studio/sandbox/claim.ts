@@ -10,6 +10,8 @@ export interface Claim {
   readonly machine: string | null;
   /** A CEL expression that evaluates without error in any world that has this machine. */
   readonly holds: string;
+  /** A shell command that succeeds on the machine when `holds` does. Goals prefer it, and hints need `holds`. */
+  readonly command?: string;
   readonly text: Translated;
   /** The goal text to use if the claim was true at the start and must become false. */
   readonly opposite?: Translated;

@@ -1,6 +1,7 @@
 import { lvmFacts } from '../../../analysis/facts/lvm';
 import { type MachineFacts, worldFacts } from '../../../analysis/facts/world-facts';
 import { SERVICE_PORTS } from '../../../lab/prover/mutants/equivalents';
+import { quoteIfNeeded } from '../../../shell/bash/quote';
 import type { Machine } from '../../../world/machine';
 import type { World } from '../../../world/world';
 import { changedFiles } from './changes';
@@ -39,6 +40,7 @@ function* system(subject: string, { hostname, units, cluster, mounted }: Machine
     yield {
       name: `package ${name}`,
       holds: `${celText(name)} in ${subject}.packages`,
+      command: `rpm -q ${quoteIfNeeded(name)}`,
       text: { ko: `${name} 패키지가 설치되어 있습니다.`, en: `The package ${name} is installed.` },
       opposite: { ko: `${name} 패키지가 없습니다.`, en: `The package ${name} is removed.` },
     };
@@ -47,6 +49,7 @@ function* system(subject: string, { hostname, units, cluster, mounted }: Machine
       yield {
         name: `${unit} active`,
         holds: `${subject}.units${celMember(unit)}.active`,
+        command: `systemctl is-active ${quoteIfNeeded(unit)}`,
         text: { ko: `${unit} 서비스가 실행 중입니다.`, en: `${unit} is running.` },
         opposite: { ko: `${unit} 서비스가 멈춰 있습니다.`, en: `${unit} is stopped.` },
       };
@@ -54,6 +57,7 @@ function* system(subject: string, { hostname, units, cluster, mounted }: Machine
       yield {
         name: `${unit} enabled`,
         holds: `${subject}.units${celMember(unit)}.enabled`,
+        command: `systemctl is-enabled ${quoteIfNeeded(unit)}`,
         text: { ko: `${unit} 서비스가 부팅할 때 시작됩니다.`, en: `${unit} starts at boot.` },
         opposite: { ko: `${unit} 서비스가 부팅할 때 시작되지 않습니다.`, en: `${unit} doesn't start at boot.` },
       };
@@ -150,11 +154,27 @@ function* iscsi(subject: string, { target, initiator }: MachineFacts): Claims {
       holds: `${celText(name)} in ${subject}.target.names`,
       text: { ko: `${name} 타깃이 있습니다.`, en: `The target ${name} exists.` },
     };
-  for (const { name } of target.backstores.filter(({ exported }) => exported))
+  // Students choose their own names for backstores.
+  const luns = target.backstores.filter(({ exported }) => exported).length;
+  const exportsLuns = `size(${subject}.target.backstores.filter(b, b.exported)) >= ${luns}`;
+  if (luns > 0)
     yield {
-      name: `lun ${name}`,
-      holds: `${subject}.target.backstores.exists(b, b.name == ${celText(name)} && b.exported)`,
-      text: { ko: `${name} 백스토어를 LUN으로 내보냅니다.`, en: `The backstore ${name} is a LUN.` },
+      name: 'luns',
+      holds: exportsLuns,
+      text: { ko: `LUN을 ${luns}개 이상 내보냅니다.`, en: `The number of exported LUNs is at least ${luns}.` },
+    };
+  if (luns > 0 && target.saved)
+    yield {
+      name: 'target saved',
+      holds: `${exportsLuns} && ${subject}.target.saved`,
+      text: { ko: 'LUN이 타깃의 설정에 저장되어 있습니다.', en: "The LUNs are saved in the target's configuration." },
+    };
+  const disks = initiator.disks.length;
+  if (disks > 0)
+    yield {
+      name: 'iscsi disks',
+      holds: `size(${subject}.initiator.disks) >= ${disks}`,
+      text: { ko: `iSCSI 디스크가 ${disks}개 이상 보입니다.`, en: `The number of iSCSI disks is at least ${disks}.` },
     };
   for (const name of Object.keys(target.acls))
     yield {
@@ -180,7 +200,17 @@ function* lvm(world: World, machine: Machine): Claims {
       holds: group,
       text: { ko: `${vg} 볼륨 그룹이 있습니다.`, en: `The volume group ${vg} exists.` },
     };
-    for (const [lv, { filesystem }] of Object.entries(facts.lvs)) {
+    const pvs = facts.pvs.length;
+    if (pvs > 1)
+      yield {
+        name: `pvs ${vg}`,
+        holds: `${group} && size(${vgs}${celMember(vg)}.pvs) >= ${pvs}`,
+        text: {
+          ko: `${vg} 볼륨 그룹의 물리 볼륨 ${pvs}개가 보입니다.`,
+          en: `${pvs} physical volumes of ${vg} are found.`,
+        },
+      };
+    for (const [lv, { filesystem, mib, filesystemMib }] of Object.entries(facts.lvs)) {
       const lvs = `${vgs}${celMember(vg)}.lvs`;
       const volume = `${group} && ${celText(lv)} in ${lvs}`;
       const name = `${vg}/${lv}`;
@@ -188,6 +218,18 @@ function* lvm(world: World, machine: Machine): Claims {
         name: `lv ${name}`,
         holds: volume,
         text: { ko: `${name} 논리 볼륨이 있습니다.`, en: `The logical volume ${name} exists.` },
+      };
+      // A partition table or another extent size costs a little space.
+      const least = Math.floor((filesystemMib || mib) * 0.97);
+      yield {
+        name: `size ${name}`,
+        holds: `${volume} && ${lvs}${celMember(lv)}.${filesystemMib ? 'filesystemMib' : 'mib'} >= ${least}`,
+        text: filesystemMib
+          ? {
+              ko: `${name}의 파일 시스템은 ${least} MiB 이상입니다.`,
+              en: `The file system on ${name} has at least ${least} MiB.`,
+            }
+          : { ko: `${name} 볼륨은 ${least} MiB 이상입니다.`, en: `${name} has at least ${least} MiB.` },
       };
       if (filesystem !== '')
         yield {
@@ -201,7 +243,9 @@ function* lvm(world: World, machine: Machine): Claims {
 
 /** Paths that only programs write, or whose content differs between runs. */
 const GENERATED_PATHS =
-  /^\/(?:proc|sys|dev|run|usr\/(?!local)\w+|var\/(?:lib|cache|spool)|etc\/lvm\/\w+)\/|shadow|authkey|\/\.ssh\/|(?:-|\.old)$/;
+  /^\/(?:proc|sys|dev|run|usr\/(?!local)\w+|var\/(?:lib|cache|spool)|etc\/target|etc\/lvm\/\w+)\/|shadow|authkey|\/\.ssh\/|(?:-|\.old)$/;
+/** Bytes that aren't UTF-8 are kept as lone surrogates. */
+const BINARY = /[\0\p{Cs}]/u;
 /** Maximum number of changed lines to check per file. */
 const LINES_MAX = 3;
 
@@ -216,6 +260,7 @@ export function fileClaims(before: Machine, after: Machine, typed: string): Clai
     );
     const createdOrDeleted = change.before === undefined || change.after === undefined;
     if ((GENERATED_PATHS.test(path) && !words.includes(path)) || (minor && installed && createdOrDeleted)) return [];
+    if (BINARY.test(`${change.before}${change.after}`)) return [];
     const file = `file(${celText(after.name)}, ${celText(path)})`;
     const about = { name: `file ${path}`, machine: after.name, minor };
     if (!change.after)
@@ -239,7 +284,9 @@ export function fileClaims(before: Machine, after: Machine, typed: string): Clai
       removed.length > 0
         ? { ko: `${path} 파일이 올바르게 설정되어 있습니다.`, en: `${path} is set up correctly.` }
         : { ko: `${path} 파일에 ${quoted} 내용이 있습니다.`, en: `${path} contains ${quoted}.` };
-    return lines.length > 0 ? [{ ...about, holds, text }] : [];
+    const searches = lines.map((line) => `grep -Fe ${quoteIfNeeded(line)} ${quoteIfNeeded(path)}`);
+    const command = removed.length > 0 ? undefined : searches.join(' && ');
+    return lines.length > 0 ? [{ ...about, holds, command, text }] : [];
   });
 }
 

@@ -3,6 +3,8 @@ import type { Catalog } from '../../../text/translated';
 const en = {
   canFence: 'The cluster can fence every node.',
   keepsRunning: (id: string) => `${id} keeps running.`,
+  staysBlank: (disks: string) => `These disks stay unused: ${disks}.`,
+  diskTaken: 'One of them has been written to.',
   ignoresQuorum: 'no-quorum-policy is ignore.',
   respectsQuorum: "The cluster doesn't ignore quorum.",
   notYet: (machine?: string | null) => `This is not yet the case ${machine ? `on ${machine}` : 'in the cluster'}.`,
@@ -17,6 +19,8 @@ const en = {
 const ko: typeof en = {
   canFence: '클러스터가 모든 노드를 펜싱할 수 있습니다.',
   keepsRunning: (id) => `${id} 리소스가 계속 실행됩니다.`,
+  staysBlank: (disks) => `${disks} 디스크는 사용하지 않습니다.`,
+  diskTaken: '그중 사용된 디스크가 있습니다.',
   ignoresQuorum: 'no-quorum-policy가 ignore입니다.',
   respectsQuorum: '클러스터가 쿼럼을 무시하지 않습니다.',
   notYet: (machine) => `${machine ?? '클러스터'}에서 아직 확인되지 않습니다.`,

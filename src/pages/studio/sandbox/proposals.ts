@@ -1,6 +1,6 @@
 import { worldFacts } from '../../../analysis/facts/world-facts';
 import { entryOf } from '../../../kernel/records';
-import { compilePredicate, holds } from '../../../lab/expressions/predicate';
+import { compilePredicate, holds, PredicateError } from '../../../lab/expressions/predicate';
 import { inBoth } from '../../../text/translated';
 import type { World } from '../../../world/world';
 import type { Step } from '../script-text';
@@ -11,9 +11,10 @@ import { fileClaims, machineClaims } from './machine-claims';
 import { sandboxMessages } from './messages';
 import type { Proposal } from './proposal';
 import { afterIdling, runStep } from './recording-to-script';
+import { proposeSpareDisks } from './spare-disks';
 
 /** Enough simulated time for a cluster to act on a command. */
-export const SETTLE_MS = 60_000;
+const SETTLE_MS = 60_000;
 
 /** Proposes goals from the changes since the start. If the current world has none, uses the end of the solution. */
 export async function propose(start: World, present: World, steps: readonly Step[]): Promise<Proposal[]> {
@@ -33,12 +34,20 @@ export async function propose(start: World, present: World, steps: readonly Step
   const goals = new Map<string, Claim[]>();
   for (const claim of claims) goals.set(claim.text.en, [...(goals.get(claim.text.en) ?? []), claim]);
   const proposals = coverEveryStep([...goals.values()].map((alike) => proposalOf(alike, worldsAfterStep, settling)));
-  return proposals.length > 0 ? [...proposals, ...(await proposeGuards(idle, end, typed))] : [];
+  return proposals.length > 0
+    ? [...proposals, ...(await proposeGuards(idle, end, typed)), ...(await proposeSpareDisks(idle, end, typed))]
+    : [];
 }
 
+/** A claim that can't be compiled is never true, so it doesn't cost the others. */
 function testOf({ holds: source }: Claim): (world: World) => boolean {
-  const predicate = compilePredicate(source);
-  return (world) => holds(predicate, worldFacts(world), world);
+  try {
+    const predicate = compilePredicate(source);
+    return (world) => holds(predicate, worldFacts(world), world);
+  } catch (error) {
+    if (!(error instanceof PredicateError)) throw error;
+    return () => false;
+  }
 }
 
 function newClaims(start: World, end: World, typed: string): { claims: Claim[]; settling: string | null } {
@@ -57,7 +66,14 @@ function newClaims(start: World, end: World, typed: string): { claims: Claim[]; 
   const staying = new Set(after.map(({ machine, name }) => `${machine} ${name}`));
   const ended = before.flatMap(({ opposite, ...claim }) =>
     opposite && !staying.has(`${claim.machine} ${claim.name}`)
-      ? { ...claim, name: `not ${claim.name}`, holds: `!(${claim.holds})`, text: opposite, repair: undefined }
+      ? {
+          ...claim,
+          name: `not ${claim.name}`,
+          holds: `!(${claim.holds})`,
+          command: claim.command && `! ${claim.command}`,
+          text: opposite,
+          repair: undefined,
+        }
       : [],
   );
   const files = Object.values(end.machines).flatMap((machine) => {
@@ -102,7 +118,14 @@ function proposalOf(alike: readonly Claim[], worldsAfterStep: readonly World[], 
     const step = worldsAfterStep.findLastIndex((moment) => !isTrueIn(moment)) + 1;
     const { machine } = claim;
     const otherwise = inBoth((language) => sandboxMessages[language].notYet(machine));
-    return { holds: claim.holds, otherwise, repair: claim.repair, step: step < worldsAfterStep.length ? step : null };
+    const succeeds = claim.command && `${machine}# ${claim.command}`;
+    return {
+      holds: claim.holds,
+      succeeds,
+      otherwise,
+      repair: claim.repair,
+      step: step < worldsAfterStep.length ? step : null,
+    };
   });
   return {
     name,
@@ -127,4 +150,11 @@ function coverEveryStep(proposals: readonly Proposal[]): Proposal[] {
       for (const { step } of proposal.checks) covered.add(step);
       return { ...proposal, recommended: true };
     });
+}
+
+/** The world once the cluster has acted on a solution. */
+export async function solvedBy(steps: readonly Step[], start: World): Promise<World> {
+  let world = start;
+  for (const step of steps) ({ world } = await runStep(world, step));
+  return afterIdling(world, SETTLE_MS);
 }

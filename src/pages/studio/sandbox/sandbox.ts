@@ -10,6 +10,7 @@ import { simulations } from '../../../engine/simulations';
 import { sameExceptTime } from '../../../engine/timeline/checkpoints';
 import { entryOf } from '../../../kernel/records';
 import { LoadedLab } from '../../../lab/catalogue';
+import { featuresOf } from '../../../lab/format/features';
 import type { LabFiles } from '../../../lab/format/files';
 import type { Lab } from '../../../lab/format/model';
 import { LabError } from '../../../lab/format/problem';
@@ -24,11 +25,12 @@ import type { Language } from '../../../text/translated';
 import type { World } from '../../../world/world';
 import { builtIn, findBuiltInLab } from '../built-in';
 import type { Vocabulary } from '../editor/completion';
-import { SEED, uniqueId, valuesIn } from '../lab-yaml';
+import { fieldsOf, SEED, uniqueId, valuesIn } from '../lab-yaml';
 import { type Step, stepsOf } from '../script-text';
 import { DRAFT_ID, gradableLab, setupOnlyLab } from './partial-lab';
+import { proposePromises } from './promises';
 import type { Proposal, Tolerated } from './proposal';
-import { propose } from './proposals';
+import { propose, solvedBy } from './proposals';
 import { Recorder } from './recorder';
 import { recordingToScript } from './recording-to-script';
 import { evaluate, type GoalTest, type Test, testGoals, type Value } from './tester';
@@ -153,12 +155,19 @@ export class Sandbox {
     const asked = new Set(
       this.#lab?.expressions.flatMap(({ path, formula }) => (path[0] === 'goals' ? formula.source : [])),
     );
+    for (const { probe } of this.#lab?.goals.flatMap(({ checks }) => checks) ?? [])
+      if (probe) asked.add(`${probe.machine}# ${probe.run}`);
     const isNew = ({ name, checks, invariant }: Proposal) =>
       invariant
         ? !this.#lab?.goals.some(({ id }) => id === uniqueId(name, []))
-        : checks.some(({ holds }) => !asked.has(holds));
+        : checks.some(({ holds, succeeds = holds }) => !asked.has(holds) && !asked.has(succeeds));
     const tolerated = this.#start ? await proposeTolerated(this.#start.world, steps) : [];
-    return { steps, proposals: all.filter(isNew), tolerated };
+
+    const { format = 1, promises: written } = fieldsOf(this.#files['lab.yaml']);
+    const lacksPromises = featuresOf({ format: Number(format) }).promises && !written && all.length > 0;
+    const promises =
+      this.#start && lacksPromises ? await proposePromises(await solvedBy(steps, this.#start.world), all) : [];
+    return { steps, proposals: [...all.filter(isNew), ...promises], tolerated };
   }
 
   async test(expression: string): Promise<Test> {
