@@ -1,6 +1,6 @@
 # Access control lists: an account that can read the whole cluster and change nothing.
 id: acl
-format: 9
+format: 10
 enforcesLabels: false
 exercise: ex05
 title:
@@ -229,14 +229,12 @@ exam:
       - within: 15
         holds: "!('node1.example.com' in machines.node4.cluster.standby) && runs('web') != ''"
         text: {ko: 아무것도 바뀌지 않습니다., en: Nothing changes.}
+
+promises:
   - id: node4-off
-    title: {ko: node4의 전원이 꺼집니다., en: node4 loses power.}
-    weight: 1
-    do: [{powerOff: node4}]
-    expect:
-      - within: 45
-        probe: {machine: node1, user: cluster-monitor, run: crm_mon -1, shows: 'web.*Started'}
-        text: {ko: cluster-monitor가 node1에서 상태를 확인할 수 있습니다., en: cluster-monitor can read the status on node1.}
+    succeeds: cluster-monitor@node1-3$ crm_mon -1 | grep 'web.*Started'
+    under: [power-off]
+    on: [node4]
 
 symptoms:
   - {at: start, machine: node4, run: id cluster-monitor, shows: no such user}

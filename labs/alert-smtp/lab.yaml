@@ -1,6 +1,6 @@
 # The cluster reports its events to root by email.
 id: alert-smtp
-format: 9
+format: 10
 enforcesLabels: false
 exercise: ex06
 title:
@@ -141,6 +141,12 @@ exam:
       - within: 30
         holds: machines.node3.alerts.mail.contains("Node 'node1.example.com' is now 'lost'")
         text: {ko: node3의 root도 메일을 받습니다., en: root on node3 receives an email too.}
+
+promises:
+  - id: restart
+    weight: 0
+    keepsGoals: [agent, mail]
+    under: [restart]
 
 symptoms:
   - {at: end, machine: node4, run: pcs cluster stop node2.example.com; sleep 5; mail -H, shows: is now 'lost'}

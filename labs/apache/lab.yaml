@@ -1,6 +1,6 @@
 # A second web service, with its page on a shared volume, beside one that must keep running.
 id: apache
-format: 9
+format: 10
 exercise: ex12
 title:
   ko: 아파치 서비스
@@ -29,7 +29,7 @@ goals:
         holds: "'httpd' in machines.$node.packages"
         otherwise: {ko: $node에 httpd가 설치되어 있지 않습니다., en: httpd is not installed on $node.}
       - each: *nodes
-        holds: allows('$node', '192.168.90.140', 80)
+        admits: {machine: $node, from: 192.168.90.140, port: 80}
         otherwise: {ko: $node의 방화벽이 지금 또는 재부팅 뒤에 HTTP를 막습니다., en: 'The firewall of $node blocks HTTP, now or after a reboot.'}
       - each: *nodes
         # The unit may be active where the cluster runs it as web_srv.
@@ -93,7 +93,7 @@ goals:
     settling: '!idle'
     checks:
       - running: ha_httpd
-      - servedAt: &old-page {address: 'http://192.168.90.210/', from: node4, shows: Hello Pacemaker}
+      - servedAt: {address: 'http://192.168.90.210/', from: node4, shows: Hello Pacemaker}
 
   - id: fencing
     guard: true
@@ -277,29 +277,6 @@ hints:
     command: {machine: runs(Filesystem), type: echo "Hello ApACHE" > /var/www/html/index.html}
 
 exam:
-  - id: power
-    title: {ko: node1의 전원이 꺼집니다., en: node1 loses power.}
-    weight: 1
-    do:
-      # It doesn't rejoin after its fencing, so that the group stays where it went.
-      - run: {machine: node1, command: pcs cluster disable; sync}
-      - powerOff: node1
-    expect:
-      - within: 60
-        servedAt: *page
-        text: {ko: 다른 노드가 같은 주소로 같은 페이지를 제공합니다., en: Another node serves the same page at the same address.}
-      - within: 60
-        servedAt: *old-page
-        text: {ko: 기존 서비스도 응답합니다., en: The existing service answers too.}
-  - id: crash
-    title: {ko: node1의 httpd 프로세스를 모두 강제 종료합니다., en: Every httpd process on node1 is killed.}
-    weight: 1
-    do:
-      - run: {machine: node1, command: pkill -9 httpd}
-    expect:
-      - within: 90
-        servedAt: *page
-        text: {ko: 모니터가 장애를 감지하고 서버를 다시 시작합니다., en: The monitor detects the failure and the server is restarted.}
   - id: apart
     title: {ko: node2만 남기고 다른 노드를 대기 상태로 바꿉니다., en: Every node but node2 is put in standby.}
     weight: 1
@@ -327,6 +304,15 @@ exam:
     always:
       holds: size(['node1', 'node2', 'node3'].filter(n, size(machines[n].mounted) > 0)) <= 1
       text: {ko: 볼륨이 두 노드에 동시에 마운트되지 않습니다., en: The volume is never mounted on two nodes.}
+
+promises:
+  - id: power
+    weight: 2
+    served: 192.168.90.254
+    oneHolder: 192.168.90.254
+    succeeds: node4# curl -fsSm 3 192.168.90.254 | grep 'Hello ApACHE' && curl -fsSm 3 192.168.90.210 | grep 'Hello Pacemaker'
+    under: [power-off, kill]
+    within: 90
 
 symptoms:
   - {at: end, machine: node4, run: 'curl -s http://192.168.90.210/', shows: Hello Pacemaker}

@@ -1,6 +1,6 @@
 # A bond is only redundant if it notices a dead link, so the goals pull each cable in a copy.
 id: bonded-link
-format: 9
+format: 10
 title: {ko: 케이블 두 개를 묶는 본딩, en: A bonded link}
 duration: 20
 difficulty: intermediate
@@ -52,7 +52,7 @@ goals:
     settling: '!idle'
     checks:
       - {each: [node1], probe: *mode, otherwise: *no-bond}
-      - takesOver: &either {resource: apache, on: all}
+      - takesOver: {resource: apache, on: all}
 
   - id: safe
     guard: true
@@ -97,25 +97,20 @@ exam:
     weight: 1
     do: [{unplug: node1 eth1}, {unplug: node2 eth1}, {wait: 20}, {plug: node1 eth1}, {plug: node2 eth1}, {wait: 5}, {unplug: node1 eth2}, {unplug: node2 eth2}]
     expect:
-      - &served
-        within: 20
+      - within: 20
         servedAt: {address: 'http://192.168.90.200/', from: host}
         text: {ko: 웹 사이트가 응답합니다., en: The website answers.}
     always:
       holds: size(machines.node1.cluster.members) == 2
       text: {ko: 두 노드 모두 멤버로 남습니다., en: Both nodes remain members.}
+
+promises:
   - id: reboot-eth1
-    title: {ko: 두 노드를 재부팅한 뒤 eth1의 스위치가 고장 납니다., en: 'Both nodes reboot, and then the switch of eth1 fails.'}
-    weight: 1
-    do: [{reboot: node1}, {wait: 90}, {reboot: node2}, {wait: 90}, {unplug: node1 eth1}, {unplug: node2 eth1}]
-    expect: &unharmed
-      - *served
-      - {within: 20, takesOver: *either, text: {ko: 어느 노드든 서비스를 넘겨받을 수 있습니다., en: Either node can take over.}}
-  - id: reboot-eth2
-    title: {ko: 두 노드를 재부팅한 뒤 eth2의 스위치가 고장 납니다., en: 'Both nodes reboot, and then the switch of eth2 fails.'}
-    weight: 1
-    do: [{reboot: node1}, {wait: 90}, {reboot: node2}, {wait: 90}, {unplug: node1 eth2}, {unplug: node2 eth2}]
-    expect: *unharmed
+    weight: 2
+    served: 192.168.90.200
+    staysUp: [node1, node2]
+    under: [uplink]
+    within: 20
 
 symptoms:
   - {at: start, machine: node2, run: cat /proc/net/bonding/bond0, shows: 'Active Slave: eth1\nMII Status: up\nMII Polling Interval \(ms\): 0'}

@@ -1,5 +1,5 @@
 id: break-mirror
-format: 9
+format: 10
 title:
   ko: "무너뜨리기: 사라진 주문"
   en: "Break it: the missing order"
@@ -96,18 +96,10 @@ hints:
       en: Clear all faults, power on any node that is off, and let the clock run until it has joined.
     do: *run
 
-exam:
+promises:
   - id: search
-    title:
-      ko: "탐색: 링크가 끊어진 뒤 노드의 전원이 끊깁니다."
-      en: "Search: a link is cut, and then a node loses power."
     weight: 2
-    expect:
-      - withstands: [link, power-off]
-        text:
-          ko: 시도한 어느 시점에도 피해가 없습니다. 다른 장애는 탐색하지 않았습니다.
-          en: No harm at any moment that was tried. Other faults were not searched.
-      # The search cuts the link only under the present primary.
-      - each: [node1, node2]
-        holds: "'fence-peer' in machines.$node.drbd.options.r0 && machines.$node.drbd.options.r0.fencing.startsWith('resource-')"
-        text: {ko: $node에 펜싱 정책과 핸들러가 있습니다., en: $node has a fencing policy and its handler.}
+    served: website
+    keepsWrites: website
+    under: [link]
+    underBoth: [link, power-off]

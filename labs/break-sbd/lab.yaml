@@ -1,5 +1,5 @@
 id: break-sbd
-format: 9
+format: 10
 title:
   ko: "무너뜨리기: 읽지 못한 메시지"
   en: "Break it: the unread message"
@@ -82,14 +82,9 @@ hints:
       en: Clear all faults, power on any node that is off, and let the clock run until it has joined.
     do: *run
 
-exam:
+promises:
   - id: search
-    title:
-      ko: "탐색: 스토리지 경로가 끊어진 뒤 corosync가 강제 종료됩니다."
-      en: "Search: a storage path is cut, and then corosync is killed."
     weight: 2
-    expect:
-      - withstands: [storage-path, corosync]
-        text:
-          ko: 시도한 어느 시점에도 피해가 없습니다. 다른 장애는 탐색하지 않았습니다.
-          en: No harm at any moment that was tried. Other faults were not searched.
+    served: vip
+    oneHolder: vip
+    underBoth: [storage-path, corosync]

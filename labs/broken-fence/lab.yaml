@@ -1,6 +1,6 @@
 # Fencing was set up well, and then a password was changed.
 id: broken-fence
-format: 9
+format: 10
 enforcesLabels: false
 exercise: quorum5
 title:
@@ -72,34 +72,17 @@ hints:
       en: The cluster does not restart a node whose fencing was confirmed manually. Fencing it now powers it on.
     command: {machine: node1, type: pcs stonith fence node3.example.com}
 
-exam:
+promises:
   - id: again
-    title: {ko: node2가 고립됩니다., en: node2 is isolated.}
-    weight: 1
-    do: [{fault: {kind: split, network: internal, island: [node2]}}]
-    expect:
-      - within: 60
-        holds: machines.node1.cluster.offline == ['node2.example.com'] && machines.node1.cluster.quorate
-        text: {ko: node2는 멤버에서 빠집니다., en: node2 is no longer a member.}
-      - within: 60
-        running: web
-        text: {ko: web은 계속 실행됩니다., en: web keeps running.}
-  - id: dead
-    title: {ko: node3의 커널이 멈춥니다., en: The kernel of node3 hangs.}
-    weight: 1
-    do: [{fault: {kind: power, machine: node3, action: freeze}}]
-    expect:
-      - within: 180
-        holds: size(machines.node1.cluster.online) == 3
-        text: {ko: 'node3은 펜싱되고, 다시 시작하여 멤버가 됩니다.', en: 'node3 is fenced, boots, and is a member again.'}
+    weight: 2
+    served: web
+    oneHolder: web
+    fencedBy: stonith
+    under: [split, freeze]
+    within: 60
   - id: reboot
-    title: {ko: 모든 노드가 차례로 재부팅됩니다., en: Every node reboots in turn.}
-    weight: 1
-    do: [{reboot: node1}, {wait: 90}, {reboot: node2}, {wait: 90}, {reboot: node3}, {wait: 90}]
-    expect:
-      - within: 30
-        fenceable: all
-        text: {ko: 여전히 모든 노드를 펜싱할 수 있습니다., en: Every node can still be fenced.}
+    keepsGoals: [device]
+    under: [restart]
 
 symptoms:
   - {at: start, machine: node1, run: crm_mon -1, shows: 'node3.example.com: UNCLEAN \(offline\)'}

@@ -1,6 +1,6 @@
 # The environment of the course: four virtual machines on an empty host.
 id: building
-format: 9
+format: 10
 enforcesLabels: false
 exercise: ex00
 title:
@@ -321,22 +321,18 @@ hints:
         echo "<network><name>storage</name><ip address='192.168.100.1' netmask='255.255.255.0'></ip></network>" > storage-network.xml && virsh net-define storage-network.xml; virsh net-start storage; virsh net-autostart storage
 
 exam:
-  - id: guests-reboot
-    title: {ko: 네 가상 머신이 모두 재부팅됩니다., en: All four machines reboot.}
-    weight: 1
-    do: [{reboot: node1}, {reboot: node2}, {reboot: node3}, {reboot: node4}]
-    expect: &back
-      - within: 120
-        holds: "['1', '2', '3', '4'].all(i, machines['node' + i].running && '192.168.90.1' + i + '0' in machines['node' + i].addresses.eth1)"
-        text: {ko: 네 노드가 모두 자기 주소로 자동 복귀합니다., en: All four come back at their addresses on their own.}
-      - within: 120
-        holds: "['node1', 'node2', 'node3', 'node4'].all(n, machines[n].hostname == n + '.example.com' && synchronized(n))"
-        text: {ko: 호스트 이름이 유지되고 시간이 동기화됩니다., en: 'They keep their host names, and their clocks are synchronized.'}
   - id: host-reboots
     title: {ko: 호스트가 재부팅됩니다., en: The host reboots.}
     weight: 1
     do: [{reboot: host}]
-    expect: *back
+    expect:
+      - {within: 120, holds: "['1', '2', '3', '4'].all(i, machines['node' + i].running && '192.168.90.1' + i + '0' in machines['node' + i].addresses.eth1)", text: {ko: 네 노드가 모두 자기 주소로 자동 복귀합니다., en: All four come back at their addresses on their own.}}
+      - {within: 120, holds: "['node1', 'node2', 'node3', 'node4'].all(n, machines[n].hostname == n + '.example.com' && synchronized(n))", text: {ko: 호스트 이름이 유지되고 시간이 동기화됩니다., en: "They keep their host names, and their clocks are synchronized."}}
+
+promises:
+  - id: guests-reboot
+    keepsGoals: [addresses, names, time]
+    under: [restart]
 
 symptoms:
   - {at: start, machine: host, run: virsh list, shows: 'virsh: command not found'}

@@ -1,6 +1,6 @@
 # The first exercise of the course: three of four fresh machines become a cluster.
 id: cluster-lab
-format: 9
+format: 10
 enforcesLabels: false
 exercise: ex01
 title:
@@ -124,10 +124,9 @@ goals:
       - each: *nodes
         holds: machines.$node.units.firewalld.active && machines.$node.units.firewalld.enabled
         otherwise: {ko: $node에서 firewalld가 지금 또는 재부팅 뒤에 실행되지 않습니다., en: firewalld is not both running and enabled on $node.}
-      - each: *nodes
-        holds: >-
-          allows('$node', '$node' == 'node1' ? '192.168.90.120' : '192.168.90.110', 2224)
-        otherwise: {ko: $node의 방화벽이 지금 또는 재부팅 뒤에 클러스터 통신을 막습니다., en: 'The firewall of $node blocks cluster traffic, now or after a reboot.'}
+      - admits: {machine: node1, from: 192.168.90.120, port: 2224}
+      - each: [node2, node3]
+        admits: {machine: $node, from: 192.168.90.110, port: 2224}
       - each: *nodes
         holds: machines.$node.units.pacemaker.enabled
         otherwise: {ko: $node 노드가 부팅할 때 클러스터가 시작되지 않습니다., en: The cluster does not start at boot on $node.}
@@ -286,38 +285,15 @@ hints:
     diagnosis: {ko: pcs cluster enable --all은 모든 노드에서 corosync와 pacemaker의 자동 시작을 설정합니다., en: pcs cluster enable --all enables corosync and pacemaker on every node.}
     command: {machine: node1, type: pcs cluster enable --all}
 
-exam:
+promises:
   - id: node2-power
-    title: {ko: node2의 전원이 30초 동안 꺼집니다., en: node2 loses power for 30 seconds.}
-    weight: 1
-    do: [{powerOff: node2}, {wait: 30}, {powerOn: node2}]
-    always:
-      holds: machines.node1.cluster.quorate && machines.node3.cluster.quorate
-      text: {ko: node1과 node3이 쿼럼을 유지합니다., en: node1 and node3 keep quorum.}
-    expect:
-      - within: 120
-        holds: size(machines.node1.cluster.online) == 3
-        text: {ko: node2가 자동으로 다시 Online이 됩니다., en: node2 rejoins on its own.}
-  - id: node3-cut
-    title: {ko: node3의 eth1 케이블이 빠집니다., en: The cable of eth1 on node3 is unplugged.}
-    weight: 1
-    do: [{unplug: node3 eth1}]
-    expect:
-      - within: 30
-        holds: machines.node1.cluster.quorate && machines.node2.cluster.quorate && size(machines.node1.cluster.members) == 2
-        text: {ko: node1과 node2는 쿼럼을 유지합니다., en: node1 and node2 keep quorum.}
-      - within: 30
-        holds: '!machines.node3.cluster.quorate'
-        text: {ko: node3은 쿼럼을 잃습니다., en: node3 loses quorum.}
+    weight: 2
+    keepsQuorum: true
+    under: [power-off, isolate]
+    within: 30
   - id: cold-restart
-    title: {ko: 세 노드가 동시에 재시작됩니다., en: All three nodes restart at once.}
-    weight: 1
-    do: [{reset: node1}, {reset: node2}, {reset: node3}]
-    expect:
-      - each: *nodes
-        within: 120
-        holds: size(machines.$node.cluster.online) == 3 && machines.$node.hostname == '$node.example.com'
-        text: {ko: $node 노드가 자기 이름으로 클러스터에 복귀합니다., en: $node rejoins under its own name.}
+    keepsGoals: [network, names, keys, password, online, link]
+    under: [restart]
 
 symptoms:
   - {at: start, machine: node1, run: pcs status, shows: 'pcs: command not found'}

@@ -1,6 +1,6 @@
 # The replication link fails while corosync's doesn't, so node fencing protects nothing.
 id: drbd-split-brain
-format: 9
+format: 10
 title:
   ko: DRBD 스플릿 브레인
   en: DRBD split brain
@@ -39,8 +39,8 @@ goals:
       ko: 두 노드가 지금도, 재부팅한 뒤에도 복제 연결을 받아들입니다.
       en: Both nodes accept the replication link, now and after a reboot.
     checks:
-      - holds: allows('node1', '192.168.90.120', 7788) && allows('node2', '192.168.90.110', 7788)
-        otherwise: {ko: 상대의 DRBD가 접속할 수 없는 노드가 있습니다., en: One of the nodes doesn't let its peer's DRBD connect.}
+      - admits: {machine: node1, from: 192.168.90.120, port: 7788}
+      - admits: {machine: node2, from: 192.168.90.110, port: 7788}
 
   - id: recover
     text:
@@ -261,6 +261,14 @@ exam:
       - within: 70
         servedAt: {address: 'http://192.168.90.200/orders/2001', from: host, shows: table}
         text: {ko: 다른 노드가 그동안 받은 주문까지 제공합니다., en: 'The other node takes over, with the order that was taken meanwhile.'}
+
+promises:
+  - id: restart
+    weight: 0
+    served: 192.168.90.200
+    keepsWrites: 192.168.90.200
+    keepsGoals: [prevent]
+    under: [restart]
 
 symptoms:
   - {at: start, machine: node2, run: drbdadm status, shows: 'disk:UpToDate\s+node1.example.com connection:Connecting'}

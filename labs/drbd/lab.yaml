@@ -1,6 +1,6 @@
 # A mirror that was switched by hand is handed over to Pacemaker.
 id: drbd
-format: 9
+format: 10
 title:
   ko: Pacemaker로 DRBD 관리하기
   en: DRBD under Pacemaker
@@ -190,19 +190,6 @@ hints:
     command: {machine: node1, type: pcs property set stonith-enabled=true}
 
 exam:
-  - id: power
-    title: {ko: 주문을 받은 직후 Primary의 전원이 꺼집니다., en: The Primary loses power right after taking an order.}
-    weight: 1
-    do:
-      - run: {machine: runs(website), command: echo '1 table for Seo' > /var/www/html/orders/2001 && sync}
-      - powerOff: runs(website)
-    expect:
-      - within: 60
-        servedAt: {address: 'http://192.168.90.200/orders/2001', from: host, shows: table}
-        text: {ko: 다른 노드가 그 주문을 제공합니다., en: The other node serves that order.}
-      - within: 100
-        holds: "['node1', 'node2'].all(n, 'r0' in machines[n].drbd.replicating)"
-        text: {ko: 펜싱된 노드가 돌아와 다시 동기화됩니다., en: The fenced node returns and catches up.}
   - id: secondary
     title: {ko: Secondary의 DRBD가 중지됩니다., en: DRBD is taken down on the Secondary.}
     weight: 1
@@ -211,10 +198,15 @@ exam:
       - within: 150
         holds: "['node1', 'node2'].all(n, 'r0' in machines[n].drbd.replicating)"
         text: {ko: 클러스터가 이를 감지하고 복제를 다시 시작합니다., en: 'The cluster notices, and replication resumes.'}
-  - id: stress
-    title: {ko: 서비스를 옮기고 네트워크를 분할합니다., en: 'The service is moved, and the network splits.'}
-    weight: 1
-    expect: [{survives: [move, split, dependency], text: {ko: 서비스와 데이터에 문제가 없습니다., en: The service and its data survive.}}]
+
+promises:
+  - id: power
+    weight: 2
+    served: 192.168.90.200
+    oneHolder: 192.168.90.200
+    keepsWrites: 192.168.90.200
+    under: [power-off, split]
+    within: 60
 
 symptoms:
   - {at: start, machine: node1, run: drbdadm status, shows: 'r0 role:Secondary'}

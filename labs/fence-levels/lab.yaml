@@ -1,6 +1,6 @@
 # A BMC loses power together with its server, so the PDUs must be able to fence it too.
 id: fence-levels
-format: 9
+format: 10
 title:
   ko: "펜싱 레벨: BMC도 함께 꺼질 때"
   en: "Fencing levels: when the BMC dies too"
@@ -143,15 +143,6 @@ hints:
         pcs stonith level add 2 $n resource(fence_apc ip=10.0.0.21) resource(fence_apc ip=10.0.0.22); done
 
 exam:
-  - id: power
-    title: {ko: web을 실행하는 서버가 BMC와 함께 전원을 잃습니다., en: 'The server that runs web loses power, and so does its BMC.'}
-    weight: 1
-    do: [{powerOff: runs(web)}]
-    expect:
-      - &served
-        within: 120
-        servedAt: {address: 192.168.90.200, from: host}
-        text: {ko: 남은 노드가 가상 IP를 제공합니다., en: The remaining node serves the virtual IP.}
   - id: alone
     title: {ko: 두 서버가 차례로 전원을 잃습니다., en: Each server in turn loses power.}
     weight: 1
@@ -165,7 +156,10 @@ exam:
     do:
       - fault: {kind: fence, machine: runs(web), state: fails}
       - fault: {kind: power, machine: runs(web), action: freeze}
-    expect: [*served]
+    expect:
+      - within: 120
+        servedAt: {address: 192.168.90.200, from: host}
+        text: {ko: 남은 노드가 가상 IP를 제공합니다., en: The remaining node serves the virtual IP.}
     always:
       holds: "!['node1', 'node2'].all(n, '192.168.90.200' in machines[n].addresses.eth1)"
       text: {ko: 두 노드가 가상 IP를 동시에 갖지 않습니다., en: The virtual IP is never on both nodes.}
@@ -214,6 +208,12 @@ exam:
       - run: {machine: node1, command: &only-b 'for device in 11 12 21; do iptables -I OUTPUT -d 10.0.0.$device -j REJECT; done'}
       - run: {machine: node2, command: *only-b}
     expect: *unconfirmed
+
+promises:
+  - id: power
+    served: 192.168.90.200
+    oneHolder: 192.168.90.200
+    under: [power-off]
 
 symptoms:
   - {at: start, machine: node1, run: pcs status, shows: 'web.*Started node1'}

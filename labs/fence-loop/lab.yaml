@@ -1,6 +1,6 @@
 # Two nodes that can't reach each other take turns fencing each other.
 id: fence-loop
-format: 9
+format: 10
 title:
   ko: 펜스 루프
   en: A fence loop
@@ -46,10 +46,9 @@ goals:
       en: The nodes can reach each other for good, and both are online.
     settling: &joining size(machines.node1.cluster.members) == 2 && (!idle || size(machines.node1.cluster.online) < 2)
     checks:
+      - admits: {machine: node1, from: 192.168.90.120, port: 2224}
+      - admits: {machine: node2, from: 192.168.90.110, port: 2224}
       - each: &nodes [node1, node2]
-        holds: allows('$node', '192.168.90.110', 2224) && allows('$node', '192.168.90.120', 2224)
-        otherwise: {ko: $node 노드가 지금 또는 재부팅한 뒤에 클러스터의 트래픽을 받지 않습니다., en: "$node doesn't accept the cluster's traffic, now or after a reboot."}
-      - each: *nodes
         holds: size(machines.$node.cluster.online) == 2
         otherwise: {ko: $node에서 두 노드가 모두 온라인으로 보이지 않습니다., en: "$node doesn't see both nodes online."}
       - reviewed: [firewall-not-permanent]
@@ -152,10 +151,12 @@ exam:
     title: {ko: 노드 사이의 링크가 다시 끊어집니다., en: The link between the nodes fails again.}
     weight: 2
     expect: [{survives: [split], text: {ko: 한 노드만 한 번 펜싱되고 사이트는 계속 동작합니다., en: 'One node is fenced once, and the site goes on.'}}]
+
+promises:
   - id: power
-    title: {ko: 한 노드의 전원이 꺼집니다. 이어서 두 노드가 함께 정전을 겪습니다., en: 'One node loses power; then both do.'}
-    weight: 1
-    expect: [{survives: [power-off, cold-restart], text: {ko: 사이트가 저절로 돌아옵니다., en: The site returns by itself.}}]
+    served: web
+    oneHolder: web
+    under: [power-off, restart]
 
 symptoms:
   - {at: start, machine: node2, run: pcs quorum config, shows: 'wait_for_all: 0'}

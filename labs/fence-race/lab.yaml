@@ -1,6 +1,6 @@
 # Two nodes that lose contact both keep quorum, so fencing must pick the survivor.
 id: fence-race
-format: 9
+format: 10
 enforcesLabels: false
 exercise: quorum1
 title:
@@ -110,6 +110,15 @@ exam:
       - within: 180
         mayRun: {resource: web, on: node2}
         text: {ko: node2가 web을 넘겨받을 수 있습니다., en: node2 may take web over.}
+
+promises:
+  - id: roles
+    weight: 0
+    served: web
+    oneHolder: web
+    staysUp: [node1]
+    under: [split]
+    within: 40
 
 symptoms:
   - {at: start, machine: node1, run: pcs stonith, shows: 'NO stonith devices configured'}

@@ -1,6 +1,6 @@
 # One file system that three nodes write to at once.
 id: gfs2
-format: 9
+format: 10
 enforcesLabels: false
 exercise: san1
 title:
@@ -248,18 +248,6 @@ hints:
       type: pcs resource group add fact(resource('LVM-activate').parents[size(resource('LVM-activate').parents) - 1]) resource(Filesystem)
 
 exam:
-  - id: split
-    title: {ko: node3이 고립된 동안 node1이 파일을 씁니다., en: node1 writes while node3 is isolated.}
-    weight: 1
-    do:
-      - run: {machine: node3, command: echo three > /gfs2-share/exam}
-      - unplug: node3 eth1
-      - wait: 10
-      - run: {machine: node1, command: echo one >> /gfs2-share/exam}
-    expect:
-      - within: 60
-        holds: file('node2', '/gfs2-share/exam') == 'three\none\n'
-        text: {ko: 펜싱이 끝나면 node2가 두 노드가 쓴 내용을 모두 읽습니다., en: 'After the fencing, node2 reads what both nodes wrote.'}
   - id: frozen
     title: {ko: node2의 커널이 멈춥니다., en: The kernel of node2 hangs.}
     weight: 1
@@ -282,6 +270,13 @@ exam:
       - within: 30
         probe: {machine: node1, run: dlm_tool ls, shows: wait fencing}
         text: {ko: DLM이 잠금을 복구하지 않고 펜싱을 기다립니다., en: The DLM waits for the fencing instead of recovering its locks.}
+
+promises:
+  - id: split
+    served: Filesystem directory=/gfs2-share
+    keepsWrites: Filesystem directory=/gfs2-share
+    under: [isolate]
+    within: 70
 
 symptoms:
   - {at: start, machine: node1, run: vgcreate --shared vg_gfs2 /dev/sdd, shows: requires lvmlockd}

@@ -1,6 +1,6 @@
 # A fence device that is Started has only logged in somewhere. Whose power it cuts shows when it is used.
 id: ipmi-fencing
-format: 9
+format: 10
 title: {ko: 처음부터 설정하는 IPMI 펜싱, en: IPMI fencing from scratch}
 duration: 20
 difficulty: intermediate
@@ -76,28 +76,26 @@ hints:
         pcs property set stonith-enabled=true
 
 exam:
-  - id: hang-node1
-    title: {ko: node2를 재부팅한 뒤 node1이 멈춥니다., en: 'node2 reboots, and then node1 hangs.'}
-    weight: 1
-    do: [{reboot: node2}, {wait: 90}, {fault: {kind: power, machine: node1, action: freeze}}]
-    expect:
-      - &served
-        within: 60
-        servedAt: {address: 192.168.90.200, from: host}
-        text: {ko: 가상 IP가 다시 응답합니다., en: The virtual IP answers again.}
-  - id: hang-node2
-    title: {ko: node1을 재부팅한 뒤 node2가 멈춥니다., en: 'node1 reboots, and then node2 hangs.'}
-    weight: 1
-    do: [{reboot: node1}, {wait: 90}, {fault: {kind: power, machine: node2, action: freeze}}]
-    expect: [*served]
   - id: split
     title: {ko: 두 노드 사이가 끊어집니다., en: The nodes lose each other.}
     weight: 1
     do: [{fault: {kind: link, network: internal, from: node1, to: node2, cut: true}}]
-    expect: [*served]
+    expect:
+      - within: 60
+        servedAt: {address: 192.168.90.200, from: host}
+        text: {ko: 가상 IP가 다시 응답합니다., en: The virtual IP answers again.}
     always:
       holds: machines.node1.cluster.running || machines.node2.cluster.running
       text: {ko: 한 노드는 살아남습니다., en: One node survives.}
+
+promises:
+  - id: hang-node1
+    weight: 2
+    served: 192.168.90.200
+    oneHolder: 192.168.90.200
+    fencedBy: fence_ipmilan
+    under: [freeze]
+    within: 60
 
 symptoms:
   - {at: start, machine: node2, run: ping -c1 -W1 10.0.0.11 || echo silent, shows: silent}

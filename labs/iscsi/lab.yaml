@@ -1,6 +1,6 @@
 # One target whose three disks reach four nodes, and come back after a reboot.
 id: iscsi
-format: 9
+format: 10
 enforcesLabels: false
 exercise: ex03
 title: {ko: iSCSI로 디스크 함께 쓰기, en: Share disks over iSCSI}
@@ -80,7 +80,7 @@ goals:
         otherwise: {ko: 현재 타깃 설정이 저장되어 있지 않습니다., en: The current target configuration is not saved.}
       - holds: machines.node4.units.target.enabled
         otherwise: {ko: node4에서 target.service가 부팅할 때 시작하지 않습니다., en: target.service is not enabled on node4.}
-      - holds: allows('node4', '192.168.90.110', 3260)
+      - admits: {machine: node4, from: 192.168.90.110, port: 3260}
         otherwise: {ko: node4의 방화벽이 지금 또는 재부팅 뒤에 iSCSI를 막습니다., en: 'The firewall of node4 blocks iSCSI, now or after a reboot.'}
       - each: *nodes
         holds: machines.$node.initiator.automatic && machines.$node.units.iscsi.enabled
@@ -253,7 +253,7 @@ exam:
       - wait: 5
     expect:
       - within: 180
-        holds: &all-disks "['node1', 'node2', 'node3', 'node4'].all(n, size(machines[n].initiator.disks) >= 3)"
+        holds: "['node1', 'node2', 'node3', 'node4'].all(n, size(machines[n].initiator.disks) >= 3)"
         text: {ko: 모든 노드의 세션과 디스크가 자동으로 복구됩니다., en: Every node gets its session and disks back automatically.}
       - within: 180
         probe:
@@ -268,22 +268,15 @@ exam:
           run: for d in /dev/disk/by-id/wwn-0x6001405*; do dd if=/dev/zero of=$d bs=4k count=1 oflag=direct && echo ok; done
           shows: '(ok\n){3}'
         text: {ko: $node에서 디스크에 쓸 수 있습니다., en: $node can write to them.}
+
+promises:
   - id: cut
-    title: {ko: node2의 네트워크가 20초 동안 끊어집니다., en: node2 loses its network for 20 seconds.}
-    weight: 1
-    do: [{unplug: node2 eth1}, {wait: 20}, {plug: node2 eth1}]
-    expect:
-      - within: 60
-        holds: *all-disks
-        text: {ko: node2의 세션이 자동으로 복구됩니다., en: Its session recovers automatically.}
+    keepsGoals: [disks]
+    under: [isolate]
+    on: [node2]
   - id: reset
-    title: {ko: 'node1, node2, node3을 리셋합니다.', en: 'node1, node2 and node3 are reset.'}
-    weight: 1
-    do: [{reset: node1}, {reset: node2}, {reset: node3}]
-    expect:
-      - within: 90
-        holds: *all-disks
-        text: {ko: 각 노드가 부팅하면서 로그인합니다., en: Each of them logs in at boot.}
+    keepsGoals: [luns, acls, disks]
+    under: [restart]
 
 symptoms:
   - {at: start, machine: node4, run: targetcli ls, shows: command not found}

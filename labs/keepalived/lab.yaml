@@ -1,6 +1,6 @@
 # VRRP moves an address without quorum or fencing. That suits a service without state, and no other.
 id: keepalived
-format: 9
+format: 10
 title:
   ko: keepalived와 두 마스터
   en: keepalived and two masters
@@ -30,7 +30,7 @@ goals:
         holds: machines.$node.units.keepalived.active
         otherwise: {ko: $node에서 keepalived가 실행되고 있지 않습니다., en: keepalived isn't running on $node.}
       - &single
-        holds: &one size(['node1', 'node2'].filter(n, machines[n].running && '192.168.90.200' in machines[n].addresses.eth1)) == 1
+        holds: size(['node1', 'node2'].filter(n, machines[n].running && '192.168.90.200' in machines[n].addresses.eth1)) == 1
         otherwise: {ko: 이 주소를 가진 노드가 없거나 둘입니다., en: 'Neither node has the address, or both have it.'}
 
   - id: split
@@ -119,35 +119,19 @@ hints:
     diagnosis: {ko: 두 데이터베이스가 각자 받은 쓰기는 저절로 합쳐지지 않습니다., en: Nothing merges the writes that two databases have each accepted.}
     command: {machine: node1, type: lab answer choose database}
 
-exam:
+promises:
   - id: node1
-    title: {ko: node1의 전원이 꺼집니다., en: node1 loses its power.}
-    weight: 1
-    do: [{powerOff: node1}]
-    expect:
-      - &served
-        within: 15
-        servedAt: {address: 'http://192.168.90.200/', from: host, shows: node}
-        text: {ko: 클라이언트가 웹 사이트에 접속할 수 있습니다., en: Clients reach the website.}
-  - id: node2
-    title: {ko: node2의 케이블이 뽑힙니다., en: The cable of node2 is pulled.}
-    weight: 1
-    do: [{unplug: node2 eth1}]
-    expect: [*served]
+    weight: 2
+    served: 192.168.90.200
+    succeeds: host# curl -fsSm 3 192.168.90.200 | grep 'node[34]'
+    under: [power-off, uplink]
+    within: 15
   - id: boot-node1
-    title: {ko: node1 노드가 재부팅한 뒤 node2의 HAProxy가 중지됩니다., en: 'node1 reboots, and then HAProxy stops on node2.'}
-    weight: 1
-    do: [{reset: node1}, {wait: 60}, {run: {machine: node2, command: systemctl stop haproxy}}]
-    expect: [*served]
-  - id: boot-node2
-    title: {ko: node2 노드가 재부팅한 뒤 node1의 HAProxy가 중지됩니다., en: 'node2 reboots, and then HAProxy stops on node1.'}
-    weight: 1
-    do: [{reset: node2}, {wait: 60}, {run: {machine: node1, command: systemctl stop haproxy}}]
-    expect: [*served]
+    weight: 2
+    served: 192.168.90.200
+    oneHolder: 192.168.90.200
+    under: [kill]
+    within: 15
   - id: power-cut
-    title: {ko: 두 노드가 함께 재부팅합니다., en: Both nodes reboot together.}
-    weight: 1
-    do: [{reset: node1}, {reset: node2}, {wait: 60}]
-    expect:
-      - *served
-      - {within: 15, holds: *one, text: {ko: 한 노드만 주소를 가집니다., en: Only one node has the address.}}
+    keepsGoals: [proxy, serve]
+    under: [restart]

@@ -1,6 +1,6 @@
 # A node that has lost its clients is still a healthy member. ping measures that, and a rule acts on it.
 id: lost-uplink
-format: 9
+format: 10
 title:
   ko: 끊어진 업링크
   en: A lost uplink
@@ -24,7 +24,7 @@ goals:
     checks:
       - holds: size(resources('ocf:pacemaker:ping')) > 0
         otherwise: {ko: 연결 상태를 검사하는 리소스가 없습니다., en: No resource checks connectivity.}
-      - holds: &gateway resources('ocf:pacemaker:ping').exists(r, includes(parameter(r.id, 'host_list'), '192.168.90.1'))
+      - holds: resources('ocf:pacemaker:ping').exists(r, includes(parameter(r.id, 'host_list'), '192.168.90.1'))
         otherwise: {ko: 검사 대상에 192.168.90.1이 없습니다., en: 192.168.90.1 is not among the hosts that it checks.}
       - each: [node1, node2]
         holds: resources('ocf:pacemaker:ping').exists(r, '$node' in r.machines && includes(parameter(r.id, 'host_list'), '192.168.90.1'))
@@ -129,18 +129,6 @@ hints:
     command: *replace-rule
 
 exam:
-  - id: cable
-    title: {ko: web을 실행하는 노드의 eth1 케이블이 뽑힙니다., en: The cable of eth1 is pulled at the node that runs web.}
-    weight: 1
-    do: [{unplug: runs(vip) eth1}]
-    expect:
-      - &served
-        within: 90
-        servedAt: {address: 'http://192.168.90.200/', from: host}
-        text: {ko: 클라이언트가 웹 사이트에 접속할 수 있습니다., en: Clients reach the website.}
-    always: &unfenced
-      holds: machines.node1.running && machines.node2.running
-      text: {ko: 어느 노드도 펜싱되지 않습니다., en: No node is fenced.}
   - id: upstream
     title: {ko: 케이블은 꽂힌 채 두 노드가 차례로 게이트웨이와 끊어집니다., en: 'Each node in turn loses the gateway, while its cable stays plugged in.'}
     weight: 1
@@ -149,8 +137,14 @@ exam:
       - wait: 90
       - fault: {kind: heal}
       - fault: {kind: link, network: internal, from: spare(vip), to: host, cut: true}
-    expect: [*served]
-    always: *unfenced
+    expect:
+      - &served
+        within: 90
+        servedAt: {address: http://192.168.90.200/, from: host}
+        text: {ko: 클라이언트가 웹 사이트에 접속할 수 있습니다., en: Clients reach the website.}
+    always:
+      holds: machines.node1.running && machines.node2.running
+      text: {ko: 어느 노드도 펜싱되지 않습니다., en: No node is fenced.}
   - id: gateway
     title: {ko: 게이트웨이가 ping에만 응답하지 않습니다., en: 'The gateway stops answering pings, and works otherwise.'}
     weight: 1
@@ -160,6 +154,13 @@ exam:
     title: {ko: 각 노드를 차례로 펜싱합니다., en: Each node is fenced in turn.}
     weight: 1
     expect: [{fenceable: all, text: {ko: 펜싱이 여전히 동작합니다., en: Fencing still works.}}]
+
+promises:
+  - id: cable
+    served: 192.168.90.200
+    staysUp: [node1, node2]
+    under: [uplink]
+    within: 90
 
 symptoms:
   - {at: start, machine: node1, run: corosync-cfgtool -s | grep -c LINK, shows: '^2'}

@@ -1,6 +1,6 @@
 # One volume group on a shared disk, owned by one node at a time.
 id: lvm
-format: 9
+format: 10
 enforcesLabels: false
 exercise: ex10
 title:
@@ -272,21 +272,6 @@ hints:
     command: {machine: node3, type: xfs_growfs /ha_sdc}
 
 exam:
-  - id: power
-    title: {ko: 파일을 쓴 뒤 node3의 전원이 나갑니다., en: node3 loses power after a file was written.}
-    weight: 1
-    do:
-      - run: {machine: node3, command: echo kept > /ha_sdc/exam && sync}
-      - powerOff: node3
-      # Else node3 would take the group back as soon as its fencing has switched it on again.
-      - run: {machine: node1, command: pcs node standby node3.example.com}
-    expect:
-      - within: 60
-        holds: "['node1', 'node2'].exists(n, file(n, '/ha_sdc/exam').startsWith('kept'))"
-        text: {ko: 다른 노드에 그 파일이 있습니다., en: Another node has the file.}
-    always: &once
-      holds: size(['node1', 'node2', 'node3'].filter(n, has(lvm(n).vgs.ha_lvm_vg_sdc) && lvm(n).vgs.ha_lvm_vg_sdc.lvs.ha_lvm_lv_sdc.active)) <= 1
-      text: {ko: 볼륨이 두 노드에서 동시에 활성화되지 않습니다., en: The volume is never active on two nodes.}
   - id: boot
     title: {ko: 그룹이 다른 노드에 있는 동안 node3을 재부팅합니다., en: node3 reboots while the group runs elsewhere.}
     weight: 1
@@ -301,13 +286,18 @@ exam:
       - within: 60
         holds: "!lvm('node3').vgs.ha_lvm_vg_sdc.lvs.ha_lvm_lv_sdc.active"
         text: {ko: node3은 부팅할 때 볼륨을 활성화하지 않습니다., en: node3 doesn't activate the volume at boot.}
-    always: *once
-  - id: move
-    title: {ko: 그룹을 각 노드로 옮깁니다., en: The group is moved to each node.}
-    weight: 1
-    expect:
-      - survives: [move]
-        text: {ko: 그룹이 모든 노드에서 시작합니다., en: It starts on every node.}
+    always:
+      holds: size(['node1', 'node2', 'node3'].filter(n, has(lvm(n).vgs.ha_lvm_vg_sdc) && lvm(n).vgs.ha_lvm_vg_sdc.lvs.ha_lvm_lv_sdc.active)) <= 1
+      text: {ko: 볼륨이 두 노드에서 동시에 활성화되지 않습니다., en: The volume is never active on two nodes.}
+
+promises:
+  - id: power
+    weight: 2
+    served: ha_sdc_group
+    oneHolder: ha_sdc_group
+    keepsWrites: ha_sdc_group
+    under: [power-off]
+    within: 60
 
 symptoms:
   - {at: end, machine: node1, run: vgchange -ay ha_lvm_vg_sdc, shows: 'Cannot access VG ha_lvm_vg_sdc with system ID node3'}

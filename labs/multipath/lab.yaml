@@ -1,6 +1,6 @@
 # Multipath is added under a running service. It can't take a disk that is in use, and LVM must be told of the new device.
 id: multipath
-format: 9
+format: 10
 title: {ko: 디스크로 가는 두 번째 경로, en: A second path to the disk}
 duration: 20
 subject: storage
@@ -43,7 +43,7 @@ goals:
         otherwise: {ko: $node의 LVM은 멀티패스 장치에서 볼륨 그룹 data를 찾지 못합니다., en: LVM on $node does not find the volume group data on a multipath device.}
       - running: Filesystem directory=/var/www/html
       - servedAt: {address: 'http://192.168.90.200/', from: host, shows: Served from the shared disk}
-      - takesOver: &anywhere {resource: apache, on: all}
+      - takesOver: {resource: apache, on: all}
 
 hints:
   - goal: sessions
@@ -77,28 +77,18 @@ hints:
       machine: $node
       type: pcs node standby $node; crm_resource --wait; multipath; lvmdevices --adddev /dev/mapper/$(multipath -ll | head -1 | cut -d' ' -f1); pcs node unstandby $node
 
-exam:
+promises:
   - id: internal
-    title: {ko: 스토리지 서버의 eth1 케이블이 뽑힙니다., en: The cable of the storage server's eth1 is pulled.}
-    weight: 1
-    do: [{unplug: node4 eth1}]
-    expect: &unharmed
-      - within: 30
-        probe: {machine: runs(Filesystem), run: dd if=/dev/zero of=/var/www/html/upload count=1 oflag=direct, limit: 10}
-        text: {ko: 디스크에 계속 쓸 수 있습니다., en: The disk still takes writes.}
-      - within: 30
-        takesOver: *anywhere
-        text: {ko: 모든 노드가 남은 경로로 웹 사이트를 제공할 수 있습니다., en: Every node can serve the website over the remaining path.}
-  - id: reboot-internal
-    title: {ko: 모든 노드를 재부팅한 뒤 같은 케이블이 뽑힙니다., en: 'All nodes reboot, and then the same cable is pulled.'}
-    weight: 1
-    do: [{reset: node1}, {reset: node2}, {reset: node3}, {wait: 120}, {unplug: node4 eth1}]
-    expect: *unharmed
-  - id: reboot-storage
-    title: {ko: 모든 노드를 재부팅한 뒤 스토리지 서버의 eth2 케이블이 뽑힙니다., en: "All nodes reboot, and then the cable of the storage server's eth2 is pulled."}
-    weight: 1
-    do: [{reset: node1}, {reset: node2}, {reset: node3}, {wait: 120}, {unplug: node4 eth2}]
-    expect: *unharmed
+    weight: 3
+    served: 192.168.90.200
+    keepsWrites: 192.168.90.200
+    staysUp: [node1, node2, node3]
+    under: [storage-path]
+    within: 40
+  - id: restart
+    weight: 0
+    keepsGoals: [sessions, volume]
+    under: [restart]
 
 symptoms:
   - {at: start, machine: node1, run: lsblk /dev/sdb, shows: /var/www/html}

@@ -1,6 +1,6 @@
 # A database that listens on a virtual IP: colocation and order, without a shared disk.
 id: mysql
-format: 9
+format: 10
 exercise: ex13
 title:
   ko: MySQL 서비스
@@ -28,7 +28,7 @@ goals:
         holds: &installed "'mysql-server' in machines.$node.packages"
         otherwise: &installed-why {ko: $node에 mysql-server가 설치되어 있지 않습니다., en: mysql-server is not installed on $node.}
       - each: [node3]
-        holds: &open allows('$node', '192.168.90.110', 3306)
+        admits: &open {machine: $node, from: 192.168.90.110, port: 3306}
         otherwise: &open-why {ko: $node의 방화벽이 지금 또는 재부팅 뒤에 MySQL을 막습니다., en: 'The firewall of $node blocks MySQL, now or after a reboot.'}
       - each: [node3]
         holds: &not-enabled '!machines.$node.units.mysqld.enabled'
@@ -70,7 +70,7 @@ goals:
       - running: {resource: mysql_srv, on: node3}
       - holds: machines.node3.listening.filter(s, s.endsWith(':3306')) == ['192.168.90.210:3306']
         otherwise: {ko: mysqld는 가상 IP에서만 접속을 받아야 합니다., en: mysqld must listen on the virtual IP only.}
-      - servedAt: &database {address: '192.168.90.210:3306', from: node1}
+      - servedAt: {address: '192.168.90.210:3306', from: node1}
 
   - id: second
     text:
@@ -78,7 +78,7 @@ goals:
       en: node2 can take over.
     checks:
       - {each: [node2], holds: *installed, otherwise: *installed-why}
-      - {each: [node2], holds: *open, otherwise: *open-why}
+      - {each: [node2], admits: *open, otherwise: *open-why}
       - {each: [node2], holds: *not-enabled, otherwise: *not-enabled-why}
       - {each: [node2], probe: *bound, otherwise: *bound-why}
       - holds: >-
@@ -212,20 +212,6 @@ hints:
   - {goal: second, each: [node2], when: *bind-if, nudge: *bind-look, diagnosis: *bind-why, command: *bind-fix}
 
 exam:
-  - id: power
-    title: {ko: node3의 전원이 꺼집니다., en: node3 loses power.}
-    weight: 1
-    do:
-      # It doesn't rejoin after its fencing, so that the service stays where it went.
-      - run: {machine: node3, command: pcs cluster disable; sync}
-      - powerOff: node3
-    expect:
-      - within: 60
-        running: {resource: mysql_srv, on: node2}
-        text: {ko: node2가 서버를 넘겨받습니다., en: node2 takes over the server.}
-      - within: 60
-        servedAt: *database
-        text: {ko: 같은 주소에서 접속을 받습니다., en: It accepts connections at the same address.}
   - id: disable
     title: {ko: mysql_vip를 비활성화합니다., en: mysql_vip is disabled.}
     weight: 1
@@ -246,6 +232,14 @@ exam:
       - within: 30
         holds: runs('mysql_vip') == ''
         text: {ko: MySQL이 없는 노드는 주소를 넘겨받지 않습니다., en: No node without MySQL takes the address.}
+
+promises:
+  - id: power
+    served: 192.168.90.210
+    oneHolder: 192.168.90.210
+    under: [power-off]
+    on: [node2, node3]
+    within: 60
 
 symptoms:
   - {at: start, machine: node3, run: pcs resource create mysql_vip IPaddr2 ip=192.168.90.210, shows: not unique}

@@ -1,6 +1,6 @@
 # An NFS server that fails over with its disk and its address, while its client only has to wait.
 id: nfs-vdo
-format: 9
+format: 10
 enforcesLabels: false
 exercise: ex11
 title:
@@ -54,9 +54,12 @@ goals:
       - each: *nodes
         holds: "'nfs-utils' in machines.$node.packages"
         otherwise: {ko: $node에 nfs-utils가 설치되어 있지 않습니다., en: nfs-utils is not installed on $node.}
-      - each: *nodes
-        holds: "['192.168.90.1', '192.168.90.140', '192.168.90.254'].all(client, allows('$node', client, 2049))"
-        otherwise: {ko: $node의 방화벽이 지금 또는 재부팅 뒤에 192.168.90.0/24의 NFS 클라이언트를 막습니다., en: 'The firewall of $node blocks NFS clients in 192.168.90.0/24, now or after a reboot.'}
+      - each: [node1, node2, node3]
+        admits: {machine: $node, from: 192.168.90.1, port: 2049}
+      - each: [node1, node2, node3]
+        admits: {machine: $node, from: 192.168.90.140, port: 2049}
+      - each: [node1, node2, node3]
+        admits: {machine: $node, from: 192.168.90.254, port: 2049}
       - each: *nodes
         holds: "!machines.$node.units['nfs-server'].enabled"
         otherwise: {ko: $node에서 부팅할 때 systemd가 nfs-server를 시작합니다., en: systemd starts nfs-server at boot on $node.}
@@ -361,32 +364,19 @@ hints:
     command: {machine: node4, type: 'umount -l /mnt/vdo; mount 192.168.90.250:/ /mnt/vdo'}
 
 exam:
-  - id: power
-    title: {ko: node4가 파일을 쓰는 동안 node3의 전원이 꺼집니다., en: node3 loses power while node4 writes.}
-    weight: 1
-    do:
-      # It doesn't rejoin after its fencing, so that another node has to serve.
-      - run: {machine: node3, command: pcs cluster disable; sync}
-      - run: &writing
-          machine: node4
-          command: systemd-run bash -c 'for letter in {a..z}; do printf $letter; sleep 1; done > /mnt/vdo/exam'
-      - wait: 3
-      - powerOff: node3
-    expect:
-      - &whole
-        within: 150
-        holds: file('node4', '/mnt/vdo/exam') == 'abcdefghijklmnopqrstuvwxyz'
-        text: {ko: 쓰기가 이어지고 빠진 데이터가 없습니다., en: 'Writing resumes, and no data is lost.'}
   - id: standby
     title: {ko: node4가 파일을 쓰는 동안 node3을 대기 상태로 바꿨다가 되돌립니다., en: node3 enters and leaves standby while node4 writes.}
     weight: 1
     do:
-      - run: *writing
+      - run: &writing {machine: node4, command: "systemd-run bash -c 'for letter in {a..z}; do printf $letter; sleep 1; done > /mnt/vdo/exam'"}
       - run: {machine: node1, command: pcs node standby node3.example.com --wait=60}
       - wait: 5
       - run: {machine: node1, command: pcs node unstandby node3.example.com}
     expect:
-      - *whole
+      - &whole
+        within: 150
+        holds: file('node4', '/mnt/vdo/exam') == 'abcdefghijklmnopqrstuvwxyz'
+        text: {ko: 쓰기가 이어지고 빠진 데이터가 없습니다., en: "Writing resumes, and no data is lost."}
       - within: 60
         running: {resource: vdo_group, on: node3}
         text: {ko: 그룹이 node3으로 돌아옵니다., en: The group fails back to node3.}
@@ -399,12 +389,15 @@ exam:
       - within: 150
         holds: size(machines.node3.cluster.online) == 3
         text: {ko: node3이 스스로 다시 합류합니다., en: node3 rejoins on its own.}
-  - id: move
-    title: {ko: 그룹을 각 노드로 옮깁니다., en: The group is moved to each node.}
-    weight: 1
-    expect:
-      - survives: [move]
-        text: {ko: 그룹이 모든 노드에서 시작합니다., en: It starts on every node.}
+
+promises:
+  - id: power
+    weight: 2
+    served: vdo_group
+    oneHolder: vdo_group
+    keepsWrites: vdo_group
+    under: [power-off]
+    within: 150
 
 symptoms:
   - {at: end, machine: node4, run: showmount -e 192.168.90.250, shows: /nfs-vdo/export}

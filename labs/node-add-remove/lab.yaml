@@ -1,6 +1,6 @@
 # The second exercise: node4 joins, and node3 leaves and rejoins.
 id: node-add-remove
-format: 9
+format: 10
 enforcesLabels: false
 exercise: ex02
 title:
@@ -30,7 +30,7 @@ goals:
         otherwise: {ko: node4에서 pcsd가 실행 중이 아니거나 부팅할 때 시작되지 않습니다., en: pcsd is not both running and enabled on node4.}
       - holds: machines.node4.units.firewalld.active && machines.node4.units.firewalld.enabled
         otherwise: {ko: node4에서 firewalld가 지금 또는 재부팅 뒤에 실행되지 않습니다., en: firewalld is not both running and enabled on node4.}
-      - holds: allows('node4', '192.168.90.110', 2224)
+      - admits: {machine: node4, from: 192.168.90.110, port: 2224}
         otherwise: {ko: node4의 방화벽이 지금 또는 재부팅 뒤에 클러스터 통신을 막습니다., en: 'The firewall of node4 blocks cluster traffic, now or after a reboot.'}
 
   - id: node4-member
@@ -201,26 +201,14 @@ hints:
     diagnosis: {ko: 노드마다 한 표이므로 예상 투표 수는 4여야 합니다., en: 'Each node has one vote, so four votes should be expected.'}
     command: {machine: node1, type: pcs quorum expected-votes 4}
 
-exam:
+promises:
   - id: node3-off
-    title: {ko: 다시 추가한 node3의 전원이 꺼집니다., en: node3 loses power after rejoining.}
-    weight: 1
-    do: [{powerOff: node3}]
-    always:
-      holds: machines.node1.cluster.quorate && machines.node2.cluster.quorate && machines.node4.cluster.quorate
-      text: {ko: 나머지 세 노드가 4표 중 3표로 쿼럼을 유지합니다., en: The other three keep quorum with 3 of 4 votes.}
-    expect:
-      - within: 30
-        holds: size(machines.node1.cluster.members) == 3 && size(machines.node1.cluster.online) == 3
-        text: {ko: node3을 제외한 새 멤버십이 구성됩니다., en: A new membership forms without node3.}
+    keepsQuorum: true
+    under: [power-off]
+    within: 30
   - id: node4-reboot
-    title: {ko: node4가 재부팅됩니다., en: node4 reboots.}
-    weight: 1
-    do: [{reboot: node4}, {wait: 10}]
-    expect:
-      - within: 120
-        holds: machines.node4.running && size(machines.node1.cluster.online) == 4 && machines.node4.hostname == 'node4.example.com'
-        text: {ko: node4가 자동으로 다시 Online이 됩니다., en: node4 rejoins on its own.}
+    keepsGoals: [node4-ready, four-nodes, votes]
+    under: [restart]
 
 symptoms:
   - {at: start, machine: node4, run: pcs cluster status, shows: 'pcs: command not found'}

@@ -1,6 +1,6 @@
 # A three-node cluster with the fourth machine as its storage, built to survive reboots.
 id: pcs-lab
-format: 9
+format: 10
 enforcesLabels: false
 exercise: ex04
 title: {ko: 'pcs-lab: 스토리지가 있는 클러스터', en: 'pcs-lab: a cluster with its storage'}
@@ -85,7 +85,7 @@ goals:
         otherwise: {ko: 현재 타깃 설정이 저장되어 있지 않습니다., en: The current target configuration is not saved.}
       - holds: machines.node2.units.target.enabled
         otherwise: {ko: node2에서 target.service가 부팅할 때 시작하지 않습니다., en: target.service is not enabled on node2.}
-      - holds: allows('node2', '192.168.90.110', 3260)
+      - admits: {machine: node2, from: 192.168.90.110, port: 3260}
         otherwise: {ko: node2의 방화벽이 지금 또는 재부팅 뒤에 iSCSI를 막습니다., en: 'The firewall of node2 blocks iSCSI, now or after a reboot.'}
       - each: *nodes
         holds: machines.$node.initiator.automatic && machines.$node.units.iscsi.enabled
@@ -272,7 +272,7 @@ exam:
       - wait: 5
     expect:
       - within: 180
-        holds: &all-disks "['node1', 'node3', 'node4'].all(n, size(machines[n].initiator.disks) >= 3)"
+        holds: "['node1', 'node3', 'node4'].all(n, size(machines[n].initiator.disks) >= 3)"
         text: {ko: 모든 노드의 세션과 디스크가 자동으로 복구됩니다., en: Every node gets its session and disks back automatically.}
       - within: 180
         probe:
@@ -280,25 +280,15 @@ exam:
           run: for d in /dev/disk/by-id/wwn-0x6001405*; do dd if=$d bs=4k count=1 iflag=direct | head -1; done
           shows: '(kept\n){3}'
         text: {ko: node1이 재부팅 전에 쓴 내용이 남아 있습니다., en: The disks still hold what node1 wrote before the reboot.}
+
+promises:
   - id: node3-power
-    title: {ko: node3의 전원이 꺼집니다., en: node3 loses power.}
-    weight: 1
-    do: [{powerOff: node3}]
-    expect:
-      - within: 30
-        holds: "['node1', 'node4'].all(n, machines[n].cluster.quorate && size(machines[n].cluster.members) == 2 && size(machines[n].initiator.disks) >= 3)"
-        text: {ko: node1과 node4가 쿼럼과 디스크를 유지합니다., en: node1 and node4 keep quorum and their disks.}
+    keepsQuorum: true
+    under: [power-off]
+    within: 30
   - id: cold-restart
-    title: {ko: 세 노드가 동시에 재시작됩니다., en: All three nodes restart at once.}
-    weight: 1
-    do: [{reset: node1}, {reset: node3}, {reset: node4}]
-    expect:
-      - within: 120
-        holds: *all-disks
-        text: {ko: 각 노드가 부팅하면서 타깃에 로그인합니다., en: Each node logs in to the target at boot.}
-      - within: 120
-        holds: size(machines.node1.cluster.online) == 3
-        text: {ko: 세 노드가 모두 다시 Online이 됩니다., en: All three come back online.}
+    keepsGoals: [luns, acls, disks, cluster]
+    under: [restart]
 
 symptoms:
   - {at: start, machine: node2, run: targetcli ls, shows: 'command not found'}

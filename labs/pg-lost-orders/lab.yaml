@@ -1,6 +1,6 @@
 # The goal is tried with a client: a commit must not return while the standby can't receive it.
 id: pg-lost-orders
-format: 9
+format: 10
 title: {ko: 사라진 주문, en: The orders that vanished}
 duration: 25
 difficulty: advanced
@@ -23,7 +23,7 @@ goals:
     settling: '!idle'
     checks:
       - &replicates
-        probe: &both
+        probe:
           machine: host
           run: |
             sql() { psql -h 192.168.90.$1 -U postgres shop -Atc "$2"; }
@@ -101,65 +101,36 @@ hints:
     diagnosis: {ko: 에이전트가 대기 서버를 포기할 때까지 모든 커밋이 기다립니다., en: Every commit waits until the agent gives up on the standby.}
     command: {machine: node2, type: lab answer cost waits}
 
-# The agent's lock file rightly keeps a primary that died from starting again. The trials blackout and crash allow for that.
+# The agent's lock file rightly keeps a primary that died from starting again. The promises allow for that.
 tolerated: [lost-at-boot, crash-not-recovered]
 
 exam:
-  - id: power
-    title: {ko: 주문을 받은 직후 주 서버의 전원이 꺼집니다., en: The primary loses its power just after an order.}
-    weight: 1
-    do:
-      - wait: 15
-      - run: {machine: host, command: "date +%s%N > /tmp/order; timeout 10 psql -h 192.168.90.200 -U postgres shop -c \"INSERT INTO orders (item) VALUES ('$(cat /tmp/order)')\""}
-      - powerOff: runs(pgsql)
-    expect:
-      - within: 90
-        probe: {machine: host, run: "psql -h 192.168.90.200 -U postgres shop -Atc 'SELECT item FROM orders' | grep -xf /tmp/order"}
-        text: {ko: 새 주 서버에 그 주문이 있습니다., en: The new primary has that order.}
-      - &writable
-        within: 90
-        probe: {machine: host, run: "psql -h 192.168.90.200 -U postgres shop -c \"INSERT INTO orders (item) VALUES ('next')\"", limit: 10}
-        text: {ko: 새 주문을 받습니다., en: New orders are accepted.}
-  - id: blackout
-    title: {ko: 두 노드의 전원이 나갔다 들어온 뒤 예전 주 서버를 재구축합니다., en: 'Both nodes lose their power, and the old primary is then rebuilt.'}
-    weight: 1
-    do:
-      - wait: 15
-      - reset: node1
-      - reset: node2
-      # With the default monitor intervals, the election alone takes two minutes.
-      - wait: 180
-      - run:
-          machine: runs(pgsql)
-          command: >-
-            rm -rf /var/lib/pgsql/data; su - postgres -c 'pg_basebackup -h 192.168.90.200 -D /var/lib/pgsql/data';
-            find /var -name PGSQL.lock -delete; pcs resource cleanup
-    expect:
-      - {within: 90, probe: *both, text: {ko: 새 주문이 두 서버 모두에 도착합니다., en: New orders reach both servers.}}
-      - {within: 40, fenceable: all, text: {ko: 펜싱도 여전히 동작합니다., en: Fencing still works.}}
-  - id: crash
-    title: {ko: 주 서버의 프로세스가 비정상 종료됩니다., en: The primary's processes crash.}
-    weight: 1
-    do: [{wait: 15}, {run: {machine: runs(pgsql), command: pkill -KILL -u postgres}}]
-    expect: [*writable]
-  - id: split
-    title: {ko: 두 노드 사이가 끊어집니다., en: The nodes lose each other.}
-    weight: 1
-    do: [{wait: 15}, {fault: {kind: link, network: internal, from: node1, to: node2, cut: true}}]
-    expect: [*writable]
-    always:
-      holds: "!['node1', 'node2'].all(n, '192.168.90.200' in machines[n].addresses.eth1)"
-      text: {ko: 두 노드가 가상 IP를 동시에 갖지 않습니다., en: The virtual IP is never on both nodes.}
   - id: standby
     title: {ko: 대기 서버가 중지됩니다., en: The standby is stopped.}
     weight: 1
     do: [{run: {machine: runs(pgsql), command: 'pcs node standby $(crm_node -n | tr 12 21)'}}]
-    expect: [*writable]
+    expect:
+      - within: 90
+        probe: {machine: host, run: psql -h 192.168.90.200 -U postgres shop -c "INSERT INTO orders (item) VALUES ('next')", limit: 10}
+        text: {ko: 새 주문을 받습니다., en: New orders are accepted.}
   - id: orders
     title: {ko: 주문이 계속 들어오는 동안 노드가 고립되거나 꺼집니다., en: A node is cut off or loses its power while orders keep coming.}
     weight: 1
     expect:
       - {within: 0, survives: [isolate, power-off], text: {ko: 확정된 주문은 하나도 사라지지 않습니다., en: No confirmed order is lost.}}
+
+promises:
+  - id: power
+    weight: 3
+    served: 192.168.90.200
+    oneHolder: 192.168.90.200
+    keepsWrites: 192.168.90.200
+    under: [power-off, kill, split]
+    within: 90
+  - id: blackout
+    served: 192.168.90.200
+    keepsGoals: [pair, zero]
+    under: [restart]
 
 symptoms:
   - {at: start, machine: host, run: "psql -h 192.168.90.200 -U postgres shop -Atc 'SELECT item FROM orders' > /tmp/rows; grep -cvxFf /tmp/rows /root/receipts", shows: '^7$'}

@@ -1,6 +1,6 @@
 # Both copies have as many rows and the same keys, so only their contents show what diverged.
 id: pg-two-primaries
-format: 9
+format: 10
 title: {ko: 주 서버가 둘, en: Two primaries}
 duration: 30
 difficulty: advanced
@@ -33,7 +33,7 @@ goals:
     checks:
       - holds: size(resource('pgsql').running) == 2 && !resource('pgsql').failed
         otherwise: {ko: 클러스터가 두 노드 모두에서 데이터베이스를 실행하지는 않습니다., en: The cluster does not run the database on both nodes.}
-      - probe: &both
+      - probe:
           machine: host
           run: |
             sql() { psql -h 192.168.90.$1 -U postgres shop -Atc "$2"; }
@@ -76,55 +76,21 @@ hints:
         su - postgres -c 'pg_ctl status -D data; [[ $? = [34] ]] && pg_basebackup -h 192.168.90.200 -D fresh && rm -rf data && mv fresh data && rm -f tmp/PGSQL.lock';
         pcs cluster start --wait; sleep 20
 
-# The agent's lock file rightly keeps a primary that died from starting again. The trials blackout and crash allow for that.
+# The agent's lock file rightly keeps a primary that died from starting again. The promises allow for that.
 tolerated: [lost-at-boot, crash-not-recovered]
 
-exam:
+promises:
   - id: power
-    title: {ko: 주문을 받은 직후 주 서버의 전원이 꺼집니다., en: The primary loses its power just after an order.}
-    weight: 1
-    do:
-      - wait: 15
-      - run: {machine: host, command: "date +%s%N > /tmp/order; timeout 10 psql -h 192.168.90.200 -U postgres shop -c \"INSERT INTO orders (item) VALUES ('$(cat /tmp/order)')\""}
-      - powerOff: runs(pgsql)
-    expect:
-      - within: 90
-        probe: {machine: host, run: "psql -h 192.168.90.200 -U postgres shop -Atc 'SELECT item FROM orders' | grep -xf /tmp/order"}
-        text: {ko: 새 주 서버에 그 주문이 있습니다., en: The new primary has that order.}
-      - &writable
-        within: 90
-        probe: {machine: host, run: "psql -h 192.168.90.200 -U postgres shop -c \"INSERT INTO orders (item) VALUES ('next')\"", limit: 10}
-        text: {ko: 새 주문을 받습니다., en: New orders are accepted.}
+    weight: 3
+    served: 192.168.90.200
+    oneHolder: 192.168.90.200
+    keepsWrites: 192.168.90.200
+    under: [power-off, kill, split]
+    within: 90
   - id: blackout
-    title: {ko: 두 노드의 전원이 나갔다 들어온 뒤 예전 주 서버를 재구축합니다., en: 'Both nodes lose their power, and the old primary is then rebuilt.'}
-    weight: 1
-    do:
-      - wait: 15
-      - reset: node1
-      - reset: node2
-      # With the default monitor intervals, the election alone takes two minutes.
-      - wait: 180
-      - run:
-          machine: runs(pgsql)
-          command: >-
-            rm -rf /var/lib/pgsql/data; su - postgres -c 'pg_basebackup -h 192.168.90.200 -D /var/lib/pgsql/data';
-            find /var -name PGSQL.lock -delete; pcs resource cleanup
-    expect:
-      - {within: 90, probe: *both, text: {ko: 새 주문이 두 서버 모두에 도착합니다., en: New orders reach both servers.}}
-      - {within: 40, fenceable: all, text: {ko: 펜싱도 여전히 동작합니다., en: Fencing still works.}}
-  - id: crash
-    title: {ko: 주 서버의 프로세스가 비정상 종료됩니다., en: The primary's processes crash.}
-    weight: 1
-    do: [{wait: 15}, {run: {machine: runs(pgsql), command: pkill -KILL -u postgres}}]
-    expect: [*writable]
-  - id: split
-    title: {ko: 두 노드 사이가 끊어집니다., en: The nodes lose each other.}
-    weight: 1
-    do: [{wait: 15}, {fault: {kind: link, network: internal, from: node1, to: node2, cut: true}}]
-    expect: [*writable]
-    always:
-      holds: "!['node1', 'node2'].all(n, '192.168.90.200' in machines[n].addresses.eth1)"
-      text: {ko: 두 노드가 가상 IP를 동시에 갖지 않습니다., en: The virtual IP is never on both nodes.}
+    served: 192.168.90.200
+    keepsGoals: [rescue, pair, prevent]
+    under: [restart]
 
 symptoms:
   - {at: start, machine: host, run: "psql -h 192.168.90.200 -U postgres shop -Atc 'SELECT item FROM orders WHERE id = 5001'", shows: toothbrush}

@@ -1,6 +1,6 @@
 # A fixed delay favours a node. priority-fencing-delay favours whichever node runs the database.
 id: priority-fencing
-format: 9
+format: 10
 title:
   ko: 데이터베이스가 있는 노드가 이기게 하기
   en: The node with the database must win
@@ -130,14 +130,13 @@ exam:
       - *cut
     expect: *won
     always: *database
+
+promises:
   - id: power
-    title: {ko: 데이터베이스를 실행하는 노드의 전원이 꺼집니다., en: The node that runs the database loses power.}
-    weight: 1
-    do: [{powerOff: runs(database)}]
-    expect:
-      - within: 60
-        running: database
-        text: {ko: 지연이 지난 뒤 데이터베이스가 복구됩니다., en: The database is recovered after the delay.}
+    served: database
+    oneHolder: database
+    under: [power-off]
+    within: 60
 
 symptoms:
   - {at: start, machine: node1, run: pcs status, shows: 'website.*Started node1[\s\S]*db\s.*Started node2'}

@@ -1,6 +1,6 @@
 # Three nodes can spare one at a time, and only if the other two are fit to take over.
 id: rolling-maintenance
-format: 9
+format: 10
 title:
   ko: 쿼럼과 서비스를 지키는 롤링 유지보수
   en: Rolling maintenance
@@ -121,19 +121,13 @@ hints:
   - {goal: node1, each: *nodes, when: *standby, nudge: *look, diagnosis: *end-standby, command: *unstandby}
   - {goal: node1, when: "!file('node1', '/proc/version').contains('5.14.0-299')", nudge: *uname, diagnosis: *update, command: {machine: node1, type: dnf -y update kernel && pcs node standby --wait && reboot}}
 
-exam:
+promises:
   - id: power
-    title: {ko: web을 실행하는 노드의 전원이 꺼집니다., en: The node that runs web loses power.}
-    weight: 1
-    do: [{powerOff: runs(vip)}]
-    expect:
-      - within: 60
-        servedAt: {address: 'http://192.168.90.200/', from: host}
-        text: {ko: 다른 노드가 웹 사이트를 넘겨받습니다., en: Another node takes over the website.}
-  - id: fencing
-    title: {ko: 각 노드를 차례로 펜싱합니다., en: Each node is fenced in turn.}
-    weight: 1
-    expect: [{fenceable: all, text: {ko: 펜싱이 여전히 동작합니다., en: Fencing still works.}}]
+    weight: 2
+    served: 192.168.90.200
+    fencedBy: stonith
+    under: [power-off]
+    within: 60
 
 symptoms:
   - {at: start, machine: node1, run: pcs status, shows: 'node3: standby[\s\S]*website.*Started node1'}

@@ -1,6 +1,6 @@
 # Scores decide where two colocated resources run when their preferences disagree.
 id: score
-format: 9
+format: 10
 enforcesLabels: false
 exercise: ex08
 title:
@@ -159,14 +159,13 @@ exam:
       - within: 30
         holds: "!('node2.example.com' in machines.node4.cluster.standby) && runs('A') == 'node1' && runs('B') == 'node1'"
         text: {ko: stickiness가 500이므로 두 리소스 모두 node1에 머뭅니다(1100 대 1010)., en: 'With a stickiness of 500, both stay on node1 (1100 against 1010).'}
+
+promises:
   - id: failure
-    title: {ko: node2에서 A에 장애가 발생합니다., en: A fails on node2.}
-    weight: 1
-    do: [{run: {machine: node2, command: crm_resource --resource A --force-stop}}]
-    expect:
-      - within: 70
-        holds: runs('A') != '' && runs('B') == runs('A') && !resource('A').failed && cib('node4', "//lrm_rsc_op[@id='A_last_failure_0']")
-        text: {ko: 모니터가 장애를 감지하고 클러스터가 A를 다시 시작합니다., en: 'The monitor detects the failure, and the cluster restarts A.'}
+    served: A
+    succeeds: node4# test "$(crm_resource -r A -WQ)" = "$(crm_resource -r B -WQ)"
+    under: [kill]
+    within: 70
 
 symptoms:
   - {at: start, machine: node4, run: pcs resource status, shows: 'NO resources configured'}

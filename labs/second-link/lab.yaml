@@ -1,6 +1,6 @@
 # A second corosync link keeps one broken cable from costing a node. It protects nothing else.
 id: second-link
-format: 9
+format: 10
 title:
   ko: 두 번째 Corosync 링크
   en: A second corosync link
@@ -101,51 +101,20 @@ hints:
       en: node1 stays a member over the second link, and the address is still on eth1. Clients can't reach it, but nothing moves.
     command: {machine: node1, type: lab answer predict node1}
 
-exam:
+promises:
   - id: first
-    title: {ko: node2를 재부팅한 뒤 internal에서 두 노드 사이가 끊어집니다., en: 'node2 reboots, and then the nodes lose each other on internal.'}
-    weight: 1
-    do:
-      - reboot: node2
-      - wait: 90
-      - &cut-internal {fault: {kind: link, network: internal, from: node1, to: node2, cut: true}}
-    expect:
-      - &together
-        within: 25
-        holds: size(machines.node1.cluster.online) == 2 && size(machines.node2.cluster.online) == 2
-        text: {ko: 두 노드 모두 멤버로 남습니다., en: Both nodes remain members.}
-  - id: other-node
-    title: {ko: node1을 재부팅한 뒤 internal에서 두 노드 사이가 끊어집니다., en: 'node1 reboots, and then the nodes lose each other on internal.'}
-    weight: 1
-    do: [{reboot: node1}, {wait: 90}, *cut-internal]
-    expect: [*together]
-  - id: second
-    title: {ko: heartbeat에서 두 노드 사이가 끊어집니다., en: The nodes lose each other on heartbeat.}
-    weight: 1
-    do:
-      - &cut-heartbeat {fault: {kind: link, network: heartbeat, from: node1, to: node2, cut: true}}
-    expect: [*together]
+    weight: 3
+    served: 192.168.90.200
+    staysUp: [node1, node2]
+    keepsGoals: [links]
+    under: [link]
+    within: 25
   - id: both
-    title: {ko: 두 링크가 모두 끊어집니다., en: Both links are cut.}
-    weight: 1
-    do: [*cut-internal, *cut-heartbeat]
-    expect:
-      - within: 60
-        holds: machines.node1.cluster.quorate != machines.node2.cluster.quorate
-        text: {ko: 한 노드가 펜싱됩니다., en: One node is fenced.}
-      - &served
-        within: 60
-        servedAt: {address: 'http://192.168.90.200/', from: host}
-        text: {ko: 남은 노드가 웹 사이트를 제공합니다., en: The remaining node serves the website.}
-    always: &once
-      holds: "!['node1', 'node2'].all(n, '192.168.90.200' in machines[n].addresses.eth1)"
-      text: {ko: 두 노드가 가상 IP를 동시에 갖지 않습니다., en: The virtual IP is never on both nodes.}
-  - id: hang
-    title: {ko: web을 실행하는 노드가 멈춥니다., en: The node that runs web hangs.}
-    weight: 1
-    do: [{fault: {kind: power, machine: runs(vip), action: freeze}}]
-    expect: [*served]
-    always: *once
+    weight: 2
+    served: 192.168.90.200
+    oneHolder: 192.168.90.200
+    under: [split, freeze]
+    within: 60
 
 symptoms:
   - {at: start, machine: node1, run: pcs status, shows: 'vip.*Started node1'}

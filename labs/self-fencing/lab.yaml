@@ -1,6 +1,6 @@
 # Without a fence device, an isolated node has to reset itself.
 id: self-fencing
-format: 9
+format: 10
 enforcesLabels: false
 exercise: quorum6
 title:
@@ -112,39 +112,22 @@ hints:
     command: {machine: node1, type: pcs property set no-quorum-policy=stop}
 
 exam:
-  - id: isolated
-    title: {ko: web을 실행하는 노드가 고립됩니다., en: The node that runs web is isolated.}
-    weight: 1
-    do: [{fault: {kind: split, network: internal, island: [runs(web)]}}]
-    expect:
-      - within: 60
-        holds: machines[runs('web')].cluster.quorate
-        text: {ko: web이 다른 노드로 페일오버됩니다., en: web fails over to another node.}
-    always:
-      holds: >-
-        size(['node1', 'node2', 'node3'].filter(n, 'web' in machines[n].cluster.resources
-        && (n + '.example.com') in machines[n].cluster.resources.web.running)) <= 1
-      text: {ko: web이 두 노드에서 동시에 실행되지 않습니다., en: web never runs on two nodes at once.}
-  - id: power
-    title: {ko: web을 실행하는 노드의 전원이 꺼집니다., en: The node that runs web loses power.}
-    weight: 1
-    do: [{powerOff: runs(web)}]
-    expect:
-      - within: 60
-        running: web
-        text: {ko: 워치독 타임아웃이 지난 뒤 web이 페일오버됩니다., en: web fails over after the watchdog timeout.}
   - id: fencing
     title: {ko: 각 노드를 차례로 펜싱합니다., en: Each node is fenced in turn.}
     weight: 1
     expect: [{fenceable: all, text: {ko: 모든 노드가 스스로 리셋됩니다., en: Every node resets itself.}}]
+
+promises:
+  - id: isolated
+    weight: 2
+    served: web
+    oneHolder: web
+    under: [split, power-off]
+    within: 60
   - id: reboot
-    title: {ko: web을 실행하는 노드를 재부팅합니다., en: The node that runs web reboots.}
-    weight: 1
-    do: [{reboot: runs(web)}]
-    expect:
-      - within: 120
-        holds: "['node1', 'node2', 'node3'].all(n, size(machines[n].cluster.online) == 3 && machines[n].units.sbd.active)"
-        text: {ko: 노드가 다시 합류하고 sbd가 실행됩니다., en: 'It rejoins, and sbd is running.'}
+    keepsGoals: [sbd, trust]
+    under: [reboot]
+    on: [node1]
 
 symptoms:
   - {at: start, machine: node1, run: pcs stonith sbd status, shows: 'node1.example.com: YES \|  NO \|  NO'}

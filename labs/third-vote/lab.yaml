@@ -1,6 +1,6 @@
 # Two nodes can't tell a dead peer from a broken link. A quorum device decides for them.
 id: third-vote
-format: 9
+format: 10
 enforcesLabels: false
 exercise: quorum2
 title:
@@ -124,34 +124,16 @@ hints:
     diagnosis: {ko: 기본값인 stop은 쿼럼을 잃은 쪽의 리소스를 중지합니다., en: 'The default, stop, stops the resources of the side that loses quorum.'}
     command: {machine: node1, type: pcs property set no-quorum-policy=stop}
 
-exam:
+promises:
   - id: cut
-    title: {ko: 두 노드 사이의 링크가 끊어집니다., en: The link between the two nodes is cut.}
-    weight: 1
-    do: [{fault: {kind: link, network: internal, from: node1, to: node2, cut: true}}]
-    expect:
-      - within: 40
-        holds: machines.node1.cluster.quorate != machines.node2.cluster.quorate
-        text: {ko: 한쪽만 쿼럼을 유지합니다., en: Only one side keeps quorum.}
-      - within: 40
-        holds: "['node1', 'node2'].all(n, machines[n].cluster.quorate == ('192.168.90.200' in machines[n].addresses.eth1))"
-        text: {ko: 가상 IP는 그쪽에만 있습니다., en: Only that side holds the virtual IP.}
-  - id: node1-off
-    title: {ko: node1의 전원이 꺼집니다., en: node1 loses power.}
-    weight: 1
-    do: [{powerOff: node1}]
-    expect:
-      - within: 40
-        holds: machines.node2.cluster.quorate && '192.168.90.200' in machines.node2.addresses.eth1
-        text: {ko: node2가 쿼럼을 유지하고 가상 IP를 제공합니다., en: node2 keeps quorum and holds the virtual IP.}
+    weight: 2
+    served: 192.168.90.200
+    keepsQuorum: true
+    under: [split, power-off]
+    within: 40
   - id: device-reboots
-    title: {ko: qdevice가 재부팅된 뒤 node2의 전원이 꺼집니다., en: 'qdevice reboots, and then node2 loses power.'}
-    weight: 1
-    do: [{reboot: qdevice}, {wait: 90}, {powerOff: node2}]
-    expect:
-      - within: 40
-        holds: machines.node1.cluster.quorate && '192.168.90.200' in machines.node1.addresses.eth1
-        text: {ko: node1이 쿼럼을 유지하고 가상 IP를 제공합니다., en: node1 keeps quorum and holds the virtual IP.}
+    keepsGoals: [provider, vote]
+    under: [restart]
 
 symptoms:
   - {at: start, machine: node1, run: pcs quorum status, shows: 'Flags: +2Node Quorate'}

@@ -1,6 +1,6 @@
 # Repairing the damage of a split brain, and adding the fencing that would have prevented it.
 id: torn-disk
-format: 9
+format: 10
 enforcesLabels: false
 exercise: san2
 title:
@@ -131,36 +131,14 @@ hints:
       en: After a failed start, the cluster does not try that node again until you clean up the failure.
     command: {machine: node1, type: pcs resource cleanup orders}
 
-exam:
+promises:
   - id: again
-    title: {ko: 두 노드 사이의 통신이 다시 끊어집니다., en: The nodes lose contact again.}
-    weight: 1
-    do: [{fault: {kind: link, network: internal, from: node1, to: node2, cut: true}}]
-    expect:
-      - within: 120
-        holds: "['node1', 'node2'].exists_one(n, machines[n].cluster.quorate)"
-        text: {ko: 한 노드는 펜싱되고 다른 노드만 계속 동작합니다., en: 'One is fenced, and the other continues alone.'}
-      - within: 120
-        holds: "'sdb' in machines.node1.mounted + machines.node2.mounted"
-        text: {ko: 남은 노드가 디스크를 마운트하고 있습니다., en: The survivor has the disk mounted.}
-    always: &once
-      holds: "!('sdb' in machines.node1.mounted && 'sdb' in machines.node2.mounted)"
-      text: {ko: 두 노드가 동시에 마운트하지 않습니다., en: It is never mounted on both nodes.}
-  - id: power
-    title: {ko: orders가 실행되는 노드의 전원이 꺼집니다., en: The node that runs orders loses power.}
-    weight: 1
-    do:
-      # It doesn't rejoin after its fencing, so that the other node has to take over.
-      - run: {machine: runs(Filesystem), command: pcs cluster disable; sync}
-      - powerOff: runs(Filesystem)
-    expect:
-      - within: 90
-        holds: "['node1', 'node2'].exists(n, file(n, '/srv/orders/1002.txt').contains('12 chairs'))"
-        text: {ko: 다른 노드가 주문을 넘겨받습니다., en: The other node takes over the orders.}
-      - within: 90
-        probe: {machine: runs(Filesystem), run: touch /srv/orders/1004.txt}
-        text: {ko: 새 주문을 기록할 수 있습니다., en: A new order can be written.}
-    always: *once
+    weight: 2
+    served: &orders Filesystem directory=/srv/orders
+    oneHolder: *orders
+    keepsWrites: *orders
+    succeeds: runs(Filesystem)# grep '12 chairs' /srv/orders/1002.txt
+    under: [split, power-off]
 
 symptoms:
   - {at: start, machine: node1, run: crm_mon -1, shows: "Couldn't mount device"}

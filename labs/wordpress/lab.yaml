@@ -1,6 +1,6 @@
 # The course's last exercise: a blog and its database on a shared volume.
 id: wordpress
-format: 9
+format: 10
 exercise: ex14
 title:
   ko: '종합문제: WordPress와 MariaDB'
@@ -83,7 +83,7 @@ goals:
         holds: '!machines.$node.units.httpd.enabled && !machines.$node.units.mariadb.enabled'
         otherwise: {ko: $node에서 부팅할 때 systemd가 httpd나 mariadb를 시작합니다., en: systemd starts httpd or mariadb at boot on $node.}
       - each: *nodes
-        holds: allows('$node', '192.168.90.140', 80)
+        admits: {machine: $node, from: 192.168.90.140, port: 80}
         otherwise: {ko: $node의 방화벽이 지금 또는 재부팅 뒤에 HTTP를 막습니다., en: 'The firewall of $node blocks HTTP, now or after a reboot.'}
       - each: *nodes
         # A configuration on the shared volume can be read only where that is mounted.
@@ -523,24 +523,6 @@ hints:
         curl -sb jar -d 'post_title=Still+here&content=Written+before+the+failover' http://192.168.90.250/wp-admin/post-new.php
 
 exam:
-  - id: power
-    title: {ko: 그룹이 실행되는 노드의 전원이 꺼집니다., en: The node that runs the group loses power.}
-    weight: 1
-    do:
-      - &read
-        run: {machine: node4, command: 'curl -fs http://192.168.90.250/ > /tmp/before'}
-      - &sync
-        run: {machine: &active runs(wp_web), command: sync}
-      - powerOff: *active
-      - &reading
-        run:
-          machine: node4
-          command: rm -f /tmp/after; systemd-run bash -c 'until curl -fsm 2 -o /tmp/after http://192.168.90.250/; do sleep 2; done'
-    expect:
-      - &same
-        within: 90
-        holds: file('node4', '/tmp/after') != '' && file('node4', '/tmp/after') == file('node4', '/tmp/before')
-        text: {ko: 같은 글을 다시 읽을 수 있습니다., en: The same posts can be read again.}
   - id: return
     title: {ko: 전원이 꺼졌던 노드가 다시 켜집니다., en: A node that lost power comes back.}
     weight: 1
@@ -553,23 +535,29 @@ exam:
       - within: 90
         holds: size(machines.node2.cluster.online) >= 3 && runs('wp_web') in ['node2', 'node3']
         text: {ko: 노드는 클러스터에 합류하고 그룹은 페일백하지 않습니다., en: 'It rejoins, and the group does not fail back.'}
-  - id: cable
-    title: {ko: 그룹이 실행되는 노드의 eth1이 끊어집니다., en: The node that runs the group loses eth1.}
-    weight: 1
-    do: [*read, *sync, {unplug: runs(wp_web) eth1}, *reading]
-    expect: [*same]
   - id: database
     title: {ko: MariaDB 프로세스를 강제 종료합니다., en: MariaDB is killed.}
     weight: 1
     do:
-      - *read
-      - run: {machine: *active, command: "true > /var/log/pcs-alert.log; pkill -9 'mariadbd|mysqld'"}
-      - *reading
+      - run: {machine: node4, command: curl -fs http://192.168.90.250/ > /tmp/before}
+      - run: {machine: "runs(wp_web)", command: "true > /var/log/pcs-alert.log; pkill -9 'mariadbd|mysqld'"}
+      - run: {machine: node4, command: rm -f /tmp/after; systemd-run bash -c 'until curl -fsm 2 -o /tmp/after http://192.168.90.250/; do sleep 2; done'}
     expect:
-      - *same
+      - within: 90
+        holds: file('node4', '/tmp/after') != '' && file('node4', '/tmp/after') == file('node4', '/tmp/before')
+        text: {ko: 같은 글을 다시 읽을 수 있습니다., en: The same posts can be read again.}
       - within: 90
         holds: file(runs('wp_db'), '/var/log/pcs-alert.log').contains('wp_db')
         text: {ko: pcs-alert.log에 장애가 기록됩니다., en: The failure is logged in pcs-alert.log.}
+
+promises:
+  - id: power
+    weight: 2
+    served: 192.168.90.250
+    keepsWrites: 192.168.90.250
+    succeeds: node4# curl -fsSm 3 192.168.90.250 | grep -E 'p=([2-9]|1[0-9])'
+    under: [power-off, uplink]
+    within: 90
 
 symptoms:
   - {at: start, machine: node1, run: useradd operator, shows: already exists}
