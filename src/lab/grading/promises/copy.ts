@@ -38,10 +38,8 @@ export class Copy {
         if (!isOutage(harm)) this.doubles.set(JSON.stringify(harm), harm);
 
     for (const { pacemaker } of Object.values(world.machines))
-      for (const { target, action, attempts } of pacemaker?.fencer?.requests ?? []) {
-        const device = attempts.at(-1)?.step.device;
-        if (device && action !== 'on') this.fenceDevices.set(target, device);
-      }
+      for (const { task, device } of pacemaker?.fencer?.runs ?? [])
+        if (task.kind === 'fence' && task.action !== 'on') this.fenceDevices.set(task.target, device);
 
     if (isNews) this.#moments.push(world);
     else keepMoment(this.#moments, world);

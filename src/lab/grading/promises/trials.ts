@@ -39,6 +39,9 @@ interface Start {
 
 type Trials<Result = void> = AsyncGenerator<DerivedTrial, Result>;
 
+/** At how many moments a pair of faults is tried again after the restart. */
+const REPEATED_MOMENTS = 3;
+
 export class Derivation {
   readonly #promise: LabPromise;
   readonly #present: Start;
@@ -58,7 +61,7 @@ export class Derivation {
   async *trials(): Trials {
     const kinds = this.#promise.under.filter((kind) => kind !== 'restart');
     for (const kind of kinds) yield* this.#asItStands(kind);
-    yield* this.#pairs(this.#present, () => true);
+    yield* this.#pairs(this.#present);
 
     const restarted = yield* this.#restart();
     const starts = [restarted];
@@ -75,7 +78,7 @@ export class Derivation {
         (start === restarted && neverHolds(fault));
       for (const kind of kinds)
         for (const fault of this.#faults(kind, start).filter(isDue)) yield* this.#try(start, kind, fault);
-      yield* this.#pairs(start, (sweep) => sweep.pass === 0 && this.#hitsHolderOnly(start, sweep));
+      yield* this.#pairs(start);
     }
   }
 
@@ -179,7 +182,8 @@ export class Derivation {
     return { steps, baseline };
   }
 
-  async *#pairs(start: Start, isWanted: (sweep: Sweep) => boolean): Trials {
+  /** A full search takes seconds, so only the first is one. The others keep to the holder, and to coarser moments. */
+  async *#pairs(start: Start): Trials {
     const { underBoth } = this.#promise;
     if (!underBoth) return;
     const { baseline } = start;
@@ -188,8 +192,18 @@ export class Derivation {
       const sweeps = sweepsOf(order, baseline);
       // A brief fault is never the first, so the reverse order may have nothing to try.
       if (order !== underBoth && sweeps.length === 0) continue;
+
+      const isPresent = start === this.#present;
+      const isWanted = (sweep: Sweep) =>
+        (isPresent && order === underBoth) || (sweep.pass === 0 && this.#hitsHolderOnly(start, sweep));
       const failure = sweeps.some(({ second }) => second)
-        ? await harmfulPair(sweeps.filter(isWanted), baseline, baseline.world.now, this.#pause)
+        ? await harmfulPair(
+            sweeps.filter(isWanted),
+            baseline,
+            baseline.world.now,
+            this.#pause,
+            isPresent ? undefined : REPEATED_MOMENTS,
+          )
         : { reason: MESSAGES.nothingToHit(title) };
       yield {
         steps: [...start.steps, title],

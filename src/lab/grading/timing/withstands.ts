@@ -56,10 +56,13 @@ export async function harmfulPair(
   baseline: Baseline,
   since: Millis,
   pause?: Pause,
+  momentsMax = Number.POSITIVE_INFINITY,
 ): Promise<Failure | null> {
   const explorer = new Explorer(baseline);
   for (const sweep of plan)
-    for (const atMs of sweep.second ? ((await explorer.recovery(sweep)).passes[sweep.pass] ?? []) : [0]) {
+    for (const atMs of sweep.second
+      ? spread((await explorer.recovery(sweep)).passes[sweep.pass] ?? [], momentsMax)
+      : [0]) {
       await pause?.();
       // A grade depends on it, so no run is cut short because it resembles another.
       const trial = await explorer.try(sweep, atMs);
@@ -67,6 +70,12 @@ export async function harmfulPair(
       if (trial?.harms[0]) return recorded({ ...sweep, atMs }, trial.harms[0], baseline, since);
     }
   return null;
+}
+
+/** At most `length` of the moments, evenly from the first to the last. */
+function spread(moments: readonly Millis[], length: number): readonly Millis[] {
+  if (moments.length <= length) return moments;
+  return Array.from({ length }, (_, at) => moments[Math.round((at * (moments.length - 1)) / (length - 1))] as Millis);
 }
 
 async function recorded(lead: Lead, harm: Harm, baseline: Baseline, since: Millis): Promise<Failure> {

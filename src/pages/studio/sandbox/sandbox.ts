@@ -163,8 +163,8 @@ export class Sandbox {
         : checks.some(({ holds, succeeds = holds }) => !asked.has(holds) && !asked.has(succeeds));
     const tolerated = this.#start ? await proposeTolerated(this.#start.world, steps) : [];
 
-    const { format = 1, promises: written } = fieldsOf(this.#files['lab.yaml']);
-    const lacksPromises = featuresOf({ format: Number(format) }).promises && !written && all.length > 0;
+    const { format = 1, promises: stated } = fieldsOf(this.#files['lab.yaml']);
+    const lacksPromises = featuresOf({ format: Number(format) }).promises && !stated && all.length > 0;
     const promises =
       this.#start && lacksPromises ? await proposePromises(await solvedBy(steps, this.#start.world), all) : [];
     return { steps, proposals: [...all.filter(isNew), ...promises], tolerated };
