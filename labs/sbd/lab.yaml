@@ -191,9 +191,26 @@ hints:
     diagnosis: {ko: SBD는 펜싱과 쿼럼에 의존합니다., en: SBD depends on fencing and on quorum.}
     command: {machine: node1, type: pcs property set stonith-enabled=true no-quorum-policy=stop}
 
+exam:
+  - id: crash
+    title: {ko: 사이트를 실행하는 노드의 전원이 10초 동안 끊깁니다., en: The node that runs the site loses power for ten seconds.}
+    weight: 1
+    do: [{powerOff: runs(web)}, {wait: 10}, {powerOn: runs(web)}]
+    expect:
+      - within: 150
+        holds: "['node1', 'node2'].all(n, size(machines[n].cluster.online) == 2)"
+        text: {ko: 펜싱이 끝난 뒤에 다시 합류합니다., en: It rejoins after its fencing has finished.}
+      - within: 150
+        servedAt:
+          address: http://192.168.90.200/
+          from: host
+        text: {ko: 사이트가 응답합니다., en: The site answers.}
+    always:
+      holds: "!['node1', 'node2'].all(n, machines[n].running && '192.168.90.200' in machines[n].addresses.eth1)"
+      text: {ko: 가상 IP가 두 노드에 동시에 있지 않습니다., en: The virtual IP is never on both nodes.}
+
 promises:
   - id: isolated
-    weight: 2
     served: 192.168.90.200
     oneHolder: 192.168.90.200
     under: [uplink, power-off]

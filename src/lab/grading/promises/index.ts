@@ -1,4 +1,5 @@
 /** Judges a promise. docs/reference/promises.md lists the trials that are derived for one. */
+import { unjudgedServices } from '../../../analysis/clients/coverage';
 import { type Baseline, baselineOf } from '../../../analysis/stress/baseline';
 import { Fork } from '../../../analysis/stress/fork';
 import { MistakeError } from '../../../text/mistake';
@@ -29,6 +30,13 @@ function untestable(promise: LabPromise, baseline: Baseline): Failure | null {
   return { reason: joined(MESSAGES.noWrites(promise.keepsWrites), ...workload.untried) };
 }
 
+/** Why a client could only look whether a service runs, and could not use it. */
+function blindSpots(baseline: Baseline, selector: string | undefined): Translated[] {
+  return servicesNamed(baseline, selector).flatMap(({ id }) =>
+    unjudgedServices(baseline).flatMap(({ service, reason }) => (service === id ? reason : [])),
+  );
+}
+
 async function broken(
   { steps, moments }: Omit<DerivedTrial, 'failure'>,
   failure: Failure,
@@ -54,12 +62,14 @@ export async function judgePromise(
   progress?: TrialProgress,
 ): Promise<Comparison> {
   const tried: Translated[] = [];
+  const caveats: Translated[] = [];
   let shown: DerivedTrial | undefined;
   let outageSeconds = 0;
   try {
     const baseline = await baselineOf(unwatched(world));
     const obstacle = untestable(promise, baseline);
     if (obstacle) return await broken({ steps: [], moments: [baseline.world] }, obstacle, explains);
+    caveats.push(...blindSpots(baseline, promise.served ?? promise.keepsWrites));
 
     for await (const trial of new Derivation(promise, baseline, async () => progress?.()).trials()) {
       if (trial.failure) return await broken(trial, trial.failure, explains);
@@ -75,7 +85,11 @@ export async function judgePromise(
 
   return {
     isWorse: false,
-    detail: joined(MESSAGES.kept(tried), ...(outageSeconds > 0 ? [MESSAGES.longestOutage(outageSeconds)] : [])),
+    detail: joined(
+      MESSAGES.kept(tried),
+      ...(outageSeconds > 0 ? [MESSAGES.longestOutage(outageSeconds)] : []),
+      ...caveats,
+    ),
     tried,
     actions: shown?.injections?.map((fault) => ({ fault })),
     moments: shown?.moments ?? [world],

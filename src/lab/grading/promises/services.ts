@@ -1,17 +1,30 @@
 import { findResources } from '../../../analysis/facts/primitives';
-import { addressesOf, type Service } from '../../../analysis/judge/services';
+import { isKeptWith, placeOf } from '../../../analysis/judge/colocations';
+import { addressesOf, directoriesOf, type Service } from '../../../analysis/judge/services';
 import { VRRP } from '../../../analysis/judge/virtual-routers';
 import type { Baseline } from '../../../analysis/stress/baseline';
 import type { LabPromise } from '../../format/model';
 
-/** The services that a resource belongs to, or all that clients use through a virtual IP. */
-export function servicesNamed({ world, topology, endpoints }: Baseline, selector: string | undefined): Service[] {
+/** The services that a resource belongs to, or that clients use through a virtual IP. Then the mounts colocated with them. */
+export function servicesNamed(
+  { world, topology, endpoints, observation }: Baseline,
+  selector: string | undefined,
+): Service[] {
   if (selector === undefined) return [];
   const ids = [
     ...endpoints.filter(({ address }) => address === selector).map(({ service }) => service),
     ...(findResources(world, selector)?.primitives.map(({ id, parents }) => parents[0] ?? id) ?? []),
   ];
-  return topology.services.filter((service) => ids.includes(service.id) || addressesOf(service).includes(selector));
+  const named = topology.services.filter(
+    (service) => ids.includes(service.id) || addressesOf(service).includes(selector),
+  );
+
+  const isBeside = ({ id }: Service) =>
+    observation.clusters.some(({ configuration }) =>
+      named.some((each) => isKeptWith(configuration.colocations, placeOf(each), id)),
+    );
+  const mounts = topology.services.filter((service) => directoriesOf(service).length > 0 && isBeside(service));
+  return [...new Set([...named, ...mounts])];
 }
 
 export const selectorsOf = ({ served, oneHolder, keepsWrites }: LabPromise): string[] =>

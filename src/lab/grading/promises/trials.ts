@@ -105,21 +105,26 @@ export class Derivation {
     return faultsOfKind(kind, this.#promise, start.baseline).sort((a, b) => rank(a) - rank(b));
   }
 
-  /** Every fault of a kind, and one more after the recovery from the first. */
+  /** Every fault of a kind, and one more after each recovery from a fault of the holder. */
   async *#asItStands(kind: SingleKind): Trials {
     const present = this.#present;
-    const [first, ...others] = this.#faults(kind, present);
-    if (!first) return yield this.#refusal(present, { reason: MESSAGES.nothingToHit(FAULT_NAMES[kind]) });
+    const faults = this.#faults(kind, present);
+    if (faults.length === 0) return yield this.#refusal(present, { reason: MESSAGES.nothingToHit(FAULT_NAMES[kind]) });
 
-    let recovered = yield* this.#try(present, kind, first, true);
-    for (const fault of others) yield* this.#try(present, kind, fault);
+    for (const fault of faults) {
+      const recovers = fault === faults[0] || this.#holds(present, fault.machines);
+      const end = yield* this.#try(present, kind, fault, recovers);
+      if (recovers) yield* this.#again(kind, end);
+    }
+  }
 
+  async *#again(kind: SingleKind, recovered: Start): Trials {
     // A fault that the service rode out may have left the spare node unfit, which only a takeover shows.
     const [spare] = this.#otherHolders(recovered);
-    if (spare && this.#holds(recovered, holdersOf(present.baseline, this.#leader)))
-      recovered = (yield* this.#move(recovered, spare)) ?? recovered;
-    const next = this.#faults(kind, recovered).at(this.#leader ? 0 : -1);
-    if (next) yield* this.#try(recovered, kind, next);
+    const hasStayed = this.#holds(recovered, holdersOf(this.#present.baseline, this.#leader));
+    const start = (spare && hasStayed && (yield* this.#move(recovered, spare))) || recovered;
+    const next = this.#faults(kind, start).at(this.#leader ? 0 : -1);
+    if (next) yield* this.#try(start, kind, next);
   }
 
   /** Returns the state in which the trial ends. */

@@ -6,7 +6,7 @@ machines: [node1, node2, node3, node4]
 goals:
   - id: grown
     text: /var/www/html has grown by 1 GiB.
-    succeeds: runs(fs)# test $(df -m --output=size /var/www/html | tail -1) -gt 2900
+    succeeds: runs(fs)# test $(df -m /var/www/html | awk 'NR == 2 {print $2}') -gt 2900
   - id: reserved
     guard: true
     text: sdc and sdd stay unused.
