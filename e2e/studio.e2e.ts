@@ -88,7 +88,6 @@ test('the editor completes a goal from schema and world, and marks a mistake in 
     await keyboard.press('Tab');
   }
   await expect(page.locator('.token-string')).toHaveText("'web1'");
-  await expect(instructor.panel('Problems')).toContainText('goal name has no hint');
   await instructor.append('lab.yaml', '\n');
   await keyboard.press('Shift+Home');
   await take('unai', 'unaided');

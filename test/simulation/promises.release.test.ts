@@ -32,7 +32,7 @@ async function clusterWith(command: string, machine: string, holder: string) {
   const sandbox = new Sandbox(await startWorld('after-practice-pair', 1));
   await sandbox.type({
     machine,
-    command: `crm_resource -r web --move -N ${holder}; sleep 20; crm_resource -r web --clear`,
+    command: `pcs cluster enable --all; crm_resource -r web --move -N ${holder}; sleep 20; crm_resource -r web --clear`,
   });
   expect((await sandbox.type({ machine, command })).status).toBe(0);
   return sandbox.world;

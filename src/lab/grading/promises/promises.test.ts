@@ -93,7 +93,7 @@ for (const [promise, script, seen] of [
   ['{fencedBy: fence_kdump, under: [freeze]}', '', 'not by fence_kdump'],
   ['{oneHolder: web, under: [split]}', 'node1# pcs property set stonith-enabled=false', 'several nodes'],
   ['{keepsQuorum: true, under: [split]}', 'node1# pcs property set stonith-enabled=false', 'Several partitions'],
-  ['{served: web, under: [reboot]}', 'node2# pcs cluster disable', "node2 doesn't rejoin"],
+  ['{served: web, under: [reboot]}', 'node1# pcs cluster enable', "node2 doesn't rejoin"],
   ['{served: web, under: [standby]}', 'node1# pcs resource ban web node2', 'node1 goes into standby'],
 ] as const)
   test(`${promise} is broken: ${seen}`, SLOW, async () => {

@@ -49,11 +49,11 @@ export function outline(key: string, schema: JsonSchema): string[] {
   return below.length > 0 ? [`${key}:`, ...below.map((line) => `  ${line}`)] : [`${key}: ${TAB_STOP}`];
 }
 
-const USUAL = ['holds', 'otherwise', 'do', 'within'];
+const USUAL = ['checks', 'served', 'under', 'holds', 'otherwise', 'do', 'within'];
 
 /**
  * The outline of an object's required keys. A check needs one of several keys, which the schema can't mark as required,
- * so its most common form is added. The same goes for a trial.
+ * so its most common form is added. The same goes for a goal, a promise and a trial.
  */
 export function required({ properties = {}, required: keys = [] }: JsonSchema): string[] {
   return Object.entries(properties).flatMap(([key, schema]) =>
