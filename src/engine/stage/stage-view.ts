@@ -44,6 +44,6 @@ export interface StageView<Scene> {
   readonly copy?: 'current' | 'outdated' | 'failed';
 }
 
-/** The other subjects show cables and settings, which these locks keep from the student. */
-export const withholdsSubjects = (locked: readonly Lock[]): boolean =>
-  locked.some((lock) => lock === 'causes' || lock === 'diagnosis' || lock === 'faults');
+/** Whether a lab withholds refusals, and the subjects that show cables and settings. */
+export const locksCauses = (locked: readonly Lock[]): boolean =>
+  locked.some((lock) => lock === 'causes' || lock === 'diagnosis' || lock === 'why' || lock === 'faults');

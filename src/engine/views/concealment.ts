@@ -3,7 +3,7 @@ import type { Health, Issue } from '../../analysis/health/state';
 import { isLocked } from '../../simulation/locks';
 import type { World } from '../../world/world';
 import type { MechanismView, WaitKind } from './mechanism-view';
-import { NO_ROLES } from './role-view';
+import { NO_ROLES, type RolesView } from './role-view';
 import type { MachineView, PublicView, ServiceView } from './view';
 
 function concealMachine({ fence, ...machine }: MachineView, cables: boolean, reasons: boolean): MachineView {
@@ -20,6 +20,12 @@ function concealMachine({ fence, ...machine }: MachineView, cables: boolean, rea
 /** That a service is down is what its users report. Why is for the student to find. */
 const withoutReason = ({ lacksStorage: _lacksStorage, ...service }: ServiceView): ServiceView =>
   service.problem ? { ...service, problem: { ko: '', en: '' } } : service;
+
+/** In a challenge, the student counts the lost commits. */
+export const withoutLosses = (roles: RolesView): RolesView => ({
+  ...roles,
+  copies: roles.copies.map(({ stranded: _stranded, ...copy }) => copy),
+});
 
 /** Any other timer may betray a fault before the cluster has noticed it, or the setting that is at fault. */
 const SHOWN_WAITS: readonly WaitKind[] = [

@@ -1,17 +1,15 @@
 import { toolSetOf } from '../../kernel/tool-set';
-import { isLocked } from '../../simulation/locks';
 import type { EngineContext } from '../context';
 import { isUntouched } from '../replay/input-log';
-import { withholdsSubjects } from '../stage/stage-view';
-import { concealed } from './concealment';
+import { locksCauses } from '../stage/stage-view';
+import { concealed, withoutLosses } from './concealment';
 import type { PublicView } from './view';
 
 const NO_LOCKS: PublicView['locked'] = [];
-const CAUSE_LOCKS = ['causes', 'diagnosis', 'why', 'faults'] as const;
 
 /** In a drill or a challenge, finding the cause is the student's task. */
 const withholdsCauses = ({ world, lab, labSession }: EngineContext): boolean =>
-  (lab !== null && labSession.mode === 'challenge') || CAUSE_LOCKS.some((lock) => isLocked(world, lock));
+  (lab !== null && labSession.mode === 'challenge') || locksCauses(world.lab?.locked ?? NO_LOCKS);
 
 /** Collects everything that the page displays. */
 export function publicViewOf(engine: EngineContext): PublicView {
@@ -41,16 +39,14 @@ export function publicViewOf(engine: EngineContext): PublicView {
     ...projector.resources(world),
     ...projector.clients(world, earlier),
     mechanism: projector.mechanism(world),
-    roles: projector.roles(world),
+    roles: withholdsCauses(engine) ? withoutLosses(projector.roles(world)) : projector.roles(world),
     disks: projector.disks(world),
     faults: projector.faults(world),
     blocks: projector.blocks(world),
     refusals: world === engine.world && !withholdsCauses(engine) ? engine.refusals.viewsOf(world) : [],
     repairs: projector.repairs(world),
     locked: engine.world.lab?.locked ?? NO_LOCKS,
-    stage: withholdsSubjects(engine.world.lab?.locked ?? NO_LOCKS)
-      ? null
-      : projector.stage(world, labSession.mode === 'challenge' && engine.lab !== null),
+    stage: locksCauses(engine.world.lab?.locked ?? NO_LOCKS) ? null : projector.stage(world, withholdsCauses(engine)),
     undo: undo ? { label: undo.label, count: checkpoints.count } : null,
     hasWork: !isUntouched(timeline.log.branch),
     past: timeline.past,

@@ -6,10 +6,19 @@ import { useRespelled } from '../state/respelled';
 import { copyText } from '../terminals/clipboard';
 import { CopyIcon, TypeIcon } from '../ui/icons';
 
+/** A word that is longer than a line may break anywhere, except within an address. */
+const withWholeAddresses = (text: string) =>
+  text
+    .split(/(\d{1,3}(?:\.\d{1,3}){3})/)
+    // biome-ignore lint/suspicious/noArrayIndexKey: addresses may repeat, and never move
+    .map((part, index) => (index % 2 === 1 ? <span key={index}>{part}</span> : part));
+
 /** Keeps each word whole where it fits. A browser would also break after a hyphen, and split `--start` in two. */
 const wordsOf = (line: string) =>
-  // biome-ignore lint/suspicious/noArrayIndexKey: words may repeat, and never move
-  line.split(/(\S*-\S*)/).map((part, index) => (index % 2 === 1 ? <span key={index}>{part}</span> : part));
+  line.split(/(\S*-\S*)/).map((part, index) =>
+    // biome-ignore lint/suspicious/noArrayIndexKey: words may repeat, and never move
+    index % 2 === 1 ? <span key={index}>{withWholeAddresses(part)}</span> : withWholeAddresses(part),
+  );
 
 /** One block for a command that is typed on several machines. After typing it on one, it offers the next. */
 export function CommandBlock({ commands }: { commands: readonly Command[] }) {

@@ -21,6 +21,7 @@ import { NetworkRails } from './NetworkRails';
 import { ResourceChip } from './ResourceChip';
 import { useScrollToSelection } from './use-scroll-to-selection';
 import { useSlide } from './use-slide';
+import { useTallest } from './use-tallest';
 import '../../shared/styles/resources.css';
 import './mechanism/mechanism.css';
 import './wide.css';
@@ -33,6 +34,8 @@ const SideServers = lazy(() => import('./services/SideServers'));
 /** From the top of a partition's outline to its cards. */
 const VOTES_HEIGHT = 23;
 const TITLE_HEIGHT = 24;
+/** Smaller text can't be read, so the rest is scrolled. */
+const ZOOM_MIN = 0.72;
 const TRAY_MAX = 8;
 const NO_ACTIONS: TopologyActions = {};
 
@@ -87,7 +90,10 @@ export function Topology(props: TopologyProps) {
   );
   const drawn = [...rows.flatMap(({ columns }) => columns.map(({ machine }) => machine)), ...servers];
   const columns = Math.max(1, ...rows.map((row) => row.columns.length));
-  const style = { zoom: scale, '--column': `${column}px`, '--columns': columns };
+  const tallest = useTallest(root, size);
+  // The layout only estimates its height, and leaves out the side columns, where the failed resources are.
+  const zoom = isWide ? Math.min(scale, Math.max(ZOOM_MIN, size.height / (tallest + 1))) : scale;
+  const style = { zoom, '--column': `${column}px`, '--columns': columns };
   const [first] = rows;
   const clients = first && <Clients row={first} />;
   const footer = <Footer unused={first ? unused : [...servers, ...unused]} hasCluster={first !== undefined} />;

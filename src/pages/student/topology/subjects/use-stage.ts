@@ -1,5 +1,5 @@
 import { useEffect } from 'react';
-import { type StageRequest, withholdsSubjects } from '../../../../engine/stage/stage-view';
+import { locksCauses, type StageRequest } from '../../../../engine/stage/stage-view';
 import type { PublicView } from '../../../../engine/views/view';
 import { entryOf } from '../../../../kernel/records';
 import type { StageSubject } from '../../../../lab/format/schema';
@@ -31,7 +31,7 @@ export function chooseStage(choice: Choice): void {
 export function useStage(): Stage {
   const choice = useChoice();
   const language = useSettings((settings) => settings.language);
-  const isOffered = useSession(({ view }) => !withholdsSubjects(view.locked));
+  const isOffered = useSession(({ view }) => !locksCauses(view.locked));
   const labSubject = useSession(({ view }) => view.labs.find(({ id }) => id === view.labId)?.subject);
   const labWithModes = useSession(({ view }) => (view.lab?.hasChallenge ? view.lab.id : ''));
   const isChallenge = useLabModes((modes) => entryOf(modes, labWithModes) === 'challenge');

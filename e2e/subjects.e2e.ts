@@ -1,0 +1,66 @@
+import { readFileSync } from 'node:fs';
+import { expect, test } from '@playwright/test';
+import { parseScript } from '../src/simulation/scripts/script';
+import { accessibilityProblems } from './axe';
+import { Student } from './student';
+
+test.use({ viewport: { width: 1366, height: 768 }, contextOptions: { reducedMotion: 'reduce' } });
+
+test('a refused login, its repair and a reboot are drawn, except in a challenge', async ({ page }) => {
+  const student = new Student(page);
+  const refusal = page.getByRole('region', { name: 'Where did it stop?' });
+  const portal = page.getByRole('table', { name: 'Storage' }).getByRole('row', { name: /^Portal/ });
+  const reboot = page.getByRole('switch', { name: 'After a reboot' });
+  await student.open('en', { lab: 'lvm', machine: 'node3' });
+  await student.focusTerminal('node4');
+  await student.type('firewall-cmd --permanent --remove-service=iscsi-target; firewall-cmd --reload', 'node4');
+  await student.focusTerminal('node2');
+  await student.type('iscsiadm -m node -u; iscsiadm -m node -l', 'node2');
+  await expect(refusal).toHaveAttribute('data-hop', 'firewall');
+  await expect(portal).toContainText('blocked by a firewall');
+  expect.soft(await accessibilityProblems(page)).toEqual([]);
+
+  await page.getByRole('button', { name: 'Challenge', exact: true }).click();
+  await expect(refusal).toBeHidden();
+  await expect(reboot).toBeHidden();
+  await expect(portal).not.toContainText('firewall');
+  await page.getByRole('button', { name: 'Guided', exact: true }).click();
+
+  await student.focusTerminal('node4');
+  await student.type('firewall-cmd --add-service=iscsi-target', 'node4');
+  await expect(portal).toContainText('reachable');
+  await reboot.press('Space');
+  const copy = page.getByRole('region', { name: 'After a reboot' });
+  await expect(copy).toContainText('Firewall rule iscsi-target (node4)');
+  expect.soft(await accessibilityProblems(page)).toEqual([]);
+  await student.focusTerminal('node4');
+  await student.type('firewall-cmd --runtime-to-permanent', 'node4');
+  await expect(copy).not.toContainText('iscsi-target');
+  await expect(copy).toHaveAttribute('data-copy', 'current');
+});
+
+test('DLM is drawn waiting for the fencing of the node that holds a lock', async ({ page }, info) => {
+  const student = new Student(page);
+  await student.open('en', { lab: 'gfs2', theme: 'dark' });
+  await student.focusTerminal('node1');
+  for (const { command } of parseScript(readFileSync('labs/gfs2/solution.sh', 'utf8')))
+    await student.type(command, 'node1');
+  await student.type('sleep 20; pcs stonith disable kvm', 'node1');
+  await student.focusTerminal('host');
+  await student.type('virsh destroy node3; sleep 30', 'host');
+
+  const locks = page.getByRole('row', { name: /^DLM locks/ });
+  await expect(locks.locator('[data-machine=node1]')).toContainText('waits for fencing of node3');
+  await expect(locks.locator('[data-machine=node3]')).toContainText('locks not released');
+  await page.screenshot({ path: info.outputPath('dlm.png') });
+  await expect(locks).toBeInViewport({ ratio: 0.95 });
+  await expect(page.locator('.topology [data-resource=kvm]')).toContainText('disabled');
+});
+
+test('the orders that a failover lost are counted, except in the challenge that asks for them', async ({ page }) => {
+  await new Student(page).open('en', { lab: 'pg-lost-orders', machine: 'host' });
+  const copy = page.locator('[data-role=node1]');
+  await expect(copy).toContainText(/\d+ commits missing on node2/);
+  await page.getByRole('button', { name: 'Challenge', exact: true }).click();
+  await expect(copy).not.toContainText('commits');
+});

@@ -1,0 +1,118 @@
+import fc from 'fast-check';
+import { describe, expect, it } from 'vitest';
+import { hypervisorDiagram } from '../../../src/engine/stage/hypervisor';
+import { lossesOf } from '../../../src/engine/stage/losses';
+import { diagramMessages } from '../../../src/engine/stage/messages';
+import { rebootedCopy } from '../../../src/engine/stage/reboot';
+import type { LossKind } from '../../../src/engine/stage/stage-view';
+import { storageDiagram } from '../../../src/engine/stage/storage';
+import { withVanished } from '../../../src/engine/stage/vanished';
+import { sampleSizes } from '../../../src/kernel/test-runs';
+import { startWorld } from '../../../src/lab/worlds/worlds';
+import type { World } from '../../../src/world/world';
+import { machinesOf } from '../machines';
+
+interface Change {
+  readonly machine: string;
+  readonly make: string;
+  /** Makes it outlast a reboot. */
+  readonly keep: string;
+  /** Succeeds while it is there. */
+  readonly probe: string;
+  readonly loss: readonly [LossKind, string];
+}
+
+const GUESTS = ['node1', 'node2', 'node3', 'node4'];
+const CHANGES: readonly Change[] = [
+  {
+    machine: 'node4',
+    make: 'targetcli backstores/fileio create extra /root/extra.img 64M',
+    keep: 'targetcli saveconfig',
+    probe: 'targetcli ls backstores/fileio | grep extra',
+    loss: ['backstore', 'extra'],
+  },
+  {
+    machine: 'node4',
+    make: 'firewall-cmd --add-port=8080/tcp',
+    keep: 'firewall-cmd --runtime-to-permanent',
+    probe: 'firewall-cmd --query-port=8080/tcp',
+    loss: ['firewall', '8080/tcp'],
+  },
+  {
+    machine: 'node1',
+    make: 'dnf -qy install httpd && systemctl start httpd',
+    keep: 'systemctl enable httpd',
+    probe: 'systemctl is-active httpd',
+    loss: ['service', 'httpd'],
+  },
+  {
+    machine: 'node1',
+    make: 'mkfs.xfs -q -L data /dev/sdb && mount /dev/sdb /mnt',
+    keep: 'echo LABEL=data /mnt xfs _netdev 0 0 >> /etc/fstab',
+    probe: 'findmnt /mnt',
+    loss: ['mount', '/mnt'],
+  },
+  {
+    machine: 'node2',
+    make: 'ip addr add 192.168.90.77/24 dev eth1',
+    keep: 'nmcli con mod eth1 +ipv4.addresses 192.168.90.77/24',
+    probe: 'ip addr | grep 192.168.90.77',
+    loss: ['address', '192.168.90.77'],
+  },
+  {
+    machine: 'node3',
+    make: 'iscsiadm -m node -o update -n node.startup -v manual',
+    keep: 'iscsiadm -m node -o update -n node.startup -v automatic',
+    probe: 'iscsiadm -m session',
+    loss: ['session', '192.168.90.140'],
+  },
+];
+
+const t = diagramMessages.en;
+const pictures = (world: World) => [storageDiagram(world, t), hypervisorDiagram(world, t)];
+
+describe('after a reboot', { timeout: 240_000 }, () => {
+  for (const { size, options } of sampleSizes(2, 12))
+    it(`equals a reboot that is typed, and lists what the tools then miss (${size} cases)`, options, async () => {
+      const start = await startWorld('san', 1);
+      const scopes = fc.constantFrom(null, 'host', ...GUESTS);
+      const property = fc.asyncProperty(fc.subarray([...CHANGES]), scopes, async (kept, scope) => {
+        const { simulation, run, attempt } = machinesOf(start);
+        for (const { machine, make } of CHANGES) await run(machine, make);
+        for (const { machine, keep } of kept) await run(machine, keep);
+        await run('host', 'sleep 40');
+        const before = simulation.world;
+        const copy = await rebootedCopy(before, scope);
+
+        for (const machine of scope ? [scope] : GUESTS) await attempt(machine, 'reboot');
+        await simulation.runtime.run(simulation.world.now + 900_000);
+        expect(pictures(copy)).toEqual(pictures(simulation.world));
+
+        const missed: string[] = [];
+        for (const { machine, probe, loss } of CHANGES)
+          if ((await attempt(machine, probe)).status !== 0) missed.push(`${machine} ${loss.join(' ')}`);
+        const listed = lossesOf(before, copy).flatMap(({ kind, names, machines }) =>
+          machines.flatMap((machine) => names.map((name) => `${machine} ${kind} ${name}`)),
+        );
+        expect(listed.sort()).toEqual(missed.sort());
+      });
+      await fc.assert(property, { seed: 7, numRuns: size, examples: [[[], null]], endOnFailure: true });
+    });
+
+  it('marks an unsaved backstore in its place, and leaves the saved ones alone', async () => {
+    const { simulation, run } = machinesOf(await startWorld('san', 1));
+    await run('node4', 'targetcli backstores/fileio create extra /root/extra.img 64M');
+    const copy = await rebootedCopy(simulation.world, 'node4');
+    const { rows } = withVanished(storageDiagram(simulation.world, t), storageDiagram(copy, t));
+    expect(rows.filter(({ isLost }) => isLost).map(({ name }) => name)).toEqual(['extra']);
+  });
+
+  it('of the host loses a network without autostart, and the guests that need it', async () => {
+    const { simulation, run } = machinesOf(await startWorld('ready', 1));
+    await run('host', 'virsh net-autostart --disable internal');
+    expect(lossesOf(simulation.world, await rebootedCopy(simulation.world, 'host'))).toEqual([
+      { kind: 'machine', names: GUESTS, machines: [] },
+      { kind: 'network', names: ['internal'], machines: ['host'] },
+    ]);
+  });
+});
