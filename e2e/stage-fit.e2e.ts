@@ -7,8 +7,6 @@ test.use({ viewport: { width: 1366, height: 768 }, contextOptions: { reducedMoti
 
 const fileOf = (lab: string, name: string) => readFileSync(`labs/${lab}/${name}`, 'utf8');
 const EXERCISES = readdirSync('labs').filter((lab) => /^exercise: ex/m.test(fileOf(lab, 'lab.yaml')));
-/** These end with the fullest pictures, so they are solved first. */
-const SOLVED = ['building', 'iscsi', 'lvm', 'nfs-vdo', 'booth', 'wordpress'];
 const FAILING_RESOURCE = 'pcs resource create broken ocf:heartbeat:IPaddr2 ip=10.9.9.9; sleep 10';
 
 /** What needs scrolling on the stage, and the addresses that break across lines there or in the lab's text. */
@@ -43,9 +41,10 @@ for (const lab of EXERCISES)
     await page.goto(`./#lab=${lab}`);
     await expect(page.locator(`.stage-bar [data-subject=${subject}]`)).toHaveAttribute('aria-pressed', 'true');
 
-    for (const { machine, command } of SOLVED.includes(lab) ? parseScript(fileOf(lab, 'solution.sh')) : []) {
+    // The picture is fullest once the exercise is solved.
+    for (const { machine, command } of parseScript(fileOf(lab, 'solution.sh'))) {
       await student.focusTerminal(machine);
-      await student.type(command, machine);
+      await student.type(command.replaceAll('\n', '\r'), machine);
     }
     await student.focusTerminal(first);
     const output = await student.type(`${FAILING_RESOURCE}; pcs resource; curl 192.168.122.1:81`, first);

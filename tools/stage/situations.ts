@@ -81,6 +81,7 @@ async function saveFrame(page: Page, { subject, reboot, frame }: Situation, path
   }
   await page.locator('.topology-box').waitFor();
   await page.waitForTimeout(DRAW_MS);
+  await page.locator('.topology-head [aria-busy=false]').waitFor();
   await (frame === 'stage' ? page.locator('.topology-panel') : page).screenshot({ path });
 
   if (reboot) await page.locator('.reboot-switch').click();

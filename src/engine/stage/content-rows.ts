@@ -93,7 +93,10 @@ function accessOf(context: DiagramContext, machine: Machine, { signature, vg }: 
     if (vg?.cluster) {
       const space = lockspaceOf(machine, lockspaceName(vg.name));
       if (!space) return { tone: 'absent', text: t.lockStopped };
-      return lockWait(context, machine, space) ?? { tone: 'plain', text: t.lockStarted };
+      const wait = lockWait(context, machine, space);
+      if (!wait) return { tone: 'plain', text: t.lockStarted };
+      // A file system's row of locks says what they wait for.
+      return machine.dlm?.lockspaces.some(({ filesystem }) => filesystem) ? { ...wait, text: t.frozen } : wait;
     }
     if (vg && config.isForeign(vg.systemId))
       return { tone: 'absent', text: config.systemId ? t.foreign : t.noSystemId };

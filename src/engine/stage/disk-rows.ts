@@ -82,7 +82,7 @@ export function localDiskRows(context: DiagramContext, shared: readonly SharedDi
           notes: [sizeNote(device.size), { id: 'local', tone: 'plain', text: t.storage.localTo(machine.name) }],
           cells: cellsOf([machine], () => deviceMarks(context, machine, layer)),
         };
-        return [row, ...contentRows(context, layer)];
+        return [row, ...contentRows(context, layer)].map((each) => ({ ...each, isApart: true }));
       }),
   );
 }

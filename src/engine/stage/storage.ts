@@ -59,6 +59,7 @@ function shareRows({ machines }: DiagramContext): DiagramRow[] {
   return [...sources].map((name) => ({
     id: `nfs ${name}`,
     kind: 'share',
+    isApart: true,
     depth: 0,
     label: 'NFS',
     name,

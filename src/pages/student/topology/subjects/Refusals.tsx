@@ -18,6 +18,9 @@ const SUBJECTS: Partial<Record<AttemptKind, StageSubject>> = {
   'guest-start': 'hypervisor',
 };
 
+/** Set as code, in which a typo is easier to see. */
+const IQN = /`?(iqn\.[\w.:-]*\w)`?/g;
+
 const keyOf = ({ id, stop }: RefusalView) => `${id} ${stop.hop} ${stop.subject}`;
 
 /** The latest refused attempt, as a path of the hops that it passed and the one that stopped it. */
@@ -42,11 +45,6 @@ export default function Refusals({ stage }: { stage: Stage }) {
       </p>
       <Path key={keyOf(refusal)} refusal={refusal} />
       <div className="refusal-actions">
-        {subject && stage.subject === 'cluster' && (
-          <button type="button" className="refusal-subject" onClick={() => chooseStage({ subject })}>
-            {show(subjects[subject])}
-          </button>
-        )}
         {refusals.length > 1 && (
           <button
             type="button"
@@ -62,11 +60,16 @@ export default function Refusals({ stage }: { stage: Stage }) {
       </div>
       <p className="refusal-text" role="status">
         <span>
-          <InlineCode text={translate(stop.text)} />
+          <InlineCode text={translate(stop.text).replace(IQN, '`$1`')} />
         </span>{' '}
         <span className="refusal-look">
           {t.look} <code>{`${look.machine}# ${look.command}`}</code>
         </span>
+        {subject && stage.subject === 'cluster' && (
+          <button type="button" className="refusal-subject" onClick={() => chooseStage({ subject })}>
+            {show(subjects[subject])}
+          </button>
+        )}
       </p>
     </section>
   );

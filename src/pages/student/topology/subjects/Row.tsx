@@ -46,6 +46,7 @@ export function Row({ row, neighbours: [above, below], columns, actions }: RowPr
     <tr
       className={classes(
         depth === 0 && 'is-first',
+        row.isApart && 'is-apart',
         isLost && 'is-lost',
         isBroken && 'is-broken',
         isSelected && 'is-selected',
@@ -72,6 +73,7 @@ export function Row({ row, neighbours: [above, below], columns, actions }: RowPr
           data-machine={machine}
           className={classes(
             at <= railEnd && 'has-rail',
+            !marksAt(cells, machine).some(isAttached) && 'is-passed',
             at === railEnd && 'ends-rail',
             leadsTo(above, row, machine) && 'joins-above',
             leadsTo(row, below, machine) && 'joins-below',
