@@ -6,6 +6,7 @@ import type { LabSession } from './labs/lab-session';
 import type { Persistence } from './persistence/persistence';
 import type { SimulationPort } from './ports';
 import type { Origin } from './replay/input-log';
+import type { StageFeed } from './stage/stage-feed';
 import type { TimelineBranch } from './timeline/branch';
 import type { Timeline } from './timeline/timeline';
 import type { Projector } from './views/projector';
@@ -28,6 +29,7 @@ export interface EngineContext {
   };
   readonly startWorlds: StartWorlds;
   readonly projector: Projector;
+  readonly stage: StageFeed;
   readonly refusals: Refusals;
   readonly simulation: SimulationPort;
   readonly world: World;

@@ -30,6 +30,7 @@ import type {
   StartAnswer,
 } from './protocol';
 import type { Origin } from './replay/input-log';
+import { StageFeed } from './stage/stage-feed';
 import { installFirstWorld, parseSaved } from './startup';
 import { Terminals } from './terminals/terminals';
 import type { TimelineBranch } from './timeline/branch';
@@ -37,6 +38,7 @@ import { checkpointOnChange } from './timeline/command-steps';
 import { faultLabel, injectFault } from './timeline/fault-label';
 import { fork, look, undo } from './timeline/time-travel';
 import { Timeline } from './timeline/timeline';
+import type { TrialHost } from './views/health-trials';
 import { Projector } from './views/projector';
 import { publicViewOf } from './views/public-view';
 import { Publisher } from './views/publisher';
@@ -76,6 +78,7 @@ export class Engine implements EngineContext {
   readonly persistence: Persistence;
   readonly startWorlds: StartWorlds;
   readonly projector: Projector;
+  readonly stage: StageFeed;
   readonly refusals = new Refusals(
     () => this.wake(),
     (error) => this.reportFailure(error),
@@ -103,11 +106,13 @@ export class Engine implements EngineContext {
     const { wallClock, emit, labs, store, factory } = options;
     this.options = options;
     this.#publisher = new Publisher(wallClock, emit);
-    this.projector = new Projector(() => this.wake(), {
+    const trialHost: TrialHost = {
       wallClock,
       isBusy: () => this.labSession.isBusy,
       onError: (error) => this.reportFailure(error),
-    });
+    };
+    this.projector = new Projector(() => this.wake(), trialHost);
+    this.stage = new StageFeed(() => this.wake(), trialHost);
     this.terminals = new Terminals(emit);
     this.labSession = new LabSession(
       labs,
@@ -191,6 +196,7 @@ export class Engine implements EngineContext {
   /** Stops the loop. Only tests and the command line need this. */
   close(): Promise<void> {
     this.projector.cancelTrials();
+    this.stage.close();
     this.#latchWatcher?.close();
     return this.loop.stop();
   }

@@ -99,7 +99,7 @@ function answersOf(engine: Engine, { factory, store }: Pick<EngineOptions, 'fact
     visit: async (visit) => (await import('./terminals/page-loads')).answerVisit(engine, visit),
     undo: () => engine.undo(),
     look: ({ branch, time }) => done(() => engine.look(branch, time))(),
-    stage: (request) => done(() => engine.projector.watchStage(request))(),
+    stage: (request) => done(() => engine.stage.choose(request))(),
     fork: done(() => engine.fork()),
     courses: async () => visibleHistories(engine.world, engine.timeline.histories(engine.world)),
     glance: async ({ branch, time }) => (await import('./timeline/view-at')).snapshotAt(engine, branch, time),

@@ -8,8 +8,6 @@ import { familyLoader } from '../../simulation/families';
 import type { Machine } from '../../world/machine';
 import type { Network } from '../../world/network';
 import type { World } from '../../world/world';
-import type { StageRequest } from '../stage/stage-view';
-import type { StageWatch } from '../stage/stage-watch';
 import type { ClientViews, clientsOf } from './client-probe';
 import { clusterViewOf, isUnclean, nodeState } from './cluster-state';
 import type { DiskView } from './disk-view';
@@ -61,7 +59,6 @@ export class Projector {
   #readRoles: typeof serverRolesOf | null = null;
   #roles = NO_ROLES;
   #rolesFrom: Pick<World, 'machines' | 'queue'> | null = null;
-  #stage: { watch?: StageWatch } = {};
   #loading = false;
   readonly #host: TrialHost | undefined;
   readonly #changed: () => void;
@@ -135,24 +132,6 @@ export class Projector {
 
   cancelTrials(): void {
     this.#trials?.cancel();
-    this.#stage.watch?.close();
-  }
-
-  /** Chooses what `stage` yields from now on. */
-  async watchStage(request: StageRequest | null): Promise<void> {
-    this.#stage.watch?.close();
-    // A later request may be loaded sooner, so each has its own place.
-    const stage: { watch?: StageWatch } = {};
-    this.#stage = stage;
-    if (request && this.#host) {
-      const { watchStage } = await import('../stage/stage-watch');
-      stage.watch = await watchStage(request, this.#host, this.#changed);
-    }
-    this.#changed();
-  }
-
-  stage(world: World, isChallenge: boolean) {
-    return this.#stage.watch?.viewOf(world, isChallenge) ?? null;
   }
 
   /** Shared storage can be at risk without a cluster, and keepalived serves clients without one. */

@@ -46,7 +46,9 @@ export function publicViewOf(engine: EngineContext): PublicView {
     refusals: world === engine.world && !withholdsCauses(engine) ? engine.refusals.viewsOf(world) : [],
     repairs: projector.repairs(world),
     locked: engine.world.lab?.locked ?? NO_LOCKS,
-    stage: locksCauses(engine.world.lab?.locked ?? NO_LOCKS) ? null : projector.stage(world, withholdsCauses(engine)),
+    stage: locksCauses(engine.world.lab?.locked ?? NO_LOCKS)
+      ? null
+      : engine.stage.viewOf(world, withholdsCauses(engine)),
     undo: undo ? { label: undo.label, count: checkpoints.count } : null,
     hasWork: !isUntouched(timeline.log.branch),
     past: timeline.past,

@@ -8,7 +8,7 @@ import { InlineCode } from '../../../shared/ui/InlineCode';
 import { Glyph } from '../Glyph';
 import { subjectMessages } from './messages';
 import { chooseStage, type Stage } from './use-stage';
-import './refusals.css';
+import './refusal-strip.css';
 
 const SUBJECTS: Partial<Record<AttemptKind, StageSubject>> = {
   'iscsi-discovery': 'storage',
