@@ -15,7 +15,7 @@ const BEGINNING = new RegExp(
     String.raw`\b(?:[Cc]ommand(?: failed)?|cmd|[Ee]xecut(?:e|ing)|[Cc]all(?:ed|ing)|to run|Running)[:=]? +[[(]?(?!(?:failed|not|timed|returned)\b)${PROGRAM}(?= )`,
     // Without any of these: behind the usual name of a tool, and behind the first word of what is said to have failed
     String.raw`\b[a-z][\w-]{0,40}(?:ctl|adm|admin|cli|cmd|tool|passwd|password)(?= (?!${PROSE}))`,
-    String.raw`(?<=^|: )(?!${PROSE})[a-z]${PROGRAM}(?= (?!${PROSE}).{1,400} (?:failed|returned|exited|timed out)\b)`,
+    String.raw`(?<=^|: )(?!${PROSE})[a-z]${PROGRAM}(?= (?!${PROSE}).{1,400}(?<! (?:due to|of|the|an?)) (?:failed|returned|exited|timed out)\b)`,
     String.raw`\b(?:Failed|(?:not|n't) run):? (?!${PROSE})[a-z]${PROGRAM}(?= (?!${PROSE}))`,
   ].join('|'),
 );
@@ -43,4 +43,15 @@ export function withoutArguments(text: string, names: ReadonlySet<string>): stri
     return before + shown(value) + after;
   });
   return text.slice(0, start) + masked;
+}
+
+/** A word of a message or a program's name, such as `Could`, `LUN`, `StorageObject` or `pacemaker-fenced`. */
+const PLAIN_WORD = /^(?:[A-Z]?[a-z]+|[A-Z]+|(?:[A-Z][a-z]{2,})+)(?:[-_.'/](?:[a-z]+|[A-Z]+))*$/;
+
+/** Masks each word that could be a password or a token: all but plain words, names, addresses, system paths and small numbers. */
+export function withoutOddWords(text: string, names: ReadonlySet<string>): string {
+  return text.replace(/[^\s"`()[\]=,;]+/g, (word) => {
+    const value = word.replace(/^['-]{1,3}|['.:!?]{1,4}$/g, '');
+    return PLAIN_WORD.test(value) || names.has(value) || HARMLESS.test(value) ? word : word.replace(value, MASK);
+  });
 }

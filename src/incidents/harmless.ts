@@ -1,6 +1,6 @@
 /** The parameters whose values may stand in a report that is passed on. Any other value is withheld. */
 
-import { withoutArguments } from './command-lines';
+import { withoutArguments, withoutOddWords } from './command-lines';
 import { detached } from './logs/log-file';
 import { MASK } from './secrets';
 import type { SettingChange, StoryEvent } from './story/events';
@@ -60,6 +60,11 @@ export class Withholder {
   /** For what an agent printed, which may also quote a command line. */
   quoted(text: string): string {
     return withoutArguments(this.text(text), this.#names);
+  }
+
+  /** For a line of any program, where a secret may stand without any sign. */
+  line(text: string): string {
+    return withoutOddWords(this.quoted(text), this.#names);
   }
 
   event(event: StoryEvent): StoryEvent {

@@ -140,7 +140,7 @@ export async function openIncident(
     {
       ...findings,
       review: findings.review.map(withheld),
-      ...lineAccount(reading, findings, quoted, null),
+      ...lineAccount(reading, findings, quoted, (text) => withholder.line(secrets.mask(text))),
     },
     (event) => tell(withholder.event(event)),
   );

@@ -1,4 +1,5 @@
 /** The order in which schedules are tried. Any budget takes a beginning of it, so the likeliest come first. */
+import { isBrokenCopy } from '../analysis/rehearsal-notes';
 import type { Baseline } from '../analysis/stress/baseline';
 import { isBystander } from '../analysis/stress/symptoms';
 import { chanceOf } from './chance';
@@ -42,6 +43,7 @@ function machinesOf(fault: SearchFault): readonly string[] {
 export function planOf(baseline: Baseline, round: number): Sweep[] {
   // The moments of a second fault are those of Pacemaker's recovery.
   if (baseline.topology.isVrrp) return [];
+  if (isBrokenCopy(baseline.world)) return [];
 
   const faults = faultsOf(baseline);
   const draw = (number: number) => (number > 0 ? chanceOf(baseline.world, votersOf(baseline), number) : undefined);

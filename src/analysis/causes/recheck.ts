@@ -50,7 +50,7 @@ const isPass = (verdict: EarlierResult['verdict']) => verdict === 'passed' || ve
 const kindOf = ({ id, faults }: Scenario) => faults.map(({ kind }) => kind).join('+') || id;
 
 /** A cure that moves a service brings new scenarios, such as the move back. The earlier ones of their kind stand for them. */
-export function passedBefore(scenario: Scenario, earlier: readonly EarlierResult[]): boolean {
+function passedBefore(scenario: Scenario, earlier: readonly EarlierResult[]): boolean {
   const same = earlier.find(({ id }) => id === scenario.id);
   const alike = same ? [same] : earlier.filter((each) => kindOf(each) === kindOf(scenario));
   return alike.length > 0 && alike.every(({ verdict }) => isPass(verdict));

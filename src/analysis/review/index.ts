@@ -1,6 +1,8 @@
 /** The configuration review: weaknesses that can be read from a cluster without trying anything. See docs/reference/review-rules.md. */
+
 import { clusterOf } from '../../corosync/identity';
 import type { World } from '../../world/world';
+import { Edition } from '../clients/edition';
 import { clustersOf, machineOfNode } from '../facts/clusters';
 import { CIB_RULES } from './cib';
 import { NODE_RULES, SAN_RULES } from './machines';
@@ -16,15 +18,17 @@ export { RULE_IDS } from './rule-ids';
 
 /**
  * Applies the rules to every cluster that runs. Without one, only those about iSCSI apply. It reads disks, so the world's
- * code must be loaded, as it is once a simulation has run it.
+ * code must be loaded, as it is once a simulation has run it. The default edition is that of labs' checks.
  */
-export function reviewCluster(world: World): Review {
+export function reviewCluster(world: World, edition: Edition = Edition.Sessions): Review {
   // Of the partitions of a cluster, the first is the one with quorum.
   const clusters = distinctBy(clustersOf(world), ({ machine: { corosync } }) => (corosync ? clusterOf(corosync) : ''));
   const sites = clusters.map((cluster) => siteOf(world, cluster));
   const san = applyRules(SAN_RULES, sanOf(world, sites));
   const findings = sites.flatMap((site) =>
-    reviewSite(site).map((finding) => (sites.length > 1 ? inCluster(site, finding) : finding)),
+    reviewSite(site)
+      .filter((finding) => (finding.edition ?? edition) <= edition)
+      .map((finding) => (sites.length > 1 ? inCluster(site, finding) : finding)),
   );
   if (world.rehearsal && sites.length > 0)
     return { rules: REHEARSAL_RULE_IDS, findings: findings.filter(({ rule }) => REHEARSAL_RULE_IDS.includes(rule)) };

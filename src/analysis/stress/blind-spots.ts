@@ -6,6 +6,7 @@ import type { World } from '../../world/world';
 import { unjudgedServices } from '../clients/coverage';
 import { resourceOf } from '../judge/kills';
 import { promotedOn } from '../judge/roles';
+import { BROKEN_COPY } from '../rehearsal-notes';
 import type { Baseline } from './baseline';
 import type { Observer } from './observer';
 import { REVIEW } from './review-row';
@@ -31,6 +32,7 @@ const formerPrimaryReturns: Dependence = (resource, { baseline, entries }, fault
 
 /** By the topic of the note. */
 const DEPENDENCES = new Map<string, Dependence>([
+  [BROKEN_COPY, always],
   ['bundles', always],
   ['guests', always],
   ['incomplete-text', always],

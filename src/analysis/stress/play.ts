@@ -1,5 +1,7 @@
 /** Plays one scenario in a fork, and says what went wrong. It explains nothing. */
+
 import { MistakeError } from '../../text/mistake';
+import { isBrokenCopy } from '../rehearsal-notes';
 import type { Baseline } from './baseline';
 import { unprotectedDependencies } from './dependencies';
 import { fenceRace } from './fence-race';
@@ -28,7 +30,7 @@ export async function playScenario(
   const fork = new Fork(baseline, onMoment);
   const { observer } = fork;
   const only = (symptoms: StressSymptom[]) => ({ fork, symptoms, singlePoints: [] });
-  if (faults.length === 0) return only(id === REVIEW ? [] : baselineSymptoms(observer));
+  if (faults.length === 0) return only(id === REVIEW || isBrokenCopy(baseline.world) ? [] : baselineSymptoms(observer));
   if (faults[0]?.kind === 'dependency')
     return only(unprotectedDependencies(baseline).map((each) => ({ kind: 'unprotected-dependency', ...each })));
   try {

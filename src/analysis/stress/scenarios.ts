@@ -3,6 +3,7 @@ import { formatMoment } from '../../pacemaker/scheduler/values/iso8601';
 import type { RuleTime } from '../../pacemaker/scheduler/values/rule-times';
 import { Edition } from '../clients/edition';
 import { roleOn } from '../judge/roles';
+import { isBrokenCopy } from '../rehearsal-notes';
 import type { Baseline } from './baseline';
 import { isRestricted } from './restrictions';
 import { REVIEW } from './review-row';
@@ -65,6 +66,8 @@ const PAIRED: readonly FaultKind[] = ['power-off', 'kill', 'storage-path', 'quor
 export function scenariosOf(baseline: Baseline, options: ScenarioOptions = {}): Scenario[] {
   const { kinds, pairs, review = kinds === undefined } = options;
   if (baseline.topology.nodes.length === 0) return [];
+  if (isBrokenCopy(baseline.world)) return [{ id: 'baseline', faults: [] }];
+
   const possible = baseline.topology.isVrrp ? routerFaultsOf(baseline) : faultsOf(baseline);
   const faults = possible.filter(({ kind }) => kinds?.includes(kind) ?? true);
   const paired = pairs ? faults.filter(({ kind }) => PAIRED.includes(kind)) : [];

@@ -19,7 +19,7 @@ import { EXCERPT_LINES_MAX, lineAccount } from './line-account';
 import { beginsWithNodeAway, lossBefore } from './member-lists';
 import type { Outage } from './outage';
 import { availabilityOf, serviceTest } from './outages';
-import { type Statement, statement } from './statement';
+import { fallback, type Statement, statement } from './statement';
 import type { Findings } from './summary';
 import { brokenConnections, brokenDevices, missingQuorum, openFailures } from './unresolved';
 import { wasOutOfTouch } from './watch';
@@ -146,7 +146,7 @@ export function findingsOf(
       (!state && facts.coverage.size === 0 && reading.merged.lines.length > 0) ||
       !isWatched(events.at(-1)?.time ?? 0) ||
       (isFromLogs && facts.of('recorded-failure', 'symptom', 'agent-output').length > 0)
-        ? statement(({ t }) => t.unknownOutage)
+        ? fallback('unknownOutage')
         : calmOf(reading, state !== undefined),
     end: final.end,
     wrong: [

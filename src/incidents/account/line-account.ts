@@ -1,17 +1,16 @@
 /** Accounts for the lines that the events leave untold, so that no excerpt gets an empty answer. */
 
 import type { Run } from '../evidence/run';
-import { subjectOf } from '../logs/components';
 import { GRAVITY, gravityOf } from '../logs/gravity';
-import { BOOKKEEPING, ROUTINE } from '../logs/importance';
+import { ROUTINE } from '../logs/importance';
 import type { LogLine } from '../logs/parse';
 import { isUnusual, NOISE } from '../logs/routine';
 import { framesIn } from '../logs/traceback';
 import { untimedLines } from '../logs/untimed';
-import { statementIn } from '../logs/wordings';
 import type { Reading } from '../reading';
-import { ofKind, type StoryEvent } from '../story/events';
+import type { StoryEvent } from '../story/events';
 import { isTrouble } from './episodes';
+import { classifier, type LineClass } from './line-classes';
 import { lineMessages } from './line-messages';
 import { abridged } from './line-sentences';
 import { echoTest, otherSigns, type Quote, unrecognisedLines } from './loose-ends';
@@ -33,8 +32,6 @@ export type LineAccount = Readonly<
 > & {
   /** No line that is told elsewhere is graver than the first of `gravest`. */
   readonly isGravestFirst: boolean;
-  /** Some lines are not known to be routine, whether or not they may be quoted. */
-  readonly hasUnusual: boolean;
 };
 
 export const EXCERPT_LINES_MAX = 300;
@@ -43,102 +40,89 @@ const UNUSUAL_MAX = 4;
 /** An account with fewer statements is filled up with ordinary lines. */
 const TOLD_MIN = 3;
 
-/** `quote` is for what agents printed. Whole lines are quoted only with `quoteLine`. */
-export function lineAccount(
-  { facts, merged, contents, replayed }: Reading,
-  { events, runs }: { readonly events: readonly StoryEvent[]; readonly runs: readonly Run[] },
-  quote: Quote,
-  quoteLine: Quote | null,
-): LineAccount {
-  const isShort = merged.lines.length <= EXCERPT_LINES_MAX && replayed.steps.length <= 1;
-  const isUnexplained = events.length === 0 && ![...facts.coverage.values()].some(({ isWhole }) => isWhole);
-  const timeless = contents.untimed.flatMap((file) => [...untimedLines(file)]);
-  const given = [...(isShort || isUnexplained ? merged.lines : []), ...timeless];
+/** The classes of lines that each section quotes. The less an account has to tell, the more it takes. */
+const SELECTIONS = {
+  empty: { unusual: ['unusual', 'stray'], ordinary: ['ordinary', 'filler'] },
+  thin: { unusual: ['unusual'], ordinary: ['ordinary'] },
+  full: { unusual: ['unusual'], ordinary: [] },
+} as const satisfies Record<string, Record<string, readonly LineClass[]>>;
+
+type Happenings = { readonly events: readonly StoryEvent[]; readonly runs: readonly Run[] };
+
+/** `quote` masks what agents printed, and `quoteLine` whole lines. */
+export function lineAccount(reading: Reading, happenings: Happenings, quote: Quote, quoteLine: Quote): LineAccount {
+  const { facts } = reading;
+  const { events, runs } = happenings;
+  const { given, timeless, excerpt, isShort } = linesToTell(reading, events);
   const hasTrouble = events.some(isTrouble);
 
-  const chosen = given.length <= EXCERPT_LINES_MAX ? given : [];
-  const meaning = meaningsOf(chosen);
-  const explained = new Set(meaning.flatMap(({ sources }) => sources));
-  const signs = [...reformingsIn(chosen), ...otherSigns(facts, events, quote)];
+  // What is understood is told in our own words.
+  const meaning = meaningsOf(excerpt);
+  const signs = [...reformingsIn(excerpt), ...otherSigns(facts, events, quote)];
   const untimed = untimedAccount(timeless, quote);
   const others = isShort ? otherLines(facts, events, runs, signs) : [];
   const status = schedulerStatus(given);
   const told = [...events, ...signs, ...untimed, ...others, ...status];
-  const cited = new Set(told.flatMap(({ sources }) => sources));
-  const unrecognised = new Set(facts.unrecognised);
-  const isEcho = echoTest(events);
-  // The events sum up the lines that were understood, except those that say why a device was of no use.
-  const isSummedUp = (line: LogLine) => {
-    const kind = statementIn(line)?.kind;
-    if (kind === 'device')
-      return told.length > 0 && ofKind(events, 'fencing').every(({ outcome }) => outcome === 'done');
-    return kind !== undefined && (hasTrouble || (told.length > 0 && gravityOf(line) < GRAVITY.warning));
-  };
-  const repeatsReason = reasonTest(chosen.filter((line) => cited.has(line)));
-  const shown = chosen.filter((line) => cited.has(line) || !isSummedUp(line));
-  const frames = framesIn(chosen);
-  const isCovered = (line: LogLine) =>
-    // Of an unrecognised line, a sign tells only the system error.
-    (cited.has(line) && !unrecognised.has(line)) ||
-    isEcho(line) ||
-    frames.has(line) ||
-    NOISE.test(line.text) ||
-    repeatsReason(line) ||
-    repeatsExit(line, shown) ||
-    (told.length > 0 && ROUTINE.test(line.text)) ||
-    isSummedUp(line);
-  const untold = given.filter((line) => !isCovered(line));
 
-  const least = hasTrouble ? GRAVITY.warning : GRAVITY.slight;
-  const grave = byGravity(
-    untold.filter((line) => unrecognised.has(line) || explained.has(line) || gravityOf(line) >= least),
-  );
-  const troubles = byGravity(
-    given.filter((line) => (explained.has(line) || gravityOf(line) >= GRAVITY.warning) && !ROUTINE.test(line.text)),
-  );
-  const found = endAndLead(given.filter((line) => !ROUTINE.test(line.text) && !isEcho(line) && !frames.has(line)));
-  const pair = found?.some((line) => grave.includes(line)) ? found : null;
-  const gravest = quotedLines(grave, quoteLine, pair);
-  const isThin = !hasTrouble && told.length + gravest.length < TOLD_MIN;
-  const isBare = told.length + gravest.length === 0;
-  const mayMatter = (line: LogLine) =>
-    hasTrouble
-      ? line.daemon === 'kernel' || subjectOf(line) || gravityOf(line) > GRAVITY.none
-      : isBare || line.daemon !== '';
-  const unusual = byGravity(
-    chosen.filter((line) => !isCovered(line) && !grave.includes(line) && isUnusual(line) && mayMatter(line)),
-  );
-  const isWorthQuoting = (line: LogLine) =>
-    gravityOf(line) < least &&
-    !unrecognised.has(line) &&
-    !explained.has(line) &&
-    !unusual.includes(line) &&
-    (isBare || (line.daemon !== '' && !line.isUnstamped && !BOOKKEEPING.test(line.text)));
-  const ordinary = isThin && quoteLine ? untold.filter(isWorthQuoting) : [];
+  // The rest is quoted, according to its class.
+  const explained = new Set(meaning.flatMap(({ sources }) => sources));
+  const isRedundant = redundancyTest(events, excerpt);
+  const unrecognised = new Set(facts.unrecognised);
+  const classes = given.map(classifier({ events, told, excerpt, unrecognised, explained, isRedundant }));
+  const linesOf = (wanted: readonly LineClass[]) => given.filter((_, at) => wanted.some((it) => it === classes[at]));
+
+  // A bad end and the error that led to it come first, unless both are told already.
+  const notable = given.filter(({ text }) => !ROUTINE.test(text));
+  const grave = byGravity(linesOf(['grave']));
+  const ending = endAndLead(notable.filter((line) => !isRedundant(line)));
+  const opening = ending?.some((line) => grave.includes(line)) ? ending : null;
+  const gravest = quotedLines(grave, quoteLine, opening);
+
+  const fullness = fullnessOf(told.length + gravest.length, hasTrouble);
+  const unusual = byGravity(linesOf(SELECTIONS[fullness].unusual));
+  const troubles = byGravity(notable.filter((line) => explained.has(line) || gravityOf(line) >= GRAVITY.warning));
   const next = nextSteps(troubles);
-  const topOf = ([first]: readonly LogLine[]) => (first ? gravityOf(first) : GRAVITY.none);
+  const needsClusterLog = next.length === 0 && given.length > 0 && facts.coverage.size === 0;
+
   return {
-    isGravestFirst: pair !== null || topOf(grave) >= topOf(troubles),
+    isGravestFirst: opening !== null || topGravity(grave) >= topGravity(troubles),
     gravest,
     signs,
     meaning,
-    // Without their words, these lines would tell nothing.
-    unusual: quoteLine || isBare ? quotedLines(unusual, quoteLine, null, isBare ? undefined : UNUSUAL_MAX) : [],
-    hasUnusual: unusual.length > 0,
+    unusual: quotedLines(unusual, quoteLine, null, fullness === 'empty' ? undefined : UNUSUAL_MAX),
     untimed,
     lines: [
-      ...(isBare ? levelsOf(given) : []),
+      ...(fullness === 'empty' ? levelsOf(given) : []),
       ...others,
       ...(hasTrouble && status.length > STATUS_MAX ? [] : abridged(status, STATUS_MAX)),
-      ...quotedLines(ordinary, quoteLine),
+      ...quotedLines(linesOf(SELECTIONS[fullness].ordinary), quoteLine),
     ],
     unrecognised: unrecognisedLines(facts, events, given.length > timeless.length ? null : quoteLine, explained),
-    next:
-      next.length === 0 && given.length > 0 && facts.coverage.size === 0
-        ? [statement(({ language }) => lineMessages[language].fetchCluster)]
-        : next,
+    next: needsClusterLog ? [statement(({ language }) => lineMessages[language].fetchCluster)] : next,
   };
 }
+
+/** A long log is left to its events, unless it has none and may have been filtered. */
+function linesToTell({ facts, merged, contents, replayed }: Reading, events: readonly StoryEvent[]) {
+  const isShort = merged.lines.length <= EXCERPT_LINES_MAX && replayed.steps.length <= 1;
+  const isUnexplained = events.length === 0 && ![...facts.coverage.values()].some(({ isWhole }) => isWhole);
+  const timeless = contents.untimed.flatMap((file) => [...untimedLines(file)]);
+  const given = [...(isShort || isUnexplained ? merged.lines : []), ...timeless];
+  return { given, timeless, excerpt: given.length <= EXCERPT_LINES_MAX ? given : [], isShort };
+}
+
+function redundancyTest(events: readonly StoryEvent[], excerpt: readonly LogLine[]) {
+  const isEcho = echoTest(events);
+  const frames = framesIn(excerpt);
+  return (line: LogLine) => isEcho(line) || frames.has(line);
+}
+
+function fullnessOf(statements: number, hasTrouble: boolean): keyof typeof SELECTIONS {
+  if (statements === 0) return 'empty';
+  return hasTrouble || statements >= TOLD_MIN ? 'full' : 'thin';
+}
+
+const topGravity = ([first]: readonly LogLine[]) => (first ? gravityOf(first) : GRAVITY.none);
 
 /** Finding no error means something only if every line is known. */
 function levelsOf(lines: readonly LogLine[]): Statement[] {
@@ -148,25 +132,6 @@ function levelsOf(lines: readonly LogLine[]): Statement[] {
   return lines.every(({ level }) => level === 'info')
     ? [statement(({ language }) => lineMessages[language].verbose)]
     : [];
-}
-
-/** The executor and the controller both repeat an agent's exit reason. */
-const reasonTest =
-  (told: readonly LogLine[]) =>
-  ({ text }: LogLine): boolean => {
-    const reason = /\[ ocf-exit-reason:(.+?)(?:\\n)? \]$/.exec(text)?.[1];
-    return reason !== undefined && told.some((line) => line.text.includes(reason));
-  };
-
-/** systemd follows a unit's exit status with lines that add nothing to it. */
-function repeatsExit({ text, node }: LogLine, lines: readonly LogLine[]): boolean {
-  const unit = /^(\S+)\.service: (?:Unit entered failed|Failed with result '(?:exit-code|core-dump|signal)')/.exec(
-    text,
-  )?.[1];
-  return (
-    unit !== undefined &&
-    lines.some((line) => line.node === node && line.text.includes(unit) && /code=\w+,? status=[1-9]/.test(line.text))
-  );
 }
 
 /** Equally grave lines keep their order. */

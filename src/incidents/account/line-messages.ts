@@ -34,7 +34,6 @@ const en = {
   logged: (daemon: string, role: string, node: string, kind: string) =>
     `${daemon}${role && ` (${role})`}${node && ` on ${node}`} logged ${kind}`,
   bare: (kind: string) => `The text has ${kind}`,
-  keywords: (words: string) => `${words && ` (keywords: ${words})`}.`,
   similar: (count: number) => `(${count} similar lines)`,
   justBefore: (sentence: string) => `Just before, though not proven to be the cause: ${sentence}`,
   verbose: 'All these lines are at the level info or debug. Any warnings or errors would be elsewhere in the log.',
@@ -79,7 +78,6 @@ const ko: typeof en = {
   logged: (daemon, role, node, kind) =>
     `${node && `${node}에서 `}${daemon}${role && `(${role})`} 프로그램이 ${kind}를 기록했습니다`,
   bare: (kind) => `입력에 ${kind}가 있습니다`,
-  keywords: (words) => `${words && `(주요 단어: ${words})`}.`,
   similar: (count) => `(비슷한 줄 ${count}개)`,
   justBefore: (sentence) => `그 직전의 기록이며, 원인으로 확인된 것은 아닙니다. ${sentence}`,
   verbose: '모두 info나 debug 수준의 줄입니다. 경고나 오류가 있다면 로그의 다른 부분에 있습니다.',

@@ -1,4 +1,4 @@
-/** The summary as a short report to pass on. It names its evidence, but quotes no line of a log. */
+/** The summary as a short report to pass on. What it quotes is masked more strictly than in the summary. */
 
 import { inBoth, type Translated } from '../../text/translated';
 import type { Notice } from '../problems';

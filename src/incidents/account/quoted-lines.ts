@@ -2,7 +2,7 @@
 
 import { groupBy } from '../../kernel/group';
 import { componentOf } from '../logs/components';
-import { GRAVITY, gravityOf, isBadEnd, keywordsIn, severityOf } from '../logs/gravity';
+import { GRAVITY, gravityOf, isBadEnd, severityOf } from '../logs/gravity';
 import type { LogLine } from '../logs/parse';
 import { isUnnamed } from '../logs/writer';
 import { componentMessages } from './component-messages';
@@ -32,10 +32,10 @@ export function endAndLead(lines: readonly LogLine[]): [end: LogLine, lead: LogL
   return null;
 }
 
-/** Keeps the order of `lines`, with `pair` before them. Without `quote`, only their keywords are given. */
+/** Keeps the order of `lines`, with `pair` before them. */
 export function quotedLines(
   lines: readonly LogLine[],
-  quote: Quote | null,
+  quote: Quote,
   pair: ReturnType<typeof endAndLead> = null,
   max = QUOTED_MAX,
 ): Statement[] {
@@ -45,14 +45,12 @@ export function quotedLines(
     const [line] = same;
     const own = lineMessages[language];
     const component = componentOf(line.daemon);
-    // In an unknown layout, any word of the message may have been taken for the program.
-    const isNamed = !line.isUnstamped && (quote || component || /^(?:systemd|kernel)$/.test(line.daemon));
-    const daemon = isNamed ? (quote?.(line.daemon) ?? line.daemon) : '';
+    const daemon = line.isUnstamped ? '' : quote(line.daemon);
     const isFirst = all.find((each) => each.daemon === line.daemon && !each.isUnstamped) === line;
     const role = component && isFirst ? componentMessages[language][component] : '';
     const kind = own.severity[severityOf(line) ?? 'none'];
     const head = daemon ? own.logged(daemon, role, isUnnamed(line.node) ? '' : line.node, kind) : own.bare(kind);
-    const words = quote ? `: "${shortened(quote(line.text))}"` : own.keywords(keywordsIn(line.text).join(', '));
+    const words = `: "${shortened(quote(line.text))}"`;
     const count = same.every(({ text }) => text === line.text) ? t.times : own.similar;
     const sentence = `${head}${words}${same.length > 1 ? ` ${count(same.length)}` : ''}`;
     return line === pair?.[1] ? own.justBefore(sentence) : sentence;

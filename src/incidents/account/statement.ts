@@ -13,6 +13,8 @@ export interface Statement {
   readonly time: number | null;
   /** The id that the diagnosis and the review give to the cause that it names. */
   readonly cause?: CauseKind;
+  /** It only says that the files don't show an outage, its cause or the response. */
+  readonly isUnknown?: true;
   readonly sources: readonly Source[];
 }
 
@@ -40,3 +42,12 @@ export function statement(words: (words: Words) => string, sources: readonly Sou
   });
   return { text, time: null, sources };
 }
+
+const UNKNOWNS = ['unknownOutage', 'unknownCause', 'unknownResponse'] as const;
+export type Fallback = (typeof UNKNOWNS)[number] | 'unknownEnd' | 'noOutage' | 'noResponse' | 'nothingWrong';
+
+/** What a section says when it has nothing else to tell. */
+export const fallback = (key: Fallback): Statement => ({
+  ...statement(({ t }) => t[key]),
+  ...(UNKNOWNS.some((each) => each === key) && { isUnknown: true }),
+});

@@ -9,7 +9,7 @@ import type { FinalState } from './final-state';
 import type { LineAccount } from './line-account';
 import { accountMessages } from './messages';
 import { outageStatements } from './outage-text';
-import { CITATIONS_MAX, type Statement, statement } from './statement';
+import { CITATIONS_MAX, type Fallback, fallback, type Statement, statement } from './statement';
 
 export interface Section {
   readonly topic: keyof typeof accountMessages.en.topic;
@@ -116,9 +116,8 @@ function cutAndTell<Item>(items: readonly Item[], tell: (item: Item) => Statemen
 
 const cut = (statements: readonly Statement[]): Statement[] => cutAndTell(statements, (each) => each);
 
-const { unknownOutage, unknownCause, unknownResponse } = accountMessages.en;
 const isUnanswered = ({ episode, statements }: Section): boolean =>
-  !episode && statements.every(({ text }) => [unknownOutage, unknownCause, unknownResponse].includes(text.en));
+  !episode && statements.every(({ isUnknown }) => isUnknown);
 
 /** A title such as "Other signs" needs something before it. */
 const asOpening = (section: Section): Section =>
@@ -132,8 +131,8 @@ const endedWell = (fault: StoryEvent, { isExcerpt, lastTime, wrong, signs, grave
   (wrong.length === 0 && fault.time < lastTime && [...signs, ...gravest].every(({ time }) => (time ?? 0) < fault.time));
 
 function isOpenEnded(findings: Findings): boolean {
-  const { isExcerpt, hasUnusual, events, episodes, signs, unrecognised, gravest, meaning } = findings;
-  if (isExcerpt && (hasUnusual || gravest.length > 0)) return true;
+  const { isExcerpt, unusual, events, episodes, signs, unrecognised, gravest, meaning } = findings;
+  if (isExcerpt && (unusual.length > 0 || gravest.length > 0)) return true;
   const hasDoubt =
     (isExcerpt && events.length === 0) ||
     [episodes, signs, unrecognised, gravest, meaning].some(({ length }) => length > 0);
@@ -164,10 +163,8 @@ export function summaryOf(findings: Findings, { tell, clock }: Voice): Section[]
         sources: same.flatMap(({ sources }) => sources),
       };
     });
-  const orElse = (
-    statements: readonly Statement[],
-    key: 'noOutage' | 'unknownCause' | 'noResponse' | 'nothingWrong' | `unknown${'Outage' | 'Response' | 'End'}`,
-  ) => (statements.length > 0 ? statements : [statement(({ t }) => t[key])]);
+  const orElse = (statements: readonly Statement[], key: Fallback) =>
+    statements.length > 0 ? statements : [fallback(key)];
   const full = episodes.slice(0, EPISODES_MAX);
   const inFull = (episode: Episode, at: number) => {
     const { time, outages, cause, events: own } = episode;

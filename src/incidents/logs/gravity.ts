@@ -53,13 +53,3 @@ export function gravityOf(line: LogLine): number {
 /** Whether it tells that a program or an operation ended badly. */
 export const isBadEnd = (line: LogLine): boolean =>
   gravityOf(line) >= GRAVITY.trouble && (EXIT.test(line.text) || FAILED_OPERATION.test(line.text));
-
-const SUBJECT = anyOf(
-  'config(?:uration)?|parse|interfaces?|address|network|link|connect(?:ion)?|receive|quorum|nodelist|membership|token|authkey|' +
-    'authentication|certificate|permission|memory|disk|device|file|mount|watchdog|fenc(?:e|ing)|stonith|cib|corosync|pacemaker|' +
-    'start|stop|monitor|promote|demote',
-);
-const KEYWORD = new RegExp([EXIT, FATAL, TROUBLE, SUBJECT].map(({ source }) => source).join('|'), 'gi');
-
-/** They come from a fixed list, so a report that may not quote a line can still say what it is about. */
-export const keywordsIn = (text: string): string[] => [...new Set(text.toLowerCase().match(KEYWORD))];

@@ -34,6 +34,10 @@ function terminalWidth(lines: readonly Line[]): number | null {
   return widest === 80 || (widest > 80 && lines.filter((line) => widthOf(line) === widest).length > 2) ? widest : null;
 }
 
+/** pcs may break a long line after a hyphen, and indents the rest by four more columns. */
+export const isCutAtHyphen = (line: Line, last: Line): boolean =>
+  /\w-$/.test(last.text) && line.indent === last.indent + 4;
+
 /** Joins each line that `continues` the one before it. `last` is the last part of that one. Drops blank lines. */
 export function unwrap(lines: readonly Line[], continues: (line: Line, before: Line, last: Line) => boolean): Line[] {
   const joined: Line[] = [];
@@ -43,7 +47,10 @@ export function unwrap(lines: readonly Line[], continues: (line: Line, before: L
     if (line.text === '') continue;
     const isCutInWord = last !== undefined && widthOf(last) === width && line.indent === 0 && !last.text.endsWith('\\');
     if (before && last?.text && continues(line, before, last))
-      joined[joined.length - 1] = { ...before, text: before.text + (isCutInWord ? '' : ' ') + line.text };
+      joined[joined.length - 1] = {
+        ...before,
+        text: before.text + (isCutInWord || isCutAtHyphen(line, last) ? '' : ' ') + line.text,
+      };
     else joined.push(line);
   }
   return joined;

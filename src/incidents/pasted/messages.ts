@@ -35,6 +35,8 @@ const en = {
   pending: (names: string, nodes: string, state: string) => `The status shows ${names} as "${state}" on ${nodes}.`,
   doubled: (names: string, nodes: string) => `Active on several nodes at once (${nodes}): ${names}.`,
   absent: (names: string, nodes: string) => `No instance of ${names} is running on ${nodes}.`,
+  disconnected: (resource: string, node: string) =>
+    `${resource} is not replicating to ${node} (${resource}-data-status is DISCONNECT), so it can’t be promoted there.`,
   noDc: 'No DC has been elected, so the states of the nodes and resources are not known yet.',
   warning: (text: string) => `The status reports: "${text}"`,
   down: (names: string) => `The status shows ${names} as stopped or failed. It does not show since when.`,
@@ -74,6 +76,8 @@ const ko: typeof en = {
   pending: (names, nodes, state) => `${nodes}에서 ${names}의 상태는 "${state}"입니다.`,
   doubled: (names, nodes) => `여러 노드(${nodes})에서 동시에 활성화된 리소스: ${names}.`,
   absent: (names, nodes) => `${nodes}에는 실행 중인 ${names} 인스턴스가 없습니다.`,
+  disconnected: (resource, node) =>
+    `${node}의 ${resource} 리소스는 복제가 끊겨 있어(${resource}-data-status: DISCONNECT) 승격될 수 없습니다.`,
   noDc: 'DC가 선출되지 않아 노드와 리소스의 상태를 아직 알 수 없습니다.',
   warning: (text) => `상태 출력의 경고: "${text}"`,
   down: (names) => `상태 출력에서 ${names} 리소스는 중지 또는 실패 상태입니다. 언제부터인지는 알 수 없습니다.`,

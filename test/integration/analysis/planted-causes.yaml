@@ -77,3 +77,8 @@ replication-refused: 'On {{a}}.*pg_hba.conf lacks.*host replication'
 sql-port-closed: firewall of {{b}} blocks port 5432/tcp
 standby-refuses-clients: 'On {{b}}.*pg_hba.conf lacks.*host all all'
 local-commit: '^synchronous_commit is local on \w+, so commits wait for no standby'
+vrrp-blocked: firewall of {{b}} blocks VRRP
+vrrp-router-id: virtual_router_id is 52 on {{b}}
+vrrp-strict: vrrp_strict or no_accept, {{b}} drops
+vrrp-weight: On {{a}}, the weight of haproxy
+nonlocal-bind: ip_nonlocal_bind is not set permanently on {{b}}

@@ -1,21 +1,20 @@
 import { expect, test } from 'vitest';
-import { BASE_IDS, usesPacemaker } from '../../../src/drills/bases';
+import { BASE_IDS } from '../../../src/drills/bases';
 import { builtInCauses } from '../../../src/drills/library';
-import { expectNamed, findingsIn, healthy } from './planted';
+import { expectCured, expectNamed, findingsIn, healthy } from './planted';
 
 /** Each breaks several rules, or leaves an offline node or a fail count behind. */
 const WITH_SEVERAL_TRACES = ['opt-in-cluster', 'blocked-port', 'fence-network-down'];
 
-// The stress test needs Pacemaker.
-test.each(
-  builtInCauses()
-    .filter(({ bases }) => bases.some(usesPacemaker))
-    .map(({ id }) => id),
-)('the stress test names %s', async (id) => {
-  const findings = await expectNamed(id);
-  if (WITH_SEVERAL_TRACES.includes(id)) expect(findings.map(({ key }) => key)).toHaveLength(1);
-});
+test.each(builtInCauses().map(({ id }) => id))(
+  'the stress test names %s, and its cures pass the whole test',
+  async (id) => {
+    const findings = await expectNamed(id);
+    if (WITH_SEVERAL_TRACES.includes(id)) expect(findings.map(({ key }) => key)).toHaveLength(1);
+    await expectCured(id, findings);
+  },
+);
 
-test.each(BASE_IDS.filter(usesPacemaker))('the stress test finds nothing in the healthy base %s', async (base) => {
+test.each(BASE_IDS)('the stress test finds nothing in the healthy base %s', async (base) => {
   expect((await findingsIn(await healthy(base))).map(({ finding }) => finding.text.en)).toEqual([]);
 });

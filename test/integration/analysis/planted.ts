@@ -16,6 +16,7 @@ import { answerStress } from '../../../src/engine/stress/worker';
 import { setupStagesOf } from '../../../src/lab/worlds/lab-world';
 import type { World } from '../../../src/world/world';
 import { startOfDrill } from '../drill-start';
+import { after } from '../stress-runs';
 
 const SEED = 7;
 
@@ -71,4 +72,20 @@ export async function expectNamed(id: string): Promise<readonly SummaryFinding[]
   expect(causes.filter(({ commands, fix, proof }) => (commands ?? fix) && !proof)).toEqual([]);
   if (findings.length === 1) expect(report.trimEnd().split('\n').length, report).toBeLessThanOrEqual(30);
   return findings;
+}
+
+/** Types the cures that a report offers, as its reader would, and expects a new stress test to find nothing. */
+export async function expectCured(id: string, findings: readonly SummaryFinding[]): Promise<void> {
+  if (ADVICE_ONLY.includes(id)) return;
+
+  const planted = builtInCauses().find((each) => each.id === id) as Cause;
+  const { lab: _, ...world } = (await plant(planted, baseOf(planted))).world;
+  const lines = findings
+    .flatMap(({ cause }) => cause?.commands ?? [])
+    .map(({ machine, text }) => `${machine}# ${text}`);
+  const left = await findingsIn(await after(world, ...lines));
+  expect(
+    left.map(({ finding }) => finding.text.en),
+    lines.join('\n'),
+  ).toEqual([]);
 }

@@ -69,12 +69,13 @@ describe('lines without times', () => {
     expect(report.en).toContain('\n- The start of web failed on node1 (unknown error).');
   });
 
-  test('keep secrets and unknown lines out of the report', async () => {
-    const text = result(0, 'start', 'error (password=hunter22 refused)') + line(1, 'crmd[1]: error: Odd thing');
+  test('keep secrets out of the report, also those without a sign', async () => {
+    const text = result(0, 'start', 'error (password=hunter22 refused)') + line(1, 'crmd[1]: error: Odd thing Zq7x');
     const story = await storyOf(untimed(text));
     expect(JSON.stringify(story)).not.toContain('hunter22');
     expect(JSON.stringify(story.summary)).toContain('Odd thing');
-    expect(story.report.en).not.toContain('Odd thing');
+    expect(story.report.en).toContain('Odd thing');
+    expect(story.report.en).not.toContain('Zq7x');
   });
 });
 

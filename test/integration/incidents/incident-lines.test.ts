@@ -43,8 +43,8 @@ test('unknown lines lead the account, gravest first and with repeats folded', as
     'crmd (coordinates the cluster’s actions) on n1 logged a warning: "Odd widget device"',
   ]);
   expect(report.en).toContain('On n2, run "journalctl -u sbd".');
-  expect(report.en).toContain('logged a warning (keywords: device).');
-  expect(report.en).not.toMatch(/widget/i);
+  expect(report.en).toContain('logged a warning: "Odd widget device"');
+  expect(report.en).not.toContain('4711');
 });
 
 test.each([
@@ -277,4 +277,16 @@ test('a fence agent’s error is told beside a fencing that succeeded', async ()
 test('each planned action of a clone cites its own line', async () => {
   const { report } = await storyOf(log('n1', '0 pengine Demote db:0 (Master -> Slave n1)\n0 pengine Stop db:1 (n2)'));
   expect(report.en).toMatch(/db was to stop on n2.*n1\.log:2/);
+});
+
+test.each([
+  ['target[700]:', 'Could not find matching StorageObject for LUN 1, skipped'],
+  ['Keepalived_vrrp[810]:', '(web) received an invalid passwd!'],
+  [
+    'LVM-activate(volume)[900]: ERROR:',
+    'VG orders lock skipped: lock start in progress Cannot access VG orders due to failed lock.',
+  ],
+])('the copied report keeps the plain words of %s', async (program, message) => {
+  const { report } = await storyOf(pasted(`Mar  1 10:00:00 n1 ${program} ${message}`));
+  expect(report.en).toContain(message);
 });

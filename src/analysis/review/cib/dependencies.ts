@@ -1,5 +1,6 @@
 /** Rules about resources that need each other, as far as their parameters tell. */
 
+import { type Need, needsOf } from '../../../agents/facts/needs';
 import { groupBy } from '../../../kernel/group';
 import type { Primitive } from '../../../pacemaker/scheduler/model/resource';
 import { Role } from '../../../pacemaker/scheduler/model/role';
@@ -7,6 +8,7 @@ import { INFINITY } from '../../../pacemaker/scheduler/model/score';
 import { cloneOf, isPromotable, primitivesOf } from '../../../pacemaker/scheduler/model/tree';
 import type { Translated } from '../../../text/translated';
 import { notOrdered } from '../../causes/catalog';
+import { Edition } from '../../clients/edition';
 import { pathOf } from '../../facts/meaning';
 import { companionsOf, isOrdered, predecessorsOf } from '../../facts/relations';
 import { colocateWith, orderAfter, setMeta } from '../commands';
@@ -16,35 +18,42 @@ import { type Configuration, idsOf, isDisabled, ofType, originOf, parameterOf } 
 const ORDER_SOURCE =
   'Pacemaker Explained, Resource Constraints: Specifying the Order in which Resources Should Start/Stop';
 
-/** Parameters that name a directory which the agent uses. */
-const DATA_PARAMETERS = ['directory', 'nfs_shared_infodir', 'datadir', 'pgdata'];
-
 const isInside = (path: string, directory: string) => `${path}/`.startsWith(`${directory.replace(/\/+$/, '')}/`);
+
+/** The primitives of which one can meet a need. */
+function providersFor(configuration: Configuration, need: Need): Primitive[] {
+  const value = (primitive: Primitive, name: string) => parameterOf(configuration, primitive, name) ?? '';
+  if (need.kind === 'agent') {
+    const { type, parameter } = need;
+    return ofType(configuration, type).filter((each) => !parameter || value(each, parameter[0]) === parameter[1]);
+  }
+
+  const { path } = need;
+  if (need.kind === 'path')
+    return ofType(configuration, 'Filesystem').filter(
+      (each) => value(each, 'directory') !== '' && isInside(path, value(each, 'directory')),
+    );
+
+  const volumes = ofType(configuration, 'LVM-activate', 'LVM').filter((each) =>
+    pathOf(path).startsWith(`/dev/${value(each, 'vgname') || value(each, 'volgrpname')}/`),
+  );
+  if (volumes.length > 0) return volumes;
+  return ofType(configuration, 'drbd').filter((each) =>
+    path.startsWith('/dev/drbd/by-res/')
+      ? path.split('/')[4] === value(each, 'drbd_resource')
+      : path.startsWith('/dev/drbd'),
+  );
+}
 
 /** For each thing that a primitive needs, the primitives of which one provides it. */
 function providersOf(configuration: Configuration, user: Primitive): Primitive[][] {
-  const value = (primitive: Primitive, name: string) => parameterOf(configuration, primitive, name) ?? '';
-  const { type } = user.agent;
-  if (type === 'lvmlockd') return [ofType(configuration, 'controld')];
-  if (type === 'LVM-activate')
-    return value(user, 'vg_access_mode') === 'lvmlockd' ? [ofType(configuration, 'lvmlockd')] : [];
-  const mounts = ofType(configuration, 'Filesystem').filter((each) => value(each, 'directory') !== '');
-  if (type !== 'Filesystem')
-    return DATA_PARAMETERS.map((name) =>
-      mounts.filter((each) => isInside(value(user, name), value(each, 'directory'))),
-    );
-  const device = value(user, 'device');
-  const volumes = ofType(configuration, 'LVM-activate', 'LVM').filter((each) => {
-    const vg = value(each, 'vgname') || value(each, 'volgrpname');
-    return pathOf(device).startsWith(`/dev/${vg}/`);
-  });
-  const replicas = ofType(configuration, 'drbd').filter((each) =>
-    device.startsWith('/dev/drbd/by-res/')
-      ? device.split('/')[4] === value(each, 'drbd_resource')
-      : device.startsWith('/dev/drbd'),
-  );
-  return [volumes, replicas, value(user, 'fstype') === 'gfs2' ? ofType(configuration, 'controld') : []];
+  const needs = needsOf(user.agent.type, (name) => parameterOf(configuration, user, name) ?? '');
+  return needs.map((need) => providersFor(configuration, need));
 }
+
+/** Earlier editions didn't know what a LUN needs. */
+const editionFor = (users: readonly Primitive[]) =>
+  users.every(({ agent }) => agent.type === 'iSCSILogicalUnit') ? Edition.AllServices : undefined;
 
 /** The needs that nothing guarantees, one for each pair of outermost resources, since one constraint cures them all. */
 function unprotected(
@@ -64,7 +73,8 @@ function unprotected(
   return pairs.map(([subject, group]) => {
     const [{ user, provider }] = group;
     const resources = idsOf(group.flatMap((need) => [need.user, need.provider]));
-    return { subject, resources, fix: fix(user, provider), ...text(user.baseId, provider.baseId) };
+    const edition = editionFor(group.map((need) => need.user));
+    return { subject, resources, edition, fix: fix(user, provider), ...text(user.baseId, provider.baseId) };
   });
 }
 
@@ -160,6 +170,7 @@ export const DEPENDENCY_RULES = {
         return isStorage && !isDisabled(next) ? { subject: next.baseId, first, next } : [];
       });
       return bySubject(pairs, ({ subject: id, first, next }) => ({
+        edition: editionFor(primitivesOf(next)),
         resources: idsOf([next, ...primitivesOf(next)]),
         ko: `${id} 클론은 ${first.baseId} 뒤에 시작하지만 interleave=true 설정이 없습니다.`,
         en: `${id} is ordered after ${first.baseId}, but doesn't have interleave=true.`,

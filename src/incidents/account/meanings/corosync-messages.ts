@@ -3,8 +3,8 @@
 export const corosyncMeanings = [
   {
     pattern: /Process pause detected|main process was not scheduled/,
-    en: 'Corosync was not running for a while, and a pause beyond the token timeout gets a node dropped. Look for a VM snapshot or migration, swapping or CPU starvation.',
-    ko: 'corosync가 한동안 실행되지 못했습니다. 토큰 제한 시간보다 오래 멈춘 노드는 클러스터에서 빠집니다. VM 스냅샷이나 마이그레이션, 스와핑, CPU 부족을 확인하십시오.',
+    en: 'Corosync was not running for a while, and a pause beyond the token and consensus timeouts together gets a node dropped. Look for a VM snapshot or migration, swapping or CPU starvation.',
+    ko: 'corosync가 한동안 실행되지 못했습니다. token과 consensus 제한 시간의 합보다 오래 멈춘 노드는 클러스터에서 빠집니다. VM 스냅샷이나 마이그레이션, 스와핑, CPU 부족을 확인하십시오.',
   },
   {
     pattern: /consensus timeout expired/,

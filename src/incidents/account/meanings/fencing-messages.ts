@@ -12,20 +12,30 @@ export const fencingMeanings = [
     ko: '펜스 에이전트가 장치에 접속하거나 로그인하지 못했습니다. "-o status -v"로 직접 실행해 주소, 인증 정보, TLS를 확인하십시오.',
   },
   {
-    pattern: /Timed out waiting to power O/,
+    pattern: /Timed out waiting to power ON/,
+    en: 'The device did not report the power as on in time. In a reboot the power was already cut, so the fencing counts as done, but the node may still be off. Check its power, and power_timeout.',
+    ko: '장치가 전원이 켜졌다고 제때 보고하지 않았습니다. 재부팅이라면 전원은 이미 끊었으므로 펜싱은 성공으로 처리되지만, 노드는 아직 꺼져 있을 수 있습니다. 노드의 전원과 power_timeout을 확인하십시오.',
+  },
+  {
+    pattern: /Timed out waiting to power OFF/,
     en: 'The device did not report the new power state in time. Check power_timeout, and that it cuts the power instead of asking for a shutdown.',
     ko: '장치가 바뀐 전원 상태를 제때 보고하지 않았습니다. power_timeout과, 장치가 종료 요청 대신 전원을 끊는지 확인하십시오.',
   },
   {
-    pattern: /(?:Operation '?|terminated \()(?:reboot|off)\b.*: No such device|Couldn't find anyone to fence/,
+    pattern: /Couldn't find anyone to fence/,
+    en: 'The fencer has no device left to try. If one was tried and failed, the error of its agent is the cause. If none was, check "stonith_admin --list NODE", pcmk_host_list and pcmk_host_map.',
+    ko: '펜싱 데몬이 더 시도할 장치가 없습니다. 시도했다가 실패한 장치가 있으면 그 에이전트의 오류가 원인입니다. 없으면 "stonith_admin --list NODE", pcmk_host_list, pcmk_host_map을 확인하십시오.',
+  },
+  {
+    pattern: /(?:Operation '?|terminated \()(?:reboot|off)\b.*: No such device/,
     en: 'The fencer found no usable device for the target. Check "stonith_admin --list NODE", pcmk_host_list and pcmk_host_map.',
     ko: '펜싱 데몬이 대상에 쓸 수 있는 장치를 찾지 못했습니다. "stonith_admin --list NODE", pcmk_host_list, pcmk_host_map을 확인하십시오.',
   },
   {
     pattern:
       /Unable to read header from|No longer found a valid header|Servant \/\S+ is outdated|Majority of devices lost/,
-    en: 'SBD got no valid answer from a disk in time. Without most of its disks, a node resets itself unless Pacemaker reports it healthy and quorate. Try "sbd -d DEVICE dump".',
-    ko: 'SBD가 디스크에서 유효한 응답을 제때 받지 못했습니다. 디스크 과반을 잃은 노드는 Pacemaker가 정상 상태와 쿼럼을 확인해 주지 않으면 스스로 재시작합니다. "sbd -d DEVICE dump"로 확인하십시오.',
+    en: 'SBD got no valid answer from a disk in time. Without most of its disks, a node resets itself unless Pacemaker reports it healthy and quorate. With two_node, it must also still see its peer. Try "sbd -d DEVICE dump".',
+    ko: 'SBD가 디스크에서 유효한 응답을 제때 받지 못했습니다. 디스크 과반을 잃은 노드는 Pacemaker가 정상 상태와 쿼럼을 확인해 주지 않으면 스스로 재시작합니다. two_node에서는 상대 노드를 잃어도 재시작합니다. "sbd -d DEVICE dump"로 확인하십시오.',
   },
   {
     pattern: /Cannot open watchdog device/,
@@ -56,6 +66,11 @@ export const fencingMeanings = [
     pattern: /Split-Brain detected(?: but unresolved|, dropping)/,
     en: 'The DRBD copies diverged while apart. Back up both, choose whose changes to give up, and reconnect that side as a secondary with --discard-my-data.',
     ko: '연결이 끊긴 동안 DRBD 사본이 서로 달라졌습니다. 양쪽을 백업하고, 변경을 버릴 쪽을 secondary로 바꿔 --discard-my-data로 연결하십시오.',
+  },
+  {
+    pattern: /Refusing to be Primary while peer is not outdated/,
+    en: 'The fencing policy of DRBD forbids a promotion until the lost peer is known to be outdated. Check that the fence-peer handler is set, and how it exited.',
+    ko: 'DRBD의 펜싱 정책은 연결이 끊긴 상대가 Outdated로 확인될 때까지 승격을 거부합니다. fence-peer 핸들러의 설정과 종료 코드를 확인하십시오.',
   },
   {
     pattern: /Need access to UpToDate data|Refusing to be Primary/,

@@ -10,3 +10,14 @@ test.each([
 ])('%s gets %i explanations', (text, count) => {
   expect(meaningsOf([{ text } as LogLine])).toHaveLength(count);
 });
+
+test.each([
+  ["Couldn't find anyone to fence (reboot) node2 using any device", 'the error of its agent is the cause'],
+  ['Timed out waiting to power ON', 'may still be off'],
+  ['Timed out waiting to power OFF', 'cuts the power instead'],
+  ['Majority of devices lost - surviving on pacemaker', 'two_node'],
+  ['Refusing to be Primary while peer is not outdated', 'fence-peer'],
+  ['Corosync main process was not scheduled for 4000 ms', 'consensus'],
+])('%s is explained for its own situation', (text, words) => {
+  expect(meaningsOf([{ text } as LogLine])[0]?.text.en).toContain(words);
+});

@@ -6,6 +6,7 @@ import { type Statement, statement } from '../statement';
 import { corosyncMeanings } from './corosync-messages';
 import { fencingMeanings } from './fencing-messages';
 import { pacemakerMeanings } from './pacemaker-messages';
+import { serverMeanings } from './server-messages';
 
 interface Meaning {
   readonly pattern: RegExp;
@@ -15,7 +16,7 @@ interface Meaning {
   readonly ko: string;
 }
 
-const MEANINGS: readonly Meaning[] = [...corosyncMeanings, ...fencingMeanings, ...pacemakerMeanings];
+const MEANINGS: readonly Meaning[] = [...corosyncMeanings, ...fencingMeanings, ...pacemakerMeanings, ...serverMeanings];
 const TOLD_MAX = 4;
 const JUST_AFTER_MS = 5_000;
 /** A command that was pasted, or logged by sudo or cron, may only be looking for a message. */

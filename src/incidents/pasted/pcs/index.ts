@@ -1,7 +1,7 @@
 /** Reads the text of `pcs config`, and of the commands that print its sections, from pcs 0.9 to 0.12. */
 
 import { Draft, type Part } from '../draft';
-import { type Line, unwrap } from '../lines';
+import { isCutAtHyphen, type Line, unwrap } from '../lines';
 import { constraintReader } from './constraints';
 import { RESOURCE, resourceReader } from './resources';
 import { alertReader, levelReader, nodeReader, nodeSetReader, optionReader, tagReader } from './settings';
@@ -51,13 +51,20 @@ const isProse = ({ indent, text }: Line) =>
   !/^(?:No \w+ (?:set|defined)$|Level \d)|:$| with | then /.test(text);
 
 /** Mail wraps a long line, and begins the rest at the margin. */
-const continues = (line: Line, before: Line, last: Line) =>
+const isWrappedByMail = (line: Line, before: Line, last: Line) =>
   line.indent === 0 &&
   before.indent > 0 &&
   line.number - before.number < 20 &&
   last.indent + last.text.length + line.text.search(/ |$/) >= 60 &&
   !/^[A-Z][A-Za-z ]{1,30}:/.test(line.text) &&
   !isProse(line);
+
+/** pcs wraps at the terminal's width, which may fall within the parentheses of a resource's agent. */
+const isWrappedByPcs = (line: Line, before: Line, last: Line) =>
+  isCutAtHyphen(line, last) || (/\(class=[^)]*$/.test(before.text) && /^(?:provider|type)=/.test(line.text));
+
+const continues = (line: Line, before: Line, last: Line) =>
+  isWrappedByMail(line, before, last) || isWrappedByPcs(line, before, last);
 
 export function readPcsConfig(lines: readonly Line[]): Draft {
   const draft = new Draft();

@@ -32,6 +32,8 @@ export interface StatusText {
   readonly failures: Entry[];
   readonly fencing: Entry[];
   readonly failCounts: { readonly resource: string; readonly node: string }[];
+  /** The standbys that the pgsql agent has marked as not replicating. */
+  readonly disconnected: { readonly resource: string; readonly node: string }[];
   /** pcs's warnings, the daemons that it shows as not running, and lost connectivity. */
   readonly warnings: Line[];
   readonly unread: Line[];
@@ -114,7 +116,16 @@ export function readStatusText(lines: readonly Line[]): StatusText {
     first: lines[0] as Line,
     isInMaintenance: false,
     isActiveOnly: !lines.some(({ text }) => /(?:Full list of|Inactive) resources:/i.test(text)),
-    ...{ nodes: [], instances: [], failures: [], fencing: [], failCounts: [], warnings: [], unread: [] },
+    ...{
+      nodes: [],
+      instances: [],
+      failures: [],
+      fencing: [],
+      failCounts: [],
+      disconnected: [],
+      warnings: [],
+      unread: [],
+    },
   };
   const instancesIn = instanceReader();
   let heading = '';
@@ -133,12 +144,14 @@ export function readStatusText(lines: readonly Line[]): StatusText {
     const [failure, fencing, nodes] = [failureIn(text), fencingIn(text), nodesIn(line)];
     const [, owner] = /^Node:? (\S+?)(?: \(\S+\))?:$/.exec(text) ?? [];
     const [, counted] = /^(\S+?)(?::\d+)?: migration-threshold=/.exec(text) ?? [];
+    const [, database] = /^(\S+)-data-status ?: DISCONNECT$/.exec(text) ?? [];
     if (failure) status.failures.push({ fields: failure, line });
     else if (fencing) status.fencing.push({ fields: fencing, line });
     else if (nodes) {
       status.nodes.push(...nodes);
       host = text.includes('[') ? undefined : nodes[0];
     } else if (owner) host = { name: owner, line };
+    else if (database && host) status.disconnected.push({ resource: database, node: host.name });
     else if (counted && host) {
       if (/fail-count=[1-9I]/.test(text)) status.failCounts.push({ resource: counted, node: host.name });
     } else if (host && /: Connectivity is (?:lost|degraded)/.test(text))

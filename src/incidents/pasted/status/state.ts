@@ -59,7 +59,7 @@ export function resourcesOf(
   });
 }
 
-/** What a resource's condition and places can't express. */
+/** Sentences for what a status shows beyond each resource's condition and places. */
 export function explanationsOf(status: StatusText, resources: readonly ResourceState[]): ClusterState['explanations'] {
   const lost = lostNodes(status);
   const nodesThatAre = (wanted: string) =>
@@ -87,6 +87,10 @@ export function explanationsOf(status: StatusText, resources: readonly ResourceS
   const disabled = resources.flatMap(({ id, condition }) => (condition === 'explained' ? id : [])).join(', ');
   return [
     ...(disabled ? [{ text: say((t) => t.disabled(disabled)), isDisabled: true }] : []),
+    ...status.disconnected.map(({ resource, node }) => ({
+      text: say((t) => t.disconnected(resource, node)),
+      isDisabled: false,
+    })),
     ...about('unclean', (each, node) => !isStopped(each) && lost.has(node) && !offline.has(node)),
     ...about(
       'pending',

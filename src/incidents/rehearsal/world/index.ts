@@ -30,6 +30,7 @@ import { REHEARSAL_PREFIX } from '../world-name';
 import { withDatabase } from './database';
 import { clusterUnits, machineOf } from './machines';
 import { restoreCluster } from './restore';
+import { withSelfCheck } from './self-check';
 
 /** When each stage is over: the hypervisor has booted, then the guests, the cluster has formed, and offline nodes have left. */
 const [HOST_UP, GUESTS_UP, FORMED, READY] = [40_000, 70_000, 180_000, 300_000];
@@ -52,7 +53,7 @@ export async function rehearsalWorld(plan: Rehearsal, seed: number): Promise<Wor
   const rehearsal = dc.pacemaker.controller.quorate === plan.isQuorate ? plan : withQuorumNote(plan);
   const runtime = runtimeOf({ ...formed, history: [], random: seedRandom(seed), rehearsal });
   runtime.transact((world) => restoreCluster(world, entryOf(world.machines, dc.name) as PacemakerMachine, plan, cib));
-  return withToolSet(runtime.world, plan.tools);
+  return withSelfCheck(await withToolSet(runtime.world, plan.tools));
 }
 
 function withQuorumNote(plan: Rehearsal): Rehearsal {

@@ -65,6 +65,8 @@ export function machineOf(plan: Rehearsal, planned: RehearsalMachine): Machine {
     .filter((host, at) => hosts.findIndex((other) => other.name === host.name) === at)
     .map((host) => `${host.address} ${host.name}\n`);
   write('/etc/hosts', `127.0.0.1 localhost\n${lines.join('')}`);
+  // The files don't tell the real labels, and the policy would deny PostgreSQL the paths of other distributions.
+  if (plan.database) write('/etc/selinux/config', 'SELINUX=permissive\nSELINUXTYPE=targeted\n');
   write(TOKENS_FILE, JSON.stringify([{ username: 'hacluster', token: TOKEN, creation_date: '' }]), 0o600);
   write('/var/lib/pcsd/known-hosts', knownHostsOf(plan), 0o600);
   if (kind === 'quorum-device') {

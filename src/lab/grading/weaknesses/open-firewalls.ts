@@ -1,5 +1,10 @@
 /** Whether a firewall that runs lets a stranger reach ports that nothing needs. */
+
+import { transientPortsOf } from '../../../agents/facts/needs';
+import { clustersOf } from '../../../analysis/facts/clusters';
+import { primitivesIn } from '../../../analysis/facts/primitives';
 import { withPermanentFirewall } from '../../../analysis/review/machines/after-boot';
+import { entryOf } from '../../../kernel/records';
 import { inPrefix } from '../../../network/addresses';
 import { firewallVerdict, type Packet, portMatches } from '../../../network/firewall';
 import { routeTo } from '../../../network/routes';
@@ -19,11 +24,14 @@ const USUAL_RANGES = ['7788-7799/tcp', '1229/tcp', '1229/udp'];
 type Entrance = Pick<Packet, 'interface' | 'destination'>;
 
 /** A server on any machine counts, because it may move. */
-const neededRanges = ({ machines }: World): string[] => [
+const neededRanges = (world: World): string[] => [
   ...new Set([
     ...USUAL_RANGES,
     ...serviceRanges(null, USUAL_SERVICES.split(' ')),
-    ...Object.values(machines).flatMap(({ network }) =>
+    ...clustersOf(world)
+      .flatMap(({ cib }) => primitivesIn(cib))
+      .flatMap(({ type, parameters }) => transientPortsOf(type, (name) => entryOf(parameters, name) ?? '')),
+    ...Object.values(world.machines).flatMap(({ network }) =>
       network.sockets.map(({ port, protocol }) => `${port}/${protocol}`),
     ),
   ]),

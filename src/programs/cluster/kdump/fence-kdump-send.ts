@@ -1,8 +1,9 @@
+import { KDUMP_PORT } from '../../../agents/facts/needs';
 import { resolveHost } from '../../../network/resolve';
 import { refuse } from '../../kit/errors';
 import { optionsIn } from '../../kit/options';
 import { program } from '../../kit/program';
-import { INTERVAL_SECONDS, KDUMP_PORT, sendMessage } from './message';
+import { INTERVAL_SECONDS, sendMessage } from './message';
 
 const USAGE = `Usage: fence_kdump_send [options] [nodes]
 

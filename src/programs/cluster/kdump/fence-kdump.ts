@@ -1,3 +1,4 @@
+import { KDUMP_PORT } from '../../../agents/facts/needs';
 import { entryOf } from '../../../kernel/records';
 import { notSimulated } from '../../../kernel/support';
 import { logTo } from '../../../machine/log';
@@ -9,7 +10,6 @@ import { optionsIn, type ParsedArgs } from '../../kit/options';
 import { program } from '../../kit/program';
 import { factsOf } from '../fence/facts';
 import { metadata } from '../fence/usage';
-import { KDUMP_PORT } from './message';
 
 const USAGE = `Usage: fence_kdump [options]
 

@@ -1,3 +1,4 @@
+import { KDUMP_PORT } from '../../../agents/facts/needs';
 import { notSimulated } from '../../../kernel/support';
 import { readFileIfThere } from '../../../machine/files';
 import { noticeNotSimulated } from '../../../machine/support-notice';
@@ -5,7 +6,7 @@ import { resolveHost } from '../../../network/resolve';
 import type { Process } from '../../../shell/process';
 import { refuse } from '../../kit/errors';
 import { program } from '../../kit/program';
-import { INTERVAL_SECONDS, KDUMP_PORT } from './message';
+import { INTERVAL_SECONDS } from './message';
 
 const CONFIG = '/etc/kdump.conf';
 const USAGE = 'kdump: Usage: /usr/bin/kdumpctl {start|stop|status|restart|reload|rebuild}';

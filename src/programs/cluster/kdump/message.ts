@@ -1,7 +1,6 @@
 import { connect } from '../../../network/reach';
 import type { World } from '../../../world/world';
 
-export const KDUMP_PORT = 7410;
 export const INTERVAL_SECONDS = 10;
 
 /** Sends the datagram that says "I am dumping". `seen` is the world with the network that the sender has. */

@@ -1,3 +1,4 @@
+import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { attribute } from '../../../../src/analysis/causes/attribution';
 import { commandsOf } from '../../../../src/analysis/causes/cure';
@@ -8,6 +9,7 @@ import { runScenario } from '../../../../src/analysis/stress/run';
 import { scenariosOf } from '../../../../src/analysis/stress/scenarios';
 import { planOfFiles } from '../../../../src/incidents/rehearsal/files';
 import { rehearsalWorld } from '../../../../src/incidents/rehearsal/world';
+import { RELEASE_ONLY } from '../../../../src/kernel/test-runs';
 
 const planOf = (text: string) =>
   planOfFiles([
@@ -108,3 +110,25 @@ test.each(['power-off', 'isolate'] as const)(
     ]);
   },
 );
+
+const debianDatabase = (file: string) => readFileSync(`test/recordings/replication/cluster/${file}`, 'utf8');
+
+test.each(['cib.xml', 'cib-with-status.xml'])(
+  'the copy holds the Debian PostgreSQL cluster of %s',
+  RELEASE_ONLY,
+  async (file) => {
+    expect(await resultsOf(debianDatabase(file))).toMatchObject([{ verdict: 'passed', findings: [], blindSpots: [] }]);
+  },
+);
+
+test('a copy that fails by itself says so, and gives no advice', RELEASE_ONLY, async () => {
+  // The real nodes would have this account, and the copy's don't.
+  const cib = debianDatabase('cib-with-status.xml').replace(
+    /<nvpair [^>]*name="pgdata"/,
+    '<nvpair id="owner" name="pgdba" value="dba"/>$&',
+  );
+  const results = await resultsOf(cib, 'power-off');
+
+  expect(results).toMatchObject([{ verdict: 'unjudged', findings: [] }]);
+  expect(conclusionOf(results, 0).en).toMatch(/^The copy is at fault/);
+});
