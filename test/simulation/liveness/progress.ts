@@ -7,6 +7,7 @@ import { runScheduler } from '../../../src/pacemaker/scheduler';
 import type { Machine } from '../../../src/world/machine';
 import type { World } from '../../../src/world/world';
 import { withoutComments } from '../../../src/xml/parse';
+import { elementsNamed } from './inventory';
 import { Violation } from './violation';
 
 interface Rule {
@@ -42,16 +43,25 @@ function firstActions(dc: Machine, world: World): string[] {
   }
 }
 
+/** A real DC also stays idle after it has given up fencing, or has fenced a node in maintenance (see the recording fenced-in-maintenance). */
+function waitsForRecheck({ pacemaker }: Machine): boolean {
+  if (!pacemaker?.cib) return false;
+  const { fencingFailures, joined } = pacemaker.controller;
+  const absent = elementsNamed(pacemaker.cib, 'node').filter(
+    ({ attributes }) => !joined.includes(attributes.uname ?? ''),
+  );
+  return (
+    Object.values(fencingFailures).some((count) => count > 0) ||
+    absent.flatMap((node) => elementsNamed(node, 'nvpair')).some(({ attributes }) => attributes.name === 'maintenance')
+  );
+}
+
 const RULES: readonly Rule[] = [
   {
     name: 'an idle DC has nothing to do',
     patience: 10,
     suspect: ({ pacemaker }) => pacemaker?.controller.state === 'S_IDLE' && pacemaker.cib,
-    problem(dc, world) {
-      // A DC that has given up fencing waits for the next recheck.
-      if (Object.values(dc.pacemaker?.controller.fencingFailures ?? {}).some((count) => count > 0)) return undefined;
-      return firstActions(dc, world).join(', ') || undefined;
-    },
+    problem: (dc, world) => (waitsForRecheck(dc) ? undefined : firstActions(dc, world).join(', ')),
   },
   {
     name: 'elections, joins and calculations end',
