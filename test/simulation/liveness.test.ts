@@ -19,7 +19,7 @@ const REGRESSIONS: readonly (readonly [title: string, start: string, moves: read
   [
     'qnetd gives a frozen node up',
     'after-practice-qdevice',
-    [fault({ kind: 'fence', machine: 'node1', state: 'fails' }, 0), freeze('node1', 120)],
+    [typed('node1', 'pcs property set stonith-enabled=false', 0), freeze('node1', 120)],
   ],
   ['a node freezes while it looks for qnetd', 'after-practice-qdevice', [freeze('qdevice', 34), freeze('node2', 2)]],
 ];
