@@ -1,6 +1,6 @@
 # Two clusters and an arbitrator agree on which site may run the service.
 id: booth
-format: 9
+format: 10
 enforcesLabels: false
 exercise: ex07
 title:
@@ -361,6 +361,12 @@ exam:
         holds: >-
           ['node1', 'node3'].all(n, machines[n].site.booth != '') && ['node1', 'node3'].exists_one(n, size(machines[n].cluster.resources.app.running) == 1)
         text: *moved
+
+promises:
+  - id: restart
+    weight: 0
+    keepsGoals: [clusters, fencing, config, daemons]
+    under: [restart]
 
 symptoms:
   - {at: end, machine: node1, run: pcs booth status, shows: 'leader: 192.168.90.221'}

@@ -1,5 +1,5 @@
 id: break-fencing
-format: 9
+format: 10
 title:
   ko: "무너뜨리기: 성급한 클러스터"
   en: "Break it: the impatient cluster"
@@ -85,14 +85,9 @@ hints:
       en: Clear all faults, power on any node that is off, and let the clock run until it has joined.
     do: *run
 
-exam:
+promises:
   - id: search
-    title:
-      ko: "탐색: 노드가 멈춘 뒤 그 노드의 펜싱이 10초 동안 실패합니다."
-      en: "Search: a node freezes, and then its fencing fails for ten seconds."
     weight: 2
-    expect:
-      - withstands: [freeze, fence-outage]
-        text:
-          ko: 시도한 어느 시점에도 피해가 없습니다. 다른 장애는 탐색하지 않았습니다.
-          en: No harm at any moment that was tried. Other faults were not searched.
+    served: website
+    oneHolder: website
+    underBoth: [freeze, fence-outage]

@@ -1,5 +1,5 @@
 id: break-reboot
-format: 9
+format: 10
 title:
   ko: "무너뜨리기: 매주 하는 패치"
   en: "Break it: the weekly patch"
@@ -84,14 +84,9 @@ hints:
       en: Clear all faults, power on any node that is off, and let the clock run until it has joined.
     do: *run
 
-exam:
+promises:
   - id: search
-    title:
-      ko: "탐색: 재부팅에 이어 노드의 전원이 끊깁니다."
-      en: "Search: a node reboots, and then one loses power."
     weight: 2
-    expect:
-      - withstands: [reboot, power-off]
-        text:
-          ko: 시도한 어느 시점에도 피해가 없습니다. 다른 장애는 탐색하지 않았습니다.
-          en: No harm at any moment that was tried. Other faults were not searched.
+    served: website
+    oneHolder: website
+    underBoth: [reboot, power-off]

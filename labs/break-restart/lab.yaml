@@ -1,5 +1,5 @@
 id: break-restart
-format: 9
+format: 10
 title:
   ko: "무너뜨리기: 재시작은 없다"
   en: "Break it: no second chance"
@@ -80,14 +80,9 @@ hints:
       en: Clear all faults, power on any node that is off, and let the clock run until it has joined.
     do: *run
 
-exam:
+promises:
   - id: search
-    title:
-      ko: "탐색: 리소스가 두 번 강제 종료됩니다."
-      en: "Search: resources are killed twice in a row."
     weight: 2
-    expect:
-      - withstands: [kill, kill]
-        text:
-          ko: 시도한 어느 시점에도 피해가 없습니다. 다른 장애는 탐색하지 않았습니다.
-          en: No harm at any moment that was tried. Other faults were not searched.
+    served: website
+    oneHolder: website
+    underBoth: [kill, kill]

@@ -1,5 +1,5 @@
 id: break-startup
-format: 9
+format: 10
 title:
   ko: "무너뜨리기: 기억을 잃은 노드"
   en: "Break it: the node that forgot"
@@ -83,14 +83,9 @@ hints:
       en: Clear all faults, power on any node that is off, and let the clock run until it has joined.
     do: *run
 
-exam:
+promises:
   - id: search
-    title:
-      ko: "탐색: corosync가 강제 종료된 뒤 노드가 리셋됩니다."
-      en: "Search: corosync is killed, and then a node is reset."
     weight: 2
-    expect:
-      - withstands: [corosync, reset]
-        text:
-          ko: 시도한 어느 시점에도 피해가 없습니다. 다른 장애는 탐색하지 않았습니다.
-          en: No harm at any moment that was tried. Other faults were not searched.
+    served: website
+    oneHolder: website
+    underBoth: [corosync, reset]

@@ -1,6 +1,6 @@
 # Nodes fail one after another, and the last one still runs the service.
 id: last-man
-format: 9
+format: 10
 enforcesLabels: false
 exercise: quorum4
 title:
@@ -139,6 +139,14 @@ exam:
       - within: 60
         holds: "!machines.node1.cluster.quorate && runs('web') == ''"
         text: {ko: node1은 4표 중 1표뿐이므로 쿼럼을 잃고 web을 중지합니다., en: 'With one vote of four, node1 loses quorum and stops web.'}
+
+promises:
+  - id: any-node
+    weight: 0
+    served: web
+    keepsQuorum: true
+    under: [power-off]
+    within: 60
 
 symptoms:
   - {at: start, machine: node1, run: corosync-quorumtool, shows: 'Quorum: +3'}

@@ -1,6 +1,6 @@
 # An even split leaves neither side with a majority, unless one node breaks the tie.
 id: tie-breaker
-format: 9
+format: 10
 enforcesLabels: false
 exercise: quorum3
 title:
@@ -127,6 +127,14 @@ exam:
       - within: 60
         holds: "!machines.node3.cluster.quorate && runs('web') == ''"
         text: {ko: 남은 절반에는 node1이 없으므로 쿼럼이 없고 web도 실행되지 않습니다., en: 'The remaining half lacks node1, so it has no quorum and does not run web.'}
+
+promises:
+  - id: splits
+    weight: 0
+    served: web
+    keepsQuorum: true
+    under: [split]
+    within: 60
 
 symptoms:
   - {at: start, machine: node1, run: pcs quorum update auto_tie_breaker=1, shows: 'corosync is running'}
