@@ -15,6 +15,23 @@ test('a lab that begins with a running cluster: scores are set, both resources m
   expect(await student.type('pcs status nodes', 'node4')).toContain('Online: node1.example.com node2.example.com');
   for (const { command } of solution) await student.type(command, 'node4');
   await student.waitForGoals();
+
+  await test.step('a test can be cancelled', async () => {
+    // The page presses the button itself, so that the test can't end first.
+    await page.locator('.exam-result').evaluate((result) => {
+      const observer = new MutationObserver(() => {
+        const cancel = result.querySelector('button');
+        if (cancel?.textContent !== 'Cancel the test') return;
+        observer.disconnect();
+        cancel.click();
+        result.setAttribute('data-pressed', '');
+      });
+      observer.observe(result, { childList: true });
+    });
+    await page.getByRole('button', { name: 'Test my cluster' }).click();
+    await expect(page.locator('.exam-result[data-pressed]')).toBeEmpty();
+  });
+
   await page.getByRole('button', { name: 'Test my cluster' }).click();
   await expect(page.locator('.exam-result')).toHaveAttribute('data-exam', 'passed', { timeout: 60_000 });
 

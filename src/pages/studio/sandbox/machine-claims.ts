@@ -21,7 +21,7 @@ export function machineClaims(world: World, machine: Machine): Claim[] {
     ? [
         power,
         ...system(subject, facts, machine),
-        ...network(subject, facts),
+        ...network(subject, facts, machine),
         ...iscsi(subject, facts),
         ...lvm(world, machine),
         ...(machine.kind === 'hypervisor' ? virtualNetworks(world) : []),
@@ -30,7 +30,7 @@ export function machineClaims(world: World, machine: Machine): Claim[] {
   return claims.map((claim) => ({ ...claim, machine: machine.name }));
 }
 
-function* system(subject: string, { hostname, units, cluster, mounted }: MachineFacts, machine: Machine): Claims {
+function* system(subject: string, { hostname, units, cluster, mounted, sbd }: MachineFacts, machine: Machine): Claims {
   yield {
     name: `hostname ${hostname}`,
     holds: `${subject}.hostname == ${celText(hostname)}`,
@@ -71,6 +71,15 @@ function* system(subject: string, { hostname, units, cluster, mounted }: Machine
         en: `The cluster ${cluster.name} consists of ${cluster.nodes.join(', ')}.`,
       },
     };
+  if (sbd.timeout > 0)
+    yield {
+      name: 'sbd timeout',
+      holds: `${subject}.sbd.timeout == ${sbd.timeout}`,
+      text: {
+        ko: `SBD의 워치독 타임아웃은 ${sbd.timeout}초입니다.`,
+        en: `SBD's watchdog timeout is ${sbd.timeout} s.`,
+      },
+    };
   for (const device of mounted)
     yield {
       name: `mounted ${device}`,
@@ -81,7 +90,7 @@ function* system(subject: string, { hostname, units, cluster, mounted }: Machine
     };
 }
 
-function* network(subject: string, { firewall, addresses, cluster }: MachineFacts): Claims {
+function* network(subject: string, { firewall, addresses, cluster }: MachineFacts, machine: Machine): Claims {
   const allows = (service: string, list: 'permanent' | 'runtime') => {
     const port = SERVICE_PORTS.get(service);
     const byName = `${celText(service)} in ${subject}.firewall.${list}`;
@@ -125,7 +134,7 @@ function* network(subject: string, { firewall, addresses, cluster }: MachineFact
         holds: `${celText(nic)} in ${subject}.addresses && ${celText(address)} in ${subject}.addresses${celMember(nic)}`,
         text: { ko: `${nic}에 ${address} 주소가 있습니다.`, en: `${nic} has the address ${address}.` },
         // The cluster may move addresses at any time.
-        minor: cluster.running,
+        minor: cluster.running || Boolean(machine.keepalived),
       };
 }
 
@@ -223,6 +232,7 @@ function* lvm(world: World, machine: Machine): Claims {
       const least = Math.floor((filesystemMib || mib) * 0.97);
       yield {
         name: `size ${name}`,
+        minor: filesystemMib === 0,
         holds: `${volume} && ${lvs}${celMember(lv)}.${filesystemMib ? 'filesystemMib' : 'mib'} >= ${least}`,
         text: filesystemMib
           ? {
