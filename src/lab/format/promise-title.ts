@@ -21,6 +21,8 @@ export const FAULT_NAMES: Readonly<Record<PromisedFault | SearchKind, Translated
   restart: { ko: '모든 머신 재시작', en: 'restart of all machines' },
 };
 
+const SEPARATOR: Translated = { ko: ', ', en: '; ' };
+
 function claimsOf(promise: PromiseFile): Translated[] {
   const { served, oneHolder, keepsWrites, staysUp, keepsQuorum, fencedBy, succeeds, keepsGoals } = promise;
   const claims = [
@@ -43,8 +45,6 @@ export function promiseTitle(promise: PromiseFile): Translated {
     const nameOf = (kind: keyof typeof FAULT_NAMES) => FAULT_NAMES[kind][language];
     const faults = [...under.map(nameOf), ...(underBoth ? [underBoth.map(nameOf).join(' + ')] : [])].join(', ');
     const claims = claimsOf(promise).map((claim) => claim[language]);
-    return language === 'ko'
-      ? `${faults}: ${claims.join(', ')}`
-      : `${faults.charAt(0).toUpperCase()}${faults.slice(1)}: ${claims.join('; ')}`;
+    return `${faults.charAt(0).toUpperCase()}${faults.slice(1)}: ${claims.join(SEPARATOR[language])}`;
   });
 }

@@ -12,6 +12,7 @@ import type { ProbeFile } from '../format/schema';
 import type { Failure } from './failure';
 import { breachOf, unwatched } from './invariants';
 import { withMachines } from './machine-references';
+import { seenByCommand } from './quoted-command';
 
 const DEFAULT_LIMIT_SECONDS = 60;
 
@@ -42,7 +43,7 @@ export async function failureOf(
     }
     const result = probe && (await runProbe(probe, world, budget));
     if (probe && check.isQuoted && result?.status !== 0)
-      return { reason: (await import('./seen')).seenByCommand(withMachines(probe.machine, world), probe.run, result) };
+      return { reason: seenByCommand(withMachines(probe.machine, world), probe.run, result) };
     return result?.status === (probe?.status ?? 0) && (probe?.pattern?.test(result.stdout) ?? true) ? null : stated;
   } catch (error) {
     // The budget ran out, perhaps in a script of the student's, or `runs(…)` stands for no machine.

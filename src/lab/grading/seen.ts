@@ -16,15 +16,14 @@ import { ANY } from '../expressions/syntax-tree';
 import type { ProbeFile } from '../format/schema';
 import { runProbe } from './checks';
 import { withMachines } from './machine-references';
+import { shortened } from './quoted-command';
 
 const SENTENCES_MAX = 3;
-const QUOTE_MAX = 80;
 
 const MEMBERSHIP = /\b(quorate|members|online|offline)\b/;
 const PLACEMENT = /\b(runs|resources?|addresses)\b/;
 const MOVE = /\b(pcs (resource (move|ban|relocate)|node standby)|crm_resource)\b/;
 
-const shortened = (text: string) => (text.length > QUOTE_MAX ? `${text.slice(0, QUOTE_MAX)}…` : text);
 const verb = (subjects: readonly string[], one: string, several: string) => (subjects.length === 1 ? one : several);
 
 /** The names that share each value. */
@@ -192,16 +191,5 @@ export function seenByFailedCommand(machine: string, { stderr, status }: Command
   return {
     ko: `그 전에 ${machine}에서 테스트 명령이 실패했습니다(종료 상태 ${status})${ending}`,
     en: `Before that, the test's command on ${machine} failed (exit status ${status})${ending}`,
-  };
-}
-
-/** How a command of `succeeds` failed. It has no result if its machine isn't running. */
-export function seenByCommand(machine: string, command: string, result: CommandResult | null): Translated {
-  if (!result) return { ko: `${machine} 머신이 실행되고 있지 않습니다.`, en: `${machine} is not running.` };
-  const output = shortened(firstOutputLine(result));
-  const ending = output === '' ? '.' : `: “${output}”.`;
-  return {
-    ko: `${machine}에서 “${shortened(command)}” 명령이 실패합니다(종료 상태 ${result.status})${ending}`,
-    en: `On ${machine}, “${shortened(command)}” fails (exit status ${result.status})${ending}`,
   };
 }
