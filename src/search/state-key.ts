@@ -5,6 +5,7 @@
  * A key that is too coarse can hide a finding, but can't invent one: each finding is played again without merging.
  */
 import { weakMemoize } from '../kernel/memoize';
+import { recordsOf } from '../machine/process-records';
 import type { Machine } from '../world/machine';
 import type { ExecutorState, PacemakerState } from '../world/pacemaker';
 import type { Millis } from '../world/time';
@@ -97,6 +98,16 @@ const storageKey = ({ volumes = {}, drbd = {}, iscsi, dlm }: Machine) => [
   dlm?.lockspaces.map(({ members, failed }) => [members, failed]),
 ];
 
+/** PostgreSQL's log positions only count up, so they are left out. */
+const replicationKey = part((processes: Machine['processes']) =>
+  recordsOf(processes)
+    .flatMap(({ daemon }) => daemon?.replication ?? [])
+    .map(({ isStandby, isPaused, receiver, senders, waiting }) => [
+      [!!isStandby, !!isPaused, !!receiver, !!waiting?.length],
+      senders?.map(({ name, isStreaming }) => [name, isStreaming]),
+    ]),
+);
+
 const machineKey = part((machine: Machine) => {
   const { power, powerControl, shutdown, corosync, pacemaker, qdevice, qnetd, jobs } = machine;
   // States are compared only after the second action, when nothing can thaw a machine any more.
@@ -106,9 +117,10 @@ const machineKey = part((machine: Machine) => {
     [power, powerControl, shutdown, jobs.length, networkKey(machine.network)],
     [corosync?.phase, totem?.state, totem?.members, totem?.gather?.failed],
     [quorum?.quorate, quorum?.expectedVotes, quorum?.waiting],
-    [qdevice?.link.state, qdevice?.castVote, qnetd && Object.values(qnetd.active)],
+    [qdevice?.link.state, qdevice?.castVote, qdevice?.stalled, qnetd && Object.values(qnetd.active)],
     pacemaker && pacemakerKey(pacemaker),
     storageKey(machine),
+    replicationKey(machine.processes),
   ];
 });
 
