@@ -18,7 +18,11 @@ const OPERATION_OPTIONS = ['on-fail', 'start-delay', 'interval-origin', 'enabled
 const TIMING_PARAMETER = /delay|sleep|wait|timeout|dampen|retr(y|ies)|attempts|interval|action|method/;
 const UNITS = ['corosync', 'corosync-qdevice', 'pacemaker', 'sbd'];
 
-const changed = (name: string, value: string, fix: string): Suspect => ({
+/** `id` is the same wherever a setting has the same value. */
+type ChangedSetting = Suspect & { readonly id: string };
+
+const changed = (name: string, value: string, fix: string): ChangedSetting => ({
+  id: `${name}=${value}`,
   ko: `${name} 설정이 기본값이 아닌 ${value}입니다.`,
   en: `${name} is set to ${value} instead of its default.`,
   fix,
@@ -36,7 +40,7 @@ function setterOf(owner: Element, set: Element, name: string): string | undefine
   return `pcs ${owner.attributes.class === 'stonith' ? 'stonith' : 'resource'} update ${id} ${assignment}`;
 }
 
-const attributesOf = (owner: Element): Suspect[] =>
+const attributesOf = (owner: Element): ChangedSetting[] =>
   owner.children.flatMap((set) =>
     set.children.flatMap(({ attributes: { name, value } }) => {
       const fix = name && value && setterOf(owner, set, name);
@@ -45,7 +49,7 @@ const attributesOf = (owner: Element): Suspect[] =>
   );
 
 /** pcs replaces a whole operation, so the options that stay are given again. */
-const operationsOf = (resource: Element): Suspect[] =>
+const operationsOf = (resource: Element): ChangedSetting[] =>
   (childNamed(resource, 'operations')?.children ?? []).flatMap(({ attributes: { name: action = '', ...rest } }) => {
     const { id = '', class: standard } = resource.attributes;
     const options = Object.entries(rest).filter(([name]) => name !== 'id');
@@ -59,9 +63,9 @@ const operationsOf = (resource: Element): Suspect[] =>
   });
 
 /** A setting that several resources have may have to go from all of them. */
-function together(suspects: readonly Suspect[]): Suspect[] {
+function together(suspects: readonly ChangedSetting[]): Suspect[] {
   return suspects.flatMap((suspect) => {
-    const alike = suspects.filter(({ en }) => en === suspect.en);
+    const alike = suspects.filter(({ id }) => id === suspect.id);
     return alike[1] === suspect ? { ...suspect, fix: alike.map(({ fix }) => fix).join(' && ') } : [];
   });
 }

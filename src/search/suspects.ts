@@ -138,9 +138,9 @@ export function timingSuspects(world: World, harm: Harm): Cause[] {
     const site = siteOf(world, cluster);
     const causes: Cause[] = detectors
       .flatMap((detect) => detect(site))
-      .map(({ prepare, fix, ...text }) => ({
+      .map(({ prepare, fix, ko, en }) => ({
         kind: 'timing' as const,
-        text,
+        text: { ko, en },
         commands: [...(prepare ? onEach(namesOf(site.members), prepare) : []), on(cluster.machine, fix)],
       }));
     const isMutual = harm.kind === 'no-node-left' && site.members[0]?.corosync?.quorum.twoNode;
