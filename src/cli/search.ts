@@ -1,5 +1,6 @@
 import { type StressWorker, searchOnWorkers } from '../engine/stress/pool';
 import type { SearchResult } from '../search/finding';
+import { activityText, minutesLeft, sightingText } from '../search/progress';
 import { searchMessages } from '../search/report-messages';
 import type { Language } from '../text/translated';
 import type { World } from '../world/world';
@@ -12,7 +13,10 @@ export async function searchWithProgress(
   language: Language,
 ): Promise<SearchResult> {
   const words = searchMessages[language];
-  const show = (text: string) => process.stderr.isTTY && process.stderr.write(`\r\x1b[K${text}`);
+  // Wrapping is off while it is written, since only one row can be erased.
+  const show = (text: string) => process.stderr.isTTY && process.stderr.write(`\r\x1b[K\x1b[?7l${text}\x1b[?7h`);
+  const startedAt = performance.now();
+  let sightingsShown = 0;
   let isCancelled = false;
   const cancel = () => {
     isCancelled = true;
@@ -23,8 +27,15 @@ export async function searchWithProgress(
     return await searchOnWorkers(workers, world, {
       budget,
       isCancelled: () => isCancelled,
-      onProgress: (coverage) =>
-        isCancelled || show(coverage.schedules < budget ? words.progress(coverage) : words.explaining),
+      onActivity(activity, coverage) {
+        if (isCancelled || !process.stderr.isTTY) return;
+        for (const sighting of activity.sightings.slice(sightingsShown))
+          process.stderr.write(`\r\x1b[K${sightingText(sighting)[language]}\n`);
+        sightingsShown = activity.sightings.length;
+
+        const doing = activityText(activity, minutesLeft(coverage, performance.now() - startedAt))[language];
+        show(coverage.schedules < budget ? `${words.progress(coverage)}. ${doing}` : words.explaining);
+      },
     });
   } finally {
     process.off('SIGINT', cancel);

@@ -5,6 +5,7 @@ import type { States } from './explorer';
 import type { Coverage, SearchResult } from './finding';
 import type { Harm } from './harm';
 import type { Sweep } from './plan';
+import type { SearchActivity } from './progress';
 import type { SearchAnswer, SearchWorker } from './protocol';
 import { Tally } from './tally';
 
@@ -14,6 +15,8 @@ export interface SearchOptions {
   /** False leaves out causes and cures, and gives one finding for each kind of harm. */
   readonly findsCures?: boolean;
   readonly onProgress?: (coverage: Coverage) => void;
+  /** Called when a pair is begun, and when its results are in. */
+  readonly onActivity?: (activity: SearchActivity, coverage: Coverage) => void;
   /** Once it is true, no more schedules or cures are tried, and what was found is only confirmed. */
   readonly isCancelled?: () => boolean;
 }
@@ -63,11 +66,15 @@ async function sweepAll(
   unsent: ReadonlyMap<SearchWorker, States[]>,
   plan: readonly Sweep[],
   tally: Tally,
-  { onProgress, isCancelled }: SearchOptions,
+  { onProgress, onActivity, isCancelled }: SearchOptions,
 ): Promise<void> {
   const answers = new Map<number, SearchAnswer>();
   const sleepers: (() => void)[] = [];
-  let [begun, counted] = [0, 0];
+  let begun = 0;
+  let counted = 0;
+  const report = () =>
+    onActivity?.({ trying: plan[begun - 1] as Sweep, sightings: [...tally.sightings] }, tally.coverage);
+
   await onEach([...unsent.keys()], async (ask) => {
     while (begun < plan.length && tally.remaining > 0 && !isCancelled?.()) {
       if (begun >= counted + LAG) {
@@ -75,6 +82,7 @@ async function sweepAll(
         continue;
       }
       const at = begun++;
+      report();
       const { states } = answers.get(at - LAG) ?? {};
       answers.delete(at - LAG);
       if (states) for (const list of unsent.values()) list.push(states);
@@ -83,6 +91,7 @@ async function sweepAll(
       for (; answers.has(counted) && tally.remaining > 0; counted++)
         tally.add(plan[counted] as Sweep, answers.get(counted)?.trials ?? []);
       onProgress?.(tally.coverage);
+      report();
       for (const wake of sleepers.splice(0)) wake();
     }
   });

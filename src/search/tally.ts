@@ -3,6 +3,7 @@ import type { Trial } from './explorer';
 import type { Coverage, Lead } from './finding';
 import type { Harm } from './harm';
 import type { Sweep } from './plan';
+import type { Sighting } from './progress';
 import type { Pair } from './schedule';
 
 /** More than one of the same kinds of fault, since a merged run may not do its harm when it is played in full. */
@@ -12,6 +13,7 @@ const LEADS_MAX = 24;
 const pairKey = ({ first, second }: Pair) => JSON.stringify([first, second]);
 
 export class Tally {
+  readonly sightings: Sighting[] = [];
   readonly #harmful = new Map<Harm['kind'], Map<string, Lead[]>>();
   readonly #budget: number;
   readonly #counts = { schedules: 0, merged: 0, excused: 0, unfinished: 0, harmful: 0, withChance: 0 };
@@ -50,6 +52,7 @@ export class Tally {
       if (chance) counts.withChance++;
       if (harms[0]) {
         counts.harmful++;
+        if (!this.#harmful.has(harms[0].kind)) this.sightings.push({ pair: sweep, harm: harms[0] });
         this.#keep(harms[0].kind, { chance, first, second, atMs });
       }
     }

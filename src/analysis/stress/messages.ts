@@ -4,7 +4,8 @@ import { endpointText, problemText } from '../judge/messages';
 import type { UnprotectedDependency } from './dependencies';
 import type { SinglePoint, StressSymptom } from './finding';
 import { REVIEW } from './review-row';
-import { type Scenario, SLOW_START_S, type StressFault } from './scenarios';
+import type { Scenario, StressFault } from './scenarios';
+import { SLOW_START_S } from './slow-start-delay';
 
 const list = (names: readonly string[]) => names.join(', ');
 

@@ -8,8 +8,9 @@ import { failedCalls, failedOn, runsOn } from '../judge/roles';
 import type { Service } from '../judge/services';
 import type { Fork } from './fork';
 import { faultTitle } from './messages';
-import { SLOW_START_S, type StressFault } from './scenarios';
+import type { StressFault } from './scenarios';
 import type { Skip } from './skip';
+import { SLOW_START_S } from './slow-start-delay';
 
 type Step = () => Promise<void>;
 

@@ -33,9 +33,6 @@ export type StressFault =
   /** Nothing is broken: what each resource uses is compared with the constraints. */
   | { readonly kind: 'dependency' };
 
-/** How much longer a slow start takes. It fits into Pacemaker's default timeout of 20 s twice. */
-export const SLOW_START_S = 8;
-
 export type FaultKind = StressFault['kind'];
 
 /** What is tried in one fork: no fault, one, or a second after the cluster has dealt with the first. */

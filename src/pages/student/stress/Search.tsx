@@ -1,5 +1,6 @@
+import { activityText, sightingText } from '../../../search/progress';
 import { searchMessages } from '../../../search/report-messages';
-import { useMessages } from '../../messages';
+import { useMessages, useTranslate } from '../../messages';
 import { stressMessages } from './messages';
 import { SearchFindingItem } from './SearchFindingItem';
 import { cancelSearch, runSearch, useSearch } from './search-state';
@@ -16,6 +17,23 @@ export function SearchButton() {
     >
       {isRunning ? t.cancel : t.run}
     </button>
+  );
+}
+
+/** It changes many times a second, so it stays out of the status that screen readers announce. */
+function RunningSearch() {
+  const translate = useTranslate();
+  const { activity, coverage, minutes, isCancelled } = useSearch();
+  if (!activity || !coverage) return null;
+
+  const isTrying = coverage.schedules < coverage.budget && !isCancelled;
+  return (
+    <>
+      {activity.sightings.map((sighting) => (
+        <p key={sighting.harm.kind}>{translate(sightingText(sighting))}</p>
+      ))}
+      {isTrying && <p className="stress-note">{translate(activityText(activity, minutes))}</p>}
+    </>
   );
 }
 
@@ -42,6 +60,7 @@ export function SearchResults({ hidesCauses }: { hidesCauses: boolean }) {
         {status()}
       </p>
       {phase === 'running' && <progress aria-label={t.heading} value={coverage?.schedules} max={coverage?.budget} />}
+      {phase === 'running' && <RunningSearch />}
       {world && coverage && coverage.schedules > 0 && (
         <>
           <ul className="stress-findings">

@@ -1,6 +1,7 @@
 import { create } from 'zustand';
 import { searchOnWorkers } from '../../../engine/stress/pool';
 import type { Coverage, SearchFinding } from '../../../search/finding';
+import { minutesLeft, type SearchActivity } from '../../../search/progress';
 import type { World } from '../../../world/world';
 import type { RetryingWorker } from '../../shared/downloads/retrying-worker';
 import { onActivityEnd } from '../../shared/state/activity';
@@ -13,12 +14,22 @@ interface SearchState {
   /** The copy that is searched, from which a finding is replayed. */
   readonly world: World | null;
   readonly coverage: Coverage | null;
+  readonly activity: SearchActivity | null;
+  readonly minutes?: number;
   readonly findings: readonly SearchFinding[];
   readonly error: string | null;
   readonly isCancelled: boolean;
 }
 
-const IDLE: SearchState = { phase: 'idle', world: null, coverage: null, findings: [], error: null, isCancelled: false };
+const IDLE: SearchState = {
+  phase: 'idle',
+  world: null,
+  coverage: null,
+  activity: null,
+  findings: [],
+  error: null,
+  isCancelled: false,
+};
 
 export const useSearch = create<SearchState>()(() => IDLE);
 
@@ -46,9 +57,11 @@ export async function runSearch(budget?: number): Promise<void> {
   try {
     const world = await engine().ask('stress.world', null);
     if (workers !== own) return;
-    const onProgress = (coverage: Coverage) => useSearch.setState({ coverage });
+    const startedAt = performance.now();
+    const onActivity = (activity: SearchActivity, coverage: Coverage) =>
+      useSearch.setState({ activity, coverage, minutes: minutesLeft(coverage, performance.now() - startedAt) });
     const isCancelled = () => useSearch.getState().isCancelled;
-    const result = await searchOnWorkers(own.map(askerOf), world, { budget, onProgress, isCancelled });
+    const result = await searchOnWorkers(own.map(askerOf), world, { budget, onActivity, isCancelled });
     end({ phase: result.isCancelled ? 'cancelled' : 'done', world, ...result });
   } catch (error) {
     if (workers === own) end({ phase: 'cancelled', error: error instanceof Error ? error.message : String(error) });
