@@ -44,7 +44,12 @@ for (const lab of EXERCISES)
     // The picture is fullest once the exercise is solved.
     for (const { machine, command } of parseScript(fileOf(lab, 'solution.sh'))) {
       await student.focusTerminal(machine);
-      await student.type(command.replaceAll('\n', '\r'), machine);
+      const lines = command.split('\n');
+      for (const line of lines.slice(0, -1)) {
+        await page.keyboard.insertText(line);
+        await page.keyboard.press('Enter');
+      }
+      await student.type(lines.at(-1) ?? '', machine);
     }
     await student.focusTerminal(first);
     const output = await student.type(`${FAILING_RESOURCE}; pcs resource; curl 192.168.122.1:81`, first);
