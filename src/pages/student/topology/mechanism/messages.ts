@@ -224,7 +224,7 @@ const ko: MechanismMessages = {
   notStreaming: (node) => `${node} 노드로 복제되지 않아 최신 데이터가 없을 수 있습니다.`,
   stalled: (node) => `동기 스탠바이가 응답하지 않아 ${node}의 커밋이 대기합니다.`,
   wasFenced: (by) => `${by}에서 펜싱한 뒤 복귀`,
-  sees: '보이는 노드',
+  sees: '인식',
   nobody: '없음',
   circles: (ring) => `토큰이 ${ring} 순서로 돌며 노드들이 서로 살아 있음을 확인합니다.`,
 };
