@@ -54,8 +54,8 @@ hints:
       ko: pcs property config와 pcs stonith config를 확인합니다. 펜싱은 언제 시작되고, 클러스터는 얼마 동안 시도합니까?
       en: Read pcs property config and pcs stonith config. When does fencing begin, and how long does the cluster keep trying?
     diagnosis: &window
-      ko: node1을 멈추고, 토큰 손실이 보이면 node1의 펜싱이 실패하게 합니다. 10초 동안의 장애가 두 번의 시도에 모두 걸쳐야 합니다.
-      en: Freeze node1, and make its fencing fail once the token is lost. The ten seconds of that fault must catch both attempts.
+      ko: node1을 멈추고, 토큰 손실이 보이면 node1의 펜싱이 실패하게 합니다. 10초 동안의 장애가 두 번의 시도에 모두 걸쳐야 합니다. 그다음 펜싱 장애만 해제합니다.
+      en: Freeze node1, and make its fencing fail once the token is lost. The ten seconds of that fault must catch both attempts. Then clear only that fault.
     do: &run
       - fault: {kind: power, machine: node1, action: freeze}
       - wait: 5

@@ -57,7 +57,14 @@ test('a long outage of fencing wins only in the revision that allowed it, and on
 });
 
 test('the replay of a win shows both failed attempts at fencing, and nothing that the student did afterwards', async () => {
-  const { lab, sandbox } = await attempt('break-fencing', { fault: freeze }, { wait: 5 }, fencing('fails'), minute);
+  const { lab, sandbox } = await attempt(
+    'break-fencing',
+    { fault: freeze },
+    { wait: 5 },
+    fencing('fails'),
+    minute,
+    fencing('works'),
+  );
   await latchGoals(lab.lab, sandbox);
   await performAction(sandbox, plug);
 

@@ -33,16 +33,14 @@ export function stepsOf(injections: readonly Injection[], baseline: Baseline): S
   return steps;
 }
 
-/** Ends each outage of fencing after `longestMs`, unless the student ended it sooner. */
+/** Moves the repair of each outage of fencing forward, to at most `longestMs` after its start. */
 export function withBriefOutages(steps: readonly Step[], longestMs: Millis): Step[] {
-  const brief = steps.flatMap((step): Step[] => {
+  const brief = steps.map((step): Step => {
     const { atMs, action } = step;
-    if (action.kind === 'repair' && action.of.kind === 'fence-outage') return [];
-    if (action.kind !== 'fence-outage') return [step];
+    if (action.kind !== 'repair' || action.of.kind !== 'fence-outage') return step;
 
-    const cleared = steps.find((other) => other.action.kind === 'repair' && other.action.of === action);
-    const end = Math.min(atMs + Math.round(longestMs), cleared?.atMs ?? Number.POSITIVE_INFINITY);
-    return [step, { atMs: end, action: { kind: 'repair', of: action } }];
+    const outage = steps.find((other) => other.action === action.of) as Step;
+    return { atMs: Math.min(atMs, outage.atMs + Math.round(longestMs)), action };
   });
   return brief.sort((a, b) => a.atMs - b.atMs);
 }
