@@ -1,8 +1,8 @@
 id: break-reboot
 format: 10
 title:
-  ko: "무너뜨리기: 매주 하는 패치"
-  en: "Break it: the weekly patch"
+  ko: "무너뜨리기: 잠깐의 재부팅"
+  en: "Break it: just a quick reboot"
 duration: 20
 difficulty: intermediate
 world: after-practice-qdevice
