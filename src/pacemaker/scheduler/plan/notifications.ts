@@ -132,7 +132,8 @@ export function addNotifications(draft: Draft, clone: Clone): void {
   const stays = instances.flatMap((instance) => staysOf(draft, instance));
   const variables = clone.notify ? notificationVariables(draft, clone) : {};
   const changes = changesOf(draft, instances);
-  for (const change of changes) tell(change, variables);
+  // In crm_simulate's graphs, a fenced instance is the only one that the other changes list as stopping.
+  for (const change of changes) tell(change, { ...variables, ...losses[0]?.subject });
 
   // A change that cannot run is no news, but a stop is announced even then.
   const news = new Set(changes.filter((change) => runs(change) || change.task === 'stop').map(({ task }) => task));
