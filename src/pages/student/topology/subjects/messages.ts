@@ -1,7 +1,7 @@
 import type { Catalog } from '../../../../text/translated';
 
 const en = {
-  subject: 'Subject of the picture',
+  subject: 'Subject of the topology',
   subjects: { cluster: 'Cluster', storage: 'Storage', hypervisor: 'Hypervisor' },
   show: (subject: string) => `Show ${subject.toLowerCase()}`,
   unfold: (rows: number) => `${rows} more ${rows === 1 ? 'row' : 'rows'}`,
