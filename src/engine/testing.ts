@@ -21,6 +21,7 @@ function fakeMachine(name: string, kind: Machine['kind']): Machine {
     name,
     kind,
     power: 'running',
+    jobs: [],
     hostname: `${name}.example.com`,
     network: {
       nics:
