@@ -13,7 +13,7 @@ import type { Portal, Settings } from '../../../world/lio';
 import type { Machine } from '../../../world/machine';
 import { type NodeRecord, nodeRecords, sameNode } from './database';
 
-/** `settingsOf` reads the settings anew, since correcting them is a repair. */
+/** `settingsOf` reads the settings again, since correcting them is a repair. */
 export const discoveryAttempt = (portal: Portal, settingsOf: (machine: Machine) => Settings): Attempt => ({
   kind: 'iscsi-discovery',
   target: portal.address,

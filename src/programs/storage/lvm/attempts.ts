@@ -9,7 +9,7 @@ import { splitName } from './names';
 import { LvmError, Session } from './session';
 import { namedGroup, volumeIn } from './targets';
 
-/** The activations that a command asks for. `configOf` reads lvm.conf anew, since correcting it is a repair. */
+/** The activations that a command asks for. `configOf` reads lvm.conf again, since correcting it is a repair. */
 export function activationAttempts(lvm: Session, configOf: (machine: Machine) => Config): Attempt[] {
   const { process, command, given } = lvm;
   const mode = command.endsWith('change') ? given.value('activate') : undefined;
