@@ -6,7 +6,7 @@ exercise: ex05
 title:
   ko: 'ACL: 읽기 전용 사용자'
   en: 'ACL: a read-only user'
-duration: 15
+duration: 20
 subject: cluster
 difficulty: beginner
 world: ready

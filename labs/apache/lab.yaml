@@ -5,7 +5,7 @@ exercise: ex12
 title:
   ko: 아파치 서비스
   en: Apache service
-duration: 25
+duration: 30
 subject: cluster
 difficulty: intermediate
 world: san

@@ -6,7 +6,7 @@ exercise: ex00
 title:
   ko: 실습 환경 구축
   en: Building the lab
-duration: 30
+duration: 45
 subject: hypervisor
 difficulty: intermediate
 world: empty

@@ -6,7 +6,7 @@ exercise: ex09
 title:
   ko: 'DR: 복구 사이트'
   en: 'DR: a recovery site'
-duration: 15
+duration: 20
 subject: cluster
 difficulty: intermediate
 world: ready

@@ -6,7 +6,7 @@ exercise: san1
 title:
   ko: 모든 노드가 함께 쓰는 GFS2
   en: GFS2 on all nodes at once
-duration: 30
+duration: 35
 subject: storage
 difficulty: advanced
 world: san

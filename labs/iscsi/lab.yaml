@@ -4,7 +4,7 @@ format: 10
 enforcesLabels: false
 exercise: ex03
 title: {ko: iSCSI로 디스크 함께 쓰기, en: Share disks over iSCSI}
-duration: 30
+duration: 45
 subject: storage
 difficulty: intermediate
 world: ready

@@ -6,7 +6,7 @@ exercise: ex10
 title:
   ko: 클러스터의 LVM2
   en: LVM2 in a cluster
-duration: 30
+duration: 35
 subject: storage
 difficulty: intermediate
 world: san

@@ -4,7 +4,7 @@ format: 10
 enforcesLabels: false
 exercise: ex04
 title: {ko: 'pcs-lab: 스토리지가 있는 클러스터', en: 'pcs-lab: a cluster with its storage'}
-duration: 25
+duration: 35
 subject: cluster
 difficulty: beginner
 world: ready

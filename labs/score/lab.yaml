@@ -6,7 +6,7 @@ exercise: ex08
 title:
   ko: INFINITY와 점수
   en: INFINITY and scores
-duration: 20
+duration: 25
 subject: cluster
 difficulty: intermediate
 world: ready
