@@ -59,7 +59,7 @@ test('in a failover the machines stay, the resource slides, and the fencing and 
   const { violations } = await new AxeBuilder({ page }).exclude('.xterm').analyze();
   expect(violations.map(({ id, nodes }) => `${id}: ${nodes.map((node) => node.html).join(' | ')}`)).toEqual([]);
 
-  await page.locator('.topology-switch').click();
+  await page.locator('.topology-head .list-toggle').click();
   await expect(page.locator('.machine-list')).toContainText(/last outage.*failed over from node1.*Fenced by/s);
 });
 

@@ -7,7 +7,7 @@ import { engine } from '../../shared/state/engine';
 import { useSession } from '../../shared/state/session';
 import { useSettings } from '../../shared/state/settings';
 import { clockText } from '../../shared/time-text';
-import { ListIcon } from '../../shared/ui/icons';
+import { ListToggle } from '../../shared/ui/ListToggle';
 import { useSize } from '../../shared/ui/use-size';
 import type { Range } from './axis';
 import { Causes } from './Causes';
@@ -134,16 +134,7 @@ export function TimelinePanel() {
             </button>
           </span>
         )}
-        <button
-          type="button"
-          className="bar-button"
-          aria-pressed={asList}
-          aria-label={t.asList}
-          title={t.asList}
-          onClick={() => setAsList(!asList)}
-        >
-          <ListIcon />
-        </button>
+        <ListToggle label={t.asList} asList={asList} onChange={setAsList} />
       </header>
       <div className="lanes-box" ref={box} hidden={asList}>
         <Suspense>

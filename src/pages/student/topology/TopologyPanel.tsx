@@ -4,7 +4,7 @@ import { useMessages } from '../../messages';
 import { groupByPartition } from '../../shared/state/cluster';
 import { useLocked } from '../../shared/state/locks';
 import { useSession } from '../../shared/state/session';
-import { ListIcon } from '../../shared/ui/icons';
+import { ListToggle } from '../../shared/ui/ListToggle';
 import { useSize } from '../../shared/ui/use-size';
 import { PlaybackBar } from '../lab/PlaybackBar';
 import type { TopologyActions } from './actions';
@@ -82,16 +82,7 @@ export function TopologyPanel() {
             >
               {t.legend}
             </button>
-            <button
-              type="button"
-              className="bar-button topology-switch"
-              aria-pressed={asList}
-              aria-label={t.asList}
-              title={t.asList}
-              onClick={() => setAsList(!asList)}
-            >
-              <ListIcon />
-            </button>
+            <ListToggle label={t.asList} asList={asList} onChange={setAsList} />
           </>
         )}
       </Headline>
