@@ -25,7 +25,7 @@ export interface Attempt {
 }
 
 /** Tracing is synchronous, so no other simulation can run while this is set. */
-let current: { passed: Map<Hop, string>; stop?: Stop } | null = null;
+let current: { passed: Map<Hop, string>; stop?: Stop; wrongTurn?: Stop } | null = null;
 
 export const isTracing = (): boolean => current !== null;
 
@@ -44,6 +44,11 @@ export function tracePassed(hop: Hop, machine: string): void {
 export function traceRefused(reason: Reason, machine: string, subject: string, detail = ''): false {
   if (current) current.stop = { reason, machine, subject, detail };
   return false;
+}
+
+/** A hop has sent the attempt to the wrong machine. If it is refused later, this is the hop to repair. */
+export function traceMisdirected(reason: Reason, machine: string, subject: string, detail: string): void {
+  if (current) current.wrongTurn ??= { reason, machine, subject, detail };
 }
 
 function recording<T>(record: typeof current, work: () => T): T {
@@ -65,7 +70,7 @@ export function trace(world: World, from: string, { repeat }: Pick<Attempt, 'rep
 
   const record: typeof current = { passed: new Map() };
   const hasSucceeded = recording(record, () => repeat(copyOf(world, from)));
-  const { stop } = record;
+  const stop = record.stop && (record.wrongTurn ?? record.stop);
   if (hasSucceeded || !stop) return undefined;
 
   // An attempt with several connections may stop at a hop that an earlier one has passed.

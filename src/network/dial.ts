@@ -1,8 +1,10 @@
 /** A client's first steps, with their trace points. */
-import { type Copy, tracePassed, traceRefused } from '../kernel/trace';
+
+import { type Copy, traceRefused } from '../kernel/trace';
 import { isAddress } from './addresses';
 import { type Arrival, connect } from './reach';
 import { resolveHost } from './resolve';
+import { traceResolved } from './trace-points';
 
 type Client = Pick<Copy, 'world' | 'machine'>;
 
@@ -10,7 +12,7 @@ type Client = Pick<Copy, 'world' | 'machine'>;
 export function addressOfHost({ world, machine }: Client, host: string): string | undefined {
   const [address] = resolveHost(world, machine.name, host);
   if (address === undefined) traceRefused('name.unknown', machine.name, host);
-  else if (!isAddress(host)) tracePassed('name', machine.name);
+  else if (!isAddress(host)) traceResolved(world, machine.name, host, address);
   return address;
 }
 

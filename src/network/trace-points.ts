@@ -1,6 +1,6 @@
 /** The particulars of a packet's failure, which only a trace has a use for. */
 import { entryOf } from '../kernel/records';
-import { isTracing, traceRefused } from '../kernel/trace';
+import { isTracing, traceMisdirected, tracePassed, traceRefused } from '../kernel/trace';
 import type { Machine } from '../world/machine';
 import type { Nic } from '../world/network';
 import type { World } from '../world/world';
@@ -10,6 +10,20 @@ import { hasCarrier } from './interfaces';
 
 export const portName = ({ port, protocol }: Pick<Packet, 'port' | 'protocol'>): string =>
   protocol === 'icmp' ? 'ICMP' : `${port}/${protocol}`;
+
+/** A name has an address. That is a mistake if the name is one machine's, and the address only another's. */
+export function traceResolved(world: World, from: string, host: string, address: string): void {
+  if (!isTracing()) return;
+  tracePassed('name', from);
+
+  const machines = Object.values(world.machines);
+  const isNamed = ({ name, hostname }: Machine) => [name, hostname, hostname.split('.')[0]].includes(host);
+  const holders = machines.filter(({ network }) =>
+    network.nics.some((nic) => nic.addresses.some((own) => own.address === address)),
+  );
+  if (holders[0] && machines.some(isNamed) && !holders.some(isNamed))
+    traceMisdirected('name.other', from, host, `${holders[0].name} (${address})`);
+}
 
 /** An interface carries no packets. */
 export function traceDeadLink(world: World, { name }: Machine, nic: Nic): void {

@@ -186,7 +186,7 @@ function readSuperblock(
     if (type === 'ext4') kernelLog(world, machine.name, `EXT4-fs (${device.name}): VFS: Can't find ext4 filesystem`, 3);
   }
   if (found === undefined || isWrongType(type, found)) {
-    traceRefused(found ? 'filesystem.other' : 'filesystem.none', machine.name, devicePath(device), found);
+    traceRefused(found ? 'filesystem.type' : 'filesystem.none', machine.name, devicePath(device), found);
     return failed('EINVAL');
   }
   const filesystem = readContent(place, 'filesystem');

@@ -10,11 +10,13 @@ export type AttemptKind =
   | 'pcs-auth'
   | 'ipmi'
   | 'fencing'
+  | 'unfencing'
+  | 'sbd'
   | 'guest-start';
 
 /** The places on an attempt's way, and why each can refuse it. */
 interface Reasons {
-  name: 'unknown';
+  name: 'unknown' | 'other';
   route: 'none' | 'gateway' | 'interface';
   link: 'unplugged' | 'down' | 'enslaved' | 'cut' | 'other-network';
   network: 'inactive' | 'missing';
@@ -42,8 +44,11 @@ interface Reasons {
   page: 'denied' | 'missing' | 'no-index' | 'permissions' | 'status';
   export: 'denied' | 'missing';
   'mount-point': 'missing';
-  device: 'missing' | 'busy' | 'io';
-  filesystem: 'none' | 'other' | 'driver' | 'helper' | 'option' | 'damaged' | 'duplicate' | 'oversized';
+  device: 'missing' | 'busy' | 'io' | 'not-multipath';
+  reservation: 'unsupported' | 'unregistered' | 'own-key' | 'other-key';
+  'sbd-header': 'missing';
+  slot: 'missing';
+  filesystem: 'none' | 'type' | 'other' | 'driver' | 'helper' | 'option' | 'damaged' | 'duplicate' | 'oversized';
   lock: 'no-dlm' | 'cluster' | 'quorum' | 'fencing' | 'no-lvmlockd' | 'not-started' | 'held';
   journal: 'none-free';
   'volume-group': 'unseen' | 'exported' | 'partial' | 'duplicate' | 'no-volume';

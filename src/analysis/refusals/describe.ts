@@ -8,12 +8,13 @@ import type { World } from '../../world/world';
 import type { Command } from '../diagnosis/cause';
 import { nearName, withNearName } from '../diagnosis/near-names';
 import { ACCESS } from './access-messages';
+import { DISK_FENCING } from './disk-fencing-messages';
 import { NETWORK } from './network-messages';
 import { POWER } from './power-messages';
 import { STORAGE } from './storage-messages';
 import type { Wordings } from './wording';
 
-const WORDINGS: Wordings = { ...NETWORK, ...ACCESS, ...STORAGE, ...POWER };
+const WORDINGS: Wordings = { ...NETWORK, ...ACCESS, ...STORAGE, ...POWER, ...DISK_FENCING };
 
 /** Why an attempt from a machine stopped, and the command that shows it. */
 export function describeStop(world: World, from: string, stop: Stop): { text: Translated; look: Command } {

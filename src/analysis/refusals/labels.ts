@@ -21,6 +21,9 @@ export const HOP_LABELS: Readonly<Record<Hop, Translated>> = {
   export: { ko: '내보내기', en: 'Export' },
   'mount-point': { ko: '마운트 지점', en: 'Mount point' },
   device: { ko: '장치', en: 'Device' },
+  reservation: { ko: '예약', en: 'Reservation' },
+  'sbd-header': { ko: 'SBD 헤더', en: 'SBD header' },
+  slot: { ko: '슬롯', en: 'Slot' },
   filesystem: { ko: '파일 시스템', en: 'File system' },
   lock: { ko: '잠금', en: 'Lock' },
   journal: { ko: '저널', en: 'Journal' },
@@ -44,5 +47,7 @@ export const ATTEMPT_LABELS: Readonly<Record<AttemptKind, Translated>> = {
   'pcs-auth': { ko: 'pcsd 인증', en: 'pcsd login' },
   ipmi: { ko: 'IPMI 로그인', en: 'IPMI login' },
   fencing: { ko: '펜싱', en: 'Fencing' },
+  unfencing: { ko: '언펜싱', en: 'Unfencing' },
+  sbd: { ko: 'SBD 디스크 접근', en: 'SBD disk access' },
   'guest-start': { ko: '가상 머신 시작', en: 'Guest start' },
 };

@@ -7,14 +7,19 @@ export const NETWORK = {
     en: `${machine} can't resolve the name ${host}.`,
     look: `getent hosts ${quote(host)}`,
   }),
+  'name.other': ({ machine, subject: host, detail: holder }) => ({
+    ko: `${machine}에서 ${host} 이름이 다른 머신인 ${holder}의 주소로 해석됩니다.`,
+    en: `On ${machine}, the name ${host} leads to another machine, ${holder}.`,
+    look: `getent hosts ${quote(host)}`,
+  }),
   'route.none': ({ machine, subject: address }) => ({
     ko: `${machine}에 ${address} 주소로 가는 경로가 없습니다.`,
     en: `${machine} has no route to ${address}.`,
     look: `ip route get ${quote(address)}`,
   }),
   'route.gateway': ({ machine, subject: address, detail: gateway }) => ({
-    ko: `${machine}에는 ${address} 주소와 같은 서브넷의 주소가 없어 패킷이 ${gateway} 쪽으로 나가며, 그쪽에서는 응답이 없습니다.`,
-    en: `${machine} has no address in the subnet of ${address}. It sends the packets by way of ${gateway}, where nothing answers.`,
+    ko: `${machine}에는 ${address} 주소로 직접 가는 경로가 없습니다. 패킷은 게이트웨이(${gateway})로 나가지만 목적지에 닿지 않습니다.`,
+    en: `${machine} has no direct route to ${address}. The packets go to the gateway ${gateway}, and don't reach their destination.`,
     look: `ip route get ${quote(address)}; ip -br address`,
   }),
   'route.interface': ({ subject: address, detail: nic }) => ({

@@ -88,9 +88,14 @@ export const STORAGE = {
     en: `There is no file system on ${device}.`,
     look: `lsblk -f ${quote(device)}`,
   }),
+  'filesystem.type': ({ subject: device, detail: type }) => ({
+    ko: `${device} 장치의 내용은 ${type} 형식인데 다른 형식으로 마운트하려고 했습니다.`,
+    en: `${device} holds ${type}, but the mount asks for another type.`,
+    look: `blkid ${quote(device)}`,
+  }),
   'filesystem.other': ({ subject: device, detail: type }) => ({
-    ko: `${device} 장치의 내용은 ${type} 형식이어서 요청한 대로 마운트할 수 없습니다.`,
-    en: `${device} holds ${type}, which can't be mounted as requested.`,
+    ko: `${device} 장치의 내용은 ${type} 형식이며, 마운트할 수 있는 파일 시스템이 아닙니다.`,
+    en: `${device} holds ${type}, which is not a mountable file system.`,
     look: `blkid ${quote(device)}`,
   }),
   'filesystem.driver': ({ machine, subject: type }) => ({

@@ -102,10 +102,12 @@ export class Refusals {
     if (entry?.kind !== 'command.typed' && entry?.kind !== 'pacemaker.fencing') return;
 
     const isTyped = entry.kind === 'command.typed';
+    const kind = entry.facts.action === 'on' ? 'unfencing' : 'fencing';
+    const isOwnTarget = entryOf(world.machines, from)?.pacemaker?.nodeName === entry.facts.node;
     // A node tries to fence itself only after its peers have failed, and their refusal is the one that matters.
-    if (!isTyped && entryOf(world.machines, from)?.pacemaker?.nodeName === entry.facts.node) return;
+    if (!isTyped && kind === 'fencing' && isOwnTarget) return;
 
-    const attempt: Attempt = isTyped ? made : { ...made, kind: 'fencing', target: String(entry.facts.node) };
+    const attempt: Attempt = isTyped ? made : { ...made, kind, target: String(entry.facts.node) };
     const next = { attempt, from, world, cause, isTyped };
     this.#announced = [next, ...this.#announced.filter((each) => !replaces(next, each))]
       .sort((a, b) => Number(b.isTyped) - Number(a.isTyped))

@@ -28,7 +28,14 @@ const IQN = 'iqn.2023-02.com.example';
 const TPG = `targetcli iscsi/${IQN}:blocks/tpg1`;
 const ALIAS = 'node1# echo 192.168.90.140 server >> /etc/hosts';
 const LOGOUT = 'node1# iscsiadm -m node -u';
+const INSTALL = 'dnf -y --enablerepo=highavailability install';
+const DISK_LINK = 'node1# ln -s /dev/sdb /dev/fence';
+const SBD_DISK = [
+  `node1# ${INSTALL} sbd fence-agents-sbd; sbd -d /dev/sdb create; sbd -d /dev/sdb allocate node2`,
+  DISK_LINK,
+];
 
+const diskLink = slip('device', '/dev/fence', 'node1# ln -sf /dev/{sdz|sdb} /dev/fence');
 const name = slip('name', 'server', 'node1# sed -i s/{server/sevrer|sevrer/server}/ /etc/hosts');
 const link = slip(
   'link',
@@ -131,6 +138,20 @@ export const SCENARIOS: Readonly<Record<string, Scenario>> = {
       slip('page', '/var/www/html/index.html', 'node4# chmod {600|644} /var/www/html/index.html'),
     ],
   },
+  wget: {
+    start: 'ready',
+    setup: [
+      'node1# dnf -y install wget',
+      'node4# dnf -y install httpd; echo hi > /var/www/html/index.html; systemctl start httpd; firewall-cmd --add-service=http',
+    ],
+    attempt: 'node1# wget node4',
+    slips: [
+      slip('name', 'node4', 'node1# sed -i /node4/s/{140/120|120/140}/ /etc/hosts'),
+      zone('http', 80),
+      unit('httpd', 80),
+      slip('page', '/var/www/html/index.html', 'node4# chmod {600|644} /var/www/html/index.html'),
+    ],
+  },
   'pcs host auth': {
     start: 'san',
     setup: [ALIAS],
@@ -199,6 +220,49 @@ export const SCENARIOS: Readonly<Record<string, Scenario>> = {
       slip('image', 'node4', 'host# cd /var/lib/libvirt/images; {mv *node4* /tmp|mv /tmp/*node4* .}'),
       slip('network', 'internal', 'host# virsh net-{destroy|start} internal'),
     ],
+  },
+  fence_scsi: {
+    start: 'scsi',
+    setup: ['node2# fence_scsi -o on -d /dev/sdb -k 2', 'node1# fence_scsi -o on -d /dev/sdb -k 1', DISK_LINK],
+    attempt: 'node1# fence_scsi -o off -d /dev/fence -k 2',
+    slips: [diskLink, slip('reservation', '/dev/fence', 'node1# sg_persist -o -I -S {0|1} /dev/sdb')],
+  },
+  'fence_scsi on a local disk': {
+    start: 'scsi',
+    attempt: 'node1# fence_scsi -o on -d /dev/fence -k 1',
+    slips: [slip('reservation', '/dev/fence', 'node1# ln -sf /dev/{sda|sdb} /dev/fence')],
+  },
+  fence_mpath: {
+    start: 'scsi',
+    setup: [
+      `node1# ${INSTALL} fence-agents-mpath device-mapper-multipath`,
+      'node1# mpathconf --enable --find_multipaths n --with_multipathd y; sleep 2',
+      "node1# sed -i '/^defaults/a reservation_key 0x1' /etc/multipath.conf; ln -s /dev/mapper/mpatha /dev/fence",
+    ],
+    attempt: 'node1# fence_mpath -o on -d /dev/fence -k 1',
+    slips: [
+      slip('device', '/dev/fence', 'node1# ln -sf /dev/{sdb|mapper/mpatha} /dev/fence'),
+      slip('reservation', '/dev/fence', 'node1# sed -i s/{0x1/0x7|0x7/0x1}/ /etc/multipath.conf'),
+    ],
+  },
+  sbd: {
+    start: 'scsi',
+    setup: SBD_DISK,
+    attempt: 'node1# sbd -d /dev/fence dump',
+    slips: [
+      diskLink,
+      slip(
+        'sbd-header',
+        '/dev/fence',
+        'node1# {dd if=/dev/zero of=/dev/sdb bs=1M count=1 oflag=direct|sbd -d /dev/sdb create}',
+      ),
+    ],
+  },
+  fence_sbd: {
+    start: 'scsi',
+    setup: SBD_DISK,
+    attempt: 'node1# fence_sbd --devices=/dev/fence -n node2 -o reboot',
+    slips: [diskLink, slip('slot', 'node2', 'node1# sbd -d /dev/sdb {create|allocate node2}')],
   },
   fencing: {
     start: 'after-practice-trio',

@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { expect, test, vi } from 'vitest';
 import { experiment } from '../../../src/analysis/diagnosis/experiment';
 import { Refusals } from '../../../src/engine/views/refusals';
-import { everydayIf } from '../../../src/kernel/test-runs';
+import { everydayIf, RELEASE_ONLY } from '../../../src/kernel/test-runs';
 import { startWorld } from '../../../src/lab/worlds/worlds';
 import { runProgram } from '../../../src/shell/command';
 import type { Program } from '../../../src/shell/process';
@@ -133,6 +133,15 @@ test("a typed attempt comes before the daemons', a script's is not shown, and a 
   await prepare('node4# targetcli restoreconfig');
   await type('node1# ping -c 1 node2.example.com');
   expect(await kinds()).toEqual([]);
+});
+
+test("a node's failure to unfence itself is shown until the device is corrected", RELEASE_ONLY, async () => {
+  const { prepare, shown } = watched(await startOf('scsi'));
+  await prepare('node1# pcs stonith create s fence_scsi devices=/dev/sdz pcmk_host_check=none meta provides=unfencing');
+  expect((await shown())[0]).toMatchObject({ attempt: 'unfencing', stop: { hop: 'device', subject: '/dev/sdz' } });
+
+  await prepare('node1# pcs stonith update s devices=/dev/sdb; sleep 20');
+  expect(await shown()).toEqual([]);
 });
 
 test('watching changes neither the world nor the number of steps', async () => {

@@ -4,6 +4,7 @@ import { fenceAgent } from './agent';
 import { OUTPUT_OPTIONS, TIMING_OPTIONS } from './common-options';
 import { misuse } from './failures';
 import { FenceError } from './log';
+import { reservationAttempt } from './reservation-attempt';
 import type { Settings } from './settings';
 
 const OPTIONS = [
@@ -98,7 +99,10 @@ export const fenceMpath = fenceAgent(OPTIONS, (process, settings, _facts, log) =
   const given = settings.get('key') || settings.get('plug') || '';
   if (!given && !isMonitor) misuse('Failed: You have to enter plug number or machine identification');
   const key = given.toLowerCase().replace(/^(0x)?0*/, '');
-  const devices = (settings.get('devices')?.match(/[^\s,]+/g) ?? misuse('Failed: No devices found')).map((path) => {
+  const disks = settings.get('devices')?.match(/[^\s,]+/g) ?? misuse('Failed: No devices found');
+  if (!isMonitor) process.announce(reservationAttempt({ tool: 'mpathpersist', settings, key }, disks, process.cwd));
+
+  const devices = disks.map((path) => {
     const kind = peekInode(process.machine, normalizePath(path, process.cwd))?.kind;
     if (kind !== 'block') misuse(`Failed: device "${path}" ${kind ? 'is not a block device' : 'does not exist'}`);
     return new Reservations(process, settings, path);

@@ -1,6 +1,7 @@
 import { entryOf } from '../../../kernel/records';
 import { lookup } from '../../../machine/files';
 import type { Process } from '../../../shell/process';
+import { hasHeader, hasSlot, majorityOf, sbdAttempt } from '../sbd/attempts';
 import { fenceAgent } from './agent';
 import { OUTPUT_OPTIONS, TIMING_OPTIONS } from './common-options';
 import type { Outlet, PowerState } from './device';
@@ -26,6 +27,7 @@ const STATES: Readonly<Record<string, PowerState>> = { clear: 'on', off: 'off', 
 const UNCHECKED = ['reboot', 'off', 'list'];
 
 async function check(process: Process, settings: Settings, disk: string): Promise<void> {
+  process.announce(sbdAttempt([disk], hasHeader));
   const kind = lookup(process.machine, disk)?.kind;
   if (kind === undefined) throw new FenceError(`"${disk}" does not exist`, false, 255);
   if (kind !== 'block') throw new FenceError(`"${disk}" is not a valid block device`, false, 254);
@@ -57,6 +59,7 @@ export const fenceSbd = fenceAgent(OPTIONS, async (process, settings, _facts, lo
     list,
     async state(plug) {
       const found = (await list()).find(({ name }) => name === plug);
+      process.announce(sbdAttempt(disks, hasSlot(plug), settings.get('action') === 'status' ? 1 : majorityOf(disks)));
       if (!found) await log.say('ERROR', `node "${plug}" not found in node list`);
       return found?.state ?? null;
     },

@@ -9,6 +9,7 @@ import { OUTPUT_OPTIONS, TIMING_OPTIONS } from './common-options';
 import type { PowerState } from './device';
 import { fail, misuse } from './failures';
 import { type AgentLog, FenceError } from './log';
+import { reservationAttempt } from './reservation-attempt';
 import { type Settings, seconds } from './settings';
 
 const OPTIONS = [
@@ -204,6 +205,7 @@ export const fenceScsi = fenceAgent(OPTIONS, async (process, settings, _facts, l
   const key = await registrar.targetKey();
   const disks = await registrar.disks();
   if (disks.length === 0) misuse('Failed: No devices found');
+  process.announce(reservationAttempt({ tool: 'sg_persist', settings, key }, disks, process.cwd));
   return {
     repeatsOn: true,
     state: () => registrar.state(disks, key),

@@ -4,6 +4,7 @@ import type { SbdDisk } from '../../../world/sbd';
 import { exitWith, failWith } from '../../kit/errors';
 import { letters, type ParsedArgs, UsageError } from '../../kit/options';
 import { readCommandLine } from '../../kit/program';
+import { hasDevice, hasHeader, hasSlot, majorityOf, sbdAttempt } from './attempts';
 import { createDisk, DEFAULT_TIMEOUTS, isReadable, MESSAGES, readDisk, SLOTS, slotOf, writeSlot } from './disk';
 import { readConfig } from './settings';
 import { USAGE } from './usage';
@@ -33,6 +34,7 @@ async function create(process: Process, call: Call, devices: readonly string[]):
     loop: number('3', loop),
     msgwait: number('4', msgwait),
   };
+  process.announce(sbdAttempt(devices, hasDevice));
   return each(devices, async (device) => {
     await process.stdout.write(`Initializing device ${device}\n`);
     if (!process.transact((world, machine) => createDisk(world, machine, device, timeouts))) return false;
@@ -47,6 +49,7 @@ async function create(process: Process, call: Call, devices: readonly string[]):
 }
 
 async function list(process: Process, devices: readonly string[]): Promise<number> {
+  process.announce(sbdAttempt(devices, hasHeader));
   return each(devices, async (device) => {
     const disk = readDisk(process.world, process.machine, device);
     if (!disk) {
@@ -63,6 +66,7 @@ async function list(process: Process, devices: readonly string[]): Promise<numbe
 }
 
 async function dump(process: Process, devices: readonly string[]): Promise<number> {
+  process.announce(sbdAttempt(devices, hasHeader));
   return each(devices, async (device) => {
     await process.stdout.write(`==Dumping header on disk ${device}\n`);
     const disk = readDisk(process.world, process.machine, device);
@@ -92,6 +96,7 @@ async function dump(process: Process, devices: readonly string[]): Promise<numbe
 }
 
 async function allocateSlot(process: Process, devices: readonly string[], node: string | undefined): Promise<number> {
+  process.announce(sbdAttempt(devices, hasHeader));
   return each(devices, async (device) => {
     await process.stdout.write(`Trying to allocate slot for ${node ?? '(null)'} on device ${device}.\n`);
     if (node === undefined) await process.stderr.write('slot_allocate(): No name specified.\n');
@@ -112,6 +117,7 @@ async function message(process: Process, devices: readonly string[], words: read
   const [target, text = ''] = words;
   const node = target === 'LOCAL' ? process.machine.hostname : target;
   if (node === undefined || !MESSAGES.includes(text)) throw new SbdError();
+  process.announce(sbdAttempt(devices, hasSlot(node), majorityOf(devices)));
   const reached = devices.filter((device) => {
     const disk = readDisk(process.world, process.machine, device);
     return (
@@ -120,7 +126,7 @@ async function message(process: Process, devices: readonly string[], words: read
   });
   const waits = reached.map((device) => readDisk(process.world, process.machine, device)?.timeouts.msgwait ?? 0);
   if (text !== 'exit') await process.sleep(1000 * Math.max(0, ...waits));
-  if (reached.length * 2 <= devices.length) throw new SbdError();
+  if (reached.length < majorityOf(devices)) throw new SbdError();
   return 0;
 }
 

@@ -1,6 +1,6 @@
 import { FileError, lookup, normalizePath } from '../../../machine/files';
 import type { HttpResponse } from '../../../network/http';
-import { WGET } from '../../../network/http-client';
+import { type Message, WGET } from '../../../network/http-client';
 import { absoluteUrl, isHttp, parseUrl, type Target, urlOf } from '../../../network/url';
 import type { Process } from '../../../shell/process';
 import { harmless, optionList, type ParsedArgs, unsimulated } from '../../kit/options';
@@ -8,7 +8,7 @@ import { program } from '../../kit/program';
 import { storeFile } from '../../kit/store-file';
 import { gnu } from '../../options';
 import { connectError, lookupError, openConnection, resolve } from './client';
-import { exchange } from './exchange';
+import { exchange, httpAttempt } from './exchange';
 import { noticeProxy } from './proxy';
 
 /** Exit statuses of wget. */
@@ -35,6 +35,10 @@ class Download {
     if (!this.#options.has('quiet')) await this.#process.stderr.write(text);
   }
 
+  get #message(): Message {
+    return { ...WGET, method: this.#options.has('spider') ? 'HEAD' : 'GET' };
+  }
+
   #stamp(): string {
     const { world } = this.#process;
     return new Date(world.epoch + world.now).toISOString().slice(0, 19).replace('T', ' ');
@@ -48,6 +52,7 @@ class Download {
     }
     if (this.#options.has('spider')) await this.#say('Spider mode enabled. Check if remote file exists.\n');
     await this.#say(`--${this.#stamp()}--  ${urlOf(target)}\n`);
+    this.#process.announce(httpAttempt(target, this.#message));
     const address = await this.#resolve(target.host);
     if (address === null) return STATUS.network;
     const response = await this.#request(target, address);
@@ -79,8 +84,7 @@ class Download {
     }
     await this.#say('connected.\n');
     const response = await exchange(this.#process, way, address, target, {
-      ...WGET,
-      method: this.#options.has('spider') ? 'HEAD' : 'GET',
+      ...this.#message,
       trusting: this.#options.has('trusting'),
     });
     await this.#process.sleep(2);

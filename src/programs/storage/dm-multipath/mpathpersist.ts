@@ -10,8 +10,8 @@ import { optionsIn, type ParsedArgs } from '../../kit/options';
 import { program } from '../../kit/program';
 import { openDrive } from '../scsi/drive';
 import { REPORTS } from '../scsi/reports';
-import { Config } from './config';
 import { type MapDevice, mapsOf, pathsOf } from './maps';
+import { allowsKeys, configuredKey, digitsOf } from './reservation-key';
 
 const USAGE = `Usage: mpathpersist [OPTIONS] [DEVICE]
   to ask:
@@ -42,8 +42,6 @@ const SYNTAX_ERROR = 1;
 const CONFLICT = 9;
 const OTHER_FAILURE = 15;
 
-const digitsOf = (text: string) => /^(?:0x)?0*([\da-f]{1,16})$/.exec(text.toLowerCase())?.[1];
-
 function requestOf(given: ParsedArgs, action: ReserveOut['action']): ReserveOut {
   const digits = (option: string) => digitsOf(given.value(option) ?? '0') ?? refuse(`bad argument to '--${option}'`);
   const type = Number.parseInt(digits('prout-type'), 16);
@@ -60,14 +58,9 @@ function requestOf(given: ParsedArgs, action: ReserveOut['action']): ReserveOut 
 function change(process: Process, map: MapDevice, request: ReserveOut): void {
   const paths = pathsOf(process.machine).filter(({ name }) => map.below.includes(name));
   const registers = request.action.startsWith('register');
-  const setting = (paths[0] && new Config(process.machine).value(paths[0], 'reservation_key')) ?? '0';
-  const configured = digitsOf(setting.replace(/:aptpl$/, '')) ?? '0';
+  const configured = configuredKey(process.machine, map);
   const unregisters = registers && request.actionKey === '0';
-  if (
-    setting !== 'file' &&
-    !unregisters &&
-    (configured === '0' || ![request.key, request.actionKey].includes(configured))
-  )
+  if (!unregisters && !allowsKeys(configured, [request.key, request.actionKey]))
     refuse(
       `${map.mapping}: configured reservation key doesn't match: 0x${configured}\nPR out: command failed`,
       SYNTAX_ERROR,

@@ -15,6 +15,7 @@ const SUBJECTS: Partial<Record<AttemptKind, StageSubject>> = {
   'iscsi-login': 'storage',
   mount: 'storage',
   'lvm-activation': 'storage',
+  sbd: 'storage',
   'guest-start': 'hypervisor',
 };
 
