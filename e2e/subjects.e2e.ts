@@ -57,10 +57,31 @@ test('DLM is drawn waiting for the fencing of the node that holds a lock', async
   await expect(page.locator('.topology [data-resource=kvm]')).toContainText('disabled');
 });
 
-test('the orders that a failover lost are counted, except in the challenge that asks for them', async ({ page }) => {
-  await new Student(page).open('en', { lab: 'pg-lost-orders', machine: 'host' });
+test('the orders that a failover lost are counted once the student has counted them, except in a challenge', async ({
+  page,
+}) => {
+  const student = new Student(page);
+  await student.open('en', { lab: 'pg-lost-orders', machine: 'host' });
   const copy = page.locator('[data-role=node1]');
-  await expect(copy).toContainText(/\d+ commits missing on node2/);
+  await expect(copy).toContainText('Primary, stopped');
+  await expect(copy).not.toContainText('commits');
+  await student.focusTerminal('node2');
+  await student.type('lab answer count 7', 'node2');
+  await expect(copy).toContainText('7 commits missing on node2');
   await page.getByRole('button', { name: 'Challenge', exact: true }).click();
   await expect(copy).not.toContainText('commits');
+});
+
+test('a drill has no subjects, rebooted copy or refusals, even if they were on before it', async ({ page }) => {
+  const student = new Student(page);
+  await student.open('en', { lab: 'iscsi', machine: 'node4' });
+  await page.getByRole('switch', { name: 'After a reboot' }).click();
+  await expect(page.locator('.reboot-note')).toBeVisible();
+
+  await page.goto('./#drill=805596-ogb9hnv2fvb4');
+  await expect(page.locator('.goals-count')).toHaveText('0/2 pts', { timeout: 60_000 });
+  await student.focusTerminal('node1');
+  expect(await student.type('curl 192.168.90.120:81; sleep 5', 'node1')).toContain('curl: (7)');
+  await expect(page.locator('.topology-box')).toBeVisible();
+  await expect(page.locator('.stage-bar, .subject-picture, .reboot-note, .refusal')).toHaveCount(0);
 });

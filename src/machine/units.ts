@@ -111,6 +111,8 @@ export function isActive(machine: Machine, unit: string): boolean {
   return isUp(unitState(machine, unit));
 }
 
+export const isInEmergency = ({ units }: Machine): boolean => units['emergency.service']?.active === 'active';
+
 export function enableUnit(world: World, machineName: string, unit: string): EnableResult {
   const machine = machineOf(world, machineName);
   const result = enableLinks(machine, [mangleUnitName(unit)], world.epoch + world.now);

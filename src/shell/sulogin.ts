@@ -1,11 +1,10 @@
 import { checkPassword } from '../machine/accounts';
 import { unitDefinition } from '../machine/systemd/state';
-import { reloadDaemon, startUnit, stopUnit } from '../machine/units';
+import { isInEmergency, reloadDaemon, startUnit, stopUnit } from '../machine/units';
 import type { Machine } from '../world/machine';
 import type { Process, Program } from './process';
 
 const isMounting = ({ jobs }: Machine) => jobs.some(({ unit, type }) => unit === 'local-fs.target' && type === 'start');
-const isInEmergency = ({ units }: Machine) => units['emergency.service']?.active === 'active';
 
 const NOTICE = `You are in emergency mode. After logging in, type "journalctl -xb" to view
 system logs, "systemctl reboot" to reboot, "systemctl default" or "exit"

@@ -193,6 +193,14 @@ function start(world: World, machine: Machine, unit: string): JobResult | 'runni
   return handleMountFailure(world, machine, unit, 'failed');
 }
 
+/** The mount points in /etc/fstab that the boot needs and that are not mounted. */
+export function missingBootMounts(machine: Machine): string[] {
+  const required = graphOf(machine).dependencies(machine, LOCAL, 'Requires');
+  return readFstab(machine)
+    .entries.filter((entry) => required.includes(unitOf(entry)) && !isMountPoint(machine, entry.target))
+    .map(({ target }) => target);
+}
+
 function handleMountFailure(world: World, machine: Machine, unit: string, result: JobResult): JobResult {
   const isBooting = machine.jobs.some((job) => job.unit === LOCAL && job.type === 'start');
   if (!isBooting || !graphOf(machine).dependencies(machine, LOCAL, 'Requires').includes(unit)) return result;

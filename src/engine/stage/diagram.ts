@@ -54,6 +54,8 @@ export interface DiagramRow {
   readonly cells: readonly Cell[];
   /** The id of the `DiskView` that a click selects. */
   readonly disk?: string;
+  /** It is a disk that can be read, and holds nothing. */
+  readonly isBlank?: boolean;
   /** It isn't provided by the diagram's servers. */
   readonly isApart?: boolean;
   /** The work has moved on from it, so it may be folded away while nothing is wrong with it. */

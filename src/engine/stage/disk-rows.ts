@@ -1,12 +1,14 @@
 /** A disk under each machine's name for it, with its LUN and reservation. */
+
 import { entryOf } from '../../kernel/records';
 import { sessionsOf } from '../../servers/iscsid/state';
+import { isBlank } from '../../servers/lio/backstores';
 import { reportLuns } from '../../servers/lio/login';
 import { RESERVATION_TYPES, samePath } from '../../servers/lio/reservations';
 import { allGroups, groupAt, lioOf } from '../../servers/lio/state';
 import { devicePath, devicesOn } from '../../storage/devices';
 import { ioFailure, readRange } from '../../storage/io';
-import { WHOLE } from '../../storage/medium';
+import { readMedium, WHOLE } from '../../storage/medium';
 import type { Backstore } from '../../world/lio';
 import type { Machine } from '../../world/machine';
 import type { BlockDevice } from '../../world/storage';
@@ -32,6 +34,8 @@ export function sharedDiskRows(context: DiagramContext, disk: SharedDisk): Diagr
     devicesOn: (machine) => withAliases(machine, devicesOf(machine).filter(disk.isSeenAs)),
   };
 
+  const isFileMissing =
+    server && backstore?.path !== undefined && !backstore.device && !readMedium(server, backstore.path);
   const row: DiagramRow = {
     id: disk.id,
     kind: 'disk',
@@ -40,11 +44,13 @@ export function sharedDiskRows(context: DiagramContext, disk: SharedDisk): Diagr
     name: disk.name,
     detail: backstore ? [backstore.id, backstore.path, `WWN ${backstore.serial}`].filter(Boolean).join('\n') : disk.id,
     disk: disk.id,
+    isBlank: server && backstore && isBlank({ world: context.world, machine: server, backstore }),
     notes: marks(
       backstore && { id: 'plugin', tone: 'plain', text: backstore.plugin },
       sizeNote(disk.size),
       numbers.length > 0 && { id: 'lun', tone: 'good', text: `LUN ${numbers.join(', ')}` },
       backstore && numbers.length === 0 && { id: 'lun', tone: 'warn', text: t.noLun, isDiagnostic: true },
+      isFileMissing && { id: 'file', tone: 'bad', code: backstore.path, text: t.noFile, isDiagnostic: true },
       !server && { id: 'unserved', tone: 'bad', text: t.unserved },
       contentOf(layer)?.kind === 'sbd' && { id: 'sbd', tone: 'plain', text: 'SBD' },
     ),

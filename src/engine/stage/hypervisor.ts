@@ -1,9 +1,11 @@
 /** The hypervisor subject: the host, and a column for each guest with what it is plugged into. */
+
 import { entryOf } from '../../kernel/records';
 import { hypervisorOf } from '../../machine/domain';
 import { enablementOf } from '../../machine/enablement';
 import type { Machine } from '../../world/machine';
 import type { World } from '../../world/world';
+import { bootRows } from './boot-rows';
 import { type DiagramContext, sizeText } from './context';
 import { byName, cellsOf, type Diagram, type DiagramRow, type Mark, marks } from './diagram';
 import { imageRows } from './image-rows';
@@ -22,7 +24,13 @@ export function hypervisorDiagram(world: World, t: DiagramMessages): Diagram {
   const context = { world, machines, t };
   const running = machines.filter(({ power }) => power === 'running' || power === 'booting' || power === 'stopping');
   const active = Object.values(world.networks).filter((network) => network.active);
-  const rows = [domainRow(context), ...networkRows(context, host), ...imageRows(context, host), snapshotRow(context)];
+  const rows = [
+    domainRow(context),
+    ...bootRows(context),
+    ...networkRows(context, host),
+    ...imageRows(context, host),
+    snapshotRow(context),
+  ];
   return {
     servers: cellsOf([host], () => [{ id: 'daemon', code: 'libvirtd', ...daemonState(host, t.hypervisor) }]),
     columns: machines.map(({ name }) => name),

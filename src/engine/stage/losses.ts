@@ -1,10 +1,14 @@
 /** What a reboot took away, found by comparing the world with its rebooted copy. */
+
 import { groupBy } from '../../kernel/group';
 import { entryOf } from '../../kernel/records';
 import { enablementOf } from '../../machine/enablement';
 import { BOOLEANS, isOn, modeOf } from '../../machine/selinux/mode';
+import { isInEmergency } from '../../machine/units';
 import { sessionsOf } from '../../servers/iscsid/state';
+import { isBlank } from '../../servers/lio/backstores';
 import { allGroups, lioOf } from '../../servers/lio/state';
+import { missingBootMounts } from '../../storage/mount-units';
 import type { Machine } from '../../world/machine';
 import type { World } from '../../world/world';
 import { byName } from './diagram';
@@ -51,6 +55,11 @@ const INVENTORY: readonly (readonly [LossKind, (machine: Machine, world: World) 
   ['service', servicesOf],
   ['target', (machine) => lioOf(machine).targets.map(({ wwn }) => wwn)],
   ['backstore', (machine) => lioOf(machine).backstores.map(({ name }) => name)],
+  [
+    'data',
+    (machine, world) =>
+      lioOf(machine).backstores.flatMap((backstore) => (isBlank({ world, machine, backstore }) ? [] : backstore.name)),
+  ],
   ['lun', (machine) => allGroups(lioOf(machine)).flatMap(({ luns }) => luns.map(({ index }) => `${index}`))],
   ['acl', (machine) => allGroups(lioOf(machine)).flatMap(({ acls }) => acls.map(({ wwn }) => wwn))],
   [
@@ -72,7 +81,7 @@ export function lossesOf(before: World, after: World): Loss[] {
     .sort(byName);
   const pairs = running.flatMap((old) => {
     const rebooted = entryOf(after.machines, old.name);
-    return rebooted?.power === 'running' ? { old, rebooted } : [];
+    return rebooted?.power === 'running' && !isInEmergency(rebooted) ? { old, rebooted } : [];
   });
   const down = running.filter((machine) => !pairs.some(({ old }) => old === machine)).map(({ name }) => name);
 
@@ -86,21 +95,30 @@ export function lossesOf(before: World, after: World): Loss[] {
     // What the cluster has started on another node has only moved.
     const moved = lists.flatMap(({ rebooted, had, has }) => (rebooted.pacemaker ? without(has, had) : []));
     const lost = lists
-      .filter(({ rebooted }) => !isImplied(kind, rebooted))
-      .map(({ old, had, has }) => ({
+      .map(({ old, rebooted, had, has }) => ({
         machine: old.name,
-        names: without(had, old.pacemaker ? [...has, ...moved] : has),
+        names: without(had, old.pacemaker ? [...has, ...moved] : has).filter(
+          (name) => !isImplied(kind, name, rebooted),
+        ),
       }))
       .filter(({ names }) => names.length > 0);
     return [...groupBy(lost, ({ names }) => names.join('\n')).values()].map(
       (same): Loss => ({ kind, names: same[0].names, machines: same.map(({ machine }) => machine) }),
     );
   });
-  return down.length > 0 ? [{ kind: 'machine', names: down, machines: [] }, ...losses] : losses;
+  return down.length > 0
+    ? [{ kind: 'machine', names: down, machines: [] }, ...emergenciesIn(after), ...losses]
+    : losses;
 }
 
-/** The parts of a firewall or a target that is gone as a whole needn't be listed. */
-function isImplied(kind: LossKind, rebooted: Machine): boolean {
+const emergenciesIn = ({ machines }: World): Loss[] =>
+  Object.values(machines)
+    .filter((machine) => machine.power === 'running' && isInEmergency(machine))
+    .map((machine) => ({ kind: 'emergency', names: missingBootMounts(machine), machines: [machine.name] }));
+
+/** The parts of a firewall, a backstore or a target that is gone as a whole needn't be listed. */
+function isImplied(kind: LossKind, name: string, rebooted: Machine): boolean {
+  if (kind === 'data') return !lioOf(rebooted).backstores.some((backstore) => backstore.name === name);
   if (kind === 'firewall') return rebooted.network.firewall === null;
   return (kind === 'lun' || kind === 'acl') && lioOf(rebooted).targets.length === 0;
 }

@@ -3,6 +3,7 @@ import type { Catalog } from '../../text/translated';
 const count = (number: number, noun: string) => `${number} ${noun}${number === 1 ? '' : 's'}`;
 
 const en = {
+  boot: { label: 'Boot', emergency: 'emergency mode', failedMount: 'fstab entry failed' },
   iscsi: {
     server: 'iSCSI server',
     unsaved: 'not saved',
@@ -43,6 +44,7 @@ const en = {
     disk: 'Disk',
     localTo: (machine: string) => `only on ${machine}`,
     noLun: 'no LUN',
+    noFile: 'file is missing',
     unserved: 'no server has it',
     unmapped: 'not mapped in its ACL',
     unscanned: 'not scanned yet',
@@ -116,6 +118,8 @@ const en = {
     portOf: (master: string) => `port of ${master}`,
     duplicate: (machines: string) => `also on ${machines}`,
     otherSubnet: 'outside the subnet',
+    otherPrefix: (length: string) => `the network is /${length}`,
+    subnetInUse: (nic: string) => `${nic} has this subnet`,
     liveOnly: 'attached until shutdown',
     nextStart: 'attached at the next start',
     images: 'Disk images',
@@ -137,6 +141,7 @@ const en = {
 export type DiagramMessages = typeof en;
 
 const ko: DiagramMessages = {
+  boot: { label: '부팅', emergency: '응급 모드', failedMount: 'fstab 항목 실패' },
   iscsi: {
     server: 'iSCSI 서버',
     unsaved: '저장 안 됨',
@@ -176,6 +181,7 @@ const ko: DiagramMessages = {
     disk: '디스크',
     localTo: (machine) => `${machine} 전용`,
     noLun: 'LUN 없음',
+    noFile: '파일 없음',
     unserved: '제공하는 서버 없음',
     unmapped: 'ACL에 매핑 안 됨',
     unscanned: '아직 스캔 안 됨',
@@ -242,6 +248,8 @@ const ko: DiagramMessages = {
     portOf: (master) => `${master}의 포트`,
     duplicate: (machines) => `${machines}에도 있음`,
     otherSubnet: '서브넷 밖의 주소',
+    otherPrefix: (length) => `네트워크는 /${length}`,
+    subnetInUse: (nic) => `${nic}에서 쓰는 서브넷`,
     liveOnly: '종료하면 분리됨',
     nextStart: '다음 시작 때 연결됨',
     images: '디스크 이미지',

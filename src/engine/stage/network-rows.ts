@@ -1,6 +1,8 @@
 /** The hypervisor's virtual switches, with the interfaces that are plugged into them. */
+
 import { entryOf } from '../../kernel/records';
 import { inPrefix } from '../../network/addresses';
+import { subnetUser } from '../../programs/virt/hypervisor/libvirt/network';
 import type { Machine } from '../../world/machine';
 import type { Network, Nic } from '../../world/network';
 import { type DiagramContext, namesOf } from './context';
@@ -17,17 +19,23 @@ export function networkRows(context: DiagramContext, host: Machine): DiagramRow[
     depth: 0,
     label: t.hypervisor.network,
     name,
-    notes: networkNotes(context, entryOf(world.networks, name)),
+    notes: networkNotes(context, host, entryOf(world.networks, name)),
     cells: cellsOf(machines, (guest) => plugMarks(context, host, guest, name)),
   }));
 }
 
-function networkNotes({ t: { hypervisor: t } }: DiagramContext, network: Network | undefined): Mark[] {
+function networkNotes(
+  { world, t: { hypervisor: t } }: DiagramContext,
+  host: Machine,
+  network: Network | undefined,
+): Mark[] {
   if (!network) return [{ id: 'state', tone: 'bad', text: t.undefined }];
   const { active, bridge, address, forward, dhcp, autostart, definitions } = network;
   const features = [forward === 'nat' && 'NAT', dhcp && 'DHCP'].filter(Boolean).join(' · ');
+  const rival = !active && subnetUser(world, host, network);
   return marks(
     !active && { id: 'state', tone: 'bad', text: t.inactive },
+    rival && { id: 'subnet', tone: 'bad', text: t.subnetInUse(rival.name), isDiagnostic: true },
     autostart
       ? { id: 'start', tone: 'plain', text: t.autostart }
       : {
@@ -71,6 +79,8 @@ function nicMarks(context: DiagramContext, host: Machine, guest: Machine, nic: N
   if (addresses.length === 0) return state('absent', t.noAddress);
 
   const [bridge, length] = network.address?.split('/') ?? [];
+  // A virtual IP may have any prefix, as long as another address gives the route.
+  const lacksPrefix = length !== undefined && !addresses.some(({ prefix }) => prefix === Number(length));
   return addresses.flatMap(({ address, prefix, origin }) => {
     const hasIt = (other: Machine) =>
       nicsOn(other, network.name).some((each) => each.addresses.some((own) => own.address === address));
@@ -84,6 +94,8 @@ function nicMarks(context: DiagramContext, host: Machine, guest: Machine, nic: N
       { id, tone: 'plain', code: `${address}/${prefix}`, text: origin === 'dynamic' ? `${nic.name} · DHCP` : nic.name },
       rivals.length > 0 && { id: `${id} twice`, tone: 'bad', text: t.duplicate(namesOf(rivals)), isDiagnostic: true },
       isOutside && { id: `${id} outside`, tone: 'warn', text: t.otherSubnet, isDiagnostic: true },
+      !isOutside &&
+        lacksPrefix && { id: `${id} prefix`, tone: 'warn', text: t.otherPrefix(length), isDiagnostic: true },
     );
   });
 }

@@ -13,6 +13,7 @@ export interface StageRequest {
 
 export type LossKind =
   | 'machine'
+  | 'emergency'
   | 'network'
   | 'address'
   | 'route'
@@ -22,6 +23,7 @@ export type LossKind =
   | 'service'
   | 'target'
   | 'backstore'
+  | 'data'
   | 'lun'
   | 'acl'
   | 'session'

@@ -1,4 +1,5 @@
 /** The storage subject: the targets, then each disk with what lies on it, then the NFS mounts. */
+
 import { targetFacts } from '../../analysis/facts/san';
 import { unitFacts } from '../../analysis/facts/units';
 import { sessionsOf } from '../../servers/iscsid/state';
@@ -7,6 +8,7 @@ import { mountTable } from '../../storage/mounts';
 import type { Machine } from '../../world/machine';
 import type { World } from '../../world/world';
 import { sharedDisksOf } from '../views/disks';
+import { bootRows } from './boot-rows';
 import type { DiagramContext } from './context';
 import { byName, cellsOf, type Diagram, type DiagramRow, type Mark, marks } from './diagram';
 import { localDiskRows, sharedDiskRows } from './disk-rows';
@@ -28,6 +30,7 @@ export function storageDiagram(world: World, t: DiagramMessages): Diagram {
   const disks = [...shared.map((disk) => sharedDiskRows(context, disk)), ...localDiskRows(context, shared)];
   const isInUse = disks.some((rows) => rows.length > 1);
   const rows = [
+    ...bootRows(context),
     ...iscsiRows(context).map((row) => ({ ...row, isMinor: isInUse && (row.kind === 'portal' || row.kind === 'acl') })),
     ...disks.flatMap((own) => own.map((row) => ({ ...row, isMinor: isInUse && own.length === 1 }))),
     ...shareRows(context),

@@ -17,16 +17,18 @@ const mergeCells = (before: readonly Cell[], after: readonly Cell[]): Cell[] =>
     marks: mergeMarks(marksAt(before, machine), marksAt(after, machine)),
   }));
 
-/** What is written on a disk outlasts a reboot, even if nothing serves the disk any more. */
+/** What is written on a disk outlasts a reboot, even if nothing serves the disk any more, unless the disk comes back blank. */
 const ON_DISK: readonly DiagramRow['kind'][] = ['partition', 'pv', 'vg', 'lv', 'filesystem'];
 
 /** The diagram of a rebooted copy, with what vanished put back in its place and marked as lost. */
 export function withVanished(before: Diagram, after: Diagram): Diagram {
   const rows = [...after.rows];
   let next = 0;
+  let isDiskBlank = false;
   for (const old of before.rows) {
     const at = rows.findIndex(({ id }) => id === old.id);
     const row = rows[at];
+    if (old.kind === 'disk') isDiskBlank = row?.isBlank ?? false;
     if (row) {
       rows[at] = { ...row, cells: mergeCells(old.cells, row.cells) };
       next = at + 1;
@@ -35,7 +37,7 @@ export function withVanished(before: Diagram, after: Diagram): Diagram {
         ...old,
         notes: [],
         cells: mergeCells(old.cells, []),
-        isLost: !ON_DISK.includes(old.kind),
+        isLost: isDiskBlank || !ON_DISK.includes(old.kind),
       });
     }
   }

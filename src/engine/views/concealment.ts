@@ -21,7 +21,7 @@ function concealMachine({ fence, ...machine }: MachineView, cables: boolean, rea
 const withoutReason = ({ lacksStorage: _lacksStorage, ...service }: ServiceView): ServiceView =>
   service.problem ? { ...service, problem: { ko: '', en: '' } } : service;
 
-/** In a challenge, the student counts the lost commits. */
+/** In a challenge, or to answer a lab's question, the student counts the lost commits. */
 export const withoutLosses = (roles: RolesView): RolesView => ({
   ...roles,
   copies: roles.copies.map(({ stranded: _stranded, ...copy }) => copy),

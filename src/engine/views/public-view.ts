@@ -11,6 +11,13 @@ const NO_LOCKS: PublicView['locked'] = [];
 const withholdsCauses = ({ world, lab, labSession }: EngineContext): boolean =>
   (lab !== null && labSession.mode === 'challenge') || locksCauses(world.lab?.locked ?? NO_LOCKS);
 
+/** Whether the lab may still ask for a figure that the stage would give away. */
+function awaitsAnswer({ labSession: { lab, view } }: EngineContext): boolean {
+  if (!view) return !!lab;
+  const isMet = (id: string) => view.verdicts.some(({ goal, verdict }) => goal === id && verdict === 'met');
+  return view.goals.some(({ id, question }) => question && !question.choices?.length && !isMet(id));
+}
+
 /** Collects everything that the page displays. */
 export function publicViewOf(engine: EngineContext): PublicView {
   const { displayedWorld: world, projector, timeline, persistence, labSession } = engine;
@@ -39,7 +46,8 @@ export function publicViewOf(engine: EngineContext): PublicView {
     ...projector.resources(world),
     ...projector.clients(world, earlier),
     mechanism: projector.mechanism(world),
-    roles: withholdsCauses(engine) ? withoutLosses(projector.roles(world)) : projector.roles(world),
+    roles:
+      withholdsCauses(engine) || awaitsAnswer(engine) ? withoutLosses(projector.roles(world)) : projector.roles(world),
     disks: projector.disks(world),
     faults: projector.faults(world),
     blocks: projector.blocks(world),

@@ -1,5 +1,6 @@
 import { entryOf, setEntry } from '../../kernel/records';
 import { agentName } from '../../pacemaker/display/agent-name';
+import { failuresOf } from '../../pacemaker/explain/failures';
 import type { Cluster } from '../../pacemaker/scheduler/model/cluster';
 import type { Node, Primitive, Resource } from '../../pacemaker/scheduler/model/resource';
 import { parseRole, Role } from '../../pacemaker/scheduler/model/role';
@@ -84,6 +85,7 @@ function cibResource(cluster: Cluster, resource: Resource, parent: string | null
       (!each.ticket.granted || each.ticket.standby) &&
       primitivesOf(each.resource).some((one) => primitives.includes(one)),
   )?.ticket;
+  const exitReason = failuresOf(cluster, resource)[0]?.reason;
   return {
     id: resource.id,
     kind: resource.kind,
@@ -109,6 +111,7 @@ function cibResource(cluster: Cluster, resource: Resource, parent: string | null
       };
     }),
     idle: idleState(primitives, primitives.some(hasFailed)),
+    ...(exitReason && { exitReason }),
     ...(ticket && { lacksTicket: ticket.id }),
   };
 }

@@ -128,6 +128,8 @@ export interface ResourceView {
   readonly idle: IdleState | null;
   /** Its cluster, as in `ClusterView.site`. */
   readonly site?: string;
+  /** What its agent said about its latest failure, as `pcs status` shows it. */
+  readonly exitReason?: string;
   /** A ticket that it needs and its cluster doesn't have. */
   readonly lacksTicket?: string;
   /** The machine that it last ran on, while that machine can't take it back. */

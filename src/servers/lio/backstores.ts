@@ -4,7 +4,7 @@ import { entryOf } from '../../kernel/records';
 import { FileError, peekInode, writeFile } from '../../machine/files';
 import { deviceNamed, findDevice, isBusy } from '../../storage/devices';
 import { type Access, type IoFailure, ioFailure, placeOf, readRange, writeRange } from '../../storage/io';
-import { overwritten, type Range, readMedium, within, writeMedium } from '../../storage/medium';
+import { overwritten, type Range, readMedium, WHOLE, within, writeMedium } from '../../storage/medium';
 import type { Backstore, Plugin } from '../../world/lio';
 import type { Machine } from '../../world/machine';
 import type { Extent } from '../../world/medium';
@@ -128,6 +128,9 @@ export function readStore(
   if (device) return readRange(placeOf(world, machine, device), range);
   return within((path === undefined ? extents : readMedium(machine, path)) ?? [], range);
 }
+
+/** Whether a backstore can be read, and holds nothing. */
+export const isBlank = (store: Store): boolean => !storeFailure(store, 'read') && readStore(store, WHOLE).length === 0;
 
 export function writeStore(store: Store, range: Range, written: readonly Extent[]): void {
   const { world, machine, backstore } = store;

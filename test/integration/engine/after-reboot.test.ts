@@ -7,7 +7,8 @@ import { rebootedCopy } from '../../../src/engine/stage/reboot';
 import type { LossKind } from '../../../src/engine/stage/stage-view';
 import { storageDiagram } from '../../../src/engine/stage/storage';
 import { withVanished } from '../../../src/engine/stage/vanished';
-import { sampleSizes } from '../../../src/kernel/test-runs';
+import { sceneViewOf } from '../../../src/engine/views/scene-view';
+import { RELEASE_ONLY, sampleSizes } from '../../../src/kernel/test-runs';
 import { startWorld } from '../../../src/lab/worlds/worlds';
 import type { World } from '../../../src/world/world';
 import { machinesOf } from '../machines';
@@ -68,11 +69,27 @@ const CHANGES: readonly Change[] = [
   },
 ];
 
+const VIRTUAL_IP = '192.168.90.200';
+const CLUSTER_SLIPS: [machine: string, command: string][] = [
+  ['node1', 'pcs cluster disable'],
+  ['node2', 'firewall-cmd --permanent --remove-service=high-availability'],
+  ['node4', 'systemctl disable target'],
+  ['host', 'virsh autostart --disable node3'],
+];
+
+function clusterState(world: World) {
+  const { machines, resources } = sceneViewOf(world);
+  return {
+    machines: Object.values(machines).map(({ name, state }) => `${name} ${state}`),
+    resources: Object.values(resources).map(({ id, places, idle }) => ({ id, places, idle })),
+  };
+}
+
 const t = diagramMessages.en;
 const pictures = (world: World) => [storageDiagram(world, t), hypervisorDiagram(world, t)];
 
 describe('after a reboot', { timeout: 240_000 }, () => {
-  for (const { size, options } of sampleSizes(2, 12))
+  for (const { size, options } of sampleSizes(3, 13))
     it(`equals a reboot that is typed, and lists what the tools then miss (${size} cases)`, options, async () => {
       const start = await startWorld('san', 1);
       const scopes = fc.constantFrom(null, 'host', ...GUESTS);
@@ -96,8 +113,77 @@ describe('after a reboot', { timeout: 240_000 }, () => {
         );
         expect(listed.sort()).toEqual(missed.sort());
       });
-      await fc.assert(property, { seed: 7, numRuns: size, examples: [[[], null]], endOnFailure: true });
+      await fc.assert(property, {
+        seed: 7,
+        numRuns: size,
+        examples: [
+          [[], null],
+          [[], 'host'],
+        ],
+        endOnFailure: true,
+      });
     });
+
+  it(
+    'equals a reboot that is typed in a cluster, and lists its service only if that stays down',
+    RELEASE_ONLY,
+    async () => {
+      const start = await startWorld('after-practice-san', 1);
+      const outcomes = new Set<boolean>();
+      const scopes = fc.constantFrom(null, 'host', ...GUESTS);
+      const property = fc.asyncProperty(fc.subarray(CLUSTER_SLIPS), scopes, async (slips, scope) => {
+        const { simulation, run, attempt } = machinesOf(start);
+        for (const [machine, command] of slips) await run(machine, command);
+        await run('host', 'sleep 40');
+        const before = simulation.world;
+        const copy = await rebootedCopy(before, scope);
+
+        for (const machine of scope ? [scope] : GUESTS) await attempt(machine, 'reboot');
+        await simulation.runtime.run(simulation.world.now + 900_000);
+        expect(clusterState(copy)).toEqual(clusterState(simulation.world));
+        expect(pictures(copy)).toEqual(pictures(simulation.world));
+
+        const isDown = (await attempt('host', `ping -c 1 ${VIRTUAL_IP}`)).status !== 0;
+        expect(lossesOf(before, copy).some(({ names }) => names.includes(VIRTUAL_IP))).toBe(isDown);
+        outcomes.add(isDown);
+      });
+      await fc.assert(property, {
+        seed: 7,
+        numRuns: 10,
+        examples: [
+          [[], 'node1'],
+          [[], 'host'],
+          [[], null],
+          [CLUSTER_SLIPS, 'host'],
+        ],
+        endOnFailure: true,
+      });
+      expect(outcomes).toEqual(new Set([true, false]));
+    },
+  );
+
+  it('names the fstab entry that stops a boot, instead of everything that never started', async () => {
+    const { simulation, run } = machinesOf(await startWorld('san', 1));
+    await run('node1', 'mkfs.xfs -q /dev/sdb; echo /dev/sdb /mnt xfs defaults 0 0 >> /etc/fstab; mount -a');
+    expect(lossesOf(simulation.world, await rebootedCopy(simulation.world, 'node1'))).toEqual([
+      { kind: 'machine', names: ['node1'], machines: [] },
+      { kind: 'emergency', names: ['/mnt'], machines: ['node1'] },
+    ]);
+  });
+
+  it('loses the file system of a disk that comes back blank', async () => {
+    const { simulation, run } = machinesOf(await startWorld('san', 1));
+    await run('node4', 'targetcli backstores/ramdisk create ram 1G');
+    await run(
+      'node4',
+      'targetcli iscsi/iqn.2023-02.com.example:blocks/tpg1/luns create /backstores/ramdisk/ram; targetcli saveconfig',
+    );
+    await run('node1', 'iscsiadm -m session --rescan; sleep 2; mkfs.xfs -q /dev/sdb; mkfs.ext4 -q /dev/sde');
+    const copy = await rebootedCopy(simulation.world, 'node4');
+    const { rows } = withVanished(storageDiagram(simulation.world, t), storageDiagram(copy, t));
+    expect(rows.filter(({ isLost }) => isLost).map(({ name }) => name)).toEqual(['ext4']);
+    expect(lossesOf(simulation.world, copy)).toEqual([{ kind: 'data', names: ['ram'], machines: ['node4'] }]);
+  });
 
   it('marks an unsaved backstore in its place, and leaves the saved ones alone', async () => {
     const { simulation, run } = machinesOf(await startWorld('san', 1));

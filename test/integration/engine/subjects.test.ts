@@ -46,6 +46,14 @@ describe('the storage', { timeout: 120_000 }, () => {
     ],
     [`${MOUNT}\nnode2# mount /dev/sdb /mnt`, on([1, 2], 'filesystem', 'also mounted elsewhere')],
     [`${MOUNT}\nnode2# wipefs -af /dev/sdb`, ['filesystem itself: no longer on the disk']],
+    [
+      'node4# targetcli backstores/fileio create new /root/new 64M; mv /root/new /srv',
+      ['disk itself: no LUN', 'disk itself: file is missing'],
+    ],
+    [
+      'node1# dnf -y install sg3_utils; sg_persist -o -G -S 1 /dev/sdb; sg_persist -o -R -K 1 -T 5 /dev/sdb',
+      on([2, 3, 4], 'disk', 'writes refused'),
+    ],
   ])('marks only what is wrong after %j', async (script, expected) => {
     expect(troubles(storageDiagram(await worldAfter(script), t))).toEqual(expected);
   });
@@ -80,6 +88,19 @@ describe('the hypervisor', { timeout: 120_000 }, () => {
     ['host# virsh net-destroy internal', ['network itself: inactive', ...on([1, 2, 3, 4], 'network', 'no carrier')]],
     ['node2# ip addr add 192.168.90.110/24 dev eth1', ['network node1: also on node2', 'network node2: also on node1']],
     ['node2# ip addr add 192.168.9.120/24 dev eth1', on([2], 'network', 'outside the subnet')],
+    [
+      'node2# nmcli con mod eth1 ipv4.addresses 192.168.90.120/32; nmcli con up eth1',
+      on([2], 'network', 'the network is /24'),
+    ],
+    ['node2# ip addr add 192.168.90.200/32 dev eth1', []],
+    [
+      `host# echo "<network><name>n</name><ip address='192.168.122.2' prefix='24'/></network>" > n; virsh net-define n; virsh net-autostart n`,
+      ['network itself: inactive', 'network itself: virbr0 has this subnet'],
+    ],
+    [
+      'node2# echo /dev/sdz /mnt xfs defaults 0 0 >> /etc/fstab\nhost# virsh reboot node2; sleep 180',
+      ['domain node2: emergency mode', 'domain node2: fstab entry failed', ...on([2, 2], 'network', 'link down')],
+    ],
     ['host# virsh attach-interface node1 network storage --config', on([1], 'network', 'attached at the next start')],
     ['host# virsh attach-interface node1 network storage', on([1], 'network', 'attached until shutdown')],
     ['host# virsh destroy node3; rm -f /var/lib/libvirt/images/node3.qcow2', on([3], 'image', 'file is missing')],

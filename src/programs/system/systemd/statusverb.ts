@@ -2,6 +2,7 @@ import { entryOf } from '../../../kernel/records';
 import { profileOf } from '../../../machine/distribution/profile';
 import { unitProcesses } from '../../../machine/systemd/processes';
 import { realUnitName } from '../../../machine/systemd/state';
+import { isInEmergency } from '../../../machine/units';
 import type { Process } from '../../../shell/process';
 import { exitWith } from '../../kit/errors';
 import { type Call, unitNames } from './call';
@@ -14,7 +15,7 @@ import { unitStatus } from './status';
 export function systemState(process: Process): string {
   const { machine } = process;
   if (machine.shutdown) return 'stopping';
-  if (machine.units['emergency.service']?.active === 'active') return 'maintenance';
+  if (isInEmergency(machine)) return 'maintenance';
   if (machine.jobs.some((job) => job.type === 'start' && job.unit.endsWith('.target'))) return 'starting';
   return failedUnits(process) > 0 ? 'degraded' : 'running';
 }

@@ -1,4 +1,4 @@
-import type { PlaceState, PublicView, ResourceView } from '../../../../engine/views/view';
+import type { PublicView, ResourceView } from '../../../../engine/views/view';
 import { useMessages } from '../../../messages';
 import type { TopologyActions } from '../actions';
 import { Control } from '../Control';
@@ -7,7 +7,7 @@ import { topologyMessages } from '../messages';
 import { ResourceMark } from '../ResourceMark';
 import { subjectMessages } from './messages';
 
-const FAILED: readonly PlaceState[] = ['failed', 'blocked'];
+const FAILED: readonly ChipState[] = ['failed', 'blocked'];
 
 interface FailedResourcesProps {
   readonly view: PublicView;
@@ -22,21 +22,22 @@ export function FailedResources({ view, actions }: FailedResourcesProps) {
     idle ?? places.find(({ state }) => FAILED.includes(state))?.state;
   const failed = Object.values(view.resources).flatMap((resource) => {
     const state = resource.kind !== 'group' && stateOf(resource);
-    return state ? { id: resource.id, state } : [];
+    if (!state) return [];
+    return { id: resource.id, state, reason: FAILED.includes(state) ? resource.exitReason : undefined };
   });
   if (failed.length === 0) return null;
 
   return (
     <p className="diagram-resources">
       {t.resources}
-      {failed.map(({ id, state }) => (
+      {failed.map(({ id, state, reason }) => (
         <Control
           key={id}
           className={`state-${state}`}
           data-resource={id}
           onClick={actions && (() => actions.selectResource?.(id))}
         >
-          <ResourceMark state={state} /> <b>{id}</b> {states[state]}
+          <ResourceMark state={state} /> <b>{id}</b> {states[state]} {reason && <samp title={reason}>{reason}</samp>}
         </Control>
       ))}
     </p>

@@ -21,6 +21,7 @@ const en = {
     losses: 'Did not come back:',
     kinds: {
       machine: 'Machine',
+      emergency: 'Emergency mode, could not mount',
       network: 'Network',
       address: 'Address',
       route: 'Route',
@@ -30,6 +31,7 @@ const en = {
       service: 'Service',
       target: 'Target',
       backstore: 'Backstore',
+      data: 'Contents of backstore',
       lun: 'LUN',
       acl: 'ACL',
       session: 'iSCSI session',
@@ -67,6 +69,7 @@ const ko: typeof en = {
     losses: '돌아오지 않은 항목:',
     kinds: {
       machine: '머신',
+      emergency: '마운트 실패로 응급 모드',
       network: '네트워크',
       address: '주소',
       route: '경로',
@@ -76,6 +79,7 @@ const ko: typeof en = {
       service: '서비스',
       target: '타깃',
       backstore: '백스토어',
+      data: '백스토어의 데이터',
       lun: 'LUN',
       acl: 'ACL',
       session: 'iSCSI 세션',

@@ -174,12 +174,17 @@ export function defineNetwork(world: World, host: Machine, root: Element): Netwo
   return network;
 }
 
-export function startNetwork(world: World, host: Machine, network: Network): void {
-  if (network.active) throw invalid('network is already active');
+/** The host's interface that already has a network's subnet. */
+export function subnetUser(world: World, host: Machine, network: Network) {
   const own = parseCidr(network.address ?? '');
-  const user = interfacesOf(world, host).find(({ addresses }) =>
+  return interfacesOf(world, host).find(({ addresses }) =>
     addresses.some(({ address, prefix }) => prefix === own?.prefix && inPrefix(own.address, address, prefix)),
   );
+}
+
+export function startNetwork(world: World, host: Machine, network: Network): void {
+  if (network.active) throw invalid('network is already active');
+  const user = subnetUser(world, host, network);
   if (user) throw new LibvirtError(`internal error: Network is already in use by interface ${user.name}`);
   network.active = true;
 }
