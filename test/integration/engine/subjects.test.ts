@@ -3,6 +3,7 @@ import { type Diagram, withoutDiagnosis } from '../../../src/engine/stage/diagra
 import { hypervisorDiagram } from '../../../src/engine/stage/hypervisor';
 import { diagramMessages } from '../../../src/engine/stage/messages';
 import { storageDiagram } from '../../../src/engine/stage/storage';
+import { sceneViewOf } from '../../../src/engine/views/scene-view';
 import { startWorld } from '../../../src/lab/worlds/worlds';
 import { parseScript } from '../../../src/simulation/scripts/script';
 import { machinesOf } from '../machines';
@@ -66,6 +67,12 @@ describe('the storage', { timeout: 120_000 }, () => {
       ),
     );
     expect(inUse).toEqual(['node1 owner', 'node1 active', 'node1 /var/www/html']);
+  });
+
+  it('has the reason why a file system resource failed', async () => {
+    const create = 'node1# pcs resource create typo Filesystem device=/dev/sdz directory=/mnt fstype=xfs; sleep 30';
+    const { resources } = sceneViewOf(await worldAfter(create, 'after-practice-san'));
+    expect(resources.typo?.exitReason).toContain("Couldn't find device [/dev/sdz]");
   });
 
   it('finds a mount above DRBD', async () => {

@@ -51,7 +51,9 @@ function DiagramTable({ subject, diagram, view, actions }: PictureProps & { diag
   const [box, size] = useSize<HTMLDivElement>();
   const [isUnfolded, setUnfolded] = useState(false);
   const major = useMemo(() => diagram.rows.filter((row) => !row.isMinor || hasTrouble(row)), [diagram]);
-  const foldable = (diagram.rows.length + 1) * ROW_HEIGHT > size.height ? diagram.rows.length - major.length : 0;
+  const isStacked = size.width < STACKED_BELOW;
+  const rowHeight = isStacked ? 2 * ROW_HEIGHT : ROW_HEIGHT;
+  const foldable = (diagram.rows.length + 1) * rowHeight > size.height ? diagram.rows.length - major.length : 0;
   const rows = foldable > 0 && !isUnfolded ? major : diagram.rows;
   useFit(box, size, rows);
 
@@ -59,11 +61,7 @@ function DiagramTable({ subject, diagram, view, actions }: PictureProps & { diag
     // biome-ignore lint/a11y/noNoninteractiveTabindex: scrolled by keyboard
     <section className="topology-box diagram-box" ref={box} tabIndex={0} aria-label={t.subjects[subject]}>
       <div
-        className={classes(
-          'diagram',
-          size.width < STACKED_BELOW && 'is-stacked',
-          columns.length === 0 && 'has-no-columns',
-        )}
+        className={classes('diagram', isStacked && 'is-stacked', columns.length === 0 && 'has-no-columns')}
         style={{ '--columns': columns.length } as CSSProperties}
       >
         <table aria-label={t.subjects[subject]}>
