@@ -80,8 +80,10 @@ test('a drill has no subjects, rebooted copy or refusals, even if they were on b
 
   await page.goto('./#drill=805596-ogb9hnv2fvb4');
   await expect(page.locator('.goals-count')).toHaveText('0/2 pts', { timeout: 60_000 });
-  await student.focusTerminal('node1');
-  expect(await student.type('curl 192.168.90.120:81; sleep 5', 'node1')).toContain('curl: (7)');
+  // A drill draws its machines' names.
+  const machine = (await page.locator('.terminal-panel:visible').first().getAttribute('data-machine')) ?? '';
+  await student.focusTerminal(machine);
+  expect(await student.type('curl nowhere; sleep 5', machine)).toContain('curl: (6)');
   await expect(page.locator('.topology-box')).toBeVisible();
   await expect(page.locator('.stage-bar, .subject-picture, .reboot-note, .refusal')).toHaveCount(0);
 });
