@@ -1,27 +1,40 @@
-import { entryOf } from '../../kernel/records';
-import { type AgentBehaviour, type AgentCall, OCF } from '../../pacemaker/executor/agent';
+import { type AgentBehaviour, type AgentCall, type AgentResult, OCF } from '../../pacemaker/executor/agent';
 import { readState, removeState, writeState } from './state-file';
 
-function seconds(call: AgentCall, name: string, otherwise: number): number {
-  const value = Number.parseInt(entryOf(call.parameters, name) ?? '', 10);
-  return Number.isNaN(value) ? otherwise : value;
-}
+const RUN_TIME = 20;
+const SECONDS = /^(\d+\.?\d*|\.\d+)$/;
+const INVALID: AgentResult = { rc: OCF.invalidParameter, reason: 'Some of the instance parameters are invalid' };
 
 function statePath(call: AgentCall): string {
   return `/run/resource-agents/Delay-${call.resource.id}.state`;
 }
 
+function isRunning(call: AgentCall): boolean {
+  return readState(call, statePath(call)) !== undefined;
+}
+
+/** A delay is a plain number. Unlike an operation's timeout, it takes no unit. */
+function isValid({ parameters }: AgentCall): boolean {
+  return [parameters.startdelay, parameters.stopdelay, parameters.mondelay].every(
+    (text) => !text || SECONDS.test(text),
+  );
+}
+
+function delaySeconds(call: AgentCall): number {
+  const { action, parameters } = call;
+  if (!isValid(call)) return 0;
+  if (action === 'start') return Number(parameters.startdelay || 20);
+  if (action === 'stop') return Number(parameters.stopdelay || 30);
+  return action === 'monitor' && isRunning(call) ? Number(parameters.mondelay || 30) : 0;
+}
+
 /** ocf:heartbeat:Delay: everything takes its time. */
 export const delay: AgentBehaviour = {
-  begin(call) {
-    const start = seconds(call, 'startdelay', 20);
-    if (call.action === 'start') return start * 1000 + 20;
-    if (call.action === 'stop') return seconds(call, 'stopdelay', 30) * 1000 + 20;
-    const isUp = readState(call, statePath(call)) !== undefined;
-    if (call.action === 'monitor' && isUp) return seconds(call, 'mondelay', 30) * 1000 + 20;
-    return 20;
-  },
+  begin: (call) => RUN_TIME + Math.round(delaySeconds(call) * 1000),
   finish(call) {
+    if (call.action === 'stop' && !isRunning(call)) return { rc: OCF.ok };
+    if (!isValid(call)) return INVALID;
+
     switch (call.action) {
       case 'start':
         return { rc: writeState(call, statePath(call), '') ? OCF.ok : OCF.error };
@@ -30,7 +43,7 @@ export const delay: AgentBehaviour = {
         return { rc: OCF.ok };
       case 'monitor':
       case 'status':
-        return { rc: readState(call, statePath(call)) === undefined ? OCF.notRunning : OCF.ok };
+        return { rc: isRunning(call) ? OCF.ok : OCF.notRunning };
       case 'validate-all':
         return { rc: OCF.ok };
       default:

@@ -1,5 +1,6 @@
 import { lookup, parentPath } from '../../machine/files';
 import { type AgentBehaviour, type AgentCall, type AgentResult, OCF } from '../../pacemaker/executor/agent';
+import { agentPrints } from './agent-log';
 import { readState, removeState, writeState } from './state-file';
 
 /** An agent's run takes so long on an idle node, in ms. */
@@ -23,7 +24,12 @@ function running(call: AgentCall): AgentResult {
 function start(call: AgentCall): AgentResult {
   const { fail_start_on: failing } = call.parameters;
   if (failing && failing === call.machine.hostname) return { rc: OCF.error };
-  return writeState(call, statePath(call), '') ? { rc: OCF.ok } : { rc: OCF.error };
+
+  const path = statePath(call);
+  if (writeState(call, path, '')) return { rc: OCF.ok };
+  if (!lookup(call.machine, parentPath(path)))
+    agentPrints(call, `touch: cannot touch '${path}': No such file or directory\n`);
+  return { rc: OCF.error };
 }
 
 /** Folder of state files that is there from boot. */

@@ -63,12 +63,13 @@ export const ping: AgentBehaviour = {
   },
   finish(call) {
     const { pidfile, name, hosts } = parametersOf(call);
+    if (hosts.length === 0 && (call.action === 'start' || call.action === 'validate-all')) {
+      agentLog(call, 'ERROR', 'Empty host_list.  Please specify some nodes to ping');
+      return { rc: OCF.notConfigured };
+    }
+
     switch (call.action) {
       case 'start':
-        if (hosts.length === 0) {
-          agentLog(call, 'ERROR', 'Empty host_list.  Please specify some nodes to ping');
-          return { rc: OCF.notConfigured };
-        }
         writeState(call, pidfile, '');
         return update(call);
       case 'stop':

@@ -10,6 +10,9 @@ import {
 } from '../../machine/files';
 import { type AgentCall, DAEMON_UMASK } from '../../pacemaker/executor/agent';
 
+/** The folders that agents can count on. Any other is the administrator's to create. */
+const OWN_FOLDER = /^(\/var)?\/run(\/resource-agents|\/stand-ins)?$/;
+
 /** Unix time in ms. */
 export function unixNow(call: AgentCall): number {
   return call.world.epoch + call.world.now;
@@ -21,7 +24,8 @@ export function writeState(call: AgentCall, path: string, content: string): bool
   const options = { time: unixNow(call), umask: call.log ? 0o022 : DAEMON_UMASK };
   return recover(FileError, false, () => {
     const folder = parentPath(path);
-    if (!lookup(call.machine, folder)) makeDirectory(call.machine, folder, { ...options, parents: true });
+    if (OWN_FOLDER.test(folder) && !lookup(call.machine, folder))
+      makeDirectory(call.machine, folder, { ...options, parents: true });
     writeFile(call.machine, path, content, options);
     return true;
   });

@@ -9,11 +9,12 @@ const UNPROMOTED_SCORE = '5';
 const PROMOTED_SCORE = '10';
 
 function statePath(call: AgentCall): string {
-  return call.parameters.state ?? `/run/Stateful-${call.resource.id}.state`;
+  return call.parameters.state || `/run/Stateful-${call.resource.id}.state`;
 }
 
 function become(call: AgentCall, role: 'promoted' | 'unpromoted'): AgentResult {
-  if (!writeState(call, statePath(call), `${roleWords(call.resource.provider)[role]}\n`)) return { rc: OCF.error };
+  // The real agent ignores a failed write, so only the next monitor fails.
+  writeState(call, statePath(call), `${roleWords(call.resource.provider)[role]}\n`);
   prefer(call, role === 'promoted' ? PROMOTED_SCORE : UNPROMOTED_SCORE);
   return { rc: OCF.ok };
 }

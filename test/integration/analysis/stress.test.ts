@@ -257,10 +257,10 @@ const WEAKNESSES: readonly (readonly [string, () => Promise<World>, string | str
     'an old fail count',
     duo,
     [
-      'node2# touch /run/app',
+      'node1# mkdir /run/app',
       'node1# pcs resource update app state=/run/app/state --wait',
       'node1# pcs node standby; sleep 10; pcs node unstandby; sleep 10',
-      'node2# rm /run/app',
+      'node2# mkdir /run/app',
     ],
     'power-off:node1',
     'not-recovered',

@@ -82,5 +82,11 @@ export const actions: Actions = {
   },
   monitor,
   status: monitor,
-  'validate-all': validate,
+  async 'validate-all'(run) {
+    await validate(run);
+    // The other actions treat a missing interface as a dead link.
+    const name = run.parameters.interface ?? '';
+    if (findInterface(run.process.world, run.process.machine, name)) return OCF.ok;
+    return run.exit(OCF.notConfigured, `Interface ${name} does not exist`);
+  },
 };

@@ -1,4 +1,6 @@
 import { notSimulated } from '../../../../kernel/support';
+import { findInterface, holdsAddress } from '../../../../network/interfaces';
+import { routeTo } from '../../../../network/routes';
 import { OCF } from '../../../../pacemaker/executor/agent';
 import type { Actions, AgentProcess } from '../scripted';
 
@@ -8,7 +10,20 @@ async function validate(run: AgentProcess): Promise<number> {
   if (!device && !gateway) return run.exit(OCF.notConfigured, 'Must specify either "device", or "gateway", or both.');
   if (table !== 'main' && table !== '')
     return run.exit(OCF.notConfigured, notSimulated('A routing table other than main'));
-  return destination.includes(':') ? run.exit(OCF.notConfigured, notSimulated('An IPv6 route')) : OCF.ok;
+  return destination.includes(':') ? run.exit(OCF.notConfigured, notSimulated('An IPv6 route')) : checkNetwork(run);
+}
+
+/** What is missing here may exist on another node, so the error is not one of configuration. */
+async function checkNetwork(run: AgentProcess): Promise<number> {
+  const { world, machine } = run.process;
+  const { device, gateway, source } = run.parameters;
+  if (device && !findInterface(world, machine, device))
+    return run.exit(OCF.notInstalled, `Network device ${device} appears not to be available on this system.`);
+  if (source && !holdsAddress(world, machine, source))
+    return run.exit(OCF.notInstalled, `Source address ${source} appears not to be available on this system.`);
+  if (gateway && !routeTo(world, machine, gateway))
+    return run.exit(OCF.notInstalled, `Gateway address ${gateway} is unreachable.`);
+  return OCF.ok;
 }
 
 function wordsOf({ parameters: { destination = '', device, gateway, source } }: AgentProcess): string[] {
