@@ -8,6 +8,7 @@ import { settingsOf } from '../../machine/systemd/sysconfig';
 import type { Machine } from '../../world/machine';
 import type { PacemakerDaemon } from '../../world/pacemaker';
 import type { World } from '../../world/world';
+import { restartAttributeManager } from '../attributes/restart';
 import { closeCib } from '../cib/write';
 import { removeAgentProcess } from '../executor/agent-process';
 import { operationReady } from '../executor/executor';
@@ -192,4 +193,5 @@ function respawn(world: World, machine: PacemakerMachine, daemons: readonly Pace
     });
   }
   if (daemons.includes('controld')) resumeStartup(world, machine);
+  else if (daemons.includes('attrd')) restartAttributeManager(world, machine);
 }
