@@ -4,8 +4,9 @@ import { parseScore } from '../../../../pacemaker/scheduler/model/score';
 import { isPromotable } from '../../../../pacemaker/scheduler/model/tree';
 import { parseBoolean } from '../../../../pacemaker/scheduler/values/interval';
 
-/** What the configuration says that keeps a resource from running, in lines. */
-export function checkLines(resource: Resource, id: string): string[] {
+/** What the configuration says that keeps a resource from running, in lines. They name its outermost parent. */
+export function checkLines(resource: Resource): string[] {
+  const { id } = resource.top;
   const lines: string[] = [];
   const role = resource.meta.get('target-role')?.toLowerCase();
   if (role === 'stopped') lines.push(`Configuration specifies '${id}' should remain stopped`);

@@ -122,7 +122,7 @@ async function cleanUpResource(context: Context, refresh: boolean): Promise<void
     }
   }
   const resource = context.resource as Resource;
-  for (const line of checkLines(resource, context.id)) tool.print(`${line}\n`);
+  for (const line of checkLines(tool.args.has('force') ? resource : resource.top)) tool.print(`${line}\n`);
   const named = cluster.node(tool.args.value('node') ?? '') ?? null;
   if (isUnhealthy(cluster, named)) tool.print(`${unhealthyLine(cluster, resource)}\n`);
   await requests.finish();

@@ -2,12 +2,13 @@ import { findSection } from '../../../../pacemaker/cib/sections';
 import type { Element } from '../../../../world/xml';
 import { childNamed } from '../../../../xml/walk';
 import { IdMaker } from '../cib/ids';
-import { updateSet, valueIn } from '../cib/nvset';
+import { updateSet } from '../cib/nvset';
 import type { Pcs } from '../context';
 import { error, warning } from '../reports';
 import { PcsUsageError } from '../router';
-import { isTrue, parseBoolean } from '../text';
+import { isTrue } from '../text';
 import { findResource, idOf, innerResources, isClone, parentResource, primitivesOf } from './find';
+import { unmanagedAmong } from './managed';
 import { noteDevices, noteMisplaced } from './misplaced';
 import { waitAndReport } from './running';
 import { deduplicate } from './sets';
@@ -52,10 +53,8 @@ export function editRole(pcs: Pcs, cib: Element, args: string[], enable: boolean
   const targets = enable ? deduplicate(resources.flatMap((resource) => toEnable(cib, resource))) : resources;
   const wanted = new Map([['target-role', enable ? '' : 'Stopped']]);
   for (const resource of targets) setMeta(cib, resource, wanted);
-  for (const resource of deduplicate([...resources, ...targets])) {
-    if (isManaged(cib, resource)) continue;
-    pcs.report(warning(`'${idOf(resource)}' is unmanaged`));
-  }
+  const ids = deduplicate([...resources, ...targets]).map(idOf);
+  for (const id of unmanagedAmong(pcs, cib, ids)) pcs.report(warning(`'${id}' is unmanaged`));
   return resources;
 }
 
@@ -80,27 +79,6 @@ function toEnable(cib: Element, resource: Element): Element[] {
   if (resource.name === 'bundle') list.push(...innerResources(resource));
   else if (parent && (isClone(parent) || parent.name === 'bundle')) list.push(parent);
   return list;
-}
-
-/** Whether the resource and those around it are managed, and the cluster is not in maintenance. */
-export function isManaged(cib: Element, resource: Element): boolean {
-  const properties = findSection(cib, 'crm_config')?.children ?? [];
-  if (properties.some((set) => parseBoolean(valueIn(set, 'maintenance-mode') ?? '') === true)) return false;
-  const flags = (element: Element) => {
-    const value = valueIn(childNamed(element, 'meta_attributes'), 'is-managed');
-    return value === undefined || parseBoolean(value) !== false;
-  };
-  if (!flags(resource)) return false;
-  const parent = parentResource(cib, resource);
-  if (parent) {
-    if (!flags(parent)) return false;
-    const grand = parentResource(cib, parent);
-    if (grand && !flags(grand)) return false;
-  }
-  const inner = isClone(resource) || resource.name === 'bundle' ? innerResources(resource) : [];
-  if (inner.some((member) => !flags(member))) return false;
-  const members = resource.name === 'group' ? innerResources(resource) : inner.flatMap(innerResources);
-  return members.length === 0 || members.some(flags) || !members.every((member) => !flags(member));
 }
 
 /** `pcs resource unmanage`: is-managed=false on the primitives. */

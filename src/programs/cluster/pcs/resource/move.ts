@@ -4,7 +4,6 @@ import { releaseOf } from '../../../../pacemaker/release/profile';
 import { runScheduler } from '../../../../pacemaker/scheduler';
 import { runs } from '../../../../pacemaker/scheduler/plan/action';
 import { simulate } from '../../../../pacemaker/scheduler/simulation/simulate';
-import { readStatus } from '../../../../pacemaker/scheduler/state';
 import type { Element } from '../../../../world/xml';
 import { formatXml } from '../../../../xml/format';
 import { parseXml } from '../../../../xml/parse';
@@ -20,6 +19,7 @@ import { PcsError } from '../errors';
 import { compareText, error, quoteList, warning } from '../reports';
 import { PcsUsageError } from '../router';
 import { findResource, idOf, primitivesOf } from './find';
+import { unmanagedAmong } from './managed';
 import type { MoveVerb } from './movable';
 import { arrivals, hasLeft, MON_STATUS, type Whereabouts, waitAndReport, whereaboutsIn, whereRunning } from './running';
 import { checkWait } from './wait';
@@ -96,10 +96,11 @@ export function constrain(verb: 'move' | 'ban') {
     if (node !== undefined) argv.push('--node', node);
     if (pcs.options.has('--promoted')) argv.push('--promoted');
     if (lifetime !== undefined) argv.push('--lifetime', /^\d/.test(lifetime) ? `P${lifetime}` : lifetime);
+    const wasStopped = wait !== undefined && (await whereRunning(pcs, id)).size === 0;
     const said = await crmResource(pcs, argv, verb, id);
     if (lifetime !== undefined) pcs.rawNote(/^Migration will take effect until:.*\n/m.exec(said)?.[0] ?? '');
     const away = verb === 'ban' || node === undefined;
-    const banned = away ? reportBan(pcs, cib, await pcs.cib(), id) : undefined;
+    const banned = away ? reportBan(pcs, cib, await pcs.cib(), id, node) : undefined;
     if (!away && lifetime === undefined) {
       pcs.report(
         warning(
@@ -109,19 +110,20 @@ export function constrain(verb: 'move' | 'ban') {
     }
     if (wait === undefined) return;
     await waitAndReport(pcs, wait, [id], (nodes) => {
+      if (nodes.length === 0) return wasStopped;
       if (!away) return nodes.includes(node);
-      return nodes.length > 0 && (banned === undefined || !nodes.includes(banned));
+      return banned === undefined || !nodes.includes(banned);
     });
   };
 }
 
 /** Says what a new ban does; gives its node. */
-function reportBan(pcs: Pcs, before: Element, after: Element, id: string): string | undefined {
+function reportBan(pcs: Pcs, before: Element, after: Element, id: string, named?: string): string | undefined {
   const old = new Set((findSection(before, 'constraints')?.children ?? []).map(idOf));
-  const made = (findSection(after, 'constraints')?.children ?? []).find((constraint) => !old.has(idOf(constraint)));
-  const constraint =
-    made ??
-    (findSection(after, 'constraints')?.children ?? []).find((each) => idOf(each).startsWith(`cli-ban-${id}-on-`));
+  const constraints = findSection(after, 'constraints')?.children ?? [];
+  const bans = constraints.filter((each) => idOf(each).startsWith(`cli-ban-${id}-on-`));
+  const repeated = bans.find((each) => nodeOf(each) === named) ?? bans[0];
+  const constraint = constraints.find((each) => !old.has(idOf(each))) ?? repeated;
   if (!constraint) return undefined;
   const name = idOf(constraint);
   const node = nodeOf(constraint);
@@ -215,11 +217,6 @@ function withoutConstraints(cib: Element, ids: readonly string[]): Element {
   return copy;
 }
 
-/** As the cluster sees it, so maintenance counts too. */
-function isUnmanaged({ process: { world } }: Pcs, cib: Element, id: string): boolean {
-  return Boolean(readStatus(cib, world.epoch + world.now).resource(id)?.unmanaged);
-}
-
 /** The time that pcs takes between the end of its wait and the constraint's removal. */
 const SETTLE_MS = 500;
 
@@ -238,7 +235,7 @@ export async function move(pcs: Pcs, args: string[]): Promise<void> {
   const resource = checkResource(pcs, cib, id, 'move');
   if (node !== undefined && !clusterNodes(cib).some((each) => each.name === node))
     pcs.stopOnErrors(error(`Node '${node}' does not appear to exist in configuration`));
-  if (isUnmanaged(pcs, cib, id)) throw new PcsError(`'${id}' is unmanaged`);
+  if (unmanagedAmong(pcs, cib, [id]).length > 0) throw new PcsError(`'${id}' is unmanaged`);
   const before = await whereRunning(pcs, id);
   // A group counts as running only if its last member does.
   const last = resource.name === 'group' ? resource.children.findLast(({ name }) => name === 'primitive') : undefined;

@@ -14,7 +14,7 @@ export type Whereabouts = ReadonlyMap<string, string[]>;
 /** The status from which `whereaboutsIn` reads. */
 export const MON_STATUS = ['crm_mon', '--one-shot', '--inactive', '--output-as', 'xml'];
 
-/** Nodes on which a resource (with all in it) runs, by what it is there. */
+/** Nodes on which a resource runs, by what it is there. */
 export async function whereRunning(pcs: Pcs, id: string): Promise<Whereabouts> {
   const { status, stdout } = await runCrm(pcs, MON_STATUS);
   return status === 0 ? whereaboutsIn(stdout, id) : new Map();
@@ -24,8 +24,7 @@ export function whereaboutsIn(status: string, id: string): Whereabouts {
   const found = new Map<string, string[]>();
   const resources = childNamed(parseXml(status), 'resources');
   const own = resources ? [...walk(resources)].filter((element) => isNamed(element, id)) : [];
-  for (const resource of own.flatMap((element) => [...walk(element)])) {
-    if (resource.name !== 'resource') continue;
+  for (const resource of own.flatMap(workingPrimitives)) {
     const role =
       resource.attributes.role === 'Promoted'
         ? 'promoted'
@@ -40,6 +39,12 @@ export function whereaboutsIn(status: string, id: string): Whereabouts {
     }
   }
   return found;
+}
+
+/** For pcs a failed resource runs nowhere, and a group runs only where its last member does. */
+function workingPrimitives(element: Element): Element[] {
+  if (element.name === 'resource') return element.attributes.failed === 'true' ? [] : [element];
+  return (element.name === 'group' ? element.children.slice(-1) : element.children).flatMap(workingPrimitives);
 }
 
 function isNamed({ attributes }: Element, id: string): boolean {

@@ -7,8 +7,9 @@ import { valueIn } from '../../../cib/nvset';
 import type { Pcs } from '../../../context';
 import { PcsError } from '../../../errors';
 import { error, quoteList, type Report } from '../../../reports';
-import { isManaged, setMeta } from '../../../resource/enable';
+import { setMeta } from '../../../resource/enable';
 import { findResource, idOf, isStonith, RESOURCE_TAGS } from '../../../resource/find';
+import { unmanagedAmong } from '../../../resource/managed';
 import { whereRunning } from '../../../resource/running';
 import { command, PcsUsageError } from '../../../router';
 import { applyRemoval, planRemoval, removalLines } from './removal';
@@ -73,10 +74,8 @@ export async function removeResources(pcs: Pcs, ids: readonly string[]): Promise
 async function stop(pcs: Pcs, cib: Element, resources: readonly Element[]): Promise<void> {
   const ids = resources.map(idOf);
   pcs.note(`Stopping ${plural(ids, 'resource')} ${quoteList(ids)} before deleting`);
-  for (const resource of resources) {
-    if (!isManaged(cib, resource)) pcs.warn(`'${idOf(resource)}' is unmanaged`);
-    setMeta(cib, resource, new Map([['target-role', 'Stopped']]));
-  }
+  for (const id of unmanagedAmong(pcs, cib, ids)) pcs.warn(`'${id}' is unmanaged`);
+  for (const resource of resources) setMeta(cib, resource, new Map([['target-role', 'Stopped']]));
   await pcs.push(cib);
   await waitForIdle(pcs, 0);
   const running: string[] = [];
