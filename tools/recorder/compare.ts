@@ -1,21 +1,30 @@
-// `npm run compare`: plays recorded scenarios in the simulator, and shows the steps that differ.
+// `npm run compare`: plays recorded scenarios and walks in the simulator, and shows the steps that differ.
 import { existsSync, readFileSync } from 'node:fs';
-import { basename, join, resolve } from 'node:path';
+import { basename, dirname, join, resolve } from 'node:path';
 import type { ToolSetName } from '../../src/world/tool-set';
 import { scenarioRun } from '../../test/conformance/cluster';
-import { isRecorded } from '../../test/conformance/recording';
+import { knownDifferences } from '../../test/conformance/outcomes/suites';
+import { type Failure, isRecorded } from '../../test/conformance/recording';
+import { replayWalk } from '../../test/conformance/walks/replay';
 import { runCommand } from './command-line';
 import { loadScenario, suiteOf } from './files';
 import { uses } from './scenario/read';
 
-function knownDifferences(suite: string, tools: ToolSetName): Map<string, string> {
+interface Comparison {
+  readonly name: string;
+  readonly total: number;
+  readonly failures: readonly Failure[];
+  /** The reasons of the known differences, by step. */
+  readonly known: ReadonlyMap<string, string>;
+}
+
+function baseline(suite: string, tools: ToolSetName): Map<string, string> {
   const name = basename(resolve(suite)) + (tools === 'current' ? '-current' : '');
   const path = `test/conformance/baseline/${name}.json`;
   return new Map(existsSync(path) ? Object.entries(JSON.parse(readFileSync(path, 'utf8'))) : []);
 }
 
-/** Returns whether every difference is a known one. */
-async function compare(path: string, tools: ToolSetName): Promise<boolean> {
+async function compareScenario(path: string, tools: ToolSetName): Promise<Comparison> {
   const { name, instructions } = loadScenario(path);
   const suite = suiteOf(path);
   if (suite === undefined || uses(instructions, 'nodes'))
@@ -24,14 +33,25 @@ async function compare(path: string, tools: ToolSetName): Promise<boolean> {
 
   const { total, failures } = await scenarioRun(suite, name, true, tools);
   if (total === 0) throw new Error(`${path}: the recording has no step to compare`);
+  return { name, total, failures, known: baseline(suite, tools) };
+}
 
-  const known = knownDifferences(suite, tools);
+async function compareWalk(path: string, tools: ToolSetName): Promise<Comparison> {
+  if (tools !== 'course') throw new Error("Walks can only be compared with the course's tools.");
+  return { name: basename(path, '.jsonl'), ...(await replayWalk(path)), known: knownDifferences(dirname(path)) };
+}
+
+/** Returns whether every difference is a known one. */
+function report({ name, total, failures, known }: Comparison): boolean {
   for (const { id, detail } of failures)
     console.log(known.has(id) ? `known ${id}: ${known.get(id)}` : `DIFFERS ${id}\n${detail.replace(/^/gm, '    ')}`);
   console.log(`${name}: ${total - failures.length} of ${total} steps match`);
   return failures.every(({ id }) => known.has(id));
 }
 
-await runCommand('npm run compare -- FILE.scn…', async (paths, tools) => {
-  for (const path of paths) if (!(await compare(path, tools))) process.exitCode = 1;
+await runCommand('npm run compare -- FILE.scn|WALK.jsonl…', async (paths, tools) => {
+  for (const path of paths) {
+    const compare = path.endsWith('.jsonl') ? compareWalk : compareScenario;
+    if (!report(await compare(path, tools))) process.exitCode = 1;
+  }
 });

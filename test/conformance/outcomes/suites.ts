@@ -1,4 +1,5 @@
 /** The recorded steps that the tests compare, each with the listed reason if the simulator answers differently. */
+
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { brotliDecompressSync } from 'node:zlib';
@@ -7,6 +8,7 @@ import { listFolder } from '../../../tools/folders';
 import type { KnownDifference } from '../known-differences';
 import { recordedPolls } from '../polls';
 import { type RecordedLine, readJsonLines } from '../recording';
+import { FAIL_COMMAND } from '../walks/outcome';
 
 export interface RecordedStep {
   readonly id: string;
@@ -38,7 +40,7 @@ const readJson = (path: string) => JSON.parse(readFileSync(path, 'utf8'));
 const baselines = (...names: string[]) =>
   new Map(names.flatMap((name) => Object.entries<string>(readJson(`test/conformance/baseline/${name}.json`))));
 
-function knownDifferences(folder: string): Map<string, string> {
+export function knownDifferences(folder: string): Map<string, string> {
   const file = join(folder, 'known-differences.yaml');
   const listed: KnownDifference[] = existsSync(file) ? parse(readFileSync(file, 'utf8')) : [];
   return new Map(listed.flatMap(({ reason, cases }) => cases.map((id) => [id, reason] as const)));
@@ -84,16 +86,15 @@ function toolCases(): RecordedStep[] {
   );
 }
 
-/** A walk counts up to its first difference, since later steps start from another state. */
+/** A walk counts up to its first lasting difference, since later steps start from another state. */
 function walks(): Suite {
   const folder = `${RECORDINGS}/walks`;
   const reasons = knownDifferences(folder);
-  for (const [name, step] of Object.entries(readJson(join(folder, 'chance.json'))))
-    reasons.set(`${name}:${step}`, 'chance: a race on the real cluster');
 
   const steps = recordingsIn(folder).flatMap(({ name, lines }) => {
     const all = lines.map(({ cmd = '' }, at) => ({ id: `${name}:${at + 1}`, command: cmd }));
-    return all.slice(0, all.findIndex(({ id }) => reasons.has(id)) + 1 || undefined);
+    const last = all.findIndex(({ id, command }) => reasons.has(id) && !FAIL_COMMAND.test(command));
+    return last < 0 ? all : all.slice(0, last + 1);
   });
   return { name: 'walks', steps, reasons };
 }

@@ -20,6 +20,8 @@ export const SETUP = [
 export const LOOK = 'test -e /run/seen || echo REBOOTED; ip -4 addr show eth1; crm_mon -1rf --output-as=xml';
 /** Leaves a file that a reboot removes. */
 export const MARK = ': > /run/seen';
+/** The real DC counts this failure once or twice, by a race. A replay follows the recording there, and goes on. */
+export const FAIL_COMMAND = /^crm_resource --fail -r (\S+)/;
 
 const nodeName = ({ attributes }: Element) => attributes.name?.split('.')[0] ?? '';
 /** Clone instances lose their numbers. */

@@ -40,6 +40,7 @@ export async function recordWalk(cluster: Cluster, walk: Walk, folder: string): 
     const result = await take(cluster, step);
     await sleep(NOTICE_SECONDS[kind] ?? 0.5);
     views = await settledViews(cluster, views);
+    if (!views && isFirst) throw new Error('The cluster did not settle after the first step.');
     if (!views) return recording.progress('Warning: the cluster did not settle, so the walk ends before this step.');
 
     const order = isFirst ? await orderOfNodeStates(cluster) : undefined;
