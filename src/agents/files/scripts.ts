@@ -161,7 +161,7 @@ END
 
 # become ROLE SCORE: keeps the role, and says how much this node would like to be promoted.
 become() {
-    echo "$1" > "\${OCF_RESKEY_state}" || return $OCF_ERR_GENERIC
+    echo "$1" > "\${OCF_RESKEY_state}"
     ocf_promotion_score -v "$2"
     return $OCF_SUCCESS
 }

@@ -60,7 +60,7 @@ describe('a live cluster', () => {
       '3:',
       'pcs resource ban a node1.example.com --wait',
     );
-    expect(stopped).toContain("\nError: resource 'a' is not running on any node\n");
+    expect(stopped).toContain("\nresource 'a' is not running on any node\n");
   });
 
   it('writes nodes and options again where a configuration without them replaces the one before', async () => {

@@ -163,7 +163,7 @@ node1# pcs property set stonith-enabled=false`,
 node1# cat > /etc/motd <<'EOF'\nopen\nEOF
 node1# pcs resource cleanup
 node1# sleep 20; pcs resource`,
-      'node1# echo closed > /etc/motd; pcs resource update web state=/nowhere/web.state',
+      'node1# echo closed > /etc/motd; pcs resource update web state=/tmp/web.state',
     );
     const { goals, hints } = readLab(null, files);
     expect(goals.map(({ text }) => text.en)).toEqual([
