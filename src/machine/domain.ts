@@ -11,6 +11,7 @@ import type { Reason } from '../world/refusal';
 import type { Disk } from '../world/storage';
 import type { World } from '../world/world';
 import { exists, fileSize, peekInode } from './files';
+import { isNodeView } from './node-view';
 import { loadSystem, releaseSystem } from './system';
 
 /* The lifecycle of a libvirt domain, which begins when a guest is started, survives reboots and ends at power-off. */
@@ -26,6 +27,7 @@ declare module '../kernel/events' {
 const CPU_OVERCOMMIT = 8;
 
 export function hypervisorOf(world: World): Machine | undefined {
+  if (isNodeView(world)) return entryOf(world.machines, world.node);
   const found = Object.values(plain(world.machines)).find(({ kind }) => kind === 'hypervisor');
   return found && entryOf(world.machines, found.name);
 }
@@ -38,10 +40,10 @@ export function newNic(name: string, { mac, network, plugged = true }: Hardware[
  * Returns a disk as its guest sees it. A qcow2 image declared as raw has the size of its file, not its virtual
  * capacity.
  */
-export function diskOf(host: Machine, { source, format, shared }: DomainDisk): Disk {
+export function diskOf(host: Machine, { source, format, shared, serial }: DomainDisk): Disk {
   const file = peekInode(host, source);
   const size = file?.kind !== 'file' ? 0 : file.image?.format === format ? file.image.capacity : fileSize(file);
-  return { size: Math.ceil(size / 512) * 512, source, ...(shared && { shared }) };
+  return { size: Math.ceil(size / 512) * 512, source, ...(shared && { shared }), ...(serial && { serial }) };
 }
 
 /** Applies a domain's CPU, memory, NIC and disk definitions to a guest that is powered off. */
@@ -73,7 +75,7 @@ export function beginDomain(world: World, guest: Machine): void {
   const host = guest.kind === 'guest' && guest.domainId === undefined && hypervisorOf(world);
   if (!host) return;
   applyHardware(host, guest);
-  loadSystem(world, host, guest);
+  if (!isNodeView(world)) loadSystem(world, host, guest);
   guest.domainId = nextDomainId(host);
   for (const nic of guest.network.nics) if (!nic.dummy) nic.tap = nextTap(host);
   delete guest.offReason;
@@ -83,6 +85,7 @@ export function beginDomain(world: World, guest: Machine): void {
 
 export function endDomain(world: World, guest: Machine, reason: NonNullable<Machine['offReason']>): void {
   delete guest.domainId;
+  delete guest.stateReason;
   guest.offReason = reason;
   const host = guest.domain && hypervisorOf(world);
   if (!guest.domain || !host) return;
@@ -140,6 +143,7 @@ export function isLocked(world: World, path: string, shared = false): boolean {
 
 /** Returns libvirt's error for a domain that cannot be started, if any. */
 export function startProblem(world: World, host: Machine, guest: MachineState): string | undefined {
+  if (isNodeView(world)) return world.startProblem(guest);
   if (!hasMains(world, guest.name)) {
     traceRefused('power.mains', guest.name, guest.name);
     return 'Requested operation is not valid: the machine has no power';

@@ -264,6 +264,7 @@ export function writeFile(machine: Machine, path: string, content: string, optio
       delete at.inode.reserved;
       delete at.inode.extents;
       delete at.inode.image;
+      delete at.inode.savedDomain;
     } else if (at.inode.size !== undefined) at.inode.size += byteLength(content);
     delete at.inode.program;
     at.inode.mtime = options.time;

@@ -8,7 +8,7 @@ import { noticeNotSimulated } from './support-notice';
 const CONFIG = '/etc/systemd/logind.conf';
 
 /** The last `HandlePowerKey=` of logind.conf and its drop-ins. */
-function powerKeyAction(machine: Machine): string {
+export function powerKeyAction(machine: Machine): string {
   const folder = peekInode(machine, `${CONFIG}.d`);
   const dropIns =
     folder?.kind === 'directory' ? Object.keys(folder.entries).filter((name) => name.endsWith('.conf')) : [];

@@ -22,6 +22,7 @@ import { mountKernelTrees } from './image/kernelfs';
 import { systemMounts } from './image/system-disk';
 import { kernelLog, logTo } from './log';
 import { disableBondPort } from './masters';
+import { isNodeView } from './node-view';
 import { subsystems } from './subsystem';
 import { enqueue } from './systemd/jobs';
 import { addProcess } from './systemd/processes';
@@ -140,6 +141,7 @@ function clearRuntimeState(world: World, machine: Machine): void {
   delete machine.qnetd;
   delete machine.lio;
   delete machine.iscsi;
+  delete machine.qemu;
   machine.shutdown = null;
   delete machine.frozen;
   delete machine.stalledSince;
@@ -149,6 +151,7 @@ function clearRuntimeState(world: World, machine: Machine): void {
 /** Asks a running machine to shut down cleanly: units stop in order, then power goes or the machine boots again. */
 export function requestShutdown(world: World, name: string, kind: 'reboot' | 'poweroff' | 'halt'): void {
   const machine = machineOf(world, name);
+  if (isNodeView(world)) world.pressPowerKey(name, kind === 'reboot');
   // A machine without an operating system ignores shutdown requests.
   if (machine.blank) return;
   if (machine.power === 'booting') {

@@ -2,11 +2,11 @@ import { plain } from '../kernel/plain';
 import { entryOf } from '../kernel/records';
 import type { Directory, FileTree, RegularFile } from '../world/file';
 import type { Image, System } from '../world/image';
-import type { Machine, MachineState } from '../world/machine';
+import type { Machine } from '../world/machine';
 import type { World } from '../world/world';
 import { lookup, peekInode } from './files';
 
-export function systemOf(machine: MachineState): System {
+export function systemOf(machine: System): System {
   const { distribution, kernel, machineId, root, links = {}, packages } = plain(machine);
   // Freezing the object saves the transaction from searching it for drafts when it commits.
   return Object.freeze({ distribution, kernel, machineId, root, links, packages });
@@ -63,7 +63,8 @@ export function loadSystem(world: World, host: Machine, guest: Machine): void {
   if (holderOf(image) === guest.name) return;
   // An image opened in the wrong format has no readable boot sector.
   const isLegible = image && image.format === (guest.domain?.hardware.disks[0]?.format ?? 'qcow2');
-  const system = isLegible && selfContained(world, image).system;
+  const found = isLegible && selfContained(world, image).system;
+  const system = found && !found.isDamaged && systemOf(found);
   releaseSystem(world, host, guest);
   delete guest.blank;
   Object.assign(guest, system || { blank: true, root: { ...plain(guest.root), entries: {} }, links: {}, packages: {} });

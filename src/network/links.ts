@@ -166,6 +166,7 @@ export function resetNetwork(machine: Machine): void {
   network.sockets = [];
   network.firewall = null;
   network.activeConnections = {};
+  delete network.guests;
   delete network.tables;
   delete network.manager;
   delete network.neighbours;

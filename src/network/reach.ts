@@ -15,6 +15,7 @@ import {
   redirectionOf,
   zoneOf,
 } from './firewall';
+import { guestAt } from './guests';
 import { bridgeInterface, hasCarrier, holdsAddress } from './interfaces';
 import { OUTSIDE, OUTSIDE_LATENCY_MS, outsideAnswers, outsidePort } from './outside';
 import { type TrackedPacket, tablesVerdict } from './packet-filter';
@@ -88,6 +89,20 @@ export function reach(world: World, from: string, address: string): Reach {
   }
   tracePassed('route', from);
 
+  const guest = guestAt(machine, address);
+  if (guest?.device === hop.nic.name) {
+    if (guest.isDirect) return { kind: 'no-route' };
+    const { device } = guest;
+    return {
+      kind: 'connected',
+      machine: from,
+      latencyMs: LAN_LATENCY_MS,
+      source: hop.source,
+      device,
+      arrivesBy: device,
+    };
+  }
+
   // Traffic arriving on a bond or bridge port goes to its master, so an address left on the port gets no replies.
   if (hop.nic.port || !hasCarrier(world, hop.nic)) {
     traceDeadLink(world, machine, hop.nic);
@@ -153,9 +168,11 @@ export function holdersOf(world: World, network: Network, address: string): Hold
   const holders: Holder[] = [];
   for (const machine of Object.values(world.machines)) {
     if (!isResponsive(machine)) continue;
+    const guest = guestAt(machine, address);
     for (const nic of machine.network.nics) {
       if (nic.network !== network.name || !nic.up || !nic.plugged || nic.port) continue;
-      if (nic.addresses.some((own) => own.address === address)) holders.push({ kind: 'found', machine, nic });
+      if (guest?.device === nic.name || nic.addresses.some((own) => own.address === address))
+        holders.push({ kind: 'found', machine, nic });
     }
     if (machine.kind === 'hypervisor' && network.address?.startsWith(`${address}/`)) {
       holders.push({ kind: 'found', machine, nic: bridgeInterface(network) });
@@ -236,6 +253,9 @@ export function connect(
   const packet: Packet = { interface: way.arrivesBy, source: way.source, destination: address, protocol, port };
   const blocked = outboundFailure(world, from, way, packet);
   if (blocked) return blocked;
+  const guest = guestAt(machine, address);
+  if (guest?.openPorts?.includes(port) === false) return { kind: 'prohibited' };
+  if (guest) return listenerAt(machine, address, port, protocol) ? way : { kind: 'refused' };
   const target = way.arrivesBy === 'lo' ? null : redirectionOf(machine, packet);
   if (target?.address) return followPortForward(world, machine, way, target.address, target.port, protocol);
   if (target) {
@@ -266,6 +286,7 @@ export function ping(world: World, from: string, address: string): Reach {
   if (stop) return stop.failure;
   if (way.machine === OUTSIDE) return way;
   const machine = world.machines[way.machine];
+  if (guestAt(machine, address)) return way;
   if (!machine || (!address.includes(':') && ignoresEchoes(machine))) {
     traceRefused('firewall.echo', way.machine, 'ICMP');
     return { kind: 'timeout' };
@@ -332,7 +353,8 @@ function findFilterBlock(
   { sourcePort = EPHEMERAL_PORT, established = false }: Flow,
 ): { machine: string; failure: Failure; isReply: boolean } | null {
   const client = { machine: entryOf(world.machines, from), device: way.device };
-  const server = { machine: world.machines[way.machine], device: way.arrivesBy };
+  const reached = world.machines[way.machine];
+  const server = { machine: guestAt(reached, target.destination) ? undefined : reached, device: way.arrivesBy };
   const panics = ({ machine, device }: typeof client) =>
     device !== 'lo' && machine?.network.firewall?.panic && !machine.network.firewall.flushed;
   if (![client, server].some((end) => end.machine?.network.tables || panics(end))) return null;

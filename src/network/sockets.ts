@@ -2,6 +2,7 @@ import { peek, plain } from '../kernel/plain';
 import type { Machine } from '../world/machine';
 import type { ListeningSocket } from '../world/network';
 import type { World } from '../world/world';
+import { guestAt } from './guests';
 import { holdsAddress } from './interfaces';
 import { isSysctlOn } from './sysctl';
 
@@ -65,7 +66,7 @@ export function listenerAt(
   protocol: 'tcp' | 'udp',
 ): ListeningSocket | undefined {
   const every = address.includes(':') ? '::' : '0.0.0.0';
-  return machine.network.sockets.find(
+  return (guestAt(machine, address) ?? machine.network).sockets.find(
     (socket) =>
       socket.port === port &&
       socket.protocol === protocol &&

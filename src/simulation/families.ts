@@ -57,8 +57,10 @@ async function load(machines: readonly Machine[]): Promise<void> {
   const installed = machines.map(({ packages }) => packages);
   const isNeeded = (entry: ServiceEntry) =>
     !joined.has(entry) &&
-    (entry.packages.length === 0 ||
-      entry.packages.some((name) => installed.some((packages) => entryOf(packages, name) !== undefined)));
+    (entry.isNeededOn
+      ? machines.some(entry.isNeededOn)
+      : entry.packages.length === 0 ||
+        entry.packages.some((name) => installed.some((packages) => entryOf(packages, name) !== undefined)));
   const arriving = families.flatMap(({ name, services = [] }) =>
     services.filter(isNeeded).map((entry) => ({ name, entry, module: entry.load() })),
   );

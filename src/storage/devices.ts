@@ -101,7 +101,7 @@ export function freeMapperDevice(machine: Machine): Pick<BlockDevice, 'name' | '
 }
 
 /** Builds the block device that a guest's kernel sees for a virtual disk. */
-export function diskDevice(world: World, machine: Machine, name: string, { size, source }: Disk): BlockDevice {
+export function diskDevice(world: World, machine: Machine, name: string, { size, source, serial }: Disk): BlockDevice {
   const host = Object.values(world.machines).find(({ kind }) => kind === 'hypervisor') ?? machine;
-  return { ...virtualDisk(machine, name, size), backing: { driver: 'file', machine: host.name, path: source } };
+  return { ...virtualDisk(machine, name, size, serial), backing: { driver: 'file', machine: host.name, path: source } };
 }

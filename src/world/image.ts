@@ -1,15 +1,28 @@
-import type { Machine } from './machine';
+import type { Machine, MachineState } from './machine';
 import type { Extent } from './medium';
 
 declare module './file' {
   interface RegularFile {
     /** Disk image metadata. If absent, the file is a raw disk without an operating system. */
     image?: Image;
+    /** The domain that `virsh save` wrote to this file. */
+    savedDomain?: MachineState;
+  }
+}
+
+declare module './medium' {
+  interface Contents {
+    /** A guest's installed system on a block device. */
+    system: { readonly system: System };
   }
 }
 
 /** An installed operating system: the parts of a machine that are stored on its system disk. */
-export type System = Pick<Machine, 'distribution' | 'kernel' | 'machineId' | 'root' | 'links' | 'packages'>;
+export interface System extends Pick<Machine, 'distribution' | 'kernel' | 'machineId' | 'root' | 'links' | 'packages'> {
+  /** The boot id of the guest on a node that mounted it last. Any other guest that writes to it damages it. */
+  readonly mountedBy?: string;
+  readonly isDamaged?: true;
+}
 
 /** Immutable: replace it with a changed copy. */
 export interface Image {

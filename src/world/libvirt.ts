@@ -26,6 +26,7 @@ export interface DomainDisk {
   /** The declared image format, which may be wrong. */
   format: string;
   shared?: true;
+  serial?: string;
 }
 
 export interface Domain extends Definitions {
@@ -38,4 +39,6 @@ export interface Pool extends Definitions {
   name: string;
   active: boolean;
   autostart: boolean;
+  /** The names that libvirt found when it last read the directory, or has created since. Absent: all that are there. */
+  volumes?: string[];
 }

@@ -15,6 +15,7 @@ import type { MachineNetwork } from './network';
 import type { NfsServer } from './nfs';
 import type { PacemakerState } from './pacemaker';
 import type { QdeviceState, QnetdState } from './qdevice';
+import type { GuestOs, NodeLibvirt, Qemu } from './qemu';
 import type { SbdState } from './sbd';
 import type { BlockDevice, Disk } from './storage';
 import type { Millis } from './time';
@@ -100,14 +101,24 @@ export interface Machine {
   /** On a hypervisor: how many `vnet` interfaces it has made. */
   taps?: number;
   pools?: Pool[];
+  /** On a node on which libvirtd has run. */
+  libvirt?: NodeLibvirt;
+  /** On a node: the guests that run there, by name. */
+  qemu?: Record<string, Qemu>;
   /** Absent for a guest of the start world, whose definition is derived from its current state. */
   domain?: Domain;
   /** Its disk has no operating system, so booting stops at the firmware. */
   blank?: true;
   /** The state kept by `virsh managedsave` for the next start. */
   saved?: MachineState;
+  /** In the saved state of a guest on a node: its memory. */
+  savedOs?: GuestOs;
   /** Why the domain is off, as `virsh domstate --reason` tells. */
-  offReason?: 'shutdown' | 'destroyed' | 'crashed' | 'from snapshot' | 'saved';
+  offReason?: 'shutdown' | 'destroyed' | 'crashed' | 'from snapshot' | 'saved' | 'migrated' | 'failed';
+  /** Why the domain runs or is paused, unless it was booted or suspended. */
+  stateReason?: 'migrated' | 'migrating' | 'restored' | 'unpaused';
+  /** Set by `virsh migrate-setspeed`, in MiB/s, and by `virsh migrate-setmaxdowntime`, in ms. */
+  migrationLimits?: { bandwidth?: number; downtime?: number };
   /** Path of the system disk's image on the hypervisor, and the target it appears as. */
   disk?: { path: string; target: string };
   /** UUID that libvirt knows the domain by. */

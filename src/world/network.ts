@@ -1,11 +1,14 @@
 import type { Definitions } from './libvirt';
 import type { DirectRule, FilterTable } from './packet-filter';
+import type { GuestPort } from './qemu';
 import type { Millis } from './time';
 
 /** The settings that a network's definition describes. */
 export interface NetworkSettings {
   /** Bridge on the host, e.g. `virbr1`. */
   bridge: string;
+  /** On a node: the network only names a bridge that the administrator has made. */
+  isHostBridge?: true;
   /** Address of the bridge on the host with prefix length, e.g. `192.168.90.1/24`. */
   address: string | null;
   /** Whether guests reach the outside world through it. */
@@ -135,6 +138,8 @@ export interface MachineNetwork {
   nics: Nic[];
   routes: Route[];
   sockets: ListeningSocket[];
+  /** On a node: the addresses of its guests that answer now. */
+  guests?: GuestPort[];
   /** Runtime firewalld rules; null while firewalld isn't running. */
   firewall: FirewallState | null;
   /** The packet filter's tables besides firewalld's own. */

@@ -8,6 +8,7 @@ export interface Disk {
   source: string;
   /** Other machines may have the same image open. */
   shared?: true;
+  serial?: string;
 }
 
 /** The backing store of a device, by driver. Other files add drivers by declaration merging. */

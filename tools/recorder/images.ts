@@ -21,6 +21,11 @@ const GUEST = {
   packagesByProgram: { mmdebstrap: 'mmdebstrap', 'qemu-system-x86_64': 'qemu-system-x86', 'mkfs.ext4': 'e2fsprogs' },
 };
 const IMAGES = {
+  guests: {
+    script: 'cluster/build-guests-root.sh',
+    packagesByProgram: { ...CONTAINER.packagesByProgram, bindfs: 'bindfs' },
+    variant: 'guests',
+  },
   course: { ...CONTAINER, variant: 'bookworm' },
   current: { ...CONTAINER, variant: 'trixie' },
   agents: { ...GUEST, variant: 'agents' },

@@ -1,4 +1,5 @@
 // `npm run record`: plays scenarios on the real tools.
+import { readFileSync } from 'node:fs';
 import { runCommand } from './command-line';
 import { destinationOf, keep, loadScenario } from './files';
 import { runJob } from './job';
@@ -7,7 +8,8 @@ await runCommand('npm run record -- FILE.scn…', async (paths, tools) => {
   const scenarios = new Map(paths.map((path) => [path, loadScenario(path)]));
   for (const [path, scenario] of scenarios) {
     console.log(`Recording ${path}`);
-    for (const [file, content] of await runJob({ kind: 'scenario', scenario }, tools)) {
+    const image = /\b(virsh|VirtualDomain)\b/.test(readFileSync(path, 'utf8')) ? 'guests' : tools;
+    for (const [file, content] of await runJob({ kind: 'scenario', scenario }, image)) {
       const destination = destinationOf(path, scenario, file);
       if (destination) console.log(`Wrote ${keep(destination, content)}`);
     }

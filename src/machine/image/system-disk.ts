@@ -31,19 +31,31 @@ export function diskNumbers(machine: Machine, name: string): { major: number; mi
 }
 
 /** A disk that QEMU gives a guest. */
-export function virtualDisk(machine: Machine, name: string, size: number): Omit<BlockDevice, 'backing'> {
+export function virtualDisk(
+  machine: Machine,
+  name: string,
+  size: number,
+  givenSerial?: string,
+): Omit<BlockDevice, 'backing'> {
   const index = diskIndex(name);
   const disk = { name, type: 'disk' as const, size, below: [], ...diskNumbers(machine, name) };
   if (name.startsWith('vd')) {
     const slot = `pci-0000:${(index + 2).toString(16).padStart(2, '0')}:00.0`;
-    return { ...disk, drive: { vendor: '0x1af4' }, links: [`disk/by-path/${slot}`, `disk/by-path/virtio-${slot}`] };
+    const links = [`disk/by-path/${slot}`, `disk/by-path/virtio-${slot}`];
+    // virtio has room for 20 characters.
+    const serial = givenSerial?.slice(0, 20);
+    if (serial) links.unshift(`disk/by-id/virtio-${serial.replaceAll(' ', '_')}`);
+    return { ...disk, drive: { vendor: '0x1af4', ...(serial && { serial }) }, links };
   }
-  const serial = `drive-scsi0-0-0-${index}`;
+  const serial = givenSerial ?? `drive-scsi0-0-0-${index}`;
   const address = `0:0:0:${index}`;
   return {
     ...disk,
     drive: { vendor: 'QEMU', model: 'QEMU HARDDISK', revision: '2.5+', serial, address },
-    links: [`disk/by-id/scsi-0QEMU_QEMU_HARDDISK_${serial}`, `disk/by-path/pci-0000:03:00.0-scsi-${address}`],
+    links: [
+      `disk/by-id/scsi-0QEMU_QEMU_HARDDISK_${serial.replaceAll(' ', '_')}`,
+      `disk/by-path/pci-0000:03:00.0-scsi-${address}`,
+    ],
   };
 }
 

@@ -13,6 +13,7 @@ import type { ProgramTable } from '../../shell/process';
 import type { FilesystemTable } from '../../storage/drivers';
 import type { BlockDriverTable } from '../../storage/io';
 import type { MounterTable } from '../../storage/mount';
+import type { Machine } from '../../world/machine';
 
 /**
  * Everything a family of programs adds to the simulation. A family is a folder `src/programs/GROUP/NAME` whose
@@ -34,6 +35,8 @@ export interface Manifest {
 export interface ServiceEntry {
   /** The packages that trigger loading. If empty, the entry loads at the first command, boot or attached disk. */
   readonly packages: readonly string[];
+  /** Decides in place of `packages`, where those are also on machines that don't need the code. */
+  readonly isNeededOn?: (machine: Machine) => boolean;
   readonly load: () => Promise<{ readonly services: Services }>;
 }
 

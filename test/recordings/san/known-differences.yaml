@@ -6,7 +6,3 @@
   cases: [lvm-devices-file:7]
 - reason: "not simulated: Thin pools are not simulated."
   cases: [lvm-thin:2, lvm-thin:3, lvm-thin:4, lvm-thin:5]
-- reason: "not simulated: Migrating, saving and restoring a domain are not simulated."
-  cases: [virsh-migrate:2, virsh-migrate:4, virsh-migrate:5, virsh-migrate:6, virsh-migrate:7, virsh-migrate:8]
-- reason: A file in a pool's directory is listed at once, and by the real tool only after pool-refresh.
-  cases: [virsh-volumes:8]

@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# build-root.sh SUITE FOLDER: builds the Debian root file system that every node boots from.
+# build-root.sh SUITE FOLDER [PACKAGE…]: builds the Debian root file system that every node boots from.
 set -eu
 suite=$1
 root=$2
@@ -12,6 +12,7 @@ packages=(
   procps psmisc less vim-tiny bc strace util-linux util-linux-extra
   apache2 nginx-light haproxy keepalived postgresql
   nfs-common nfs-kernel-server lvm2 open-iscsi sg3-utils xfsprogs
+  "${@:3}"
 )
 mmdebstrap --variant=apt --include="${packages[*]}" "$suite" "$root"
 bash "$(dirname "$0")/../configure-node.sh" "$root"

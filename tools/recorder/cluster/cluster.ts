@@ -7,6 +7,7 @@ import type { Workspace } from '../workspace';
 import { Container } from './container';
 import { addGateway, CONTROLLER_ADDRESS, createNetwork, heal, repairSite } from './network';
 import { PowerSwitch, Rack } from './power';
+import { createSharedStorage } from './shared-storage';
 
 const NODE_NAMES = ['node1', 'node2', 'node3', 'node4', 'node5'];
 const CONTROLLER_PORT = 7400;
@@ -30,6 +31,7 @@ export class Cluster {
     system('mount', ['-t', 'cgroup2', 'cgroup2', '/sys/fs/cgroup']);
     mkdirSync(join('/sys/fs/cgroup', workspace.cgroup));
     createNetwork();
+    createSharedStorage(workspace, NODE_NAMES);
 
     const cluster = new Cluster(workspace);
     const controller = createServer((socket) => cluster.#serve(socket));

@@ -6,6 +6,7 @@ import { initBelow, isAlive, kill, SYSTEM_PATH, waitUntil } from '../processes';
 import type { Workspace } from '../workspace';
 import { type CommandOptions, type CommandResult, runInContainer } from './command';
 import { attach, detach, namespacePath } from './network';
+import { sharedStorageOptions } from './shared-storage';
 
 /** The exit status of systemd-nspawn when its container asks for a reboot. */
 const REBOOT_STATUS = 133;
@@ -22,7 +23,7 @@ export class Container {
 
   constructor(
     readonly name: string,
-    workspace: Workspace,
+    private readonly workspace: Workspace,
   ) {
     this.#cgroup = join('/sys/fs/cgroup', workspace.cgroup);
     this.#folder = mkdtempSync(join(workspace.scratch, `${name}-`));
@@ -113,6 +114,7 @@ export class Container {
       '--console=pipe',
       '--capability=CAP_IPC_LOCK,CAP_SYS_NICE,CAP_NET_ADMIN,CAP_NET_RAW',
       '--drop-capability=CAP_SYS_MODULE',
+      ...sharedStorageOptions(this.workspace, this.name),
     ];
 
     const log = openSync(join(this.#folder, 'console.log'), 'a');

@@ -136,6 +136,7 @@ function copyFile(
   if (withData) {
     if (inode.size !== undefined) written.size = inode.size;
     if (inode.extents) written.extents = inode.extents;
+    if (inode.savedDomain) written.savedDomain = inode.savedDomain;
     if (inode.image) written.image = selfContained(process.world, inode.image);
     if (inode.reserved !== undefined) reserve(machine, destination, inode.reserved, changing(process));
     if (inode.program !== undefined) written.program = inode.program;

@@ -1,3 +1,4 @@
+import { schedule } from '../../../kernel/events';
 import { profileOf } from '../../../machine/distribution/profile';
 import { startProblem } from '../../../machine/domain';
 import { exists, writeFile } from '../../../machine/files';
@@ -6,15 +7,26 @@ import { powerOn } from '../../../machine/power';
 import type { ServiceBehaviour } from '../../../machine/service';
 import type { Services } from '../../kit/family';
 
+declare module '../../../kernel/events' {
+  interface EventMap {
+    /** libvirtd has started on a node. */
+    'libvirt.started': { machine: string };
+  }
+}
+
 const UNIT = 'libvirtd.service';
 /** Things are started with the host, not with each restart of the daemon. */
-const AUTOSTARTED = '/run/libvirt/qemu/autostarted';
+export const AUTOSTARTED = '/run/libvirt/qemu/autostarted';
 
 /** libvirtd brings up networks, pools and guests that are marked to start with the host; they outlive it. */
 const libvirtd: ServiceBehaviour = {
   start(world, host, pid) {
     const started = { kind: 'starting', readyAfter: 250 } as const;
-    if (host.kind !== 'hypervisor') return started;
+    for (const pool of host.pools ?? []) delete pool.volumes;
+    if (host.kind !== 'hypervisor') {
+      schedule(world, 0, 'libvirt.started', { machine: host.name }, { machine: host.name });
+      return started;
+    }
     host.lastDomainId = Math.max(...Object.values(world.machines).map(({ domainId = 0 }) => domainId));
     if (exists(host, AUTOSTARTED)) return started;
     writeFile(host, AUTOSTARTED, '', { time: world.epoch + world.now, makeParents: true });

@@ -1,10 +1,12 @@
+import { isNodeView } from '../../../machine/node-view';
 import { hashText } from '../../../network/addresses';
 import type { Machine } from '../../../world/machine';
 import type { World } from '../../../world/world';
 
 /** The guests that libvirt knows. */
 export function domains(world: World): Machine[] {
-  return Object.values(world.machines).filter((machine) => machine.kind === 'guest');
+  const node = isNodeView(world) && world.node;
+  return Object.values(world.machines).filter(({ kind, name }) => kind === 'guest' && name !== node);
 }
 
 /** The UUID of what came with its world: it depends on a text alone. */

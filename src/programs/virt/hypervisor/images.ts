@@ -1,14 +1,19 @@
 import { plain } from '../../../kernel/plain';
 import { profileOf } from '../../../machine/distribution/profile';
-import { type Actor, fileSize, peekInode, placeInode, writeFile } from '../../../machine/files';
+import { type Actor, FileError, fileSize, peekInode, placeInode, writeFile } from '../../../machine/files';
 import { makeMachine } from '../../../machine/image';
+import { outerWorld } from '../../../machine/node-view';
 import { selfContained, systemOf } from '../../../machine/system';
+import { findDevice } from '../../../storage/devices';
+import { devicePlace } from '../../../storage/guest-disk';
+import { readContent, readRange, writeRange } from '../../../storage/io';
+import { WHOLE } from '../../../storage/medium';
 import { reserve } from '../../../storage/space';
 import type { Image, System } from '../../../world/image';
 import type { Machine } from '../../../world/machine';
 import type { Extent } from '../../../world/medium';
 import type { World } from '../../../world/world';
-import { LibvirtError } from './libvirt/errors';
+import { LibvirtError, notSimulated } from './libvirt/errors';
 
 export const IMAGES = '/var/lib/libvirt/images';
 
@@ -32,8 +37,11 @@ function packedIn(text: string) {
   return magic === MAGIC && Number(size) > 0 ? { template, capacity: Number(size), rootPassword, hostname } : undefined;
 }
 
-/** Any file is an image: a raw one, if nothing else. */
+/** Any file or block device is an image: a raw one, if nothing else. */
 export function imageAt(host: Machine, path: string): Image | undefined {
+  const device = findDevice(host, path);
+  if (device) return { format: 'raw', capacity: device.size };
+
   const file = plain(peekInode(host, path));
   if (file?.kind !== 'file') return undefined;
   const packed = packedIn(file.content);
@@ -75,6 +83,15 @@ export function installedSystem(
 
 /** Throws LibvirtError. */
 export function contentsOf(world: World, host: Machine, path: string): Contents {
+  const place = devicePlace(outerWorld(world), host, path);
+  if (place) {
+    const system = readContent(place, 'system')?.system;
+    return {
+      capacity: place.device.size,
+      ...(system ? { system, extents: [] } : { extents: readRange(place, WHOLE) }),
+    };
+  }
+
   const [file, image] = [plain(peekInode(host, path)), imageAt(host, path)];
   if (file?.kind !== 'file' || !image)
     throw new LibvirtError(`Cannot access storage file '${path}': No such file or directory`);
@@ -98,7 +115,7 @@ export function unpackImage(world: World, host: Machine, path: string, usedAs = 
     });
 }
 
-/** Rewrites an image file. Throws FileError. */
+/** Rewrites an image file or a block device. Throws FileError and LibvirtError. */
 export function writeImage(
   world: World,
   host: Machine,
@@ -107,6 +124,17 @@ export function writeImage(
   as: Actor | null = null,
 ): void {
   const isRaw = image.format === 'raw';
+  const place = devicePlace(outerWorld(world), host, path);
+  if (place) {
+    if (!isRaw) throw notSimulated('a qcow2 image on a block device');
+    if (as && as.uid !== 0) throw new FileError('EACCES', path);
+    if (image.capacity > place.device.size) throw new FileError('ENOSPC', path);
+    const { system } = selfContained(world, image);
+    const written: readonly Extent[] = system ? [{ offset: 0, content: { kind: 'system', system } }] : (extents ?? []);
+    if (writeRange(place, { start: 0, end: image.capacity }, written)) throw new FileError('EIO', path);
+    return;
+  }
+
   const file = writeFile(host, path, isRaw ? '' : MAGIC, { time: world.epoch + world.now, mode: 0o644, as });
   const data = image.system && !image.backing ? SYSTEM_BYTES : 0;
   // Three clusters of tables, and eight bytes for every 512 MiB.
@@ -137,13 +165,14 @@ export function changeImage(
     { ...image, ...(system && image.capacity >= before.capacity && { system }), extents },
     as,
   );
-  reserve(host, path, Math.min(allocation, image.capacity), { time: world.epoch + world.now });
+  if (!findDevice(host, path))
+    reserve(host, path, Math.min(allocation, image.capacity), { time: world.epoch + world.now });
 }
 
 /** Bytes of an image file: its length, and what it takes on the host's disk. */
 export function footprint(host: Machine, path: string): { physical: number; allocation: number } {
   const file = peekInode(host, path);
-  if (file?.kind !== 'file') return { physical: 0, allocation: 0 };
+  if (file?.kind !== 'file') return { physical: findDevice(host, path)?.size ?? 0, allocation: 0 };
   return { physical: fileSize(file), allocation: file.reserved ?? Math.ceil(file.content.length / BLOCK) * BLOCK };
 }
 

@@ -14,5 +14,12 @@ export const manifest: Manifest = {
     'virt-clone': { load: async () => (await import('./virtinst/virt-clone')).virtClone },
     'virt-install': { load: async () => (await import('./virtinst/virt-install')).virtInstall },
   },
+  services: [
+    {
+      packages: ['libvirt-daemon'],
+      isNeededOn: ({ kind, packages, libvirt }) => kind === 'guest' && !!(libvirt ?? packages['libvirt-daemon']),
+      load: () => import('./node/services'),
+    },
+  ],
   completions: lazyGroup('virsh', async () => (await import('./virsh/completion')).completions),
 };

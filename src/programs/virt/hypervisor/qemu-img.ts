@@ -1,9 +1,9 @@
 import { entryOf } from '../../../kernel/records';
-import { isLocked } from '../../../machine/domain';
 import { normalizePath, parentPath, peekInode, readFile } from '../../../machine/files';
 import { readQuantity } from '../../../machine/quantity';
 import { holderOf } from '../../../machine/system';
 import type { Process, Program } from '../../../shell/process';
+import { findDevice } from '../../../storage/devices';
 import { reserve } from '../../../storage/space';
 import type { Image } from '../../../world/image';
 import { offerPackages } from '../../families';
@@ -17,6 +17,7 @@ import { absolute } from '../../system/coreutils/common';
 import { formatDate } from '../../system/coreutils/dates';
 import { changeImage, contentsOf, footprint, imageAt, writeImage } from './images';
 import { LibvirtError, onFiles } from './libvirt/errors';
+import { isImageLocked } from './locks';
 import { virtTool } from './tool';
 
 const TRY = "\nTry 'qemu-img --help' for more information";
@@ -62,7 +63,7 @@ function formatOf(name = 'raw', before = ''): Image['format'] {
 }
 
 function checkLock(process: Process, name: string, before: string, lock = '"write"'): void {
-  if (process.machine.kind === 'hypervisor' && isLocked(process.world, absolute(process, name)))
+  if (isImageLocked(process.world, process.machine, absolute(process, name)))
     throw new LibvirtError(`${before}: Failed to get ${lock} lock\nIs another process using the image [${name}]?`);
 }
 
@@ -70,11 +71,14 @@ function open(process: Process, given: ParsedArgs, files: readonly string[], wri
   const [name] = files;
   if (name === undefined || files.length > 1) throw new LibvirtError(`Expecting one image file name${TRY}`);
   const [path, failed] = [absolute(process, name), `Could not open '${name}'`];
-  if ((peekInode(process.machine, path)?.kind ?? 'file') !== 'file')
+  if (!['file', 'block'].includes(peekInode(process.machine, path)?.kind ?? 'file'))
     throw new LibvirtError(`${failed}: 'file' driver requires '${name}' to be a regular file`);
   onFiles(`${failed}: ${failed}`, () => readFile(process.machine, path, process.credentials));
-  if (writes || !given.has('force-share')) checkLock(process, name, failed, writes ? undefined : 'shared "write"');
-  const image = imageAt(process.machine, path) as Image;
+  const image = imageAt(process.machine, path);
+  if (!image) throw new LibvirtError(`${failed}: ${failed}: No such device or address`);
+  // A raw image has no metadata that a writer could change under its reader.
+  if (writes) checkLock(process, name, failed);
+  else if (image.format !== 'raw' && !given.has('force-share')) checkLock(process, name, failed, 'shared "write"');
   if (formatOf(given.value('format') ?? image.format, `${failed}: `) !== image.format)
     throw new LibvirtError(`${failed}: Image is not in ${given.value('format')} format`);
   return { name, path, image };
@@ -87,11 +91,15 @@ function write(
   before: string,
   isAllocated = false,
 ): void {
-  checkLock(process, name, before);
+  const device = findDevice(process.machine, absolute(process, name));
+  const opening = ": Protocol driver 'host_device' does not support image creation, and opening the image failed";
+  checkLock(process, name, device ? before + opening : before);
+  if (device && device.size < image.capacity) throw new LibvirtError(`${before}: Cannot grow device files`);
   onFiles(`${before}: Could not create '${name}'`, () =>
     process.transact((world, host) => {
       writeImage(world, host, absolute(process, name), image, process.credentials);
-      if (isAllocated) reserve(host, absolute(process, name), image.capacity, { time: world.epoch + world.now });
+      if (isAllocated && !device)
+        reserve(host, absolute(process, name), image.capacity, { time: world.epoch + world.now });
     }),
   );
 }
@@ -320,10 +328,27 @@ const snapshot = command([SHARE, '-l', '-a NAME', '-c NAME', '-d NAME'], async (
   return '';
 });
 
-const check = command([SHARE], (process, given, files) => {
+/** Two writers each keep their own reference counts, so the clusters of one end up counted as free. */
+async function reportDamage(process: Process, clusters: number): Promise<void> {
+  const lost = [3, 2, 1].map((back) => clusters - back);
+  const entry = (cluster: number) => `8${(cluster * CLUSTER).toString(16).padStart(15, '0')}`;
+  const errors = [
+    ...lost.map((cluster) => `ERROR cluster ${cluster} refcount=0 reference=1\n`),
+    ...lost.map((cluster) => `ERROR OFLAG_COPIED data cluster: l2_entry=${entry(cluster)} refcount=0\n`),
+  ];
+  await process.stderr.write(errors.join(''));
+  await process.stdout.write(
+    `\n${errors.length} errors were found on the image.\nData may be corrupted, or further writes to the image may corrupt it.\nImage end offset: ${clusters * CLUSTER}\n`,
+  );
+  process.exit(2);
+}
+
+const check = command([SHARE], async (process, given, files) => {
   const { path, image } = open(process, given, files);
   if (image.format === 'raw') throw new LibvirtError('This image format does not support checks');
-  return `No errors were found on the image.\nImage end offset: ${Math.ceil(footprint(process.machine, path).physical / CLUSTER) * CLUSTER}\n`;
+  const clusters = Math.ceil(footprint(process.machine, path).physical / CLUSTER);
+  if (contentsOf(process.world, process.machine, path).system?.isDamaged) await reportDamage(process, clusters);
+  return `No errors were found on the image.\nImage end offset: ${clusters * CLUSTER}\n`;
 });
 
 const verbs = verbTable({

@@ -1,5 +1,6 @@
 import { randomWord, seedRandom } from '../../../../kernel/random';
 import { Runtime } from '../../../../kernel/runtime';
+import { hypervisorOf } from '../../../../machine/domain';
 import { readFileIfThere, writeFile } from '../../../../machine/files';
 import { emptyMachine } from '../../../../machine/image';
 import { systemOf } from '../../../../machine/system';
@@ -38,7 +39,14 @@ export class Appliance {
       power: 'running',
       network: { ...network, sockets: [] },
     };
-    const kernel = table.runtime.kernel.fork({ ...world, random, queue: [], machines: { [name]: machine } });
+    // A node reaches the mirrors through the host.
+    const gateway = hypervisorOf(world) ?? machine;
+    const kernel = table.runtime.kernel.fork({
+      ...world,
+      random,
+      queue: [],
+      machines: { [gateway.name]: gateway, [name]: machine },
+    });
     this.#process = process;
     this.#table = new ProcessTable(new Runtime(kernel), table.programs);
     this.#resolver = readFileIfThere(machine, RESOLVER) ?? '';

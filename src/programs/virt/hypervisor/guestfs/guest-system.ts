@@ -1,4 +1,3 @@
-import { isLocked } from '../../../../machine/domain';
 import { quoteSingle } from '../../../../shell/bash/quote';
 import type { Process } from '../../../../shell/process';
 import type { System } from '../../../../world/image';
@@ -8,6 +7,7 @@ import { changeImage, contentsOf } from '../images';
 import { connect } from '../libvirt/connect';
 import { findDomain } from '../libvirt/domain';
 import { LibvirtError, onFiles } from '../libvirt/errors';
+import { isImageLocked } from '../locks';
 import { Appliance } from './appliance';
 import { CUSTOMIZE_OPTIONS, customize, hostFile, type Step, stepsOf } from './customize';
 import type { Progress } from './tool';
@@ -29,6 +29,10 @@ async function openSystem(process: Process, given: ParsedArgs): Promise<{ path: 
   const path = absolute(process, name);
   const { system } = contentsOf(process.world, process.machine, path);
   if (!system) throw new LibvirtError('no operating systems were found in the guest image');
+  if (system.isDamaged)
+    throw new LibvirtError(
+      'mount exited with status 32: mount: /sysroot: mount(2) system call failed: Structure needs cleaning.',
+    );
   return { path, system };
 }
 
@@ -43,7 +47,7 @@ export async function change(
   const steps = [...first, ...stepsOf(process, given)];
   const { path, system } = await openSystem(process, given);
   const checkLock = () => {
-    if (isLocked(process.world, path))
+    if (isImageLocked(process.world, process.machine, path))
       throw new LibvirtError(
         `libguestfs error: Failed to get "write" lock\nIs another process using the image [${path}]?`,
       );

@@ -1,4 +1,3 @@
-import { isLocked } from '../../../../machine/domain';
 import { exists, listDirectory, parentPath } from '../../../../machine/files';
 import { readQuantity } from '../../../../machine/quantity';
 import type { Process } from '../../../../shell/process';
@@ -10,6 +9,7 @@ import { reachesSite } from '../../../network/netutils/internet';
 import { absolute } from '../../../system/coreutils/common';
 import { installedSystem, SYSTEM_BYTES, writeImage } from '../images';
 import { LibvirtError, onFiles } from '../libvirt/errors';
+import { isImageLocked } from '../locks';
 import { CUSTOMIZE_OPTIONS, customize, passwordStep, stepsOf } from './customize';
 import { guestfsTool, type Progress } from './tool';
 
@@ -124,7 +124,8 @@ async function build(process: Process, given: ParsedArgs, progress: Progress): P
     ...(given.has('root-password') ? [] : [passwordStep(process, 'root', 'random')]),
   ];
   const toOutput = (action: () => unknown) => {
-    if (isLocked(process.world, path)) throw new LibvirtError(`qemu-img: '${output}': Failed to get "write" lock`);
+    if (isImageLocked(process.world, process.machine, path))
+      throw new LibvirtError(`qemu-img: '${output}': Failed to get "write" lock`);
     onFiles(`qemu-img: '${output}'`, action);
   };
   const simulated = name.startsWith('debian') ? 'debian-12' : 'centosstream-9';

@@ -4,7 +4,7 @@ import { isWaived, SYSTEM_URI_FOR_USERS } from '../../../../kernel/waivers';
 import { findGroup } from '../../../../machine/accounts';
 import { hypervisorOf } from '../../../../machine/domain';
 import { readFileIfThere } from '../../../../machine/files';
-import { isActive, startUnit } from '../../../../machine/units';
+import { isActive, machineOf, startUnit } from '../../../../machine/units';
 import type { Process } from '../../../../shell/process';
 import type { Machine } from '../../../../world/machine';
 import type { World } from '../../../../world/world';
@@ -12,6 +12,7 @@ import { offerPackages } from '../../../families';
 import { adoptGuests, strays } from './adopt';
 import type { Connection } from './connection';
 import { LibvirtError } from './errors';
+import { NO_SOCKET, reachRemote } from './remote';
 
 declare module '../../../../world/world' {
   interface World {
@@ -20,7 +21,7 @@ declare module '../../../../world/world' {
   }
 }
 
-const NO_SOCKET = "Failed to connect socket to '/var/run/libvirt/libvirt-sock': No such file or directory";
+const URI = /^(qemu|test)(?:\+(ssh|unix|tcp|tls|libssh2?))?:\/\/([^/]*)(\/[^?]*)(\?.*)?/;
 
 interface Store {
   readonly world: World;
@@ -40,16 +41,25 @@ export async function connect(process: Process, wanted?: string, readOnly = fals
   const uri = wanted || defaultUri(process);
   if (uri === 'qemu:///session' && process.credentials.uid !== 0) return userSession(process, uri);
 
-  const [, driver, transport, remote, path] = /^(qemu|test)(?:\+(ssh|unix))?:\/\/([^/]*)(\/[^?]*)/.exec(uri) ?? [];
+  if (!uri.includes(':'))
+    throw new LibvirtError(`no connection driver available for URI '${uri}' does not include a driver name`);
+  const [, driver, transport, authority, path, query = ''] = URI.exec(uri) ?? [];
   const isMock = driver === 'test';
-  if (!driver || !remote !== (transport !== 'ssh') || (isMock && path !== '/default'))
+  if (!driver || (transport && !authority !== (transport === 'unix')) || (isMock && path !== '/default'))
     throw new LibvirtError(`no connection driver available for ${uri}`);
   if (!isMock && path !== '/system')
     throw new LibvirtError(`internal error: unexpected qemu URI path '${path}', try qemu:///system`);
-  if (remote) await reachOverSsh(process, remote);
-  else if (transport || !isMock) checkLocal(process, readOnly);
-  if (transport || !isMock) await wakeDaemon(process);
-  if (!isMock) return directly(process, uri, readOnly);
+
+  const remote = authority ? await reachRemote(process, transport ?? 'tls', authority, query, readOnly) : undefined;
+  if (!remote && (transport || !isMock)) {
+    await wakeDaemon(process);
+    authorize(process, readOnly);
+  }
+  const host = machineOf(process.world, remote?.machine ?? process.machineName);
+  if (!isMock && host.kind === 'hypervisor') return directly(process, uri, readOnly);
+  if (!isMock)
+    return Object.assign(over(process, await nodeStore(process, host.name), uri, readOnly), { isMock, remote });
+
   const fresh = (await import('./mock')).mockWorld(process.world, process.machine);
   return over(process, transport ? daemonsMock(process, fresh) : new Kernel(fresh, {}), uri, readOnly);
 }
@@ -107,11 +117,24 @@ function daemonsMock(process: Process, fresh: World): Store {
   };
 }
 
-function checkLocal({ machine, credentials }: Process, readOnly: boolean): void {
-  if (machine.kind !== 'hypervisor') {
-    const listens = isActive(machine, 'libvirtd.service') || isActive(machine, 'libvirtd.socket');
-    throw new LibvirtError(listens ? notSimulated('libvirtd inside a guest', 'virsh on the host') : NO_SOCKET);
-  }
+async function nodeStore(process: Process, name: string): Promise<Store> {
+  await offerPackages();
+  const { changeLibvirt, viewOf } = await import('../node/view');
+  return {
+    get world() {
+      return viewOf(process.world, machineOf(process.world, name));
+    },
+    transact: (change) =>
+      process.transact((world) => {
+        const node = machineOf(world, name);
+        if (!isActive(node, 'libvirtd.service'))
+          throw new LibvirtError('End of file while reading data: Input/output error');
+        return changeLibvirt(world, node, change);
+      }),
+  };
+}
+
+function authorize({ machine, credentials }: Process, readOnly: boolean): void {
   if (credentials.uid === 0 || readOnly || credentials.groups.includes(findGroup(machine, 'libvirt')?.gid ?? -1))
     return;
   throw new LibvirtError(
@@ -119,25 +142,10 @@ function checkLocal({ machine, credentials }: Process, readOnly: boolean): void 
   );
 }
 
-async function reachOverSsh(process: Process, remote: string): Promise<void> {
-  const [target = '', port = '22'] = remote.split(':');
-  const { status, stdout, stderr } = await process.capture([
-    'ssh',
-    '-n',
-    '-p',
-    port,
-    target,
-    'virsh -q -c qemu:///system uri',
-  ]);
-  if (status === 255) throw new LibvirtError(`Cannot recv data: ${stderr.trim()}: Connection reset by peer`);
-  if (!stdout.includes('qemu'))
-    throw new LibvirtError(`End of file while reading data: ${stderr.trim()}: Input/output error`);
-}
-
 /** systemd starts libvirtd for the first who comes to its socket. */
 async function wakeDaemon(process: Process): Promise<void> {
-  const runs = (world: World) => isActive(hypervisorOf(world) as Machine, 'libvirtd.service') || undefined;
-  const host = hypervisorOf(process.world) as Machine;
+  const runs = (world: World) => isActive(machineOf(world, process.machineName), 'libvirtd.service') || undefined;
+  const host = process.machine;
   if (runs(process.world)) return;
   if (!isActive(host, 'libvirtd.socket')) throw new LibvirtError(NO_SOCKET);
   process.transact((world) => void startUnit(world, host.name, 'libvirtd.service'));

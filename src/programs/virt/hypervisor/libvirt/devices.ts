@@ -3,9 +3,9 @@ import { normalizePath } from '../../../../machine/files';
 import type { DomainDisk, Hardware } from '../../../../world/libvirt';
 import type { World } from '../../../../world/world';
 import type { Element } from '../../../../world/xml';
-import { element } from '../../../../xml/new';
+import { element, textElement } from '../../../../xml/new';
 import { childNamed } from '../../../../xml/walk';
-import { arrange, attributesOf, childrenNamed, given, isMac, part } from './definition';
+import { arrange, attributesOf, childrenNamed, given, isMac, part, textOf } from './definition';
 import { LibvirtError, notSimulated } from './errors';
 
 /* The disks and interfaces in a domain's definition. */
@@ -20,20 +20,21 @@ export const targetOf = (device: Element): string => attributesOf(device, 'targe
 export const macOf = (device: Element): string => attributesOf(device, 'mac').address ?? '';
 
 export function sourceOf(device: Element): string | undefined {
-  const { file, network, bridge } = attributesOf(device, 'source');
-  return file ?? network ?? bridge;
+  const { file, dev, network, bridge } = attributesOf(device, 'source');
+  return file ?? dev ?? network ?? bridge;
 }
 
 type Settings<Names extends string> = { readonly [Name in Names]?: string | undefined };
 
 export function diskElement(
-  disk: Settings<'source' | 'target' | 'format' | 'bus' | 'cache' | 'io' | 'device' | 'mode'>,
+  disk: Settings<'source' | 'target' | 'format' | 'bus' | 'cache' | 'io' | 'device' | 'mode' | 'type' | 'serial'>,
 ): Element {
-  return element('disk', { type: 'file', device: disk.device ?? 'disk' }, [
+  return element('disk', { type: disk.type ?? 'file', device: disk.device ?? 'disk' }, [
     element('driver', given({ name: 'qemu', type: disk.format, cache: disk.cache, io: disk.io })),
-    ...(disk.source ? [element('source', { file: disk.source })] : []),
+    ...(disk.source ? [element('source', { [disk.type === 'block' ? 'dev' : 'file']: disk.source })] : []),
     element('target', given({ dev: disk.target, bus: disk.bus })),
     ...(disk.mode ? [element(disk.mode)] : []),
+    ...(disk.serial ? [textElement('serial', disk.serial)] : []),
   ]);
 }
 
@@ -42,10 +43,11 @@ export function interfaceElement({
   source,
   mac,
   model,
-}: Settings<'type' | 'source' | 'mac' | 'model'>): Element {
+  mode = 'vepa',
+}: Settings<'mode' | 'type' | 'source' | 'mac' | 'model'>): Element {
   return element('interface', { type }, [
     ...(mac ? [element('mac', { address: mac })] : []),
-    ...(source ? [element('source', { [type]: source })] : []),
+    ...(source ? [element('source', type === 'direct' ? { dev: source, mode } : { [type]: source })] : []),
     ...(model ? [element('model', { type: model })] : []),
   ]);
 }
@@ -55,7 +57,8 @@ export function completeDisk(disk: Element, earlier: readonly Element[]): void {
   disk.attributes = { type: 'file', device: 'disk', ...disk.attributes };
   const [dev, source] = [targetOf(disk), sourceOf(disk)];
   const isDrive = disk.attributes.device === 'cdrom';
-  if (disk.attributes.type !== 'file') throw notSimulated(`a disk of type '${disk.attributes.type}'`);
+  if (disk.attributes.type !== 'file' && disk.attributes.type !== 'block')
+    throw notSimulated(`a disk of type '${disk.attributes.type}'`);
   if (dev === '') throw new LibvirtError(`missing target information${source ? ` for device ${source}` : ''}`);
   if (!source && !isDrive) throw new LibvirtError(`missing source information for device ${dev}`);
   if (!/^[vsh]d[a-z]{1,3}$/.test(dev))
@@ -76,6 +79,9 @@ export function completeDisk(disk: Element, earlier: readonly Element[]): void {
     );
   const { bus = '' } = part(disk, 'target', { dev, bus: entryOf(BUSES, dev.charAt(0)) ?? '' }).attributes;
   if (!/^(virtio|scsi|sata|ide|usb)$/.test(bus)) throw badValue('bus', 'target', bus);
+  const serial = textOf(disk, 'serial');
+  if (/[^\w .+-]/.test(serial))
+    throw new LibvirtError(`internal error: driver serial '${serial}' contains unsafe characters`);
   if (isDrive) part(disk, 'readonly');
   else if (childNamed(disk, 'readonly')) throw notSimulated('a read-only disk');
   arrange(disk, DEVICE_PARTS);
@@ -89,8 +95,8 @@ export function badValue(attribute: string, name: string, value: string): Libvir
 export function completeInterface(nic: Element): void {
   const { type = '' } = nic.attributes;
   const mac = macOf(nic);
-  if (/^(direct|ethernet|hostdev|vhostuser)$/.test(type)) throw notSimulated(`an interface of type '${type}'`);
-  if (!/^(network|bridge|user)$/.test(type)) throw badValue('type', 'interface', type);
+  if (/^(ethernet|hostdev|vhostuser)$/.test(type)) throw notSimulated(`an interface of type '${type}'`);
+  if (!/^(network|bridge|direct|user)$/.test(type)) throw badValue('type', 'interface', type);
   if (type !== 'user' && !sourceOf(nic))
     throw new LibvirtError(`XML error: interface type='${type}' requires a 'source' element`);
   if (!isMac(mac)) throw new LibvirtError(`XML error: unable to parse mac address '${mac}'`);
@@ -110,6 +116,7 @@ export function disksOf(domain: Element): DomainDisk[] {
       source: normalizePath(sourceOf(disk) ?? ''),
       format: attributesOf(disk, 'driver').type ?? 'raw',
       ...(childNamed(disk, 'shareable') && { shared: true as const }),
+      ...(textOf(disk, 'serial') && { serial: textOf(disk, 'serial') }),
     }));
 }
 

@@ -10,7 +10,7 @@ import type { Element } from '../../../../world/xml';
 import { element, textElement } from '../../../../xml/new';
 import { childNamed, copyElement } from '../../../../xml/walk';
 import { libvirtSize } from '../../../kit/size';
-import { domainUuid, isOn, uuidFrom } from '../domains';
+import { domains, domainUuid, isOn, uuidFrom } from '../domains';
 import { IMAGES, imageAt } from '../images';
 import { arrange, childrenNamed, drop, part, textOf } from './definition';
 import {
@@ -26,7 +26,7 @@ import {
   sourceOf,
   targetOf,
 } from './devices';
-import { LibvirtError } from './errors';
+import { LibvirtError, notSimulated } from './errors';
 import { assignPorts, pciAddress, rootPort } from './pci';
 
 const PARTS =
@@ -88,6 +88,10 @@ export function completeDomain(host: Machine, domain: Element): Element {
   const disks = devicesOf(domain, 'disk');
   for (const [at, disk] of disks.entries()) completeDisk(disk, disks.slice(0, at));
   devicesOf(domain, 'interface').forEach(completeInterface);
+  const unsupported =
+    host.kind === 'hypervisor' &&
+    devices.children.find(({ attributes }) => /^(block|direct)$/.test(attributes.type ?? ''));
+  if (unsupported) throw notSimulated(`<${unsupported.name} type='${unsupported.attributes.type}'> on the host`);
   if (childNamed(devices, 'serial') || childNamed(devices, 'console')) {
     part(part(devices, 'serial', { type: 'pty' }), 'target', { port: '0' });
     part(part(devices, 'console', { type: 'pty' }), 'target', { type: 'serial', port: '0' });
@@ -208,7 +212,7 @@ export function tapName(guest: MachineState, nic: Nic | undefined): string {
 
 /** The host's end of a running guest's serial line. */
 export function consolePath(world: World, guest: MachineState): string {
-  return `/dev/pts/${Object.values(world.machines).filter(({ domainId = 0 }) => domainId > 0 && domainId < (guest.domainId ?? 0)).length}`;
+  return `/dev/pts/${domains(world).filter(({ domainId = 0 }) => domainId > 0 && domainId < (guest.domainId ?? 0)).length}`;
 }
 
 /** A domain as it is, with what QEMU has given it while it runs. */

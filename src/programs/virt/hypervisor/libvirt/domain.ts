@@ -3,7 +3,6 @@ import { entryOf, setEntry } from '../../../../kernel/records';
 import {
   applyHardware,
   diskOf,
-  isLocked,
   networkProblem,
   newNic,
   nextDomainId,
@@ -11,24 +10,27 @@ import {
   removeIfTransient,
   startProblem,
 } from '../../../../machine/domain';
+import { makeDirectory, makeSymlink, parentPath, peekInode, removeFile } from '../../../../machine/files';
 import { emptyMachine } from '../../../../machine/image';
 import { powerOff, powerOn } from '../../../../machine/power';
 import { restoreState, stateOf } from '../../../../machine/snapshots';
 import { dropRoutes } from '../../../../network/links';
 import { plugDisk, unplugDisk } from '../../../../storage/disks';
+import { isLockHeldBack } from '../../../../storage/file-locks';
 import type { Domain, Hardware } from '../../../../world/libvirt';
-import type { Machine } from '../../../../world/machine';
+import type { Machine, MachineState } from '../../../../world/machine';
 import type { World } from '../../../../world/world';
 import type { Element } from '../../../../world/xml';
 import { startAttempt } from '../attempts';
 import { domainByKey, domains, isOn } from '../domains';
 import { imageAt, unpackImage } from '../images';
+import { isImageLocked } from '../locks';
 import { stuckDomain } from '../stuck';
 import type { Connection } from './connection';
 import { identify, keepFile, part, randomMac, textOf } from './definition';
-import { devicesOf } from './devices';
+import { devicesOf, disksOf } from './devices';
 import { completeDomain, definitionOf, hardwareOf } from './domain-xml';
-import { invalid, LibvirtError, notSimulated } from './errors';
+import { invalid, LibvirtError, notSimulated, onFiles } from './errors';
 
 /** As many as a cluster has nodes at most. */
 const MOST_GUESTS = 32;
@@ -90,7 +92,8 @@ export function setLive(site: Site, definition: Element): void {
     throw new LibvirtError('internal error: No more available PCI slots');
   const domain = domainOf(site);
   // A device goes when the guest's kernel has let go of it.
-  if (guest.blank && after.disks.length + after.nics.length < before.disks.length + before.nics.length) return;
+  const hasKernel = !guest.blank || entryOf(host.qemu, guest.name)?.os.state === 'running';
+  if (!hasKernel && after.disks.length + after.nics.length < before.disks.length + before.nics.length) return;
   if (guest.disk && after.disks[0]?.target !== guest.disk.target)
     throw notSimulated("pulling a running guest's system disk");
   domain.live = definition;
@@ -98,7 +101,7 @@ export function setLive(site: Site, definition: Element): void {
     if (!after.disks.some((disk) => disk.target === target)) unplugDisk(world, guest, target);
   for (const disk of added) {
     const refused = 'internal error: unable to execute QEMU command';
-    if (isLocked(world, disk.source, disk.shared))
+    if (isImageLocked(world, host, disk.source, disk.shared))
       throw new LibvirtError(`${refused} 'device_add': Failed to get "write" lock`);
     if (disk.format === 'qcow2' && imageAt(host, disk.source)?.format !== 'qcow2')
       throw new LibvirtError(`${refused} 'blockdev-add': Image is not in qcow2 format`);
@@ -152,11 +155,48 @@ export function defineDomain(world: World, host: Machine, definition: Element): 
   return site;
 }
 
+/** Runs a domain from a definition that lasts until it stops. A persistent definition stays as it is. Throws LibvirtError. */
+export function createDomain(
+  world: World,
+  host: Machine,
+  definition: Element,
+  start: (site: Site) => string | undefined,
+): Site {
+  const name = textOf(definition, 'name');
+  const known = domains(world).find((each) => each.name === name);
+  const config = known && definitionOf(host, known, 'config');
+  const defined = defineDomain(world, host, definition);
+  if (isOn(defined.guest)) throw invalid(`domain '${name}' is already active`);
+
+  delete defined.guest.saved;
+  const problem = start(defined);
+  if (problem) throw new LibvirtError(problem);
+
+  // A start from a saved state replaces the machine.
+  const site = { world, host, guest: findDomain(world, name) };
+  if (config) setConfig(site, config);
+  else undefineDomain(site);
+  return site;
+}
+
+/** Throws LibvirtError. */
+export function setAutostart({ world, host, guest }: Site, isEnabled: boolean): void {
+  const link = `/etc/libvirt/qemu/autostart/${guest.name}.xml`;
+  const time = world.epoch + world.now;
+  guest.autostart = isEnabled;
+  onFiles(`Failed to create symlink '${link}'`, () => {
+    if (peekInode(host, link, { follow: false })) removeFile(host, link, { time });
+    if (!isEnabled) return;
+    makeDirectory(host, parentPath(link), { time, parents: true });
+    makeSymlink(host, `/etc/libvirt/qemu/${guest.name}.xml`, link, { time });
+  });
+}
+
 /** A domain that runs goes on as a transient one. */
 export function undefineDomain(site: Site): void {
   const { world, host, guest } = site;
   domainOf(site).config = null;
-  guest.autostart = false;
+  setAutostart(site, false);
   keepFile(world, host, 'domain', guest.name, null);
   removeIfTransient(world, guest.name);
 }
@@ -167,11 +207,16 @@ export function tryStart({ world, host, guest }: Site, isMock = false): string |
   const problem = isMock ? undefined : startProblem(world, host, guest);
   if (problem) {
     nextDomainId(host);
+    guest.offReason = 'failed';
     return problem;
   }
   if (guest.saved) {
     const [saved, domain] = [plain(guest.saved), plain(guest.domain)];
-    restoreState(world, guest, { ...saved, ...(domain && { domain: { ...domain, live: definitionOf(host, saved) } }) });
+    restoreState(world, guest, {
+      ...saved,
+      stateReason: 'restored',
+      ...(domain && { domain: { ...domain, live: definitionOf(host, saved) } }),
+    });
   } else {
     if (guest.disk) unpackImage(world, host, guest.disk.path);
     powerOn(world, guest.name);
@@ -179,10 +224,18 @@ export function tryStart({ world, host, guest }: Site, isMock = false): string |
   return undefined;
 }
 
+/** QEMU gets no lock on GFS2 until a lost node is fenced, nor on NFS during the server's grace period. */
+export async function awaitLocks(connection: Connection, definition: Element): Promise<void> {
+  const { process } = connection;
+  const disks = disksOf(definition);
+  while (disks.some(({ source }) => isLockHeldBack(process.world, connection.host, source))) await process.sleep(1000);
+}
+
 /** Throws LibvirtError. */
 export async function startDomain(connection: Connection, name: string): Promise<void> {
   await connection.process.sleep(700);
-  if (!connection.isMock) connection.process.announce(startAttempt(name));
+  if (!connection.isMock && connection.host.kind === 'hypervisor') connection.process.announce(startAttempt(name));
+  await awaitLocks(connection, definitionOf(connection.host, findDomain(connection.world, name)));
   const problem = onDomain(connection, name, (site) => tryStart(site, connection.isMock));
   if (problem) throw new LibvirtError(problem);
 }
@@ -200,10 +253,18 @@ export async function destroyDomain(connection: Connection, guest: Machine): Pro
 }
 
 /** Stops a domain so that its next start goes on where it was. Throws LibvirtError. */
-export function saveDomain({ world, guest }: Site): void {
+export function saveDomain(site: Site): void {
+  const { guest } = site;
   mustRun(guest);
   if (!isPersistent(guest)) throw invalid('cannot do managed save for transient domain');
-  const saved = Object.freeze(stateOf(world, guest));
+  guest.saved = stopWithState(site);
+}
+
+/** Stops a running domain, and returns the state from which it can go on. */
+export function stopWithState({ world, host, guest }: Site): MachineState {
+  const savedOs = plain(entryOf(host.qemu, guest.name)?.os);
+  const state = Object.freeze({ ...stateOf(world, guest), ...(savedOs && { savedOs }) });
   powerOff(world, guest.name);
-  Object.assign(guest, { saved, offReason: 'saved' });
+  guest.offReason = 'saved';
+  return state;
 }

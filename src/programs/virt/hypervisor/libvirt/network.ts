@@ -119,14 +119,16 @@ function settingsOf(root: Element): NetworkSettings {
   const dhcp = ip && childNamed(ip, 'dhcp');
   const { mode = 'none' } = attributesOf(root, 'forward');
   const mac = attributesOf(root, 'mac').address ?? '';
-  if (/^(bridge|private|vepa|passthrough|hostdev)$/.test(mode)) throw notSimulated(`forwarding of type '${mode}'`);
+  const bridge = attributesOf(root, 'bridge').name ?? '';
+  if (mode === 'bridge') return { bridge, isHostBridge: true, address: null, forward: 'none', dhcp: null };
+  if (/^(private|vepa|passthrough|hostdev)$/.test(mode)) throw notSimulated(`forwarding of type '${mode}'`);
   if (!/^(none|nat|route|open)$/.test(mode))
     throw new LibvirtError(`unsupported configuration: unknown forwarding type '${mode}'`);
   if (mode !== 'none' && !own)
     throw new LibvirtError(`XML error: ${mode} forwarding requested, but no IP address provided for ${where}`);
   if (!isMac(mac)) throw new LibvirtError(`XML error: Invalid bridge mac address '${mac}' in ${where}`);
   return {
-    bridge: attributesOf(root, 'bridge').name ?? '',
+    bridge,
     mac,
     address: own ? `${own.address}/${own.prefix}` : null,
     // The router outside knows no way back into a routed network.
@@ -164,6 +166,7 @@ export function defineNetwork(world: World, host: Machine, root: Element): Netwo
     Object.values(world.networks).map((other) => networkDefinition(other)),
   );
   const settings = settingsOf(root);
+  if (settings.isHostBridge && host.kind === 'hypervisor') throw notSimulated("forwarding of type 'bridge'");
   if (others.some(({ bridge }) => bridge === settings.bridge))
     throw new LibvirtError(`internal error: bridge name '${settings.bridge}' already in use.`);
   const network = entryOf(world.networks, name) ?? { name, ...settings, active: false, autostart: false };

@@ -57,8 +57,22 @@ export function definePool(world: World, host: Machine, root: Element): Pool {
 
 export function startPool(host: Machine, pool: Pool): void {
   if (pool.active) throw invalid(`storage pool '${pool.name}' is already active`);
-  onFiles(`cannot open directory '${poolPath(pool)}'`, () => listDirectory(host, poolPath(pool)));
   pool.active = true;
+  refreshPool(host, pool);
+}
+
+/** Throws LibvirtError. */
+export function refreshPool(host: Machine, pool: Pool): void {
+  delete pool.volumes;
+  pool.volumes = volumesOf(host, pool).map(baseName);
+}
+
+const isKnown = ({ volumes }: Pool, name: string) => volumes?.includes(name) ?? true;
+
+/** Tells the pool of a directory about a file that libvirt itself has made there. */
+export function addVolume(host: Machine, path: string): void {
+  const pool = host.pools?.find((each) => poolPath(each) === parentPath(path));
+  if (pool && !isKnown(pool, baseName(path))) pool.volumes?.push(baseName(path));
 }
 
 /** Paths of the images in a pool. Throws LibvirtError. */
@@ -67,6 +81,7 @@ export function volumesOf(host: Machine, pool: Pool): string[] {
   const folder = poolPath(pool);
   const names = onFiles(`cannot open directory '${folder}'`, () => listDirectory(host, folder));
   return names
+    .filter((name) => isKnown(pool, name))
     .toSorted()
     .map((name) => normalizePath(name, folder))
     .filter((path) => peekInode(host, path)?.kind === 'file');
@@ -75,15 +90,21 @@ export function volumesOf(host: Machine, pool: Pool): string[] {
 /** The active pool that has a file. */
 export function poolWith(host: Machine, path: string): Pool | undefined {
   return host.pools?.find(
-    (pool) => pool.active && poolPath(pool) === parentPath(path) && peekInode(host, path)?.kind === 'file',
+    (pool) =>
+      pool.active &&
+      poolPath(pool) === parentPath(path) &&
+      isKnown(pool, baseName(path)) &&
+      peekInode(host, path)?.kind === 'file',
   );
 }
 
 /** virt-install makes a pool of each directory that it takes an image from. */
 export function ensurePool(world: World, host: Machine, folder: string): void {
   const name = folder === IMAGES ? 'default' : baseName(folder).replace('/', 'dirpool');
-  if (host.pools?.some((pool) => poolPath(pool) === folder || pool.name === name)) return;
+  const known = host.pools?.find((pool) => poolPath(pool) === folder);
+  if (known?.active) refreshPool(host, known);
+  if (known || host.pools?.some((pool) => pool.name === name)) return;
   const root = newPool(name, folder);
   part(root, 'uuid').text = uuidFrom(folder, 'b');
-  Object.assign(definePool(world, host, root), { active: true, autostart: true });
+  startPool(host, Object.assign(definePool(world, host, root), { autostart: true }));
 }

@@ -13,7 +13,7 @@ import { part } from './definition';
 import { devicesOf, disksOf, targetOf } from './devices';
 import { domainOf, findDomain, isPersistent, onDomain, type Site, setConfig, startDomain } from './domain';
 import { definitionOf } from './domain-xml';
-import { invalid, LibvirtError, onFiles } from './errors';
+import { invalid, LibvirtError, notSimulated, onFiles } from './errors';
 
 /** Reading a guest's memory back in. Its cluster misses it meanwhile, and so doesn't take it for the member that it was. */
 const LOAD_MS = 12_000;
@@ -44,6 +44,7 @@ export async function createSnapshot(
   { name, description, diskOnly }: SnapshotRequest,
 ): Promise<void> {
   if (name.includes('/')) throw new LibvirtError(`invalid snapshot name '${name}': name can't contain '/'`);
+  if (connection.host.kind === 'guest') throw notSimulated('a snapshot of a guest on a node');
   await connection.process.sleep(isOn(findDomain(connection.world, domain)) ? 1800 : 300);
   onDomain(connection, domain, (site) => {
     const { world, host, guest } = site;

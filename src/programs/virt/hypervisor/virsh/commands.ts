@@ -3,11 +3,13 @@ import type { Command, Commands } from './command';
 import { definitionCommands } from './definitions';
 import { deviceCommands } from './devices';
 import { hostCommands, interfaceCommands } from './host';
+import { migrationCommands } from './migration';
 import { monitorCommands, queryCommands } from './monitor';
 import { networkCommands } from './networks';
 import { poolCommands } from './pools';
 import { powerCommands } from './power';
 import { snapshotCommands } from './snapshots';
+import { stateFileCommands } from './state-files';
 import { statisticsCommands } from './statistics';
 import { volumeCommands } from './volumes';
 
@@ -24,7 +26,16 @@ function group(title: string, keyword: string, ...tables: readonly (Commands | R
 }
 
 export const groups: readonly Group[] = [
-  group('Domain Management', 'domain', powerCommands, definitionCommands, deviceCommands, queryCommands),
+  group(
+    'Domain Management',
+    'domain',
+    powerCommands,
+    definitionCommands,
+    deviceCommands,
+    queryCommands,
+    migrationCommands,
+    stateFileCommands,
+  ),
   group('Domain Monitoring', 'monitor', monitorCommands, statisticsCommands),
   group('Host and Hypervisor', 'host', hostCommands),
   group('Interface', 'interface', interfaceCommands),

@@ -13,7 +13,8 @@ import type { Connection } from '../libvirt/connection';
 import { devicesOf } from '../libvirt/devices';
 import { findDomain } from '../libvirt/domain';
 import { definitionOf } from '../libvirt/domain-xml';
-import { LibvirtError } from '../libvirt/errors';
+import { LibvirtError, notSimulated } from '../libvirt/errors';
+import { lines } from './command';
 
 /** Ends the other of a console's two branches. */
 class Left extends Error {}
@@ -34,6 +35,10 @@ export async function openConsole(
   if (isMock) throw new LibvirtError('this function is not supported by the connection driver: virDomainOpenConsole');
   if (devicesOf(definitionOf(host, guest), 'console').length === 0)
     throw new LibvirtError('internal error: cannot find character device <null>');
+  if (host.kind === 'guest') {
+    await process.stdout.write(lines(entryOf(host.qemu, name)?.os.console ?? []));
+    throw notSimulated('logging in to a guest on a node');
+  }
   const onTheLine = (): RunningProcess[] =>
     [...table.processes].filter(({ machineName, tty }) => machineName === name && tty?.path === `/dev/${LINE}`);
   if (onTheLine().length > 0) throw new LibvirtError('operation failed: Active console session exists for this domain');

@@ -11,6 +11,7 @@ import {
   mustRun,
   onDomain,
   type Site,
+  setAutostart,
   setConfig,
   setLive,
   undefineDomain,
@@ -118,7 +119,7 @@ const rename = ofDomain((guest, { libvirt, args }) => {
     const definition = definitionOf(site.host, guest);
     part(definition, 'name').text = name;
     undefineDomain(site);
-    defineDomain(site.world, site.host, definition).guest.autostart = guest.autostart;
+    setAutostart(defineDomain(site.world, site.host, definition), guest.autostart);
   });
   return done('Domain successfully renamed');
 });

@@ -1,5 +1,6 @@
 import { entryOf } from '../../../../kernel/records';
 import { setCable } from '../../../../network/links';
+import { findDevice } from '../../../../storage/devices';
 import { changeDevice } from '../../../../storage/udev';
 import type { DomainDisk } from '../../../../world/libvirt';
 import type { Machine } from '../../../../world/machine';
@@ -59,24 +60,29 @@ const fromFile = (verb: 'attach' | 'detach') =>
   });
 
 const attachDisk = ofDomain((guest, call) => {
-  const sourceType = call.args.value('sourcetype') ?? 'file';
-  if (sourceType !== 'file') throw notSimulated(`a disk of type '${sourceType}'`);
+  const sourceType =
+    call.args.value('sourcetype') ?? (findDevice(call.process.machine, call.args.get('source')) ? 'block' : 'file');
+  if (sourceType !== 'file' && sourceType !== 'block') throw notSimulated(`a disk of type '${sourceType}'`);
   const { value, has } = call.args;
   const mode = has('shareable') ? 'shareable' : value('mode');
   if (mode !== undefined && mode !== 'shareable' && mode !== 'readonly')
     throw new LibvirtError(`No support for ${mode} in command 'attach-disk'`);
-  return replug(call, guest, 'attach', 'Disk', () =>
-    diskElement({
-      source: value('source'),
-      target: value('target'),
-      bus: value('targetbus'),
-      format: value('subdriver'),
-      cache: value('cache'),
-      io: value('io'),
-      device: value('type'),
-      mode,
-    }),
-  );
+  const disk = diskElement({
+    source: value('source'),
+    target: value('target'),
+    bus: value('targetbus'),
+    format: value('subdriver'),
+    cache: value('cache'),
+    io: value('io'),
+    device: value('type'),
+    type: sourceType,
+    serial: value('serial'),
+    mode,
+  });
+  // virsh leaves the defaults to the daemon.
+  if (!has('type')) delete disk.attributes.device;
+  if (!['driver', 'subdriver', 'cache', 'io'].some(has)) drop(disk, 'driver');
+  return replug(call, guest, 'attach', 'Disk', () => disk);
 });
 
 const detachDisk = ofDomain((guest, call) => {
@@ -189,7 +195,7 @@ const SCOPE = '[--persistent] [--config] [--live] [--current]';
 
 export const deviceCommands: Commands = {
   [`attach-device <domain> <file> ${SCOPE}  Give a domain the device that a file describes`]: fromFile('attach'),
-  [`attach-disk <domain> <source> <target> [--targetbus <string>] [--driver <string>] [--subdriver <string>] [!--iothread <string>] [--cache <string>] [--io <string>] [--type <string>] [--mode <string>] [--sourcetype <string>] [!--serial <string>] [!--wwn <string>] [--shareable] [--print-xml] ${SCOPE}  Give a domain a disk`]:
+  [`attach-disk <domain> <source> <target> [--targetbus <string>] [--driver <string>] [--subdriver <string>] [!--iothread <string>] [--cache <string>] [--io <string>] [--type <string>] [--mode <string>] [--sourcetype <string>] [--serial <string>] [!--wwn <string>] [--shareable] [--print-xml] ${SCOPE}  Give a domain a disk`]:
     attachDisk,
   [`attach-interface <domain> <type> <source> [!--target <string>] [--mac <string>] [!--script <string>] [--model <string>] ${SCOPE} [--print-xml]  Give a domain a network interface`]:
     attachInterface,

@@ -101,7 +101,11 @@ const info = ofDomain((guest, { libvirt: { world, host, isMock } }) => {
 });
 
 const state = ofDomain((guest, { args }) => {
-  const reasons = { running: 'booted', paused: 'user', 'shut off': guest.offReason ?? 'unknown' };
+  const reasons = {
+    running: guest.stateReason ?? 'booted',
+    paused: guest.stateReason === 'migrating' ? 'migrating' : 'user',
+    'shut off': guest.offReason ?? 'unknown',
+  };
   return `${domainState(guest)}${args.has('reason') ? ` (${reasons[domainState(guest)]})` : ''}\n`;
 });
 
@@ -183,7 +187,7 @@ const link = ofDomain((guest, call) => {
 const disks = ofDomain((guest, call) => {
   const shown = (row: string[]) => row.slice(call.args.has('details') ? 0 : 2);
   const rows = devicesOf(askedDefinition(call, guest), 'disk').map((disk) => [
-    'file',
+    disk.attributes.type ?? 'file',
     disk.attributes.device ?? '-',
     targetOf(disk),
     sourceOf(disk) ?? '-',

@@ -6,7 +6,7 @@ import type { Machine } from '../../../../world/machine';
 import type { World } from '../../../../world/world';
 import { arrange, keepFile, part } from '../libvirt/definition';
 import { attempt, invalid, onFiles } from '../libvirt/errors';
-import { definePool, newPool, poolDefinition, poolPath, startPool, volumesOf } from '../libvirt/pool';
+import { definePool, newPool, poolDefinition, poolPath, refreshPool, startPool } from '../libvirt/pool';
 import { type Call, type Command, type Commands, done, facts, listing, prettySize, yesNo } from './command';
 import { objectCommands } from './objects';
 import { dump } from './xml';
@@ -139,10 +139,8 @@ export const poolCommands: Commands = {
   'pool-list [--inactive] [--all] [--transient] [--persistent] [--autostart] [--no-autostart] [--type <string>] [--details] [--uuid] [--name]  Show the pools':
     list,
   'pool-name <pool>  Show the name of a pool': pools.name,
-  "pool-refresh <pool>  Read a pool's directory anew": pools.verb(
-    'refresh',
-    'refreshed',
-    (_world, host, pool) => void volumesOf(host, pool),
+  "pool-refresh <pool>  Read a pool's directory anew": pools.verb('refresh', 'refreshed', (_world, host, pool) =>
+    refreshPool(host, pool),
   ),
   [`pool-start <pool> [--build] ${OVERWRITE}  Start a pool`]: (call) =>
     pools.verb('start', 'started', starter(call))(call),

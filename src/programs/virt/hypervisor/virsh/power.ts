@@ -1,4 +1,3 @@
-import { entryOf } from '../../../../kernel/records';
 import { notSimulated } from '../../../../kernel/support';
 import { pause, requestShutdown, reset, resume } from '../../../../machine/power';
 import { pressPowerKey } from '../../../../machine/power-key';
@@ -6,19 +5,18 @@ import { warn } from '../../../kit/program';
 import { isOn } from '../domains';
 import { parseDefinition, textOf } from '../libvirt/definition';
 import {
-  defineDomain,
+  awaitLocks,
+  createDomain,
   destroyDomain,
   isPersistent,
   mustRun,
   onDomain,
   type Site,
   saveDomain,
-  setConfig,
+  setAutostart,
   startDomain,
   tryStart,
-  undefineDomain,
 } from '../libvirt/domain';
-import { definitionOf } from '../libvirt/domain-xml';
 import { attempt, invalid, LibvirtError } from '../libvirt/errors';
 import { type Answer, type Call, type Command, type Commands, done, fileText, ofDomain } from './command';
 import { openConsole } from './console';
@@ -66,20 +64,12 @@ const start = ofDomain(async (guest, call) => {
 const create: Command = async (call) => {
   const { process, libvirt, args } = call;
   const text = fileText(process, args.get('file'));
-  const name = await attempt(`Failed to create domain from ${args.get('file')}`, () =>
-    libvirt.transact((world, host) => {
-      const root = parseDefinition(text, 'domain');
-      const known = entryOf(world.machines, textOf(root, 'name'));
-      const config = known?.kind === 'guest' && definitionOf(host, known, 'config');
-      const site = defineDomain(world, host, root);
-      dropSaved(site);
-      const problem = tryStart(site, libvirt.isMock);
-      if (problem) throw new LibvirtError(problem);
-      if (config) setConfig(site, config);
-      else undefineDomain(site);
-      return site.guest.name;
-    }),
-  );
+  const name = await attempt(`Failed to create domain from ${args.get('file')}`, async () => {
+    const root = parseDefinition(text, 'domain');
+    await awaitLocks(libvirt, root);
+    libvirt.transact((world, host) => void createDomain(world, host, root, (site) => tryStart(site, libvirt.isMock)));
+    return textOf(root, 'name');
+  });
   return started(call, name, `Domain '${name}' created from ${args.get('file')}`);
 };
 
@@ -96,14 +86,15 @@ const shutdown = control('shutdown', 'is being shutdown', ({ world, guest }) => 
 const goOn = control('resume', 'resumed', ({ world, guest }) => {
   if (guest.power !== 'paused') throw invalid('domain is already running');
   resume(world, guest.name);
+  guest.stateReason = 'unpaused';
 });
 
 const autostart = ofDomain(async ({ name }, { libvirt, args }) => {
   const mark = args.has('disable') ? 'unmark' : 'mark';
   await attempt(`Failed to ${mark} domain '${name}' as autostarted`, () =>
-    onDomain(libvirt, name, ({ guest }) => {
-      if (!isPersistent(guest)) throw invalid('cannot set autostart for transient domain');
-      guest.autostart = mark === 'mark';
+    onDomain(libvirt, name, (site) => {
+      if (!isPersistent(site.guest)) throw invalid('cannot set autostart for transient domain');
+      setAutostart(site, mark === 'mark');
     }),
   );
   return done(`Domain '${name}' ${mark}ed as autostarted`);

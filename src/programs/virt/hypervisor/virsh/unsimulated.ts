@@ -16,7 +16,7 @@ export function fallbackOptions(command: string, synopsis: string): string[] {
 }
 
 /** Options without an effect here: guests have no NVRAM, TPM or passwords, and operations finish at once and completely. */
-export const HARMLESS_OPTIONS =
-  namesIn(`atomic backing-vol-format bypass-cache checkpoints-metadata delete-storage-volume-snapshots
+export const HARMLESS_OPTIONS = namesIn(`abort-on-error auto-converge change-protection compressed timeout-suspend
+  atomic backing-vol-format bypass-cache checkpoints-metadata delete-storage-volume-snapshots
   driver force graceful include-password keep-nvram keep-tpm no-overwrite overwrite prealloc-metadata remove-logs reset-nvram safe security-info
   skip-validate tpm validate wait wipe-storage`);

@@ -1,4 +1,3 @@
-import { isLocked } from '../../../../machine/domain';
 import { baseName, exists, normalizePath, removeFile } from '../../../../machine/files';
 import { readQuantity } from '../../../../machine/quantity';
 import { reserve } from '../../../../storage/space';
@@ -12,7 +11,8 @@ import { libvirtSize } from '../../../kit/size';
 import { changeImage, contentsOf, footprint, imageAt, writeImage } from '../images';
 import { attributesOf, checkName, parseDefinition, textOf } from '../libvirt/definition';
 import { attempt, LibvirtError, onFiles } from '../libvirt/errors';
-import { poolPath, poolWith, volumesOf } from '../libvirt/pool';
+import { addVolume, poolPath, poolWith, volumesOf } from '../libvirt/pool';
+import { isImageLocked } from '../locks';
 import { type Call, type Command, type Commands, done, facts, fileText, listing, prettySize } from './command';
 import { pools } from './pools';
 import { dump } from './xml';
@@ -64,6 +64,7 @@ function create(
   onFiles(`cannot allocate ${allocation} bytes in file '${path}'`, () =>
     libvirt.transact((world, host) => {
       writeImage(world, host, path, image);
+      addVolume(host, path);
       if (image.format === 'raw' || libvirt.isMock) reserve(host, path, allocation, { time: world.epoch + world.now });
     }),
   );
@@ -154,7 +155,7 @@ const resize: Command = async (call) => {
       );
     if (capacity < footprint(libvirt.host, path).allocation)
       throw new LibvirtError("invalid argument: can't shrink capacity below existing allocation");
-    if (isLocked(libvirt.world, path))
+    if (isImageLocked(libvirt.world, libvirt.host, path))
       throw new LibvirtError(`internal error: qemu-img: Could not open '${path}': Failed to get "write" lock`);
     onFiles(`Failed to truncate file '${path}'`, () =>
       libvirt.transact((world, host) => changeImage(world, host, path, { capacity })),

@@ -1,5 +1,6 @@
 import { imagesOf } from '../../../../machine/domain';
 import { baseName, exists } from '../../../../machine/files';
+import { findDevice } from '../../../../storage/devices';
 import type { Element } from '../../../../world/xml';
 import { absolute } from '../../../system/coreutils/common';
 import { domains } from '../domains';
@@ -42,6 +43,7 @@ export function planDisk(
     'discard',
     'shareable',
     'perms',
+    'serial',
     'backing_store',
     'backing_format',
   );
@@ -72,6 +74,7 @@ export function planDisk(
   const names = [...'abcdefghijklmnopqrstuvwxyz'].map((letter) => `${bus === 'virtio' ? 'vd' : 'sd'}${letter}`);
   const target = asked.target ?? names.find((name) => !earlier.some((other) => targetOf(other.device) === name));
   const device = diskElement({
+    ...(findDevice(host, path) && { type: 'block', cache: 'none', io: 'native' }),
     ...asked,
     source: path,
     target,

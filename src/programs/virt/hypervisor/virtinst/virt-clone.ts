@@ -9,7 +9,8 @@ import { drop, part } from '../libvirt/definition';
 import { devicesOf, sourceOf } from '../libvirt/devices';
 import { defineDomain } from '../libvirt/domain';
 import { definitionOf } from '../libvirt/domain-xml';
-import { LibvirtError, onFiles } from '../libvirt/errors';
+import { LibvirtError, notSimulated, onFiles } from '../libvirt/errors';
+import { addVolume } from '../libvirt/pool';
 
 import { meter, virtinstTool } from './tool';
 
@@ -51,6 +52,7 @@ export const virtClone = virtinstTool('virt-clone --original [NAME] ...', OPTION
     (disk) => !childNamed(disk, 'shareable') && !childNamed(disk, 'readonly'),
   );
   const copies = own.flatMap((disk, at) => {
+    if (disk.attributes.type === 'block') throw notSimulated('cloning a block device');
     const from = sourceOf(disk) ?? '';
     const [stem, ending = ''] = baseName(from).split(/(\.[^.]*)$/);
     const found =
@@ -67,8 +69,10 @@ export const virtClone = virtinstTool('virt-clone --original [NAME] ...', OPTION
   await process.sleep(4000 * copies.length);
   libvirt.transact((draft, hypervisor) => {
     defineDomain(draft, hypervisor, definition);
-    for (const { path, image } of copies)
+    for (const { path, image } of copies) {
       onFiles(`Could not use path '${path}' for cloning`, () => writeImage(draft, hypervisor, path, image));
+      addVolume(hypervisor, path);
+    }
   });
   const meters = copies.map(({ path }) => meter(`Allocating '${baseName(path)}'`, '... '));
   if (!given.has('quiet')) await process.stdout.write(`${meters.join('')}\nClone '${name}' created successfully.\n`);

@@ -15,7 +15,7 @@ import { connect } from '../libvirt/connect';
 import type { Connection } from '../libvirt/connection';
 import { part, textOf } from '../libvirt/definition';
 import { interfaceElement } from '../libvirt/devices';
-import { defineDomain, tryStart, undefineDomain } from '../libvirt/domain';
+import { defineDomain, setAutostart, tryStart, undefineDomain } from '../libvirt/domain';
 import { newDomain } from '../libvirt/domain-xml';
 import { LibvirtError, onFiles } from '../libvirt/errors';
 import { ensurePool } from '../libvirt/pool';
@@ -89,8 +89,25 @@ function nicOf(text: string): Element {
     source = network ?? bridge ?? 'default',
     mac,
     model = 'virtio',
-  } = subOptions('network', spelled, 'type', 'network', 'bridge', 'source', 'mac', 'model');
-  return interfaceElement({ type: bridge ? 'bridge' : type, source: type === 'user' ? undefined : source, mac, model });
+    source_mode: mode,
+  } = subOptions(
+    'network',
+    spelled.replace('source.mode=', 'source_mode='),
+    'type',
+    'network',
+    'bridge',
+    'source',
+    'source_mode',
+    'mac',
+    'model',
+  );
+  return interfaceElement({
+    type: bridge ? 'bridge' : type,
+    source: type === 'user' ? undefined : source,
+    mac,
+    model,
+    mode,
+  });
 }
 
 function checkMethod(process: Process, given: ParsedArgs): void {
@@ -185,11 +202,11 @@ async function install(libvirt: Connection, given: ParsedArgs, { definition, dis
     for (const { path, fresh } of disks) {
       if (fresh)
         onFiles(`Couldn't create storage volume '${baseName(path)}'`, () => writeImage(world, host, path, fresh));
-      ensurePool(world, host, parentPath(path));
+      if (!path.startsWith('/dev/')) ensurePool(world, host, parentPath(path));
     }
     if (seed) changeImage(world, host, seed.path, { system: seed.system });
     const site = defineDomain(world, host, domain);
-    site.guest.autostart = given.has('autostart');
+    setAutostart(site, given.has('autostart'));
     const problem = !given.has('noreboot') && tryStart(site, libvirt.isMock);
     if (problem) throw new LibvirtError(problem);
     if (given.has('transient')) undefineDomain(site);
@@ -197,7 +214,7 @@ async function install(libvirt: Connection, given: ParsedArgs, { definition, dis
   };
   // Defining a domain completes its definition in place, so each repetition needs one of its own.
   const asPlanned = structuredClone(definition);
-  if (!libvirt.isMock && libvirt.process.machine.kind === 'hypervisor')
+  if (!libvirt.isMock && libvirt.process.machine.kind === 'hypervisor' && libvirt.host.kind === 'hypervisor')
     libvirt.process.announce({
       kind: 'guest-start',
       target: name,

@@ -1,0 +1,69 @@
+/** Saving a running domain to a file, and restoring it from there. */
+
+import { removeIfTransient } from '../../../../machine/domain';
+import { peekInode, readFile, writeFile } from '../../../../machine/files';
+import { pause, resume } from '../../../../machine/power';
+import type { World } from '../../../../world/world';
+import { absolute } from '../../../system/coreutils/common';
+import { createDomain, mustRun, onDomain, stopWithState, tryStart } from '../libvirt/domain';
+import { definitionOf } from '../libvirt/domain-xml';
+import { attempt, LibvirtError, notSimulated, onFiles } from '../libvirt/errors';
+import type { Arguments } from './arguments';
+import { type Command, type Commands, done, exclusive, ofDomain } from './command';
+
+const MAGIC = 'LibvirtQemudSave';
+const TRANSFER_MS = 1800;
+
+function applyState(world: World, name: string, args: Arguments): void {
+  exclusive(args, 'running', 'paused');
+  if (args.has('running')) resume(world, name);
+  if (args.has('paused')) pause(world, name);
+}
+
+const save = ofDomain(async ({ name }, { process, libvirt, args }) => {
+  const file = args.get('file');
+  const path = absolute(process, file);
+  await process.sleep(TRANSFER_MS);
+  await attempt(`Failed to save domain '${name}' to ${file}`, () =>
+    onDomain(libvirt, name, (site) => {
+      const { world, host, guest } = site;
+      mustRun(guest);
+      applyState(world, name, args);
+      const written = onFiles(`Failed to create file '${path}'`, () =>
+        writeFile(host, path, MAGIC, { time: world.epoch + world.now, mode: 0o600 }),
+      );
+      written.savedDomain = stopWithState(site);
+      removeIfTransient(world, name);
+    }),
+  );
+  return done(`${args.has('verbose') ? 'Save: [100 %]' : ''}\nDomain '${name}' saved to ${file}`);
+});
+
+const restore: Command = async ({ process, libvirt, args }) => {
+  const file = args.get('file');
+  const path = absolute(process, file);
+  await process.sleep(TRANSFER_MS);
+  await attempt(`Failed to restore domain from ${file}`, () => {
+    onFiles(`Failed to open file '${path}'`, () => readFile(libvirt.host, path));
+    const inode = peekInode(libvirt.host, path);
+    const saved = inode?.kind === 'file' && inode.savedDomain;
+    if (!saved) throw new LibvirtError('operation failed: image magic is incorrect');
+    if (!!saved.savedOs !== (libvirt.host.kind === 'guest')) throw notSimulated('moving a domain to or from the host');
+
+    libvirt.transact((world, host) => {
+      createDomain(world, host, definitionOf(host, saved), (site) => {
+        site.guest.saved = saved;
+        return tryStart(site, libvirt.isMock);
+      });
+      applyState(world, saved.name, args);
+    });
+  });
+  return done(`Domain restored from ${file}`);
+};
+
+export const stateFileCommands: Commands = {
+  'restore <file> [--bypass-cache] [--running] [--paused] [--reset-nvram]  Run a domain on from a file that save wrote':
+    restore,
+  'save <domain> <file> [--bypass-cache] [--running] [--paused] [--verbose]  Stop a domain and keep its memory in a file':
+    save,
+};

@@ -1,0 +1,58 @@
+import type { DomainDisk } from './libvirt';
+import type { Machine } from './machine';
+import type { ListeningSocket, Network } from './network';
+import type { Millis } from './time';
+
+/** What libvirt on a node has defined. Its domains are hardware only: what runs in them is in `Machine.qemu`. */
+export interface NodeLibvirt {
+  domains: Record<string, Machine>;
+  networks: Record<string, Network>;
+}
+
+/** The process of a guest that runs on a node. */
+export interface Qemu {
+  readonly name: string;
+  readonly pid: number;
+  /** The guest boots from the first. */
+  disks: DomainDisk[];
+  isPaused: boolean;
+  os: GuestOs;
+  migration?: Migration;
+}
+
+/** The memory of a guest on a node, which a migration carries along. */
+export interface GuestOs {
+  /** `unbootable`: its disk has no system. `failed`: its root file system is damaged or gave I/O errors. */
+  state: 'booting' | 'running' | 'stopping' | 'rebooting' | 'unbootable' | 'failed';
+  readonly bootId: string;
+  readonly bootedAt: Millis;
+  /** IPv4 addresses by MAC address. */
+  addresses: Record<string, string>;
+  servesHttp: boolean;
+  /** Which of the ports of ssh and HTTP its firewall admits; absent without a firewall. */
+  openPorts?: number[];
+  /** What it has printed on its serial line. */
+  console: string[];
+}
+
+/** One end of a migration in progress. */
+export interface Migration {
+  readonly role: 'source' | 'destination';
+  /** The virsh that drives it. The migration is cancelled when that process is gone. */
+  readonly client: { readonly machine: string; readonly pid: number };
+  readonly startedAt: Millis;
+  /** Whether the guest runs on if the migration is cancelled. */
+  readonly wasRunning: boolean;
+  sentMib: number;
+}
+
+/** An address of a guest that answers behind one of a node's interfaces. */
+export interface GuestPort {
+  readonly domain: string;
+  readonly address: string;
+  readonly device: string;
+  /** Attached by macvtap, over which the node itself can't reach the guest. */
+  readonly isDirect: boolean;
+  readonly sockets: ListeningSocket[];
+  readonly openPorts?: number[];
+}
