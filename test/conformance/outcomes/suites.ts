@@ -109,7 +109,7 @@ export function readSuites(): Suite[] {
   return [
     recorded('cluster', baselines('cluster', 'usage')),
     ...['operations', 'troubles', 'recovery', 'moments', 'host', 'agents'].map((name) => recorded(name)),
-    ...['san', 'replication'].map((name) => recorded(name, knownDifferences(`${RECORDINGS}/${name}`))),
+    ...['san', 'replication', 'migration'].map((name) => recorded(name, knownDifferences(`${RECORDINGS}/${name}`))),
     walks(),
     calls('shell', 'snippets.jsonl'),
     calls('pcs-course', 'records.jsonl'),

@@ -2,7 +2,7 @@
 export const onBoth = (command: string): string[] => [`node1# ${command}`, `node2# ${command}`];
 
 export const HYPERVISORS: readonly string[] = [
-  'host# qemu-img create -q /var/lib/libvirt/images/shared.img 10G',
+  'host# qemu-img create -q /var/lib/libvirt/images/shared.img 11G',
   'host# for node in node1 node2; do virsh attach-disk $node /var/lib/libvirt/images/shared.img vdz --serial shared --shareable --persistent; done',
   `node4# dnf -y -q install nfs-utils && mkdir /export && echo '/export *(rw,no_root_squash)' > /etc/exports && systemctl enable --now nfs-server && firewall-cmd --add-service=nfs`,
   ...onBoth(

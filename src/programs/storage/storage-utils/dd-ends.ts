@@ -1,3 +1,4 @@
+import { systemOn } from '../../../storage/guest-disk';
 import { byteLength, joinAll, sliceBytes } from '../../../machine/bytes';
 import { FileError, fileSize, peekInode, setLength, writeFile } from '../../../machine/files';
 import { openInput, openOutput } from '../../../shell/openpath';
@@ -50,6 +51,10 @@ export async function take(
       : data;
   }
   const input = path === undefined ? process.stdin : await openInput(process, path);
+  if (path && inode?.kind === 'file' && inode.image?.format === 'raw' && limit >= fileSize(inode)) {
+    const system = systemOn(process.world, process.machine, path);
+    if (system) return part(fileSize(inode), [{ offset: 0, content: { kind: 'system', system } }]);
+  }
   if (path && inode?.kind === 'file' && inode.size !== undefined)
     return part(fileSize(inode), [...bytesAt(0, inode.content), ...(readMedium(process.machine, path) ?? [])]);
   // If there is more random data than a disk keeps, only the start is generated and the rest is zeros.

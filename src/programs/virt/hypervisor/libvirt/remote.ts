@@ -21,7 +21,7 @@ export interface Remote {
 /** Opens a TCP connection from a machine, while `process` waits. Throws LibvirtError. */
 export async function dial(process: Process, from: string, host: string, port: number): Promise<{ address: string }> {
   const found = lookup(process.world, from, host);
-  const address = 'addresses' in found ? found.addresses[0] : undefined;
+  const address = found.kind === 'found' ? found.addresses[0] : undefined;
   if (address === undefined) {
     const reason = found.kind === 'unknown' ? 'Name or service not known' : 'Temporary failure in name resolution';
     throw new LibvirtError(`Unable to resolve address '${host}' service '${port}': ${reason}`);
