@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { type Output, play } from '../cases/quorate';
-import { HYPERVISORS, onBoth } from '../integration/guests/hypervisors';
+import { hypervisors, onBoth } from '../integration/guests/hypervisors';
 import { lineDifferences } from './differences';
 import { expectKnownDifferences } from './known-differences';
 import { readJsonLines } from './recording';
@@ -12,7 +12,7 @@ const FOLDER = 'test/recordings/migration';
 
 /** Gives the course's nodes what the recorded ones had: no firewall, keys or name server, and a second network. */
 const START = [
-  ...HYPERVISORS,
+  ...hypervisors('64M'),
   ...onBoth('dnf -y -q install iptables-nft && systemctl disable --now firewalld && rm -rf .ssh && mkdir -m 700 .ssh'),
   ...onBoth(': > /etc/resolv.conf; id student || useradd student'),
   'node1# ip address add 10.0.0.110/24 dev eth0',
@@ -37,14 +37,20 @@ function stepsOf(line: string): { node?: string; cmd?: string; wait?: number; is
 }
 
 test.each(recordedFiles(FOLDER))('%s prints what the real libvirt printed', async (name) => {
-  const steps = readFileSync(join(FOLDER, 'scenarios', `${name}.scn`), 'utf8').split(/\r?\n/).flatMap(stepsOf);
+  const steps = readFileSync(join(FOLDER, 'scenarios', `${name}.scn`), 'utf8')
+    .split(/\r?\n/)
+    .flatMap(stepsOf);
   const outputs = await play('ready', [...START, ...steps.map(({ isRecorded, ...step }) => step)]);
   const isCompared = (at: number) => steps[at - START.length]?.isRecorded;
   expect(outputs.filter(({ rc }, at) => !isCompared(at) && rc !== 0)).toEqual([]);
 
   const ours = outputs.filter((_, at) => isCompared(at)).map(comparable);
   const failures = readJsonLines<Output & { cmd?: string }>(join(FOLDER, `${name}.jsonl`))
-    .flatMap((line, at) => (line.cmd ? { id: `${name}:${at + 1}`, cmd: line.cmd, real: comparable(line) } : []))
-    .flatMap(({ id, cmd, real }, at) => (real === ours[at] ? [] : { id, detail: `${cmd}\n${lineDifferences(real, ours[at]!)}` }));
+    .flatMap((line, at) =>
+      line.cmd && 'stdout' in line ? { id: `${name}:${at + 1}`, cmd: line.cmd, real: comparable(line) } : [],
+    )
+    .flatMap(({ id, cmd, real }, at) =>
+      real === ours[at] ? [] : { id, detail: `${cmd}\n${lineDifferences(real, ours[at]!)}` },
+    );
   expectKnownDifferences(FOLDER, name, failures);
 });

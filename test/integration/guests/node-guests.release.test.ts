@@ -1,10 +1,14 @@
 import { expect, test } from 'vitest';
 import { play } from '../../cases/quorate';
-import { HYPERVISORS, onBoth } from './hypervisors';
+import { hypervisors, onBoth } from './hypervisors';
 
 /** A command that must succeed, or one with what it must print. */
 type Step = string | readonly [line: string, output: RegExp];
 
+const START = [
+  ...hypervisors('11G'),
+  `node1# mkdir -p .ssh && ssh-keygen -q -t ed25519 -N '' -f .ssh/id_ed25519 && sshpass -p centos ssh-copy-id -o StrictHostKeyChecking=no node2`,
+];
 const PROFILE = '/etc/NetworkManager/system-connections/eth0.nmconnection';
 const IMAGE = '/srv/shared/vm1.qcow2';
 const GET = 'node3# curl -sS -m 5 http://192.168.90.210/';
@@ -15,17 +19,17 @@ const OPEN_PORTS = 'node2# firewall-cmd --add-port=49152-49215/tcp';
 const COPY_DEFINITION = 'node1# virsh migrate --offline --persistent vm1 qemu+ssh://node2/system';
 
 const build = (options = '') =>
-  `node1# virt-builder centosstream-9 -q -o ${IMAGE} --format qcow2 --install httpd --write /var/www/html/index.html:hello --run-command 'systemctl enable httpd; systemctl disable firewalld; sed -i "0,/method=auto/s||method=manual\\naddress1=192.168.90.210/24|" ${PROFILE}' ${options}`;
+  `node1# virt-builder centosstream-9 -q -o ${IMAGE} --format qcow2 --install httpd --write /var/www/html/index.html:hello --run-command 'systemctl enable httpd; sed -i "0,/method=auto/s||method=manual\\naddress1=192.168.90.210/24|" ${PROFILE}' ${options}`;
 
 const install = (disk = IMAGE, network = 'type=direct,source=eth1,source_mode=bridge') =>
   `node1# virt-install --import --name vm1 --memory 1024 --osinfo centos-stream9 --disk ${disk} --network ${network} --noautoconsole && sleep 10`;
 
 async function check(...own: Step[]): Promise<void> {
-  const steps = [...HYPERVISORS, ...own];
+  const steps = [...START, ...own];
   const lines = steps.map((step) => (typeof step === 'string' ? step : step[0]));
   for (const [at, { rc, stdout, stderr }] of (await play('ready', lines)).entries()) {
     const step = steps[at]!;
-    const where = `${at - HYPERVISORS.length}: ${lines[at]}\n${stdout}${stderr}`;
+    const where = `${at - START.length}: ${lines[at]}\n${stdout}${stderr}`;
     if (typeof step === 'string') expect(rc, where).toBe(0);
     else expect.soft(stdout + stderr, where).toMatch(step[1]);
   }
@@ -66,7 +70,10 @@ test('a cancelled migration leaves the guest running at its source', () =>
     build(),
     install(),
     OPEN_PORTS,
-    [`node1# ${MIGRATE} --bandwidth 1 & sleep 9; virsh domjobinfo vm1; virsh domjobabort vm1; wait`, /Outgoing.*canceled/s],
+    [
+      `node1# ${MIGRATE} --bandwidth 1 & sleep 9; virsh domjobinfo vm1; virsh domjobabort vm1; wait`,
+      /Outgoing.*canceled/s,
+    ],
     ['node1# timeout 9 virsh migrate vm1 qemu+ssh://node2/system --bandwidth 1; echo $?; sleep 2', /124/],
     ['node2# virsh list --all --name', /^\n$/],
     ANSWERS,
@@ -107,7 +114,9 @@ test('NFS without locks lets two copies damage a qcow2 image', () =>
 
 test('a bridged guest may ignore the power key, and has a firewall of its own', () =>
   check(
-    build(`--run-command 'echo HandlePowerKey=ignore >> /etc/systemd/logind.conf; systemctl enable firewalld'`),
+    build(
+      `--install firewalld --run-command 'echo HandlePowerKey=ignore >> /etc/systemd/logind.conf; systemctl enable firewalld'`,
+    ),
     'node1# ip link add br0 type bridge && ip link set eth1 master br0 && ip address flush dev eth1 && ip address add 192.168.90.110/24 dev br0 && ip link set br0 up',
     install(IMAGE, 'bridge=br0'),
     ...onBoth('ping -c1 192.168.90.210'),

@@ -4,6 +4,7 @@ import { findUser } from '../../../machine/accounts';
 import { profileOf } from '../../../machine/distribution/profile';
 import { lookup, pathFrom, readFileIfThere } from '../../../machine/files';
 import { readQuantity } from '../../../machine/quantity';
+import { guestAt } from '../../../network/guests';
 import { checkEstablished } from '../../../network/reach';
 import type { Process } from '../../../shell/process';
 import type { Machine } from '../../../world/machine';
@@ -121,6 +122,8 @@ export async function openSession(process: Process, to: Destination, settings: C
   if (settings.verbose) await debug(process, `Connecting to ${host} [${address}] port ${port}.`);
   const patience = readQuantity(setting(settings, 'connecttimeout') ?? '', opensshTime) ?? TCP_GIVES_UP_MS;
   const connection = await openConnection(process, address, port, 'tcp', patience);
+  if (connection.kind === 'refused' && Object.values(process.world.machines).some((node) => guestAt(node, address)))
+    throw new ClientError(`ssh: ${notSimulated('logging in to a guest on a node', 'virt-cat or virt-customize')}`);
   if (connection.kind !== 'connected') {
     throw new ClientError(`ssh: connect to host ${host} port ${port}: ${connectError(connection)}`);
   }

@@ -1,8 +1,8 @@
-import { systemOn } from '../../../storage/guest-disk';
 import { byteLength, joinAll, sliceBytes } from '../../../machine/bytes';
 import { FileError, fileSize, peekInode, setLength, writeFile } from '../../../machine/files';
 import { openInput, openOutput } from '../../../shell/openpath';
 import type { Process } from '../../../shell/process';
+import { systemOn } from '../../../storage/guest-disk';
 import { ioFailure, readRange } from '../../../storage/io';
 import { readMedium, shifted, within, writeMedium } from '../../../storage/medium';
 import { asBytes, bytesAt, KEPT_MAX, writeRaw } from '../../../storage/raw';

@@ -1,6 +1,6 @@
 import { plain } from '../../../kernel/plain';
 import { profileOf } from '../../../machine/distribution/profile';
-import { type Actor, FileError, fileSize, peekInode, placeInode, writeFile } from '../../../machine/files';
+import { type Actor, FileError, fileSize, peekInode, placeInode, readFile, writeFile } from '../../../machine/files';
 import { makeMachine } from '../../../machine/image';
 import { outerWorld } from '../../../machine/node-view';
 import { selfContained, systemOf } from '../../../machine/system';
@@ -49,6 +49,12 @@ export function imageAt(host: Machine, path: string): Image | undefined {
     file.image ??
     (packed ? { format: 'qcow2', capacity: packed.capacity } : { format: 'raw', capacity: fileSize(file) })
   );
+}
+
+/** Throws FileError unless a user may read an image file or a block device. */
+export function checkReadable(host: Machine, path: string, as: Actor): void {
+  if (!findDevice(host, path)) readFile(host, path, as);
+  else if (as.uid !== 0) throw new FileError('EACCES', path);
 }
 
 /** A freshly installed system. Without a password nobody can log in as root. */

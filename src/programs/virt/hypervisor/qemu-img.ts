@@ -1,5 +1,5 @@
 import { entryOf } from '../../../kernel/records';
-import { normalizePath, parentPath, peekInode, readFile } from '../../../machine/files';
+import { normalizePath, parentPath, peekInode } from '../../../machine/files';
 import { readQuantity } from '../../../machine/quantity';
 import { holderOf } from '../../../machine/system';
 import type { Process, Program } from '../../../shell/process';
@@ -15,7 +15,7 @@ import { type Column, table } from '../../kit/table';
 import { findVerb, verbLines, verbTable } from '../../kit/verbs';
 import { absolute } from '../../system/coreutils/common';
 import { formatDate } from '../../system/coreutils/dates';
-import { changeImage, contentsOf, footprint, imageAt, writeImage } from './images';
+import { changeImage, checkReadable, contentsOf, footprint, imageAt, writeImage } from './images';
 import { LibvirtError, onFiles } from './libvirt/errors';
 import { isImageLocked } from './locks';
 import { virtTool } from './tool';
@@ -73,9 +73,8 @@ function open(process: Process, given: ParsedArgs, files: readonly string[], wri
   const [path, failed] = [absolute(process, name), `Could not open '${name}'`];
   if (!['file', 'block'].includes(peekInode(process.machine, path)?.kind ?? 'file'))
     throw new LibvirtError(`${failed}: 'file' driver requires '${name}' to be a regular file`);
-  onFiles(`${failed}: ${failed}`, () => readFile(process.machine, path, process.credentials));
-  const image = imageAt(process.machine, path);
-  if (!image) throw new LibvirtError(`${failed}: ${failed}: No such device or address`);
+  onFiles(`${failed}: ${failed}`, () => checkReadable(process.machine, path, process.credentials));
+  const image = imageAt(process.machine, path) as Image;
   // A raw image has no metadata that a writer could change under its reader.
   if (writes) checkLock(process, name, failed);
   else if (image.format !== 'raw' && !given.has('force-share')) checkLock(process, name, failed, 'shared "write"');

@@ -3,13 +3,13 @@ import type { Process } from '../../../../shell/process';
 import type { System } from '../../../../world/image';
 import type { ParsedArgs } from '../../../kit/options';
 import { absolute } from '../../../system/coreutils/common';
-import { changeImage, contentsOf } from '../images';
+import { changeImage, checkReadable, contentsOf } from '../images';
 import { connect } from '../libvirt/connect';
 import { findDomain } from '../libvirt/domain';
 import { LibvirtError, onFiles } from '../libvirt/errors';
 import { isImageLocked } from '../locks';
 import { Appliance } from './appliance';
-import { CUSTOMIZE_OPTIONS, customize, hostFile, type Step, stepsOf } from './customize';
+import { CUSTOMIZE_OPTIONS, customize, type Step, stepsOf } from './customize';
 import type { Progress } from './tool';
 
 export const WHICH = [
@@ -25,8 +25,8 @@ async function openSystem(process: Process, given: ParsedArgs): Promise<{ path: 
     throw new LibvirtError('you must give either -a or -d options. Read the man page for further information.');
   const name =
     file ?? findDomain((await connect(process, given.value('connect'))).world, domain ?? '').disk?.path ?? '';
-  hostFile(process, name);
   const path = absolute(process, name);
+  onFiles(name, () => checkReadable(process.machine, path, process.credentials));
   const { system } = contentsOf(process.world, process.machine, path);
   if (!system) throw new LibvirtError('no operating systems were found in the guest image');
   if (system.isDamaged)

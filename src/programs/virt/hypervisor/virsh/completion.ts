@@ -6,6 +6,7 @@ import { findVerb } from '../../../kit/verbs';
 import { domains } from '../domains';
 import { SECTIONS } from '../libvirt/network-update';
 import { poolPath, volumesOf } from '../libvirt/pool';
+import { viewOf } from '../node/view';
 import { optionsOf } from './arguments';
 import { commands } from './commands';
 
@@ -55,10 +56,14 @@ export function proposals(world: World, [verb, ...words]: readonly string[], cur
 }
 
 export const completions: CompletionTable = {
-  virsh({ world, words, current }) {
+  virsh({ world, machine, words, current }) {
     const before = words.slice(1, -1);
     const verb = before.findIndex((word) => !word.startsWith('-') && !word.includes(':'));
     if (verb < 0 && current.startsWith('-')) return ['--connect', '--help', '--quiet', '--version'];
-    return proposals(world, verb < 0 ? [] : before.slice(verb), current);
+    return proposals(
+      machine.kind === 'guest' ? viewOf(world, machine) : world,
+      verb < 0 ? [] : before.slice(verb),
+      current,
+    );
   },
 };

@@ -11,6 +11,10 @@ import { type Call, type Command, type Commands, lines, ofDomain, passes } from 
 /* What is known of a domain as numbers. Nothing counts packets, requests or processor time. */
 
 const STATES = { running: 1, paused: 3, 'shut off': 5 };
+const ON_REASONS = {
+  running: ['unknown', 'booted', 'migrated', 'restored', 'from snapshot', 'unpaused'],
+  paused: ['unknown', 'user', 'migrating'],
+};
 const OFF_REASONS = [undefined, 'shutdown', 'destroyed', 'crashed', 'migrated', 'saved', 'failed', 'from snapshot'];
 
 const fields = (prefix: string, values: object) =>
@@ -25,7 +29,9 @@ function statistics({ libvirt: { host, isMock }, args }: Call, guest: Machine): 
   const groups = Object.entries({
     state: fields('state', {
       state: STATES[domainState(guest)],
-      reason: isOn(guest) ? 1 : OFF_REASONS.indexOf(guest.offReason),
+      reason: isOn(guest)
+        ? Math.max(1, ON_REASONS[guest.power === 'paused' ? 'paused' : 'running'].indexOf(guest.stateReason ?? ''))
+        : OFF_REASONS.indexOf(guest.offReason),
     }),
     balloon: fields('balloon', {
       current: memoryOf(definition, 'currentMemory'),

@@ -48,6 +48,12 @@ export const testDriver: Readonly<Record<string, Variant>> = {
   'attach-device': noAttaching(({ args }) => `device from ${args.get('file')}`),
   'attach-disk': noAttaching(() => 'disk'),
   'attach-interface': noAttaching(() => 'interface'),
+  // It saves no memory, so the next start is from the persistent definition.
+  start: (usual) =>
+    ofDomain(({ name }, call) => {
+      onDomain(call.libvirt, name, ({ guest }) => delete guest.saved);
+      return usual(call);
+    }),
   'net-dhcp-leases':
     () =>
     ({ args }) => {
