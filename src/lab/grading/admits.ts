@@ -2,13 +2,12 @@
 import { forkOf } from '../../analysis/stress/baseline';
 import { injectFault } from '../../faults/inject';
 import { entryOf } from '../../kernel/records';
-import { firewallVerdict } from '../../network/firewall';
-import { routeTo } from '../../network/routes';
 import { syncAll } from '../../storage/cache';
 import type { Machine } from '../../world/machine';
 import type { World } from '../../world/world';
 import type { Behaviour } from '../format/model';
 import type { Failure } from './failure';
+import { tryConnection } from './trial-connection';
 
 type Connection = NonNullable<Behaviour['admits']>;
 
@@ -18,13 +17,13 @@ const UNITS_MS = 3_000;
 /** Where settings and boot scripts are kept. Goals are graded after every command, and few commands change these. */
 const READ_AT_BOOT = ['etc', 'usr', 'opt', 'root'];
 
-const boots = new Map<string, { readonly inputs: readonly unknown[]; readonly world: World }>();
+const boots = new Map<string, { readonly inputs: readonly unknown[]; readonly machine: Machine }>();
 
-async function afterBoot(world: World, { name, root, network }: Machine): Promise<World> {
+async function afterBoot(world: World, { name, root, network }: Machine): Promise<Machine> {
   const cables = network.nics.map((nic) => `${nic.name} ${nic.plugged}`).join();
   const inputs = [cables, ...READ_AT_BOOT.map((directory) => entryOf(root.entries, directory))];
   const known = boots.get(name);
-  if (known?.inputs.every((input, at) => input === inputs[at])) return known.world;
+  if (known?.inputs.every((input, at) => input === inputs[at])) return known.machine;
 
   const sandbox = forkOf(world);
   sandbox.runtime.transact((draft) => {
@@ -37,25 +36,29 @@ async function afterBoot(world: World, { name, root, network }: Machine): Promis
   });
   await sandbox.runtime.run(world.now + BOOT_MS, () => entryOf(sandbox.world.machines, name)?.power === 'running');
   await sandbox.wait(UNITS_MS);
-  boots.set(name, { inputs, world: sandbox.world });
-  return sandbox.world;
+  const machine = entryOf(sandbox.world.machines, name) as Machine;
+  boots.set(name, { inputs, machine });
+  return machine;
 }
 
-/** No server has to listen, since the cluster starts one only where the service runs. */
-function getsThrough(world: World, { machine: name, from: source, port }: Connection): boolean {
-  const machine = entryOf(world.machines, name);
-  const nic = machine?.power === 'running' && routeTo(world, machine, source)?.nic;
-  if (!machine || !nic) return false;
-  const destination = nic.addresses[0]?.address ?? '';
-  return firewallVerdict(machine, { interface: nic.name, source, destination, protocol: 'tcp', port }) === 'accept';
+function connectionFailure({ machine, from, port }: Connection, world: World, server?: Machine): Failure | null {
+  const outcome = server ? tryConnection(world, server, from, port) : 'unreachable';
+  if (outcome === 'connected') return null;
+  if (outcome === 'unreachable') {
+    const ko = `${from}에서 ${machine} 머신에 도달할 수 없습니다.`;
+    return { reason: { ko, en: `${machine} can't be reached from ${from}.` }, isUntried: true };
+  }
+  const ko = `${from}에서 ${machine}의 ${port}/tcp 포트로 가는 연결이 통과하지 못합니다.`;
+  return { reason: { ko, en: `${from} can't connect to port ${port}/tcp of ${machine}.` } };
 }
 
 export async function admissionFailure(connection: Connection, world: World): Promise<Failure | null> {
-  const { machine, from, port } = connection;
-  const ko = `${from}에서 ${machine}의 ${port}/tcp 포트로 가는 연결이 통과하지 못합니다.`;
-  const en = `connection from ${from} doesn't get through to port ${port}/tcp of ${machine}.`;
-  if (!getsThrough(world, connection)) return { reason: { ko, en: `A ${en}` } };
+  const server = entryOf(world.machines, connection.machine);
+  const present = connectionFailure(connection, world, server);
+  if (present || !server) return present;
 
-  if (getsThrough(await afterBoot(world, entryOf(world.machines, machine) as Machine), connection)) return null;
-  return { reason: { ko: `복사본을 재부팅하면 ${ko}`, en: `After a reboot in a copy, a ${en}` }, isLasting: true };
+  const later = connectionFailure(connection, world, await afterBoot(world, server));
+  if (!later) return null;
+  const reason = { ko: `복사본을 재부팅하면 ${later.reason.ko}`, en: `After a reboot in a copy, ${later.reason.en}` };
+  return { ...later, reason, isLasting: true };
 }

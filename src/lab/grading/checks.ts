@@ -38,7 +38,7 @@ export async function failureOf(
   try {
     if (behaviour) {
       const observed = await observe(behaviour, world, earlier, pause);
-      if (!observed || !otherwise) return observed;
+      if (!observed || !otherwise || observed.isUntried) return observed;
       return { ...observed, reason: joined(otherwise, observed.reason) };
     }
     const result = probe && (await runProbe(probe, world, budget));

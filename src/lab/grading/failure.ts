@@ -10,6 +10,8 @@ export interface Failure {
   readonly symptom?: Symptom;
   /** Waiting won't help, so the goal isn't settling. */
   readonly isLasting?: boolean;
+  /** Something else kept the check from being tried, so the author's `otherwise` would be untrue. */
+  readonly isUntried?: boolean;
   /** The stress scenario in which it was seen, and what happened in that copy. */
   readonly scenario?: { readonly title: Translated; readonly moments: readonly World[] };
   /** The rule of the review that found it. */

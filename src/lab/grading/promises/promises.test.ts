@@ -62,13 +62,34 @@ test('a goal that does not outlast a restart is named with its command', async (
 });
 
 test.each([
-  ['true', /^A connection/],
-  ['firewall-cmd --add-port=81/tcp', /^After a reboot/],
+  ['true', /^Closed\. 192.168.90.120 can't connect/],
+  ['firewall-cmd --add-port=81/tcp', /^Closed\. After a reboot/],
+  [
+    'firewall-cmd --add-port=81/tcp; echo /dev/sdx /mnt xfs defaults 0 0 >> /etc/fstab',
+    /^After a reboot.* can't be reached/,
+  ],
   ['firewall-cmd --add-port=81/tcp; firewall-cmd --runtime-to-permanent', /^$/],
 ])('admits tries the firewall after %s', async (command, reason) => {
-  const check = 'checks: [{admits: {machine: node1, from: 192.168.90.120, port: 81}}]';
+  const check = 'checks: [{admits: {machine: node1, from: 192.168.90.120, port: 81}, otherwise: Closed.}]';
   const { lab, world } = await attempt('ready', `node1# ${command}`, LASTS, check);
   expect((await grade(lab, world))[0]?.reason.en).toMatch(reason);
+});
+
+test.each([
+  ['192.168.90.120', 'node1# iptables -I INPUT -p tcp --dport 22 -j DROP', 'unmet'],
+  ['192.168.90.120', 'node1# iptables -I OUTPUT -p tcp --sport 22 -j DROP', 'unmet'],
+  ['192.168.90.120', 'node2# iptables -I OUTPUT -p tcp --dport 22 -j DROP', 'unmet'],
+  ['192.168.90.77', 'node1# iptables -I INPUT -s 192.168.90.77 -j DROP', 'unmet'],
+  ['192.168.90.77', 'node1# iptables -I INPUT -s 192.168.90.120 -j DROP', 'met'],
+  ['203.0.113.5', 'node1# true', 'met'],
+])('admits connects from %s after %s', async (from, script, verdict) => {
+  const { lab, world } = await attempt(
+    'ready',
+    script,
+    LASTS,
+    `checks: [{admits: {machine: node1, from: ${from}, port: 22}}]`,
+  );
+  expect((await grade(lab, world))[0]?.verdict).toBe(verdict);
 });
 
 test('a cancelled test can be run again, and tries each node in each role', SLOW, async () => {
