@@ -1,6 +1,7 @@
 /** The faults of one kind that a student's cluster can meet. */
 import { serversIn } from '../../../analysis/judge/clusters';
-import type { Service } from '../../../analysis/judge/services';
+import { socketsOf } from '../../../analysis/judge/listeners';
+import { addressesOf, type Service } from '../../../analysis/judge/services';
 import { type Baseline, forkOf } from '../../../analysis/stress/baseline';
 import { faultTitle } from '../../../analysis/stress/messages';
 import { uplinksOf } from '../../../analysis/stress/scenarios';
@@ -8,6 +9,7 @@ import { storageServers } from '../../../analysis/stress/topology';
 import type { Fault } from '../../../faults/fault';
 import { injectFault } from '../../../faults/inject';
 import { entryOf } from '../../../kernel/records';
+import { clientFor } from '../../../network/clients';
 import { faultsOf, injectionsOf } from '../../../search/faults';
 import { actionTitle } from '../../../search/messages';
 import type { SearchFault } from '../../../search/schedule';
@@ -32,6 +34,9 @@ export interface DerivedFault {
   readonly stops?: string;
 }
 
+/** pcsd answers HTTP too, and a server that an agent has started belongs to Pacemaker's unit. */
+const CLUSTER_UNITS = ['pcsd.service', 'pacemaker.service'];
+
 /** No setting makes up for a node that also serves the shared disks, so it is hit only if the lab names it. */
 function targetsOf({ on, lab }: LabPromise, { world, topology }: Baseline): readonly string[] {
   const servers = serversIn(world).map(({ name }) => name);
@@ -55,6 +60,26 @@ const fromSearch = (fault: SearchFault): DerivedFault => ({
   injections: injectionsOf(fault),
 });
 
+const isPossible = (fault: Fault, { world }: Baseline): boolean =>
+  forkOf(world).runtime.transact((draft) => injectFault(draft, fault)) === null;
+
+/** Each server dies that runs beside a virtual IP as a plain unit, since clients may use it although no resource watches it. */
+function unmanagedKills(baseline: Baseline, services: readonly Service[], machine: string): DerivedFault[] {
+  const node = entryOf(baseline.world.machines, machine);
+  const hasAddress = (service: Service) =>
+    addressesOf(service).length > 0 && holdersOf(baseline, service).includes(machine);
+  if (!node || !services.some(hasAddress)) return [];
+
+  const managed = baseline.topology.services.flatMap((service) => socketsOf(node, service));
+  const sockets = node.network.sockets.filter((socket) => clientFor(socket) && !managed.includes(socket));
+  return [...new Map(sockets.map(({ process, unit }) => [process, unit]))].flatMap(([name, unit]): DerivedFault[] => {
+    const fault: Fault = { kind: 'process', machine, action: 'kill', name };
+    if (!unit || CLUSTER_UNITS.includes(unit) || !isPossible(fault, baseline)) return [];
+    const title = MESSAGES.killed(name, machine);
+    return [{ title, machines: [machine], injections: [fault], undo: `systemctl restart ${unit}` }];
+  });
+}
+
 /** Each server of the services dies. If they have no process at all, their last resources are removed instead. */
 function kills(baseline: Baseline, services: readonly Service[], machine: string): DerivedFault[] {
   const held = services.filter((service) => holdersOf(baseline, service).includes(machine));
@@ -63,7 +88,7 @@ function kills(baseline: Baseline, services: readonly Service[], machine: string
     service.primitives.flatMap(({ id, address }): DerivedFault[] => {
       const isUnit = isVirtualRouter(service);
       const fault: Fault = { kind: 'process', machine, action: 'kill', ...(isUnit ? { name: id } : { resource: id }) };
-      if (address || forkOf(baseline.world).runtime.transact((draft) => injectFault(draft, fault)) !== null) return [];
+      if (address || !isPossible(fault, baseline)) return [];
       return [{ ...about(id), injections: [fault], undo: isUnit ? `systemctl restart ${id}` : undefined }];
     }),
   );
@@ -113,8 +138,13 @@ export function faultsOfKind(kind: SingleKind, promise: LabPromise, baseline: Ba
         command: 'crm_standby --update on',
         undo: 'crm_standby --delete',
       }));
-    case 'kill':
-      return targets.flatMap((machine) => kills(baseline, servicesOf(promise, baseline), machine));
+    case 'kill': {
+      const services = servicesOf(promise, baseline);
+      return targets.flatMap((machine) => [
+        ...kills(baseline, services, machine),
+        ...unmanagedKills(baseline, services, machine),
+      ]);
+    }
     case 'uplink':
       return targets.flatMap((machine) => uplinks(baseline, machine));
     default:
