@@ -78,7 +78,7 @@ goals:
         holds: >-
           !cib('node1', "//node_state[@uname='$node.example.com']//*[@rc-code='5' or starts-with(@name, 'fail-count-') and @value='INFINITY']")
         otherwise: {ko: $node에 실패 기록이 남아 있어 서비스를 넘겨받을 수 없습니다., en: A recorded failure keeps $node from taking over.}
-      - servedAt: &page {address: 'http://192.168.90.254/', from: node4, shows: Hello ApACHE}
+      - servedAt: {address: 'http://192.168.90.254/', from: node4, shows: Hello ApACHE}
       - holds: >-
           file('node1', '/var/www/html/index.html').contains('Hello ApACHE')
         otherwise:
@@ -286,24 +286,6 @@ exam:
       - within: 60
         holds: (runs('web_srv') == 'node2') != (runs('website') == 'node2') && size(resources('ocf').filter(r, 'ip' in r.parameters && r.machines == ['node2'])) == 1
         text: {ko: 두 그룹 가운데 하나만 node2에서 실행됩니다., en: Exactly one of the two groups runs on node2.}
-  - id: reboot
-    title: {ko: node1을 재부팅합니다., en: node1 reboots.}
-    weight: 1
-    do: [{reboot: node1}]
-    expect:
-      - within: 150
-        holds: size(machines.node1.cluster.online) == 3
-        text: {ko: node1이 스스로 다시 합류합니다., en: It rejoins on its own.}
-      - within: 150
-        servedAt: *page
-        text: {ko: 같은 페이지가 제공됩니다., en: The same page is served.}
-      - each: [node2, node3]
-        within: 150
-        mayRun: {resource: web_group, on: $node}
-        text: {ko: $node 노드도 web_group을 실행할 수 있습니다., en: $node may run web_group too.}
-    always:
-      holds: size(['node1', 'node2', 'node3'].filter(n, size(machines[n].mounted) > 0)) <= 1
-      text: {ko: 볼륨이 두 노드에 동시에 마운트되지 않습니다., en: The volume is never mounted on two nodes.}
 
 promises:
   - id: power
@@ -313,6 +295,12 @@ promises:
     succeeds: node4# curl -fsSm 3 192.168.90.254 | grep 'Hello ApACHE' && curl -fsSm 3 192.168.90.210 | grep 'Hello Pacemaker'
     under: [power-off, kill]
     within: 90
+  - id: reboot
+    served: 192.168.90.254
+    oneHolder: 192.168.90.254
+    under: [reboot]
+    on: [node1]
+    within: 150
 
 symptoms:
   - {at: end, machine: node4, run: 'curl -s http://192.168.90.210/', shows: Hello Pacemaker}

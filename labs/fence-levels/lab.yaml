@@ -143,13 +143,6 @@ hints:
         pcs stonith level add 2 $n resource(fence_apc ip=10.0.0.21) resource(fence_apc ip=10.0.0.22); done
 
 exam:
-  - id: alone
-    title: {ko: 두 서버가 차례로 전원을 잃습니다., en: Each server in turn loses power.}
-    weight: 1
-    expect:
-      - each: *nodes
-        fenceable: {node: $node, despite: {kind: power, machine: $node, action: 'off'}}
-        text: {ko: 남은 노드가 혼자 두 PDU로 $node 노드를 펜싱합니다., en: The remaining node fences $node with both PDUs by itself.}
   - id: hang
     title: {ko: web을 실행하는 서버가 멈추고 BMC도 응답하지 않습니다., en: 'The server that runs web hangs, and its BMC does not answer.'}
     weight: 1
@@ -211,6 +204,7 @@ exam:
 
 promises:
   - id: power
+    weight: 2
     served: 192.168.90.200
     oneHolder: 192.168.90.200
     under: [power-off]

@@ -75,19 +75,6 @@ hints:
         pcs stonith create bmc-node2 fence_ipmilan ip=10.0.0.12 username=admin password=centos lanplus=1 pcmk_host_list=node2;
         pcs property set stonith-enabled=true
 
-exam:
-  - id: split
-    title: {ko: 두 노드 사이가 끊어집니다., en: The nodes lose each other.}
-    weight: 1
-    do: [{fault: {kind: link, network: internal, from: node1, to: node2, cut: true}}]
-    expect:
-      - within: 60
-        servedAt: {address: 192.168.90.200, from: host}
-        text: {ko: 가상 IP가 다시 응답합니다., en: The virtual IP answers again.}
-    always:
-      holds: machines.node1.cluster.running || machines.node2.cluster.running
-      text: {ko: 한 노드는 살아남습니다., en: One node survives.}
-
 promises:
   - id: hang-node1
     weight: 2
@@ -95,6 +82,11 @@ promises:
     oneHolder: 192.168.90.200
     fencedBy: fence_ipmilan
     under: [freeze]
+    within: 60
+  - id: split
+    served: 192.168.90.200
+    oneHolder: 192.168.90.200
+    under: [split]
     within: 60
 
 symptoms:

@@ -113,19 +113,14 @@ exam:
       - within: 90
         probe: {machine: host, run: psql -h 192.168.90.200 -U postgres shop -c "INSERT INTO orders (item) VALUES ('next')", limit: 10}
         text: {ko: 새 주문을 받습니다., en: New orders are accepted.}
-  - id: orders
-    title: {ko: 주문이 계속 들어오는 동안 노드가 고립되거나 꺼집니다., en: A node is cut off or loses its power while orders keep coming.}
-    weight: 1
-    expect:
-      - {within: 0, survives: [isolate, power-off], text: {ko: 확정된 주문은 하나도 사라지지 않습니다., en: No confirmed order is lost.}}
 
 promises:
   - id: power
-    weight: 3
+    weight: 4
     served: 192.168.90.200
     oneHolder: 192.168.90.200
     keepsWrites: 192.168.90.200
-    under: [power-off, kill, split]
+    under: [power-off, kill, split, isolate]
     within: 90
   - id: blackout
     served: 192.168.90.200

@@ -32,7 +32,11 @@ goals:
       en: Corosync is connected over both networks.
     checks:
       - each: *nodes
-        probe: {machine: $node, run: corosync-cfgtool -s, shows: '= 192\.168\.110\.1[12]0\s+status:(\s+nodeid:\s+\d+:\s+(localhost|connected)){2}'}
+        probe:
+          machine: $node
+          # A new link takes a few seconds to come up.
+          run: corosync-cfgtool -s | grep -q disconnected && sleep 5; corosync-cfgtool -s
+          shows: '= 192\.168\.110\.1[12]0\s+status:(\s+nodeid:\s+\d+:\s+(localhost|connected)){2}'
         otherwise: {ko: $node에는 192.168.110.0/24로 연결된 링크가 없습니다., en: $node has no connected link on 192.168.110.0/24.}
       - probe: {machine: node1, run: corosync-cfgtool -s, shows: '= 192\.168\.90\.110\s+status:(\s+nodeid:\s+\d+:\s+(localhost|connected)){2}'}
         otherwise: {ko: 192.168.90.0/24로 연결된 링크가 없습니다., en: There is no connected link on 192.168.90.0/24.}

@@ -111,17 +111,12 @@ hints:
     diagnosis: {ko: 디스크 없는 sbd는 쿼럼에 의존합니다. 기본값인 stop으로 되돌립니다., en: 'Diskless sbd depends on quorum. Restore the default, stop.'}
     command: {machine: node1, type: pcs property set no-quorum-policy=stop}
 
-exam:
-  - id: fencing
-    title: {ko: 각 노드를 차례로 펜싱합니다., en: Each node is fenced in turn.}
-    weight: 1
-    expect: [{fenceable: all, text: {ko: 모든 노드가 스스로 리셋됩니다., en: Every node resets itself.}}]
-
 promises:
   - id: isolated
-    weight: 2
+    weight: 3
     served: web
     oneHolder: web
+    fencedBy: watchdog
     under: [split, power-off]
     within: 60
   - id: reboot

@@ -105,20 +105,6 @@ hints:
     command: {machine: node1, type: pcs property set no-quorum-policy=stop}
 
 exam:
-  - id: halves
-    title: {ko: web이 node3에서 실행되는 동안 네트워크가 절반으로 나뉩니다., en: The network splits in half while web runs on node3.}
-    weight: 1
-    do:
-      - run: {machine: node1, command: pcs constraint location add exam-web web node3.example.com INFINITY}
-      - wait: 10
-      - fault: {kind: split, network: internal, island: [node1, node2]}
-    expect:
-      - within: 60
-        holds: machines.node1.cluster.quorate && runs('web') in ['node1', 'node2']
-        text: {ko: node1과 node2가 쿼럼을 유지하고 web을 넘겨받습니다., en: node1 and node2 keep quorum and take over web.}
-      - within: 60
-        holds: "['node3', 'node4'].all(n, !machines[n].cluster.quorate && size(machines[n].cluster.resources.web.running) == 0)"
-        text: {ko: node3과 node4는 쿼럼을 잃고 web을 중지합니다., en: node3 and node4 lose quorum and stop web.}
   - id: wrong-half
     title: {ko: node1과 node2의 전원이 꺼집니다., en: node1 and node2 lose power.}
     weight: 1
@@ -130,7 +116,6 @@ exam:
 
 promises:
   - id: splits
-    weight: 0
     served: web
     keepsQuorum: true
     under: [split]
