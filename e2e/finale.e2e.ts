@@ -16,7 +16,7 @@ test('a passed test is played, and ends on the downtime beside that of the autho
   await page.getByRole('button', { name: 'Test my cluster' }).click();
   await expect(page.locator('.downtime-counter[data-down="true"]')).toBeVisible({ timeout: 120_000 });
   await expect(page.locator('.exam-result')).toHaveAttribute('data-exam', 'running');
-  await page.getByRole('button', { name: 'Skip', exact: true }).click();
+  await page.getByRole('button', { name: 'Skip', exact: true }).click({ timeout: 120_000 });
   await expect(page.locator('.playback-bar')).toBeHidden();
   const card = page.locator('.downtime-card');
   await expect(card).toContainText('about as long as with the author’s solution', { timeout: 120_000 });

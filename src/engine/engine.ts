@@ -397,8 +397,10 @@ export class Engine implements EngineContext {
   async exam(): Promise<ExamResult> {
     const { emit, wallClock } = this.options;
     const examined = this.lab;
+    let reported: number | undefined;
     const result = await this.labSession.exam(this.world, async (done, of, _attempt, tried) => {
-      emit({ kind: 'exam.progress', done, of, tried });
+      if (tried || done !== reported) emit({ kind: 'exam.progress', done, of, tried: tried?.title });
+      reported = done;
       await wallClock.yieldToEventLoop();
     });
     if (this.lab === examined) this.recordExam(result);

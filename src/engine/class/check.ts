@@ -172,7 +172,8 @@ async function replayResult(
 
 async function grade(result: Result, replayed: ReplayedResult, gradedBy?: GradedBy): Promise<VerifiedResult> {
   const { run, lab, world, verdicts, observer } = replayed;
-  const exam = scoreOf(lab.goals, verdicts).passed ? await lab.exam(world, async () => {}) : null;
+  const release = gradedBy?.kind === 'regraded' ? RELEASE : result.release;
+  const exam = scoreOf(lab.goals, verdicts).passed ? await lab.exam(world, async () => {}, release) : null;
   return {
     verdicts,
     score: scoreOf(lab.goals, verdicts, lab.trials, exam, lab.passMark),

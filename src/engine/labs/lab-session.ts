@@ -2,6 +2,7 @@ import { entryOf } from '../../kernel/records';
 import type { LabMode } from '../../lab/grading/display';
 import type { ExamProgress } from '../../lab/grading/exam';
 import type { Verdict } from '../../lab/grading/goals';
+import type { PassedTrial } from '../../lab/grading/promises';
 import { rankOf, scoreOf } from '../../lab/grading/score';
 import type { Attempt } from '../../lab/grading/trial';
 import type { Language } from '../../text/translated';
@@ -29,6 +30,12 @@ interface RequestedHint {
   readonly command: string;
 }
 
+/** What an exam that is still running has tried. */
+export interface RunningExam {
+  readonly attempts: Attempt[];
+  firstDerived?: PassedTrial;
+}
+
 /** The open lab: the verdicts on its goals, the requested hints, and exam playback. */
 export class LabSession {
   readonly catalogue: LabCatalogue;
@@ -37,6 +44,7 @@ export class LabSession {
   /** Stands in for the view until the lab has been read and graded. */
   preview: LabPreview['view'];
   #exam: AbortController | undefined;
+  runningExam: RunningExam | undefined;
   /** The trials of the latest exam, as they ran. */
   attempts: readonly Attempt[] = [];
   readonly #wallClock: WallClock;
@@ -223,14 +231,20 @@ export class LabSession {
     this.#exam = new AbortController();
     const { signal } = this.#exam;
 
-    const attempts: Attempt[] = [];
-    const result = await lab.exam(world, async (done, of, attempt, tried) => {
-      if (attempt) attempts.push(attempt);
-      if (!signal.aborted) await progress(done, of, attempt, tried);
-      if (signal.aborted) throw new Error('the test was cancelled');
-    });
-    if (this.#lab === lab) this.attempts = attempts;
-    return result;
+    const running: RunningExam = { attempts: [] };
+    this.runningExam = running;
+    try {
+      const result = await lab.exam(world, async (done, of, attempt, tried) => {
+        if (attempt) running.attempts.push(attempt);
+        running.firstDerived ??= tried;
+        if (!signal.aborted) await progress(done, of, attempt, tried);
+        if (signal.aborted) throw new Error('the test was cancelled');
+      });
+      if (this.#lab === lab) this.attempts = running.attempts;
+      return result;
+    } finally {
+      if (this.runningExam === running) this.runningExam = undefined;
+    }
   }
 
   cancelExam(): void {

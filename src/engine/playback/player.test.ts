@@ -61,3 +61,15 @@ test('recordings follow each other, show only recorded events, and stop on the l
   expect([...shown]).toEqual(['first', 'second']);
   expect(after(60_000)).toBe(moments.at(-1));
 });
+
+test('a player goes on where another has got to, but only in the same worlds', () => {
+  const early = playerOf('first');
+  early.after(1_500);
+  const { player } = playerOf('first', 'second');
+  player.resumeFrom(early.player);
+  expect(player.view.track?.position).toBe(1_500);
+
+  const other = new RecordingPlayer([new Recording({ trial: 'other' }, [...moments])], { now: () => 0 } as WallClock);
+  other.resumeFrom(early.player);
+  expect(other.view.track?.position).toBe(0);
+});

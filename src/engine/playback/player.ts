@@ -75,6 +75,13 @@ export class RecordingPlayer implements Playback {
     this.seek(this.recording.events.find((position) => position > this.#position) ?? this.recording.length);
   }
 
+  /** Goes on where another player is, if that shows the same worlds. */
+  resumeFrom(other: RecordingPlayer): void {
+    if (other.recording.moments !== this.recording.moments) return;
+    this.#position = other.#position;
+    this.#speed = other.#speed;
+  }
+
   skipToEnd(): void {
     this.#index = this.#recordings.length - 1;
     this.#position = this.recording.length;

@@ -2,6 +2,7 @@ import { observe } from '../../analysis/judge/observe';
 import { isContentRedefined } from '../../analysis/judge/redefinition';
 import type { Attempt } from '../../lab/grading/trial';
 import type { Engine } from '../engine';
+import type { RunningExam } from '../labs/lab-session';
 import type { Downtime } from '../ports';
 import { hasNotableEvent } from '../timeline/notable';
 import { authorTrial } from './author-trials';
@@ -12,6 +13,7 @@ import { RecordingPlayer } from './player';
 import { Recording } from './recording';
 
 const POLL_MS = 100;
+const FIRST_TRIAL = 'first trial';
 
 /** As the stage's client counts it. */
 function downtimeIn([first, ...later]: Moments): Downtime | null {
@@ -29,12 +31,39 @@ const hasFault = ({ actions, moments }: Attempt) =>
 
 const isInspection = (attempt: Attempt) => attempt.result.watchedMs === 0 && !attempt.scenario && !hasFault(attempt);
 
+/** It carries no verdict, since its promise may still be broken. */
+function firstTrialOf({ attempts, firstDerived }: RunningExam): Recording | undefined {
+  const attempt = attempts.find(hasFault);
+  const first = attempt ? { title: attempt.scenario ?? attempt.result.title, moments: attempt.moments } : firstDerived;
+  return first && new Recording({ trial: FIRST_TRIAL, title: first.title }, first.moments);
+}
+
 function answersOf(engine: Engine) {
   const { labSession, persistence } = engine;
   const { playback } = labSession;
   const player = playback instanceof RecordingPlayer ? playback : undefined;
   const copy = playback instanceof DebugCopy ? playback : undefined;
+  const isFirstTrial = player?.recording.name.trial === FIRST_TRIAL;
   return {
+    /** Answers once the running exam has a trial to show, or has ended. */
+    async firstTrialReady() {
+      while (labSession.runningExam && !firstTrialOf(labSession.runningExam))
+        await engine.options.wallClock.sleep(POLL_MS).done;
+    },
+    /** Plays that trial while the others run. Answers whether it does. */
+    async firstTrial() {
+      const recording = labSession.runningExam && firstTrialOf(labSession.runningExam);
+      if (!recording) return false;
+      engine.show(null);
+      labSession.show(new RecordingPlayer([recording], engine.options.wallClock));
+      return true;
+    },
+    showsFirstTrial: async () => isFirstTrial,
+    /** Answers whether it was still on the stage. */
+    async endFirstTrial() {
+      if (isFirstTrial) labSession.endPlayback();
+      return isFirstTrial;
+    },
     /** Plays the latest exam up to its first failure. Answers whether there is anything to play. */
     async finale() {
       const failed = labSession.attempts.find(({ result }) => result.verdict === 'failed');
@@ -48,7 +77,9 @@ function answersOf(engine: Engine) {
         ({ result, scenario, moments }) => new Recording({ trial: result.id, title: scenario, result }, moments),
       );
       const trials = attempts.map(({ result }) => result.id);
-      labSession.show(new RecordingPlayer(recordings, engine.options.wallClock, trials));
+      const finale = new RecordingPlayer(recordings, engine.options.wallClock, trials);
+      if (isFirstTrial) finale.resumeFrom(player);
+      labSession.show(finale);
       return true;
     },
     /** Plays how the student's faults met a goal by breaking the cluster. Answers whether they have. */

@@ -3,6 +3,7 @@ import type { World } from '../../world/world';
 import type { Lab } from '../format/model';
 import type { Evidence } from './evidence';
 import { grade, unmetRequiredGoals, worldToGrade } from './goals';
+import type { PassedTrial } from './promises';
 import { settle } from './settle';
 import { type Attempt, attemptTrial, type TrialResult } from './trial';
 
@@ -19,18 +20,25 @@ export interface ExamResult {
   readonly faults: readonly ExplainedTrial[];
 }
 
-export type ExamProgress = (done: number, of: number, attempt?: Attempt, tried?: Translated) => void | Promise<void>;
+export type ExamProgress = (done: number, of: number, attempt?: Attempt, tried?: PassedTrial) => void | Promise<void>;
 
 /**
  * Runs each trial on its own copy of the world, provided that all required goals are met. `progress` is called and
- * awaited after each trial, also a derived one, which lets the caller yield, or cancel by throwing.
+ * awaited after each trial, also a derived one, which lets the caller yield, or cancel by throwing. `release` is the one that
+ * a stored result was made with.
  */
-export async function runExam(lab: Lab, world: World, progress: ExamProgress = () => {}): Promise<ExamResult> {
+export async function runExam(
+  lab: Lab,
+  world: World,
+  progress: ExamProgress = () => {},
+  release?: string,
+): Promise<ExamResult> {
   const examined = await settle(lab, worldToGrade(world));
   if (unmetRequiredGoals(lab, await grade(lab, examined)).length > 0) return { passed: false, faults: [] };
   const faults: ExplainedTrial[] = [];
   for (const trial of lab.exam) {
     const attempt = await attemptTrial(trial, examined, {
+      release,
       progress: (tried) => progress(faults.length, lab.exam.length, undefined, tried),
     });
     faults.push(await explained(attempt));

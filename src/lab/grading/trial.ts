@@ -45,6 +45,13 @@ export interface Attempt {
 /** Wraps each action of a trial, so that the caller can inspect its result. */
 type ActionWrapper = (at: number, perform: () => ReturnType<typeof performAction>) => Promise<unknown>;
 
+interface TrialOptions {
+  readonly wrap?: ActionWrapper;
+  readonly progress?: TrialProgress;
+  /** The release that a stored result was made with. */
+  readonly release?: string;
+}
+
 /** How often expectations are checked, in simulated ms. */
 const POLL_MS = 500;
 
@@ -57,12 +64,12 @@ async function comparison(
   { id, title, noWorse, weaknesses, promise }: Trial,
   world: World,
   explains: boolean,
-  progress?: TrialProgress,
+  { progress, release }: TrialOptions = {},
 ): Promise<Attempt | undefined> {
   const compared =
     (promise && (await (await import('./promises')).judgePromise(promise, world, explains, progress))) ??
     (noWorse && (await (await import('./no-worse')).compareWithHealthy(noWorse, world, explains))) ??
-    (weaknesses && (await (await import('./weaknesses')).compareWithStart(weaknesses, world, explains)));
+    (weaknesses && (await (await import('./weaknesses')).compareWithStart(weaknesses, world, explains, release)));
   if (!compared) return undefined;
   const { isWorse, detail, scenario, moments, tried, actions = [] } = compared;
   const watchedMs = (moments.at(-1) as World).now - moments[0].now;
@@ -90,9 +97,9 @@ async function comparison(
 export async function attemptTrial(
   trial: Trial,
   world: World,
-  { wrap = (_, perform) => perform(), progress }: { wrap?: ActionWrapper; progress?: TrialProgress } = {},
+  { wrap = (_, perform) => perform(), ...options }: TrialOptions = {},
 ): Promise<Attempt> {
-  const compared = await comparison(trial, world, true, progress);
+  const compared = await comparison(trial, world, true, options);
   if (compared) return compared;
   const sandbox = new Sandbox(unwatched(world));
   const untouched = sandbox.world;

@@ -2,6 +2,7 @@ import { isIdle } from '../../../analysis/facts/clusters';
 import type { Baseline } from '../../../analysis/stress/baseline';
 import { Fork, isWorking } from '../../../analysis/stress/fork';
 import { entryOf } from '../../../kernel/records';
+import type { Pause } from '../../../kernel/runtime';
 import { type Harm, harmsIn, isOutage } from '../../../search/harm';
 import type { Translated } from '../../../text/translated';
 import type { Millis } from '../../../world/time';
@@ -19,9 +20,12 @@ export class Copy {
   /** The device that was last asked to fence each node. */
   readonly fenceDevices = new Map<string, string>();
   readonly #moments: [World, ...World[]];
+  readonly #pause: Pause | undefined;
   #actedAt: Millis;
 
-  constructor(baseline: Baseline) {
+  /** `pause` may throw to cancel the test, so a copy whose outcome is cached takes none. */
+  constructor(baseline: Baseline, pause?: Pause) {
+    this.#pause = pause;
     this.#moments = [baseline.world];
     this.#actedAt = baseline.world.now;
     this.fork = new Fork(baseline, (world, isNews) => this.#record(world, isNews));
@@ -53,6 +57,7 @@ export class Copy {
       if (entryOf(fork.world.machines, machine)?.power !== 'off')
         fork.inject({ kind: 'power', machine, action: 'off' });
     fork.look();
+    await this.#pause?.();
   }
 
   /** Whether nothing is under way, and nothing has happened for a while. */

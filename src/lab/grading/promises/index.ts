@@ -1,11 +1,12 @@
 /** Judges a promise. docs/reference/promises.md lists the trials that are derived for one. */
 import { unjudgedServices } from '../../../analysis/clients/coverage';
-import { type Baseline, baselineOf } from '../../../analysis/stress/baseline';
+import type { Baseline } from '../../../analysis/stress/baseline';
 import { Fork } from '../../../analysis/stress/fork';
 import { MistakeError } from '../../../text/mistake';
 import { joined, type Translated } from '../../../text/translated';
 import type { World } from '../../../world/world';
 import type { LabPromise } from '../../format/model';
+import { promiseBaseline } from '../check-baseline';
 import type { Comparison, Failure } from '../failure';
 import { unwatched } from '../invariants';
 import { unserved } from './claims';
@@ -13,8 +14,13 @@ import { MESSAGES } from './messages';
 import { selectorsOf, servicesNamed } from './services';
 import { Derivation, type DerivedTrial } from './trials';
 
-/** Awaited between the derived trials, with the one that has just passed. What it throws ends the test. */
-export type TrialProgress = (tried?: Translated) => void | Promise<void>;
+export interface PassedTrial {
+  readonly title: Translated;
+  readonly moments: DerivedTrial['moments'];
+}
+
+/** Awaited now and then, and with each derived trial that has passed. What it throws ends the test. */
+export type TrialProgress = (tried?: PassedTrial) => void | Promise<void>;
 
 /** A promise about something that isn't there, or that no client can observe, must not pass for lack of evidence. */
 function untestable(promise: LabPromise, baseline: Baseline): Failure | null {
@@ -66,7 +72,7 @@ export async function judgePromise(
   let shown: DerivedTrial | undefined;
   let outageSeconds = 0;
   try {
-    const baseline = await baselineOf(unwatched(world));
+    const baseline = await promiseBaseline(unwatched(world));
     const obstacle = untestable(promise, baseline);
     if (obstacle) return await broken({ steps: [], moments: [baseline.world] }, obstacle, explains);
     caveats.push(...blindSpots(baseline, promise.served ?? promise.keepsWrites));
@@ -75,8 +81,9 @@ export async function judgePromise(
       if (trial.failure) return await broken(trial, trial.failure, explains);
       shown ??= trial;
       outageSeconds = Math.max(outageSeconds, trial.outageSeconds ?? 0);
-      tried.push(MESSAGES.sequence(trial.steps));
-      await progress?.(tried.at(-1));
+      const title = MESSAGES.sequence(trial.steps);
+      tried.push(title);
+      await progress?.({ title, moments: trial.moments });
     }
   } catch (error) {
     if (!(error instanceof MistakeError)) throw error;

@@ -130,7 +130,7 @@ export class Derivation {
   /** Returns the state in which the trial ends. */
   async *#try(start: Start, kind: SingleKind, fault: DerivedFault, recovers = false): Trials<Start> {
     const promise = this.#promise;
-    const copy = new Copy(start.baseline);
+    const copy = new Copy(start.baseline, this.#pause);
     const { fork } = copy;
     if (!this.#holds(start, fault.machines)) this.#triedOnSpares.add(fault.title.en);
 

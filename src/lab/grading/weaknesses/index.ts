@@ -5,6 +5,7 @@
 
 import type { Baseline } from '../../../analysis/stress/baseline';
 import { weakMemoize } from '../../../kernel/memoize';
+import { isBefore, RELEASE } from '../../../kernel/release';
 import { joined } from '../../../text/translated';
 import type { World } from '../../../world/world';
 import { type Features, featuresOf, LAB_FORMAT } from '../../format/features';
@@ -17,7 +18,7 @@ import { unwatched } from '../invariants';
 import { lostAtBoot } from './cold-start';
 import { hungNodes } from './hung-nodes';
 import { killedServers } from './killed-servers';
-import { openFirewalls } from './open-firewalls';
+import { openFirewalls, openFirewallsIgnoringAgents } from './open-firewalls';
 import { missingSafeguards } from './safeguards';
 import { SEARCHES } from './searches';
 import { addedSince, isTolerated, type Search, type Weakness } from './weakness';
@@ -29,7 +30,12 @@ const NONE = {
   en: "The configuration was reviewed, and fencing and takeovers were tried where they apply. No new weakness was found that this lab doesn't allow.",
 };
 
-const EXPERIMENTS: readonly Search[] = [openFirewalls, killedServers, lostAtBoot, hungNodes];
+function searchesFor({ experiments }: Features, release = RELEASE): readonly Search[] {
+  if (!experiments) return SEARCHES;
+  // Earlier releases took fence_kdump's port for an unneeded one, and their results keep their grades.
+  const firewalls = isBefore(release, '0.13.0') ? openFirewallsIgnoringAgents : openFirewalls;
+  return [...SEARCHES, firewalls, killedServers, lostAtBoot, hungNodes];
+}
 
 /** Every attempt at a lab is compared with the same start. */
 const foundAtStart = weakMemoize((start: Baseline) => weakMemoize((search: Search) => search(start, () => true)));
@@ -39,11 +45,11 @@ async function* newWeaknesses(
   start: () => Promise<World>,
   world: World,
   tolerated: readonly Tolerance[],
-  { experiments }: Features,
+  searches: readonly Search[],
 ): AsyncGenerator<Weakness[]> {
   const baseline = await checkBaseline(unwatched(world));
   const matters: Parameters<Search>[1] = (subject) => !isTolerated(tolerated, subject, baseline.world);
-  for (const search of experiments ? [...SEARCHES, ...EXPERIMENTS] : SEARCHES) {
+  for (const search of searches) {
     const found = (await search(baseline, matters, unwatched(world))).filter(matters);
     if (found.length === 0) continue;
     const earlier = await checkBaseline(unwatched(await start()));
@@ -66,7 +72,7 @@ export async function weaknessesLeft(
   features = featuresOf({ format: LAB_FORMAT }),
 ): Promise<WeaknessId[]> {
   const ids = new Set<WeaknessId>();
-  for await (const found of newWeaknesses(async () => start, solved, tolerated, features))
+  for await (const found of newWeaknesses(async () => start, solved, tolerated, searchesFor(features)))
     for (const { id } of found) ids.add(id);
   return [...ids];
 }
@@ -75,12 +81,13 @@ export async function compareWithStart(
   { lab, tolerated }: NonNullable<Trial['weaknesses']>,
   world: World,
   explains: boolean,
+  release?: string,
 ): Promise<Comparison> {
   for await (const found of newWeaknesses(
     () => startOf(lab(), { seed: world.lab?.seed, tools: world.tools }),
     world,
     tolerated,
-    lab().features,
+    searchesFor(lab().features, release),
   )) {
     const shown = found.slice(0, SHOWN_MAX);
     const advice = new Map(shown.flatMap(({ id, advice }) => (advice ? [[id, advice]] : [])));

@@ -4,6 +4,7 @@ import { transientPortsOf } from '../../../agents/facts/needs';
 import { clustersOf } from '../../../analysis/facts/clusters';
 import { primitivesIn } from '../../../analysis/facts/primitives';
 import { withPermanentFirewall } from '../../../analysis/review/machines/after-boot';
+import type { Baseline } from '../../../analysis/stress/baseline';
 import { entryOf } from '../../../kernel/records';
 import { inPrefix } from '../../../network/addresses';
 import { firewallVerdict, type Packet, portMatches } from '../../../network/firewall';
@@ -28,14 +29,17 @@ const neededRanges = (world: World): string[] => [
   ...new Set([
     ...USUAL_RANGES,
     ...serviceRanges(null, USUAL_SERVICES.split(' ')),
-    ...clustersOf(world)
-      .flatMap(({ cib }) => primitivesIn(cib))
-      .flatMap(({ type, parameters }) => transientPortsOf(type, (name) => entryOf(parameters, name) ?? '')),
     ...Object.values(world.machines).flatMap(({ network }) =>
       network.sockets.map(({ port, protocol }) => `${port}/${protocol}`),
     ),
   ]),
 ];
+
+/** The ports on which configured agents listen only while they act. */
+const agentRanges = (world: World): string[] =>
+  clustersOf(world)
+    .flatMap(({ cib }) => primitivesIn(cib))
+    .flatMap(({ type, parameters }) => transientPortsOf(type, (name) => entryOf(parameters, name) ?? ''));
 
 const rangeOf = (ranges: readonly string[], { port, protocol }: Pick<Packet, 'port' | 'protocol'>) =>
   ranges.find((range) => portMatches(range, port, protocol));
@@ -72,8 +76,7 @@ function openPorts(machine: Machine, entrances: readonly Entrance[], needed: rea
   return (unnamed ? [unnamed] : admitted).map((packet) => openPort(machine.name, packet, rangeOf(named, packet)));
 }
 
-export const openFirewalls: Search = async ({ world, observation }) => {
-  const needed = neededRanges(world);
+function openBeyond(needed: readonly string[], { world, observation }: Baseline): Weakness[] {
   return Object.values(world.machines).flatMap((machine) => {
     if (machine.power !== 'running' || !machine.network.firewall) return [];
     const uplink = routeTo(world, machine, STRANGER)?.nic;
@@ -88,4 +91,10 @@ export const openFirewalls: Search = async ({ world, observation }) => {
     const found = [machine, withPermanentFirewall(machine)].flatMap((each) => openPorts(each, entrances, needed));
     return found.filter(({ key }, at) => found.findIndex((other) => other.key === key) === at);
   });
-};
+}
+
+export const openFirewalls: Search = async (baseline) =>
+  openBeyond([...neededRanges(baseline.world), ...agentRanges(baseline.world)], baseline);
+
+export const openFirewallsIgnoringAgents: Search = async (baseline) =>
+  openBeyond(neededRanges(baseline.world), baseline);

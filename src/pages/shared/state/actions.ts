@@ -74,9 +74,11 @@ export const act = {
     const run = async () => {
       const examining = engine().ask('lab.exam', null);
       const { actions } = engine();
-      const [result, { playFinale }] = await Promise.all([examining, import('../../student/finale/play-finale')]);
-      // A student who has gone on working meanwhile needs to see their own cluster.
-      if (own === examNumber && engine().actions === actions) await playFinale(result.passed, revealTopology);
+      const isWatching = () => own === examNumber && engine().actions === actions;
+      const playing = import('../../student/finale/play-finale').then(({ playExam }) =>
+        playExam(examining, { isWatching, showStage: revealTopology, showLab: () => revealLab(true) }),
+      );
+      const [result] = await Promise.all([examining, playing]);
       show({ state: 'done', result });
     };
     show({ state: 'running', done: 0, of: 0 });
