@@ -136,6 +136,14 @@ hints:
     diagnosis: {ko: systemd가 시작한 httpd가 80번 포트를 먼저 차지합니다., en: An httpd that systemd starts takes port 80 before the cluster can.}
     command: {machine: $node, type: systemctl disable --now httpd}
   - goal: prepared
+    each: *nodes
+    when: file('$node', '/etc/fstab').contains('/var/www/html')
+    nudge: {ko: $node의 /etc/fstab을 읽어 봅니다., en: Read /etc/fstab on $node.}
+    diagnosis:
+      ko: 클러스터가 활성화하는 볼륨은 부팅할 때 없으므로, fstab에 적으면 부팅이 멈춥니다.
+      en: A volume that the cluster activates is missing at boot, so its line in fstab stops the boot.
+    command: {machine: $node, type: sed -i '/\/var\/www\/html/d' /etc/fstab}
+  - goal: prepared
     when: >-
       file('node1', '/etc/httpd/conf.d/server-status.conf') != '<Location /server-status>\nSetHandler server-status\nRequire local\n</Location>\n'
     nudge: {ko: node1과 node2의 /etc/httpd/conf.d를 비교합니다., en: Compare /etc/httpd/conf.d on node1 and node2.}
