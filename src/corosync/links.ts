@@ -198,9 +198,9 @@ function probeLink(
   if (back.remoteAddress !== link.localAddress || link.remoteAddress !== back.localAddress) {
     return { passes: false, sends: false, refused: false };
   }
-  const answer = connect(world, other.name, back.remoteAddress, settings.port, 'udp', flow);
   // Stateful firewalls admit replies, so the link works if either side accepts new packets.
-  const way = there.kind === 'connected' ? there : answer;
+  const way =
+    there.kind === 'connected' ? there : connect(world, other.name, back.remoteAddress, settings.port, 'udp', flow);
   const right = there.kind === 'connected' ? other.name : machine.name;
   const passes = way.kind === 'connected' && way.machine === right && way.latencyMs < settings.pingTimeout;
   const sends =

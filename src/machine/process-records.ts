@@ -1,3 +1,4 @@
+import { isDraft, original, peek, plain } from '../kernel/plain';
 import type { Machine } from '../world/machine';
 import type { ProcessRecord } from '../world/unit';
 
@@ -14,4 +15,11 @@ export function recordsOf(processes: Machine['processes']): readonly ProcessReco
     lists.set(processes, list);
   }
   return list;
+}
+
+/** The processes of a possible draft, read-only. The list is cached unless the transaction has changed them. */
+export function processesOf(machine: Machine): readonly ProcessRecord[] {
+  const processes = plain(peek(machine, 'processes'));
+  const isUnchanged = isDraft(machine) && processes === original(machine).processes;
+  return isUnchanged ? recordsOf(processes) : Object.values(processes);
 }

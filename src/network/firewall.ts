@@ -1,3 +1,4 @@
+import { plain } from '../kernel/plain';
 import { entryOf } from '../kernel/records';
 import type { Machine } from '../world/machine';
 import type { FirewallPolicy, FirewallService, FirewallState, FirewallZone } from '../world/network';
@@ -85,7 +86,7 @@ export function zoneOf(state: FirewallState, interfaceName: string, source: stri
 
 /** Verdict of the machine's firewall, if one runs, on a new connection that comes in from another machine. */
 export function firewallVerdict(machine: Machine, packet: Packet): FirewallVerdict {
-  const state = machine.network.firewall;
+  const state = plain(machine.network.firewall);
   if (!state || state.flushed) return 'accept';
   if (state.panic) return 'drop';
   const name = zoneOf(state, packet.interface, packet.source);
@@ -99,7 +100,7 @@ export function firewallVerdict(machine: Machine, packet: Packet): FirewallVerdi
 
 /** Returns firewalld's verdict on an outgoing connection. Only policies filter outgoing traffic. */
 export function outgoingVerdict(machine: Machine, packet: Packet): FirewallVerdict {
-  const state = machine.network.firewall;
+  const state = plain(machine.network.firewall);
   if (!state || state.flushed) return 'accept';
   if (state.panic) return 'drop';
   const policies = policiesBetween(state, 'HOST', zoneOf(state, packet.interface, packet.destination));
@@ -226,7 +227,7 @@ export interface Redirection {
 
 /** Returns the port forwarding that applies to a new incoming connection, if any. */
 export function redirectionOf(machine: Machine, packet: Packet): Redirection | null {
-  const state = machine.network.firewall;
+  const state = plain(machine.network.firewall);
   const zone = state && entryOf(state.zones, zoneOf(state, packet.interface, packet.source));
   if (!state || !zone || state.panic || packet.protocol === 'icmp') return null;
   for (const text of zone.forwardPorts ?? []) {

@@ -95,8 +95,9 @@ export class Simulation {
 export function withoutSessions(world: World): World {
   const machines = Object.fromEntries(
     Object.entries(world.machines).map(([name, machine]) => {
+      if (!Object.values(machine.processes).some(({ session }) => session)) return [name, machine];
+
       const kept = Object.entries(machine.processes).filter(([, process]) => !process.session);
-      if (kept.length === Object.keys(machine.processes).length) return [name, machine];
       const logins = machine.logins.map((login) => (login.until === null ? { ...login, until: world.now } : login));
       const processes = Object.fromEntries(kept);
       const isOpen = ({ pid }: { pid: number }) => machine.processes[pid]?.session !== true;

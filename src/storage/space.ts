@@ -1,4 +1,4 @@
-import { peek, plain } from '../kernel/plain';
+import { isDraft, original, peek, plain } from '../kernel/plain';
 import { entryOf } from '../kernel/records';
 import { byteLength } from '../machine/bytes';
 import { FileError, peekInode, readFileIfThere, volumeAt, writeFile } from '../machine/files';
@@ -128,9 +128,10 @@ export function usage(given: Machine, mounts: readonly Mount[], mount: Mount, is
 function systemFootprint(machine: Machine, mounts: readonly Mount[], path: string, isSettled: boolean): Footprint {
   const own = mounts.filter(({ target }) => !graftAt(machine, target));
   const whole = mountOf(own, path);
+  const unmounted = { ...machine, mounts: [] };
   const at = ({ target }: Mount) => {
     if (target === '/') return [footprintOf(machine, isSettled)];
-    const inode = peekInode({ ...machine, mounts: [] }, target);
+    const inode = peekInode(unmounted, target);
     return inode ? [measure(inode, isSettled)] : [];
   };
   return sum(own.filter((other) => parentMount(own, other) === whole).flatMap(at), -1, whole && at(whole)[0]);
@@ -157,6 +158,9 @@ export function reserve(
 
 /** Returns the free bytes of the file system that contains a path; null for pseudo file systems such as proc. */
 export function spaceLeft(machine: Machine, path: string): number | null {
+  // Once the tree from before the transaction is cached, only what has changed since is measured.
+  if (isDraft(machine)) footprintOf(original(machine), true);
+
   const view = plain(machine);
   const mounts = mountTable(view);
   const mount = mountOf(mounts, path);

@@ -7,6 +7,12 @@ export const mountWatcher = watcher({ kind: 'mounted-twice', find: mountedTwice 
 
 /** Finds non-cluster file systems that several machines have mounted read-write from the same disk. */
 function mountedTwice(world: World): Found[] {
+  // Reading the disks is slow, and most clusters have no two mounts that could conflict.
+  const mounted = Object.values(world.machines).flatMap(({ volumes = {} }) =>
+    Object.values(volumes).filter(({ nfs }) => !nfs),
+  );
+  if (mounted.length < 2 || mounted.every(({ coherent }) => coherent)) return [];
+
   const writers = Object.values(world.machines)
     .filter(isUp)
     .flatMap((machine) =>

@@ -1,3 +1,4 @@
+import { changedMachines } from '../../kernel/changed-machines';
 import { cancelEvent, type EventHandlers, isPending, schedule } from '../../kernel/events';
 import type { Reaction } from '../../kernel/kernel';
 import { plain } from '../../kernel/plain';
@@ -80,8 +81,7 @@ function awaitLease(share: Share): void {
 }
 
 /** Calls whoever has a share's address now. A client's shares of one server use one connection. */
-function callerIn(world: World): (share: Share) => Answer | Silence {
-  const snapshot = plain(world);
+function callerIn(world: World, snapshot: World): (share: Share) => Answer | Silence {
   const answers = new Map<string, Answer | Silence>();
   return ({ machine, nfs: { address, port } }) => {
     const key = `${machine.name} ${address} ${port}`;
@@ -90,6 +90,17 @@ function callerIn(world: World): (share: Share) => Answer | Silence {
     return typeof answer === 'string'
       ? answer
       : { ...answer, server: entryOf(world.machines, answer.server.name) as Machine };
+  };
+}
+
+/** Says whether a share's lock manager answers. A client's shares of one server get the same answer. */
+function lockdCheckerIn(snapshot: World): (share: Share) => boolean {
+  const answers = new Map<string, Answer | Silence>();
+  return ({ machine, nfs: { address } }) => {
+    const key = `${machine.name} ${address}`;
+    const answer = answers.get(key) ?? callProgram(snapshot, machine.name, address, 'nlockmgr');
+    answers.set(key, answer);
+    return typeof answer !== 'string';
   };
 }
 
@@ -140,10 +151,11 @@ function send({ world, server, path, entry, volume, nfs }: Served): void {
   delete volume.dirty;
 }
 
-function receive({ world, machine, server, exports, path, entry, volume, nfs }: Served): void {
+function receive(share: Served, hasLockd: (share: Share) => boolean): void {
+  const { server, exports, path, entry, volume, nfs } = share;
   const { awaited = [], awaitsLocks } = server.nfsd ?? {};
   const isOld = nfs.version === '3';
-  const hasNoLockd = isOld && typeof callProgram(world, machine.name, nfs.address, 'nlockmgr') === 'string';
+  const hasNoLockd = isOld && !hasLockd(share);
   if (awaited.length > 0 && !isOld) nfs.holds = 'open';
   else if (!nfs.hasLocalLocks && (awaited.length > 0 || awaitsLocks || hasNoLockd)) nfs.holds = 'lock';
 
@@ -168,13 +180,17 @@ function exchange(world: World, before: World): void {
       entryOf(before.machines[machine.name]?.volumes, device) ?? {};
     nfs.base = { root, links };
   }
-  const call = callerIn(world);
+
+  // Nothing below changes the network, so one snapshot answers all calls.
+  const snapshot = plain(world);
+  const call = callerIn(world, snapshot);
+  const hasLockd = lockdCheckerIn(snapshot);
   const served = shares.flatMap((share) => contact(share, call(share)));
   for (const share of served) {
     completeReclaim(share, share.nfs, share.server);
     send(share);
   }
-  for (const share of served) receive(share);
+  for (const share of served) receive(share, hasLockd);
 }
 
 function hasServerChanged(then: Machine | undefined, now: Machine | undefined, path: string): boolean {
@@ -191,9 +207,14 @@ function hasServerChanged(then: Machine | undefined, now: Machine | undefined, p
   return then.root !== now.root && [ETAB, path].some((each) => peekInode(then, each) !== peekInode(now, each));
 }
 
+const hasSameFiles = (then: Machine, now: Machine): boolean =>
+  then.root === now.root && then.fileLocks === now.fileLocks && !hasServerChanged(then, now, '/');
+
 /** A share's volume mirrors a directory of its server: whatever changes either, or the way between them, is passed on at once. */
 export const mirroring: Reaction = {
   concerns(before, after) {
+    if (changedMachines(before, after).every(({ old, now }) => old && hasSameFiles(old, now))) return false;
+
     for (const name in after.machines) {
       const { volumes, fileLocks } = entryOf(after.machines, name) as Machine;
       for (const device in volumes) {

@@ -1,3 +1,4 @@
+import { plain } from '../../kernel/plain';
 import { randomInteger } from '../../kernel/random';
 import { traceRefused } from '../../kernel/trace';
 import { type Connection, connect } from '../../network/reach';
@@ -40,8 +41,12 @@ export function registrations(
   );
 }
 
-export const offers = (machine: Machine, program: string) =>
-  registrations(machine).some((each) => each.program === program);
+const socketsFor = ({ network }: Machine, program: string): ListeningSocket[] =>
+  plain(network).sockets.filter(
+    ({ rpc, address }) => address !== '::' && rpc?.some((each) => each.program === program),
+  );
+
+export const offers = (machine: Machine, program: string) => socketsFor(machine, program).length > 0;
 
 export interface Answer {
   readonly server: Machine;
@@ -64,7 +69,7 @@ export function callAt(
   const way = connect(world, from, address, port, protocol);
   if (way.kind !== 'connected') return way.kind;
   const server = world.machines[way.machine];
-  const isThere = server && registrations(server).some((each) => each.program === program && each.port === port);
+  const isThere = server && socketsFor(server, program).some((each) => each.port === port);
   return isThere ? { server, source: way.source, port } : 'timeout';
 }
 
@@ -78,7 +83,7 @@ export function callProgram(
 ): Answer | Silence {
   const mapper = callAt(world, from, address, 'portmapper', RPCBIND_PORT, protocol);
   if (typeof mapper === 'string') return mapper;
-  const found = registrations(mapper.server).findLast((each) => each.program === program && each.protocol === protocol);
+  const found = socketsFor(mapper.server, program).findLast((each) => each.protocol === protocol);
   if (!found) traceRefused('listener.unregistered', mapper.server.name, program);
   return found ? callAt(world, from, address, program, found.port, protocol) : 'unregistered';
 }

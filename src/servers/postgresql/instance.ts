@@ -1,7 +1,8 @@
 import { cancelEvent, isPending, schedule } from '../../kernel/events';
-import { peek, plain } from '../../kernel/plain';
+import { plain } from '../../kernel/plain';
 import { entryOf } from '../../kernel/records';
 import { logTo } from '../../machine/log';
+import { processesOf } from '../../machine/process-records';
 import { addProcess, commandName } from '../../machine/systemd/processes';
 import { killProcess } from '../../machine/units';
 import type { Machine } from '../../world/machine';
@@ -144,7 +145,7 @@ export class Instance {
   /** The process id of the worker whose title starts like this; 0 if there is none. */
   findWorker(title: string): number {
     const start = this.#command(title);
-    const processes = Object.values(plain(peek(this.machine, 'processes')));
+    const processes = processesOf(this.machine);
     return processes.find(({ ppid, command }) => ppid === this.#server.pid && command.startsWith(start))?.pid ?? 0;
   }
 

@@ -1,9 +1,11 @@
 // Streaming has no heartbeat. It advances when a server writes, when the network changes and when a timer ends.
+
 import { changedMachines } from '../../kernel/changed-machines';
 import { type EventHandlers, schedule } from '../../kernel/events';
 import type { Reaction } from '../../kernel/kernel';
 import { weakMemoize } from '../../kernel/memoize';
 import { exists, normalizePath, removeFileIfThere } from '../../machine/files';
+import { recordsOf } from '../../machine/process-records';
 import { checkEstablished } from '../../network/reach';
 import type { Link, Sender, StreamEnd } from '../../world/database';
 import type { Machine } from '../../world/machine';
@@ -143,7 +145,7 @@ export function finishStreaming(instance: Instance): void {
 export const handlers: EventHandlers = { 'postgres.wake': replicate, 'connectivity.changed': replicate };
 
 const workerStates = weakMemoize((processes: Machine['processes']) =>
-  Object.values(processes)
+  recordsOf(processes)
     .filter(({ command }) => command.startsWith('postgres: ') && / wal(sender|receiver)/.test(command))
     .map(({ pid, state }) => pid + state)
     .join(),
@@ -153,7 +155,8 @@ const workerStates = weakMemoize((processes: Machine['processes']) =>
 export const workerWatcher: Reaction = {
   concerns: (before, after) =>
     changedMachines(before, after).some(
-      ({ old, now }) => old && workerStates(old.processes) !== workerStates(now.processes),
+      ({ old, now }) =>
+        old && old.processes !== now.processes && workerStates(old.processes) !== workerStates(now.processes),
     ),
   react: (world) => schedule(world, 1, 'postgres.wake', {}, { key: 'postgres.wake' }),
 };

@@ -1,3 +1,4 @@
+import { plain } from '../../kernel/plain';
 import { entryOf } from '../../kernel/records';
 import { peekInode, realPath } from '../../machine/files';
 import { isAddress } from '../../network/addresses';
@@ -35,7 +36,7 @@ export function dial(world: World, from: string, kind: Dialect, host: string, po
   const found = isAddress(host) ? ({ kind: 'found', addresses: [host] } as const) : lookup(world, from, host);
   if (found.kind !== 'found') return { failure: found.kind === 'unknown' ? 'unknown-name' : 'no-name-server' };
   const address = found.addresses.find((each) => !each.includes(':')) ?? found.addresses[0] ?? host;
-  const way = connect(world, from, address, port, 'tcp');
+  const way = connect(plain(world), from, address, port, 'tcp');
   if (way.kind !== 'connected') return { failure: way.kind, address };
   const machine = world.machines[way.machine];
   const { pid = 0 } =
@@ -49,8 +50,9 @@ export function peerOf<S extends Server>(world: World, link: Link): { machine: M
   const machine = world.machines[link.machine];
   const server = machine?.boot === link.boot && serversOn<S>(machine, link.kind).find(({ pid }) => pid === link.pid);
   if (machine?.power === 'running' && !server) return undefined;
-  const port = machine?.network.sockets.find(({ pid, protocol }) => pid === link.pid && protocol === 'tcp')?.port ?? 0;
-  const way = link.address === undefined ? undefined : checkEstablished(world, link.from, link.address, port);
+  const port =
+    plain(machine?.network)?.sockets.find(({ pid, protocol }) => pid === link.pid && protocol === 'tcp')?.port ?? 0;
+  const way = link.address === undefined ? undefined : checkEstablished(plain(world), link.from, link.address, port);
   if (way && way.kind !== 'connected') throw new StalledError();
   if (!machine || !server || (way && way.machine !== link.machine)) return undefined;
   if (machine.processes[link.pid]?.state === 'T') throw new StalledError();

@@ -1,6 +1,5 @@
 import { recover } from '../../kernel/expected-errors';
 import { weakMemoize } from '../../kernel/memoize';
-import { peek, plain } from '../../kernel/plain';
 import { entryOf } from '../../kernel/records';
 import type { DaemonBehaviour } from '../../machine/daemon';
 import {
@@ -15,6 +14,7 @@ import {
   writeFile,
 } from '../../machine/files';
 import { holdLogs } from '../../machine/held-files';
+import { processesOf } from '../../machine/process-records';
 import { noticePortLabel } from '../../machine/selinux/ports';
 import { commandName } from '../../machine/systemd/processes';
 import { serviceExited } from '../../machine/units';
@@ -52,9 +52,9 @@ export const serverIn = weakMemoize(
 );
 
 export function serversOn<S extends Server>(machine: Machine, kind: Dialect): S[] {
-  return Object.values(plain(peek(machine, 'processes'))).flatMap(({ daemon }) =>
-    daemon?.kind === kind && daemon.memory ? [serverIn(daemon) as S] : [],
-  );
+  return processesOf(machine)
+    .filter(({ daemon }) => daemon?.kind === kind && daemon.memory)
+    .map(({ daemon }) => serverIn(daemon as DaemonPart) as S);
 }
 
 export function remember<S extends Server>(machine: Machine, kind: Dialect, server: S): void {

@@ -1,3 +1,4 @@
+import { memoize } from '../../kernel/memoize';
 import { bytesOf, textOf } from '../../machine/bytes';
 import { fault } from './errors';
 
@@ -52,8 +53,11 @@ const address = { tick: 0, invoke: 0, out: 0 };
 let loading: Promise<void> | undefined;
 let current: Scratch | undefined;
 
+const exportOf = memoize((name: string) => library[`sqlite3_${name}`]);
+const encoder = new TextEncoder();
+
 function c<T = number>(name: string, ...values: (number | bigint)[]): T {
-  return (library[`sqlite3_${name}`] as (...values: unknown[]) => T)(...values);
+  return (exportOf(name) as (...values: unknown[]) => T)(...values);
 }
 
 const wordAt = (pointer: number) => new DataView(memory.buffer).getInt32(pointer, true);
@@ -64,11 +68,17 @@ function textAt(pointer: number, length?: number): string {
 }
 
 function withText<T>(text: string, use: (pointer: number, length: number) => T): T {
-  const bytes = bytesOf(`${text}\0`);
-  const pointer = c('malloc', bytes.length) || fault('interrupted');
-  new Uint8Array(memory.buffer).set(bytes, pointer);
+  // ASCII, whose size is known, is written straight into SQLite's memory.
+  const bytes = /[\u0080-\uffff]/.test(text) ? bytesOf(text) : undefined;
+  const { length } = bytes ?? text;
+  const pointer = c('malloc', length + 1) || fault('interrupted');
+  const target = new Uint8Array(memory.buffer, pointer, length + 1);
+  if (bytes) target.set(bytes);
+  else encoder.encodeInto(text, target);
+  target[length] = 0;
+
   try {
-    return use(pointer, bytes.length - 1);
+    return use(pointer, length);
   } finally {
     c('free', pointer);
   }
@@ -81,11 +91,17 @@ function grow(bytes: number): number {
   return 1;
 }
 
+/** `Uint8Array.from` would first make an array of nearly a million strings. */
+function bytesOfDataUrl(url: string) {
+  const text = atob(url.slice(url.indexOf(',') + 1));
+  const bytes = new Uint8Array(text.length);
+  for (let at = 0; at < text.length; at++) bytes[at] = text.charCodeAt(at);
+  return bytes;
+}
+
 async function load(): Promise<void> {
   const { default: url } = await import('@sqlite.org/sqlite-wasm/sqlite3.wasm?url&inline');
-  const module = await WebAssembly.compile(
-    Uint8Array.from(atob(url.slice(url.indexOf(',') + 1)), (byte) => byte.charCodeAt(0)),
-  );
+  const module = await WebAssembly.compile(bytesOfDataUrl(url));
   memory = new WebAssembly.Memory({ initial: 128, maximum: MOST_PAGES });
   const refused = (answer: number) =>
     Object.fromEntries(WebAssembly.Module.imports(module).map(({ name }) => [name, () => answer]));
@@ -121,6 +137,8 @@ export const charge = (steps: number) => current?.charge(steps);
 export class Scratch {
   readonly #handle: number;
   readonly #functions: SqlFunction[] = [];
+  /** The functions that no statement has named so far. */
+  readonly #unregistered = new Map<string, SqlFunction>();
   #steps = 0;
   /** What one of our functions threw: it mustn't unwind through C. */
   #thrown: unknown;
@@ -143,12 +161,23 @@ export class Scratch {
   }
 
   define(name: string, work: SqlFunction): void {
-    const index = this.#functions.push(work) - 1;
-    withText(name, (text) => c('create_function', this.#handle, text, -1, UTF8, index, address.invoke, 0, 0));
+    this.#unregistered.set(name.toLowerCase(), work);
+  }
+
+  /** Registering all of a server's functions would take longer than most statements do. */
+  #registerFunctionsIn(sql: string): void {
+    const words = sql.toLowerCase();
+    for (const [name, work] of this.#unregistered) {
+      if (!words.includes(name)) continue;
+      this.#unregistered.delete(name);
+      const index = this.#functions.push(work) - 1;
+      withText(name, (text) => c('create_function', this.#handle, text, -1, UTF8, index, address.invoke, 0, 0));
+    }
   }
 
   /** Runs the first statement of a text, with `?` standing for `parameter`. Throws SqliteError and SqlError. */
   run(sql: string, parameter?: string): Rows {
+    this.#registerFunctionsIn(sql);
     const prepared = withText(sql, (text, length) => c('prepare_v2', this.#handle, text, length, address.out, 0));
     if (prepared !== 0) this.#fail(prepared, sql);
     const statement = wordAt(address.out);

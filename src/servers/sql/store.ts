@@ -157,13 +157,15 @@ export class Store {
   }
 
   #freeSpace(): number {
-    const machine = plain(this.machine);
-    return Math.min(charactersLeft(machine), spaceLeft(machine, this.root) ?? Number.POSITIVE_INFINITY);
+    const { machine } = this;
+    return Math.min(charactersLeft(plain(machine)), spaceLeft(machine, this.root) ?? Number.POSITIVE_INFINITY);
   }
 
   /** The mounted volume that the directory lies on. */
   #site() {
     const { world, machine } = this;
+    if (!machine.volumes) return undefined;
+
     for (let path = this.root; path !== '/'; path = parentPath(path)) {
       const graft = machine.mounts?.findLast(({ target }) => target === path);
       const id = volumeAt(machine, path)?.id;

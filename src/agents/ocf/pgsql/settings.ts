@@ -1,8 +1,12 @@
 /** The parameters of pgsql, and the files that follow from them. It loads no server, so the analysis can read it too. */
+import { weakMemoize } from '../../../kernel/memoize';
 import type { AgentCall } from '../../../pacemaker/executor/agent';
 import { parametersOf } from '../database';
 
-export function settingsOf({ machine, parameters: given }: Pick<AgentCall, 'machine' | 'parameters'>) {
+/** One action asks for them many times. */
+export const settingsOf = weakMemoize(readSettings);
+
+function readSettings({ machine, parameters: given }: Pick<AgentCall, 'machine' | 'parameters'>) {
   // A rehearsal has masked the values that may be secrets, and sets its database up for the defaults.
   const parameters = machine.standIns
     ? Object.fromEntries(Object.entries(given).filter(([, value]) => !value.includes('****')))
