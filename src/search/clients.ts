@@ -1,31 +1,16 @@
-import { Edition } from '../analysis/clients/edition';
+import { LATEST_EDITION } from '../analysis/clients/edition';
 import { Workload } from '../analysis/clients/workload';
 import { type Observation, observe } from '../analysis/judge/observe';
 import type { Service } from '../analysis/judge/services';
 import type { Runtime } from '../kernel/runtime';
-import type { WorldCopy } from '../network/clients';
 import type { World } from '../world/world';
 import type { Harm } from './harm';
-
-/** Sessions keep the copy that they were opened with, so all forks share one, and point it at their own world. */
-class SharedCopy implements WorldCopy {
-  constructor(public runtime: Runtime) {}
-
-  get world(): World {
-    return this.runtime.world;
-  }
-
-  transact<R>(change: (draft: World) => R): R {
-    return this.runtime.transact(change);
-  }
-}
 
 const served = ({ services }: Observation) =>
   services.flatMap(({ service, isUp, missing }) => (isUp && missing === null && !service.isDisabled ? service : []));
 
 /** The clients of a run and all that they have been told. Like a world, it is never changed. */
 export interface Clients {
-  readonly copy: SharedCopy;
   /** The services that worked when they connected. */
   readonly expected: readonly Service[];
   readonly workload: Workload;
@@ -33,10 +18,9 @@ export interface Clients {
 }
 
 export function connect(runtime: Runtime, before?: Observation): Clients {
-  const copy = new SharedCopy(runtime);
   const observation = observe(runtime.world, before);
   const expected = served(observation);
-  return { copy, expected, observation, workload: new Workload(copy, observation, expected, Edition.Sessions) };
+  return { expected, observation, workload: new Workload(runtime, observation, expected, LATEST_EDITION) };
 }
 
 export const looked = (clients: Clients, world: World): Clients => ({
@@ -47,8 +31,7 @@ export const looked = (clients: Clients, world: World): Clients => ({
 /** Each client writes once, and reads back all that it has written. */
 export function written(before: Clients, runtime: Runtime): Clients {
   const clients = looked(before, runtime.world);
-  const workload = clients.workload.fork(clients.observation);
-  clients.copy.runtime = runtime;
+  const workload = clients.workload.fork(runtime, clients.observation);
   workload.use(clients.observation);
   return { ...clients, workload };
 }

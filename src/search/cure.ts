@@ -1,11 +1,10 @@
 /** Finds the cause of a harm by trying cures. One that only moves the window is none, so every moment is tried again. */
 import { afterCures, commandsOf } from '../analysis/causes/cure';
+import { hasSideEffect } from '../analysis/causes/recheck';
 import { weaknessesOf } from '../analysis/causes/weaknesses';
 import type { Cause } from '../analysis/diagnosis/cause';
 import { distinctBy } from '../analysis/review/rule';
 import type { Baseline } from '../analysis/stress/baseline';
-import { runScenario } from '../analysis/stress/run';
-import { scenariosOf } from '../analysis/stress/scenarios';
 import type { Millis } from '../world/time';
 import { chanceOf } from './chance';
 import { Explorer, type States } from './explorer';
@@ -22,7 +21,11 @@ const SHIFT_MAX_MS = 30_000;
 
 interface Cure extends Pick<SearchFinding, 'cause' | 'suspect'> {
   readonly cured: Explorer;
+  readonly suspectKey?: string;
 }
+
+/** Suspects with the same commands are one, however they are worded. */
+const keyOfCure = (suspect: Cause): string => JSON.stringify(commandsOf(suspect));
 
 export interface CureTrial {
   readonly suspect: Cause;
@@ -54,7 +57,11 @@ export async function tryCure(
   const after = await afterCures(baseline, [suspect]);
   if (!after || addsWeakness(baseline, after)) return NO_CURE;
   const verdict = await harmlessSchedules(new Explorer(after, pause), lead, harm, window);
-  return verdict.schedules === 0 || (isOutage(harm) && (await bearsLess(baseline, after))) ? NO_CURE : verdict;
+  if (verdict.isAll) return (await hasSideEffect(baseline, after, { pause })) ? NO_CURE : verdict;
+  if (verdict.schedules === 0 || !isOutage(harm)) return verdict;
+
+  // A mere suspect is shown without commands. Still, it must not trade a rare outage for a common one.
+  return (await hasSideEffect(baseline, after, { kinds: ['split', 'power-off'], pause })) ? NO_CURE : verdict;
 }
 
 export async function findCure(
@@ -66,7 +73,7 @@ export async function findCure(
 ): Promise<Cure | undefined> {
   const partial: Cause[] = [];
   const curable = suspects.filter((each) => commandsOf(each).length > 0);
-  const trials = distinctBy(curable, (each) => JSON.stringify(commandsOf(each)))
+  const trials = distinctBy(curable, keyOfCure)
     .slice(0, SUSPECTS_MAX)
     .map((suspect) => ({ suspect, lead, harm, window }));
   const curedOf = async (suspect: Cause) =>
@@ -86,7 +93,8 @@ export async function findCure(
   const before = await harmfulMs(explorer, lead, harm);
   for (const suspect of partial) {
     const cured = await curedOf(suspect);
-    if (2 * (await harmfulMs(cured, lead, harm)) < before) return { suspect: suspect.text, cured };
+    if (2 * (await harmfulMs(cured, lead, harm)) < before)
+      return { suspect: suspect.text, suspectKey: keyOfCure(suspect), cured };
   }
   return undefined;
 }
@@ -94,16 +102,6 @@ export async function findCure(
 /** Some settings are there for a reason that the lead's faults don't show. */
 const addsWeakness = (before: Baseline, after: Baseline) =>
   weaknessesOf(after).some(({ kind }) => weaknessesOf(before).every((known) => known.kind !== kind));
-
-/** Whether a cure trades a rare outage for a common one, as the removal of a fence delay does. */
-async function bearsLess(before: Baseline, after: Baseline): Promise<boolean> {
-  for (const scenario of scenariosOf(after, { kinds: ['split', 'power-off'] })) {
-    const fails = async (each: Baseline) =>
-      (await runScenario(each, scenario, { explain: false })).verdict === 'failed';
-    if ((await fails(after)) && !(await fails(before))) return true;
-  }
-  return false;
-}
 
 /** For how much of the recovery the second action does the harm. */
 async function harmfulMs(explorer: Explorer, lead: Lead, { kind }: Harm): Promise<Millis> {

@@ -1,33 +1,19 @@
 /** Losing more than the design can bear is no finding. What it can bear is found by trying, with time between the losses. */
+
 import { holderOf } from '../analysis/judge/roles';
 import type { Baseline } from '../analysis/stress/baseline';
 import { storageServers } from '../analysis/stress/topology';
-import { weakMemoizeBy } from '../kernel/memoize';
 import { votersOf } from './faults';
 import { type Harm, isOutage, nodesOf } from './harm';
-import { type Outcome, Run } from './run';
-import { isBrief, type Pair, type SearchFault, type Step } from './schedule';
+import type { Outcome } from './run';
+import { isBrief, type Pair, type SearchFault } from './schedule';
+import { spacedOut } from './spaced-out';
 
 /** These last until somebody repairs them. Fencing or a restart ends the others. */
 const LASTING = ['power-off', 'isolate', 'split', 'link', 'storage-path', 'quorum-device'];
 
 /** The others pass by themselves and cost no node, so they excuse nothing. */
 const isLoss = (fault: SearchFault) => !isBrief(fault) && fault.kind !== 'quorum-device-reset';
-
-/** How it ends if the cluster has settled before each fault. */
-const spacedOut = weakMemoizeBy(
-  async (baseline: Baseline, faults: readonly SearchFault[]): Promise<Outcome> => {
-    const run = new Run(baseline);
-    const steps: Step[] = [];
-    let outcome: Outcome = { harms: [], quorate: [] };
-    for (const action of faults) {
-      steps.push({ atMs: run.elapsedMs, action });
-      outcome = (await run.play({ steps }, true)) ?? outcome;
-    }
-    return outcome;
-  },
-  (faults) => JSON.stringify(faults),
-);
 
 /** The machines that a fault may cost. Either side may lose an even split, so beside another fault both count. */
 function victimsOf(baseline: Baseline, fault: SearchFault, isAlone: boolean): readonly string[] {

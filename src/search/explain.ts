@@ -13,7 +13,7 @@ import type { Lead, SearchFinding } from './finding';
 import type { Harm } from './harm';
 import { harmText, pairTitle, STAND_INS, whenText } from './messages';
 import { replay } from './replay';
-import { scheduleOf } from './schedule';
+import { pairKey, scheduleOf } from './schedule';
 import { doesHarm, shrink, windowOf } from './shrink';
 import { timingSuspects } from './suspects';
 
@@ -25,17 +25,25 @@ export interface Subject extends Cluster {
   readonly since: Millis;
 }
 
+/** What a finding stands for. */
+interface Evidence {
+  /** Its own comes first. */
+  readonly leads: readonly [Lead, ...Lead[]];
+  /** Identifies the cure that helps only at some moments, if it has one. */
+  readonly suspectKey?: string;
+}
+
 export async function explain(
   subject: Subject,
   kind: Harm['kind'],
   leads: readonly Lead[],
   findsCures: boolean,
 ): Promise<SearchFinding[]> {
-  const findings = new Map<SearchFinding, readonly Lead[]>();
+  const findings = new Map<SearchFinding, Evidence>();
   const waiting = [...leads];
   for (let lead = waiting.shift(); lead; lead = waiting.shift()) {
     const shortest = await shrink(subject.explorer, lead, kind);
-    const isNew = shortest && ![...findings.keys()].some(({ title }) => title.en === pairTitle(shortest).en);
+    const isNew = shortest && ![...findings.values()].some((each) => pairKey(each.leads[0]) === pairKey(shortest));
     const found = isNew && (await examine(subject, shortest, kind, findsCures));
     if (!found) continue;
     const others: Lead[] = [];
@@ -48,13 +56,13 @@ export async function explain(
       else if (await doesHarm(subject.explorer, other, kind)) others.push(other);
     }
     // A cure that also removes an earlier finding is nearer to the root of both.
-    const { cause, suspect } = found.finding;
+    const { finding, cured, suspectKey } = found;
     for (const [earlier, its] of findings)
-      if (found.cured && (cause ? await curesAll(found.cured, its, earlier) : suspect?.en === earlier.suspect?.en)) {
+      if (cured && (finding.cause ? await curesAll(cured, its.leads, earlier) : suspectKey === its.suspectKey)) {
         findings.delete(earlier);
-        others.push(...its);
+        others.push(...its.leads);
       }
-    findings.set({ ...found.finding, others: otherTitles(shortest, others) }, [shortest, ...others]);
+    findings.set({ ...finding, others: otherTitles(shortest, others) }, { leads: [shortest, ...others], suspectKey });
   }
   return [...findings.keys()];
 }
@@ -65,7 +73,9 @@ function otherTitles(lead: Lead, others: readonly Lead[]): SearchFinding['others
   const shortest = others.filter(
     ({ first, second }) => !second || ![first, second].some((action) => enough.has(JSON.stringify(action))),
   );
-  return distinctBy([lead, ...shortest].map(pairTitle), ({ en }) => en).slice(1);
+  return distinctBy([lead, ...shortest], pairKey)
+    .slice(1)
+    .map(pairTitle);
 }
 
 /** A cure may only have moved a window, so the finding's own pair is tried at every moment. */
@@ -101,7 +111,7 @@ async function examine(subject: Subject, found: Lead, kind: Harm['kind'], findsC
     story,
     transcript,
   };
-  return { finding, cured: cure?.cured };
+  return { finding, cured: cure?.cured, suspectKey: cure?.suspectKey };
 }
 
 /** A cure that needs other hardware can't be tried. One that was tried has failed, and is no advice. */

@@ -1,10 +1,13 @@
 /** Plays a first fault alone, and notes the moments at which a second one could matter. */
+
 import type { Baseline } from '../analysis/stress/baseline';
 import { newEntries } from '../faults/watchers/watcher';
 import type { Millis } from '../world/time';
 import type { World } from '../world/world';
+import { openingOf } from './opening';
 import { type Checkpoint, Run } from './run';
 import { type Pair, scheduleOf } from './schedule';
+import { rememberAlone } from './spaced-out';
 
 /** A fault takes seconds to be noticed, so it also matters how far a wait has got. Long waits are cut into few parts. */
 const WAIT_STEP_MS = 1000;
@@ -24,6 +27,11 @@ export interface Recovery {
   checkpointAt(atMs: Millis): Checkpoint | undefined;
 }
 
+interface TimedCheckpoint {
+  readonly atMs: Millis;
+  readonly checkpoint: Checkpoint;
+}
+
 /** The agents and fence requests that are under way, whose beginnings are not in the history. */
 const activityIn = ({ machines }: World) =>
   Object.values(machines)
@@ -33,31 +41,57 @@ const activityIn = ({ machines }: World) =>
     ])
     .join();
 
-export async function recoveryFrom(baseline: Baseline, { chance, first }: Pair): Promise<Recovery> {
-  const changes: Millis[] = [];
-  const checkpoints: { atMs: Millis; checkpoint: Checkpoint }[] = [];
-  let seen = { world: baseline.world, activity: '' };
-  const instant = (run: Run) => {
-    if (changes.length >= CHANGES_MAX) return;
+/** Follows a run of one fault. */
+export class RecoveryRecorder {
+  readonly #changes: Millis[] = [];
+  readonly #checkpoints: TimedCheckpoint[] = [];
+  #seen: { world: World; activity: string };
+
+  constructor({ world }: Baseline) {
+    this.#seen = { world, activity: '' };
+  }
+
+  readonly instant = (run: Run): void => {
+    if (this.#changes.length >= CHANGES_MAX) return;
+
     const { world, elapsedMs: atMs } = run;
     const activity = activityIn(world);
     const isChange =
-      activity !== seen.activity || newEntries(seen.world, world).some(({ kind }) => !kind.startsWith('unit.'));
-    seen = { world, activity };
-    if (isChange) changes.push(atMs);
+      activity !== this.#seen.activity ||
+      newEntries(this.#seen.world, world).some(({ kind }) => !kind.startsWith('unit.'));
+    this.#seen = { world, activity };
+    if (isChange) this.#changes.push(atMs);
+
     const checkpoint = run.checkpoint();
-    if (checkpoint) checkpoints.push({ atMs, checkpoint });
+    if (checkpoint) this.#checkpoints.push({ atMs, checkpoint });
   };
-  const run = new Run(baseline, { instant });
-  await run.play(scheduleOf({ chance, first }));
-  const settled = changes.length > 0 && changes.length < CHANGES_MAX ? [run.elapsedMs] : [];
-  const moments = [...new Set([...changes.flatMap((from, at) => across(from, changes[at + 1] ?? from)), ...settled])];
-  const kept = [...new Set(moments.flatMap((time) => checkpoints.findLast(({ atMs }) => atMs <= time) ?? []))];
-  return {
-    moments,
-    passes: passesOf(moments),
-    checkpointAt: (time) => kept.findLast(({ atMs }) => atMs <= time)?.checkpoint,
-  };
+
+  /** `run` has been played to its end. */
+  finish(run: Run): Recovery {
+    const changes = this.#changes;
+    const settled = changes.length > 0 && changes.length < CHANGES_MAX ? [run.elapsedMs] : [];
+    const moments = [...new Set([...changes.flatMap((from, at) => across(from, changes[at + 1] ?? from)), ...settled])];
+    const kept = new Set(moments.flatMap((time) => latestAt(this.#checkpoints, time) ?? []));
+    return recoveryOf(moments, [...kept]);
+  }
+}
+
+const latestAt = (checkpoints: readonly TimedCheckpoint[], time: Millis) =>
+  checkpoints.findLast(({ atMs }) => atMs <= time);
+
+/** Apart from the recorder, so that its closure doesn't keep the worlds of all other instants. */
+const recoveryOf = (moments: readonly Millis[], checkpoints: readonly TimedCheckpoint[]): Recovery => ({
+  moments,
+  passes: passesOf(moments),
+  checkpointAt: (time) => latestAt(checkpoints, time)?.checkpoint,
+});
+
+export async function recoveryFrom(baseline: Baseline, { chance, first }: Pair): Promise<Recovery> {
+  const recorder = new RecoveryRecorder(baseline);
+  const run = new Run(baseline, recorder, await openingOf(baseline, chance));
+  const outcome = await run.play(scheduleOf({ chance, first }));
+  if (!chance) rememberAlone(baseline, first, run, outcome);
+  return recorder.finish(run);
 }
 
 function across(from: Millis, to: Millis): Millis[] {

@@ -23,7 +23,7 @@ const en = {
   ],
   when: 'When',
   cause: 'Cause',
-  unknown: 'Unknown. None of the cures that were tried removed the harm at every moment.',
+  unknown: 'Unknown. None of the cures that were tried removed the harm at every moment without doing other harm.',
   untried: 'Unknown. The search was cancelled before a cure was found.',
   suspected: (text: string) =>
     `${text} This is only suspected: changing it helps at this moment, but not at every one.`,
@@ -53,7 +53,7 @@ const ko: typeof en = {
   ],
   when: '상황',
   cause: '원인',
-  unknown: '찾지 못했습니다. 시험한 조치 가운데 모든 시점에서 피해를 막은 것이 없습니다.',
+  unknown: '찾지 못했습니다. 시험한 조치 가운데 부작용 없이 모든 시점에서 피해를 막은 것이 없습니다.',
   untried: '알 수 없습니다. 조치를 찾기 전에 탐색을 취소했습니다.',
   suspected: (text) => `${text} 추정일 뿐입니다. 이를 바꾸면 이 시점의 피해는 사라지지만 다른 시점의 피해는 남습니다.`,
   proof: (schedules) => `복사본에 이 조치를 적용하자 같은 장애의 스케줄 ${schedules}개 모두에서 이 피해가 없었습니다.`,

@@ -85,6 +85,8 @@ const hasAgent = weakMemoize((processes: Machine['processes']) =>
   recordsOf(processes).some(({ execute }) => execute?.call !== undefined || execute?.fenceRun !== undefined),
 );
 
+const hasProgram = ({ processes }: Machine) => recordsOf(processes).some(({ execute, session }) => execute || session);
+
 const peerDisks = (drbd: Machine['drbd'] = {}) => Object.values(drbd).map(({ peer }) => peer?.disk);
 
 export class Run {
@@ -145,11 +147,25 @@ export class Run {
     }
   }
 
+  /** Waits until a time before the first fault. Null if a program runs then, since a fork would start it again. */
+  async idle(untilMs: Millis): Promise<Checkpoint | null> {
+    try {
+      if (this.elapsedMs === 0) await this.#write();
+      if (untilMs > 0) await this.#sandbox.wait(untilMs - this.elapsedMs);
+    } catch (error) {
+      if (!(error instanceof MistakeError)) throw error;
+      return null;
+    }
+
+    this.#look();
+    return Object.values(this.world.machines).some(hasProgram) ? null : { ...this.#progress };
+  }
+
   async #begin(chance?: Chance): Promise<void> {
-    await this.#write();
+    if (this.elapsedMs === 0) await this.#write();
     if (!chance) return;
     const { leadMs, ...draw } = chance;
-    await this.#sandbox.wait(leadMs);
+    await this.#sandbox.wait(leadMs - this.elapsedMs);
     this.#sandbox.runtime.transact((world) => applyChance(world, draw));
     this.#tell({ chance: draw });
     this.#progress.origin = this.world.now;

@@ -34,6 +34,9 @@ export interface Pair {
   readonly second?: Action;
 }
 
+/** Identifies a pair's faults, whatever its luck. */
+export const pairKey = ({ first, second }: Pair): string => JSON.stringify([first, second]);
+
 const BRIEF_MS = 10_000;
 
 /** These are repaired after a while. They matter only to a cluster that is busy, so they are never a first fault. */

@@ -4,13 +4,11 @@ import type { Coverage, Lead } from './finding';
 import type { Harm } from './harm';
 import type { Sweep } from './plan';
 import type { Sighting } from './progress';
-import type { Pair } from './schedule';
+import { pairKey } from './schedule';
 
 /** More than one of the same kinds of fault, since a merged run may not do its harm when it is played in full. */
 const ALIKE_MAX = 2;
 const LEADS_MAX = 24;
-
-const pairKey = ({ first, second }: Pair) => JSON.stringify([first, second]);
 
 export class Tally {
   readonly sightings: Sighting[] = [];

@@ -1,6 +1,7 @@
 /** Finds causes by experiment: a suspect is the cause if the symptom is gone when the scenario is repeated after its cure. */
 
 import { groupBy } from '../../kernel/group';
+import { weakMemoize } from '../../kernel/memoize';
 import { type Cause, keyOf } from '../diagnosis/cause';
 import { distinctBy } from '../review/rule';
 import type { Baseline } from '../stress/baseline';
@@ -33,7 +34,7 @@ export async function attribute(baseline: Baseline, result: ScenarioResult): Pro
 
 const isOfClient = ({ kind }: Finding) => kind === 'lost-writes' || kind === 'session-broken';
 
-const idleClients = (baseline: Baseline) => new Fork(baseline).write().untried.length;
+const idleClients = weakMemoize((baseline: Baseline) => new Fork(baseline).write().untried.length);
 
 const weaknessKeys = (baseline: Baseline) => weaknessesOf(baseline).map(keyOf);
 

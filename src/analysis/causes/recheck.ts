@@ -1,11 +1,12 @@
 /** A cure must do no harm: the scenarios that passed without it are played again with it. */
 
 import { invariant } from '../../kernel/invariant';
+import { weakMemoizeBy } from '../../kernel/memoize';
 import type { Command } from '../diagnosis/cause';
 import type { Baseline } from '../stress/baseline';
 import { type Finding, type SideEffect, symptomKey } from '../stress/finding';
 import { runScenario, type ScenarioResult } from '../stress/run';
-import { type Scenario, scenariosOf } from '../stress/scenarios';
+import { type Scenario, type ScenarioOptions, scenariosOf } from '../stress/scenarios';
 import { afterCommands } from './cure';
 import { namesIn } from './relevance';
 
@@ -35,14 +36,46 @@ export async function recheck(baseline: Baseline, { commands, earlier, share }: 
   for (const [position, scenario] of scenarios.entries()) {
     if (position % share.count !== share.index) continue;
 
-    const { title, findings, verdict } = await runScenario(cured, scenario, { explain: false });
-    const isOld = (finding: Finding) =>
-      wasHidden(finding, baseline) || (hasMoved(baseline, cured) && wasSeen(finding, scenario, earlier));
-    const harm = findings.find((finding) => !isOld(finding));
+    const result = await runScenario(cured, scenario, { explain: false });
+    const { title, verdict } = result;
+    const harm = newFindingIn(result, baseline, cured, earlier);
     if (harm) return { passed, failure: { position, sideEffect: { scenario: scenario.id, title, text: harm.text } } };
     if (isPass(verdict)) passed++;
   }
   return { passed };
+}
+
+/** The same check for a caller without earlier results. Only the kinds of scenario that fail with the cure are played without it. */
+export async function hasSideEffect(
+  baseline: Baseline,
+  cured: Baseline,
+  { kinds, pause }: Pick<ScenarioOptions, 'kinds'> & { pause?: () => Promise<unknown> } = {},
+): Promise<boolean> {
+  for (const scenario of scenariosOf(cured, { kinds })) {
+    await pause?.();
+    const result = await runScenario(cured, scenario, { explain: false });
+    if (result.findings.length === 0) continue;
+
+    const earlier = await resultsOfKind(baseline, kindOf(scenario));
+    if (passedBefore(scenario, earlier) && newFindingIn(result, baseline, cured, earlier)) return true;
+  }
+  return false;
+}
+
+const resultsOfKind = weakMemoizeBy(
+  async (baseline: Baseline, kind: string) => {
+    const results: EarlierResult[] = [];
+    for (const scenario of scenariosOf(baseline, {}))
+      if (kindOf(scenario) === kind) results.push(await runScenario(baseline, scenario, { explain: false }));
+    return results;
+  },
+  (kind) => kind,
+);
+
+function newFindingIn(result: ScenarioResult, baseline: Baseline, cured: Baseline, earlier: readonly EarlierResult[]) {
+  const isOld = (finding: Finding) =>
+    wasHidden(finding, baseline) || (hasMoved(baseline, cured) && wasSeen(finding, result, earlier));
+  return result.findings.find((finding) => !isOld(finding));
 }
 
 const isPass = (verdict: EarlierResult['verdict']) => verdict === 'passed' || verdict === 'unjudged';

@@ -15,6 +15,7 @@ import { isBareRouter } from '../judge/virtual-routers';
 import { Edition } from './edition';
 import { checkHistory, type Operation } from './history';
 import { listenersBehindRouter, listenersOf } from './listeners';
+import { SharedCopy } from './shared-copy';
 
 interface Client {
   readonly service: string;
@@ -44,6 +45,7 @@ const timeOf = (key: string): Millis => Number.parseFloat(key);
 
 export class Workload {
   readonly #copy: WorldCopy;
+  #shared: SharedCopy;
   readonly #clients: Client[] = [];
   readonly #untried: Translated[] = [];
   readonly #obstacles = new Map<string, Translated>();
@@ -51,6 +53,7 @@ export class Workload {
 
   constructor(copy: WorldCopy, observation: Observation, services: readonly Service[], edition: Edition) {
     this.#copy = copy;
+    this.#shared = new SharedCopy(copy);
     this.#edition = edition;
 
     const disksOnly = edition === Edition.Basic;
@@ -61,7 +64,8 @@ export class Workload {
     // Files come first, or their sync would save what a server has confirmed too early.
     for (const { service, holder } of running)
       for (const directory of directoriesOf(service))
-        if (!disksOnly || mountAt(holder, directory)?.volume.disk) this.#add(service, fileSession(copy, directory));
+        if (!disksOnly || mountAt(holder, directory)?.volume.disk)
+          this.#add(service, fileSession(this.#shared, directory));
     if (!disksOnly) for (const { service, holder } of running) this.#connect(observation, service, holder);
   }
 
@@ -77,7 +81,7 @@ export class Workload {
       if (!client?.open || (client.edition ?? Edition.Sessions) > this.#edition) continue;
       const clients = address ? clientsFor(world, address, nodes) : [];
       const target = { server, socket, address, clients, ...storageAt(address ?? '', services) };
-      for (const session of client.open(this.#copy, target)) this.#add(service, session, address);
+      for (const session of client.open(this.#shared, target)) this.#add(service, session, address);
     }
   }
 
@@ -107,9 +111,12 @@ export class Workload {
     return operations.some((operation) => operation.kind === 'write' && operation.outcome !== 'refused');
   }
 
-  /** The same sessions, with histories of their own from here on. */
-  fork(observation: Observation): Workload {
-    const fork = new Workload(this.#copy, observation, [], this.#edition);
+  /** The same sessions in another copy of the world, with histories of their own from here on. */
+  fork(copy: WorldCopy, observation: Observation): Workload {
+    const fork = new Workload(copy, observation, [], this.#edition);
+    fork.#shared = this.#shared;
+    fork.#untried.push(...this.#untried);
+    for (const [service, obstacle] of this.#obstacles) fork.#obstacles.set(service, obstacle);
     fork.#clients.push(...this.#clients.map((client) => ({ ...client, history: [...client.history] })));
     return fork;
   }
@@ -117,6 +124,7 @@ export class Workload {
   /** Each client writes once, and reads back all that it has written. */
   use(observation: Observation): void {
     const { world } = observation;
+    this.#shared.target = this.#copy;
     this.#takeConfirmations();
     for (const { service, address, session, history } of this.#clients) {
       const servers = holdersOf(observation, service).filter(
@@ -133,6 +141,7 @@ export class Workload {
 
   /** Notes the errors of this instant, as a program that reads in a loop would get them. */
   watch(): void {
+    this.#shared.target = this.#copy;
     this.#takeConfirmations();
     for (const { session, history } of this.#clients) {
       const error = session.error?.();
@@ -155,6 +164,7 @@ export class Workload {
     service: string,
     { isUp, mayInterrupt, since }: { isUp: boolean; mayInterrupt: boolean; since?: Millis },
   ): ClientSymptom[] {
+    this.#shared.target = this.#copy;
     const clients = this.#clients.filter((client) => client.service === service);
     return clients.flatMap(({ session, history }): ClientSymptom[] => {
       const { directory } = session;

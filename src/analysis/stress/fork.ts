@@ -28,6 +28,9 @@ const WRITES_AT_S = [5, 10, 15, 20, 30, 45, 60, 120, 240];
 /** Receives the last world of each instant. `isNews`: the judge has had to look at it again. */
 export type MomentListener = (world: World, isNews: boolean) => void;
 
+/** The clients begin every scenario of a baseline in the same way, so that is played only once. */
+const firstWrites = new WeakMap<Baseline, { world: World; workload: Workload }>();
+
 /** The copy of a cluster in which one scenario runs, with a client that watches and writes. */
 export class Fork {
   readonly baseline: Baseline;
@@ -89,10 +92,27 @@ export class Fork {
 
   /** Has the clients write, and read back. */
   write(): Workload {
-    this.workload ??= new Workload(this.sandbox.runtime, this.observer.latest, this.expected, this.baseline.edition);
-    this.workload.use(this.observer.latest);
+    if (this.workload) this.workload.use(this.observer.latest);
+    else this.workload = this.#startClients();
     this.look();
     return this.workload;
+  }
+
+  #startClients(): Workload {
+    const { baseline, observer, expected } = this;
+    const { runtime } = this.sandbox;
+    const isUntouched = runtime.steps + runtime.transactions === 0 && observer.latest === baseline.observation;
+    const known = isUntouched && firstWrites.get(baseline);
+    if (known) {
+      runtime.kernel.restore(known.world);
+      return known.workload.fork(runtime, observer.latest);
+    }
+
+    const workload = new Workload(runtime, observer.latest, expected, baseline.edition);
+    workload.use(observer.latest);
+    if (isUntouched)
+      firstWrites.set(baseline, { world: this.world, workload: workload.fork(runtime, observer.latest) });
+    return workload;
   }
 
   /** Runs until `isReached` holds after some event. False if it doesn't within the time. */

@@ -66,7 +66,7 @@ export function SearchResults({ hidesCauses }: { hidesCauses: boolean }) {
           <ul className="stress-findings">
             {findings.map((finding) => (
               <SearchFindingItem
-                key={finding.harm.kind + finding.title.en}
+                key={finding.harm.kind + JSON.stringify(finding.schedule)}
                 world={world}
                 finding={finding}
                 hidesCause={hidesCauses}
