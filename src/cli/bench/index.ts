@@ -16,6 +16,7 @@ import { sanBench } from './san';
 import { schedulerBench } from './scheduler';
 import { scrubBench } from './scrub';
 import { searchBench } from './search';
+import { stacksBench } from './stacks';
 import { stressBench } from './stress';
 
 /** Default of `--data`. A benchmark that needs recordings says so if they are missing. */
@@ -96,6 +97,7 @@ const benches: Record<string, Bench> = {
   san: sanBench,
   stress: stressBench,
   search: searchBench,
+  stacks: stacksBench,
   grade: gradeBench,
   scrub: async () => scrubBench(await runningCluster()),
   save: async () => {

@@ -7,17 +7,10 @@ import type { Sweep } from '../../search/plan';
 import type { SearchWorker } from '../../search/protocol';
 import { DEFAULT_BUDGET, search } from '../../search/search';
 import { searchWorker } from '../../search/worker';
-import type { Bench, Figure } from './figure';
+import { type Bench, type Figure, processorMs } from './figure';
 
 /** Every so many merged schedules, one is played again in full. */
 const SAMPLE = 10;
-
-async function processorMs(work: () => Promise<unknown>): Promise<number> {
-  const before = process.cpuUsage();
-  await work();
-  const { user, system } = process.cpuUsage(before);
-  return (user + system) / 1000;
-}
 
 async function powerOffMs(baseline: Baseline): Promise<number> {
   const scenarios = scenariosOf(baseline, { kinds: ['power-off'] }).filter(({ faults }) => faults.length > 0);
