@@ -1,5 +1,5 @@
 - reason: "artefact: The replay runs on CentOS, whose sshd offers more methods than the recorded Debian's."
-  cases: [network:3]
+  cases: [network:3, transient:9]
 - reason: "wording: libvirt has two ways to say that QEMU has exited, and the simulator uses one."
   cases: [storage:20]
 - reason: "not simulated: qemu-io is not simulated."

@@ -20,6 +20,15 @@ export function indexOf(process: Process, nic: Nic): number {
   return at < 0 ? known : process.machine.network.nics.length + 2 + at;
 }
 
+/** A bridge of libvirt's has a carrier while a guest is connected to it. */
+function showsCarrier({ world, machine }: Process, nic: Nic): boolean {
+  if (nic.kind === 'bridge' && machine.network.guests?.some(({ device }) => device === nic.name)) return true;
+  if (machine.network.nics.some(({ name }) => name === nic.name)) return hasCarrier(world, nic);
+  return Object.values(world.machines).some(
+    ({ power, network }) => power !== 'off' && network.nics.some((port) => port.network === nic.network),
+  );
+}
+
 export function flagsOf(process: Process, nic: Nic): string[] {
   if (nic === LOOPBACK) return ['LOOPBACK', 'UP', 'LOWER_UP'];
   const flags = ['BROADCAST', 'MULTICAST'];
@@ -27,14 +36,14 @@ export function flagsOf(process: Process, nic: Nic): string[] {
   if (process.machine.network.nics.some(({ name, bond }) => bond && name === nic.port?.master)) flags.push('SLAVE');
   if (!nic.up) return flags;
   flags.push('UP');
-  if (hasCarrier(process.world, nic)) flags.push('LOWER_UP');
+  if (showsCarrier(process, nic)) flags.push('LOWER_UP');
   else flags.unshift('NO-CARRIER');
   return flags;
 }
 
 export function stateOf(process: Process, nic: Nic): string {
   if (nic === LOOPBACK) return 'UNKNOWN';
-  return nic.up && hasCarrier(process.world, nic) ? 'UP' : 'DOWN';
+  return nic.up && showsCarrier(process, nic) ? 'UP' : 'DOWN';
 }
 
 function queueing(process: Process, nic: Nic): string {

@@ -76,6 +76,7 @@ function over(process: Process, store: Store, uri: string, readOnly: boolean): C
   return {
     process,
     uri,
+    readOnly,
     isMock: store !== process,
     get world() {
       return store.world;

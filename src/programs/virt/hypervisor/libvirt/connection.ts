@@ -7,6 +7,7 @@ import type { Remote } from './remote';
 export interface Connection {
   readonly process: Process;
   readonly uri: string;
+  readonly readOnly: boolean;
   readonly remote?: Remote | undefined;
   /** libvirt's test driver: its domains run nothing, and need no images and networks. */
   readonly isMock: boolean;

@@ -106,7 +106,7 @@ function check({ name, source, destination, mode, persists, isUnsafe }: Migratio
   if (
     mode !== 'offline' &&
     !isUnsafe &&
-    qemu?.disks.some((disk) => !disk.shared && !isShared(source.host, disk.source))
+    qemu?.disks.some((disk) => !isShared(source.host, disk.source))
   )
     throw new LibvirtError('Unsafe migration: Migration without shared storage is unsafe');
   if (source.host.name === destination.host.name)

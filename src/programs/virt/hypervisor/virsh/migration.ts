@@ -20,11 +20,7 @@ function numberOf(args: Arguments, name: string): number | undefined {
   return Number(text);
 }
 
-/** An empty transaction fails where the connection is read-only. */
-const checkWritable = ({ libvirt }: Call) => libvirt.transact(() => undefined);
-
-const migrate = ofDomain(async ({ name }, call) => {
-  const { process, libvirt, args } = call;
+const migrate = ofDomain(async ({ name }, { process, libvirt, args }) => {
   exclusive(args, 'live', 'offline');
   const timeout = numberOf(args, 'timeout');
   const bandwidth = numberOf(args, 'bandwidth');
@@ -32,9 +28,10 @@ const migrate = ofDomain(async ({ name }, call) => {
   if (args.has('tunnelled') && !args.has('p2p'))
     throw new LibvirtError('cannot perform tunnelled migration without using peer2peer flag');
   if (args.has('p2p') && libvirt.remote) throw notSimulated('a peer-to-peer migration from a remote source');
-  checkWritable(call);
+  if (libvirt.readOnly) throw new LibvirtError('operation forbidden: read only access prevents virDomainMigrate3');
 
   const destination = await connect(process, args.get('desturi'));
+  if (libvirt.isMock || destination.isMock) throw notSimulated('a migration with the test driver');
   await (await import('../node/migration')).migrate({
     name,
     source: libvirt,
