@@ -30,7 +30,7 @@ describe('something real is told apart from a typo', () => {
     ['node1', 'lvm segtypes', 'lvm segtyps', 'No such command'],
     ['node1', 'iscsiadm -m host --index 1', 'iscsiadm -m host --indx 1', 'unrecognized option'],
     ['node4', 'targetcli /loopback create', 'targetcli /loopback creat', 'Command not found'],
-    ['host', 'virsh migrate node1 qemu:///system', 'virsh migrat node1', 'unknown command'],
+    ['host', 'virsh screenshot node1', 'virsh screensho node1', 'unknown command'],
     ['host', 'virsh setvcpus node1 2 --guest', 'virsh setvcpus node1 2 --hotplugable', "doesn't support option"],
   ])('%s# %s', async (machine, real, typo, error) => {
     const { run } = await lab('san');
