@@ -1,5 +1,5 @@
 import type { Machine } from '../world/machine';
-import type { GuestPort } from '../world/qemu';
+import type { GuestPort } from '../world/network';
 
 /** The guest on a node that has an address. Its packets arrive at the node, but pass the node's firewall and sockets by. */
 export function guestAt(machine: Machine | undefined, address: string): GuestPort | undefined {

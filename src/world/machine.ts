@@ -11,11 +11,11 @@ import type { Keepalived } from './keepalived';
 import type { Domain, Pool } from './libvirt';
 import type { Lio } from './lio';
 import type { Extent } from './medium';
-import type { MachineNetwork } from './network';
+import type { MachineNetwork, Network } from './network';
 import type { NfsServer } from './nfs';
 import type { PacemakerState } from './pacemaker';
 import type { QdeviceState, QnetdState } from './qdevice';
-import type { GuestOs, NodeLibvirt, Qemu } from './qemu';
+import type { GuestOs, Qemu } from './qemu';
 import type { SbdState } from './sbd';
 import type { BlockDevice, Disk } from './storage';
 import type { Millis } from './time';
@@ -158,6 +158,12 @@ export interface Machine {
   /** The kernel's iSCSI target and initiator, from their first use after a boot. */
   lio?: Lio;
   iscsi?: Initiator;
+}
+
+/** What libvirt on a node has defined. Its domains are hardware only: what runs in them is in `Machine.qemu`. */
+export interface NodeLibvirt {
+  domains: Record<string, Machine>;
+  networks: Record<string, Network>;
 }
 
 /** One process's lock on a file. A shared lock has one entry per holder. */

@@ -1,6 +1,5 @@
 import type { Definitions } from './libvirt';
 import type { DirectRule, FilterTable } from './packet-filter';
-import type { GuestPort } from './qemu';
 import type { Millis } from './time';
 
 /** The settings that a network's definition describes. */
@@ -131,6 +130,17 @@ export interface ListeningSocket {
   holders?: number[];
   /** For a simple file server: the folder it serves, and log lines that its process hasn't printed yet. */
   served?: { folder: string; lines: string[] };
+}
+
+/** An address of a guest that answers behind one of a node's interfaces. */
+export interface GuestPort {
+  readonly domain: string;
+  readonly address: string;
+  readonly device: string;
+  /** Attached by macvtap, over which the node itself can't reach the guest. */
+  readonly isDirect: boolean;
+  readonly sockets: ListeningSocket[];
+  readonly openPorts?: number[];
 }
 
 /** A machine's runtime network state. */

@@ -1,13 +1,5 @@
 import type { DomainDisk } from './libvirt';
-import type { Machine } from './machine';
-import type { ListeningSocket, Network } from './network';
 import type { Millis } from './time';
-
-/** What libvirt on a node has defined. Its domains are hardware only: what runs in them is in `Machine.qemu`. */
-export interface NodeLibvirt {
-  domains: Record<string, Machine>;
-  networks: Record<string, Network>;
-}
 
 /** The process of a guest that runs on a node. */
 export interface Qemu {
@@ -44,15 +36,4 @@ export interface Migration {
   /** Whether the guest runs on if the migration is cancelled. */
   readonly wasRunning: boolean;
   sentMib: number;
-}
-
-/** An address of a guest that answers behind one of a node's interfaces. */
-export interface GuestPort {
-  readonly domain: string;
-  readonly address: string;
-  readonly device: string;
-  /** Attached by macvtap, over which the node itself can't reach the guest. */
-  readonly isDirect: boolean;
-  readonly sockets: ListeningSocket[];
-  readonly openPorts?: number[];
 }

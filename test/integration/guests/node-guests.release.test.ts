@@ -133,3 +133,24 @@ test('a guest on the default network gets a lease, and starts with its node', ()
     `node1# ping -c1 $(virsh domifaddr vm1 | grep -o '192[0-9.]*')`,
     ['host# virsh list --all --name | grep -c vm1', /^0/],
   ));
+
+test('GFS2 is shared storage, and passes image locks on', () =>
+  check(
+    ...onBoth('umount /srv/shared && dnf -y -q --enablerepo=resilientstorage install dlm gfs2-utils'),
+    'node1# pcs host auth node1 node2 -u hacluster -p centos && pcs cluster setup pair node1 node2 --start --wait=120',
+    ...onBoth('systemctl start dlm && sleep 10'),
+    'node1# mkfs.gfs2 -q -O -j2 -p lock_dlm -t pair:vms /dev/vdz',
+    ...onBoth('mount /dev/vdz /srv/shared'),
+    build(),
+    install(),
+    OPEN_PORTS,
+    `node1# ${MIGRATE}`,
+    ANSWERS,
+    [`node1# virt-cat -a ${IMAGE} /var/log/httpd/access_log`, /GET/],
+    ['node1# virsh start vm1', /Failed to get "write" lock/],
+    'node2# virsh reboot vm1 && sleep 15',
+    [`node1# virt-cat -a ${IMAGE} /var/log/messages`, /Shutting down.*Linux version/s],
+    'host# virsh destroy node2',
+    // The cluster has no fence device, so the lost node's locks are never released.
+    ['node1# timeout 60 virsh start vm1; echo $?', /^124/],
+  ));

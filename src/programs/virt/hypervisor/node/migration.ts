@@ -103,11 +103,7 @@ function check({ name, source, destination, mode, persists, isUnsafe }: Migratio
     throw new LibvirtError(
       'Timed out during operation: cannot acquire state change lock (held by monitor=remoteDispatchDomainMigratePerform3Params)',
     );
-  if (
-    mode !== 'offline' &&
-    !isUnsafe &&
-    qemu?.disks.some((disk) => !isShared(source.host, disk.source))
-  )
+  if (mode !== 'offline' && !isUnsafe && qemu?.disks.some((disk) => !isShared(source.host, disk.source)))
     throw new LibvirtError('Unsafe migration: Migration without shared storage is unsafe');
   if (source.host.name === destination.host.name)
     throw new LibvirtError(
