@@ -30,6 +30,7 @@ const IMAGES = {
   current: { ...CONTAINER, variant: 'trixie' },
   agents: { ...GUEST, variant: 'agents' },
   hosts: { ...GUEST, variant: 'hosts' },
+  san: { ...GUEST, variant: 'san' },
 };
 
 export type ImageName = keyof typeof IMAGES;

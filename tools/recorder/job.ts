@@ -10,6 +10,7 @@ import {
 } from 'node:fs';
 import { basename, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
+import type { SanScenario } from '../../test/conformance/san-scenario';
 import { listFiles } from '../folders';
 import { checkHost, ensureImage, type ImageName, RECORDER_FOLDER } from './images';
 import { runInSandbox } from './sandbox';
@@ -30,6 +31,7 @@ export type Job =
   | { readonly kind: 'walk'; readonly walk: Walk }
   | { readonly kind: 'transcript'; readonly steps: readonly TypedStep[]; readonly machines: readonly string[] }
   | { readonly kind: 'guest scenario'; readonly instructions: readonly GuestInstruction[] }
+  | { readonly kind: 'san'; readonly scenarios: readonly SanScenario[] }
   | { readonly kind: 'guest transcript'; readonly steps: readonly TypedStep[]; readonly hostname: string };
 
 const RUN = fileURLToPath(new URL('../run.mjs', import.meta.url));

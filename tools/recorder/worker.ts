@@ -6,6 +6,7 @@ import { recordScenario } from './scenario/play';
 import { recordSteps } from './transcripts';
 import { bootGuest } from './vm/guest';
 import { recordInGuest } from './vm/play';
+import { recordSan } from './vm/san';
 import { recordWalk } from './walks/play';
 import type { Workspace } from './workspace';
 
@@ -26,6 +27,8 @@ async function work(job: Job, workspace: Workspace): Promise<void> {
     }
     case 'guest scenario':
       return recordInGuest(workspace, job.instructions);
+    case 'san':
+      return recordSan(workspace, job.scenarios);
     case 'guest transcript': {
       const run = await bootGuest(workspace, job.hostname);
       return recordSteps(job.steps, workspace.output, ({ command }) => run(command, { limit: STEP_LIMIT_SECONDS }));

@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# build-guest.sh agents|hosts FOLDER: builds a Debian 12 guest, as the tree FOLDER/root and the disk FOLDER/disk.img.
+# build-guest.sh agents|hosts|san FOLDER: builds a Debian 12 guest, as the tree FOLDER/root and the disk FOLDER/disk.img.
 set -eu
 kind=$1
 folder=$2
@@ -12,6 +12,12 @@ bootstrap() {
 
 build_hosts() {
   bootstrap targetcli-fb open-iscsi libvirt-daemon-system libvirt-clients qemu-system-x86 qemu-utils dnsmasq-base iptables
+}
+
+build_san() {
+  bootstrap targetcli-fb open-iscsi multipath-tools sg3-utils lsscsi lvm2 xfsprogs e2fsprogs parted \
+    resource-agents nftables procps psmisc
+  chroot "$root" systemctl --quiet disable multipathd.service multipathd.socket
 }
 
 build_agents() {

@@ -1,5 +1,5 @@
 import { spawn } from 'node:child_process';
-import { readFileSync, writeFileSync } from 'node:fs';
+import { readFileSync, truncateSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 import { type CommandResult, ENVIRONMENT } from '../cluster/command';
@@ -17,6 +17,14 @@ export type RunInGuest = (command: string, options?: GuestOptions) => Promise<Co
 const BOOT_LIMIT_SECONDS = 900;
 const ANSWER_MARGIN_SECONDS = 60;
 const KERNEL_OPTIONS = 'root=/dev/vda rw console=ttyS0 net.ifnames=0 mitigations=off quiet nowatchdog';
+
+/** Creates an empty disk, and returns the value of QEMU's option -drive for it. */
+export function emptyDrive(scratch: string, id: string, bytes: number): string {
+  const file = join(scratch, `${id}.img`);
+  writeFileSync(file, '');
+  truncateSync(file, bytes);
+  return `file=${file},id=${id},format=raw,discard=unmap`;
+}
 
 /** Boots an emulated machine, for tools that need a kernel of their own. It runs until the sandbox ends. */
 export async function bootGuest(

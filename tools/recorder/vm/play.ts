@@ -1,11 +1,11 @@
 import { spawnSync } from 'node:child_process';
-import { appendFileSync, readFileSync, truncateSync, writeFileSync } from 'node:fs';
+import { appendFileSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { type CommandResult, ENVIRONMENT } from '../cluster/command';
 import { mountOverlay } from '../overlay';
 import { monotonicNow, secondsSince, sleep } from '../processes';
 import type { Workspace } from '../workspace';
-import { bootGuest, type RunInGuest } from './guest';
+import { bootGuest, emptyDrive, type RunInGuest } from './guest';
 import type { GuestInstruction } from './read';
 
 const DISK_BYTES = 2 * 1024 ** 3;
@@ -29,10 +29,7 @@ export async function recordInGuest(workspace: Workspace, instructions: readonly
 function createDevices(scratch: string): string[] {
   const options = ['-smp', '2', '-device', 'virtio-scsi-pci'];
   for (const [index, letter] of [...'abcde'].entries()) {
-    const file = join(scratch, `sd${letter}.img`);
-    writeFileSync(file, '');
-    truncateSync(file, DISK_BYTES);
-    options.push('-drive', `file=${file},if=none,id=sd${letter},format=raw,discard=unmap`);
+    options.push('-drive', `${emptyDrive(scratch, `sd${letter}`, DISK_BYTES)},if=none`);
     options.push('-device', `scsi-hd,drive=sd${letter},scsi-id=${index},serial=lab-${letter}`);
   }
   for (const [index, mac] of ['52:54:00:00:00:10', '52:54:00:90:00:10'].entries()) {
