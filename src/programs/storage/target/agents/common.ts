@@ -16,11 +16,18 @@ export async function targetcli(run: AgentProcess, line: string): Promise<void> 
   if (!(await run.logged('targetcli', line))) run.process.exit(OCF.error);
 }
 
+/**
+ * A fork or a reload runs the cluster's unfinished action again from its beginning. The cluster starts only what is
+ * stopped, so whatever its start finds is its own first half.
+ */
+export const mayResume = ({ process }: AgentProcess): boolean => process.env.PCMK_service === 'pacemaker-execd';
+
 interface Agent {
   readonly required: readonly string[];
   /** Parameters that mean nothing to this target. */
   readonly ignored: readonly string[];
   monitor(run: AgentProcess): Promise<number> | number;
+  /** Adds only what is missing: see `mayResume`. */
   start(run: AgentProcess): Promise<void>;
   stop(run: AgentProcess): Promise<void>;
 }
@@ -45,19 +52,21 @@ async function validate(run: AgentProcess, { required, ignored }: Agent): Promis
     );
 }
 
-/** Every action checks the parameters and looks first; start and stop do nothing where that is done. */
+/** Every action checks the parameters first. */
 export function actionsOf(agent: Agent): Actions {
   const monitor = async (run: AgentProcess) => {
     await validate(run, agent);
     return agent.monitor(run);
   };
-  const change = (action: 'start' | 'stop', done: number) => async (run: AgentProcess) => {
-    if ((await monitor(run)) !== done) await agent[action](run);
-    return OCF.ok;
-  };
   return {
-    start: change('start', OCF.ok),
-    stop: change('stop', OCF.notRunning),
+    async start(run) {
+      if ((await monitor(run)) !== OCF.ok || mayResume(run)) await agent.start(run);
+      return OCF.ok;
+    },
+    async stop(run) {
+      if ((await monitor(run)) !== OCF.notRunning) await agent.stop(run);
+      return OCF.ok;
+    },
     status: monitor,
     monitor,
     async 'validate-all'(run) {

@@ -4,7 +4,7 @@ import { md5 } from '../../../../machine/md5';
 import { OCF } from '../../../../pacemaker/executor/agent';
 import { CONFIGFS, lioOf } from '../../../../servers/lio/state';
 import type { AgentProcess } from '../../../cluster/agents/scripted';
-import { actionsOf, firstGroup, targetcli } from './common';
+import { actionsOf, firstGroup, mayResume, targetcli } from './common';
 
 /** The storage object has the resource's name. */
 function namesOf({ process, parameters }: AgentProcess) {
@@ -12,6 +12,9 @@ function namesOf({ process, parameters }: AgentProcess) {
   const plugin = parameters.liot_bstype || 'block';
   return { name, plugin, id: `${plugin}/${name}`, group: `/iscsi/${parameters.target_iqn}/tpg1` };
 }
+
+const backstoreOf = (run: AgentProcess) =>
+  lioOf(run.process.machine).backstores.find(({ id }) => id === namesOf(run).id);
 
 const isExported = (run: AgentProcess) =>
   firstGroup(run, run.parameters.target_iqn)?.luns.some(
@@ -22,8 +25,8 @@ const aclOf = (run: AgentProcess, initiator: string) =>
   firstGroup(run, run.parameters.target_iqn)?.acls.find(({ wwn }) => wwn === initiator);
 
 async function monitor(run: AgentProcess): Promise<number> {
-  const { name, id } = namesOf(run);
-  if (!lioOf(run.process.machine).backstores.some((backstore) => backstore.id === id)) return OCF.notRunning;
+  const { name } = namesOf(run);
+  if (!backstoreOf(run)) return OCF.notRunning;
   if (isExported(run)) return OCF.ok;
   await run.log('WARNING', `existing block without an active lun: ${CONFIGFS}/core/iblock_*/${name}/udev_path`);
   return OCF.error;
@@ -34,15 +37,18 @@ async function start(run: AgentProcess): Promise<void> {
   const { path, lun, scsi_sn, allowed_initiators } = run.parameters;
   // The same serial number on every node: after a move initiators find the disk that they had.
   const serial = plugin === 'pscsi' ? '' : `wwn=${scsi_sn || md5(name).slice(0, 8)}`;
-  await targetcli(run, `/backstores/${plugin} create ${name} ${path} ${serial}`);
-  await targetcli(run, `${group}/luns create /backstores/${id} ${lun}`);
-  for (const initiator of namesIn(allowed_initiators).filter((each) => !aclOf(run, each))) {
-    await targetcli(run, `${group}/acls create ${initiator} add_mapped_luns=False`);
-    await targetcli(run, `${group}/acls/${initiator} create ${lun} ${lun}`);
+  if (!backstoreOf(run) || !mayResume(run))
+    await targetcli(run, `/backstores/${plugin} create ${name} ${path} ${serial}`);
+  if (!isExported(run)) await targetcli(run, `${group}/luns create /backstores/${id} ${lun}`);
+  for (const initiator of namesIn(allowed_initiators)) {
+    if (!aclOf(run, initiator)) await targetcli(run, `${group}/acls create ${initiator} add_mapped_luns=False`);
+    if (!aclOf(run, initiator)?.luns.length) await targetcli(run, `${group}/acls/${initiator} create ${lun} ${lun}`);
   }
-  for (const attribute of ['emulate_tpu', 'emulate_3pc', 'emulate_caw'])
-    if (entryOf(run.parameters, attribute))
-      await targetcli(run, `/backstores/${id} set attribute ${attribute}=${entryOf(run.parameters, attribute)}`);
+  for (const attribute of ['emulate_tpu', 'emulate_3pc', 'emulate_caw']) {
+    const value = entryOf(run.parameters, attribute);
+    if (value && entryOf(backstoreOf(run)?.attributes, attribute) !== value)
+      await targetcli(run, `/backstores/${id} set attribute ${attribute}=${value}`);
+  }
 }
 
 async function stop(run: AgentProcess): Promise<void> {
