@@ -5,6 +5,7 @@ import { Edition } from '../../../src/analysis/clients/edition';
 import { reviewCluster } from '../../../src/analysis/review';
 import { baselineOf } from '../../../src/analysis/stress/baseline';
 import { conclusionOf } from '../../../src/analysis/stress/conclusion';
+import { unprotectedDependencies } from '../../../src/analysis/stress/dependencies';
 import { runScenario } from '../../../src/analysis/stress/run';
 import { scenariosOf } from '../../../src/analysis/stress/scenarios';
 import { startWorld } from '../../../src/lab/worlds/worlds';
@@ -33,6 +34,10 @@ describe('an iSCSI target on DRBD', () => {
       verdict: 'passed',
       outages: expect.arrayContaining([expect.objectContaining({ service: 'san' })]),
     });
+  });
+
+  test('may start before the address of its portal', async () => {
+    expect(unprotectedDependencies(await baselineOf(await target()))).toEqual([]);
   });
 
   test('must be ordered after the mirror, except in earlier labs', async () => {
