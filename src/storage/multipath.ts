@@ -1,13 +1,18 @@
+import type { MultipathMap } from '../world/multipath';
 import { type BlockDriver, ioFailure, type Place, placeOf, readRange, writeRange } from './io';
+
+/** A map's paths in the order in which I/O tries them. */
+export const byPreference = (paths: readonly string[], { preferred }: MultipathMap): readonly string[] =>
+  preferred ? paths.toSorted((a, b) => Number(b === preferred) - Number(a === preferred)) : paths;
 
 /**
  * Returns the path that a multipath device uses for I/O. An unresponsive path stays selected until its iSCSI session
  * times out.
  */
 export function activePath({ world, machine, device }: Place): Place | undefined {
-  const suspended = device.backing.driver === 'multipath' ? (device.backing.suspended ?? []) : [];
-  return device.below
-    .filter((name) => !suspended.includes(name))
+  const map = device.backing.driver === 'multipath' ? device.backing : undefined;
+  return (map ? byPreference(device.below, map) : device.below)
+    .filter((name) => !map?.suspended?.includes(name))
     .map((name) => placeOf(world, machine, name))
     .find((path) => ioFailure(path, 'read') !== 'EIO');
 }

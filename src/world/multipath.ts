@@ -18,6 +18,8 @@ export interface MultipathMap {
   /** Paths that an administrator has failed, or removed from the map. They carry no I/O until they are put back. */
   suspended?: string[];
   removed?: string[];
+  /** The path whose group `multipathd switch` has chosen, until the map is reloaded. */
+  preferred?: string;
   /** `multipathd disablequeueing` overrides `patience`. */
   queueingDisabled?: true;
   /** The paths that multipathd has marked as failed, and since when all of them have been. */

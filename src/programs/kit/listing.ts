@@ -6,6 +6,8 @@ import { utilLinux } from './table-styles';
 export interface Field<Item> {
   readonly name: string;
   readonly align?: Column['align'];
+  /** The column's least width once a value is as wide as the heading. */
+  readonly preferredWidth?: number;
   /** Whether the tree lines are drawn in this column. */
   readonly tree?: boolean;
   readonly value: (item: Item) => string;
@@ -99,7 +101,10 @@ export function listing<Item>(
   if (format === 'json') return `{\n   "${title}": [\n${jsonRows(fields, branches, '      ')}\n   ]\n}\n`;
   const rows = drawn(branches);
   if (format === 'table') {
-    const columns = fields.map(({ name, align }): Column => (align ? { heading: name, align } : { heading: name }));
+    const columns = fields.map(({ name, align = 'left', preferredWidth, value }): Column => {
+      const isWidened = preferredWidth && rows.some(({ item }) => value(item).length >= name.length);
+      return { heading: name, align, minWidth: isWidened ? preferredWidth : 0 };
+    });
     const cells = rows.flatMap(({ item, mark }) => {
       // A multi-line cell makes the whole row taller.
       const lines = fields.map(({ value }) => value(item).split('\n'));

@@ -48,8 +48,15 @@ export class Config {
   readonly systemId: string;
   readonly #defaults: Section;
 
-  /** Reads lvm.conf and lvmlocal.conf, then applies `override`. Throws ConfigError. */
-  constructor(machine: Machine, override: Section = new Map()) {
+  /**
+   * Reads lvm.conf and lvmlocal.conf, then applies `override`. `devices` has the paths of the option --devices, which
+   * replace the devices file and the filters. Throws ConfigError.
+   */
+  constructor(
+    machine: Machine,
+    override: Section = new Map(),
+    readonly devices?: readonly string[],
+  ) {
     this.#defaults = parsed(defaultsText(machine)).settings;
     for (const path of [LVM_CONF, LOCAL_CONF]) {
       try {

@@ -10,6 +10,7 @@ export type DeviceEntry = Partial<Record<'IDTYPE' | 'IDNAME' | 'DEVNAME' | 'PVID
 
 /** Returns the path of the LVM devices file, or undefined if its use is disabled. */
 export function devicesFilePath(config: Config): string | undefined {
+  if (config.devices) return undefined;
   const name = config.text('devices/devicesfile');
   return config.isOn('devices/use_devicesfile') && name !== '' ? `/etc/lvm/devices/${name}` : undefined;
 }

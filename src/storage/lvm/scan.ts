@@ -2,7 +2,7 @@
 import { linksOf } from '../../machine/device-nodes';
 import type { PvLabel } from '../../world/lvm';
 import type { BlockDevice } from '../../world/storage';
-import { blockDevices, devicePath, devicesOn } from '../devices';
+import { blockDevices, devicePath, devicesOn, findDevice } from '../devices';
 import { contentAt } from '../io';
 import type { Config, FilterRule } from './config';
 import { type DeviceEntry, entryFor, isSameDevice, readDevicesFile } from './devices-file';
@@ -46,7 +46,8 @@ function passesFilter(rules: readonly FilterRule[], device: BlockDevice): boolea
 
 function scanDevices({ world, machine }: Host, config: Config): Scanned[] {
   const listed = readDevicesFile(machine, config);
-  const filters = listed ? [] : [config.filter('global_filter'), config.filter('filter')];
+  const named = config.devices?.map((path) => findDevice(machine, path)?.name);
+  const filters = listed || named ? [] : [config.filter('global_filter'), config.filter('filter')];
   const all = blockDevices(machine);
   const paths = config.isOn('devices/multipath_component_detection')
     ? all.flatMap(({ type, below }) => (type === 'mpath' ? below : []))
@@ -75,6 +76,7 @@ function scanDevices({ world, machine }: Host, config: Config): Scanned[] {
         'device is partitioned',
       ],
       [meant && !meant.includes(device), UNLISTED],
+      [named && !named.includes(device.name), 'device is not in devices list'],
     ];
     return { device, path: devicePath(device), label, entry, excluded: reasons.find(([holds]) => holds)?.[1] };
   });

@@ -1,8 +1,18 @@
-- reason: "wording: lsblk without headings puts one space too few before the size."
-  cases: [iscsi-resize:7, iscsi-resize:9, target-mapped:9]
-- reason: "not simulated: sg_readcap is not simulated."
-  cases: [iscsi-static-node:8]
-- reason: "not simulated: LVM's option --devices is not simulated."
-  cases: [lvm-devices-file:7]
 - reason: "not simulated: Thin pools are not simulated."
   cases: [lvm-thin:2, lvm-thin:3, lvm-thin:4, lvm-thin:5]
+- reason: "wording: For an unknown discovery type, the agent's iscsiadm complains in other words."
+  cases: [iscsi-agent:6]
+- reason: "timing: The agent had to wait for the emulated machine's udev."
+  cases: [iscsi-agent:8]
+- reason: "not simulated: sg_readcap --long is not simulated."
+  cases: [multipath-failover:26]
+- reason: "not simulated: df --output is not simulated."
+  cases: [lvm-grow-online:13]
+- reason: "wording: LVM adds a third warning about a missing PV if an active LV lies on it."
+  cases: [lvm-grow-online:16]
+- reason: "artefact: The recorded machine lacked the commands lvmdevices and vgimportdevices."
+  cases: [lvm-grow-online:22, lvm-grow-online:24, lvm-grow-online:25]
+- reason: "artefact: Debian's newer mkfs.xfs makes a larger log than that of CentOS."
+  cases: [lvm-grow-online:11]
+- reason: "artefact: The recorded machine's sda had no partitions."
+  cases: [lvm-grow-online:18]

@@ -26,6 +26,7 @@ export const services: Services = {
     'ocf:heartbeat:portblock': scripted(() => import('./heartbeat/portblock')),
     'ocf:heartbeat:symlink': scripted(() => import('./heartbeat/symlink')),
     'ocf:heartbeat:nginx': scripted(() => import('../../services/nginx/agent')),
+    'ocf:heartbeat:iscsi': scripted(() => import('../../storage/iscsi/agent')),
     'ocf:heartbeat:Filesystem': filesystem,
     'ocf:pacemaker:HealthCPU': healthCpu,
     'ocf:pacemaker:HealthIOWait': healthIoWait,

@@ -128,6 +128,7 @@ function load(
   for (const path of paths) claim(world, machine, config, path);
   if (!isKnown(machine, wwid)) remember(world, machine, WWIDS, `/${wwid}/`);
   const backing = { driver: 'multipath' as const, wwid, failed: [], ...old?.backing, ...policyOf(config, disk) };
+  delete backing.preferred;
   const table = {
     mapping,
     backing,

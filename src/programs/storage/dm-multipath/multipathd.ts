@@ -4,16 +4,17 @@ import type { Process } from '../../../shell/process';
 import { attempt, refuse } from '../../kit/errors';
 import { letters } from '../../kit/options';
 import { program } from '../../kit/program';
+import { mapTable, pathTable } from './columns';
 import { drawn } from './draw';
 import { UNIT } from './maps';
 import { REPORTS } from './reports';
-import { mapNamed, REQUESTS } from './requests';
+import { mapNamed, REQUESTS, switchGroup } from './requests';
 
 const SYNONYMS = new Map(Object.entries({ list: 'show', remove: 'del', multipath: 'map', multipaths: 'maps' }));
 
 /** The other commands of multipathd(8). */
 const UNSIMULATED =
-  /^(show (wildcards|blacklist|path \S+|(paths|maps|map \S+) (stats|status|json|(raw )?format .*))|(switch|switchgroup|suspend|resume|reset|(get|set|unset)(pr(key|status)|marginal)) (maps?|path)\b.*|(force|restore)queueing daemon|(map|path) \S+ (get|set|unset)\w+.*|del maps|paths count|shutdown)$/;
+  /^(show (wildcards|blacklist|path \S+|(paths|maps|map \S+) (stats|status|json|(raw )?format .*))|(suspend|resume|reset|(get|set|unset)(pr(key|status)|marginal)) (maps?|path)\b.*|(force|restore)queueing daemon|(map|path) \S+ (get|set|unset)\w+.*|del maps|paths count|shutdown)$/;
 
 /** multipathd takes any unique beginning of a keyword. */
 const KEYWORDS =
@@ -32,15 +33,29 @@ const REFERENCE = [
   ...[...REQUESTS.keys()].map((words) => ` ${words.replace(/(\w+) \$/, '$1 $$$1')}`),
 ].join('\n');
 
+const FAIL = 'fail\n';
+const outcome = (hasWorked: boolean) => (hasWorked ? 'ok\n' : FAIL);
+
 function answer(process: Process, typed: readonly string[]): string {
   const words = typed.map((word, at) => (at < 2 ? keyword(word) : word));
   const line = words.join(' ').replace(/^reconfigure all$/, 'reconfigure');
   const report = REPORTS.get(/^show (.*)/.exec(line)?.[1] ?? '');
   if (report) return report(process);
+
+  const [, subject, raw, format] = /^show (paths|maps) (raw )?format "?(.+?)"?$/.exec(line) ?? [];
+  if (format) return (subject === 'paths' ? pathTable : mapTable)(process, format, raw !== undefined);
+
   const [verb, noun, name = ''] = words;
-  if (/^show map \S+ topology$/.test(line)) return drawn(process, [mapNamed(process.machine, name) ?? refuse('fail')]);
+  if (/^show map \S+ topology$/.test(line)) {
+    const map = mapNamed(process.machine, name);
+    return map ? drawn(process, [map]) : FAIL;
+  }
+
+  const group = /^switch(?:group)? map \S+ group (\d+)$/.exec(line)?.[1];
+  if (group) return outcome(process.transact((_, machine) => switchGroup(machine, name, Number(group))));
+
   const request = REQUESTS.get(words.length === 3 ? `${verb} ${noun} $` : line);
-  if (request) return process.transact((world, machine) => request(world, machine, name)) ? 'ok\n' : refuse('fail');
+  if (request) return outcome(process.transact((world, machine) => request(world, machine, name)));
   if (line === 'help') return `${REFERENCE}\n`;
   return refuse(UNSIMULATED.test(line) ? `multipathd: ${notSimulated(`'${line}'`)}` : `fail\n${REFERENCE}`);
 }
@@ -59,5 +74,9 @@ export const multipathd = program({ options: letters('k::') }, async (process, g
   if (process.credentials.uid !== 0) refuse('need to be root');
   if (!isActive(process.machine, UNIT)) refuse('ERROR: failed to connect to multipathd');
   const words = given.value('k')?.match(/\S+/g) ?? given.operands;
-  return given.has('k') && words.length === 0 ? converse(process) : process.stdout.write(answer(process, words));
+  if (given.has('k') && words.length === 0) return converse(process);
+
+  const text = answer(process, words);
+  await process.stdout.write(text);
+  return Number(text === FAIL);
 });

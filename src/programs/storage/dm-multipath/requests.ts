@@ -55,6 +55,16 @@ const reload = onMap((world, machine, { below }) =>
   ),
 );
 
+/** Groups count from 1. Gives whether the map has that group. */
+export function switchGroup(machine: Machine, name: string, group: number): boolean {
+  const map = mapNamed(machine, name);
+  const path = map?.below[group - 1];
+  if (!map || !path || (map.backing.grouped && group > 1)) return false;
+
+  draftOf(machine, map).preferred = path;
+  return true;
+}
+
 /** By their words; `$` stands for the name of a map or a path. */
 export const REQUESTS = new Map(
   Object.entries<Request>({

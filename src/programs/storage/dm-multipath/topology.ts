@@ -27,6 +27,7 @@ export function topology(place: Place<'multipath'>, checks = true): string {
   const { vendor = '##', model = '##' } = paths[0]?.device.drive ?? {};
   const active = activePath(place)?.device.name;
   const groups = grouped && paths.length > 0 ? [paths] : paths.map((path) => [path]);
+  const checkerWidth = Math.max(...paths.map((path) => pathState(path).checker.length));
   const lines = groups.flatMap((group) => {
     const isLast = group === groups.at(-1);
     const priority = checks ? Math.max(...group.map((path) => pathState(path).priority)) : 0;
@@ -34,7 +35,7 @@ export function topology(place: Place<'multipath'>, checks = true): string {
     const members = group.map((path) => {
       const { drive, name, major, minor } = path.device;
       const { mapper, checker } = pathState(path);
-      return `${isLast ? ' ' : '|'} ${path === group.at(-1) ? '`' : '|'}- ${drive?.address} ${name} ${major}:${minor} ${suspended?.includes(name) ? 'failed' : mapper} ${checks ? checker : 'undef'} ${deviceState(path)}`;
+      return `${isLast ? ' ' : '|'} ${path === group.at(-1) ? '`' : '|'}- ${drive?.address} ${name} ${major}:${minor} ${suspended?.includes(name) ? 'failed' : mapper} ${checks ? checker.padEnd(checkerWidth) : 'undef'} ${deviceState(path)}`;
     });
     return [`${isLast ? '`' : '|'}-+- policy='${selector}' prio=${priority} status=${status}`, ...members];
   });

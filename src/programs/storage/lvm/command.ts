@@ -57,6 +57,7 @@ export const AUTOACTIVATION = '--setautoactivation=y|n  whether it is activated 
 
 const COMMON = [
   '--config=String  settings in the syntax of lvm.conf, for this run',
+  '--devices=PV  look only at these devices, whatever the devices file says',
   '--devicesfile=String  another devices file; "" for none',
   '--nolocking  take no locks',
   '-q, --quiet  twice: do not tell what was done',
@@ -151,6 +152,13 @@ async function readArguments(
   return INVALID;
 }
 
+/** The option --devices can be repeated, and takes lists. */
+function namedDevices(given: ParsedArgs): string[] | undefined {
+  if (!given.has('devices')) return undefined;
+  if (given.has('devicesfile')) throw new UsageError('A --devices list cannot be used with --devicesfile.');
+  return given.values('devices').flatMap((list) => list.split(','));
+}
+
 function overrides(given: ParsedArgs): Section {
   const tree: Section = new Map();
   const file = given.value('devicesfile');
@@ -211,7 +219,7 @@ export async function runCommand(
     return status;
   };
   try {
-    const configOf = (machine: Machine) => new Config(machine, overrides(given));
+    const configOf = (machine: Machine) => new Config(machine, overrides(given), namedDevices(given));
     const config = configOf(process.machine);
     const problems = config.isOn('config/checks') ? settingProblems(config.given) : [];
     for (const line of [...problems.map((problem) => `  ${problem}`), ...config.warnings])

@@ -7,6 +7,7 @@ import { UUID_LINK } from '../../../storage/lvm/mapper';
 import { imageStates } from '../../../storage/lvm/raid';
 import { byText } from '../../../storage/lvm/scan';
 import { CHUNK } from '../../../storage/lvm/snapshot';
+import { byPreference } from '../../../storage/multipath';
 import { removeDevices } from '../../../storage/udev';
 import type { Machine } from '../../../world/machine';
 import type { MultipathMap } from '../../../world/multipath';
@@ -48,7 +49,8 @@ function multipathTarget(
 ): [table: string, status: string] {
   const { grouped, patience, queueingDisabled, failed, selector = 'service-time 0' } = map;
   const groups = grouped ? [paths] : paths.map((path) => [path]);
-  const active = groups.findIndex((group) => group.some((path) => !failed.includes(path)));
+  const carrier = byPreference(paths, map).find((path) => !failed.includes(path));
+  const active = groups.findIndex((group) => group.some((path) => path === carrier));
   const listed = (head: (at: number) => string, tail: (path: string) => string) =>
     groups
       .map(
@@ -58,10 +60,10 @@ function multipathTarget(
       .join(' ');
   const features = patience === 0 || queueingDisabled ? '0' : '1 queue_if_no_path';
   return [
-    `${features} 0 ${groups.length} 1 ${listed(
+    `${features} 1 alua ${groups.length} 1 ${listed(
       () => selector,
       () => '1 1',
-    )}`,
+    )} `,
     `2 0 0 0 ${groups.length} ${Math.max(0, active) + 1} ${listed(
       (at) => `${at === active ? 'A' : 'E'} 0`,
       (path) => `${failed.includes(path) ? 'F 1' : 'A 0'} 0 1`,

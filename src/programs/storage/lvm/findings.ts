@@ -1,4 +1,4 @@
-import { devicesOn } from '../../../storage/devices';
+import { devicesOn, findDevice } from '../../../storage/devices';
 import { isSameDevice, readDevicesFile } from '../../../storage/lvm/devices-file';
 import { nodeAt } from '../../../storage/lvm/text';
 import type { Session } from './session';
@@ -8,6 +8,7 @@ export function reportFindings(lvm: Session): void {
   const { machine, config } = lvm;
   const { devices, pvs, duplicates, groups } = lvm.scan();
   const listed = readDevicesFile(machine, config);
+  for (const path of config.devices ?? []) if (!findDevice(machine, path)) lvm.warn(`Device not found for ${path}.`);
   for (const filter of listed ? ['filter', 'global_filter'] : [])
     if (nodeAt(config.given, `devices/${filter}`))
       lvm.warn(`Please remove the lvm.conf ${filter}, it is ignored with the devices file.`);

@@ -11,7 +11,7 @@ export const packages: readonly Package[] = [
     installed: 3100,
     summary: 'Utilities for devices that use SCSI command sets',
     license: 'GPLv2+ and BSD',
-    files: programs('/usr/bin', 'rescan-scsi-bus.sh sg_persist sg_inq sg_turs'),
+    files: programs('/usr/bin', 'rescan-scsi-bus.sh sg_persist sg_inq sg_readcap sg_turs'),
   },
   {
     ...base,

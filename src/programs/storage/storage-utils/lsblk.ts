@@ -55,7 +55,13 @@ function deviceFields(machine: Machine, inBytes: boolean, asPaths: boolean): rea
   };
   return [
     { name: 'NAME', tree: true, value: (device) => (asPaths ? devicePath(device) : (device.mapping ?? device.name)) },
-    { name: 'SIZE', align: 'right', ...(inBytes && { json: 'number' }), value: ({ size }) => sizeText(size, inBytes) },
+    {
+      name: 'SIZE',
+      align: 'right',
+      preferredWidth: 5,
+      ...(inBytes && { json: 'number' }),
+      value: ({ size }) => sizeText(size, inBytes),
+    },
     { name: 'MOUNTPOINTS', json: 'list', value: (device) => targets(device).join('\n') },
     { name: 'REV', align: 'right', value: ({ drive }) => drive?.revision?.padEnd(4) ?? '' },
     { name: 'OPT-IO', align: 'right', json: 'number', value: ({ optimalIo = 0 }) => String(optimalIo) },

@@ -9,5 +9,5 @@ export const FALLBACK_COMMANDS: ReadonlyMap<string, RegExp> = new Map([
   ['create', /^\/(backstores\/[^/]+(\/[^/]+\/alua)?|[^/]+(?<!backstores))$/],
   ['delete', /^\/(backstores\/[^/]+(\/[^/]+\/alua)?|[^/]+(?<!backstores))$/],
   ['saveconfig', /^\/backstores\/[^/]+\/[^/]+$/],
-  ['version', /^\/[^/]+(?<!backstores)$/],
+  ['version', /^\/(backstores\/[^/]+\/[^/]+|[^/]+(?<!backstores))$/],
 ]);
