@@ -372,6 +372,15 @@ parts:
         questions: [lvm-device]
         newQuestions: [lvm-foreign, lvm-unprepared]
         labs: [lvm, torn-disk, multipath]
+      - id: storage-changes
+        title: {ko: 스토리지 증설과 교체, en: Growing and replacing storage}
+        topic: storage
+        minutes: 12
+        difficulty: intermediate
+        requires: [lvm]
+        keywords: [vgextend, lvextend, xfs_growfs, pvmove, rescan, lvmdevices, 온라인 확장, 데이터 이전]
+        questions: [storage-changes-partial]
+        labs: [grow-volume, replace-array]
       - id: gfs2
         title: {ko: GFS2와 DLM, en: GFS2 and the DLM}
         topic: storage
@@ -403,6 +412,15 @@ parts:
         explainers: [fence-peer]
         questions: [drbd-cluster-standalone, drbd-cluster-discard]
         labs: [drbd, drbd-split-brain, break-mirror]
+      - id: ha-target
+        title: {ko: iSCSI 타깃 이중화, en: An iSCSI target that fails over}
+        topic: storage
+        minutes: 12
+        difficulty: advanced
+        requires: [iscsi-client, drbd-cluster]
+        keywords: [iSCSITarget, iSCSILogicalUnit, portblock, replacement_timeout, 스토리지 이중화]
+        questions: [ha-target-order]
+        labs: [ha-target]
   - title: {ko: 장애에서 살아남기, en: Surviving failures}
     chapters:
       - id: fence-levels
@@ -585,6 +603,6 @@ slideParts:
   - title: {ko: 클러스터 다루기, en: Working with the cluster}
     chapters: [acl, alert, booth, cluster, maintenance, config, constraint, score, dr, property, qdevice, quorum, resource, move, status, logs, stonith]
   - title: {ko: 서비스, en: Services}
-    chapters: [lvm, nfs, apache, gfs2, split, fence-loop, sbd, drbd-cluster, fence-levels, links, keepalived, outages, databases, replication, final, checklist, versions]
+    chapters: [lvm, nfs, apache, gfs2, split, fence-loop, sbd, storage-changes, drbd-cluster, ha-target, fence-levels, links, keepalived, outages, databases, replication, final, checklist, versions]
 # The exercises of the slides. In their order, all other labs come after these.
 slideLabs: [building, cluster-lab, node-add-remove, iscsi, pcs-lab, acl, alert-smtp, booth, score, dr, lvm, nfs-vdo, apache, mysql, wordpress]

@@ -39,12 +39,12 @@
   topic: keepalived
 - id: iscsi
   title: {ko: iSCSI와 멀티패스, en: iSCSI and multipath}
-  chapters: [iscsi-server, iscsi-client, multipath]
+  chapters: [iscsi-server, iscsi-client, multipath, ha-target]
   labs: [multipath]
   topic: iscsi
 - id: lvm
   title: {ko: HA-LVM, en: HA-LVM}
-  chapters: [lvm]
+  chapters: [lvm, storage-changes]
   topic: lvm
 - id: gfs2
   title: {ko: GFS2, en: GFS2}

@@ -21,7 +21,7 @@ async function readerOf(lab: Lab, tools: ToolSetName): Promise<GuideReader> {
   return new GuideReader(await withToolSet(start, tools));
 }
 
-describe.each([...EXERCISES, 'gfs2'])('the guided text of %s', (id) => {
+describe.each([...EXERCISES, 'gfs2', 'grow-volume', 'replace-array', 'ha-target'])('the guided text of %s', (id) => {
   test('has the same commands and output in both languages', async () => {
     const { text } = await catalogue.lab(id);
     expect(fencesOf(text.ko)).toEqual(fencesOf(text.en));

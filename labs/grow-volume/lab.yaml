@@ -1,0 +1,103 @@
+# Growing works on the active node long before the other nodes could take the volume over.
+id: grow-volume
+format: 10
+title: {ko: 서비스 중에 볼륨 늘리기, en: Grow a volume while it serves}
+duration: 20
+difficulty: intermediate
+world: after-practice-san
+machines: [node1, node2, node3, node4, host]
+
+goals:
+  - id: lun
+    text: {ko: node4가 두 번째 LUN을 제공하며 재부팅해도 유지됩니다., en: 'node4 exports a second LUN, also after a reboot.'}
+    checks:
+      - holds: size(machines.node4.target.backstores.filter(b, b.exported && b.path != '')) >= 2
+        otherwise: {ko: 파일이나 디스크에 저장되는 두 번째 LUN이 없습니다., en: There is no second LUN that is stored in a file or on a disk.}
+      - holds: machines.node4.target.saved
+        otherwise: {ko: 타깃의 설정이 저장되지 않았습니다., en: The target's configuration is not saved.}
+
+  - id: space
+    text: {ko: /var/www/html의 파일 시스템이 1 GiB 이상 커졌습니다., en: The file system on /var/www/html has grown by at least 1 GiB.}
+    checks:
+      - &grown
+        probe: {machine: runs(fs), run: "test $(df -m /var/www/html | awk 'END {print $2}') -gt 3000"}
+        otherwise: {ko: 파일 시스템이 아직 너무 작습니다., en: The file system is still too small.}
+
+  - id: takeover
+    text: {ko: 어느 노드든 커진 볼륨을 넘겨받을 수 있습니다., en: Every node can take over the larger volume.}
+    settling: '!idle'
+    checks:
+      - *grown
+      - each: &nodes [node1, node2, node3]
+        takesOver: {resource: web, on: $node}
+
+  - id: online
+    text: {ko: 웹 사이트가 한 번도 멈추지 않습니다., en: The website never stops.}
+    neverStops: website
+
+  - id: data
+    guard: true
+    text: {ko: 카탈로그를 보존합니다., en: The catalogue is kept.}
+    succeeds: runs(fs)# test -s /var/www/html/catalogue.tar
+
+hints:
+  - goal: lun
+    when: size(machines.node4.target.backstores.filter(b, b.path != '')) < 2
+    nudge: {ko: node4에서 targetcli ls를 확인합니다., en: Look at targetcli ls on node4.}
+    diagnosis: {ko: LUN에는 데이터를 담을 백스토어가 필요합니다., en: A LUN needs a backstore that holds its data.}
+    command: {machine: node4, type: targetcli backstores/fileio create more /var/lib/iscsi_disks/more.img 2G}
+  - goal: lun
+    when: machines.node4.target.backstores.exists(b, !b.exported)
+    nudge: {ko: targetcli ls에서 deactivated인 백스토어를 찾습니다., en: Find the deactivated backstore in targetcli ls.}
+    diagnosis: {ko: 백스토어는 LUN으로 등록해야 이니시에이터에 보입니다., en: Initiators see a backstore only once it is a LUN.}
+    command:
+      machine: node4
+      type: targetcli iscsi/iqn.2023-02.com.example:blocks/tpg1/luns create /backstores/fileio/fact(machines.node4.target.backstores.filter(b, !b.exported)[0].name)
+  - goal: lun
+    nudge: {ko: 타깃은 부팅할 때 무엇을 읽습니까?, en: What does the target read at boot?}
+    diagnosis: {ko: 저장하지 않으면 재부팅한 뒤에 볼륨의 절반이 없어집니다., en: 'Unless you save, half of the volume is missing after a reboot.'}
+    command: {machine: node4, type: targetcli saveconfig}
+  - goal: space
+    each: *nodes
+    when: runs('fs') == '$node' && size(machines.$node.initiator.disks) < 2
+    nudge: {ko: $node의 lsblk에 새 디스크가 보입니까?, en: Does lsblk on $node show the new disk?}
+    diagnosis: {ko: 이미 열려 있는 세션은 다시 스캔해야 새 LUN을 찾습니다., en: An open session finds a new LUN only in a rescan.}
+    command: {machine: $node, type: iscsiadm -m session --rescan}
+  - goal: space
+    each: *nodes
+    when: runs('fs') == '$node' && size(lvm('$node').vgs.data.pvs) < 2
+    nudge: {ko: vgs의 VFree를 확인합니다., en: Check VFree in vgs.}
+    diagnosis: {ko: 새 디스크가 아직 볼륨 그룹에 속하지 않습니다., en: The new disk is not in the volume group yet.}
+    command: {machine: $node, type: vgextend data /dev/sdc}
+  - goal: space
+    each: *nodes
+    when: runs('fs') == '$node'
+    nudge: {ko: lvs와 df가 보여 주는 크기를 비교합니다., en: Compare the sizes in lvs and df.}
+    diagnosis: {ko: 논리 볼륨과 그 안의 파일 시스템을 모두 늘려야 합니다., en: Both the logical volume and the file system in it must grow.}
+    command: {machine: $node, type: lvextend -l +100%FREE data/www; xfs_growfs /var/www/html}
+  - goal: takeover
+    each: *nodes
+    when: size(machines.$node.initiator.disks) < 2
+    nudge: {ko: $node의 lsblk에 새 디스크가 보입니까?, en: Does lsblk on $node show the new disk?}
+    diagnosis: {ko: 이미 열려 있는 세션은 다시 스캔해야 새 LUN을 찾습니다., en: An open session finds a new LUN only in a rescan.}
+    command: {machine: $node, type: iscsiadm -m session --rescan}
+  - goal: takeover
+    each: *nodes
+    when: "!('/dev/sdc' in lvm('$node').vgs.data.pvs)"
+    nudge: {ko: $node에서 vgs --foreign과 lvmdevices를 확인합니다., en: Check vgs --foreign and lvmdevices on $node.}
+    diagnosis: {ko: LVM은 그 노드의 장치 파일에 없는 디스크를 무시합니다., en: LVM ignores a disk that is not in that node's devices file.}
+    command: {machine: $node, type: lvmdevices --adddev /dev/sdc}
+
+promises:
+  - id: power
+    weight: 2
+    served: 192.168.90.200
+    keepsWrites: 192.168.90.200
+    under: [power-off]
+  - id: blackout
+    served: 192.168.90.200
+    keepsGoals: [space, data]
+    under: [restart]
+
+symptoms:
+  - {at: start, machine: node1, run: df /var/www/html, shows: '9\d%'}
