@@ -16,3 +16,13 @@
   cases: [lvm-grow-online:11]
 - reason: "artefact: The recorded machine's sda had no partitions."
   cases: [lvm-grow-online:18]
+- reason: "artefact: Debian's newer mount adds a line about dmesg."
+  cases: [multipath-maps:4]
+- reason: "wording: multipath draws a new map before it has any state, and words an unknown map otherwise."
+  cases: [multipath-maps:10, multipath-maps:21]
+- reason: A reconfigure that renames a map also regroups its paths. The real one kept the old groups.
+  cases: [multipath-maps:14]
+- reason: "wording: LVM announces its devices file despite -qq, lists all fields, and words an unknown type otherwise."
+  cases: [lvm-selection:2, lvm-selection:7, lvm-selection:8]
+- reason: "artefact: Virtio disks have another major number in Debian's kernel."
+  cases: [lvm-selection:6]
