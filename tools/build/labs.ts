@@ -24,7 +24,7 @@ interface Summary {
   tools?: 'course' | 'current';
 }
 
-type LabYaml = Summary & { format?: number; goals: { checks: object[] }[] };
+type LabYaml = Summary & { format?: number; goals: { checks?: object[] }[] };
 
 /** The labs' folders as modules: `virtual:labs` lists them, and reads each from a chunk of its own. */
 export function labs(folder = 'labs'): Plugin {
@@ -67,7 +67,7 @@ export function summaries(folder: string): Summary[] {
         ['after', 'topology', 'variables', 'files', 'faults', 'minutes', 'locked', 'tools'].some(
           (field) => field in rest,
         ) ||
-        goals.some(({ checks }) => checks.some((check) => 'always' in check)) ||
+        goals.some((goal) => 'neverStops' in goal || goal.checks?.some((check) => 'always' in check)) ||
         existsSync(join(folder, name, 'before.sh'));
       const titles = typeof title === 'string' ? { ko: title, en: title } : title;
       return {
