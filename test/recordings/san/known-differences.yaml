@@ -26,3 +26,9 @@
   cases: [lvm-selection:2, lvm-selection:7, lvm-selection:8]
 - reason: "artefact: Virtio disks have another major number in Debian's kernel."
   cases: [lvm-selection:6]
+- reason: "wording: LVM announces its devices file on the error stream, and vgextend adds a line to its refusal."
+  cases: [multipath-new-lun:2, multipath-new-lun:12]
+- reason: A map that its second path completes uses the first path. The real one used the second.
+  cases: [multipath-new-lun:11]
+- reason: "not simulated: The interval of pvmove is not simulated."
+  cases: [multipath-new-lun:15]
