@@ -1,5 +1,7 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
+import { clusterWorld } from '../../src/lab/worlds/debian/cluster';
+import { offerPackages } from '../../src/programs/families';
 import type { ToolSetName } from '../../src/world/tool-set';
 import { type Replay, replayScenario } from './cluster-replay';
 import { lineDifferences } from './differences';
@@ -65,7 +67,10 @@ export function scenarioRun(data: string, name: string, aids: boolean, tools: To
 async function replayAndCompare(data: string, name: string, aids: boolean, tools: ToolSetName) {
   const recorded = readJsonLines<RecordedLine>(join(data, `${name}.jsonl`));
   const lines = parseScenario(readFileSync(join(sourcesOf(data), `${name}.scn`), 'utf8'));
-  const recording = { recorded, journals: readJournals(data, name, recorded), setup: readSetup(data, name) };
+  const setup = readSetup(data, name);
+  await offerPackages();
+  const start = setup.packages && clusterWorld(setup.packages);
+  const recording = { recorded, journals: readJournals(data, name, recorded), setup, start };
   return compareRun(name, recorded, await replayScenario(recording, lines, aids, tools));
 }
 

@@ -10,6 +10,8 @@ interface SetupCommand {
 
 /** The content of `RECORDING.setup.yaml`. */
 export interface Setup {
+  /** In a cluster recording: what the nodes had installed beyond the usual. */
+  readonly packages?: string[];
   /** Brings the machines into the state in which the recording starts. */
   readonly start?: readonly SetupCommand[];
   /** Replay aid: commands to run before a step, by the step's line in the recording. */

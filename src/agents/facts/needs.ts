@@ -1,4 +1,5 @@
 /** What a resource needs of other resources and of the network, as far as its parameters tell. */
+import { MIGRATION_RANGE, VIRTUAL_DOMAIN } from './virtual-domain';
 
 /** Gives a parameter's value, or '' if it isn't set. */
 type ParameterReader = (name: string) => string;
@@ -12,6 +13,7 @@ export type Need =
 const agentIf = (isNeeded: boolean, type: string): Need[] => (isNeeded ? [{ kind: 'agent', type }] : []);
 
 const NEEDS = new Map<string, (value: ParameterReader) => Need[]>([
+  [VIRTUAL_DOMAIN, (value) => [{ kind: 'path', path: value('config') }]],
   ['lvmlockd', () => [{ kind: 'agent', type: 'controld' }]],
   ['LVM-activate', (value) => agentIf(value('vg_access_mode') === 'lvmlockd', 'lvmlockd')],
   [
@@ -37,5 +39,6 @@ export const KDUMP_PORT = 7410;
 
 /** The ports on which an agent listens only while it acts, so that no socket shows them. Each is like `7410/udp`. */
 export function transientPortsOf(type: string, value: ParameterReader): string[] {
+  if (type === VIRTUAL_DOMAIN) return [MIGRATION_RANGE];
   return type === 'fence_kdump' ? [`${value('ipport') || KDUMP_PORT}/udp`] : [];
 }

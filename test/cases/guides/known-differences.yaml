@@ -1,9 +1,5 @@
-- reason: The agent VirtualDomain is not simulated.
+- reason: Guest nodes are not simulated.
   cases:
-    - hypervisor/guide-virtualdomain-guest:9
-    - hypervisor/guide-virtualdomain-guest:10
-    - hypervisor/guide-virtualdomain-guest:12
-    - hypervisor/guide-virtualdomain-guest:13
     - hypervisor/guide-virtualdomain-guest:15
 - reason: Samba and CTDB are not simulated.
   cases:

@@ -108,7 +108,9 @@ export function readSuites(): Suite[] {
 
   return [
     recorded('cluster', baselines('cluster', 'usage')),
-    ...['operations', 'troubles', 'recovery', 'moments', 'host', 'agents'].map((name) => recorded(name)),
+    ...['operations', 'troubles', 'recovery', 'moments', 'host', 'agents', 'virtual-domain'].map((name) =>
+      recorded(name),
+    ),
     ...['san', 'replication', 'migration'].map((name) => recorded(name, knownDifferences(`${RECORDINGS}/${name}`))),
     walks(),
     calls('shell', 'snippets.jsonl'),

@@ -23,6 +23,7 @@ export function recordingSuites(scratch: string): Suite[] {
     recorded('operations', 'cluster'),
     { ...recorded('recovery', 'cluster'), releaseOnly },
     { ...recorded('moments', 'cluster'), releaseOnly },
+    { ...recorded('virtual-domain', 'cluster'), releaseOnly },
     recorded('shell'),
     { ...recorded('pcs-course', 'pcs-course', '.'), releaseOnly },
     { ...currentPcs('pcs-course-current'), releaseOnly },

@@ -21,6 +21,7 @@ export const services: Services = {
     'ocf:heartbeat:IPsrcaddr': scripted(() => import('./heartbeat/ipsrcaddr')),
     'ocf:heartbeat:MailTo': scripted(() => import('./heartbeat/mail-to')),
     'ocf:heartbeat:Route': scripted(() => import('./heartbeat/route')),
+    'ocf:heartbeat:VirtualDomain': scripted(() => import('./heartbeat/virtual-domain')),
     'ocf:heartbeat:anything': scripted(() => import('./heartbeat/anything')),
     'ocf:heartbeat:ethmonitor': scripted(() => import('./heartbeat/ethmonitor')),
     'ocf:heartbeat:portblock': scripted(() => import('./heartbeat/portblock')),

@@ -16,8 +16,9 @@ export const manifest: Manifest = {
   },
   services: [
     {
-      packages: ['libvirt-daemon'],
-      isNeededOn: ({ kind, packages, libvirt }) => kind === 'guest' && !!(libvirt ?? packages['libvirt-daemon']),
+      packages: ['libvirt-daemon', 'libvirt-daemon-system'],
+      isNeededOn: ({ kind, packages, libvirt }) =>
+        kind === 'guest' && !!(libvirt ?? packages['libvirt-daemon'] ?? packages['libvirt-daemon-system']),
       load: () => import('./node/services'),
     },
   ],

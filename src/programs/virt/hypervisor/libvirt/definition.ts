@@ -74,9 +74,11 @@ export function identify(world: World, definition: Element, others: readonly Ele
   part(definition, 'uuid').text = uuid;
 }
 
+export const definitionPath = (kind: Kind, name: string): string => `${FOLDERS[kind]}/${name}.xml`;
+
 /** Keeps the file under /etc/libvirt in step with a definition. */
 export function keepFile(world: World, host: Machine, kind: Kind, name: string, config: Element | null): void {
-  const [path, time] = [`${FOLDERS[kind]}/${name}.xml`, world.epoch + world.now];
+  const [path, time] = [definitionPath(kind, name), world.epoch + world.now];
   onFiles(`cannot write config file '${path}'`, () =>
     config
       ? writeFile(host, path, formatXml(config, LIBVIRT), { time, mode: 0o600, makeParents: true })

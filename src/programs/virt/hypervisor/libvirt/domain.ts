@@ -10,7 +10,15 @@ import {
   removeIfTransient,
   startProblem,
 } from '../../../../machine/domain';
-import { makeDirectory, makeSymlink, parentPath, peekInode, removeFile } from '../../../../machine/files';
+import {
+  makeDirectory,
+  makeSymlink,
+  parentPath,
+  peekInode,
+  readFileIfThere,
+  removeFile,
+  writeFile,
+} from '../../../../machine/files';
 import { emptyMachine } from '../../../../machine/image';
 import { powerOff, powerOn } from '../../../../machine/power';
 import { restoreState, stateOf } from '../../../../machine/snapshots';
@@ -27,7 +35,7 @@ import { imageAt, unpackImage } from '../images';
 import { isImageLocked } from '../locks';
 import { stuckDomain } from '../stuck';
 import type { Connection } from './connection';
-import { identify, keepFile, part, randomMac, textOf } from './definition';
+import { definitionPath, identify, keepFile, part, randomMac, textOf } from './definition';
 import { devicesOf, disksOf } from './devices';
 import { completeDomain, definitionOf, hardwareOf } from './domain-xml';
 import { invalid, LibvirtError, notSimulated, onFiles } from './errors';
@@ -165,6 +173,8 @@ export function createDomain(
   const name = textOf(definition, 'name');
   const known = domains(world).find((each) => each.name === name);
   const config = known && definitionOf(host, known, 'config');
+  const path = definitionPath('domain', name);
+  const stored = readFileIfThere(host, path);
   const defined = defineDomain(world, host, definition);
   if (isOn(defined.guest)) throw invalid(`domain '${name}' is already active`);
 
@@ -176,6 +186,8 @@ export function createDomain(
   const site = { world, host, guest: findDomain(world, name) };
   if (config) setConfig(site, config);
   else undefineDomain(site);
+  // A cluster may keep its own file there, which libvirt has never read.
+  if (stored !== undefined) writeFile(host, path, stored, { time: world.epoch + world.now, mode: 0o600 });
   return site;
 }
 

@@ -45,6 +45,7 @@ const OPTIONS = [
   '--nographics',
   '--console CONSOLE',
   '--serial SERIAL',
+  '--os-type OS_TYPE  Obsolete, and without effect',
   '--virt-type VIRT_TYPE',
   '--machine MACHINE',
   '-v, --hvm',

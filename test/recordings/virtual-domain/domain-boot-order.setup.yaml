@@ -1,0 +1,1 @@
+packages: [libvirt-clients, libvirt-daemon-system, qemu-utils]
