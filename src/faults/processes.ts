@@ -1,3 +1,4 @@
+import { domainNameIn, guestOn, VIRTUAL_DOMAIN } from '../agents/facts/virtual-domain';
 import { killStandIn } from '../agents/stand-ins/state';
 import { record } from '../kernel/history';
 import { entryOf } from '../kernel/records';
@@ -37,9 +38,12 @@ function named(machine: Machine, names: readonly string[]): ProcessRecord[] {
 }
 
 function ofResource(machine: Machine, id: string): ProcessRecord[] {
-  const type = entryOf(machine.pacemaker?.executor.history, id)?.type;
+  const { type, parameters } = entryOf(machine.pacemaker?.executor.history, id) ?? {};
   if (type === undefined) return [];
-  const main = machine.units[`${type}.service`]?.mainPid;
+  const main =
+    type === VIRTUAL_DOMAIN
+      ? guestOn(machine, domainNameIn(machine, parameters?.config))?.pid
+      : machine.units[`${type}.service`]?.mainPid;
   const process = main ? machine.processes[main] : undefined;
   return process ? [process] : named(machine, entryOf(PROGRAMS, type) ?? [type]);
 }

@@ -1,5 +1,7 @@
 /** A firewall that refuses a connection: how that is detected, worded and cured. */
+
 import { SERVERS } from '../../agents/facts/servers';
+import { MIGRATION_PORTS, MIGRATION_RANGE } from '../../agents/facts/virtual-domain';
 import { entryOf } from '../../kernel/records';
 import { firewallVerdict, type Packet } from '../../network/firewall';
 import { reach } from '../../network/reach';
@@ -45,7 +47,9 @@ export function flowTo(
   return [{ ...about, from, to, packet }];
 }
 
-export const portOf = ({ packet }: Flow) => `${packet.port}/${packet.protocol}`;
+/** A migration takes the first free port of its range, so all of them have to be open. */
+export const portOf = ({ packet }: Flow) =>
+  packet.port === MIGRATION_PORTS.first ? MIGRATION_RANGE : `${packet.port}/${packet.protocol}`;
 export const isOpen = ({ to, packet }: Flow) => firewallVerdict(to, packet) === 'accept';
 
 export const portClosed = (port: string, names: string) => ({

@@ -79,6 +79,8 @@ function questionsAbout(symptom: StressSymptom, { world, observer }: Run): Sympt
         : topology.nodes.map(({ machine }) => ({ kind: 'quorum', node: machine }));
     case 'cannot-start':
       return [{ kind: 'resource', resource: symptom.resource, node: symptom.machine }];
+    case 'cannot-migrate':
+      return [{ kind: 'migration', resource: symptom.resource }];
     case 'not-taken-over':
       return [{ kind: 'resource', resource: symptom.service, node: symptom.machine }];
     case 'not-rejoined':

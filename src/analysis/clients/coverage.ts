@@ -1,4 +1,5 @@
 /** Finds the services that no client can use through their protocol. An open port doesn't show that they work. */
+import { VIRTUAL_DOMAIN } from '../../agents/facts/virtual-domain';
 import { weakMemoize } from '../../kernel/memoize';
 import { entryOf } from '../../kernel/records';
 import { clientFor } from '../../network/clients';
@@ -35,7 +36,12 @@ export const unjudgedServices = weakMemoize((baseline: Baseline): readonly Unjud
 });
 
 /** Whether a primitive is a server that gets no request. */
-function lacksClient({ endpoints }: Baseline, holder: Machine, { type }: Primitive): boolean {
+function lacksClient({ endpoints, observation }: Baseline, holder: Machine, { id, type }: Primitive): boolean {
+  if (type === VIRTUAL_DOMAIN) {
+    const guest = observation.guests.find(({ resource }) => resource === id);
+    return !endpoints.some(({ address, port }) => port !== null && guest?.addresses.includes(address));
+  }
+
   const sockets = holder.network.sockets.filter((socket) => isSocketOf(type, socket));
   const clients = sockets.flatMap((socket) => clientFor(socket) ?? []);
   if (sockets.length > 0 && clients.length === 0) return true;

@@ -1,6 +1,8 @@
 /** Where the clients of a service open their sessions. */
+
 import { entryOf } from '../../kernel/records';
 import type { Target } from '../../network/clients';
+import { guestAt } from '../../network/guests';
 import { connect } from '../../network/reach';
 import type { Machine } from '../../world/machine';
 import type { ListeningSocket } from '../../world/network';
@@ -17,7 +19,18 @@ const onePerPort = (sockets: readonly ListeningSocket[]) => [
 const answersOf = ({ addresses }: Observation, { id }: Service) =>
   addresses.flatMap(({ answers }) => answers).filter(({ service }) => service === id);
 
-export function listenersOf(observation: Observation, service: Service, holder: Machine): Listener[] {
+export const listenersOf = (observation: Observation, service: Service, holder: Machine): Listener[] => [
+  ...listenersOnNode(observation, service, holder),
+  ...listenersInGuests(observation, service, holder),
+];
+
+const listenersInGuests = (observation: Observation, service: Service, holder: Machine): Listener[] =>
+  answersOf(observation, service).flatMap(({ address, port }) => {
+    const socket = guestAt(holder, address)?.sockets.find((each) => each.port === port);
+    return socket ? { server: holder, socket, address } : [];
+  });
+
+function listenersOnNode(observation: Observation, service: Service, holder: Machine): Listener[] {
   return onePerPort(socketsOf(holder, service)).flatMap((socket): Listener[] => {
     const answers = answersOf(observation, service).filter(({ port }) => port === socket.port);
     // Without an address, nothing says that the instances of a clone are meant to have the same data.

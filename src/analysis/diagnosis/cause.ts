@@ -7,6 +7,8 @@ export type Symptom =
   | { readonly kind: 'resource'; readonly resource: string; readonly node?: string }
   /** The configuration doesn't let the cluster move a resource to a node that should be able to take it over. */
   | { readonly kind: 'restriction'; readonly resource: string; readonly node: string }
+  /** A guest doesn't move between its nodes without a restart. */
+  | { readonly kind: 'migration'; readonly resource: string }
   /** A node can't be fenced. */
   | { readonly kind: 'fencing'; readonly node: string }
   /** A node isn't online. */
@@ -44,6 +46,7 @@ interface CauseKinds {
   routers: 'vrrp-no-backup' | 'vrrp-blocked' | 'vrrp-router-id' | 'vrrp-no-accept' | 'vrrp-tracking' | 'nonlocal-bind';
   pgsql: 'former-primary' | 'access-rule' | 'unreplicated-commits';
   selinux: 'wrong-label' | 'selinux-boolean';
+  guests: 'no-libvirt' | 'guest-definition' | 'guest-down' | 'migration-off' | 'migration-login' | 'migration-refused';
   sbd: 'sbd-failed';
   design: 'not-enabled' | 'even-split' | 'simultaneous-fencing' | 'unprotected-dependency';
   search: 'timing';

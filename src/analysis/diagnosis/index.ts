@@ -9,6 +9,7 @@ import { replicationCauses } from './drbd';
 import { fencingCauses } from './fencing';
 import { iscsiCauses } from './iscsi';
 import { membershipCauses, quorumCauses } from './membership';
+import { migrationCauses } from './migration';
 import { restrictionCauses } from './placement';
 import { resourceCauses } from './resource';
 import { requestCauses } from './selinux';
@@ -31,6 +32,8 @@ async function causesOf(world: World, symptom: Symptom): Promise<Cause[]> {
       return resourceCauses(world, symptom.resource, symptom.node);
     case 'restriction':
       return restrictionCauses(world, symptom.resource, symptom.node);
+    case 'migration':
+      return migrationCauses(world, symptom.resource);
     case 'fencing':
       return fencingCauses(world, symptom.node);
     case 'cluster':

@@ -9,12 +9,13 @@ import { cannotStart, type Start } from './start';
 
 const NFS = { path: '/usr/sbin/exportfs', packages: 'nfs-utils' };
 
-/** What storage agents run. The agents are installed with the cluster, but these programs are not. */
+/** What some agents run. The agents are installed with the cluster, but these programs are not. */
 const PROGRAMS = new Map([
   ['nfsserver', NFS],
   ['exportfs', NFS],
   ['nfsnotify', NFS],
   ['controld', { path: '/usr/sbin/dlm_controld', packages: '--enablerepo=resilientstorage dlm' }],
+  ['VirtualDomain', { path: '/usr/bin/virsh', packages: 'libvirt qemu-kvm' }],
   ['lvmlockd', { path: '/usr/sbin/lvmlockd', packages: 'lvm2-lockd' }],
 ]);
 

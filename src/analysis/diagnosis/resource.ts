@@ -7,6 +7,7 @@ import { type Cause, on } from './cause';
 import { experiment } from './experiment';
 import { deviceCauses } from './fence-device';
 import { fencingCauses, noFenceDevice } from './fencing';
+import { guestStartCauses, runningGuestCauses } from './guest';
 import { membershipCauses, quorumCauses } from './membership';
 import { definitionCauses, valueCauses } from './parameters';
 import { lockedOut } from './pgsql';
@@ -53,6 +54,8 @@ async function primitiveCauses(subject: Omit<Start, 'machine'>, visited: Set<str
   if (why.is === 'no-fencing') return [noFenceDevice(cluster)];
   if (why.is === 'blocked' && !why.failure && running.length > 1)
     return [activeTwice(world, cluster, primitive, running)];
+  const inGuest = isUp ? runningGuestCauses(cluster, primitive) : [];
+  if (inGuest.length > 0) return inGuest;
   if (isUp && (node || explanation.failCounts.length === 0)) {
     const machine = node?.machine ?? machineOfNode(world, running[0] ?? '');
     return machine ? runningServerCauses(world, primitive, machine) : [];
@@ -106,7 +109,7 @@ async function startCauses(start: Start): Promise<Cause[]> {
   const programs = await programCauses(start);
   if (programs.length > 0) return programs;
   const values = valueCauses(start);
-  const server = values.length > 0 ? [] : await webServerCauses(start);
+  const server = values.length > 0 ? [] : [...(await webServerCauses(start)), ...(await guestStartCauses(start))];
   return [...values, ...server, ...lockedOut(start.world, primitive, machine), ...(await storageCauses(start))];
 }
 

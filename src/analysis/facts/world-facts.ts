@@ -1,3 +1,4 @@
+import { guestState, guestsOn } from '../../agents/facts/virtual-domain';
 import { lastValue, parseCorosyncConf, sectionsOf } from '../../corosync/config';
 import { weakMemoize } from '../../kernel/memoize';
 import { entryOf, mapValues } from '../../kernel/records';
@@ -56,6 +57,8 @@ export interface MachineFacts {
   readonly listening: readonly string[];
   /** Mounted devices other than the system disk: `sdb`, `dm-0`. */
   readonly mounted: readonly string[];
+  /** The state of each guest that a node runs, by name: `booting`, `running`, `paused`, `failed` and others. */
+  readonly guests: Readonly<Record<string, string>>;
   readonly hostname: string;
   /** Addresses by interface name, e.g. `machines.node1.addresses.eth1`. */
   readonly addresses: Readonly<Record<string, readonly string[]>>;
@@ -205,6 +208,7 @@ function machineFacts(machine: Machine, now: number): MachineFacts {
       listening: sockets.flatMap(({ protocol, address, port }) => (protocol === 'tcp' ? `${address}:${port}` : [])),
       defaultRoutes: routes.flatMap(({ destination, device }) => (destination === 'default' ? device : [])),
       mounted: Object.entries(machine.volumes ?? {}).flatMap(([device, { disk }]) => (disk ? device : [])),
+      guests: Object.fromEntries(guestsOn(machine).map((guest) => [guest.name, guestState(guest)])),
       hostname: machine.hostname,
       addresses: byNic(({ addresses }) => addresses.map(({ address }) => address)),
       cidrs: byNic(({ addresses }) => addresses.map(({ address, prefix }) => `${address}/${prefix}`)),

@@ -1,5 +1,7 @@
 /** At which addresses and ports a client looks for each service. */
+
 import { weakMemoize } from '../../kernel/memoize';
+import { guestAt } from '../../network/guests';
 import { connect, holdersOf } from '../../network/reach';
 import { routeTo } from '../../network/routes';
 import type { Machine } from '../../world/machine';
@@ -78,7 +80,11 @@ export function endpointsAt(
   if (first === undefined) return [];
   const holders = machinesWith(world, address);
   const portsOf = (service: Service) => [
-    ...new Set(holders.flatMap((machine) => socketsOf(machine, service).map(({ port }) => port))),
+    ...new Set(
+      holders
+        .flatMap((machine) => guestAt(machine, address)?.sockets ?? socketsOf(machine, service))
+        .map(({ port }) => port),
+    ),
   ];
   const endpoints = services.flatMap((service): KnownEndpoint[] => {
     const listening = portsOf(service);

@@ -14,6 +14,18 @@ const SILENCE = {
   silent: 'Empty reply from server',
 };
 
+const GUEST_STATES = {
+  booting: { ko: '아직 부팅 중입니다', en: 'is still booting' },
+  stopping: { ko: '종료 중입니다', en: 'is shutting down' },
+  rebooting: { ko: '재부팅 중입니다', en: 'is rebooting' },
+  paused: { ko: '일시 정지되어 있습니다', en: 'is paused' },
+  unbootable: { ko: '디스크에서 운영 체제를 찾지 못했습니다', en: 'finds no operating system on its disk' },
+  failed: {
+    ko: '손상이나 I/O 오류 때문에 디스크를 쓰지 못합니다',
+    en: "can't use its disk, which is damaged or gave I/O errors",
+  },
+};
+
 /** What a client experiences, as a sentence. */
 export function problemText(problem: Problem): Translated {
   switch (problem.kind) {
@@ -43,6 +55,11 @@ export function problemText(problem: Problem): Translated {
       return {
         ko: `${problem.machine} 노드의 NFS 서버(${problem.address})가 클라이언트에 필요한 공유를 제공하지 않습니다.`,
         en: `The NFS server on ${problem.machine} (${problem.address}) doesn't offer clients the exports they need.`,
+      };
+    case 'guest':
+      return {
+        ko: `${problem.machine}의 ${problem.domain} 게스트가 ${GUEST_STATES[problem.state].ko}.`,
+        en: `The guest ${problem.domain} on ${problem.machine} ${GUEST_STATES[problem.state].en}.`,
       };
     case 'storage':
       return {

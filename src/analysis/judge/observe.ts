@@ -16,6 +16,7 @@ import { type Ledger, nextLedgers } from '../clients/ledger';
 import { type Availability, nextAvailability } from './availability';
 import { type KnownCluster, nextClusters, serversIn } from './clusters';
 import { type Entrance, endpointsAt, entrancesOf, type KnownEndpoint, machinesWith } from './endpoints';
+import { guestEntrances, guestProblem, type KnownGuest, nextGuests } from './guests';
 import { type Kill, nextKills } from './kills';
 import type { Problem } from './problem';
 import { isRedefined } from './redefinition';
@@ -58,6 +59,7 @@ export interface Observation {
   /** Those that some machine outside the clusters can try. */
   readonly addresses: readonly AddressState[];
   readonly clusters: readonly KnownCluster[];
+  readonly guests: readonly KnownGuest[];
   readonly kills: readonly Kill[];
 }
 
@@ -69,16 +71,25 @@ export function observe(world: World, before?: Observation, forgets = isRedefine
   const kills = before ? nextKills(before.kills, before.world, world) : [];
   const isSameOutside = before !== undefined && looksSameOutside(before.world, world);
   if (isSameOutside && kills === before.kills && isClusterSame(before.world, world))
-    return { world, services: before.services, addresses: before.addresses, clusters: before.clusters, kills };
+    return {
+      world,
+      services: before.services,
+      addresses: before.addresses,
+      clusters: before.clusters,
+      guests: before.guests,
+      kills,
+    };
   const nodes = serversIn(world);
   const clusters = nextClusters(world, nodes, before?.clusters ?? []);
   const isSameConfiguration =
     clusters.length === before?.clusters.length &&
     clusters.every(({ configuration }, at) => configuration === before.clusters[at]?.configuration);
   const services = servicesIn(clusters);
+  const guests = nextGuests(services, nodes, before?.guests ?? []);
   const entrances = clusters
     .flatMap(({ configuration }) => entrancesOf(configuration))
-    .filter(({ owner }) => services.includes(owner));
+    .filter(({ owner }) => services.includes(owner))
+    .concat(guests.flatMap(guestEntrances));
   const names = new Set(nodes.map(({ name }) => name));
   const isRemembered = (answer: Answer) => {
     const then = before?.services.find(({ service }) => service.id === answer.service)?.service;
@@ -105,7 +116,7 @@ export function observe(world: World, before?: Observation, forgets = isRedefine
         : answers.filter((answer) => answer.service === service.id),
     );
     const earlier = before?.services.find((state) => state.service.id === service.id);
-    return stateOf(world, service, used, reachable, kills, earlier);
+    return stateOf(world, service, used, reachable, { guests, kills }, earlier);
   });
   const addresses = asked.flatMap(({ entrance: { address, owner }, earlier, answers }): AddressState[] => {
     if (answers.length === 0) return [];
@@ -116,7 +127,7 @@ export function observe(world: World, before?: Observation, forgets = isRedefine
     const holders = machinesWith(world, address).map(({ name }) => name);
     return [{ address, owner: owner.id, holders, answers, problem, ...nextAvailability(earlier, !problem, world.now) }];
   });
-  return { world, services: states, addresses, clusters, kills };
+  return { world, services: states, addresses, clusters, guests, kills };
 }
 
 /** An address that serves for another resource has done its part if packets arrive. */
@@ -136,7 +147,7 @@ function stateOf(
   service: Service,
   answers: readonly Answer[],
   reachable: readonly Machine[],
-  kills: readonly Kill[],
+  { guests, kills }: Pick<Observation, 'guests' | 'kills'>,
   before: ServiceState | undefined,
 ): ServiceState {
   const missingOn = (machine: Machine) => {
@@ -159,8 +170,10 @@ function stateOf(
     const directory = directoriesOf(service).find((each) => isDiskLost(world, machine, each));
     return directory === undefined ? null : { kind: 'storage', machine: machine.name, directory };
   });
+  const [inGuest] = guests.flatMap((guest) => (guest.service === service && guestProblem(guest, reachable)) || []);
   const problem: Problem | null =
     (failures.includes(null) ? null : failures[0]) ??
+    inGuest ??
     answers.find((answer) => answer.problem)?.problem ??
     (serving.length === 0 ? { kind: 'not-running', resource: missing ?? service.id } : null);
   const kept = isRedefined(before?.service, service) ? [] : (before?.ledgers ?? []);
@@ -190,7 +203,7 @@ function isWithinReach(world: World, { power, network }: Machine, nodes: Readonl
   return clients.length === 0 || clients.some(getsThrough);
 }
 
-const VISIBLE = ['power', 'network', 'mounts', 'volumes', 'devices', 'iscsi', 'lio', 'drbd', 'nfsd'] as const;
+const VISIBLE = ['power', 'network', 'mounts', 'volumes', 'devices', 'iscsi', 'lio', 'drbd', 'nfsd', 'qemu'] as const;
 
 /** Most instants change only logs and the daemons' own state, which no client sees. */
 function looksSameOutside(before: World, after: World): boolean {

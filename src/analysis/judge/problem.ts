@@ -1,3 +1,4 @@
+import type { GuestState } from '../../agents/facts/virtual-domain';
 import type { WrongAnswer } from '../../network/clients';
 
 /** Why a service doesn't work for its clients. */
@@ -13,5 +14,12 @@ export type Problem =
       readonly how: 'refused' | 'timeout' | 'no-route' | 'prohibited' | 'network-unreachable' | 'silent';
     }
   | (WrongAnswer & { readonly machine: string })
+  /** A guest's process exists, but its system doesn't work. */
+  | {
+      readonly kind: 'guest';
+      readonly machine: string;
+      readonly domain: string;
+      readonly state: Exclude<GuestState, 'running'>;
+    }
   /** The disk of a mounted file system hangs or fails. */
   | { readonly kind: 'storage'; readonly machine: string; readonly directory: string };

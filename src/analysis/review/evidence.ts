@@ -64,6 +64,7 @@ export const EVIDENCE: Readonly<Record<RuleId, string>> = {
   'unit-masked': 'systemctl list-unit-files',
   'cluster-partly-enabled': 'systemctl list-unit-files',
   'daemon-not-enabled': 'systemctl list-unit-files',
+  'guest-autostart': 'virsh list --all --autostart',
   'target-not-restored': 'systemctl list-unit-files',
   'software-missing': 'rpm -qa',
   'firewall-not-permanent': 'firewall-cmd --permanent --list-all',

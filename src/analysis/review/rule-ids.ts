@@ -65,6 +65,7 @@ const NODE_RULE_IDS = [
   'software-missing',
   'cluster-partly-enabled',
   'daemon-not-enabled',
+  'guest-autostart',
   'firewall-not-permanent',
   'port-closed',
   'address-not-permanent',

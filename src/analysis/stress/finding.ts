@@ -35,6 +35,8 @@ export type StressSymptom =
     }
   /** The resource fails to start or stop on the node when its service is moved. */
   | { readonly kind: 'cannot-start' | 'cannot-stop'; readonly resource: string; readonly machine: string }
+  /** The resource's live migration fails on `machine`, so the cluster stops and starts it instead. */
+  | { readonly kind: 'cannot-migrate'; readonly resource: string; readonly machine: string }
   /** The cluster has lost the node and has not fenced it. */
   | { readonly kind: 'not-fenced'; readonly machine: string }
   /** Fencing `target` cut the power of `machine`. */

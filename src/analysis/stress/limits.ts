@@ -17,8 +17,8 @@ const NO_SERVICE: Translated = {
   en: 'No service is meant to run, so only the nodes were tested.',
 };
 const OF_CLIENT: Translated = {
-  ko: '클라이언트는 웹 페이지를 읽고, 파일 시스템과 NFS 공유, iSCSI LUN, 데이터베이스에 쓴 내용을 다시 읽습니다.',
-  en: 'Clients fetch a web page, and read back what they write to file systems, NFS exports, iSCSI LUNs and databases.',
+  ko: '클라이언트는 웹 페이지를 읽고, 파일 시스템과 NFS 공유, iSCSI LUN, 데이터베이스, 게스트에 쓴 내용을 다시 읽습니다.',
+  en: 'Clients fetch a web page, and read back what they write to file systems, NFS exports, iSCSI LUNs, databases and guests.',
 };
 const OF_VRRP: Translated = {
   ko: '라우터 사이의 네트워크 분할은 시험하지 않았습니다. VRRP에는 쿼럼이 없어, 분할되면 항상 마스터가 둘이 됩니다.',

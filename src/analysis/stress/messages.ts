@@ -142,6 +142,11 @@ export function symptomText(symptom: Exclude<StressSymptom, { kind: 'rule' }>): 
         ko: `${symptom.resource} 리소스를 ${symptom.machine}에서 중지할 수 없습니다.`,
         en: `${symptom.resource} can't stop on ${symptom.machine}.`,
       };
+    case 'cannot-migrate':
+      return {
+        ko: `${symptom.machine}에서 ${symptom.resource} 리소스의 라이브 마이그레이션이 실패하여 게스트가 다시 시작됩니다.`,
+        en: `The live migration of ${symptom.resource} fails on ${symptom.machine}, so its guest is restarted.`,
+      };
     case 'not-fenced':
       return {
         ko: `연결이 끊긴 ${symptom.machine} 노드가 펜싱되지 않습니다.`,

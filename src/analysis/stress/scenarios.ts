@@ -1,4 +1,5 @@
 import { entryOf } from '../../kernel/records';
+import { guestAt } from '../../network/guests';
 import { formatMoment } from '../../pacemaker/scheduler/values/iso8601';
 import type { RuleTime } from '../../pacemaker/scheduler/values/rule-times';
 import { Edition } from '../clients/edition';
@@ -142,8 +143,12 @@ function routerFaultsOf(baseline: Baseline): StressFault[] {
 /** The cables behind the virtual IPs that answer. Of a bond or a bridge, that is the port in use. */
 export function uplinksOf({ world, observation }: Baseline) {
   const uplinks = observation.addresses.flatMap(({ address, holders: [machine = ''], isUp }) => {
-    const nics = entryOf(world.machines, machine)?.network.nics ?? [];
-    const holder = nics.find(({ addresses }) => addresses.some((each) => each.address === address));
+    const node = entryOf(world.machines, machine);
+    const nics = node?.network.nics ?? [];
+    const device = node && guestAt(node, address)?.device;
+    const holder = nics.find(
+      ({ name, addresses }) => name === device || addresses.some((each) => each.address === address),
+    );
     const port = nics.find(
       ({ name, port }) => port?.master === holder?.name && name === (holder?.bond?.active ?? name),
     );

@@ -29,7 +29,7 @@ export async function excuse(symptoms: readonly StressSymptom[], fork: Fork, fau
 const isOutage = ({ kind }: StressSymptom) => kind === 'not-recovered' || kind === 'unreachable';
 const hasAgent = (types: string[]) => (service: Service) => service.primitives.some(({ type }) => types.includes(type));
 const watchesUplink = hasAgent(['ping', 'pingd', 'ethmonitor']);
-const isOnDisks = hasAgent(['Filesystem', 'LVM-activate', 'LVM', 'iscsi']);
+const isOnDisks = hasAgent(['Filesystem', 'LVM-activate', 'LVM', 'iscsi', 'VirtualDomain']);
 
 /** The link to the clients on which an outage depends. A cluster that watches the link is meant to survive its loss. */
 async function lostUplinks(fork: Fork, faults: readonly StressFault[]): Promise<SinglePoint[]> {
@@ -100,7 +100,14 @@ function lostStorage({ world, observer }: Fork, faults: readonly StressFault[]):
 }
 
 /** What a node may suffer when its disks go away for a while. */
-const AFTEREFFECTS = ['disturbed', 'healthy-node-fenced', 'cannot-start', 'cannot-stop', 'not-taken-over'];
+const AFTEREFFECTS = [
+  'disturbed',
+  'healthy-node-fenced',
+  'cannot-start',
+  'cannot-stop',
+  'cannot-migrate',
+  'not-taken-over',
+];
 
 /** Whether the loss of the shared disks is enough to explain a symptom. */
 function needsStorage(symptom: StressSymptom, { observer }: Fork, spared: readonly string[]): boolean {

@@ -98,8 +98,25 @@ export function symptomsOf(fork: Fork, faults: readonly StressFault[]): StressSy
   // A reboot has several steps, and is judged after each.
   const out = fault?.kind === 'reboot' ? [] : availability(fork, fault);
   const outages = [...fork.symptoms, ...out, ...disturbances(fork, faults)];
-  const all = [...promotedTwice(fork), ...stops, ...outages, ...fencing, ...fenced, ...safety(fork, faults)];
+  const all = [
+    ...promotedTwice(fork),
+    ...stops,
+    ...failedMigrations(fork, fault),
+    ...outages,
+    ...fencing,
+    ...fenced,
+    ...safety(fork, faults),
+  ];
   return [...new Map(all.map((symptom) => [JSON.stringify(symptom), symptom])).values()];
+}
+
+/** The guest comes back on the other node, which would hide that a planned move has rebooted it. */
+function failedMigrations({ observer }: Fork, fault: StressFault | undefined): StressSymptom[] {
+  if (!ORDERLY.includes(fault?.kind ?? '')) return [];
+  return observer.entries
+    .filter(({ kind, facts }) => kind === 'resource.failed' && String(facts.operation).startsWith('migrate_'))
+    .filter((entry) => observer.latest.guests.some(({ resource }) => resource === resourceOf(entry)))
+    .map((entry) => ({ kind: 'cannot-migrate', resource: resourceOf(entry), machine: entry.machine ?? '' }));
 }
 
 /** The services that don't work at the end. */
@@ -141,7 +158,7 @@ function symptomOf(observer: Observer, service: Service, kind: 'not-running' | '
   const { problem, holders, missing } = observer.stateOf(service);
   const [machine] = holders;
   if (problem === null) return { kind, service: id, resource: missing ?? undefined };
-  if (machine === undefined || problem.kind === 'not-running' || problem.kind === 'storage')
+  if (machine === undefined || problem.kind === 'not-running' || problem.kind === 'storage' || problem.kind === 'guest')
     return { kind, service: id };
   return problem.kind === 'no-answer'
     ? { kind: 'unreachable', service: id, machine, address: problem.address, port: problem.port }

@@ -1,8 +1,9 @@
 /** What the running resources use of each other, as it can be seen on their nodes. */
 
+import { domainNameIn, guestOn, VIRTUAL_DOMAIN } from '../../agents/facts/virtual-domain';
 import { entryOf } from '../../kernel/records';
 import { isSysctlOn } from '../../network/sysctl';
-import { deviceNamed } from '../../storage/devices';
+import { deviceNamed, findDevice } from '../../storage/devices';
 import { graftAt, isUnder } from '../../storage/mounts';
 import type { Machine } from '../../world/machine';
 import type { BlockDevice } from '../../world/storage';
@@ -81,16 +82,25 @@ export function pathsOf(member: Member): string[] {
   return [...Object.values(member.primitive.parameters), ...inProcesses].filter((path) => path.startsWith('/'));
 }
 
+/** The images and devices of a resource's guest. */
+function disksOf({ machine, primitive: { type, parameters } }: Member): string[] {
+  const guest = type === VIRTUAL_DOMAIN ? guestOn(machine, domainNameIn(machine, parameters.config)) : undefined;
+  return guest?.disks.map(({ source }) => source) ?? [];
+}
+
 function mountUse(user: Member, { primitive: { directory } }: Member): Seen {
   if (directory === undefined || user.primitive.directory === directory) return undefined;
-  const isUsed = pathsOf(user).some((path) => isUnder(path, directory));
+  const isUsed = [...pathsOf(user), ...disksOf(user)].some((path) => isUnder(path, directory));
   return isUsed ? { through: 'mount', what: directory, isNeededToStart: true } : undefined;
 }
 
-/** The devices under a mounted file system, from the top down. */
-function stackOf({ machine, primitive: { directory } }: Member): BlockDevice[] {
+/** The devices under a mounted file system or a guest, from the top down. */
+function stackOf(member: Member): BlockDevice[] {
+  const { machine } = member;
+  const { directory } = member.primitive;
   const top = directory === undefined ? undefined : graftAt(machine, directory)?.volume;
-  const stack = new Set(top ? [deviceNamed(machine, top) ?? []].flat() : []);
+  const tops = top ? [deviceNamed(machine, top)] : disksOf(member).map((path) => findDevice(machine, path));
+  const stack = new Set(tops.filter((device) => device !== undefined));
   for (const { below } of stack)
     for (const name of below) for (const device of [deviceNamed(machine, name) ?? []].flat()) stack.add(device);
   return [...stack];

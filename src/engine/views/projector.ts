@@ -35,7 +35,7 @@ const NO_CLIENTS: ClientViews = { clients: [], services: [], health: NO_CLUSTER 
 const LOADING: ClientViews = { ...NO_CLIENTS, health: { ...NO_CLUSTER, state: 'checking' } };
 
 const mayHaveRole = (machine: Machine) =>
-  machine.keepalived || exists(machine, '/var/lib/pgsql') || exists(machine, '/var/lib/postgresql');
+  machine.keepalived || machine.qemu || exists(machine, '/var/lib/pgsql') || exists(machine, '/var/lib/postgresql');
 
 /** Derives the views of machines, resources, disks and networks. Unchanged views keep their identity. */
 export class Projector {

@@ -1,3 +1,5 @@
+import type { GuestState } from '../../agents/facts/virtual-domain';
+
 /** One copy of a replicated PostgreSQL database. */
 export interface CopyView {
   readonly machine: string;
@@ -28,12 +30,24 @@ export interface RouterView {
   readonly failedTrack?: string | undefined;
 }
 
+/** One copy of a guest on a node. */
+export interface GuestView {
+  readonly machine: string;
+  readonly name: string;
+  /** `arriving`: it receives the memory of a migration, and doesn't run yet. */
+  readonly state: GuestState | 'arriving';
+  readonly disk?: string | undefined;
+  /** The same guest also runs on another node. */
+  readonly isDuplicate: boolean;
+}
+
 /** The roles that servers have of their own, whatever a cluster believes of them. */
 export interface RolesView {
   readonly copies: readonly CopyView[];
   readonly routers: readonly RouterView[];
+  readonly guests: readonly GuestView[];
   /** The primaries whose commits wait for a synchronous standby that they don't hear. */
   readonly stalled: readonly { readonly machine: string; readonly port: number }[];
 }
 
-export const NO_ROLES: RolesView = { copies: [], routers: [], stalled: [] };
+export const NO_ROLES: RolesView = { copies: [], routers: [], guests: [], stalled: [] };

@@ -1,3 +1,5 @@
+import { guestState } from '../../agents/facts/virtual-domain';
+import { guestsRunningTwice } from '../../faults/watchers/guests';
 import { failedTracks } from '../../servers/keepalived/tracks';
 import { copiesOn } from '../../servers/postgresql/copies';
 import { lsnText } from '../../servers/postgresql/lsn';
@@ -8,7 +10,7 @@ import { commitsOutside } from '../../servers/postgresql/wal';
 import { serversOn } from '../../servers/sql/server';
 import type { Machine } from '../../world/machine';
 import type { World } from '../../world/world';
-import type { CopyView, RolesView, RouterView } from './role-view';
+import type { CopyView, GuestView, RolesView, RouterView } from './role-view';
 
 /** A database that exists only once has no roles to tell apart. */
 function copiesIn(machines: readonly Machine[]): CopyView[] {
@@ -67,12 +69,28 @@ function routersOn({ queue }: World, { name: machine, keepalived, power }: Machi
   });
 }
 
+function guestsIn(world: World): GuestView[] {
+  const duplicates = guestsRunningTwice(world).map(({ domain }) => domain);
+  return Object.values(world.machines).flatMap(({ name: machine, power, qemu = {} }) =>
+    Object.values(power === 'crashed' ? {} : qemu).map(
+      (guest): GuestView => ({
+        machine,
+        name: guest.name,
+        state: guest.migration?.role === 'destination' ? 'arriving' : power === 'paused' ? 'paused' : guestState(guest),
+        disk: guest.disks[0]?.source,
+        isDuplicate: duplicates.includes(guest.name),
+      }),
+    ),
+  );
+}
+
 /** Reads the roles from the servers themselves, so they are there without a cluster too. */
 export function serverRolesOf(world: World): RolesView {
   const machines = Object.values(world.machines);
   return {
     copies: copiesIn(machines),
     routers: machines.flatMap((machine) => routersOn(world, machine)),
+    guests: guestsIn(world),
     stalled: machines.flatMap(stalledOn),
   };
 }

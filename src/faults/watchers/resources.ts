@@ -1,4 +1,5 @@
 import { findAgent } from '../../agents/agents';
+import { VIRTUAL_DOMAIN } from '../../agents/facts/virtual-domain';
 import { clusterOf } from '../../corosync/identity';
 import { Kernel } from '../../kernel/kernel';
 import { plain } from '../../kernel/plain';
@@ -8,9 +9,15 @@ import type { Machine } from '../../world/machine';
 import type { World } from '../../world/world';
 import type { Element } from '../../world/xml';
 import { descendant } from '../../xml/walk';
+import { guestsRunningTwice } from './guests';
 import { type Found, isUp, MOVES, newEntries, watcher, watchOf } from './watcher';
 
-export const resourceWatcher = watcher({ kind: 'active-twice', find: activeTwice, follow: followMoves });
+export const resourceWatcher = watcher({
+  kind: 'active-twice',
+  find: (world) => [...activeTwice(world), ...guestsTwice(world)],
+  differs: (then, now) => then.qemu !== now.qemu,
+  follow: followMoves,
+});
 
 /** Tracks where each exclusive resource is active, from the new history entries. */
 function followMoves(draft: World, before: World): void {
@@ -60,6 +67,14 @@ function activeTwice(world: World): Found[] {
   });
 }
 
+function guestsTwice(world: World): Found[] {
+  return guestsRunningTwice(world).map(({ domain, resource = domain, machines }) => ({
+    kind: 'active-twice',
+    what: resource,
+    machines,
+  }));
+}
+
 const exclusive = new WeakMap<Element, ReadonlySet<string>>();
 
 /** Resources that may run on only one node at a time: primitives that are neither cloned nor fence devices. */
@@ -92,6 +107,8 @@ function isActive(world: World, name: string, resource: string): boolean {
   const history = entryOf(machine.pacemaker?.executor.history, resource) ?? known.find(({ parameters }) => parameters);
   const agent = history && findAgent(machine, history);
   if (!agent) return false;
+  // Guests are found by their processes instead.
+  if (history.type === VIRTUAL_DOMAIN && machine.libvirt) return false;
   return new Kernel(world, {}).transact((draft) => {
     const call = {
       world: draft,

@@ -39,7 +39,13 @@ const probe: Probe = {
   },
 };
 
-export const httpClient: ServiceClient = { speaksTo: ({ process }) => !!responderOf(process)?.respond, probe };
+/** A guest's web server shows on its node as this process, and has a client of its own. */
+export const GUEST_PROCESS = 'qemu-kvm';
+
+export const httpClient: ServiceClient = {
+  speaksTo: ({ process }) => process !== GUEST_PROCESS && !!responderOf(process)?.respond,
+  probe,
+};
 
 function get(
   world: World,

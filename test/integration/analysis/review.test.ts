@@ -32,6 +32,7 @@ const CLUSTERS = {
   drbd: ['after-practice-drbd'],
   qdevice: ['after-practice-qdevice'],
   sites: ['after-practice-sites'],
+  guest: ['after-guest'],
   nfs: ['after-exports'],
   gfs2: [
     'after-locking',
@@ -88,6 +89,7 @@ const WEAK: Record<NodeRuleId | SanRuleId | 'dlm-fencing-off', [machines: string
     'node1# pcs resource delete website; pcs resource create httpd systemd:httpd --group web',
     'node2# systemctl mask httpd',
   ],
+  'guest-autostart': ['node2', 'guest', 'node2# virsh define /etc/pacemaker/shop.xml; virsh autostart shop'],
   'software-missing': ['node2', 'pair', 'node2# dnf -y remove fence-agents-virsh'],
   'cluster-partly-enabled': ['node3', 'trio', 'node3# pcs cluster disable'],
   'daemon-not-enabled': ['qdevice', 'qdevice', 'qdevice# systemctl disable corosync-qnetd'],

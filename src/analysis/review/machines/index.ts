@@ -1,7 +1,9 @@
 /** The rules that read the machines. */
+
 import type { Rule } from '../rule';
 import type { NodeRuleId, SanRuleId } from '../rule-ids';
 import { SBD_RULES } from './fencing';
+import { GUEST_RULES } from './guests';
 import { INITIATOR_RULES } from './initiators';
 import { NETWORK_RULES } from './network';
 import { QUORUM_RULES } from './quorum';
@@ -17,6 +19,7 @@ export const NODE_RULES: Readonly<Record<NodeRuleId, Rule<Site>>> = {
   ...QUORUM_RULES,
   ...SBD_RULES,
   ...UNIT_RULES,
+  ...GUEST_RULES,
   ...NETWORK_RULES,
   ...VOLUME_RULES,
   ...REPLICATION_RULES,

@@ -54,6 +54,8 @@ export function longestOutage({ served }: LabPromise, { baseline, observer, worl
 export function secondHolder({ oneHolder }: LabPromise, { fork, doubles }: Copy): Failure | null {
   const services = servicesNamed(fork.baseline, oneHolder).filter((service) => !isVirtualRouter(service));
   const ids = services.flatMap((service) => [service, ...service.primitives]).map(({ id }) => id);
+  // A guest that no cluster has started goes by its own name.
+  for (const { resource, domain } of fork.baseline.observation.guests) if (ids.includes(resource)) ids.push(domain);
   const harm = [...doubles.values()].find((each) =>
     each.kind === 'two-writers'
       ? services.flatMap(directoriesOf).length > 0

@@ -10,6 +10,7 @@ import type { Copy } from './copy';
 import type { DerivedFault, SingleKind } from './faults';
 import { MESSAGES } from './messages';
 import { absentNodes, notRejoined } from './recovery';
+import { servicesNamed } from './services';
 
 /** After these, nobody expects the machine that was hit to stay up. */
 const FATAL: readonly SingleKind[] = ['power-off', 'freeze', 'panic', 'reboot', 'corosync'];
@@ -27,11 +28,16 @@ async function cause(fault: DerivedFault, copy: Copy): Promise<Translated | null
   return command ? copy.type(machine, command) : null;
 }
 
-function overdue(promise: LabPromise, { fork }: Copy): Failure | null {
+function overdue(promise: LabPromise, kind: SingleKind, { fork }: Copy): Failure | null {
   if (longestOutage(promise, fork) <= promise.within) return null;
   const late = MESSAGES.overdue(promise.within);
   const outage = unserved(promise, fork);
-  return outage ? { ...outage, reason: joined(outage.reason, late) } : { reason: late };
+  const failure = outage ? { ...outage, reason: joined(outage.reason, late) } : { reason: late };
+
+  // A guest could have left this node without stopping.
+  const ids = kind === 'standby' ? servicesNamed(fork.baseline, promise.served).map(({ id }) => id) : [];
+  const guest = fork.baseline.observation.guests.find(({ service }) => ids.includes(service.id));
+  return guest ? { ...failure, symptom: { kind: 'migration', resource: guest.resource } } : failure;
 }
 
 /** Causes one fault in a copy, and watches until the cluster is at rest. Null if the promise was kept. */
@@ -71,7 +77,7 @@ export async function playFault(
     const breach =
       secondHolder(promise, copy) ??
       takenDown(promise, fork, FATAL.includes(kind) ? fault.machines : []) ??
-      overdue(promise, copy);
+      overdue(promise, kind, copy);
     if (breach) return breach;
 
     const { now } = fork.world;

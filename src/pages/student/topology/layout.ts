@@ -38,8 +38,12 @@ export interface Layout extends Arrangement {
 
 export const hasDrbd = (view: PublicView) => Object.values(view.machines).some(({ roles }) => roles?.includes('drbd'));
 
-export const roleRails = ({ roles: { copies, routers } }: PublicView): number =>
-  new Set([...copies.map(({ system }) => system), ...routers.map(({ address }) => address)]).size;
+export const roleRails = ({ roles: { copies, routers, guests } }: PublicView): number =>
+  new Set([
+    ...copies.map(({ system }) => system),
+    ...routers.map(({ address }) => address),
+    ...guests.map(({ name }) => name),
+  ]).size;
 
 const replicationHeight = (view: PublicView) => 52 * (Number(hasDrbd(view)) + roleRails(view));
 

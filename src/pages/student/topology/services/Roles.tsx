@@ -6,7 +6,7 @@ import { serviceMessages } from './messages';
 import { roleGroupsOf } from './role-groups';
 import './services.css';
 
-/** One rail per replicated database or VRRP instance, with each machine's role and an arrow from the one it follows. */
+/** One rail per replicated database, guest or VRRP instance, with each machine's role and an arrow from the one it follows. */
 export default function Roles({ row }: { row: Row }) {
   const t = useMessages(serviceMessages);
   return roleGroupsOf(useDrawing().view, t).map(({ key, name, tone, text, members }) => {

@@ -1,5 +1,6 @@
-import type { CopyView, RouterView } from '../../../../engine/views/role-view';
+import type { CopyView, GuestView, RouterView } from '../../../../engine/views/role-view';
 import type { PublicView } from '../../../../engine/views/view';
+import { groupBy } from '../../../../kernel/group';
 import type { ServiceMessages } from './messages';
 
 interface Member {
@@ -13,7 +14,7 @@ interface Member {
   readonly source?: string | undefined;
 }
 
-/** Machines of which exactly one should lead: the copies of a database, or the routers of a VRRP instance. */
+/** Machines of which exactly one should lead: the copies of a database or a guest, or the routers of a VRRP instance. */
 export interface RoleGroup {
   readonly key: string;
   readonly name: string;
@@ -66,7 +67,28 @@ function routerGroup(key: string, routers: readonly RouterView[], { vrrp: t }: S
   return master ? { ...group, tone: 'good', text: t.holds(master) } : { ...group, tone: 'warn', text: t.none };
 }
 
-export function roleGroupsOf({ roles: { copies, routers } }: PublicView, t: ServiceMessages): RoleGroup[] {
+function guestGroup(key: string, copies: readonly GuestView[], { guest: t }: ServiceMessages): RoleGroup {
+  const hosts = copies.flatMap(({ state, machine }) => (state === 'arriving' ? [] : machine));
+  const members = copies.map(
+    ({ machine, state, disk = '' }): Member => ({
+      machine,
+      role: t.state[state],
+      detail: disk.replace(/.*\//, ''),
+      state: state === 'running' ? 'primary' : 'secondary',
+      source: state === 'arriving' ? hosts[0] : undefined,
+    }),
+  );
+  const group = { key, name: t.name(key), members };
+  if (copies.some(({ isDuplicate }) => isDuplicate)) return { ...group, tone: 'bad', text: t.twice };
+
+  const target = copies.find(({ state }) => state === 'arriving');
+  if (target) return { ...group, tone: 'good', text: t.migrating(target.machine) };
+  return copies.every(({ state }) => state === 'running')
+    ? { ...group, tone: 'good', text: t.runs(hosts.join(', ')) }
+    : { ...group, tone: 'warn', text: t.notServing };
+}
+
+export function roleGroupsOf({ roles: { copies, routers, guests } }: PublicView, t: ServiceMessages): RoleGroup[] {
   const systems = [...new Set(copies.map(({ system }) => system))];
   const addresses = [...new Set(routers.map(({ address }) => address))];
   return [
@@ -77,6 +99,7 @@ export function roleGroupsOf({ roles: { copies, routers } }: PublicView, t: Serv
         t,
       ),
     ),
+    ...[...groupBy(guests, ({ name }) => name)].map(([key, same]) => guestGroup(key, same, t)),
     ...addresses.map((key) =>
       routerGroup(
         key,

@@ -1,6 +1,7 @@
 import { entryOf } from '../../../../kernel/records';
 import type { DaemonBehaviour } from '../../../../machine/daemon';
 import { machineOf } from '../../../../machine/units';
+import { guestClient } from '../../../../servers/clients/guest';
 import type { Services } from '../../../kit/family';
 import { respond } from './guest-http';
 import { step } from './guest-os';
@@ -28,6 +29,7 @@ const daemon: DaemonBehaviour = {
 export const services: Services = {
   daemons: { [QEMU]: daemon },
   responders: { [QEMU]: { respond } },
+  clients: [guestClient],
   subsystem: { boot: forgetRunning },
   handlers: {
     'libvirt.started': (world, { machine }) => autostart(world, machineOf(world, machine)),
