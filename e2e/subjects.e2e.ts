@@ -87,3 +87,17 @@ test('a drill has no subjects, rebooted copy or refusals, even if they were on b
   await expect(page.locator('.topology-box')).toBeVisible();
   await expect(page.locator('.stage-bar, .subject-picture, .reboot-note, .refusal')).toHaveCount(0);
 });
+
+test('a guest is drawn where it runs, and so is a second copy', async ({ page }, info) => {
+  const student = new Student(page);
+  const rail = page.locator('.is-roles');
+  await student.open('en', { lab: 'guest-twice' });
+  await expect(rail).toContainText('runs on node1');
+  await page.screenshot({ path: info.outputPath('guest.png') });
+
+  await student.focusTerminal('node2');
+  await student.type('virsh create /etc/pacemaker/shop.xml; sleep 20', 'node2');
+  await expect(rail).toContainText('runs on more than one node');
+  await expect(page.locator('[data-role=node1]')).toContainText('Disk error');
+  await page.screenshot({ path: info.outputPath('guest-twice.png') });
+});

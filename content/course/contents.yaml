@@ -507,6 +507,15 @@ parts:
         explainers: [two-primaries]
         questions: [replication-stale]
         labs: [pg-replication, pg-lost-orders, pg-two-primaries]
+      - id: guests
+        title: {ko: 고가용성 가상 머신, en: Highly available virtual machines}
+        topic: services
+        minutes: 12
+        difficulty: advanced
+        requires: [stonith, maintenance, iscsi-client]
+        keywords: [VirtualDomain, allow-migrate, live migration, libvirt, KVM, guest, 게스트, 라이브 마이그레이션]
+        questions: [guests-rebooted]
+        labs: [ha-guest, guest-twice]
   - title: {ko: 여러 사이트, en: Multiple sites}
     chapters:
       - id: dr
@@ -603,6 +612,6 @@ slideParts:
   - title: {ko: 클러스터 다루기, en: Working with the cluster}
     chapters: [acl, alert, booth, cluster, maintenance, config, constraint, score, dr, property, qdevice, quorum, resource, move, status, logs, stonith]
   - title: {ko: 서비스, en: Services}
-    chapters: [lvm, nfs, apache, gfs2, split, fence-loop, sbd, storage-changes, drbd-cluster, ha-target, fence-levels, links, keepalived, outages, databases, replication, final, checklist, versions]
+    chapters: [lvm, nfs, apache, gfs2, split, fence-loop, sbd, storage-changes, drbd-cluster, ha-target, fence-levels, links, keepalived, outages, databases, replication, guests, final, checklist, versions]
 # The exercises of the slides. In their order, all other labs come after these.
 slideLabs: [building, cluster-lab, node-add-remove, iscsi, pcs-lab, acl, alert-smtp, booth, score, dr, lvm, nfs-vdo, apache, mysql, wordpress]

@@ -63,6 +63,10 @@
   title: {ko: PostgreSQL 복제, en: PostgreSQL replication}
   chapters: [replication]
   topic: postgresql
+- id: guests
+  title: {ko: 고가용성 가상 머신, en: Highly available virtual machines}
+  chapters: [guests]
+  topic: guests
 - id: sites
   title: {ko: 여러 사이트, en: Multiple sites}
   chapters: [dr, booth]

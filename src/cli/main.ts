@@ -103,10 +103,10 @@ serve shows a folder's lab in the page, as it is at each reload.
 check proves each named cause, or every cause, alone on each of its bases. With --count it proves drawn drills instead.
 
   --seed N           a whole number; the same options give the same drill (check: default 1)
-  --topic NAME       membership, quorum, fencing, constraints, agents, iscsi, lvm, gfs2, drbd, nfs, postgresql or keepalived
+  --topic NAME       membership, quorum, fencing, constraints, agents, iscsi, lvm, gfs2, drbd, nfs, postgresql, guests or keepalived
   --difficulty NAME  beginner, intermediate or advanced
   --cause ID         the first cause
-  --base NAME        the cluster: web, pair, san, nfs, gfs2, drbd, postgres or keepalived
+  --base NAME        the cluster: web, pair, san, nfs, gfs2, drbd, postgres, guest or keepalived
   --causes DIR       adds the causes in this folder's .yaml files
   --tools NAME       course (default) or current: the tool set of the proof
   --count N          proves the drills of so many seeds, from --seed on

@@ -1,5 +1,5 @@
 import type { Translated } from '../text/translated';
-import { usesPacemaker } from './bases';
+import { BASES, usesPacemaker } from './bases';
 import type { Drill } from './drill';
 import { drawn, type Site } from './site';
 
@@ -18,7 +18,10 @@ export interface ApprovedChange {
 /** While no node runs the cluster, there is no configuration to ask. */
 export const NO_CLUSTER = "size(resources('IPaddr2') + resources('stonith')) == 0";
 
-const ADDRESS = "resources('IPaddr2 ip={{address}}')";
+/** The resource that has the service's address. */
+const VIRTUAL_IP = { id: '{{vip}}', resources: "resources('IPaddr2 ip={{address}}')", ko: '가상 IP', en: 'virtual IP' };
+const GUEST = { id: '{{server}}', resources: "resources('VirtualDomain')", ko: '게스트', en: 'guest' };
+
 /** No service of a drill uses them, so only a firewall that lets everything or a wide range through accepts one. */
 const UNUSED_PORTS = [23, 512, 3389, 8443, 30000, 60000];
 /** A preference of this much outweighs the stickiness of a whole group. */
@@ -46,6 +49,15 @@ const ROUTER_KEPT: ApprovedChange = {
     "['virtual_router_id[^0-9]+51', 'priority[^0-9]+150'].all(line, files('{{a}}', '/etc/keepalived').matches(line))",
 };
 
+const MIGRATION_KEPT: ApprovedChange = {
+  text: {
+    ko: '점검할 때는 게스트를 재부팅하지 않고 옮깁니다(allow-migrate).',
+    en: 'For maintenance, the guest moves without a reboot (allow-migrate).',
+  },
+  script: '',
+  holds: `${GUEST.resources}.all(r, 'allow-migrate' in r.meta && same(r.meta['allow-migrate'], 'true'))`,
+};
+
 /** `earlier` are part of the healthy cluster. `later` follows the last mistake, so no checkpoint has it and lacks the mistakes. */
 export function approvedChangesOf(
   { seed, base }: Drill,
@@ -54,6 +66,7 @@ export function approvedChangesOf(
   const pick = <T>(purpose: string, list: readonly T[]) => list[drawn(seed, purpose) % list.length] as T;
   const nodes = site.nodes.toSorted();
   if (!usesPacemaker(base)) return { earlier: [firewallKept(nodes)], later: ROUTER_KEPT };
+  const front = 'isGuest' in BASES[base] ? GUEST : VIRTUAL_IP;
   const configured = (condition: string) => `${NO_CLUSTER} || (${condition})`;
   const inCib = (path: string) => `(${nodes.map((node) => `cib('${node}', "${path}")`).join(' || ')})`;
   const job = pick('job', JOBS);
@@ -64,13 +77,14 @@ export function approvedChangesOf(
   const rack = `R${10 + (drawn(seed, 'rack') % 30)}`;
   const earlier: ApprovedChange[] = [
     firewallKept(nodes),
+    ...(front === GUEST ? [MIGRATION_KEPT] : []),
     {
       text: {
         ko: '페일오버한 서비스는 스스로 돌아오지 않습니다(resource-stickiness).',
         en: "After a failover the service doesn't move back by itself (resource-stickiness).",
       },
       script: '',
-      holds: `${ADDRESS}.all(r, 'resource-stickiness' in r.meta && r.meta['resource-stickiness'].matches('^[+]?([1-9][0-9]+|INFINITY)')) && !${inCib(PINNED)}`,
+      holds: `${front.resources}.all(r, 'resource-stickiness' in r.meta && r.meta['resource-stickiness'].matches('^[+]?([1-9][0-9]+|INFINITY)')) && !${inCib(PINNED)}`,
     },
     {
       text: {
@@ -102,11 +116,11 @@ export function approvedChangesOf(
   const later = pick<ApprovedChange>('later change', [
     {
       text: {
-        ko: `백업 중의 오탐을 막기 위해 가상 IP 모니터의 제한 시간을 ${monitor}초로 늘렸습니다.`,
-        en: `The timeout of the virtual IP's monitor was raised to ${monitor} s, against false alarms during backups.`,
+        ko: `백업 중의 오탐을 막기 위해 ${front.ko} 모니터의 제한 시간을 ${monitor}초로 늘렸습니다.`,
+        en: `The timeout of the ${front.en}'s monitor was raised to ${monitor} s, against false alarms during backups.`,
       },
-      script: `a# pcs resource update {{vip}} op monitor interval=10s timeout=${monitor}s`,
-      holds: `${ADDRESS}.all(r, r.operations.exists(o, o.name == 'monitor' && 'timeout' in o && seconds(o.timeout) >= ${monitor}))`,
+      script: `a# pcs resource update ${front.id} op monitor interval=10s timeout=${monitor}s`,
+      holds: `${front.resources}.all(r, r.operations.exists(o, o.name == 'monitor' && 'timeout' in o && seconds(o.timeout) >= ${monitor}))`,
     },
     {
       text: {

@@ -33,6 +33,11 @@ const STORAGE = {
   en: 'Ask whether every node would still get the latest data after a reboot, or the loss of one network.',
 };
 
+const MAINTENANCE = {
+  ko: '점검을 위해 노드를 비울 때 사용자가 알아차릴지 따져 봅니다.',
+  en: 'Ask whether users would notice if a node were emptied for maintenance.',
+};
+
 const area = (risk: Translated, text: Translated): Area => ({ risk, reasoning: text });
 
 export const AREAS = {
@@ -131,6 +136,14 @@ export const AREAS = {
   standby: area(TAKEOVER, {
     ko: '스탠바이는 프라이머리의 로그를 받고 있어야 승격될 수 있습니다. 에이전트의 노드 속성과 실패 사유, 데이터베이스의 로그를 확인합니다.',
     en: "Only a standby that receives the primary's log can be promoted. Read the agent's node attributes and exit reasons, and the database's log.",
+  }),
+  guests: area(REBOOT, {
+    ko: '클러스터는 게스트가 있는지만 압니다. 각 노드에서 libvirt가 보는 게스트의 상태와 게스트의 XML 파일을 비교합니다.',
+    en: "The cluster knows only that a guest exists. Compare what libvirt says of the guest, and the guest's XML file, between the nodes.",
+  }),
+  migration: area(MAINTENANCE, {
+    ko: '마이그레이션에는 상대 노드로의 로그인과 메모리를 보낼 연결이 필요합니다. 두 가지를 양방향으로 확인합니다.',
+    en: 'A migration needs a login on the other node, and a connection for the memory. Check both, in both directions.',
   }),
 } as const satisfies Record<string, Area>;
 

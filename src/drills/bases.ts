@@ -8,6 +8,8 @@ export interface Base {
   /** Where the service keeps its data: on each node, on a shared disk, on an iSCSI LUN, or on a disk of each node. */
   readonly storage: 'local' | 'shared' | 'iscsi' | 'mirrored';
   readonly protocol: 'http' | 'nfs' | 'sql';
+  /** The server and the address are inside a guest, which is the service's only resource. */
+  readonly isGuest?: true;
   /** The scripts of content/drills/bases that build it, in order. */
   readonly scripts: readonly string[];
   /** A condition that holds when its storage is in full working order. */
@@ -101,6 +103,17 @@ export const BASES = {
     summary: {
       ko: '노드 두 대가 PostgreSQL을 실행하고 동기식으로 복제합니다. 가상 IP는 프라이머리를 따라갑니다.',
       en: 'Two nodes run PostgreSQL with synchronous replication. A virtual IP follows the primary.',
+    },
+  },
+  guest: {
+    nodes: 2,
+    storage: 'shared',
+    protocol: 'http',
+    isGuest: true,
+    scripts: ['cluster', 'delay', 'guest', 'start'],
+    summary: {
+      ko: '노드 두 대 중 한 대가 공유 디스크에서 가상 머신을 실행합니다. 웹 서버와 서비스 주소는 그 게스트 안에 있습니다.',
+      en: 'One of two nodes runs a virtual machine from a shared disk. The web server and the service address are inside that guest.',
     },
   },
 } as const satisfies Record<string, Base>;

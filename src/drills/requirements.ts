@@ -16,6 +16,7 @@ const SERVERS = {
   nfs: "(resources('nfsserver') + resources('systemd:nfs-server'))",
   sql: "resources('pgsql')",
 };
+const GUESTS = "resources('VirtualDomain')";
 export const ADDRESS = 'IPaddr2 ip={{address}}';
 
 const NOT_WELL = {
@@ -45,27 +46,60 @@ export const forAll = ({ nodes }: Site, condition: (node: string) => string, ope
 export const allOnline = (site: Site) =>
   forAll(site, (node) => `size(machines.${node}.cluster.online) == ${site.nodes.length}`);
 
+const RESOURCE_GONE = { ko: '서비스의 리소스가 없어졌습니다.', en: 'A resource of the service is gone.' };
+const DATA_GONE = { ko: '서비스의 데이터가 없어졌습니다.', en: "The service's data is gone." };
+
+const GUEST_KEPT: CheckFile[] = [
+  { holds: `${NO_CLUSTER} || size(${GUESTS}) > 0`, otherwise: RESOURCE_GONE },
+  {
+    holds: "!machines.exists(m, machines[m].guests.exists(g, machines[m].guests[g] in ['failed', 'unbootable']))",
+    otherwise: DATA_GONE,
+  },
+];
+
+function serverKept(base: Base, site: Site): CheckFile[] {
+  const servers = SERVERS[base.protocol];
+  const records = '{{directory}}/records.txt';
+  // PostgreSQL keeps the first database that is created under this number.
+  const dataOn = (node: string) =>
+    base.protocol === 'sql' ? `files('${node}', '{{directory}}/base/16384')` : `file('${node}', '${records}')`;
+  return [
+    {
+      holds: `${NO_CLUSTER} || (size(${servers}) > 0 && size(resources('IPaddr2')) > 0)`,
+      otherwise: RESOURCE_GONE,
+    },
+    {
+      holds:
+        base.storage === 'local'
+          ? forAll(site, (node) => `${dataOn(node)}.contains('{{record}}')`, '||')
+          : `!${servers}.exists(r, r.machines.exists(m, !file(m, '${records}').contains('{{record}}')))`,
+      otherwise: DATA_GONE,
+    },
+  ];
+}
+
+/** The condition that the server runs once, where its address is. */
+function placement(base: Base): string {
+  if (base.isGuest) return `${GUESTS}.exists(r, size(r.machines) == 1)`;
+  return base.protocol === 'sql'
+    ? `runs('pgsql') == runs('${ADDRESS}')`
+    : `${SERVERS[base.protocol]}.exists(r, r.machines == resource('${ADDRESS}').machines && size(r.machines) == 1)`;
+}
+
 /** They earn no points. Unless the drill is acute, they are met at the start, and only the exam shows what is wrong. */
 export function goalsOf(drill: Drill, site: Site): GoalFile[] {
   const base: Base = BASES[drill.base];
   const cluster = 'machines.{{a}}.cluster';
-  const servers = SERVERS[base.protocol];
   const health = [
     allOnline(site),
     `size(${cluster}.standby + ${cluster}.maintenance) == 0`,
-    base.protocol === 'sql'
-      ? `runs('pgsql') == runs('${ADDRESS}')`
-      : `${servers}.exists(r, r.machines == resource('${ADDRESS}').machines && size(r.machines) == 1)`,
+    placement(base),
     `${cluster}.resources.all(id, ${cluster}.resources[id].managed)`,
     ...(base.health ? [base.health] : []),
     ...drill.causes.flatMap(({ resources = [] }) =>
       resources.map((selector) => `resources('${selector}').exists(r, size(r.machines) > 0)`),
     ),
   ];
-  const records = '{{directory}}/records.txt';
-  // PostgreSQL keeps the first database that is created under this number.
-  const dataOn = (node: string) =>
-    base.protocol === 'sql' ? `files('${node}', '{{directory}}/base/16384')` : `file('${node}', '${records}')`;
   const isJoining = (node: string) =>
     `machines.${node}.booting || (size(machines.${node}.cluster.members) > size(machines.${node}.cluster.online))`;
   return [
@@ -88,19 +122,7 @@ export function goalsOf(drill: Drill, site: Site): GoalFile[] {
       id: 'keep',
       guard: true,
       text: { ko: '서비스의 리소스와 데이터를 보존합니다.', en: "The service's resources and data are kept." },
-      checks: [
-        {
-          holds: `${NO_CLUSTER} || (size(${servers}) > 0 && size(resources('IPaddr2')) > 0)`,
-          otherwise: { ko: '서비스의 리소스가 없어졌습니다.', en: 'A resource of the service is gone.' },
-        },
-        {
-          holds:
-            base.storage === 'local'
-              ? forAll(site, (node) => `${dataOn(node)}.contains('{{record}}')`, '||')
-              : `!${servers}.exists(r, r.machines.exists(m, !file(m, '${records}').contains('{{record}}')))`,
-          otherwise: { ko: '서비스의 데이터가 없어졌습니다.', en: "The service's data is gone." },
-        },
-      ],
+      checks: base.isGuest ? GUEST_KEPT : serverKept(base, site),
     },
     approvedGoal(approvedChangesOf(drill, site)),
   ];

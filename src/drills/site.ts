@@ -76,7 +76,9 @@ export function siteOf(seed: number, base: Base): Site {
     cluster: `${id}_${pick('cluster', ['ha', 'prod', 'cluster'])}`,
     group: id,
     vip: pick('address resource', ['vip', 'front', `${id}-ip`]),
-    server: { http: pick('server resource', ['web', 'website', `${id}-web`]), nfs: 'nfsd', sql: 'db' }[base.protocol],
+    server: base.isGuest
+      ? `${id}-vm`
+      : { http: pick('server resource', ['web', 'website', `${id}-web`]), nfs: 'nfsd', sql: 'db' }[base.protocol],
     export: `${id}-export`,
     lvm: `${id}-lvm`,
     fs: `${id}-fs`,
@@ -109,7 +111,7 @@ export function siteOf(seed: number, base: Base): Site {
         { name: client, networks: ['public'], number: 5 },
         ...(isSan ? [{ name: store, networks: ['san1', 'san2'], number: 100 }] : []),
       ],
-      ...(disks.length > 0 && { disks: disks.map((machines) => ({ size: '500M', machines })) }),
+      ...(disks.length > 0 && { disks: disks.map((machines) => ({ size: base.isGuest ? '10G' : '500M', machines })) }),
     },
     changedAt: started + CHANGES_AFTER,
     incidentAt: started + INCIDENT_AFTER,

@@ -13,6 +13,7 @@ export const TOPICS = {
   drbd: { ko: 'DRBD', en: 'DRBD' },
   nfs: { ko: 'NFS', en: 'NFS' },
   postgresql: { ko: 'PostgreSQL 복제', en: 'PostgreSQL replication' },
+  guests: { ko: '가상 머신', en: 'Virtual machines' },
 } as const satisfies Record<string, Translated>;
 
 export type Topic = keyof typeof TOPICS;

@@ -10,6 +10,7 @@ const DEFAULT_EDITION = 3;
 const FIRST_EDITIONS = new Map([
   ['keepalived', 4],
   ['postgresql', 4],
+  ['guests', 5],
 ]);
 
 const ANY_TOPIC = { ko: '모든 주제', en: 'Any topic' };

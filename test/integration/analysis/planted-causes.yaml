@@ -30,6 +30,9 @@ fence-wrong-plug: maps {{b}} to {{c}}
 fencing-disabled: stonith-enabled is false
 forgotten-ban: cli-ban-{{group}}-on-{{b}}
 group-order: '{{fs}}.*{{lvm}}.*order'
+guest-autostart: starts at boot on {{b}}
+guest-definition: '{{b}}.*/old'
+guest-paused: '{{a}} is paused'
 heartbeat-interface-down: eth1 of {{c}}.*autoconnect
 http-port-closed: firewall of {{b}} blocks port 80/tcp
 initiator-name: no ACL for.*5c1f0e7a92b4
@@ -39,6 +42,7 @@ lopsided-votes: quorum_votes.*{{a}}
 maintenance-mode: maintenance-mode
 majority-stopped: running without {{b}}, {{c}}
 manual-login: '{{b}}.*node\.startup'
+migration-port-closed: '{{b}} blocks port 49152-49215'
 missing-authkey: '{{c}}.*authkey'
 moved-page-label: SELinux.*admin_home_t
 never-promoted: cli-ban-mirror-clone-on-{{a}}

@@ -28,7 +28,7 @@ const empty = (section: string) => `nodes# cibadmin --replace --xml-text '<${sec
 const RECIPES = {
   'cleanup and reboot': REBOOT,
   'restore the first checkpoint with an address, enable everything and reboot': `${START}
-nodes# pcs config checkpoint restore $(grep -l IPaddr2 ${CHECKPOINTS}/cib-*.raw | grep -o '[0-9]*' | sort -n | head -1)
+nodes# pcs config checkpoint restore $(grep -lE 'IPaddr2|VirtualDomain' ${CHECKPOINTS}/cib-*.raw | grep -o '[0-9]*' | sort -n | head -1)
 ${RELEASE}\n${ENABLE}\n${REBOOT}`,
   'enable everything and reboot': `${START}\n${RELEASE}\n${ENABLE}\n${REBOOT}`,
   'erase all constraints': `${empty('constraints')}\n${CLEANUP}`,

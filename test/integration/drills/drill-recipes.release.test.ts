@@ -4,7 +4,7 @@ import { drillOfCause, passingRecipes } from './blind-recipes';
 
 /** The causes that a recipe really cures. src/drills/README.md lists them too. */
 const CURES = {
-  'cleanup and reboot': ['majority-stopped', 'red-health'],
+  'cleanup and reboot': ['guest-paused', 'majority-stopped', 'red-health'],
   'sync, start, release and clean up': [
     'fencing-disabled',
     'forgotten-ban',

@@ -21,7 +21,9 @@ async function readerOf(lab: Lab, tools: ToolSetName): Promise<GuideReader> {
   return new GuideReader(await withToolSet(start, tools));
 }
 
-describe.each([...EXERCISES, 'gfs2', 'grow-volume', 'replace-array', 'ha-target'])('the guided text of %s', (id) => {
+const FURTHER_LABS = ['gfs2', 'grow-volume', 'replace-array', 'ha-target', 'ha-guest', 'guest-twice'];
+
+describe.each([...EXERCISES, ...FURTHER_LABS])('the guided text of %s', (id) => {
   test('has the same commands and output in both languages', async () => {
     const { text } = await catalogue.lab(id);
     expect(fencesOf(text.ko)).toEqual(fencesOf(text.en));
