@@ -1,19 +1,20 @@
-import cluster from '../../../labs/gfs2/before.sh?raw';
-import solution from '../../../labs/gfs2/solution.sh?raw';
 import { runOnWorkers, searchOnWorkers } from '../../engine/stress/pool';
 import { answerStress } from '../../engine/stress/worker';
+import { labWorld } from '../../lab/worlds/lab-world';
 import { mustRun } from '../../lab/worlds/san';
 import { startWorld } from '../../lab/worlds/worlds';
-import { parseScript } from '../../simulation/scripts/script';
 import { Simulation } from '../../simulation/simulation';
 import type { World } from '../../world/world';
+import { labCatalogue } from '../labs';
 import { type Bench, type Figure, processorMs } from './figure';
 
 const BUDGET = 1000;
 
 async function solvedGfs2Lab(): Promise<World> {
-  const simulation = Simulation.ofFork(await startWorld('san', 1));
-  for (const { machine, command } of parseScript(cluster + solution)) await mustRun(simulation, machine, command);
+  const catalogue = labCatalogue();
+  const lab = await catalogue.lab('gfs2');
+  const simulation = Simulation.ofFork(await labWorld(lab, 1, (id) => catalogue.lab(id)));
+  for (const { machine, command } of lab.solutions[0]?.steps ?? []) await mustRun(simulation, machine, command);
   return simulation.closed();
 }
 
