@@ -11,6 +11,7 @@ import type { DlmLock, Lockspace } from '../world/dlm';
 import type { Machine } from '../world/machine';
 import type { World } from '../world/world';
 import { setVolumeSuspended } from './cache';
+import { graftAt } from './mounts';
 
 const DLM_PORT = 21064;
 /** Prefix of the DLM lock that a GFS2 mount holds on its journal. The journal's number is appended. */
@@ -29,6 +30,15 @@ export function recoveryBlocker({ dlm, corosync }: Machine): 'quorum' | 'fencing
 /** Whether lock requests in a lockspace are blocked, because a member has failed or dlm_controld is not running. */
 export function isStopped(machine: Machine, space: Lockspace): boolean {
   return space.failed.length > 0 || !machine.dlm?.daemon;
+}
+
+/** Whether the DLM has suspended the file system on a directory. Nothing need be wrong with its disk. */
+export function awaitsLocks(machine: Machine, directory: string): boolean {
+  const device = graftAt(machine, directory)?.volume;
+  return (
+    !!device &&
+    !!machine.dlm?.lockspaces.some((space) => space.filesystem?.device === device && isStopped(machine, space))
+  );
 }
 
 /** Returns each cluster member's copy of a lockspace, including this machine's own. */

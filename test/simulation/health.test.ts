@@ -2,7 +2,7 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { experiment } from '../../src/analysis/diagnosis/experiment';
-import { runTrials } from '../../src/analysis/health/trials';
+import { runTrials } from '../../src/analysis/health/run-trials';
 import { concealed } from '../../src/engine/views/concealment';
 import { sceneViewOf } from '../../src/engine/views/scene-view';
 import type { Fault } from '../../src/faults/fault';

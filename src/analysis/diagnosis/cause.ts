@@ -13,6 +13,8 @@ export type Symptom =
   | { readonly kind: 'fencing'; readonly node: string }
   /** A node isn't online. */
   | { readonly kind: 'membership'; readonly node: string }
+  /** A machine has no working iSCSI session. */
+  | { readonly kind: 'session'; readonly node: string }
   /** A node's partition has no quorum. */
   | { readonly kind: 'quorum'; readonly node: string }
   /** A machine can't connect to a TCP port or, without one, ping the host. */
@@ -38,7 +40,14 @@ interface CauseKinds {
   quorum: 'no-quorum' | 'machine-down' | 'cluster-stopped' | 'corosync-config' | 'authkey';
   names: 'unresolved' | 'wrong-address';
   network: 'no-such-address' | 'no-address' | 'link-down' | 'not-listening' | 'port-taken' | 'packet-filter';
-  storage: 'no-device' | 'no-filesystem' | 'wrong-fstype' | 'no-volume-group' | 'system-id' | 'iscsi-acl';
+  storage:
+    | 'no-device'
+    | 'no-filesystem'
+    | 'wrong-fstype'
+    | 'no-volume-group'
+    | 'system-id'
+    | 'iscsi-acl'
+    | 'iscsi-login';
   nfs: 'no-directory';
   locking: 'no-lock-manager' | 'lock-table' | 'no-journal' | 'not-shared' | 'exclusive-lock';
   multipath: 'multipath-member' | 'multipath-off';

@@ -1,4 +1,5 @@
 import { entryOf } from '../../kernel/records';
+import { hopOf, trace } from '../../kernel/trace';
 import { readFileIfThere } from '../../machine/files';
 import { inPrefix, isAddress, parseCidr } from '../../network/addresses';
 import { holdsAddress } from '../../network/interfaces';
@@ -9,6 +10,7 @@ import type { Machine } from '../../world/machine';
 import type { World } from '../../world/world';
 import { flowTo, isOpen, openPort, portClosed } from '../causes/closed-port';
 import { addressesOn, bridgeAddresses } from '../facts/network';
+import { describeStop } from '../refusals/describe';
 import { type Cause, localCause, on } from './cause';
 import { nearName, withNearName } from './near-names';
 
@@ -85,6 +87,10 @@ function unconfigured(world: World, from: Machine, address: string): Cause | und
 }
 
 function unreachable(world: World, from: Machine, address: string): Cause {
+  const stop = trace(world, from.name, { repeat: () => reach(world, from.name, address).kind === 'connected' })?.stop;
+  if (stop && hopOf(stop) === 'network')
+    return { kind: 'link-down', subject: stop.subject, machine: stop.machine, ...describeStop(world, from.name, stop) };
+
   const look = on(from, `ping -c 1 ${address}`);
   const holder = Object.values(world.machines).find((machine) => holdsAddress(world, machine, address));
   if (!holder) {

@@ -1,5 +1,5 @@
 import { entryOf } from '../../kernel/records';
-import type { Runtime } from '../../kernel/runtime';
+import type { Pause, Runtime } from '../../kernel/runtime';
 import type { CommandResult } from '../../shell/command';
 import { Sandbox } from '../../simulation/scripts/sandbox';
 import { MistakeError } from '../../text/mistake';
@@ -9,6 +9,20 @@ import type { Command } from './cause';
 const TURNS_MAX = 10_000;
 const LIMIT_MS = 180_000;
 
+const pauses = new WeakMap<World, Pause | undefined>();
+
+export const pauseOf = (world: World): Pause | undefined => pauses.get(world);
+
+/**
+ * An equal world on which every experiment awaits `pause` between its steps, as do those on their results. It has caches of
+ * its own, so a pause that cancels the work by throwing spoils nobody else's.
+ */
+export function inBackground(world: World, pause: Pause | undefined): World {
+  const copy = { ...world };
+  pauses.set(copy, pause);
+  return copy;
+}
+
 /** Runs a command in a copy of the world. Null if its machine isn't running, or a student's script never ends. */
 export async function experiment(
   world: World,
@@ -17,9 +31,11 @@ export async function experiment(
 ): Promise<(CommandResult & { readonly world: World }) | null> {
   if (entryOf(world.machines, machine)?.power !== 'running') return null;
   const sandbox = new Sandbox(world, { turns: TURNS_MAX });
-  Object.assign(sandbox.runtime, hooks);
+  const pause = pauseOf(world);
+  Object.assign(sandbox.runtime, { pause }, hooks);
   try {
-    return { ...(await sandbox.command(machine, text, { stdin, limit: LIMIT_MS })), world: sandbox.world };
+    const result = await sandbox.command(machine, text, { stdin, limit: LIMIT_MS });
+    return { ...result, world: pause ? inBackground(sandbox.world, pause) : sandbox.world };
   } catch (error) {
     if (!(error instanceof MistakeError)) throw error;
     return null;

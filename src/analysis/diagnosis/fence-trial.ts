@@ -1,12 +1,11 @@
 import { weakMemoizeBy } from '../../kernel/memoize';
 import { entryOf } from '../../kernel/records';
-import type { Runtime } from '../../kernel/runtime';
 import type { Machine } from '../../world/machine';
 import type { World } from '../../world/world';
 import type { Cluster, ClusterNode } from '../facts/clusters';
 import { modelOf } from '../facts/model';
 import { on } from './cause';
-import { experiment } from './experiment';
+import { experiment, pauseOf } from './experiment';
 
 /** What happens when another node asks the fencer to reboot a node. */
 export type FenceOutcome =
@@ -28,7 +27,7 @@ async function fence(
   world: World,
   cluster: Cluster,
   target: ClusterNode,
-  pause?: Runtime['pause'],
+  pause = pauseOf(world),
 ): Promise<FenceOutcome> {
   if (!isFencingEnabled(cluster)) return { is: 'disabled' };
   const [peer] = peersOf(cluster, target);

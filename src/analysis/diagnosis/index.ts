@@ -42,6 +42,10 @@ async function causesOf(world: World, symptom: Symptom): Promise<Cause[]> {
       const from = machineOfNode(world, symptom.from);
       return from ? connectionCauses(world, from, symptom.host, symptom.port) : [];
     }
+    case 'session': {
+      const machine = machineOfNode(world, symptom.node);
+      return machine ? iscsiCauses(world, machine) : [];
+    }
     case 'request':
       return requestCauses(world, symptom.from, symptom.url);
     case 'membership':

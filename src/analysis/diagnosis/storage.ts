@@ -1,6 +1,7 @@
 import { entryOf } from '../../kernel/records';
 import { blockDevices, devicePath, findDevice } from '../../storage/devices';
 import { readContent, readSignature } from '../../storage/io';
+import { joined } from '../../text/translated';
 import type { Machine } from '../../world/machine';
 import type { World } from '../../world/world';
 import { noSystemId } from '../causes/catalog';
@@ -8,8 +9,8 @@ import { lacksSystemId, lvmFacts } from '../facts/lvm';
 import { select } from '../facts/primitives';
 import { type Cause, on } from './cause';
 import { drbdDeviceCauses, drbdStartCauses } from './drbd';
-import { firstCure } from './experiment';
-import { iscsiCauses } from './iscsi';
+import { experiment, firstCure } from './experiment';
+import { withIscsiCauses } from './iscsi';
 import { multipathCauses } from './multipath';
 import { nearName } from './near-names';
 import { exportCauses } from './nfs';
@@ -55,16 +56,16 @@ function filesystemCauses(start: Start): Cause[] {
     );
     // Disks differ by one letter, so only a volume's name can be recognized as misspelt.
     const names = isElsewhere ? [] : volumes.flatMap(({ paths }) => paths);
-    return [
-      { ...noSuchThing('no-device', start, 'device', nearName(path, names)), look: on(machine, 'lsblk -p; lvs') },
-      ...iscsiCauses(world, machine),
-    ];
+    return withIscsiCauses(world, machine, {
+      ...noSuchThing('no-device', start, 'device', nearName(path, names)),
+      look: on(machine, 'lsblk -p; lvs'),
+    });
   }
   const found = volume?.filesystem ?? (device && readSignature({ world, machine, device })?.type) ?? '';
   const look = on(machine, 'lsblk -f');
   if (found === '') {
     const why = { ko: `${path}에서 파일 시스템을 찾을 수 없습니다.`, en: `No file system is found on ${path}.` };
-    return [{ ...cannotStart('no-filesystem', start, why), look }, ...iscsiCauses(world, machine)];
+    return withIscsiCauses(world, machine, { ...cannotStart('no-filesystem', start, why), look });
   }
   if (!['', 'auto', found].includes(fstype)) {
     const why = {
@@ -119,6 +120,15 @@ async function volumeGroupCauses(start: Start): Promise<Cause[]> {
   return [{ ...cannotStart('system-id', start, why, fix), look }];
 }
 
+const STALE_TABLE = {
+  ko: '커널이 예전 파티션 테이블을 쓰고 있습니다.',
+  en: 'Its kernel still has an old partition table.',
+};
+const UNLISTED_DEVICE = {
+  ko: 'LVM 장치 파일에 그 디스크가 없습니다.',
+  en: "Its LVM devices file doesn't list the disk.",
+};
+
 async function unseenGroup(start: Start): Promise<Cause[]> {
   const { world, cluster, primitive, machine } = start;
   const { vgname = '' } = primitive.parameters;
@@ -128,7 +138,7 @@ async function unseenGroup(start: Start): Promise<Cause[]> {
   const other = cluster.nodes.find((node) => finds(world, node.machine))?.machine;
   if (!other) {
     const near = nearName(vgname, Object.keys(groupsOn(world, machine)));
-    return [{ ...noSuchThing('no-volume-group', start, 'vgname', near), look }, ...iscsiCauses(world, machine)];
+    return withIscsiCauses(world, machine, { ...noSuchThing('no-volume-group', start, 'vgname', near), look });
   }
   const disks = blockDevices(machine)
     .filter(({ type }) => type === 'disk')
@@ -140,5 +150,10 @@ async function unseenGroup(start: Start): Promise<Cause[]> {
     ko: `${other.name}에서 보이는 볼륨 그룹(${vgname})이 이 노드에서는 보이지 않습니다.`,
     en: `It doesn't find the volume group ${vgname}, which ${other.name} finds.`,
   };
-  return [{ ...cannotStart('no-volume-group', start, why, fix), look }, ...iscsiCauses(world, machine)];
+  const rescanned = fix && entryOf((await experiment(world, fix))?.world.machines, machine.name);
+  const isStale =
+    rescanned &&
+    blockDevices(rescanned).some((device) => device.type === 'part' && !findDevice(machine, devicePath(device)));
+  const text = joined(why, ...(isStale ? [STALE_TABLE] : []), ...(fix === rescans[1] ? [UNLISTED_DEVICE] : []));
+  return withIscsiCauses(world, machine, { ...cannotStart('no-volume-group', start, text, fix), look });
 }

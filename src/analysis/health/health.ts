@@ -49,9 +49,9 @@ export function healthOf(observation: Observation, trials?: Trials | 'pending'):
   const { world } = observation;
   const members = nodesIn(world).filter((machine) => machine.corosync || isMember(machine));
   const isRunning = members.some(isLive);
-  const tried = typeof trials === 'object' && appliesTo(trials.world, world) ? trials.requirements : undefined;
+  const tried = typeof trials === 'object' && appliesTo(trials.world, world) ? trials : undefined;
   const requirements: Requirement[] = isRunning
-    ? [...requirementsOf(observation, members), ...(tried ?? [])]
+    ? [...requirementsOf(observation, members), ...(tried?.requirements ?? [])]
     : [[members.length === 0, { kind: 'cluster-stopped' }]];
   const missed = new Map(requirements.flatMap(([isMet, issue]) => (isMet ? [] : [[JSON.stringify(issue), issue]])));
   const issues = [...missed.values()].sort((a, b) => ISSUE_KINDS.indexOf(a.kind) - ISSUE_KINDS.indexOf(b.kind));
@@ -66,7 +66,7 @@ export function healthOf(observation: Observation, trials?: Trials | 'pending'):
     if (down.length > 0 || (!isRunning && up.length === 0)) return 'down';
     if (issues.length > 0) return 'degraded';
     if (!isIdle(world) || trials === 'pending') return 'checking';
-    return tried ? 'healthy' : 'unknown';
+    return tried?.isProved ? 'healthy' : 'unknown';
   };
-  return { state: stateOf(), violations, up, down, issues };
+  return { state: stateOf(), violations, up, down, issues, ...(tried?.cause && { cause: tried.cause }) };
 }

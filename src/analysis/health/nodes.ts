@@ -1,4 +1,5 @@
 import { nodeHealth } from '../../pacemaker/display/node-text';
+import { configuredName } from '../../servers/iscsid/settings';
 import type { Machine } from '../../world/machine';
 import { isInStandby } from '../causes/catalog';
 import { shortName } from '../facts/clusters';
@@ -34,6 +35,10 @@ export function* nodeRequirements({ model, machine: leader, nodes }: Site): Iter
 export const isLive = ({ power, corosync }: Machine): boolean =>
   corosync !== null && ['running', 'stopping'].includes(power);
 
+/** The name with which a machine that uses iSCSI will log in after its next boot. */
+const initiatorOf = (machine: Machine): string =>
+  machine.iscsi?.sessions.length ? configuredName(machine).toLowerCase() : '';
+
 /** What a node's own daemons know and the CIB doesn't. `members` are the machines that are set up for any cluster. */
 export function* machineRequirements(machine: Machine, members: readonly Machine[]): Iterable<Requirement> {
   const { name: node, corosync, pacemaker, qdevice, iscsi, drbd = {} } = machine;
@@ -54,6 +59,9 @@ export function* machineRequirements(machine: Machine, members: readonly Machine
   if (corosync.settings.quorum.device)
     yield [qdevice?.link.state === 'connected' && qdevice.link.cutSince === null, { kind: 'no-qdevice', node }];
   for (const { wire, silent } of iscsi?.sessions ?? []) yield [!!wire && !silent, { kind: 'path-down', node }];
+  const initiator = initiatorOf(machine);
+  const isShared = initiator && members.some((other) => other !== machine && initiatorOf(other) === initiator);
+  yield [!isShared, { kind: 'initiator-shared', node }];
   for (const { name: subject } of Object.values(drbd))
     yield [drbdFacts(machine).replicating.includes(subject), { kind: 'not-replicating', subject }];
 }

@@ -1,3 +1,4 @@
+import type { Translated } from '../../text/translated';
 import type { Danger } from '../../world/danger';
 
 /** How a requirement can be missed, the most telling first. `withheld` stands for those that a lab keeps secret. */
@@ -29,6 +30,8 @@ export const ISSUE_KINDS = [
   'no-qdevice',
   'link-down',
   'path-down',
+  'initiator-shared',
+  'no-takeover',
   'fencing-off',
   'unfenceable',
   'fencing-failure',
@@ -59,6 +62,8 @@ export interface Health {
   readonly up: readonly string[];
   readonly down: readonly string[];
   readonly issues: readonly Issue[];
+  /** What the diagnosis has found, once it has run. */
+  readonly cause?: Translated;
 }
 
 export const NO_CLUSTER: Health = { state: 'no-cluster', violations: [], up: [], down: [], issues: [] };

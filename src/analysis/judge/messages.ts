@@ -62,6 +62,11 @@ export function problemText(problem: Problem): Translated {
         en: `The guest ${problem.domain} on ${problem.machine} ${GUEST_STATES[problem.state].en}.`,
       };
     case 'storage':
+      if (problem.awaitsLocks)
+        return {
+          ko: `${problem.machine} 노드에서 ${problem.directory} 파일 시스템이 DLM 잠금을 기다립니다. 쿼럼이 있고 장애 노드가 펜싱되어야 잠금이 복구됩니다.`,
+          en: `${problem.directory} waits for DLM locks on ${problem.machine}. They are recovered only with quorum, after any failed node is fenced.`,
+        };
       return {
         ko: `${problem.machine} 노드에서 ${problem.directory} 파일 시스템의 디스크 I/O가 멈추거나 실패합니다. 캐시에 남은 파일은 아직 제공될 수 있습니다.`,
         en: `Disk I/O for ${problem.directory} hangs or fails on ${problem.machine}. Files in its cache may still be served.`,

@@ -9,6 +9,7 @@ import { peekInode } from '../../machine/files';
 import { probedPaths } from '../../network/clients';
 import { reach } from '../../network/reach';
 import { isDiskLost } from '../../servers/clients/files';
+import { awaitsLocks } from '../../storage/lockspaces';
 import type { Machine } from '../../world/machine';
 import type { World } from '../../world/world';
 import { childNamed } from '../../xml/walk';
@@ -168,7 +169,13 @@ function stateOf(
   const serving = isExercised || isUntold ? answering : running;
   const failures = serving.map((machine): Problem | null => {
     const directory = directoriesOf(service).find((each) => isDiskLost(world, machine, each));
-    return directory === undefined ? null : { kind: 'storage', machine: machine.name, directory };
+    if (directory === undefined) return null;
+    return {
+      kind: 'storage',
+      machine: machine.name,
+      directory,
+      ...(awaitsLocks(machine, directory) && { awaitsLocks: true }),
+    };
   });
   const [inGuest] = guests.flatMap((guest) => (guest.service === service && guestProblem(guest, reachable)) || []);
   const problem: Problem | null =

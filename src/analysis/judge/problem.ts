@@ -21,5 +21,5 @@ export type Problem =
       readonly domain: string;
       readonly state: Exclude<GuestState, 'running'>;
     }
-  /** The disk of a mounted file system hangs or fails. */
-  | { readonly kind: 'storage'; readonly machine: string; readonly directory: string };
+  /** The disk of a mounted file system hangs or fails, or the file system waits for the DLM. */
+  | { readonly kind: 'storage'; readonly machine: string; readonly directory: string; readonly awaitsLocks?: true };

@@ -50,7 +50,10 @@ export function clientsOf(
         servedBy: problem ? null : answer.machine,
         ...(!problem && answer.port !== null && !answer.seen && { onlyConnects: true }),
         holders,
-        problem: problem && { kind: problem.kind, text: problemText(problem) },
+        problem: problem && {
+          kind: problem.kind === 'storage' && problem.awaitsLocks ? 'locks' : problem.kind,
+          text: problemText(problem),
+        },
         downSince,
         lastOutage: outages.at(-1) ?? null,
       };
@@ -59,7 +62,7 @@ export function clientsOf(
       id,
       isDisabled,
       problem: problem && problemText(problem),
-      ...(problem?.kind === 'storage' && { lacksStorage: true }),
+      ...(problem?.kind === 'storage' && (problem.awaitsLocks ? { awaitsLocks: true } : { lacksStorage: true })),
       loss: lostFiles > 0 ? lostFilesText(id, lostFiles) : null,
       downSince,
       outages,

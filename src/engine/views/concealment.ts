@@ -2,6 +2,7 @@
 import type { Health, Issue } from '../../analysis/health/state';
 import { isLocked } from '../../simulation/locks';
 import type { World } from '../../world/world';
+import { locksCauses } from '../stage/stage-view';
 import type { MechanismView, WaitKind } from './mechanism-view';
 import { NO_ROLES, type RolesView } from './role-view';
 import type { MachineView, PublicView, ServiceView } from './view';
@@ -18,8 +19,11 @@ function concealMachine({ fence, ...machine }: MachineView, cables: boolean, rea
 }
 
 /** That a service is down is what its users report. Why is for the student to find. */
-const withoutReason = ({ lacksStorage: _lacksStorage, ...service }: ServiceView): ServiceView =>
-  service.problem ? { ...service, problem: { ko: '', en: '' } } : service;
+const withoutReason = ({
+  lacksStorage: _lacksStorage,
+  awaitsLocks: _awaitsLocks,
+  ...service
+}: ServiceView): ServiceView => (service.problem ? { ...service, problem: { ko: '', en: '' } } : service);
 
 /** In a challenge, or to answer a lab's question, the student counts the lost commits. */
 export const withoutLosses = (roles: RolesView): RolesView => ({
@@ -44,7 +48,9 @@ const concealMechanism = ({ waits, shots, steps }: MechanismView): MechanismView
   rings: [],
   unnoticed: [],
   waits: waits.filter(({ kind }) => SHOWN_WAITS.includes(kind)),
-  shots: shots.flatMap((shot) => (shot.state === 'abandoned' ? [] : { ...shot, device: null, hit: null })),
+  shots: shots.flatMap(({ gaveUpAfter: _gaveUpAfter, ...shot }) =>
+    shot.state === 'abandoned' ? [] : { ...shot, device: null, hit: null },
+  ),
   steps,
 });
 
@@ -59,6 +65,8 @@ const HIDDEN_ISSUES: readonly Issue['kind'][] = [
   'not-replicating',
   'fencing-off',
   'unfenceable',
+  'no-takeover',
+  'initiator-shared',
 ];
 
 /** Says that something is wrong, but not what. A DRBD split brain is a cause to find, like any other. */
@@ -72,8 +80,19 @@ function concealHealth({ health, services }: PublicView, causes: boolean): Healt
   return { ...shown, state: isUnsafe ? 'unsafe' : health.down.length > 0 ? 'down' : 'degraded' };
 }
 
-/** `view` without what the locks of `world`'s lab withhold. What `pcs status` shows is always left in. */
-export function concealed(world: World, view: PublicView): PublicView {
+/** Leaves out where attempts stopped and what the diagnosis has found. */
+function withoutCauses(view: PublicView): PublicView {
+  const { cause: _cause, ...health } = view.health;
+  return { ...view, health, refusals: [] };
+}
+
+/** A view without what a challenge or the locks of `world`'s lab withhold. What `pcs status` shows is always left in. */
+export function concealed(
+  world: World,
+  whole: PublicView,
+  hidesCauses = locksCauses(world.lab?.locked ?? []),
+): PublicView {
+  const view = hidesCauses ? withoutCauses(whole) : whole;
   const faults = isLocked(world, 'faults');
   const causes = isLocked(world, 'causes');
   if (!faults && !causes && !isLocked(world, 'why')) return view;

@@ -1,7 +1,7 @@
 import { isIdle } from '../../analysis/facts/clusters';
 import { healthOf } from '../../analysis/health/health';
 import type { Health } from '../../analysis/health/state';
-import { appliesTo, runTrials, type Trials } from '../../analysis/health/trials';
+import { appliesTo, type Trials } from '../../analysis/health/trials';
 import type { Observation } from '../../analysis/judge/observe';
 import type { World } from '../../world/world';
 import { inSlices } from '../clock/slices';
@@ -12,6 +12,7 @@ const TRIAL_DEBOUNCE_MS = 300;
 const BUSY_POLL_MS = 50;
 /** Earlier results are kept for undo and the timeline. */
 const RESULTS_MAX = 4;
+const TRIED_STATES: readonly Health['state'][] = ['checking', 'degraded', 'down'];
 
 export interface TrialHost {
   readonly wallClock: WallClock;
@@ -39,7 +40,7 @@ export class HealthTrials {
     const { world } = observation;
     const result = this.#results.find((each) => appliesTo(each.world, world));
     const health = healthOf(observation, result ? result.trials : 'pending');
-    if (!result && isIdle(world) && (health.state === 'checking' || health.state === 'degraded')) this.#want(world);
+    if (!result && isIdle(world) && TRIED_STATES.includes(health.state)) this.#want(observation);
     else this.cancel();
     return health;
   }
@@ -48,15 +49,17 @@ export class HealthTrials {
     this.#wanted = null;
   }
 
-  #want(world: World): void {
+  #want(observation: Observation): void {
+    const { world } = observation;
     const now = this.#host.wallClock.now();
     if (!this.#wanted || !appliesTo(this.#wanted.world, world)) this.#wanted = { world, since: now };
     if (this.#wanted.isStarted || now < this.#wanted.since + TRIAL_DEBOUNCE_MS) return;
     this.#wanted.isStarted = true;
-    void this.#run(world);
+    void this.#run(observation);
   }
 
-  async #run(world: World): Promise<void> {
+  async #run(observation: Observation): Promise<void> {
+    const { world } = observation;
     const { wallClock, isBusy, onError } = this.#host;
     const wanted = this.#wanted;
     const pause = inSlices(wallClock, async () => {
@@ -67,7 +70,8 @@ export class HealthTrials {
     let trials: Trials | undefined;
     try {
       await pause();
-      trials = await runTrials(world, pause);
+      const { runTrials } = await import('../../analysis/health/run-trials');
+      trials = await runTrials(world, pause, observation);
     } catch (error) {
       if (error instanceof Superseded) return;
       onError(error);

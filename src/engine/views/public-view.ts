@@ -32,7 +32,7 @@ export function publicViewOf(engine: EngineContext): PublicView {
   const { labs } = labSession.catalogue;
   const earlier =
     labSession.playback && !timeline.shown ? labSession.playback.leadingTo(world) : timeline.leadingTo(world);
-  return concealed(engine.world, {
+  const view: PublicView = {
     world: world.name,
     tools: toolSetOf(world),
     clock: {
@@ -51,7 +51,7 @@ export function publicViewOf(engine: EngineContext): PublicView {
     disks: projector.disks(world),
     faults: projector.faults(world),
     blocks: projector.blocks(world),
-    refusals: world === engine.world && !withholdsCauses(engine) ? engine.refusals.viewsOf(world) : [],
+    refusals: world === engine.world ? engine.refusals.viewsOf(world) : [],
     repairs: projector.repairs(world),
     locked: engine.world.lab?.locked ?? NO_LOCKS,
     stage: locksCauses(engine.world.lab?.locked ?? NO_LOCKS)
@@ -69,5 +69,6 @@ export function publicViewOf(engine: EngineContext): PublicView {
     isOutsideLabs: engine.lab === null,
     unknownLab: labs.some(({ id }) => id === engine.lab) ? null : engine.lab,
     marks: progress.marks,
-  });
+  };
+  return concealed(engine.world, view, withholdsCauses(engine));
 }

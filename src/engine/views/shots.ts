@@ -1,4 +1,6 @@
 import { entryOf } from '../../kernel/records';
+import { maxAttempts } from '../../pacemaker/controller/fencing';
+import { hasPacemaker } from '../../pacemaker/peers';
 import type { World } from '../../world/world';
 import { deviceOf, hasMissed, victimOf } from './fence-effect';
 import { executorOf, isRejoin, machineNamed } from './fence-view';
@@ -29,6 +31,14 @@ function stateOf({ end }: Fencing): ShotView['state'] {
   if (!end) return 'pending';
   if (end.kind !== 'pacemaker.fenced') return 'abandoned';
   return end.facts.ok ? 'done' : 'failed';
+}
+
+function exhaustion(world: World, { request }: Fencing): Pick<ShotView, 'gaveUpAfter'> {
+  const leader = entryOf(world.machines, request.machine ?? '');
+  if (!hasPacemaker(leader) || leader.pacemaker.controller.dc !== leader.pacemaker.nodeName) return {};
+
+  const failures = entryOf(leader.pacemaker.controller.fencingFailures, String(request.facts.node)) ?? 0;
+  return failures >= maxAttempts(leader) ? { gaveUpAfter: failures } : {};
 }
 
 /** The latest attempt to fence each node, while it still explains the state of the cluster, and its timer. */
@@ -67,6 +77,7 @@ export function shotsOf(world: World, machines: Readonly<Record<string, MachineV
       action: request.facts.action === 'off' ? 'off' : 'reboot',
       device: progress?.device ?? device?.id ?? null,
       hit: state === 'failed' && hit === target ? null : hit,
+      ...(state === 'failed' && entryOf(machines, target)?.state === 'unclean' && exhaustion(world, fencing)),
     });
   }
   return { shots: shots.sort((a, b) => Number(a.target > b.target) - Number(a.target < b.target)), pastShots, waits };

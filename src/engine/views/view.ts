@@ -150,7 +150,7 @@ export interface ClientView {
   /** The running machines that have the address. More than one is an address conflict. */
   readonly holders: readonly string[];
   /** What is wrong, if nothing is served. */
-  readonly problem: { readonly kind: Problem['kind']; readonly text: Translated } | null;
+  readonly problem: { readonly kind: Problem['kind'] | 'locks'; readonly text: Translated } | null;
   /** When the present outage began; null if there is none, or if the client has never had an answer. */
   readonly downSince: Millis | null;
   readonly lastOutage: { readonly from: Millis; readonly to: Millis } | null;
@@ -164,6 +164,8 @@ export interface ServiceView {
   readonly problem: Translated | null;
   /** Its disk has failed, so it may still answer from its cache. */
   readonly lacksStorage?: boolean;
+  /** The DLM has suspended its file system. */
+  readonly awaitsLocks?: boolean;
   /** Set while files are missing that its disks had confirmed. */
   readonly loss: Translated | null;
   /** When the present outage began; null if there is none, or if it has never been up. */

@@ -42,8 +42,10 @@ const FIXES_MAX = 3;
 /** Enough for a pending fencing to be carried out, and for its target to boot. */
 const RESET_WAIT_SECONDS = 120;
 
+const fits = ({ when }: HintLadder, world: World) => when === null || holds(when, worldFacts(world), world);
+
 export const ladderFor = (lab: Lab, world: World, goal: string): HintLadder | undefined =>
-  lab.hints.find((hint) => hint.goal === goal && (hint.when === null || holds(hint.when, worldFacts(world), world)));
+  lab.hints.find((hint) => hint.goal === goal && fits(hint, world));
 
 /** The advice for a latent goal that is met. Nothing shows whether a command helps, so the hint's `when` alone decides. */
 export async function latentAdvice(lab: Lab, world: World, goal: string): Promise<Advice | null> {
@@ -76,8 +78,9 @@ export async function adviceFor(lab: Lab, world: World, goal: string): Promise<A
   };
   // The author knows best what is still to be built. A hint without a condition is a guess, so a known cause goes before it.
   const position = (id: string) => lab.goals.findIndex((each) => each.id === id);
-  for (const ladder of [own, ...others.filter((other) => position(other.goal) < position(goal))]) {
-    const advice = ladder?.when && (await authored(ladder));
+  const earlier = others.filter((other) => position(other.goal) < position(goal));
+  for (const ladder of own ? await byRelevance(lab, world, own, earlier) : earlier) {
+    const advice = ladder.when && (await authored(ladder));
     if (advice) return advice;
   }
   const { symptom, rule } = (await firstFailure(lab, world, goal)) ?? {};
@@ -99,6 +102,26 @@ export async function adviceFor(lab: Lab, world: World, goal: string): Promise<A
   const ladder = own ?? others[0];
   if (cause) return { ...adviceOf(cause), command: null, ladder };
   return ladder ? { ladder, nudge: ladder.nudge, diagnosis: joined(NO_EFFECT, ladder.diagnosis), command: null } : null;
+}
+
+/**
+ * A hint that a later goal has too may fit only for that goal's sake, as with a port that is open but not permanently.
+ * Unless its command gets this goal further, it comes after one that does, and after the hints of earlier goals.
+ */
+async function byRelevance(lab: Lab, world: World, own: HintLadder, earlier: HintLadder[]): Promise<HintLadder[]> {
+  const at = lab.goals.findIndex(({ id }) => id === own.goal);
+  const later = lab.goals.slice(at + 1).map(({ id }) => id);
+  const isShared = lab.hints.some(({ goal, diagnosis }) => later.includes(goal) && diagnosis.en === own.diagnosis.en);
+  const verdictIn = async (moment: World) => JSON.stringify((await grade(lab, moment))[at]);
+  const advances = async (ladder: HintLadder) => {
+    const command = await commandOf(ladder, world);
+    const after = command && (await tried(lab, world, command));
+    return !!after && (await verdictIn(after)) !== (await verdictIn(world));
+  };
+  if (!lab.features.provenHints || !isShared || (await advances(own))) return [own, ...earlier];
+
+  const next = lab.hints.find((hint) => hint !== own && hint.goal === own.goal && hint.when && fits(hint, world));
+  return next && (await advances(next)) ? [next, ...earlier, own] : [...earlier, own];
 }
 
 /** A right command is in vain on a machine that goes down while it runs, as when an earlier fix has let a fencing through. */

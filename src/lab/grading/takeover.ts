@@ -1,15 +1,11 @@
 import { findResources } from '../../analysis/facts/primitives';
 import { symptomText } from '../../analysis/stress/messages';
-import { type Takeover, tryTakeover } from '../../analysis/stress/takeover';
+import { isServed, type Takeover, tryTakeover } from '../../analysis/stress/takeover';
 import type { Pause } from '../../kernel/runtime';
 import { joined, type Translated } from '../../text/translated';
 import type { World } from '../../world/world';
 import { checkBaseline } from './check-baseline';
 import type { Failure } from './failure';
-
-/** Lost writes are a weakness of their own, which a lab without shared storage tolerates. */
-export const isServed = ({ outcome, symptoms }: Takeover): boolean =>
-  outcome === 'served' || (outcome === 'not-served' && symptoms.every(({ kind }) => kind === 'lost-writes'));
 
 /** What was seen in a takeover that failed. */
 export function takeoverText(service: string, { machine, outcome, symptoms: [symptom] }: Takeover): Translated {

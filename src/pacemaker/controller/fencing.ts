@@ -83,7 +83,7 @@ function settleFencing(
   if (transition) settleAction(transition, action.id, outcome.ok ? 'done' : 'failed');
 }
 
-function maxAttempts(dc: PacemakerMachine): number {
+export function maxAttempts(dc: PacemakerMachine): number {
   const text = liveOption(dc, 'stonith-max-attempts') ?? '';
   const limit = /^\+?INFINITY$/i.test(text) ? Number.POSITIVE_INFINITY : Number.parseInt(text, 10);
   return limit > 0 ? limit : MAX_ATTEMPTS;

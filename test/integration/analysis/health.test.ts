@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import { isIdle } from '../../../src/analysis/facts/clusters';
-import { appliesTo, runTrials } from '../../../src/analysis/health/trials';
+import { runTrials } from '../../../src/analysis/health/run-trials';
+import { appliesTo } from '../../../src/analysis/health/trials';
 import { observe } from '../../../src/analysis/judge/observe';
 import { realWallClock } from '../../../src/engine/clock/wall-clock';
 import { concealed } from '../../../src/engine/views/concealment';

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { runTrials } from '../../../src/analysis/health/trials';
+import { runTrials } from '../../../src/analysis/health/run-trials';
 import { relevantCauses, withMergedFaults } from '../../../src/engine/views/causes';
 import { concealed } from '../../../src/engine/views/concealment';
 import { sceneViewOf } from '../../../src/engine/views/scene-view';

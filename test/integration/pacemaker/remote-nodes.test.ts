@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { healthOf } from '../../../src/analysis/health/health';
-import { runTrials } from '../../../src/analysis/health/trials';
+import { runTrials } from '../../../src/analysis/health/run-trials';
 import { observe } from '../../../src/analysis/judge/observe';
 import { startWorld } from '../../../src/lab/worlds/worlds';
 import type { World } from '../../../src/world/world';

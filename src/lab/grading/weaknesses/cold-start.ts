@@ -7,7 +7,7 @@ import { type Baseline, forkOf } from '../../../analysis/stress/baseline';
 import { RECOVERY_MS } from '../../../analysis/stress/fork';
 import { isRestricted } from '../../../analysis/stress/restrictions';
 import { scenariosOf } from '../../../analysis/stress/scenarios';
-import { tryTakeover } from '../../../analysis/stress/takeover';
+import { isServed, tryTakeover } from '../../../analysis/stress/takeover';
 import { storageServers } from '../../../analysis/stress/topology';
 import { injectFault } from '../../../faults/inject';
 import { weakMemoize } from '../../../kernel/memoize';
@@ -15,7 +15,7 @@ import { entryOf } from '../../../kernel/records';
 import { syncAll } from '../../../storage/cache';
 import { joined } from '../../../text/translated';
 import type { World } from '../../../world/world';
-import { isServed, takeoverText } from '../takeover';
+import { takeoverText } from '../takeover';
 import type { Search, Weakness } from './weakness';
 
 const POLL_MS = 5_000;

@@ -3,10 +3,9 @@ import { clustersOf } from '../../../analysis/facts/clusters';
 import { modelOf, writtenPrimitives } from '../../../analysis/facts/model';
 import type { Baseline } from '../../../analysis/stress/baseline';
 import { playScenario } from '../../../analysis/stress/play';
-import { tryTakeover } from '../../../analysis/stress/takeover';
+import { isServed, tryTakeover } from '../../../analysis/stress/takeover';
 import type { Cluster } from '../../../pacemaker/scheduler/model/cluster';
 import type { Primitive } from '../../../pacemaker/scheduler/model/resource';
-import { isServed } from '../takeover';
 import type { Weakness } from './weakness';
 
 /** A node that is barred for longer than this counts as lost. */

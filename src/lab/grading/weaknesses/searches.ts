@@ -8,10 +8,10 @@ import { scenarioTitle, symptomText } from '../../../analysis/stress/messages';
 import { playScenario } from '../../../analysis/stress/play';
 import { isRestricted } from '../../../analysis/stress/restrictions';
 import { scenariosOf } from '../../../analysis/stress/scenarios';
-import { type Takeover, tryTakeover } from '../../../analysis/stress/takeover';
+import { isServed, type Takeover, tryTakeover } from '../../../analysis/stress/takeover';
 import { inBoth, joined } from '../../../text/translated';
 import { NO_CLUSTER, unfenced } from '../behaviours';
-import { isServed, takeoverText } from '../takeover';
+import { takeoverText } from '../takeover';
 import { costlyCrashes } from './crashes';
 import type { Search, Weakness } from './weakness';
 

@@ -8,5 +8,6 @@ export function fenceText(
 ) {
   if (isConfirmed) return { who: t.confirmed, why: hasMissed ? t.keptRunning : '' };
   if (hasMissed) return { who: t.believedOff(by), why: t.keptRunning };
-  return { who: t[state](by), why: reason === null ? '' : t.reason[reason](resource ?? '') };
+  // Below a failure, the reason for the fencing would read as the reason for its failure.
+  return { who: t[state](by), why: reason === null || state === 'failed' ? '' : t.reason[reason](resource ?? '') };
 }

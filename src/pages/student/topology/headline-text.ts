@@ -70,8 +70,13 @@ export function headlineOf(view: PublicView, language: Language): HeadlineText {
 /** A service without its disk may still answer, so calling it down would contradict `curl`. */
 function outageText({ health: { down }, services }: PublicView, t: HealthMessages): string {
   const diskless = down.filter((id) => services.some((service) => service.id === id && service.lacksStorage));
-  const others = down.filter((id) => !diskless.includes(id));
-  return line(others.length > 0 ? t.outage(others) : '', diskless.length > 0 ? t.storageLost(diskless) : '');
+  const waiting = down.filter((id) => services.some((service) => service.id === id && service.awaitsLocks));
+  const others = down.filter((id) => !diskless.includes(id) && !waiting.includes(id));
+  return line(
+    others.length > 0 ? t.outage(others) : '',
+    diskless.length > 0 ? t.storageLost(diskless) : '',
+    waiting.length > 0 ? t.awaitsLocks(waiting) : '',
+  );
 }
 
 /** keepalived serves an address without Pacemaker, and then only its client can tell how things stand. */

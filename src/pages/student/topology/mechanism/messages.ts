@@ -85,6 +85,9 @@ const en = {
     'active-twice': (nodes, id) => `${id} runs on several nodes at once (${nodes}).`,
   } as Record<'mounted-twice' | 'active-twice', (nodes: string, id: string) => string>,
   delay: (node: string, timer: string) => `${node} waits for the ${timer} to end.`,
+  gaveUp: (by: string, target: string, attempts: number) =>
+    `${by} gave up fencing ${target} after ${attempts} ${attempts === 1 ? 'attempt' : 'attempts'} (stonith-max-attempts).`,
+  notFenced: (by: string, target: string) => `${by} could not fence ${target}.`,
   believedRunning: 'believed running',
   unnoticed: (id: string, node: string, isMonitored: boolean) =>
     `${id} has failed on ${node}, but the cluster believes it is running${isMonitored ? ' until the next monitor' : ': no monitor is checking it'}.`,
@@ -104,7 +107,7 @@ const en = {
   noTicket: (ticket: string) => `No site holds the ticket ${ticket}. Its resources wait until it is granted.`,
   allStandby: 'Every online node is in standby. Resources wait until one leaves standby.',
   returned: (node: string, by: string) => `${node} came back after ${by} fenced it.`,
-  barred: (id: string, node: string) => `${id} cannot run on ${node} until its failure is cleared.`,
+  barred: (id: string, node: string) => `${id} cannot run on ${node} until its failure is repaired and then cleared.`,
   notReplicating: (volume: string) => `DRBD ${volume} is not in sync, so a copy may lack the latest writes.`,
   notStreaming: (node: string) => `The standby on ${node} is not streaming, so it may lack the latest writes.`,
   stalled: (node: string) => `Commits on ${node} wait for a synchronous standby that does not answer.`,
@@ -200,6 +203,9 @@ const ko: MechanismMessages = {
     'active-twice': (nodes, id) => `${id} 리소스가 ${nodes}에서 동시에 실행되고 있습니다.`,
   },
   delay: (node, timer) => `${node}에서 타이머(${timer})가 끝나기를 기다립니다.`,
+  gaveUp: (by, target, attempts) =>
+    `${by}에서 ${target} 펜싱을 ${attempts}회 시도한 뒤 포기했습니다(stonith-max-attempts).`,
+  notFenced: (by, target) => `${by}에서 ${target} 펜싱에 실패했습니다.`,
   believedRunning: '실행 중으로 인식',
   unnoticed: (id, node, isMonitored) =>
     `${node}의 ${id} 리소스에 장애가 났지만, ${isMonitored ? '다음 모니터까지' : '모니터가 돌지 않아'} 클러스터는 실행 중이라고 믿습니다.`,
@@ -219,7 +225,7 @@ const ko: MechanismMessages = {
   noTicket: (ticket) => `${ticket} 티켓을 가진 사이트가 없어 리소스가 티켓을 기다립니다.`,
   allStandby: '온라인 노드가 모두 대기(standby) 상태여서 리소스를 실행할 수 없습니다.',
   returned: (node, by) => `${by}에서 펜싱한 ${node} 노드가 돌아왔습니다.`,
-  barred: (id, node) => `실패 기록을 지워야 ${node}에서 ${id} 리소스를 실행할 수 있습니다.`,
+  barred: (id, node) => `원인을 고친 뒤 실패 기록을 지워야 ${node}에서 ${id} 리소스를 실행할 수 있습니다.`,
   notReplicating: (volume) => `DRBD ${volume} 볼륨이 동기화되지 않아 복제본에 최신 데이터가 없을 수 있습니다.`,
   notStreaming: (node) => `${node} 노드로 복제되지 않아 최신 데이터가 없을 수 있습니다.`,
   stalled: (node) => `동기 스탠바이가 응답하지 않아 ${node}의 커밋이 대기합니다.`,

@@ -50,6 +50,19 @@ function raceTexts(view: PublicView, t: MechanismMessages): string[] {
   });
 }
 
+/** The cause joins the sentence while the node is unclean, because that is then what the diagnosis was asked about. */
+function failedFencingTexts(view: PublicView, t: MechanismMessages, cause?: string): string[] {
+  const unclean = view.health.issues.find(({ kind }) => kind === 'unclean')?.node;
+  return view.mechanism.shots
+    .filter((shot) => phaseOf(view, shot) === 'failed')
+    .map((shot) => {
+      const { by, target, gaveUpAfter } = shot;
+      const why = cause && target === unclean ? ` ${cause}` : '';
+      if (gaveUpAfter) return t.gaveUp(by, target, gaveUpAfter) + why;
+      return why ? t.notFenced(by, target) + why : t.shot.failed(shot);
+    });
+}
+
 /** The VRRP masters of each address. */
 function mastersOf({ roles }: PublicView): string[][] {
   const masters = roles.routers.filter(({ state }) => state === 'MASTER');
@@ -94,6 +107,7 @@ export function narrate(view: PublicView, language: Language): Line[] {
   const blocked = Object.values(view.resources).flatMap(({ id, kind, places }) =>
     places.flatMap(({ state, machine }) => (state === 'blocked' && kind !== 'group' ? t.blocked(id, machine) : [])),
   );
+  const cause = view.health.cause?.[language];
   const isFencing = shots.some(({ state }) => state === 'pending');
   const races = raceTexts(view, t);
   const leaderless = groupByPartition(view).partitions.filter(({ belief }) => belief.pacemaker && belief.dc === null);
@@ -114,16 +128,19 @@ export function narrate(view: PublicView, language: Language): Line[] {
       waits('token', 'consensus', 'qdevice'),
       isFencing ? races : [],
       waits('watchdog'),
-      shotsIn('firing', 'delayed', 'watchdog', 'requested', 'failed'),
+      shotsIn('firing', 'delayed', 'watchdog', 'requested'),
+      failedFencingTexts(view, t, cause),
       waits('demote', 'stop', 'promote', 'start', 'action'),
       unnoticedTexts(view, t),
       waits('dampen', 'monitor', 'last-man'),
-      delayTexts(view, t),
+      // These waits can take minutes, which is too long to keep the cause back.
+      delayTexts(view, t).map((text) => (cause ? `${text} ${cause}` : text)),
       steps.slice(0, 1).map(({ operation, resource, machine }) => t.next(t.step[operation](resource), machine)),
       blocked,
       view.roles.stalled.map(({ machine }) => t.stalled(machine)),
       quorumTexts(view, t),
       leaderless.map(({ members }) => t.election(members.map(({ name }) => name).join(', '))),
+      cause ? [cause] : [],
     ),
     ...lines(
       'plain',
