@@ -17,6 +17,7 @@ export function conclusionOf(results: readonly ScenarioResult[], findings: numbe
     en: `${count(scenarios.length, 'scenario')}${skipped ? ` (${tried} tried, ${skipped} skipped)` : ''} and ${count(rules, 'rule')}`,
   };
   const errors = scenarios.flatMap(({ errorPages = [] }) => errorPages).join(', ');
+  const played = scenarios.flatMap(({ standIns = [] }) => standIns).join(', ');
   const hasSinglePoints = scenarios.some(({ verdict }) => verdict === 'single-point');
   const unjudged = scenarios.filter(({ verdict }) => verdict === 'unjudged').length;
   const sentences = [
@@ -29,7 +30,7 @@ export function conclusionOf(results: readonly ScenarioResult[], findings: numbe
       ko: `장애가 없을 때도 클라이언트가 오류 페이지만 받아, 사이트의 내용은 시험하지 못했습니다: ${errors}.`,
       en: `Even without a fault, clients got only an error page, so the site's content was not tested: ${errors}.`,
     },
-    findings > 0 || unjudged > 0 || errors !== ''
+    findings > 0 || unjudged > 0 || errors !== '' || played !== ''
       ? {
           ko: `${scope.ko}에서 문제 ${findings}개를 발견했습니다.`,
           en: `${count(findings, 'finding')} in ${scope.en}.`,
@@ -38,6 +39,10 @@ export function conclusionOf(results: readonly ScenarioResult[], findings: numbe
           ko: `이 ${scope.ko}에서는 ${hasSinglePoints ? '단일 장애점 외에 ' : ''}약점을 찾지 못했습니다.`,
           en: `No weakness in these ${scope.en}${hasSinglePoints ? ', except for single points of failure' : ''}.`,
         },
+    played !== '' && {
+      ko: `대역 에이전트가 맡은 서비스(${played})는 어디서 실행되는지만 확인했고, 제대로 동작하는지는 판정하지 않았습니다.`,
+      en: `Stand-ins play ${played}: the test saw where they run, and whether they work is not judged.`,
+    },
     down > 0 && {
       ko: `시나리오 ${down}개에서는 서비스가 끝까지 중단되었습니다.`,
       en: `A service stayed down in ${count(down, 'scenario')}.`,

@@ -1,7 +1,9 @@
 /** What a stress test of this cluster has not tried, to be shown beside its result. */
 
+import { hasStandIn } from '../../agents/stand-ins/choice';
 import { joined, type Translated } from '../../text/translated';
 import { clustersOf } from '../facts/clusters';
+import type { Primitive } from '../facts/primitives';
 import { endpointText } from '../judge/messages';
 import { noteText } from '../rehearsal-notes';
 import type { Baseline } from './baseline';
@@ -76,3 +78,11 @@ export const errorPagesOf = ({ observation }: Baseline): string[] =>
   observation.addresses
     .flatMap(({ answers }) => answers.filter(({ expected }) => expected && expected.status >= 400))
     .map(({ address, port, expected }) => `${endpointText(address, port)} (HTTP ${expected?.status})`);
+
+/** The services of a rehearsal that have a stand-in for more than their address. */
+export function standInServicesOf({ world, observation }: Baseline): string[] {
+  const machines = Object.values(world.machines);
+  const isPlayed = (primitive: Primitive) =>
+    !primitive.address && machines.some((machine) => hasStandIn(machine, primitive));
+  return observation.services.flatMap(({ service }) => (service.primitives.some(isPlayed) ? service.id : []));
+}

@@ -10,7 +10,7 @@ import { caveatOf, withUplinkCaveat } from './caveats';
 import { fencedMachines } from './fencing';
 import type { Finding, SinglePointOfFailure, StressSymptom } from './finding';
 import type { MomentListener } from './fork';
-import { errorPagesOf, limitsOf } from './limits';
+import { errorPagesOf, limitsOf, standInServicesOf } from './limits';
 import { scenarioTitle, singlePointText, symptomText } from './messages';
 import { otherPhases } from './outage-range';
 import { playScenario } from './play';
@@ -50,6 +50,8 @@ export interface ScenarioResult extends Scenario {
   readonly errorPages?: readonly string[];
   /** In the baseline: the services without a client, and what a rehearsal's copy lacks that could change a verdict. */
   readonly blindSpots?: readonly Translated[];
+  /** In the baseline of a rehearsal: the services that no client could use, because stand-ins play them. */
+  readonly standIns?: readonly string[];
   /** In the review: the rules that were applied. */
   readonly rules?: readonly string[];
 }
@@ -135,5 +137,6 @@ export async function runScenario(
     ...(explain && verdict !== 'passed' && { status: await statusText(fork.world) }),
     ...(faults.length === 0 && { limits: limitsOf(baseline), errorPages: errorPagesOf(baseline) }),
     ...(faults.length === 0 && { blindSpots: blindSpotsOf(baseline) }),
+    ...(faults.length === 0 && baseline.world.rehearsal && { standIns: standInServicesOf(baseline) }),
   };
 }

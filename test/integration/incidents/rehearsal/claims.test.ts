@@ -47,6 +47,12 @@ const cibOf = (
     <lrm id="1"><lrm_resources><lrm_resource id="web" class="systemd" type="httpd">${history}</lrm_resource></lrm_resources></lrm>
   </node_state></status></cib>`;
 
+test('a service that a stand-in plays is not called free of weaknesses', async () => {
+  const { en } = conclusionOf(await resultsOf(cibOf(WEB)), 0);
+  expect(en).toMatch(/Stand-ins play web: .* not judged/);
+  expect(en).not.toContain('No weakness');
+});
+
 test('the return of a HANA primary is judged only if it registers itself', async () => {
   const hana = (value: boolean) =>
     resultsOf(replicated(`ocf:suse:SAPHana params AUTOMATED_REGISTER=${value}`), 'reboot');
