@@ -19,6 +19,7 @@ const TRAITS: { readonly [Kind in CauseKind]?: readonly Trait[] } = {
   'machine-down': ['damage'],
   'link-down': ['damage'],
   'no-such-address': ['damage'],
+  'bmc-unpowered': ['damage'],
   'cluster-stopped': ['damage'],
   colocated: ['indirect'],
   'device-unavailable': ['indirect'],

@@ -39,7 +39,14 @@ interface CauseKinds {
   failures: 'blocked' | 'active-twice';
   quorum: 'no-quorum' | 'machine-down' | 'cluster-stopped' | 'corosync-config' | 'authkey';
   names: 'unresolved' | 'wrong-address';
-  network: 'no-such-address' | 'no-address' | 'link-down' | 'not-listening' | 'port-taken' | 'packet-filter';
+  network:
+    | 'no-such-address'
+    | 'bmc-unpowered'
+    | 'no-address'
+    | 'link-down'
+    | 'not-listening'
+    | 'port-taken'
+    | 'packet-filter';
   storage:
     | 'no-device'
     | 'no-filesystem'

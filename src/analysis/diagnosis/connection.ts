@@ -3,6 +3,7 @@ import { hopOf, trace } from '../../kernel/trace';
 import { readFileIfThere } from '../../machine/files';
 import { inPrefix, isAddress, parseCidr } from '../../network/addresses';
 import { holdsAddress } from '../../network/interfaces';
+import { hasMains } from '../../network/rack';
 import { connect, filteringMachine, reach } from '../../network/reach';
 import { parseHosts, resolveHost } from '../../network/resolve';
 import { routeTo } from '../../network/routes';
@@ -92,6 +93,15 @@ function unreachable(world: World, from: Machine, address: string): Cause {
     return { kind: 'link-down', subject: stop.subject, machine: stop.machine, ...describeStop(world, from.name, stop) };
 
   const look = on(from, `ping -c 1 ${address}`);
+  const bmc = world.rack?.bmcs.find((each) => each.address === address);
+  if (bmc && !hasMains(world, bmc.machine)) {
+    const text = {
+      ko: `${bmc.machine}의 BMC가 서버와 함께 전원을 잃었습니다.`,
+      en: `The BMC of ${bmc.machine} has lost power with its server.`,
+    };
+    return { kind: 'bmc-unpowered', subject: address, text, look };
+  }
+
   const holder = Object.values(world.machines).find((machine) => holdsAddress(world, machine, address));
   if (!holder) {
     const text = {

@@ -32,7 +32,9 @@ export async function fencingCauses(world: World, name: string): Promise<Cause[]
   if (capable.length === 0) return [await notCovered(world, cluster, node, devices)];
   const causes: Cause[] = [];
   for (const device of capable) causes.push(...(await failureOf(world, cluster, node, device)));
-  if (causes.length > 0) return causes;
+  // Other devices exist for the day that the BMC has no power, so their failure is the one to repair.
+  const rank = ({ kind }: Cause) => Number(kind === 'bmc-unpowered');
+  if (causes.length > 0) return causes.toSorted((a, b) => rank(a) - rank(b));
   // A list may spell the node in a way that the fencer doesn't accept.
   const misspelt = await notCovered(world, cluster, node, capable);
   return misspelt.fix ? [misspelt] : [];
