@@ -67,6 +67,8 @@ async function tooLittleLeft(outage: Outage): Promise<boolean> {
   const mayLackData =
     (lastingLossesOf(pair).length > 0 && topology.services.some(({ kind }) => kind === 'promotable')) ||
     storageServers(topology).some((server) => victims.includes(server));
+
+  // With votes and data left, the service should run. Survivors that only wait_for_all holds back do have the votes.
   const hasVotes = outcome.quorate.length > 0 || outcome.waitsForAll;
   if (harm.kind === 'stays-down' && hasVotes && !mayLackData) return false;
 

@@ -30,7 +30,10 @@ export function namesIn(clues: readonly Clue[], services: readonly Service[] = [
   return new Set([...names, ...members.flatMap(({ id, parents }) => [id, ...parents])]);
 }
 
-/** Divides weaknesses into those that the clues point to, the likeliest first, and those that they don't. */
+/**
+ * The weaknesses that the clues point to, the likeliest first, and those that they don't.
+ * One that only an intruder could use is never among the first, since no scenario has an intruder.
+ */
 export function byRelevance(weaknesses: readonly Cause[], clues: readonly Clue[], services: readonly Service[]) {
   const names = namesIn(clues, services);
   const kinds = new Set(clues.map(({ kind, rule }) => rule ?? kind));

@@ -92,7 +92,7 @@ export function lineAccount(reading: Reading, happenings: Happenings, quote: Quo
     unusual: quotedLines(unusual, quoteLine, null, fullness === 'empty' ? undefined : UNUSUAL_MAX),
     untimed,
     lines: [
-      ...(fullness === 'empty' ? levelsOf(given) : []),
+      ...(fullness === 'empty' ? remarkOnLackOfErrors(given) : []),
       ...others,
       ...(hasTrouble && status.length > STATUS_MAX ? [] : abridged(status, STATUS_MAX)),
       ...quotedLines(linesOf(SELECTIONS[fullness].ordinary), quoteLine),
@@ -102,9 +102,21 @@ export function lineAccount(reading: Reading, happenings: Happenings, quote: Quo
   };
 }
 
+interface LinesToTell {
+  /** Every line that the account may quote. */
+  readonly given: readonly LogLine[];
+  /** Those of them that have no time, and so belong to no event. */
+  readonly timeless: readonly LogLine[];
+  /** All of them if they are so few that somebody must have chosen them, or else none. */
+  readonly excerpt: readonly LogLine[];
+  /** The timed log is short, and no series of scheduler inputs tells its story. */
+  readonly isShort: boolean;
+}
+
 /** A long log is left to its events, unless it has none and may have been filtered. */
-function linesToTell({ facts, merged, contents, replayed }: Reading, events: readonly StoryEvent[]) {
-  const isShort = merged.lines.length <= EXCERPT_LINES_MAX && replayed.steps.length <= 1;
+function linesToTell({ facts, merged, contents, replayed }: Reading, events: readonly StoryEvent[]): LinesToTell {
+  const hasInputSeries = replayed.steps.length > 1;
+  const isShort = merged.lines.length <= EXCERPT_LINES_MAX && !hasInputSeries;
   const isUnexplained = events.length === 0 && ![...facts.coverage.values()].some(({ isWhole }) => isWhole);
   const timeless = contents.untimed.flatMap((file) => [...untimedLines(file)]);
   const given = [...(isShort || isUnexplained ? merged.lines : []), ...timeless];
@@ -124,8 +136,8 @@ function fullnessOf(statements: number, hasTrouble: boolean): keyof typeof SELEC
 
 const topGravity = ([first]: readonly LogLine[]) => (first ? gravityOf(first) : GRAVITY.none);
 
-/** Finding no error means something only if every line is known. */
-function levelsOf(lines: readonly LogLine[]): Statement[] {
+/** Finding no error means something only if every line is known. Noise can read like an error, so it rules that remark out too. */
+function remarkOnLackOfErrors(lines: readonly LogLine[]): Statement[] {
   if (lines.length === 0) return [];
   if (!lines.some((line) => isUnusual(line) || NOISE.test(line.text)))
     return [statement(({ language }) => lineMessages[language].quiet)];

@@ -28,7 +28,7 @@ export interface AccountSoFar {
 }
 
 export function classifier(account: AccountSoFar): (line: LogLine) => LineClass {
-  const isCovered = coverageTest(account);
+  const isCovered = alreadyToldTest(account);
   // Once the events tell of trouble, a line needs more weight to be worth the reader's time.
   const hasTrouble = account.events.some(isTrouble);
   const graveFrom = hasTrouble ? GRAVITY.warning : GRAVITY.slight;
@@ -44,7 +44,13 @@ export function classifier(account: AccountSoFar): (line: LogLine) => LineClass 
 }
 
 /** Whether a line says nothing that the account doesn't. */
-function coverageTest({ events, told, excerpt, unrecognised, isRedundant }: AccountSoFar): (line: LogLine) => boolean {
+function alreadyToldTest({
+  events,
+  told,
+  excerpt,
+  unrecognised,
+  isRedundant,
+}: AccountSoFar): (line: LogLine) => boolean {
   const hasTold = told.length > 0;
   const hasTrouble = events.some(isTrouble);
   const cited = new Set(told.flatMap(({ sources }) => sources));
@@ -53,9 +59,13 @@ function coverageTest({ events, told, excerpt, unrecognised, isRedundant }: Acco
   const isSummedUp = (line: LogLine) => {
     const kind = statementIn(line)?.kind;
     if (kind === 'device') return hasTold && ofKind(events, 'fencing').every(({ outcome }) => outcome === 'done');
-    return kind !== undefined && (hasTrouble || (hasTold && gravityOf(line) < GRAVITY.warning));
+    if (kind === undefined) return false;
+
+    // An account that tells of no trouble can't have summed up a warning.
+    return hasTrouble || (hasTold && gravityOf(line) < GRAVITY.warning);
   };
-  // Of an unrecognised line, a sign tells only the system error.
+
+  // A statement that cites an unrecognised line has understood only the system error in it.
   const isToldInFull = (line: LogLine) => cited.has(line) && !unrecognised.has(line);
   const isNoise = ({ text }: LogLine) => NOISE.test(text) || (hasTold && ROUTINE.test(text));
 

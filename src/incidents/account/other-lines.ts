@@ -12,6 +12,8 @@ import { type Statement, statement } from './statement';
 const TOLD_MAX = 12;
 /** The daemons log one change within this time. */
 const SAME_CHANGE_MS = 5_000;
+/** Logs give whole seconds, so a result can seem to precede its own beginning. */
+const ROUNDING_MS = 1_000;
 
 export function otherLines(
   facts: LogFacts,
@@ -25,16 +27,20 @@ export function otherLines(
   const near = <Item extends { readonly time: number }>(items: readonly Item[], { time }: Fact) =>
     between(items, time - SAME_CHANGE_MS, time + SAME_CHANGE_MS);
   const moves = ofKind(events, 'node');
+
+  /** Whether neither an event nor a more telling line says the same. */
   const isNews = (fact: Fact): boolean => {
     switch (fact.kind) {
       case 'start':
       case 'service':
       case 'fence-delay':
         return true;
+      // An operation's result implies that it began.
       case 'begin':
-        return !between(runs, fact.time - 1_000, NEVER).some(
+        return !between(runs, fact.time - ROUNDING_MS, NEVER).some(
           (run) => placeKey(run) === placeKey(fact) && run.task === fact.task,
         );
+      // A new ring says less than who joined or left it.
       case 'ring':
         return near(moves, fact).length + near(facts.of('peer'), fact).length === 0;
       case 'peer':
@@ -44,10 +50,13 @@ export function otherLines(
         return !hasEvent(fact.node);
       case 'quorum':
         return fact.isQuorate && near(ofKind(events, 'quorum'), fact).length === 0;
+      // Corosync's other words for having quorum.
       case 'primary-component':
         return near(facts.of('quorum'), fact).length === 0;
+      // A lost token says more than the link that went down before it.
       case 'link':
         return events.length + facts.of('token').length === 0;
+      // These are details of any event, so they are told only for lack of one.
       case 'action':
       case 'formed':
       case 'members':
