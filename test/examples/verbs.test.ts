@@ -1,3 +1,4 @@
+import { readdirSync, readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import type { Router } from '../../src/programs/cluster/pcs/router';
 import { loadSection, sectionNames } from '../../src/programs/cluster/pcs/sections';
@@ -11,9 +12,15 @@ import { timeVerbs } from '../../src/programs/system/systemd/timedatectl';
 import { commands as virshCommands } from '../../src/programs/virt/hypervisor/virsh/commands';
 import { exampleFiles } from './files';
 
-const typed = exampleFiles().flatMap(({ transcript }) =>
+const MIGRATIONS = 'test/recordings/migration/scenarios';
+
+const inTranscripts = exampleFiles().flatMap(({ transcript }) =>
   transcript.examples.flatMap(({ steps }) => steps.map((step) => step.command)),
 );
+
+// The verbs of migration need two hypervisors, and are compared with recordings of those.
+const inMigrations = readdirSync(MIGRATIONS).map((name) => readFileSync(`${MIGRATIONS}/${name}`, 'utf8'));
+const typed = [...inTranscripts, ...inMigrations];
 
 /** Whether a command line names that verb; options may stand before it, each with a value or without. */
 function isTyped(program: string, verb: string, end = ''): boolean {

@@ -32,8 +32,8 @@ test('no packaged script changes unnoticed', () => {
   ]);
   expect(Object.fromEntries(digests)).toEqual({
     'heartbeat/Dummy': '574a2e0ebc9d8247ef87807abef3851f',
-    'heartbeat/Stateful': '50a8e0e45cb07ae7b7c69ba06fe3c991',
+    'heartbeat/Stateful': '7fb87fc6e2238be2d690e7fec9f76b27',
     'pacemaker/Dummy': '8bb97f4ac9d92e43677888727e39eb66',
-    'pacemaker/Stateful': '058b1e52092f4a7483791cbd87a0204d',
+    'pacemaker/Stateful': '28da0fa8d184b1c9b36d7eea6247b7a2',
   });
 });
