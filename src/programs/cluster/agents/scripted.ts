@@ -31,6 +31,7 @@ export const isScripted = (agent: AgentBehaviour): agent is Scripted => 'actions
 export class AgentProcess {
   constructor(
     readonly process: Process,
+    readonly action: string,
     readonly parameters: Readonly<Record<string, string>>,
   ) {}
 
@@ -94,7 +95,7 @@ export async function runScripted(
   const [path, name = ''] = process.argv;
   const actions = await agent.actions();
   const action = Object.hasOwn(actions, name) && actions[name];
-  if (action) return action(new AgentProcess(process, parameters));
+  if (action) return action(new AgentProcess(process, name, parameters));
   await process.stdout.write(`usage: ${path} {${Object.keys(actions).join('|')}|meta-data}\n`);
   return OCF.unimplemented;
 }

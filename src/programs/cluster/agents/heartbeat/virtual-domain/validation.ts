@@ -13,8 +13,7 @@ const TOLERANT = {
 
 const INVALID = 'environment is invalid, resource considered stopped';
 
-function operationOf({ process, parameters }: AgentProcess): string {
-  const action = process.argv[1] ?? '';
+function operationOf({ action, parameters }: AgentProcess): string {
   return action === 'monitor' && !Number(parameters.CRM_meta_interval) ? 'probe' : action;
 }
 
