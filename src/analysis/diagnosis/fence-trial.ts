@@ -12,7 +12,9 @@ export type FenceOutcome =
   /** `seconds`: from the request until the node lost its power or, with fabric fencing, the fencer's confirmation. */
   | { readonly is: 'fenced'; readonly seconds: number }
   | { readonly is: 'wrong-machine'; readonly machine: string }
-  | { readonly is: 'disabled' | 'failed' };
+  /** `isFalseSuccess`: the fencer confirmed it, but the node never went down. */
+  | { readonly is: 'failed'; readonly isFalseSuccess?: boolean }
+  | { readonly is: 'disabled' };
 
 export const isFencingEnabled = ({ cib }: Cluster): boolean => modelOf(cib).options.stonithEnabled;
 
@@ -54,7 +56,10 @@ async function fence(
   if (!result) return { is: 'failed' };
   watch(result.world);
   if (seen.bystander) return { is: 'wrong-machine', machine: seen.bystander.name };
-  if (result.status !== 0 || !isGenuine(result.world, peer, target, seen.hitAt !== undefined)) return { is: 'failed' };
+  if (result.status !== 0) return { is: 'failed' };
+
+  const wasHit = seen.hitAt !== undefined;
+  if (!isGenuine(result.world, peer, target, wasHit)) return { is: 'failed', isFalseSuccess: !wasHit };
   return { is: 'fenced', seconds: ((seen.hitAt ?? result.world.now) - world.now) / 1000 };
 }
 

@@ -55,6 +55,11 @@ test.each([
     'pcs stonith update kvm pcmk_host_map=node2.example.com:node3',
     'Fencing node2 powers off node3.',
   ],
+  [
+    '{fenceable: node2}',
+    'pcs stonith update kvm pcmk_reboot_action=on',
+    'node2 is reported as fenced while it is still running.',
+  ],
   ['{fenceable: {node: node1, notBefore: 5}}', 'true', 'node1 is fenced in less than 5 s.'],
   ['{fenceable: {node: node1, notBefore: 5}}', 'pcs stonith update kvm delay=5', ''],
   [

@@ -97,6 +97,11 @@ async function fenceable(wanted: Of<'fenceable'>, present: World, pause?: Pause)
 
 export function unfenced(name: string, outcome: FenceOutcome): Translated {
   if (outcome.is === 'disabled') return { ko: '펜싱이 꺼져 있습니다.', en: 'Fencing is disabled.' };
+  if (outcome.is === 'failed' && outcome.isFalseSuccess)
+    return {
+      ko: `${name} 노드가 아직 실행 중인데도 펜싱되었다고 보고됩니다.`,
+      en: `${name} is reported as fenced while it is still running.`,
+    };
   return outcome.is === 'wrong-machine'
     ? {
         ko: `${name} 노드를 펜싱하면 ${outcome.machine} 머신이 꺼집니다.`,

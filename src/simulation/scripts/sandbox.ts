@@ -117,9 +117,13 @@ export class Sandbox extends Simulation {
   }
 }
 
-/** The first line of a command's stderr, or else of its stdout. */
-export const firstOutputLine = ({ stderr, stdout }: CommandResult): string =>
-  (stderr || stdout).trim().split('\n', 1)[0] ?? '';
+const WARNING = /^\s*(deprecation )?warning:/i;
+
+/** The first line of a command's stderr, or else of its stdout. Leading warnings are skipped, as they would hide the error. */
+export function firstOutputLine({ stderr, stdout }: CommandResult): string {
+  const lines = (stderr || stdout).trim().split('\n');
+  return lines.find((line) => line.trim() !== '' && !WARNING.test(line))?.trimStart() ?? lines[0] ?? '';
+}
 
 function filesGrowth(before: World, after: World): number {
   let sum = 0;

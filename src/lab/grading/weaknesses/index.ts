@@ -91,7 +91,9 @@ export async function compareWithStart(
   )) {
     const shown = found.slice(0, SHOWN_MAX);
     const advice = new Map(shown.flatMap(({ id, advice }) => (advice ? [[id, advice]] : [])));
-    const detail = joined(...shown.map(({ text }) => text), ...advice.values());
+    // Takeovers by different nodes may fail in the same words.
+    const texts = new Map(shown.map(({ text }) => [text.en, text]));
+    const detail = joined(...texts.values(), ...advice.values());
     const scenario = explains && shown[0]?.scenario;
     if (!scenario) return { isWorse: true, detail, moments: [world] };
     // It brings the whole diagnosis, which a passed test doesn't need.
