@@ -79,6 +79,8 @@ goals:
     checks:
       - holds: "['A', 'B'].all(id, score(meta(id, 'resource-stickiness')) == 500)"
         otherwise: {ko: A와 B에 적용되는 resource-stickiness가 500이 아닙니다., en: The resource-stickiness in effect for A and B is not 500.}
+      - holds: machines.node4.cluster.resources.all(id, score(meta(id, 'resource-stickiness')) == 500)
+        otherwise: {ko: A와 B 외에 resource-stickiness가 500이 아닌 리소스가 있습니다., en: A resource other than A and B has a resource-stickiness that is not 500.}
 
 hints:
   - goal: priorities
@@ -132,9 +134,9 @@ hints:
     command: {machine: node4, type: pcs resource move A node2.example.com}
   - goal: stickiness
     when: cib('node4', "//primitive//nvpair[@name='resource-stickiness' and @value!='500']")
-    nudge: {ko: pcs resource config A B를 확인합니다., en: Check pcs resource config A B.}
+    nudge: {ko: pcs resource config를 확인합니다., en: Check pcs resource config.}
     diagnosis: {ko: 리소스에 직접 설정한 값이 기본값보다 우선합니다. 빈 값을 지정하면 삭제됩니다., en: A resource's own value overrides the default. An empty value removes it.}
-    command: {machine: node4, type: pcs resource meta A resource-stickiness= && pcs resource meta B resource-stickiness=}
+    command: {machine: node4, type: 'for id in $(crm_resource --list-raw); do pcs resource meta $id resource-stickiness=; done'}
   - goal: stickiness
     nudge: {ko: 노드가 복구될 때마다 리소스가 페일백해야 합니까?, en: Should resources fail back whenever a node returns?}
     diagnosis: {ko: 리소스를 옮길 때마다 서비스가 잠시 중단됩니다. stickiness를 리소스 기본값으로 설정합니다., en: Every move is a short outage. Set the stickiness as a resource default.}

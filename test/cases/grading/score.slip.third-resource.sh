@@ -1,0 +1,8 @@
+# A third resource has a stickiness of its own.
+node4# pcs resource create A ocf:pacemaker:Dummy meta priority=5
+node4# pcs resource create B ocf:pacemaker:Dummy meta priority=50
+node4# pcs constraint location A prefers node1.example.com=100 node2.example.com=10
+node4# pcs constraint location B prefers node2.example.com=1000
+node4# pcs constraint colocation add B with A
+node4# pcs resource defaults update resource-stickiness=500
+node4# pcs resource create C ocf:pacemaker:Dummy meta resource-stickiness=0
