@@ -4,7 +4,7 @@ import { checkLab } from '../../src/lab/prover/check';
 
 const course = labCatalogue();
 
-for (const id of ['kdump-first', 'grow-volume', 'file-server'])
+for (const id of ['kdump-first', 'grow-volume', 'file-server', 'nfs-share'])
   test(`a few promises judge every attempt at ${id}`, { timeout: 900_000 }, async () => {
     const { findings, holds } = await checkLab(readLabFiles(`test/cases/promises/${id}`), {
       id,

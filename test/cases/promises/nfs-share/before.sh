@@ -1,0 +1,1 @@
+node1-4# dnf install -y nfs-utils
