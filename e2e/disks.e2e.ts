@@ -19,7 +19,7 @@ test('a LUN in the topology shows who has it, with which key, and who sees an ol
     'dnf -qy install sg3_utils; sg_persist -noI -S abc1 /dev/sdb; sg_persist -noR -T 5 -K abc1 /dev/sdb',
     'node1',
   );
-  await expect(lun).toHaveAccessibleName(/node1 mounted, node2 fenced/);
+  await expect(lun).toHaveAccessibleName(/node1 mounted, node2 blocked from writing/);
   await expect(lun).toContainText('abc1');
 
   await lun.press('Enter');
@@ -41,7 +41,7 @@ test('a LUN in the topology shows who has it, with which key, and who sees an ol
   await expect(page.locator('.status-line')).toContainText('Saved');
   await page.reload();
   await showCluster();
-  await expect(lun).toHaveAccessibleName(/node1 mounted, node2 fenced/);
+  await expect(lun).toHaveAccessibleName(/node1 mounted, node2 blocked from writing/);
 });
 
 test('a bad fstab ends in emergency mode, and undo leads back', async ({ page }) => {

@@ -152,7 +152,7 @@ function findHolder(world: World, from: Machine, networkName: string, address: s
   const holders = holdersOf(world, network, address);
   const open = holders.filter((holder) => !isCut(world, networkName, from.name, holder.machine.name));
   if (holders.length === 0) {
-    traceNoHolder(world, networkName, address);
+    traceNoHolder(world, from.name, networkName, address);
     return { kind: 'no-route' };
   }
   if (open.length === 0) {

@@ -2,7 +2,7 @@
 import { entryOf } from '../kernel/records';
 import { isTracing, traceMisdirected, tracePassed, traceRefused } from '../kernel/trace';
 import type { Machine } from '../world/machine';
-import type { Nic } from '../world/network';
+import type { Network, Nic } from '../world/network';
 import type { World } from '../world/world';
 import { inPrefix, parseCidr } from './addresses';
 import type { Packet } from './firewall';
@@ -40,23 +40,25 @@ export function traceDeadNetwork(world: World, name: string): void {
   traceRefused(entryOf(world.networks, name) ? 'network.inactive' : 'network.missing', host?.name ?? '', name);
 }
 
+function isInSubnet(address: string, network: Network | undefined): boolean {
+  const range = parseCidr(network?.address ?? '');
+  return range !== null && inPrefix(address, range.address, range.prefix);
+}
+
 /** No route leads to the address, or only one to a gateway that goes no further. A dead link takes its routes with it. */
 export function traceNoRoute(world: World, from: string, address: string, gateway?: string): void {
   const machine = isTracing() && entryOf(world.machines, from);
   if (!machine) return;
 
-  const network = Object.values(world.networks).find((each) => {
-    const range = parseCidr(each.address ?? '');
-    return range !== null && inPrefix(address, range.address, range.prefix);
-  });
+  const network = Object.values(world.networks).find((each) => isInSubnet(address, each));
   const nic = machine.network.nics.find((each) => each.network === network?.name && !each.port);
   if (nic && !(nic.up && hasCarrier(world, nic))) traceDeadLink(world, machine, nic);
   else if (machine.kind === 'hypervisor' && network?.active === false) traceDeadNetwork(world, network.name);
   else traceRefused(gateway === undefined ? 'route.none' : 'route.gateway', from, address, gateway);
 }
 
-/** Nobody on a network answers ARP for an address. */
-export function traceNoHolder(world: World, network: string, address: string): void {
+/** Nobody on a network answers ARP for an address. If its owner is on the network of its subnet, the sender is at fault. */
+export function traceNoHolder(world: World, from: string, network: string, address: string): void {
   if (!isTracing()) return;
 
   const holds = (nic: Nic) => nic.addresses.some((own) => own.address === address);
@@ -64,8 +66,10 @@ export function traceNoHolder(world: World, network: string, address: string): v
   const nic = owner?.network.nics.find(holds);
   if (!owner || !nic) traceRefused('address.unused', '', address, network);
   else if (['off', 'paused', 'crashed'].includes(owner.power)) traceRefused('address.halted', owner.name, address);
-  else if (nic.network !== network) traceRefused('link.other-network', owner.name, nic.name, network);
-  else traceDeadLink(world, owner, nic);
+  else if (nic.network === network) traceDeadLink(world, owner, nic);
+  else if (nic.network !== null && isInSubnet(address, entryOf(world.networks, nic.network)))
+    traceRefused('route.other-network', from, address, network);
+  else traceRefused('link.other-network', owner.name, nic.name, network);
 }
 
 export function traceNoListener({ name, network }: Machine, packet: Pick<Packet, 'port' | 'protocol'>): void {

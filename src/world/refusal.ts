@@ -17,7 +17,7 @@ export type AttemptKind =
 /** The places on an attempt's way, and why each can refuse it. */
 interface Reasons {
   name: 'unknown' | 'other';
-  route: 'none' | 'gateway' | 'interface';
+  route: 'none' | 'gateway' | 'interface' | 'other-network';
   link: 'unplugged' | 'down' | 'enslaved' | 'cut' | 'other-network';
   network: 'inactive' | 'missing';
   address: 'unused' | 'halted';

@@ -27,6 +27,11 @@ export const NETWORK = {
     en: `The session is bound to ${nic}, but the route to ${address} uses another interface.`,
     look: `ip route get ${quote(address)}`,
   }),
+  'route.other-network': ({ machine, subject: address, detail: network }) => ({
+    ko: `${machine}에서 ${address} 주소로 가는 패킷이 ${network} 네트워크로 나가지만, 이 주소는 다른 네트워크에 있습니다.`,
+    en: `${machine} sends packets for ${address} into the network ${network}, but that address is on another network.`,
+    look: `ip route get ${quote(address)}; ip -br address`,
+  }),
   'link.unplugged': ({ machine, subject: nic }) => ({
     ko: `${machine}의 ${nic} 케이블이 빠져 있습니다.`,
     en: `The cable of ${nic} on ${machine} is unplugged.`,

@@ -3,12 +3,13 @@ import { lockspaceName } from '../../programs/storage/lvm/lockd';
 import { devicePath } from '../../storage/devices';
 import { lockspaceOf, ownLocks } from '../../storage/lockspaces';
 import { Config, ConfigError } from '../../storage/lvm/config';
-import { deviceOf } from '../../storage/lvm/mapper';
+import { deviceOf, mappingOf } from '../../storage/lvm/mapper';
 import { sizeOf } from '../../storage/lvm/metadata';
 import { scan, UNLISTED } from '../../storage/lvm/scan';
 import type { LogicalVolume, PvLabel, VolumeGroup } from '../../world/lvm';
 import type { Machine } from '../../world/machine';
 import type { Partition } from '../../world/medium';
+import type { BlockDevice } from '../../world/storage';
 import { type DiagramContext, sizeNote } from './context';
 import { cellsOf, type DiagramRow, type Mark, marks } from './diagram';
 import { filesystemRows, lockWait } from './filesystem-rows';
@@ -17,11 +18,49 @@ import { contentOf, devicesAbove, type Layer, withAliases } from './layer';
 export function contentRows(context: DiagramContext, layer: Layer): DiagramRow[] {
   // What a target exports is drawn below its backstore.
   if (context.machines.flatMap(layer.devicesOn).some(({ holder }) => holder === 'target')) return [];
+  if (!layer.extents) return rememberedRows(context, layer);
 
   const content = contentOf(layer);
   if (content?.kind === 'partitions')
     return content.partitions.filter(({ start }) => start > 0).flatMap((each) => partitionRows(context, layer, each));
   return content?.kind === 'pv' ? groupRows(context, layer, content) : filesystemRows(context, layer);
+}
+
+/** What lies on a disk that can't be read, as far as the machines' kernels still have devices for it. */
+function rememberedRows(context: DiagramContext, layer: Layer): DiagramRow[] {
+  const above = context.machines.flatMap((machine) => devicesAbove(machine, layer.devicesOn(machine)));
+  const partitions = new Map(above.flatMap(({ partition }) => partition ?? []).map((each) => [each.number, each]));
+  if (partitions.size > 0) return [...partitions.values()].flatMap((each) => partitionRows(context, layer, each));
+
+  const volumesOn = (machine: Machine) => volumesAbove(machine, layer.devicesOn(machine));
+  const names = new Set(context.machines.flatMap(volumesOn).flatMap(({ mapping }) => mapping ?? []));
+  if (names.size === 0) return filesystemRows(context, layer);
+
+  return [...names].flatMap((name): DiagramRow[] => {
+    const volume: Layer = {
+      ...layer,
+      id: `${layer.id} ${name}`,
+      depth: layer.depth + 2,
+      devicesOn: (machine) => volumesOn(machine).filter(({ mapping }) => mapping === name),
+    };
+    const cells = cellsOf(context.machines, (machine) =>
+      marks(volume.devicesOn(machine).length > 0 && { id: 'active', tone: 'plain', text: context.t.storage.active }),
+    );
+    return [
+      { id: volume.id, kind: 'lv', depth: layer.depth + 1, label: 'LV', name, notes: [], cells },
+      ...filesystemRows(context, volume),
+    ];
+  });
+}
+
+/** Only the topmost devices count, since mirrors and snapshots are built from hidden volumes. */
+function volumesAbove(machine: Machine, devices: readonly BlockDevice[]): BlockDevice[] {
+  return devicesAbove(machine, devices)
+    .filter(({ type }) => type === 'lvm')
+    .flatMap((device) => {
+      const higher = volumesAbove(machine, [device]);
+      return higher.length > 0 ? higher : device;
+    });
 }
 
 function partitionRows(context: DiagramContext, disk: Layer, { number, start, size }: Partition): DiagramRow[] {
@@ -44,7 +83,7 @@ function partitionRows(context: DiagramContext, disk: Layer, { number, start, si
     const device = layer.devicesOn(machine).findLast(({ partition }) => partition?.size === size);
     return device
       ? [{ id: 'device', tone: 'plain', code: devicePath(device) }]
-      : [{ id: 'device', tone: 'warn', text: t.stale, isDiagnostic: true }];
+      : marks(disk.extents && { id: 'device', tone: 'warn', text: t.stale, isDiagnostic: true });
   });
   const notes = [sizeNote(size)];
   return [
@@ -121,7 +160,7 @@ function volumeRows(
   if (first?.pv !== label.signature.uuid) return [];
 
   const layer: Layer = {
-    id: `${pv.id} ${lv.uuid}`,
+    id: `${pv.id} ${mappingOf(vg.name, lv.name)}`,
     depth: pv.depth + 2,
     extents: lv.origin ? undefined : pv.extents,
     offset: pv.offset + label.dataStart + first.start * vg.extentSize,

@@ -7,9 +7,12 @@ import type { Lockspace } from '../../world/dlm';
 import type { Volume } from '../../world/filesystem';
 import type { Machine } from '../../world/machine';
 import type { BlockDevice } from '../../world/storage';
-import type { DiagramContext } from './context';
+import { type DiagramContext, sizeText } from './context';
 import { cellsOf, type DiagramRow, type Mark, marks } from './diagram';
 import { contentOf, devicesAbove, type Layer } from './layer';
+
+/** Rounding and DRBD's metadata leave a little of a device unused, so this share of it counts as all. */
+const FULL_SHARE = 0.9;
 
 interface Mounted {
   readonly machine: Machine;
@@ -35,9 +38,12 @@ export function filesystemRows(context: DiagramContext, layer: Layer): DiagramRo
   const name = filesystem?.signature.type ?? mounted[0]?.volume.type;
   if (name === undefined) return [];
 
+  const sizes = context.machines.flatMap(layer.devicesOn).map(({ size }) => size);
+  const canGrow = filesystem && sizes.length > 0 && filesystem.size < Math.min(...sizes) * FULL_SHARE;
   const { journals } = filesystem?.superblock ?? {};
   const notes = marks(
     journals !== undefined && { id: 'journals', tone: 'plain', text: t.journals(Number(journals)) },
+    canGrow && { id: 'size', tone: 'warn', text: t.spansOnly(sizeText(filesystem.size)), isDiagnostic: true },
     filesystem?.damage && { id: 'damaged', tone: 'bad', text: t.damaged, isDiagnostic: true },
     !filesystem && layer.extents && { id: 'wiped', tone: 'bad', text: t.noSignature, isDiagnostic: true },
     mounted.length === 0 && { id: 'unmounted', tone: 'absent', text: t.unmounted },

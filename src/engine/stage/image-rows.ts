@@ -1,4 +1,5 @@
 /** The hypervisor's disk images. Those of a single guest share a row, and any other has its own. */
+import { entryOf } from '../../kernel/records';
 import { baseName, exists, peekInode } from '../../machine/files';
 import { IMAGES, imageAt } from '../../programs/virt/hypervisor/images';
 import { poolPath } from '../../programs/virt/hypervisor/libvirt/pool';
@@ -68,6 +69,7 @@ export function imageRows(context: DiagramContext, host: Machine): DiagramRow[] 
         .flatMap(({ target, shared }) =>
           marks(
             { id: target, tone: 'plain', code: target, text: shared && t.shared },
+            formatMark(context, host, guest, path),
             !shared && { id: `${target} exclusive`, tone: 'warn', text: t.notShareable, isDiagnostic: true },
           ),
         ),
@@ -81,6 +83,14 @@ export function imageRows(context: DiagramContext, host: Machine): DiagramRow[] 
   ];
 }
 
+/** libvirt takes a disk to be raw unless it is told otherwise, and the guest then sees the image's container. */
+function formatMark({ t }: DiagramContext, host: Machine, guest: Machine, path: string): Mark | undefined {
+  const actual = imageAt(host, path)?.format;
+  const declared = guest.domain?.hardware.disks.find(({ source }) => source === path)?.format;
+  if (!actual || !declared || actual === declared) return undefined;
+  return { id: `${path} format`, tone: 'bad', text: t.hypervisor.wrongFormat(actual, declared), isDiagnostic: true };
+}
+
 function attachmentMarks(
   context: DiagramContext,
   host: Machine,
@@ -90,7 +100,8 @@ function attachmentMarks(
   const t = context.t.hypervisor;
   const image = imageAt(host, source);
   const base = image?.backing?.path;
-  const facts = [target, image && sizeText(image.capacity), base && t.basedOn(baseName(base))];
+  const seenSize = guest.power === 'off' ? undefined : entryOf(guest.disks, target)?.size;
+  const facts = [target, image && sizeText(seenSize ?? image.capacity), base && t.basedOn(baseName(base))];
   const isLiveOnly = !!guest.domain?.config && !guest.domain.hardware.disks.some((disk) => disk.source === source);
   const problem = () => {
     if (!image) return t.missing;
@@ -101,6 +112,7 @@ function attachmentMarks(
   return marks(
     { id: source, tone: 'plain', code: baseName(source), text: facts.filter(Boolean).join(' · ') },
     text && { id: `${source} problem`, tone: 'bad', text, isDiagnostic: true },
+    formatMark(context, host, guest, source),
     isLiveOnly && { id: `${source} live`, tone: 'warn', text: t.liveOnly, isDiagnostic: true },
   );
 }

@@ -3,6 +3,7 @@
 import { groupBy } from '../../kernel/group';
 import { entryOf } from '../../kernel/records';
 import { enablementOf } from '../../machine/enablement';
+import { baseName } from '../../machine/files';
 import { BOOLEANS, isOn, modeOf } from '../../machine/selinux/mode';
 import { isInEmergency } from '../../machine/units';
 import { sessionsOf } from '../../servers/iscsid/state';
@@ -31,6 +32,8 @@ const INVENTORY: readonly (readonly [LossKind, (machine: Machine, world: World) 
     ({ kind }, { networks }) =>
       Object.values(kind === 'hypervisor' ? networks : {}).flatMap(({ name, active }) => (active ? name : [])),
   ],
+  ['interface', ({ network }) => network.nics.filter(({ dummy }) => !dummy).flatMap((nic) => nic.network ?? [])],
+  ['disk', ({ disks = {} }) => Object.values(disks).map(({ source }) => baseName(source))],
   [
     'address',
     ({ network }) =>

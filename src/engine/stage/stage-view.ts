@@ -15,6 +15,8 @@ export type LossKind =
   | 'machine'
   | 'emergency'
   | 'network'
+  | 'interface'
+  | 'disk'
   | 'address'
   | 'route'
   | 'firewall'

@@ -26,8 +26,8 @@ export interface LayerView {
   readonly layers: readonly LayerView[];
 }
 
-/** `waiting`: I/O is blocked on the target. `fenced`: a reservation denies writes. `lost`: I/O fails. */
-export type DiskAccess = 'attached' | 'mounted' | 'waiting' | 'fenced' | 'lost';
+/** `waiting`: I/O is blocked on the target. `refused`: a reservation denies writes. `lost`: I/O fails. */
+export type DiskAccess = 'attached' | 'mounted' | 'waiting' | 'refused' | 'lost';
 
 /** One machine's view of a disk. */
 export interface DiskUserView {

@@ -102,7 +102,7 @@ const sessionOf = ({ iscsi }: Machine, { backing }: BlockDevice) =>
 
 const ACCESS: Record<IoFailure, DiskAccess | null> = {
   blocked: 'waiting',
-  EBADE: 'fenced',
+  EBADE: 'refused',
   EIO: 'lost',
   EMEDIUMTYPE: 'lost',
   EROFS: null,

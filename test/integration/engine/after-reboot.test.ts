@@ -1,5 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
+import { marksAt } from '../../../src/engine/stage/diagram';
 import { hypervisorDiagram } from '../../../src/engine/stage/hypervisor';
 import { lossesOf } from '../../../src/engine/stage/losses';
 import { diagramMessages } from '../../../src/engine/stage/messages';
@@ -191,6 +192,31 @@ describe('after a reboot', { timeout: 240_000 }, () => {
     const copy = await rebootedCopy(simulation.world, 'node4');
     const { rows } = withVanished(storageDiagram(simulation.world, t), storageDiagram(copy, t));
     expect(rows.filter(({ isLost }) => isLost).map(({ name }) => name)).toEqual(['extra']);
+  });
+
+  it('of a target that stays down leaves an initiator its partition, volume and mount', async () => {
+    const { simulation, run } = machinesOf(await startWorld('san', 1));
+    await run('node1', 'parted -s /dev/sdb mklabel gpt mkpart a 0% 100%; vgcreate vg /dev/sdb1');
+    await run('node1', 'lvcreate -L 400M -n lv vg; mkfs.xfs -q /dev/vg/lv; mount /dev/vg/lv /mnt');
+    await run('node4', 'systemctl disable target');
+    const copy = await rebootedCopy(simulation.world, 'node4');
+    const { rows } = withVanished(storageDiagram(simulation.world, t), storageDiagram(copy, t));
+    const shown = rows
+      .filter(({ kind }) => ['partition', 'lv', 'filesystem'].includes(kind))
+      .flatMap(({ cells }) => marksAt(cells, 'node1'));
+    expect(shown).toMatchObject([{ code: '/dev/sdb1' }, { text: 'active' }, { code: '/mnt', text: 'I/O errors' }]);
+    expect(shown.filter(({ isLost }) => isLost)).toEqual([]);
+  });
+
+  it('of the host loses the hardware that was attached without --config', async () => {
+    const { simulation, run } = machinesOf(await startWorld('ready', 1));
+    await run('host', 'qemu-img create -f raw /srv/extra.img 1G; virsh attach-disk node2 /srv/extra.img vdb');
+    await run('host', 'virsh attach-interface node2 network storage');
+    await run('host', 'virsh attach-interface node3 network storage --live --config');
+    expect(lossesOf(simulation.world, await rebootedCopy(simulation.world, 'host'))).toEqual([
+      { kind: 'interface', names: ['storage'], machines: ['node2'] },
+      { kind: 'disk', names: ['extra.img'], machines: ['node2'] },
+    ]);
   });
 
   it('of the host loses a network without autostart, and the guests that need it', async () => {

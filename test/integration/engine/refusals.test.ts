@@ -120,6 +120,36 @@ test('the hops before the refusal are listed, and an iscsid with an old name is 
   expect((await shown())[0]?.stop.text.en).toContain('iscsid reads that file only when it starts');
 });
 
+test.each([
+  ['node3# ping -c 1 192.168.90.110', 'route'],
+  ['node1# ping -c 1 192.168.90.130', 'link'],
+])('%s blames the machine whose address is on the wrong interface', async (attempt, hop) => {
+  const { prepare, type, shown } = watched(await startOf('ready'));
+  await prepare('node3# nmcli con down eth1; ip address add 192.168.90.130/24 dev eth0');
+  await type(attempt);
+  expect((await shown())[0]?.stop).toMatchObject({ hop, machine: 'node3' });
+});
+
+const NFS = [
+  'node1# dnf -y install nfs-utils',
+  'node4# dnf -y install nfs-utils; systemctl start nfs-server; firewall-cmd --add-service=nfs',
+  'node4# echo "/srv 10.0.0.0/8(rw)" > /etc/exports',
+];
+
+test.each([
+  ['curl 192.168.90.140', /only after a reload\.$/, ['node4# firewall-cmd --permanent --add-service=http']],
+  ['curl 192.168.90.140', /in the zone public\.$/, ['node4# dnf -y install httpd; systemctl start httpd']],
+  ['iscsiadm -m discovery -t st -p 192.168.90.130', /Nothing on node3 listens/, []],
+  ['iscsiadm -m node -T iqn.2023-02.com.example:block -l', /There is \S+:blocks, however/, []],
+  ['mount 192.168.90.140:/srv /mnt', /hasn't been applied/, NFS],
+  ['mount 192.168.90.140:/srv /mnt', /It is exported to 10.0.0.0\/8/, [...NFS, 'node4# exportfs -r']],
+])('the refusal of %s says %s', async (attempt, advice, setup) => {
+  const { prepare, type, shown } = watched(await startOf('san'));
+  await prepare(...setup);
+  await type(`node1# ${attempt}`);
+  expect((await shown())[0]?.stop.text.en).toMatch(advice);
+});
+
 test("a typed attempt comes before the daemons', a script's is not shown, and a correction replaces a typo", async () => {
   const { prepare, attempt, type, shown } = watched(await startOf('san'));
   const kinds = async () => (await shown()).map((each) => each.attempt);

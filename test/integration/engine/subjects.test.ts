@@ -13,6 +13,8 @@ const TPG = 'targetcli iscsi/iqn.2023-02.com.example:blocks/tpg1';
 const RENAME = 'node2# iscsiadm -m node -u; sed -i s/example/exmaple/ /etc/iscsi/initiatorname.iscsi';
 const CLOSE = 'node4# firewall-cmd --remove-service=iscsi-target';
 const MOUNT = 'node1# mkfs.xfs -q /dev/sdb && mount /dev/sdb /mnt';
+const VOLUME = 'node1# vgcreate vg /dev/sdb; lvcreate -L 400M -n lv vg; mkfs.xfs -q /dev/vg/lv; mount /dev/vg/lv /mnt';
+const ATTACH = 'host# qemu-img create -f qcow2 /tmp/d.qcow2 5G; virsh attach-disk node3 /tmp/d.qcow2 vdb --persistent';
 
 async function worldAfter(script: string, start = 'san') {
   const { simulation, run } = machinesOf(await startWorld(start, 1));
@@ -46,6 +48,8 @@ describe('the storage', { timeout: 120_000 }, () => {
       on([3, 4], 'partition', 'stale partition table'),
     ],
     [`${MOUNT}\nnode2# mount /dev/sdb /mnt`, on([1, 2], 'filesystem', 'also mounted elsewhere')],
+    [`${VOLUME}; lvextend -L 800M vg/lv`, ['filesystem itself: spans only 400M']],
+    [`${VOLUME}; lvextend -r -L 800M vg/lv`, []],
     [`${MOUNT}\nnode2# wipefs -af /dev/sdb`, ['filesystem itself: no longer on the disk']],
     [
       'node4# targetcli backstores/fileio create new /root/new 64M; mv /root/new /srv',
@@ -110,6 +114,8 @@ describe('the hypervisor', { timeout: 120_000 }, () => {
     ],
     ['host# virsh attach-interface node1 network storage --config', on([1], 'network', 'attached at the next start')],
     ['host# virsh attach-interface node1 network storage', on([1], 'network', 'attached until shutdown')],
+    [ATTACH, on([3], 'image', 'qcow2 attached as raw')],
+    [`${ATTACH} --subdriver qcow2`, []],
     ['host# virsh destroy node3; rm -f /var/lib/libvirt/images/node3.qcow2', on([3], 'image', 'file is missing')],
   ])('marks only what is wrong after %j', async (script, expected) => {
     expect(troubles(hypervisorDiagram(await worldAfter(script, 'ready'), t))).toEqual(expected);

@@ -6,7 +6,7 @@ const SHAPES: Record<DiskAccess, string> = {
   attached: CIRCLE,
   mounted: CIRCLE,
   waiting: 'M-4.5 -5h9L-4.5 5h9z',
-  fenced: `${CIRCLE}M-3 3L3 -3`,
+  refused: `${CIRCLE}M-3 3L3 -3`,
   lost: 'M-4 -4L4 4M4 -4L-4 4',
 };
 

@@ -9,7 +9,7 @@ const TONES: Record<DiskAccess, string> = {
   attached: '',
   mounted: 'is-good',
   waiting: 'is-warn',
-  fenced: 'is-bad',
+  refused: 'is-bad',
   lost: 'is-bad',
 };
 

@@ -20,7 +20,7 @@ const en = {
     attached: 'attached',
     mounted: 'mounted',
     waiting: 'I/O blocked',
-    fenced: 'fenced: writes are refused',
+    refused: 'blocked from writing by a reservation',
     lost: 'I/O errors',
   },
 };
@@ -45,7 +45,7 @@ const ko: typeof en = {
     attached: '연결됨',
     mounted: '마운트됨',
     waiting: 'I/O 대기',
-    fenced: '펜싱됨: 쓰기 거부',
+    refused: '예약으로 쓰기 거부됨',
     lost: 'I/O 오류',
   },
 };

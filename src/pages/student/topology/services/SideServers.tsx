@@ -27,7 +27,7 @@ const DISK_LOOKS: Record<DiskAccess, Look | null> = {
   attached: null,
   mounted: { tone: 'storage', end: 'arrow', hasTraffic: true },
   waiting: { tone: 'warn', isDashed: true },
-  fenced: { tone: 'bad', end: 'cross', isDashed: true },
+  refused: { tone: 'bad', end: 'cross', isDashed: true },
   lost: { tone: 'bad', end: 'cross', isDashed: true },
 };
 
