@@ -32,7 +32,7 @@
   cases: [multipath-new-lun:11]
 - reason: "not simulated: The interval of pvmove is not simulated."
   cases: [multipath-new-lun:15]
-- reason: "wording: pvmove refuses an unknown LV and a PV that is not allocatable in other words."
-  cases: [lvm-replace-lun:10, lvm-replace-lun:14]
+- reason: "wording: pvmove refuses a PV that is not allocatable in other words."
+  cases: [lvm-replace-lun:14]
 - reason: "not simulated: pvmove's options --interval and --abort are not simulated."
   cases: [lvm-replace-lun:11, lvm-replace-lun:15]

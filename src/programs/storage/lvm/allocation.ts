@@ -4,6 +4,7 @@ import { extentsIn, lengthOf } from '../../../storage/lvm/layout';
 import { freeAreas, freeExtents, type Group, volumeNamed } from '../../../storage/lvm/metadata';
 import type { Area, LogicalVolume, PhysicalVolume, VolumeGroup } from '../../../world/lvm';
 import { UsageError } from '../../kit/options';
+import { type ExtentRange, parsePvOperand, partsIn } from './extent-ranges';
 import { LvmError, type Session } from './session';
 import { readSize } from './sizes';
 
@@ -12,18 +13,30 @@ export function memberAt(lvm: Session, { vg }: Group, path: string): PhysicalVol
   return vg.pvs.find((pv) => pv.uuid === uuid);
 }
 
-/** The free areas of the PVs that are named, or of all; on each PV the largest first. */
-export function spaceOn(lvm: Session, group: Group, paths: readonly string[]): Area[] {
+export function requireRangesOn(pv: PhysicalVolume, ranges: readonly ExtentRange[]): void {
+  const fits = ({ start, end }: ExtentRange) =>
+    end === Infinity ? start < pv.extents : start < end && end <= pv.extents;
+  if (!ranges.every(fits)) throw new LvmError(notSimulated('A range of extents that is empty or exceeds its PV'));
+}
+
+/** The free areas of the PVs or ranges that are named, or of all; on each PV the largest first. */
+export function spaceOn(lvm: Session, group: Group, operands: readonly string[]): Area[] {
   const { vg, devices } = group;
-  const named = paths.map((path) => {
+  const named = new Map<PhysicalVolume, ExtentRange[]>();
+  for (const { path, ranges } of operands.map(parsePvOperand)) {
     const pv = memberAt(lvm, group, path);
-    if (!pv && /:\d+([-+]\d*)?$/.test(path)) throw new LvmError(notSimulated('A range of extents'));
     if (!pv) throw new LvmError(`Physical Volume "${path}" not found in Volume Group "${vg.name}".`);
-    return pv;
-  });
-  return (named.length > 0 ? [...new Set(named)] : vg.pvs)
+    requireRangesOn(pv, ranges);
+    named.set(pv, [...(named.get(pv) ?? []), ...ranges]);
+  }
+
+  return (named.size > 0 ? [...named.keys()] : vg.pvs)
     .filter(({ allocatable, uuid }) => allocatable && devices.has(uuid))
-    .flatMap((pv) => freeAreas(vg, pv).sort((a, b) => b.extents - a.extents));
+    .flatMap((pv) => {
+      const ranges = named.get(pv);
+      const areas = freeAreas(vg, pv).flatMap((area) => (ranges ? partsIn(area, ranges) : area));
+      return areas.sort((a, b) => b.extents - a.extents);
+    });
 }
 
 export interface Amount {

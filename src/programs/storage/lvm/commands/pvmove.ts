@@ -1,12 +1,14 @@
+import { notSimulated } from '../../../../kernel/support';
 import { ioFailure, readRange, writeRange } from '../../../../storage/io';
 import { extentsIn } from '../../../../storage/lvm/layout';
 import { extentsPlace, raidPlace } from '../../../../storage/lvm/mapper';
 import { imageStates, markCurrent } from '../../../../storage/lvm/raid';
 import { WHOLE } from '../../../../storage/medium';
 import type { Area, LogicalVolume } from '../../../../world/lvm';
-import { allocate, append, spaceOn } from '../allocation';
+import { allocate, append, requireRangesOn, spaceOn } from '../allocation';
 import { type Command, takes } from '../command';
 import { commit, requireUnchanged } from '../commit';
+import { parsePvOperand, partsIn, splitAt, startsIn } from '../extent-ranges';
 import { requireLock } from '../locks';
 import { splitName } from '../names';
 import { take } from '../resizing';
@@ -27,26 +29,35 @@ function relocate(lv: LogicalVolume, area: Area, space: readonly Area[]): Area {
 
 /** The data changes places in one step at the end, so that an interrupted move leaves all where it was. */
 async function pvmove(lvm: Session): Promise<void> {
-  const [path = '', ...targets] = lvm.given.operands;
+  const [operand = '', ...targets] = lvm.given.operands;
+  const { path, ranges } = parsePvOperand(operand);
   const { group, pv } = member(lvm, path);
   const { vg } = group;
+  requireRangesOn(pv, ranges);
+
   const only = splitName(lvm.given.value('name') ?? '').findLast(Boolean);
   if (vg.cluster && !only) throw new LvmError('pvmove in a shared VG requires a named LV.');
-  const moved = vg.lvs.filter((lv) => (only ?? lv.name) === lv.name && lv.segments.some((area) => area.pv === pv.uuid));
+  if (only && !vg.lvs.some((lv) => lv.name === only)) throw new LvmError(`Logical volume ${only} not found.`);
+  const isAffected = (area: Area) => area.pv === pv.uuid && partsIn(area, ranges).length > 0;
+  const moved = vg.lvs.filter((lv) => (only ?? lv.name) === lv.name && lv.segments.some(isAffected));
   if (moved.length === 0) throw new LvmError(`No data to move for ${vg.name}.`);
+  if (path !== operand && moved.some((lv) => lv.images || lv.striping))
+    throw new LvmError(notSimulated('Moving a range of a striped or mirrored LV'));
+
   const space = spaceOn(lvm, group, targets).filter((area) => area.pv !== pv.uuid);
   if (space.length === 0) throw new LvmError('No extents available for allocation.');
   const free = extentsIn(space);
   const plans = moved.map((lv) => {
     requireLock(lvm, vg, lv, 'ex');
     const segments: Area[] = [];
-    for (const area of lv.segments) {
+    for (const area of lv.segments.flatMap((whole) => (isAffected(whole) ? splitAt(whole, ranges) : whole))) {
       if (lv.images || lv.striping) segments.push(area.pv === pv.uuid ? relocate(lv, area, space) : area);
-      else if (area.pv === pv.uuid) allocate(segments, area.extents, space);
+      else if (area.pv === pv.uuid && startsIn(area, ranges)) allocate(segments, area.extents, space);
       else append(segments, area);
     }
     return { lv, segments };
   });
+
   lvm.say(`${path}: Moved: 0.00%`);
   await lvm.flush();
   await lvm.process.sleep(Math.ceil(((free - extentsIn(space)) * vg.extentSize) / MOVED_BYTES_PER_MS));
@@ -74,7 +85,7 @@ async function pvmove(lvm: Session): Promise<void> {
 
 export const pvmoveCommand: Command = {
   summary: 'Move extents to other physical volumes',
-  synopsis: ['PV [ PV ... ]'],
+  synopsis: ['PV[:PE-PE] [ PV[:PE-PE] ... ]'],
   options: ['-n, --name=LV  only those of this LV', '--atomic  all LVs or none, as it always is here'],
   fits: takes(1),
   run: pvmove,
