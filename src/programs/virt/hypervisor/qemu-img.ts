@@ -8,7 +8,7 @@ import { reserve } from '../../../storage/space';
 import type { Image } from '../../../world/image';
 import { offerPackages } from '../../families';
 import { getopt } from '../../kit/dialects';
-import { type Dialect, optionList, type ParsedArgs } from '../../kit/options';
+import { type Dialect, harmless, optionList, type ParsedArgs, refused, unsimulated } from '../../kit/options';
 import { ownSyntax } from '../../kit/own-syntax';
 import { formatSize, imageSize, qemuSize } from '../../kit/size';
 import { type Column, table } from '../../kit/table';
@@ -44,11 +44,14 @@ const dialect: Dialect = {
 
 /** A command with its options; `run` gives what it prints. */
 function command(
-  options: string[],
+  options: Readonly<Parameters<typeof optionList<string>>>,
   run: (process: Process, given: ParsedArgs, files: string[]) => string | Promise<string>,
 ): Program {
   return virtTool(
-    { options: optionList('-f, --format=FMT', '-q, --quiet', ...options), dialect },
+    {
+      options: optionList('-f, --format=FMT', '-q, --quiet', refused('--object=DEF', '--image-opts'), ...options),
+      dialect,
+    },
     (reason) => `qemu-img: ${reason}`,
     async (process, given) => {
       const text = await run(process, given, given.operands.slice(1));
@@ -131,46 +134,49 @@ function backingOf(process: Process, name: string, file: string, format: string 
   return { ...contentsOf(process.world, process.machine, path), backing: { path, format } };
 }
 
-const create = command(['-o OPTIONS', '-b FILE', '-F FMT'], async (process, given, [name, size, extra]) => {
-  if (name === undefined) throw new LibvirtError(`Expecting image file name${TRY}`);
-  if (extra !== undefined) throw new LibvirtError(`Unexpected argument: ${extra}${TRY}`);
-  const format = formatOf(given.value('format'), `${name}: `);
-  const settings: Record<string, string> = Object.fromEntries(
-    given.values('o').flatMap((text) => text.split(',').map((each) => each.split('='))),
-  );
-  const {
-    preallocation,
-    backing_file = given.value('b'),
-    backing_fmt = given.value('F'),
-    size: sizeText = size,
-    ...others
-  } = settings;
-  const [unknown] = Object.keys(others);
-  if (unknown !== undefined) throw new LibvirtError(`${name}: Invalid parameter '${unknown}'`);
-  if (backing_file && format === 'raw')
-    throw new LibvirtError(`${name}: Backing file not supported for file format 'raw'`);
-  const below = backing_file ? backingOf(process, name, backing_file, backing_fmt) : undefined;
-  const capacity = sizeText === undefined ? below?.capacity : sectorsOf(sizeText, INVALID_SIZE);
-  if (capacity === undefined) throw new LibvirtError(`${name}: Image creation needs a size parameter`);
-  const shown =
-    format === 'raw'
-      ? { size: capacity, preallocation }
-      : {
-          cluster_size: CLUSTER,
-          extended_l2: 'off',
-          preallocation,
-          compression_type: 'zlib',
-          size: capacity,
-          backing_file,
-          backing_fmt,
-          lazy_refcounts: 'off',
-          refcount_bits: 16,
-        };
-  const words = Object.entries(shown).flatMap(([key, value]) => (value === undefined ? [] : `${key}=${value}`));
-  if (!given.has('quiet')) await process.stdout.write(`Formatting '${name}', fmt=${format} ${words.join(' ')}\n`);
-  write(process, name, { ...below, format, capacity }, name, preallocation === 'full' || preallocation === 'falloc');
-  return '';
-});
+const create = command(
+  ['-o OPTIONS', '-b FILE', '-F FMT', refused('-u')],
+  async (process, given, [name, size, extra]) => {
+    if (name === undefined) throw new LibvirtError(`Expecting image file name${TRY}`);
+    if (extra !== undefined) throw new LibvirtError(`Unexpected argument: ${extra}${TRY}`);
+    const format = formatOf(given.value('format'), `${name}: `);
+    const settings: Record<string, string> = Object.fromEntries(
+      given.values('o').flatMap((text) => text.split(',').map((each) => each.split('='))),
+    );
+    const {
+      preallocation,
+      backing_file = given.value('b'),
+      backing_fmt = given.value('F'),
+      size: sizeText = size,
+      ...others
+    } = settings;
+    const [unknown] = Object.keys(others);
+    if (unknown !== undefined) throw new LibvirtError(`${name}: Invalid parameter '${unknown}'`);
+    if (backing_file && format === 'raw')
+      throw new LibvirtError(`${name}: Backing file not supported for file format 'raw'`);
+    const below = backing_file ? backingOf(process, name, backing_file, backing_fmt) : undefined;
+    const capacity = sizeText === undefined ? below?.capacity : sectorsOf(sizeText, INVALID_SIZE);
+    if (capacity === undefined) throw new LibvirtError(`${name}: Image creation needs a size parameter`);
+    const shown =
+      format === 'raw'
+        ? { size: capacity, preallocation }
+        : {
+            cluster_size: CLUSTER,
+            extended_l2: 'off',
+            preallocation,
+            compression_type: 'zlib',
+            size: capacity,
+            backing_file,
+            backing_fmt,
+            lazy_refcounts: 'off',
+            refcount_bits: 16,
+          };
+    const words = Object.entries(shown).flatMap(([key, value]) => (value === undefined ? [] : `${key}=${value}`));
+    if (!given.has('quiet')) await process.stdout.write(`Formatting '${name}', fmt=${format} ${words.join(' ')}\n`);
+    write(process, name, { ...below, format, capacity }, name, preallocation === 'full' || preallocation === 'falloc');
+    return '';
+  },
+);
 
 const SNAPSHOT_COLUMNS: readonly Column[] = [
   { heading: 'ID', width: 9 },
@@ -250,17 +256,45 @@ const info = command([SHARE, '--output=OFMT', '--backing-chain'], (process, give
   return chain.map((each) => describe(process, given, each)).join('\n');
 });
 
-const convert = command([SHARE, '-O FMT', '-p', '-c'], async (process, given, files) => {
+const CONVERT_OPTIONS = [
+  SHARE,
+  '-O FMT',
+  '-p',
+  '-c',
+  '-n',
+  harmless('-t CACHE', '-T CACHE', '-m COUNT', '-W', '-C', '--target-is-zero'),
+  unsimulated('-o OPTIONS', '-S SIZE', '-r RATE', '--salvage', '--bitmaps'),
+  refused('-B FILE', '-F FMT', '-l SNAPSHOT', '--target-image-opts'),
+];
+
+/** With `-n`, the target must exist already, and it keeps its size. */
+function existingCapacity(process: Process, name: string, format: Image['format'], needed: number): number {
+  const path = absolute(process, name);
+  const failed = `Could not open '${name}'`;
+  onFiles(`${failed}: ${failed}`, () => checkReadable(process.machine, path, process.credentials));
+  checkLock(process, name, failed);
+
+  const image = imageAt(process.machine, path);
+  if (format !== 'raw' && image?.format !== format)
+    throw new LibvirtError(`${failed}: Image is not in ${format} format`);
+  const device = format === 'raw' ? findDevice(process.machine, path) : undefined;
+  const capacity = device?.size ?? image?.capacity ?? 0;
+  if (capacity < needed) throw new LibvirtError('output file is smaller than input file');
+  return capacity;
+}
+
+const convert = command(CONVERT_OPTIONS, async (process, given, files) => {
   const target = files.pop();
   if (target === undefined || files.length === 0) throw new LibvirtError('Must specify image file name');
   const contents = contentsOf(process.world, process.machine, open(process, given, files).path);
   const format = formatOf(given.value('O'));
   if (given.has('c') && format === 'raw') throw new LibvirtError('Compression not supported for this file format');
+  const capacity = given.has('n') ? existingCapacity(process, target, format, contents.capacity) : contents.capacity;
   for (const percent of contents.system ? [0, 20, 40, 60, 80, 100] : [0, 100]) {
     if (given.has('p')) await process.stdout.write(`    (${percent.toFixed(2)}/100%)\r`);
     await process.sleep(contents.system ? 800 : 20);
   }
-  write(process, target, { ...contents, format }, `${target}: error while converting ${format}`);
+  write(process, target, { ...contents, format, capacity }, `${target}: error while converting ${format}`);
   return given.has('p') ? '\n' : '';
 });
 
@@ -271,7 +305,7 @@ async function warnOfGuess(process: Process, given: ParsedArgs, name: string, { 
          Specify the 'raw' format explicitly to remove the restrictions.\n`);
 }
 
-const resize = command(['--shrink'], async (process, given, files) => {
+const resize = command(['--shrink', unsimulated('--preallocation=MODE')], async (process, given, files) => {
   if (files.length < 2) throw new LibvirtError(`Not enough arguments${TRY}`);
   const [, sign, amount = ''] = /^([+-]?)(.*)/.exec(files.pop() ?? '') ?? [];
   const bytes = sectorsOf(
@@ -342,17 +376,20 @@ async function reportDamage(process: Process, clusters: number): Promise<void> {
   process.exit(2);
 }
 
-const check = command([SHARE], async (process, given, files) => {
-  const { path, image } = open(process, given, files);
-  if (image.format === 'raw') throw new LibvirtError('This image format does not support checks');
-  const clusters = Math.ceil(footprint(process.machine, path).physical / CLUSTER);
-  if (contentsOf(process.world, process.machine, path).system?.isDamaged) await reportDamage(process, clusters);
-  return `No errors were found on the image.\nImage end offset: ${clusters * CLUSTER}\n`;
-});
+const check = command(
+  [SHARE, harmless('-T CACHE'), refused('-r WHAT', '--output=OFMT')],
+  async (process, given, files) => {
+    const { path, image } = open(process, given, files);
+    if (image.format === 'raw') throw new LibvirtError('This image format does not support checks');
+    const clusters = Math.ceil(footprint(process.machine, path).physical / CLUSTER);
+    if (contentsOf(process.world, process.machine, path).system?.isDamaged) await reportDamage(process, clusters);
+    return `No errors were found on the image.\nImage end offset: ${clusters * CLUSTER}\n`;
+  },
+);
 
 const verbs = verbTable({
   'check [-f fmt] [-U] filename  Look for damage': check,
-  'convert [-c] [-p] [-U] [-f fmt] [-O output_fmt] filename output_filename  Copy an image into a format': convert,
+  'convert [-c] [-n] [-p] [-U] [-f fmt] [-O output_fmt] filename output_filename  Copy an image into a format': convert,
   'create [-f fmt] [-b backing_file -F backing_fmt] [-o options] filename [size]  Make an empty image, or one on top of another':
     create,
   'info [-f fmt] [--output=ofmt] [--backing-chain] [-U] filename  Show what an image is': info,
