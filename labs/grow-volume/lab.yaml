@@ -34,11 +34,15 @@ goals:
   - id: online
     text: {ko: 웹 사이트가 한 번도 멈추지 않습니다., en: The website never stops.}
     neverStops: website
+    checks:
+      # In maintenance mode, the cluster goes on reporting a stopped server as started.
+      - always: "['node1', 'node2', 'node3'].exists(n, machines[n].listening.exists(socket, socket.endsWith(':80')))"
+        otherwise: {ko: 웹 서버가 중지되었습니다., en: The web server was stopped.}
 
   - id: data
     guard: true
-    text: {ko: 카탈로그를 보존합니다., en: The catalogue is kept.}
-    succeeds: runs(fs)# test -s /var/www/html/catalogue.tar
+    text: {ko: 카탈로그와 페이지를 보존합니다., en: The catalogue and the page are kept.}
+    succeeds: runs(fs)# test $(stat -c %s /var/www/html/catalogue.tar) -eq $((1900 * 1024 * 1024)) && grep 'shared disk' /var/www/html/index.html
 
 hints:
   - goal: lun

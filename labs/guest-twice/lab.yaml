@@ -32,7 +32,7 @@ goals:
     settling: '!idle'
     checks:
       - fenceable: all
-      - reviewed: [fencing-not-required, guest-autostart]
+      - reviewed: [fencing-not-required, startup-fencing-off, guest-autostart]
       - each: &nodes [node1, node2]
         mayRun: {resource: VirtualDomain, on: $node}
 
@@ -66,6 +66,11 @@ hints:
     nudge: {ko: pcs resource config에서 메타 속성을 확인합니다., en: Check the meta attributes in pcs resource config.}
     diagnosis: {ko: 이 리소스는 펜싱이 끝나기를 기다리지 않습니다., en: "This resource doesn't wait for fencing."}
     command: {machine: node1, type: pcs resource meta resource(VirtualDomain) requires=fencing}
+  - goal: prevented
+    when: "!same(option('startup-fencing'), 'true')"
+    nudge: {ko: pcs property config를 확인합니다., en: Check pcs property config.}
+    diagnosis: {ko: 혼자 시작한 노드가 상대를 펜싱하지 않고 게스트를 시작할 수 있습니다., en: A node that starts alone may start the guest without fencing the other.}
+    command: {machine: node1, type: pcs property set startup-fencing=true}
 
 promises:
   - id: once

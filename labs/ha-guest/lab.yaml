@@ -35,7 +35,7 @@ goals:
     settling: '!idle'
     checks:
       - holds: "'node1' in machines.node2.cluster.standby && runs('VirtualDomain') == 'node2'"
-        otherwise: {ko: 아직 node1을 비우지 않았습니다., en: node1 has not been emptied yet.}
+        otherwise: {ko: 아직 node1을 라이브 마이그레이션으로 비우지 않았습니다., en: node1 has not been emptied by a live migration yet.}
       - probe: {machine: node2, run: virsh domstate shop --reason, shows: migrated}
         otherwise: {ko: 게스트가 마이그레이션되지 않고 node2에서 새로 부팅했습니다., en: 'The guest was booted on node2, not migrated.'}
 

@@ -26,6 +26,8 @@ goals:
       - running: IPaddr2 ip=192.168.90.200
       - running: iSCSITarget iqn=iqn.2023-02.com.example:ha
       - &exported {running: iSCSILogicalUnit}
+      - holds: "['node1', 'node2'].exists(n, machines[n].listening.exists(socket, socket in ['192.168.90.200:3260', '*:3260']))"
+        otherwise: {ko: 타깃이 192.168.90.200의 3260번 포트에서 접속을 받지 않습니다., en: "The target doesn't listen on port 3260 of 192.168.90.200."}
       - holds: >-
           ['iSCSITarget', 'iSCSILogicalUnit'].all(agent, parameter(agent, 'allowed_initiators') in ['', machines.node3.initiator.name])
           && parameter('iSCSITarget', 'allowed_initiators') != ''
@@ -42,7 +44,8 @@ goals:
   - id: client
     text: {ko: node3이 이 디스크를 /srv에 마운트해서 기존 주문을 읽습니다., en: 'node3 has the disk mounted on /srv, and reads the existing orders.'}
     checks:
-      - probe: {machine: node3, run: 'mountpoint /srv && grep chairs /srv/orders && iscsiadm -m session | grep -F 192.168.90.200:', limit: 30}
+      - &mounted
+        probe: {machine: node3, run: 'lsblk -no MOUNTPOINT /dev/disk/by-path/ip-192.168.90.200:* | grep -x /srv && grep chairs /srv/orders', limit: 30}
         otherwise: {ko: node3이 가상 IP를 통해 /srv/orders를 읽지 못합니다., en: node3 can't read /srv/orders through the virtual IP.}
 
   - id: seamless
@@ -50,8 +53,18 @@ goals:
     settling: '!idle'
     checks:
       - *exported
-      - probe: {machine: node3, run: try-switchover, shows: All orders were written, limit: 90}
-        otherwise: {ko: 복사본에서 실행한 try-switchover가 주문을 모두 쓰지 못했습니다., en: "In a copy, try-switchover couldn't write all its orders."}
+      - *mounted
+      # The probe doesn't call try-switchover, which the student can edit.
+      - probe:
+          machine: node3
+          limit: 90
+          run: |
+            promoted() { ssh node1.example.com pcs resource status mirror-clone | awk '/ Promoted:/ {print $4}'; }
+            active=$(promoted)
+            ssh $active 'pcs node standby && sleep 20' &
+            for number in $(seq 100); do echo "order $number" >> /srv/orders && sync /srv/orders || exit; sleep 0.1; done
+            wait $! && test "$(promoted)" != "$active"
+        otherwise: {ko: 복사본에서 타깃이 옮겨 가지 않았거나 옮기는 동안 쓰기가 실패했습니다. try-switchover로 확인합니다., en: "In a copy, the target didn't move, or a write failed during the move. Run try-switchover."}
 
 hints:
   - goal: prepare
@@ -115,6 +128,11 @@ hints:
       machine: node1
       type: pcs resource create unblock portblock ip=192.168.90.200 portno=3260 protocol=tcp action=unblock --group fact(resource('portblock').parents[0])
   - goal: export
+    when: size(resources('iSCSITarget')) > 0 && !(parameter('iSCSITarget', 'portals') in ['192.168.90.200', '192.168.90.200:3260'])
+    nudge: {ko: 활성 서버에서 targetcli ls의 portals를 확인합니다., en: Check the portals in targetcli ls on the active server.}
+    diagnosis: {ko: 타깃이 가상 IP에서 접속을 받지 않습니다., en: The target doesn't listen on the virtual IP.}
+    command: {machine: node1, type: 'pcs resource update resource(iSCSITarget) portals=192.168.90.200:3260'}
+  - goal: export
     nudge: {ko: pcs resource config의 이름과 주소를 과제와 비교합니다., en: Compare the names and addresses in pcs resource config with the task.}
     diagnosis: {ko: 두 리소스의 타깃 이름이 같아야 합니다. allowed_initiators가 없으면 누구나 쓸 수 있습니다., en: 'Both resources must name the same target. Without allowed_initiators, anyone may write.'}
     command:
@@ -122,11 +140,6 @@ hints:
       type: >-
         pcs resource update resource(iSCSITarget) iqn=iqn.2023-02.com.example:ha portals=192.168.90.200:3260 allowed_initiators=iqn.2023-02.com.example:node3.init;
         pcs resource update resource(iSCSILogicalUnit) target_iqn=iqn.2023-02.com.example:ha path=/dev/drbd0; pcs resource cleanup
-  - goal: client
-    when: size(resources('iSCSITarget')) > 0 && !(parameter('iSCSITarget', 'portals') in ['192.168.90.200', '192.168.90.200:3260'])
-    nudge: {ko: 활성 서버에서 targetcli ls의 portals를 확인합니다., en: Check the portals in targetcli ls on the active server.}
-    diagnosis: {ko: 타깃이 가상 IP에서 접속을 받지 않습니다., en: The target doesn't listen on the virtual IP.}
-    command: {machine: node1, type: 'pcs resource update resource(iSCSITarget) portals=192.168.90.200:3260'}
   - goal: client
     nudge: {ko: node3에서 iscsiadm -m session과 dmesg를 확인합니다., en: Check iscsiadm -m session and dmesg on node3.}
     diagnosis: {ko: 가상 IP로 로그인한 뒤 마운트합니다. I/O 오류로 중단된 XFS는 다시 마운트해야 합니다., en: 'Log in at the virtual IP, and mount. An XFS that an I/O error has shut down must be mounted again.'}

@@ -34,7 +34,7 @@ goals:
     checks:
       - *moved
       - each: *nodes
-        probe: {machine: $node, run: '! { iscsiadm -m session; iscsiadm -m node; } | grep :blocks'}
+        probe: {machine: $node, run: '! { iscsiadm -m session; iscsiadm -m node; } | grep -F -e :blocks -e 192.168.90.140:'}
         otherwise: {ko: $node에 예전 스토리지의 세션이나 노드 레코드가 남아 있습니다., en: $node still has a session or a node record for the old array.}
       - each: *nodes
         probe: {machine: $node, run: "! pvs 2>&1 | grep 'last seen on'"}
@@ -43,6 +43,10 @@ goals:
   - id: online
     text: {ko: 웹 사이트가 한 번도 멈추지 않습니다., en: The website never stops.}
     neverStops: website
+    checks:
+      # In maintenance mode, the cluster goes on reporting a stopped server as started.
+      - always: "['node1', 'node2'].exists(n, machines[n].listening.exists(socket, socket.endsWith(':80')))"
+        otherwise: {ko: 웹 서버가 중지되었습니다., en: The web server was stopped.}
 
   - id: data
     guard: true
