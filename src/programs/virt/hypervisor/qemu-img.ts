@@ -8,7 +8,15 @@ import { reserve } from '../../../storage/space';
 import type { Image } from '../../../world/image';
 import { offerPackages } from '../../families';
 import { getopt } from '../../kit/dialects';
-import { type Dialect, harmless, optionList, type ParsedArgs, refused, unsimulated } from '../../kit/options';
+import {
+  type Dialect,
+  harmless,
+  type Option,
+  optionList,
+  type ParsedArgs,
+  refused,
+  unsimulated,
+} from '../../kit/options';
 import { ownSyntax } from '../../kit/own-syntax';
 import { formatSize, imageSize, qemuSize } from '../../kit/size';
 import { type Column, table } from '../../kit/table';
@@ -44,7 +52,7 @@ const dialect: Dialect = {
 
 /** A command with its options; `run` gives what it prints. */
 function command(
-  options: Readonly<Parameters<typeof optionList<string>>>,
+  options: readonly (string | readonly Option<never>[])[],
   run: (process: Process, given: ParsedArgs, files: string[]) => string | Promise<string>,
 ): Program {
   return virtTool(
