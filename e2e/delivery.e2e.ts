@@ -122,4 +122,9 @@ test('the zip runs in a folder of any web server, and reloads after the server h
   await expect(page.locator('.goal-reason').first()).toBeVisible();
   await offlineState(page, 'ready');
   expect(await student.licenses()).toMatch(/subset of Pretendard.*^react \d/ms);
+
+  await page.goto(`${server.url}course/quorate/index.html#catalogue`);
+  await page.getByRole('button', { name: 'Tutorial' }).click();
+  await page.getByRole('dialog').getByRole('link', { name: '한국어' }).click();
+  await expect(page.locator('article[lang="ko"] img').first()).toHaveJSProperty('naturalWidth', 1366);
 });

@@ -181,7 +181,7 @@ test('the manual is read offline, by keyboard', async ({ page, context }) => {
 
   const opener = page.getByRole('button', { name: 'Manual' });
   await opener.press('Enter');
-  const manual = page.getByRole('dialog', { name: 'Manual for instructors' });
+  const manual = page.getByRole('dialog', { name: 'Manual' });
   const heading = (name: string) => manual.getByRole('heading', { name, exact: true });
   await expect(heading('For instructors')).toBeFocused();
   await page.keyboard.press('Tab');

@@ -15,7 +15,11 @@ const TEXT_TYPES: Readonly<Record<string, string>> = {
   '.txt': 'text/plain; charset=utf-8',
   '.webmanifest': 'application/manifest+json',
 };
-const BINARY_TYPES: Readonly<Record<string, string>> = { '.ttf': 'font/ttf', '.woff2': 'font/woff2' };
+const BINARY_TYPES: Readonly<Record<string, string>> = {
+  '.png': 'image/png',
+  '.ttf': 'font/ttf',
+  '.woff2': 'font/woff2',
+};
 
 /** In order of preference. Brotli's highest level would save another tenth, and take thirty times as long. */
 const ENCODERS = {

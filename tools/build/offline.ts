@@ -22,8 +22,8 @@ export function offline(workers: () => Promise<WorkerBundle>): Plugin {
         const engine = await workers();
         const pages = new ChunkGraph(Object.values(bundle));
         const page = filesOf(pages.reach([pages.chunkOf(STUDENT_PAGE)], () => true));
-        // Fonts can wait: without them the page uses the system's.
-        const code = page.filter((file) => !file.endsWith('.woff2'));
+        // A lab needs neither the manual's pictures nor the fonts, since the page can use the system's.
+        const code = page.filter((file) => !/\.(woff2|png)$/.test(file));
         const needs = Object.entries((await makeWorlds()).needs).map(([id, lab]) => ({
           id,
           needed: new Set([...code, ...labFiles(engine, id, lab)]),

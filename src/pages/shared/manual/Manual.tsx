@@ -1,10 +1,11 @@
 import './manual-page.css';
-import { type MouseEvent, useEffect, useMemo, useRef } from 'react';
+import { type MouseEvent, useEffect, useLayoutEffect, useMemo, useRef } from 'react';
 import { create } from 'zustand';
 import { useMessages } from '../../messages';
+import { useSettings } from '../state/settings';
 import { Dialog } from '../ui/Dialog';
 import { manualMessages } from './messages';
-import { FIRST_PAGE, PAGES, titleOf } from './pages';
+import { FIRST_PAGE, inLanguage, languageOf, PAGES, type Reader, titleOf, tutorialFor } from './pages';
 import { renderPage } from './render';
 
 /** The places visited, as `PATH#ANCHOR`, the current one last. It outlives the dialog, so that the manual reopens where it was. */
@@ -14,8 +15,12 @@ const visit = (place: string) => useTrail.setState(({ places }) => ({ places: [.
 const goBack = () => useTrail.setState(({ places }) => ({ places: places.slice(0, -1) }));
 
 const isGuide = (path: string) => path.startsWith('docs/instructors/');
-const GUIDES = [...new Set([FIRST_PAGE, ...PAGES.keys()])].filter(isGuide);
-const REFERENCE = [...PAGES.keys()].filter((path) => !isGuide(path));
+const TUTORIALS = [tutorialFor('students'), tutorialFor('instructors')];
+const OTHER_PAGES = [...new Set([FIRST_PAGE, ...PAGES.keys()])].filter(
+  (path) => languageOf(path) === 'en' && !TUTORIALS.includes(path),
+);
+const GUIDES = OTHER_PAGES.filter(isGuide);
+const REFERENCE = OTHER_PAGES.filter((path) => !isGuide(path));
 
 function followLink(event: MouseEvent): void {
   const place = event.target instanceof Element && event.target.closest('a')?.dataset.place;
@@ -24,8 +29,13 @@ function followLink(event: MouseEvent): void {
   visit(place);
 }
 
-export default function Manual({ close }: { close: () => void }) {
+export default function Manual({ tutorial, close }: { tutorial: Reader | undefined; close: () => void }) {
   const t = useMessages(manualMessages);
+  const language = useSettings((settings) => settings.language);
+  useLayoutEffect(() => {
+    if (tutorial) useTrail.setState({ places: [inLanguage(tutorialFor(tutorial), language)] });
+  }, [tutorial, language]);
+
   const places = useTrail((trail) => trail.places);
   const [path = FIRST_PAGE] = places.at(-1)?.split('#') ?? [];
   const html = useMemo(() => ({ __html: renderPage(path) }), [path]);
@@ -44,6 +54,7 @@ export default function Manual({ close }: { close: () => void }) {
           <button type="button" className="button" disabled={places.length < 2} onClick={goBack}>
             {t.back}
           </button>
+          <PageList title={t.tutorials} paths={TUTORIALS.map((each) => inLanguage(each, language))} current={path} />
           <PageList title={t.guides} paths={GUIDES} current={path} />
           <PageList title={t.reference} paths={REFERENCE} current={path} />
         </nav>
@@ -51,7 +62,7 @@ export default function Manual({ close }: { close: () => void }) {
         <article
           ref={article}
           className="prose"
-          lang="en"
+          lang={languageOf(path)}
           // biome-ignore lint/a11y/noNoninteractiveTabindex: a page without links must scroll by keyboard too
           tabIndex={0}
           onClick={followLink}
@@ -67,9 +78,9 @@ function PageList({ title, paths, current }: { title: string; paths: readonly st
   return (
     <>
       <h3>{title}</h3>
-      <ul lang="en">
+      <ul>
         {paths.map((path) => (
-          <li key={path}>
+          <li key={path} lang={languageOf(path)}>
             <button type="button" aria-current={path === current && 'page'} onClick={() => visit(path)}>
               {titleOf(path)}
             </button>

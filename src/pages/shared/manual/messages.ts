@@ -1,20 +1,22 @@
 import type { Catalog } from '../../../text/translated';
 
 const en = {
-  open: 'Manual',
-  title: 'Manual for instructors',
+  title: 'Manual',
+  tutorial: 'Tutorial',
+  tutorials: 'Tutorials',
   contents: 'Contents',
-  guides: 'Guides',
+  guides: 'Instructors’ guides',
   reference: 'Reference',
   back: 'Back',
 };
 
 const ko: typeof en = {
-  open: '설명서',
-  title: '강사용 설명서 (영문)',
+  title: '설명서',
+  tutorial: '튜토리얼',
+  tutorials: '튜토리얼',
   contents: '목차',
-  guides: '안내',
-  reference: '레퍼런스',
+  guides: '강사용 안내 (영문)',
+  reference: '레퍼런스 (영문)',
   back: '뒤로',
 };
 

@@ -1,20 +1,43 @@
-/** The pages of the manual that instructors can read in the page. The offline copy includes them, so the list is short. */
+/** The pages of the manual that can be read in the page. The offline copy includes them, so the list is short. */
+
+import type { Language } from '../../../text/translated';
 
 const FILES = import.meta.glob<string>(
   [
     '../../../../docs/instructors/*.md',
-    '../../../../docs/reference/{lab-yaml,grading,facts,start-worlds,faults,judge,review-rules,drill-parts,limits,cli}.md',
+    '../../../../docs/reference/{lab-yaml,grading,promises,facts,start-worlds,faults,judge,review-rules,drill-parts,limits,cli}.md',
     '../../../../docs/engineers/stress.md',
-    '../../../../docs/students/tool-sets.md',
+    '../../../../docs/students/{tutorial,tutorial.ko,saving,tool-sets}.md',
   ],
   { query: '?raw', import: 'default', eager: true },
 );
 
+const PICTURE_FILES = import.meta.glob<string>('../../../../docs/pictures/{workspace,failover,hand-in,class}*.png', {
+  query: '?url',
+  import: 'default',
+  eager: true,
+});
+
+const byRepositoryPath = (files: Record<string, string>): ReadonlyMap<string, string> =>
+  new Map(Object.entries(files).map(([path, value]) => [path.replace(/^(\.\.\/)+/, ''), value]));
+
 /** Markdown by its path in the repository. */
-export const PAGES: ReadonlyMap<string, string> = new Map(
-  Object.entries(FILES).map(([path, text]) => [path.replace(/^(\.\.\/)+/, ''), text]),
-);
+export const PAGES = byRepositoryPath(FILES);
+
+export const PICTURE_URLS = byRepositoryPath(PICTURE_FILES);
 
 export const FIRST_PAGE = 'docs/instructors/README.md';
+
+export type Reader = 'students' | 'instructors';
+
+export const tutorialFor = (reader: Reader): string => `docs/${reader}/tutorial.md`;
+
+export const languageOf = (path: string): Language => (path.endsWith('.ko.md') ? 'ko' : 'en');
+
+/** The path of an English page's translation, or its own path if there is none. */
+export function inLanguage(path: string, language: Language): string {
+  const translation = path.replace(/\.md$/, `.${language}.md`);
+  return PAGES.has(translation) ? translation : path;
+}
 
 export const titleOf = (path: string): string => /^# (.+)/.exec(PAGES.get(path) ?? '')?.[1] ?? path;

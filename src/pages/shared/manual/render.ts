@@ -1,6 +1,6 @@
 import MarkdownIt from 'markdown-it';
 import { nameHeadings } from './anchors';
-import { PAGES } from './pages';
+import { PAGES, PICTURE_URLS } from './pages';
 
 const markdown = new MarkdownIt();
 
@@ -13,6 +13,10 @@ export function renderPage(path: string): string {
   nameHeadings(tokens);
   for (const token of tokens) if (token.type === 'heading_open') token.attrSet('tabindex', '-1');
   for (const token of tokens.flatMap(({ children }) => children ?? [])) {
+    if (token.type === 'image') {
+      const { pathname } = new URL(String(token.attrGet('src')), `file:///${path}`);
+      token.attrSet('src', PICTURE_URLS.get(pathname.slice(1)) ?? '');
+    }
     if (token.type !== 'link_open') continue;
     const { pathname, hash } = new URL(String(token.attrGet('href')), `file:///${path}`);
     const target = pathname.slice(1);

@@ -3,6 +3,7 @@ import { ENTRIES, furtherLabs, labsAfter, ORDERS, partsOf } from '../../../cours
 import type { Entry } from '../../../course/schema';
 import type { LabSummary } from '../../../engine/ports';
 import { useMessages, useTranslate } from '../../messages';
+import { ManualButton } from '../../shared/manual/ManualButton';
 import { useSession } from '../../shared/state/session';
 import { ToolChoice } from '../../shared/tools/ToolChoice';
 import { courseMessages } from '../course/messages';
@@ -53,6 +54,7 @@ export default function CataloguePage() {
             {last ? t.resume : t.begin}: {translate(next.title)}
           </a>
         )}
+        <ManualButton className="button" tutorial="students" />
         <a className="button" href="#course=glossary">
           {t.glossary}
         </a>

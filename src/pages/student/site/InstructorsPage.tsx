@@ -36,7 +36,7 @@ export default function InstructorsPage() {
           <li key={step}>{step}</li>
         ))}
       </ol>
-      <ManualButton className="button" />
+      <ManualButton className="button" tutorial="instructors" /> <ManualButton className="button" />
     </div>
   );
 }

@@ -1,0 +1,87 @@
+/** The student's tutorial, and then the instructor's, which grades what the student handed in. */
+
+import { expect, type Page } from '@playwright/test';
+import { checkResults, downloaded, handIn } from '../../../e2e/class';
+import { type Language, Student } from '../../../e2e/student';
+import { writeOutput, writePicture } from './write';
+
+const LAB_LINK = './#lab=first-cluster&class';
+const SETUP =
+  'pcs cluster setup hello node1.example.com node2.example.com node3.example.com --enable --start --wait=90';
+
+const WORDS = {
+  en: {
+    suffix: '',
+    power: 'Power of node1',
+    off: 'Pull the plug',
+    on: 'Power on',
+    finisher: 'Mina Kim',
+    beginner: 'Jun Lee',
+  },
+  ko: { suffix: '.ko', power: 'node1 전원', off: '전원 뽑기', on: '전원 켜기', finisher: '김민아', beginner: '이준' },
+};
+
+export async function playClass(page: Page, language: Language): Promise<void> {
+  const { suffix } = WORDS[language];
+  const complete = await solveLab(page, language);
+  const incomplete = await beginLab(page, language);
+
+  await checkResults(page, new URL(LAB_LINK, page.url()).href, { 'mina.json': complete, 'jun.json': incomplete });
+  await writePicture(`class${suffix}`, page);
+  const csv = await downloaded(page.getByRole('button', { name: 'CSV' }));
+  writeOutput(`docs/instructors/tutorial${suffix}.md`, 'csv', csv.toString());
+}
+
+/** Returns the result that the student hands in. */
+async function solveLab(page: Page, language: Language): Promise<string> {
+  const { suffix, power, off, on, finisher } = WORDS[language];
+  const student = new Student(page);
+  const reach = (goal: string) =>
+    page.locator(`[data-goal="${goal}"][data-verdict="met"]`).waitFor({ state: 'attached' });
+  const switchPower = async (item: string) => {
+    await page.getByRole('button', { name: power }).click();
+    await page.getByRole('menuitem', { name: item }).click();
+  };
+  const showResources = async (machine: string, block: string) => {
+    await student.focusTerminal(machine);
+    await student.type('pcs resource status', machine);
+    const commandAndAnswer = (await student.screen(machine)).split('\n').slice(-3, -1);
+    writeOutput(`docs/students/tutorial${suffix}.md`, block, commandAndAnswer.join('\n'));
+  };
+
+  await student.open(language, { address: `${LAB_LINK}&student=${finisher}` });
+  await student.focusTerminal('node1');
+  await student.type(SETUP, 'node1');
+  await student.type('pcs property set stonith-enabled=false', 'node1');
+  await student.type('pcs resource create address ocf:heartbeat:IPaddr2 ip=192.168.90.200', 'node1');
+  await reach('address');
+  await showResources('node1', 'before');
+  await writePicture(`workspace${suffix}`, page);
+
+  await switchPower(off);
+  await reach('survived');
+  await showResources('node2', 'after');
+  await writePicture(`failover${suffix}`, page.locator('.topology-panel'));
+
+  await switchPower(on);
+  await reach('back');
+  await page.locator('.lab-footer .button').click();
+  await page.locator('.exam-passed').first().waitFor();
+  const { file } = await handIn(page, finisher);
+  await writePicture(`hand-in${suffix}`, page.locator('.hand-in'));
+  return file;
+}
+
+/** Returns the result of a student who forgot to disable fencing, so that the address never starts. */
+async function beginLab(page: Page, language: Language): Promise<string> {
+  const { beginner } = WORDS[language];
+  const student = new Student(page);
+  await page.goto('about:blank');
+  await student.open(language, { address: `${LAB_LINK}&student=${beginner}` });
+
+  await student.focusTerminal('node1');
+  await student.type(SETUP, 'node1');
+  await student.type('pcs resource create address ocf:heartbeat:IPaddr2 ip=192.168.90.200', 'node1');
+  expect(await student.type('pcs resource status', 'node1')).toContain('Stopped');
+  return (await handIn(page, beginner)).file;
+}
