@@ -1,6 +1,6 @@
 /*
  * `node tools/run.mjs tools/stage/animation.ts URL`: films a fence race in the page that is served at URL, and
- * writes the animated PNGs with which the READMEs open.
+ * writes the animated PNGs that the READMEs link to.
  */
 import { writeFileSync } from 'node:fs';
 import { chromium, type Page } from '@playwright/test';
