@@ -5,7 +5,7 @@ import { useMessages } from '../../messages';
 import { useSettings } from '../state/settings';
 import { Dialog } from '../ui/Dialog';
 import { manualMessages } from './messages';
-import { FIRST_PAGE, inLanguage, languageOf, PAGES, type Reader, titleOf, tutorialFor } from './pages';
+import { FIRST_PAGE, inLanguage, isTranslation, languageOf, PAGES, type Reader, titleOf, tutorialFor } from './pages';
 import { renderPage } from './render';
 
 /** The places visited, as `PATH#ANCHOR`, the current one last. It outlives the dialog, so that the manual reopens where it was. */
@@ -17,7 +17,7 @@ const goBack = () => useTrail.setState(({ places }) => ({ places: places.slice(0
 const isGuide = (path: string) => path.startsWith('docs/instructors/');
 const TUTORIALS = [tutorialFor('students'), tutorialFor('instructors')];
 const OTHER_PAGES = [...new Set([FIRST_PAGE, ...PAGES.keys()])].filter(
-  (path) => languageOf(path) === 'en' && !TUTORIALS.includes(path),
+  (path) => !isTranslation(path) && !TUTORIALS.includes(path),
 );
 const GUIDES = OTHER_PAGES.filter(isGuide);
 const REFERENCE = OTHER_PAGES.filter((path) => !isGuide(path));

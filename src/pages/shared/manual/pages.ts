@@ -32,7 +32,9 @@ export type Reader = 'students' | 'instructors';
 
 export const tutorialFor = (reader: Reader): string => `docs/${reader}/tutorial.md`;
 
-export const languageOf = (path: string): Language => (path.endsWith('.ko.md') ? 'ko' : 'en');
+export const isTranslation = (path: string): boolean => path.endsWith('.ko.md');
+
+export const languageOf = (path: string): Language => (isTranslation(path) ? 'ko' : 'en');
 
 /** The path of an English page's translation, or its own path if there is none. */
 export function inLanguage(path: string, language: Language): string {
