@@ -34,10 +34,6 @@ goals:
   - id: online
     text: {ko: 웹 사이트가 한 번도 멈추지 않습니다., en: The website never stops.}
     neverStops: website
-    checks:
-      # In maintenance mode, the cluster goes on reporting a stopped server as started.
-      - always: "['node1', 'node2', 'node3'].exists(n, machines[n].listening.exists(socket, socket.endsWith(':80')))"
-        otherwise: {ko: 웹 서버가 중지되었습니다., en: The web server was stopped.}
 
   - id: data
     guard: true

@@ -21,6 +21,7 @@ import { areApart, follows, lossPolicyOf, preferenceOf, waitsFor } from './const
 import { allows } from './firewall';
 import { httpdFacts } from './httpd';
 import { operationsOf } from './operations';
+import { serves } from './serves';
 import { metaOf, optionOf, parameterOf } from './settings';
 
 /** The functions added to CEL's own. They read the world that `present` returns. */
@@ -106,6 +107,7 @@ export function functions(present: () => World | null) {
       celInput(selectedResources(present() as World, selector)[0] ?? null),
     ),
     celFunc('runs', [STRING], STRING, (selector) => machineRunning(present() as World, selector) ?? ''),
+    celFunc('serves', [STRING], BOOL, (selector) => serves(present() as World, selector)),
     celFunc('property', [STRING], STRING, (name) => {
       const [cluster] = clustersOf(present() as World);
       return cluster ? propertyOf(cluster.cib, name) : '';
@@ -158,6 +160,7 @@ export const FUNCTIONS: Readonly<Record<string, string>> = {
   resources: 'resources(selector)',
   resource: 'resource(selector)',
   runs: 'runs(selector)',
+  serves: 'serves(selector)',
   property: 'property(name)',
   seconds: 'seconds(duration)',
   reached: 'reached(goal)',

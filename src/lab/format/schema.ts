@@ -224,8 +224,8 @@ const goal = z.strictObject({
     ko: '복사본에서 성공해야 하는 명령입니다. 프롬프트 뒤에 씁니다. 예: node1-3# systemctl is-active chronyd',
   }),
   neverStops: optional(resource, {
-    en: 'Makes the goal a guard: this resource runs at every instant while the student works.',
-    ko: '목표를 guard로 만듭니다. 학생이 작업하는 동안 이 리소스가 한순간도 멈추면 안 됩니다.',
+    en: 'Makes the goal a guard: this resource runs and serves its clients at every instant while the student works.',
+    ko: '목표를 guard로 만듭니다. 학생이 작업하는 동안 이 리소스가 한순간도 멈추지 않고 클라이언트에 응답해야 합니다.',
   }),
   checks: optional(list(check, 1), {
     en: 'All must pass, in this order. Each has one condition, probe, answer or behaviour.',

@@ -47,9 +47,13 @@ const WEAKNESS_TRIAL: Trial = {
 /** Spells out `neverStops`. */
 function withGuard({ neverStops, ...goal }: GoalFile): GoalFile {
   if (neverStops === undefined) return goal;
+  const selector = JSON.stringify(neverStops);
   const check = {
-    always: `runs(${JSON.stringify(neverStops)}) != ''`,
-    otherwise: { ko: `${neverStops} 리소스가 중지되었습니다.`, en: `${neverStops} was stopped.` },
+    always: `runs(${selector}) != '' && serves(${selector})`,
+    otherwise: {
+      ko: `${neverStops} 리소스가 중지되었거나 클라이언트에 응답하지 않았습니다.`,
+      en: `${neverStops} was stopped, or didn't answer its clients.`,
+    },
   };
   return { ...goal, guard: true, checks: [...(goal.checks ?? []), check] };
 }
