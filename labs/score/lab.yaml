@@ -136,7 +136,7 @@ hints:
     when: cib('node4', "//primitive//nvpair[@name='resource-stickiness' and @value!='500']")
     nudge: {ko: pcs resource config를 확인합니다., en: Check pcs resource config.}
     diagnosis: {ko: 리소스에 직접 설정한 값이 기본값보다 우선합니다. 빈 값을 지정하면 삭제됩니다., en: A resource's own value overrides the default. An empty value removes it.}
-    command: {machine: node4, type: 'for id in $(crm_resource --list-raw); do pcs resource meta $id resource-stickiness=; done'}
+    command: {machine: node4, type: 'for r in $(crm_resource --list-raw); do pcs resource meta $r resource-stickiness=; done'}
   - goal: stickiness
     nudge: {ko: 노드가 복구될 때마다 리소스가 페일백해야 합니까?, en: Should resources fail back whenever a node returns?}
     diagnosis: {ko: 리소스를 옮길 때마다 서비스가 잠시 중단됩니다. stickiness를 리소스 기본값으로 설정합니다., en: Every move is a short outage. Set the stickiness as a resource default.}

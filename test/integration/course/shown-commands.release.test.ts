@@ -24,6 +24,9 @@ const typedIn = (script: string) => stepsOf(script).flatMap((step) => (isCommand
 const blocksIn = (markdown: string) =>
   parseBlocks(markdown).flatMap((block) => (block.kind === 'command' ? block.commands.map(({ text }) => text) : []));
 
+/** A call whose expression may hold two further levels of parentheses. */
+const FACT = /\bfact\((?:[^()]|\((?:[^()]|\([^()]*\))*\))*\)/g;
+
 /** The resource `web` stands for each name that is filled in for a student. */
 const SHOWN = [
   ...labs.flatMap(({ text, hints, solutions }) => [
@@ -40,7 +43,7 @@ const SHOWN = [
   ...builtInCauses().flatMap(({ cure, clues }) =>
     [...cure.map(({ type }) => type), ...clues.map(({ look }) => look)].map((script) => script.replace(/^\w+# /gm, '')),
   ),
-].map((line) => line.replace(/\{\{\w+\}\}|\bresource\([^()]*\)/g, 'web').replace(/\bfact\(.*?\)(?=[ ;]|$)/g, 'web'));
+].map((line) => line.replace(/\{\{\w+\}\}|\bresource\([^()]*\)/g, 'web').replace(FACT, 'web'));
 
 const WARNING =
   /^(Deprecation Warning: .*|Hint: Syntax has changed.*|Usage: pcs.*|Error: .* not (recognized|supported in this).*)/m;
