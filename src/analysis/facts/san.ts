@@ -34,6 +34,8 @@ export interface InitiatorFacts {
   readonly name: string;
   /** The initiator name of each active session. */
   readonly sessions: readonly string[];
+  /** The targets of those sessions, sorted. */
+  readonly targets: readonly string[];
   /** WWNs of the disks of those sessions, sorted. */
   readonly disks: readonly string[];
   /** At least one node record logs in at boot. */
@@ -72,6 +74,7 @@ export function initiatorFacts(machine: Machine): InitiatorFacts {
   return {
     name: configuredName(machine).toLowerCase(),
     sessions: sessions.map(({ initiator }) => initiator.toLowerCase()),
+    targets: [...new Set(sessions.map(({ target }) => target))].sort(),
     disks: [...new Set(devices.flatMap(({ size, drive }) => (size > 0 && drive?.wwn) || []))].sort(),
     automatic: nodeRecords(machine).some((record) => setting(record, 'startup') === 'automatic'),
   };

@@ -191,12 +191,12 @@ function* iscsi(subject: string, { target, initiator }: MachineFacts): Claims {
       holds: `${celText(name)} in ${subject}.target.acls`,
       text: { ko: `${name}의 로그인을 허용합니다.`, en: `${name} may log in.` },
     };
-  if (initiator.sessions.length > 0)
+  for (const name of initiator.targets)
     yield {
-      name: 'iscsi session',
-      holds: `size(${subject}.initiator.sessions) > 0`,
-      text: { ko: 'iSCSI 타깃에 로그인되어 있습니다.', en: 'The machine is logged in to an iSCSI target.' },
-      opposite: { ko: 'iSCSI 세션이 없습니다.', en: 'There is no iSCSI session.' },
+      name: `session ${name}`,
+      holds: `${celText(name)} in ${subject}.initiator.targets`,
+      text: { ko: `${name} 타깃에 로그인되어 있습니다.`, en: `The machine is logged in to ${name}.` },
+      opposite: { ko: `${name} 타깃에서 로그아웃했습니다.`, en: `The machine is logged out of ${name}.` },
     };
 }
 
