@@ -241,8 +241,13 @@ test('a layout and the panel links of an earlier release still open', async ({ p
     JSON.stringify({ state, version: 1 }),
   );
   await new Student(page).open('en');
-  await expect(panelTabs(page)).toHaveText(['Lab', 'Faults', 'Topology']);
+  await expect(panelTabs(page)).toHaveText(['Lab', 'Topology', 'Faults', 'Timeline']);
   await expect(page.locator('.prose h1')).toBeVisible();
+
+  // That lab has the wide stage. The stored layout, which lacks the timeline, returns in a lab without it.
+  await page.goto('./#lab=first-cluster');
+  await expect(panelTabs(page)).toHaveText(['Lab', 'Topology']);
+
   const links = {
     'lab=fence-race&stress': '.stress-panel',
     faults: '.fault-panel',
