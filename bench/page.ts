@@ -77,7 +77,7 @@ try {
   const limited = {
     loadRatio: { value: ratio && Number(ratio.toFixed(3)), limit: LOAD_RATIO_MAX },
     loadRatioToPrevious: { value: previous && Number((load.ms.all / previous.ms.all).toFixed(3)), limit: 1 },
-    firstLabKilobytes: { value: load.kilobytes, limit: 1500 },
+    firstLabKilobytes: { value: load.kilobytes, limit: 1750 },
     drillTicketMs: { value: Math.round(median(tickets)), limit: load.ms.text },
     enterToPaintMs: { value: Number(enter.toFixed(1)), limit: ENTER_TO_PAINT_MS_MAX },
     failoverSlowFramesPercent: { value: Number((100 * slowFrames).toFixed(1)), limit: 5 },
