@@ -1,7 +1,9 @@
 import { existsSync } from 'node:fs';
 import { createServer, type RequestListener } from 'node:http';
+import type { AddressInfo } from 'node:net';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
+import { networkAddressesOf } from '../classroom/server/addresses';
 import { CliError } from './cli-error';
 import { StaticFiles } from './static-files';
 
@@ -28,13 +30,17 @@ export async function listen(values: Listening, handlerOf: (url: string) => Requ
     else void files.respond(request, response);
   });
   await new Promise<void>((resolve, reject) => {
-    server.once('error', (error) => reject(new CliError(error.message)));
+    server.once('error', (error: NodeJS.ErrnoException) => {
+      const advice =
+        error.code === 'EADDRINUSE' ? ' → stop the server that uses this port, or choose another with --port' : '';
+      reject(new CliError(error.message + advice));
+    });
     server.listen(port, values.host, resolve);
   });
   return { server, files };
 }
 
-/** `fragment` is appended to the printed URL. `made` supplies files that are generated for each request. */
+/** `fragment` is appended to the printed URLs. `made` supplies files that are generated for each request. */
 export async function servePage(
   values: Listening,
   fragment = '',
@@ -45,9 +51,10 @@ export async function servePage(
     const headers = { 'content-type': 'application/octet-stream', 'cache-control': 'no-store' };
     return bytes && ((_, response) => response.writeHead(200, headers).end(bytes));
   });
-  const bound = server.address();
+  const bound = server.address() as AddressInfo;
   const shown = values.host.includes(':') ? `[${values.host}]` : values.host;
-  process.stdout.write(`http://${shown}:${typeof bound === 'object' ? bound?.port : values.port}/${fragment}\n`);
+  const urls = [`http://${shown}:${bound.port}/`, ...networkAddressesOf(bound)];
+  process.stdout.write(urls.map((url) => `${url}${fragment}\n`).join(''));
   void files.precompress();
   await new Promise((resolve) => server.once('close', resolve));
   return 0;

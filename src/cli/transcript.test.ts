@@ -22,6 +22,10 @@ test('a machine that the transcript creates may have a name like a range', () =>
   expect(machinesIn('host# virt-clone -o node1 --name=web1-2\nweb1-2# hostname\n')).toEqual(['host', 'web1-2']);
 });
 
+test('a line that cannot be read is reported with the right form', () => {
+  expect(() => machinesIn('wait# 90s\n')).toThrow(/^line 1: invalid number of seconds: 90s → .* such as wait# 30$/);
+});
+
 test('a transcript can begin in a saved world, unless the file is damaged', async () => {
   const file = join(root, 'saved.json.gz');
   const saved = await worldFor({ world: 'empty', seed: '7' });

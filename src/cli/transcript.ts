@@ -122,7 +122,7 @@ function reading<R>(read: () => R): R {
   try {
     return read();
   } catch (error) {
-    if (error instanceof ScriptError) throw new CliError(error.message);
+    if (error instanceof ScriptError) throw new CliError(`${error.message} → ${error.mistake.cure.en}`);
     throw error;
   }
 }

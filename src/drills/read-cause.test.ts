@@ -39,7 +39,7 @@ test.each([
   ['shows: Disabled', 'shows: (Disabled', /:9: .*regular expression is invalid/],
   ['latent: true', 'latent: false', /leads to no trouble/],
   ['breaks: [takeover]', '', /:7: latent: a latent cause needs change and breaks/],
-  ['change: a# pcs resource ban {{group}} {{b}}', "change: 'fault# {kind: fire}'", /:6: change: this is no fault/],
+  ['change: a# pcs resource ban {{group}} {{b}}', "change: 'fault# {kind: fire}'", /:6: change: invalid fault/],
   ['title: {ko: 금지, en: A ban}', 'title: {ko: 금지, en: A ban', /^mine\/old-ban.yaml:3: /],
 ])('%s written as %s is explained', (good, bad, message) => {
   expect(() => readCause('mine/old-ban.yaml', GOOD.replace(good, bad))).toThrow(message);

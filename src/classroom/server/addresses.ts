@@ -3,14 +3,22 @@ import { networkInterfaces } from 'node:os';
 
 const urlOf = (host: string, port: number) => `http://${host.includes(':') ? `[${host}]` : host}:${port}/`;
 
-/** Where the page can be opened. The instructor uses loopback if possible, so that the secret stays off the network. */
-export function addressesOf({ address, port }: Pick<AddressInfo, 'address' | 'port'>, interfaces = networkInterfaces) {
-  const isEverywhere = address === '0.0.0.0' || address === '::';
-  const instructor = urlOf(isEverywhere ? '127.0.0.1' : address, port);
-  const external = Object.values(isEverywhere ? interfaces() : {})
+type Bound = Pick<AddressInfo, 'address' | 'port'>;
+
+const isEverywhere = (address: string) => address === '0.0.0.0' || address === '::';
+
+/** The URLs at which other computers reach a server that listens on every interface. Any other server has none. */
+export function networkAddressesOf({ address, port }: Bound, interfaces = networkInterfaces): string[] {
+  return Object.values(isEverywhere(address) ? interfaces() : {})
     .flatMap((each) => each ?? [])
     .filter(({ family, internal }) => family === 'IPv4' && !internal)
     .map((each) => urlOf(each.address, port));
+}
+
+/** Where the page can be opened. The instructor uses loopback if possible, so that the secret stays off the network. */
+export function addressesOf({ address, port }: Bound, interfaces = networkInterfaces) {
+  const instructor = urlOf(isEverywhere(address) ? '127.0.0.1' : address, port);
+  const external = networkAddressesOf({ address, port }, interfaces);
   return {
     instructor,
     students: external.length > 0 ? external : [instructor],

@@ -12,11 +12,11 @@ test('reads a wait and a fault', () => {
 });
 
 test.each([
-  ['wait# soon', 'line 2: this is no time to wait: soon'],
-  ['wait# 0x10', 'line 2: this is no time to wait'],
-  ['wait# 86401', 'line 2: this is no time to wait'],
-  ['fault# {kind: power', 'line 2: this is no fault: {kind: power'],
-  ['fault# {kind: power, machine: node1}', 'line 2: this is no fault: fault.action'],
+  ['wait# soon', 'line 2: invalid number of seconds: soon'],
+  ['wait# 0x10', 'line 2: invalid number of seconds'],
+  ['wait# 86401', 'line 2: invalid number of seconds'],
+  ['fault# {kind: power', 'line 2: invalid fault: {kind: power'],
+  ['fault# {kind: power, machine: node1}', 'line 2: invalid fault: fault.action'],
 ])('refuses %s', (line, message) => {
   expect(() => read(line)).toThrow(message);
 });

@@ -25,12 +25,12 @@ export const SCRIPTS = {
   fault: (text: string) =>
     say({
       ko: [`장애로 읽을 수 없습니다: ${text}`, 'docs/reference/faults.md의 형식으로 씁니다. 예: {kind: heal}'],
-      en: [`this is no fault: ${text}`, 'write one of docs/reference/faults.md, such as {kind: heal}'],
+      en: [`invalid fault: ${text}`, 'write one of docs/reference/faults.md, such as {kind: heal}'],
     }),
   wait: (text: string, most: number) =>
     say({
       ko: [`기다릴 시간으로 읽을 수 없습니다: ${text}`, `0보다 크고 ${most} 이하인 초를 씁니다. 예: wait# 30`],
-      en: [`this is no time to wait: ${text}`, `write seconds above 0 and up to ${most}, such as wait# 30`],
+      en: [`invalid number of seconds: ${text}`, `write seconds above 0 and up to ${most}, such as wait# 30`],
     }),
   newerDirective: (name: string, format: number) =>
     say({
