@@ -65,7 +65,9 @@ let openings = 0;
 export async function openLab(find: () => string | LabFiles | Promise<LabFiles>, hash = ''): Promise<void> {
   const mine = ++openings;
   set({ opening: true, problems: [], failure: null });
-  const answer = await (async () => askOnce('open', await find()))().catch(showFailure);
+  const answer = await (async () => askOnce('open', await find()))().catch((error: Error) => {
+    if (mine === openings) showFailure(error);
+  });
   if (mine !== openings) return;
   set({ opening: false, ...(answer?.problems && { problems: answer.problems }) });
   if (!answer?.lab) return;
