@@ -44,6 +44,19 @@ export interface VolumeGroup {
   tags: string[];
   pvs: PhysicalVolume[];
   lvs: LogicalVolume[];
+  moves?: Move[];
+}
+
+/** A pvmove that has neither finished nor been aborted. */
+export interface Move {
+  /** The name of its hidden LV, such as pvmove0. */
+  name: string;
+  /** The UUID of the PV that the extents leave. */
+  source: string;
+  /** The extents that receive the data. */
+  reserved: Area[];
+  /** The LVs that it locks, with the segments that they will have. */
+  volumes: { uuid: string; segments: Area[] }[];
 }
 
 export interface PhysicalVolume {

@@ -14,6 +14,7 @@ import { addDevices, changeDevice, removeDevices } from '../udev';
 import { Config } from './config';
 import { imagesOf, type SubVolume, subVolumesOf } from './layout';
 import { familyOf, type Group, type Host, sizeOf, writeGroup } from './metadata';
+import { moveOf, startCopying } from './move';
 import { resynchronise } from './raid';
 import { isReadOnly } from './volume-lists';
 
@@ -194,4 +195,7 @@ export function activateVolume(host: Host, group: Group, lv: LogicalVolume): voi
     }
   }
   loadVolume(host, group, origin);
+
+  // Activation resumes an interrupted pvmove.
+  for (const move of familyOf(vg, origin).flatMap((each) => moveOf(vg, each) ?? [])) startCopying(host, vg, move);
 }

@@ -24,9 +24,13 @@ export interface Group {
   readonly devices: Map<string, BlockDevice>;
 }
 
+const allocatedAreas = ({ lvs, moves = [] }: VolumeGroup): Area[] => [
+  ...lvs.flatMap(({ segments }) => segments),
+  ...moves.flatMap(({ reserved }) => reserved),
+];
+
 export const sizeOf = (vg: VolumeGroup, lv: LogicalVolume): number => lengthOf(lv) * vg.extentSize;
-export const freeExtents = (vg: VolumeGroup): number =>
-  extentsIn(vg.pvs) - extentsIn(vg.lvs.flatMap((lv) => lv.segments));
+export const freeExtents = (vg: VolumeGroup): number => extentsIn(vg.pvs) - extentsIn(allocatedAreas(vg));
 export const volumeNamed = (vg: VolumeGroup, name: string | undefined) => vg.lvs.find((lv) => lv.name === name);
 export const snapshotsOf = (vg: VolumeGroup, lv: LogicalVolume) => vg.lvs.filter(({ origin }) => origin === lv.name);
 export const missingPvs = ({ vg, devices }: Group) => vg.pvs.filter(({ uuid }) => !devices.has(uuid));
@@ -43,7 +47,9 @@ export function familyOf(vg: VolumeGroup, lv: LogicalVolume): [LogicalVolume, ..
 }
 
 export function usedAreas(vg: VolumeGroup, { uuid }: PhysicalVolume): Area[] {
-  return vg.lvs.flatMap(({ segments }) => segments.filter(({ pv }) => pv === uuid)).sort((a, b) => a.start - b.start);
+  return allocatedAreas(vg)
+    .filter(({ pv }) => pv === uuid)
+    .sort((a, b) => a.start - b.start);
 }
 
 export function freeAreas(vg: VolumeGroup, pv: PhysicalVolume): Area[] {

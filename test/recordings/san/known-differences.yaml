@@ -30,9 +30,7 @@
   cases: [multipath-new-lun:2, multipath-new-lun:12]
 - reason: A map that its second path completes uses the first path. The real one used the second.
   cases: [multipath-new-lun:11]
-- reason: "not simulated: The interval of pvmove is not simulated."
-  cases: [multipath-new-lun:15]
+- reason: "timing: The last report of the real pvmove came just before the move ended."
+  cases: [multipath-new-lun:15, lvm-replace-lun:11]
 - reason: "wording: pvmove refuses a PV that is not allocatable in other words."
   cases: [lvm-replace-lun:14]
-- reason: "not simulated: pvmove's options --interval and --abort are not simulated."
-  cases: [lvm-replace-lun:11, lvm-replace-lun:15]

@@ -1,3 +1,4 @@
+import { notSimulated } from '../../../kernel/support';
 import { traceRefused } from '../../../kernel/trace';
 import { devicesOn, freeMapperDevice, isMounted } from '../../../storage/devices';
 import {
@@ -10,6 +11,7 @@ import {
   unload,
 } from '../../../storage/lvm/mapper';
 import { familyOf, type Group, hasIntactImage, isPartial } from '../../../storage/lvm/metadata';
+import { moveOf } from '../../../storage/lvm/move';
 import { hasDuplicates } from '../../../storage/lvm/scan';
 import { isAutomatic, isListed } from '../../../storage/lvm/volume-lists';
 import type { LogicalVolume, VolumeGroup } from '../../../world/lvm';
@@ -80,6 +82,7 @@ function activate(lvm: Session, group: Group, lv: LogicalVolume, mode: string): 
       `Shared activation not compatible with LV type ${lv.images ? 'raid1' : 'snapshot'} of ${name}`,
       `Failed to lock logical volume ${name}.`,
     );
+  if (isShared && vg.cluster && moveOf(vg, lv)) throw new LvmError(notSimulated('Shared activation during a pvmove'));
   holdLock(lvm, vg, lv, isShared ? 'sh' : 'ex');
   if (!deviceOf(lvm.machine, vg, lv)) lvm.change((host) => activateVolume(host, group, lv));
 }

@@ -1,8 +1,9 @@
+import { notSimulated } from '../../../kernel/support';
 import { devicePath } from '../../../storage/devices';
 import { deviceOf, loadVolume } from '../../../storage/lvm/mapper';
 import { type Group, writeGroup } from '../../../storage/lvm/metadata';
 import { hasDuplicates } from '../../../storage/lvm/scan';
-import type { LogicalVolume, VolumeGroup } from '../../../world/lvm';
+import type { LogicalVolume, Move, VolumeGroup } from '../../../world/lvm';
 import type { BlockDevice } from '../../../world/storage';
 import { keepBackups } from './backup';
 import { LvmError, type Session } from './session';
@@ -22,12 +23,23 @@ export function requireUnchanged(lvm: Session, group: Group): VolumeGroup | unde
   return present;
 }
 
+/** A move's plan holds only while its LVs and PVs stay as they are. */
+function requireMovesIntact(before: VolumeGroup | undefined, vg: VolumeGroup): void {
+  const layoutIn = (group: VolumeGroup | undefined, uuid: string) =>
+    JSON.stringify(group?.lvs.find((lv) => lv.uuid === uuid)?.segments);
+  const isIntact = ({ volumes, reserved }: Move) =>
+    volumes.every(({ uuid }) => layoutIn(before, uuid) === layoutIn(vg, uuid)) &&
+    reserved.every(({ pv }) => vg.pvs.some(({ uuid }) => uuid === pv));
+  if (vg.moves && !vg.moves.every(isIntact)) throw new LvmError(notSimulated('This change during a pvmove'));
+}
+
 /** Writes a group's changed metadata, and reloads those of these LVs that are active on this host. */
 export function commit(lvm: Session, group: Group, changed: readonly LogicalVolume[] = []): void {
   const { vg } = group;
   if (lvm.config.isOn('global/metadata_read_only'))
     throw new LvmError('Operation prohibited while global/metadata_read_only is set.');
   const before = requireUnchanged(lvm, group);
+  requireMovesIntact(before, vg);
   const refusing = lvm.change((host) => writeGroup(host, group));
   if (refusing)
     throw new LvmError(

@@ -6,6 +6,7 @@ import { Config, ConfigError } from '../../../../storage/lvm/config';
 import { lengthOf } from '../../../../storage/lvm/layout';
 import { deviceOf, extentsPlace, isOpen, loadVolume } from '../../../../storage/lvm/mapper';
 import { type Group, isPartial, sizeOf, snapshotsOf } from '../../../../storage/lvm/metadata';
+import { moveOf } from '../../../../storage/lvm/move';
 import { scan } from '../../../../storage/lvm/scan';
 import { WHOLE } from '../../../../storage/medium';
 import type { Area, LogicalVolume, VolumeGroup } from '../../../../world/lvm';
@@ -82,6 +83,7 @@ async function resize(lvm: Session): Promise<void> {
   const { group, lv } = namedVolume(lvm, operand, WRITE);
   const { vg, device, store } = volumeOf(lvm, group, lv);
   const name = `${vg.name}/${lv.name}`;
+  if (moveOf(vg, lv)) throw new LvmError(`Can't resize locked logical volume ${name}.`);
   const space = spaceOn(lvm, group, paths);
   const [old, extents] = [lengthOf(lv), newExtents(lvm, vg, lv, space)];
   const shrinks = extents < old;

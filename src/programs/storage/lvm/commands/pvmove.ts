@@ -1,92 +1,111 @@
-import { notSimulated } from '../../../../kernel/support';
-import { ioFailure, readRange, writeRange } from '../../../../storage/io';
-import { extentsIn } from '../../../../storage/lvm/layout';
-import { extentsPlace, raidPlace } from '../../../../storage/lvm/mapper';
-import { imageStates, markCurrent } from '../../../../storage/lvm/raid';
-import { WHOLE } from '../../../../storage/medium';
-import type { Area, LogicalVolume } from '../../../../world/lvm';
-import { allocate, append, requireRangesOn, spaceOn } from '../allocation';
-import { type Command, takes } from '../command';
-import { commit, requireUnchanged } from '../commit';
-import { parsePvOperand, partsIn, splitAt, startsIn } from '../extent-ranges';
+import type { Group } from '../../../../storage/lvm/metadata';
+import { moveOf, progressOf, removeMove, startCopying, stopCopying } from '../../../../storage/lvm/move';
+import { completeMove } from '../../../../storage/lvm/move-completion';
+import type { Move } from '../../../../world/lvm';
+import { keepBackups } from '../backup';
+import type { Command } from '../command';
+import { commit } from '../commit';
+import { parsePvOperand } from '../extent-ranges';
 import { requireLock } from '../locks';
-import { splitName } from '../names';
-import { take } from '../resizing';
+import { planMove } from '../move-plan';
+import { pathOf } from '../report/fields';
 import { LvmError, type Session } from '../session';
+import { admit, eachGroup, namedGroup, WRITE } from '../targets';
 import { member } from './pvchange';
 
-const MOVED_BYTES_PER_MS = 200_000;
+const DEFAULT_INTERVAL = '15';
 
-/** A stripe or a copy moves in one piece, and to a PV that the LV doesn't use. */
-function relocate(lv: LogicalVolume, area: Area, space: readonly Area[]): Area {
-  const free = space.find(({ pv, extents }) => extents >= area.extents && !lv.segments.some((own) => own.pv === pv));
-  if (!free)
-    throw new LvmError(
-      `Insufficient suitable allocatable extents for logical volume pvmove0: ${area.extents} more required`,
-    );
-  return { ...area, ...take(free, area.extents) };
+function requireLocks(lvm: Session, { vg }: Group, move: Move): void {
+  for (const lv of vg.lvs) if (moveOf(vg, lv) === move) requireLock(lvm, vg, lv, 'ex');
 }
 
-/** The data changes places in one step at the end, so that an interrupted move leaves all where it was. */
-async function pvmove(lvm: Session): Promise<void> {
-  const [operand = '', ...targets] = lvm.given.operands;
-  const { path, ranges } = parsePvOperand(operand);
-  const { group, pv } = member(lvm, path);
+function abort(lvm: Session, group: Group, move: Move): void {
+  requireLocks(lvm, admit(lvm, group, { ...WRITE, partial: true }), move);
+  removeMove(group.vg, move);
+  commit(lvm, group);
+  lvm.change((host) => stopCopying(host, group.vg, move));
+}
+
+/** Returns false if the move was aborted. The command may see disks that lvmpolld doesn't, as with `--devices`. */
+function finish(lvm: Session, vgName: string, move: Move): boolean {
+  const group = namedGroup(lvm, vgName, WRITE);
   const { vg } = group;
-  requireRangesOn(pv, ranges);
-
-  const only = splitName(lvm.given.value('name') ?? '').findLast(Boolean);
-  if (vg.cluster && !only) throw new LvmError('pvmove in a shared VG requires a named LV.');
-  if (only && !vg.lvs.some((lv) => lv.name === only)) throw new LvmError(`Logical volume ${only} not found.`);
-  const isAffected = (area: Area) => area.pv === pv.uuid && partsIn(area, ranges).length > 0;
-  const moved = vg.lvs.filter((lv) => (only ?? lv.name) === lv.name && lv.segments.some(isAffected));
-  if (moved.length === 0) throw new LvmError(`No data to move for ${vg.name}.`);
-  if (path !== operand && moved.some((lv) => lv.images || lv.striping))
-    throw new LvmError(notSimulated('Moving a range of a striped or mirrored LV'));
-
-  const space = spaceOn(lvm, group, targets).filter((area) => area.pv !== pv.uuid);
-  if (space.length === 0) throw new LvmError('No extents available for allocation.');
-  const free = extentsIn(space);
-  const plans = moved.map((lv) => {
-    requireLock(lvm, vg, lv, 'ex');
-    const segments: Area[] = [];
-    for (const area of lv.segments.flatMap((whole) => (isAffected(whole) ? splitAt(whole, ranges) : whole))) {
-      if (lv.images || lv.striping) segments.push(area.pv === pv.uuid ? relocate(lv, area, space) : area);
-      else if (area.pv === pv.uuid && startsIn(area, ranges)) allocate(segments, area.extents, space);
-      else append(segments, area);
-    }
-    return { lv, segments };
-  });
-
-  lvm.say(`${path}: Moved: 0.00%`);
-  await lvm.flush();
-  await lvm.process.sleep(Math.ceil(((free - extentsIn(space)) * vg.extentSize) / MOVED_BYTES_PER_MS));
-  requireUnchanged(lvm, group);
-  for (const { lv, segments } of plans) {
-    requireLock(lvm, vg, lv, 'ex');
-    const source = extentsPlace(lvm, group, lv);
-    const images = lv.segments.map(({ image, pv: uuid }) => (uuid === pv.uuid ? image : undefined));
-    const current = lv.images ? imageStates(raidPlace(lvm, group, lv)) : [];
-    const contents = readRange(source, WHOLE);
-    lv.segments = segments;
-    if (lv.images)
-      lvm.change((host) =>
-        markCurrent(
-          raidPlace(host, group, lv),
-          current.map((is, at) => is || images.includes(at)),
-        ),
-      );
-    if (ioFailure(source, 'read') ?? lvm.change((host) => writeRange(extentsPlace(host, group, lv), WHOLE, contents)))
+  const unfinished = vg.moves?.find(({ name }) => name === move.name);
+  if (unfinished) {
+    requireLocks(lvm, group, unfinished);
+    if (!lvm.change((host) => completeMove(host, group, unfinished)))
       throw new LvmError('ABORTING: Mirror percentage check failed.');
   }
-  commit(lvm, group, moved);
-  lvm.say(`${path}: Moved: 100.00%`);
+
+  keepBackups(lvm, undefined, vg);
+  return move.volumes.every(
+    ({ uuid, segments }) =>
+      JSON.stringify(vg.lvs.find((lv) => lv.uuid === uuid)?.segments) === JSON.stringify(segments),
+  );
+}
+
+async function follow(lvm: Session, { vg, devices }: Group, move: Move): Promise<void> {
+  const intervalMs = 1000 * Math.max(1, Number.parseInt(lvm.given.value('interval') ?? DEFAULT_INTERVAL, 10));
+  const report = (percent: number) => lvm.say(`${pathOf(devices.get(move.source))}: Moved: ${percent.toFixed(2)}%`);
+
+  let reportAt = lvm.world.now;
+  for (let progress = progressOf(lvm, vg, move); progress; progress = progressOf(lvm, vg, move)) {
+    if (lvm.world.now >= reportAt) {
+      report(progress.percent);
+      reportAt = lvm.world.now + intervalMs;
+      await lvm.flush();
+    }
+    await lvm.process.sleep(Math.max(1, Math.min(progress.remainingMs, reportAt - lvm.world.now)));
+  }
+  if (finish(lvm, vg.name, move)) report(100);
+}
+
+async function proceed(lvm: Session, moves: readonly { group: Group; move: Move }[]): Promise<void> {
+  for (const { group, move } of moves) {
+    requireLocks(lvm, admit(lvm, group, WRITE), move);
+    lvm.change((host) => startCopying(host, group.vg, move));
+  }
+  if (!lvm.given.has('background') && !lvm.isTest) await lvm.each(moves, ({ group, move }) => follow(lvm, group, move));
+}
+
+async function resumeOrAbortAll(lvm: Session): Promise<void> {
+  const groups: Group[] = [];
+  await eachGroup(lvm, {}, (group) => groups.push(group));
+  const moves = groups.flatMap((group) => (group.vg.moves ?? []).map((move) => ({ group, move })));
+  if (lvm.given.has('abort')) await lvm.each(moves, ({ group, move }) => abort(lvm, group, move));
+  else await proceed(lvm, moves);
+}
+
+async function pvmove(lvm: Session): Promise<void> {
+  const [operand, ...targets] = lvm.given.operands;
+  if (operand === undefined) return resumeOrAbortAll(lvm);
+
+  const { path } = parsePvOperand(operand);
+  const { group, pv } = member(lvm, path);
+  const { moves = [] } = group.vg;
+  const running = moves.find(({ source }) => source === pv.uuid);
+  if (lvm.given.has('abort')) return running && abort(lvm, group, running);
+  if (running) {
+    lvm.say(`Detected pvmove in progress for ${path}.`);
+    if (targets.length > 0 || lvm.given.has('name')) lvm.warn('WARNING: Ignoring remaining command line arguments.');
+    return proceed(lvm, [{ group, move: running }]);
+  }
+
+  const move = planMove(lvm, group, pv);
+  group.vg.moves = [...moves, move];
+  commit(lvm, group);
+  return proceed(lvm, [{ group, move }]);
 }
 
 export const pvmoveCommand: Command = {
   summary: 'Move extents to other physical volumes',
-  synopsis: ['PV[:PE-PE] [ PV[:PE-PE] ... ]'],
-  options: ['-n, --name=LV  only those of this LV', '--atomic  all LVs or none, as it always is here'],
-  fits: takes(1),
+  synopsis: ['PV[:PE-PE] [ PV[:PE-PE] ... ]', '[ --abort ]'],
+  options: [
+    '-n, --name=LV  only those of this LV',
+    '-b, --background  return while the move goes on',
+    '-i, --interval=Number  seconds between reports of progress',
+    '--abort  give up unfinished moves',
+    '--atomic  all LVs or none, as it always is here',
+  ],
   run: pvmove,
 };

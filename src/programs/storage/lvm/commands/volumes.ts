@@ -1,12 +1,13 @@
 import { deviceOf, unload } from '../../../../storage/lvm/mapper';
 import { type Group, snapshotsOf } from '../../../../storage/lvm/metadata';
+import { moveOf } from '../../../../storage/lvm/move';
 import type { LogicalVolume } from '../../../../world/lvm';
 import type { ParsedArgs } from '../../../kit/options';
 import { requireClosed } from '../activation';
 import { takes } from '../command';
 import { commit } from '../commit';
 import { holdLock, requireLock } from '../locks';
-import type { Session } from '../session';
+import { LvmError, type Session } from '../session';
 
 export const PERMISSION = '-p, --permission=rw|r  whether it can be written to';
 export const SKIP = '-k, --setactivationskip=y|n  whether activation passes it over';
@@ -15,6 +16,7 @@ export const SKIP = '-k, --setactivationskip=y|n  whether activation passes it o
 export async function removeVolume(lvm: Session, group: Group, lv: LogicalVolume): Promise<void> {
   const { vg } = group;
   const name = `${vg.name}/${lv.name}`;
+  if (moveOf(vg, lv)) throw new LvmError(`Can't remove locked logical volume ${name}.`);
   const snapshots = snapshotsOf(vg, lv);
   const gone = [...snapshots, lv];
   const requireFree = () => {

@@ -1,5 +1,4 @@
 import { notSimulated } from '../../../../kernel/support';
-import { subVolumesOf } from '../../../../storage/lvm/layout';
 import { byText } from '../../../../storage/lvm/scan';
 import { type Column, tableLines } from '../../../kit/table';
 import { lvm as style } from '../../../kit/table-styles';
@@ -9,7 +8,7 @@ import { sizeText } from '../sizes';
 import { eachGroup, eachVolume, physicalRows, READ } from '../targets';
 import { type Cell, FIELDS, type Field, findField } from './fields';
 import { isRealField } from './real-fields';
-import { commonLevel, type Level, type Row, rowsOf } from './rows';
+import { commonLevel, hiddenVolumesOf, type Level, type Row, rowsOf } from './rows';
 import { selection } from './selection';
 
 export type Subject = 'pv' | 'vg' | 'lv';
@@ -160,7 +159,7 @@ export async function report(lvm: Session, subject: Subject): Promise<void> {
     ...[...fields, ...keys.map(({ field }) => field)].map((field) => field.level),
   ]);
   const rows = (await subjectRows(lvm, subject))
-    .flatMap((row) => [row, ...(row.lv && given.has('all') ? subVolumesOf(row.lv).map((lv) => ({ ...row, lv })) : [])])
+    .flatMap((row) => [row, ...(given.has('all') ? hiddenVolumesOf(row).map((lv) => ({ ...row, lv })) : [])])
     .flatMap((row) => rowsOf(row, level))
     .filter(selected.fits)
     .sort(order);

@@ -1,4 +1,5 @@
 /** All that `-o`, `-O` and `-S` can name. */
+
 import { devicePath } from '../../../../storage/devices';
 import { type Place, readContent } from '../../../../storage/io';
 import { ownLocks } from '../../../../storage/lockspaces';
@@ -21,6 +22,7 @@ import {
   usedAreas,
   volumeNamed,
 } from '../../../../storage/lvm/metadata';
+import { isMoveVolume, moveOf, progressOf } from '../../../../storage/lvm/move';
 import { imageStates } from '../../../../storage/lvm/raid';
 import type { Area, LogicalVolume, VolumeGroup } from '../../../../world/lvm';
 import type { BlockDevice } from '../../../../world/storage';
@@ -145,11 +147,14 @@ function roleOf(volume: Volume): string {
 }
 
 function attributes(volume: Volume): string {
-  const { lv, device, store, open } = volume;
+  const { lvm, vg, lv, device, store, open } = volume;
+  if (isMoveVolume(lv)) return progressOf(lvm, vg, lv.move) ? 'p-C-aom---' : 'p-C---m---';
+
   const role = roleOf(volume);
   return [
     role,
-    lv.writable ? (device?.readOnly ? 'Ri-' : 'wi-') : 'ri-',
+    lv.writable ? (device?.readOnly ? 'R' : 'w') : 'r',
+    moveOf(vg, lv) ? 'I-' : 'i-',
     store?.invalid ? 'I' : bit(device, 'a'),
     bit(open, 'o'),
     lv.images || isSubVolume(lv) ? 'r' : bit(role !== '-', 's'),
@@ -159,15 +164,18 @@ function attributes(volume: Volume): string {
   ].join('');
 }
 
-/** Copies are synchronised at once. */
-const syncPercent = (volume: Volume) => copyStates(volume) && 100;
+/** The copies of a raid1 LV are synchronised at once. */
+function syncPercent(volume: Volume): number | undefined {
+  const { lvm, vg, lv } = volume;
+  return isMoveVolume(lv) ? progressOf(lvm, vg, lv.move)?.percent : copyStates(volume) && 100;
+}
 
 const isExclusive = ({ lvm, vg, lv, device }: Volume) =>
   !!device &&
   !ownLocks(lvm.machine, lockspaceName(vg.name)).some(({ resource, mode }) => resource === lv.uuid && mode === 'sh');
 
 const volumeFields = fieldsOf('lv', ({ group, lv }, lvm) => group && lv && volumeOf(lvm, group, lv), {
-  lv_name: ['LV  ', 'text', ({ lv }) => (isSubVolume(lv) ? `[${lv.name}]` : lv.name)],
+  lv_name: ['LV  ', 'text', ({ lv }) => (isSubVolume(lv) || isMoveVolume(lv) ? `[${lv.name}]` : lv.name)],
   lv_uuid: ['LV UUID', 'text', ({ lv }) => lv.uuid],
   lv_full_name: ['LV  ', 'text', ({ vg, lv }) => `${vg.name}/${lv.name}`],
   lv_path: ['Path', 'text', ({ vg, lv }) => `/dev/${vg.name}/${lv.name}`],
@@ -198,7 +206,11 @@ const volumeFields = fieldsOf('lv', ({ group, lv }, lvm) => group && lv && volum
   lv_host: ['Host      ', 'text', ({ lv }) => lv.createdOn],
   pool_lv: ['Pool', 'text', nothing],
   metadata_percent: ['Meta% ', 'percent', nothing],
-  move_pv: ['Move', 'text', nothing],
+  move_pv: [
+    'Move',
+    'text',
+    ({ group, lv }) => (isMoveVolume(lv) ? pathOf(group.devices.get(lv.move.source)) : undefined),
+  ],
   mirror_log: ['Log', 'text', nothing],
   copy_percent: ['Cpy%Sync', 'percent', syncPercent],
   sync_percent: ['Cpy%Sync', 'percent', syncPercent],

@@ -1,5 +1,6 @@
 import { segmentsOf, subVolumesOf } from '../../../../storage/lvm/layout';
 import { freeAreas, type Group, usedAreas } from '../../../../storage/lvm/metadata';
+import { moveVolumesOf } from '../../../../storage/lvm/move';
 import type { Area, LogicalVolume, PhysicalVolume, PvLabel } from '../../../../world/lvm';
 import type { BlockDevice } from '../../../../world/storage';
 
@@ -25,6 +26,10 @@ export function commonLevel(levels: readonly Level[]): Level {
   return logical ?? 'vg';
 }
 
+/** The LVs that `--all` lists beside a visible one. */
+export const hiddenVolumesOf = ({ group, lv }: Row): LogicalVolume[] =>
+  group && lv ? [...subVolumesOf(lv), ...moveVolumesOf(group.vg, lv)] : [];
+
 /** The lines of a finer level that belong to one. */
 export function rowsOf(row: Row, level: Level): Row[] {
   const { group } = row;
@@ -44,7 +49,9 @@ export function rowsOf(row: Row, level: Level): Row[] {
       .map((area) => ({
         ...whole,
         area,
-        lv: vg.lvs.flatMap((lv) => [...subVolumesOf(lv), lv]).find(({ segments }) => segments.includes(area)),
+        lv: vg.lvs
+          .flatMap((lv) => [...hiddenVolumesOf({ group, lv }), lv])
+          .find(({ segments }) => segments.includes(area)),
       }))
       .filter(({ lv }) => !row.lv || lv === row.lv);
   });
