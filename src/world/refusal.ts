@@ -12,6 +12,7 @@ export type AttemptKind =
   | 'fencing'
   | 'unfencing'
   | 'sbd'
+  | 'libvirt'
   | 'guest-start';
 
 /** The places on an attempt's way, and why each can refuse it. */

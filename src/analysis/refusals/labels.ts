@@ -49,5 +49,6 @@ export const ATTEMPT_LABELS: Readonly<Record<AttemptKind, Translated>> = {
   fencing: { ko: '펜싱', en: 'Fencing' },
   unfencing: { ko: '언펜싱', en: 'Unfencing' },
   sbd: { ko: 'SBD 디스크 접근', en: 'SBD disk access' },
+  libvirt: { ko: 'libvirt 연결', en: 'libvirt connection' },
   'guest-start': { ko: '가상 머신 시작', en: 'Guest start' },
 };

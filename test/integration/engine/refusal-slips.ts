@@ -275,4 +275,15 @@ export const SCENARIOS: Readonly<Record<string, Scenario>> = {
       slip('guest', 'nod3', 'node1# pcs stonith update kvm pcmk_host_map=node3:{nod3|node3}', 'host'),
     ],
   },
+  'a live migration': {
+    start: 'after-guest',
+    setup: ['node1# pcs property set maintenance-mode=true', 'node1# echo 192.168.90.120 server >> /etc/hosts'],
+    attempt: 'node1# virsh migrate --live shop qemu+ssh://node2/system --migrateuri tcp://server',
+    slips: [
+      unit('sshd', 22, 'node2'),
+      name,
+      rule(49152),
+      slip('firewall', '49152/tcp', 'node2# firewall-cmd --{remove|add}-port=49152-49215/tcp'),
+    ],
+  },
 };

@@ -100,6 +100,19 @@ for (const [seed, [title, scenario]] of Object.entries(SCENARIOS).entries())
     },
   );
 
+test(
+  'a migration over TCP stops at the port of libvirtd, and one that succeeds shows nothing',
+  RELEASE_ONLY,
+  async () => {
+    const { type, shown } = watched(await startWorld('after-guest', 1));
+    await type('node1# virsh migrate --live shop qemu+tcp://node2/system');
+    expect(await shown()).toMatchObject([{ stop: { hop: 'firewall', machine: 'node2', subject: '16509/tcp' } }]);
+
+    expect(await type('node1# virsh migrate --live shop qemu+ssh://node2/system')).toMatchObject({ status: 0 });
+    expect(await shown()).toEqual([]);
+  },
+);
+
 test('the hops before the refusal are listed, and an iscsid with an old name is pointed out', async () => {
   const { prepare, type, shown } = watched(await startOf('san'));
   const rename = (edit: string) => `node1# sed -i s/${edit}/ /etc/iscsi/initiatorname.iscsi`;

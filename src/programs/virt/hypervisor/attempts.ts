@@ -1,5 +1,7 @@
 import { type Attempt, tracePassed, traceRefused } from '../../../kernel/trace';
 import { hypervisorOf, startProblem } from '../../../machine/domain';
+import { machineOf } from '../../../machine/units';
+import { dialHost } from '../../../network/dial';
 import type { Machine } from '../../../world/machine';
 import type { World } from '../../../world/world';
 import { domainByKey, isOn } from './domains';
@@ -20,6 +22,13 @@ export const startAttempt = (name: string): Attempt => ({
     const guest = findGuest(world, name);
     return !!host && !!guest && (isOn(guest) || startProblem(world, host, guest) === undefined);
   },
+});
+
+/** A connection to libvirtd, or for a migrating guest's memory. It need not begin on the machine where virsh runs. */
+export const connectionAttempt = (from: string, host: string, port: number): Attempt => ({
+  kind: 'libvirt',
+  target: host,
+  repeat: ({ world }) => dialHost({ world, machine: machineOf(world, from) }, host, port) !== undefined,
 });
 
 /** The hypervisor's part of a fence agent's action on a guest. */

@@ -1,8 +1,10 @@
 /** The ways to a libvirtd on another machine. */
+
 import { exists } from '../../../../machine/files';
 import { CONNECT_ERRORS, connect, type Failure } from '../../../../network/reach';
 import { lookup } from '../../../../network/resolve';
 import type { Process } from '../../../../shell/process';
+import { connectionAttempt } from '../attempts';
 import { LibvirtError, notSimulated } from './errors';
 
 const SOCKET = '/var/run/libvirt/libvirt-sock';
@@ -20,6 +22,7 @@ export interface Remote {
 
 /** Opens a TCP connection from a machine, while `process` waits. Throws LibvirtError. */
 export async function dial(process: Process, from: string, host: string, port: number): Promise<{ address: string }> {
+  process.announce(connectionAttempt(from, host, port));
   const found = lookup(process.world, from, host);
   const address = found.kind === 'found' ? found.addresses[0] : undefined;
   if (address === undefined) {
