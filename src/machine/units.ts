@@ -230,6 +230,7 @@ export function killProcess(world: World, machineName: string, pid: number, sign
   if (signal === 'STOP' || signal === 'TSTP' || signal === 'CONT') {
     process.state = signal === 'CONT' ? 'S' : 'T';
     if (unit) behaviourFor(machine, unit)?.suspended?.(world, machine, pid, signal !== 'CONT');
+    if (process.daemon) daemonOf(process.daemon.kind)?.suspended?.(world, machine);
     return true;
   }
   if (process.execute) {

@@ -241,7 +241,7 @@ export function singlePointText(point: SinglePoint): Translated {
         en: `${point.machine} is the only iSCSI target for its disks.`,
       }
     : {
-        ko: `${point.machine}에서 ${point.server}의 디스크로 가는 경로가 하나뿐입니다. 두 번째 경로나, 쓰기까지 확인하는 Filesystem monitor(OCF_CHECK_LEVEL=20, on-fail=fence)가 필요합니다.`,
-        en: `${point.machine} has only one path to the disks of ${point.server}. To prevent an outage, use a second path, or a Filesystem monitor that writes (OCF_CHECK_LEVEL=20, on-fail=fence).`,
+        ko: `${point.machine}에서 ${point.server}의 디스크로 가는 경로가 하나뿐입니다. 중단을 막으려면 두 번째 경로를 추가합니다. Filesystem 리소스라면 쓰기까지 확인하는 monitor(OCF_CHECK_LEVEL=20, on-fail=fence)로도 복구할 수 있습니다.`,
+        en: `${point.machine} has only one path to the disks of ${point.server}. To prevent an outage, use a second path or, for a Filesystem resource, a monitor that writes (OCF_CHECK_LEVEL=20, on-fail=fence).`,
       };
 }

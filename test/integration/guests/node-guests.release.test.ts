@@ -35,6 +35,21 @@ async function check(...own: Step[]): Promise<void> {
   }
 }
 
+test('a guest is silent while its QEMU is stopped, and a restart of libvirtd cancels its migration', () =>
+  check(
+    build(),
+    install(),
+    'node1# pkill -STOP qemu',
+    SILENT,
+    'node1# pkill -CONT qemu',
+    ANSWERS,
+    OPEN_PORTS,
+    `node1# (sleep 3; ssh node2 systemctl restart libvirtd) & ! ${MIGRATE} --bandwidth 10`,
+    ['node1# virsh domstate vm1', /^running/],
+    ['node2# virsh domstate vm1', /failed to get domain/],
+    ANSWERS,
+  ));
+
 test('a guest on NFS migrates without a boot, is locked on all nodes, and dies with its node', () =>
   check(
     build(),

@@ -6,23 +6,19 @@ import type { Services } from '../../../kit/family';
 import { respond } from './guest-http';
 import { step } from './guest-os';
 import { autostart, forgetRunning } from './libvirtd';
-import { watchMigration } from './migration-job';
+import { cancelMigration, watchMigration } from './migration-job';
 import { QEMU, updatePorts } from './ports';
 import { stopDomain } from './view';
 
 const daemon: DaemonBehaviour = {
   signal(world, node, pid, signal) {
     const qemu = Object.values(node.qemu ?? {}).find((each) => each.pid === pid);
-    const process = node.processes[pid];
-    if (!qemu || !process) return;
+    if (!qemu) return;
 
     if (['TERM', 'INT', 'HUP'].includes(signal)) stopDomain(world, node, qemu.name, 'shutdown');
     else if (['KILL', 'QUIT', 'ABRT', 'SEGV'].includes(signal)) stopDomain(world, node, qemu.name, 'crashed');
-    else if (signal === 'STOP' || signal === 'CONT') {
-      process.state = signal === 'STOP' ? 'T' : 'S';
-      updatePorts(world, node);
-    }
   },
+  suspended: updatePorts,
 };
 
 /** Guests on nodes. */
@@ -32,7 +28,12 @@ export const services: Services = {
   clients: [guestClient],
   subsystem: { boot: forgetRunning },
   handlers: {
-    'libvirt.started': (world, { machine }) => autostart(world, machineOf(world, machine)),
+    'libvirt.started'(world, { machine }) {
+      const node = machineOf(world, machine);
+      // A migration's connection has ended with the previous daemon.
+      for (const domain of Object.keys(node.qemu ?? {})) cancelMigration(world, node, domain);
+      autostart(world, node);
+    },
     'guest.migration': (world, { machine, domain }) => watchMigration(world, machineOf(world, machine), domain),
     'guest.step'(world, { machine, domain }) {
       const node = machineOf(world, machine);
