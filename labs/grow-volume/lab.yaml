@@ -4,6 +4,7 @@ format: 10
 title: {ko: 서비스 중에 볼륨 늘리기, en: Grow a volume while it serves}
 duration: 20
 difficulty: intermediate
+subject: storage
 world: after-practice-san
 machines: [node1, node2, node3, node4, host]
 

@@ -3,6 +3,7 @@ format: 10
 title: {ko: 두 곳에서 실행되는 게스트, en: 'One guest, running twice'}
 duration: 25
 difficulty: advanced
+subject: cluster
 world: after-guest
 machines: [node1, node2, host]
 

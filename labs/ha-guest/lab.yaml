@@ -3,6 +3,7 @@ format: 10
 title: {ko: 멈추지 않고 옮겨 가는 게스트, en: A guest that moves without stopping}
 duration: 30
 difficulty: intermediate
+subject: cluster
 world: after-hypervisors
 machines: [node1, node2, host]
 
@@ -28,6 +29,11 @@ goals:
         holds: file('$node', parameter('VirtualDomain', 'config')).contains('<name>shop</name>')
         otherwise: {ko: $node에 게스트의 XML 파일이 없습니다., en: "$node doesn't have the guest's XML file."}
       - reviewed: [guest-autostart]
+      - each: *nodes
+        holds: >-
+          ![file('$node', '/etc/crontab'), files('$node', '/etc/cron.d'), files('$node', '/var/spool/cron'), files('$node', '/etc/rc.d'), files('$node', '/etc/systemd/system')]
+          .exists(text, text.matches('(^|\\n)[^#\\n]*virsh .*(create|start) '))
+        otherwise: {ko: '$node의 cron 작업, rc.local 또는 유닛에 게스트를 시작하는 명령이 있습니다.', en: 'A cron job, rc.local or a unit on $node has a command that starts a guest.'}
 
   - id: emptied
     text: {ko: node1을 스탠바이로 바꾸자 게스트가 재부팅 없이 node2로 옮겨 갔습니다., en: 'With node1 on standby, the guest has moved to node2 without a reboot.'}
@@ -86,6 +92,16 @@ hints:
     nudge: {ko: pcs resource describe VirtualDomain을 읽어 봅니다., en: Read pcs resource describe VirtualDomain.}
     diagnosis: {ko: 클러스터는 이미 실행 중인 게스트를 그대로 넘겨받습니다., en: The cluster adopts a guest that already runs.}
     command: {machine: node1, type: pcs resource create shop ocf:heartbeat:VirtualDomain config=/etc/pacemaker/shop.xml migration_transport=ssh meta allow-migrate=true}
+  - goal: managed
+    each: *nodes
+    when: >-
+      [file('$node', '/etc/crontab'), files('$node', '/etc/cron.d'), files('$node', '/var/spool/cron'), files('$node', '/etc/rc.d'), files('$node', '/etc/systemd/system')]
+      .exists(text, text.matches('(^|\\n)[^#\\n]*virsh .*(create|start) '))
+    nudge: {ko: $node의 /etc와 /var/spool/cron에서 virsh를 검색합니다., en: Search /etc and /var/spool/cron on $node for virsh.}
+    diagnosis: {ko: 이 명령은 게스트가 다른 노드에서 실행 중이어도 하나 더 시작합니다., en: That command starts a second copy while the guest runs on the other node.}
+    command:
+      machine: $node
+      type: grep -rls virsh /etc/crontab /etc/cron.d /var/spool/cron /etc/rc.d /etc/systemd/system | xargs sed -Ei '/virsh .*(create|start) /s/^/#/'
   - goal: managed
     nudge: {ko: virsh dominfo shop에서 Autostart를 확인합니다., en: Check Autostart in virsh dominfo shop.}
     diagnosis: {ko: libvirt는 게스트가 다른 노드에서 실행 중인지 모릅니다., en: "libvirt doesn't know whether the guest runs on another node."}

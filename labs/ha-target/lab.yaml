@@ -4,6 +4,7 @@ format: 10
 title: {ko: 고가용성 iSCSI 타깃, en: A highly available iSCSI target}
 duration: 35
 difficulty: advanced
+subject: cluster
 world: after-storage-pair
 machines: [node1, node2, node3, host]
 files:

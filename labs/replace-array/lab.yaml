@@ -4,6 +4,7 @@ format: 10
 title: {ko: 서비스 중에 스토리지 교체하기, en: Replace the array under a running service}
 duration: 25
 difficulty: advanced
+subject: storage
 world: after-practice-san
 machines: [node1, node2, node3, node4, host]
 
