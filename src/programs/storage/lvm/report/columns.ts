@@ -127,7 +127,7 @@ export async function subjectRows(lvm: Session, subject: Subject): Promise<Row[]
 }
 
 /** A hidden LV sorts by its name without the brackets. */
-const sortText = (cell: Cell) => `${cell ?? ''}`.replace(/^\[(?=.*_r(image|meta)_)/, '');
+const sortText = (cell: Cell) => `${cell ?? ''}`.replace(/^\[(?=.*_r(image|meta)_|pvmove)/, '');
 
 export async function report(lvm: Session, subject: Subject): Promise<void> {
   const { given } = lvm;
