@@ -110,3 +110,16 @@ test.each([
     },
   ]);
 });
+
+test.each([
+  { goal: true, trials: [true, true], verdicts: ['passed', 'passed'], passed: true },
+  { goal: true, trials: [true, false], verdicts: ['passed', 'failed'], passed: false },
+  { goal: true, trials: [false, true], verdicts: ['failed', 'passed'], passed: false },
+  { goal: true, trials: [], verdicts: [], passed: true },
+  { goal: false, trials: [true], verdicts: [], passed: false },
+])('passing takes the goal ($goal) and every trial ($trials)', async ({ goal, trials, verdicts, passed }) => {
+  const check = (holds: boolean) => `running: ${holds ? 'web' : 'absent'}`;
+  const exam = trials.map((holds, at) => `{id: t${at}, title: T, expect: [{${check(holds)}, text: Runs.}]}`);
+  const result = await runExam(labWith(`{${check(goal)}}`, `[${exam.join()}]`), pair);
+  expect(result).toMatchObject({ passed, faults: verdicts.map((verdict) => ({ verdict })) });
+});
