@@ -19,6 +19,10 @@ export const FIRST_FORMAT = {
   experiments: 9,
   /** A lab may have `promises`, and needs no hints. */
   promises: 10,
+  /** The commands of checks and trials run the packaged programs, even if the student has replaced them. */
+  packagedPrograms: 10,
+  /** The trial `weaknesses` reviews the cluster in the edition that promises use. */
+  extendedReview: 10,
 
   // The prover's demands. Where a lab lacks the feature, an unmet one is only a warning.
   /** No misspelt facts or commands, and goals settle. */

@@ -36,6 +36,11 @@ export type Behaviour = Omit<BehaviourFile, 'servedAt' | 'survives' | 'brokenBy'
   };
 };
 
+export interface Probe extends ProbeFile {
+  /** Programs that the student has replaced are restored in the copy first. */
+  readonly restoresPrograms?: boolean;
+}
+
 /** Exactly one of `predicate`, `probe` and `behaviour` is set. */
 export interface Check {
   /** Its place in `lab.yaml`. The checks that one entry with `each` stands for share it. */
@@ -45,7 +50,7 @@ export interface Check {
   readonly predicate: Predicate | null;
   /** The condition of `always`, which must also have held at every earlier instant. */
   readonly invariant?: string;
-  readonly probe: (ProbeFile & { readonly pattern: Pattern | null }) | null;
+  readonly probe: (Probe & { readonly pattern: Pattern | null }) | null;
   readonly behaviour: Behaviour | null;
   readonly otherwise: Translated | null;
   /** A command of `succeeds`, whose failure is told by quoting it. */
@@ -108,6 +113,8 @@ export interface Trial {
   /** Its points; null if it counts neither towards points nor towards passing. */
   readonly weight: number | null;
   readonly actions: readonly ActionFile[];
+  /** As in a probe, for the commands among its actions. */
+  readonly restoresPrograms?: boolean;
   readonly expect: readonly { readonly text: Translated; readonly check: Check; readonly within: number }[];
   /** The trial stands for those that are derived from a promise, and has no actions or expectations. */
   readonly promise?: LabPromise;

@@ -64,6 +64,9 @@ function partsOf(all: LabFiles): { start: LabFiles; grading: unknown } {
     lab;
   const effects = featuresOf(lab).effects || undefined;
   const experiments = featuresOf(lab).experiments || undefined;
+  const packagedPrograms = featuresOf(lab).packagedPrograms || undefined;
+  const extendedReview = featuresOf(lab).extendedReview || undefined;
+  const features = { effects, experiments, packagedPrograms, extendedReview };
   const script = files['before.sh']?.split(/\r?\n/).filter((line) => !/^(#|\s*$)/.test(line));
   return {
     start: {
@@ -72,7 +75,7 @@ function partsOf(all: LabFiles): { start: LabFiles; grading: unknown } {
       'start:': canonical({ ...start, enforcesLabels: enforcesLabels(lab) || undefined }),
     },
     grading: essenceOf(
-      { goals, exam: exam ?? [], promises, passMark, gradeAfterRestart, tolerated, effects, experiments },
+      { goals, exam: exam ?? [], promises, passMark, gradeAfterRestart, tolerated, ...features },
       featuresOf(lab),
     ),
   };

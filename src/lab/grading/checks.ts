@@ -7,11 +7,11 @@ import { MistakeError } from '../../text/mistake';
 import { joined } from '../../text/translated';
 import type { World } from '../../world/world';
 import { holds } from '../expressions/predicate';
-import type { Behaviour, Check } from '../format/model';
-import type { ProbeFile } from '../format/schema';
+import type { Behaviour, Check, Probe } from '../format/model';
 import type { Failure } from './failure';
 import { breachOf, unwatched } from './invariants';
 import { withMachines } from './machine-references';
+import { restorePrograms } from './packaged-programs';
 import { seenByCommand } from './quoted-command';
 
 const DEFAULT_LIMIT_SECONDS = 60;
@@ -73,13 +73,14 @@ function observe(
 
 /** Returns null if the probe's machine isn't running. Throws MistakeError if the budget runs out. */
 export async function runProbe(
-  probe: ProbeFile,
+  probe: Probe,
   world: World,
   budget = probeBudget(),
 ): Promise<(CommandResult & { readonly world: World }) | null> {
   const machine = withMachines(probe.machine, world);
   if (entryOf(world.machines, machine)?.power !== 'running') return null;
   const sandbox = new Sandbox(world, budget);
+  if (probe.restoresPrograms) restorePrograms(sandbox, probe.run, probe.user);
   const result = await sandbox.command(machine, probe.run, {
     user: probe.user ?? 'root',
     limit: Math.round((probe.limit ?? DEFAULT_LIMIT_SECONDS) * 1000),

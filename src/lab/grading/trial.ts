@@ -13,6 +13,7 @@ import type { Failure } from './failure';
 import { unwatched } from './invariants';
 import { withMachines } from './machine-references';
 import { keepMoment } from './moments';
+import { restorePrograms } from './packaged-programs';
 import type { TrialProgress } from './promises';
 
 export interface TrialResult {
@@ -125,6 +126,8 @@ export async function attemptTrial(
   try {
     // Resolved once, so that a later action means the same machine after the resource has moved.
     actions = withMachines(trial.actions, sandbox.world);
+    for (const action of actions)
+      if (trial.restoresPrograms && 'run' in action) restorePrograms(sandbox, action.run.command);
   } catch (error) {
     if (!(error instanceof MistakeError)) throw error;
     return end('failed', failed(error.mistake.message));

@@ -70,11 +70,11 @@ export const PROOFS = {
   passes: () =>
     say({
       ko: [
-        '오답이 필수 목표를 모두 이룹니다.',
+        '오답이 필수 목표를 모두 이루고, 채점되는 시험에서도 실패하지 않습니다.',
         '이를 걸러 내는 검사를 추가합니다. 맞는 풀이라면 solution-이름.sh로 옮깁니다.',
       ],
       en: [
-        'this near miss meets every required goal',
+        'this near miss meets every required goal, and fails no trial that counts',
         'add a check that tells it from the solution; if it is right, call it solution-NAME.sh',
       ],
     }),

@@ -52,6 +52,11 @@ export const SCRIPTS = {
       ko: [`파일에 ${most / 2 ** 20} MB보다 많이 씁니다.`, '큰 파일은 truncate나 fallocate로 만듭니다.'],
       en: [`this writes more than ${most / 2 ** 20} MB into files`, 'make large files with truncate or fallocate'],
     }),
+  replacedProgram: (machine: string, path: string) =>
+    say({
+      ko: [`${machine}의 ${path} 파일이 검사에 필요한 프로그램을 대신하고 있습니다.`, '원래 프로그램으로 되돌립니다.'],
+      en: [`${path} on ${machine} replaces a program that the check needs`, 'restore the original program'],
+    }),
   impossible: (why: string) =>
     say({
       ko: [`실행할 수 없습니다: ${why}`, '그 시점에 있는 머신, 인터페이스, 경로를 씁니다.'],

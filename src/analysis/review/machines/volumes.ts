@@ -12,6 +12,7 @@ import { isAutomatic } from '../../../storage/lvm/volume-lists';
 import type { Translated } from '../../../text/translated';
 import type { Machine } from '../../../world/machine';
 import { noSystemId } from '../../causes/catalog';
+import { Edition } from '../../clients/edition';
 import { onEach } from '../../diagnosis/cause';
 import { lacksSystemId } from '../../facts/lvm';
 import { namesOf, ofType, parameterOf } from '../cib/configuration';
@@ -61,11 +62,36 @@ function groupOn({ world, configuration }: Site, primitive: Primitive, machine: 
   }
 }
 
-function activatesAtBoot(site: Site, primitive: Primitive, machine: Machine): boolean {
+function activatesAsOwner(site: Site, primitive: Primitive, machine: Machine): boolean {
   const { config, vg } = groupOn(site, primitive, machine);
   // A shared group can't be activated before the cluster has started its lock manager.
-  if (!config || !vg || vg.cluster !== '' || config.isForeign(vg.systemId)) return false;
+  if (!config || !vg || vg.cluster !== '') return false;
   return vg.lvs.some((lv) => !lv.activationSkip && isAutomatic(config, vg, lv));
+}
+
+function activatesAtBoot(site: Site, primitive: Primitive, machine: Machine): boolean {
+  const { config, vg } = groupOn(site, primitive, machine);
+  return !!config && !!vg && !config.isForeign(vg.systemId) && activatesAsOwner(site, primitive, machine);
+}
+
+/** A group's system ID follows its resource, so the settings of a node that doesn't own it now count too. */
+function autoactivatedGroups(site: Site): Observation[] {
+  const present = onHosts(
+    'LVM-activate',
+    activatesAtBoot,
+    (id, machines, parameter) => ({
+      ko: `${id} 리소스의 볼륨 그룹(${parameter('vgname')})이 ${machines}에서 부팅할 때 자동으로 활성화됩니다.`,
+      en: `The volume group ${parameter('vgname')} of ${id} is activated at boot on ${machines}.`,
+    }),
+    (parameter) => `vgchange --setautoactivation n ${parameter('vgname')}`,
+  )(site);
+
+  // Only the owner may change the group, so these nodes get no command.
+  const afterTakeover = onHosts('LVM-activate', activatesAsOwner, (id, machines, parameter) => ({
+    ko: `${machines}에서 ${id} 리소스를 넘겨받으면 그 뒤로 부팅할 때 볼륨 그룹(${parameter('vgname')})이 자동으로 활성화됩니다.`,
+    en: `After a takeover of ${id}, the volume group ${parameter('vgname')} would be activated at boot on ${machines}.`,
+  }))(site).filter(({ subject }) => !present.some((each) => each.subject === subject));
+  return [...present, ...afterTakeover.map((each) => ({ ...each, edition: Edition.AllServices }))];
 }
 
 /** The file system of a cloned resource, where one of its hosts can read it. */
@@ -112,15 +138,7 @@ export const VOLUME_RULES = {
     },
     source: 'lvmautoactivation(7), Description',
     cure: run('vgchange --setautoactivation n'),
-    check: onHosts(
-      'LVM-activate',
-      activatesAtBoot,
-      (id, machines, parameter) => ({
-        ko: `${id} 리소스의 볼륨 그룹(${parameter('vgname')})이 ${machines}에서 부팅할 때 자동으로 활성화됩니다.`,
-        en: `The volume group ${parameter('vgname')} of ${id} is activated at boot on ${machines}.`,
-      }),
-      (parameter) => `vgchange --setautoactivation n ${parameter('vgname')}`,
-    ),
+    check: autoactivatedGroups,
   },
   'no-system-id': {
     reason: {

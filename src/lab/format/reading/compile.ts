@@ -217,7 +217,13 @@ export class Compiler {
           ? this.#optional(holds, [...path, always === undefined ? 'holds' : 'always'])
           : this.#predicate(answer, [...path, 'answer'], (formula) => answerPredicate(goal, formula)),
       ...(always !== undefined && { invariant: always }),
-      probe: probe ? { ...probe, pattern: this.#pattern(probe.shows, [...path, 'probe', 'shows']) } : null,
+      probe: probe
+        ? {
+            ...probe,
+            restoresPrograms: this.#features.packagedPrograms,
+            pattern: this.#pattern(probe.shows, [...path, 'probe', 'shows']),
+          }
+        : null,
       behaviour: served ?? survived ?? broken ?? (name ? { [name]: check[name] } : null),
       otherwise,
     };
@@ -229,6 +235,7 @@ export class Compiler {
       title,
       weight: weight ?? null,
       actions,
+      restoresPrograms: this.#features.packagedPrograms,
       expect: expect.flatMap((expected, at) => {
         const place = [...path, 'expect', at];
         this.#hasOne(expected, OBSERVATIONS, place);

@@ -15,6 +15,7 @@ import type { World } from '../../../world/world';
 import type { Check, LabPromise } from '../../format/model';
 import { failureOf } from '../checks';
 import type { Failure } from '../failure';
+import { isReference } from '../machine-references';
 import type { Copy } from './copy';
 import { MESSAGES } from './messages';
 import { isVirtualRouter, servicesNamed } from './services';
@@ -142,6 +143,22 @@ export async function brokenAtRest(
   );
 }
 
+/**
+ * A command for `runs(…)` or `spare(…)` is about a role, whichever node has it. One that fails before any fault looks for a
+ * fault's traces, which a move doesn't leave.
+ */
+export async function brokenByMove(
+  { commands, within }: LabPromise,
+  before: World,
+  moved: World,
+): Promise<Failure | null> {
+  const lasting: Check[] = [];
+  for (const check of commands)
+    if (check.probe && isReference(check.probe.machine) && !(await failureOf(check, withLogs(before))))
+      lasting.push(check);
+  return lasting.length > 0 ? lastingFailure(moved, within, (world) => firstFailure(lasting, world)) : null;
+}
+
 /** Steps that were latched, and conditions on how the student worked, say nothing about a later state. */
 async function unmetGoal({ keepsGoals = [], lab }: LabPromise, world: World): Promise<Failure | null> {
   for (const { id, level, latched, hidden, text, checks } of lab().goals) {
@@ -156,11 +173,19 @@ async function unmetGoal({ keepsGoals = [], lab }: LabPromise, world: World): Pr
 
 /** A session or a clock may take longer to return than the cluster, so the goals get the promise's time. */
 export async function lostGoal(promise: LabPromise, world: World): Promise<Failure | null> {
-  if (!promise.keepsGoals) return null;
+  return promise.keepsGoals ? lastingFailure(world, promise.within, (later) => unmetGoal(promise, later)) : null;
+}
+
+/** Tries again until nothing fails, or the seconds are over. */
+async function lastingFailure(
+  world: World,
+  seconds: number,
+  failureIn: (world: World) => Promise<Failure | null>,
+): Promise<Failure | null> {
   const sandbox = new Sandbox(withLogs(world));
   for (;;) {
-    const failure = await unmetGoal(promise, sandbox.world);
-    if (!failure || sandbox.world.now >= world.now + promise.within * 1000) return failure;
+    const failure = await failureIn(sandbox.world);
+    if (!failure || sandbox.world.now >= world.now + seconds * 1000) return failure;
     await sandbox.wait(RETRY_MS);
   }
 }

@@ -8,6 +8,7 @@ import type { Translated } from '../../../text/translated';
 import type { Millis } from '../../../world/time';
 import type { World } from '../../../world/world';
 import { keepMoment } from '../moments';
+import { restorePrograms } from '../packaged-programs';
 import { MESSAGES } from './messages';
 
 const POLL_MS = 5_000;
@@ -72,6 +73,7 @@ export class Copy {
 
   /** Types a step of the test. Returns what went wrong, if it fails. */
   async type(machine: string, command: string): Promise<Translated | null> {
+    restorePrograms(this.fork.sandbox, command);
     const { status, stderr } = await this.fork.sandbox.type({ machine, command });
     this.#actedAt = this.fork.world.now;
     return status === 0 ? null : MESSAGES.stepFailed(machine, stderr.trim().split('\n', 1)[0] || command);

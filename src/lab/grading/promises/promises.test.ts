@@ -105,6 +105,11 @@ test('a cancelled test can be run again, and tries each node in each role', SLOW
   );
 });
 
+test("a command that looks for a fault's traces need not succeed after a move", SLOW, async () => {
+  const promise = "{served: web, succeeds: 'runs(vip)# crm_mon -1 | grep standby', under: [standby]}";
+  expect((await judged(PAIR, '', promise)).verdict).toBe('passed');
+});
+
 for (const [promise, script, seen] of [
   ['{served: nothing, under: [kill]}', '', 'no enabled service nothing'],
   ['{served: web, under: [storage-path]}', '', 'nothing to try this on'],
@@ -116,6 +121,17 @@ for (const [promise, script, seen] of [
   ['{keepsQuorum: true, under: [split]}', 'node1# pcs property set stonith-enabled=false', 'Several partitions'],
   ['{served: web, under: [reboot]}', 'node1# pcs cluster enable', "node2 doesn't rejoin"],
   ['{served: web, under: [standby]}', 'node1# pcs resource ban web node2', 'node1 goes into standby'],
+  [
+    '{served: web, under: [standby]}',
+    'node1# pcs resource ban web node2\nnode1-2# ln -s /usr/bin/true /usr/local/bin/crm_standby',
+    'goes into standby',
+  ],
+  [
+    "{served: web, succeeds: 'runs(vip)# test -L /etc/mark', under: [standby]}",
+    `node1# pcs resource create mark symlink link=/etc/mark target=/etc/hosts
+node1# for id in web mark; do pcs constraint location $id prefers node1; done`,
+    'web is moved to node2.',
+  ],
 ] as const)
   test(`${promise} is broken: ${seen}`, SLOW, async () => {
     const { verdict, detail } = await judged(PAIR, script, promise);

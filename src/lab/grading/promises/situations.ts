@@ -9,7 +9,9 @@ import { weakMemoize, weakMemoizeBy } from '../../../kernel/memoize';
 import { entryOf } from '../../../kernel/records';
 import { syncAll } from '../../../storage/cache';
 import type { Machine } from '../../../world/machine';
+import type { World } from '../../../world/world';
 import type { Failure } from '../failure';
+import { restorePrograms } from '../packaged-programs';
 import { outageOf } from './claims';
 import { Copy } from './copy';
 import { awaitRecovery } from './recovery';
@@ -21,6 +23,11 @@ export interface Situation {
   readonly baseline: Baseline;
   /** What went wrong on the way. */
   readonly failure: Failure | null;
+}
+
+interface Move extends Situation {
+  /** The world while the test's constraint still held the service on the node. */
+  readonly held: World;
 }
 
 /** Every guest has been powered off and on, which erases whatever was set only at run time. */
@@ -71,19 +78,21 @@ export function possibleHolders(baseline: Baseline, service: Service): string[] 
  * if the cluster won't put it there.
  */
 export const afterMove = weakMemoizeBy(
-  async (start: Baseline, service: Service, machine: string): Promise<Situation | null> => {
+  async (start: Baseline, service: Service, machine: string): Promise<Move | null> => {
     const copy = new Copy(start);
     const { fork } = copy;
+    restorePrograms(fork.sandbox, 'cibadmin');
     if ((await force(fork, service, machine)) !== null) return null;
     // A promotion may wait for a monitor, during which nothing happens.
     if (!fork.observer.isWell(service)) await fork.until(() => fork.observer.isWell(service));
 
+    const held = fork.world;
     let failure = outageOf(fork, service);
     if (!failure) {
       await liftBan(fork, machine);
       failure = await awaitRecovery(copy);
     }
-    return { copy, baseline: fork.asBaseline(), failure };
+    return { copy, baseline: fork.asBaseline(), failure, held };
   },
   ({ id }, machine) => `${id} ${machine}`,
 );

@@ -12,7 +12,7 @@ import type { LabPromise } from '../../format/model';
 import { FAULT_NAMES } from '../../format/promise-title';
 import type { Failure } from '../failure';
 import { harmfulPair, sweepsOf } from '../timing/withstands';
-import { brokenAtRest, longestOutage, lostGoal, lostWrites, secondHolder, unserved } from './claims';
+import { brokenAtRest, brokenByMove, longestOutage, lostGoal, lostWrites, secondHolder, unserved } from './claims';
 import { Copy } from './copy';
 import { type DerivedFault, faultsOfKind, machinesHitBy, type SingleKind } from './faults';
 import { MESSAGES } from './messages';
@@ -169,6 +169,10 @@ export class Derivation {
     const isPromised = this.#promise.served !== undefined;
     const steps = [...start.steps, MESSAGES.move(service.id, machine)];
     const moved = await afterMove(start.baseline, service, machine);
+    if (moved && !moved.failure && (this.#promise.on?.includes(machine) ?? true)) {
+      const failure = await brokenByMove(this.#promise, start.baseline.world, moved.held);
+      if (failure) yield { steps, failure, moments: [start.baseline.world, moved.held] };
+    }
     if (moved && (isPromised || !moved.failure)) return yield* this.#reach(steps, moved);
 
     if (isPromised && (await afterMove(this.#present.baseline, service, machine))) {

@@ -20,7 +20,7 @@ import { hungNodes } from './hung-nodes';
 import { killedServers } from './killed-servers';
 import { openFirewalls, openFirewallsIgnoringAgents } from './open-firewalls';
 import { missingSafeguards } from './safeguards';
-import { SEARCHES } from './searches';
+import { brokenExtendedRules, brokenRules, SEARCHES } from './searches';
 import { addedSince, isTolerated, type Search, type Weakness } from './weakness';
 
 const SHOWN_MAX = 3;
@@ -30,11 +30,12 @@ const NONE = {
   en: "The configuration was reviewed, and fencing and takeovers were tried where they apply. No new weakness was found that this lab doesn't allow.",
 };
 
-function searchesFor({ experiments }: Features, release = RELEASE): readonly Search[] {
-  if (!experiments) return SEARCHES;
+function searchesFor({ experiments, extendedReview }: Features, release = RELEASE): readonly Search[] {
+  const review = extendedReview ? brokenExtendedRules : brokenRules;
+  if (!experiments) return [review, ...SEARCHES];
   // Earlier releases took fence_kdump's port for an unneeded one, and their results keep their grades.
   const firewalls = isBefore(release, '0.13.0') ? openFirewallsIgnoringAgents : openFirewalls;
-  return [...SEARCHES, firewalls, killedServers, lostAtBoot, hungNodes];
+  return [review, ...SEARCHES, firewalls, killedServers, lostAtBoot, hungNodes];
 }
 
 /** Every attempt at a lab is compared with the same start. */

@@ -1,3 +1,4 @@
+import { Edition } from '../../../analysis/clients/edition';
 import { isFencingEnabled, tryFencing } from '../../../analysis/diagnosis/fence-trial';
 import { clustersOf, findNode } from '../../../analysis/facts/clusters';
 import { unitFacts } from '../../../analysis/facts/units';
@@ -18,15 +19,20 @@ import type { Search, Weakness } from './weakness';
 /** With a greater difference between the times that two nodes take to fence each other, there is no race to try. */
 const RACE_S = 3;
 
-const brokenRules: Search = async ({ world }) =>
-  reviewCluster(world).findings.map(({ rule, key, resources, machines, text, reason, cure }) => ({
-    id: rule,
-    key,
-    resources,
-    machines,
-    text,
-    advice: joined(reason, cure),
-  }));
+const rulesBrokenIn =
+  (edition: Edition): Search =>
+  async ({ world }) =>
+    reviewCluster(world, edition).findings.map(({ rule, key, resources, machines, text, reason, cure }) => ({
+      id: rule,
+      key,
+      resources,
+      machines,
+      text,
+      advice: joined(reason, cure),
+    }));
+
+export const brokenRules = rulesBrokenIn(Edition.Sessions);
+export const brokenExtendedRules = rulesBrokenIn(Edition.AllServices);
 
 /** The review reports only a cluster that starts at boot on some nodes and not on others. */
 const manualStarts: Search = async ({ world }) =>
@@ -129,9 +135,8 @@ const timedRules: Search = async (baseline) => {
   return [];
 };
 
-/** The cheapest come first. They also name causes, where the later ones show only effects. */
+/** These follow the review. The cheapest come first. They also name causes, where the later ones show only effects. */
 export const SEARCHES: readonly Search[] = [
-  brokenRules,
   switchedOff,
   manualStarts,
   outages,
