@@ -205,6 +205,7 @@ promises:
     served: 192.168.90.200
     oneHolder: 192.168.90.200
     keepsWrites: 192.168.90.200
+    succeeds: runs(website)# date > /var/www/html/new-order && curl -fsSm 3 192.168.90.200/new-order | cmp - /var/www/html/new-order
     under: [power-off, split]
     within: 60
 

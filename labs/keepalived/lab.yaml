@@ -123,7 +123,10 @@ promises:
   - id: node1
     weight: 2
     served: 192.168.90.200
-    succeeds: host# curl -fsSm 3 192.168.90.200 | grep 'node[34]'
+    succeeds:
+      - host# curl -fsSm 3 192.168.90.200 | grep 'node[34]'
+      - node3-4# systemctl stop httpd; sleep 12; curl -fsSm 3 192.168.90.200 | grep 'node[34]'
+      - node1-2# ! ip -o -4 addr | grep 192.168.90.200/ | grep -v '/24 '
     under: [power-off, uplink]
     within: 15
   - id: boot-node1
