@@ -22,6 +22,15 @@ const REGRESSIONS: readonly (readonly [title: string, start: string, moves: read
     [typed('node1', 'pcs property set stonith-enabled=false', 0), freeze('node1', 120)],
   ],
   ['a node freezes while it looks for qnetd', 'after-practice-qdevice', [freeze('qdevice', 34), freeze('node2', 2)]],
+  [
+    'a DC sends an action to a node that has dropped it',
+    'after-practice-trio',
+    [
+      fault({ kind: 'fence', machine: 'node3', state: 'fails' }, 0),
+      fault({ kind: 'cable', machine: 'node3', nic: 'eth0', plugged: false }, 8),
+      fault({ kind: 'process', machine: 'node3', name: 'corosync', action: 'stop' }, 90),
+    ],
+  ],
 ];
 
 test.each([554, 557])('the walk of seed %i leaves nothing stuck', async (seed) => {

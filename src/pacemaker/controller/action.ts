@@ -51,8 +51,7 @@ export function fireAction(
   }
   const target = action.node === null ? undefined : executorNamed(world, dc.name, action.node);
   if (CRM_OPERATIONS.includes(action.operation)) return clusterAction(world, dc, target, action);
-  // The action stays pending on an unreachable remote node, because the connection's host notices the loss only later.
-  if (!target) return holderOf(world, dc.name, action.node ?? '') ? 'running' : 'failed';
+  if (!target) return fireAtUnreachableNode(world, dc, action);
   action.firedAt = world.now;
   const locally = target.name === dc.name ? ' locally' : '';
   logMessage(
@@ -70,6 +69,16 @@ export function fireAction(
     { machine: target.name, dc: dc.name, transition: transition.id, action: action.id },
     { machine: target.name },
   );
+  return 'running';
+}
+
+/** The action stays pending if the DC, or the host of a remote node's connection, has yet to notice the loss. */
+function fireAtUnreachableNode(world: World, dc: PacemakerMachine, action: ActiveAction): ActionOutcome {
+  const node = action.node ?? '';
+  if (holderOf(world, dc.name, node)) return 'running';
+  if (!dc.pacemaker.controller.joined.includes(node)) return 'failed';
+
+  action.firedAt = world.now;
   return 'running';
 }
 
