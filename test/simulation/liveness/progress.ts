@@ -1,11 +1,14 @@
 /** States that daemons must leave by themselves. They are watched throughout a walk, since any repair might hide them. */
 import { repairsOf } from '../../../src/faults/standing';
 import { propertyDefaults } from '../../../src/pacemaker/cib/build-defaults';
+import { nodeStateOf } from '../../../src/pacemaker/cib/status';
 import { hasPacemaker } from '../../../src/pacemaker/peers';
 import { releaseOf } from '../../../src/pacemaker/release/profile';
 import { runScheduler } from '../../../src/pacemaker/scheduler';
+import type { GraphAction } from '../../../src/pacemaker/scheduler/graph/transition';
 import type { Machine } from '../../../src/world/machine';
 import type { World } from '../../../src/world/world';
+import type { Element } from '../../../src/world/xml';
 import { withoutComments } from '../../../src/xml/parse';
 import { elementsNamed } from './inventory';
 import { Violation } from './violation';
@@ -23,10 +26,21 @@ interface Rule {
 const running = (world: World) => Object.values(world.machines).filter(({ power }) => power === 'running');
 const isCalm = (world: World) => repairsOf(world).length === 0;
 
+/** A failed monitor's record outlasts its cancellation, so every transition cancels it again (see the recording failed-monitor-in-maintenance). */
+function isRepeatedCancellation(cib: Element, { operation, operationKey, node }: GraphAction): boolean {
+  const state = nodeStateOf(cib, node ?? '');
+  if (operation !== 'cancel' || !state) return false;
+  const records = elementsNamed(state, 'lrm_rsc_op').filter(
+    ({ attributes }) => attributes.operation_key === operationKey,
+  );
+  return records.length > 0 && records.every(({ attributes }) => attributes.id?.endsWith('_last_failure_0'));
+}
+
 /** The actions that a new transition would begin with. */
 function firstActions(dc: Machine, world: World): string[] {
   if (!hasPacemaker(dc) || !dc.pacemaker.cib) return [];
-  const { transition } = runScheduler(withoutComments(dc.pacemaker.cib), world.epoch + world.now, {
+  const cib = withoutComments(dc.pacemaker.cib);
+  const { transition } = runScheduler(cib, world.epoch + world.now, {
     isDaemon: true,
     release: releaseOf(world),
     defaults: propertyDefaults(world, dc),
@@ -37,9 +51,9 @@ function firstActions(dc: Machine, world: World): string[] {
     const ready = transition.synapses
       .filter(({ inputs }) => inputs.every(({ id }) => done.has(id)))
       .flatMap(({ actions }) => actions.filter(({ id }) => !done.has(id)));
-    const pseudo = ready.filter(({ kind }) => kind === 'pseudo_event');
-    if (pseudo.length === 0) return ready.map(({ operationKey, node }) => `${operationKey} on ${node}`);
-    for (const { id } of pseudo) done.add(id);
+    const noOps = ready.filter((action) => action.kind === 'pseudo_event' || isRepeatedCancellation(cib, action));
+    if (noOps.length === 0) return ready.map(({ operationKey, node }) => `${operationKey} on ${node}`);
+    for (const { id } of noOps) done.add(id);
   }
 }
 
