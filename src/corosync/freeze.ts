@@ -2,13 +2,15 @@
  * Handles a corosync that is suspended by SIGSTOP or by pausing its machine. It sends nothing meanwhile, and its timers
  * may have expired when it resumes.
  */
+import { type EventType, pendingEvents } from '../kernel/events';
 import { plain } from '../kernel/plain';
 import { entryOf } from '../kernel/records';
 import type { World } from '../world/world';
-import { enterGather } from './gather';
+import { consensusTimedOut, enterGather, tokenLost } from './gather';
 import { corosyncLog } from './journal';
 import { dropAllLinks } from './links';
 import type { CorosyncMachine } from './nodes';
+import { finishSynchronization } from './ring';
 
 /** Fraction of the token timeout after which a suspended corosync logs that it was not scheduled. */
 const NOT_SCHEDULED = 0.8;
@@ -25,6 +27,18 @@ export function trackSuspendedDaemons(world: World): void {
   }
 }
 
+/** A suspended daemon's events are dropped, so even a short pause can lose the one that totem was waiting for. */
+function runMissedTimer(world: World, machine: CorosyncMachine): void {
+  const { state, synchronizing, tokenMissingSince } = machine.corosync.totem;
+  const isMissing = (type: EventType) =>
+    !pendingEvents(world).some((event) => event.type === type && event.machine === machine.name);
+
+  if (state === 'gather' && isMissing('corosync.consensus')) consensusTimedOut(world, machine);
+  else if (state === 'commit' && isMissing('corosync.message')) enterGather(world, machine);
+  else if (tokenMissingSince !== null && isMissing('corosync.token')) tokenLost(world, machine);
+  else if (synchronizing && isMissing('corosync.synchronized')) finishSynchronization(world, machine);
+}
+
 function resumeDaemon(world: World, machine: CorosyncMachine): void {
   const { corosync } = machine;
   const frozenFor = world.now - (corosync.frozenSince ?? world.now);
@@ -35,7 +49,10 @@ function resumeDaemon(world: World, machine: CorosyncMachine): void {
     dropAllLinks(world, machine);
     corosync.thawedAt = world.now;
   }
-  if (frozenFor <= token * NOT_SCHEDULED) return;
+  if (frozenFor <= token * NOT_SCHEDULED) {
+    runMissedTimer(world, machine);
+    return;
+  }
   const at = world.epoch + world.now;
   const text =
     `Corosync main process was not scheduled (@${at}) for ${frozenFor.toFixed(4)} ms ` +

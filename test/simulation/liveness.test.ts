@@ -10,6 +10,8 @@ const start = (name: string) => worldOf({ name, tools: 'course' });
 const fault = (fault: Fault, pause: number): Move => ({ step: { fault }, pause });
 const typed = (node: string, cmd: string, pause: number): Move => ({ step: { node, cmd }, pause });
 const freeze = (machine: string, pause: number) => fault({ kind: 'power', machine, action: 'freeze' }, pause);
+const crash = (machine: string, pause: number) => fault({ kind: 'power', machine, action: 'crash' }, pause);
+const heal = (pause: number) => fault({ kind: 'heal' }, pause);
 const kill = (machine: string, name: string, pause: number) =>
   fault({ kind: 'process', machine, name, action: 'kill' }, pause);
 
@@ -22,6 +24,16 @@ const REGRESSIONS: readonly (readonly [title: string, start: string, moves: read
     [typed('node1', 'pcs property set stonith-enabled=false', 0), freeze('node1', 120)],
   ],
   ['a node freezes while it looks for qnetd', 'after-practice-qdevice', [freeze('qdevice', 34), freeze('node2', 2)]],
+  [
+    'a short freeze covers the token timeout',
+    'after-practice-pair',
+    [crash('node1', 1.5), freeze('node2', 2), heal(100)],
+  ],
+  [
+    'a short freeze covers the consensus timeout',
+    'after-practice-pair',
+    [crash('node1', 5), freeze('node2', 2), heal(100)],
+  ],
   [
     'a DC sends an action to a node that has dropped it',
     'after-practice-trio',
