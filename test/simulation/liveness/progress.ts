@@ -1,4 +1,5 @@
 /** States that daemons must leave by themselves. They are watched throughout a walk, since any repair might hide them. */
+import { isAlive } from '../../../src/corosync/nodes';
 import { repairsOf } from '../../../src/faults/standing';
 import { propertyDefaults } from '../../../src/pacemaker/cib/build-defaults';
 import { nodeStateOf } from '../../../src/pacemaker/cib/status';
@@ -92,8 +93,9 @@ const RULES: readonly Rule[] = [
     name: 'memberships merge',
     patience: 90,
     suspect({ corosync }, world) {
-      const peers = running(world).filter(
-        (each) => each.corosync?.settings.clusterName === corosync?.settings.clusterName,
+      // A machine that is shutting down stays a member until its resources have stopped.
+      const peers = Object.values(world.machines).filter(
+        (each) => isAlive(each) && each.corosync.settings.clusterName === corosync?.settings.clusterName,
       );
       return corosync && corosync.quorum.members.length !== peers.length && isCalm(world) && corosync.quorum;
     },

@@ -3,6 +3,7 @@
  * or cleanup would also cure the simulator's own faults.
  */
 import { exists } from '../../../src/machine/files';
+import { kindOf } from '../../../src/programs/cluster/booth/boothd/member';
 import type { Postmaster } from '../../../src/servers/postgresql/postmaster';
 import { serversOn } from '../../../src/servers/sql/server';
 import type { Machine } from '../../../src/world/machine';
@@ -49,13 +50,23 @@ const rebuildStandby: Repair = (machine, _member, world) => {
   return (isLocked || hasDiverged) && `su - postgres -c '${copy}' && rm -f ${PGSQL_LOCK}`;
 };
 
+/** Only booth's daemons and the CIBs' status remember a grant, and booth manages only granted tickets (see boothd(8)). */
+const grantForgottenTicket: Repair = (machine, _member, world) => {
+  const daemons = Object.values(world.machines).flatMap(({ booth }) => booth ?? []);
+  const site = daemons.find((daemon) => kindOf(daemon) === 'site');
+  if (!site || !machine.booth?.includes(site) || daemons.length < site.config.members.length) return false;
+
+  const isForgotten = daemons.every(({ tickets }) => tickets.every(({ lease }) => lease.since < 0));
+  return isForgotten && site.tickets.map(({ rules }) => `pcs booth ticket grant ${rules.name}`).join('; ');
+};
+
 const clearFailures: Repair = ({ pacemaker }) => {
   if (!pacemaker?.cib || pacemaker.controller.dc !== pacemaker.nodeName) return false;
   const pairs = elementsNamed(pacemaker.cib, 'nvpair');
   return pairs.some(({ attributes }) => attributes.name?.startsWith('fail-count-')) && 'pcs resource cleanup';
 };
 
-const REPAIRS = [startDaemons, logIn, resolveSplitBrain, rebuildStandby, clearFailures];
+const REPAIRS = [startDaemons, logIn, resolveSplitBrain, rebuildStandby, grantForgottenTicket, clearFailures];
 
 export function repairsFor(world: World, members: readonly Member[]): Step[] {
   const machineOf = ({ machine }: Member) => world.machines[machine] as Machine;
