@@ -1,6 +1,6 @@
 # Two clusters that know each other's role, and the limits of that.
 id: dr
-format: 9
+format: 10
 enforcesLabels: false
 exercise: ex09
 title:
