@@ -335,19 +335,21 @@ describe('work', () => {
 
   /** Opens a second tab while the first is working, then closes the first. */
   async function survivor(lab: string | null, typed: string): Promise<Page> {
-    const store = async (keys: string) => {
-      await page.type(keys);
+    const store = async (name: string) => {
+      await page.type(`name ${name}\r`);
+      await expect.poll(() => nameOf(page), { timeout: 10_000 }).toBe(name);
       await page.engine.persistence.flush('names');
     };
-    await store('name early\r');
+    await store('early');
     let free = () => {};
     const acquired = new Promise<void>((resolve) => {
       free = resolve;
     });
     const second = new Page(page.store, { wasFree: Promise.resolve(false), acquired });
     await second.begin(lab);
+    await expect.poll(() => second.view.saving.reason, { timeout: 10_000 }).toBe('other-tab');
     await second.type(typed);
-    await store('name late\r');
+    await store('late');
     await page.engine.close();
     free();
     await expect.poll(() => second.view.saving.state, { timeout: 10_000 }).toBe('saved');
