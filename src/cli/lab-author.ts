@@ -98,6 +98,10 @@ export async function packLab(args: readonly string[]): Promise<number> {
       if (address.length > SAFE_LINK_LENGTH)
         process.stderr.write(`The link has ${address.length} characters and may be cut on its way: a zip is safer.\n`);
     }
+
+    // Only on a terminal, because scripts may take all of the output for the link.
+    if (process.stderr.isTTY && !readLab(null, files).isStudentEdition)
+      process.stderr.write('It contains the solutions. For students, add --student-edition.\n');
     return 0;
   } catch (error) {
     complain(error, language);
