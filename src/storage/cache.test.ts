@@ -1,0 +1,158 @@
+// The expectations come from "When a write is safe" in docs/reference/simulated/storage.md.
+
+import { expect, test } from 'vitest';
+import { Kernel } from '../kernel/kernel';
+import { readFileIfThere } from '../machine/files';
+import { runFor } from '../machine/testing';
+import type { Volume } from '../world/filesystem';
+import type { World } from '../world/world';
+import { flusher, handlers, reread, setVolumeSuspended, syncAll } from './cache';
+import type { Site } from './drivers';
+import { type Place, readContent } from './io';
+import { WHOLE, writeMedium } from './medium';
+import { unmountTree } from './mount';
+import { bytesAt } from './raw';
+import { addDisk, bareNodes, breakDisk, formatDisk, mountDisk, putFile } from './testing';
+
+type Node = 'node1' | 'node2';
+
+/** Two nodes that have mounted the same disk. */
+function sharedMount(type = 'xfs', options: string[] = [], flags: Partial<Volume> = {}) {
+  const { world, node1, node2 } = bareNodes();
+  const disks = [addDisk(node1, 'vdb'), addDisk(node2, 'vdb')];
+  formatDisk(disks[0]!, type);
+  for (const disk of disks) {
+    mountDisk(disk, { options });
+    Object.assign(disk.machine.volumes!.vdb!, flags);
+  }
+
+  const kernel = new Kernel({ ...world, queue: [] }, handlers, [flusher]);
+  const diskIn = (state: World, node: Node): Place => {
+    const machine = state.machines[node]!;
+    return { world: state, machine, device: machine.devices!.vdb! };
+  };
+  const on = <Result>(node: Node, act: (disk: Place) => Result) => kernel.transact((draft) => act(diskIn(draft, node)));
+  const stored = () => readContent(diskIn(kernel.world, 'node2'), 'filesystem')!;
+  return {
+    kernel,
+    on,
+    stored,
+    write: (node: Node, name: string) => on(node, (disk) => void putFile(disk, `/mnt/${name}`, name)),
+    read: (node: Node, name: string) => readFileIfThere(kernel.world.machines[node]!, `/mnt/${name}`),
+    sync: (node: Node) => on(node, (disk) => syncAll(disk.world, disk.machine)),
+    failure: (node: Node) => kernel.world.machines[node]!.volumes!.vdb!.failure,
+    storedNames: () => Object.keys(stored().tree.root.entries).filter((name) => name !== 'lost+found'),
+  };
+}
+
+const siteOf = (disk: Place): Site => ({ ...disk, device: 'vdb' });
+
+test('changes reach the disk 30 s after the first of them', () => {
+  const { kernel, write, storedNames } = sharedMount();
+  write('node1', 'a');
+  runFor(kernel, 29_999);
+  write('node1', 'b');
+  expect(storedNames()).toEqual([]);
+  runFor(kernel, 1);
+  expect(storedNames()).toEqual(['a', 'b']);
+});
+
+test.each([
+  ['sync', 'noatime', ['a']],
+  ['async', 'sync', ['a']],
+  ['sync', 'async', []],
+])('mounted with %s and remounted with %s, the disk has %j at once', (first, second, names) => {
+  const { on, write, storedNames } = sharedMount('xfs', [first]);
+  on('node1', (disk) => mountDisk(disk, { options: ['remount', second] }));
+  write('node1', 'a');
+  expect(storedNames()).toEqual(names);
+});
+
+test.each<[string, (disk: Place) => unknown]>([
+  ['umount', ({ world, machine }) => unmountTree(world, machine, '/mnt')],
+  ['umount -l', ({ world, machine }) => unmountTree(world, machine, '/mnt', { lazy: true })],
+  ['a read-only remount', (disk) => mountDisk(disk, { options: ['remount', 'ro'] })],
+  ['a write to a disk image', ({ machine }) => writeMedium(machine, '/mnt/a', WHOLE, bytesAt(0, 'x'))],
+])('%s flushes the cache', (_, act) => {
+  const { on, write, storedNames } = sharedMount();
+  write('node1', 'a');
+  on('node1', act);
+  expect(storedNames()).toEqual(['a']);
+});
+
+test('a disk that hangs holds sync up, and gets the changes when it is back', () => {
+  const { kernel, on, write, sync, storedNames } = sharedMount();
+  const { backing } = kernel.world.machines.node1!.devices!.vdb!;
+  write('node1', 'a');
+  on('node1', (disk) => breakDisk(disk, 'blocked'));
+  runFor(kernel, 31_000);
+  expect([sync('node1'), storedNames()]).toEqual([false, []]);
+
+  on('node1', ({ device }) => Object.assign(device, { backing }));
+  runFor(kernel, 1000);
+  expect(storedNames()).toEqual(['a']);
+});
+
+test.each([
+  ['xfs', 'EIO'],
+  ['ext4', 'EROFS'],
+  ['vfat', 'EROFS'],
+])('after a refused write, %s gives %s', (type, error) => {
+  const { on, write, sync, failure, storedNames } = sharedMount(type);
+  write('node1', 'a');
+  on('node1', (disk) => breakDisk(disk, 'EIO'));
+  expect([sync('node1'), failure('node1'), storedNames()]).toEqual([true, error, []]);
+  expect(on('node1', (disk) => mountDisk(disk, { options: ['remount', 'rw'] }))).toContain('write-protected');
+});
+
+test("a second writer orphans the first one's files, and the first fails at its next write", () => {
+  const { write, stored, failure } = sharedMount('xfs', ['sync']);
+  write('node1', 'dir/a');
+  write('node1', 'b');
+  expect(stored().damage).toBeUndefined();
+  write('node2', 'dir/c');
+  expect(stored().damage?.orphans).toMatchObject([{ content: 'dir/a' }, { content: 'b' }]);
+  write('node1', 'd');
+  expect(failure('node1')).toBe('EIO');
+});
+
+test('a write damages a file system that another node has made meanwhile', () => {
+  const { on, write, stored, failure } = sharedMount('xfs', ['sync']);
+  on('node2', (disk) => formatDisk(disk, 'xfs', { signature: { type: 'xfs', uuid: 'new' } }));
+  write('node1', 'a');
+  expect([failure('node1'), stored().damage]).toEqual(['EIO', { orphans: [] }]);
+});
+
+test.each([
+  [false, ['a', undefined]],
+  [true, [undefined, 'b']],
+])('dropping the caches, with unwritten changes: %s', (isDirty, seen) => {
+  const { on, write, read, sync } = sharedMount();
+  write('node1', 'a');
+  sync('node1');
+  if (isDirty) write('node2', 'b');
+  expect(read('node2', 'a')).toBeUndefined();
+  on('node2', (disk) => reread(siteOf(disk)));
+  expect([read('node2', 'a'), read('node2', 'b')]).toEqual(seen);
+});
+
+test.each<[string, (disk: Place, isAway: boolean) => unknown]>([
+  ['paused', ({ machine }, isAway) => Object.assign(machine, { power: isAway ? 'paused' : 'running' })],
+  ['waiting for locks', (disk, isAway) => setVolumeSuspended(siteOf(disk), isAway)],
+])('a node that was %s catches up with a cluster file system', (_, setAway) => {
+  const { on, write, read, stored } = sharedMount('xfs', [], { coherent: true });
+  on('node2', (disk) => setAway(disk, true));
+  write('node1', 'a');
+  expect(read('node2', 'a')).toBeUndefined();
+
+  on('node2', (disk) => setAway(disk, false));
+  write('node2', 'b');
+  expect([read('node2', 'a'), read('node1', 'b'), stored().damage]).toEqual(['a', 'b', undefined]);
+});
+
+test('nothing is written while the locks are suspended', () => {
+  const { on, write, sync, storedNames } = sharedMount();
+  write('node1', 'a');
+  on('node1', (disk) => setVolumeSuspended(siteOf(disk), true));
+  expect([sync('node1'), storedNames()]).toEqual([false, []]);
+});
