@@ -113,3 +113,53 @@ test('a pending result leaves the points open, unless another has full marks', (
   expect(csvWith(2)).toMatch(/"Ann",,,,,,,"Pending",.*Another result has earned 2 \/ 5/);
   expect(csvWith(5)).toContain('"Ann",,,1,5,5,5,"Complete"');
 });
+
+function scored(lab: string, points: number, passed: boolean, of = 5): Submission {
+  const base = result('Kim', 'x', lab, points);
+  return { ...base, verified: { ...base.verified!, score: { points, of, passed } } };
+}
+
+const ungraded = (lab: string, state = {}): Submission => ({
+  ...result('Kim', 'x', lab, 0, '2'),
+  verified: undefined,
+  ...state,
+});
+const PENDING = { pending: { seconds: 60, retries: 0 } };
+const REFUSED = { refused: { reason: 'unverified', about: '0.1.0' } };
+
+test.each<[string, Submission[], completed: number | null, points: number | null]>([
+  ['one of two labs passed', [scored('a', 5, true), scored('b', 4, false)], 1, 9],
+  ['fractions', [scored('a', 0.1, false), scored('b', 0.24, false)], 0, 0.34],
+  ['a pass, and a failure with more points', [scored('a', 3, true), scored('a', 4, false)], 1, 3],
+  ['different maximums', [scored('a', 4, false, 10), scored('a', 3, false)], 0, 3],
+  ['a refusal beside a grade', [scored('a', 1, false), ungraded('a', REFUSED)], 0, 1],
+  ['a refused lab', [scored('a', 5, true), ungraded('b', REFUSED)], 1, 5],
+  ['a lab that awaits its replay', [scored('a', 5, true), ungraded('b')], null, null],
+  ['a refusal, and a result that awaits its replay', [ungraded('a', REFUSED), ungraded('a')], null, null],
+  ['a pending result that may add points', [scored('a', 4, true), ungraded('a', PENDING)], null, null],
+  ['a pending result that may add the pass', [scored('a', 5, false), ungraded('a', PENDING)], null, null],
+  ['a pending result outside the course', [scored('a', 5, true), ungraded('other', PENDING)], 1, 5],
+])('the totals with %s, in either order', (_, results, completed, points) => {
+  expect(book(results).rows).toMatchObject([{ completed, points }]);
+  expect(book(results.toReversed()).rows).toMatchObject([{ completed, points }]);
+});
+
+test('without a course every lab counts, and an unknown one holds no total back', () => {
+  const results = [scored('a', 5, true), scored('other', 2, false), ungraded('unknown')];
+  expect(gradebookOf(results, new Map(), null, []).rows).toMatchObject([{ completed: 1, points: 7 }]);
+});
+
+test.each([
+  ['Kim', [0, 0, 5]],
+  ['Kim 000', [5, 0]],
+  ['001', [0, 5]],
+  ['Kim 002', [0, 0, 5]],
+])('with two Kims on the roster, a result of %j gives the points %j', (name, expected) => {
+  expect(book([result(name, 'x', 'a', 5)], roster('Kim', 'Kim')).rows.map(({ points }) => points)).toEqual(expected);
+});
+
+test('a run that is continued in another browser stays with its student', () => {
+  const continued = result('Kim', 'x', 'a', 5);
+  const elsewhere = { ...continued, label: { ...continued.label!, sender: 'y' } };
+  expect(lines([result('Kim', 'x', 'a', 2), result('Kim', 'x', 'a', 1, '2'), elsewhere])).toEqual(['Kim 5']);
+});

@@ -124,3 +124,29 @@ test('the mode is the last column of a lab that has two, and unknown for a resul
   expect(lastCells(csvOf(goals, roster, 'en', [], true))).toEqual(['"Mode"', '"challenge"', '"unknown"']);
   expect(csvOf(goals, roster, 'en')).not.toContain('Mode');
 });
+
+test.each([
+  ['one name and one run', 'A', 'x', undefined, true],
+  ['one name and one browser', 'A', 'y', 'browser', true],
+  ['only a name', 'A', 'y', undefined, false],
+  ['a run and a browser, but no name', 'B', 'x', 'browser', false],
+])('whether the later of two results replaces the earlier if they share %s', (_, name, runId, sender, superseded) => {
+  const results = [submission(name, 0, runId, '2'), submission('A', 2, 'x', '1')];
+  const roster = rosterOf(results.map((each) => ({ ...each, label: { ...each.label!, sender } })));
+  expect(roster).toMatchObject([
+    { number: 1, superseded },
+    { number: 0, superseded: false },
+  ]);
+});
+
+test.each([
+  ['waiting', {}],
+  ['pending', { pending: { seconds: 60, retries: 1 } }],
+  ['refused', { refused: { reason: 'backup' } }],
+])('a later result that is %s replaces nothing', (standing, state) => {
+  const later = { ...submission('A', 2, 'x', '2'), verified: undefined, ...state } as Submission;
+  expect(rosterOf([submission('A', 2, 'x', '1'), later])).toMatchObject([
+    { standing: 'passed', superseded: false },
+    { standing, superseded: false },
+  ]);
+});

@@ -1,5 +1,4 @@
 import { beforeAll, expect, test } from 'vitest';
-import { Sandbox } from '../../simulation/scripts/sandbox';
 import type { World } from '../../world/world';
 import { readLab } from '../format/read-lab';
 import { startWorld } from '../worlds/worlds';
@@ -7,6 +6,7 @@ import { recordTrial, runExam } from './exam';
 import { failureReport } from './failure-report';
 import { grade } from './goals';
 import { hintFor } from './hints';
+import { typed } from './testing';
 
 const labWith = (check: string, exam = '[]', format = 5) =>
   readLab('tiny', {
@@ -14,13 +14,6 @@ const labWith = (check: string, exam = '[]', format = 5) =>
     'en.md': 'a',
     'solution.sh': 'node1# true\n',
   });
-
-async function typed(world: World, command: string): Promise<World> {
-  const sandbox = new Sandbox(world);
-  const { status, stderr } = await sandbox.type({ machine: 'node1', command });
-  expect(status, stderr).toBe(0);
-  return sandbox.world;
-}
 
 const reasonOf = async (check: string, world: World, format?: number) =>
   (await grade(labWith(check, '[]', format), world))[0]?.reason.en;

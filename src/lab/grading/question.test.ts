@@ -12,6 +12,12 @@ test.each([
   ['0', '0.0', ''],
   ['machines.node1.running', '예', 'no'],
   ["['a', 'b']", 'B, a', 'a b c'],
+  ["['a', 'b']", 'a b', 'a'],
+  ['true', 'YES', 'yes or no'],
+  ['false', '아니요', 'not sure'],
+  ['3', '3', '3 or 4'],
+  ['3', '3.0', '3.4'],
+  ["'no quorum'", 'No   quorum', 'quorum'],
   ['machines.node1.cluster.online', 'none', 'node1'],
 ])('%s is answered by %j, and not by %j', (source, right, wrong) => {
   const passes = (text: string) =>

@@ -6,11 +6,10 @@ import { readLab } from '../format/read-lab';
 import { startWorld } from '../worlds/worlds';
 import { recordTrial, runExam } from './exam';
 import { settle } from './settle';
+import { later } from './testing';
 
 const IS_WRITTEN = `"file('node1', '/a') == 'a'"`;
 const WRITE = 'printf a > /a';
-const later = (seconds: number, command: string) =>
-  `systemd-run --on-active=${seconds} --timer-property=AccuracySec=1s sh -c '${command}'`;
 
 const labWith = (settling: boolean) =>
   readLab('tiny', {

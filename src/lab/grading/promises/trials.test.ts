@@ -1,0 +1,57 @@
+// The expectations come from "The trials" in docs/reference/promises.md.
+import { expect, test } from 'vitest';
+import { startWorld } from '../../worlds/worlds';
+import { promiseOf, typed } from '../testing';
+import { judgePromise } from '.';
+
+const pair = await startWorld('after-practice-pair', 1);
+
+test('a fault hits each node, and the holder again after a repair, a restart and a move', async () => {
+  const { isWorse, tried } = await judgePromise(promiseOf({ served: 'web', under: ['standby'] }), pair, false);
+  expect(isWorse).toBe(false);
+  expect(tried?.map(({ en }) => en)).toEqual(
+    expect.arrayContaining([
+      'node1 goes into standby',
+      'node2 goes into standby',
+      'node1 goes into standby → the fault is repaired → node2 goes into standby',
+      expect.stringMatching(/^all machines restart → node. goes into standby$/),
+      expect.stringMatching(/^all machines restart → web is moved to (node.) → \1 goes into standby$/),
+    ]),
+  );
+});
+
+test.each([
+  [{ served: 'web', oneHolder: 'absent' }, 'no enabled service absent'],
+  [{ keepsWrites: 'web' }, 'no client can write'],
+  [{ served: 'web', under: ['storage-path'] }, 'nothing to try this on'],
+  [{ served: 'web', under: ['restart'], underBoth: ['reset', 'storage-path'] }, 'nothing to try this on'],
+  [{ served: 'web', under: ['restart'] }, "doesn't start the cluster at boot"],
+])('%j is broken: %s', async (fields, seen) => {
+  expect(await judgePromise(promiseOf(fields), pair, false)).toMatchObject({
+    isWorse: true,
+    detail: { en: expect.stringContaining(seen) },
+  });
+});
+
+test.each([
+  ['node1', { oneHolder: 'web' }, /no answer.*No fault was injected/],
+  ['node2', { served: 'web', under: ['kill'] }, /the fault is repaired → web is moved to node2/],
+])('a port that is closed on %s breaks %j', async (machine, fields, seen) => {
+  const world = await typed(pair, 'firewall-cmd --remove-service=http', machine);
+  expect(await judgePromise(promiseOf(fields), world, false)).toMatchObject({
+    isWorse: true,
+    detail: { en: expect.stringMatching(seen) },
+  });
+});
+
+test.each([
+  [{ succeeds: 'node1# test -e /run/mark', under: ['restart'] }, /^all machines restart$/],
+  [{ keepsGoals: 'all', under: ['reboot'] }, /^node1 .* → the fault is repaired$/],
+])('a file in /run does not keep %j', async (fields, steps) => {
+  const world = await typed(await startWorld('bare', 1), 'touch /run/mark');
+  const promise = promiseOf(fields, [{ succeeds: 'node1# test -e /run/mark' }]);
+  expect(await judgePromise(promise, world, false)).toMatchObject({
+    isWorse: true,
+    scenario: { en: expect.stringMatching(steps) },
+  });
+});

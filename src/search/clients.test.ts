@@ -1,0 +1,15 @@
+import { expect, test } from 'vitest';
+import { type Clients, missedServices } from './clients';
+
+const working = (id: string) => ({ service: { id }, isUp: true, missing: null });
+
+test.each([
+  ['works', {}, []],
+  ['runs without answering', { isUp: false }, ['db']],
+  ['answers without one of its members', { missing: 'backup' }, ['db']],
+  ['is disabled', { service: { id: 'db', isDisabled: true } }, ['db']],
+])('what clients miss if one of their services %s', (_, change, missed) => {
+  const services = [working('web'), { ...working('db'), ...change }, { ...working('unused'), isUp: false }];
+  const clients = { expected: [{ id: 'web' }, { id: 'db' }], observation: { services } } as unknown as Clients;
+  expect(missedServices(clients)).toEqual(missed);
+});
