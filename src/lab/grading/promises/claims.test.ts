@@ -249,10 +249,10 @@ describe('keepsGoals', () => {
   });
 
   test.each([
-    [55, false],
-    [65, true],
-  ])('within 60 s is broken by a goal that returns after %i s: %s', async (seconds, isBroken) => {
-    const promise = promiseOf({ keepsGoals: 'all', within: 60 }, [{ succeeds: 'node1# test -e /mark' }]);
+    [35, false],
+    [45, true],
+  ])('within 40 s is broken by a goal that returns after %i s: %s', async (seconds, isBroken) => {
+    const promise = promiseOf({ keepsGoals: 'all', within: 40 }, [{ succeeds: 'node1# test -e /mark' }]);
     const world = await typed(await startWorld('bare', 1), later(seconds, 'touch /mark'));
     expect((await lostGoal(promise, world)) !== null).toBe(isBroken);
   });

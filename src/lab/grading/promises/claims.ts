@@ -183,9 +183,10 @@ async function lastingFailure(
   failureIn: (world: World) => Promise<Failure | null>,
 ): Promise<Failure | null> {
   const sandbox = new Sandbox(withLogs(world));
+  const deadline = world.now + Math.round(seconds * 1000);
   for (;;) {
     const failure = await failureIn(sandbox.world);
-    if (!failure || sandbox.world.now >= world.now + seconds * 1000) return failure;
-    await sandbox.wait(RETRY_MS);
+    if (!failure || sandbox.world.now >= deadline) return failure;
+    await sandbox.wait(Math.min(RETRY_MS, deadline - sandbox.world.now));
   }
 }
