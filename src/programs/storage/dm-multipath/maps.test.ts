@@ -99,3 +99,8 @@ test('a known disk gets its map and name back, unless one of its paths is in use
   place('sdd').device.holder = 'swap';
   expect(assemble(world, machine)).toEqual(['mpathb']);
 });
+
+test('1 and 0 stand for yes and no, as multipath -t of Debian 12 shows', () => {
+  const { maps } = assembled(section('defaults', 'user_friendly_names 1', 'find_multipaths 0'), 1);
+  expect(maps.map(({ mapping }) => mapping)).toEqual(['mpatha', 'mpathb']);
+});

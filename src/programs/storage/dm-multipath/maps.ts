@@ -59,7 +59,7 @@ export function remember(world: World, machine: Machine, path: string, line: str
 function wantedName(world: World, machine: Machine, config: Config, disk: BlockDevice): string {
   const wwid = wwidOf(disk);
   const alias = config.value(disk, 'alias');
-  if (alias || config.value(disk, 'user_friendly_names') !== 'yes') return alias ?? wwid;
+  if (alias || !/^(yes|1)$/.test(config.value(disk, 'user_friendly_names') ?? '')) return alias ?? wwid;
   const bindings = [...(readFileIfThere(machine, BINDINGS) ?? '').matchAll(/^(\w+) (\w+)/gm)];
   const bound = bindings.find((binding) => binding[2] === wwid)?.[1];
   if (bound) return bound;
@@ -178,7 +178,7 @@ export function assemble(
       old ||
       forced ||
       isKnown(machine, wwid) ||
-      /^(no|off|greedy)$/.test(find) ||
+      /^(no|off|0|greedy)$/.test(find) ||
       (find !== 'strict' && others.length > 0);
     return (isWanted && load(world, machine, config, [first, ...others], old)) || [];
   });
