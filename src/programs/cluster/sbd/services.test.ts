@@ -132,6 +132,8 @@ test.each([
   [1, 1, {}, '', 'running'],
   [1, 1, {}, DISKS_ONLY, 'reset'],
   [1, 1, { quorate: false }, '', 'reset'],
+  [2, 1, {}, DISKS_ONLY, 'running'],
+  [2, 2, {}, DISKS_ONLY, 'reset'],
   [3, 1, { quorate: false }, '', 'running'],
   [3, 2, { quorate: false }, '', 'reset'],
   [1, 1, { twoNode: true }, '', 'reset'],

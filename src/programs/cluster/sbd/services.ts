@@ -211,7 +211,9 @@ function loop(world: World, name: string): void {
   const doubt = health === 'unhealthy' && watched.sbd.troubled.cluster === undefined ? doubtOf(world, watched) : null;
   if (doubt !== null) say(world, machine, 4, `servant_cluster: ${doubt}`);
   const cluster = hear(world, watched, 'cluster', health);
-  const fed = readable.length * 2 > disks.length || (pacemaker && cluster);
+  // One of two disks is enough, because a fencing message must reach both.
+  const hasEnoughDisks = disks.length > 0 && readable.length * 2 >= disks.length;
+  const fed = hasEnoughDisks || (pacemaker && cluster);
   if (fed) delete watched.sbd.starvingSince;
   else watched.sbd.starvingSince ??= world.now - LOOP_MS;
   const starved = world.now - (watched.sbd.starvingSince ?? world.now);
