@@ -21,6 +21,7 @@ test.each([
   ['connected, lost', true, true],
   ['connected, lost, lost', false, false],
   ['outdated, outdated', true, true],
+  ['connected, lost, outdated, outdated', false, false],
   ['lost, outdated', false, false],
   ['outdated, lost client', true, true],
   ['lost, connected client', true, false],

@@ -34,16 +34,21 @@ export function setPeerOutdated(resource: DrbdResource, connection: DrbdConnecti
 }
 
 /**
- * Whether a DRBD resource has quorum. Nodes with a disk vote, unless they left cleanly. Diskless nodes break ties, but
- * only to keep existing quorum, so that a stale replica cannot gain it with their help.
+ * Whether a DRBD resource has quorum. Nodes with a disk vote, but absent ones don't count if all are outdated.
+ * Diskless nodes break ties, but only to keep existing quorum, so that a stale replica cannot gain it with their help.
  */
 export function hasQuorum(resource: DrbdResource): boolean {
   const { quorum = 'off' } = resource.options;
   if (quorum === 'off') return true;
+
+  // A lost node may have formed a partition with the outdated ones.
+  const isAnyLost = connectionsOf(resource).some(
+    (connection) => !connection.peer && !connection.isPeerClient && !isPeerOutdated(resource, connection),
+  );
   const hosts = [
     { isClient: !!resource.isClient, isPresent: true },
     ...connectionsOf(resource)
-      .filter((connection) => connection.peer || connection.isPeerClient || !isPeerOutdated(resource, connection))
+      .filter((connection) => connection.peer || connection.isPeerClient || isAnyLost)
       .map(({ peer, isPeerClient }) => ({ isClient: !!isPeerClient, isPresent: !!peer })),
   ];
   const count = (areClients: boolean) => {
