@@ -1,17 +1,9 @@
 /** States that daemons must leave by themselves. They are watched throughout a walk, since any repair might hide them. */
 import { isAlive } from '../../../src/corosync/nodes';
 import { repairsOf } from '../../../src/faults/standing';
-import { propertyDefaults } from '../../../src/pacemaker/cib/build-defaults';
-import { nodeStateOf } from '../../../src/pacemaker/cib/status';
-import { hasPacemaker } from '../../../src/pacemaker/peers';
-import { releaseOf } from '../../../src/pacemaker/release/profile';
-import { runScheduler } from '../../../src/pacemaker/scheduler';
-import type { GraphAction } from '../../../src/pacemaker/scheduler/graph/transition';
 import type { Machine } from '../../../src/world/machine';
 import type { World } from '../../../src/world/world';
-import type { Element } from '../../../src/world/xml';
-import { withoutComments } from '../../../src/xml/parse';
-import { elementsNamed } from './inventory';
+import { overdueActions } from './idle-dc';
 import { Violation } from './violation';
 
 interface Rule {
@@ -27,56 +19,12 @@ interface Rule {
 const running = (world: World) => Object.values(world.machines).filter(({ power }) => power === 'running');
 const isCalm = (world: World) => repairsOf(world).length === 0;
 
-/** A failed monitor's record outlasts its cancellation, so every transition cancels it again (see the recording failed-monitor-in-maintenance). */
-function isRepeatedCancellation(cib: Element, { operation, operationKey, node }: GraphAction): boolean {
-  const state = nodeStateOf(cib, node ?? '');
-  if (operation !== 'cancel' || !state) return false;
-  const records = elementsNamed(state, 'lrm_rsc_op').filter(
-    ({ attributes }) => attributes.operation_key === operationKey,
-  );
-  return records.length > 0 && records.every(({ attributes }) => attributes.id?.endsWith('_last_failure_0'));
-}
-
-/** The actions that a new transition would begin with. */
-function firstActions(dc: Machine, world: World): string[] {
-  if (!hasPacemaker(dc) || !dc.pacemaker.cib) return [];
-  const cib = withoutComments(dc.pacemaker.cib);
-  const { transition } = runScheduler(cib, world.epoch + world.now, {
-    isDaemon: true,
-    release: releaseOf(world),
-    defaults: propertyDefaults(world, dc),
-  });
-
-  const done = new Set<number>();
-  for (;;) {
-    const ready = transition.synapses
-      .filter(({ inputs }) => inputs.every(({ id }) => done.has(id)))
-      .flatMap(({ actions }) => actions.filter(({ id }) => !done.has(id)));
-    const noOps = ready.filter((action) => action.kind === 'pseudo_event' || isRepeatedCancellation(cib, action));
-    if (noOps.length === 0) return ready.map(({ operationKey, node }) => `${operationKey} on ${node}`);
-    for (const { id } of noOps) done.add(id);
-  }
-}
-
-/** A real DC also stays idle after it has given up fencing, or has fenced a node in maintenance (see the recording fenced-in-maintenance). */
-function waitsForRecheck({ pacemaker }: Machine): boolean {
-  if (!pacemaker?.cib) return false;
-  const { fencingFailures, joined } = pacemaker.controller;
-  const absent = elementsNamed(pacemaker.cib, 'node').filter(
-    ({ attributes }) => !joined.includes(attributes.uname ?? ''),
-  );
-  return (
-    Object.values(fencingFailures).some((count) => count > 0) ||
-    absent.flatMap((node) => elementsNamed(node, 'nvpair')).some(({ attributes }) => attributes.name === 'maintenance')
-  );
-}
-
 const RULES: readonly Rule[] = [
   {
     name: 'an idle DC has nothing to do',
     patience: 10,
     suspect: ({ pacemaker }) => pacemaker?.controller.state === 'S_IDLE' && pacemaker.cib,
-    problem: (dc, world) => (waitsForRecheck(dc) ? undefined : firstActions(dc, world).join(', ')),
+    problem: (dc, world) => overdueActions(dc, world).join(', '),
   },
   {
     name: 'elections, joins and calculations end',
