@@ -21,23 +21,25 @@ interface Step {
 const ENDLESS_PLANS = 25;
 
 const wait = ({ runtime, world }: Simulation, seconds: number) => runtime.run(world.now + seconds * 1000);
+const isRunning = ({ world }: Simulation, node: string) => world.machines[node]?.power === 'running';
 
 async function run(simulation: Simulation, node: string, command: string, limit = 60_000) {
-  const isRunning = simulation.world.machines[node]?.power === 'running';
-  return isRunning ? simulation.command(node, command, { limit }) : { stdout: null, status: 255 };
+  return isRunning(simulation, node) ? simulation.command(node, command, { limit }) : { stdout: null, status: 255 };
 }
 
-async function countPlans(simulation: Simulation): Promise<number> {
+async function countPlans(simulation: Simulation, nodes: readonly string[]): Promise<number> {
   let count = 0;
-  for (const node of NODES)
+  for (const node of nodes)
     count += Number((await run(simulation, node, 'ls /var/lib/pacemaker/pengine | wc -l')).stdout);
   return count;
 }
 
 async function settledFacts(simulation: Simulation): Promise<Facts> {
-  const before = await countPlans(simulation);
+  // The old plans of a node that boots meanwhile must not count as new ones.
+  const running = NODES.filter((node) => isRunning(simulation, node));
+  const before = await countPlans(simulation, running);
   await wait(simulation, 3);
-  if ((await countPlans(simulation)) - before < ENDLESS_PLANS) await wait(simulation, 67);
+  if ((await countPlans(simulation, running)) - before < ENDLESS_PLANS) await wait(simulation, 67);
 
   const views: Record<string, Facts> = {};
   for (const node of NODES) views[node] = digest((await run(simulation, node, `${LOOK}; ${MARK}`)).stdout);
