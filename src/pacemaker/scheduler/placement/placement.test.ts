@@ -141,6 +141,15 @@ describe('a group', () => {
     ]);
   });
 
+  it("passes on the preferences of its last member's dependents even if it can run nowhere", () => {
+    const bans = [1, 2, 3].map((node) => on('g', node, '-INFINITY')).join('');
+    const { scores } = placed({
+      resources: `${dummy('c')}<group id="g">${AB}</group>${dummy('d')}`,
+      constraints: bans + together('g', 'c', 100) + together('d', 'b') + on('d', 2, 20),
+    });
+    expect(scores('c')).toEqual([0, 20, 0]);
+  });
+
   it('runs up to a disabled member', () => {
     const resources = `<group id="g">${dummy('a')}${dummy('b', { 'target-role': 'Stopped' })}${dummy('c')}</group>`;
     expect(placed({ resources }).nodes('g')).toEqual(['node1', null, null]);

@@ -16,6 +16,8 @@ export interface Preference {
   readonly link: Link;
   /** The preferences that this resource receives from its own colocations. They are dropped if this one is dropped. */
   readonly onward: readonly Preference[];
+  /** The exception in `onward`: the dependents of a group's last member count even if the group is dropped. */
+  readonly lasting?: readonly Preference[];
 }
 
 /**
@@ -48,16 +50,16 @@ export function partnerPreferences(
   if (path.has(partner)) return [];
   const weight = (factor * link.score) / INFINITY;
   path.add(partner);
-  const onward: Preference[] = [];
-  for (const owner of linkOwnersOf(partner, direction))
-    onward.push(
-      ...collectPreferences(board, owner, direction, path, board.rules.chainsWeights ? weight : Math.sign(weight)),
-    );
+  const [ofFirst = [], ofWhole = []] = linkOwnersOf(partner, direction).map((owner) =>
+    collectPreferences(board, owner, direction, path, board.rules.chainsWeights ? weight : Math.sign(weight)),
+  );
   path.delete(partner);
+  const onward = [...ofFirst, ...ofWhole];
+  const lasting = direction === 'dependents' && !board.rules.membersBindGroup ? ofWhole : [];
   // A group's location constraints are on its first member only, but they bind every member.
   const group = board.rules.membersBindGroup && !link.implied && partner.parent?.kind === 'group' && partner.parent;
   if (group && partner !== group.children[0]) onward.unshift({ of: group, weight, link, onward: [] });
-  return [{ of: (partner.kind === 'group' && partner.children[0]) || partner, weight, link, onward }];
+  return [{ of: (partner.kind === 'group' && partner.children[0]) || partner, weight, link, onward, lasting }];
 }
 
 /**
@@ -147,8 +149,9 @@ export function withPreferences(
       const amount = weighted(theirs, preference.weight);
       return keepsNodes && score === 0 && amount < 0 ? undefined : amount;
     });
-    if (mayDrop && !board.hasOpenNode(own)) return before;
-    return preference.onward.reduce((sheet, next) => grant(sheet, next, true, isSpared), own);
+    const grantNext = (sheet: ScoreSheet, next: Preference) => grant(sheet, next, true, isSpared);
+    if (mayDrop && !board.hasOpenNode(own)) return preference.lasting?.reduce(grantNext, before) ?? before;
+    return preference.onward.reduce(grantNext, own);
   };
   return preferences.reduce((before, preference) => {
     const spared: Amounts = (node, score) => (keepsNodes && score < 0 && before.scoreOn(node) >= 0 ? 1 : undefined);
