@@ -53,12 +53,25 @@ export function setAttribute(
   const isPrivate = (present ?? options).isPrivate === true;
   if (!shareAttribute(world, machineName, nodeName, name, value, isPrivate) || isPrivate) return;
   const delay = dampeningOf(manager, name);
-  if (!delay) writeAttribute(world, machineName, nodeName, name, value);
+  if (!delay) {
+    writeAttribute(world, machineName, nodeName, name, value);
+    restoreErased(world, manager, name);
+    return;
+  }
   // Every attribute manager runs its own dampening timer, so the write survives the loss of a node. Another change
   // restarts the timers.
-  else
-    for (const { name: machine } of members)
-      schedule(world, delay, 'attrd.write', { machine, name }, { machine, key: `attrd.write:${machine}:${name}` });
+  for (const { name: machine } of members)
+    schedule(world, delay, 'attrd.write', { machine, name }, { machine, key: `attrd.write:${machine}:${name}` });
+}
+
+/** An attribute is written for all nodes at once. That brings back values that were erased when a controller exited. */
+function restoreErased(world: World, manager: PacemakerMachine, name: string): void {
+  for (const { pacemaker } of partition(world, manager.name)) {
+    const attribute = attributeOf(manager, pacemaker.nodeName, name);
+    const cib = liveCib(manager);
+    if (attribute && cib && writtenValue(cib, pacemaker.nodeName, name) === null)
+      writeAttribute(world, manager.name, pacemaker.nodeName, name, attribute.value);
+  }
 }
 
 function anyValue(manager: PacemakerMachine, name: string): TransientAttribute | undefined {
