@@ -2,6 +2,7 @@ import { cancelEvent, type EventHandlers, schedule } from '../kernel/events';
 import { record } from '../kernel/history';
 import { randomWord } from '../kernel/random';
 import type { LinkFault } from '../world/fault';
+import type { Millis } from '../world/time';
 import type { World } from '../world/world';
 
 declare module '../kernel/events' {
@@ -36,6 +37,12 @@ export function isCut(world: World, network: string, from: string, to: string): 
   return isDropped(world, network, from, to) || isDropped(world, network, to, from);
 }
 
+/** Since when all packets in one direction have been lost. Undefined if some pass, as on a flapping link. */
+export function droppedSince(world: World, network: string, from: string, to: string): Millis | undefined {
+  const fault = verdictOf(world, network, from, to);
+  return fault?.verdict === 'drop' && !fault.flaps ? fault.since : undefined;
+}
+
 /** Returns the latency in ms that faults add to a round trip. */
 export function delayOf(world: World, network: string, from: string, to: string): number {
   if (world.faults.length === 0) return 0;
@@ -48,7 +55,7 @@ export function delayOf(world: World, network: string, from: string, to: string)
  * The parameters of a new link fault. An omitted network or machine matches any, and by default packets are dropped in
  * both directions.
  */
-export type LinkFaultRequest = Partial<Omit<LinkFault, 'id' | 'now'>>;
+export type LinkFaultRequest = Partial<Omit<LinkFault, 'id' | 'since' | 'now'>>;
 
 /** Injects a fault. Returns its id. */
 export function addFault(world: World, request: LinkFaultRequest): string {
@@ -60,6 +67,7 @@ export function addFault(world: World, request: LinkFaultRequest): string {
     verdict: request.verdict ?? 'drop',
     delayMs: request.delayMs ?? 0,
     bothWays: request.bothWays ?? true,
+    since: world.now,
     ...(request.lossPercent === undefined ? {} : { lossPercent: request.lossPercent }),
     ...(request.flaps === undefined ? {} : { flaps: request.flaps }),
   };

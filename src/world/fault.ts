@@ -1,3 +1,5 @@
+import type { Millis } from './time';
+
 /**
  * A network fault. Faults are matched in order, and the first whose verdict isn't `pass` applies. `from` and `to` are
  * machine names; null matches any machine.
@@ -12,6 +14,8 @@ export interface LinkFault {
   readonly delayMs: number;
   /** A fault works one way unless this is set. */
   readonly bothWays: boolean;
+  /** When the fault was injected. Absent in work from before 0.13.0. */
+  readonly since?: Millis;
   /** Random packet loss in percent. */
   readonly lossPercent?: number;
   /** For a flapping link: how long it is down and how long it is up. */

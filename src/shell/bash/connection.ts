@@ -1,3 +1,4 @@
+import { untilArpExpires } from '../../network/arp-expiry';
 import { type Connection, connect } from '../../network/reach';
 import { lookup } from '../../network/resolve';
 import { NullFile, type OpenFile } from '../openfile';
@@ -34,8 +35,10 @@ export async function connectionAt(process: Process, path: string): Promise<Open
   let now = state();
   if (protocol === 'udp') return new NullFile();
   if (now.kind === 'timeout') {
-    await process.until(() => (state().kind === 'timeout' ? undefined : true), GIVES_UP_MS);
+    const wait = Math.min(GIVES_UP_MS, untilArpExpires(process.world, process.machineName, address));
+    await process.until(() => (state().kind === 'timeout' ? undefined : true), wait);
     now = state();
+    if (now.kind === 'timeout' && wait < GIVES_UP_MS) now = { kind: 'no-route' };
   }
   if (now.kind === 'connected') return new NullFile();
   await process.stderr.write(`bash: connect: ${REASONS[now.kind]}\n`);

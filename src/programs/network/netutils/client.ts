@@ -1,4 +1,5 @@
 import { entryOf, setEntry } from '../../../kernel/records';
+import { untilArpExpires } from '../../../network/arp-expiry';
 import { holdsAddress } from '../../../network/interfaces';
 import { type Connection, connect, holdersOf, type Reach } from '../../../network/reach';
 import { type Lookup, lookup } from '../../../network/resolve';
@@ -54,13 +55,14 @@ export async function openConnection(
   let now = connect(process.world, machineName, address, port, protocol);
   noteNeighbour(process, address);
   if (now.kind === 'no-route' || now.kind === 'timeout') {
-    const wait = Math.min(patience, now.kind === 'no-route' ? ARP_GIVES_UP_MS : TCP_GIVES_UP_MS);
-    const failed = now;
+    const resolvedFor = now.kind === 'timeout' ? untilArpExpires(process.world, machineName, address) : 0;
+    const timeout = Math.min(patience, TCP_GIVES_UP_MS);
+    const wait = Math.min(timeout, resolvedFor + ARP_GIVES_UP_MS);
     const opened = await process.until((world) => {
       const again = connect(world, machineName, address, port, protocol);
       return again.kind === 'no-route' || again.kind === 'timeout' ? undefined : again;
     }, wait);
-    if (!opened) return wait < patience || failed.kind === 'timeout' ? failed : { kind: 'timeout' };
+    if (!opened) return { kind: wait < timeout ? 'no-route' : 'timeout' };
     now = opened;
   }
   await process.sleep(now.kind === 'connected' ? Math.max(1, Math.ceil(now.latencyMs)) : 1);
@@ -76,7 +78,7 @@ export function noteNeighbour(process: Process, address: string): void {
   const asked = hop.gateway ?? address;
   const network = entryOf(world.networks, hop.nic.network);
   const holder = network ? holdersOf(world, network, asked).find((found) => found.machine !== machine) : undefined;
-  const mac = holder?.nic.mac ?? null;
+  const mac = holder && untilArpExpires(world, machine.name, address) > 0 ? holder.nic.mac : null;
   const known = entryOf(machine.network.neighbours, asked);
   if (known?.mac === mac && world.now - known.at < 15_000) return;
   process.transact((draft, own) => {

@@ -3,6 +3,7 @@ import { entryOf } from '../../../kernel/records';
 import { notSimulated } from '../../../kernel/support';
 import type { Attempt } from '../../../kernel/trace';
 import { isIpv4, isIpv6 } from '../../../network/addresses';
+import { untilArpExpires } from '../../../network/arp-expiry';
 import { addressOfHost } from '../../../network/dial';
 import { findInterface, holdsAddress } from '../../../network/interfaces';
 import { OUTSIDE } from '../../../network/outside';
@@ -306,7 +307,8 @@ async function sendOne(process: Process, settings: Settings, tally: Tally, unans
     await process.stdout.write(`no answer yet for icmp_seq=${sequence - 1}\n`);
   }
   // Only what fails for want of an ARP answer is reported later.
-  if (way.kind === 'no-route') unanswered.push(sequence, process.world.now);
+  if (way.kind === 'no-route' || untilArpExpires(process.world, process.machineName, settings.address) === 0)
+    unanswered.push(sequence, process.world.now);
 }
 
 function gatewayOf(process: Process, address: string): string {

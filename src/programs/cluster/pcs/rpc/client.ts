@@ -2,6 +2,7 @@ import { entryOf } from '../../../../kernel/records';
 import { profileOf } from '../../../../machine/distribution/profile';
 import { noticeNotSimulated } from '../../../../machine/support-notice';
 import { isAddress } from '../../../../network/addresses';
+import { untilArpExpires } from '../../../../network/arp-expiry';
 import { CONNECT_ERRORS, connect, type Failure } from '../../../../network/reach';
 import { resolveHost } from '../../../../network/resolve';
 import type { Process } from '../../../../shell/process';
@@ -126,13 +127,13 @@ export async function connectPcsd(
     return { kind: 'connected', machine: way.machine };
   }
   const timeout = Number(pcs.options.value('--request-timeout') ?? DEFAULT_TIMEOUT_S) * 1000;
-  const spent = Math.min(timeoutOf(way, timeout), timeout);
+  const spent = Math.min(timeToFail(branch, way, ip), timeout);
   await branch.sleep(spent);
   return { kind: 'unreachable', reason: curlReason(branch.machine, way, address, port, spent, timeout) };
 }
 
-function timeoutOf(way: Failure, timeout: number): number {
-  if (way.kind === 'timeout') return timeout;
+function timeToFail({ world, machineName }: Process, way: Failure, ip: string): number {
+  if (way.kind === 'timeout') return untilArpExpires(world, machineName, ip) + NO_ROUTE_MS;
   return way.kind === 'no-route' ? NO_ROUTE_MS : 2;
 }
 
@@ -149,7 +150,9 @@ function curlReason(
   if (profileOf(machine).curl.timesConnectErrors) {
     return `Failed to connect to ${address} port ${port} after ${spent} ms: Couldn't connect to server`;
   }
-  return `Failed to connect to ${address} port ${port}: ${CONNECT_ERRORS[way.kind]}`;
+  // Lost packets end a request before its timeout only when ARP fails.
+  const kind = way.kind === 'timeout' ? 'no-route' : way.kind;
+  return `Failed to connect to ${address} port ${port}: ${CONNECT_ERRORS[kind]}`;
 }
 
 /** How the older commands word a failed request, the host in front. */
