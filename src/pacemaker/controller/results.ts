@@ -66,7 +66,7 @@ function onUnexpectedResult(
     'notice',
     `Transition ${transitionId} action ${action} (${operationKey} on ${node}): ${expected}`,
   );
-  countFailure(world, dc, report);
+  countFailure(world, dc, report, current !== null);
   if (!current) requestDecision(world, dc, OLD_EVENT_DECISION, why, by);
 }
 
@@ -97,16 +97,16 @@ function recordResultEvent(world: World, source: PacemakerMachine, report: Opera
 /**
  * Updates the fail count. A failed stop, or a failed start with start-failure-is-fatal, sets it to INFINITY. Other
  * starts, recurring operations, promotions, demotions and manually reported failures add one. With on-fail=ignore, only
- * the time of the failure is recorded.
+ * the time is recorded for an action of the running transition. A monitor that fails later counts all the same.
  */
-function countFailure(world: World, dc: PacemakerMachine, report: OperationReport): void {
+function countFailure(world: World, dc: PacemakerMachine, report: OperationReport, isInTransition: boolean): void {
   const { operation, intervalMs, node } = report;
   const byHand = report.transitionKey.split(':')[1] === NO_TRANSITION;
   const counts = byHand || intervalMs > 0 || ['start', 'stop', 'promote', 'demote'].includes(operation);
   if (!counts || report.status === STATUS.cancelled) return;
   const key = `${report.resource}#${operation}_${intervalMs}`;
   setAttribute(world, dc.name, node, `last-failure-${key}`, String(unixSeconds(world)));
-  if (report.ignored) return;
+  if (report.ignored && isInTransition) return;
   const present = entryOf(dc.pacemaker.attributes, node)?.[`fail-count-${key}`]?.value;
   const fatal = operation === 'stop' || (operation === 'start' && isStartFatal(dc));
   const count = fatal || present === 'INFINITY' ? 'INFINITY' : String((Number.parseInt(present ?? '0', 10) || 0) + 1);

@@ -261,14 +261,14 @@ export function enablement(verb: 'enable' | 'disable') {
     });
     const outcomes = answers.map(({ host, contact, value }): Outcome => {
       if (contact.kind !== 'connected') return { host, failure: oldComplaint(host, contact) };
-      return { host, failure: value ?? null };
+      return { host, failure: value ? `${host}: ${value}` : null };
     });
-    // Of a host that refuses the token, pcs shows the raw answer first and explains it at the end.
-    const refused = answers.filter(({ contact }) => contact.kind === 'unauthorized').map(({ host }) => host);
-    for (const { host, failure } of outcomes)
-      pcs.note(`${host}: ${refused.includes(host) ? '{"notauthorized":"true"}' : (failure ?? done)}`);
-    const summary = outcomes.flatMap((outcome) => (refused.includes(outcome.host) ? outcome : withHosts([outcome])));
-    if (outcomes.some((outcome) => outcome.failure !== null)) throw failedNodes(`unable to ${verb} all nodes`, summary);
+    // pcs shows each answer as it came, even a refusal of the token, and explains the failures at the end.
+    for (const { host, contact, value } of answers) {
+      if (contact.kind === 'connected') pcs.note(`${host}: ${value ?? done}`);
+      if (contact.kind === 'unauthorized') pcs.note(`${host}: {"notauthorized":"true"}`);
+    }
+    if (outcomes.some(({ failure }) => failure !== null)) throw failedNodes(`unable to ${verb} all nodes`, outcomes);
   };
 }
 

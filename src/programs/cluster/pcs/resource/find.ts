@@ -47,6 +47,12 @@ export function parentResource(cib: Element, resource: Element): Element | undef
   return parent && RESOURCE_TAGS.includes(parent.name) ? parent : undefined;
 }
 
+/** The clone or bundle that a resource is in, directly or through its group. */
+export function multiInstanceParent(cib: Element, resource: Element): Element | undefined {
+  const parent = parentResource(cib, resource);
+  return parent?.name === 'group' ? parentResource(cib, parent) : parent;
+}
+
 /** What the user calls a kind of element. */
 const TYPE_NAMES: Readonly<Record<string, string>> = {
   primitive: 'resource',

@@ -8,7 +8,7 @@ import { compareText } from '../reports';
 import { PcsUsageError } from '../router';
 import { crmMonFailure } from '../status/status';
 import { parseOptions } from '../text';
-import { findResource, idOf, innerResources } from './find';
+import { findResource, idOf, innerResources, multiInstanceParent } from './find';
 
 /** What a cleanup, refresh or listing of failures is restricted to. */
 interface Filter {
@@ -72,24 +72,22 @@ interface Failures {
   readonly count: string;
 }
 
-/** Fail counts that the nodes' transient attributes hold. */
+/** Fail counts that the nodes' transient attributes hold. An ignored failure that left only its time counts as 0. */
 function failuresIn(cib: Element): Failures[] {
-  const found: Failures[] = [];
+  const found = new Map<string, Failures>();
   for (const state of childNamed(cib, 'status')?.children ?? []) {
-    for (const pair of walk(state)) {
-      const match = /^fail-count-(.+?)(?::\d+)?#(.+)_(\d+)$/.exec(pair.attributes.name ?? '');
-      if (pair.name !== 'nvpair' || !match) continue;
-      const [, resource = '', operation = '', intervalMs = ''] = match;
-      found.push({
-        resource,
-        operation,
-        intervalMs,
-        node: state.attributes.uname ?? '',
-        count: pair.attributes.value ?? '0',
-      });
+    const node = state.attributes.uname ?? '';
+    for (const { name, attributes } of walk(state)) {
+      const match = /^(fail-count|last-failure)-((.+?)(?::\d+)?#(.+)_(\d+))$/.exec(attributes.name ?? '');
+      if (name !== 'nvpair' || !match) continue;
+
+      const [, prefix, subject, resource = '', operation = '', intervalMs = ''] = match;
+      const key = `${node} ${subject}`;
+      const count = (prefix === 'fail-count' ? attributes.value : found.get(key)?.count) ?? '0';
+      found.set(key, { resource, operation, intervalMs, node, count });
     }
   }
-  return found;
+  return [...found.values()];
 }
 
 function sum(counts: readonly string[]): string {
@@ -145,14 +143,20 @@ function printNode(pcs: Pcs, name: string, failures: readonly Failures[]): void 
   for (const line of lines.sort(compareText)) pcs.print(line);
 }
 
-/** `pcs resource restart`. */
+/** `pcs resource restart`, which restarts the clone or bundle when it is given a member. */
 export async function restart(pcs: Pcs, args: string[]): Promise<void> {
-  const [id, node, ...more] = args;
-  if (id === undefined) throw new PcsError('You must specify a resource to restart');
+  const [given, node, ...more] = args;
+  if (given === undefined) throw new PcsError('You must specify a resource to restart');
   const cib = await pcs.cib();
   if (more.length > 0) throw new PcsUsageError();
+
+  const named = findResource(cib, given);
+  const parent = named && multiInstanceParent(cib, named);
+  const resource = parent ?? named;
+  const id = parent ? idOf(parent) : given;
+  if (parent) pcs.warn(`using ${id}... (if a resource is a clone or bundle you must use the clone or bundle name)`);
+
   const argv = ['crm_resource', '--restart', '--resource', id];
-  const resource = findResource(cib, id);
   if (node !== undefined) {
     if (resource && resource.name !== 'clone' && resource.name !== 'master' && resource.name !== 'bundle') {
       throw new PcsError('can only restart on a specific node for a clone or bundle');

@@ -4,16 +4,10 @@ import { clusterNodes } from '../../../cib/nodes';
 import type { Pcs } from '../../../context';
 import { PcsError } from '../../../errors';
 import { error, type Report } from '../../../reports';
-import { idOf, isClone, isStonith, parentResource } from '../../../resource/find';
+import { idOf, isClone, isStonith, multiInstanceParent } from '../../../resource/find';
 import { checkPromoted, isPromotable, type MoveVerb } from '../../../resource/movable';
 import { whereRunning } from '../../../resource/running';
 import { NO_DEVICE } from './kind';
-
-/** The clone or bundle that a resource is in, directly or through its group. */
-export function multiInstanceParent(cib: Element, resource: Element): Element | undefined {
-  const parent = parentResource(cib, resource);
-  return parent?.name === 'group' ? parentResource(cib, parent) : parent;
-}
 
 export function checkMovable(pcs: Pcs, cib: Element, resource: Element, verb: MoveVerb): Report[] {
   if (isStonith(resource)) return [NO_DEVICE];

@@ -2,11 +2,10 @@ import type { Pcs } from '../../../context';
 import { runCrm } from '../../../crm';
 import { PcsError } from '../../../errors';
 import { error } from '../../../reports';
-import { findResource, idOf, isClone, isStonith, typeName } from '../../../resource/find';
+import { findResource, idOf, isClone, isStonith, multiInstanceParent, typeName } from '../../../resource/find';
 import { PcsUsageError } from '../../../router';
 import { ALLOWED, badValue, isTime } from '../../../validate';
 import { NO_DEVICE } from './kind';
-import { multiInstanceParent } from './movable';
 
 /** `pcs resource restart`, which restarts the clone or bundle when it is given a member. */
 export async function restart(pcs: Pcs, args: string[]): Promise<void> {
