@@ -9,6 +9,7 @@ import { useSettings } from '../state/settings';
 import { installCursorBlink, mayBlink } from './blink';
 import { copyText } from './clipboard';
 import { hasKeptKeys, keepKey, keepKeysForCommand, takeKeptKeys } from './kept-keys';
+import { mayTakeKeptKeys } from './key-recipient';
 import { renderEarly } from './render-early';
 import { ShellConnection } from './shell-connection';
 import { StickyControl } from './sticky-control';
@@ -108,7 +109,7 @@ export class MachineTerminal {
     this.#visible = visible;
     if (visible) {
       this.fit();
-      if (this.#focusWanted || (hasKeptKeys() && !useSession.getState().entering)) this.focus();
+      if (this.#focusWanted || (hasKeptKeys() && mayTakeKeptKeys(this.#machine, useSession.getState()))) this.focus();
       const isLoading = !useIsPastFirstScreen.getState() || performance.now() < WEBGL_AFTER_MS;
       void afterFirstScreen.then(() => setTimeout(() => void this.#startWebgl(), isLoading ? WEBGL_AFTER_MS : 0));
       const { unseen } = useSession.getState();
