@@ -19,6 +19,7 @@ const en = {
       `${file}: replace these commands, which don't exist on the machine: ${commands}.`,
     early:
       'The background and foreground scripts of all steps now run before the lab begins. Check that later steps still work.',
+    leftOut: (scripts: string) => `A lab runs nothing at its end, so these scripts were left out: ${scripts}.`,
     noAssets: (pattern: string) => `No file in assets/ matches ${pattern}.`,
     translate: 'ko.md and en.md have the same text. Translate one of them.',
   },
@@ -42,6 +43,7 @@ const ko: typeof en = {
     foreign: (file, commands) => `${file}: 머신에 없는 다음 명령을 바꾸십시오: ${commands}`,
     early:
       '모든 단계의 background, foreground 스크립트가 실습 시작 전에 실행됩니다. 뒤 단계가 그대로 동작하는지 확인하십시오.',
+    leftOut: (scripts) => `실습이 끝날 때는 스크립트를 실행하지 않으므로 다음 파일은 가져오지 않았습니다: ${scripts}`,
     noAssets: (pattern) => `assets/에 다음 패턴과 맞는 파일이 없습니다: ${pattern}`,
     translate: 'ko.md와 en.md의 내용이 같습니다. 한쪽을 번역하십시오.',
   },

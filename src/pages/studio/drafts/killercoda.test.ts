@@ -52,6 +52,15 @@ it('starts a scenario without verify that calls apt, and says what is left to do
   );
 });
 
+it('says that the scripts of the last page were left out', () => {
+  const files = fromKillercoda({
+    'index.json': JSON.stringify({ title: 'Tour', details: { finish: { background: 'clean-up.sh' } } }),
+    'clean-up.sh': 'rm a\n',
+  });
+  expect(files['before.sh']).toBeUndefined();
+  expect(tasksIn(files['lab.yaml'] ?? '')).toContainEqual(expect.stringMatching(/left out: clean-up\.sh/));
+});
+
 it.each([
   ['{"title": "a", "details": {"assets": {"h": [{"file": "*a*b*c*", "target": "/"}]}}}', /more than 3 wildcards/],
   ['{', /index\.json:1: .*JSON/],

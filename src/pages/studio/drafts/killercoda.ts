@@ -39,6 +39,9 @@ const scenario = z.object({
   ),
 });
 
+const scriptNamesOf = ({ background, courseData, foreground, code }: z.infer<typeof page>) =>
+  [background, courseData, foreground, code].flatMap((name) => name || []);
+
 const importError = (what: string) =>
   new LabError([
     problemIn('index.json', {
@@ -104,9 +107,8 @@ export function fromKillercoda(files: LabFiles, language: Language = 'en'): LabF
     // Latched, because Killercoda verifies a step only once and a later step may undo it.
     return { id: `step-${at + 1}`, text: asTranslated(name ?? `${at + 1}`), latched: true, checks };
   });
-  const preparations = [intro, ...steps].flatMap(({ background, courseData, foreground, code }) =>
-    [background, courseData, foreground, code].flatMap((name) => (name ? withInput('bash', read(name)) : [])),
-  );
+  const preparations = [intro, ...steps].flatMap(scriptNamesOf).map((name) => withInput('bash', read(name)));
+  const finalScripts = scriptNamesOf(finish).join(', ');
   const rules = Object.values(assets).flat();
   const handouts = rules.flatMap((each) => handoutsOf(each, files));
   if (handouts.length > LIMITS.entries) throw importError('details.assets');
@@ -128,7 +130,8 @@ export function fromKillercoda(files: LabFiles, language: Language = 'en'): LabF
     inPreparations && t.disabled(inPreparations),
     inSolution && t.foreign('solution.sh', inSolution),
     inGoals && t.foreign('lab.yaml', inGoals),
-    steps.slice(1).some((step) => step.background ?? step.courseData ?? step.foreground ?? step.code) && t.early,
+    steps.slice(1).some((step) => scriptNamesOf(step).length > 0) && t.early,
+    finalScripts && t.leftOut(finalScripts),
     ...rules.map((rule) => handoutsOf(rule, files).length === 0 && t.noAssets(rule.file)),
     t.translate,
   ].flatMap((task) => task || []);
