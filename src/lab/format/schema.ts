@@ -399,7 +399,10 @@ const weakness = z.enum(WEAKNESS_IDS);
 const tolerance = z.strictObject({
   weakness: field(weakness, { en: 'Its id.', ko: '약점의 id입니다.' }),
   resource: z.optional(resource),
-  on: optional(list(machine, 1), { en: 'Only on these machines.', ko: '이 머신에서만 허용합니다.' }),
+  on: optional(list(machine, 1), {
+    en: 'Only on these machines. A weakness that names no machine is tolerated all the same.',
+    ko: '이 머신에서만 허용합니다. 특정 머신을 가리키지 않는 약점은 이 값과 관계없이 허용합니다.',
+  }),
 });
 
 const symptom = z.strictObject({
