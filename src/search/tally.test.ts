@@ -46,7 +46,8 @@ test.each([
 test('nothing beyond the budget counts', () => {
   const tally = new Tally(1, PLAN);
   tally.add(COARSE, [trial(), ...harmfulAt(1000)]);
-  expect(tally).toMatchObject({ remaining: 0, leads: [] });
+  expect(tally.remaining).toBe(0);
+  expect(tally.leads).toEqual([]);
 });
 
 test('each kind of harm gets its leads: single faults, and then two of each pair, the widest window first', () => {

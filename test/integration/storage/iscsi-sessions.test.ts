@@ -49,3 +49,15 @@ test.each([
   await run('host', 'virsh reboot node1; sleep 90');
   expect(await state()).toBe(expected);
 });
+
+test.each([
+  ['automatic', 'manual', 'manual', undefined],
+  ['automatic', 'manual', 'automatic', 'LOGGED_IN'],
+  ['manual', 'automatic', 'automatic', undefined],
+  ['manual', 'automatic', 'manual', 'LOGGED_IN'],
+])('node.startup changes from %s to %s during a session, then --logoutall=%s', async (from, to, which, expected) => {
+  const { run, attempt, state } = await sessionWith('node.startup', from);
+  await run('node1', `iscsiadm -m node -o update -n node.startup -v ${to}`);
+  await attempt('node1', `iscsiadm -m node --logoutall=${which}`);
+  expect(await state()).toBe(expected);
+});
