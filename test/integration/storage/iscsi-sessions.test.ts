@@ -55,6 +55,9 @@ test.each([
   ['automatic', 'manual', 'automatic', 'LOGGED_IN'],
   ['manual', 'automatic', 'automatic', undefined],
   ['manual', 'automatic', 'manual', 'LOGGED_IN'],
+  ['manual', 'automatic', 'all', undefined],
+  ['manual', 'onboot', 'all', 'LOGGED_IN'],
+  ['manual', 'onboot', 'onboot', undefined],
 ])('node.startup changes from %s to %s during a session, then --logoutall=%s', async (from, to, which, expected) => {
   const { run, attempt, state } = await sessionWith('node.startup', from);
   await run('node1', `iscsiadm -m node -o update -n node.startup -v ${to}`);

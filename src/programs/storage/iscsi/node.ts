@@ -77,7 +77,7 @@ async function add(call: Call): Promise<void> {
 }
 
 /** Whether `-T`, `-p`, `-I` and the word of `-L` or `-U` mean a record. */
-function isMeant({ given, portal, process }: Call, record: NodeRecord, startup: string): boolean {
+function isMeant({ given, portal, process }: Call, record: NodeRecord, startup?: string): boolean {
   const addresses = portal
     ? [portal.address, ...resolveHost(process.world, process.machineName, portal.address)]
     : [record.portal.address];
@@ -93,7 +93,7 @@ function isMeant({ given, portal, process }: Call, record: NodeRecord, startup: 
   return (
     addresses.includes(record.portal.address) &&
     pairs.every(([wanted, own]) => (wanted ?? own) === own) &&
-    ['all', starts].includes(startup)
+    (startup === undefined || startup === starts || (startup === 'all' && starts !== 'onboot'))
   );
 }
 
@@ -101,8 +101,8 @@ export async function nodeMode(call: Call): Promise<void> {
   const { given, process } = call;
   if (given.has('login') && given.has('logout'))
     throw complaint(Status.invalid, 'Invalid parameters. Both login and logout passed in');
-  const startup = given.value('loginall') ?? given.value('logoutall') ?? 'all';
-  if (!['all', 'manual', 'automatic', 'onboot'].includes(startup))
+  const startup = given.value('loginall') ?? given.value('logoutall');
+  if (startup !== undefined && !['all', 'manual', 'automatic', 'onboot'].includes(startup))
     throw complaint(Status.invalid, `Invalid ${given.has('loginall') ? 'loginall' : 'logoutall'} option ${startup}.`);
   if (call.does('new')) return add(call);
   if (
