@@ -1,13 +1,13 @@
 import { useRef } from 'react';
-import { submissionsInFile, submissionsInText } from '../../classroom/roster/submissions';
+import { submissionsInText } from '../../classroom/roster/submissions';
 import { useMessages } from '../messages';
-import { chosenFiles, listDroppedFiles } from '../shared/files/dropped-files';
+import { chosenFiles } from '../shared/files/dropped-files';
 import { useSettings } from '../shared/state/settings';
 import { durationText } from '../shared/time-text';
 import { labAt } from './lab-address';
 import { classMessages } from './messages';
-import { addSubmissions, openLab, setRegrade, setTimeLimit, showFailure, useClass } from './state';
-import { useView } from './view';
+import { takeResults } from './result-files';
+import { addSubmissions, openLab, setRegrade, setTimeLimit, useClass } from './state';
 import './student/class.css';
 
 const LIMITS_SECONDS = [10, 60, 300, 1800];
@@ -90,26 +90,6 @@ export function ResultChoice() {
     </>
   );
 }
-
-async function takeFiles(files: readonly (readonly [path: string, file: File])[]): Promise<void> {
-  for (const [path, file] of files) {
-    const submissions = await submissionsInFile(path, file);
-    // A student's work file has results of many labs.
-    const isWorkFile = submissions.some(({ source }) => /\.quorate\b.*\/results\//.test(source));
-    if (useView.getState() === 'lab' && !isWorkFile) addSubmissions(submissions);
-    else {
-      await (await import('./gradebook/filing')).fileResults(submissions);
-      location.hash = '#gradebook';
-    }
-  }
-}
-
-export const takeResults = (files: readonly File[]): void =>
-  void takeFiles(files.map((file) => [file.webkitRelativePath || file.name, file])).catch(showFailure);
-
-/** Dropped files are always results: the lab that grades them must never come from a student's folder. */
-export const takeDropped = async (dropped: DataTransfer): Promise<void> =>
-  takeFiles(await listDroppedFiles([...dropped.items].map((item) => item.webkitGetAsEntry() ?? item.getAsFile())));
 
 export function FileButton(props: {
   name: string;

@@ -10,6 +10,7 @@ import { flushRecords, loadRecords, useRecords } from './gradebook/records';
 import { storedLabs } from './gradebook/tables';
 import { labAt } from './lab-address';
 import { SECRET } from './live/secret';
+import { isReadingFiles } from './result-files';
 import { openLab, reopenLab, showFailure, showStoredRows, useClass } from './state';
 import { useView, viewInAddress } from './view';
 import '../shared/styles/fonts.css';
@@ -47,7 +48,8 @@ async function restore(): Promise<void> {
 beforeReload(flushRecords, () => useRecords.getState().saving !== 'failed');
 addEventListener('beforeunload', (event) => {
   const { saving, records } = useRecords.getState();
-  if (saving === 'failed' && records.size > 0) event.preventDefault();
+  // While replays keep the processor busy, reading and storing a class's files can take seconds.
+  if (isReadingFiles() || (saving !== 'saved' && records.size > 0)) event.preventDefault();
 });
 
 void Promise.all([messagesLoaded, restore()]).then(() =>
