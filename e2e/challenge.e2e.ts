@@ -37,3 +37,18 @@ test('a link opens challenge mode, which is completed without seeing a command',
     await expect(panel.locator('.attempt-note')).toHaveCount(0);
   });
 });
+
+test('reading the guided text in a second tab ends the challenge', async ({ page, context }) => {
+  const student = new Student(page);
+  await student.open('en', { address: './#lab=first-cluster&mode=challenge' });
+  await student.focusTerminal('node1');
+  await student.type('touch notes', 'node1');
+  expect(JSON.parse((await handIn(page, 'Kim')).file).mode).toBe('challenge');
+
+  const second = await context.newPage();
+  await second.goto('./#lab=first-cluster&mode=guided');
+  await expect(second.locator('.lab-panel .command').first()).toBeVisible();
+  await second.close();
+
+  expect(JSON.parse((await handIn(page, 'Mina Kim')).file).mode).toBe('guided');
+});

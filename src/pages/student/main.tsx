@@ -8,6 +8,7 @@ import { showError } from '../shared/state/actions';
 import { afterPaint } from '../shared/state/after-paint';
 import { engine } from '../shared/state/engine';
 import { enterFirstWorld } from '../shared/state/entry';
+import { followModesOfOtherTabs } from '../shared/state/lab-modes';
 import { connectSession, isSaved, useSession } from '../shared/state/session';
 import { applySettings } from '../shared/state/settings';
 import { keepStrayKeys } from '../shared/terminals/kept-keys';
@@ -28,6 +29,7 @@ window.quorate = { screen: screenText };
 
 applySettings();
 connectSession();
+followModesOfOtherTabs();
 askForPersistence();
 keepOfflineCopy();
 

@@ -2,12 +2,21 @@ import { create } from 'zustand';
 import { persist } from 'zustand/middleware';
 import type { LabMode } from '../../../lab/grading/display';
 
+const STORAGE_KEY = 'quorate.modes';
+
 /** The mode that the student chose for each lab. Guided is the default. */
 export const useLabModes = create<Readonly<Record<string, LabMode | undefined>>>()(
-  persist(() => ({}), { name: 'quorate.modes' }),
+  persist(() => ({}), { name: STORAGE_KEY }),
 );
 
 /** Anything but the name of a mode is ignored, since it may come from a link. */
 export function chooseMode(lab: string, mode: string | null): void {
   if (mode === 'guided' || mode === 'challenge') useLabModes.setState({ [lab]: mode });
+}
+
+/** Only the first tab saves the attempt, so it has to learn when another tab shows the guided text. */
+export function followModesOfOtherTabs(): void {
+  addEventListener('storage', ({ key }) => {
+    if (key === STORAGE_KEY) void useLabModes.persist.rehydrate();
+  });
 }
