@@ -13,7 +13,7 @@ const FORMAT = 3;
 const FIRST_RELEASE = '0.0.0';
 
 /** Why a world is refused; the page has a sentence for each. */
-export type WorldDefect = 'unreadable' | 'size' | 'format' | 'shape' | 'time' | 'lab' | 'run';
+export type WorldDefect = 'unreadable' | 'kind' | 'size' | 'format' | 'shape' | 'time' | 'lab' | 'run';
 
 /** Saved text that is not a usable world. The message names the place. */
 export class SavedWorldError extends Error {
@@ -59,7 +59,9 @@ export function parseWorld(text: string): World {
     if (error instanceof SyntaxError) throw new SavedWorldError('unreadable', `it isn't JSON: ${error.message}`);
     throw error;
   }
-  if (!isRecord(value)) throw new SavedWorldError('unreadable', 'it holds no world');
+  if (!isRecord(value) || value.format === undefined) throw new SavedWorldError('unreadable', 'it holds no world');
+  // Results, lectures and gradebooks name their kind, and number their formats separately.
+  if (typeof value.quorate === 'string') throw new SavedWorldError('kind', `it is a ${value.quorate} file`);
   if (value.format !== FORMAT && value.format !== 2)
     throw new SavedWorldError('format', `its format is ${String(value.format)}, this program reads 2 and ${FORMAT}`);
   check(value, WORLD, 'the world');

@@ -130,7 +130,7 @@ export const en = {
     replaced: 'Lab state restored. A new session has started.',
     undone: (step: string) => `Undone (${step}). A new session has started.`,
     steps: {
-      reset: 'start over',
+      reset: 'start over or open a cluster',
       fork: 'continue from the past',
       import: 'open a file',
       backup: 'open a backup',
@@ -237,6 +237,7 @@ export const en = {
     defects: {
       inaccessible: 'The file cannot be read. It may have been moved, changed or deleted.',
       unreadable: 'The file is incomplete, or it is not a file that Quorate exported.',
+      kind: 'The file is not a backup of a lab. Results and gradebooks are opened on the instructor’s class page.',
       size: 'The file is too large.',
       format: 'The file has a format that this release of Quorate cannot read.',
       shape: 'The file is damaged: a part is missing or has an invalid value.',

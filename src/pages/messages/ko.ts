@@ -130,7 +130,7 @@ export const ko: Messages = {
     replaced: '실습 상태를 복원하고 새 세션을 시작했습니다.',
     undone: (step) => `실행을 취소했습니다(${step}). 새 세션을 시작합니다.`,
     steps: {
-      reset: '처음부터 다시 시작',
+      reset: '처음부터 다시 시작 또는 클러스터 열기',
       fork: '과거에서 이어 하기',
       import: '파일 열기',
       backup: '백업 열기',
@@ -242,6 +242,7 @@ export const ko: Messages = {
     defects: {
       inaccessible: '파일을 읽을 수 없습니다. 이동, 변경 또는 삭제되었을 수 있습니다.',
       unreadable: '파일이 불완전하거나 Quorate에서 내보낸 파일이 아닙니다.',
+      kind: '실습의 백업 파일이 아닙니다. 결과와 성적표 파일은 강사의 수업 페이지에서 엽니다.',
       size: '파일이 너무 큽니다.',
       format: '이 버전의 Quorate가 읽을 수 없는 형식입니다.',
       shape: '파일이 손상되었습니다. 일부가 빠졌거나 값이 올바르지 않습니다.',

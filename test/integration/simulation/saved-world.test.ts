@@ -31,6 +31,9 @@ test.each([
 test.each([
   ['{', "it isn't JSON"],
   ['[]', 'it holds no world'],
+  ['{"name":"notes"}', 'it holds no world'],
+  ['{"quorate":"result","format":1}', 'it is a result file'],
+  ['{"quorate":"gradebook","format":2}', 'it is a gradebook file'],
   ['{"format":7}', 'its format is 7'],
 ])('%s is no world', (text, message) => {
   expect(() => parseWorld(text)).toThrow(message);
