@@ -37,8 +37,8 @@ const en = {
     silent: 'no answer',
   },
   storage: {
-    summary: (disks: number, sessions: number) =>
-      `${count(disks, 'shared disk')} · ${count(sessions, 'iSCSI session')}`,
+    summary: (backstores: number, sessions: number) =>
+      `${count(backstores, 'backstore')} · ${count(sessions, 'iSCSI session')}`,
     hint: 'No storage yet. Create a backstore with `targetcli`, and it appears here.',
     backstore: 'Backstore',
     disk: 'Disk',
@@ -177,7 +177,7 @@ const ko: DiagramMessages = {
     silent: '응답 없음',
   },
   storage: {
-    summary: (disks, sessions) => `공유 디스크 ${disks}개 · iSCSI 세션 ${sessions}개`,
+    summary: (backstores, sessions) => `백스토어 ${backstores}개 · iSCSI 세션 ${sessions}개`,
     hint: '아직 스토리지가 없습니다. `targetcli`로 백스토어를 만들면 여기에 나타납니다.',
     backstore: '백스토어',
     disk: '디스크',

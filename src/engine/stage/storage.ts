@@ -41,7 +41,7 @@ export function storageDiagram(world: World, t: DiagramMessages): Diagram {
     servers: cellsOf(all.filter(isServer), (server) => serverMarks(server, t.iscsi)),
     columns: machines.map(({ name }) => name),
     rows,
-    summary: t.storage.summary(shared.filter(({ server }) => server).length, sessions.length),
+    summary: t.storage.summary(created.length, sessions.length),
     hint: rows.length === 0 ? t.storage.hint : undefined,
   };
 }
