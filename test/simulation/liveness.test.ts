@@ -43,6 +43,15 @@ const REGRESSIONS: readonly (readonly [title: string, start: string, moves: read
       fault({ kind: 'process', machine: 'node3', name: 'corosync', action: 'stop' }, 90),
     ],
   ],
+  [
+    'a node whose name is not its host name freezes while corosync starts',
+    'drill-pair',
+    [
+      typed('prod1', 'pcs cluster stop --all', 2),
+      typed('prod2', 'systemctl start --no-block pacemaker', 0.1),
+      freeze('prod2', 30),
+    ],
+  ],
 ];
 
 test.each([554, 557])('the walk of seed %i leaves nothing stuck', async (seed) => {

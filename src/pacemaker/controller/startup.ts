@@ -1,4 +1,5 @@
 import { localMembership } from '../../corosync/membership';
+import { nodeLabel } from '../../corosync/nodes';
 import { cancelEvent, schedule } from '../../kernel/events';
 import { setEntry } from '../../kernel/records';
 import { profileOf } from '../../machine/distribution/profile';
@@ -69,9 +70,9 @@ export function newDaemons(world: World, pid: number, nodeId: number, nodeName: 
 /** Creates the node's Pacemaker state and starts the subdaemons when pacemakerd starts. */
 export function startDaemons(world: World, machine: Machine, pid: number): void {
   const corosync = machine.corosync;
-  const local = localMembership(world, machine.name);
-  const self = local?.nodelist.find((node) => node.nodeId === local.localNodeId);
-  machine.pacemaker = newDaemons(world, pid, corosync?.nodeId ?? 0, self?.name ?? machine.hostname);
+  // The node list has the name even before corosync has formed its first membership.
+  const self = corosync?.settings.nodes.find((node) => node.nodeId === corosync.nodeId);
+  machine.pacemaker = newDaemons(world, pid, corosync?.nodeId ?? 0, self ? nodeLabel(self) : machine.hostname);
   if (!hasPacemaker(machine)) return;
   logLogfilePath(world, machine, 'pacemakerd');
   logMessage(world, machine, 'pacemakerd', 'notice', `Starting Pacemaker ${releaseOf(world).version}`);
