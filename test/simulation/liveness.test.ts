@@ -52,6 +52,17 @@ const REGRESSIONS: readonly (readonly [title: string, start: string, moves: read
       freeze('prod2', 30),
     ],
   ],
+  [
+    "a refresh during a monitor's first run",
+    'recorded',
+    [
+      typed('node1', 'pcs resource update app op_sleep=4', 30),
+      typed('node1', 'pcs resource update app op monitor interval=60s', 1),
+      typed('node1', 'pcs resource refresh', 30),
+      typed('node1', 'pcs property set maintenance-mode=true', 30),
+      typed('node1', 'pcs property set maintenance-mode=false', 0),
+    ],
+  ],
 ];
 
 test.each([554, 557])('the walk of seed %i leaves nothing stuck', async (seed) => {

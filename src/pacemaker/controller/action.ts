@@ -240,6 +240,12 @@ export function deleteHistory(world: World, target: PacemakerMachine, resource: 
   forgetResource(world, target, resource);
   onHistoryRemoved(world, target, resource);
   setOption(world, target, 'last-lrm-refresh', String(unixSeconds(world)));
+
+  // A monitor's first result would bring the history back and prevent the probe, so the deletion is repeated after it.
+  const monitor = target.pacemaker.executor.running.findLast(
+    (each) => each.resource === resource && each.intervalMs > 0 && !each.repeated,
+  );
+  if (monitor) monitor.delaysDeletion = true;
 }
 
 /** Deletes a resource's history, or leaves that to the end of the operations that are under way. */

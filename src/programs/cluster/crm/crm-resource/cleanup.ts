@@ -67,9 +67,10 @@ function hasFailed(context: Context, resource: string, nodeName: string): boolea
 const PENDING_POLL_MS = 100;
 const REPLY_TIMEOUT_MS = 60_000;
 
+/** The controller's reply doesn't wait for a recurring monitor. */
 const isDeletionPending = ({ process }: Tool): boolean =>
   executors(process.world, process.machineName).some(({ pacemaker }) =>
-    pacemaker.executor.running.some(({ delaysDeletion }) => delaysDeletion),
+    pacemaker.executor.running.some(({ delaysDeletion, intervalMs }) => delaysDeletion && intervalMs === 0),
   );
 
 /** Replies that are still waited for, and what is done while they come. */
