@@ -50,17 +50,17 @@ function waitsForRecheck({ pacemaker }: Machine): boolean {
 }
 
 /**
- * A dependent resource draws the promoted role to its node even in the transition that stops it, and the next one would
- * swap the roles back. The real crm_simulate plans both swaps, and expected results start no transition.
+ * A dependent resource draws the promoted role to its node even in the transition that stops it. The next one would move
+ * the role away, but expected results start no transition (see the recording promotion-after-stop).
  */
-function onlySwapsRolesBack(dc: Machine, world: World, plan: Plan): boolean {
-  const last = world.history.findLast(({ kind, machine }) => kind === 'pacemaker.transition' && machine === dc.name);
-  const done = [last?.facts.changes].flat().map(String);
-  const wasDone = (change: string) => done.some((each) => each.startsWith(`${change} `));
-
+function onlySwapsRolesAfterStop(dc: Machine, world: World, plan: Plan): boolean {
   const [demotion, promotion, ...others] = resourceChanges(plan).toSorted((a, b) => a.change.localeCompare(b.change));
   if (demotion?.change !== 'Demote' || promotion?.change !== 'Promote' || others.length > 0) return false;
-  return wasDone('Stop') && wasDone(`Promote ${demotion.resource}`) && wasDone(`Demote ${promotion.resource}`);
+
+  const node = demotion.details.split(' ').at(-1);
+  const last = world.history.findLast(({ kind, machine }) => kind === 'pacemaker.transition' && machine === dc.name);
+  const done = [last?.facts.changes].flat().map(String);
+  return done.some((change) => change.startsWith('Stop ') && change.endsWith(` ${node}`));
 }
 
 export function overdueActions(dc: Machine, world: World): string[] {
@@ -71,5 +71,5 @@ export function overdueActions(dc: Machine, world: World): string[] {
     release: releaseOf(world),
     defaults: propertyDefaults(world, dc),
   });
-  return onlySwapsRolesBack(dc, world, plan) ? [] : firstActions(cib, transition);
+  return onlySwapsRolesAfterStop(dc, world, plan) ? [] : firstActions(cib, transition);
 }
