@@ -1,15 +1,11 @@
 # Written by `npm run keep-revisions`. Results are graded by these definitions: do not edit them.
 # The newest comes first. Each of the others is the one above it with its `changes` (src/lab/format/changes.ts).
-- revision: ce2072a744621d38
+- revision: ace8fcef051c7f44
   releases:
-    - 0.10.0
-    - 0.11.0
-    - 0.12.0
-    - 0.12.1
-    - 0.12.2
+    - 0.13.0
   lab:
     id: acl
-    format: 9
+    format: 10
     enforcesLabels: false
     title:
       ko: "ACL: 읽기 전용 사용자"
@@ -193,6 +189,30 @@
             text:
               ko: 아무것도 바뀌지 않습니다.
               en: Nothing changes.
+    promises:
+      - id: node4-off
+        succeeds: cluster-monitor@node1-3$ crm_mon -1 | grep 'web.*Started'
+        under:
+          - power-off
+        on:
+          - node4
+  files:
+    before.sh: |
+      # A running cluster of four nodes. One resource runs. This lab fences nothing.
+      node4# pcs host auth -u hacluster -p centos node1.example.com node2.example.com node3.example.com node4.example.com
+      node4# pcs cluster setup ha_cluster_lab node1.example.com node2.example.com node3.example.com node4.example.com --enable --start --wait=120
+      node4# pcs property set stonith-enabled=false
+      node4# pcs resource create web ocf:pacemaker:Dummy
+- revision: ce2072a744621d38
+  releases:
+    - 0.10.0
+    - 0.11.0
+    - 0.12.0
+    - 0.12.1
+    - 0.12.2
+  changes:
+    lab/format: 9
+    lab/exam/1..1:
       - id: node4-off
         title:
           ko: node4의 전원이 꺼집니다.
@@ -210,13 +230,7 @@
             text:
               ko: cluster-monitor가 node1에서 상태를 확인할 수 있습니다.
               en: cluster-monitor can read the status on node1.
-  files:
-    before.sh: |
-      # A running cluster of four nodes. One resource runs. This lab fences nothing.
-      node4# pcs host auth -u hacluster -p centos node1.example.com node2.example.com node3.example.com node4.example.com
-      node4# pcs cluster setup ha_cluster_lab node1.example.com node2.example.com node3.example.com node4.example.com --enable --start --wait=120
-      node4# pcs property set stonith-enabled=false
-      node4# pcs resource create web ocf:pacemaker:Dummy
+    lab/promises: null
 - revision: 9e0d08b4f5e72a3b
   releases:
     - 0.9.0

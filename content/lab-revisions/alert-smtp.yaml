@@ -1,15 +1,11 @@
 # Written by `npm run keep-revisions`. Results are graded by these definitions: do not edit them.
 # The newest comes first. Each of the others is the one above it with its `changes` (src/lab/format/changes.ts).
-- revision: 593c1493cf15ffee
+- revision: 24145b2a18aef205
   releases:
-    - 0.10.0
-    - 0.11.0
-    - 0.12.0
-    - 0.12.1
-    - 0.12.2
+    - 0.13.0
   lab:
     id: alert-smtp
-    format: 9
+    format: 10
     enforcesLabels: false
     title:
       ko: 이메일 알림
@@ -155,6 +151,14 @@
             text:
               ko: node3의 root도 메일을 받습니다.
               en: root on node3 receives an email too.
+    promises:
+      - id: restart
+        weight: 0
+        keepsGoals:
+          - agent
+          - mail
+        under:
+          - restart
   files:
     before.sh: |
       # A running cluster of four nodes. One resource runs. This lab fences nothing.
@@ -162,6 +166,16 @@
       node4# pcs cluster setup ha_cluster_lab node1.example.com node2.example.com node3.example.com node4.example.com --enable --start --wait=120
       node4# pcs property set stonith-enabled=false
       node4# pcs resource create web ocf:pacemaker:Dummy
+- revision: 593c1493cf15ffee
+  releases:
+    - 0.10.0
+    - 0.11.0
+    - 0.12.0
+    - 0.12.1
+    - 0.12.2
+  changes:
+    lab/format: 9
+    lab/promises: null
 - revision: 6b2bb0d18d83a4c5
   releases:
     - 0.9.0

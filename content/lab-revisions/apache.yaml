@@ -1,14 +1,11 @@
 # Written by `npm run keep-revisions`. Results are graded by these definitions: do not edit them.
 # The newest comes first. Each of the others is the one above it with its `changes` (src/lab/format/changes.ts).
-- revision: 303972a5da5dd1dd
+- revision: dcfd2307d871cb8e
   releases:
-    - 0.11.0
-    - 0.12.0
-    - 0.12.1
-    - 0.12.2
+    - 0.13.0
   lab:
     id: apache
-    format: 9
+    format: 10
     title:
       ko: 아파치 서비스
       en: Apache service
@@ -48,7 +45,10 @@
               - node1
               - node2
               - node3
-            holds: allows('$node', '192.168.90.140', 80)
+            admits:
+              machine: $node
+              from: 192.168.90.140
+              port: 80
             otherwise:
               ko: $node의 방화벽이 지금 또는 재부팅 뒤에 HTTP를 막습니다.
               en: The firewall of $node blocks HTTP, now or after a reboot.
@@ -163,6 +163,64 @@
           - reviewed:
               - selinux-not-enforcing
     exam:
+      - id: apart
+        title:
+          ko: node2만 남기고 다른 노드를 대기 상태로 바꿉니다.
+          en: Every node but node2 is put in standby.
+        weight: 1
+        do:
+          - run:
+              machine: node2
+              command: pcs node standby node1.example.com node3.example.com
+        expect:
+          - within: 60
+            holds: (runs('web_srv') == 'node2') != (runs('website') == 'node2') && size(resources('ocf').filter(r, 'ip' in r.parameters && r.machines == ['node2'])) == 1
+            text:
+              ko: 두 그룹 가운데 하나만 node2에서 실행됩니다.
+              en: Exactly one of the two groups runs on node2.
+    promises:
+      - id: power
+        weight: 2
+        served: 192.168.90.254
+        oneHolder: 192.168.90.254
+        succeeds: node4# curl -fsSm 3 192.168.90.254 | grep 'Hello ApACHE' && curl -fsSm 3 192.168.90.210 | grep 'Hello Pacemaker'
+        under:
+          - power-off
+          - kill
+        within: 90
+      - id: reboot
+        served: 192.168.90.254
+        oneHolder: 192.168.90.254
+        under:
+          - reboot
+        on:
+          - node1
+        within: 150
+  files:
+    before.sh: |
+      # Three nodes with fencing and LVM's system IDs. node4 has the disks, and is the client.
+      node1# ssh-keygen -q -N '' -f ~/.ssh/id_rsa; for n in node1 node2 node3; do ssh-keyscan $n >> ~/.ssh/known_hosts; sshpass -p centos ssh-copy-id $n; done
+      node1# for n in node1 node2 node3; do ssh $n 'dnf install -y fence-agents-virsh; sed -i "s/^.*system_id_source = .*/system_id_source = \"uname\"/" /etc/lvm/lvm.conf'; done
+      node1# pcs host auth -u hacluster -p centos node1.example.com node2.example.com node3.example.com
+      node1# pcs cluster setup ha_cluster_lab node1.example.com node2.example.com node3.example.com --enable --start --wait=120
+      node1# pcs stonith create kvm fence_virsh ip=192.168.122.1 username=root password=centos 'pcmk_host_map=node1.example.com:node1;node2.example.com:node2;node3.example.com:node3' --wait=30
+      # The web service that is there already.
+      node2# dnf install -y httpd; printf '<Location /server-status>\nSetHandler server-status\nRequire local\n</Location>\n' > /etc/httpd/conf.d/server-status.conf; firewall-cmd --permanent --add-service=http; firewall-cmd --reload; echo Hello Pacemaker > /var/www/html/index.html
+      node3# dnf install -y httpd; printf '<Location /server-status>\nSetHandler server-status\nRequire local\n</Location>\n' > /etc/httpd/conf.d/server-status.conf; firewall-cmd --permanent --add-service=http; firewall-cmd --reload; echo Hello Pacemaker > /var/www/html/index.html
+      node1# pcs resource create httpd_vip ocf:heartbeat:IPaddr2 ip=192.168.90.210 cidr_netmask=24 --group ha_httpd
+      node1# pcs constraint location ha_httpd avoids node1.example.com
+      node1# pcs resource create website ocf:heartbeat:apache configfile=/etc/httpd/conf/httpd.conf statusurl=http://127.0.0.1/server-status --group ha_httpd --wait=60
+- revision: 303972a5da5dd1dd
+  releases:
+    - 0.11.0
+    - 0.12.0
+    - 0.12.1
+    - 0.12.2
+  changes:
+    lab/format: 9
+    lab/goals/prepared/checks/1/admits: null
+    lab/goals/prepared/checks/1/holds: allows('$node', '192.168.90.140', 80)
+    lab/exam/0..0:
       - id: power
         title:
           ko: node1의 전원이 꺼집니다.
@@ -208,21 +266,7 @@
             text:
               ko: 모니터가 장애를 감지하고 서버를 다시 시작합니다.
               en: The monitor detects the failure and the server is restarted.
-      - id: apart
-        title:
-          ko: node2만 남기고 다른 노드를 대기 상태로 바꿉니다.
-          en: Every node but node2 is put in standby.
-        weight: 1
-        do:
-          - run:
-              machine: node2
-              command: pcs node standby node1.example.com node3.example.com
-        expect:
-          - within: 60
-            holds: (runs('web_srv') == 'node2') != (runs('website') == 'node2') && size(resources('ocf').filter(r, 'ip' in r.parameters && r.machines == ['node2'])) == 1
-            text:
-              ko: 두 그룹 가운데 하나만 node2에서 실행됩니다.
-              en: Exactly one of the two groups runs on node2.
+    lab/exam/1..1:
       - id: reboot
         title:
           ko: node1을 재부팅합니다.
@@ -259,20 +303,7 @@
           text:
             ko: 볼륨이 두 노드에 동시에 마운트되지 않습니다.
             en: The volume is never mounted on two nodes.
-  files:
-    before.sh: |
-      # Three nodes with fencing and LVM's system IDs. node4 has the disks, and is the client.
-      node1# ssh-keygen -q -N '' -f ~/.ssh/id_rsa; for n in node1 node2 node3; do ssh-keyscan $n >> ~/.ssh/known_hosts; sshpass -p centos ssh-copy-id $n; done
-      node1# for n in node1 node2 node3; do ssh $n 'dnf install -y fence-agents-virsh; sed -i "s/^.*system_id_source = .*/system_id_source = \"uname\"/" /etc/lvm/lvm.conf'; done
-      node1# pcs host auth -u hacluster -p centos node1.example.com node2.example.com node3.example.com
-      node1# pcs cluster setup ha_cluster_lab node1.example.com node2.example.com node3.example.com --enable --start --wait=120
-      node1# pcs stonith create kvm fence_virsh ip=192.168.122.1 username=root password=centos 'pcmk_host_map=node1.example.com:node1;node2.example.com:node2;node3.example.com:node3' --wait=30
-      # The web service that is there already.
-      node2# dnf install -y httpd; printf '<Location /server-status>\nSetHandler server-status\nRequire local\n</Location>\n' > /etc/httpd/conf.d/server-status.conf; firewall-cmd --permanent --add-service=http; firewall-cmd --reload; echo Hello Pacemaker > /var/www/html/index.html
-      node3# dnf install -y httpd; printf '<Location /server-status>\nSetHandler server-status\nRequire local\n</Location>\n' > /etc/httpd/conf.d/server-status.conf; firewall-cmd --permanent --add-service=http; firewall-cmd --reload; echo Hello Pacemaker > /var/www/html/index.html
-      node1# pcs resource create httpd_vip ocf:heartbeat:IPaddr2 ip=192.168.90.210 cidr_netmask=24 --group ha_httpd
-      node1# pcs constraint location ha_httpd avoids node1.example.com
-      node1# pcs resource create website ocf:heartbeat:apache configfile=/etc/httpd/conf/httpd.conf statusurl=http://127.0.0.1/server-status --group ha_httpd --wait=60
+    lab/promises: null
 - revision: 001fa511ba124441
   releases:
     - 0.10.0

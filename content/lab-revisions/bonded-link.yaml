@@ -1,13 +1,11 @@
 # Written by `npm run keep-revisions`. Results are graded by these definitions: do not edit them.
 # The newest comes first. Each of the others is the one above it with its `changes` (src/lab/format/changes.ts).
-- revision: 1a210c72b1b3e901
+- revision: 8665e841bd3e6be5
   releases:
-    - 0.12.0
-    - 0.12.1
-    - 0.12.2
+    - 0.13.0
   lab:
     id: bonded-link
-    format: 9
+    format: 10
     title:
       ko: 케이블 두 개를 묶는 본딩
       en: A bonded link
@@ -146,6 +144,33 @@
           text:
             ko: 두 노드 모두 멤버로 남습니다.
             en: Both nodes remain members.
+    promises:
+      - id: reboot-eth1
+        weight: 2
+        served: 192.168.90.200
+        staysUp:
+          - node1
+          - node2
+        under:
+          - uplink
+        within: 20
+  files:
+    before.sh: |
+      host# for n in node1 node2; do virsh attach-interface $n network internal --model virtio --live --config; done
+      node1# pcs cluster enable --all
+      # The bond of node2 doesn't watch its links.
+      node2# pcs cluster stop; nmcli con delete eth1
+      node2# nmcli con add type bond ifname bond0 con-name bond0 bond.options mode=active-backup,miimon=0 ipv4.method manual ipv4.addresses 192.168.90.120/24
+      node2# for port in eth1 eth2; do nmcli con add type ethernet ifname $port con-name bond0-$port master bond0; done
+      node2# pcs cluster start --wait
+- revision: 1a210c72b1b3e901
+  releases:
+    - 0.12.0
+    - 0.12.1
+    - 0.12.2
+  changes:
+    lab/format: 9
+    lab/exam/1..1:
       - id: reboot-eth1
         title:
           ko: 두 노드를 재부팅한 뒤 eth1의 스위치가 고장 납니다.
@@ -200,12 +225,4 @@
             text:
               ko: 어느 노드든 서비스를 넘겨받을 수 있습니다.
               en: Either node can take over.
-  files:
-    before.sh: |
-      host# for n in node1 node2; do virsh attach-interface $n network internal --model virtio --live --config; done
-      node1# pcs cluster enable --all
-      # The bond of node2 doesn't watch its links.
-      node2# pcs cluster stop; nmcli con delete eth1
-      node2# nmcli con add type bond ifname bond0 con-name bond0 bond.options mode=active-backup,miimon=0 ipv4.method manual ipv4.addresses 192.168.90.120/24
-      node2# for port in eth1 eth2; do nmcli con add type ethernet ifname $port con-name bond0-$port master bond0; done
-      node2# pcs cluster start --wait
+    lab/promises: null

@@ -1,15 +1,11 @@
 # Written by `npm run keep-revisions`. Results are graded by these definitions: do not edit them.
 # The newest comes first. Each of the others is the one above it with its `changes` (src/lab/format/changes.ts).
-- revision: 23528348731353f9
+- revision: 5836565c90fc9607
   releases:
-    - 0.10.0
-    - 0.11.0
-    - 0.12.0
-    - 0.12.1
-    - 0.12.2
+    - 0.13.0
   lab:
     id: booth
-    format: 9
+    format: 10
     enforcesLabels: false
     title:
       ko: "Booth: 두 사이트와 티켓 하나"
@@ -272,6 +268,16 @@
             text:
               ko: booth와 app이 사이트의 다른 노드에서 실행됩니다.
               en: booth and app run on the other node of their site.
+    promises:
+      - id: restart
+        weight: 0
+        keepsGoals:
+          - clusters
+          - fencing
+          - config
+          - daemons
+        under:
+          - restart
   files:
     before.sh: |
       # The packages are there.
@@ -280,6 +286,16 @@
       node3# dnf -y --enablerepo=highavailability install booth-site fence-agents-virsh
       node4# dnf -y --enablerepo=highavailability install booth-site fence-agents-virsh
       arbitrator# dnf -y --enablerepo=highavailability install booth-arbitrator
+- revision: 23528348731353f9
+  releases:
+    - 0.10.0
+    - 0.11.0
+    - 0.12.0
+    - 0.12.1
+    - 0.12.2
+  changes:
+    lab/format: 9
+    lab/promises: null
 - revision: 9e0740b6ebf3cb8e
   releases:
     - 0.9.0

@@ -1,14 +1,11 @@
 # Written by `npm run keep-revisions`. Results are graded by these definitions: do not edit them.
 # The newest comes first. Each of the others is the one above it with its `changes` (src/lab/format/changes.ts).
-- revision: d20ccc773d0dc8e6
+- revision: 1782300dba9eac04
   releases:
-    - 0.11.0
-    - 0.12.0
-    - 0.12.1
-    - 0.12.2
+    - 0.13.0
   lab:
     id: break-reboot
-    format: 9
+    format: 10
     title:
       ko: "무너뜨리기: 잠깐의 재부팅"
       en: "Break it: just a quick reboot"
@@ -25,8 +22,16 @@
         settling: "true"
         checks:
           - brokenBy:
-              - reboot
-              - power-off
+              faults:
+                - power-off
+                - reset
+                - reboot
+                - freeze
+                - kill
+              harm: stays-down
+              text:
+                ko: "`shutdown-lock`은 정상 종료한 노드의 리소스를 그 노드에 묶어 둡니다. 장애로 보지 않으므로 펜싱도 페일오버도 일어나지 않습니다. 돌아오지 않는 노드를 얼마나 기다릴지 정하십시오. 5분 넘게 중단되면 테스트를 통과하지 못합니다."
+                en: "`shutdown-lock` ties resources to a node that was shut down cleanly. That is no failure, so nothing is fenced and nothing fails over. Decide how long to wait for a node that never returns. An outage of five minutes fails the test."
       - id: repaired
         text:
           ko: 서비스가 다시 동작하고, 고친 설계가 같은 장애를 견딥니다.
@@ -49,7 +54,32 @@
             otherwise:
               ko: 192.168.90.200의 웹 사이트가 응답하지 않습니다.
               en: The website at 192.168.90.200 doesn't answer.
-    exam:
+    promises:
+      - id: search
+        weight: 2
+        served: website
+        oneHolder: website
+        underBoth:
+          - reboot
+          - power-off
+  files:
+    before.sh: |
+      # Resources wait half an hour for a node that was shut down.
+      node1# pcs property set shutdown-lock=true shutdown-lock-limit=30min
+- revision: d20ccc773d0dc8e6
+  releases:
+    - 0.11.0
+    - 0.12.0
+    - 0.12.1
+    - 0.12.2
+  changes:
+    lab/format: 9
+    lab/goals/broken/checks/0..1:
+      - brokenBy:
+          - reboot
+          - power-off
+    lab/promises: null
+    lab/exam:
       - id: search
         title:
           ko: "탐색: 재부팅에 이어 노드의 전원이 끊깁니다."
@@ -62,7 +92,3 @@
             text:
               ko: 시도한 어느 시점에도 피해가 없습니다. 다른 장애는 탐색하지 않았습니다.
               en: No harm at any moment that was tried. Other faults were not searched.
-  files:
-    before.sh: |
-      # Resources wait half an hour for a node that was shut down.
-      node1# pcs property set shutdown-lock=true shutdown-lock-limit=30min

@@ -1,14 +1,11 @@
 # Written by `npm run keep-revisions`. Results are graded by these definitions: do not edit them.
 # The newest comes first. Each of the others is the one above it with its `changes` (src/lab/format/changes.ts).
-- revision: 5de9e722c8093505
+- revision: 83c689f2bd55941a
   releases:
-    - 0.11.0
-    - 0.12.0
-    - 0.12.1
-    - 0.12.2
+    - 0.13.0
   lab:
     id: break-restart
-    format: 9
+    format: 10
     title:
       ko: "무너뜨리기: 재시작은 없다"
       en: "Break it: no second chance"
@@ -25,7 +22,15 @@
         settling: "true"
         checks:
           - brokenBy:
-              - kill
+              faults:
+                - reset
+                - freeze
+                - kill
+                - corosync
+              harm: stays-down
+              text:
+                ko: Pacemaker는 리소스의 실패를 노드별로 셉니다. 실패 횟수가 `migration-threshold`에 도달한 노드는 `failure-timeout`이 지나거나 기록을 지울 때까지 그 리소스를 실행하지 못합니다. 기록을 지우면 서비스는 돌아오지만 약점은 남습니다.
+                en: Pacemaker counts a resource's failures on each node. At `migration-threshold`, the node is barred until `failure-timeout` has passed or the failures are cleaned up. A cleanup brings the service back, but leaves the weakness.
       - id: repaired
         text:
           ko: 서비스가 다시 동작하고, 고친 설계가 같은 장애를 견딥니다.
@@ -48,7 +53,31 @@
             otherwise:
               ko: 192.168.90.200의 웹 사이트가 응답하지 않습니다.
               en: The website at 192.168.90.200 doesn't answer.
-    exam:
+    promises:
+      - id: search
+        weight: 2
+        served: website
+        oneHolder: website
+        underBoth:
+          - kill
+          - kill
+  files:
+    before.sh: |
+      # One failure bars the web server from a node for an hour.
+      node1# pcs resource meta website migration-threshold=1 failure-timeout=1h
+- revision: 5de9e722c8093505
+  releases:
+    - 0.11.0
+    - 0.12.0
+    - 0.12.1
+    - 0.12.2
+  changes:
+    lab/format: 9
+    lab/goals/broken/checks/0..1:
+      - brokenBy:
+          - kill
+    lab/promises: null
+    lab/exam:
       - id: search
         title:
           ko: "탐색: 리소스가 두 번 강제 종료됩니다."
@@ -61,7 +90,3 @@
             text:
               ko: 시도한 어느 시점에도 피해가 없습니다. 다른 장애는 탐색하지 않았습니다.
               en: No harm at any moment that was tried. Other faults were not searched.
-  files:
-    before.sh: |
-      # One failure bars the web server from a node for an hour.
-      node1# pcs resource meta website migration-threshold=1 failure-timeout=1h

@@ -1,15 +1,11 @@
 # Written by `npm run keep-revisions`. Results are graded by these definitions: do not edit them.
 # The newest comes first. Each of the others is the one above it with its `changes` (src/lab/format/changes.ts).
-- revision: 4ad1c7ec65390ac8
+- revision: 962edd9f255b4b3e
   releases:
-    - 0.10.0
-    - 0.11.0
-    - 0.12.0
-    - 0.12.1
-    - 0.12.2
+    - 0.13.0
   lab:
     id: broken-fence
-    format: 9
+    format: 10
     enforcesLabels: false
     title:
       ko: 고장 난 펜스 장치
@@ -56,7 +52,48 @@
             takesOver:
               resource: web
               on: $node
-    exam:
+    promises:
+      - id: again
+        weight: 2
+        served: web
+        oneHolder: web
+        fencedBy: stonith
+        under:
+          - split
+          - freeze
+        within: 60
+      - id: reboot
+        keepsGoals:
+          - device
+        under:
+          - restart
+  files:
+    before.sh: |
+      # The host's password was changed, nobody told the cluster, and then node3 died.
+      node1# pcs host auth -u hacluster -p centos node1.example.com node2.example.com node3.example.com
+      node1# dnf install -y fence-agents-virsh
+      node2# dnf install -y fence-agents-virsh
+      node3# dnf install -y fence-agents-virsh
+      node1# pcs cluster setup trio node1.example.com node2.example.com node3.example.com --enable --start --wait=120
+      node1# pcs stonith create kvm fence_virsh ip=192.168.122.1 username=root password=centos 'pcmk_host_map=node1.example.com:node1;node2.example.com:node2;node3.example.com:node3' --wait=30
+      node1# pcs resource create web ocf:pacemaker:Dummy
+      node1# pcs constraint location web prefers node3.example.com=100
+      node1# pcs constraint location kvm prefers node1.example.com=100
+      node1# sleep 15
+      host# echo root:lighthouse | chpasswd
+      host# virsh destroy node3
+      node1# sleep 40
+- revision: 4ad1c7ec65390ac8
+  releases:
+    - 0.10.0
+    - 0.11.0
+    - 0.12.0
+    - 0.12.1
+    - 0.12.2
+  changes:
+    lab/format: 9
+    lab/promises: null
+    lab/exam:
       - id: again
         title:
           ko: node2가 고립됩니다.
@@ -113,22 +150,6 @@
             text:
               ko: 여전히 모든 노드를 펜싱할 수 있습니다.
               en: Every node can still be fenced.
-  files:
-    before.sh: |
-      # The host's password was changed, nobody told the cluster, and then node3 died.
-      node1# pcs host auth -u hacluster -p centos node1.example.com node2.example.com node3.example.com
-      node1# dnf install -y fence-agents-virsh
-      node2# dnf install -y fence-agents-virsh
-      node3# dnf install -y fence-agents-virsh
-      node1# pcs cluster setup trio node1.example.com node2.example.com node3.example.com --enable --start --wait=120
-      node1# pcs stonith create kvm fence_virsh ip=192.168.122.1 username=root password=centos 'pcmk_host_map=node1.example.com:node1;node2.example.com:node2;node3.example.com:node3' --wait=30
-      node1# pcs resource create web ocf:pacemaker:Dummy
-      node1# pcs constraint location web prefers node3.example.com=100
-      node1# pcs constraint location kvm prefers node1.example.com=100
-      node1# sleep 15
-      host# echo root:lighthouse | chpasswd
-      host# virsh destroy node3
-      node1# sleep 40
 - revision: 97581fcaf47eff68
   releases:
     - 0.9.0

@@ -1,15 +1,11 @@
 # Written by `npm run keep-revisions`. Results are graded by these definitions: do not edit them.
 # The newest comes first. Each of the others is the one above it with its `changes` (src/lab/format/changes.ts).
-- revision: 4684c57cb1f944d3
+- revision: e9be184eb6a78bdb
   releases:
-    - 0.10.0
-    - 0.11.0
-    - 0.12.0
-    - 0.12.1
-    - 0.12.2
+    - 0.13.0
   lab:
     id: building
-    format: 9
+    format: 10
     enforcesLabels: false
     title:
       ko: 실습 환경 구축
@@ -210,6 +206,43 @@
               ko: 활성 상태이고 자동 시작되는 storage 네트워크가 없습니다.
               en: No network storage is both active and set to autostart.
     exam:
+      - id: host-reboots
+        title:
+          ko: 호스트가 재부팅됩니다.
+          en: The host reboots.
+        weight: 1
+        do:
+          - reboot: host
+        expect:
+          - within: 120
+            holds: "['1', '2', '3', '4'].all(i, machines['node' + i].running && '192.168.90.1' + i + '0' in machines['node' + i].addresses.eth1)"
+            text:
+              ko: 네 노드가 모두 자기 주소로 자동 복귀합니다.
+              en: All four come back at their addresses on their own.
+          - within: 120
+            holds: "['node1', 'node2', 'node3', 'node4'].all(n, machines[n].hostname == n + '.example.com' && synchronized(n))"
+            text:
+              ko: 호스트 이름이 유지되고 시간이 동기화됩니다.
+              en: They keep their host names, and their clocks are synchronized.
+    promises:
+      - id: guests-reboot
+        keepsGoals:
+          - addresses
+          - names
+          - time
+        under:
+          - restart
+  files: {}
+- revision: 4684c57cb1f944d3
+  releases:
+    - 0.10.0
+    - 0.11.0
+    - 0.12.0
+    - 0.12.1
+    - 0.12.2
+  changes:
+    lab/format: 9
+    lab/exam/0..0:
       - id: guests-reboot
         title:
           ko: 네 가상 머신이 모두 재부팅됩니다.
@@ -231,25 +264,7 @@
             text:
               ko: 호스트 이름이 유지되고 시간이 동기화됩니다.
               en: They keep their host names, and their clocks are synchronized.
-      - id: host-reboots
-        title:
-          ko: 호스트가 재부팅됩니다.
-          en: The host reboots.
-        weight: 1
-        do:
-          - reboot: host
-        expect:
-          - within: 120
-            holds: "['1', '2', '3', '4'].all(i, machines['node' + i].running && '192.168.90.1' + i + '0' in machines['node' + i].addresses.eth1)"
-            text:
-              ko: 네 노드가 모두 자기 주소로 자동 복귀합니다.
-              en: All four come back at their addresses on their own.
-          - within: 120
-            holds: "['node1', 'node2', 'node3', 'node4'].all(n, machines[n].hostname == n + '.example.com' && synchronized(n))"
-            text:
-              ko: 호스트 이름이 유지되고 시간이 동기화됩니다.
-              en: They keep their host names, and their clocks are synchronized.
-  files: {}
+    lab/promises: null
 - revision: ce4d4bd2fb8b919a
   releases:
     - 0.9.0

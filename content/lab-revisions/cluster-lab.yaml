@@ -1,15 +1,11 @@
 # Written by `npm run keep-revisions`. Results are graded by these definitions: do not edit them.
 # The newest comes first. Each of the others is the one above it with its `changes` (src/lab/format/changes.ts).
-- revision: 2a6fc1ebc24d2e00
+- revision: 44859824570b88db
   releases:
-    - 0.10.0
-    - 0.11.0
-    - 0.12.0
-    - 0.12.1
-    - 0.12.2
+    - 0.13.0
   lab:
     id: cluster-lab
-    format: 9
+    format: 10
     enforcesLabels: false
     title:
       ko: 클러스터 만들기
@@ -206,14 +202,17 @@
             otherwise:
               ko: $node에서 firewalld가 지금 또는 재부팅 뒤에 실행되지 않습니다.
               en: firewalld is not both running and enabled on $node.
+          - admits:
+              machine: node1
+              from: 192.168.90.120
+              port: 2224
           - each:
-              - node1
               - node2
               - node3
-            holds: "allows('$node', '$node' == 'node1' ? '192.168.90.120' : '192.168.90.110', 2224)"
-            otherwise:
-              ko: $node의 방화벽이 지금 또는 재부팅 뒤에 클러스터 통신을 막습니다.
-              en: The firewall of $node blocks cluster traffic, now or after a reboot.
+            admits:
+              machine: $node
+              from: 192.168.90.110
+              port: 2224
           - each:
               - node1
               - node2
@@ -222,7 +221,45 @@
             otherwise:
               ko: $node 노드가 부팅할 때 클러스터가 시작되지 않습니다.
               en: The cluster does not start at boot on $node.
-    exam:
+    promises:
+      - id: node2-power
+        weight: 2
+        keepsQuorum: true
+        under:
+          - power-off
+          - isolate
+        within: 30
+      - id: cold-restart
+        keepsGoals:
+          - network
+          - names
+          - keys
+          - password
+          - online
+          - link
+        under:
+          - restart
+  files: {}
+- revision: 2a6fc1ebc24d2e00
+  releases:
+    - 0.10.0
+    - 0.11.0
+    - 0.12.0
+    - 0.12.1
+    - 0.12.2
+  changes:
+    lab/format: 9
+    lab/goals/boot/checks/2..4:
+      - each:
+          - node1
+          - node2
+          - node3
+        holds: "allows('$node', '$node' == 'node1' ? '192.168.90.120' : '192.168.90.110', 2224)"
+        otherwise:
+          ko: $node의 방화벽이 지금 또는 재부팅 뒤에 클러스터 통신을 막습니다.
+          en: The firewall of $node blocks cluster traffic, now or after a reboot.
+    lab/promises: null
+    lab/exam:
       - id: node2-power
         title:
           ko: node2의 전원이 30초 동안 꺼집니다.
@@ -280,7 +317,6 @@
             text:
               ko: $node 노드가 자기 이름으로 클러스터에 복귀합니다.
               en: $node rejoins under its own name.
-  files: {}
 - revision: b28155b0a569e57d
   releases:
     - 0.9.0

@@ -1,12 +1,11 @@
 # Written by `npm run keep-revisions`. Results are graded by these definitions: do not edit them.
 # The newest comes first. Each of the others is the one above it with its `changes` (src/lab/format/changes.ts).
-- revision: 0f1c12ec8299770b
+- revision: 1bd7614b2d3a28c8
   releases:
-    - 0.12.1
-    - 0.12.2
+    - 0.13.0
   lab:
     id: cluster-logging
-    format: 9
+    format: 10
     title:
       ko: 로그를 남기지 않는 클러스터
       en: The cluster that kept no logs
@@ -145,6 +144,12 @@
       node1-2# printf '\n# Saves disk space.\nPCMK_logfile=none\nPCMK_logfacility=none\n' >> /etc/sysconfig/pacemaker; rm -f /var/log/cluster/*.log /var/log/pacemaker/*.log
       node1# pcs cluster start --all --wait; crm_resource --wait
       host# printf '#!/bin/bash\necho Backing up node2...\nvirsh suspend node2 > /dev/null\nsleep 20\nvirsh resume node2 &> /dev/null\necho Done.\n' > /usr/local/bin/nightly-backup; chmod +x /usr/local/bin/nightly-backup
+- revision: 0f1c12ec8299770b
+  releases:
+    - 0.12.1
+    - 0.12.2
+  changes:
+    lab/format: 9
 - revision: ee61adf5bc75ba49
   releases:
     - 0.12.0

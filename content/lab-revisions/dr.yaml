@@ -1,15 +1,11 @@
 # Written by `npm run keep-revisions`. Results are graded by these definitions: do not edit them.
 # The newest comes first. Each of the others is the one above it with its `changes` (src/lab/format/changes.ts).
-- revision: 0ec1f5edd8387381
+- revision: d087d50e489e7154
   releases:
-    - 0.10.0
-    - 0.11.0
-    - 0.12.0
-    - 0.12.1
-    - 0.12.2
+    - 0.13.0
   lab:
     id: dr
-    format: 9
+    format: 10
     enforcesLabels: false
     title:
       ko: "DR: 복구 사이트"
@@ -112,6 +108,15 @@
               ko: 역할은 자동으로 바뀌지 않습니다.
               en: Its role does not change automatically.
   files: {}
+- revision: 0ec1f5edd8387381
+  releases:
+    - 0.10.0
+    - 0.11.0
+    - 0.12.0
+    - 0.12.1
+    - 0.12.2
+  changes:
+    lab/format: 9
 - revision: c8ae7f2ec006b083
   releases:
     - 0.9.0

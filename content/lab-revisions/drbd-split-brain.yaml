@@ -1,14 +1,11 @@
 # Written by `npm run keep-revisions`. Results are graded by these definitions: do not edit them.
 # The newest comes first. Each of the others is the one above it with its `changes` (src/lab/format/changes.ts).
-- revision: 24dec4f1f2ffae4f
+- revision: 18a3ab812fd5329a
   releases:
-    - 0.11.0
-    - 0.12.0
-    - 0.12.1
-    - 0.12.2
+    - 0.13.0
   lab:
     id: drbd-split-brain
-    format: 9
+    format: 10
     title:
       ko: DRBD 스플릿 브레인
       en: DRBD split brain
@@ -56,10 +53,14 @@
           ko: 두 노드가 지금도, 재부팅한 뒤에도 복제 연결을 받아들입니다.
           en: Both nodes accept the replication link, now and after a reboot.
         checks:
-          - holds: allows('node1', '192.168.90.120', 7788) && allows('node2', '192.168.90.110', 7788)
-            otherwise:
-              ko: 상대의 DRBD가 접속할 수 없는 노드가 있습니다.
-              en: One of the nodes doesn't let its peer's DRBD connect.
+          - admits:
+              machine: node1
+              from: 192.168.90.120
+              port: 7788
+          - admits:
+              machine: node2
+              from: 192.168.90.110
+              port: 7788
       - id: recover
         text:
           ko: 미러가 다시 동기화되었고, 사이트에 주문 네 건이 모두 원래 내용대로 있습니다.
@@ -212,12 +213,35 @@
             text:
               ko: 다른 노드가 그동안 받은 주문까지 제공합니다.
               en: The other node takes over, with the order that was taken meanwhile.
+    promises:
+      - id: restart
+        weight: 0
+        served: 192.168.90.200
+        keepsWrites: 192.168.90.200
+        keepsGoals:
+          - prevent
+        under:
+          - restart
   files:
     before.sh: |
       # The replication port is closed, and node1 takes two orders alone.
       node1-2# firewall-cmd --permanent --remove-port=7788/tcp; firewall-cmd --reload
       node1# drbdadm disconnect r0; drbdadm connect r0
       node1# cd /var/www/html/orders; echo '1 sofa for Kim, paid, ref 58213' > 1002; echo '6 stools for Lee, paid, ref 90477' > 1003; sync
+- revision: 24dec4f1f2ffae4f
+  releases:
+    - 0.11.0
+    - 0.12.0
+    - 0.12.1
+    - 0.12.2
+  changes:
+    lab/format: 9
+    lab/goals/link/checks/0..2:
+      - holds: allows('node1', '192.168.90.120', 7788) && allows('node2', '192.168.90.110', 7788)
+        otherwise:
+          ko: 상대의 DRBD가 접속할 수 없는 노드가 있습니다.
+          en: One of the nodes doesn't let its peer's DRBD connect.
+    lab/promises: null
 - revision: d6f5121b1049937b
   releases:
     - 0.10.0

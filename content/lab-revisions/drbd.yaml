@@ -1,15 +1,11 @@
 # Written by `npm run keep-revisions`. Results are graded by these definitions: do not edit them.
 # The newest comes first. Each of the others is the one above it with its `changes` (src/lab/format/changes.ts).
-- revision: c4a0dda36431c6ce
+- revision: abbbf49c570b218f
   releases:
-    - 0.10.0
-    - 0.11.0
-    - 0.12.0
-    - 0.12.1
-    - 0.12.2
+    - 0.13.0
   lab:
     id: drbd
-    format: 9
+    format: 10
     title:
       ko: Pacemaker로 DRBD 관리하기
       en: DRBD under Pacemaker
@@ -138,6 +134,43 @@
           - reviewed:
               - fencing-disabled
     exam:
+      - id: secondary
+        title:
+          ko: Secondary의 DRBD가 중지됩니다.
+          en: DRBD is taken down on the Secondary.
+        weight: 1
+        do:
+          - run:
+              machine: spare(website)
+              command: drbdadm down r0
+        expect:
+          - within: 150
+            holds: "['node1', 'node2'].all(n, 'r0' in machines[n].drbd.replicating)"
+            text:
+              ko: 클러스터가 이를 감지하고 복제를 다시 시작합니다.
+              en: The cluster notices, and replication resumes.
+    promises:
+      - id: power
+        weight: 2
+        served: 192.168.90.200
+        oneHolder: 192.168.90.200
+        keepsWrites: 192.168.90.200
+        succeeds: runs(website)# date > /var/www/html/new-order && curl -fsSm 3 192.168.90.200/new-order | cmp - /var/www/html/new-order
+        under:
+          - power-off
+          - split
+        within: 60
+  files: {}
+- revision: c4a0dda36431c6ce
+  releases:
+    - 0.10.0
+    - 0.11.0
+    - 0.12.0
+    - 0.12.1
+    - 0.12.2
+  changes:
+    lab/format: 9
+    lab/exam/0..0:
       - id: power
         title:
           ko: 주문을 받은 직후 Primary의 전원이 꺼집니다.
@@ -162,21 +195,7 @@
             text:
               ko: 펜싱된 노드가 돌아와 다시 동기화됩니다.
               en: The fenced node returns and catches up.
-      - id: secondary
-        title:
-          ko: Secondary의 DRBD가 중지됩니다.
-          en: DRBD is taken down on the Secondary.
-        weight: 1
-        do:
-          - run:
-              machine: spare(website)
-              command: drbdadm down r0
-        expect:
-          - within: 150
-            holds: "['node1', 'node2'].all(n, 'r0' in machines[n].drbd.replicating)"
-            text:
-              ko: 클러스터가 이를 감지하고 복제를 다시 시작합니다.
-              en: The cluster notices, and replication resumes.
+    lab/exam/1..1:
       - id: stress
         title:
           ko: 서비스를 옮기고 네트워크를 분할합니다.
@@ -190,7 +209,7 @@
             text:
               ko: 서비스와 데이터에 문제가 없습니다.
               en: The service and its data survive.
-  files: {}
+    lab/promises: null
 - revision: 4ac123506702e156
   releases:
     - 0.9.0

@@ -1,15 +1,11 @@
 # Written by `npm run keep-revisions`. Results are graded by these definitions: do not edit them.
 # The newest comes first. Each of the others is the one above it with its `changes` (src/lab/format/changes.ts).
-- revision: cdee3d3e95ffdfa1
+- revision: 84eef1c6520e8047
   releases:
-    - 0.10.0
-    - 0.11.0
-    - 0.12.0
-    - 0.12.1
-    - 0.12.2
+    - 0.13.0
   lab:
     id: fence-levels
-    format: 9
+    format: 10
     title:
       ko: "펜싱 레벨: BMC도 함께 꺼질 때"
       en: "Fencing levels: when the BMC dies too"
@@ -94,39 +90,6 @@
               ko: 클러스터의 복사본에서 $node의 BMC를 멈추고 펜싱해 보았습니다.
               en: In a copy of the cluster, the BMC of $node was silenced.
     exam:
-      - id: power
-        title:
-          ko: web을 실행하는 서버가 BMC와 함께 전원을 잃습니다.
-          en: The server that runs web loses power, and so does its BMC.
-        weight: 1
-        do:
-          - powerOff: runs(web)
-        expect:
-          - within: 120
-            servedAt:
-              address: 192.168.90.200
-              from: host
-            text:
-              ko: 남은 노드가 가상 IP를 제공합니다.
-              en: The remaining node serves the virtual IP.
-      - id: alone
-        title:
-          ko: 두 서버가 차례로 전원을 잃습니다.
-          en: Each server in turn loses power.
-        weight: 1
-        expect:
-          - each:
-              - node1
-              - node2
-            fenceable:
-              node: $node
-              despite:
-                kind: power
-                machine: $node
-                action: off
-            text:
-              ko: 남은 노드가 혼자 두 PDU로 $node 노드를 펜싱합니다.
-              en: The remaining node fences $node with both PDUs by itself.
       - id: hang
         title:
           ko: web을 실행하는 서버가 멈추고 BMC도 응답하지 않습니다.
@@ -254,7 +217,58 @@
             text:
               ko: 다른 쪽 전원으로 계속 동작하는 node2 노드가 펜싱되었다고 보고되지 않습니다.
               en: node2, which still runs on its other power supply, is not reported as fenced.
+    promises:
+      - id: power
+        weight: 2
+        served: 192.168.90.200
+        oneHolder: 192.168.90.200
+        under:
+          - power-off
   files: {}
+- revision: cdee3d3e95ffdfa1
+  releases:
+    - 0.10.0
+    - 0.11.0
+    - 0.12.0
+    - 0.12.1
+    - 0.12.2
+  changes:
+    lab/format: 9
+    lab/exam/0..0:
+      - id: power
+        title:
+          ko: web을 실행하는 서버가 BMC와 함께 전원을 잃습니다.
+          en: The server that runs web loses power, and so does its BMC.
+        weight: 1
+        do:
+          - powerOff: runs(web)
+        expect:
+          - within: 120
+            servedAt:
+              address: 192.168.90.200
+              from: host
+            text:
+              ko: 남은 노드가 가상 IP를 제공합니다.
+              en: The remaining node serves the virtual IP.
+      - id: alone
+        title:
+          ko: 두 서버가 차례로 전원을 잃습니다.
+          en: Each server in turn loses power.
+        weight: 1
+        expect:
+          - each:
+              - node1
+              - node2
+            fenceable:
+              node: $node
+              despite:
+                kind: power
+                machine: $node
+                action: off
+            text:
+              ko: 남은 노드가 혼자 두 PDU로 $node 노드를 펜싱합니다.
+              en: The remaining node fences $node with both PDUs by itself.
+    lab/promises: null
 - revision: 20f76f998f2a5587
   releases:
     - 0.9.0

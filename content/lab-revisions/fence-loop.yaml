@@ -1,15 +1,11 @@
 # Written by `npm run keep-revisions`. Results are graded by these definitions: do not edit them.
 # The newest comes first. Each of the others is the one above it with its `changes` (src/lab/format/changes.ts).
-- revision: 0796afcb45655128
+- revision: 874eee67267e84e6
   releases:
-    - 0.10.0
-    - 0.11.0
-    - 0.12.0
-    - 0.12.1
-    - 0.12.2
+    - 0.13.0
   lab:
     id: fence-loop
-    format: 9
+    format: 10
     title:
       ko: 펜스 루프
       en: A fence loop
@@ -56,13 +52,14 @@
           en: The nodes can reach each other for good, and both are online.
         settling: size(machines.node1.cluster.members) == 2 && (!idle || size(machines.node1.cluster.online) < 2)
         checks:
-          - each:
-              - node1
-              - node2
-            holds: allows('$node', '192.168.90.110', 2224) && allows('$node', '192.168.90.120', 2224)
-            otherwise:
-              ko: $node 노드가 지금 또는 재부팅한 뒤에 클러스터의 트래픽을 받지 않습니다.
-              en: $node doesn't accept the cluster's traffic, now or after a reboot.
+          - admits:
+              machine: node1
+              from: 192.168.90.120
+              port: 2224
+          - admits:
+              machine: node2
+              from: 192.168.90.110
+              port: 2224
           - each:
               - node1
               - node2
@@ -141,6 +138,37 @@
             text:
               ko: 한 노드만 한 번 펜싱되고 사이트는 계속 동작합니다.
               en: One node is fenced once, and the site goes on.
+    promises:
+      - id: power
+        served: web
+        oneHolder: web
+        under:
+          - power-off
+          - restart
+  files:
+    before.sh: |
+      # One node may start alone, the cluster starts at boot, and a firewall change cuts the nodes off from each other.
+      node1# pcs cluster stop --all; pcs quorum update wait_for_all=0; pcs cluster enable --all; pcs cluster start --all --wait=120
+      node1-2# firewall-cmd --permanent --remove-service=high-availability
+      node1-2# firewall-cmd --reload
+- revision: 0796afcb45655128
+  releases:
+    - 0.10.0
+    - 0.11.0
+    - 0.12.0
+    - 0.12.1
+    - 0.12.2
+  changes:
+    lab/format: 9
+    lab/goals/rejoin/checks/0..2:
+      - each:
+          - node1
+          - node2
+        holds: allows('$node', '192.168.90.110', 2224) && allows('$node', '192.168.90.120', 2224)
+        otherwise:
+          ko: $node 노드가 지금 또는 재부팅한 뒤에 클러스터의 트래픽을 받지 않습니다.
+          en: $node doesn't accept the cluster's traffic, now or after a reboot.
+    lab/exam/1..1:
       - id: power
         title:
           ko: 한 노드의 전원이 꺼집니다. 이어서 두 노드가 함께 정전을 겪습니다.
@@ -153,12 +181,7 @@
             text:
               ko: 사이트가 저절로 돌아옵니다.
               en: The site returns by itself.
-  files:
-    before.sh: |
-      # One node may start alone, the cluster starts at boot, and a firewall change cuts the nodes off from each other.
-      node1# pcs cluster stop --all; pcs quorum update wait_for_all=0; pcs cluster enable --all; pcs cluster start --all --wait=120
-      node1-2# firewall-cmd --permanent --remove-service=high-availability
-      node1-2# firewall-cmd --reload
+    lab/promises: null
 - revision: 858e5bb49b72c939
   releases:
     - 0.9.0

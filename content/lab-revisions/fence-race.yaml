@@ -1,14 +1,11 @@
 # Written by `npm run keep-revisions`. Results are graded by these definitions: do not edit them.
 # The newest comes first. Each of the others is the one above it with its `changes` (src/lab/format/changes.ts).
-- revision: 2592af12392374a5
+- revision: cb639e1e168d5289
   releases:
-    - 0.11.0
-    - 0.12.0
-    - 0.12.1
-    - 0.12.2
+    - 0.13.0
   lab:
     id: fence-race
-    format: 9
+    format: 10
     enforcesLabels: false
     title:
       ko: 두 노드와 펜스 레이스
@@ -131,6 +128,16 @@
             text:
               ko: node2가 web을 넘겨받을 수 있습니다.
               en: node2 may take web over.
+    promises:
+      - id: roles
+        weight: 0
+        served: web
+        oneHolder: web
+        staysUp:
+          - node1
+        under:
+          - split
+        within: 40
   files:
     before.sh: |
       # Two nodes, a service, and nobody who could fence.
@@ -140,6 +147,15 @@
       node1# dnf install -y fence-agents-virsh
       node2# dnf install -y fence-agents-virsh
       node1# pcs resource create web ocf:pacemaker:Dummy --wait=30
+- revision: 2592af12392374a5
+  releases:
+    - 0.11.0
+    - 0.12.0
+    - 0.12.1
+    - 0.12.2
+  changes:
+    lab/format: 9
+    lab/promises: null
 - revision: 7385adcbff48eba2
   releases:
     - 0.10.0

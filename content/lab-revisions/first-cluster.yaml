@@ -1,12 +1,8 @@
 # Written by `npm run keep-revisions`. Results are graded by these definitions: do not edit them.
 # The newest comes first. Each of the others is the one above it with its `changes` (src/lab/format/changes.ts).
-- revision: fc0dc0edadc6cd4c
+- revision: 8b10dd98e9f5ecf0
   releases:
-    - 0.10.0
-    - 0.11.0
-    - 0.12.0
-    - 0.12.1
-    - 0.12.2
+    - 0.13.0
   lab:
     id: first-cluster
     format: 9
@@ -60,7 +56,7 @@
             otherwise:
               ko: 이 주소를 관리하는 리소스가 아직 없습니다.
               en: No resource manages this address yet.
-          - holds: "['node1', 'node2', 'node3'].exists(n, machines[n].running && '192.168.90.200' in machines[n].addresses.eth1)"
+          - holds: "['node1', 'node2', 'node3'].exists(n, machines[n].running && '192.168.90.200' in machines[n].addresses.eth1) || !reached('survived') && ['node1', 'node2', 'node3'].exists(lost, !machines[lost].running && ['node1', 'node2', 'node3'].exists(n, machines[n].cluster.quorate && cib(n, \"//node_state[starts-with(@uname, '\" + lost + \"')]//lrm_resource[starts-with(@type, 'IPaddr')]/lrm_rsc_op[@operation='start' and @rc-code='0']\")))"
             otherwise:
               ko: 이 주소를 가진 노드가 아직 없습니다.
               en: No node has the address yet.
@@ -73,8 +69,8 @@
         checks:
           - holds: "['node1', 'node2', 'node3'].exists(n, !machines[n].running)"
             otherwise:
-              ko: 아직 전원을 뽑은 노드가 없습니다.
-              en: No plug has been pulled yet.
+              ko: 세 노드가 모두 켜져 있습니다. 가상 IP를 가진 노드의 전원만 뽑으십시오.
+              en: All three nodes are on. Pull only the plug of the node that has the virtual IP.
           - holds: size(['node1', 'node2', 'node3'].filter(n, machines[n].running)) == 2
             otherwise:
               ko: 세 노드 중 두 대는 켜져 있어야 쿼럼이 유지됩니다.
@@ -151,6 +147,17 @@
     before.sh: |
       # The machines are prepared, and know each other.
       node1# pcs host auth -u hacluster -p centos node1.example.com node2.example.com node3.example.com
+- revision: fc0dc0edadc6cd4c
+  releases:
+    - 0.10.0
+    - 0.11.0
+    - 0.12.0
+    - 0.12.1
+    - 0.12.2
+  changes:
+    lab/goals/address/checks/1/holds: "['node1', 'node2', 'node3'].exists(n, machines[n].running && '192.168.90.200' in machines[n].addresses.eth1)"
+    lab/goals/survived/checks/0/otherwise/ko: 아직 전원을 뽑은 노드가 없습니다.
+    lab/goals/survived/checks/0/otherwise/en: No plug has been pulled yet.
 - revision: 403c1da9cc8d810d
   releases:
     - 0.9.0

@@ -1,15 +1,11 @@
 # Written by `npm run keep-revisions`. Results are graded by these definitions: do not edit them.
 # The newest comes first. Each of the others is the one above it with its `changes` (src/lab/format/changes.ts).
-- revision: 0e4f5d0139b23f5c
+- revision: c1e8a8eb846a1331
   releases:
-    - 0.10.0
-    - 0.11.0
-    - 0.12.0
-    - 0.12.1
-    - 0.12.2
+    - 0.13.0
   lab:
     id: gfs2
-    format: 9
+    format: 10
     enforcesLabels: false
     title:
       ko: 모든 노드가 함께 쓰는 GFS2
@@ -131,26 +127,6 @@
         checks:
           - fenceable: all
     exam:
-      - id: split
-        title:
-          ko: node3이 고립된 동안 node1이 파일을 씁니다.
-          en: node1 writes while node3 is isolated.
-        weight: 1
-        do:
-          - run:
-              machine: node3
-              command: echo three > /gfs2-share/exam
-          - unplug: node3 eth1
-          - wait: 10
-          - run:
-              machine: node1
-              command: echo one >> /gfs2-share/exam
-        expect:
-          - within: 60
-            holds: file('node2', '/gfs2-share/exam') == 'three\none\n'
-            text:
-              ko: 펜싱이 끝나면 node2가 두 노드가 쓴 내용을 모두 읽습니다.
-              en: After the fencing, node2 reads what both nodes wrote.
       - id: frozen
         title:
           ko: node2의 커널이 멈춥니다.
@@ -196,6 +172,13 @@
             text:
               ko: DLM이 잠금을 복구하지 않고 펜싱을 기다립니다.
               en: The DLM waits for the fencing instead of recovering its locks.
+    promises:
+      - id: split
+        served: Filesystem directory=/gfs2-share
+        keepsWrites: Filesystem directory=/gfs2-share
+        under:
+          - isolate
+        within: 70
   files:
     before.sh: |
       # Three nodes that can fence each other. node4 has the disks, and stays outside so that nobody fences it.
@@ -205,6 +188,37 @@
       node1# pcs host auth -u hacluster -p centos node1.example.com node2.example.com node3.example.com
       node1# pcs cluster setup ha_cluster_lab node1.example.com node2.example.com node3.example.com --enable --start --wait=120
       node1# pcs stonith create kvm fence_virsh ip=192.168.122.1 username=root password=centos 'pcmk_host_map=node1.example.com:node1;node2.example.com:node2;node3.example.com:node3' --wait=30
+- revision: 0e4f5d0139b23f5c
+  releases:
+    - 0.10.0
+    - 0.11.0
+    - 0.12.0
+    - 0.12.1
+    - 0.12.2
+  changes:
+    lab/format: 9
+    lab/exam/0..0:
+      - id: split
+        title:
+          ko: node3이 고립된 동안 node1이 파일을 씁니다.
+          en: node1 writes while node3 is isolated.
+        weight: 1
+        do:
+          - run:
+              machine: node3
+              command: echo three > /gfs2-share/exam
+          - unplug: node3 eth1
+          - wait: 10
+          - run:
+              machine: node1
+              command: echo one >> /gfs2-share/exam
+        expect:
+          - within: 60
+            holds: file('node2', '/gfs2-share/exam') == 'three\none\n'
+            text:
+              ko: 펜싱이 끝나면 node2가 두 노드가 쓴 내용을 모두 읽습니다.
+              en: After the fencing, node2 reads what both nodes wrote.
+    lab/promises: null
 - revision: f775fceb3c781554
   releases:
     - 0.9.0

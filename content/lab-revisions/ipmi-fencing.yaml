@@ -1,13 +1,11 @@
 # Written by `npm run keep-revisions`. Results are graded by these definitions: do not edit them.
 # The newest comes first. Each of the others is the one above it with its `changes` (src/lab/format/changes.ts).
-- revision: 9904cf788d12208a
+- revision: 4fff5f2d26c46fa7
   releases:
-    - 0.12.0
-    - 0.12.1
-    - 0.12.2
+    - 0.13.0
   lab:
     id: ipmi-fencing
-    format: 9
+    format: 10
     title:
       ko: 처음부터 설정하는 IPMI 펜싱
       en: IPMI fencing from scratch
@@ -68,7 +66,39 @@
               en: The cluster needs fence_ipmilan devices, and no others.
           - fenceable: all
           - running: fence_ipmilan
-    exam:
+    promises:
+      - id: hang-node1
+        weight: 2
+        served: 192.168.90.200
+        oneHolder: 192.168.90.200
+        fencedBy: fence_ipmilan
+        under:
+          - freeze
+        within: 60
+      - id: split
+        served: 192.168.90.200
+        oneHolder: 192.168.90.200
+        under:
+          - split
+        within: 60
+  files:
+    before.sh: |
+      node1# pcs host auth -u hacluster -p centos node1 node2; pcs cluster setup rack node1 node2 --enable --start --wait=120
+      node1# pcs property set stonith-enabled=false; pcs resource defaults update resource-stickiness=100
+      node1# pcs resource create web IPaddr2 ip=192.168.90.200 cidr_netmask=24 --wait
+      # The inventory has the two BMCs the wrong way round, and node2 is not on their network.
+      node1-2# printf 'server  BMC\nnode1   10.0.0.12\nnode2   10.0.0.11\n' > /root/inventory.txt
+      node2# nmcli con mod eth2 connection.autoconnect no
+      node2# reboot
+- revision: 9904cf788d12208a
+  releases:
+    - 0.12.0
+    - 0.12.1
+    - 0.12.2
+  changes:
+    lab/format: 9
+    lab/promises: null
+    lab/exam:
       - id: hang-node1
         title:
           ko: node2를 재부팅한 뒤 node1이 멈춥니다.
@@ -134,12 +164,3 @@
           text:
             ko: 한 노드는 살아남습니다.
             en: One node survives.
-  files:
-    before.sh: |
-      node1# pcs host auth -u hacluster -p centos node1 node2; pcs cluster setup rack node1 node2 --enable --start --wait=120
-      node1# pcs property set stonith-enabled=false; pcs resource defaults update resource-stickiness=100
-      node1# pcs resource create web IPaddr2 ip=192.168.90.200 cidr_netmask=24 --wait
-      # The inventory has the two BMCs the wrong way round, and node2 is not on their network.
-      node1-2# printf 'server  BMC\nnode1   10.0.0.12\nnode2   10.0.0.11\n' > /root/inventory.txt
-      node2# nmcli con mod eth2 connection.autoconnect no
-      node2# reboot

@@ -1,15 +1,11 @@
 # Written by `npm run keep-revisions`. Results are graded by these definitions: do not edit them.
 # The newest comes first. Each of the others is the one above it with its `changes` (src/lab/format/changes.ts).
-- revision: ab5ad84bc72d4878
+- revision: 53ccb2434d6579e3
   releases:
-    - 0.10.0
-    - 0.11.0
-    - 0.12.0
-    - 0.12.1
-    - 0.12.2
+    - 0.13.0
   lab:
     id: iscsi
-    format: 9
+    format: 10
     enforcesLabels: false
     title:
       ko: iSCSI로 디스크 함께 쓰기
@@ -140,7 +136,10 @@
             otherwise:
               ko: node4에서 target.service가 부팅할 때 시작하지 않습니다.
               en: target.service is not enabled on node4.
-          - holds: allows('node4', '192.168.90.110', 3260)
+          - admits:
+              machine: node4
+              from: 192.168.90.110
+              port: 3260
             otherwise:
               ko: node4의 방화벽이 지금 또는 재부팅 뒤에 iSCSI를 막습니다.
               en: The firewall of node4 blocks iSCSI, now or after a reboot.
@@ -192,6 +191,34 @@
             text:
               ko: $node에서 디스크에 쓸 수 있습니다.
               en: $node can write to them.
+    promises:
+      - id: cut
+        keepsGoals:
+          - disks
+        under:
+          - isolate
+        on:
+          - node2
+      - id: reset
+        keepsGoals:
+          - luns
+          - acls
+          - disks
+        under:
+          - restart
+  files: {}
+- revision: ab5ad84bc72d4878
+  releases:
+    - 0.10.0
+    - 0.11.0
+    - 0.12.0
+    - 0.12.1
+    - 0.12.2
+  changes:
+    lab/format: 9
+    lab/goals/boot/checks/3/admits: null
+    lab/goals/boot/checks/3/holds: allows('node4', '192.168.90.110', 3260)
+    lab/exam/1..1:
       - id: cut
         title:
           ko: node2의 네트워크가 20초 동안 끊어집니다.
@@ -222,7 +249,7 @@
             text:
               ko: 각 노드가 부팅하면서 로그인합니다.
               en: Each of them logs in at boot.
-  files: {}
+    lab/promises: null
 - revision: 367156f22e56cdd4
   releases:
     - 0.9.0

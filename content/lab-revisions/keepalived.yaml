@@ -1,13 +1,11 @@
 # Written by `npm run keep-revisions`. Results are graded by these definitions: do not edit them.
 # The newest comes first. Each of the others is the one above it with its `changes` (src/lab/format/changes.ts).
-- revision: d5373019fcde8027
+- revision: 3fe278f9df274df2
   releases:
-    - 0.12.0
-    - 0.12.1
-    - 0.12.2
+    - 0.13.0
   lab:
     id: keepalived
-    format: 9
+    format: 10
     title:
       ko: keepalived와 두 마스터
       en: keepalived and two masters
@@ -107,7 +105,58 @@
             otherwise:
               ko: 두 노드가 동시에 요청을 받으면 무엇을 잃습니까?
               en: What is lost if both nodes take requests at once?
-    exam:
+    promises:
+      - id: node1
+        weight: 2
+        served: 192.168.90.200
+        succeeds:
+          - host# curl -fsSm 3 192.168.90.200 | grep 'node[34]'
+          - node3-4# systemctl stop httpd; sleep 12; curl -fsSm 3 192.168.90.200 | grep 'node[34]'
+          - node1-2# ! ip -o -4 addr | grep 192.168.90.200/ | grep -v '/24 '
+        under:
+          - power-off
+          - uplink
+        within: 15
+      - id: boot-node1
+        weight: 2
+        served: 192.168.90.200
+        oneHolder: 192.168.90.200
+        under:
+          - kill
+        within: 15
+      - id: power-cut
+        keepsGoals:
+          - proxy
+          - serve
+        under:
+          - restart
+  files:
+    before.sh: |
+      node3-4# dnf -y install httpd; hostname -s > /var/www/html/index.html; systemctl enable --now httpd
+      node1-4# firewall-cmd --permanent --add-service=http; firewall-cmd --reload
+      node1-2# dnf -y install haproxy keepalived
+      node1-2# cat > /etc/haproxy/haproxy.cfg <<'END'
+      defaults
+          mode http
+          timeout connect 5s
+          timeout client 30s
+          timeout server 30s
+
+      listen web
+          bind 192.168.90.200:80
+          server node3 192.168.90.130:80 check
+          server node4 192.168.90.140:80 check
+      END
+      node1# dnf -y install sshpass; ssh-keygen -q -N '' -f /root/.ssh/id_rsa; ssh-keyscan node2 >> /root/.ssh/known_hosts; sshpass -p centos ssh-copy-id node2
+- revision: d5373019fcde8027
+  releases:
+    - 0.12.0
+    - 0.12.1
+    - 0.12.2
+  changes:
+    lab/format: 9
+    lab/promises: null
+    lab/exam:
       - id: node1
         title:
           ko: node1의 전원이 꺼집니다.
@@ -203,21 +252,3 @@
             text:
               ko: 한 노드만 주소를 가집니다.
               en: Only one node has the address.
-  files:
-    before.sh: |
-      node3-4# dnf -y install httpd; hostname -s > /var/www/html/index.html; systemctl enable --now httpd
-      node1-4# firewall-cmd --permanent --add-service=http; firewall-cmd --reload
-      node1-2# dnf -y install haproxy keepalived
-      node1-2# cat > /etc/haproxy/haproxy.cfg <<'END'
-      defaults
-          mode http
-          timeout connect 5s
-          timeout client 30s
-          timeout server 30s
-
-      listen web
-          bind 192.168.90.200:80
-          server node3 192.168.90.130:80 check
-          server node4 192.168.90.140:80 check
-      END
-      node1# dnf -y install sshpass; ssh-keygen -q -N '' -f /root/.ssh/id_rsa; ssh-keyscan node2 >> /root/.ssh/known_hosts; sshpass -p centos ssh-copy-id node2

@@ -1,15 +1,11 @@
 # Written by `npm run keep-revisions`. Results are graded by these definitions: do not edit them.
 # The newest comes first. Each of the others is the one above it with its `changes` (src/lab/format/changes.ts).
-- revision: cace101972fbfb06
+- revision: 34656a00fd836603
   releases:
-    - 0.10.0
-    - 0.11.0
-    - 0.12.0
-    - 0.12.1
-    - 0.12.2
+    - 0.13.0
   lab:
     id: last-man
-    format: 9
+    format: 10
     enforcesLabels: false
     title:
       ko: 마지막 노드까지
@@ -141,6 +137,14 @@
             text:
               ko: node1은 4표 중 1표뿐이므로 쿼럼을 잃고 web을 중지합니다.
               en: With one vote of four, node1 loses quorum and stops web.
+    promises:
+      - id: any-node
+        weight: 0
+        served: web
+        keepsQuorum: true
+        under:
+          - power-off
+        within: 60
   files:
     before.sh: |
       # Four nodes and a service. This lab fences nothing.
@@ -148,6 +152,16 @@
       node1# pcs cluster setup quartet node1.example.com node2.example.com node3.example.com node4.example.com --enable --start --wait=120
       node1# pcs property set stonith-enabled=false
       node1# pcs resource create web ocf:pacemaker:Dummy --wait=30
+- revision: cace101972fbfb06
+  releases:
+    - 0.10.0
+    - 0.11.0
+    - 0.12.0
+    - 0.12.1
+    - 0.12.2
+  changes:
+    lab/format: 9
+    lab/promises: null
 - revision: bfc079c8dc9fbf87
   releases:
     - 0.9.0

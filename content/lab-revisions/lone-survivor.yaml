@@ -7,6 +7,7 @@
     - 0.12.0
     - 0.12.1
     - 0.12.2
+    - 0.13.0
   lab:
     id: lone-survivor
     format: 9

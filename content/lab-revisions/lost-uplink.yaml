@@ -1,14 +1,11 @@
 # Written by `npm run keep-revisions`. Results are graded by these definitions: do not edit them.
 # The newest comes first. Each of the others is the one above it with its `changes` (src/lab/format/changes.ts).
-- revision: 02cde221cd9bd8b6
+- revision: eb155f12b251572a
   releases:
-    - 0.11.0
-    - 0.12.0
-    - 0.12.1
-    - 0.12.2
+    - 0.13.0
   lab:
     id: lost-uplink
-    format: 9
+    format: 10
     title:
       ko: 끊어진 업링크
       en: A lost uplink
@@ -84,26 +81,6 @@
               resource: web
               on: $node
     exam:
-      - id: cable
-        title:
-          ko: web을 실행하는 노드의 eth1 케이블이 뽑힙니다.
-          en: The cable of eth1 is pulled at the node that runs web.
-        weight: 1
-        do:
-          - unplug: runs(vip) eth1
-        expect:
-          - within: 90
-            servedAt:
-              address: http://192.168.90.200/
-              from: host
-            text:
-              ko: 클라이언트가 웹 사이트에 접속할 수 있습니다.
-              en: Clients reach the website.
-        always:
-          holds: machines.node1.running && machines.node2.running
-          text:
-            ko: 어느 노드도 펜싱되지 않습니다.
-            en: No node is fenced.
       - id: upstream
         title:
           ko: 케이블은 꽂힌 채 두 노드가 차례로 게이트웨이와 끊어집니다.
@@ -165,7 +142,46 @@
             text:
               ko: 펜싱이 여전히 동작합니다.
               en: Fencing still works.
+    promises:
+      - id: cable
+        served: 192.168.90.200
+        staysUp:
+          - node1
+          - node2
+        under:
+          - uplink
+        within: 90
   files: {}
+- revision: 02cde221cd9bd8b6
+  releases:
+    - 0.11.0
+    - 0.12.0
+    - 0.12.1
+    - 0.12.2
+  changes:
+    lab/format: 9
+    lab/exam/0..0:
+      - id: cable
+        title:
+          ko: web을 실행하는 노드의 eth1 케이블이 뽑힙니다.
+          en: The cable of eth1 is pulled at the node that runs web.
+        weight: 1
+        do:
+          - unplug: runs(vip) eth1
+        expect:
+          - within: 90
+            servedAt:
+              address: http://192.168.90.200/
+              from: host
+            text:
+              ko: 클라이언트가 웹 사이트에 접속할 수 있습니다.
+              en: Clients reach the website.
+        always:
+          holds: machines.node1.running && machines.node2.running
+          text:
+            ko: 어느 노드도 펜싱되지 않습니다.
+            en: No node is fenced.
+    lab/promises: null
 - revision: 698ed87109f6d7ec
   releases:
     - 0.10.0

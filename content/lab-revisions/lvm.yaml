@@ -1,15 +1,11 @@
 # Written by `npm run keep-revisions`. Results are graded by these definitions: do not edit them.
 # The newest comes first. Each of the others is the one above it with its `changes` (src/lab/format/changes.ts).
-- revision: 46bfef0c19b91488
+- revision: 1456a4948dfc59a1
   releases:
-    - 0.10.0
-    - 0.11.0
-    - 0.12.0
-    - 0.12.1
-    - 0.12.2
+    - 0.13.0
   lab:
     id: lvm
-    format: 9
+    format: 10
     enforcesLabels: false
     title:
       ko: 클러스터의 LVM2
@@ -118,30 +114,6 @@
         checks:
           - fenceable: all
     exam:
-      - id: power
-        title:
-          ko: 파일을 쓴 뒤 node3의 전원이 나갑니다.
-          en: node3 loses power after a file was written.
-        weight: 1
-        do:
-          - run:
-              machine: node3
-              command: echo kept > /ha_sdc/exam && sync
-          - powerOff: node3
-          - run:
-              machine: node1
-              command: pcs node standby node3.example.com
-        expect:
-          - within: 60
-            holds: "['node1', 'node2'].exists(n, file(n, '/ha_sdc/exam').startsWith('kept'))"
-            text:
-              ko: 다른 노드에 그 파일이 있습니다.
-              en: Another node has the file.
-        always:
-          holds: size(['node1', 'node2', 'node3'].filter(n, has(lvm(n).vgs.ha_lvm_vg_sdc) && lvm(n).vgs.ha_lvm_vg_sdc.lvs.ha_lvm_lv_sdc.active)) <= 1
-          text:
-            ko: 볼륨이 두 노드에서 동시에 활성화되지 않습니다.
-            en: The volume is never active on two nodes.
       - id: boot
         title:
           ko: 그룹이 다른 노드에 있는 동안 node3을 재부팅합니다.
@@ -169,6 +141,59 @@
           text:
             ko: 볼륨이 두 노드에서 동시에 활성화되지 않습니다.
             en: The volume is never active on two nodes.
+    promises:
+      - id: power
+        weight: 2
+        served: ha_sdc_group
+        oneHolder: ha_sdc_group
+        keepsWrites: ha_sdc_group
+        under:
+          - power-off
+        within: 60
+  files:
+    before.sh: |
+      # Three nodes that can fence each other. node4 has the disks, and stays outside so that nobody fences it.
+      node1# dnf install -y fence-agents-virsh
+      node2# dnf install -y fence-agents-virsh
+      node3# dnf install -y fence-agents-virsh
+      node1# pcs host auth -u hacluster -p centos node1.example.com node2.example.com node3.example.com
+      node1# pcs cluster setup ha_cluster_lab node1.example.com node2.example.com node3.example.com --enable --start --wait=120
+      node1# pcs stonith create kvm fence_virsh ip=192.168.122.1 username=root password=centos 'pcmk_host_map=node1.example.com:node1;node2.example.com:node2;node3.example.com:node3' --wait=30
+- revision: 46bfef0c19b91488
+  releases:
+    - 0.10.0
+    - 0.11.0
+    - 0.12.0
+    - 0.12.1
+    - 0.12.2
+  changes:
+    lab/format: 9
+    lab/exam/0..0:
+      - id: power
+        title:
+          ko: 파일을 쓴 뒤 node3의 전원이 나갑니다.
+          en: node3 loses power after a file was written.
+        weight: 1
+        do:
+          - run:
+              machine: node3
+              command: echo kept > /ha_sdc/exam && sync
+          - powerOff: node3
+          - run:
+              machine: node1
+              command: pcs node standby node3.example.com
+        expect:
+          - within: 60
+            holds: "['node1', 'node2'].exists(n, file(n, '/ha_sdc/exam').startsWith('kept'))"
+            text:
+              ko: 다른 노드에 그 파일이 있습니다.
+              en: Another node has the file.
+        always:
+          holds: size(['node1', 'node2', 'node3'].filter(n, has(lvm(n).vgs.ha_lvm_vg_sdc) && lvm(n).vgs.ha_lvm_vg_sdc.lvs.ha_lvm_lv_sdc.active)) <= 1
+          text:
+            ko: 볼륨이 두 노드에서 동시에 활성화되지 않습니다.
+            en: The volume is never active on two nodes.
+    lab/exam/1..1:
       - id: move
         title:
           ko: 그룹을 각 노드로 옮깁니다.
@@ -180,15 +205,7 @@
             text:
               ko: 그룹이 모든 노드에서 시작합니다.
               en: It starts on every node.
-  files:
-    before.sh: |
-      # Three nodes that can fence each other. node4 has the disks, and stays outside so that nobody fences it.
-      node1# dnf install -y fence-agents-virsh
-      node2# dnf install -y fence-agents-virsh
-      node3# dnf install -y fence-agents-virsh
-      node1# pcs host auth -u hacluster -p centos node1.example.com node2.example.com node3.example.com
-      node1# pcs cluster setup ha_cluster_lab node1.example.com node2.example.com node3.example.com --enable --start --wait=120
-      node1# pcs stonith create kvm fence_virsh ip=192.168.122.1 username=root password=centos 'pcmk_host_map=node1.example.com:node1;node2.example.com:node2;node3.example.com:node3' --wait=30
+    lab/promises: null
 - revision: 0f161d3337c4b958
   releases:
     - 0.9.0

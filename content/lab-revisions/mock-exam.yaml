@@ -1,15 +1,11 @@
 # Written by `npm run keep-revisions`. Results are graded by these definitions: do not edit them.
 # The newest comes first. Each of the others is the one above it with its `changes` (src/lab/format/changes.ts).
-- revision: 52878d52942ef35e
+- revision: e5ae3fcbcdaae6b0
   releases:
-    - 0.10.0
-    - 0.11.0
-    - 0.12.0
-    - 0.12.1
-    - 0.12.2
+    - 0.13.0
   lab:
     id: mock-exam
-    format: 9
+    format: 10
     title:
       ko: 모의시험
       en: Mock exam
@@ -421,6 +417,15 @@
       saveconfig
       exit
       EOF
+- revision: 52878d52942ef35e
+  releases:
+    - 0.10.0
+    - 0.11.0
+    - 0.12.0
+    - 0.12.1
+    - 0.12.2
+  changes:
+    lab/format: 9
 - revision: 7e14ba7b74048d04
   releases:
     - 0.9.0

@@ -1,13 +1,11 @@
 # Written by `npm run keep-revisions`. Results are graded by these definitions: do not edit them.
 # The newest comes first. Each of the others is the one above it with its `changes` (src/lab/format/changes.ts).
-- revision: 5df4337901950321
+- revision: 6f33abea4f0947c9
   releases:
-    - 0.12.0
-    - 0.12.1
-    - 0.12.2
+    - 0.13.0
   lab:
     id: multipath
-    format: 9
+    format: 10
     title:
       ko: 디스크로 가는 두 번째 경로
       en: A second path to the disk
@@ -86,7 +84,42 @@
           - takesOver:
               resource: apache
               on: all
-    exam:
+    promises:
+      - id: internal
+        weight: 3
+        served: 192.168.90.200
+        keepsWrites: 192.168.90.200
+        staysUp:
+          - node1
+          - node2
+          - node3
+        under:
+          - storage-path
+        within: 40
+      - id: restart
+        weight: 0
+        keepsGoals:
+          - sessions
+          - volume
+        under:
+          - restart
+  files:
+    before.sh: |
+      # Only the website's LUN remains, so that the listings are short.
+      node1-4# for disk in sdc sdd; do echo 1 > /sys/block/$disk/device/delete; done
+      node4# targetcli backstores/fileio delete sdc; targetcli backstores/fileio delete sdd; targetcli saveconfig
+      # A second network to the storage server, which no session uses yet.
+      host# for n in node1 node2 node3 node4; do virsh attach-interface $n network storage --model virtio --live --config; done
+      node1-4# nmcli con add type ethernet ifname eth2 con-name storage ipv4.method manual ipv4.addresses 192.168.100.1$(hostname -s | cut -c5)0/24
+- revision: 5df4337901950321
+  releases:
+    - 0.12.0
+    - 0.12.1
+    - 0.12.2
+  changes:
+    lab/format: 9
+    lab/promises: null
+    lab/exam:
       - id: internal
         title:
           ko: 스토리지 서버의 eth1 케이블이 뽑힙니다.
@@ -164,11 +197,3 @@
             text:
               ko: 모든 노드가 남은 경로로 웹 사이트를 제공할 수 있습니다.
               en: Every node can serve the website over the remaining path.
-  files:
-    before.sh: |
-      # Only the website's LUN remains, so that the listings are short.
-      node1-4# for disk in sdc sdd; do echo 1 > /sys/block/$disk/device/delete; done
-      node4# targetcli backstores/fileio delete sdc; targetcli backstores/fileio delete sdd; targetcli saveconfig
-      # A second network to the storage server, which no session uses yet.
-      host# for n in node1 node2 node3 node4; do virsh attach-interface $n network storage --model virtio --live --config; done
-      node1-4# nmcli con add type ethernet ifname eth2 con-name storage ipv4.method manual ipv4.addresses 192.168.100.1$(hostname -s | cut -c5)0/24

@@ -1,15 +1,11 @@
 # Written by `npm run keep-revisions`. Results are graded by these definitions: do not edit them.
 # The newest comes first. Each of the others is the one above it with its `changes` (src/lab/format/changes.ts).
-- revision: a1f16afbbb28678b
+- revision: 3f7415099e60873b
   releases:
-    - 0.10.0
-    - 0.11.0
-    - 0.12.0
-    - 0.12.1
-    - 0.12.2
+    - 0.13.0
   lab:
     id: mysql
-    format: 9
+    format: 10
     title:
       ko: MySQL 서비스
       en: MySQL service
@@ -46,7 +42,10 @@
               en: mysql-server is not installed on $node.
           - each:
               - node3
-            holds: allows('$node', '192.168.90.110', 3306)
+            admits:
+              machine: $node
+              from: 192.168.90.110
+              port: 3306
             otherwise:
               ko: $node의 방화벽이 지금 또는 재부팅 뒤에 MySQL을 막습니다.
               en: The firewall of $node blocks MySQL, now or after a reboot.
@@ -131,7 +130,10 @@
               en: mysql-server is not installed on $node.
           - each:
               - node2
-            holds: allows('$node', '192.168.90.110', 3306)
+            admits:
+              machine: $node
+              from: 192.168.90.110
+              port: 3306
             otherwise:
               ko: $node의 방화벽이 지금 또는 재부팅 뒤에 MySQL을 막습니다.
               en: The firewall of $node blocks MySQL, now or after a reboot.
@@ -168,31 +170,6 @@
         checks:
           - fenceable: all
     exam:
-      - id: power
-        title:
-          ko: node3의 전원이 꺼집니다.
-          en: node3 loses power.
-        weight: 1
-        do:
-          - run:
-              machine: node3
-              command: pcs cluster disable; sync
-          - powerOff: node3
-        expect:
-          - within: 60
-            running:
-              resource: mysql_srv
-              on: node2
-            text:
-              ko: node2가 서버를 넘겨받습니다.
-              en: node2 takes over the server.
-          - within: 60
-            servedAt:
-              address: 192.168.90.210:3306
-              from: node1
-            text:
-              ko: 같은 주소에서 접속을 받습니다.
-              en: It accepts connections at the same address.
       - id: disable
         title:
           ko: mysql_vip를 비활성화합니다.
@@ -228,6 +205,16 @@
             text:
               ko: MySQL이 없는 노드는 주소를 넘겨받지 않습니다.
               en: No node without MySQL takes the address.
+    promises:
+      - id: power
+        served: 192.168.90.210
+        oneHolder: 192.168.90.210
+        under:
+          - power-off
+        on:
+          - node2
+          - node3
+        within: 60
   files:
     before.sh: |
       # Four nodes with fencing. node1 has the client programs.
@@ -237,6 +224,46 @@
       node1# pcs stonith create kvm fence_virsh ip=192.168.122.1 username=root password=centos 'pcmk_host_map=node1.example.com:node1;node2.example.com:node2;node3.example.com:node3;node4.example.com:node4' --wait=30
       # What the chapter on Apache has left behind.
       node1# pcs resource create httpd_vip ocf:heartbeat:IPaddr2 ip=192.168.90.210 cidr_netmask=24 --wait=30
+- revision: a1f16afbbb28678b
+  releases:
+    - 0.10.0
+    - 0.11.0
+    - 0.12.0
+    - 0.12.1
+    - 0.12.2
+  changes:
+    lab/format: 9
+    lab/goals/prepared/checks/1/admits: null
+    lab/goals/prepared/checks/1/holds: allows('$node', '192.168.90.110', 3306)
+    lab/goals/second/checks/1/admits: null
+    lab/goals/second/checks/1/holds: allows('$node', '192.168.90.110', 3306)
+    lab/exam/0..0:
+      - id: power
+        title:
+          ko: node3의 전원이 꺼집니다.
+          en: node3 loses power.
+        weight: 1
+        do:
+          - run:
+              machine: node3
+              command: pcs cluster disable; sync
+          - powerOff: node3
+        expect:
+          - within: 60
+            running:
+              resource: mysql_srv
+              on: node2
+            text:
+              ko: node2가 서버를 넘겨받습니다.
+              en: node2 takes over the server.
+          - within: 60
+            servedAt:
+              address: 192.168.90.210:3306
+              from: node1
+            text:
+              ko: 같은 주소에서 접속을 받습니다.
+              en: It accepts connections at the same address.
+    lab/promises: null
 - revision: 0fbbd0ba6894e294
   releases:
     - 0.9.0

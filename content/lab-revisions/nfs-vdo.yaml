@@ -1,14 +1,11 @@
 # Written by `npm run keep-revisions`. Results are graded by these definitions: do not edit them.
 # The newest comes first. Each of the others is the one above it with its `changes` (src/lab/format/changes.ts).
-- revision: 47d8ffddc328376d
+- revision: 4bbd5df6132c8351
   releases:
-    - 0.11.0
-    - 0.12.0
-    - 0.12.1
-    - 0.12.2
+    - 0.13.0
   lab:
     id: nfs-vdo
-    format: 9
+    format: 10
     enforcesLabels: false
     title:
       ko: 동영상 NFS 서비스
@@ -89,10 +86,26 @@
               - node1
               - node2
               - node3
-            holds: "['192.168.90.1', '192.168.90.140', '192.168.90.254'].all(client, allows('$node', client, 2049))"
-            otherwise:
-              ko: $node의 방화벽이 지금 또는 재부팅 뒤에 192.168.90.0/24의 NFS 클라이언트를 막습니다.
-              en: The firewall of $node blocks NFS clients in 192.168.90.0/24, now or after a reboot.
+            admits:
+              machine: $node
+              from: 192.168.90.1
+              port: 2049
+          - each:
+              - node1
+              - node2
+              - node3
+            admits:
+              machine: $node
+              from: 192.168.90.140
+              port: 2049
+          - each:
+              - node1
+              - node2
+              - node3
+            admits:
+              machine: $node
+              from: 192.168.90.254
+              port: 2049
           - each:
               - node1
               - node2
@@ -193,26 +206,6 @@
         checks:
           - fenceable: all
     exam:
-      - id: power
-        title:
-          ko: node4가 파일을 쓰는 동안 node3의 전원이 꺼집니다.
-          en: node3 loses power while node4 writes.
-        weight: 1
-        do:
-          - run:
-              machine: node3
-              command: pcs cluster disable; sync
-          - run:
-              machine: node4
-              command: systemd-run bash -c 'for letter in {a..z}; do printf $letter; sleep 1; done > /mnt/vdo/exam'
-          - wait: 3
-          - powerOff: node3
-        expect:
-          - within: 150
-            holds: file('node4', '/mnt/vdo/exam') == 'abcdefghijklmnopqrstuvwxyz'
-            text:
-              ko: 쓰기가 이어지고 빠진 데이터가 없습니다.
-              en: Writing resumes, and no data is lost.
       - id: standby
         title:
           ko: node4가 파일을 쓰는 동안 node3을 대기 상태로 바꿨다가 되돌립니다.
@@ -263,6 +256,63 @@
             text:
               ko: node3이 스스로 다시 합류합니다.
               en: node3 rejoins on its own.
+    promises:
+      - id: power
+        weight: 2
+        served: vdo_group
+        oneHolder: vdo_group
+        keepsWrites: vdo_group
+        under:
+          - power-off
+        within: 150
+  files:
+    before.sh: |
+      # Three nodes with fencing and LVM's system IDs. node4 has the disks, and is the client.
+      node3# ssh-keygen -q -N '' -f ~/.ssh/id_rsa; for n in node1 node2 node3; do ssh-keyscan $n >> ~/.ssh/known_hosts; sshpass -p centos ssh-copy-id $n; done
+      node3# for n in node1 node2 node3; do ssh $n 'dnf install -y fence-agents-virsh; sed -i "s/^.*system_id_source = .*/system_id_source = \"uname\"/" /etc/lvm/lvm.conf'; done
+      node3# pcs host auth -u hacluster -p centos node1.example.com node2.example.com node3.example.com
+      node3# pcs cluster setup ha_cluster_lab node1.example.com node2.example.com node3.example.com --enable --start --wait=120
+      node3# pcs stonith create kvm fence_virsh ip=192.168.122.1 username=root password=centos 'pcmk_host_map=node1.example.com:node1;node2.example.com:node2;node3.example.com:node3' --wait=30
+      node4# dnf install -y nfs-utils
+- revision: 47d8ffddc328376d
+  releases:
+    - 0.11.0
+    - 0.12.0
+    - 0.12.1
+    - 0.12.2
+  changes:
+    lab/format: 9
+    lab/goals/group/checks/1..4:
+      - each:
+          - node1
+          - node2
+          - node3
+        holds: "['192.168.90.1', '192.168.90.140', '192.168.90.254'].all(client, allows('$node', client, 2049))"
+        otherwise:
+          ko: $node의 방화벽이 지금 또는 재부팅 뒤에 192.168.90.0/24의 NFS 클라이언트를 막습니다.
+          en: The firewall of $node blocks NFS clients in 192.168.90.0/24, now or after a reboot.
+    lab/exam/0..0:
+      - id: power
+        title:
+          ko: node4가 파일을 쓰는 동안 node3의 전원이 꺼집니다.
+          en: node3 loses power while node4 writes.
+        weight: 1
+        do:
+          - run:
+              machine: node3
+              command: pcs cluster disable; sync
+          - run:
+              machine: node4
+              command: systemd-run bash -c 'for letter in {a..z}; do printf $letter; sleep 1; done > /mnt/vdo/exam'
+          - wait: 3
+          - powerOff: node3
+        expect:
+          - within: 150
+            holds: file('node4', '/mnt/vdo/exam') == 'abcdefghijklmnopqrstuvwxyz'
+            text:
+              ko: 쓰기가 이어지고 빠진 데이터가 없습니다.
+              en: Writing resumes, and no data is lost.
+    lab/exam/2..2:
       - id: move
         title:
           ko: 그룹을 각 노드로 옮깁니다.
@@ -274,15 +324,7 @@
             text:
               ko: 그룹이 모든 노드에서 시작합니다.
               en: It starts on every node.
-  files:
-    before.sh: |
-      # Three nodes with fencing and LVM's system IDs. node4 has the disks, and is the client.
-      node3# ssh-keygen -q -N '' -f ~/.ssh/id_rsa; for n in node1 node2 node3; do ssh-keyscan $n >> ~/.ssh/known_hosts; sshpass -p centos ssh-copy-id $n; done
-      node3# for n in node1 node2 node3; do ssh $n 'dnf install -y fence-agents-virsh; sed -i "s/^.*system_id_source = .*/system_id_source = \"uname\"/" /etc/lvm/lvm.conf'; done
-      node3# pcs host auth -u hacluster -p centos node1.example.com node2.example.com node3.example.com
-      node3# pcs cluster setup ha_cluster_lab node1.example.com node2.example.com node3.example.com --enable --start --wait=120
-      node3# pcs stonith create kvm fence_virsh ip=192.168.122.1 username=root password=centos 'pcmk_host_map=node1.example.com:node1;node2.example.com:node2;node3.example.com:node3' --wait=30
-      node4# dnf install -y nfs-utils
+    lab/promises: null
 - revision: a0c740d03d653fdc
   releases:
     - 0.10.0

@@ -1,15 +1,11 @@
 # Written by `npm run keep-revisions`. Results are graded by these definitions: do not edit them.
 # The newest comes first. Each of the others is the one above it with its `changes` (src/lab/format/changes.ts).
-- revision: 315e7c11f3ec26f5
+- revision: 0196461b8908e81f
   releases:
-    - 0.10.0
-    - 0.11.0
-    - 0.12.0
-    - 0.12.1
-    - 0.12.2
+    - 0.13.0
   lab:
     id: node-add-remove
-    format: 9
+    format: 10
     enforcesLabels: false
     title:
       ko: 노드 추가와 제거
@@ -48,7 +44,10 @@
             otherwise:
               ko: node4에서 firewalld가 지금 또는 재부팅 뒤에 실행되지 않습니다.
               en: firewalld is not both running and enabled on node4.
-          - holds: allows('node4', '192.168.90.110', 2224)
+          - admits:
+              machine: node4
+              from: 192.168.90.110
+              port: 2224
             otherwise:
               ko: node4의 방화벽이 지금 또는 재부팅 뒤에 클러스터 통신을 막습니다.
               en: The firewall of node4 blocks cluster traffic, now or after a reboot.
@@ -141,7 +140,33 @@
             otherwise:
               ko: 쿼럼을 가진 노드가 하나도 없었습니다.
               en: No node had quorum.
-    exam:
+    promises:
+      - id: node3-off
+        keepsQuorum: true
+        under:
+          - power-off
+        within: 30
+      - id: node4-reboot
+        keepsGoals:
+          - node4-ready
+          - four-nodes
+          - votes
+        under:
+          - restart
+  files: {}
+- revision: 315e7c11f3ec26f5
+  releases:
+    - 0.10.0
+    - 0.11.0
+    - 0.12.0
+    - 0.12.1
+    - 0.12.2
+  changes:
+    lab/format: 9
+    lab/goals/node4-ready/checks/4/admits: null
+    lab/goals/node4-ready/checks/4/holds: allows('node4', '192.168.90.110', 2224)
+    lab/promises: null
+    lab/exam:
       - id: node3-off
         title:
           ko: 다시 추가한 node3의 전원이 꺼집니다.
@@ -174,7 +199,6 @@
             text:
               ko: node4가 자동으로 다시 Online이 됩니다.
               en: node4 rejoins on its own.
-  files: {}
 - revision: 4d6512ecf6b67b58
   releases:
     - 0.9.0

@@ -1,15 +1,11 @@
 # Written by `npm run keep-revisions`. Results are graded by these definitions: do not edit them.
 # The newest comes first. Each of the others is the one above it with its `changes` (src/lab/format/changes.ts).
-- revision: 10252fde961f396a
+- revision: 2b16bc4e0d40f4e9
   releases:
-    - 0.10.0
-    - 0.11.0
-    - 0.12.0
-    - 0.12.1
-    - 0.12.2
+    - 0.13.0
   lab:
     id: pcs-lab
-    format: 9
+    format: 10
     enforcesLabels: false
     title:
       ko: "pcs-lab: 스토리지가 있는 클러스터"
@@ -138,7 +134,10 @@
             otherwise:
               ko: node2에서 target.service가 부팅할 때 시작하지 않습니다.
               en: target.service is not enabled on node2.
-          - holds: allows('node2', '192.168.90.110', 3260)
+          - admits:
+              machine: node2
+              from: 192.168.90.110
+              port: 3260
             otherwise:
               ko: node2의 방화벽이 지금 또는 재부팅 뒤에 iSCSI를 막습니다.
               en: The firewall of node2 blocks iSCSI, now or after a reboot.
@@ -184,6 +183,33 @@
             text:
               ko: node1이 재부팅 전에 쓴 내용이 남아 있습니다.
               en: The disks still hold what node1 wrote before the reboot.
+    promises:
+      - id: node3-power
+        keepsQuorum: true
+        under:
+          - power-off
+        within: 30
+      - id: cold-restart
+        keepsGoals:
+          - luns
+          - acls
+          - disks
+          - cluster
+        under:
+          - restart
+  files: {}
+- revision: 10252fde961f396a
+  releases:
+    - 0.10.0
+    - 0.11.0
+    - 0.12.0
+    - 0.12.1
+    - 0.12.2
+  changes:
+    lab/format: 9
+    lab/goals/boot/checks/3/admits: null
+    lab/goals/boot/checks/3/holds: allows('node2', '192.168.90.110', 3260)
+    lab/exam/1..1:
       - id: node3-power
         title:
           ko: node3의 전원이 꺼집니다.
@@ -217,7 +243,7 @@
             text:
               ko: 세 노드가 모두 다시 Online이 됩니다.
               en: All three come back online.
-  files: {}
+    lab/promises: null
 - revision: 1e2d27565e697a86
   releases:
     - 0.9.0

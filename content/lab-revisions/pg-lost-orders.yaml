@@ -1,12 +1,11 @@
 # Written by `npm run keep-revisions`. Results are graded by these definitions: do not edit them.
 # The newest comes first. Each of the others is the one above it with its `changes` (src/lab/format/changes.ts).
-- revision: 7f4c9f9bc8da9fb8
+- revision: b572d8be62cb8ac5
   releases:
-    - 0.12.1
-    - 0.12.2
+    - 0.13.0
   lab:
     id: pg-lost-orders
-    format: 9
+    format: 10
     title:
       ko: 사라진 주문
       en: The orders that vanished
@@ -118,6 +117,118 @@
       - lost-at-boot
       - crash-not-recovered
     exam:
+      - id: standby
+        title:
+          ko: 대기 서버가 중지됩니다.
+          en: The standby is stopped.
+        weight: 1
+        do:
+          - run:
+              machine: runs(pgsql)
+              command: pcs node standby $(crm_node -n | tr 12 21)
+        expect:
+          - within: 90
+            probe:
+              machine: host
+              run: psql -h 192.168.90.200 -U postgres shop -c "INSERT INTO orders (item) VALUES ('next')"
+              limit: 10
+            text:
+              ko: 새 주문을 받습니다.
+              en: New orders are accepted.
+    promises:
+      - id: power
+        weight: 4
+        served: 192.168.90.200
+        oneHolder: 192.168.90.200
+        keepsWrites: 192.168.90.200
+        under:
+          - power-off
+          - kill
+          - split
+          - isolate
+        within: 90
+      - id: blackout
+        served: 192.168.90.200
+        keepsGoals:
+          - pair
+          - zero
+        under:
+          - restart
+    files:
+      - from: files/rush-hour
+        machine: host
+        to: /usr/local/bin/rush-hour
+        mode: "755"
+      - from: files/rebuild-standby
+        machine: node1
+        to: /usr/local/bin/rebuild-standby
+        mode: "755"
+      - from: files/rebuild-standby
+        machine: node2
+        to: /usr/local/bin/rebuild-standby
+        mode: "755"
+  files:
+    before.sh: |
+      # Two separate settings each let a commit return before the standby has it.
+      node1# pcs node standby node2; crm_resource --wait; sleep 5; pcs resource disable db-clone; crm_resource --wait
+      node1-2# echo 'synchronous_commit = local  # faster checkout' >> /var/lib/pgsql/data/postgresql.conf
+      node1# pcs resource update db rep_mode=async; pcs resource enable db-clone; sleep 30; pcs node unstandby node2; sleep 20
+      host# rush-hour
+    files/rebuild-standby: |
+      #!/bin/bash
+      # Replaces this node's database with a copy of the primary's.
+      set -e
+      if ip -o addr | grep -qF 192.168.90.200/; then echo 'This node is the primary.' >&2; exit 1; fi
+      pg_isready -h 192.168.90.200
+      pcs node standby
+      crm_resource --wait
+      # Standby doesn't stop a server that the cluster doesn't manage.
+      if su - postgres -c 'pg_ctl status -D data'; then echo 'Stop PostgreSQL on this node, and run this again.' >&2; exit 1; fi
+      su - postgres -c 'pg_basebackup -h 192.168.90.200 -D fresh && rm -rf data && mv fresh data'
+      rm -f /var/lib/pgsql/tmp/PGSQL.lock
+      pcs resource cleanup
+      pcs node unstandby
+      sleep 20
+    files/rush-hour: |
+      #!/bin/bash
+      # Takes orders while the standby's link fails, and then cuts the primary's power.
+      # An order gets a receipt only if the database has confirmed it.
+      primary=node1 standby=node2
+      if [ "$(psql -h 192.168.90.110 -U postgres -Atc 'SELECT pg_is_in_recovery()')" != f ]; then primary=node2 standby=node1; fi
+      cable=$(virsh domiflist $standby | awk '/internal/ {print $1}')
+
+      order() {
+        for product in "$@"; do
+          item=$product-$(date +%H%M%S)
+          if ! timeout 2 psql -h 192.168.90.200 -U postgres shop -qc "INSERT INTO orders (item) VALUES ('$item')"; then
+            echo "not confirmed: $item"
+            return
+          fi
+          echo "confirmed: $item"
+          echo $item >> /root/receipts
+        done
+      }
+
+      if [ -f /root/receipts ]; then
+        cat /root/receipts >> /root/receipts.old
+        echo 'Earlier receipts are now in /root/receipts.old.'
+      fi
+      : > /root/receipts
+      order kettle lamp chair radio clock
+      sleep 1
+      echo "The link of $standby fails."
+      virsh domif-setlink $standby $cable down > /dev/null
+      order piano sofa camera tent guitar bicycle wedding-ring
+      echo "$primary loses its power."
+      virsh destroy $primary > /dev/null
+      virsh domif-setlink $standby $cable up > /dev/null
+- revision: 7f4c9f9bc8da9fb8
+  releases:
+    - 0.12.1
+    - 0.12.2
+  changes:
+    lab/format: 9
+    lab/exam/0..0:
       - id: power
         title:
           ko: 주문을 받은 직후 주 서버의 전원이 꺼집니다.
@@ -222,24 +333,7 @@
           text:
             ko: 두 노드가 가상 IP를 동시에 갖지 않습니다.
             en: The virtual IP is never on both nodes.
-      - id: standby
-        title:
-          ko: 대기 서버가 중지됩니다.
-          en: The standby is stopped.
-        weight: 1
-        do:
-          - run:
-              machine: runs(pgsql)
-              command: pcs node standby $(crm_node -n | tr 12 21)
-        expect:
-          - within: 90
-            probe:
-              machine: host
-              run: psql -h 192.168.90.200 -U postgres shop -c "INSERT INTO orders (item) VALUES ('next')"
-              limit: 10
-            text:
-              ko: 새 주문을 받습니다.
-              en: New orders are accepted.
+    lab/exam/1..1:
       - id: orders
         title:
           ko: 주문이 계속 들어오는 동안 노드가 고립되거나 꺼집니다.
@@ -253,27 +347,8 @@
             text:
               ko: 확정된 주문은 하나도 사라지지 않습니다.
               en: No confirmed order is lost.
-    files:
-      - from: files/rush-hour
-        machine: host
-        to: /usr/local/bin/rush-hour
-        mode: "755"
-      - from: files/rebuild-standby
-        machine: node1
-        to: /usr/local/bin/rebuild-standby
-        mode: "755"
-      - from: files/rebuild-standby
-        machine: node2
-        to: /usr/local/bin/rebuild-standby
-        mode: "755"
-  files:
-    before.sh: |
-      # Two separate settings each let a commit return before the standby has it.
-      node1# pcs node standby node2; crm_resource --wait; sleep 5; pcs resource disable db-clone; crm_resource --wait
-      node1-2# echo 'synchronous_commit = local  # faster checkout' >> /var/lib/pgsql/data/postgresql.conf
-      node1# pcs resource update db rep_mode=async; pcs resource enable db-clone; sleep 30; pcs node unstandby node2; sleep 20
-      host# rush-hour
-    files/rebuild-standby: |
+    lab/promises: null
+    files/files%2Frebuild-standby: |
       #!/bin/bash
       # Replaces this node's database with a copy of the primary's.
       set -e
@@ -286,39 +361,6 @@
       pcs resource cleanup
       pcs node unstandby
       sleep 20
-    files/rush-hour: |
-      #!/bin/bash
-      # Takes orders while the standby's link fails, and then cuts the primary's power.
-      # An order gets a receipt only if the database has confirmed it.
-      primary=node1 standby=node2
-      if [ "$(psql -h 192.168.90.110 -U postgres -Atc 'SELECT pg_is_in_recovery()')" != f ]; then primary=node2 standby=node1; fi
-      cable=$(virsh domiflist $standby | awk '/internal/ {print $1}')
-
-      order() {
-        for product in "$@"; do
-          item=$product-$(date +%H%M%S)
-          if ! timeout 2 psql -h 192.168.90.200 -U postgres shop -qc "INSERT INTO orders (item) VALUES ('$item')"; then
-            echo "not confirmed: $item"
-            return
-          fi
-          echo "confirmed: $item"
-          echo $item >> /root/receipts
-        done
-      }
-
-      if [ -f /root/receipts ]; then
-        cat /root/receipts >> /root/receipts.old
-        echo 'Earlier receipts are now in /root/receipts.old.'
-      fi
-      : > /root/receipts
-      order kettle lamp chair radio clock
-      sleep 1
-      echo "The link of $standby fails."
-      virsh domif-setlink $standby $cable down > /dev/null
-      order piano sofa camera tent guitar bicycle wedding-ring
-      echo "$primary loses its power."
-      virsh destroy $primary > /dev/null
-      virsh domif-setlink $standby $cable up > /dev/null
 - revision: 096f74e3abca1db4
   releases:
     - 0.12.0

@@ -1,12 +1,11 @@
 # Written by `npm run keep-revisions`. Results are graded by these definitions: do not edit them.
 # The newest comes first. Each of the others is the one above it with its `changes` (src/lab/format/changes.ts).
-- revision: d8f1036507e8c391
+- revision: 233798862d5ac29c
   releases:
-    - 0.12.1
-    - 0.12.2
+    - 0.13.0
   lab:
     id: pg-replication
-    format: 9
+    format: 10
     title:
       ko: PostgreSQL 복제와 페일오버
       en: Replicate PostgreSQL and fail it over
@@ -110,6 +109,61 @@
       - lost-at-boot
       - crash-not-recovered
     exam:
+      - id: synchronous
+        title:
+          ko: 대기 서버가 멈춘 동안 주문이 들어옵니다.
+          en: An order arrives while the standby hangs.
+        weight: 1
+        do:
+          - wait: 60
+        expect:
+          - within: 0
+            probe:
+              machine: host
+              run: |
+                sql() { timeout 2 psql -h 192.168.90.$1 -U postgres shop -Atc "$2"; }
+                follower=node1; [ "$(sql 110 'SELECT pg_is_in_recovery()')" = t ] || follower=node2
+                virsh -q suspend $follower
+                sql 200 "INSERT INTO orders (item) VALUES ('check')"
+              status: 124
+            text:
+              ko: 복제가 동기식이어서 주문이 대기 서버를 기다립니다.
+              en: The replication is synchronous, so the order waits for the standby.
+    promises:
+      - id: power
+        weight: 3
+        served: 192.168.90.200
+        oneHolder: 192.168.90.200
+        keepsWrites: 192.168.90.200
+        under:
+          - power-off
+          - kill
+          - split
+        within: 90
+      - id: blackout
+        served: 192.168.90.200
+        keepsGoals:
+          - managed
+          - back
+        under:
+          - restart
+  files:
+    before.sh: |
+      # Only the cluster and its fencing remain. The database is one ordinary server on node1.
+      node1# pcs resource disable vip db-clone; crm_resource --wait; pcs resource delete vip; pcs resource delete db-clone
+      node1# for n in node1 node2; do crm_attribute -N $n -l forever -n db-data-status -D; for a in db-status master-db; do crm_attribute -N $n -l reboot -n $a -D; done; done
+      node1-2# rm -rf /var/lib/pgsql/data/* /var/lib/pgsql/tmp
+      node1# postgresql-setup --initdb; printf "listen_addresses = '*'\nwal_log_hints = on\nwal_keep_size = 160\nwal_sender_timeout = 10s\nwal_receiver_timeout = 10s\n" >> /var/lib/pgsql/data/postgresql.conf
+      node1# echo 'host all all 192.168.90.0/24 trust' >> /var/lib/pgsql/data/pg_hba.conf; systemctl enable --now postgresql
+      node1# su - postgres -c "createdb shop; psql shop -c 'CREATE TABLE orders (id serial PRIMARY KEY, item text)'"
+      node1# psql -h node1 -U postgres shop -c "INSERT INTO orders (item) VALUES ('kettle'), ('lamp'), ('piano')"
+- revision: d8f1036507e8c391
+  releases:
+    - 0.12.1
+    - 0.12.2
+  changes:
+    lab/format: 9
+    lab/exam/0..0:
       - id: power
         title:
           ko: 주문을 받은 직후 주 서버의 전원이 꺼집니다.
@@ -214,36 +268,7 @@
           text:
             ko: 두 노드가 가상 IP를 동시에 갖지 않습니다.
             en: The virtual IP is never on both nodes.
-      - id: synchronous
-        title:
-          ko: 대기 서버가 멈춘 동안 주문이 들어옵니다.
-          en: An order arrives while the standby hangs.
-        weight: 1
-        do:
-          - wait: 60
-        expect:
-          - within: 0
-            probe:
-              machine: host
-              run: |
-                sql() { timeout 2 psql -h 192.168.90.$1 -U postgres shop -Atc "$2"; }
-                follower=node1; [ "$(sql 110 'SELECT pg_is_in_recovery()')" = t ] || follower=node2
-                virsh -q suspend $follower
-                sql 200 "INSERT INTO orders (item) VALUES ('check')"
-              status: 124
-            text:
-              ko: 복제가 동기식이어서 주문이 대기 서버를 기다립니다.
-              en: The replication is synchronous, so the order waits for the standby.
-  files:
-    before.sh: |
-      # Only the cluster and its fencing remain. The database is one ordinary server on node1.
-      node1# pcs resource disable vip db-clone; crm_resource --wait; pcs resource delete vip; pcs resource delete db-clone
-      node1# for n in node1 node2; do crm_attribute -N $n -l forever -n db-data-status -D; for a in db-status master-db; do crm_attribute -N $n -l reboot -n $a -D; done; done
-      node1-2# rm -rf /var/lib/pgsql/data/* /var/lib/pgsql/tmp
-      node1# postgresql-setup --initdb; printf "listen_addresses = '*'\nwal_log_hints = on\nwal_keep_size = 160\nwal_sender_timeout = 10s\nwal_receiver_timeout = 10s\n" >> /var/lib/pgsql/data/postgresql.conf
-      node1# echo 'host all all 192.168.90.0/24 trust' >> /var/lib/pgsql/data/pg_hba.conf; systemctl enable --now postgresql
-      node1# su - postgres -c "createdb shop; psql shop -c 'CREATE TABLE orders (id serial PRIMARY KEY, item text)'"
-      node1# psql -h node1 -U postgres shop -c "INSERT INTO orders (item) VALUES ('kettle'), ('lamp'), ('piano')"
+    lab/promises: null
 - revision: 45523c31934708cd
   releases:
     - 0.12.0

@@ -1,13 +1,11 @@
 # Written by `npm run keep-revisions`. Results are graded by these definitions: do not edit them.
 # The newest comes first. Each of the others is the one above it with its `changes` (src/lab/format/changes.ts).
-- revision: ef9f1f7d8de76265
+- revision: 1318060511b47da5
   releases:
-    - 0.12.0
-    - 0.12.1
-    - 0.12.2
+    - 0.13.0
   lab:
     id: pg-two-primaries
-    format: 9
+    format: 10
     title:
       ko: 주 서버가 둘
       en: Two primaries
@@ -72,7 +70,46 @@
     tolerated:
       - lost-at-boot
       - crash-not-recovered
-    exam:
+    promises:
+      - id: power
+        weight: 3
+        served: 192.168.90.200
+        oneHolder: 192.168.90.200
+        keepsWrites: 192.168.90.200
+        under:
+          - power-off
+          - kill
+          - split
+        within: 90
+      - id: blackout
+        served: 192.168.90.200
+        keepsGoals:
+          - rescue
+          - pair
+          - prevent
+        under:
+          - restart
+  files:
+    before.sh: |
+      node1# pcs property set stonith-enabled=false
+      host# psql -h 192.168.90.200 -U postgres shop -c "INSERT INTO orders (item) VALUES ('kettle'), ('lamp'), ('chair')"
+      fault# {kind: link, network: internal, from: node1, to: node2, cut: true}
+      wait# 60
+      # Both primaries take orders, and give out the same numbers.
+      node1# psql -h node1 -U postgres shop -c "INSERT INTO orders VALUES (5001, 'piano'), (5002, 'tent'), (5003, 'camera')"
+      node2# psql -h node2 -U postgres shop -c "INSERT INTO orders VALUES (5001, 'toothbrush'), (5002, 'sofa'), (5003, 'radio')"
+      node1# pcs cluster stop --force
+      fault# {kind: heal}
+      node2# pcs resource restart vip
+- revision: ef9f1f7d8de76265
+  releases:
+    - 0.12.0
+    - 0.12.1
+    - 0.12.2
+  changes:
+    lab/format: 9
+    lab/promises: null
+    lab/exam:
       - id: power
         title:
           ko: 주문을 받은 직후 주 서버의 전원이 꺼집니다.
@@ -177,15 +214,3 @@
           text:
             ko: 두 노드가 가상 IP를 동시에 갖지 않습니다.
             en: The virtual IP is never on both nodes.
-  files:
-    before.sh: |
-      node1# pcs property set stonith-enabled=false
-      host# psql -h 192.168.90.200 -U postgres shop -c "INSERT INTO orders (item) VALUES ('kettle'), ('lamp'), ('chair')"
-      fault# {kind: link, network: internal, from: node1, to: node2, cut: true}
-      wait# 60
-      # Both primaries take orders, and give out the same numbers.
-      node1# psql -h node1 -U postgres shop -c "INSERT INTO orders VALUES (5001, 'piano'), (5002, 'tent'), (5003, 'camera')"
-      node2# psql -h node2 -U postgres shop -c "INSERT INTO orders VALUES (5001, 'toothbrush'), (5002, 'sofa'), (5003, 'radio')"
-      node1# pcs cluster stop --force
-      fault# {kind: heal}
-      node2# pcs resource restart vip

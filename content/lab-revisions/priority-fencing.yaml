@@ -1,14 +1,11 @@
 # Written by `npm run keep-revisions`. Results are graded by these definitions: do not edit them.
 # The newest comes first. Each of the others is the one above it with its `changes` (src/lab/format/changes.ts).
-- revision: 7dc46791793cb3e8
+- revision: 63d94dde8cba100e
   releases:
-    - 0.11.0
-    - 0.12.0
-    - 0.12.1
-    - 0.12.2
+    - 0.13.0
   lab:
     id: priority-fencing
-    format: 9
+    format: 10
     title:
       ko: 데이터베이스가 있는 노드가 이기게 하기
       en: The node with the database must win
@@ -161,6 +158,29 @@
           text:
             ko: 데이터베이스는 중단 없이 한 노드에서만 실행됩니다.
             en: The database runs without interruption, on one node only.
+    promises:
+      - id: power
+        served: database
+        oneHolder: database
+        under:
+          - power-off
+        within: 60
+  files:
+    before.sh: |
+      # The fence device favours node1, from the time when the database ran there.
+      node1# pcs cluster enable --all; pcs stonith update fence pcmk_delay_base='node1:15s;node2:0s'
+      node1# pcs resource create db-ip IPaddr2 ip=192.168.90.201 cidr_netmask=24 --group database
+      node1# pcs resource create db ocf:pacemaker:Dummy --group database --wait
+      node1# for pair in 'web node1' 'database node2'; do set -- $pair; crm_resource -r $1 --locate -Q | grep -qx $2 || pcs resource move $1 $2; done
+- revision: 7dc46791793cb3e8
+  releases:
+    - 0.11.0
+    - 0.12.0
+    - 0.12.1
+    - 0.12.2
+  changes:
+    lab/format: 9
+    lab/exam/3..3:
       - id: power
         title:
           ko: 데이터베이스를 실행하는 노드의 전원이 꺼집니다.
@@ -174,13 +194,7 @@
             text:
               ko: 지연이 지난 뒤 데이터베이스가 복구됩니다.
               en: The database is recovered after the delay.
-  files:
-    before.sh: |
-      # The fence device favours node1, from the time when the database ran there.
-      node1# pcs cluster enable --all; pcs stonith update fence pcmk_delay_base='node1:15s;node2:0s'
-      node1# pcs resource create db-ip IPaddr2 ip=192.168.90.201 cidr_netmask=24 --group database
-      node1# pcs resource create db ocf:pacemaker:Dummy --group database --wait
-      node1# for pair in 'web node1' 'database node2'; do set -- $pair; crm_resource -r $1 --locate -Q | grep -qx $2 || pcs resource move $1 $2; done
+    lab/promises: null
 - revision: 1848d2aced525527
   releases:
     - 0.10.0

@@ -1,15 +1,11 @@
 # Written by `npm run keep-revisions`. Results are graded by these definitions: do not edit them.
 # The newest comes first. Each of the others is the one above it with its `changes` (src/lab/format/changes.ts).
-- revision: 7acaef77ee5cacf2
+- revision: edac89829f5eb8a6
   releases:
-    - 0.10.0
-    - 0.11.0
-    - 0.12.0
-    - 0.12.1
-    - 0.12.2
+    - 0.13.0
   lab:
     id: rolling-maintenance
-    format: 9
+    format: 10
     title:
       ko: 쿼럼과 서비스를 지키는 롤링 유지보수
       en: Rolling maintenance
@@ -120,7 +116,29 @@
             otherwise:
               ko: 웹 사이트가 중단되었는데 클러스터가 다른 노드에서 시작하지 않았습니다.
               en: The website was down, and the cluster was not starting it elsewhere.
-    exam:
+    promises:
+      - id: power
+        weight: 2
+        served: 192.168.90.200
+        fencedBy: stonith
+        under:
+          - power-off
+        within: 60
+  files:
+    before.sh: |
+      # The last maintenance left a ban and a standby behind, and the cluster is started by hand.
+      node1# pcs cluster disable --all; pcs resource ban web node2; pcs node standby node3 --wait
+- revision: 7acaef77ee5cacf2
+  releases:
+    - 0.10.0
+    - 0.11.0
+    - 0.12.0
+    - 0.12.1
+    - 0.12.2
+  changes:
+    lab/format: 9
+    lab/promises: null
+    lab/exam:
       - id: power
         title:
           ko: web을 실행하는 노드의 전원이 꺼집니다.
@@ -146,10 +164,6 @@
             text:
               ko: 펜싱이 여전히 동작합니다.
               en: Fencing still works.
-  files:
-    before.sh: |
-      # The last maintenance left a ban and a standby behind, and the cluster is started by hand.
-      node1# pcs cluster disable --all; pcs resource ban web node2; pcs node standby node3 --wait
 - revision: 619e55cec02bc368
   releases:
     - 0.9.0

@@ -1,15 +1,11 @@
 # Written by `npm run keep-revisions`. Results are graded by these definitions: do not edit them.
 # The newest comes first. Each of the others is the one above it with its `changes` (src/lab/format/changes.ts).
-- revision: 164c0ee6cfc40309
+- revision: 8096571a1c406f98
   releases:
-    - 0.10.0
-    - 0.11.0
-    - 0.12.0
-    - 0.12.1
-    - 0.12.2
+    - 0.13.0
   lab:
     id: sbd
-    format: 9
+    format: 10
     title:
       ko: 공유 디스크 SBD와 디스크 없는 SBD
       en: SBD with and without a disk
@@ -141,26 +137,6 @@
               ko: SBD가 아닌 펜스 장치가 있습니다.
               en: There is a fence device other than SBD.
     exam:
-      - id: isolated
-        title:
-          ko: 사이트를 실행하는 노드가 고립됩니다.
-          en: The node that runs the site is isolated.
-        weight: 1
-        do:
-          - unplug: runs(web) eth1
-        expect:
-          - within: 120
-            servedAt:
-              address: http://192.168.90.200/
-              from: host
-            text:
-              ko: 그 노드는 스스로 리셋하고 다른 노드가 이어받습니다.
-              en: It resets itself, and the other node takes over.
-        always:
-          holds: "!['node1', 'node2'].all(n, machines[n].running && '192.168.90.200' in machines[n].addresses.eth1)"
-          text:
-            ko: 가상 IP가 두 노드에 동시에 있지 않습니다.
-            en: The virtual IP is never on both nodes.
       - id: crash
         title:
           ko: 사이트를 실행하는 노드의 전원이 10초 동안 끊깁니다.
@@ -188,7 +164,45 @@
           text:
             ko: 가상 IP가 두 노드에 동시에 있지 않습니다.
             en: The virtual IP is never on both nodes.
+    promises:
+      - id: isolated
+        served: 192.168.90.200
+        oneHolder: 192.168.90.200
+        under:
+          - uplink
+          - power-off
   files: {}
+- revision: 164c0ee6cfc40309
+  releases:
+    - 0.10.0
+    - 0.11.0
+    - 0.12.0
+    - 0.12.1
+    - 0.12.2
+  changes:
+    lab/format: 9
+    lab/exam/0..0:
+      - id: isolated
+        title:
+          ko: 사이트를 실행하는 노드가 고립됩니다.
+          en: The node that runs the site is isolated.
+        weight: 1
+        do:
+          - unplug: runs(web) eth1
+        expect:
+          - within: 120
+            servedAt:
+              address: http://192.168.90.200/
+              from: host
+            text:
+              ko: 그 노드는 스스로 리셋하고 다른 노드가 이어받습니다.
+              en: It resets itself, and the other node takes over.
+        always:
+          holds: "!['node1', 'node2'].all(n, machines[n].running && '192.168.90.200' in machines[n].addresses.eth1)"
+          text:
+            ko: 가상 IP가 두 노드에 동시에 있지 않습니다.
+            en: The virtual IP is never on both nodes.
+    lab/promises: null
 - revision: f57e60823c2e20c2
   releases:
     - 0.9.0

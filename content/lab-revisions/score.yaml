@@ -1,15 +1,11 @@
 # Written by `npm run keep-revisions`. Results are graded by these definitions: do not edit them.
 # The newest comes first. Each of the others is the one above it with its `changes` (src/lab/format/changes.ts).
-- revision: 8427341f5a0d3220
+- revision: e2dad99183af8c58
   releases:
-    - 0.10.0
-    - 0.11.0
-    - 0.12.0
-    - 0.12.1
-    - 0.12.2
+    - 0.13.0
   lab:
     id: score
-    format: 9
+    format: 10
     enforcesLabels: false
     title:
       ko: INFINITY와 점수
@@ -106,6 +102,10 @@
             otherwise:
               ko: A와 B에 적용되는 resource-stickiness가 500이 아닙니다.
               en: The resource-stickiness in effect for A and B is not 500.
+          - holds: machines.node4.cluster.resources.all(id, score(meta(id, 'resource-stickiness')) == 500)
+            otherwise:
+              ko: A와 B 외에 resource-stickiness가 500이 아닌 리소스가 있습니다.
+              en: A resource other than A and B has a resource-stickiness that is not 500.
     exam:
       - id: standby
         title:
@@ -140,6 +140,30 @@
             text:
               ko: stickiness가 500이므로 두 리소스 모두 node1에 머뭅니다(1100 대 1010).
               en: With a stickiness of 500, both stay on node1 (1100 against 1010).
+    promises:
+      - id: failure
+        served: A
+        succeeds: node4# test "$(crm_resource -r A -WQ)" = "$(crm_resource -r B -WQ)"
+        under:
+          - kill
+        within: 70
+  files:
+    before.sh: |
+      # A running cluster of four nodes. This lab fences nothing.
+      node4# pcs host auth -u hacluster -p centos node1.example.com node2.example.com node3.example.com node4.example.com
+      node4# pcs cluster setup ha_cluster_lab node1.example.com node2.example.com node3.example.com node4.example.com --enable --start --wait=120
+      node4# pcs property set stonith-enabled=false
+- revision: 8427341f5a0d3220
+  releases:
+    - 0.10.0
+    - 0.11.0
+    - 0.12.0
+    - 0.12.1
+    - 0.12.2
+  changes:
+    lab/format: 9
+    lab/goals/stickiness/checks/1..2: []
+    lab/exam/2..2:
       - id: failure
         title:
           ko: node2에서 A에 장애가 발생합니다.
@@ -155,12 +179,7 @@
             text:
               ko: 모니터가 장애를 감지하고 클러스터가 A를 다시 시작합니다.
               en: The monitor detects the failure, and the cluster restarts A.
-  files:
-    before.sh: |
-      # A running cluster of four nodes. This lab fences nothing.
-      node4# pcs host auth -u hacluster -p centos node1.example.com node2.example.com node3.example.com node4.example.com
-      node4# pcs cluster setup ha_cluster_lab node1.example.com node2.example.com node3.example.com node4.example.com --enable --start --wait=120
-      node4# pcs property set stonith-enabled=false
+    lab/promises: null
 - revision: 87073faa97992663
   releases:
     - 0.9.0

@@ -1,15 +1,11 @@
 # Written by `npm run keep-revisions`. Results are graded by these definitions: do not edit them.
 # The newest comes first. Each of the others is the one above it with its `changes` (src/lab/format/changes.ts).
-- revision: d409a38f9c484fa5
+- revision: a5714bfe84509f09
   releases:
-    - 0.10.0
-    - 0.11.0
-    - 0.12.0
-    - 0.12.1
-    - 0.12.2
+    - 0.13.0
   lab:
     id: second-link
-    format: 9
+    format: 10
     title:
       ko: 두 번째 Corosync 링크
       en: A second corosync link
@@ -51,7 +47,7 @@
               - node2
             probe:
               machine: $node
-              run: corosync-cfgtool -s
+              run: corosync-cfgtool -s | grep -q disconnected && sleep 5; corosync-cfgtool -s
               shows: = 192\.168\.110\.1[12]0\s+status:(\s+nodeid:\s+\d+:\s+(localhost|connected)){2}
             otherwise:
               ko: $node에는 192.168.110.0/24로 연결된 링크가 없습니다.
@@ -88,7 +84,44 @@
             otherwise:
               ko: 두 노드 모두에서 클러스터가 중지되었습니다.
               en: The cluster was stopped on both nodes.
-    exam:
+    promises:
+      - id: first
+        weight: 3
+        served: 192.168.90.200
+        staysUp:
+          - node1
+          - node2
+        keepsGoals:
+          - links
+        under:
+          - link
+        within: 25
+      - id: both
+        weight: 2
+        served: 192.168.90.200
+        oneHolder: 192.168.90.200
+        under:
+          - split
+          - freeze
+        within: 60
+  files:
+    before.sh: |
+      # A cable between the two nodes, on interfaces that have no address yet.
+      host# echo '<network><name>heartbeat</name></network>' > /tmp/heartbeat.xml; virsh net-define /tmp/heartbeat.xml && virsh net-start heartbeat && virsh net-autostart heartbeat
+      host# for n in node1 node2; do virsh attach-interface $n network heartbeat --model virtio --live --config; done
+      node1# pcs cluster enable --all
+- revision: d409a38f9c484fa5
+  releases:
+    - 0.10.0
+    - 0.11.0
+    - 0.12.0
+    - 0.12.1
+    - 0.12.2
+  changes:
+    lab/format: 9
+    lab/goals/links/checks/0/probe/run: corosync-cfgtool -s
+    lab/promises: null
+    lab/exam:
       - id: first
         title:
           ko: node2를 재부팅한 뒤 internal에서 두 노드 사이가 끊어집니다.
@@ -206,12 +239,6 @@
           text:
             ko: 두 노드가 가상 IP를 동시에 갖지 않습니다.
             en: The virtual IP is never on both nodes.
-  files:
-    before.sh: |
-      # A cable between the two nodes, on interfaces that have no address yet.
-      host# echo '<network><name>heartbeat</name></network>' > /tmp/heartbeat.xml; virsh net-define /tmp/heartbeat.xml && virsh net-start heartbeat && virsh net-autostart heartbeat
-      host# for n in node1 node2; do virsh attach-interface $n network heartbeat --model virtio --live --config; done
-      node1# pcs cluster enable --all
 - revision: 5cae3626fbfd5850
   releases:
     - 0.9.0

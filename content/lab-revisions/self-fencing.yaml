@@ -1,15 +1,11 @@
 # Written by `npm run keep-revisions`. Results are graded by these definitions: do not edit them.
 # The newest comes first. Each of the others is the one above it with its `changes` (src/lab/format/changes.ts).
-- revision: 19568e066c4e5721
+- revision: 700c0d4f46e5ab04
   releases:
-    - 0.10.0
-    - 0.11.0
-    - 0.12.0
-    - 0.12.1
-    - 0.12.2
+    - 0.13.0
   lab:
     id: self-fencing
-    format: 9
+    format: 10
     enforcesLabels: false
     title:
       ko: 워치독을 이용한 자체 펜싱
@@ -94,7 +90,47 @@
             otherwise:
               ko: 리소스가 관리 대상이 아니거나 쿼럼을 요구하지 않습니다.
               en: The resource is unmanaged, or does not require quorum.
-    exam:
+    promises:
+      - id: isolated
+        weight: 3
+        served: web
+        oneHolder: web
+        fencedBy: watchdog
+        under:
+          - split
+          - power-off
+        within: 60
+      - id: reboot
+        keepsGoals:
+          - sbd
+          - trust
+        under:
+          - reboot
+        on:
+          - node1
+  files:
+    before.sh: |
+      # Three nodes whose power nobody can switch, with the service on node3.
+      node1# pcs host auth -u hacluster -p centos node1.example.com node2.example.com node3.example.com
+      node1# dnf install -y --enablerepo=highavailability sbd
+      node2# dnf install -y --enablerepo=highavailability sbd
+      node3# dnf install -y --enablerepo=highavailability sbd
+      node1# pcs cluster setup trio node1.example.com node2.example.com node3.example.com --enable --start --wait=120
+      node1# pcs property set stonith-enabled=false
+      node1# pcs resource create web ocf:pacemaker:Dummy --wait=30
+      node1# pcs constraint location web prefers node3.example.com=100
+      node1# pcs property set stonith-enabled=true
+- revision: 19568e066c4e5721
+  releases:
+    - 0.10.0
+    - 0.11.0
+    - 0.12.0
+    - 0.12.1
+    - 0.12.2
+  changes:
+    lab/format: 9
+    lab/promises: null
+    lab/exam:
       - id: isolated
         title:
           ko: web을 실행하는 노드가 고립됩니다.
@@ -153,18 +189,6 @@
             text:
               ko: 노드가 다시 합류하고 sbd가 실행됩니다.
               en: It rejoins, and sbd is running.
-  files:
-    before.sh: |
-      # Three nodes whose power nobody can switch, with the service on node3.
-      node1# pcs host auth -u hacluster -p centos node1.example.com node2.example.com node3.example.com
-      node1# dnf install -y --enablerepo=highavailability sbd
-      node2# dnf install -y --enablerepo=highavailability sbd
-      node3# dnf install -y --enablerepo=highavailability sbd
-      node1# pcs cluster setup trio node1.example.com node2.example.com node3.example.com --enable --start --wait=120
-      node1# pcs property set stonith-enabled=false
-      node1# pcs resource create web ocf:pacemaker:Dummy --wait=30
-      node1# pcs constraint location web prefers node3.example.com=100
-      node1# pcs property set stonith-enabled=true
 - revision: "94527394e3523542"
   releases:
     - 0.9.0

@@ -1,15 +1,11 @@
 # Written by `npm run keep-revisions`. Results are graded by these definitions: do not edit them.
 # The newest comes first. Each of the others is the one above it with its `changes` (src/lab/format/changes.ts).
-- revision: efe51cd59a8c4b0b
+- revision: 73fe43320d23f1ac
   releases:
-    - 0.10.0
-    - 0.11.0
-    - 0.12.0
-    - 0.12.1
-    - 0.12.2
+    - 0.13.0
   lab:
     id: third-vote
-    format: 9
+    format: 10
     enforcesLabels: false
     title:
       ko: 세 번째 표
@@ -102,7 +98,39 @@
             otherwise:
               ko: 리소스가 관리 대상이 아니거나 쿼럼을 요구하지 않습니다.
               en: The resource is unmanaged, or does not require quorum.
-    exam:
+    promises:
+      - id: cut
+        weight: 2
+        served: 192.168.90.200
+        keepsQuorum: true
+        under:
+          - split
+          - power-off
+        within: 40
+      - id: device-reboots
+        keepsGoals:
+          - provider
+          - vote
+        under:
+          - restart
+  files:
+    before.sh: |
+      # Two nodes that keep an address between them.
+      node1# pcs host auth -u hacluster -p centos node1.example.com node2.example.com
+      node1# pcs cluster setup pair node1.example.com node2.example.com --enable --start --wait=90
+      node1# pcs property set stonith-enabled=false
+      node1# pcs resource create address ocf:heartbeat:IPaddr2 ip=192.168.90.200 --wait=30
+- revision: efe51cd59a8c4b0b
+  releases:
+    - 0.10.0
+    - 0.11.0
+    - 0.12.0
+    - 0.12.1
+    - 0.12.2
+  changes:
+    lab/format: 9
+    lab/promises: null
+    lab/exam:
       - id: cut
         title:
           ko: 두 노드 사이의 링크가 끊어집니다.
@@ -154,13 +182,6 @@
             text:
               ko: node1이 쿼럼을 유지하고 가상 IP를 제공합니다.
               en: node1 keeps quorum and holds the virtual IP.
-  files:
-    before.sh: |
-      # Two nodes that keep an address between them.
-      node1# pcs host auth -u hacluster -p centos node1.example.com node2.example.com
-      node1# pcs cluster setup pair node1.example.com node2.example.com --enable --start --wait=90
-      node1# pcs property set stonith-enabled=false
-      node1# pcs resource create address ocf:heartbeat:IPaddr2 ip=192.168.90.200 --wait=30
 - revision: 0b964221dcdcd323
   releases:
     - 0.9.0

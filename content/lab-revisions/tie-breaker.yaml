@@ -1,14 +1,11 @@
 # Written by `npm run keep-revisions`. Results are graded by these definitions: do not edit them.
 # The newest comes first. Each of the others is the one above it with its `changes` (src/lab/format/changes.ts).
-- revision: 4594bded4e20cbd3
+- revision: 7c977da09cf04a45
   releases:
-    - 0.11.0
-    - 0.12.0
-    - 0.12.1
-    - 0.12.2
+    - 0.13.0
   lab:
     id: tie-breaker
-    format: 9
+    format: 10
     enforcesLabels: false
     title:
       ko: 타이브레이커
@@ -94,6 +91,43 @@
               ko: 리소스가 관리 대상이 아니거나 쿼럼을 요구하지 않습니다.
               en: The resource is unmanaged, or does not require quorum.
     exam:
+      - id: wrong-half
+        title:
+          ko: node1과 node2의 전원이 꺼집니다.
+          en: node1 and node2 lose power.
+        weight: 1
+        do:
+          - powerOff: node1
+          - powerOff: node2
+        expect:
+          - within: 60
+            holds: "!machines.node3.cluster.quorate && runs('web') == ''"
+            text:
+              ko: 남은 절반에는 node1이 없으므로 쿼럼이 없고 web도 실행되지 않습니다.
+              en: The remaining half lacks node1, so it has no quorum and does not run web.
+    promises:
+      - id: splits
+        served: web
+        keepsQuorum: true
+        under:
+          - split
+        within: 60
+  files:
+    before.sh: |
+      # Four nodes and a service. This lab fences nothing.
+      node1# pcs host auth -u hacluster -p centos node1.example.com node2.example.com node3.example.com node4.example.com
+      node1# pcs cluster setup quartet node1.example.com node2.example.com node3.example.com node4.example.com --enable --start --wait=120
+      node1# pcs property set stonith-enabled=false
+      node1# pcs resource create web ocf:pacemaker:Dummy --wait=30
+- revision: 4594bded4e20cbd3
+  releases:
+    - 0.11.0
+    - 0.12.0
+    - 0.12.1
+    - 0.12.2
+  changes:
+    lab/format: 9
+    lab/exam/0..0:
       - id: halves
         title:
           ko: web이 node3에서 실행되는 동안 네트워크가 절반으로 나뉩니다.
@@ -121,27 +155,7 @@
             text:
               ko: node3과 node4는 쿼럼을 잃고 web을 중지합니다.
               en: node3 and node4 lose quorum and stop web.
-      - id: wrong-half
-        title:
-          ko: node1과 node2의 전원이 꺼집니다.
-          en: node1 and node2 lose power.
-        weight: 1
-        do:
-          - powerOff: node1
-          - powerOff: node2
-        expect:
-          - within: 60
-            holds: "!machines.node3.cluster.quorate && runs('web') == ''"
-            text:
-              ko: 남은 절반에는 node1이 없으므로 쿼럼이 없고 web도 실행되지 않습니다.
-              en: The remaining half lacks node1, so it has no quorum and does not run web.
-  files:
-    before.sh: |
-      # Four nodes and a service. This lab fences nothing.
-      node1# pcs host auth -u hacluster -p centos node1.example.com node2.example.com node3.example.com node4.example.com
-      node1# pcs cluster setup quartet node1.example.com node2.example.com node3.example.com node4.example.com --enable --start --wait=120
-      node1# pcs property set stonith-enabled=false
-      node1# pcs resource create web ocf:pacemaker:Dummy --wait=30
+    lab/promises: null
 - revision: 9680bf82e8b91987
   releases:
     - 0.10.0

@@ -1,15 +1,11 @@
 # Written by `npm run keep-revisions`. Results are graded by these definitions: do not edit them.
 # The newest comes first. Each of the others is the one above it with its `changes` (src/lab/format/changes.ts).
-- revision: 4fd7c94c77cff2c6
+- revision: f2d3a620d1d9e0d8
   releases:
-    - 0.10.0
-    - 0.11.0
-    - 0.12.0
-    - 0.12.1
-    - 0.12.2
+    - 0.13.0
   lab:
     id: torn-disk
-    format: 9
+    format: 10
     enforcesLabels: false
     title:
       ko: 찢어진 디스크
@@ -82,7 +78,43 @@
             takesOver:
               resource: Filesystem directory=/srv/orders
               on: $node
-    exam:
+    promises:
+      - id: again
+        weight: 2
+        served: Filesystem directory=/srv/orders
+        oneHolder: Filesystem directory=/srv/orders
+        keepsWrites: Filesystem directory=/srv/orders
+        succeeds: runs(Filesystem)# grep '12 chairs' /srv/orders/1002.txt
+        under:
+          - split
+          - power-off
+  files:
+    before.sh: |
+      # Two nodes without fencing lost sight of each other. Each mounted the one XFS, wrote to it, and was reset in the morning.
+      node1# pcs host auth -u hacluster -p centos node1.example.com node2.example.com
+      node1# pcs cluster setup duo node1.example.com node2.example.com --enable --start --wait=120
+      node1# pcs property set stonith-enabled=false
+      node1# dnf install -y fence-agents-virsh
+      node2# dnf install -y fence-agents-virsh
+      node1# mkfs.xfs -q /dev/sdb
+      node1# pcs resource create orders ocf:heartbeat:Filesystem device=/dev/sdb directory=/srv/orders fstype=xfs --wait=30
+      node1# echo 'order 1001: 3 lamps' > /srv/orders/1001.txt; sync
+      node1# firewall-cmd --remove-service=high-availability
+      node2# firewall-cmd --remove-service=high-availability; sleep 30
+      node1# echo 'order 1002: 12 chairs' > /srv/orders/1002.txt; sync
+      node2# echo 'order 1003: 1 table' > /srv/orders/1003.txt; sync
+      host# virsh reset node1; virsh reset node2; sleep 90
+- revision: 4fd7c94c77cff2c6
+  releases:
+    - 0.10.0
+    - 0.11.0
+    - 0.12.0
+    - 0.12.1
+    - 0.12.2
+  changes:
+    lab/format: 9
+    lab/promises: null
+    lab/exam:
       - id: again
         title:
           ko: 두 노드 사이의 통신이 다시 끊어집니다.
@@ -139,22 +171,6 @@
           text:
             ko: 두 노드가 동시에 마운트하지 않습니다.
             en: It is never mounted on both nodes.
-  files:
-    before.sh: |
-      # Two nodes without fencing lost sight of each other. Each mounted the one XFS, wrote to it, and was reset in the morning.
-      node1# pcs host auth -u hacluster -p centos node1.example.com node2.example.com
-      node1# pcs cluster setup duo node1.example.com node2.example.com --enable --start --wait=120
-      node1# pcs property set stonith-enabled=false
-      node1# dnf install -y fence-agents-virsh
-      node2# dnf install -y fence-agents-virsh
-      node1# mkfs.xfs -q /dev/sdb
-      node1# pcs resource create orders ocf:heartbeat:Filesystem device=/dev/sdb directory=/srv/orders fstype=xfs --wait=30
-      node1# echo 'order 1001: 3 lamps' > /srv/orders/1001.txt; sync
-      node1# firewall-cmd --remove-service=high-availability
-      node2# firewall-cmd --remove-service=high-availability; sleep 30
-      node1# echo 'order 1002: 12 chairs' > /srv/orders/1002.txt; sync
-      node2# echo 'order 1003: 1 table' > /srv/orders/1003.txt; sync
-      host# virsh reset node1; virsh reset node2; sleep 90
 - revision: d19dc032ad6496fd
   releases:
     - 0.9.0

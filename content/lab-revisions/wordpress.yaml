@@ -1,15 +1,11 @@
 # Written by `npm run keep-revisions`. Results are graded by these definitions: do not edit them.
 # The newest comes first. Each of the others is the one above it with its `changes` (src/lab/format/changes.ts).
-- revision: e33dc66077c20076
+- revision: b75ea697f1cf19a3
   releases:
-    - 0.10.0
-    - 0.11.0
-    - 0.12.0
-    - 0.12.1
-    - 0.12.2
+    - 0.13.0
   lab:
     id: wordpress
-    format: 9
+    format: 10
     title:
       ko: "종합문제: WordPress와 MariaDB"
       en: "Final exercise: WordPress and MariaDB"
@@ -147,7 +143,10 @@
               - node1
               - node2
               - node3
-            holds: allows('$node', '192.168.90.140', 80)
+            admits:
+              machine: $node
+              from: 192.168.90.140
+              port: 80
             otherwise:
               ko: $node의 방화벽이 지금 또는 재부팅 뒤에 HTTP를 막습니다.
               en: The firewall of $node blocks HTTP, now or after a reboot.
@@ -312,28 +311,6 @@
               ko: 새 글이 없거나 글의 링크가 가상 IP를 가리키지 않습니다.
               en: There is no new post, or its link does not use the virtual IP.
     exam:
-      - id: power
-        title:
-          ko: 그룹이 실행되는 노드의 전원이 꺼집니다.
-          en: The node that runs the group loses power.
-        weight: 1
-        do:
-          - run:
-              machine: node4
-              command: curl -fs http://192.168.90.250/ > /tmp/before
-          - run:
-              machine: runs(wp_web)
-              command: sync
-          - powerOff: runs(wp_web)
-          - run:
-              machine: node4
-              command: rm -f /tmp/after; systemd-run bash -c 'until curl -fsm 2 -o /tmp/after http://192.168.90.250/; do sleep 2; done'
-        expect:
-          - within: 90
-            holds: file('node4', '/tmp/after') != '' && file('node4', '/tmp/after') == file('node4', '/tmp/before')
-            text:
-              ko: 같은 글을 다시 읽을 수 있습니다.
-              en: The same posts can be read again.
       - id: return
         title:
           ko: 전원이 꺼졌던 노드가 다시 켜집니다.
@@ -354,28 +331,6 @@
             text:
               ko: 노드는 클러스터에 합류하고 그룹은 페일백하지 않습니다.
               en: It rejoins, and the group does not fail back.
-      - id: cable
-        title:
-          ko: 그룹이 실행되는 노드의 eth1이 끊어집니다.
-          en: The node that runs the group loses eth1.
-        weight: 1
-        do:
-          - run:
-              machine: node4
-              command: curl -fs http://192.168.90.250/ > /tmp/before
-          - run:
-              machine: runs(wp_web)
-              command: sync
-          - unplug: runs(wp_web) eth1
-          - run:
-              machine: node4
-              command: rm -f /tmp/after; systemd-run bash -c 'until curl -fsm 2 -o /tmp/after http://192.168.90.250/; do sleep 2; done'
-        expect:
-          - within: 90
-            holds: file('node4', '/tmp/after') != '' && file('node4', '/tmp/after') == file('node4', '/tmp/before')
-            text:
-              ko: 같은 글을 다시 읽을 수 있습니다.
-              en: The same posts can be read again.
       - id: database
         title:
           ko: MariaDB 프로세스를 강제 종료합니다.
@@ -402,10 +357,78 @@
             text:
               ko: pcs-alert.log에 장애가 기록됩니다.
               en: The failure is logged in pcs-alert.log.
+    promises:
+      - id: power
+        weight: 2
+        served: 192.168.90.250
+        keepsWrites: 192.168.90.250
+        succeeds: node4# curl -fsSm 3 192.168.90.250 | grep -E 'p=([2-9]|1[0-9])'
+        under:
+          - power-off
+          - uplink
+        within: 90
   files:
     before.sh: |
       # node1 gets into all three nodes without a password.
       node1# ssh-keygen -q -N '' -f ~/.ssh/id_rsa; for n in node{1..3}; do ssh-keyscan $n $n.example.com >> ~/.ssh/known_hosts; sshpass -p centos ssh-copy-id $n; done
+- revision: e33dc66077c20076
+  releases:
+    - 0.10.0
+    - 0.11.0
+    - 0.12.0
+    - 0.12.1
+    - 0.12.2
+  changes:
+    lab/format: 9
+    lab/goals/servers/checks/3/admits: null
+    lab/goals/servers/checks/3/holds: allows('$node', '192.168.90.140', 80)
+    lab/exam/0..0:
+      - id: power
+        title:
+          ko: 그룹이 실행되는 노드의 전원이 꺼집니다.
+          en: The node that runs the group loses power.
+        weight: 1
+        do:
+          - run:
+              machine: node4
+              command: curl -fs http://192.168.90.250/ > /tmp/before
+          - run:
+              machine: runs(wp_web)
+              command: sync
+          - powerOff: runs(wp_web)
+          - run:
+              machine: node4
+              command: rm -f /tmp/after; systemd-run bash -c 'until curl -fsm 2 -o /tmp/after http://192.168.90.250/; do sleep 2; done'
+        expect:
+          - within: 90
+            holds: file('node4', '/tmp/after') != '' && file('node4', '/tmp/after') == file('node4', '/tmp/before')
+            text:
+              ko: 같은 글을 다시 읽을 수 있습니다.
+              en: The same posts can be read again.
+    lab/exam/1..1:
+      - id: cable
+        title:
+          ko: 그룹이 실행되는 노드의 eth1이 끊어집니다.
+          en: The node that runs the group loses eth1.
+        weight: 1
+        do:
+          - run:
+              machine: node4
+              command: curl -fs http://192.168.90.250/ > /tmp/before
+          - run:
+              machine: runs(wp_web)
+              command: sync
+          - unplug: runs(wp_web) eth1
+          - run:
+              machine: node4
+              command: rm -f /tmp/after; systemd-run bash -c 'until curl -fsm 2 -o /tmp/after http://192.168.90.250/; do sleep 2; done'
+        expect:
+          - within: 90
+            holds: file('node4', '/tmp/after') != '' && file('node4', '/tmp/after') == file('node4', '/tmp/before')
+            text:
+              ko: 같은 글을 다시 읽을 수 있습니다.
+              en: The same posts can be read again.
+    lab/promises: null
 - revision: 436c93ea4fe480fa
   releases:
     - 0.9.0
