@@ -12,6 +12,10 @@ import { restorePrograms } from '../packaged-programs';
 import { MESSAGES } from './messages';
 
 const POLL_MS = 5_000;
+const CONFIRMATION_MS = 2_000;
+
+const isFenceAgentRunning = ({ machines }: World) =>
+  Object.values(machines).some(({ pacemaker }) => pacemaker?.fencer?.runs.some(({ task }) => task.kind === 'fence'));
 
 /** A fork of the student's cluster, with a record of what shows only for an instant. */
 export class Copy {
@@ -54,6 +58,10 @@ export class Copy {
   async advance(): Promise<void> {
     const { fork } = this;
     await fork.sandbox.wait(POLL_MS);
+
+    // An agent that has just switched a dead machine on must see it on, or it waits until its timeout.
+    const isBooting = fork.dead.some((machine) => entryOf(fork.world.machines, machine)?.power === 'booting');
+    if (isBooting && isFenceAgentRunning(fork.world)) await fork.sandbox.wait(CONFIRMATION_MS);
     for (const machine of fork.dead)
       if (entryOf(fork.world.machines, machine)?.power !== 'off')
         fork.inject({ kind: 'power', machine, action: 'off' });
