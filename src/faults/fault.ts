@@ -20,9 +20,9 @@ const power = z.strictObject({
   machine,
   /**
    * `crash`: a kernel panic, followed by a reboot if `kernel.panic` is set. `freeze`: all processes stop until `thaw`,
-   * while the clock keeps running.
+   * while the clock keeps running. `pause`: the machine is suspended until `thaw`, even while it boots.
    */
-  action: z.enum(['on', 'off', 'reset', 'crash', 'shutdown', 'reboot', 'freeze', 'thaw']),
+  action: z.enum(['on', 'off', 'reset', 'crash', 'shutdown', 'reboot', 'freeze', 'pause', 'thaw']),
 });
 
 /** The cable of one NIC. */

@@ -2,7 +2,7 @@ import { record } from '../kernel/history';
 import { entryOf } from '../kernel/records';
 import { hypervisorOf, startProblem } from '../machine/domain';
 import { setPowerCords } from '../machine/mains';
-import { crash, powerOff, powerOn, requestShutdown, reset, resume, stall } from '../machine/power';
+import { crash, pause, powerOff, powerOn, requestShutdown, reset, resume, stall } from '../machine/power';
 import { addFault, cutBetween, removeFault, removeFaults } from '../network/faults';
 import { setCable } from '../network/links';
 import type { World } from '../world/world';
@@ -93,6 +93,9 @@ function changePower(world: World, { machine, action }: FaultOf<'power'>): strin
     case 'freeze':
       stall(world, machine);
       return power === 'running' || power === 'paused' ? null : `${machine} isn't running`;
+    case 'pause':
+      pause(world, machine);
+      return power === 'off' || power === 'crashed' ? `${machine} isn't running` : null;
     case 'thaw':
       resume(world, machine);
       return null;

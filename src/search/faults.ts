@@ -103,5 +103,5 @@ export function isPossible(world: World, fault: Fault): boolean {
   const power = entryOf(world.machines, fault.machine)?.power;
   if (fault.action === 'on') return power === 'off';
   if (fault.action === 'thaw') return power === 'paused';
-  return fault.action === 'off' || fault.action === 'reset' ? power !== 'off' : power === 'running';
+  return ['off', 'reset', 'pause'].includes(fault.action) ? power !== 'off' : power === 'running';
 }

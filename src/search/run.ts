@@ -2,13 +2,13 @@
 import { type Kill, nextKills, RESOURCE_KILLED } from '../analysis/judge/kills';
 import { holderOf, runsOn } from '../analysis/judge/roles';
 import { type Baseline, forkOf } from '../analysis/stress/baseline';
+import { faultsToKeepDead } from '../analysis/stress/dead-machines';
 import { BUSY_MS, isWorking, QUIET_MS, RECOVERY_MS } from '../analysis/stress/fork';
 import type { Fault } from '../faults/fault';
 import { injectFault } from '../faults/inject';
 import { newEntries } from '../faults/watchers/watcher';
 import { record } from '../kernel/history';
 import { weakMemoize } from '../kernel/memoize';
-import { entryOf } from '../kernel/records';
 import { recordsOf } from '../machine/process-records';
 import type { Sandbox } from '../simulation/scripts/sandbox';
 import { MistakeError } from '../text/mistake';
@@ -230,15 +230,10 @@ export class Run {
     this.#listener.input?.(input, from, this.world.now);
   }
 
-  /** The fence agent may first see the power come on, as it does with a machine that then fails to boot. */
   #keepDead(): boolean {
-    const isFencing = ({ pacemaker }: Machine) => pacemaker?.fencer?.runs.length;
-    const risen = this.#progress.dead.filter((name) => {
-      const { power } = entryOf(this.world.machines, name) as Machine;
-      return power === 'running' || (power !== 'off' && !Object.values(this.world.machines).some(isFencing));
-    });
-    for (const machine of risen) this.#inject({ kind: 'power', machine, action: 'off' });
-    return risen.length > 0;
+    const faults = faultsToKeepDead(this.world, this.#progress.dead, this.#sandbox.runtime.nextTime ?? this.world.now);
+    for (const fault of faults) this.#inject(fault);
+    return faults.length > 0;
   }
 
   #look(): void {

@@ -1,6 +1,5 @@
 import type { Fault } from '../../faults/fault';
 import { injectFault } from '../../faults/inject';
-import { entryOf } from '../../kernel/records';
 import type { Sandbox } from '../../simulation/scripts/sandbox';
 import type { Translated } from '../../text/translated';
 import type { HistoryEntry } from '../../world/history';
@@ -10,6 +9,7 @@ import { Edition } from '../clients/edition';
 import { Workload } from '../clients/workload';
 import type { Service } from '../judge/services';
 import { type Baseline, forkOf } from './baseline';
+import { faultsToKeepDead, nextBoot } from './dead-machines';
 import { unfencedMachines } from './fencing';
 import type { StressSymptom } from './finding';
 import { Observer } from './observer';
@@ -122,14 +122,29 @@ export class Fork {
     return end === 'stopped';
   }
 
+  /** Runs until a time, and keeps the dead machines from booting. A step must be no longer than their firmware takes. */
+  async advanceTo(time: Millis): Promise<void> {
+    const { runtime } = this.sandbox;
+    const boot = nextBoot(this.world, this.dead);
+    if (boot <= time) {
+      await runtime.run(boot - 1);
+      this.#keepDead(time);
+    }
+
+    await runtime.run(time);
+    this.#keepDead(time);
+    this.look();
+  }
+
+  #keepDead(until: Millis): void {
+    for (const fault of faultsToKeepDead(this.world, this.dead, until)) this.inject(fault);
+  }
+
   /** Runs until the cluster has dealt with the latest fault, or has had its time. */
   async settle(isOver: () => boolean = () => this.isWell()): Promise<void> {
     const since = this.world.now;
     for (let elapsed = POLL_MS; elapsed <= BUSY_MS; elapsed += POLL_MS) {
-      await this.sandbox.runtime.run(since + elapsed);
-      for (const machine of this.dead.filter((name) => entryOf(this.world.machines, name)?.power !== 'off'))
-        this.inject({ kind: 'power', machine, action: 'off' });
-      this.look();
+      await this.advanceTo(since + elapsed);
       if (WRITES_AT_S.includes(elapsed / 1000)) this.write();
       const isQuiet = this.world.now - Math.max(since, this.observer.entries.at(-1)?.time ?? 0) >= QUIET_MS;
       if (!isQuiet && elapsed < RECOVERY_MS) continue;

@@ -1,7 +1,6 @@
 import { isIdle } from '../../../analysis/facts/clusters';
 import type { Baseline } from '../../../analysis/stress/baseline';
 import { Fork, isWorking } from '../../../analysis/stress/fork';
-import { entryOf } from '../../../kernel/records';
 import type { Pause } from '../../../kernel/runtime';
 import { type Harm, harmsIn, isOutage } from '../../../search/harm';
 import type { Translated } from '../../../text/translated';
@@ -12,10 +11,6 @@ import { restorePrograms } from '../packaged-programs';
 import { MESSAGES } from './messages';
 
 const POLL_MS = 5_000;
-const CONFIRMATION_MS = 2_000;
-
-const isFenceAgentRunning = ({ machines }: World) =>
-  Object.values(machines).some(({ pacemaker }) => pacemaker?.fencer?.runs.some(({ task }) => task.kind === 'fence'));
 
 /** A fork of the student's cluster, with a record of what shows only for an instant. */
 export class Copy {
@@ -56,16 +51,7 @@ export class Copy {
 
   /** Lets a few seconds pass. */
   async advance(): Promise<void> {
-    const { fork } = this;
-    await fork.sandbox.wait(POLL_MS);
-
-    // An agent that has just switched a dead machine on must see it on, or it waits until its timeout.
-    const isBooting = fork.dead.some((machine) => entryOf(fork.world.machines, machine)?.power === 'booting');
-    if (isBooting && isFenceAgentRunning(fork.world)) await fork.sandbox.wait(CONFIRMATION_MS);
-    for (const machine of fork.dead)
-      if (entryOf(fork.world.machines, machine)?.power !== 'off')
-        fork.inject({ kind: 'power', machine, action: 'off' });
-    fork.look();
+    await this.fork.advanceTo(this.fork.world.now + POLL_MS);
     await this.#pause?.();
   }
 

@@ -34,6 +34,10 @@ export interface DerivedFault {
   readonly stops?: string;
 }
 
+/** Identifies a fault across the states of a cluster. */
+export const faultKey = ({ machines, injections, command }: DerivedFault): string =>
+  JSON.stringify([machines, injections, command]);
+
 /** pcsd answers HTTP too, and a server that an agent has started belongs to Pacemaker's unit. */
 const CLUSTER_UNITS = ['pcsd.service', 'pacemaker.service'];
 

@@ -14,7 +14,7 @@ import type { Failure } from '../failure';
 import { harmfulPair, sweepsOf } from '../timing/withstands';
 import { brokenAtRest, brokenByMove, longestOutage, lostGoal, lostWrites, secondHolder, unserved } from './claims';
 import { Copy } from './copy';
-import { type DerivedFault, faultsOfKind, machinesHitBy, type SingleKind } from './faults';
+import { type DerivedFault, faultKey, faultsOfKind, machinesHitBy, type SingleKind } from './faults';
 import { MESSAGES } from './messages';
 import { playFault } from './play';
 import { recoverFrom } from './recovery';
@@ -74,7 +74,7 @@ export class Derivation {
       const neverHolds = ({ machines }: DerivedFault) => !starts.some((each) => this.#holds(each, machines));
       const isDue = (fault: DerivedFault) =>
         this.#holds(start, fault.machines) ||
-        !this.#triedOnSpares.has(fault.title.en) ||
+        !this.#triedOnSpares.has(faultKey(fault)) ||
         (start === restarted && neverHolds(fault));
       for (const kind of kinds)
         for (const fault of this.#faults(kind, start).filter(isDue)) yield* this.#try(start, kind, fault);
@@ -132,7 +132,7 @@ export class Derivation {
     const promise = this.#promise;
     const copy = new Copy(start.baseline, this.#pause);
     const { fork } = copy;
-    if (!this.#holds(start, fault.machines)) this.#triedOnSpares.add(fault.title.en);
+    if (!this.#holds(start, fault.machines)) this.#triedOnSpares.add(faultKey(fault));
 
     const steps = [...start.steps, fault.title];
     const failure = await playFault(promise, kind, fault, copy);

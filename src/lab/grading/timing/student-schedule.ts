@@ -68,6 +68,7 @@ const POWER = {
   thaw: 'freeze',
   reset: 'reset',
   reboot: 'reboot',
+  pause: undefined,
   crash: undefined,
   shutdown: undefined,
 } as const;

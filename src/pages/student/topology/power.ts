@@ -4,7 +4,7 @@ import type { Messages } from '../../messages/en';
 import { act } from '../../shared/state/actions';
 import type { MenuItem } from '../../shared/ui/PopupMenu';
 
-type Offered = Exclude<PowerAction, 'freeze' | 'thaw'>;
+type Offered = Exclude<PowerAction, 'freeze' | 'pause' | 'thaw'>;
 
 const ACTIONS: Partial<Record<MachineView['power'], readonly Offered[]>> = {
   off: ['on'],
