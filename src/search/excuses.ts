@@ -18,12 +18,12 @@ const isLoss = (fault: SearchFault) => !isBrief(fault) && fault.kind !== 'quorum
 /** The machines that a fault may cost. Either side may lose an even split, so beside another fault both count. */
 function victimsOf(baseline: Baseline, fault: SearchFault, isAlone: boolean): readonly string[] {
   const voters = votersOf(baseline);
-  // Its second victim would be wherever the first fault has moved it.
+  // Another fault may have moved the resource, so it could die on any node.
   if (fault.kind === 'kill')
     return isAlone ? [holderOf(nodesOf(baseline, baseline.world), fault.resource)?.name ?? []].flat() : voters;
-  const side = fault.kind === 'split' ? fault.sides[0] : [fault.machine];
-  const isEven = ['split', 'isolate', 'link'].includes(fault.kind) && 2 * side.length === voters.length;
-  return isEven && !isAlone ? voters : side;
+  const smallerSide = fault.kind === 'split' ? fault.sides[0] : [fault.machine];
+  const isEven = ['split', 'isolate', 'link'].includes(fault.kind) && 2 * smallerSide.length === voters.length;
+  return isEven && !isAlone ? voters : smallerSide;
 }
 
 /** An outage that a pair of faults has caused. */

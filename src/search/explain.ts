@@ -33,6 +33,7 @@ interface Evidence {
   readonly suspectKey?: string;
 }
 
+/** A lead is a fault or a pair of actions, with a moment at which it did this kind of harm. */
 export async function explain(
   subject: Subject,
   kind: Harm['kind'],
@@ -48,6 +49,7 @@ export async function explain(
     if (!found) continue;
     const others: Lead[] = [];
     for (const other of waiting.splice(0)) {
+      // A lead that outlasts the cure has another cause. Without a cure, a different second action is the only hint.
       const isSeparate =
         findsCures &&
         findings.size + 1 < FINDINGS_MAX &&
@@ -95,7 +97,8 @@ async function examine(subject: Subject, found: Lead, kind: Harm['kind'], findsC
   const harm = outcome && (await unexcused(explorer.baseline, lead, outcome)).find((each) => each.kind === kind);
   if (!harm) return undefined;
   const diagnosed = findsCures ? await suspectsOf(symptomOf(harm), { world, observer, faults: [] }) : [];
-  const suspects = findsCures ? [...weaknessesOf(baseline), ...timingSuspects(baseline.world, harm), ...diagnosed] : [];
+  const timing = findsCures ? timingSuspects(baseline.world, harm) : [];
+  const suspects = findsCures ? [...weaknessesOf(baseline), ...timing, ...diagnosed] : [];
   const cure = await findCure(subject, lead, harm, suspects, window);
   const finding: Omit<SearchFinding, 'others'> = {
     harm,
@@ -106,7 +109,8 @@ async function examine(subject: Subject, found: Lead, kind: Harm['kind'], findsC
     when: whenText(lead, window),
     cause: cure?.cause,
     suspect: cure?.suspect,
-    advice: cure ? undefined : adviceOf([...diagnosed, ...suspects.filter(({ kind }) => kind === 'timing')]),
+    // Advice is unproved, so it leaves out the general weaknesses, which nothing links to this harm.
+    advice: cure ? undefined : adviceOf([...diagnosed, ...timing]),
     dependsOn: baseline.world.rehearsal && STAND_INS,
     story,
     transcript,

@@ -7,7 +7,7 @@ import type { Translated } from '../text/translated';
 import type { Element } from '../world/xml';
 import { childNamed, walk } from '../xml/walk';
 
-/** `prepare` is typed on every node, and then `fix` on one. */
+/** `prepare` is typed on every node, and then `fix` on one. If `prepare` is the whole cure, `fix` only checks it. */
 export type Suspect = Translated & { readonly prepare?: string; readonly fix: string };
 
 /** Pacemaker's own notes, and what says which services there are. Without those it would be another cluster. */

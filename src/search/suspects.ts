@@ -107,6 +107,7 @@ const staleReplica: Detector = ({ configuration }) =>
       ko: 'DRBD에 펜싱 정책이 없어, 쓰기를 놓친 복제본도 Pacemaker가 승격할 수 있습니다.',
       en: 'DRBD has no fencing policy, so Pacemaker can promote a replica that has missed writes.',
       prepare: `cp /etc/drbd.d/global_common.conf /root/ && echo '${DRBD_FENCING}' > /etc/drbd.d/global_common.conf && drbdadm adjust all`,
+      // `prepare` is the whole cure, so this only checks that DRBD still answers.
       fix: 'drbdadm status',
     }));
 
@@ -119,6 +120,7 @@ const MUTUAL_FENCING: Cause = {
   cure: { ko: '쿼럼 장치나 세 번째 노드를 추가합니다.', en: 'Add a quorum device or a third node.' },
 };
 
+/** In the order in which to try them. A repeated cure is tried only once, so listing `fenceRace` early moves it up. */
 export function timingSuspects(world: World, harm: Harm): Cause[] {
   const detectors = isOutage(harm)
     ? [

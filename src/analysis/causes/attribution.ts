@@ -34,7 +34,8 @@ export async function attribute(baseline: Baseline, result: ScenarioResult): Pro
 
 const isOfClient = ({ kind }: Finding) => kind === 'lost-writes' || kind === 'session-broken';
 
-const idleClients = weakMemoize((baseline: Baseline) => new Fork(baseline).write().untried.length);
+/** How many things the clients are unable to do before any fault, such as connecting or writing. */
+const clientObstacles = weakMemoize((baseline: Baseline) => new Fork(baseline).write().untried.length);
 
 const weaknessKeys = (baseline: Baseline) => weaknessesOf(baseline).map(keyOf);
 
@@ -117,10 +118,11 @@ class Experiment {
     const play = this.#plays.get(cured) ?? (await playScenario(cured, this.#result));
     this.#plays.set(cured, play);
     // A client that can no longer write has no writes to lose.
-    if (symptoms.some(isOfClient) && idleClients(cured) > idleClients(this.#baseline)) return false;
+    if (symptoms.some(isOfClient) && clientObstacles(cured) > clientObstacles(this.#baseline)) return false;
     return !play.skip && isImprovement(this.#findings.map(symptomKey), play.symptoms.map(symptomKey), keys);
   }
 
+  /** One explanation for each root cause. The commands that clear the aftermath are added to each one's cure. */
   async #proved(cures: readonly Cause[], symptom: string): Promise<Explanation[]> {
     const left = weaknessKeys((await afterCures(this.#baseline, cures)) as Baseline);
     const removes = weaknessKeys(this.#baseline).filter((key) => !left.includes(key));
@@ -138,9 +140,12 @@ class Experiment {
 
     const causes: Explanation[] = [];
     for (const cause of roots) {
-      const others = proof.isJoint && (await afterCures(this.#baseline, cures.toSpliced(cures.indexOf(cause), 1)));
-      const own = others && this.#plays.get(others)?.symptoms.find((each) => symptomKey(each) === symptom);
-      const effect = own && own.kind !== 'rule' ? symptomText(own) : undefined;
+      // Of joint causes, each one's own effect is what remains of the symptom when only the others are cured.
+      const othersCured = proof.isJoint && (await afterCures(this.#baseline, cures.toSpliced(cures.indexOf(cause), 1)));
+      const remaining =
+        othersCured && this.#plays.get(othersCured)?.symptoms.find((each) => symptomKey(each) === symptom);
+      // A broken rule is worded by the review, and has no symptom text.
+      const effect = remaining && remaining.kind !== 'rule' ? symptomText(remaining) : undefined;
       causes.push({ key: keyOf(cause), ...cause, commands: [...commandsOf(cause), ...cleanup], proof, effect });
     }
     return causes;
@@ -160,6 +165,7 @@ class Experiment {
     }));
   }
 
+  /** Plays no scenario, but reads those of `#search`. If a cure was never played alone, the symptom counts as remaining. */
   async #attemptOf(suspect: Cause, finding: Finding): Promise<CureAttempt> {
     const before = weaknessKeys(this.#baseline);
     const cured = commandsOf(suspect).length > 0 ? await afterCures(this.#baseline, [suspect]) : null;

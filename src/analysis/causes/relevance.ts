@@ -32,7 +32,7 @@ export function namesIn(clues: readonly Clue[], services: readonly Service[] = [
 
 /**
  * The weaknesses that the clues point to, the likeliest first, and those that they don't.
- * One that only an intruder could use is never among the first, since no scenario has an intruder.
+ * No scenario has an intruder, so a weakness that needs one is in neither list if the clues point to it.
  */
 export function byRelevance(weaknesses: readonly Cause[], clues: readonly Clue[], services: readonly Service[]) {
   const names = namesIn(clues, services);

@@ -17,7 +17,7 @@ import { echoTest, otherSigns, type Quote, unrecognisedLines } from './loose-end
 import { meaningsOf } from './meanings';
 import { nextSteps } from './next-steps';
 import { otherLines } from './other-lines';
-import { endAndLead, quotedLines } from './quoted-lines';
+import { endAndLead, QUOTED_MAX, quotedLines } from './quoted-lines';
 import { reformingsIn } from './reforming';
 import { schedulerStatus } from './scheduler-status';
 import { type Statement, statement } from './statement';
@@ -84,20 +84,25 @@ export function lineAccount(reading: Reading, happenings: Happenings, quote: Quo
   const next = nextSteps(troubles);
   const needsClusterLog = next.length === 0 && given.length > 0 && facts.coverage.size === 0;
 
+  // A long list of resource states would distract from the trouble that the events tell.
+  const shownStatus = hasTrouble && status.length > STATUS_MAX ? [] : abridged(status, STATUS_MAX);
+  // If the timed lines were classified, `gravest` has the unrecognised ones, so their own section only counts them.
+  const quoteExamples = given.length > timeless.length ? null : quoteLine;
+
   return {
     isGravestFirst: opening !== null || topGravity(grave) >= topGravity(troubles),
     gravest,
     signs,
     meaning,
-    unusual: quotedLines(unusual, quoteLine, null, fullness === 'empty' ? undefined : UNUSUAL_MAX),
+    unusual: quotedLines(unusual, quoteLine, null, fullness === 'empty' ? QUOTED_MAX : UNUSUAL_MAX),
     untimed,
     lines: [
       ...(fullness === 'empty' ? remarkOnLackOfErrors(given) : []),
       ...others,
-      ...(hasTrouble && status.length > STATUS_MAX ? [] : abridged(status, STATUS_MAX)),
+      ...shownStatus,
       ...quotedLines(linesOf(SELECTIONS[fullness].ordinary), quoteLine),
     ],
-    unrecognised: unrecognisedLines(facts, events, given.length > timeless.length ? null : quoteLine, explained),
+    unrecognised: unrecognisedLines(facts, events, quoteExamples, explained),
     next: needsClusterLog ? [statement(({ language }) => lineMessages[language].fetchCluster)] : next,
   };
 }
@@ -140,9 +145,9 @@ const topGravity = ([first]: readonly LogLine[]) => (first ? gravityOf(first) : 
 function remarkOnLackOfErrors(lines: readonly LogLine[]): Statement[] {
   if (lines.length === 0) return [];
   if (!lines.some((line) => isUnusual(line) || NOISE.test(line.text)))
-    return [statement(({ language }) => lineMessages[language].quiet)];
+    return [statement(({ language }) => lineMessages[language].noErrorFound)];
   return lines.every(({ level }) => level === 'info')
-    ? [statement(({ language }) => lineMessages[language].verbose)]
+    ? [statement(({ language }) => lineMessages[language].errorsElsewhere)]
     : [];
 }
 

@@ -55,9 +55,10 @@ function alreadyToldTest({
   const hasTrouble = events.some(isTrouble);
   const cited = new Set(told.flatMap(({ sources }) => sources));
 
-  // The events sum up the lines that were understood, except those that say why a device was of no use.
+  // The events sum up the lines that were understood.
   const isSummedUp = (line: LogLine) => {
     const kind = statementIn(line)?.kind;
+    // Which fence devices exist, and which nodes they can fence, may explain a fencing that didn't succeed.
     if (kind === 'device') return hasTold && ofKind(events, 'fencing').every(({ outcome }) => outcome === 'done');
     if (kind === undefined) return false;
 

@@ -36,8 +36,9 @@ const en = {
   bare: (kind: string) => `The text has ${kind}`,
   similar: (count: number) => `(${count} similar lines)`,
   justBefore: (sentence: string) => `Just before, though not proven to be the cause: ${sentence}`,
-  verbose: 'All these lines are at the level info or debug. Any warnings or errors would be elsewhere in the log.',
-  quiet: 'Quorate found no line that is marked as an error or a warning.',
+  errorsElsewhere:
+    'All these lines are at the level info or debug. Any warnings or errors would be elsewhere in the log.',
+  noErrorFound: 'Quorate found no line that is marked as an error or a warning.',
   fetch: (commands: string, node: string) => `On ${node || 'the node that wrote these lines'}, run ${commands}.`,
   status: {
     listed: (name: string, state: string) => `The scheduler listed ${name} as "${state}".`,
@@ -80,8 +81,8 @@ const ko: typeof en = {
   bare: (kind) => `입력에 ${kind}가 있습니다`,
   similar: (count) => `(비슷한 줄 ${count}개)`,
   justBefore: (sentence) => `그 직전의 기록이며, 원인으로 확인된 것은 아닙니다. ${sentence}`,
-  verbose: '모두 info나 debug 수준의 줄입니다. 경고나 오류가 있다면 로그의 다른 부분에 있습니다.',
-  quiet: '오류나 경고로 표시된 줄은 찾지 못했습니다.',
+  errorsElsewhere: '모두 info나 debug 수준의 줄입니다. 경고나 오류가 있다면 로그의 다른 부분에 있습니다.',
+  noErrorFound: '오류나 경고로 표시된 줄은 찾지 못했습니다.',
   fetch: (commands, node) => `${node || '이 로그를 남긴 노드'}에서 ${commands} 명령을 실행하십시오.`,
   status: {
     listed: (name, state) => `스케줄러가 ${name}의 상태를 "${state}" 값으로 기록했습니다.`,

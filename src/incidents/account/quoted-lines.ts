@@ -10,7 +10,7 @@ import { lineMessages } from './line-messages';
 import { type Quote, shortened } from './loose-ends';
 import { type Statement, statement, type Words } from './statement';
 
-const QUOTED_MAX = 8;
+export const QUOTED_MAX = 8;
 /** An error is "just before" a bad end within this time. */
 const JUST_BEFORE_MS = 30_000;
 

@@ -43,6 +43,7 @@ export function statement(words: (words: Words) => string, sources: readonly Sou
   return { text, time: null, sources };
 }
 
+/** An excerpt's summary moves these behind what it does show. `unknownEnd` comes after that anyway. */
 const UNKNOWNS = ['unknownOutage', 'unknownCause', 'unknownResponse'] as const;
 export type Fallback = (typeof UNKNOWNS)[number] | 'unknownEnd' | 'noOutage' | 'noResponse' | 'nothingWrong';
 
