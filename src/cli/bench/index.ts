@@ -1,3 +1,4 @@
+import { join } from 'node:path';
 import { performance } from 'node:perf_hooks';
 import { fileURLToPath } from 'node:url';
 import { entryOf } from '../../kernel/records';
@@ -20,7 +21,10 @@ import { stacksBench } from './stacks';
 import { stressBench } from './stress';
 
 /** Default of `--data`. A benchmark that needs recordings says so if they are missing. */
-const RECORDINGS = fileURLToPath(new URL('../../../../shared/conformance', import.meta.url));
+const RECORDINGS = join(
+  process.env.QUORATE_EXTERNAL_DATA || fileURLToPath(new URL('../../../../shared', import.meta.url)),
+  'conformance',
+);
 
 /** The world of a running cluster of four nodes without resources, made once. */
 let cluster: Promise<World> | undefined;
