@@ -12,7 +12,7 @@ import { type Play, playScenario } from '../stress/play';
 import type { ScenarioResult } from '../stress/run';
 import { afterCures, commandsOf } from './cure';
 import { byRelevance, namesIn } from './relevance';
-import { type CureAttempt, isImprovement, onePerCure, remainingSuspects, rootsOf } from './rules';
+import { type CureAttempt, cureKey, isImprovement, onePerCure, remainingSuspects, rootsOf } from './rules';
 import { brokenIn, causesBehind, suspectsOf } from './suspects';
 import { isAftermath } from './traits';
 import { weaknessesOf } from './weaknesses';
@@ -44,6 +44,8 @@ class Experiment {
   readonly #result: ScenarioResult;
   readonly #findings: readonly Finding[];
   readonly #plays = new Map<Baseline, Play>();
+  /** The cures that were tried, alone or with others. */
+  readonly #tried = new Set<string>();
   /** Those that the evidence points to, the likeliest first. */
   readonly #likely: Cause[];
   readonly #others: readonly Cause[];
@@ -111,6 +113,7 @@ class Experiment {
   async #helps(cures: readonly Cause[], symptoms: readonly Finding[]): Promise<boolean> {
     const cured = cures.length > 0 && (await afterCures(this.#baseline, cures));
     if (!cured) return false;
+    for (const cause of cures) this.#tried.add(cureKey(cause));
 
     const keys = symptoms.map(symptomKey);
     if (symptoms.every(isWeakness)) return isImprovement(weaknessKeys(this.#baseline), weaknessKeys(cured), keys);
@@ -165,19 +168,20 @@ class Experiment {
     }));
   }
 
-  /** Plays no scenario, but reads those of `#search`. If a cure was never played alone, the symptom counts as remaining. */
+  /** Plays no scenario, but reads those of `#search`. A cure that failed together with others counts as failed. */
   async #attemptOf(suspect: Cause, finding: Finding): Promise<CureAttempt> {
     const before = weaknessKeys(this.#baseline);
     const cured = commandsOf(suspect).length > 0 ? await afterCures(this.#baseline, [suspect]) : null;
     const play = cured && this.#plays.get(cured);
     const isGone = play && !play.symptoms.map(symptomKey).includes(symptomKey(finding));
+    const outcome = play?.skip ? 'skipped' : isGone ? 'gone' : 'remains';
 
     return {
       suspect,
       isFinding: keyOf(suspect) === symptomKey(finding),
       isOld: before.includes(keyOf(suspect)),
       isComplete: cured !== null && weaknessKeys(cured).every((key) => before.includes(key)),
-      symptom: play?.skip ? 'skipped' : isGone ? 'gone' : 'remains',
+      symptom: this.#tried.has(cureKey(suspect)) ? outcome : 'untried',
     };
   }
 }

@@ -37,6 +37,7 @@ test('a fail count is the root only if nothing else was cured', () => {
 test.each<[string, CureAttempt[], CauseKind[]]>([
   ['a complete cure that changes nothing clears a suspect', [attempt('banned', { isComplete: true })], []],
   ['a cure that removes the symptom does not', [attempt('banned', { isComplete: true, symptom: 'gone' })], ['banned']],
+  ['nor does an untried one', [attempt('banned', { isComplete: true, symptom: 'untried' })], ['banned']],
   ['a finding is never cleared', [attempt('banned', { isComplete: true, isFinding: true })], ['banned']],
   ['vague suspects come last', [attempt('no-quorum'), attempt('banned')], ['banned', 'no-quorum']],
   ['a new fail count is no suspect', [attempt('fail-count', { symptom: 'gone' })], []],

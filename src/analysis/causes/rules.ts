@@ -11,11 +11,13 @@ export const isImprovement = (
   targets: readonly string[],
 ): boolean => after.every((key) => before.includes(key) && !targets.includes(key));
 
+export const cureKey = (cause: Cause): string => JSON.stringify(commandsOf(cause));
+
 /** Each cure is tried once. Of the suspects that share it, the one about a failing resource explains most. */
 export function onePerCure(suspects: readonly Cause[], failing: ReadonlySet<string>): Cause[] {
   const curable = suspects.filter((each) => commandsOf(each).length > 0);
   const isAboutFailure = ({ resources = [] }: Cause) => resources.some((id) => failing.has(id));
-  const groups = groupBy(curable, (cause) => JSON.stringify(commandsOf(cause)));
+  const groups = groupBy(curable, cureKey);
   return [...groups.values()].map((alike) => alike.find(isAboutFailure) ?? alike[0]);
 }
 
@@ -32,8 +34,8 @@ export interface CureAttempt {
   readonly isOld: boolean;
   /** The cure could be applied, and brought no new weakness. */
   readonly isComplete: boolean;
-  /** `skipped`: with the cure, the scenario's fault could not happen. */
-  readonly symptom: 'gone' | 'skipped' | 'remains';
+  /** `skipped`: with the cure, the scenario's fault could not happen. `untried`: there were too many suspects. */
+  readonly symptom: 'gone' | 'skipped' | 'untried' | 'remains';
 }
 
 /** A fail count from before the test explains a symptom by itself, if the symptom goes when it is cleared. */
