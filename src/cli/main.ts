@@ -31,7 +31,7 @@ or JSON: {"node":"node1","cmd":"hostname"}, {"wait":30},
     synopsis: [
       'stress [--world NAME | --from FILE...] [--tools NAME] [--seed N] [--pairs] [--search [--budget N]] [--jobs N] [--language ko] [--full] [--json] [FILE|-]',
     ],
-    does: 'tries every fault that a cluster can meet',
+    does: 'tries the common faults on a cluster',
     help: `Plays the transcript in FILE as "run" does, then tries each fault on a copy of the cluster.
 Exits with 0 without findings, 1 with findings, and 2 for bad input.
 

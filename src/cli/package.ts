@@ -39,6 +39,8 @@ export async function packageCommand(args: readonly string[]): Promise<number> {
     process.stderr.write(
       `The LMS must allow uploads of ${Math.ceil(zip.length / 1e6)} MB; PHP's default limit is 2 MB.\n`,
     );
+    if (!lab.isStudentEdition)
+      process.stderr.write('It contains the solutions. For students, add --student-edition.\n');
     return 0;
   } catch (error) {
     if (error instanceof Error && 'syscall' in error) throw new CliError(error.message);

@@ -20,7 +20,8 @@ export function situationOf(before: World, world: World): Translated {
   const [cluster] = clustersOf(world);
   if (cluster) {
     const online = cluster.nodes.flatMap(({ name, online }) => (online ? shortName(name) : [])).join(' ');
-    parts.push({ ko: `온라인: ${online}`, en: `online: ${online}` });
+    const witness = cluster.machine.name;
+    parts.push({ ko: `${witness}에서 보면 온라인: ${online}`, en: `as ${witness} sees it, online: ${online}` });
     if (!cluster.machine.corosync?.quorum.quorate) parts.push({ ko: '쿼럼 없음', en: 'no quorum' });
     if (!worldFacts(world).idle) parts.push({ ko: '클러스터가 아직 작업 중', en: 'the cluster is still busy' });
     for (const { id } of primitivesIn(cluster.cib)) {
