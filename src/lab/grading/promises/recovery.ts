@@ -7,6 +7,7 @@ import { failedOn } from '../../../analysis/judge/roles';
 import { type Fork, QUIET_MS, RECOVERY_MS } from '../../../analysis/stress/fork';
 import { machinesOf } from '../../../analysis/stress/topology';
 import { entryOf } from '../../../kernel/records';
+import { switchOutlet } from '../../../machine/mains';
 import { joined } from '../../../text/translated';
 import type { Machine } from '../../../world/machine';
 import type { Failure } from '../failure';
@@ -85,11 +86,19 @@ export async function awaitRecovery(copy: Copy, { mayReset = false } = {}): Prom
   return absent ? notRejoined(absent.name) : null;
 }
 
+/** Fencing with the action `off` leaves a PDU's outlets off, and without them no power button works. */
+function restoreOutlets({ baseline, sandbox }: Fork): void {
+  for (const { address, outlets } of baseline.world.rack?.pdus ?? [])
+    for (const [index, outlet] of outlets.entries())
+      if (outlet.on) sandbox.runtime.transact((world) => switchOutlet(world, address, index + 1, true));
+}
+
 /** Ends a fault, waits for the nodes, and clears the failures that it has left on record. */
 export async function recoverFrom({ machines, undo }: DerivedFault, copy: Copy): Promise<Failure | null> {
   const { fork } = copy;
   fork.inject({ kind: 'heal' });
   fork.dead.length = 0;
+  restoreOutlets(fork);
   for (const machine of machines) {
     const power = entryOf(fork.world.machines, machine)?.power;
     if (power === 'off') fork.inject({ kind: 'power', machine, action: 'on' });
