@@ -1,4 +1,5 @@
 /** Plays a schedule in a copy of a cluster, from its start or from a checkpoint in the middle of a recovery. */
+import { Edition } from '../analysis/clients/edition';
 import { type Kill, nextKills, RESOURCE_KILLED } from '../analysis/judge/kills';
 import { holderOf, runsOn } from '../analysis/judge/roles';
 import { type Baseline, forkOf } from '../analysis/stress/baseline';
@@ -22,7 +23,7 @@ import { type Harm, harmsIn, isOutage, nodesOf } from './harm';
 import { quorumOf } from './quorum';
 import type { Action, Schedule, Step } from './schedule';
 import { stateKey } from './state-key';
-import { isTimer, nextTimer } from './timers';
+import { isMembershipPending, isTimer, nextTimer } from './timers';
 
 /** States are compared, and clients write, when the cluster has nothing to do for this long. */
 const LULL_MS = 400;
@@ -306,7 +307,8 @@ export class Run {
     if (missedServices(progress.clients).length > 0) return elapsed >= RECOVERY_MS && quietMs >= QUIET_MS;
     // A timer that was set in the quiet time is only a retry.
     const isWaiting = world.queue.some((event) => event.sequence < progress.changed.sequence && isTimer(world, event));
-    return elapsed >= RECOVERY_MS || !isWaiting;
+    const awaitsMembership = this.#baseline.edition >= Edition.AllServices && isMembershipPending(world);
+    return elapsed >= RECOVERY_MS || !(isWaiting || awaitsMembership);
   }
 
   async #finish(): Promise<Outcome> {

@@ -33,3 +33,12 @@ export function isTimer(world: World, { type, payload }: PendingEvent): boolean 
 
 export const nextTimer = (world: World): number =>
   world.queue.find((event) => isTimer(world, event))?.time ?? Number.POSITIVE_INFINITY;
+
+/** With a long token, corosync sets one timer after another before anything shows. */
+export const isMembershipPending = ({ machines }: World): boolean =>
+  Object.values(machines).some(
+    ({ power, corosync }) =>
+      power === 'running' &&
+      corosync?.frozenSince === null &&
+      (corosync.totem.tokenMissingSince !== null || corosync.totem.state !== 'operational'),
+  );

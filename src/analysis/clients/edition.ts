@@ -7,7 +7,7 @@ export const Edition = {
   Basic: 1,
   /** Adds SQL and NFS sessions, and the times at which rules change. */
   Sessions: 2,
-  /** Adds iSCSI sessions and keepalived's routers. A service that no client can use is not judged. */
+  /** Adds iSCSI sessions, keepalived's routers and a fault's late effects. A service without a client is not judged. */
   AllServices: 3,
 } as const;
 

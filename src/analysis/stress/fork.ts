@@ -12,6 +12,7 @@ import { type Baseline, forkOf } from './baseline';
 import { faultsToKeepDead, nextBoot } from './dead-machines';
 import { unfencedMachines } from './fencing';
 import type { StressSymptom } from './finding';
+import { nextChange } from './look-ahead';
 import { Observer } from './observer';
 import { Story } from './story';
 
@@ -46,6 +47,7 @@ export class Fork {
   /** Machines that stay off, even if fencing switches them on. Their return would hide that the others can't take over. */
   readonly dead: string[] = [];
   readonly #onMoment: MomentListener;
+  #nextChangeAt: Millis | null = null;
 
   constructor(baseline: Baseline, onMoment: MomentListener = () => {}) {
     this.baseline = baseline;
@@ -148,9 +150,22 @@ export class Fork {
       if (WRITES_AT_S.includes(elapsed / 1000)) this.write();
       const isQuiet = this.world.now - Math.max(since, this.observer.entries.at(-1)?.time ?? 0) >= QUIET_MS;
       if (!isQuiet && elapsed < RECOVERY_MS) continue;
-      if ((elapsed >= RECOVERY_MS || isOver()) && !isWorking(this.world)) break;
+      if ((elapsed < RECOVERY_MS && !isOver()) || isWorking(this.world)) continue;
+      if (await this.staysQuietUntil(since + RECOVERY_MS)) break;
     }
     if (this.baseline.edition > Edition.Basic) this.write();
+  }
+
+  /**
+   * Whether nothing more will happen before a time. A long token or a delayed start makes a cluster look at rest while
+   * the fault's worst effect is still to come.
+   */
+  async staysQuietUntil(time: Millis): Promise<boolean> {
+    const { world } = this;
+    if (world.now >= time || this.baseline.edition < Edition.AllServices) return true;
+    if (this.#nextChangeAt === null || this.#nextChangeAt <= world.now)
+      this.#nextChangeAt = await nextChange(world, time);
+    return this.#nextChangeAt === null;
   }
 
   isWell(): boolean {

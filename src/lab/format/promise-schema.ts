@@ -85,8 +85,8 @@ export const promise = z.strictObject({
     ko: 'under의 장애를 주입할 머신입니다. 기본값은 모든 노드이며, 클러스터가 없으면 실습의 머신입니다.',
   }),
   within: optional(z.number().check(z.minimum(0), z.maximum(900)), {
-    en: 'The longest outage, and the time that the cluster gets to deal with a fault, in seconds; default 120.',
-    ko: '허용하는 최대 중단 시간이자 클러스터가 장애를 처리할 시간(초)입니다. 기본값은 120입니다.',
+    en: 'The longest outage, and the time that the cluster gets to deal with a fault, in seconds; default 120. It does not limit the outage of a restart.',
+    ko: '허용하는 최대 중단 시간이자 클러스터가 장애를 처리할 시간(초)입니다. 기본값은 120입니다. restart로 인한 중단에는 적용되지 않습니다.',
   }),
 });
 

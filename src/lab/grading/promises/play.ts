@@ -70,6 +70,7 @@ export async function playFault(
   if (refusal) return { reason: refusal };
 
   const deadline = fork.world.now + promise.within * 1000;
+  const horizon = Math.max(deadline, fork.world.now + RECOVERY_MS);
   let judgedAt = fork.world.now;
   for (let polls = 0; ; polls++) {
     if (polls < EARLY_WRITES) write();
@@ -87,6 +88,7 @@ export async function playFault(
     if (now < deadline && !promise.served && !fork.expected.every((each) => fork.observer.isWell(each))) continue;
     judgedAt = now;
     const failure = await judgeAtRest();
-    if (!failure || now >= deadline) return failure;
+    if (failure && now >= deadline) return failure;
+    if (!failure && (await fork.staysQuietUntil(horizon))) return null;
   }
 }
