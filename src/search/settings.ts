@@ -1,4 +1,4 @@
-/** Whatever has been changed from its default, with the command that changes it back. Any of it may decide a race. */
+/** The settings that were given explicitly, each with the command that restores its default. Any of it may decide a race. */
 import { setMeta, whileStopped } from '../analysis/review/commands';
 import type { Site } from '../analysis/review/machines/site';
 import { dropInPaths } from '../machine/unitload';

@@ -60,6 +60,7 @@ const slowLastMan: Detector = ({ members: [machine] }) => {
   return {
     ko: `last_man_standing은 노드를 잃고 ${seconds}초가 지나야 쿼럼을 낮춥니다.`,
     en: `last_man_standing lowers the quorum only ${seconds} s after a node is lost.`,
+    // Going from two nodes to one also needs auto_tie_breaker.
     fix: whileStopped('pcs quorum update auto_tie_breaker=1 last_man_standing_window=1000'),
   };
 };
@@ -104,8 +105,8 @@ const staleReplica: Detector = ({ configuration }) =>
   ofType(configuration, 'drbd')
     .slice(0, 1)
     .map(() => ({
-      ko: 'DRBD에 펜싱 정책이 없어, 쓰기를 놓친 복제본도 Pacemaker가 승격할 수 있습니다.',
-      en: 'DRBD has no fencing policy, so Pacemaker can promote a replica that has missed writes.',
+      ko: 'DRBD에 펜싱 정책과 프로토콜 C 중 하나라도 없으면, 쓰기를 놓친 복제본도 Pacemaker가 승격할 수 있습니다.',
+      en: 'Unless DRBD has both a fencing policy and protocol C, Pacemaker can promote a replica that has missed writes.',
       prepare: `cp /etc/drbd.d/global_common.conf /root/ && echo '${DRBD_FENCING}' > /etc/drbd.d/global_common.conf && drbdadm adjust all`,
       // `prepare` is the whole cure, so this only checks that DRBD still answers.
       fix: 'drbdadm status',

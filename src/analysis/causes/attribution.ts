@@ -17,7 +17,7 @@ import { brokenIn, causesBehind, suspectsOf } from './suspects';
 import { isAftermath } from './traits';
 import { weaknessesOf } from './weaknesses';
 
-/** Each attempt costs a scenario, so only the likeliest suspects are tried alone, and the rest together with them. */
+/** Each attempt costs a scenario, so only the likeliest suspects are tried alone, and then a few more with them. */
 const ALONE_MAX = 3;
 const TOGETHER_MAX = 12;
 

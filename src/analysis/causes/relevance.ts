@@ -32,7 +32,7 @@ export function namesIn(clues: readonly Clue[], services: readonly Service[] = [
 
 /**
  * The weaknesses that the clues point to, the likeliest first, and those that they don't.
- * No scenario has an intruder, so a weakness that needs one is in neither list if the clues point to it.
+ * No scenario has an intruder, so a weakness that needs one is in neither list.
  */
 export function byRelevance(weaknesses: readonly Cause[], clues: readonly Clue[], services: readonly Service[]) {
   const names = namesIn(clues, services);
@@ -49,6 +49,6 @@ export function byRelevance(weaknesses: readonly Cause[], clues: readonly Clue[]
   const related = weaknesses.filter((each) => relevance(each) > 0 && !needsIntruder(each));
   return {
     related: related.sort((a, b) => relevance(b) - relevance(a)),
-    unrelated: weaknesses.filter((each) => relevance(each) === 0),
+    unrelated: weaknesses.filter((each) => relevance(each) === 0 && !needsIntruder(each)),
   };
 }

@@ -56,6 +56,7 @@ test('weaknesses rank by what they share with the clues, and those of security e
     cause('banned', { resources: ['web'], machines: ['node2'] }),
     cause('disabled', { resources: ['db'] }),
     cause('open-export', { resources: ['web'] }),
+    cause('open-export', { resources: ['db'] }),
   ];
   const { related, unrelated } = byRelevance(weaknesses, [{ kind: 'move', service: 'web', machine: 'node2' }], []);
 

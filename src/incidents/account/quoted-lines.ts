@@ -17,7 +17,7 @@ const JUST_BEFORE_MS = 30_000;
 /** Lines are repeats if they differ only in process ids and counters. A small number may be that of a node or a link. */
 const repeatKey = ({ node, daemon, text }: LogLine) => `${node} ${daemon} ${text.replace(/\b(?:0x\w+|\d{4,})\b/g, '')}`;
 
-/** The first bad end that an error precedes on its host, and the earliest such error. */
+/** A failed exit or operation, and the earliest error just before it on its host. Only a host's first failure counts. */
 export function endAndLead(lines: readonly LogLine[]): [end: LogLine, lead: LogLine] | null {
   const errors: LogLine[] = [];
   const ended = new Set<string>();
