@@ -20,7 +20,8 @@ const power = z.strictObject({
   machine,
   /**
    * `crash`: a kernel panic, followed by a reboot if `kernel.panic` is set. `freeze`: all processes stop until `thaw`,
-   * while the clock keeps running. `pause`: the machine is suspended until `thaw`, even while it boots.
+   * and so does the watchdog, while the clock keeps running.
+   * `pause`: the machine is suspended until `thaw`, even while it boots.
    */
   action: z.enum(['on', 'off', 'reset', 'crash', 'shutdown', 'reboot', 'freeze', 'pause', 'thaw']),
 });

@@ -164,7 +164,7 @@ export class Fork {
     const { world } = this;
     if (world.now >= time || this.baseline.edition < Edition.AllServices) return true;
     if (this.#nextChangeAt === null || this.#nextChangeAt <= world.now)
-      this.#nextChangeAt = await nextChange(world, time);
+      this.#nextChangeAt = await nextChange(this.observer.latest, time, this.workload);
     return this.#nextChangeAt === null;
   }
 

@@ -3,7 +3,9 @@ import { entryOf } from '../../kernel/records';
 import type { HistoryEntry } from '../../world/history';
 import type { Millis } from '../../world/time';
 import type { World } from '../../world/world';
+import type { Workload } from '../clients/workload';
 import { unitFacts } from '../facts/units';
+import { type Observation, observe } from '../judge/observe';
 import { forkOf } from './baseline';
 
 /** A job that comes and goes, such as the cleaning of /tmp. If it affects the cluster, that is recorded too. */
@@ -12,11 +14,21 @@ function isHousekeeping(before: World, { kind, machine, facts }: HistoryEntry): 
   return kind === 'unit.stopped' && host !== undefined && !unitFacts(host, String(facts.unit)).active;
 }
 
+/** How many things are wrong for the clients. */
+function complaints({ services }: Observation, workload?: Workload): number {
+  const outages = services.filter(({ isUp }) => !isUp);
+  const symptoms = services.flatMap(
+    ({ service, isUp }) => workload?.symptomsOf(service.id, { isUp, mayInterrupt: true }) ?? [],
+  );
+  return outages.length + symptoms.length;
+}
+
 /**
- * When something next happens in a world that is left alone, or null if nothing does until a time. A copy runs ahead,
- * which costs little without a judge and clients.
+ * By when something next happens in a world that is left alone, or null if nothing does until a time. A copy runs
+ * ahead. That costs little, because the clients use it only at the end.
  */
-export async function nextChange(world: World, until: Millis): Promise<Millis | null> {
+export async function nextChange(present: Observation, until: Millis, workload?: Workload): Promise<Millis | null> {
+  const { world } = present;
   const ahead = forkOf(world);
   let seen = world;
   let changedAt: Millis | null = null;
@@ -26,5 +38,11 @@ export async function nextChange(world: World, until: Millis): Promise<Millis | 
     seen = ahead.world;
     return changedAt !== null;
   });
-  return changedAt;
+  if (changedAt !== null) return changedAt;
+
+  // A closed port or a deleted file leaves nothing in the history.
+  const future = observe(ahead.world, present);
+  const clients = workload?.fork(ahead.runtime, future);
+  clients?.use(future);
+  return complaints(future, clients) > complaints(present, workload) ? until : null;
 }

@@ -35,9 +35,11 @@ function experienceOf(state: ServiceState): Translated[] {
 export async function evidenceOf({ actions, scenario, moments }: Attempt): Promise<Evidence> {
   const { services } = observeRun(moments);
   const client = services.filter(({ service }) => !service.isDisabled).flatMap(experienceOf);
+  // The judge doesn't follow a disabled service, so it can't vouch for one.
+  const wereAllWatched = services.length > 0 && services.every(({ service }) => !service.isDisabled);
   return {
     done: [...actions.map(actionText), ...(scenario ? [scenario] : [])],
-    client: client.length === 0 && services.length > 0 ? [NO_OUTAGE] : client,
+    client: client.length === 0 && wereAllWatched ? [NO_OUTAGE] : client,
     status: await statusText(moments.at(-1) as World),
   };
 }

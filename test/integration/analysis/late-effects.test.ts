@@ -49,7 +49,17 @@ test('a delayed start hides no fence loop', async () => {
   expect(detail.en).toContain('node1 was fenced');
 });
 
+test.each([
+  ['pair', 'firewall-cmd --remove-service=http', { served: 'web' }, /no answer/],
+  ['san', 'find /var/www/html -type f ! -name index.html -delete', { keepsWrites: 'web' }, /confirmed/],
+])('in the cluster %s, the clients notice a late `%s`', async (cluster, harm, claim, seen) => {
+  const job = `* * * * * ping -c1 node1 || { sleep 100; ${harm}; }`;
+  const world = await configured(`after-practice-${cluster}`, `echo '${job}' | crontab -`);
+  const { detail } = await judgePromise(promiseOf({ ...claim, under: ['power-off'] }), world, false);
+  expect(detail.en).toMatch(seen);
+});
+
 test("an idle cluster's housekeeping prolongs no trial", async () => {
-  const { world } = await promiseBaseline(await startWorld('after-practice-pair', 1));
-  expect(await nextChange(world, world.now + 1_800_000)).toBeNull();
+  const { world, observation } = await promiseBaseline(await startWorld('after-practice-pair', 1));
+  expect(await nextChange(observation, world.now + 1_800_000)).toBeNull();
 });

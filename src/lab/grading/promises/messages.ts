@@ -57,8 +57,8 @@ export const MESSAGES = {
     en: `${machine} was fenced by ${device}, not by ${wanted}.`,
   }),
   notRejoined: (machine: string) => ({
-    ko: `${machine} 노드가 클러스터에 스스로 합류하지 못합니다.`,
-    en: `${machine} doesn't rejoin the cluster by itself.`,
+    ko: `${machine} 노드가 제한 시간 안에 클러스터에 스스로 합류하지 못합니다.`,
+    en: `${machine} doesn't rejoin the cluster by itself in the time allowed.`,
   }),
   notEnabled: (machine: string) => ({
     ko: `${machine} 노드가 부팅할 때 클러스터를 시작하지 않습니다(pcs cluster enable).`,

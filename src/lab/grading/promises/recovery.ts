@@ -93,9 +93,18 @@ function restoreOutlets({ baseline, sandbox }: Fork): void {
       if (outlet.on) sandbox.runtime.transact((world) => switchOutlet(world, address, index + 1, true));
 }
 
+/** A freeze stops a guest's watchdog too, which no setting could help. So the test does the reset that sbd relies on. */
+function awaitsWatchdog({ world }: Fork, machine: string): boolean {
+  const { power, sbd } = entryOf(world.machines, machine) ?? {};
+  return power === 'paused' && Boolean(sbd && !sbd.withoutWatchdog);
+}
+
 /** Ends a fault, waits for the nodes, and clears the failures that it has left on record. */
 export async function recoverFrom({ machines, undo }: DerivedFault, copy: Copy): Promise<Failure | null> {
   const { fork } = copy;
+  for (const machine of machines)
+    if (awaitsWatchdog(fork, machine)) fork.inject({ kind: 'power', machine, action: 'off' });
+
   fork.inject({ kind: 'heal' });
   fork.dead.length = 0;
   restoreOutlets(fork);
