@@ -28,11 +28,14 @@ export interface ReadOptions {
   readonly defaults?: ReadonlyMap<string, string> | undefined;
 }
 
-function read(
-  cib: Element,
-  nowMs: number,
-  { live = false, defaults, release = COURSE }: ReadOptions,
-): [Cluster, Ledger] {
+interface Reading {
+  readonly cluster: Omit<Cluster, 'constraints'>;
+  readonly ledger: Ledger;
+  /** Reads them at the first call, since most status displays need none. */
+  constraints(): Constraints;
+}
+
+function read(cib: Element, nowMs: number, { live = false, defaults, release = COURSE }: ReadOptions): Reading {
   const reader = new Reader(cib, Math.floor(nowMs / 1000), release);
   const configuration = readConfiguration(reader, defaults);
   const { options, tree, definitions } = configuration;
@@ -41,9 +44,8 @@ function read(
   readStatusSection(ledger);
   const nodes = configuration.nodes.sorted();
   const tickets = readTickets(configuration);
-  let constraints: Constraints | undefined;
 
-  const cluster: Cluster = {
+  const cluster: Reading['cluster'] = {
     cib,
     release,
     now: reader.now,
@@ -55,10 +57,6 @@ function read(
     nodes,
     resources: tree.outermost,
     all: tree.all,
-    get constraints() {
-      constraints ??= readConstraints(configuration, nodes, tickets);
-      return constraints;
-    },
     tickets,
     failures: ledger.failures,
     bans: ledger.bans,
@@ -76,7 +74,13 @@ function read(
     canFence: (node) => ledger.canFence(node),
     recheckAt: () => reader.recheckAt,
   };
-  return [cluster, ledger];
+
+  let known: Constraints | undefined;
+  const constraints = () => {
+    known ??= readConstraints(configuration, nodes, tickets);
+    return known;
+  };
+  return { cluster, ledger, constraints };
 }
 
 /**
@@ -88,17 +92,22 @@ export function readStatus(
   nowMs: number,
   { ticketLoss = false, pending = true, release = COURSE } = {},
 ): Cluster {
-  const [cluster, ledger] = read(cib, nowMs, { release });
+  const { cluster, ledger, constraints } = read(cib, nowMs, { release });
   if (!pending) for (const each of cluster.all) if (each.kind === 'primitive') ledger.status(each).pending = null;
-  if (ticketLoss) for (const dependency of cluster.constraints.tickets) applyTicketLoss(ledger, dependency);
-  return cluster;
+  if (ticketLoss) for (const dependency of constraints().tickets) applyTicketLoss(ledger, dependency);
+  return {
+    ...cluster,
+    get constraints() {
+      return constraints();
+    },
+  };
 }
 
 export function readCluster(cib: Element, nowMs: number, options: ReadOptions = {}): Cluster {
-  const [cluster, ledger] = read(cib, nowMs, options);
-  for (const dependency of cluster.constraints.tickets) applyTicketLoss(ledger, dependency);
+  const { cluster, ledger, constraints } = read(cib, nowMs, options);
+  for (const dependency of constraints().tickets) applyTicketLoss(ledger, dependency);
   applyFailCounts(ledger);
   updateLocks(ledger);
-  // Copying removes the `constraints` getter, which would slow every property access on the cluster.
-  return { ...cluster };
+  // V8 keeps a literal's getter, and all that it refers to, until a full garbage collection. So the scheduler gets none.
+  return Object.assign(cluster, { constraints: constraints() });
 }
