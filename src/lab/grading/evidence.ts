@@ -18,21 +18,35 @@ export interface Evidence {
 
 const NO_OUTAGE = { ko: '서비스 중단은 없었습니다.', en: 'No service was interrupted.' };
 
+function durationText(ms: number): Translated {
+  if (ms < 100) return { ko: '잠깐(0.1초 미만)', en: 'less than 0.1 s' };
+  const seconds = (ms / 1000).toFixed(1);
+  return { ko: `${seconds}초 동안`, en: `${seconds} s` };
+}
+
 function experienceOf(state: ServiceState): Translated[] {
-  const { service, outages } = state;
+  const { service, outages, missing } = state;
   const complaint = complaintOf(state);
   if (complaint) return [joined({ ko: `${service.id}:`, en: `${service.id}:` }, complaint)];
+  // A verdict also asks that all of a service runs, which its clients may not notice.
+  if (missing !== null)
+    return [
+      {
+        ko: `${service.id}: 클라이언트는 응답을 받지만, ${missing} 리소스는 실행 중으로 볼 수 없는 상태입니다.`,
+        en: `${service.id}: Clients get an answer, but ${missing} doesn't count as running.`,
+      },
+    ];
   if (outages.length === 0) return [];
-  const seconds = (outages.reduce((sum, { from, to }) => sum + to - from, 0) / 1000).toFixed(1);
+  const duration = durationText(outages.reduce((sum, { from, to }) => sum + to - from, 0));
   return [
     {
-      ko: `${service.id}: ${seconds}초 동안 중단되었다가 복구되었습니다.`,
-      en: `${service.id}: It was down for ${seconds} s, and works again.`,
+      ko: `${service.id}: ${duration.ko} 중단되었다가 복구되었습니다.`,
+      en: `${service.id}: It was down for ${duration.en}, and works again.`,
     },
   ];
 }
 
-export async function evidenceOf({ actions, scenario, moments }: Attempt): Promise<Evidence> {
+export async function evidenceOf({ actions, scenario, moments }: Omit<Attempt, 'result'>): Promise<Evidence> {
   const { services } = observeRun(moments);
   const client = services.filter(({ service }) => !service.isDisabled).flatMap(experienceOf);
   // The judge doesn't follow a disabled service, so it can't vouch for one.
