@@ -19,6 +19,7 @@ export interface Trial {
   readonly harms: readonly Harm[];
   /** `merged`: it reached a state whose outcome was known. */
   readonly end: 'played' | 'merged' | 'unfinished';
+  readonly pending?: Outcome['pending'];
   /** The outages that the faults excuse. */
   readonly excused: readonly Harm[];
 }
@@ -101,7 +102,13 @@ export class Explorer {
     }
     const harms = await unexcused(this.baseline, pair, outcome);
     const end = outcome.isUnfinished ? 'unfinished' : known ? 'merged' : 'played';
-    return { atMs, harms, end, excused: outcome.harms.filter((harm) => !harms.includes(harm)) };
+    return {
+      atMs,
+      harms,
+      end,
+      excused: outcome.harms.filter((harm) => !harms.includes(harm)),
+      ...(outcome.pending && { pending: outcome.pending }),
+    };
   }
 
   /** Tries at most `limit` moments of a pass. It learns nothing itself, or results would depend on who ran what. */

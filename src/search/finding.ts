@@ -48,7 +48,7 @@ export interface Coverage {
   readonly merged: number;
   /** Those with an outage that is no finding: they lost more than the design can bear, or one fault alone causes it. */
   readonly excused: number;
-  /** Those that exceeded their work limit. */
+  /** Those that exceeded their work limit, or ended before the cluster had finished reacting. */
   readonly unfinished: number;
   /** Those that did harm. */
   readonly harmful: number;

@@ -19,7 +19,11 @@ const en = {
     `${withChance} schedules had other fence delays, election winners and monitor phases.`,
     `${merged} reached a state like one already played, and were taken to end the same way.`,
     `${excused} had an outage that is not reported here: more was lost than the design can bear, or one fault alone causes it.`,
-    ...(unfinished > 0 ? [`${unfinished} exceeded their work limit, so their outcome is unknown.`] : []),
+    ...(unfinished > 0
+      ? [
+          `${unfinished} exceeded their work limit or ended before the cluster had finished reacting, so their outcome is unknown.`,
+        ]
+      : []),
   ],
   when: 'When',
   cause: 'Cause',
@@ -49,7 +53,9 @@ const ko: typeof en = {
     `스케줄 ${withChance}개에서는 펜싱 지연, 선출 결과, 모니터 시점을 바꾸었습니다.`,
     `${merged}개는 이미 시험한 것과 비슷한 상태에 이르러 결과도 같다고 보았습니다.`,
     `${excused}개에서 생긴 중단은 설계가 견딜 수 있는 범위를 넘었거나 장애 하나만으로도 생기므로 여기에 보고하지 않습니다.`,
-    ...(unfinished > 0 ? [`${unfinished}개는 작업량 한도를 넘어 결과를 알 수 없습니다.`] : []),
+    ...(unfinished > 0
+      ? [`${unfinished}개는 작업량 한도를 넘었거나 클러스터가 대응을 마치기 전에 끝나 결과를 알 수 없습니다.`]
+      : []),
   ],
   when: '상황',
   cause: '원인',

@@ -5,6 +5,14 @@ import { holderOf, runsOn } from '../analysis/judge/roles';
 import { type Baseline, forkOf } from '../analysis/stress/baseline';
 import { faultsToKeepDead } from '../analysis/stress/dead-machines';
 import { BUSY_MS, isWorking, QUIET_MS, RECOVERY_MS } from '../analysis/stress/fork';
+import {
+  delayOf,
+  justExpired,
+  NO_REACTION,
+  nextReaction,
+  pendingText,
+  type Reaction,
+} from '../analysis/stress/reaction';
 import type { Fault } from '../faults/fault';
 import { injectFault } from '../faults/inject';
 import { newEntries } from '../faults/watchers/watcher';
@@ -13,6 +21,7 @@ import { weakMemoize } from '../kernel/memoize';
 import { recordsOf } from '../machine/process-records';
 import type { Sandbox } from '../simulation/scripts/sandbox';
 import { MistakeError } from '../text/mistake';
+import type { Translated } from '../text/translated';
 import type { Machine } from '../world/machine';
 import type { Millis } from '../world/time';
 import type { World } from '../world/world';
@@ -36,8 +45,10 @@ export interface Outcome {
   readonly quorate: readonly string[];
   /** A node has the votes for quorum, and only an optional `wait_for_all` withholds it. */
   readonly waitsForAll?: boolean;
-  /** The copy used up its work budget, so nothing is known. */
+  /** The copy used up its work budget, or the cluster had not finished reacting, so the end is unknown. */
   readonly isUnfinished?: true;
+  /** Says what the cluster was still waiting for. */
+  readonly pending?: Translated;
 }
 
 /** What a run does to its world, as a line of a transcript. */
@@ -56,6 +67,8 @@ interface Progress {
   /** The time of the first fault. */
   origin: Millis;
   stepsDone: number;
+  /** To the latest step. */
+  reaction: Reaction;
   clients: Clients;
   harms: readonly Harm[];
   kills: readonly Kill[];
@@ -108,6 +121,7 @@ export class Run {
           changed: world,
           origin: world.now,
           stepsDone: 0,
+          reaction: NO_REACTION,
           clients: connect(runtime, baseline.observation),
           harms: [],
           kills: [],
@@ -181,6 +195,7 @@ export class Run {
       if (step && due <= this.world.now) {
         if (!(await this.#perform(step.action))) return null;
         progress.stepsDone++;
+        progress.reaction = NO_REACTION;
         progress.changed = this.world;
         await runtime.run(this.world.now);
       } else if (!step && this.#isOver(steps.at(-1)?.atMs ?? 0)) return this.#finish();
@@ -191,6 +206,7 @@ export class Run {
       }
       if (this.#keepDead()) await runtime.run(this.world.now);
       this.#look();
+      progress.reaction = nextReaction(progress.reaction, this.world, this.#baseline.edition);
       const known = this.#isLull() ? await this.#rest(steps[progress.stepsDone]) : undefined;
       if (known) return { ...known, harms: this.#add(known.harms) };
       this.#listener.instant?.(this);
@@ -305,16 +321,24 @@ export class Run {
     if ((quietMs < QUIET_MS && elapsed < RECOVERY_MS) || isWorking(world)) return false;
     progress.clients = looked(progress.clients, world);
     if (missedServices(progress.clients).length > 0) return elapsed >= RECOVERY_MS && quietMs >= QUIET_MS;
+    if (delayOf(progress.reaction)) return elapsed >= RECOVERY_MS;
+    if (elapsed >= RECOVERY_MS) return !justExpired(progress.reaction, world.now);
     // A timer that was set in the quiet time is only a retry.
     const isWaiting = world.queue.some((event) => event.sequence < progress.changed.sequence && isTimer(world, event));
     const awaitsMembership = this.#baseline.edition >= Edition.AllServices && isMembershipPending(world);
-    return elapsed >= RECOVERY_MS || !(isWaiting || awaitsMembership);
+    return !(isWaiting || awaitsMembership);
   }
 
   async #finish(): Promise<Outcome> {
     await this.#write(true);
-    const { clients, harms } = this.#progress;
+    const { clients, harms, reaction } = this.#progress;
+    const isCutShort = this.elapsedMs >= BUSY_MS;
+    const delay = delayOf(reaction) ?? (isCutShort && justExpired(reaction, this.world.now));
     const down = missedServices(looked(clients, this.world)).map((service): Harm => ({ kind: 'stays-down', service }));
-    return { harms: [...harms, ...down], ...quorumOf(nodesOf(this.#baseline, this.world)) };
+    return {
+      harms: [...harms, ...down],
+      ...quorumOf(nodesOf(this.#baseline, this.world)),
+      ...(delay && { isUnfinished: true, pending: pendingText(delay) }),
+    };
   }
 }

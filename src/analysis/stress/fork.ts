@@ -14,7 +14,9 @@ import { unfencedMachines } from './fencing';
 import type { StressSymptom } from './finding';
 import { nextChange } from './look-ahead';
 import { Observer } from './observer';
+import { delayOf, justExpired, NO_REACTION, nextReaction, type Reaction } from './reaction';
 import { Story } from './story';
+import type { Wait } from './waits';
 
 /** A wait ends once all is well and nothing has happened for this long. */
 export const QUIET_MS = 30_000;
@@ -46,6 +48,8 @@ export class Fork {
   workload?: Workload;
   /** Machines that stay off, even if fencing switches them on. Their return would hide that the others can't take over. */
   readonly dead: string[] = [];
+  /** What the cluster was still waiting for when its time to deal with a fault was over. */
+  pending?: Wait;
   readonly #onMoment: MomentListener;
   #nextChangeAt: Millis | null = null;
 
@@ -145,22 +149,33 @@ export class Fork {
   /** Runs until the cluster has dealt with the latest fault, or has had its time. */
   async settle(isOver: () => boolean = () => this.isWell()): Promise<void> {
     const since = this.world.now;
+    let reaction = NO_REACTION;
     for (let elapsed = POLL_MS; elapsed <= BUSY_MS; elapsed += POLL_MS) {
       await this.advanceTo(since + elapsed);
+      reaction = nextReaction(reaction, this.world, this.baseline.edition);
       if (WRITES_AT_S.includes(elapsed / 1000)) this.write();
       const isQuiet = this.world.now - Math.max(since, this.observer.entries.at(-1)?.time ?? 0) >= QUIET_MS;
       if (!isQuiet && elapsed < RECOVERY_MS) continue;
       if ((elapsed < RECOVERY_MS && !isOver()) || isWorking(this.world)) continue;
-      if (await this.staysQuietUntil(since + RECOVERY_MS)) break;
+      if (await this.isDoneWatching(reaction, since + RECOVERY_MS)) break;
     }
+    this.pending ??= delayOf(reaction) ?? justExpired(reaction, Math.max(this.world.now, since + RECOVERY_MS));
     if (this.baseline.edition > Edition.Basic) this.write();
+  }
+
+  /** Whether a cluster that looks at rest needs no more watching. A long wait is followed only up to the horizon. */
+  async isDoneWatching(reaction: Reaction, horizon: Millis): Promise<boolean> {
+    const { now } = this.world;
+    if (delayOf(reaction)) return now >= horizon;
+    if (justExpired(reaction, Math.max(now, horizon))) return false;
+    return this.#staysQuietUntil(horizon);
   }
 
   /**
    * Whether nothing more will happen before a time. A long token or a delayed start makes a cluster look at rest while
    * the fault's worst effect is still to come.
    */
-  async staysQuietUntil(time: Millis): Promise<boolean> {
+  async #staysQuietUntil(time: Millis): Promise<boolean> {
     const { world } = this;
     if (world.now >= time || this.baseline.edition < Edition.AllServices) return true;
     if (this.#nextChangeAt === null || this.#nextChangeAt <= world.now)

@@ -14,6 +14,7 @@ import { errorPagesOf, limitsOf, standInServicesOf } from './limits';
 import { scenarioTitle, singlePointText, symptomText } from './messages';
 import { otherPhases } from './outage-range';
 import { playScenario } from './play';
+import { pendingText } from './reaction';
 import { REVIEW } from './review-row';
 import type { Scenario } from './scenarios';
 import { SKIPS } from './skip';
@@ -24,8 +25,8 @@ export interface ScenarioResult extends Scenario {
   readonly title: Translated;
   /**
    * `single-point`: nothing went wrong but what the loss of a single point of failure explains. `skipped`: the fault
-   * can't happen, such as a move that the constraints forbid. `unjudged`: nothing went wrong, but a service has no client, or
-   * a rehearsal's copy lacks something that the outcome depends on.
+   * can't happen, such as a move that the constraints forbid. `unjudged`: nothing went wrong, but a service has no client,
+   * the cluster had not finished reacting, or a rehearsal's copy lacks something that the outcome depends on.
    */
   readonly verdict: 'passed' | 'failed' | 'single-point' | 'skipped' | 'unjudged';
   /** Why it was skipped or not judged. */
@@ -108,7 +109,8 @@ export async function runScenario(
     findings.push({ ...symptom, causes, ...(dependsOn && { dependsOn }) });
   }
   const verdict = findings.length > 0 ? 'failed' : outcome.singlePoints.length > 0 ? 'single-point' : 'passed';
-  const blindSpot = verdict === 'passed' && blindSpotIn(observer, scenario);
+  const blindSpot =
+    verdict === 'passed' && (fork.pending ? pendingText(fork.pending) : blindSpotIn(observer, scenario));
   const judgement = blindSpot ? ({ verdict: 'unjudged', reason: blindSpot } as const) : ({ verdict } as const);
   if (review) return { ...common, ...judgement, findings, rules: review.rules };
   const assumption = bmcAssumption(run);

@@ -1,11 +1,14 @@
 // Each of these clusters looks sound for over half a minute after a fault.
 import { expect, test } from 'vitest';
-import { forkOf } from '../../../src/analysis/stress/baseline';
+import { type Baseline, forkOf } from '../../../src/analysis/stress/baseline';
 import { fencedMachines } from '../../../src/analysis/stress/fencing';
 import { Fork } from '../../../src/analysis/stress/fork';
 import { perform } from '../../../src/analysis/stress/inject';
 import { nextChange } from '../../../src/analysis/stress/look-ahead';
-import { promiseBaseline } from '../../../src/lab/grading/check-baseline';
+import { delayOf, NO_REACTION, nextReaction } from '../../../src/analysis/stress/reaction';
+import { runScenario } from '../../../src/analysis/stress/run';
+import type { Fault } from '../../../src/faults/fault';
+import { checkBaseline, promiseBaseline } from '../../../src/lab/grading/check-baseline';
 import { judgePromise } from '../../../src/lab/grading/promises';
 import { promiseOf } from '../../../src/lab/grading/testing';
 import { startWorld } from '../../../src/lab/worlds/worlds';
@@ -62,4 +65,91 @@ test.each([
 test("an idle cluster's housekeeping prolongs no trial", async () => {
   const { world, observation } = await promiseBaseline(await startWorld('after-practice-pair', 1));
   expect(await nextChange(observation, world.now + 1_800_000)).toBeNull();
+});
+
+const HUGE_TOKEN = 'pcs cluster config update totem token=400000';
+const splitIn = (baseline: Baseline) => runScenario(baseline, { id: 'split', faults: [SPLIT] }, { explain: false });
+
+test.each([
+  ['unfenced', HUGE_TOKEN, 'membership'],
+  ['unfenced', 'pcs cluster config update totem token=200000', 'membership'],
+  ['unfenced', 'pcs cluster config update totem consensus=2000000000', 'membership'],
+  ['unfenced', 'pcs property set transition-delay=1h', 'Pacemaker'],
+  [
+    'pair',
+    'for id in $(pcs stonith config | grep Resource: | cut -d: -f2 | cut -d"(" -f1); do pcs stonith update $id pcmk_delay_base=2h; done',
+    'fencing',
+  ],
+])('the cluster %s passes nothing while `%s` delays its reaction', async (cluster, command, awaited) => {
+  const world = await configured(`after-practice-${cluster}`, command);
+  const reason = { en: expect.stringMatching(`not be judged.*${awaited}`) };
+  const promise = promiseOf({ oneHolder: 'web', under: ['split'] });
+  expect(await judgePromise(promise, world, false)).toMatchObject({ isWorse: true, detail: reason });
+
+  const baseline = await promiseBaseline(world);
+  expect((await splitIn(baseline)).verdict).not.toBe('passed');
+  const outcome = await new Run(baseline).play({ steps: [{ atMs: 0, action: SPLIT }] });
+  expect(outcome).toMatchObject({ isUnfinished: true, pending: reason });
+});
+
+test('the stress test names what is pending, and an older edition keeps its verdict', async () => {
+  const world = await configured('after-practice-unfenced', HUGE_TOKEN);
+  const { verdict, reason } = await splitIn(await promiseBaseline(world));
+  expect([verdict, reason?.en]).toEqual(['unjudged', expect.stringContaining('membership')]);
+  expect((await splitIn(await checkBaseline(world))).verdict).toBe('passed');
+});
+
+test('a start of corosync that is delayed without a timeout is pending', async () => {
+  const folder = '/etc/systemd/system/corosync.service.d';
+  const settings = '[Service]\\nTimeoutStartSec=infinity\\nExecStartPre=/bin/sleep 9000\\n';
+  const delay = `mkdir -p ${folder} && printf '${settings}' > ${folder}/delay.conf`;
+  const world = await configured('after-practice-pair', 'pcs cluster enable --all', delay);
+  expect((await splitIn(await promiseBaseline(world))).reason?.en).toContain('start of a cluster service on node2');
+});
+
+test('what follows a timer that expires at the last moment is judged', async () => {
+  const world = await configured(
+    'after-practice-unfenced',
+    'pcs cluster config update totem token=295000 consensus=15000',
+  );
+  expect((await splitIn(await promiseBaseline(world))).verdict).toBe('failed');
+});
+
+test("keepalived's long advert interval hides no second master", async () => {
+  const sandbox = forkOf(await startWorld('after-keepalived', 1));
+  const command =
+    "sed -i -e /advert_int/d -e '/priority/a advert_int 250' /etc/keepalived/keepalived.conf; systemctl restart keepalived";
+  for (const machine of ['node1', 'node2']) await sandbox.type({ machine, command });
+  await sandbox.wait(1_200_000);
+  expect((await splitIn(await promiseBaseline(sandbox.world))).reason?.en).toContain('VRRP master');
+});
+
+const ONE_WAY: Fault = { kind: 'link', from: 'node1', to: 'node2', oneWay: true, cut: true };
+const cutOff = (from: string): Fault => ({ kind: 'link', from, cut: true });
+
+test.each<[string, string, string, (baseline: Baseline) => Fault[]]>([
+  ['one-way loss', 'unfenced', 'true', () => [ONE_WAY]],
+  ['one-way loss with a long token', 'unfenced', 'pcs cluster config update totem token=30000', () => [ONE_WAY]],
+  ['failed fencing', 'pair', 'true', () => ['node1', 'node2'].map(cutOff)],
+  ['an unreachable quorum device', 'qdevice', 'true', ({ topology }) => topology.quorumDevices.map(cutOff)],
+])('%s leaves nothing pending', async (_, cluster, command, faultsIn) => {
+  const baseline = await promiseBaseline(await configured(`after-practice-${cluster}`, command));
+  const fork = new Fork(baseline);
+  fork.inject(...faultsIn(baseline));
+  await fork.settle(() => false);
+  expect(fork.world.faults).not.toEqual([]);
+  expect(fork.pending).toBeUndefined();
+});
+
+test('a long wait that keeps coming back is a retry from its fourth round on', async () => {
+  const { world, edition } = await promiseBaseline(await startWorld('after-practice-pair', 1));
+  const timer = { type: 'fencer.agent', machine: 'node1', payload: {}, key: null, cause: null };
+  let reaction = NO_REACTION;
+  const delays = [60, 60, 60, 60, 3600].map((seconds, round) => {
+    const now = world.now + round * 60_000;
+    const queue = [{ ...timer, sequence: round, time: now + seconds * 1000 }];
+    reaction = nextReaction(reaction, { ...world, now, queue }, edition);
+    return delayOf(reaction) !== undefined;
+  });
+  expect(delays).toEqual([true, true, true, false, true]);
 });

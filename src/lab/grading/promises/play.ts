@@ -1,5 +1,6 @@
 import { RESOURCE_KILLED } from '../../../analysis/judge/kills';
 import { QUIET_MS, RECOVERY_MS } from '../../../analysis/stress/fork';
+import { delayOf, NO_REACTION, nextReaction, pendingText } from '../../../analysis/stress/reaction';
 import { record } from '../../../kernel/history';
 import { entryOf } from '../../../kernel/records';
 import { joined, type Translated } from '../../../text/translated';
@@ -72,9 +73,11 @@ export async function playFault(
   const deadline = fork.world.now + promise.within * 1000;
   const horizon = Math.max(deadline, fork.world.now + RECOVERY_MS);
   let judgedAt = fork.world.now;
+  let reaction = NO_REACTION;
   for (let polls = 0; ; polls++) {
     if (polls < EARLY_WRITES) write();
     await copy.advance();
+    reaction = nextReaction(reaction, fork.world, fork.baseline.edition);
     const breach =
       secondHolder(promise, copy) ??
       takenDown(promise, fork, FATAL.includes(kind) ? fault.machines : []) ??
@@ -89,6 +92,8 @@ export async function playFault(
     judgedAt = now;
     const failure = await judgeAtRest();
     if (failure && now >= deadline) return failure;
-    if (!failure && (await fork.staysQuietUntil(horizon))) return null;
+    if (failure || !(await fork.isDoneWatching(reaction, horizon))) continue;
+    const delay = delayOf(reaction);
+    return delay ? { reason: pendingText(delay) } : null;
   }
 }

@@ -66,7 +66,7 @@ export async function harmfulPair(
       await pause?.();
       // A grade depends on it, so no run is cut short because it resembles another.
       const trial = await explorer.try(sweep, atMs);
-      if (trial?.end === 'unfinished') return { reason: UNFINISHED };
+      if (trial?.end === 'unfinished') return { reason: trial.pending ?? UNFINISHED };
       if (trial?.harms[0]) return recorded({ ...sweep, atMs }, trial.harms[0], baseline, since);
     }
   return null;

@@ -1,0 +1,79 @@
+/**
+ * Tells whether a cluster has finished reacting to a fault. It has not while it is in a long wait, unless that wait is
+ * a retry. Promises, the stress test and the search pass nothing until then.
+ */
+import type { Translated } from '../../text/translated';
+import type { Millis } from '../../world/time';
+import type { World } from '../../world/world';
+import { Edition } from '../clients/edition';
+import { type Wait, type WaitKind, waitsIn } from './waits';
+
+/** A shorter wait ends within the quiet time that precedes a verdict. */
+const LONG_MS = 20_000;
+/** The effects of an expired timer get this long to show. */
+const EFFECT_MS = 30_000;
+/** A lasting fault makes some waits repeat for ever. After this many rounds, their outcome has been seen. */
+const RETRY_ROUNDS = 3;
+/** A longer wait can't be a repetition of rounds that were watched. */
+const RETRY_MS_MAX = 300_000;
+
+interface SeenWait extends Wait {
+  readonly since: Millis;
+  /** As far as it is known yet. */
+  readonly lengthMs: Millis;
+}
+
+/** The waits since a fault. */
+export interface Reaction {
+  readonly open: readonly SeenWait[];
+  /** Without the short ones and the retries. */
+  readonly ended: readonly (SeenWait & { readonly expiredAt: Millis | null })[];
+}
+
+export const NO_REACTION: Reaction = { open: [], ended: [] };
+
+const hasExpired = ({ due }: Wait, now: Millis) => due !== null && due <= now;
+
+function isDelay({ subject, lengthMs }: SeenWait, { ended }: Reaction): boolean {
+  if (lengthMs <= LONG_MS) return false;
+  return lengthMs > RETRY_MS_MAX || ended.filter((each) => each.subject === subject).length < RETRY_ROUNDS;
+}
+
+/** To be called every few seconds. Older editions follow no waits, which keeps their grades. */
+export function nextReaction(before: Reaction, world: World, edition: Edition): Reaction {
+  if (edition < Edition.AllServices) return before;
+  const { now } = world;
+  const open = waitsIn(world).map((wait) => {
+    const known = before.open.find((each) => each.id === wait.id && !hasExpired(each, now));
+    const { since = now, lengthMs = 0 } = known ?? {};
+    return { ...wait, since, lengthMs: wait.due === null ? now - since : Math.max(lengthMs, wait.due - now) };
+  });
+  const ended = before.open
+    .filter((wait) => isDelay(wait, before) && (hasExpired(wait, now) || !open.some(({ id }) => id === wait.id)))
+    .map((wait) => ({ ...wait, expiredAt: hasExpired(wait, now) ? wait.due : null }));
+  return { open, ended: [...before.ended, ...ended] };
+}
+
+/** The long wait that holds the cluster up, if any. */
+export const delayOf = (reaction: Reaction): Wait | undefined => reaction.open.find((wait) => isDelay(wait, reaction));
+
+/** A long timer that has expired so recently that its effects may still be to come. */
+export const justExpired = ({ ended }: Reaction, now: Millis): Wait | undefined =>
+  ended.find(({ expiredAt }) => expiredAt !== null && now < expiredAt + EFFECT_MS);
+
+const AWAITED: Record<WaitKind, Translated> = {
+  membership: { ko: '멤버십 변경', en: 'a membership change' },
+  quorum: { ko: '쿼럼 결정', en: 'a decision on quorum' },
+  fencing: { ko: '펜싱', en: 'a fencing action' },
+  controller: { ko: 'Pacemaker의 다음 결정', en: "Pacemaker's next decision" },
+  operation: { ko: '리소스 작업', en: 'a resource operation' },
+  startup: { ko: '클러스터 서비스 시작', en: 'the start of a cluster service' },
+  drbd: { ko: 'DRBD 연결 타임아웃', en: "DRBD's connection timeout" },
+  vrrp: { ko: 'VRRP 마스터 선출', en: 'the election of a VRRP master' },
+};
+
+/** Why there is no verdict. */
+export const pendingText = ({ kind, machine }: Wait): Translated => ({
+  ko: `시험이 끝날 때까지 ${machine}에서 ${AWAITED[kind].ko} 대기가 이어져 결과를 판정하지 못했습니다. 타임아웃이나 지연 시간이 너무 길지 않은지 확인하십시오.`,
+  en: `The outcome could not be judged, because ${AWAITED[kind].en} on ${machine} was still pending when the test ended. Look for a very long timeout or delay.`,
+});
