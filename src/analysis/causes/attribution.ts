@@ -120,6 +120,8 @@ class Experiment {
 
     const play = this.#plays.get(cured) ?? (await playScenario(cured, this.#result));
     this.#plays.set(cured, play);
+    // While the cluster is still reacting, the cure may only have postponed the symptom.
+    if (play.fork.pending) return false;
     // A client that can no longer write has no writes to lose.
     if (symptoms.some(isOfClient) && clientObstacles(cured) > clientObstacles(this.#baseline)) return false;
     return !play.skip && isImprovement(this.#findings.map(symptomKey), play.symptoms.map(symptomKey), keys);

@@ -40,7 +40,7 @@ export async function recheck(baseline: Baseline, { commands, earlier, share }: 
     const { title, verdict } = result;
     const harm = newFindingIn(result, baseline, cured, earlier);
     if (harm) return { passed, failure: { position, sideEffect: { scenario: scenario.id, title, text: harm.text } } };
-    if (isPass(verdict)) passed++;
+    if (isPass(verdict) && !result.pending) passed++;
   }
   return { passed };
 }

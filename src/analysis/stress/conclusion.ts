@@ -20,12 +20,12 @@ export function conclusionOf(results: readonly ScenarioResult[], findings: numbe
   const played = scenarios.flatMap(({ standIns = [] }) => standIns).join(', ');
   const hasSinglePoints = scenarios.some(({ verdict }) => verdict === 'single-point');
   const unjudged = scenarios.filter(({ verdict }) => verdict === 'unjudged').length;
-  const reasons = [
-    ...scenarios.flatMap(({ blindSpots = [] }) => blindSpots),
-    ...scenarios.flatMap(({ verdict, reason }) => (verdict === 'unjudged' && reason) || []),
-  ];
+  const reasonByWait = new Map(
+    scenarios.flatMap(({ pending, reason }) => (pending && reason ? [[pending, reason]] : [])),
+  );
   const sentences = [
-    ...new Map(reasons.map((reason) => [reason.en, reason])).values(),
+    ...scenarios.flatMap(({ blindSpots = [] }) => blindSpots),
+    ...reasonByWait.values(),
     unjudged > 0 && {
       ko: `따라서 시나리오 ${unjudged}개는 판정하지 않았습니다.`,
       en: `${count(unjudged, 'scenario')} could therefore not be judged.`,

@@ -19,6 +19,7 @@ import { REVIEW } from './review-row';
 import type { Scenario } from './scenarios';
 import { SKIPS } from './skip';
 import type { StoryLine } from './story';
+import type { WaitKind } from './waits';
 
 /** The result of one scenario: a cell of the matrix. */
 export interface ScenarioResult extends Scenario {
@@ -31,6 +32,8 @@ export interface ScenarioResult extends Scenario {
   readonly verdict: 'passed' | 'failed' | 'single-point' | 'skipped' | 'unjudged';
   /** Why it was skipped or not judged. */
   readonly reason?: Translated;
+  /** What the cluster was still waiting for at the end. */
+  readonly pending?: WaitKind;
   /** The services that a client missed at some time. */
   readonly outages: readonly Outage[];
   /** The services that were down before the fault, about which it says nothing. */
@@ -129,6 +132,7 @@ export async function runScenario(
       .filter(({ ms }) => ms > 0),
     unjudged: baseline.topology.services.flatMap((each) => (hasRun && !fork.expected.includes(each) ? each.id : [])),
     fenced: fencedMachines(observer),
+    ...(fork.pending && { pending: fork.pending.kind }),
     ...(assumption && { bmcAssumption: assumption }),
     findings,
     singlePoints: outcome.singlePoints.map((point) => {

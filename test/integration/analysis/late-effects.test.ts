@@ -1,5 +1,7 @@
 // Each of these clusters looks sound for over half a minute after a fault.
 import { expect, test } from 'vitest';
+import { attribute } from '../../../src/analysis/causes/attribution';
+import { recheck } from '../../../src/analysis/causes/recheck';
 import { type Baseline, forkOf } from '../../../src/analysis/stress/baseline';
 import { fencedMachines } from '../../../src/analysis/stress/fencing';
 import { Fork } from '../../../src/analysis/stress/fork';
@@ -7,6 +9,7 @@ import { perform } from '../../../src/analysis/stress/inject';
 import { nextChange } from '../../../src/analysis/stress/look-ahead';
 import { delayOf, NO_REACTION, nextReaction } from '../../../src/analysis/stress/reaction';
 import { runScenario } from '../../../src/analysis/stress/run';
+import { scenariosOf } from '../../../src/analysis/stress/scenarios';
 import type { Fault } from '../../../src/faults/fault';
 import { checkBaseline, promiseBaseline } from '../../../src/lab/grading/check-baseline';
 import { judgePromise } from '../../../src/lab/grading/promises';
@@ -152,4 +155,30 @@ test('a long wait that keeps coming back is a retry from its fourth round on', a
     return delayOf(reaction) !== undefined;
   });
   expect(delays).toEqual([true, true, true, false, true]);
+});
+
+const POSTPONEMENT = [{ machine: 'node1', text: HUGE_TOKEN }];
+
+test('a cure that only postpones the harm is not proved', async () => {
+  const baseline = await promiseBaseline(await startWorld('after-practice-unfenced', 1));
+  const result = await splitIn(baseline);
+  const suspect = { kind: 'timing', text: result.title, commands: POSTPONEMENT } as const;
+  const findings = result.findings.map((finding) => ({ ...finding, causes: [suspect] }));
+  expect(findings).not.toEqual([]);
+
+  const causes = (await attribute(baseline, { ...result, findings })).flat();
+  expect(causes.flatMap(({ proof }) => proof?.commands ?? [])).not.toContainEqual(POSTPONEMENT[0]);
+});
+
+test('a scenario that a cure leaves pending has not passed again', async () => {
+  const baseline = await promiseBaseline(await startWorld('after-practice-pair', 1));
+  const earlier = await Promise.all(
+    scenariosOf(baseline, { kinds: ['split'] })
+      .filter(({ faults }) => faults.length > 0)
+      .map((each) => runScenario(baseline, each)),
+  );
+  expect(earlier).toMatchObject([{ verdict: 'passed' }]);
+
+  const request = { commands: POSTPONEMENT, earlier, share: { index: 0, count: 1 } };
+  expect(await recheck(baseline, request)).toEqual({ passed: 0 });
 });
