@@ -7,7 +7,9 @@ import type { World } from '../../world/world';
 import type { Command } from './cause';
 
 const TURNS_MAX = 10_000;
-const LIMIT_MS = 180_000;
+export const LIMIT_MS = 180_000;
+/** The status of a command that was still running at that limit. */
+export const TIMED_OUT = 124;
 
 const pauses = new WeakMap<World, Pause | undefined>();
 

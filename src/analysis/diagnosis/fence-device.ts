@@ -10,7 +10,7 @@ import type { Primitive } from '../facts/primitives';
 import { mayCover } from '../review/cib/fence-coverage';
 import { type Cause, on } from './cause';
 import { allAddresses, connectionCauses, hostNamesOf } from './connection';
-import { experiment } from './experiment';
+import { experiment, LIMIT_MS, TIMED_OUT } from './experiment';
 import { nearName } from './near-names';
 import { definitionCauses } from './parameters';
 import { type Start, update } from './start';
@@ -132,9 +132,15 @@ export async function plugCauses(start: Start, target: ClusterNode): Promise<Cau
   }
   const answer = await ask(start, { action: 'reboot', plug: plugOf(target), nodename: target.name });
   if (!answer || answer.status === 0) return [];
-  const text = {
-    ko: `펜스 장치(${id})가 ${name} 노드를 펜싱하지 못합니다: ${answer.said}`,
-    en: `The fence device ${id} fails to fence ${name}: ${answer.said}`,
-  };
+  const text =
+    answer.status === TIMED_OUT
+      ? {
+          ko: `펜스 장치(${id})가 ${LIMIT_MS / 1000}초 안에 ${name} 노드의 펜싱을 끝내지 못합니다.`,
+          en: `The fence device ${id} doesn't finish fencing ${name} within ${LIMIT_MS / 1000} s.`,
+        }
+      : {
+          ko: `펜스 장치(${id})가 ${name} 노드를 펜싱하지 못합니다: ${answer.said}`,
+          en: `The fence device ${id} fails to fence ${name}: ${answer.said}`,
+        };
   return [{ ...base, kind: 'device-failed', text }];
 }

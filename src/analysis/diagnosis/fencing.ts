@@ -24,9 +24,12 @@ export async function fencingCauses(world: World, name: string): Promise<Cause[]
   const outcome = await tryFencing(world, cluster, node);
   if (outcome.is === 'fenced') return [];
   const devices = select(cluster.cib, 'stonith');
-  if (devices.length === 0) return [noFenceDevice(cluster)];
+  const fencesByWatchdog = cluster.machine.sbd && !unusedSbd(cluster);
+  if (devices.length === 0 && !fencesByWatchdog) return [noFenceDevice(cluster)];
   if (outcome.is === 'disabled')
     return [causeOn(cluster.machine, { kind: 'fencing-disabled', ...fencingDisabled(true), look: 'pcs property' })];
+  if (devices.length === 0) return [];
+
   const levels = levelsFor(cluster.machine as PacemakerMachine, node.name)?.flat();
   const capable = devices.filter(({ id, parameters }) => mayCover(parameters, node) && (levels?.includes(id) ?? true));
   if (capable.length === 0) return [await notCovered(world, cluster, node, devices)];
