@@ -67,7 +67,7 @@ interface Progress {
   /** The time of the first fault. */
   origin: Millis;
   stepsDone: number;
-  /** To the latest step. */
+  /** The cluster's waits since the latest step. */
   reaction: Reaction;
   clients: Clients;
   harms: readonly Harm[];
@@ -321,7 +321,7 @@ export class Run {
     if ((quietMs < QUIET_MS && elapsed < RECOVERY_MS) || isWorking(world)) return false;
     progress.clients = looked(progress.clients, world);
     if (missedServices(progress.clients).length > 0) return elapsed >= RECOVERY_MS && quietMs >= QUIET_MS;
-    if (delayOf(progress.reaction)) return elapsed >= RECOVERY_MS;
+    if (delayOf(progress.reaction)) return false;
     if (elapsed >= RECOVERY_MS) return !justExpired(progress.reaction, world.now);
     // A timer that was set in the quiet time is only a retry.
     const isWaiting = world.queue.some((event) => event.sequence < progress.changed.sequence && isTimer(world, event));

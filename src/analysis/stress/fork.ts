@@ -163,10 +163,10 @@ export class Fork {
     if (this.baseline.edition > Edition.Basic) this.write();
   }
 
-  /** Whether a cluster that looks at rest needs no more watching. A long wait is followed only up to the horizon. */
+  /** Whether a cluster that looks at rest needs no more watching. A long wait gets the extra time of a busy cluster. */
   async isDoneWatching(reaction: Reaction, horizon: Millis): Promise<boolean> {
     const { now } = this.world;
-    if (delayOf(reaction)) return now >= horizon;
+    if (delayOf(reaction)) return now >= horizon + BUSY_MS - RECOVERY_MS;
     if (justExpired(reaction, Math.max(now, horizon))) return false;
     return this.#staysQuietUntil(horizon);
   }

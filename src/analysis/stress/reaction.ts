@@ -10,8 +10,8 @@ import { type Wait, type WaitKind, waitsIn } from './waits';
 
 /** A shorter wait ends within the quiet time that precedes a verdict. */
 const LONG_MS = 20_000;
-/** The effects of an expired timer get this long to show. */
-const EFFECT_MS = 30_000;
+/** The effects of a wait that has run out get this long to show. */
+const EFFECT_MS = 60_000;
 /** A lasting fault makes some waits repeat for ever. After this many rounds, their outcome has been seen. */
 const RETRY_ROUNDS = 3;
 /** A longer wait can't be a repetition of rounds that were watched. */
@@ -19,14 +19,14 @@ const RETRY_MS_MAX = 300_000;
 
 interface SeenWait extends Wait {
   readonly since: Millis;
-  /** As far as it is known yet. */
+  /** A timer's whole length, or else the time that has passed so far. */
   readonly lengthMs: Millis;
 }
 
 /** The waits since a fault. */
 export interface Reaction {
   readonly open: readonly SeenWait[];
-  /** Without the short ones and the retries. */
+  /** The long waits that are over, except for retries. `expiredAt` is null if a timer was cancelled. */
   readonly ended: readonly (SeenWait & { readonly expiredAt: Millis | null })[];
 }
 
@@ -50,14 +50,14 @@ export function nextReaction(before: Reaction, world: World, edition: Edition): 
   });
   const ended = before.open
     .filter((wait) => isDelay(wait, before) && (hasExpired(wait, now) || !open.some(({ id }) => id === wait.id)))
-    .map((wait) => ({ ...wait, expiredAt: hasExpired(wait, now) ? wait.due : null }));
+    .map((wait) => ({ ...wait, expiredAt: wait.due === null || hasExpired(wait, now) ? now : null }));
   return { open, ended: [...before.ended, ...ended] };
 }
 
 /** The long wait that holds the cluster up, if any. */
 export const delayOf = (reaction: Reaction): Wait | undefined => reaction.open.find((wait) => isDelay(wait, reaction));
 
-/** A long timer that has expired so recently that its effects may still be to come. */
+/** A long wait that has run out so recently that its effects may still be to come. */
 export const justExpired = ({ ended }: Reaction, now: Millis): Wait | undefined =>
   ended.find(({ expiredAt }) => expiredAt !== null && now < expiredAt + EFFECT_MS);
 
@@ -74,6 +74,6 @@ const AWAITED: Record<WaitKind, Translated> = {
 
 /** Why there is no verdict. */
 export const pendingText = ({ kind, machine }: Wait): Translated => ({
-  ko: `시험이 끝날 때까지 ${machine}에서 ${AWAITED[kind].ko} 대기가 이어져 결과를 판정하지 못했습니다. 타임아웃이나 지연 시간이 너무 길지 않은지 확인하십시오.`,
+  ko: `시험이 끝날 때에도 ${machine} 노드가 대기 중이어서(${AWAITED[kind].ko}) 결과를 판정하지 못했습니다. 타임아웃이나 지연 시간이 너무 길지 않은지 확인하십시오.`,
   en: `The outcome could not be judged, because ${AWAITED[kind].en} on ${machine} was still pending when the test ended. Look for a very long timeout or delay.`,
 });

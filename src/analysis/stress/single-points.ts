@@ -36,6 +36,8 @@ async function lostUplinks(fork: Fork, faults: readonly StressFault[]): Promise<
   const { world, baseline, observer } = fork;
   // keepalived watches its own interface.
   if (baseline.topology.isVrrp) return [];
+  // A cluster that is still reacting may yet move the service.
+  if (fork.pending) return [];
 
   const isShared = observer.entries.some(({ kind }) => kind === 'token.lost');
   const isUnavoidable = (machine: string) =>

@@ -41,9 +41,13 @@ export function delayStart(world: World, machine: PacemakerMachine, operation: R
   if (delay === 0) return false;
   executor.delayed ??= [];
   executor.delayed.push(operation);
-  const options = { machine: machine.name, key: keyOf(machine.name, callId) };
-  schedule(world, delay, 'pacemaker.start-delay', { machine: machine.name, callId }, options);
+  endStartDelay(world, machine.name, callId, delay);
   return true;
+}
+
+/** Lets a deferred operation begin, at once or after some ms. This replaces any time that was set before. */
+export function endStartDelay(world: World, machine: string, callId: number, afterMs = 0): void {
+  schedule(world, afterMs, 'pacemaker.start-delay', { machine, callId }, { machine, key: keyOf(machine, callId) });
 }
 
 export function takeDelayed(

@@ -2,6 +2,7 @@
 import { expect, test } from 'vitest';
 import { attribute } from '../../../src/analysis/causes/attribution';
 import { recheck } from '../../../src/analysis/causes/recheck';
+import { fencingCauses } from '../../../src/analysis/diagnosis/fencing';
 import { type Baseline, forkOf } from '../../../src/analysis/stress/baseline';
 import { fencedMachines } from '../../../src/analysis/stress/fencing';
 import { Fork } from '../../../src/analysis/stress/fork';
@@ -28,8 +29,8 @@ async function configured(start: string, ...commands: string[]): Promise<World> 
   return sandbox.world;
 }
 
-test('a long token hides no split brain from a promise or the search', async () => {
-  const world = await configured('after-practice-unfenced', LONG_TOKEN);
+test.each([45_000, 350_000])('a token of %i ms hides no split brain from a promise or the search', async (token) => {
+  const world = await configured('after-practice-unfenced', `pcs cluster config update totem token=${token}`);
   const { detail } = await judgePromise(promiseOf({ oneHolder: 'web', under: ['split'] }), world, false);
   expect(detail.en).toContain('several nodes');
 
@@ -43,13 +44,13 @@ test('the stress test waits for the fencing that follows a long token', async ()
   expect(fencedMachines(fork.observer)).toEqual(['node2']);
 });
 
-test('a delayed start hides no fence loop', async () => {
+test.each([60, 500])('a start that is delayed by %i s hides no fence loop', async (seconds) => {
   const folder = '/etc/systemd/system/corosync.service.d';
   const world = await configured(
     'after-practice-pair',
     'pcs cluster stop --all && pcs quorum update wait_for_all=0 && pcs cluster start --all --wait=120',
     'pcs cluster enable --all',
-    `mkdir -p ${folder} && printf '[Service]\\nExecStartPre=/bin/sleep 60\\n' > ${folder}/delay.conf`,
+    `mkdir -p ${folder} && printf '[Service]\\nTimeoutStartSec=900\\nExecStartPre=/bin/sleep ${seconds}\\n' > ${folder}/delay.conf`,
   );
   const { detail } = await judgePromise(promiseOf({ staysUp: ['node1'], under: ['split'] }), world, false);
   expect(detail.en).toContain('node1 was fenced');
@@ -70,12 +71,12 @@ test("an idle cluster's housekeeping prolongs no trial", async () => {
   expect(await nextChange(observation, world.now + 1_800_000)).toBeNull();
 });
 
-const HUGE_TOKEN = 'pcs cluster config update totem token=400000';
+const HUGE_TOKEN = 'pcs cluster config update totem token=4000000';
 const splitIn = (baseline: Baseline) => runScenario(baseline, { id: 'split', faults: [SPLIT] }, { explain: false });
 
 test.each([
   ['unfenced', HUGE_TOKEN, 'membership'],
-  ['unfenced', 'pcs cluster config update totem token=200000', 'membership'],
+  ['unfenced', 'pcs cluster config update totem token=600000', 'membership'],
   ['unfenced', 'pcs cluster config update totem consensus=2000000000', 'membership'],
   ['unfenced', 'pcs property set transition-delay=1h', 'Pacemaker'],
   [
@@ -124,7 +125,7 @@ test("keepalived's long advert interval hides no second master", async () => {
     "sed -i -e /advert_int/d -e '/priority/a advert_int 250' /etc/keepalived/keepalived.conf; systemctl restart keepalived";
   for (const machine of ['node1', 'node2']) await sandbox.type({ machine, command });
   await sandbox.wait(1_200_000);
-  expect((await splitIn(await promiseBaseline(sandbox.world))).reason?.en).toContain('VRRP master');
+  expect((await splitIn(await promiseBaseline(sandbox.world))).verdict).toBe('failed');
 });
 
 const ONE_WAY: Fault = { kind: 'link', from: 'node1', to: 'node2', oneWay: true, cut: true };
@@ -181,4 +182,46 @@ test('a scenario that a cure leaves pending has not passed again', async () => {
 
   const request = { commands: POSTPONEMENT, earlier, share: { index: 0, count: 1 } };
   expect(await recheck(baseline, request)).toEqual({ passed: 0 });
+});
+
+test('a sound pair is judged although its fenced node takes six minutes to start corosync', async () => {
+  const folder = '/etc/systemd/system/corosync.service.d';
+  const settings = '[Service]\\nTimeoutStartSec=900\\nExecStartPre=/bin/sleep 360\\n';
+  const delay = `mkdir -p ${folder} && printf '${settings}' > ${folder}/delay.conf`;
+  const world = await configured('after-practice-pair', 'pcs cluster enable --all', delay);
+  expect((await splitIn(await promiseBaseline(world))).verdict).toBe('passed');
+});
+
+test("an outage during a huge token is not blamed on the clients' link", async () => {
+  const baseline = await promiseBaseline(await configured('after-practice-pair', HUGE_TOKEN));
+  const faults = [{ kind: 'isolate', machine: 'node1' }] as const;
+  const result = await runScenario(baseline, { id: 'isolate', faults }, { explain: false });
+  expect(result).toMatchObject({ verdict: 'failed', singlePoints: [], pending: 'membership' });
+});
+
+test.each([
+  ['interval=1h on-fail=fence', { staysUp: ['node1', 'node2'], oneHolder: 'web' }, /run early.*node1 was fenced/],
+  ['interval=11s start-delay=2h on-fail=fence', { staysUp: ['node1'], oneHolder: 'web' }, /run early.*was fenced/],
+  ['interval=24h interval-origin=22:00', { staysUp: ['node1'], oneHolder: 'web' }, /It held/],
+  ['interval=1h', { served: 'web' }, /^A client gets no answer/],
+  ['interval=1h', { staysUp: ['node1', 'node2'], oneHolder: 'web' }, /It held/],
+])('a kill is judged with the monitor `%s` and the promise %o', async (options, claim, seen) => {
+  const world = await configured('after-practice-pair', `pcs resource update website op monitor ${options}`);
+  const { detail } = await judgePromise(promiseOf({ ...claim, under: ['kill'] }), world, false);
+  expect(detail.en).toMatch(seen);
+});
+
+test('the diagnosis calls a slow fence device slow', async () => {
+  const world = await configured('after-practice-pair', 'pcs stonith update fence delay=1200 pcmk_reboot_timeout=1500');
+  const [cause] = await fencingCauses(world, 'node1');
+  expect(cause?.text.en).toBe("The fence device fence doesn't finish fencing node1 within 180 s.");
+});
+
+test('the diagnosis misses no fence device where a slow watchdog fences', async () => {
+  const world = await configured(
+    'after-sbd-pair',
+    'pcs cluster stop --all && pcs stonith sbd enable SBD_WATCHDOG_TIMEOUT=1200 && pcs cluster start --all --wait=180',
+    'pcs property set stonith-watchdog-timeout=2400 stonith-enabled=true',
+  );
+  expect(await fencingCauses(world, 'node1')).toEqual([]);
 });

@@ -39,6 +39,10 @@ export const MESSAGES = {
   }),
   tried: ({ ko, en }: Translated) => ({ ko: `복사본에서 시험한 순서: ${ko}.`, en: `Tried in a copy: ${en}.` }),
   beforeAnyFault: { ko: '장애는 주입하지 않았습니다.', en: 'No fault was injected.' },
+  rareMonitors: {
+    ko: '간격이나 시작 지연이 5분 이상인 모니터는 기다리지 않고 앞당겨 실행했습니다.',
+    en: 'Monitors with an interval or start delay of five minutes or more were run early.',
+  },
 
   // What was seen.
   overdue: (seconds: number) => ({

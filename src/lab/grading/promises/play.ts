@@ -10,6 +10,7 @@ import { brokenAtRest, longestOutage, lostWrites, secondHolder, takenDown, unser
 import type { Copy } from './copy';
 import type { DerivedFault, SingleKind } from './faults';
 import { MESSAGES } from './messages';
+import { runRareMonitors } from './rare-monitors';
 import { absentNodes, notRejoined } from './recovery';
 import { servicesNamed } from './services';
 
@@ -74,6 +75,9 @@ export async function playFault(
   const horizon = Math.max(deadline, fork.world.now + RECOVERY_MS);
   let judgedAt = fork.world.now;
   let reaction = NO_REACTION;
+  let ranRareMonitors = false;
+  const told = (failure: Failure) =>
+    ranRareMonitors ? { ...failure, reason: joined(MESSAGES.rareMonitors, failure.reason) } : failure;
   for (let polls = 0; ; polls++) {
     if (polls < EARLY_WRITES) write();
     await copy.advance();
@@ -82,18 +86,22 @@ export async function playFault(
       secondHolder(promise, copy) ??
       takenDown(promise, fork, FATAL.includes(kind) ? fault.machines : []) ??
       overdue(promise, kind, copy);
-    if (breach) return breach;
+    if (breach) return told(breach);
 
     const { now } = fork.world;
     const isLast = now >= deadline + RECOVERY_MS;
-    if (!isLast && (!copy.isQuietFor(QUIET_MS) || now < judgedAt + QUIET_MS)) continue;
+    if (now < judgedAt + QUIET_MS || !(isLast || copy.isQuietFor(QUIET_MS))) continue;
     // A takeover that is still to come may lose writes, or add a second holder.
     if (now < deadline && !promise.served && !fork.expected.every((each) => fork.observer.isWell(each))) continue;
     judgedAt = now;
     const failure = await judgeAtRest();
-    if (failure && now >= deadline) return failure;
+    if (failure && now >= deadline) return told(failure);
     if (failure || !(await fork.isDoneWatching(reaction, horizon))) continue;
     const delay = delayOf(reaction);
-    return delay ? { reason: pendingText(delay) } : null;
+    if (delay) return told({ reason: pendingText(delay) });
+
+    // This comes last, so that it never shortens an outage.
+    if (ranRareMonitors || !runRareMonitors(fork)) return null;
+    ranRareMonitors = true;
   }
 }
