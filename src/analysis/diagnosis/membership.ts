@@ -18,6 +18,8 @@ const machineOf = (world: World, { name, addresses }: CorosyncNode) =>
 /** Why a machine isn't a member together with the other nodes that run corosync. */
 export function membershipCauses(world: World, machine: Machine): Cause[] {
   if (machine.power !== 'running') return [machineDown(world, machine)];
+  // A remote node needs no corosync, so nothing below can explain its absence.
+  if (machine.pacemaker?.remote) return [];
   const { corosync } = machine;
   const sbd = sbdStartCauses(world, machine);
   if (sbd.length > 0 && !machine.pacemaker) return sbd;

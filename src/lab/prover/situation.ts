@@ -1,4 +1,4 @@
-import { clustersOf, shortName } from '../../analysis/facts/clusters';
+import { clustersOf, findNode, shortName } from '../../analysis/facts/clusters';
 import { primitivesIn } from '../../analysis/facts/primitives';
 import { selectedResources } from '../../analysis/facts/selected-resources';
 import { worldFacts } from '../../analysis/facts/world-facts';
@@ -19,14 +19,20 @@ export function situationOf(before: World, world: World): Translated {
     });
   const [cluster] = clustersOf(world);
   if (cluster) {
-    const online = cluster.nodes.flatMap(({ name, online }) => (online ? shortName(name) : [])).join(' ');
+    const remotes = Object.values(world.machines)
+      .filter(({ power, pacemaker }) => power === 'running' && pacemaker?.remote)
+      .flatMap(({ name }) => findNode(world, name)?.node ?? []);
+    const online = [...cluster.nodes, ...remotes]
+      .flatMap(({ name, online }) => (online ? shortName(name) : []))
+      .join(' ');
     const witness = cluster.machine.name;
     parts.push({ ko: `${witness}에서 보면 온라인: ${online}`, en: `as ${witness} sees it, online: ${online}` });
     if (!cluster.machine.corosync?.quorum.quorate) parts.push({ ko: '쿼럼 없음', en: 'no quorum' });
     if (!worldFacts(world).idle) parts.push({ ko: '클러스터가 아직 작업 중', en: 'the cluster is still busy' });
     for (const { id } of primitivesIn(cluster.cib)) {
-      const { machines = [], failed = false } = selectedResources(world, id)[0] ?? {};
-      const on = machines.join(' ');
+      const { machines = [], running = [], failed = false } = selectedResources(world, id)[0] ?? {};
+      const onRemotes = remotes.filter(({ name }) => running.includes(name)).map(({ machine }) => machine.name);
+      const on = [...machines, ...onRemotes].join(' ');
       if (failed) parts.push({ ko: `${id} 실패`, en: `${id} has failed` });
       else parts.push(on ? { ko: `${id}: ${on}`, en: `${id} on ${on}` } : { ko: `${id} 정지`, en: `${id} is stopped` });
     }

@@ -67,9 +67,11 @@ export async function awaitRecovery(copy: Copy, { mayReset = false } = {}): Prom
     await copy.advance();
     for (const node of absentNodes(fork)) {
       const { name, power } = node;
+      const isRemote = fork.baseline.topology.nodes.some((each) => each.machine === name && each.isRemote);
+      const unit = isRemote ? 'pacemaker_remote' : 'pacemaker';
       // A manual start is a weakness of its own, which a lab may tolerate.
-      if (power === 'running' && !node.corosync && !unitFacts(node, 'pacemaker').enabled)
-        await copy.type(name, 'systemctl start --no-block pacemaker');
+      if (power === 'running' && !node.corosync && !unitFacts(node, unit).enabled)
+        await copy.type(name, `systemctl start --no-block ${unit}`);
       else if (mayReset && !reset.has(name) && (power === 'off' || copy.isQuietFor(QUIET_MS))) {
         reset.add(name);
         fork.inject({ kind: 'power', machine: name, action: power === 'off' ? 'on' : 'reset' });
