@@ -105,7 +105,7 @@ export type Explanation = Cause & {
 export type Finding = StressSymptom & {
   readonly text: Translated;
   readonly causes: readonly Explanation[];
-  /** In a rehearsal: the stand-ins and assumptions that have a part in it. */
+  /** In a rehearsal: the stand-ins and assumptions that have a part in it. Otherwise, a wait that outlasted the test. */
   readonly dependsOn?: Translated;
 };
 

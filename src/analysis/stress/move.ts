@@ -28,6 +28,9 @@ export async function force(fork: Fork, service: Service, machine: string, meanw
   if (!(await banElsewhere(fork, service, machine))) return 'forbidden';
   await meanwhile?.();
   await fork.settle(() => !isReplicationSettling(fork.world));
+  // A move that is still under way is not forbidden.
+  if (fork.pending) return null;
+
   const target = entryOf(fork.world.machines, machine) as Machine;
   const hasFailed = fork.observer.entries.slice(known).some(({ kind }) => kind === 'resource.failed');
   // It stayed away without having failed there, so its constraints forbid the move.

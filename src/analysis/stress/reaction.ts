@@ -77,3 +77,9 @@ export const pendingText = ({ kind, machine }: Wait): Translated => ({
   ko: `시험이 끝날 때에도 ${machine} 노드가 대기 중이어서(${AWAITED[kind].ko}) 결과를 판정하지 못했습니다. 타임아웃이나 지연 시간이 너무 길지 않은지 확인하십시오.`,
   en: `The outcome could not be judged, because ${AWAITED[kind].en} on ${machine} was still pending when the test ended. Look for a very long timeout or delay.`,
 });
+
+/** What a finding depends on if the cluster might yet have recovered. */
+export const pendingCaveat = ({ kind, machine }: Wait): Translated => ({
+  ko: `시험의 제한 시간. 끝날 때에도 ${machine} 노드가 대기 중이었습니다(${AWAITED[kind].ko}).`,
+  en: `the test's time limit, since ${AWAITED[kind].en} on ${machine} was still pending`,
+});

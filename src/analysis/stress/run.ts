@@ -14,7 +14,7 @@ import { errorPagesOf, limitsOf, standInServicesOf } from './limits';
 import { scenarioTitle, singlePointText, symptomText } from './messages';
 import { otherPhases } from './outage-range';
 import { playScenario } from './play';
-import { pendingText } from './reaction';
+import { pendingCaveat, pendingText } from './reaction';
 import { REVIEW } from './review-row';
 import type { Scenario } from './scenarios';
 import { SKIPS } from './skip';
@@ -76,6 +76,15 @@ export interface RunOptions {
   readonly explain?: boolean;
 }
 
+/** The symptoms that more time could have ended. */
+const MAY_END: readonly StressSymptom['kind'][] = [
+  'not-fenced',
+  'not-recovered',
+  'not-rejoined',
+  'not-taken-over',
+  'unreachable',
+];
+
 type Seen = Exclude<StressSymptom, { kind: 'rule' }>;
 
 /** Runs a scenario in a fork of the baseline. The causes of its findings are suspects, until `attribute` has tried them. */
@@ -108,7 +117,8 @@ export async function runScenario(
   const findings: Finding[] = [];
   for (const symptom of seen) {
     const causes = explain ? await suspectsOf(symptom, run) : [];
-    const dependsOn = caveatOf(symptom, run);
+    const wait = MAY_END.includes(symptom.kind) ? fork.pending : undefined;
+    const dependsOn = caveatOf(symptom, run) ?? (wait && pendingCaveat(wait));
     findings.push({ ...symptom, causes, ...(dependsOn && { dependsOn }) });
   }
   const verdict = findings.length > 0 ? 'failed' : outcome.singlePoints.length > 0 ? 'single-point' : 'passed';

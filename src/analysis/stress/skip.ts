@@ -11,8 +11,8 @@ export const SKIPS = {
     en: 'That node is an asynchronous standby, and only the synchronous one can be promoted.',
   },
   'in-use': {
-    ko: '다른 리소스가 사용 중이어서 이 리소스만 따로 종료할 수 없습니다.',
-    en: "The resource can't die on its own while another one uses it.",
+    ko: '에이전트가 이 리소스를 중지하지 못했습니다. 다른 리소스가 사용 중일 수 있습니다.',
+    en: 'Its agent could not stop the resource. Another one may be using it.',
   },
   gone: { ko: '대상이 이미 동작하지 않습니다.', en: 'What it would break is already down.' },
   'no-fencing': {

@@ -225,3 +225,22 @@ test('the diagnosis misses no fence device where a slow watchdog fences', async 
   );
   expect(await fencingCauses(world, 'node1')).toEqual([]);
 });
+
+test('a finding says that the fencing was still pending', async () => {
+  const world = await configured('after-practice-pair', 'pcs stonith update fence pcmk_delay_base=30min');
+  const { findings } = await splitIn(await promiseBaseline(world));
+  expect(findings[0]).toMatchObject({
+    kind: 'not-fenced',
+    dependsOn: { en: expect.stringMatching(/fencing.*pending/) },
+  });
+});
+
+test('a move behind a slow stop is not called forbidden', async () => {
+  const world = await configured(
+    'after-practice-pair',
+    'pcs resource create slow ocf:heartbeat:Delay startdelay=0 mondelay=0 stopdelay=1500 op stop timeout=1800 --group web',
+  );
+  const faults = [{ kind: 'move', service: 'web', machine: 'node2' }] as const;
+  const result = await runScenario(await promiseBaseline(world), { id: 'move', faults }, { explain: false });
+  expect(result).toMatchObject({ verdict: 'failed', pending: 'operation' });
+});
