@@ -15,6 +15,7 @@ import type { Fault } from '../../../src/faults/fault';
 import { checkBaseline, promiseBaseline } from '../../../src/lab/grading/check-baseline';
 import { judgePromise } from '../../../src/lab/grading/promises';
 import { promiseOf } from '../../../src/lab/grading/testing';
+import { coldStart } from '../../../src/lab/grading/weaknesses/cold-start';
 import { startWorld } from '../../../src/lab/worlds/worlds';
 import { Run } from '../../../src/search/run';
 import type { World } from '../../../src/world/world';
@@ -243,4 +244,17 @@ test('a move behind a slow stop is not called forbidden', async () => {
   const faults = [{ kind: 'move', service: 'web', machine: 'node2' }] as const;
   const result = await runScenario(await promiseBaseline(world), { id: 'move', faults }, { explain: false });
   expect(result).toMatchObject({ verdict: 'failed', pending: 'operation' });
+});
+
+test('a service that outlasts the time for a restart is said to be still starting', async () => {
+  const world = await configured(
+    'after-practice-pair',
+    'pcs cluster enable --all',
+    'pcs resource create slow ocf:heartbeat:Delay startdelay=400 stopdelay=0 mondelay=0 op start timeout=600 && sleep 450',
+  );
+  const { detail } = await judgePromise(promiseOf({ served: 'slow', under: ['restart'] }), world, false);
+  expect(detail.en).toContain('slow is still starting on node');
+
+  const { lost } = await coldStart(await promiseBaseline(world));
+  expect(lost.map(({ text }) => text.en)).toEqual([expect.stringMatching(/within 5 minutes.*slow is still starting/)]);
 });

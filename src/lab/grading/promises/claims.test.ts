@@ -98,7 +98,7 @@ function shopWith(states: Record<string, object> = {}, addresses: object[] = [])
     endpoints: [],
     observation,
   } as unknown as Baseline;
-  return { baseline, observer: new Observer(baseline), world: { now: 60_000 } } as Fork;
+  return { baseline, observer: new Observer(baseline), world: { now: 60_000, machines: {} } } as Fork;
 }
 
 describe('served', () => {

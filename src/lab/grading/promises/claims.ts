@@ -16,6 +16,7 @@ import type { Check, LabPromise } from '../../format/model';
 import { failureOf } from '../checks';
 import type { Failure } from '../failure';
 import { isReference } from '../machine-references';
+import { unfinishedStarts } from '../unfinished-starts';
 import type { Copy } from './copy';
 import { MESSAGES } from './messages';
 import { isVirtualRouter, servicesNamed } from './services';
@@ -23,10 +24,11 @@ import { isVirtualRouter, servicesNamed } from './services';
 const RETRY_MS = 30_000;
 
 /** Null if the service works for its clients, and all of it runs. */
-export function outageOf({ observer }: Fork, service: Service): Failure | null {
+export function outageOf({ observer, world }: Fork, service: Service): Failure | null {
   if (observer.isWell(service)) return null;
   const { problem, missing } = observer.stateOf(service);
-  const reason = problemText(problem ?? { kind: 'not-running', resource: missing ?? service.id });
+  const seen = problemText(problem ?? { kind: 'not-running', resource: missing ?? service.id });
+  const reason = joined(seen, ...unfinishedStarts(world));
   const client = observer.baseline.endpoints.find((each) => each.service === service.id)?.client;
   if (problem?.kind === 'no-answer' && missing === null && client)
     return {

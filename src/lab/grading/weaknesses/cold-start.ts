@@ -16,6 +16,7 @@ import { syncAll } from '../../../storage/cache';
 import { joined } from '../../../text/translated';
 import type { World } from '../../../world/world';
 import { takeoverText } from '../takeover';
+import { unfinishedStarts } from '../unfinished-starts';
 import type { Search, Weakness } from './weakness';
 
 const POLL_MS = 5_000;
@@ -27,6 +28,11 @@ export const LOST_AT_BOOT = {
     en: "Look for settings that last only until a reboot, files under /run, and units that aren't enabled.",
   },
 } as const;
+
+const SLOW_START_ADVICE = {
+  ko: '시험이 끝날 때까지 시작이 완료되지 않았습니다. 시작이 왜 느린지, 무엇을 기다리는지 확인합니다.',
+  en: 'The test ended before the start did. Find out why it is slow, or what it waits for.',
+};
 
 /** What worked in the baseline, and doesn't in a later world. */
 function losses({ topology, observation }: Baseline, world: World): Weakness[] {
@@ -41,13 +47,16 @@ function losses({ topology, observation }: Baseline, world: World): Weakness[] {
       },
     }));
   const working = observation.services.filter(({ problem }) => !problem).map(({ service }) => service.id);
+  const starts = unfinishedStarts(world);
+  const advice = starts.length > 0 ? joined(SLOW_START_ADVICE, LOST_AT_BOOT.advice) : LOST_AT_BOOT.advice;
+  const minutes = RECOVERY_MS / 60_000;
   return observe(world, observation).services.flatMap(({ service: { id }, problem }) => {
     if (!problem || !working.includes(id)) return [];
     const seen = {
-      ko: `노드를 껐다 켜면 ${id} 서비스가 돌아오지 않습니다.`,
-      en: `After the nodes are powered off and on, ${id} doesn't come back.`,
+      ko: `노드를 껐다 켜면 ${id} 서비스가 ${minutes}분 안에 돌아오지 않습니다.`,
+      en: `After the nodes are powered off and on, ${id} doesn't come back within ${minutes} minutes.`,
     };
-    return { ...LOST_AT_BOOT, resources: [id], text: joined(seen, problemText(problem)) };
+    return { ...LOST_AT_BOOT, resources: [id], text: joined(seen, problemText(problem), ...starts), advice };
   });
 }
 
