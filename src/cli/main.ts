@@ -174,7 +174,7 @@ words narrow the search: quorate support curl --retry. Without a name it counts 
   --failures N   shows so many differences
   --filter TEXT  only cases whose name contains it; may be repeated
   --no-aids      replays without election winners, timings and unrecorded steps taken from the recordings`,
-    run: async (args) => (await import('../../test/conformance')).conformanceCommand(args),
+    run: async (args) => (await import('./conformance-command')).conformanceCommand(args),
   },
   bench: {
     synopsis: ['bench [NAME...] [--data DIR] [--json]'],

@@ -2,15 +2,15 @@ import type { Withheld } from '../lab/grading/display';
 import type { Language } from '../text/translated';
 import type { World } from '../world/world';
 import type { RunLoop } from './clock/run-loop';
+import type { Projector } from './feeds/projector';
+import type { Refusals } from './feeds/refusals';
+import type { StageFeed } from './feeds/stage-feed';
 import type { LabSession } from './labs/lab-session';
 import type { Persistence } from './persistence/persistence';
 import type { SimulationPort } from './ports';
 import type { Origin } from './replay/input-log';
-import type { StageFeed } from './stage/stage-feed';
 import type { TimelineBranch } from './timeline/branch';
 import type { Timeline } from './timeline/timeline';
-import type { Projector } from './views/projector';
-import type { Refusals } from './views/refusals';
 import type { StartWorlds } from './worlds/start-worlds';
 
 /** The parts of `Engine` that its operations use (start-up, time travel, lab switching). Avoids an import cycle. */

@@ -9,7 +9,7 @@ import type { WriteLock } from './persistence/write-lock';
 import type { EngineNotice, FromEngine } from './protocol';
 import { HIGH_WATER } from './terminals/output';
 import { fakeFactory, fakeLabs, fakeWorld } from './testing';
-import { applyDiff, EMPTY_VIEW, type PublicView } from './views/view';
+import { applyDiff, EMPTY_VIEW, type PublicView } from './view';
 
 const pause = (ms: number) => new Promise((resolve) => setTimeout(resolve, ms));
 

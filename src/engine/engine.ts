@@ -7,6 +7,13 @@ import type { World } from '../world/world';
 import { RunLoop } from './clock/run-loop';
 import type { WallClock } from './clock/wall-clock';
 import type { EngineContext } from './context';
+import type { TrialHost } from './feeds/health-trials';
+import { Projector } from './feeds/projector';
+import { publicViewOf } from './feeds/public-view';
+import { Publisher } from './feeds/publisher';
+import { Refusals } from './feeds/refusals';
+import { StageFeed } from './feeds/stage-feed';
+import { visibleHistory } from './feeds/visible-history';
 import { keepSpentTries } from './labs/answer';
 import { ExamClock } from './labs/exam-clock';
 import { HighScores } from './labs/high-scores';
@@ -30,7 +37,6 @@ import type {
   StartAnswer,
 } from './protocol';
 import type { Origin } from './replay/input-log';
-import { StageFeed } from './stage/stage-feed';
 import { installFirstWorld, parseSaved } from './startup';
 import { Terminals } from './terminals/terminals';
 import type { TimelineBranch } from './timeline/branch';
@@ -38,13 +44,7 @@ import { checkpointOnChange } from './timeline/command-steps';
 import { faultLabel, injectFault } from './timeline/fault-label';
 import { fork, look, undo } from './timeline/time-travel';
 import { Timeline } from './timeline/timeline';
-import type { TrialHost } from './views/health-trials';
-import { Projector } from './views/projector';
-import { publicViewOf } from './views/public-view';
-import { Publisher } from './views/publisher';
-import { Refusals } from './views/refusals';
-import type { BranchName, Speed } from './views/view';
-import { visibleHistory } from './views/visible-history';
+import type { BranchName, Speed } from './view';
 import { StartWorlds } from './worlds/start-worlds';
 
 export interface EngineOptions {
@@ -418,7 +418,7 @@ export class Engine implements EngineContext {
   /** Explains a resource's placement in the displayed world. Null if there is no cluster or no such resource. */
   async explain(resource: string): Promise<ResourceAnswer | null> {
     requireUnlocked(this.world, 'why');
-    const { explainPlacement: answerWhy } = await import('./views/explanations');
+    const { explainPlacement: answerWhy } = await import('./feeds/explanations');
     const world = this.displayedWorld;
     return answerWhy(world, this.projector.machines(world), resource);
   }
@@ -426,7 +426,7 @@ export class Engine implements EngineContext {
   /** Explains each partition's quorum in the displayed world. */
   async quorum(options: Readonly<Record<string, string | null>>): Promise<QuorumAnswer[]> {
     requireUnlocked(this.world, 'why');
-    const { explainQuorum: answerQuorum } = await import('./views/explanations');
+    const { explainQuorum: answerQuorum } = await import('./feeds/explanations');
     return answerQuorum(this.displayedWorld, options);
   }
 

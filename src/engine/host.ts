@@ -1,11 +1,11 @@
 import { requireUnlocked } from '../simulation/locks';
 import type { Engine, EngineOptions } from './engine';
+import { visibleHistories } from './feeds/visible-history';
 import { answer } from './labs/answer';
 import { showHint, showText } from './labs/attempt';
 import { finish } from './labs/finish';
 import type { Playback } from './playback/playback';
 import { type FromEngine, isUserAction, type RequestName, type Requests, type ToEngine } from './protocol';
-import { visibleHistories } from './views/visible-history';
 
 type Answers = { [N in RequestName]: (params: Requests[N]['params']) => Promise<Requests[N]['answer']> };
 

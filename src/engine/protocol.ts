@@ -12,6 +12,7 @@ import type { Counterexample } from '../search/finding';
 import type { Failure, Offer } from '../shell/tty';
 import type { WorldDefect } from '../simulation/saved-world';
 import type { Language, Translated } from '../text/translated';
+import type { StageRequest } from '../views/stage/stage-view';
 import type { HistoryEntry } from '../world/history';
 import type { Rehearsal } from '../world/rehearsal';
 import type { Millis } from '../world/time';
@@ -19,9 +20,8 @@ import type { ToolSetName } from '../world/tool-set';
 import type { World } from '../world/world';
 import type { ExamResult, Hint } from './ports';
 import type { RehearsalView } from './rehearsal';
-import type { StageRequest } from './stage/stage-view';
 import type { Download, Transfer, Upload } from './terminals/transfer-types';
-import type { BranchName, PublicView, Speed, ViewDiff } from './views/view';
+import type { BranchName, PublicView, Speed, ViewDiff } from './view';
 
 /**
  * The messages between the page and the engine. Requests are answered; notices are not. All of them are plain data that

@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import type { Failure } from '../conformance/recording';
+import type { Failure } from '../../src/conformance/recording';
 import type { Output } from './quorate';
 
 export interface Expectation {

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { readJsonLines } from '../conformance/recording';
+import { readJsonLines } from '../../src/conformance/recording';
 import { play } from './quorate';
 
 interface Schedule {

@@ -1,9 +1,9 @@
 import { join } from 'node:path';
 import { test } from 'vitest';
+import { readJsonLines } from '../../src/conformance/recording';
 import { everydayIf } from '../../src/kernel/test-runs';
 import { listFiles } from '../../tools/folders';
 import { expectKnownDifferences } from '../conformance/known-differences';
-import { readJsonLines } from '../conformance/recording';
 import { type Expectation, unmet } from './expectation';
 import { play } from './quorate';
 

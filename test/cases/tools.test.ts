@@ -1,8 +1,8 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
+import { lineDifferences } from '../../src/conformance/differences';
 import { listFolder } from '../../tools/folders';
-import { lineDifferences } from '../conformance/differences';
 import { expectKnownDifferences } from '../conformance/known-differences';
 import { type Output, play } from './quorate';
 

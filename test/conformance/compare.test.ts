@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
-import { lineDifferences } from './differences';
-import { normalise } from './normalise';
-import { comparePolls } from './polls';
-import type { StepOutput } from './recording';
-import { parseScenario } from './scenario';
+import { lineDifferences } from '../../src/conformance/differences';
+import { normalise } from '../../src/conformance/normalise';
+import { comparePolls } from '../../src/conformance/polls';
+import type { StepOutput } from '../../src/conformance/recording';
+import { parseScenario } from '../../src/conformance/scenario';
 
 const look = (t: number, stdout: string): StepOutput => ({
   t,

@@ -6,10 +6,10 @@ import { dirname, join } from 'node:path';
 import { gunzipSync, gzipSync } from 'node:zlib';
 import { afterAll, describe, expect, it } from 'vitest';
 import { parse, stringify } from 'yaml';
+import { areaRunner } from '../../src/conformance/areas';
+import type { CourseCommand } from '../../src/conformance/course-expectations';
+import type { ConformanceOptions } from '../../src/conformance/recording';
 import { externalPath, whyMissing } from '../../tools/external-data';
-import { areaRunner } from '.';
-import type { CourseCommand } from './course-expectations';
-import type { ConformanceOptions } from './recording';
 
 const scratch = mkdtempSync(join(tmpdir(), 'quorate-conformance-'));
 afterAll(() => rmSync(scratch, { recursive: true }));

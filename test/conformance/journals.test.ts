@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { compareAftermaths } from './journals';
+import { compareAftermaths } from '../../src/conformance/journals';
 
 const aftermath = (fault: number, ...lines: [t: number, message: string][]) => ({
   faults: [fault],

@@ -2,7 +2,7 @@ import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect } from 'vitest';
 import { parse } from 'yaml';
-import type { Failure } from './recording';
+import type { Failure } from '../../src/conformance/recording';
 
 export interface KnownDifference {
   readonly reason: string;

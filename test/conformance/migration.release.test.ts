@@ -1,12 +1,12 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
+import { lineDifferences } from '../../src/conformance/differences';
+import { readJsonLines } from '../../src/conformance/recording';
+import { recordedFiles } from '../../src/conformance/steps';
 import { type Output, play } from '../cases/quorate';
 import { hypervisors, onBoth } from '../integration/guests/hypervisors';
-import { lineDifferences } from './differences';
 import { expectKnownDifferences } from './known-differences';
-import { readJsonLines } from './recording';
-import { recordedFiles } from './steps';
 
 const FOLDER = 'test/recordings/migration';
 

@@ -1,13 +1,13 @@
 import { join } from 'node:path';
 import { test } from 'vitest';
+import { lineDifferences } from '../../src/conformance/differences';
+import { type Failure, type RecordedLine, readJsonLines } from '../../src/conformance/recording';
 import { injectFault } from '../../src/faults/inject';
 import { clusterWorld } from '../../src/lab/worlds/debian/cluster';
 import { withDatabases } from '../../src/lab/worlds/debian/databases';
 import { offerPackages } from '../../src/programs/families';
 import { Simulation } from '../../src/simulation/simulation';
-import { lineDifferences } from './differences';
 import { expectKnownDifferences } from './known-differences';
-import { type Failure, type RecordedLine, readJsonLines } from './recording';
 
 const FOLDER = 'test/recordings/replication';
 const NODES = ['node1', 'node2', 'node3'];

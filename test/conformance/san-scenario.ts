@@ -1,7 +1,7 @@
 // The format of test/recordings/san, which the recorder writes and san.test.ts replays.
 import { readFileSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
-import { readJsonLines } from './recording';
+import { readJsonLines } from '../../src/conformance/recording';
 
 type Start = ({ readonly world: string } | { readonly after: string }) & {
   /** Gives the simulated machines what the recorded one had. */

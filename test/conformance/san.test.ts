@@ -1,10 +1,10 @@
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
+import { lineDifferences } from '../../src/conformance/differences';
+import { recordedFiles } from '../../src/conformance/steps';
 import { type Output, play } from '../cases/quorate';
-import { lineDifferences } from './differences';
 import { expectKnownDifferences } from './known-differences';
 import { readSanScenario } from './san-scenario';
-import { recordedFiles } from './steps';
 
 const FOLDER = 'test/recordings/san';
 

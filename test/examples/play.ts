@@ -1,6 +1,6 @@
+import { normalise } from '../../src/conformance/normalise';
+import { sameText, synopsis } from '../../src/conformance/pcs';
 import { Simulation } from '../../src/simulation/simulation';
-import { normalise } from '../conformance/normalise';
-import { sameText, synopsis } from '../conformance/pcs';
 import { withoutPadding } from './side-by-side';
 import { startOf } from './starts';
 import type { Example, Output } from './transcript';

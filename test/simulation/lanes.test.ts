@@ -2,8 +2,8 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { roleOn } from '../../src/analysis/judge/roles';
-import { Projector } from '../../src/engine/views/projector';
-import { visibleHistory } from '../../src/engine/views/visible-history';
+import { Projector } from '../../src/engine/feeds/projector';
+import { visibleHistory } from '../../src/engine/feeds/visible-history';
 import type { Fault } from '../../src/faults/fault';
 import { everydayIf } from '../../src/kernel/test-runs';
 import { startWorld } from '../../src/lab/worlds/worlds';

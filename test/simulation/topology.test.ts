@@ -2,13 +2,13 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { roleOn } from '../../src/analysis/judge/roles';
-import { mechanismOf } from '../../src/engine/views/mechanism';
-import { Projector } from '../../src/engine/views/projector';
-import { resourcesOf } from '../../src/engine/views/resources';
-import { EMPTY_VIEW, type PublicView } from '../../src/engine/views/view';
+import { Projector } from '../../src/engine/feeds/projector';
+import { EMPTY_VIEW, type PublicView } from '../../src/engine/view';
 import type { Fault } from '../../src/faults/fault';
 import { everydayIf } from '../../src/kernel/test-runs';
 import { arrange } from '../../src/pages/student/topology/arrange';
+import { mechanismOf } from '../../src/views/mechanism';
+import { resourcesOf } from '../../src/views/resources';
 import type { Machine } from '../../src/world/machine';
 import type { World } from '../../src/world/world';
 import { playScene } from '../integration/scenes';

@@ -38,9 +38,9 @@ const PACKAGE_LISTS = filesBelow(['src/programs'])
 /** What a world with a cluster needs for its first prompt and its first view. */
 const CLUSTER = [
   ...CLUSTER_SERVICES.map((path) => `src/programs/${path}.ts`),
-  'src/engine/views/resources.ts',
-  'src/engine/views/client-probe.ts',
-  'src/engine/views/mechanism.ts',
+  'src/views/resources.ts',
+  'src/views/client-probe.ts',
+  'src/views/mechanism.ts',
 ];
 const LAB_READER = ['src/engine/labs/lab-registry.ts'];
 const SYSTEMCTL = ['src/programs/system/systemd/systemctl.ts'];
@@ -68,7 +68,7 @@ const GROUPS: readonly Group[] = [
   ['command-kit', SYSTEMCTL, VIRSH],
   ['systemctl', SYSTEMCTL],
   ['virsh', VIRSH],
-  ['trials', ['src/engine/views/health-trials.ts', 'src/lab/grading/behaviours.ts']],
+  ['trials', ['src/engine/feeds/health-trials.ts', 'src/lab/grading/behaviours.ts']],
   ['weaknesses', ['src/lab/grading/weaknesses/index.ts']],
   ['drill-ticket', ['src/engine/drills/linked-ticket.ts']],
 ];

@@ -12,7 +12,7 @@ const CACHE = join(ROOT, 'node_modules/.cache/quorate-worlds');
 /** With package-lock.json, everything that a start world can depend on. */
 const INPUTS = ['src', 'content', 'labs', 'tools/build'];
 const NOT_INPUTS =
-  /^src\/(pages\/(?!shared\/markdown\/blocks)|cli\/)|\.test\.ts$|\/examples\/|^tools\/build\/(?!make-worlds|labs)/;
+  /^src\/(pages\/(?!shared\/markdown\/blocks)|cli\/|conformance\/)|\.test\.ts$|\/examples\/|^tools\/build\/(?!make-worlds|labs)/;
 
 /** The clusters of the home page's demo, which a first visit must not wait for. */
 export const DEMO_WORLDS = ['after-practice-trio', 'after-practice-unfenced', 'after-practice-pair'];

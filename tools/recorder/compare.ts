@@ -1,10 +1,10 @@
 // `npm run compare`: plays recorded scenarios and walks in the simulator, and shows the steps that differ.
 import { existsSync, readFileSync } from 'node:fs';
 import { basename, dirname, join, resolve } from 'node:path';
+import { scenarioRun } from '../../src/conformance/cluster';
+import { type Failure, isRecorded } from '../../src/conformance/recording';
 import type { ToolSetName } from '../../src/world/tool-set';
-import { scenarioRun } from '../../test/conformance/cluster';
 import { knownDifferences } from '../../test/conformance/outcomes/suites';
-import { type Failure, isRecorded } from '../../test/conformance/recording';
 import { replayWalk } from '../../test/conformance/walks/replay';
 import { runCommand } from './command-line';
 import { loadScenario, suiteOf } from './files';

@@ -1,6 +1,6 @@
 // `npm run record:walk`: plays an administrator's random steps on the real cluster.
 import { basename, join } from 'node:path';
-import { readJsonLines } from '../../test/conformance/recording';
+import { readJsonLines } from '../../src/conformance/recording';
 import { runCommand } from './command-line';
 import { keep } from './files';
 import { runJob } from './job';

@@ -1,5 +1,5 @@
-import { sceneViewOf } from '../../src/engine/views/scene-view';
-import type { PublicView } from '../../src/engine/views/view';
+import { sceneViewOf } from '../../src/engine/feeds/scene-view';
+import type { PublicView } from '../../src/engine/view';
 import { narrate } from '../../src/pages/student/topology/mechanism/narrate';
 import type { World } from '../../src/world/world';
 

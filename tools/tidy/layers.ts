@@ -21,11 +21,16 @@ export const LAYERS = [
   'drills',
   'course',
   'incidents',
+  'views',
   'engine',
   'classroom',
   'pages',
+  'conformance',
   'cli',
 ];
+
+/** The folders of src/pages, lowest first. The catalogs and the shared parts use each other. */
+const PAGE_LAYERS = [['messages', 'shared'], ['student'], ['class'], ['studio']];
 
 /** The first layer that may use real time, real randomness and browser APIs. */
 const FIRST_REAL_TIME_LAYER = 'engine';
@@ -38,8 +43,18 @@ export function layerOf(path: string): string | undefined {
 
 export function mayImport(layer: string, other: string): boolean {
   // The command line must not depend on page code.
-  if (layer === 'cli' && other === 'pages') return false;
+  if (layer !== 'pages' && other === 'pages') return false;
   return LAYERS.indexOf(other) <= LAYERS.indexOf(layer);
+}
+
+/** The folder of src/pages that holds a path; undefined elsewhere. */
+export function pageFolderOf(path: string): string | undefined {
+  return /^src\/pages\/([^/]+)/.exec(path)?.[1];
+}
+
+export function mayImportPage(folder: string, other: string): boolean {
+  const rankOf = (name: string) => PAGE_LAYERS.findIndex((names) => names.includes(name));
+  return rankOf(other) >= 0 && rankOf(other) <= rankOf(folder);
 }
 
 /** Whether a layer must be deterministic, taking time and randomness from the kernel alone. */

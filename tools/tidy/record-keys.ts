@@ -22,8 +22,8 @@ const INSTEAD = {
   test: 'Object.hasOwn',
 };
 
-/** The files that implement safe access. */
-const EXEMPT = /^src\/kernel\/(records|draft)\.ts$/;
+/** The files that implement safe access, and the replay of recordings, whose names no user chooses. */
+const EXEMPT = /^src\/(kernel\/(records|draft)\.ts$|conformance\/)/;
 
 /** The simulator's own references to a machine, which was found under that name when the reference was made. */
 const MACHINE_REFERENCE = /(\bmachineName|\.machine|\bmachine\.name)$/;

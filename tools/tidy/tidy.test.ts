@@ -38,9 +38,16 @@ describe('layer imports', () => {
     ]);
   });
 
+  it('order the folders of pages', () => {
+    expect(lines(layerImports, 'src/pages/shared/ui/Menu.tsx', "import '../../student/boot';")).toEqual([1]);
+    expect(lines(layerImports, 'src/pages/student/App.tsx', "import '../class/state';")).toEqual([1]);
+    expect(lines(layerImports, 'src/pages/class/state.ts', "import '../student/boot';")).toEqual([]);
+  });
+
   it('keep pages out of the CLI, and tools out of src/', () => {
     expect(lines(layerImports, 'src/cli/main.ts', "import '../pages/student/boot';")).toEqual([1]);
     expect(lines(layerImports, 'src/cli/main.ts', "import '../../tools/check';")).toEqual([1]);
+    expect(lines(layerImports, 'src/cli/main.ts', "import '../../test/conformance/polls';")).toEqual([1]);
     expect(lines(layerImports, 'tools/check.ts', "import '../src/cli/main';")).toEqual([]);
   });
 });

@@ -5,6 +5,8 @@ import type { Finding, Rule } from './source';
 const PROFILES = ['src/pacemaker/release/', 'src/programs/cluster/pcs/profile/'];
 /** These name a tool set, store it, give it to a world, know its packages, and recognise it in a real CIB. */
 const HELPERS = /^src\/(kernel|simulation|machine\/packages|incidents)\/tool-set\.ts$/;
+/** A replay imitates the machine on which a tool set was recorded. */
+const REPLAYS = 'src/conformance/';
 const ADVICE = 'add a field to the profile of pcs or Pacemaker, or use src/kernel/tool-set.ts';
 
 const isCurrentData = (path: string) => PROFILES.some((folder) => `${path}/`.startsWith(`${folder}current/`));
@@ -34,7 +36,7 @@ const identifies = (node: ESTree.Node): boolean =>
 /** Outside the profiles, product code may pass a tool set on, and compare two, but not branch on which one it is. */
 export const toolSets: Rule = (source) => {
   const { path, isTest } = source;
-  if (!path.startsWith('src/') || isTest || isCurrentData(path)) return [];
+  if (!path.startsWith('src/') || isTest || isCurrentData(path) || path.startsWith(REPLAYS)) return [];
   const found: Finding[] = [];
   for (const each of source.imports())
     if (isCurrentData(each.path) && !each.lazy)

@@ -10,11 +10,6 @@ export interface Figure {
 /** Measures; `data` is the folder with the recordings, which need not be there. */
 export type Bench = (data: string) => Promise<Figure[]>;
 
-export function median(values: readonly number[]): number {
-  const sorted = values.toSorted((a, b) => a - b);
-  return sorted[Math.floor(sorted.length / 2)] as number;
-}
-
 export async function processorMs(work: () => Promise<unknown>): Promise<number> {
   const before = process.cpuUsage();
   await work();

@@ -1,11 +1,12 @@
 import type { Fault } from '../../faults/fault';
 import { injectFault } from '../../faults/inject';
+import { median } from '../../kernel/median';
 import { entryOf } from '../../kernel/records';
 import { manyNodes } from '../../lab/worlds/worlds';
 import { powerOff } from '../../machine/power';
 import { Simulation } from '../../simulation/simulation';
 import type { World } from '../../world/world';
-import { type Figure, median } from './figure';
+import type { Figure } from './figure';
 
 /**
  * Limits of the exponents. A higher one means that something scans the whole world at each event. The work itself is quadratic in

@@ -1,6 +1,7 @@
 import { join } from 'node:path';
 import { performance } from 'node:perf_hooks';
 import { fileURLToPath } from 'node:url';
+import { median } from '../../kernel/median';
 import { entryOf } from '../../kernel/records';
 import type { Trial } from '../../lab/format/model';
 import { runTrial } from '../../lab/grading/trial';
@@ -10,7 +11,7 @@ import { asTranslated } from '../../text/translated';
 import type { World } from '../../world/world';
 import { parseArguments } from '../arguments';
 import { CliError } from '../cli-error';
-import { type Bench, type Figure, median } from './figure';
+import type { Bench, Figure } from './figure';
 import { gradeBench } from './grade';
 import { growthBench } from './growth';
 import { sanBench } from './san';

@@ -5,11 +5,12 @@ import { join } from 'node:path';
 import { performance } from 'node:perf_hooks';
 import { fileURLToPath } from 'node:url';
 import { gunzipSync } from 'node:zlib';
+import { median } from '../../kernel/median';
 import { runScheduler } from '../../pacemaker/scheduler/index';
 import { simulationReport } from '../../pacemaker/scheduler/simulation/report';
 import { parseXml } from '../../xml/parse';
 import { haveCrmSimulate, processesMs, profileMs } from './crm-simulate';
-import { type Figure, median } from './figure';
+import type { Figure } from './figure';
 import { madeUpCib } from './made-up-cib';
 
 /** Any moment will do; the same one each time. */

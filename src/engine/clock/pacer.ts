@@ -1,5 +1,5 @@
 import type { Millis } from '../../world/time';
-import type { Speed } from '../views/view';
+import type { Speed } from '../view';
 
 /** The furthest the simulation may lag, in wall-clock ms. Older lag is dropped, for example after a laptop slept. */
 const LAG_MS_MAX = 250;

@@ -1,8 +1,8 @@
+import { VIEW_MS } from '../feeds/publisher';
 import type { SimulationPort } from '../ports';
 import type { Terminals } from '../terminals/terminals';
 import { hasNotableEvent } from '../timeline/notable';
-import { VIEW_MS } from '../views/publisher';
-import type { ClockView, Speed } from '../views/view';
+import type { ClockView, Speed } from '../view';
 import { InputGate } from './input-gate';
 import { Pacer } from './pacer';
 import type { WallClock } from './wall-clock';

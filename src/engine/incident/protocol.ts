@@ -5,7 +5,7 @@ import type { LogQuery, LogWindow } from '../../incidents/logs/search';
 import type { ResourceExplanation } from '../../pacemaker/explain/index';
 import type { Translated } from '../../text/translated';
 import type { Rehearsal } from '../../world/rehearsal';
-import type { PublicView } from '../views/view';
+import type { PublicView } from '../view';
 
 export interface ChosenFile {
   readonly path: string;

@@ -5,10 +5,11 @@ import { storyMessages } from '../../incidents/story/messages';
 import type { ToldEvent } from '../../incidents/story/topics';
 import type { SchedulerResult } from '../../pacemaker/scheduler/index';
 import type { Node } from '../../pacemaker/scheduler/model/resource';
-import type { FenceReason, FenceView } from '../views/machine-details';
-import { cibStateOf } from '../views/resources';
-import type { RemoteView } from '../views/site-view';
-import { type ClusterView, EMPTY_VIEW, type MachineView, type PublicView, type ResourceView } from '../views/view';
+import type { ClusterView, MachineView, ResourceView } from '../../views/cluster-view';
+import type { FenceReason, FenceView } from '../../views/machine-details';
+import { cibStateOf } from '../../views/resources';
+import type { RemoteView } from '../../views/site-view';
+import { EMPTY_VIEW, type PublicView } from '../view';
 
 const SITE = 'incident';
 

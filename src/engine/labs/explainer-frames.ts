@@ -3,8 +3,8 @@ import type { Explainer } from '../../course/schema';
 import type { Step } from '../../simulation/scripts/steps';
 import type { HistoryEntry } from '../../world/history';
 import type { Millis } from '../../world/time';
-import { sceneViewOf } from '../views/scene-view';
-import { diffViews, type PublicView } from '../views/view';
+import { sceneViewOf } from '../feeds/scene-view';
+import { diffViews, type PublicView } from '../view';
 
 /** One frame of an explainer: a moment at which the view changes or there is something new to read. */
 export interface Frame {

@@ -12,7 +12,7 @@ import type { WallClock } from '../clock/wall-clock';
 import type { Moments, Playback, PlaybackName } from '../playback/playback';
 import type { ExamResult, Hint, LabCatalogue, LabPort } from '../ports';
 import { sameExceptTime } from '../timeline/checkpoints';
-import type { LabView } from '../views/view';
+import type { LabView } from '../view';
 import { GoalTrials } from './goal-trials';
 import type { RankedWorld } from './high-scores';
 import type { LabPreview } from './preview';

@@ -1,6 +1,6 @@
 import type { LabFile } from '../../lab/format/schema';
 import type { Catalog } from '../../text/translated';
-import type { LabView } from '../views/view';
+import type { LabView } from '../view';
 
 /**
  * What a built-in lab shows at its start, worked out by the build with the lab's own reader and grader. Those are a large

@@ -2,7 +2,7 @@ import { entryOf } from '../../kernel/records';
 import type { Machine } from '../../world/machine';
 import type { World } from '../../world/world';
 import type { WallClock } from '../clock/wall-clock';
-import type { SavingView } from '../views/view';
+import type { SavingView } from '../view';
 import { hasShrunk, type LargeFile, largestFile, WorldTooLargeError } from './world-size';
 import type { StoredData, WorldStore } from './world-store';
 

@@ -3,7 +3,7 @@ import type { World } from '../../world/world';
 import type { ExamResult } from '../ports';
 import type { Branch, Moment } from '../replay/input-log';
 import type { Checkpoint } from '../timeline/checkpoints';
-import type { LabView } from '../views/view';
+import type { LabView } from '../view';
 import { Persistence } from './persistence';
 import { SavePoint } from './save-point';
 import { named, settled, TestClock, TestStore } from './teststore';

@@ -6,7 +6,7 @@ import type { WallClock } from '../clock/wall-clock';
 import type { ExamResult } from '../ports';
 import { type Branch, isUntouched, type Moment } from '../replay/input-log';
 import { type Checkpoint, Checkpoints } from '../timeline/checkpoints';
-import type { LabView, SavingView } from '../views/view';
+import type { LabView, SavingView } from '../view';
 import { Autosave } from './autosave';
 import { LabProgress, slotOf } from './lab-progress';
 import type { SavePoint, Snapshot } from './save-point';

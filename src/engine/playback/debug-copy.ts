@@ -15,7 +15,7 @@ import { TimelineBranch } from '../timeline/branch';
 import { Checkpoints } from '../timeline/checkpoints';
 import { checkpointOnChange } from '../timeline/command-steps';
 import { faultLabel } from '../timeline/fault-label';
-import type { PlaybackView } from '../views/view';
+import type { PlaybackView } from '../view';
 import type { Playback } from './playback';
 import type { Recording } from './recording';
 

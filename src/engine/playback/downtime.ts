@@ -1,6 +1,6 @@
+import type { ServiceView } from '../../views/cluster-view';
 import type { Millis } from '../../world/time';
 import type { Downtime } from '../ports';
-import type { ServiceView } from '../views/view';
 
 type Service = Pick<ServiceView, 'isDisabled' | 'outages' | 'downSince'> & { readonly problem: unknown };
 

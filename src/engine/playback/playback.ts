@@ -2,7 +2,7 @@ import type { Fault } from '../../faults/fault';
 import type { Outcome, Visit } from '../../programs/network/browser/page';
 import type { World } from '../../world/world';
 import type { Transfer, Upload } from '../terminals/transfer-types';
-import type { PlaybackView, Speed } from '../views/view';
+import type { PlaybackView, Speed } from '../view';
 
 export type Moments = readonly [World, ...World[]];
 

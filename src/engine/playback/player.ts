@@ -1,6 +1,6 @@
 import type { World } from '../../world/world';
 import type { WallClock } from '../clock/wall-clock';
-import type { PlaybackView, Speed } from '../views/view';
+import type { PlaybackView, Speed } from '../view';
 import type { Playback } from './playback';
 import type { Recording } from './recording';
 

@@ -1,7 +1,7 @@
 import type { EngineContext } from '../context';
 import { endChallenge } from '../labs/attempt';
 import { migrateStored } from '../persistence/migrate-stored';
-import type { BranchName } from '../views/view';
+import type { BranchName } from '../view';
 import type { TimelineBranch } from './branch';
 import type { Checkpoint } from './checkpoints';
 

@@ -3,7 +3,7 @@ import type { World } from '../../world/world';
 import type { SimulationPort } from '../ports';
 import type { BranchHistories } from '../protocol';
 import { beginningOf, InputLog, type Moment, type Origin } from '../replay/input-log';
-import type { BranchName, PastView } from '../views/view';
+import type { BranchName, PastView } from '../view';
 import { TimelineBranch } from './branch';
 import type { Checkpoint } from './checkpoints';
 

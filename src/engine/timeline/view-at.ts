@@ -1,9 +1,9 @@
+import { resourcesOf } from '../../views/resources';
 import type { Millis } from '../../world/time';
 import type { Engine } from '../engine';
+import { Projector } from '../feeds/projector';
 import type { ClusterSnapshot } from '../protocol';
-import { Projector } from '../views/projector';
-import { resourcesOf } from '../views/resources';
-import type { BranchName } from '../views/view';
+import type { BranchName } from '../view';
 
 /**
  * The cluster's state at a time on either branch, or at the branch's end if that is earlier. Doesn't change the

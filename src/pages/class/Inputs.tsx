@@ -8,7 +8,7 @@ import { labAt } from './lab-address';
 import { classMessages } from './messages';
 import { takeResults } from './result-files';
 import { addSubmissions, openLab, setRegrade, setTimeLimit, useClass } from './state';
-import './student/class.css';
+import '../student/classroom/class.css';
 
 const LIMITS_SECONDS = [10, 60, 300, 1800];
 

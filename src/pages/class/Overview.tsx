@@ -5,9 +5,9 @@ import { goalSummaryOf, namesTools, rosterOf } from '../../classroom/roster/rost
 import { useMessages } from '../messages';
 import { download } from '../shared/files/download';
 import { useSettings } from '../shared/state/settings';
+import { GoalText } from '../shared/ui/GoalText';
 import type { ClassLab } from './checkers';
 import { DeleteButton } from './DeleteButton';
-import { GoalText } from './GoalText';
 import { classMessages } from './messages';
 import { StandingMark, StudentRow } from './StudentRow';
 import { setSubmissions, stop, useClass } from './state';

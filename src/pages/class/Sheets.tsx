@@ -5,7 +5,7 @@ import type { ToolSetName } from '../../world/tool-set';
 import { useMessages } from '../messages';
 import { parseBlocks } from '../shared/markdown/blocks';
 import { useSettings } from '../shared/state/settings';
-import { GoalText } from './GoalText';
+import { GoalText } from '../shared/ui/GoalText';
 import { classMessages } from './messages';
 import './printed-sheets.css';
 

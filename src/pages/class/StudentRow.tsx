@@ -6,8 +6,8 @@ import { failureReport } from '../../lab/grading/failure-report';
 import { useMessages } from '../messages';
 import { useSettings } from '../shared/state/settings';
 import { durationText } from '../shared/time-text';
+import { GoalText } from '../shared/ui/GoalText';
 import type { ClassLab } from './checkers';
-import { GoalText } from './GoalText';
 import { classMessages } from './messages';
 import { setSubmissions, useClass } from './state';
 

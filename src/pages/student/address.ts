@@ -1,5 +1,3 @@
-import { enterClassroom, hasJoinedClass, isClassLink } from '../class/student/classroom';
-import { usePresenting } from '../class/student/presenting';
 import { act, applyChosenTools, showError } from '../shared/state/actions';
 import { engineStarted, replacesWorld } from '../shared/state/engine';
 import { prepareWorld } from '../shared/state/entry';
@@ -8,6 +6,8 @@ import { latestView, useSession } from '../shared/state/session';
 import { chooseTools } from '../shared/state/tool-choice';
 import { startKeepingKeys } from '../shared/terminals/kept-keys';
 import { cameWithoutTarget, rememberPage, seemsNew } from './arrival';
+import { enterClassroom, hasJoinedClass, isClassLink } from './classroom/classroom';
+import { usePresenting } from './classroom/presenting';
 import { openExtra, openFaults, showLab } from './dock/panels';
 import { navigate, pageOf, usePage } from './pages';
 
@@ -69,18 +69,18 @@ async function followAddress(address = new URLSearchParams(location.hash.slice(1
   if (cluster) await (await import('./practice/open-cluster')).openCluster(cluster);
   if (address.has('labzip') || address.has('laburl')) await (await import('./lab/import-lab')).openAddress(address);
   const student = address.get('student');
-  if (student) (await import('../class/student/name')).useName.setState({ name: student });
-  if (student && address.has('lab')) await (await import('../class/student/learner')).nameLearner(student);
+  if (student) (await import('./classroom/name')).useName.setState({ name: student });
+  if (student && address.has('lab')) await (await import('./classroom/learner')).nameLearner(student);
   if (lab || cluster) await applyChosenTools();
-  if (address.has('lms')) await (await import('../class/student/lms-link')).joinLms();
+  if (address.has('lms')) await (await import('./classroom/lms-link')).joinLms();
   // Only now, because panels close when the lab or cluster changes.
   for (const name of ['course', 'follow', 'support', 'hand-in', 'browser'] as const)
     if (address.has(name)) openExtra(name);
   if (address.has('faults') || address.has('stress')) openFaults(address.has('stress') ? 'stress' : 'inject');
   const lecture = address.get('follow');
-  if (lecture) await (await import('../class/student/following')).follow(lecture, address.get('copy'));
+  if (lecture) await (await import('./classroom/following')).follow(lecture, address.get('copy'));
   if (address.has('join') || (hasJoinedClass() && !address.has('copy')))
-    (await import('../class/student/live/start')).startClass(address.get('join'));
+    (await import('./classroom/live/start')).startClass(address.get('join'));
   const run = address.get('run');
   if (run) await (await import('./timeline/share')).openSharedRun(run);
 }

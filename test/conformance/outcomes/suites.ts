@@ -4,10 +4,10 @@ import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { brotliDecompressSync } from 'node:zlib';
 import { parse } from 'yaml';
+import { recordedPolls } from '../../../src/conformance/polls';
+import { type RecordedLine, readJsonLines } from '../../../src/conformance/recording';
 import { listFolder } from '../../../tools/folders';
 import type { KnownDifference } from '../known-differences';
-import { recordedPolls } from '../polls';
-import { type RecordedLine, readJsonLines } from '../recording';
 import { FAIL_COMMAND } from '../walks/outcome';
 
 export interface RecordedStep {

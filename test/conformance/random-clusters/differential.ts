@@ -2,12 +2,12 @@ import { spawnSync } from 'node:child_process';
 import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { compareCase, type Verdict } from '../../../src/conformance/scheduler';
 import { COURSE } from '../../../src/pacemaker/release/course';
 import { CURRENT } from '../../../src/pacemaker/release/current';
 import type { Release } from '../../../src/pacemaker/release/types';
 import type { Element } from '../../../src/world/xml';
 import { formatXml } from '../../../src/xml/format';
-import { compareCase, type Verdict } from '../scheduler';
 
 function crmSimulate(...args: string[]): string {
   const env = { ...process.env, LC_ALL: 'C', TZ: 'UTC' };

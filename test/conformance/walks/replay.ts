@@ -1,10 +1,10 @@
 // Plays a recorded walk in the simulator.
 import { basename } from 'node:path';
+import { type Failure, readJsonLines } from '../../../src/conformance/recording';
 import { startWorld } from '../../../src/lab/worlds/worlds';
 import { powerOff, powerOn } from '../../../src/machine/power';
 import { cutBetween, removeFaults } from '../../../src/network/faults';
 import { Simulation } from '../../../src/simulation/simulation';
-import { type Failure, readJsonLines } from '../recording';
 import { changes, digest, FAIL_COMMAND, type Facts, flat, LOOK, MARK, NODES, SETUP } from './outcome';
 
 interface Step {

@@ -1,7 +1,7 @@
 import { join } from 'node:path';
 import { test } from 'vitest';
+import { recordedFiles } from '../../../src/conformance/steps';
 import { expectKnownDifferences } from '../known-differences';
-import { recordedFiles } from '../steps';
 import { replayWalk } from './replay';
 
 const FOLDER = 'test/recordings/walks';

@@ -5,7 +5,7 @@ import { observe } from '../../../src/analysis/judge/observe';
 import { baselineOf } from '../../../src/analysis/stress/baseline';
 import { runScenario } from '../../../src/analysis/stress/run';
 import type { StressFault } from '../../../src/analysis/stress/scenarios';
-import { sceneViewOf } from '../../../src/engine/views/scene-view';
+import { sceneViewOf } from '../../../src/engine/feeds/scene-view';
 import { serviceMessages } from '../../../src/pages/student/topology/services/messages';
 import { roleGroupsOf } from '../../../src/pages/student/topology/services/role-groups';
 import type { World } from '../../../src/world/world';

@@ -1,8 +1,8 @@
 /** The headline names what is wrong, and the caption why. */
 import { expect, test } from 'vitest';
 import { runTrials } from '../../../src/analysis/health/run-trials';
-import { concealed } from '../../../src/engine/views/concealment';
-import { sceneViewOf } from '../../../src/engine/views/scene-view';
+import { concealed } from '../../../src/engine/feeds/concealment';
+import { sceneViewOf } from '../../../src/engine/feeds/scene-view';
 import { everydayIf, RELEASE_ONLY } from '../../../src/kernel/test-runs';
 import { startWorld } from '../../../src/lab/worlds/worlds';
 import { fenceText } from '../../../src/pages/student/topology/fence-text';

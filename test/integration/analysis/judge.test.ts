@@ -4,11 +4,11 @@ import { type Observation, observe } from '../../../src/analysis/judge/observe';
 import { baselineOf } from '../../../src/analysis/stress/baseline';
 import { runScenario } from '../../../src/analysis/stress/run';
 import { scenariosOf } from '../../../src/analysis/stress/scenarios';
+import { sceneViewOf } from '../../../src/engine/feeds/scene-view';
 import { recordScenario } from '../../../src/engine/stress/replay';
-import { clientsOf } from '../../../src/engine/views/client-probe';
-import { sceneViewOf } from '../../../src/engine/views/scene-view';
 import { startWorld } from '../../../src/lab/worlds/worlds';
 import { headlineOf } from '../../../src/pages/student/topology/headline-text';
+import { clientsOf } from '../../../src/views/client-probe';
 import { machinesOf } from '../machines';
 
 /** A practice cluster, whose every instant the judge sees. Its group `web` runs on node1. */

@@ -1,8 +1,8 @@
 /** The topology draws the roles that servers have of their own. */
 import { expect, test } from 'vitest';
-import { sceneViewOf } from '../../../src/engine/views/scene-view';
-import { unnoticedOf } from '../../../src/engine/views/unnoticed';
+import { sceneViewOf } from '../../../src/engine/feeds/scene-view';
 import { headlineOf } from '../../../src/pages/student/topology/headline-text';
+import { unnoticedOf } from '../../../src/views/unnoticed';
 import { playScene } from '../scenes';
 
 const keepalived = (priority: number) => `dnf -qy install keepalived && systemctl stop firewalld

@@ -1,16 +1,16 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { marksAt } from '../../../src/engine/stage/diagram';
-import { hypervisorDiagram } from '../../../src/engine/stage/hypervisor';
-import { lossesOf } from '../../../src/engine/stage/losses';
-import { diagramMessages } from '../../../src/engine/stage/messages';
-import { rebootedCopy } from '../../../src/engine/stage/reboot';
-import type { LossKind } from '../../../src/engine/stage/stage-view';
-import { storageDiagram } from '../../../src/engine/stage/storage';
-import { withVanished } from '../../../src/engine/stage/vanished';
-import { sceneViewOf } from '../../../src/engine/views/scene-view';
+import { sceneViewOf } from '../../../src/engine/feeds/scene-view';
 import { RELEASE_ONLY, sampleSizes } from '../../../src/kernel/test-runs';
 import { startWorld } from '../../../src/lab/worlds/worlds';
+import { marksAt } from '../../../src/views/stage/diagram';
+import { hypervisorDiagram } from '../../../src/views/stage/hypervisor';
+import { lossesOf } from '../../../src/views/stage/losses';
+import { diagramMessages } from '../../../src/views/stage/messages';
+import { rebootedCopy } from '../../../src/views/stage/reboot';
+import type { LossKind } from '../../../src/views/stage/stage-view';
+import { storageDiagram } from '../../../src/views/stage/storage';
+import { withVanished } from '../../../src/views/stage/vanished';
 import type { World } from '../../../src/world/world';
 import { machinesOf } from '../machines';
 

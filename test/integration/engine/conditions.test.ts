@@ -1,7 +1,7 @@
 /** The topology names the lasting conditions as the commands do. */
 import { expect, test } from 'vitest';
-import { concealed } from '../../../src/engine/views/concealment';
-import { sceneViewOf } from '../../../src/engine/views/scene-view';
+import { concealed } from '../../../src/engine/feeds/concealment';
+import { sceneViewOf } from '../../../src/engine/feeds/scene-view';
 import { clientText } from '../../../src/pages/student/topology/client-text';
 import { headlineOf } from '../../../src/pages/student/topology/headline-text';
 import { narrate } from '../../../src/pages/student/topology/mechanism/narrate';

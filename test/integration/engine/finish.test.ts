@@ -7,6 +7,7 @@ import { handIn } from '../../../src/engine/class/hand-in';
 import { resultSchema } from '../../../src/engine/class/result';
 import { realWallClock } from '../../../src/engine/clock/wall-clock';
 import { Engine } from '../../../src/engine/engine';
+import { publicViewOf } from '../../../src/engine/feeds/public-view';
 import { labCatalogue } from '../../../src/engine/labs/catalogue';
 import { finish } from '../../../src/engine/labs/finish';
 import { ImportedLabs } from '../../../src/engine/persistence/imported-labs';
@@ -14,7 +15,6 @@ import { memoryStore } from '../../../src/engine/persistence/stores';
 import type { WriteLock } from '../../../src/engine/persistence/write-lock';
 import { stageOf } from '../../../src/engine/replay/stage';
 import { simulations } from '../../../src/engine/simulations';
-import { publicViewOf } from '../../../src/engine/views/public-view';
 import { readFileIfThere } from '../../../src/machine/files';
 
 const goal = (id: string, topic: string, weight: number, holds: string) =>

@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest';
-import { concealed } from '../../../src/engine/views/concealment';
-import { sceneViewOf } from '../../../src/engine/views/scene-view';
-import type { MachineView } from '../../../src/engine/views/view';
+import { concealed } from '../../../src/engine/feeds/concealment';
+import { sceneViewOf } from '../../../src/engine/feeds/scene-view';
 import { tiesOf } from '../../../src/pages/student/topology/constraints/ties';
 import { linkBetween } from '../../../src/pages/student/topology/links';
 import { narrate } from '../../../src/pages/student/topology/mechanism/narrate';
+import type { MachineView } from '../../../src/views/cluster-view';
 import type { World } from '../../../src/world/world';
 import { playScene, SCENES, type Scene } from '../scenes';
 

@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { expect, test, vi } from 'vitest';
 import { experiment } from '../../../src/analysis/diagnosis/experiment';
-import { Refusals } from '../../../src/engine/views/refusals';
+import { Refusals } from '../../../src/engine/feeds/refusals';
 import { everydayIf, RELEASE_ONLY } from '../../../src/kernel/test-runs';
 import { startWorld } from '../../../src/lab/worlds/worlds';
 import { runProgram } from '../../../src/shell/command';

@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest';
-import { type Diagram, withoutDiagnosis } from '../../../src/engine/stage/diagram';
-import { hypervisorDiagram } from '../../../src/engine/stage/hypervisor';
-import { diagramMessages } from '../../../src/engine/stage/messages';
-import { storageDiagram } from '../../../src/engine/stage/storage';
-import { sceneViewOf } from '../../../src/engine/views/scene-view';
+import { sceneViewOf } from '../../../src/engine/feeds/scene-view';
 import { startWorld } from '../../../src/lab/worlds/worlds';
 import { parseScript } from '../../../src/simulation/scripts/script';
+import { type Diagram, withoutDiagnosis } from '../../../src/views/stage/diagram';
+import { hypervisorDiagram } from '../../../src/views/stage/hypervisor';
+import { diagramMessages } from '../../../src/views/stage/messages';
+import { storageDiagram } from '../../../src/views/stage/storage';
 import { machinesOf } from '../machines';
 
 const t = diagramMessages.en;

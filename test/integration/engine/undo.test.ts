@@ -1,12 +1,12 @@
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { realWallClock } from '../../../src/engine/clock/wall-clock';
 import { Engine } from '../../../src/engine/engine';
+import { publicViewOf } from '../../../src/engine/feeds/public-view';
 import { EngineHost } from '../../../src/engine/host';
 import { labCatalogue } from '../../../src/engine/labs/catalogue';
 import { memoryStore } from '../../../src/engine/persistence/stores';
 import { answerPlayback } from '../../../src/engine/playback/requests';
 import { simulations } from '../../../src/engine/simulations';
-import { publicViewOf } from '../../../src/engine/views/public-view';
 import type { LabMode } from '../../../src/lab/grading/display';
 import type { Lock } from '../../../src/world/lab';
 

@@ -1,7 +1,7 @@
 /** The topology shows what the cluster has not noticed yet, and names the timers that delay its response. */
 import { expect, test } from 'vitest';
-import { concealed } from '../../../src/engine/views/concealment';
-import { sceneViewOf } from '../../../src/engine/views/scene-view';
+import { concealed } from '../../../src/engine/feeds/concealment';
+import { sceneViewOf } from '../../../src/engine/feeds/scene-view';
 import { lanesOf } from '../../../src/pages/student/timeline/lane-model';
 import { chipsOn } from '../../../src/pages/student/topology/chips';
 import { headlineOf } from '../../../src/pages/student/topology/headline-text';

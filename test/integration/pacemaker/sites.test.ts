@@ -1,7 +1,6 @@
 import { beforeAll, describe, expect, it } from 'vitest';
-import { explainPlacement, explainQuorum } from '../../../src/engine/views/explanations';
-import { Projector } from '../../../src/engine/views/projector';
-import { resourcesOf } from '../../../src/engine/views/resources';
+import { explainPlacement, explainQuorum } from '../../../src/engine/feeds/explanations';
+import { Projector } from '../../../src/engine/feeds/projector';
 import type { Fault } from '../../../src/faults/fault';
 import { injectFault } from '../../../src/faults/inject';
 import { randomInteger } from '../../../src/kernel/random';
@@ -9,6 +8,7 @@ import { everydayIf } from '../../../src/kernel/test-runs';
 import { startWorld } from '../../../src/lab/worlds/worlds';
 import { grantedTickets } from '../../../src/pacemaker/cib/tickets';
 import { Simulation } from '../../../src/simulation/simulation';
+import { resourcesOf } from '../../../src/views/resources';
 import type { World } from '../../../src/world/world';
 
 const SITES = [['node1', 'node2'], ['node3', 'node4'], ['arbitrator']];

@@ -1,13 +1,13 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
+import { replayScenario } from '../../../src/conformance/cluster-replay';
+import { lineDifferences } from '../../../src/conformance/differences';
+import { type RecordedLine, readJsonLines } from '../../../src/conformance/recording';
+import { parseScenario } from '../../../src/conformance/scenario';
 import { clusterWorld } from '../../../src/lab/worlds/debian/cluster';
 import { withDatabases } from '../../../src/lab/worlds/debian/databases';
 import { offerPackages } from '../../../src/programs/families';
-import { replayScenario } from '../../conformance/cluster-replay';
-import { lineDifferences } from '../../conformance/differences';
-import { type RecordedLine, readJsonLines } from '../../conformance/recording';
-import { parseScenario } from '../../conformance/scenario';
 
 const names = readdirSync(import.meta.dirname).flatMap((file) => /(.+)\.scn$/.exec(file)?.[1] ?? []);
 

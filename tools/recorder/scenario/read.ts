@@ -1,5 +1,5 @@
 import { basename } from 'node:path';
-import { parseScenario } from '../../../test/conformance/scenario';
+import { parseScenario } from '../../../src/conformance/scenario';
 import type { CommandOptions } from '../cluster/command';
 import { type DirectiveName, isDirective, isNode, RACK_SYNTAX, SYNTAX } from './syntax';
 

@@ -1,7 +1,7 @@
 import { hasOverdueWork, recordedProgress, stateOf } from '../../../classroom/live/attention';
 import type { LiveStudent } from '../../../classroom/live/protocol';
 import { useMessages, useTranslate } from '../../messages';
-import { GoalText } from '../GoalText';
+import { GoalText } from '../../shared/ui/GoalText';
 import { lowerHand, openCluster } from './actions';
 import { monitorMessages } from './messages';
 

@@ -3,7 +3,7 @@ import { bottlenecksOf, byNeed, STATES, stateOf } from '../../../classroom/live/
 import type { LiveStudent } from '../../../classroom/live/protocol';
 import { useMessages, useTranslate } from '../../messages';
 import { Dialog } from '../../shared/ui/Dialog';
-import { GoalText } from '../GoalText';
+import { GoalText } from '../../shared/ui/GoalText';
 import { useCourse } from '../gradebook/course';
 import { useConnection } from './connection';
 import { Invitation } from './Invitation';

@@ -3,7 +3,7 @@ import { refusalText } from '../../../classroom/roster/refusal-messages';
 import { isLanguage } from '../../../text/translated';
 import { browserStorage } from '../../shared/state/browser-storage';
 import { applySettings, useSettings } from '../../shared/state/settings';
-import type { LmsFrame, LmsPage } from '../student/lms-link';
+import type { LmsFrame, LmsPage } from '../../student/classroom/lms-link';
 import { cmi5Session, isCmi5 } from './cmi5';
 import { deliveryCheckFor } from './delivery';
 import { isSettled, type Lms, LmsError } from './lms';

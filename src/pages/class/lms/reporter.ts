@@ -1,5 +1,5 @@
 import type { Refusal } from '../../../engine/class/refusal';
-import type { LmsPage } from '../student/lms-link';
+import type { LmsPage } from '../../student/classroom/lms-link';
 import { type Grade, gradeOf, isWorse, type Lms, type Receipt } from './lms';
 
 export interface Standing {

@@ -1,12 +1,12 @@
 import type { FaultRequest, PowerAction, Requests } from '../../../engine/protocol';
-import type { Speed } from '../../../engine/views/view';
+import type { Speed } from '../../../engine/view';
 import { getMessages } from '../../messages';
 import { InaccessibleFileError } from '../files/read-file';
 import { terminalOf } from '../terminals/pool';
 import { engine } from './engine';
 import { prepareWorld, undoStep } from './entry';
 import { requestPrediction } from './predictions';
-import { type Session, useSession } from './session';
+import { useSession } from './session';
 import { chosenTools } from './tool-choice';
 
 /** Shows an error in the error dialog. */
@@ -41,9 +41,6 @@ export async function applyChosenTools(): Promise<void> {
 
 const loadWorld = (request: () => Promise<unknown>): Promise<unknown> => prepareWorld(request).catch(showError);
 
-/** Tells the running exam from a cancelled one, whose answer may still arrive. */
-let examNumber = 0;
-
 /** The commands behind buttons, menus, shortcuts and the command palette. */
 export const act = {
   fault,
@@ -66,29 +63,6 @@ export const act = {
   },
   openChapter: (chapter: string) => loadWorld(() => engine().ask('chapter.open', { chapter })),
   hint: (goal: string | null, step: number) => engine().ask('lab.hint', { goal, step }),
-  exam: () => {
-    const { activity } = useSession.getState();
-    const own = ++examNumber;
-    const show = (exam: Session['exam']) =>
-      own === examNumber && useSession.getState().activity === activity && useSession.setState({ exam });
-    const run = async () => {
-      const examining = engine().ask('lab.exam', null);
-      const { actions } = engine();
-      const isWatching = () => own === examNumber && engine().actions === actions;
-      const playing = import('../../student/finale/play-finale').then(({ playExam }) =>
-        playExam(examining, { isWatching, showStage: revealTopology, showLab: () => revealLab(true) }),
-      );
-      const [result] = await Promise.all([examining, playing]);
-      show({ state: 'done', result });
-    };
-    show({ state: 'running', done: 0, of: 0 });
-    run().catch((error: Error) => show({ state: 'failed', message: error.message }));
-  },
-  cancelExam: () => {
-    examNumber++;
-    useSession.setState({ exam: null });
-    void engine().ask('lab.cancelExam', null).catch(showError);
-  },
   /** Plays a scenario of the stress test in the topology panel. */
   watchScenario: (params: Requests['stress.watch']['params']) => {
     revealTopology();

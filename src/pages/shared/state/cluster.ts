@@ -1,4 +1,5 @@
-import type { ClusterView, MachineView, PublicView } from '../../../engine/views/view';
+import type { PublicView } from '../../../engine/view';
+import type { ClusterView, MachineView } from '../../../views/cluster-view';
 
 /** A set of machines that report the same corosync membership. */
 export interface Partition {

@@ -1,4 +1,5 @@
-import type { PublicView, ResourceView } from '../../../engine/views/view';
+import type { PublicView } from '../../../engine/view';
+import type { ResourceView } from '../../../views/cluster-view';
 import type { Partition } from './cluster';
 
 /** Two partitions have quorum, but neither takes anything over until it has fenced the other. */

@@ -1,7 +1,7 @@
 import { create } from 'zustand';
 import { persist } from 'zustand/middleware';
 import type { FaultRequest } from '../../../engine/protocol';
-import type { PublicView } from '../../../engine/views/view';
+import type { PublicView } from '../../../engine/view';
 import { onActivityEnd } from './activity';
 
 /** Which nodes keep quorum, which are fenced, and where the service runs. */

@@ -1,4 +1,5 @@
-import type { PlaceState, PublicView, ResourceView } from '../../../engine/views/view';
+import type { PublicView } from '../../../engine/view';
+import type { PlaceState, ResourceView } from '../../../views/cluster-view';
 
 export interface ResourceSummary {
   readonly running: number;

@@ -1,7 +1,7 @@
 import { create } from 'zustand';
 import type { ExamResult } from '../../../engine/ports';
 import type { EngineNotice, RestoredWork, StartAnswer } from '../../../engine/protocol';
-import { applyDiff, EMPTY_VIEW, type PublicView, type ViewDiff } from '../../../engine/views/view';
+import { applyDiff, EMPTY_VIEW, type PublicView, type ViewDiff } from '../../../engine/view';
 import type { WorldDefect } from '../../../simulation/saved-world';
 import type { Translated } from '../../../text/translated';
 import type { HistoryEntry } from '../../../world/history';

@@ -1,51 +1,46 @@
-import { type KeyboardEvent, lazy, type MouseEvent, Suspense, useEffect, useRef, useState } from 'react';
+import {
+  type KeyboardEvent,
+  lazy,
+  type MouseEvent,
+  type ReactNode,
+  Suspense,
+  useEffect,
+  useRef,
+  useState,
+} from 'react';
 import { entryOf } from '../../../kernel/records';
 import type { Correction, Failure } from '../../../shell/tty';
 import { useMessages } from '../../messages';
 import { act } from '../state/actions';
-import { useErratum } from '../state/erratum';
 import { useLocked } from '../state/locks';
-import { type Session, useSession } from '../state/session';
+import { useSession } from '../state/session';
 import { useTransfer } from '../transfer/state';
 import { terminalOf } from './pool';
 
 const TerminalMenu = lazy(async () => ({ default: (await import('./TerminalMenu')).TerminalMenu }));
 const TouchKeys = lazy(async () => ({ default: (await import('./TouchKeys')).TouchKeys }));
 const PasteDialog = lazy(async () => ({ default: (await import('./PasteDialog')).PasteDialog }));
-const FenceNotice = lazy(() => import('../../student/topology/FenceNotice'));
-const ErratumNote = lazy(() => import('../../student/errata/ErratumNote'));
-const CopyTerminal = lazy(() => import('../../student/finale/CopyTerminal'));
 const TransferView = lazy(() => import('../transfer/TransferView'));
-
-const explain = async (failure: Failure) => (await import('../../student/errata/explain')).explainFailure(failure);
 
 const touchScreen = matchMedia('(pointer: coarse)');
 
 interface Props {
   readonly machine: string;
   readonly visible: boolean;
+  /** Called when a command fails. */
+  readonly onFailure: (failure: Failure) => void;
+  /** What to show over the terminal. `hasOffer`: a corrected command is being offered. */
+  readonly notices: (hasOffer: boolean) => ReactNode;
 }
 
-export function TerminalPanel(props: Props) {
-  const isHost = useSession(({ view }) => view.machines[props.machine]?.kind === 'hypervisor');
-  const isDebugging = useSession(({ view }) => view.playback?.isDebugging);
-  const { hostLocked } = useMessages().terminal;
-  if (useLocked('host') && isHost) return <p className="empty locked-note">{hostLocked}</p>;
-  return <Suspense>{isDebugging ? <CopyTerminal {...props} /> : <Terminal {...props} />}</Suspense>;
-}
-
-function Terminal({ machine, visible }: Props) {
+export function TerminalPanel({ machine, visible, onFailure, notices }: Props) {
   const areFaultsLocked = useLocked('faults');
   const t = useMessages();
   const panel = useRef<HTMLDivElement>(null);
   // What happens to a copy on the stage doesn't happen to this terminal's machine.
-  const own = ({ view }: Session) => (view.playback ? undefined : entryOf(view.machines, machine));
-  const power = useSession((session) => own(session)?.power);
-  const fence = useSession((session) => own(session)?.fence);
+  const power = useSession(({ view }) => (view.playback ? undefined : entryOf(view.machines, machine)?.power));
   const [pasting, setPasting] = useState<string | null>(null);
   const [offer, setOffer] = useState<Correction | null>(null);
-  const isErratumShown = useErratum(({ note }) => note !== null);
-  const isActive = useSession(({ activeMachine }) => activeMachine === machine);
   const [menu, setMenu] = useState<{ x: number; y: number } | null>(null);
   const isTransferring = useTransfer(({ shown }) => shown?.machine === machine);
 
@@ -54,12 +49,12 @@ function Terminal({ machine, visible }: Props) {
     if (!element) return;
     const terminal = terminalOf(machine);
     terminal.confirmPaste = setPasting;
-    terminal.offer = (offered) => (offered?.why === 'failure' ? void explain(offered) : setOffer(offered));
+    terminal.offer = (offered) => (offered?.why === 'failure' ? onFailure(offered) : setOffer(offered));
     terminal.attach(element);
     const observer = new ResizeObserver(() => terminal.fit());
     observer.observe(element);
     return () => observer.disconnect();
-  }, [machine]);
+  }, [machine, onFailure]);
 
   useEffect(() => {
     terminalOf(machine).setVisible(visible);
@@ -109,8 +104,7 @@ function Terminal({ machine, visible }: Props) {
         </div>
       )}
       <Suspense>
-        {isErratumShown && isActive && offer === null && <ErratumNote machine={machine} />}
-        {fence && <FenceNotice fence={fence} />}
+        {notices(offer !== null)}
         {visible && touchScreen.matches && <TouchKeys terminal={terminalOf(machine)} />}
         {menu && <TerminalMenu machine={machine} at={menu} close={() => setMenu(null)} />}
         {pasting !== null && <PasteDialog text={pasting} onClose={finishPaste} />}

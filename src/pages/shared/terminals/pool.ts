@@ -1,5 +1,5 @@
 import type { IBuffer } from '@xterm/xterm';
-import { EMPTY_VIEW, type PublicView } from '../../../engine/views/view';
+import { EMPTY_VIEW, type PublicView } from '../../../engine/view';
 import { FIRST_TERMINAL } from '../state/engine';
 import { useSession } from '../state/session';
 import { useSettings } from '../state/settings';

@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react';
-import type { MachineState } from '../../../engine/views/view';
+import type { MachineState } from '../../../views/cluster-view';
 
 /** One shape per state, shared by the topology, tabs, list and timeline. The view box is 12 × 12. */
 const STATE_SHAPES: Record<MachineState, ReactNode> = {

@@ -1,7 +1,7 @@
 import * as z from 'zod/mini';
 import { entryOf } from '../../../kernel/records';
-import { enterClassroom, useClassroom } from '../../class/student/classroom';
 import { chooseMode, useLabModes } from '../../shared/state/lab-modes';
+import { enterClassroom, useClassroom } from '../classroom/classroom';
 import { attemptSchema, beginAttempt, updateAttempt, useAttempts } from '../drills/attempts';
 
 /** What local storage has about a lab, as a backup carries it. */

@@ -1,4 +1,4 @@
-import type { Speed } from '../../../engine/views/view';
+import type { Speed } from '../../../engine/view';
 import { useMessages } from '../../messages';
 import { act } from '../../shared/state/actions';
 import { useSession } from '../../shared/state/session';

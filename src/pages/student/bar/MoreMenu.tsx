@@ -1,4 +1,3 @@
-import { useClassroom, useMayHandIn } from '../../class/student/classroom';
 import { getMessages, useMessages, useTranslate } from '../../messages';
 import { licenseMessages } from '../../shared/license-messages';
 import { openLicenses } from '../../shared/licenses';
@@ -9,6 +8,7 @@ import { MenuButton, underHeading } from '../../shared/ui/MenuButton';
 import type { MenuItem } from '../../shared/ui/PopupMenu';
 import { useNarrow } from '../../shared/ui/use-narrow';
 import { exportWorld, importWorld } from '../backup/world-files';
+import { useClassroom, useMayHandIn } from '../classroom/classroom';
 import { EXTRAS, type ExtraName } from '../dock/extras';
 import { openExtra } from '../dock/panels';
 import { choosePreset, PRESETS, resetLayout } from '../dock/presets';

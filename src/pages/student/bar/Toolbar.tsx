@@ -1,11 +1,11 @@
 import { lazy, Suspense } from 'react';
 import { entryOf } from '../../../kernel/records';
-import { usePresenting } from '../../class/student/presenting';
 import { useMessages, useTranslate } from '../../messages';
 import { act } from '../../shared/state/actions';
 import { useSession } from '../../shared/state/session';
 import { UndoIcon } from '../../shared/ui/icons';
 import { useNarrow } from '../../shared/ui/use-narrow';
+import { usePresenting } from '../classroom/presenting';
 import { openFaults } from '../dock/panels';
 import { PAGES } from '../pages';
 import type { ShortcutHandlers } from '../palette/shortcuts';
@@ -17,7 +17,7 @@ import { SearchButton } from './SearchButton';
 
 const showFaults = () => openFaults(useSession.getState().view.locked.includes('faults') ? 'stress' : 'inject');
 
-const Presenter = lazy(() => import('../../class/student/Presenter'));
+const Presenter = lazy(() => import('../classroom/Presenter'));
 
 export function Toolbar({ openPalette, openKeys }: ShortcutHandlers) {
   const t = useMessages();

@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react';
 import { useShallow } from 'zustand/react/shallow';
-import type { MachineView } from '../../../engine/views/view';
 import type { Outcome } from '../../../programs/network/browser/page';
+import type { MachineView } from '../../../views/cluster-view';
 import { useMessages } from '../../messages';
 import { useSession } from '../../shared/state/session';
 import { browserMessages } from './messages';

@@ -1,4 +1,4 @@
-import type { PublicView } from '../../../engine/views/view';
+import type { PublicView } from '../../../engine/view';
 import { Topology } from '../topology/Topology';
 
 const HEIGHT = 430;

@@ -1,4 +1,4 @@
-import type { DiskAccess } from '../../../engine/views/disk-view';
+import type { DiskAccess } from '../../../views/disk-view';
 import './disks.css';
 
 const CIRCLE = 'M0 -4.5a4.5 4.5 0 1 0 .01 0z';

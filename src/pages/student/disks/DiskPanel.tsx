@@ -1,5 +1,5 @@
-import type { DiskAccess, LayerView } from '../../../engine/views/disk-view';
 import { formatSize, utilLinuxSize } from '../../../programs/kit/size';
+import type { DiskAccess, LayerView } from '../../../views/disk-view';
 import { useMessages } from '../../messages';
 import { useSession } from '../../shared/state/session';
 import { Explanation } from '../why/Explanation';

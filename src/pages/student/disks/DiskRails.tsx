@@ -1,4 +1,4 @@
-import type { DiskView } from '../../../engine/views/disk-view';
+import type { DiskView } from '../../../views/disk-view';
 import { useMessages } from '../../messages';
 import type { Row } from '../topology/arrange';
 import { Control } from '../topology/Control';

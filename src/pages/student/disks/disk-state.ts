@@ -1,5 +1,5 @@
-import type { DiskView } from '../../../engine/views/disk-view';
-import type { PublicView } from '../../../engine/views/view';
+import type { PublicView } from '../../../engine/view';
+import type { DiskView } from '../../../views/disk-view';
 import type { diskMessages } from './messages';
 
 /** Whether machines that have this disk mounted are writing to one file system without coordination. */

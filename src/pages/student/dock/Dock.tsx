@@ -7,13 +7,13 @@ import { act, onShowTerminal, onShowTopology } from '../../shared/state/actions'
 import { afterPaint } from '../../shared/state/after-paint';
 import { useSession } from '../../shared/state/session';
 import { focusVisibleTerminal, terminalOf } from '../../shared/terminals/pool';
-import { TerminalPanel } from '../../shared/terminals/TerminalPanel';
 import { PanelBoundary } from '../../shared/ui/PanelBoundary';
 import { StateMark } from '../../shared/ui/StateMark';
 import { selectTab } from './extra-tabs';
 import { extraNamed } from './extras';
 import { firstMachineOf } from './first-machine';
 import { type PanelKind, TOPOLOGY, terminalTab, terminalTabId } from './layouts';
+import { MachineTerminal } from './MachineTerminal';
 import { useDock } from './presets';
 import { SidePanel } from './SidePanel';
 import { offerStageSlot } from './stage-slot';
@@ -39,7 +39,7 @@ function Panel({ node }: { node: TabNode }) {
   return (
     <PanelBoundary>
       {kind === 'terminal' ? (
-        <TerminalPanel machine={machineOf(node)} visible={visible} />
+        <MachineTerminal machine={machineOf(node)} visible={visible} />
       ) : (
         <SidePanel kind={kind} name={node.getId()} />
       )}

@@ -7,8 +7,8 @@ const PANELS: Record<ExtraName, ComponentType> = {
   browser: lazy(() => import('../browser/BrowserPanel')),
   support: lazy(() => import('../support/SupportPanel')),
   faults: lazy(() => import('../faults/FaultsAndStress')),
-  'hand-in': lazy(() => import('../../class/student/HandIn')),
-  follow: lazy(() => import('../../class/student/Follow')),
+  'hand-in': lazy(() => import('../classroom/HandIn')),
+  follow: lazy(() => import('../classroom/Follow')),
 };
 
 export function ExtraPanel({ name }: { name: string }) {

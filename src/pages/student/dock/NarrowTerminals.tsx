@@ -2,10 +2,10 @@ import type { ReactNode } from 'react';
 import { entryOf } from '../../../kernel/records';
 import { useMessages } from '../../messages';
 import { useSession } from '../../shared/state/session';
-import { TerminalPanel } from '../../shared/terminals/TerminalPanel';
 import { PanelBoundary } from '../../shared/ui/PanelBoundary';
 import { StateMark } from '../../shared/ui/StateMark';
 import { COURSE_MACHINES } from './layouts';
+import { MachineTerminal } from './MachineTerminal';
 
 /** One terminal, with a button for each machine. */
 export function NarrowTerminals({ children }: { children: ReactNode }) {
@@ -35,7 +35,7 @@ export function NarrowTerminals({ children }: { children: ReactNode }) {
       {children}
       <div className="small-terminal">
         <PanelBoundary key={machine}>
-          <TerminalPanel machine={machine} visible />
+          <MachineTerminal machine={machine} visible />
         </PanelBoundary>
       </div>
     </div>

@@ -1,4 +1,4 @@
-import type { PublicView } from '../../../engine/views/view';
+import type { PublicView } from '../../../engine/view';
 import { entryOf } from '../../../kernel/records';
 import { onActivityEnd } from '../../shared/state/activity';
 import { afterPaint } from '../../shared/state/after-paint';

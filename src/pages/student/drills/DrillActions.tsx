@@ -1,5 +1,5 @@
 import { useEffect, useState } from 'react';
-import type { LabView } from '../../../engine/views/view';
+import type { LabView } from '../../../engine/view';
 import { useMessages } from '../../messages';
 import { showError } from '../../shared/state/actions';
 import { useSession } from '../../shared/state/session';

@@ -1,10 +1,10 @@
 import { useEffect, useState, useSyncExternalStore } from 'react';
 import { DIFFICULTIES, TOPIC_IDS, TOPICS } from '../../../drills/topics';
-import { useClassroom } from '../../class/student/classroom';
 import { useMessages, useTranslate } from '../../messages';
 import { showError } from '../../shared/state/actions';
 import { useSession } from '../../shared/state/session';
 import { ToolChoice } from '../../shared/tools/ToolChoice';
+import { useClassroom } from '../classroom/classroom';
 import { navigate, showWorkspace } from '../pages';
 import { askDrill } from './ask';
 import { useAttempts } from './attempts';

@@ -1,7 +1,7 @@
 import { useEffect, useState } from 'react';
 import { create } from 'zustand';
 import type { FaultRequest } from '../../../engine/protocol';
-import type { PublicView } from '../../../engine/views/view';
+import type { PublicView } from '../../../engine/view';
 import type { Millis } from '../../../world/time';
 import { useMessages } from '../../messages';
 import { act } from '../../shared/state/actions';

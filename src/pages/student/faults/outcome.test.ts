@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import type { MachineView } from '../../../engine/views/view';
+import type { MachineView } from '../../../views/cluster-view';
 import type { HistoryEntry } from '../../../world/history';
 import { outcomeOf } from './outcome';
 

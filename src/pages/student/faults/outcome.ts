@@ -1,6 +1,6 @@
 import type { ClusterSnapshot } from '../../../engine/protocol';
-import type { ResourceView } from '../../../engine/views/view';
 import { entryOf } from '../../../kernel/records';
+import type { ResourceView } from '../../../views/cluster-view';
 import type { HistoryEntry } from '../../../world/history';
 import type { Question } from '../../shared/state/predictions';
 

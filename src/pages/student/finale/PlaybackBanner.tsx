@@ -1,6 +1,6 @@
 import { useEffect } from 'react';
 import { downtimeOf } from '../../../engine/playback/downtime';
-import type { PlaybackView } from '../../../engine/views/view';
+import type { PlaybackView } from '../../../engine/view';
 import { failureReport } from '../../../lab/grading/failure-report';
 import { useMessages, useTranslate } from '../../messages';
 import { act, showError } from '../../shared/state/actions';

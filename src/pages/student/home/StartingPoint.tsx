@@ -1,4 +1,4 @@
-import type { PublicView } from '../../../engine/views/view';
+import type { PublicView } from '../../../engine/view';
 import { useMessages } from '../../messages';
 import { demoMessages } from './demo-messages';
 

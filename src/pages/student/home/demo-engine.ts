@@ -1,6 +1,6 @@
 import { createStore } from 'zustand';
 import type { FaultRequest } from '../../../engine/protocol';
-import { applyDiff, EMPTY_VIEW, type PublicView, type ViewDiff } from '../../../engine/views/view';
+import { applyDiff, EMPTY_VIEW, type PublicView, type ViewDiff } from '../../../engine/view';
 import type { HistoryEntry } from '../../../world/history';
 import { EngineLink } from '../../shared/state/link';
 import { startWorker } from '../../shared/state/worker';

@@ -1,6 +1,6 @@
 import { useEffect, useState } from 'react';
 import type { Goal } from '../../../engine/ports';
-import type { LabView } from '../../../engine/views/view';
+import type { LabView } from '../../../engine/view';
 import { entryOf } from '../../../kernel/records';
 import { awaitsGrading } from '../../../lab/grading/display';
 import { triesLeft } from '../../../simulation/answers';

@@ -1,4 +1,4 @@
-import type { LabView } from '../../../engine/views/view';
+import type { LabView } from '../../../engine/view';
 import { WITHHELD } from '../../../lab/grading/display';
 import { useMessages, useTranslate } from '../../messages';
 import { scoreMessages } from './score-messages';

@@ -1,12 +1,12 @@
 import { useEffect, useRef } from 'react';
-import type { LabView } from '../../../engine/views/view';
+import type { LabView } from '../../../engine/view';
 import { entryOf } from '../../../kernel/records';
 import { scoreOf } from '../../../lab/grading/score';
-import { useMayHandIn } from '../../class/student/classroom';
 import { useMessages, useTranslate } from '../../messages';
 import { act, showError } from '../../shared/state/actions';
 import { chooseMode } from '../../shared/state/lab-modes';
 import { useSession } from '../../shared/state/session';
+import { useMayHandIn } from '../classroom/classroom';
 import { EXTRAS } from '../dock/extras';
 import { openExtra } from '../dock/panels';
 import { navigate } from '../pages';

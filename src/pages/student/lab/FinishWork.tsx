@@ -1,5 +1,5 @@
 import { useState } from 'react';
-import type { LabView } from '../../../engine/views/view';
+import type { LabView } from '../../../engine/view';
 import { WITHHELD } from '../../../lab/grading/display';
 import { useMessages, useTranslate } from '../../messages';
 import { showError } from '../../shared/state/actions';

@@ -1,6 +1,6 @@
 import { lazy, Suspense, useEffect, useRef, useState } from 'react';
 import type { Goal } from '../../../engine/ports';
-import type { LabView } from '../../../engine/views/view';
+import type { LabView } from '../../../engine/view';
 import { awaitsGrading, HIDDEN, isConcealed } from '../../../lab/grading/display';
 import type { Verdict } from '../../../lab/grading/goals';
 import { isScored, scoreOf } from '../../../lab/grading/score';

@@ -1,6 +1,6 @@
 import { useEffect, useRef, useState } from 'react';
 import type { Goal } from '../../../engine/ports';
-import type { LabView } from '../../../engine/views/view';
+import type { LabView } from '../../../engine/view';
 import { awaitsGrading } from '../../../lab/grading/display';
 import { useMessages } from '../../messages';
 import { GoalRow } from './GoalRow';

@@ -1,10 +1,10 @@
 import { lazy, type ReactNode, Suspense } from 'react';
-import type { LabView } from '../../../engine/views/view';
+import type { LabView } from '../../../engine/view';
 import { awaitsGrading } from '../../../lab/grading/display';
 import { isScored, scoreOf } from '../../../lab/grading/score';
 import { useMessages } from '../../messages';
-import { act } from '../../shared/state/actions';
 import { useSession } from '../../shared/state/session';
+import { startExam } from './exam';
 import { isChecking, progressOf } from './goal-state';
 import { labMessages } from './messages';
 
@@ -51,7 +51,7 @@ function TestButton({ lab: { goals, verdicts, exam } }: { lab: LabView }) {
       title={t.testExplained}
       // A disabled button would lose the focus.
       aria-disabled={isRunning}
-      onClick={isRunning ? undefined : act.exam}
+      onClick={isRunning ? undefined : startExam}
     >
       {t.test}
     </button>

@@ -1,5 +1,5 @@
 import { lazy, type ReactNode, Suspense, useLayoutEffect, useState } from 'react';
-import type { LabView } from '../../../engine/views/view';
+import type { LabView } from '../../../engine/view';
 import { awaitsGrading, hasScoreCard } from '../../../lab/grading/display';
 import { useMessages } from '../../messages';
 import { useSession } from '../../shared/state/session';

@@ -1,4 +1,4 @@
-import type { LabView } from '../../../engine/views/view';
+import type { LabView } from '../../../engine/view';
 import { entryOf } from '../../../kernel/records';
 import type { LabMode } from '../../../lab/grading/display';
 import { useMessages } from '../../messages';

@@ -1,9 +1,9 @@
 import { useEffect } from 'react';
-import type { LabView } from '../../../engine/views/view';
+import type { LabView } from '../../../engine/view';
 import { scoreOf, topicScores } from '../../../lab/grading/score';
-import { useMayHandIn } from '../../class/student/classroom';
 import { useMessages, useTranslate } from '../../messages';
 import { act } from '../../shared/state/actions';
+import { useMayHandIn } from '../classroom/classroom';
 import { EXTRAS } from '../dock/extras';
 import { openExtra } from '../dock/panels';
 import { scoreMessages } from './score-messages';

@@ -1,5 +1,5 @@
 import { useRef } from 'react';
-import type { LabView } from '../../../engine/views/view';
+import type { LabView } from '../../../engine/view';
 import { awaitsGrading } from '../../../lab/grading/display';
 import { useMessages } from '../../messages';
 import type { Section } from '../../shared/markdown/blocks';

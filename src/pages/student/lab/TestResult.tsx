@@ -1,8 +1,8 @@
 import { lazy, Suspense, useEffect, useRef } from 'react';
-import type { LabView } from '../../../engine/views/view';
+import type { LabView } from '../../../engine/view';
 import { useMessages, useTranslate } from '../../messages';
-import { act } from '../../shared/state/actions';
 import { useSession } from '../../shared/state/session';
+import { cancelExam } from './exam';
 import { labMessages } from './messages';
 import { scrollToTop } from './scrolling';
 
@@ -53,7 +53,7 @@ export function TestResult({ lab: { exam: lastResult } }: { lab: LabView }) {
               {t.examTried(translate(exam.tried))}
             </p>
           )}
-          <button type="button" className="button" onClick={act.cancelExam}>
+          <button type="button" className="button" onClick={cancelExam}>
             {t.cancelExam}
           </button>
         </>

@@ -1,5 +1,5 @@
 import type { Goal } from '../../../engine/ports';
-import type { LabView } from '../../../engine/views/view';
+import type { LabView } from '../../../engine/view';
 import type { Verdict } from '../../../lab/grading/goals';
 import { goalsToReach, scoreOf } from '../../../lab/grading/score';
 

@@ -1,5 +1,5 @@
 import { useEffect, useState } from 'react';
-import type { LabView } from '../../../engine/views/view';
+import type { LabView } from '../../../engine/view';
 import type { LabMode } from '../../../lab/grading/display';
 import type { Language } from '../../../text/translated';
 import type { Section } from '../../shared/markdown/blocks';

@@ -1,4 +1,4 @@
-import type { PublicView } from '../../../engine/views/view';
+import type { PublicView } from '../../../engine/view';
 import { LANGUAGES, type Language } from '../../../text/translated';
 import { en, type Messages } from '../../messages/en';
 import { ko } from '../../messages/ko';

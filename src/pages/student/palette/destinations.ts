@@ -1,5 +1,5 @@
 import { inBoth, type Translated } from '../../../text/translated';
-import { usePresenting } from '../../class/student/presenting';
+import { usePresenting } from '../classroom/presenting';
 import { EXTRAS, type ExtraName } from '../dock/extras';
 import { openExtra, openFaults, showLab } from '../dock/panels';
 import { CATALOGUE, navigate, PAGES, showWorkspace } from '../pages';

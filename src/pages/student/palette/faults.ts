@@ -1,4 +1,4 @@
-import type { PublicView } from '../../../engine/views/view';
+import type { PublicView } from '../../../engine/view';
 import type { Messages } from '../../messages/en';
 import { act } from '../../shared/state/actions';
 import { clusterNetwork } from '../../shared/state/cluster';

@@ -1,10 +1,10 @@
 import { useState } from 'react';
 import type { Omission } from '../../../engine/portfolio/collect';
-import { useClassroom } from '../../class/student/classroom';
-import { useName } from '../../class/student/name';
 import { useMessages } from '../../messages';
 import { download } from '../../shared/files/download';
 import { showError } from '../../shared/state/actions';
+import { useClassroom } from '../classroom/classroom';
+import { useName } from '../classroom/name';
 import { LabTitle } from '../lab/LabTitle';
 import { portfolioMessages } from './messages';
 import './portfolio.css';

@@ -3,11 +3,11 @@ import type { WorkSource } from '../../../engine/persistence/restore-backup';
 import type { PortfolioDefect } from '../../../engine/portfolio/file';
 import type { MergedLab } from '../../../engine/portfolio/merge';
 import { studentSeed } from '../../../lab/format/variables';
-import { hasJoinedClass } from '../../class/student/classroom';
-import { useName } from '../../class/student/name';
 import { bytesOf } from '../../shared/files/read-file';
 import { showError } from '../../shared/state/actions';
 import { prepareWorld } from '../../shared/state/entry';
+import { hasJoinedClass } from '../classroom/classroom';
+import { useName } from '../classroom/name';
 import { navigate } from '../pages';
 import { askPortfolio, mergeWork } from './work';
 

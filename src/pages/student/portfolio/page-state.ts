@@ -1,9 +1,9 @@
 import * as z from 'zod/mini';
 import { entryOf } from '../../../kernel/records';
-import { enterClassroom, useClassroom } from '../../class/student/classroom';
 import { chooseMode, useLabModes } from '../../shared/state/lab-modes';
 import { usePredictions } from '../../shared/state/predictions';
 import { chooseTools, chosenTools } from '../../shared/state/tool-choice';
+import { enterClassroom, useClassroom } from '../classroom/classroom';
 import { addProgress, useProgress } from '../course/progress';
 import { addAttempts, useAttempts } from '../drills/attempts';
 import { joinSyllabus, storedSyllabus } from '../syllabus/state';

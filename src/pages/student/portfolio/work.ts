@@ -2,9 +2,9 @@ import type { WorkSource } from '../../../engine/persistence/restore-backup';
 import type { PortfolioDefect } from '../../../engine/portfolio/file';
 import type { MergedLab } from '../../../engine/portfolio/merge';
 import type { PortfolioRequests } from '../../../engine/portfolio/requests';
-import { useName } from '../../class/student/name';
 import { engine } from '../../shared/state/engine';
 import { prepareWorld } from '../../shared/state/entry';
+import { useName } from '../classroom/name';
 import { mergePageState, pageState } from './page-state';
 
 export function askPortfolio<Name extends keyof PortfolioRequests>(

@@ -1,8 +1,8 @@
 import { CHAPTERS } from '../../../lab/worlds/chapters';
-import { useClassroom } from '../../class/student/classroom';
 import { useMessages, useTranslate } from '../../messages';
 import { useSession } from '../../shared/state/session';
 import { ToolChoice } from '../../shared/tools/ToolChoice';
+import { useClassroom } from '../classroom/classroom';
 import { Card } from '../site/Card';
 import { ACTIVITIES } from './activities';
 import { ClusterSketch } from './ClusterSketch';

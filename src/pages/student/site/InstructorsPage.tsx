@@ -1,8 +1,8 @@
 import { useEffect } from 'react';
-import { enterClassroom } from '../../class/student/classroom';
 import { useMessages } from '../../messages';
 import { ManualButton } from '../../shared/manual/ManualButton';
 import { ListIcon, PlayIcon } from '../../shared/ui/icons';
+import { enterClassroom } from '../classroom/classroom';
 import { Card } from './Card';
 import { BoardIcon, PencilIcon } from './icons';
 import { instructorMessages } from './instructor-messages';

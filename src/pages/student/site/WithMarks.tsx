@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react';
-import { EMPTY_VIEW } from '../../../engine/views/view';
+import { EMPTY_VIEW } from '../../../engine/view';
 import { useMessages } from '../../messages';
 import { useSession } from '../../shared/state/session';
 import { siteMessages } from './messages';

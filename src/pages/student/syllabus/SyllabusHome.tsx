@@ -1,8 +1,8 @@
 import { useRef, useState } from 'react';
 import type { Activity, Syllabus } from '../../../course/syllabus/model';
-import { useName } from '../../class/student/name';
 import { useMessages, useTranslate } from '../../messages';
 import { showError } from '../../shared/state/actions';
+import { useName } from '../classroom/name';
 import { PathCards } from '../home/PathCards';
 import { WorkButtons } from '../portfolio/WorkButtons';
 import { WithMarks } from '../site/WithMarks';

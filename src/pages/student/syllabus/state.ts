@@ -4,8 +4,8 @@ import type { Syllabus } from '../../../course/syllabus/model';
 import { toolSetOf } from '../../../kernel/tool-set';
 import type { LabFiles } from '../../../lab/format/files';
 import { LabError, type Problem } from '../../../lab/format/problem';
-import { enterClassroom } from '../../class/student/classroom';
 import { chooseTools } from '../../shared/state/tool-choice';
+import { enterClassroom } from '../classroom/classroom';
 
 interface State {
   /** Undefined until storage has been read. */

@@ -1,5 +1,5 @@
 import { useMemo } from 'react';
-import { relevantCauses } from '../../../engine/views/causes';
+import { relevantCauses } from '../../../views/causes';
 import type { HistoryEntry } from '../../../world/history';
 import { useMessages } from '../../messages';
 import { useLocked } from '../../shared/state/locks';

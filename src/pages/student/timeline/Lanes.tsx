@@ -1,6 +1,6 @@
 import type { MouseEvent, PointerEvent, RefObject } from 'react';
 import type { BranchHistories } from '../../../engine/protocol';
-import type { BranchName } from '../../../engine/views/view';
+import type { BranchName } from '../../../engine/view';
 import { textWidth } from '../../../text/width';
 import type { HistoryEntry } from '../../../world/history';
 import type { Millis } from '../../../world/time';

@@ -1,5 +1,5 @@
 import { lazy, Suspense, useEffect, useMemo, useRef, useState } from 'react';
-import type { BranchName } from '../../../engine/views/view';
+import type { BranchName } from '../../../engine/view';
 import { isFinishedExam } from '../../../lab/grading/display';
 import type { HistoryEntry } from '../../../world/history';
 import { useMessages } from '../../messages';

@@ -1,5 +1,5 @@
 import type { KeyboardEvent } from 'react';
-import type { BranchName, PastView } from '../../../engine/views/view';
+import type { BranchName, PastView } from '../../../engine/view';
 import { entryOf } from '../../../kernel/records';
 import type { HistoryEntry } from '../../../world/history';
 import type { Millis } from '../../../world/time';

@@ -1,4 +1,4 @@
-import { fencingsOf } from '../../../engine/views/fencings';
+import { fencingsOf } from '../../../views/fencings';
 import type { HistoryEntry } from '../../../world/history';
 import { SAME_FENCING_MS } from './lane-model';
 

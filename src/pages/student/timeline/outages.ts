@@ -1,4 +1,4 @@
-import type { ServiceView } from '../../../engine/views/view';
+import type { ServiceView } from '../../../views/cluster-view';
 import type { Millis } from '../../../world/time';
 import type { Range } from './axis';
 

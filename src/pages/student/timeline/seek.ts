@@ -1,4 +1,4 @@
-import type { BranchName } from '../../../engine/views/view';
+import type { BranchName } from '../../../engine/view';
 import type { Millis } from '../../../world/time';
 import { engine } from '../../shared/state/engine';
 

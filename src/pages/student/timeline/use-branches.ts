@@ -1,6 +1,6 @@
 import { useEffect, useMemo, useRef, useState } from 'react';
 import type { BranchHistories } from '../../../engine/protocol';
-import { withMergedFaults } from '../../../engine/views/causes';
+import { withMergedFaults } from '../../../views/causes';
 import type { HistoryEntry } from '../../../world/history';
 import { engine } from '../../shared/state/engine';
 import { useLocked } from '../../shared/state/locks';

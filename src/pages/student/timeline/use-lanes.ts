@@ -1,6 +1,6 @@
 import { useMemo } from 'react';
 import type { BranchHistories } from '../../../engine/protocol';
-import type { PublicView } from '../../../engine/views/view';
+import type { PublicView } from '../../../engine/view';
 import type { HistoryEntry } from '../../../world/history';
 import type { Millis } from '../../../world/time';
 import { useSession } from '../../shared/state/session';

@@ -1,6 +1,6 @@
 import { useEffect, useMemo, useState } from 'react';
 import { isNotableEvent } from '../../../engine/timeline/notable';
-import type { Speed } from '../../../engine/views/view';
+import type { Speed } from '../../../engine/view';
 import { act, showError } from '../../shared/state/actions';
 import { useSession } from '../../shared/state/session';
 import { askPlayback } from '../finale/ask';

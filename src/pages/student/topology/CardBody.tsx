@@ -1,4 +1,5 @@
-import type { MachineView, PublicView } from '../../../engine/views/view';
+import type { PublicView } from '../../../engine/view';
+import type { MachineView } from '../../../views/cluster-view';
 import { useMessages } from '../../messages';
 import type { Column } from './arrange';
 import { Control } from './Control';

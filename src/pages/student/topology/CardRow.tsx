@@ -1,4 +1,4 @@
-import type { MachineView } from '../../../engine/views/view';
+import type { MachineView } from '../../../views/cluster-view';
 import { useMessages } from '../../messages';
 import { siteName } from '../../shared/state/cluster';
 import { isInSplitBrain } from '../../shared/state/health';

@@ -1,4 +1,4 @@
-import type { ClientView } from '../../../engine/views/view';
+import type { ClientView } from '../../../views/cluster-view';
 import { useMessages } from '../../messages';
 import { useSettings } from '../../shared/state/settings';
 import type { Row } from './arrange';

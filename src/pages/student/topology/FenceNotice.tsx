@@ -1,4 +1,4 @@
-import type { FenceView } from '../../../engine/views/machine-details';
+import type { FenceView } from '../../../views/machine-details';
 import { useMessages } from '../../messages';
 import { useSession } from '../../shared/state/session';
 import { clockText } from '../../shared/time-text';

@@ -1,5 +1,5 @@
 import { lazy, Suspense } from 'react';
-import type { PublicView } from '../../../engine/views/view';
+import type { PublicView } from '../../../engine/view';
 import { entryOf } from '../../../kernel/records';
 import { useMessages } from '../../messages';
 import { columnOf, type Row } from './arrange';

@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react';
 import { NO_CLUSTER } from '../../../analysis/health/state';
-import type { PublicView } from '../../../engine/views/view';
+import type { PublicView } from '../../../engine/view';
 import { useSettings } from '../../shared/state/settings';
 import { Glyph } from './Glyph';
 import { headlineOf } from './headline-text';

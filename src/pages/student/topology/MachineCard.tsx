@@ -1,4 +1,4 @@
-import type { MachineState, MachineView } from '../../../engine/views/view';
+import type { MachineState, MachineView } from '../../../views/cluster-view';
 import { useMessages } from '../../messages';
 import { isInSplitBrain } from '../../shared/state/health';
 import { StateMark } from '../../shared/ui/StateMark';

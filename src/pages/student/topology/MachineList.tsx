@@ -1,4 +1,4 @@
-import type { PublicView } from '../../../engine/views/view';
+import type { PublicView } from '../../../engine/view';
 import { useMessages } from '../../messages';
 import { act } from '../../shared/state/actions';
 import { groupByPartition, siteName } from '../../shared/state/cluster';

@@ -1,4 +1,4 @@
-import type { PublicView } from '../../../engine/views/view';
+import type { PublicView } from '../../../engine/view';
 import type { Row } from './arrange';
 import { useDrawing } from './drawing';
 import { isNetworkHidden } from './links';

@@ -1,5 +1,5 @@
-import type { MachineView } from '../../../engine/views/view';
 import { entryOf } from '../../../kernel/records';
+import type { MachineView } from '../../../views/cluster-view';
 import { useMessages } from '../../messages';
 import { Control } from './Control';
 import { useDrawing } from './drawing';

@@ -1,4 +1,4 @@
-import type { ResourceView } from '../../../engine/views/view';
+import type { ResourceView } from '../../../views/cluster-view';
 import { useMessages } from '../../messages';
 import { useSession } from '../../shared/state/session';
 import type { ChipState } from './chips';

@@ -1,5 +1,5 @@
 import { type CSSProperties, lazy, Suspense, useMemo, useRef } from 'react';
-import type { PublicView } from '../../../engine/views/view';
+import type { PublicView } from '../../../engine/view';
 import { useMessages } from '../../messages';
 import { useSession } from '../../shared/state/session';
 import { useSize } from '../../shared/ui/use-size';

@@ -1,5 +1,5 @@
 import { lazy, Suspense, useCallback, useMemo, useState } from 'react';
-import type { PublicView } from '../../../engine/views/view';
+import type { PublicView } from '../../../engine/view';
 import { useMessages } from '../../messages';
 import { groupByPartition } from '../../shared/state/cluster';
 import { useLocked } from '../../shared/state/locks';

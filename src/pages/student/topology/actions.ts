@@ -1,4 +1,4 @@
-import type { NicView } from '../../../engine/views/view';
+import type { NicView } from '../../../views/cluster-view';
 import type { Link } from './links';
 
 /** What the controls of the topology do. A part whose action is missing is drawn, but is not a control. */

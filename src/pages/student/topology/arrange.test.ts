@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
-import type { MachineView, PublicView } from '../../../engine/views/view';
+import type { PublicView } from '../../../engine/view';
+import type { MachineView } from '../../../views/cluster-view';
 import { arrange } from './arrange';
 import { linksIn } from './links';
 import { clusterView, nodeNames } from './testing';

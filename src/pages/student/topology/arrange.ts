@@ -1,5 +1,6 @@
-import type { RemoteView } from '../../../engine/views/site-view';
-import type { MachineView, PublicView } from '../../../engine/views/view';
+import type { PublicView } from '../../../engine/view';
+import type { MachineView } from '../../../views/cluster-view';
+import type { RemoteView } from '../../../views/site-view';
 import { groupByPartition, type Partition } from '../../shared/state/cluster';
 
 /** A machine that gets a card, and the column below it. */

@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
-import { EMPTY_VIEW, type ResourceView } from '../../../engine/views/view';
+import { EMPTY_VIEW } from '../../../engine/view';
+import type { ResourceView } from '../../../views/cluster-view';
 import { chipsOn } from './chips';
 import { resourceOn } from './testing';
 

@@ -1,6 +1,7 @@
-import type { IdleState, PlaceState, PublicView, ResourceView } from '../../../engine/views/view';
+import type { PublicView } from '../../../engine/view';
 import { entryOf } from '../../../kernel/records';
 import { textWidth } from '../../../text/width';
+import type { IdleState, PlaceState, ResourceView } from '../../../views/cluster-view';
 
 export type ChipState = PlaceState | IdleState;
 

@@ -1,5 +1,6 @@
-import type { ClientView, PublicView } from '../../../engine/views/view';
+import type { PublicView } from '../../../engine/view';
 import type { Language } from '../../../text/translated';
+import type { ClientView } from '../../../views/cluster-view';
 import { preciseDuration } from '../../shared/time-text';
 import { topologyMessages } from './messages';
 

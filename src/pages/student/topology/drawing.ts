@@ -1,5 +1,5 @@
 import { createContext, use } from 'react';
-import { EMPTY_VIEW, type PublicView } from '../../../engine/views/view';
+import { EMPTY_VIEW, type PublicView } from '../../../engine/view';
 import type { TopologyActions } from './actions';
 
 /** What all parts of one drawing share. */

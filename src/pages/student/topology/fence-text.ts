@@ -1,4 +1,4 @@
-import type { FenceView } from '../../../engine/views/machine-details';
+import type { FenceView } from '../../../views/machine-details';
 import type { TopologyMessages } from './messages';
 
 /** Who fenced a node or is trying to, and why. */

@@ -1,5 +1,5 @@
 import type { Health, Issue } from '../../../analysis/health/state';
-import type { PublicView } from '../../../engine/views/view';
+import type { PublicView } from '../../../engine/view';
 import { entryOf } from '../../../kernel/records';
 import type { Language } from '../../../text/translated';
 import { siteName } from '../../shared/state/cluster';

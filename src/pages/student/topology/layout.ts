@@ -1,4 +1,4 @@
-import type { PublicView } from '../../../engine/views/view';
+import type { PublicView } from '../../../engine/view';
 import { type Arrangement, arrange } from './arrange';
 import { shownClients } from './Clients';
 import { heightForAll } from './chips';

@@ -1,6 +1,7 @@
-import type { MachineView, PublicView } from '../../../engine/views/view';
+import type { PublicView } from '../../../engine/view';
 import type { Fault } from '../../../faults/fault';
 import type { BlockedService } from '../../../network/blocks';
+import type { MachineView } from '../../../views/cluster-view';
 import { clusterNetwork } from '../../shared/state/cluster';
 import type { Row, Span } from './arrange';
 

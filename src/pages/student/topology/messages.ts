@@ -1,5 +1,5 @@
-import type { FenceReason } from '../../../engine/views/machine-details';
 import type { Catalog } from '../../../text/translated';
+import type { FenceReason } from '../../../views/machine-details';
 import type { ResourceSummary } from '../../shared/state/resource-summary';
 
 const en = {

@@ -1,5 +1,5 @@
 import type { PowerAction } from '../../../engine/protocol';
-import type { MachineView } from '../../../engine/views/view';
+import type { MachineView } from '../../../views/cluster-view';
 import type { Messages } from '../../messages/en';
 import { act } from '../../shared/state/actions';
 import type { MenuItem } from '../../shared/ui/PopupMenu';

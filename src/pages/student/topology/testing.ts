@@ -1,4 +1,5 @@
-import { EMPTY_VIEW, type MachineView, type PublicView, type ResourceView } from '../../../engine/views/view';
+import { EMPTY_VIEW, type PublicView } from '../../../engine/view';
+import type { MachineView, ResourceView } from '../../../views/cluster-view';
 
 /** A view of one cluster, split into `partitions`. Nodes that are in none of them are off. */
 export function clusterView(

@@ -1,6 +1,6 @@
 import { useMemo } from 'react';
 import { useShallow } from 'zustand/react/shallow';
-import type { PublicView } from '../../../engine/views/view';
+import type { PublicView } from '../../../engine/view';
 import { useVisibleView } from './use-visible-view';
 
 /** The live view, but only as often as something that is drawn changes. Its clock alone changes 20 times a second. */

@@ -1,10 +1,10 @@
 import { useMessages, useTranslate } from '../../messages';
 import { act } from '../../shared/state/actions';
 import { useSession } from '../../shared/state/session';
-import { TerminalPanel } from '../../shared/terminals/TerminalPanel';
 import { MoreIcon } from '../../shared/ui/icons';
 import { MenuButton } from '../../shared/ui/MenuButton';
 import { StateMark } from '../../shared/ui/StateMark';
+import { MachineTerminal } from '../../student/dock/MachineTerminal';
 import { useDraft } from '../drafts/draft';
 import { fromSandbox, importDraft } from '../drafts/sources';
 import { showPanel } from '../layout';
@@ -28,7 +28,7 @@ export function Terminals() {
           </button>
         ))}
       </nav>
-      <div className="pane-fill">{machine && <TerminalPanel key={machine} machine={machine} visible />}</div>
+      <div className="pane-fill">{machine && <MachineTerminal key={machine} machine={machine} visible />}</div>
     </div>
   );
 }

@@ -4,6 +4,7 @@ import { constants, tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
 import { describe, expect, it } from 'vitest';
+import { equalsRecorded } from '../../../../src/conformance/cut-text';
 import { Kernel } from '../../../../src/kernel/kernel';
 import { Runtime } from '../../../../src/kernel/runtime';
 import { RELEASE_ONLY } from '../../../../src/kernel/test-runs';
@@ -12,7 +13,6 @@ import { runCommand } from '../../../../src/shell/command';
 import type { Program, ProgramTable } from '../../../../src/shell/process';
 import { ProcessTable } from '../../../../src/shell/table';
 import { testWorld } from '../../../../src/shell/testing';
-import { equalsRecorded } from '../../../conformance/cut-text';
 import { withoutPadding } from '../../../examples/side-by-side';
 
 /** What bash did with each snippet. `COMPAT=record` records again with the installed bash. */

@@ -1,7 +1,7 @@
-import type { ConstraintView } from '../../../../engine/views/site-view';
-import type { PublicView } from '../../../../engine/views/view';
+import type { PublicView } from '../../../../engine/view';
 import { entryOf } from '../../../../kernel/records';
 import type { Language } from '../../../../text/translated';
+import type { ConstraintView } from '../../../../views/site-view';
 import { constraintMessages } from './messages';
 
 /** A constraint of the selected resource, labelled where its other end is. */

@@ -1,4 +1,4 @@
-import type { WaitKind, WaitView } from '../../../../engine/views/mechanism-view';
+import type { WaitKind, WaitView } from '../../../../views/mechanism-view';
 import { useMessages } from '../../../messages';
 import { useSettings } from '../../../shared/state/settings';
 import { preciseDuration } from '../../../shared/time-text';

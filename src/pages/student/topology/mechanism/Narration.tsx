@@ -1,4 +1,4 @@
-import type { PublicView } from '../../../../engine/views/view';
+import type { PublicView } from '../../../../engine/view';
 import { useSettings } from '../../../shared/state/settings';
 import { narrate } from './narrate';
 

@@ -1,5 +1,5 @@
 import { useRef } from 'react';
-import type { ShotView } from '../../../../engine/views/mechanism-view';
+import type { ShotView } from '../../../../views/mechanism-view';
 import { useMessages } from '../../../messages';
 import { columnOf, type Row } from '../arrange';
 import { LANE_HEIGHT, SIDE, useDrawing } from '../drawing';

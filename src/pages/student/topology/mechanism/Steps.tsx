@@ -1,4 +1,4 @@
-import type { StepView } from '../../../../engine/views/mechanism-view';
+import type { StepView } from '../../../../views/mechanism-view';
 import { useMessages } from '../../../messages';
 import { classes } from '../drawing';
 import { mechanismMessages } from './messages';

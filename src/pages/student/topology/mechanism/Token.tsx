@@ -1,4 +1,4 @@
-import type { RingView } from '../../../../engine/views/mechanism-view';
+import type { RingView } from '../../../../views/mechanism-view';
 import { useMessages } from '../../../messages';
 import { columnOf, type Row } from '../arrange';
 import { useDrawing } from '../drawing';

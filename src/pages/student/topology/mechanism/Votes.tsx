@@ -1,4 +1,4 @@
-import type { ClusterView } from '../../../../engine/views/view';
+import type { ClusterView } from '../../../../views/cluster-view';
 import { useMessages } from '../../../messages';
 import { classes } from '../drawing';
 import { mechanismMessages } from './messages';

@@ -1,5 +1,5 @@
 /** Sentences for the lasting conditions, which no timer will end. */
-import type { PublicView } from '../../../../engine/views/view';
+import type { PublicView } from '../../../../engine/view';
 import type { MechanismMessages } from './messages';
 
 /** A node reboots in seconds, which is too short to read who fenced it. */

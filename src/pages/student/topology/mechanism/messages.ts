@@ -1,5 +1,5 @@
-import type { Delay, Operation, ShotView, WaitKind } from '../../../../engine/views/mechanism-view';
 import type { Catalog } from '../../../../text/translated';
+import type { Delay, Operation, ShotView, WaitKind } from '../../../../views/mechanism-view';
 import type { ShotPhase } from './shot-phase';
 
 const through = (device: string | null) => (device === null ? '' : ` through the device “${device}”`);

@@ -1,8 +1,8 @@
-import { DELAYS, type WaitKind } from '../../../../engine/views/mechanism-view';
-import type { PublicView } from '../../../../engine/views/view';
+import type { PublicView } from '../../../../engine/view';
 import { groupBy } from '../../../../kernel/group';
 import { entryOf } from '../../../../kernel/records';
 import type { Language } from '../../../../text/translated';
+import { DELAYS, type WaitKind } from '../../../../views/mechanism-view';
 import { groupByPartition } from '../../../shared/state/cluster';
 import { aftermathTexts, obstacleTexts } from './conditions';
 import { type MechanismMessages, mechanismMessages } from './messages';

@@ -1,6 +1,6 @@
-import type { ShotView, WaitKind } from '../../../../engine/views/mechanism-view';
-import type { PublicView } from '../../../../engine/views/view';
+import type { PublicView } from '../../../../engine/view';
 import { entryOf } from '../../../../kernel/records';
+import type { ShotView, WaitKind } from '../../../../views/mechanism-view';
 
 /** `astray`: it hit another machine. `missed`: it hit none. `assumed`: the wait for the target's watchdog is over. */
 export type ShotPhase =

@@ -1,4 +1,4 @@
-import type { MachineView } from '../../../../engine/views/view';
+import type { MachineView } from '../../../../views/cluster-view';
 import { useMessages } from '../../../messages';
 import { DiskRails } from '../../disks/DiskRails';
 import type { Row } from '../arrange';

@@ -1,5 +1,5 @@
-import type { DiskAccess, DiskView } from '../../../../engine/views/disk-view';
-import type { MachineView } from '../../../../engine/views/view';
+import type { MachineView } from '../../../../views/cluster-view';
+import type { DiskAccess, DiskView } from '../../../../views/disk-view';
 import { useMessages } from '../../../messages';
 import { DiskMark } from '../../disks/DiskMark';
 import { diskLabel, hasRivalWriters } from '../../disks/disk-state';

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { type CopyView, NO_ROLES, type RolesView } from '../../../../engine/views/role-view';
-import { EMPTY_VIEW } from '../../../../engine/views/view';
+import { EMPTY_VIEW } from '../../../../engine/view';
+import { type CopyView, NO_ROLES, type RolesView } from '../../../../views/role-view';
 import { serviceMessages } from './messages';
 import { roleGroupsOf } from './role-groups';
 

@@ -1,6 +1,6 @@
-import type { CopyView, GuestView, RouterView } from '../../../../engine/views/role-view';
-import type { PublicView } from '../../../../engine/views/view';
+import type { PublicView } from '../../../../engine/view';
 import { groupBy } from '../../../../kernel/group';
+import type { CopyView, GuestView, RouterView } from '../../../../views/role-view';
 import type { ServiceMessages } from './messages';
 
 interface Member {

@@ -1,4 +1,5 @@
-import type { PublicView, ResourceView } from '../../../../engine/views/view';
+import type { PublicView } from '../../../../engine/view';
+import type { ResourceView } from '../../../../views/cluster-view';
 import { useMessages } from '../../../messages';
 import type { TopologyActions } from '../actions';
 import { Control } from '../Control';

@@ -1,4 +1,4 @@
-import type { Mark } from '../../../../engine/stage/diagram';
+import type { Mark } from '../../../../views/stage/diagram';
 import { useMessages } from '../../../messages';
 import { classes } from '../drawing';
 import { Glyph } from '../Glyph';

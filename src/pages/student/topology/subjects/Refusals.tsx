@@ -1,6 +1,6 @@
 import { useState } from 'react';
-import type { HopView, RefusalView } from '../../../../engine/views/refusal-view';
 import type { StageSubject } from '../../../../lab/format/schema';
+import type { HopView, RefusalView } from '../../../../views/refusal-view';
 import type { AttemptKind } from '../../../../world/refusal';
 import { useMessages, useTranslate } from '../../../messages';
 import { useSession } from '../../../shared/state/session';

@@ -1,5 +1,5 @@
 import type { CSSProperties } from 'react';
-import { type DiagramRow, type Mark, marksAt } from '../../../../engine/stage/diagram';
+import { type DiagramRow, type Mark, marksAt } from '../../../../views/stage/diagram';
 import { useMessages } from '../../../messages';
 import { useSession } from '../../../shared/state/session';
 import type { TopologyActions } from '../actions';

@@ -1,4 +1,4 @@
-import type { RowKind } from '../../../../engine/stage/diagram';
+import type { RowKind } from '../../../../views/stage/diagram';
 
 const PATHS: Record<RowKind, string> = {
   target: 'M8 1.5a6.5 6.5 0 1 0 .01 0zM8 5.5a2.5 2.5 0 1 0 .01 0z',

@@ -1,8 +1,8 @@
 import { type CSSProperties, useMemo, useState } from 'react';
-import { type Diagram, hasTrouble } from '../../../../engine/stage/diagram';
-import type { PublicView } from '../../../../engine/views/view';
+import type { PublicView } from '../../../../engine/view';
 import { entryOf } from '../../../../kernel/records';
 import type { StageSubject } from '../../../../lab/format/schema';
+import { type Diagram, hasTrouble } from '../../../../views/stage/diagram';
 import { useMessages } from '../../../messages';
 import { InlineCode } from '../../../shared/ui/InlineCode';
 import { StateMark } from '../../../shared/ui/StateMark';

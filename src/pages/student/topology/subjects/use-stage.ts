@@ -1,8 +1,8 @@
 import { useEffect } from 'react';
-import { locksCauses, type StageRequest } from '../../../../engine/stage/stage-view';
-import type { PublicView } from '../../../../engine/views/view';
+import type { PublicView } from '../../../../engine/view';
 import { entryOf } from '../../../../kernel/records';
 import type { StageSubject } from '../../../../lab/format/schema';
+import { locksCauses, type StageRequest } from '../../../../views/stage/stage-view';
 import { activityStore } from '../../../shared/state/activity';
 import { engine } from '../../../shared/state/engine';
 import { useLabModes } from '../../../shared/state/lab-modes';

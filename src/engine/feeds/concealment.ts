@@ -1,0 +1,125 @@
+/** What a lab's locks keep out of the view, so that the page cannot give away the cause of a problem. */
+import type { Health, Issue } from '../../analysis/health/state';
+import { isLocked } from '../../simulation/locks';
+import type { MachineView, ServiceView } from '../../views/cluster-view';
+import type { MechanismView, WaitKind } from '../../views/mechanism-view';
+import { NO_ROLES, type RolesView } from '../../views/role-view';
+import { locksCauses } from '../../views/stage/stage-view';
+import type { World } from '../../world/world';
+import type { PublicView } from '../view';
+
+function concealMachine({ fence, ...machine }: MachineView, cables: boolean, reasons: boolean): MachineView {
+  const { resource: _resource, hasMissed: _hasMissed, ...reported } = fence ?? {};
+  return {
+    ...machine,
+    ...(cables && { nics: machine.nics.map((nic) => ({ ...nic, plugged: true })) }),
+    ...(reasons && machine.roles && { serving: machine.roles }),
+    ...(reasons && machine.drbd && { drbd: machine.drbd.map((volume) => ({ ...volume, hasDiverged: false })) }),
+    ...(fence && { fence: reasons ? ({ ...reported, reason: null } as typeof fence) : fence }),
+  };
+}
+
+/** That a service is down is what its users report. Why is for the student to find. */
+const withoutReason = ({
+  lacksStorage: _lacksStorage,
+  awaitsLocks: _awaitsLocks,
+  ...service
+}: ServiceView): ServiceView => (service.problem ? { ...service, problem: { ko: '', en: '' } } : service);
+
+/** In a challenge, or to answer a lab's question, the student counts the lost commits. */
+export const withoutLosses = (roles: RolesView): RolesView => ({
+  ...roles,
+  copies: roles.copies.map(({ stranded: _stranded, ...copy }) => copy),
+});
+
+/** Any other timer may betray a fault before the cluster has noticed it, or the setting that is at fault. */
+const SHOWN_WAITS: readonly WaitKind[] = [
+  'consensus',
+  'last-man',
+  'election',
+  'fence-agent',
+  'start',
+  'stop',
+  'promote',
+  'demote',
+];
+
+/** Leaves what the cluster reports of itself: not where the token was lost, nor what a fence device really did. */
+const concealMechanism = ({ waits, shots, steps }: MechanismView): MechanismView => ({
+  rings: [],
+  unnoticed: [],
+  waits: waits.filter(({ kind }) => SHOWN_WAITS.includes(kind)),
+  shots: shots.flatMap(({ gaveUpAfter: _gaveUpAfter, ...shot }) =>
+    shot.state === 'abandoned' ? [] : { ...shot, device: null, hit: null },
+  ),
+  steps,
+});
+
+const NETWORK_ISSUES: readonly Issue['kind'][] = ['link-down', 'path-down', 'no-qdevice'];
+/** The issues that `pcs status` doesn't show. */
+const HIDDEN_ISSUES: readonly Issue['kind'][] = [
+  ...NETWORK_ISSUES,
+  'banned',
+  'hung',
+  'address-conflict',
+  'error-page',
+  'not-replicating',
+  'fencing-off',
+  'unfenceable',
+  'no-takeover',
+  'initiator-shared',
+];
+
+/** Says that something is wrong, but not what. A DRBD split brain is a cause to find, like any other. */
+function concealHealth({ health, services }: PublicView, causes: boolean): Health {
+  const issues = health.issues.filter(({ kind }) => !(causes ? HIDDEN_ISSUES : NETWORK_ISSUES).includes(kind));
+  const violations = health.violations.filter(({ kind }) => !causes || kind !== 'diverged');
+  if (issues.length === health.issues.length && violations.length === health.violations.length) return health;
+  const shown = { ...health, violations, issues: issues.length > 0 ? issues : [{ kind: 'withheld' } as const] };
+  if (health.state !== 'split-brain' || violations.some(({ isSplitBrain }) => isSplitBrain)) return shown;
+  const isUnsafe = violations.length > 0 || services.some(({ loss }) => loss);
+  return { ...shown, state: isUnsafe ? 'unsafe' : health.down.length > 0 ? 'down' : 'degraded' };
+}
+
+/** Leaves out where attempts stopped and what the diagnosis has found. */
+function withoutCauses(view: PublicView): PublicView {
+  const { cause: _cause, ...health } = view.health;
+  return { ...view, health, refusals: [] };
+}
+
+/** A view without what a challenge or the locks of `world`'s lab withhold. What `pcs status` shows is always left in. */
+export function concealed(
+  world: World,
+  whole: PublicView,
+  hidesCauses = locksCauses(world.lab?.locked ?? []),
+): PublicView {
+  const view = hidesCauses ? withoutCauses(whole) : whole;
+  const faults = isLocked(world, 'faults');
+  const causes = isLocked(world, 'causes');
+  if (!faults && !causes && !isLocked(world, 'why')) return view;
+  const network = faults || causes;
+  return {
+    ...view,
+    machines: Object.fromEntries(
+      Object.entries(view.machines).map(([name, machine]) => [name, concealMachine(machine, network, causes)]),
+    ),
+    ...(network && {
+      faults: [],
+      blocks: [],
+      health: concealHealth(view, causes),
+      mechanism: concealMechanism(view.mechanism),
+    }),
+    ...(faults && { repairs: [] }),
+    ...(causes && {
+      clients: [],
+      roles: NO_ROLES,
+      services: view.services.map(withoutReason),
+    }),
+    ...((causes || isLocked(world, 'why')) && {
+      sites: view.sites.map(({ constraints: _constraints, ignoresQuorum: _ignoresQuorum, ...site }) =>
+        causes ? { ...site, fencing: null } : site,
+      ),
+    }),
+    ...(isLocked(world, 'why') && { hold: null }),
+  };
+}

@@ -1,0 +1,269 @@
+import { NO_CLUSTER } from '../../analysis/health/state';
+import type { Fault } from '../../faults/fault';
+import { repairsOf } from '../../faults/standing';
+import { entryOf, mapValues } from '../../kernel/records';
+import { exists } from '../../machine/files';
+import { type Block, blocksOf } from '../../network/blocks';
+import { familyLoader } from '../../simulation/families';
+import type { ClientViews, clientsOf } from '../../views/client-probe';
+import { clusterViewOf, isUnclean, nodeState } from '../../views/cluster-state';
+import type { FaultView, MachineState, MachineView, NetworkView, NicView } from '../../views/cluster-view';
+import type { DiskView } from '../../views/disk-view';
+import type { disksOf } from '../../views/disks';
+import { fencesOf } from '../../views/fence-view';
+import { rolesOf } from '../../views/machine-roles';
+import type { mechanismOf } from '../../views/mechanism';
+import { type MechanismView, NO_MECHANISM } from '../../views/mechanism-view';
+import type { resourcesOf } from '../../views/resources';
+import { NO_ROLES, type RolesView } from '../../views/role-view';
+import type { serverRolesOf } from '../../views/roles';
+import { serviceViews } from '../../views/service-views';
+import type { Machine } from '../../world/machine';
+import type { Network } from '../../world/network';
+import type { World } from '../../world/world';
+import type { HealthTrials, TrialHost } from './health-trials';
+
+const NOT_RUNNING: Partial<Record<Machine['power'], MachineState>> = {
+  off: 'off',
+  booting: 'booting',
+  stopping: 'stopping',
+  paused: 'paused',
+  crashed: 'crashed',
+};
+
+const NO_CLIENTS: ClientViews = { clients: [], services: [], health: NO_CLUSTER };
+const LOADING: ClientViews = { ...NO_CLIENTS, health: { ...NO_CLUSTER, state: 'checking' } };
+
+const mayHaveRole = (machine: Machine) =>
+  machine.keepalived || machine.qemu || exists(machine, '/var/lib/pgsql') || exists(machine, '/var/lib/postgresql');
+
+/** Derives the views of machines, resources, disks and networks. Unchanged views keep their identity. */
+export class Projector {
+  #machines: Record<string, MachineView> = {};
+  #machinesFrom: World['machines'] | null = null;
+  #resources: ReturnType<typeof resourcesOf> = { resources: {}, hold: null, sites: [] };
+  #resourcesFrom: Record<string, MachineView> | null = null;
+  /** Loaded on demand, when the first cluster appears. */
+  #readResources: typeof resourcesOf | null = null;
+  /** Loaded with it. */
+  #readClients: typeof clientsOf | null = null;
+  #readMechanism: typeof mechanismOf | null = null;
+  #mechanism = NO_MECHANISM;
+  #mechanismFrom: Pick<World, 'machines' | 'queue'> | null = null;
+  #trials: HealthTrials | null = null;
+  /** Loaded on demand, when the first shared disk appears. */
+  #readDisks: typeof disksOf | null = null;
+  #disks: readonly DiskView[] = [];
+  #disksFrom: readonly unknown[] = [];
+  /** Loaded on demand, with the first database or keepalived. */
+  #readRoles: typeof serverRolesOf | null = null;
+  #roles = NO_ROLES;
+  #rolesFrom: Pick<World, 'machines' | 'queue'> | null = null;
+  #loading = false;
+  readonly #host: TrialHost | undefined;
+  readonly #changed: () => void;
+  #networks: Record<string, NetworkView> = {};
+  #networksFrom: World['networks'] | null = null;
+  #blocks: readonly Block[] = [];
+  #blocksFrom: readonly unknown[] = [];
+  #repairs: readonly Fault[] = [];
+  #repairsFrom: Pick<World, 'machines' | 'faults'> | null = null;
+
+  /** `changed` is called when the same world now yields a fuller view. Clients and health need a `host`. */
+  constructor(changed: () => void, host?: TrialHost) {
+    this.#host = host;
+    this.#changed = changed;
+  }
+
+  machines(world: World): Record<string, MachineView> {
+    if (world.machines !== this.#machinesFrom) {
+      this.#machinesFrom = world.machines;
+      const fences = fencesOf(world);
+      this.#machines = mapValues(world.machines, (machine) => ({
+        ...viewOf(world, machine),
+        ...(entryOf(fences, machine.name) && { fence: entryOf(fences, machine.name) }),
+      }));
+    }
+    return this.#machines;
+  }
+
+  /** The clusters' resources, and any condition that stops all of them from starting. */
+  resources(world: World) {
+    const machines = this.machines(world);
+    if (machines !== this.#resourcesFrom) {
+      if (this.#readResources) {
+        this.#resourcesFrom = machines;
+        this.#resources = this.#readResources(world, machines);
+      } else if (this.#needsJudge(world))
+        void this.#load(async () => {
+          const [resources, { clientsOf }, { HealthTrials }, { mechanismOf }] = await Promise.all([
+            import('../../views/resources'),
+            import('../../views/client-probe'),
+            import('./health-trials'),
+            import('../../views/mechanism'),
+          ]);
+          this.#readResources = resources.resourcesOf;
+          this.#readClients = clientsOf;
+          this.#readMechanism = mechanismOf;
+          if (this.#host) this.#trials = new HealthTrials(this.#host, this.#changed);
+        });
+    }
+    return this.#resources;
+  }
+
+  mechanism(world: World): MechanismView {
+    const { machines, queue } = world;
+    if (this.#readMechanism && (machines !== this.#mechanismFrom?.machines || queue !== this.#mechanismFrom.queue)) {
+      this.#mechanismFrom = { machines, queue };
+      this.#mechanism = this.#readMechanism(world, this.machines(world));
+    }
+    return this.#mechanism;
+  }
+
+  /** `earlier` yields the worlds that led to this one, newest first. */
+  clients(world: World, earlier: Iterable<World>): ClientViews {
+    const trials = this.#trials;
+    if (!this.#readClients || !trials) return this.#needsJudge(world) ? LOADING : NO_CLIENTS;
+    // The servers and storage drivers of a newly opened world may still be loading.
+    const code = familyLoader.missing(world);
+    if (code) void this.#load(() => code);
+    return code ? LOADING : this.#readClients(world, earlier, (observation) => trials.healthOf(observation));
+  }
+
+  cancelTrials(): void {
+    this.#trials?.cancel();
+  }
+
+  /** Shared storage can be at risk without a cluster, and keepalived serves clients without one. */
+  #needsJudge(world: World): boolean {
+    return (
+      Object.values(this.machines(world)).some(
+        ({ site, drbd, roles }) => site ?? drbd ?? roles?.includes('keepalived'),
+      ) || !!world.watch?.standing.length
+    );
+  }
+
+  roles(world: World): RolesView {
+    const { machines, queue } = world;
+    if (machines === this.#rolesFrom?.machines && queue === this.#rolesFrom.queue) return this.#roles;
+    const isWanted = Object.values(machines).some(mayHaveRole);
+    const drivers = isWanted && familyLoader.missing(world);
+    if (isWanted && (drivers || !this.#readRoles)) {
+      void this.#load(async () => {
+        await drivers;
+        this.#readRoles = (await import('../../views/roles')).serverRolesOf;
+      });
+      return NO_ROLES;
+    }
+    this.#rolesFrom = { machines, queue };
+    this.#roles = (isWanted && this.#readRoles?.(world)) || NO_ROLES;
+    return this.#roles;
+  }
+
+  disks(world: World): readonly DiskView[] {
+    const machines = Object.values(world.machines);
+    if (!machines.some(({ lio, devices }) => lio || devices)) return [];
+    // The storage drivers of a newly opened world may still be loading.
+    const drivers = familyLoader.missing(world);
+    if (drivers || !this.#readDisks) {
+      void this.#load(async () => {
+        await drivers;
+        this.#readDisks = (await import('../../views/disks')).disksOf;
+      });
+      return [];
+    }
+    const from = machines.flatMap(({ lio, iscsi, devices, volumes, mounts, root, kind }) => [
+      lio,
+      iscsi,
+      devices,
+      volumes,
+      mounts,
+      (lio || kind === 'hypervisor') && root,
+    ]);
+    if (from.length !== this.#disksFrom.length || from.some((part, at) => part !== this.#disksFrom[at]))
+      this.#disks = this.#readDisks(world);
+    this.#disksFrom = from;
+    return this.#disks;
+  }
+
+  async #load(load: () => Promise<void>): Promise<void> {
+    if (this.#loading) return;
+    this.#loading = true;
+    try {
+      await load();
+      this.#changed();
+    } finally {
+      this.#loading = false;
+    }
+  }
+
+  networks(world: World): Record<string, NetworkView> {
+    if (world.networks !== this.#networksFrom) {
+      this.#networksFrom = world.networks;
+      this.#networks = mapValues(world.networks, networkView);
+    }
+    return this.#networks;
+  }
+
+  faults(world: World): readonly FaultView[] {
+    return world.faults;
+  }
+
+  blocks(world: World): readonly Block[] {
+    const from = [
+      world.faults,
+      world.networks,
+      ...Object.values(world.machines).flatMap(({ network, power }) => [network, power]),
+    ];
+    if (from.length !== this.#blocksFrom.length || from.some((part, at) => part !== this.#blocksFrom[at]))
+      this.#blocks = blocksOf(world);
+    this.#blocksFrom = from;
+    return this.#blocks;
+  }
+
+  repairs(world: World): readonly Fault[] {
+    if (world.machines !== this.#repairsFrom?.machines || world.faults !== this.#repairsFrom.faults) {
+      const { machines, faults } = world;
+      this.#repairsFrom = { machines, faults };
+      this.#repairs = repairsOf(world);
+    }
+    return this.#repairs;
+  }
+}
+
+function viewOf(world: World, machine: Machine): MachineView {
+  const cluster = machine.power === 'running' ? clusterViewOf(world, machine) : null;
+  const state = NOT_RUNNING[machine.power] ?? (cluster ? nodeState(machine, cluster) : stateOutsideRing(machine));
+  return {
+    name: machine.name,
+    kind: machine.kind,
+    hostname: machine.hostname,
+    power: machine.power,
+    state: isUnclean(world, machine) ? 'unclean' : state,
+    nics: machine.network.nics.map(nicView),
+    cluster,
+    ...rolesOf(world, machine),
+    ...serviceViews(world, machine),
+  };
+}
+
+/** A remote node is a member without corosync, as long as a cluster node is connected to it. */
+const stateOutsideRing = ({ pacemaker }: Machine): MachineState =>
+  pacemaker?.remote?.host && !pacemaker.remote.cutOff ? 'member' : 'running';
+
+function nicView(nic: Machine['network']['nics'][number]): NicView {
+  const { name, network, plugged, up } = nic;
+  return {
+    name,
+    network,
+    plugged,
+    up,
+    ...(nic.kind && { kind: nic.kind }),
+    ...(nic.port && { master: nic.port.master }),
+    addresses: nic.addresses.map(({ address, prefix }) => `${address}/${prefix}`),
+  };
+}
+
+function networkView({ name, bridge, address, active }: Network): NetworkView {
+  return { name, bridge, address, active };
+}

@@ -1,0 +1,74 @@
+import { toolSetOf } from '../../kernel/tool-set';
+import { locksCauses } from '../../views/stage/stage-view';
+import type { EngineContext } from '../context';
+import { isUntouched } from '../replay/input-log';
+import type { PublicView } from '../view';
+import { concealed, withoutLosses } from './concealment';
+
+const NO_LOCKS: PublicView['locked'] = [];
+
+/** In a drill or a challenge, finding the cause is the student's task. */
+const withholdsCauses = ({ world, lab, labSession }: EngineContext): boolean =>
+  (lab !== null && labSession.mode === 'challenge') || locksCauses(world.lab?.locked ?? NO_LOCKS);
+
+/** Whether the lab may still ask for a figure that the stage would give away. */
+function awaitsAnswer({ labSession: { lab, view } }: EngineContext): boolean {
+  if (!view) return !!lab;
+  const isMet = (id: string) => view.verdicts.some(({ goal, verdict }) => goal === id && verdict === 'met');
+  return view.goals.some(({ id, question }) => question && !question.choices?.length && !isMet(id));
+}
+
+/** Collects everything that the page displays. */
+export function publicViewOf(engine: EngineContext): PublicView {
+  const { displayedWorld: world, projector, timeline, persistence, labSession } = engine;
+  const { checkpoints, progress, exam } = persistence;
+  const undo = checkpoints.newest;
+  const lab = labSession.view;
+  // Also before a new world is first graded, or the page would show the guided text and so end a challenge.
+  const hasChallenge = lab?.hasChallenge ?? labSession.lab?.display?.(engine.world).hasChallenge;
+  const { endsAt, isPractice, withheld } = engine.examClock;
+  // A world whose time has run out is graded all the same.
+  const ungraded = withheld && (lab?.isOver || lab?.isGrading) && { isOver: false, isGrading: false, verdicts: [] };
+  const { labs } = labSession.catalogue;
+  const earlier =
+    labSession.playback && !timeline.shown ? labSession.playback.leadingTo(world) : timeline.leadingTo(world);
+  const view: PublicView = {
+    world: world.name,
+    tools: toolSetOf(world),
+    clock: {
+      now: world.now,
+      epoch: world.epoch,
+      ...engine.loop.view,
+      speed: (labSession.playback?.clock ?? engine.loop).speed,
+    },
+    machines: projector.machines(world),
+    networks: projector.networks(world),
+    ...projector.resources(world),
+    ...projector.clients(world, earlier),
+    mechanism: projector.mechanism(world),
+    roles:
+      withholdsCauses(engine) || awaitsAnswer(engine) ? withoutLosses(projector.roles(world)) : projector.roles(world),
+    disks: projector.disks(world),
+    faults: projector.faults(world),
+    blocks: projector.blocks(world),
+    refusals: world === engine.world ? engine.refusals.viewsOf(world) : [],
+    repairs: projector.repairs(world),
+    locked: engine.world.lab?.locked ?? NO_LOCKS,
+    stage: locksCauses(engine.world.lab?.locked ?? NO_LOCKS)
+      ? null
+      : engine.stage.viewOf(world, withholdsCauses(engine)),
+    undo: undo ? { label: undo.label, count: checkpoints.count } : null,
+    hasWork: !isUntouched(timeline.log.branch),
+    past: timeline.past,
+    playback: labSession.playback?.view ?? null,
+    timelineRevision: timeline.revision,
+    saving: persistence.view,
+    labs,
+    labId: engine.lab,
+    lab: lab && { ...lab, hasChallenge, exam, endsAt, ...(isPractice && { isPractice }), withheld, ...ungraded },
+    isOutsideLabs: engine.lab === null,
+    unknownLab: labs.some(({ id }) => id === engine.lab) ? null : engine.lab,
+    marks: progress.marks,
+  };
+  return concealed(engine.world, view, withholdsCauses(engine));
+}

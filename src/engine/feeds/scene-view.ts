@@ -1,0 +1,32 @@
+import { healthOf } from '../../analysis/health/health';
+import type { Trials } from '../../analysis/health/trials';
+import { clientsOf } from '../../views/client-probe';
+import { disksOf } from '../../views/disks';
+import { mechanismOf } from '../../views/mechanism';
+import { resourcesOf } from '../../views/resources';
+import { serverRolesOf } from '../../views/roles';
+import type { World } from '../../world/world';
+import { EMPTY_VIEW, type PublicView } from '../view';
+import { Projector } from './projector';
+
+/**
+ * A view of a world that the topology can draw without an engine. `earlier` holds the worlds that led to it, oldest
+ * first; the client's outages are measured on them. Without `trials`, it is never called healthy.
+ */
+export function sceneViewOf(world: World, earlier: readonly World[] = [], trials?: Trials): PublicView {
+  const projector = new Projector(() => {});
+  const machines = projector.machines(world);
+  return {
+    ...EMPTY_VIEW,
+    clock: { ...EMPTY_VIEW.clock, now: world.now, epoch: world.epoch },
+    machines,
+    networks: projector.networks(world),
+    ...resourcesOf(world, machines),
+    ...clientsOf(world, earlier.toReversed(), (observation) => healthOf(observation, trials)),
+    mechanism: mechanismOf(world, machines),
+    roles: serverRolesOf(world),
+    disks: disksOf(world),
+    faults: world.faults,
+    blocks: projector.blocks(world),
+  };
+}

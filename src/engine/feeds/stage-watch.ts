@@ -1,0 +1,61 @@
+import { weakMemoize } from '../../kernel/memoize';
+import { familyLoader } from '../../simulation/families';
+import { type Diagram, withoutDiagnosis } from '../../views/stage/diagram';
+import { diagramMessages } from '../../views/stage/messages';
+import type { StageRequest, StageView } from '../../views/stage/stage-view';
+import { withVanished } from '../../views/stage/vanished';
+import type { World } from '../../world/world';
+import type { PublicView } from '../view';
+import type { TrialHost } from './health-trials';
+import type { Preview } from './reboot-preview';
+
+/** Keeps the picture that the page has asked for up to date. */
+export interface StageWatch {
+  /** Null while the world's storage drivers are loading. */
+  viewOf(world: World, isChallenge: boolean): StageView<PublicView> | null;
+  close(): void;
+}
+
+const DRAWINGS = {
+  cluster: async () => undefined,
+  storage: async () => (await import('../../views/stage/storage')).storageDiagram,
+  hypervisor: async () => (await import('../../views/stage/hypervisor')).hypervisorDiagram,
+};
+
+/** Loads only the code that the request needs. `changed` is called when the same world yields a fuller view. */
+export async function watchStage(request: StageRequest, host: TrialHost, changed: () => void): Promise<StageWatch> {
+  const t = diagramMessages[request.language];
+  const draw = await DRAWINGS[request.subject]();
+  const copies =
+    request.reboot && new (await import('./reboot-preview')).RebootPreview(request.reboot.machine, host, changed);
+
+  let drawn: { world: World; diagram: Diagram | undefined } | undefined;
+  const diagramOf = (world: World) => {
+    const { machines, networks, faults } = world;
+    if (drawn?.world.machines !== machines || drawn.world.networks !== networks || drawn.world.faults !== faults)
+      drawn = { world, diagram: draw?.(world, t) };
+    return drawn.diagram;
+  };
+  const rebootedView = weakMemoize(({ before, after }: Preview) => ({
+    diagram: after && draw && withVanished(draw(before, t), draw(after.world, t)),
+    rebooted: after && { scene: after.scene, losses: after.losses },
+  }));
+
+  return {
+    viewOf(world, isChallenge) {
+      const drivers = familyLoader.missing(world);
+      if (drivers) {
+        void drivers.then(changed, host.onError);
+        return null;
+      }
+      if (!copies || isChallenge) {
+        const diagram = diagramOf(world);
+        return { request, diagram: diagram && isChallenge ? withoutDiagnosis(diagram) : diagram };
+      }
+      const { preview, isCurrent } = copies.of(world);
+      if (!preview?.after) return { request, diagram: diagramOf(world), copy: isCurrent ? 'failed' : 'outdated' };
+      return { request, ...rebootedView(preview), copy: isCurrent ? 'current' : 'outdated' };
+    },
+    close: () => copies?.close(),
+  };
+}

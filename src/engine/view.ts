@@ -1,0 +1,254 @@
+import { type Health, NO_CLUSTER } from '../analysis/health/state';
+import type { Fault } from '../faults/fault';
+import { entryOf, setEntry } from '../kernel/records';
+import type { LabDisplay, Withheld } from '../lab/grading/display';
+import type { Verdict } from '../lab/grading/goals';
+import type { Block } from '../network/blocks';
+import type { Translated } from '../text/translated';
+import type {
+  ClientView,
+  ClusterHold,
+  FaultView,
+  MachineView,
+  NetworkView,
+  ResourceView,
+  ServiceView,
+} from '../views/cluster-view';
+import type { DiskView } from '../views/disk-view';
+import { type MechanismView, NO_MECHANISM } from '../views/mechanism-view';
+import type { RefusalView } from '../views/refusal-view';
+import { NO_ROLES, type RolesView } from '../views/role-view';
+import type { SiteView } from '../views/site-view';
+import type { StageView } from '../views/stage/stage-view';
+import type { HistoryEntry } from '../world/history';
+import type { Lock } from '../world/lab';
+import type { Millis } from '../world/time';
+import type { ToolSetName } from '../world/tool-set';
+import type { Marks } from './persistence/marks';
+import type { LargeFile } from './persistence/world-size';
+import type { ExamFault, ExamResult, Hint, LabSummary } from './ports';
+
+/** Simulated milliseconds per wall-clock millisecond; 0 is paused. */
+export type Speed = 0 | 0.25 | 1 | 10 | 60;
+
+export interface ClockView {
+  readonly now: Millis;
+  /** Unix ms of `now === 0`. */
+  readonly epoch: number;
+  readonly speed: Speed;
+  /** The clock is fast-forwarding because a command is waiting for simulated time. */
+  readonly fastForwarding: boolean;
+  /** The running command as `machine: command`, or null. */
+  readonly waitingFor: string | null;
+}
+
+export interface LabView extends LabDisplay {
+  readonly id: string;
+  /** Machines that get a terminal. The first is the one to type on. */
+  readonly machines: readonly string[];
+  readonly verdicts: readonly Verdict[];
+  readonly hints: readonly Hint[];
+  /** The work is finished or time is up, but the verdicts are not there yet. */
+  readonly isGrading?: boolean;
+  /** When a running exam ends by the real clock, in ms since 1970. */
+  readonly endsAt?: number;
+  /** The exam came from a file or a link. */
+  readonly isPractice?: boolean;
+  readonly withheld?: Withheld;
+  /** The latest exam result in this world. */
+  readonly exam: ExamResult | null;
+}
+
+interface UndoView {
+  /** What would be undone, e.g. `node1# pcs cluster stop` or a fault's name. */
+  readonly label: string;
+  readonly count: number;
+}
+
+export interface SavingView {
+  readonly state: 'saved' | 'unsaved' | 'off' | 'failed';
+  /** Why it is off or failed. */
+  readonly reason: 'other-tab' | 'no-storage' | 'broken-world' | 'too-large' | 'error' | null;
+  /** After a failure: the largest file, if it is large enough to matter. */
+  readonly file?: LargeFile;
+  /** How many user actions the stored world includes (see `isUserAction`). */
+  readonly actions: number;
+}
+
+/** An exam trial or a stress scenario that is being played in place of the current world. */
+export interface PlaybackView {
+  readonly trial: string;
+  /** An exam trial has its title in `result`, and here only the scenario in which it failed. */
+  readonly title?: Translated;
+  /** Of the run that is shown. A trial that was run again may have ended otherwise than in the exam. */
+  readonly result?: ExamFault;
+  readonly elapsed: Millis;
+  readonly over: boolean;
+  /** Of a recording, in ms of playing time. */
+  readonly track?: { readonly position: number; readonly length: number; readonly events: readonly number[] };
+  /** While a whole exam is played: its trials, in order. */
+  readonly finale?: readonly string[];
+  /** The copy runs on, and has terminals. */
+  readonly isDebugging?: true;
+  /** What undo would take back in that copy. */
+  readonly undo?: string;
+}
+
+/** The timeline branch that led to the current world, or the most recently abandoned one. */
+export type BranchName = 'present' | 'other';
+
+/** The past moment being displayed. The clock stands still meanwhile. */
+export interface PastView {
+  readonly branch: BranchName;
+  readonly time: Millis;
+}
+
+/**
+ * Everything that the page displays of a simulation. A part that changes is replaced as a whole. The world stays in the
+ * worker, so add here whatever a panel needs to show.
+ */
+export interface PublicView {
+  readonly world: string;
+  readonly tools: ToolSetName;
+  readonly clock: ClockView;
+  readonly machines: Readonly<Record<string, MachineView>>;
+  readonly networks: Readonly<Record<string, NetworkView>>;
+  /** By id, in the order of the configuration; members of a group follow it. */
+  readonly resources: Readonly<Record<string, ResourceView>>;
+  readonly hold: ClusterHold;
+  readonly sites: readonly SiteView[];
+  readonly mechanism: MechanismView;
+  readonly clients: readonly ClientView[];
+  readonly services: readonly ServiceView[];
+  readonly roles: RolesView;
+  readonly disks: readonly DiskView[];
+  /** Active network faults. */
+  readonly faults: readonly FaultView[];
+  /** Traffic that the machines' packet filters stop. */
+  readonly blocks: readonly Block[];
+  /** Where recent attempts were refused, newest first. */
+  readonly refusals: readonly RefusalView[];
+  /** For each thing that is broken, including the network, the fault request that repairs it. */
+  readonly repairs: readonly Fault[];
+  /** The answer to the `stage` request. */
+  readonly stage: StageView<PublicView> | null;
+  /** The aids that the open lab withholds. */
+  readonly locked: readonly Lock[];
+  readonly health: Health;
+  readonly undo: UndoView | null;
+  /** Something was done since the start world. Work from another computer has no undo steps to show it. */
+  readonly hasWork: boolean;
+  readonly past: PastView | null;
+  readonly playback: PlaybackView | null;
+  /** Changes whenever the timeline is replaced: by undo, a fork or another lab. */
+  readonly timelineRevision: number;
+  readonly saving: SavingView;
+  readonly labs: readonly LabSummary[];
+  /** The lab that the world belongs to. It is known before `lab` has loaded. */
+  readonly labId: string | null;
+  readonly lab: LabView | null;
+  /** The world belongs to no lab. `lab` is also null while a lab is loading. */
+  readonly isOutsideLabs: boolean;
+  /** The id of the world's lab, if that lab isn't in the catalogue. */
+  readonly unknownLab: string | null;
+  /** Progress in each lab. */
+  readonly marks: Marks;
+}
+
+/** The parts that changed. Machines, networks and resources are listed individually; null removes one. */
+export interface ViewDiff extends Partial<Omit<PublicView, 'machines' | 'networks' | 'resources'>> {
+  machines?: Record<string, MachineView | null>;
+  networks?: Record<string, NetworkView | null>;
+  resources?: Record<string, ResourceView | null>;
+  /** New history entries. With `restart`, they replace the existing ones. */
+  history?: { restart: boolean; entries: readonly HistoryEntry[] };
+}
+
+const same = (a: unknown, b: unknown): boolean => a === b || JSON.stringify(a) === JSON.stringify(b);
+
+function diffRecord<T>(
+  before: Readonly<Record<string, T>>,
+  after: Readonly<Record<string, T>>,
+): Record<string, T | null> | undefined {
+  const changed: Record<string, T | null> = {};
+  for (const [name, value] of Object.entries(after))
+    if (!same(entryOf(before, name), value)) setEntry(changed, name, value);
+  for (const name of Object.keys(before)) if (!Object.hasOwn(after, name)) setEntry(changed, name, null);
+  return Object.keys(changed).length > 0 ? changed : undefined;
+}
+
+/** Returns undefined if nothing changed. */
+export function diffViews(before: PublicView | null, after: PublicView): ViewDiff | undefined {
+  const diff: ViewDiff = {};
+  const { machines: _machines, networks: _networks, resources: _resources, ...whole } = after;
+  for (const part of Object.keys(whole) as (keyof typeof whole)[]) {
+    if (before === null || !same(before[part], after[part])) Object.assign(diff, { [part]: after[part] });
+  }
+  const machines = diffRecord(before?.machines ?? {}, after.machines);
+  const networks = diffRecord(before?.networks ?? {}, after.networks);
+  if (machines) diff.machines = machines;
+  if (networks) diff.networks = networks;
+  const resources = diffRecord(before?.resources ?? {}, after.resources);
+  if (resources) diff.resources = resources;
+  return Object.keys(diff).length > 0 ? diff : undefined;
+}
+
+function applyRecord<T>(
+  before: Readonly<Record<string, T>>,
+  changed: Record<string, T | null> | undefined,
+): Readonly<Record<string, T>> {
+  if (!changed) return before;
+  const after: Record<string, T> = { ...before };
+  for (const [name, value] of Object.entries(changed)) {
+    if (value === null) delete after[name];
+    else setEntry(after, name, value);
+  }
+  return after;
+}
+
+/** Unchanged parts keep their identity, so that their components needn't render again. */
+export function applyDiff(view: PublicView, diff: ViewDiff): PublicView {
+  const { machines, networks, resources, history: _history, ...whole } = diff;
+  return {
+    ...view,
+    ...whole,
+    machines: applyRecord(view.machines, machines),
+    networks: applyRecord(view.networks, networks),
+    resources: applyRecord(view.resources, resources),
+  };
+}
+
+export const EMPTY_VIEW: PublicView = {
+  world: '',
+  tools: 'course',
+  clock: { now: 0, epoch: 0, speed: 1, fastForwarding: false, waitingFor: null },
+  machines: {},
+  networks: {},
+  resources: {},
+  hold: null,
+  sites: [],
+  mechanism: NO_MECHANISM,
+  clients: [],
+  services: [],
+  roles: NO_ROLES,
+  disks: [],
+  faults: [],
+  blocks: [],
+  refusals: [],
+  repairs: [],
+  stage: null,
+  locked: [],
+  health: NO_CLUSTER,
+  undo: null,
+  hasWork: false,
+  past: null,
+  playback: null,
+  timelineRevision: 0,
+  saving: { state: 'saved', reason: null, actions: 0 },
+  labs: [],
+  labId: null,
+  lab: null,
+  isOutsideLabs: false,
+  unknownLab: null,
+  marks: {},
+};

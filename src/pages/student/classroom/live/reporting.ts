@@ -1,0 +1,87 @@
+import {
+  ClassError,
+  type ClassProblem,
+  HEARTBEAT_MS,
+  REPORT_MS,
+  SEND_MS,
+  type StatusAnswer,
+} from '../../../../classroom/live/protocol';
+import { showError } from '../../../shared/state/actions';
+import { browserStorage } from '../../../shared/state/browser-storage';
+import { joinSyllabus } from '../../syllabus/state';
+import { captureWork, isAtRest } from './capturing';
+import { changeMembership, type Membership, serverFor, useLive } from './membership';
+import { recordOf, sendRecord, showRecordState } from './record';
+import { currentStatus } from './status';
+
+const RETRY_MS = 3_000;
+const TAB_KEY = 'quorate.class-tab';
+
+const tab = String(Math.random());
+let reported = { text: '', at: 0 };
+let latest: (StatusAnswer & { readonly member: string }) | null = null;
+
+/** Each step has its own loop, so that a large upload doesn't delay a raised hand. */
+export function startReporting(): void {
+  const claim = () => browserStorage.write(TAB_KEY, tab);
+  claim();
+  addEventListener('focus', claim);
+  addEventListener('pagehide', () => isReportingTab() && browserStorage.write(TAB_KEY, ''));
+  void repeat('status', sendStatus);
+  void repeat('capture', captureWork);
+  void repeat('send', sendRecord, SEND_MS);
+  void repeat('receive', async (member) => {
+    if (latest?.member === member.id && isAtRest()) await recordOf(member).receiver.receive(latest.record);
+  });
+}
+
+/** Of several tabs, the one that was used last speaks for the student. */
+const isReportingTab = () => (browserStorage.read(TAB_KEY) || tab) === tab;
+
+async function repeat(
+  kind: keyof ReturnType<typeof useLive.getState>['problems'],
+  send: (member: Membership) => Promise<void>,
+  everyMs = REPORT_MS,
+) {
+  let shownError = '';
+  for (;;) {
+    const { member, invitation } = useLive.getState();
+    let problem: ClassProblem | undefined;
+    let wait = everyMs;
+    try {
+      if (member && invitation === null) await send(member);
+    } catch (error) {
+      if (error instanceof ClassError) problem = error.problem;
+      else if (String(error) !== shownError) {
+        shownError = String(error);
+        showError(error);
+      }
+      wait = RETRY_MS;
+    }
+    showRecordState();
+    const { problems } = useLive.getState();
+    if (problems[kind] !== problem) useLive.setState({ problems: { ...problems, [kind]: problem } });
+    await new Promise((resolve) => setTimeout(resolve, wait));
+  }
+}
+
+async function sendStatus(member: Membership): Promise<void> {
+  if (!isReportingTab()) return;
+  const status = currentStatus(member);
+  const text = JSON.stringify(status, (key, value) => (key === 'age' ? undefined : value));
+  if (text === reported.text && Date.now() < reported.at + HEARTBEAT_MS) return;
+  const answer = await serverFor(member).report(status);
+  reported = { text, at: Date.now() };
+  latest = { ...answer, member: member.id };
+  if (recordOf(member).sender.noteServerStart(answer.atStart)) useLive.setState({ isWorkPacked: false });
+  if (status.hand && answer.answeredHand === useLive.getState().member?.handSince)
+    changeMembership(member, { handSince: undefined });
+  await fetchCourse(member, answer.course);
+}
+
+export async function fetchCourse(member: Membership, version: number): Promise<void> {
+  if (version === member.course) return;
+  const files = await serverFor(member).course();
+  if (files) await joinSyllabus(JSON.parse(files));
+  changeMembership(member, { course: version });
+}

@@ -1,0 +1,101 @@
+import { LIMITS, type RunSummary, type Status } from '../../../../classroom/live/protocol';
+import type { LabView } from '../../../../engine/view';
+import { awaitsGrading, HIDDEN, isConcealed } from '../../../../lab/grading/display';
+import type { Failure } from '../../../../shell/tty';
+import { asTranslated, inBoth, type Translated } from '../../../../text/translated';
+import { browserStorage } from '../../../shared/state/browser-storage';
+import { engine } from '../../../shared/state/engine';
+import { useSession } from '../../../shared/state/session';
+import { useRoute } from '../../course/route';
+import { isOpen as isPanelOpen } from '../../dock/panels';
+import { isChecking, isOpen, progressOf, verdictOn } from '../../lab/goal-state';
+import { PAGES, usePage } from '../../pages';
+import { errorExcerpt } from './error-excerpt';
+import { type Membership, useLive } from './membership';
+import { liveMessages } from './messages';
+
+const GOAL_KEY = 'quorate.class-goal';
+/** A reload keeps the time on a goal. A longer absence resets it. */
+const BREAK_MS = 600_000;
+
+let failure: (Failure & { readonly at: number }) | null = null;
+let timer: { key: string; since: number; seenAt: number } | null = JSON.parse(browserStorage.read(GOAL_KEY) ?? 'null');
+
+export function watchStatus(): void {
+  engine().listen((notice) => {
+    const { member } = useLive.getState();
+    if (notice.kind === 'activity') failure = null;
+    else if (notice.kind === 'terminal.offer' && notice.offer.why === 'failure' && member && !member.isPaused)
+      failure = { ...notice.offer, at: Date.now() };
+  });
+  addEventListener('pagehide', () => browserStorage.write(GOAL_KEY, JSON.stringify(timer)));
+}
+
+const short = (text: string) => text.slice(0, LIMITS.textLength);
+const shortInBoth = (text: Translated) => inBoth((language) => short(text[language]));
+const ageOf = (time: number) => Math.max(Date.now() - time, 0);
+const activityOf = (id: string, title: Translated) => ({ id: short(id), title: shortInBoth(title) });
+
+/** What the instructor sees of this student. Outside labs it has no terminal text, which may be about a real cluster. */
+export function currentStatus({ isPaused, handSince }: Membership): Status {
+  const hand = handSince === undefined ? undefined : { id: handSince, age: ageOf(handSince) };
+  if (isPaused) return { hand, isPaused };
+  const { unsentSince } = useLive.getState();
+  return { hand, unsent: unsentSince === undefined ? undefined : { age: ageOf(unsentSince) }, ...currentActivity() };
+}
+
+const isGraded = (lab: LabView) => !isChecking(lab) && !awaitsGrading(lab);
+
+export function labSummary(lab: LabView): RunSummary {
+  const title = useSession.getState().view.labs.find(({ id }) => id === lab.id)?.title ?? asTranslated(lab.id);
+  // Each student's copy of a drill or an imported lab may have its own fingerprint.
+  return {
+    activity: activityOf(lab.id.replace(/@.*/, ''), title),
+    progress: isGraded(lab) ? progressOf(lab) : undefined,
+  };
+}
+
+function currentActivity(): Status {
+  const { page } = usePage.getState();
+  const { route } = useRoute.getState();
+  const { lab } = useSession.getState().view;
+  if (page !== null) return { activity: activityOf(page, PAGES[page].title) };
+  if (!lab) {
+    const isReading = typeof route === 'object' && isPanelOpen('course');
+    return {
+      activity: isReading ? activityOf(route.id, route.title) : activityOf('practice', PAGES.practice.title),
+    };
+  }
+  return {
+    ...labSummary(lab),
+    ...(isGraded(lab) && goalIn(lab)),
+    ...(failure && {
+      error: {
+        machine: short(failure.machine),
+        line: short(failure.line),
+        output: short(errorExcerpt(failure.output)),
+        age: ageOf(failure.at),
+      },
+    }),
+  };
+}
+
+function goalIn(lab: LabView): Pick<Status, 'goal' | 'isDone'> {
+  const next = lab.goals.find((goal) => goal.level === 'required' && isOpen(goal, lab));
+  const isTestOpen = lab.exam ? !lab.exam.passed : Boolean(lab.trials?.length);
+  if (lab.isOver || !(next || isTestOpen)) return { isDone: !next };
+  const age = timeOn(`${lab.id}/${next?.id ?? ''}`);
+  if (!next) return { goal: { id: '', text: inBoth((language) => liveMessages[language].passTest), age } };
+  const verdict = verdictOn(next, lab);
+  // Students can read what is shared.
+  if (isConcealed(next, verdict?.verdict ?? '', lab)) return { goal: { id: short(next.id), text: HIDDEN, age } };
+  return {
+    goal: { id: short(next.id), text: shortInBoth(next.text), reason: verdict && shortInBoth(verdict.reason), age },
+  };
+}
+
+function timeOn(key: string): number {
+  const since = timer?.key === key && ageOf(timer.seenAt) < BREAK_MS ? timer.since : Date.now();
+  timer = { key, since, seenAt: Date.now() };
+  return ageOf(since);
+}

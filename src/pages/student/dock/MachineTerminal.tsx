@@ -1,0 +1,48 @@
+import { lazy, Suspense } from 'react';
+import { entryOf } from '../../../kernel/records';
+import type { Failure } from '../../../shell/tty';
+import { useMessages } from '../../messages';
+import { useErratum } from '../../shared/state/erratum';
+import { useLocked } from '../../shared/state/locks';
+import { useSession } from '../../shared/state/session';
+import { TerminalPanel } from '../../shared/terminals/TerminalPanel';
+
+const FenceNotice = lazy(() => import('../topology/FenceNotice'));
+const ErratumNote = lazy(() => import('../errata/ErratumNote'));
+const CopyTerminal = lazy(() => import('../finale/CopyTerminal'));
+
+const explain = (failure: Failure) =>
+  void import('../errata/explain').then(({ explainFailure }) => explainFailure(failure));
+
+interface Props {
+  readonly machine: string;
+  readonly visible: boolean;
+}
+
+/** A machine's terminal as a lab shows it: locked, replaced by that of a copy, or with its notices. */
+export function MachineTerminal({ machine, visible }: Props) {
+  const isHost = useSession(({ view }) => entryOf(view.machines, machine)?.kind === 'hypervisor');
+  const isDebugging = useSession(({ view }) => view.playback?.isDebugging);
+  const isActive = useSession(({ activeMachine }) => activeMachine === machine);
+  const isErratumShown = useErratum(({ note }) => note !== null);
+  // What happens to a copy on the stage doesn't happen to this terminal's machine.
+  const fence = useSession(({ view }) => (view.playback ? undefined : entryOf(view.machines, machine)?.fence));
+  const { hostLocked } = useMessages().terminal;
+  if (useLocked('host') && isHost) return <p className="empty locked-note">{hostLocked}</p>;
+
+  const notices = (hasOffer: boolean) => (
+    <>
+      {isErratumShown && isActive && !hasOffer && <ErratumNote machine={machine} />}
+      {fence && <FenceNotice fence={fence} />}
+    </>
+  );
+  return (
+    <Suspense>
+      {isDebugging ? (
+        <CopyTerminal machine={machine} visible={visible} />
+      ) : (
+        <TerminalPanel machine={machine} visible={visible} onFailure={explain} notices={notices} />
+      )}
+    </Suspense>
+  );
+}

@@ -1,0 +1,47 @@
+/** Compares each fencing with what its agent did to the machines' power. */
+import type { HistoryEntry } from '../world/history';
+
+export interface Fencing {
+  readonly request: HistoryEntry;
+  /** The machine that the cluster meant to fence. */
+  readonly target: string;
+  /** The `pacemaker.fenced` entry, or the one with which the requesting machine went down. Null while it lasts. */
+  readonly end: HistoryEntry | null;
+  /** The `power.off` entry of the machine that it hit, which need not be its target. */
+  readonly hit: HistoryEntry | null;
+}
+
+export const isDown = ({ kind }: HistoryEntry): boolean => kind === 'power.off' || kind === 'power.crash';
+
+/** The causes of the entry at an index, back to the first that lies before its own instant. */
+function directCauses(history: readonly HistoryEntry[], index: number): (number | null)[] {
+  const { time, cause } = history[index] as HistoryEntry;
+  const causes = [cause];
+  for (let at = index - 1; history[at]?.time === time; at--) {
+    const entry = history[at] as HistoryEntry;
+    if (entry.id === causes.at(-1)) causes.push(entry.cause);
+  }
+  return causes;
+}
+
+function ends(request: HistoryEntry, entry: HistoryEntry): boolean {
+  if (entry.id < request.id || entry.machine !== request.machine) return false;
+  if (entry.kind !== 'pacemaker.fenced') return isDown(entry) || entry.kind === 'pacemaker.stopped';
+  return entry.facts.node === request.facts.node && entry.facts.action === request.facts.action;
+}
+
+/** All fencings of a history, oldest first. `machineOf` gives the machine of a node name. */
+export function fencingsOf(history: readonly HistoryEntry[], machineOf: (node: string) => string): Fencing[] {
+  const requests = history.filter(({ kind, facts }) => kind === 'pacemaker.fencing' && facts.action !== 'on');
+  if (requests.length === 0) return [];
+  const entries = history.filter(({ kind }) => /^(power\.|pacemaker\.(fenced|stopped))/.test(kind));
+  const cuts = entries
+    .filter(({ kind }) => kind === 'power.off')
+    .map((cut) => ({ cut, causes: directCauses(history, history.indexOf(cut)) }));
+  return requests.map((request) => {
+    const end = entries.find((entry) => ends(request, entry)) ?? null;
+    const target = machineOf(String(request.facts.node));
+    const own = cuts.flatMap(({ cut, causes }) => (causes.includes(request.id) ? cut : []));
+    return { request, target, end, hit: own.findLast(({ machine }) => machine === target) ?? own.at(-1) ?? null };
+  });
+}

@@ -1,0 +1,113 @@
+import type { FencingAction } from '../world/fencing';
+import type { Millis } from '../world/time';
+
+/** A running timer. It has no remaining time, so that the view stays the same while the clock advances. */
+export interface Timer {
+  readonly since: Millis;
+  readonly until: Millis;
+}
+
+export type Operation = 'start' | 'stop' | 'promote' | 'demote';
+
+/** Timers that only have to run out. A name says enough about them. */
+export const DELAYS = [
+  'transition-delay',
+  'start-delay',
+  'remote',
+  'drbd',
+  'qnetd',
+  'grace',
+  'kdump',
+  'restart',
+  'iscsi-ping',
+  'iscsi',
+  'vrrp',
+  'lease',
+  'recheck',
+] as const;
+export type Delay = (typeof DELAYS)[number];
+
+export type WaitKind =
+  | 'token'
+  | 'consensus'
+  | 'qdevice'
+  | 'last-man'
+  | 'election'
+  | 'watchdog'
+  | 'fence-delay'
+  | 'fence-agent'
+  | 'self-fence'
+  | 'monitor'
+  | 'dampen'
+  | 'action'
+  | Delay
+  | Operation;
+
+/** What one machine is waiting for. For an agent or a quorum device, the timer is the most that it will wait. */
+export interface WaitView extends Timer {
+  readonly kind: WaitKind;
+  readonly machine: string;
+  /** The machine to be fenced, or the resource, operation, attribute or unit. */
+  readonly subject?: string;
+}
+
+/** A wait whose machine and end are those of a pending event. */
+export type Wait = Omit<WaitView, 'machine' | 'until'>;
+
+/** A totem ring, as its members know it. */
+export interface RingView {
+  /** In the order in which they pass the token. */
+  readonly members: readonly string[];
+  /** The hop on which the token was lost; null while it circulates. */
+  readonly lostAt: { readonly from: string; readonly to: string } | null;
+}
+
+/** An attempt to fence a node, until the cluster is whole again. */
+export interface ShotView {
+  readonly by: string;
+  readonly target: string;
+  readonly action: FencingAction;
+  /** What the cluster believes. `abandoned`: the machine that was fencing went down before it had a result. */
+  readonly state: 'pending' | 'done' | 'failed' | 'abandoned';
+  /** A resource id or `watchdog`; null if it is unknown or withheld. */
+  readonly device: string | null;
+  /** The machine whose power the agent cut; null if there is none, or if that is withheld. */
+  readonly hit: string | null;
+  /** The number of failures, once they have reached stonith-max-attempts. */
+  readonly gaveUpAfter?: number;
+}
+
+/** A resource action that a DC has planned and that has not finished. */
+export interface StepView {
+  readonly operation: Operation;
+  readonly resource: string;
+  readonly machine: string;
+  /** Its place in the transition's order, from 1. Steps with the same number can run together. */
+  readonly order: number;
+  readonly isRunning: boolean;
+}
+
+/** What a resource's monitor would report if it ran now: a failure, or a new value of a node attribute. */
+export interface UnnoticedView {
+  readonly kind: 'failure' | 'attribute';
+  readonly machine: string;
+  /** A primitive. */
+  readonly resource: string;
+}
+
+export interface PastShotView extends Pick<ShotView, 'by' | 'target'> {
+  readonly time: Millis;
+}
+
+/** The cluster's moving parts, which explain why it waits. */
+export interface MechanismView {
+  readonly rings: readonly RingView[];
+  readonly waits: readonly WaitView[];
+  readonly shots: readonly ShotView[];
+  /** The last fencing of each node that has since come back. */
+  readonly pastShots?: readonly PastShotView[];
+  readonly steps: readonly StepView[];
+  readonly unnoticed: readonly UnnoticedView[];
+}
+
+export const NO_MECHANISM: MechanismView = { rings: [], waits: [], shots: [], steps: [], unnoticed: [] };

@@ -1,0 +1,53 @@
+import type { GuestState } from '../agents/facts/virtual-domain';
+
+/** One copy of a replicated PostgreSQL database. */
+export interface CopyView {
+  readonly machine: string;
+  /** The system identifier, which the copies of one database share. */
+  readonly system: string;
+  readonly role: 'primary' | 'standby';
+  readonly isRunning: boolean;
+  /** Commits wait for this standby. */
+  readonly isSync: boolean;
+  /** The machine that it is streaming from. */
+  readonly upstream?: string | undefined;
+  readonly lsn: string;
+  readonly timeline: number;
+  /** Its commits after the point where the newest primary's timeline branched off, which that primary will never get. */
+  readonly stranded?: { readonly commits: number; readonly missingOn: string };
+}
+
+/** One machine's part in a VRRP instance. */
+export interface RouterView {
+  readonly machine: string;
+  /** The virtual addresses, or the instance's name if it has none. */
+  readonly address: string;
+  readonly state: string;
+  /** With the weights of what it tracks. */
+  readonly priority: number;
+  readonly hearsMaster: boolean;
+  /** The script, process or interface that keeps it in the FAULT state. */
+  readonly failedTrack?: string | undefined;
+}
+
+/** One copy of a guest on a node. */
+export interface GuestView {
+  readonly machine: string;
+  readonly name: string;
+  /** `arriving`: it receives the memory of a migration, and doesn't run yet. */
+  readonly state: GuestState | 'arriving';
+  readonly disk?: string | undefined;
+  /** The same guest also runs on another node. */
+  readonly isDuplicate: boolean;
+}
+
+/** The roles that servers have of their own, whatever a cluster believes of them. */
+export interface RolesView {
+  readonly copies: readonly CopyView[];
+  readonly routers: readonly RouterView[];
+  readonly guests: readonly GuestView[];
+  /** The primaries whose commits wait for a synchronous standby that they don't hear. */
+  readonly stalled: readonly { readonly machine: string; readonly port: number }[];
+}
+
+export const NO_ROLES: RolesView = { copies: [], routers: [], guests: [], stalled: [] };

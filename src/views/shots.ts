@@ -1,0 +1,84 @@
+import { entryOf } from '../kernel/records';
+import { maxAttempts } from '../pacemaker/controller/fencing';
+import { hasPacemaker } from '../pacemaker/peers';
+import type { World } from '../world/world';
+import type { MachineView } from './cluster-view';
+import { deviceOf, hasMissed, victimOf } from './fence-effect';
+import { executorOf, isRejoin, machineNamed } from './fence-view';
+import { type Fencing, fencingsOf } from './fencings';
+import type { PastShotView, ShotView, WaitView } from './mechanism-view';
+
+/** Who is working on an unfinished fencing, with which device, and what they are waiting for. */
+function progressOf(world: World, { request, target }: Fencing): { device: string; wait: WaitView } | null {
+  const base = { subject: target, since: request.time };
+  for (const { name: machine, pacemaker } of Object.values(world.machines))
+    for (const { task, device, startedAt, dueAt, timeoutMs } of pacemaker?.fencer?.runs ?? []) {
+      if (task.kind !== 'fence' || task.leader !== request.machine || task.target !== request.facts.node) continue;
+      if (startedAt === null) return { device, wait: { ...base, kind: 'fence-delay', machine, until: dueAt } };
+      return {
+        device,
+        wait: { ...base, kind: 'fence-agent', machine, since: startedAt, until: startedAt + timeoutMs },
+      };
+    }
+  const machine = request.machine ?? '';
+  const requests = entryOf(world.machines, machine)?.pacemaker?.fencer?.requests;
+  const id = requests?.find((each) => each.target === request.facts.node)?.id;
+  const timeout = world.queue.find(({ key }) => key === `fencer.timeout:${id}:watchdog`);
+  return timeout ? { device: 'watchdog', wait: { ...base, kind: 'self-fence', machine, until: timeout.time } } : null;
+}
+
+function stateOf({ end }: Fencing): ShotView['state'] {
+  if (!end) return 'pending';
+  if (end.kind !== 'pacemaker.fenced') return 'abandoned';
+  return end.facts.ok ? 'done' : 'failed';
+}
+
+function exhaustion(world: World, { request }: Fencing): Pick<ShotView, 'gaveUpAfter'> {
+  const leader = entryOf(world.machines, request.machine ?? '');
+  if (!hasPacemaker(leader) || leader.pacemaker.controller.dc !== leader.pacemaker.nodeName) return {};
+
+  const failures = entryOf(leader.pacemaker.controller.fencingFailures, String(request.facts.node)) ?? 0;
+  return failures >= maxAttempts(leader) ? { gaveUpAfter: failures } : {};
+}
+
+/** The latest attempt to fence each node, while it still explains the state of the cluster, and its timer. */
+export function shotsOf(world: World, machines: Readonly<Record<string, MachineView>>) {
+  const fencings = fencingsOf(world.history, (node) => machineNamed(world, node));
+  const shots: ShotView[] = [];
+  const pastShots: PastShotView[] = [];
+  const waits: WaitView[] = [];
+  for (const fencing of new Map(fencings.map((each) => [each.target, each])).values()) {
+    const { request, target, end } = fencing;
+    const leader = request.machine ?? '';
+    const state = stateOf(fencing);
+    const isCurrent =
+      end && state === 'abandoned'
+        ? !world.history.some((entry) => entry.id > end.id && isRejoin(entry, String(request.facts.origin), leader))
+        : entryOf(machines, target)?.fence?.state === state;
+    const progress = end ? null : progressOf(world, fencing);
+    const by =
+      progress?.wait.machine ??
+      (end?.facts.by
+        ? machineNamed(world, String(end.facts.by))
+        : executorOf(world, leader, String(request.facts.node)));
+    const device = deviceOf(world, fencing, by);
+    const hit = victimOf(fencing, device);
+    if (!isCurrent && !progress) {
+      // Nothing is hit if the target was already off.
+      const hasWorked = hit === null ? device && !hasMissed(world, fencing, device) : hit === target;
+      if (end && state === 'done' && hasWorked) pastShots.push({ by, target, time: (fencing.hit ?? end).time });
+      continue;
+    }
+    if (progress) waits.push(progress.wait);
+    shots.push({
+      by,
+      target,
+      state,
+      action: request.facts.action === 'off' ? 'off' : 'reboot',
+      device: progress?.device ?? device?.id ?? null,
+      hit: state === 'failed' && hit === target ? null : hit,
+      ...(state === 'failed' && entryOf(machines, target)?.state === 'unclean' && exhaustion(world, fencing)),
+    });
+  }
+  return { shots: shots.sort((a, b) => Number(a.target > b.target) - Number(a.target < b.target)), pastShots, waits };
+}
