@@ -36,7 +36,11 @@ export default defineConfig({
     projects: [
       {
         extends: true,
-        test: { name: 'unit', include: ['{src,tools}/**/*.test.ts'], exclude: [ISOLATED, RELEASE, 'tools/build/**'] },
+        test: {
+          name: 'unit',
+          include: ['{src,tools}/**/*.test.{ts,tsx}'],
+          exclude: [ISOLATED, RELEASE, 'tools/build/**'],
+        },
       },
       {
         extends: true,

@@ -15,7 +15,7 @@ export interface Selection {
 }
 
 const TRANSCRIPT = /^src\/programs\/.+\/examples\/[^/]+\.txt$/;
-const TEST = /\.test\.ts$/;
+const TEST = /\.test\.tsx?$/;
 const LAB = /^labs\/([^/]+)\/lab\.yaml$/;
 const RELATIVE_IMPORT = /(?<=(?:from |import\()')\.[^'?]*/g;
 const LINKS_TEST = 'tools/manual/links.test.ts';
