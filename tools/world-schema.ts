@@ -24,7 +24,7 @@ export async function worldSchema(): Promise<string> {
       if (!symbol) throw new Error(`${file} does not export ${name}`);
       return checker.getDeclaredTypeOfSymbol(symbol);
     };
-    const converter = new ShapeConverter(checker);
+    const converter = new ShapeConverter(checker, await exported('src/world/history.ts', 'StoredHistoryEntry'));
     await converter.shapeOf(await exported('src/world/world.ts', 'World'));
     const kinds = (await checker.getPropertiesOfType(await exported('src/kernel/events.ts', 'EventMap')))
       .filter(({ declarations }) => !declarations.every(({ path }) => path.endsWith('.test.ts')))
@@ -48,7 +48,11 @@ class ShapeConverter {
   readonly definitions = new Map<string, Shape>();
   readonly #names = new Map<number, string>();
 
-  constructor(readonly checker: Checker) {}
+  constructor(
+    readonly checker: Checker,
+    /** What is accepted for a `HistoryEntry`, whose kinds differ between releases. */
+    readonly storedEntry: Type,
+  ) {}
 
   async shapeOf(type: Type, isTag = false): Promise<Shape> {
     const { checker } = this;
@@ -108,7 +112,10 @@ class ShapeConverter {
       const mayBeAbsent =
         field.flags & SymbolFlags.Optional ||
         (await this.checker.isTypeAssignableTo(await this.checker.getUndefinedType(), fieldType));
-      (mayBeAbsent ? optional : required)[field.name] = await this.shapeOf(fieldType, TAGS.has(field.name));
+      const isHistory = field.name === 'history' && field.declarations.some(({ path }) => path.endsWith('/world.ts'));
+      (mayBeAbsent ? optional : required)[field.name] = isHistory
+        ? { list: await this.shapeOf(this.storedEntry) }
+        : await this.shapeOf(fieldType, TAGS.has(field.name));
     }
     return Object.keys(optional).length > 0 ? { required, optional } : { required };
   }

@@ -122,9 +122,7 @@ function difference({ world, isSettled, history }: Run, expected: Settled): stri
   const placement = placementOf(world);
   const remotes = world.rehearsal?.machines.flatMap(({ kind, node }) => (kind === 'remote' ? node : [])) ?? [];
   // Only a connection has reason to fail, when its node is fenced or its host is lost.
-  const failed = history.filter(
-    ({ kind, facts }) => kind === 'resource.failed' && !remotes.includes(String(facts.resource)),
-  );
+  const failed = history.filter(({ kind, facts }) => kind === 'resource.failed' && !remotes.includes(facts.resource));
   const lists = {
     missing: without(expected.placement, placement),
     extra: without(placement, expected.placement),

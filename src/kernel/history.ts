@@ -1,4 +1,4 @@
-import type { HistoryEntry } from '../world/history';
+import type { HistoryEntry, HistoryKind, HistoryMap } from '../world/history';
 import type { World } from '../world/world';
 
 /** Entries kept; older ones are dropped in blocks so that appending stays cheap. */
@@ -8,9 +8,14 @@ const HISTORY_LIMIT = 5000;
  * Appends an entry to the history and returns its id. Its cause is `world.cause`, and it becomes the cause of whatever
  * the same handler does next.
  */
-export function record(world: World, kind: string, machine: string | null, facts: HistoryEntry['facts'] = {}): number {
+export function record<K extends HistoryKind>(
+  world: World,
+  kind: K,
+  machine: string | null,
+  facts: HistoryMap[K],
+): number {
   const id = world.sequence++;
-  world.history.push({ id, time: world.now, kind, machine, facts, cause: world.cause });
+  world.history.push({ id, time: world.now, kind, machine, facts, cause: world.cause } as HistoryEntry);
   if (world.history.length > HISTORY_LIMIT) world.history.splice(0, HISTORY_LIMIT / 5);
   world.cause = id;
   return id;

@@ -20,10 +20,10 @@ function emptyWorld(): World {
 
 const handlers: EventHandlers = {
   'test.tick': (world, { name }) => {
-    record(world, `tick.${name}`, null);
+    record(world, 'command.typed', null, { line: `tick.${name}` });
   },
   'test.chain': (world, { left }) => {
-    record(world, 'chain', null, { left, dice: randomInteger(world, 1, 6) });
+    record(world, 'command.typed', null, { line: `chain ${left} ${randomInteger(world, 1, 6)}` });
     if (left > 0) schedule(world, 10, 'test.chain', { left: left - 1 });
   },
   'test.fail': (world) => {
@@ -41,7 +41,7 @@ describe('kernel', () => {
       schedule(world, 10, 'test.tick', { name: 'second' });
     });
     while (kernel.step());
-    expect(kernel.world.history.map((entry) => `${entry.time} ${entry.kind}`)).toEqual([
+    expect(kernel.world.history.map((entry) => `${entry.time} ${entry.facts.line}`)).toEqual([
       '10 tick.first',
       '10 tick.second',
       '20 tick.late',

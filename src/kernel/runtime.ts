@@ -1,3 +1,4 @@
+import type { HistoryKind, HistoryMap } from '../world/history';
 import type { Millis } from '../world/time';
 import type { World } from '../world/world';
 import { record } from './history';
@@ -68,7 +69,7 @@ export class Runtime {
    * Records that the running task starts something. The entry becomes the cause of all that the task and its children
    * do next.
    */
-  begin(kind: string, machine: string, facts: Parameters<typeof record>[3]): void {
+  begin<K extends HistoryKind>(kind: K, machine: string, facts: HistoryMap[K]): void {
     // The new entry is a root cause, unrelated to what the task did before.
     if (this.tasks.current) this.tasks.current.cause = null;
     const id = this.transact((world) => record(world, kind, machine, facts));

@@ -1,5 +1,5 @@
 import { causesOf } from '../kernel/history';
-import type { HistoryEntry } from '../world/history';
+import type { HistoryEntry, StoredHistoryEntry } from '../world/history';
 
 const namesIn = (entries: readonly HistoryEntry[], of: (entry: HistoryEntry) => unknown): string[] => [
   ...new Set(entries.flatMap((entry) => (of(entry) ? String(of(entry)) : []))),
@@ -29,12 +29,13 @@ export function withMergedFaults(history: readonly HistoryEntry[]): readonly His
     const named = inCluster.length > 0 ? inCluster : batch;
     const [first = entry] = batch;
     const facts = {
-      ...first.facts,
+      ...(first.facts as StoredHistoryEntry['facts']),
       from: namesIn(named, ({ machine }) => machine),
       to: namesIn(named, (each) => each.facts.to),
       network: namesIn(named, (each) => each.facts.network),
     };
-    result.push({ ...first, machine: named[0]?.machine ?? null, facts });
+    const merged: StoredHistoryEntry = { ...first, machine: named[0]?.machine ?? null, facts };
+    result.push(merged as HistoryEntry);
     for (const { id } of batch) mergedInto.set(id, first.id);
     batch = [];
   }

@@ -141,7 +141,7 @@ function isTrue(incident: Generated, event: ToldEvent): boolean {
     to = time,
   ) => find(kind, fits, from, to).length > 0;
   const on = (node: string) => (entry: HistoryEntry) => (entry.facts.node ?? entry.machine) === node || isUnnamed(node);
-  const lists = (key: string, node: string) => (entry: HistoryEntry) =>
+  const lists = (key: 'members' | 'joined' | 'left' | 'lost', node: string) => (entry: HistoryEntry) =>
     (entry.facts[key] as (string | number)[]).some(
       (each) => each === node || each === incident.nodeIds[node] || `nodeid ${each}` === node,
     );

@@ -29,7 +29,7 @@ function after(kills: readonly Kill[], entry: HistoryEntry, world: World): reado
   const { kind, machine, facts } = entry;
   if (machine === null) return kills;
   if (kind === RESOURCE_KILLED) return [...kills, { resource: resourceOf(entry), machine }];
-  if (kind === 'fault.process' && facts.signal === 'KILL') return [...kills, { resource: String(facts.what), machine }];
+  if (kind === 'fault.process' && facts.signal === 'KILL') return [...kills, { resource: facts.what, machine }];
   const unitOf = (id: string) =>
     `${entryOf(entryOf(world.machines, machine)?.pacemaker?.executor.history, id)?.type}.service`;
   const isOver = ({ resource, machine: where }: Kill) =>

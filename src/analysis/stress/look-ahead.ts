@@ -11,7 +11,7 @@ import { forkOf } from './baseline';
 /** A job that comes and goes, such as the cleaning of /tmp. If it affects the cluster, that is recorded too. */
 function isHousekeeping(before: World, { kind, machine, facts }: HistoryEntry): boolean {
   const host = entryOf(before.machines, machine ?? '');
-  return kind === 'unit.stopped' && host !== undefined && !unitFacts(host, String(facts.unit)).active;
+  return kind === 'unit.stopped' && host !== undefined && !unitFacts(host, facts.unit).active;
 }
 
 /** How many things are wrong for the clients. */

@@ -114,7 +114,7 @@ export function symptomsOf(fork: Fork, faults: readonly StressFault[]): StressSy
 function failedMigrations({ observer }: Fork, fault: StressFault | undefined): StressSymptom[] {
   if (!ORDERLY.includes(fault?.kind ?? '')) return [];
   return observer.entries
-    .filter(({ kind, facts }) => kind === 'resource.failed' && String(facts.operation).startsWith('migrate_'))
+    .filter(({ kind, facts }) => kind === 'resource.failed' && facts.operation.startsWith('migrate_'))
     .filter((entry) => observer.latest.guests.some(({ resource }) => resource === resourceOf(entry)))
     .map((entry) => ({ kind: 'cannot-migrate', resource: resourceOf(entry), machine: entry.machine ?? '' }));
 }

@@ -31,7 +31,7 @@ export function visibleHistory(
     if (!causes) return [entry];
     if (entry.id >= began) return [{ ...entry, cause: null }];
     const { how: _how, ...facts } = entry.facts;
-    return SYMPTOM.test(entry.kind) ? [{ ...entry, facts, cause: null }] : [];
+    return SYMPTOM.test(entry.kind) ? [{ ...entry, facts, cause: null } as HistoryEntry] : [];
   });
   filtered.set(history, { key, entries });
   return entries;

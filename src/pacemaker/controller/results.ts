@@ -73,13 +73,13 @@ function onUnexpectedResult(
 /** The delay in ms before the scheduler runs after a result that belongs to no running transition. */
 const OLD_EVENT_DECISION = 20;
 
-const KINDS: Readonly<Record<string, string>> = {
+const KINDS = {
   start: 'resource.started',
   stop: 'resource.stopped',
   promote: 'resource.promoted',
   demote: 'resource.demoted',
   migrate_from: 'resource.migrated',
-};
+} as const;
 
 function recordResultEvent(world: World, source: PacemakerMachine, report: OperationReport, failed: boolean): void {
   const facts = { resource: report.resource, node: report.node, rc: report.rc, operation: report.operation };

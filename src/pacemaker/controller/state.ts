@@ -1,4 +1,5 @@
 import { record } from '../../kernel/history';
+import type { HistoryKind, HistoryMap } from '../../world/history';
 import type { ControllerState, ControllerStateName } from '../../world/pacemaker';
 import type { World } from '../../world/world';
 import { logMessage } from '../journal';
@@ -45,11 +46,11 @@ export function setState(world: World, machine: PacemakerMachine, next: Controll
 }
 
 /** Records a controller event in the timeline. */
-export function recordEvent(
+export function recordEvent<K extends HistoryKind>(
   world: World,
   machine: PacemakerMachine,
-  kind: string,
-  facts: Record<string, string | number | boolean | readonly string[]>,
+  kind: K,
+  facts: HistoryMap[K],
 ): void {
   record(world, kind, machine.name, facts);
 }

@@ -1,16 +1,16 @@
 import { expect, it } from 'vitest';
 import type { MachineView } from '../../../views/cluster-view';
-import type { HistoryEntry } from '../../../world/history';
+import type { HistoryEntry, StoredHistoryEntry } from '../../../world/history';
 import { outcomeOf } from './outcome';
 
 const member = (name: string) => ({ name, cluster: { nodeName: `${name}.lab`, quorate: true } }) as MachineView;
 const whole = { machines: { a: member('a'), b: member('b') }, resources: {} };
 
-type Line = readonly [kind: string, machine: string, facts?: HistoryEntry['facts']];
+type Line = readonly [kind: string, machine: string, facts?: StoredHistoryEntry['facts']];
 
 function after(...lines: Line[]) {
   const history = lines.map(([kind, machine, facts = {}], id) => ({ id, time: id, kind, machine, facts, cause: null }));
-  return outcomeOf(whole, history, whole);
+  return outcomeOf(whole, history as HistoryEntry[], whole);
 }
 
 const asks = (by: string, node: string): Line => ['pacemaker.fencing', by, { node: `${node}.lab`, action: 'reboot' }];

@@ -1,4 +1,4 @@
-import type { HistoryEntry } from '../../../world/history';
+import type { HistoryEntry, StoredHistoryEntry } from '../../../world/history';
 
 /** One line of the demo's story. `time` is in milliseconds since the first fault. */
 export type Step = { readonly id: number; readonly time: number } & Event;
@@ -17,7 +17,7 @@ const SERVICE = 'website';
 /** Nodes report the same event within this many milliseconds of each other. */
 const SAME_EVENT_WINDOW_MS = 1_000;
 
-const names = (fact: HistoryEntry['facts'][string] | undefined): string[] =>
+const names = (fact: StoredHistoryEntry['facts'][string] | undefined): string[] =>
   Array.isArray(fact) ? fact.map(String) : [];
 
 /** The machines that reported each ring. */

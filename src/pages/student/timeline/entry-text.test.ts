@@ -1,15 +1,16 @@
 import { expect, test } from 'vitest';
-import type { HistoryEntry } from '../../../world/history';
+import type { HistoryEntry, StoredHistoryEntry } from '../../../world/history';
 import { entryText, isNotable } from './entry-text';
 
-const entry = (kind: string, facts: HistoryEntry['facts'] = {}): HistoryEntry => ({
-  id: 1,
-  time: 0,
-  kind,
-  machine: null,
-  facts,
-  cause: null,
-});
+const entry = (kind: string, facts: StoredHistoryEntry['facts'] = {}) =>
+  ({
+    id: 1,
+    time: 0,
+    kind,
+    machine: null,
+    facts,
+    cause: null,
+  }) as HistoryEntry;
 
 test('an entry of a known kind is a sentence with its facts', () => {
   const lost = entry('quorum.lost', { votes: 1, expected: 4, needed: 3 });

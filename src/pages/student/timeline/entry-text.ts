@@ -1,6 +1,6 @@
 import { entryOf } from '../../../kernel/records';
 import type { Language } from '../../../text/translated';
-import type { HistoryEntry } from '../../../world/history';
+import type { HistoryEntry, StoredHistoryEntry } from '../../../world/history';
 import { eventMessages } from './event-messages';
 
 /** Units whose starts and stops matter to a cluster. The others are boot noise. */
@@ -27,7 +27,7 @@ export function isNotable(entry: HistoryEntry): boolean {
   return CLUSTER_UNITS.test(String(entry.facts.unit ?? ''));
 }
 
-const show = (value: HistoryEntry['facts'][string]): string =>
+const show = (value: StoredHistoryEntry['facts'][string]): string =>
   Array.isArray(value) ? value.join(', ') : String(value);
 
 const NODE_FACTS = ['node', 'by', 'dc'];
@@ -77,9 +77,9 @@ function fill(
   language: Language,
 ): string | undefined {
   const { changes, to, bothWays } = entry.facts;
-  const facts: HistoryEntry['facts'] = {
+  const facts: StoredHistoryEntry['facts'] = {
     from: entry.machine ?? '',
-    ...entry.facts,
+    ...(entry.facts as StoredHistoryEntry['facts']),
     ...(Array.isArray(changes) && { changes: changes.map((change) => changeText(String(change), language)) }),
     ...(`${to ?? ''}` === '' && { to: eventMessages[language].everyone }),
     way: bothWays === false ? '→' : '–',

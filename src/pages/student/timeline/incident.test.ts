@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
-import type { HistoryEntry } from '../../../world/history';
+import type { HistoryEntry, StoredHistoryEntry } from '../../../world/history';
 import { type Incident, incidentsOf, isSuperseded } from './incident';
 import { placeMarks } from './marks';
 
-type Row = readonly [seconds: number, kind: string, facts?: HistoryEntry['facts'], cause?: number];
+type Row = readonly [seconds: number, kind: string, facts?: StoredHistoryEntry['facts'], cause?: number];
 
 const historyOf = (...rows: Row[]): HistoryEntry[] =>
   rows.map(([seconds, kind, facts = {}, cause = null], id) => ({
@@ -13,7 +13,7 @@ const historyOf = (...rows: Row[]): HistoryEntry[] =>
     machine: 'n1',
     facts,
     cause,
-  }));
+  })) as HistoryEntry[];
 
 const FAILOVER: Row[] = [
   [0, 'membership.formed', { members: [1, 2], left: [] }],

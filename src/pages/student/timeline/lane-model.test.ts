@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import type { HistoryEntry } from '../../../world/history';
+import type { HistoryEntry, StoredHistoryEntry } from '../../../world/history';
 import { axisOf } from './axis';
 import { lanesOf } from './lane-model';
 
@@ -16,7 +16,7 @@ const history = (
     [35, 'pacemaker.fenced', 'node3', { node: 'node1.example.com' }],
     [40, 'power.off', 'node1', {}],
   ] as const
-).map(([time, kind, machine, facts], id): HistoryEntry => ({ id, time, kind, machine, facts, cause: null }));
+).map(([time, kind, machine, facts], id) => ({ id, time, kind, machine, facts, cause: null }) as HistoryEntry);
 
 test('a lane shows the node states, DC periods and events of its machine', () => {
   const [node1, node2] = lanesOf(['node1', 'node2'], history, 50);
@@ -35,7 +35,7 @@ test('a lane shows the node states, DC periods and events of its machine', () =>
 });
 
 test('unfencing has its own mark, and the power cut of a fencing is no fault', () => {
-  const marks = (...entries: [string, HistoryEntry['facts']][]) => {
+  const marks = (...entries: [string, StoredHistoryEntry['facts']][]) => {
     const events = entries.map(([kind, facts], id) => ({
       id,
       time: id * 2000,
@@ -44,9 +44,9 @@ test('unfencing has its own mark, and the power cut of a fencing is no fault', (
       facts,
       cause: null,
     }));
-    return lanesOf(['vm'], events, 99_000)[0]?.marks.map(({ type }) => type);
+    return lanesOf(['vm'], events as HistoryEntry[], 99_000)[0]?.marks.map(({ type }) => type);
   };
-  const joined: [string, HistoryEntry['facts']] = ['pacemaker.joined', { node: 'alpha', dc: 'beta' }];
+  const joined: [string, StoredHistoryEntry['facts']] = ['pacemaker.joined', { node: 'alpha', dc: 'beta' }];
   const [on, reboot] = ['on', 'reboot'].map((action) => ({ node: 'alpha', action, ok: true }));
   expect(marks(joined, ['pacemaker.fencing', { ...on }], ['pacemaker.fenced', { ...on }])).toEqual(['unfence']);
   expect(marks(joined, ['pacemaker.fencing', { ...reboot }], ['power.off', { how: 'plug' }])).toEqual(['fence']);

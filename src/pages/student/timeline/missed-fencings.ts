@@ -1,5 +1,5 @@
 import { fencingsOf } from '../../../views/fencings';
-import type { HistoryEntry } from '../../../world/history';
+import type { HistoryEntry, StoredHistoryEntry } from '../../../world/history';
 import { SAME_FENCING_MS } from './lane-model';
 
 /** Where a fence device hit another machine than its target, adds `hit` to the reports of success and `insteadOf` to the power cut. */
@@ -7,7 +7,7 @@ export function withMissedFencings(history: readonly HistoryEntry[]): readonly H
   const machineOf = (node: string) =>
     history.find(({ kind, facts }) => kind === 'pacemaker.joined' && facts.node === node)?.machine ??
     node.replace(/\..*/, '');
-  const added = new Map<HistoryEntry, HistoryEntry['facts']>();
+  const added = new Map<HistoryEntry, StoredHistoryEntry['facts']>();
   for (const { target, end, hit } of fencingsOf(history, machineOf)) {
     if (!hit?.machine || hit.machine === target) continue;
     added.set(hit, { insteadOf: target });
@@ -21,6 +21,8 @@ export function withMissedFencings(history: readonly HistoryEntry[]): readonly H
         added.set(entry, { hit: hit.machine });
   }
   return history.map((entry) =>
-    added.has(entry) ? { ...entry, facts: { ...entry.facts, ...added.get(entry) } } : entry,
+    added.has(entry)
+      ? ({ ...(entry as StoredHistoryEntry), facts: Object.assign({}, entry.facts, added.get(entry)) } as HistoryEntry)
+      : entry,
   );
 }
