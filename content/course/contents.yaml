@@ -418,7 +418,7 @@ parts:
         minutes: 12
         difficulty: advanced
         requires: [iscsi-client, drbd-cluster]
-        keywords: [iSCSITarget, iSCSILogicalUnit, portblock, replacement_timeout, 스토리지 이중화]
+        keywords: [iSCSITarget, iSCSILogicalUnit, portblock, replacement_timeout, resource-and-stonith, fast_io_fail_tmo, 스토리지 이중화]
         questions: [ha-target-order]
         labs: [ha-target]
   - title: {ko: 장애에서 살아남기, en: Surviving failures}

@@ -100,7 +100,7 @@ hints:
     diagnosis: {ko: 로그아웃해도 노드 레코드와 장치 파일의 항목은 남습니다., en: A logout leaves the node record and the entry in the devices file behind.}
     command:
       machine: $node
-      type: lvmdevices --deldev /dev/sdb; iscsiadm -m node -p 192.168.90.140 --logout; iscsiadm -m node -p 192.168.90.140 -o delete
+      type: lvmdevices --deldev /dev/disk/by-path/*:blocks-lun-0; iscsiadm -m node -p 192.168.90.140 --logout; iscsiadm -m node -p 192.168.90.140 -o delete
 
 promises:
   - id: power

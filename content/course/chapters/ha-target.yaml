@@ -3,15 +3,25 @@ text:
   - ko: |
       공유 디스크를 서버 한 대가 제공하면 노드가 아무리 많아도 그 서버가 단일 장애점입니다. 멀티패스는 그 서버로 가는 경로만 이중화합니다. 서버 자체를 이중화하려면 데이터를 DRBD로 복제하고 타깃을 클러스터 리소스로 만듭니다.
 
-      ### 리소스로 만든 타깃
+      ### 먼저 미러를 보호하기
 
-      여기서는 node1과 node2의 클러스터가 이미 미러를 승격하고 있습니다. `iSCSITarget` 에이전트는 시작할 때마다 타깃과 포털, ACL을 만들고 `iSCSILogicalUnit`은 LUN을 추가합니다. 설정은 CIB에 있으므로 `target` 서비스는 활성화하지 않습니다.
+      여기서는 node1과 node2의 클러스터가 이미 미러를 승격하고 있습니다. 그런데 복제만 끊기면 Primary는 혼자서 계속 쓰기를 완료하고, 노드 펜싱은 이를 알지 못합니다. 그 뒤에 Primary가 고장 나면 낡은 사본이 승격되어 완료된 쓰기가 사라집니다. 그래서 내보내기 전에 DRBD 펜싱 정책부터 설정합니다. `resource-and-stonith`는 핸들러가 상대의 승격을 금지할 때까지 쓰기를 멈춥니다.
     en: |
       If one server provides the shared disks, it is a single point of failure, however many nodes use them. Multipath only doubles the way to it. To double the server, replicate its data with DRBD, and make the target a cluster resource.
 
+      ### Protect the mirror first
+
+      Here the cluster of node1 and node2 already promotes a mirror. But if only the replication breaks, the Primary goes on confirming writes alone, and node fencing notices nothing. If it then fails, the stale copy is promoted, and confirmed writes are lost. So give DRBD a fencing policy before you export anything. `resource-and-stonith` holds all writes until the handler has banned the peer from promotion.
+  - type: |
+      node1-2# sed -i '/^resource/a\  net { fencing resource-and-stonith; }\n  handlers { fence-peer /usr/lib/drbd/crm-fence-peer.9.sh; unfence-peer /usr/lib/drbd/crm-unfence-peer.9.sh; }' /etc/drbd.d/r0.res; drbdadm adjust r0
+  - ko: |
+      ### 리소스로 만든 타깃
+
+      `iSCSITarget` 에이전트는 시작할 때마다 타깃과 포털, ACL을 만들고 `iSCSILogicalUnit`은 LUN을 추가합니다. 설정은 CIB에 있으므로 `target` 서비스는 활성화하지 않습니다.
+    en: |
       ### A target made of resources
 
-      Here the cluster of node1 and node2 already promotes a mirror. At each start, the agent `iSCSITarget` creates the target with its portal and ACLs, and `iSCSILogicalUnit` adds a LUN. The configuration is in the CIB, so the service `target` stays disabled.
+      At each start, the agent `iSCSITarget` creates the target with its portal and ACLs, and `iSCSILogicalUnit` adds a LUN. The configuration is in the CIB, so the service `target` stays disabled.
   - diagram:
       ko: 이니시에이터는 가상 IP만 압니다. 타깃은 미러가 승격된 서버에서 실행됩니다.
       en: The initiator knows only the virtual IP. The target runs where the mirror is promoted.
@@ -56,9 +66,13 @@ text:
         ko: 연결은 끊겼지만 세션과 마운트는 유지되었습니다.
         en: The connection broke, but the session and the mount survived.
   - ko: |
-      이름이 비슷한 `ocf:heartbeat:iscsi`는 이니시에이터 쪽의 에이전트입니다. 시작할 때 로그인하고 중지할 때 로그아웃하므로 활성 노드에만 디스크가 보입니다.
+      **멀티패스를 쓰면 120초가 적용되지 않습니다.** 멀티패스의 `fast_io_fail_tmo`(기본값 5초)가 `replacement_timeout`보다 우선하고, 그 뒤로는 `no_path_retry`가 대기 시간을 정합니다. 페일오버 중에는 모든 경로가 끊기므로 이 값이 페일오버보다 길어야 합니다. 예를 들어 `no_path_retry 24`는 5초 간격으로 24번, 즉 120초 동안 기다립니다.
+
+      이름이 비슷한 `ocf:heartbeat:iscsi`는 이니시에이터 쪽의 에이전트입니다. 시작할 때 로그인하고 중지할 때 로그아웃하므로 활성 노드에만 디스크가 보입니다. Debian에는 있지만 Red Hat은 이 에이전트를 제공하지 않으므로, RHEL에서는 모든 노드가 부팅할 때 로그인하게 합니다.
     en: |
-      The similarly named `ocf:heartbeat:iscsi` is an agent for the initiator's side. It logs in at start and out at stop, so that only the active node sees the disk.
+      **With multipath, the 120 seconds don't apply.** Its `fast_io_fail_tmo`, 5 seconds by default, overrides `replacement_timeout`, and `no_path_retry` then decides how long I/O waits. A failover takes all paths away, so that setting must outlast it. For example, `no_path_retry 24` waits for 24 checks, 5 seconds apart.
+
+      The similarly named `ocf:heartbeat:iscsi` is an agent for the initiator's side. It logs in at start and out at stop, so that only the active node sees the disk. Debian has it, but Red Hat doesn't ship it: on RHEL, every node logs in at boot.
 mistakes:
   ko: |
     - **쓰기가 없을 때만 시험하는 것.** 순서가 틀려도 그 순간에 I/O가 없으면 드러나지 않습니다.
@@ -70,11 +84,13 @@ mistakes:
     - **Mounting the mirror on the storage server too.** Two machines would write to one file system.
 summary:
   ko: |
+    - DRBD 펜싱 정책이 없으면 페일오버에서 완료된 쓰기를 잃을 수 있습니다.
     - 미러를 승격한 뒤 타깃, LUN, 주소 순서로 시작합니다.
-    - 페일오버는 이니시에이터의 `replacement_timeout` 안에 끝나야 합니다.
+    - 페일오버는 이니시에이터의 `replacement_timeout` 안에 끝나야 합니다. 멀티패스를 쓰면 `no_path_retry`가 기준입니다.
   en: |
+    - Without a DRBD fencing policy, a failover can lose confirmed writes.
     - Promote the mirror, and then start the target, the LUN and the address.
-    - A failover must end within the initiators' `replacement_timeout`.
+    - A failover must end within the initiators' `replacement_timeout` or, with multipath, within `no_path_retry`.
 questions:
   - id: ha-target-order
     prepare: |

@@ -9,7 +9,7 @@ text:
         * lun	(ocf:heartbeat:iSCSILogicalUnit):	 Started node1.example.com
         * vip	(ocf:heartbeat:IPaddr2):	 Started node1.example.com
   - |-
-    [  206.236000]  connection1:0: detected conn error (1020)
+    [  207.248000]  connection1:0: detected conn error (1020)
     2 chairs for Han
     1 lamp for Kim
 questions:

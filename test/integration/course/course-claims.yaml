@@ -519,3 +519,20 @@
   script: |
     node1# crm_verify -LV; echo status $?
   shows: '^status 0$'
+- chapter: ha-target
+  claim: With multipath, I/O fails long before replacement_timeout, unless no_path_retry holds it.
+  after: portals
+  script: |
+    node1# dnf -y install iscsi-initiator-utils device-mapper-multipath; echo InitiatorName=iqn.2023-02.com.example:node1.init > /etc/iscsi/initiatorname.iscsi
+    node1# mpathconf --enable --with_multipathd y; iscsiadm -m discovery -t st -p 192.168.90.140 -l; sleep 5
+    node1# for retry in fail 24; do printf 'defaults {\nuser_friendly_names yes\nno_path_retry %s\n}\n' $retry > /etc/multipath.conf; multipathd reconfigure > /dev/null; iptables -I OUTPUT -p tcp --dport 3260 -j DROP; (sleep 60; iptables -F) & dd if=/dev/mapper/mpatha of=/dev/null count=1 iflag=direct 2> /dev/null; echo "$retry: $?"; wait; sleep 30; done
+  shows: 'fail: 1[^]*24: 0'
+- chapter: storage-changes
+  claim: A volume that several nodes have active can be moved only after they have deactivated it.
+  after: locking
+  script: |
+    node1-3# dnf -y --enablerepo=resilientstorage install lvm2-lockd; sed -i 's/^.*use_lvmlockd = .*/use_lvmlockd = 1/' /etc/lvm/lvm.conf; systemctl start lvmlockd
+    node1# vgcreate --shared v /dev/sdb /dev/sdc; lvcreate --activate sy -l 10 -n l v /dev/sdb
+    node2# lvmdevices --adddev /dev/sdb; lvmdevices --adddev /dev/sdc; vgchange --lock-start v; lvchange -asy v/l; (sleep 20; lvchange -an v/l) &> /dev/null &
+    node1# pvmove -n l /dev/sdb; echo "active: $?"; sleep 30; lvchange -an v/l; pvmove -n l /dev/sdb; echo "inactive: $?"
+  shows: 'active: 5[^]*inactive: 0'
