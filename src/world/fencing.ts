@@ -59,12 +59,16 @@ export interface ClientAnswer {
   rc: number;
 }
 
-/** A device as registered with one node's fencer. */
-export interface FenceDevice {
+/** What an administrator has configured for a fence device. */
+export interface DeviceConfiguration {
   agent: string;
   parameters: Record<string, string>;
   /** Nodes need its `on` before they may run resources. */
   unfencing: boolean;
+}
+
+/** A device as registered with one node's fencer. */
+export interface FenceDevice extends DeviceConfiguration {
   /** It has responded on this node since it was registered. */
   verified: boolean;
   /** Whether the CIB registered it, and whether a local client did. The device is removed when neither holds. */
@@ -141,13 +145,10 @@ export interface FencingOffer {
 /** A device that a node offers for fencing a target. */
 export interface OfferedDevice {
   id: string;
-  verified: boolean;
-  /** Every unfencing of the target must include this device. */
-  required: boolean;
-  /** The device's timeout for each action, where it overrides the request's. */
-  timeoutMs: Partial<Record<FencingAction, Millis>>;
-  /** Its longest delay. */
-  delayMs: Millis;
+  /** As that node has it. A device that was registered by hand is known nowhere else. */
+  configuration: DeviceConfiguration;
+  /** Whether it has responded to a monitor or a query on that node. */
+  hasResponded: boolean;
 }
 
 /** One run of a fence agent for a device on this node. */

@@ -2,9 +2,13 @@ import { expect, it } from 'vitest';
 import type { FencingRequest, FencingStep, OfferedDevice } from '../../world/fencing';
 import { candidatesFor } from './candidates';
 
-const X: OfferedDevice = { id: 'x', verified: false, required: false, timeoutMs: {}, delayMs: 0 };
-const Y = { ...X, id: 'y' };
-const VERIFIED_X = { ...X, verified: true };
+function device(id: string, parameters: Record<string, string> = {}): OfferedDevice {
+  return { id, configuration: { agent: 'fence_test', parameters, unfencing: false }, hasResponded: false };
+}
+
+const X = device('x');
+const Y = device('y');
+const VERIFIED_X = { ...X, hasResponded: true };
 const ANY: FencingStep = { kind: 'any', action: 'off' };
 const OFF_X: FencingStep = { kind: 'level', action: 'off', device: 'x' };
 const RESTORE_X: FencingStep = { kind: 'restore', action: 'on', device: 'x' };
@@ -13,7 +17,7 @@ function candidates(offered: Record<string, OfferedDevice[]>, step: FencingStep,
   const offers = Object.entries(offered).map(([machine, devices]) => ({ machine, devices }));
   const attempts = [{ machine: 'tried', step: OFF_X }];
   return candidatesFor(
-    { offers, attempts, delayMs, timeoutMs: 60_000, targetMachine: 'target' } as FencingRequest,
+    { action: 'reboot', offers, attempts, delayMs, timeoutMs: 60_000, targetMachine: 'target' } as FencingRequest,
     step,
   );
 }
@@ -32,6 +36,6 @@ it.each([
   [OFF_X, 0, 13_000],
   [OFF_X, null, 10_000],
 ])('for %j with a requested delay of %s, a node needs %i ms', (step, delayMs, needsMs) => {
-  const offers = { a: [{ ...X, timeoutMs: { off: 10_000 }, delayMs: 3000 }, Y] };
+  const offers = { a: [device('x', { pcmk_off_timeout: '10s', pcmk_delay_max: '3s' }), Y] };
   expect(candidates(offers, step, delayMs)).toMatchObject([{ needsMs }]);
 });

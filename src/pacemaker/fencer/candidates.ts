@@ -1,6 +1,7 @@
 /** Ranks the nodes that could execute a step of a fencing. */
-import type { FencingOffer, FencingRequest, FencingStep } from '../../world/fencing';
+import type { FencingOffer, FencingRequest, FencingStep, OfferedDevice } from '../../world/fencing';
 import type { Millis } from '../../world/time';
+import { actionTimeout, delayRange } from './limits';
 import { isUsedBy } from './plan';
 
 export interface Candidate {
@@ -18,17 +19,18 @@ export function candidatesFor(request: FencingRequest, step: FencingStep): Candi
     if (devices.length === 0) return [];
 
     const isTarget = offer.machine === request.targetMachine;
-    const isIdeal = !isTarget && devices.some(({ verified }) => verified);
-    const needsMs = devices
-      .map(
-        ({ timeoutMs, delayMs }) =>
-          (timeoutMs[step.action] ?? request.timeoutMs) + (request.delayMs === null ? 0 : delayMs),
-      )
-      .reduce((sum, ms) => sum + ms);
+    const isIdeal = !isTarget && devices.some(({ hasResponded }) => hasResponded);
+    const needsMs = devices.reduce((sum, device) => sum + longestRun(request, step, device), 0);
     const trust = Number(isIdeal) - Number(isTarget);
     return { machine: offer.machine, isIdeal, needsMs, trust, breadth: offer.devices.length, arrival };
   });
   return rated.sort((a, b) => b.trust - a.trust || b.breadth - a.breadth || b.arrival - a.arrival);
+}
+
+/** The longest that a device may take for a step. Every step is allowed the delay of the requested action. */
+function longestRun(request: FencingRequest, step: FencingStep, { configuration }: OfferedDevice): Millis {
+  const delayMs = request.delayMs === null ? 0 : delayRange(configuration, request.action, request.target).most;
+  return delayMs + (actionTimeout(configuration, step.action) ?? request.timeoutMs);
 }
 
 function usableDevices(request: FencingRequest, step: FencingStep, { machine, devices }: FencingOffer) {

@@ -10,6 +10,7 @@ import { invariant } from '../../kernel/invariant';
 import { plain } from '../../kernel/plain';
 import type { FencingOutcome, FencingStep, OfferedDevice } from '../../world/fencing';
 import type { World } from '../../world/world';
+import type { Agents } from '../executor/agent';
 import { hasPacemaker, type PacemakerMachine, peerNamed } from '../peers';
 import { type Candidate, candidatesFor } from './candidates';
 import { type Coordination, clearDeadlines, type Deadline, setDeadline, withMargin } from './deadlines';
@@ -18,6 +19,7 @@ import { noDevice, SUCCESS, TIMED_OUT, timedOut } from './outcome';
 import { currentStep, isUsedBy, planAfter, type StepEnd, withoutRestoring, withUnfencing } from './plan';
 import { reliesOnWatchdog } from './registry';
 import { announceEnd, logAssignment, logNotice, logRemapping, logStepResult } from './reports';
+import { providesUnfencing } from './search';
 import { triggerSelfFencing, watchdogTimeout } from './watchdog';
 
 const PEER_SILENT = timedOut('Peer did not return fence result within timeout');
@@ -34,22 +36,26 @@ function findCoordination(world: World, machine: PacemakerMachine, id: string): 
 export function onOffer(
   world: World,
   machine: PacemakerMachine,
-  from: string,
+  sender: PacemakerMachine,
   { request: id, devices }: { request: string; devices: OfferedDevice[] },
+  agents: Agents,
 ): void {
   const fencing = findCoordination(world, machine, id);
   if (!fencing) return;
 
   const { request } = fencing;
+  const from = sender.name;
   request.awaited = request.awaited.filter((name) => name !== from);
   request.offers.push({ machine: from, devices });
   if (peerNamed(world, machine.name, request.target)?.name === from) request.targetMachine = from;
 
   // Access to storage returns with every unfencing, and never with a reboot.
-  const required = devices.filter((device) => device.required).map((device) => device.id);
-  const untried = required.filter((device) => !request.attempts.some(({ step }) => isUsedBy(step, device)));
+  const unfencers = devices
+    .filter((each) => providesUnfencing(sender, each.configuration, agents))
+    .map((each) => each.id);
+  const untried = unfencers.filter((device) => !request.attempts.some(({ step }) => isUsedBy(step, device)));
   const plan = plain(request.plan);
-  request.plan = request.action === 'on' ? withUnfencing(plan, untried) : withoutRestoring(plan, required);
+  request.plan = request.action === 'on' ? withUnfencing(plan, untried) : withoutRestoring(plan, unfencers);
   choose(fencing);
 }
 

@@ -51,7 +51,7 @@ function onMessage(
       handleQuery(world, to, queryOf(from, message.record), message.timeoutMs, agents);
       return;
     case 'offer':
-      onOffer(world, to, from.name, message);
+      onOffer(world, to, from, message, agents);
       return;
     case 'fence':
       performFencing(world, to, from.name, message, agents);

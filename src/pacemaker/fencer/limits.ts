@@ -1,6 +1,6 @@
 /** The delays, timeouts and retry limits of fence devices. */
 import { randomInteger } from '../../kernel/random';
-import type { FenceDevice } from '../../world/fencing';
+import type { DeviceConfiguration, FenceDevice } from '../../world/fencing';
 import type { Millis } from '../../world/time';
 import type { World } from '../../world/world';
 import { readInterval } from '../scheduler/values/interval';
@@ -29,14 +29,8 @@ export function agentAction(
 }
 
 /** The device's pcmk_ACTION_timeout; undefined if the request's timeout applies. */
-export function actionTimeout({ parameters }: FenceDevice, action: string): Millis | undefined {
+export function actionTimeout({ parameters }: DeviceConfiguration, action: string): Millis | undefined {
   return readInterval(parameters[`pcmk_${action}_timeout`]) ?? undefined;
-}
-
-/** The timeouts that a device sets for switching a node, by action. */
-export function switchingTimeouts(device: FenceDevice): Record<string, Millis> {
-  const timeouts = ['reboot', 'off', 'on'].map((action) => [action, actionTimeout(device, action)]);
-  return Object.fromEntries(timeouts.filter(([, ms]) => ms !== undefined));
 }
 
 export function actionAttempts({ parameters }: Readonly<Pick<FenceDevice, 'parameters'>>, action: string): number {
@@ -55,7 +49,7 @@ const isDelayable = (action: string): boolean => action === 'off' || action === 
 const wholeSeconds = (ms: Millis): Millis => Math.floor(ms / SECOND) * SECOND;
 
 /** pcmk_delay_base: one time for all targets, or `node1:0s;node2:5s`. */
-function baseDelay({ parameters }: FenceDevice, target: string): Millis {
+function baseDelay({ parameters }: DeviceConfiguration, target: string): Millis {
   const text = parameters.pcmk_delay_base;
   if (text === undefined) return 0;
   if (!text.includes(':')) return wholeSeconds(readInterval(text) ?? 0);
@@ -67,7 +61,11 @@ function baseDelay({ parameters }: FenceDevice, target: string): Millis {
 }
 
 /** The minimum and maximum delay before a device acts on a target. Only `off` and `reboot` are delayed. */
-export function delayRange(device: FenceDevice, action: string, target: string): { least: Millis; most: Millis } {
+export function delayRange(
+  device: DeviceConfiguration,
+  action: string,
+  target: string,
+): { least: Millis; most: Millis } {
   if (!isDelayable(action)) return { least: 0, most: 0 };
   const least = baseDelay(device, target);
   const most = wholeSeconds(readInterval(device.parameters.pcmk_delay_max) ?? 0) || least;

@@ -77,7 +77,10 @@ export function onFenceRunEnded(
   logMessage(world, machine, 'fenced', result.ok ? 'notice' : 'error', `${what} returned ${result.rc}`);
 
   // One device is enough, except that an unfencing needs every device that provides it.
-  const isEssential = (each: string) => action === 'on' && providesUnfencing(machine, each, agents);
+  const isEssential = (each: string) => {
+    const device = entryOf(devices, each);
+    return action === 'on' && device !== undefined && providesUnfencing(machine, device, agents);
+  };
   const remaining = task.others.filter((each) => Object.hasOwn(devices, each));
   const fallbacks = isEssential(id) ? [] : remaining;
   const [next, ...others] = result.ok ? remaining.filter(isEssential) : fallbacks;

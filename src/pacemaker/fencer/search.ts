@@ -1,7 +1,14 @@
 /** Answers a fencing query by finding the local devices that can fence the target. */
 import { plain } from '../../kernel/plain';
 import { entryOf } from '../../kernel/records';
-import type { FenceDevice, FencingAction, FencingQuestion, OfferedDevice, RunTask } from '../../world/fencing';
+import type {
+  DeviceConfiguration,
+  FenceDevice,
+  FencingAction,
+  FencingQuestion,
+  OfferedDevice,
+  RunTask,
+} from '../../world/fencing';
 import type { Millis } from '../../world/time';
 import type { World } from '../../world/world';
 import type { Agents } from '../executor/agent';
@@ -9,7 +16,6 @@ import { hashOrder } from '../hash-order';
 import { logMessage } from '../journal';
 import type { PacemakerMachine } from '../peers';
 import { type HostCheck, hostCheck, hostNames, isListed, plugOf } from './hosts';
-import { delayRange, switchingTimeouts } from './limits';
 import { send } from './messages';
 import { answerClient, fencerOf, refreshDevices } from './registry';
 import { addRun, type RunResult } from './runs';
@@ -68,9 +74,7 @@ export function capableDevices(
 }
 
 /** Whether nodes need the device's `on` before they can work: by its meta attribute, or by the kind of its agent. */
-export function providesUnfencing(machine: PacemakerMachine, id: string, agents: Agents): boolean {
-  const device = entryOf(fencerOf(machine).devices, id);
-  if (!device) return false;
+export function providesUnfencing(machine: PacemakerMachine, device: DeviceConfiguration, agents: Agents): boolean {
   return device.unfencing || agents.fence(machine, device.agent)?.onTarget?.includes('on') === true;
 }
 
@@ -148,17 +152,14 @@ function replyToQuery(world: World, machine: PacemakerMachine, question: Fencing
     return;
   }
 
-  // Only the coordinator knows the plan, so it gets the same facts about every device and picks what it needs.
-  const devices = found.map((name): OfferedDevice => {
-    const device = entryOf(plain(fencerOf(machine).devices), name) as FenceDevice;
-    return {
-      id: name,
-      // Starting a device's resource monitors the device.
-      verified: device.verified || (machine.pacemaker.devices ?? []).includes(name),
-      required: providesUnfencing(machine, name, agents),
-      timeoutMs: switchingTimeouts(device),
-      delayMs: delayRange(device, action, target).most,
-    };
-  });
+  const devices = found.map((device) => offerOf(machine, device));
   send(world, machine, leader, { kind: 'offer', request: id, devices });
+}
+
+/** Only the coordinator knows the plan, so it gets the whole configuration and works out what that means for each step. */
+function offerOf(machine: PacemakerMachine, id: string): OfferedDevice {
+  const { agent, parameters, unfencing, verified } = entryOf(plain(fencerOf(machine).devices), id) as FenceDevice;
+  // A resource that runs here has passed the monitor with which it starts.
+  const hasResponded = verified || (machine.pacemaker.devices ?? []).includes(id);
+  return { id, configuration: { agent, parameters, unfencing }, hasResponded };
 }

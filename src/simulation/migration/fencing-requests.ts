@@ -2,9 +2,8 @@ import { planFencing } from '../../pacemaker/fencer/plan';
 import { levelsFor } from '../../pacemaker/fencer/topology';
 import type { PacemakerMachine } from '../../pacemaker/peers';
 import type { FencingOffer, FencingOutcome, FencingRequest, FencingState, FencingStep } from '../../world/fencing';
-import type { Machine } from '../../world/machine';
 import type { World } from '../../world/world';
-import { mapList, mapRecord, withFields } from './systems';
+import { mapFencers } from './fencers';
 
 /** A request as releases up to 0.12 stored it. */
 interface OldRequest extends Omit<FencingRequest, 'offers' | 'plan' | 'attempts' | 'state'> {
@@ -23,23 +22,12 @@ interface OldRequest extends Omit<FencingRequest, 'offers' | 'plan' | 'attempts'
 
 /** Gives each fencing in progress its plan and state. Its timers, messages and agents go on as they are. */
 export function migrateFencingRequests(world: World): World {
-  const inState = <S extends Pick<Machine, 'pacemaker'>>(state: S, machine: Machine): S => {
-    const { pacemaker } = state;
-    const fencer = pacemaker?.fencer;
-    if (!fencer) return state;
-
+  return mapFencers(world, (fencer, owner) => {
     const stored: (FencingRequest | OldRequest)[] = fencer.requests;
-    if (stored.every((request) => 'plan' in request)) return state;
-    const owner = { ...machine, ...state, pacemaker } as PacemakerMachine;
+    if (stored.every((request) => 'plan' in request)) return fencer;
     const requests = stored.map((request) => ('plan' in request ? request : converted(world, owner, request)));
-    return { ...state, pacemaker: { ...pacemaker, fencer: { ...fencer, requests } } };
-  };
-  const inMachine = (machine: Machine): Machine =>
-    withFields(inState(machine, machine), {
-      saved: machine.saved && inState(machine.saved, machine),
-      snapshots: mapList(machine.snapshots, (each) => withFields(each, { state: inState(each.state, machine) })),
-    });
-  return withFields(world, { machines: mapRecord(world.machines, inMachine) });
+    return { ...fencer, requests };
+  });
 }
 
 function converted(world: World, owner: PacemakerMachine, old: OldRequest): FencingRequest {

@@ -3,6 +3,7 @@ import { isBefore } from '../../kernel/release';
 import { peekInode, readFileIfThere } from '../../machine/files';
 import type { Machine } from '../../world/machine';
 import type { World } from '../../world/world';
+import { migrateFencingOffers } from './fencing-offers';
 import { migrateFencingRequests } from './fencing-requests';
 import { findWaivers } from './find-waivers';
 import { addPostgresqlPrograms } from './postgresql-programs';
@@ -30,7 +31,7 @@ export function migrateWorld(saved: World, release: string): World {
   ]);
   const isUnchanged = world === saved && waivers.size === known.length;
   const repaired = isUnchanged ? saved : { ...world, migration: { waivers: [...waivers] } };
-  return migrateReplication(migrateFencingRequests(repaired));
+  return migrateReplication(migrateFencingOffers(migrateFencingRequests(repaired)));
 }
 
 /** The first release's pcs wrote Debian's path on CentOS too, whose package has /var/log/cluster. */
