@@ -53,6 +53,8 @@ export interface Processes {
   readonly completers: Completers;
   /** Is told of each line that an interactive shell runs, and gives what is told of its exit status. */
   onTyped?: (shell: Process, line: string) => (status: number) => void;
+  /** The same for a line in a program's own shell, written as the command that does the same from bash. */
+  onSubcommand?: (program: Process, command: string) => (status: number) => void;
   ready(): Promise<void>;
   resolve(
     argv: readonly string[],

@@ -82,6 +82,7 @@ export class ProcessTable implements Processes {
   /** Set by the command line's scripts: see `Process.isHeadless`. */
   isHeadless = false;
   declare onTyped: Processes['onTyped'];
+  declare onSubcommand: Processes['onSubcommand'];
   #programs: ProgramTable;
   #more: (() => Promise<Commands>) | null;
 

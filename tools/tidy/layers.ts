@@ -18,6 +18,7 @@ export const LAYERS = [
   'analysis',
   'search',
   'lab',
+  'explain',
   'drills',
   'course',
   'incidents',

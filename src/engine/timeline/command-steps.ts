@@ -1,8 +1,8 @@
+import { hasLastingChange } from '../../explain/work/lasting-change';
 import type { Runtime } from '../../kernel/runtime';
 import type { World } from '../../world/world';
 import type { Moment } from '../replay/input-log';
 import type { Checkpoint, Checkpoints } from './checkpoints';
-import { hasLastingChange } from './lasting-change';
 
 /**
  * Makes the present world an undo step as soon as a typed command changes something. Only the command's own transactions

@@ -1,6 +1,8 @@
 import { FileError, normalizePath, readFileIfThere } from '../../../machine/files';
 import { loadModule } from '../../../machine/modules';
 import { LioError, lioOf, openLio } from '../../../servers/lio/state';
+import { quoteIfNeeded } from '../../../shell/bash/quote';
+import { boundProcess } from '../../../shell/bound';
 import type { Process, Program } from '../../../shell/process';
 import { ownSyntax } from '../../kit/own-syntax';
 import { Prompter } from '../../kit/prompter';
@@ -79,6 +81,17 @@ class Shell {
     return complaint;
   }
 
+  /** Like `run`, for a line of the interactive shell. Whoever records the user's work learns of it. */
+  async runTyped(text: string, at = '/'): Promise<string | undefined> {
+    const { path = '.', name, words } = parseLine(text);
+    const place = normalizePath(path, at);
+    const command = ['targetcli', ...(place === '/' ? [] : [place]), name ?? 'cd', ...words].map(quoteIfNeeded);
+    const ended = boundProcess(this.process).running.table.onSubcommand?.(this.process, command.join(' '));
+    const complaint = await this.run(text, at);
+    ended?.(complaint ? 1 : 0);
+    return complaint;
+  }
+
   async #chosenPath(): Promise<string> {
     const rows = listing(this.context, rootNode(this.context), 0);
     const current = pathOf(this.here);
@@ -112,7 +125,7 @@ class Shell {
         lines.push(...(answer.kind === 'line' ? answer.text : 'exit').split('\n'));
       }
       const text = lines.shift()?.trim() ?? '';
-      const complaint = await this.run(
+      const complaint = await this.runTyped(
         text === 'cd' && process.stdin.isTerminal ? await this.#chosenPath() : text,
         pathOf(this.here),
       );
@@ -146,7 +159,7 @@ export const targetcli: Program = ownSyntax(
       shell.out.info('Global pref auto_save_on_exit=true');
       line = 'saveconfig';
     }
-    const complaint = await shell.run(line);
+    const complaint = await (first === undefined ? shell.runTyped(line) : shell.run(line));
     return complaint ? end(1, `${complaint}\n`) : 0;
   },
 );

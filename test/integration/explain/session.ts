@@ -1,0 +1,42 @@
+import { expect } from 'vitest';
+import { courseStage } from '../../../src/cli/grade/course-stage';
+import { realWallClock } from '../../../src/engine/clock/wall-clock';
+import { Engine } from '../../../src/engine/engine';
+import { memoryStore } from '../../../src/engine/persistence/stores';
+
+/** A student in a lab of the course, with one terminal. Close its engine afterwards. */
+export async function openSession(lab: string) {
+  const stage = courseStage();
+  let screen = '';
+  const engine: Engine = new Engine({
+    factory: stage.factory,
+    labs: stage.labs,
+    store: memoryStore(),
+    world: 'bare',
+    wallClock: realWallClock(),
+    seed: () => 1,
+    emit: (notice) => {
+      if (notice.kind !== 'terminal.output') return;
+      screen += notice.data;
+      engine.notice({ kind: 'terminal.ack', terminal: 1, characters: notice.data.length });
+    },
+  });
+  await engine.start(lab, true);
+  await engine.labLoaded();
+
+  const isWaiting = () => engine.simulation.runtime.tasks.idle && engine.terminals.portOf(1)?.state === 'prompt';
+  const waiting = () => expect.poll(() => engine.act(isWaiting), { timeout: 120_000, interval: 5 }).toBe(true);
+  /** Opens a terminal, and types each text once a program waits for it. Returns what was printed. */
+  const type = async (machine: string, ...texts: string[]) => {
+    await engine.openTerminal(1, machine, 200, 50);
+    await waiting();
+    screen = '';
+    for (const data of texts) {
+      engine.notice({ kind: 'terminal.input', terminal: 1, data });
+      await waiting();
+    }
+    engine.terminals.flush(() => true);
+    return screen;
+  };
+  return { engine, stage, type };
+}
