@@ -3,34 +3,40 @@ import { clusterNodes } from '../cib/nodes';
 import type { Pcs } from '../context';
 import { type CorosyncConf, loadCorosyncConf } from '../corosync-conf';
 import { PcsError } from '../errors';
+import { keepSbdEffective } from '../quorum/tie-breaker';
 import { error, overridable, quoteList, warning } from '../reports';
 import { MissingValue, PcsUsageError } from '../router';
 import { askHosts, contactReport } from '../rpc/client';
 import { type KnownHosts, readKnownHosts } from '../rpc/hosts';
 import { COROSYNC_AUTHKEY, changeKnownHosts, PACEMAKER_AUTHKEY } from '../rpc/server';
+import { distribution, inspection, runStage, switching } from '../stonith/sbd-stages';
+import { planSbd, type SbdHardware } from './node-sbd';
 import { checkHosts, checkStartOptions, destroyHosts, enableAndStart, sendKeys, step } from './setup-hosts';
 import { unknownHosts, unresolvable, withDefaultAddresses } from './setup-request';
 import { losesQuorum } from './start';
-import { distributeConf } from './sync';
+import { checkStopped, distributeConf } from './sync';
 import { checkNodes, type NewNode } from './validate';
 
 const DISABLE_SBD_MS = 100;
 
 /** Words of `node add`: the name, then options. */
-function parseNewNode(args: readonly string[]): NewNode {
+function parseNewNode(args: readonly string[]): { request: NewNode; hardware: SbdHardware } {
   const [name, ...rest] = args;
   if (name === undefined || name.includes('=')) throw new PcsUsageError();
   const addresses: string[] = [];
+  const hardware: SbdHardware = { devices: [] };
   const unknown: string[] = [];
   for (const word of rest) {
     const equals = word.indexOf('=');
     if (equals < 0) throw new MissingValue(word);
-    const key = word.slice(0, equals);
-    if (key === 'addr') addresses.push(word.slice(equals + 1));
-    else if (key !== 'watchdog' && key !== 'device') unknown.push(key);
+    const [key, value] = [word.slice(0, equals), word.slice(equals + 1)];
+    if (key === 'addr') addresses.push(value);
+    else if (key === 'watchdog') hardware.watchdog = value;
+    else if (key === 'device') hardware.devices.push(value);
+    else unknown.push(key);
   }
   if (unknown.length > 0) throw new PcsUsageError(`Unknown options ${quoteList(unknown)} for node '${name}'`);
-  return { name, addresses };
+  return { request: { name, addresses }, hardware };
 }
 
 /** Makes a name's addresses by link number, in the cluster's links. */
@@ -42,7 +48,7 @@ function byLink(conf: CorosyncConf, addresses: readonly string[]): Map<string, s
 /** `pcs cluster node add`. */
 export async function add(pcs: Pcs, args: string[]): Promise<void> {
   if (args.length === 0) throw new PcsUsageError();
-  const request = parseNewNode(args);
+  const { request, hardware } = parseNewNode(args);
   const conf = loadCorosyncConf(pcs);
   const known = readKnownHosts(pcs);
   const strange = !known.hosts.has(request.name);
@@ -51,11 +57,26 @@ export async function add(pcs: Pcs, args: string[]): Promise<void> {
   if (strange || strangers.length > 0) pcs.report(unknownHosts([...strangers, ...(strange ? [request.name] : [])]));
   const [node] = withDefaultAddresses(pcs, [request], known, false) as [NewNode];
   if (strange) pcs.report(error('None of hosts is known to pcs.'));
+  const sbd = planSbd(pcs, node.name, hardware);
   checkStartOptions(pcs);
   await checkNew(pcs, conf, node);
+  if (keepSbdEffective(pcs, conf, members.length + 1)) await checkStopped(pcs, members);
   if (!strange) await checkHosts(pcs, known, [node.name]);
+  if (sbd && !strange) await runStage(pcs, [node.name], inspection(sbd, pcs.options.has('--no-watchdog-validation')));
   pcs.stopOnErrors();
+
+  if (sbd) for (const stage of [distribution(sbd), switching('enable')]) await runStage(pcs, [node.name], stage);
+  else await disableSbd(pcs, known, node.name);
   await join(pcs, known, conf, node);
+}
+
+async function disableSbd(pcs: Pcs, known: KnownHosts, host: string): Promise<void> {
+  pcs.note('Disabling sbd...');
+  await step(pcs, known, [host], async (remote) => {
+    await remote.process.sleep(DISABLE_SBD_MS);
+    if (remote.machine.packages.sbd) await remote.capture(['systemctl', 'disable', 'sbd']);
+  });
+  pcs.note(`${host}: sbd disabled`);
 }
 
 async function checkNew(pcs: Pcs, conf: CorosyncConf, node: NewNode): Promise<void> {
@@ -89,12 +110,6 @@ async function checkNew(pcs: Pcs, conf: CorosyncConf, node: NewNode): Promise<vo
 async function join(pcs: Pcs, known: KnownHosts, conf: CorosyncConf, node: NewNode): Promise<void> {
   const hosts = [node.name];
   const members = conf.nodes.map((each) => each.name);
-  pcs.note('Disabling sbd...');
-  await step(pcs, known, hosts, async (remote) => {
-    await remote.process.sleep(DISABLE_SBD_MS);
-    if (remote.machine.packages.sbd) await remote.capture(['systemctl', 'disable', 'sbd']);
-  });
-  pcs.note(`${node.name}: sbd disabled`);
   await shareHosts(pcs, known, [...members, node.name]);
   const { machine } = pcs.process;
   const keys = [COROSYNC_AUTHKEY, PACEMAKER_AUTHKEY].map((path) => readFileIfThere(machine, path));
@@ -136,12 +151,14 @@ export async function remove(pcs: Pcs, args: string[]): Promise<void> {
   }
   pcs.stopOnErrors();
   const gone = await checkReachable(pcs, known, members, args);
-  checkVotes(pcs, args, left, gone);
+  const staying = left.filter((name) => !gone.includes(name));
+  if (keepSbdEffective(pcs, conf, left.length)) await checkStopped(pcs, staying);
+  else checkVotes(pcs, args, left, gone);
   pcs.stopOnErrors();
   const reachable = args.filter((name) => !gone.includes(name));
   if (reachable.length > 0) await destroyHosts(pcs, known, reachable);
   conf.removeNodes(args);
-  await distributeConf(pcs, conf, { hosts: left.filter((name) => !gone.includes(name)) });
+  await distributeConf(pcs, conf, { hosts: staying });
   await forget(pcs, known, left, args);
 }
 

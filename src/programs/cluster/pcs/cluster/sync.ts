@@ -100,7 +100,10 @@ export async function distributeConf(
     if (strangers.length === hosts.length) pcs.report(error('None of hosts is known to pcs.'));
     pcs.stopOnErrors();
   }
-  if (options.stopped) await checkStopped(pcs, hosts);
+  if (options.stopped) {
+    await checkStopped(pcs, hosts);
+    pcs.stopOnErrors();
+  }
   pcs.note('Sending updated corosync.conf to nodes...');
   const { text } = conf;
   const sent = await askHosts(pcs, known, hosts, async (remote) => {
@@ -153,7 +156,7 @@ export async function reloadSomewhere(pcs: Pcs, hosts: readonly string[]): Promi
 }
 
 /** Some options can only be changed while corosync runs nowhere. */
-async function checkStopped(pcs: Pcs, hosts: readonly string[]): Promise<void> {
+export async function checkStopped(pcs: Pcs, hosts: readonly string[]): Promise<void> {
   pcs.note('Checking corosync is not running on nodes...');
   const answers = await step(pcs, readKnownHosts(pcs), hosts, async (remote) =>
     isActive(remote.machine, 'corosync.service'),
@@ -163,7 +166,6 @@ async function checkStopped(pcs: Pcs, hosts: readonly string[]): Promise<void> {
     if (running) pcs.report({ ...error('corosync is running'), context: host });
     else pcs.note(`${host}: corosync is not running`);
   }
-  pcs.stopOnErrors();
 }
 
 /** `pcs cluster config uuid generate`. */

@@ -8,6 +8,7 @@ import { groupByKeywords, parseOptions, wordsOf } from '../text';
 import { badOptions, badValue, isPositiveInteger, missingOptions } from '../validate';
 import { loadQuorumConf, saveQuorumConf } from './conf';
 import { manageClients, reloadClients, removeCertificates, shareCertificates } from './nodes';
+import { keepSbdEffective } from './tie-breaker';
 
 type Options = ReadonlyMap<string, string>;
 
@@ -219,12 +220,13 @@ export async function remove(pcs: Pcs, args: string[]): Promise<void> {
     quorum.sections = quorum.sections.filter((section) => section.name !== 'device');
   }
   conf.updateTwoNode();
+  const needsStop = keepSbdEffective(pcs, conf);
   if (nodes) {
     await manageClients(pcs, nodes, 'disable');
     await manageClients(pcs, nodes, 'stop');
     if (model === 'net') await removeCertificates(pcs, nodes);
   }
-  await saveQuorumConf(pcs, conf, false);
+  await saveQuorumConf(pcs, conf, needsStop);
 }
 
 export async function removeHeuristics(pcs: Pcs, args: string[]): Promise<void> {

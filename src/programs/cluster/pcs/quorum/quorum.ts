@@ -8,6 +8,7 @@ import { isActive } from '../rpc/server';
 import { parseOptions } from '../text';
 import { loadQuorumConf, saveQuorumConf } from './conf';
 import * as device from './device';
+import { setGuardedOptions } from './tie-breaker';
 
 /** Lines below `Options:` of `pcs quorum config`, the quorum device included. */
 export function quorumLines(pcs: Pcs, conf: CorosyncConf): string[] {
@@ -55,7 +56,7 @@ async function update(pcs: Pcs, args: string[]): Promise<void> {
     if (bad.length > 0) pcs.report(error(`${quoteList(bad)} cannot be set when a quorum device is used`));
   }
   pcs.stopOnErrors();
-  conf.setQuorumOptions(options);
+  setGuardedOptions(pcs, conf, options);
   await saveQuorumConf(pcs, conf, true);
 }
 

@@ -8,6 +8,8 @@ export interface ConfigurationProfile {
   readonly unknownAlertOptions: (options: readonly (readonly [name: string, value: string])[]) => string;
   /** Further options of the quorum device model `net`, with their choices. */
   readonly moreNetOptions: ReadonlyMap<string, readonly string[]>;
+  /** Whether `pcs quorum update` keeps the auto_tie_breaker that sbd without disks needs. */
+  readonly guardsTieBreaker: boolean;
 }
 
 export const configuration: ConfigurationProfile = {
@@ -16,4 +18,5 @@ export const configuration: ConfigurationProfile = {
   collectsAlertErrors: false,
   unknownAlertOptions: ([first]) => `Unexpected parameter '${first?.join('=')}'`,
   moreNetOptions: new Map(),
+  guardsTieBreaker: false,
 };

@@ -26,6 +26,7 @@ export const configuration: ConfigurationProfile = {
     ['tls', ['off', 'on', 'required']],
     ['keep_active_partition_tie_breaker', ['off', 'on']],
   ]),
+  guardsTieBreaker: true,
 };
 
 /** Without the keyword `user` or `group`, a role can no longer go to a group. */
