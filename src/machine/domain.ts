@@ -141,6 +141,8 @@ export function isLocked(world: World, path: string, shared = false): boolean {
     .some((open) => open.source === path && !(shared && open.shared));
 }
 
+export const missingFile = (path: string): string => `Cannot access storage file '${path}': No such file or directory`;
+
 /** Returns libvirt's error for a domain that cannot be started, if any. */
 export function startProblem(world: World, host: Machine, guest: MachineState): string | undefined {
   if (isNodeView(world)) return world.startProblem(guest);
@@ -156,8 +158,7 @@ export function startProblem(world: World, host: Machine, guest: MachineState): 
   const exited = 'internal error: process exited while connecting to monitor: qemu-kvm:';
   for (const { source, shared } of imagesOf(guest)) {
     const file = peekInode(host, source);
-    if (file?.kind !== 'file')
-      return refused('image.missing', source, `Cannot access storage file '${source}': No such file or directory`);
+    if (file?.kind !== 'file') return refused('image.missing', source, missingFile(source));
     const backing = file.image?.backing?.path;
     if (backing && !exists(host, backing))
       return refused(
@@ -172,6 +173,8 @@ export function startProblem(world: World, host: Machine, guest: MachineState): 
         `${exited} Failed to get "write" lock\nIs another process using the image [${source}]?`,
       );
   }
+  const absent = guest.domain?.hardware.media?.find((path) => !exists(host, path));
+  if (absent) return refused('image.missing', absent, missingFile(absent));
   tracePassed('image', host.name);
 
   const total = (of: 'cpus' | 'memoryMib') => activeGuests(world).reduce((sum, other) => sum + other[of], guest[of]);

@@ -16,6 +16,8 @@ export interface Hardware {
   nics: { mac: string; network: string | null; plugged?: boolean }[];
   /** The guest boots from the first. */
   disks: DomainDisk[];
+  /** The CD images without which it doesn't start. */
+  media?: string[];
   /** The firmware tries to boot from the network. */
   pxe: boolean;
 }

@@ -30,6 +30,34 @@ test.each([
   expect(write()).toBe('written');
 });
 
+describe('protocol A', () => {
+  test('confirms a write that a silent peer lacks, even with fencing', () => {
+    const { b, cut, write } = withPrimary({ ...FENCING, protocol: 'A' });
+    cut(1000);
+    expect([write(), readText(lowerOf(b)), diskState(b.resource)]).toEqual(['written', undefined, 'UpToDate']);
+  });
+
+  test.each([1000, 20_000])('delivers that write when the peer is back after %i ms', (ms) => {
+    const { a, b, cut, heal, wait, write } = withPrimary({ protocol: 'A' });
+    cut(0);
+    write();
+    wait(ms);
+    heal();
+    expect([readText(lowerOf(b)), a.resource.disk.meta.outOfSync]).toEqual(['new', 0]);
+  });
+
+  test('differs from B, which waits for the peer', () => {
+    const { cut, write } = withPrimary({ protocol: 'B' });
+    cut(1000);
+    expect(write()).toBe('blocked');
+  });
+
+  test("doesn't allow two primaries", () => {
+    const { a } = replicas({ protocol: 'A', 'allow-two-primaries': 'yes' });
+    expect(ask(a, (side) => connect(side, linkOf(side)))).toBe('needsProtocolC');
+  });
+});
+
 describe('fencing', () => {
   test.each([
     [0, false],

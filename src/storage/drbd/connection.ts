@@ -5,7 +5,7 @@ import type { Endpoint } from '../../world/drbd';
 import type { World } from '../../world/world';
 import { negotiate, SPLIT_BRAIN } from './handshake';
 import { compareGenerations } from './metadata';
-import { advanceSync, startResync } from './resync';
+import { advanceSync, flushSendBuffer, startResync } from './resync';
 import {
   type Address,
   ALERT,
@@ -173,6 +173,7 @@ export function updateConnectionTimers(world: World): void {
     drbd && power !== 'paused' ? name : [],
   );
   for (const side of names.flatMap((name) => sidesOn(world, entryOf(world.machines, name))).flatMap(sidesPerPeer)) {
+    flushSendBuffer(side);
     const { options } = side.resource;
     const { peer } = side.connection;
     const timer = timerOf(side, peer ? 'silence' : 'dial');

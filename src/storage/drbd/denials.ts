@@ -22,6 +22,7 @@ export const DENIALS = {
   resizeWithoutPrimary: [131, 'Need one Primary node to resize.'],
   paused: [134, 'Sync-pause flag is already set'],
   notPaused: [135, 'Sync-pause flag is already cleared'],
+  needsProtocolC: [139, 'Protocol C required'],
   'cram-hmac-alg': [120, "The 'cram-hmac-alg' you specified is not known in the kernel."],
   'data-integrity-alg': [141, "The 'data-integrity-alg' you specified is not known in the kernel."],
   'csums-alg': [144, 'CSUMSAlgNotAvail'],

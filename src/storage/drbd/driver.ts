@@ -23,7 +23,7 @@ import {
   sizeOf,
   volumesOf,
 } from './side';
-import { diskState, hasGoodData, hasQuorum, isDrbd9, suspension } from './states';
+import { diskState, hasGoodData, hasQuorum, isAsynchronous, isDrbd9, suspension } from './states';
 
 const sideOf = ({ world, machine, device }: Place<'drbd'>) =>
   sideAt(world, { machine: machine.name, resource: device.backing.resource });
@@ -99,7 +99,7 @@ function noteMissedWrite(side: Side, amount: number): void {
 
 /**
  * DRBD's block driver. A write completes once it is on all connected replicas. It blocks while a peer is unresponsive,
- * and is recorded in the bitmap after that peer is disconnected.
+ * unless the protocol is A. A write that a peer has missed is recorded in the bitmap.
  */
 export const driver: BlockDriver<'drbd'> = {
   failure(place, access) {
@@ -110,8 +110,8 @@ export const driver: BlockDriver<'drbd'> = {
     if (suspension(side.resource) !== 'no') return 'blocked';
     const isServed = hasQuorum(side.resource) && upToDateReplica(side, access);
     if (isServed && access === 'read') return undefined;
-    if (hasUnresponsivePeer(side) || replicasOf(side).some((copy) => ioFailure(lowerOf(copy), access) === 'blocked'))
-      return 'blocked';
+    const awaitsPeer = hasUnresponsivePeer(side) && !(isServed && isAsynchronous(side.resource));
+    if (awaitsPeer || replicasOf(side).some((copy) => ioFailure(lowerOf(copy), access) === 'blocked')) return 'blocked';
     return isServed ? undefined : 'EIO';
   },
   read(place, range) {

@@ -27,6 +27,7 @@ import {
   volumesOf,
 } from './side';
 import {
+  allowsTwoPrimaries,
   connectionsOf,
   deviceName,
   diskState,
@@ -128,6 +129,7 @@ export function detach(side: Side): Outcome {
 export function connect(side: Side, link: NonNullable<DrbdConnection['link']>): Outcome {
   const { machine, resource, connection } = side;
   if (link.discardsData && resource.role === 'Primary') return 'primaryDiscards';
+  if (allowsTwoPrimaries(resource) && (resource.options.protocol ?? 'C') !== 'C') return 'needsProtocolC';
   if (connection.link) return isDrbd9(machine) ? 'hasLink' : 'addressTaken';
   const isListening = listensAt(side, link.local);
   if (!isListening && !listen(machine, { protocol: 'tcp', ...link.local, process: '', pid: 0, unit: null }))

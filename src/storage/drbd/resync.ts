@@ -16,6 +16,7 @@ import {
   sizeOf,
   timerOf,
 } from './side';
+import { diskState, isAsynchronous } from './states';
 
 declare module '../../kernel/events' {
   interface EventMap {
@@ -93,6 +94,20 @@ export function startVerify(source: Side, target: Side): void {
 
 const wholeOf = (side: Side) => ({ start: 0, end: sizeOf(side) * KIB });
 
+function copyData(source: Attached, target: Attached): void {
+  writeRange(lowerOf(target), wholeOf(source), readRange(lowerOf(source), wholeOf(source)));
+  markSynchronized(source.resource.disk.meta, target.resource.disk.meta);
+}
+
+/** Delivers the writes that protocol A confirmed while the peer was silent, if it answers again before the timeout. */
+export function flushSendBuffer(source: Side): void {
+  const target = isAsynchronous(source.resource) && !source.connection.sync ? partnerOf(source) : undefined;
+  if (!isAttached(source) || !isAttached(target) || diskState(target.resource) !== 'UpToDate') return;
+  if (compareGenerations(source.resource.disk.meta, target.resource.disk.meta) !== 'newer') return;
+  copyData(source, target);
+  publish(source);
+}
+
 /**
  * Finishes a resync by copying all data at once. That is safe because the target is Inconsistent, and therefore unread,
  * until then.
@@ -100,8 +115,7 @@ const wholeOf = (side: Side) => ({ start: 0, end: sizeOf(side) * KIB });
 function endResync(source: Attached, target: Attached): void {
   // With three replicas, another source may have given the target newer data first.
   if (compareGenerations(source.resource.disk.meta, target.resource.disk.meta) === 'older') return;
-  writeRange(lowerOf(target), wholeOf(source), readRange(lowerOf(source), wholeOf(source)));
-  markSynchronized(source.resource.disk.meta, target.resource.disk.meta);
+  copyData(source, target);
   callHandler(target, 'after-resync-target');
   callHandler(source, 'unfence-peer');
 }

@@ -16,6 +16,8 @@ export const diskState = ({ disk }: DrbdResource): DiskState => disk?.meta.state
 export const hasGoodData = (resource: DrbdResource): boolean =>
   diskState(resource) === 'UpToDate' || connectionsOf(resource).some(({ peer }) => peer?.disk === 'UpToDate');
 export const usesFencing = ({ options: { fencing = 'dont-care' } }: DrbdResource): boolean => fencing !== 'dont-care';
+/** With protocol A, a write is confirmed as soon as it is in the send buffer. */
+export const isAsynchronous = ({ options }: DrbdResource): boolean => options.protocol === 'A';
 export const allowsTwoPrimaries = ({ options }: DrbdResource): boolean => options['allow-two-primaries'] === 'yes';
 
 export function isPeerOutdated(resource: DrbdResource, connection: DrbdConnection): boolean {

@@ -79,6 +79,9 @@ export function completeDisk(disk: Element, earlier: readonly Element[]): void {
     );
   const { bus = '' } = part(disk, 'target', { dev, bus: entryOf(BUSES, dev.charAt(0)) ?? '' }).attributes;
   if (!/^(virtio|scsi|sata|ide|usb)$/.test(bus)) throw badValue('bus', 'target', bus);
+  const { startupPolicy = 'mandatory' } = attributesOf(disk, 'source');
+  if (!/^(mandatory|requisite|optional)$/.test(startupPolicy))
+    throw new LibvirtError(`unsupported configuration: unknown startupPolicy value '${startupPolicy}'`);
   const serial = textOf(disk, 'serial');
   if (/[^\w .+-]/.test(serial))
     throw new LibvirtError(`internal error: driver serial '${serial}' contains unsafe characters`);
@@ -118,6 +121,19 @@ export function disksOf(domain: Element): DomainDisk[] {
       ...(childNamed(disk, 'shareable') && { shared: true as const }),
       ...(textOf(disk, 'serial') && { serial: textOf(disk, 'serial') }),
     }));
+}
+
+/**
+ * The CD images that must exist. By its `startupPolicy`, a drive may come up empty instead: always if `optional`, and on
+ * arrival from another node if `requisite`.
+ */
+export function mediaOf(domain: Element, isArriving = false): string[] {
+  return devicesOf(domain, 'disk').flatMap((drive) => {
+    const { startupPolicy } = attributesOf(drive, 'source');
+    const mayBeEmpty = startupPolicy === 'optional' || (startupPolicy === 'requisite' && isArriving);
+    const source = drive.attributes.device === 'cdrom' && !mayBeEmpty && sourceOf(drive);
+    return source ? normalizePath(source) : [];
+  });
 }
 
 export function nicsOf(world: World, domain: Element): Hardware['nics'] {

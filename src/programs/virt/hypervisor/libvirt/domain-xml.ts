@@ -22,6 +22,7 @@ import {
   disksOf,
   interfaceElement,
   macOf,
+  mediaOf,
   nicsOf,
   sourceOf,
   targetOf,
@@ -144,11 +145,13 @@ function forgetRuntime(domain: Element): void {
 }
 
 export function hardwareOf(world: World, domain: Element): Hardware {
+  const media = mediaOf(domain);
   return {
     cpus: cpusOf(domain).current,
     memoryMib: Math.ceil(memoryOf(domain, 'currentMemory') / 1024),
     nics: nicsOf(world, domain),
     disks: disksOf(domain),
+    ...(media.length > 0 && { media }),
     pxe: childrenNamed(childNamed(domain, 'os'), 'boot').some(({ attributes }) => attributes.dev === 'network'),
   };
 }

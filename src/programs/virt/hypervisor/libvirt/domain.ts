@@ -3,6 +3,7 @@ import { entryOf, setEntry } from '../../../../kernel/records';
 import {
   applyHardware,
   diskOf,
+  missingFile,
   networkProblem,
   newNic,
   nextDomainId,
@@ -11,6 +12,7 @@ import {
   startProblem,
 } from '../../../../machine/domain';
 import {
+  exists,
   makeDirectory,
   makeSymlink,
   parentPath,
@@ -94,8 +96,10 @@ export function setLive(site: Site, definition: Element): void {
   const before = hardwareOf(world, definitionOf(host, guest));
   const after = hardwareOf(world, completeDomain(host, definition));
   const added = after.disks.filter(({ target }) => !before.disks.some((disk) => disk.target === target));
-  const absent = added.find(({ source }) => !imageAt(host, source));
-  if (absent) throw new LibvirtError(`Cannot access storage file '${absent.source}': No such file or directory`);
+  const absent =
+    added.find(({ source }) => !imageAt(host, source))?.source ??
+    after.media?.find((path) => !before.media?.includes(path) && !exists(host, path));
+  if (absent) throw new LibvirtError(missingFile(absent));
   if (devicesOf(definition, 'controller').length > devicesOf(definitionOf(host, guest), 'controller').length)
     throw new LibvirtError('internal error: No more available PCI slots');
   const domain = domainOf(site);

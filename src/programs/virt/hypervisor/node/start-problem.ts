@@ -1,6 +1,6 @@
 import { entryOf } from '../../../../kernel/records';
 import { profileOf } from '../../../../machine/distribution/profile';
-import { networkProblem } from '../../../../machine/domain';
+import { missingFile, networkProblem } from '../../../../machine/domain';
 import { baseName, exists, peekInode, volumeAt } from '../../../../machine/files';
 import type { NodeView } from '../../../../machine/node-view';
 import { diskFailure } from '../../../../storage/guest-disk';
@@ -9,7 +9,7 @@ import type { Machine, MachineState } from '../../../../world/machine';
 import type { Element } from '../../../../world/xml';
 import { domains, isOn } from '../domains';
 import { imageAt } from '../images';
-import { devicesOf, disksOf, sourceOf, targetOf } from '../libvirt/devices';
+import { devicesOf, disksOf, mediaOf, sourceOf, targetOf } from '../libvirt/devices';
 import { definitionOf } from '../libvirt/domain-xml';
 import { lockHolders } from '../locks';
 import { nicNamed } from './ports';
@@ -25,6 +25,7 @@ export function startProblem(
   const disks = disksOf(definition);
   const refusal = [
     ...disks.map((disk) => missingImage(node, disk)),
+    ...mediaOf(definition, incoming !== undefined).map((path) => !exists(node, path) && missingFile(path)),
     ...devicesOf(definition, 'interface').map((nic) => interfaceProblem(view, node, nic)),
   ].find(Boolean);
   if (refusal) return refusal;
@@ -43,7 +44,7 @@ export function startProblem(
 
 function missingImage(node: Machine, { source }: DomainDisk): string | undefined {
   const image = imageAt(node, source);
-  if (!image) return `Cannot access storage file '${source}': No such file or directory`;
+  if (!image) return missingFile(source);
   const backing = image.backing?.path;
   if (!backing || exists(node, backing)) return undefined;
   return `Cannot access backing file '${backing}' of storage file '${source}': No such file or directory`;
