@@ -13,6 +13,7 @@ const STRANGER = `${KNOWN}0`;
 const PORTAL = { address: '10.0.0.4', port: 3260 };
 const CHAP = { userid: 'node1', password: 'inbound' };
 const MUTUAL = { ...CHAP, mutual_userid: 'store', mutual_password: 'outbound' };
+const ONE_SECRET = { ...MUTUAL, mutual_password: CHAP.password };
 
 const { world, machine } = loneMachine();
 let group: PortalGroup;
@@ -79,6 +80,7 @@ describe('CHAP', () => {
     ['mutual', MUTUAL, MUTUAL, 'admitted'],
     ['mutual, with a wrong password', MUTUAL, { ...MUTUAL, password: 'x' }, 'authentication'],
     ['mutual, with a wrong password_in', MUTUAL, { ...MUTUAL, mutual_password: 'x' }, 'unproven'],
+    ['mutual, with one secret for both directions', ONE_SECRET, ONE_SECRET, 'unproven'],
     ['mutual, with a wrong username_in', MUTUAL, { ...MUTUAL, mutual_userid: 'x' }, 'unproven'],
   ])('%s, at login and at discovery', (_, auth, secrets, answer) => {
     group.attributes.authentication = '1';

@@ -43,9 +43,10 @@ function chapProblem(auth: Settings, secrets: Secrets): string | undefined {
 const traceChap = ({ name }: Machine, initiator: string, secrets: Secrets) =>
   traceRefused(secrets ? 'password.chap' : 'password.chap-missing', name, initiator, secrets?.userid);
 
-/** Whether an initiator that asks for mutual CHAP gets another answer than it expects. */
+/** Whether an initiator that asks for mutual CHAP gets another answer than it expects, or one that its own secret gives. */
 function failsMutualChap(auth: Settings, secrets: Secrets): boolean {
   if (!secrets?.mutual_password) return false;
+  if (secrets.mutual_password === secrets.password) return true;
   return auth.mutual_userid !== secrets.mutual_userid || auth.mutual_password !== secrets.mutual_password;
 }
 

@@ -12,7 +12,7 @@ import { configureStandby, remove, setSynchronousNode, write } from './files';
 import { query, querying, running, serverOf, start, stop } from './server';
 import { settingsOf } from './settings';
 import { createSlots, superviseStandbys } from './standbys';
-import { AGAIN, runSteps, type Step } from './steps';
+import { AGAIN, NOTHING_TO_DO, runSteps, type Step } from './steps';
 import { problemOf } from './validate';
 
 const isPrimary = (call: AgentCall) => query(call, 'select pg_is_in_recovery()')[0]?.[0] === 'f';
@@ -48,10 +48,13 @@ function prepareStart(call: AgentCall): Outcome {
   return { rc: OCF.error, reason };
 }
 
-function preparePromotion(call: AgentCall): void {
+function preparePromotion(call: AgentCall): Outcome {
   const { lockFile } = settingsOf(call);
   // A dead server fails here, so no lock file keeps it from starting again.
-  isPrimary(call);
+  if (isPrimary(call)) {
+    agentLog(call, 'INFO', "PostgreSQL is already Master. Don't execute promote.");
+    return NOTHING_TO_DO;
+  }
   keepNotes(call, []);
   for (const node of otherNodes(call)) {
     setDataStatus(call, 'DISCONNECT', node);
@@ -60,6 +63,7 @@ function preparePromotion(call: AgentCall): void {
   agentLog(call, 'INFO', `Creating ${lockFile}.`);
   write(call, lockFile, '');
   publishBaseline(call);
+  return DONE;
 }
 
 function promoteInPlace(call: AgentCall, isFirst: boolean): Outcome {

@@ -2,6 +2,8 @@ import type { AgentCall } from '../../../pacemaker/executor/agent';
 import { DONE, type Outcome } from '../database';
 
 export const AGAIN = { again: 1000 };
+/** A success that, unlike `DONE`, skips the remaining steps. */
+export const NOTHING_TO_DO: Outcome = { ...DONE };
 
 /** A part of an action. It goes on to the next by returning nothing or `DONE`. `isFirst`: it has not asked to wait yet. */
 export type Step = (call: AgentCall, isFirst: boolean) => Outcome | void;

@@ -38,7 +38,7 @@ function hostOf(world: World, guest: Machine, request: FenceRequest): Host | und
         traceRefused('listener.none', machine.name, `${request.port}/udp`);
       continue;
     }
-    const address = heardBy(world, guest, settings);
+    const address = machine.name === guest.name ? ownAddress(world, settings) : heardBy(world, guest, settings);
     if (address === undefined) continue;
     if (keyOf(machine, settings) === request.key) return { machine, guest: address };
     traceRefused('password.fence-key', machine.name, settings.keyFile);
@@ -56,6 +56,12 @@ export function isAnswered(world: World, guest: Machine, request: FenceRequest):
 function keyOf(host: Machine, { keyFile }: DaemonSettings): string | undefined {
   const mtime = lookup(host, keyFile)?.mtime ?? 0;
   return mtime > (host.units[UNIT]?.startedAt ?? 0) ? undefined : readFileIfThere(host, keyFile);
+}
+
+/** A host hears its own request, which it sends from each of its addresses. */
+function ownAddress(world: World, { bridge }: DaemonSettings): string | undefined {
+  const network = Object.values(world.networks).find((each) => each.active && each.bridge === (bridge ?? each.bridge));
+  return network?.address?.split('/')[0];
 }
 
 /** The guest's address on a bridge on which the daemon listens, if packets get there. */

@@ -1,4 +1,5 @@
 import { entryOf } from '../../../kernel/records';
+import { notSimulated } from '../../../kernel/support';
 import { exists, makeDirectory, removeDirectory, removeFileIfThere, writeFile } from '../../../machine/files';
 import type { Process } from '../../../shell/process';
 import { refuse } from '../../kit/errors';
@@ -11,6 +12,7 @@ import { reachesSite } from '../../network/netutils/internet';
 const SITE = '/usr/local/lib/python3.9/site-packages';
 const AS_ROOT =
   "WARNING: Running pip as the 'root' user can result in broken permissions and conflicting behaviour with the system package manager. It is recommended to use a virtual environment instead: https://pip.pypa.io/warnings/venv\n";
+const REST_OF_INDEX = notSimulated('PyPI, apart from virtualbmc and what it needs,');
 const USAGE =
   '\nUsage:   \n  pip3 <command> [options]\n\nCommands:\n  install     Fetch packages and what they need\n  uninstall   Take packages away\n  list        Show what is installed\n';
 
@@ -44,6 +46,12 @@ const INDEX: readonly Project[] = [
   },
 ];
 
+/** They come with the system's packages, and no newer version is offered. */
+const PREINSTALLED: readonly Project[] = [
+  { name: 'pip', version: '21.2.3' },
+  { name: 'setuptools', version: '53.0.0' },
+];
+
 const fullName = ({ name, version }: Project) => `${name}-${version}`;
 const folderOf = (project: Project) => `${SITE}/${fullName(project)}.dist-info`;
 const installed = ({ machine }: Process) => INDEX.filter((project) => exists(machine, folderOf(project)));
@@ -56,12 +64,17 @@ async function install(
   const wanted = new Set(names);
   const fresh: Project[] = [];
   for (const name of wanted) {
-    const project = (reachesSite(process, 'pypi.org') ? INDEX : installed(process)).find((each) =>
-      [each.name, `${each.name}==${each.version}`].includes(name.toLowerCase()),
-    );
+    const isNamed = (each: Project) => [each.name, `${each.name}==${each.version}`].includes(name.toLowerCase());
+    const own = PREINSTALLED.find(isNamed);
+    if (own) {
+      await say(`Requirement already satisfied: ${name} in /usr/lib/python3.9/site-packages (${own.version})`);
+      continue;
+    }
+    const isOnline = reachesSite(process, 'pypi.org');
+    const project = (isOnline ? INDEX : installed(process)).find(isNamed);
     if (!project)
       refuse(
-        `ERROR: Could not find a version that satisfies the requirement ${name} (from versions: none)\nERROR: No matching distribution found for ${name}`,
+        `ERROR: Could not find a version that satisfies the requirement ${name} (from versions: none)\nERROR: No matching distribution found for ${name}${isOnline ? `\npip3: ${REST_OF_INDEX}` : ''}`,
       );
     for (const needed of project.requires ?? []) wanted.add(needed);
     if (installed(process).includes(project)) {
@@ -120,7 +133,7 @@ export const pip = program(
     const [verb = 'help', ...names] = given.operands;
     if (verb === 'help') return process.stdout.write(USAGE);
     if (verb === 'list') {
-      const rows = [['pip', '21.2.3'], ...installed(process).map(({ name, version }) => [name, version])].sort();
+      const rows = [...PREINSTALLED, ...installed(process)].map(({ name, version }) => [name, version]).sort();
       return process.stdout.write(
         table(
           { between: ' ', rule: (widths) => widths.map((width) => '-'.repeat(width)).join(' ') },

@@ -100,13 +100,17 @@ function claim(world: World, machine: Machine, config: Config, path: PathDevice)
   });
 }
 
+/** A map takes its paths' size when it is resized or made anew from the configuration, but not when it is only reloaded. */
+type Sizing = 'kept' | 'of-paths';
+
 /** Makes the map of one disk, or brings it up to date. Gives the name of a new one. */
 function load(
   world: World,
   machine: Machine,
   config: Config,
   paths: readonly [PathDevice, ...PathDevice[]],
-  old?: MapDevice,
+  old: MapDevice | undefined,
+  sizing: Sizing,
 ): string | undefined {
   const [disk] = paths;
   const wwid = wwidOf(disk);
@@ -132,7 +136,7 @@ function load(
   const table = {
     mapping,
     backing,
-    size: Math.max(...paths.map(({ size }) => size)),
+    size: (sizing === 'kept' && old?.size) || Math.max(...paths.map(({ size }) => size)),
     below: paths.map(({ name }) => name),
   };
   if (old) {
@@ -163,6 +167,7 @@ export function assemble(
   machine: Machine,
   among: readonly BlockDevice[] = pathsOf(machine),
   forced = false,
+  sizing: Sizing = 'of-paths',
 ): string[] {
   const config = new Config(machine);
   const usable = pathsOf(machine).filter((path) => !config.isBlacklisted(path));
@@ -180,7 +185,7 @@ export function assemble(
       isKnown(machine, wwid) ||
       /^(no|off|0|greedy)$/.test(find) ||
       (find !== 'strict' && others.length > 0);
-    return (isWanted && load(world, machine, config, [first, ...others], old)) || [];
+    return (isWanted && load(world, machine, config, [first, ...others], old, sizing)) || [];
   });
 }
 

@@ -29,7 +29,7 @@ const listing =
       const backing = draftOf(machine, map);
       backing[list] = [...(backing[list] ?? []).filter((each) => each !== path.name), ...(isListed ? [path.name] : [])];
     }
-    if (list === 'removed' && (map || !isListed)) assemble(world, machine, [path]);
+    if (list === 'removed' && (map || !isListed)) assemble(world, machine, [path], false, 'kept');
     checkPaths(world, machine);
     return !!map || list === 'removed';
   };
@@ -47,13 +47,7 @@ const queueing = (verb: string, isDisabled: boolean): Record<string, Request> =>
   },
 });
 
-const reload = onMap((world, machine, { below }) =>
-  assemble(
-    world,
-    machine,
-    pathsOf(machine).filter(({ name }) => below.includes(name)),
-  ),
-);
+const pathsIn = (machine: Machine, { below }: MapDevice) => pathsOf(machine).filter(({ name }) => below.includes(name));
 
 /** Groups count from 1. Gives whether the map has that group. */
 export function switchGroup(machine: Machine, name: string, group: number): boolean {
@@ -72,8 +66,8 @@ export const REQUESTS = new Map(
       reconfigure(world, machine);
       return true;
     },
-    'resize map $': reload,
-    'reload map $': reload,
+    'resize map $': onMap((world, machine, map) => assemble(world, machine, pathsIn(machine, map))),
+    'reload map $': onMap((world, machine, map) => assemble(world, machine, pathsIn(machine, map), false, 'kept')),
     'add map $'(world, machine, name) {
       assemble(
         world,

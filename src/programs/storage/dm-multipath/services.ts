@@ -26,6 +26,8 @@ export const services: Services = {
         world,
         machine,
         pathsOf(machine).filter((path) => devices.includes(path.name)),
+        false,
+        'kept',
       );
       checkPaths(world, machine);
     },

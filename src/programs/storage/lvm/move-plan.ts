@@ -1,5 +1,6 @@
 /** Chooses the extents that a new pvmove takes, and where they go. */
 import { notSimulated } from '../../../kernel/support';
+import { subVolumesOf } from '../../../storage/lvm/layout';
 import { freeAreas, type Group } from '../../../storage/lvm/metadata';
 import { moveOf } from '../../../storage/lvm/move';
 import type { Area, LogicalVolume, Move, PhysicalVolume, VolumeGroup } from '../../../world/lvm';
@@ -45,6 +46,8 @@ export function planMove(lvm: Session, group: Group, pv: PhysicalVolume): Move {
 
   const only = splitName(lvm.given.value('name') ?? '').findLast(Boolean);
   if (vg.cluster && !only) throw new LvmError('pvmove in a shared VG requires a named LV.');
+  if (vg.lvs.flatMap(subVolumesOf).some((part) => part.name === only))
+    throw new LvmError(notSimulated('Moving one part of a RAID LV', 'pvmove -n with the name of the whole LV'));
   if (only && !vg.lvs.some((lv) => lv.name === only)) throw new LvmError(`Logical volume ${only} not found.`);
   const isAffected = (area: Area) => area.pv === pv.uuid && partsIn(area, ranges).length > 0;
   const moved = vg.lvs.filter((lv) => (only ?? lv.name) === lv.name && lv.segments.some(isAffected) && !moveOf(vg, lv));

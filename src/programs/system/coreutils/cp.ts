@@ -21,7 +21,7 @@ import { program } from '../../kit/program';
 import { gnu } from '../../options';
 import { absolute, changing, complain, shellQuoted, unixNow } from './common';
 import { copyLabel, restoreLabels } from './contexts';
-import { copySpecs, destinations, keepOld, mayOverwrite } from './destinations';
+import { copySpecs, destinations, keepOld, mayOverwrite, refuseTrailingSlash } from './destinations';
 import { linkOne } from './ln';
 
 export const cp = program(gnu(copySpecs), async (process, options) => {
@@ -84,6 +84,7 @@ async function copyOne(process: Process, from: string, to: string, options: Pars
   keepOld(process, to, existing, options);
   try {
     if (inode.kind === 'file') readFile(process.machine, source, as);
+    refuseTrailingSlash(process, to);
     const isDevice = [inode, existing].some((each) => each && ['block', 'character', 'fifo'].includes(each.kind));
     if (isDevice && !keepLinks) await pour(process, source, destination);
     else {

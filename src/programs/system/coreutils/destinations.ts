@@ -1,4 +1,4 @@
-import { lookup, makeDirectory, normalizePath, rename } from '../../../machine/files';
+import { FileError, lookup, makeDirectory, normalizePath, parentPath, rename } from '../../../machine/files';
 import type { Process } from '../../../shell/process';
 import type { Inode } from '../../../world/file';
 import { harmless, optionList, type ParsedArgs } from '../../kit/options';
@@ -105,4 +105,11 @@ export async function mayOverwrite(
   if (last !== 'interactive') return true;
   await process.stderr.write(`${programName(process)}: overwrite ${shellQuoted(to)}? `);
   return /^[yY]/.test((await process.stdin.readLine()) ?? '');
+}
+
+/** A name that ends in a slash stands for a directory, so nothing else can be created under it. Throws FileError. */
+export function refuseTrailingSlash(process: Process, to: string): void {
+  const path = normalizePath(to, process.cwd);
+  if (to.endsWith('/') && !lookup(process.machine, path) && lookup(process.machine, parentPath(path)))
+    throw new FileError('ENOTDIR', to);
 }

@@ -6,6 +6,7 @@ import { gnu } from '../../options';
 import { groupId, userId } from './accounts';
 import { absolute, attempt, changing, complain, quoted, shellQuoted } from './common';
 import { pour } from './cp';
+import { refuseTrailingSlash } from './destinations';
 import { applyMode } from './modes';
 
 /** install: copies with a mode and owner, or makes directories (-d). */
@@ -63,6 +64,7 @@ export const install = program(
         }
         const inode = stat(process.machine, from, { as: process.credentials });
         if (inode.kind === 'directory') throw new FileError('EISDIR', source);
+        if (!options.has('parents')) refuseTrailingSlash(process, to);
         const regular = inode.kind === 'file' ? inode : undefined;
         const isInto = lookup(process.machine, absolute(process, to))?.kind === 'directory';
         const target = absolute(process, isInto ? `${to}/${source.split('/').pop()}` : to);

@@ -4,7 +4,7 @@ import { program } from '../../kit/program';
 import { gnu } from '../../options';
 import { absolute, changing, complain, shellQuoted } from './common';
 import { restoreLabels } from './contexts';
-import { copySpecs, destinations, keepOld, mayOverwrite } from './destinations';
+import { copySpecs, destinations, keepOld, mayOverwrite, refuseTrailingSlash } from './destinations';
 
 export const mv = program(gnu(copySpecs), async (process, options) => {
   const pairs = await destinations(process, options);
@@ -21,6 +21,7 @@ export const mv = program(gnu(copySpecs), async (process, options) => {
     if (source && !(await mayOverwrite(process, existing, to, options, source))) continue;
     if (source) keepOld(process, to, existing, options);
     try {
+      if (source && source.kind !== 'directory') refuseTrailingSlash(process, to);
       process.transact((_, machine) =>
         rename(machine, absolute(process, from), absolute(process, to), changing(process)),
       );
@@ -39,7 +40,7 @@ function moveComplaint(error: FileError, from: string, to: string, source: Inode
   if (!source) return `cannot stat ${shellQuoted(from)}: ${error.text}`;
   if (error.code === 'EINVAL')
     return `cannot move ${shellQuoted(from)} to a subdirectory of itself, ${shellQuoted(to)}`;
-  if (error.code === 'ENOTDIR')
+  if (error.code === 'ENOTDIR' && source.kind === 'directory')
     return `cannot overwrite non-directory ${shellQuoted(to)} with directory ${shellQuoted(from)}`;
   return `cannot move ${shellQuoted(from)} to ${shellQuoted(to)}: ${error.text}`;
 }
