@@ -11,7 +11,7 @@ test('a student breaks a cluster by stepping, repairs it and hands the result in
     await page.getByRole('button', { name: 'Power of node1' }).click();
     await page.getByRole('menuitem', { name: action }).click();
   };
-  const pause = page.locator('.top-bar').getByRole('button', { name: 'Pause' });
+  const pause = page.getByRole('button', { name: 'Pause' });
   await student.open('en', { lab: 'break-reboot' });
   const link = page.url();
 

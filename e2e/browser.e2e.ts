@@ -44,15 +44,14 @@ test('the final exercise, typed from its Korean text: the post is read before an
 
   const active = (await status.textContent())?.match(/node\d/)?.[0] ?? 'none';
   // Pause the clock, so that even a slow test sees the outage.
-  await page.getByRole('button', { name: '일시 정지' }).click();
-  await page.getByRole('tab', { name: '구성도' }).click();
+  await page.keyboard.press('Alt+p');
+  await expect(page.getByRole('button', { name: '일시 정지' })).toHaveAttribute('aria-pressed', 'true');
   await page.getByRole('button', { name: `${active} 전원`, exact: true }).click();
   await page.getByRole('menuitem', { name: '전원 뽑기' }).click();
-  await page.getByRole('tab').filter({ hasText: '브라우저' }).click();
   const reload = panel.getByRole('button', { name: '새로 고침' });
   await reload.click();
   await expect(status).toContainText('일시 정지 상태');
-  await page.locator('.clock [aria-haspopup]').click();
+  await page.locator('.scrubber [aria-haspopup]').click();
   await page.getByRole('menuitemradio', { name: '10배' }).click();
   await expect(status).toHaveText(/호스트에 도달할 수 없습니다|연결이 거부되었습니다/);
   await expect(async () => {

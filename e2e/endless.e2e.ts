@@ -15,6 +15,7 @@ for (const { name, line } of endless) {
     await page.keyboard.type(line);
     await page.keyboard.press('Enter');
     await page.waitForTimeout(1_000);
+    await student.showTime();
     await page.getByRole('button', { name: 'Simulation speed: 1×' }).click();
     await page.getByRole('menuitemradio', { name: '10×' }).click();
     await expect(page.getByRole('button', { name: 'Simulation speed: 10×' })).toBeVisible();

@@ -200,7 +200,9 @@ test('links in an open tab lead to the first machine with every key, and a step 
 });
 
 test("a replayed run's checksum goes with its world", async ({ page }) => {
-  await new Student(page).open('en', { lab: 'first-cluster' });
+  const student = new Student(page);
+  await student.open('en', { lab: 'first-cluster' });
+  await student.showTime();
   const status = page.locator('output.timeline-status');
   await page.getByRole('button', { name: 'Copy link' }).click();
   await expect(status).toContainText('Checksum');

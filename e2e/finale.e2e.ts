@@ -35,8 +35,8 @@ test('a passed test is played, and ends on the downtime beside that of the autho
 test('the wide stage steps through a failure, and plays it again in slow motion', async ({ page }) => {
   const student = new Student(page);
   await student.open('en', { address: './#cluster=trio' });
-  const stage = await page.locator('.topology-panel').boundingBox();
-  expect(stage?.width).toBeGreaterThan(900);
+  await expect(page.locator('.topology-box')).toBeVisible();
+  await expect(page.locator('.scrubber, .timeline-panel')).toHaveCount(0);
   await student.focusTerminal('host');
   await student.type('virsh destroy node1; sleep 30', 'host');
   await expect(page.locator('.scrubber [data-phase="recovery"]')).toBeAttached();
@@ -45,10 +45,11 @@ test('the wide stage steps through a failure, and plays it again in slow motion'
   await slider.press('Home');
   await expect(page.locator('.timeline-past')).toBeVisible();
   const start = await position();
-  await page.getByRole('button', { name: 'Step forward one event' }).click();
+  await page.getByRole('button', { name: 'Next event' }).click();
   await expect.poll(position).toBeGreaterThan(start);
   const fault = await position();
-  await page.getByRole('button', { name: 'Slow motion' }).click();
+  await page.getByRole('button', { name: /^Simulation speed/ }).click();
+  await page.getByRole('menuitemradio', { name: '0.25×' }).click();
   await expect.poll(position).toBeGreaterThan(fault);
   await page.getByRole('button', { name: 'Back to now' }).click();
   await expect(slider).toHaveAttribute('aria-valuetext', 'now');

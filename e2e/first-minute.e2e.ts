@@ -63,12 +63,12 @@ test('a click on a tab is enough to type there', async ({ page }) => {
 
 test('pulling a plug darkens the machine, and undo brings it back', async ({ page }) => {
   const student = new Student(page);
-  await student.open('en');
+  await student.open('en', { address: './#cluster=trio' });
   await page.getByRole('button', { name: 'Power of node3' }).click();
   await page.getByRole('menuitem', { name: 'Pull the plug' }).click();
   await expect(page.locator('.card[data-machine="node3"]')).toHaveAttribute('data-state', 'off');
   await page.getByRole('button', { name: 'Undo', exact: true }).click();
-  await expect(page.locator('.card[data-machine="node3"]')).toHaveAttribute('data-state', 'running');
+  await expect(page.locator('.card[data-machine="node3"]')).toHaveAttribute('data-state', 'member');
 });
 
 test('vi edits in the place of the terminal', async ({ page }) => {

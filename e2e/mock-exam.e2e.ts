@@ -6,7 +6,8 @@ test('the mock exam shows no verdict until it is finished, and then a score by t
   const student = new Student(page);
   await student.open('ko', { lab: 'mock-exam' });
   await expect(page.getByRole('timer')).toContainText('남은 시간');
-  await expect(page.locator('.clock button')).toBeDisabled();
+  await student.showTime();
+  await expect(page.getByRole('button', { name: /일시 정지|시뮬레이션 속도/ })).toHaveCount(0);
   const name = await page.locator('.prose p', { hasText: '세 노드로' }).locator('code').innerText();
   await student.focusTerminal('node1');
   await student.type('pcs host auth -u hacluster -p centos node1 node2 node3', 'node1');
@@ -17,7 +18,7 @@ test('the mock exam shows no verdict until it is finished, and then a score by t
   await expect(page.locator('.score-total')).toContainText('10 / 100불합격', { timeout: 120_000 });
   await expect(page.locator('[data-topic="cluster"]')).toContainText('10 / 10');
   await expect(page.locator('[data-topic="gfs2"]')).toContainText('0 / 12');
-  await expect(page.getByRole('button', { name: '실행 취소' })).toBeDisabled();
+  await expect(page.getByRole('button', { name: '실행 취소' })).toHaveCount(0);
 });
 
 test('a second tab does not grade the running exam', async ({ page, context }) => {

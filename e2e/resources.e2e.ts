@@ -64,6 +64,7 @@ for (const [language, theme] of [
     await expect(sentence).toContainText(text.banned);
     await expect(why).toContainText('pcs resource clear vip');
     await expect(why.getByRole('table', { name: text.scores })).toContainText('−∞');
+    await student.showTime();
     await expect(page.locator('.timeline-panel')).toContainText(/vip (시작|started)/);
 
     const { violations } = await new AxeBuilder({ page }).exclude('.xterm').analyze();
@@ -88,7 +89,7 @@ test('what the topology shows of resources can be reached by keyboard, as a list
   await page.keyboard.press('Escape');
   await expect(page.locator('aside.why')).toHaveCount(0);
   await expect(page.locator('.chip[data-resource="b"]')).toBeFocused();
-  await page.getByRole('tabpanel', { name: 'Topology' }).getByRole('button', { name: 'Show as a list' }).click();
+  await page.locator('.topology-panel').getByRole('button', { name: 'Show as a list' }).click();
   await page.locator('.machine-list [data-resource="g"]').click();
   await expect(page.locator('.why-sentence')).toContainText('g runs on');
 });

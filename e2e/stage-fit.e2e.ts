@@ -39,7 +39,7 @@ for (const lab of EXERCISES)
     const student = new Student(page);
     await student.chooseSettings('en');
     await page.goto(`./#lab=${lab}`);
-    await expect(page.locator(`.stage-bar [data-subject=${subject}]`)).toHaveAttribute('aria-pressed', 'true');
+    await expect(page.locator(subject === 'cluster' ? '.drawing' : `.topology[data-subject=${subject}]`)).toBeVisible();
 
     // The picture is fullest once the exercise is solved.
     for (const { machine, command } of parseScript(fileOf(lab, 'solution.sh'))) {

@@ -72,6 +72,17 @@ export class Student {
     return (await this.screen(machine)).slice(before.length);
   }
 
+  /** Brings up the time controls and the timeline, which by themselves appear only with the first fault. */
+  async showTime(): Promise<void> {
+    const { page } = this;
+    await page.getByRole('button', { name: /^(Menu|메뉴)$/ }).click();
+    const item = page.getByRole('menuitemradio', { name: /^(Time controls|시간 조작)/ });
+    await ((await item.isChecked()) ? page.keyboard.press('Escape') : item.click());
+    const tab = page.getByRole('tab', { name: /^(Timeline|타임라인)$/ });
+    if (await tab.isVisible()) await tab.click();
+    await expect(page.locator('.timeline-panel')).toBeVisible();
+  }
+
   /** Drags the timeline's playhead to a fraction of the whole duration. */
   async scrub(shareRun: number): Promise<void> {
     const { mouse } = this.page;
@@ -89,6 +100,7 @@ export class Student {
   /** Opens the run's link in a fresh browser profile and checks that the world has the same fingerprint. */
   async shareRun(browser: Browser): Promise<Student> {
     const { page } = this;
+    await this.showTime();
     await page.getByRole('button', { name: 'Pause' }).click();
     await page.getByRole('button', { name: 'Copy link' }).click();
     const status = page.locator('output.timeline-status');

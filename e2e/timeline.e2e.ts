@@ -14,6 +14,7 @@ test('back to before a fault, another way from there, and the same world in a fr
   await student.type('echo one > /root/note', 'node1');
   // Let simulated time pass, because simultaneous events are shown together.
   await page.waitForTimeout(500);
+  await student.showTime();
   await page.getByRole('button', { name: 'Power of node3' }).click();
   await page.getByRole('menuitem', { name: 'Pull the plug' }).click();
   await student.focusTerminal('node1');
@@ -49,6 +50,7 @@ test('wheel, drag and pinch move the view, and a selected range filters the even
   await student.open('en', { lab: 'fence-race' });
   await student.focusTerminal('node1');
   for (const word of ['early', 'middle', 'late']) await student.type(`echo ${word}; sleep 300`, 'node1');
+  await student.showTime();
   await page.getByRole('button', { name: 'Pause' }).click();
   const lanes = page.getByRole('slider', { name: 'Moment shown' });
   await lanes.press('0');

@@ -2,7 +2,6 @@ import AxeBuilder from '@axe-core/playwright';
 import { expect, test } from '@playwright/test';
 import { Student } from './student';
 
-// On a smaller screen the timeline is a tab behind the topology.
 test.use({ viewport: { width: 1920, height: 1080 } });
 
 test('in a failover the machines stay, the resource slides, and the fencing and its phases are told', async ({
@@ -53,11 +52,16 @@ test('in a failover the machines stay, the resource slides, and the fencing and 
   await student.focusTerminal('node1');
   await expect(page.locator('.terminal-panel[data-machine=node1]')).toContainText('Fenced by');
 
-  await page.getByRole('button', { name: 'Faults', exact: true }).click();
+  const expectAccessible = async () => {
+    const { violations } = await new AxeBuilder({ page }).exclude('.xterm').analyze();
+    expect(violations.map(({ id, nodes }) => `${id}: ${nodes.map((node) => node.html).join(' | ')}`)).toEqual([]);
+  };
   for (const legend of await page.getByRole('button', { name: 'Legend' }).all()) await legend.click();
-  await expect(page.locator('.legend, .timeline-legend, .fault-active')).toHaveCount(3);
-  const { violations } = await new AxeBuilder({ page }).exclude('.xterm').analyze();
-  expect(violations.map(({ id, nodes }) => `${id}: ${nodes.map((node) => node.html).join(' | ')}`)).toEqual([]);
+  await expect(page.locator('.legend, .timeline-legend')).toHaveCount(2);
+  await expectAccessible();
+  await page.getByRole('button', { name: 'Faults', exact: true }).click();
+  await expect(page.locator('.fault-active')).toBeVisible();
+  await expectAccessible();
 
   await page.locator('.topology-head .list-toggle').click();
   await expect(page.locator('.machine-list')).toContainText(/last outage.*failed over from node1.*Fenced by/s);
@@ -101,7 +105,7 @@ test('a hidden or paused page leaves the drawing alone', async ({ page }) => {
   expect(await changes()).toBe(0);
   await setHidden(false);
   await expect.poll(changes).toBeGreaterThan(0);
-  await page.getByRole('button', { name: 'Pause' }).first().click();
+  await page.keyboard.press('Alt+p');
   await expect.poll(changes).toBe(0);
 });
 

@@ -9,7 +9,7 @@ test.use({ viewport: LAPTOP, contextOptions: { reducedMotion: 'reduce' }, action
 
 const WORDS = {
   en: {
-    tabs: { lab: 'Lab', course: 'Course', topology: 'Topology', timeline: 'Timeline' },
+    tabs: ['Lab', 'Course'],
     faults: 'Faults',
     stress: 'Stress test',
     test: 'Test my cluster',
@@ -24,7 +24,7 @@ const WORDS = {
     handIn: 'Hand in',
   },
   ko: {
-    tabs: { lab: '실습', course: '과정', topology: '구성도', timeline: '타임라인' },
+    tabs: ['실습', '과정'],
     faults: '장애',
     stress: '스트레스 테스트',
     test: '내 클러스터 테스트',
@@ -56,7 +56,6 @@ for (const language of ['en', 'ko'] as const) {
     page,
   }, info) => {
     const words = WORDS[language];
-    const { lab, course, topology, timeline } = words.tabs;
     const student = new Student(page);
     const shoot = (name: string) => page.screenshot({ path: info.outputPath(`${name}.png`) });
     const expectRoomyText = async (state: string) => {
@@ -66,7 +65,7 @@ for (const language of ['en', 'ko'] as const) {
       expect(await footer.evaluate((panel) => panel.scrollWidth - panel.clientWidth), state).toBe(0);
     };
     const expectOnlyThisActivity = async (...earlier: (string | RegExp)[]) => {
-      await expect(panelTabs(page)).toHaveText([lab, topology, timeline]);
+      await expect(panelTabs(page)).toHaveCount(0);
       await expect(page.locator('.why-body, .locked-note, .status-notice, .debrief, [data-exam]')).toHaveCount(0);
       for (const text of earlier) await expect(page.locator('.app')).not.toContainText(text);
     };
@@ -75,7 +74,7 @@ for (const language of ['en', 'ko'] as const) {
       await student.open(language, { address: './#course=quorum' });
       await page.locator('.course-machines button').click();
       await expect(page.locator('.hull-votes').first()).toBeVisible();
-      await expect(panelTabs(page)).toHaveText([lab, course, topology, timeline]);
+      await expect(panelTabs(page)).toHaveText(words.tabs);
       await student.focusTerminal('node1');
       await student.type('echo typed-in-the-chapter', 'node1');
       await shoot('chapter');
@@ -131,7 +130,7 @@ for (const language of ['en', 'ko'] as const) {
       await button(page, words.giveUp).click();
       await page.getByRole('dialog').locator('.primary').click();
       await expect(page.locator('.lab-panel .debrief h2')).toBeInViewport({ timeout: 90_000 });
-      await expect(panelTabs(page)).toHaveText([lab, topology, timeline]);
+      await expect(panelTabs(page)).toHaveCount(0);
       await expectRoomyText('debrief');
       expect(await accessibilityProblems(page)).toEqual([]);
     });
@@ -241,12 +240,12 @@ test('a layout and the panel links of an earlier release still open', async ({ p
     JSON.stringify({ state, version: 1 }),
   );
   await new Student(page).open('en');
-  await expect(panelTabs(page)).toHaveText(['Lab', 'Topology', 'Faults', 'Timeline']);
-  await expect(page.locator('.prose h1')).toBeVisible();
-
-  // That lab has the wide stage. The stored layout, which lacks the timeline, returns in a lab without it.
+  await expect(panelTabs(page)).toHaveText(['Lab', 'Faults', 'Topology']);
   await page.goto('./#lab=first-cluster');
   await expect(panelTabs(page)).toHaveText(['Lab', 'Topology']);
+  await expect(page.locator('.lab-title')).toBeVisible();
+  const widths = await page.locator('.flexlayout__tabset').evaluateAll((sets) => sets.map((set) => set.clientWidth));
+  expect(Math.max(...widths) - Math.min(...widths), 'the columns are equal, as they were stored').toBeLessThan(3);
 
   const links = {
     'lab=fence-race&stress': '.stress-panel',

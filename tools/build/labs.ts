@@ -7,7 +7,6 @@ import { listFiles } from '../folders.ts';
 import { readText } from './content-files.mjs';
 
 const INDEX = 'virtual:labs';
-const STAGED = 'virtual:staged-labs';
 const ONE = 'virtual:lab/';
 
 interface Summary {
@@ -30,12 +29,11 @@ type LabYaml = Summary & { format?: number; goals: { checks?: object[] }[] };
 export function labs(folder = 'labs'): Plugin {
   return {
     name: 'quorate-labs',
-    resolveId: { filter: { id: new RegExp(`^(${INDEX}$|${STAGED}$|${ONE})`) }, handler: (id) => `\0${id}` },
+    resolveId: { filter: { id: new RegExp(`^(${INDEX}$|${ONE})`) }, handler: (id) => `\0${id}` },
     load: {
       filter: { id: /^\0virtual:/ },
       handler(id) {
         if (id === `\0${INDEX}`) return indexModule(cards(folder));
-        if (id === `\0${STAGED}`) return stagedModule(cards(folder));
         if (!id.startsWith(`\0${ONE}`)) return undefined;
         const files = readFolder(join(folder, id.slice(ONE.length + 1)));
         for (const name of Object.keys(files))
@@ -93,10 +91,6 @@ export const cards = (folder: string): Summary[] => summaries(folder).map(({ exe
 
 /** The name of the prebuilt world that a lab starts in. */
 export const worldNameOf = ({ id, world, prepared }: Summary): string => (prepared ? `lab/${id}` : world);
-
-/** The ids of the labs that name a subject. The page chooses its first layout before the engine has started. */
-const stagedModule = (found: readonly Summary[]): string =>
-  `export default ${JSON.stringify(found.flatMap(({ id, subject }) => (subject ? id : [])))};`;
 
 function indexModule(found: readonly Summary[]): string {
   const loaders = found.map(({ id }) => `${JSON.stringify(id)}: () => import(${JSON.stringify(ONE + id)})`);

@@ -5,6 +5,7 @@
 import { writeFileSync } from 'node:fs';
 import { chromium, type Page } from '@playwright/test';
 import UPNG from 'upng-js';
+import { Student } from '../../e2e/student';
 import { findChromium } from '../browsers.mjs';
 
 const FILES = { en: 'docs/fence-race.png', ko: 'docs/fence-race.ko.png' };
@@ -19,6 +20,8 @@ const COLOURS = 256;
 
 async function film(page: Page) {
   await page.locator('.topology-head.tone-good').waitFor();
+  // Otherwise the time controls would appear during the film, and resize its frame.
+  await new Student(page).showTime();
   const panel = page.locator('.topology-panel');
   const clip = (await panel.boundingBox()) ?? undefined;
   const frames = [await page.screenshot({ clip })];
@@ -50,6 +53,9 @@ try {
   for (const [locale, file] of Object.entries(FILES)) {
     const page = await browser.newPage({ viewport: { width: 1366, height: 768 }, locale, colorScheme: 'dark' });
     page.setDefaultTimeout(LOAD_MS_MAX);
+    // The READMEs are wide, as is this layout's picture.
+    const settings = { state: { preset: 'stage' }, version: 1 };
+    await page.addInitScript((text) => localStorage.setItem('quorate.settings', text), JSON.stringify(settings));
     await page.goto(`${url}#cluster=pair`);
     const frames = await film(page);
     await page.close();

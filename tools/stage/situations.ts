@@ -73,7 +73,9 @@ async function saveFrame(page: Page, { subject, reboot, frame }: Situation, path
     await page.setViewportSize(PHONE);
     await page.locator('.small-switch button', { hasText: /Topology|구성도/ }).click();
   }
-  if (subject) await page.locator(`.stage-bar [data-subject=${subject}]`).click();
+  // The cluster has no button while it is the only subject.
+  const button = page.locator(`.stage-bar [data-subject=${subject}]`);
+  if (subject && (subject !== 'cluster' || (await button.isVisible()))) await button.click();
   if (reboot) {
     await page.locator('.reboot-switch').click();
     await page.locator('.reboot-note select').selectOption(reboot === 'guests' ? '' : reboot);

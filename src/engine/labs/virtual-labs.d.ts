@@ -2,8 +2,3 @@ declare module 'virtual:labs' {
   export const labs: readonly import('../ports').LabSummary[];
   export function read(id: string): Promise<Record<string, string>>;
 }
-
-declare module 'virtual:staged-labs' {
-  const ids: readonly string[];
-  export default ids;
-}

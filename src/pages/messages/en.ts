@@ -33,7 +33,7 @@ export const en = {
     speed: 'Simulation speed',
     pause: 'Pause',
     step: 'Next event',
-    fixed: 'The clock of an exam can’t be paused or sped up',
+    controls: 'Time controls and timeline',
     times: (speed: number) => `${speed}×`,
     hurrying: 'fast-forwarding',
     paused: 'paused',
@@ -41,7 +41,6 @@ export const en = {
   undo: {
     leave: 'Back to my cluster as it is now',
     action: 'Undo',
-    nothing: 'Nothing to undo',
     what: (label: string) => `Undo: ${label}`,
     reset: 'Start over',
     resetQuestion: 'All machines return to their initial state. You can undo this.',
@@ -164,11 +163,14 @@ export const en = {
   },
   layout: {
     menu: 'Layout',
-    student: 'Student',
+    student: 'Standard',
+    stage: 'Wide topology',
+    reading: 'Wide text',
     'two-terminals': 'Two terminals',
     'picture-first': 'Large topology',
     timeline: 'Timeline',
     reset: 'Reset this layout',
+    panelTabs: 'Tabs for moving panels',
   },
   dock: {
     maximize: 'Maximize panel',

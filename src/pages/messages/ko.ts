@@ -34,7 +34,7 @@ export const ko: Messages = {
     speed: '시뮬레이션 속도',
     pause: '일시 정지',
     step: '다음 이벤트',
-    fixed: '시험 중에는 시계를 멈추거나 빠르게 할 수 없습니다',
+    controls: '시간 조작과 타임라인',
     times: (speed) => `${speed}배`,
     hurrying: '빨리 감는 중',
     paused: '일시 정지됨',
@@ -42,7 +42,6 @@ export const ko: Messages = {
   undo: {
     leave: '현재의 내 클러스터로 돌아가기',
     action: '실행 취소',
-    nothing: '취소할 작업이 없습니다',
     what: (label) => `실행 취소: ${label}`,
     reset: '처음부터 다시 시작',
     resetQuestion: '모든 머신이 초기 상태로 돌아갑니다. 실행 취소로 되돌릴 수 있습니다.',
@@ -164,11 +163,14 @@ export const ko: Messages = {
   },
   layout: {
     menu: '화면 배치',
-    student: '학생',
+    student: '기본',
+    stage: '구성도 넓게',
+    reading: '본문 넓게',
     'two-terminals': '터미널 2개',
     'picture-first': '구성도 크게',
     timeline: '타임라인',
     reset: '화면 배치 초기화',
+    panelTabs: '패널 이동용 탭 표시',
   },
   dock: {
     maximize: '패널 최대화',

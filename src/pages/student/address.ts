@@ -9,6 +9,7 @@ import { cameWithoutTarget, rememberPage, seemsNew } from './arrival';
 import { enterClassroom, hasJoinedClass, isClassLink } from './classroom/classroom';
 import { usePresenting } from './classroom/presenting';
 import { openExtra, openFaults, showLab } from './dock/panels';
+import { showTime } from './dock/time-shown';
 import { navigate, pageOf, usePage } from './pages';
 
 /** Follows the URL that the page was loaded with, and from then on remembers the page for the next visit. */
@@ -82,7 +83,10 @@ async function followAddress(address = new URLSearchParams(location.hash.slice(1
   if (address.has('join') || (hasJoinedClass() && !address.has('copy')))
     (await import('./classroom/live/start')).startClass(address.get('join'));
   const run = address.get('run');
-  if (run) await (await import('./timeline/share')).openSharedRun(run);
+  if (!run) return;
+  await (await import('./timeline/share')).openSharedRun(run);
+  // The timeline tells whether the run was replayed exactly.
+  showTime();
 }
 
 /** A link's tool set is remembered. Left in the address, it would undo a later choice at each reload. */

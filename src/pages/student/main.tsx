@@ -8,6 +8,7 @@ import { showError } from '../shared/state/actions';
 import { afterPaint } from '../shared/state/after-paint';
 import { engine } from '../shared/state/engine';
 import { enterFirstWorld } from '../shared/state/entry';
+import { afterFirstScreen } from '../shared/state/first-screen';
 import { followModesOfOtherTabs } from '../shared/state/lab-modes';
 import { connectSession, isSaved, useSession } from '../shared/state/session';
 import { applySettings } from '../shared/state/settings';
@@ -67,6 +68,8 @@ async function start(): Promise<void> {
 
   watchAddress();
   dropStaleLabAddress();
+  await afterFirstScreen;
+  (await import('./dock/later-panels')).showTimeWhenUseful();
 }
 
 void start();

@@ -3,9 +3,7 @@ import { persist } from 'zustand/middleware';
 import type { Language } from '../../../text/translated';
 
 export type Theme = 'system' | 'light' | 'dark';
-export type Preset = 'student' | 'two-terminals' | 'picture-first' | 'timeline';
-/** The student preset takes the form `reading` while the course is in front, and `stage` where the subject is faults. */
-export type LayoutName = Preset | 'reading' | 'stage';
+export type Preset = 'student' | 'stage' | 'reading' | 'two-terminals' | 'picture-first' | 'timeline';
 
 export interface Settings {
   language: Language;
@@ -15,10 +13,14 @@ export interface Settings {
   /** Announces terminal output to screen readers. */
   screenReader: boolean;
   preset: Preset;
-  /** Whether the latest activity had the wide stage, so that a reload begins in its layout. The name is stored. */
+  /** Whether the user has rearranged the preset `student`. Settings from before 1.0 don't say. */
+  isArranged?: boolean;
+  /** Whether every panel has a tab, by which it can be moved and maximized. */
+  hasPanelTabs?: boolean;
+  /** Stored before 1.0: whether the preset `student` was last shown as `stage`. */
   isAboutFaults?: boolean;
-  /** Dock layouts customised by the user. */
-  layouts: Partial<Record<LayoutName, unknown>>;
+  /** The dock as it was left in each preset. */
+  layouts: Partial<Record<Preset, unknown>>;
   set(change: Partial<Omit<Settings, 'set'>>): void;
 }
 

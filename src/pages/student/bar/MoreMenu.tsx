@@ -12,6 +12,8 @@ import { useClassroom, useMayHandIn } from '../classroom/classroom';
 import { EXTRAS, type ExtraName } from '../dock/extras';
 import { openExtra } from '../dock/panels';
 import { choosePreset, PRESETS, resetLayout } from '../dock/presets';
+import { useIsTimeShown } from '../dock/time-shown';
+import { navigate, PAGES } from '../pages';
 
 /** What has no room in the top bar. */
 export function MoreMenu({ openKeys }: { openKeys: () => void }) {
@@ -22,16 +24,19 @@ export function MoreMenu({ openKeys }: { openKeys: () => void }) {
   const mayHandIn = useMayHandIn();
   const panel = (name: ExtraName) => ({ label: translate(EXTRAS[name].title), run: () => openExtra(name) });
   const items = (): MenuItem[] => {
-    const { fontSize, screenReader, preset, set } = useSettings.getState();
+    const { fontSize, screenReader, preset, hasPanelTabs = false, set } = useSettings.getState();
     const isDark = document.documentElement.dataset.theme === 'dark';
     const layouts = [
       ...PRESETS.map((name) => ({ label: t.layout[name], checked: name === preset, run: () => choosePreset(name) })),
+      { label: t.layout.panelTabs, checked: hasPanelTabs, run: () => set({ hasPanelTabs: !hasPanelTabs }) },
       { label: t.layout.reset, run: resetLayout },
     ];
     return [
       ...(mayHandIn ? [panel('hand-in')] : []),
       ...(isInClass ? [panel('follow')] : []),
       panel('browser'),
+      { label: t.clock.controls, checked: useIsTimeShown.getState(), run: () => useIsTimeShown.setState((on) => !on) },
+      { label: translate(PAGES.practice.title), run: () => navigate('#practice') },
       { label: t.undo.reset, run: confirmReset },
       { label: t.settings.export, run: () => void exportWorld() },
       { label: t.settings.import, run: importWorld },

@@ -68,6 +68,11 @@ export function StatusLine() {
           {t.app.loading}
         </span>
       )}
+      {view.clock.speed === 0 && !view.playback && (
+        <span className="status-item is-warn" role="status" title="Alt+P">
+          {t.clock.paused}
+        </span>
+      )}
       {view.clock.waitingFor !== null && (
         <span className="status-item status-wait" role="status">
           <span className="spinner" aria-hidden="true" />

@@ -4,12 +4,10 @@ import { useMessages, useTranslate } from '../../messages';
 import { act } from '../../shared/state/actions';
 import { useSession } from '../../shared/state/session';
 import { UndoIcon } from '../../shared/ui/icons';
-import { useNarrow } from '../../shared/ui/use-narrow';
 import { usePresenting } from '../classroom/presenting';
 import { openFaults } from '../dock/panels';
 import { PAGES } from '../pages';
 import type { ShortcutHandlers } from '../palette/shortcuts';
-import { Clock } from './Clock';
 import { FaultMenu } from './FaultMenu';
 import { MoreMenu } from './MoreMenu';
 import { LanguageMenu } from './menus';
@@ -26,41 +24,30 @@ export function Toolbar({ openPalette, openKeys }: ShortcutHandlers) {
     ({ view }) => view.past !== null || (view.playback !== null && !view.playback.isDebugging),
   );
   const presenting = usePresenting();
-  const isNarrow = useNarrow();
   const translate = useTranslate();
-  const undoTitle = isWatching
-    ? t.undo.leave
-    : undo
-      ? t.undo.what(entryOf(t.terminal.steps, undo) ?? undo)
-      : t.undo.nothing;
+  const undoTitle = isWatching || !undo ? t.undo.leave : t.undo.what(entryOf(t.terminal.steps, undo) ?? undo);
   return (
     <>
-      <Clock />
       <Suspense>{presenting && <Presenter />}</Suspense>
       <div className="bar-group">
-        <button
-          type="button"
-          className="bar-button"
-          disabled={!undo && !isWatching}
-          aria-label={t.undo.action}
-          title={`${undoTitle} (Ctrl+Shift+Z)`}
-          onClick={act.undo}
-        >
-          <UndoIcon />
-          <span className="wide-only">{t.undo.action}</span>
-        </button>
         <FaultMenu open={showFaults} />
+        {(undo || isWatching) && (
+          <button
+            type="button"
+            className="bar-button"
+            aria-label={t.undo.action}
+            title={`${undoTitle} (Ctrl+Shift+Z)`}
+            onClick={act.undo}
+          >
+            <UndoIcon />
+            <span className="wide-only">{t.undo.action}</span>
+          </button>
+        )}
       </div>
       <span className="bar-space" />
-      {!isNarrow && (
-        <div className="bar-group">
-          {(['catalogue', 'practice'] as const).map((page) => (
-            <a key={page} className="bar-button" href={`#${page}`}>
-              {translate(PAGES[page].title)}
-            </a>
-          ))}
-        </div>
-      )}
+      <a className="bar-button" href="#catalogue">
+        {translate(PAGES.catalogue.title)}
+      </a>
       <SearchButton open={openPalette} />
       <div className="bar-group">
         <LanguageMenu />

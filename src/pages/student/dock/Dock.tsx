@@ -1,4 +1,4 @@
-import { Actions, DockLocation, I18nLabel, type ILayoutApi, Layout, type Model, type TabNode } from 'flexlayout-react';
+import { I18nLabel, type ILayoutApi, Layout, type Model, type TabNode } from 'flexlayout-react';
 import { memo, useEffect, useRef, useState } from 'react';
 import { entryOf } from '../../../kernel/records';
 import { useMessages, useTranslate } from '../../messages';
@@ -12,11 +12,11 @@ import { StateMark } from '../../shared/ui/StateMark';
 import { selectTab } from './extra-tabs';
 import { extraNamed } from './extras';
 import { firstMachineOf } from './first-machine';
-import { type PanelKind, TOPOLOGY, terminalTab, terminalTabId } from './layouts';
 import { MachineTerminal } from './MachineTerminal';
-import { useDock } from './presets';
+import { noteArranging, useDock } from './presets';
 import { SidePanel } from './SidePanel';
 import { offerStageSlot } from './stage-slot';
+import { type PanelKind, TOPOLOGY, terminalTabId } from './tabs';
 
 function machineOf(node: TabNode): string {
   return (node.getConfig() as { machine?: string } | undefined)?.machine ?? '';
@@ -88,21 +88,6 @@ function translate(key: string, t: Messages): string {
 const defaultLabel = (key: string): string =>
   key.startsWith('flexlayout.ui.') ? key.slice('flexlayout.ui.'.length).replace(/\./g, ' ') : key;
 
-/** Adds and removes tabs as machines come and go. A removed tab's terminal is kept in case the machine returns. */
-function syncTerminalTabs(model: Model, machines: readonly string[]): void {
-  for (const machine of machines) {
-    if (model.getNodeById(terminalTabId(machine))) continue;
-    const left = model.getNodeById('terminals-left');
-    const tabSet = (left?.getChildren().length === 0 ? left : model.getNodeById('terminals')) ?? model.getFirstTabSet();
-    if (tabSet) model.doAction(Actions.addTab(terminalTab(machine), tabSet.getId(), DockLocation.CENTER, -1, false));
-  }
-  const wanted = machines.map(terminalTabId);
-  const ids: string[] = [];
-  model.visitNodes((node) => ids.push(node.getId()));
-  for (const id of ids)
-    if (id.startsWith(terminalTabId('')) && !wanted.includes(id)) model.doAction(Actions.deleteTab(id));
-}
-
 /** Focuses a terminal when its tab is clicked, and returns whether it did. Keyboard navigation stays in the tab bar. */
 function focusClickedTerminal(event: MouseEvent): boolean {
   if (event.detail === 0 || !(event.target instanceof Element)) return false;
@@ -115,16 +100,11 @@ function focusClickedTerminal(event: MouseEvent): boolean {
 
 export function Dock() {
   const model = useDock((dock) => dock.model);
-  const names = useSession((session) => Object.keys(session.view.machines).join('\n'));
 
   useEffect(() => {
-    if (names !== '') syncTerminalTabs(model, names.split('\n'));
-  }, [model, names]);
-
-  useEffect(() => {
-    onShowTerminal((machine) => selectTab(model, terminalTabId(machine)));
-    onShowTopology(() => selectTab(model, TOPOLOGY));
-  }, [model]);
+    onShowTerminal((machine) => selectTab(useDock.getState().model, terminalTabId(machine)));
+    onShowTopology(() => selectTab(useDock.getState().model, TOPOLOGY));
+  }, []);
 
   /** Whether the user picked a terminal before the first lab loaded; null once it has loaded. */
   const chosen = useRef<boolean | null>(false);
@@ -176,6 +156,7 @@ const DockLayout = memo(function DockLayout({ model }: { model: Model }) {
       model={model}
       factory={(node) => <Panel node={node} />}
       realtimeResize={false}
+      onAction={noteArranging}
       keyMap={{ closeTab: undefined, renameTab: undefined }}
       i18nTranslator={translator}
       onRenderTabSet={(node, values) => {

@@ -1,19 +1,19 @@
 import { useEffect, useState } from 'react';
 import { useMessages, useTranslate } from '../../messages';
 import { onShowTerminal, onShowTopology } from '../../shared/state/actions';
-import { useSettings } from '../../shared/state/settings';
 import { PanelBoundary } from '../../shared/ui/PanelBoundary';
 import { useSize } from '../../shared/ui/use-size';
 import { EXTRAS, type ExtraName, extraNamed } from './extras';
 import { GoalStrip } from './GoalStrip';
-import { TOPOLOGY } from './layouts';
 import { NarrowTerminals } from './NarrowTerminals';
 import { isOpen, useRequestedPanel } from './panels';
 import { type SideKind, SidePanel } from './SidePanel';
+import { TIMELINE, TOPOLOGY } from './tabs';
+import { useIsTimeShown } from './time-shown';
 import '../../shared/ui/small-tabs.css';
 import './narrow.css';
 
-const FIXED = ['lab', 'terminal', TOPOLOGY, 'timeline'];
+const FIXED = ['lab', 'terminal', TOPOLOGY];
 /** In CSS pixels: a tablet held upright, which has room for the stage above the terminal and the panel. */
 const STAGE_WIDTH_MIN = 600;
 const STAGE_HEIGHT_MIN = 860;
@@ -29,12 +29,14 @@ export function NarrowLayout() {
   // Panels stay mounted once shown, so that a text keeps its scroll position while a command is typed.
   const [shown, setShown] = useState([asked?.name ?? 'lab']);
   const [show] = useState(() => (name: string) => setShown((all) => [name, ...all.filter((each) => each !== name)]));
-  const isAboutFaults = useSettings((settings) => settings.isAboutFaults);
+  const isTimeShown = useIsTimeShown();
   const [page, { width, height }] = useSize<HTMLDivElement>();
   // A text that says "click the line" needs the line in sight.
-  const hasStage = isAboutFaults === true && width >= STAGE_WIDTH_MIN && height >= STAGE_HEIGHT_MIN;
+  const hasStage = width >= STAGE_WIDTH_MIN && height >= STAGE_HEIGHT_MIN;
   const isSingle = width < SPLIT_WIDTH_MIN || height < SPLIT_HEIGHT_MIN;
-  const front = shown.find((name) => !hasStage || name !== TOPOLOGY) ?? 'lab';
+  const extras = (Object.keys(EXTRAS) as ExtraName[]).filter((name) => shown.includes(name) && isOpen(name));
+  const names = [...extras, ...FIXED, ...(isTimeShown ? [TIMELINE] : [])];
+  const front = shown.find((name) => names.includes(name) && (!hasStage || name !== TOPOLOGY)) ?? 'lab';
   const isStage = (name: string) => hasStage && name === TOPOLOGY;
 
   useEffect(() => {
@@ -47,8 +49,6 @@ export function NarrowLayout() {
     onShowTopology(() => show(TOPOLOGY));
   }, [show, isSingle]);
 
-  const extras = (Object.keys(EXTRAS) as ExtraName[]).filter((name) => shown.includes(name) && isOpen(name));
-  const names = [...extras, ...FIXED];
   const titleOf = (name: string) => {
     const extra = extraNamed(name);
     if (extra) return translate(extra.title);

@@ -4,15 +4,16 @@ import { useMessages } from '../../messages';
 import { useSession } from '../../shared/state/session';
 import { PanelBoundary } from '../../shared/ui/PanelBoundary';
 import { StateMark } from '../../shared/ui/StateMark';
-import { COURSE_MACHINES } from './layouts';
 import { MachineTerminal } from './MachineTerminal';
+import { machineNames } from './machine-order';
+import { COURSE_MACHINES } from './tabs';
 
 /** One terminal, with a button for each machine. */
 export function NarrowTerminals({ children }: { children: ReactNode }) {
   const t = useMessages();
   const active = useSession((session) => session.activeMachine);
   const machines = useSession((session) => session.view.machines);
-  const names = Object.keys(machines).length > 0 ? Object.keys(machines) : COURSE_MACHINES;
+  const names = Object.keys(machines).length > 0 ? machineNames({ machines }) : COURSE_MACHINES;
   const machine = names.includes(active) ? active : (names[0] ?? active);
   return (
     <div className="small-terminals">

@@ -3,7 +3,7 @@ import { useActivitiesEnded } from '../../shared/state/activity';
 import { afterFirstScreen } from '../../shared/state/first-screen';
 import { LabPanel } from '../lab/LabPanel';
 import { ExtraPanel } from './ExtraPanel';
-import { TOPOLOGY } from './layouts';
+import { TOPOLOGY } from './tabs';
 
 export type SideKind = 'lab' | typeof TOPOLOGY | 'timeline' | 'extra';
 

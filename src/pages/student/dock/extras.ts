@@ -1,11 +1,11 @@
 import type { Translated } from '../../../text/translated';
-import { TOPOLOGY } from './layouts';
+import type { TOPOLOGY } from './tabs';
 
 /** An optional panel, added to the layout on request and closed with its activity. */
 export interface Extra {
   readonly title: Translated;
-  /** The panel whose place it shares. */
-  readonly beside: 'lab' | typeof TOPOLOGY | 'terminals';
+  /** The panel whose place it shares as a tab, or `below` the terminals. */
+  readonly place: 'lab' | typeof TOPOLOGY | 'terminals' | 'below';
   /** It is an activity itself, which chooses its machines. So it stays when they change while it is in front. */
   readonly isActivity?: true;
 }
@@ -13,28 +13,28 @@ export interface Extra {
 export const EXTRAS = {
   course: {
     title: { ko: '과정', en: 'Course' },
-    beside: 'lab',
+    place: 'lab',
     isActivity: true,
   },
   browser: {
     title: { ko: '브라우저', en: 'Browser' },
-    beside: TOPOLOGY,
+    place: 'terminals',
   },
   support: {
     title: { ko: '지원 범위', en: 'What is simulated' },
-    beside: 'lab',
+    place: 'lab',
   },
   faults: {
     title: { ko: '장애', en: 'Faults' },
-    beside: 'terminals',
+    place: 'below',
   },
   'hand-in': {
     title: { ko: '결과 제출', en: 'Hand in' },
-    beside: 'lab',
+    place: 'lab',
   },
   follow: {
     title: { ko: '따라 하기', en: 'Follow me' },
-    beside: 'lab',
+    place: 'lab',
     isActivity: true,
   },
 } as const satisfies Record<string, Extra>;

@@ -1,13 +1,12 @@
 import type { PublicView } from '../../../engine/view';
 import { entryOf } from '../../../kernel/records';
 import { onActivityEnd } from '../../shared/state/activity';
-import { afterPaint } from '../../shared/state/after-paint';
 import { FIRST_TERMINAL } from '../../shared/state/engine';
 import { useSession } from '../../shared/state/session';
 import { terminalOf } from '../../shared/terminals/pool';
 import { selectTab } from './extra-tabs';
-import { terminalTabId } from './layouts';
 import { useDock } from './presets';
+import { terminalTabId } from './tabs';
 
 /** The lab's own choice, unless that machine is down, as it may be in a drill. */
 export function firstMachineOf({ lab, machines }: PublicView): string | undefined {
@@ -33,13 +32,8 @@ export function startOnFirstMachine(): void {
     const left = focused?.closest<HTMLElement>('.terminal-panel')?.dataset.machine;
     const movesFocus = left !== undefined && left !== machine;
     if (movesFocus && focused instanceof HTMLElement) focused.blur();
-    const show = () => {
-      selectTab(useDock.getState().model, terminalTabId(machine));
-      if (movesFocus) terminalOf(machine).focus();
-    };
     useSession.setState({ activeMachine: machine });
-    // A machine that the last activity didn't have gets its tab when the dock renders.
-    if (useDock.getState().model.getNodeById(terminalTabId(machine))) show();
-    else afterPaint(show);
+    selectTab(useDock.getState().model, terminalTabId(machine));
+    if (movesFocus) terminalOf(machine).focus();
   });
 }

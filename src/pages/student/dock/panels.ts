@@ -2,26 +2,18 @@ import { Actions } from 'flexlayout-react';
 import { create } from 'zustand';
 import { onShowLab } from '../../shared/state/actions';
 import { onActivityEnd } from '../../shared/state/activity';
-import { addExtra, extrasOf, frontOf, pinLab, type Share, selectTab, shareRoom, tabSetOf } from './extra-tabs';
+import { addExtra, extrasOf, frontOf, pinLab, selectTab, shareRoom, tabSetOf } from './extra-tabs';
 import { type ExtraName, extraNamed } from './extras';
+import { FAULTS_SHARE, type FaultsView, useFaultsView } from './faults-view';
 import { useDock } from './presets';
+import { showTime } from './time-shown';
 
 /** Opens and closes the optional panels. */
 
 /** The panel that was requested last. The narrow layout, which has no dock, follows this. */
 export const useRequestedPanel = create<{ asked: { name: string } | null }>()(() => ({ asked: null }));
 
-/** The two halves of the Faults panel. */
-export type FaultsView = 'inject' | 'stress';
-export const useFaultsView = create<{ view: FaultsView }>()(() => ({ view: 'inject' }));
-
-/** While injecting faults one watches their effect, but the matrix needs the room. */
-const FAULTS_SHARE: Record<FaultsView, Share> = {
-  inject: { belowTerminals: 52, besideStage: 36 },
-  stress: { belowTerminals: 80, besideStage: 59 },
-};
-
-// Any change of the model may switch to another layout, and with it to another model.
+// Any change of the model may replace it.
 const dock = () => useDock.getState().model;
 
 export const isOpen = (name: ExtraName): boolean => dock().getNodeById(name) !== undefined;
@@ -44,6 +36,8 @@ export function openExtra(name: ExtraName): void {
 export function openFaults(view: FaultsView): void {
   const isNew = !isOpen('faults') || view !== useFaultsView.getState().view;
   useFaultsView.setState({ view });
+  // A fault may have to come at the right moment.
+  if (view === 'inject') showTime();
   openExtra('faults');
   if (isNew) shareRoom(dock(), 'faults', FAULTS_SHARE[view]);
 }

@@ -1,121 +1,176 @@
-import { Actions, type IJsonModel, Model } from 'flexlayout-react';
+import { type Action, Actions, type IJsonModel, Model } from 'flexlayout-react';
 import { create } from 'zustand';
-import { afterPaint } from '../../shared/state/after-paint';
+import type { PublicView } from '../../../engine/view';
 import { useSession } from '../../shared/state/session';
-import { type LayoutName, type Preset, useSettings } from '../../shared/state/settings';
-import { terminalOf } from '../../shared/terminals/pool';
-import { addExtra, extrasOf, frontOf, pinLab } from './extra-tabs';
-import { defaultLayout, refitted, type Screen, terminalTabId } from './layouts';
-import { hasWideStage } from './subject';
+import { type Preset, useSettings } from '../../shared/state/settings';
+import { carriedOver } from './earlier-layouts';
+import {
+  addExtra,
+  addTimeline,
+  extrasOf,
+  frontTabsOf,
+  isBelowTerminals,
+  pinLab,
+  selectTab,
+  showTabStrips,
+} from './extra-tabs';
+import { FAULTS_SHARE, useFaultsView } from './faults-view';
+import { presetLayout } from './layouts';
+import { machineNames } from './machine-order';
+import type { Screen } from './screen';
+import { type Contents, studentLayout } from './student-layout';
+import { COURSE_MACHINES, TIMELINE, terminalTabId } from './tabs';
+import { machinesOf, syncTerminalTabs } from './terminal-tabs';
+import { useIsTimeShown } from './time-shown';
 
-export const PRESETS: readonly Preset[] = ['student', 'two-terminals', 'picture-first', 'timeline'];
+export const PRESETS: readonly Preset[] = ['student', 'stage', 'reading', 'two-terminals', 'picture-first', 'timeline'];
 
-const screen = (): Screen => ({ width: innerWidth, fontSize: useSettings.getState().fontSize });
+/** More guests than this don't fit side by side in the usual picture. */
+const GUESTS_MAX = 4;
 
-function loadModel(name: LayoutName): Model {
-  const saved = useSettings.getState().layouts[name] as IJsonModel | undefined;
-  if (saved) {
-    try {
-      const model = Model.fromJson(name === 'student' ? refitted(saved, screen()) : saved);
-      pinLab(model);
-      return model;
-    } catch {
-      // The layout was saved by an incompatible version, so fall back to the default.
-    }
+const screen = (): Screen => ({ width: innerWidth, height: innerHeight, fontSize: useSettings.getState().fontSize });
+
+/** The default layout follows the screen and the activity, until the user arranges it. */
+function isFitted(): boolean {
+  const { preset, isArranged } = useSettings.getState();
+  return preset === 'student' && !isArranged;
+}
+
+const isPictureWide = ({ labs, labId, machines }: PublicView): boolean =>
+  (labs.find(({ id }) => id === labId)?.subject ?? 'cluster') !== 'cluster' ||
+  Object.values(machines).filter(({ kind }) => kind === 'guest').length > GUESTS_MAX;
+
+/** What a model shows, and what the activity needs besides. */
+function contentsOf(model: Model | undefined): Contents {
+  const { view, activeMachine } = useSession.getState();
+  const known = machineNames(view);
+  return {
+    machines: known.length > 0 ? known : model ? machinesOf(model) : COURSE_MACHINES,
+    extras: model ? extrasOf(model) : [],
+    front: [...(model ? frontTabsOf(model) : []), terminalTabId(activeMachine)],
+    isPictureWide: isPictureWide(view),
+    hasTimeline: useIsTimeShown.getState(),
+    faultsShare: FAULTS_SHARE[useFaultsView.getState().view].belowTerminals,
+  };
+}
+
+/** With `shown`, the panels that both have stay mounted. */
+function storedModel(preset: Preset, shown?: Model): Model | undefined {
+  const saved = useSettings.getState().layouts[preset] as IJsonModel | undefined;
+  try {
+    const model = saved && Model.fromJson(saved, shown);
+    if (model) pinLab(model);
+    return model;
+  } catch {
+    // The layout was saved by an incompatible version.
+    return undefined;
   }
-  return Model.fromJson(defaultLayout(name, screen()));
 }
 
-/** The preset's layout for the current activity. */
-function baseLayout(): LayoutName {
-  const { preset, isAboutFaults } = useSettings.getState();
-  return preset === 'student' && isAboutFaults ? 'stage' : preset;
+/** The layout that was last fitted, without the choice of tabs in front. */
+let fitted = '';
+
+/** `shown` itself if it still fits. */
+function fittedModel(contents: Contents, shown?: Model): Model {
+  const layout = studentLayout(screen(), contents);
+  const key = JSON.stringify(layout, (name, value) => (name === 'selected' ? undefined : value));
+  if (shown && key === fitted) return shown;
+  fitted = key;
+  return Model.fromJson(layout, shown);
 }
 
-/** The student preset has another form while the course is in front, because chapters need a wider column. */
-const layoutFor = (model: Model): LayoutName =>
-  useSettings.getState().preset === 'student' && frontOf(model) === 'course' ? 'reading' : baseLayout();
-
-/** Gives `to` the optional panels that `from` has open, with the same text and terminal in front. */
-function carryPanels(from: Model, to: Model): void {
-  for (const name of extrasOf(to)) if (!from.getNodeById(name)) to.doAction(Actions.deleteTab(name));
-  for (const name of extrasOf(from)) addExtra(to, name, false);
-  for (const id of [frontOf(from), terminalTabId(useSession.getState().activeMachine)])
-    if (id && to.getNodeById(id)) to.doAction(Actions.selectTab(id));
+/** The chosen preset, with the optional panels that `shown` has open. */
+function presetModel(shown?: Model): Model {
+  const { preset } = useSettings.getState();
+  fitted = '';
+  if (isFitted()) return fittedModel(contentsOf(shown ?? storedModel(preset)), shown);
+  const contents = contentsOf(shown);
+  const model =
+    storedModel(preset, shown) ??
+    Model.fromJson(preset === 'student' ? studentLayout(screen(), contents) : presetLayout(preset, screen()), shown);
+  if (!shown) return model;
+  for (const name of extrasOf(model)) if (!contents.extras.includes(name)) model.doAction(Actions.deleteTab(name));
+  for (const name of contents.extras) addExtra(model, name, false);
+  for (const id of [...contents.extras.filter((name) => contents.front.includes(name)), ...contents.front.slice(-1)])
+    selectTab(model, id);
+  return model;
 }
 
-function save(name: LayoutName, model: Model): void {
-  const { layouts, set } = useSettings.getState();
-  set({ layouts: { ...layouts, [name]: model.toJson() } });
+/** Gives a layout that stays as the user left it the tabs that the activity needs. */
+function complete(model: Model): void {
+  const machines = machineNames(useSession.getState().view);
+  if (machines.length > 0) syncTerminalTabs(model, machines);
+  if (useIsTimeShown.getState()) addTimeline(model);
+  else if (useSettings.getState().preset === 'student' && isBelowTerminals(model, TIMELINE))
+    model.doAction(Actions.deleteTab(TIMELINE));
 }
 
-/** Saves each change of the model, and switches between the student and the reading layout. */
-function watched(name: LayoutName, model: Model): { model: Model } {
-  let front = frontOf(model);
-  model.addChangeListener((action) => {
-    save(name, model);
-    const before = front;
-    front = frontOf(model);
-    if (front === before || action.type === Actions.MOVE_NODE) return;
-    const wanted = layoutFor(model);
-    if (wanted !== name) switchTo(wanted);
-  });
+let isUpdating = false;
+
+/** Brings the dock up to date and saves it. `change` gives the model to go on with. */
+function update(change: (shown: Model) => Model = (shown) => shown): void {
+  // The changes made here would otherwise call it again.
+  if (isUpdating) return;
+  isUpdating = true;
+  try {
+    const shown = useDock.getState().model;
+    const changed = change(shown);
+    const refits = isFitted() && !changed.getMaximizedTabset();
+    const model = refits ? fittedModel(contentsOf(changed), changed) : changed;
+    if (!refits) complete(model);
+    const { preset, layouts, hasPanelTabs = false, set } = useSettings.getState();
+    showTabStrips(model, hasPanelTabs);
+    set({ layouts: { ...layouts, [preset]: model.toJson() } });
+    if (model !== shown) useDock.setState(watched(model));
+  } finally {
+    isUpdating = false;
+  }
+}
+
+function watched(model: Model): { model: Model } {
+  model.addChangeListener(() => update());
   return { model };
 }
 
-function switchTo(name: LayoutName): void {
-  const model = loadModel(name);
-  carryPanels(useDock.getState().model, model);
-  save(name, model);
-  useDock.setState(watched(name, model));
-}
-
 function firstLayout(): { model: Model } {
-  const { layouts, set } = useSettings.getState();
-  // The engine has yet to name the activity, but a link already does.
-  const address = new URLSearchParams(location.hash.slice(1));
-  if (address.has('lab') || address.has('cluster'))
-    set({ isAboutFaults: address.has('cluster') || hasWideStage(`lab ${address.get('lab')}`) });
-  const model = loadModel(baseLayout());
-  if (layoutFor(model) !== 'reading') return watched(baseLayout(), model);
-  const reading = loadModel('reading');
-  if (!layouts.reading) carryPanels(model, reading);
-  return watched('reading', reading);
+  const settings = useSettings.getState();
+  if (settings.isArranged === undefined) settings.set(carriedOver(settings));
+  const model = presetModel();
+  if (!isFitted()) complete(model);
+  showTabStrips(model, useSettings.getState().hasPanelTabs ?? false);
+  return watched(model);
 }
 
+/** Any change may replace the model, so ask for it again after each. */
 export const useDock = create<{ model: Model }>()(firstLayout);
 
 export function choosePreset(preset: Preset): void {
-  const { model } = useDock.getState();
   useSettings.getState().set({ preset });
-  // A reload looks at the preset's own layout to see whether the course was in front.
-  switchTo(baseLayout());
-  if (layoutFor(model) === 'reading') switchTo('reading');
+  update(presetModel);
 }
 
 export function resetLayout(): void {
-  const { preset, layouts, set } = useSettings.getState();
-  set({ layouts: { ...layouts, [preset]: undefined, reading: undefined, stage: undefined } });
-  choosePreset(preset);
+  const { preset, layouts, isArranged, set } = useSettings.getState();
+  set({ layouts: { ...layouts, [preset]: undefined }, isArranged: isArranged && preset !== 'student' });
+  update(presetModel);
 }
 
-// Only once an entry has ended, since it may pass through other activities.
-useSession.subscribe(({ activity, entering, view }, before) => {
-  if (entering || !before.entering || activity === null) return;
-  const former = baseLayout();
-  const hasSubject = view.labs.some(({ id, subject }) => id === view.labId && subject);
-  useSettings.getState().set({ isAboutFaults: hasSubject || hasWideStage(activity) });
-  if (baseLayout() === former) return;
-  const { model } = useDock.getState();
-  if (layoutFor(model) === 'reading') {
-    // The chapter must keep its place, so only the layout that a reload begins with is brought up to date.
-    const base = loadModel(baseLayout());
-    carryPanels(model, base);
-    return save(baseLayout(), base);
-  }
-  // The new layout moves the terminal, which loses its focus. Keys are kept only until one has it, so it gives it up now.
-  const typing = document.querySelector<HTMLElement>('.terminal-panel :focus');
-  typing?.blur();
-  switchTo(baseLayout());
-  if (typing) afterPaint(() => terminalOf(useSession.getState().activeMachine).focus());
+/** Is told what the user is about to do to the dock. */
+export function noteArranging(action: Action): Action {
+  const { preset, set } = useSettings.getState();
+  const arranges = action.type === Actions.MOVE_NODE || action.type === Actions.ADJUST_WEIGHTS;
+  if (arranges && preset === 'student') set({ isArranged: true });
+  return action;
+}
+
+const needsOf = (view: PublicView) => `${isPictureWide(view)} ${Object.keys(view.machines)}`;
+
+useSession.subscribe(({ view }, before) => {
+  if (view !== before.view && needsOf(view) !== needsOf(before.view)) update();
 });
+useSettings.subscribe(({ fontSize, hasPanelTabs }, before) => {
+  if (fontSize !== before.fontSize || hasPanelTabs !== before.hasPanelTabs) update();
+});
+useIsTimeShown.subscribe(() => update());
+useFaultsView.subscribe(() => update());
+addEventListener('resize', () => isFitted() && update());

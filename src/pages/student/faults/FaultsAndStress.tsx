@@ -1,7 +1,8 @@
 import { lazy, Suspense } from 'react';
 import { useMessages } from '../../messages';
 import { useLocked } from '../../shared/state/locks';
-import { openFaults, useFaultsView } from '../dock/panels';
+import { useFaultsView } from '../dock/faults-view';
+import { openFaults } from '../dock/panels';
 import FaultPanel from './FaultPanel';
 import { faultMessages } from './messages';
 

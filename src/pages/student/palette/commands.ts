@@ -7,7 +7,9 @@ import { act } from '../../shared/state/actions';
 import { confirmReset } from '../../shared/state/confirmation';
 import { useSettings } from '../../shared/state/settings';
 import { exportWorld, importWorld } from '../backup/world-files';
+import { machineNames } from '../dock/machine-order';
 import { choosePreset, PRESETS, resetLayout } from '../dock/presets';
+import { showTime } from '../dock/time-shown';
 import { DESTINATIONS } from './destinations';
 import { faultItems } from './faults';
 import type { SearchItem } from './search';
@@ -22,7 +24,7 @@ const inGroup = (group: string, commands: readonly Omit<Command, 'group'>[]): Co
   commands.map((command) => ({ ...command, group }));
 
 function workspaceCommands(t: Messages, view: PublicView): Command[] {
-  const machines = Object.keys(view.machines).map((name, index) => ({
+  const machines = machineNames(view).map((name, index) => ({
     label: t.palette.goTo(name),
     keys: index < 10 ? `Alt+${index}` : undefined,
     run: () => act.showTerminal(name),
@@ -32,6 +34,7 @@ function workspaceCommands(t: Messages, view: PublicView): Command[] {
     run: () => act.explain(id),
   }));
   const clock = [
+    { label: t.clock.controls, run: showTime },
     { label: t.clock.pause, keys: 'Alt+P', run: act.togglePause },
     { label: t.clock.step, keys: 'Alt+.', run: act.step },
     ...([1, 10, 60] as const).map((speed) => ({

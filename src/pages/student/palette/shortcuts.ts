@@ -1,5 +1,6 @@
 import { act } from '../../shared/state/actions';
 import { useSession } from '../../shared/state/session';
+import { machineNames } from '../dock/machine-order';
 import { usePage } from '../pages';
 
 export interface ShortcutHandlers {
@@ -43,7 +44,7 @@ function actionOf(event: KeyboardEvent, handlers: ShortcutHandlers): (() => void
   }
   if (event.altKey && !event.ctrlKey && !event.metaKey) {
     const digit = /^Digit(\d)$/.exec(code)?.[1];
-    const machine = digit === undefined ? undefined : Object.keys(useSession.getState().view.machines)[Number(digit)];
+    const machine = digit === undefined ? undefined : machineNames(useSession.getState().view)[Number(digit)];
     if (machine) return () => act.showTerminal(machine);
     if (code === 'KeyP') return act.togglePause;
     if (code === 'Period' && !inTerminal(target)) return act.step;

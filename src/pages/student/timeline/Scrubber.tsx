@@ -3,44 +3,50 @@ import { useMessages } from '../../messages';
 import { useSession } from '../../shared/state/session';
 import { clockText } from '../../shared/time-text';
 import { Icon, PauseIcon, PlayIcon } from '../../shared/ui/icons';
+import { SpeedMenu } from '../bar/SpeedMenu';
 import { timelineMessages } from './messages';
 import { type Transport, useTransport } from './use-transport';
 import './scrubber-bar.css';
 
-const SLOW = 0.25;
-
-/** Below the stage: play, slow motion, steps from event to event, and a slider through the latest incident. */
+/** Below the stage: pause, speed, steps from event to event, and a slider through the latest incident. */
 export function Scrubber() {
   const t = useMessages(timelineMessages).scrubber;
+  const { clock } = useMessages();
   const transport = useTransport();
-  const { from, position, events, speed, setSpeed, step, seek } = transport;
-  const isFixed = useSession(({ view }) => view.lab?.endsAt !== undefined || view.playback?.trial === '');
-  if (isFixed) return null;
+  const { from, position, events, speed, setSpeed, togglePause, step, seek } = transport;
+  const isExam = useSession(({ view }) => view.lab?.endsAt !== undefined);
+  const isLecture = useSession(({ view }) => view.playback?.trial === '');
+  // An internal error pauses even an exam's machines.
+  if (isExam && speed !== 0) return null;
   const stepBack = () => seek?.(events.findLast((event) => event < position) ?? from);
   const named = (name: string) => ({ className: 'bar-button', title: name, 'aria-label': name });
+  const pause = (
+    <button
+      type="button"
+      {...named(clock.pause)}
+      title={`${clock.pause} (Alt+P)`}
+      aria-pressed={speed === 0}
+      onClick={togglePause}
+    >
+      {speed === 0 ? <PlayIcon /> : <PauseIcon />}
+    </button>
+  );
+  if (isExam || isLecture) return <div className="scrubber">{pause}</div>;
   return (
-    <div className="scrubber">
+    // biome-ignore lint/a11y/useSemanticElements: a toolbar, not a form
+    <div className="scrubber" role="group" aria-label={clock.title}>
       <button type="button" {...named(t.back)} disabled={!seek} onClick={stepBack}>
         <Icon>
           <path d="M4 3.5v9M12 4L7 8l5 4z" />
         </Icon>
       </button>
-      <button type="button" {...named(speed === 0 ? t.play : t.freeze)} onClick={() => setSpeed(speed === 0 ? 1 : 0)}>
-        {speed === 0 ? <PlayIcon /> : <PauseIcon />}
-      </button>
-      <button type="button" {...named(t.forward)} onClick={step}>
+      {pause}
+      <button type="button" {...named(clock.step)} title={`${clock.step} (Alt+.)`} onClick={step}>
         <Icon>
           <path d="M12 3.5v9M4 4l5 4-5 4z" />
         </Icon>
       </button>
-      <button
-        type="button"
-        {...named(`${t.slow} ¼×`)}
-        aria-pressed={speed === SLOW}
-        onClick={() => setSpeed(speed === SLOW ? 1 : SLOW)}
-      >
-        ¼×
-      </button>
+      <SpeedMenu speed={speed} choose={setSpeed} />
       {seek && <Track transport={transport} stepBack={stepBack} />}
     </div>
   );
@@ -49,9 +55,8 @@ export function Scrubber() {
 function Track({ transport, stepBack }: { transport: Transport; stepBack: () => void }) {
   const t = useMessages(timelineMessages);
   const { from, to, position, events, phases, seek, step } = transport;
-  const shown = useSession(({ view: { past, playback, clock } }) =>
-    past || playback ? clockText(clock.epoch, clock.now).time : t.now,
-  );
+  const time = useSession(({ view: { clock } }) => clockText(clock.epoch, clock.now).time);
+  const isPresent = useSession(({ view }) => !view.past && !view.playback);
   // The engine's answer lags behind the pointer.
   const [dragged, setDragged] = useState<number | null>(null);
   const percent = (at: number) => Math.max(0, Math.min(100, (100 * (at - from)) / Math.max(1, to - from)));
@@ -84,7 +89,7 @@ function Track({ transport, stepBack }: { transport: Transport; stepBack: () => 
           max={Math.ceil(to)}
           value={dragged ?? position}
           aria-label={t.scrubber.position}
-          aria-valuetext={shown}
+          aria-valuetext={isPresent ? t.now : time}
           onKeyDown={stepByKey}
           onPointerDown={() => setDragged(position)}
           onPointerUp={() => setDragged(null)}
@@ -95,7 +100,7 @@ function Track({ transport, stepBack }: { transport: Transport; stepBack: () => 
           }}
         />
       </div>
-      <span className="scrubber-time">{shown}</span>
+      <time className="scrubber-time">{time}</time>
     </>
   );
 }

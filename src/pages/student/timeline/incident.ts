@@ -39,6 +39,9 @@ const baseName = (resource: unknown) => String(resource).replace(/:\d+$/, '');
 const isSymptom = (entry: HistoryEntry) =>
   isFencing(entry) || /^(token\.lost|resource\.failed|ticket\.expired)$/.test(entry.kind);
 
+/** Whether an entry is a fault, or the first sign of one. */
+export const isDisruption = (entry: HistoryEntry): boolean => isFault(entry) || isSymptom(entry);
+
 /** For each configuration change that a typed command made, when that command was typed. Agents change it too. */
 function typedChanges(history: readonly HistoryEntry[]): Map<HistoryEntry, Millis> {
   const typedAt = new Map<number | null, Millis>();

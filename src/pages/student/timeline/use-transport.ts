@@ -20,10 +20,13 @@ export interface Transport extends Range {
   readonly phases: readonly Phase[];
   readonly speed: Speed;
   setSpeed(speed: Speed): void;
+  togglePause(): void;
   step(): void;
   /** Absent where there is no past to go to. */
   seek?(position: number): void;
 }
+
+const LIVE = { setSpeed: act.speed, togglePause: act.togglePause, step: act.step };
 
 export function useTransport(): Transport {
   const playback = useSession(({ view }) => view.playback);
@@ -32,7 +35,7 @@ export function useTransport(): Transport {
   if (!playback) return own;
   const { position = 0, length = 0, events = [] } = playback.track ?? {};
   const seek = playback.track && ((to: number) => void askPlayback('seek', to).catch(showError));
-  return { from: 0, to: length, position, events, phases: [], speed, setSpeed: act.speed, step: act.step, seek };
+  return { from: 0, to: length, position, events, phases: [], speed, ...LIVE, seek };
 }
 
 /** Covers the latest incident. Its right end is the present, however long ago the incident was. */
@@ -58,10 +61,11 @@ function useOwnTransport(speed: Speed): Transport {
     void seekTo(name, time);
   };
   const seek = (time: number) => show(time >= track.to ? null : time);
-  if (!past) return { ...track, position: track.to, speed, setSpeed: act.speed, step: act.step, seek };
+  if (!past) return { ...track, position: track.to, speed, ...LIVE, seek };
   const step = () =>
     show(branch?.history.find((entry) => entry.time > past.time && isNotableEvent(entry))?.time ?? null);
-  return { ...track, position: past.time, speed: replaySpeed, setSpeed: setReplaySpeed, step, seek };
+  const togglePause = () => setReplaySpeed(replaySpeed === 0 ? 1 : 0);
+  return { ...track, position: past.time, speed: replaySpeed, setSpeed: setReplaySpeed, togglePause, step, seek };
 }
 
 /** Plays the displayed past forwards, and returns to the present at the end of the track, or else of the branch. */

@@ -6,6 +6,7 @@ import { useLocked } from '../../shared/state/locks';
 import { useSession } from '../../shared/state/session';
 import { ListToggle } from '../../shared/ui/ListToggle';
 import { useSize } from '../../shared/ui/use-size';
+import { useIsTimeShown } from '../dock/time-shown';
 import { PlaybackBar } from '../lab/PlaybackBar';
 import type { TopologyActions } from './actions';
 import type { Cut } from './CutNote';
@@ -60,6 +61,13 @@ export function TopologyPanel() {
     }),
     [areFaultsLocked],
   );
+  const isTimeShown = useIsTimeShown();
+  // Before anything has been built, there is nothing to break or to explain.
+  const isBare = !isTimeShown && Object.values(view.machines).every(({ site, roles }) => !site && !roles);
+  const drawnActions = useMemo(
+    () => (isBare ? { ...actions, powerMenu: undefined, toggleCable: undefined } : actions),
+    [actions, isBare],
+  );
   const menuMachine = menu && view.machines[menu.machine];
   const hasLegend = selection?.kind === 'legend';
   const isWide = width >= WIDE_FROM;
@@ -70,18 +78,20 @@ export function TopologyPanel() {
       aria-label={core.landmarks.topology}
     >
       <PlaybackBar />
-      {stage.isOffered && <StageBar stage={stage} isWide={isWide} />}
+      {stage.isOffered && <StageBar stage={stage} isWide={isWide} isBare={isBare} />}
       <Headline view={view} summary={stage.shown?.diagram?.summary}>
         {stage.subject === 'cluster' && !copy && (
           <>
-            <button
-              type="button"
-              className="bar-button"
-              aria-pressed={hasLegend}
-              onClick={() => useSession.setState({ selection: hasLegend ? null : { kind: 'legend' } })}
-            >
-              {t.legend}
-            </button>
+            {!isBare && (
+              <button
+                type="button"
+                className="bar-button"
+                aria-pressed={hasLegend}
+                onClick={() => useSession.setState({ selection: hasLegend ? null : { kind: 'legend' } })}
+              >
+                {t.legend}
+              </button>
+            )}
             <ListToggle label={t.asList} asList={asList} onChange={setAsList} />
           </>
         )}
@@ -107,7 +117,7 @@ export function TopologyPanel() {
         <LiveClock>
           <Topology
             view={view}
-            actions={actions}
+            actions={drawnActions}
             headline={false}
             narration={isWide || !selection}
             layoutHeight={isWide ? undefined : height - TEXT_HEIGHT}

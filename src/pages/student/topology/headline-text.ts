@@ -1,6 +1,7 @@
 import type { Health, Issue } from '../../../analysis/health/state';
 import type { PublicView } from '../../../engine/view';
 import { entryOf } from '../../../kernel/records';
+import { scoreOf } from '../../../lab/grading/score';
 import type { Language } from '../../../text/translated';
 import { siteName } from '../../shared/state/cluster';
 import { awaitsFencing } from '../../shared/state/health';
@@ -59,6 +60,8 @@ export function headlineOf(view: PublicView, language: Language): HeadlineText {
       const isServing = up.length > 0 && !issues.some((issue) => issue.kind === 'unanswered');
       const moved = Object.values(view.resources).find(({ movedFrom }) => movedFrom);
       const move = moved && t.failedOver(moved.id.replace(/@.*/, ''), moved.places[0]?.machine ?? '');
+      if (isServing && isUnfencedByDesign(view))
+        return { tone: 'good', title: t.serving, detail: line(move, counts, t.noFencingHere) };
       const title = isServing ? t.servingBut(first) : t.alone(first);
       return { tone: isUrgent ? 'bad' : 'warn', title, detail: note ?? line(move, ...others, counts) };
     }
@@ -66,6 +69,13 @@ export function headlineOf(view: PublicView, language: Language): HeadlineText {
       return { tone: state === 'healthy' ? 'good' : 'plain', title: t[state], detail: counts };
   }
 }
+
+/** A lab that was passed without fencing doesn't use it, so its absence is a fact to state and no warning. */
+const isUnfencedByDesign = ({ lab, health }: PublicView): boolean =>
+  lab !== null &&
+  !lab.isDrill &&
+  health.issues.every(({ kind }) => kind === 'fencing-off') &&
+  scoreOf(lab.goals, lab.verdicts, lab.trials, lab.exam, lab.passMark).passed;
 
 /** A service without its disk may still answer, so calling it down would contradict `curl`. */
 function outageText({ health: { down }, services }: PublicView, t: HealthMessages): string {

@@ -29,6 +29,8 @@ const en = {
   checking: 'Checking the cluster…',
   unknown: 'Everything is running; failover is unproven',
   stalled: (machine: string) => `Commits wait on ${machine}`,
+  serving: 'The cluster is serving',
+  noFencingHere: 'Fencing is disabled, which a real cluster can’t afford.',
   servingBut: (issue: string) => `Serving, but ${issue}`,
   /** An issue as a title. Names keep their case. */
   alone: (issue: string) =>
@@ -108,6 +110,8 @@ const ko: HealthMessages = {
   checking: '클러스터 확인 중…',
   unknown: '모두 실행 중, 페일오버는 미확인',
   stalled: (machine) => `${machine}에서 커밋 대기`,
+  serving: '클러스터가 서비스 중입니다',
+  noFencingHere: '펜싱은 꺼져 있습니다. 실제 클러스터에서는 반드시 켜야 합니다.',
   servingBut: (issue) => `서비스 중이지만 ${issue}`,
   alone: (issue) => issue,
   issue: {

@@ -7,7 +7,7 @@ const ZOOM_MAX = 1.6;
 const ZOOM_MIN = 0.8;
 const ZOOM_STEP = 0.04;
 /** A phone scrolls instead. */
-const SHRINKS_FROM = 560;
+const SHRINKS_FROM = 400;
 
 /** Zooms a box's only child to the largest size at which all of it is in view, or else scrolls to its first error. */
 export function useFit(

@@ -1,0 +1,26 @@
+import { type Session, useSession } from '../../shared/state/session';
+import { isDisruption } from '../timeline/incident';
+import { showTime } from './time-shown';
+
+/** Each is a reason to control time, and has another value when there is a new one. */
+const REASONS: readonly ((session: Session) => unknown)[] = [
+  ({ history }) => history.findLast(isDisruption)?.id,
+  ({ view }) => view.clock.speed !== 1 && !view.playback && view.clock.speed + 1,
+  ({ view }) => view.past !== null,
+  // A puzzle is about the right moment, so it begins with pausing.
+  ({ view }) => view.lab?.goals.some(({ puzzle }) => puzzle),
+];
+
+/** Shows the time controls and the timeline once they are of use. Hidden again, they return with the next reason. */
+export function showTimeWhenUseful(): void {
+  let known: readonly unknown[] = [];
+  const check = (session: Session, before?: Session) => {
+    if (session.activity !== before?.activity) known = [];
+    if (session.entering || (before?.entering === false && session.view === before.view)) return;
+    const reasons = REASONS.map((reason) => reason(session));
+    if (reasons.some((reason, at) => reason && reason !== known[at])) showTime();
+    known = reasons;
+  };
+  check(useSession.getState());
+  useSession.subscribe(check);
+}

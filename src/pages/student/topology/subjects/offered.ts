@@ -1,0 +1,27 @@
+import type { PublicView } from '../../../../engine/view';
+import type { StageSubject } from '../../../../lab/format/schema';
+import type { HistoryEntry } from '../../../../world/history';
+
+const SUBJECTS = ['cluster', 'storage', 'hypervisor'] as const;
+
+/** The commands whose effects only that subject draws. */
+const TOOLS = {
+  storage: /\b(targetcli|iscsiadm|parted|fdisk|(pv|vg|lv)create|mkfs|mount|exportfs)\b/,
+  hypervisor: /\b(virsh|virt-\w+|qemu-img|nmcli|nmtui)\b/,
+};
+
+/** The subjects in which there is something to see: those of the lab, and those that the student has worked on. */
+export function subjectsOf(view: PublicView, history: readonly HistoryEntry[], shown: StageSubject): StageSubject[] {
+  const labSubject = view.labs.find(({ id }) => id === view.labId)?.subject;
+  const hasStorage =
+    view.disks.length > 0 ||
+    Object.values(view.machines).some(({ roles }) => roles?.some((role) => role === 'target' || role === 'initiator'));
+  return SUBJECTS.filter(
+    (subject) =>
+      subject === 'cluster' ||
+      subject === shown ||
+      subject === labSubject ||
+      (subject === 'storage' ? hasStorage : view.isOutsideLabs) ||
+      history.some((entry) => entry.kind === 'command.typed' && TOOLS[subject].test(entry.facts.line)),
+  );
+}
