@@ -16,7 +16,7 @@ export interface CheckOptions extends ProverOptions {
 
 const TITLES = {
   read: { ko: '실습을 읽을 수 있습니다', en: 'the lab can be read' },
-  review: { ko: '쓴 내용이 의도와 맞습니다', en: 'its author meant what it says' },
+  review: { ko: '실습 파일에 잘못이 없습니다', en: 'its author meant what it says' },
   solution: { ko: '실습을 끝까지 실행할 수 있습니다', en: 'the lab can be played to its end' },
 };
 

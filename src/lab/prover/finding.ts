@@ -1,16 +1,25 @@
-import type { Translated } from '../../text/translated';
+import type { ScriptStep } from '../../simulation/scripts/script';
+import { inBoth, type Translated } from '../../text/translated';
 import type { ToolSetName } from '../../world/tool-set';
 import { type Feature, featuresOf } from '../format/features';
 import type { Problem } from '../format/problem';
 import type { Evidence } from '../grading/evidence';
 import type { Demand } from './demands';
+import { FAILURES } from './failures';
+
+export interface GradedAttempt {
+  /** `OLD → NEW`, or `+ COMMAND`. */
+  readonly change: string;
+  readonly passes: boolean;
+  readonly steps: readonly ScriptStep[];
+}
 
 /** One demand on a lab, and whether it holds. */
 export interface Finding {
   readonly kind: 'read' | 'review' | Exclude<Demand, 'variables'>;
-  /** What was demanded, e.g. `solution.sh meets every goal`. */
+  /** What was found: the demand if it holds, and otherwise what went wrong. */
   readonly title: Translated;
-  /** The title in English. */
+  /** What was demanded, in English, e.g. `solution.sh meets every goal`. */
   readonly demand: string;
   readonly holds: boolean;
   /** The reason for a failure, or what was observed, in English. */
@@ -21,6 +30,8 @@ export interface Finding {
   readonly step?: { readonly file: string; readonly line: number; readonly command: string };
   /** The goals that notice an omission or a near miss. */
   readonly goals?: readonly string[];
+  /** The variation of the solution that was graded, for the author to judge the verdict. */
+  readonly attempt?: GradedAttempt;
   /** What happened in a trial that failed. */
   readonly evidence?: Evidence;
 }
@@ -99,7 +110,7 @@ export class ProofLog {
   }
 }
 
-export type Observed = Partial<Pick<Finding, 'detail' | 'step' | 'goals' | 'evidence'>>;
+export type Observed = Partial<Pick<Finding, 'detail' | 'step' | 'goals' | 'attempt' | 'evidence'>>;
 
 export function findingOf(
   kind: Finding['kind'],
@@ -109,5 +120,7 @@ export function findingOf(
 ): Finding {
   const holds = problems.length === 0;
   const detail = holds ? (observed.detail ?? '') : problems.map(({ message }) => message.en).join('; ');
-  return { demand: title.en, holds, ...observed, detail, kind, title, problems };
+  // A closing bracket says which change, machine, solution or student's values it is about.
+  const failure = inBoth((language) => FAILURES[kind][language] + (/ \(.*\)/s.exec(title.en)?.[0] ?? ''));
+  return { demand: title.en, holds, ...observed, detail, kind, title: holds ? title : failure, problems };
 }

@@ -85,11 +85,15 @@ function harmsTo(lab: Lab, solved: World, cluster: Cluster, typed: string): stri
   ];
 }
 
-/** The solution with a step that does the opposite or too little, or with a harmful command after it. */
+/** The solution with a step that does the opposite, or too little. */
+export const harmfulEdits = (steps: readonly ScriptStep[]): Mutant[] =>
+  mutantsOf(steps, (text) => [...editsBy(RULES, text), ...shortenedLoops(text)]);
+
+/** Those, and the solution with a harmful command after it. */
 export function harms(lab: Lab, steps: readonly ScriptStep[], solved: World): Mutant[] {
   const typed = steps.map(({ command }) => command).join('\n');
   const added = clustersOf(solved).flatMap((cluster) =>
     [...new Set(harmsTo(lab, solved, cluster, typed))].map((command) => appended(steps, cluster.machine.name, command)),
   );
-  return [...mutantsOf(steps, (text) => [...editsBy(RULES, text), ...shortenedLoops(text)]), ...added];
+  return [...harmfulEdits(steps), ...added];
 }

@@ -27,7 +27,11 @@ const secondsIn = (prose: string): number[] =>
   );
 
 /** Whether the task gives a setting's value. A guided text also explains options that it doesn't demand, so the challenge counts. */
-export function asksFor({ text, challenge, goals }: Lab, name: string, value: string): boolean {
+export function asksFor(
+  { text, challenge, goals }: Pick<Lab, 'text' | 'challenge' | 'goals'>,
+  name: string,
+  value: string,
+): boolean {
   const isTime = /interval|timeout|delay/.test(name);
   return proseOf(challenge ?? text, goals)
     .split('\n')

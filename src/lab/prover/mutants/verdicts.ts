@@ -27,7 +27,13 @@ const CLAIMS: Readonly<Record<MutantKind, Translated>> = {
   weakening: { ko: '새로 생긴 약점을 알아챕니다', en: 'a new weakness is noticed' },
 };
 
-type Outcome = Pick<Finding, 'problems'> & Partial<Pick<Finding, 'detail' | 'goals'>>;
+type Outcome = Pick<Finding, 'problems'> & Partial<Pick<Finding, 'detail' | 'goals' | 'attempt'>>;
+
+/** A mutant's last world, and what the lab finds wrong with it. */
+interface Graded {
+  readonly end: World;
+  readonly miss: Miss | undefined;
+}
 
 /** Plays a mutant from the world before its first changed step, and checks what its kind demands. */
 export async function tryMutant(kind: MutantKind, lab: Lab, candidate: Candidate): Promise<Finding> {
@@ -35,8 +41,7 @@ export async function tryMutant(kind: MutantKind, lab: Lab, candidate: Candidate
   const subject = `${file}:${line}, ${candidate.mutant.change}`;
   const title = { ko: `${CLAIMS[kind].ko} (${subject})`, en: `${CLAIMS[kind].en} (${subject})` };
   try {
-    const judge = { spelling, harm, typo, variant, option, weakening }[kind];
-    const { problems, ...observed } = await placed({ file, line }, () => judge(lab, candidate));
+    const { problems, ...observed } = await placed({ file, line }, () => outcomeOf(kind, lab, candidate));
     return findingOf(kind, title, problems, observed);
   } catch (error) {
     if (!(error instanceof LabError)) throw error;
@@ -45,6 +50,17 @@ export async function tryMutant(kind: MutantKind, lab: Lab, candidate: Candidate
       detail: "it can't be played to its end",
     });
   }
+}
+
+async function outcomeOf(kind: MutantKind, lab: Lab, candidate: Candidate): Promise<Outcome> {
+  if (kind === 'typo') return typo(lab, candidate);
+  const played = await placed(placeOf(candidate), () => endOf(lab, candidate));
+  // Another spelling must pass as soon as the solution does. The others get time to do their harm.
+  const end = await settle(lab, kind === 'spelling' ? played : await aftermath(played));
+  const miss = await firstMiss(lab, end, solvedOf(candidate));
+  const { change, at, steps } = candidate.mutant;
+  const attempt = { change, passes: !miss, steps: [...candidate.script.steps.slice(0, at), ...steps] };
+  return { ...(await { spelling, harm, variant, option, weakening }[kind](lab, candidate, { end, miss })), attempt };
 }
 
 const placeOf = ({ script, mutant }: Candidate) => ({ file: script.file, line: mutant.steps[0]?.line ?? 1 });
@@ -81,18 +97,11 @@ async function firstMiss(lab: Lab, world: World, solved: World): Promise<Miss | 
   return trial && { id: trial.id, reason: trial.detail };
 }
 
-async function spelling(lab: Lab, candidate: Candidate): Promise<Outcome> {
-  const miss = await firstMiss(lab, await settle(lab, await endOf(lab, candidate)), solvedOf(candidate));
+async function spelling(_lab: Lab, candidate: Candidate, { miss }: Graded): Promise<Outcome> {
   if (!miss) return { problems: [] };
   const { original, changed } = await firstSteps(candidate);
   if (original?.status === 0 && changed.status !== 0) return { problems: [], detail: 'the command itself refuses it' };
   return blamed(candidate, MUTANTS.refused(miss.id, miss.reason));
-}
-
-/** The world once the cluster has acted on a mutant, and what the lab finds wrong with it. */
-async function graded(lab: Lab, candidate: Candidate): Promise<{ end: World; miss: Miss | undefined }> {
-  const end = await settle(lab, await placed(placeOf(candidate), async () => aftermath(await endOf(lab, candidate))));
-  return { end, miss: await firstMiss(lab, end, solvedOf(candidate)) };
 }
 
 const solvedOf = ({ states }: Candidate) => states.at(-1) as World;
@@ -103,8 +112,7 @@ function blamed(candidate: Candidate, mistake: Mistake): Outcome {
   return { problems: [problemIn(file, mistake, line)] };
 }
 
-async function harm(lab: Lab, candidate: Candidate): Promise<Outcome> {
-  const { miss } = await graded(lab, candidate);
+async function harm(_lab: Lab, candidate: Candidate, { miss }: Graded): Promise<Outcome> {
   if (miss) return noticed(miss);
   const { original, changed } = await firstSteps(candidate);
   return original && !worldsDiffer(original.world, changed.world)
@@ -135,8 +143,7 @@ async function distinction(lab: Lab, candidate: Candidate, end: World, miss: Mis
   return (await newWeakness(solvedOf(candidate), end))?.en;
 }
 
-async function variant(lab: Lab, candidate: Candidate): Promise<Outcome> {
-  const { end, miss } = await graded(lab, candidate);
+async function variant(lab: Lab, candidate: Candidate, { end, miss }: Graded): Promise<Outcome> {
   if (!miss) return { problems: [] };
   const difference = await distinction(lab, candidate, end, miss);
   return difference === undefined
@@ -145,8 +152,7 @@ async function variant(lab: Lab, candidate: Candidate): Promise<Outcome> {
 }
 
 /** An option that only repeats a default must not be demanded. One that the task or the cluster needs must be. */
-async function option(lab: Lab, candidate: Candidate): Promise<Outcome> {
-  const { end, miss } = await graded(lab, candidate);
+async function option(lab: Lab, candidate: Candidate, { end, miss }: Graded): Promise<Outcome> {
   if (miss)
     return (await distinction(lab, candidate, end, miss)) === undefined
       ? blamed(candidate, MUTANTS.refused(miss.id, miss.reason))
@@ -158,8 +164,7 @@ async function option(lab: Lab, candidate: Candidate): Promise<Outcome> {
   return unlessWeaker(lab, candidate, end);
 }
 
-async function weakening(lab: Lab, candidate: Candidate): Promise<Outcome> {
-  const { end, miss } = await graded(lab, candidate);
+async function weakening(lab: Lab, candidate: Candidate, { end, miss }: Graded): Promise<Outcome> {
   return miss ? noticed(miss) : unlessWeaker(lab, candidate, end);
 }
 
