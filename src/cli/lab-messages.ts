@@ -1,6 +1,11 @@
 import type { Catalog } from '../text/translated';
 
 const en = {
+  startsIn: (world: string) => `The lab starts in the world ${world}.`,
+  renamed: (changes: string) => `Renamed: ${changes}`,
+  isIntended: 'Are these changes to the solution graded as you intend?',
+  passes: 'passes',
+  fails: 'fails',
   proved: 'proved',
   notProved: 'NOT proved',
   mutants: (tried: number, of: number) => `${tried} of ${of} mutants were tried`,
@@ -9,6 +14,11 @@ const en = {
 };
 
 const ko: typeof en = {
+  startsIn: (world) => `시작 환경: ${world}`,
+  renamed: (changes) => `바꾼 이름: ${changes}`,
+  isIntended: '풀이를 다음과 같이 바꾸었을 때의 채점이 의도와 맞습니까?',
+  passes: '통과',
+  fails: '실패',
   proved: '검증되었습니다',
   notProved: '검증에 실패했습니다',
   mutants: (tried, of) => `변형 ${of}개 가운데 ${tried}개를 검증했습니다`,

@@ -4,6 +4,7 @@ import type { Catalogue } from '../lab/catalogue';
 import type { LabFiles } from '../lab/format/files';
 import { LabError, problemText } from '../lab/format/problem';
 import { studentSeed } from '../lab/format/variables';
+import { attemptsToReview } from '../lab/prover/attempts';
 import { checkLab } from '../lab/prover/check';
 import { DEMANDS, type Demand } from '../lab/prover/demands';
 import type { Finding, Proof } from '../lab/prover/finding';
@@ -24,6 +25,7 @@ export async function labCommand(args: readonly string[]): Promise<number> {
   const [verb, ...rest] = args;
   try {
     if (verb === 'new') return newLab(rest);
+    if (verb === 'import') return await (await import('./lab-import')).importLab(rest);
     if (verb === 'pack') return await packLab(rest);
     if (verb === 'serve') return await serveLab(rest);
     return await listOrCheck(args);
@@ -57,7 +59,8 @@ async function listOrCheck(args: readonly string[]): Promise<number> {
     }
     return 0;
   }
-  if (action !== 'check') throw new CliError('lab takes list, check, new, pack or serve; see quorate lab --help');
+  if (action !== 'check')
+    throw new CliError('lab takes list, check, new, import, pack or serve; see quorate lab --help');
   const language = languageOf(values.language);
   const seed = values.student === undefined ? 1 : studentSeed(values.student);
   const tools = chosenTools(values);
@@ -82,7 +85,8 @@ async function listOrCheck(args: readonly string[]): Promise<number> {
       report: printer('FAIL'),
       warn: printer('warn'),
     });
-    if (!values.json && proof.mutants.of > 0) process.stdout.write(mutantsText(proof.mutants, language));
+    if (!values.json && proof.mutants.of > 0)
+      process.stdout.write(attemptsText(proof, language) + mutantsText(proof.mutants, language));
     good = proof.holds && good;
     const verdict = labMessages[language][proof.holds ? 'proved' : 'notProved'];
     const used = proof.tools;
@@ -111,6 +115,15 @@ function demandsOf(lists: readonly string[]): Demand[] {
       if (!demand) throw new CliError(`--only: there is no demand "${name}"; there are: ${DEMANDS.join(', ')}`);
       return demand;
     });
+}
+
+/** The prover can't know what the task means, so the author is shown how some other attempts are graded. */
+function attemptsText({ findings }: Proof, language: Language): string {
+  const t = labMessages[language];
+  const lines = attemptsToReview(findings).map(
+    ({ change, passes }) => `       ${passes ? t.passes : t.fails}: ${change}\n`,
+  );
+  return lines.length > 0 ? `  note ${t.isIntended}\n${lines.join('')}` : '';
 }
 
 function mutantsText({ tried, of }: Proof['mutants'], language: Language): string {

@@ -67,12 +67,14 @@ Exits with 0, and with 2 for bad input.
     synopsis: [
       'lab list [--labs DIR] [--json]',
       'lab new FOLDER [--template NAME]',
+      'lab import FILE [--output FOLDER] [--world NAME]',
       'lab check [ID|FOLDER|ZIP...] [--labs DIR] [--student NAME] [--tools NAME] [--only DEMANDS] [--all-mutants] [--strict] [--json]',
       'lab pack FOLDER [--output FILE] [--link PAGE [--tools NAME]] [--student-edition]',
       'lab serve FOLDER [--host ADDRESS] [--port N]',
     ],
     does: 'lists, makes, proves, packs and serves labs',
-    help: `check proves that a lab is solvable and that its grading can fail. pack makes a zip or a link for students.
+    help: `import makes a lab of an exercise in Markdown, or of a terminal's transcript, and exits with 1 if one of its lines fails.
+check proves that a lab is solvable and that its grading can fail. pack makes a zip or a link for students.
 serve shows a folder's lab in the page, as it is at each reload.
 
   --labs DIR       looks for labs in this folder instead of the course's
@@ -84,7 +86,8 @@ serve shows a folder's lab in the page, as it is at each reload.
   --template NAME  promises (default), small, failover, repair or test
   --student NAME   proves the lab with that student's values of its variables
   --tools NAME     course or current: the tool set of the proof or the link, unless the lab names its own
-  --output FILE    the zip; default ID.zip
+  --output FILE    the zip; default ID.zip. For import, the new folder; default the file's name
+  --world NAME     the imported lab's start world; default the one in which its commands work
   --link PAGE      prints a link to the page at that address, with the lab in it
   --student-edition
                    packs the lab without its solutions; the default zip is ID-student.zip

@@ -19,6 +19,7 @@ export const LAYERS = [
   'search',
   'lab',
   'explain',
+  'authoring',
   'drills',
   'course',
   'incidents',

@@ -9,10 +9,12 @@ import { LanguageMenu, ThemeMenu } from '../student/bar/menus';
 import { Trouble } from '../student/bar/Trouble';
 import { Clock } from './Clock';
 import { closeDraft, useDraft } from './drafts/draft';
+import { useExerciseImport } from './drafts/exercise';
 import { canSaveFolder, saveFolder, saveZip } from './drafts/saving';
 import { showFaults } from './layout';
 import { studioMessages } from './messages';
 import { showErrorNotice, showNotice, useNotice } from './notices';
+import { ImportDialog } from './panels/ImportDialog';
 import { LinkDialog } from './panels/LinkDialog';
 import { StartPage } from './panels/StartPage';
 import { stopRecording } from './sandbox-client';
@@ -23,6 +25,7 @@ import { Workspace } from './Workspace';
 export function Studio() {
   const t = useMessages(studioMessages);
   const opening = useDraft((draft) => draft.generation);
+  const importing = useExerciseImport(({ current }) => current);
   return (
     <div className="app studio">
       <header className="top-bar">
@@ -39,6 +42,7 @@ export function Studio() {
         </div>
       </header>
       <main className="work">{opening > 0 ? <Workspace /> : <StartPage />}</main>
+      {importing && <ImportDialog {...importing} />}
       <EvictionWarning page="studio" />
       <Notice />
       <Trouble />

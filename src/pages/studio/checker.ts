@@ -1,4 +1,6 @@
+import type { Exercise } from '../../authoring/import/import-exercise';
 import type { LabFiles } from '../../lab/format/files';
+import { LabError } from '../../lab/format/problem';
 import { problemsOf } from '../../lab/format/read-lab';
 import { checkLab, reviewLab } from '../../lab/prover/check';
 import type { Finding } from '../../lab/prover/finding';
@@ -7,11 +9,20 @@ import { findBuiltInLab } from './built-in';
 export type Progress = { readonly finding: Finding } | { readonly done: number; readonly of: number };
 
 /**
- * The stages of `quorate lab check`, from fastest to most thorough. They run in workers that may be terminated at any
+ * The import of an exercise, and the stages of `quorate lab check`. They run in workers that may be terminated at any
  * time.
  */
 export const checker = {
   read: problemsOf,
+  async importExercise(exercise: Exercise, id: string) {
+    const { importExercise } = await import('../../authoring/import/import-exercise');
+    try {
+      return await importExercise(exercise, { id, find: findBuiltInLab });
+    } catch (error) {
+      if (!(error instanceof LabError)) throw error;
+      return { problems: error.problems };
+    }
+  },
   review: (files: LabFiles) => reviewLab(files, { find: findBuiltInLab }),
   prove(files: LabFiles, watcher: MessagePort, allMutants: boolean) {
     const tell = (progress: Progress) => watcher.postMessage(progress);

@@ -34,7 +34,7 @@ interface Checks {
 
 export const useChecks = create<Checks>()(() => ({ problems: [], reviewed: null, proof: null }));
 
-function startChecker() {
+export function startChecker() {
   const worker = startWorker();
   return { calls: remote<Checker>(worker), end: () => worker.terminate() };
 }

@@ -1,4 +1,6 @@
 import { create } from 'zustand';
+import { textAt } from '../../authoring/lab-yaml';
+import type { Proposed } from '../../authoring/proposals/proposal';
 import { entryOf } from '../../kernel/records';
 import type { Mistake } from '../../text/mistake';
 import { getMessages } from '../messages';
@@ -11,11 +13,10 @@ import { useSettings } from '../shared/state/settings';
 import { screenText, syncTerminals } from '../shared/terminals/pool';
 import { screens } from '../shared/terminals/screens';
 import { onDraftChange, showFile, updateFiles, useDraft } from './drafts/draft';
-import { textAt } from './lab-yaml';
 import { studioMessages } from './messages';
 import { showErrorNotice, showNotice } from './notices';
 import { remote } from './rpc';
-import type { DraftStatus, Proposed, Sandbox } from './sandbox/sandbox';
+import type { DraftStatus, Sandbox } from './sandbox/sandbox';
 import { startWorker } from './workers';
 
 const DEBOUNCE_MS = 500;

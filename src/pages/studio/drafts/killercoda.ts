@@ -1,4 +1,6 @@
 import * as z from 'zod/mini';
+import { uniqueId, yamlText } from '../../../authoring/lab-yaml';
+import { stepText, withInput } from '../../../authoring/script-text';
 import { LAB_FORMAT } from '../../../lab/format/features';
 import { isBinary, type LabFiles } from '../../../lab/format/files';
 import { LIMITS } from '../../../lab/format/limits';
@@ -6,8 +8,6 @@ import { FILES } from '../../../lab/format/mistakes';
 import { LabError, problemIn } from '../../../lab/format/problem';
 import { fnmatch } from '../../../shell/fnmatch';
 import { asTranslated, inBoth, type Language } from '../../../text/translated';
-import { uniqueId, yamlText } from '../lab-yaml';
-import { stepText, withInput } from '../script-text';
 import { importMessages } from './killercoda-messages';
 import { asComments, foreignCommandsIn, withoutForeignCommands } from './killercoda-tasks';
 

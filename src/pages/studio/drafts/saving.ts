@@ -1,9 +1,9 @@
+import { textAt, uniqueId } from '../../../authoring/lab-yaml';
 import { entryOf } from '../../../kernel/records';
 import { bytesOf, contentOf, type LabFiles } from '../../../lab/format/files';
 import { packZip } from '../../../lab/format/pack';
 import { getMessages } from '../../messages';
 import { download } from '../../shared/files/download';
-import { textAt, uniqueId } from '../lab-yaml';
 import { studioMessages } from '../messages';
 import { showNotice } from '../notices';
 import { useDraft } from './draft';

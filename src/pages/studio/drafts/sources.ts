@@ -1,24 +1,28 @@
+import { blankLab } from '../../../authoring/blank';
+import { textAt } from '../../../authoring/lab-yaml';
 import { entryOf } from '../../../kernel/records';
 import { bytesOf, contentOf, filesOf, type LabFiles } from '../../../lab/format/files';
 import { unpackLink } from '../../../lab/format/pack';
 import { getMessages } from '../../messages';
 import { useSettings } from '../../shared/state/settings';
-import { textAt } from '../lab-yaml';
 import { studioMessages } from '../messages';
 import { showErrorNotice, showNotice } from '../notices';
 import { sandbox, stopRecording } from '../sandbox-client';
-import { blankLab } from './blank';
 import { beginDraft, openDraft, showFile, updateFiles, useDraft } from './draft';
 import { draftStore } from './draft-store';
+import { importIfExercise } from './exercise';
 import { fromKillercoda } from './killercoda';
 import { tasksIn } from './killercoda-tasks';
 
-/** Opens a lab or a Killercoda scenario as a new draft, or shows why it can't. */
+/** Opens a lab or a Killercoda scenario as a new draft, begins the import of an exercise, or shows why it can't. */
 export async function importDraft(source: LabFiles | Promise<LabFiles>): Promise<void> {
   try {
     const files = await source;
     const isLab = 'lab.yaml' in files;
-    if (!isLab && !('index.json' in files)) return showErrorNotice(getMessages(studioMessages).noLab);
+    if (!isLab && !('index.json' in files)) {
+      if (!importIfExercise(files)) showErrorNotice(getMessages(studioMessages).noLab);
+      return;
+    }
     if (isLab && textAt(files['lab.yaml'], 'edition') === 'student')
       return showErrorNotice(getMessages(studioMessages).isStudentEdition);
     const lab = isLab ? files : fromKillercoda(files, useSettings.getState().language);

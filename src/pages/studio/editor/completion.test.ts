@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
+import { runStep } from '../../../authoring/run-step';
 import { startWorld } from '../../../lab/worlds/worlds';
-import { runStep } from '../sandbox/recording-to-script';
 import { evaluate } from '../sandbox/tester';
 import { vocabularyOf } from '../sandbox/vocabulary';
 import { type CompletionContext, complete, hoverText } from './completion';

@@ -1,6 +1,6 @@
+import { fieldsOf, goalIds } from '../../../authoring/lab-yaml';
+import { celMember } from '../../../authoring/proposals/effect';
 import { entryOf } from '../../../kernel/records';
-import { fieldsOf, goalIds } from '../lab-yaml';
-import { celMember } from '../sandbox/claim';
 import type { Value } from '../sandbox/tester';
 import { asItem, type JsonSchema, outline, required, schemasAt, TAB_STOP, valuesOf } from './json-schema';
 import { type Cursor, cursorAt, languageAt, scalarsOf } from './yaml-cursor';

@@ -1,5 +1,5 @@
 import { type Document, isPair, isScalar, isSeq, type Node, type Scalar, visit } from 'yaml';
-import { parseLeniently } from '../lab-yaml';
+import { parseLeniently } from '../../../authoring/lab-yaml';
 
 /** The keys from the root of lab.yaml. `-` stands for a list item. */
 export type Path = readonly string[];

@@ -1,4 +1,5 @@
 import { type MouseEvent, useDeferredValue, useMemo } from 'react';
+import { valuesIn } from '../../../authoring/lab-yaml';
 import { entryOf } from '../../../kernel/records';
 import { textFor } from '../../../lab/format/languages';
 import { LIMITS } from '../../../lab/format/limits';
@@ -8,7 +9,6 @@ import { useMessages } from '../../messages';
 import Markdown from '../../shared/markdown/Markdown';
 import { useSettings } from '../../shared/state/settings';
 import { useDraft } from '../drafts/draft';
-import { valuesIn } from '../lab-yaml';
 import { studioMessages } from '../messages';
 import { Pane } from './Pane';
 

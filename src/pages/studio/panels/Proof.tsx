@@ -3,6 +3,7 @@ import { useMessages, useTranslate } from '../../messages';
 import { cancelProof, prove, useChecks } from '../checks';
 import { useDraft } from '../drafts/draft';
 import { studioMessages } from '../messages';
+import { Attempts } from './Attempts';
 import { Mark, Pane } from './Pane';
 import { LineLink, ProblemList } from './Problems';
 
@@ -45,6 +46,7 @@ export function Proof() {
   const rows = [...findings.entries()].sort(([, one], [, other]) => Number(one.holds) - Number(other.holds));
   return (
     <Pane name="proof" head={head}>
+      {state === 'holds' && <Attempts findings={findings} />}
       <table className="findings">
         <thead>
           <tr>

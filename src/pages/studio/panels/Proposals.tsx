@@ -1,22 +1,22 @@
 import { useState } from 'react';
+import { yamlText } from '../../../authoring/lab-yaml';
+import { addProposals } from '../../../authoring/proposals/add-proposals';
+import type { Proposal } from '../../../authoring/proposals/proposal';
 import { useMessages, useTranslate } from '../../messages';
-import { addProposals } from '../add-proposals';
 import { showFile, updateFiles, useDraft } from '../drafts/draft';
-import { yamlText } from '../lab-yaml';
 import { showPanel } from '../layout';
 import { studioMessages } from '../messages';
 import { showErrorNotice } from '../notices';
-import type { Proposal } from '../sandbox/proposal';
 import { useSandbox } from '../sandbox-client';
 import { Pane } from './Pane';
 
-function checksOf({ checks, invariant, promise }: Proposal): string[] {
-  if (promise) return yamlText(promise).trim().split('\n');
-  if (invariant) return [invariant.check.holds ?? yamlText(invariant.check).trim()];
-  return checks.map(({ holds, succeeds }) => succeeds ?? holds);
-}
+/** The lines of lab.yaml that do the checking. */
+const checksOf = ({ goal, promise }: Proposal): string[] =>
+  yamlText(promise ?? [goal?.succeeds ?? [], goal?.checks?.map(({ otherwise: _, ...check }) => check) ?? []].flat())
+    .trim()
+    .split('\n');
 
-/** Lists the changes in the world as goals that the author can add. */
+/** Lists what the solution brings about, as goals and promises that the author can add. */
 export function Proposals() {
   const t = useMessages(studioMessages);
   const translate = useTranslate();
@@ -28,10 +28,10 @@ export function Proposals() {
         <p className="soft">{task === 'proposing' ? t.tasks[task] : proposed ? t.nothingChanged : t.noProposals}</p>
       </Pane>
     );
-  const chosen = proposed.proposals.filter((proposal) => decided.get(proposal) ?? proposal.recommended);
+  const chosen = proposed.proposals.filter((proposal) => decided.get(proposal) ?? true);
   const add = () => {
     const before = useDraft.getState().files['lab.yaml'] ?? '';
-    const after = addProposals(before, chosen, proposed.steps, proposed.tolerated);
+    const after = addProposals(before, chosen, proposed.tolerated);
     if (after === null) return showErrorNotice(t.fixYamlFirst);
     updateFiles({ 'lab.yaml': after });
     const lines = before.split('\n');
@@ -40,12 +40,9 @@ export function Proposals() {
     showPanel('tester');
   };
   const head = (
-    <>
-      <button type="button" className="button primary" disabled={chosen.length === 0} onClick={add}>
-        {t.addGoals(chosen.length)}
-      </button>
-      <span className="soft">{t.sideEffects}</span>
-    </>
+    <button type="button" className="button primary" disabled={chosen.length === 0} onClick={add}>
+      {t.addGoals(chosen.length)}
+    </button>
   );
   return (
     <Pane name="proposals" head={head}>
@@ -68,10 +65,14 @@ export function Proposals() {
                 <code>{check}</code>
               </p>
             ))}
-            {proposal.checks.some(({ step }) => step === null) && <p className="is-warn">{t.notInSolution}</p>}
           </li>
         ))}
       </ul>
+      {proposed.unnoticed.map(({ line, machine }) => (
+        <p key={`${line} ${machine}`} className="is-warn">
+          {t.unnoticed(line, machine)}
+        </p>
+      ))}
     </Pane>
   );
 }

@@ -1,14 +1,15 @@
 import { labs, read } from 'virtual:labs';
 import { useEffect, useState } from 'react';
+import { blankLab, FIRST_ID } from '../../../authoring/blank';
+import { textAt } from '../../../authoring/lab-yaml';
 import { TEMPLATES } from '../../../lab/format/templates';
 import { useMessages, useTranslate } from '../../messages';
 import { chosenFiles } from '../../shared/files/dropped-files';
 import { useSettings } from '../../shared/state/settings';
-import { blankLab, FIRST_ID } from '../drafts/blank';
 import { openDraft } from '../drafts/draft';
 import { type Draft, draftStore } from '../drafts/draft-store';
+import { openImport } from '../drafts/exercise';
 import { fromLink, fromStudentsPage, importDraft, pickFiles } from '../drafts/sources';
-import { textAt } from '../lab-yaml';
 import { studioMessages } from '../messages';
 import { showErrorNotice } from '../notices';
 
@@ -28,6 +29,7 @@ export function StartPage() {
     <div className="start-page">
       <section>
         <h2>{t.newLab}</h2>
+        <Choice title={t.exercise.title} note={t.exercise.choiceNote} pick={() => openImport()} />
         <Choice title={t.blank} note={t.blankNote} pick={() => importDraft(blankLab())} />
         <Choice title={t.cluster} note={t.clusterNote} pick={() => importDraft(fromStudentsPage())} />
         <h2>{t.templates}</h2>
@@ -37,7 +39,10 @@ export function StartPage() {
         <h2>{t.import}</h2>
         <p className="soft">{t.importNote}</p>
         <Choice title={t.folder} pick={() => importDraft(pickFiles({ webkitdirectory: true }).then(chosenFiles))} />
-        <Choice title={t.zip} pick={() => importDraft(pickFiles({ accept: '.zip' }).then(chosenFiles))} />
+        <Choice
+          title={t.zip}
+          pick={() => importDraft(pickFiles({ accept: '.zip,.md,.markdown,.txt,.log' }).then(chosenFiles))}
+        />
         <form className="beside" action={(form) => void importDraft(fromLink(String(form.get('link'))))}>
           <input className="field" name="link" required aria-label={t.labLink} placeholder={t.labLink} />
           <button type="submit" className="button">

@@ -1,3 +1,5 @@
+import { changedFiles } from '../../../authoring/changed-files';
+import { type Step, withInput } from '../../../authoring/script-text';
 import { entryOf } from '../../../kernel/records';
 import { baseName } from '../../../machine/files';
 import { quoteIfNeeded } from '../../../shell/bash/quote';
@@ -5,8 +7,6 @@ import type { Process } from '../../../shell/process';
 import { deviceOf, type TerminalDevice } from '../../../shell/tty';
 import type { Simulation } from '../../../simulation/simulation';
 import type { World } from '../../../world/world';
-import { type Step, withInput } from '../script-text';
-import { changedFiles } from './changes';
 
 /** A recorded command, rewritten as a self-contained script step. */
 export interface RecordedStep extends Step {

@@ -1,39 +1,15 @@
+import { afterIdling, runStep, TIMED_OUT } from '../../../authoring/run-step';
+import { commentedOut, stepText } from '../../../authoring/script-text';
 import { worldsDiffer } from '../../../lab/prover/world-difference';
-import { Sandbox } from '../../../simulation/scripts/sandbox';
-import { MistakeError } from '../../../text/mistake';
 import type { Language } from '../../../text/translated';
 import type { World } from '../../../world/world';
-import { commentedOut, type Step, stepText } from '../script-text';
 import { sandboxMessages } from './messages';
 import type { RecordedStep } from './recorder';
 
 /** Delays in seconds to try before a step that fails when it runs immediately. */
 const WAITS = [5, 15, 30, 60, 120];
 
-const TIMED_OUT = 124;
 const INTERRUPTED = 130;
-
-/**
- * Runs one step in a copy of the world. If the machine is down or the step never ends, it fails and changes nothing.
- */
-export async function runStep(world: World, step: Step): Promise<{ world: World; status: number }> {
-  if (world.machines[step.machine]?.power !== 'running') return { world, status: 255 };
-  const copy = new Sandbox(world);
-  try {
-    const { status } = await copy.type(step);
-    return { world: status === TIMED_OUT ? world : copy.world, status };
-  } catch (error) {
-    if (!(error instanceof MistakeError)) throw error;
-    return { world, status: TIMED_OUT };
-  }
-}
-
-/** Returns the world after `millis` without any input. */
-export async function afterIdling(world: World, millis: number): Promise<World> {
-  const copy = new Sandbox(world);
-  await copy.wait(millis);
-  return copy.world;
-}
 
 /**
  * Turns a recording into a script by replaying it as the prover will. Failed and read-only commands become comments. Steps that need a wait get a `sleep`.

@@ -1,3 +1,8 @@
+import { SEED, valuesIn } from '../../../authoring/lab-yaml';
+import { DRAFT_ID, gradableLab, setupOnlyLab } from '../../../authoring/partial-lab';
+import type { Proposed } from '../../../authoring/proposals/proposal';
+import { propose } from '../../../authoring/proposals/propose';
+import { stepsOf } from '../../../authoring/script-text';
 import { realWallClock } from '../../../engine/clock/wall-clock';
 import { Engine, type EngineOptions } from '../../../engine/engine';
 import { EngineHost } from '../../../engine/host';
@@ -10,7 +15,6 @@ import { simulations } from '../../../engine/simulations';
 import { sameExceptTime } from '../../../engine/timeline/checkpoints';
 import { entryOf } from '../../../kernel/records';
 import { LoadedLab } from '../../../lab/catalogue';
-import { featuresOf } from '../../../lab/format/features';
 import type { LabFiles } from '../../../lab/format/files';
 import type { Lab } from '../../../lab/format/model';
 import { LabError } from '../../../lab/format/problem';
@@ -25,16 +29,9 @@ import type { Language } from '../../../text/translated';
 import type { World } from '../../../world/world';
 import { builtIn, findBuiltInLab } from '../built-in';
 import type { Vocabulary } from '../editor/completion';
-import { fieldsOf, SEED, uniqueId, valuesIn } from '../lab-yaml';
-import { type Step, stepsOf } from '../script-text';
-import { DRAFT_ID, gradableLab, setupOnlyLab } from './partial-lab';
-import { proposePromises } from './promises';
-import type { Proposal, Tolerated } from './proposal';
-import { propose, solvedBy } from './proposals';
 import { Recorder } from './recorder';
 import { recordingToScript } from './recording-to-script';
 import { evaluate, type GoalTest, type Test, testGoals, type Value } from './tester';
-import { proposeTolerated } from './tolerated';
 import { vocabularyOf } from './vocabulary';
 
 /** Re-test at least this often in simulated ms, because time alone can change a verdict. */
@@ -46,13 +43,6 @@ export interface DraftStatus {
   readonly outdated: boolean;
   /** The draft's goals are valid and can be graded. */
   readonly readable: boolean;
-}
-
-export interface Proposed {
-  readonly proposals: readonly Proposal[];
-  /** The solution that the proposals' step numbers refer to. */
-  readonly steps: readonly Step[];
-  readonly tolerated: Tolerated;
 }
 
 /**
@@ -147,27 +137,12 @@ export class Sandbox {
     return script;
   }
 
-  /** Proposes goals for the changes that the draft doesn't check yet. */
-  async propose(): Promise<Proposed> {
+  /** Proposes goals for what the solution does and the draft doesn't check yet. */
+  async propose(): Promise<Proposed | null> {
+    if (!this.#start) return null;
+    const { world } = this.#start;
     const written = stepsOf(filled(this.#files['solution.sh'] ?? '', this.#values));
-    const steps = expandRanges(written, new Set(Object.keys(this.#engine.world.machines)));
-    const all = this.#start ? await propose(this.#start.world, this.#engine.world, steps) : [];
-    const asked = new Set(
-      this.#lab?.expressions.flatMap(({ path, formula }) => (path[0] === 'goals' ? formula.source : [])),
-    );
-    for (const { probe } of this.#lab?.goals.flatMap(({ checks }) => checks) ?? [])
-      if (probe) asked.add(`${probe.machine}# ${probe.run}`);
-    const isNew = ({ name, checks, invariant }: Proposal) =>
-      invariant
-        ? !this.#lab?.goals.some(({ id }) => id === uniqueId(name, []))
-        : checks.some(({ holds, succeeds = holds }) => !asked.has(holds) && !asked.has(succeeds));
-    const tolerated = this.#start ? await proposeTolerated(this.#start.world, steps) : [];
-
-    const { format = 1, promises: stated } = fieldsOf(this.#files['lab.yaml']);
-    const lacksPromises = featuresOf({ format: Number(format) }).promises && !stated && all.length > 0;
-    const promises =
-      this.#start && lacksPromises ? await proposePromises(await solvedBy(steps, this.#start.world), all) : [];
-    return { steps, proposals: [...all.filter(isNew), ...promises], tolerated };
+    return propose(this.#files, world, expandRanges(written, new Set(Object.keys(world.machines))));
   }
 
   async test(expression: string): Promise<Test> {

@@ -1,0 +1,115 @@
+import { parseSource } from '../../shell/bash/syntax';
+import type { IsCommand } from './known-commands';
+import type { Part } from './parts';
+import { answerIn, innerInput, isRootLine, type Prompted, promptOf } from './prompt';
+
+/** A command of an exercise, with what the author shows around it. */
+export interface Entry extends Prompted {
+  readonly line: number;
+  /** The comments above it. */
+  readonly comments: readonly string[];
+  /** The lines typed into the program's own shell. */
+  readonly input: string[];
+  /** The answers that its output shows. */
+  readonly answers: string[];
+  readonly output: string[];
+}
+
+const SHELL = /^(sh|bash|zsh|shell|shell-?session|console|terminal)\b/i;
+const PLAIN = /^(|text|txt|plain(text)?|none)$/i;
+/** A program that Quorate lacks, or a misspelt one, is reported rather than taken for output. */
+const WORDS = /^[a-z][\w.+-]*( +[^\s=:(]|$)/;
+const COMMAND_LINES_MAX = 500;
+
+/** Undoes what word processors and slides do to a command. */
+const plain = (command: string) =>
+  command
+    .replaceAll('\u00a0', ' ')
+    .replace(/[“”]/g, '"')
+    .replace(/[‘’]/g, "'")
+    .replace(/(?<= )[–—]-?(?=[a-z]{2})/g, '--')
+    .replace(/(?<= )[–—](?=\w)/g, '-');
+
+const isUnfinished = (command: string) =>
+  command.endsWith('\\') || parseSource(`${command}\n`).problem?.incomplete === true;
+
+/** The commands of a code block. Empty if it holds none, as a configuration file doesn't. */
+export function entriesOf({ lines, line: first, info }: Part, isCommand: IsCommand): Entry[] {
+  const isShell = SHELL.test(info);
+  if (!isShell && !PLAIN.test(info)) return [];
+  const rootLines = lines.filter((line) => isRootLine(line, isCommand)).length;
+  const bareLines = lines.filter((line, at) => /^\S/.test(line) && isCommand(line) && !lines[at - 1]?.endsWith('\\'));
+  const hasRootPrompts = rootLines > 0 && (rootLines > bareLines.length || isRootLine(lines[0] ?? '', isCommand));
+  const hasPrompts = hasRootPrompts || lines.some((line) => promptOf(line) || innerInput(line) !== null);
+  const opening = lines.find((line) => /^\s*[^\s#]/.test(line)) ?? '';
+  if (!hasPrompts && !isShell && !(info === '' && isCommand(opening) && !/^[A-Z_]+=/.test(opening))) return [];
+
+  const startOf = (line: string): Prompted | null => {
+    if (hasRootPrompts && isRootLine(line, isCommand)) return { hosts: [], command: line.trim().slice(2) };
+    if (hasPrompts) return promptOf(line);
+    return isCommand(line) || (isShell && WORDS.test(line)) ? { hosts: [], command: line.trim() } : null;
+  };
+
+  const entries: Entry[] = [];
+  let comments: string[] = [];
+  const add = (start: Prompted, at: number) => {
+    entries.push({ ...start, line: first + at, comments, input: [], answers: [], output: [] });
+    comments = [];
+  };
+  for (let at = 0; at < lines.length; at++) {
+    const line = lines[at] as string;
+    const [start, input] = [startOf(line), innerInput(line)];
+    if (start) {
+      const { command, length } = wholeCommand(plain(start.command), lines.slice(at + 1, at + COMMAND_LINES_MAX));
+      if (command !== '' && !command.startsWith('#')) add({ ...start, command }, at);
+      at += length;
+    } else if (input !== null) {
+      // A block may go on in the shell that an earlier one opened.
+      if (entries.length === 0 && line.trim().startsWith('/')) add({ hosts: [], command: 'targetcli' }, at);
+      if (input !== '') entries.at(-1)?.input.push(plain(input));
+    } else if (/^#/.test(line) && (!hasPrompts || !entries.at(-1)?.output.some(Boolean)) && !isEditor(entries.at(-1))) {
+      comments.push(line);
+    } else {
+      const answer = answerIn(line);
+      if (answer !== null) entries.at(-1)?.answers.push(answer);
+      entries.at(-1)?.output.push(line);
+    }
+  }
+  return entries;
+}
+
+/** The file that a command opens in an editor. */
+export const editedFile = (command: string): string | undefined =>
+  /^(?:sudo )?(?:vim?|nano|emacs|gedit) +(\S+)$/.exec(command)?.[1];
+
+const isEditor = (entry?: Entry) => editedFile(entry?.command ?? '') !== undefined;
+
+/** Adds the following lines that a command needs. One that never ends is left as it is, and fails when it is played. */
+function wholeCommand(start: string, following: readonly string[]): { command: string; length: number } {
+  let command = start;
+  let length = 0;
+  while (isUnfinished(command)) {
+    const next = following[length++];
+    if (next === undefined) return { command: start, length: 0 };
+    command += `\n${next.replace(/^>( |$)/, '').trimEnd()}`;
+  }
+  return { command, length };
+}
+
+/** For an exercise without code blocks, whose sentences hold its commands. */
+export const inlineEntries = ({ lines, line: first }: Part, isCommand: IsCommand): Entry[] =>
+  lines.flatMap((line, at) =>
+    [...line.matchAll(/`([^`]+ [^`]+)`/g)].flatMap(([, code = '']) => {
+      const start = promptOf(code) ?? { hosts: [], command: code.replace(/^# /, '') };
+      if (!isCommand(start.command)) return [];
+      return {
+        ...start,
+        command: plain(start.command),
+        line: first + at,
+        comments: [],
+        input: [],
+        answers: [],
+        output: [],
+      };
+    }),
+  );

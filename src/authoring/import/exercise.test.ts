@@ -1,0 +1,124 @@
+import { describe, expect, it } from 'vitest';
+import { entriesByPart, passagesOf } from './exercise';
+import { commandTest } from './known-commands';
+import { renamingFor } from './renaming';
+
+const isCommand = await commandTest();
+const NODES = ['node1', 'node2', 'node3'];
+
+const renamed = (text: string) => renamingFor(text, [...entriesByPart(text, isCommand).values()].flat());
+
+function typed(written: string): string[] {
+  const { text, machines } = renamed(written);
+  return passagesOf(text, isCommand, { machines, nodes: NODES })
+    .flatMap(({ commands }) => commands)
+    .map(({ machines, command, input }) => `${machines.join()}# ${[command, ...input].join(' ⏎ ')}`);
+}
+
+const block = (info: string, ...lines: string[]) => [`\`\`\`${info}`, ...lines, '```', ''].join('\n');
+
+describe('prompts', () => {
+  it.each([
+    ['node2# uptime', 'node2'],
+    ['[root@node2 ~]# uptime', 'node2'],
+    ['root@node2:/etc# uptime', 'node2'],
+    ['node2:~ # uptime', 'node2'],
+    ['[node2]# uptime', 'node2'],
+    ['node1/2/3# uptime', 'node1,node2,node3'],
+    ['node2-3# uptime', 'node2,node3'],
+    ['node{1..2}# uptime', 'node1,node2'],
+    ['[ALL]# uptime', 'node1,node2,node3'],
+    ['[root@pcmk-2 ~]# uptime', 'node2'],
+    ['$ uptime', 'node1'],
+    ['# uptime', 'node1'],
+  ])('%s is typed on %s, in a block and in a transcript', (line, machines) => {
+    expect(typed(block('', line))).toEqual([`${machines}# uptime`]);
+    expect(typed(line)).toEqual([`${machines}# uptime`]);
+  });
+});
+
+describe('a code block', () => {
+  it('has output that is not typed, even where it looks like a command', () => {
+    expect(typed(block('console', '# cat notes', 'reboot', '# date', 'Mon May  8'))).toEqual([
+      'node1# cat notes',
+      'node1# date',
+    ]);
+    expect(typed(block('sh', 'pcs host auth node1', 'node1: Authorized', '  * vip Started'))).toHaveLength(1);
+  });
+
+  it('has comments that are not typed, even where they begin like a command', () => {
+    const lines = ['# mount the volume on all nodes', 'mount /dev/sdb /mnt', '# install', 'dnf install httpd'];
+    expect(typed(block('bash', ...lines))).toEqual([
+      'node1,node2,node3# mount /dev/sdb /mnt',
+      'node1,node2,node3# dnf install httpd',
+    ]);
+  });
+
+  it('keeps a command of several lines together', () => {
+    const lines = [
+      '$ cat > a <<EOF',
+      '> reboot',
+      '> EOF',
+      '$ for i in 1 2; do',
+      '> touch $i',
+      '> done',
+      '$ ls \\',
+      '  -l',
+    ];
+    expect(typed(block('', ...lines))).toEqual([
+      'node1# cat > a <<EOF\nreboot\nEOF',
+      'node1# for i in 1 2; do\ntouch $i\ndone',
+      'node1# ls \\\n  -l',
+    ]);
+  });
+
+  it("gives targetcli the lines of its own shell, and undoes a word processor's dashes", () => {
+    expect(typed(block('', 'node1# targetcli', '/> cd iscsi', '/iscsi> create', 'node1# ls –all'))).toEqual([
+      'node1# targetcli ⏎ cd iscsi ⏎ create',
+      'node1# ls --all',
+    ]);
+  });
+
+  it('of another language is left alone', () => {
+    expect(typed(block('python', 'exit(1)') + block('output', 'reboot') + block('sh', 'date'))).toEqual([
+      'node1# date',
+    ]);
+  });
+});
+
+describe('the text around a block', () => {
+  it.each([
+    ['On all nodes:', '', 'node1,node2,node3'],
+    ['모든 노드에서 실행합니다.', '', 'node1,node2,node3'],
+    ['On **node2** and **node3**, type:', '', 'node2,node3'],
+    ['node3에서 입력합니다.', '', 'node3'],
+    ['## On node2\n\nType:', '', 'node2'],
+    ['Type:', 'Repeat this on the other nodes.', 'node1,node2,node3'],
+  ])('%j … %j means %s', (before, after, machines) => {
+    expect(typed(`${before}\n${block('sh', 'sync')}${after}`)).toEqual([`${machines}# sync`]);
+  });
+
+  it("makes one node's prompt stand for all, but not a command for the whole cluster", () => {
+    const lines = ['[root@node1 ~]# sync', '[root@node1 ~]# pcs cluster start --all'];
+    expect(typed(`On each node:\n${block('', ...lines)}`)).toEqual([
+      'node1,node2,node3# sync',
+      'node1# pcs cluster start --all',
+    ]);
+  });
+});
+
+describe('renaming', () => {
+  it('gives hosts and addresses those of the simulated machines, in commands and in prose', () => {
+    const text = `alpha is 10.1.1.5.\nbeta is 10.1.1.6.\n${block('', 'beta# pcs cluster setup c alpha.lan beta.lan', 'beta# pcs resource create a IPaddr2 ip=10.1.1.110')}`;
+    expect(renamed(text).text).toBe(
+      `node1 is 192.168.90.110.\nnode2 is 192.168.90.120.\n${block('', 'node2# pcs cluster setup c node1.example.com node2.example.com', 'node2# pcs resource create a IPaddr2 ip=192.168.90.200')}`,
+    );
+  });
+
+  it('leaves a word alone that is also the name of a host', () => {
+    expect(typed('target# systemctl start target\ntarget# targetcli ls')).toEqual([
+      'node4# systemctl start target',
+      'node4# targetcli ls',
+    ]);
+  });
+});

@@ -1,0 +1,161 @@
+import { selectedResources } from '../../analysis/facts/selected-resources';
+import { groupBy } from '../../kernel/group';
+import { LAB_FORMAT } from '../../lab/format/features';
+import type { LabFiles } from '../../lab/format/files';
+import { LIMITS } from '../../lab/format/limits';
+import { LabError, type Problem, problemIn } from '../../lab/format/problem';
+import { readLab } from '../../lab/format/read-lab';
+import { type FindLab, labWorld } from '../../lab/worlds/lab-world';
+import type { Language } from '../../text/translated';
+import type { World } from '../../world/world';
+import { SEED, yamlText } from '../lab-yaml';
+import { setupOnlyLab } from '../partial-lab';
+import { addProposals, idsFor } from '../proposals/add-proposals';
+import { propose } from '../proposals/propose';
+import { primitivesOf } from '../proposals/selectors';
+import { editedFile } from './entries';
+import { type Command, entriesByPart, type Passage, passagesOf } from './exercise';
+import { commandTest } from './known-commands';
+import { labText } from './lab-text';
+import { IMPORT } from './messages';
+import { failuresIn, type Played, type Rehearsal, rehearse } from './rehearse';
+import { renamingFor } from './renaming';
+import { solutionText } from './solution-text';
+import { assumedNodes, type Start, startsFor } from './starts';
+
+export interface Exercise {
+  /** The name of its file, for messages. */
+  readonly file: string;
+  readonly text: string;
+}
+
+export interface Imported {
+  readonly files: LabFiles;
+  readonly world: string;
+  /** The author's names and addresses, and what they became. */
+  readonly renamed: readonly (readonly [from: string, to: string])[];
+  /** The lines that failed. */
+  readonly problems: readonly Problem[];
+  /** What the author should know besides. */
+  readonly notes: readonly Problem[];
+}
+
+interface Options {
+  readonly id: string;
+  readonly find: FindLab;
+  /** The start world, instead of the one that fits best. */
+  readonly world?: string;
+}
+
+/** Makes a lab of an exercise in Markdown, or of a terminal's transcript. Throws LabError if there is nothing to play. */
+export async function importExercise(
+  { file, text: written }: Exercise,
+  { id, find, world }: Options,
+): Promise<Imported> {
+  if (written.length > LIMITS.text) throw new LabError([problemIn(file, IMPORT.tooLong(LIMITS.text))]);
+  const original = plainText(written);
+  const isCommand = await commandTest();
+  const entries = [...entriesByPart(original, isCommand).values()].flat();
+  if (entries.length === 0) throw new LabError([problemIn(file, IMPORT.noCommands())]);
+
+  const { text, changes, machines, nodes: named } = renamingFor(original, entries);
+  const setsUp = entries.some(({ command }) => command.includes('pcs cluster setup'));
+  const isComplete = setsUp || (named.length > 1 && !entries.some(({ command }) => /\bpcs /.test(command)));
+  const nodes = isComplete && named.length > 0 ? named : assumedNodes(text, named);
+  const passages = passagesOf(text, isCommand, { machines, nodes });
+  const commands = passages.flatMap((passage) => passage.commands);
+  if (commands.flatMap((command) => command.machines).length > LIMITS.commands)
+    throw new LabError([problemIn(file, IMPORT.tooManyCommands(LIMITS.commands))]);
+
+  const language: Language = /\p{Script=Hangul}/u.test(text) ? 'ko' : 'en';
+  const title = titleOf(passages) ?? file.replace(/^.*[/\\]|\.\w+$/g, '');
+  const terminals = [...new Set([...nodes, ...commands.flatMap((command) => command.machines)])];
+  const draftOf = ({ world, before }: Start): LabFiles => ({
+    'lab.yaml': `${yamlText({ id, format: LAB_FORMAT, title, world, machines: terminals })}\ngoals: []\n`,
+    [`${language}.md`]: labText(passages, title, new Map()),
+    ...(before && { 'before.sh': before }),
+  });
+
+  const starts = world === undefined ? startsFor(commands, nodes) : [{ world }];
+  const { start, begun, steps, end } = await bestStart(starts, commands, (each) =>
+    labWorld(readLab(null, setupOnlyLab(draftOf(each))), SEED, find),
+  );
+  const draft = draftOf(start);
+  const solution = steps.filter(({ error }) => error === undefined);
+  const { proposals, unnoticed, tolerated } = await propose(draft, begun, solution);
+  const ungraded = new Set<Played>(unnoticed);
+
+  const source = draft['lab.yaml'] ?? '';
+  const links = [...idsFor(source, proposals)].flatMap(([{ line }, goal]) => (line ? [[goal, line] as const] : []));
+  const files = {
+    ...draft,
+    'lab.yaml': addProposals(source, proposals, tolerated, language) ?? source,
+    [`${language}.md`]: labText(passages, title, new Map(links)),
+    'solution.sh': solutionText(steps, ungraded, language),
+  };
+  const notes = [
+    ...[...groupBy(unnoticed, ({ line }) => line)].map(([line, [{ command }]]) =>
+      problemIn(file, IMPORT.ungraded(command), line),
+    ),
+    ...stoppedResources(begun, end, solution).map(({ id, line }) => problemIn(file, IMPORT.stopped(id), line)),
+  ];
+  const problems = [
+    ...failuresOf(file, steps),
+    ...(proposals.some(({ goal }) => goal) ? [] : [problemIn(file, IMPORT.noGoals())]),
+  ];
+  return { files, world: start.world, renamed: changes, problems, notes };
+}
+
+/** Without what terminals and other systems add. Front matter becomes empty lines, so that the others keep their numbers. */
+const plainText = (text: string) =>
+  text
+    .replace(/^\ufeff/, '')
+    .replace(/\r+\n|\r/g, '\n')
+    .replace(/\x1b(\[[\d;?]*[A-Za-z]|\][^\x07]*\x07)/g, '')
+    .replace(/^---\n(\w+:.*\n)+---\n/, (matter) => matter.replace(/.+/g, ''))
+    .replace(/[\u00a0\u3000]/g, ' ');
+
+function titleOf(passages: readonly Passage[]): string | undefined {
+  const prose = passages.flatMap(({ part }) => (part.kind === 'prose' ? part.lines : []));
+  return prose
+    .find((line) => /^#+ +\S/.test(line))
+    ?.replace(/^#+ +|[*`]/g, '')
+    .trim();
+}
+
+/** The first start in which nothing fails, or else the one in which least does. */
+async function bestStart(
+  starts: readonly Start[],
+  commands: readonly Command[],
+  build: (start: Start) => Promise<World>,
+) {
+  let best: (Rehearsal & { start: Start; begun: World }) | undefined;
+  for (const start of starts) {
+    const failuresMax = best ? failuresIn(best.steps) - 1 : Number.POSITIVE_INFINITY;
+    if (failuresMax < 0) break;
+    const begun = await build(start);
+    const rehearsal = await rehearse(begun, commands, failuresMax);
+    if (rehearsal) best = { ...rehearsal, start, begun };
+  }
+  return best as NonNullable<typeof best>;
+}
+
+function failuresOf(file: string, steps: readonly Played[]): Problem[] {
+  const failed = steps.filter(({ error }) => error !== undefined);
+  return [...groupBy(failed, ({ line }) => line)].map(([line, alike]) => {
+    const [{ command, error = '' }] = alike;
+    const path = editedFile(command.split('; ').at(-1) ?? '');
+    const machines = alike.map(({ machine }) => machine).join();
+    return problemIn(file, path ? IMPORT.editor(path) : IMPORT.failed(machines, command, error), line);
+  });
+}
+
+/** pcs accepts a resource that then fails to start, such as a fence device for the author's own hardware. */
+function stoppedResources(start: World, end: World, steps: readonly Played[]): { id: string; line?: number }[] {
+  const isNew = (id: string) => !primitivesOf(start).some((old) => old.id === id);
+  return primitivesOf(end).flatMap(({ id }) => {
+    const { machines = [], meta } = selectedResources(end, id)[0] ?? {};
+    if (!isNew(id) || machines.length > 0 || meta?.['target-role'] === 'Stopped') return [];
+    return { id, line: steps.find(({ command }) => command.includes(`create ${id} `))?.line };
+  });
+}

@@ -1,0 +1,21 @@
+import { UNSIMULATED_CONTENTS } from '../../machine/packages/unsimulated/contents';
+import { builtins } from '../../shell/bash/builtins';
+import { allCommands } from '../../simulation/families';
+
+const KEYWORDS = ['for', 'while', 'until', 'if', 'case', 'sudo', 'crm'];
+
+/** Whether a line begins as a command does. This tells commands from their output and from comments. */
+export type IsCommand = (line: string) => boolean;
+
+export async function commandTest(): Promise<IsCommand> {
+  const names = new Set([
+    ...Object.keys((await allCommands()).programs),
+    ...Object.keys(builtins),
+    ...Object.values(UNSIMULATED_CONTENTS).flatMap((text) => text.split(/\s+/)),
+    ...KEYWORDS,
+  ]);
+  return (line) => {
+    const [first = ''] = line.trim().split(/[\s;]/);
+    return /^[a-z]/.test(first) ? names.has(first) : /^(\.\/|\/(usr\/)?s?bin\/|[A-Z_]+=)/.test(first);
+  };
+}

@@ -1,0 +1,90 @@
+import { isIdle } from '../../analysis/facts/clusters';
+import { worldsDiffer } from '../../lab/prover/world-difference';
+import { firstOutputLine } from '../../simulation/scripts/sandbox';
+import type { World } from '../../world/world';
+import { afterIdling, atRest, type Outcome, runStep } from '../run-step';
+import type { Step } from '../script-text';
+import { editedFile } from './entries';
+import type { Command } from './exercise';
+import { ScriptWriter } from './script-form';
+
+/** A step of the solution, and the line of the exercise that it comes from. */
+export interface Played extends Step {
+  readonly line: number;
+  /** What it printed, if it failed. Such a step isn't part of the solution. */
+  readonly error?: string;
+}
+
+export interface Rehearsal {
+  readonly steps: readonly Played[];
+  readonly end: World;
+}
+
+/** A cluster takes a while to notice these, so it can look idle just after them. */
+const NOTICED_LATE =
+  /pcs cluster (start|stop)|--start\b|stonith fence|virsh (destroy|start|reset)|^(systemctl )?(poweroff|halt|shutdown)|\bp?kill(all)?\b/;
+const NOTICE_MS = 40_000;
+/** The author shows that the command fails. */
+const SHOWN_ERROR = /^\s*(error|.*: error)\b|\b(failed|refused|denied|timed out|no such)\b/im;
+
+const hasEffect = async (before: World, { world }: Outcome) =>
+  world !== before && worldsDiffer(world, await afterIdling(before, world.now - before.now));
+
+/**
+ * Plays an exercise as its reader would, who waits for the cluster before looking at it, and tries again a little later
+ * what failed. Commands that only look are left out. Gives up with null once more than `failuresMax` have failed.
+ */
+export async function rehearse(
+  start: World,
+  commands: readonly Command[],
+  failuresMax: number,
+): Promise<Rehearsal | null> {
+  const writer = new ScriptWriter();
+  const steps: Played[] = [];
+  let world = start;
+  const waitUntil = (later: World, line: number) => {
+    const seconds = Math.round((later.now - world.now) / 1000);
+    if (seconds > 0) steps.push({ machine: 'wait', user: 'root', command: String(seconds), line });
+    world = later;
+  };
+
+  for (const command of commands) {
+    const { line } = command;
+    for (const machine of command.machines) {
+      const step = writer.stepFor(command, machine, world);
+      if (!step) continue;
+      if (!command.file && editedFile(command.command)) {
+        steps.push({ ...step, line, error: '' });
+        continue;
+      }
+
+      let outcome = await runStep(world, step);
+      let isLook = !(await hasEffect(world, outcome));
+      if (outcome.status !== 0 || (isLook && !isIdle(world))) {
+        const later = await atRest(outcome.status === 0 ? world : await afterIdling(world, NOTICE_MS));
+        const again = await runStep(later, step);
+        if (again.status === 0) {
+          isLook = !(await hasEffect(later, again));
+          waitUntil(later, line);
+          outcome = again;
+        }
+      }
+
+      const isExpected = isLook && (SHOWN_ERROR.test(command.output.join('\n')) || firstOutputLine(outcome) === '');
+      if (outcome.status !== 0 && !isExpected)
+        steps.push({ ...step, line, error: firstOutputLine(outcome) || `exit status ${outcome.status}` });
+      else if (!isLook) {
+        steps.push({ ...step, line });
+        world = outcome.world;
+      }
+    }
+    if (failuresIn(steps) > failuresMax) return null;
+    if (NOTICED_LATE.test(command.command) && steps.at(-1)?.line === line && steps.at(-1)?.error === undefined)
+      waitUntil(await atRest(await afterIdling(world, NOTICE_MS)), line);
+  }
+  return { steps, end: await atRest(world) };
+}
+
+/** A line that fails on several machines counts once. */
+export const failuresIn = (steps: readonly Played[]): number =>
+  new Set(steps.filter(({ error }) => error !== undefined).map(({ line }) => line)).size;

@@ -1,0 +1,26 @@
+import type { Language } from '../../text/translated';
+import { promptsFor } from '../proposals/goal-of';
+import { commentedOut, stepText } from '../script-text';
+import { remarks } from './messages';
+import type { Played } from './rehearse';
+
+/** Writes solution.sh. Steps that failed, or that no goal needs, stay as comments. */
+export function solutionText(steps: readonly Played[], ungraded: ReadonlySet<Played>, language: Language): string {
+  const remarkOn = (step: Played) =>
+    step.error !== undefined ? remarks[language].failed : ungraded.has(step) ? remarks[language].ungraded : undefined;
+  const lines: string[] = [];
+  for (let at = 0; at < steps.length; ) {
+    const step = steps[at] as Played;
+    const isAlike = (other?: Played) =>
+      other?.line === step.line && other.command === step.command && remarkOn(other) === remarkOn(step);
+    const machines: string[] = [];
+    while (isAlike(steps[at])) machines.push((steps[at++] as Played).machine);
+
+    const text = promptsFor(machines)
+      .map((machine) => stepText({ ...step, machine }))
+      .join('\n');
+    const remark = remarkOn(step);
+    lines.push(remark ? commentedOut(`${remark}\n${text}`) : text);
+  }
+  return lines.map((line) => `${line}\n`).join('');
+}

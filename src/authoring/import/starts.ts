@@ -1,0 +1,64 @@
+import type { Command } from './exercise';
+
+/** What a lab may begin with. */
+export interface Start {
+  readonly world: string;
+  /** The text of before.sh. */
+  readonly before?: string;
+}
+
+/** Prepared clusters, each with the names of its resources. An exercise that uses one without creating it may fit there. */
+const PREPARED: readonly (readonly [world: string, names: RegExp])[] = [
+  ['after-practice-trio', /\b(vip|website|web)\b/],
+  ['after-web', /\bweb\b/],
+  ['after-volume', /\b(shop|fs|lvm)\b/],
+  ['after-locking', /\bdlm\b|gfs2/],
+  ['after-mirror-cluster', /drbd/],
+  ['after-apache', /\bha_\w+/],
+];
+
+/** The worlds in which an exercise may begin, the likeliest first. `nodes` are those that it speaks of. */
+export function startsFor(commands: readonly Command[], nodes: readonly string[]): Start[] {
+  const typed = commands.flatMap(({ command, input }) => [command, ...input]).join('\n');
+  const hasDisks = /\/dev\/sd[b-d]/.test(typed) && !/\b(targetcli|iscsiadm)\b/.test(typed);
+  const hasArbiter = /\bqdevice\b|quorum device/.test(typed);
+  const plain = hasArbiter ? 'qdevice' : hasDisks ? 'san' : 'ready';
+
+  if (!/\b(pcs (?!host|qdevice)|crm_\w+|corosync-)/.test(typed) || /pcs cluster setup/.test(typed)) {
+    const logsIn = /\biscsiadm\b/.test(typed) && !/\btargetcli\b/.test(typed);
+    const preparesMachines = /\b(nmcli|virsh|virt-\w+)\b/.test(typed) && !/\bpcs /.test(typed);
+    const worlds = [...(logsIn ? ['after-target'] : []), ...(preparesMachines ? ['bare'] : []), plain];
+    return worlds.map((world) => ({ world }));
+  }
+  const prepared = PREPARED.filter(([, names]) => names.test(typed)).map(([world]) => ({ world }));
+  return [clusterFor(typed, plain, nodes), ...prepared];
+}
+
+/** A cluster as the exercise expects it: with its nodes' names, and with fencing unless that is the task. */
+function clusterFor(typed: string, world: string, nodes: readonly string[]): Start {
+  const domain = /pcs .*\bnode\d\.example\.com/.test(typed) ? '.example.com' : '';
+  const setsUpFencing = /pcs stonith (create|sbd)/.test(typed);
+  if (nodes.length === 3 && domain === '' && !setsUpFencing && world !== 'qdevice')
+    return { world: world === 'san' ? 'after-shared' : 'after-trio' };
+
+  const names = nodes.map((node) => node + domain);
+  const plugs = nodes.map((node) => `${node}${domain}:${node}`).join(';');
+  const lines = [
+    `node1-${nodes.length}# dnf -y --enablerepo=highavailability install fence-agents-virsh`,
+    `node1# pcs host auth -u hacluster -p centos ${names.join(' ')}`,
+    `node1# pcs cluster setup lab ${names.join(' ')} --start --enable --wait=120`,
+    ...(setsUpFencing
+      ? []
+      : [
+          `node1# pcs stonith create kvm fence_virsh ip=192.168.122.1 username=root password=centos pcmk_host_map='${plugs}' pcmk_delay_max=5 --wait`,
+        ]),
+  ];
+  return { world, before: lines.map((line) => `${line}\n`).join('') };
+}
+
+/** The nodes of the cluster that an exercise assumes. Unless it says that there are two, there are at least three. */
+export function assumedNodes(text: string, named: readonly string[]): string[] {
+  const isPair = /\b(both|two)[ -](cluster )?nodes?\b|\b2[ -]node|(두|양쪽|2) ?노드|노드 (두|2) ?대/i.test(text);
+  const highest = Math.max(isPair ? 2 : 3, ...named.map((name) => Number(name.at(-1))));
+  return Array.from({ length: highest }, (_, at) => `node${at + 1}`);
+}

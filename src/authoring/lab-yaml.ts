@@ -1,0 +1,92 @@
+import { Document, isMap, isNode, isScalar, isSeq, parseDocument, visit } from 'yaml';
+import { LIMITS } from '../lab/format/limits';
+import { isTooDeep } from '../lab/format/reading/depth';
+import { variablesSchema } from '../lab/format/schema';
+import { type Values, valuesOf } from '../lab/format/variables';
+
+/** Reads lab.yaml leniently while it is being edited, and appends to it without reformatting the author's text. */
+
+export type Fields = Readonly<Record<string, unknown>>;
+
+/**
+ * Parses despite errors. Returns undefined if the file exceeds the size or depth limits, or has a dangling or oversized
+ * alias.
+ */
+export function parseLeniently<R>(source: string, read: (document: Document) => R): R | undefined {
+  if (source.length > LIMITS.text || isTooDeep(source)) return undefined;
+  try {
+    return read(parseDocument(source, { logLevel: 'silent', prettyErrors: false, uniqueKeys: false }));
+  } catch (error) {
+    if (!(error instanceof ReferenceError)) throw error;
+    return undefined;
+  }
+}
+
+export const fieldsOf = (source = ''): Fields =>
+  parseLeniently(source, (document) => (isMap(document.contents) ? document.toJS() : {})) ?? {};
+
+/** The string at a path, or undefined if the value is not a string. */
+export function textAt(source = '', ...path: readonly (string | number)[]): string | undefined {
+  const found = parseLeniently(source, (document) => document.getIn(path));
+  return typeof found === 'string' ? found : undefined;
+}
+
+/** The first seed that the prover tries. The studio uses it too, so that both show the same values. */
+export const SEED = 1;
+
+export const valuesIn = (source?: string): Values =>
+  valuesOf(variablesSchema.safeParse(fieldsOf(source).variables).data ?? {}, SEED);
+
+export function goalIds({ goals }: Fields): string[] {
+  return Array.isArray(goals) ? goals.flatMap((goal) => (typeof goal?.id === 'string' ? goal.id : [])) : [];
+}
+
+/** Serialises in the style of the built-in labs: no line folding, and a few scalars on one line, unless they are commands. */
+export function yamlText(value: unknown): string {
+  const document = new Document(value, { aliasDuplicateObjects: false });
+  visit(document, {
+    Seq(_key, list) {
+      list.flow = list.items.every((item) => isScalar(item) && !String(item.value).includes('# '));
+    },
+    Map(key, map) {
+      map.flow = key === 'value' && map.items.every(({ value }) => isScalar(value));
+    },
+  });
+  return document.toString({ lineWidth: 0, flowCollectionPadding: false });
+}
+
+/** Appends items to a top-level list. Returns null if the file is invalid or the value is not a list. */
+export function withItems(source: string, key: string, items: readonly unknown[]): string | null {
+  if (items.length === 0) return source;
+  const text = source.endsWith('\n') ? source : `${source}\n`;
+  const document = parseDocument(text);
+  const top = document.contents;
+  if (document.errors.length > 0 || !isMap(top) || top.flow) return null;
+  const list = top.get(key, true) as unknown;
+  const block = (all: readonly unknown[], indent = 2) =>
+    all
+      .map((item) => (typeof item === 'string' ? `- ${yamlText(item)}` : yamlText([item])))
+      .join('')
+      .replace(/^(?=.)/gm, ' '.repeat(indent));
+  if (!isNode(list) || !list.range) return `${text}\n${key}:\n${block(items)}`;
+  const [from, to] = list.range;
+  const next = text.indexOf('\n', to - 1) + 1;
+  if (isSeq(list) && !list.flow)
+    return text.slice(0, next) + block(items, from - text.lastIndexOf('\n', from) - 1) + text.slice(next);
+  const existing: unknown = list.toJS(document) ?? [];
+  if (!Array.isArray(existing)) return null;
+  const comment = text.slice(to, next).replace(/^#/, ' #');
+  return text.slice(0, from).trimEnd() + comment + block([...existing, ...items]) + text.slice(next);
+}
+
+/** Derives an id from `name` that is not in `taken`. */
+export function uniqueId(name: string, taken: readonly string[]): string {
+  const plain =
+    name
+      .toLowerCase()
+      .match(/[a-z0-9]+/g)
+      ?.join('-') ?? 'lab';
+  let id = plain;
+  for (let count = 2; taken.includes(id); count++) id = `${plain}-${count}`;
+  return id;
+}

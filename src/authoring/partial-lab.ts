@@ -1,0 +1,50 @@
+import { stringify } from 'yaml';
+import type { LabFiles } from '../lab/format/files';
+import type { Lab } from '../lab/format/model';
+import { LabError } from '../lab/format/problem';
+import { readLab } from '../lab/format/read-lab';
+import { asTranslated } from '../text/translated';
+import { fieldsOf } from './lab-yaml';
+
+/** Makes an incomplete draft runnable by replacing the parts that aren't needed with placeholders. */
+
+/** All drafts use this id, so that the world survives edits to the lab's real id. */
+export const DRAFT_ID = 'draft';
+
+const PLACEHOLDERS = { 'ko.md': '-', 'en.md': '-', 'solution.sh': 'node1# true' };
+
+/** Parses the draft's goals and hints, ignoring its texts and scripts. Returns null if lab.yaml is invalid. */
+export function gradableLab(files: LabFiles): Lab | null {
+  const kept = Object.entries(files).filter(([path]) => !/^(?:before|solution.*|wrong\/.*)\.sh$/.test(path));
+  try {
+    return { ...readLab(null, { ...Object.fromEntries(kept), ...PLACEHOLDERS }), id: DRAFT_ID };
+  } catch (error) {
+    if (!(error instanceof LabError)) throw error;
+    return null;
+  }
+}
+
+/** Builds a minimal lab with the draft's start state and nothing else, in particular no time limit. */
+export function setupOnlyLab(draft: LabFiles): LabFiles {
+  const { world, topology, after, variables, files, faults, tools } = fieldsOf(draft['lab.yaml']);
+  const text = asTranslated('-');
+  const goals = [{ id: DRAFT_ID, text, checks: [{ holds: 'false', otherwise: text }] }];
+  const source = stringify(
+    {
+      id: DRAFT_ID,
+      title: text,
+      machines: ['node1'],
+      world,
+      topology,
+      after,
+      variables,
+      files,
+      faults,
+      tools,
+      goals,
+    },
+    { lineWidth: 0 },
+  );
+  const needed = Object.entries(draft).filter(([path]) => path === 'before.sh' || source.includes(path));
+  return { ...PLACEHOLDERS, ...Object.fromEntries(needed), 'lab.yaml': source };
+}

@@ -1,0 +1,188 @@
+import { groupBy } from '../../kernel/group';
+import { weakMemoize } from '../../kernel/memoize';
+import type { Goal } from '../../lab/format/model';
+import { excuseFor } from '../../lab/prover/inessential';
+import { harmfulEdits } from '../../lab/prover/mutants/harms';
+import type { ScriptStep } from '../../simulation/scripts/script';
+import type { World } from '../../world/world';
+import { uniqueId } from '../lab-yaml';
+import { type Attempt, attemptOf } from './attempt';
+import { clusterEffects } from './cluster-effects';
+import { type Context, type Effect, RANKS } from './effect';
+import { goalOf, type ProposedGoal } from './goal-of';
+import { machineEffects } from './machine-effects';
+import { isMet, keyOf, Observer } from './observer';
+import { serviceEffects } from './service-effects';
+import { settingEffects } from './setting-effects';
+import { spareDiskEffects } from './spare-disks';
+import { stepEffects } from './step-effects';
+import { storageEffects } from './storage-effects';
+
+const SOURCES = [clusterEffects, serviceEffects, storageEffects, machineEffects, settingEffects];
+
+export interface ChosenGoal {
+  readonly name: string;
+  readonly goal: ProposedGoal;
+  /** The index of the solution's step that completes it. */
+  readonly step: number;
+}
+
+/** Effects that become one goal. A latched one is there only for a while, and a guard from the start. */
+interface Choice {
+  readonly effects: [Effect, ...Effect[]];
+  readonly kind: 'plain' | 'guard' | 'latched';
+}
+
+const byRank = (one: Effect, other: Effect) => RANKS.indexOf(one.rank) - RANKS.indexOf(other.rank);
+
+function without(effects: readonly Effect[], others: readonly Effect[]): Effect[] {
+  const keys = new Set(others.map(keyOf));
+  return effects.filter((effect) => !keys.has(keyOf(effect)));
+}
+
+const absenceOf = ({ opposite, ...effect }: Effect): Effect[] =>
+  opposite ? [{ ...effect, ...opposite, name: `not ${effect.name}` }] : [];
+
+/**
+ * Chooses few goals for a solution: what it is for, and then, for each omitted or spoilt step that none of them notices, the effect
+ * of the highest rank that does.
+ */
+export class GoalChooser {
+  readonly #observer = new Observer();
+  readonly #choices: Choice[] = [];
+  readonly #effectsIn: (world: World) => Effect[];
+
+  /** `existing` are the goals that the lab has already. */
+  constructor(
+    readonly context: Omit<Context, 'world'>,
+    readonly steps: readonly ScriptStep[],
+    readonly solved: Attempt,
+    readonly existing: readonly Goal[],
+  ) {
+    this.#effectsIn = weakMemoize((world: World) => SOURCES.flatMap((source) => [...source({ ...context, world })]));
+  }
+
+  /** Returns the goals in the order in which they are met, and the steps that none of them needs. */
+  async choose(): Promise<{ goals: ChosenGoal[]; unnoticed: ScriptStep[] }> {
+    await this.#choosePurposes();
+    const unnoticed: ScriptStep[] = [];
+    const { states } = this.solved;
+    for (const [at, step] of this.steps.entries()) {
+      const later = this.steps.slice(at + 1);
+      if (await excuseFor(step, later, states[at] as World, states[at + 1] as World)) continue;
+      const omitted = await attemptOf(states.slice(0, at + 1), later);
+      if (!(await this.#isNoticed(omitted)) && !(await this.#chooseAgainst(omitted, at))) unnoticed.push(step);
+    }
+    for (const { at, steps } of harmfulEdits(this.steps)) {
+      const harmed = await attemptOf(states.slice(0, at + 1), steps);
+      if (!(await this.#isNoticed(harmed))) await this.#chooseAgainst(harmed, at);
+    }
+
+    const goals: ChosenGoal[] = [];
+    for (const choice of this.#choices) goals.push(await this.#finished(choice));
+    return { goals: goals.sort((one, other) => one.step - other.step), unnoticed };
+  }
+
+  async #choosePurposes(): Promise<void> {
+    const { start } = this.context;
+    const { end } = this.solved;
+    const purposes = this.#effectsIn(end).filter(({ rank }) => rank === 'purpose');
+    const fresh = new Set(without(purposes, this.#effectsIn(start)));
+    const all = [...purposes, ...(await spareDiskEffects({ ...this.context, world: end }))];
+    for (const [name, alike] of groupBy(all, (effect) => effect.name)) {
+      if (this.existing.some(({ id }) => id === uniqueId(name, []))) continue;
+      const seen: Record<'plain' | 'guard', Effect[]> = { plain: [], guard: [] };
+      for (const effect of alike) {
+        // Of two effects with one subject, the second is a weaker form of the first.
+        if ([...seen.plain, ...seen.guard].some(({ subject }) => subject === effect.subject)) continue;
+        // A check of behaviour may read the same in both worlds, and pass in only one.
+        if (!(fresh.has(effect) || effect.mustLast || 'check' in effect.seen)) continue;
+        if (await this.#observer.sees(effect, end))
+          seen[(await this.#observer.sees(effect, start)) ? 'guard' : 'plain'].push(effect);
+      }
+      const kind = seen.plain.length > 0 ? 'plain' : 'guard';
+      const [first, ...rest] = kind === 'plain' ? seen.plain : seen.guard.filter(({ mustLast }) => mustLast);
+      if (first) this.#choices.push({ effects: [first, ...rest], kind });
+    }
+  }
+
+  async #isNoticed(attempt: Attempt): Promise<boolean> {
+    const worldsFor = (isLatched: boolean) => (isLatched ? [...attempt.states, attempt.end] : [attempt.end]);
+    for (const goal of this.existing)
+      if (!(await someOf(worldsFor(goal.latched), (world) => isMet(goal, world)))) return true;
+    for (const { effects, kind } of this.#choices)
+      for (const effect of effects)
+        if (!(await someOf(worldsFor(kind === 'latched'), (world) => this.#observer.sees(effect, world)))) return true;
+    return false;
+  }
+
+  /** Adds a goal that the solution meets and an attempt doesn't. `at` is the step in which they differ. False if there is none. */
+  async #chooseAgainst(attempt: Attempt, at: number): Promise<boolean> {
+    const { states, end } = this.solved;
+    const sees = (effect: Effect, world: World) => this.#observer.sees(effect, world);
+    const lasting = this.#effectsIn(end);
+    const behaviours = lasting.filter(({ seen, rank }) => 'check' in seen && rank !== 'trace');
+    // A later step may undo this one, whose effect may need the wait that follows it.
+    const moment = states[this.steps[at + 1]?.machine === 'wait' ? at + 2 : at + 1] as World;
+    const passing = new Set(without(this.#changes(states[at] as World, moment), lasting).filter(canLatch));
+    const candidates = [...this.#changes(attempt.end, end), ...behaviours, ...passing].sort(byRank);
+
+    for (const effect of [...candidates, ...stepEffects(this.steps[at] as ScriptStep)]) {
+      if (passing.has(effect)) {
+        if (!(await sees(effect, moment)) || (await someOf(attempt.states, (world) => sees(effect, world)))) continue;
+        this.#choices.push({ effects: [effect], kind: 'latched' });
+      } else {
+        if (!(await sees(effect, end)) || (await sees(effect, attempt.end))) continue;
+        await this.#add(effect);
+      }
+      return true;
+    }
+    return false;
+  }
+
+  /** What may have begun or ended between two worlds. */
+  #changes(from: World, to: World): Effect[] {
+    const [before, after] = [this.#effectsIn(from), this.#effectsIn(to)];
+    return [...without(after, before), ...without(before, after).flatMap(absenceOf)];
+  }
+
+  /** What the solution does alike on several machines is demanded on all of them. */
+  async #add(effect: Effect): Promise<void> {
+    const isThere = (each: Effect) => this.#observer.sees(each, this.context.start);
+    const kind = (await isThere(effect)) ? 'guard' : 'plain';
+    const effects: Effect[] = [];
+    for (const each of kind === 'plain' ? this.#changes(this.context.start, this.solved.end) : [])
+      if (each.name === effect.name && each.rank === effect.rank && !effects.some((it) => keyOf(it) === keyOf(each)))
+        if ((await this.#observer.sees(each, this.solved.end)) && !(await isThere(each))) effects.push(each);
+    const [first = effect, ...rest] = effects;
+    const sameName = this.#choices.find((choice) => choice.kind === kind && choice.effects[0].name === effect.name);
+    if (sameName && !sameName.effects.some(({ subject }) => subject === effect.subject)) sameName.effects.push(effect);
+    else this.#choices.push({ effects: [first, ...rest], kind });
+  }
+
+  async #finished({ effects, kind }: Choice): Promise<ChosenGoal> {
+    const { name } = effects[0];
+    const goal = { ...goalOf(effects), ...(kind !== 'plain' && { [kind]: true }) };
+    if (kind === 'guard') return { name, goal, step: this.steps.length };
+    // An effect that needs a moment belongs to the step that began it.
+    const isThere = async (at: number) => {
+      const { end } = await attemptOf([this.solved.states[at + 1] as World], []);
+      return !(await someOf(effects, async (effect) => !(await this.#observer.sees(effect, end))));
+    };
+    let [from, to] = [0, this.steps.length - 1];
+    while (from < to) {
+      const at = kind === 'latched' ? from : Math.floor((from + to) / 2);
+      if (await isThere(at)) to = at;
+      else from = at + 1;
+    }
+    return { name, goal, step: from };
+  }
+}
+
+/** A latched goal is tried every second, which only these are quick enough for. */
+const canLatch = ({ seen }: Effect) => !('check' in seen) || seen.check.running !== undefined;
+
+async function someOf<Item>(items: readonly Item[], test: (item: Item) => Promise<boolean>): Promise<boolean> {
+  for (const item of items) if (await test(item)) return true;
+  return false;
+}

@@ -1,0 +1,77 @@
+import type { CheckFile } from '../../lab/format/schema';
+import type { Translated } from '../../text/translated';
+import type { World } from '../../world/world';
+
+/**
+ * How close an effect is to what an exercise is for. A `purpose` that the solution brings about is always proposed. Of the
+ * others, the first in this order is proposed for a step that no goal notices yet.
+ */
+export const RANKS = ['purpose', 'behaviour', 'state', 'trace', 'setting'] as const;
+export type Rank = (typeof RANKS)[number];
+
+/** A shell command that succeeds on a machine, a condition, or a check of behaviour. */
+export type Observation =
+  | { readonly on: string; readonly run: string }
+  | { readonly holds: string }
+  | { readonly check: CheckFile };
+
+export interface Statement {
+  /** `subjects` lists those of all effects that became one goal. */
+  readonly text: (subjects: string) => Translated;
+  readonly seen: Observation;
+}
+
+/** Something that a client or an administrator may be able to observe. Whether they can is found by trying. */
+export interface Effect extends Statement {
+  /** Effects of one name become one goal. */
+  readonly name: string;
+  /** The machine or resource that it is about. */
+  readonly subject: string;
+  readonly rank: Rank;
+  /** The solution works on it, so it is proposed as a guard if it is there at the start. */
+  readonly mustLast?: boolean;
+  /** How to say and see that the effect is absent. */
+  readonly opposite?: Statement;
+}
+
+export interface Context {
+  readonly world: World;
+  readonly start: World;
+  /** The solution's commands. */
+  readonly typed: string;
+  /** The words that the task prints as code or in bold, which students must therefore use. */
+  readonly prescribed: ReadonlySet<string>;
+  /** Whether the task gives the value of a setting. */
+  readonly asksFor: (name: string, value: string) => boolean;
+}
+
+export type Effects = Iterable<Effect>;
+
+export const celText = (text: string): string => (/['\\\p{Cc}]/u.test(text) ? JSON.stringify(text) : `'${text}'`);
+
+export const celCall = (name: string, ...texts: readonly string[]): string =>
+  `${name}(${texts.map(celText).join(', ')})`;
+
+/** The CEL syntax to access a map entry: `.key` or `['key']`. */
+export const celMember = (key: string): string => (/^[A-Za-z_]\w*$/.test(key) ? `.${key}` : `[${celText(key)}]`);
+
+type Wording = Statement['text'];
+
+/** An effect that a command shows on a machine. Without the effect, the command fails. */
+export function shownBy(rank: Rank, name: string, on: string, run: string, text: Wording, absent?: Wording): Effect {
+  const opposite = absent && { text: absent, seen: { on, run: `! ${run}` } };
+  return { name, subject: on, rank, text, seen: { on, run }, opposite };
+}
+
+/** An effect that a condition tells. */
+export function heldBy(
+  rank: Rank,
+  name: string,
+  subject: string,
+  holds: string,
+  text: Wording,
+  absent?: Wording,
+): Effect {
+  const opposite = absent && { text: absent, seen: { holds: `!(${holds})` } };
+  return { name, subject, rank, text, seen: { holds }, opposite };
+}

@@ -1,0 +1,43 @@
+import type { GoalFile } from '../../lab/format/schema';
+import { inBoth, type Translated } from '../../text/translated';
+import type { Effect } from './effect';
+
+/** A goal as `lab.yaml` has it, without its id. */
+export type ProposedGoal = Omit<GoalFile, 'id' | 'text'> & { readonly text: Translated };
+
+const NOT_YET = { ko: '아직 그렇지 않습니다.', en: 'This is not yet the case.' };
+
+/** Writes node1, node2 and node3 as the prompt `node1-3`. */
+export function promptsFor(machines: readonly string[]): readonly string[] {
+  const [, stem, first = ''] = /^(\D+)(\d+)$/.exec(machines[0] ?? '') ?? [];
+  const isRange = machines.length > 1 && machines.every((name, at) => name === `${stem}${Number(first) + at}`);
+  return isRange ? [`${stem}${first}-${Number(first) + machines.length - 1}`] : machines;
+}
+
+/** The goal that demands some effects of one name. */
+export function goalOf(effects: readonly [Effect, ...Effect[]]): ProposedGoal {
+  const subjects = [...new Set(effects.map(({ subject }) => subject))].join(', ');
+  const observations = effects.map(({ seen }) => seen);
+
+  const commands = observations.filter((seen) => 'run' in seen);
+  const lines = [...new Set(commands.map(({ run }) => run))].flatMap((run) =>
+    promptsFor(commands.flatMap((each) => (each.run === run ? each.on : []))).map((prompt) => `${prompt}# ${run}`),
+  );
+  const conditions = observations.flatMap((seen) => ('holds' in seen ? seen.holds : []));
+  const checks = [
+    ...(conditions.length > 0 ? [{ holds: conditions.join(' && '), otherwise: NOT_YET }] : []),
+    ...observations.flatMap((seen) => ('check' in seen ? seen.check : [])),
+  ];
+
+  return {
+    text: inBoth((language) => effects[0].text(subjects)[language]),
+    ...(lines.length > 0 && { succeeds: lines.length === 1 ? lines[0] : lines }),
+    ...(checks.length > 0 && { checks }),
+    // A cluster needs a moment to act, which `succeeds` allows by itself.
+    ...(lines.length === 0 && checks.some(dependsOnCluster) && { settling: '!idle' }),
+  };
+}
+
+const dependsOnCluster = (check: NonNullable<GoalFile['checks']>[number]) =>
+  Boolean(check.running ?? check.fenceable ?? check.takesOver) ||
+  /\b(runs|resource)\(|\.cluster\./.test(check.holds ?? '');

@@ -1,0 +1,52 @@
+import { addressesOf } from '../../analysis/judge/services';
+import { baselineOf } from '../../analysis/stress/baseline';
+import type { PromisedFault, PromiseFile } from '../../lab/format/promise-schema';
+import { promiseTitle } from '../../lab/format/promise-title';
+import { runTrial } from '../../lab/grading/trial';
+import type { World } from '../../world/world';
+import { gradableLab } from '../partial-lab';
+import { addProposals } from './add-proposals';
+import type { Proposal } from './proposal';
+
+/** The most that is promised comes first. */
+const FAULTS: readonly PromisedFault[][] = [['power-off', 'kill'], ['power-off']];
+
+const proposalOf = (name: string, promise: PromiseFile): Proposal => ({ name, text: promiseTitle(promise), promise });
+
+/** The promises that a solution keeps, which is found by judging it. `source` is a lab.yaml with all goals. */
+export async function proposePromises(
+  solved: World,
+  source: string,
+  selectorOf: (id: string) => string,
+): Promise<Proposal[]> {
+  const isKept = async (promise: PromiseFile) => {
+    const lab = gradableLab({ 'lab.yaml': addProposals(source, [proposalOf('candidate', promise)], []) ?? '' });
+    const trial = lab?.exam.find((each) => each.promise);
+    return trial !== undefined && (await runTrial(trial, solved)).verdict === 'passed';
+  };
+  const { nodes, services } = (await baselineOf(solved)).topology;
+  // Without a cluster, students would have to run a test only for the restart.
+  if (nodes.length === 0) return [];
+
+  const proposals: Proposal[] = [];
+  // Each service takes seconds to try, so only the newest is.
+  const service = services.findLast((each) => addressesOf(each).length > 0) ?? services.at(-1);
+  const last = service?.primitives.at(-1);
+  const name = service && last && (addressesOf(service).at(-1) ?? selectorOf(last.id));
+  if (service && name !== undefined) {
+    const claims = { served: name, ...(service.kind !== 'clone' && { oneHolder: name }) };
+    const hasData = service.primitives.some(({ directory }) => directory);
+    const candidates = FAULTS.flatMap((under) =>
+      [...(hasData ? [{ ...claims, keepsWrites: name }] : []), claims].map((each) => ({ ...each, under })),
+    );
+    for (const candidate of candidates) {
+      if (!(await isKept(candidate))) continue;
+      proposals.push(proposalOf('failover', candidate));
+      break;
+    }
+  }
+
+  const lasting: PromiseFile = { keepsGoals: 'all', under: ['restart'] };
+  if (await isKept(lasting)) proposals.push(proposalOf('restart', lasting));
+  return proposals;
+}

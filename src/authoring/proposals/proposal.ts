@@ -1,0 +1,24 @@
+import type { PromiseFile } from '../../lab/format/promise-schema';
+import type { WeaknessId } from '../../lab/format/weakness-ids';
+import type { ScriptStep } from '../../simulation/scripts/script';
+import type { Translated } from '../../text/translated';
+import type { ProposedGoal } from './goal-of';
+
+export type Tolerated = 'all' | readonly WeaknessId[];
+
+/** A goal that the solution meets, or a promise that it keeps. */
+export interface Proposal {
+  readonly name: string;
+  readonly text: Translated;
+  readonly goal?: ProposedGoal;
+  /** The line of the solution that completes the goal. */
+  readonly line?: number;
+  readonly promise?: PromiseFile;
+}
+
+export interface Proposed {
+  readonly proposals: readonly Proposal[];
+  /** The steps that change something, but that no goal needs. */
+  readonly unnoticed: readonly ScriptStep[];
+  readonly tolerated: Tolerated;
+}

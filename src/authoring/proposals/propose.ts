@@ -1,0 +1,48 @@
+import { clustersOf } from '../../analysis/facts/clusters';
+import { featuresOf } from '../../lab/format/features';
+import type { LabFiles } from '../../lab/format/files';
+import { weaknessesLeft } from '../../lab/grading/weaknesses';
+import { asksFor } from '../../lab/prover/mutants/task';
+import type { ScriptStep } from '../../simulation/scripts/script';
+import type { World } from '../../world/world';
+import { fieldsOf } from '../lab-yaml';
+import { gradableLab } from '../partial-lab';
+import { addProposals } from './add-proposals';
+import { attemptOf } from './attempt';
+import { GoalChooser } from './choose-goals';
+import { proposePromises } from './promises';
+import type { Proposed } from './proposal';
+import { nameOf, primitivesOf } from './selectors';
+
+/** The words that a text prints as code or in bold, outside its code blocks. */
+function emphasizedWords(text: string): Set<string> {
+  const prose = text.replace(/^ *```[\s\S]*?^ *```/gm, '');
+  return new Set([...prose.matchAll(/`([^`\s]+)`|\*\*([^*\s]+)\*\*/g)].map(([, code, bold = '']) => code ?? bold));
+}
+
+/** Proposes the goals and promises that a draft lacks, by trying its solution, and the solution without each step. */
+export async function propose(files: LabFiles, start: World, steps: readonly ScriptStep[]): Promise<Proposed> {
+  const source = files['lab.yaml'] ?? '';
+  const text = { ko: files['ko.md'] ?? '', en: files['en.md'] ?? '' };
+  const context = {
+    start,
+    typed: steps.map(({ command }) => command).join('\n'),
+    prescribed: emphasizedWords(`${text.ko}\n${text.en}`),
+    asksFor: (name: string, value: string) => asksFor({ text, challenge: null, goals: [] }, name, value),
+  };
+  const solved = await attemptOf([start], steps);
+  const { goals, unnoticed } = await new GoalChooser(context, steps, solved, gradableLab(files)?.goals ?? []).choose();
+  const proposals = goals.map(({ name, goal, step }) => ({ name, text: goal.text, goal, line: steps[step]?.line }));
+
+  // Without a cluster there is nothing to test, so students needn't.
+  const tolerated = clustersOf(solved.end).length === 0 ? 'all' : await weaknessesLeft(start, solved.end);
+  const { format = 1, promises: stated } = fieldsOf(source);
+  const lacksPromises = featuresOf({ format: Number(format) }).promises && !stated && steps.length > 0;
+  const selectorOf = (id: string) => {
+    const primitive = primitivesOf(solved.end).find((each) => each.id === id);
+    return primitive ? nameOf(primitive, { ...context, world: solved.end }).selector : id;
+  };
+  const withGoals = addProposals(source, proposals, []) ?? '';
+  const promises = lacksPromises ? await proposePromises(solved.end, withGoals, selectorOf) : [];
+  return { proposals: [...proposals, ...promises], unnoticed, tolerated };
+}

@@ -1,0 +1,36 @@
+import { clustersOf } from '../../analysis/facts/clusters';
+import { type Primitive, primitivesIn } from '../../analysis/facts/primitives';
+import { entryOf } from '../../kernel/records';
+import type { World } from '../../world/world';
+import type { Context } from './effect';
+
+/** The parameters by which an administrator tells two resources of one agent apart. */
+const IDENTIFYING = ['ip', 'directory', 'vgname', 'drbd_resource', 'iqn', 'lun', 'config', 'pcmk_host_list'];
+
+export const primitivesOf = (world: World): readonly Primitive[] =>
+  clustersOf(world)
+    .slice(0, 1)
+    .flatMap(({ cib }) => primitivesIn(cib));
+
+/** A resource as a goal names it. */
+export interface Named {
+  readonly primitive: Primitive;
+  /** For checks: see `select`. */
+  readonly selector: string;
+  /** For a goal's text, and for searching the output of `pcs status`. */
+  readonly label: string;
+}
+
+/** Names a resource by what it is, so that students may choose its id, unless the start or the task has chosen it. */
+export function nameOf(primitive: Primitive, { world, start, prescribed }: Context): Named {
+  const { id, type, parameters } = primitive;
+  const key = IDENTIFYING.find((each) => /^\S+$/.test(entryOf(parameters, each) ?? ''));
+  const value = key && entryOf(parameters, key);
+  const detail = key ? ` ${key}${key === 'ip' || key === 'directory' ? '=' : '~'}${value}` : '';
+  const alike = primitivesOf(world).filter(
+    (other) => other.type === type && (!key || entryOf(other.parameters, key) === value),
+  );
+  if (primitivesOf(start).some((old) => old.id === id)) return { primitive, selector: id, label: id };
+  if (prescribed.has(id) || alike.length > 1) return { primitive, selector: id + detail, label: id };
+  return { primitive, selector: type + detail, label: value ? `${type} (${value})` : type };
+}

@@ -1,0 +1,184 @@
+/** What clients get from a cluster's resources, and where those run. */
+import { clustersOf } from '../../analysis/facts/clusters';
+import { modelOf } from '../../analysis/facts/model';
+import { companionsOf, predecessorsOf } from '../../analysis/facts/relations';
+import { selectedResources } from '../../analysis/facts/selected-resources';
+import { areApart, preferenceOf } from '../../lab/expressions/constraints';
+import { metaOf } from '../../lab/expressions/settings';
+import { quoteIfNeeded } from '../../shell/bash/quote';
+import { type Context, celCall, type Effects, heldBy, shownBy } from './effect';
+import { pageEffect } from './page-effect';
+import { type Named, nameOf, primitivesOf } from './selectors';
+
+const WEB_SERVERS = /^(apache|nginx|httpd)/;
+
+const serviceOf = ({ primitive }: Named) => primitive.parents[0] ?? primitive.id;
+
+export function* serviceEffects(context: Context): Effects {
+  const all = primitivesOf(context.world).map((primitive) => nameOf(primitive, context));
+  const resources = all.filter(({ primitive }) => primitive.class !== 'stonith');
+  for (const resource of all) yield* running(resource, resources, context);
+  yield* relations(resources, context);
+  for (const resource of resources) {
+    const isFirst = resources.find((other) => serviceOf(other) === serviceOf(resource)) === resource;
+    if (isFirst) yield* placement(resource, context);
+  }
+  // One crash is enough to try, and the last member of a group takes no other with it.
+  yield* resources.flatMap((resource) => [...recovery(resource, context)]).slice(-1);
+}
+
+function* running(resource: Named, resources: readonly Named[], context: Context): Effects {
+  const { primitive, selector, label } = resource;
+  const { machines = [], promoted = [] } = selectedResources(context.world, primitive.id)[0] ?? {};
+  if (machines.length === 0) return;
+  const { address, directory } = primitive;
+
+  yield {
+    name: 'resources',
+    subject: label,
+    // Students choose their own fence devices.
+    rank: primitive.class === 'stonith' ? 'trace' : 'purpose',
+    text: (all) => ({ ko: `클러스터가 다음 리소스를 실행합니다: ${all}`, en: `The cluster runs ${all}.` }),
+    seen: { check: { running: selector } },
+    opposite: {
+      text: (all) => ({ ko: `다음 리소스가 실행되지 않습니다: ${all}`, en: `The cluster doesn't run ${all}.` }),
+      seen: { holds: `${celCall('runs', selector)} == ''` },
+    },
+  };
+  if (address && resources.some((other) => WEB_SERVERS.test(other.primitive.type))) yield* pageEffect(address, context);
+  if (directory)
+    for (const on of machines.length > 1 ? machines : [`runs(${selector})`]) {
+      const type = primitive.parameters.fstype ?? '';
+      yield shownBy('purpose', `mount ${directory}`, on, `findmnt -t ${type} ${quoteIfNeeded(directory)}`, () => ({
+        ko: `클러스터가 ${directory} 디렉터리에 ${type} 파일 시스템을 마운트합니다.`,
+        en: `The cluster mounts ${directory} (${type}).`,
+      }));
+    }
+  else if (machines.length > 1)
+    yield heldBy(
+      'purpose',
+      `${machines.length} copies`,
+      label,
+      `size(${celCall('resource', selector)}.machines) == ${machines.length}`,
+      (all) => ({
+        ko: `다음 리소스가 노드 ${machines.length}대에서 실행됩니다: ${all}`,
+        en: `${machines.length} nodes run ${all}.`,
+      }),
+    );
+  if (promoted.length > 0)
+    yield heldBy('purpose', 'promoted', label, `size(${celCall('resource', selector)}.promoted) > 0`, (all) => ({
+      ko: `다음 리소스가 승격되어 있습니다: ${all}`,
+      en: `The cluster has promoted ${all}.`,
+    }));
+}
+
+/** Groups and constraints count alike, in either direction. */
+function* relations(resources: readonly Named[], { world }: Context): Effects {
+  const [cluster] = clustersOf(world);
+  if (!cluster) return;
+  const configuration = { cluster: modelOf(cluster.cib) };
+  for (const resource of resources) {
+    const { primitive, selector, label } = resource;
+    const companions = companionsOf(configuration, { baseId: primitive.id });
+    const first = resources.find((other) => companions.has(other.primitive.id));
+    if (first)
+      yield heldBy(
+        'purpose',
+        'together',
+        `${first.label} + ${label}`,
+        `(${celCall('follows', selector, first.selector)} || ${celCall('follows', first.selector, selector)})`,
+        (all) => ({
+          ko: `다음 리소스가 항상 같은 노드에서 실행됩니다: ${all}`,
+          en: `These always run on the same node: ${all}.`,
+        }),
+      );
+
+    const predecessors = predecessorsOf(configuration, { baseId: primitive.id });
+    for (const other of resources) {
+      const pair = `${other.label}, ${label}`;
+      if (predecessors.has(other.primitive.id))
+        yield {
+          name: `${primitive.id} after ${other.primitive.id}`,
+          subject: label,
+          rank: 'state',
+          text: () => ({
+            ko: `리소스가 다음 순서로 시작됩니다: ${pair}`,
+            en: `${other.label} starts before ${label}.`,
+          }),
+          seen: { check: { startsBefore: [other.selector, selector] } },
+        };
+      if (other.primitive.id < primitive.id && areApart(world, other.primitive.id, primitive.id))
+        yield heldBy('behaviour', `${primitive.id} apart`, pair, celCall('apart', selector, other.selector), () => ({
+          ko: `다음 리소스는 같은 노드에서 실행되지 않습니다: ${pair}`,
+          en: `${other.label} and ${label} never share a node.`,
+        }));
+    }
+  }
+}
+
+function* placement(resource: Named, { world, start }: Context): Effects {
+  const { primitive, selector, label } = resource;
+  const [holder, second] = selectedResources(world, primitive.id)[0]?.machines ?? [];
+  if (holder === undefined || second !== undefined) return;
+  const service = serviceOf(resource);
+
+  const isPreferred = preferenceOf(world, holder, service) > preferenceOf(start, holder, service);
+  const isHere = `pcs status resources | grep ${quoteIfNeeded(`${selector.split(' ')[0]}.*Started ${holder}`)}`;
+  const leaveAndReturn = `pcs node standby --wait && pcs node unstandby --wait && ${isHere}`;
+  if (isPreferred)
+    yield {
+      ...shownBy('purpose', `${service} place`, holder, leaveAndReturn, () => ({
+        ko: `${label} 리소스가 ${holder}에서 실행되고, 떠났다가도 스스로 돌아옵니다.`,
+        en: `${label} runs on ${holder}, and returns there by itself.`,
+      })),
+      subject: label,
+    };
+  yield {
+    name: `${service} place`,
+    subject: label,
+    rank: isPreferred ? 'purpose' : 'trace',
+    text: () => ({ ko: `${label} 리소스가 ${holder}에서 실행됩니다.`, en: `${label} runs on ${holder}.` }),
+    seen: { check: { running: { resource: selector, on: holder } } },
+  };
+  yield {
+    name: `${service} takeover`,
+    subject: label,
+    rank: 'behaviour',
+    text: () => ({
+      ko: `어느 노드든 ${label} 리소스를 넘겨받아 서비스할 수 있습니다.`,
+      en: `Every node can take over ${label} and serve its clients.`,
+    }),
+    seen: { check: { takesOver: { resource: selector, on: 'all' } } },
+  };
+
+  for (const { machine } of clustersOf(world)[0]?.nodes ?? []) {
+    const score = preferenceOf(world, machine.name, service);
+    const preference = celCall('preference', machine.name, selector);
+    if (score < 0)
+      yield heldBy('state', `${service} avoids`, machine.name, `${preference} < 0`, (all) => ({
+        ko: `${label} 리소스가 다음 노드를 피합니다: ${all}`,
+        en: `${label} avoids ${all}.`,
+      }));
+    if (score > 0)
+      yield heldBy('setting', `${service} prefers`, machine.name, `${preference} > 0`, (all) => ({
+        ko: `${label} 리소스가 다음 노드를 선호합니다: ${all}`,
+        en: `${label} prefers ${all}.`,
+      }));
+  }
+}
+
+/** Only a crash shows whether the failures that a resource is allowed are really borne where it runs. */
+function* recovery({ primitive: { id }, selector }: Named, { world, start }: Context): Effects {
+  const threshold = metaOf(world, id, 'migration-threshold');
+  if (selector.split(' ')[0] !== id || threshold === metaOf(start, id, 'migration-threshold')) return;
+  if (!(Number(threshold) > 1)) return;
+  const crash = `crm_resource -r ${id} --force-stop && sleep 40 && crm_resource -r ${id} --force-check`;
+  yield {
+    ...shownBy('purpose', 'restarts', `runs(${id})`, crash, (all) => ({
+      ko: `다음 리소스는 한 번 중단되면 같은 노드에서 다시 시작됩니다: ${all}`,
+      en: `After one crash, the same node restarts ${all}.`,
+    })),
+    subject: id,
+    mustLast: true,
+  };
+}

@@ -1,0 +1,32 @@
+import { parseScript, ScriptError, type ScriptStep } from '../simulation/scripts/script';
+
+export type Step = Omit<ScriptStep, 'line'>;
+
+/** Appends `text` to a command as a here-document. */
+export function withInput(command: string, text: string): string {
+  const lines = text === '' ? [] : text.replace(/\n$/, '').split('\n');
+  let end = 'EOF';
+  while (lines.some((line) => line.trim() === end)) end += '_';
+  return [`${command} <<'${end}'`, ...lines, end].join('\n');
+}
+
+/**
+ * Formats a step for a lab script. Scripts don't support multi-line commands such as loops, so those are passed to
+ * `bash`.
+ */
+export function stepText({ machine, user, command }: Step): string {
+  const prompt = user === 'root' ? `${machine}# ` : `${user}@${machine}$ `;
+  return prompt + (stepsOf(prompt + command)[0]?.command === command ? command : withInput('bash', command));
+}
+
+/** Parses a script. Returns no steps if it is invalid; the Problems panel reports the error. */
+export function stepsOf(script: string): ScriptStep[] {
+  try {
+    return parseScript(script);
+  } catch (error) {
+    if (!(error instanceof ScriptError)) throw error;
+    return [];
+  }
+}
+
+export const commentedOut = (text: string): string => text.replace(/^/gm, '# ');

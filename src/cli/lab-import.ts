@@ -1,0 +1,61 @@
+import { existsSync, readFileSync, statSync } from 'node:fs';
+import { basename, dirname, extname, join } from 'node:path';
+import { importExercise } from '../authoring/import/import-exercise';
+import { uniqueId } from '../authoring/lab-yaml';
+import { contentOf, type LabFiles, tally } from '../lab/format/files';
+import { LabError, problemText } from '../lab/format/problem';
+import { parseArguments } from './arguments';
+import { CliError } from './cli-error';
+import { newLabId, writeLab } from './lab-author';
+import { labMessages } from './lab-messages';
+import { labCatalogue } from './labs';
+import { LANGUAGE, languageOf } from './language-option';
+
+/** The pictures that a text shows from its own folder. */
+function picturesOf(text: string, folder: string, count: ReturnType<typeof tally>): LabFiles {
+  const names = [...text.matchAll(/!\[[^\]]*\]\((?:\.\/)?([\w/ .-]+\.(?:png|jpe?g|gif|webp))\)/gi)].map(
+    ([, name = '']) => name,
+  );
+  const found = [...new Set(names)].filter((name) => !/^\/|\.\./.test(name) && existsSync(join(folder, name)));
+  for (const name of found) count(name, statSync(join(folder, name)).size);
+  return Object.fromEntries(found.map((name) => [name, contentOf(name, readFileSync(join(folder, name)))]));
+}
+
+/** `quorate lab import`. */
+export async function importLab(args: readonly string[]): Promise<number> {
+  const { values, positionals } = parseArguments(args, {
+    output: { type: 'string', short: 'o' },
+    world: { type: 'string' },
+    ...LANGUAGE,
+  });
+  const [file, extra] = positionals;
+  if (file === undefined || extra !== undefined) throw new CliError('lab import takes one file');
+  const language = languageOf(values.language);
+  const folder = values.output ?? uniqueId(basename(file, extname(file)), []);
+  const id = newLabId(folder);
+  const print = (line: string) => process.stdout.write(`${line}\n`);
+
+  try {
+    const count = tally();
+    count(file, statSync(file).size);
+    // Read as a lab's text, whatever its ending.
+    const text = contentOf(`${basename(file, extname(file))}.md`, readFileSync(file));
+    const pictures = picturesOf(text, dirname(file), count);
+    const find = (other: string) => labCatalogue().lab(other);
+    const { files, world, renamed, problems, notes } = await importExercise(
+      { file, text },
+      { id, find, world: values.world },
+    );
+
+    const t = labMessages[language];
+    print(t.startsIn(world));
+    if (renamed.length > 0) print(t.renamed(renamed.map(([from, to]) => `${from} → ${to}`).join(', ')));
+    for (const problem of problems) print(`  FAIL ${problemText(problem, language)}`);
+    for (const note of notes) print(`  note ${problemText(note, language)}`);
+    writeLab(folder, { ...files, ...pictures });
+    return problems.length > 0 ? 1 : 0;
+  } catch (error) {
+    if (!(error instanceof LabError)) throw error;
+    throw new CliError(error.problems.map((problem) => problemText(problem, language)).join('\n'));
+  }
+}
