@@ -5,31 +5,14 @@ import type { Resource } from '../model/resource';
 import { Role } from '../model/role';
 import { INFINITY } from '../model/score';
 import type { Task } from '../model/task';
-import type { Action, Implication } from './action';
+import type { Action } from './action';
 import { type Draft, step } from './draft';
-import { isPartOf } from './phases';
+import { observedImplications } from './ordering-effects';
 
 /** A pseudo-action that is runnable once `count` of its inputs are runnable. */
 export interface Threshold {
   readonly milestone: Action;
   readonly count: number;
-}
-
-function implicationsOf(ordering: Ordering): readonly Implication[] {
-  const { kind, direction } = ordering;
-  const [first, next] =
-    ordering.form === 'pair' ? [ordering.first, ordering.next] : [ordering.first[0], ordering.next[0]];
-  if (kind !== 'Mandatory') {
-    const dependent = direction === 'reverse' ? first : next;
-    if (kind === 'Serialize') return ['insists'];
-    if (dependent?.resource.meta.get('restart-type') !== 'restart') return [];
-    return direction === 'reverse' ? ['yields'] : ['triggers'];
-  }
-  if (direction === 'one-way') return ['defers'];
-  if (direction === 'reverse') return ['yields'];
-  // A blocked collective already blocks its children, so the ordering does not need `gates`.
-  if (first && next && isPartOf(next.resource.parent, first.resource)) return ['triggers'];
-  return first?.task === 'start' || first?.task === 'promote' ? ['triggers', 'gates'] : ['triggers'];
 }
 
 function thresholdName(ordering: Ordering): Task | null {
@@ -55,18 +38,26 @@ export function orderConstraints(draft: Draft): Threshold[] {
     const name = thresholdName(ordering);
     const milestone = name && draft.find(null, name);
     const isPair = ordering.form === 'pair';
-    const implies = implicationsOf(ordering);
     if (!milestone) {
       if (isPair && (draft.resolve(ordering.next).length === 0 || isNew(ordering)))
-        draft.order(ordering.first, ordering.next, implies, options);
+        draft.order(
+          ordering.first,
+          ordering.next,
+          observedImplications(ordering, ordering.first, ordering.next),
+          options,
+        );
       continue;
     }
     const firsts = isPair
       ? ordering.first.resource.children.map((each) => step(each, ordering.first.task))
       : ordering.first;
     for (const first of firsts) draft.order(first, milestone, ['closes'], options);
-    for (const next of isPair ? [ordering.next] : ordering.next)
+    // The milestone stands for any one of the first actions.
+    const [anyFirst] = isPair ? [ordering.first] : ordering.first;
+    for (const next of isPair ? [ordering.next] : ordering.next) {
+      const implies = anyFirst ? observedImplications(ordering, anyFirst, next) : [];
       draft.order(milestone, next, [...implies, 'gates'], options);
+    }
     thresholds.push({ milestone, count: isPair ? ordering.minimum : 1 });
   }
   for (const colocation of draft.cluster.constraints.colocations)

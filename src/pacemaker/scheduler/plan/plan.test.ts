@@ -68,11 +68,29 @@ describe('an ordering of two running resources', () => {
     ]);
   });
 
+  it('restarts the second after an optional ordering only if it has restart-type=restart', () => {
+    const moved = pair({}, order('a', 'b', 'kind="Optional"') + on('a', 'node2'));
+    const resources = dummy('a') + dummy('b', { 'restart-type': 'restart' });
+    expect(decide(moved).summary).toEqual(['Move a ( node1 -> node2 )']);
+    expect(decide({ ...moved, resources }).summary).toEqual([
+      'Move a ( node1 -> node2 )',
+      'Restart b ( node3 ) due to required a start',
+    ]);
+  });
+
   it('leaves the second alone when the first migrates', () => {
     const { summary, inputs } = decide(pair(MIGRATES, order('a', 'b') + on('a', 'node2')));
     expect(summary).toEqual(['Migrate a ( node1 -> node2 )']);
     expect(inputs('a_stop_0')).toEqual(['a_migrate_from_0']);
   });
+});
+
+it('does not start a member that is ordered after a promotion of its own group, which never comes', () => {
+  const { summary } = decide({
+    resources: `<group id="g">${dummy('a')}</group>`,
+    constraints: order('g', 'a', 'first-action="promote" then-action="start"') + on('g', 'node1'),
+  });
+  expect(summary).toEqual(['Start a ( node1 ) due to unrunnable g promote (blocked)']);
 });
 
 it('does not migrate what depends on a resource that stops and starts', () => {
