@@ -6,23 +6,10 @@ import { childNamed } from '../../xml/walk';
 import { COURSE } from '../release/course';
 import type { Release } from '../release/types';
 import { CibError } from './errors';
-import { type AttributeType, cibModel, configurationModel, type ElementModel } from './schema-model';
+import { CIB_TABLE, CONFIGURATION_TABLE } from './schema-tables';
 import { upgradeOld } from './upgrade';
+import { type SchemaProblem, Validator } from './validator';
 import { compareDotted } from './version';
-
-/** A schema violation in a CIB. */
-export interface SchemaProblem {
-  /** The tag of the offending element. */
-  element: string;
-  message: string;
-  /** The offending element. */
-  at: Element;
-  /** Whether the violation is a reference to an unknown id. */
-  dangling: boolean;
-}
-
-/** xsd:ID is a name without colons. */
-const NC_NAME = /^[A-Za-z_\u00b7-\uffff][\w.\-\u00b7-\uffff]*$/;
 
 /** The schema version that introduced each section that schema 1.0 lacks. */
 const SINCE: Readonly<Record<string, string>> = {
@@ -54,10 +41,10 @@ export function validateCib(cib: Element, release: Release): SchemaProblem[] {
   if (schema === release.cib.schemas[0]) return firstSchemaProblems(cib);
   const check = new Validator();
   const { cib: present } = upgradeOld(cib);
-  check.attributes(present, cibModel);
+  check.attributes(present, CIB_TABLE);
   const configuration = childNamed(present, 'configuration');
   if (!configuration) check.problem(cib, 'Expecting an element configuration, got nothing');
-  else check.element(configuration, configurationModel);
+  else check.element(configuration, CONFIGURATION_TABLE);
   for (const child of cib.children)
     if (!['configuration', 'status', COMMENT].includes(child.name))
       check.problem(child, `Did not expect element ${child.name} there`);
@@ -86,109 +73,6 @@ function firstSchemaProblems(cib: Element): SchemaProblem[] {
   return problems;
 }
 
-class Validator {
-  readonly problems: SchemaProblem[] = [];
-  readonly #ids = new Set<string>();
-  readonly #references: { element: Element; attribute: string; id: string }[] = [];
-
-  problem(element: Element, message: string, dangling = false): void {
-    this.problems.push({ element: element.name, message, at: element, dangling });
-  }
-
-  element(element: Element, model: ElementModel): void {
-    const reference = element.attributes['id-ref'];
-    if (model.byReference && reference !== undefined) {
-      this.#references.push({ element, attribute: 'id-ref', id: reference });
-      if (element.children.length > 0) this.problem(element, `Element ${element.name} has extra content`);
-      return;
-    }
-    this.attributes(element, model);
-    this.#children(element, model);
-    const names = element.children.map((child) => child.name).filter((name) => name !== COMMENT);
-    if (model.also && !model.also(element.attributes, names))
-      this.problem(element, `Element ${element.name} failed to validate content`);
-  }
-
-  attributes(element: Element, model: ElementModel): void {
-    const alternatives = model.oneOf ?? [];
-    const known = attributeTypesOf(model);
-    for (const [name, value] of Object.entries(element.attributes)) {
-      const type = entryOf(known, name);
-      if (type === undefined) this.problem(element, `Invalid attribute ${name} for element ${element.name}`);
-      else if (!this.#fits(element, name, type, value))
-        this.problem(element, `Invalid attribute ${name} for element ${element.name}`);
-    }
-    for (const name of Object.keys(model.required ?? {}))
-      if (!Object.hasOwn(element.attributes, name))
-        this.problem(element, `Element ${element.name} failed to validate attributes`);
-    if (alternatives.length > 0 && alternatives.filter((set) => isWhole(element, set)).length !== 1)
-      this.problem(element, `Element ${element.name} failed to validate attributes`);
-  }
-
-  #children(element: Element, model: ElementModel): void {
-    const counts = new Map<string, number>();
-    for (const child of element.children) {
-      if (child.name === COMMENT) continue;
-      const entry = entryOf(model.children, child.name);
-      if (!entry) {
-        this.problem(child, `Did not expect element ${child.name} there`);
-        continue;
-      }
-      counts.set(child.name, (counts.get(child.name) ?? 0) + 1);
-      this.element(child, entry[0]());
-    }
-    for (const [name, [, least, most]] of Object.entries(model.children ?? {})) {
-      const count = counts.get(name) ?? 0;
-      if (count < least) this.problem(element, `Expecting an element ${name}, got nothing`);
-      if (count > most) this.problem(element, `Extra element ${name} in interleave`);
-    }
-    if (model.choice) {
-      const count = model.choice.names.reduce((sum, name) => sum + (counts.get(name) ?? 0), 0);
-      if (count < model.choice.least || count > model.choice.most)
-        this.problem(element, `Element ${element.name} failed to validate content`);
-    }
-  }
-
-  #fits(element: Element, attribute: string, type: AttributeType, value: string): boolean {
-    if (typeof type === 'object') {
-      if ('oneOf' in type) return type.oneOf.includes(value);
-      if ('noneOf' in type) return !type.noneOf.includes(value);
-      return type.pattern.test(value);
-    }
-    switch (type) {
-      case 'text':
-        return true;
-      case 'boolean':
-        return ['true', 'false', '0', '1'].includes(value.trim());
-      case 'integer':
-        return /^\s*[+-]?\d+\s*$/.test(value);
-      case 'natural':
-        return /^\s*\+?\d+\s*$/.test(value);
-      case 'positive':
-        return /^\s*\+?0*[1-9]\d*\s*$/.test(value);
-      case 'score':
-        return /^([+-]?INFINITY|\s*[+-]?\d+\s*)$/.test(value);
-      case 'idref':
-        this.#references.push({ element, attribute, id: value });
-        return true;
-      case 'id':
-        if (this.#ids.has(value)) return false;
-        this.#ids.add(value);
-        return NC_NAME.test(value);
-    }
-  }
-
-  references(): void {
-    for (const { element, attribute, id } of this.#references)
-      if (!this.#ids.has(id))
-        this.problem(element, `IDREF attribute ${attribute} references an unknown ID "${id}"`, true);
-  }
-}
-
-function isWhole(element: Element, alternative: Readonly<Record<string, AttributeType>>): boolean {
-  return Object.keys(alternative).every((name) => Object.hasOwn(element.attributes, name));
-}
-
 /** Formats a rejected CIB with line numbers, as the tools print it on stderr. */
 function withLineNumbers(cib: Element): string {
   return `${formatXml(cib)}`
@@ -204,12 +88,4 @@ export function checkCib(after: Element, before: Element, release: Release): voi
   if (isValidCib(after, release) && (!isTurnedOff || release.cib.updateMayDisableValidation)) return;
   if (after.attributes['validate-with'] === before.attributes['validate-with'] && !isValidCib(before, release)) return;
   throw new CibError('schema', release.cib.printsRejected ? { stderr: withLineNumbers(after) } : {});
-}
-
-const attributeTypes = new WeakMap<ElementModel, Record<string, AttributeType>>();
-
-function attributeTypesOf(model: ElementModel): Record<string, AttributeType> {
-  const types = attributeTypes.get(model) ?? Object.assign({}, model.required, model.optional, ...(model.oneOf ?? []));
-  attributeTypes.set(model, types);
-  return types;
 }

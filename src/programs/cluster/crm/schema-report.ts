@@ -1,4 +1,5 @@
-import { isKnownSchema, isValidCib, type SchemaProblem, validateCib } from '../../../pacemaker/cib/schema';
+import { isKnownSchema, isValidCib, validateCib } from '../../../pacemaker/cib/schema';
+import type { SchemaProblem } from '../../../pacemaker/cib/validator';
 import { compareDotted } from '../../../pacemaker/cib/version';
 import type { Release } from '../../../pacemaker/release/types';
 import type { Element } from '../../../world/xml';
