@@ -140,6 +140,14 @@ describe('a terminal session', () => {
     expect(terminal.offers).toHaveLength(2);
   });
 
+  it('tells which line was meant by one that was pasted with its prompt, or wrapped', async () => {
+    const terminal = await ready();
+    for (const prompt of ['[root@node1 ~]# ', 'root@node1:~$ ', 'node1# ', '# ', '$ '])
+      await terminal.type(`${prompt}echo a\r`);
+    await terminal.type('# a remark\recho b\r  –all\r');
+    expect(terminal.offers).toEqual([...Array(5).fill('echo a'), 'echo b --all']);
+  });
+
   it('expands history events and says what it does not know', async () => {
     const terminal = await ready();
     await terminal.type('echo one two\r');

@@ -3,10 +3,10 @@ import { type Caller, OpenFile, type ReadLimit, ReadTimeoutError, takeLength, Wa
 import { characterWidth, visible } from './readline/width';
 import type { TerminalTty } from './terminaltty';
 
-/** A line that was probably meant: the keyboard was switched to Hangul, or a word processor changed the characters. */
+/** A line that was probably meant: the keyboard was switched to Hangul, or the line was damaged by being copied. */
 export interface Correction {
   readonly line: string;
-  readonly why: 'hangul' | 'typography';
+  readonly why: 'hangul' | 'typography' | 'prompt' | 'wrapped';
 }
 
 /** A line that failed or reported a failure, for the page to explain if it can. */

@@ -6,6 +6,7 @@ test.each([
   ['ssh-keygen –N “”', 'ssh-keygen -N ""'],
   ['dnf install –y pcs', 'dnf install -y pcs'],
   ['pcs cluster setup lab node1 –start —enable', 'pcs cluster setup lab node1 --start --enable'],
+  ['firewall-cmd –-reload -–permanent ––zone=a', 'firewall-cmd --reload --permanent --zone=a'],
   ['echo ‘it’', "echo 'it'"],
   ['for i in {1…3}', 'for i in {1...3}'],
 ])('%s was %s', (copied, typed) => {

@@ -2,6 +2,8 @@
 const TYPOGRAPHY: readonly (readonly [character: RegExp, typed: string])[] = [
   [/[\u00a0\u2002-\u200a\u202f\u3000]/g, ' '],
   [/[\u200b\ufeff]/g, ''],
+  // Of two hyphens, only one may have been replaced.
+  [/(?<![^\s])(?:[\u2013\u2014][-\u2010-\u2015\u2212]|-[\u2013\u2014])/g, '--'],
   // Two hyphens become one dash; a dash before a single letter was one.
   [/(?<![^\s])[\u2013\u2014](?=\p{L}(?:\s|$))/gu, '-'],
   [/(?<![^\s])[\u2013\u2014]/g, '--'],

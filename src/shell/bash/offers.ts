@@ -7,6 +7,9 @@ import type { Shell } from './shell';
 /** How a status report or a web page, whose command succeeds, says that something is wrong. */
 const TROUBLE = /\b(Stopped|FAILED|Failed|DISABLED|Forbidden|Error|Usage)\b/;
 
+/** `[root@node1 ~]# `, `root@node1:~$ `, `node1# ` or only the sign, as guides print them before a command. */
+const PROMPT = /^(?:\[[\w.-]+@[^\]]+\] ?|[\w.-]+@[\w.-]+:\S*?|[\w.-]*)[#$] +/;
+
 /** After a line has ended, tells the terminal what was probably meant, or else that it went wrong. */
 export function offerNote(shell: Shell, command: string): void {
   const device = deviceOf(shell.running.tty);
@@ -20,15 +23,23 @@ export function offerNote(shell: Shell, command: string): void {
     device.hooks.offer({ why: 'failure', line, machine: shell.process.machineName, status, output });
 }
 
-/** The line that was meant by one typed with the keyboard switched to Hangul, or copied from a slide. */
+/** The line that was meant by one typed with the keyboard switched to Hangul, or copied from a slide or a guide. */
 function correctionOf(shell: Shell, typed: string): Correction | null {
-  const word = typed.split(/[\s;|&<>()]/)[0] ?? '';
+  const word = firstWord(typed);
   const meant = latinFromHangul(word);
   if (meant !== null && !isKnown(shell, word) && isKnown(shell, meant))
     return { line: latinFromHangul(typed) ?? typed, why: 'hangul' };
   const plain = plainFromSlide(typed);
+  const line = plain ?? typed;
+  const command = line.replace(PROMPT, '');
+  if (command !== line && isKnown(shell, firstWord(command))) return { line: command, why: 'prompt' };
+  const [before, last] = shell.history.slice(-2);
+  if (/^--?[a-z]/i.test(line) && before !== undefined && last?.trim() === typed)
+    return { line: `${(plainFromSlide(before) ?? before).trim().replace(PROMPT, '')} ${line}`, why: 'wrapped' };
   return plain === null ? null : { line: plain, why: 'typography' };
 }
+
+const firstWord = (line: string): string => line.split(/[\s;|&<>()]/)[0] ?? '';
 
 function isKnown(shell: Shell, name: string): boolean {
   if (Object.hasOwn(shell.interpreter.builtins, name) || shell.functions.has(name) || shell.aliases.has(name))
