@@ -171,7 +171,7 @@ test('links in an open tab lead to the first machine with every key, and a step 
   const student = new Student(page);
   await student.open('en', { lab: 'first-cluster' });
   await page.goto('./#catalogue');
-  await page.locator('a[href="#lab=second-link"]').first().click();
+  await student.chooseLab('second-link');
   await expectKeysKept(page, 'node1');
   await expect(page.locator('.goals-count')).toContainText('0 of 2');
 

@@ -72,6 +72,12 @@ export class Student {
     return (await this.screen(machine)).slice(before.length);
   }
 
+  /** Opens a lab from the course page, where most units are folded. */
+  async chooseLab(id: string): Promise<void> {
+    await this.page.locator('.catalogue').getByRole('checkbox').check();
+    await this.page.locator(`.catalogue-row[href="#lab=${id}"]`).click();
+  }
+
   /** Brings up the time controls and the timeline, which by themselves appear only with the first fault. */
   async showTime(): Promise<void> {
     const { page } = this;

@@ -17,7 +17,7 @@ test('the tool set is chosen, remembered and shown, and switching loses no work'
   await page.getByLabel('Versions').selectOption('current');
   await page.reload();
   await expect(page.getByLabel('Versions')).toHaveValue('current');
-  await page.locator('a[href="#lab=first-cluster"]').click();
+  await student.chooseLab('first-cluster');
   // The terminals are cleared when the lab opens.
   await expect(page.getByText('There is no cluster yet.').first()).toBeVisible();
   await expect(inUse).toHaveText(CURRENT);

@@ -10,7 +10,7 @@ const saved = (page: Page) => page.locator('.status-line').getByText('Saved', { 
 async function openLab(page: Page, id: string): Promise<void> {
   await page.locator('.lab-title').click();
   await page.getByRole('menuitem', { name: 'All chapters and labs' }).click();
-  await page.locator(`.catalogue a[href="#lab=${id}"]`).click();
+  await new Student(page).chooseLab(id);
 }
 
 test('two labs side by side: each is as it was left', async ({ page }) => {

@@ -7,9 +7,10 @@ topics:
   operation: {ko: 클러스터 운영, en: Operating a cluster}
   storage: {ko: 공유 스토리지, en: Shared storage}
   services: {ko: 서비스, en: Services}
-# The learning order: a chapter relies only on those before it.
+# The learning order: a chapter relies only on those before it. A part ends in a drill with one of the causes in `ticket`.
 parts:
   - title: {ko: 클러스터의 기본, en: Cluster basics}
+    ticket: [disabled-dependency]
     chapters:
       - id: intro
         title: {ko: Pacemaker가 하는 일, en: What Pacemaker does}
@@ -61,6 +62,7 @@ parts:
         questions: [nines-interval]
         newQuestions: [nines-worst-case, nines-unmonitored]
   - title: {ko: 클러스터 구축, en: Building a cluster}
+    ticket: [not-enabled, missing-authkey]
     chapters:
       - id: net
         title: {ko: "주소, 호스트 이름, 시간", en: "Addresses, host names and time"}
@@ -96,6 +98,7 @@ parts:
         newQuestions: [first-cluster-no-fencing, first-cluster-names]
         labs: [first-cluster, cluster-lab]
   - title: {ko: 쿼럼과 펜싱, en: Quorum and fencing}
+    ticket: [majority-stopped, fence-password, fence-host-map]
     chapters:
       - id: spof
         title: {ko: 단일 장애점과 스플릿 브레인, en: Single points of failure and split brain}
@@ -165,6 +168,7 @@ parts:
         newQuestions: [stonith-uncovered, stonith-winner]
         labs: [broken-fence, fence-race, self-fencing]
   - title: {ko: 리소스 배치, en: Placing resources}
+    ticket: [forgotten-ban, anti-colocation, fail-count]
     chapters:
       - id: constraint
         title: {ko: "제약 조건: 위치, 코로케이션, 순서", en: "Constraints: location, colocation, order"}
@@ -198,6 +202,7 @@ parts:
         questions: [move-cleanup, move-forgotten]
         newQuestions: [move-failed-before]
   - title: {ko: 클러스터 운영, en: Operating a cluster}
+    ticket: [maintenance-mode, no-capacity, opt-in-cluster]
     chapters:
       - id: maintenance
         title: {ko: 스탠바이와 유지보수 모드, en: Standby and maintenance mode}
@@ -272,6 +277,7 @@ parts:
         questions: [alert-recipient]
         labs: [alert-smtp]
   - title: {ko: 동수 분할 대비, en: Breaking ties}
+    ticket: [waiting-for-all, fence-loop]
     chapters:
       - id: qdevice
         title: {ko: 쿼럼 장치, en: Quorum devices}
@@ -308,6 +314,7 @@ parts:
         questions: [fence-loop-waiting, fence-loop-stay-off]
         labs: [fence-loop]
   - title: {ko: 스토리지, en: Storage}
+    ticket: [portal-group-disabled, volume-renamed, never-promoted]
     chapters:
       - id: iscsi-server
         title: {ko: iSCSI 타깃, en: The iSCSI target}
@@ -422,6 +429,7 @@ parts:
         questions: [ha-target-order]
         labs: [ha-target]
   - title: {ko: 장애에서 살아남기, en: Surviving failures}
+    ticket: [fence-level, ping-attribute, shutdown-lock]
     chapters:
       - id: fence-levels
         title: {ko: 펜싱 레벨과 우선순위, en: Fencing levels and priorities}
@@ -463,6 +471,7 @@ parts:
         questions: [outages-unblock, outages-refused]
         labs: [lone-survivor, rolling-maintenance, break-restart, break-reboot]
   - title: {ko: 서비스, en: Services}
+    ticket: [status-page-missing, export-clientspec, export-read-only]
     chapters:
       - id: apache
         title: {ko: Apache 웹 서버, en: An Apache web server}
@@ -517,6 +526,7 @@ parts:
         questions: [guests-rebooted]
         labs: [ha-guest, guest-twice]
   - title: {ko: 여러 사이트, en: Multiple sites}
+    ticket: [blocked-port, old-config-version]
     chapters:
       - id: dr
         title: {ko: 재해 복구 사이트, en: A disaster recovery site}
@@ -540,6 +550,7 @@ parts:
         questions: [booth-constraint]
         labs: [booth]
   - title: {ko: 실습 환경, en: The lab environment}
+    ticket: [fence-address, fence-wrong-plug]
     chapters:
       - id: hypervisor
         title: {ko: 하이퍼바이저와 가상 머신, en: The hypervisor and virtual machines}
@@ -573,6 +584,7 @@ parts:
         questions: [ipmi-off]
         labs: [ipmi-fencing]
   - title: {ko: 마무리, en: Putting it together}
+    ticket: [config-drift, group-order, http-port-closed]
     chapters:
       - id: final
         title: {ko: "종합 실습: WordPress", en: "The final exercise: WordPress"}
@@ -608,10 +620,13 @@ slideParts:
   - title: {ko: 실습 환경 만들기, en: Building the lab}
     chapters: [ipmi, hypervisor, snapshot, net, hosts-ssh]
   - title: {ko: 첫 클러스터, en: The first cluster}
+    ticket: [not-enabled, missing-authkey]
     chapters: [first-cluster, nodes, iscsi-server, iscsi-client, multipath, token, fencing, gui]
   - title: {ko: 클러스터 다루기, en: Working with the cluster}
+    ticket: [forgotten-ban, maintenance-mode, fence-password]
     chapters: [acl, alert, booth, cluster, maintenance, config, constraint, score, dr, property, qdevice, quorum, resource, move, status, logs, stonith]
   - title: {ko: 서비스, en: Services}
+    ticket: [status-page-missing, export-clientspec, export-read-only]
     chapters: [lvm, nfs, apache, gfs2, split, fence-loop, sbd, storage-changes, drbd-cluster, ha-target, fence-levels, links, keepalived, outages, databases, replication, guests, final, checklist, versions]
 # The exercises of the slides. In their order, all other labs come after these.
 slideLabs: [building, cluster-lab, node-add-remove, iscsi, pcs-lab, acl, alert-smtp, booth, score, dr, lvm, nfs-vdo, apache, mysql, wordpress]

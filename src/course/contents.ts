@@ -11,8 +11,8 @@ export const { topics: TOPICS, parts: PARTS } = contents;
 export const ENTRIES: readonly Entry[] = PARTS.flatMap(({ chapters }) => chapters);
 
 /** The same chapters in the order of the lecture slides. */
-export const SLIDE_PARTS: typeof PARTS = contents.slideParts.map(({ title, chapters }) => ({
-  title,
+export const SLIDE_PARTS: typeof PARTS = contents.slideParts.map(({ chapters, ...part }) => ({
+  ...part,
   chapters: chapters.flatMap((id) => ENTRIES.filter((entry) => entry.id === id)),
 }));
 

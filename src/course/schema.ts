@@ -161,8 +161,8 @@ const entry = z.strictObject({
 
 export const contentsSchema = z.strictObject({
   topics: z.record(z.string(), translated),
-  parts: z.array(z.strictObject({ title: translated, chapters: z.array(entry) })),
-  slideParts: z.array(z.strictObject({ title: translated, chapters: z.array(z.string()) })),
+  parts: z.array(z.strictObject({ title: translated, ticket: names, chapters: z.array(entry) })),
+  slideParts: z.array(z.strictObject({ title: translated, ticket: names, chapters: z.array(z.string()) })),
   slideLabs: z.array(z.string()),
 });
 

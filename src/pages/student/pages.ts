@@ -9,6 +9,7 @@ interface Page {
 export const PAGES = {
   home: { title: { ko: '홈', en: 'Home' } },
   catalogue: { title: { ko: '과정', en: 'Course' } },
+  finish: { title: { ko: '과정을 마치며', en: 'The end of the course' } },
   incident: { title: { ko: '내 장애 열기', en: 'Open your own incident' } },
   instructors: { title: { ko: '강사용', en: 'For instructors' } },
   drill: { title: { ko: '문제 해결', en: 'Troubleshoot' } },

@@ -2,8 +2,9 @@ import { readFileSync } from 'node:fs';
 import { basename } from 'node:path';
 import { expect, test } from 'vitest';
 import { loadChapter } from '../../../src/course/chapters';
-import { ENTRIES } from '../../../src/course/contents';
+import { ENTRIES, PARTS, SLIDE_PARTS } from '../../../src/course/contents';
 import type { Chapter } from '../../../src/course/schema';
+import { builtInCauses } from '../../../src/drills/library';
 import { allCommands } from '../../../src/simulation/families';
 import { listFolder } from '../../../tools/folders';
 
@@ -75,4 +76,23 @@ test.each(labs)('the commands that solve $lab are taught before it', ({ lab, cha
   const needed = new Set(commandsIn(readFileSync(`labs/${lab}/solution.sh`, 'utf8')));
   expect(needed.size).toBeGreaterThan(0);
   expect([...needed].filter((command) => !known.has(command))).toEqual([]);
+});
+
+const tickets = [PARTS, SLIDE_PARTS].flatMap((parts) =>
+  parts.flatMap(({ ticket }, at) =>
+    ticket.map((cause) => ({ cause, before: parts.slice(0, at + 1).flatMap(({ chapters }) => chapters) })),
+  ),
+);
+
+test('every part of the course ends in a ticket, and no cause serves two of them', () => {
+  const causes = PARTS.flatMap(({ ticket }) => ticket);
+  expect(PARTS.filter(({ ticket }) => ticket.length === 0)).toEqual([]);
+  expect(new Set(causes).size).toBe(causes.length);
+});
+
+test.each(tickets)('the commands that solve the ticket $cause are taught before it', ({ cause, before }) => {
+  const known = new Set(before.flatMap((entry) => taught[ENTRIES.indexOf(entry)] ?? []));
+  const cure = builtInCauses().find(({ id }) => id === cause)?.cure ?? [];
+  expect(cure.length).toBeGreaterThan(0);
+  expect(cure.flatMap(({ type }) => commandsIn(type)).filter((command) => !known.has(command))).toEqual([]);
 });

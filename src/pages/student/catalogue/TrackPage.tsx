@@ -2,6 +2,7 @@ import { TRACK } from '../../../course/track';
 import { entryOf } from '../../../kernel/records';
 import { useMessages, useTranslate } from '../../messages';
 import { useSession } from '../../shared/state/session';
+import { useSettings } from '../../shared/state/settings';
 import { ToolChoice } from '../../shared/tools/ToolChoice';
 import { PAGES } from '../pages';
 import { catalogueMessages } from './messages';
@@ -12,6 +13,7 @@ import './catalogue.css';
 export default function TrackPage() {
   const t = useMessages(catalogueMessages);
   const translate = useTranslate();
+  const language = useSettings((settings) => settings.language);
   const labs = useSession(({ view }) => view.labs);
   const marks = useSession(({ view }) => view.marks);
 
@@ -51,7 +53,7 @@ export default function TrackPage() {
           </header>
           <ul>
             {stage.labs.map((lab) => (
-              <LabRow key={lab.id} lab={lab} mark={entryOf(marks, lab.id)} />
+              <LabRow key={lab.id} lab={lab} mark={entryOf(marks, lab.id)} language={language} />
             ))}
           </ul>
         </section>

@@ -7,14 +7,8 @@ function duration(minutes: number, hour: string, minute: string): string {
 
 const en = {
   title: 'Course',
-  lead: (chapters: number) =>
-    `${chapters} chapters explain the concepts, and graded labs let you apply them. Do each lab in guided mode first, then in challenge mode without the commands.`,
-  begin: 'Start',
-  resume: 'Continue',
   glossary: 'Glossary',
-  show: 'Show',
-  filters: { all: 'All', chapters: 'Chapters', labs: 'Labs' },
-  otherLabs: 'Other labs',
+  imported: 'Imported labs and drills',
   lab: 'Lab',
   duration: (minutes: number) => duration(minutes, ' h', ' min'),
   difficulty: { beginner: 'Beginner', intermediate: 'Intermediate', advanced: 'Advanced' },
@@ -34,14 +28,8 @@ const en = {
 
 const ko: typeof en = {
   title: '과정',
-  lead: (chapters) =>
-    `${chapters}개 장에서 개념을 배우고 자동 채점 실습으로 익힙니다. 실습은 먼저 안내 모드로 해 본 뒤, 명령을 알려 주지 않는 도전 모드로 다시 해 보십시오.`,
-  begin: '시작하기',
-  resume: '이어서 읽기',
   glossary: '용어집',
-  show: '표시할 항목',
-  filters: { all: '전체', chapters: '본문', labs: '실습' },
-  otherLabs: '그 밖의 실습',
+  imported: '가져온 실습과 드릴',
   lab: '실습',
   duration: (minutes) => duration(minutes, '시간', '분'),
   difficulty: { beginner: '초급', intermediate: '중급', advanced: '고급' },

@@ -26,7 +26,8 @@ export default function Debrief({ lab }: { lab: string }) {
   );
 }
 
-function Report({ attempt: { outcome, isHinted, difficulty } }: { attempt: Attempt }) {
+function Report({ attempt }: { attempt: Attempt }) {
+  const { outcome, isHinted, difficulty } = attempt;
   const t = useMessages(drillMessages);
   const [debrief, setDebrief] = useState<DebriefData | null>(null);
   const isSolved = outcome === 'solved';
@@ -56,7 +57,7 @@ function Report({ attempt: { outcome, isHinted, difficulty } }: { attempt: Attem
       <RepairReport debrief={debrief} />
       <section>
         <h3>{t.next}</h3>
-        <NextDrill />
+        <NextDrill attempt={attempt} />
       </section>
     </>
   );

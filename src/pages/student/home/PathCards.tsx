@@ -1,8 +1,12 @@
 import type { Activity } from '../../../course/syllabus/model';
 import { useMessages, useTranslate } from '../../messages';
 import { activityMessages } from '../../shared/activity-messages';
+import { showError } from '../../shared/state/actions';
 import { Icon, PlayIcon, UndoIcon } from '../../shared/ui/icons';
 import { catalogueMessages } from '../catalogue/messages';
+import { pathMessages } from '../path/messages';
+import { openTicket } from '../path/open-ticket';
+import { usePath } from '../path/use-path';
 import { Card } from '../site/Card';
 import { LEVELS, skillMap } from '../skills/levels';
 import { skillMessages } from '../skills/messages';
@@ -22,6 +26,9 @@ export function PathCards({ open }: { open?: (activity: Activity) => void }) {
   const translate = useTranslate();
   const record = useRecord();
   const next = useNextStep(record);
+  const { current } = usePath();
+  const { ticket: words } = useMessages(pathMessages);
+  const ticket = !record.syllabus && !next?.isStarted && current?.kind === 'ticket' ? current : undefined;
   const standings = skillMap(record);
   const counts = LEVELS.flatMap((level) => {
     const { length } = standings.filter((standing) => standing.level === level);
@@ -29,7 +36,16 @@ export function PathCards({ open }: { open?: (activity: Activity) => void }) {
   });
   return (
     <>
-      {next && (
+      {ticket && (
+        <Card
+          href={() => void openTicket(ticket).catch(showError)}
+          title={`${t.next}: ${words.of(translate(ticket.unit))}`}
+          text={`${words.title} · ${duration(ticket.minutes)}`}
+          figure={<PlayIcon />}
+          className="is-primary"
+        />
+      )}
+      {next && !ticket && (
         <Card
           href={open ? () => open(next.activity) : linkTo(next.activity)}
           title={`${next.isStarted ? t.resume : t.next}: ${translate(next.activity.title)}`}
@@ -44,7 +60,7 @@ export function PathCards({ open }: { open?: (activity: Activity) => void }) {
           title={skills.session.title}
           text={skills.session.summary(dueQuestions(record, Date.now()).length, translate(weakestSkill(record).title))}
           figure={<UndoIcon />}
-          className={next ? '' : 'is-primary'}
+          className={next || ticket ? '' : 'is-primary'}
         />
       )}
       <Card

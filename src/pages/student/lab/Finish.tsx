@@ -4,12 +4,10 @@ import { entryOf } from '../../../kernel/records';
 import { scoreOf } from '../../../lab/grading/score';
 import { useMessages, useTranslate } from '../../messages';
 import { act, showError } from '../../shared/state/actions';
-import { chooseMode } from '../../shared/state/lab-modes';
 import { useSession } from '../../shared/state/session';
 import { useMayHandIn } from '../classroom/classroom';
 import { EXTRAS } from '../dock/extras';
 import { openExtra } from '../dock/panels';
-import { navigate } from '../pages';
 import { isChecking } from './goal-state';
 import { isImported } from './import-state';
 import { switchMode, useIsChallenge } from './Mode';
@@ -38,15 +36,7 @@ export function Finish({ lab }: { lab: LabView }) {
   }, [isComplete, lab.without?.exam]);
   if (lab.gradeAfterRestart || !isReached) return null;
   const isTestOpen = !lab.without?.exam && !exam?.passed;
-  const openNext = async () => {
-    // An instructor's course has its own order, which its home page shows.
-    if (await (await import('../syllabus/state')).storedSyllabus()) return navigate('#home');
-    const [{ nextLab }, { useProgress }] = await Promise.all([import('./next-lab'), import('../course/progress')]);
-    const next = nextLab(lab.id, marks, useSession.getState().view.labs, useProgress.getState().order);
-    if (next === undefined) return navigate('#practice');
-    if (isChallenge) chooseMode(next, 'challenge');
-    act.openLab(next);
-  };
+  const openNext = async () => (await import('../path/onward')).onward(lab.id, isChallenge);
   const tryChallenge = () => {
     switchMode(lab, 'challenge');
     act.reset();

@@ -6,7 +6,7 @@ import { SiteHeader } from './SiteHeader';
 import { WithMarks } from './WithMarks';
 import './site.css';
 
-const ABOUT_PROGRESS: readonly PageName[] = ['skills', 'session', 'track'];
+const ABOUT_PROGRESS: readonly PageName[] = ['catalogue', 'finish', 'skills', 'session', 'track'];
 
 /** The frame of every page outside the workspace. */
 export default function SitePage({ page, openPalette }: { page: PageName; openPalette: () => void }) {

@@ -4,6 +4,7 @@ import type { PageName } from '../pages';
 export const CONTENTS: Readonly<Record<PageName, ComponentType>> = {
   home: lazy(() => import('../home/HomePage')),
   catalogue: lazy(() => import('../catalogue/CataloguePage')),
+  finish: lazy(() => import('../path/FinishPage')),
   incident: lazy(() => import('../incident/IncidentPage')),
   instructors: lazy(() => import('./InstructorsPage')),
   drill: lazy(() => import('../drills/DrillPage')),

@@ -1,0 +1,115 @@
+import { labs } from 'virtual:labs';
+import { renderToStaticMarkup } from 'react-dom/server';
+import { describe, expect, test } from 'vitest';
+import { ENTRIES, PARTS, questionsOf } from '../../../course/contents';
+import type { Language } from '../../../text/translated';
+import { parseProgress } from '../course/progress';
+import type { Attempt } from '../drills/attempts';
+import { nextStep } from '../skills/next-step';
+import type { LearnerRecord } from '../skills/record';
+import { Achievements } from './Achievements';
+import { currentItem, ticketAfter } from './position';
+import { UnitList } from './UnitList';
+import { unitsOf } from './units';
+
+const SECOND_UNIT = ['first-cluster', 'cluster-lab'];
+const DONE = { met: 1, of: 1, done: true, examPassed: true };
+
+const drill = (cause: string, outcome: Attempt['outcome'], isHinted = false): Attempt => ({
+  lab: `drill-${cause}@1`,
+  difficulty: 'beginner',
+  causes: [{ id: cause, topic: 'membership' }],
+  outcome,
+  isHinted,
+});
+
+function learner(done: readonly string[], attempts: readonly Attempt[] = [], stored: object = {}): LearnerRecord {
+  const marks = Object.fromEntries(done.map((id) => [id, DONE]));
+  return { progress: parseProgress(JSON.stringify(stored)), marks, attempts, predictions: [] };
+}
+
+const textOf = (html: string) => html.replace(/<[^>]+>/g, ' ').replace(/\s+/g, ' ');
+
+/** The course page's units as text, and what is marked in them. */
+function page(record: LearnerRecord, language: Language = 'en', isUnfolded = false) {
+  const units = unitsOf(record, labs);
+  const current = currentItem(units, nextStep(record, labs));
+  const html = renderToStaticMarkup(
+    <UnitList {...{ units, current, isUnfolded, language }} marks={record.marks} openTicket={() => {}} />,
+  );
+  const all = html.match(/<details.*?<\/details>/g) ?? [];
+  return {
+    units: all.map(textOf),
+    open: all.filter((unit) => /^<details[^>]* open/.test(unit)).map(textOf),
+    current: textOf(/aria-current="step"[^>]*>(.*?)<\/(a|button)>/.exec(html)?.[1] ?? ''),
+  };
+}
+
+describe('the course page', () => {
+  test('unfolds only the unit that the learner is in, and counts what is left of each', () => {
+    const { units, open, current } = page(learner(['first-cluster']));
+    expect(units).toHaveLength(PARTS.length);
+    expect(open).toEqual([expect.stringMatching(/^ 2 Building a cluster You are here 1\/6 1 h \d+ min left/)]);
+    expect(current).toContain('cluster-lab');
+    expect(page(learner([]), 'en', true).open).toHaveLength(PARTS.length);
+  });
+
+  test.each(['en', 'ko'] as const)('ends every unit in a ticket (%s)', (language) => {
+    const ending = language === 'en' ? /without hints 10 min $/ : /힌트 없이 고치기 10분 $/;
+    for (const unit of page(learner([]), language).units) expect(unit).toMatch(ending);
+  });
+
+  test('leads to the ticket once the labs of a unit are done', () => {
+    expect(page(learner(SECOND_UNIT)).current).toContain('Ticket');
+    expect(page(learner(SECOND_UNIT, [drill('not-enabled', 'open')])).current).toContain('In progress');
+  });
+
+  test.each([
+    [drill('not-enabled', 'solved'), '3/6', 'Solved on your own'],
+    [drill('not-enabled', 'solved', true), '2/6', 'Solved with hints'],
+    [drill('not-enabled', 'gave-up'), '2/6', 'Not solved'],
+  ])('counts a ticket only if it was solved without hints, and moves on either way: %#', (attempt, count, status) => {
+    const { units, open } = page(learner(SECOND_UNIT, [attempt]));
+    expect(units[1]).toContain(count);
+    expect(units[1]).toContain(status);
+    expect(open).toEqual([expect.stringContaining('Quorum and fencing')]);
+  });
+
+  test('does not count a drill on another subject', () => {
+    expect(page(learner(SECOND_UNIT, [drill('forgotten-ban', 'solved')])).current).toContain('Ticket');
+  });
+
+  test('lists every chapter and lab in the order of the slides too', () => {
+    const items = unitsOf(learner([], [], { order: 'slides' }), labs).flatMap((unit) => unit.items);
+    expect(items.filter(({ kind }) => kind !== 'ticket')).toHaveLength(ENTRIES.length + labs.length);
+  });
+});
+
+test('the lab that completes a unit leads to its ticket, even before its own mark has been stored', () => {
+  expect(ticketAfter(unitsOf(learner(['first-cluster']), labs), 'cluster-lab')?.causes).toContain('not-enabled');
+  expect(ticketAfter(unitsOf(learner([]), labs), 'first-cluster')).toBeUndefined();
+});
+
+describe('the end of the course', () => {
+  const finish = (record: LearnerRecord) =>
+    textOf(renderToStaticMarkup(<Achievements units={unitsOf(record, labs)} skills={[]} language="en" />));
+
+  test('says what is left to whoever has not reached it, or has skipped to the final exercise', () => {
+    expect(finish(learner(SECOND_UNIT))).toMatch(/lies ahead.* labs 2 \/ .*What is left.*Building a cluster 2\/6/);
+    expect(finish(learner(['wordpress']))).toMatch(/completed the final exercise.*What is left/);
+  });
+
+  test('congratulates whoever has done everything', () => {
+    const card = { passed: true, turn: 1, streak: 1, due: 0 };
+    const cards = Object.fromEntries(ENTRIES.flatMap(questionsOf).map((id) => [id, card]));
+    const tickets = PARTS.map(({ ticket }) => drill(ticket[0] ?? '', 'solved'));
+    const record = learner(
+      labs.map(({ id }) => id),
+      tickets,
+      { cards },
+    );
+    expect(finish(record)).toContain('You have completed the course');
+    expect(finish(record)).not.toContain('What is left');
+    expect(page(record).open).toEqual([]);
+  });
+});
