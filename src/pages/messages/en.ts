@@ -141,6 +141,10 @@ export const en = {
     lostPower: 'Connection lost: the machine has stopped.',
     hangul: 'Your keyboard is in Hangul mode. Did you mean:',
     typography: 'This line contains typographic quotes or dashes. Did you mean:',
+    prompt: 'This line begins with a copied prompt. Did you mean:',
+    wrapped: 'This looks like the rest of the line before. Did you mean:',
+    leaveEditor:
+      'An editor or another full-screen program is still open. Text that you haven’t saved will be lost. Leave anyway?',
     pasteTitle: 'Paste multiple lines?',
     pasteText: (lines: number) => `The clipboard contains ${lines} lines. Each one will run as a command.`,
     paste: 'Paste',

@@ -1,16 +1,18 @@
-import { act, applyChosenTools, showError } from '../shared/state/actions';
+import { act, applyChosenTools, mayLeaveMachines, showError } from '../shared/state/actions';
 import { engineStarted, replacesWorld } from '../shared/state/engine';
 import { prepareWorld } from '../shared/state/entry';
 import { chooseMode } from '../shared/state/lab-modes';
-import { latestView, useSession } from '../shared/state/session';
+import { latestView } from '../shared/state/session';
 import { chooseTools } from '../shared/state/tool-choice';
 import { startKeepingKeys } from '../shared/terminals/kept-keys';
 import { cameWithoutTarget, rememberPage, seemsNew } from './arrival';
 import { enterClassroom, hasJoinedClass, isClassLink } from './classroom/classroom';
 import { usePresenting } from './classroom/presenting';
-import { openExtra, openFaults, showLab } from './dock/panels';
+import { isOpen, openExtra, openFaults, showLab } from './dock/panels';
 import { showTime } from './dock/time-shown';
+import { entryState } from './history-entry';
 import { navigate, pageOf, usePage } from './pages';
+import { showEntryReference, useReference } from './reference/state';
 
 /** Follows the URL that the page was loaded with, and from then on remembers the page for the next visit. */
 export async function followFirstAddress(): Promise<void> {
@@ -33,8 +35,16 @@ export function watchAddress(): void {
   let followedEarly: string | null = null;
   addEventListener('popstate', () => {
     const address = new URLSearchParams(location.hash.slice(1));
+    const { lab, reference = null } = entryState();
+    const isSameWork = lab === latestView().labId && usePage.getState().page === null && !isOpen('course');
+    // Only what is read beside the lab changes.
+    if (isSameWork && reference !== useReference.getState().link) return showEntryReference();
+    // An entry without a fragment stands for the lab that it showed.
+    const isCovered = lab !== latestView().labId || isOpen('course');
+    if (lab && location.hash === '' && isCovered && latestView().labs.some(({ id }) => id === lab))
+      address.set('lab', lab);
     followedEarly = address.has('lab') || replacesWorld(address) ? location.href : null;
-    if (followedEarly !== null) void followChangedAddress();
+    if (followedEarly !== null) void followChangedAddress(address);
   });
   addEventListener('hashchange', ({ newURL }) => {
     if (newURL !== followedEarly) void followChangedAddress();
@@ -43,15 +53,15 @@ export function watchAddress(): void {
 }
 
 /** Follows a URL fragment that was changed in an open tab. When the page loads, the engine opens `#lab=ID` itself. */
-async function followChangedAddress(): Promise<void> {
+async function followChangedAddress(address = new URLSearchParams(location.hash.slice(1))): Promise<void> {
   usePage.setState({ page: pageOf(location.hash) });
-  const address = new URLSearchParams(location.hash.slice(1));
   const lab = address.get('lab');
   if (address.has('tools')) chooseTools(address.get('tools'));
   // The lab that is already open needs no entry, but its terminal may not be on screen yet.
   if (lab) startKeepingKeys();
   const isOtherLab = lab && lab !== latestView().labId;
   if (!isOtherLab && !replacesWorld(address)) return followAddress(address);
+  if (!mayLeaveMachines()) return navigate('');
   await prepareWorld(async () => {
     if (isOtherLab) await act.openLab(lab, address.get('student') ?? undefined);
     await followAddress(address);
@@ -77,6 +87,7 @@ async function followAddress(address = new URLSearchParams(location.hash.slice(1
   // Only now, because panels close when the lab or cluster changes.
   for (const name of ['course', 'follow', 'support', 'hand-in', 'browser'] as const)
     if (address.has(name)) openExtra(name);
+  showEntryReference();
   if (address.has('faults') || address.has('stress')) openFaults(address.has('stress') ? 'stress' : 'inject');
   const lecture = address.get('follow');
   if (lecture) await (await import('./classroom/following')).follow(lecture, address.get('copy'));
@@ -93,15 +104,6 @@ async function followAddress(address = new URLSearchParams(location.hash.slice(1
 function dropToolsFromAddress(): void {
   const fragment = location.hash.replace(/([#&])tools=[^&]*&?/, '$1').replace(/[#&]$/, '');
   history.replaceState(null, '', location.pathname + location.search + fragment);
-}
-
-/** Removes `#lab=ID` once the user leaves that lab. Otherwise a reload would return to it, and its link would do nothing. */
-export function dropStaleLabAddress(): void {
-  useSession.subscribe(({ view }, previous) => {
-    const left = previous.view.lab?.id;
-    if (left !== view.lab?.id && location.hash.replace(/&(mode=\w+|class)/g, '') === `#lab=${left}`)
-      history.replaceState(null, '', location.pathname + location.search);
-  });
 }
 
 /** A link to the current fragment causes no `hashchange`, although its panel may have been closed or hidden since. */

@@ -13,11 +13,18 @@ import { followModesOfOtherTabs } from '../shared/state/lab-modes';
 import { connectSession, isSaved, useSession } from '../shared/state/session';
 import { applySettings } from '../shared/state/settings';
 import { keepStrayKeys } from '../shared/terminals/kept-keys';
-import { focusVisibleTerminal, screenText, syncTerminals, waitForLatinFonts } from '../shared/terminals/pool';
+import {
+  focusVisibleTerminal,
+  isEditing,
+  screenText,
+  syncTerminals,
+  waitForLatinFonts,
+} from '../shared/terminals/pool';
 import { App } from './App';
-import { dropStaleLabAddress, followFirstAddress, watchAddress } from './address';
+import { followFirstAddress, watchAddress } from './address';
 import { askForPersistence } from './backup/persistence';
 import { startOnFirstMachine } from './dock/first-machine';
+import { keepActivitiesInHistory } from './history-entry';
 import { keepOfflineCopy } from './offline/offline-copy';
 
 declare global {
@@ -34,10 +41,10 @@ followModesOfOtherTabs();
 askForPersistence();
 keepOfflineCopy();
 
-// Ctrl+W is also a shell key, and what was typed a moment ago may not be saved yet.
+// Ctrl+W is also a shell key, and what was typed a moment ago may not be saved yet. An editor's text never is.
 window.addEventListener('beforeunload', (event) => {
   const session = useSession.getState();
-  if (session.actions > 0 && !isSaved(session)) event.preventDefault();
+  if (isEditing() || (session.actions > 0 && !isSaved(session))) event.preventDefault();
 });
 
 beforeReload(
@@ -66,8 +73,8 @@ async function start(): Promise<void> {
     </StrictMode>,
   );
 
+  keepActivitiesInHistory();
   watchAddress();
-  dropStaleLabAddress();
   await afterFirstScreen;
   (await import('./dock/later-panels')).showTimeWhenUseful();
 }

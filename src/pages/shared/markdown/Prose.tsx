@@ -1,24 +1,20 @@
 import type { MouseEvent, ReactNode } from 'react';
 import { act } from '../state/actions';
-import { chooseMode } from '../state/lab-modes';
 import type { Block } from './blocks';
 import { CommandBlock } from './CommandLine';
 
-/** Opens `#lab=…` links without changing the URL; otherwise every reload would open that lab again. */
-function followLab(event: MouseEvent): void {
-  const link = event.target instanceof Element ? event.target.closest('a[href^="#lab="]') : null;
-  const address = new URLSearchParams(link?.getAttribute('href')?.slice(1));
-  const lab = address.get('lab');
-  if (lab === null) return;
+/** A link to another lab or into the course is looked up beside the work, unless it is opened in another tab. */
+function lookUp(event: MouseEvent): void {
+  const link = event.target instanceof Element ? event.target.closest('a')?.getAttribute('href') : null;
+  if (!link || !/^#(lab|course)=/.test(link) || event.defaultPrevented || event.ctrlKey || event.metaKey) return;
   event.preventDefault();
-  chooseMode(lab, address.get('mode'));
-  act.openLab(lab);
+  act.lookUp(link);
 }
 
 export function Prose({ children }: { children: ReactNode }) {
   return (
     // biome-ignore lint/a11y/useKeyWithClickEvents: links make a click of Enter
-    <article className="prose" onClick={followLab}>
+    <article className="prose" onClick={lookUp}>
       {children}
     </article>
   );

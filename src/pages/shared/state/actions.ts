@@ -2,7 +2,7 @@ import type { FaultRequest, PowerAction, Requests } from '../../../engine/protoc
 import type { Speed } from '../../../engine/view';
 import { getMessages } from '../../messages';
 import { InaccessibleFileError } from '../files/read-file';
-import { terminalOf } from '../terminals/pool';
+import { abandonEditing, isEditing, terminalOf } from '../terminals/pool';
 import { engine } from './engine';
 import { prepareWorld, undoStep } from './entry';
 import { requestPrediction } from './predictions';
@@ -39,6 +39,13 @@ export async function applyChosenTools(): Promise<void> {
   if (tools) await (await import('../tools/choice')).applyTools(tools);
 }
 
+/** Asks first if an editor is open, whose text would go with the machines. */
+export function mayLeaveMachines(): boolean {
+  if (isEditing() && !confirm(getMessages().terminal.leaveEditor)) return false;
+  abandonEditing();
+  return true;
+}
+
 const loadWorld = (request: () => Promise<unknown>): Promise<unknown> => prepareWorld(request).catch(showError);
 
 /** The commands behind buttons, menus, shortcuts and the command palette. */
@@ -57,9 +64,10 @@ export const act = {
   undo: () => void undoStep().catch(showError),
   reset: () => loadWorld(() => engine().ask('reset', null)),
   /** `student` names whose values the lab gets, if it has no saved work. */
-  openLab: (lab: string, student?: string) => {
+  openLab: async (lab: string, student?: string) => {
+    if (!mayLeaveMachines()) return;
     revealLab();
-    return loadWorld(() => engine().ask('lab.open', { lab, student }).then(applyChosenTools));
+    await loadWorld(() => engine().ask('lab.open', { lab, student }).then(applyChosenTools));
   },
   openChapter: (chapter: string) => loadWorld(() => engine().ask('chapter.open', { chapter })),
   hint: (goal: string | null, step: number) => engine().ask('lab.hint', { goal, step }),
@@ -81,6 +89,8 @@ export const act = {
   },
   showTerminal: (machine: string) => showTerminal(machine),
   showTopology: () => revealTopology(),
+  /** Opens the target of a link to a lab or into the course beside the running lab. */
+  lookUp: (link: string) => revealReference(link),
   /** Brings the lab panel to the front, unless the user has opened another one. */
   returnToLab: () => revealLab(true),
   /** Opens the placement explanation of a resource beside the topology. */
@@ -123,6 +133,13 @@ let revealLab: (unlessOthersOpen?: boolean) => void = () => {};
 
 export function onShowLab(reveal: typeof revealLab): void {
   revealLab = reveal;
+}
+
+/** Registered by the student's page. */
+let revealReference: (link: string) => void = () => {};
+
+export function onLookUp(reveal: typeof revealReference): void {
+  revealReference = reveal;
 }
 
 /** How long to wait for a lazily loaded panel before giving up on focusing it. */

@@ -47,7 +47,8 @@ export default function CataloguePage() {
         <label className="catalogue-progress">
           <progress value={done} max={of} />
           {path.whole(done, of)}
-          {minutesLeft > 0 && ` · ${path.left(t.duration(minutesLeft))}`}
+          {minutesLeft > 0 &&
+            ` · ${path.left(t.duration(minutesLeft < 120 ? minutesLeft : 60 * Math.round(minutesLeft / 60)))}`}
         </label>
         <fieldset className="site-switch" aria-label={course.order}>
           {ORDERS.map((order) => (

@@ -2,7 +2,6 @@ import { partsOf, questionsOf } from '../../../course/contents';
 import type { Entry } from '../../../course/schema';
 import { entryOf } from '../../../kernel/records';
 import { useMessages, useTranslate } from '../../messages';
-import { act } from '../../shared/state/actions';
 import { useSession } from '../../shared/state/session';
 import { navigate } from '../pages';
 import { useSyllabus } from '../syllabus/state';
@@ -68,7 +67,7 @@ function LabRow({ id }: { id: string }) {
   const lab = useSession(({ view }) => view.labs.find((each) => each.id === id));
   const mark = useSession(({ view }) => entryOf(view.marks, id));
   return (
-    <button type="button" className="course-row" data-lab={id} onClick={() => act.openLab(id)}>
+    <button type="button" className="course-row" data-lab={id} onClick={() => navigate(`#lab=${id}`)}>
       <span>{lab ? translate(lab.title) : id}</span>
       {mark?.done && <small className="is-good">✓ {mark.examPassed ? t.examPassed : t.finished}</small>}
       {mark?.done === false && <small className="course-note">{t.goals(mark.met, mark.of)}</small>}

@@ -16,8 +16,14 @@ import { courseMessages } from './messages';
 import { useChapter } from './route';
 import { SetupButton } from './SetupButton';
 
+interface Props {
+  readonly entry: Entry;
+  /** It is read beside a running lab, whose machines it leaves alone. */
+  readonly isReference?: boolean;
+}
+
 /** The part of a chapter that is read: prose, diagrams, commands with their output, common mistakes and the summary. */
-export function ChapterText({ entry }: { entry: Entry }) {
+export function ChapterText({ entry, isReference = false }: Props) {
   const t = useMessages(courseMessages);
   const translate = useTranslate();
   const language = useSettings((settings) => settings.language);
@@ -33,7 +39,7 @@ export function ChapterText({ entry }: { entry: Entry }) {
   const showDefinition = (event: MouseEvent) => {
     const link = event.target instanceof Element ? event.target.closest('a') : null;
     const clicked = GLOSSARY.find(({ id }) => link?.getAttribute('href') === `#course=glossary/${id}`);
-    if (!clicked) return;
+    if (!clicked || isReference) return;
     event.preventDefault();
     setTerm(clicked);
   };
@@ -69,12 +75,11 @@ export function ChapterText({ entry }: { entry: Entry }) {
   };
 
   return (
-    // biome-ignore lint/a11y/useKeyWithClickEvents lint/a11y/noStaticElementInteractions: links make a click of Enter
-    <div className="course-text" onClick={showDefinition}>
+    <div className="course-text" onClickCapture={showDefinition}>
       {text.map((block, at) => (
         // biome-ignore lint/suspicious/noArrayIndexKey: a chapter's blocks never change
         <div key={at}>
-          {block === firstCommands && <SetupButton after={after} />}
+          {block === firstCommands && !isReference && <SetupButton after={after} />}
           {contentOf(block)}
         </div>
       ))}

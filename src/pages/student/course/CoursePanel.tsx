@@ -17,7 +17,7 @@ const ErrataPage = lazy(() => import('../errata/ErrataPage'));
 export default function CoursePanel() {
   const t = useMessages(courseMessages);
   const translate = useTranslate();
-  const { route } = useRoute();
+  const { route, term } = useRoute();
   const progress = useProgress();
   const heading = useRef<HTMLHeadingElement>(null);
   useEffect(() => cancelScenarios, []);
@@ -54,7 +54,7 @@ export default function CoursePanel() {
           <Suspense fallback={<p className="empty">{t.loading}</p>}>
             {isChapter && <ChapterPage entry={route} />}
             {route === 'contents' && <Contents />}
-            {route === 'glossary' && <Glossary />}
+            {route === 'glossary' && <Glossary wanted={term} />}
             {route === 'errata' && <ErrataPage />}
           </Suspense>
         </PanelBoundary>

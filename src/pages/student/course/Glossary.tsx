@@ -5,15 +5,14 @@ import type { Entry, Term } from '../../../course/schema';
 import { useMessages, useTranslate } from '../../messages';
 import { useSettings } from '../../shared/state/settings';
 import { courseMessages } from './messages';
-import { goTo, useRoute } from './route';
+import { goTo } from './route';
 
 const reveal = (element: HTMLElement | null) => element?.scrollIntoView({ block: 'center' });
 
 /** All terms in alphabetical order. The filter matches names in both languages. */
-export function Glossary() {
+export function Glossary({ wanted, open }: { wanted?: string; open?: (chapter: Entry) => void }) {
   const t = useMessages(courseMessages);
   const language = useSettings((settings) => settings.language);
-  const wanted = useRoute(({ term }) => term);
   const [filter, setFilter] = useState('');
   const matches = ({ name, also, avoid }: Term) =>
     [name.en, name.ko, ...also, ...avoid].some((each) => each.toLowerCase().includes(filter.trim().toLowerCase()));
@@ -33,7 +32,7 @@ export function Glossary() {
           <div key={term.id} aria-current={term.id === wanted} ref={term.id === wanted ? reveal : undefined}>
             <dt>{term.name[language]}</dt>
             <dd>
-              <Definition term={term} />
+              <Definition term={term} open={open} />
             </dd>
           </div>
         ))}
@@ -42,8 +41,14 @@ export function Glossary() {
   );
 }
 
+interface DefinitionProps {
+  readonly term: Term;
+  readonly current?: Entry;
+  readonly open?: (chapter: Entry) => void;
+}
+
 /** A term's definition and a link to the chapter that teaches it, unless that is the `current` one. */
-export function Definition({ term: { name, definition, chapter }, current }: { term: Term; current?: Entry }) {
+export function Definition({ term: { name, definition, chapter }, current, open = goTo }: DefinitionProps) {
   const t = useMessages(courseMessages);
   const translate = useTranslate();
   const entry = ENTRIES.find(({ id }) => id === chapter);
@@ -54,7 +59,7 @@ export function Definition({ term: { name, definition, chapter }, current }: { t
         {translate(definition)}
       </p>
       {entry && entry !== current && (
-        <button type="button" className="quiet-button" onClick={() => goTo(entry)}>
+        <button type="button" className="quiet-button" onClick={() => open(entry)}>
           {t.taughtIn(translate(entry.title))}
         </button>
       )}

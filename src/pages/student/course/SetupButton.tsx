@@ -1,6 +1,6 @@
 import { useState } from 'react';
 import { useMessages } from '../../messages';
-import { act } from '../../shared/state/actions';
+import { act, mayLeaveMachines } from '../../shared/state/actions';
 import { useSession } from '../../shared/state/session';
 import { courseMessages } from './messages';
 
@@ -12,6 +12,7 @@ export function SetupButton({ after }: { after: string }) {
   const preparing = useSession((session) => session.preparing);
   const isLoaded = useSession(({ view }) => view.world === `after-${after}`);
   const prepare = () => {
+    if (!preparing && !mayLeaveMachines()) return;
     setRequested(true);
     if (!preparing) act.openChapter(after);
   };

@@ -30,18 +30,23 @@ function hashOf(route: Route, term: string | undefined): string {
   return term ? `#course=glossary/${term}` : '#course=glossary';
 }
 
-export function goTo(route: Route, term?: string): void {
+function show(route: Route, term?: string): void {
   if (typeof route === 'object') recordChapter(route.id);
-  // If the URL points into the course, update it; otherwise a reload would return to the old page.
-  if (/^#course(=[^&]*)?$/.test(location.hash)) history.replaceState(null, '', hashOf(route, term));
   useRoute.setState({ route, term });
+}
+
+/** Turns to a page as a link would, so that Back and a reload work. */
+export function goTo(route: Route, term?: string): void {
+  const hash = hashOf(route, term);
+  if (/^(#course(=[^&]*)?)?$/.test(location.hash) && hash !== location.hash) history.pushState(null, '', hash);
+  show(route, term);
 }
 
 /** Opens the page named in the URL, as in `#course=quorum` or `#course=glossary/split-brain`. */
 function routeFromUrl(): void {
   const [wanted, term] = new URLSearchParams(location.hash.slice(1)).get('course')?.split('/') ?? [];
-  if (wanted === 'glossary' || wanted === 'errata') goTo(wanted, term);
-  else if (wanted) goTo(ENTRIES.find(({ id }) => id === wanted) ?? 'contents');
+  if (wanted === 'glossary' || wanted === 'errata') show(wanted, term);
+  else if (wanted !== undefined) show(ENTRIES.find(({ id }) => id === wanted) ?? 'contents');
 }
 routeFromUrl();
 window.addEventListener('hashchange', routeFromUrl);

@@ -1,4 +1,4 @@
-import { I18nLabel, type ILayoutApi, Layout, type Model, type TabNode } from 'flexlayout-react';
+import { type Action, Actions, I18nLabel, type ILayoutApi, Layout, type Model, type TabNode } from 'flexlayout-react';
 import { memo, useEffect, useRef, useState } from 'react';
 import { entryOf } from '../../../kernel/records';
 import { useMessages, useTranslate } from '../../messages';
@@ -9,6 +9,7 @@ import { useSession } from '../../shared/state/session';
 import { focusVisibleTerminal, terminalOf } from '../../shared/terminals/pool';
 import { PanelBoundary } from '../../shared/ui/PanelBoundary';
 import { StateMark } from '../../shared/ui/StateMark';
+import { leaveReference } from '../reference/state';
 import { selectTab } from './extra-tabs';
 import { extraNamed } from './extras';
 import { firstMachineOf } from './first-machine';
@@ -98,6 +99,12 @@ function focusClickedTerminal(event: MouseEvent): boolean {
   return true;
 }
 
+function beforeAction(action: Action): Action | undefined {
+  if (action.type !== Actions.DELETE_TAB || action.data.node !== 'reference') return noteArranging(action);
+  leaveReference();
+  return undefined;
+}
+
 export function Dock() {
   const model = useDock((dock) => dock.model);
 
@@ -156,7 +163,7 @@ const DockLayout = memo(function DockLayout({ model }: { model: Model }) {
       model={model}
       factory={(node) => <Panel node={node} />}
       realtimeResize={false}
-      onAction={noteArranging}
+      onAction={beforeAction}
       keyMap={{ closeTab: undefined, renameTab: undefined }}
       i18nTranslator={translator}
       onRenderTabSet={(node, values) => {

@@ -5,6 +5,7 @@ import type { ExtraName } from './extras';
 const PANELS: Record<ExtraName, ComponentType> = {
   course: lazy(() => import('../course/CoursePanel')),
   browser: lazy(() => import('../browser/BrowserPanel')),
+  reference: lazy(() => import('../reference/ReferencePanel')),
   support: lazy(() => import('../support/SupportPanel')),
   faults: lazy(() => import('../faults/FaultsAndStress')),
   'hand-in': lazy(() => import('../classroom/HandIn')),

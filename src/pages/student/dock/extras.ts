@@ -1,5 +1,5 @@
 import type { Translated } from '../../../text/translated';
-import type { TOPOLOGY } from './tabs';
+import { TOPOLOGY } from './tabs';
 
 /** An optional panel, added to the layout on request and closed with its activity. */
 export interface Extra {
@@ -19,6 +19,10 @@ export const EXTRAS = {
   browser: {
     title: { ko: '브라우저', en: 'Browser' },
     place: 'terminals',
+  },
+  reference: {
+    title: { ko: '찾아보기', en: 'Reference' },
+    place: TOPOLOGY,
   },
   support: {
     title: { ko: '지원 범위', en: 'What is simulated' },

@@ -51,6 +51,11 @@ function closeExtras(isOver: (name: string) => boolean): void {
   }
 }
 
+export function closeExtra(name: ExtraName): void {
+  closeExtras((other) => other === name);
+  useRequestedPanel.setState({ asked: { name: 'lab' } });
+}
+
 /** Brings the lab panel to the front, and closes the optional panels. */
 export function showLab(): void {
   closeExtras(() => true);

@@ -3,7 +3,7 @@ import { unpackLink } from '../../../lab/format/pack';
 import { LabError } from '../../../lab/format/problem';
 import { chosenFiles, entryFiles } from '../../shared/files/dropped-files';
 import { fetchLab } from '../../shared/files/fetch-lab';
-import { applyChosenTools, showError } from '../../shared/state/actions';
+import { applyChosenTools, mayLeaveMachines, showError } from '../../shared/state/actions';
 import { engine } from '../../shared/state/engine';
 import { prepareWorld } from '../../shared/state/entry';
 import { chooseMode } from '../../shared/state/lab-modes';
@@ -19,6 +19,7 @@ export async function importLab(
   student?: string,
   mode: string | null = null,
 ): Promise<boolean> {
+  if (!mayLeaveMachines()) return false;
   useImportState.setState({ isOpening: true, problems: [] });
   try {
     return await prepareWorld(async () => {

@@ -1,6 +1,7 @@
 import { useEffect, useMemo, useState } from 'react';
 import { act, showError } from '../../shared/state/actions';
 import { useSession } from '../../shared/state/session';
+import { isOpen } from '../dock/panels';
 import { navigate, showWorkspace, usePage } from '../pages';
 import { actionItems } from './commands';
 import { type SearchItem, search } from './search';
@@ -15,6 +16,13 @@ function typeCommand(command: string): void {
   act.type(Object.hasOwn(view.machines, activeMachine) ? activeMachine : 'host', command);
 }
 
+/** While a lab is being worked on, the course is only looked up. */
+function follow(link: string): void {
+  const isInLab = usePage.getState().page === null && useSession.getState().view.lab !== null && !isOpen('course');
+  if (isInLab && link.startsWith('#course=')) act.lookUp(link);
+  else navigate(link);
+}
+
 /** The results for a query. The index of the course is a large download, so actions are found before it arrives. */
 export function useResults(query: string, openKeys: () => void): { results: SearchItem[]; isComplete: boolean } {
   const labs = useSession(({ view }) => view.labs);
@@ -25,7 +33,7 @@ export function useResults(query: string, openKeys: () => void): { results: Sear
   useEffect(() => {
     import('./content-index').then(
       ({ contentItems, commandItems }) =>
-        setIndex({ content: contentItems(labs, navigate), commands: commandItems(typeCommand) }),
+        setIndex({ content: contentItems(labs, follow), commands: commandItems(typeCommand) }),
       showError,
     );
   }, [labs]);

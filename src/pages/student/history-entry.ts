@@ -1,0 +1,38 @@
+import { useSession } from '../shared/state/session';
+import { usePage } from './pages';
+
+/** What an entry of the browser's history knows besides its URL. */
+interface EntryState {
+  /** The lab that the workspace showed. */
+  readonly lab?: string | null;
+  /** The link that was being read beside it. */
+  readonly reference?: string;
+  /** How many entries ago that panel was opened. */
+  readonly depth?: number;
+}
+
+export const entryState = (): EntryState => history.state ?? {};
+
+/** No fragment, or one that only says which machines to open. */
+const ONLY_MACHINES = /^(#(lab|cluster)=[^&]*(&(mode=\w+|class))*)?$/;
+
+/**
+ * Gives each activity an entry in the browser's history, so that Back returns to the one before. A link makes its own entry.
+ * One that is made here has no fragment, since a reload resumes the latest activity anyway.
+ */
+export function keepActivitiesInHistory(): void {
+  /** The activity of the current entry. Null until the entry has been followed. */
+  let shown: string | null = null;
+  for (const type of ['popstate', 'hashchange'])
+    addEventListener(type, () => {
+      shown = null;
+    });
+  useSession.subscribe(({ entering, activity, view: { labId: lab } }) => {
+    if (entering || usePage.getState().page !== null) return;
+    const isOther = shown !== null && shown !== activity;
+    shown = activity;
+    if (isOther && ONLY_MACHINES.test(location.hash))
+      history.pushState({ lab }, '', location.pathname + location.search);
+    else if (entryState().lab !== lab) history.replaceState({ ...entryState(), lab }, '');
+  });
+}
