@@ -128,3 +128,37 @@ test('the zip runs in a folder of any web server, and reloads after the server h
   await page.getByRole('dialog').getByRole('link', { name: '한국어' }).click();
   await expect(page.locator('article[lang="ko"] img').first()).toHaveJSProperty('naturalWidth', 1366);
 });
+
+test('a new offline copy takes nothing of the old release from the HTTP cache', async ({ page, serve }) => {
+  let release = 'old';
+  const worker = readFileSync('tools/build/service-worker.js', 'utf8');
+  const server = await serve(({ url }, response) => {
+    const build = { version: release, files: ['notes.txt'], labs: {} };
+    const [type, body] =
+      url === '/service-worker.js'
+        ? ['text/javascript', `const BUILD = ${JSON.stringify(build)};\n${worker}`]
+        : [url === '/' ? 'text/html' : 'text/plain', release];
+    // As GitHub Pages does.
+    response.writeHead(200, { 'content-type': type, 'cache-control': 'max-age=600' }).end(body);
+  });
+  const makeCopy = async () => {
+    const { serviceWorker } = navigator;
+    const changed = new Promise((resolve) => serviceWorker.addEventListener('controllerchange', resolve));
+    await (await serviceWorker.register('service-worker.js')).update();
+    await changed;
+    await new Promise((resolve) => {
+      serviceWorker.onmessage = ({ data }) => data.state === 'ready' && resolve(null);
+      serviceWorker.controller?.postMessage({ type: 'download', lab: null });
+    });
+  };
+  await page.goto(server.url);
+  await page.evaluate(makeCopy);
+  release = 'new';
+  await page.evaluate(makeCopy);
+
+  const copied = await page.evaluate(async () => {
+    const cache = await caches.open(`quorate-new ${location.href}`);
+    return Promise.all(['./', 'notes.txt'].map(async (url) => (await cache.match(url))?.text()));
+  });
+  expect(copied).toEqual(['new', 'new']);
+});

@@ -86,7 +86,8 @@ async function store(cache, url) {
 }
 
 async function fetchOk(url) {
-  const response = await fetch(url);
+  // The HTTP cache may still hold the last release's version of a file whose name has no hash.
+  const response = await fetch(url, { cache: url.startsWith(`${PAGE}assets/`) ? 'default' : 'no-cache' });
   if (!response.ok) throw new Error(`${url}: ${response.status}`);
   // A login portal, or a host's fallback page, must not be kept in place of a file.
   if (url !== PAGE && response.headers.get('content-type')?.startsWith('text/html'))
