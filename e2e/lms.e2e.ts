@@ -156,6 +156,28 @@ for (const occasion of ['at hand-in', 'unasked'])
     ).toEqual([code]);
   });
 
+test('a score from a hidden tab is not called reported, and is sent again when the tab is back', async ({ page }) => {
+  const frame = await solveHalf(page);
+  const setHidden = async (isHidden: boolean) => {
+    for (const each of page.frames().slice(0, 2))
+      await each.evaluate((value) => {
+        Object.defineProperty(document, 'hidden', { value, configurable: true });
+        document.dispatchEvent(new Event('visibilitychange'));
+      }, isHidden);
+  };
+  Object.assign(lms, { isDown: true, failsAfter: 5_000 });
+  await setHidden(true);
+  await type(frame, 'touch two');
+  await expectReported(frame, '100%');
+  await expect(frame.locator('output')).toContainText('Score sent');
+  expect(lms.committed['cmi.core.score.raw']).toBe('50');
+
+  lms.isDown = false;
+  await setHidden(false);
+  await expectReported(frame, 'Score reported to the LMS: 100%');
+  expect(lms.committed['cmi.core.score.raw']).toBe('100');
+});
+
 test('in Moodle’s frame, the task and a terminal are both in view, and a button fills the screen', async ({ page }) => {
   await page.goto('./class.html#lab=first-cluster');
   lms = new TestLms(await downloaded(page.getByRole('button', { name: 'SCORM 1.2 package' })));

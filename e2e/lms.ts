@@ -62,12 +62,15 @@ export class TestLms {
   /** The SCORM values that have reached the server. */
   readonly committed: Record<string, string> = {};
   isDown = false;
+  /** While it is down, a commit fails after so many ms. */
+  failsAfter = 0;
   readonly #registration = randomUUID();
   readonly #states = new Map<string, string>();
   #session = newSession('Normal');
   readonly #server = createServer(async (request, response) => {
     const url = new URL(request.url ?? '', this.address);
-    if (this.isDown && url.pathname === '/commit') return void request.socket.destroy();
+    if (this.isDown && url.pathname === '/commit')
+      return void setTimeout(() => request.socket.destroy(), this.failsAfter);
     const answer = await this.#answer(url, request);
     const type = TYPES[url.pathname.split('.').at(-1) ?? ''] ?? 'application/json';
     if (typeof answer === 'number') response.writeHead(answer).end();
@@ -103,6 +106,7 @@ export class TestLms {
     const [, top, ...rest] = url.pathname.split('/');
     if (top === 'package') return this.files[rest.join('/')] ?? 404;
     if (top === 'scorm12.js') return readFileSync(require.resolve('scorm-again/scorm12'));
+    if (top === 'contents') return '[]';
     if (top === 'commit') {
       Object.assign(this.committed, JSON.parse(await text(request)));
       return 'true';

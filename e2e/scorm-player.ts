@@ -5,7 +5,8 @@ declare const window: PlayerWindow;
 
 /**
  * Runs in the test LMS's page. scorm-again checks the calls, and commits behave as Moodle 4.5 was seen to: only changed values are
- * sent, they count as sent whatever happens, and after a network error a beacon is tried and the answer is still "true".
+ * sent, they count as sent whatever happens, and after a network error a beacon is tried and the answer is still "true". As in Moodle's
+ * player, a hidden tab commits by beacon at once, and every commit also asks for the table of contents.
  */
 export function startScormPlayer({ cmi, href }: { cmi: Record<string, unknown>; href: string }): void {
   const api = new window.Scorm12API({});
@@ -17,6 +18,8 @@ export function startScormPlayer({ cmi, href }: { cmi: Record<string, unknown>; 
   const commit = () => {
     const body = JSON.stringify(Object.fromEntries([...values].filter(([key, value]) => sent.get(key) !== value)));
     sent = new Map(values);
+    void fetch('contents').then((response) => response.text());
+    if (document.hidden) return void navigator.sendBeacon('commit', body);
     const request = new XMLHttpRequest();
     request.open('POST', 'commit', false);
     try {

@@ -20,6 +20,8 @@ export function deliveryCheckFor(host: typeof window): DeliveryCheck {
     observer.observe({ type: 'resource' });
 
     try {
+      // Moodle then commits by a beacon, which may still be under way when another of its requests has been answered.
+      const isHidden = host.document.hidden;
       const start = host.performance.now();
       commit();
       const end = host.performance.now();
@@ -29,8 +31,9 @@ export function deliveryCheckFor(host: typeof window): DeliveryCheck {
       const requests = ([...entries, ...observer.takeRecords()] as PerformanceResourceTiming[])
         .filter(({ startTime }) => startTime >= start && startTime <= end)
         .filter(hasStatus);
-      if (requests.length === 0) return isReachable ? 'unknown' : 'failed';
-      return requests.every(isAccepted) ? 'confirmed' : 'failed';
+      if (!requests.every(isAccepted)) return 'failed';
+      if (requests.length > 0 && !isHidden) return 'confirmed';
+      return isReachable ? 'unknown' : 'failed';
     } finally {
       observer.disconnect();
     }

@@ -135,6 +135,8 @@ function frameFor(lms: Lms): LmsFrame {
   };
 
   addEventListener('online', resend);
+  // A report from a hidden tab can't be confirmed.
+  document.addEventListener('visibilitychange', () => document.hidden || resend());
   addEventListener('pagehide', () => void reporter.end().catch(fail));
   return {
     learner: lms.learner,
