@@ -142,7 +142,7 @@ async function crashes(kills: number): Promise<void> {
   for (let round = 0; round < kills; round++) {
     const server = await startClassServer(file, '0', values.command);
     const handInUntilKilled = async () => {
-      const member = await clientOf(server.students).join('Student');
+      const member = await clientOf(server.students).join(`Student ${randomId()}`);
       for (;;) {
         const text = resultOf(member);
         await classClient(server.students, member.code).handIn(text);

@@ -39,7 +39,7 @@ export class Admissions {
   apply(application: Application): Member {
     const store = this.#store;
     const { ticket } = application;
-    if (!ticket) return store.join(application.name);
+    if (!ticket) return this.#joinAtOnce(application);
 
     const id = idOf(application);
     const waiting = this.#waiting.get(ticket);
@@ -75,6 +75,13 @@ export class Admissions {
     else if (waiting.request.candidates.includes(decision.student)) this.#approve(waiting.request, decision.student);
     else throw new ClassError('invalid');
     this.#waiting.delete(ticket);
+  }
+
+  /** Without a ticket a browser can't be told from the next one, so it can't wait for approval. */
+  #joinAtOnce(application: Application): Member {
+    const { name, candidates } = identify(application, this.#roster(), this.#store.members());
+    if (candidates.length > 0) throw new ClassError('declined');
+    return this.#store.join(name);
   }
 
   #approve(request: JoinRequest, student: string): void {
