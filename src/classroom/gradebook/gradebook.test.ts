@@ -5,6 +5,7 @@ import type { VerifiedResult } from '../../engine/class/check';
 import { asTranslated } from '../../text/translated';
 import type { Submission } from '../roster/submissions';
 import { backupText, readGradebookBackup, restoredEntries } from './backup';
+import { gradeChanges } from './course-changes';
 import { assignmentKey, commentKey, memberKey, ROSTER } from './entries';
 import { gradebookCsv, gradebookOf } from './gradebook';
 import { rosterChanges } from './replace-roster';
@@ -162,4 +163,31 @@ test('a run that is continued in another browser stays with its student', () => 
   const continued = result('Kim', 'x', 'a', 5);
   const elsewhere = { ...continued, label: { ...continued.label!, sender: 'y' } };
   expect(lines([result('Kim', 'x', 'a', 2), result('Kim', 'x', 'a', 1, '2'), elsewhere])).toEqual(['Kim 5']);
+});
+
+test('a result that awaits its replay empties the cell and the totals, and the row says so', () => {
+  expect(gradebookCsv(book([scored('a', 1, false), ungraded('a')]), 'en')).toMatch(
+    /"Kim",,,,,,,"Not checked yet",.*has not been graded yet\. Another result has earned 1 \/ 5/,
+  );
+});
+
+test.each([
+  ['unread', '"Kim","\'000",,,,,,,,,,"Not all results had been read'],
+  ['offline', '"Kim","\'000",,0,0,,,,,,,"The class server didn’t answer'],
+] as const)('an export with the gap %s says so in every row', (gap, line) => {
+  const csv = gradebookCsv(gradebookOf([], new Map([roster('Kim')]), course, [], gap), 'en');
+  expect(csv).toContain(line);
+  expect(csv.includes('Absent')).toBe(gap === 'offline');
+});
+
+test('compares two gradebooks by cell and by total', () => {
+  const lee = result('Lee', 'y', 'a', 2);
+  const changes = gradeChanges(book([scored('a', 4, false), lee]), book([scored('a', 4, true, 4), lee]));
+  expect(changes).toMatchObject([
+    {
+      name: 'Kim',
+      points: [4, 4],
+      cells: [{ before: { best: { standing: 'open' } }, after: { best: { standing: 'passed' } } }],
+    },
+  ]);
 });

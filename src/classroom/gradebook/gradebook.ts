@@ -15,15 +15,20 @@ export interface Column extends Summary {
   readonly day?: number;
   /** Its results can't be graded, because nobody has given us the lab. */
   readonly isUnknown?: boolean;
+  /** There is a course, and the totals leave this lab out. */
+  readonly isOutside?: boolean;
 }
 
 /** One student's results for one lab. The best counts, so that practising again costs nothing. */
 export interface Cell {
   readonly best: Row;
   readonly latest: Row;
-  /** The best grade so far, while `best` is a pending result that may exceed it. */
+  /** The best grade so far, while `best` is a result without a grade that may exceed it. */
   readonly earned?: Score;
 }
+
+/** Why results may be missing. `unread`: some are known to be on their way. `offline`: the class server can't be asked. */
+export type Gap = 'unread' | 'offline';
 
 export interface GradebookRow {
   readonly student: Student;
@@ -32,7 +37,7 @@ export interface GradebookRow {
   readonly completed: number | null;
   readonly points: number | null;
   readonly comment: string;
-  readonly flags: readonly ('absent' | 'nothing' | 'unlisted' | 'namesake')[];
+  readonly flags: readonly ('absent' | 'nothing' | 'unlisted' | 'namesake' | Gap)[];
 }
 
 export interface Gradebook {
@@ -49,6 +54,7 @@ export function gradebookOf(
   entries: Entries,
   course: Syllabus | null,
   labs: readonly Summary[],
+  gap?: Gap,
 ): Gradebook {
   const byLab = groupBy(
     submissions.filter(({ label }) => label),
@@ -65,12 +71,13 @@ export function gradebookOf(
     const cells = columns.map(({ id }) => cellOf(own.filter(({ submission }) => submission.label?.lab === id)));
     const counted = cells.filter((_, at) => !course || columns[at]?.day);
     const scores = counted.flatMap((cell) => cell?.best.submission.verified?.score ?? []);
-    const isGraded = counted.every(
-      (cell) => !cell || isChecked(cell.best.submission) || columns[cells.indexOf(cell)]?.isUnknown,
-    );
+    const isGraded =
+      gap !== 'unread' &&
+      counted.every((cell) => !cell || isChecked(cell.best.submission) || columns[cells.indexOf(cell)]?.isUnknown);
     const hasNamesake = names.get(nameKey(name))?.length !== 1;
-    const flags: GradebookRow['flags'][number][] = [];
-    if (own.length === 0) flags.push(listed && student.length === 1 && !hasNamesake ? 'absent' : 'nothing');
+    const flags: GradebookRow['flags'][number][] = gap ? [gap] : [];
+    if (own.length === 0 && gap !== 'unread')
+      flags.push(listed && student.length === 1 && !hasNamesake ? 'absent' : 'nothing');
     if (hasNamesake) flags.push('namesake');
     else if (hasRoster && !listed) flags.push('unlisted');
     return {
@@ -94,10 +101,13 @@ function columnsOf(handedIn: readonly string[], course: Syllabus | null, labs: r
     ...planned,
     ...others.map((id) => {
       const title = labs.find((lab) => lab.id === id)?.title;
-      return { id, title: title ?? asTranslated(id), isUnknown: !title };
+      return { id, title: title ?? asTranslated(id), isUnknown: !title, isOutside: course !== null };
     }),
   ];
 }
+
+/** No other result can be better. */
+export const isFullMarks = ({ passed, points, of }: Score): boolean => passed && points === of;
 
 function cellOf(rows: readonly Row[]): Cell | undefined {
   const dateOf = ({ submission }: Row) => submission.label?.date ?? '';
@@ -105,17 +115,17 @@ function cellOf(rows: readonly Row[]): Cell | undefined {
   const [[latest], [best]] = [newestFirst, newestFirst.toSorted((a, b) => rankOfRow(b) - rankOfRow(a))];
   if (!best || !latest) return undefined;
 
-  const pending = newestFirst.find(({ standing }) => standing === 'pending');
+  const pending = newestFirst.find(({ submission }) => !isChecked(submission));
   const earned = best.submission.verified?.score;
-  const isFullMarks = earned?.passed && earned.points === earned.of;
-  return pending && !isFullMarks ? { best: pending, latest, earned } : { best, latest };
+  return pending && !(earned && isFullMarks(earned)) ? { best: pending, latest, earned } : { best, latest };
 }
 
 export function cellNotes({ best, latest, earned }: Cell, column: Column, language: Language): string {
   const words = gradebookMessages[language];
   const { verified, refused } = latest.submission;
   const notes = [
-    column.isUnknown && words.unknownLab,
+    column.isUnknown ? words.unknownLab : column.isOutside && words.notCounted,
+    !column.isUnknown && best.standing === 'waiting' && words.ungraded,
     // The gradebook has its own rules for namesakes and for earlier results.
     notesOf({ ...best, superseded: false, hasNamesake: false }, language),
     earned && words.atLeast(earned.points, earned.of),

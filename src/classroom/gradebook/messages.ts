@@ -1,5 +1,14 @@
 import { type Catalog, inBoth, type Translated } from '../../text/translated';
 
+const ROWS_SHOWN = 20;
+const ROW_LENGTH = 120;
+
+function listOf(rows: readonly string[]): string {
+  const more = rows.length > ROWS_SHOWN ? [`… (+${rows.length - ROWS_SHOWN})`] : [];
+  const shown = [...rows.slice(0, ROWS_SHOWN).map((row) => row.slice(0, ROW_LENGTH)), ...more];
+  return shown.map((row) => `  ${row}`).join('\n');
+}
+
 const en = {
   id: 'ID',
   email: 'Email',
@@ -14,7 +23,12 @@ const en = {
   best: 'The best result counts; a later one earned less.',
   alsoRefused: 'A later result was refused or not verified.',
   atLeast: (points: number, of: number) => `Another result has earned ${points} / ${of}.`,
+  ungraded: 'A result has not been graded yet.',
+  notCounted: 'This lab is not in the course, so the totals leave it out.',
+  unread: 'Not all results had been read, so grades may be missing or too low',
+  offline: 'The class server didn’t answer, and may have later results',
   unknownLab: 'This lab is neither built in nor in the course.',
+  skipped: (rows: readonly string[]) => `These rows of the roster were not read as students:\n${listOf(rows)}`,
   problems: {
     unreadable: 'The roster can’t be read. Save it as CSV or .xlsx, with at most 5 MB.',
     quotes: 'The roster has a quotation mark that is never closed.',
@@ -40,7 +54,12 @@ const ko: typeof en = {
   best: '가장 좋은 결과를 집계했으며, 나중에 낸 결과는 이보다 낮습니다.',
   alsoRefused: '나중에 낸 결과는 인정되지 않았거나 검증되지 않았습니다.',
   atLeast: (points, of) => `다른 결과에서 확인된 점수는 ${points} / ${of}입니다.`,
+  ungraded: '아직 채점하지 않은 결과가 있습니다.',
+  notCounted: '과정에 없는 실습이므로 총점에 넣지 않았습니다.',
+  unread: '아직 읽지 못한 결과가 있어 점수가 빠졌거나 실제보다 낮을 수 있음',
+  offline: '수업 서버가 응답하지 않아 이후의 결과가 빠졌을 수 있음',
   unknownLab: '내장 실습에도 과정에도 없는 실습입니다.',
+  skipped: (rows) => `명단에서 다음 행은 학생으로 읽지 않았습니다.\n${listOf(rows)}`,
   problems: {
     unreadable: '명단을 읽을 수 없습니다. 5 MB 이하의 CSV 또는 .xlsx 파일로 저장하십시오.',
     quotes: '명단에 닫히지 않은 따옴표가 있습니다.',

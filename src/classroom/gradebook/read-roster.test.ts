@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { readRoster } from './read-roster';
 
 const read = (file: string | Uint8Array) =>
-  readRoster(typeof file === 'string' ? strToU8(file) : file).map(({ name, id }) => `${name} ${id}`.trim());
+  readRoster(typeof file === 'string' ? strToU8(file) : file).students.map(({ name, id }) => `${name} ${id}`.trim());
 
 const workbook = zipSync({
   'xl/sharedStrings.xml': strToU8(
@@ -44,4 +44,45 @@ test('skips totals, but no student who only resembles one', () => {
     'Sum Yi Wong',
     'Kim',
   ]);
+});
+
+test('a failed formula or a # in the ID costs no student', () => {
+  expect(read('ID,Name\n#N/A,Student A\n#A17,Student B\n#REF!,Student C')).toEqual([
+    'Student A',
+    'Student B #A17',
+    'Student C',
+  ]);
+});
+
+test('names every row that gives no student, except for headers', () => {
+  const text = 'Spring class\nID,Name\n1,Kim\n2,\n3,#N/A\n1,Kim\nID,Name\nTotal,3';
+  expect(readRoster(strToU8(text))).toEqual({
+    students: [{ name: 'Kim', id: '1', email: '' }],
+    skipped: ['Spring class', '2', '3, #N/A', '1, Kim', 'Total, 3'],
+  });
+});
+
+const sheetOf = (...rows: [name: string, id: string, style: number][]) =>
+  strToU8(
+    `<worksheet><row><c t="str"><v>Name</v></c><c t="str"><v>ID</v></c></row>${rows
+      .map(([name, id, style]) => `<row><c t="str"><v>${name}</v></c><c s="${style}"><v>${id}</v></c></row>`)
+      .join('')}</worksheet>`,
+  );
+
+test('a workbook’s IDs are read as they are displayed, and the rows of another sheet are named', () => {
+  const file = zipSync({
+    'xl/styles.xml': strToU8(`<styleSheet>
+      <numFmts><numFmt numFmtId="164" formatCode="0000000"/><numFmt numFmtId="165" formatCode="00\\-000"/></numFmts>
+      <cellStyleXfs><xf numFmtId="165"/></cellStyleXfs>
+      <cellXfs><xf numFmtId="0"/><xf numFmtId="164"/><xf numFmtId="165"/></cellXfs></styleSheet>`),
+    'xl/worksheets/sheet1.xml': sheetOf(
+      ['Ann', '26003', 1],
+      ['Bob', '26004', 0],
+      ['Cho', '7005', 2],
+      ['Dee', '2026006', 2],
+    ),
+    'xl/worksheets/sheet2.xml': sheetOf(['Eve', '9', 0]),
+  });
+  expect(read(file)).toEqual(['Ann 0026003', 'Bob 26004', 'Cho 07-005', 'Dee 2026-006']);
+  expect(readRoster(file).skipped).toEqual(['Eve, 9']);
 });

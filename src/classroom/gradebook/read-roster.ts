@@ -26,38 +26,74 @@ const HEADINGS = {
 const NO_STUDENT =
   /^(#|((grand |sub)?total|sum|points possible|합계|총계|총원)( (students|participants|count))?\P{L}*(students|명)?$|[^\p{L}\p{N}]*$)/iu;
 
+/** What a spreadsheet shows where a formula has failed, as in a lookup of the ID. */
+const FORMULA_ERROR = /^#(N\/A|NV|(NAME|REF|VALUE|NUM|NULL|DIV\/0|SPILL|CALC|ERROR)[?!])$/i;
+
+type Row = readonly string[];
 type Columns = Partial<Record<'name' | 'family' | 'id' | 'email', number>>;
 
 interface Table {
-  readonly rows: readonly (readonly string[])[];
+  readonly rows: readonly Row[];
   readonly hasOpenQuote?: boolean;
 }
 
+/** Where in a table the students are. */
+interface Layout {
+  readonly table: Table;
+  readonly header?: Row;
+  readonly body: readonly Row[];
+  readonly columns: Columns;
+}
+
+export interface Roster {
+  readonly students: RosterEntry[];
+  /** The rows that gave no student, or repeat one. The instructor must be told, since any rule for that can be wrong. */
+  readonly skipped: string[];
+}
+
 /** The students in a CSV file, a list of names or an .xlsx. Throws GradebookError. */
-export function readRoster(bytes: Uint8Array): RosterEntry[] {
+export function readRoster(bytes: Uint8Array): Roster {
   const tables = tablesIn(bytes).map((table) => ({
     ...table,
     rows: table.rows.map((row) => row.map(clean)).filter((row) => row.some(Boolean)),
   }));
   const [headed] = tables.flatMap(belowHeaders).sort((a, b) => b.width - a.width);
-  const { rows, columns, hasOpenQuote } = headed ?? withoutHeader(tables);
-  if (hasOpenQuote) throw new GradebookError('quotes');
-  const students = rows.flatMap((row) => {
-    const [given = '', family = '', id = '', email = ''] = [
-      columns.name,
-      columns.family,
-      columns.id,
-      columns.email,
-    ].map((at) => row[at ?? -1]);
-    const name = /^\p{Script=Hangul}+$/u.test(family + given) ? family + given : `${given} ${family}`.trim();
-    return NO_STUDENT.test(name) || (/\p{L}/u.test(row[0] ?? '') && NO_STUDENT.test(row[0] ?? ''))
-      ? []
-      : { name, id, email };
-  });
-  if (students.length === 0) throw new GradebookError('empty');
-  if (students.length > STUDENTS_MAX) throw new GradebookError('long');
-  // Equal names alone may be two people.
-  return [...new Map(students.map((each, at) => [each.id || each.email ? JSON.stringify(each) : at, each])).values()];
+  const { table, body, columns, header } = headed ?? withoutHeader(tables);
+  if (table.hasOpenQuote) throw new GradebookError('quotes');
+
+  const students = new Map<string | number, RosterEntry>();
+  const read = new Set<Row>();
+  for (const [at, row] of body.entries()) {
+    const student = studentIn(row, columns);
+    // Equal names alone may be two people.
+    const key = student?.id || student?.email ? JSON.stringify(student) : at;
+    if (!student || students.has(key)) continue;
+    students.set(key, student);
+    read.add(row);
+  }
+  if (students.size === 0) throw new GradebookError('empty');
+  if (students.size > STUDENTS_MAX) throw new GradebookError('long');
+
+  // A text's other tables are the same lines, divided differently.
+  const skipped = (isZip(bytes) ? tables : [table])
+    .flatMap(({ rows }) => rows)
+    .filter((row) => !read.has(row) && rowText(row) !== rowText(header ?? []));
+  return { students: [...students.values()], skipped: skipped.map(rowText) };
+}
+
+const rowText = (row: Row) => row.filter(Boolean).join(', ');
+
+function studentIn(row: Row, columns: Columns): RosterEntry | null {
+  const cells = row.map((cell) => (FORMULA_ERROR.test(cell) ? '' : cell));
+  const [given = '', family = '', id = '', email = ''] = [columns.name, columns.family, columns.id, columns.email].map(
+    (at) => cells[at ?? -1],
+  );
+  const name = /^\p{Script=Hangul}+$/u.test(family + given) ? family + given : `${given} ${family}`.trim();
+  const [first = ''] = cells;
+  // An ID such as "#A17" is no comment.
+  const isRemark = columns.id !== 0 && /\p{L}/u.test(first) && NO_STUDENT.test(first);
+  const isTotal = columns.id === 0 && /^\p{L}/u.test(first) && NO_STUDENT.test(first);
+  return NO_STUDENT.test(name) || isRemark || isTotal ? null : { name, id, email };
 }
 
 /** Each sheet of a workbook, or a text as each separator would divide it. */
@@ -103,7 +139,7 @@ const clean = (cell: string) =>
     .replace(/^(\d+)\.0$/, '$1');
 
 /** The table below each row that could be its header. */
-function belowHeaders(table: Table) {
+function belowHeaders(table: Table): (Layout & { width: number })[] {
   return table.rows.slice(0, TITLE_ROWS_MAX).flatMap((header, at) => {
     const words = header.map((cell) => cell.toLowerCase().replace(/\(.*?\)|[\s_.*#'’-]|:$/g, ''));
     const find = (heading: RegExp) => [...words.keys()].find((column) => heading.test(words[column] ?? ''));
@@ -113,13 +149,13 @@ function belowHeaders(table: Table) {
     // Beside "Surname" alone, "Name" is the given name.
     const family = whole === undefined || given === undefined ? find(HEADINGS.family) : undefined;
     const columns: Columns = { name, family, id: find(HEADINGS.id), email: find(HEADINGS.email) };
-    const rows = table.rows.slice(at + 1).filter((row) => row[name] !== header[name]);
-    return { ...table, rows, columns, width: header.filter(Boolean).length };
+    const body = table.rows.slice(at + 1).filter((row) => row[name] !== header[name]);
+    return { table, header, body, columns, width: header.filter(Boolean).length };
   });
 }
 
 /** Exactly one column must consist of names. */
-function withoutHeader(tables: readonly Table[]): Table & { columns: Columns } {
+function withoutHeader(tables: readonly Table[]): Layout {
   if (tables.length === 0) throw new GradebookError('unreadable');
   if (tables.every(({ rows }) => rows.length === 0)) throw new GradebookError('empty');
   for (const table of tables) {
@@ -128,7 +164,7 @@ function withoutHeader(tables: readonly Table[]): Table & { columns: Columns } {
       [...(rows[0]?.keys() ?? [])].filter((at) => rows.every((row) => pattern.test(row[at] ?? '')));
     const [name, other] = matching(/^\p{L}([\p{L}\p{M}\d .'’()-]|, (?=\p{L}))*$/u);
     if (name !== undefined && other === undefined)
-      return { ...table, columns: { name, id: matching(/^\d{4,}$/)[0], email: matching(/^\S+@\S+$/)[0] } };
+      return { table, body: rows, columns: { name, id: matching(/^\d{4,}$/)[0], email: matching(/^\S+@\S+$/)[0] } };
   }
   throw new GradebookError('header');
 }

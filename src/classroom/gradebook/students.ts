@@ -86,6 +86,18 @@ export function listedIn(entries: Entries): Person[] {
   });
 }
 
+/** The name that the roster has for each member of a live class, who may have joined by an ID or an email address. */
+export function listedNames(students: readonly Student[]): Map<string, string> {
+  return new Map(
+    students.flatMap(([{ listed }, ...others]) =>
+      others.flatMap(({ sender, name }): [string, string][] =>
+        // A namesake's "Name (ID)" says more than the name.
+        listed && sender && !nameKey(name).includes(nameKey(listed.name)) ? [[sender, listed.name]] : [],
+      ),
+    ),
+  );
+}
+
 function sendersOf(submissions: readonly Submission[], entries: Entries): Person[] {
   const people = new Map<string, Person>();
   const personOf = ({ name, sender }: { name: string; sender?: string }, runId?: string | null) => {

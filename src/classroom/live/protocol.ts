@@ -66,6 +66,16 @@ export interface RecordAtStart {
   readonly sequences: readonly { readonly device: string; readonly sequence: number }[];
 }
 
+/** The instructor invites everybody to an activity of the course. */
+export interface Announcement {
+  /** Tells one invitation from the next. */
+  readonly id: string;
+  readonly kind: 'chapter' | 'lab' | 'drills';
+  readonly activity: string;
+  /** To a new attempt. */
+  readonly isFresh?: boolean;
+}
+
 export interface StatusAnswer {
   readonly atStart: RecordAtStart;
   /** The course's version, or 0 while there is none. */
@@ -73,6 +83,9 @@ export interface StatusAnswer {
   /** The latest version in the student's record from each of their browsers. */
   readonly record: readonly { readonly device: string; readonly version: number }[];
   readonly answeredHand?: number;
+  /** The ids of the labs that the gradebook has as complete. */
+  readonly completed: readonly string[];
+  readonly announcement?: Announcement;
 }
 
 export interface LiveStudent extends Member {

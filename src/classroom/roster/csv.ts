@@ -11,6 +11,8 @@ export function csvOf(
   language: Language,
   topics: readonly Topic[] = [],
   hasModes = false,
+  /** Added to every row's notes. */
+  remark = '',
 ): string {
   const words = rosterMessages[language];
   const { name, standing, points, of, exam, minutes, date, source, notes, release, recorded, examPoints } =
@@ -49,7 +51,7 @@ export function csvOf(
       verified && Math.round(verified.elapsed / 60_000),
       label && new Date(label.date),
       source,
-      notesOf(row, language),
+      `${notesOf(row, language)} ${remark}`.trim(),
       label && `Quorate ${label.release}`,
       claimed.map(([goal, verdict]) => `${goal}: ${words.verdicts[verdict]}`).join('; '),
       counted?.examPoints,

@@ -33,6 +33,7 @@ const en = {
   byTopic: 'Points by topic',
   gradedBy: {
     released: (release: string) => `Graded by this lab’s goals in release ${release}.`,
+    earlier: 'Graded by the earlier revision of this lab that the student worked on.',
     equivalent: 'Made with another version of this lab, and verified with yours.',
     regraded: 'Regraded with the current goals.',
     lost: (goals: string) => `Recorded as met, but not met now: ${goals}.`,
@@ -80,6 +81,7 @@ const ko: typeof en = {
   byTopic: '주제별 점수',
   gradedBy: {
     released: (release) => `${release} 버전 당시의 목표로 채점했습니다.`,
+    earlier: '학생이 작업한 이전 리비전의 목표로 채점했습니다.',
     equivalent: '내용이 다른 실습에서 만든 결과이며, 지금 열린 실습으로 검증했습니다.',
     regraded: '현재 목표로 다시 채점했습니다.',
     lost: (goals) => `달성으로 기록되었지만 지금은 미달성인 목표: ${goals}.`,

@@ -51,8 +51,14 @@ const otherRevision: Translated = {
   ko: '실습도 다른 버전입니다. 목표를 수정했다면 다시 채점하십시오.',
 };
 
+const regradeAdvice: Translated = {
+  en: 'To grade it by this one, choose Regrade under “By lab”, or add --regrade.',
+  ko: '지금의 목표로 채점하려면 “실습별”에서 다시 채점을 선택하거나 --regrade를 붙이십시오.',
+};
+
 export function refusalText({ reason, about, isOtherRevision }: Refusal, language: Language): string {
   if (reason === 'unverified')
     return [unverified[language](about), ...(isOtherRevision ? [otherRevision[language]] : [])].join(' ');
-  return `${refusalMessages[language][reason]}${about && ` (${about})`}.`;
+  const text = `${refusalMessages[language][reason]}${about && ` (${about})`}.`;
+  return reason === 'altered-lab' ? `${text} ${regradeAdvice[language]}` : text;
 }

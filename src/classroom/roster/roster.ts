@@ -129,6 +129,6 @@ export function notesOf({ submission, copies, otherValues, superseded, hasNamesa
 function gradedByText(by: GradedBy, language: Language): string {
   const words = rosterMessages[language].gradedBy;
   if (by.kind === 'released') return words.released(by.release);
-  if (by.kind === 'equivalent') return words.equivalent;
+  if (by.kind !== 'regraded') return words[by.kind];
   return by.lost.length === 0 ? words.regraded : `${words.regraded} ${words.lost(by.lost.join(', '))}`;
 }

@@ -6,6 +6,7 @@ import { asTranslated } from '../../text/translated';
 import { COURSE, HANDOUT } from '../gradebook/entries';
 import { bottlenecksOf, byNeed, hasOverdueWork, recordedProgress, stateOf } from '../live/attention';
 import { classClient } from '../live/client';
+import type { Application } from '../live/joining';
 import { groupedCode, LIMITS, type Member } from '../live/protocol';
 import type { Part } from '../record/parts';
 import { addressesOf } from './addresses';
@@ -29,8 +30,8 @@ async function openClass(path = newPath()) {
   const store = new ClassStore(file);
   const app = classRoutes(store, () => []);
   const as = (code: string) => classClient(PAGE, code, async (request) => app.fetch(request));
-  const enrol = async (name: string) => {
-    const member = await as(store.invitation).join(name);
+  const enrol = async (name: string, details?: Omit<Application, 'name'>) => {
+    const member = await as(store.invitation).join(name, details);
     return { ...member, ...as(groupedCode(member).toLowerCase()) };
   };
   return { path, file, store, app, enrol, instructor: as(store.secret) };
@@ -75,7 +76,7 @@ test('every route refuses a missing or foreign credential, and another origin', 
 
 test('a namesake can neither read nor overwrite a student’s work, and nobody gets the solutions', async () => {
   const { enrol, instructor } = await openClass();
-  const [first, second] = [await enrol('Kim'), await enrol('Kim')];
+  const [first, second] = [await enrol('Kim'), await enrol('Kim', { studentId: '2', isNamesake: true })];
   await first.savePart(WORK, Uint8Array.of(1));
   const { version } = (await first.record()).parts[0]!;
   await expect(second.part(version)).rejects.toThrow('missing');

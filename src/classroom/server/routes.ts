@@ -1,6 +1,6 @@
 import { type Context, Hono } from 'hono';
 import * as z from 'zod/mini';
-import { HANDOUT } from '../gradebook/entries';
+import { ANNOUNCEMENT, completedKey, HANDOUT } from '../gradebook/entries';
 import { applicationSchema, decisionSchema } from '../live/joining';
 import { problemMessages } from '../live/messages';
 import {
@@ -84,6 +84,8 @@ function studentRoutes({ store, presence, allowances }: Services) {
         course: store.entryVersion(HANDOUT),
         record: store.parts.head(id).versions,
         answeredHand,
+        completed: JSON.parse(store.entry(completedKey(id)) || '[]'),
+        announcement: JSON.parse(store.entry(ANNOUNCEMENT) || 'null') ?? undefined,
       };
       return context.json(answer);
     })

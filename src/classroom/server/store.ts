@@ -29,6 +29,7 @@ export class ClassStore {
   /** Every report asks the same few questions, so their answers are kept until the next write that concerns them. */
   readonly #members = new Map<string, Member>();
   readonly #versions = new Map<string, number>();
+  readonly #values = new Map<string, string>();
 
   constructor(database: ClassDatabase, warn: (message: string) => void = () => {}) {
     this.#tables = new Tables(database, warn);
@@ -53,6 +54,7 @@ export class ClassStore {
       [SAVE_ENTRY, memberKey(id), name],
       ...admission,
     );
+    this.#values.clear();
     return { id, name, code };
   }
 
@@ -70,6 +72,7 @@ export class ClassStore {
   /** The student's results stay. */
   remove(id: string): void {
     this.#members.clear();
+    this.#values.clear();
     this.#tables.write(
       ['DELETE FROM students WHERE id = ?', id],
       ['DELETE FROM parts WHERE student = ?', id],
@@ -138,7 +141,12 @@ export class ClassStore {
   }
 
   entry(key: string): string {
-    return this.#tables.rows<ReceivedEntry>('SELECT value FROM entries WHERE key = ?', key)[0]?.value ?? '';
+    const value =
+      this.#values.get(key) ??
+      this.#tables.rows<ReceivedEntry>('SELECT value FROM entries WHERE key = ?', key)[0]?.value ??
+      '';
+    this.#values.set(key, value);
+    return value;
   }
 
   entryVersion(key: string): number {
@@ -154,5 +162,6 @@ export class ClassStore {
   saveEntry(key: string, value: string): void {
     this.#tables.write([SAVE_ENTRY, key, value]);
     this.#versions.delete(key);
+    this.#values.delete(key);
   }
 }

@@ -1,6 +1,6 @@
 import { availableParallelism } from 'node:os';
 import { gradebookCsv } from '../../classroom/gradebook/gradebook';
-import { GradebookError } from '../../classroom/gradebook/messages';
+import { GradebookError, gradebookMessages } from '../../classroom/gradebook/messages';
 import { csvOf } from '../../classroom/roster/csv';
 import { LIMIT_SECONDS_MAX } from '../../classroom/roster/pending';
 import { namesTools, rosterOf } from '../../classroom/roster/roster';
@@ -16,7 +16,7 @@ import { type ClassOptions, gradeClass } from './gradebook';
 import { gradebookJson, gradebookText } from './gradebook-report';
 import { type Grader, gradeAll, isGradingThread, serveGrading, threadGrader } from './graders';
 import { readSubmissions } from './inputs';
-import { jsonLine, textLine } from './report';
+import { jsonLine, printable, textLine } from './report';
 
 /** Each thread keeps its own worlds in memory. */
 const DEFAULT_JOBS_MAX = 4;
@@ -91,9 +91,11 @@ async function printLab(
 
 async function printGradebook(results: readonly string[], options: Options, graders: readonly Grader[]) {
   const { csv, json, language } = options;
-  const { graded, gradebook } = await gradeClass(options, await readSubmissions(results), graders);
+  const { graded, gradebook, skipped } = await gradeClass(options, await readSubmissions(results), graders);
   if (graded.length === 0 && gradebook.rows.length === 0) throw new CliError('there are no results and no roster');
   process.stdout.write((csv ? gradebookCsv : json ? gradebookJson : gradebookText)(gradebook, language));
+  if (skipped.length > 0)
+    process.stderr.write(`quorate: ${gradebookMessages[language].skipped(skipped.map(printable))}\n`);
   // An unreadable file names no student, so it has no place in the table.
   for (const row of rosterOf(graded.filter(({ label }) => !label))) process.stderr.write(textLine(row, language));
   return graded;

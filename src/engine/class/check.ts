@@ -9,7 +9,7 @@ import { readLab } from '../../lab/format/read-lab';
 import { hasSameStart, labRevision } from '../../lab/format/revision';
 import { studentSeed } from '../../lab/format/variables';
 import type { Verdict } from '../../lab/grading/goals';
-import { type Score, scoreOf, type TopicScore, topicScores } from '../../lab/grading/score';
+import { rankOf, type Score, scoreOf, type TopicScore, topicScores } from '../../lab/grading/score';
 import type { Millis } from '../../world/time';
 import type { ExamResult, LabPort } from '../ports';
 import { courseLabFiles, labIdOf, stageWithLab } from '../replay/lab-stage';
@@ -17,8 +17,8 @@ import { capped } from '../replay/outcome';
 import type { ReplayObserver } from '../replay/player';
 import type { Reproduction } from '../replay/reproduce';
 import type { Stage } from '../replay/stage';
-import { asksTheSame, gradingBasisOf, releasesOf } from './grading-basis';
-import { RefusalError } from './refusal';
+import { asksTheSame, earlierRevisionOf, gradingBasisOf, releasesOf } from './grading-basis';
+import { orRefused, RefusalError } from './refusal';
 import { reproduceRun } from './reproduce-run';
 import { type Result, sealed } from './result';
 import { type Run, runIdOf } from './run';
@@ -28,9 +28,11 @@ import { type Step, Transcript } from './transcript';
 export type GradedBy =
   /** The goals that the course lab had in that release. */
   | { readonly kind: 'released'; readonly release: string }
+  /** The goals of the instructor's earlier revision that the student worked on. */
+  | { readonly kind: 'earlier' }
   /** The instructor's goals, which the replay meets as far as the result says. */
   | { readonly kind: 'equivalent' }
-  /** The instructor's goals, on request. `lost`: goals that earn less than the result says. */
+  /** The instructor's goals, on request or because they give no less. `lost`: goals that earn less than the result says. */
   | { readonly kind: 'regraded'; readonly lost: readonly string[] };
 
 /** What the replay of a result has shown. */
@@ -55,6 +57,8 @@ export interface VerifiedResult {
 export interface CheckOptions {
   /** Grades a result that was made for another revision by the goals in `files`. */
   readonly regrade?: boolean;
+  /** Other revisions of the lab that the instructor has handed out. */
+  readonly earlier?: readonly LabFiles[];
 }
 
 /** Replays a result from the start of the instructor's lab and judges the goals. Throws RefusalError. */
@@ -62,7 +66,29 @@ export async function checkResult(
   result: Result,
   files: LabFiles,
   stage: Stage,
-  options: CheckOptions = {},
+  { regrade, earlier = [] }: CheckOptions = {},
+): Promise<VerifiedResult> {
+  const own = earlierRevisionOf(result, files, earlier, await courseLabFiles(stage, result.lab));
+  if (!own) return checkRevision(result, files, stage, { regrade });
+
+  const asHandedOut: VerifiedResult = {
+    ...(await checkRevision(result, own, stage, {})),
+    gradedBy: { kind: 'earlier' },
+  };
+  // The same input means something else on other machines.
+  if (!hasSameStart(own, files)) return asHandedOut;
+
+  // Unless the instructor asks for it, a correction never lowers the grade that the student was shown.
+  const regraded = await orRefused(() => checkRevision(result, files, stage, { regrade: true }));
+  if ('refused' in regraded) return asHandedOut;
+  return regrade || rankOf(regraded.score) >= rankOf(asHandedOut.score) ? regraded : asHandedOut;
+}
+
+async function checkRevision(
+  result: Result,
+  files: LabFiles,
+  stage: Stage,
+  options: Pick<CheckOptions, 'regrade'>,
 ): Promise<VerifiedResult> {
   if (!(ANSWER_KEY in files)) return checkAgainst(result, files, stage, options);
   const { releasedDrills } = await import('../../drills/released/revisions');
@@ -142,10 +168,11 @@ export async function verify(
     throw error instanceof LabError && unverified ? unverified : error;
   });
   const { verdicts, missing } = replayed;
-  const absent = Object.keys(result.verdicts).filter(
-    (goal) => entryOf(result.verdicts, goal) === 'met' && !verdicts.some((judged) => judged.goal === goal),
-  );
-  const unearned = [...missing, ...absent];
+  const claimed = Object.keys(result.verdicts).filter((goal) => entryOf(result.verdicts, goal) === 'met');
+  const absent = claimed.filter((goal) => !verdicts.some((judged) => judged.goal === goal));
+  // A goal that the instructor has removed earns nothing, and says nothing against the others.
+  const areRemoved = isOtherRevision && absent.length < claimed.length;
+  const unearned = [...missing, ...(areRemoved ? [] : absent)];
   if (unearned.length === 0) return { ...replayed, verdicts: capped(result, verdicts) };
   throw unverified ?? new RefusalError(isOtherRevision ? 'altered-lab' : 'verdicts', unearned.join(', '));
 }

@@ -6,12 +6,12 @@ import { readLab } from '../../lab/format/read-lab';
 import { labRevision } from '../../lab/format/revision';
 import { studentEdition } from '../../lab/format/student-edition';
 import { studentSeed } from '../../lab/format/variables';
+import type { LabMode } from '../../lab/grading/display';
 import { labCatalogue } from '../labs/catalogue';
 import { stageOf } from '../replay/stage';
 import { simulations } from '../simulations';
 import { FIRST_WORLD } from '../worlds/prebuilt-worlds';
 import { StartWorlds } from '../worlds/start-worlds';
-import type { CheckOptions } from './check';
 import { checkText, labelOf } from './check-text';
 import { sheetOf } from './sheet';
 
@@ -22,11 +22,13 @@ const load = (lab: string) => catalogue.load(lab);
 const startWorlds = new StartWorlds({ factory: simulations, labs: catalogue, world: FIRST_WORLD, seed: () => 1 }, load);
 const stage = stageOf({ startWorlds, labSession: { catalogue, load } }, simulations);
 
+const filesOf = async (lab: string | LabFiles) => (typeof lab === 'string' ? read(lab) : lab);
+
 const answers = {
   labs: async () => labs,
   /** Reads a course lab by its id, or the instructor's own from its files. */
   async open(lab: string | LabFiles) {
-    const files = typeof lab === 'string' ? await read(lab) : lab;
+    const files = await filesOf(lab);
     try {
       const { id, title, goals, topics, passMark, challenge, tools } = readLab(null, files);
       return {
@@ -36,6 +38,7 @@ const answers = {
           files,
           isCourse: typeof lab === 'string',
           revision: labRevision(files),
+          ...(typeof lab !== 'string' && { edition: studentEdition(files) }),
           topics,
           passMark,
           tools,
@@ -49,15 +52,17 @@ const answers = {
     }
   },
   label: labelOf,
-  check: (files: LabFiles, text: string, options: CheckOptions) => checkText(stage, files, text, options),
+  check: async (files: LabFiles, text: string, regrade: boolean, earlier: readonly (string | LabFiles)[]) =>
+    checkText(stage, files, text, { regrade, earlier: await Promise.all(earlier.map(filesOf)) }),
   studentEdition: async (files: LabFiles) => studentEdition(files),
-  sheets: async (files: LabFiles, names: readonly string[]) => {
+  sheets: async (source: string | LabFiles, names: readonly string[], mode?: LabMode) => {
+    const files = await filesOf(source);
     const lab = readLab(null, files);
     const labOf = async (name: string) => {
       const own = await labOfStudent(files, name === '' ? undefined : studentSeed(name));
       return own === files ? lab : readLab(null, own);
     };
-    return Promise.all(names.map(async (name) => sheetOf(await labOf(name), name)));
+    return Promise.all(names.map(async (name) => sheetOf(await labOf(name), name, mode)));
   },
 };
 

@@ -34,6 +34,17 @@ export function gradingBasisOf(result: Result, files: LabFiles, courseFiles: Lab
   return named && isCourseLab && release ? { kind: 'released', release, files: named.files } : { kind: 'unknown' };
 }
 
+/** The one of the instructor's `earlier` revisions that a result was made for, unless it was made for `files`. */
+export function earlierRevisionOf(
+  result: Result,
+  files: LabFiles,
+  earlier: readonly LabFiles[],
+  courseFiles: LabFiles | null,
+): LabFiles | undefined {
+  const isKnownTo = (lab: LabFiles) => gradingBasisOf(result, lab, courseFiles).kind !== 'unknown';
+  return earlier.length === 0 || isKnownTo(files) ? undefined : earlier.find(isKnownTo);
+}
+
 const hasPromises = (files: LabFiles) => featuresOf(gradingDefinition(files).lab).promises;
 
 function pointsOf(files: LabFiles): string {

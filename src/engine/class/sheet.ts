@@ -1,18 +1,21 @@
 import type { Lab } from '../../lab/format/model';
 import { withPictures } from '../../lab/format/pictures';
 import { studentSeed } from '../../lab/format/variables';
+import type { LabMode } from '../../lab/grading/display';
 import { inBoth } from '../../text/translated';
 
 /** The content of a lab's printed sheet, with one student's values. */
-export function sheetOf(general: Lab, name: string) {
-  const { title, text, files, goals, minutes, solutions, hints, values } = general.variant(studentSeed(name));
+export function sheetOf(general: Lab, name: string, mode: LabMode = 'guided') {
+  const { title, text, challenge, files, goals, minutes, solutions, hints, values } = general.variant(
+    studentSeed(name),
+  );
   return {
     name,
     title,
     minutes,
     /** The sheet has no name, so its values are only an example. */
     isExample: name === '' && values.size > 0,
-    text: inBoth((language) => withPictures(text[language], files)),
+    text: inBoth((language) => withPictures(((mode === 'challenge' && challenge) || text)[language], files)),
     goals: goals.map(({ id, text, level, weight, hidden, question }) => ({
       id,
       text,

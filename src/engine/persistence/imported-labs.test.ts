@@ -1,18 +1,20 @@
 import { readFileSync } from 'node:fs';
 import { afterEach, expect, test, vi } from 'vitest';
 import { planRehearsal } from '../../incidents/rehearsal/plan';
-import { contentOf } from '../../lab/format/files';
+import { contentOf, type LabFiles } from '../../lab/format/files';
 import { readLab } from '../../lab/format/read-lab';
 import { TEMPLATES } from '../../lab/format/templates';
 import { studentSeed } from '../../lab/format/variables';
 import { scoreOf } from '../../lab/grading/score';
 import { readFileIfThere } from '../../machine/files';
+import { handIn } from '../class/hand-in';
 import { realWallClock } from '../clock/wall-clock';
 import { Engine } from '../engine';
 import { answer } from '../labs/answer';
 import { labCatalogue } from '../labs/catalogue';
 import { openRehearsal, rehearsalView } from '../rehearsal';
 import { openRun, shareRun } from '../replay/shared-run';
+import { stageOf } from '../replay/stage';
 import { simulations } from '../simulations';
 import { ImportedLabs } from './imported-labs';
 import { memoryStore } from './stores';
@@ -59,12 +61,14 @@ async function visit(store = memoryStore()) {
   return { engine, importedLabs, store, type, score };
 }
 
-test('a built-in lab and two imported labs of the same name keep separate work across visits', async () => {
+test('a built-in lab and two imported labs of one name but different starts keep separate work across visits', async () => {
   const { engine, importedLabs, store, type } = await visit();
   await type('hostname built-in');
   const { lab: first } = await importedLabs.add({ files: small });
   await type('hostname first');
-  const { lab: second } = await importedLabs.add({ files: { ...small, 'en.md': 'Second' } });
+  const { lab: second } = await importedLabs.add({
+    files: { ...small, 'en.md': 'Second', 'before.sh': 'node1# touch other' },
+  });
   expect(await type('hostname')).toBe('node1.example.com\n');
   await vi.waitFor(async () => expect(await store.read('current')).toContain(second), 10_000);
   await engine.close();
@@ -76,6 +80,40 @@ test('a built-in lab and two imported labs of the same name keep separate work a
   await next.importedLabs.remove(first!);
   expect(next.engine.world.machines.node1?.hostname).toBe('built-in');
   expect(next.engine.labSession.catalogue.labs.map(({ id }) => id)).toEqual(['small', second]);
+});
+
+test('work survives an edit of the text or the goals, and can still be handed in', async () => {
+  const { engine, importedLabs, type, score } = await visit();
+  const labWith = (text: string, ...files: string[]) => {
+    const goals = files.map((file) => ({
+      id: `goal-${files.indexOf(file)}`,
+      text: file,
+      latched: true,
+      checks: [{ probe: { machine: 'node1', run: `test -f /root/${file}` }, otherwise: 'missing' }],
+    }));
+    const lab = { id: 'notes', title: 'Notes', world: 'bare', machines: ['node1'], goals };
+    return { 'lab.yaml': JSON.stringify(lab), 'en.md': text, 'solution.sh': `node1# touch ${files.join(' ')}` };
+  };
+  const open = async (files: LabFiles) => {
+    await importedLabs.add({ files, student: 'Mina' });
+    const { refused, score: handedIn } = await handIn(engine, stageOf(engine, simulations), 'Mina', true);
+    expect([refused, handedIn]).toEqual([null, await score()]);
+    return [await type('echo [a-c]'), handedIn.points];
+  };
+  await importedLabs.add({ files: labWith('First', 'a', 'b'), student: 'Mina' });
+  engine.checkpoint('before');
+  await type('touch a');
+
+  expect(await open(labWith('Second', 'a', 'b'))).toEqual(['a\n', 1]);
+  expect(engine.persistence.checkpoints.all.map(({ world }) => world.lab?.id)).toContain(engine.lab);
+  // The first goal was latched, but now asks for something else.
+  expect(await open(labWith('Second', 'c', 'b'))).toEqual(['a\n', 0]);
+  await type('touch b');
+  expect(await open(labWith('First', 'a', 'b'))).toEqual(['a b\n', 2]);
+
+  await importedLabs.add({ files: labWith('Third', 'a', 'b'), student: 'Jun' });
+  expect((await score()).points).toBe(0);
+  expect(await open(labWith('Third', 'a', 'b'))).toEqual(['a b\n', 2]);
 });
 
 test("a lab that can't start changes nothing", async () => {

@@ -39,15 +39,19 @@ export class ImportedLabs {
     return null;
   }
 
-  /** Stores a lab and opens it, resuming any earlier work in it. A lab that can't start changes nothing. */
+  /** Stores a lab and opens it, resuming any earlier work in it or in another version of it. A lab that can't start changes nothing. */
   async add({ files, student }: Requests['lab.add']['params']): Promise<Requests['lab.add']['answer']> {
     const { engine } = this;
     const seed = seedOf(student);
+    const used = (await this.#storedLabs()).map(({ id }) => id);
     try {
       const lab = await this.#register(await labOfStudent(files, seed), async (id) => {
         const existing = id === engine.lab ? engine : await engine.persistence.progress.find(id);
         return existing ? null : (await engine.startWorlds.of(id, '', seed)).world;
       });
+      const stem = lab.slice(0, lab.indexOf('@') + 1);
+      if (used.some((id) => id !== lab && id.startsWith(stem)))
+        await (await import('../portfolio/carry-over')).carryOver(engine, lab, used, seed);
       await engine.openLab(lab);
       return { lab, problems: [], ...((await changeLearner(engine, student ?? '')) && { isOtherLearner: true }) };
     } catch (error) {

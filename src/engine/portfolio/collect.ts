@@ -1,3 +1,4 @@
+import { entryOf } from '../../kernel/records';
 import { LabError } from '../../lab/format/problem';
 import { runOf } from '../class/run';
 import type { Author } from '../class/work-results';
@@ -9,6 +10,7 @@ import { serializeWorld, WorldTooLargeError } from '../persistence/world-size';
 import type { KeptResult } from '../persistence/world-store';
 import type { SimulationFactory } from '../ports';
 import { stageOf } from '../replay/stage';
+import { completeByTest } from './completion';
 import { packPortfolio } from './file';
 import { hasWork, isOwn, stateOf } from './lab-work';
 import { bestOf, gradeAttempts, keepResults, signed } from './results';
@@ -57,6 +59,11 @@ export async function collectWork(
     try {
       if (isGraded) graded.push(...(await gradeAttempts(engine, stage, lab, state, author)));
       if (!hasWork(state)) continue;
+      if (isGraded && state === present) {
+        await completeByTest(engine, stage, lab, state);
+        const mark = entryOf(progress.marks, lab);
+        if (mark) marks.set(lab, mark);
+      }
       const run = state.moment ? runOf(state.moment) : null;
       const backup = { run, attempt: marks.get(lab)?.attempt, learner: state.learner };
       backups.push({ lab, text: serializeWorld(withBackup(await labs.embedLab(state.world), backup)) });

@@ -165,3 +165,22 @@ test('a cut, edited, foreign or newer file is refused, and one that was zipped a
   expect(readPortfolio(bytes.slice(0, -100))).toBe('damaged');
   expect(readPortfolio(zipSync({ 'lab.yaml': strToU8('') }))).toBe('other-file');
 });
+
+test.each([
+  ['machines.node1.running', true],
+  ['"!machines.node1.running"', false],
+])('saving all work runs an untried test, as the gradebook will: %s', async (holds, done) => {
+  const { engine, work, save } = await computer();
+  await work(
+    'monday',
+    NOTES,
+    'Kim',
+    `exam: [{id: up, title: Up, weight: 1, expect: [{text: Up, within: 5, holds: ${holds}}]}]`,
+  );
+  const markOf = (marks: Portfolio['marks']) => marks[engine.lab!];
+  await vi.waitUntil(() => markOf(engine.persistence.progress.marks)?.met === NOTES.length, 60_000);
+  expect(markOf(engine.persistence.progress.marks)?.done).toBe(false);
+
+  expect(markOf((await save()).marks)?.done).toBe(done);
+  expect(markOf(engine.persistence.progress.marks)?.done).toBe(done);
+});

@@ -7,6 +7,7 @@ import type { SimulationFactory } from '../ports';
 import { captureLab } from './capture';
 import { catchUp, type WorkElsewhere } from './catch-up';
 import { collectWork } from './collect';
+import { markCompleted } from './completion';
 import { type Portfolio, readPortfolio } from './file';
 import { mergeWork, restoreLab } from './merge';
 
@@ -21,6 +22,7 @@ const answersOf = (labs: ImportedLabs, factory: SimulationFactory) => ({
   collect: (author: Author, page: unknown, isGraded: boolean) => collectWork(labs, factory, author, page, isGraded),
   startedLabs: async () => Object.keys(labs.engine.persistence.progress.marks),
   capture: (author: Author, lab: string) => captureLab(labs, factory, author, lab),
+  markCompleted: async (ids: readonly string[]) => markCompleted(labs.engine, ids),
   catchUp: (author: Author, work: WorkElsewhere) => catchUp(labs, factory, author, work),
   /** Checks a file and changes nothing. */
   async inspect(bytes: Uint8Array) {

@@ -1,4 +1,4 @@
-import { lazy, Suspense, useState } from 'react';
+import { lazy, Suspense } from 'react';
 import { refusalText } from '../../classroom/roster/refusal-messages';
 import { RELEASE } from '../../kernel/release';
 import { problemText } from '../../lab/format/problem';
@@ -14,9 +14,9 @@ import { LabChoice, ResultChoice } from './Inputs';
 import { SECRET } from './live/secret';
 import { classMessages } from './messages';
 import { Overview } from './Overview';
+import { Printout, usePrintout } from './print/Printout';
 import { takeDropped } from './result-files';
 import { SavedResults } from './SavedResults';
-import { type Printout, Sheets } from './Sheets';
 import { showFailure, useClass } from './state';
 import { useView, VIEWS } from './view';
 
@@ -38,15 +38,15 @@ export function ClassPage() {
   const view = useView();
   const Content = CONTENTS[view];
   const isUnsaved = useRecords(({ saving, records }) => saving === 'failed' && records.size > 0);
-  const [printout, setPrintout] = useState<Printout | null>(null);
+  const isPrinting = usePrintout(({ pages }) => pages !== null);
   return (
     <>
       <title>{`${words.title} · Quorate`}</title>
-      {printout && <Sheets {...printout} close={() => setPrintout(null)} />}
+      <Printout />
       {/* biome-ignore lint/a11y/noStaticElementInteractions: buttons take the same files */}
       <div
         className="class-page"
-        hidden={printout !== null}
+        hidden={isPrinting}
         onDragOver={(event) => event.preventDefault()}
         onDrop={(event) => {
           if (event.dataTransfer.files.length === 0) return;
@@ -82,7 +82,7 @@ export function ClassPage() {
           <aside className="class-panel">
             <LabChoice />
             <ResultChoice />
-            {lab && <HandOut lab={lab} print={setPrintout} />}
+            {lab && <HandOut lab={lab} />}
           </aside>
         )}
         <main>

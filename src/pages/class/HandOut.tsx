@@ -8,11 +8,12 @@ import { ToolSwitch } from '../shared/tools/ToolSwitch';
 import type { ClassLab } from './checkers';
 import { askOnce } from './checkers';
 import { classMessages } from './messages';
-import type { Printout } from './Sheets';
+import { showPrintout } from './print/Printout';
+import { Sheet } from './print/Sheet';
 import { showFailure } from './state';
 
 /** Exports the lab as an LMS package or as printed sheets. */
-export function HandOut({ lab, print }: { lab: ClassLab; print: (printout: Printout) => void }) {
+export function HandOut({ lab }: { lab: ClassLab }) {
   const words = useMessages(classMessages);
   const [names, setNames] = useState('');
   const [isStudentEdition, setStudentEdition] = useState(true);
@@ -41,7 +42,7 @@ export function HandOut({ lab, print }: { lab: ClassLab; print: (printout: Print
   const show = (withKey: boolean) => {
     const listed = [...new Set(names.split('\n').map((name) => name.trim()))].filter(Boolean);
     askOnce('sheets', lab.files, listed.length > 0 ? listed : ['']).then(
-      (sheets) => print({ sheets, withKey, tools }),
+      (sheets) => showPrintout(sheets.map((sheet) => <Sheet key={sheet.name} {...{ sheet, withKey, tools }} />)),
       showFailure,
     );
   };

@@ -1,4 +1,6 @@
 import { useMemo } from 'react';
+import type { Gap } from '../../classroom/gradebook/gradebook';
+import { gradebookMessages } from '../../classroom/gradebook/messages';
 import { csvOf } from '../../classroom/roster/csv';
 import { isDue, needsRetry, retried } from '../../classroom/roster/pending';
 import { goalSummaryOf, namesTools, rosterOf } from '../../classroom/roster/roster';
@@ -8,6 +10,8 @@ import { useSettings } from '../shared/state/settings';
 import { GoalText } from '../shared/ui/GoalText';
 import type { ClassLab } from './checkers';
 import { DeleteButton } from './DeleteButton';
+import { ExportButton } from './gradebook/ExportButton';
+import { SECRET } from './live/secret';
 import { classMessages } from './messages';
 import { StandingMark, StudentRow } from './StudentRow';
 import { setSubmissions, stop, useClass } from './state';
@@ -22,6 +26,14 @@ export function Overview({ lab }: { lab: ClassLab }) {
   const checked = submissions.filter((submission) => !isDue(submission)).length;
   const { columns } = words;
   const hasTools = namesTools(roster);
+  const saveCsv = (gap?: Gap) => {
+    const rows = rosterOf(useClass.getState().submissions);
+    download(
+      `${lab.id}.csv`,
+      csvOf(lab.goals, rows, language, lab.topics, lab.hasModes, gap && gradebookMessages[language][gap]),
+      'text/csv',
+    );
+  };
   return (
     <>
       <div className="class-summary">
@@ -46,16 +58,12 @@ export function Overview({ lab }: { lab: ClassLab }) {
             {words.retry}
           </button>
         )}
-        <DeleteButton label={words.clear} warning={words.clearText} onDelete={() => setSubmissions([])} />
-        <button
-          type="button"
-          className="button primary"
-          onClick={() =>
-            download(`${lab.id}.csv`, csvOf(lab.goals, roster, language, lab.topics, lab.hasModes), 'text/csv')
-          }
-        >
-          {words.csv}
-        </button>
+        {/* The class file keeps its results, and the gradebook must agree with it. */}
+        {!SECRET && <DeleteButton label={words.clear} warning={words.clearText} onDelete={() => setSubmissions([])} />}
+        <ExportButton
+          outstanding={() => ({ waiting: stopped ? 0 : useClass.getState().submissions.filter(isDue).length })}
+          save={saveCsv}
+        />
       </div>
       {lab.topics.length > 0 && <TopicTable topics={lab.topics} roster={roster} />}
       <ol className="class-card hurdles" aria-label={words.goals}>

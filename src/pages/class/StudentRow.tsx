@@ -8,6 +8,7 @@ import { useSettings } from '../shared/state/settings';
 import { durationText } from '../shared/time-text';
 import { GoalText } from '../shared/ui/GoalText';
 import type { ClassLab } from './checkers';
+import { FROM_SERVER, SECRET } from './live/secret';
 import { classMessages } from './messages';
 import { setSubmissions, useClass } from './state';
 
@@ -98,18 +99,20 @@ export function StudentRow({
             </p>
             {verified && <Replayed {...verified} goals={goals} />}
             {recorded && <AsRecorded {...recorded} />}
-            <button
-              type="button"
-              className="button"
-              onClick={() =>
-                setSubmissions(
-                  submissions.filter((each) => each !== submission),
-                  stopped,
-                )
-              }
-            >
-              {words.remove}
-            </button>
+            {!(SECRET && source.startsWith(FROM_SERVER)) && (
+              <button
+                type="button"
+                className="button"
+                onClick={() =>
+                  setSubmissions(
+                    submissions.filter((each) => each !== submission),
+                    stopped,
+                  )
+                }
+              >
+                {words.remove}
+              </button>
+            )}
           </td>
         </tr>
       )}

@@ -1,3 +1,5 @@
+import type { Entries } from '../../classroom/gradebook/entries';
+import { keptLabs } from '../../classroom/gradebook/kept-labs';
 import { limitFor, withOutcome } from '../../classroom/roster/pending';
 import type { Submission } from '../../classroom/roster/submissions';
 import type { CheckerRequests } from '../../engine/class/checker';
@@ -7,6 +9,15 @@ import { setTimeLimit } from '../shared/downloads/time-limit';
 import { startWorker } from '../shared/state/worker';
 
 export type ClassLab = NonNullable<Awaited<ReturnType<CheckerRequests['open']>>['lab']>;
+
+/** How a lab's results are graded. */
+export interface Grading {
+  readonly lab: ClassLab;
+  readonly seconds: number;
+  readonly regrade: boolean;
+  /** The other revisions of the lab that the class keeps. Absent in tables of earlier releases. */
+  readonly earlier?: readonly string[];
+}
 
 /** A worker that handles one request at a time. It is replaced when it times out or fails. */
 export class Checker {
@@ -31,15 +42,17 @@ export class Checker {
 
   async grade(
     submission: Submission,
-    { lab, seconds, regrade }: { lab: ClassLab; seconds: number; regrade: boolean },
+    { lab, seconds, regrade, earlier = [] }: Grading,
+    entries: Entries,
   ): Promise<Submission> {
     const limit = limitFor(submission, seconds);
     // Read the name first, so that a run that times out still shows whose it is.
     const labelled = await orRefused(() => this.ask(limit, 'label', submission.text));
+    const revisions = await keptLabs(entries, lab.id, earlier);
     const checked =
       'refused' in labelled
         ? {}
-        : await orRefused(() => this.ask(limit, 'check', lab.files, submission.text, { regrade }));
+        : await orRefused(() => this.ask(limit, 'check', lab.files, submission.text, regrade, revisions));
     return withOutcome(submission, { ...labelled, ...checked }, limit);
   }
 

@@ -30,6 +30,14 @@ const en = {
   retry: 'Retry pending results',
   goOn: 'Resume',
   csv: 'Export CSV',
+  toGrade: (count: number) => `Results to grade: ${count}`,
+  export: {
+    unread: 'Reading the results…',
+    offline: 'Waiting for the class server…',
+    about:
+      'The file is saved as soon as every result has its grade. If you don’t wait, it marks the grades that are not final.',
+    now: 'Don’t wait',
+  },
   clear: 'Clear',
   clearText: 'This deletes the results of this lab from this browser. Your files are not affected.',
   saved: {
@@ -58,6 +66,7 @@ const en = {
   names: 'Student names for worksheets, one per line (optional)',
   sheets: 'Student worksheets',
   key: 'Answer key',
+  ownDrill: '(on screen: each student gets a different fault)',
   printIt: 'Print',
   back: 'Back to the class',
   date: 'Date',
@@ -97,6 +106,13 @@ const ko: typeof en = {
   retry: '보류된 결과 다시 채점',
   goOn: '계속',
   csv: 'CSV 내보내기',
+  toGrade: (count) => `채점할 결과 ${count}개`,
+  export: {
+    unread: '결과를 읽는 중…',
+    offline: '수업 서버의 응답을 기다리는 중…',
+    about: '모든 결과의 채점이 끝나면 파일을 저장합니다. 기다리지 않으면 확정되지 않은 점수를 파일에 따로 표시합니다.',
+    now: '기다리지 않고 저장',
+  },
   clear: '비우기',
   clearText: '이 브라우저에 보관된 이 실습의 결과를 삭제합니다. 원본 파일에는 영향이 없습니다.',
   saved: {
@@ -126,6 +142,7 @@ const ko: typeof en = {
   names: '실습지에 넣을 이름(한 줄에 한 명, 생략 가능)',
   sheets: '학생용 실습지',
   key: '강사용 정답지',
+  ownDrill: '(화면에서 진행하며, 학생마다 장애가 다릅니다)',
   printIt: '인쇄',
   back: '수업으로 돌아가기',
   date: '날짜',

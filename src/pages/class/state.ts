@@ -1,6 +1,7 @@
 import { create } from 'zustand';
+import { isRegraded, regradeEntry } from '../../classroom/gradebook/kept-labs';
 import { DEFAULT_LIMIT_SECONDS, isDue, retried } from '../../classroom/roster/pending';
-import { isChecked, type Submission, unchecked } from '../../classroom/roster/submissions';
+import { isChecked, type Submission } from '../../classroom/roster/submissions';
 import { type Refusal, RefusalError } from '../../engine/class/refusal';
 import type { LabSummary } from '../../engine/ports';
 import type { LabFiles } from '../../lab/format/files';
@@ -8,7 +9,9 @@ import { LabError, type Problem } from '../../lab/format/problem';
 import { errorText } from '../shared/error-text';
 import { requestPersistence } from '../shared/storage/eviction';
 import { askOnce, Checker, type ClassLab } from './checkers';
-import { clearTables, collectRows, storedLabs, storedSubmissions, storeTable } from './gradebook/tables';
+import { entriesIn, storeEntries } from './gradebook/entry-store';
+import { noteOpened, noteUsed, tableFor } from './gradebook/revisions';
+import { clearTables, collectRows, storedLab, storedSubmissions, storeTable } from './gradebook/tables';
 import { useView } from './view';
 
 interface ClassState {
@@ -26,6 +29,7 @@ interface ClassState {
   readonly seconds: number;
   /** Results made for another revision of the lab are graded by the open one. */
   readonly regrade: boolean;
+  readonly earlier?: readonly string[];
 }
 
 export const useClass = create<ClassState>()(() => ({
@@ -86,10 +90,11 @@ export function reopenLab(lab: ClassLab): Promise<void> {
   return openLab(() => (lab.isCourse ? lab.id : lab.files));
 }
 
-function showTable(lab: ClassLab): void {
+export function showTable(lab: ClassLab): void {
   collectRows(lab.id, get().lab?.id);
-  const { seconds, regrade } = storedLabs().find((stored) => stored.lab.id === lab.id) ?? get();
-  const table = { lab, seconds, regrade };
+  const stored = storedLab(lab.id);
+  noteOpened(lab, stored?.lab);
+  const table = tableFor(lab, stored ?? get());
   const submissions = storedSubmissions(table);
   set({ ...table, submissions });
   setSubmissions(submissions);
@@ -108,8 +113,11 @@ export function setTimeLimit(seconds: number): void {
 }
 
 export function setRegrade(regrade: boolean): void {
+  const { lab, submissions } = get();
   set({ regrade });
-  setSubmissions(get().submissions.map(unchecked));
+  if (lab && (submissions.length > 0 || isRegraded(entriesIn(), lab.id) !== undefined))
+    storeEntries([regradeEntry(lab.id, regrade)]);
+  if (lab) showTable(lab);
 }
 
 /** A check ends when its submission is replaced, even by a copy. */
@@ -127,6 +135,8 @@ export function clearAll(): void {
 
 export function setSubmissions(submissions: readonly Submission[], stopped = false): void {
   storeTable(get(), submissions, get().submissions);
+  const { lab, regrade } = get();
+  if (lab && submissions.length > 0) noteUsed(lab, regrade);
   if (submissions.length > 0) void requestPersistence();
   showSubmissions(submissions, stopped);
 }
@@ -158,9 +168,9 @@ function showSubmissions(submissions: readonly Submission[], stopped: boolean): 
 }
 
 async function check(submission: Submission, lab: ClassLab, checker: Checker): Promise<void> {
-  const { seconds, regrade, busy } = get();
+  const { seconds, regrade, earlier, busy } = get();
   set({ busy: new Map(busy).set(submission, checker) });
-  const graded = await checker.grade(submission, { lab, seconds, regrade });
+  const graded = await checker.grade(submission, { lab, seconds, regrade, earlier }, entriesIn());
   idle.push(checker);
   set({ busy: new Map([...get().busy].filter(([each]) => each !== submission)) });
   setSubmissions(

@@ -3,7 +3,7 @@ import { Bookmark } from '../../../src/classroom/record/bookmark';
 import { Outbox, type Unsent } from '../../../src/classroom/record/outbox';
 import { RecordReceiver } from '../../../src/classroom/record/receiver';
 import { RecordSender } from '../../../src/classroom/record/sender';
-import { type Computer, GOALS } from './computer';
+import { type Computer, GOALS, type Version } from './computer';
 import { InjectedFault, type UnreliableClass } from './unreliable-class';
 
 /** A student's browser: the real client code, and the storage that outlasts a reload. Call `reload` first. */
@@ -45,9 +45,9 @@ export class Browser {
   }
 
   /** Meets one more goal, in a new attempt if none is left, and returns how many are met. */
-  async work(lab: string, startsOver = false): Promise<number> {
+  async work(lab: string, startsOver = false, version?: Version): Promise<number> {
     const { computer } = this;
-    const id = await computer.open(lab);
+    const id = await computer.open(lab, version);
     if (startsOver || computer.met() === GOALS.length) await computer.reset();
     await computer.meetNextGoal();
     this.sender.noteChange(id);

@@ -8,6 +8,7 @@ import { ImportedLabs } from '../../../src/engine/persistence/imported-labs';
 import { memoryStore } from '../../../src/engine/persistence/stores';
 import { answerPortfolio, type PortfolioRequests } from '../../../src/engine/portfolio/requests';
 import { simulations } from '../../../src/engine/simulations';
+import type { LabFiles } from '../../../src/lab/format/files';
 import { readFileIfThere } from '../../../src/machine/files';
 import { defined } from './defined';
 
@@ -17,17 +18,31 @@ export const GOALS = ['one', 'two', 'three'];
 const goal = (id: string) =>
   `  - {id: ${id}, text: ${id}, checks: [{probe: {machine: node1, run: test -f /root/${id}}, otherwise: missing}]}`;
 
-export const labFiles = (id: string) => ({
-  'lab.yaml': `id: ${id}\ntitle: ${id}\nworld: bare\nmachines: [node1]\ngoals:\n${GOALS.map(goal).join('\n')}\n`,
-  'en.md': '# Notes',
-  'solution.sh': `node1# touch ${GOALS.join(' ')}\n`,
-});
+/** What an instructor may make of a lab. Students meet `GOALS` in their order, whichever of them a version grades. */
+export const VERSIONS = {
+  first: { goals: GOALS, text: '# Notes', start: '' },
+  reworded: { goals: GOALS, text: '# Better notes', start: '' },
+  shorter: { goals: GOALS.slice(0, 2), text: '# Notes', start: '' },
+  stricter: { goals: [...GOALS.slice(1), 'never'], text: '# Notes', start: '' },
+  restarted: { goals: GOALS, text: '# Notes', start: 'node1# touch ready\n' },
+};
+export type Version = keyof typeof VERSIONS;
+
+export function labFiles(id: string, version: Version = 'first'): LabFiles {
+  const { goals, text, start } = VERSIONS[version];
+  return {
+    'lab.yaml': `id: ${id}\ntitle: ${id}\nworld: bare\nmachines: [node1]\ngoals:\n${goals.map(goal).join('\n')}\n`,
+    'en.md': text,
+    'solution.sh': `node1# touch ${goals.join(' ')}\n`,
+    ...(start && { 'before.sh': start }),
+  };
+}
 
 /** A workspace, and what a student does in it. */
 export interface Computer extends Workspace {
   /** Returns the lab's id in this workspace. */
-  open(lab: string): Promise<string>;
-  /** How many goals of the open lab are met. */
+  open(lab: string, version?: Version): Promise<string>;
+  /** How many of `GOALS` are met in the open lab. */
   met(): number;
   meetNextGoal(): Promise<void>;
   reset(): Promise<void>;
@@ -54,7 +69,8 @@ export async function realComputer(author: Author): Promise<Computer> {
 
   return {
     met,
-    open: async (lab) => defined((await labs.add({ files: labFiles(lab), student: author.name })).lab),
+    open: async (lab, version) =>
+      defined((await labs.add({ files: labFiles(lab, version), student: author.name })).lab),
     async meetNextGoal() {
       const before = met();
       if (engine.terminals.states.length === 0) await engine.openTerminal(1, 'node1', 80, 24);

@@ -1,6 +1,7 @@
 import { expect, onTestFinished, test } from 'vitest';
 import { ROSTER } from '../../../src/classroom/gradebook/entries';
 import { gradebookOf } from '../../../src/classroom/gradebook/gradebook';
+import { listedNames, studentsOf } from '../../../src/classroom/gradebook/students';
 import { type Application, randomId } from '../../../src/classroom/live/joining';
 import { LIMITS } from '../../../src/classroom/live/protocol';
 import { RELEASE_ONLY } from '../../../src/kernel/test-runs';
@@ -95,4 +96,20 @@ test('a namesake who joined before the roster gets their line when their return 
     ['31'],
     ['32', first.id],
   ]);
+});
+
+test('a request without a ticket passes neither the roster nor the approval', async () => {
+  const { network, join } = classWith(['Mina Kim', '1']);
+  await expect(join('Stranger', { ticket: undefined })).rejects.toThrow('unlisted');
+  await join('Mina Kim', { ticket: undefined });
+  await expect(join('Mina Kim', { ticket: undefined })).rejects.toThrow('declined');
+  expect(network.store.members().map(({ name }) => name)).toEqual(['Mina Kim']);
+});
+
+test('a student who joins by ID is shown under the roster’s name, and a namesake keeps their ID', async () => {
+  const { network, join } = classWith(['Student B', '2026002'], ['Kim', '3'], ['Kim', '4']);
+  const { id } = await join('2026002');
+  await join('Kim', { studentId: '3' });
+  const entries = new Map(network.store.entriesAfter(0).map(({ key, value }) => [key, value]));
+  expect([...listedNames(studentsOf([], entries))]).toEqual([[id, 'Student B']]);
 });

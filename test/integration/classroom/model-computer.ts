@@ -3,7 +3,7 @@ import type { KeptResult } from '../../../src/engine/persistence/world-store';
 import { packPortfolio } from '../../../src/engine/portfolio/file';
 import type { MergedLab } from '../../../src/engine/portfolio/merge';
 import { signed } from '../../../src/engine/portfolio/results';
-import { type Computer, GOALS, LABS, realComputer } from './computer';
+import { type Computer, GOALS, LABS, realComputer, VERSIONS, type Version } from './computer';
 import { defined } from './defined';
 
 /** An attempt is a list of steps, each of which meets one goal. */
@@ -11,21 +11,26 @@ type Attempt = [lab: string, steps: number[]];
 
 /**
  * Returns a maker of computers that don't simulate, since a class on real engines takes seconds. Their results are real ones,
- * recorded here for each number of goals.
+ * recorded here for each version and number of goals. Each version has an attempt of its own.
  */
 export async function modelComputers(): Promise<(author: Author) => Promise<Computer>> {
   const recorded = new Map<string, KeptResult>();
-  const real = await realComputer({ name: 'Recorder' });
-  for (const lab of LABS) {
-    const id = await real.open(lab);
-    while (real.met() < GOALS.length) {
-      await real.meetNextGoal();
-      recorded.set(`${lab} ${real.met()}`, { ...defined((await real.capture(id)).result), lab });
+  for (const version of Object.keys(VERSIONS) as Version[]) {
+    const real = await realComputer({ name: 'Recorder' });
+    for (const lab of LABS) {
+      const id = await real.open(lab, version);
+      while (real.met() < GOALS.length) {
+        await real.meetNextGoal();
+        const key = `${lab}@${version}`;
+        recorded.set(`${key} ${real.met()}`, { ...defined((await real.capture(id)).result), lab: key });
+      }
     }
+    await real.close();
   }
-  await real.close();
   return async (author) => modelComputer(author, recorded);
 }
+
+const labOf = (text: string): string => JSON.parse(text).run.start.lab;
 
 let stepCount = 0;
 const continues = (later: number[], earlier: number[]) => earlier.every((step, at) => step === later[at]);
@@ -36,6 +41,8 @@ function modelComputer(author: Author, recorded: ReadonlyMap<string, KeptResult>
   let open = '';
 
   const stepsIn = (lab: string) => attempts.get(lab) ?? [];
+  const keyOf = ({ text }: Pick<KeptResult, 'text'>) =>
+    defined([...recorded.values()].find((each) => labOf(each.text) === labOf(text))).lab;
   const keep = (result: KeptResult) => {
     if (result.rank > (best.get(result.lab)?.rank ?? -1)) best.set(result.lab, signed(result, author));
   };
@@ -47,9 +54,9 @@ function modelComputer(author: Author, recorded: ReadonlyMap<string, KeptResult>
   };
 
   return {
-    async open(lab) {
-      open = lab;
-      return lab;
+    async open(lab, version = 'first') {
+      open = `${lab}@${version}`;
+      return open;
     },
     met: () => stepsIn(open).length,
     async meetNextGoal() {
@@ -63,7 +70,7 @@ function modelComputer(author: Author, recorded: ReadonlyMap<string, KeptResult>
     capture: async (lab) => ({ result: best.get(lab), run: { code: 'QR1.model.Q', mark: [lab, stepsIn(lab)] } }),
     pack: async () => Buffer.from(JSON.stringify([...attempts])),
     async merge({ file, runs, results }) {
-      for (const result of results) keep({ ...result, lab: JSON.parse(result.text).lab });
+      for (const result of results) keep({ ...result, lab: keyOf(result) });
       const saved: Attempt[] = file ? JSON.parse(Buffer.from(file).toString()) : [];
       const latest = new Map([...saved, ...runs.map(({ mark }) => mark as Attempt)]);
       return { bytes: new Uint8Array(), labs: [...latest].map(mergeAttempt) };

@@ -1,20 +1,23 @@
 import { test } from 'vitest';
 import { type Grader, localGrader, type Outcome } from '../../../src/cli/grade/graders';
 import { RELEASE_ONLY, sampleSizes } from '../../../src/kernel/test-runs';
+import { labRevision } from '../../../src/lab/format/revision';
 import { realComputer } from './computer';
 import { modelComputers } from './model-computer';
 import { RandomClass } from './random-class';
 
 const TIMEOUT_MS = 900_000;
 
-/** Replays each run once. */
+/** Replays each run once for each revision that grades it. */
 function cachingGrader(): Grader {
   const grader = localGrader();
   const outcomes = new Map<string, Outcome>();
   return {
     close: grader.close,
     async grade(task, ...rest) {
-      const run = JSON.stringify(JSON.parse(task.text).run);
+      const { run: input, revision } = JSON.parse(task.text);
+      const isKept = task.earlier?.some((files) => labRevision(files) === revision);
+      const run = JSON.stringify([input, labRevision(task.files), isKept]);
       const outcome = outcomes.get(run) ?? (await grader.grade(task, ...rest));
       outcomes.set(run, outcome);
       return outcome;

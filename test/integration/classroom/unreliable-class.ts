@@ -36,6 +36,11 @@ export class UnreliableClass {
     return this.client(this.store.secret);
   }
 
+  /** Of two writes to an entry the later one wins, so a late copy of a course would count as another edit. */
+  get editor() {
+    return this.client(this.store.secret, undefined, false);
+  }
+
   fails(chance: number): boolean {
     return this.isFaulty && this.random() < chance;
   }
@@ -53,9 +58,9 @@ export class UnreliableClass {
   }
 
   /** `meanwhile` runs while a response is on its way. */
-  client(credential: string, meanwhile = async () => {}) {
+  client(credential: string, meanwhile = async () => {}, mayComeLate = true) {
     return classClient('http://127.0.0.1/', credential, async (request) => {
-      if (request.method !== 'GET' && this.fails(0.3)) this.#delayed.push(request.clone());
+      if (mayComeLate && request.method !== 'GET' && this.fails(0.3)) this.#delayed.push(request.clone());
       if (this.fails(0.15)) throw new InjectedFault('the request is lost');
       const response = await this.#routes.fetch(request);
       await meanwhile();

@@ -1,5 +1,7 @@
-import type { Activity, Syllabus } from '../../../course/syllabus/model';
-import { parseSyllabus } from '../../../course/syllabus/read';
+import { labs } from 'virtual:labs';
+import { useState } from 'react';
+import { type Activity, activitiesOf, type Syllabus } from '../../../course/syllabus/model';
+import { parseSyllabus, readSyllabus } from '../../../course/syllabus/read';
 import { toolSetOf } from '../../../kernel/tool-set';
 import { problemText } from '../../../lab/format/problem';
 import { useMessages } from '../../messages';
@@ -11,19 +13,27 @@ import { ToolSwitch } from '../../shared/tools/ToolSwitch';
 import { catalogueMessages } from '../../student/catalogue/messages';
 import { ActivityRow } from './ActivityRow';
 import { AddActivity } from './AddActivity';
+import { AppendDialog } from './AppendDialog';
 import { CourseHandOut } from './CourseHandOut';
-import { type Edit, newCourse } from './draft';
+import { appendCourse, type Edit, newCourse } from './draft';
 import { composerMessages } from './messages';
+import { PrintDay } from './PrintDay';
 import { TitleInput } from './TitleInput';
-import { useDraft } from './use-draft';
+import { type Propose, useDraft } from './use-draft';
 import './course-form.css';
 
 /** Puts an instructor's course together, and hands it out. */
-export default function Composer(props: { syllabus: Syllabus | null; onChange: (syllabus: Syllabus) => void }) {
+export default function Composer(props: { syllabus: Syllabus | null; propose: Propose }) {
   const t = useMessages(composerMessages);
   const language = useSettings((settings) => settings.language);
-  const { syllabus, problems, report, replace, edit, undo } = useDraft(props.syllabus, props.onChange);
-  const open = (file: File) => void readSyllabusFiles([{ path: file.name, file }]).then(replace, report);
+  const { syllabus, problems, report, replace, edit, undo } = useDraft(props.syllabus, props.propose);
+  const [opened, setOpened] = useState<Syllabus | null>(null);
+  const open = (file: File) =>
+    void readSyllabusFiles([{ path: file.name, file }])
+      .then((files) =>
+        syllabus && activitiesOf(syllabus).length > 0 ? setOpened(readSyllabus(files, labs)) : replace(files),
+      )
+      .catch(report);
   return (
     <div className="composer">
       <div className="composer-bar">
@@ -51,6 +61,14 @@ export default function Composer(props: { syllabus: Syllabus | null; onChange: (
       )}
       {syllabus && <Outline syllabus={syllabus} edit={edit} report={report} />}
       {syllabus && <CourseHandOut files={syllabus.files} />}
+      {syllabus && opened && (
+        <AppendDialog
+          title={opened.title[language]}
+          append={() => edit((draft) => appendCourse(draft, syllabus, opened))}
+          replace={() => replace(opened.files)}
+          close={() => setOpened(null)}
+        />
+      )}
     </div>
   );
 }
@@ -86,6 +104,7 @@ function Outline({ syllabus, edit, report }: { syllabus: Syllabus; edit: Edit; r
                 change={(title) => edit(({ file }) => file.days.splice(day, 1, { title, activities: entries }))}
               />
               <small>{duration(activities.reduce((sum, activity) => sum + (activity.duration ?? 0), 0))}</small>
+              {activities.length > 0 && <PrintDay {...{ syllabus, day }} />}
               {days.length > 1 && (
                 <button
                   type="button"

@@ -1,5 +1,6 @@
 import { stringify } from 'yaml';
 import { ownLabsOf, syllabusFiles } from '../../../course/syllabus/files';
+import { activitiesOf, type Syllabus } from '../../../course/syllabus/model';
 import { parseSyllabus } from '../../../course/syllabus/read';
 import type { ActivityEntry, SyllabusFile } from '../../../course/syllabus/schema';
 import { EDITION } from '../../../drills/edition';
@@ -48,6 +49,27 @@ export function addActivity({ file }: Draft, day: number, entry: ActivityEntry):
 export function addOwnLab(draft: Draft, day: number, id: string, files: LabFiles): void {
   draft.labs.set(id, files);
   if (!lists(draft.file, id)) addActivity(draft, day, { lab: id });
+}
+
+/** Adds the days of `added` to the draft of `course`. A lab that both have stays where it is, in the added version. */
+export function appendCourse({ file, labs }: Draft, course: Syllabus, added: Syllabus): void {
+  const entries = entriesOf(file);
+  const listed = new Map(activitiesOf(course).map(({ kind, id }, at) => [`${kind} ${id}`, entries[at]]));
+  for (const [day, { title, activities: offered }] of parseSyllabus(added.files).file.days.entries()) {
+    const activities = offered.flatMap((entry, index): ActivityEntry[] => {
+      const activity = added.days[day]?.activities[index];
+      if (!activity || activity.kind === 'chapter') return [entry];
+      const known = listed.get(`${activity.kind} ${activity.id}`);
+      if (activity.kind === 'drills' || !activity.files) return known ? [] : [entry];
+
+      // The two courses may use one folder's name for different labs.
+      let name = known && 'lab' in known ? known.lab : activity.id;
+      while (!known && lists(file, name)) name += '-2';
+      labs.set(name, activity.files);
+      return known ? [] : [{ ...entry, lab: name }];
+    });
+    if (activities.length > 0) file.days.push({ title, activities });
+  }
 }
 
 /** At either end of its day, an activity moves on to the neighbouring day. */

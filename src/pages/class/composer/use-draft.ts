@@ -7,8 +7,11 @@ import { type LabFiles, labPrint } from '../../../lab/format/files';
 import { LabError, type Problem } from '../../../lab/format/problem';
 import { type Edit, edited } from './draft';
 
+/** Offers a changed course to its owner, who calls `show` if it is accepted. */
+export type Propose = (syllabus: Syllabus, show: () => void) => void;
+
 /** The course being edited, with undo. Edits show at once, although the owner may take a while to store them. */
-export function useDraft(stored: Syllabus | null, onChange: (syllabus: Syllabus) => void) {
+export function useDraft(stored: Syllabus | null, propose: Propose) {
   const [versions, setVersions] = useState(stored ? [stored] : []);
   const [problems, setProblems] = useState<readonly Problem[]>([]);
   // An edit that waits for a file must build on the edits made meanwhile.
@@ -23,11 +26,12 @@ export function useDraft(stored: Syllabus | null, onChange: (syllabus: Syllabus)
 
   const show = (next: Syllabus[]) => {
     const syllabus = next.at(-1) as Syllabus;
-    latest.current = next;
-    sent.current.add(labPrint(syllabus.files));
-    setVersions(next);
     setProblems([]);
-    onChange(syllabus);
+    propose(syllabus, () => {
+      latest.current = next;
+      sent.current.add(labPrint(syllabus.files));
+      setVersions(next);
+    });
   };
   const report = (error: unknown) => {
     if (!(error instanceof LabError)) throw error;

@@ -113,6 +113,7 @@ function Grade({ column, cell, open }: { column: Column; cell?: Cell; open: () =
           </span>
         )}{' '}
         {score ? `${score.points} / ${score.of}` : standings[standing]}
+        {cell.earned && ` (≥ ${cell.earned.points} / ${cell.earned.of})`}
         {notes && ' *'}
       </button>
     </td>

@@ -1,8 +1,6 @@
-import { labs } from 'virtual:labs';
-import { useEffect, useMemo, useState } from 'react';
-import { gradebookCsv, gradebookOf } from '../../../classroom/gradebook/gradebook';
+import { useEffect, useState } from 'react';
+import { gradebookCsv } from '../../../classroom/gradebook/gradebook';
 import { GradebookError } from '../../../classroom/gradebook/messages';
-import { isDue, needsRetry } from '../../../classroom/roster/pending';
 import { refusalText } from '../../../classroom/roster/refusal-messages';
 import { inBoth, type Translated } from '../../../text/translated';
 import { useMessages } from '../../messages';
@@ -12,36 +10,16 @@ import { FileButton } from '../Inputs';
 import { classMessages } from '../messages';
 import { takeResults } from '../result-files';
 import { showFailure } from '../state';
-import { useCourse } from './course';
-import { entriesIn } from './entry-store';
+import { currentGradebook, useGradebook } from './current-gradebook';
+import { ExportButton } from './ExportButton';
 import { openRoster, restoreBackup, saveBackup } from './files';
-import { fileStrayResults, removeRows } from './filing';
+import { fileStrayResults, removeRows, strayRows, unfiledResults } from './filing';
 import { GradebookTable } from './GradebookTable';
-import { currentSubmission, gradeInBackground, retryPending } from './grading';
+import { gradeInBackground, retryPending } from './grading';
+import { unreadLabs } from './lab-reading';
 import { bookMessages } from './messages';
 import { useRecords } from './records';
-import { storedLabs } from './tables';
 import './gradebook.css';
-
-function useGradebook() {
-  const records = useRecords((state) => state.records);
-  const course = useCourse();
-  return useMemo(() => {
-    const tables = storedLabs([...records.values()]);
-    const rows = [...records.values()].filter((record) => 'table' in record);
-    const submissions = rows.map((row) => currentSubmission(row, tables));
-    const gradebook = gradebookOf(submissions, entriesIn(records), course, [...tables.map(({ lab }) => lab), ...labs]);
-    const unknown = gradebook.columns.filter(({ isUnknown }) => isUnknown).map(({ id }) => id);
-    return {
-      gradebook,
-      unknown,
-      title: course?.title,
-      unreadable: rows.filter(({ submission }) => !submission.label && submission.refused),
-      canRetry: submissions.some(needsRetry),
-      waiting: submissions.filter((each) => isDue(each) && !unknown.includes(each.label?.lab ?? '')).length,
-    };
-  }, [records, course]);
-}
 
 /** Students by activities, from the results of every lab. */
 export default function GradebookView() {
@@ -50,12 +28,21 @@ export default function GradebookView() {
   const saving = useRecords((state) => state.saving);
   const { gradebook, title, unknown, unreadable, waiting, canRetry } = useGradebook();
   const [problem, setProblem] = useState<Translated | null>(null);
-  useEffect(() => void fileStrayResults().catch(showFailure).then(gradeInBackground), []);
+  // The open lab's workers may find a result of another lab at any time.
+  const hasStrays = strayRows().length > 0;
+  useEffect(
+    () => void (hasStrays ? fileStrayResults().catch(showFailure) : Promise.resolve()).then(gradeInBackground),
+    [hasStrays],
+  );
   const reading = (read: (file: File) => Promise<void>) => (files: File[]) => {
     setProblem(null);
     read(files[0] as File).catch((error) =>
       error instanceof GradebookError ? setProblem(error.text) : showFailure(error),
     );
+  };
+  const takeRoster = async (file: File) => {
+    const skipped = await openRoster(file);
+    if (skipped.length > 0) setProblem(inBoth((each) => bookMessages[each].skipped(skipped)));
   };
   const [isSaving, setSaving] = useState(false);
   const backUp = async () => {
@@ -70,26 +57,26 @@ export default function GradebookView() {
       <div className="class-toolbar" data-saving={saving}>
         <h2>{title?.[language] ?? general.views.gradebook}</h2>
         <span role="status" className="status-wait">
-          {waiting > 0 && <span className="spinner" />} {waiting > 0 && words.grading(waiting)}
+          {waiting > 0 && <span className="spinner" />} {waiting > 0 && general.toGrade(waiting)}
         </span>
         {canRetry && (
           <button type="button" className="button" onClick={retryPending}>
             {general.retry}
           </button>
         )}
-        <FileButton name="roster" label={words.roster} take={reading(openRoster)} single />
+        <FileButton name="roster" label={words.roster} take={reading(takeRoster)} single />
         <FileButton name="work" label={general.files} take={takeResults} />
         <FileButton name="backup" label={words.restore} take={reading(restoreBackup)} single />
         <button type="button" className="button" disabled={isSaving} onClick={() => void backUp()}>
           {isSaving && <span className="spinner" />} {words.backup}
         </button>
-        <button
-          type="button"
-          className="button primary"
-          onClick={() => download('gradebook.csv', gradebookCsv(gradebook, language), 'text/csv')}
-        >
-          {general.csv}
-        </button>
+        <ExportButton
+          outstanding={() => ({
+            waiting: currentGradebook().waiting,
+            isReading: unfiledResults().length > 0 || strayRows().length > 0 || unreadLabs().length > 0,
+          })}
+          save={(gap) => download('gradebook.csv', gradebookCsv(currentGradebook(gap).gradebook, language), 'text/csv')}
+        />
       </div>
       {problem && (
         <p role="alert" className="class-card class-problems">

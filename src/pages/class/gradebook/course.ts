@@ -1,11 +1,11 @@
 import { labs } from 'virtual:labs';
-import { COURSE, HANDOUT } from '../../../classroom/gradebook/entries';
+import { courseChanges } from '../../../classroom/gradebook/course-changes';
+import { COURSE } from '../../../classroom/gradebook/entries';
 import type { Syllabus } from '../../../course/syllabus/model';
 import { readSyllabus } from '../../../course/syllabus/read';
-import { syllabusForStudents } from '../../../course/syllabus/student-edition';
 import { LabError } from '../../../lab/format/problem';
 import { showFailure } from '../state';
-import { storedEntry, storeEntries } from './entry-store';
+import { entriesIn, storedEntry, storeEntries } from './entry-store';
 import { useRecords } from './records';
 
 let parsed: { text: string; course: Syllabus | null } = { text: '', course: null };
@@ -27,9 +27,4 @@ export function storedCourse(): Syllabus | null {
 
 export const useCourse = (): Syllabus | null => useRecords(storedCourse);
 
-export function storeCourse({ files }: Syllabus): void {
-  storeEntries([
-    [COURSE, JSON.stringify(files)],
-    [HANDOUT, JSON.stringify(syllabusForStudents(files))],
-  ]);
-}
+export const storeCourse = (course: Syllabus): void => storeEntries(courseChanges(entriesIn(), storedCourse(), course));

@@ -1,14 +1,11 @@
 import { type DBSchema, type IDBPDatabase, openDB } from 'idb';
 import type { ResultCursor } from '../../../classroom/live/result-cursor';
 import type { Submission } from '../../../classroom/roster/submissions';
-import type { ClassLab } from '../checkers';
+import type { Grading } from '../checkers';
 import { DATABASE } from '../live/secret';
 
 /** A lab that has rows, and how they are graded. */
-export interface StoredLab {
-  readonly lab: ClassLab;
-  readonly seconds: number;
-  readonly regrade: boolean;
+export interface StoredLab extends Grading {
   /** In ms since 1970. */
   readonly usedAt: number;
 }
@@ -19,6 +16,8 @@ export interface StoredRow {
   readonly submission: Submission;
   /** Identifies the goals that it was graded by. */
   readonly basis: string;
+  /** By those goals, a later automatic result of the student is at least as good. */
+  readonly isOutdated?: boolean;
 }
 
 /** One of the gradebook's `Entries`. */

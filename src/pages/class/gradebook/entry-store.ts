@@ -1,7 +1,12 @@
+import { create } from 'zustand';
 import type { Entries } from '../../../classroom/gradebook/entries';
 import { requestPersistence } from '../../shared/storage/eviction';
+import { SECRET } from '../live/secret';
 import type { StoredEntry } from './database';
 import { changeRecords, useRecords } from './records';
+
+/** False until a class server's entries have been read. */
+export const useHasEntries = create<boolean>()(() => !SECRET);
 
 const recordKey = (key: string) => `entry/${key}`;
 

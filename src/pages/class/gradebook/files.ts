@@ -1,6 +1,11 @@
+import { labs as builtInLabs } from 'virtual:labs';
 import { backupText, readGradebookBackup, restoredEntries } from '../../../classroom/gradebook/backup';
+import { revisionsIn } from '../../../classroom/gradebook/course-changes';
+import { COURSE } from '../../../classroom/gradebook/entries';
+import { keepLabs } from '../../../classroom/gradebook/kept-labs';
 import { readRoster } from '../../../classroom/gradebook/read-roster';
 import { rosterChanges } from '../../../classroom/gradebook/replace-roster';
+import { readSyllabus } from '../../../course/syllabus/read';
 import { LabError } from '../../../lab/format/problem';
 import { download } from '../../shared/files/download';
 import { bytesOf } from '../../shared/files/read-file';
@@ -8,12 +13,14 @@ import { askOnce } from '../checkers';
 import { SECRET } from '../live/secret';
 import { entriesIn, storeEntries } from './entry-store';
 import { fileResults, unfiledResults } from './filing';
+import { revisionOf } from './revisions';
 import { allRows, rowKey, storedLabs, storeLab } from './tables';
 
-/** Rejects with GradebookError. */
-export async function openRoster(file: File): Promise<void> {
-  const roster = JSON.stringify(readRoster(await bytesOf(file)));
-  storeEntries(rosterChanges(entriesIn(), roster));
+/** Returns the rows that gave no student. Rejects with GradebookError. */
+export async function openRoster(file: File): Promise<string[]> {
+  const { students, skipped } = readRoster(await bytesOf(file));
+  storeEntries(rosterChanges(entriesIn(), JSON.stringify(students)));
+  return skipped;
 }
 
 /** Includes the results that are still on their way. Returns false if a class server could not be asked for those. */
@@ -45,7 +52,11 @@ export async function restoreBackup(file: File): Promise<void> {
     tables.push({ ...table, lab, usedAt: 0 });
   }
   const ownLabs = storedLabs().map(({ lab }) => lab.id);
-  storeEntries(restoredEntries(entriesIn(), new Map(entries)));
+  // This browser may have another course, or other revisions, and backups of earlier releases keep no labs among their entries.
+  const saved = new Map(entries);
+  const course = saved.get(COURSE) ? readSyllabus(JSON.parse(saved.get(COURSE) ?? ''), builtInLabs) : null;
+  const kept = keepLabs(saved, [...tables.map(({ lab }) => revisionOf(lab)), ...revisionsIn(course)]);
+  storeEntries(restoredEntries(entriesIn(), new Map([...saved, ...kept])));
   // First, because a lab without results is not kept.
   await fileResults(results);
   for (const table of tables) if (!ownLabs.includes(table.lab.id)) storeLab(table);

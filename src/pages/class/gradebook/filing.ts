@@ -53,9 +53,14 @@ export async function fileResults(
   if (submissions.length > 0) void requestPersistence();
 }
 
-/** Files the results that were added while no lab, or another one, was open. */
+/** The results that were added while no lab, or another one, was open. */
+export const strayRows = (): StoredRow[] =>
+  allRows().filter(
+    ({ table, submission: { label } }) => table === '' || (label && (label.lab || UNREADABLE) !== table),
+  );
+
 export async function fileStrayResults(): Promise<void> {
-  const stray = allRows().filter(({ table, submission: { label } }) => table === '' || (label && label.lab !== table));
+  const stray = strayRows();
   if (stray.length > 0)
     await fileResults(
       stray.map(({ submission }) => submission),

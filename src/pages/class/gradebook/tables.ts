@@ -6,19 +6,21 @@ import type { StoredLab, StoredRecord, StoredRow } from './database';
 import { changeRecords, useRecords } from './records';
 
 /** Each lab has a table of its own, so that this week's results don't mix with last week's. */
-interface Table {
+interface Table extends Pick<StoredLab, 'seconds' | 'regrade' | 'earlier'> {
   readonly lab: ClassLab | null;
-  readonly seconds: number;
-  readonly regrade: boolean;
 }
 
 const labKey = (id: string) => `lab/${id}`;
 export const rowKey = (table: string, { source, text }: Submission) => `row/${table}/${source}/${fingerprint(text)}`;
 const idOf = ({ lab }: Table) => lab?.id ?? '';
-export const basisOf = ({ lab, regrade }: Table) => `${lab?.revision} ${regrade}`;
+export const basisOf = ({ lab, regrade, earlier = [] }: Table) => [`${lab?.revision}`, regrade, ...earlier].join(' ');
 const allRecords = () => [...useRecords.getState().records.values()];
 export const allRows = () => allRecords().filter((record) => 'table' in record);
 const rowsOf = (id: string) => allRows().filter(({ table }) => table === id);
+
+/** An outdated row is hidden rather than deleted, because other goals may rank it higher. */
+export const isOutdated = (row: StoredRow, table?: Table): boolean =>
+  row.isOutdated === true && table !== undefined && row.basis === basisOf(table);
 
 /** The labs that have rows, the last used first. */
 export const storedLabs = (records = allRecords()): (StoredLab & { readonly rows: number })[] =>
@@ -26,32 +28,44 @@ export const storedLabs = (records = allRecords()): (StoredLab & { readonly rows
     .filter((record) => 'lab' in record)
     .map((stored) => ({
       ...stored,
-      rows: records.filter((record) => 'table' in record && record.table === stored.lab.id).length,
+      rows: records.filter(
+        (record) => 'table' in record && record.table === stored.lab.id && !isOutdated(record, stored),
+      ).length,
     }))
     .sort((a, b) => b.usedAt - a.usedAt);
 
 /** A table's rows. Grades by other goals, and checks that crashed, have to be made again. */
 export const storedSubmissions = (table: Table): Submission[] =>
-  rowsOf(idOf(table)).map(({ submission, basis }) =>
-    basis === basisOf(table) && submission.refused?.reason !== 'crash'
-      ? withoutTimeRefusal(submission)
-      : unchecked(submission),
-  );
+  rowsOf(idOf(table))
+    .filter((row) => !isOutdated(row, table))
+    .map(({ submission, basis }) =>
+      basis === basisOf(table) && submission.refused?.reason !== 'crash'
+        ? withoutTimeRefusal(submission)
+        : unchecked(submission),
+    );
+
+export const storedLab = (id: string): StoredLab | undefined => {
+  const record = useRecords.getState().records.get(labKey(id));
+  return record && 'lab' in record ? record : undefined;
+};
 
 export const storeLab = (stored: StoredLab): void => changeRecords(new Map([[labKey(stored.lab.id), stored]]));
 
 /** Stores a table's lab and settings, and the rows that differ from `before`. */
 export function storeTable(table: Table, submissions: readonly Submission[], before: readonly Submission[]): void {
-  const { lab, seconds, regrade } = table;
+  const { lab, seconds, regrade, earlier } = table;
   const id = idOf(table);
   const changes = new Map<string, StoredRecord | null>();
   for (const gone of before.filter((each) => !submissions.includes(each))) changes.set(rowKey(id, gone), null);
+  if (submissions.length === 0 && before.length > 0)
+    for (const hidden of rowsOf(id).filter((row) => isOutdated(row, table)))
+      changes.set(rowKey(id, hidden.submission), null);
   for (const submission of submissions.filter((each) => !before.includes(each)))
     changes.set(rowKey(id, submission), { table: id, submission, basis: basisOf(table) });
-  const stored = storedLabs().find((each) => each.lab.id === id);
-  const isStored = stored?.lab === lab && stored.seconds === seconds && stored.regrade === regrade;
+  const stored = storedLab(id);
+  const isStored = stored?.lab === lab && stored.seconds === seconds && basisOf(stored) === basisOf(table);
   if (lab && submissions.length > 0 && !isStored)
-    changes.set(labKey(id), { lab, seconds, regrade, usedAt: Date.now() });
+    changes.set(labKey(id), { lab, seconds, regrade, earlier, usedAt: Date.now() });
   changeRecords(changes);
   dropUnusedLabs();
 }

@@ -1,10 +1,13 @@
 import { useState } from 'react';
+import { listedNames } from '../../../classroom/gradebook/students';
 import { bottlenecksOf, byNeed, STATES, stateOf } from '../../../classroom/live/attention';
 import type { LiveStudent } from '../../../classroom/live/protocol';
 import { useMessages, useTranslate } from '../../messages';
 import { Dialog } from '../../shared/ui/Dialog';
 import { GoalText } from '../../shared/ui/GoalText';
 import { useCourse } from '../gradebook/course';
+import { useGradebook } from '../gradebook/current-gradebook';
+import { Announce } from './Announce';
 import { useConnection } from './connection';
 import { Invitation } from './Invitation';
 import { JoinRequests } from './JoinRequests';
@@ -28,11 +31,13 @@ export default function LiveView() {
   const words = useMessages(monitorMessages);
   const { view, problem } = useConnection();
   const course = useCourse();
+  const { gradebook } = useGradebook();
   const [isInviting, setInviting] = useState(false);
   const [openId, setOpenId] = useState<string | null>(null);
   if (!view) return null;
   const { links, requests } = view;
-  const students = numberNamesakes(view.students);
+  const names = listedNames(gradebook.rows.map(({ student }) => student));
+  const students = numberNamesakes(view.students.map((each) => ({ ...each, name: names.get(each.id) ?? each.name })));
   const opened = students.find(({ id }) => id === openId);
   return (
     <>
@@ -47,7 +52,7 @@ export default function LiveView() {
             );
           })}
         </p>
-        {!course && <a href="#course">{words.noCourse}</a>}
+        {course ? <Announce course={course} /> : <a href="#course">{words.noCourse}</a>}
         <button type="button" className="button primary" onClick={() => setInviting(true)}>
           {words.invite}
         </button>

@@ -1,4 +1,6 @@
 import { create } from 'zustand';
+import { COURSE, HANDOUT } from '../../../classroom/gradebook/entries';
+import type { Gap } from '../../../classroom/gradebook/gradebook';
 import { classClient } from '../../../classroom/live/client';
 import {
   ClassError,
@@ -9,12 +11,13 @@ import {
 } from '../../../classroom/live/protocol';
 import { cursorAt, isCursorValid, type ResultCursor } from '../../../classroom/live/result-cursor';
 import type { Submission } from '../../../classroom/roster/submissions';
-import { storedEntries, storedEntry, storeEntries } from '../gradebook/entry-store';
+import { storedEntries, storedEntry, storeEntries, useHasEntries } from '../gradebook/entry-store';
 import { fileResults } from '../gradebook/filing';
 import { AUTOMATIC, gradeInBackground } from '../gradebook/grading';
 import { changeRecords, useRecords } from '../gradebook/records';
 import { showFailure } from '../state';
-import { SECRET } from './secret';
+import { noteCompletions } from './completions';
+import { FROM_SERVER, SECRET } from './secret';
 
 interface Connection {
   readonly view: ClassView | null;
@@ -29,21 +32,39 @@ export const server = classClient(location.href, SECRET ?? '');
 const RECEIVED = 'received';
 /** Keeps catching up within the server's limit on requests. */
 const REQUESTS_PER_ROUND = 4;
+/** A view is older than this after the computer has slept. */
+const FRESH_MS = 4 * POLL_MS;
 let entriesVersion = 0;
 let checkedStartId = '';
+let viewedAt = 0;
 
 /** Follows the class, and keeps the gradebook and the server's file in step. */
 export function connect(): void {
   gradeInBackground();
-  void repeat('problem', async () => useConnection.setState({ view: await server.view() }));
+  void repeat('problem', async () => {
+    useConnection.setState({ view: await server.view() });
+    viewedAt = Date.now();
+  });
   void repeat('syncProblem', async () => {
     const { view, problem } = useConnection.getState();
     if (!view || problem) return;
     await checkCursor(view);
     if (view.entries !== entriesVersion) await fetchEntries(view.entries);
+    useHasEntries.setState(true);
     await fetchResults(view.results);
+    noteCompletions();
     await sendEntries();
   });
+}
+
+/** Why this browser may lack something that the server has. */
+export function serverGap(): Gap | undefined {
+  const { view, problem } = useConnection.getState();
+  const isBehind =
+    view && (!useHasEntries.getState() || view.startId !== checkedStartId || storedCursor().received < view.results);
+  if (isBehind) return 'unread';
+  if (problem) return view || storedCursor().received > 0 ? 'offline' : 'unread';
+  return Date.now() > viewedAt + FRESH_MS ? 'unread' : undefined;
 }
 
 async function repeat(field: 'problem' | 'syncProblem', step: () => Promise<void>): Promise<void> {
@@ -68,10 +89,11 @@ async function fetchEntries(latest: number): Promise<void> {
 }
 
 async function sendEntries(): Promise<void> {
-  // Small ones first, so that a course that is too large holds up no comment.
+  // Small ones first, so that a course that is too large holds up no comment. The course follows the labs that it replaces.
+  const turnOf = (key: string) => [COURSE, HANDOUT].indexOf(key);
   const unsent = storedEntries()
     .filter(({ isOnServer }) => !isOnServer)
-    .sort((a, b) => a.value.length - b.value.length);
+    .sort((a, b) => turnOf(a.key) - turnOf(b.key) || a.value.length - b.value.length);
   for (const { key, value } of unsent.slice(0, REQUESTS_PER_ROUND)) {
     await server.saveEntry(key, value);
     if (storedEntry(key)?.value === value) storeEntries([[key, value]], true);
@@ -100,7 +122,7 @@ function storedCursor(): ResultCursor {
 }
 
 const submissionOf = ({ number, text, isAutomatic }: ReceivedResult): Submission => ({
-  source: `${isAutomatic ? AUTOMATIC : 'class/'}${number}`,
+  source: `${isAutomatic ? AUTOMATIC : FROM_SERVER}${number}`,
   text,
 });
 

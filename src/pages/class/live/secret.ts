@@ -20,3 +20,6 @@ export const SECRET = typeof location === 'undefined' ? null : takeSecret();
 
 /** Each served class has its own gradebook, although all have the same address. */
 export const DATABASE = SECRET ? `quorate-class-${fingerprint(SECRET)}` : 'quorate-class';
+
+/** The sources of results from the server begin with this. The class file keeps them, so the page can't remove them. */
+export const FROM_SERVER = 'class/';

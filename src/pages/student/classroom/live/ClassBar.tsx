@@ -1,6 +1,7 @@
 import { useState } from 'react';
 import { problemMessages } from '../../../../classroom/live/messages';
 import { useMessages } from '../../../messages';
+import { ActivityOffer } from './ActivityOffer';
 import { JoinDialog } from './JoinDialog';
 import { changeMembership, isLabWorkSent, useLive } from './membership';
 import { liveMessages } from './messages';
@@ -29,6 +30,7 @@ export function ClassBar() {
   const state = member.isPaused ? 'paused' : 'sharing';
   return (
     <aside className="class-bar" aria-label={words.title} data-state={problem ? 'problem' : state}>
+      <ActivityOffer member={member} />
       <b>{member.name}</b>
       <span role="status">
         {problem ? `${problemTexts[problem]} ${problem === 'credential' ? words.rejoin : words.kept}` : words[state]}{' '}

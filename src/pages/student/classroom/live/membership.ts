@@ -1,6 +1,6 @@
 import { create } from 'zustand';
 import { classClient } from '../../../../classroom/live/client';
-import type { ClassProblem, Member } from '../../../../classroom/live/protocol';
+import type { Announcement, ClassProblem, Member } from '../../../../classroom/live/protocol';
 import { browserStorage } from '../../../shared/state/browser-storage';
 import { MEMBERSHIP_KEY } from '../classroom';
 
@@ -11,6 +11,8 @@ export interface Membership extends Member {
   readonly handSince?: number;
   /** The version of the server's course that this browser has. */
   readonly course: number;
+  /** The id of the announcement that the student has followed or dismissed. */
+  readonly answered?: string;
 }
 
 interface Live {
@@ -25,6 +27,7 @@ interface Live {
   readonly isWorkPacked: boolean;
   /** Work from another computer was not merged whole. */
   readonly needsReview: boolean;
+  readonly announcement?: Announcement;
 }
 
 const stored = (): Membership | null => JSON.parse(browserStorage.read(MEMBERSHIP_KEY) || 'null');

@@ -44,6 +44,16 @@ const en = {
   review: 'Review work from your other computer',
   delivered: 'The class server has received this result.',
   undelivered: 'The class server has not received this result yet. The page keeps trying, or you can hand in the file.',
+  offer: {
+    invited: (title: string) => `Your instructor invites you to “${title}”.`,
+    fresh: (title: string) =>
+      `Your instructor invites you to start “${title}” afresh. You can undo that, and your best result still counts.`,
+    updated: 'Your instructor has updated this lab. You keep your machines, unless its start has changed.',
+    open: 'Go there',
+    startOver: 'Start afresh',
+    openUpdate: 'Open the new version',
+    later: 'Not now',
+  },
   passTest: 'Pass the test',
 };
 
@@ -91,6 +101,16 @@ const ko: typeof en = {
   review: '다른 컴퓨터의 작업 확인',
   delivered: '수업 서버가 이 결과를 받았습니다.',
   undelivered: '수업 서버가 아직 이 결과를 받지 못했습니다. 자동으로 다시 전송하며, 파일로 제출해도 됩니다.',
+  offer: {
+    invited: (title) => `강사가 안내한 활동: ${title}`,
+    fresh: (title) =>
+      `강사가 “${title}” 실습을 처음부터 다시 하도록 안내했습니다. 실행 취소할 수 있으며, 가장 좋은 결과는 그대로 집계됩니다.`,
+    updated: '강사가 이 실습을 수정했습니다. 시작 상태가 바뀌지 않았다면 머신은 그대로 유지됩니다.',
+    open: '이동',
+    startOver: '처음부터 시작',
+    openUpdate: '새 버전 열기',
+    later: '나중에',
+  },
   passTest: '테스트 통과',
 };
 

@@ -8,11 +8,13 @@ import {
 } from '../../../../classroom/live/protocol';
 import { showError } from '../../../shared/state/actions';
 import { browserStorage } from '../../../shared/state/browser-storage';
+import { useSession } from '../../../shared/state/session';
+import { askPortfolio } from '../../portfolio/work';
 import { joinSyllabus } from '../../syllabus/state';
 import { captureWork, isAtRest } from './capturing';
 import { changeMembership, type Membership, serverFor, useLive } from './membership';
 import { recordOf, sendRecord, showRecordState } from './record';
-import { currentStatus } from './status';
+import { currentStatus, resultIdOf } from './status';
 
 const RETRY_MS = 3_000;
 const TAB_KEY = 'quorate.class-tab';
@@ -31,7 +33,9 @@ export function startReporting(): void {
   void repeat('capture', captureWork);
   void repeat('send', sendRecord, SEND_MS);
   void repeat('receive', async (member) => {
-    if (latest?.member === member.id && isAtRest()) await recordOf(member).receiver.receive(latest.record);
+    if (latest?.member !== member.id) return;
+    await adoptCompletions(latest.completed);
+    if (isAtRest()) await recordOf(member).receiver.receive(latest.record);
   });
 }
 
@@ -67,16 +71,25 @@ async function repeat(
 
 async function sendStatus(member: Membership): Promise<void> {
   if (!isReportingTab()) return;
-  const status = currentStatus(member);
+  const status = currentStatus(member, latest?.member === member.id ? latest.completed : []);
   const text = JSON.stringify(status, (key, value) => (key === 'age' ? undefined : value));
   if (text === reported.text && Date.now() < reported.at + HEARTBEAT_MS) return;
   const answer = await serverFor(member).report(status);
   reported = { text, at: Date.now() };
   latest = { ...answer, member: member.id };
+  if (answer.announcement?.id !== useLive.getState().announcement?.id)
+    useLive.setState({ announcement: answer.announcement });
   if (recordOf(member).sender.noteServerStart(answer.atStart)) useLive.setState({ isWorkPacked: false });
   if (status.hand && answer.answeredHand === useLive.getState().member?.handSince)
     changeMembership(member, { handSince: undefined });
   await fetchCourse(member, answer.course);
+}
+
+/** The gradebook runs a lab's test even if the student didn't, and may grade by corrected goals. */
+async function adoptCompletions(completed: readonly string[]): Promise<void> {
+  const { view, entering } = useSession.getState();
+  const isBehind = Object.entries(view.marks).some(([key, { done }]) => !done && completed.includes(resultIdOf(key)));
+  if (isBehind && !entering) await askPortfolio('markCompleted', completed);
 }
 
 export async function fetchCourse(member: Membership, version: number): Promise<void> {

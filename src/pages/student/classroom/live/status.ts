@@ -34,28 +34,33 @@ export function watchStatus(): void {
 const short = (text: string) => text.slice(0, LIMITS.textLength);
 const shortInBoth = (text: Translated) => inBoth((language) => short(text[language]));
 const ageOf = (time: number) => Math.max(Date.now() - time, 0);
+/** Each student's copy of a drill or an imported lab may have its own fingerprint. */
+export const resultIdOf = (lab: string): string => lab.replace(/@.*/, '');
 const activityOf = (id: string, title: Translated) => ({ id: short(id), title: shortInBoth(title) });
 
 /** What the instructor sees of this student. Outside labs it has no terminal text, which may be about a real cluster. */
-export function currentStatus({ isPaused, handSince }: Membership): Status {
+export function currentStatus({ isPaused, handSince }: Membership, completed: readonly string[] = []): Status {
   const hand = handSince === undefined ? undefined : { id: handSince, age: ageOf(handSince) };
   if (isPaused) return { hand, isPaused };
   const { unsentSince } = useLive.getState();
-  return { hand, unsent: unsentSince === undefined ? undefined : { age: ageOf(unsentSince) }, ...currentActivity() };
+  return {
+    hand,
+    unsent: unsentSince === undefined ? undefined : { age: ageOf(unsentSince) },
+    ...currentActivity(completed),
+  };
 }
 
 const isGraded = (lab: LabView) => !isChecking(lab) && !awaitsGrading(lab);
 
 export function labSummary(lab: LabView): RunSummary {
   const title = useSession.getState().view.labs.find(({ id }) => id === lab.id)?.title ?? asTranslated(lab.id);
-  // Each student's copy of a drill or an imported lab may have its own fingerprint.
   return {
-    activity: activityOf(lab.id.replace(/@.*/, ''), title),
+    activity: activityOf(resultIdOf(lab.id), title),
     progress: isGraded(lab) ? progressOf(lab) : undefined,
   };
 }
 
-function currentActivity(): Status {
+function currentActivity(completed: readonly string[]): Status {
   const { page } = usePage.getState();
   const { route } = useRoute.getState();
   const { lab } = useSession.getState().view;
@@ -68,7 +73,7 @@ function currentActivity(): Status {
   }
   return {
     ...labSummary(lab),
-    ...(isGraded(lab) && goalIn(lab)),
+    ...(isGraded(lab) && goalIn(lab, completed.includes(resultIdOf(lab.id)))),
     ...(failure && {
       error: {
         machine: short(failure.machine),
@@ -80,9 +85,10 @@ function currentActivity(): Status {
   };
 }
 
-function goalIn(lab: LabView): Pick<Status, 'goal' | 'isDone'> {
+/** `isComplete`: by the gradebook, which has then run the test. */
+function goalIn(lab: LabView, isComplete: boolean): Pick<Status, 'goal' | 'isDone'> {
   const next = lab.goals.find((goal) => goal.level === 'required' && isOpen(goal, lab));
-  const isTestOpen = lab.exam ? !lab.exam.passed : Boolean(lab.trials?.length);
+  const isTestOpen = lab.exam ? !lab.exam.passed : !isComplete && Boolean(lab.trials?.length);
   if (lab.isOver || !(next || isTestOpen)) return { isDone: !next };
   const age = timeOn(`${lab.id}/${next?.id ?? ''}`);
   if (!next) return { goal: { id: '', text: inBoth((language) => liveMessages[language].passTest), age } };

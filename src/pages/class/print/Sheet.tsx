@@ -1,43 +1,22 @@
-import type { SheetFacts } from '../../engine/class/sheet';
-import { groupBy } from '../../kernel/group';
-import { versionsText } from '../../kernel/tool-set';
-import type { ToolSetName } from '../../world/tool-set';
-import { useMessages } from '../messages';
-import { parseBlocks } from '../shared/markdown/blocks';
-import { useSettings } from '../shared/state/settings';
-import { GoalText } from '../shared/ui/GoalText';
-import { classMessages } from './messages';
-import './printed-sheets.css';
+import type { SheetFacts } from '../../../engine/class/sheet';
+import { versionsText } from '../../../kernel/tool-set';
+import type { ToolSetName } from '../../../world/tool-set';
+import { useMessages } from '../../messages';
+import { useSettings } from '../../shared/state/settings';
+import { GoalText } from '../../shared/ui/GoalText';
+import { classMessages } from '../messages';
+import { PaperText } from './PaperText';
 
-export interface Printout {
-  readonly sheets: readonly SheetFacts[];
-  /** With hidden goals, hints and solutions. */
+interface Props {
+  readonly sheet: SheetFacts;
+  /** With answers, hidden goals, hints and solutions. */
   readonly withKey: boolean;
   /** The tool set that students are to use, if the lab or the instructor has named one. */
   readonly tools?: ToolSetName;
 }
 
-/** A lab on paper; each name begins a new page. */
-export function Sheets({ sheets, withKey, tools, close }: Printout & { close: () => void }) {
-  const words = useMessages(classMessages);
-  return (
-    <main className="printout">
-      <div className="top-bar">
-        <button type="button" className="button primary" ref={(button) => button?.focus()} onClick={() => print()}>
-          {words.printIt}
-        </button>
-        <button type="button" className="button" onClick={close}>
-          {words.back}
-        </button>
-      </div>
-      {sheets.map((sheet) => (
-        <Sheet key={sheet.name} sheet={sheet} withKey={withKey} tools={tools} />
-      ))}
-    </main>
-  );
-}
-
-function Sheet({ sheet, withKey, tools }: { sheet: SheetFacts } & Omit<Printout, 'sheets'>) {
+/** A lab on paper. */
+export function Sheet({ sheet, withKey, tools }: Props) {
   const words = useMessages(classMessages);
   const language = useSettings((settings) => settings.language);
   return (
@@ -55,17 +34,7 @@ function Sheet({ sheet, withKey, tools }: { sheet: SheetFacts } & Omit<Printout,
       {tools && <p>{`${words.columns.tools}: ${versionsText(tools)}`}</p>}
       {sheet.minutes !== null && <p>{words.minutes(sheet.minutes)}</p>}
       {sheet.isExample && <p>{words.example}</p>}
-      {[...parseBlocks(sheet.text[language]).entries()].map(([at, block]) => {
-        if (block.kind === 'command')
-          return [...groupBy(block.commands, ({ text }) => text)].map(([text, commands]) => (
-            <pre key={`${at} ${text}`}>
-              <b>{commands.map(({ machine }) => machine).join(', ')}</b>
-              {text}
-            </pre>
-          ));
-        // biome-ignore lint/security/noDangerouslySetInnerHtml: markdown-it escapes raw HTML (html: false)
-        return <div key={at} dangerouslySetInnerHTML={{ __html: block.html }} />;
-      })}
+      <PaperText text={sheet.text[language]} withKey={withKey} />
       <h2>{words.goals}</h2>
       <ol className="paper-goals">
         {sheet.goals.map(({ id, text, hidden, level, weight, question, hints }) => (

@@ -1,0 +1,34 @@
+import { labs } from 'virtual:labs';
+import { useMemo } from 'react';
+import { type Gap, gradebookOf } from '../../../classroom/gradebook/gradebook';
+import { isDue, needsRetry } from '../../../classroom/roster/pending';
+import { storedCourse } from './course';
+import { entriesIn } from './entry-store';
+import { currentRows, currentSubmission } from './grading';
+import { useRecords } from './records';
+import { storedLabs } from './tables';
+
+/** The gradebook as this browser has it now, and what remains to be done for it. */
+export function currentGradebook(gap?: Gap) {
+  const [course, tables] = [storedCourse(), storedLabs()];
+  const rows = currentRows(tables);
+  const submissions = rows.map((row) => currentSubmission(row, tables));
+  const known = [...tables.map(({ lab }) => lab), ...labs];
+  const gradebook = gradebookOf(submissions, entriesIn(), course, known, gap);
+  const unknown = gradebook.columns.filter(({ isUnknown }) => isUnknown).map(({ id }) => id);
+  return {
+    gradebook,
+    known,
+    unknown,
+    title: course?.title,
+    unreadable: rows.filter(({ submission }) => !submission.label && submission.refused),
+    canRetry: submissions.some(needsRetry),
+    waiting: submissions.filter((each) => isDue(each) && !unknown.includes(each.label?.lab ?? '')).length,
+  };
+}
+
+export function useGradebook() {
+  const records = useRecords((state) => state.records);
+  // biome-ignore lint/correctness/useExhaustiveDependencies: the gradebook is made from the records
+  return useMemo(() => currentGradebook(), [records]);
+}

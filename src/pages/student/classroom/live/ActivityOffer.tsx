@@ -1,0 +1,81 @@
+import { useMemo, useState } from 'react';
+import { type Activity, activitiesOf, type Syllabus } from '../../../../course/syllabus/model';
+import { labPrint } from '../../../../lab/format/files';
+import { useMessages, useTranslate } from '../../../messages';
+import { act, showError } from '../../../shared/state/actions';
+import { useSession } from '../../../shared/state/session';
+import { isLabOf } from '../../syllabus/activity-status';
+import { useSyllabus } from '../../syllabus/state';
+import { changeMembership, type Membership, useLive } from './membership';
+import { liveMessages } from './messages';
+
+async function open(activity: Activity, syllabus: Syllabus, isFresh = false): Promise<void> {
+  await (await import('../../syllabus/open-activity')).openActivity(activity, syllabus);
+  // If the lab couldn't be opened, another is still there.
+  if (isFresh && isLabOf(activity, useSession.getState().view.labId ?? '')) await act.reset();
+}
+
+/** The course's version of the open lab, if that is another. */
+function useUpdate(syllabus?: Syllabus | null) {
+  const lab = useSession(({ view }) => view.labId);
+  return useMemo(() => {
+    const activity = syllabus && lab ? activitiesOf(syllabus).find((each) => isLabOf(each, lab)) : undefined;
+    if (activity?.kind !== 'lab' || !activity.files) return null;
+    const key = `${activity.id}@${labPrint(activity.files)}`;
+    return key === lab ? null : { activity, key };
+  }, [syllabus, lab]);
+}
+
+/** The instructor's invitation to an activity, or their correction of the open lab. Nothing happens until the student clicks. */
+export function ActivityOffer({ member }: { member: Membership }) {
+  const words = useMessages(liveMessages).offer;
+  const translate = useTranslate();
+  const { syllabus } = useSyllabus();
+  const announcement = useLive((live) => (live.announcement?.id === member.answered ? undefined : live.announcement));
+  const update = useUpdate(syllabus);
+  const [dismissed, dismiss] = useState('');
+  if (!syllabus) return null;
+
+  const invited = activitiesOf(syllabus).find(
+    ({ kind, id }) => kind === announcement?.kind && id === announcement.activity,
+  );
+  if (announcement && invited) {
+    const { id, isFresh } = announcement;
+    return (
+      <Offer
+        text={(isFresh ? words.fresh : words.invited)(translate(invited.title))}
+        action={isFresh ? words.startOver : words.open}
+        accept={() => open(invited, syllabus, isFresh)}
+        close={() => changeMembership(member, { answered: id })}
+      />
+    );
+  }
+  if (!update || update.key === dismissed) return null;
+  return (
+    <Offer
+      text={words.updated}
+      action={words.openUpdate}
+      accept={() => open(update.activity, syllabus)}
+      close={() => dismiss(update.key)}
+    />
+  );
+}
+
+function Offer(props: { text: string; action: string; accept: () => Promise<void>; close: () => void }) {
+  const words = useMessages(liveMessages).offer;
+  const accept = () => {
+    props.close();
+    props.accept().catch(showError);
+  };
+  return (
+    <div className="class-offer">
+      <b role="alert">{props.text}</b>
+      <button type="button" className="button primary" onClick={accept}>
+        {props.action}
+      </button>
+      <button type="button" className="button" onClick={props.close}>
+        {words.later}
+      </button>
+    </div>
+  );
+}
