@@ -7,6 +7,7 @@ import { accessibilityProblems } from './axe';
 import { downloaded } from './class';
 import { COMMAND, startClassServer } from './class-server';
 import { button, choose, LAB, openLab, rowOf, saved, show } from './live-class';
+import { Student } from './student';
 
 const TEST = 'exam: [{id: up, title: Up, weight: 1, expect: [{text: Up, within: 5, holds: machines.node1.running}]}]\n';
 const FIRST = { ...LAB, 'lab.yaml': LAB['lab.yaml'] + TEST };
@@ -142,4 +143,32 @@ test('a day prints as one handout, whose answers are only in the key', async ({ 
   await button(page, 'Handout with answers').click();
   await expect(printout.locator('.paper-key').first()).toContainText('node2.example.com');
   await expect(page.locator('.paper').last()).toContainText('pcs cluster setup');
+});
+
+test('the remote steps through a chapter in large type, and runs its commands', async ({ page }) => {
+  await page.setViewportSize({ width: 1280, height: 720 });
+  const lecturer = new Student(page);
+  await lecturer.open('en', { address: '#course=lvm&present' });
+  const [slide, strip] = [page.locator('.chapter-slide'), page.locator('.presenter')];
+  const press = async () => {
+    const before = await strip.innerText();
+    await page.keyboard.press('PageDown');
+    await expect(strip).not.toHaveText(before, { useInnerText: true });
+  };
+  await expect(strip).toContainText(/1 \/ \d\d/);
+  await expect(slide.locator('p').first()).toHaveCSS('font-size', /^(2[4-9]|3\d)px/);
+  expect(await accessibilityProblems(page)).toEqual([]);
+
+  while (!(await strip.innerText()).includes('Set up')) await press();
+  await press();
+  await expect(slide).toContainText('✓', { timeout: 90_000 });
+  await press();
+  await expect(slide).toContainText(/node1#.*lvm systemid/);
+  await press();
+  await expect.poll(() => lecturer.screen('node1')).toContain('system ID: node1');
+  expect((await page.locator('.terminal-panel[data-machine="node1"]').boundingBox())?.height).toBeGreaterThan(400);
+
+  await button(page, 'Leave').click();
+  await expect(slide).toHaveCount(0);
+  await expect(page.getByRole('heading', { name: 'The three layers of LVM' })).toBeInViewport();
 });

@@ -6,19 +6,19 @@ import { useSettings } from '../../shared/state/settings';
 import { terminalOf } from '../../shared/terminals/pool';
 import { KeyCast } from './KeyCast';
 import { classroomMessages } from './messages';
-import { usePresenting } from './presenting';
+import { LARGER, usePresenting } from './presenting';
 import { useRemote } from './remote';
+import { ChapterSlide } from './slides/ChapterSlide';
+import { useDeck } from './slides/use-deck';
 import './presenter-mode.css';
 import { entryOf } from '../../../kernel/records';
 
-/** Pixels added to the lecturer's font size. The stored setting does not change. */
-const LARGER = 6;
-
-/** The page for a projector: large type, no hints, and a strip with the key-cast and the remote's position. */
+/** The page for a projector: large type, no hints, a chapter's slides, and a strip with the key-cast and the remote's position. */
 export default function Presenter() {
   const { presenter: words, follow } = useMessages(classroomMessages);
   const [casting, setCasting] = useState(true);
-  const remote = useRemote();
+  const [deck, lab] = [useDeck(), useRemote()];
+  const remote = deck ?? lab;
   useLargeType();
 
   useEffect(() => {
@@ -36,24 +36,27 @@ export default function Presenter() {
   }, [remote]);
 
   return createPortal(
-    <aside className="presenter" aria-label={words.title}>
-      {casting ? <KeyCast /> : <span className="bar-space" />}
-      <button type="button" className="bar-button" onClick={remote.back}>
-        <kbd>PgUp</kbd> {follow.back}
-      </button>
-      <b role="status">
-        {remote.at} / {remote.of}
-      </b>
-      <button type="button" className="bar-button" onClick={remote.next}>
-        <kbd>PgDn</kbd> {words[remote.does]}
-      </button>
-      <button type="button" className="bar-button" aria-pressed={casting} onClick={() => setCasting(!casting)}>
-        {words.keys}
-      </button>
-      <button type="button" className="button" onClick={() => usePresenting.setState(false)}>
-        {words.leave}
-      </button>
-    </aside>,
+    <>
+      {deck && <ChapterSlide entry={deck.entry} slide={deck.slide} isDone={deck.isDone} />}
+      <aside className="presenter" aria-label={words.title}>
+        {casting ? <KeyCast /> : <span className="bar-space" />}
+        <button type="button" className="bar-button" onClick={remote.back}>
+          <kbd>PgUp</kbd> {follow.back}
+        </button>
+        <b role="status">
+          {remote.at} / {remote.of}
+        </b>
+        <button type="button" className="bar-button" onClick={remote.next}>
+          <kbd>PgDn</kbd> {words[remote.does]}
+        </button>
+        <button type="button" className="bar-button" aria-pressed={casting} onClick={() => setCasting(!casting)}>
+          {words.keys}
+        </button>
+        <button type="button" className="button" onClick={() => usePresenting.setState(false)}>
+          {words.leave}
+        </button>
+      </aside>
+    </>,
     document.body,
   );
 }

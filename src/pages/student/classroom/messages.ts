@@ -61,6 +61,7 @@ const en = {
   presenter: {
     title: 'Presenter mode',
     keys: 'Show keystrokes',
+    setUp: 'Set up',
     type: 'Type',
     run: 'Run',
     next: 'Next',
@@ -129,6 +130,7 @@ const ko: typeof en = {
   presenter: {
     title: '발표 모드',
     keys: '키 입력 표시',
+    setUp: '준비',
     type: '입력',
     run: '실행',
     next: '다음',

@@ -1,4 +1,4 @@
-import { useEffect, useState } from 'react';
+import { useEffect, useEffectEvent, useState } from 'react';
 import type { Command } from '../../../lab/format/text-notation';
 import { parseBlocks } from '../../shared/markdown/blocks';
 import { act, showError } from '../../shared/state/actions';
@@ -17,7 +17,17 @@ const commandsIn = (text: string): PlacedCommand[] =>
     .flatMap(({ commands }, block) => commands.map((command) => ({ ...command, block })));
 
 /** Keys that move to the end of the line and delete it. */
-const CLEAR_LINE = '\x05\x15';
+export const CLEAR_LINE = '\x05\x15';
+
+/** Calls `onEnter` when a typed command is run on `machine`. The lecturer may press Enter on the keyboard instead of the remote. */
+export function useEnter(machine: string | undefined, onEnter: () => void): void {
+  const entered = useEffectEvent(onEnter);
+  useEffect(() => {
+    if (machine === undefined) return;
+    const listener = terminalOf(machine).xterm.onData((data) => data === '\r' && entered());
+    return () => listener.dispose();
+  }, [machine]);
+}
 
 /** The steps for a remote's two keys: the lecture being followed, or else the lab text's commands, each typed and then run. */
 export function useRemote() {
@@ -35,14 +45,7 @@ export function useRemote() {
       .then((text) => setCommands(commandsIn(text)), showError);
   }, [lab]);
 
-  // The lecturer may press Enter on the keyboard instead.
-  useEffect(() => {
-    if (!typed || !command) return;
-    const listener = terminalOf(command.machine).xterm.onData((data) => {
-      if (data === '\r') setPlace({ at: at + 1, typed: false });
-    });
-    return () => listener.dispose();
-  }, [typed, command, at]);
+  useEnter(typed ? command?.machine : undefined, () => setPlace({ at: at + 1, typed: false }));
 
   const next = () => {
     if (!command) return;

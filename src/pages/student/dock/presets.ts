@@ -3,6 +3,7 @@ import { create } from 'zustand';
 import type { PublicView } from '../../../engine/view';
 import { useSession } from '../../shared/state/session';
 import { type Preset, useSettings } from '../../shared/state/settings';
+import { LARGER, useHasSlides } from '../classroom/presenting';
 import { carriedOver } from './earlier-layouts';
 import {
   addExtra,
@@ -28,7 +29,11 @@ export const PRESETS: readonly Preset[] = ['student', 'stage', 'reading', 'two-t
 /** More guests than this don't fit side by side in the usual picture. */
 const GUESTS_MAX = 4;
 
-const screen = (): Screen => ({ width: innerWidth, height: innerHeight, fontSize: useSettings.getState().fontSize });
+const screen = (): Screen => ({
+  width: innerWidth,
+  height: innerHeight,
+  fontSize: useSettings.getState().fontSize + (useHasSlides.getState() ? LARGER : 0),
+});
 
 /** The default layout follows the screen and the activity, until the user arranges it. */
 function isFitted(): boolean {
@@ -50,6 +55,7 @@ function contentsOf(model: Model | undefined): Contents {
     front: [...(model ? frontTabsOf(model) : []), terminalTabId(activeMachine)],
     isPictureWide: isPictureWide(view),
     hasTimeline: useIsTimeShown.getState(),
+    hasSlides: useHasSlides.getState(),
     faultsShare: FAULTS_SHARE[useFaultsView.getState().view].belowTerminals,
   };
 }
@@ -172,5 +178,6 @@ useSettings.subscribe(({ fontSize, hasPanelTabs }, before) => {
   if (fontSize !== before.fontSize || hasPanelTabs !== before.hasPanelTabs) update();
 });
 useIsTimeShown.subscribe(() => update());
+useHasSlides.subscribe(() => update());
 useFaultsView.subscribe(() => update());
 addEventListener('resize', () => isFitted() && update());

@@ -13,6 +13,8 @@ export interface Contents {
   /** The picture is a diagram with a column for each machine, or has many machines. */
   readonly isPictureWide: boolean;
   readonly hasTimeline: boolean;
+  /** Presenter mode shows the text as slides. */
+  readonly hasSlides?: boolean;
   /** The percentage of the terminals' column that the Faults panel asks for. */
   readonly faultsShare: number;
 }
@@ -59,6 +61,15 @@ export function studentLayout(screen: Screen, contents: Contents): IJsonModel {
   const terminals = [...machines.map(terminalTab), ...extrasAt('terminals')];
   const below = [...(isTimelineBelow ? timeline : []), ...extrasAt('below')];
   const isReading = shownOf(texts) === 'course';
+
+  if (contents.hasSlides) {
+    const terminal = Math.min(terminalWidth(screen), screen.width - COLUMN_MIN);
+    return layoutOf([
+      { ...showing(tabSet(0, texts)), minWidth: 0, maxWidth: 0 },
+      showing(terminalSet(terminal, [...terminals, ...below])),
+      showing(tabSet(screen.width - terminal, pictures)),
+    ]);
+  }
 
   if (!hasThreeColumns) {
     const text = Math.max(
