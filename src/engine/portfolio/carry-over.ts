@@ -11,8 +11,7 @@ import type { LabState } from '../persistence/world-store';
 import type { Branch, Moment, Origin } from '../replay/input-log';
 import { labIdOf } from '../replay/lab-stage';
 import { stageOf } from '../replay/stage';
-import { hasWork, isOwn, stateOf } from './lab-work';
-import { compare } from './merge';
+import { compare, hasWork, isOwn, stateOf } from './lab-work';
 
 /**
  * An imported lab's key changes with every edit. This gives the lab `key` the work that a learner did in another version with

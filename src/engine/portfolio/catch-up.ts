@@ -18,8 +18,7 @@ import { stageWithOriginalStart } from '../replay/lab-stage';
 import { stageOf } from '../replay/stage';
 import type { CapturedRun } from './capture';
 import { markSchema, type Portfolio, packPortfolio, readPortfolio } from './file';
-import { hasWork, stateOf } from './lab-work';
-import { compare } from './merge';
+import { compare, hasWork, stateOf } from './lab-work';
 import { keepResults } from './results';
 
 /** What a class server has from another computer. */

@@ -1,6 +1,6 @@
 import { canonical } from '../../lab/format/revision';
 import type { World } from '../../world/world';
-import { entriesOf, type Run } from '../class/run';
+import { entriesOf, type Run, runOf } from '../class/run';
 import type { Engine } from '../engine';
 import type { LabState } from '../persistence/world-store';
 import { type InputAction, isUntouched } from '../replay/input-log';
@@ -49,8 +49,16 @@ export const stepsOf = ({ legs }: Run): string[] =>
     .map(({ time, deed }) => canonical([time, deed]));
 
 /** Whether `later` has all the work of `earlier`. */
-export function continues(later: Run | null, earlier: Run | null): boolean {
+function continues(later: Run | null, earlier: Run | null): boolean {
   if (!later || later.start.seed !== earlier?.start.seed) return false;
   const steps = stepsOf(later);
   return stepsOf(earlier).every((step, at) => step === steps[at]);
+}
+
+/** How another copy of a lab's work relates to the one `here`. */
+export function compare(here: LabState | null, { run }: { run: Run | null }): 'known' | 'newer' | 'conflict' {
+  if (!here) return 'newer';
+  const runs = [here, ...earlierAttempts(here)].map(({ moment }) => (moment ? runOf(moment) : null));
+  if (runs.some((own) => continues(own, run))) return 'known';
+  return !hasWork(here) || continues(run, runs[0] ?? null) ? 'newer' : 'conflict';
 }

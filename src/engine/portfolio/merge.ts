@@ -1,17 +1,15 @@
 import { recover } from '../../kernel/expected-errors';
 import { entryOf } from '../../kernel/records';
-import { runOf } from '../class/run';
 import { seedOf, switchLab } from '../labs/lab-switching';
 import { changeLearner } from '../labs/learners';
 import { type Backup, readBackup } from '../persistence/backup';
 import { importWorld } from '../persistence/import-world';
 import type { ImportedLabs } from '../persistence/imported-labs';
 import type { WorkSource } from '../persistence/restore-backup';
-import type { LabState } from '../persistence/world-store';
 import type { SimulationFactory } from '../ports';
 import type { PracticeReason } from '../protocol';
 import type { Portfolio } from './file';
-import { continues, earlierAttempts, hasWork, stateOf } from './lab-work';
+import { compare, hasWork, stateOf } from './lab-work';
 import { keepResults } from './results';
 
 export interface MergedLab {
@@ -86,11 +84,4 @@ async function claimLab({ engine }: ImportedLabs, lab: string, { learner }: Back
   if (!isListed || owner === undefined || owner === learner || learner !== seedOf(name)) return;
   await engine.openLab(lab);
   await changeLearner(engine, name);
-}
-
-export function compare(here: LabState | null, { run }: Pick<Backup, 'run'>): 'known' | 'newer' | 'conflict' {
-  if (!here) return 'newer';
-  const runs = [here, ...earlierAttempts(here)].map(({ moment }) => (moment ? runOf(moment) : null));
-  if (runs.some((own) => continues(own, run))) return 'known';
-  return !hasWork(here) || continues(run, runs[0] ?? null) ? 'newer' : 'conflict';
 }

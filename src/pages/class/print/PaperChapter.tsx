@@ -26,7 +26,7 @@ export function PaperChapter({ title, chapter, outputs, withKey }: Props) {
   const translate = useTranslate();
   const { text, mistakes, summary } = chapter;
   const prose = (block: Translated) => <PaperText text={translate(block)} withKey />;
-  const placeAmong = (kind: string, block: Block) => text.filter((each) => kind in each).indexOf(block);
+  const placeAmong = (kind: string, block: Block) => text.filter((each) => Object.hasOwn(each, kind)).indexOf(block);
 
   const contentOf = (block: Block) => {
     if ('type' in block) return commandsIn(block.type);
