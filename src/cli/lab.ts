@@ -1,22 +1,19 @@
-import { existsSync, statSync } from 'node:fs';
-import { basename, dirname, join, resolve } from 'node:path';
 import type { Catalogue } from '../lab/catalogue';
-import type { LabFiles } from '../lab/format/files';
 import { LabError, problemText } from '../lab/format/problem';
 import { studentSeed } from '../lab/format/variables';
 import { attemptsToReview } from '../lab/prover/attempts';
 import { checkLab } from '../lab/prover/check';
 import { DEMANDS, type Demand } from '../lab/prover/demands';
 import type { Finding, Proof } from '../lab/prover/finding';
-import type { FindLab } from '../lab/worlds/lab-world';
 import type { Language } from '../text/translated';
 import { parseArguments } from './arguments';
 import { CliError } from './cli-error';
 import { evidenceLines } from './evidence-lines';
 import { newLab, packLab, serveLab } from './lab-author';
 import { labMessages } from './lab-messages';
-import { labCatalogue, readLabFiles } from './labs';
+import { labCatalogue } from './labs';
 import { LANGUAGE, languageOf } from './language-option';
+import { locate } from './locate-lab';
 import { chosenTools, TOOLS_OPTION } from './tools-option';
 import { expandWildcards } from './wildcards';
 
@@ -26,6 +23,7 @@ export async function labCommand(args: readonly string[]): Promise<number> {
   try {
     if (verb === 'new') return newLab(rest);
     if (verb === 'import') return await (await import('./lab-import')).importLab(rest);
+    if (verb === 'explain') return await (await import('./lab-explain')).explainLab(rest);
     if (verb === 'pack') return await packLab(rest);
     if (verb === 'serve') return await serveLab(rest);
     return await listOrCheck(args);
@@ -60,7 +58,7 @@ async function listOrCheck(args: readonly string[]): Promise<number> {
     return 0;
   }
   if (action !== 'check')
-    throw new CliError('lab takes list, check, new, import, pack or serve; see quorate lab --help');
+    throw new CliError('lab takes list, check, explain, new, import, pack or serve; see quorate lab --help');
   const language = languageOf(values.language);
   const seed = values.student === undefined ? 1 : studentSeed(values.student);
   const tools = chosenTools(values);
@@ -137,37 +135,4 @@ function findingText({ holds, title, detail, problems, evidence }: Finding, labe
     ...problems.map((problem) => `  ${label} ${title[language]}: ${problemText(problem, language)}\n`),
     ...evidenceLines(evidence, language).map((line) => `       ${line}\n`),
   ].join('');
-}
-
-interface Located {
-  readonly name: string;
-  /** Its folder's name; a zip has none. */
-  readonly id?: string;
-  readonly read: () => Promise<LabFiles>;
-  readonly find: FindLab;
-}
-
-const has = ({ labs }: Catalogue, id: string) => labs.some((lab) => lab.id === id);
-
-/** Looks for the lab named by `after` in the same directory first, then in the course. */
-const among =
-  (neighbours: () => Catalogue): FindLab =>
-  (id) => {
-    const beside = neighbours();
-    return (has(beside, id) ? beside : labCatalogue()).lab(id);
-  };
-
-/** A lab by its id, or by the path of its folder, its lab.yaml or its zip. */
-export function locate(name: string, catalogue: Catalogue, folder = '.'): Located {
-  if (has(catalogue, name)) return { name, id: name, read: () => catalogue.files(name), find: among(() => catalogue) };
-  const found = [join(folder, name), name].find((path) => existsSync(path));
-  if (found === undefined)
-    throw new CliError(`there is no lab "${name}"; there are: ${catalogue.labs.map(({ id }) => id).join(', ')}`);
-  const path = resolve(basename(found) === 'lab.yaml' ? dirname(found) : found);
-  return {
-    name: basename(path),
-    id: statSync(path).isDirectory() ? basename(path) : undefined,
-    read: async () => readLabFiles(path),
-    find: among(() => labCatalogue(dirname(path))),
-  };
 }

@@ -69,6 +69,7 @@ Exits with 0, and with 2 for bad input.
       'lab new FOLDER [--template NAME]',
       'lab import FILE [--output FOLDER] [--world NAME]',
       'lab check [ID|FOLDER|ZIP...] [--labs DIR] [--student NAME] [--tools NAME] [--only DEMANDS] [--all-mutants] [--strict] [--json]',
+      'lab explain ID|FOLDER|ZIP SCRIPT|RESULT [--labs DIR] [--student NAME] [--tools NAME] [--json]',
       'lab pack FOLDER [--output FILE] [--link PAGE [--tools NAME]] [--student-edition]',
       'lab serve FOLDER [--host ADDRESS] [--port N]',
     ],
@@ -76,6 +77,8 @@ Exits with 0, and with 2 for bad input.
     help: `import makes a lab of an exercise in Markdown, or of a terminal's transcript, and exits with 1 if one of its lines fails.
 check proves that a lab is solvable and that its grading can fail. pack makes a zip or a link for students.
 serve shows a folder's lab in the page, as it is at each reload.
+explain names the line of a script or a student's result that makes a goal or trial fail, and the commands that repair it.
+It exits with 1 if something fails.
 
   --labs DIR       looks for labs in this folder instead of the course's
   --json           prints a JSON line for each lab

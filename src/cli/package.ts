@@ -8,8 +8,8 @@ import { studentEdition } from '../lab/format/student-edition';
 import { reviewLab } from '../lab/prover/check';
 import { parseArguments } from './arguments';
 import { CliError } from './cli-error';
-import { locate } from './lab';
 import { labCatalogue } from './labs';
+import { locate } from './locate-lab';
 import { PAGE } from './page-server';
 import { chosenTools, TOOLS_OPTION } from './tools-option';
 

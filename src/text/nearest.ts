@@ -9,7 +9,7 @@ export function nearest(word: string, names: readonly string[]): string | undefi
 }
 
 /** Levenshtein distance. */
-function distance(from: string, to: string): number {
+export function distance(from: string, to: string): number {
   let row = Array.from({ length: to.length + 1 }, (_, at) => at);
   for (const [down, letter] of [...from].entries()) {
     const next = [down + 1];

@@ -1,0 +1,53 @@
+import { explain, firstQuestion } from '../../explain/explain';
+import type { Cause } from '../../explain/explanation';
+import type { Work } from '../../explain/work/line';
+import { cameToRest, Replay } from '../../explain/work/replay';
+import type { LabFiles } from '../../lab/format/files';
+import type { Lab } from '../../lab/format/model';
+import { readLab } from '../../lab/format/read-lab';
+import { offerStart } from '../../lab/worlds/starts';
+import { MistakeError } from '../../text/mistake';
+import type { World } from '../../world/world';
+import { labIdOf, stageWithLab } from '../replay/lab-stage';
+import { WorkObserver } from '../replay/session-work';
+import type { Stage } from '../replay/stage';
+import { readAs } from './code';
+import { RefusalError } from './refusal';
+import { reproduceRun } from './reproduce-run';
+import { resultSchema } from './result';
+
+/** The lines in a result's file or code, the world that it ends in, and the lab with that student's values. Throws RefusalError. */
+export async function workOfResult(
+  stage: Stage,
+  files: LabFiles,
+  text: string,
+): Promise<{ lab: Lab; work: Work; present: World }> {
+  const result = readAs(resultSchema, text);
+  const { run } = result;
+  const template = readLab(null, files);
+  if (result.lab !== template.id) throw new RefusalError('other-lab', result.lab);
+  if (!run?.start.lab || labIdOf(run.start.lab) !== result.lab) throw new RefusalError('start');
+
+  const { observer, closed } = await reproduceRun(run, result.worldPrint, {
+    stage: await stageWithLab(stage, run.start.lab, files),
+    recorded: result,
+    observe: () => new WorkObserver(),
+  });
+  const { work } = observer;
+  const lab = template.variant(work.start.lab?.seed ?? 1);
+  offerStart(lab, async () => work.start);
+  return { lab, work, present: closed };
+}
+
+/** Why a result misses a goal or fails the test; null if no cause is found. Throws RefusalError. */
+export async function causeOfResult(stage: Stage, files: LabFiles, text: string): Promise<Cause | null> {
+  const { lab, work, present } = await workOfResult(stage, files, text);
+  try {
+    const replay = await Replay.of(lab, work);
+    const question = await firstQuestion(lab, await cameToRest(lab, present));
+    return (question && (await explain(replay, question, { present, withoutRepair: true }))?.cause) ?? null;
+  } catch (error) {
+    if (!(error instanceof MistakeError)) throw error;
+    return null;
+  }
+}

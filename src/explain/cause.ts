@@ -1,0 +1,124 @@
+/** Puts a finding into words. */
+import type { Command } from '../analysis/diagnosis/cause';
+import type { ShownLine } from '../lab/grading/hint';
+import { joined, type Translated } from '../text/translated';
+import { differencesOf } from './edits/differences';
+import { type Edit, newLinesOf } from './edits/edit';
+import { pathsIn, verbOf } from './edits/tokens';
+import type { Cause } from './explanation';
+import { CAUSES, type Wording } from './messages';
+import type { Finding } from './search';
+import { isCommand, isWait, type Line, withSetup } from './work/line';
+import type { PlayedLine, Replay } from './work/replay';
+import { saveOf } from './work/saves';
+
+export const commandOf = (line: Line): Command => ({ machine: line.machine, text: withSetup(line) });
+
+const machinesOf = (lines: readonly Line[]) => [...new Set(lines.map(({ machine }) => machine))].sort();
+
+/** What a line is called: its verb, with the file if it only writes one. A save is called by its file. */
+function nameOf(line: Line): string {
+  if (!isCommand(line)) return line.machine;
+  const verb = verbOf(line.command);
+  const path = /^(echo|printf|cat|sed|tee)$/.test(verb) ? pathsIn(line.command).at(-1) : undefined;
+  return saveOf(line.command)?.path ?? (path === undefined ? verb : `${verb} … ${path}`);
+}
+
+function shown(line: Line, word?: string): ShownLine {
+  const { machine, command, source, via } = line;
+  const isWhole = saveOf(command) || (word && via && !command.includes(word));
+  const text = isWhole ? (source.text.split('\n', 1)[0] as string) : command;
+  const entered = { machine: source.machine, text: source.text };
+  return { machine, text, number: source.number, entered, ...(word && text.includes(word) && { word }) };
+}
+
+/** The new lines that did something in the replay. */
+export function effectiveLines(edit: Edit, { played }: Replay): Line[] {
+  const lines = newLinesOf(edit);
+  const effective = played.filter(({ line, hasEffect }) => hasEffect && lines.includes(line)).map(({ line }) => line);
+  return effective.length > 0 ? effective : lines;
+}
+
+/** An added step that makes the student's own attempt at it fail has only replaced that attempt. */
+function asChange(edit: Edit, work: Replay, replay: Replay): Edit {
+  const [step] = edit.kind === 'add' ? effectiveLines(edit, replay) : [];
+  const failsNow = ({ line, hasEffect }: PlayedLine) =>
+    hasEffect && replay.played.some((other) => other.line === line && other.status !== 0 && !other.hasEffect);
+  const own = step && work.played.find((each) => verbOf(each.line.command) === verbOf(step.command) && failsNow(each));
+  return own ? { ...edit, kind: 'change', line: own.line, replaced: new Map([[own.line, null]]) } : edit;
+}
+
+function wordingOf(edit: Edit, lines: readonly Line[], on: string): Wording {
+  const { kind, line = lines[0] as Line, word, before } = edit;
+  const name = nameOf(line);
+  switch (kind) {
+    case 'add':
+      return CAUSES.missing([...new Set(lines.map(nameOf))].slice(0, 3).join(', '), on);
+    case 'repeat':
+      return CAUSES.notRepeated(name, line.machine, on);
+    case 'leave-out':
+      return isCommand(line) ? CAUSES.harmful(brief(line), on) : CAUSES.fault();
+    case 'machine':
+      return CAUSES.wrongMachine(name, line.machine);
+    case 'move':
+      return before ? CAUSES.tooLate(brief(line), brief(before)) : CAUSES.tooEarly(brief(line));
+    case 'change':
+      if (!word) return CAUSES.wrongLine(name, on);
+      if (word.from === '') return CAUSES.lacks(name, on);
+      return (word.to === '' ? CAUSES.extraWord : CAUSES.wrongWord)(name, on, word.from.split('\n', 1)[0] as string);
+  }
+}
+
+/** Enough of a line to tell it from others with its verb. */
+function brief(line: Line): string {
+  const name = nameOf(line);
+  const operand = line.command.startsWith(name) && /^ [^\s'"]+(?= |$)/.exec(line.command.slice(name.length));
+  return name + (operand ? operand[0] : '');
+}
+
+function causeOfEdit(found: Edit, work: Replay, replay: Replay): Cause {
+  const added = effectiveLines(found, replay);
+  const edit = asChange(found, work, replay);
+  const { kind, line, before, word } = edit;
+  const machines = machinesOf((added.length > 0 ? added : [...(edit.replaced?.keys() ?? [])]).filter(isCommand));
+  return {
+    kind,
+    ...wordingOf(edit, added, machines.join(', ')),
+    lines: [...(before ? [shown(before)] : []), ...(line ? [shown(line, word?.from)] : [])],
+    machines,
+    corrected: added.map((each) => (saveOf(each.command) && line ? savedLines(each, line) : commandOf(each))),
+  };
+}
+
+/** Of a corrected file, only the lines that are new. */
+function savedLines(save: Line, own: Line): Command {
+  const lines = differencesOf(own.command, save.command).flatMap(({ to }) => to || []);
+  return { machine: save.machine, text: own.command === save.command ? save.command : lines.join('\n') };
+}
+
+/** The first remaining step that does something. */
+export function nextStepOf({ replay, completed }: Finding): Line | undefined {
+  return completed?.played
+    .slice(replay.played.length)
+    .find(({ line, status, hasEffect }) => status === 0 && hasEffect && !isWait(line))?.line;
+}
+
+export function causeOf(finding: Finding, work: Replay, mechanism?: Translated): Cause | null {
+  const [first, ...others] = finding.edits.map((edit) => causeOfEdit(edit, work, finding.replay));
+  if (!first) {
+    const step = nextStepOf(finding);
+    if (!step) return null;
+    const machines = isCommand(step) ? [step.machine] : [];
+    const wording = isCommand(step) ? CAUSES.next(nameOf(step), step.machine) : CAUSES.nextFault();
+    return { kind: 'next', ...wording, lines: [], machines, corrected: [commandOf(step)] };
+  }
+  const all = [first, ...others];
+  return {
+    ...first,
+    text: joined(...all.slice(0, 2).map(({ text }) => text)),
+    lines: all.flatMap(({ lines }) => lines),
+    machines: [...new Set(all.flatMap(({ machines }) => machines))],
+    corrected: all.flatMap(({ corrected }) => corrected).filter(({ text }) => text !== ''),
+    ...(mechanism && { mechanism }),
+  };
+}

@@ -1,0 +1,88 @@
+/** Pairs the student's lines with the steps of a solution, in whatever order they were typed. */
+import type { Line } from '../work/line';
+import type { PlayedLine } from '../work/replay';
+import { saveOf } from '../work/saves';
+import { isSamePlace, Likeness } from './likeness';
+import { namesIn, pathsIn, renamed } from './tokens';
+
+/** Lines that are less alike have nothing to do with each other. */
+const RELATED = 0.4;
+
+export interface Match {
+  readonly own: PlayedLine;
+  readonly step: Line;
+  /** `loose`: the line may just as well have another purpose. */
+  readonly fit: 'exact' | 'close' | 'loose';
+}
+
+export interface Alignment {
+  /** The solution, in the student's names. */
+  readonly steps: readonly Line[];
+  readonly matches: readonly Match[];
+  /** The steps that no line stands for. */
+  readonly missing: readonly Line[];
+  /** The student's names by the solution's. */
+  readonly names: ReadonlyMap<string, string>;
+  readonly likeness: Likeness;
+}
+
+export function align(work: readonly PlayedLine[], solution: readonly Line[]): Alignment {
+  const likeness = new Likeness([...work.map(({ line }) => line), ...solution]);
+  const names = ownNames(work, matchesOf(work, solution, likeness));
+  const steps = solution.map((step) => ({
+    ...step,
+    command: [...names].reduce((command, [from, to]) => renamed(command, from, to), step.command),
+  }));
+  const matches = matchesOf(work, steps, likeness);
+  const isDone = (step: Line) =>
+    matches.some((match) => match.step === step && (match.fit !== 'loose' || match.own.status !== 0)) ||
+    work.some(({ line }) => isSavedInstead(line, step));
+  return { steps, matches, missing: steps.filter((step) => !isDone(step)), names, likeness };
+}
+
+/** Whether a line saves the file that a step writes with a command. */
+export function isSavedInstead(line: Line, step: Line): boolean {
+  const path = line.machine === step.machine && saveOf(line.command)?.path;
+  return !!path && /^(sed|echo|printf|cat|tee)\b/.test(step.command) && pathsIn(step.command).includes(path);
+}
+
+function matchesOf(work: readonly PlayedLine[], steps: readonly Line[], likeness: Likeness): Match[] {
+  const pairs = work.flatMap((own, at) =>
+    steps.flatMap((step, index) => {
+      const value = isSamePlace(own.line, step) ? likeness.of(own.line, step) : 0;
+      if (value < RELATED) return [];
+      // A step that occurs twice is told by its neighbours.
+      const neighbours = [-1, 1].filter((side) => work[at + side]?.line.command === steps[index + side]?.command);
+      const bonus = neighbours.length + Number(own.status === 0) * 3 + Number(own.line.machine === step.machine) / 2;
+      return { own, step, value, rank: value + bonus / 1000 };
+    }),
+  );
+  const taken = new Set<PlayedLine | Line>();
+  const matches: Match[] = [];
+  for (const { own, step, value } of pairs.sort((one, other) => other.rank - one.rank)) {
+    if (taken.has(own) || taken.has(step)) continue;
+    taken.add(own).add(step);
+    matches.push({ own, step, fit: value === 1 ? 'exact' : likeness.isClose(own.line, step) ? 'close' : 'loose' });
+  }
+  return matches;
+}
+
+const DEFINITIONS = [
+  /^pcs (?:resource|stonith) create (\S+)/,
+  /^pcs .*(?:--group[ =]|group add )(\S+)/,
+  /^pcs acl role create (\S+)/,
+  /\bcon-name (\S+)/,
+  /^targetcli \/?backstores\/\w+\/? create (?:name=)?([\w-]+)\s/,
+];
+
+/** The names that the student has chosen instead of the solution's, which they never use. */
+function ownNames(work: readonly PlayedLine[], matches: readonly Match[]): Map<string, string> {
+  const used = new Set(work.flatMap(({ line }) => namesIn(line.command)));
+  const names = new Map<string, string>();
+  for (const { own, step } of matches)
+    for (const definition of DEFINITIONS) {
+      const [name, wanted] = [own.line, step].map(({ command }) => definition.exec(command)?.[1]);
+      if (name && wanted && name !== wanted && !used.has(wanted) && !names.has(wanted)) names.set(wanted, name);
+    }
+  return names;
+}

@@ -1,0 +1,118 @@
+import { clustersOf } from '../../analysis/facts/clusters';
+import { weakMemoize } from '../../kernel/memoize';
+import { entryOf } from '../../kernel/records';
+import type { Lab } from '../../lab/format/model';
+import { readFileIfThere } from '../../machine/files';
+import type { World } from '../../world/world';
+import { walk } from '../../xml/walk';
+import type { Line } from '../work/line';
+import { Replay } from '../work/replay';
+import { saveOf } from '../work/saves';
+import { workOfScript } from '../work/script-work';
+import { type Alignment, align } from './alignment';
+import { type Edit, newLinesOf, standalone } from './edit';
+import { editsFromSolution, remainingSteps } from './from-solution';
+import { editsFromWork } from './from-work';
+import { withoutRetried } from './retries';
+import { namesIn } from './tokens';
+
+export interface Candidates {
+  /** The most likely first. */
+  readonly edits: readonly Edit[];
+  /** The rest of the solution, if the student hasn't come to its end. */
+  readonly remaining: readonly Line[];
+}
+
+/** Where there is a solution, it is the better guide. */
+const UNGUIDED_PENALTY = 1;
+
+export function fileIn({ machines }: World, name: string, path: string): string | undefined {
+  const machine = entryOf(machines, name);
+  return machine && readFileIfThere(machine, path);
+}
+
+const isAnswer = ({ command }: Line) => command.startsWith('lab answer ');
+
+/** The edits that are worth a replay. `clues` is what is known of the failure, as text. Answers are edited only `withAnswers`. */
+export async function candidatesOf(replay: Replay, clues: string, withAnswers: boolean): Promise<Candidates> {
+  const { lab, start } = replay;
+  const isWanted = (line: Line) => withAnswers || !isAnswer(line);
+  const work = withoutRetried(replay.played).filter(({ line }) => isWanted(line));
+  const solutions = lab.solutions.map(({ steps }) => workOfScript(start, steps).lines);
+  const alignments = (solutions.length > 0 ? solutions : [[]]).map((lines) => align(work, lines.filter(isWanted)));
+  const best = alignments.reduce((one, other) => (fitOf(other) > fitOf(one) ? other : one));
+
+  const solution = solutions[alignments.indexOf(best)];
+  const solved = solution && work.some(({ line }) => saveOf(line.command)) && (await solvedWorld(lab, start, solution));
+  const guided = editsFromSolution(work, best, (machine, path) => (solved ? fileIn(solved, machine, path) : undefined));
+
+  const exact = new Set(best.matches.filter(({ fit }) => fit === 'exact').map(({ own }) => own));
+  const needed = new Set(best.matches.filter(({ fit }) => fit === 'close').map(({ own }) => own.line));
+  const unguided = editsFromWork(
+    work.filter((own) => !exact.has(own)),
+    {
+      work,
+      machines: lab.machines,
+      names: knownNames(lab, start, best.steps),
+      likeness: best.likeness,
+      fileBefore: (line, path) => fileIn(replay.before(replay.lines.indexOf(line)), line.machine, path) ?? '',
+    },
+  ).flatMap((edit) => {
+    if (edit.kind === 'leave-out' && needed.has(edit.line as Line)) return [];
+    return solution && edit.kind !== 'leave-out' ? { ...edit, score: edit.score - UNGUIDED_PENALTY } : edit;
+  });
+
+  const named = new Set(namesIn(clues.toLowerCase()));
+  const ranked = [...guided, ...unguided]
+    .map((edit) => ({ ...edit, score: edit.score + relevanceOf(edit, named) }))
+    .sort((one, other) => other.score - one.score);
+  return { edits: distinct(ranked, replay.lines), remaining: remainingSteps(work, best).map(standalone) };
+}
+
+const fitOf = ({ matches, missing }: Alignment) =>
+  matches.reduce((sum, { fit }) => sum + { exact: 1, close: 0.7, loose: 0.2 }[fit], -missing.length / 100);
+
+const solvedWorlds = weakMemoize((_start: World) => new Map<string, Promise<World>>());
+
+function solvedWorld(lab: Lab, start: World, lines: readonly Line[]): Promise<World> {
+  const key = lines.map(({ command }) => command).join('\n');
+  const known = solvedWorlds(start);
+  const world = known.get(key) ?? Replay.of(lab, { start, lines }).then((replay) => replay.before(lines.length));
+  known.set(key, world);
+  return world;
+}
+
+function knownNames({ text, goals }: Lab, start: World, steps: readonly Line[]): Set<string> {
+  const machines = Object.values(start.machines);
+  const texts = [
+    text.en,
+    ...goals.map((goal) => goal.text.en),
+    ...steps.map(({ command }) => command),
+    ...machines.flatMap((machine) => [machine.name, machine.hostname, readFileIfThere(machine, '/etc/hosts') ?? '']),
+    ...clustersOf(start).flatMap(({ cib }) => [...walk(cib)].flatMap(({ attributes }) => attributes.id ?? [])),
+  ];
+  return new Set(texts.flatMap(namesIn));
+}
+
+/** An edit comes earlier if the failure names its machine, or what its line works on. */
+function relevanceOf(edit: Edit, named: ReadonlySet<string>): number {
+  const lines = [...newLinesOf(edit), ...(edit.replaced?.keys() ?? [])];
+  const namesOf = (text: string) => namesIn(text.toLowerCase()).filter((name) => name.length > 3 && named.has(name));
+  const shared = new Set(lines.flatMap(({ command }) => namesOf(saveOf(command)?.path ?? command)));
+  const isWordNamed = edit.word && namesOf(`${edit.word.from} ${edit.word.to}`).length > 0;
+  return (
+    Number(lines.some(({ machine }) => named.has(machine))) / 2 + Math.min(shared.size, 3) / 2 + (isWordNamed ? 1 : 0)
+  );
+}
+
+function distinct(edits: readonly Edit[], lines: readonly Line[]): Edit[] {
+  const seen = new Set<string>();
+  const textOf = (line: Line | null) => line && [line.machine, line.via?.command, line.command];
+  return edits.filter(({ replaced = [], inserted }) => {
+    const key = JSON.stringify([
+      [...replaced].map(([line, other]) => [lines.indexOf(line), textOf(other)]),
+      inserted && [lines.indexOf(inserted.after as Line), inserted.lines.map(textOf)],
+    ]);
+    return !seen.has(key) && seen.add(key);
+  });
+}

@@ -1,0 +1,143 @@
+/** The edits that need no solution. */
+import { groupBy } from '../../kernel/group';
+import { isCommand, isWait, type Line } from '../work/line';
+import type { PlayedLine } from '../work/replay';
+import { saveOf } from '../work/saves';
+import { differencesOf } from './differences';
+import { changes, DIFFERENCE_SCORES, type Edit, leaveOut, move, type Proposal, standalone } from './edit';
+import { isClusterWide, isSamePlace, type Likeness } from './likeness';
+import { isTypo, namesIn, renamed, tokensOf } from './tokens';
+
+export interface Surroundings {
+  /** All of the student's lines. */
+  readonly work: readonly PlayedLine[];
+  /** The machines that the lab is about. */
+  readonly machines: readonly string[];
+  /** The names in the lab's text and in its world. */
+  readonly names: ReadonlySet<string>;
+  readonly likeness: Likeness;
+  /** A file's content before a line. */
+  readonly fileBefore: (line: Line, path: string) => string;
+}
+
+const NEAR_NAMES_MAX = 2;
+
+export function editsFromWork(suspects: readonly PlayedLine[], surroundings: Surroundings): Edit[] {
+  const commands = suspects.filter(({ line }) => isCommand(line) && !isWait(line));
+  return [
+    ...omissions(suspects),
+    ...changes(commands.flatMap((own) => nearNames(own, surroundings))),
+    ...changes(commands.flatMap((own) => asOnOtherMachines(own, surroundings))),
+    ...changes(commands.flatMap((own) => withoutSavedLines(own, surroundings))),
+    ...commands.flatMap((own) => repetitions(own, surroundings)),
+    ...commands.flatMap((own) => swaps(own, surroundings)),
+  ];
+}
+
+/** The same line on several machines is also left out on all of them. */
+function omissions(suspects: readonly PlayedLine[]): Edit[] {
+  const effective = suspects.filter(({ hasEffect, line }) => hasEffect && !isWait(line)).map(({ line }) => line);
+  return [...groupBy(effective, ({ command }) => command).values()].flatMap((alike) => {
+    const recency = effective.indexOf(alike.at(-1) as Line) / effective.length;
+    const alone = alike.length > 1 ? alike.map((line) => leaveOut([line], 2 + recency)) : [];
+    return [leaveOut(alike, 4.5 + recency), ...alone];
+  });
+}
+
+/** The words of a command, or the lines that a save has added to its file. */
+function writtenBy(line: Line, { fileBefore }: Surroundings) {
+  const path = saveOf(line.command)?.path;
+  const earlier = new Set(
+    path === undefined
+      ? []
+      : fileBefore(line, path)
+          .split('\n')
+          .map((text) => text.trim()),
+  );
+  return tokensOf(line.command).filter(({ text }) => !earlier.has(text));
+}
+
+function nearNames(own: PlayedLine, surroundings: Surroundings): Proposal[] {
+  const { work, names } = surroundings;
+  const earlier = work.filter(({ status, line }) => status === 0 && line.source !== own.line.source);
+  const known = [...new Set([...names, ...earlier.flatMap(({ line }) => namesIn(line.command))])];
+  return writtenBy(own.line, surroundings).flatMap((token) =>
+    namesIn(token.text)
+      .filter((name) => name.length > 2 && !names.has(name))
+      .flatMap((name) =>
+        known
+          .filter((other) => isTypo(name, other))
+          .sort((one, other) => commonStart(name, other) - commonStart(name, one))
+          .slice(0, NEAR_NAMES_MAX)
+          .map((other, rank): Proposal => {
+            const to = token.text.replace(name, () => other);
+            const difference = { ...token, kind: 'typo', from: token.text, to, text: to } as const;
+            return { own, difference, score: (names.has(other) ? 6 : 4) - rank * 2 };
+          }),
+      ),
+  );
+}
+
+function commonStart(one: string, other: string): number {
+  let length = 0;
+  while (length < one.length && one[length] === other[length]) length++;
+  return length;
+}
+
+const forMachine = ({ command, machine }: Line, other: string) => renamed(command, machine, other);
+
+const siblingsOf = ({ line }: PlayedLine, { work, likeness }: Surroundings) =>
+  work.filter((other) => !isSamePlace(line, other.line) && likeness.isClose(line, other.line));
+
+function asOnOtherMachines(own: PlayedLine, surroundings: Surroundings): Proposal[] {
+  const models = siblingsOf(own, surroundings).flatMap(({ line, status }) =>
+    status === 0 ? forMachine(line, own.line.machine) : [],
+  );
+  return [...groupBy(models, (model) => model)].flatMap(([model, { length: votes }]) => {
+    const differences = differencesOf(own.line.command, model);
+    const score = (kind: keyof typeof DIFFERENCE_SCORES) => DIFFERENCE_SCORES[kind] - 3 + votes / 2;
+    return differences.length > 2
+      ? []
+      : differences.map((difference) => ({ own, difference, score: score(difference.kind) }));
+  });
+}
+
+function withoutSavedLines(own: PlayedLine, surroundings: Surroundings): Proposal[] {
+  const added = saveOf(own.line.command) ? writtenBy(own.line, surroundings) : [];
+  return (added.length > 1 ? added : []).map(({ text, pos, end }) => ({
+    own,
+    difference: { kind: 'extra', from: text, to: '', pos, end, text: '' },
+    score: 2,
+  }));
+}
+
+function repetitions(own: PlayedLine, surroundings: Surroundings): Edit[] {
+  const { line, hasEffect, status } = own;
+  if (!hasEffect || status !== 0 || isClusterWide(line)) return [];
+  const stem = (name: string) => name.replace(/\d+$/, '');
+  const done = [line, ...siblingsOf(own, surroundings).map((other) => other.line)].map(({ machine }) => machine);
+  const others = surroundings.machines.filter((name) => stem(name) === stem(line.machine) && !done.includes(name));
+  if (others.length === 0) return [];
+  const lines = others.map((machine) => ({ ...standalone(line), machine, command: forMachine(line, machine) }));
+  return [{ kind: 'repeat', score: done.length > 1 ? 6 : 3.5, line, inserted: { lines, after: line } }];
+}
+
+/** A line that failed may have come too early. Any other may belong before the last one that names the same thing. */
+function swaps(own: PlayedLine, { work }: Surroundings): Edit[] {
+  const { line } = own;
+  const last = work.at(-1) as PlayedLine;
+  if (own.status !== 0) return own === last ? [] : [move(line, last.line, 5)];
+
+  const operands = ({ command }: Line) =>
+    namesIn(command)
+      .slice(1)
+      .filter(({ length }) => length > 3);
+  const earlier = work.slice(0, work.indexOf(own));
+  const shared = earlier.map((other) =>
+    other.hasEffect && isSamePlace(line, other.line)
+      ? operands(other.line).filter((name) => operands(line).includes(name)).length
+      : 0,
+  );
+  const at = shared.lastIndexOf(Math.max(1, ...shared));
+  return at < 0 || !own.hasEffect ? [] : [move(line, earlier[at - 1]?.line ?? null, 3, earlier[at]?.line)];
+}

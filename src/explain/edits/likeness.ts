@@ -1,0 +1,70 @@
+import { isCommand, type Line } from '../work/line';
+import { saveOf } from '../work/saves';
+import { isTypo, pathsIn, settingOf, type Token, verbOf, wordsOf } from './tokens';
+
+/** From this likeness on, two commands with the same verb are taken for the same step. */
+const CLOSE = 0.6;
+
+const LOCAL = /^pcs (cluster (start|stop|enable|disable|kill|destroy)|booth|qdevice|client|host|quorum unblock)\b/;
+
+/** Whether a line does the same on any node of the cluster. */
+export const isClusterWide = ({ command }: Line): boolean =>
+  /^(pcs|crm_\w+|cibadmin|lab) /.test(command) &&
+  !/^pcs node (un)?\w+( --\S+)*$/.test(command.replace('--all', 'all')) &&
+  (!LOCAL.test(command) || command.includes('--all'));
+
+export const isSamePlace = (one: Line, other: Line): boolean =>
+  one.machine === other.machine || (isClusterWide(one) && isClusterWide(other));
+
+/** Compares commands. A word counts for more the fewer of the given lines have it. */
+export class Likeness {
+  readonly #words = new Map<string, Token[]>();
+  readonly #counts = new Map<string, number>();
+
+  constructor(lines: readonly Line[]) {
+    for (const command of new Set(lines.map(({ command }) => command)))
+      for (const key of new Set(this.#wordsOf(command).map(({ key }) => key)))
+        this.#counts.set(key, (this.#counts.get(key) ?? 0) + 1);
+  }
+
+  #wordsOf(command: string): Token[] {
+    const words = this.#words.get(command) ?? wordsOf(saveOf(command)?.path ?? command);
+    this.#words.set(command, words);
+    return words;
+  }
+
+  /** From 0 to 1, which means the same words in the same order. The machines are not compared. */
+  of(one: Line, other: Line): number {
+    if (one.command === other.command) return 1;
+    if (!isCommand(one) || !isCommand(other)) return 0;
+    const [own, others] = [this.#wordsOf(one.command), this.#wordsOf(other.command)];
+    const [save, otherSave] = [saveOf(one.command), saveOf(other.command)];
+    if (save || otherSave) return save && save.path === otherSave?.path ? 0.99 : 0;
+    if (own.length === others.length && own.every(({ key }, at) => key === others[at]?.key)) return 1;
+
+    const [program = '', otherProgram = ''] = [one, other].map(({ command }) => verbOf(command).split(' ')[0]);
+    const isRelated =
+      program === otherProgram ||
+      isTypo(program, otherProgram) ||
+      pathsIn(one.command).some((path) => pathsIn(other.command).includes(path));
+    return isRelated ? (0.99 * (this.#share(own, others) + this.#share(others, own))) / 2 : 0;
+  }
+
+  /** Whether two lines are the same step, though one may have a slip. */
+  isClose(one: Line, other: Line): boolean {
+    const [verb, otherVerb] = [verbOf(one.command), verbOf(other.command)];
+    return (verb === otherVerb || isTypo(verb, otherVerb)) && this.of(one, other) >= CLOSE;
+  }
+
+  #share(words: readonly Token[], others: readonly Token[]): number {
+    let [found, all] = [0, 0];
+    for (const word of words) {
+      const weight = 1 / Math.sqrt(this.#counts.get(word.key) ?? 1);
+      all += weight;
+      if (others.some(({ key }) => key === word.key)) found += weight;
+      else if (others.some(({ key }) => isTypo(key, word.key))) found += 0.8 * weight;
+      else if (settingOf(word) && others.some((other) => settingOf(other) === settingOf(word))) found += 0.6 * weight;
+    }
+    return found / all;
+  }
+}

@@ -1,0 +1,115 @@
+import { describe, expect, test } from 'vitest';
+import { readLab } from '../lab/format/read-lab';
+import { startWorld } from '../lab/worlds/worlds';
+import { expandRanges, parseScript } from '../simulation/scripts/script';
+import { explain } from './explain';
+import { Replay } from './work/replay';
+import { workOfScript } from './work/script-work';
+
+const SOLUTION = `node1-2# mkdir /srv/site
+node1-2# echo welcome > /srv/site/index
+node1-2# chmod 640 /srv/site/index
+`;
+const FILES = {
+  'lab.yaml': JSON.stringify({
+    id: 'site',
+    format: 10,
+    title: 'Site',
+    world: 'bare',
+    machines: ['node1', 'node2'],
+    goals: [
+      {
+        id: 'page',
+        text: 'Page',
+        succeeds: 'node1-2# grep -qx welcome /srv/site/index && test $(stat -c %a /srv/site/index) = 640',
+      },
+      { id: 'motd', text: 'Kept', guard: true, succeeds: 'node1# test -e /etc/motd' },
+    ],
+  }),
+  'en.md': 'Write `welcome` to `/srv/site/index`, with the mode 640.',
+  'solution.sh': SOLUTION,
+};
+
+async function explained(script: string, hasSolution = true) {
+  const lab = readLab(null, FILES);
+  const work = workOfScript(await startWorld('bare', 1), expandRanges(parseScript(script)));
+  const explanation = await explain(await Replay.of(hasSolution ? lab : { ...lab, solutions: [] }, work), {
+    goal: 'page',
+  });
+  return (
+    explanation && {
+      kind: explanation.cause?.kind,
+      lines: explanation.cause?.lines.map(({ number }) => number),
+      repair: explanation.repair?.map(({ machine, text }) => `${machine}# ${text}`),
+    }
+  );
+}
+
+describe.each([true, false])('with a solution: %s', (hasSolution) => {
+  test('a typo that a range repeats is one cause', async () => {
+    expect(await explained(SOLUTION.replace('welcome', 'welcom'), hasSolution)).toEqual({
+      kind: 'change',
+      lines: [2],
+      repair: ['node1# echo welcome > /srv/site/index', 'node2# echo welcome > /srv/site/index'],
+    });
+  });
+
+  test('a line is missing on another node', async () => {
+    expect(await explained(SOLUTION.replace('node1-2# echo', 'node1# echo'), hasSolution)).toEqual({
+      kind: 'repeat',
+      lines: [2],
+      repair: ['node2# echo welcome > /srv/site/index', 'node2# chmod 640 /srv/site/index'],
+    });
+  });
+
+  test('a later line spoils the work', async () => {
+    expect(
+      await explained(`${SOLUTION}node2# ls /srv\nnode2# sed -i s/wel/un/ /srv/site/index\n`, hasSolution),
+    ).toMatchObject({
+      kind: 'leave-out',
+      lines: [5],
+      repair: [expect.stringContaining('welcome')],
+    });
+  });
+
+  test('the slip is in the retry, not in the attempt that failed', async () => {
+    const script = SOLUTION.replace(
+      'node1-2# echo welcome',
+      'node1-2# ech welcome > /srv/site/index\nnode1-2# echo welcom',
+    );
+    expect((await explained(script, hasSolution))?.lines).toEqual([3]);
+  });
+});
+
+test('a line came too early', async () => {
+  const [folder, page, mode] = SOLUTION.split('\n');
+  const script = [folder, 'node1# echo welcome > /srv/site/index', mode, page?.replace('node1-2', 'node2')].join('\n');
+  expect(await explained(script)).toMatchObject({ kind: 'move', repair: ['node2# chmod 640 /srv/site/index'] });
+});
+
+test('two slips are found together', async () => {
+  expect(await explained(SOLUTION.replace('welcome', 'welcom').replace('640', '641'))).toMatchObject({
+    kind: 'change',
+    lines: expect.arrayContaining([2, 3]),
+  });
+});
+
+test('unfinished work gets its next step, and no blame', async () => {
+  expect(await explained('node1-2# mkdir /srv/site\nnode1# touch /root/notes\n')).toEqual({
+    kind: 'next',
+    lines: [],
+    repair: ['node1# echo welcome > /srv/site/index'],
+  });
+});
+
+test('a slip is found although the work is unfinished', async () => {
+  expect(await explained('node1-2# mkdir /srv/site\nnode1-2# echo welcom > /srv/site/index\n')).toMatchObject({
+    kind: 'change',
+    lines: [2],
+  });
+});
+
+test('no cause is made up', async () => {
+  expect(await explained('node1-2# mkdir /srv/site\n', false)).toEqual({});
+  expect(await explained(SOLUTION)).toBeNull();
+});

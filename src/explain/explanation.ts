@@ -1,0 +1,37 @@
+import type { Command } from '../analysis/diagnosis/cause';
+import type { ShownLine } from '../lab/grading/hint';
+import type { Translated } from '../text/translated';
+
+/** Why a check fails, as proved by a replay. */
+export interface Cause {
+  /** `next`: nothing is wrong, the work is just not finished. */
+  readonly kind: 'change' | 'leave-out' | 'add' | 'repeat' | 'move' | 'machine' | 'next';
+  /** A few words that are the same for all students with this cause. */
+  readonly label: Translated;
+  /** One sentence. It doesn't give the right command away. */
+  readonly text: Translated;
+  /** How it leads to the failure, if that is known. */
+  readonly mechanism?: Translated;
+  /** The student's lines that it is about. A missing step has none. */
+  readonly lines: readonly ShownLine[];
+  /** Where the work has to change. */
+  readonly machines: readonly string[];
+  /** What the replay typed instead, or in addition. */
+  readonly corrected: readonly Command[];
+}
+
+/** Plain data, which a worker can send and `--json` prints. */
+export interface Explanation {
+  readonly subject: { readonly kind: 'goal' | 'trial'; readonly id: string; readonly title: Translated };
+  readonly seen: Translated;
+  /** A command that shows it. */
+  readonly look?: Command;
+  /** Null if no change was found that makes the check pass. */
+  readonly cause: Cause | null;
+  /** The failed trials that pass with the same change. */
+  readonly trials: readonly string[];
+  /** Commands that make the check pass from the present state. Null if none were found; absent until they are looked for. */
+  readonly repair?: readonly Command[] | null;
+  /** How many changes were tried. */
+  readonly replays: number;
+}

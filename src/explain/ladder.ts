@@ -1,0 +1,71 @@
+/** An explanation as the three steps of a hint: what was seen, the student's line, and the repair. */
+import type { Lab } from '../lab/format/model';
+import { ladderFor } from '../lab/grading/advice';
+import { grade } from '../lab/grading/goals';
+import { HINT_STEPS, type Hint } from '../lab/grading/hint';
+import { joined, type Translated } from '../text/translated';
+import type { World } from '../world/world';
+import type { Explanation } from './explanation';
+import { MESSAGES } from './messages';
+import { diagnosisOf, lookAt } from './observation';
+import { remedyOf } from './report';
+import { standingOf } from './subject';
+
+const NOTHING: Translated = { ko: '', en: '' };
+
+const rung = (goal: string, step: number, text: Translated): Hint => ({
+  goal,
+  step,
+  steps: HINT_STEPS,
+  text,
+  type: null,
+});
+
+const seenText = ({ seen, look }: Pick<Explanation, 'seen' | 'look'>) =>
+  look ? joined(seen, MESSAGES.look(look)) : seen;
+
+/** It needs no search. The nudge of an author's hint that was written for this state comes first. */
+export async function firstRung(lab: Lab, world: World, id: string): Promise<Hint> {
+  const goal = lab.goals.find((each) => each.id === id);
+  if (!goal) return rung(id, 0, NOTHING);
+  const authored = ladderFor(lab, world, id);
+  if (authored?.when) return rung(id, 0, authored.nudge);
+
+  const [check, failure] = [...(await standingOf({ goal }, world))].find(([, each]) => each) ?? [];
+  const seen = failure?.reason ?? (await grade(lab, world)).find((each) => each.goal === id)?.reason ?? NOTHING;
+  const look = check && failure ? lookAt(check, world, await diagnosisOf(failure, world)) : undefined;
+  return rung(id, 0, look || !authored ? seenText({ seen, look }) : authored.nudge);
+}
+
+interface SearchState {
+  /** Undefined while the cause is looked for. */
+  readonly explanation?: Explanation | null;
+  readonly isFinal?: boolean;
+  readonly progress?: Hint['progress'];
+}
+
+/** The rungs that are known, and then one that shows the progress of the search. */
+export function rungsOf(first: Hint, { explanation, isFinal, progress }: SearchState): Hint[] {
+  const { goal } = first;
+  const unknown = { done: 0, of: 0 };
+  if (explanation === undefined || (!isFinal && explanation?.cause?.kind === 'next'))
+    return [first, { ...rung(goal, 1, MESSAGES.searching), progress: progress ?? unknown }];
+  const cause = explanation?.cause;
+  if (!explanation || !cause) return [first, rung(goal, 1, MESSAGES.noCause)].map((each) => ({ ...each, steps: 2 }));
+
+  const { text, mechanism, lines, machines } = cause;
+  const second = {
+    ...rung(goal, 1, mechanism ? joined(text, mechanism) : text),
+    lines,
+    machines,
+    trials: explanation.trials,
+  };
+  const remedy = remedyOf(explanation);
+  const [type = null, ...thenType] = remedy.commands;
+  const third = isFinal
+    ? { ...rung(goal, 2, remedy.text), type, thenType }
+    : { ...rung(goal, 2, MESSAGES.repairing), progress: unknown };
+  // The slip may belong to a later check of the goal than the one that was shown first.
+  const isOwn = explanation.subject.kind === 'goal' && lines.length > 0 && explanation.look;
+  return [isOwn ? rung(goal, 0, seenText(explanation)) : first, second, third];
+}

@@ -1,0 +1,129 @@
+import type { Translated } from '../text/translated';
+
+export interface Wording {
+  readonly label: Translated;
+  readonly text: Translated;
+}
+
+/** `name` is a command's verb or a file, and `on` a list of machines. Korean particles follow a fixed noun, never a name. */
+export const CAUSES = {
+  missing: (name: string, on: string): Wording => ({
+    label: { ko: `${on}에서 ${name} 누락`, en: `no ${name} on ${on}` },
+    text: { ko: `${on}에서 \`${name}\` 단계가 빠졌습니다.`, en: `A step is missing on ${on}: \`${name}\`.` },
+  }),
+  notRepeated: (name: string, done: string, on: string): Wording => ({
+    label: CAUSES.missing(name, on).label,
+    text: {
+      ko: `\`${name}\` 단계를 ${done}에서는 했지만 ${on}에서는 하지 않았습니다.`,
+      en: `The step \`${name}\` was done on ${done}, but not on ${on}.`,
+    },
+  }),
+  harmful: (name: string, on: string): Wording => ({
+    label: { ko: `${on}에서 불필요한 ${name}`, en: `${name} on ${on}` },
+    text: {
+      ko: `${on}에서 한 \`${name}\` 작업이 원인입니다. 이 작업이 없으면 검사를 통과합니다.`,
+      en: `The cause is \`${name}\` on ${on}: without it, the check passes.`,
+    },
+  }),
+  fault: (): Wording => ({
+    label: { ko: '직접 일으킨 장애', en: 'a fault of their own' },
+    text: {
+      ko: '직접 일으킨 장애가 원인입니다. 이 장애가 없으면 검사를 통과합니다.',
+      en: 'The cause is a fault that you injected: without it, the check passes.',
+    },
+  }),
+  wrongMachine: (name: string, on: string): Wording => ({
+    label: { ko: `${name} 단계를 ${on}에서 실행`, en: `${name} on the wrong machine, ${on}` },
+    text: {
+      ko: `\`${name}\` 단계를 ${on}에서 했지만, 다른 머신에서 해야 합니다.`,
+      en: `The step \`${name}\` was done on ${on}, but belongs on another machine.`,
+    },
+  }),
+  tooLate: (name: string, before: string): Wording => ({
+    label: { ko: `${name} 순서 오류`, en: `${name} too late` },
+    text: {
+      ko: `순서가 바뀌었습니다. \`${name}\` 명령이 \`${before}\` 명령보다 먼저여야 합니다.`,
+      en: `The order is wrong: \`${name}\` must come before \`${before}\`.`,
+    },
+  }),
+  tooEarly: (name: string): Wording => ({
+    label: { ko: `${name} 순서 오류`, en: `${name} too early` },
+    text: {
+      ko: `\`${name}\` 명령을 너무 일찍 실행해서 실패했고, 그 뒤에 다시 실행하지 않았습니다.`,
+      en: `\`${name}\` failed because it came too early, and it wasn't run again.`,
+    },
+  }),
+  wrongLine: (name: string, on: string): Wording => ({
+    label: { ko: `${on}의 ${name} 오류`, en: `a mistake in ${name} on ${on}` },
+    text: { ko: `${on}의 \`${name}\` 내용이 잘못되었습니다.`, en: `There is a mistake in \`${name}\` on ${on}.` },
+  }),
+  wrongWord: (name: string, on: string, word: string): Wording => ({
+    label: CAUSES.wrongLine(name, on).label,
+    text: {
+      ko: `${on}의 \`${name}\`에서 \`${word}\` 부분이 잘못되었습니다.`,
+      en: `\`${word}\` is wrong in \`${name}\` on ${on}.`,
+    },
+  }),
+  extraWord: (name: string, on: string, word: string): Wording => ({
+    label: CAUSES.wrongLine(name, on).label,
+    text: {
+      ko: `${on}의 \`${name}\`에 \`${word}\` 부분이 없어야 합니다.`,
+      en: `\`${word}\` doesn't belong in \`${name}\` on ${on}.`,
+    },
+  }),
+  lacks: (name: string, on: string): Wording => ({
+    label: { ko: `${on}의 ${name}에 빠진 내용`, en: `an incomplete ${name} on ${on}` },
+    text: { ko: `${on}의 \`${name}\`에 빠진 내용이 있습니다.`, en: `Something is missing from \`${name}\` on ${on}.` },
+  }),
+  next: (name: string, on: string): Wording => ({
+    label: { ko: `진행 중: 다음은 ${name}`, en: `not finished: ${name} is next` },
+    text: {
+      ko: `아직 남은 작업이 있습니다. 다음은 ${on}의 \`${name}\` 단계입니다.`,
+      en: `The work isn't finished yet. The next step is \`${name}\` on ${on}.`,
+    },
+  }),
+  nextFault: (): Wording => ({
+    label: { ko: '진행 중: 다음은 장애 주입', en: 'not finished: a fault is next' },
+    text: {
+      ko: '아직 남은 작업이 있습니다. 다음 단계는 장애를 일으키거나 복구하는 것입니다.',
+      en: "The work isn't finished yet. The next step is to cause or clear a fault.",
+    },
+  }),
+};
+
+export const MESSAGES = {
+  lineFailed: (error: string): Translated => ({
+    ko: `이 명령은 실패했습니다: “${error}”`,
+    en: `The command failed: “${error}”`,
+  }),
+  searching: {
+    ko: '입력한 명령을 복사본에서 조금씩 바꿔 실행하며 원인을 찾고 있습니다…',
+    en: 'Looking for the cause: your commands are replayed in a copy, with one small change at a time…',
+  },
+  repairing: { ko: '고치는 방법을 복사본에서 시험하고 있습니다…', en: 'Trying a repair in a copy…' },
+  nothingFails: {
+    ko: '모든 목표를 달성했고 테스트도 통과합니다.',
+    en: 'Every goal is met, and every trial is passed.',
+  },
+  noCause: {
+    ko: '입력한 명령을 한두 군데 바꾸는 것으로는 원인을 찾지 못했습니다.',
+    en: 'No cause was found: no small change to your commands makes this check pass.',
+  },
+  repair: {
+    ko: '지금 상태에서 다음과 같이 고칩니다. 복사본에서 확인했습니다.',
+    en: 'This repairs it from where you are now. It was tried in a copy:',
+  },
+  nextStep: { ko: '다음과 같이 입력합니다.', en: 'Type:' },
+  undoAndType: {
+    ko: '지금 상태에서 고치는 명령은 찾지 못했습니다. 그 지점 전으로 실행 취소한 뒤, 다음 내용으로 다시 진행하십시오.',
+    en: 'No repair was found for the present state. Undo to before that point, and go on with:',
+  },
+  undo: {
+    ko: '지금 상태에서 고치는 명령은 찾지 못했습니다. 그 지점 전으로 실행 취소하십시오.',
+    en: 'No repair was found for the present state. Undo to before that point.',
+  },
+  look: ({ machine, text }: { machine: string; text: string }): Translated => ({
+    ko: `${machine}에서 \`${text}\` 명령으로 확인할 수 있습니다.`,
+    en: `To see it, run \`${text}\` on ${machine}.`,
+  }),
+} as const;

@@ -1,0 +1,89 @@
+/** What was seen of a failure, the command that shows it, and the mechanism behind it. */
+import { type Cause, type Command, keyOf } from '../analysis/diagnosis/cause';
+import { clustersOf } from '../analysis/facts/clusters';
+import { primitivesIn } from '../analysis/facts/primitives';
+import { worldFacts } from '../analysis/facts/world-facts';
+import { recover } from '../kernel/expected-errors';
+import { holds } from '../lab/expressions/predicate';
+import type { Check, Lab, Trial } from '../lab/format/model';
+import type { Failure } from '../lab/grading/failure';
+import { withMachines } from '../lab/grading/machine-references';
+import { MistakeError } from '../text/mistake';
+import type { Translated } from '../text/translated';
+import type { World } from '../world/world';
+import { namesIn } from './edits/tokens';
+
+/** If the failure names a resource, causes about the others of its group are left out: those only follow from it. */
+export async function diagnosisOf({ symptom, reason }: Failure, world: World): Promise<Cause[]> {
+  const causes = symptom ? await (await import('../analysis/diagnosis/index')).diagnose(world, symptom) : [];
+  const primitives = clustersOf(world).flatMap(({ cib }) => primitivesIn(cib).map(({ id }) => id));
+  const named = namesIn(reason.en).filter((name) => primitives.includes(name));
+  const isGroup = symptom?.kind === 'resource' && !primitives.includes(symptom.resource);
+  return causes.filter(({ resource }) => !isGroup || !resource || named.length === 0 || named.includes(resource));
+}
+
+/** The commands that show what a condition reads, by the function or fact that it uses. */
+const LOOKS: readonly (readonly [RegExp, string])[] = [
+  [/\bfile\([^,]+, *['"]([^'"]+)['"]\)/, 'cat $1'],
+  [/\.units(?:\.|\[['"])([\w@-]+)/, 'systemctl status $1'],
+  [/\blvm\([^)]*\)\.systemId/, 'lvm systemid'],
+  [/\blvm\(.*\.lvs\b/, 'lvs'],
+  [/\blvm\(/, 'vgs --foreign -o +systemid'],
+  [/\.target\b/, 'targetcli ls'],
+  [/\.(iscsi|initiator)\b/, 'iscsiadm -m session'],
+  [/\bdrbd\b/, 'drbdadm status'],
+  [/\bfirewall/, 'firewall-cmd --list-all'],
+  [/\bmounts\b/, 'findmnt'],
+  [/\b(preference|colocated|ordered)\(/, 'pcs constraint'],
+  [/\b(quorate|votes|quorum)\b/, 'corosync-quorumtool'],
+  [/\b(cib|property)\(/, 'pcs config'],
+  [/\b(resources?|runs)\(|\.cluster\b/, 'pcs status --full'],
+];
+
+/** A real command that shows why a check fails. A probe isn't one if it changes something, or its quoting is the author's. */
+export function lookAt(check: Check | Trial, world: World, diagnosis: readonly Cause[]): Command | undefined {
+  const look = diagnosis.find((cause) => cause.look)?.look;
+  if (look || !('behaviour' in check)) return look;
+  const { probe, behaviour, expression } = check;
+  const node = clustersOf(world)[0]?.machine.name;
+  if (behaviour) return node === undefined ? undefined : { machine: node, text: 'pcs status --full' };
+  if (probe) {
+    const isPlain = /^[\w ./:=@+-]{1,80}$/.test(probe.run) && !/^(test|\[) | -q\w* /.test(probe.run) && !probe.user;
+    const command = () => ({ machine: withMachines(probe.machine, world), text: probe.run });
+    return isPlain ? recover(MistakeError, undefined, command) : undefined;
+  }
+  const named = expression?.match(/[\w-]+/g)?.find((word) => Object.hasOwn(world.machines, word));
+  const machine = named ?? node;
+  for (const [pattern, command] of LOOKS) {
+    const match = pattern.exec(expression ?? '');
+    if (match && machine !== undefined) return { machine, text: match[0].replace(pattern, command) };
+  }
+  return undefined;
+}
+
+/**
+ * A sentence on how the student's line leads to the failure. It must be true of their world and not of the corrected one,
+ * which ties it to that line: an author's hint, a cause of the diagnosis, or a finding of the review.
+ */
+export async function mechanismOf(
+  lab: Lab,
+  goal: string | undefined,
+  failure: Failure,
+  world: World,
+  corrected: World,
+): Promise<Translated | undefined> {
+  const gone = (before: readonly Cause[], after: readonly Cause[]) =>
+    before.find((cause) => !after.some((other) => keyOf(other) === keyOf(cause) && other.machine === cause.machine));
+  const diagnosis = await diagnosisOf(failure, world);
+  const diagnosed = diagnosis.length > 0 && gone(diagnosis, await diagnosisOf(failure, corrected));
+  if (diagnosed) return diagnosed.text;
+
+  const fitsOnlyNow = lab.hints.find(
+    ({ when, goal: own }) =>
+      own === goal && when && holds(when, worldFacts(world), world) && !holds(when, worldFacts(corrected), corrected),
+  );
+  if (fitsOnlyNow) return fitsOnlyNow.diagnosis;
+
+  const { reviewCluster } = await import('../analysis/review/index');
+  return gone(reviewCluster(world).findings, reviewCluster(corrected).findings)?.text;
+}

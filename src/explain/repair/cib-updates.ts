@@ -1,0 +1,143 @@
+/** The pcs commands that turn one cluster configuration into another, without creating anything. */
+import { clustersOf } from '../../analysis/facts/clusters';
+import { quoteIfNeeded } from '../../shell/bash/quote';
+import type { World } from '../../world/world';
+import type { Element } from '../../world/xml';
+import { byId, descendant, walk } from '../../xml/walk';
+
+/** A node of a cluster, with its configuration in the two worlds. */
+interface Configurations {
+  readonly machine: string;
+  readonly present: Element;
+  readonly wanted: Element;
+}
+
+export function configurationsOf(present: World, wanted: World): Configurations[] {
+  return clustersOf(present).flatMap(({ machine, cib }) => {
+    const other = clustersOf(wanted).find(({ nodes }) => nodes.some((node) => node.machine.name === machine.name));
+    const [own, others] = [cib, other?.cib].map((root) => root && descendant(root, 'configuration'));
+    return own && others ? { machine: machine.name, present: own, wanted: others } : [];
+  });
+}
+
+const idOf = ({ attributes }: Element) => attributes.id ?? '';
+const within = (configuration: Element, section: string) => descendant(configuration, section)?.children ?? [];
+const named = (root: Element, ...names: string[]) => [...walk(root)].filter(({ name }) => names.includes(name));
+const pcsFor = ({ attributes }: Element) => (attributes.class === 'stonith' ? 'pcs stonith' : 'pcs resource');
+
+/** What an element says, without the ids that pcs has made up. */
+const meaningOf = ({ name, attributes: { id: _id, ...attributes }, children }: Element): string =>
+  JSON.stringify([name, Object.entries(attributes).sort(), children.map(meaningOf)]);
+
+const agentOf = ({ attributes }: Element) => [attributes.class, attributes.provider, attributes.type].join(':');
+
+/** Removes the constraints, fencing levels and resources that the wanted configuration lacks. */
+export function removals({ present, wanted }: Configurations): string[] {
+  const surplus = (section: string) =>
+    within(present, section).filter(
+      (own) => !within(wanted, section).some((other) => meaningOf(other) === meaningOf(own)),
+    );
+  const isUnwanted = (primitive: Element) => {
+    const other = byId(wanted, idOf(primitive));
+    return !other || agentOf(other) !== agentOf(primitive);
+  };
+  return [
+    ...surplus('constraints').map((constraint) => `pcs constraint delete ${idOf(constraint)}`),
+    ...surplus('fencing-topology').map(
+      ({ attributes }) => `pcs stonith level delete ${attributes.index} target ${attributes.target}`,
+    ),
+    ...named(present, 'primitive')
+      .filter(isUnwanted)
+      .map((primitive) => `${pcsFor(primitive)} delete ${idOf(primitive)}`),
+  ];
+}
+
+function pairsOf(parent: Element | undefined, set: string): Map<string, string> {
+  const pairs = parent?.children.filter(({ name }) => name === set).flatMap(({ children }) => children) ?? [];
+  return new Map(pairs.flatMap(({ attributes: { name, value = '' } }) => (name === undefined ? [] : [[name, value]])));
+}
+
+/** An empty value removes a setting. */
+function assignments(own: Element | undefined, other: Element | undefined, set: string): string[] {
+  const [present, wanted] = [pairsOf(own, set), pairsOf(other, set)];
+  return [...new Set([...present.keys(), ...wanted.keys()])]
+    .filter((name) => present.get(name) !== wanted.get(name))
+    .map((name) => quoteIfNeeded(`${name}=${wanted.get(name) ?? ''}`));
+}
+
+const withWords = (command: string, words: readonly string[]) =>
+  words.length > 0 ? [`${command} ${words.join(' ')}`] : [];
+
+function resourceUpdates(own: Element, other: Element): string[] {
+  const [pcs, id] = [pcsFor(own), idOf(own)];
+  const meta = assignments(own, other, 'meta_attributes');
+  const role = meta.find((pair) => pair.startsWith('target-role='));
+  const known = within(own, 'operations').map(meaningOf);
+  const operations = within(other, 'operations')
+    .filter((operation) => !known.includes(meaningOf(operation)))
+    .map(
+      ({ attributes: { id: _id, name, ...rest } }) =>
+        `op ${name} ${Object.entries(rest)
+          .map((pair) => pair.join('='))
+          .join(' ')}`,
+    );
+  return [
+    ...withWords(`${pcs} update ${id}`, [...assignments(own, other, 'instance_attributes'), ...operations]),
+    ...withWords(
+      `${pcs} meta ${id}`,
+      meta.filter((pair) => pair !== role),
+    ),
+    ...(role ? [`${pcs} ${role.endsWith('=Stopped') ? 'disable' : 'enable'} ${id}`] : []),
+  ];
+}
+
+/** Puts the members that are out of place behind their predecessors, or the first before the others. */
+function groupUpdates(group: Element, present: Element): string[] {
+  const membersOf = (each?: Element) => each?.children.filter(({ name }) => name === 'primitive').map(idOf) ?? [];
+  const wanted = membersOf(group).filter((id) => byId(present, id));
+  const members = membersOf(byId(present, idOf(group)));
+  return wanted.flatMap((id, at) => {
+    const displaced = members[at];
+    if (displaced === id) return [];
+    if (members.includes(id)) members.splice(members.indexOf(id), 1);
+    members.splice(at, 0, id);
+    return `pcs resource group add ${idOf(group)} ${id}${displaced === undefined ? '' : ` --before ${displaced}`}`;
+  });
+}
+
+/** Pacemaker sets these itself. */
+const OWN_PROPERTIES = /^(last-lrm-refresh|dc-version|have-watchdog|cluster-(infrastructure|name))=/;
+
+/** Updates the properties, defaults, resources and groups that both configurations have. */
+export function updates({ present, wanted }: Configurations): string[] {
+  const ofSection = (section: string, set: string) =>
+    assignments(descendant(present, section), descendant(wanted, section), set);
+  const properties = ofSection('crm_config', 'cluster_property_set').filter((pair) => !OWN_PROPERTIES.test(pair));
+  const standby = named(present, 'node').flatMap((node) => {
+    const changed = assignments(
+      node,
+      named(wanted, 'node').find((other) => idOf(other) === idOf(node)),
+      'instance_attributes',
+    );
+    return changed
+      .flatMap((pair) => /^(standby|maintenance)=$/.exec(pair)?.slice(1) ?? [])
+      .map((mode) => `pcs node un${mode} ${node.attributes.uname}`);
+  });
+  return [
+    ...named(wanted, 'group').flatMap((group) => groupUpdates(group, present)),
+    ...named(present, 'primitive', 'group', 'clone').flatMap((own) => {
+      const other = byId(wanted, idOf(own));
+      return other ? resourceUpdates(own, other) : [];
+    }),
+    ...withWords('pcs resource defaults update', ofSection('rsc_defaults', 'meta_attributes')),
+    ...withWords('pcs property set', properties),
+    ...standby,
+  ];
+}
+
+export const hasFailures = (world: World, machine: string): boolean =>
+  clustersOf(world).some(
+    (cluster) =>
+      cluster.machine.name === machine &&
+      named(cluster.cib, 'nvpair').some(({ attributes }) => attributes.name?.startsWith('fail-count-')),
+  );

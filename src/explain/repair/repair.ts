@@ -1,0 +1,142 @@
+/** Finds the commands that have the effect of a finding's edits in the world that the student is in now. */
+import type { Command } from '../../analysis/diagnosis/cause';
+import { respell } from '../../programs/cluster/pcs/profile/respell';
+import { MistakeError } from '../../text/mistake';
+import type { World } from '../../world/world';
+import { commandOf, effectiveLines, nextStepOf } from '../cause';
+import { fileIn } from '../edits/candidates';
+import { type Edit, standalone } from '../edits/edit';
+import { pathsIn } from '../edits/tokens';
+import type { Finding } from '../search';
+import { failsSlowly, keepsGoals, type Subject, standingOf } from '../subject';
+import { isCommand, isWait, type Line } from '../work/line';
+import { LineSandbox } from '../work/line-sandbox';
+import { cameToRest, Replay } from '../work/replay';
+import { saveOf } from '../work/saves';
+import { configurationsOf, hasFailures, removals, updates } from './cib-updates';
+import { fileUpdate } from './file-updates';
+import { repetitionOf, reversalOf, updateOf, withPrerequisites } from './reversals';
+
+/** A longer repair is no help: undoing is quicker. */
+const COMMANDS_MAX = 12;
+/** The time that a student takes between two commands. */
+const PAUSE_MS = 5_000;
+
+/** Commands that are typed one by one on a copy. Those that fail or change nothing are forgotten, with their world. */
+class Draft {
+  readonly lines: Line[] = [];
+
+  constructor(public world: World) {}
+
+  async type(model: Pick<Line, 'machine'> & Partial<Line>, text: string | undefined): Promise<void> {
+    for (const written of text === undefined ? [] : withPrerequisites(text)) {
+      const command = await respell(written, this.world.tools);
+      const line = standalone({
+        user: 'root',
+        source: { number: 0, machine: model.machine, text: command },
+        ...model,
+        command,
+      });
+      const sandbox = new LineSandbox(this.world);
+      const { status, hasEffect } = await sandbox.run(line);
+      if (status !== 0 || !hasEffect) continue;
+      await sandbox.wait(PAUSE_MS);
+      this.lines.push(line);
+      this.world = sandbox.world;
+    }
+  }
+}
+
+/** Null if no repair was found. Each one that is returned has made the check pass in a copy of `present`. */
+export async function repairOf(
+  finding: Finding,
+  work: Replay,
+  subject: Subject,
+  present: World,
+): Promise<Command[] | null> {
+  try {
+    if (finding.edits.length === 0) return await nextStep(finding, present);
+    let tried = '';
+    let partial: Command[] | null = null;
+    for (const repeatsLater of [false, true]) {
+      const draft = await drafted(finding, work, present, repeatsLater);
+      const commands = draft.lines.map(commandOf);
+      if (commands.length === 0 || commands.length > COMMANDS_MAX || JSON.stringify(commands) === tried) continue;
+      tried = JSON.stringify(commands);
+      const repaired = await cameToRest(work.lab, draft.world);
+      if (!(await works(repaired, finding, subject, present))) continue;
+      // The slip may have spoilt later goals too, which the corrected work meets.
+      if (await keepsGoals(work.lab, await finding.replay.end(), repaired, false)) return commands;
+      partial ??= commands;
+    }
+    return partial;
+  } catch (error) {
+    if (!(error instanceof MistakeError)) throw error;
+    return null;
+  }
+}
+
+async function nextStep(finding: Finding, present: World): Promise<Command[] | null> {
+  const step = nextStepOf(finding);
+  const isPossible = step && isCommand(step) && (await new LineSandbox(present).run(step)).status === 0;
+  return isPossible ? [commandOf(step)] : null;
+}
+
+/** Takes back the wrong lines, types the right ones and those that failed for lack of them, and updates the cluster. */
+async function drafted(
+  { edits, replay }: Finding,
+  work: Replay,
+  present: World,
+  repeatsLater: boolean,
+): Promise<Draft> {
+  const draft = new Draft(present);
+  const wanted = await replay.end();
+  const onClusters = async (commandsFor: typeof updates) => {
+    for (const each of configurationsOf(draft.world, wanted))
+      for (const command of commandsFor(each)) await draft.type(each, command);
+  };
+  const outcomeOf = (line: Line) => work.played.find((each) => each.line === line);
+  const replaced = new Map(edits.flatMap((edit) => (edit.kind === 'move' ? [] : [...(edit.replaced ?? [])])));
+  const updated = new Set<Line>();
+
+  for (const [old, corrected] of [...replaced].filter(([line]) => isCommand(line) && outcomeOf(line)?.hasEffect)) {
+    const update = corrected && updateOf(old.command, corrected.command);
+    await draft.type(old, update ?? (corrected && saveOf(old.command) ? undefined : reversalOf(old.command)));
+    const isWritten = !corrected || saveOf(old.command) || /\bsed\b|>/.test(old.command);
+    const count = draft.lines.length;
+    for (const path of isWritten ? pathsIn(old.command) : []) {
+      const [now, then] = [draft.world, wanted].map((world) => fileIn(world, old.machine, path));
+      // A whole file is written anew by the corrected line, which is easier to read than an edit.
+      if (!corrected || !/^(echo|printf) [^>]*> *\S+$/.test(corrected.command))
+        await draft.type({ machine: old.machine }, fileUpdate(path, now, then));
+    }
+    if (corrected && (update || draft.lines.length > count)) updated.add(corrected);
+  }
+  await onClusters(removals);
+
+  // A line that only came too late has had its effect.
+  const isDone = ({ kind, line }: Edit) => kind === 'move' && line && outcomeOf(line)?.status === 0;
+  const fresh = new Set(edits.flatMap((edit) => (isDone(edit) ? [] : effectiveLines(edit, replay))));
+  const first = replay.played.findIndex(({ line }, at) => line !== work.played[at]?.line);
+  for (const { line, status } of replay.played.slice(first)) {
+    if (status !== 0 || !isCommand(line) || isWait(line) || updated.has(line)) continue;
+    const before = outcomeOf(line);
+    const isDue = fresh.has(line) || (before && (before.status !== 0 || /--reload$|saveconfig$/.test(line.command)));
+    if (isDue) await draft.type(line, line.command);
+    else if (before && repeatsLater) await draft.type(line, repetitionOf(line.command));
+  }
+
+  await onClusters(updates);
+  await onClusters(({ machine }) => (hasFailures(draft.world, machine) ? ['pcs resource cleanup'] : []));
+  return draft;
+}
+
+async function works(repaired: World, finding: Finding, subject: Subject, present: World): Promise<boolean> {
+  const { replay, completed, gains, before } = finding;
+  const { lab } = replay;
+  if (!(await keepsGoals(lab, present, repaired, false))) return false;
+  const lines = completed?.lines.slice(replay.played.length);
+  const judged = lines ? await (await Replay.of(lab, { start: repaired, lines })).end() : repaired;
+  const standing = await standingOf(subject, judged, failsSlowly(before));
+  return gains.every((check) => standing.get(check) === null);
+}

@@ -1,0 +1,63 @@
+/** How to take back a command, or to bring its effect up to date. The cluster's configuration and files are compared instead. */
+
+type Rule = readonly [pattern: RegExp, replacement: string];
+
+const first = (rules: readonly Rule[], command: string): string | undefined => {
+  const rule = rules.find(([pattern]) => pattern.test(command));
+  return rule && command.replace(...rule);
+};
+
+const REVERSALS: readonly Rule[] = [
+  [/^(firewall-cmd .*)--add-(.*)$/, '$1--remove-$2'],
+  [/^(firewall-cmd .*)--remove-(.*)$/, '$1--add-$2'],
+  [/^(iptables) -[AI] (.*)$/, '$1 -D $2'],
+  [/^(systemctl|pcs cluster|pcs acl) enable\b(.*)$/, '$1 disable$2'],
+  [/^(systemctl|pcs cluster|pcs acl) disable\b(.*)$/, '$1 enable$2'],
+  [/^(systemctl|pcs cluster) stop\b(.*)$/, '$1 start$2'],
+  [/^systemctl start (.*)$/, 'systemctl stop $1'],
+  [/^systemctl mask (.*)$/, 'systemctl unmask $1'],
+  [/^virsh (?:destroy|shutdown) (.*)$/, 'virsh start $1'],
+  [/^mount .* (\/\S+)$/, 'umount $1'],
+  [/^(?:useradd|adduser) .*?(\S+)$/, 'userdel -r $1'],
+  [/^nmcli c\w* add .*con-name (\S+).*$/, 'nmcli con delete $1'],
+  [/^(targetcli \/?(?:backstores\/\w+|iscsi|\S+\/acls)\/?) create (?:name=|wwn=)?(\S+).*$/, '$1 delete $2'],
+  [/^(iscsiadm -m node.*) (?:--login|-l)\b(.*)$/, '$1 --logout$2'],
+  [/^pcs acl (role|user|group) create (\S+).*$/, 'pcs acl $1 delete $2'],
+  [/^pcs alert create .*\bid=(\S+).*$/, 'pcs alert delete $1'],
+  [/^pcs quorum device add .*$/, 'pcs quorum device remove'],
+];
+
+export const reversalOf = (command: string): string | undefined => first(REVERSALS, command);
+
+/** What names a thing, and the command that renames it. */
+const RENAMINGS: readonly (readonly [RegExp, (from: string[], to: string[]) => string])[] = [
+  [/^vgcreate .*?(\S+) \/dev\//, ([from], [to]) => `vgrename ${from} ${to}`],
+  [/^lvcreate .*(?:-n|--name) (\S+).* (\S+)$/, ([from, group], [to]) => `lvrename ${group} ${from} ${to}`],
+];
+
+/** An update that has the effect of the corrected command, where typing that would fail or destroy something. */
+export function updateOf(old: string, corrected: string): string | undefined {
+  for (const [pattern, rename] of RENAMINGS) {
+    const [from, to] = [old, corrected].map((command) => pattern.exec(command)?.slice(1));
+    if (from && to && from[0] !== to[0]) return rename(from, to);
+  }
+  return undefined;
+}
+
+const REPETITIONS: readonly Rule[] = [
+  [/^systemctl (?:start|enable --now) (.*)$/, 'systemctl restart $1'],
+  [/^(iscsiadm -m node.*) (--login|-l)\b(.*)$/, '$1 --logout$3; $1 $2$3'],
+];
+
+/** Commands that lose data, or add the same thing twice. */
+const NOT_REPEATABLE = /\b(mkfs|wipefs|dd|mklabel|rm|create-md|destroy|reboot|fence|INSERT|answer)\b|>>|\/a\\/;
+
+/** The form in which a command that has succeeded takes up a change that was made before it. Undefined if it mustn't run again. */
+export const repetitionOf = (command: string): string | undefined =>
+  NOT_REPEATABLE.test(command) ? undefined : (first(REPETITIONS, command) ?? command);
+
+/** A command with what it needs around it. */
+export const withPrerequisites = (command: string): string[] =>
+  /^pcs quorum update /.test(command)
+    ? ['pcs cluster stop --all', command, 'pcs cluster start --all --wait']
+    : [command];

@@ -1,0 +1,63 @@
+/** An explanation as text, for the command line. */
+import type { Command } from '../analysis/diagnosis/cause';
+import type { Language, Translated } from '../text/translated';
+import type { Explanation } from './explanation';
+import { MESSAGES } from './messages';
+
+const LINES_MAX = 12;
+const STUDENT_LINES_MAX = 2;
+
+const LABELS = {
+  goal: { ko: '달성하지 못한 목표', en: 'Goal not met' },
+  trial: { ko: '실패한 테스트', en: 'Failed trial' },
+  seen: { ko: '관찰', en: 'Seen' },
+  cause: { ko: '원인', en: 'Cause' },
+  same: { ko: '원인이 같은 테스트', en: 'With the same cause' },
+  line: { ko: '줄', en: 'line' },
+  more: { ko: '전체 내용은 --json으로 볼 수 있습니다.', en: '--json prints the rest.' },
+} as const satisfies Record<string, Translated>;
+
+/** Commands that follow each other on one machine share a line. */
+function commandLines(commands: readonly Command[]): string[] {
+  const lines: Command[] = [];
+  for (const command of commands) {
+    const last = lines.at(-1);
+    if (last?.machine !== command.machine || last.text.includes('\n')) lines.push(command);
+    else lines[lines.length - 1] = { ...last, text: `${last.text}; ${command.text}` };
+  }
+  return lines.flatMap(({ machine, text }) => `${machine}# ${text}`.split('\n')).map((line) => `  ${line}`);
+}
+
+/** The third rung of the ladder: a sentence, and what to type. */
+export function remedyOf({ cause, repair }: Explanation): { text: Translated; commands: readonly Command[] } {
+  if (!cause) return { text: MESSAGES.noCause, commands: [] };
+  if (cause.kind === 'next') return { text: MESSAGES.nextStep, commands: repair ?? cause.corrected };
+  if (repair) return { text: MESSAGES.repair, commands: repair };
+  return { text: cause.corrected.length > 0 ? MESSAGES.undoAndType : MESSAGES.undo, commands: cause.corrected };
+}
+
+/** At most twelve lines. */
+export function reportOf(explanation: Explanation, language: Language): string[] {
+  const { subject, seen, look, cause, trials } = explanation;
+  const labelled = (label: keyof typeof LABELS, ...texts: (Translated | undefined)[]) =>
+    `${LABELS[label][language]}: ${texts.flatMap((text) => text?.[language] || []).join(' ')}`.replace(
+      /\s*\n\s*/g,
+      ' ',
+    );
+  const remedy = remedyOf(explanation);
+  const others = trials.slice(1).join(', ');
+  const lines = [
+    labelled(subject.kind, subject.title),
+    ...(cause ? [labelled('cause', cause.text, cause.mechanism)] : []),
+    ...(cause?.lines ?? [])
+      .slice(0, STUDENT_LINES_MAX)
+      .map(
+        ({ number, machine, text }) => `  ${LABELS.line[language]} ${number}: ${machine}# ${text.split('\n', 1)[0]}`,
+      ),
+    labelled('seen', seen, look && MESSAGES.look(look)),
+    ...(others === '' ? [] : [`${LABELS.same[language]}: ${others}`]),
+    remedy.text[language],
+    ...commandLines(remedy.commands),
+  ];
+  return lines.length <= LINES_MAX ? lines : [...lines.slice(0, LINES_MAX - 1), `  … ${LABELS.more[language]}`];
+}

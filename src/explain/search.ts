@@ -1,0 +1,175 @@
+import type { Check, Trial } from '../lab/format/model';
+import { MistakeError } from '../text/mistake';
+import type { Candidates } from './edits/candidates';
+import { applyEdits, type Edit, newLinesOf } from './edits/edit';
+import { failsSlowly, gainsOf, holdsEntirely, keepsGoals, type Standing, type Subject, standingOf } from './subject';
+import { isWait, type Line } from './work/line';
+import type { PlayedLine, Replay } from './work/replay';
+
+/** The search gives up after this many replays, on any computer. */
+const REPLAYS_MAX = { goal: 40, trial: 20 } as const;
+
+/** So many replays are kept for combinations of edits. */
+const COMBINING_REPLAYS = 8;
+const COMBINED_MAX = 6;
+/** More changes than this are another solution, not a cause. */
+const EDITS_MAX = 2;
+
+/** A replay in which a check that failed passes. */
+export interface Finding {
+  /** Empty if the work only has to be continued. */
+  readonly edits: readonly Edit[];
+  /** The student's work with the edits. */
+  readonly replay: Replay;
+  /** The same with the rest of the solution, if the check passes only then. */
+  readonly completed?: Replay;
+  readonly gains: readonly (Check | Trial)[];
+  /** What the gains are measured against. */
+  readonly before: Standing;
+}
+
+/** Awaited before each replay. What it throws ends the search. */
+export type SearchProgress = (done: number, of: number) => void | Promise<void>;
+
+/** Removing or reordering can make a check pass for lack of anything to fail, so it must meet the whole goal. */
+const isConstructive = ({ kind, word }: Edit) => kind !== 'leave-out' && kind !== 'move' && word?.to !== '';
+
+/** Looks for the smallest change to the work after which a failing check passes, and no goal that was met is lost. */
+export class Search {
+  replays = 0;
+  readonly #limit: number;
+  /** How the subject stands once the rest of the solution has been typed. */
+  #completed: Standing | undefined;
+
+  constructor(
+    private readonly work: Replay,
+    private readonly subject: Subject,
+    private readonly standing: Standing,
+    private readonly candidates: Candidates,
+    private readonly progress: SearchProgress = () => {},
+  ) {
+    this.#limit = 'goal' in subject ? REPLAYS_MAX.goal : REPLAYS_MAX.trial;
+  }
+
+  async run(): Promise<Finding | null> {
+    const continued = await this.#continue();
+    if (continued && this.#completed && holdsEntirely(this.#completed)) return continued;
+
+    for (const edit of this.candidates.edits) {
+      if (this.replays >= this.#limit - COMBINING_REPLAYS) break;
+      const finding = await this.#try([edit]);
+      if (finding) return finding;
+    }
+    return (await this.#combine()) ?? (await this.#pairs()) ?? continued;
+  }
+
+  /** Types the rest of the solution. */
+  async #continue(): Promise<Finding | null> {
+    const { work, standing } = this;
+    const completed = await this.#complete(work);
+    if (!completed) return null;
+    this.replays++;
+    this.#completed = await standingOf(this.subject, await completed.end());
+    const gains = gainsOf(standing, this.#completed);
+    return gains.length > 0 ? { edits: [], replay: work, completed, gains, before: standing } : null;
+  }
+
+  #complete(replay: Replay): Promise<Replay | null> | null {
+    const { remaining } = this.candidates;
+    return remaining.length > 0 ? played(replay, [...replay.lines, ...remaining]) : null;
+  }
+
+  async #try(edits: readonly Edit[]): Promise<Finding | null> {
+    if (this.replays >= this.#limit) return null;
+    await this.progress(this.replays, this.#limit);
+    const replay = await played(this.work, applyEdits(this.work.lines, edits), rejectsUseless(edits));
+    // An edit that is rejected at its own line costs next to nothing.
+    if (!replay) return null;
+    this.replays++;
+
+    const isThorough = !edits.every(({ isFromSolution }) => isFromSolution);
+    const keeps = async () => keepsGoals(replay.lab, await this.work.end(), await replay.end(), isThorough);
+    // A trial costs more than the goals, and a goal less than all others.
+    if ('trial' in this.subject && !(await keeps())) return null;
+    const finding = await this.#gain(edits, replay);
+    return finding && (await keeps()) ? finding : null;
+  }
+
+  async #gain(edits: readonly Edit[], replay: Replay): Promise<Finding | null> {
+    const needsAll = !edits.every(isConstructive);
+    const gainsIn = async (judged: Replay, before: Standing) => {
+      const after = await standingOf(this.subject, await judged.end(), needsAll || failsSlowly(before));
+      return needsAll && !holdsEntirely(after) ? [] : gainsOf(before, after);
+    };
+    const gains = await gainsIn(replay, this.standing);
+    if (gains.length > 0) return { edits, replay, gains, before: this.standing };
+
+    const before = this.#completed;
+    const completed = before && (await this.#complete(replay));
+    const later = before && completed ? await gainsIn(completed, before) : [];
+    return before && completed && later.length > 0 ? { edits, replay, completed, gains: later, before } : null;
+  }
+
+  /** Makes the likeliest edits towards the solution all at once, and then takes back each that isn't needed. */
+  async #combine(): Promise<Finding | null> {
+    const guided = this.candidates.edits.filter(({ isFromSolution, kind }) => isFromSolution && kind !== 'move');
+    let edits = compatible(guided).slice(0, COMBINED_MAX);
+    let finding = edits.length > 1 ? await this.#try(edits) : null;
+    if (!finding) return null;
+    for (const edit of edits.toReversed()) {
+      const fewer = edits.filter((other) => other !== edit);
+      // Each has failed by itself.
+      const smaller: Finding | null = fewer.length > 1 ? await this.#try(fewer) : null;
+      if (smaller) [edits, finding] = [fewer, smaller];
+    }
+    return edits.length <= EDITS_MAX || edits.every(({ replaced }) => !replaced) ? finding : null;
+  }
+
+  async #pairs(): Promise<Finding | null> {
+    const edits = this.candidates.edits.slice(0, COMBINED_MAX);
+    for (const [at, second] of edits.entries())
+      for (const first of edits.slice(0, at)) {
+        const finding = compatible([first, second]).length === 2 ? await this.#try([first, second]) : null;
+        if (finding) return finding;
+      }
+    return null;
+  }
+}
+
+/** Without the edits that touch a line, or add a step, which an earlier one does. */
+function compatible(edits: readonly Edit[]): Edit[] {
+  const taken = new Set<Line | string>();
+  return edits.filter(({ replaced, inserted }) => {
+    const touched = [
+      ...(replaced?.keys() ?? []),
+      ...(inserted?.lines ?? []).map((line) => line.machine + line.command),
+    ];
+    if (touched.some((each) => taken.has(each))) return false;
+    for (const each of touched) taken.add(each);
+    return true;
+  });
+}
+
+/** Ends a replay once all new lines have failed, or all added ones have changed nothing. */
+function rejectsUseless(edits: readonly Edit[]): (line: PlayedLine) => boolean {
+  const open = new Set(edits.flatMap(newLinesOf));
+  const onlyAdds = edits.every(({ replaced }) => !replaced);
+  let isUseful = false;
+  return ({ line, status, hasEffect }) => {
+    if (!open.delete(line)) return false;
+    isUseful ||= status === 0 && (hasEffect || !onlyAdds || isWait(line));
+    return open.size === 0 && !isUseful;
+  };
+}
+
+/** Null also if the lines run without end, or a fault has become impossible. */
+async function played(...[replay, ...rest]: [Replay, ...Parameters<Replay['with']>]): Promise<Replay | null> {
+  try {
+    const other = await replay.with(...rest);
+    await other?.end();
+    return other;
+  } catch (error) {
+    if (!(error instanceof MistakeError)) throw error;
+    return null;
+  }
+}

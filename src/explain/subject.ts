@@ -1,0 +1,53 @@
+/** What is to be explained: a goal that isn't met, or a trial of the exam that fails. */
+import type { Check, Goal, Lab, Trial } from '../lab/format/model';
+import { failureOf } from '../lab/grading/checks';
+import type { Failure } from '../lab/grading/failure';
+import { grade, gradeQuickly } from '../lab/grading/goals';
+import { runTrial } from '../lab/grading/trial';
+import type { World } from '../world/world';
+
+export type Subject = { readonly goal: Goal } | { readonly trial: Trial };
+
+/** The outcome of each check that was tried: why it fails, or null. A trial is one check. */
+export type Standing = ReadonlyMap<Check | Trial, Failure | null>;
+
+/** It tries something in copies of the cluster, which costs more than a replay. */
+const isSlow = ({ behaviour: is }: Check) =>
+  Boolean(is && !(is.running ?? is.works ?? is.mayRun ?? is.servedAt ?? is.startsBefore ?? is.reviewed));
+
+export const holdsEntirely = (standing: Standing): boolean => [...standing.values()].every((failure) => !failure);
+
+/** Runs a subject's checks. The slow ones are tried only if all others pass, and then up to the first that fails. */
+export async function standingOf(subject: Subject, world: World, withSlow = true): Promise<Standing> {
+  if ('trial' in subject) {
+    const { verdict, detail } = await runTrial(subject.trial, world);
+    return new Map([[subject.trial, verdict === 'passed' ? null : { reason: detail }]]);
+  }
+  const { id, checks, latched } = subject.goal;
+  if (latched && Object.hasOwn(world.lab?.reached ?? {}, id)) return new Map(checks.map((check) => [check, null]));
+
+  const standing = new Map<Check, Failure | null>();
+  for (const check of checks.filter((each) => !isSlow(each))) standing.set(check, await failureOf(check, world));
+  for (const check of withSlow ? checks.filter(isSlow) : [])
+    if (holdsEntirely(standing)) standing.set(check, await failureOf(check, world));
+  return standing;
+}
+
+export const failsSlowly = (standing: Standing): boolean =>
+  [...standing].some(([check, failure]) => failure && 'behaviour' in check && isSlow(check));
+
+/** The checks that failed before and pass now. None if one that passed now fails. */
+export function gainsOf(before: Standing, after: Standing): (Check | Trial)[] {
+  if ([...before].some(([check, failure]) => !failure && after.get(check))) return [];
+  return [...before].flatMap(([check, failure]) => (failure && after.get(check) === null ? check : []));
+}
+
+/** Whether the goals that one world meets are met in another too. Their slow checks are tried only if `isThorough`. */
+export async function keepsGoals(lab: Lab, before: World, after: World, isThorough: boolean): Promise<boolean> {
+  const keeps = async (graded: typeof grade) => {
+    const [earlier, later] = [await graded(lab, before), await graded(lab, after)];
+    const holds = (at: number, verdicts = later) => verdicts[at]?.verdict === 'met' || verdicts[at]?.isChecking;
+    return earlier.every((_, at) => !holds(at, earlier) || holds(at));
+  };
+  return (await keeps(gradeQuickly)) && (!isThorough || (await keeps(grade)));
+}

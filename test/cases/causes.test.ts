@@ -1,0 +1,39 @@
+import { readFileSync } from 'node:fs';
+import { expect, test } from 'vitest';
+import { everydayIf } from '../../src/kernel/test-runs';
+import { quorate, temporaryFile } from './quorate';
+
+const read = (name: string) => readFileSync(new URL(`causes/${name}`, import.meta.url), 'utf8');
+const rows = read('expected.tsv')
+  .trim()
+  .split('\n')
+  .map((row) => row.split('\t'));
+
+for (const [name = '', ...patterns] of rows)
+  test(`explains ${name}`, everydayIf(name === 'lvm.wrong.mount-first'), async () => {
+    // The comments give the cause away.
+    const script = temporaryFile('attempt.sh', read(`${name}.sh`).replace(/^#.*\n/gm, ''));
+    const { rc, stdout } = await quorate('lab', 'explain', name.split('.')[0] as string, script);
+    expect(rc).toBe(1);
+    expect(stdout.trim().split('\n').length).toBeLessThanOrEqual(12);
+    const cause = stdout.slice(stdout.indexOf('\nCause: '), stdout.indexOf('\nSeen: '));
+    for (const pattern of patterns) expect(cause).toMatch(new RegExp(pattern));
+    expect(stdout).toContain('This repairs it from where you are now.');
+  });
+
+test.each([
+  [['lvm'], 'lab explain takes a lab, and one script or result'],
+  [['lvm', 'nowhere.sh'], 'nowhere.sh'],
+  [['lvm', 'QR1.broken'], 'quorate: '],
+])('refuses %s', async (args, message) => {
+  expect(await quorate('lab', 'explain', ...args)).toEqual({
+    rc: 2,
+    stdout: '',
+    stderr: expect.stringContaining(message),
+  });
+});
+
+test('names the line of a script that has no prompt', async () => {
+  const { rc, stderr } = await quorate('lab', 'explain', 'lvm', temporaryFile('a.sh', 'node1# true\npartprobe\n'));
+  expect([rc, stderr]).toEqual([2, expect.stringContaining('a.sh:2: ')]);
+});
