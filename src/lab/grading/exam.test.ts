@@ -93,16 +93,21 @@ test.each([
     `do: [{powerOff: node2}, {wait: 30}], expect: [], always: {holds: "size(machines.node1.cluster.online) == 2", text: Fine.}`,
     'node1 is alone in a partition with quorum.',
   ],
-])('a failure is titled with what happened: %s', async (fields, seen) => {
-  const { faults } = await runExam(labWith('{running: web}', `[{id: t, title: All is well., ${fields}}]`), pair);
-  expect(faults.map((fault) => failureReport(fault, 'en'))).toEqual([
-    {
-      headline: `Failed: ${seen}`,
-      rest: expect.stringMatching(/^Expected.*“Fine\.”$/),
-      test: 'Test not passed: “All is well.”',
-    },
-  ]);
-});
+])(
+  'a failure is titled with the condition that did not hold, and then says what was seen: %s',
+  async (fields, seen) => {
+    const { faults } = await runExam(labWith('{running: web}', `[{id: t, title: All is well., ${fields}}]`), pair);
+    expect(faults.map((fault) => failureReport(fault, 'en'))).toEqual([
+      {
+        headline: expect.stringMatching(
+          /^Failed: “Fine” (did not hold|must always hold, but didn't after [\d.]+ s)\.$/,
+        ),
+        rest: `At that moment: ${seen}`,
+        test: 'Test not passed: “All is well.”',
+      },
+    ]);
+  },
+);
 
 test.each([
   { goal: true, trials: [true, true], verdicts: ['passed', 'passed'], passed: true },

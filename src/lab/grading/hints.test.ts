@@ -82,7 +82,7 @@ test('an expectation must still hold at its deadline', async () => {
   const [late, healed] = lab.exam;
   const world = await after('printf a > /a');
   expect(late && (await runTrial(late, world)).detail.en).toBe(
-    '/a is missing or empty on node1. Expected instead, within 10 s: “a”',
+    '“a” did not hold after 10 s. At that moment: /a is missing or empty on node1.',
   );
   expect(healed && (await runTrial(healed, world)).detail.en).toMatch(/^a \([67]\.\d s\)$/);
 });

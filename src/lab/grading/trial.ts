@@ -198,15 +198,24 @@ const firstSentence = (text: Translated) => inBoth((language) => text[language].
 
 const failed = (headline: Translated, ...rest: Translated[]): Told => ({ headline, detail: joined(headline, ...rest) });
 
+/** An author's condition is told before the state, which by itself may read like good news. */
+const seenThen = ({ ko, en }: Translated): Translated => ({ ko: `그때의 상태: ${ko}`, en: `At that moment: ${en}` });
+
+const quoted = (text: Translated) => inBoth((language) => `“${text[language].replace(/\.$/, '')}”`);
+
 async function breached(
   { text, expression }: NonNullable<Trial['always']>,
   world: World,
   after: Millis,
 ): Promise<Told> {
-  return failed((await import('./seen')).seenByCondition(expression, world), {
-    ko: `항상 지켜야 하지만 ${seconds(after)}초 뒤에 깨진 조건: “${text.ko}”`,
-    en: `Expected throughout, but broken after ${seconds(after)} s: “${text.en}”`,
-  });
+  const { ko, en } = quoted(text);
+  return failed(
+    {
+      ko: `항상 지켜야 하는 ${ko} 조건이 ${seconds(after)}초 뒤에 깨졌습니다.`,
+      en: `${en} must always hold, but didn't after ${seconds(after)} s.`,
+    },
+    seenThen((await import('./seen')).seenByCondition(expression, world)),
+  );
 }
 
 async function missed(
@@ -214,15 +223,16 @@ async function missed(
   { reason }: Failure,
   world: World,
 ): Promise<Told> {
-  const expected = {
-    ko: `${within > 0 ? `${within}초 안에 ` : ''}기대했으나 나오지 않은 결과: “${text.ko}”`,
-    en: `Expected instead${within > 0 ? `, within ${within} s` : ''}: “${text.en}”`,
+  const { ko, en } = quoted(text);
+  const unmet = {
+    ko: `${within > 0 ? `${within}초가 지났을 때 ` : ''}${ko} 조건을 충족하지 못했습니다.`,
+    en: `${en} did not hold${within > 0 ? ` after ${within} s` : ''}.`,
   };
-  if (check.behaviour) return within === 0 ? failed(reason) : failed(reason, expected);
+  if (check.behaviour) return within === 0 ? failed(reason) : failed(reason, unmet);
   const { seenByCondition, seenByProbe } = await import('./seen');
   return failed(
-    check.probe ? await seenByProbe(check.probe, world) : seenByCondition(check.expression as string, world),
-    expected,
+    unmet,
+    seenThen(check.probe ? await seenByProbe(check.probe, world) : seenByCondition(check.expression as string, world)),
   );
 }
 
