@@ -7,20 +7,11 @@ import { labRevision } from '../../lab/format/revision';
 import { studentEdition } from '../../lab/format/student-edition';
 import { studentSeed } from '../../lab/format/variables';
 import type { LabMode } from '../../lab/grading/display';
-import { labCatalogue } from '../labs/catalogue';
-import { stageOf } from '../replay/stage';
-import { simulations } from '../simulations';
-import { FIRST_WORLD } from '../worlds/prebuilt-worlds';
-import { StartWorlds } from '../worlds/start-worlds';
+import { workerStage as stage } from '../replay/worker-stage';
 import { checkText, labelOf } from './check-text';
 import { sheetOf } from './sheet';
 
 /** A worker of the class page: the simulation without an engine. It never touches the browser's saved work. */
-
-const catalogue = labCatalogue(labs, read, { readStart: simulations.labStart });
-const load = (lab: string) => catalogue.load(lab);
-const startWorlds = new StartWorlds({ factory: simulations, labs: catalogue, world: FIRST_WORLD, seed: () => 1 }, load);
-const stage = stageOf({ startWorlds, labSession: { catalogue, load } }, simulations);
 
 const filesOf = async (lab: string | LabFiles) => (typeof lab === 'string' ? read(lab) : lab);
 
@@ -54,6 +45,7 @@ const answers = {
   label: labelOf,
   check: async (files: LabFiles, text: string, regrade: boolean, earlier: readonly (string | LabFiles)[]) =>
     checkText(stage, files, text, { regrade, earlier: await Promise.all(earlier.map(filesOf)) }),
+  cause: async (files: LabFiles, text: string) => (await import('./explain-result')).causeOfResult(stage, files, text),
   studentEdition: async (files: LabFiles) => studentEdition(files),
   sheets: async (source: string | LabFiles, names: readonly string[], mode?: LabMode) => {
     const files = await filesOf(source);

@@ -8,6 +8,7 @@ import { useMessages } from '../messages';
 import { download } from '../shared/files/download';
 import { useSettings } from '../shared/state/settings';
 import { GoalText } from '../shared/ui/GoalText';
+import { Causes } from './causes/Causes';
 import type { ClassLab } from './checkers';
 import { DeleteButton } from './DeleteButton';
 import { ExportButton } from './gradebook/ExportButton';
@@ -65,6 +66,7 @@ export function Overview({ lab }: { lab: ClassLab }) {
           save={saveCsv}
         />
       </div>
+      <Causes lab={lab.id} />
       {lab.topics.length > 0 && <TopicTable topics={lab.topics} roster={roster} />}
       <ol className="class-card hurdles" aria-label={words.goals}>
         {goalSummaryOf(lab.goals, roster).map(({ goal, met, of, held, reason }, at) => (

@@ -6,6 +6,7 @@ import { inBoth, type Translated } from '../../../text/translated';
 import { useMessages } from '../../messages';
 import { download } from '../../shared/files/download';
 import { useSettings } from '../../shared/state/settings';
+import { Causes } from '../causes/Causes';
 import { FileButton } from '../Inputs';
 import { classMessages } from '../messages';
 import { takeResults } from '../result-files';
@@ -96,6 +97,7 @@ export default function GradebookView() {
           </button>
         </div>
       )}
+      <Causes />
       {gradebook.rows.length > 0 ? <GradebookTable {...gradebook} /> : <p className="class-empty">{words.empty}</p>}
     </>
   );

@@ -5,6 +5,7 @@ import type { LiveStudent } from '../../../classroom/live/protocol';
 import { useMessages, useTranslate } from '../../messages';
 import { Dialog } from '../../shared/ui/Dialog';
 import { GoalText } from '../../shared/ui/GoalText';
+import { Causes } from '../causes/Causes';
 import { useCourse } from '../gradebook/course';
 import { useGradebook } from '../gradebook/current-gradebook';
 import { Announce } from './Announce';
@@ -59,6 +60,7 @@ export default function LiveView() {
       </div>
       <JoinRequests requests={requests} students={students} />
       <Bottlenecks students={students} />
+      <Causes />
       <div className="class-card" data-stale={problem !== undefined}>
         {students.length === 0 ? (
           <Invitation links={links} />

@@ -1,0 +1,69 @@
+import { useMemo } from 'react';
+import { failingRows, groupsByCause } from '../../../classroom/roster/causes';
+import { rosterOf } from '../../../classroom/roster/roster';
+import { groupBy } from '../../../kernel/group';
+import { useMessages, useTranslate } from '../../messages';
+import { currentSubmission } from '../gradebook/grading';
+import { useRecords } from '../gradebook/records';
+import { storedLabs } from '../gradebook/tables';
+import { showFailure } from '../state';
+import styles from './causes.module.css';
+import { causeMessages } from './messages';
+import { keyOf, type OpenResult, searchCauses, stopSearch, useCauses } from './search';
+
+function useOpenResults(only?: string): OpenResult[] {
+  const records = useRecords((state) => state.records);
+  return useMemo(() => {
+    const tables = storedLabs([...records.values()]);
+    const rows = [...records.values()].filter((record) => 'table' in record);
+    return tables
+      .filter(({ lab }) => lab.id === (only ?? lab.id))
+      .flatMap(({ lab }) => {
+        const submissions = rows.filter(({ table }) => table === lab.id).map((row) => currentSubmission(row, tables));
+        return failingRows(rosterOf(submissions)).map(({ name, submission: { text } }) => ({ lab, name, text }));
+      });
+  }, [records, only]);
+}
+
+/** The students who haven't passed, by the cause in their own commands. Each search takes seconds, so it starts on request. */
+export function Causes({ lab: only }: { lab?: string }) {
+  const words = useMessages(causeMessages);
+  const translate = useTranslate();
+  const results = useOpenResults(only);
+  const { causes, left, of } = useCauses();
+  if (results.length === 0) return null;
+
+  const unsearched = results.filter((result) => !causes.has(keyOf(result)));
+  const searched = results.filter((result) => causes.has(keyOf(result)));
+  return (
+    <section className={styles.causes} aria-label={words.title}>
+      {[...groupBy(searched, ({ lab }) => lab)].map(([lab, own]) => (
+        <div key={lab.id}>
+          {only === undefined && <h3>{translate(lab.title)}</h3>}
+          <ul className={`class-card ${styles.groups}`}>
+            {groupsByCause(own.map((result) => ({ name: result.name, cause: causes.get(keyOf(result)) ?? null }))).map(
+              ({ cause, names }) => (
+                <li key={cause?.label.en ?? ''}>
+                  <b>{words.students(names.length)}</b>: {cause ? translate(cause.label) : words.unknown}
+                  <small>{names.join(', ')}</small>
+                </li>
+              ),
+            )}
+          </ul>
+        </div>
+      ))}
+      <div className={styles.actions}>
+        {left > 0 && <progress aria-label={words.title} value={of - left} max={of} />}
+        {(left > 0 || unsearched.length > 0) && (
+          <button
+            type="button"
+            className="button"
+            onClick={left > 0 ? stopSearch : () => searchCauses(unsearched).catch(showFailure)}
+          >
+            {left > 0 ? words.stop : words.find(unsearched.length)}
+          </button>
+        )}
+      </div>
+    </section>
+  );
+}
