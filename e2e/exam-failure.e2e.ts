@@ -28,7 +28,7 @@ const device = (node: string) =>
   `pcs stonith create kill-${node} fence_virsh ip=192.168.122.1 username=root password=centos pcmk_host_map=${node}.example.com:${node}`;
 
 for (const language of ['en', 'ko'] as const) {
-  test(`a failed test comes first and says what happened, and its replay ends on the failure (${language})`, async ({
+  test(`a failed test opens with its cause, says what happened, and its replay ends on the failure (${language})`, async ({
     page,
   }) => {
     const words = labels[language];
@@ -48,8 +48,16 @@ for (const language of ['en', 'ko'] as const) {
     await expect(page.locator('.downtime-counter')).toHaveAttribute('data-down', 'true');
     await page.getByRole('button', { name: words.back }).click();
 
+    const cause = page.locator('[data-test-cause="found"]');
+    await expect(cause.locator('p').first()).toContainText('pcs constraint location web', { timeout: 120_000 });
+    await expect(cause.locator('[data-student-line]')).toHaveText(
+      'node1# pcs constraint location web avoids node1.example.com',
+    );
+    await expect(cause.locator('p').first()).toBeInViewport();
     const failure = page.locator('.trial').first();
-    await expect(failure.locator('.trial-title')).toBeInViewport();
+    await expect(failure).toBeHidden();
+    await page.screenshot({ path: test.info().outputPath('cause.png') });
+    await cause.locator('summary').first().click();
     await expect(failure.locator('.trial-title')).toHaveText(words.headline);
     await expect(failure).toContainText(words.done);
     await expect(page.getByText(words.passed)).toBeVisible();

@@ -26,7 +26,7 @@ import { Persistence } from './persistence/persistence';
 import { SavePoint } from './persistence/save-point';
 import type { WorldStore } from './persistence/world-store';
 import type { WriteLock } from './persistence/write-lock';
-import type { ExamResult, LabCatalogue, SimulationFactory, SimulationPort } from './ports';
+import type { ExamResult, ExplainerPort, LabCatalogue, SimulationFactory, SimulationPort } from './ports';
 import type {
   EngineNotice,
   FaultRequest,
@@ -60,6 +60,8 @@ export interface EngineOptions {
   readonly preview?: (lab: string) => Promise<LabPreview | undefined>;
   /** Cross-tab write lock. If omitted, the engine may always write. */
   readonly writeLock?: WriteLock;
+  /** The page runs the searches for causes, in another worker. Otherwise they run here. */
+  readonly searchesInPage?: boolean;
 }
 
 const activityOf = ({ lab, name }: World): string => (lab ? `lab ${lab.id} ${lab.seed ?? ''}` : `world ${name}`);
@@ -86,6 +88,7 @@ export class Engine implements EngineContext {
   readonly examClock = new ExamClock(this);
   readonly highScores = new HighScores();
   readonly options: EngineOptions;
+  explainer: ExplainerPort | undefined;
   readonly #publisher: Publisher;
   readonly #savePoint = new SavePoint({
     capture: () => ({ world: this.world, closedWorld: this.simulation.closed(), moment: this.timeline.log.moment }),
@@ -302,6 +305,8 @@ export class Engine implements EngineContext {
   notice(notice: PageNotice): void {
     switch (notice.kind) {
       case 'terminal.input':
+        // No key reaches a terminal while `lab hint` waits for its search.
+        if (notice.data.includes('\x03')) this.explainer?.cancel(true);
         void this.act(() => this.#input(notice.terminal, notice.data));
         break;
       case 'terminal.resize':
@@ -309,6 +314,9 @@ export class Engine implements EngineContext {
         break;
       case 'terminal.ack':
         void this.act(() => this.terminals.ack(notice.terminal, notice.characters));
+        break;
+      case 'explain.report':
+        this.explainer?.receive(notice.id, notice.report);
         break;
       case 'network':
         this.loop.hold(notice.down);

@@ -143,6 +143,7 @@ function answersOf(engine: Engine, { factory, store }: Pick<EngineOptions, 'fact
       return showText(engine, lab, mode).finally(() => engine.wake());
     },
     'lab.hint': ({ goal, step }) => showHint(engine, goal, step),
+    'lab.cancelHint': done(() => engine.explainer?.cancel()),
     'lab.finish': () => finish(engine),
     'lab.exam': () => engine.exam(),
     'lab.cancelExam': done(() => engine.labSession.cancelExam()),

@@ -2,12 +2,13 @@ import type { Patches } from '../kernel/patches';
 import type { Pause, Runtime } from '../kernel/runtime';
 import type { Catalogue } from '../lab/catalogue';
 import type { LabFiles } from '../lab/format/files';
+import type { Lab } from '../lab/format/model';
 import type { Difficulty, StageSubject } from '../lab/format/schema';
 import type { DisplayedGoal, LabDisplay, LabMode } from '../lab/grading/display';
 import type { Evidence } from '../lab/grading/evidence';
 import type { ExamProgress } from '../lab/grading/exam';
 import type { Verdict } from '../lab/grading/goals';
-import type { Hint } from '../lab/grading/hints';
+import type { Hint } from '../lab/grading/hint';
 import type { TrialResult } from '../lab/grading/trial';
 import type { LabHost } from '../lab/lab-command';
 import type { RunningProcess } from '../shell/running';
@@ -17,6 +18,7 @@ import type { Language, Translated } from '../text/translated';
 import type { Millis } from '../world/time';
 import type { ToolSetName } from '../world/tool-set';
 import type { World } from '../world/world';
+import type { ExplainReport } from './explain/report';
 
 /**
  * The state of a terminal's foreground job, which decides how the clock runs.
@@ -148,6 +150,8 @@ export interface LabPort {
   readonly topics?: LabDisplay['topics'];
   /** The goals, answers and deadline to display, with the variables of this world's student filled in. */
   display?(world: World): LabDisplay;
+  /** The lab as it is defined, with the variables of this world's student filled in. */
+  variantFor?(world: World): Lab;
   /** The content of a handout file. */
   handout?(world: World, path: string): string | undefined;
   /** The lab text as Markdown, with the variables of this world's student filled in. */
@@ -170,6 +174,15 @@ export interface LabPort {
     world: World,
     trial: string,
   ): Promise<{ moments: readonly [World, ...World[]]; result?: ExamFault; scenario?: Translated }>;
+}
+
+/** The hints that come from a search of the student's own lines. It is loaded with the first one. */
+export interface ExplainerPort {
+  /** The hints to show: these in place of the author's, for the goals that have them. */
+  withHints(authored: readonly Hint[]): readonly Hint[];
+  hint(lab: Lab, goal: string | null, step: number, isForTerminal: boolean): Promise<Hint | null>;
+  receive(search: number, report: ExplainReport): void;
+  cancel(onlyForTerminal?: boolean): void;
 }
 
 export interface LabCatalogue {

@@ -18,6 +18,7 @@ import type { Rehearsal } from '../world/rehearsal';
 import type { Millis } from '../world/time';
 import type { ToolSetName } from '../world/tool-set';
 import type { World } from '../world/world';
+import type { ExplainReport } from './explain/report';
 import type { ExamResult, Hint } from './ports';
 import type { RehearsalView } from './rehearsal';
 import type { Download, Transfer, Upload } from './terminals/transfer-types';
@@ -110,6 +111,8 @@ export interface Requests {
   /** Ends the work in a lab that is graded at its end. */
   'lab.finish': { params: null; answer: null };
   'lab.hint': { params: { goal: string | null; step: number }; answer: Hint | null };
+  /** Ends the search for a cause. `lab.hint` then answers with the last step that is known. */
+  'lab.cancelHint': { params: null; answer: null };
   'lab.exam': { params: null; answer: ExamResult };
   /** Ends the running exam after its present trial. `lab.exam` then fails. */
   'lab.cancelExam': { params: null; answer: null };
@@ -263,6 +266,7 @@ export type PageNotice =
   | { readonly kind: 'terminal.ack'; readonly terminal: number; readonly characters: number }
   /** Whether a download of the page or of any of its workers has failed and is being retried. */
   | { readonly kind: 'network'; readonly down: boolean }
+  | { readonly kind: 'explain.report'; readonly id: number; readonly report: ExplainReport }
   | { readonly kind: 'visibility'; readonly visible: boolean };
 
 export type EngineNotice =
@@ -283,6 +287,8 @@ export type EngineNotice =
   | { readonly kind: 'world.changing'; readonly takesLong?: true }
   /** Another lab, learner or cluster has begun. It is sent before the answer to the request that opened it. */
   | { readonly kind: 'activity'; readonly id: string }
+  /** Asks the page to pass an order to the worker that searches for causes, or with null to end that search. */
+  | { readonly kind: 'explain.order'; readonly id: number; readonly order: object | null }
   | { readonly kind: 'setup.progress'; readonly done: number; readonly of: number }
   | { readonly kind: 'exam.progress'; readonly done: number; readonly of: number; readonly tried?: Translated }
   /** An internal error. `kept` says whether the world is still intact. */
@@ -310,6 +316,7 @@ const READ_ONLY_REQUESTS: readonly RequestName[] = [
   'pulse',
   'save',
   'lab.hint',
+  'lab.cancelHint',
   'lab.watch',
   'rehearsal.view',
   'stress.world',

@@ -22,6 +22,7 @@ export function serve(
     wallClock: realWallClock(),
     world: FIRST_WORLD,
     preview: fetchPreview,
+    searchesInPage: true,
     // The only real randomness in a world. It is recorded, so that a replay can repeat it.
     seed: () => crypto.getRandomValues(new Uint32Array(1))[0] ?? 1,
     emit: (notice) => send({ notice }),

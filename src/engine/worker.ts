@@ -22,6 +22,9 @@ if (self.name === 'checker') {
 } else if (self.name === 'stress') {
   // Runs scenarios of the stress test, without the store.
   self.onmessage = async ({ data }) => self.postMessage(await (await import('./stress/worker')).answerStress(data));
+} else if (self.name === 'explain') {
+  // Searches for the cause of a failure, without the store.
+  self.onmessage = async ({ data }) => (await import('./explain/worker').catch(reportError))?.answerOrder(data);
 } else if (self.name === 'incident') {
   // Holds a real cluster's report, without the store.
   self.onmessage = ({ data }) =>

@@ -11,7 +11,8 @@ import type { LabFile } from './format/schema';
 import type { LabMode } from './grading/display';
 import { type ExamProgress, type ExamResult, runExam } from './grading/exam';
 import { grade, type Verdict } from './grading/goals';
-import { type Hint, hintFor } from './grading/hints';
+import type { Hint } from './grading/hint';
+import { hintFor } from './grading/hints';
 import { offerStart } from './worlds/starts';
 
 /** A source of labs: a folder, or the chunks of the built page. */

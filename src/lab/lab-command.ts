@@ -17,7 +17,7 @@ import {
   type Withheld,
 } from './grading/display';
 import type { Verdict } from './grading/goals';
-import type { Hint } from './grading/hints';
+import type { Hint } from './grading/hint';
 import { isScored, scoreOf, topicScores } from './grading/score';
 
 /** The services that the `lab` command needs from the engine or a replay. */
@@ -95,6 +95,8 @@ const messages = {
   score: { ko: '점수', en: 'Score' },
   allMet: { ko: '모든 목표를 달성했습니다.\n', en: 'Every goal is met.\n' },
 } as const;
+
+const INTERRUPTED = 130;
 
 const verdictLabels = {
   met: { ko: '완료', en: 'met' },
@@ -254,8 +256,15 @@ async function hint(process: Process, host: LabHost, goal: string | undefined): 
       );
       return 0;
     }
+    // The search for this step was interrupted.
+    if (next.step < step) return INTERRUPTED;
     await process.stdout.write(`${next.text[language]}\n`);
-    if (next.type) await process.stdout.write(`    ${next.type.machine}# ${next.type.text}\n`);
+    for (const { machine, text } of [
+      ...(next.lines ?? []),
+      ...(next.type ? [next.type] : []),
+      ...(next.thenType ?? []),
+    ])
+      await process.stdout.write(`    ${machine}# ${text}\n`);
     if (step + 1 >= next.steps) return 0;
   }
 }

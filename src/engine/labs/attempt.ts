@@ -25,8 +25,20 @@ export async function showText(engine: EngineContext, wanted: string | undefined
   return labSession.text(engine.language, engine.world, mode);
 }
 
-export async function showHint(engine: EngineContext, goal: string | null, step: number): Promise<Hint | null> {
-  const hint = await engine.labSession.hint(engine.world, goal, step);
+export async function showHint(
+  engine: EngineContext,
+  goal: string | null,
+  step: number,
+  isForTerminal = false,
+): Promise<Hint | null> {
+  const lab = engine.labSession.lab?.variantFor?.(engine.world);
+  if (lab?.findsCauses) {
+    const { Explainer } = await import('../explain/explainer');
+    engine.explainer ??= new Explainer(engine);
+  }
+  const hint = await (lab?.findsCauses && engine.explainer
+    ? engine.explainer.hint(lab, goal, step, isForTerminal)
+    : engine.labSession.hint(engine.world, goal, step));
   if (hint?.type) endChallenge(engine);
   return hint;
 }

@@ -24,7 +24,7 @@ export function labHostOf(engine: EngineContext): LabHost {
     },
     loaded: () => engine.labLoaded(),
     grade: async () => (await labSession.lab?.grade(engine.world)) ?? [],
-    hint: (goal, step) => showHint(engine, goal, step),
+    hint: (goal, step) => showHint(engine, goal, step, true),
     start: (id) => engine.expect(id === engine.lab ? engine.reset() : engine.openLab(id)),
     reset: () => engine.expect(engine.reset()),
   };

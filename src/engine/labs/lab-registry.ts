@@ -63,7 +63,8 @@ function displayOf(lab: Lab): LabDisplay {
     hasChallenge: lab.challenge !== null,
     downloads: lab.handouts.flatMap(({ from, machine }) => (machine === undefined ? from : [])),
     ...(ANSWER_KEY in lab.files && { isDrill: true }),
-    without: { hints: !lab.hasHints, exam: lab.exam.length === 0 },
+    findsCauses: lab.findsCauses,
+    without: { hints: !lab.hasHints && !lab.findsCauses, exam: lab.exam.length === 0 },
   };
   displays.set(lab, sheet);
   return sheet;
@@ -91,6 +92,7 @@ export function portOf(loaded: LoadedLab): LabPort {
         isOver: handedIn !== undefined,
       };
     },
+    variantFor: (world) => loaded.variantFor(world),
     handout: (world, path) => loaded.variantFor(world).handouts.find(({ from }) => from === path)?.content,
     text: (language, world, mode) => loaded.text(language, world, mode),
     start: (seed, onProgress) => loaded.start(seed, onProgress),

@@ -160,6 +160,8 @@ export interface Lab {
   readonly hints: readonly HintLadder[];
   /** It has hints of its own, or behavioural checks whose diagnosis serves as one. */
   readonly hasHints: boolean;
+  /** Students may ask for the cause of a failure in their own work. Tests and drills withhold it. */
+  readonly findsCauses: boolean;
   readonly exam: readonly Trial[];
   readonly symptoms: readonly (NonNullable<LabFile['symptoms']>[number] & { readonly pattern: Pattern | null })[];
   readonly handouts: readonly (HandoutFile & { readonly content: string })[];

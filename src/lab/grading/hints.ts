@@ -3,21 +3,10 @@ import type { World } from '../../world/world';
 import type { Lab } from '../format/model';
 import type { Advice } from './advice';
 import { grade, unmetVisibleGoals } from './goals';
+import { HINT_STEPS, type Hint } from './hint';
 
-/** One step of a hint: a nudge, a diagnosis, or the command. */
-export interface Hint {
-  readonly goal: string;
-  /** Zero-based. */
-  readonly step: number;
-  readonly steps: number;
-  readonly text: Translated;
-  /** The command to type. Only the last step has it. */
-  readonly type: { readonly machine: string; readonly text: string } | null;
-}
-
-const STEPS = 3;
 /** The step that reveals the command. */
-export const LAST_HINT_STEP = STEPS - 1;
+export const LAST_HINT_STEP = HINT_STEPS - 1;
 
 const NO_COMMAND: Translated = {
   ko: '확실하게 해결하는 명령을 찾지 못했습니다. 원인을 직접 고치거나, 실수하기 전으로 되돌리십시오.',
@@ -67,5 +56,5 @@ async function latestAdvice(lab: Lab, world: World, goal: string): Promise<Advic
 function hintStep({ nudge, diagnosis, command, instruction = NO_COMMAND }: Advice, goal: string, step: number): Hint {
   const typed = command ? { ko: `${command.machine}에서 입력합니다.`, en: `Type on ${command.machine}:` } : instruction;
   const text = [nudge, diagnosis, typed][step] as Translated;
-  return { goal, step, steps: STEPS, text, type: step === LAST_HINT_STEP ? command : null };
+  return { goal, step, steps: HINT_STEPS, text, type: step === LAST_HINT_STEP ? command : null };
 }

@@ -71,7 +71,9 @@ export class Compiler {
     readonly lab: () => Lab,
   ) {}
 
-  compile(file: LabFile): Pick<Lab, 'goals' | 'hints' | 'hasHints' | 'exam' | 'symptoms' | 'expressions'> {
+  compile(
+    file: LabFile,
+  ): Pick<Lab, 'goals' | 'hints' | 'hasHints' | 'findsCauses' | 'exam' | 'symptoms' | 'expressions'> {
     this.#features = featuresOf(file);
     this.#machines = new Set([...file.machines, ...(file.topology?.machines.map(({ name }) => name) ?? [])]);
     if (file.promises && !this.#features.promises)
@@ -90,6 +92,10 @@ export class Compiler {
         !file.locked?.includes('hints') &&
         !file.gradeAfterRestart &&
         (Boolean(file.hints?.length) || (!file.unaided && !file.locked?.includes('diagnosis') && isDiagnosable)),
+      findsCauses:
+        !file.unaided &&
+        !file.gradeAfterRestart &&
+        !file.locked?.some((lock) => lock === 'hints' || lock === 'diagnosis' || lock === 'causes'),
       goals: file.goals.map(withGuard).map((goal, at) => {
         if (ids.indexOf(goal.id) < at) this.#note(['goals', at, 'id'], FIELDS.sameId(goal.id));
         if (goal.topic !== undefined && !topics.includes(goal.topic))

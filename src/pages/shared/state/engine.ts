@@ -24,6 +24,12 @@ export function launchEngine(worker = startWorker('quorate', window.quorateWorke
     for (const listener of fatal) listener(message);
   });
   link = new EngineLink(worker);
+  link.listen((notice) => {
+    if (notice.kind === 'explain.order')
+      void import('./search-worker').then(({ relayOrder }) =>
+        relayOrder(notice.order, (report) => engine().tell({ kind: 'explain.report', id: notice.id, report })),
+      );
+  });
   const address = new URLSearchParams(location.hash.slice(1));
   chooseTools(address.get('tools'));
   // The engine reports its own failures.

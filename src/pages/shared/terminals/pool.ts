@@ -25,6 +25,8 @@ export function terminalOf(machine: string): MachineTerminal {
   return terminal;
 }
 
+export const existingTerminal = (machine: string): MachineTerminal | undefined => terminals.get(machine);
+
 /**
  * Returns a terminal's text including scrollback. Tests and scripts need this because the WebGL canvas has no DOM text.
  */

@@ -1,20 +1,22 @@
+import { lazy, Suspense } from 'react';
 import type { Hint } from '../../../engine/ports';
-import { useMessages, useTranslate } from '../../messages';
-import { CommandLine } from '../../shared/markdown/CommandLine';
+import { useMessages } from '../../messages';
 import { labMessages } from './messages';
+
+const HintStep = lazy(() => import('./cause/HintStep'));
 
 /** The hints revealed so far for one goal. */
 export function Hints({ hints }: { hints: readonly Hint[] }) {
   const t = useMessages(labMessages);
-  const translate = useTranslate();
   if (hints.length === 0) return null;
   return (
-    <ol className="hints">
+    <ol className="hints" aria-live="polite">
       {hints.map((hint) => (
         <li key={hint.step}>
           <span className="hint-step">{t.hintStep(hint.step + 1, hint.steps)}</span>
-          <p>{translate(hint.text)}</p>
-          {hint.type && <CommandLine machine={hint.type.machine} text={hint.type.text} />}
+          <Suspense>
+            <HintStep hint={hint} isLast={hint === hints.at(-1)} />
+          </Suspense>
         </li>
       ))}
     </ol>

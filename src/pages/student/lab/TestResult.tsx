@@ -12,7 +12,8 @@ const TrialList = lazy(() => import('./TrialList'));
 const FaultsBeforeExam = lazy(async () => ({ default: (await import('../faults/ActiveFaults')).FaultsBeforeExam }));
 
 /** The result of the test, which injects faults into copies of the cluster. */
-export function TestResult({ lab: { exam: lastResult } }: { lab: LabView }) {
+export function TestResult({ lab }: { lab: LabView }) {
+  const lastResult = lab.exam;
   const t = useMessages(labMessages);
   const translate = useTranslate();
   const running = useSession((session) => session.exam);
@@ -73,7 +74,11 @@ export function TestResult({ lab: { exam: lastResult } }: { lab: LabView }) {
         </>
       )}
       {/* Loaded while the test runs, or the result would be scrolled to before it has its height. */}
-      <Suspense>{exam && <TrialList trials={exam.state === 'done' ? exam.result.faults : []} />}</Suspense>
+      <Suspense>
+        {exam && (
+          <TrialList lab={lab} isFresh={state === 'done'} trials={exam.state === 'done' ? exam.result.faults : []} />
+        )}
+      </Suspense>
     </div>
   );
 }

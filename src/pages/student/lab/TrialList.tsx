@@ -1,4 +1,5 @@
 import type { ExamFault } from '../../../engine/ports';
+import type { LabView } from '../../../engine/view';
 import { evidenceMessages } from '../../../lab/grading/evidence-messages';
 import { failureReport } from '../../../lab/grading/failure-report';
 import type { Translated } from '../../../text/translated';
@@ -6,6 +7,7 @@ import { useMessages, useTranslate } from '../../messages';
 import { act } from '../../shared/state/actions';
 import { useSettings } from '../../shared/state/settings';
 import { InlineCode } from '../../shared/ui/InlineCode';
+import { TestCause } from './cause/TestCause';
 import { trialMessages } from './trial-messages';
 import './trial-list.css';
 
@@ -94,20 +96,38 @@ function PassedTrial({ trial: { id, title, detail, watchedMs, tried = [] } }: { 
   );
 }
 
-/** The trials of an exam: the failures first, with what happened in them, and the others folded. */
-export default function TrialList({ trials }: { trials: readonly ExamFault[] }) {
+function FailedTrials({ trials }: { trials: readonly ExamFault[] }) {
+  if (trials.length === 0) return null;
+  return (
+    <ul className="trials">
+      {trials.map((trial) => (
+        <FailedTrial key={trial.id} trial={trial} />
+      ))}
+    </ul>
+  );
+}
+
+interface Props {
+  readonly lab: LabView;
+  readonly trials: readonly ExamFault[];
+  /** The test has just ended. */
+  readonly isFresh: boolean;
+}
+
+/** The trials of an exam: the cause with its failures folded under it, the other failures, and the rest folded. */
+export default function TrialList({ lab, trials, isFresh }: Props) {
   const words = useMessages(evidenceMessages);
-  const failed = trials.filter(({ verdict }) => verdict === 'failed');
+  const failed = trials.filter(({ verdict }) => verdict !== 'passed');
   const passed = trials.filter(({ verdict }) => verdict === 'passed');
+  const isExplained = ({ id }: ExamFault) => lab.hints.some((hint) => hint.trials?.includes(id));
   return (
     <>
       {failed.length > 0 && (
-        <ul className="trials">
-          {failed.map((trial) => (
-            <FailedTrial key={trial.id} trial={trial} />
-          ))}
-        </ul>
+        <TestCause lab={lab} isFresh={isFresh}>
+          <FailedTrials trials={failed.filter(isExplained)} />
+        </TestCause>
       )}
+      <FailedTrials trials={failed.filter((trial) => !isExplained(trial))} />
       {passed.length > 0 && (
         <details className="trials-passed">
           <summary>{words.passed(passed.length)}</summary>

@@ -1,0 +1,41 @@
+import { expect, test } from '@playwright/test';
+import { accessibilityProblems } from './axe';
+import { Student } from './student';
+
+const setting = (value: string) =>
+  `sed -i 's/^.*system_id_source = .*/system_id_source = "${value}"/' /etc/lvm/lvm.conf`;
+
+test('the hints name the line with the slip, and their repair meets the goal', async ({ page }, testInfo) => {
+  await page.setViewportSize({ width: 1366, height: 768 });
+  const student = new Student(page);
+  await student.open('en', { lab: 'lvm' });
+  for (const machine of ['node1', 'node3', 'node2']) {
+    await student.focusTerminal(machine);
+    await student.type(setting(machine === 'node2' ? 'unmae' : 'uname'), machine);
+  }
+
+  const goal = page.locator('[data-goal="identity"]');
+  await goal.getByRole('button', { name: 'Hint' }).click();
+  await expect(goal.locator('.hints')).toContainText('lvm systemid');
+
+  await test.step('the search can be cancelled, and the terminal answers meanwhile', async () => {
+    await goal.getByRole('button', { name: 'More help' }).click();
+    await goal.getByRole('button', { name: 'Cancel' }).click();
+    await expect(goal.locator('.hints li')).toHaveCount(1);
+    await goal.getByRole('button', { name: 'More help' }).click();
+    await student.focusTerminal('node2');
+    expect(await student.type('hostname -s', 'node2')).toContain('node2');
+  });
+
+  await expect(goal.locator('[data-student-line] mark')).toContainText('unmae', { timeout: 120_000 });
+  await expect(goal.locator('.hints')).not.toContainText('"uname"');
+  await goal.getByRole('button', { name: 'Show in the terminal' }).click();
+  await goal.getByRole('button', { name: 'More help' }).click();
+  await expect(goal.locator('.hints')).toContainText('It was tried in a copy', { timeout: 120_000 });
+  await page.screenshot({ path: testInfo.outputPath('ladder.png') });
+  expect(await accessibilityProblems(page)).toEqual([]);
+
+  await goal.getByRole('button', { name: 'Type it for me' }).click();
+  await page.keyboard.press('Enter');
+  await expect(goal).toHaveAttribute('data-verdict', 'met');
+});

@@ -1,0 +1,13 @@
+import type { Question } from '../../explain/explain';
+import type { LabFiles } from '../../lab/format/files';
+import type { World } from '../../world/world';
+import type { Moment } from '../replay/input-log';
+
+/** All that a search needs of a session, as data for another worker. */
+export interface ExplainOrder {
+  readonly lab: string;
+  readonly files: LabFiles;
+  readonly moment: Moment;
+  readonly present: World;
+  readonly question: Question;
+}

@@ -1,0 +1,59 @@
+import { expect, test } from 'vitest';
+import { causeOfResult } from '../../../src/engine/class/explain-result';
+import { handIn } from '../../../src/engine/class/hand-in';
+import { publicViewOf } from '../../../src/engine/feeds/public-view';
+import { showHint } from '../../../src/engine/labs/attempt';
+import { RELEASE_ONLY } from '../../../src/kernel/test-runs';
+import { openSession } from './session';
+
+const SETTING = `sed -i 's/^.*system_id_source = .*/system_id_source = "uname"/' /etc/lvm/lvm.conf\r`;
+
+test(
+  'a slip in an editor is named among retries, and its repair meets the goal',
+  RELEASE_ONLY,
+  async ({ onTestFinished }) => {
+    const { engine, stage, type } = await openSession('lvm');
+    onTestFinished(() => engine.close());
+    await type('node1', SETTING, 'lvm systemid\r');
+    await type('node3', SETTING.replace('/etc/lvm/', '/etc/'), SETTING);
+    await type('node2', 'vi /etc/lvm/lvm.conf\r', '/system_id_source =\r', 'ccsystem_id_source = "unmae"\x1b', ':wq\r');
+
+    expect((await showHint(engine, 'identity', 0))?.text.en).toContain('lvm systemid');
+    const cause = await showHint(engine, 'identity', 1);
+    expect(cause).toMatchObject({ type: null, machines: ['node2'], lines: [{ text: 'vi /etc/lvm/lvm.conf' }] });
+    expect(cause?.text.en).toContain('`system_id_source = "unmae"` is wrong in `/etc/lvm/lvm.conf` on node2.');
+    expect(JSON.stringify(publicViewOf(engine).lab?.hints)).not.toContain('uname');
+
+    const { code: result } = await handIn(engine, stage, 'Student 1', false);
+    expect((await causeOfResult(stage, (await stage.labs.files?.('lvm')) ?? {}, result))?.label.en).toBe(
+      'a mistake in /etc/lvm/lvm.conf on node2',
+    );
+
+    const printed = await type('node1', 'lab hint\r');
+    const repair = (await showHint(engine, 'identity', 2))?.type;
+    expect(printed).toContain('node2# vi /etc/lvm/lvm.conf');
+    expect(printed).toContain(`node2# ${repair?.text}`);
+    await type('node2', `${repair?.text}\r`);
+    await engine.labSession.grade(engine.world);
+    expect(engine.labSession.view?.verdicts[0]).toMatchObject({ goal: 'identity', verdict: 'met' });
+    expect(publicViewOf(engine).lab?.hints).toEqual([]);
+
+    // The volume is just not begun, so nothing is blamed.
+    const next = await showHint(engine, 'volume', 1);
+    expect([next?.text.en, next?.lines]).toEqual(['/dev/sdc has no partition.', undefined]);
+  },
+);
+
+test('a search can be cancelled, and asked for again', async ({ onTestFinished }) => {
+  const { engine, type } = await openSession('acl');
+  onTestFinished(() => engine.close());
+  const shown = () => publicViewOf(engine).lab?.hints ?? [];
+  await type('node4', 'adduser -G haclient cluster-monitr\r');
+
+  const asked = showHint(engine, null, 1);
+  await expect.poll(() => shown()[1]?.progress, { interval: 1 }).toBeDefined();
+  engine.explainer?.cancel();
+  expect((await asked)?.step).toBe(0);
+  expect(shown()).toHaveLength(1);
+  expect((await showHint(engine, null, 1))?.lines).toMatchObject([{ word: 'cluster-monitr' }]);
+});
