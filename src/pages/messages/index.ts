@@ -1,4 +1,5 @@
 import { create } from 'zustand';
+import { withPlainNames } from '../../text/korean';
 import type { Catalog, Language, Translated } from '../../text/translated';
 import { useSettings } from '../shared/state/settings';
 import type { Messages } from './en';
@@ -40,5 +41,5 @@ export function getMessages<M = Messages>(catalog?: Catalog<M>): M {
 /** Returns a function that picks the selected language from a lab's or chapter's text, falling back to English. */
 export function useTranslate(): (text: Translated) => string {
   const language = useSettings((settings) => settings.language);
-  return (text) => text[language] || text.en;
+  return (text) => withPlainNames(text[language] || text.en);
 }

@@ -1,3 +1,4 @@
+import { plain } from '../../text/korean';
 import type { Catalog } from '../../text/translated';
 
 const count = (number: number, noun: string) => `${number} ${noun}${number === 1 ? '' : 's'}`;
@@ -168,7 +169,7 @@ const ko: DiagramMessages = {
     unusedAcl: '미사용',
     unusedAcls: (number) => `${number}개 미사용`,
     noAcl: 'ACL에 없는 이름',
-    sameName: (machines) => `${machines} 노드와 이름 중복`,
+    sameName: (machines) => plain`${machines} 노드와 이름 중복`,
     oldName: 'iscsid가 이전 이름 사용 중',
     noName: '이니시에이터 이름 없음',
     session: '세션',

@@ -45,7 +45,7 @@ const ko: typeof en = {
     attached: '연결됨',
     mounted: '마운트됨',
     waiting: 'I/O 대기',
-    refused: '예약으로 쓰기 거부됨',
+    refused: '쓰기 차단됨 (SCSI 예약)',
     lost: 'I/O 오류',
   },
 };

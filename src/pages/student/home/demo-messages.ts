@@ -1,3 +1,4 @@
+import { plain } from '../../../text/korean';
 import type { Catalog } from '../../../text/translated';
 import type { ScenarioId } from './demo-scenarios';
 import type { Step } from './narration';
@@ -90,7 +91,7 @@ const ko: typeof en = {
   facts: {
     service: (node, address) => ['서비스', `클라이언트는 ${address} 주소로 접속하며, 지금은 ${node}에서 응답합니다.`],
     quorum: (needed, all) => ['쿼럼', `${all}표 중 ${needed}표를 가진 파티션이 서비스를 실행할 수 있습니다.`],
-    dc: (node) => ['DC', `선출된 ${node} 노드가 무엇을 어디서 실행할지 결정합니다.`],
+    dc: (node) => ['DC', plain`선출된 ${node} 노드가 무엇을 어디서 실행할지 결정합니다.`],
     fencing: (device) => ['펜싱', `서비스를 넘겨받기 전에 ${device} 장치로 응답 없는 노드의 전원을 끊습니다.`],
     unfenced: () => ['펜싱', '꺼져 있습니다. 응답 없는 노드가 정말 멈췄는지 보장할 수 없습니다.'],
   },
@@ -121,7 +122,7 @@ const ko: typeof en = {
   steps: {
     power: ({ node }) => ['장애 발생', `${node}의 전원이 꺼졌습니다.`],
     cable: ({ node }) => ['장애 발생', `${node}의 네트워크 케이블이 빠졌습니다.`],
-    cut: ({ node, peers }) => ['장애 발생', `${node}에서 ${list(peers)} 노드로 가는 통신이 끊겼습니다.`],
+    cut: ({ node, peers }) => ['장애 발생', plain`${node}에서 ${list(peers)} 노드로 가는 통신이 끊겼습니다.`],
     token: () => ['토큰 타임아웃', 'Corosync가 응답 없는 노드를 감지했습니다.'],
     membership: ({ partitions }) => [
       '새 멤버십',
@@ -130,7 +131,7 @@ const ko: typeof en = {
     rejoined: ({ partitions }) => ['재합류', `노드가 돌아왔습니다. 현재 멤버: ${groups(partitions)}`],
     quorum: ({ node, votes, of }) => [
       '쿼럼 상실',
-      `${node} 노드는 ${of}표 중 ${votes}표뿐이어서 리소스를 실행할 수 없습니다.`,
+      plain`${node} 노드는 ${of}표 중 ${votes}표뿐이어서 리소스를 실행할 수 없습니다.`,
     ],
     'two-quorums': () => ['양쪽 모두 쿼럼', '2노드 모드에서는 양쪽 모두 쿼럼을 유지한 채 상대가 멈췄다고 판단합니다.'],
     fenced: ({ node, by }) => ['펜싱', `중복 실행을 막기 위해 ${by}에서 ${node}의 전원을 껐다 켰습니다.`],

@@ -1,4 +1,5 @@
 import type { Issue, Violation } from '../../../analysis/health/state';
+import { plain } from '../../../text/korean';
 import type { Catalog } from '../../../text/translated';
 
 type Names = readonly string[];
@@ -144,7 +145,7 @@ const ko: HealthMessages = {
     'address-conflict': (nodes, addresses) => `${list(nodes)}에서 ${list(addresses)} 주소 충돌`,
     'error-page': (_, addresses) => `${list(addresses)}에서 HTTP 오류 응답`,
     'initiator-shared': (nodes) => `${list(nodes)} iSCSI 이니시에이터 이름 중복`,
-    'no-takeover': (nodes, ids) => `${list(nodes)} 노드로 ${list(ids)} 페일오버 불가`,
+    'no-takeover': (nodes, ids) => plain`${list(nodes)} 노드로 ${list(ids)} 페일오버 불가`,
     'fencing-off': () => '펜싱이 꺼져 있습니다',
     unfenceable: (nodes) => `${list(nodes)} 펜싱 불가`,
     'fencing-failure': (nodes) => `${list(nodes)} 펜싱 실패 기록 있음`,

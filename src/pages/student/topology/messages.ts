@@ -1,3 +1,4 @@
+import { plain } from '../../../text/korean';
 import type { Catalog } from '../../../text/translated';
 import type { FenceReason } from '../../../views/machine-details';
 import type { ResourceSummary } from '../../shared/state/resource-summary';
@@ -178,8 +179,8 @@ const ko: TopologyMessages = {
     off: '꺼짐',
     none: '없음',
     can: (node, devices) => `${node}의 펜스 장치: ${devices}`,
-    may: (node, devices) => `${node} 노드를 펜싱할 수 있는지는 필요할 때 ${devices} 장치에 확인합니다`,
-    cannot: (node) => `${node} 노드를 펜싱할 장치가 없습니다`,
+    may: (node, devices) => plain`${node} 노드를 펜싱할 수 있는지는 필요할 때 ${devices} 장치에 확인합니다`,
+    cannot: (node) => plain`${node} 노드를 펜싱할 장치가 없습니다`,
   },
   client: {
     name: '클라이언트',
@@ -193,11 +194,11 @@ const ko: TopologyMessages = {
       'http-error': 'HTTP 오류',
       'other-content': '다른 페이지',
       'no-export': '공유 없음',
-      guest: '게스트 중단',
+      guest: '게스트 응답 없음',
       storage: '디스크 장애, 캐시만 남음',
       locks: 'DLM 잠금 대기',
     },
-    downFor: (failure, time) => `${time}째 ${failure}`,
+    downFor: (failure, time) => `${failure} (${time} 경과)`,
     conflict: (count) => `노드 ${count}대에서 주소 충돌`,
     lastOutage: (time) => `최근 중단 ${time}`,
   },

@@ -1,3 +1,4 @@
+import { plain } from '../../../../text/korean';
 import type { Catalog } from '../../../../text/translated';
 import type { Delay, Operation, ShotView, WaitKind } from '../../../../views/mechanism-view';
 import type { ShotPhase } from './shot-phase';
@@ -167,21 +168,22 @@ const ko: MechanismMessages = {
   },
   shot: {
     requested: ({ by, target }) => `${by}에서 ${target} 펜싱을 요청했습니다. 결과가 나와야 복구를 시작합니다.`,
-    delayed: ({ by, target }) => `${by} 노드는 펜싱 지연 시간이 지나면 ${target} 노드를 펜싱합니다.`,
+    delayed: ({ by, target }) => plain`${by} 노드는 펜싱 지연 시간이 지나면 ${target} 노드를 펜싱합니다.`,
     watchdog: ({ by, target }) =>
-      `${by} 노드는 ${target}의 상태를 알 수 없어, 워치독이 동작하고도 남을 시간만큼 기다립니다.`,
+      plain`${by} 노드는 ${target}의 상태를 알 수 없어, 워치독이 동작하고도 남을 시간만큼 기다립니다.`,
     firing: ({ by, target, device }) =>
-      `${by}에서 ${withDevice(device)}${target} 노드를 펜싱하고 있습니다. 결과가 나와야 복구를 시작합니다.`,
-    done: ({ by, target, device }) => `${by}에서 ${withDevice(device)}${target} 노드를 펜싱했습니다.`,
-    assumed: ({ by, target }) => `${by} 노드는 충분히 기다렸으므로 워치독이 ${target} 노드를 리셋했다고 간주합니다.`,
+      plain`${by}에서 ${withDevice(device)}${target} 노드를 펜싱하고 있습니다. 결과가 나와야 복구를 시작합니다.`,
+    done: ({ by, target, device }) => plain`${by}에서 ${withDevice(device)}${target} 노드를 펜싱했습니다.`,
+    assumed: ({ by, target }) =>
+      plain`${by} 노드는 충분히 기다렸으므로 워치독이 ${target} 노드를 리셋했다고 간주합니다.`,
     astray: ({ by, target, hit, action, state }, keptRunning) =>
       state !== 'done'
-        ? `${by}에서 ${target} 노드를 펜싱하려 했지만, 장치는 ${hit}의 전원을 끊었습니다.`
-        : `${by} 노드는 ${target} 노드를 펜싱했다고 믿었습니다. 실제로는 ${keptRunning ? `${target} 노드가 계속 동작했고 ` : ''}${hit} 머신이 ${action === 'off' ? '꺼졌습니다' : '리셋되었습니다'}.`,
-    missed: ({ by, target }) => `${by} 노드는 ${target} 노드를 펜싱했다고 믿었지만, 그 노드는 계속 동작했습니다.`,
+        ? plain`${by}에서 ${target} 노드를 펜싱하려 했지만, 장치는 ${hit}의 전원을 끊었습니다.`
+        : plain`${by} 노드는 ${target} 노드를 펜싱했다고 믿었습니다. 실제로는 ${keptRunning ? `${target} 노드가 계속 동작했고 ` : ''}${hit} 머신이 ${action === 'off' ? '꺼졌습니다' : '리셋되었습니다'}.`,
+    missed: ({ by, target }) => plain`${by} 노드는 ${target} 노드를 펜싱했다고 믿었지만, 그 노드는 계속 동작했습니다.`,
     failed: ({ by, target }) =>
       `${by}에서 ${target} 펜싱에 실패했습니다. 응답 없는 노드의 리소스는 펜싱에 성공해야 복구됩니다.`,
-    abandoned: ({ by, target }) => `${by} 노드는 ${target} 노드를 펜싱하기 전에 다운되었습니다.`,
+    abandoned: ({ by, target }) => plain`${by} 노드는 ${target} 노드를 펜싱하기 전에 다운되었습니다.`,
   },
   wait: {
     token: (nodes) => `${nodes}에 토큰이 오지 않습니다. 토큰 타임아웃이 지날 때까지는 아무도 대응하지 않습니다.`,
@@ -210,8 +212,8 @@ const ko: MechanismMessages = {
   unnoticed: (id, node, isMonitored) =>
     `${node}의 ${id} 리소스에 장애가 났지만, ${isMonitored ? '다음 모니터까지' : '모니터가 돌지 않아'} 클러스터는 실행 중이라고 믿습니다.`,
   race: (one, other, delayed) =>
-    `펜스 레이스: ${one}, ${other} 노드가 서로를 펜싱하려 합니다. ${delayed ? `${delayed} 노드는 지연 시간을 기다려야 합니다.` : '빠른 쪽이 살아남습니다.'}`,
-  raceWon: (winner, loser) => `${winner} 노드가 ${loser}의 전원을 먼저 끊어 펜스 레이스에서 이겼습니다.`,
+    plain`펜스 레이스: ${one}, ${other} 노드가 서로를 펜싱하려 합니다. ${delayed ? `${delayed} 노드는 지연 시간을 기다려야 합니다.` : '빠른 쪽이 살아남습니다.'}`,
+  raceWon: (winner, loser) => plain`${winner} 노드가 ${loser}의 전원을 먼저 끊어 펜스 레이스에서 이겼습니다.`,
   next: (step, node) => `다음 단계: ${node}에서 ${step}`,
   blocked: (id, node) => `${id} 리소스가 ${node}에서 차단되어 관리자의 조치를 기다립니다.`,
   noQuorum: (nodes, votes, needed, waits) =>
@@ -224,10 +226,10 @@ const ko: MechanismMessages = {
   masters: (nodes) => `마스터(${nodes})가 저마다 주소를 갖고 있습니다. VRRP에는 쿼럼도 펜싱도 없습니다.`,
   noTicket: (ticket) => `${ticket} 티켓을 가진 사이트가 없어 리소스가 티켓을 기다립니다.`,
   allStandby: '온라인 노드가 모두 대기(standby) 상태여서 리소스를 실행할 수 없습니다.',
-  returned: (node, by) => `${by}에서 펜싱한 ${node} 노드가 돌아왔습니다.`,
+  returned: (node, by) => plain`${by}에서 펜싱한 ${node} 노드가 돌아왔습니다.`,
   barred: (id, node) => `원인을 고친 뒤 실패 기록을 지워야 ${node}에서 ${id} 리소스를 실행할 수 있습니다.`,
   notReplicating: (volume) => `DRBD ${volume} 볼륨이 동기화되지 않아 복제본에 최신 데이터가 없을 수 있습니다.`,
-  notStreaming: (node) => `${node} 노드로 복제되지 않아 최신 데이터가 없을 수 있습니다.`,
+  notStreaming: (node) => plain`${node} 노드로 복제되지 않아 최신 데이터가 없을 수 있습니다.`,
   stalled: (node) => `동기 스탠바이가 응답하지 않아 ${node}의 커밋이 대기합니다.`,
   wasFenced: (by) => `${by}에서 펜싱한 뒤 복귀`,
   sees: '인식',

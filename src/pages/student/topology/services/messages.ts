@@ -1,3 +1,4 @@
+import { plain } from '../../../../text/korean';
 import type { Catalog } from '../../../../text/translated';
 
 const en = {
@@ -85,7 +86,7 @@ const ko: ServiceMessages = {
   vrrp: {
     priority: (priority) => `우선순위 ${priority}`,
     failed: (track) => `${track} 장애`,
-    holds: (master) => `${master} 노드가 마스터`,
+    holds: (master) => plain`${master} 노드가 마스터`,
     none: '마스터 없음',
     several: '스플릿 브레인: 마스터가 둘 이상',
   },
@@ -102,7 +103,7 @@ const ko: ServiceMessages = {
       arriving: '메모리 받는 중',
     },
     runs: (machine) => `${machine}에서 실행 중`,
-    migrating: (to) => `${to} 노드로 마이그레이션 중`,
+    migrating: (to) => plain`${to} 노드로 마이그레이션 중`,
     notServing: '서비스 중단',
     twice: '둘 이상의 노드에서 실행 중',
   },
