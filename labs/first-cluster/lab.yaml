@@ -54,8 +54,8 @@ goals:
 
   - id: survived
     text:
-      ko: 가상 IP를 가진 노드의 전원을 뽑자 다른 노드가 주소를 넘겨받았습니다.
-      en: The node with the virtual IP lost power, and another node took over the address.
+      ko: 가상 IP를 가진 노드의 전원을 뽑으면 다른 노드가 주소를 넘겨받습니다.
+      en: The node with the virtual IP loses power, and another node takes over the address.
     latched: true
     settling: >-
       ['node1', 'node2', 'node3'].exists(n, machines[n].booting
@@ -77,8 +77,8 @@ goals:
 
   - id: back
     text:
-      ko: 전원을 다시 켠 노드가 스스로 클러스터에 합류했습니다.
-      en: The node was powered on again, and has rejoined the cluster on its own.
+      ko: 전원을 다시 켠 노드가 스스로 클러스터에 합류합니다.
+      en: The node is powered on again, and rejoins the cluster on its own.
     settling: >-
       reached('survived') && ['node1', 'node2', 'node3'].exists(n, machines[n].booting
       || machines[n].running && machines[n].units.pacemaker.enabled && double(now) < double(machines[n].bootedAt) + 90.0)
