@@ -122,6 +122,7 @@ export class Engine implements EngineContext {
       wallClock,
       () => this.wake(),
       (lab, goals) => this.#latchGoals(lab.id, goals),
+      () => this.persistence.checkpoints.all,
     );
     this.startWorlds = new StartWorlds(
       { ...options, onProgress: (done, of) => emit({ kind: 'setup.progress', done, of }) },
@@ -451,7 +452,10 @@ export class Engine implements EngineContext {
     // These keys may arrive before the clock is next watched.
     this.examClock.logWithheld();
     if (this.terminals.startsCommand(terminal, data)) {
-      checkpointOnChange(this.simulation.runtime, this.persistence.checkpoints, this.timeline.log.moment);
+      const { simulation, persistence, timeline, labSession } = this;
+      checkpointOnChange(simulation.runtime, persistence.checkpoints, timeline.log.moment, (change) =>
+        labSession.noteChange(change),
+      );
       this.loop.noteCommandStart();
     }
     this.loop.resetFastForward();

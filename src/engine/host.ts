@@ -145,6 +145,7 @@ function answersOf(engine: Engine, { factory, store }: Pick<EngineOptions, 'fact
     'lab.hint': ({ goal, step }) => showHint(engine, goal, step),
     'lab.cancelHint': done(() => engine.explainer?.cancel()),
     'lab.finish': () => finish(engine),
+    'lab.runbook': async () => (await import('./labs/runbook')).answerRunbook(engine, engine.options),
     'lab.exam': () => engine.exam(),
     'lab.cancelExam': done(() => engine.labSession.cancelExam()),
     'lab.watch': ({ trial }) =>

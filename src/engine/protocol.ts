@@ -113,6 +113,8 @@ export interface Requests {
   'lab.hint': { params: { goal: string | null; step: number }; answer: Hint | null };
   /** Ends the search for a cause. `lab.hint` then answers with the last step that is known. */
   'lab.cancelHint': { params: null; answer: null };
+  /** The student's working commands, which takes some replays. Null if there are none. */
+  'lab.runbook': { params: null; answer: RunbookAnswer | null };
   'lab.exam': { params: null; answer: ExamResult };
   /** Ends the running exam after its present trial. `lab.exam` then fails. */
   'lab.cancelExam': { params: null; answer: null };
@@ -138,6 +140,12 @@ export interface Requests {
 }
 
 export type RequestName = keyof Requests;
+
+export interface RunbookAnswer {
+  readonly text: string;
+  /** Its lines were played on the lab's start, and passed the lab. */
+  readonly passes: boolean;
+}
 
 export type ImportAnswer =
   | { readonly error: null; readonly restored?: RestoredWork }
@@ -317,6 +325,7 @@ const READ_ONLY_REQUESTS: readonly RequestName[] = [
   'save',
   'lab.hint',
   'lab.cancelHint',
+  'lab.runbook',
   'lab.watch',
   'rehearsal.view',
   'stress.world',

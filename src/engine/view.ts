@@ -1,7 +1,7 @@
 import { type Health, NO_CLUSTER } from '../analysis/health/state';
 import type { Fault } from '../faults/fault';
 import { entryOf, setEntry } from '../kernel/records';
-import type { LabDisplay, Withheld } from '../lab/grading/display';
+import type { LabDisplay, Tick, Withheld } from '../lab/grading/display';
 import type { Verdict } from '../lab/grading/goals';
 import type { Block } from '../network/blocks';
 import type { Translated } from '../text/translated';
@@ -47,6 +47,7 @@ export interface LabView extends LabDisplay {
   /** Machines that get a terminal. The first is the one to type on. */
   readonly machines: readonly string[];
   readonly verdicts: readonly Verdict[];
+  readonly ticks?: readonly Tick[];
   readonly hints: readonly Hint[];
   /** The work is finished or time is up, but the verdicts are not there yet. */
   readonly isGrading?: boolean;

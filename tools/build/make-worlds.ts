@@ -3,6 +3,7 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { portOf } from '../../src/engine/labs/lab-registry';
 import type { LabPreview } from '../../src/engine/labs/preview';
+import { earlyTicks } from '../../src/engine/labs/ticks';
 import { foldWorlds } from '../../src/engine/worlds/folded-world';
 import { Catalogue, LoadedLab } from '../../src/lab/catalogue';
 import { labOfFile } from '../../src/lab/format/assemble-lab';
@@ -37,9 +38,11 @@ async function previewOf(loaded: LoadedLab, world: World): Promise<LabPreview<Se
   const lab = portOf(new LoadedLab(labOfFile(file, files), loaded.catalogue));
   const { id, machines, goals } = lab;
   const start = { ...world, lab: world.lab ?? { id, reached: {} } };
+  const display = { id, machines, goals, ...lab.display?.(start) };
+  const verdicts = await lab.grade(start);
   return {
     file,
-    view: { id, machines, goals, ...lab.display?.(start), verdicts: await lab.grade(start), hints: [] },
+    view: { ...display, verdicts, ticks: earlyTicks(display, verdicts), hints: [] },
     text: { ko: parseSections(lab.text('ko')), en: parseSections(lab.text('en')) },
   };
 }

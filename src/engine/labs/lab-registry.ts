@@ -54,7 +54,8 @@ function displayOf(lab: Lab): LabDisplay {
   const sheet = displays.get(lab) ?? {
     goals: lab.goals.map(({ checks, settling: _settling, ...shown }) => {
       const [puzzle] = checks.flatMap(({ behaviour }) => behaviour?.brokenBy ?? []);
-      return puzzle ? { ...shown, puzzle: { text: puzzle.text } } : shown;
+      const isInvariant = checks.some(({ invariant }) => invariant !== undefined);
+      return { ...shown, ...(puzzle && { puzzle: { text: puzzle.text } }), ...(isInvariant && { isInvariant }) };
     }),
     trials: lab.exam.flatMap(({ id, weight }) => (weight === null ? [] : { id, weight })),
     passMark: lab.passMark,
@@ -98,6 +99,8 @@ export function portOf(loaded: LoadedLab): LabPort {
     start: (seed, onProgress) => loaded.start(seed, onProgress),
     grade: (world, pause) => loaded.grade(world, pause),
     gradeQuickly: (world, pause) => gradeQuickly(loaded.variantFor(world), world, pause),
+    goalsMetInTime: async (world, goals, pause) =>
+      (await import('../../lab/grading/comeback')).goalsMetInTime(loaded.variantFor(world), world, goals, pause),
     latchedGoalsMet: (world) => latchedGoalsMet(loaded.variantFor(world), world),
     probeLatchedGoals: (world) => probeLatchedGoals(loaded.variantFor(world), world),
     hint: (world, goal, step) => loaded.hint(world, goal, step),

@@ -11,11 +11,13 @@ import { inSlices } from '../clock/slices';
 import type { WallClock } from '../clock/wall-clock';
 import type { Moments, Playback, PlaybackName } from '../playback/playback';
 import type { ExamResult, Hint, LabCatalogue, LabPort } from '../ports';
-import { sameExceptTime } from '../timeline/checkpoints';
+import { type Checkpoint, sameExceptTime } from '../timeline/checkpoints';
+import type { Change } from '../timeline/command-steps';
 import type { LabView } from '../view';
 import { GoalTrials } from './goal-trials';
 import type { RankedWorld } from './high-scores';
 import type { LabPreview } from './preview';
+import { Ticks } from './ticks';
 
 /** Goals are graded once the world has been unchanged for this long. */
 const GRADING_DEBOUNCE_MS = 250;
@@ -52,7 +54,10 @@ export class LabSession {
   readonly #latch: (lab: LabPort, goals: readonly string[]) => void;
   #lab: LabPort | null = null;
   #verdicts: readonly Verdict[] = [];
-  readonly #trials = new GoalTrials(() => this.#changed());
+  readonly #trials = new GoalTrials(() => this.#updateTicks());
+  readonly #undoSteps: () => readonly Checkpoint[];
+  #ticks: Ticks | undefined;
+  #ticksUpdated: Promise<void> | undefined;
   readonly #requested = new Map<string, RequestedHint>();
   #hints: readonly Hint[] = [];
   #lastGraded: World | null = null;
@@ -75,11 +80,13 @@ export class LabSession {
     wallClock: WallClock,
     changed: () => void,
     latch: (lab: LabPort, goals: readonly string[]) => void,
+    undoSteps: () => readonly Checkpoint[] = () => [],
   ) {
     this.catalogue = catalogue;
     this.#wallClock = wallClock;
     this.#changed = changed;
     this.#latch = latch;
+    this.#undoSteps = undoSteps;
   }
 
   get lab(): LabPort | null {
@@ -101,6 +108,7 @@ export class LabSession {
       deadline: latest?.deadline,
       isGrading: latest?.handedIn !== undefined && world?.lab?.handedIn === undefined,
       verdicts: this.#trials.complete(this.#verdicts),
+      ticks: this.#ticks?.view,
       hints: this.#hints,
     };
   }
@@ -148,6 +156,7 @@ export class LabSession {
   forgetVerdicts(): void {
     this.#verdicts = [];
     this.#trials.forget();
+    this.#ticks = this.#lab ? new Ticks(this.#lab, inSlices(this.#wallClock), this.#changed) : undefined;
     this.#lastGraded = null;
     this.#verdictWorld = null;
     this.#latest = null;
@@ -183,6 +192,10 @@ export class LabSession {
     if (this.#isGradingDue(now)) void this.grade(world);
   }
 
+  noteChange(change: Change): void {
+    this.#ticks?.note(change);
+  }
+
   /** Called on each keystroke. Grading takes several milliseconds, so it waits for a pause in typing. */
   postponeGrading(): void {
     this.#lastChange = this.#wallClock.now();
@@ -203,6 +216,7 @@ export class LabSession {
       if (this.#lab !== lab || this.#lastGraded !== world) return;
       this.#accept(lab, verdicts, world);
       trials = this.#trials.request(world, verdicts, () => lab.grade(world, inSlices(this.#wallClock)));
+      this.#updateTicks();
       await this.#refreshHints(lab, world);
     } finally {
       this.#grading = false;
@@ -210,6 +224,7 @@ export class LabSession {
       this.#changed();
     }
     await trials;
+    await this.#ticksUpdated;
   }
 
   async hint(world: World, goal: string | null, step: number): Promise<Hint | null> {
@@ -298,6 +313,13 @@ export class LabSession {
       awaited = this.#lastKey;
       await clock.sleep(awaited + GRADING_DEBOUNCE_MS - clock.now()).done;
     }
+  }
+
+  #updateTicks(): void {
+    const world = this.#verdictWorld;
+    if (world)
+      this.#ticksUpdated = this.#ticks?.update(world, this.#trials.complete(this.#verdicts), this.#undoSteps());
+    this.#changed();
   }
 
   #accept(lab: LabPort, verdicts: readonly Verdict[], world: World): void {

@@ -8,6 +8,9 @@ export interface Command {
 const GOAL_LINK = /^ {0,3}<!-- *goals?:(.*)-->\s*$/;
 const BRACES = /\{\{([^{}\n]*)\}\}/g;
 
+/** The line at which a step asks the questions among its goals. */
+export const QUESTION_MARK = /^ {0,3}<!-- *question *-->\s*$/;
+
 /** The goals that a line such as `<!-- goals: a, b -->` names. Null for any other line. */
 export const linkedGoals = (line: string): string[] | null =>
   GOAL_LINK.exec(line)?.[1]

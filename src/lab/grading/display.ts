@@ -1,4 +1,5 @@
 import type { Translated } from '../../text/translated';
+import type { Verdict } from './goals';
 import type { Topic, WeightedTrial } from './score';
 
 /** Guided mode shows a lab's commands; challenge mode only its task and goals. */
@@ -18,9 +19,32 @@ export interface DisplayedGoal {
   /** Met from the start, and to be kept so. */
   readonly guard?: boolean;
   readonly latent?: boolean;
+  /** Once it is broken, it stays so. */
+  readonly isInvariant?: boolean;
   /** Of a goal that is met by breaking the cluster. The text explains the win. */
   readonly puzzle?: { readonly text?: Translated };
   readonly question?: { readonly choices: readonly string[]; readonly tries?: number } | null;
+}
+
+/** How a goal is shown where that differs from its verdict. Results, marks and the test go by the verdict alone. */
+export type Tick = { readonly goal: string } & (
+  | /** It was met, and is only being checked again or interrupted by a fault. */
+  { readonly kind: 'kept' }
+  /** It has held since the start, and gets its tick when the goals before it are met. */
+  | { readonly kind: 'early' }
+  /** It was met until this command. */
+  | { readonly kind: 'undone'; readonly machine: string; readonly line: string }
+);
+
+/** The verdicts as they are ticked off on the page. */
+export function shownVerdicts(lab: {
+  readonly verdicts: readonly Verdict[];
+  readonly ticks?: readonly Tick[];
+}): Verdict[] {
+  return lab.verdicts.map((each) => {
+    const kind = lab.ticks?.find(({ goal }) => goal === each.goal)?.kind;
+    return kind === 'kept' ? { ...each, verdict: 'met' } : kind === 'early' ? { ...each, verdict: 'unsettled' } : each;
+  });
 }
 
 /** The displayed state of a lab in one student's world. */

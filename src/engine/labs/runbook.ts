@@ -1,0 +1,25 @@
+import { runbookOf } from '../../explain/runbook/runbook';
+import { runbookText } from '../../explain/runbook/text';
+import { inSlices } from '../clock/slices';
+import type { WallClock } from '../clock/wall-clock';
+import type { EngineContext } from '../context';
+import type { SimulationFactory } from '../ports';
+import type { RunbookAnswer } from '../protocol';
+import { workOfSession } from '../replay/session-work';
+import { stageOf } from '../replay/stage';
+
+/** The runbook of the work in the open lab. Null without a lab, or if no command has changed anything. */
+export async function answerRunbook(
+  engine: EngineContext,
+  { factory, wallClock }: { factory: SimulationFactory; wallClock: WallClock },
+): Promise<RunbookAnswer | null> {
+  const { lab: id, world, language } = engine;
+  const moment = await engine.act(() => engine.timeline.log.moment);
+  const registry = await engine.labSession.catalogue.registry?.();
+  if (!registry || id === null) return null;
+
+  const lab = (await registry.catalogue.load(id)).variantFor(world);
+  const work = await workOfSession(moment, stageOf(engine, factory));
+  const runbook = await runbookOf(lab, work, inSlices(wallClock));
+  return runbook.lines.length === 0 ? null : { text: runbookText(lab, runbook, language), passes: runbook.passes };
+}

@@ -1,0 +1,155 @@
+import type { Pause } from '../../kernel/runtime';
+import type { LabDisplay, Tick } from '../../lab/grading/display';
+import type { Verdict } from '../../lab/grading/goals';
+import type { World } from '../../world/world';
+import type { LabPort } from '../ports';
+import type { Checkpoint } from '../timeline/checkpoints';
+import type { Change } from '../timeline/command-steps';
+import { isInterruption } from './interruptions';
+
+/** How many of the latest commands may be tried as the one that undid a goal. */
+const CHANGES_MAX = 6;
+
+interface Earned {
+  /** The last world that was seen to meet the goal. */
+  readonly world: World;
+  /** The commands that were found not to have undone it, by the world after them. */
+  readonly cleared: WeakSet<World>;
+  undoneBy?: Change;
+}
+
+/** Whether a run passed through `earlier`. After undo or a fork, it did not. */
+function leadsTo(earlier: World, later: World): boolean {
+  const last = earlier.history.at(-1);
+  if (earlier.now > later.now || earlier.sequence > later.sequence) return false;
+  if (!last || last.id < (later.history[0]?.id ?? 0)) return true;
+  const same = later.history.findLast(({ id }) => id === last.id);
+  return same?.time === last.time && same.kind === last.kind;
+}
+
+/** The goals that hold at a lab's start although an earlier one is open. They are no achievement yet. */
+export function earlyTicks({ goals, isDrill }: LabDisplay, verdicts: readonly Verdict[]): Tick[] {
+  const isMet = (id: string) => verdicts.some(({ goal, verdict }) => goal === id && verdict === 'met');
+  const firstOpen = goals.findIndex(({ id, level, guard }) => level === 'required' && !guard && !isMet(id));
+  if (isDrill || firstOpen < 0) return [];
+  return goals
+    .slice(firstOpen)
+    .flatMap(({ id, guard }): Tick[] => (isMet(id) && !guard ? [{ goal: id, kind: 'early' }] : []));
+}
+
+/**
+ * What the page shows of the goals, as opposed to how they are graded. A goal that was met keeps its tick until a command is
+ * proved to have undone it: left alone, the machines would meet the goal before that command, and not after it.
+ */
+export class Ticks {
+  readonly #lab: LabPort;
+  readonly #pause: Pause;
+  readonly #changed: () => void;
+  readonly #earned = new Map<string, Earned>();
+  readonly #recalled = new WeakSet<Checkpoint>();
+  #early: readonly string[] = [];
+  #changes: readonly Change[] = [];
+  #work: Promise<void> = Promise.resolve();
+  #latest: { readonly world: World; readonly verdicts: readonly Verdict[] } | undefined;
+
+  constructor(lab: LabPort, pause: Pause, changed: () => void) {
+    this.#lab = lab;
+    this.#pause = pause;
+    this.#changed = changed;
+  }
+
+  get view(): Tick[] {
+    const { world, verdicts = [] } = this.#latest ?? {};
+    if (!world || world.lab?.handedIn) return [];
+    const { goals, isDrill } = this.#displayOf(world);
+    return verdicts.flatMap(({ goal, verdict, isChecking }): Tick[] => {
+      if (verdict === 'met') return this.#early.includes(goal) ? [{ goal, kind: 'early' }] : [];
+      const earned = this.#earned.get(goal);
+      if (!earned) return [];
+      if (earned.undoneBy)
+        return [{ goal, kind: 'undone', machine: earned.undoneBy.machine, line: earned.undoneBy.line }];
+      // A drill's service fails by itself, and a broken invariant never holds again.
+      const { isInvariant, question } = goals.find(({ id }) => id === goal) ?? {};
+      return isChecking || !(isDrill || isInvariant || question) ? [{ goal, kind: 'kept' }] : [];
+    });
+  }
+
+  /** Call each time that a typed command changes something. */
+  note(change: Change): void {
+    if (isInterruption(change.line)) return;
+    this.#changes = [...this.#changes.filter(({ before }) => before !== change.before), change].slice(-CHANGES_MAX);
+  }
+
+  /** Takes the latest verdicts, and resolves when the commands that may have undone a goal have been tried. */
+  update(world: World, verdicts: readonly Verdict[], undo: readonly Checkpoint[]): Promise<void> {
+    this.#latest = { world, verdicts };
+    const early = earlyTicks(this.#displayOf(world), verdicts).map(({ goal }) => goal);
+    const isAtStart = !undo.some((step) => leadsTo(step.world, world));
+    const isChecking = (id: string) => verdicts.some((each) => each.goal === id && each.isChecking);
+    this.#early = isAtStart ? early : this.#early.filter((goal) => early.includes(goal) || isChecking(goal));
+
+    for (const { goal, verdict } of verdicts) {
+      const earned = this.#earned.get(goal);
+      if (this.#early.includes(goal)) this.#earned.delete(goal);
+      else if (verdict === 'met') this.#earned.set(goal, { world, cleared: new WeakSet() });
+      else if (earned && !isChecking(goal) && !leadsTo(earned.undoneBy?.after ?? earned.world, world))
+        this.#earned.delete(goal);
+    }
+
+    const next = () => this.#recall(world, undo).then(() => this.#findCauses());
+    this.#work = this.#work.then(next, next);
+    return this.#work;
+  }
+
+  #displayOf(world: World): LabDisplay {
+    return this.#lab.display?.(world) ?? this.#lab;
+  }
+
+  /** After a reload or an undo in the middle of a fault, the undo steps still have the world before that fault. */
+  async #recall(world: World, undo: readonly Checkpoint[]): Promise<void> {
+    const isWork = ({ label }: Checkpoint) => label.includes('# ') && !isInterruption(label.replace(/^\S+# /, ''));
+    const lastWork = undo.findLastIndex((step) => isWork(step) || !leadsTo(step.world, world));
+    const step = undo[lastWork + 1];
+    // Without work before it, the fault can't have interrupted anything that was earned.
+    if (!step || lastWork < 0 || !isWork(undo[lastWork] as Checkpoint) || this.#recalled.has(step)) return;
+    this.#recalled.add(step);
+    if (this.#changes.some(({ after }) => leadsTo(after, step.world))) return;
+
+    for (const { goal, verdict } of await this.#lab.grade(step.world, this.#pause))
+      if (verdict === 'met' && !this.#earned.has(goal) && !this.#early.includes(goal))
+        this.#earned.set(goal, { world: step.world, cleared: new WeakSet() });
+    this.#changed();
+  }
+
+  async #findCauses(): Promise<void> {
+    const { world, verdicts = [] } = this.#latest ?? {};
+    if (!world || this.#displayOf(world).isDrill) return;
+    const changes = this.#changes.filter(({ after }) => leadsTo(after, world));
+    for (const [at, change] of [...changes.entries()].reverse()) {
+      // The last command before a goal was seen met may have taken its time.
+      const next = changes[at + 1]?.after.sequence ?? Number.POSITIVE_INFINITY;
+      const suspected = [...this.#earned].filter(
+        ([goal, earned]) =>
+          verdicts.some((each) => each.goal === goal && each.verdict === 'unmet') &&
+          !earned.undoneBy &&
+          !earned.cleared.has(change.after) &&
+          earned.world.sequence <= next,
+      );
+      const goals = suspected.map(([goal]) => goal);
+      const undone = await this.#undoneBy(change, goals);
+      for (const [goal, earned] of suspected) {
+        if (undone.includes(goal)) earned.undoneBy = change;
+        else earned.cleared.add(change.after);
+      }
+      if (undone.length > 0) this.#changed();
+    }
+  }
+
+  async #undoneBy({ before, after }: Change, goals: readonly string[]): Promise<readonly string[]> {
+    const metInTime = async (world: World, ids: readonly string[]) =>
+      (ids.length > 0 && (await this.#lab.goalsMetInTime?.(world, ids, this.#pause))) || [];
+    const stillMet = await metInTime(after, goals);
+    const lost = goals.filter((goal) => !stillMet.includes(goal));
+    return metInTime(before, lost);
+  }
+}
