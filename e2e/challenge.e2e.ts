@@ -30,9 +30,9 @@ test('a link opens challenge mode, which is completed without seeing a command',
 
   await test.step('after a look at the guided text, only a reset begins a new challenge', async () => {
     page.once('dialog', (dialog) => dialog.accept());
-    await panel.getByRole('button', { name: 'Guided', exact: true }).click();
+    await student.chooseMode('Guided');
     await expect(panel.locator('.command').first()).toBeVisible();
-    await panel.getByRole('button', { name: 'Challenge', exact: true }).click();
+    await student.chooseMode('Challenge');
     await panel.getByRole('button', { name: 'Start the challenge over' }).click();
     await expect(panel.locator('.attempt-note')).toHaveCount(0);
   });

@@ -28,6 +28,7 @@ test('results are played again by the class page, which tells the good from the 
   await student.type('pcs node standby --all', 'node1');
   await page.keyboard.press('Control+Shift+Z');
   await page.getByRole('tab', { name: 'Lab', exact: true }).click();
+  await student.showWholeText();
   await page.locator('[data-goal] .quiet-button').last().click();
   await expect(page.locator('.status-line')).toContainText('Saved');
   await page.reload();

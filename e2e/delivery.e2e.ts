@@ -119,6 +119,7 @@ test('the zip runs in a folder of any web server, and reloads after the server h
   await student.open('en', { address: `${server.url}course/quorate/index.html#lab=fence-race` });
   await student.focusTerminal('node1');
   expect(await student.type('pcs status', 'node1')).toContain('Cluster name: duo');
+  await student.showWholeText();
   await expect(page.locator('.goal-reason').first()).toBeVisible();
   await offlineState(page, 'ready');
   expect(await student.licenses()).toMatch(/subset of Pretendard.*^react \d/ms);

@@ -47,6 +47,7 @@ for (const engine of ['Chromium', 'Firefox', 'WebKit'] as const) {
     const { driver } = user;
     await driver.goto(site.url('#lab=first-cluster'));
     await user.see('[data-goal]');
+    await user.click('button', 'Whole text');
     await user.focusTerminal('node1');
     const faults = site.failFirstRequests(/\.js$/);
     await driver.type('pcs cluster setup hello node1.example.com node2.example.com node3.example.com');
@@ -69,6 +70,7 @@ for (const engine of ['Chromium', 'Firefox', 'WebKit'] as const) {
 
     await driver.reload();
     await user.see('.exam-result[data-exam="passed"]');
+    await user.click('button', 'Whole text');
     await user.see('[data-goal="together"][data-verdict="met"]');
     await user.click('.top-bar .palette-button');
     await user.click('[role="option"]', 'Hand in');

@@ -176,16 +176,17 @@ test('links in an open tab lead to the first machine with every key, and a step 
   await expect(page.locator('.goals-count')).toContainText('0 of 2');
 
   const steps = page.locator('.step');
+  await page.getByRole('button', { name: 'Hint: which commands?' }).click();
+  await page.getByRole('button', { name: 'Last hint' }).click();
   for (const machine of ['node1', 'node2']) {
     await steps.nth(0).getByRole('button', { name: 'Type it for me' }).click();
     await page.keyboard.press('Enter');
     await expect.poll(() => student.screen(machine)).toContain('successfully added');
   }
+  await page.getByRole('button', { name: 'Next step' }).click();
   await steps.nth(1).getByRole('button', { name: 'Type it for me' }).first().click();
   await page.keyboard.press('Enter');
   await expect(steps.nth(1)).toHaveAttribute('data-done', 'true');
-  // Longer than the text waits for its reader.
-  await page.waitForTimeout(2_500);
   await expect(page.getByText('In the topology, cut the line')).toBeInViewport({ ratio: 1 });
   await page.getByRole('button', { name: 'Next step' }).click();
   await expect(steps.nth(2).getByRole('heading')).toBeInViewport();

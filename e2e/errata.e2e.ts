@@ -43,7 +43,7 @@ test('challenge mode shows no erratum', async ({ page }) => {
   await page.waitForTimeout(2000);
   await expect(page.locator('.erratum-note')).toHaveCount(0);
   page.once('dialog', (dialog) => dialog.accept());
-  await page.getByRole('button', { name: 'Guided', exact: true }).click();
+  await student.chooseMode('Guided');
   await expect(page.locator('.lab-panel .command').first()).toBeVisible();
   await student.focusTerminal('node1');
   await student.type(MISTAKE, 'node1');

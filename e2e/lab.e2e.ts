@@ -68,7 +68,9 @@ test("a guide types into targetcli's shell, and hides a solution until it is ask
   const buttons = step.getByRole('button', { name: 'Type it for me' });
   await expect(buttons).toHaveCount(3);
 
-  await step.locator('summary', { hasText: 'Solution' }).press('Enter');
+  await step.getByRole('button', { name: 'Hint: which commands?' }).press('Enter');
+  await expect(buttons).toHaveCount(3);
+  await step.getByRole('button', { name: 'Last hint' }).press('Enter');
   for (const [at, printed] of ['/>', 'Created fileio data', 'Created LUN 0.', 'Created LUN 2.'].entries()) {
     await buttons.nth(at).click();
     await page.keyboard.press('Enter');

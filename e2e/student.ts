@@ -130,6 +130,17 @@ export class Student {
     return (await opened).locator('pre').innerText();
   }
 
+  /** Chooses the mode in the menu of the lab's title, on the English page. */
+  async chooseMode(mode: 'Guided' | 'Challenge'): Promise<void> {
+    await this.page.locator('.lab-title').click();
+    await this.page.getByRole('menuitemradio', { name: mode }).click();
+  }
+
+  /** Shows all steps of the lab at once, and with them the button of its test. */
+  async showWholeText(): Promise<void> {
+    await this.page.getByRole('button', { name: /^(Whole text|전체 보기)$/ }).click();
+  }
+
   verdict(goal: string): Promise<string | null> {
     return this.page.locator(`[data-goal="${goal}"]`).getAttribute('data-verdict');
   }

@@ -20,11 +20,11 @@ test('a refused login, its repair and a reboot are drawn, except in a challenge'
   await expect(portal).toContainText('blocked by a firewall');
   expect.soft(await accessibilityProblems(page)).toEqual([]);
 
-  await page.getByRole('button', { name: 'Challenge', exact: true }).click();
+  await student.chooseMode('Challenge');
   await expect(refusal).toBeHidden();
   await expect(reboot).toBeHidden();
   await expect(portal).not.toContainText('firewall');
-  await page.getByRole('button', { name: 'Guided', exact: true }).click();
+  await student.chooseMode('Guided');
 
   await student.focusTerminal('node4');
   await student.type('firewall-cmd --add-service=iscsi-target', 'node4');
@@ -68,7 +68,7 @@ test('the orders that a failover lost are counted once the student has counted t
   await student.focusTerminal('node2');
   await student.type('lab answer count 7', 'node2');
   await expect(copy).toContainText('7 commits missing on node2');
-  await page.getByRole('button', { name: 'Challenge', exact: true }).click();
+  await student.chooseMode('Challenge');
   await expect(copy).not.toContainText('commits');
 });
 

@@ -84,6 +84,8 @@ for (const language of ['en', 'ko'] as const) {
       await page.goto('./#lab=fence-race');
       await expect(page.locator('[data-goal="devices"]')).toHaveAttribute('data-verdict', 'unmet');
       await expectOnlyThisActivity('typed-in-the-chapter');
+      await expect(button(page, words.test)).toHaveCount(0);
+      await student.showWholeText();
       await expect(button(page, words.test)).toHaveCount(1);
       await expectRoomyText('lab');
       await button(page, words.test).click();
@@ -162,6 +164,7 @@ test(
     const steps = page.locator('.step');
     await expect(steps.nth(0).locator('[data-goal]')).toHaveAttribute('data-verdict', 'unmet');
     expect(await page.locator('.top-bar :is(a, button, input, select)').count()).toBeLessThanOrEqual(10);
+    expect(await page.locator('.lab-panel :is(a, button, input, summary):visible').count()).toBeLessThanOrEqual(6);
     await expect(page.locator('.app')).not.toContainText(/\bexam\b/i);
     await page.screenshot({ path: info.outputPath('start.png') });
 
@@ -169,22 +172,19 @@ test(
     await expect.poll(() => student.screen('node1')).toContain('--wait=90');
     await page.keyboard.press('Enter');
     await expect(steps.nth(0)).toHaveAttribute('data-done', 'true');
-    await expect(steps.nth(1)).toHaveAttribute('aria-current', 'step');
-    await expect(steps.nth(1).locator('.command')).toBeInViewport({ ratio: 1 });
     await expect(page.locator('[data-machine="node1"] .xterm-helper-textarea')).toBeFocused();
+    await button(page, 'Next step').click();
+    await expect(steps.nth(1).getByRole('heading')).toBeFocused();
+    await expect(steps.nth(0).locator('.command')).toBeHidden();
+    await expect(steps.nth(1).locator('.command')).toBeInViewport({ ratio: 1 });
     await page.screenshot({ path: info.outputPath('second.png') });
 
-    await test.step('a reader who has scrolled away stays there', async () => {
-      const text = page.locator('#lab-text');
-      await text.hover();
-      await page.mouse.wheel(0, 2_000);
-      await expect(steps.nth(3)).toBeInViewport();
-      const top = await text.evaluate((element) => element.scrollTop);
+    await test.step('a step that is done stays open, with its explanation', async () => {
+      await student.focusTerminal('node1');
       await student.type('pcs property set stonith-enabled=false', 'node1');
       await student.type('pcs resource create address IPaddr2 ip=192.168.90.200 --wait', 'node1');
       await expect(steps.nth(1)).toHaveAttribute('data-done', 'true');
-      await page.waitForTimeout(1_600);
-      expect(await text.evaluate((element) => element.scrollTop)).toBeGreaterThan(top - 60);
+      await expect(steps.nth(1)).toHaveAttribute('aria-current', 'step');
     });
 
     await test.step('undo says what it undid', async () => {

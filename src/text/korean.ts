@@ -16,7 +16,8 @@ function particleAfter(name: string, particle: keyof typeof AFTER_CONSONANT): st
 export const withPlainNames = (text: string): string =>
   text.replace(
     REPEATED_NOUN,
-    (_, name: string, particle?: keyof typeof AFTER_CONSONANT) => name + (particle ? particleAfter(name, particle) : ''),
+    (_, name: string, particle?: keyof typeof AFTER_CONSONANT) =>
+      name + (particle ? particleAfter(name, particle) : ''),
   );
 
 /** `withPlainNames` for a template. */

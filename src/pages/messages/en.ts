@@ -15,6 +15,7 @@ export const en = {
     cancel: 'Cancel',
     copy: 'Copy',
     copied: 'Copied',
+    typeYourself: 'You know this: type it yourself',
     typeForMe: 'Type it for me',
     typeForMeOn: (machine: string) => `Types the command on ${machine}. You press Enter.`,
     drawer: 'Panels',

@@ -6,6 +6,7 @@ import type { World } from '../../../src/world/world';
 
 /** How long a quick reader takes to get to the next block of commands. */
 const READING_MS = 3_000;
+const BOOT_MS = 120_000;
 const FAILURE_MARK = '[command failed]';
 
 export interface Response {
@@ -29,6 +30,15 @@ export class GuideReader {
     const output = await this.#enter(await this.#terminalOf(machine), text);
     await this.sandbox.wait(READING_MS);
     return { output, hasFailed: output.includes(FAILURE_MARK) };
+  }
+
+  /** Waits for a machine that is booting, as a reader would. False if it doesn't come up. */
+  async awaitPrompt(machine: string): Promise<boolean> {
+    const { runtime } = this.sandbox;
+    const isUp = () => runtime.world.machines[machine]?.power === 'running';
+    await runtime.run(runtime.world.now + BOOT_MS, isUp);
+    if (isUp()) await this.#terminalOf(machine);
+    return isUp();
   }
 
   async #terminalOf(machine: string): Promise<TerminalSession> {
@@ -62,7 +72,8 @@ export class GuideReader {
     // The terminal is still at its old prompt until the shell has read the keys.
     await sandbox.wait(1);
     await sandbox.runtime.run(sandbox.world.now + STEP_LIMIT_MS, () => ['prompt', 'closed'].includes(terminal.state));
-    if (terminal.state !== 'prompt')
+    // A command may switch its own machine off.
+    if (terminal.state !== 'prompt' && terminal.state !== 'closed')
       throw new Error(`${terminal.machine} shows no prompt: ${terminal.command || terminal.state}`);
   }
 }

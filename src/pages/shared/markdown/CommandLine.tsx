@@ -21,13 +21,13 @@ const wordsOf = (line: string) =>
   );
 
 /** One block for a command that is typed on several machines. After typing it on one, it offers the next. */
-export function CommandBlock({ commands }: { commands: readonly Command[] }) {
+export function CommandBlock({ commands, isUnaided }: { commands: readonly Command[]; isUnaided?: boolean }) {
   const [at, choose] = useState(0);
   const command = commands[at] ?? commands[0];
   if (!command) return null;
-  if (commands.length === 1) return <RespelledLine {...command} />;
+  if (commands.length === 1) return <RespelledLine {...command} isUnaided={isUnaided} />;
   return (
-    <RespelledLine {...command} onTyped={() => choose(Math.min(at + 1, commands.length - 1))}>
+    <RespelledLine {...command} isUnaided={isUnaided} onTyped={() => choose(Math.min(at + 1, commands.length - 1))}>
       {[...commands.entries()].map(([index, { machine }]) => (
         <button type="button" key={index} aria-pressed={index === at} onClick={() => choose(index)}>
           {machine}
@@ -38,6 +38,8 @@ export function CommandBlock({ commands }: { commands: readonly Command[] }) {
 }
 
 interface Props extends Command {
+  /** The reader knows the command, and types it without buttons. */
+  readonly isUnaided?: boolean;
   readonly onTyped?: () => void;
   /** Shown in place of the machine's name. */
   readonly children?: ReactNode;
@@ -49,7 +51,7 @@ export function RespelledLine(props: Props) {
 }
 
 /** A command in lab text, with buttons to copy it or to type it into its machine's terminal without running it. */
-export function CommandLine({ machine, text, onTyped, children }: Props) {
+export function CommandLine({ machine, text, isUnaided, onTyped, children }: Props) {
   const t = useMessages();
   const [copied, setCopied] = useState(false);
   const copy = async () => {
@@ -60,22 +62,28 @@ export function CommandLine({ machine, text, onTyped, children }: Props) {
     <div className="command">
       <div className="command-head">
         <span className="command-machine">{children ?? t.lab.runOn(machine)}</span>
-        <button type="button" className="quiet-button" title={t.app.copy} onClick={() => void copy()}>
-          <CopyIcon />
-          <span>{copied ? t.app.copied : t.app.copy}</span>
-        </button>
-        <button
-          type="button"
-          className="quiet-button"
-          title={t.app.typeForMeOn(machine)}
-          onClick={() => {
-            act.type(machine, text);
-            onTyped?.();
-          }}
-        >
-          <TypeIcon />
-          <span>{t.app.typeForMe}</span>
-        </button>
+        {isUnaided ? (
+          <span className="command-note">{t.app.typeYourself}</span>
+        ) : (
+          <>
+            <button type="button" className="quiet-button" title={t.app.copy} onClick={() => void copy()}>
+              <CopyIcon />
+              <span>{copied ? t.app.copied : t.app.copy}</span>
+            </button>
+            <button
+              type="button"
+              className="quiet-button"
+              title={t.app.typeForMeOn(machine)}
+              onClick={() => {
+                act.type(machine, text);
+                onTyped?.();
+              }}
+            >
+              <TypeIcon />
+              <span>{t.app.typeForMe}</span>
+            </button>
+          </>
+        )}
       </div>
       <pre>
         <code>

@@ -24,6 +24,7 @@ export function Blocks({ blocks }: { blocks: readonly Block[] }) {
   return blocks.map((block, index) => {
     const key = `${index} ${block.kind}`;
     if (block.kind === 'command') return <CommandBlock key={key} commands={block.commands} />;
+    if (block.kind === 'question') return null;
     if (block.kind === 'details')
       return (
         <details key={key} className="reveal">

@@ -35,9 +35,27 @@ test('a step runs from its heading to the next one of its rank, and its link is 
   const sections = parseSections('# Lab\n## One\n<!-- goals: a, b -->\nText.\n### Note\n## Look\n');
   expect(sections).toEqual([
     { goals: [], blocks: [{ kind: 'html', html: '<h1>Lab</h1>\n' }] },
-    { goals: ['a', 'b'], blocks: [{ kind: 'html', html: '<h2>One</h2>\n<p>Text.</p>\n<h3>Note</h3>\n' }] },
-    { goals: [], blocks: [{ kind: 'html', html: '<h2>Look</h2>\n' }] },
+    {
+      title: 'One',
+      goals: ['a', 'b'],
+      blocks: [
+        { kind: 'html', html: '<h2>One</h2>\n' },
+        { kind: 'html', html: '<p>Text.</p>\n<h3>Note</h3>\n' },
+      ],
+    },
+    { title: 'Look', goals: [], blocks: [{ kind: 'html', html: '<h2>Look</h2>\n' }] },
   ]);
+});
+
+test('a text without goal links has steps too, but none within details', () => {
+  const text = '# Lab\n### Aside\n## Run `ls`\n<details><summary>A</summary>\n\n## Hidden\n</details>\n\n## Look\n';
+  expect(parseSections(text).map(({ title }) => title)).toEqual([undefined, 'Run ls', 'Look']);
+});
+
+test('the mark of a question is a block of its own, and nothing on paper', () => {
+  const text = 'Before.\n\n<!-- question -->\n\nAfter.';
+  expect(parseSections(text)[0]?.blocks.map(({ kind }) => kind)).toEqual(['html', 'question', 'html']);
+  expect(parseBlocks(text)).toHaveLength(2);
 });
 
 test('details hide prose and commands, up to their closing tag', () => {

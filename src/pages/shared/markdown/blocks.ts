@@ -1,6 +1,12 @@
 import MarkdownIt from 'markdown-it';
 import { LIMITS } from '../../../lab/format/limits';
-import { type Command, commandsFor, fenceMachines, linkedGoals } from '../../../lab/format/text-notation';
+import {
+  type Command,
+  commandsFor,
+  fenceMachines,
+  linkedGoals,
+  QUESTION_MARK,
+} from '../../../lab/format/text-notation';
 
 /** A piece of lab text: rendered prose, or a command for one or more machines, which gets its own buttons. */
 export type PlainBlock =
@@ -8,16 +14,19 @@ export type PlainBlock =
   | { readonly kind: 'command'; readonly commands: readonly Command[] };
 
 /** Blocks that stay hidden until the reader asks for them, such as the answer to a question. */
-interface Details {
+export interface Details {
   readonly kind: 'details';
   readonly summary: string;
   readonly blocks: readonly PlainBlock[];
 }
 
-export type Block = PlainBlock | Details;
+/** A `question` marks where a step asks the questions among its goals. */
+export type Block = PlainBlock | Details | { readonly kind: 'question' };
 
-/** The text from one heading to the next. With goals, it is a step of a guided lab, and includes its subheadings. */
+/** The text from one heading to the next. With a title, it is a step of a guided lab, and includes its subheadings. */
 export interface Section {
+  /** The heading as plain text. It is also the first block. */
+  readonly title?: string;
   readonly goals: readonly string[];
   readonly blocks: readonly Block[];
 }
@@ -33,6 +42,14 @@ markdown.block.ruler.before('lheading', 'goals', (state, line) => {
   return true;
 });
 markdown.renderer.rules.goals = () => '';
+
+markdown.block.ruler.before('lheading', 'question', (state, line) => {
+  if (!QUESTION_MARK.test(state.getLines(line, line + 1, 0, false))) return false;
+  state.push('question', '', 0);
+  state.line = line + 1;
+  return true;
+});
+markdown.renderer.rules.question = () => '';
 
 const DETAILS_TAG = /^(?:<details><summary>([^<]+)<\/summary>|<\/details>)\s*$/;
 
@@ -54,6 +71,8 @@ markdown.block.ruler.before(
 );
 
 type Tokens = ReturnType<typeof markdown.parse>;
+
+const HEADING_TOKENS = 3;
 
 const EMBEDDED_IMAGE = /^data:image\/(png|jpeg|gif|webp|svg\+xml);base64,/;
 /** Limits the total attribute size: one long reference-style URL can be expanded thousands of times. */
@@ -86,41 +105,51 @@ export const parseBlocks = (text: string): PlainBlock[] =>
   parseSections(text).flatMap(({ blocks }) => blocks.flatMap(expanded));
 
 export function expanded(block: Block): PlainBlock[] {
+  if (block.kind === 'question') return [];
   if (block.kind !== 'details') return [block];
   return [{ kind: 'html', html: `<p><em>${markdown.utils.escapeHtml(block.summary)}</em></p>` }, ...block.blocks];
 }
 
-/** A text without steps is a single section. */
+/** A step begins at each `##` heading and at each heading with goals. A lab's title and what follows it is no step. */
 export function parseSections(text: string): Section[] {
   const tokens = markdown.parse(text, {});
   sanitizeLinks(tokens);
-  const hasSteps = tokens.some(({ type }) => type === 'goals');
   const starts = [{ at: 0, tag: '', goals: [] as string[] }];
+  let isFolded = false;
   for (const [at, { type, tag, level }] of tokens.entries()) {
-    if (!hasSteps || type !== 'heading_open' || level > 0) continue;
-    // A heading is three tokens.
-    const link = tokens[at + 3];
+    if (type.startsWith('details_')) isFolded = type === 'details_open';
+    if (type !== 'heading_open' || level > 0) continue;
+    const link = tokens[at + HEADING_TOKENS];
     const goals = link?.type === 'goals' ? (link.meta?.goals as string[]) : [];
-    const open = starts.at(-1);
-    const isWithinStep = goals.length === 0 && open !== undefined && open.goals.length > 0 && tag > open.tag;
-    if (!isWithinStep) starts.push({ at, tag, goals });
+    const open = starts.at(-1)?.tag ?? '';
+    const isStep = goals.length > 0 || (!isFolded && (open ? tag <= open || tag === 'h2' : tag === 'h2'));
+    if (isStep) starts.push({ at, tag, goals });
   }
   return starts
-    .map(({ at, goals }, index) => ({ goals, blocks: blocksOf(tokens.slice(at, starts[index + 1]?.at)) }))
+    .map(({ at, tag, goals }, index): Section => {
+      const own = tokens.slice(at, starts[index + 1]?.at);
+      if (!tag) return { goals, blocks: blocksOf(own) };
+      const title = (own[1]?.children ?? []).map(({ content }) => content).join('');
+      const body = own.slice(HEADING_TOKENS).filter(({ type }) => type !== 'goals');
+      return { title, goals, blocks: [...plainBlocksOf(own.slice(0, HEADING_TOKENS)), ...blocksOf(body)] };
+    })
     .filter(({ blocks }) => blocks.length > 0);
 }
 
-/** Details don't nest: they end at the next tag, or with their section. */
+/** Details don't nest: they end at the next tag, at a question, or with their section. */
 function blocksOf(tokens: Tokens): Block[] {
-  const parts = [{ summary: '', content: [] as Tokens }];
+  const parts = [{ type: '', summary: '', content: [] as Tokens }];
   for (const token of tokens) {
-    if (token.type.startsWith('details_')) parts.push({ summary: token.content, content: [] });
+    const { type, level, content: summary } = token;
+    if (type.startsWith('details_') || (type === 'question' && level === 0)) parts.push({ type, summary, content: [] });
     else parts.at(-1)?.content.push(token);
   }
 
-  return parts.flatMap(({ summary, content }): Block[] =>
-    summary ? [{ kind: 'details', summary, blocks: plainBlocksOf(content) }] : plainBlocksOf(content),
-  );
+  return parts.flatMap(({ type, summary, content }): Block[] => {
+    const blocks = plainBlocksOf(content);
+    if (type === 'question') return [{ kind: 'question' }, ...blocks];
+    return summary ? [{ kind: 'details', summary, blocks }] : blocks;
+  });
 }
 
 function plainBlocksOf(tokens: Tokens): PlainBlock[] {

@@ -12,6 +12,8 @@ export interface Settings {
   fontSize: number;
   /** Announces terminal output to screen readers. */
   screenReader: boolean;
+  /** Keeps the buttons of commands that the student has practised. */
+  typingHelp?: boolean;
   preset: Preset;
   /** Whether the user has rearranged the preset `student`. Settings from before 1.0 don't say. */
   isArranged?: boolean;

@@ -1,12 +1,15 @@
 import { awaitsGrading, HIDDEN, isConcealed } from '../../../lab/grading/display';
 import { useMessages, useTranslate } from '../../messages';
 import { useSession } from '../../shared/state/session';
+import { useSettings } from '../../shared/state/settings';
+import { asTask } from '../lab/as-task';
 import { countedGoals, isOpen } from '../lab/goal-state';
 
 /** The progress and the next goal, for a screen on which the terminal hides the lab. */
 export function GoalStrip() {
   const { progress } = useMessages().lab;
   const translate = useTranslate();
+  const language = useSettings((settings) => settings.language);
   const lab = useSession(({ view }) => view.lab);
   if (!lab || awaitsGrading(lab)) return null;
   const goals = countedGoals(lab);
@@ -18,7 +21,7 @@ export function GoalStrip() {
       <b key={met} data-met={met}>
         {progress(met, goals.length)}
       </b>{' '}
-      {next && translate(isConcealed(next, 'unmet', lab) ? HIDDEN : next.text)}
+      {next && (isConcealed(next, 'unmet', lab) ? translate(HIDDEN) : asTask(translate(next.text), language))}
     </p>
   );
 }

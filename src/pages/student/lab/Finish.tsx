@@ -1,4 +1,4 @@
-import { useEffect, useRef } from 'react';
+import { lazy, Suspense, useEffect, useRef } from 'react';
 import type { LabView } from '../../../engine/view';
 import { entryOf } from '../../../kernel/records';
 import { scoreOf } from '../../../lab/grading/score';
@@ -8,11 +8,13 @@ import { useSession } from '../../shared/state/session';
 import { useMayHandIn } from '../classroom/classroom';
 import { EXTRAS } from '../dock/extras';
 import { openExtra } from '../dock/panels';
-import { isChecking } from './goal-state';
+import { isChecking, standingVerdicts } from './goal-state';
 import { isImported } from './import-state';
 import { switchMode, useIsChallenge } from './Mode';
 import { labMessages } from './messages';
 import { scrollToTop } from './scrolling';
+
+const Keepsakes = lazy(() => import('../finale/Keepsakes'));
 
 /** After the text: what is left to do once the required goals are met, and where to go from here. */
 export function Finish({ lab }: { lab: LabView }) {
@@ -20,7 +22,8 @@ export function Finish({ lab }: { lab: LabView }) {
   const translate = useTranslate();
   const marks = useSession((session) => session.view.marks);
   const isChallenge = useIsChallenge(lab);
-  const { goals, verdicts, trials, exam, passMark } = lab;
+  const { goals, trials, exam, passMark } = lab;
+  const verdicts = standingVerdicts(lab);
   // An imported lab or a drill is not part of the course, so it has no next lab.
   const isStandalone = isImported(lab.id);
   const mayHandIn = useMayHandIn();
@@ -47,6 +50,7 @@ export function Finish({ lab }: { lab: LabView }) {
   return (
     <div ref={note} className="finish" role="status">
       <p>{!isComplete ? pending : isTestOpen ? t.examOffered : completed}</p>
+      <Suspense>{isComplete && !lab.isDrill && <Keepsakes lab={lab} />}</Suspense>
       {isComplete && !isStandalone && (
         <button
           type="button"

@@ -1,26 +1,30 @@
 import { lazy, Suspense, useEffect, useRef, useState } from 'react';
 import type { Goal } from '../../../engine/ports';
 import type { LabView } from '../../../engine/view';
-import { awaitsGrading, HIDDEN, isConcealed } from '../../../lab/grading/display';
+import { awaitsGrading, HIDDEN, isConcealed, shownVerdicts } from '../../../lab/grading/display';
 import type { Verdict } from '../../../lab/grading/goals';
 import { isScored, scoreOf } from '../../../lab/grading/score';
 import { useMessages, useTranslate } from '../../messages';
 import { act } from '../../shared/state/actions';
+import { useSettings } from '../../shared/state/settings';
 import { Answer } from './Answer';
-import { awaitsTest, isChecking, verdictOn } from './goal-state';
+import { asTask } from './as-task';
+import { awaitsTest, isChecking, tickOn, verdictOn } from './goal-state';
 import { Hints } from './Hints';
 import { useIsChallenge } from './Mode';
 import { labMessages } from './messages';
 import { scrollIntoText } from './scrolling';
+import { isAnswered } from './steps/plan';
+import { TickNote } from './TickNote';
 
 const PuzzleWin = lazy(() => import('../finale/PuzzleWin'));
 
 /** Each verdict has its own shape, so that it doesn't depend on colour alone. */
-function VerdictMark({ verdict, label }: { verdict: Verdict['verdict'] | 'checking'; label: string }) {
+function VerdictMark({ verdict, label }: { verdict: Verdict['verdict'] | 'checking' | 'held'; label: string }) {
   return (
     <svg className={`verdict-mark verdict-${verdict}`} viewBox="0 0 16 16" role="img" aria-label={label}>
       <circle cx="8" cy="8" r="6.4" />
-      {verdict === 'met' && <path d="M4.8 8.2l2.3 2.4 4.2-4.8" />}
+      {(verdict === 'met' || verdict === 'held') && <path d="M4.8 8.2l2.3 2.4 4.2-4.8" />}
       {verdict === 'unsettled' && <path d="M8 4.6V8l2.4 1.6" />}
     </svg>
   );
@@ -40,22 +44,30 @@ export function GoalRow({ goal, lab, isCurrent, onSelect, onHint }: Props) {
   const common = useMessages().lab;
   const t = useMessages(labMessages);
   const translate = useTranslate();
+  const language = useSettings((settings) => settings.language);
   const isChallenge = useIsChallenge(lab);
   const [noHint, setNoHint] = useState(false);
   const verdict = verdictOn(goal, lab);
   const state = verdict?.isChecking || isChecking(lab) ? 'checking' : (verdict?.verdict ?? 'unmet');
   const isUntested = awaitsTest(goal, lab);
-  const needsWork = state !== 'met' || isUntested;
-  const shown = isUntested ? 'unsettled' : state;
+  const tick = tickOn(goal, lab)?.kind;
+  const isRechecked = tick === 'kept' && state === 'checking';
+  const needsWork = (state !== 'met' && !isRechecked) || isUntested;
+  const shown = isUntested || tick === 'early' ? 'unsettled' : isRechecked ? 'met' : tick === 'kept' ? 'held' : state;
   const hints = lab.hints.filter((hint) => hint.goal === goal.id);
   const steps = hints.length;
   const stepsLeft = (hints[0]?.steps ?? Number.POSITIVE_INFINITY) - steps;
-  const isHidden = isConcealed(goal, state, lab);
+  const isHidden = isConcealed(goal, tick === 'kept' ? 'met' : state, lab);
   const isGraded = !awaitsGrading(lab);
   const hasHints = verdict && !goal.hidden && !lab.isOver && !lab.without?.hints;
-  const reason = verdict && isGraded && !isHidden && state !== 'met' ? translate(verdict.reason) : '';
-  const label = !isGraded ? t.notGraded : isUntested ? t.untested : state === 'checking' ? t.checking : common[state];
-  const score = scoreOf([goal], lab.verdicts);
+  // A question's reason is its feedback on a wrong answer.
+  const hasReason = state !== 'met' && !isRechecked && (!goal.question || isAnswered(goal, lab));
+  const reason = verdict && isGraded && !isHidden && hasReason ? translate(verdict.reason) : '';
+  const labels = { ...common, checking: t.checking, held: t.held };
+  const label = !isGraded ? t.notGraded : isUntested ? t.untested : labels[shown];
+  const score = scoreOf([goal], shownVerdicts(lab));
+  const isTask = state !== 'met' && tick !== 'kept' && !goal.question;
+  const text = isHidden ? translate(HIDDEN) : isTask ? asTask(translate(goal.text), language) : translate(goal.text);
   const requestHint = async () => {
     onHint?.();
     setNoHint((await act.hint(goal.id, steps)) === null);
@@ -79,7 +91,7 @@ export function GoalRow({ goal, lab, isCurrent, onSelect, onHint }: Props) {
       <VerdictMark verdict={shown} label={label} />
       <div className="goal-body">
         <p className="goal-text">
-          {translate(isHidden ? HIDDEN : goal.text)}
+          {text}
           {goal.level === 'extended' && lab.passMark === undefined && <span className="goal-level">{t.optional}</span>}
           {goal.guard && !goal.latent && <span className="goal-level">{t.guard}</span>}
           {isScored(lab.goals) && goal.weight !== 0 && (
@@ -87,7 +99,8 @@ export function GoalRow({ goal, lab, isCurrent, onSelect, onHint }: Props) {
           )}
         </p>
         {goal.question && <Answer goal={goal} lab={lab} isMet={state === 'met'} />}
-        {reason !== '' && <p className="goal-reason">{reason}</p>}
+        {reason !== '' && <p className="goal-reason">{shown === 'held' ? t.rightNow(reason) : reason}</p>}
+        <TickNote goal={goal} lab={lab} />
         <Suspense>{goal.puzzle && <PuzzleWin goal={goal} verdict={verdict?.verdict} />}</Suspense>
         {needsWork && <Hints hints={hints} />}
         {isChallenge && needsWork && stepsLeft === 1 && <p className="goal-reason">{t.revealsCommand}</p>}

@@ -1,24 +1,33 @@
 import { lazy, type ReactNode, Suspense } from 'react';
 import type { LabView } from '../../../engine/view';
-import { awaitsGrading } from '../../../lab/grading/display';
+import { awaitsGrading, shownVerdicts } from '../../../lab/grading/display';
 import { isScored, scoreOf } from '../../../lab/grading/score';
 import { useMessages } from '../../messages';
 import { useSession } from '../../shared/state/session';
 import { startExam } from './exam';
-import { isChecking, progressOf } from './goal-state';
+import { isChecking, progressOf, standingVerdicts } from './goal-state';
 import { labMessages } from './messages';
 
 const FinishWork = lazy(() => import('./FinishWork'));
 
-/** One row: the progress, the way to the goals, and the action that ends the lab. */
-export function LabFooter({ lab, children }: { lab: LabView; children: ReactNode }) {
+interface Props {
+  readonly lab: LabView;
+  /** Further steps follow, so the test is offered only if the goals are met already. */
+  readonly isUnderWay: boolean;
+  readonly children: ReactNode;
+}
+
+/** One row: the progress, the way to the rest of the text, and the action that ends the lab. */
+export function LabFooter({ lab, isUnderWay, children }: Props) {
   const t = useMessages(labMessages);
   const isGraded = !awaitsGrading(lab);
   return (
     <footer className="lab-footer">
       {isGraded ? <Progress lab={lab} /> : <span className="goals-count">{t.notGraded}</span>}
       {children}
-      <Suspense>{isGraded ? !lab.without?.exam && <TestButton lab={lab} /> : <FinishWork lab={lab} />}</Suspense>
+      <Suspense>
+        {isGraded ? !lab.without?.exam && <TestButton lab={lab} isUnderWay={isUnderWay} /> : <FinishWork lab={lab} />}
+      </Suspense>
     </footer>
   );
 }
@@ -28,7 +37,7 @@ function Progress({ lab }: { lab: LabView }) {
   const t = useMessages(labMessages);
   const { met, of } = progressOf(lab);
   const hasPoints = isScored(lab.goals) || Boolean(lab.trials?.length);
-  const score = scoreOf(lab.goals, lab.verdicts, lab.trials, lab.exam);
+  const score = scoreOf(lab.goals, shownVerdicts(lab), lab.trials, lab.exam);
   const counts = [...(lab.isDrill ? [] : [progress(met, of)]), ...(hasPoints ? [t.points(score)] : [])];
   return (
     <>
@@ -40,10 +49,12 @@ function Progress({ lab }: { lab: LabView }) {
   );
 }
 
-function TestButton({ lab: { goals, verdicts, exam } }: { lab: LabView }) {
+function TestButton({ lab, isUnderWay }: Omit<Props, 'children'>) {
+  const { goals, exam } = lab;
   const t = useMessages(labMessages);
   const isRunning = useSession((session) => session.exam?.state === 'running');
-  const isDue = verdicts.length > 0 && scoreOf(goals, verdicts).passed && !exam?.passed;
+  const isDue = !isChecking(lab) && scoreOf(goals, standingVerdicts(lab)).passed && !exam?.passed;
+  if (isUnderWay && !isDue && !isRunning && !exam && !scoreOf(goals, shownVerdicts(lab)).passed) return null;
   return (
     <button
       type="button"

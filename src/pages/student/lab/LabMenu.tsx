@@ -4,10 +4,12 @@ import { useMessages, useTranslate } from '../../messages';
 import { act, showError } from '../../shared/state/actions';
 import { engine } from '../../shared/state/engine';
 import { useSession } from '../../shared/state/session';
+import { useSettings } from '../../shared/state/settings';
 import { MenuButton, underHeading } from '../../shared/ui/MenuButton';
 import type { MenuItem } from '../../shared/ui/PopupMenu';
 import { CATALOGUE, navigate, PAGES } from '../pages';
 import { isImported } from './import-state';
+import { modeItems } from './Mode';
 import { labMessages } from './messages';
 
 function pickLab(source: 'zip' | 'folder'): void {
@@ -20,7 +22,7 @@ function pickLab(source: 'zip' | 'folder'): void {
   input.click();
 }
 
-/** The open lab's title, which opens a menu: the catalogue, unfinished labs and imported ones. */
+/** The open lab's title, which opens a menu: the catalogue, the mode, unfinished labs and imported ones. */
 export function LabMenu() {
   const t = useMessages().lab;
   const panelText = useMessages(labMessages);
@@ -57,9 +59,16 @@ export function LabMenu() {
         run: () => void engine().ask('lab.remove', { lab: open }).catch(showError),
       });
     const unfinished = labs.filter(({ id }) => !isImported(id) && (id === open || entryOf(marks, id)?.done === false));
+    const { lab } = useSession.getState().view;
+    const { typingHelp = false, set } = useSettings.getState();
+    const help: MenuItem[] = [
+      ...(lab?.hasChallenge ? modeItems(lab) : []),
+      { label: panelText.typingHelp, checked: typingHelp, run: () => set({ typingHelp: !typingHelp }) },
+    ];
     return [
       { label: translate(CATALOGUE), run: () => navigate('#catalogue') },
       { label: translate(PAGES.practice.title), run: () => navigate('#practice') },
+      ...underHeading(panelText.mode, help),
       ...underHeading(t.started, unfinished.map(itemOf)),
       ...underHeading(panelText.imported, imported),
     ];

@@ -10,11 +10,15 @@ import { Handouts } from './Handouts';
 import { isImported, useImportState } from './import-state';
 import { LabFooter } from './LabFooter';
 import { LabMenu } from './LabMenu';
-import { AttemptNote, ModeSwitch } from './Mode';
+import { AttemptNote, ModeLabel, useMode } from './Mode';
 import { labMessages } from './messages';
-import { Steps } from './Steps';
 import { labText, scrollToTop } from './scrolling';
+import { planOf } from './steps/plan';
+import { useRecordPractice } from './steps/practised';
+import { Steps, WholeText } from './steps/Steps';
+import { usePosition } from './steps/use-position';
 import { TestResult } from './TestResult';
+import { InterruptionNote } from './TickNote';
 import { TimeLeft } from './TimeLeft';
 import { useLabText } from './use-lab-text';
 import './lab.css';
@@ -34,7 +38,7 @@ export function LabPanel() {
       <header className="lab-header">
         <LabMenu />
         {lab && <TimeLeft lab={lab} />}
-        {lab?.hasChallenge && <ModeSwitch lab={lab} />}
+        {lab && <ModeLabel lab={lab} />}
         <Suspense>{lab?.isDrill && <DrillActions key={lab.id} lab={lab} />}</Suspense>
       </header>
       {lab ? <Lab key={lab.id} lab={lab} /> : <NoLab />}
@@ -84,10 +88,13 @@ function Lab({ lab: graded }: { lab: LabView }) {
   useLayoutEffect(() => {
     if (isExpanded) scrollToTop(labText()?.querySelector('.goals'));
   }, [isExpanded]);
-  const showStep = () => {
-    const find = (selector: string) => labText()?.querySelector(selector);
-    scrollToTop(find('.step[aria-current]') ?? find('.exam-result'));
-  };
+  // An exam's tasks and a challenge may be done in any order.
+  const isGuided = useMode(lab) === 'guided' && !lab.gradeAfterRestart && !lab.isDrill;
+  const plan = sections && isGuided ? planOf(sections, lab.goals) : null;
+  const [position, openStep] = usePosition(plan, lab);
+  const [isWhole, setWhole] = useState(false);
+  const played = isWhole ? null : plan;
+  useRecordPractice(lab.id);
   return (
     <>
       <Scroll>
@@ -95,7 +102,8 @@ function Lab({ lab: graded }: { lab: LabView }) {
           <Suspense>{(lab.isPractice || lab.withheld) && <ExamNote lab={lab} />}</Suspense>
           <Suspense>{hasScoreCard(lab) && <ScoreCard lab={lab} />}</Suspense>
           {sections && <AttemptNote lab={lab} />}
-          {sections ? <Steps lab={lab} sections={sections} /> : <p className="empty">{t.loading}</p>}
+          {played && <Steps lab={lab} plan={played} position={position} onOpen={openStep} />}
+          {!played && (sections ? <WholeText lab={lab} sections={sections} /> : <p className="empty">{t.loading}</p>)}
           {lab.downloads && <Handouts paths={lab.downloads} />}
           <TestResult lab={lab} />
           {!awaitsGrading(lab) && <Finish lab={lab} />}
@@ -105,22 +113,23 @@ function Lab({ lab: graded }: { lab: LabView }) {
           <Goals lab={lab} goals={listed} isCompact={isListWanted && !isExpanded} expand={() => setExpanded(true)} />
         )}
       </Scroll>
-      <LabFooter lab={lab}>
-        {sections &&
-          (isListWanted ? (
-            <button
-              type="button"
-              className="quiet-button"
-              aria-expanded={isExpanded}
-              onClick={() => setExpanded(!isExpanded)}
-            >
-              {isExpanded ? t.collapse : t.expand}
-            </button>
-          ) : (
-            <button type="button" className="quiet-button" onClick={showStep}>
-              {t.currentStep}
-            </button>
-          ))}
+      <InterruptionNote lab={lab} />
+      <LabFooter lab={lab} isUnderWay={played !== null && position.open < played.steps.length - 1}>
+        {plan && (
+          <button type="button" className="quiet-button" onClick={() => setWhole(!isWhole)}>
+            {isWhole ? t.oneStep : t.wholeText}
+          </button>
+        )}
+        {sections && (isListWanted || isExpanded) && (
+          <button
+            type="button"
+            className="quiet-button"
+            aria-expanded={isExpanded}
+            onClick={() => setExpanded(!isExpanded)}
+          >
+            {isExpanded ? t.collapse : t.expand}
+          </button>
+        )}
       </LabFooter>
     </>
   );

@@ -1,10 +1,11 @@
 import type { LabView } from '../../../engine/view';
 import { entryOf } from '../../../kernel/records';
 import type { LabMode } from '../../../lab/grading/display';
-import { useMessages } from '../../messages';
+import { getMessages, useMessages } from '../../messages';
 import { act } from '../../shared/state/actions';
 import { chooseMode, useLabModes } from '../../shared/state/lab-modes';
 import { useSession } from '../../shared/state/session';
+import type { MenuItem } from '../../shared/ui/PopupMenu';
 import { labMessages } from './messages';
 
 const MODES = ['guided', 'challenge'] as const;
@@ -23,30 +24,27 @@ export function switchMode({ id }: LabView, mode: LabMode): void {
   if (location.hash.includes('&mode=')) history.replaceState(null, '', location.href.replace(/&mode=\w*/, ''));
 }
 
-export function ModeSwitch({ lab }: { lab: LabView }) {
-  const t = useMessages(labMessages);
-  const current = useMode(lab);
-  const isChallenge = useIsChallenge(lab);
-  const hasWork = useSession(({ view: { undo } }) => undo !== null && undo.label !== 'reset');
+/** The choice between the modes, for the lab's menu. */
+export function modeItems(lab: LabView): MenuItem[] {
+  const t = getMessages(labMessages);
+  const { marks, undo } = useSession.getState().view;
+  const current = entryOf(useLabModes.getState(), lab.id) ?? 'guided';
+  const losesChallenge = entryOf(marks, lab.id)?.attempt === 'challenge' && undo !== null && undo.label !== 'reset';
   const choose = (mode: LabMode) => {
-    if (mode === current || (mode === 'guided' && isChallenge && hasWork && !confirm(t.leaveChallenge))) return;
+    if (mode === current || (mode === 'guided' && losesChallenge && !confirm(t.leaveChallenge))) return;
     switchMode(lab, mode);
   };
-  return (
-    <fieldset className="segmented" aria-label={t.mode}>
-      {MODES.map((mode) => (
-        <button
-          type="button"
-          key={mode}
-          aria-pressed={mode === current}
-          title={t.modeAbout[mode]}
-          onClick={() => choose(mode)}
-        >
-          {t.modes[mode]}
-        </button>
-      ))}
-    </fieldset>
-  );
+  return MODES.map((mode) => ({
+    label: t.modes[mode],
+    note: t.modeAbout[mode],
+    checked: mode === current,
+    run: () => choose(mode),
+  }));
+}
+
+export function ModeLabel({ lab }: { lab: LabView }) {
+  const t = useMessages(labMessages);
+  return useMode(lab) === 'challenge' && <span className="goal-level">{t.modes.challenge}</span>;
 }
 
 /** Above the challenge text: says if this attempt no longer counts as a challenge, and offers a new one. */

@@ -1,11 +1,13 @@
 import { useEffect } from 'react';
 import type { LabView } from '../../../engine/view';
+import { shownVerdicts } from '../../../lab/grading/display';
 import { scoreOf, topicScores } from '../../../lab/grading/score';
 import { useMessages, useTranslate } from '../../messages';
 import { act } from '../../shared/state/actions';
 import { useMayHandIn } from '../classroom/classroom';
 import { EXTRAS } from '../dock/extras';
 import { openExtra } from '../dock/panels';
+import { standingVerdicts } from './goal-state';
 import { scoreMessages } from './score-messages';
 import { labText } from './scrolling';
 import './score-card.css';
@@ -14,9 +16,10 @@ import './score-card.css';
 export default function ScoreCard({ lab }: { lab: LabView }) {
   const t = useMessages(scoreMessages);
   const translate = useTranslate();
-  const { goals, verdicts, trials, exam, passMark, gradeAfterRestart } = lab;
-  const { points, of, passed } = scoreOf(goals, verdicts, trials, exam, passMark);
-  const topics = topicScores(lab, verdicts);
+  const { goals, trials, exam, passMark, gradeAfterRestart } = lab;
+  const { points, of } = scoreOf(goals, shownVerdicts(lab), trials, exam);
+  const { passed } = scoreOf(goals, standingVerdicts(lab), trials, exam, passMark);
+  const topics = topicScores(lab, shownVerdicts(lab));
   const mayHandIn = useMayHandIn();
   // The student is at the end of the tasks when the score appears above them.
   useEffect(() => void labText()?.scrollTo(0, 0), []);

@@ -1,29 +1,41 @@
 import type { Goal } from '../../../engine/ports';
 import type { LabView } from '../../../engine/view';
+import { shownVerdicts, type Tick } from '../../../lab/grading/display';
 import type { Verdict } from '../../../lab/grading/goals';
 import { goalsToReach, scoreOf } from '../../../lab/grading/score';
 
 export const verdictOn = ({ id }: Goal, { verdicts }: LabView): Verdict | undefined =>
   verdicts.find(({ goal }) => goal === id);
 
+export const tickOn = ({ id }: Goal, { ticks }: LabView): Tick | undefined => ticks?.find(({ goal }) => goal === id);
+
 /** The lab has not been graded since it was opened. */
 export const isChecking = ({ verdicts }: LabView): boolean => verdicts.length === 0;
 
+const isTicked = ({ id }: Goal, lab: LabView) =>
+  shownVerdicts(lab).some(({ goal, verdict }) => goal === id && verdict === 'met');
+
 /** A latent goal is met while a fault is still hidden, so it doesn't look met until the test is passed. */
 export const awaitsTest = (goal: Goal, lab: LabView): boolean =>
-  goal.latent === true && lab.exam?.passed !== true && verdictOn(goal, lab)?.verdict === 'met';
+  goal.latent === true && lab.exam?.passed !== true && isTicked(goal, lab);
 
-export const isOpen = (goal: Goal, lab: LabView): boolean =>
-  verdictOn(goal, lab)?.verdict !== 'met' || awaitsTest(goal, lab);
+/** Whether a goal is shown without a tick. */
+export const isOpen = (goal: Goal, lab: LabView): boolean => !isTicked(goal, lab) || awaitsTest(goal, lab);
 
 export const isBrokenGuard = (goal: Goal, lab: LabView): boolean =>
-  goal.guard === true && verdictOn(goal, lab)?.verdict === 'unmet';
+  goal.guard === true && verdictOn(goal, lab)?.verdict === 'unmet' && isOpen(goal, lab);
 
-/** Optional goals hold a step up only if it has no others. */
-export function isStepDone(goals: readonly Goal[], lab: LabView): boolean {
-  const required = goals.filter(({ level }) => level === 'required');
-  return goals.length > 0 && !(required.length > 0 ? required : goals).some((goal) => isOpen(goal, lab));
-}
+/** The goals that keep their ticks although they are known not to hold at the moment. */
+export const interruptedGoals = (lab: LabView): Goal[] =>
+  lab.goals.filter((goal) => tickOn(goal, lab)?.kind === 'kept' && !verdictOn(goal, lab)?.isChecking);
+
+/** The verdicts that decide whether the lab is finished: a recheck changes nothing, but an interruption does. */
+export const standingVerdicts = (lab: LabView): Verdict[] =>
+  lab.verdicts.map((each) =>
+    each.isChecking && lab.ticks?.some(({ goal, kind }) => goal === each.goal && kind === 'kept')
+      ? { ...each, verdict: 'met' }
+      : each,
+  );
 
 /** The goals in "3 of 4". An optional prediction without points may be wrong for good, and mustn't make the lab look unfinished. */
 export const countedGoals = ({ goals }: LabView): Goal[] =>
@@ -32,7 +44,7 @@ export const countedGoals = ({ goals }: LabView): Goal[] =>
 /** What the progress bar shows. Most goals of a drill are met from the start, so its progress is the causes repaired. */
 export function progressOf(lab: LabView): { met: number; of: number } {
   if (lab.isDrill) {
-    const { points, of } = scoreOf(lab.goals, lab.verdicts, lab.trials, lab.exam);
+    const { points, of } = scoreOf(lab.goals, shownVerdicts(lab), lab.trials, lab.exam);
     return { met: points, of };
   }
   const goals = countedGoals(lab);

@@ -30,6 +30,7 @@ const PowerMenu = lazy(() => import('./PowerMenu'));
 const SubjectPicture = lazy(() => import('./subjects/SubjectPicture'));
 const RebootNote = lazy(() => import('./subjects/RebootNote'));
 const Refusals = lazy(() => import('./subjects/Refusals'));
+const GoalOutline = lazy(() => import('../outline/GoalOutline'));
 const Legend = lazy(() => import('./Legend'));
 
 /** The subjects, the headline and the narration. */
@@ -126,6 +127,7 @@ export function TopologyPanel() {
           />
         </LiveClock>
       )}
+      <Suspense>{!selection && !stage.reboot && <GoalOutline view={live} />}</Suspense>
       <Suspense>{stage.reboot ? <RebootNote stage={stage} /> : hasRefusals && <Refusals stage={stage} />}</Suspense>
       {cut ? (
         <Suspense>

@@ -1,0 +1,95 @@
+import { readFileSync } from 'node:fs';
+import { expect, test } from '@playwright/test';
+import { accessibilityProblems } from './axe';
+import { Student } from './student';
+
+test.use({ viewport: { width: 1366, height: 768 }, reducedMotion: 'reduce' });
+
+const ADDRESS = 'pcs resource create address IPaddr2 ip=192.168.90.200 --wait';
+
+test('ticks outlast a fault, the outline fills in, and the finished lab leaves a runbook', async ({ page }, info) => {
+  const shoot = (name: string) => page.screenshot({ path: info.outputPath(`${name}.png`) });
+  const student = new Student(page);
+  await student.open('en', { lab: 'first-cluster' });
+  const outline = page.getByRole('region', { name: 'What you are building' });
+  const count = page.locator('.goals-count');
+  await expect(outline.getByRole('img', { name: '0 of 3 built' })).toBeVisible();
+  await expect(page.locator('[data-goal="together"]')).toContainText('To do: node1');
+  await shoot('start');
+
+  await student.focusTerminal('node1');
+  await student.type('pcs cluster setup hello node{1,2,3}.example.com --enable --start --wait=90', 'node1');
+  await expect(outline.getByRole('img', { name: '3 of 3 built' })).toBeVisible();
+  await student.type(`pcs property set stonith-enabled=false; ${ADDRESS}`, 'node1');
+  await expect(count).toContainText('2 of 4');
+
+  await student.type('pcs resource delete address', 'node1');
+  await expect(page.locator('.goal-undone:visible')).toContainText('pcs resource delete address');
+  await expect(count).toContainText('1 of 4');
+  await shoot('undone');
+  await student.type(ADDRESS, 'node1');
+  await expect(count).toContainText('2 of 4');
+
+  await student.type('pcs resource disable address --wait', 'node1');
+  await expect(page.locator('.interruption-note')).toContainText('One ticked goal does not hold right now');
+  await expect(count).toContainText('2 of 4');
+  await shoot('held');
+  await student.type('pcs resource enable address --wait', 'node1');
+
+  await student.focusTerminal('host');
+  await student.type('virsh destroy node1; sleep 30', 'host');
+  await student.type('virsh start node1; sleep 90', 'host');
+  await student.waitForGoals();
+  await page.getByRole('button', { name: 'Test my cluster' }).click();
+  await expect(page.getByRole('button', { name: 'Watch it survive again' })).toBeVisible({ timeout: 120_000 });
+  await shoot('finished');
+
+  await page.getByRole('button', { name: 'Your runbook' }).click();
+  await expect(page.getByRole('dialog')).toContainText('they passed the lab again', { timeout: 120_000 });
+  await shoot('runbook');
+  expect(await accessibilityProblems(page)).toEqual([]);
+  const saved = page.waitForEvent('download');
+  await page.getByRole('button', { name: 'Download' }).click();
+  const runbook = readFileSync(await (await saved).path(), 'utf8');
+  expect(runbook.split(ADDRESS)).toHaveLength(2);
+  expect(runbook).not.toMatch(/resource (delete|disable)/);
+});
+
+test('a question comes before its result, and a practised command has no buttons', async ({ page }, info) => {
+  const shoot = (name: string) => page.screenshot({ path: info.outputPath(`${name}.png`) });
+  const student = new Student(page);
+  await student.open('ko', { lab: 'tie-breaker' });
+  const step = page.locator('.step[aria-current]');
+  await expect(step.getByRole('textbox')).toBeVisible();
+  await expect(step).not.toContainText('양쪽 다 리소스를 중지합니다');
+  await shoot('question');
+  await step.getByRole('textbox').fill('node1 쪽');
+  await page.keyboard.press('Enter');
+  await expect(step).toContainText('양쪽 다 리소스를 중지합니다');
+  await student.focusTerminal('node1');
+  await student.type('corosync-quorumtool; pcs status resources', 'node1');
+  await expect(step.getByRole('button', { name: '대신 입력' })).toBeVisible();
+
+  await step.getByRole('button', { name: '다음 단계' }).click();
+  await step.getByRole('button', { name: '힌트: 필요한 명령' }).first().click();
+  await expect(step).toContainText('필요한 명령: pcs cluster stop');
+  await expect(step).not.toContainText('stop --all');
+  await shoot('hint');
+  expect(await accessibilityProblems(page)).toEqual([]);
+
+  await page.goto('./#lab=last-man');
+  await expect(step).toContainText('배운 명령: 직접 입력');
+  await expect(step.getByRole('button', { name: '대신 입력' })).toHaveCount(0);
+  await page.locator('.lab-title').click();
+  await shoot('menu');
+  await page.getByRole('menuitemradio', { name: '항상 표시' }).click();
+  await expect(step.getByRole('button', { name: '대신 입력' })).toBeVisible();
+
+  await page.goto('./#lab=drbd');
+  await expect(step.getByRole('radio', { name: '1' })).toBeVisible();
+  await expect(step.locator('.command, .goal-reason')).toHaveCount(0);
+  await shoot('prediction');
+  await step.getByRole('radio', { name: '2' }).check();
+  await step.getByRole('button', { name: '답하기' }).click();
+  await expect(step.locator('.command')).toHaveCount(2);
+});

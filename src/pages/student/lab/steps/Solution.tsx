@@ -1,0 +1,41 @@
+import { type ReactNode, useEffect, useRef, useState } from 'react';
+import type { PlainBlock } from '../../../shared/markdown/blocks';
+import { outlineOf } from './command-parts';
+import type { StepWords } from './messages';
+import styles from './steps.module.css';
+
+interface Props {
+  readonly t: StepWords;
+  readonly blocks: readonly PlainBlock[];
+  /** The blocks, rendered. */
+  readonly children: ReactNode;
+}
+
+/** The solution of a task, as hints: first the names of its commands, and last the commands themselves. */
+export function Solution({ t, blocks, children }: Props) {
+  const outline = outlineOf(blocks.flatMap((block) => (block.kind === 'command' && block.commands[0]?.text) || []));
+  const [shown, show] = useState<'nothing' | 'outline' | 'all'>('nothing');
+  const box = useRef<HTMLDivElement>(null);
+  useEffect(() => {
+    if (shown === 'all') box.current?.focus();
+  }, [shown]);
+  const isLast = shown === 'outline' || outline.length === 0;
+  return (
+    <div ref={box} tabIndex={-1} className={styles.solution} data-shown={shown}>
+      <p aria-live="polite">
+        {shown === 'outline' && (
+          <>
+            {t.commands} {outline.flatMap((name, at) => [at > 0 && ', ', <code key={name}>{name}</code>])}
+          </>
+        )}
+      </p>
+      {shown === 'all' ? (
+        children
+      ) : (
+        <button type="button" className="quiet-button" onClick={() => show(isLast ? 'all' : 'outline')}>
+          {isLast ? t.solution : t.whichCommands}
+        </button>
+      )}
+    </div>
+  );
+}

@@ -1,0 +1,39 @@
+import type { Catalog } from '../../../../text/translated';
+
+const en = {
+  steps: 'Steps',
+  overview: 'Overview',
+  goals: 'Goals of this step',
+  states: { reading: 'Reading', open: 'Not done', done: 'Done', held: 'Done, but interrupted' },
+  next: 'Next step',
+  yourAnswer: 'Your answer',
+  answerFirst: 'A few words are enough',
+  check: 'Check',
+  unsure: 'I don’t know',
+  youSaid: (answer: string) => `You said: ${answer}`,
+  goesOn: 'The step goes on when you have answered.',
+  whichCommands: 'Hint: which commands?',
+  commands: 'You need:',
+  solution: 'Last hint: show the solution',
+};
+
+const ko: typeof en = {
+  steps: '단계',
+  overview: '개요',
+  goals: '이 단계의 목표',
+  states: { reading: '읽기', open: '미완료', done: '완료', held: '완료했으나 지금은 중단됨' },
+  next: '다음 단계',
+  yourAnswer: '내 답',
+  answerFirst: '짧게 적어도 됩니다',
+  check: '확인',
+  unsure: '모르겠습니다',
+  youSaid: (answer) => `내 답: ${answer}`,
+  goesOn: '답하면 다음 내용이 이어집니다.',
+  whichCommands: '힌트: 필요한 명령',
+  commands: '필요한 명령:',
+  solution: '마지막 힌트: 풀이 보기',
+};
+
+export type StepWords = typeof en;
+
+export const stepMessages: Catalog<StepWords> = { en, ko };

@@ -1,0 +1,77 @@
+import type { Goal } from '../../../../engine/ports';
+import type { LabView } from '../../../../engine/view';
+import { entryOf } from '../../../../kernel/records';
+import type { Block, Section } from '../../../shared/markdown/blocks';
+import { isOpen, tickOn, verdictOn } from '../goal-state';
+
+export interface Step {
+  readonly title: string;
+  /** Without the heading. */
+  readonly blocks: readonly Block[];
+  readonly goals: readonly Goal[];
+}
+
+export interface Plan {
+  /** The text before the first step. */
+  readonly overview: readonly Block[];
+  readonly steps: readonly Step[];
+}
+
+/** `held`: done, but a goal doesn't hold at the moment. `reading`: the step has no goals. */
+export type StepState = 'reading' | 'open' | 'done' | 'held';
+
+/** A guided text as steps. A task description has neither commands nor goals under its headings, and is no sequence. */
+export function planOf(sections: readonly Section[], goals: readonly Goal[]): Plan | null {
+  const titled = sections.filter(({ title }) => title !== undefined);
+  const isGuide = titled.some((each) => each.goals.length > 0 || each.blocks.some(({ kind }) => kind === 'command'));
+  if (titled.length < 2 || !isGuide) return null;
+  return {
+    overview: sections.flatMap(({ title, blocks }) => (title === undefined ? blocks : [])),
+    steps: titled.map(({ title = '', blocks, goals: ids }) => ({
+      title,
+      blocks: blocks.slice(1),
+      goals: ids.flatMap((id) => goals.find((goal) => goal.id === id) ?? []),
+    })),
+  };
+}
+
+export const isAnswered = ({ id }: Goal, lab: LabView): boolean => Boolean(entryOf(lab.answers, id));
+
+/** Optional goals hold a step up only if it has no others, and an optional question only until it has any answer. */
+export function stateOf({ goals }: Pick<Step, 'goals'>, lab: LabView): StepState {
+  if (goals.length === 0) return 'reading';
+  const required = goals.filter(({ level }) => level === 'required');
+  const due = required.length > 0 ? required : goals.filter((goal) => !goal.question || !isAnswered(goal, lab));
+  if (due.some((goal) => isOpen(goal, lab))) return 'open';
+  return due.some((goal) => tickOn(goal, lab)?.kind === 'kept' && !verdictOn(goal, lab)?.isChecking) ? 'held' : 'done';
+}
+
+/** The last step that is done before the first one with required work left; -1 if there is none. */
+export function lastDoneStep(steps: readonly Step[], lab: LabView): number {
+  const isAhead = (goal: Goal) => tickOn(goal, lab)?.kind === 'early';
+  const blocked = steps.findIndex(({ goals }) =>
+    goals.some((goal) => goal.level === 'required' && isOpen(goal, lab) && !isAhead(goal)),
+  );
+  return steps
+    .slice(0, blocked < 0 ? undefined : blocked)
+    .findLastIndex((step) => ['done', 'held'].includes(stateOf(step, lab)));
+}
+
+export interface Position {
+  readonly open: number;
+  /** The steps up to this one can be opened again. */
+  readonly furthest: number;
+  readonly lastDone: number;
+}
+
+/** On a return to the lab, the work goes on after the last step that is done. */
+export function firstPosition(lastDone: number, count: number): Position {
+  const open = Math.min(lastDone + 1, count - 1);
+  return { open, furthest: open, lastDone };
+}
+
+/** A step stays open when it is done, since its explanation may follow its command. It gives way when a later one is done. */
+export function followProgress(position: Position, lastDone: number): Position {
+  const open = lastDone > position.lastDone ? Math.max(position.open, lastDone) : position.open;
+  return { open, furthest: Math.max(position.furthest, open), lastDone };
+}

@@ -1,0 +1,35 @@
+import { useState } from 'react';
+import type { LabView } from '../../../../engine/view';
+import { useSession } from '../../../shared/state/session';
+import { isChecking } from '../goal-state';
+import { firstPosition, followProgress, lastDoneStep, type Plan, type Position } from './plan';
+
+const START: Position = { open: 0, furthest: 0, lastDone: -1 };
+
+/** Which step is open, and a function that opens another. */
+export function usePosition(plan: Plan | null, lab: LabView): [Position, (step: number) => void] {
+  const hasWork = useSession(({ view }) => view.hasWork);
+  const isReset = useSession(({ view }) => view.undo?.label === 'reset' && !view.hasWork);
+  const [known, setKnown] = useState<Position | null>(null);
+  const [wasReset, setWasReset] = useState(isReset);
+
+  let position = known;
+  if (isReset !== wasReset) {
+    setWasReset(isReset);
+    if (isReset) position = START;
+  }
+  if (plan && !isChecking(lab)) {
+    const lastDone = hasWork ? lastDoneStep(plan.steps, lab) : -1;
+    if (!position) position = firstPosition(lastDone, plan.steps.length);
+    else if (lastDone !== position.lastDone) position = followProgress(position, lastDone);
+  }
+  if (position !== known) setKnown(position);
+
+  const current = position ?? START;
+  // The text in the other language may have fewer headings.
+  const open = Math.min(current.open, (plan?.steps.length ?? 1) - 1);
+  return [
+    { ...current, open },
+    (step) => setKnown({ ...current, open: step, furthest: Math.max(current.furthest, step) }),
+  ];
+}
