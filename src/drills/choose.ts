@@ -1,6 +1,7 @@
 import type { BaseId } from './bases';
 import type { Cause, TicketSymptom } from './cause';
 import { type Drill, DrillError, difficultyOf, symptomOf } from './drill';
+import { GRADING } from './edition';
 import { drawn } from './site';
 import { DIFFICULTIES, type Difficulty, type Topic } from './topics';
 
@@ -72,7 +73,7 @@ export function chooseDrill(library: readonly Cause[], wish: Wish): Drill {
 export function formsOf(cause: Cause, seed: number): Drill[] {
   const { bases, incident, latent } = cause;
   const on = (listed: readonly BaseId[], hasIncident: boolean) =>
-    listed.map((base): Drill => ({ seed, base, causes: [cause], hasIncident }));
+    listed.map((base): Drill => ({ seed, base, causes: [cause], hasIncident, grading: GRADING }));
   return [...on(incident ? (incident.bases ?? bases) : [], true), ...on(latent ? bases : [], false)];
 }
 

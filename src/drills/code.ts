@@ -1,6 +1,7 @@
 import type { Cause } from './cause';
 import { formsOf } from './choose';
 import type { Drill } from './drill';
+import { GRADINGS } from './edition';
 import { drawn } from './site';
 
 /**
@@ -14,7 +15,8 @@ const LAB_PREFIX = 'drill-';
 const hashOf = (seed: number, name: string) =>
   (drawn(seed, `code ${name}`) % 36 ** HASH_LENGTH).toString(36).padStart(HASH_LENGTH, '0');
 
-const leadHash = ({ seed, base, causes, hasIncident }: Drill) => hashOf(seed, `${causes[0].id} ${base} ${hasIncident}`);
+const leadHash = ({ seed, base, causes, hasIncident, grading }: Drill) =>
+  hashOf(seed, [causes[0].id, base, hasIncident, grading ?? []].flat().join(' '));
 
 export function codeOf(drill: Drill): string {
   const { seed, causes } = drill;
@@ -29,7 +31,10 @@ export function drillOfCode(library: readonly Cause[], code: string): Drill | nu
   if (digits === undefined) return null;
   const seed = Number(digits);
   const [first, ...others] = letters.match(/.{6}/g) ?? [];
-  const single = library.flatMap((cause) => formsOf(cause, seed)).find((drill) => leadHash(drill) === first);
+  const single = library
+    .flatMap((cause) => formsOf(cause, seed))
+    .flatMap((drill) => GRADINGS.map((grading) => ({ ...drill, grading })))
+    .find((drill) => leadHash(drill) === first);
   const companions = others.flatMap((hash) => library.find(({ id }) => hashOf(seed, id) === hash) ?? []);
   return single && companions.length === others.length
     ? { ...single, causes: [...single.causes, ...companions] }

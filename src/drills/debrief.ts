@@ -1,4 +1,5 @@
 import { type ReviewFinding, reviewCluster } from '../analysis/review';
+import { rulesetsOf } from '../lab/format/features';
 import type { Lab } from '../lab/format/model';
 import { grade, unmetRequiredGoals } from '../lab/grading/goals';
 import { newFindings } from '../lab/grading/no-worse';
@@ -68,7 +69,10 @@ export async function debriefOf(lab: Lab, key: AnswerKey, start: World, present:
     causes,
     repair: { steps, unmet: unmet?.reason ?? null },
     changes: { own: differencesOf(start, present), model: differencesOf(start, model) },
-    safeguards: { rules: reviewCluster(present).rules.length, weakened: newFindings(present, earlier) },
+    safeguards: {
+      rules: reviewCluster(present).rules.length,
+      weakened: newFindings(present, earlier, rulesetsOf(lab.features).checks),
+    },
     typed: typed.length,
     risks: risksOf(typed, steps),
   };

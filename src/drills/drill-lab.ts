@@ -28,6 +28,8 @@ export function drillLab(drill: Drill, id = labIdOfDrill(drill), backdate?: Back
     id,
     // The mutants of format 3 expect goals that know the solution, which those of a drill must not.
     format: 2,
+    // The exam looks for weaknesses in its own way, and SELinux's labels count only where a cause is about them.
+    ...(drill.grading && { grading: drill.grading, tolerated: 'all', enforcesLabels: false }),
     ...(enforcesLabels(drill) && { enforcesLabels: true }),
     title: subjectOf(drill, site),
     difficulty: difficultyOf(drill),

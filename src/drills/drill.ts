@@ -15,6 +15,8 @@ export interface Drill {
   readonly causes: readonly [Cause, ...Cause[]];
   /** The first cause has had its incident. Otherwise it is latent too. */
   readonly hasIncident: boolean;
+  /** The lab format whose rules grade it. Without one, it is graded as in releases up to 0.13. */
+  readonly grading?: number;
 }
 
 export const incidentOf = ({ causes: [lead], hasIncident }: Drill): Cause['incident'] =>

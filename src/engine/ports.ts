@@ -170,7 +170,7 @@ export interface LabPort {
   /** The same, with those that need a probe but no trial. */
   probeLatchedGoals(world: World): Promise<readonly string[]>;
   /** Runs each trial on a copy of the world. `progress` is called and awaited after each. */
-  exam(world: World, progress: ExamProgress, release?: string): Promise<ExamResult>;
+  exam(world: World, progress: ExamProgress): Promise<ExamResult>;
   /** The worlds in which something happens during one trial, from before its fault to its end, and its verdict. */
   recordTrial(
     world: World,

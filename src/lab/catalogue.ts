@@ -63,8 +63,8 @@ export class LoadedLab {
   hint(world: World, goal: string | null, step: number): Promise<Hint | null> {
     return hintFor(this.variantFor(world), world, goal, step);
   }
-  exam(world: World, progress?: ExamProgress, release?: string): Promise<ExamResult> {
-    return runExam(this.variantFor(world), world, progress, release);
+  exam(world: World, progress?: ExamProgress): Promise<ExamResult> {
+    return runExam(this.variantFor(world), world, progress);
   }
 }
 

@@ -1,7 +1,7 @@
-import { LATEST_EDITION } from '../analysis/clients/edition';
 import { Workload } from '../analysis/clients/workload';
 import { type Observation, observe } from '../analysis/judge/observe';
 import type { Service } from '../analysis/judge/services';
+import { RULESETS, type Ruleset } from '../analysis/ruleset';
 import type { Runtime } from '../kernel/runtime';
 import type { World } from '../world/world';
 import type { Harm } from './harm';
@@ -17,10 +17,15 @@ export interface Clients {
   readonly observation: Observation;
 }
 
-export function connect(runtime: Runtime, before?: Observation): Clients {
+/** The search has always had the clients of promises, also in older labs. */
+export function connect(runtime: Runtime, before?: Observation, { ownClients }: Ruleset = RULESETS.current): Clients {
   const observation = observe(runtime.world, before);
   const expected = served(observation);
-  return { expected, observation, workload: new Workload(runtime, observation, expected, LATEST_EDITION) };
+  return {
+    expected,
+    observation,
+    workload: new Workload(runtime, observation, expected, { ...RULESETS.promises, ownClients }),
+  };
 }
 
 export const looked = (clients: Clients, world: World): Clients => ({

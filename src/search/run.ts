@@ -1,5 +1,3 @@
-/** Plays a schedule in a copy of a cluster, from its start or from a checkpoint in the middle of a recovery. */
-import { Edition } from '../analysis/clients/edition';
 import { type Kill, nextKills, RESOURCE_KILLED } from '../analysis/judge/kills';
 import { holderOf, runsOn } from '../analysis/judge/roles';
 import { type Baseline, forkOf } from '../analysis/stress/baseline';
@@ -122,7 +120,7 @@ export class Run {
           origin: world.now,
           stepsDone: 0,
           reaction: NO_REACTION,
-          clients: connect(runtime, baseline.observation),
+          clients: connect(runtime, baseline.observation, baseline.ruleset),
           harms: [],
           kills: [],
           dead: [],
@@ -206,7 +204,7 @@ export class Run {
       }
       if (this.#keepDead()) await runtime.run(this.world.now);
       this.#look();
-      progress.reaction = nextReaction(progress.reaction, this.world, this.#baseline.edition);
+      progress.reaction = nextReaction(progress.reaction, this.world, this.#baseline.ruleset);
       const known = this.#isLull() ? await this.#rest(steps[progress.stepsDone]) : undefined;
       if (known) return { ...known, harms: this.#add(known.harms) };
       this.#listener.instant?.(this);
@@ -325,7 +323,7 @@ export class Run {
     if (elapsed >= RECOVERY_MS) return !justExpired(progress.reaction, world.now);
     // A timer that was set in the quiet time is only a retry.
     const isWaiting = world.queue.some((event) => event.sequence < progress.changed.sequence && isTimer(world, event));
-    const awaitsMembership = this.#baseline.edition >= Edition.AllServices && isMembershipPending(world);
+    const awaitsMembership = this.#baseline.ruleset.followsWaits && isMembershipPending(world);
     return !(isWaiting || awaitsMembership);
   }
 

@@ -1,10 +1,9 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import type { Baseline } from '../../src/analysis/stress/baseline';
+import { type Baseline, baselineOf } from '../../src/analysis/stress/baseline';
 import { labCatalogue } from '../../src/cli/labs';
 import type { LabPromise } from '../../src/lab/format/model';
 import { studentSeed } from '../../src/lab/format/variables';
-import { promiseBaseline } from '../../src/lab/grading/check-baseline';
 import { unwatched } from '../../src/lab/grading/invariants';
 import { judgePromise } from '../../src/lab/grading/promises';
 import { holdersOf, leaderOf, servicesOf } from '../../src/lab/grading/promises/services';
@@ -44,7 +43,7 @@ for (const lab of labs) {
     timeout: 900_000,
   }, async () => {
     const states = await play(lab, await labWorld(lab, 1, (id) => course.lab(id)), lab.solutions[0]!.steps);
-    const solved = await promiseBaseline(unwatched(await settle(lab, states.at(-1)!)));
+    const solved = await baselineOf(unwatched(await settle(lab, states.at(-1)!)));
     const orders = fc.shuffledSubarray([swapRoles, reboot], { minLength: 2 });
 
     const property = fc.asyncProperty(

@@ -9,7 +9,6 @@ import type { Primitive } from '../facts/primitives';
 import { defaultPort, isSocketOf } from '../judge/listeners';
 import { isBareRouter } from '../judge/virtual-routers';
 import { type Baseline, forkOf } from '../stress/baseline';
-import { Edition } from './edition';
 import { Workload } from './workload';
 
 export interface UnjudgedService {
@@ -18,13 +17,13 @@ export interface UnjudgedService {
 }
 
 export const unjudgedServices = weakMemoize((baseline: Baseline): readonly UnjudgedService[] => {
-  const { world, observation, edition } = baseline;
+  const { world, observation, ruleset } = baseline;
   // A rehearsal has stand-ins for its servers, and its notes say so.
-  if (edition < Edition.AllServices || world.rehearsal) return [];
+  if (!ruleset.coverage || world.rehearsal) return [];
 
   const running = observation.services.filter(({ service, isUp }) => isUp && !service.isDisabled);
   const services = running.map(({ service }) => service);
-  const workload = new Workload(forkOf(world).runtime, observation, services, edition);
+  const workload = new Workload(forkOf(world).runtime, observation, services, ruleset);
 
   return running.flatMap(({ service, holders }) => {
     const holder = entryOf(world.machines, holders[0] ?? '');

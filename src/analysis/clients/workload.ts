@@ -12,7 +12,7 @@ import type { Observation } from '../judge/observe';
 import { storageAt } from '../judge/request';
 import { directoriesOf, type Service } from '../judge/services';
 import { isBareRouter } from '../judge/virtual-routers';
-import { Edition } from './edition';
+import type { Ruleset } from '../ruleset';
 import { checkHistory, type Operation } from './history';
 import { listenersBehindRouter, listenersOf } from './listeners';
 import { SharedCopy } from './shared-copy';
@@ -49,14 +49,14 @@ export class Workload {
   readonly #clients: Client[] = [];
   readonly #untried: Translated[] = [];
   readonly #obstacles = new Map<string, Translated>();
-  readonly #edition: Edition;
+  readonly #ruleset: Ruleset;
 
-  constructor(copy: WorldCopy, observation: Observation, services: readonly Service[], edition: Edition) {
+  constructor(copy: WorldCopy, observation: Observation, services: readonly Service[], ruleset: Ruleset) {
     this.#copy = copy;
     this.#shared = new SharedCopy(copy);
-    this.#edition = edition;
+    this.#ruleset = ruleset;
 
-    const disksOnly = edition === Edition.Basic;
+    const disksOnly = !ruleset.sessions;
     const running = services.flatMap((service) => {
       const holder = entryOf(copy.world.machines, holdersOf(observation, service.id)[0] ?? '');
       return holder ? { service, holder } : [];
@@ -71,14 +71,14 @@ export class Workload {
 
   #connect(observation: Observation, service: Service, holder: Machine): void {
     const { world } = observation;
-    const knowsRouters = this.#edition >= Edition.AllServices;
+    const knowsRouters = this.#ruleset.routers;
     const nodes = new Set((knowsRouters ? serversIn(world) : nodesIn(world)).map(({ name }) => name));
     const services = observation.services.map((state) => state.service);
     const listeners = knowsRouters && isBareRouter(service) ? listenersBehindRouter : listenersOf;
 
     for (const { server, socket, address } of listeners(observation, service, holder)) {
       const client = clientFor(socket);
-      if (!client?.open || (client.edition ?? Edition.Sessions) > this.#edition) continue;
+      if (!client?.open || !this.#ruleset[client.needs ?? 'sessions']) continue;
       const clients = address ? clientsFor(world, address, nodes) : [];
       const target = { server, socket, address, clients, ...storageAt(address ?? '', services) };
       for (const session of client.open(this.#shared, target)) this.#add(service, session, address);
@@ -113,7 +113,7 @@ export class Workload {
 
   /** The same sessions in another copy of the world, with histories of their own from here on. */
   fork(copy: WorldCopy, observation: Observation): Workload {
-    const fork = new Workload(copy, observation, [], this.#edition);
+    const fork = new Workload(copy, observation, [], this.#ruleset);
     fork.#shared = this.#shared;
     fork.#untried.push(...this.#untried);
     for (const [service, obstacle] of this.#obstacles) fork.#obstacles.set(service, obstacle);

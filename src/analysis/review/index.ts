@@ -2,8 +2,8 @@
 
 import { clusterOf } from '../../corosync/identity';
 import type { World } from '../../world/world';
-import { Edition } from '../clients/edition';
 import { clustersOf, machineOfNode } from '../facts/clusters';
+import { RULESETS, type Ruleset } from '../ruleset';
 import { CIB_RULES } from './cib';
 import { NODE_RULES, SAN_RULES } from './machines';
 import { dlmFileObservations } from './machines/fencing';
@@ -18,16 +18,16 @@ export { RULE_IDS } from './rule-ids';
 
 /**
  * Applies the rules to every cluster that runs. Without one, only those about iSCSI apply. It reads disks, so the world's
- * code must be loaded, as it is once a simulation has run it. The default edition is that of labs' checks.
+ * code must be loaded, as it is once a simulation has run it.
  */
-export function reviewCluster(world: World, edition: Edition = Edition.Sessions): Review {
+export function reviewCluster(world: World, ruleset: Ruleset = RULESETS.current): Review {
   // Of the partitions of a cluster, the first is the one with quorum.
   const clusters = distinctBy(clustersOf(world), ({ machine: { corosync } }) => (corosync ? clusterOf(corosync) : ''));
   const sites = clusters.map((cluster) => siteOf(world, cluster));
   const san = applyRules(SAN_RULES, sanOf(world, sites));
   const findings = sites.flatMap((site) =>
     reviewSite(site)
-      .filter((finding) => (finding.edition ?? edition) <= edition)
+      .filter(({ onlyWith }) => !onlyWith || ruleset[onlyWith])
       .map((finding) => (sites.length > 1 ? inCluster(site, finding) : finding)),
   );
   if (world.rehearsal && sites.length > 0)

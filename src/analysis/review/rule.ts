@@ -1,7 +1,7 @@
 import { groupBy } from '../../kernel/group';
 import type { Translated } from '../../text/translated';
-import type { Edition } from '../clients/edition';
 import { type Cause, type Command, keyOf, onEach } from '../diagnosis/cause';
+import type { Ruleset } from '../ruleset';
 import type { RuleId } from './rule-ids';
 
 export interface Review {
@@ -19,8 +19,8 @@ export interface Advice {
 }
 
 interface Introduced {
-  /** The first edition of the test that reports it, if earlier ones don't. */
-  readonly edition?: Edition;
+  /** Only a ruleset with this behaviour reports it. */
+  readonly onlyWith?: keyof Ruleset;
 }
 
 /** `rule` is the cause's kind, and `key` its key. */
@@ -56,7 +56,7 @@ export function applyRules<Id extends RuleId, Input>(
     const { check, fix: usualFix, ...advice } = rules[rule];
     return [check(input) || []]
       .flat()
-      .map(({ subject, resources = [], machines = [], ko, en, fix, edition }): ReviewFinding => {
+      .map(({ subject, resources = [], machines = [], ko, en, fix, onlyWith }): ReviewFinding => {
         const steps = [fix ?? usualFix?.({ subject: subject ?? '', resources, machines }) ?? []].flat();
         const cause: Cause = {
           kind: rule,
@@ -66,7 +66,7 @@ export function applyRules<Id extends RuleId, Input>(
           text: { ko, en },
           commands: steps.flatMap((step) => (typeof step === 'string' ? onEach(node ? [node] : [], step) : step)),
         };
-        return { ...cause, ...advice, rule, key: keyOf(cause), ...(edition && { edition }) };
+        return { ...cause, ...advice, rule, key: keyOf(cause), ...(onlyWith && { onlyWith }) };
       });
   });
   return { rules: ids, findings };

@@ -2,10 +2,10 @@ import { isReplicationSettling } from '../../agents/ocf/pgsql/settling';
 import { weakMemoize, weakMemoizeBy } from '../../kernel/memoize';
 import { Sandbox } from '../../simulation/scripts/sandbox';
 import type { World } from '../../world/world';
-import { type Edition, LATEST_EDITION } from '../clients/edition';
 import { worldFacts } from '../facts/world-facts';
 import { type Observation, observe } from '../judge/observe';
 import type { Endpoint } from '../judge/request';
+import { RULESETS, type Ruleset } from '../ruleset';
 import { type Topology, topologyOf } from './topology';
 
 /** A settled cluster, and what its clients can expect of it. */
@@ -15,7 +15,7 @@ export interface Baseline {
   readonly observation: Observation;
   /** What is offered, which leaves out the port of a disabled server. */
   readonly endpoints: readonly Endpoint[];
-  readonly edition: Edition;
+  readonly ruleset: Ruleset;
 }
 
 /** A cluster has settled once nothing has happened for this long. */
@@ -29,14 +29,14 @@ const TURNS = 200_000;
 export const forkOf = (world: World) => new Sandbox({ ...world, discardsLogs: true }, { turns: TURNS });
 
 const settled = weakMemoize(settle);
-const inEdition = weakMemoizeBy(
-  async (start: World, edition: Edition) => describe(await settled(start), edition),
-  (edition) => String(edition),
+const described = weakMemoizeBy(
+  async (start: World, ruleset: Ruleset) => describe(await settled(start), ruleset),
+  (ruleset) => Object.values(ruleset).join(),
 );
 
 /** Lets a copy of the world finish what it is doing, and reads what there is to test. */
-export const baselineOf = (start: World, { edition = LATEST_EDITION }: { edition?: Edition } = {}): Promise<Baseline> =>
-  inEdition(start, edition);
+export const baselineOf = (start: World, ruleset: Ruleset = RULESETS.current): Promise<Baseline> =>
+  described(start, ruleset);
 
 async function settle(start: World): Promise<Observation> {
   const sandbox = forkOf(start);
@@ -47,12 +47,12 @@ async function settle(start: World): Promise<Observation> {
   return observe(sandbox.world);
 }
 
-function describe(observation: Observation, edition: Edition): Baseline {
+function describe(observation: Observation, ruleset: Ruleset): Baseline {
   const { world } = observation;
-  const topology = topologyOf(observation, edition);
+  const topology = topologyOf(observation, ruleset);
   const isEnabled = ({ service }: Endpoint) => topology.services.some(({ id }) => id === service);
   const endpoints = observation.addresses.flatMap(({ owner, answers }) =>
     answers.map((each) => (each.service === owner || isEnabled(each) ? each : { ...each, service: owner, port: null })),
   );
-  return { world, topology, observation, endpoints, edition };
+  return { world, topology, observation, endpoints, ruleset };
 }

@@ -3,8 +3,8 @@
 import { weakMemoizeBy } from '../../kernel/memoize';
 import type { Translated } from '../../text/translated';
 import type { World } from '../../world/world';
-import { Edition } from '../clients/edition';
 import { endpointText } from '../judge/messages';
+import type { Ruleset } from '../ruleset';
 import { type Baseline, baselineOf } from './baseline';
 import type { Finding } from './finding';
 import { REVIEW } from './review-row';
@@ -47,11 +47,11 @@ const PARTS: readonly FaultKind[] = ['power-off', 'storage-path', 'quorum-device
 export async function* regressions(
   healthyWorld: World,
   repairedWorld: World,
-  { review = true, basic = false } = {},
+  ruleset: Ruleset,
+  { review = true } = {},
 ): AsyncGenerator<Regression> {
-  const edition = basic ? Edition.Basic : Edition.Sessions;
-  const healthy = await baselineOf(healthyWorld, { edition });
-  const repaired = await baselineOf(repairedWorld, { edition });
+  const healthy = await baselineOf(healthyWorld, ruleset);
+  const repaired = await baselineOf(repairedWorld, ruleset);
   for (const text of missingParts(healthy, repaired)) yield { text };
   const scenarios = scenariosOf(repaired, { review }).sort((a, b) => rankOf(a) - rankOf(b));
   for (const scenario of scenarios) {

@@ -5,7 +5,6 @@ import type { Translated } from '../../text/translated';
 import type { HistoryEntry } from '../../world/history';
 import type { Millis } from '../../world/time';
 import type { World } from '../../world/world';
-import { Edition } from '../clients/edition';
 import { Workload } from '../clients/workload';
 import type { Service } from '../judge/services';
 import { type Baseline, forkOf } from './baseline';
@@ -114,7 +113,7 @@ export class Fork {
       return known.workload.fork(runtime, observer.latest);
     }
 
-    const workload = new Workload(runtime, observer.latest, expected, baseline.edition);
+    const workload = new Workload(runtime, observer.latest, expected, baseline.ruleset);
     workload.use(observer.latest);
     if (isUntouched)
       firstWrites.set(baseline, { world: this.world, workload: workload.fork(runtime, observer.latest) });
@@ -152,7 +151,7 @@ export class Fork {
     let reaction = NO_REACTION;
     for (let elapsed = POLL_MS; elapsed <= BUSY_MS; elapsed += POLL_MS) {
       await this.advanceTo(since + elapsed);
-      reaction = nextReaction(reaction, this.world, this.baseline.edition);
+      reaction = nextReaction(reaction, this.world, this.baseline.ruleset);
       if (WRITES_AT_S.includes(elapsed / 1000)) this.write();
       const isQuiet = this.world.now - Math.max(since, this.observer.entries.at(-1)?.time ?? 0) >= QUIET_MS;
       if (!isQuiet && elapsed < RECOVERY_MS) continue;
@@ -160,7 +159,7 @@ export class Fork {
       if (await this.isDoneWatching(reaction, since + RECOVERY_MS)) break;
     }
     this.pending ??= delayOf(reaction) ?? justExpired(reaction, Math.max(this.world.now, since + RECOVERY_MS));
-    if (this.baseline.edition > Edition.Basic) this.write();
+    if (this.baseline.ruleset.sessions) this.write();
   }
 
   /** Whether a cluster that looks at rest needs no more watching. A long wait gets the extra time of a busy cluster. */
@@ -177,7 +176,7 @@ export class Fork {
    */
   async #staysQuietUntil(time: Millis): Promise<boolean> {
     const { world } = this;
-    if (world.now >= time || this.baseline.edition < Edition.AllServices) return true;
+    if (world.now >= time || !this.baseline.ruleset.looksAhead) return true;
     if (this.#nextChangeAt === null || this.#nextChangeAt <= world.now)
       this.#nextChangeAt = await nextChange(this.observer.latest, time, this.workload);
     return this.#nextChangeAt === null;

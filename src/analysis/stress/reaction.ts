@@ -5,7 +5,7 @@
 import type { Translated } from '../../text/translated';
 import type { Millis } from '../../world/time';
 import type { World } from '../../world/world';
-import { Edition } from '../clients/edition';
+import type { Ruleset } from '../ruleset';
 import { type Wait, type WaitKind, waitsIn } from './waits';
 
 /** A shorter wait ends within the quiet time that precedes a verdict. */
@@ -39,9 +39,9 @@ function isDelay({ subject, lengthMs }: SeenWait, { ended }: Reaction): boolean 
   return lengthMs > RETRY_MS_MAX || ended.filter((each) => each.subject === subject).length < RETRY_ROUNDS;
 }
 
-/** To be called every few seconds. Older editions follow no waits, which keeps their grades. */
-export function nextReaction(before: Reaction, world: World, edition: Edition): Reaction {
-  if (edition < Edition.AllServices) return before;
+/** To be called every few seconds. Older rulesets follow no waits, which keeps their grades. */
+export function nextReaction(before: Reaction, world: World, ruleset: Ruleset): Reaction {
+  if (!ruleset.followsWaits) return before;
   const { now } = world;
   const open = waitsIn(world).map((wait) => {
     const known = before.open.find((each) => each.id === wait.id && !hasExpired(each, now));

@@ -109,7 +109,7 @@ export async function runScenario(
     watchedMs: fork.world.now - baseline.world.now,
   };
   if (outcome.skip) return { ...common, verdict: 'skipped', reason: SKIPS[outcome.skip] };
-  const review = scenario.id === REVIEW ? reviewCluster(baseline.world, baseline.edition) : undefined;
+  const review = scenario.id === REVIEW ? reviewCluster(baseline.world, baseline.ruleset) : undefined;
   // A rule's commands are shown only once they are proved, as those of its cause.
   const seen =
     review?.findings.map(({ commands: _, ...finding }) => ({ ...finding, kind: 'rule' as const })) ??

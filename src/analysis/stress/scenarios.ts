@@ -2,7 +2,6 @@ import { entryOf } from '../../kernel/records';
 import { guestAt } from '../../network/guests';
 import { formatMoment } from '../../pacemaker/scheduler/values/iso8601';
 import type { RuleTime } from '../../pacemaker/scheduler/values/rule-times';
-import { Edition } from '../clients/edition';
 import { roleOn } from '../judge/roles';
 import { isBrokenCopy } from '../rehearsal-notes';
 import type { Baseline } from './baseline';
@@ -122,7 +121,7 @@ function faultsOf(baseline: Baseline): StressFault[] {
     ...(primary ? [{ kind: 'second-fault', machine: primary, during: 'service' } as const] : []),
     { kind: 'dependency' },
     ...topology.times
-      .slice(0, baseline.edition === Edition.Basic ? 0 : TIMES_MAX)
+      .slice(0, baseline.ruleset.ruleTimes ? TIMES_MAX : 0)
       .map((time) => ({ kind: 'rule-time' as const, ...time })),
   ];
 }

@@ -1,7 +1,6 @@
 /** Losses that no setting of the cluster could have made up for. */
 
 import { entryOf } from '../../kernel/records';
-import { Edition } from '../clients/edition';
 import type { Service } from '../judge/services';
 import { quorateNodes, unfencedMachines } from './fencing';
 import type { SinglePoint, StressSymptom } from './finding';
@@ -54,7 +53,7 @@ async function lostUplinks(fork: Fork, faults: readonly StressFault[]): Promise<
 
 /** Gives a node its clients back in a copy, but not its peers. */
 async function recoversWithLink(fork: Fork, from: string): Promise<boolean> {
-  if (fork.baseline.edition === Edition.Basic || unfencedMachines(fork.world, fork.observer).length > 0) return false;
+  if (!fork.baseline.ruleset.provenSinglePoints || unfencedMachines(fork.world, fork.observer).length > 0) return false;
   const trial = new Fork(fork.asBaseline());
   trial.inject({ kind: 'link', from, cut: false });
   for (const { machine: to } of fork.baseline.topology.nodes)
@@ -67,7 +66,7 @@ async function independentOf(lost: readonly SinglePoint[], { baseline, observer,
   const isLost = (name: string) => lost.some(({ kind, machine }) => kind === 'storage-server' && machine === name);
   const node = baseline.topology.nodes.find(({ machine }) => isLost(machine));
   const down = expected.filter((service) => !isOnDisks(service) && !observer.isWell(service));
-  if (baseline.edition === Edition.Basic || !node || down.length === 0) return [];
+  if (!baseline.ruleset.provenSinglePoints || !node || down.length === 0) return [];
   const trial = new Fork(baseline);
   for (const { id } of expected.filter(isOnDisks))
     await trial.sandbox.type({ ...node, command: `crm_resource -r ${id} --meta -p target-role -v Stopped` });

@@ -4,7 +4,6 @@ import { entryOf } from '../../kernel/records';
 import type { HistoryEntry } from '../../world/history';
 import type { Machine } from '../../world/machine';
 import type { World } from '../../world/world';
-import { Edition } from '../clients/edition';
 import { clustersOf } from '../facts/clusters';
 import { modelOf } from '../facts/model';
 import { isReplicatedDatabase } from '../facts/primitives';
@@ -69,10 +68,10 @@ export function doubleMasters(
 }
 
 /** The judge trusts an error page that was always there. But a site that refuses its own pages serves nobody. */
-function forbiddenPages({ observation, edition }: Baseline): StressSymptom[] {
+function forbiddenPages({ observation, ruleset }: Baseline): StressSymptom[] {
   const answers = observation.addresses.flatMap((each) => each.answers);
   return answers.flatMap(({ service, machine, address, port, expected }) => {
-    if (edition === Edition.Basic || !machine || !expected?.forbidden) return [];
+    if (!ruleset.refusals || !machine || !expected?.forbidden) return [];
     const url = `http://${endpointText(address, port)}${expected.forbidden}`;
     return { kind: 'wrong-answer', service, machine, problem: { kind: 'http-error', url, status: 403, machine } };
   });
@@ -178,7 +177,7 @@ export function clientSymptoms(
 ): StressSymptom[] {
   const seen = workload?.symptomsOf(service.id, { isUp: observer.isWell(service), mayInterrupt, since }) ?? [];
   const lost = observer.lostFiles.get(service.id) ?? 0;
-  if (lost === 0) return baseline.edition === Edition.Basic ? [] : seen;
+  if (lost === 0) return baseline.ruleset.sessions ? seen : [];
   // Files from before the test count too, as on a disk that the test can't write to.
   const own = seen.find(({ kind }) => kind === 'lost-writes');
   return [own ?? { kind: 'lost-writes', service: service.id, lost, written: lost }];
@@ -186,7 +185,7 @@ export function clientSymptoms(
 
 /** A service runs as configured, but its server is disabled, so that clients are refused. */
 export function refusals(observer: Observer, service: Service): StressSymptom[] {
-  if (observer.baseline.edition === Edition.Basic || !observer.isWell(service)) return [];
+  if (!observer.baseline.ruleset.refusals || !observer.isWell(service)) return [];
   const isEnabled = (id: string) => observer.baseline.topology.services.some((each) => each.id === id);
   return observer.latest.addresses.flatMap(({ owner, address, holders: [machine = ''], answers }) =>
     answers

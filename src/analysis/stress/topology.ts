@@ -4,13 +4,13 @@ import { reach } from '../../network/reach';
 import { type RuleTime, ruleTimes } from '../../pacemaker/scheduler/values/rule-times';
 import type { Machine } from '../../world/machine';
 import type { World } from '../../world/world';
-import { Edition } from '../clients/edition';
 import { clustersOf } from '../facts/clusters';
 import { isReplicatedDatabase, primitivesIn } from '../facts/primitives';
 import type { Observation } from '../judge/observe';
 import { promotedOn } from '../judge/roles';
 import { addressesOf, type Service } from '../judge/services';
 import { VRRP } from '../judge/virtual-routers';
+import type { Ruleset } from '../ruleset';
 
 /** The parts of a running cluster that can fail, and the services that should outlive them. */
 export interface Topology {
@@ -47,7 +47,7 @@ export interface StoragePath {
 
 const DISK_FENCING = /^fence_(scsi|mpath|sbd)$/;
 
-export function topologyOf(observation: Observation, edition: Edition): Topology {
+export function topologyOf(observation: Observation, ruleset: Ruleset): Topology {
   const { world } = observation;
   const cibs = clustersOf(world).map(({ cib }) => cib);
   const machines = Object.values(world.machines);
@@ -60,7 +60,7 @@ export function topologyOf(observation: Observation, edition: Edition): Topology
     const host = power === 'running' && voters.find((voter) => voter.machine === pacemaker?.remote?.host);
     return host && pacemaker ? [{ machine, name: pacemaker.nodeName, cluster: host.cluster, isRemote: true }] : [];
   });
-  const isVrrp = edition >= Edition.AllServices && observation.clusters.some(({ name }) => name === VRRP);
+  const isVrrp = ruleset.routers && observation.clusters.some(({ name }) => name === VRRP);
   const routers = machines.flatMap(({ name, power, keepalived }) =>
     power === 'running' && keepalived ? { machine: name, name, cluster: VRRP, isRemote: false } : [],
   );

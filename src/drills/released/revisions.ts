@@ -31,14 +31,14 @@ export function* releasedDrills(files: LabFiles, studentSeed?: number): Generato
     // An instructor's cause may have a name that a later edition took.
     const builtIn = causes.filter((cause) => (cause.edition ?? 1) <= (set?.edition ?? edition));
     const drill = drillOfCode(withOwnCauses(builtIn, set?.causes ?? {}), code);
-    if (drill) yield { release, files: releasedLab(release, drill, id) };
+    if (drill && !drill.grading) yield { release, files: releasedLab(release, drill, id) };
   }
 }
 
 /** The drill's causes must be those of the release. */
 export function releasedLab(release: string, drill: Drill, id: string): LabFiles {
   const { scripts, labChanges } = definitionsOf(release);
-  return drillLab(drill, id, (current, site) => {
+  return drillLab({ ...drill, grading: undefined }, id, (current, site) => {
     const lab = labChanges.reduce<LabFile>(withChanges, current);
     return release === FIRST_RELEASE
       ? asInFirstRelease(lab, drill, site, scripts)

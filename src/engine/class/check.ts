@@ -12,6 +12,7 @@ import type { Verdict } from '../../lab/grading/goals';
 import { rankOf, type Score, scoreOf, type TopicScore, topicScores } from '../../lab/grading/score';
 import type { Millis } from '../../world/time';
 import type { ExamResult, LabPort } from '../ports';
+import { releaseOf } from '../replay/input-log';
 import { courseLabFiles, labIdOf, stageWithLab } from '../replay/lab-stage';
 import { capped } from '../replay/outcome';
 import type { ReplayObserver } from '../replay/player';
@@ -163,10 +164,12 @@ export async function verify(
 ): Promise<ReplayedResult> {
   const otherRelease = releasesOf(result).find((release) => release !== RELEASE);
   const unverified = otherRelease === undefined ? null : new RefusalError('unverified', otherRelease, isOtherRevision);
-  const replayed = await replayResult(result, files, stage, { watchdog }).catch((error: unknown) => {
-    // The start of an older revision may use a command that fails now.
-    throw error instanceof LabError && unverified ? unverified : error;
-  });
+  const replayed = await replayResult(result, files, stage, { watchdog, release: releaseOf(result) }).catch(
+    (error: unknown) => {
+      // The start of an older revision may use a command that fails now.
+      throw error instanceof LabError && unverified ? unverified : error;
+    },
+  );
   const { verdicts, missing } = replayed;
   const claimed = Object.keys(result.verdicts).filter((goal) => entryOf(result.verdicts, goal) === 'met');
   const absent = claimed.filter((goal) => !verdicts.some((judged) => judged.goal === goal));
@@ -181,12 +184,15 @@ async function replayResult(
   result: Result,
   files: LabFiles,
   general: Stage,
-  options: { readonly latchAll?: boolean; readonly watchdog?: ReplayObserver },
+  {
+    release,
+    ...options
+  }: { readonly latchAll?: boolean; readonly watchdog?: ReplayObserver; readonly release?: string },
 ): Promise<ReplayedResult> {
   const { run } = result;
   if (!run?.start.lab || labIdOf(run.start.lab) !== result.lab) throw new RefusalError('start');
   if (run.start.shared) throw new RefusalError('shared');
-  const stage = await stageWithLab(general, run.start.lab, files);
+  const stage = await stageWithLab(general, run.start.lab, files, release);
   const made = await reproduceRun(run, result.worldPrint, {
     ...options,
     stage,
@@ -199,8 +205,7 @@ async function replayResult(
 
 async function grade(result: Result, replayed: ReplayedResult, gradedBy?: GradedBy): Promise<VerifiedResult> {
   const { run, lab, world, verdicts, observer } = replayed;
-  const release = gradedBy?.kind === 'regraded' ? RELEASE : result.release;
-  const exam = scoreOf(lab.goals, verdicts).passed ? await lab.exam(world, async () => {}, release) : null;
+  const exam = scoreOf(lab.goals, verdicts).passed ? await lab.exam(world, async () => {}) : null;
   return {
     verdicts,
     score: scoreOf(lab.goals, verdicts, lab.trials, exam, lab.passMark),

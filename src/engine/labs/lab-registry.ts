@@ -105,6 +105,6 @@ export function portOf(loaded: LoadedLab): LabPort {
     probeLatchedGoals: (world) => probeLatchedGoals(loaded.variantFor(world), world),
     hint: (world, goal, step) => loaded.hint(world, goal, step),
     recordTrial: (world, trial) => recordTrial(loaded.variantFor(world), trial, world),
-    exam: (world, progress, release) => loaded.exam(world, progress, release),
+    exam: (world, progress) => loaded.exam(world, progress),
   };
 }

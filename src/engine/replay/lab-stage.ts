@@ -23,9 +23,10 @@ export async function stageWithLab(
   stage: Stage,
   name: string,
   files: LabFiles,
+  release?: string,
 ): Promise<Stage & { readonly onlyLab: LabPort }> {
   const catalogue = (await stage.labs.registry?.())?.catalogue as Catalogue;
-  const loaded = new LoadedLab(readLab(name, files), catalogue);
+  const loaded = new LoadedLab(readLab(name, files, 1, release), catalogue);
   const lab = portOf(loaded);
   const course = await courseLabFiles(stage, name);
   return {

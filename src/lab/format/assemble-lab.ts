@@ -19,6 +19,7 @@ export const SOLUTION = /^solution[a-z0-9-]*\.sh$/;
 interface Parts extends Pick<Lab, 'files' | 'source' | 'variables' | 'values'> {
   readonly name: string | null;
   readonly file: LabFile;
+  readonly release?: string;
   readonly scripts: ReturnType<typeof scriptsOf>;
   /** The seed of `values`, and how to read the lab for another. */
   readonly student?: { readonly seed: number; readFor(seed: number): Lab };
@@ -63,11 +64,12 @@ export function assembleLab(parts: Parts, problems: Problem[]): Lab {
   };
   const text = inBoth((language) => filled(textFor(files, language), values));
   const handouts = readHandouts(file, { files, source, values }, problems);
-  const compiled = new Compiler(source, problems, () => lab).compile(file);
+  const features = featuresOf(file, parts.release);
+  const compiled = new Compiler(source, problems, () => lab).compile(file, features);
   let other: { readonly seed: number; readonly lab: Lab } | undefined;
   const lab: Lab = {
     id: name ?? file.id,
-    features: featuresOf(file),
+    features,
     exercise: file.exercise ?? null,
     title: shownTitle(file.title),
     duration: file.duration,

@@ -1,10 +1,12 @@
 /**
  * What a lab's `format` stands for. A lab keeps the meaning that it was written with, so a release that changes how labs are
- * graded or proved adds a feature here. Other code asks `lab.features`, and never compares format numbers.
+ * graded or proved adds a feature here. Other code asks `lab.features`, and never compares formats or releases.
  */
+import { RULESETS, type Ruleset } from '../../analysis/ruleset';
+import { isBefore, RELEASE } from '../../kernel/release';
 
 /** The first format that has each feature. One that decides a grade must also enter the hash in `revision.ts`. */
-export const FIRST_FORMAT = {
+const OF_GRADING = {
   /** `servedAt` must also satisfy the judge's client. */
   judgedClients: 5,
   /** `survives: all` includes reboots, uplinks, slow starts, second faults and dependencies. */
@@ -21,10 +23,14 @@ export const FIRST_FORMAT = {
   promises: 10,
   /** The commands of checks and trials run the packaged programs, even if the student has replaced them. */
   packagedPrograms: 10,
-  /** The trial `weaknesses` reviews the cluster in the edition that promises use. */
+  /** The trial `weaknesses` reviews the cluster with the ruleset of promises. */
   extendedReview: 10,
+  /** Every check and promise uses the stress test's own ruleset, in which only what was kept passes. */
+  oneJudge: 11,
+} as const;
 
-  // The prover's demands. Where a lab lacks the feature, an unmet one is only a warning.
+/** The prover's demands. Where a lab lacks the feature, an unmet one is only a warning. */
+const OF_PROOF = {
   /** No misspelt facts or commands, and goals settle. */
   reviewed: 2,
   /** Hints lead to every goal, so the command of each does something. */
@@ -40,16 +46,48 @@ export const FIRST_FORMAT = {
   provenVariants: 8,
 } as const;
 
+export const FIRST_FORMAT = { ...OF_GRADING, ...OF_PROOF };
+
+/** The first release that has each correction. It applies to labs of every format, but not to earlier results. */
+const FIRST_RELEASE = {
+  /** fence_kdump's port is not taken for an unneeded one. */
+  agentPorts: '0.13.0',
+  /** `survives` fails while the cluster is still reacting. */
+  survivalIsFinal: '1.0.0',
+} as const;
+
 export type Feature = keyof typeof FIRST_FORMAT;
-export type Features = Readonly<Record<Feature, boolean>>;
+export type Features = Readonly<Record<Feature | keyof typeof FIRST_RELEASE, boolean>>;
 
 /** The newest lab format. */
 export const LAB_FORMAT = Math.max(...Object.values(FIRST_FORMAT));
 
-export function featuresOf({ format = 1 }: { readonly format?: number }): Features {
-  return Object.fromEntries(Object.entries(FIRST_FORMAT).map(([name, first]) => [name, format >= first])) as Features;
+interface Formats {
+  readonly format?: number;
+  readonly grading?: number;
+}
+
+/** `release` is the one that a stored result was made with. */
+export function featuresOf({ format = 1, grading = format }: Formats, release = RELEASE): Features {
+  return Object.fromEntries([
+    ...Object.entries(OF_GRADING).map(([name, first]) => [name, Math.max(format, grading) >= first]),
+    ...Object.entries(OF_PROOF).map(([name, first]) => [name, format >= first]),
+    ...Object.entries(FIRST_RELEASE).map(([name, first]) => [name, !isBefore(release, first)]),
+  ]);
+}
+
+/** The judge's ruleset for each part of a lab. `checks` is for all that have none of their own. */
+export function rulesetsOf(features: Features): Record<'checks' | 'survives' | 'promises' | 'review', Ruleset> {
+  const { basic, sessions, promises, current } = RULESETS;
+  if (features.oneJudge) return { checks: current, survives: current, promises: current, review: current };
+  return {
+    checks: sessions,
+    survives: { ...(features.effects ? sessions : basic), followsWaits: features.survivalIsFinal },
+    promises,
+    review: features.extendedReview ? promises : sessions,
+  };
 }
 
 /** Whether the machines of a `lab.yaml` enforce SELinux's file labels. */
-export const enforcesLabels = (file: { readonly format?: number; readonly enforcesLabels?: boolean }): boolean =>
+export const enforcesLabels = (file: Formats & { readonly enforcesLabels?: boolean }): boolean =>
   file.enforcesLabels ?? featuresOf(file).labelsByDefault;

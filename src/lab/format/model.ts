@@ -1,3 +1,4 @@
+import type { Ruleset } from '../../analysis/ruleset';
 import type { ScriptStep } from '../../simulation/scripts/script';
 import type { Translated } from '../../text/translated';
 import type { Lock } from '../../world/lab';
@@ -27,8 +28,8 @@ import type { WeaknessId } from './weakness-ids';
 export type Behaviour = Omit<BehaviourFile, 'servedAt' | 'survives' | 'brokenBy'> & {
   readonly brokenBy?: Extract<BehaviourFile['brokenBy'], { faults: unknown }> & { readonly lab: () => Lab };
   readonly survives?: readonly StressKind[];
-  /** With `survives`: the stress test as older formats know it. */
-  readonly isBasic?: boolean;
+  /** Default: the current one. */
+  readonly ruleset?: Ruleset;
   readonly servedAt?: BehaviourFile['servedAt'] & {
     readonly pattern: Pattern | null;
     /** The judge's client must be satisfied too. */
@@ -103,6 +104,7 @@ export interface LabPromise extends PromiseFile {
   readonly within: number;
   /** The probes of `succeeds`. */
   readonly commands: readonly Check[];
+  readonly ruleset: Ruleset;
   readonly lab: () => Lab;
 }
 
@@ -122,6 +124,7 @@ export interface Trial {
   readonly noWorse?: {
     readonly lab: () => Lab;
     readonly isStrict: boolean;
+    readonly ruleset: Ruleset;
     readonly after: readonly { readonly when: Predicate; readonly machine: string; readonly command: string }[];
   };
   /** The trial looks for weaknesses that the start of `lab` lacks, and has no actions or expectations. */

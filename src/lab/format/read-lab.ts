@@ -35,15 +35,15 @@ export function problemsOf(files: LabFiles): Problem[] {
 
 /**
  * Reads a lab's folder. `name`: the folder's, or a key; null: it goes by its own id. Throws LabError with everything that keeps it
- * from running.
+ * from running. With `release`, it grades as that release did.
  */
-export function readLab(name: string | null, files: LabFiles, seed = 1): Lab {
+export function readLab(name: string | null, files: LabFiles, seed = 1, release?: string): Lab {
   checkSizes(files);
   if (files['lab.yaml'] === undefined) throw new LabError([absent('lab.yaml', files)]);
   const problems: Problem[] = [];
   let lab: Lab | undefined;
   try {
-    lab = assemble(name, files, seed, problems);
+    lab = assemble(name, files, seed, problems, release);
   } catch (error) {
     if (!(error instanceof LabError)) throw error;
     problems.unshift(...error.problems);
@@ -86,7 +86,7 @@ function shapedFile(source: Source, values: Values): LabFile {
 /** The checked `lab.yaml` of a lab without variables, for `labOfFile`. */
 export const labFileOf = (files: LabFiles): LabFile => shapedFile(new Source(files['lab.yaml'] ?? ''), new Map());
 
-function assemble(name: string | null, files: LabFiles, seed: number, problems: Problem[]): Lab {
+function assemble(name: string | null, files: LabFiles, seed: number, problems: Problem[], release?: string): Lab {
   const source = new Source(files['lab.yaml'] ?? '');
   const isInOneLanguage = hasOneLanguage(source);
   if (!isInOneLanguage || textFor(files, 'en') === '')
@@ -101,8 +101,8 @@ function assemble(name: string | null, files: LabFiles, seed: number, problems: 
   if (name !== null && !name.includes('@') && name !== file.id)
     problems.push(source.problem(['id'], FIELDS.folder(file.id, name)));
   problems.push(...topologyProblems(file, source));
-  const student = { seed, readFor: (other: number) => readLab(name, files, other) };
-  const lab = assembleLab({ name, file, files, source, variables, values, scripts, student }, problems);
+  const student = { seed, readFor: (other: number) => readLab(name, files, other, release) };
+  const lab = assembleLab({ name, file, files, source, variables, values, scripts, student, release }, problems);
   problems.push(...stepProblems(lab));
   return lab;
 }

@@ -18,6 +18,7 @@ export interface GradingDefinition {
   readonly files: LabFiles;
 }
 
+const HASHED = ['effects', 'experiments', 'packagedPrograms', 'extendedReview', 'oneJudge'] as const;
 const PROSE = ['title', 'text', 'otherwise', 'topic'];
 
 /** Grading a class asks about the same few labs for every result. */
@@ -60,13 +61,9 @@ export function hasSameGrading(a: LabFiles, b: LabFiles): boolean {
 function partsOf(all: LabFiles): { start: LabFiles; grading: unknown } {
   const { lab, files } = gradingDefinition(all);
   // The format counts only through those of its features that decide a grade.
-  const { title, machines, format, topics, goals, exam, promises, passMark, gradeAfterRestart, tolerated, ...start } =
-    lab;
-  const effects = featuresOf(lab).effects || undefined;
-  const experiments = featuresOf(lab).experiments || undefined;
-  const packagedPrograms = featuresOf(lab).packagedPrograms || undefined;
-  const extendedReview = featuresOf(lab).extendedReview || undefined;
-  const features = { effects, experiments, packagedPrograms, extendedReview };
+  const { title, machines, format, grading, topics, ...graded } = lab;
+  const { goals, exam, promises, passMark, gradeAfterRestart, tolerated, ...start } = graded;
+  const features = Object.fromEntries(HASHED.map((name) => [name, featuresOf(lab)[name] || undefined]));
   const script = files['before.sh']?.split(/\r?\n/).filter((line) => !/^(#|\s*$)/.test(line));
   return {
     start: {

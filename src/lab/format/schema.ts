@@ -466,6 +466,10 @@ export const labSchema = z.strictObject({
     en: `The lab format that it was written for; default 1, newest ${LAB_FORMAT}. Prover demands of newer formats are only warnings.`,
     ko: `실습이 따르는 형식의 번호입니다. 기본값은 1, 최신은 ${LAB_FORMAT}입니다. 더 새로운 형식의 검증 조건은 경고로만 표시됩니다.`,
   }),
+  grading: optional(z.int().check(z.minimum(1), z.maximum(LAB_FORMAT)), {
+    en: 'A newer format, whose rules grade the lab. The prover still makes the demands of `format`.',
+    ko: '채점 규칙만 따를 더 새로운 형식의 번호입니다. 검증 조건은 그대로 `format`을 따릅니다.',
+  }),
   exercise: optional(z.string(), {
     en: 'The exercise of the course (ex01) or the place in a series. Labs are listed in this order.',
     ko: '과정의 연습 번호(ex01)나 시리즈의 순서입니다. 실습은 이 순서로 나열됩니다.',

@@ -5,6 +5,7 @@ import { clustersOf, findNode } from '../../analysis/facts/clusters';
 import { startsBefore } from '../../analysis/facts/ordering';
 import { findResources } from '../../analysis/facts/primitives';
 import { selectedResources } from '../../analysis/facts/selected-resources';
+import { RULESETS, type Ruleset } from '../../analysis/ruleset';
 import type { Fault } from '../../faults/fault';
 import type { Pause } from '../../kernel/runtime';
 import { connect, ping } from '../../network/reach';
@@ -40,20 +41,21 @@ export async function behaviourFailure(
   earlier: readonly World[] = [],
   pause?: Pause,
 ): Promise<Failure | null> {
+  const { ruleset = RULESETS.current } = behaviour;
   if (behaviour.works) return works(behaviour.works, world, earlier);
   if (behaviour.fenceable) return fenceable(withMachines(behaviour.fenceable, world), world, pause);
   if (behaviour.running) return running(withMachines(behaviour.running, world), world);
   if (behaviour.mayRun) return mayRun(withMachines(behaviour.mayRun, world), world);
-  if (behaviour.takesOver) return takesOver(withMachines(behaviour.takesOver, world), world, pause);
+  if (behaviour.takesOver) return takesOver(withMachines(behaviour.takesOver, world), world, ruleset, pause);
   if (behaviour.servedAt) return servedAt(behaviour.servedAt, world);
   if (behaviour.admits)
     return (await import('./admits')).admissionFailure(withMachines(behaviour.admits, world), world);
   if (behaviour.startsBefore) return ordered(behaviour.startsBefore, world);
-  if (behaviour.reviewed) return reviewed(behaviour.reviewed, world);
+  if (behaviour.reviewed) return reviewed(behaviour.reviewed, world, ruleset);
   if (behaviour.brokenBy) return (await import('./timing/broken-by')).unbroken(behaviour.brokenBy, world);
   if (behaviour.withstands)
-    return (await import('./timing/withstands')).searchFailure(behaviour.withstands, world, pause);
-  return behaviour.survives ? survives(behaviour.survives, world, behaviour.isBasic) : null;
+    return (await import('./timing/withstands')).searchFailure(behaviour.withstands, world, ruleset, pause);
+  return behaviour.survives ? survives(behaviour.survives, world, ruleset) : null;
 }
 
 /** A copy of the world with a fault. Throws MistakeError if that is impossible. */
@@ -161,13 +163,19 @@ async function mayRun({ resource, on }: Of<'mayRun'>, world: World): Promise<Fai
   );
 }
 
-async function takesOver({ resource, on }: Of<'takesOver'>, world: World, pause?: Pause): Promise<Failure | null> {
+async function takesOver(
+  { resource, on }: Of<'takesOver'>,
+  world: World,
+  ruleset: Ruleset,
+  pause?: Pause,
+): Promise<Failure | null> {
   const { cluster } = findResources(world, resource) ?? {};
   if (!cluster) return noResource(resource);
   const { takeoverFailure } = await import('./takeover');
   for (const machine of on === 'all' ? cluster.nodes.map((node) => node.machine.name) : [on]) {
     const failed =
-      (await mayRun({ resource, on: machine }, world)) ?? (await takeoverFailure(resource, machine, world, pause));
+      (await mayRun({ resource, on: machine }, world)) ??
+      (await takeoverFailure(resource, machine, world, ruleset, pause));
     if (failed) return failed;
   }
   return null;
@@ -231,11 +239,11 @@ function ordered(selectors: Of<'startsBefore'>, world: World): Failure | null {
   return null;
 }
 
-async function reviewed(wanted: Of<'reviewed'>, world: World): Promise<Failure | null> {
+async function reviewed(wanted: Of<'reviewed'>, world: World, ruleset: Ruleset): Promise<Failure | null> {
   const { reviewCluster, RULE_IDS } = await import('../../analysis/review/index');
   // The review reads disks through their drivers, which a world that hasn't run yet may lack.
   await familyLoader.missing(world);
-  const { rules, findings } = reviewCluster(world);
+  const { rules, findings } = reviewCluster(world, ruleset);
   const ids =
     wanted === 'all' ? RULE_IDS : 'except' in wanted ? RULE_IDS.filter((id) => !wanted.except.includes(id)) : wanted;
   // Only the rules about iSCSI apply without a cluster.
@@ -244,7 +252,7 @@ async function reviewed(wanted: Of<'reviewed'>, world: World): Promise<Failure |
   return first ? { reason: first.text, rule: first } : null;
 }
 
-async function survives(kinds: Of<'survives'>, world: World, isBasic = false): Promise<Failure | null> {
+async function survives(kinds: Of<'survives'>, world: World, ruleset: Ruleset): Promise<Failure | null> {
   if (clustersOf(world).length === 0) return NO_CLUSTER;
-  return (await import('./stress-check')).stressFailure(kinds, world, isBasic);
+  return (await import('./stress-check')).stressFailure(kinds, world, ruleset);
 }

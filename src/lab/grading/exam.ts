@@ -24,21 +24,14 @@ export type ExamProgress = (done: number, of: number, attempt?: Attempt, tried?:
 
 /**
  * Runs each trial on its own copy of the world, provided that all required goals are met. `progress` is called and
- * awaited after each trial, also a derived one, which lets the caller yield, or cancel by throwing. `release` is the one that
- * a stored result was made with.
+ * awaited after each trial, also a derived one, which lets the caller yield, or cancel by throwing.
  */
-export async function runExam(
-  lab: Lab,
-  world: World,
-  progress: ExamProgress = () => {},
-  release?: string,
-): Promise<ExamResult> {
+export async function runExam(lab: Lab, world: World, progress: ExamProgress = () => {}): Promise<ExamResult> {
   const examined = await settle(lab, worldToGrade(world));
   if (unmetRequiredGoals(lab, await grade(lab, examined)).length > 0) return { passed: false, faults: [] };
   const faults: ExplainedTrial[] = [];
   for (const trial of lab.exam) {
     const attempt = await attemptTrial(trial, examined, {
-      release,
       progress: (tried) => progress(faults.length, lab.exam.length, undefined, tried),
     });
     faults.push(await explained(attempt));

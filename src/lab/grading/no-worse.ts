@@ -2,6 +2,8 @@
 
 import { worldFacts } from '../../analysis/facts/world-facts';
 import { type ReviewFinding, reviewCluster } from '../../analysis/review';
+import type { Ruleset } from '../../analysis/ruleset';
+import { baselineOf } from '../../analysis/stress/baseline';
 import { type Regression, regressions } from '../../analysis/stress/compare';
 import { runScenario } from '../../analysis/stress/run';
 import { type Scenario, scenariosOf } from '../../analysis/stress/scenarios';
@@ -12,7 +14,6 @@ import type { World } from '../../world/world';
 import { holds } from '../expressions/predicate';
 import type { Trial } from '../format/model';
 import { type SetupStages, setupStagesOf } from '../worlds/lab-world';
-import { checkBaseline } from './check-baseline';
 import type { Comparison } from './failure';
 import { harmfulReboot } from './harmful-reboot';
 import { recordScenario } from './stress-check';
@@ -37,25 +38,22 @@ const HIDDEN = {
 };
 
 /** Unless `explains`, it stops at the first thing that is worse, and the detail may give a cause away. */
-export async function compareWithHealthy(
-  { lab, after, isStrict }: NoWorse,
-  present: World,
-  explains: boolean,
-): Promise<Comparison> {
+export async function compareWithHealthy(noWorse: NoWorse, present: World, explains: boolean): Promise<Comparison> {
+  const { lab, after } = noWorse;
   const stages = await setupStagesOf(lab(), present);
   const [healthy] = stages;
   let world = present;
   try {
-    if (await firstRegression(healthy, present, isStrict)) world = await afterCommands(after, present);
+    if (await firstRegression(healthy, present, noWorse)) world = await afterCommands(after, present);
   } catch (error) {
     if (!(error instanceof MistakeError)) throw error;
     return { isWorse: true, detail: error.mistake.message, moments: [present] };
   }
-  const first = await firstRegression(healthy, world, isStrict);
+  const first = await firstRegression(healthy, world, noWorse);
   const told =
     first && !explains
       ? { detail: first.text }
-      : await (first ? explanation(stages, world, isStrict) : tried(world, isStrict));
+      : await (first ? explanation(stages, world, noWorse) : tried(world, noWorse));
   const detail = world === present ? told.detail : joined(told.detail, HELPED);
   return { isWorse: first !== undefined, moments: [present], ...told, detail };
 }
@@ -73,32 +71,39 @@ async function afterCommands(commands: NoWorse['after'], world: World): Promise<
 }
 
 /** A strict comparison also asks how many nodes can take over after a crash. */
-async function* worsenings(healthy: World, world: World, isStrict: boolean, review = true): AsyncGenerator<Worsening> {
-  yield* regressions(healthy, world, { review, basic: !isStrict });
-  const found = isStrict ? await costlyCrashes(await checkBaseline(world)) : [];
-  if (found.length > 0) yield* addedSince(healthy, await costlyCrashes(await checkBaseline(healthy)), world, found);
+async function* worsenings(
+  healthy: World,
+  world: World,
+  { isStrict, ruleset }: NoWorse,
+  review = true,
+): AsyncGenerator<Worsening> {
+  yield* regressions(healthy, world, ruleset, { review });
+  const found = isStrict ? await costlyCrashes(await baselineOf(world, ruleset)) : [];
+  if (found.length > 0)
+    yield* addedSince(healthy, await costlyCrashes(await baselineOf(healthy, ruleset)), world, found);
 }
 
 const firsts = new WeakMap<
   World,
-  { readonly healthy: World; readonly isStrict: boolean; readonly first: Promise<Worsening | undefined> }
+  { readonly healthy: World; readonly ruleset: Ruleset; readonly first: Promise<Worsening | undefined> }
 >();
 
 /** Cached, because the trials of one test ask about the same world. */
-function firstRegression(healthy: World, world: World, isStrict: boolean): Promise<Worsening | undefined> {
+function firstRegression(healthy: World, world: World, noWorse: NoWorse): Promise<Worsening | undefined> {
+  const { ruleset } = noWorse;
   const known = firsts.get(world);
-  if (known?.healthy === healthy && known.isStrict === isStrict) return known.first;
-  const first = worsenings(healthy, world, isStrict)
+  if (known?.healthy === healthy && known.ruleset === ruleset) return known.first;
+  const first = worsenings(healthy, world, noWorse)
     .next()
     .then(({ done, value }) => (done ? undefined : value));
-  firsts.set(world, { healthy, isStrict, first });
+  firsts.set(world, { healthy, ruleset, first });
   return first;
 }
 
 type Told = Pick<Comparison, 'detail' | 'scenario'> & Partial<Pick<Comparison, 'moments'>>;
 
-async function tried(world: World, isStrict: boolean): Promise<Told> {
-  const baseline = await checkBaseline(world, { basic: !isStrict });
+async function tried(world: World, { ruleset }: NoWorse): Promise<Told> {
+  const baseline = await baselineOf(world, ruleset);
   const scenarios = scenariosOf(baseline, { review: false }).length;
   const rules = reviewCluster(baseline.world).rules.length;
   return {
@@ -110,20 +115,23 @@ async function tried(world: World, isStrict: boolean): Promise<Told> {
 }
 
 /** A weakness that the student added is named. Of one that the lab planted, only a symptom is told. */
-async function explanation(stages: SetupStages, world: World, isStrict: boolean): Promise<Told> {
-  const baseline = await checkBaseline(world, { basic: !isStrict });
-  const own = newFindings(baseline.world, stages).slice(0, FINDINGS_MAX);
+async function explanation(stages: SetupStages, world: World, noWorse: NoWorse): Promise<Told> {
+  const { ruleset } = noWorse;
+  const baseline = await baselineOf(world, ruleset);
+  const own = newFindings(baseline.world, stages, ruleset).slice(0, FINDINGS_MAX);
   const reasons = new Map(own.map(({ rule, reason }) => [rule, reason]));
   if (own.length > 0) {
     const detail = joined(WEAKENED, ...own.map(({ text }) => text), ...reasons.values());
     const machines = own.flatMap((finding) => finding.machines ?? []);
     return { detail, ...(await harmfulReboot(machines, baseline.world, stages[0])) };
   }
-  for await (const { text, result, scenario = result } of worsenings(stages[0], world, isStrict, false)) {
+  for await (const { text, result, scenario = result } of worsenings(stages[0], world, noWorse, false)) {
     if (!scenario || result?.verdict === 'skipped') return { detail: text };
     if (scenario.faults[0]?.kind === 'dependency') {
       // Its finding is the cause itself.
-      const atStart = await runScenario(await checkBaseline(stages.at(-1) as World), scenario, { explain: false });
+      const atStart = await runScenario(await baselineOf(stages.at(-1) as World, ruleset), scenario, {
+        explain: false,
+      });
       if (atStart.findings.length > 0) continue;
     }
     const { title, moments } = await recordScenario(baseline, scenario);
@@ -133,9 +141,9 @@ async function explanation(stages: SetupStages, world: World, isStrict: boolean)
 }
 
 /** What the review finds in a world and in none of the earlier ones, or there for fewer resources or machines. */
-export function newFindings(world: World, earlier: readonly World[]): ReviewFinding[] {
-  const known = earlier.flatMap((each) => reviewCluster(each).findings);
-  return reviewCluster(world).findings.filter(({ key, resources = [], machines = [] }) => {
+export function newFindings(world: World, earlier: readonly World[], ruleset: Ruleset): ReviewFinding[] {
+  const known = earlier.flatMap((each) => reviewCluster(each, ruleset).findings);
+  return reviewCluster(world, ruleset).findings.filter(({ key, resources = [], machines = [] }) => {
     const same = known.filter((other) => other.key === key);
     const subjects = same.flatMap((other) => [...(other.resources ?? []), ...(other.machines ?? [])]);
     return same.length === 0 || [...resources, ...machines].some((subject) => !subjects.includes(subject));

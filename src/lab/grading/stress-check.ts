@@ -1,10 +1,10 @@
-import type { Baseline } from '../../analysis/stress/baseline';
+import type { Ruleset } from '../../analysis/ruleset';
+import { type Baseline, baselineOf } from '../../analysis/stress/baseline';
 import { runScenario, type ScenarioResult } from '../../analysis/stress/run';
 import { type Scenario, scenariosOf } from '../../analysis/stress/scenarios';
 import { weakMemoize } from '../../kernel/memoize';
 import type { World } from '../../world/world';
 import type { StressKind } from '../format/stress-kinds';
-import { checkBaseline } from './check-baseline';
 import type { Failure } from './failure';
 import { keepMoment } from './moments';
 
@@ -31,9 +31,9 @@ const survivedBy = weakMemoize((_: Baseline) => new Set<string>());
 export async function stressFailure(
   kinds: readonly StressKind[],
   world: World,
-  basic: boolean,
+  ruleset: Ruleset,
 ): Promise<Failure | null> {
-  const baseline = await checkBaseline(world, { basic });
+  const baseline = await baselineOf(world, ruleset);
   const survived = survivedBy(baseline);
   for (const scenario of scenariosOf(baseline, { kinds }).filter(({ id }) => !survived.has(id))) {
     const { title, findings, moments } = await recordScenario(baseline, scenario);

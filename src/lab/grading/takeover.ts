@@ -1,10 +1,11 @@
 import { findResources } from '../../analysis/facts/primitives';
+import type { Ruleset } from '../../analysis/ruleset';
+import { baselineOf } from '../../analysis/stress/baseline';
 import { symptomText } from '../../analysis/stress/messages';
 import { isServed, type Takeover, tryTakeover } from '../../analysis/stress/takeover';
 import type { Pause } from '../../kernel/runtime';
 import { joined, type Translated } from '../../text/translated';
 import type { World } from '../../world/world';
-import { checkBaseline } from './check-baseline';
 import type { Failure } from './failure';
 
 /** What was seen in a takeover that failed. */
@@ -27,9 +28,10 @@ export async function takeoverFailure(
   selector: string,
   machine: string,
   world: World,
+  ruleset: Ruleset,
   pause?: Pause,
 ): Promise<Failure | null> {
-  const baseline = await checkBaseline(world);
+  const baseline = await baselineOf(world, ruleset);
   const services = findResources(world, selector)?.primitives.map(({ id, parents }) => parents[0] ?? id);
   for (const service of new Set(services)) {
     const takeover = await tryTakeover(baseline, service, machine, pause);

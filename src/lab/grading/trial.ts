@@ -49,8 +49,6 @@ type ActionWrapper = (at: number, perform: () => ReturnType<typeof performAction
 interface TrialOptions {
   readonly wrap?: ActionWrapper;
   readonly progress?: TrialProgress;
-  /** The release that a stored result was made with. */
-  readonly release?: string;
 }
 
 /** How often expectations are checked, in simulated ms. */
@@ -65,12 +63,12 @@ async function comparison(
   { id, title, noWorse, weaknesses, promise }: Trial,
   world: World,
   explains: boolean,
-  { progress, release }: TrialOptions = {},
+  { progress }: TrialOptions = {},
 ): Promise<Attempt | undefined> {
   const compared =
     (promise && (await (await import('./promises')).judgePromise(promise, world, explains, progress))) ??
     (noWorse && (await (await import('./no-worse')).compareWithHealthy(noWorse, world, explains))) ??
-    (weaknesses && (await (await import('./weaknesses')).compareWithStart(weaknesses, world, explains, release)));
+    (weaknesses && (await (await import('./weaknesses')).compareWithStart(weaknesses, world, explains)));
   if (!compared) return undefined;
   const { isWorse, detail, scenario, moments, tried, actions = [] } = compared;
   const watchedMs = (moments.at(-1) as World).now - moments[0].now;

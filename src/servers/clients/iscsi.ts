@@ -39,7 +39,7 @@ type Failure = Exclude<WriteResult, { outcome: 'confirmed' }>;
 
 export const iscsiClient: ServiceClient = {
   speaksTo: ({ port }) => port === ISCSI_PORT,
-  edition: 3,
+  needs: 'iscsiSessions',
   open(copy, target) {
     const sessions = disksOf(copy.world, target).map((disk) => diskSession(copy, disk));
     return sessions.length > 0 ? sessions : [noDisk(target)];

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { Edition } from '../../../src/analysis/clients/edition';
+import { RULESETS } from '../../../src/analysis/ruleset';
 import { type Baseline, baselineOf } from '../../../src/analysis/stress/baseline';
 import { limitsOf } from '../../../src/analysis/stress/limits';
 import { playScenario } from '../../../src/analysis/stress/play';
@@ -33,7 +33,7 @@ const limits = (baseline: Baseline) =>
   limitsOf(baseline)
     .map(({ en }) => en)
     .join('\n');
-const basic = ({ world }: Baseline) => baselineOf(world, { edition: Edition.Basic });
+const basic = ({ world }: Baseline) => baselineOf(world, RULESETS.basic);
 const allow = (service: string) => `firewall-cmd --permanent --add-service=${service}; firewall-cmd --reload`;
 
 describe('taking over', () => {

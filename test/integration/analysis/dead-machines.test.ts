@@ -1,7 +1,6 @@
 import { describe, expect, test } from 'vitest';
-import { type Baseline, forkOf } from '../../../src/analysis/stress/baseline';
+import { type Baseline, baselineOf, forkOf } from '../../../src/analysis/stress/baseline';
 import { Fork } from '../../../src/analysis/stress/fork';
-import { promiseBaseline } from '../../../src/lab/grading/check-baseline';
 import { Copy } from '../../../src/lab/grading/promises/copy';
 import { startWorld } from '../../../src/lab/worlds/worlds';
 import { Run } from '../../../src/search/run';
@@ -11,7 +10,7 @@ async function pairWith(powerWait: number): Promise<Baseline> {
   const sandbox = forkOf(await startWorld('after-practice-pair', 1));
   const command = `pcs stonith update fence power_wait=${powerWait} && crm_resource --wait`;
   expect(await sandbox.type({ machine: 'node1', command })).toMatchObject({ status: 0 });
-  return promiseBaseline(sandbox.world);
+  return baselineOf(sandbox.world);
 }
 
 async function losePower(fork: Fork, msBeforePolling: number): Promise<void> {

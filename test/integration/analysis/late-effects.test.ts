@@ -3,7 +3,8 @@ import { expect, test } from 'vitest';
 import { attribute } from '../../../src/analysis/causes/attribution';
 import { recheck } from '../../../src/analysis/causes/recheck';
 import { fencingCauses } from '../../../src/analysis/diagnosis/fencing';
-import { type Baseline, forkOf } from '../../../src/analysis/stress/baseline';
+import { RULESETS } from '../../../src/analysis/ruleset';
+import { type Baseline, baselineOf, forkOf } from '../../../src/analysis/stress/baseline';
 import { fencedMachines } from '../../../src/analysis/stress/fencing';
 import { Fork } from '../../../src/analysis/stress/fork';
 import { perform } from '../../../src/analysis/stress/inject';
@@ -12,7 +13,6 @@ import { delayOf, NO_REACTION, nextReaction } from '../../../src/analysis/stress
 import { runScenario } from '../../../src/analysis/stress/run';
 import { scenariosOf } from '../../../src/analysis/stress/scenarios';
 import type { Fault } from '../../../src/faults/fault';
-import { checkBaseline, promiseBaseline } from '../../../src/lab/grading/check-baseline';
 import { judgePromise } from '../../../src/lab/grading/promises';
 import { promiseOf } from '../../../src/lab/grading/testing';
 import { coldStart } from '../../../src/lab/grading/weaknesses/cold-start';
@@ -35,12 +35,12 @@ test.each([45_000, 350_000])('a token of %i ms hides no split brain from a promi
   const { detail } = await judgePromise(promiseOf({ oneHolder: 'web', under: ['split'] }), world, false);
   expect(detail.en).toContain('several nodes');
 
-  const outcome = await new Run(await promiseBaseline(world)).play({ steps: [{ atMs: 0, action: SPLIT }] });
+  const outcome = await new Run(await baselineOf(world)).play({ steps: [{ atMs: 0, action: SPLIT }] });
   expect(outcome?.harms).toMatchObject([{ kind: 'active-twice' }]);
 });
 
 test('the stress test waits for the fencing that follows a long token', async () => {
-  const fork = new Fork(await promiseBaseline(await configured('after-practice-pair', LONG_TOKEN)));
+  const fork = new Fork(await baselineOf(await configured('after-practice-pair', LONG_TOKEN)));
   await perform(fork, SPLIT);
   expect(fencedMachines(fork.observer)).toEqual(['node2']);
 });
@@ -68,7 +68,7 @@ test.each([
 });
 
 test("an idle cluster's housekeeping prolongs no trial", async () => {
-  const { world, observation } = await promiseBaseline(await startWorld('after-practice-pair', 1));
+  const { world, observation } = await baselineOf(await startWorld('after-practice-pair', 1));
   expect(await nextChange(observation, world.now + 1_800_000)).toBeNull();
 });
 
@@ -91,17 +91,17 @@ test.each([
   const promise = promiseOf({ oneHolder: 'web', under: ['split'] });
   expect(await judgePromise(promise, world, false)).toMatchObject({ isWorse: true, detail: reason });
 
-  const baseline = await promiseBaseline(world);
+  const baseline = await baselineOf(world);
   expect((await splitIn(baseline)).verdict).not.toBe('passed');
   const outcome = await new Run(baseline).play({ steps: [{ atMs: 0, action: SPLIT }] });
   expect(outcome).toMatchObject({ isUnfinished: true, pending: reason });
 });
 
-test('the stress test names what is pending, and an older edition keeps its verdict', async () => {
+test('the stress test names what is pending, and an older ruleset keeps its verdict', async () => {
   const world = await configured('after-practice-unfenced', HUGE_TOKEN);
-  const { verdict, reason } = await splitIn(await promiseBaseline(world));
+  const { verdict, reason } = await splitIn(await baselineOf(world));
   expect([verdict, reason?.en]).toEqual(['unjudged', expect.stringContaining('membership')]);
-  expect((await splitIn(await checkBaseline(world))).verdict).toBe('passed');
+  expect((await splitIn(await baselineOf(world, RULESETS.sessions))).verdict).toBe('passed');
 });
 
 test('a start of corosync that is delayed without a timeout is pending', async () => {
@@ -109,7 +109,7 @@ test('a start of corosync that is delayed without a timeout is pending', async (
   const settings = '[Service]\\nTimeoutStartSec=infinity\\nExecStartPre=/bin/sleep 9000\\n';
   const delay = `mkdir -p ${folder} && printf '${settings}' > ${folder}/delay.conf`;
   const world = await configured('after-practice-pair', 'pcs cluster enable --all', delay);
-  expect((await splitIn(await promiseBaseline(world))).reason?.en).toContain('start of a cluster service on node2');
+  expect((await splitIn(await baselineOf(world))).reason?.en).toContain('start of a cluster service on node2');
 });
 
 test('what follows a timer that expires at the last moment is judged', async () => {
@@ -117,7 +117,7 @@ test('what follows a timer that expires at the last moment is judged', async () 
     'after-practice-unfenced',
     'pcs cluster config update totem token=295000 consensus=15000',
   );
-  expect((await splitIn(await promiseBaseline(world))).verdict).toBe('failed');
+  expect((await splitIn(await baselineOf(world))).verdict).toBe('failed');
 });
 
 test("keepalived's long advert interval hides no second master", async () => {
@@ -126,7 +126,7 @@ test("keepalived's long advert interval hides no second master", async () => {
     "sed -i -e /advert_int/d -e '/priority/a advert_int 250' /etc/keepalived/keepalived.conf; systemctl restart keepalived";
   for (const machine of ['node1', 'node2']) await sandbox.type({ machine, command });
   await sandbox.wait(1_200_000);
-  expect((await splitIn(await promiseBaseline(sandbox.world))).verdict).toBe('failed');
+  expect((await splitIn(await baselineOf(sandbox.world))).verdict).toBe('failed');
 });
 
 const ONE_WAY: Fault = { kind: 'link', from: 'node1', to: 'node2', oneWay: true, cut: true };
@@ -138,7 +138,7 @@ test.each<[string, string, string, (baseline: Baseline) => Fault[]]>([
   ['failed fencing', 'pair', 'true', () => ['node1', 'node2'].map(cutOff)],
   ['an unreachable quorum device', 'qdevice', 'true', ({ topology }) => topology.quorumDevices.map(cutOff)],
 ])('%s leaves nothing pending', async (_, cluster, command, faultsIn) => {
-  const baseline = await promiseBaseline(await configured(`after-practice-${cluster}`, command));
+  const baseline = await baselineOf(await configured(`after-practice-${cluster}`, command));
   const fork = new Fork(baseline);
   fork.inject(...faultsIn(baseline));
   await fork.settle(() => false);
@@ -147,13 +147,13 @@ test.each<[string, string, string, (baseline: Baseline) => Fault[]]>([
 });
 
 test('a long wait that keeps coming back is a retry from its fourth round on', async () => {
-  const { world, edition } = await promiseBaseline(await startWorld('after-practice-pair', 1));
+  const { world, ruleset } = await baselineOf(await startWorld('after-practice-pair', 1));
   const timer = { type: 'fencer.agent', machine: 'node1', payload: {}, key: null, cause: null };
   let reaction = NO_REACTION;
   const delays = [60, 60, 60, 60, 3600].map((seconds, round) => {
     const now = world.now + round * 60_000;
     const queue = [{ ...timer, sequence: round, time: now + seconds * 1000 }];
-    reaction = nextReaction(reaction, { ...world, now, queue }, edition);
+    reaction = nextReaction(reaction, { ...world, now, queue }, ruleset);
     return delayOf(reaction) !== undefined;
   });
   expect(delays).toEqual([true, true, true, false, true]);
@@ -162,7 +162,7 @@ test('a long wait that keeps coming back is a retry from its fourth round on', a
 const POSTPONEMENT = [{ machine: 'node1', text: HUGE_TOKEN }];
 
 test('a cure that only postpones the harm is not proved', async () => {
-  const baseline = await promiseBaseline(await startWorld('after-practice-unfenced', 1));
+  const baseline = await baselineOf(await startWorld('after-practice-unfenced', 1));
   const result = await splitIn(baseline);
   const suspect = { kind: 'timing', text: result.title, commands: POSTPONEMENT } as const;
   const findings = result.findings.map((finding) => ({ ...finding, causes: [suspect] }));
@@ -173,7 +173,7 @@ test('a cure that only postpones the harm is not proved', async () => {
 });
 
 test('a scenario that a cure leaves pending has not passed again', async () => {
-  const baseline = await promiseBaseline(await startWorld('after-practice-pair', 1));
+  const baseline = await baselineOf(await startWorld('after-practice-pair', 1));
   const earlier = await Promise.all(
     scenariosOf(baseline, { kinds: ['split'] })
       .filter(({ faults }) => faults.length > 0)
@@ -190,11 +190,11 @@ test('a sound pair is judged although its fenced node takes six minutes to start
   const settings = '[Service]\\nTimeoutStartSec=900\\nExecStartPre=/bin/sleep 360\\n';
   const delay = `mkdir -p ${folder} && printf '${settings}' > ${folder}/delay.conf`;
   const world = await configured('after-practice-pair', 'pcs cluster enable --all', delay);
-  expect((await splitIn(await promiseBaseline(world))).verdict).toBe('passed');
+  expect((await splitIn(await baselineOf(world))).verdict).toBe('passed');
 });
 
 test("an outage during a huge token is not blamed on the clients' link", async () => {
-  const baseline = await promiseBaseline(await configured('after-practice-pair', HUGE_TOKEN));
+  const baseline = await baselineOf(await configured('after-practice-pair', HUGE_TOKEN));
   const faults = [{ kind: 'isolate', machine: 'node1' }] as const;
   const result = await runScenario(baseline, { id: 'isolate', faults }, { explain: false });
   expect(result).toMatchObject({ verdict: 'failed', singlePoints: [], pending: 'membership' });
@@ -229,7 +229,7 @@ test('the diagnosis misses no fence device where a slow watchdog fences', async 
 
 test('a finding says that the fencing was still pending', async () => {
   const world = await configured('after-practice-pair', 'pcs stonith update fence pcmk_delay_base=30min');
-  const { findings } = await splitIn(await promiseBaseline(world));
+  const { findings } = await splitIn(await baselineOf(world));
   expect(findings[0]).toMatchObject({
     kind: 'not-fenced',
     dependsOn: { en: expect.stringMatching(/fencing.*pending/) },
@@ -242,7 +242,7 @@ test('a move behind a slow stop is not called forbidden', async () => {
     'pcs resource create slow ocf:heartbeat:Delay startdelay=0 mondelay=0 stopdelay=1500 op stop timeout=1800 --group web',
   );
   const faults = [{ kind: 'move', service: 'web', machine: 'node2' }] as const;
-  const result = await runScenario(await promiseBaseline(world), { id: 'move', faults }, { explain: false });
+  const result = await runScenario(await baselineOf(world), { id: 'move', faults }, { explain: false });
   expect(result).toMatchObject({ verdict: 'failed', pending: 'operation' });
 });
 
@@ -255,6 +255,6 @@ test('a service that outlasts the time for a restart is said to be still startin
   const { detail } = await judgePromise(promiseOf({ served: 'slow', under: ['restart'] }), world, false);
   expect(detail.en).toContain('slow is still starting on node');
 
-  const { lost } = await coldStart(await promiseBaseline(world));
+  const { lost } = await coldStart(await baselineOf(world));
   expect(lost.map(({ text }) => text.en)).toEqual([expect.stringMatching(/within 5 minutes.*slow is still starting/)]);
 });

@@ -1,7 +1,6 @@
 import { expect, test } from 'vitest';
 import { membershipCauses } from '../../../src/analysis/diagnosis/membership';
-import { forkOf } from '../../../src/analysis/stress/baseline';
-import { promiseBaseline } from '../../../src/lab/grading/check-baseline';
+import { baselineOf, forkOf } from '../../../src/analysis/stress/baseline';
 import { afterRestart } from '../../../src/lab/grading/promises/situations';
 import { situationOf } from '../../../src/lab/prover/situation';
 import { startWorld } from '../../../src/lab/worlds/worlds';
@@ -27,6 +26,6 @@ test('verdicts see what runs on a remote node, and miss no corosync there', asyn
 });
 
 test("a promise's restart doesn't start a remote node as a full member", async () => {
-  const { failure } = await afterRestart(await promiseBaseline(await withRemoteNode()));
+  const { failure } = await afterRestart(await baselineOf(await withRemoteNode()));
   expect(failure).toBeNull();
 });

@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest';
 import { afterRecheck } from '../../../src/analysis/causes/cases';
 import { recheck } from '../../../src/analysis/causes/recheck';
-import { Edition } from '../../../src/analysis/clients/edition';
 import { reviewCluster } from '../../../src/analysis/review';
+import { RULESETS, type Ruleset } from '../../../src/analysis/ruleset';
 import { baselineOf } from '../../../src/analysis/stress/baseline';
 import { conclusionOf } from '../../../src/analysis/stress/conclusion';
 import { unprotectedDependencies } from '../../../src/analysis/stress/dependencies';
@@ -42,9 +42,9 @@ describe('an iSCSI target on DRBD', () => {
 
   test('must be ordered after the mirror, except in earlier labs', async () => {
     const world = await afterTyping(target(), 'node1# pcs constraint delete mirror-first');
-    const rules = (edition?: Edition) => reviewCluster(world, edition).findings.map(({ rule }) => rule);
-    expect(rules(Edition.AllServices)).toContain('storage-not-ordered');
-    expect(rules()).not.toContain('storage-not-ordered');
+    const rules = (ruleset: Ruleset) => reviewCluster(world, ruleset).findings.map(({ rule }) => rule);
+    expect(rules(RULESETS.current)).toContain('storage-not-ordered');
+    expect(rules(RULESETS.sessions)).not.toContain('storage-not-ordered');
   });
 });
 

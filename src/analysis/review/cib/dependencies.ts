@@ -8,7 +8,6 @@ import { INFINITY } from '../../../pacemaker/scheduler/model/score';
 import { cloneOf, isPromotable, primitivesOf } from '../../../pacemaker/scheduler/model/tree';
 import type { Translated } from '../../../text/translated';
 import { notOrdered } from '../../causes/catalog';
-import { Edition } from '../../clients/edition';
 import { pathOf } from '../../facts/meaning';
 import { companionsOf, isOrdered, predecessorsOf } from '../../facts/relations';
 import { colocateWith, orderAfter, setMeta } from '../commands';
@@ -51,9 +50,9 @@ function providersOf(configuration: Configuration, user: Primitive): Primitive[]
   return needs.map((need) => providersFor(configuration, need));
 }
 
-/** Earlier editions didn't know what a LUN needs. */
-const editionFor = (users: readonly Primitive[]) =>
-  users.every(({ agent }) => agent.type === 'iSCSILogicalUnit') ? Edition.AllServices : undefined;
+/** Earlier rulesets didn't know what a LUN needs. */
+const behaviourFor = (users: readonly Primitive[]) =>
+  users.every(({ agent }) => agent.type === 'iSCSILogicalUnit') ? ('extendedReview' as const) : undefined;
 
 /** The needs that nothing guarantees, one for each pair of outermost resources, since one constraint cures them all. */
 function unprotected(
@@ -73,8 +72,8 @@ function unprotected(
   return pairs.map(([subject, group]) => {
     const [{ user, provider }] = group;
     const resources = idsOf(group.flatMap((need) => [need.user, need.provider]));
-    const edition = editionFor(group.map((need) => need.user));
-    return { subject, resources, edition, fix: fix(user, provider), ...text(user.baseId, provider.baseId) };
+    const onlyWith = behaviourFor(group.map((need) => need.user));
+    return { subject, resources, onlyWith, fix: fix(user, provider), ...text(user.baseId, provider.baseId) };
   });
 }
 
@@ -170,7 +169,7 @@ export const DEPENDENCY_RULES = {
         return isStorage && !isDisabled(next) ? { subject: next.baseId, first, next } : [];
       });
       return bySubject(pairs, ({ subject: id, first, next }) => ({
-        edition: editionFor(primitivesOf(next)),
+        onlyWith: behaviourFor(primitivesOf(next)),
         resources: idsOf([next, ...primitivesOf(next)]),
         ko: `${id} 클론은 ${first.baseId} 뒤에 시작하지만 interleave=true 설정이 없습니다.`,
         en: `${id} is ordered after ${first.baseId}, but doesn't have interleave=true.`,

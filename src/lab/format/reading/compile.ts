@@ -1,8 +1,9 @@
+import { RULESETS } from '../../../analysis/ruleset';
 import { type Mistake, MistakeError } from '../../../text/mistake';
 import { compilePattern, type Pattern } from '../../expressions/pattern';
 import { compileFormula, conditionOf, type Formula, type Predicate } from '../../expressions/predicate';
 import { answerPredicate } from '../../grading/question';
-import { FIRST_FORMAT, featuresOf } from '../features';
+import { FIRST_FORMAT, featuresOf, rulesetsOf } from '../features';
 import { FIELDS, unknown } from '../mistakes';
 import type { Check, Goal, HintLadder, Lab, Trial } from '../model';
 import type { Problem } from '../problem';
@@ -73,8 +74,9 @@ export class Compiler {
 
   compile(
     file: LabFile,
+    features = featuresOf(file),
   ): Pick<Lab, 'goals' | 'hints' | 'hasHints' | 'findsCauses' | 'exam' | 'symptoms' | 'expressions'> {
-    this.#features = featuresOf(file);
+    this.#features = features;
     this.#machines = new Set([...file.machines, ...(file.topology?.machines.map(({ name }) => name) ?? [])]);
     if (file.promises && !this.#features.promises)
       this.#note(['promises'], FIELDS.needsFormat('promises', FIRST_FORMAT.promises));
@@ -189,7 +191,15 @@ export class Compiler {
     const { id = `promise-${at + 1}`, title = promiseTitle(file), weight = 1 } = file;
     const { under = [], within = DEFAULT_WITHIN_SECONDS } = file;
     const commands = this.#commands(file.succeeds, [...path, 'succeeds']);
-    const promise = { ...file, path, under, within, commands, lab: this.lab };
+    const promise = {
+      ...file,
+      path,
+      under,
+      within,
+      commands,
+      lab: this.lab,
+      ruleset: rulesetsOf(this.#features).promises,
+    };
     return { id, title, weight, actions: [], expect: [], always: null, promise };
   }
 
@@ -211,10 +221,11 @@ export class Compiler {
     };
     const survived = survives && {
       survives: survives === 'all' ? allStressKinds(this.#features) : survives,
-      ...(!this.#features.effects && { isBasic: true }),
     };
     const puzzle = Array.isArray(brokenBy) ? { faults: brokenBy } : brokenBy;
     const broken = puzzle && { brokenBy: { ...puzzle, lab: this.lab } };
+    const behaviour = served ?? survived ?? broken ?? (name ? { [name]: check[name] } : null);
+    const ruleset = rulesetsOf(this.#features)[survives ? 'survives' : 'checks'];
     return {
       path,
       expression: holds ?? answer ?? null,
@@ -230,7 +241,7 @@ export class Compiler {
             pattern: this.#pattern(probe.shows, [...path, 'probe', 'shows']),
           }
         : null,
-      behaviour: served ?? survived ?? broken ?? (name ? { [name]: check[name] } : null),
+      behaviour: behaviour && { ...behaviour, ruleset },
       otherwise,
     };
   }
@@ -278,7 +289,8 @@ export class Compiler {
       ...step,
       when: this.#predicate(step.when, [...path, 'after', at, 'when']),
     }));
-    return { lab: this.lab, after, isStrict: noWorse?.strict ?? this.#features.effects };
+    const isStrict = noWorse?.strict ?? this.#features.effects;
+    return { lab: this.lab, after, isStrict, ruleset: isStrict ? rulesetsOf(this.#features).checks : RULESETS.basic };
   }
 
   /** Where points alone decide, a trial without points would say nothing. `noWorse` looks for weaknesses itself. */

@@ -1,12 +1,12 @@
 // The expectations come from "Faults" in docs/reference/promises.md.
 import { expect, test } from 'vitest';
+import { baselineOf } from '../../../analysis/stress/baseline';
 import { startWorld } from '../../worlds/worlds';
-import { promiseBaseline } from '../check-baseline';
 import { promiseOf } from '../testing';
 import { faultsOfKind, type SingleKind } from './faults';
 
 const faultsIn = async (start: string, kind: SingleKind, on?: string[]) =>
-  faultsOfKind(kind, promiseOf({ keepsQuorum: true, on }), await promiseBaseline(await startWorld(start, 1)));
+  faultsOfKind(kind, promiseOf({ keepsQuorum: true, on }), await baselineOf(await startWorld(start, 1)));
 
 test.each<[string, SingleKind, on: string[] | undefined, string[]]>([
   ['after-practice-pair', 'power-off', undefined, ['node1', 'node2']],
@@ -38,7 +38,7 @@ test.each([
   [undefined, ['node1', 'node2']],
   [['node3'], ['node3']],
 ])('where node3 serves the shared disks, a fault on %j hits %j', async (on, expected) => {
-  const { topology, ...rest } = await promiseBaseline(await startWorld('after-practice-san', 1));
+  const { topology, ...rest } = await baselineOf(await startWorld('after-practice-san', 1));
   const paths = topology.paths.map((path) => ({ ...path, server: 'node3' }));
   const faults = faultsOfKind('freeze', promiseOf({ served: 'web', on }), {
     ...rest,

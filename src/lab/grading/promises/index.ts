@@ -1,12 +1,11 @@
 /** Judges a promise. docs/reference/promises.md lists the trials that are derived for one. */
 import { unjudgedServices } from '../../../analysis/clients/coverage';
-import type { Baseline } from '../../../analysis/stress/baseline';
+import { type Baseline, baselineOf } from '../../../analysis/stress/baseline';
 import { Fork } from '../../../analysis/stress/fork';
 import { MistakeError } from '../../../text/mistake';
 import { joined, type Translated } from '../../../text/translated';
 import type { World } from '../../../world/world';
 import type { LabPromise } from '../../format/model';
-import { promiseBaseline } from '../check-baseline';
 import type { Comparison, Failure } from '../failure';
 import { unwatched } from '../invariants';
 import { unserved } from './claims';
@@ -72,7 +71,7 @@ export async function judgePromise(
   let shown: DerivedTrial | undefined;
   let outageSeconds = 0;
   try {
-    const baseline = await promiseBaseline(unwatched(world));
+    const baseline = await baselineOf(unwatched(world), promise.ruleset);
     const obstacle = untestable(promise, baseline);
     if (obstacle) return await broken({ steps: [], moments: [baseline.world] }, obstacle, explains);
     caveats.push(...blindSpots(baseline, promise.served ?? promise.keepsWrites));

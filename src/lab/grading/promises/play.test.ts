@@ -1,14 +1,14 @@
 // Each claim of docs/reference/promises.md meets one fault of node1, which holds the service and wins a fence race.
 import { expect, test } from 'vitest';
+import { baselineOf } from '../../../analysis/stress/baseline';
 import { startWorld } from '../../worlds/worlds';
-import { promiseBaseline } from '../check-baseline';
 import { promiseOf } from '../testing';
 import { Copy } from './copy';
 import { faultsOfKind, type SingleKind } from './faults';
 import { playFault } from './play';
 
 async function played(cluster: string, kind: SingleKind, claims: object, change = {}) {
-  const baseline = await promiseBaseline(await startWorld(`after-practice-${cluster}`, 1));
+  const baseline = await baselineOf(await startWorld(`after-practice-${cluster}`, 1));
   const promise = promiseOf({ within: 30, ...claims });
   const [fault] = faultsOfKind(kind, promise, baseline);
   const copy = new Copy(baseline);

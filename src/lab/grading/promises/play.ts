@@ -81,7 +81,7 @@ export async function playFault(
   for (let polls = 0; ; polls++) {
     if (polls < EARLY_WRITES) write();
     await copy.advance();
-    reaction = nextReaction(reaction, fork.world, fork.baseline.edition);
+    reaction = nextReaction(reaction, fork.world, fork.baseline.ruleset);
     const breach =
       secondHolder(promise, copy) ??
       takenDown(promise, fork, FATAL.includes(kind) ? fault.machines : []) ??

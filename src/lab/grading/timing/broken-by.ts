@@ -2,7 +2,8 @@
  * The check `brokenBy`. It plays the student's faults again in a copy of the lab's start, so nothing that was typed can
  * have a part in the harm.
  */
-import { type Baseline, forkOf } from '../../../analysis/stress/baseline';
+
+import { type Baseline, baselineOf, forkOf } from '../../../analysis/stress/baseline';
 import { type Fault, faultProblem } from '../../../faults/fault';
 import { memoize, weakMemoize } from '../../../kernel/memoize';
 import { unexcused } from '../../../search/excuses';
@@ -13,9 +14,9 @@ import type { Step } from '../../../search/schedule';
 import { inBoth, type Translated } from '../../../text/translated';
 import type { Millis } from '../../../world/time';
 import type { World } from '../../../world/world';
+import { rulesetsOf } from '../../format/features';
 import type { Behaviour } from '../../format/model';
 import { startOf } from '../../worlds/start-of';
-import { checkBaseline } from '../check-baseline';
 import type { Failure } from '../failure';
 import { isAmong, kindsText } from './kinds';
 import { type Injection, isRepair, stepsOf, withBriefOutages } from './student-schedule';
@@ -90,7 +91,7 @@ export async function winIn(challenge: Challenge, { lab, tools }: World, count?:
 
 async function judge(challenge: Challenge, injections: Injection[], start: World): Promise<Win | Translated> {
   const { faults: kinds, fenceOutage } = challenge;
-  const settled = await checkBaseline(start);
+  const settled = await baselineOf(start, rulesetsOf(challenge.lab().features).checks);
   const injected = stepsOf(injections, settled);
   const steps = injected && fenceOutage !== undefined ? withBriefOutages(injected, fenceOutage * 1000) : injected;
   if (!steps?.every(({ action }) => isAmong(action, kinds))) {

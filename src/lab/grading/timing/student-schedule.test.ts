@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest';
+import { baselineOf } from '../../../analysis/stress/baseline';
 import type { Fault, FaultOf } from '../../../faults/fault';
 import type { Step } from '../../../search/schedule';
 import { startWorld } from '../../worlds/worlds';
-import { checkBaseline } from '../check-baseline';
 import { stepsOf, withBriefOutages } from './student-schedule';
 
-const baseline = await checkBaseline(await startWorld('after-practice-san', 1));
+const baseline = await baselineOf(await startWorld('after-practice-san', 1));
 
 const HEAL: Fault = { kind: 'heal' };
 const power = (action: FaultOf<'power'>['action'], machine = 'node1'): Fault => ({ kind: 'power', machine, action });

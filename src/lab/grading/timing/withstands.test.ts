@@ -1,10 +1,10 @@
 import { afterEach, expect, test, vi } from 'vitest';
+import { baselineOf } from '../../../analysis/stress/baseline';
 import { Explorer, type Trial } from '../../../search/explorer';
 import { startWorld } from '../../worlds/worlds';
-import { checkBaseline } from '../check-baseline';
 import { harmfulPair, sweepsOf } from './withstands';
 
-const baseline = await checkBaseline(await startWorld('after-practice-pair', 1));
+const baseline = await baselineOf(await startWorld('after-practice-pair', 1));
 const MOMENTS = [1000, 2000, 3000, 4000, 5000];
 
 afterEach(() => vi.restoreAllMocks());

@@ -1,6 +1,7 @@
 /** The check `withstands`: a search over two kinds of faults, which ends at the first harm. */
 
-import type { Baseline } from '../../../analysis/stress/baseline';
+import type { Ruleset } from '../../../analysis/ruleset';
+import { type Baseline, baselineOf } from '../../../analysis/stress/baseline';
 import type { Pause } from '../../../kernel/runtime';
 import { Explorer } from '../../../search/explorer';
 import type { Lead } from '../../../search/finding';
@@ -14,7 +15,6 @@ import { joined } from '../../../text/translated';
 import type { Millis } from '../../../world/time';
 import type { World } from '../../../world/world';
 import type { SearchKind } from '../../format/search-kinds';
-import { checkBaseline } from '../check-baseline';
 import type { Failure } from '../failure';
 import { keepMoment } from '../moments';
 import { isAmong } from './kinds';
@@ -31,9 +31,10 @@ const UNFINISHED = {
 export async function searchFailure(
   kinds: readonly SearchKind[],
   world: World,
+  ruleset: Ruleset,
   pause?: Pause,
 ): Promise<Failure | null> {
-  const baseline = await checkBaseline(world);
+  const baseline = await baselineOf(world, ruleset);
   const plan = sweepsOf(kinds, baseline);
   if (!plan.some(({ second }) => second) || baseline.topology.services.length === 0) return { reason: NOTHING_TO_TRY };
   return harmfulPair(plan, baseline, world.now, pause);

@@ -3,16 +3,14 @@
  * counts through `tolerated`, so a student edition grades alike without it.
  */
 
-import type { Baseline } from '../../../analysis/stress/baseline';
+import { type Baseline, baselineOf } from '../../../analysis/stress/baseline';
 import { weakMemoize } from '../../../kernel/memoize';
-import { isBefore, RELEASE } from '../../../kernel/release';
 import { joined } from '../../../text/translated';
 import type { World } from '../../../world/world';
-import { type Features, featuresOf, LAB_FORMAT } from '../../format/features';
+import { type Features, featuresOf, LAB_FORMAT, rulesetsOf } from '../../format/features';
 import type { Tolerance, Trial } from '../../format/model';
 import type { WeaknessId } from '../../format/weakness-ids';
 import { startOf } from '../../worlds/start-of';
-import { checkBaseline } from '../check-baseline';
 import type { Comparison } from '../failure';
 import { unwatched } from '../invariants';
 import { lostAtBoot } from './cold-start';
@@ -20,7 +18,7 @@ import { hungNodes } from './hung-nodes';
 import { killedServers } from './killed-servers';
 import { openFirewalls, openFirewallsIgnoringAgents } from './open-firewalls';
 import { missingSafeguards } from './safeguards';
-import { brokenExtendedRules, brokenRules, SEARCHES } from './searches';
+import { brokenRules, SEARCHES } from './searches';
 import { addedSince, isTolerated, type Search, type Weakness } from './weakness';
 
 const SHOWN_MAX = 3;
@@ -30,11 +28,10 @@ const NONE = {
   en: "The configuration was reviewed, and fencing and takeovers were tried where they apply. No new weakness was found that this lab doesn't allow.",
 };
 
-function searchesFor({ experiments, extendedReview }: Features, release = RELEASE): readonly Search[] {
-  const review = extendedReview ? brokenExtendedRules : brokenRules;
-  if (!experiments) return [review, ...SEARCHES];
-  // Earlier releases took fence_kdump's port for an unneeded one, and their results keep their grades.
-  const firewalls = isBefore(release, '0.13.0') ? openFirewallsIgnoringAgents : openFirewalls;
+function searchesFor(features: Features): readonly Search[] {
+  const review = brokenRules(rulesetsOf(features).review);
+  if (!features.experiments) return [review, ...SEARCHES];
+  const firewalls = features.agentPorts ? openFirewalls : openFirewallsIgnoringAgents;
   return [review, ...SEARCHES, firewalls, killedServers, lostAtBoot, hungNodes];
 }
 
@@ -46,14 +43,15 @@ async function* newWeaknesses(
   start: () => Promise<World>,
   world: World,
   tolerated: readonly Tolerance[],
-  searches: readonly Search[],
+  features: Features,
 ): AsyncGenerator<Weakness[]> {
-  const baseline = await checkBaseline(unwatched(world));
+  const ruleset = rulesetsOf(features).checks;
+  const baseline = await baselineOf(unwatched(world), ruleset);
   const matters: Parameters<Search>[1] = (subject) => !isTolerated(tolerated, subject, baseline.world);
-  for (const search of searches) {
+  for (const search of searchesFor(features)) {
     const found = (await search(baseline, matters, unwatched(world))).filter(matters);
     if (found.length === 0) continue;
-    const earlier = await checkBaseline(unwatched(await start()));
+    const earlier = await baselineOf(unwatched(await start()), ruleset);
     const added = addedSince(earlier.world, await foundAtStart(earlier)(search), baseline.world, found);
     if (added.length > 0) yield added;
   }
@@ -73,7 +71,7 @@ export async function weaknessesLeft(
   features = featuresOf({ format: LAB_FORMAT }),
 ): Promise<WeaknessId[]> {
   const ids = new Set<WeaknessId>();
-  for await (const found of newWeaknesses(async () => start, solved, tolerated, searchesFor(features)))
+  for await (const found of newWeaknesses(async () => start, solved, tolerated, features))
     for (const { id } of found) ids.add(id);
   return [...ids];
 }
@@ -82,13 +80,12 @@ export async function compareWithStart(
   { lab, tolerated }: NonNullable<Trial['weaknesses']>,
   world: World,
   explains: boolean,
-  release?: string,
 ): Promise<Comparison> {
   for await (const found of newWeaknesses(
     () => startOf(lab(), { seed: world.lab?.seed, tools: world.tools }),
     world,
     tolerated,
-    searchesFor(lab().features, release),
+    lab().features,
   )) {
     const shown = found.slice(0, SHOWN_MAX);
     const advice = new Map(shown.flatMap(({ id, advice }) => (advice ? [[id, advice]] : [])));
@@ -99,7 +96,10 @@ export async function compareWithStart(
     if (!scenario) return { isWorse: true, detail, moments: [world] };
     // It brings the whole diagnosis, which a passed test doesn't need.
     const { recordScenario } = await import('../stress-check');
-    const { title, moments } = await recordScenario(await checkBaseline(unwatched(world)), scenario);
+    const { title, moments } = await recordScenario(
+      await baselineOf(unwatched(world), rulesetsOf(lab().features).checks),
+      scenario,
+    );
     return { isWorse: true, detail, scenario: title, moments };
   }
   return { isWorse: false, detail: NONE, moments: [world] };

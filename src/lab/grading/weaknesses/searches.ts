@@ -1,15 +1,16 @@
-import { Edition } from '../../../analysis/clients/edition';
 import { isFencingEnabled, tryFencing } from '../../../analysis/diagnosis/fence-trial';
 import { clustersOf, findNode } from '../../../analysis/facts/clusters';
 import { unitFacts } from '../../../analysis/facts/units';
 import { worldFacts } from '../../../analysis/facts/world-facts';
 import { reviewCluster } from '../../../analysis/review';
+import type { Ruleset } from '../../../analysis/ruleset';
 import { unprotectedDependencies } from '../../../analysis/stress/dependencies';
 import { scenarioTitle, symptomText } from '../../../analysis/stress/messages';
 import { playScenario } from '../../../analysis/stress/play';
 import { isRestricted } from '../../../analysis/stress/restrictions';
 import { scenariosOf } from '../../../analysis/stress/scenarios';
 import { isServed, type Takeover, tryTakeover } from '../../../analysis/stress/takeover';
+import { weakMemoize } from '../../../kernel/memoize';
 import { inBoth, joined } from '../../../text/translated';
 import { NO_CLUSTER, unfenced } from '../behaviours';
 import { takeoverText } from '../takeover';
@@ -19,20 +20,19 @@ import type { Search, Weakness } from './weakness';
 /** With a greater difference between the times that two nodes take to fence each other, there is no race to try. */
 const RACE_S = 3;
 
-const rulesBrokenIn =
-  (edition: Edition): Search =>
-  async ({ world }) =>
-    reviewCluster(world, edition).findings.map(({ rule, key, resources, machines, text, reason, cure }) => ({
-      id: rule,
-      key,
-      resources,
-      machines,
-      text,
-      advice: joined(reason, cure),
-    }));
-
-export const brokenRules = rulesBrokenIn(Edition.Sessions);
-export const brokenExtendedRules = rulesBrokenIn(Edition.AllServices);
+/** One search for each ruleset, because what a search finds at a lab's start is cached. */
+export const brokenRules = weakMemoize(
+  (ruleset: Ruleset): Search =>
+    async ({ world }) =>
+      reviewCluster(world, ruleset).findings.map(({ rule, key, resources, machines, text, reason, cure }) => ({
+        id: rule,
+        key,
+        resources,
+        machines,
+        text,
+        advice: joined(reason, cure),
+      })),
+);
 
 /** The review reports only a cluster that starts at boot on some nodes and not on others. */
 const manualStarts: Search = async ({ world }) =>

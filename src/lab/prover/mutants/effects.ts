@@ -5,6 +5,7 @@ import { isSame } from '../../../analysis/facts/meaning';
 import { modelOf, writtenPrimitives } from '../../../analysis/facts/model';
 import { companionsOf, predecessorsOf } from '../../../analysis/facts/relations';
 import { resourceFacts } from '../../../analysis/facts/resources';
+import { RULESETS } from '../../../analysis/ruleset';
 import { readFileIfThere } from '../../../machine/files';
 import type { Cluster as Model } from '../../../pacemaker/scheduler/model/cluster';
 import type { Primitive } from '../../../pacemaker/scheduler/model/resource';
@@ -106,5 +107,5 @@ export function changedEffect(solved: World, changed: World, only = ''): string 
 export async function newWeakness(solved: World, changed: World): Promise<Translated | undefined> {
   if (clustersOf(solved).length === 0) return undefined;
   const { regressions } = await import('../../../analysis/stress/compare');
-  return (await regressions(solved, changed).next()).value?.text;
+  return (await regressions(solved, changed, RULESETS.sessions).next()).value?.text;
 }

@@ -1,0 +1,48 @@
+/**
+ * What the judge tries and demands, as named behaviours. A lab keeps the ruleset that it was proved with, so a stricter
+ * judge changes no grade. Other code asks for a behaviour, and `lab/format/features.ts` chooses a lab's rulesets.
+ */
+
+/** The first ruleset that has each behaviour. */
+const FIRST_RULESET = {
+  /** Clients hold SQL and NFS sessions. Without it they write only to disks. */
+  sessions: 2,
+  /** A site that refuses its pages, or a disabled server behind a running address, is a finding. */
+  refusals: 2,
+  /** Scenarios also play at the times at which the CIB's rules change. */
+  ruleTimes: 2,
+  /** A copy shows what a single point of failure really explains. */
+  provenSinglePoints: 2,
+  iscsiSessions: 3,
+  /** keepalived's machines are nodes. */
+  routers: 3,
+  /** A service that no client can use is reported. */
+  coverage: 3,
+  /** A trial goes on while the cluster waits for membership, quorum, fencing or an operation. */
+  followsWaits: 3,
+  /** A cluster that looks at rest is run ahead to the end of its time. */
+  looksAhead: 3,
+  /** The review knows what a LUN needs, and what a volume is like after a takeover. */
+  extendedReview: 3,
+  /** Trials follow every long timer, also between faults, and run rare monitors for as long as they fail. */
+  everyTimer: 4,
+  /** The stress test tries every fault that a promise can name, and follows some with a takeover. */
+  everyFault: 4,
+  /** The mounts and iSCSI logins of machines outside the cluster are clients too. */
+  ownClients: 4,
+  /** What could not be judged fails a check. */
+  onlyKeptPasses: 4,
+} as const;
+
+export type Ruleset = Readonly<Record<keyof typeof FIRST_RULESET, boolean>>;
+
+const numbered = (number: number) =>
+  Object.fromEntries(Object.entries(FIRST_RULESET).map(([name, first]) => [name, number >= first])) as Ruleset;
+
+/** Named after what each has added. */
+export const RULESETS = {
+  basic: numbered(1),
+  sessions: numbered(2),
+  promises: numbered(3),
+  current: numbered(4),
+} as const;
