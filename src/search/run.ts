@@ -1,16 +1,11 @@
 import { type Kill, nextKills, RESOURCE_KILLED } from '../analysis/judge/kills';
 import { holderOf, runsOn } from '../analysis/judge/roles';
+import { isAwaited } from '../analysis/recovery/events';
+import { pendingText } from '../analysis/recovery/messages';
+import { isMembershipPending } from '../analysis/recovery/waits';
+import { QUIET_MS, RecoveryWatch } from '../analysis/recovery/watch';
 import { type Baseline, forkOf } from '../analysis/stress/baseline';
 import { faultsToKeepDead } from '../analysis/stress/dead-machines';
-import { BUSY_MS, isWorking, QUIET_MS, RECOVERY_MS } from '../analysis/stress/fork';
-import {
-  delayOf,
-  justExpired,
-  NO_REACTION,
-  nextReaction,
-  pendingText,
-  type Reaction,
-} from '../analysis/stress/reaction';
 import type { Fault } from '../faults/fault';
 import { injectFault } from '../faults/inject';
 import { newEntries } from '../faults/watchers/watcher';
@@ -30,7 +25,6 @@ import { type Harm, harmsIn, isOutage, nodesOf } from './harm';
 import { quorumOf } from './quorum';
 import type { Action, Schedule, Step } from './schedule';
 import { stateKey } from './state-key';
-import { isMembershipPending, isTimer, nextTimer } from './timers';
 
 /** States are compared, and clients write, when the cluster has nothing to do for this long. */
 const LULL_MS = 400;
@@ -66,7 +60,7 @@ interface Progress {
   origin: Millis;
   stepsDone: number;
   /** The cluster's waits since the latest step. */
-  reaction: Reaction;
+  watch: RecoveryWatch;
   clients: Clients;
   harms: readonly Harm[];
   kills: readonly Kill[];
@@ -101,6 +95,9 @@ const hasProgram = ({ processes }: Machine) => recordsOf(processes).some(({ exec
 
 const peerDisks = (drbd: Machine['drbd'] = {}) => Object.values(drbd).map(({ peer }) => peer?.disk);
 
+const nextTimer = (world: World): number =>
+  world.queue.find((event) => isAwaited(world, event))?.time ?? Number.POSITIVE_INFINITY;
+
 export class Run {
   readonly #baseline: Baseline;
   readonly #sandbox: Sandbox;
@@ -119,7 +116,7 @@ export class Run {
           changed: world,
           origin: world.now,
           stepsDone: 0,
-          reaction: NO_REACTION,
+          watch: RecoveryWatch.from(world, baseline.ruleset),
           clients: connect(runtime, baseline.observation, baseline.ruleset),
           harms: [],
           kills: [],
@@ -191,12 +188,12 @@ export class Run {
       const step = steps[progress.stepsDone];
       const due = progress.origin + (step?.atMs ?? Number.POSITIVE_INFINITY);
       if (step && due <= this.world.now) {
+        progress.watch = RecoveryWatch.from(this.world, this.#baseline.ruleset);
         if (!(await this.#perform(step.action))) return null;
         progress.stepsDone++;
-        progress.reaction = NO_REACTION;
         progress.changed = this.world;
         await runtime.run(this.world.now);
-      } else if (!step && this.#isOver(steps.at(-1)?.atMs ?? 0)) return this.#finish();
+      } else if (!step && this.#isOver()) return this.#finish();
       else {
         const next = Math.min(runtime.nextTime ?? due, due, this.world.now + POLL_MS);
         progress.isDirty ||= nextTimer(this.world) <= next;
@@ -204,7 +201,7 @@ export class Run {
       }
       if (this.#keepDead()) await runtime.run(this.world.now);
       this.#look();
-      progress.reaction = nextReaction(progress.reaction, this.world, this.#baseline.ruleset);
+      progress.watch = progress.watch.at(this.world);
       const known = this.#isLull() ? await this.#rest(steps[progress.stepsDone]) : undefined;
       if (known) return { ...known, harms: this.#add(known.harms) };
       this.#listener.instant?.(this);
@@ -311,27 +308,25 @@ export class Run {
     this.#look();
   }
 
-  #isOver(lastStepMs: Millis): boolean {
+  #isOver(): boolean {
     const [progress, { world }] = [this.#progress, this];
-    const elapsed = this.elapsedMs - lastStepMs;
-    const quietMs = world.now - progress.changed.now;
-    if (elapsed >= BUSY_MS) return true;
-    if ((quietMs < QUIET_MS && elapsed < RECOVERY_MS) || isWorking(world)) return false;
+    const { watch, changed } = progress;
+    if (watch.isOutOfTime) return true;
+    if (!watch.isCalm(changed.now)) return false;
     progress.clients = looked(progress.clients, world);
-    if (missedServices(progress.clients).length > 0) return elapsed >= RECOVERY_MS && quietMs >= QUIET_MS;
-    if (delayOf(progress.reaction)) return false;
-    if (elapsed >= RECOVERY_MS) return !justExpired(progress.reaction, world.now);
+    if (missedServices(progress.clients).length > 0) return watch.isLate && world.now - changed.now >= QUIET_MS;
+    if (watch.pending) return false;
+    if (watch.isLate) return true;
     // A timer that was set in the quiet time is only a retry.
-    const isWaiting = world.queue.some((event) => event.sequence < progress.changed.sequence && isTimer(world, event));
+    const isWaiting = world.queue.some((event) => event.sequence < changed.sequence && isAwaited(world, event));
     const awaitsMembership = this.#baseline.ruleset.followsWaits && isMembershipPending(world);
     return !(isWaiting || awaitsMembership);
   }
 
   async #finish(): Promise<Outcome> {
     await this.#write(true);
-    const { clients, harms, reaction } = this.#progress;
-    const isCutShort = this.elapsedMs >= BUSY_MS;
-    const delay = delayOf(reaction) ?? (isCutShort && justExpired(reaction, this.world.now));
+    const { clients, harms, watch } = this.#progress;
+    const delay = watch.isOutOfTime ? watch.pending : watch.delay;
     const down = missedServices(looked(clients, this.world)).map((service): Harm => ({ kind: 'stays-down', service }));
     return {
       harms: [...harms, ...down],

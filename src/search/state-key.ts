@@ -5,6 +5,7 @@
  * A key that is too coarse can hide a finding, but can't invent one: each finding is played again without merging.
  */
 
+import { isAwaited } from '../analysis/recovery/events';
 import { quorumKey } from '../corosync/state-key';
 import { hashKey, keyPart } from '../kernel/state-key';
 import { networkKey } from '../network/state-key';
@@ -14,7 +15,6 @@ import { storageKey } from '../storage/state-key';
 import type { Machine } from '../world/machine';
 import type { Millis } from '../world/time';
 import type { World } from '../world/world';
-import { isTimer } from './timers';
 
 /** The steps widen with the time: a second at first, 2 s at 10 s, and 10 s at a minute. */
 const roughly = (ms: Millis): number => Math.round(6 * Math.log1p(Math.max(0, ms) / 5000));
@@ -56,7 +56,7 @@ const IDLE_MAX_MS = 5000;
 
 export function stateKey(world: World, { dead, due, facts }: Context): number {
   const { queue, faults, machines, watch } = world;
-  const timers = queue.filter((event) => isTimer(world, event));
+  const timers = queue.filter((event) => isAwaited(world, event));
   // Times count from the end of the present wait, so it makes no difference how much of that is left.
   const now = Math.min(...[timers[0]?.time, due, world.now + IDLE_MAX_MS].flatMap((time) => time ?? []));
   const links = faults.filter(({ from, to }) => !dead.some((name) => name === from || name === to));

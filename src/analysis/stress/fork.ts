@@ -7,25 +7,25 @@ import type { Millis } from '../../world/time';
 import type { World } from '../../world/world';
 import { Workload } from '../clients/workload';
 import type { Service } from '../judge/services';
+import { nextChange } from '../recovery/look-ahead';
+import { RareMonitors } from '../recovery/rare-monitors';
+import type { Wait } from '../recovery/waits';
+import { RECOVERY_MS, RecoveryWatch } from '../recovery/watch';
 import { type Baseline, forkOf } from './baseline';
 import { faultsToKeepDead, nextBoot } from './dead-machines';
 import { unfencedMachines } from './fencing';
 import type { StressSymptom } from './finding';
-import { nextChange } from './look-ahead';
 import { Observer } from './observer';
-import { delayOf, justExpired, NO_REACTION, nextReaction, type Reaction } from './reaction';
 import { Story } from './story';
-import type { Wait } from './waits';
 
-/** A wait ends once all is well and nothing has happened for this long. */
-export const QUIET_MS = 30_000;
-/** The time allowed for recovery. It outlasts iSCSI's replacement timeout and a monitor after it. */
-export const RECOVERY_MS = 300_000;
-/** A cluster that is still at work then gets this long in all. */
-export const BUSY_MS = 900_000;
 const POLL_MS = 5_000;
 /** The client writes more rarely once a failover would be over, since each write makes every monitor run again. */
 const WRITES_AT_S = [5, 10, 15, 20, 30, 45, 60, 120, 240];
+
+const RARE_MONITORS: Translated = {
+  ko: '간격이나 시작 지연이 긴 모니터를 앞당겨 실행',
+  en: 'Monitors with a long interval or start delay are run early',
+};
 
 /** Receives the last world of each instant. `isNews`: the judge has had to look at it again. */
 export type MomentListener = (world: World, isNews: boolean) => void;
@@ -147,27 +147,33 @@ export class Fork {
 
   /** Runs until the cluster has dealt with the latest fault, or has had its time. */
   async settle(isOver: () => boolean = () => this.isWell()): Promise<void> {
-    const since = this.world.now;
-    let reaction = NO_REACTION;
-    for (let elapsed = POLL_MS; elapsed <= BUSY_MS; elapsed += POLL_MS) {
-      await this.advanceTo(since + elapsed);
-      reaction = nextReaction(reaction, this.world, this.baseline.ruleset);
-      if (WRITES_AT_S.includes(elapsed / 1000)) this.write();
-      const isQuiet = this.world.now - Math.max(since, this.observer.entries.at(-1)?.time ?? 0) >= QUIET_MS;
-      if (!isQuiet && elapsed < RECOVERY_MS) continue;
-      if ((elapsed < RECOVERY_MS && !isOver()) || isWorking(this.world)) continue;
-      if (await this.isDoneWatching(reaction, since + RECOVERY_MS)) break;
+    const { ruleset } = this.baseline;
+    const monitors = this.rareMonitors();
+    let since = this.world.now;
+    let watch = RecoveryWatch.from(this.world, ruleset);
+    while (!watch.isOutOfTime) {
+      await this.advanceTo(this.world.now + POLL_MS);
+      watch = watch.at(this.world);
+      if (WRITES_AT_S.includes((this.world.now - since) / 1000)) this.write();
+      if (!watch.isCalm(Math.max(since, this.observer.entries.at(-1)?.time ?? 0))) continue;
+      if (!(watch.isLate || isOver()) || !(await this.isDoneWatching(watch))) continue;
+      if (!ruleset.everyTimer || watch.pending || !isOver() || !monitors.run()) break;
+      this.tell(RARE_MONITORS);
+      since = this.world.now;
+      watch = RecoveryWatch.from(this.world, ruleset);
     }
-    this.pending ??= delayOf(reaction) ?? justExpired(reaction, Math.max(this.world.now, since + RECOVERY_MS));
-    if (this.baseline.ruleset.sessions) this.write();
+    this.pending ??= watch.pending ?? monitors.pending;
+    if (ruleset.sessions) this.write();
   }
 
-  /** Whether a cluster that looks at rest needs no more watching. A long wait gets the extra time of a busy cluster. */
-  async isDoneWatching(reaction: Reaction, horizon: Millis): Promise<boolean> {
-    const { now } = this.world;
-    if (delayOf(reaction)) return now >= horizon + BUSY_MS - RECOVERY_MS;
-    if (justExpired(reaction, Math.max(now, horizon))) return false;
-    return this.#staysQuietUntil(horizon);
+  rareMonitors(): RareMonitors {
+    return new RareMonitors(this.sandbox.runtime, this.observer.entries, this.baseline.ruleset);
+  }
+
+  /** Whether a cluster that looks at rest needs no more watching. */
+  async isDoneWatching(watch: RecoveryWatch): Promise<boolean> {
+    if (watch.delay) return watch.isOutOfTime;
+    return !watch.pending && this.#staysQuietUntil(watch.horizon);
   }
 
   /**
@@ -199,16 +205,4 @@ function newsOf({ kind, machine, facts }: HistoryEntry): Translated | undefined 
   return facts.ok
     ? { ko: `${node} 노드가 펜싱됩니다.`, en: `${node} is fenced.` }
     : { ko: `${node} 노드의 펜싱이 실패합니다.`, en: `Fencing ${node} fails.` };
-}
-
-/** Whether a machine is booting or shutting down, or a node is starting or stopping a resource, or fencing. */
-export function isWorking({ machines }: World): boolean {
-  return Object.values(machines).some(
-    ({ power, pacemaker }) =>
-      power === 'booting' ||
-      power === 'stopping' ||
-      (power === 'running' &&
-        (pacemaker?.executor.running.some(({ repeated }) => !repeated) ||
-          pacemaker?.fencer?.requests.some(({ state }) => state.kind !== 'ended'))),
-  );
 }

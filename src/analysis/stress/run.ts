@@ -2,6 +2,8 @@ import type { Translated } from '../../text/translated';
 import type { Millis } from '../../world/time';
 import { suspectsOf } from '../causes/suspects';
 import { type StatusText, statusText } from '../judge/status';
+import { pendingCaveat, pendingText } from '../recovery/messages';
+import type { WaitKind } from '../recovery/timers';
 import { reviewCluster } from '../review';
 import type { Baseline } from './baseline';
 import { blindSpotIn, blindSpotsOf } from './blind-spots';
@@ -14,12 +16,10 @@ import { errorPagesOf, limitsOf, standInServicesOf } from './limits';
 import { scenarioTitle, singlePointText, symptomText } from './messages';
 import { otherPhases } from './outage-range';
 import { playScenario } from './play';
-import { pendingCaveat, pendingText } from './reaction';
 import { REVIEW } from './review-row';
 import type { Scenario } from './scenarios';
 import { SKIPS } from './skip';
 import type { StoryLine } from './story';
-import type { WaitKind } from './waits';
 
 /** The result of one scenario: a cell of the matrix. */
 export interface ScenarioResult extends Scenario {

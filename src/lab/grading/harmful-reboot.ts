@@ -1,8 +1,8 @@
 /** Shows a weakness that the review has only read from a machine, such as a setting that was not saved. */
 import { observe } from '../../analysis/judge/observe';
+import { RECOVERY_MS } from '../../analysis/recovery/watch';
 import { reviewCluster } from '../../analysis/review';
 import { forkOf } from '../../analysis/stress/baseline';
-import { RECOVERY_MS } from '../../analysis/stress/fork';
 import { injectFault } from '../../faults/inject';
 import { entryOf } from '../../kernel/records';
 import { actionTitle } from '../../search/messages';

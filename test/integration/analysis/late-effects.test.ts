@@ -3,13 +3,13 @@ import { expect, test } from 'vitest';
 import { attribute } from '../../../src/analysis/causes/attribution';
 import { recheck } from '../../../src/analysis/causes/recheck';
 import { fencingCauses } from '../../../src/analysis/diagnosis/fencing';
+import { nextChange } from '../../../src/analysis/recovery/look-ahead';
+import { RecoveryWatch } from '../../../src/analysis/recovery/watch';
 import { RULESETS } from '../../../src/analysis/ruleset';
 import { type Baseline, baselineOf, forkOf } from '../../../src/analysis/stress/baseline';
 import { fencedMachines } from '../../../src/analysis/stress/fencing';
 import { Fork } from '../../../src/analysis/stress/fork';
 import { perform } from '../../../src/analysis/stress/inject';
-import { nextChange } from '../../../src/analysis/stress/look-ahead';
-import { delayOf, NO_REACTION, nextReaction } from '../../../src/analysis/stress/reaction';
 import { runScenario } from '../../../src/analysis/stress/run';
 import { scenariosOf } from '../../../src/analysis/stress/scenarios';
 import type { Fault } from '../../../src/faults/fault';
@@ -149,12 +149,12 @@ test.each<[string, string, string, (baseline: Baseline) => Fault[]]>([
 test('a long wait that keeps coming back is a retry from its fourth round on', async () => {
   const { world, ruleset } = await baselineOf(await startWorld('after-practice-pair', 1));
   const timer = { type: 'fencer.agent', machine: 'node1', payload: {}, key: null, cause: null };
-  let reaction = NO_REACTION;
+  let watch = RecoveryWatch.from(world, ruleset);
   const delays = [60, 60, 60, 60, 3600].map((seconds, round) => {
     const now = world.now + round * 60_000;
     const queue = [{ ...timer, sequence: round, time: now + seconds * 1000 }];
-    reaction = nextReaction(reaction, { ...world, now, queue }, ruleset);
-    return delayOf(reaction) !== undefined;
+    watch = watch.at({ ...world, now, queue });
+    return watch.delay !== undefined;
   });
   expect(delays).toEqual([true, true, true, false, true]);
 });

@@ -54,7 +54,7 @@ test('an address that can only be pinged is not judged', async () => {
 
   expect(result.verdict).toBe('unjudged');
   expect(conclusionOf([result], 0).en).toMatch(/^192.168.90.200 is not judged(?!.*No weakness)/);
-  expect(scenariosOf(await baselineOf(world, { edition: Edition.Sessions }))).toEqual([]);
+  expect(scenariosOf(await baselineOf(world, RULESETS.sessions))).toEqual([]);
 });
 
 test('a cure that destroys the failover is withdrawn', async () => {

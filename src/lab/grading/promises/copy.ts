@@ -1,6 +1,7 @@
 import { isIdle } from '../../../analysis/facts/clusters';
+import { isWorking } from '../../../analysis/recovery/waits';
 import type { Baseline } from '../../../analysis/stress/baseline';
-import { Fork, isWorking } from '../../../analysis/stress/fork';
+import { Fork } from '../../../analysis/stress/fork';
 import type { Pause } from '../../../kernel/runtime';
 import { type Harm, harmsIn, isOutage } from '../../../search/harm';
 import type { Translated } from '../../../text/translated';

@@ -1,6 +1,6 @@
 import { RESOURCE_KILLED } from '../../../analysis/judge/kills';
-import { QUIET_MS, RECOVERY_MS } from '../../../analysis/stress/fork';
-import { delayOf, NO_REACTION, nextReaction, pendingText } from '../../../analysis/stress/reaction';
+import { delayText, pendingText } from '../../../analysis/recovery/messages';
+import { QUIET_MS, RECOVERY_MS, RecoveryWatch } from '../../../analysis/recovery/watch';
 import { record } from '../../../kernel/history';
 import { entryOf } from '../../../kernel/records';
 import { joined, type Translated } from '../../../text/translated';
@@ -10,7 +10,6 @@ import { brokenAtRest, longestOutage, lostWrites, secondHolder, takenDown, unser
 import type { Copy } from './copy';
 import type { DerivedFault, SingleKind } from './faults';
 import { MESSAGES } from './messages';
-import { runRareMonitors } from './rare-monitors';
 import { absentNodes, notRejoined } from './recovery';
 import { servicesNamed } from './services';
 
@@ -72,21 +71,23 @@ export async function playFault(
   if (refusal) return { reason: refusal };
 
   const deadline = fork.world.now + promise.within * 1000;
-  const horizon = Math.max(deadline, fork.world.now + RECOVERY_MS);
   let judgedAt = fork.world.now;
-  let reaction = NO_REACTION;
-  let ranRareMonitors = false;
-  const told = (failure: Failure) =>
-    ranRareMonitors ? { ...failure, reason: joined(MESSAGES.rareMonitors, failure.reason) } : failure;
+  let watch = RecoveryWatch.from(fork.world, promise.ruleset, promise.within * 1000);
+  const monitors = fork.rareMonitors();
+  const told = (failure: Failure, ...more: Translated[]) => ({
+    ...failure,
+    reason: joined(...(monitors.haveRun ? [MESSAGES.rareMonitors] : []), failure.reason, ...more),
+  });
+  /** An outage while the cluster waits is named with its timer. */
+  const late = (failure: Failure) => told(failure, ...(watch.delay?.setting ? [delayText(watch.delay)] : []));
   for (let polls = 0; ; polls++) {
     if (polls < EARLY_WRITES) write();
     await copy.advance();
-    reaction = nextReaction(reaction, fork.world, fork.baseline.ruleset);
-    const breach =
-      secondHolder(promise, copy) ??
-      takenDown(promise, fork, FATAL.includes(kind) ? fault.machines : []) ??
-      overdue(promise, kind, copy);
+    watch = watch.at(fork.world);
+    const breach = secondHolder(promise, copy) ?? takenDown(promise, fork, FATAL.includes(kind) ? fault.machines : []);
     if (breach) return told(breach);
+    const outage = overdue(promise, kind, copy);
+    if (outage) return late(outage);
 
     const { now } = fork.world;
     const isLast = now >= deadline + RECOVERY_MS;
@@ -95,13 +96,11 @@ export async function playFault(
     if (now < deadline && !promise.served && !fork.expected.every((each) => fork.observer.isWell(each))) continue;
     judgedAt = now;
     const failure = await judgeAtRest();
-    if (failure && now >= deadline) return told(failure);
-    if (failure || !(await fork.isDoneWatching(reaction, horizon))) continue;
-    const delay = delayOf(reaction);
-    if (delay) return told({ reason: pendingText(delay) });
+    if (failure && now >= deadline) return late(failure);
+    if (failure || !(await fork.isDoneWatching(watch))) continue;
+    if (watch.delay) return told({ reason: pendingText(watch.delay) });
 
     // This comes last, so that it never shortens an outage.
-    if (ranRareMonitors || !runRareMonitors(fork)) return null;
-    ranRareMonitors = true;
+    if (!monitors.run()) return monitors.pending ? told({ reason: pendingText(monitors.pending) }) : null;
   }
 }

@@ -1,10 +1,13 @@
 /** Brings a copy back to full strength as its administrator would, with the student's own settings. */
+
 import { isReplicationSettling } from '../../../agents/ocf/pgsql/settling';
 import { lockedOut } from '../../../analysis/diagnosis/pgsql';
 import { findNode } from '../../../analysis/facts/clusters';
 import { unitFacts } from '../../../analysis/facts/units';
 import { failedOn } from '../../../analysis/judge/roles';
-import { type Fork, QUIET_MS, RECOVERY_MS } from '../../../analysis/stress/fork';
+import { pendingText } from '../../../analysis/recovery/messages';
+import { QUIET_MS, RECOVERY_MS, RecoveryWatch } from '../../../analysis/recovery/watch';
+import type { Fork } from '../../../analysis/stress/fork';
 import { machinesOf } from '../../../analysis/stress/topology';
 import { entryOf } from '../../../kernel/records';
 import { switchOutlet } from '../../../machine/mains';
@@ -63,8 +66,11 @@ export async function awaitRecovery(copy: Copy, { mayReset = false } = {}): Prom
   const { fork } = copy;
   const reset = new Set<string>();
   let deadline = fork.world.now + RECOVERY_MS;
+  const { ruleset } = fork.baseline;
+  let watch = RecoveryWatch.from(fork.world, ruleset);
   while (fork.world.now < deadline) {
     await copy.advance();
+    if (ruleset.everyTimer) watch = watch.at(fork.world);
     for (const node of absentNodes(fork)) {
       const { name, power } = node;
       const isRemote = fork.baseline.topology.nodes.some((each) => each.machine === name && each.isRemote);
@@ -82,10 +88,11 @@ export async function awaitRecovery(copy: Copy, { mayReset = false } = {}): Prom
 
     const failure = await rebuildStandbys(copy);
     if (failure) return failure;
-    if (isWhole(fork)) return null;
+    if (isWhole(fork) && !watch.delay) return null;
   }
   const [absent] = absentNodes(fork);
-  return absent ? notRejoined(absent.name) : null;
+  if (absent) return notRejoined(absent.name);
+  return watch.delay && isWhole(fork) ? { reason: pendingText(watch.delay) } : null;
 }
 
 /** Fencing with the action `off` leaves a PDU's outlets off, and without them no power button works. */

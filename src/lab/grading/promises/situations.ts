@@ -1,8 +1,8 @@
 /** The states from which faults are tried. They are cached, since all promises of a lab begin in the same ones. */
 import { serversIn } from '../../../analysis/judge/clusters';
 import type { Service } from '../../../analysis/judge/services';
+import { RECOVERY_MS } from '../../../analysis/recovery/watch';
 import type { Baseline } from '../../../analysis/stress/baseline';
-import { RECOVERY_MS } from '../../../analysis/stress/fork';
 import { force, liftBan } from '../../../analysis/stress/move';
 import { isRestricted } from '../../../analysis/stress/restrictions';
 import { weakMemoize, weakMemoizeBy } from '../../../kernel/memoize';

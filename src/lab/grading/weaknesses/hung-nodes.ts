@@ -3,8 +3,8 @@ import { isFencingEnabled, peersOf, tryFencing } from '../../../analysis/diagnos
 import { type Cluster, type ClusterNode, clustersOf, findNode } from '../../../analysis/facts/clusters';
 import { modelOf, writtenPrimitives } from '../../../analysis/facts/model';
 import { initiatorFacts } from '../../../analysis/facts/san';
+import { RECOVERY_MS } from '../../../analysis/recovery/watch';
 import { forkOf } from '../../../analysis/stress/baseline';
-import { RECOVERY_MS } from '../../../analysis/stress/fork';
 import type { Fault } from '../../../faults/fault';
 import { injectFault } from '../../../faults/inject';
 import { entryOf } from '../../../kernel/records';

@@ -1,8 +1,8 @@
 /** Whether the cluster notices that a server's processes have died, and starts it again. */
 import { resourceOf } from '../../../analysis/judge/kills';
 import { primitiveId, roleOn } from '../../../analysis/judge/roles';
+import { RECOVERY_MS } from '../../../analysis/recovery/watch';
 import { forkOf } from '../../../analysis/stress/baseline';
-import { RECOVERY_MS } from '../../../analysis/stress/fork';
 import { injectFault } from '../../../faults/inject';
 import type { Machine } from '../../../world/machine';
 import type { World } from '../../../world/world';

@@ -6,7 +6,7 @@ import type { World } from '../../world/world';
 import type { Workload } from '../clients/workload';
 import { unitFacts } from '../facts/units';
 import { type Observation, observe } from '../judge/observe';
-import { forkOf } from './baseline';
+import { forkOf } from '../stress/baseline';
 
 /** A job that comes and goes, such as the cleaning of /tmp. If it affects the cluster, that is recorded too. */
 function isHousekeeping(before: World, { kind, machine, facts }: HistoryEntry): boolean {

@@ -1,0 +1,54 @@
+import { joined, type Translated } from '../../text/translated';
+import type { WaitKind } from './timers';
+import type { Wait } from './waits';
+
+const AWAITED: Record<WaitKind, Translated> = {
+  membership: { ko: '멤버십 변경', en: 'a membership change' },
+  quorum: { ko: '쿼럼 결정', en: 'a decision on quorum' },
+  fencing: { ko: '펜싱', en: 'a fencing action' },
+  controller: { ko: 'Pacemaker의 다음 결정', en: "Pacemaker's next decision" },
+  operation: { ko: '리소스 작업', en: 'a resource operation' },
+  startup: { ko: '클러스터 서비스 시작', en: 'the start of a cluster service' },
+  drbd: { ko: 'DRBD 연결 타임아웃', en: "DRBD's connection timeout" },
+  storage: { ko: '스토리지 타임아웃', en: 'a storage timeout' },
+  network: { ko: '예정된 네트워크 변경', en: 'a timed change of the network' },
+  unit: { ko: 'systemd 타이머', en: 'a timer of systemd' },
+  monitor: { ko: '계속 실패하는 모니터의 다음 실행', en: 'the next run of a monitor that keeps failing' },
+  vrrp: { ko: 'VRRP 마스터 선출', en: 'the election of a VRRP master' },
+};
+
+const UNNAMED: Translated = {
+  ko: '타임아웃이나 지연 시간이 너무 길지 않은지 확인하십시오.',
+  en: 'Look for a very long timeout or delay.',
+};
+
+const setBy = (setting: string): Translated => ({
+  ko: `이 대기 시간을 정하는 설정: ${setting}.`,
+  en: `Its length is set by ${setting}.`,
+});
+
+/** Why there is no verdict. */
+export const pendingText = ({ kind, machine, setting }: Wait): Translated =>
+  joined(
+    {
+      ko: `시험이 끝날 때에도 ${machine} 노드가 대기 중이어서(${AWAITED[kind].ko}) 결과를 판정하지 못했습니다.`,
+      en: `The outcome could not be judged, because ${AWAITED[kind].en} on ${machine} was still pending when the test ended.`,
+    },
+    setting ? setBy(setting) : UNNAMED,
+  );
+
+/** Why a cluster has not recovered in time. */
+export const delayText = ({ kind, setting }: Wait): Translated =>
+  joined(
+    {
+      ko: `클러스터가 아직 대기 중이어서(${AWAITED[kind].ko}) 제때 대응하지 못합니다.`,
+      en: `The cluster doesn't react in time, because it still waits for ${AWAITED[kind].en}.`,
+    },
+    setting ? setBy(setting) : UNNAMED,
+  );
+
+/** What a finding depends on if the cluster might yet have recovered. */
+export const pendingCaveat = ({ kind, machine }: Wait): Translated => ({
+  ko: `시험의 제한 시간. 끝날 때에도 ${machine} 노드가 대기 중이었습니다(${AWAITED[kind].ko}).`,
+  en: `the test's time limit, since ${AWAITED[kind].en} on ${machine} was still pending`,
+});

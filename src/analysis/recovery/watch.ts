@@ -1,0 +1,99 @@
+/** Decides when a cluster has finished reacting to a fault, for promises, the stress test and the search. */
+import type { Millis } from '../../world/time';
+import type { World } from '../../world/world';
+import type { Ruleset } from '../ruleset';
+import { isWorking, LONG_MS, type Wait, waitsIn } from './waits';
+
+/** A cluster looks at rest once nothing has happened for this long. */
+export const QUIET_MS = 30_000;
+/** The time allowed for recovery. It outlasts iSCSI's replacement timeout and a monitor after it. */
+export const RECOVERY_MS = 300_000;
+/** A cluster that is still at work or waiting then gets this much more. */
+const OVERTIME_MS = 600_000;
+/** The effects of a wait that has run out get this long to show. */
+const EFFECT_MS = 60_000;
+/** A lasting fault makes some waits repeat for ever. After this many rounds, their outcome has been seen. */
+const RETRY_ROUNDS = 3;
+
+interface SeenWait extends Wait {
+  readonly since: Millis;
+  /** A timer's whole length, or else the time that has passed so far. */
+  readonly lengthMs: Millis;
+}
+
+/** `expiredAt` is null if a timer was cancelled. */
+type EndedWait = SeenWait & { readonly expiredAt: Millis | null };
+
+const hasExpired = ({ due }: Wait, now: Millis) => due !== null && due <= now;
+
+/** The waits since one fault. It is never changed, so the search can keep it in a checkpoint. */
+export class RecoveryWatch {
+  private constructor(
+    readonly ruleset: Ruleset,
+    /** The end of the time for recovery. */
+    readonly horizon: Millis,
+    readonly world: World,
+    private readonly open: readonly SeenWait[],
+    /** The long waits that are over, except for retries. */
+    private readonly ended: readonly EndedWait[],
+  ) {}
+
+  /** Begins at a fault. The cluster gets at least the usual time. */
+  static from(world: World, ruleset: Ruleset, allowedMs: Millis = 0): RecoveryWatch {
+    return new RecoveryWatch(ruleset, world.now + Math.max(allowedMs, RECOVERY_MS), world, [], []);
+  }
+
+  /** To be called every few seconds. */
+  at(world: World): RecoveryWatch {
+    const { ruleset, horizon } = this;
+    const { now } = world;
+    const waits = ruleset.followsWaits ? waitsIn(world).filter(({ isExtra }) => ruleset.everyTimer || !isExtra) : [];
+    const open = waits.map((wait) => {
+      const known = this.open.find((each) => each.id === wait.id && !hasExpired(each, now));
+      const { since = now, lengthMs = 0, setting = wait.setting } = known ?? {};
+      return {
+        ...wait,
+        setting,
+        since,
+        lengthMs: wait.due === null ? now - since : Math.max(lengthMs, wait.due - now),
+      };
+    });
+    const ended = this.open
+      .filter((wait) => this.#isDelay(wait) && (hasExpired(wait, now) || !open.some(({ id }) => id === wait.id)))
+      .map((wait) => ({ ...wait, expiredAt: wait.due === null || hasExpired(wait, now) ? now : null }));
+    return new RecoveryWatch(ruleset, horizon, world, open, [...this.ended, ...ended]);
+  }
+
+  /** Whether the time for recovery is over. */
+  get isLate(): boolean {
+    return this.world.now >= this.horizon;
+  }
+
+  /** Whether the overtime is over too, so that the trial has to end. */
+  get isOutOfTime(): boolean {
+    return this.world.now >= this.horizon + OVERTIME_MS;
+  }
+
+  /** The long wait that holds the cluster up, if any. */
+  get delay(): Wait | undefined {
+    return this.open.find((wait) => this.#isDelay(wait));
+  }
+
+  /** What keeps a verdict from being final: a delay, or one that ran out too late for its effects to show. */
+  get pending(): Wait | undefined {
+    const end = Math.max(this.world.now, this.horizon);
+    return this.delay ?? this.ended.find(({ expiredAt }) => expiredAt !== null && end < expiredAt + EFFECT_MS);
+  }
+
+  /** Whether nothing is under way, and nothing has happened for a while. A cluster that is late need not be quiet. */
+  isCalm(changedAt: Millis): boolean {
+    return (this.isLate || this.world.now - changedAt >= QUIET_MS) && !isWorking(this.world);
+  }
+
+  #isDelay({ subject, lengthMs, due, isExtra }: SeenWait): boolean {
+    if (lengthMs <= LONG_MS) return false;
+    if (isExtra && (lengthMs <= EFFECT_MS || (due ?? 0) + EFFECT_MS <= this.horizon)) return false;
+    // A wait longer than a recovery can't be a repetition of rounds that were watched.
+    return lengthMs > RECOVERY_MS || this.ended.filter((each) => each.subject === subject).length < RETRY_ROUNDS;
+  }
+}
