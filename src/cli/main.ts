@@ -29,7 +29,7 @@ or JSON: {"node":"node1","cmd":"hostname"}, {"wait":30},
   },
   stress: {
     synopsis: [
-      'stress [--world NAME | --from FILE...] [--tools NAME] [--seed N] [--pairs] [--search [--budget N]] [--jobs N] [--language ko] [--full] [--json] [FILE|-]',
+      'stress [--world NAME | --from FILE...] [--tools NAME] [--seed N] [--strict] [--pairs] [--search [--budget N]] [--jobs N] [--language ko] [--full] [--json] [FILE|-]',
     ],
     does: 'tries the common faults on a cluster',
     help: `Plays the transcript in FILE as "run" does, then tries each fault on a copy of the cluster.
@@ -39,6 +39,7 @@ Exits with 0 without findings, 1 with findings, and 2 for bad input.
   --from FILE    begins in a copy of a real cluster: its report, CIB or corosync.conf. May be repeated
   --tools NAME   course (pcs 0.11.5, Pacemaker 2.1.5; the default) or current (pcs 0.12, Pacemaker 3.0)
   --seed N       seed of the random generator, a whole number
+  --strict       exits with 3 if there is no finding, but something could not be judged
   --pairs        also tries pairs of faults
   --search       then tries a second fault, or a repair, at each moment of a recovery. Ctrl-C ends it early, with status 130
   --budget N     the number of schedules that the search tries (default 1500)

@@ -106,6 +106,7 @@ export function reportText(
   { findings, singlePoints }: Summary,
   language: Language,
   isFull: boolean,
+  searched = 0,
 ): string {
   const words = stressMessages[language];
   // Without findings, the answer is worth only as much as what was tried, so all of that is shown.
@@ -120,7 +121,7 @@ export function reportText(
   const rows = failuresFirst(results).map((result) => resultLine(result, language, !isShort));
   const points = singlePoints.map(({ text }) => item(text));
   const limits = results.flatMap(({ limits = [] }) => limits.map(item));
-  const conclusion = conclusionOf(results, findings.length)[language];
+  const conclusion = conclusionOf(results, findings.length, searched)[language];
   const total = `${words.total(results.filter(({ id }) => id !== REVIEW).length, findings.length)}\n`;
   const rowSection = section(words.scenarios, rows, SHORT_REPORT_LINES.rows);
   const pointSection = section(words.singlePoints, points, SHORT_REPORT_LINES.singlePoints);

@@ -1,6 +1,7 @@
 import { once } from 'node:events';
 import { availableParallelism } from 'node:os';
 import { parentPort, Worker, workerData } from 'node:worker_threads';
+import { isInconclusive } from '../analysis/stress/conclusion';
 import type { ScenarioResult } from '../analysis/stress/run';
 import type { Scenario } from '../analysis/stress/scenarios';
 import { summarize } from '../analysis/stress/summary';
@@ -19,6 +20,7 @@ import { reportText } from './stress-report';
 import { play, readTranscript, WORLD_OPTIONS, worldFor } from './transcript';
 
 const WORKER = 'stress worker';
+const NOT_JUDGED = 3;
 const INTERRUPTED = 130;
 /** With Node 24's own size, a long search in two threads takes a gigabyte. */
 const THREAD_LIMITS = { maxYoungGenerationSizeMb: 48 };
@@ -30,6 +32,7 @@ export async function stressCommand(args: readonly string[]): Promise<number> {
     ...WORLD_OPTIONS,
     json: { type: 'boolean', default: false },
     full: { type: 'boolean', default: false },
+    strict: { type: 'boolean', default: false },
     pairs: { type: 'boolean', default: false },
     search: { type: 'boolean', default: false },
     budget: { type: 'string' },
@@ -87,14 +90,25 @@ export async function stressCommand(args: readonly string[]): Promise<number> {
       },
     );
     const summary = summarize(results);
-    if (!json) process.stdout.write(reportText(results, summary, language, values.full));
-    if (!values.search) return summary.findings.length > 0 ? 1 : 0;
+    const report = (searched = 0) =>
+      json || process.stdout.write(reportText(results, summary, language, values.full, searched));
+    const statusOf = (findings: number, isOpen: boolean) =>
+      findings > 0 ? 1 : values.strict && isOpen ? NOT_JUDGED : 0;
+    // A report without findings waits for the search, which may have some.
+    const isFinal = !values.search || summary.findings.length > 0;
+    if (isFinal) report();
+    if (!values.search) return statusOf(summary.findings.length, isInconclusive(results));
+
     const found = await searchWithProgress(workers, world, budget, language);
+    if (!isFinal) report(found.findings.length);
     process.stdout.write(
       json ? `${JSON.stringify({ id: 'search', ...found })}\n` : searchReport(found, language, values.full),
     );
     if (found.isCancelled) return INTERRUPTED;
-    return summary.findings.length + found.findings.length > 0 ? 1 : 0;
+    return statusOf(
+      summary.findings.length + found.findings.length,
+      isInconclusive(results) || found.coverage.unfinished > 0,
+    );
   } finally {
     await Promise.all(threads.map((thread) => thread.terminate()));
   }

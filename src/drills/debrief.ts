@@ -71,7 +71,7 @@ export async function debriefOf(lab: Lab, key: AnswerKey, start: World, present:
     changes: { own: differencesOf(start, present), model: differencesOf(start, model) },
     safeguards: {
       rules: reviewCluster(present).rules.length,
-      weakened: newFindings(present, earlier, rulesetsOf(lab.features).checks),
+      weakened: newFindings(present, earlier, rulesetsOf(lab.features).noWorse),
     },
     typed: typed.length,
     risks: risksOf(typed, steps),

@@ -5,10 +5,10 @@ import { weaknessesOf } from '../analysis/causes/weaknesses';
 import type { Cause } from '../analysis/diagnosis/cause';
 import { distinctBy } from '../analysis/review/rule';
 import type { Baseline } from '../analysis/stress/baseline';
+import { votersOf } from '../analysis/stress/faults';
 import type { Millis } from '../world/time';
 import { chanceOf } from './chance';
 import { Explorer, type States } from './explorer';
-import { votersOf } from './faults';
 import type { Lead, SearchFinding, Window } from './finding';
 import { type Harm, isOutage } from './harm';
 

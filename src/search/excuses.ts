@@ -2,8 +2,8 @@
 
 import { holderOf } from '../analysis/judge/roles';
 import type { Baseline } from '../analysis/stress/baseline';
+import { votersOf } from '../analysis/stress/faults';
 import { storageServers } from '../analysis/stress/topology';
-import { votersOf } from './faults';
 import { type Harm, isOutage, nodesOf } from './harm';
 import type { Outcome } from './run';
 import { isBrief, type Pair, type SearchFault } from './schedule';

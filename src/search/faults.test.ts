@@ -1,7 +1,8 @@
 import { expect, test } from 'vitest';
+import { votersOf } from '../analysis/stress/faults';
 import type { FaultOf } from '../faults/fault';
 import type { World } from '../world/world';
-import { injectionsOf, isPossible, votersOf } from './faults';
+import { injectionsOfAction, isPossible } from './faults';
 import type { SearchFault } from './schedule';
 import { sketchBaseline } from './testing';
 
@@ -26,8 +27,8 @@ test.each<[SearchFault, object[], object[]]>([
     [link(false, 'b'), link(false, 'c')],
   ],
 ])('what causes and what repairs %j', (fault, causes, repairs) => {
-  expect(injectionsOf(fault)).toEqual(causes);
-  expect(injectionsOf({ kind: 'repair', of: fault })).toEqual(repairs);
+  expect(injectionsOfAction(fault)).toEqual(causes);
+  expect(injectionsOfAction({ kind: 'repair', of: fault })).toEqual(repairs);
 });
 
 test.each([

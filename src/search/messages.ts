@@ -13,8 +13,6 @@ export function actionTitle(action: Action): Translated {
       return { ko: `${action.machine} 리셋`, en: `${action.machine} is reset` };
     case 'reboot':
       return { ko: `${action.machine} 재부팅`, en: `${action.machine} reboots` };
-    case 'corosync':
-      return { ko: `${action.machine}의 corosync 강제 종료`, en: `corosync is killed on ${action.machine}` };
     case 'fence-outage':
       return { ko: `${action.machine}의 전원 제어 일시 장애`, en: `${action.machine}'s power control fails briefly` };
     case 'network-outage':
@@ -25,15 +23,6 @@ export function actionTitle(action: Action): Translated {
     case 'split': {
       const [one, other] = action.sides.map((side) => side.join(', '));
       return { ko: faultTitle(action).ko, en: `the network splits (${one} | ${other})` };
-    }
-    case 'quorum-device':
-      return faultTitle({ kind: action.kind, machine: action.machine });
-    case 'link': {
-      const [peers, network] = [action.peers.join(', '), action.network ? ` (${action.network})` : ''];
-      return {
-        ko: `${action.machine}–${peers} 링크 단절${network}`,
-        en: `${action.machine} loses its link to ${peers}${network}`,
-      };
     }
     default:
       return faultTitle(action);
@@ -50,7 +39,7 @@ function repairTitle(fault: SearchFault): Translated {
     case 'fence-outage':
       return { ko: `${fault.machine}의 전원 제어 복구`, en: `${fault.machine}'s power control works again` };
     default:
-      return { ko: '링크 복구', en: 'the link returns' };
+      return faultTitle({ kind: 'repair' });
   }
 }
 

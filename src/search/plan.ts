@@ -1,11 +1,12 @@
 /** The order in which schedules are tried. Any budget takes a beginning of it, so the likeliest come first. */
 import { isBrokenCopy } from '../analysis/rehearsal-notes';
 import type { Baseline } from '../analysis/stress/baseline';
+import { faultsIn, votersOf } from '../analysis/stress/faults';
 import { isBystander } from '../analysis/stress/symptoms';
 import { chanceOf } from './chance';
-import { faultsOf, injectionsOf, votersOf } from './faults';
+import { injectionsOfAction } from './faults';
 import { PASSES } from './moments';
-import { type Action, isBrief, type Pair, type SearchFault } from './schedule';
+import { type Action, isBrief, type Pair, SEARCHED, type SearchFault } from './schedule';
 
 /** A pair at the moments of one pass. */
 export interface Sweep extends Pair {
@@ -45,7 +46,7 @@ export function planOf(baseline: Baseline, round: number): Sweep[] {
   if (baseline.topology.isVrrp) return [];
   if (isBrokenCopy(baseline.world)) return [];
 
-  const faults = faultsOf(baseline);
+  const faults = faultsIn(baseline, SEARCHED);
   const draw = (number: number) => (number > 0 ? chanceOf(baseline.world, votersOf(baseline), number) : undefined);
   const chance = draw(round);
   const ranked: { sweep: Sweep; rank: number }[] = [];
@@ -66,7 +67,7 @@ export function planOf(baseline: Baseline, round: number): Sweep[] {
     for (let number = round * draws; number < (round + 1) * draws; number++)
       ranked.push({ sweep: { chance: draw(number), first, pass: 0 }, rank: number === 0 ? -10 : own * 2 });
     const repair: Action = { kind: 'repair', of: first };
-    if (injectionsOf(repair).length > 0) add(repair, -PASS_RANK);
+    if (injectionsOfAction(repair).length > 0) add(repair, -PASS_RANK);
     for (const second of faults)
       if (follows(first, second)) add(second, RANKS[second.kind][1] + (second === first ? 0 : turnOf(second)));
   }

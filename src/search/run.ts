@@ -20,7 +20,7 @@ import type { Millis } from '../world/time';
 import type { World } from '../world/world';
 import { applyChance, type Chance, hasRandomDelay } from './chance';
 import { type Clients, connect, looked, lostWrites, missedServices, written } from './clients';
-import { injectionsOf, isPossible } from './faults';
+import { injectionsOfAction, isPossible } from './faults';
 import { type Harm, harmsIn, isOutage, nodesOf } from './harm';
 import { quorumOf } from './quorum';
 import type { Action, Schedule, Step } from './schedule';
@@ -216,7 +216,7 @@ export class Run {
     if (action.kind === 'kill') return this.#kill(action.resource);
     if (action.kind === 'power-off') progress.dead = [...progress.dead, action.machine].sort();
     if (action.kind === 'repair' && action.of.kind === 'power-off') progress.dead = [];
-    return injectionsOf(action).every((fault) => this.#inject(fault));
+    return injectionsOfAction(action).every((fault) => this.#inject(fault));
   }
 
   #inject(fault: Fault): boolean {

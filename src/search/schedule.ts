@@ -1,16 +1,26 @@
-import type { StressFault } from '../analysis/stress/scenarios';
+import type { FaultOf } from '../analysis/stress/faults';
 import type { Millis } from '../world/time';
 import type { Chance } from './chance';
 
-/** One thing that goes wrong. Nodes are named by their machines. */
-export type SearchFault =
-  | Extract<StressFault, { kind: 'power-off' | 'freeze' | 'isolate' | 'split' | 'kill' | 'storage-path' }>
-  | { readonly kind: 'reset' | 'reboot' | 'corosync' | 'quorum-device' | 'fence-outage'; readonly machine: string }
-  | { readonly kind: 'quorum-device-reset'; readonly machine: string }
-  /** A node briefly loses a network over which it doesn't talk to its peers. */
-  | { readonly kind: 'network-outage'; readonly machine: string; readonly network: string }
-  /** A node loses its peers on one of several networks, or its quorum device on all. */
-  | { readonly kind: 'link'; readonly machine: string; readonly peers: readonly string[]; readonly network?: string };
+/** The kinds of faults that the search combines. */
+export const SEARCHED = [
+  'power-off',
+  'freeze',
+  'isolate',
+  'split',
+  'kill',
+  'storage-path',
+  'quorum-device',
+  'reset',
+  'reboot',
+  'corosync',
+  'fence-outage',
+  'link',
+  'network-outage',
+  'quorum-device-reset',
+] as const;
+
+export type SearchFault = FaultOf<(typeof SEARCHED)[number]>;
 
 export type Action = SearchFault | { readonly kind: 'repair'; readonly of: SearchFault };
 

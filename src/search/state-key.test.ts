@@ -29,7 +29,7 @@ describe('merging', () => {
   }
 
   const timer = (time: number, { now = 0, type = 'corosync.token', machine = 'a' } = {}) => ({
-    world: { now, queue: [{ type, machine, time }] },
+    world: { now, queue: [{ type, machine, time, payload: { machine } }] },
   });
   const cut = (...peers: string[]) => ({ world: { faults: peers.map((to) => ({ network: 'lan', from: 'a', to })) } });
   const quorum = (quorate: boolean) => ({ node: { corosync: { quorum: { quorate } } } });

@@ -1,4 +1,5 @@
 /** Settings that sound clusters have too, but that can decide a race. Only an experiment makes one the cause. */
+import { STALE_REPLICA } from '../analysis/causes/replicas';
 import { type Cause, on, onEach } from '../analysis/diagnosis/cause';
 import { clustersOf } from '../analysis/facts/clusters';
 import { namesOf, ofType } from '../analysis/review/cib/configuration';
@@ -98,16 +99,11 @@ const sbdTimes: Detector = ({ members: [machine] }) => {
   ];
 };
 
-const DRBD_FENCING =
-  'common { net { protocol C; fencing resource-and-stonith; } handlers { fence-peer "/usr/lib/drbd/crm-fence-peer.9.sh"; unfence-peer "/usr/lib/drbd/crm-unfence-peer.9.sh"; } }';
-
 const staleReplica: Detector = ({ configuration }) =>
   ofType(configuration, 'drbd')
     .slice(0, 1)
     .map(() => ({
-      ko: 'DRBD에 펜싱 정책과 프로토콜 C 중 하나라도 없으면, 쓰기를 놓친 복제본도 Pacemaker가 승격할 수 있습니다.',
-      en: 'Unless DRBD has both a fencing policy and protocol C, Pacemaker can promote a replica that has missed writes.',
-      prepare: `cp /etc/drbd.d/global_common.conf /root/ && echo '${DRBD_FENCING}' > /etc/drbd.d/global_common.conf && drbdadm adjust all`,
+      ...STALE_REPLICA,
       // `prepare` is the whole cure, so this only checks that DRBD still answers.
       fix: 'drbdadm status',
     }));

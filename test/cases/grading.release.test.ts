@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { parse, stringify } from 'yaml';
-import { labCatalogue } from '../../src/cli/labs';
+import { labCatalogue, readLabFiles } from '../../src/cli/labs';
 import type { LabFiles } from '../../src/lab/format/files';
 import { checkLab } from '../../src/lab/prover/check';
 import type { Demand } from '../../src/lab/prover/demands';
@@ -67,6 +67,13 @@ for (const { name, lab, kind, script } of attempts.filter(({ kind }) => kind !==
     const detail = refusal?.detail ?? 'it meets the goals and survives the exam';
     expectKnownDifferences(FOLDER, name, isMisjudged ? [{ id: name, detail }] : []);
   });
+
+test("a long token doesn't make a cluster without fencing survive a split", SLOW, async () => {
+  const findings = await findingsOf('long-token', await readLabFiles(join(FOLDER, 'long-token')), ['solution']);
+  expect(findings).toContainEqual(
+    expect.objectContaining({ kind: 'solution', holds: false, detail: expect.stringContaining('token=3600000') }),
+  );
+});
 
 const allSlips = attempts.filter(({ kind }) => kind === 'slip');
 

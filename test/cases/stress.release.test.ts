@@ -6,10 +6,18 @@ import { quorate } from './quorate';
 
 const FOLDER = 'test/cases/stress';
 
-const rows = expectedRows<{ name: string; world: string; status: string; match?: string }>(FOLDER);
+const rows = expectedRows<{ name: string; world: string; status: string; match?: string; flag?: string }>(FOLDER);
 
-for (const { name, world, status, match } of rows)
+for (const { name, world, status, match, flag } of rows)
   test(`the stress test judges ${name}`, { timeout: 900_000 }, async () => {
-    const output = await quorate('stress', '--jobs', '1', '--world', world, join(FOLDER, `${name}.txt`));
+    const output = await quorate(
+      'stress',
+      ...(flag ? [flag] : []),
+      '--jobs',
+      '1',
+      '--world',
+      world,
+      join(FOLDER, `${name}.txt`),
+    );
     expectKnownDifferences(FOLDER, name, unmet(name, { rc: Number(status), match }, output));
   });

@@ -105,7 +105,12 @@ class Experiment {
     const cured = isFirstRound && all.length > 0 && (await afterCures(this.#baseline, all));
     const play = cured && this.#plays.get(cured);
     if (!play) return undefined;
-    const run = { world: play.fork.world, observer: play.fork.observer, faults: this.#result.faults };
+    const run = {
+      world: play.fork.world,
+      observer: play.fork.observer,
+      faults: this.#result.faults,
+      pending: play.fork.pending,
+    };
     for (const symptom of play.symptoms) this.#likely.push(...(await suspectsOf(symptom, run)));
     return this.#search(symptoms, false);
   }

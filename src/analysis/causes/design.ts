@@ -1,4 +1,5 @@
 /** Choices that sound clusters make too. They are suspected only once a scenario has failed. */
+
 import { type Cause, type CauseKind, on } from '../diagnosis/cause';
 import { clustersOf } from '../facts/clusters';
 import { startsBefore } from '../facts/ordering';
@@ -11,6 +12,7 @@ import { listed } from '../review/rule';
 import { quorateNodes } from '../stress/fencing';
 import type { StressSymptom } from '../stress/finding';
 import type { Run } from '../stress/symptoms';
+import { staleReplicas } from './replicas';
 
 type Choice = { kind: CauseKind; resource?: string; ko: string; en: string; fix: string };
 type Detector = (site: Site, symptom: StressSymptom, run: Run) => Choice | Choice[];
@@ -85,10 +87,12 @@ const addressBeforeExport: Detector = ({ configuration }, { kind }) =>
 
 export function designCauses(symptom: StressSymptom, run: Run): Cause[] {
   const { world } = run.observer.baseline;
+  const isCut = run.faults.some(({ kind }) => ['link', 'split', 'isolate', 'uplink', 'unsent-write'].includes(kind));
   return clustersOf(world).flatMap((cluster) => {
     const site = siteOf(world, cluster);
-    return [simultaneousFencing, evenSplit, shortTimeouts, addressBeforeExport, notEnabled]
+    const choices = [simultaneousFencing, evenSplit, shortTimeouts, addressBeforeExport, notEnabled]
       .flatMap((detect) => detect(site, symptom, run))
       .map(({ ko, en, fix, ...cause }) => ({ ...cause, text: { ko, en }, commands: [on(cluster.machine, fix)] }));
+    return [...choices, ...(symptom.kind === 'lost-writes' && isCut ? staleReplicas(site) : [])];
   });
 }

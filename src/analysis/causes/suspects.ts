@@ -12,6 +12,7 @@ import type { Run } from '../stress/symptoms';
 import { designCauses } from './design';
 import { differences } from './differences';
 import { leftovers } from './leftovers';
+import { longTimers } from './long-timers';
 import { losses } from './losses';
 import { routerCauses } from './routers';
 import { isDamage, isIndirect } from './traits';
@@ -52,7 +53,14 @@ export async function suspectsOf(symptom: StressSymptom, run: Run): Promise<Caus
   }
   const direct = diagnosed.filter((cause) => !isIndirect(cause));
   const ofDesign = observer.baseline.topology.isVrrp ? routerCauses(symptom, run) : designCauses(symptom, run);
-  return [...losses(run), ...leftovers(run), ...ofDesign, ...direct, ...(await differences(symptom, run, direct))];
+  return [
+    ...longTimers(run),
+    ...losses(run),
+    ...leftovers(run),
+    ...ofDesign,
+    ...direct,
+    ...(await differences(symptom, run, direct)),
+  ];
 }
 
 function fencingTargets(symptom: StressSymptom, { world, observer }: Run): readonly string[] {

@@ -1,6 +1,7 @@
 /** The clients that use a cluster's services during one scenario. */
 
 import { entryOf } from '../../kernel/records';
+import { errorText } from '../../machine/files';
 import { type ClientSession, clientFor, type Untried, type WorldCopy } from '../../network/clients';
 import { fileSession, mountAt } from '../../servers/clients/files';
 import type { Translated } from '../../text/translated';
@@ -15,13 +16,16 @@ import { isBareRouter } from '../judge/virtual-routers';
 import type { Ruleset } from '../ruleset';
 import { checkHistory, type Operation } from './history';
 import { listenersBehindRouter, listenersOf } from './listeners';
+import { ownSessions, type Session } from './own-clients';
 import { SharedCopy } from './shared-copy';
 
 interface Client {
   readonly service: string;
   readonly address?: string;
-  readonly session: ClientSession;
+  readonly session: Session;
   readonly history: Operation[];
+  /** When it stops waiting for its server. */
+  givesUpAt?: Millis;
 }
 
 export type ClientSymptom =
@@ -83,6 +87,15 @@ export class Workload {
       const target = { server, socket, address, clients, ...storageAt(address ?? '', services) };
       for (const session of client.open(this.#shared, target)) this.#add(service, session, address);
     }
+    if (!this.#ruleset.ownClients) return;
+
+    const addresses = new Set(listeners(observation, service, holder).flatMap(({ address }) => address ?? []));
+    const outsiders = Object.values(world.machines).filter(
+      ({ name, power }) => power === 'running' && !nodes.has(name),
+    );
+    for (const address of addresses)
+      for (const session of outsiders.flatMap((machine) => ownSessions(this.#shared, machine, address)))
+        this.#clients.push({ service: service.id, address, session, history: [] });
   }
 
   #add({ id }: Service, session: ClientSession | Untried, address?: string): void {
@@ -127,6 +140,7 @@ export class Workload {
     this.#shared.target = this.#copy;
     this.#takeConfirmations();
     for (const { service, address, session, history } of this.#clients) {
+      if (!session.write) continue;
       const servers = holdersOf(observation, service).filter(
         (holder) => !address || machinesWith(world, address).some(({ name }) => name === holder),
       );
@@ -134,7 +148,7 @@ export class Workload {
         const key = `${world.now}-${address ?? server}`;
         history.push({ kind: 'write', key, ...session.write(key, server) });
       }
-      const reads = servers.map((server) => session.read(server)).filter((keys) => keys !== null);
+      const reads = servers.map((server) => session.read?.(server) ?? null).filter((keys) => keys !== null);
       if (reads.length > 0) history.push({ kind: 'read', keys: reads.flat() });
     }
   }
@@ -143,8 +157,12 @@ export class Workload {
   watch(): void {
     this.#shared.target = this.#copy;
     this.#takeConfirmations();
-    for (const { session, history } of this.#clients) {
-      const error = session.error?.();
+    const { now } = this.#copy.world;
+    for (const client of this.#clients) {
+      const { session, history, givesUpAt = Number.POSITIVE_INFINITY } = client;
+      const patience = session.patience?.();
+      client.givesUpAt = patience === undefined ? undefined : Math.min(givesUpAt, now + patience);
+      const error = now >= givesUpAt ? errorText.EIO : session.error?.();
       if (error && history.at(-1)?.kind !== 'error') history.push({ kind: 'error', error });
     }
   }

@@ -58,7 +58,7 @@ interface CauseKinds {
   nfs: 'no-directory';
   locking: 'no-lock-manager' | 'lock-table' | 'no-journal' | 'not-shared' | 'exclusive-lock';
   multipath: 'multipath-member' | 'multipath-off';
-  drbd: 'drbd-setup' | 'drbd-no-data' | 'drbd-standalone' | 'split-brain' | 'drbd-no-unfence';
+  drbd: 'drbd-setup' | 'drbd-no-data' | 'drbd-standalone' | 'split-brain' | 'drbd-no-unfence' | 'drbd-stale-replica';
   routers: 'vrrp-no-backup' | 'vrrp-blocked' | 'vrrp-router-id' | 'vrrp-no-accept' | 'vrrp-tracking' | 'nonlocal-bind';
   pgsql: 'former-primary' | 'access-rule' | 'unreplicated-commits';
   selinux: 'wrong-label' | 'selinux-boolean';
@@ -66,6 +66,7 @@ interface CauseKinds {
   sbd: 'sbd-failed';
   design: 'not-enabled' | 'even-split' | 'simultaneous-fencing' | 'unprotected-dependency';
   search: 'timing';
+  waits: 'long-timer';
   losses: 'quorum-device-on-node' | 'fence-device-lost';
   differences: 'file-differs' | 'access-differs' | 'directory-lost' | 'local-content' | 'different-disks';
 }

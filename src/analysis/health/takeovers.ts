@@ -1,6 +1,8 @@
 /** Whether the other nodes could serve what runs now, by the trial that goals and the stress test use. */
+
 import type { Pause } from '../../kernel/runtime';
 import type { World } from '../../world/world';
+import { unjudgedServices } from '../clients/coverage';
 import { type Baseline, baselineOf } from '../stress/baseline';
 import { isServed, type Takeover, tryTakeover } from '../stress/takeover';
 
@@ -24,7 +26,7 @@ function movesOf({ topology, observation }: Baseline): { service: string; machin
     .sort((a, b) => a.round - b.round);
 }
 
-/** `isProved`: every service with another node in its cluster was served by one. A forbidden move is by design. */
+/** `isProved`: every service with another node in its cluster was served by one, and used by a client. A forbidden move is by design. */
 export async function tryTakeovers(
   world: World,
   pause?: Pause,
@@ -41,5 +43,8 @@ export async function tryTakeovers(
   }
 
   const staysUp = baseline.observation.services.every(({ service, isUp }) => isUp || service.isDisabled);
-  return { failed, isProved: staysUp && moves.every(({ service }) => served.has(service)) };
+  return {
+    failed,
+    isProved: staysUp && unjudgedServices(baseline).length === 0 && moves.every(({ service }) => served.has(service)),
+  };
 }

@@ -8,7 +8,7 @@ import type { Ruleset } from '../ruleset';
 import { type Baseline, baselineOf } from './baseline';
 import type { Finding } from './finding';
 import { REVIEW } from './review-row';
-import { runScenario, type ScenarioResult } from './run';
+import { openQuestionOf, runScenario, type ScenarioResult } from './run';
 import { type FaultKind, type Scenario, scenariosOf } from './scenarios';
 
 export interface Regression {
@@ -57,7 +57,7 @@ export async function* regressions(
   for (const scenario of scenarios) {
     const result = await runUnexplained(repaired, scenario);
     const isSlow = result.outages.some(({ ms }) => ms > SLACK_MS);
-    if (isUneventful(result) && !isSlow) continue;
+    if (isUneventful(result) && !isSlow && !openQuestionOf(result, repaired)) continue;
     const regression = await regressionOf(result, healthy);
     if (regression) yield regression;
   }
@@ -122,6 +122,8 @@ async function regressionOf(result: ScenarioResult, healthy: Baseline): Promise<
   const known = before.flatMap(({ findings }) => findings);
   const added = result.findings.find((finding) => !known.some((other) => covers(other, finding)));
   if (added) return told(added.text);
+  const question = openQuestionOf(result, healthy);
+  if (question && !before.some(({ verdict }) => verdict !== 'passed')) return told(question);
   const ofKind = () => counterparts(healthy, { id: '', faults });
   const [point] = result.singlePoints;
   // Which node has the service decides whether the loss of a single point shows, so it is looked for in all of them.
@@ -157,5 +159,4 @@ function covers(known: Finding, finding: Finding): boolean {
   );
 }
 
-/** A lab on a rehearsal's copy is about the copy, so what that lacks of the real cluster doesn't count. */
 const isUneventful = ({ verdict }: ScenarioResult) => verdict === 'passed' || verdict === 'unjudged';

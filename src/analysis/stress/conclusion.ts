@@ -4,8 +4,15 @@ import type { ScenarioResult } from './run';
 
 const count = (number: number, noun: string) => `${number} ${noun}${number === 1 ? '' : 's'}`;
 
-/** What was tried and what came of it. It never calls a cluster safe. */
-export function conclusionOf(results: readonly ScenarioResult[], findings: number): Translated {
+/** Whether the test has left something open, so that no findings don't mean no weakness. */
+export const isInconclusive = (results: readonly ScenarioResult[]): boolean =>
+  results.some(
+    ({ verdict, pending, blindSpots = [], errorPages = [], standIns = [] }) =>
+      verdict === 'unjudged' || pending !== undefined || [...blindSpots, ...errorPages, ...standIns].length > 0,
+  );
+
+/** What was tried and what came of it. It never calls a cluster safe. `searched`: the findings of a search of the same cluster. */
+export function conclusionOf(results: readonly ScenarioResult[], findings: number, searched = 0): Translated {
   const scenarios = results.filter(({ id }) => id !== REVIEW);
   const skipped = scenarios.filter(({ verdict }) => verdict === 'skipped').length;
   const tried = scenarios.length - skipped;
@@ -21,7 +28,7 @@ export function conclusionOf(results: readonly ScenarioResult[], findings: numbe
   const hasSinglePoints = scenarios.some(({ verdict }) => verdict === 'single-point');
   const unjudged = scenarios.filter(({ verdict }) => verdict === 'unjudged').length;
   const reasonByWait = new Map(
-    scenarios.flatMap(({ pending, reason }) => (pending && reason ? [[pending, reason]] : [])),
+    scenarios.flatMap(({ pending, reason }) => (pending && reason ? [[pending, reason] as const] : [])),
   );
   const sentences = [
     ...scenarios.flatMap(({ blindSpots = [] }) => blindSpots),
@@ -34,7 +41,11 @@ export function conclusionOf(results: readonly ScenarioResult[], findings: numbe
       ko: `장애가 없을 때도 클라이언트가 오류 페이지만 받아, 사이트의 내용은 시험하지 못했습니다: ${errors}.`,
       en: `Even without a fault, clients got only an error page, so the site's content was not tested: ${errors}.`,
     },
-    findings > 0 || unjudged > 0 || errors !== '' || played !== ''
+    searched > 0 && {
+      ko: `탐색에서 문제 ${searched}개를 발견했습니다.`,
+      en: `The search has ${count(searched, 'finding')}.`,
+    },
+    findings + searched > 0 || isInconclusive(results)
       ? {
           ko: `${scope.ko}에서 문제 ${findings}개를 발견했습니다.`,
           en: `${count(findings, 'finding')} in ${scope.en}.`,

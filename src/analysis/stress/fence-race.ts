@@ -4,7 +4,7 @@ import { entryOf } from '../../kernel/records';
 import { walk } from '../../xml/walk';
 import { forkOf } from './baseline';
 import type { StressSymptom } from './finding';
-import { breakdownOf } from './inject';
+import { injectionsOf } from './injections';
 import type { Observer } from './observer';
 import type { StressFault } from './scenarios';
 
@@ -25,7 +25,7 @@ export async function fenceRace({ baseline, entries }: Observer, fault?: StressF
   if ([...walk(cib)].some(({ attributes }) => attributes.name === 'pcmk_delay_max')) return [];
   const sandbox = forkOf(baseline.world);
   const spared = losers.map((machine) => ({ kind: 'fence', machine, state: 'fails' }) as const);
-  for (const each of [...spared, ...breakdownOf(fault)]) sandbox.runtime.transact((world) => injectFault(world, each));
+  for (const each of [...spared, ...injectionsOf(fault)]) sandbox.runtime.transact((world) => injectFault(world, each));
   await sandbox.runtime.run(cut.time + MARGIN_MS);
   const wouldStrike = newEntries(baseline.world, sandbox.world).some(
     ({ kind, machine }) => kind === 'power.off' && !losers.includes(machine ?? ''),

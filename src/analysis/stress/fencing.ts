@@ -42,7 +42,7 @@ export function unfencedMachines(world: World, observer: Observer): string[] {
     .map(({ machine }) => machine);
 }
 
-const CUT_POWER = ['power-off', 'quorum-device', 'storage-server', 'reboot'];
+const CUT_POWER = ['power-off', 'unsent-write', 'quorum-device', 'storage-server', 'reboot'];
 
 /** Power cuts that no fault of the scenario explains. */
 function powerCuts({ entries, resets }: Observer, faults: readonly StressFault[]) {
@@ -68,6 +68,8 @@ function suspectsOf(fault: StressFault, { baseline: { topology }, entries }: Obs
   switch (fault.kind) {
     case 'power-off':
     case 'freeze':
+    case 'panic':
+    case 'corosync':
     case 'isolate':
     case 'storage-path':
       return [fault.machine];
@@ -79,6 +81,7 @@ function suspectsOf(fault: StressFault, { baseline: { topology }, entries }: Obs
         : [];
     case 'move':
     case 'slow-start':
+    case 'standby':
     case 'reboot':
     case 'quorum-device':
       return [];

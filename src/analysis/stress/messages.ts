@@ -28,6 +28,31 @@ export function faultTitle(fault: StressFault): Translated {
       return { ko: `${fault.machine} 전원 차단`, en: `${fault.machine} loses power` };
     case 'freeze':
       return { ko: `${fault.machine} 멈춤`, en: `${fault.machine} freezes` };
+    case 'panic':
+      return { ko: `${fault.machine} 커널 패닉`, en: `${fault.machine}'s kernel panics` };
+    case 'standby':
+      return { ko: `${fault.machine} 스탠바이`, en: `${fault.machine} goes into standby` };
+    case 'corosync':
+      return { ko: `${fault.machine}의 corosync 강제 종료`, en: `corosync is killed on ${fault.machine}` };
+    case 'link': {
+      const [peers, network] = [list(fault.peers), fault.network ? ` (${fault.network})` : ''];
+      return {
+        ko: `${fault.machine}–${peers} 링크 단절${network}`,
+        en: `${fault.machine} loses its link to ${peers}${network}`,
+      };
+    }
+    case 'unsent-write':
+      return {
+        ko: `쓰기가 복제본에 닿기 전에 ${fault.machine} 전원 차단`,
+        en: `${fault.machine} loses power before a write has reached its replica`,
+      };
+    case 'repair':
+      return { ko: '링크 복구', en: 'the link returns' };
+    case 'handover':
+      return {
+        ko: `${fault.machine} 노드로 ${fault.service} 이동`,
+        en: `${fault.service} is moved to ${fault.machine}`,
+      };
     case 'isolate':
       return { ko: `${fault.machine} 네트워크 고립`, en: `${fault.machine} is isolated` };
     case 'split': {

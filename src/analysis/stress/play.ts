@@ -5,11 +5,12 @@ import { isBrokenCopy } from '../rehearsal-notes';
 import type { Baseline } from './baseline';
 import { unprotectedDependencies } from './dependencies';
 import { fenceRace } from './fence-race';
+import { fencedMachines } from './fencing';
 import type { SinglePoint, StressSymptom } from './finding';
 import { Fork, type MomentListener } from './fork';
 import { perform } from './inject';
 import { REVIEW } from './review-row';
-import type { Scenario } from './scenarios';
+import type { Scenario, StressFault } from './scenarios';
 import { excuse } from './single-points';
 import type { Skip } from './skip';
 import { baselineSymptoms, symptomsOf } from './symptoms';
@@ -21,6 +22,17 @@ export interface Play {
   readonly symptoms: readonly StressSymptom[];
   readonly singlePoints: readonly SinglePoint[];
 }
+
+/** What follows a cut link or a restart is of interest only if the cluster came through that. */
+function canFollow(fork: Fork, previous?: StressFault): boolean {
+  if (previous?.kind === 'link') return fork.isWell() && fencedMachines(fork.observer).length === 0;
+  return previous?.kind !== 'cold-restart' || fork.isWell();
+}
+
+/** A node that was cut off from the data is right not to take over. */
+const mayStayDown = ([first, second]: readonly StressFault[]) => first?.kind === 'link' && second?.kind === 'power-off';
+
+const isUnsafe = ({ kind }: StressSymptom) => kind === 'lost-writes' || kind === 'active-twice';
 
 export async function playScenario(
   baseline: Baseline,
@@ -34,12 +46,13 @@ export async function playScenario(
   if (faults[0]?.kind === 'dependency')
     return only(unprotectedDependencies(baseline).map((each) => ({ kind: 'unprotected-dependency', ...each })));
   try {
-    for (const fault of faults) {
+    for (const [at, fault] of faults.entries()) {
       fork.write();
-      const skip = await perform(fork, fault);
+      const skip = canFollow(fork, faults[at - 1]) ? await perform(fork, fault) : 'not-ridden-out';
       if (skip !== null) return { ...only([]), skip };
     }
-    const { symptoms, singlePoints } = await excuse(symptomsOf(fork, faults), fork, faults);
+    const seen = symptomsOf(fork, faults).filter((symptom) => !mayStayDown(faults) || isUnsafe(symptom));
+    const { symptoms, singlePoints } = await excuse(seen, fork, faults);
     return { fork, symptoms: [...symptoms, ...(await fenceRace(observer, faults[0]))], singlePoints };
   } catch (error) {
     if (!(error instanceof MistakeError)) throw error;

@@ -65,10 +65,12 @@ export async function bringBack(fork: Fork, machine: string, isBack = () => isOn
 
 /** A node that merely isn't enabled must not hide what else its reboot has changed. */
 async function startByHand(fork: Fork, machine: string, isBack: () => boolean): Promise<void> {
-  const { power, corosync } = entryOf(fork.world.machines, machine) ?? {};
-  if (power !== 'running' || corosync) return;
-  fork.tell({ ko: `${machine}에서 pcs cluster start 실행`, en: `pcs cluster start is typed on ${machine}` });
-  const { status } = await fork.sandbox.type({ machine, command: 'pcs cluster start' });
+  const node = entryOf(fork.world.machines, machine);
+  if (node?.power !== 'running' || node.corosync) return;
+  const isRemote = fork.baseline.topology.nodes.some((each) => each.machine === machine && each.isRemote);
+  const command = isRemote ? 'systemctl start pacemaker_remote' : 'pcs cluster start';
+  fork.tell({ ko: `${machine}에서 ${command} 실행`, en: `${command} is typed on ${machine}` });
+  const { status } = await fork.sandbox.type({ machine, command });
   if (status === 0) await fork.settle(() => isBack() && fork.isWell());
 }
 

@@ -96,7 +96,7 @@ export async function runScenario(
   const { fork, ...outcome } = await playScenario(baseline, scenario, onMoment);
   const { observer } = fork;
   const { faults } = scenario;
-  const run = { world: fork.world, observer, faults };
+  const run = { world: fork.world, observer, faults, pending: fork.pending };
   const common = {
     ...scenario,
     title: scenarioTitle(scenario),
@@ -155,4 +155,10 @@ export async function runScenario(
     ...(faults.length === 0 && { blindSpots: blindSpotsOf(baseline) }),
     ...(faults.length === 0 && baseline.world.rehearsal && { standIns: standInServicesOf(baseline) }),
   };
+}
+
+/** Why a scenario without findings must not pass a lab's check. A lab on a rehearsal is about the copy, whatever that lacks. */
+export function openQuestionOf(result: ScenarioResult, { ruleset, world }: Baseline): Translated | undefined {
+  const counts = result.pending !== undefined || (ruleset.onlyKeptPasses && !world.rehearsal);
+  return counts && result.verdict === 'unjudged' ? result.reason : undefined;
 }

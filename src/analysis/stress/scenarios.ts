@@ -1,29 +1,26 @@
-import { entryOf } from '../../kernel/records';
-import { guestAt } from '../../network/guests';
 import { formatMoment } from '../../pacemaker/scheduler/values/iso8601';
 import type { RuleTime } from '../../pacemaker/scheduler/values/rule-times';
-import { roleOn } from '../judge/roles';
 import { isBrokenCopy } from '../rehearsal-notes';
 import type { Baseline } from './baseline';
+import { cablesOf, clustersIn, type FaultOf, faultsIn, votersOf } from './faults';
 import { isRestricted } from './restrictions';
 import { REVIEW } from './review-row';
-import { machinesOf, primaryIn, type StoragePath, storageServers } from './topology';
+import { machinesOf, primaryIn, storageServers } from './topology';
 
-/** One thing that goes wrong. Nodes are named by their machines. */
+/** One step of a scenario: a fault of the common list, or something that only the stress test does. */
 export type StressFault =
-  | { readonly kind: 'power-off' | 'freeze' | 'isolate'; readonly machine: string }
-  | { readonly kind: 'split'; readonly sides: readonly [readonly string[], readonly string[]] }
-  /** A primitive dies without the cluster being told. */
-  | { readonly kind: 'kill'; readonly resource: string }
+  /** In a `reboot`, the node rejoins and is then given each service. */
+  | FaultOf<'power-off' | 'freeze' | 'panic' | 'reboot' | 'isolate' | 'standby' | 'corosync' | 'kill'>
+  | FaultOf<'split' | 'link' | 'uplink' | 'storage-path' | 'storage-server' | 'quorum-device'>
   /** A service is banned from every other node. */
   | { readonly kind: 'move'; readonly service: string; readonly machine: string }
-  | ({ readonly kind: 'storage-path' } & StoragePath)
-  | { readonly kind: 'storage-server' | 'quorum-device'; readonly machine: string }
+  /** A service is put on a node and left there, so that the next fault finds it in that place. */
+  | { readonly kind: 'handover'; readonly service: string; readonly machine: string }
+  /** The links that were cut return. */
+  | { readonly kind: 'repair' }
+  /** The node is cut off from its peers, confirms a write, and loses power before anything has noticed. */
+  | { readonly kind: 'unsent-write'; readonly machine: string }
   | { readonly kind: 'cold-restart' }
-  /** The node reboots in good order, rejoins, and is then given each service. */
-  | { readonly kind: 'reboot'; readonly machine: string }
-  /** The cable that leads to a virtual IP is pulled. */
-  | { readonly kind: 'uplink'; readonly machine: string; readonly nic: string; readonly network: string }
   /** A service moves to a node on which every action takes longer. */
   | { readonly kind: 'slow-start'; readonly service: string; readonly machine: string }
   /** The node freezes. Then the first attempt to fence it fails, or the node that is taking over is reset, or each later primary freezes too. */
@@ -35,7 +32,7 @@ export type StressFault =
 
 export type FaultKind = StressFault['kind'];
 
-/** What is tried in one fork: no fault, one, or a second after the cluster has dealt with the first. */
+/** What is tried in one fork: no fault, one, or each of several after the cluster has dealt with the one before. */
 export interface Scenario {
   /** For example `power-off:node1`, `move:web:node2` or `power-off:node1+kill:web`. Without faults, `baseline`. */
   readonly id: string;
@@ -51,14 +48,14 @@ export interface ScenarioOptions {
   readonly review?: boolean;
 }
 
-/** Larger clusters get one split of each size, because the number of splits doubles with each node. */
-const ALL_SPLITS_MAX = 6;
-
 /** Each of the rules' times costs a scenario for every node. */
 export const TIMES_MAX = 6;
 
 /** Faults that leave the rest of the cluster to carry on, so that a second one makes sense. */
 const PAIRED: readonly FaultKind[] = ['power-off', 'kill', 'storage-path', 'quorum-device'];
+
+/** Steps that break nothing. */
+const PREPARING: readonly FaultKind[] = ['handover', 'repair'];
 
 export function scenariosOf(baseline: Baseline, options: ScenarioOptions = {}): Scenario[] {
   const { kinds, pairs, review = kinds === undefined } = options;
@@ -66,7 +63,8 @@ export function scenariosOf(baseline: Baseline, options: ScenarioOptions = {}): 
   if (isBrokenCopy(baseline.world)) return [{ id: 'baseline', faults: [] }];
 
   const possible = baseline.topology.isVrrp ? routerFaultsOf(baseline) : faultsOf(baseline);
-  const faults = possible.filter(({ kind }) => kinds?.includes(kind) ?? true);
+  const isWanted = (kind: FaultKind) => kinds?.includes(kind) ?? true;
+  const faults = possible.filter(({ kind }) => isWanted(kind));
   const paired = pairs ? faults.filter(({ kind }) => PAIRED.includes(kind)) : [];
   const doubles = paired.flatMap((first, at) =>
     paired.slice(at + 1).flatMap((second) => (isRedundant(first, second) ? [] : [[first, second]])),
@@ -75,102 +73,109 @@ export function scenariosOf(baseline: Baseline, options: ScenarioOptions = {}): 
   const failovers = faults
     .filter(({ kind }) => kind === 'rule-time')
     .flatMap((time) => baseline.topology.nodes.map(({ machine }) => [time, { kind: 'power-off' as const, machine }]));
-  const scenarios = [[], ...faults.map((fault) => [fault]), ...failovers, ...doubles].map((each) => ({
+  const sequels = sequelsOf(baseline).filter((steps) =>
+    steps.every(({ kind }) => isWanted(kind) || PREPARING.includes(kind)),
+  );
+  const scenarios = [[], ...faults.map((fault) => [fault]), ...failovers, ...sequels, ...doubles].map((each) => ({
     id: each.map(idOf).join('+') || 'baseline',
     faults: each,
   }));
   return review ? [...scenarios, { id: REVIEW, faults: [] }] : scenarios;
 }
 
-function faultsOf(baseline: Baseline): StressFault[] {
-  const { world, topology, observation } = baseline;
-  const { nodes, primitives, paths, quorumDevices } = topology;
-  const machines = nodes.map(({ machine }) => machine);
-  const clusters = [...new Set(nodes.map(({ cluster }) => cluster))].map((id) =>
-    nodes.filter(({ cluster }) => cluster === id).map(({ machine }) => machine),
-  );
-  const voters = nodes.filter(({ isRemote }) => !isRemote).map(({ machine }) => machine);
-  const movable = observation.services.flatMap(({ service, holders: [holder] }) => {
-    const others = clusters.find((cluster) => holder && cluster.includes(holder))?.filter((name) => name !== holder);
-    return holder && others?.length && service.kind !== 'clone' ? { service: service.id, holder, others } : [];
+/** The services that run on one node, and the other nodes of their cluster. */
+function movableIn(baseline: Baseline) {
+  return baseline.observation.services.flatMap(({ service, holders: [holder] }) => {
+    const cluster = clustersIn(baseline).find((machines) => holder && machines.includes(holder));
+    const others = cluster?.filter((name) => name !== holder) ?? [];
+    const spare = others.find((name) => !isRestricted(baseline, service.id, name));
+    if (!holder || others.length === 0 || service.kind === 'clone') return [];
+    return { service: service.id, isPromotable: service.kind === 'promotable', holder, others, spare };
   });
-  const busiest = movable.find(({ holder }) => !storageServers(topology).includes(holder))?.holder;
+}
+
+/** No setting makes up for the loss of a node that also serves the shared disks. */
+const exposedIn = (baseline: Baseline) =>
+  movableIn(baseline).filter(({ holder }) => !storageServers(baseline.topology).includes(holder));
+
+function faultsOf(baseline: Baseline): StressFault[] {
+  const { world, topology, ruleset } = baseline;
+  const movable = movableIn(baseline);
+  const busiest = exposedIn(baseline)[0]?.holder;
   const primary = primaryIn(topology, world);
   return [
-    ...(['power-off', 'freeze', 'isolate'] as const).flatMap((kind) => machines.map((machine) => ({ kind, machine }))),
-    ...clusters.flatMap((cluster) => splitsOf(cluster.filter((machine) => voters.includes(machine)))),
-    ...primitives
-      .filter(({ id }) => machinesOf(topology, world).some((machine) => roleOn(machine, id)))
-      .map(({ id }) => ({ kind: 'kill' as const, resource: id })),
+    ...faultsIn(baseline, ['power-off', 'freeze', 'isolate', 'split', 'kill']),
     ...movable.flatMap(({ service, others }) => others.map((machine) => ({ kind: 'move' as const, service, machine }))),
-    ...paths.map((path) => ({ kind: 'storage-path' as const, ...path })),
-    ...storageServers(topology)
-      .filter((machine) => !machines.includes(machine))
-      .map((machine) => ({ kind: 'storage-server' as const, machine })),
-    ...quorumDevices.map((machine) => ({ kind: 'quorum-device' as const, machine })),
+    ...faultsIn(baseline, ['storage-path', 'storage-server', 'quorum-device']),
     { kind: 'cold-restart' },
-    ...voters.map((machine) => ({ kind: 'reboot' as const, machine })),
-    ...uplinksOf(baseline),
-    ...movable.map(({ service, others }) => {
-      const machine = others.find((name) => !isRestricted(baseline, service, name)) ?? others[0] ?? '';
-      return { kind: 'slow-start' as const, service, machine };
-    }),
+    ...faultsIn(baseline, ['reboot']),
+    ...uplinksIn(baseline),
+    ...(ruleset.everyFault ? faultsIn(baseline, ['link']) : []),
+    // These differ from a freeze or a move only for a node that runs a service.
+    ...faultsIn(baseline, ['panic', 'corosync', 'standby']).filter(
+      ({ machine }) => ruleset.everyFault && machine === busiest,
+    ),
+    ...movable.map(({ service, others, spare = others[0] ?? '' }) => ({
+      kind: 'slow-start' as const,
+      service,
+      machine: spare,
+    })),
     ...(['fencing', 'recovery'] as const).flatMap((during) =>
       busiest === undefined ? [] : { kind: 'second-fault' as const, machine: busiest, during },
     ),
     ...(primary ? [{ kind: 'second-fault', machine: primary, during: 'service' } as const] : []),
+    ...(ruleset.everyFault ? asynchronousPrimaries(baseline) : []),
     { kind: 'dependency' },
     ...topology.times
-      .slice(0, baseline.ruleset.ruleTimes ? TIMES_MAX : 0)
+      .slice(0, ruleset.ruleTimes ? TIMES_MAX : 0)
       .map((time) => ({ kind: 'rule-time' as const, ...time })),
   ];
 }
 
-/** No split is tried: VRRP has no quorum, so a split gives two masters however it is configured. */
-function routerFaultsOf(baseline: Baseline): StressFault[] {
-  const { nodes, primitives } = baseline.topology;
-  const servers = new Set(primitives.flatMap(({ id, address }) => (address ? [] : id)));
+/** With protocol C, no write is confirmed while the peer is silent. */
+const asynchronousPrimaries = ({ world, topology }: Baseline): StressFault[] =>
+  machinesOf(topology, world).flatMap(({ name: machine, drbd = {} }) =>
+    Object.values(drbd).some(({ role, options }) => role === 'Primary' && options.protocol === 'A')
+      ? { kind: 'unsent-write', machine }
+      : [],
+  );
+
+const routerFaultsOf = (baseline: Baseline): StressFault[] => [
+  ...faultsIn(baseline, ['power-off', 'freeze', 'isolate', 'kill']),
+  { kind: 'cold-restart' },
+  ...faultsIn(baseline, ['reboot']),
+  ...uplinksIn(baseline),
+];
+
+function uplinksIn(baseline: Baseline): StressFault[] {
+  const inUse = faultsIn(baseline, ['uplink']);
+  if (!baseline.ruleset.everyFault) return inUse;
+  return [...new Set(inUse.map(({ machine }) => machine))].flatMap((machine) => cablesOf(baseline, machine));
+}
+
+/** The weaknesses that no fault shows in the cluster as it stands. */
+function sequelsOf(baseline: Baseline): StressFault[][] {
+  const exposed = exposedIn(baseline);
+  // An address follows a promoted instance, so that comes first.
+  const { service, holder, spare } = exposed.find(({ isPromotable }) => isPromotable) ?? exposed[0] ?? {};
+  if (!baseline.ruleset.everyFault || baseline.topology.isVrrp || !service || !holder || !spare) return [];
+
+  const handover = (machine: string): StressFault => ({ kind: 'handover', service, machine });
+  const links = faultsIn(baseline, ['link']).filter(
+    ({ network, machine, peers }) => network && (machine === holder || peers.join() === holder),
+  );
+  // Only two nodes can both keep quorum, so that it matters which of them has the service.
+  const races = votersOf(baseline).length === 2 ? faultsIn(baseline, ['split']) : [];
   return [
-    ...(['power-off', 'freeze', 'isolate'] as const).flatMap((kind) => nodes.map(({ machine }) => ({ kind, machine }))),
-    ...[...servers].map((resource) => ({ kind: 'kill' as const, resource })),
-    { kind: 'cold-restart' },
-    ...nodes.map(({ machine }) => ({ kind: 'reboot' as const, machine })),
-    ...uplinksOf(baseline),
+    // A fault that the service rides out may leave the spare node without the data, or unfit even after the repair.
+    ...links.flatMap((link): StressFault[][] => [
+      [link, { kind: 'power-off', machine: holder }],
+      [link, { kind: 'repair' }, { kind: 'move', service, machine: spare }],
+    ]),
+    ...races.map((split) => [handover(spare), split]),
+    // Fencing may rest on something that was never saved.
+    [{ kind: 'cold-restart' }, handover(holder), { kind: 'freeze', machine: holder }],
   ];
-}
-
-/** The cables behind the virtual IPs that answer. Of a bond or a bridge, that is the port in use. */
-export function uplinksOf({ world, observation }: Baseline) {
-  const uplinks = observation.addresses.flatMap(({ address, holders: [machine = ''], isUp }) => {
-    const node = entryOf(world.machines, machine);
-    const nics = node?.network.nics ?? [];
-    const device = node && guestAt(node, address)?.device;
-    const holder = nics.find(
-      ({ name, addresses }) => name === device || addresses.some((each) => each.address === address),
-    );
-    const port = nics.find(
-      ({ name, port }) => port?.master === holder?.name && name === (holder?.bond?.active ?? name),
-    );
-    const { name: nic, network } = (holder?.kind ? port : holder) ?? {};
-    return isUp && nic && network ? [{ kind: 'uplink' as const, machine, nic, network }] : [];
-  });
-  return [...new Map(uplinks.map((fault) => [idOf(fault), fault])).values()];
-}
-
-/** The smaller side comes first. */
-function splitsOf(nodes: readonly string[]): StressFault[] {
-  const subset = (bits: number) => nodes.filter((_, at) => bits & (1 << at));
-  const sides =
-    nodes.length > ALL_SPLITS_MAX
-      ? nodes.map((_, size) => nodes.slice(0, size))
-      : Array.from({ length: 2 ** nodes.length }, (_, bits) => subset(bits));
-  return sides
-    .filter(
-      ({ length, 0: first }) =>
-        length > 0 && (2 * length < nodes.length || (2 * length === nodes.length && first === nodes[0])),
-    )
-    .sort((a, b) => a.length - b.length)
-    .map((side) => ({ kind: 'split', sides: [side, nodes.filter((node) => !side.includes(node))] }));
 }
 
 /** A path can't be cut once one of its ends is off. */
@@ -186,6 +191,7 @@ function isRedundant(first: StressFault, second: StressFault): boolean {
 function idOf(fault: StressFault): string {
   if (fault.kind === 'split') return `split:${fault.sides.join('|')}`;
   if (fault.kind === 'uplink') return `uplink:${fault.machine}:${fault.nic}`;
+  if (fault.kind === 'link') return `link:${fault.machine}:${fault.network ?? fault.peers}`;
   if (fault.kind === 'rule-time') return `rule-time:${formatMoment(fault.at).replace(' ', 'T')}`;
   return Object.values(fault).join(':');
 }

@@ -2,10 +2,11 @@
 
 import { entryOf } from '../../kernel/records';
 import type { Service } from '../judge/services';
+import { faultsIn } from './faults';
 import { quorateNodes, unfencedMachines } from './fencing';
 import type { SinglePoint, StressSymptom } from './finding';
 import { Fork } from './fork';
-import { type StressFault, uplinksOf } from './scenarios';
+import type { StressFault } from './scenarios';
 import { type StoragePath, storageServers } from './topology';
 
 /** Takes the symptoms that the loss of a single point of failure explains out of the others. */
@@ -44,7 +45,7 @@ async function lostUplinks(fork: Fork, faults: readonly StressFault[]): Promise<
       ? entryOf(world.machines, machine)?.corosync?.quorum.quorate
       : !baseline.observation.services.some(({ service }) => watchesUplink(service));
   const pulled = faults.find((fault) => fault.kind === 'uplink');
-  const network = (pulled ?? uplinksOf(baseline)[0])?.network;
+  const network = (pulled ?? faultsIn(baseline, ['uplink'])[0])?.network;
   const machine = (pulled ? [pulled.machine] : [...observer.isolated]).find(isUnavoidable);
   if (!machine || !network) return [];
   // If only the link was taken away, the scenario was the trial.

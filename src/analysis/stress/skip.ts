@@ -15,6 +15,14 @@ export const SKIPS = {
     en: 'Its agent could not stop the resource. Another one may be using it.',
   },
   gone: { ko: '대상이 이미 동작하지 않습니다.', en: 'What it would break is already down.' },
+  'not-held': {
+    ko: '서비스가 그 노드에 머물지 않아 다음 장애를 일으킬 상황이 되지 않았습니다.',
+    en: "The service didn't stay on that node, so the situation for the next fault never came about.",
+  },
+  'not-ridden-out': {
+    ko: '첫 장애만으로 노드가 펜싱되거나 서비스가 중단되었습니다. 그 결과는 해당 장애의 시나리오에 있습니다.',
+    en: "The first fault alone cost a node or the service. That fault's own scenario has the outcome.",
+  },
   'no-fencing': {
     ko: '클러스터가 펜싱을 시도하지 않아 두 번째 장애를 일으킬 시점이 없습니다.',
     en: 'The cluster never tried to fence, so the moment for the second fault never came.',

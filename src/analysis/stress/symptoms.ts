@@ -11,6 +11,7 @@ import { resourceOf } from '../judge/kills';
 import { endpointText } from '../judge/messages';
 import { failedOn, promotedOn, runsOn } from '../judge/roles';
 import type { Service } from '../judge/services';
+import type { Wait } from '../recovery/waits';
 import type { Baseline } from './baseline';
 import { fencedMachines, fencingSymptoms, healthyFenced } from './fencing';
 import type { StressSymptom } from './finding';
@@ -24,12 +25,14 @@ export interface Run {
   readonly world: World;
   readonly observer: Observer;
   readonly faults: readonly StressFault[];
+  /** What the cluster was still waiting for then. */
+  readonly pending?: Wait;
 }
 
 const DOUBLES = ['danger.active-twice', 'danger.mounted-twice', 'danger.ticket-twice'];
 const activeTwice = (what: string, machines: readonly string[]) => ({ kind: 'active-twice' as const, what, machines });
 /** In these the cluster stops resources in good order, so nothing excuses a stop that fails. */
-const ORDERLY = ['move', 'slow-start', 'reboot'];
+const ORDERLY = ['move', 'slow-start', 'reboot', 'standby'];
 
 /** What is wrong with the cluster as it stands. */
 export function baselineSymptoms(observer: Observer): StressSymptom[] {
@@ -95,7 +98,7 @@ export function symptomsOf(fork: Fork, faults: readonly StressFault[]): StressSy
     .filter((machine) => !explained.includes(machine))
     .map((machine): StressSymptom => ({ kind: 'healthy-node-fenced', machine }));
   // A reboot has several steps, and is judged after each.
-  const out = fault?.kind === 'reboot' ? [] : availability(fork, fault);
+  const out = fault?.kind === 'reboot' ? [] : availability(fork, faults.find(({ kind }) => kind === 'move') ?? fault);
   const outages = [...fork.symptoms, ...out, ...disturbances(fork, faults)];
   const all = [
     ...promotedTwice(fork),

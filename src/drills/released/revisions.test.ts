@@ -6,7 +6,10 @@ import { readLab } from '../../lab/format/read-lab';
 import { canonical, labRevision } from '../../lab/format/revision';
 import { studentSeed } from '../../lab/format/variables';
 import type { Cause } from '../cause';
-import { formsOf } from '../choose';
+import { chooseDrill, formsOf } from '../choose';
+import { codeOf } from '../code';
+import { EDITION } from '../edition';
+import { builtInCauses } from '../library';
 import { labOfCode } from '../link';
 import { definitionsOf } from './definitions';
 import { releasedDrills, releasedLab } from './revisions';
@@ -69,4 +72,26 @@ test.each([
 ])('the causes of %s combine as they did', (release, hash) => {
   const fields = definitionsOf(release).causes.map(({ cure, breaks, needs }) => ({ cure, breaks, needs }));
   expect(labPrint({ causes: canonical(fields) })).toBe(hash);
+});
+
+test.each([
+  ['805596-ogb9hnv2fvb4', 'afca4110c223f69a'],
+  ['267012-c16i81', '89a91737ea531432'],
+  ['set-5-1-any-advanced', '687b58e55d392135'],
+  ['set-5-7-any-any', 'ed521ed727179660'],
+  ['set-4-2-any-any', '486821917a37b4b0'],
+])('the link %s opens the drill of 0.13.0', (code, revision) => {
+  expect(labRevision(labOfCode(code))).toBe(revision);
+});
+
+test("a new link or set is graded by today's rules, and has no released form", () => {
+  const drill = chooseDrill(builtInCauses(), { seed: 1 });
+  for (const files of [labOfCode(codeOf(drill)), labOfCode(`set-${EDITION}-1-any-any`)]) {
+    expect(readLab(null, files).features).toMatchObject({
+      oneJudge: true,
+      packagedPrograms: true,
+      provenMutants: false,
+    });
+    expect([...releasedDrills(files)]).toEqual([]);
+  }
 });

@@ -2,8 +2,9 @@
  * What a lab's `format` stands for. A lab keeps the meaning that it was written with, so a release that changes how labs are
  * graded or proved adds a feature here. Other code asks `lab.features`, and never compares formats or releases.
  */
-import { RULESETS, type Ruleset } from '../../analysis/ruleset';
-import { isBefore, RELEASE } from '../../kernel/release';
+// With their extensions, because the build's configuration imports this file.
+import { RULESETS, type Ruleset } from '../../analysis/ruleset.ts';
+import { isBefore, RELEASE } from '../../kernel/release.ts';
 
 /** The first format that has each feature. One that decides a grade must also enter the hash in `revision.ts`. */
 const OF_GRADING = {
@@ -76,13 +77,20 @@ export function featuresOf({ format = 1, grading = format }: Formats, release = 
   ]);
 }
 
+/** Takeovers follow every command, and have no fault whose effects could come late. */
+const OF_CHECKS: Ruleset = { ...RULESETS.current, looksAhead: false };
+
+type Part = 'checks' | 'survives' | 'noWorse' | 'promises' | 'review';
+
 /** The judge's ruleset for each part of a lab. `checks` is for all that have none of their own. */
-export function rulesetsOf(features: Features): Record<'checks' | 'survives' | 'promises' | 'review', Ruleset> {
+export function rulesetsOf(features: Features): Record<Part, Ruleset> {
   const { basic, sessions, promises, current } = RULESETS;
-  if (features.oneJudge) return { checks: current, survives: current, promises: current, review: current };
+  if (features.oneJudge)
+    return { checks: OF_CHECKS, survives: current, noWorse: current, promises: current, review: current };
   return {
     checks: sessions,
     survives: { ...(features.effects ? sessions : basic), followsWaits: features.survivalIsFinal },
+    noWorse: sessions,
     promises,
     review: features.extendedReview ? promises : sessions,
   };

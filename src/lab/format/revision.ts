@@ -53,12 +53,13 @@ export function hasSameStart(a: LabFiles, b: LabFiles): boolean {
   return labPrint(partsOf(a).start) === labPrint(partsOf(b).start);
 }
 
-/** Whether two labs have the same goals and exam. Throws LabError. */
+/** Whether two labs have the same goals and exam, however strict their judge is. Throws LabError. */
 export function hasSameGrading(a: LabFiles, b: LabFiles): boolean {
-  return canonical(partsOf(a).grading) === canonical(partsOf(b).grading);
+  const asked = (files: LabFiles) => canonical({ ...partsOf(files).grading, oneJudge: undefined });
+  return asked(a) === asked(b);
 }
 
-function partsOf(all: LabFiles): { start: LabFiles; grading: unknown } {
+function partsOf(all: LabFiles): { start: LabFiles; grading: object } {
   const { lab, files } = gradingDefinition(all);
   // The format counts only through those of its features that decide a grade.
   const { title, machines, format, grading, topics, ...graded } = lab;
@@ -74,7 +75,7 @@ function partsOf(all: LabFiles): { start: LabFiles; grading: unknown } {
     grading: essenceOf(
       { goals, exam: exam ?? [], promises, passMark, gradeAfterRestart, tolerated, ...features },
       featuresOf(lab),
-    ),
+    ) as object,
   };
 }
 

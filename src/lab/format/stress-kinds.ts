@@ -17,10 +17,17 @@ const BASIC_KINDS = [
 
 const EXTENDED_KINDS = [...BASIC_KINDS, 'reboot', 'uplink', 'slow-start', 'second-fault', 'dependency'] as const;
 
-export const STRESS_KINDS = [...EXTENDED_KINDS, 'rule-time'] as const;
+const TIMED_KINDS = [...EXTENDED_KINDS, 'rule-time'] as const;
+
+/** Older rulesets have no scenarios of these kinds. */
+export const LATEST_KINDS = ['link', 'panic', 'corosync', 'standby'] as const;
+
+export const STRESS_KINDS = [...TIMED_KINDS, ...LATEST_KINDS] as const;
 
 export type StressKind = (typeof STRESS_KINDS)[number];
 
 /** What `survives: all` stands for. */
-export const allStressKinds = (features: Features): readonly StressKind[] =>
-  features.effects ? STRESS_KINDS : features.extendedFaults ? EXTENDED_KINDS : BASIC_KINDS;
+export function allStressKinds({ oneJudge, effects, extendedFaults }: Features): readonly StressKind[] {
+  if (oneJudge) return STRESS_KINDS;
+  return effects ? TIMED_KINDS : extendedFaults ? EXTENDED_KINDS : BASIC_KINDS;
+}

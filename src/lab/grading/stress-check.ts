@@ -1,6 +1,6 @@
 import type { Ruleset } from '../../analysis/ruleset';
 import { type Baseline, baselineOf } from '../../analysis/stress/baseline';
-import { runScenario, type ScenarioResult } from '../../analysis/stress/run';
+import { openQuestionOf, runScenario, type ScenarioResult } from '../../analysis/stress/run';
 import { type Scenario, scenariosOf } from '../../analysis/stress/scenarios';
 import { weakMemoize } from '../../kernel/memoize';
 import type { World } from '../../world/world';
@@ -27,7 +27,7 @@ export async function recordScenario(
 /** The ids of the scenarios that found nothing. A goal and a trial often ask for the same. */
 const survivedBy = weakMemoize((_: Baseline) => new Set<string>());
 
-/** The first finding of the stress test for these kinds of faults, with the scenario that shows it. */
+/** The first finding of the stress test for these kinds of faults, or what it could not judge, with the scenario that shows it. */
 export async function stressFailure(
   kinds: readonly StressKind[],
   world: World,
@@ -36,11 +36,12 @@ export async function stressFailure(
   const baseline = await baselineOf(world, ruleset);
   const survived = survivedBy(baseline);
   for (const scenario of scenariosOf(baseline, { kinds }).filter(({ id }) => !survived.has(id))) {
-    const { title, findings, moments } = await recordScenario(baseline, scenario);
-    const [first] = findings;
-    if (first)
+    const result = await recordScenario(baseline, scenario);
+    const { title, findings, moments } = result;
+    const seen = findings[0]?.text ?? openQuestionOf(result, baseline);
+    if (seen)
       return {
-        reason: { ko: `${title.ko}: ${first.text.ko}`, en: `${title.en}: ${first.text.en}` },
+        reason: { ko: `${title.ko}: ${seen.ko}`, en: `${title.en}: ${seen.en}` },
         scenario: { title, moments },
       };
     survived.add(scenario.id);

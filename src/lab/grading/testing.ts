@@ -1,5 +1,6 @@
 import { Sandbox } from '../../simulation/scripts/sandbox';
 import type { World } from '../../world/world';
+import { LAB_FORMAT } from '../format/features';
 import type { Lab, LabPromise } from '../format/model';
 import { readLab } from '../format/read-lab';
 
@@ -7,7 +8,7 @@ import { readLab } from '../format/read-lab';
 export function tinyLab(goals: readonly object[] = [{ succeeds: 'node1# true' }], fields: object = {}): Lab {
   const file = {
     id: 'tiny',
-    format: 10,
+    format: LAB_FORMAT,
     title: 'T',
     world: 'ready',
     machines: ['node1'],

@@ -115,13 +115,14 @@ describe('a database', () => {
 });
 
 describe('an NFS mount', () => {
-  const nfs = (options: string, place: string) =>
+  const nfs = (options: string, place: string, ...more: string[]) =>
     cluster(
       'practice-san',
       `node1,node2,node3# dnf -y install nfs-utils; ${allow('nfs')}`,
       'node1# pcs resource delete website; pcs resource update fs directory=/srv --wait; mkdir /srv/export; chown 1000 /srv/export; sync',
       'node1# pcs resource create nfsd nfsserver nfs_shared_infodir=/srv/info --group web --after fs',
       `node1# pcs resource create export exportfs clientspec=192.168.90.0/24 options=${options} directory=/srv/export fsid=0 --group web --${place} vip`,
+      ...more,
     );
 
   test('goes stale if the address outlasts the export', async () => {
@@ -133,6 +134,14 @@ describe('an NFS mount', () => {
     expect(limits(sound)).not.toContain('/srv');
     for (const id of ['move:web:node2', 'power-off:node1', 'kill:export'])
       expect(await symptoms(sound, id)).toEqual([]);
+  });
+
+  test.each([
+    ['hard', []],
+    ['soft,timeo=10,retrans=1', [{ kind: 'session-broken', directory: 'node4:/mnt', error: 'Input/output error' }]],
+  ])('that someone made with %s is a client too', RELEASE_ONLY, async (options, expected) => {
+    const mount = `node4# sleep 30; dnf -y install nfs-utils; mount -o ${options} 192.168.90.200:/ /mnt`;
+    expect(await symptoms(await nfs('rw,sync', 'before', mount), 'power-off:node1')).toMatchObject(expected);
   });
 
   test('loses what an async export has confirmed', RELEASE_ONLY, async () => {
@@ -166,4 +175,10 @@ test('an outage that ends when the survivor gets its link back depends on that l
   expect([found, singlePoints]).toMatchObject([[], [{ kind: 'uplink', machine: 'node1' }]]);
   const banned = await cluster(pair, 'node1# pcs resource ban web node1');
   expect(await symptoms(banned, 'isolate:node1')).toContainEqual({ kind: 'not-recovered', service: 'web' });
+});
+
+test('a mirror with protocol A loses a write that it has not sent yet', RELEASE_ONLY, async () => {
+  const setting = "sed -i '0,/{/s//{ net { protocol A; }/' /etc/drbd.d/r0.res; drbdadm adjust r0";
+  const mirror = await cluster('mirror-service', `node1,node2# ${setting}`, 'node1# sleep 30');
+  expect(await symptoms(mirror, 'unsent-write:node1')).toMatchObject([{ kind: 'lost-writes' }]);
 });

@@ -176,7 +176,7 @@ test('a scenario that a cure leaves pending has not passed again', async () => {
   const baseline = await baselineOf(await startWorld('after-practice-pair', 1));
   const earlier = await Promise.all(
     scenariosOf(baseline, { kinds: ['split'] })
-      .filter(({ faults }) => faults.length > 0)
+      .filter(({ faults }) => faults.length === 1)
       .map((each) => runScenario(baseline, each)),
   );
   expect(earlier).toMatchObject([{ verdict: 'passed' }]);

@@ -1,7 +1,10 @@
 import { expect, test } from 'vitest';
 import { membershipCauses } from '../../../src/analysis/diagnosis/membership';
 import { baselineOf, forkOf } from '../../../src/analysis/stress/baseline';
+import { runScenario } from '../../../src/analysis/stress/run';
+import { type Scenario, scenariosOf } from '../../../src/analysis/stress/scenarios';
 import { afterRestart } from '../../../src/lab/grading/promises/situations';
+import { typed } from '../../../src/lab/grading/testing';
 import { situationOf } from '../../../src/lab/prover/situation';
 import { startWorld } from '../../../src/lab/worlds/worlds';
 import type { Machine } from '../../../src/world/machine';
@@ -28,4 +31,12 @@ test('verdicts see what runs on a remote node, and miss no corosync there', asyn
 test("a promise's restart doesn't start a remote node as a full member", async () => {
   const { failure } = await afterRestart(await baselineOf(await withRemoteNode()));
   expect(failure).toBeNull();
+});
+
+test('the stress test reboots a remote node, and starts no cluster on it', async () => {
+  const baseline = await baselineOf(await typed(await withRemoteNode(), 'systemctl disable pacemaker_remote', 'node3'));
+  const scenario = scenariosOf(baseline, { kinds: ['reboot'] }).find(({ id }) => id === 'reboot:node3') as Scenario;
+  const { findings, story } = await runScenario(baseline, scenario, { explain: false });
+  expect(findings).toContainEqual(expect.objectContaining({ kind: 'not-rejoined', machine: 'node3' }));
+  expect(story.map(({ text }) => text.en)).toContain('systemctl start pacemaker_remote is typed on node3');
 });

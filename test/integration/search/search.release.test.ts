@@ -1,9 +1,10 @@
 import { expect, test } from 'vitest';
 import { baselineOf } from '../../../src/analysis/stress/baseline';
+import { faultsIn } from '../../../src/analysis/stress/faults';
 import { startWorld } from '../../../src/lab/worlds/worlds';
 import { Explorer } from '../../../src/search/explorer';
-import { faultsOf } from '../../../src/search/faults';
 import type { SearchWorker } from '../../../src/search/protocol';
+import { SEARCHED } from '../../../src/search/schedule';
 import { search } from '../../../src/search/search';
 import { searchWorker } from '../../../src/search/worker';
 import { healthy } from '../analysis/planted';
@@ -39,7 +40,7 @@ test.each([
 test('a reset of the quorum device excuses no outage', async () => {
   const explorer = await explorerOf('qdevice', 'node1# pcs property set no-quorum-policy=suicide stonith-action=off');
   const first = { kind: 'quorum-device-reset', machine: 'qdevice' } as const;
-  expect(faultsOf(explorer.baseline)).toContainEqual(first);
+  expect(faultsIn(explorer.baseline, SEARCHED)).toContainEqual(first);
   expect((await explorer.try({ first, second: split }, 1000))?.harms).toContainEqual({ kind: 'no-node-left' });
   expect((await explorer.try({ first, second: split }, 120_000))?.harms).toEqual([]);
 });
@@ -148,7 +149,9 @@ test('a fence delay that only moves a narrow window is no cure, nor is removing 
 test('a node that fencing leaves off counts as lost', async () => {
   const settings = 'node1# pcs property set stonith-action=off && pcs constraint location web avoids node3';
   const explorer = await explorerOf('san', settings);
-  const second = faultsOf(explorer.baseline).find((each) => each.kind === 'storage-path' && each.machine === 'node2');
+  const second = faultsIn(explorer.baseline, SEARCHED).find(
+    (each) => each.kind === 'storage-path' && each.machine === 'node2',
+  );
   expect(await explorer.try({ first: { kind: 'freeze', machine: 'node1' }, second }, 0)).toMatchObject({
     harms: [],
     excused: expect.arrayContaining([{ kind: 'stays-down', service: 'web' }]),

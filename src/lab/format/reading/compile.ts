@@ -10,7 +10,7 @@ import type { Problem } from '../problem';
 import type { PromiseFile } from '../promise-schema';
 import { promiseTitle } from '../promise-title';
 import type { BehaviourFile, CheckFile, GoalFile, LabFile, TrialFile } from '../schema';
-import { allStressKinds } from '../stress-kinds';
+import { allStressKinds, LATEST_KINDS } from '../stress-kinds';
 import { probesOfLine } from './command-line';
 import { promiseMistakes } from './promises';
 import { repeated } from './repeat';
@@ -222,6 +222,8 @@ export class Compiler {
     const survived = survives && {
       survives: survives === 'all' ? allStressKinds(this.#features) : survives,
     };
+    const unknownKind = !this.#features.oneJudge && LATEST_KINDS.find((kind) => survived?.survives.includes(kind));
+    if (unknownKind) this.#note([...path, 'survives'], FIELDS.needsFormat(unknownKind, FIRST_FORMAT.oneJudge));
     const puzzle = Array.isArray(brokenBy) ? { faults: brokenBy } : brokenBy;
     const broken = puzzle && { brokenBy: { ...puzzle, lab: this.lab } };
     const behaviour = served ?? survived ?? broken ?? (name ? { [name]: check[name] } : null);
@@ -290,7 +292,7 @@ export class Compiler {
       when: this.#predicate(step.when, [...path, 'after', at, 'when']),
     }));
     const isStrict = noWorse?.strict ?? this.#features.effects;
-    return { lab: this.lab, after, isStrict, ruleset: isStrict ? rulesetsOf(this.#features).checks : RULESETS.basic };
+    return { lab: this.lab, after, isStrict, ruleset: isStrict ? rulesetsOf(this.#features).noWorse : RULESETS.basic };
   }
 
   /** Where points alone decide, a trial without points would say nothing. `noWorse` looks for weaknesses itself. */

@@ -1,6 +1,8 @@
 // The expectations come from "What must hold" in docs/reference/promises.md.
+
 import { describe, expect, test } from 'vitest';
 import { colocation, configured, group, primitive } from '../../../analysis/judge/testing';
+import { RULESETS } from '../../../analysis/ruleset';
 import type { Baseline } from '../../../analysis/stress/baseline';
 import type { Fork } from '../../../analysis/stress/fork';
 import { Observer } from '../../../analysis/stress/observer';
@@ -93,6 +95,7 @@ function shopWith(states: Record<string, object> = {}, addresses: object[] = [])
     addresses,
   };
   const baseline = {
+    ruleset: RULESETS.current,
     world: { now: 10_000, machines: {} },
     topology: SHOP,
     endpoints: [],

@@ -3,16 +3,15 @@ import { serversIn } from '../../../analysis/judge/clusters';
 import { socketsOf } from '../../../analysis/judge/listeners';
 import { addressesOf, type Service } from '../../../analysis/judge/services';
 import { type Baseline, forkOf } from '../../../analysis/stress/baseline';
+import { type ClusterFault, cablesOf, type FaultOf, faultsIn } from '../../../analysis/stress/faults';
+import { injectionsOf, STANDBY } from '../../../analysis/stress/injections';
 import { faultTitle } from '../../../analysis/stress/messages';
-import { uplinksOf } from '../../../analysis/stress/scenarios';
 import { storageServers } from '../../../analysis/stress/topology';
 import type { Fault } from '../../../faults/fault';
 import { injectFault } from '../../../faults/inject';
 import { entryOf } from '../../../kernel/records';
 import { clientFor } from '../../../network/clients';
-import { faultsOf, injectionsOf } from '../../../search/faults';
 import { actionTitle } from '../../../search/messages';
-import type { SearchFault } from '../../../search/schedule';
 import type { Translated } from '../../../text/translated';
 import type { LabPromise } from '../../format/model';
 import type { PromisedFault } from '../../format/promise-schema';
@@ -50,7 +49,7 @@ function targetsOf({ on, lab }: LabPromise, { world, topology }: Baseline): read
   return targets.filter((name) => entryOf(world.machines, name)?.power === 'running');
 }
 
-export function machinesHitBy(fault: SearchFault): readonly string[] {
+export function machinesHitBy(fault: ClusterFault): readonly string[] {
   if (fault.kind === 'kill') return [];
   if (fault.kind === 'link' && fault.peers.length === 1) return [fault.machine, ...fault.peers];
   if (fault.kind !== 'split') return [fault.machine];
@@ -58,10 +57,12 @@ export function machinesHitBy(fault: SearchFault): readonly string[] {
   return smaller.length === larger.length ? [...smaller, ...larger] : smaller;
 }
 
-const fromSearch = (fault: SearchFault): DerivedFault => ({
-  title: actionTitle(fault),
+const derived = (fault: FaultOf<Exclude<SingleKind, 'kill'>>): DerivedFault => ({
+  // The stress test's own titles of these two say more than a promise tries, or begin a sentence.
+  title: fault.kind === 'reboot' || fault.kind === 'split' ? actionTitle(fault) : faultTitle(fault),
   machines: machinesHitBy(fault),
   injections: injectionsOf(fault),
+  ...(fault.kind === 'standby' && STANDBY),
 });
 
 const isPossible = (fault: Fault, { world }: Baseline): boolean =>
@@ -108,17 +109,6 @@ function kills(baseline: Baseline, services: readonly Service[], machine: string
     }));
 }
 
-/** Each cable towards the clients, so both of a bond. Without a virtual IP, each cable. */
-function uplinks(baseline: Baseline, machine: string): DerivedFault[] {
-  const networks = uplinksOf(baseline).map(({ network }) => network);
-  const nics = entryOf(baseline.world.machines, machine)?.network.nics ?? [];
-  return nics.flatMap(({ name: nic, network, kind }): DerivedFault[] => {
-    if (kind || !network || (networks.length > 0 && !networks.includes(network))) return [];
-    const title = faultTitle({ kind: 'uplink', machine, nic, network });
-    return [{ title, machines: [machine], injections: [{ kind: 'cable', machine, nic, plugged: false }] }];
-  });
-}
-
 export function faultsOfKind(kind: SingleKind, promise: LabPromise, baseline: Baseline): DerivedFault[] {
   const targets = targetsOf(promise, baseline);
   switch (kind) {
@@ -127,21 +117,9 @@ export function faultsOfKind(kind: SingleKind, promise: LabPromise, baseline: Ba
     case 'isolate':
     case 'reboot':
     case 'corosync':
-      return targets.map((machine) => fromSearch({ kind, machine }));
     case 'panic':
-      return targets.map((machine) => ({
-        title: MESSAGES.panic(machine),
-        machines: [machine],
-        injections: [{ kind: 'power', machine, action: 'crash' }],
-      }));
     case 'standby':
-      return targets.map((machine) => ({
-        title: MESSAGES.standby(machine),
-        machines: [machine],
-        injections: [],
-        command: 'crm_standby --update on',
-        undo: 'crm_standby --delete',
-      }));
+      return targets.map((machine) => derived({ kind, machine }));
     case 'kill': {
       const services = servicesOf(promise, baseline);
       return targets.flatMap((machine) => [
@@ -150,11 +128,10 @@ export function faultsOfKind(kind: SingleKind, promise: LabPromise, baseline: Ba
       ]);
     }
     case 'uplink':
-      return targets.flatMap((machine) => uplinks(baseline, machine));
+      return targets.flatMap((machine) => cablesOf(baseline, machine)).map(derived);
     default:
-      return faultsOf(baseline)
-        .filter((fault) => fault.kind === kind)
-        .map(fromSearch)
+      return faultsIn(baseline, [kind])
+        .map(derived)
         .filter(({ machines }) => kind === 'quorum-device' || machines.some((name) => targets.includes(name)));
   }
 }

@@ -84,6 +84,11 @@ export async function judgePromise(
       tried.push(title);
       await progress?.({ title, moments: trial.moments });
     }
+
+    // This comes last, because a trial that fails says more. The author's own commands stand in for a missing client.
+    const open = promise.commands.length > 0 ? [] : caveats;
+    if (promise.ruleset.onlyKeptPasses && open.length > 0)
+      return { isWorse: true, detail: joined(...open), moments: [baseline.world] };
   } catch (error) {
     if (!(error instanceof MistakeError)) throw error;
     return { isWorse: true, detail: joined(MESSAGES.unfinished, error.mistake.message), moments: [world] };

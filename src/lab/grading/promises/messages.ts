@@ -16,8 +16,6 @@ export const MESSAGES = {
     ko: `${machine}에서 ${id} 강제 종료`,
     en: `${id} is killed on ${machine}`,
   }),
-  panic: (machine: string) => ({ ko: `${machine} 커널 패닉`, en: `${machine}'s kernel panics` }),
-  standby: (machine: string) => ({ ko: `${machine} 스탠바이`, en: `${machine} goes into standby` }),
   search(kinds: readonly Translated[]) {
     const { ko, en } = sequence(kinds);
     return { ko: `여러 시점 탐색(${ko})`, en: `search over timings (${en})` };

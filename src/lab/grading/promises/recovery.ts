@@ -1,6 +1,5 @@
 /** Brings a copy back to full strength as its administrator would, with the student's own settings. */
 
-import { isReplicationSettling } from '../../../agents/ocf/pgsql/settling';
 import { lockedOut } from '../../../analysis/diagnosis/pgsql';
 import { findNode } from '../../../analysis/facts/clusters';
 import { unitFacts } from '../../../analysis/facts/units';
@@ -8,6 +7,7 @@ import { failedOn } from '../../../analysis/judge/roles';
 import { pendingText } from '../../../analysis/recovery/messages';
 import { QUIET_MS, RECOVERY_MS, RecoveryWatch } from '../../../analysis/recovery/watch';
 import type { Fork } from '../../../analysis/stress/fork';
+import { isReplicated } from '../../../analysis/stress/replication';
 import { machinesOf } from '../../../analysis/stress/topology';
 import { entryOf } from '../../../kernel/records';
 import { switchOutlet } from '../../../machine/mains';
@@ -34,16 +34,8 @@ export const notRejoined = (node: string): Failure => ({
   symptom: { kind: 'membership', node },
 });
 
-function isWhole(fork: Fork): boolean {
-  const { world, baseline, expected, observer } = fork;
-  const mirrors = machinesOf(baseline.topology, world).flatMap(({ drbd = {} }) => Object.values(drbd));
-  return (
-    absentNodes(fork).length === 0 &&
-    expected.every((service) => observer.isWell(service)) &&
-    mirrors.every(({ peer }) => peer?.disk === 'UpToDate') &&
-    !isReplicationSettling(world)
-  );
-}
+const isWhole = (fork: Fork): boolean =>
+  absentNodes(fork).length === 0 && fork.expected.every((each) => fork.observer.isWell(each)) && isReplicated(fork);
 
 /** A former primary is meant to wait until somebody has replaced its data. */
 async function rebuildStandbys(copy: Copy): Promise<Failure | null> {

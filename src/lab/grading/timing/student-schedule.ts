@@ -1,9 +1,11 @@
 /** Translates the faults that a student injected into the search's terms, so that one judge serves both. */
 import type { Baseline } from '../../../analysis/stress/baseline';
+import { faultsIn, votersOf } from '../../../analysis/stress/faults';
 import type { Fault, FaultOf } from '../../../faults/fault';
 import { entryOf } from '../../../kernel/records';
-import { faultsOf, injectionsOf, votersOf } from '../../../search/faults';
+import { injectionsOfAction } from '../../../search/faults';
 import type { SearchFault, Step } from '../../../search/schedule';
+import { SEARCHED } from '../../../search/schedule';
 import type { Millis } from '../../../world/time';
 
 export interface Injection {
@@ -27,7 +29,7 @@ export function stepsOf(injections: readonly Injection[], baseline: Baseline): S
       continue;
     }
     if (!subject) return null;
-    if (injectionsOf({ kind: 'repair', of: subject }).length > 0) standing.add(subject);
+    if (injectionsOfAction({ kind: 'repair', of: subject }).length > 0) standing.add(subject);
     steps.push({ atMs, action: subject });
   }
   return steps;
@@ -103,7 +105,7 @@ function killOf({ action, machine, name, resource }: FaultOf<'process'>): Search
 
 function linkOf({ from: machine, to, network }: FaultOf<'link'>, baseline: Baseline): SearchFault {
   const { world } = baseline;
-  const path = faultsOf(baseline).find(
+  const path = faultsIn(baseline, SEARCHED).find(
     (each) =>
       each.kind === 'storage-path' &&
       each.network === (network ?? each.network) &&

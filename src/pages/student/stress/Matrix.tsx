@@ -15,8 +15,13 @@ interface Props {
   readonly select: (id: string) => void;
 }
 
-const rowOf = ({ id, faults: [first, second] }: Scenario) =>
-  second && first?.kind !== 'rule-time' ? 'pairs' : (first?.kind ?? (id === REVIEW ? id : 'baseline'));
+function rowOf({ id, faults }: Scenario) {
+  const [first, second] = faults;
+  if (!first) return id === REVIEW ? id : 'baseline';
+  if (first.kind === 'handover' || first.kind === 'repair') return 'sequels';
+  if (!second || first.kind === 'rule-time') return first.kind;
+  return first.kind === 'link' || first.kind === 'cold-restart' ? 'sequels' : 'pairs';
+}
 
 /** What tells a fault from the others of its kind. */
 function subjectOf(fault: StressFault, t: (typeof stressMessages)['en']): string {
@@ -29,13 +34,17 @@ function subjectOf(fault: StressFault, t: (typeof stressMessages)['en']): string
       return t.during[fault.during];
     case 'uplink':
       return `${fault.machine} (${fault.nic})`;
+    case 'link':
+      return `${fault.machine} (${fault.network ?? fault.peers.join(', ')})`;
     case 'move':
+    case 'handover':
     case 'slow-start':
       return `${fault.service} → ${fault.machine}`;
     case 'storage-path':
       return `${fault.machine} (${fault.network})`;
     case 'rule-time':
       return new Date(fault.at * 1000).toISOString().slice(0, 16).replace('T', ' ');
+    case 'repair':
     case 'cold-restart':
     case 'dependency':
       return '';
@@ -54,8 +63,10 @@ export function Matrix({ scenarios, results, selected, select }: Props) {
     const outages = result?.outages ?? [];
     const [longest] = outages.toSorted((a, b) => b.worstMs - a.worstMs);
     const outage = longest && outages.every(({ recovered }) => recovered) ? rangeText(longest, language) : '';
-    const subject =
-      faults.map((fault) => subjectOf(fault, t)).join(' + ') || (result?.rules ? t.rules(result.rules.length) : t.all);
+    // The steps of a sequel are of different kinds, so each is named.
+    const stepOf = (fault: StressFault) =>
+      rowOf({ id, faults }) === 'sequels' ? `${t.rows[fault.kind]} ${subjectOf(fault, t)}`.trim() : subjectOf(fault, t);
+    const subject = faults.map(stepOf).join(' + ') || (result?.rules ? t.rules(result.rules.length) : t.all);
     return (
       <button
         key={id}

@@ -11,6 +11,7 @@ import { Matrix } from './Matrix';
 import { stressMessages } from './messages';
 import { ScenarioDetails } from './ScenarioDetails';
 import { SearchButton, SearchResults } from './Search';
+import { useSearch } from './search-state';
 import { cancelStressTest, runStressTest, useStress } from './state';
 import './stress.css';
 
@@ -19,6 +20,7 @@ export default function StressPanel() {
   const translate = useTranslate();
   const { phase, world, scenarios, results: complete, error } = useStress();
   const { results, isHidden, reveal } = useDrillResults(complete);
+  const searched = useSearch(({ findings }) => findings.length);
   const [pairs, setPairs] = useState(false);
   const [selected, select] = useState<string | null>(null);
   if (useLocked('stress')) return <LockedNote />;
@@ -33,7 +35,11 @@ export default function StressPanel() {
     if (scenarios.length === 0) return t.noCluster;
     if (phase === 'done')
       return translate(
-        conclusionOf(finished, summarize(scenarios.flatMap(({ id }) => complete.get(id) ?? [])).findings.length),
+        conclusionOf(
+          finished,
+          summarize(scenarios.flatMap(({ id }) => complete.get(id) ?? [])).findings.length,
+          searched,
+        ),
       );
     if (isRunning && results.size === scenarios.length) return t.proving;
     return (isRunning ? t.progress : t.cancelled)(results.size, scenarios.length);
