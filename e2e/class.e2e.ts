@@ -76,7 +76,10 @@ test('results are played again by the class page, which tells the good from the 
 
   await page.getByRole('button', { name: '한국어' }).click();
   await page.evaluate(() => Object.assign(document.documentElement.dataset, { theme: 'dark' }));
-  const csv = (await downloaded(page.getByRole('button', { name: 'CSV' }))).toString();
+  // The endless run is being tried again.
+  await page.getByRole('button', { name: 'CSV' }).click();
+  const csv = (await downloaded(page.getByRole('button', { name: '기다리지 않고 저장' }))).toString();
+  expect(csv).toContain('"채점 보류"');
   expect(csv).toMatch(/^\ufeff"이름".*"'=1\+1","미완료".*"학생 가","완료"/s);
   await expectAccessible(page);
 

@@ -1,5 +1,6 @@
 import { test } from 'vitest';
 import { type Grader, localGrader, type Outcome } from '../../../src/cli/grade/graders';
+import { memoize } from '../../../src/kernel/memoize';
 import { RELEASE_ONLY, sampleSizes } from '../../../src/kernel/test-runs';
 import { labRevision } from '../../../src/lab/format/revision';
 import { realComputer } from './computer';
@@ -12,12 +13,13 @@ const TIMEOUT_MS = 900_000;
 function cachingGrader(): Grader {
   const grader = localGrader();
   const outcomes = new Map<string, Outcome>();
+  const revisionOf = memoize((files: string) => labRevision(JSON.parse(files)), 100);
   return {
     close: grader.close,
     async grade(task, ...rest) {
       const { run: input, revision } = JSON.parse(task.text);
-      const isKept = task.earlier?.some((files) => labRevision(files) === revision);
-      const run = JSON.stringify([input, labRevision(task.files), isKept]);
+      const isKept = task.earlier?.some((files) => revisionOf(JSON.stringify(files)) === revision);
+      const run = JSON.stringify([input, revisionOf(JSON.stringify(task.files)), isKept]);
       const outcome = outcomes.get(run) ?? (await grader.grade(task, ...rest));
       outcomes.set(run, outcome);
       return outcome;

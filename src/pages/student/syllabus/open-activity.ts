@@ -11,6 +11,7 @@ import { useName } from '../classroom/name';
 import { openCode } from '../drills/open-drill';
 import { importLab } from '../lab/import-lab';
 import { navigate, showWorkspace } from '../pages';
+import { isLabOf } from './activity-status';
 
 /** Opens an activity under the learner's name, with the course's tools. */
 export async function openActivity(activity: Activity, syllabus: Syllabus): Promise<void> {
@@ -20,8 +21,10 @@ export async function openActivity(activity: Activity, syllabus: Syllabus): Prom
   if (activity.kind === 'drills') return openCode(activity.code, student);
   const { id, files, mode = null } = activity;
   const key = files ? `${id}@${labPrint(files)}` : id;
-  // Returning to a lab in guided mode would end a challenge that the learner chose.
-  if (!entryOf(useLabModes.getState(), key)) chooseMode(key, mode);
+  // Returning to a lab, or to a correction of it, in guided mode would end a challenge that the learner chose.
+  const modes = useLabModes.getState();
+  const [, chosen = mode] = Object.entries(modes).findLast(([lab]) => isLabOf(activity, lab)) ?? [];
+  if (!entryOf(modes, key)) chooseMode(key, chosen);
   if (files) {
     if (await importLab(() => files, student)) showWorkspace();
     return;
