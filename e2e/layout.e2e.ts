@@ -32,7 +32,7 @@ const shortcomings = (page: Page) =>
       if (areaOf(panel) >= areaOf(place)) found.push(`${selector} is larger than the terminal with its tabs`);
       if (!panel || panel.scrollWidth > panel.clientWidth) found.push(`${selector} is missing or cut off`);
     }
-    if (!shown('#lab-text :is(h1, h2, p)')) found.push('there is no step');
+    if (!shown('#lab-text :is(h1, h2, h3, p)')) found.push('there is no step');
 
     const picture = shown('.topology-box');
     const excess =

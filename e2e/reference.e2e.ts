@@ -32,6 +32,7 @@ test('terms, chapters and other labs open beside the work, and Back retraces eac
   await expect(page.locator('.topology-panel')).toBeVisible();
   await expect(page.locator('[data-machine="node1"] .xterm-helper-textarea')).toBeFocused();
 
+  await student.showWholeText();
   await page.locator('.lab-panel a[href="#lab=cluster-lab"]').click();
   await expect(reference.getByRole('heading', { level: 1 })).toContainText('cluster-lab');
   await expectWorkInSight();

@@ -8,6 +8,7 @@ const en = {
   resume: 'Continue',
   here: 'You are here',
   read: 'Read',
+  furtherLabs: 'Other labs',
   unfold: 'Unfold all units',
   ticket: {
     label: 'Ticket',
@@ -46,6 +47,7 @@ const ko: typeof en = {
   resume: '이어서 하기',
   here: '현재 위치',
   read: '본문',
+  furtherLabs: '그 밖의 실습',
   unfold: '모든 단원 펼치기',
   ticket: {
     label: '티켓',

@@ -2,15 +2,16 @@ import { furtherLabs, labsAfter, partsOf } from '../../../course/contents';
 import type { Entry } from '../../../course/schema';
 import type { LabSummary } from '../../../engine/ports';
 import { entryOf } from '../../../kernel/records';
-import type { Translated } from '../../../text/translated';
+import { inBoth, type Translated } from '../../../text/translated';
 import { completion } from '../course/statistics';
 import type { Attempt } from '../drills/attempts';
 import type { LearnerRecord } from '../skills/record';
+import { pathMessages } from './messages';
 
 /** The built-in course as units, with what a learner has done in each. */
 
 const TICKET_MINUTES = 10;
-const FURTHER_LABS: Translated = { ko: '그 밖의 실습', en: 'Other labs' };
+const FURTHER_LABS = inBoth((language) => pathMessages[language].furtherLabs);
 
 interface Progress {
   readonly isDone: boolean;
