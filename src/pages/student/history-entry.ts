@@ -23,16 +23,21 @@ const ONLY_MACHINES = /^(#(lab|cluster)=[^&]*(&(mode=\w+|class))*)?$/;
 export function keepActivitiesInHistory(): void {
   /** The activity of the current entry. Null until the entry has been followed. */
   let shown: string | null = null;
-  for (const type of ['popstate', 'hashchange'])
-    addEventListener(type, () => {
-      shown = null;
-    });
-  useSession.subscribe(({ entering, activity, view: { labId: lab } }) => {
+  const record = () => {
+    const { entering, activity, view } = useSession.getState();
     if (entering || usePage.getState().page !== null) return;
     const isOther = shown !== null && shown !== activity;
     shown = activity;
+    const lab = view.labId;
     if (isOther && ONLY_MACHINES.test(location.hash))
       history.pushState({ lab }, '', location.pathname + location.search);
     else if (entryState().lab !== lab) history.replaceState({ ...entryState(), lab }, '');
-  });
+  };
+  useSession.subscribe(record);
+  for (const type of ['popstate', 'hashchange'])
+    addEventListener(type, () => {
+      shown = null;
+      // Once the other listeners have begun to follow the entry. A paused session wouldn't call it.
+      setTimeout(record);
+    });
 }

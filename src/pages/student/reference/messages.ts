@@ -1,7 +1,6 @@
 import type { Catalog } from '../../../text/translated';
 
 const en = {
-  close: 'Close',
   loading: 'Loading…',
   unknown: 'This link leads to nothing that is available here.',
   keepsRunning: 'For reading only. Your machines stay as they are.',
@@ -12,7 +11,6 @@ const en = {
 };
 
 const ko: typeof en = {
-  close: '닫기',
   loading: '불러오는 중…',
   unknown: '이 링크가 가리키는 내용은 여기에 없습니다.',
   keepsRunning: '읽기 전용입니다. 작업 중인 머신은 바뀌지 않습니다.',
