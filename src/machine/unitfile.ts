@@ -118,6 +118,15 @@ export function escapePath(path: string): string {
   return escaped;
 }
 
+/** Undoes the escaping in a unit's name. A path lacks its first slash. */
+export const unescapeName = (text: string): string =>
+  text
+    .replace(/-/g, '/')
+    .replace(/\\x([0-9a-f]{2})/g, (_, hex: string) => String.fromCharCode(Number.parseInt(hex, 16)));
+
+/** The path that a device unit stands for. */
+export const devicePathOf = (unit: string): string => `/${unescapeName(unit.replace(/\.device$/, ''))}`;
+
 /** The unit type: the suffix without its dot. */
 export function unitType(name: string): string {
   return name.slice(name.lastIndexOf('.') + 1);

@@ -1,4 +1,4 @@
-import { cancelEvent, type EventHandlers, isPending, schedule } from '../kernel/events';
+import { type EventHandlers, schedule } from '../kernel/events';
 import { suppress } from '../kernel/expected-errors';
 import { entryOf } from '../kernel/records';
 import { systemdSpan } from '../machine/duration';
@@ -19,12 +19,13 @@ import { noticeNotSimulated } from '../machine/support-notice';
 import { graphOf } from '../machine/systemd/dependencies';
 import { enqueue, finishUnitJob } from '../machine/systemd/jobs';
 import { ensureState, isUp, setActive, statusName, unitDefinition, unitLog } from '../machine/systemd/state';
-import { escapePath, unitType } from '../machine/unitfile';
+import { devicePathOf, escapePath, mangleUnitName, unitType } from '../machine/unitfile';
 import { GENERATOR_PATH } from '../machine/unitload';
 import { settle } from '../machine/units';
 import type { Machine } from '../world/machine';
 import type { JobResult } from '../world/unit';
 import type { World } from '../world/world';
+import { awaitDevice, followDevices, startDevice, stopAwaiting } from './device-units';
 import { findDevice } from './devices';
 import { readFstab } from './fstab';
 import type { Place } from './io';
@@ -35,14 +36,13 @@ import { isSwapping, swapOff, swapOn } from './swap';
 
 declare module '../kernel/events' {
   interface EventMap {
-    /** A mount or swap unit has timed out waiting for its device. */
+    /** A mount, swap or device unit has timed out waiting for its device. */
     'mount.timeout': { machine: string; unit: string };
     /** A file system that the boot needs has failed. */
     'mount.emergency': { machine: string };
   }
 }
 
-const DEVICE_TIMEOUT_MS = 90_000;
 const LOCAL = 'local-fs.target';
 
 const whatOf = (source: string) =>
@@ -106,7 +106,7 @@ function generateUnit(machine: Machine, entry: Mount, all: readonly Mount[], tim
     ...(isRemote ? ['Wants=network-online.target'] : []),
     ...after.map((other) => `After=${other}`),
     ...[...options.matchAll(/x-systemd\.(requires|after|before)=([^,]+)/g)].flatMap(([, kind, named = '']) => {
-      const other = named.startsWith('/') ? `${escapePath(named)}.mount` : named;
+      const other = named.startsWith('/') ? mangleUnitName(named) : named;
       return [
         ...(kind === 'requires' ? [`Requires=${other}`] : []),
         `${kind === 'before' ? 'Before' : 'After'}=${other}`,
@@ -135,7 +135,6 @@ function requestOf(machine: Machine, unit: string) {
   };
 }
 
-const timeoutKey = ({ name }: Machine, unit: string) => `mount:${name}:${unit}`;
 const isMountPoint = (machine: Machine, path: string) => mountTable(machine).some(({ target }) => target === path);
 
 function swapPlace(world: World, machine: Machine, source: string): Place | undefined {
@@ -168,15 +167,11 @@ function runMountCommand(world: World, machine: Machine, unit: string): string |
 function start(world: World, machine: Machine, unit: string): JobResult | 'running' | undefined {
   const { source, options } = requestOf(machine, unit);
   if (source === '') return undefined;
-  const key = timeoutKey(machine, unit);
   if (source.startsWith('/dev/') && !peekInode(machine, source)) {
     const asked = options.find((word) => word.startsWith('x-systemd.device-timeout='))?.split('=')[1];
-    const patience = Math.round((asked && readQuantity(asked, systemdSpan)) || DEVICE_TIMEOUT_MS);
-    if (!isPending(world, key) && Number.isFinite(patience))
-      schedule(world, patience, 'mount.timeout', { machine: machine.name, unit }, { key, machine: machine.name });
-    return 'running';
+    return awaitDevice(world, machine, unit, Math.round(readQuantity(asked ?? '', systemdSpan) ?? 0) || undefined);
   }
-  cancelEvent(world, key);
+  stopAwaiting(world, machine, unit);
   const isSwap = unitType(unit) === 'swap';
   const name = statusName(machine, unit);
   const complaint = runMountCommand(world, machine, unit);
@@ -235,7 +230,12 @@ export function followMount(world: World, machine: Machine, target: string): voi
   setActive(world, machine, unit, isMounted ? 'active' : 'inactive', isMounted ? 'mounted' : 'dead');
 }
 
-export const unitTypes: NonNullable<Subsystem['unitTypes']> = { mount: { start, stop }, swap: { start, stop } };
+export const unitTypes: NonNullable<Subsystem['unitTypes']> = {
+  mount: { start, stop },
+  swap: { start, stop },
+  // No job can take a device away.
+  device: { start: startDevice, stop: () => 'done' },
+};
 
 const waitingUnits = ({ jobs }: Machine) =>
   jobs
@@ -248,17 +248,20 @@ export const handlers: EventHandlers = {
   'udev.added'(world, { machine: name }) {
     const machine = entryOf(world.machines, name) as Machine;
     for (const unit of waitingUnits(machine)) {
-      const result = start(world, machine, unit);
+      const result = entryOf(unitTypes, unitType(unit))?.start(world, machine, unit);
       if (result !== 'running') finishUnitJob(world, machine, unit, result ?? 'done');
     }
+    followDevices(world, machine);
   },
   'mount.timeout'(world, { machine: name, unit }) {
     const machine = entryOf(world.machines, name) as Machine;
     if (!waitingUnits(machine).includes(unit)) return;
-    const { source } = requestOf(machine, unit);
+    const isDevice = unitType(unit) === 'device';
+    const source = isDevice ? devicePathOf(unit) : requestOf(machine, unit).source;
     const device = `${escapePath(source)}.device`;
     unitLog(world, machine, device, `${device}: Job ${device}/start timed out.`, 4);
     unitLog(world, machine, device, `Timed out waiting for device ${source}.`, 3);
+    if (isDevice) return finishUnitJob(world, machine, unit, 'timeout');
     unitLog(world, machine, unit, `Dependency failed for ${statusName(machine, unit)}.`, 4);
     finishUnitJob(world, machine, unit, handleMountFailure(world, machine, unit, 'dependency'));
   },

@@ -6,6 +6,7 @@ import type { Machine } from '../world/machine';
 import type { Partition } from '../world/medium';
 import type { BlockDevice } from '../world/storage';
 import type { World } from '../world/world';
+import { followDevices } from './device-units';
 import { blockDevices, deviceNamed, devicesOn, freeMapperDevice, isInUse } from './devices';
 import { contentAt, ioFailure, placeOf, readContent } from './io';
 
@@ -51,6 +52,7 @@ export function removeDevices(world: World, machine: Machine, names: readonly st
   for (const device of left)
     if (linksOf(device).some((link) => freed.has(link))) placeNode(machine, device, timeOf(world));
   listPartitions(machine, left, timeOf(world));
+  followDevices(world, machine);
 }
 
 /** Changes a block device's size, device-mapper table, mapper name or links. */

@@ -28,7 +28,7 @@ export function packageEntries(): Entry[] {
   const lacking = Object.entries(UNSIMULATED_CONTENTS).flatMap(([of, list]) =>
     namesIn(list)
       .filter((name) => !names.has(name))
-      .map((name) => entry(name.endsWith('.service') ? 'unit' : 'command', of, name, false)),
+      .map((name) => entry(/\.(service|socket|timer)$/.test(name) ? 'unit' : 'command', of, name, false)),
   );
   const packages = tableEntries('package', '', {
     works: [...catalogue.keys()].join(' '),

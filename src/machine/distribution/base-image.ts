@@ -28,6 +28,8 @@ const CENTOS_MINIMAL: readonly string[] = [
   'coreutils bash glibc grep sed gawk findutils diffutils util-linux procps-ng psmisc hostname which less file tar gzip',
   'ncurses man-db vim-minimal nano sudo curl dracut kmod shadow-utils passwd libselinux-utils policycoreutils',
   'iproute iputils ethtool NetworkManager NetworkManager-config-server openssh openssh-clients openssh-server chrony nftables bash-completion python3',
+  // Only RHEL has it from the start, but its guides begin with it.
+  'subscription-manager',
 ].flatMap((line) => line.split(' '));
 
 const IMAGES: Readonly<Record<Distribution, BaseImage>> = {

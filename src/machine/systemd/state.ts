@@ -5,7 +5,7 @@ import type { LoadedUnit, UnitState } from '../../world/unit';
 import type { World } from '../../world/world';
 import { profileOf } from '../distribution/profile';
 import { systemdLog } from '../log';
-import { UnitDefinition, unitType } from '../unitfile';
+import { devicePathOf, UnitDefinition, unitType } from '../unitfile';
 import { definitionOf, findUnitFile, readUnit, type SearchPath, searchPathOf } from '../unitload';
 import { badSettingError, ignoredLines } from './verify';
 
@@ -20,6 +20,12 @@ const BUILTIN: Readonly<Record<string, string>> = {
 
 /** Names of the units that exist without a file. */
 export const builtinUnits: readonly string[] = Object.keys(BUILTIN);
+
+/** The text of a unit without a file. Any device has one, whether it is there or not. */
+const builtinText = (unit: string) =>
+  unitType(unit) === 'device'
+    ? `[Unit]\nDescription=${devicePathOf(unit).replaceAll('%', '%%')}\n`
+    : entryOf(BUILTIN, unit);
 
 /** Returns the initial state of an inactive unit. */
 export function idleState(world: World): UnitState {
@@ -51,7 +57,7 @@ export const peekUnit = (machine: Machine, unit: string): UnitState | undefined 
 
 /** The real name of a unit: aliases resolved. */
 export function realUnitName(machine: Machine, unit: string): string {
-  if (entryOf(machine.units, unit) || entryOf(BUILTIN, unit)) return unit;
+  if (entryOf(machine.units, unit) || builtinText(unit)) return unit;
   return findUnitFile(machine, unit).name;
 }
 
@@ -59,7 +65,7 @@ export function realUnitName(machine: Machine, unit: string): string {
 export type LoadState = 'loaded' | 'not-found' | 'masked' | 'bad-setting';
 
 export function loadStateOf(machine: Machine, unit: string): LoadState {
-  if (entryOf(BUILTIN, unit)) return 'loaded';
+  if (builtinText(unit)) return 'loaded';
   const search = searchPathOf(machine);
   const found = findUnitFile(machine, unit, search);
   if (found.kind === 'masked') return 'masked';
@@ -71,7 +77,7 @@ export function loadStateOf(machine: Machine, unit: string): LoadState {
 export function loadedUnit(machine: Machine, unit: string, search?: SearchPath): LoadedUnit | undefined {
   const kept = entryOf(machine.units, unit)?.loaded;
   if (kept) return kept;
-  const builtin = entryOf(BUILTIN, unit);
+  const builtin = builtinText(unit);
   if (builtin) return { path: '', mtime: 0, texts: [builtin], dropIns: [] };
   return readUnit(machine, unit, search)?.loaded;
 }

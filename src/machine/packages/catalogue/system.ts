@@ -300,6 +300,15 @@ export const system: readonly Package[] = packagesFrom('baseos', [
     requires: ['dnf'],
   },
   {
+    name: 'subscription-manager',
+    version: '1.29.33-1.el9',
+    download: 900,
+    installed: 3600,
+    summary: 'Tools and libraries for subscription and repository management',
+    license: 'GPLv2',
+    files: [program('/usr/sbin/subscription-manager', 'subscription-manager')],
+  },
+  {
     name: 'rpm',
     version: '4.16.1.3-22.el9',
     download: 540,

@@ -74,7 +74,7 @@ export const UNSIMULATED_CONTENTS: Readonly<Record<string, string>> = {
     nfsdclddb nfsref nfs-utils.service rpc-gssd.service rpc.gssd rpcctl rpcdebug start-statd umount.nfs
     var-lib-nfs-rpc_pipefs.mount`,
   'httpd-tools': 'ab htdbm htdigest htpasswd logresolve',
-  httpd: 'htcacheclean rotatelogs htcacheclean.service httpd.socket',
+  httpd: 'htcacheclean htcacheclean.service httpd.socket',
   tomcat: 'tomcat tomcat-digest tomcat-tool-wrapper tomcat@.service',
   'java-11-openjdk-headless': 'java jjs keytool pack200 rmid rmiregistry unpack200',
   mariadb: 'mariadb-binlog mariadb-check mariadb-import mariadb-show mysqlbinlog mysqlcheck mysqlimport mysqlshow',
@@ -87,7 +87,8 @@ export const UNSIMULATED_CONTENTS: Readonly<Record<string, string>> = {
   'net-snmp-utils': 'snmpbulkwalk snmpget snmpgetnext snmpset snmpstatus snmptranslate snmpwalk',
   'libvirt-client': 'virt-host-validate virt-xml-validate',
   'libvirt-daemon': `virt-admin libvirt-guests.service virtlockd.service virtlogd.service virtnetworkd.service virtproxyd.service
-    virtqemud.service virtstoraged.service`,
+    virtqemud.service virtstoraged.service libvirtd-tcp.socket libvirtd-tls.socket virtlockd.socket virtlockd-admin.socket
+    virtlogd-admin.socket virtproxyd-tcp.socket virtproxyd-tls.socket`,
   'virt-install': 'virt-xml',
   'qemu-img': 'qemu-io qemu-nbd',
   'guestfs-tools': 'virt-df virt-diff virt-edit virt-filesystems virt-inspector virt-resize virt-sparsify',
@@ -189,7 +190,6 @@ export const UNSIMULATED_CONTENTS: Readonly<Record<string, string>> = {
   sssd: 'sss_cache',
   strace: 'strace',
   'stress-ng': 'stress-ng',
-  'subscription-manager': 'subscription-manager',
   sysfsutils: 'systool',
   sysstat: 'iostat mpstat pidstat sar sysstat.service',
   teamd: 'teamdctl',
@@ -203,6 +203,5 @@ export const UNSIMULATED_CONTENTS: Readonly<Record<string, string>> = {
   'wireshark-cli': 'tshark',
   xfsdump: 'xfsdump xfsrestore',
   xmlstarlet: 'xmlstarlet',
-  'yum-utils': 'needs-restarting yum-config-manager yumdownloader repoquery',
   zstd: 'zstd',
 };

@@ -11,7 +11,7 @@ export const UNSIMULATED_PACKAGES = `
   cockpit-podman cockpit-storaged cockpit-ws collectd colordiff conntrack-tools container-selinux container-tools containerd.io
   containernetworking-plugins corosync-vqsim corosynclib-devel cpio cpp crash createrepo_c criu crmsh crun crypto-policies
   cryptsetup csync2 ctdb cups cyrus-imapd cyrus-sasl cyrus-sasl-plain device-mapper-event device-mapper-multipath-libs
-  device-mapper-persistent-data dhcp-client dhcp-relay dhcp-server dialog dkms dlm-lib dmidecode dnf-automatic dnf-utils dnsmasq
+  device-mapper-persistent-data dhcp-client dhcp-relay dhcp-server dialog dkms dlm-lib dmidecode dnf-automatic dnsmasq
   docker docker-ce docker-compose dotnet-sdk-8.0 dovecot dracut-network drbd drbd-pacemaker drbd-udev drbd-utils dstat ed edk2-ovmf
   efibootmgr elinks emacs emacs-nox epel-next-release epel-release etcd exim expect fail2ban fapolicyd fcoe-utils
   fence-agents-aliyun fence-agents-aws fence-agents-azure-arm fence-agents-compute fence-agents-gce fence-agents-ibm-powervs
@@ -40,11 +40,11 @@ export const UNSIMULATED_PACKAGES = `
   rsyslog-gnutls runc rust samba samba-client samba-common samba-common-tools samba-winbind samba-winbind-clients sanlock
   scap-security-guide screen scsi-target-utils selinux-policy selinux-policy-devel sendmail setools-console setroubleshoot
   setroubleshoot-server ShellCheck skopeo smartmontools socat spamassassin sqlite squid sssd strace stratis-cli stratisd stress
-  stress-ng stunnel subscription-manager subversion supervisor swtpm symlinks sysbench sysfsutils syslinux sysstat systemd-container
+  stress-ng stunnel subversion supervisor swtpm symlinks sysbench sysfsutils syslinux sysstat systemd-container
   systemd-journal-remote systemd-resolved systemtap tang targetd tcl tcmu-runner tcsh teamd telnet-server tftp tftp-server
   tigervnc-server time tlog tomcat-admin-webapps tomcat-docs-webapp toolbox traceroute tuned udisks2 unbound usbguard usbutils
   util-linux-user valgrind varnish vdo virt-manager virt-top virt-v2v virt-viewer virt-what vsftpd whois wireguard-tools
-  wireshark wireshark-cli words xfsdump xmlstarlet xorriso xterm yum-utils zabbix-agent zlib-devel zsh zstd
+  wireshark wireshark-cli words xfsdump xmlstarlet xorriso xterm zabbix-agent zlib-devel zsh zstd
   NetworkManager-initscripts-updown centos-release-samba cronie-anacron crontabs cyrus-sasl-md5 glibc-common kernel-debuginfo libcurl
   mariadb-connector-c mod_ldap net-snmp-agent-libs postfix-mysql python3-dnf-plugins-core python3-pycurl systemd-libs util-linux-core`;
 

@@ -1,31 +1,21 @@
 import { notSimulated } from '../../../kernel/support';
-import { readFileIfThere, writeFile } from '../../../machine/files';
+import { fnmatch } from '../../../shell/fnmatch';
 import { failWith } from '../../kit/errors';
 import type { Call } from './call';
-import { repositories } from './repositories';
+import { repositories, switchRepository } from './repositories';
+import { ownRepositoryIds } from './vendor-repositories';
 
-/** `dnf config-manager --set-enabled|--set-disabled ID...`: changes the .repo files. */
-export async function configManager(call: Call): Promise<number> {
-  const { process, options, operands } = call;
+/** `dnf config-manager --enable|--disable ID...`: changes the .repo files. */
+export async function configManager({ process, options, operands }: Call): Promise<number> {
   // Without either option there is nothing to change: `--setopt` alone must not disable the repository.
   if (!options.has('enabled') && !options.has('disabled'))
     return failWith(process, `Error: ${notSimulated('config-manager without --set-enabled or --set-disabled')}`);
-  const enabled = options.has('enabled');
-  const ids = operands.flatMap((operand) => operand.split(','));
-  const known = repositories(process.machine);
-  for (const id of ids) {
-    const repository = known.find((candidate) => candidate.id === id);
-    if (!repository) return failWith(process, `Error: No matching repo to modify: ${id}.`);
-    process.transact((world, machine) => {
-      const text = readFileIfThere(machine, repository.file) ?? '';
-      let inside = false;
-      const changed = text.split('\n').map((line) => {
-        const header = /^\[(.+)\]\s*$/.exec(line);
-        if (header) inside = header[1] === id;
-        return inside && /^enabled\s*=/.test(line) ? `enabled=${enabled ? 1 : 0}` : line;
-      });
-      writeFile(machine, repository.file, changed.join('\n'), { time: world.epoch + world.now });
-    });
-  }
+  const patterns = await ownRepositoryIds(process, operands);
+  const matching = (pattern: string) => repositories(process.machine).filter(({ id }) => fnmatch(pattern, id));
+  const unknown = patterns.filter((pattern) => matching(pattern).length === 0);
+  if (unknown.length > 0) return failWith(process, `Error: No matching repo to modify: ${unknown.join(', ')}.`);
+
+  for (const repository of patterns.flatMap(matching))
+    process.transact((world, machine) => switchRepository(world, machine, repository, options.has('enabled')));
   return 0;
 }

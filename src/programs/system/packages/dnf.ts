@@ -17,7 +17,7 @@ import { groupPackages } from './groups';
 import { historyTable } from './history';
 import { cleanMetadata, loadMetadata } from './metadata';
 import { checkUpdate, info, list, provides, repolist, repoquery, search } from './queries';
-import { selectRepositories } from './repositories';
+import { repositories, selectRepositories } from './repositories';
 import {
   emptyTransaction,
   isEmpty,
@@ -30,6 +30,7 @@ import {
 } from './solver';
 import { nvra } from './text';
 import { runTransaction } from './transaction';
+import { ownRepositoryIds } from './vendor-repositories';
 
 const specs = optionList(
   'yes: -y, --assumeyes',
@@ -47,8 +48,8 @@ const specs = optionList(
   '--available',
   '--upgrades, --updates',
   '--all',
-  '--enabled, --set-enabled',
-  '--disabled, --set-disabled',
+  '--enabled, --set-enabled, --enable',
+  '--disabled, --set-disabled, --disable',
   harmless('--showduplicates'),
   '--requires',
   '-l, --list',
@@ -110,6 +111,8 @@ export const UNSIMULATED_COMMANDS: SupportTable = {
 /** The values of `--setopt` that have their effect here. */
 const READ_SETTINGS = /^(install_weak_deps=.*|tsflags=test)$/;
 
+const EL8_NAME = notSimulated("EL 8's repository", '--enablerepo=highavailability');
+
 const QUERIES = ['check-update', 'info', 'list', 'provides', 'repolist', 'repoquery', 'search'];
 
 const aliases: Readonly<Record<string, string>> = {
@@ -134,6 +137,7 @@ const aliases: Readonly<Record<string, string>> = {
 
 /** Whether a word is an option, possibly abbreviated, whose value is the next word. */
 function takesValue(word = ''): boolean {
+  if (specs.some(({ value, long = [] }) => value !== 'required' && long.includes(word.slice(2)))) return false;
   return specs.some(
     ({ value, short, long = [] }) =>
       value === 'required' &&
@@ -192,9 +196,12 @@ export const dnf: Program = async (process) => {
     await process.stderr.write(SUPERUSER);
     return 1;
   }
-  const split = (key: 'enablerepo' | 'disablerepo' | 'repo') =>
-    options.values(key).flatMap((value) => value.split(','));
-  const selected = selectRepositories(process.machine, split('enablerepo'), split('disablerepo'), split('repo'));
+  // The course's slides use this name from EL 8, and an erratum explains the error.
+  if (options.values('enablerepo').includes('ha') && !repositories(process.machine).some(({ id }) => id === 'ha'))
+    return failWith(process, `Error: Unknown repo: 'ha'\n${name}: ${EL8_NAME}`);
+  const ids = (key: 'enablerepo' | 'disablerepo' | 'repo') => ownRepositoryIds(process, options.values(key));
+  const [enabled, disabled, only] = [await ids('enablerepo'), await ids('disablerepo'), await ids('repo')];
+  const selected = selectRepositories(process.machine, enabled, disabled, only);
   if ('unknown' in selected) return failWith(process, `Error: Unknown repo: '${selected.unknown}'`);
   for (const setting of options.values('setopt').filter((each) => !READ_SETTINGS.test(each)))
     await warn(process, notSimulated(`--setopt=${setting}`));

@@ -12,8 +12,30 @@ echo "Redirecting to /bin/systemctl $1 $name.service" >&2
 exec systemctl "$1" "$name.service"
 `;
 
-/** What init scripts need, which belongs to no family of programs. */
+/** The commands of yum-utils, which are other names for those of dnf. */
+const YUM_UTILS = {
+  'needs-restarting': 'needs-restarting',
+  repoquery: 'repoquery',
+  'yum-config-manager': 'config-manager',
+  yumdownloader: 'download',
+};
+
+/** Helpers of dnf, and what init scripts need, which belongs to no family of programs. */
 export const packages: readonly Package[] = [
+  {
+    ...baseos,
+    name: 'yum-utils',
+    version: '4.3.0-5.el9',
+    architecture: 'noarch',
+    download: 41,
+    installed: 23,
+    summary: 'Yum-utils CLI compatibility layer',
+    requires: ['dnf-plugins-core'],
+    provides: ['dnf-utils'],
+    files: Object.entries(YUM_UTILS).map(([name, verb]) =>
+      textFile(`/usr/bin/${name}`, `#!/bin/sh\nexec dnf ${verb} "$@"\n`, { mode: 0o755 }),
+    ),
+  },
   {
     ...baseos,
     name: 'chkconfig',

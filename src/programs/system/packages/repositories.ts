@@ -1,5 +1,5 @@
 import { entryOf } from '../../../kernel/records';
-import { lookup, readFileIfThere } from '../../../machine/files';
+import { lookup, readFileIfThere, writeFile } from '../../../machine/files';
 import { connect } from '../../../network/reach';
 import { lookup as resolveName } from '../../../network/resolve';
 import { fnmatch } from '../../../shell/fnmatch';
@@ -47,6 +47,17 @@ export function repositories(machine: Machine): Repository[] {
     }
   }
   return found;
+}
+
+/** Sets `enabled` in a repository's section of its file. */
+export function switchRepository(world: World, machine: Machine, { id, file }: Repository, isEnabled: boolean): void {
+  const setting = `enabled=${isEnabled ? 1 : 0}`;
+  const line = /^enabled\s*=.*/m;
+  const sections = (readFileIfThere(machine, file) ?? '').split(/^(?=\[)/m).map((section) => {
+    if (!section.startsWith(`[${id}]`)) return section;
+    return line.test(section) ? section.replace(line, setting) : section.replace(/\s*$/, `\n${setting}$&`);
+  });
+  writeFile(machine, file, sections.join(''), { time: world.epoch + world.now });
 }
 
 /** Applies `--enablerepo` and `--disablerepo`. Gives the repositories in force, or the id that none has. */

@@ -13,6 +13,7 @@ import { harmless, optionList, type ParsedArgs, refused, unsimulated } from '../
 import { programName, readCommandLine } from '../../kit/program';
 import { type Verb, type Verbs, verbLines, verbTable } from '../../kit/verbs';
 import { type Call, type RunVerb, readVerb } from './call';
+import { loadDeviceUnits } from './devices';
 import { changeFiles } from './enable';
 import { changeUnits } from './jobs';
 import type { ListOptions } from './lists';
@@ -225,6 +226,7 @@ export const systemctl: Program = async (process) => {
   if (host !== undefined) return remotely(process, host, options);
   if (!isManaged(process.machine)) return failWith(process, 'Failed to connect to bus: No such file or directory');
   await process.sleep(BUS_MS);
+  loadDeviceUnits(process, called.operands, options.values('type'));
   const status = await called.run({ ...called, process, options });
   if (status !== 0 && !called.verb.startsWith('is-')) await explainMissingUnits(process, called.operands);
   return status;

@@ -1,4 +1,4 @@
-import { escapePath, mangleUnitName } from '../../../machine/unitfile';
+import { escapePath, mangleUnitName, unescapeName } from '../../../machine/unitfile';
 import { refuse } from '../../kit/errors';
 import { optionList, unsimulated } from '../../kit/options';
 import { program } from '../../kit/program';
@@ -19,10 +19,6 @@ const escaped = (text: string) =>
     .replace(/[^A-Za-z0-9:_./]/g, (char) => `\\x${char.charCodeAt(0).toString(16).padStart(2, '0')}`)
     .replace(/^\./, '\\x2e')
     .replace(/\//g, '-');
-const unescaped = (text: string) =>
-  text
-    .replace(/-/g, '/')
-    .replace(/\\x([0-9a-f]{2})/g, (_, hex: string) => String.fromCharCode(Number.parseInt(hex, 16)));
 
 /** `systemd-escape`: texts as parts of unit names. */
 export const systemdEscape = program(
@@ -39,7 +35,7 @@ export const systemdEscape = program(
     const suffix = given.value('suffix');
     const shown = given.operands.map((word) => {
       if (given.has('mangle')) return mangleUnitName(word);
-      if (given.has('unescape')) return given.has('path') ? `/${unescaped(word)}` : unescaped(word);
+      if (given.has('unescape')) return given.has('path') ? `/${unescapeName(word)}` : unescapeName(word);
       const text = given.has('path') ? escapePath(word) : escaped(word);
       if (template !== undefined) return template.replace('@.', `@${text}.`);
       return suffix === undefined ? text : `${text}.${suffix}`;

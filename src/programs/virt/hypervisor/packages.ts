@@ -6,6 +6,7 @@ import {
   packagesFrom,
   program,
   programs,
+  symlink,
   textFile,
   unitFile,
 } from '../../../machine/packages/package';
@@ -22,6 +23,14 @@ const DEFAULT_NETWORK = `<network>
 </network>
 `;
 
+/** EL 9 has a daemon for each of libvirt's drivers. Here their units are other names for the one libvirtd. */
+const MODULAR_UNITS = ['interface', 'network', 'nodedev', 'nwfilter', 'proxy', 'qemu', 'secret', 'storage'].flatMap(
+  (driver) =>
+    ['.service', '.socket', '-ro.socket', '-admin.socket'].map((suffix) =>
+      symlink(`/usr/lib/systemd/system/virt${driver}d${suffix}`, suffix.replace(/.*\./, 'libvirtd.')),
+    ),
+);
+
 /** libvirt and the tools that make virtual machines. */
 export const packages: readonly Package[] = packagesFrom('appstream', [
   {
@@ -33,6 +42,7 @@ export const packages: readonly Package[] = packagesFrom('appstream', [
     license: 'LGPLv2+',
     url: 'https://libvirt.org/',
     requires: ['libvirt-daemon', 'libvirt-client', 'libvirt-daemon-kvm'],
+    files: MODULAR_UNITS,
   },
   {
     name: 'libvirt-client',
@@ -83,6 +93,7 @@ export const packages: readonly Package[] = packagesFrom('appstream', [
         'libvirtd.socket',
         '[Unit]\nDescription=libvirt legacy monolithic daemon socket\n\n[Socket]\nListenStream=/run/libvirt/libvirt-sock\nSocketMode=0666\n\n[Install]\nWantedBy=sockets.target\n',
       ),
+      ...['ro', 'admin'].map((kind) => symlink(`/usr/lib/systemd/system/libvirtd-${kind}.socket`, 'libvirtd.socket')),
       unitFile(
         'virtlogd.socket',
         '[Unit]\nDescription=libvirt logging daemon socket\n\n[Socket]\nListenStream=/run/libvirt/virtlogd-sock\nSocketMode=0600\n\n[Install]\nWantedBy=sockets.target\n',
