@@ -101,7 +101,7 @@ export function addAddress(
     origin: options.origin ?? 'manual',
     label: options.label ?? null,
     secondary,
-    broadcast: address.includes(':') || prefix >= 31 ? null : defaultBroadcast(address, prefix, options),
+    broadcast: address.includes(':') ? null : defaultBroadcast(address, prefix, options),
   };
   // IPv4 addresses come before IPv6 ones, as `ip addr` lists them.
   const firstV6 = nic.addresses.findIndex((own) => own.address.includes(':'));
@@ -113,7 +113,8 @@ export function addAddress(
 }
 
 function defaultBroadcast(address: string, prefix: number, options: AddressOptions): string | null {
-  return options.broadcast === undefined ? broadcastOf(address, prefix) : options.broadcast;
+  if (options.broadcast !== undefined) return options.broadcast;
+  return prefix >= 31 ? null : broadcastOf(address, prefix);
 }
 
 /**
@@ -133,7 +134,7 @@ export function removeAddress(
   if (!found) return false;
   const gone = (own: InterfaceAddress) =>
     own === found ||
-    own.address === found.address ||
+    (prefix === undefined && own.address === found.address) ||
     (!found.secondary &&
       own.secondary &&
       own.prefix === found.prefix &&

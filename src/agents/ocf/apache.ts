@@ -1,8 +1,10 @@
 import { recover } from '../../kernel/expected-errors';
 import { weakMemoize } from '../../kernel/memoize';
+import { entryOf } from '../../kernel/records';
 import { profileOf } from '../../machine/distribution/profile';
 import { lookup } from '../../machine/files';
 import { killProcess } from '../../machine/units';
+import type { HttpResponse } from '../../network/http';
 import { fetchAtOnce } from '../../network/http-client';
 import { type AgentBehaviour, type AgentCall, type AgentResult, OCF } from '../../pacemaker/executor/agent';
 import type { HttpdConfig } from '../../servers/httpd/config';
@@ -46,9 +48,13 @@ function missing(call: AgentCall): string | null {
   return lookup(call.machine, config)?.kind === 'file' ? null : `Configuration file ${config} not found!`;
 }
 
+function definesOf({ parameters: { options = '' } }: AgentCall): string[] {
+  return ['STATUS', ...[...options.matchAll(/(?<!\S)-D\s*(\S+)/g)].map(([, name = '']) => name)];
+}
+
 /** One call needs it several times. */
 const configuration = weakMemoize((call: AgentCall): HttpdConfig | null => {
-  return recover(HttpdConfigError, null, () => loadConfig(call.machine, placeOf(call).config, ['STATUS']));
+  return recover(HttpdConfigError, null, () => loadConfig(call.machine, placeOf(call).config, definesOf(call)));
 });
 
 /** Only Debian's default configuration is tested before a start. A syntax error in any other ends in a timeout. */
@@ -70,27 +76,43 @@ function mainPid(call: AgentCall): number | undefined {
 }
 
 /** The page that is to be had while the server works: the configuration's status page, else its index. */
-function statusUrl(call: AgentCall): { host: string; port: number; path: string } {
+function statusUrl(call: AgentCall): string {
   const config = configuration(call);
-  const port = config?.listen[0]?.port ?? 80;
+  const { address = '*', port = Number(call.parameters.port) || 80 } = config?.listen[0] ?? {};
   const page = config?.sections.findLast(({ handler }) => handler === 'server-status')?.path ?? '';
-  const text = call.parameters.statusurl || `http://localhost:${call.parameters.port || port}${page}`;
-  const match = /^https?:\/\/([^/:]+)(?::(\d+))?(\/.*)?$/.exec(text);
-  return { host: match?.[1] ?? 'localhost', port: Number(match?.[2] ?? 80), path: match?.[3] ?? '/' };
+  return (
+    call.parameters.statusurl || `http://${/^(\*|0\.0\.0\.0|::)$/.test(address) ? 'localhost' : address}:${port}${page}`
+  );
+}
+
+const MOST_REDIRECTS = 20;
+
+/** Fetches a page as wget does: the scheme may be left out, and redirects are followed. */
+function fetchPage(call: AgentCall, url: string, redirects = 0): HttpResponse | null | undefined {
+  const [, secure, host, port, path = '/'] = /^(?:http(s)?:\/\/)?([^/:]+)(?::(\d+))?(\/.*)?$/.exec(url) ?? [];
+  if (host === undefined) return undefined;
+  const target = { host, port: Number(port ?? (secure ? 443 : 80)), path };
+  const response = fetchAtOnce(call.world, call.machine.name, { scheme: 'http', ...target });
+  const next = response?.headers.Location;
+  return next && redirects < MOST_REDIRECTS ? (fetchPage(call, next, redirects + 1) ?? response) : response;
 }
 
 /** Where the parameters ask for no particular page, any answer will do. */
 function statusPageWorks(call: AgentCall): boolean {
   const { statusurl, testregex } = call.parameters;
-  const response = fetchAtOnce(call.world, call.machine.name, { scheme: 'http', ...statusUrl(call) });
+  const response = fetchPage(call, statusUrl(call));
   if (response?.status === 200 && matches(response.body, testregex || '</ *html *>')) return true;
   if (!response || statusurl || testregex) return false;
-  agentLog(call, 'INFO', `Successfully retrieved http header at http://localhost:${statusUrl(call).port}`);
+  agentLog(call, 'INFO', `Successfully retrieved http header at ${statusUrl(call).replace(/(:\d+).*/, '$1')}`);
   return true;
 }
 
+const CLASSES = { space: '\\s', blank: ' \\t', digit: '\\d', alpha: 'a-z', alnum: 'a-z\\d' };
+const withoutPosixClasses = (pattern: string) =>
+  pattern.replace(/\[:(\w+):\]/g, (whole, name: string) => entryOf(CLASSES, name) ?? whole);
+
 function matches(text: string, pattern: string): boolean {
-  return recover(SyntaxError, false, () => new RegExp(pattern, 'i').test(text));
+  return recover(SyntaxError, false, () => new RegExp(withoutPosixClasses(pattern), 'i').test(text));
 }
 
 function logWaiting(call: AgentCall): void {
@@ -133,7 +155,7 @@ function launch(call: AgentCall): void {
   const begun = startHttpd(call.world, call.machine, {
     command,
     config,
-    defines: ['STATUS'],
+    defines: definesOf(call),
     unit: null,
     unconfined: call.log !== undefined,
     pidFile: own,

@@ -68,7 +68,7 @@ function deviceThere(call: AgentCall, parameters: Parameters): boolean {
 
 /** File systems that the kernel knows, or has a module for. */
 function kernelKnows(call: AgentCall, fstype: string): boolean {
-  if (['', 'auto', 'none', 'bind'].includes(fstype)) return true;
+  if (['', 'none', 'bind'].includes(fstype)) return true;
   const known = readFileIfThere(call.machine, '/proc/filesystems') ?? '';
   return (
     known.split('\n').some((line) => line.split('\t').at(-1) === fstype) ||
@@ -86,6 +86,9 @@ const missing = ({ device }: Parameters) => `Couldn't find device [${device}]. E
 /** File systems that several nodes may have at once. */
 const CLUSTER_SAFE = /^(gfs2|ocfs2|nfs4?|cifs|smbfs|glusterfs|ceph|none|overlay|tmpfs)$/;
 
+/** These replay their journal even when they are mounted read-only. */
+const JOURNALLED = /^(ext[34]|xfs)$/;
+
 /** What every action begins with. A result: it ends there. */
 function introduce(call: AgentCall, parameters: Parameters): AgentResult | undefined {
   const { device, directory, fstype, options } = parameters;
@@ -101,7 +104,7 @@ function introduce(call: AgentCall, parameters: Parameters): AgentResult | undef
     call.action !== 'start' ||
     !isClone ||
     CLUSTER_SAFE.test(fstype) ||
-    options.includes('ro') ||
+    (options.includes('ro') && !JOURNALLED.test(fstype)) ||
     isTrue(call.parameters.force_clones)
   )
     return undefined;

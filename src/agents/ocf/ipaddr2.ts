@@ -7,12 +7,13 @@ import {
   inPrefix,
   isAddress,
   isIpv6,
+  parseCidr,
   parseIpv4,
   prefixOfNetmask,
 } from '../../network/addresses';
 import { addAddress, removeAddress, setLink } from '../../network/links';
 import { type AgentBehaviour, type AgentCall, type AgentResult, OCF } from '../../pacemaker/executor/agent';
-import type { InterfaceAddress, Nic } from '../../world/network';
+import type { Nic } from '../../world/network';
 import { agentLog } from './agent-log';
 
 /** Times of the agent's runs on an idle node, in ms. */
@@ -22,8 +23,13 @@ const OTHER_TIME = 60;
 interface Place {
   nic: Nic;
   prefix: number;
-  /** Whether the network of the address is one that the NIC is in, so that its broadcast address is known. */
-  known: boolean;
+  /** That of the interface's network, unless the parameters name another. */
+  broadcast: string | null;
+}
+
+/** A network that an interface reaches without a gateway. */
+interface Link extends Place {
+  address: string;
 }
 
 /** Why the agent doesn't know where the address belongs: what it logs, and its result at a start. */
@@ -37,7 +43,7 @@ interface Lost {
  * where both interface and netmask are given, no route is needed.
  */
 function findPlace(call: AgentCall): Place | Lost {
-  const { ip = '', nic: name, cidr_netmask: mask } = call.parameters;
+  const { ip = '', nic: name, cidr_netmask: mask, broadcast } = call.parameters;
   const nics = call.machine.network.nics;
   if (!isAddress(ip)) return { rc: OCF.notConfigured, text: `IP address [${ip}] not valid.` };
   const named = name ? nics.find((each) => each.name === name.replace(/:.*$/, '')) : undefined;
@@ -47,12 +53,20 @@ function findPlace(call: AgentCall): Place | Lost {
     return { rc: OCF.notConfigured, text };
   }
   const prefix = mask ? prefixOf(mask) : null;
-  if (mask && (prefix === null || prefix < 0 || prefix > (isIpv6(ip) ? 128 : 32)))
+  if (mask && (prefix === null || prefix < 1 || prefix > (isIpv6(ip) ? 128 : 32)))
     return { rc: OCF.notConfigured, text: `Invalid netmask specification [${mask}].` };
-  const nic = named ?? holding(nics, ip);
-  const own = nic && networkOf(nic, ip);
-  if (!nic || (!own && (!named || prefix === null))) return { rc: OCF.error, text: 'Unable to find nic or netmask.' };
-  return { nic, prefix: prefix ?? own?.prefix ?? 0, known: own !== undefined };
+  if (broadcast && !isIpv6(ip) && broadcast !== '+' && broadcast !== '-' && !isAddress(broadcast))
+    return { rc: OCF.notConfigured, text: `Invalid broadcast address [${broadcast}].` };
+
+  // A route counts only if it covers the whole network that the address is to have.
+  const [link] = linksOf(call)
+    .filter((each) => each.nic.name === (named ?? each.nic).name && inPrefix(ip, each.address, each.prefix))
+    .filter((each) => each.prefix <= (prefix ?? each.prefix))
+    .sort((a, b) => b.prefix - a.prefix);
+  const [nic, length] = [named ?? link?.nic, prefix ?? link?.prefix];
+  if (!nic || length === undefined) return { rc: OCF.error, text: 'Unable to find nic or netmask.' };
+  const asked = broadcast === '+' || broadcast === '-' ? broadcastOf(ip, length) : broadcast;
+  return { nic, prefix: length, broadcast: asked || (link?.broadcast ?? null) };
 }
 
 function prefixOf(mask: string): number | null {
@@ -60,20 +74,29 @@ function prefixOf(mask: string): number | null {
   return /^\d+$/.test(mask) ? Number(mask) : null;
 }
 
-/** The address of an interface in whose network another one lies. The address itself makes no network of its own. */
-function networkOf(nic: Nic, ip: string): InterfaceAddress | undefined {
-  return nic.up ? nic.addresses.find((own) => own.address !== ip && inPrefix(ip, own.address, own.prefix)) : undefined;
+/** The networks of the addresses and of the routes without a gateway. The address itself makes no network of its own. */
+function linksOf({ machine: { network }, parameters: { ip } }: AgentCall): Link[] {
+  return network.nics
+    .filter(({ up }) => up)
+    .flatMap((nic) => [
+      ...nic.addresses
+        .filter(({ address }) => address !== ip)
+        .map(({ address, prefix, broadcast = isIpv6(address) ? null : broadcastOf(address, prefix) }) => ({
+          nic,
+          address,
+          prefix,
+          broadcast,
+        })),
+      ...network.routes
+        .filter(({ device, gateway }) => device === nic.name && gateway === null)
+        .flatMap(({ destination }) => parseCidr(destination) ?? [])
+        .map(({ address, prefix }) => ({ nic, address, prefix, broadcast: null })),
+    ]);
 }
 
-function holding(nics: readonly Nic[], ip: string): Nic | undefined {
-  return nics.find((nic) => networkOf(nic, ip) !== undefined);
-}
-
-/** The NIC that has the address now, up or down. */
-function holder(call: AgentCall): Nic | undefined {
-  const { ip } = call.parameters;
-  return call.machine.network.nics.find((nic) => nic.addresses.some((own) => own.address === ip));
-}
+/** The same address on another interface, or with another prefix, is not the resource's. */
+const isServed = ({ parameters: { ip } }: AgentCall, { nic, prefix }: Place) =>
+  nic.addresses.some((own) => own.address === ip && own.prefix === prefix);
 
 const LOST = '[findif] failed';
 
@@ -81,14 +104,13 @@ const LOST = '[findif] failed';
 const LABEL_LENGTH = 15;
 const ARP_SENDERS = ['send_arp', 'ipoibarping', 'iputils_arping', 'libnet_arping'];
 
+/** `nic=eth1:web` is the old way to give a label. */
+const labelOf = ({ nic = '', iflabel }: AgentCall['parameters']) => iflabel || nic.split(':')[1];
+
 /** The result for parameters that the agent rejects once it knows the interface; null if it accepts them. */
 function rejection({ parameters }: AgentCall, { nic }: Place): AgentResult | null {
-  const {
-    iflabel,
-    arp_sender: sender,
-    unique_clone_address: unique = '',
-    CRM_meta_globally_unique: isUnique,
-  } = parameters;
+  const iflabel = labelOf(parameters);
+  const { arp_sender: sender, unique_clone_address: unique = '', CRM_meta_globally_unique: isUnique } = parameters;
   const invalid = (reason: string) => ({ rc: OCF.notConfigured, reason });
   if (/^(yes|true|1|on)$/i.test(unique) && isUnique !== 'true')
     return invalid('unique_clone_address makes sense only with meta globally_unique set');
@@ -111,11 +133,12 @@ function start(call: AgentCall): AgentResult {
   }
   const rejected = rejection(call, place);
   if (rejected) return rejected;
-  if (holder(call)) return { rc: OCF.ok };
-  const { ip = '', iflabel } = call.parameters;
+  if (isServed(call, place)) return { rc: OCF.ok };
+  const { ip = '' } = call.parameters;
+  const iflabel = labelOf(call.parameters);
   const { name } = place.nic;
   const label = iflabel ? ` (with label ${name}:${iflabel})` : '';
-  const broadcast = place.known && !isIpv6(ip) ? ` with broadcast address ${broadcastOf(ip, place.prefix)}` : '';
+  const broadcast = place.broadcast && !isIpv6(ip) ? ` with broadcast address ${place.broadcast}` : '';
   const family = isIpv6(ip) ? 'inet6' : 'inet';
   agentLog(call, 'INFO', `Adding ${family} address ${ip}/${place.prefix}${broadcast} to device ${name}${label}`);
   agentLog(call, 'INFO', `Bringing device ${name} up`);
@@ -124,6 +147,7 @@ function start(call: AgentCall): AgentResult {
   if (!place.nic.up) setLink(call.world, call.machine.name, name, true);
   addAddress(call.world, call.machine.name, name, ip, place.prefix, {
     origin: 'manual',
+    broadcast: place.broadcast,
     label: iflabel ? `${name}:${iflabel}` : null,
   });
   return { rc: OCF.ok };
@@ -136,17 +160,16 @@ function stop(call: AgentCall): AgentResult {
     agentLog(call, 'WARNING', LOST);
     return { rc: OCF.ok };
   }
-  const nic = holder(call);
-  const { ip = '' } = call.parameters;
-  const own = nic?.addresses.find((address) => address.address === ip);
-  agentLog(call, 'INFO', nic ? 'IP status = ok, IP_CIP=' : 'IP status = no, IP_CIP=');
-  if (nic && own) removeAddress(call.world, call.machine.name, nic.name, ip, own.prefix);
+  const rejected = rejection(call, place);
+  if (rejected) return rejected;
+  agentLog(call, 'INFO', `IP status = ${isServed(call, place) ? 'ok' : 'no'}, IP_CIP=`);
+  removeAddress(call.world, call.machine.name, place.nic.name, call.parameters.ip ?? '', place.prefix);
   return { rc: OCF.ok };
 }
 
 function monitor(call: AgentCall): AgentResult {
   const place = findPlace(call);
-  if (!('rc' in place)) return { rc: holder(call) ? OCF.ok : OCF.notRunning };
+  if (!('rc' in place)) return rejection(call, place) ?? { rc: isServed(call, place) ? OCF.ok : OCF.notRunning };
   agentLog(call, 'ERROR', place.text);
   if (call.intervalMs > 0) return { rc: place.rc, reason: LOST };
   // A probe for an address that can't live here says just that it doesn't run.

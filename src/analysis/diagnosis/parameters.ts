@@ -69,7 +69,14 @@ function addressCauses(start: Start): Cause[] {
   );
   if (nic && !nics.some(({ name }) => name === nic.replace(/:.*/, '')))
     return [noSuchThing('bad-parameter', start, 'nic', fitting?.name)];
-  if (fitting || (nic && mask)) return [];
+  if (nic && mask) return [];
+  const prefix = fitting?.addresses.find((own) => inPrefix(ip, own.address, own.prefix))?.prefix ?? 0;
+  if (Number(mask) < prefix)
+    return bad({
+      ko: `cidr_netmask=${mask} 값이 ${fitting?.name}의 네트워크(/${prefix})보다 넓어서 이를 포함하는 경로가 없습니다.`,
+      en: `cidr_netmask=${mask} is wider than the network of ${fitting?.name} (/${prefix}), so no route covers it.`,
+    });
+  if (fitting) return [];
   const own = nics.flatMap(({ up, addresses }) =>
     (up ? addresses : []).flatMap(({ address, prefix }) =>
       address.includes(':') || address.startsWith('127.') ? [] : `${address}/${prefix}`,

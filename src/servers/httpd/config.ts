@@ -1,19 +1,19 @@
 import { setEntry } from '../../kernel/records';
+import { findGroup, findUser } from '../../machine/accounts';
 import type { Machine } from '../../world/machine';
+import { ACCESS_DIRECTIVE, type HostRules, type Requirement, readHostRules, readRequirement } from './access';
 import { type Redirect, readRedirect } from './redirects';
 import { type ConfigLine, HttpdConfigError, readConfigFile, sectionText } from './syntax';
-
-/** Who may see what a section is about: the lines of its `Require`, or of the old `Order`/`Allow`/`Deny`. */
-export interface Access {
-  readonly require: readonly string[];
-  readonly deny: boolean;
-}
+import { unsimulatedLines } from './unsimulated';
 
 /** Directives for a directory or for a place in the URL space. */
 export interface Section {
   readonly kind: 'directory' | 'location' | 'location-match' | 'files' | 'files-match';
   readonly path: string;
-  readonly access: Access | null;
+  /** The number of the virtual host in which it stands, and to which alone it applies. */
+  readonly virtual?: number;
+  readonly access: Requirement | null;
+  readonly hosts?: HostRules;
   readonly handler: string | null;
   /** `Options`, in words; null: as above. */
   readonly options: readonly string[] | null;
@@ -46,7 +46,7 @@ export interface HttpdConfig {
   readonly host: Host;
   readonly virtual: readonly Host[];
   readonly sections: readonly Section[];
-  /** The directives that work here only outside the section in which they stand. */
+  /** The directives that have no effect here, each with its file. */
   readonly unsimulated?: readonly string[];
   readonly defines: readonly string[];
 }
@@ -72,7 +72,6 @@ interface Draft {
   host: HostDraft;
   virtual: HostDraft[];
   sections: Section[];
-  unsimulated?: string[];
   defines: string[];
 }
 
@@ -108,7 +107,10 @@ export function readConfig(machine: Machine, path: string, options: ConfigOption
     defines: [...options.defines],
   };
   const lines = readConfigFile(machine, path, { ...options, root: () => draft.root, defines: draft.defines });
-  for (const line of lines) apply(draft, line, draft.host);
+  for (const line of lines) {
+    checkAccount(machine, line);
+    apply(draft, line, draft.host);
+  }
   if (draft.host.directoryIndex.length === 0) draft.host.directoryIndex.push('index.html');
   const inherit = (host: HostDraft): HostDraft => ({
     ...host,
@@ -117,14 +119,27 @@ export function readConfig(machine: Machine, path: string, options: ConfigOption
     aliases: [...host.aliases, ...draft.host.aliases],
     redirects: [...host.redirects, ...draft.host.redirects],
   });
-  return { ...draft, virtual: draft.virtual.map(inherit) };
+  const unsimulated = [...new Set(unsimulatedLines(lines))];
+  return { ...draft, virtual: draft.virtual.map(inherit), ...(unsimulated.length > 0 && { unsimulated }) };
 }
 
-const HOST_ONLY = /^(redirect|(script)?alias$|proxypass$|directoryindex$)/;
+function checkAccount(machine: Machine, line: ConfigLine): void {
+  const [account = ''] = line.words;
+  if (account.startsWith('#')) return;
+  if (line.name === 'user' && !findUser(machine, account))
+    throw new HttpdConfigError(null, `bad user name ${account}`, 'AH00543');
+  if (line.name === 'group' && !findGroup(machine, account))
+    throw new HttpdConfigError(null, `bad group name ${account}`, 'AH00544');
+  if (line.name === 'user' && findUser(machine, account)?.uid === 0)
+    throw new HttpdConfigError(line, 'Error: Apache has not been designed to serve pages while running as root.');
+}
 
 function apply(draft: Draft, line: ConfigLine, host: HostDraft): void {
   const { name, words } = line;
   const [first = '', second = ''] = words;
+  if (ACCESS_DIRECTIVE.test(name)) throw new HttpdConfigError(line, `${line.written} not allowed here`);
+  if (name === 'customlog' && (words.length < 2 || words.length > 3))
+    throw new HttpdConfigError(line, 'CustomLog takes two or three arguments');
   switch (name) {
     case 'serverroot':
       draft.root = first;
@@ -189,8 +204,6 @@ function apply(draft: Draft, line: ConfigLine, host: HostDraft): void {
     case '<files':
     case '<filesmatch':
       draft.sections.push(readSection(line));
-      for (const { written, file } of line.body.filter((inner) => HOST_ONLY.test(inner.name)))
-        draft.unsimulated = [...(draft.unsimulated ?? []), `${written} inside ${line.written}> in ${file}`];
       return;
     default:
   }
@@ -216,38 +229,24 @@ function virtualHost(draft: Draft, line: ConfigLine): void {
     customLogs: [],
     redirects: [],
   };
+  const shared = draft.sections.length;
   for (const inner of line.body) apply(draft, inner, host);
+  const own = draft.sections.splice(shared);
+  draft.sections.push(...own.map((section) => ({ ...section, virtual: draft.virtual.length })));
   draft.virtual.push(host);
 }
 
 function sectionOf(kind: Section['kind'], path: string, body: readonly ConfigLine[]): Section {
-  const require: string[] = [];
-  let deny = false;
-  let seen = false;
   let handler: string | null = null;
   let options: string[] | null = null;
   const errorDocuments: Record<string, string> = {};
-  for (const { name, words } of flat(body)) {
-    if (name === 'require') {
-      seen = true;
-      require.push(words.join(' '));
-    } else if (name === 'deny' && words.join(' ').toLowerCase() === 'from all') {
-      seen = true;
-      deny = true;
-    } else if (name === 'allow') {
-      seen = true;
-      const [, ...from] = words;
-      require.push(from.join(' ').toLowerCase() === 'all' ? 'all granted' : `ip ${from.join(' ')}`);
-    } else if (name === 'sethandler') handler = words[0] ?? null;
+  for (const { name, words } of body) {
+    if (name === 'sethandler') handler = words[0] ?? null;
     else if (name === 'options') options = [...words];
     else if (name === 'errordocument') setEntry(errorDocuments, words[0] ?? '', words.slice(1).join(' '));
   }
-  return { kind, path, access: seen ? { require, deny } : null, handler, options, errorDocuments };
-}
-
-/** Lines of a section with those of the groups of requirements in it. */
-function flat(body: readonly ConfigLine[]): ConfigLine[] {
-  return body.flatMap((line) => (/^<require(any|all)/.test(line.name) ? flat(line.body) : [line]));
+  const hosts = readHostRules(body);
+  return { kind, path, access: readRequirement(body), ...(hosts && { hosts }), handler, options, errorDocuments };
 }
 
 function readSection(line: ConfigLine): Section {

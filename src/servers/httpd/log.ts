@@ -1,5 +1,5 @@
 import { suppress } from '../../kernel/expected-errors';
-import { FileError, lookup, readFileIfThere, writeFile } from '../../machine/files';
+import { FileError, lookup, parentPath, readFileIfThere, writeFile } from '../../machine/files';
 import { strftimeExtended } from '../../machine/strftime';
 import type { Machine } from '../../world/machine';
 import type { World } from '../../world/world';
@@ -10,10 +10,12 @@ const LOG_LIMIT = 64_000;
 
 const NO_FILE = /^(\||syslog|\/dev\/)/;
 
+const logsOf = ({ host, virtual }: HttpdConfig) =>
+  [host, ...virtual].flatMap(({ errorLog, customLogs }) => [errorLog, ...customLogs.map(([path]) => path)]);
+
 /** The error and access logs of all hosts. */
 export function logFiles(config: HttpdConfig): string[] {
-  return [config.host, ...config.virtual]
-    .flatMap(({ errorLog, customLogs }) => [errorLog, ...customLogs.map(([path]) => path)])
+  return logsOf(config)
     .filter((path) => !NO_FILE.test(path))
     .map((path) => underRoot(config, path));
 }
@@ -22,6 +24,9 @@ export function logFiles(config: HttpdConfig): string[] {
 export function underRoot(config: Pick<HttpdConfig, 'root'>, path: string): string {
   return path.startsWith('/') ? path : `${config.root}/${path}`;
 }
+
+/** A program or syslog keeps its name. */
+export const logPath = (config: HttpdConfig, log: string): string => (NO_FILE.test(log) ? log : underRoot(config, log));
 
 /** Appends a line to a log; one that can't be written is lost. */
 export function appendLog(world: World, machine: Machine, path: string, line: string): void {
@@ -46,13 +51,33 @@ export function errorLog(
   text: string,
 ): void {
   const stamp = strftimeExtended('%a %b %d %T.%6N %Y', world.epoch + world.now);
-  const path = underRoot(config, config.host.errorLog);
-  appendLog(world, machine, path, `[${stamp}] [${module}] [pid ${pid}:tid ${pid}] ${text}`);
+  appendLog(
+    world,
+    machine,
+    logPath(config, config.host.errorLog),
+    `[${stamp}] [${module}] [pid ${pid}:tid ${pid}] ${text}`,
+  );
 }
 
-/** Whether a log's directory is there; the server doesn't start without. */
-export function logDirectory(machine: Machine, config: HttpdConfig): string | null {
-  const path = underRoot(config, config.host.errorLog);
-  const directory = path.slice(0, path.lastIndexOf('/')) || '/';
-  return lookup(machine, directory)?.kind === 'directory' ? null : directory;
+/** What the server prints if it can't open a log: its directory or its program is missing. It doesn't start then. */
+export function logProblem(machine: Machine, config: HttpdConfig): string | undefined {
+  const failure = (text: string, verdict: string) => `(2)No such file or directory: ${text}\n${verdict}\n`;
+  for (const log of logsOf(config)) {
+    const isMain = log === config.host.errorLog;
+    const program = /^\|+\$? *(\S+)/.exec(log)?.[1];
+    if (program?.startsWith('/') && !lookup(machine, program)) {
+      const text = isMain ? "AH00089: Couldn't start ErrorLog process" : 'AH00104: unable to start piped log program';
+      return failure(`${text} '${log.replace(/^\|+/, '')}'${isMain ? '.' : ''}`, 'AH00015: Unable to open logs');
+    }
+
+    const path = underRoot(config, log);
+    const directory = parentPath(path);
+    if (NO_FILE.test(log) || lookup(machine, directory)?.kind === 'directory') continue;
+    const [code, which] = isMain ? ['AH02291', 'main error log'] : ['AH02297', `log file '${path}'`];
+    return failure(
+      `${code}: Cannot access directory '${directory}/' for ${which}`,
+      'AH00014: Configuration check failed',
+    );
+  }
+  return undefined;
 }

@@ -14,8 +14,9 @@ import { fnmatch } from '../../shell/fnmatch';
 import type { Machine } from '../../world/machine';
 import type { World } from '../../world/world';
 import { mediaType, pathOf, REASONS } from '../html';
+import { refusingModule } from './access';
 import type { Host, HttpdConfig, Section } from './config';
-import { appendLog, errorLog, underRoot } from './log';
+import { appendLog, errorLog, logPath, underRoot } from './log';
 import { errorPage, indexPage, statusPage } from './pages';
 import { type Relayed, toFastCgi, toHttp } from './proxy';
 import { targetOf } from './redirects';
@@ -43,7 +44,8 @@ export function respond(world: World, machineName: string, request: HttpRequest)
   if (machine.processes[socket.pid]?.state === 'T') return null;
   const host = chooseHost(config, request);
   const path = pathOf(request);
-  const exchange: Exchange = { world, machine, config, host, request, pid: socket.pid, path };
+  const sections = config.sections.filter(({ virtual }) => virtual === undefined || config.virtual[virtual] === host);
+  const exchange: Exchange = { world, machine, config: { ...config, sections }, host, request, pid: socket.pid, path };
   const response = withHeaders(exchange, answer(exchange));
   logAccess(exchange, response);
   return response;
@@ -75,10 +77,11 @@ function answer(exchange: Exchange): HttpResponse {
   const handler = places.findLast((section) => section.handler !== null)?.handler ?? null;
   const file = filePath(exchange);
   const [prefix = '', behind = '!'] = host.proxies?.find(([from]) => path.startsWith(from)) ?? [];
-  const allowed = mayEnter(exchange, behind === '!' ? [...directories(config, file), ...places] : places);
-  if (!allowed) {
+  const refusing = refusingModule(behind === '!' ? [...directories(config, file), ...places] : places, request);
+  if (refusing) {
     traceRefused('page.denied', exchange.machine.name, path, request.client);
-    note(exchange, 'authz_core:error', `AH01630: client denied by server configuration: ${file}`);
+    const code = refusing === 'authz_core' ? 'AH01630' : 'AH01797';
+    note(exchange, `${refusing}:error`, `${code}: client denied by server configuration: ${file}`);
     return failure(exchange, 403);
   }
   if (behind !== '!')
@@ -116,16 +119,19 @@ function locates(section: Section, path: string): boolean {
   return section.kind === 'location-match' && new RegExp(section.path).test(path);
 }
 
+/** Each part of a directory's path may have wildcards. */
+function isBelow(file: string, directory: string): boolean {
+  const parts = file.split('/');
+  return directory.split('/').every((pattern, at) => at < parts.length && fnmatch(pattern, parts[at] ?? ''));
+}
+
 /** Sections of the directories above a file, the outermost first. */
 function directories(config: HttpdConfig, file: string): Section[] {
   const name = file.slice(file.lastIndexOf('/') + 1);
   const fits = (section: Section) => {
     if (section.kind === 'files') return fnmatch(section.path, name);
     if (section.kind === 'files-match') return new RegExp(section.path).test(name);
-    return (
-      section.kind === 'directory' &&
-      (section.path === '/' || file === section.path || file.startsWith(`${section.path}/`))
-    );
+    return section.kind === 'directory' && (section.path === '/' || isBelow(file, section.path));
   };
   const order = (section: Section) => (section.kind === 'directory' ? section.path.length : 10_000);
   return config.sections.filter(fits).sort((first, second) => order(first) - order(second));
@@ -139,45 +145,6 @@ function filePath({ host, config, path }: Exchange): string {
   }
   const root = underRoot(config, host.documentRoot);
   return `${root}${path}`.replace(/\/+/g, '/');
-}
-
-/** Whether the last section that says anything lets the client in. */
-function mayEnter({ request }: Exchange, sections: readonly Section[]): boolean {
-  const access = sections.findLast((section) => section.access !== null)?.access;
-  if (!access) return true;
-  if (access.deny && access.require.length === 0) return false;
-  // A negation can only refuse, so it is a condition on whatever else admits the client.
-  const negations = access.require.filter((line) => /^not /i.test(line));
-  return (
-    negations.every((line) => admits(line, request)) &&
-    access.require.some((line) => !negations.includes(line) && admits(line, request))
-  );
-}
-
-function admits(line: string, { client, address }: HttpRequest): boolean {
-  const [kind = '', ...rest] = line.split(/\s+/);
-  switch (kind.toLowerCase()) {
-    case 'all':
-      return rest[0] === 'granted';
-    case 'local':
-      return /^127\.|^::1$/.test(client) || client === address;
-    case 'ip':
-      return rest.some((range) => inRange(client, range));
-    case 'host':
-      return rest.includes(client) || (rest.includes('localhost') && /^127\.|^::1$/.test(client));
-    case 'not':
-      return !admits(rest.join(' '), { client, address } as HttpRequest);
-    default:
-      return false;
-  }
-}
-
-function inRange(client: string, range: string): boolean {
-  const [base = '', bits] = range.split('/');
-  if (bits === undefined) return client === base || client.startsWith(base.endsWith('.') ? base : `${base}.`);
-  const number = (text: string) => text.split('.').reduce((sum, part) => sum * 256 + Number(part), 0);
-  const size = 2 ** (32 - Number(bits));
-  return Math.floor(number(client) / size) === Math.floor(number(base) / size);
 }
 
 const subjectOf = ({ world, machine, pid }: Exchange): Subject => ({ world, machine, pid, domain: 'httpd_t' });
@@ -299,6 +266,6 @@ function logAccess({ world, machine, config, host, request }: Exchange, response
   const agent = request.headers['User-Agent'] ?? '-';
   for (const [path, format] of host.customLogs) {
     const line = format === 'combined' || format.includes('User-agent') ? `${common} "-" "${agent}"` : common;
-    appendLog(world, machine, underRoot(config, path), line);
+    appendLog(world, machine, logPath(config, path), line);
   }
 }

@@ -10,7 +10,7 @@ import type { Machine } from '../../world/machine';
 import type { ProcessRecord } from '../../world/unit';
 import type { World } from '../../world/world';
 import { type HttpdConfig, readConfig } from './config';
-import { errorLog, logDirectory, logFiles, underRoot } from './log';
+import { errorLog, logFiles, logProblem, underRoot } from './log';
 import { HttpdConfigError } from './syntax';
 
 const KIND = 'httpd';
@@ -61,11 +61,8 @@ export function startHttpd(world: World, machine: Machine, launch: HttpdLaunch):
     return { kind: 'failed', text: error.text(flavour.name) };
   }
   const warning = nameWarning(machine, config);
-  const missing = logDirectory(machine, config);
-  if (missing !== null) {
-    const text = `(2)No such file or directory: AH02291: Cannot access directory '${missing}/' for main error log\nAH00014: Configuration check failed\n`;
-    return { kind: 'failed', text: warning + text };
-  }
+  const problem = logProblem(machine, config);
+  if (problem) return { kind: 'failed', text: warning + problem };
   const pid = launch.mainPid ?? addProcess(world, machine, launch);
   const refused = openSockets(world, machine, config, pid, launch.unit);
   if (refused !== null) {

@@ -1,9 +1,10 @@
 import { memoize } from '../../kernel/memoize';
+import { profileOf } from '../../machine/distribution/profile';
 import { peekInode, readFileIfThere } from '../../machine/files';
 import { globFiles } from '../../shell/fnmatch';
 import type { Machine } from '../../world/machine';
-import { COMMANDS, UNSIMULATED_COMMAND } from './directive-names';
 import { MODULES } from './module-names';
+import { isDirective } from './setting-support';
 
 /** One directive; a section has its lines in `body` and its name begins with `<`. Names are in lower case. */
 export interface ConfigLine {
@@ -20,14 +21,19 @@ export interface ConfigLine {
 export class HttpdConfigError extends Error {
   readonly at: { readonly file: string; readonly line: number } | null;
 
-  constructor(at: { readonly file: string; readonly line: number } | null, message: string) {
+  constructor(
+    at: { readonly file: string; readonly line: number } | null,
+    message: string,
+    /** The number of a message that names no line. */
+    readonly code?: string,
+  ) {
     super(message);
     this.at = at;
   }
 
   /** As the server prints it. */
   text(binary: string): string {
-    if (this.at === null) return `${binary}: ${this.message}\n`;
+    if (this.at === null) return `${this.code ? `${this.code}: ` : ''}${binary}: ${this.message}\n`;
     return `AH00526: Syntax error on line ${this.at.line} of ${this.at.file}:\n${this.message}\n`;
   }
 }
@@ -109,21 +115,19 @@ function readText(reader: Reader, file: string): ConfigLine[] {
     };
     const outside = stack.every(({ kept }) => kept);
     if (text.startsWith('<')) {
-      if (outside && !isKnown(line.name)) throw unknown(place, written);
+      if (outside && !isDirective(line.name)) throw unknown(place, written);
       stack.push({ line, kept: outside && holds(reader, line) });
       continue;
     }
     if (!outside) continue;
     if (line.name === 'define') reader.variables.set(line.words[0] ?? '', line.words[1] ?? '');
-    if (!isKnown(line.name)) throw unknown(place, written);
+    if (!isDirective(line.name)) throw unknown(place, written);
     emit(reader, stack, top, line);
   }
   const open = stack.pop();
   if (open) throw new HttpdConfigError(open.line, `${open.line.written}> was not closed.`);
   return top;
 }
-
-const isKnown = (name: string) => COMMANDS.has(name) || UNSIMULATED_COMMAND.test(name);
 
 function unknown(place: { file: string; line: number }, written: string): HttpdConfigError {
   return new HttpdConfigError(
@@ -141,7 +145,7 @@ function emit(
 ): void {
   const target = stack.at(-1)?.line.body ?? top;
   if (line.name === 'include' || line.name === 'includeoptional') target.push(...include(reader, line));
-  else if (line.name.startsWith('<if')) target.push(...line.body);
+  else if (/^<if(module|define|version)$/.test(line.name)) target.push(...line.body);
   else {
     if (line.name === 'serverroot') {
       const root = line.words[0] ?? '';
@@ -186,8 +190,15 @@ function holds(reader: Reader, line: ConfigLine): boolean {
     const known = name.replace(/_module$/, '').replace(/^mod_(.*)\.c$/, '$1');
     return reader.loaded.has(known) !== negated;
   }
-  if (line.name === '<ifdefine') return reader.defines.includes(name) !== negated;
-  return line.name !== '<ifversion' || !negated;
+  if (line.name === '<ifdefine') return (reader.defines.includes(name) || reader.variables.has(name)) !== negated;
+  return line.name !== '<ifversion' || hasVersion(reader, line.words) !== negated;
+}
+
+function hasVersion({ machine }: Reader, words: readonly string[]): boolean {
+  const operator = words.length > 1 ? (words[0] ?? '') : '=';
+  const own = /[\d.]+/.exec(profileOf(machine).httpd.product)?.[0] ?? '';
+  const rank = (version: string) => version.split('.').reduce((sum, part, at) => sum + Number(part) / 1000 ** at, 0);
+  return operator.includes('<=>'.charAt(1 + Math.sign(rank(own) - rank(words.at(-1) ?? ''))));
 }
 
 function include(reader: Reader, line: ConfigLine): ConfigLine[] {

@@ -1,4 +1,5 @@
 import {
+  binary,
   configFile,
   directory,
   type Package,
@@ -177,6 +178,7 @@ export const packages: readonly Package[] = packagesFrom('appstream', [
     requires: ['httpd-tools', 'httpd-filesystem'],
     files: [
       ...programs('/usr/sbin', 'httpd apachectl'),
+      binary('/usr/sbin/rotatelogs', 24_000),
       directory('/etc/httpd'),
       directory('/etc/httpd/conf'),
       directory('/etc/httpd/conf.d'),
