@@ -198,7 +198,8 @@ export async function play(simulation: Simulation, entry: Entry, start: number):
       if (machine.power !== 'running') return { t, node, cmd, stdout: '', stderr: '', rc: 255, secs: 0 };
       const result = await simulation.command(node, cmd, { user, stdin, limit: limit * 1000 });
       const secs = seconds(simulation.world.now - begin);
-      return { t, node, cmd, stdout: result.stdout, stderr: result.stderr, rc: result.status, secs };
+      const stderr = result.stderr + simulation.processes.notices.take(simulation.world);
+      return { t, node, cmd, stdout: result.stdout, stderr, rc: result.status, secs };
     }
   }
 }

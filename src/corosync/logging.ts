@@ -8,7 +8,7 @@ import { type ConfigSection, type CorosyncConfig, lastValue, sectionsOf } from '
 /** syslog priority names, indexed by their numeric value. */
 const PRIORITIES = ['emerg', 'alert', 'crit', 'err', 'warning', 'notice', 'info', 'debug'];
 
-const LOGGING: SupportTable = {
+export const LOGGING_SETTINGS: SupportTable = {
   works: 'to_syslog to_logfile logfile syslog_priority logfile_priority timestamp subsys',
   harmless: 'to_stderr blackbox',
   unsimulated: 'debug=off fileline=off function_name=off syslog_facility=daemon',
@@ -58,7 +58,7 @@ export function noticeLogging(world: World, machineName: string, entries: Corosy
   const options = entries.flatMap(({ key, value }): [string, string][] =>
     key.startsWith('logging.') ? [[key.slice(key.lastIndexOf('.') + 1), value]] : [],
   );
-  noticeSettings(world, machineName, LOGGING, options, place);
+  noticeSettings(world, machineName, LOGGING_SETTINGS, options, place);
   for (const [name, value] of options)
     if (name.endsWith('_priority') && value === 'debug')
       noticeNotSimulated(world, machineName, `${name}: debug in ${place}`);

@@ -1,3 +1,5 @@
+import { weakMemoize } from './memoize';
+
 /**
  * How far the simulation covers something real: a command, an option, a package, a setting. `harmless` means that it is
  * accepted and would have no observable effect here.
@@ -27,6 +29,10 @@ export interface SupportTable {
   readonly harmless?: string;
   /** `name=value` stands for a setting that the simulation behaves as if it always had that value. */
   readonly unsimulated?: string;
+  /** Whatever else the real program accepts is not simulated. Such a table is asked only about names that its parser knows. */
+  readonly restUnsimulated?: true;
+  /** The unsimulated settings that could decide whether a service fails over, or keeps its data. */
+  readonly decisive?: string;
   /** Not simulated either, and a command must not go on without them. */
   readonly refused?: string;
   readonly alternatives?: Readonly<Record<string, string>>;
@@ -38,12 +44,24 @@ export const namesIn = (list = ''): string[] => list.match(/\S+/g) ?? [];
 export const isRefused = (table: SupportTable | undefined, word: string): boolean =>
   namesIn(table?.refused).includes(word);
 
+const withoutValue = (entry: string) => entry.replace(/=.*/, '');
+
+const indexOf = weakMemoize(({ works, harmless, unsimulated }: SupportTable) => ({
+  supported: new Set([...namesIn(works), ...namesIn(harmless)]),
+  entries: new Set(namesIn(unsimulated)),
+  names: new Set(namesIn(unsimulated).map(withoutValue)),
+}));
+
 /** Whether the table says that giving a setting this value would have an effect that the simulation lacks. */
-export function isUnsimulated({ unsimulated }: SupportTable, name: string, value: string): boolean {
-  const entries = namesIn(unsimulated);
-  return (
-    value !== '' &&
-    !entries.includes(`${name}=${value}`) &&
-    entries.some((entry) => entry === name || entry.startsWith(`${name}=`))
-  );
+export function isUnsimulated(table: SupportTable, name: string, value: string): boolean {
+  const { supported, entries, names } = indexOf(table);
+  if (value === '' || entries.has(`${name}=${value}`)) return false;
+  return names.has(name) || (table.restUnsimulated === true && !supported.has(name));
+}
+
+export type Setting = readonly [name: string, value: string];
+
+/** The names of those settings that are not simulated, each once. */
+export function unsimulatedAmong(table: SupportTable, settings: Iterable<Setting>): string[] {
+  return [...new Set([...settings].flatMap(([name, value]) => (isUnsimulated(table, name, value) ? name : [])))];
 }

@@ -1,13 +1,13 @@
 import { record } from '../kernel/history';
 import { entryOf } from '../kernel/records';
-import { isUnsimulated, notSimulated, type SupportTable } from '../kernel/support';
+import { notSimulated, type Setting, type SupportTable, unsimulatedAmong } from '../kernel/support';
 import type { World } from '../world/world';
 import { log } from './log';
 
 const IDENTIFIER = 'quorate';
 
 /**
- * Reports that a stored setting has no effect here, in the machine's journal and in the page. `what` names the setting
+ * Reports that a stored setting has no effect here, in the machine's journal, at the next prompt and in the page. `what` names the setting
  * and its place: `PCMK_ipc_type in /etc/sysconfig/pacemaker`. Repeats during one boot are dropped, so call it whenever
  * the setting is read.
  */
@@ -30,10 +30,9 @@ export function noticeSettings(
   world: World,
   machineName: string,
   table: SupportTable,
-  settings: Iterable<readonly [name: string, value: string]>,
+  settings: Iterable<Setting>,
   place: string,
 ): void {
-  for (const [name, value] of settings)
-    if (isUnsimulated(table, name, value))
-      noticeNotSimulated(world, machineName, `${name} in ${place}`, entryOf(table.alternatives, name));
+  for (const name of unsimulatedAmong(table, settings))
+    noticeNotSimulated(world, machineName, `${name} in ${place}`, entryOf(table.alternatives, name));
 }

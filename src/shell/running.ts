@@ -7,6 +7,7 @@ import type { World } from '../world/world';
 import type { Completers } from './completion';
 import type { ProcessGroup } from './group';
 import { OutOfMemoryError, RESIDENT_MAX } from './memory';
+import type { Notices } from './notices';
 import { type OpenFile, Waiters } from './openfile';
 import type { Pipe } from './pipe';
 import {
@@ -51,6 +52,7 @@ export interface Processes {
   readonly processes: ReadonlySet<RunningProcess>;
   readonly runtime: Runtime;
   readonly completers: Completers;
+  readonly notices: Notices;
   /** Is told of each line that an interactive shell runs, and gives what is told of its exit status. */
   onTyped?: (shell: Process, line: string) => (status: number) => void;
   /** The same for a line in a program's own shell, written as the command that does the same from bash. */

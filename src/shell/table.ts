@@ -11,6 +11,7 @@ import { BoundInput, BoundOutput, BoundProcess, EXEC_COST } from './bound';
 import { Completers, type CompletionTable } from './completion';
 import { ProcessGroup } from './group';
 import { DEFAULT_PATH, type Executable, findExecutable } from './lookup';
+import { Notices } from './notices';
 import { ForeignFile, NullFile, type OpenFile, streamFailure } from './openfile';
 import { Pipe } from './pipe';
 import {
@@ -79,6 +80,7 @@ export class ProcessTable implements Processes {
   #unwatch: (() => void) | null = null;
   /** What Tab knows of commands' arguments. */
   readonly completers: Completers;
+  readonly notices: Notices;
   /** Set by the command line's scripts: see `Process.isHeadless`. */
   isHeadless = false;
   declare onTyped: Processes['onTyped'];
@@ -95,6 +97,7 @@ export class ProcessTable implements Processes {
   ) {
     this.#programs = { bash, sh: bash, ...programs };
     this.#more = more;
+    this.notices = new Notices(runtime.world);
     this.completers = new Completers(completions, () => this.ready());
   }
 

@@ -5,6 +5,7 @@ import { storeReference } from '../../src/simulation/support/entries';
 import { agentEntries, unsimulatedParameters } from './agents';
 import { manualEntries, optionEntries, pythonEntries, verbEntries } from './commands';
 import { packageEntries } from './packages';
+import { realNames } from './setting-files';
 import { settingEntries } from './settings';
 
 const json = (value: unknown) => `${JSON.stringify(value, null, 2)}\n`;
@@ -25,6 +26,12 @@ test('the reference matches the declarations (update it with `npm run generate`)
     ...settingEntries(),
   ];
   await expect(json(storeReference(entries))).toMatchFileSnapshot('../../src/simulation/support/reference.json');
+});
+
+test("httpd's directives are those of the real one", async () => {
+  await expect(json(realNames('httpd.conf').join(' '))).toMatchFileSnapshot(
+    '../../src/servers/httpd/directive-names.json',
+  );
 });
 
 test("the list of parameters that agents don't read matches their sources", async () => {

@@ -1,7 +1,17 @@
 // Finds the settings that an administrator writes and that nothing here acts on. The shell loads this module after the
 // first command that edits a file under /etc or /usr.
+import { unsimulatedAmong } from '../../kernel/support';
 import { RULE } from '../syslog-config';
+import { unsimulatedUnitSettings } from '../systemd/setting-support';
+import { UnitDefinition } from '../unitfile';
+import { DNF_SETTINGS, dnfSettingsIn } from './dnf';
 import { type Edit, UNREAD_FOLDERS } from './edits';
+
+/** A setting with its place, and what to use instead. */
+interface Unread {
+  readonly what: string;
+  readonly alternative?: string;
+}
 
 interface Rule {
   readonly files: RegExp;
@@ -29,14 +39,15 @@ const RULES: readonly Rule[] = [
   },
   { files: under('cron\\.(hourly|daily|weekly|monthly)/.+ anacrontab'), alternative: 'a line in /etc/cron.d' },
   { files: /^\/usr\/lib\/(modprobe\.d|tmpfiles\.d|udev\/rules\.d|systemd\/system-shutdown)\// },
+  { files: /^\/(etc|usr\/lib)\/systemd\/system\/[^/]+\.(path|socket|automount|slice)(\.d\/.+)?$/ },
   { files: under('environment'), alternative: 'export NAME=VALUE in /etc/profile.d/NAME.sh' },
   { files: new RegExp(`^(${UNREAD_FOLDERS.join('|')})/`) },
   {
     files: under(`NetworkManager/dispatcher\\.d/.+ audit/.+ crypttab default/grub dracut\\.conf hosts\\.(allow|deny)
       logrotate\\.(conf|d/.+) pam\\.d/.+ security/\\w+\\.conf tmpfiles\\.d/.+ systemd/network/.+
-      systemd/system/[^/]+\\.(path|socket|automount) sysconfig/(network|nfs)
-      systemd/system-preset/.+ systemd/system/service\\.d/.+ libvirt/(hooks/.+|(libvirtd|qemu|virt\\w+d)\\.conf)
-      haproxy/conf\\.d/.+ (mail|s-nail)\\.rc systemd/system/[^/]+\\.slice postfix/(master\\.cf|virtual|transport|generic)`),
+      sysconfig/(network|nfs) systemd/system-preset/.+
+      systemd/system/service\\.d/.+ libvirt/(hooks/.+|(libvirtd|qemu|virt\\w+d)\\.conf)
+      haproxy/conf\\.d/.+ (mail|s-nail)\\.rc postfix/(master\\.cf|virtual|transport|generic)`),
   },
   {
     files: under('NetworkManager/(NetworkManager|conf\\.d/.+)\\.conf'),
@@ -85,21 +96,6 @@ const RULES: readonly Rule[] = [
     lines: /^(ExecStart)=./,
   },
   {
-    // A service reports its sandboxing and limits by itself, when it starts.
-    files: /^\/(etc|usr\/lib)\/systemd\/system\//,
-    lines:
-      only(`RequiresMountsFor Upholds Job(?:Running)?Timeout(?:Sec|Action) PropagatesStopTo (?:Stop|Reload)PropagatedFrom
-      JoinsNamespaceOf OnFailureJobMode IgnoreOnIsolate StartLimitInterval PermissionsStartOnly ExitType=main OOMPolicy
-      OOMScoreAdjust \\w+DirectoryMode=0?755 Syslog(?:Facility|Level) LogLevelMax (?:Restart|Final)KillSignal SendSIGHUP=no
-      Timeout(?:Start|Stop)FailureMode CPU(?:Weight|Shares) AllowedCPUs IOSchedulingClass OnClockChange OnTimezoneChange`),
-  },
-  {
-    files: under('dnf/dnf\\.conf yum\\.repos\\.d/.+\\.repo'),
-    lines: only(
-      'includepkgs proxy priority cost assumeyes keepcache=0|false install_weak_deps=1|true protected_packages tsflags',
-    ),
-  },
-  {
     files: under('yum\\.repos\\.d/.+\\.repo'),
     lines: only('exclude excludepkgs'),
     alternative: 'exclude in /etc/dnf/dnf.conf',
@@ -129,19 +125,6 @@ const RULES: readonly Rule[] = [
     lines: /^(?:module\(load="|\$ModLoad\s+)(im(?:udp|tcp|file|relp))/,
   },
   {
-    files: under('httpd/conf(\\.d)?/.+\\.conf'),
-    lines:
-      only(`Rewrite(?:Rule|Cond|Map) BalancerMember CacheEnable RemoteIPHeader Substitute Proxy(?:ErrorOverride|Remote|Block)
-      (?:Script)?AliasMatch (?:Request)?Header Auth(?:Type|UserFile) Action AllowMethods DirectorySlash=on Satisfy UnDefine
-      AllowOverride=None SSLEngine ProxyPassMatch ProxyRequests=off FallbackResource SetEnv UserDir=disabled Dav ForceType
-      LogFormat VirtualDocumentRoot ExpiresActive ServerTokens ServerSignature=off LimitRequestBody php_\\w+
-      <(?:If|Else|ElseIf|Limit|LimitExcept|Proxy|ProxyMatch|DirectoryMatch|RequireNone)`),
-  },
-  {
-    files: under('libvirt/qemu/[^/]+\\.xml'),
-    lines: /^<(on_poweroff(?!>destroy)|on_reboot(?!>restart)|on_crash(?!>destroy))>/,
-  },
-  {
     files: under('my\\.cnf(\\.d/.+\\.cnf)?'),
     lines: only(`wsrep_on=OFF replicate[-_][\\w-]+ auto[-_]increment\\w+ event[-_]scheduler log[-_]bin
       relay[-_]log binlog[-_]\\w+ gtid[-_]\\w+ (?:slow[-_]query|general)[-_]log=0|off ssl[-_]\\w+ sql[-_]mode
@@ -156,14 +139,32 @@ const RULES: readonly Rule[] = [
   },
 ];
 
+/** The files whose every real setting is declared in a table, and how to find those that are not simulated. */
+const DECLARED: readonly { readonly files: RegExp; unsimulatedIn(text: string): string[] }[] = [
+  {
+    files: /^\/(etc|usr\/lib)\/systemd\/system\//,
+    unsimulatedIn: (text) => unsimulatedUnitSettings(new UnitDefinition([text])).map(({ name }) => name),
+  },
+  {
+    files: under('dnf/dnf\\.conf yum\\.repos\\.d/.+\\.repo'),
+    unsimulatedIn: (text) => unsimulatedAmong(DNF_SETTINGS, dnfSettingsIn(text)),
+  },
+];
+
+function declaredSettings({ path, before, after }: Edit): Unread[] {
+  return DECLARED.filter(({ files }) => files.test(path)).flatMap(({ unsimulatedIn }) => {
+    const old = unsimulatedIn(before);
+    return unsimulatedIn(after).flatMap((name) => (old.includes(name) ? [] : { what: `${name} in ${path}` }));
+  });
+}
+
 const activeLines = (text: string) =>
   text
     .split('\n')
     .map((line) => line.trim())
     .filter((line) => /^[^#;]/.test(line));
 
-/** What an edit has added that has no effect here: each setting with its place, and what to use instead. */
-export function unreadSettings({ path, before, after }: Edit): { what: string; alternative?: string }[] {
+function settingsByRule({ path, before, after }: Edit): Unread[] {
   const old = new Set(activeLines(before));
   const added = activeLines(after).filter((line) => !old.has(line));
   return RULES.filter(({ files }) => files.test(path)).flatMap(({ lines, alternative }) =>
@@ -174,3 +175,6 @@ export function unreadSettings({ path, before, after }: Edit): { what: string; a
     }),
   );
 }
+
+/** What an edit has added that has no effect here. */
+export const unreadSettings = (edit: Edit): Unread[] => [...declaredSettings(edit), ...settingsByRule(edit)];

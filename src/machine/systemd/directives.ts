@@ -7,7 +7,8 @@ IgnoreOnIsolate SurviveFinalKillSignal RebootArgument CollectMode Requires Requi
 Before After OnFailure OnSuccess OnFailureJobMode OnSuccessJobMode OnFailureIsolate PropagatesReloadTo
 PropagateReloadTo ReloadPropagatedFrom PropagateReloadFrom PropagatesStopTo StopPropagatedFrom JoinsNamespaceOf RequiresMountsFor
 JobTimeoutSec JobRunningTimeoutSec JobTimeoutAction JobTimeoutRebootArgument StartLimitInterval StartLimitIntervalSec
-StartLimitBurst StartLimitAction FailureAction SuccessAction FailureActionExitStatus SuccessActionExitStatus`;
+StartLimitBurst StartLimitAction FailureAction SuccessAction FailureActionExitStatus SuccessActionExitStatus BindTo
+RequiresOverridable RequisiteOverridable`;
 
 /** The checks that systemd accepts with both the `Condition` and the `Assert` prefix. */
 const CHECKS = `
@@ -38,7 +39,7 @@ EnvironmentFile PassEnvironment UnsetEnvironment StandardInput StandardOutput St
 StandardInputData LogLevelMax LogExtraFields LogRateLimitIntervalSec LogRateLimitBurst LogNamespace SyslogIdentifier
 SyslogFacility SyslogLevel SyslogLevelPrefix TTYPath TTYReset TTYVHangup TTYRows TTYColumns TTYVTDisallocate LoadCredential
 LoadCredentialEncrypted SetCredential SetCredentialEncrypted UtmpIdentifier UtmpMode KillMode KillSignal RestartKillSignal
-SendSIGHUP SendSIGKILL FinalKillSignal WatchdogSignal`;
+SendSIGHUP SendSIGKILL FinalKillSignal WatchdogSignal ExecSearchPath`;
 
 /** The settings of all unit types that have a control group, from systemd.resource-control(5). */
 const RESOURCES = `

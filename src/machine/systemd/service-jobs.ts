@@ -11,7 +11,6 @@ import { failedAssertion, skippedMessage, unmetCondition } from './conditions';
 import { makeServiceDirectories } from './directories';
 import { enterStage, enterStop, finishReload, isImmediate, runCommand, terminate } from './service';
 import { restartKey, runPowerAction, scheduleUnitDown } from './service-end';
-import { noticeUnitSettings } from './setting-support';
 import { behaviourFor, canReload, hasOwnCommand, stageCommands } from './stages';
 import { logLeftoverProcesses, startedTooOften } from './starts';
 import { ensureState, loadedUnit, serviceType, setActive, statusName, unitDefinition, unitLog } from './state';
@@ -61,7 +60,6 @@ export function startService(world: World, machine: Machine, unit: string): JobR
     return 'failed';
   }
   readSettings(world, machine, unit, definition);
-  noticeUnitSettings(world, machine, unit, definition);
   logLeftoverProcesses(world, machine, unit);
   makeServiceDirectories(world, machine, unit, definition);
   const lasts = (['ExecCondition', 'ExecStartPre', 'ExecStartPost'] as const).some(

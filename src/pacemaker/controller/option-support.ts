@@ -24,6 +24,7 @@ export const META_ATTRIBUTES: SupportTable = {
     provides requires resource-stickiness target-role`,
   unsimulated:
     'container-attribute-target remote-addr remote-allow-migrate remote-connect-timeout remote-node remote-port',
+  decisive: 'remote-node',
 };
 
 export const OPERATION_OPTIONS: SupportTable = {
@@ -41,7 +42,7 @@ export const FENCING_ATTRIBUTES: SupportTable = {
 
 const CIB_ATTRIBUTES: SupportTable = { unsimulated: 'remote-tls-port remote-clear-port' };
 
-const pairsBelow = (element: Element): [string, string][] =>
+export const pairsBelow = (element: Element): [string, string][] =>
   [...walk(element)].flatMap(({ name, attributes }) =>
     name === 'nvpair' ? [[attributes.name ?? '', attributes.value ?? '']] : [],
   );

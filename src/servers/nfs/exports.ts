@@ -1,3 +1,4 @@
+import { isUnsimulated, type Setting, type SupportTable } from '../../kernel/support';
 import { normalizePath } from '../../machine/files';
 import { unescapeField } from '../../storage/mounts';
 
@@ -79,13 +80,28 @@ export function etabLine(entry: Export): string {
 
 const OTHER_OPTIONS = /^((mp|mountpoint)(=.+)?|(no_)?auth_nlm|nordirplus|security_label|(refer|replicas)=.+)$/;
 
+/** The options of /etc/exports. `mountpoint` works without a path. */
+export const EXPORT_OPTIONS: SupportTable = {
+  works: 'ro rw sync async secure insecure root_squash no_root_squash all_squash no_all_squash anonuid anongid fsid',
+  harmless: `wdelay no_wdelay hide nocrossmnt subtree_check no_subtree_check secure_locks insecure_locks auth_nlm no_auth_nlm acl
+    no_acl no_pnfs nordirplus`,
+  unsimulated: 'crossmnt nohide pnfs security_label refer replicas sec=sys mp=on mountpoint=on',
+  decisive: 'crossmnt nohide sec',
+};
+
+export function settingOf(option: string): Setting {
+  const [name = '', value = 'on'] = option.split('=');
+  return [name, value];
+}
+
 /** What an export asks for that has no effect here. */
 export function unsimulatedParts({ client, options }: Export): string[] {
-  const inert = /^(crossmnt|nohide|pnfs|security_label|(mp|mountpoint|refer|replicas)=|sec=.*(krb5|none))/;
   return [
     ...(clientKind(client) === 'netgroup' ? [`the netgroup ${client}`] : []),
     ...(client.includes(':') ? ['NFS over IPv6'] : []),
-    ...options.filter((word) => inert.test(word)).map((word) => `the export option ${word}`),
+    ...options
+      .filter((word) => isUnsimulated(EXPORT_OPTIONS, ...settingOf(word)))
+      .map((word) => `the export option ${word}`),
   ];
 }
 

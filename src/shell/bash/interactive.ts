@@ -56,6 +56,8 @@ export async function runInteractive(shell: Shell): Promise<void> {
 async function loop(shell: Shell): Promise<void> {
   for (;;) {
     await notifyJobs(shell);
+    const notices = shell.running.table.notices.take(shell.process.world);
+    if (notices !== '') await shell.writeError(notices);
     const command = await readCommand(shell);
     if (command === null) {
       if (await mayEnd(shell)) return;

@@ -1,6 +1,8 @@
 import { describe, expect, test } from 'vitest';
 import { startWorld } from '../../../src/lab/worlds/worlds';
 import { Simulation } from '../../../src/simulation/simulation';
+import { decisiveSettings } from '../../../src/simulation/support/decisive';
+import { GuideReader } from '../lab/guide-reader';
 
 /** A fresh lab, and a function that types a command there and returns both of its streams. */
 async function lab(world = 'ready') {
@@ -12,7 +14,8 @@ async function lab(world = 'ready') {
   const text = async (command: string, machine?: string) => (await run(command, machine)).text;
   const notices = () =>
     simulation.world.history.filter(({ kind }) => kind === 'setting.not-simulated').map(({ facts }) => facts.what);
-  return { run, text, notices };
+  const decisive = () => decisiveSettings(simulation.world).map(({ what }) => what);
+  return { run, text, notices, decisive };
 }
 
 const CLUSTER = `pcs host auth -u hacluster -p centos node1.example.com && pcs cluster setup one node1.example.com --start --wait=120 &&
@@ -77,6 +80,41 @@ describe('a stored setting without an effect', () => {
     expect(notices()).toEqual(['backup/retain_min in lvm.conf', 'ghost_delay in multipath.conf']);
     expect((await text('multipath -ll')).match(/invalid keyword.*/g)).toEqual([expect.stringContaining('ghost_dealy')]);
   });
+});
+
+describe('a setting without an effect that could decide a failover', () => {
+  test('is found while it is in force, unlike one that only tunes', async () => {
+    const { run, decisive } = await lab('san');
+    await run(
+      `${CLUSTER}; dnf -qy install nfs-utils device-mapper-multipath; mkdir /etc/systemd/system/crond.service.d`,
+    );
+    expect(decisive()).toEqual([]);
+
+    await run(`pcs resource create v IPaddr2 ip=192.168.90.78 lvs_support=true preferred_lft=5 --disabled
+      printf '[Unit]\\nRequiresMountsFor=/a\\n[Service]\\nLimitCORE=0\\n' > /etc/systemd/system/crond.service.d/a.conf
+      systemctl daemon-reload; printf 'defaults {\\ndev_loss_tmo 5\\nverbosity 3\\n}\\n' > /etc/multipath.conf
+      echo 'tags { hosttags = 1 }' >> /etc/lvm/lvmlocal.conf; exportfs -o crossmnt '*:/srv'`);
+    expect(decisive()).toEqual([
+      'lvs_support in the parameters of v',
+      'RequiresMountsFor in crond.service',
+      'dev_loss_tmo in multipath.conf',
+      'tags/hosttags in lvm.conf',
+      'crossmnt in the export /srv',
+    ]);
+
+    await run(`pcs resource delete v; rm /etc/systemd/system/crond.service.d/a.conf /etc/multipath.conf /etc/lvm/lvmlocal.conf
+      systemctl daemon-reload; exportfs -ua`);
+    expect(decisive()).toEqual([]);
+  });
+});
+
+test('a terminal shows a setting without an effect once, before the next prompt', async () => {
+  const reader = new GuideReader(await startWorld('ready', 1));
+  const type = async (text: string) => (await reader.type({ machine: 'node1', text })).output;
+  expect(await type('echo priority=1 >> /etc/dnf/dnf.conf')).toContain(
+    'quorate: priority in /etc/dnf/dnf.conf is not simulated',
+  );
+  expect(await type('true')).not.toContain('simulated');
 });
 
 describe('options that administrators use', () => {

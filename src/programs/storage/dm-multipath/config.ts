@@ -21,7 +21,8 @@ const KEYWORDS: Readonly<Record<string, string>> = {
   blacklist_exceptions: FILTERS,
   devices: 'device',
   device: `${HARDWARE} vendor product revision hardware_handler`,
-  overrides: HARDWARE,
+  overrides: `${HARDWARE} protocol`,
+  protocol: 'type fast_io_fail_tmo dev_loss_tmo eh_deadline',
   multipaths: 'multipath',
   multipath: `${TUNING} wwid alias`,
 };
@@ -35,6 +36,10 @@ function isKeywordOf(section: string, keyword: string): boolean {
   const keywords = namesIn(entryOf(KEYWORDS, section));
   return keywords.includes(keyword) || (keywords.includes('no_path_retry') && INERT.includes(keyword));
 }
+
+/** In a blacklist, `protocol` is a filter. */
+const isSection = (keyword: string, within: string) =>
+  Object.hasOwn(KEYWORDS, keyword) && (keyword !== 'protocol' || within === 'overrides');
 
 const VALUES: Readonly<Record<string, RegExp>> = {
   path_grouping_policy: /^(failover|multibus|group_by_(serial|prio|node_name))$/,
@@ -104,7 +109,7 @@ export class Config {
         this.problems.push(
           `${path} line ${index + 1}, invalid keyword${name && ` in the ${name} section`}: ${keyword}`,
         );
-      else if (Object.hasOwn(KEYWORDS, keyword)) {
+      else if (isSection(keyword, name)) {
         const inner = { path: name ? `${name}/${keyword}` : keyword, lines: [] };
         this.#sections.push(inner);
         if (!/\{\s*\}/.test(line)) open.push(inner);

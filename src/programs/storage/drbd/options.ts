@@ -7,7 +7,7 @@ export const HANDLERS =
   );
 
 /** Handlers that can be configured, but that nothing here calls. */
-export const UNCALLED_HANDLERS =
+const UNCALLED_HANDLERS =
   'before-resync-source disconnected local-io-error pri-lost pri-lost-after-sb pri-on-incon-degr quorum-lost';
 
 const FENCING = 'fencing=dont-care|resource-only|resource-and-stonith';

@@ -197,13 +197,18 @@ export function attach(side: Side, plan: Plan): Result {
   );
 }
 
-function linkOf({ world, machine }: Side, { name, place, own }: Plan, peer: Peer | undefined, discardsData: boolean) {
+function linkOf(
+  { world, machine }: Side,
+  { name, place, own, options }: Plan,
+  peer: Peer | undefined,
+  discardsData: boolean,
+) {
   if (!peer)
     refuse(
       `${place}: in resource ${name}:\n\tMissing section 'on <PEER> { ... }'.\nresource ${name}: cannot configure network without knowing my peer.`,
       BAD_CONFIG,
     );
-  if (!holdsAddress(world, machine, peer.local.address))
+  if (options['disable-ip-verification'] !== 'yes' && !holdsAddress(world, machine, peer.local.address))
     refuse(
       `${own.place}: in resource ${name}, on ${own.name}:\n\tIP ${peer.local.address} not found on this host.`,
       BAD_CONFIG,

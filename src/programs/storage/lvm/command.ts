@@ -1,7 +1,7 @@
 /** What all of LVM's commands have in common: how they are called, and what happens before their own work. */
 
 import { entryOf } from '../../../kernel/records';
-import { notSimulated } from '../../../kernel/support';
+import { notSimulated, unsimulatedAmong } from '../../../kernel/support';
 import { errorText, FileError } from '../../../machine/files';
 import { noticeNotSimulated } from '../../../machine/support-notice';
 import type { Process } from '../../../shell/process';
@@ -19,7 +19,7 @@ import { activationAttempts } from './attempts';
 import { reportFindings } from './findings';
 import { lockdProcess, lvmLockspaces } from './lockd';
 import { FAILED, LvmError, Session } from './session';
-import { unsimulatedSettings } from './setting-support';
+import { LVM_SETTINGS, realSettings } from './setting-support';
 import { settingProblems } from './settings';
 import { readSize } from './sizes';
 import { fallbackOptions } from './unsimulated';
@@ -224,7 +224,7 @@ export async function runCommand(
     const problems = config.isOn('config/checks') ? settingProblems(config.given) : [];
     for (const line of [...problems.map((problem) => `  ${problem}`), ...config.warnings])
       await process.stderr.write(`${line}\n`);
-    for (const path of unsimulatedSettings(config.given))
+    for (const path of unsimulatedAmong(LVM_SETTINGS, realSettings(config.given)))
       process.transact((world) => noticeNotSimulated(world, process.machineName, `${path} in lvm.conf`));
     lvm = new Session(process, name, given, config);
     if (config.isOn('global/metadata_read_only') && WRITES_METADATA.test(name))

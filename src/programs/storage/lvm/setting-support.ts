@@ -1,8 +1,8 @@
-import { namesIn, type SupportTable } from '../../../kernel/support';
+import type { Setting, SupportTable } from '../../../kernel/support';
 import type { Section } from '../../../storage/lvm/text';
 import { isKnownSetting } from './settings';
 
-/** The settings of lvm.conf. One that LVM knows and that isn't listed here is not simulated. */
+/** The settings of lvm.conf. */
 export const LVM_SETTINGS = {
   works: `config/checks devices/use_devicesfile devices/devicesfile devices/filter devices/global_filter devices/scan_lvs
     devices/multipath_component_detection backup/backup backup/archive global/test global/metadata_read_only
@@ -18,15 +18,15 @@ export const LVM_SETTINGS = {
     global/fallback_to_clustered_locking global/fallback_to_local_locking global/abort_on_internal_errors activation/checks
     activation/udev_sync activation/udev_rules activation/verify_udev_operations activation/reserved_stack activation/reserved_memory
     activation/process_priority activation/use_mlockall activation/mlock_filter activation/use_linear_target local/host_id`,
+  restUnsimulated: true,
+  decisive: `devices/scan devices/types devices/allow_changes_with_duplicate_pvs global/activation global/locking_type
+    activation/lock_start_list activation/auto_lock_start_list tags/hosttags`,
 } satisfies SupportTable;
 
-const SUPPORTED = new Set(namesIn(`${LVM_SETTINGS.works} ${LVM_SETTINGS.harmless}`));
-
-/** The real settings among those given that have no effect here, as `section/name`. Misspelt ones are LVM's to report. */
-export function unsimulatedSettings(tree: Section): string[] {
+/** The real settings among those given, as `section/name`. Misspelt ones are LVM's to report. */
+export function realSettings(tree: Section): Setting[] {
   return [...tree]
     .flatMap(([section, node]) => (node instanceof Map ? [...node.keys()].map((name) => [section, name] as const) : []))
     .filter(([section, name]) => isKnownSetting(section, name))
-    .map((path) => path.join('/'))
-    .filter((path) => !SUPPORTED.has(path));
+    .map((path) => [path.join('/'), 'given']);
 }

@@ -3,7 +3,7 @@ import { namesIn } from '../../../kernel/support';
 import type { Section } from '../../../storage/lvm/text';
 
 /** The names that LVM knows in the sections that matter here, so that a misspelt one is noticed. */
-export const SETTINGS: Readonly<Record<string, string>> = {
+const SETTINGS: Readonly<Record<string, string>> = {
   config: `checks abort_on_errors profile_dir`,
   devices: `dir scan loopfiles obtain_device_list_from_udev external_device_info_source hints preferred_names
     use_devicesfile devicesfile search_for_devnames filter global_filter cache cache_dir cache_file_prefix

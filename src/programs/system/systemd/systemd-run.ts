@@ -1,10 +1,12 @@
 import { randomHex } from '../../../kernel/random';
 import { entryOf } from '../../../kernel/records';
 import { lookup, makeDirectory, writeFile } from '../../../machine/files';
+import { noticeNotSimulated } from '../../../machine/support-notice';
 import { unknownKeyWarning } from '../../../machine/systemd/directives';
 import { forgetUnit } from '../../../machine/systemd/forget';
+import { unsimulatedUnitSettings } from '../../../machine/systemd/setting-support';
 import { ensureState, setActive } from '../../../machine/systemd/state';
-import { mangleUnitName } from '../../../machine/unitfile';
+import { mangleUnitName, UnitDefinition } from '../../../machine/unitfile';
 import { TRANSIENT_PATH } from '../../../machine/unitload';
 import { isManaged, requestJob } from '../../../machine/units';
 import type { Process } from '../../../shell/process';
@@ -105,6 +107,8 @@ function write(process: Process, unit: string, text: string): void {
     const time = world.epoch + world.now;
     makeDirectory(machine, TRANSIENT_PATH, { time, parents: true });
     writeFile(machine, `${TRANSIENT_PATH}/${unit}`, HEAD + text, { time });
+    for (const { name } of unsimulatedUnitSettings(new UnitDefinition([text])))
+      noticeNotSimulated(world, machine.name, `${name} in ${unit}`);
   });
 }
 

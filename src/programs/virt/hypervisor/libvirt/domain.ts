@@ -22,8 +22,10 @@ import {
   writeFile,
 } from '../../../../machine/files';
 import { emptyMachine } from '../../../../machine/image';
+import { isNodeView } from '../../../../machine/node-view';
 import { powerOff, powerOn } from '../../../../machine/power';
 import { restoreState, stateOf } from '../../../../machine/snapshots';
+import { noticeSettings } from '../../../../machine/support-notice';
 import { dropRoutes } from '../../../../network/links';
 import { plugDisk, unplugDisk } from '../../../../storage/disks';
 import { isLockHeldBack } from '../../../../storage/file-locks';
@@ -41,6 +43,7 @@ import { definitionPath, identify, keepFile, part, randomMac, textOf } from './d
 import { devicesOf, disksOf } from './devices';
 import { completeDomain, definitionOf, hardwareOf } from './domain-xml';
 import { invalid, LibvirtError, notSimulated, onFiles } from './errors';
+import { DOMAIN_SETTINGS, settingsIn } from './setting-support';
 
 /** As many as a cluster has nodes at most. */
 const MOST_GUESTS = 32;
@@ -84,6 +87,8 @@ export function setConfig(site: Site, definition: Element): void {
   const { world, host, guest } = site;
   const config = completeDomain(host, definition);
   const hardware = hardwareOf(world, config);
+  const outer = isNodeView(world) ? world.outer : world;
+  noticeSettings(outer, host.name, DOMAIN_SETTINGS, settingsIn(config), `the domain ${guest.name}`);
   Object.assign(domainOf(site), { config, hardware });
   for (const { source, format } of hardware.disks) unpackImage(world, host, source, format);
   keepFile(world, host, 'domain', guest.name, config);

@@ -1,0 +1,23 @@
+import { notSimulated } from '../kernel/support';
+import type { World } from '../world/world';
+
+/** Tells a terminal's user of the settings that have been reported as not simulated, on whichever machine. */
+export class Notices {
+  #unseenFrom: number;
+
+  constructor(world: World) {
+    this.#unseenFrom = world.sequence;
+  }
+
+  /** The lines for what has been reported since the last call. A setting that several nodes share gets one. */
+  take({ history, sequence }: World): string {
+    const unseen = history.slice(history.findLastIndex(({ id }) => id < this.#unseenFrom) + 1);
+    this.#unseenFrom = sequence;
+    const lines = unseen.flatMap((entry) =>
+      entry.kind === 'setting.not-simulated'
+        ? `quorate: ${notSimulated(entry.facts.what, entry.facts.alternative)}\n`
+        : [],
+    );
+    return [...new Set(lines)].join('');
+  }
+}
