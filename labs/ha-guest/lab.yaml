@@ -36,7 +36,7 @@ goals:
         otherwise: {ko: '$node의 cron 작업, rc.local 또는 유닛에 게스트를 시작하는 명령이 있습니다.', en: 'A cron job, rc.local or a unit on $node has a command that starts a guest.'}
 
   - id: emptied
-    text: {ko: node1을 스탠바이로 바꾸자 게스트가 재부팅 없이 node2로 옮겨 갔습니다., en: 'With node1 on standby, the guest has moved to node2 without a reboot.'}
+    text: {ko: node1을 스탠바이로 바꾸면 게스트가 재부팅 없이 node2로 옮겨 갑니다., en: 'With node1 on standby, the guest has moved to node2 without a reboot.'}
     latched: true
     settling: '!idle'
     checks:

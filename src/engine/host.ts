@@ -146,6 +146,7 @@ function answersOf(engine: Engine, { factory, store }: Pick<EngineOptions, 'fact
     'lab.cancelHint': done(() => engine.explainer?.cancel()),
     'lab.finish': () => finish(engine),
     'lab.runbook': async () => (await import('./labs/runbook')).answerRunbook(engine, engine.options),
+    'lab.cancelRunbook': done(async () => (await import('./labs/runbook')).cancelRunbook(engine)),
     'lab.exam': () => engine.exam(),
     'lab.cancelExam': done(() => engine.labSession.cancelExam()),
     'lab.watch': ({ trial }) =>

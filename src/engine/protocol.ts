@@ -115,6 +115,8 @@ export interface Requests {
   'lab.cancelHint': { params: null; answer: null };
   /** The student's working commands, which takes some replays. Null if there are none. */
   'lab.runbook': { params: null; answer: RunbookAnswer | null };
+  /** `lab.runbook` then fails. */
+  'lab.cancelRunbook': { params: null; answer: null };
   'lab.exam': { params: null; answer: ExamResult };
   /** Ends the running exam after its present trial. `lab.exam` then fails. */
   'lab.cancelExam': { params: null; answer: null };
@@ -326,6 +328,7 @@ const READ_ONLY_REQUESTS: readonly RequestName[] = [
   'lab.hint',
   'lab.cancelHint',
   'lab.runbook',
+  'lab.cancelRunbook',
   'lab.watch',
   'rehearsal.view',
   'stress.world',

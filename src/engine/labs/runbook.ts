@@ -8,11 +8,23 @@ import type { RunbookAnswer } from '../protocol';
 import { workOfSession } from '../replay/session-work';
 import { stageOf } from '../replay/stage';
 
-/** The runbook of the work in the open lab. Null without a lab, or if no command has changed anything. */
+const running = new WeakMap<EngineContext, AbortController>();
+
+export const cancelRunbook = (engine: EngineContext): void => running.get(engine)?.abort();
+
+/** The runbook of the work in the open lab. Null without a lab, or if no command has changed anything. Rejects if it is cancelled. */
 export async function answerRunbook(
   engine: EngineContext,
   { factory, wallClock }: { factory: SimulationFactory; wallClock: WallClock },
 ): Promise<RunbookAnswer | null> {
+  cancelRunbook(engine);
+  const cancel = new AbortController();
+  running.set(engine, cancel);
+  const pause = inSlices(wallClock, async () => {
+    await wallClock.yieldToEventLoop();
+    cancel.signal.throwIfAborted();
+  });
+
   const { lab: id, world, language } = engine;
   const moment = await engine.act(() => engine.timeline.log.moment);
   const registry = await engine.labSession.catalogue.registry?.();
@@ -20,6 +32,6 @@ export async function answerRunbook(
 
   const lab = (await registry.catalogue.load(id)).variantFor(world);
   const work = await workOfSession(moment, stageOf(engine, factory));
-  const runbook = await runbookOf(lab, work, inSlices(wallClock));
+  const runbook = await runbookOf(lab, work, pause);
   return runbook.lines.length === 0 ? null : { text: runbookText(lab, runbook, language), passes: runbook.passes };
 }

@@ -85,9 +85,9 @@ test('undo takes back the tick of the work that it undoes, and blames no command
   await reaches({ shown: 0, graded: 1, ticks: [{ goal: 'up', kind: 'early' }] });
 });
 
-test('a fault that is typed keeps the tick too', async () => {
+test('a fault that a script makes keeps the tick too', async () => {
   const { type, reaches, engine } = await openLab();
-  await type('node1', 'iptables -I OUTPUT -p icmp -j DROP');
+  await type('node1', "echo 'iptables -I OUTPUT -p icmp -j DROP' > cut.sh\rsh ./cut.sh");
   await reaches(KEPT);
   await engine.labSession.grade(engine.world);
   await reaches(KEPT);

@@ -5,7 +5,7 @@ import type { World } from '../../world/world';
 import type { LabPort } from '../ports';
 import type { Checkpoint } from '../timeline/checkpoints';
 import type { Change } from '../timeline/command-steps';
-import { isInterruption } from './interruptions';
+import { isInterruption, makesFault } from './interruptions';
 
 /** How many of the latest commands may be tried as the one that undid a goal. */
 const CHANGES_MAX = 6;
@@ -76,7 +76,8 @@ export class Ticks {
 
   /** Call each time that a typed command changes something. */
   note(change: Change): void {
-    if (isInterruption(change.line)) return;
+    const isKnown = this.#changes.at(-1)?.before === change.before;
+    if (!isKnown && makesFault(change)) return;
     this.#changes = [...this.#changes.filter(({ before }) => before !== change.before), change].slice(-CHANGES_MAX);
   }
 

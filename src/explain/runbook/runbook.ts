@@ -76,7 +76,6 @@ class Shortener {
     const rest = best.lines.filter((line) => !lines.includes(line));
     if (rest.length === best.lines.length) return true;
     if (this.#replays++ >= REPLAYS_MAX) return false;
-    await this.pause?.();
     try {
       const known = failuresOf(best);
       const shorter = await best.with(rest, ({ line, status }) => status !== 0 && !known.includes(line));
@@ -104,8 +103,8 @@ class Shortener {
  * machines may need it. Throws MistakeError if the lines do too much work.
  */
 export async function runbookOf(lab: Lab, work: Work, pause?: Pause): Promise<Runbook> {
-  const whole = await Replay.of(lab, work);
-  const first = await Replay.of(lab, { start: work.start, lines: effectiveLines(whole) });
+  const whole = await Replay.of(lab, work, pause);
+  const first = await Replay.of(lab, { start: work.start, lines: effectiveLines(whole) }, pause);
   const goals = await metGoals(first, pause);
 
   const shortener = new Shortener(first, goals, pause);

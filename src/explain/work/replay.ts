@@ -1,3 +1,4 @@
+import type { Pause } from '../../kernel/runtime';
 import type { Lab } from '../../lab/format/model';
 import { latchGoals, settle } from '../../lab/grading/settle';
 import { Sandbox } from '../../simulation/scripts/sandbox';
@@ -23,13 +24,14 @@ export class Replay {
     readonly start: World,
     readonly played: readonly PlayedLine[],
     private readonly pause: Millis,
+    private readonly yields?: Pause,
   ) {}
 
   #end: Promise<World> | undefined;
 
-  /** Throws MistakeError if the lines do too much work, or a fault is impossible. */
-  static async of(lab: Lab, { start, lines, pause = 0 }: Work): Promise<Replay> {
-    return (await new Replay(lab, withoutTimeLimit(start), [], pause).with(lines)) as Replay;
+  /** Throws MistakeError if the lines do too much work, or a fault is impossible. `yields` lets other work go first. */
+  static async of(lab: Lab, { start, lines, pause = 0 }: Work, yields?: Pause): Promise<Replay> {
+    return (await new Replay(lab, withoutTimeLimit(start), [], pause, yields).with(lines)) as Replay;
   }
 
   get lines(): Line[] {
@@ -55,12 +57,13 @@ export class Replay {
     const first = lines.findIndex((line, at) => line !== this.played[at]?.line);
     const played = this.played.slice(0, first < 0 ? lines.length : first);
     const sandbox = new LineSandbox(this.before(played.length));
+    sandbox.runtime.pause = this.yields;
     for (const line of lines.slice(played.length)) {
       const next = await this.#play(sandbox, line, played.at(-1));
       if (rejects?.(next)) return null;
       played.push(next);
     }
-    return new Replay(this.lab, this.start, played, this.pause);
+    return new Replay(this.lab, this.start, played, this.pause, this.yields);
   }
 
   async #play(sandbox: LineSandbox, line: Line, previous?: PlayedLine): Promise<PlayedLine> {

@@ -1,6 +1,6 @@
 import { expect, onTestFinished, test } from 'vitest';
 import { labCatalogue } from '../../../src/cli/labs';
-import { answerRunbook } from '../../../src/engine/labs/runbook';
+import { answerRunbook, cancelRunbook } from '../../../src/engine/labs/runbook';
 import { runbookOf } from '../../../src/explain/runbook/runbook';
 import { runbookText } from '../../../src/explain/runbook/text';
 import { workOfScript } from '../../../src/explain/work/script-work';
@@ -71,6 +71,10 @@ test('the runbook of a session has what was typed and saved, and says what it do
   const { engine, type } = await openSession('first-cluster');
   onTestFinished(() => engine.close());
   await type('node1', 'pcs status\r', 'cd /etc\r', 'touch hello\r', 'vi /root/note\r', 'ihello\x1b:wq\r');
+  const cancelled = answerRunbook(engine, engine.options);
+  cancelRunbook(engine);
+  await expect(cancelled).rejects.toThrow('aborted');
+
   const runbook = await answerRunbook(engine, engine.options);
   expect(runbook?.passes).toBe(false);
   expect(runbook?.text).toContain('# Not reached: node1, node2 and node3 form one cluster');

@@ -1,4 +1,4 @@
-import { useState } from 'react';
+import { useEffect, useState } from 'react';
 import type { RunbookAnswer } from '../../../engine/protocol';
 import type { LabView } from '../../../engine/view';
 import { useMessages, useTranslate } from '../../messages';
@@ -18,17 +18,7 @@ export default function Keepsakes({ lab }: { lab: LabView }) {
   const [survived] = lab.exam?.passed
     ? (lab.exam.downtimes ?? []).toSorted((a, b) => b.downtime.ms - a.downtime.ms)
     : [];
-  const [runbook, setRunbook] = useState<RunbookAnswer | null | 'closed' | 'working'>('closed');
-  const make = () => {
-    setRunbook('working');
-    const finish = (answer: typeof runbook) => setRunbook((state) => (state === 'working' ? answer : state));
-    engine()
-      .ask('lab.runbook', null)
-      .then(finish, (error: unknown) => {
-        finish('closed');
-        showError(error);
-      });
-  };
+  const [isOpen, setOpen] = useState(false);
   return (
     <div className={styles.keepsakes}>
       {survived && (
@@ -36,30 +26,50 @@ export default function Keepsakes({ lab }: { lab: LabView }) {
           <b>{t.replay}</b> <span>{translate(survived.title)}</span>
         </button>
       )}
-      <button type="button" onClick={make}>
+      <button type="button" onClick={() => setOpen(true)}>
         <b>{t.runbook}</b> <span>{t.runbookAbout}</span>
       </button>
-      {runbook !== 'closed' && (
-        <Dialog title={t.runbook} close={() => setRunbook('closed')}>
-          {runbook === 'working' ? (
-            <p role="status">
-              <span className="spinner" /> {t.working}
-            </p>
-          ) : runbook ? (
-            <Runbook runbook={runbook} name={`${lab.id.split('@')[0]}-runbook.txt`} />
-          ) : (
-            <p>{t.empty}</p>
-          )}
+      {isOpen && (
+        <Dialog title={t.runbook} close={() => setOpen(false)}>
+          <Runbook name={`${lab.id.split('@')[0]}-runbook.txt`} />
         </Dialog>
       )}
     </div>
   );
 }
 
-function Runbook({ runbook: { text, passes }, name }: { runbook: RunbookAnswer; name: string }) {
+/** Undefined while the engine works on it, which ends when the component goes. */
+function useRunbook(): RunbookAnswer | null | undefined {
+  const [runbook, setRunbook] = useState<RunbookAnswer | null>();
+  useEffect(() => {
+    let isWanted = true;
+    const fail = (error: unknown) => {
+      if (!isWanted) return;
+      setRunbook(null);
+      showError(error);
+    };
+    engine().ask('lab.runbook', null).then(setRunbook, fail);
+    return () => {
+      isWanted = false;
+      engine().ask('lab.cancelRunbook', null).catch(showError);
+    };
+  }, []);
+  return runbook;
+}
+
+function Runbook({ name }: { name: string }) {
   const t = useMessages(keepsakeMessages);
   const { app } = useMessages();
   const [isCopied, setCopied] = useState(false);
+  const runbook = useRunbook();
+  if (runbook === null) return <p role="status">{t.empty}</p>;
+  if (!runbook)
+    return (
+      <p role="status">
+        <span className="spinner" /> {t.working}
+      </p>
+    );
+  const { text, passes } = runbook;
   return (
     <>
       <p role="status">{passes ? t.passes : t.incomplete}</p>

@@ -8,7 +8,7 @@ const en = {
   passes: 'These are your own commands without the dead ends. On fresh machines they passed the lab again.',
   incomplete:
     'On fresh machines these commands alone did not pass the lab. Work that was not typed, such as forms in the browser, is missing.',
-  empty: 'No typed command was found. Work that was opened from a file may come without its commands.',
+  empty: 'No runbook could be made. Work that was opened from a file may come without its commands.',
   download: 'Download',
 };
 
@@ -20,7 +20,7 @@ const ko: typeof en = {
   passes: '직접 실행한 명령에서 시행착오를 뺐습니다. 새 머신에서 다시 실행해도 실습을 통과합니다.',
   incomplete:
     '새 머신에서 이 명령만 실행해서는 실습을 통과하지 못했습니다. 브라우저의 양식처럼 명령으로 하지 않은 작업은 빠져 있습니다.',
-  empty: '입력한 명령을 찾지 못했습니다. 파일에서 연 작업에는 명령 기록이 없을 수 있습니다.',
+  empty: '절차서를 만들지 못했습니다. 파일에서 연 작업에는 명령 기록이 없을 수 있습니다.',
   download: '파일로 받기',
 };
 

@@ -16,6 +16,7 @@ const en = {
   wholeText: 'Whole text',
   oneStep: 'My step',
   typingHelp: 'Always offer “Type it for me”',
+  toDo: (goal: string) => `To do: ${goal}`,
   held: 'Achieved, but interrupted',
   rightNow: (reason: string) => `Right now: ${reason}`,
   interrupted: (count: number) =>
@@ -93,6 +94,7 @@ const ko: typeof en = {
   wholeText: '전체 보기',
   oneStep: '현재 단계',
   typingHelp: '‘대신 입력’ 항상 표시',
+  toDo: (goal) => `할 일: ${goal}`,
   held: '달성했으나 지금은 중단됨',
   rightNow: (reason) => `현재 상태: ${reason}`,
   interrupted: (count) =>
