@@ -25,6 +25,13 @@ interface Props {
   readonly onOpen: (step: number) => void;
 }
 
+const NEXT_BUTTON: Record<StepState, string> = {
+  open: 'quiet-button',
+  reading: 'button',
+  held: 'button',
+  done: 'button primary',
+};
+
 function StepMark({ state, t }: { state: StepState; t: StepWords }) {
   return (
     <svg className={styles.mark} data-state={state} viewBox="0 0 16 16" role="img" aria-label={t.states[state]}>
@@ -84,11 +91,7 @@ export function StepPlayer({ t, overview, steps, open, furthest, onOpen }: Props
             {at !== open && alert}
             {at === open && at < steps.length - 1 && !isWaiting && (
               <p className={styles.next} data-due={state === 'done'}>
-                <button
-                  type="button"
-                  className={state === 'open' ? 'quiet-button' : 'button primary'}
-                  onClick={() => go(at + 1)}
-                >
+                <button type="button" className={NEXT_BUTTON[state]} onClick={() => go(at + 1)}>
                   {t.next}
                 </button>
               </p>
