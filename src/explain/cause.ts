@@ -4,6 +4,7 @@ import type { ShownLine } from '../lab/grading/hint';
 import { joined, type Translated } from '../text/translated';
 import { differencesOf } from './edits/differences';
 import { type Edit, newLinesOf } from './edits/edit';
+import { isClusterWide } from './edits/likeness';
 import { pathsIn, verbOf } from './edits/tokens';
 import type { Cause } from './explanation';
 import { CAUSES, type Wording } from './messages';
@@ -16,11 +17,14 @@ export const commandOf = (line: Line): Command => ({ machine: line.machine, text
 
 const machinesOf = (lines: readonly Line[]) => [...new Set(lines.map(({ machine }) => machine))].sort();
 
+/** The file of a line that does nothing but write one. */
+const writes = ({ command }: Line): string | undefined =>
+  saveOf(command)?.path ?? (/^(echo|printf|cat|sed|tee)$/.test(verbOf(command)) ? pathsIn(command).at(-1) : undefined);
+
 /** What a line is called: its verb, with the file if it only writes one. A save is called by its file. */
 function nameOf(line: Line): string {
   if (!isCommand(line)) return line.machine;
-  const verb = verbOf(line.command);
-  const path = /^(echo|printf|cat|sed|tee)$/.test(verb) ? pathsIn(line.command).at(-1) : undefined;
+  const [verb, path] = [verbOf(line.command), writes(line)];
   return saveOf(line.command)?.path ?? (path === undefined ? verb : `${verb} … ${path}`);
 }
 
@@ -48,12 +52,21 @@ function asChange(edit: Edit, work: Replay, replay: Replay): Edit {
   return own ? { ...edit, kind: 'change', line: own.line, replaced: new Map([[own.line, null]]) } : edit;
 }
 
-function wordingOf(edit: Edit, lines: readonly Line[], on: string): Wording {
+/** A command for the whole cluster belongs to no machine, which lets students be grouped wherever they typed it. */
+const placeOf = (lines: readonly Line[]) => (lines.every(isClusterWide) ? '' : machinesOf(lines).join(', '));
+
+/** Among several that are created, a step is told by its resource. */
+const stepName = (line: Line) => (/^pcs \S+ create /.test(line.command) ? brief(line) : nameOf(line));
+
+function wordingOf(edit: Edit, lines: readonly Line[], work: Replay): Wording {
   const { kind, line = lines[0] as Line, word, before } = edit;
-  const name = nameOf(line);
+  const [name, on] = [nameOf(line), placeOf(lines)];
   switch (kind) {
-    case 'add':
-      return CAUSES.missing([...new Set(lines.map(nameOf))].slice(0, 3).join(', '), on);
+    case 'add': {
+      const steps = lines.filter((each) => isCommand(each) && !isWait(each));
+      if (steps.length === 0) return lines.every(isWait) ? CAUSES.noWait() : CAUSES.noFault();
+      return CAUSES.missing(stepName(steps[0] as Line), placeOf(steps), new Set(steps.map(stepName)).size - 1);
+    }
     case 'repeat':
       return CAUSES.notRepeated(name, line.machine, on);
     case 'leave-out':
@@ -62,11 +75,27 @@ function wordingOf(edit: Edit, lines: readonly Line[], on: string): Wording {
       return CAUSES.wrongMachine(name, line.machine);
     case 'move':
       return before ? CAUSES.tooLate(brief(line), brief(before)) : CAUSES.tooEarly(brief(line));
-    case 'change':
+    case 'change': {
       if (!word) return CAUSES.wrongLine(name, on);
       if (word.from === '') return CAUSES.lacks(name, on);
-      return (word.to === '' ? CAUSES.extraWord : CAUSES.wrongWord)(name, on, word.from.split('\n', 1)[0] as string);
+      const wrong = word.from.split('\n', 1)[0] as string;
+      if (isCorrectedLater(edit, line, work)) return CAUSES.stillInEffect(name, on, wrong);
+      return (word.to === '' ? CAUSES.extraWord : CAUSES.wrongWord)(name, on, wrong);
+    }
   }
+}
+
+/** Whether the student has corrected the slip since, in the same file or resource, but not made that take effect. */
+function isCorrectedLater({ word, replaced }: Edit, line: Line, { played, lines }: Replay): boolean {
+  const [, id] = /^pcs \S+ create (\S+)/.exec(line.command) ?? [];
+  const last = Math.max(...[...(replaced?.keys() ?? [])].map((each) => lines.indexOf(each)));
+  return played.slice(last + 1).some(({ line: later, hasEffect }) => {
+    const { command } = later;
+    const isUpdate = id !== undefined && command.includes(` update ${id} `);
+    const isSameFile = later.machine === line.machine && writes(later) !== undefined && writes(later) === writes(line);
+    const isRight = word && command.includes(word.to) && (word.to.includes(word.from) || !command.includes(word.from));
+    return hasEffect && (isUpdate || isSameFile) && isRight;
+  });
 }
 
 /** Enough of a line to tell it from others with its verb. */
@@ -80,12 +109,12 @@ function causeOfEdit(found: Edit, work: Replay, replay: Replay): Cause {
   const added = effectiveLines(found, replay);
   const edit = asChange(found, work, replay);
   const { kind, line, before, word } = edit;
-  const machines = machinesOf((added.length > 0 ? added : [...(edit.replaced?.keys() ?? [])]).filter(isCommand));
+  const concerned = added.length > 0 ? added : [...(edit.replaced?.keys() ?? [])];
   return {
     kind,
-    ...wordingOf(edit, added, machines.join(', ')),
+    ...wordingOf(edit, concerned, work),
     lines: [...(before ? [shown(before)] : []), ...(line ? [shown(line, word?.from)] : [])],
-    machines,
+    machines: machinesOf(concerned.filter((each) => isCommand(each) && !isClusterWide(each))),
     corrected: added.map((each) => (saveOf(each.command) && line ? savedLines(each, line) : commandOf(each))),
   };
 }
@@ -108,8 +137,8 @@ export function causeOf(finding: Finding, work: Replay, mechanism?: Translated):
   if (!first) {
     const step = nextStepOf(finding);
     if (!step) return null;
-    const machines = isCommand(step) ? [step.machine] : [];
-    const wording = isCommand(step) ? CAUSES.next(nameOf(step), step.machine) : CAUSES.nextFault();
+    const machines = isCommand(step) && !isClusterWide(step) ? [step.machine] : [];
+    const wording = isCommand(step) ? CAUSES.next(stepName(step), placeOf([step])) : CAUSES.nextFault();
     return { kind: 'next', ...wording, lines: [], machines, corrected: [commandOf(step)] };
   }
   const all = [first, ...others];

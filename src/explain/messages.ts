@@ -5,11 +5,39 @@ export interface Wording {
   readonly text: Translated;
 }
 
-/** `name` is a command's verb or a file, and `on` a list of machines. Korean particles follow a fixed noun, never a name. */
+/** `on` lists machines, and is empty for a command that acts on the whole cluster. */
+const at = (on: string) => ({
+  en: on && ` on ${on}`,
+  ko: on && `${on}에서 `,
+  /** Before a noun. */
+  koOf: on && `${on}의 `,
+});
+
+/** `name` is a command's verb or a file. Korean particles follow a fixed noun, never a name. */
 export const CAUSES = {
-  missing: (name: string, on: string): Wording => ({
-    label: { ko: `${on}에서 ${name} 누락`, en: `no ${name} on ${on}` },
-    text: { ko: `${on}에서 \`${name}\` 단계가 빠졌습니다.`, en: `A step is missing on ${on}: \`${name}\`.` },
+  missing: (name: string, on: string, more = 0): Wording => ({
+    label: { ko: `${at(on).ko}${name} 누락`, en: `no ${name}${at(on).en}` },
+    text: {
+      ko: `${at(on).ko}\`${name}\` 단계${more > 0 ? `와 그 밖의 ${more}개 단계` : ''}가 빠졌습니다.`,
+      en:
+        more > 0
+          ? `${more + 1} steps are missing${at(on).en}, beginning with \`${name}\`.`
+          : `A step is missing${at(on).en}: \`${name}\`.`,
+    },
+  }),
+  noWait: (): Wording => ({
+    label: { ko: '기다리지 않고 진행', en: 'went on without waiting' },
+    text: {
+      ko: '앞의 작업이 끝나기 전에 다음 명령을 실행했습니다.',
+      en: 'A command was run before the previous work had ended.',
+    },
+  }),
+  noFault: (): Wording => ({
+    label: { ko: '장애 주입 또는 복구 누락', en: 'a fault not caused or cleared' },
+    text: {
+      ko: '장애를 일으키거나 복구하는 단계가 빠졌습니다.',
+      en: 'A step is missing: causing or clearing a fault.',
+    },
   }),
   notRepeated: (name: string, done: string, on: string): Wording => ({
     label: CAUSES.missing(name, on).label,
@@ -19,10 +47,10 @@ export const CAUSES = {
     },
   }),
   harmful: (name: string, on: string): Wording => ({
-    label: { ko: `${on}에서 불필요한 ${name}`, en: `${name} on ${on}` },
+    label: { ko: `${at(on).koOf}불필요한 ${name}`, en: `an extra ${name}${at(on).en}` },
     text: {
-      ko: `${on}에서 한 \`${name}\` 작업이 원인입니다. 이 작업이 없으면 검사를 통과합니다.`,
-      en: `The cause is \`${name}\` on ${on}: without it, the check passes.`,
+      ko: `${at(on).koOf}\`${name}\` 작업이 원인입니다. 이 작업이 없으면 검사를 통과합니다.`,
+      en: `The cause is \`${name}\`${at(on).en}: without it, the check passes.`,
     },
   }),
   fault: (): Wording => ({
@@ -54,32 +82,48 @@ export const CAUSES = {
     },
   }),
   wrongLine: (name: string, on: string): Wording => ({
-    label: { ko: `${on}의 ${name} 오류`, en: `a mistake in ${name} on ${on}` },
-    text: { ko: `${on}의 \`${name}\` 내용이 잘못되었습니다.`, en: `There is a mistake in \`${name}\` on ${on}.` },
+    label: { ko: `${at(on).koOf}${name} 오류`, en: `a mistake in ${name}${at(on).en}` },
+    text: {
+      ko: `${at(on).koOf}\`${name}\` 내용이 잘못되었습니다.`,
+      en: `There is a mistake in \`${name}\`${at(on).en}.`,
+    },
   }),
   wrongWord: (name: string, on: string, word: string): Wording => ({
     label: CAUSES.wrongLine(name, on).label,
     text: {
-      ko: `${on}의 \`${name}\`에서 \`${word}\` 부분이 잘못되었습니다.`,
-      en: `\`${word}\` is wrong in \`${name}\` on ${on}.`,
+      ko: `${at(on).koOf}\`${name}\`에서 \`${word}\` 부분이 잘못되었습니다.`,
+      en: `\`${word}\` is wrong in \`${name}\`${at(on).en}.`,
+    },
+  }),
+  stillInEffect: (name: string, on: string, word: string): Wording => ({
+    label: {
+      ko: `${at(on).koOf}${name} 수정이 적용되지 않음`,
+      en: `a correction of ${name}${at(on).en} not in effect`,
+    },
+    text: {
+      ko: `${at(on).koOf}\`${name}\`에서 잘못 쓴 \`${word}\` 부분은 고쳤지만, 그 영향이 아직 남아 있습니다.`,
+      en: `You have corrected \`${word}\` in \`${name}\`${at(on).en}, but its effect remains.`,
     },
   }),
   extraWord: (name: string, on: string, word: string): Wording => ({
     label: CAUSES.wrongLine(name, on).label,
     text: {
-      ko: `${on}의 \`${name}\`에 \`${word}\` 부분이 없어야 합니다.`,
-      en: `\`${word}\` doesn't belong in \`${name}\` on ${on}.`,
+      ko: `${at(on).koOf}\`${name}\`에 \`${word}\` 부분이 없어야 합니다.`,
+      en: `\`${word}\` doesn't belong in \`${name}\`${at(on).en}.`,
     },
   }),
   lacks: (name: string, on: string): Wording => ({
-    label: { ko: `${on}의 ${name}에 빠진 내용`, en: `an incomplete ${name} on ${on}` },
-    text: { ko: `${on}의 \`${name}\`에 빠진 내용이 있습니다.`, en: `Something is missing from \`${name}\` on ${on}.` },
+    label: { ko: `${at(on).koOf}${name}에 빠진 내용`, en: `an incomplete ${name}${at(on).en}` },
+    text: {
+      ko: `${at(on).koOf}\`${name}\`에 빠진 내용이 있습니다.`,
+      en: `Something is missing from \`${name}\`${at(on).en}.`,
+    },
   }),
   next: (name: string, on: string): Wording => ({
     label: { ko: `진행 중: 다음은 ${name}`, en: `not finished: ${name} is next` },
     text: {
-      ko: `아직 남은 작업이 있습니다. 다음은 ${on}의 \`${name}\` 단계입니다.`,
-      en: `The work isn't finished yet. The next step is \`${name}\` on ${on}.`,
+      ko: `아직 남은 작업이 있습니다. 다음은 ${at(on).koOf}\`${name}\` 단계입니다.`,
+      en: `The work isn't finished yet. The next step is \`${name}\`${at(on).en}.`,
     },
   }),
   nextFault: (): Wording => ({

@@ -4,10 +4,10 @@ import { isCommand, isWait, type Line } from '../work/line';
 import type { PlayedLine } from '../work/replay';
 import { saveCommand, saveOf } from '../work/saves';
 import { type Alignment, isSavedInstead, type Match } from './alignment';
-import { differencesOf } from './differences';
+import { type Difference, differencesOf, withDifferences } from './differences';
 import { changes, DIFFERENCE_SCORES, type Edit, FAILURE_SCORE, move, type Proposal, standalone } from './edit';
 import { isSamePlace } from './likeness';
-import { isTypo, namesIn, renamed, verbOf } from './tokens';
+import { isTypo, namesIn, renamed, verbOf, wordsOf } from './tokens';
 
 /** The content that the solution gives a file; undefined if there is no such file. */
 export type SolvedFile = (machine: string, path: string) => string | undefined;
@@ -45,6 +45,12 @@ function modelOf(own: PlayedLine, { steps, matches, likeness }: Alignment): Matc
   return step && { own, step, fit: likeness.of(own.line, step) === 1 ? 'exact' : 'loose' };
 }
 
+/** Options that only wait or keep quiet, and short host names, differ from a solution in most work, and rarely matter. */
+function scoreOf({ kind, from, to }: Difference): number {
+  const plain = (text: string) => text.replace(/^(--wait\S*|-[qy]+|--quiet|--force)$|\.example\.com/g, '');
+  return DIFFERENCE_SCORES[kind] - (plain(from) === plain(to) ? LOOSE_PENALTY : 0);
+}
+
 function corrections(work: readonly PlayedLine[], alignment: Alignment, solvedFile: SolvedFile): Edit[] {
   const proposals: Proposal[] = [];
   const rewrites: { own: PlayedLine; line: Line; score: number }[] = [];
@@ -65,9 +71,14 @@ function corrections(work: readonly PlayedLine[], alignment: Alignment, solvedFi
       proposals.push({
         own,
         difference,
-        score: DIFFERENCE_SCORES[difference.kind] - penalty - differences.length / 10,
+        score: scoreOf(difference) - penalty - differences.length / 10,
       });
-    if (differences.length > 1 || (differences.length === 0 && !path))
+    const keysOf = (command: string) =>
+      wordsOf(command)
+        .map(({ key }) => key)
+        .join(' ');
+    const isReordered = !path && keysOf(withDifferences(line.command, differences)) !== keysOf(model);
+    if (differences.length > 1 || isReordered)
       rewrites.push({ own, line: { ...line, command: model }, score: 5.5 - penalty });
   }
 

@@ -53,7 +53,15 @@ export class Likeness {
   /** Whether two lines are the same step, though one may have a slip. */
   isClose(one: Line, other: Line): boolean {
     const [verb, otherVerb] = [verbOf(one.command), verbOf(other.command)];
-    return (verb === otherVerb || isTypo(verb, otherVerb)) && this.of(one, other) >= CLOSE;
+    if ((verb !== otherVerb && !isTypo(verb, otherVerb)) || this.of(one, other) < CLOSE) return false;
+
+    // `systemctl enable a` is no attempt at `systemctl enable b`.
+    const [own, others] = [this.#operandsOf(one, verb), this.#operandsOf(other, otherVerb)];
+    return own.length === 0 || others.length === 0 || this.#share(own, others) > 0;
+  }
+
+  #operandsOf({ command }: Line, verb: string): Token[] {
+    return this.#wordsOf(command).filter(({ key }) => !/^(-[^=]*|[|>]+)$/.test(key) && !verb.split(' ').includes(key));
   }
 
   #share(words: readonly Token[], others: readonly Token[]): number {

@@ -51,6 +51,8 @@ export const settingOf = ({ key }: Token): string | undefined => /^#? ?([\w.-]+)
 const SUBCOMMANDS: ReadonlyMap<string, number> = new Map([
   ['pcs', 2],
   ['systemctl', 1],
+  ['dnf', 1],
+  ['lab', 1],
   ['virsh', 1],
   ['drbdadm', 1],
   ['nmcli', 2],
