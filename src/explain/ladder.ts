@@ -41,17 +41,20 @@ interface SearchState {
   /** Undefined while the cause is looked for. */
   readonly explanation?: Explanation | null;
   readonly isFinal?: boolean;
+  /** The failure is gone. */
+  readonly isSolved?: boolean;
   readonly progress?: Hint['progress'];
 }
 
 /** The rungs that are known, and then one that shows the progress of the search. */
-export function rungsOf(first: Hint, { explanation, isFinal, progress }: SearchState): Hint[] {
+export function rungsOf(first: Hint, { explanation, isFinal, isSolved, progress }: SearchState): Hint[] {
   const { goal } = first;
   const unknown = { done: 0, of: 0 };
   if (explanation === undefined || (!isFinal && explanation?.cause?.kind === 'next'))
     return [first, { ...rung(goal, 1, MESSAGES.searching), progress: progress ?? unknown }];
   const cause = explanation?.cause;
-  if (!explanation || !cause) return [first, rung(goal, 1, MESSAGES.noCause)].map((each) => ({ ...each, steps: 2 }));
+  if (!explanation || !cause)
+    return [first, rung(goal, 1, isSolved ? MESSAGES.solved : MESSAGES.noCause)].map((each) => ({ ...each, steps: 2 }));
 
   const { text, mechanism, lines, machines } = cause;
   const second = {

@@ -149,6 +149,10 @@ export const MESSAGES = {
     ko: '모든 목표를 달성했고 테스트도 통과합니다.',
     en: 'Every goal is met, and every trial is passed.',
   },
+  solved: {
+    ko: '지금 상태에서는 이 검사가 실패하지 않습니다.',
+    en: 'In the present state, this check no longer fails.',
+  },
   noCause: {
     ko: '입력한 명령을 한두 군데 바꾸는 것으로는 원인을 찾지 못했습니다.',
     en: 'No cause was found: no small change to your commands makes this check pass.',

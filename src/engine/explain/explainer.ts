@@ -27,6 +27,7 @@ interface Ladder {
   progress?: Hint['progress'];
   explanation?: Explanation | null;
   isFinal?: boolean;
+  isSolved?: boolean;
 }
 
 /** Gives hints from a search of the student's own lines. Where that finds no slip, the author's hints are used. */
@@ -171,8 +172,7 @@ export class Explainer implements ExplainerPort {
   }
 
   #rungs(ladder: Ladder): Hint[] {
-    const { first, shown, explanation, isFinal, progress } = ladder;
-    const rungs = rungsOf(first, { explanation, isFinal, progress }).slice(0, shown);
+    const rungs = rungsOf(ladder.first, ladder).slice(0, ladder.shown);
     return this.#isStale(ladder) ? rungs.map((rung) => ({ ...rung, isStale: true })) : rungs;
   }
 
@@ -181,8 +181,9 @@ export class Explainer implements ExplainerPort {
     const isMet = (id: string) =>
       labSession.view?.verdicts.some(({ goal, verdict }) => goal === id && verdict === 'met');
     for (const [goal, ladder] of this.#ladders) {
-      // The verdicts on screen may be older than the ladder.
-      const isOver = goal === TEST_HINTS ? ladder.exam !== persistence.exam : this.#isStale(ladder) && isMet(goal);
+      // A cause stays while its repair is typed. A mere pointer to what to look at goes with the next change.
+      const isSpent = this.#isStale(ladder) && (ladder.shown === 1 || isMet(goal));
+      const isOver = goal === TEST_HINTS ? ladder.exam !== persistence.exam : isSpent;
       if (!isOver && ladder.branch === timeline.log.branch) continue;
       if (this.#search?.ladder === ladder) this.cancel();
       this.#ladders.delete(goal);

@@ -24,7 +24,7 @@ export async function runOrder(
       progress: (done, of) => report({ done, of }),
       onCause: (found) => void report({ explanation: found, isFinal: false }),
     });
-    await report({ explanation, isFinal: true });
+    await report({ explanation, isFinal: true, isSolved: explanation === null });
   } catch (error) {
     // The student's lines do more work than a replay may.
     if (error instanceof MistakeError) await report({ explanation: null, isFinal: true });
