@@ -1,3 +1,4 @@
+import { findRepair } from '../explain/script-repair';
 import type { Catalogue } from '../lab/catalogue';
 import { LabError, problemText } from '../lab/format/problem';
 import { studentSeed } from '../lab/format/variables';
@@ -76,6 +77,7 @@ async function listOrCheck(args: readonly string[]): Promise<number> {
       id,
       seed,
       find,
+      findRepair,
       tools,
       strict: values.strict,
       only,

@@ -1,4 +1,6 @@
+import type { Command } from '../../analysis/diagnosis/cause';
 import { Sandbox } from '../../simulation/scripts/sandbox';
+import type { ScriptStep } from '../../simulation/scripts/script';
 import type { World } from '../../world/world';
 import { HINTS } from '../format/mistakes';
 import type { Lab } from '../format/model';
@@ -18,6 +20,31 @@ export interface Way {
   readonly typed: number;
   /** Why the hints lead no further; null if every goal is met. */
   readonly stuck: Problem | null;
+}
+
+/** The commands that the search for a cause offers after some steps. Empty if it finds no slip, or no repair. */
+export type FindRepair = (lab: Lab, start: World, steps: readonly ScriptStep[]) => Promise<readonly Command[]>;
+
+/** An attempt with a slip. */
+interface Slip {
+  readonly start: World;
+  readonly steps: readonly ScriptStep[];
+  readonly findRepair: FindRepair | undefined;
+}
+
+/**
+ * Like `followHints`, from the end of an attempt with a slip. A student gets the search's repair first, so no hint has to be
+ * written for it. The proof asks for it only where the hints are not enough, because they cost less.
+ */
+export async function followHintsAfter(slip: Slip, lab: Lab, end: World, ask: 0 | -1): Promise<Way> {
+  const way = await followHints(lab, end, ask);
+  const repair = (way.stuck && lab.findsCauses && (await slip.findRepair?.(lab, slip.start, slip.steps))) || [];
+  if (repair.length === 0) return way;
+
+  let world = end;
+  for (const command of repair) world = await afterTyping(lab, world, command);
+  const rest = await followHints(lab, world, ask);
+  return rest.stuck ? way : { typed: repair.length + rest.typed, stuck: null };
 }
 
 /** Types what the last rung of each hint says until every goal is met. `ask`: which of the open goals is asked about. */

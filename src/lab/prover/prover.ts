@@ -24,7 +24,7 @@ import { weaknessesLeft } from '../grading/weaknesses';
 import { type FindLab, labWorld, withChosenTools } from '../worlds/lab-world';
 import { earlyExam } from './early-exam';
 import { type Finding, findingOf, type Observed, type Proof, ProofLog, type ProofOptions } from './finding';
-import { followHints, type Way } from './follow-hints';
+import { type FindRepair, followHints, followHintsAfter, type Way } from './follow-hints';
 import { excuseFor } from './inessential';
 import { PROOFS } from './messages';
 import { MUTANT_KINDS, type MutantKind } from './mutants/mutant';
@@ -40,6 +40,8 @@ export interface ProverOptions extends ProofOptions {
   readonly tools?: ToolSetName;
   /** Tries every mutant of the solutions instead of a sample. */
   readonly allMutants?: boolean;
+  /** Without it, the hints alone must lead out of typos and near misses. */
+  readonly findRepair?: FindRepair;
   /** Awaited after each part of the proof. What it throws ends the proof. */
   readonly progress?: (done: number, of: number) => void | Promise<void>;
 }
@@ -67,7 +69,7 @@ export async function prove(
     ...(log.wants('nothing') ? [() => prover.nothing()] : []),
     () => prover.hints(prover.start, { ko: '시작 상태', en: 'the start' }),
     ...lab.solutions.flatMap((solution) => prover.partsOf(solution)),
-    ...(log.wants('near-miss', 'hints') ? lab.nearMisses : []).map((script) => () => prover.nearMiss(script)),
+    ...(log.wants('near-miss', 'hints') ? lab.nearMisses : []).map((script) => () => prover.nearMiss(script, options)),
     ...MUTANT_KINDS.filter((kind) => log.wants(kind)).map((kind) => () => prover.mutants(kind, options)),
     ...(isChoiceOpen && log.wants('tools') ? lab.solutions : []).map((script) => () => prover.withCurrentTools(script)),
     ...(log.wants('variables') ? otherSeeds(lab.variables, seed) : []).map((other) => async () => {
@@ -259,7 +261,7 @@ class Prover {
     await this.hints(end, { ko: `${file}:${line}${on} 줄을 뺀 상태`, en: `${file} without line ${line}${on}` });
   }
 
-  async nearMiss(script: Script): Promise<void> {
+  async nearMiss(script: Script, { findRepair }: ProverOptions): Promise<void> {
     const { file } = script;
     // It must fail for the intended reason, not because of a typo.
     const typos: Problem[] = [];
@@ -268,7 +270,8 @@ class Prover {
       if (await isTypo(result)) typos.push(failure(file, step, result));
     });
     if (this.log.wants('near-miss')) await this.#refused(script, end, typos);
-    await this.hints(end, { ko: `${file} 뒤의 상태`, en: file });
+    const slip = { start: this.start, steps: script.steps, findRepair };
+    await this.hints(end, { ko: `${file} 뒤의 상태`, en: file }, (...way) => followHintsAfter(slip, ...way));
   }
 
   /** A near miss often begins like the solution, and those steps needn't be played again. */
@@ -330,13 +333,13 @@ class Prover {
    * Types what the last rung of each hint says, as it comes, until every goal is met: once by hints for the first open goal,
    * once by hints for the last one, since students ask about any. A lab without hints promises none.
    */
-  async hints(world: World, from: Translated): Promise<void> {
+  async hints(world: World, from: Translated, follow = followHints): Promise<void> {
     if (!this.lab.hasHints || !this.log.wants('hints')) return;
     // If even the solution fails, the fault lies with a check and not with the hints.
     if ((await this.#solve(this.lab.solutions[0] as Script)).length > 0) return;
     const way = async (ask: 0 | -1): Promise<Way> => {
       try {
-        return await followHints(this.lab, world, ask);
+        return await follow(this.lab, world, ask);
       } catch (error) {
         // A hint whose command cannot be run must not end the proof of a lab that predates this demand.
         if (!(error instanceof LabError) || this.log.binds('provenHints')) throw error;

@@ -1,4 +1,5 @@
 import type { Exercise } from '../../authoring/import/import-exercise';
+import { findRepair } from '../../explain/script-repair';
 import type { LabFiles } from '../../lab/format/files';
 import { LabError } from '../../lab/format/problem';
 import { problemsOf } from '../../lab/format/read-lab';
@@ -31,6 +32,7 @@ export const checker = {
       binding: ['reviewed', 'provenHints', 'allSolutionsExamined'],
       allMutants,
       find: findBuiltInLab,
+      findRepair,
       report: (finding) => tell({ finding }),
       progress: (done, of) => tell({ done, of }),
     });

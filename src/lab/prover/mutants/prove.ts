@@ -2,6 +2,7 @@ import type { World } from '../../../world/world';
 import type { Feature } from '../../format/features';
 import type { Lab } from '../../format/model';
 import type { ProofLog } from '../finding';
+import type { FindRepair } from '../follow-hints';
 import { aftermath } from '../play';
 import { candidatesOf, type Played, sampleOf } from './index';
 import type { MutantKind } from './mutant';
@@ -22,7 +23,11 @@ export async function proveMutants(
   lab: Lab,
   played: readonly Played[],
   log: ProofLog,
-  { allMutants, seed = 1 }: { readonly allMutants?: boolean; readonly seed?: number },
+  {
+    allMutants,
+    seed = 1,
+    findRepair,
+  }: { readonly allMutants?: boolean; readonly seed?: number; readonly findRepair?: FindRepair },
 ): Promise<void> {
   // The other kinds are chosen or judged by what runs in the end.
   const isTextual = kind === 'spelling' || kind === 'typo';
@@ -34,7 +39,7 @@ export async function proveMutants(
   // A lab that tolerates all, or in which points alone decide, doesn't promise to notice every weakness.
   const isAdvice = kind === 'weakening' && !lab.exam.some(({ weaknesses, noWorse }) => weaknesses ?? noWorse);
   for (const candidate of chosen) {
-    const finding = await tryMutant(kind, lab, candidate);
+    const finding = await tryMutant(kind, lab, candidate, findRepair);
     if (isAdvice) log.advise(finding);
     else log.add(finding, FEATURES[kind]);
   }

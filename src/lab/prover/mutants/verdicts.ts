@@ -9,7 +9,7 @@ import { grade } from '../../grading/goals';
 import { settle } from '../../grading/settle';
 import { weaknessesLeft } from '../../grading/weaknesses';
 import { type Finding, findingOf } from '../finding';
-import { followHints } from '../follow-hints';
+import { type FindRepair, followHintsAfter } from '../follow-hints';
 import { MUTANTS } from '../messages';
 import { aftermath, failedTrial, play } from '../play';
 import { worldsDiffer } from '../world-difference';
@@ -36,12 +36,19 @@ interface Graded {
 }
 
 /** Plays a mutant from the world before its first changed step, and checks what its kind demands. */
-export async function tryMutant(kind: MutantKind, lab: Lab, candidate: Candidate): Promise<Finding> {
+export async function tryMutant(
+  kind: MutantKind,
+  lab: Lab,
+  candidate: Candidate,
+  findRepair?: FindRepair,
+): Promise<Finding> {
   const { file, line } = placeOf(candidate);
   const subject = `${file}:${line}, ${candidate.mutant.change}`;
   const title = { ko: `${CLAIMS[kind].ko} (${subject})`, en: `${CLAIMS[kind].en} (${subject})` };
   try {
-    const { problems, ...observed } = await placed({ file, line }, () => outcomeOf(kind, lab, candidate));
+    const { problems, ...observed } = await placed({ file, line }, () =>
+      kind === 'typo' ? typo(lab, candidate, findRepair) : outcomeOf(kind, lab, candidate),
+    );
     return findingOf(kind, title, problems, observed);
   } catch (error) {
     if (!(error instanceof LabError)) throw error;
@@ -52,8 +59,7 @@ export async function tryMutant(kind: MutantKind, lab: Lab, candidate: Candidate
   }
 }
 
-async function outcomeOf(kind: MutantKind, lab: Lab, candidate: Candidate): Promise<Outcome> {
-  if (kind === 'typo') return typo(lab, candidate);
+async function outcomeOf(kind: Exclude<MutantKind, 'typo'>, lab: Lab, candidate: Candidate): Promise<Outcome> {
   const played = await placed(placeOf(candidate), () => endOf(lab, candidate));
   // Another spelling must pass as soon as the solution does. The others get time to do their harm.
   const end = await settle(lab, kind === 'spelling' ? played : await aftermath(played));
@@ -120,8 +126,10 @@ async function harm(_lab: Lab, candidate: Candidate, { miss }: Graded): Promise<
     : blamed(candidate, MUTANTS.unnoticed());
 }
 
-async function typo(lab: Lab, candidate: Candidate): Promise<Outcome> {
-  const { typed, stuck } = await followHints(lab, await endOf(lab, candidate), 0);
+async function typo(lab: Lab, candidate: Candidate, findRepair?: FindRepair): Promise<Outcome> {
+  const { script, states, mutant } = candidate;
+  const slip = { start: states[0] as World, steps: [...script.steps.slice(0, mutant.at), ...mutant.steps], findRepair };
+  const { typed, stuck } = await followHintsAfter(slip, lab, await endOf(lab, candidate), 0);
   const problems: Problem[] = stuck ? [stuck] : [];
   return { problems, detail: `${typed} typed` };
 }
