@@ -1,6 +1,6 @@
 # A second web service, with its page on a shared volume, beside one that must keep running.
 id: apache
-format: 10
+format: 11
 exercise: ex12
 title:
   ko: 아파치 서비스
@@ -86,10 +86,10 @@ goals:
           en: The page is not stored in index.html on the volume.
 
   - id: existing
-    guard: true
+    neverStops: ha_httpd
     text:
-      ko: 기존 서비스가 http://192.168.90.210/ 주소에서 계속 응답합니다.
-      en: The existing service still answers at http://192.168.90.210/.
+      ko: 기존 서비스가 http://192.168.90.210/ 주소에서 중단 없이 응답합니다.
+      en: The existing service answers at http://192.168.90.210/ without a break.
     settling: '!idle'
     checks:
       - running: ha_httpd

@@ -1,5 +1,5 @@
 id: break-fencing
-format: 10
+format: 11
 title:
   ko: "무너뜨리기: 성급한 클러스터"
   en: "Break it: the impatient cluster"

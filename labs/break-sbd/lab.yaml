@@ -1,5 +1,5 @@
 id: break-sbd
-format: 10
+format: 11
 title:
   ko: "무너뜨리기: 읽지 못한 메시지"
   en: "Break it: the unread message"

@@ -1,6 +1,6 @@
 # Two clusters that know each other's role, and the limits of that.
 id: dr
-format: 10
+format: 11
 enforcesLabels: false
 exercise: ex09
 title:

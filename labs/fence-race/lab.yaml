@@ -1,6 +1,6 @@
 # Two nodes that lose contact both keep quorum, so fencing must pick the survivor.
 id: fence-race
-format: 10
+format: 11
 enforcesLabels: false
 exercise: quorum1
 title:

@@ -1,6 +1,6 @@
 # One file system that three nodes write to at once.
 id: gfs2
-format: 10
+format: 11
 enforcesLabels: false
 exercise: san1
 title:

@@ -1,5 +1,5 @@
 id: guest-twice
-format: 10
+format: 11
 title: {ko: 두 곳에서 실행되는 게스트, en: 'One guest, running twice'}
 duration: 25
 difficulty: advanced

@@ -1,5 +1,5 @@
 id: ha-guest
-format: 10
+format: 11
 title: {ko: 멈추지 않고 옮겨 가는 게스트, en: A guest that moves without stopping}
 duration: 30
 difficulty: intermediate
@@ -15,8 +15,9 @@ goals:
         otherwise: {ko: node1의 root가 입력 없이 node2에 로그인할 수 없습니다., en: "root on node1 can't log in to node2 without a prompt."}
       - probe: {machine: node2, run: ssh -o BatchMode=yes node1 true}
         otherwise: {ko: node2의 root가 입력 없이 node1에 로그인할 수 없습니다., en: "root on node2 can't log in to node1 without a prompt."}
+      # libvirt takes the lowest free port. Once a migration has worked, the promises try the way back, also after a restart.
       - each: &nodes [node1, node2]
-        holds: "[49152, 49215].all(port, allows('$node', '$node' == 'node1' ? '192.168.90.120' : '192.168.90.110', port))"
+        holds: "reached('emptied') || allows('$node', '$node' == 'node1' ? '192.168.90.120' : '192.168.90.110', 49152)"
         otherwise: {ko: $node의 방화벽이 지금 또는 재부팅 뒤에 마이그레이션 포트를 막습니다., en: 'The firewall of $node blocks the migration ports, now or after a reboot.'}
 
   - id: managed

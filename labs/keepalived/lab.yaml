@@ -1,6 +1,6 @@
 # VRRP moves an address without quorum or fencing. That suits a service without state, and no other.
 id: keepalived
-format: 10
+format: 11
 title:
   ko: keepalived와 두 마스터
   en: keepalived and two masters
@@ -58,7 +58,8 @@ goals:
         probe:
           machine: $node
           run: >-
-            find /etc/keepalived -name '*.conf' | xargs sed -i -e '/^ *priority/d' -e '/virtual_router_id/a priority 1';
+            own=$(find /etc/keepalived -type f); included=$(sed -nE 's#^\s*include\w*\s+(/\S+).*#\1#p' $own);
+            grep -ls virtual_router_id $own $included | xargs sed -i -e '/^\s*priority/d' -e '/virtual_router_id/a priority 1';
             systemctl restart keepalived; sleep 15; ! ip addr | grep 192.168.90.200
           limit: 30
         otherwise: {ko: 복사본에서 $node의 우선순위를 낮추어도 주소를 내놓지 않았습니다. 상대의 광고를 받고 있습니까?, en: 'In a copy where $node had the lowest priority, it kept the address. Does it hear the other node?'}

@@ -1,6 +1,6 @@
 # Nodes fail one after another, and the last one still runs the service.
 id: last-man
-format: 10
+format: 11
 enforcesLabels: false
 exercise: quorum4
 title:

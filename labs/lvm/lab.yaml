@@ -1,6 +1,6 @@
 # One volume group on a shared disk, owned by one node at a time.
 id: lvm
-format: 10
+format: 11
 enforcesLabels: false
 exercise: ex10
 title:

@@ -1,7 +1,7 @@
 # A timed exam on the whole course. The storage server is prepared; everything else is the student's work.
 # Every check is false on untouched machines, so partial credit is never given for nothing.
 id: mock-exam
-format: 10
+format: 11
 title: {ko: 모의시험, en: Mock exam}
 duration: 180
 difficulty: advanced

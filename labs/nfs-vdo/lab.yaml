@@ -1,6 +1,6 @@
 # An NFS server that fails over with its disk and its address, while its client only has to wait.
 id: nfs-vdo
-format: 10
+format: 11
 enforcesLabels: false
 exercise: ex11
 title:

@@ -1,6 +1,6 @@
 # Scores decide where two colocated resources run when their preferences disagree.
 id: score
-format: 10
+format: 11
 enforcesLabels: false
 exercise: ex08
 title:

@@ -1,6 +1,6 @@
 # An even split leaves neither side with a majority, unless one node breaks the tie.
 id: tie-breaker
-format: 10
+format: 11
 enforcesLabels: false
 exercise: quorum3
 title:

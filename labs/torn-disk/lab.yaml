@@ -1,6 +1,6 @@
 # Repairing the damage of a split brain, and adding the fencing that would have prevented it.
 id: torn-disk
-format: 10
+format: 11
 enforcesLabels: false
 exercise: san2
 title:

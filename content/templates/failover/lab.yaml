@@ -1,5 +1,5 @@
 id: failover
-format: 9
+format: 11
 title:
   ko: 장애를 견디는 주소
   en: An address that survives a failure
