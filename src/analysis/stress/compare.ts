@@ -10,6 +10,7 @@ import type { Finding } from './finding';
 import { REVIEW } from './review-row';
 import { openQuestionOf, runScenario, type ScenarioResult } from './run';
 import { type FaultKind, type Scenario, scenariosOf } from './scenarios';
+import { isSequel } from './sequel';
 
 export interface Regression {
   /** What was tried, and what was seen. It names no cause. */
@@ -103,6 +104,14 @@ async function counterparts(healthy: Baseline, { id, faults }: Scenario): Promis
   return found;
 }
 
+/** A service that has moved may meet in a plain scenario what the healthy cluster meets only after a handover. */
+async function findingsInSequels(healthy: Baseline, { faults }: Scenario): Promise<Finding[]> {
+  const found: Finding[] = [];
+  for (const sequel of scenariosOf(healthy).filter(isSequel))
+    if (sequel.faults.at(-1)?.kind === faults.at(-1)?.kind) found.push(...(await resultIn(healthy, sequel)).findings);
+  return found;
+}
+
 async function regressionOf(result: ScenarioResult, healthy: Baseline): Promise<Regression | undefined> {
   const { id, title, verdict, faults } = result;
   const told = (seen: Translated): Regression => ({
@@ -120,6 +129,7 @@ async function regressionOf(result: ScenarioResult, healthy: Baseline): Promise<
   }
   const before = await counterparts(healthy, result);
   const known = before.flatMap(({ findings }) => findings);
+  if (result.findings.length > 0) known.push(...(await findingsInSequels(healthy, result)));
   const added = result.findings.find((finding) => !known.some((other) => covers(other, finding)));
   if (added) return told(added.text);
   const question = openQuestionOf(result, healthy);
@@ -128,8 +138,8 @@ async function regressionOf(result: ScenarioResult, healthy: Baseline): Promise<
   const [point] = result.singlePoints;
   // Which node has the service decides whether the loss of a single point shows, so it is looked for in all of them.
   if (point && !(await ofKind()).some(({ singlePoints }) => singlePoints.length > 0)) return told(point.text);
-  // The outage of a reboot grows with each move, and how many there are depends on where the services began.
-  if (!isUneventful(result) || faults[0]?.kind === 'reboot') return undefined;
+  // The outage of a reboot or a sequel grows with each move, and how many there are depends on where the services began.
+  if (!isUneventful(result) || faults[0]?.kind === 'reboot' || isSequel(result)) return undefined;
   const longest = Math.max(0, ...(await ofKind()).flatMap(({ outages }) => outages.map(({ ms }) => ms)));
   const slow = result.outages.find(({ ms }) => ms > longest + SLACK_MS);
   if (!slow) return undefined;

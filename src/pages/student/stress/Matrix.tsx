@@ -1,6 +1,7 @@
 import { REVIEW } from '../../../analysis/stress/review-row';
 import type { ScenarioResult } from '../../../analysis/stress/run';
 import type { Scenario, StressFault } from '../../../analysis/stress/scenarios';
+import { isSequel } from '../../../analysis/stress/sequel';
 import { useMessages } from '../../messages';
 import { useSettings } from '../../shared/state/settings';
 import { stressMessages } from './messages';
@@ -18,9 +19,8 @@ interface Props {
 function rowOf({ id, faults }: Scenario) {
   const [first, second] = faults;
   if (!first) return id === REVIEW ? id : 'baseline';
-  if (first.kind === 'handover' || first.kind === 'repair') return 'sequels';
-  if (!second || first.kind === 'rule-time') return first.kind;
-  return first.kind === 'link' || first.kind === 'cold-restart' ? 'sequels' : 'pairs';
+  if (isSequel({ faults })) return 'sequels';
+  return second && first.kind !== 'rule-time' ? 'pairs' : first.kind;
 }
 
 /** What tells a fault from the others of its kind. */
@@ -65,7 +65,7 @@ export function Matrix({ scenarios, results, selected, select }: Props) {
     const outage = longest && outages.every(({ recovered }) => recovered) ? rangeText(longest, language) : '';
     // The steps of a sequel are of different kinds, so each is named.
     const stepOf = (fault: StressFault) =>
-      rowOf({ id, faults }) === 'sequels' ? `${t.rows[fault.kind]} ${subjectOf(fault, t)}`.trim() : subjectOf(fault, t);
+      isSequel({ faults }) ? `${t.rows[fault.kind]} ${subjectOf(fault, t)}`.trim() : subjectOf(fault, t);
     const subject = faults.map(stepOf).join(' + ') || (result?.rules ? t.rules(result.rules.length) : t.all);
     return (
       <button
