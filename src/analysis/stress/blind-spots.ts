@@ -1,5 +1,10 @@
-/** What the test can't see: a service without a client, or what a rehearsal's copy lacks. A scenario that depends on it is not judged. */
+/**
+ * What the test can't see: a service without a client, a setting that isn't simulated, or what a rehearsal's copy lacks.
+ * A scenario that depends on it is not judged.
+ */
 
+import { groupBy } from '../../kernel/group';
+import { weakMemoize } from '../../kernel/memoize';
 import type { Translated } from '../../text/translated';
 import type { RehearsalNote } from '../../world/rehearsal';
 import type { World } from '../../world/world';
@@ -46,17 +51,32 @@ const DEPENDENCES = new Map<string, Dependence>([
 const gapsOf = ({ rehearsal }: World): RehearsalNote[] =>
   rehearsal?.notes.filter(({ topic }) => DEPENDENCES.has(topic)) ?? [];
 
-export const blindSpotsOf = (baseline: Baseline): Translated[] => [
+/** The settings that could decide a failover on real machines, and do nothing here. */
+export const unsimulatedSettings = weakMemoize(async ({ world, ruleset }: Baseline): Promise<Translated[]> => {
+  if (!ruleset.onlyKeptPasses) return [];
+  const { decisiveSettings } = await import('../../simulation/support/decisive');
+  return [...groupBy(decisiveSettings(world), ({ what }) => what)].map(([what, settings]) => {
+    const machines = settings.map(({ machine }) => machine).join(', ');
+    return {
+      ko: `페일오버의 결과를 바꿀 수 있는 설정이 시뮬레이션되지 않아 판정하지 않았습니다: ${what} (${machines}).`,
+      en: `The outcome is not judged, because ${what} (${machines}) could decide a failover and is not simulated.`,
+    };
+  });
+});
+
+export const blindSpotsOf = async (baseline: Baseline): Promise<Translated[]> => [
   ...gapsOf(baseline.world).map(({ text }) => text),
   ...unjudgedServices(baseline).map(({ reason }) => reason),
+  ...(await unsimulatedSettings(baseline)),
 ];
 
 /** The first blind spot that a finished scenario depends on. */
-export function blindSpotIn(observer: Observer, { id, faults }: Scenario): Translated | undefined {
+export async function blindSpotIn(observer: Observer, { id, faults }: Scenario): Promise<Translated | undefined> {
   const { baseline } = observer;
   const gap = gapsOf(baseline.world).find(({ topic, resources = [] }) =>
     DEPENDENCES.get(topic)?.(resources[0] ?? '', observer, faults),
   );
   const needsClients = id !== REVIEW && faults[0]?.kind !== 'dependency';
-  return gap?.text ?? (needsClients ? unjudgedServices(baseline)[0]?.reason : undefined);
+  if (gap || !needsClients) return gap?.text;
+  return unjudgedServices(baseline)[0]?.reason ?? (await unsimulatedSettings(baseline))[0];
 }

@@ -123,7 +123,7 @@ export async function runScenario(
   }
   const verdict = findings.length > 0 ? 'failed' : outcome.singlePoints.length > 0 ? 'single-point' : 'passed';
   const blindSpot =
-    verdict === 'passed' && (fork.pending ? pendingText(fork.pending) : blindSpotIn(observer, scenario));
+    verdict === 'passed' && (fork.pending ? pendingText(fork.pending) : await blindSpotIn(observer, scenario));
   const judgement = blindSpot ? ({ verdict: 'unjudged', reason: blindSpot } as const) : ({ verdict } as const);
   if (review) return { ...common, ...judgement, findings, rules: review.rules };
   const assumption = bmcAssumption(run);
@@ -152,7 +152,7 @@ export async function runScenario(
     story: fork.story.lines,
     ...(explain && verdict !== 'passed' && { status: await statusText(fork.world) }),
     ...(faults.length === 0 && { limits: limitsOf(baseline), errorPages: errorPagesOf(baseline) }),
-    ...(faults.length === 0 && { blindSpots: blindSpotsOf(baseline) }),
+    ...(faults.length === 0 && { blindSpots: await blindSpotsOf(baseline) }),
     ...(faults.length === 0 && baseline.world.rehearsal && { standIns: standInServicesOf(baseline) }),
   };
 }

@@ -87,6 +87,17 @@ node1# pcs cluster enable --all; pcs resource create mail systemd:postfix op mon
   expect((await verdictsOn(world, { ...promise, succeeds: 'runs(mail)# pgrep master' })).today).toBe('kept');
 });
 
+test('a setting that is not simulated, and could decide a failover, passes nothing', async () => {
+  const edit = "sed -i '/^totem/a heartbeat_failures_allowed: 3' /etc/corosync/corosync.conf";
+  const world = await after('after-practice-pair', `node1# ${edit}; pcs cluster sync; pcs cluster reload corosync`);
+  const reason = /not judged, because heartbeat_failures_allowed in corosync.conf/;
+  expect((await tried(world, { kind: 'power-off', machine: 'node1' })).reason?.en).toMatch(reason);
+  expect(await verdictsOn(world, { served: 'web', under: ['standby'] })).toEqual({
+    today: expect.stringMatching(reason),
+    earlier: 'kept',
+  });
+});
+
 test('a finding of the search forbids "No weakness"', async () => {
   const result = await tried(await startWorld('after-practice-pair', 1), { kind: 'kill', resource: 'website' });
   expect(conclusionOf([result], 0).en).toMatch(/^No weakness/);

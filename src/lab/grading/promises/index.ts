@@ -1,6 +1,8 @@
 /** Judges a promise. docs/reference/promises.md lists the trials that are derived for one. */
+
 import { unjudgedServices } from '../../../analysis/clients/coverage';
 import { type Baseline, baselineOf } from '../../../analysis/stress/baseline';
+import { unsimulatedSettings } from '../../../analysis/stress/blind-spots';
 import { Fork } from '../../../analysis/stress/fork';
 import { MistakeError } from '../../../text/mistake';
 import { joined, type Translated } from '../../../text/translated';
@@ -86,7 +88,7 @@ export async function judgePromise(
     }
 
     // This comes last, because a trial that fails says more. The author's own commands stand in for a missing client.
-    const open = promise.commands.length > 0 ? [] : caveats;
+    const open = [...(promise.commands.length > 0 ? [] : caveats), ...(await unsimulatedSettings(baseline))];
     if (promise.ruleset.onlyKeptPasses && open.length > 0)
       return { isWorse: true, detail: joined(...open), moments: [baseline.world] };
   } catch (error) {
