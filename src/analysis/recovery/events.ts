@@ -4,7 +4,7 @@ import { entryOf } from '../../kernel/records';
 import type { PendingEvent } from '../../world/event';
 import type { Machine } from '../../world/machine';
 import type { World } from '../../world/world';
-import { consensus, extraTimer, inCib, type Timer, timer, token, trackedScript } from './timers';
+import { extraTimer, inCib, orToken, type Timer, timer, token, trackedScript } from './timers';
 
 /**
  * - `routine`: an idle cluster has it too, so nothing waits for it.
@@ -29,11 +29,11 @@ const ROLES: Roles = {
   'connectivity.changed': 'step',
   'corosync.announce': 'step',
   'corosync.broadcast': 'step',
-  'corosync.consensus': timer('membership', consensus),
+  'corosync.consensus': timer('membership', orToken('consensus')),
   'corosync.device-silent': timer('quorum', 'quorum.device.timeout'),
   'corosync.exit': 'step',
   'corosync.last-man': timer('quorum', 'last_man_standing_window'),
-  'corosync.links': extraTimer('membership', 'knet_ping_timeout'),
+  'corosync.links': extraTimer('membership', orToken('knet_ping_timeout')),
   'corosync.merge-detect': 'step',
   'corosync.message': 'step',
   'corosync.outdated': 'step',

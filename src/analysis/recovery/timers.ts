@@ -36,11 +36,13 @@ export const extraTimer = (awaits: WaitKind, setting: Setting): Timer => ({ awai
 export const token = ({ corosync }: Machine): string | undefined =>
   corosync ? `token=${corosync.settings.totem.token}` : undefined;
 
-/** Unless it is configured, it follows from the token. */
-export const consensus: Setting = (machine) => {
-  const configured = machine.corosync?.settings.entries.find(({ key }) => key === 'totem.consensus');
-  return configured ? `consensus=${configured.value}` : token(machine);
-};
+/** A time of corosync.conf that follows from the token unless it is configured. */
+export const orToken =
+  (name: string): Setting =>
+  (machine) => {
+    const configured = machine.corosync?.settings.entries.find(({ key }) => key.endsWith(`.${name}`));
+    return configured ? `${name}=${configured.value}` : token(machine);
+  };
 
 /** Those of the names that the CIB sets, with their values. */
 export const inCib =

@@ -5,6 +5,7 @@
 
 import { groupBy } from '../../kernel/group';
 import { weakMemoize } from '../../kernel/memoize';
+import { entryOf } from '../../kernel/records';
 import type { Translated } from '../../text/translated';
 import type { RehearsalNote } from '../../world/rehearsal';
 import type { World } from '../../world/world';
@@ -79,4 +80,20 @@ export async function blindSpotIn(observer: Observer, { id, faults }: Scenario):
   const needsClients = id !== REVIEW && faults[0]?.kind !== 'dependency';
   if (gap || !needsClients) return gap?.text;
   return unjudgedServices(baseline)[0]?.reason ?? (await unsimulatedSettings(baseline))[0];
+}
+
+/**
+ * A node that its watchdog resets may be back before the cluster has finished fencing it, and then blocks the recovery.
+ * A real one that boots more slowly doesn't, so what follows says more about the simulated boot than about the cluster.
+ */
+export function earlyReturnIn({ baseline, entries }: Observer, { faults: [fault] }: Scenario): Translated | undefined {
+  if (fault?.kind !== 'panic' && fault?.kind !== 'corosync') return undefined;
+  const { machine } = fault;
+  const boot = entries.find((entry) => entry.kind === 'power.booted' && entry.machine === machine);
+  const fencing = entries.find(({ kind, facts }) => kind === 'pacemaker.fenced' && facts.ok);
+  if (!entryOf(baseline.world.machines, machine)?.sbd || !boot || !fencing || fencing.id < boot.id) return undefined;
+  return {
+    ko: `${machine} 노드가 펜싱이 끝나기 전에 다시 부팅되어 복구를 막았습니다. 실제 머신이 그만큼 빨리 부팅되는지는 알 수 없어 판정하지 않았습니다. SBD_DELAY_START를 설정하면 막을 수 있습니다.`,
+    en: `${machine} booted again before its fencing was over, which blocked the recovery. That is not judged, because a real machine may boot more slowly. SBD_DELAY_START prevents it.`,
+  };
 }

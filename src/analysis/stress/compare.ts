@@ -9,7 +9,7 @@ import { type Baseline, baselineOf } from './baseline';
 import type { Finding } from './finding';
 import { REVIEW } from './review-row';
 import { openQuestionOf, runScenario, type ScenarioResult } from './run';
-import { type FaultKind, type Scenario, scenariosOf } from './scenarios';
+import { type FaultKind, OF_HOLDER, type Scenario, scenariosOf } from './scenarios';
 import { isSequel } from './sequel';
 
 export interface Regression {
@@ -104,11 +104,16 @@ async function counterparts(healthy: Baseline, { id, faults }: Scenario): Promis
   return found;
 }
 
-/** A service that has moved may meet in a plain scenario what the healthy cluster meets only after a handover. */
-async function findingsInSequels(healthy: Baseline, { faults }: Scenario): Promise<Finding[]> {
+/** Some scenarios are chosen by where the service runs, so the healthy cluster's list may lack the one that shows a weakness. */
+async function findingsElsewhere(healthy: Baseline, { id, faults }: Scenario): Promise<Finding[]> {
+  const last = faults.at(-1);
+  const scenarios = scenariosOf(healthy).filter((each) => isSequel(each) && each.faults.at(-1)?.kind === last?.kind);
+  const isOnNode = last && 'machine' in last && healthy.topology.nodes.some(({ machine }) => machine === last.machine);
+  if (isOnNode && (isSequel({ faults }) || OF_HOLDER.some((kind) => kind === last.kind)))
+    scenarios.push({ id, faults });
+
   const found: Finding[] = [];
-  for (const sequel of scenariosOf(healthy).filter(isSequel))
-    if (sequel.faults.at(-1)?.kind === faults.at(-1)?.kind) found.push(...(await resultIn(healthy, sequel)).findings);
+  for (const scenario of scenarios) found.push(...(await resultIn(healthy, scenario)).findings);
   return found;
 }
 
@@ -129,7 +134,7 @@ async function regressionOf(result: ScenarioResult, healthy: Baseline): Promise<
   }
   const before = await counterparts(healthy, result);
   const known = before.flatMap(({ findings }) => findings);
-  if (result.findings.length > 0) known.push(...(await findingsInSequels(healthy, result)));
+  if (result.findings.length > 0) known.push(...(await findingsElsewhere(healthy, result)));
   const added = result.findings.find((finding) => !known.some((other) => covers(other, finding)));
   if (added) return told(added.text);
   const question = openQuestionOf(result, healthy);

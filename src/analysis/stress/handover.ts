@@ -6,6 +6,7 @@ import type { Skip } from './skip';
 
 /** Puts a service on a node. Unlike a move, it leaves the cluster whole, and free to put the service elsewhere again. */
 export async function handOver(fork: Fork, id: string, machine: string): Promise<Skip | null> {
+  if (!fork.expected.some((service) => service.id === id)) return 'gone';
   const holders = () => fork.observer.stateOf({ id }).holders;
   const isThere = () => holders().includes(machine) && fork.isWell();
   if (isThere()) return null;

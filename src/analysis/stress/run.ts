@@ -6,7 +6,7 @@ import { pendingCaveat, pendingText } from '../recovery/messages';
 import type { WaitKind } from '../recovery/timers';
 import { reviewCluster } from '../review';
 import type { Baseline } from './baseline';
-import { blindSpotIn, blindSpotsOf } from './blind-spots';
+import { blindSpotIn, blindSpotsOf, earlyReturnIn } from './blind-spots';
 import { bmcAssumption } from './bmc';
 import { caveatOf, withUplinkCaveat } from './caveats';
 import { fencedMachines } from './fencing';
@@ -52,7 +52,7 @@ export interface ScenarioResult extends Scenario {
   readonly limits?: readonly Translated[];
   /** In the baseline: the addresses at which a web server has only an error page, each with its status. */
   readonly errorPages?: readonly string[];
-  /** In the baseline: the services without a client, and what a rehearsal's copy lacks that could change a verdict. */
+  /** In the baseline: the services without a client, and what the simulation lacks that could change a verdict. A scenario may add its own. */
   readonly blindSpots?: readonly Translated[];
   /** In the baseline of a rehearsal: the services that no client could use, because stand-ins play them. */
   readonly standIns?: readonly string[];
@@ -109,6 +109,10 @@ export async function runScenario(
     watchedMs: fork.world.now - baseline.world.now,
   };
   if (outcome.skip) return { ...common, verdict: 'skipped', reason: SKIPS[outcome.skip] };
+  const isOutage = outcome.symptoms.length > 0 && outcome.symptoms.every(({ kind }) => kind === 'not-recovered');
+  const earlyReturn = isOutage && earlyReturnIn(observer, scenario);
+  if (earlyReturn)
+    return { ...common, verdict: 'unjudged', reason: earlyReturn, blindSpots: [earlyReturn], story: fork.story.lines };
   const review = scenario.id === REVIEW ? reviewCluster(baseline.world, baseline.ruleset) : undefined;
   // A rule's commands are shown only once they are proved, as those of its cause.
   const seen =

@@ -54,6 +54,9 @@ export const TIMES_MAX = 6;
 /** Faults that leave the rest of the cluster to carry on, so that a second one makes sense. */
 const PAIRED: readonly FaultKind[] = ['power-off', 'kill', 'storage-path', 'quorum-device'];
 
+/** These differ from a freeze or a move only for a node that runs a service, so only one such node gets them. */
+export const OF_HOLDER = ['panic', 'corosync', 'standby'] as const;
+
 /** Steps that break nothing. */
 const PREPARING: readonly FaultKind[] = ['handover', 'repair'];
 
@@ -111,10 +114,7 @@ function faultsOf(baseline: Baseline): StressFault[] {
     ...faultsIn(baseline, ['reboot']),
     ...uplinksIn(baseline),
     ...(ruleset.everyFault ? faultsIn(baseline, ['link']) : []),
-    // These differ from a freeze or a move only for a node that runs a service.
-    ...faultsIn(baseline, ['panic', 'corosync', 'standby']).filter(
-      ({ machine }) => ruleset.everyFault && machine === busiest,
-    ),
+    ...faultsIn(baseline, OF_HOLDER).filter(({ machine }) => ruleset.everyFault && machine === busiest),
     ...movable.map(({ service, others, spare = others[0] ?? '' }) => ({
       kind: 'slow-start' as const,
       service,

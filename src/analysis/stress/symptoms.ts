@@ -123,8 +123,8 @@ function failedMigrations({ observer }: Fork, fault: StressFault | undefined): S
 
 /** The services that don't work at the end. */
 export function availability({ world, observer, expected }: Fork, fault: StressFault | undefined): StressSymptom[] {
-  const target =
-    fault && ORDERLY.includes(fault.kind) && 'machine' in fault ? world.machines[fault.machine] : undefined;
+  const isTarget = fault?.kind === 'move' || fault?.kind === 'slow-start' || fault?.kind === 'reboot';
+  const target = isTarget ? world.machines[fault.machine] : undefined;
   const moved = fault?.kind === 'move' || fault?.kind === 'slow-start' ? fault.service : undefined;
   return expected.flatMap((service): StressSymptom[] => {
     if (observer.isWell(service)) return [];
