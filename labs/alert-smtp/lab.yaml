@@ -92,11 +92,6 @@ hints:
     diagnosis: {ko: 스크립트의 경로를 알림으로 등록합니다., en: Register the path of the script as an alert.}
     command: &create {machine: node4, type: pcs alert create id=alert_smtp description="Mail events to root" path=/var/lib/pacemaker/alert_smtp.sh}
   - goal: alert
-    when: cib('node4', "//alert[@id='alert_smtp'][@path!='/var/lib/pacemaker/alert_smtp.sh']")
-    nudge: *alerts
-    diagnosis: {ko: alert_smtp 알림에 다른 경로가 설정되어 있습니다., en: The alert alert_smtp has a different path.}
-    command: {machine: node4, type: pcs alert update alert_smtp path=/var/lib/pacemaker/alert_smtp.sh}
-  - goal: alert
     when: cib('node4', "//alert[@id='alert_smtp']")
     nudge: *alerts
     diagnosis: {ko: 알림에 수신자를 추가합니다., en: Add the recipient to the alert.}

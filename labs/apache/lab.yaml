@@ -234,16 +234,6 @@ hints:
       machine: node1
       type: pcs resource create web_fs ocf:heartbeat:Filesystem device=/dev/vg_web/lv_web directory=/var/www/html fstype=xfs --group web_group
   - goal: service
-    when: size(resources('Filesystem directory=/var/www/html')) == 0
-    nudge: &config {ko: pcs resource config web_group을 확인합니다., en: Check pcs resource config web_group.}
-    diagnosis: {ko: 마운트 지점이 /var/www/html이 아닙니다., en: The mount point is not /var/www/html.}
-    command: {machine: node1, type: pcs resource update resource(Filesystem) directory=/var/www/html}
-  - goal: service
-    when: size(resources('ocf ip=192.168.90.254')) == 0 && size(resources('web_vip')) > 0
-    nudge: *config
-    diagnosis: {ko: web_vip의 주소가 192.168.90.254가 아닙니다., en: The address of web_vip is not 192.168.90.254.}
-    command: {machine: node1, type: pcs resource update web_vip ip=192.168.90.254}
-  - goal: service
     when: size(resources('ocf ip=192.168.90.254')) == 0
     nudge: *status
     diagnosis: {ko: 서비스와 함께 이동할 가상 IP가 없습니다., en: There is no virtual IP to move with the service.}
@@ -266,7 +256,7 @@ hints:
       type: pcs resource group add web_group resource(LVM-activate); pcs resource group add web_group resource(Filesystem) resource(ocf ip=192.168.90.254) web_srv --after resource(LVM-activate)
   - goal: service
     when: size(resources('web_srv')) > 0 && resources('web_srv').exists(r, r.parameters.exists(p, p == 'statusurl' && !r.parameters[p].matches('^https?://(127.0.0.1|localhost)(:80)?/server-status')))
-    nudge: *config
+    nudge: {ko: pcs resource config web_group을 확인합니다., en: Check pcs resource config web_group.}
     diagnosis: {ko: web_srv의 statusurl이 로컬 상태 페이지의 주소가 아닙니다., en: The statusurl of web_srv is not the local status page.}
     command: {machine: node1, type: 'pcs resource update web_srv statusurl=http://127.0.0.1/server-status && pcs resource cleanup web_srv'}
   - goal: service

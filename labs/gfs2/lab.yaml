@@ -153,11 +153,6 @@ hints:
     diagnosis: {ko: 논리 볼륨이 없습니다. sy는 공유 잠금으로 활성화한다는 뜻입니다., en: There is no logical volume. sy activates it with a shared lock.}
     command: {machine: node1, type: lvcreate --activate sy -l 100%FREE -n lv_gfs2 vg_gfs2}
   - goal: filesystem
-    when: has(lvm('node1').vgs.vg_gfs2) && !has(lvm('node1').vgs.vg_gfs2.lvs.lv_gfs2)
-    nudge: *vgs
-    diagnosis: {ko: 논리 볼륨의 이름이 다릅니다., en: The logical volume has a different name.}
-    command: {machine: node1, type: "lvrename vg_gfs2 fact(lvm('node1').vgs.vg_gfs2.lvs.map(lv, lv)[0]) lv_gfs2"}
-  - goal: filesystem
     when: has(lvm('node1').vgs.vg_gfs2) && lvm('node1').vgs.vg_gfs2.lvs.lv_gfs2.filesystem != 'gfs2'
     nudge: {ko: node1에서 lsblk -f를 실행합니다., en: Run lsblk -f on node1.}
     diagnosis: {ko: 볼륨에 GFS2가 없습니다., en: The volume holds no GFS2.}
@@ -196,11 +191,6 @@ hints:
       machine: node1
       type: pcs resource create gfs2_lv ocf:heartbeat:LVM-activate vgname=vg_gfs2 lvname=lv_gfs2 activation_mode=shared vg_access_mode=lvmlockd --group gfs2_vg
   - goal: mounted
-    when: size(resources('LVM-activate')) > 0 && size(resources('LVM-activate vgname=vg_gfs2')) == 0
-    nudge: &config {ko: pcs resource config를 확인합니다., en: Check pcs resource config.}
-    diagnosis: {ko: vgname이 vg_gfs2가 아닙니다., en: vgname is not vg_gfs2.}
-    command: {machine: node1, type: pcs resource update resource(LVM-activate) vgname=vg_gfs2}
-  - goal: mounted
     when: >-
       resources('LVM-activate').exists(r, size(r.parents) > 0) && !cib('node1', "//clone//primitive[@type='LVM-activate']")
     nudge: *status
@@ -234,11 +224,6 @@ hints:
       type: >-
         pcs resource create gfs2_fs ocf:heartbeat:Filesystem device=/dev/vg_gfs2/lv_gfs2 directory=/gfs2-share fstype=gfs2 options=noatime
         op monitor interval=10s on-fail=fence --group gfs2_vg --wait=60
-  - goal: mounted
-    when: size(resources('Filesystem')) > 0 && size(resources('Filesystem directory=/gfs2-share')) == 0
-    nudge: *config
-    diagnosis: {ko: 마운트 지점이 /gfs2-share가 아닙니다., en: The mount point is not /gfs2-share.}
-    command: {machine: node1, type: pcs resource update resource(Filesystem) directory=/gfs2-share}
   - goal: mounted
     when: size(resources('Filesystem')) > 0 && resource('Filesystem').parents != resource('LVM-activate').parents
     nudge: *status

@@ -86,11 +86,6 @@ hints:
     diagnosis: {ko: 타깃을 따라다니는 가상 IP가 필요합니다., en: The target needs a virtual IP that moves with it.}
     command: {machine: node1, type: pcs resource create vip IPaddr2 ip=192.168.90.200 cidr_netmask=24 --group san}
   - goal: export
-    when: size(resources('IPaddr2')) > 0 && size(resources('IPaddr2 ip=192.168.90.200')) == 0
-    nudge: {ko: 가상 IP의 주소를 과제와 비교합니다., en: Compare the virtual IP with the task.}
-    diagnosis: {ko: 주소는 192.168.90.200이어야 합니다., en: The address must be 192.168.90.200.}
-    command: {machine: node1, type: pcs resource update resource(IPaddr2) ip=192.168.90.200}
-  - goal: export
     when: >-
       !cib('node1', "//rsc_colocation[@with-rsc-role='Promoted' and @score='INFINITY']")
     nudge: {ko: 어느 노드가 /dev/drbd0에 쓸 수 있습니까?, en: Which node can write to /dev/drbd0?}

@@ -126,12 +126,6 @@ hints:
     diagnosis: {ko: /dev/sdc에 파티션이 없습니다., en: /dev/sdc has no partition.}
     command: {machine: node3, type: parted --script /dev/sdc mklabel gpt mkpart primary 0% 100% set 1 lvm on}
   - goal: volume
-    when: >-
-      !has(lvm('node3').vgs.ha_lvm_vg_sdc) && lvm('node3').vgs.exists(vg, '/dev/sdc1' in lvm('node3').vgs[vg].pvs)
-    nudge: {ko: node3에서 pvs를 봅니다., en: Look at pvs on node3.}
-    diagnosis: {ko: /dev/sdc1의 VG 이름이 다릅니다., en: The VG on /dev/sdc1 has a different name.}
-    command: {machine: node3, type: "vgrename fact(lvm('node3').vgs.filter(vg, '/dev/sdc1' in lvm('node3').vgs[vg].pvs)[0]) ha_lvm_vg_sdc"}
-  - goal: volume
     when: "!has(lvm('node3').vgs.ha_lvm_vg_sdc)"
     nudge: &vgs {ko: node3에서 vgs -o+systemid와 lvs를 봅니다., en: Look at vgs -o+systemid and lvs on node3.}
     diagnosis: {ko: 볼륨 그룹이 아직 없습니다., en: There is no such volume group yet.}
@@ -157,11 +151,6 @@ hints:
       ko: "논리 볼륨이 없습니다. 메타데이터도 자리를 차지하므로 -L 2G는 들어가지 않습니다."
       en: "There is no logical volume. -L 2G doesn't fit, because the metadata needs space too."
     command: {machine: node3, type: lvcreate -l 100%FREE -n ha_lvm_lv_sdc ha_lvm_vg_sdc}
-  - goal: volume
-    when: has(lvm('node3').vgs.ha_lvm_vg_sdc) && !has(lvm('node3').vgs.ha_lvm_vg_sdc.lvs.ha_lvm_lv_sdc)
-    nudge: *vgs
-    diagnosis: {ko: 논리 볼륨의 이름이 다릅니다., en: The logical volume has a different name.}
-    command: {machine: node3, type: "lvrename ha_lvm_vg_sdc fact(lvm('node3').vgs.ha_lvm_vg_sdc.lvs.map(lv, lv)[0]) ha_lvm_lv_sdc"}
   - goal: volume
     when: has(lvm('node3').vgs.ha_lvm_vg_sdc) && lvm('node3').vgs.ha_lvm_vg_sdc.free > 0
     nudge: *vgs
@@ -232,11 +221,6 @@ hints:
       type: >-
         pcs resource create ha_lvm_sdc ocf:heartbeat:LVM-activate vgname=ha_lvm_vg_sdc vg_access_mode=system_id --group ha_sdc_group
   - goal: group
-    when: size(resources('LVM-activate')) > 0 && size(resources('LVM-activate vgname=ha_lvm_vg_sdc')) == 0
-    nudge: &config {ko: pcs resource config를 봅니다., en: Look at pcs resource config.}
-    diagnosis: {ko: vgname이 ha_lvm_vg_sdc가 아닙니다., en: vgname isn't ha_lvm_vg_sdc.}
-    command: {machine: node3, type: pcs resource update resource(LVM-activate) vgname=ha_lvm_vg_sdc}
-  - goal: group
     when: size(resources('LVM-activate')) > 0 && size(resources('Filesystem')) == 0
     nudge: *status
     diagnosis: {ko: 수동으로 마운트한 것은 다른 노드로 넘어가지 않습니다., en: A manual mount does not fail over.}
@@ -244,11 +228,6 @@ hints:
       machine: node3
       type: >-
         pcs resource create ha_fs_sdc ocf:heartbeat:Filesystem device=/dev/ha_lvm_vg_sdc/ha_lvm_lv_sdc directory=/ha_sdc fstype=xfs --group ha_sdc_group
-  - goal: group
-    when: size(resources('Filesystem')) > 0 && size(resources('Filesystem directory=/ha_sdc')) == 0
-    nudge: *config
-    diagnosis: {ko: 마운트 지점이 /ha_sdc가 아닙니다., en: The mount point isn't /ha_sdc.}
-    command: {machine: node3, type: pcs resource update resource(Filesystem) directory=/ha_sdc}
   - goal: group
     when: >-
       size(resources('Filesystem')) > 0 && size(resources('LVM-activate')) > 0

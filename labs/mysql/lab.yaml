@@ -156,11 +156,6 @@ hints:
     command: {machine: node3, type: pcs constraint location mysql_vip prefers node3.example.com=100 node2.example.com=50; pcs constraint location mysql_vip avoids node1.example.com node4.example.com}
 
   - goal: service
-    when: resources('mysql_srv').exists(r, !r.agent.matches('^(systemd|service):mysqld'))
-    nudge: *config
-    diagnosis: {ko: mysql_srv의 에이전트가 다릅니다. 에이전트는 바꿀 수 없으므로 지우고 다시 만듭니다., en: 'mysql_srv has a different agent. That cannot be changed, so delete it and create it again.'}
-    command: {machine: node3, type: pcs resource delete mysql_srv}
-  - goal: service
     when: size(resources('mysql_srv')) == 0
     nudge: *config
     diagnosis:
@@ -182,11 +177,6 @@ hints:
       ko: 가상 IP보다 먼저 시작한 서버는 Cannot assign requested address 오류로 종료합니다.
       en: A server that starts before its address exits with "Cannot assign requested address".
     command: {machine: node3, type: "pcs resource group add fact(resource('mysql_srv').parents[0]) mysql_srv --after mysql_vip"}
-  - goal: service
-    when: cib('node3', "//rsc_order[@first='mysql_srv' and @then='mysql_vip']")
-    nudge: *constraints
-    diagnosis: {ko: 순서 제약 조건의 방향이 반대입니다., en: The order constraint is reversed.}
-    command: {machine: node3, type: pcs constraint order remove mysql_srv}
   - goal: service
     when: >-
       !cib('node3', "//rsc_order[not(@kind='Optional')][.//@*='mysql_srv'] | //group[*/@id='mysql_srv'][*/@id='mysql_vip']")

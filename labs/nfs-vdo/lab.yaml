@@ -158,18 +158,13 @@ hints:
     diagnosis: {ko: 새 LUN은 세션을 다시 스캔한 노드에만 보입니다., en: A node sees a new LUN only after it rescans its session.}
     command: {machine: $node, type: iscsiadm -m session --rescan}
   - goal: volume
-    when: "!has(lvm('node3').vgs.ha_lvm_vg_vdo) && lvm('node3').vgs.exists(vg, '/dev/sde' in lvm('node3').vgs[vg].pvs)"
-    nudge: &pvs {ko: node3에서 pvs를 실행합니다., en: Run pvs on node3.}
-    diagnosis: {ko: /dev/sde에 있는 볼륨 그룹의 이름이 다릅니다., en: The volume group on /dev/sde has a different name.}
-    command: {machine: node3, type: "vgrename fact(lvm('node3').vgs.filter(vg, '/dev/sde' in lvm('node3').vgs[vg].pvs)[0]) ha_lvm_vg_vdo"}
-  - goal: volume
     when: "!has(lvm('node3').vgs.ha_lvm_vg_vdo)"
     nudge: &vgs {ko: node3에서 vgs와 lsblk -f를 실행합니다., en: Run vgs and lsblk -f on node3.}
     diagnosis: {ko: 볼륨 그룹 ha_lvm_vg_vdo가 없습니다., en: The volume group ha_lvm_vg_vdo does not exist.}
     command: {machine: node3, type: vgcreate --setautoactivation n ha_lvm_vg_vdo /dev/sde}
   - goal: volume
     when: has(lvm('node3').vgs.ha_lvm_vg_vdo) && lvm('node3').vgs.ha_lvm_vg_vdo.pvs.exists(pv, pv.matches('^/dev/sd[b-d]'))
-    nudge: *pvs
+    nudge: {ko: node3에서 pvs를 실행합니다., en: Run pvs on node3.}
     diagnosis: {ko: 볼륨 그룹을 기존 디스크에 만들었습니다. 지우고 새 디스크에 다시 만듭니다., en: 'The volume group is on an old disk. Remove it, and create it on the new one.'}
     command: {machine: node3, type: vgremove -y ha_lvm_vg_vdo}
   - goal: volume
@@ -185,11 +180,6 @@ hints:
     nudge: *vgs
     diagnosis: {ko: 논리 볼륨이 없습니다., en: There is no logical volume.}
     command: {machine: node3, type: lvcreate -l 100%FREE -n ha_lvm_lv_vdo ha_lvm_vg_vdo}
-  - goal: volume
-    when: has(lvm('node3').vgs.ha_lvm_vg_vdo) && !has(lvm('node3').vgs.ha_lvm_vg_vdo.lvs.ha_lvm_lv_vdo)
-    nudge: *vgs
-    diagnosis: {ko: 논리 볼륨의 이름이 다릅니다., en: The logical volume has a different name.}
-    command: {machine: node3, type: "lvrename ha_lvm_vg_vdo fact(lvm('node3').vgs.ha_lvm_vg_vdo.lvs.map(lv, lv)[0]) ha_lvm_lv_vdo"}
   - goal: volume
     when: has(lvm('node3').vgs.ha_lvm_vg_vdo) && lvm('node3').vgs.ha_lvm_vg_vdo.free > 0
     nudge: *vgs
@@ -276,11 +266,6 @@ hints:
     diagnosis: {ko: 서비스와 함께 이동할 가상 IP가 없습니다., en: There is no virtual IP to move with the service.}
     command: {machine: node3, type: pcs resource create vdo_vip ocf:heartbeat:IPaddr2 ip=192.168.90.250 cidr_netmask=24 --group vdo_group}
   - goal: group
-    when: size(resources('IPaddr2 ip=192.168.90.250')) == 0
-    nudge: &config {ko: pcs resource config를 확인합니다., en: Check pcs resource config.}
-    diagnosis: {ko: 가상 IP가 192.168.90.250이 아닙니다., en: The virtual IP is not 192.168.90.250.}
-    command: {machine: node3, type: pcs resource update resource(IPaddr2) ip=192.168.90.250}
-  - goal: group
     when: size(resources('nfsnotify')) == 0
     nudge: *status
     diagnosis: {ko: NFSv3 클라이언트에 페일오버를 알리는 리소스가 없습니다., en: No resource notifies NFSv3 clients of a failover.}
@@ -300,7 +285,7 @@ hints:
     when: >-
       resources('Filesystem').exists(fs, resources('exportfs').exists(r, !inside(r.parameters.directory, fs.parameters.directory)
       || !same(fs.parameters.directory, '/nfs-vdo') || size(resources('exportfs directory=/nfs-vdo/export')) == 0))
-    nudge: *config
+    nudge: &config {ko: pcs resource config를 확인합니다., en: Check pcs resource config.}
     diagnosis:
       ko: 마운트 지점 /nfs-vdo 아래의 /nfs-vdo/export를 내보내야 합니다. 노드의 로컬 디스크에 쓴 파일은 페일오버할 때 따라가지 않습니다.
       en: Export /nfs-vdo/export, below the mount point /nfs-vdo. Files on a node's local disk stay behind in a failover.

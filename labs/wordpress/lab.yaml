@@ -264,14 +264,8 @@ hints:
 
   - goal: alert
     when: >-
-      !cib('node1', "//alert[@id='pcs-alert' and @path='/var/lib/pacemaker/alert_file.sh']") && cib('node1', "//alert[@id='pcs-alert']")
-    nudge: &alert {ko: pcs alert를 확인합니다., en: Check pcs alert.}
-    diagnosis: {ko: 스크립트의 경로가 다릅니다., en: The path of the script is different.}
-    command: {machine: node1, type: pcs alert update pcs-alert path=/var/lib/pacemaker/alert_file.sh}
-  - goal: alert
-    when: >-
       !cib('node1', "//alert[@id='pcs-alert']/recipient[@value='/var/log/pcs-alert.log']")
-    nudge: *alert
+    nudge: {ko: pcs alert를 확인합니다., en: Check pcs alert.}
     diagnosis: {ko: 알림에는 스크립트를 지정하고 수신자에는 로그 파일을 지정합니다., en: 'The alert names the script, and its recipient names the log file.'}
     command:
       machine: node1
@@ -414,11 +408,6 @@ hints:
     nudge: *status
     diagnosis: {ko: 볼륨을 마운트하는 리소스가 없습니다., en: No resource mounts the volume.}
     command: {machine: node1, type: pcs resource create wp_fs ocf:heartbeat:Filesystem device=/dev/wp-vg/wp-lv directory=/wp fstype=xfs --group wp_group}
-  - goal: volume
-    when: size(resources('Filesystem directory=/wp')) == 0
-    nudge: &config {ko: pcs resource config를 확인합니다., en: Check pcs resource config.}
-    diagnosis: {ko: 마운트 지점이 /wp가 아닙니다., en: The mount point is not /wp.}
-    command: {machine: node1, type: pcs resource update resource(Filesystem) directory=/wp}
 
   - goal: group
     when: file(runs('Filesystem'), '/wp/html/wp-load.php') == ''
@@ -442,11 +431,6 @@ hints:
     nudge: *status
     diagnosis: {ko: 서비스와 함께 이동할 가상 IP가 없습니다., en: There is no virtual IP to move with the service.}
     command: {machine: node1, type: pcs resource create wp_vip ocf:heartbeat:IPaddr2 ip=192.168.90.250 cidr_netmask=24 --group wp_group}
-  - goal: group
-    when: size(resources('IPaddr2 ip=192.168.90.250')) == 0
-    nudge: *config
-    diagnosis: {ko: 가상 IP가 192.168.90.250이 아닙니다., en: The virtual IP is not 192.168.90.250.}
-    command: {machine: node1, type: pcs resource update resource(IPaddr2) ip=192.168.90.250}
   - goal: group
     when: size(resources('wp_db')) == 0
     nudge: *status
