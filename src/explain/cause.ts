@@ -28,6 +28,13 @@ function nameOf(line: Line): string {
   return saveOf(line.command)?.path ?? (path === undefined ? verb : `${verb} … ${path}`);
 }
 
+/** A word that is part of a quoted text comes without the quotes and marks that the right word has too. */
+function wrongPart({ from, to }: NonNullable<Edit['word']>): string {
+  const [, before = '', core = '', after = ''] = /^(['"]*)(.*?)((?:['"]\W*)?)$/.exec(from) ?? [];
+  const isFramed = core !== '' && !/['"\s]/.test(core) && to.startsWith(before) && to.endsWith(after);
+  return isFramed ? core : (from.split('\n', 1)[0] as string);
+}
+
 function shown(line: Line, word?: string): ShownLine {
   const { machine, command, source, via } = line;
   const isWhole = saveOf(command) || (word && via && !command.includes(word));
@@ -78,7 +85,7 @@ function wordingOf(edit: Edit, lines: readonly Line[], work: Replay): Wording {
     case 'change': {
       if (!word) return CAUSES.wrongLine(name, on);
       if (word.from === '') return CAUSES.lacks(name, on);
-      const wrong = word.from.split('\n', 1)[0] as string;
+      const wrong = wrongPart(word);
       if (isCorrectedLater(edit, line, work)) return CAUSES.stillInEffect(name, on, wrong);
       return (word.to === '' ? CAUSES.extraWord : CAUSES.wrongWord)(name, on, wrong);
     }
@@ -113,7 +120,7 @@ function causeOfEdit(found: Edit, work: Replay, replay: Replay): Cause {
   return {
     kind,
     ...wordingOf(edit, concerned, work),
-    lines: [...(before ? [shown(before)] : []), ...(line ? [shown(line, word?.from)] : [])],
+    lines: [...(before ? [shown(before)] : []), ...(line ? [shown(line, word && wrongPart(word))] : [])],
     machines: machinesOf(concerned.filter((each) => isCommand(each) && !isClusterWide(each))),
     corrected: added.map((each) => (saveOf(each.command) && line ? savedLines(each, line) : commandOf(each))),
   };

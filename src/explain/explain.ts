@@ -7,6 +7,7 @@ import { firstOutputLine } from '../simulation/scripts/sandbox';
 import type { World } from '../world/world';
 import { causeOf } from './cause';
 import { candidatesOf } from './edits/candidates';
+import { isTypo } from './edits/tokens';
 import type { Explanation } from './explanation';
 import { MESSAGES } from './messages';
 import { diagnosisOf, lookAt, mechanismOf } from './observation';
@@ -116,7 +117,9 @@ async function mechanismIn({ edits, replay }: Finding, work: Replay, subject: Su
   const own = work.played.find(({ line }) => line === (edit.before ?? edit.line));
   const error = own && own.status !== 0 && !own.line.keys && firstOutputLine(own);
   if (error) return MESSAGES.lineFailed(shortened(error));
-  const goal = 'goal' in subject ? subject.goal.id : undefined;
+  // An author's hint is about the mistake that they expected, which is no slip of the finger.
+  const isMistyped = edit.word !== undefined && isTypo(edit.word.from, edit.word.to);
+  const goal = 'goal' in subject && !isMistyped ? subject.goal.id : undefined;
   return mechanismOf(work.lab, goal, failure, await work.end(), await replay.end());
 }
 

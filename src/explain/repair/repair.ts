@@ -22,6 +22,9 @@ const COMMANDS_MAX = 12;
 /** The time that a student takes between two commands. */
 const PAUSE_MS = 5_000;
 
+/** Commands that leave a file the same however often they run. */
+const REWRITES_FILE = /^(echo|printf) [^>]*> *\S+$|^sed -i\S* ['"]?s\W/;
+
 /** Commands that are typed one by one on a copy. Those that fail or change nothing are forgotten, with their world. */
 class Draft {
   readonly lines: Line[] = [];
@@ -104,11 +107,11 @@ async function drafted(
     await draft.type(old, update ?? (corrected && saveOf(old.command) ? undefined : reversalOf(old.command)));
     const isWritten = !corrected || saveOf(old.command) || /\bsed\b|>/.test(old.command);
     const count = draft.lines.length;
+    // The student's own line, corrected, is easier to read than an edit by line number.
+    if (corrected && REWRITES_FILE.test(corrected.command)) await draft.type(corrected, corrected.command);
     for (const path of isWritten ? pathsIn(old.command) : []) {
       const [now, then] = [draft.world, wanted].map((world) => fileIn(world, old.machine, path));
-      // A whole file is written anew by the corrected line, which is easier to read than an edit.
-      if (!corrected || !/^(echo|printf) [^>]*> *\S+$/.test(corrected.command))
-        await draft.type({ machine: old.machine }, fileUpdate(path, now, then));
+      await draft.type({ machine: old.machine }, fileUpdate(path, now, then));
     }
     if (corrected && (update || draft.lines.length > count)) updated.add(corrected);
   }

@@ -28,17 +28,15 @@ export function StudentLine({ line: { machine, text, word, entered } }: { line: 
   };
   return (
     <>
-      <pre className={styles.line} data-student-line>
-        <code>
-          {machine}# {at < 0 ? text : text.slice(0, at)}
-          {word !== undefined && at >= 0 && (
-            <>
-              <mark>{word}</mark>
-              {text.slice(at + word.length)}
-            </>
-          )}
-        </code>
-      </pre>
+      <p className={styles.line} data-student-line>
+        {machine}# {at < 0 ? text : text.slice(0, at)}
+        {word !== undefined && at >= 0 && (
+          <>
+            <mark>{word}</mark>
+            {text.slice(at + word.length)}
+          </>
+        )}
+      </p>
       {marker && (
         <button type="button" className="quiet-button" onClick={show}>
           {t.showInTerminal}
