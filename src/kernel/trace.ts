@@ -65,16 +65,26 @@ function recording<T>(record: typeof current, work: () => T): T {
 export const untraced = <T>(work: () => T): T => recording(null, work);
 
 /** Where an attempt from a machine stops. Undefined if it succeeds, or fails where there is no trace point. */
-export function trace(world: World, from: string, { repeat }: Pick<Attempt, 'repeat'>): Refusal | undefined {
-  if (entryOf(world.machines, from)?.power !== 'running') return undefined;
+export function trace(world: World, from: string, attempt: Pick<Attempt, 'repeat'>): Refusal | undefined {
+  const { passed, stop } = traceWay(world, from, attempt);
+  return stop && { passed, stop };
+}
+
+/** The hops that an attempt from a machine passes, and where it stops, if it does. */
+export function traceWay(
+  world: World,
+  from: string,
+  { repeat }: Pick<Attempt, 'repeat'>,
+): Pick<Refusal, 'passed'> & { readonly stop?: Stop } {
+  if (entryOf(world.machines, from)?.power !== 'running') return { passed: [] };
 
   const record: typeof current = { passed: new Map() };
   const hasSucceeded = recording(record, () => repeat(copyOf(world, from)));
   const stop = record.stop && (record.wrongTurn ?? record.stop);
-  if (hasSucceeded || !stop) return undefined;
+  const passed = [...record.passed].map(([hop, machine]) => ({ hop, machine }));
+  if (hasSucceeded || !stop) return { passed };
 
   // An attempt with several connections may stop at a hop that an earlier one has passed.
-  const passed = [...record.passed].map(([hop, machine]) => ({ hop, machine }));
   const end = passed.findIndex(({ hop }) => hop === hopOf(stop));
   return { passed: end < 0 ? passed : passed.slice(0, end), stop };
 }

@@ -244,7 +244,11 @@ export function connect(
   if (stop) return stop.failure;
   if (way.machine === OUTSIDE) {
     const device = managementPortAt(world, address);
-    if (device) return listensAt(device, port, protocol) ? way : { kind: 'refused' };
+    if (device && listensAt(device, port, protocol)) return way;
+    if (device) {
+      traceRefused('listener.management', '', portName({ port, protocol }), address);
+      return { kind: 'refused' };
+    }
     const state = outsidePort(address, port, protocol);
     return state === 'open' ? way : { kind: state === 'closed' ? 'refused' : 'timeout' };
   }

@@ -45,6 +45,19 @@ function isInSubnet(address: string, network: Network | undefined): boolean {
   return range !== null && inPrefix(address, range.address, range.prefix);
 }
 
+/** A client looks for a BMC or a PDU at a guest's address. The guest's firewall would only hide that mistake. */
+export function traceNotManagementPort(world: World, address: string, reason: 'address.not-bmc' | 'address.not-pdu') {
+  if (!isTracing()) return;
+
+  const holder = Object.values(world.machines).find(({ network }) =>
+    network.nics.some((nic) => nic.addresses.some((own) => own.address === address)),
+  );
+  // VirtualBMC makes a hypervisor the BMC of its guests.
+  const hasVirtualBmc = holder?.network.sockets.some(({ process }) => process === 'vbmcd');
+  const mayBeBmc = holder?.kind === 'hypervisor' && (hasVirtualBmc || !world.rack);
+  if (holder && !(reason === 'address.not-bmc' && mayBeBmc)) traceMisdirected(reason, holder.name, address, '');
+}
+
 /** No route leads to the address, or only one to a gateway that goes no further. A dead link takes its routes with it. */
 export function traceNoRoute(world: World, from: string, address: string, gateway?: string): void {
   const machine = isTracing() && entryOf(world.machines, from);
@@ -64,7 +77,9 @@ export function traceNoHolder(world: World, from: string, network: string, addre
   const holds = (nic: Nic) => nic.addresses.some((own) => own.address === address);
   const owner = Object.values(world.machines).find((machine) => machine.network.nics.some(holds));
   const nic = owner?.network.nics.find(holds);
-  if (!owner || !nic) traceRefused('address.unused', '', address, network);
+  const bmc = world.rack?.bmcs.find((each) => each.address === address && each.network === network);
+  if (bmc) traceRefused('address.unpowered', bmc.machine, address);
+  else if (!owner || !nic) traceRefused('address.unused', '', address, network);
   else if (['off', 'paused', 'crashed'].includes(owner.power)) traceRefused('address.halted', owner.name, address);
   else if (nic.network === network) traceDeadLink(world, owner, nic);
   else if (nic.network !== null && isInSubnet(address, entryOf(world.networks, nic.network)))

@@ -21,15 +21,26 @@ interface Reasons {
   route: 'none' | 'gateway' | 'interface' | 'other-network';
   link: 'unplugged' | 'down' | 'enslaved' | 'cut' | 'other-network';
   network: 'inactive' | 'missing';
-  address: 'unused' | 'halted';
+  address: 'unused' | 'halted' | 'unpowered' | 'not-bmc' | 'not-pdu';
   firewall: 'zone' | 'outgoing' | 'rule' | 'panic' | 'echo';
-  listener: 'none' | 'elsewhere' | 'other' | 'unregistered' | 'version';
+  listener:
+    | 'none'
+    | 'elsewhere'
+    | 'other'
+    | 'unregistered'
+    | 'version'
+    | 'management'
+    | 'silent'
+    | 'ipmi-version'
+    | 'telnet'
+    | 'multicast'
+    | 'bridge';
   record: 'missing';
   target: 'unknown' | 'portal' | 'none-offered';
   acl: 'missing';
   lun: 'none';
   'host-key': 'changed';
-  account: 'unknown' | 'group' | 'expired' | 'policy';
+  account: 'unknown' | 'group' | 'expired' | 'policy' | 'bmc' | 'pdu' | 'libvirt';
   password:
     | 'wrong'
     | 'pcsd'
@@ -40,6 +51,7 @@ interface Reasons {
     | 'chap-mutual'
     | 'chap-unwanted'
     | 'bmc'
+    | 'pdu'
     | 'fence-key';
   selinux: 'label' | 'boolean';
   page: 'denied' | 'missing' | 'no-index' | 'permissions' | 'status';
@@ -55,6 +67,7 @@ interface Reasons {
   'volume-group': 'unseen' | 'exported' | 'partial' | 'duplicate' | 'no-volume';
   owner: 'foreign' | 'unlisted';
   guest: 'unknown';
+  outlet: 'unknown';
   image: 'missing' | 'backing' | 'locked';
   capacity: 'memory' | 'cpus';
   power: 'mains' | 'stuck';

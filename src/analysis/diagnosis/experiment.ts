@@ -29,7 +29,7 @@ export function inBackground(world: World, pause: Pause | undefined): World {
 export async function experiment(
   world: World,
   { machine, text }: Command,
-  { stdin, ...hooks }: { stdin?: string } & Partial<Pick<Runtime, 'onLeave' | 'pause'>> = {},
+  { stdin, ...hooks }: { stdin?: string } & Partial<Pick<Runtime, 'onAttempt' | 'onLeave' | 'pause'>> = {},
 ): Promise<(CommandResult & { readonly world: World }) | null> {
   if (entryOf(world.machines, machine)?.power !== 'running') return null;
   const sandbox = new Sandbox(world, { turns: TURNS_MAX });

@@ -1,12 +1,17 @@
 import { entryOf } from '../../kernel/records';
+import type { Runtime } from '../../kernel/runtime';
+import { type Attempt, trace } from '../../kernel/trace';
 import { checkPassword, findUser } from '../../machine/accounts';
 import { reach } from '../../network/reach';
 import { resolveHost } from '../../network/resolve';
 import { hostMapIn } from '../../pacemaker/fencer/hosts';
+import type { CommandResult } from '../../shell/command';
 import { firstOutputLine } from '../../simulation/scripts/sandbox';
-import { joined } from '../../text/translated';
+import { joined, type Translated } from '../../text/translated';
+import type { World } from '../../world/world';
 import type { ClusterNode } from '../facts/clusters';
 import type { Primitive } from '../facts/primitives';
+import { describeStop } from '../refusals/describe';
 import { mayCover } from '../review/cib/fence-coverage';
 import { type Cause, on } from './cause';
 import { allAddresses, connectionCauses, hostNamesOf } from './connection';
@@ -40,8 +45,26 @@ const showConfig = ({ machine, primitive }: Start) => on(machine, `pcs stonith c
 async function ask({ world, primitive: { type, parameters }, machine }: Start, options: Record<string, string>) {
   const lines = Object.entries({ ...parameters, ...options }).filter(([name]) => !name.startsWith('pcmk_'));
   const stdin = lines.map(([name, value]) => `${name}=${value}\n`).join('');
-  const answer = await experiment(world, on(machine, `/usr/sbin/${type}`), { stdin });
-  return answer && { status: answer.status, said: firstOutputLine(answer).replace(/^[\d\-:, ]+ERROR: /, '') };
+  const attempts: Attempt[] = [];
+  const onAttempt: Runtime['onAttempt'] = (attempt, from) => {
+    // The cluster runs the agents of other devices in the copy too.
+    if (from === machine.name && lines.some(([, value]) => value === attempt.target)) attempts.push(attempt);
+  };
+  const answer = await experiment(world, on(machine, `/usr/sbin/${type}`), { stdin, onAttempt });
+  return answer && { status: answer.status, why: whyFailed(world, machine.name, answer, attempts.at(-1)) };
+}
+
+/** Agents print one error for many mistakes, so the refusal of their last attempt comes first. */
+function whyFailed(world: World, from: string, answer: CommandResult & { world: World }, last?: Attempt): Translated {
+  if (entryOf(answer.world.machines, from)?.power !== 'running')
+    return {
+      ko: `에이전트를 실행한 ${from} 자신의 전원이 꺼집니다.`,
+      en: `It switches off ${from}, on which it runs.`,
+    };
+  const refusal = last && answer.status !== 0 ? trace(world, from, last) : undefined;
+  if (refusal) return describeStop(world, from, refusal.stop).text;
+  const said = firstOutputLine(answer).replace(/^[\d\-:, ]+ERROR: /, '') || `exit status ${answer.status}`;
+  return { ko: said, en: said };
 }
 
 /** Why a fence device doesn't work from a machine, whichever node is to be fenced. */
@@ -70,8 +93,8 @@ export async function deviceCauses(start: Start): Promise<Cause[]> {
   const login = port === undefined ? undefined : loginCause(start, host);
   if (login) return [{ ...login, look: showConfig(start) }];
   const text = {
-    ko: `${from.name}에서 펜스 장치(${id})의 에이전트가 실패합니다: ${answer.said}`,
-    en: `The agent of the fence device ${id} fails on ${from.name}: ${answer.said}`,
+    ko: `${from.name}에서 펜스 장치(${id})의 에이전트가 실패합니다: ${answer.why.ko}`,
+    en: `The agent of the fence device ${id} fails on ${from.name}: ${answer.why.en}`,
   };
   return [{ kind: 'device-failed', resource: id, machine: from.name, text, look: showConfig(start) }];
 }
@@ -139,8 +162,8 @@ export async function plugCauses(start: Start, target: ClusterNode): Promise<Cau
           en: `The fence device ${id} doesn't finish fencing ${name} within ${LIMIT_MS / 1000} s.`,
         }
       : {
-          ko: `펜스 장치(${id})가 ${name} 노드를 펜싱하지 못합니다: ${answer.said}`,
-          en: `The fence device ${id} fails to fence ${name}: ${answer.said}`,
+          ko: `펜스 장치(${id})가 ${name} 노드를 펜싱하지 못합니다: ${answer.why.ko}`,
+          en: `The fence device ${id} fails to fence ${name}: ${answer.why.en}`,
         };
   return [{ ...base, kind: 'device-failed', text }];
 }

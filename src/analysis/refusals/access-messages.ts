@@ -47,12 +47,6 @@ export const ACCESS = {
     en: `No key was offered that ${machine} accepts for ${user}, and no password was sent.`,
     look: `ls -la ~${quote(user)}/.ssh`,
   }),
-  'password.bmc': ({ subject: user, detail: address }) => ({
-    ko: `BMC(${address})가 ${user} 사용자 이름 또는 그 암호를 거부합니다.`,
-    en: `The BMC at ${address} rejects the user ${user} or its password.`,
-    look: `ipmitool -I lanplus -H ${quote(address)} -U ${quote(user)} chassis power status`,
-    lookOn: 'client',
-  }),
   'password.fence-key': ({ machine, subject: file }) => ({
     ko: `요청에 쓴 키가 ${machine}의 fence_virtd가 시작할 때 읽은 키와 다릅니다.`,
     en: `The request's key is not the one that fence_virtd on ${machine} read when it started.`,

@@ -7,12 +7,13 @@ import type { Command } from '../diagnosis/cause';
 import { ACCESS } from './access-messages';
 import { ADVICE } from './advice';
 import { DISK_FENCING } from './disk-fencing-messages';
+import { FENCE_DEVICES } from './fence-device-messages';
 import { NETWORK } from './network-messages';
 import { POWER } from './power-messages';
 import { STORAGE } from './storage-messages';
 import type { Wordings } from './wording';
 
-const WORDINGS: Wordings = { ...NETWORK, ...ACCESS, ...STORAGE, ...POWER, ...DISK_FENCING };
+const WORDINGS: Wordings = { ...NETWORK, ...ACCESS, ...STORAGE, ...POWER, ...DISK_FENCING, ...FENCE_DEVICES };
 
 /** Why an attempt from a machine stopped, and the command that shows it. */
 export function describeStop(world: World, from: string, stop: Stop): { text: Translated; look: Command } {

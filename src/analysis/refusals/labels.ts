@@ -30,6 +30,7 @@ export const HOP_LABELS: Readonly<Record<Hop, Translated>> = {
   'volume-group': { ko: '볼륨 그룹', en: 'Volume group' },
   owner: { ko: '소유자', en: 'Owner' },
   guest: { ko: '가상 머신', en: 'Guest' },
+  outlet: { ko: '콘센트', en: 'Outlet' },
   image: { ko: '이미지', en: 'Image' },
   capacity: { ko: '호스트 용량', en: 'Host capacity' },
   power: { ko: '전원', en: 'Power' },

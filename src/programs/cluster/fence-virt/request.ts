@@ -36,9 +36,11 @@ function hostOf(world: World, guest: Machine, request: FenceRequest): Host | und
     if (!settings || settings.port !== request.port || settings.address !== request.address) {
       if (machine.kind === 'hypervisor' && settings?.port !== request.port)
         traceRefused('listener.none', machine.name, `${request.port}/udp`);
+      else if (settings) traceRefused('listener.multicast', machine.name, request.address, settings.address);
       continue;
     }
-    const address = machine.name === guest.name ? ownAddress(world, settings) : heardBy(world, guest, settings);
+    const address =
+      machine.name === guest.name ? ownAddress(world, settings) : heardBy(world, machine, guest, settings);
     if (address === undefined) continue;
     if (keyOf(machine, settings) === request.key) return { machine, guest: address };
     traceRefused('password.fence-key', machine.name, settings.keyFile);
@@ -65,7 +67,9 @@ function ownAddress(world: World, { bridge }: DaemonSettings): string | undefine
 }
 
 /** The guest's address on a bridge on which the daemon listens, if packets get there. */
-function heardBy(world: World, guest: Machine, { bridge, port }: DaemonSettings): string | undefined {
+function heardBy(world: World, host: Machine, guest: Machine, { bridge, port }: DaemonSettings): string | undefined {
+  // An interface on the bridge replaces this with its own outcome.
+  if (bridge !== null) traceRefused('listener.bridge', host.name, bridge, guest.name);
   for (const nic of guest.network.nics) {
     const network = nic.network === null ? undefined : entryOf(world.networks, nic.network);
     const address = network?.address?.split('/')[0];

@@ -1,4 +1,4 @@
-import { type Attempt, tracePassed } from '../../../kernel/trace';
+import { type Attempt, tracePassed, traceRefused, untraced } from '../../../kernel/trace';
 import { sshAttempt } from '../../network/ssh/attempts';
 import { obeysFenceAgent } from '../../virt/hypervisor/attempts';
 import { fenceAgent } from './agent';
@@ -34,9 +34,13 @@ function outletsOf(table: string): Outlet[] {
 
 const VERBS: Record<PowerState, string> = { on: 'start', off: 'destroy' };
 
-function plugAttempt({ session, settings }: ShellSession, domain: string): Attempt {
+/** `answer` is what `virsh domstate` has said of the domain. */
+function plugAttempt({ session, settings }: ShellSession, domain: string, answer: string): Attempt {
   const attempt = sshAttempt(session.hostName, session.port, ({ world }, server) => {
     tracePassed('password', server.name);
+    const isHidden = session.user !== 'root' && !/^(running|paused|shut off)/m.test(answer);
+    if (isHidden && untraced(() => obeysFenceAgent(world, domain, 'status')))
+      return traceRefused('account.libvirt', server.name, session.user, domain);
     return server.kind === 'hypervisor' && obeysFenceAgent(world, domain, settings.get('action'));
   });
   return { ...attempt, kind: 'fencing', target: domain };
@@ -49,7 +53,7 @@ export const fenceVirsh = fenceAgent(OPTIONS, async (process, settings, _facts, 
     async state(domain) {
       const answer = await shell.run(`virsh domstate ${domain}`);
       const isExcused = settings.has('missing_as_off') && answer.includes('failed to get domain');
-      if (!isExcused) process.announce(plugAttempt(shell, domain));
+      if (!isExcused) process.announce(plugAttempt(shell, domain, answer));
       if (answer.includes('error:') && !isExcused)
         misuse('Failed: You have to enter existing name/UUID of virtual machine!');
       return powerOf(answer);

@@ -37,5 +37,7 @@ export function obeysFenceAgent(world: World, key: string, action: string | unde
   if (!guest) return false;
 
   const isStuck = guest.powerControl !== undefined && isOn(guest) && (action === 'off' || action === 'reboot');
-  return !isStuck || traceRefused('power.stuck', guest.name, guest.name);
+  if (isStuck) return traceRefused('power.stuck', guest.name, guest.name);
+  tracePassed('power', guest.name);
+  return true;
 }

@@ -1,11 +1,12 @@
 import { entryOf } from '../../../kernel/records';
 import { notSimulated } from '../../../kernel/support';
-import { type Attempt, traceRefused } from '../../../kernel/trace';
+import { type Attempt, tracePassed, traceRefused } from '../../../kernel/trace';
 import { hypervisorOf } from '../../../machine/domain';
 import { powerOff, reset } from '../../../machine/power';
 import { pressPowerKey } from '../../../machine/power-key';
-import { dialHost } from '../../../network/dial';
+import { addressOfHost, dialHost } from '../../../network/dial';
 import { IPMI_PORT } from '../../../network/rack';
+import { traceNotManagementPort } from '../../../network/trace-points';
 import type { Process, Program } from '../../../shell/process';
 import type { World } from '../../../world/world';
 import { offerPackages } from '../../families';
@@ -76,13 +77,22 @@ const loginAttempt = (call: Call, port: number, password?: string): Attempt => (
   kind: 'ipmi',
   target: call.value('H') ?? '',
   repeat(copy) {
-    const way = dialHost(copy, call.value('H') ?? '', port, 'udp');
-    const board = way && boardAt(copy.world, way.machine, way.address, port);
-    if (!way || !board || call.value('I') !== 'lanplus') return false;
+    const address = addressOfHost(copy, call.value('H') ?? '');
+    if (address === undefined) return false;
+    traceNotManagementPort(copy.world, address, 'address.not-bmc');
+    const way = dialHost(copy, address, port, 'udp');
+    if (!way) return false;
+
+    const board = boardAt(copy.world, way.machine, address, port);
+    if (!board) return traceRefused('listener.silent', way.machine, address);
+    if (call.value('I') !== 'lanplus') return traceRefused('listener.ipmi-version', way.machine, address);
 
     const user = call.value('U') ?? '';
-    const isRight = user === board.username && (password ?? board.password) === board.password;
-    return isRight || traceRefused('password.bmc', way.machine, user, way.address);
+    if (user !== board.username) return traceRefused('account.bmc', way.machine, user, address);
+    if ((password ?? board.password) !== board.password)
+      return traceRefused('password.bmc', way.machine, user, address);
+    tracePassed('power', board.domain);
+    return true;
   },
 });
 

@@ -5,6 +5,7 @@ import { LOGIN_OPTIONS, OUTPUT_OPTIONS, TIMING_OPTIONS } from '../common-options
 import type { Outlet } from '../device';
 import { fail } from '../failures';
 import { seconds } from '../settings';
+import { admitsLogin, pduAttempt } from './pdu-attempt';
 import { unansweredLogin } from './unreachable';
 
 const OPTIONS = [
@@ -33,6 +34,7 @@ const OPTIONS = [
 const EXCHANGE_MS = 300;
 
 const logIn: Connect = async (process, settings, facts, log) => {
+  process.announce(pduAttempt(settings));
   const found = await resolve(process, settings.get('ip') ?? '');
   const address = found.kind === 'found' ? found.addresses[0] : undefined;
   const find = () => process.world.rack?.pdus.find((each) => each.address === address);
@@ -45,9 +47,7 @@ const logIn: Connect = async (process, settings, facts, log) => {
     await process.sleep(EXCHANGE_MS);
   };
   await exchange('login');
-  // These PDUs have only their telnet console enabled.
-  const bySsh = settings.has('ssh');
-  if (bySsh || settings.get('username') !== pdu.username || settings.get('password') !== pdu.password) fail('login');
+  if (!admitsLogin(pdu, settings)) fail('login');
   const list = async (): Promise<Outlet[]> => {
     await exchange('timedOut');
     const outlets = find()?.outlets ?? [];

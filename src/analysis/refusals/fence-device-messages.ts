@@ -1,0 +1,91 @@
+import { quoteIfNeeded as quote } from '../../shell/bash/quote';
+import type { Wordings } from './wording';
+
+const SHOW_DEVICES = { look: 'pcs stonith config', lookOn: 'client' } as const;
+
+const askBmc = (address: string, user: string) =>
+  ({
+    look: `ipmitool -I lanplus -H ${quote(address)} -U ${quote(user)} chassis power status`,
+    lookOn: 'client',
+  }) as const;
+
+const ping = (address: string) => ({ look: `ping -c 1 ${quote(address)}`, lookOn: 'client' }) as const;
+
+/** BMCs, PDUs and the hypervisor's fencing services. */
+export const FENCE_DEVICES = {
+  'address.unpowered': ({ machine, subject: address }) => ({
+    ko: `${machine}의 전원 공급이 끊겨 BMC(${address})도 함께 꺼졌습니다.`,
+    en: `The BMC at ${address} has lost its power together with ${machine}.`,
+    ...ping(address),
+  }),
+  'address.not-bmc': ({ machine, subject: address }) => ({
+    ko: `${address} 주소는 BMC가 아니라 ${machine} 머신의 주소입니다.`,
+    en: `${address} is the address of ${machine} itself, not of a BMC.`,
+    look: 'ip -br address',
+  }),
+  'address.not-pdu': ({ subject: address }) => ({
+    ko: `${address} 주소의 장비는 PDU가 아닙니다.`,
+    en: `What has the address ${address} is not a PDU.`,
+    ...SHOW_DEVICES,
+  }),
+  'listener.management': ({ subject: port, detail: address }) => ({
+    ko: `${address} 주소의 장비는 ${port} 포트로 접속을 받지 않습니다. BMC는 623/udp, PDU는 23/tcp 포트를 씁니다.`,
+    en: `The device at ${address} doesn't listen on ${port}. A BMC listens on 623/udp, and a PDU on 23/tcp.`,
+    ...SHOW_DEVICES,
+  }),
+  'listener.silent': ({ subject: address }) => ({
+    ko: `${address} 주소까지는 닿지만 IPMI 요청에 응답하는 BMC가 없습니다.`,
+    en: `${address} is reachable, but no BMC there answers IPMI requests.`,
+    ...ping(address),
+  }),
+  'listener.ipmi-version': ({ subject: address }) => ({
+    ko: `BMC(${address})는 IPMI 2.0(lanplus)에만 응답하는데, 요청은 IPMI 1.5(lan)로 보냈습니다.`,
+    en: `The BMC at ${address} answers only IPMI 2.0 (lanplus), and the request used IPMI 1.5 (lan).`,
+    ...SHOW_DEVICES,
+  }),
+  'listener.telnet': ({ subject: address }) => ({
+    ko: `PDU(${address})는 telnet 접속만 받는데, SSH로 접속했습니다.`,
+    en: `The PDU at ${address} accepts only telnet, and the agent used SSH.`,
+    ...SHOW_DEVICES,
+  }),
+  'listener.multicast': ({ machine, subject: asked, detail: heard }) => ({
+    ko: `요청은 멀티캐스트 주소 ${asked}에 보냈지만, ${machine}의 fence_virtd는 ${heard} 주소에서 기다립니다.`,
+    en: `The request goes to the multicast address ${asked}, but fence_virtd on ${machine} listens on ${heard}.`,
+    look: 'grep address /etc/fence_virt.conf',
+  }),
+  'listener.bridge': ({ machine, subject: bridge, detail: guest }) => ({
+    ko: `${machine}의 fence_virtd는 ${bridge} 브리지에서만 요청을 받는데, ${guest}에는 그 브리지로 통하는 주소가 없습니다.`,
+    en: `fence_virtd on ${machine} listens only on ${bridge}, where ${guest} has no address.`,
+    look: 'grep interface /etc/fence_virt.conf',
+  }),
+  'account.bmc': ({ subject: user, detail: address }) => ({
+    ko: `BMC(${address})에 ${user} 사용자가 없습니다.`,
+    en: `The BMC at ${address} has no user ${user}.`,
+    ...askBmc(address, user),
+  }),
+  'password.bmc': ({ subject: user, detail: address }) => ({
+    ko: `제시한 암호가 BMC(${address})의 ${user} 사용자 암호와 다릅니다.`,
+    en: `The password given is not that of ${user} on the BMC at ${address}.`,
+    ...askBmc(address, user),
+  }),
+  'account.pdu': ({ subject: user, detail: address }) => ({
+    ko: `PDU(${address})에 ${user} 사용자가 없습니다.`,
+    en: `The PDU at ${address} has no user ${user}.`,
+    ...SHOW_DEVICES,
+  }),
+  'password.pdu': ({ subject: user, detail: address }) => ({
+    ko: `제시한 암호가 PDU(${address})의 ${user} 사용자 암호와 다릅니다.`,
+    en: `The password given is not that of ${user} on the PDU at ${address}.`,
+    ...SHOW_DEVICES,
+  }),
+  'account.libvirt': ({ machine, subject: user, detail: guest }) => ({
+    ko: `${machine}의 ${user} 계정으로는 virsh에서 ${guest} 가상 머신을 다룰 수 없습니다.`,
+    en: `virsh on ${machine} doesn't let the account ${user} manage the guest ${guest}.`,
+    look: `su - ${quote(user)} -c 'virsh list --all'`,
+  }),
+  'outlet.unknown': ({ subject: plug, detail: address }) => ({
+    ko: `PDU(${address})에 ${plug} 콘센트가 없습니다. 콘센트는 번호로 지정합니다.`,
+    en: `The PDU at ${address} has no outlet ${plug}. Outlets go by their numbers.`,
+    ...SHOW_DEVICES,
+  }),
+} satisfies Partial<Wordings>;
