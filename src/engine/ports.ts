@@ -1,3 +1,4 @@
+import type { Downtime } from '../analysis/judge/downtime';
 import type { Patches } from '../kernel/patches';
 import type { Pause, Runtime } from '../kernel/runtime';
 import type { Catalogue } from '../lab/catalogue';
@@ -119,11 +120,7 @@ export interface ExamFault extends TrialResult {
   readonly tried?: readonly Translated[];
 }
 
-export interface Downtime {
-  /** How long at least one service was down for its clients. */
-  readonly ms: Millis;
-  readonly isDown: boolean;
-}
+export type { Downtime };
 
 export interface TrialDowntime extends Pick<ExamFault, 'id' | 'title'> {
   readonly downtime: Downtime;

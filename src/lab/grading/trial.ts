@@ -35,7 +35,7 @@ export interface Attempt {
   readonly result: TrialResult;
   /** The actions that were performed, with machines in place of `runs(…)` and `spare(…)`. */
   readonly actions: readonly ActionFile[];
-  /** The title of the stress scenario that failed after them, if one did. */
+  /** The title of the stress scenario that failed after them, or of a promise's trial that `moments` show. */
   readonly scenario?: Translated;
   /** The trials that were derived from a promise, if it was kept. */
   readonly tried?: readonly Translated[];

@@ -80,7 +80,8 @@ export async function judgePromise(
 
     for await (const trial of new Derivation(promise, baseline, async () => progress?.()).trials()) {
       if (trial.failure) return await broken(trial, trial.failure, explains);
-      shown ??= trial;
+      // The replay and the downtime are those of the worst trial.
+      if (!shown || (trial.downtimeMs ?? 0) > (shown.downtimeMs ?? 0)) shown = trial;
       outageSeconds = Math.max(outageSeconds, trial.outageSeconds ?? 0);
       const title = MESSAGES.sequence(trial.steps);
       tried.push(title);
@@ -104,6 +105,7 @@ export async function judgePromise(
       ...caveats,
     ),
     tried,
+    scenario: shown?.injections && MESSAGES.sequence(shown.steps),
     actions: shown?.injections?.map((fault) => ({ fault })),
     moments: shown?.moments ?? [world],
   };

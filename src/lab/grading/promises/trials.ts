@@ -1,5 +1,6 @@
 /** Derives the trials of a promise from the student's cluster, and runs them one by one. */
 import { unitFacts } from '../../../analysis/facts/units';
+import { downtimeSince } from '../../../analysis/judge/downtime';
 import type { Service } from '../../../analysis/judge/services';
 import type { Baseline } from '../../../analysis/stress/baseline';
 import { machinesOf } from '../../../analysis/stress/topology';
@@ -29,6 +30,8 @@ export interface DerivedTrial {
   readonly moments: readonly [World, ...World[]];
   readonly injections?: readonly Fault[];
   readonly outageSeconds?: number;
+  /** Of all services, whether promised or not. */
+  readonly downtimeMs?: number;
 }
 
 /** A state of the cluster, and the steps that have led to it. */
@@ -137,7 +140,8 @@ export class Derivation {
     const steps = [...start.steps, fault.title];
     const failure = await playFault(promise, kind, fault, copy);
     const outageSeconds = longestOutage(promise, fork);
-    yield { steps, failure, moments: copy.moments, injections: fault.injections, outageSeconds };
+    const downtimeMs = downtimeSince(start.baseline.world.now, fork.observer.latest)?.ms;
+    yield { steps, failure, moments: copy.moments, injections: fault.injections, outageSeconds, downtimeMs };
     if (!recovers && !promise.keepsGoals) return { steps, baseline: fork.asBaseline() };
 
     const stuck = await recoverFrom(fault, copy);

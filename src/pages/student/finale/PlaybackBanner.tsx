@@ -1,5 +1,5 @@
 import { useEffect } from 'react';
-import { downtimeOf } from '../../../engine/playback/downtime';
+import { downtimeOf } from '../../../analysis/judge/downtime';
 import type { PlaybackView } from '../../../engine/view';
 import { failureReport } from '../../../lab/grading/failure-report';
 import { useMessages, useTranslate } from '../../messages';
