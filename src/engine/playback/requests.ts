@@ -1,13 +1,14 @@
+import { type Downtime, downtimeSince } from '../../analysis/judge/downtime';
 import { observe } from '../../analysis/judge/observe';
 import { isContentRedefined } from '../../analysis/judge/redefinition';
 import type { Attempt } from '../../lab/grading/trial';
+import type { Millis } from '../../world/time';
 import type { Engine } from '../engine';
 import type { RunningExam } from '../labs/lab-session';
-import type { Downtime } from '../ports';
+import type { RunName } from '../retry/retry';
 import { hasNotableEvent } from '../timeline/notable';
 import { authorTrial } from './author-trials';
 import { DebugCopy } from './debug-copy';
-import { downtimeOf } from './downtime';
 import type { Moments } from './playback';
 import { RecordingPlayer } from './player';
 import { Recording } from './recording';
@@ -16,13 +17,9 @@ const POLL_MS = 100;
 const FIRST_TRIAL = 'first trial';
 
 /** As the stage's client counts it. */
-function downtimeIn([first, ...later]: Moments): Downtime | null {
-  const { services, world } = later.reduce((before, each) => observe(each, before, isContentRedefined), observe(first));
-  return downtimeOf(
-    services.map((state) => ({ ...state, isDisabled: state.service.isDisabled })),
-    first.now,
-    world.now,
-  );
+export function downtimeIn([first, ...later]: Moments): Downtime | null {
+  const last = later.reduce((before, each) => observe(each, before, isContentRedefined), observe(first));
+  return downtimeSince(first.now, last);
 }
 
 /** A fault that the cluster rides out leaves no event, and is worth showing all the same. */
@@ -122,6 +119,8 @@ function answersOf(engine: Engine) {
       if (exam && exam === persistence.exam) persistence.setExam({ ...exam, downtimes });
       return author;
     },
+    retry: async (fault: number, until: Millis) => (await import('../retry/retry')).retryFault(engine, fault, until),
+    watchRun: async (name: RunName) => (await import('../retry/retry')).watchRun(engine, name),
     async debug() {
       if (player) labSession.show(new DebugCopy(engine, player.recording));
     },

@@ -14,6 +14,7 @@ import { Causes } from './Causes';
 import { entryText, toneOf } from './entry-text';
 import { incidentsOf, isSuperseded, rangeOf } from './incident';
 import { timelineMessages } from './messages';
+import type { RetryRequest } from './Retry';
 import { seekTo } from './seek';
 import { shareRun, useShareStatus } from './share';
 import { useBranches } from './use-branches';
@@ -23,6 +24,7 @@ import './timeline.css';
 const BranchComparison = lazy(async () => ({ default: (await import('./BranchComparison')).BranchComparison }));
 const EventList = lazy(async () => ({ default: (await import('./EventList')).EventList }));
 const Lanes = lazy(async () => ({ default: (await import('./Lanes')).Lanes }));
+const Retry = lazy(() => import('./Retry'));
 const Legend = lazy(() => import('./Legend'));
 
 /** A lower panel shows either the lanes or the list. */
@@ -64,12 +66,16 @@ export function TimelinePanel() {
   const [selected, setSelected] = useState<Selected | null>(null);
   const [selection, setSelection] = useState<Range | null>(null);
   const zoom = useRef<Zoom>(null);
+  const isPractice = useSession(({ view }) => view.isOutsideLabs);
+  const repeatable = isPractice ? incidents.findLast(({ fault }) => fault !== null) : undefined;
+  const [retry, setRetry] = useState<RetryRequest | null>(null);
 
   // biome-ignore lint/correctness/useExhaustiveDependencies: another course has other events
   useEffect(() => {
     choose(null);
     setSelected(null);
     setSelection(null);
+    setRetry(null);
   }, [course]);
 
   const brush = (brushed: Range | null) => {
@@ -85,6 +91,16 @@ export function TimelinePanel() {
       <header className="timeline-head">
         <TimeControls />
         {selection && <SelectionButton selection={selection} clear={clearSelection} />}
+        {!asList && repeatable && (
+          <button
+            type="button"
+            className="bar-button"
+            title={t.retryHint}
+            onClick={() => repeatable.fault && setRetry({ fault: repeatable.fault.id, until: repeatable.to })}
+          >
+            {t.retry}
+          </button>
+        )}
         {!asList && branches?.other && (
           <button
             type="button"
@@ -138,6 +154,7 @@ export function TimelinePanel() {
       </header>
       <div className="lanes-box" ref={box} hidden={asList}>
         <Suspense>
+          {retry && retry.fault === repeatable?.fault?.id && <Retry request={retry} close={() => setRetry(null)} />}
           {hasLegend && <Legend />}
           {comparing && branches?.other && <BranchComparison />}
         </Suspense>

@@ -53,6 +53,9 @@ const en = {
   fork: 'Continue from here',
   present: 'Back to now',
   own: 'This branch',
+  retry: 'Same fault, new settings',
+  retryHint:
+    'Runs the latest fault again in a copy, with the settings that you have changed since, and compares the two runs.',
   compare: 'Compare',
   nowhere: 'not running',
   other: 'Previous branch',
@@ -125,6 +128,8 @@ const ko: TimelineMessages = {
   fork: '여기서 계속',
   present: '현재로',
   own: '현재 분기',
+  retry: '바꾼 설정으로 다시 보기',
+  retryHint: '그 뒤에 바꾼 설정으로 최근 장애를 복사본에서 다시 일으키고, 두 결과를 비교합니다.',
   compare: '비교',
   nowhere: '실행되지 않음',
   other: '이전 분기',

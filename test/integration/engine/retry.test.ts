@@ -1,0 +1,93 @@
+import { expect, test } from 'vitest';
+import { courseStage } from '../../../src/cli/grade/course-stage';
+import { realWallClock } from '../../../src/engine/clock/wall-clock';
+import { Engine } from '../../../src/engine/engine';
+import { memoryStore } from '../../../src/engine/persistence/stores';
+import { retryFault, watchRun } from '../../../src/engine/retry/retry';
+import { RELEASE_ONLY } from '../../../src/kernel/test-runs';
+import { incidentsOf } from '../../../src/pages/student/timeline/incident';
+
+/** A learner in a practice cluster, on a paused clock that only commands advance. */
+async function practise(cluster: string, work: (learner: Awaited<ReturnType<typeof open>>) => Promise<void>) {
+  const learner = await open(cluster);
+  try {
+    await work(learner);
+  } finally {
+    await learner.engine.close();
+  }
+}
+
+async function open(cluster: string) {
+  const { factory, labs } = courseStage();
+  const world = `after-practice-${cluster}`;
+  const engine = new Engine({
+    factory,
+    labs,
+    world,
+    store: memoryStore(),
+    wallClock: realWallClock(),
+    seed: () => 1,
+    emit() {},
+  });
+  await engine.start(null, true, { world });
+  const isWaiting = () => engine.simulation.runtime.tasks.idle && engine.terminals.portOf(1)?.state === 'prompt';
+  const waiting = () => expect.poll(() => engine.act(isWaiting), { timeout: 120_000, interval: 5 }).toBe(true);
+  return {
+    engine,
+    async type(machine: string, line: string) {
+      await engine.openTerminal(1, machine, 200, 50);
+      await waiting();
+      engine.notice({ kind: 'terminal.input', terminal: 1, data: `${line}\r` });
+      await waiting();
+    },
+    retry() {
+      const incident = incidentsOf(engine.world.history, engine.world.now).findLast(({ fault }) => fault);
+      return retryFault(engine, incident?.fault?.id ?? -1, incident?.to ?? 0);
+    },
+  };
+}
+
+test('a fencing delay makes the client wait that much longer, and the learner’s cluster stays as it is', () =>
+  practise('trio', async ({ engine, type, retry }) => {
+    await engine.fault({ kind: 'power', machine: 'node1', action: 'crash' });
+    await type('node2', 'sleep 30');
+    expect(await retry()).toEqual({ kind: 'unchanged' });
+
+    await type('node2', 'pcs stonith update kvm pcmk_delay_base=7s');
+    const { count } = engine.persistence.checkpoints;
+    const result = await retry();
+    if (result.kind !== 'compared') return expect.fail(JSON.stringify(result));
+    const { changes, before, after } = result;
+    expect(changes).toEqual(['pcmk_delay_base=7s']);
+    for (const run of [before, after])
+      expect(run).toMatchObject({ fencings: [{ machine: 'node1', ok: true }], doubled: [] });
+    expect(((after.downtime?.ms ?? 0) - (before.downtime?.ms ?? 0)) / 1000).toBeCloseTo(7, 0);
+    expect(engine.persistence.checkpoints.count).toBe(count);
+
+    await watchRun(engine, 'after');
+    expect(engine.labSession.playback?.view.title?.en).toBe('After the change');
+  }));
+
+test('a typed fault is repeated with a longer token', RELEASE_ONLY, () =>
+  practise('trio', async ({ type, retry }) => {
+    await type('host', 'virsh destroy node1');
+    await type('host', 'sleep 90');
+    await type('node2', 'pcs cluster config update totem token=10000');
+    const result = await retry();
+    if (result.kind !== 'compared') return expect.fail(JSON.stringify(result));
+    expect(result.changes).toContain('token: 10000');
+    expect(result.after.downtime?.ms).toBeGreaterThan((result.before.downtime?.ms ?? 0) + 7000);
+  }),
+);
+
+test('a split without fencing is shown to run the service twice', RELEASE_ONLY, () =>
+  practise('san', async ({ engine, type, retry }) => {
+    for (const to of ['node2', 'node3']) await engine.fault({ kind: 'link', from: 'node1', to, cut: true });
+    await type('node2', 'sleep 30; pcs property set stonith-enabled=false no-quorum-policy=ignore');
+    const result = await retry();
+    if (result.kind !== 'compared') return expect.fail(JSON.stringify(result));
+    expect(result.before).toMatchObject({ doubled: [], lostWrites: 0, fencings: [{ machine: 'node1' }] });
+    expect(result.after.fencings).toEqual([]);
+    expect(result.after.doubled).not.toEqual([]);
+  }),
+);
