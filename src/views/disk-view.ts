@@ -11,6 +11,24 @@ export interface DiskView {
   /** Partitions, volumes and file systems on the disk. */
   readonly layers: readonly LayerView[];
   readonly users: readonly DiskUserView[];
+  /** The keys that `sg_persist` would list. The disk keeps them, whatever becomes of their owners. */
+  readonly keys: readonly KeyView[];
+  readonly damage?: DamageView;
+}
+
+export interface KeyView {
+  /** In hexadecimal. */
+  readonly key: string;
+  /** The machine that registered it, or else the initiator's name. */
+  readonly owner: string;
+  readonly holdsReservation: boolean;
+}
+
+export interface DamageView {
+  /** A file system, or the system of a guest. */
+  readonly of: 'filesystem' | 'guest';
+  /** The first line of each file that has lost its name; absent if that is withheld. */
+  readonly lost?: readonly string[];
 }
 
 /** A disk, partition or logical volume, with its contents. */
@@ -26,16 +44,16 @@ export interface LayerView {
   readonly layers: readonly LayerView[];
 }
 
-/** `waiting`: I/O is blocked on the target. `refused`: a reservation denies writes. `lost`: I/O fails. */
-export type DiskAccess = 'attached' | 'mounted' | 'waiting' | 'refused' | 'lost';
+/**
+ * `guest`: a guest on the machine runs from it. `waiting`: I/O is blocked on the target. `refused`: a reservation denies
+ * writes. `bounced`: it denies them to a machine that is using the disk. `lost`: I/O fails.
+ */
+export type DiskAccess = 'attached' | 'mounted' | 'guest' | 'waiting' | 'refused' | 'bounced' | 'lost';
 
 /** One machine's view of a disk. */
 export interface DiskUserView {
   readonly machine: string;
   readonly access: DiskAccess;
-  /** The machine's reservation key, in hexadecimal. */
-  readonly key: string | null;
-  readonly holdsReservation: boolean;
   /** The machine's kernel has an outdated partition table. */
   readonly isStale: boolean;
   /** The machine's block devices, one tree per path. */

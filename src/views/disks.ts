@@ -1,16 +1,20 @@
+import { guestsOn } from '../agents/facts/virtual-domain';
 import { entryOf } from '../kernel/records';
 import { baseName } from '../machine/files';
 import { capacity, readStore } from '../servers/lio/backstores';
+import { findDevice } from '../storage/devices';
 import { type IoFailure, ioFailure } from '../storage/io';
 import { readMedium, WHOLE } from '../storage/medium';
 import { mountsOf } from '../storage/mounts';
+import type { Inode } from '../world/file';
 import type { Registration } from '../world/lio';
 import type { Machine } from '../world/machine';
 import type { Content, Extent } from '../world/medium';
 import type { BlockDevice } from '../world/storage';
 import type { World } from '../world/world';
 import { byName } from './by-name';
-import type { DiskAccess, DiskUserView, DiskView, LayerView } from './disk-view';
+import type { DamageView, DiskAccess, DiskUserView, DiskView, LayerView } from './disk-view';
+import { keysOf } from './reservation-keys';
 
 /** A shared disk, whether an iSCSI backstore or an image file. */
 export interface SharedDisk extends Pick<DiskView, 'id' | 'name' | 'server' | 'size'> {
@@ -48,8 +52,26 @@ export function disksOf(world: World): DiskView[] {
       network: nic?.network ?? null,
       layers: server ? [layerAt(extents, name, 0, size)] : [],
       users,
+      keys: keysOf(world, disk.registrations),
+      damage: damageIn(extents),
     };
   });
+}
+
+const firstLines = (inode: Inode): string[] =>
+  inode.kind === 'directory'
+    ? Object.values(inode.entries).flatMap(firstLines)
+    : inode.kind === 'file'
+      ? inode.content.split('\n', 1)
+      : [];
+
+function damageIn(extents: readonly Extent[]): DamageView | undefined {
+  for (const { content } of extents) {
+    if (content.kind === 'system' && content.system.isDamaged) return { of: 'guest' };
+    if (content.kind === 'filesystem' && content.damage)
+      return { of: 'filesystem', lost: content.damage.orphans.flatMap(firstLines) };
+  }
+  return undefined;
 }
 
 const hasSerial = (serial: string) => (device: BlockDevice) =>
@@ -128,10 +150,11 @@ function userOf(world: World, machine: Machine, paths: readonly BlockDevice[], d
   const isMounted = (layer: LayerView): boolean => layer.mountedAt !== undefined || layer.layers.some(isMounted);
   const failures = paths.map((device) => ioFailure({ world, machine, device }, 'write'));
   const [failure] = failures.includes(undefined) ? [] : failures;
-  const sessions = paths.flatMap((device) => sessionOf(machine, device) ?? []);
-  const own = disk.registrations.filter((each) =>
-    sessions.some(({ initiator, isid }) => initiator === each.initiator && isid === each.isid),
+  const guestDisks = guestsOn(machine).flatMap(({ disks }) =>
+    disks.map(({ source }) => findDevice(machine, source ?? '')),
   );
+  const hasGuest = (device: BlockDevice): boolean => guestDisks.includes(device) || above(device).some(hasGuest);
+  const use = layers.some(isMounted) ? 'mounted' : paths.some(hasGuest) ? 'guest' : 'attached';
   const table = contentAt(disk.extents, 0);
   const starts = new Set(table?.kind === 'partitions' ? table.partitions.map(({ start }) => start) : []);
   const known = new Set(
@@ -142,9 +165,7 @@ function userOf(world: World, machine: Machine, paths: readonly BlockDevice[], d
   );
   return {
     machine: machine.name,
-    access: (failure && ACCESS[failure]) ?? (layers.some(isMounted) ? 'mounted' : 'attached'),
-    key: own[0]?.key ?? null,
-    holdsReservation: own.some(({ holder }) => holder),
+    access: failure === 'EBADE' && use !== 'attached' ? 'bounced' : ((failure && ACCESS[failure]) ?? use),
     isStale: disk.server !== '' && (known.size !== starts.size || [...known].some((start) => !starts.has(start))),
     layers,
   };
@@ -183,6 +204,8 @@ function layerAt(extents: readonly Extent[], name: string, at: number, size: num
       layers,
     };
   }
+  if (content?.kind === 'system')
+    return { name, size, content: content.system.distribution, isDamaged: content.system.isDamaged, layers: [] };
   const text = content && 'signature' in content ? content.signature.type : content?.kind === 'sbd' ? 'sbd' : '';
   return { name, size, content: text, isDamaged: content?.kind === 'filesystem' && !!content.damage, layers: [] };
 }

@@ -1,7 +1,9 @@
 /** What a lab's locks keep out of the view, so that the page cannot give away the cause of a problem. */
 import type { Health, Issue } from '../../analysis/health/state';
+import { weakMemoize } from '../../kernel/memoize';
 import { isLocked } from '../../simulation/locks';
 import type { MachineView, ServiceView } from '../../views/cluster-view';
+import type { DiskView } from '../../views/disk-view';
 import type { MechanismView, WaitKind } from '../../views/mechanism-view';
 import { NO_ROLES, type RolesView } from '../../views/role-view';
 import { locksCauses } from '../../views/stage/stage-view';
@@ -31,6 +33,11 @@ export const withoutLosses = (roles: RolesView): RolesView => ({
   ...roles,
   copies: roles.copies.map(({ stranded: _stranded, ...copy }) => copy),
 });
+
+/** The same for the files that a damaged disk has lost. */
+export const withoutLostFiles = weakMemoize((disks: readonly DiskView[]): readonly DiskView[] =>
+  disks.map((disk) => (disk.damage?.lost ? { ...disk, damage: { of: disk.damage.of } } : disk)),
+);
 
 /** Any other timer may betray a fault before the cluster has noticed it, or the setting that is at fault. */
 const SHOWN_WAITS: readonly WaitKind[] = [
@@ -113,6 +120,7 @@ export function concealed(
     ...(causes && {
       clients: [],
       roles: NO_ROLES,
+      disks: view.disks.map(({ damage: _damage, ...disk }) => disk),
       services: view.services.map(withoutReason),
     }),
     ...((causes || isLocked(world, 'why')) && {

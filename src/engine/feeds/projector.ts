@@ -172,7 +172,8 @@ export class Projector {
       });
       return [];
     }
-    const from = machines.flatMap(({ lio, iscsi, devices, volumes, mounts, root, kind }) => [
+    const from = machines.flatMap(({ lio, iscsi, devices, volumes, mounts, qemu, root, kind }) => [
+      qemu,
       lio,
       iscsi,
       devices,

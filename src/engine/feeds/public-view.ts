@@ -3,7 +3,7 @@ import { locksCauses } from '../../views/stage/stage-view';
 import type { EngineContext } from '../context';
 import { isUntouched } from '../replay/input-log';
 import type { PublicView } from '../view';
-import { concealed, withoutLosses } from './concealment';
+import { concealed, withoutLosses, withoutLostFiles } from './concealment';
 
 const NO_LOCKS: PublicView['locked'] = [];
 
@@ -32,6 +32,7 @@ export function publicViewOf(engine: EngineContext): PublicView {
   const { labs } = labSession.catalogue;
   const earlier =
     labSession.playback && !timeline.shown ? labSession.playback.leadingTo(world) : timeline.leadingTo(world);
+  const hidesLosses = withholdsCauses(engine) || awaitsAnswer(engine);
   const view: PublicView = {
     world: world.name,
     tools: toolSetOf(world),
@@ -46,9 +47,8 @@ export function publicViewOf(engine: EngineContext): PublicView {
     ...projector.resources(world),
     ...projector.clients(world, earlier),
     mechanism: projector.mechanism(world),
-    roles:
-      withholdsCauses(engine) || awaitsAnswer(engine) ? withoutLosses(projector.roles(world)) : projector.roles(world),
-    disks: projector.disks(world),
+    roles: hidesLosses ? withoutLosses(projector.roles(world)) : projector.roles(world),
+    disks: hidesLosses ? withoutLostFiles(projector.disks(world)) : projector.disks(world),
     faults: projector.faults(world),
     blocks: projector.blocks(world),
     refusals: world === engine.world ? engine.refusals.viewsOf(world) : [],

@@ -4,7 +4,7 @@ import { entryOf } from '../../kernel/records';
 import { sessionsOf } from '../../servers/iscsid/state';
 import { isBlank } from '../../servers/lio/backstores';
 import { reportLuns } from '../../servers/lio/login';
-import { RESERVATION_TYPES, samePath } from '../../servers/lio/reservations';
+import { RESERVATION_TYPES } from '../../servers/lio/reservations';
 import { allGroups, groupAt, lioOf } from '../../servers/lio/state';
 import { devicePath, devicesOn } from '../../storage/devices';
 import { ioFailure, readRange } from '../../storage/io';
@@ -12,7 +12,9 @@ import { readMedium, WHOLE } from '../../storage/medium';
 import type { Backstore } from '../../world/lio';
 import type { Machine } from '../../world/machine';
 import type { BlockDevice } from '../../world/storage';
+import type { KeyView } from '../disk-view';
 import type { SharedDisk } from '../disks';
+import { keysOf } from '../reservation-keys';
 import { contentRows } from './content-rows';
 import { type DiagramContext, sizeNote } from './context';
 import { cellsOf, type DiagramRow, type Mark, marks } from './diagram';
@@ -34,6 +36,7 @@ export function sharedDiskRows(context: DiagramContext, disk: SharedDisk): Diagr
     devicesOn: (machine) => withAliases(machine, devicesOf(machine).filter(disk.isSeenAs)),
   };
 
+  const content = contentOf(layer);
   const isFileMissing =
     server && backstore?.path !== undefined && !backstore.device && !readMedium(server, backstore.path);
   const row: DiagramRow = {
@@ -52,7 +55,8 @@ export function sharedDiskRows(context: DiagramContext, disk: SharedDisk): Diagr
       backstore && numbers.length === 0 && { id: 'lun', tone: 'warn', text: t.noLun, isDiagnostic: true },
       isFileMissing && { id: 'file', tone: 'bad', code: backstore.path, text: t.noFile, isDiagnostic: true },
       !server && { id: 'unserved', tone: 'bad', text: t.unserved },
-      contentOf(layer)?.kind === 'sbd' && { id: 'sbd', tone: 'plain', text: 'SBD' },
+      content?.kind === 'system' && content.system.isDamaged && { id: 'guest', tone: 'bad', text: t.guestDamaged },
+      content?.kind === 'sbd' && { id: 'sbd', tone: 'plain', text: 'SBD' },
     ),
     cells: cellsOf(context.machines, (machine) => {
       const seen = deviceMarks(context, machine, layer);
@@ -138,12 +142,23 @@ function reservationRows(context: DiagramContext, layer: Layer, { reservations }
   const { type, registrations } = reservations;
   if (registrations.length === 0) return [];
 
-  const cells = cellsOf(context.machines, (machine) => {
-    const own = registrations.filter((each) => sessionsOf(machine).some((session) => samePath(each, session)));
-    if (!own[0]) return marks(layer.devicesOn(machine).length > 0 && { id: 'key', tone: 'absent', text: t.noKey });
-    const text = own.some(({ holder }) => holder) ? t.holder : undefined;
-    return [{ id: 'key', tone: text ? 'good' : 'plain', code: `0x${own[0].key}`, text }];
+  const keys = keysOf(context.world, registrations);
+  const keyMark = ({ key, holdsReservation }: KeyView): Mark => ({
+    id: `key ${key}`,
+    tone: holdsReservation ? 'good' : 'plain',
+    code: `0x${key}`,
+    text: holdsReservation ? t.holder : undefined,
   });
-  const notes = marks({ id: 'type', tone: 'plain', text: type ? RESERVATION_TYPES[type] : t.keysOnly });
+  const cells = cellsOf(context.machines, (machine) => {
+    const own = keys.filter(({ owner }) => owner === machine.name);
+    if (own.length > 0) return own.map(keyMark);
+    return marks(layer.devicesOn(machine).length > 0 && { id: 'key', tone: 'absent', text: t.noKey });
+  });
+  const notes = marks(
+    { id: 'type', tone: 'plain', text: type ? RESERVATION_TYPES[type] : t.keysOnly },
+    ...keys
+      .filter(({ owner }) => !context.machines.some(({ name }) => name === owner))
+      .map((each) => ({ ...keyMark(each), id: `key ${each.key} ${each.owner}`, text: each.owner })),
+  );
   return [{ id: `${layer.id} reservation`, kind: 'reservation', depth: 1, label: t.reservation, notes, cells }];
 }

@@ -1,15 +1,18 @@
 import { formatSize, utilLinuxSize } from '../../../programs/kit/size';
-import type { DiskAccess, LayerView } from '../../../views/disk-view';
+import type { DiskAccess, KeyView, LayerView } from '../../../views/disk-view';
 import { useMessages } from '../../messages';
 import { useSession } from '../../shared/state/session';
 import { Explanation } from '../why/Explanation';
+import { keysHeldBy } from './disk-state';
 import { diskMessages } from './messages';
 
 const TONES: Record<DiskAccess, string> = {
   attached: '',
   mounted: 'is-good',
+  guest: 'is-good',
   waiting: 'is-warn',
   refused: 'is-bad',
+  bounced: 'is-bad',
   lost: 'is-bad',
 };
 
@@ -18,6 +21,10 @@ export default function DiskPanel({ id }: { id: string }) {
   const t = useMessages(diskMessages);
   const disk = useSession((session) => session.view.disks.find((each) => each.id === id));
   if (!disk) return null;
+  const absent = new Set(disk.keys.map(({ owner }) => owner));
+  for (const { machine } of disk.users) absent.delete(machine);
+  const keysText = (keys: readonly KeyView[]) =>
+    keys.map(({ key, holdsReservation }) => ` · ${t.key} 0x${key}${holdsReservation ? ` · ${t.holder}` : ''}`);
   return (
     <Explanation
       className="disk-panel"
@@ -28,13 +35,18 @@ export default function DiskPanel({ id }: { id: string }) {
       <Layers layers={disk.layers} />
       <h3>{t.viewers}</h3>
       {disk.users.length === 0 && <p>{t.nobody}</p>}
-      {disk.users.map(({ machine, access, key, holdsReservation, isStale, layers }) => (
+      {disk.users.map(({ machine, access, isStale, layers }) => (
         <div key={machine} className="disk-viewer" data-viewer={machine}>
           <strong>{machine}</strong> <span className={TONES[access]}>{t.access[access]}</span>
-          {key !== null && ` · ${t.key} 0x${key}`}
-          {holdsReservation && ` · ${t.holder}`}
+          {keysText(keysHeldBy(disk, machine))}
           <Layers layers={layers} />
           {isStale && <p className="is-warn">{t.stale}</p>}
+        </div>
+      ))}
+      {[...absent].map((owner) => (
+        <div key={owner} className="disk-viewer" data-viewer={owner}>
+          <strong>{owner}</strong> {t.detached}
+          {keysText(keysHeldBy(disk, owner))}
         </div>
       ))}
     </Explanation>

@@ -1,14 +1,44 @@
 import type { PublicView } from '../../../engine/view';
-import type { DiskView } from '../../../views/disk-view';
+import type { DiskView, KeyView } from '../../../views/disk-view';
 import type { diskMessages } from './messages';
 
-/** Whether machines that have this disk mounted are writing to one file system without coordination. */
-export const hasRivalWriters = ({ health }: PublicView, { users }: DiskView): boolean =>
-  health.violations.some(
-    ({ kind, machines }) =>
-      kind === 'mounted-twice' &&
-      machines.every((name) => users.some(({ machine, access }) => machine === name && access === 'mounted')),
-  );
+type DiskMessages = typeof diskMessages.en;
 
-export const diskLabel = ({ name, users }: DiskView, t: typeof diskMessages.en): string =>
+const RIVAL_USES = { 'mounted-twice': 'mounted', 'active-twice': 'guest' } as const;
+
+/** The machines that write to one file system on this disk without coordination: by mounting it, or through a guest. */
+export function rivalWriters({ health }: PublicView, { users }: DiskView): readonly string[] {
+  const isRivalry = ({ kind, machines }: PublicView['health']['violations'][number]) =>
+    (kind === 'mounted-twice' || kind === 'active-twice') &&
+    machines.every((name) => users.some(({ machine, access }) => machine === name && access === RIVAL_USES[kind]));
+  return health.violations.find(isRivalry)?.machines ?? [];
+}
+
+const SHOWN_LINES = 2;
+const LINE_LENGTH = 24;
+
+/** What is wrong with a disk's contents, or is about to be. Empty if nothing is. */
+export function troubleText(view: PublicView, disk: DiskView, t: DiskMessages): string {
+  const writers = rivalWriters(view, disk);
+  const lost = disk.damage?.lost ?? [];
+  const quoted = lost
+    .filter(Boolean)
+    .slice(0, SHOWN_LINES)
+    .map((line) => `“${line.length > LINE_LENGTH ? `${line.slice(0, LINE_LENGTH)}…` : line}”`);
+  return [
+    writers.length > 0 && t.rivalWriters(writers.join(', ')),
+    disk.damage && t.damage[disk.damage.of],
+    lost.length > 0 && t.lostFiles(lost.length, quoted.join(', ')),
+  ]
+    .filter(Boolean)
+    .join(' ');
+}
+
+export const keysHeldBy = ({ keys }: DiskView, machine: string): KeyView[] =>
+  keys.filter(({ owner }) => owner === machine);
+
+export const keysText = (keys: readonly KeyView[], t: DiskMessages): string =>
+  keys.length > 0 ? `${t.key} ${keys.map(({ key }) => key.slice(-8)).join(', ')}` : '';
+
+export const diskLabel = ({ name, users }: DiskView, t: DiskMessages): string =>
   [t.disk(name), ...users.map(({ machine, access }) => `${machine} ${t.access[access]}`)].join(', ');

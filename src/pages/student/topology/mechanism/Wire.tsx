@@ -33,9 +33,10 @@ export function Wires({ children }: { children: ReactNode }) {
 }
 
 /** A dot that travels along a path. It is the round cap of a dash without length. */
-function Traffic({ path }: { path: string }) {
-  const now = useNow();
-  const share = reducedMotion.matches ? 0.5 : (now / TRAVEL_MS) % 1;
+function Traffic({ path, bounces }: { path: string; bounces: boolean }) {
+  const trips = useNow() / TRAVEL_MS;
+  const moving = bounces ? 1 - Math.abs((trips % 2) - 1) : trips % 1;
+  const share = reducedMotion.matches ? 0.5 : moving;
   return <path className="traffic" d={path} pathLength={1} strokeDashoffset={-share} />;
 }
 
@@ -47,10 +48,12 @@ export interface WireProps {
   readonly end?: keyof typeof ENDS;
   readonly isDashed?: boolean;
   readonly hasTraffic?: boolean;
+  /** Its traffic is turned back at the end. */
+  readonly bounces?: boolean;
 }
 
 /** A connection with rounded corners. */
-export function Wire({ points, tone, end, isDashed, hasTraffic }: WireProps) {
+export function Wire({ points, tone, end, isDashed, hasTraffic, bounces = false }: WireProps) {
   const path = roundedPath(points);
   const [[fromX, fromY] = [0, 0], [x, y] = [0, 0]] = points.slice(-2);
   const angle = (Math.atan2(y - fromY, x - fromX) * 180) / Math.PI;
@@ -63,7 +66,7 @@ export function Wire({ points, tone, end, isDashed, hasTraffic }: WireProps) {
           <path className="wire-end" d={ENDS[end]} />
         </g>
       )}
-      {hasTraffic && <Traffic path={path} />}
+      {hasTraffic && <Traffic path={path} bounces={bounces} />}
     </g>
   );
 }

@@ -2,7 +2,7 @@ import type { MachineView } from '../../../../views/cluster-view';
 import type { DiskAccess, DiskView } from '../../../../views/disk-view';
 import { useMessages } from '../../../messages';
 import { DiskMark } from '../../disks/DiskMark';
-import { diskLabel, hasRivalWriters } from '../../disks/disk-state';
+import { diskLabel, keysHeldBy, keysText, rivalWriters, troubleText } from '../../disks/disk-state';
 import { diskMessages } from '../../disks/messages';
 import type { Row } from '../arrange';
 import { Control } from '../Control';
@@ -26,12 +26,21 @@ const VOTE_LOOKS = {
 const DISK_LOOKS: Record<DiskAccess, Look | null> = {
   attached: null,
   mounted: { tone: 'storage', end: 'arrow', hasTraffic: true },
+  guest: { tone: 'storage', end: 'arrow', hasTraffic: true },
   waiting: { tone: 'warn', isDashed: true },
   refused: { tone: 'bad', end: 'cross', isDashed: true },
+  bounced: { tone: 'bad', end: 'cross', isDashed: true, hasTraffic: true, bounces: true },
   lost: { tone: 'bad', end: 'cross', isDashed: true },
 };
 
-const activeUsers = ({ users }: DiskView) => users.filter(({ access, key }) => access !== 'attached' || key !== null);
+/** Who uses a disk, is kept from it, or has a key on it. */
+const activeUsers = ({ users, keys }: DiskView): string[] =>
+  [
+    ...new Set([
+      ...users.flatMap(({ machine, access }) => (access === 'attached' ? [] : machine)),
+      ...keys.map(({ owner }) => owner),
+    ]),
+  ].sort();
 
 /** The machines that serve the cluster, to the right of it, with wires for the writes to a disk or for a vote. */
 export default function SideServers({ row, servers }: { row: Row; servers: readonly MachineView[] }) {
@@ -58,7 +67,8 @@ export default function SideServers({ row, servers }: { row: Row; servers: reado
           ];
           if (!first) return qdevice && <Wire key={name} points={points.reverse()} {...VOTE_LOOKS[qdevice.state]} />;
           const look = DISK_LOOKS[first.users.find(({ machine }) => machine === name)?.access ?? 'attached'];
-          return look && <Wire key={name} points={points} {...look} />;
+          const isRival = rivalWriters(view, first).includes(name);
+          return look && <Wire key={name} points={points} {...look} tone={isRival ? 'bad' : look.tone} />;
         })}
       </Wires>
       {disks.map((disk) => (
@@ -89,11 +99,11 @@ export default function SideServers({ row, servers }: { row: Row; servers: reado
 function Disk({ disk }: { disk: DiskView }) {
   const t = useMessages(diskMessages);
   const { view, actions } = useDrawing();
-  const isAtRisk = hasRivalWriters(view, disk);
+  const trouble = troubleText(view, disk, t);
   const label = diskLabel(disk, t);
   return (
     <Control
-      className={classes('disk is-boxed', isAtRisk && 'is-at-risk')}
+      className={classes('disk is-boxed', trouble && 'is-at-risk')}
       aria-label={label}
       title={label}
       onClick={actions.selectDisk && (() => actions.selectDisk?.(disk.id))}
@@ -101,12 +111,16 @@ function Disk({ disk }: { disk: DiskView }) {
       <strong>
         <Glyph name="disk" /> {disk.name}
       </strong>
-      {activeUsers(disk).map(({ machine, access, key, holdsReservation }) => (
-        <span key={machine} className={holdsReservation ? 'is-holder' : undefined}>
-          <DiskMark access={access} /> {machine} {key === null ? t.access[access] : `${t.key} ${key.slice(-8)}`}
-        </span>
-      ))}
-      {isAtRisk && <b>{t.rivalWriters}</b>}
+      {activeUsers(disk).map((name) => {
+        const access = disk.users.find(({ machine }) => machine === name)?.access;
+        const keys = keysHeldBy(disk, name);
+        return (
+          <span key={name} className={keys.some(({ holdsReservation }) => holdsReservation) ? 'is-holder' : undefined}>
+            <DiskMark access={access} /> {name} {keysText(keys, t) || (access && t.access[access])}
+          </span>
+        );
+      })}
+      {trouble && <b>{trouble}</b>}
     </Control>
   );
 }
