@@ -55,7 +55,11 @@ function displayOf(lab: Lab): LabDisplay {
     goals: lab.goals.map(({ checks, settling: _settling, ...shown }) => {
       const [puzzle] = checks.flatMap(({ behaviour }) => behaviour?.brokenBy ?? []);
       const isInvariant = checks.some(({ invariant }) => invariant !== undefined);
-      return { ...shown, ...(puzzle && { puzzle: { text: puzzle.text } }), ...(isInvariant && { isInvariant }) };
+      return {
+        ...shown,
+        ...(puzzle && { puzzle: { text: puzzle.text, faults: puzzle.faults } }),
+        ...(isInvariant && { isInvariant }),
+      };
     }),
     trials: lab.exam.flatMap(({ id, weight }) => (weight === null ? [] : { id, weight })),
     passMark: lab.passMark,

@@ -1,4 +1,5 @@
 import type { Translated } from '../../text/translated';
+import type { SearchKind } from '../format/search-kinds';
 import type { Verdict } from './goals';
 import type { Topic, WeightedTrial } from './score';
 
@@ -22,7 +23,7 @@ export interface DisplayedGoal {
   /** Once it is broken, it stays so. */
   readonly isInvariant?: boolean;
   /** Of a goal that is met by breaking the cluster. The text explains the win. */
-  readonly puzzle?: { readonly text?: Translated };
+  readonly puzzle?: { readonly text?: Translated; readonly faults: readonly SearchKind[] };
   readonly question?: { readonly choices: readonly string[]; readonly tries?: number } | null;
 }
 

@@ -48,7 +48,6 @@ const NO_FENCING = {
   ko: '펜싱이 계속 실패하면 어떤 클러스터도 복구하지 못합니다. 펜스 장치를 복구한 뒤에도 피해가 남아야 합니다.',
   en: 'No cluster recovers while fencing fails. The harm must remain after the fence device works again.',
 };
-const WATCH = { ko: '시계를 진행시키고 클러스터를 지켜보십시오.', en: 'Let the clock run, and watch the cluster.' };
 const ENDINGS = {
   survived: { ko: '클러스터가 견뎌 냅니다.', en: 'The cluster survives that.' },
   otherHarm: {
@@ -77,7 +76,20 @@ const judgeOf = weakMemoize((challenge: Challenge) =>
 export async function unbroken(challenge: Challenge, world: World): Promise<Failure | null> {
   const found = await winIn(challenge, world);
   if (!('harm' in found)) return { reason: found, isLasting: true };
-  return world.now < found.shownAt ? { reason: WATCH } : null;
+  return world.now < found.shownAt ? { reason: waitText(found, world.now) } : null;
+}
+
+function waitText({ harm, shownAt }: Win, now: Millis): Translated {
+  const left = Math.ceil((shownAt - now) / 1000);
+  return isOutage(harm)
+    ? {
+        ko: `서비스가 끝내 복구되지 않는지 지켜보고 있습니다. 시계로 ${left}초 남았습니다.`,
+        en: `Waiting to see that the service stays down: ${left} s more on the clock.`,
+      }
+    : {
+        ko: `주입한 장애의 피해가 드러나기를 기다리고 있습니다. 시계로 ${left}초 남았습니다.`,
+        en: `Waiting for your faults to do their harm: ${left} s more on the clock.`,
+      };
 }
 
 /** How the first `count` of the student's injections win, or why they don't. */

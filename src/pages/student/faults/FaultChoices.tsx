@@ -5,8 +5,10 @@ import { presetMessages } from '../../../faults/messages';
 import { useMessages } from '../../messages';
 import { act } from '../../shared/state/actions';
 import { clusterNetwork } from '../../shared/state/cluster';
+import { useSession } from '../../shared/state/session';
 import { useSettings } from '../../shared/state/settings';
 import { useDrawnView } from '../topology/use-drawn-view';
+import { allowedKinds, isAllowed } from './allowed-moves';
 import { faultMessages } from './messages';
 
 const DAY_MS = 86_400_000;
@@ -16,17 +18,21 @@ const PROCESS_AGENTS = /^(systemd|service):|:(apache|nginx)$/;
 
 type Choice = readonly [text: readonly [name: string, what: string], fault: FaultRequest];
 
-/** Every fault that the chosen machine can suffer, each with a sentence about what it does. */
+const useAllowedKinds = () => useSession(({ view }) => allowedKinds(view));
+
+/** Every fault that the chosen machine can suffer, or that a puzzle allows, each with a sentence about what it does. */
 export function FaultChoices({ hasCluster }: { hasCluster: boolean }) {
   const t = useMessages(faultMessages);
   const language = useSettings((settings) => settings.language);
   const view = useDrawnView();
+  const allowed = useAllowedKinds();
   const guests = Object.values(view.machines).filter(({ kind }) => kind === 'guest');
   const names = guests.map(({ name }) => name);
+  const nodes = guests.filter(({ site }) => site);
   const [chosen, choose] = useState('');
   const [other, chooseOther] = useState('');
   const [chosenNetwork, chooseNetwork] = useState('');
-  const target = guests.find(({ name }) => name === chosen) ?? guests.find(({ site }) => site) ?? guests[0];
+  const target = guests.find(({ name }) => name === chosen) ?? nodes[0] ?? guests[0];
   if (!target) return null;
   const machine = target.name;
   const peers = names.filter((name) => name !== machine);
@@ -43,6 +49,10 @@ export function FaultChoices({ hasCluster }: { hasCluster: boolean }) {
       { kind: 'preset', preset, ...(preset === 'random' ? { seed: Math.floor(Date.now() / DAY_MS) } : { machine }) },
     ];
   });
+  const restarts: Choice[] = [
+    [t.reset, { kind: 'power', machine, action: 'reset' }],
+    [t.reboot, { kind: 'power', machine, action: 'reboot' }],
+  ];
   const processes = [
     ...servers.map(
       ({ id }): Choice => [
@@ -60,11 +70,12 @@ export function FaultChoices({ hasCluster }: { hasCluster: boolean }) {
       <label className="fault-machine">
         {t.on}{' '}
         <select value={machine} onChange={(event) => choose(event.target.value)}>
-          {names.map((name) => (
+          {(allowed && nodes.length > 0 ? nodes : guests).map(({ name }) => (
             <option key={name}>{name}</option>
           ))}
         </select>
       </label>
+      {allowed && <p className="fault-rules">{t.onlyAllowed}</p>}
       <div className="fault-groups">
         <Group
           title={t.groups.power}
@@ -74,6 +85,7 @@ export function FaultChoices({ hasCluster }: { hasCluster: boolean }) {
               : [t.off, { kind: 'power', machine, action: 'off' }],
             [t.crash, { kind: 'power', machine, action: 'crash' }],
             [t.freeze, { kind: 'power', machine, action: 'freeze' }],
+            ...(allowed ? restarts : []),
           ]}
         />
         {hasCluster && <Group title={t.groups.presets} choices={presets} />}
@@ -123,13 +135,16 @@ export function FaultChoices({ hasCluster }: { hasCluster: boolean }) {
 }
 
 function Group({ title, choices, children }: { title: string; choices: readonly Choice[]; children?: ReactNode }) {
+  const allowed = useAllowedKinds();
+  const shown = choices.filter(([, fault]) => !allowed || isAllowed(fault, allowed));
+  if (shown.length === 0) return null;
   return (
     <section aria-label={title}>
       <div className="fault-group">
         <h3>{title}</h3>
         {children}
       </div>
-      {choices.map((choice) => (
+      {shown.map((choice) => (
         <ChoiceRow key={JSON.stringify(choice[1])} choice={choice} />
       ))}
     </section>

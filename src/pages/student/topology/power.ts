@@ -2,7 +2,9 @@ import type { PowerAction } from '../../../engine/protocol';
 import type { MachineView } from '../../../views/cluster-view';
 import type { Messages } from '../../messages/en';
 import { act } from '../../shared/state/actions';
+import { useSession } from '../../shared/state/session';
 import type { MenuItem } from '../../shared/ui/PopupMenu';
+import { allowedKinds, isAllowed } from '../faults/allowed-moves';
 
 type Offered = Exclude<PowerAction, 'freeze' | 'pause' | 'thaw'>;
 
@@ -13,9 +15,14 @@ const ACTIONS: Partial<Record<MachineView['power'], readonly Offered[]>> = {
 };
 const HARMFUL: readonly Offered[] = ['off', 'reset', 'crash'];
 
-/** The power actions available in a machine's current state. */
+/** The power actions available in a machine's current state, as far as a puzzle allows them. */
 export function powerItems(machine: MachineView, t: Messages): MenuItem[] {
-  return (ACTIONS[machine.power] ?? ['off', 'reset']).map((action) => ({
+  const kinds = allowedKinds(useSession.getState().view);
+  const actions = ACTIONS[machine.power] ?? ['off', 'reset'];
+  const allowed = actions.filter(
+    (action) => !kinds || isAllowed({ kind: 'power', machine: machine.name, action }, kinds),
+  );
+  return (allowed.length > 0 ? allowed : actions).map((action) => ({
     label: t.power[action],
     danger: HARMFUL.includes(action) && machine.power !== 'crashed',
     run: () => act.power(machine.name, action),
