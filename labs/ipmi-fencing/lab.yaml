@@ -4,6 +4,7 @@ format: 11
 title: {ko: 처음부터 설정하는 IPMI 펜싱, en: IPMI fencing from scratch}
 duration: 20
 difficulty: intermediate
+subject: fencing
 world: rack
 machines: [node1, node2]
 

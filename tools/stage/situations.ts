@@ -19,7 +19,7 @@ const situationSchema = z.strictObject({
   theme: z.enum(['light', 'dark']).default('light'),
   /** Lines of the form `MACHINE# COMMAND`. */
   type: z.string().default(''),
-  subject: z.enum(['cluster', 'storage', 'hypervisor']).optional(),
+  subject: z.enum(['cluster', 'fencing', 'storage', 'hypervisor']).optional(),
   /** What to reboot in the copy: a machine, or `guests`. */
   reboot: z.string().optional(),
   frame: z.enum(['stage', 'page', 'phone']).default('stage'),
@@ -84,6 +84,7 @@ async function saveFrame(page: Page, { subject, reboot, frame }: Situation, path
   await page.locator('.topology-box').waitFor();
   await page.waitForTimeout(DRAW_MS);
   await page.locator('.topology-head [aria-busy=false]').waitFor();
+  await page.locator('.topology-box[aria-busy=true]').waitFor({ state: 'detached' });
   await (frame === 'stage' ? page.locator('.topology-panel') : page).screenshot({ path });
 
   if (reboot) await page.locator('.reboot-switch').click();

@@ -27,7 +27,7 @@ const UNIT = 'pacemaker.service';
 const NOT_FOR_AGENTS = /^(CRM_meta_|pcmk_|crm_feature_set$|provides$|stonith-timeout$)/;
 
 /** What an agent reads: its options, one a line. */
-function inputOf(call: AgentCall): string {
+export function inputOf(call: Pick<AgentCall, 'action' | 'parameters'>): string {
   const own = Object.entries(call.parameters).filter(([name]) => !NOT_FOR_AGENTS.test(name) && name !== 'action');
   return [`action=${call.action}`, ...own.map(([name, value]) => `${name}=${value}`), ''].join('\n');
 }

@@ -18,6 +18,7 @@ export interface StageWatch {
 
 const DRAWINGS = {
   cluster: async () => undefined,
+  fencing: async () => undefined,
   storage: async () => (await import('../../views/stage/storage')).storageDiagram,
   hypervisor: async () => (await import('../../views/stage/hypervisor')).hypervisorDiagram,
 };
@@ -26,15 +27,20 @@ const DRAWINGS = {
 export async function watchStage(request: StageRequest, host: TrialHost, changed: () => void): Promise<StageWatch> {
   const t = diagramMessages[request.language];
   const draw = await DRAWINGS[request.subject]();
+  const fencing =
+    request.subject === 'fencing'
+      ? new (await import('./fence-probes')).FenceProbes(request.language, host, changed)
+      : undefined;
   const copies =
     request.reboot && new (await import('./reboot-preview')).RebootPreview(request.reboot.machine, host, changed);
 
   let drawn: { world: World; diagram: Diagram | undefined } | undefined;
-  const diagramOf = (world: World) => {
+  const diagramOf = (world: World, isChallenge = false) => {
+    if (fencing) return fencing.diagramOf(world, isChallenge);
     const { machines, networks, faults } = world;
     if (drawn?.world.machines !== machines || drawn.world.networks !== networks || drawn.world.faults !== faults)
       drawn = { world, diagram: draw?.(world, t) };
-    return drawn.diagram;
+    return drawn.diagram && isChallenge ? withoutDiagnosis(drawn.diagram) : drawn.diagram;
   };
   const rebootedView = weakMemoize(({ before, after }: Preview) => ({
     diagram: after && draw && withVanished(draw(before, t), draw(after.world, t)),
@@ -48,14 +54,15 @@ export async function watchStage(request: StageRequest, host: TrialHost, changed
         void drivers.then(changed, host.onError);
         return null;
       }
-      if (!copies || isChallenge) {
-        const diagram = diagramOf(world);
-        return { request, diagram: diagram && isChallenge ? withoutDiagnosis(diagram) : diagram };
-      }
+      if (!copies || isChallenge) return { request, diagram: diagramOf(world, isChallenge) };
       const { preview, isCurrent } = copies.of(world);
       if (!preview?.after) return { request, diagram: diagramOf(world), copy: isCurrent ? 'failed' : 'outdated' };
-      return { request, ...rebootedView(preview), copy: isCurrent ? 'current' : 'outdated' };
+      const paths = fencing && { diagram: diagramOf(preview.after.world) };
+      return { request, ...rebootedView(preview), ...paths, copy: isCurrent ? 'current' : 'outdated' };
     },
-    close: () => copies?.close(),
+    close() {
+      copies?.close();
+      fencing?.close();
+    },
   };
 }

@@ -44,7 +44,7 @@ interface ConfiguredDevice {
 /** Caches the devices of each configuration, which all members of a partition share. */
 const known = new WeakMap<Element, readonly ConfiguredDevice[]>();
 
-function configuredDevices(cib: Element, now: number): readonly ConfiguredDevice[] {
+export function configuredDevices(cib: Element, now: number): readonly ConfiguredDevice[] {
   const configuration = cib.children.find((child) => child.name === 'configuration') ?? cib;
   const before = known.get(configuration);
   if (before) return before;

@@ -85,7 +85,7 @@ function beginLater(world: World, machine: PacemakerMachine, run: number, delay:
 }
 
 /** The parameters passed to a fence agent: the device's options, plus the target's name and plug. */
-function agentParameters(device: FenceDevice, target: string | null): Record<string, string> {
+export function agentParameters(device: FenceDevice, target: string | null): Record<string, string> {
   if (target === null) return { ...device.parameters };
   // `port` is the older name of `plug`. A second value under the other name would replace the configured one.
   const argument =

@@ -52,17 +52,25 @@ function matches(pattern: string, name: string): boolean {
   return recover(SyntaxError, false, () => new RegExp(pattern).test(name));
 }
 
-/** The devices of each fencing level for a target, in level order; null if the target has no levels. */
-export function levelsFor(machine: PacemakerMachine, target: string): string[][] | null {
+type NumberedLevel = readonly [index: number, devices: string[]];
+
+/** A target's fencing levels in their order; null if it has none. */
+export function numberedLevelsFor(machine: PacemakerMachine, target: string): NumberedLevel[] | null {
   const cib = liveCib(machine);
   return cib ? chooseLevels(cib, allLevels(machine, cib), target) : null;
 }
 
+const devicesOf = (levels: NumberedLevel[] | null) => levels?.map(([, devices]) => devices) ?? null;
+
+/** The devices of each of those levels. */
+export const levelsFor = (machine: PacemakerMachine, target: string): string[][] | null =>
+  devicesOf(numberedLevelsFor(machine, target));
+
 /** Like `levelsFor`, but uses only the CIB and ignores levels that clients registered. */
 export const configuredLevelsFor = (cib: Element, target: string): string[][] | null =>
-  chooseLevels(cib, configuredLevels(cib), target);
+  devicesOf(chooseLevels(cib, configuredLevels(cib), target));
 
-function chooseLevels(cib: Element, levels: readonly FencingLevel[], target: string): string[][] | null {
+function chooseLevels(cib: Element, levels: readonly FencingLevel[], target: string): NumberedLevel[] | null {
   const exact = levels.filter((level) => level.target.kind === 'node' && level.target.text === target);
   const first = exact[0] ?? levels.find((level) => matchesTarget(cib, level, target));
   if (!first) return null;
@@ -71,5 +79,5 @@ function chooseLevels(cib: Element, levels: readonly FencingLevel[], target: str
   );
   const byIndex = new Map<number, string[]>();
   for (const { index, devices } of chosen) byIndex.set(index, [...(byIndex.get(index) ?? []), ...devices]);
-  return [...byIndex.entries()].sort(([a], [b]) => a - b).map(([, devices]) => devices);
+  return [...byIndex.entries()].sort(([a], [b]) => a - b);
 }

@@ -1,5 +1,7 @@
 /** A subject of the stage as data. A row is something that exists once, and its marks say how each machine sees it. */
 
+import type { FencedNode, FencePath } from './fencing/path-view';
+
 /** `plain` and `good` say that something is there, and `absent` that it isn't, which need not be wrong. */
 export type Tone = 'plain' | 'good' | 'absent' | 'warn' | 'bad';
 
@@ -68,6 +70,13 @@ export interface Diagram {
   readonly servers: readonly Cell[];
   readonly columns: readonly string[];
   readonly rows: readonly DiagramRow[];
+  /** The fencing subject has these in place of rows. */
+  readonly fencing?: {
+    readonly nodes: readonly FencedNode[];
+    readonly notes: readonly Mark[];
+    /** The paths are being tried again after a change. */
+    readonly isChecking: boolean;
+  };
   readonly summary: string;
   /** How to fill a picture that is still empty. */
   readonly hint?: string;
@@ -97,10 +106,17 @@ export const hasTrouble = ({ notes, cells, isLost }: DiagramRow): boolean =>
 export function withoutDiagnosis(diagram: Diagram): Diagram {
   const shown = (all: readonly Mark[]) => all.filter(({ isDiagnostic }) => !isDiagnostic);
   const conceal = (cell: Cell) => ({ ...cell, marks: shown(cell.marks) });
+  const untried = (path: FencePath): FencePath => ({ ...path, isTried: false, problem: undefined });
+  const { fencing } = diagram;
   return {
     ...diagram,
     servers: diagram.servers.map(conceal),
     rows: diagram.rows.map((row) => ({ ...row, notes: shown(row.notes), cells: row.cells.map(conceal) })),
+    fencing: fencing && {
+      ...fencing,
+      notes: shown(fencing.notes),
+      nodes: fencing.nodes.map((node) => ({ ...node, paths: node.paths.map(untried) })),
+    },
     hint: undefined,
   };
 }

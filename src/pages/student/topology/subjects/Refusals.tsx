@@ -16,6 +16,8 @@ const SUBJECTS: Partial<Record<AttemptKind, StageSubject>> = {
   mount: 'storage',
   'lvm-activation': 'storage',
   sbd: 'storage',
+  fencing: 'fencing',
+  unfencing: 'fencing',
   'guest-start': 'hypervisor',
 };
 

@@ -1,4 +1,4 @@
-import { type CSSProperties, useMemo, useState } from 'react';
+import { type CSSProperties, lazy, useMemo, useState } from 'react';
 import type { PublicView } from '../../../../engine/view';
 import { entryOf } from '../../../../kernel/records';
 import type { StageSubject } from '../../../../lab/format/schema';
@@ -18,6 +18,8 @@ import { Row } from './Row';
 import { useFit } from './use-fit';
 import './diagram.css';
 
+const FencePicture = lazy(() => import('./fencing/FencePicture'));
+
 /** In CSS px, on average. It only decides whether minor rows are folded. */
 const ROW_HEIGHT = 26;
 /** Below this width a row's title stands above its marks. */
@@ -30,13 +32,17 @@ interface PictureProps {
   readonly actions: TopologyActions | undefined;
 }
 
-/** The storage or the hypervisor. The picture is a table, so a screen reader can walk it by row and by machine. */
+/** A subject other than the cluster. */
 export default function SubjectPicture({ diagram, ...props }: PictureProps & { diagram: Diagram | undefined }) {
   return (
     <div className="topology subject-picture" data-subject={props.subject} aria-busy={!diagram}>
       {diagram && (
         <>
-          <DiagramTable {...props} diagram={diagram} />
+          {diagram.fencing && !diagram.hint ? (
+            <FencePicture {...props} fencing={diagram.fencing} />
+          ) : (
+            <DiagramTable {...props} diagram={diagram} />
+          )}
           <FailedResources view={props.view} actions={props.actions} />
           {props.actions && <Narration view={props.view} />}
         </>
@@ -45,6 +51,7 @@ export default function SubjectPicture({ diagram, ...props }: PictureProps & { d
   );
 }
 
+/** The picture is a table, so a screen reader can walk it by row and by machine. */
 function DiagramTable({ subject, diagram, view, actions }: PictureProps & { diagram: Diagram }) {
   const t = useMessages(subjectMessages);
   const { servers, columns, hint } = diagram;

@@ -2,7 +2,7 @@ import type { Catalog } from '../../../../text/translated';
 
 const en = {
   subject: 'Subject of the topology',
-  subjects: { cluster: 'Cluster', storage: 'Storage', hypervisor: 'Hypervisor' },
+  subjects: { cluster: 'Cluster', fencing: 'Fencing', storage: 'Storage', hypervisor: 'Hypervisor' },
   show: (subject: string) => `Show ${subject.toLowerCase()}`,
   unfold: (rows: number) => `${rows} more ${rows === 1 ? 'row' : 'rows'}`,
   fold: 'Fewer rows',
@@ -52,7 +52,7 @@ const en = {
 
 const ko: typeof en = {
   subject: '구성도의 주제',
-  subjects: { cluster: '클러스터', storage: '스토리지', hypervisor: '하이퍼바이저' },
+  subjects: { cluster: '클러스터', fencing: '펜싱', storage: '스토리지', hypervisor: '하이퍼바이저' },
   show: (subject) => `${subject} 보기`,
   unfold: (rows) => `${rows}행 더 보기`,
   fold: '간단히 보기',

@@ -2,10 +2,11 @@ import type { PublicView } from '../../../../engine/view';
 import type { StageSubject } from '../../../../lab/format/schema';
 import type { HistoryEntry } from '../../../../world/history';
 
-const SUBJECTS = ['cluster', 'storage', 'hypervisor'] as const;
+const SUBJECTS = ['cluster', 'fencing', 'storage', 'hypervisor'] as const;
 
 /** The commands whose effects only that subject draws. */
 const TOOLS = {
+  fencing: /\b(stonith|stonith_admin|fence_\w+|sbd|ipmitool)\b/,
   storage: /\b(targetcli|iscsiadm|parted|fdisk|(pv|vg|lv)create|mkfs|mount|exportfs)\b/,
   hypervisor: /\b(virsh|virt-\w+|qemu-img|nmcli|nmtui)\b/,
 };
@@ -16,12 +17,16 @@ export function subjectsOf(view: PublicView, history: readonly HistoryEntry[], s
   const hasStorage =
     view.disks.length > 0 ||
     Object.values(view.machines).some(({ roles }) => roles?.some((role) => role === 'target' || role === 'initiator'));
+  const hasFencing = view.sites.some(
+    ({ fencing }) => fencing && Object.values(fencing === 'off' ? {} : fencing).flat().length > 0,
+  );
+  const isPresent = { fencing: hasFencing, storage: hasStorage, hypervisor: view.isOutsideLabs };
   return SUBJECTS.filter(
     (subject) =>
       subject === 'cluster' ||
       subject === shown ||
       subject === labSubject ||
-      (subject === 'storage' ? hasStorage : view.isOutsideLabs) ||
+      isPresent[subject] ||
       history.some((entry) => entry.kind === 'command.typed' && TOOLS[subject].test(entry.facts.line)),
   );
 }

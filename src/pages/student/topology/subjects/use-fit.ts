@@ -29,6 +29,7 @@ export function useFit(
       zoom = Math.max(least, zoom - ZOOM_STEP);
       picture.style.zoom = `${zoom}`;
     }
-    if (overflows()) picture.querySelector('tbody :is(.mark-bad, .mark-warn)')?.scrollIntoView({ block: 'nearest' });
+    if (overflows())
+      picture.querySelector('tbody :is(.mark-bad, .mark-warn), [data-problem]')?.scrollIntoView({ block: 'nearest' });
   }, [box, size, content]);
 }

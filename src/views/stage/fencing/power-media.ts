@@ -1,0 +1,152 @@
+/** Paths to a machine's power: through a BMC, a PDU or its hypervisor. */
+import { hypervisorOf } from '../../../machine/domain';
+import { resolveHost } from '../../../network/resolve';
+import { routeTo } from '../../../network/routes';
+import { agentAction } from '../../../pacemaker/fencer/limits';
+import type { Pdu } from '../../../world/rack';
+import type { HopKind, PathHop, PathProblem } from './path-view';
+import type { Probe } from './probe';
+import { type Medium, optionOf, plugIn, type Route, silentFault, weakness } from './route';
+import type { Target, Way } from './ways';
+
+const hostOf = (route: Route) => optionOf(route, 'ip', 'ipaddr');
+
+const addressOf = (route: Route): string | undefined =>
+  resolveHost(route.world, route.from.name, hostOf(route) ?? '')[0];
+
+/** The network, the device's address and the login. */
+function remoteHops(route: Route, kind: HopKind): PathHop[] {
+  const address = addressOf(route);
+  const network = address && routeTo(route.world, route.from, address)?.nic.network;
+  const port = optionOf(route, 'ipport');
+  return [
+    { kind: 'network', code: network || undefined },
+    { kind, code: hostOf(route), text: port && route.t.port(port) },
+    { kind: 'login', code: optionOf(route, 'username', 'login') },
+  ];
+}
+
+const placesOf = (endpoint: HopKind): Medium['places'] => ({
+  name: endpoint,
+  address: endpoint,
+  listener: endpoint,
+  'host-key': 'login',
+  account: 'login',
+  password: 'login',
+  guest: 'plug',
+  outlet: 'outlet',
+  power: 'machine',
+});
+
+/** The machines that lost their power while the agent ran. */
+const switchedOff = ({ before, after }: Probe): string[] =>
+  after.history.flatMap(({ id, kind, machine }) => (id >= before.sequence && kind === 'power.off' && machine) || []);
+
+function victim({ target }: Route, probe: Probe): string | undefined {
+  const hit = switchedOff(probe);
+  return hit.find((name) => name !== target.machine.name) ?? hit[0] ?? probe.leadsTo;
+}
+
+const doesNothing = ({ t, device, target }: Route): PathProblem =>
+  silentFault('device', t.problems.doesNothing(target.machine.name, agentAction(device, 'reboot', undefined)));
+
+/** Beside other devices in a level, one that switches nothing may be a mere condition. */
+function idleness(route: Route, probe: Probe): PathProblem | undefined {
+  const wasOff = probe.before.machines[route.target.machine.name]?.power === 'off';
+  return wasOff || switchedOff(probe).length > 0 || route.level.length > 1 ? undefined : doesNothing(route);
+}
+
+const isBmcAgent = (agent: string): boolean => /^fence_(ipmilan|ilo[345]|idrac|imm)$/.test(agent);
+
+/** A level fails with any one of its devices. */
+function needsNoBmc({ ways }: Target, way: Way): boolean {
+  const level = way.level === undefined ? [way] : ways.filter((each) => each.level === way.level);
+  return (
+    way.level !== 'none' && level.every(({ device, obstacle }) => device && !obstacle && !isBmcAgent(device.agent))
+  );
+}
+
+const bmc: Medium = {
+  hops: (route) => remoteHops(route, 'bmc'),
+  places: placesOf('bmc'),
+  victim,
+  flaw(route, probe) {
+    const { world, target, t } = route;
+    const { name } = target.machine;
+    const sharesPower = world.rack?.bmcs.some(({ address }) => address === addressOf(route));
+    const hasFallback = target.machine.sbd || target.ways.some((way) => needsNoBmc(target, way));
+    return (
+      idleness(route, probe) ??
+      (sharesPower && !hasFallback ? weakness('bmc', t.problems.sharesPower(name)) : undefined)
+    );
+  },
+};
+
+function outletsOf(route: Route): Pdu['outlets'] {
+  const pdu = route.world.rack?.pdus.find(({ address }) => address === addressOf(route));
+  const plugs = plugIn(route)?.split(optionOf(route, 'plug_separator') || ',') ?? [];
+  return plugs.flatMap((plug) => pdu?.outlets[Number(plug) - 1] ?? []);
+}
+
+const pdu: Medium = {
+  hops: (route) => [...remoteHops(route, 'pdu'), { kind: 'outlet', code: plugIn(route) }],
+  places: placesOf('pdu'),
+  victim(route) {
+    const fed = outletsOf(route).map(({ machine }) => machine);
+    return fed.find((name) => name !== route.target.machine.name) ?? fed[0];
+  },
+  flaw(route, { before, after }) {
+    const { world, target, level, t } = route;
+    const { name } = target.machine;
+    if (before.rack === after.rack && outletsOf(route).some(({ on }) => on)) return doesNothing(route);
+
+    // A level whose other device is wrong has its fault there.
+    const others = level.filter((device) => device !== route.device).map((device) => outletsOf({ ...route, device }));
+    if (others.some((outlets) => !outlets.some(({ machine }) => machine === name))) return undefined;
+    const cut = [...outletsOf(route), ...others.flat()];
+    const feeding = world.rack?.pdus.find(({ outlets }) =>
+      outlets.some((outlet) => outlet.machine === name && outlet.on && !cut.includes(outlet)),
+    );
+    return feeding && silentFault('machine', t.problems.secondSupply(name, feeding.address));
+  },
+};
+
+const virsh: Medium = {
+  hops: (route) => [...remoteHops(route, 'hypervisor'), { kind: 'plug', code: plugIn(route) }],
+  places: placesOf('hypervisor'),
+  victim,
+  flaw(route, probe) {
+    const plug = plugIn(route) ?? '';
+    // With missing_as_off, a guest that doesn't exist counts as switched off.
+    if (!probe.leadsTo && optionOf(route, 'missing_as_off'))
+      return silentFault('plug', route.t.problems.noSuchGuest(plug));
+    return idleness(route, probe);
+  },
+};
+
+const xvm: Medium = {
+  hops: (route) => [
+    { kind: 'network', code: optionOf(route, 'multicast_address') ?? '225.0.0.12', text: route.t.multicast },
+    { kind: 'hypervisor', code: hypervisorOf(route.world)?.name, text: 'fence_virtd' },
+    { kind: 'login', code: (optionOf(route, 'key_file') ?? 'fence_xvm.key').replace(/.*\//, '') },
+    { kind: 'plug', code: optionOf(route, 'plug', 'port', 'domain') },
+  ],
+  places: placesOf('hypervisor'),
+  victim,
+  flaw: idleness,
+};
+
+/** Of any other agent, only the address is known. */
+const other: Medium = {
+  hops: (route) => (hostOf(route) === undefined ? [] : remoteHops(route, 'address')),
+  places: placesOf('address'),
+  victim,
+  flaw: idleness,
+};
+
+export function powerMedium(agent: string): Medium {
+  if (isBmcAgent(agent)) return bmc;
+  if (agent === 'fence_apc') return pdu;
+  if (agent === 'fence_virsh') return virsh;
+  return agent === 'fence_xvm' || agent === 'fence_virt' ? xvm : other;
+}

@@ -1,0 +1,62 @@
+/** A node's sbd and watchdog, which end the path of fence_sbd, and are the whole path without a disk. */
+import { reliesOnWatchdog } from '../../../pacemaker/fencer/registry';
+import { watchdogTimeout } from '../../../pacemaker/fencer/watchdog';
+import type { PacemakerMachine } from '../../../pacemaker/peers';
+import type { Machine } from '../../../world/machine';
+import type { Millis } from '../../../world/time';
+import type { World } from '../../../world/world';
+import type { FencingMessages } from './messages';
+import type { FencePath, PathHop, PathProblem } from './path-view';
+import { silentFault, weakness } from './route';
+import type { Target } from './ways';
+
+const PROPERTY = 'stonith-watchdog-timeout';
+
+export function watchdogHops({ name, sbd, power }: Machine, t: FencingMessages): PathHop[] {
+  const state = sbd?.starvingSince === undefined ? t.sbd.feeding : t.sbd.starving;
+  return [
+    { kind: 'sbd', code: name, text: sbd && power === 'running' ? state : t.sbd.stopped },
+    { kind: 'watchdog', text: sbd && (sbd.withoutWatchdog ? t.none : t.seconds(sbd.watchdogMs / 1000)) },
+  ];
+}
+
+/** A hung node reads no message. The others count on its watchdog to have reset it after `waitMs`. */
+export function watchdogFlaw(
+  { name, sbd }: Machine,
+  setting: string,
+  waitMs: Millis,
+  t: FencingMessages,
+): PathProblem | undefined {
+  if (sbd?.withoutWatchdog) return weakness('watchdog', t.problems.noWatchdog(name));
+  if (!sbd || waitMs >= sbd.watchdogMs) return undefined;
+  return weakness('watchdog', t.problems.slowWatchdog(name, setting, waitMs / 1000, sbd.watchdogMs / 1000));
+}
+
+/** The path of self-fencing, if the cluster counts on it, or if a node has sbd and nothing else. */
+export function watchdogPath(world: World, target: Target, t: FencingMessages): FencePath | undefined {
+  const { site, node, machine, peers, ways } = target;
+  const leader = site.machine as PacemakerMachine;
+  const waitMs = watchdogTimeout(leader);
+  const isRelied = waitMs > 0 && reliesOnWatchdog(world, leader, node);
+  if (!isRelied && (ways.length > 0 || !machine.sbd || machine.sbd.disks.length > 0)) return undefined;
+
+  const problemOf = (): PathProblem | undefined => {
+    if (waitMs === 0) return { tone: 'bad', hop: 'device', text: t.problems.noWait(machine.name) };
+    if (!isRelied) return { tone: 'bad', hop: 'device', text: t.problems.watchdogUnlisted(node) };
+    if (machine.power === 'running' && machine.pacemaker && !machine.sbd)
+      return silentFault('sbd', t.problems.noSbd(machine.name));
+    return watchdogFlaw(machine, PROPERTY, waitMs, t);
+  };
+  return {
+    id: 'watchdog',
+    caption: ways.length > 0 ? t.lastResort : undefined,
+    isTried: true,
+    problem: problemOf(),
+    hops: [
+      { kind: 'asker', code: peers.map(({ name }) => name).join(' ') },
+      { kind: 'device', code: 'watchdog', text: waitMs > 0 ? t.waits(waitMs / 1000) : undefined },
+      ...watchdogHops(machine, t),
+      { kind: 'machine', code: machine.name, text: t.power[machine.power] },
+    ],
+  };
+}

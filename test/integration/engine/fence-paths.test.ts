@@ -1,0 +1,127 @@
+import fc from 'fast-check';
+import { describe, expect, test } from 'vitest';
+import { tryFencing } from '../../../src/analysis/diagnosis/fence-trial';
+import { fencingCauses } from '../../../src/analysis/diagnosis/fencing';
+import { findNode } from '../../../src/analysis/facts/clusters';
+import { injectFault } from '../../../src/faults/inject';
+import { memoize } from '../../../src/kernel/memoize';
+import { everydayIf, RELEASE_ONLY } from '../../../src/kernel/test-runs';
+import { startWorld } from '../../../src/lab/worlds/worlds';
+import { withoutDiagnosis } from '../../../src/views/stage/diagram';
+import { fenceCallsOf, fencingDiagram } from '../../../src/views/stage/fencing/diagram';
+import { fencingMessages } from '../../../src/views/stage/fencing/messages';
+import type { FencePath } from '../../../src/views/stage/fencing/path-view';
+import { callKey, type Probe, probeCall } from '../../../src/views/stage/fencing/probe';
+import type { World } from '../../../src/world/world';
+import { startOf } from '../../examples/starts';
+import { machinesOf } from '../machines';
+import { FENCE_SETUPS, type FenceSetup, type FenceSlip } from './fence-slips';
+
+const t = fencingMessages.en;
+
+async function after(world: World, script = ''): Promise<World> {
+  const { run, wait, simulation } = machinesOf(world);
+  for (const line of script.split('\n').filter(Boolean)) await run(...(line.split(/# (.*)/, 2) as [string, string]));
+  await wait(3);
+  return simulation.world;
+}
+
+const prepared = memoize(async (name: string) => {
+  const { start, setup } = FENCE_SETUPS[name] as FenceSetup;
+  return after(await (start.startsWith('after-') ? startWorld(start, 1) : startOf(start)), setup);
+});
+
+async function pathsToNode2(world: World): Promise<readonly FencePath[]> {
+  const probes = new Map<string, Probe | null>();
+  for (const call of fenceCallsOf(world))
+    if (call.node.startsWith('node2')) probes.set(callKey(call), await probeCall(world, call));
+  return fencingDiagram(world, t, probes).fencing?.nodes.find(({ machine }) => machine === 'node2')?.paths ?? [];
+}
+
+/** The second opinion: the cluster's own fencer is asked, and the machines are watched. */
+async function isFenced(world: World): Promise<boolean> {
+  const found = findNode(world, 'node2');
+  return !!found && (await tryFencing(world, found.cluster, found.node)).is === 'fenced';
+}
+
+async function expectMarked(start: World, slips: readonly FenceSlip[]): Promise<void> {
+  const [{ hop, says, isWeakness }] = slips as [FenceSlip];
+  const script = slips
+    .map(({ make }) => make)
+    .reverse()
+    .join('\n');
+  const world = await after(start, script);
+  const [problem] = (await pathsToNode2(world)).flatMap((path) => path.problem ?? []);
+  expect
+    .soft(problem, script)
+    .toMatchObject({ hop, tone: isWeakness ? 'warn' : 'bad', text: expect.stringContaining(says) });
+  // That opinion takes any success of fence_scsi on trust.
+  const isTakenOnTrust = problem?.isSilent && world.machines.node4?.lio;
+  if (!isTakenOnTrust) expect.soft(await isFenced(world), script).toBe(isWeakness ?? false);
+}
+
+describe.each(Object.entries(FENCE_SETUPS))('the path of %s', (name, { refusals, others = [] }) => {
+  test('leads to its node while nothing is wrong', everydayIf(name === 'pdu' || name === 'virsh'), async () => {
+    const world = await prepared(name);
+    const used = (await pathsToNode2(world)).filter(({ caption }) => caption !== t.inNoLevel);
+    expect(used.length).toBeGreaterThan(0);
+    for (const { problem, hops, isTried } of used) {
+      expect(problem?.tone).not.toBe('bad');
+      expect([isTried, hops.at(-1)?.code]).toEqual([true, 'node2']);
+    }
+    expect(await isFenced(world)).toBe(true);
+  });
+
+  test('is marked at the hop of each slip', everydayIf(name === 'ipmi'), async () => {
+    for (const slip of [...refusals, ...others]) await expectMarked(await prepared(name), [slip]);
+  });
+
+  test('is marked at the first hop that refuses, whichever slips are made together', RELEASE_ONLY, async () => {
+    const start = await prepared(name);
+    const property = fc.asyncProperty(fc.subarray([...refusals], { minLength: 1 }), (slips) =>
+      expectMarked(start, slips),
+    );
+    await fc.assert(property, { seed: 77, numRuns: refusals.length, endOnFailure: true });
+  });
+});
+
+test.each([
+  ['lanplus=', 'lanplus'],
+  ['username=root', 'has no user root'],
+  ['ip=10.0.0.11', 'switches off node1'],
+])('the caption tells %s from other slips', async (option, words) => {
+  const world = await after(await prepared('ipmi'), `node1# pcs stonith update bmc-node2 ${option} --force`);
+  expect((await fencingCauses(world, 'node2'))[0]?.text.en).toContain(words);
+});
+
+test('a challenge shows what is configured, and not where it leads', async () => {
+  const world = await after(await prepared('ipmi'), 'node1# pcs stonith update bmc-node2 pcmk_host_list=nod2');
+  const paths =
+    withoutDiagnosis(fencingDiagram(world, t, new Map())).fencing?.nodes.flatMap((node) => node.paths) ?? [];
+  expect(paths.map(({ problem, isTried, hops }) => [problem, isTried, hops.at(-1)])).toEqual([
+    [undefined, false, { kind: 'machine' }],
+    [undefined, false, { kind: 'machine' }],
+  ]);
+});
+
+test('a fencing waits, fails at the first level, and succeeds at the second', async () => {
+  const script = `node1# pcs stonith level clear; pcs stonith level add 1 node2 bmc-node2; pcs stonith level add 2 node2 pdu-a pdu-b
+node1# pcs stonith update bmc-node2 password=other pcmk_delay_base=3s --force`;
+  const { runtime } = machinesOf(await after(await prepared('pdu'), script)).simulation;
+  runtime.transact((world) => injectFault(world, { kind: 'power', machine: 'node2', action: 'crash' }));
+  const seen = new Set<string>();
+  for (let tenths = 0; tenths < 200; tenths++) {
+    await runtime.run(runtime.world.now + 100);
+    const paths = fencingDiagram(runtime.world, t, new Map()).fencing?.nodes[1]?.paths ?? [];
+    seen.add(paths.map(({ activity }) => activity?.state ?? '-').join(' '));
+  }
+  const stages = [
+    '- - -',
+    'delayed - -',
+    'running - -',
+    'failed running -',
+    'failed succeeded running',
+    'failed succeeded succeeded',
+  ];
+  expect([...seen].filter((each) => stages.includes(each))).toEqual(stages);
+});
