@@ -31,7 +31,11 @@ const minute = { wait: 60 };
 
 test.each<[string, ActionFile[], RegExp]>([
   ['inside the window', [reboot, { wait: 8 }, plug, minute], /^met/],
-  ['before the harm shows', [reboot, { wait: 8 }, plug], /^unsettled: Let the clock run/],
+  [
+    'before the harm shows',
+    [reboot, { wait: 8 }, plug],
+    /^unsettled: Waiting to see that the service stays down: \d+ s more/,
+  ],
   ['too late', [reboot, minute, plug, minute], /^unmet: .*node1 loses power \(60\.0 s\)\. The cluster survives/],
   ['with every node off', [plug, { powerOff: 'node2' }, minute], /^unmet: .*greater loss/],
   ['on a changed design', [typed('pcs node standby node2'), plug, minute], /^unmet: .*The cluster survives/],
