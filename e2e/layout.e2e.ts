@@ -106,6 +106,7 @@ test('the first lab opens with few controls, and those for time come with the fi
   expect(await accessibilityProblems(page)).toEqual([]);
 
   await student.type('virsh start node1; sleep 90', 'host');
+  await student.showWholeText();
   await page.getByRole('button', { name: 'Test my cluster' }).click();
   await expect(page.locator('.finish')).toContainText('completed', { timeout: 60_000 });
   await expect(page.locator('.topology-head.tone-good')).toContainText('Fencing is disabled');

@@ -53,6 +53,8 @@ export interface TopologyProps {
   readonly narration?: boolean;
   /** The height to lay out for, if the box is only smaller for a while. */
   readonly layoutHeight?: number;
+  /** Whether the tall form shrinks to be in view whole, as the wide one always does. */
+  readonly shrinksToFit?: boolean;
   readonly selectedMachine?: string | null;
   readonly selectedResource?: string | null;
 }
@@ -92,7 +94,7 @@ export function Topology(props: TopologyProps) {
   const columns = Math.max(1, ...rows.map((row) => row.columns.length));
   const tallest = useTallest(root, size);
   // The layout only estimates its height, and leaves out the side columns, where the failed resources are.
-  const zoom = isWide ? Math.min(scale, Math.max(ZOOM_MIN, size.height / (tallest + 1))) : scale;
+  const zoom = isWide || props.shrinksToFit ? Math.min(scale, Math.max(ZOOM_MIN, size.height / (tallest + 1))) : scale;
   const style = { zoom, '--column': `${column}px`, '--columns': columns };
   const [first] = rows;
   const clients = first && <Clients row={first} />;

@@ -35,6 +35,8 @@ const Legend = lazy(() => import('./Legend'));
 
 /** The subjects, the headline and the narration. */
 const TEXT_HEIGHT = 112;
+/** In a panel of this height the cables stay in the drawing, whatever else asks for room. */
+const CABLES_FROM = 600;
 /** From this width on, the details of a selection stand beside the drawing. */
 const WIDE_FROM = 760;
 
@@ -49,6 +51,7 @@ export function TopologyPanel() {
   const hasRefusals = useSession((session) => session.view.refusals.length > 0);
   const selection = useSession((session) => session.selection);
   const [panel, { width, height }] = useSize<HTMLElement>();
+  const [notes, { height: notesHeight }] = useSize<HTMLDivElement>();
   const [asList, setAsList] = useState(false);
   const [cut, setCut] = useState<Cut | null>(null);
   const closeNote = useCallback(() => setCut(null), []);
@@ -121,14 +124,21 @@ export function TopologyPanel() {
             actions={drawnActions}
             headline={false}
             narration={isWide || !selection}
-            layoutHeight={isWide ? undefined : height - TEXT_HEIGHT}
+            layoutHeight={isWide ? undefined : height - TEXT_HEIGHT - notesHeight}
+            networks={height >= CABLES_FROM || undefined}
+            shrinksToFit={!selection}
             selectedMachine={selection && 'machine' in selection ? selection.machine : null}
             selectedResource={selection?.kind === 'resource' ? selection.resource : null}
           />
         </LiveClock>
       )}
-      <Suspense>{!selection && !stage.reboot && <GoalOutline view={live} />}</Suspense>
-      <Suspense>{stage.reboot ? <RebootNote stage={stage} /> : hasRefusals && <Refusals stage={stage} />}</Suspense>
+      <div ref={notes}>
+        {/* A failure needs the room more than the goal does. */}
+        <Suspense>
+          {!stage.reboot && (hasRefusals ? <Refusals stage={stage} /> : !selection && <GoalOutline view={live} />)}
+        </Suspense>
+      </div>
+      <Suspense>{stage.reboot && <RebootNote stage={stage} />}</Suspense>
       {cut ? (
         <Suspense>
           <CutNote key={JSON.stringify(cut)} cut={cut} close={closeNote} />
