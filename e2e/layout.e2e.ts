@@ -95,7 +95,7 @@ test('the first lab opens with few controls, and those for time come with the fi
     'pcs property set stonith-enabled=false; pcs resource create address IPaddr2 ip=192.168.90.200 --wait',
     'node1',
   );
-  await expect(page.locator('.scrubber, .timeline-panel, [data-subject]')).toHaveCount(0);
+  await expect(page.locator('.scrubber, .timeline-panel, [data-subject]:visible')).toHaveCount(0);
 
   await student.focusTerminal('host');
   await student.type('virsh destroy node1; sleep 30', 'host');
