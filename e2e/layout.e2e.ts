@@ -152,3 +152,13 @@ test('the terminals keep their order when a machine comes back', async ({ page }
   await page.goto('./#lab=cluster-lab');
   await expect(page.getByRole('tab')).toHaveText(['host', 'node1', 'node2', 'node3', 'node4']);
 });
+
+test('a link that asks for the browser shows it beside the picture', async ({ page }) => {
+  await new Student(page).chooseSettings('en');
+  for (const lab of ['wordpress', 'lvm']) {
+    await page.goto(`./#lab=${lab}&browser`);
+    await expect.poll(() => page.evaluate(() => history.state?.lab)).toBe(lab);
+    await expect(page.locator('.topology-box')).toBeVisible();
+    await expect(page.getByRole('region', { name: 'Browser' })).toBeVisible();
+  }
+});

@@ -14,7 +14,7 @@ import { selectTab } from './extra-tabs';
 import { extraNamed } from './extras';
 import { firstMachineOf } from './first-machine';
 import { MachineTerminal } from './MachineTerminal';
-import { noteArranging, useDock } from './presets';
+import { isBrowserInFront, noteArranging, useDock } from './presets';
 import { SidePanel } from './SidePanel';
 import { offerStageSlot } from './stage-slot';
 import { type PanelKind, TOPOLOGY, terminalTabId } from './tabs';
@@ -129,7 +129,8 @@ export function Dock() {
     if (labMachine === undefined) return;
     // A new lab starts on its first machine. Don't switch terminals in a resumed session, or if the user has already
     // picked one or started typing: the lab loads some time after its machines show a prompt.
-    const stays = chosen.current === true || terminalOf(useSession.getState().activeMachine).hasUserInput;
+    const stays =
+      chosen.current === true || isBrowserInFront() || terminalOf(useSession.getState().activeMachine).hasUserInput;
     if (startedFresh && !stays) act.showTerminal(firstMachineOf(useSession.getState().view) ?? labMachine);
     else if (chosen.current === false && document.activeElement === document.body) focusVisibleTerminal();
     chosen.current = null;

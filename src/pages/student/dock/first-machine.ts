@@ -5,7 +5,7 @@ import { FIRST_TERMINAL } from '../../shared/state/engine';
 import { useSession } from '../../shared/state/session';
 import { terminalOf } from '../../shared/terminals/pool';
 import { selectTab } from './extra-tabs';
-import { useDock } from './presets';
+import { isBrowserInFront, useDock } from './presets';
 import { terminalTabId } from './tabs';
 
 /** The lab's own choice, unless that machine is down, as it may be in a drill. */
@@ -33,6 +33,7 @@ export function startOnFirstMachine(): void {
     const movesFocus = left !== undefined && left !== machine;
     if (movesFocus && focused instanceof HTMLElement) focused.blur();
     useSession.setState({ activeMachine: machine });
+    if (isBrowserInFront()) return;
     selectTab(useDock.getState().model, terminalTabId(machine));
     if (movesFocus) terminalOf(machine).focus();
   });

@@ -150,6 +150,9 @@ function firstLayout(): { model: Model } {
 /** Any change may replace the model, so ask for it again after each. */
 export const useDock = create<{ model: Model }>()(firstLayout);
 
+/** The browser shares the terminals' place, and a link may have asked for it. */
+export const isBrowserInFront = (): boolean => frontTabsOf(useDock.getState().model).includes('browser');
+
 export function choosePreset(preset: Preset): void {
   useSettings.getState().set({ preset });
   update(presetModel);
