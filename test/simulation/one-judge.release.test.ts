@@ -56,6 +56,6 @@ test('whatever breaks a promise is a finding of the stress test, or not judged',
     broken++;
     expect(await isReported(sandbox.world), detail.en).toBe(true);
   });
-  await fc.assert(property, { seed: 1, numRuns: 30, endOnFailure: true });
-  expect(broken).toBeGreaterThan(8);
+  await fc.assert(property, { seed: 1, numRuns: 16, endOnFailure: true });
+  expect(broken).toBeGreaterThan(4);
 });

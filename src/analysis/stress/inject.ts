@@ -16,6 +16,8 @@ import { storageServers } from './topology';
 
 /** How long everything stays off in a cold restart. */
 const DARK_MS = 5_000;
+/** Long enough for a new write, and too short for any timeout. */
+const SILENT_MS = 100;
 
 /** Applies a fault, and lets the cluster deal with it. Returns the reason if it can't happen in this world. */
 export async function perform(fork: Fork, fault: StressFault): Promise<Skip | null> {
@@ -38,7 +40,7 @@ export async function perform(fork: Fork, fault: StressFault): Promise<Skip | nu
   }
   fork.tell(faultTitle(fault));
   if (fault.kind === 'isolate') fork.observer.isolated.add(fault.machine);
-  if (fault.kind === 'power-off' || fault.kind === 'unsent-write') fork.dead.push(fault.machine);
+  if (fault.kind === 'power-off') fork.dead.push(fault.machine);
   if (fault.kind === 'cold-restart') await coldRestart(fork);
   else if (fault.kind === 'rule-time')
     fork.sandbox.runtime.transact((world) => {
@@ -57,7 +59,9 @@ export async function perform(fork: Fork, fault: StressFault): Promise<Skip | nu
 async function loseUnsentWrite(fork: Fork, machine: string): Promise<void> {
   const peers = fork.baseline.topology.nodes.flatMap((node) => (node.machine === machine ? [] : node.machine));
   fork.inject(...injectionsOf({ kind: 'link', machine, peers }));
+  await fork.advanceTo(fork.world.now + SILENT_MS);
   fork.write();
+  fork.dead.push(machine);
   fork.inject(...injectionsOf({ kind: 'power-off', machine }));
 }
 

@@ -1,5 +1,6 @@
 import { formatMoment } from '../../pacemaker/scheduler/values/iso8601';
 import type { RuleTime } from '../../pacemaker/scheduler/values/rule-times';
+import { isAsynchronous } from '../../storage/drbd/states';
 import { isBrokenCopy } from '../rehearsal-notes';
 import type { Baseline } from './baseline';
 import { cablesOf, clustersIn, type FaultOf, faultsIn, votersOf } from './faults';
@@ -135,7 +136,7 @@ function faultsOf(baseline: Baseline): StressFault[] {
 /** With protocol C, no write is confirmed while the peer is silent. */
 const asynchronousPrimaries = ({ world, topology }: Baseline): StressFault[] =>
   machinesOf(topology, world).flatMap(({ name: machine, drbd = {} }) =>
-    Object.values(drbd).some(({ role, options }) => role === 'Primary' && options.protocol === 'A')
+    Object.values(drbd).some((volume) => volume.role === 'Primary' && isAsynchronous(volume))
       ? { kind: 'unsent-write', machine }
       : [],
   );
