@@ -1,5 +1,6 @@
 import { expect, test } from '@playwright/test';
 import { accessibilityProblems } from './axe';
+import { checkResults, handIn } from './class';
 import { Student } from './student';
 
 const setting = (value: string) =>
@@ -38,4 +39,24 @@ test('the hints name the line with the slip, and their repair meets the goal', a
   await goal.getByRole('button', { name: 'Type it for me' }).click();
   await page.keyboard.press('Enter');
   await expect(goal).toHaveAttribute('data-verdict', 'met');
+});
+
+test('the class page groups open results by their cause', async ({ page }, testInfo) => {
+  const student = new Student(page);
+  await student.open('en', { lab: 'acl' });
+  await student.focusTerminal('node4');
+  await student.type('adduser -G haclient cluster-monitr', 'node4');
+  const { file } = await handIn(page, 'Student 1');
+
+  await checkResults(page, page.url(), { 'one.json': file });
+  const causes = page.getByRole('region', { name: 'Causes' });
+  await causes.getByRole('button', { name: 'Find the cause of 1 open result' }).click();
+  await expect(causes.getByRole('listitem')).toHaveText('1 student: a mistake in adduser on node4Student 1', {
+    timeout: 120_000,
+  });
+  await page.screenshot({ path: testInfo.outputPath('class.png') });
+  expect(await accessibilityProblems(page)).toEqual([]);
+
+  await page.getByRole('link', { name: 'Gradebook' }).click();
+  await expect(causes).toContainText('a mistake in adduser on node4');
 });

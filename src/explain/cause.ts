@@ -108,8 +108,9 @@ function isCorrectedLater({ word, replaced }: Edit, line: Line, { played, lines 
 /** Enough of a line to tell it from others with its verb. */
 function brief(line: Line): string {
   const name = nameOf(line);
-  const operand = line.command.startsWith(name) && /^ [^\s'"]+(?= |$)/.exec(line.command.slice(name.length));
-  return name + (operand ? operand[0] : '');
+  const rest = line.command.startsWith(name) ? line.command.slice(name.length) : '';
+  const [, operand] = /^(?: --[\w-]+)* ([^\s'"-][^\s'"]*|--[\w-]+=[^\s'"]+)(?= |$)/.exec(rest) ?? [];
+  return operand === undefined ? name : `${name} ${operand}`;
 }
 
 function causeOfEdit(found: Edit, work: Replay, replay: Replay): Cause {

@@ -126,7 +126,11 @@ function additions(work: readonly PlayedLine[], alignment: Alignment): Edit[] {
   const [byCommand, bySource] = [groupBy(gaps, onAnyMachine), groupBy(gaps, ({ source }) => source.number)];
   const isLarger = (group: Line[]) => new Set(group.map(onAnyMachine)).size > 1;
 
-  return [...byCommand.values(), ...[...bySource.values()].filter(isLarger)].flatMap((group) => {
+  // A line of the solution is added on all machines that lack it.
+  const alike = groupBy([...bySource.values()].filter(isLarger), (group) => group.map(onAnyMachine).join('\n'));
+  const wholeLines = [...alike.values()].map((groups) => groups.flat() as [Line, ...Line[]]);
+
+  return [...byCommand.values(), ...wholeLines].flatMap((group) => {
     const [first] = group;
     const sibling = work.find(
       ({ line, status }) => status === 0 && !isSamePlace(line, first) && onAnyMachine(line) === onAnyMachine(first),

@@ -12,11 +12,13 @@ interface Configurations {
   readonly wanted: Element;
 }
 
-export function configurationsOf(present: World, wanted: World): Configurations[] {
-  return clustersOf(present).flatMap(({ machine, cib }) => {
+/** `preferred` is the node to type on, if it is online in that cluster. */
+export function configurationsOf(present: World, wanted: World, preferred?: string): Configurations[] {
+  return clustersOf(present).flatMap(({ machine, cib, nodes: members }) => {
+    const { name } = members.find((node) => node.online && node.machine.name === preferred)?.machine ?? machine;
     const other = clustersOf(wanted).find(({ nodes }) => nodes.some((node) => node.machine.name === machine.name));
     const [own, others] = [cib, other?.cib].map((root) => root && descendant(root, 'configuration'));
-    return own && others ? { machine: machine.name, present: own, wanted: others } : [];
+    return own && others ? { machine: name, present: own, wanted: others } : [];
   });
 }
 
@@ -138,6 +140,6 @@ export function updates({ present, wanted }: Configurations): string[] {
 export const hasFailures = (world: World, machine: string): boolean =>
   clustersOf(world).some(
     (cluster) =>
-      cluster.machine.name === machine &&
+      cluster.nodes.some((node) => node.machine.name === machine) &&
       named(cluster.cib, 'nvpair').some(({ attributes }) => attributes.name?.startsWith('fail-count-')),
   );

@@ -1,5 +1,6 @@
 /** Finds the commands that have the effect of a finding's edits in the world that the student is in now. */
 import type { Command } from '../../analysis/diagnosis/cause';
+import { adviceFor, afterTyping } from '../../lab/grading/advice';
 import { respell } from '../../programs/cluster/pcs/profile/respell';
 import { MistakeError } from '../../text/mistake';
 import type { World } from '../../world/world';
@@ -19,6 +20,7 @@ import { repetitionOf, reversalOf, updateOf, withPrerequisites } from './reversa
 
 /** A longer repair is no help: undoing is quicker. */
 const COMMANDS_MAX = 12;
+const ADVISED_MAX = 3;
 /** The time that a student takes between two commands. */
 const PAUSE_MS = 5_000;
 
@@ -72,11 +74,26 @@ export async function repairOf(
       if (await keepsGoals(work.lab, await finding.replay.end(), repaired, false)) return commands;
       partial ??= commands;
     }
-    return partial;
+    return partial ?? (await advised(finding, subject, present));
   } catch (error) {
     if (!(error instanceof MistakeError)) throw error;
     return null;
   }
+}
+
+/** The commands of the author's hints and of the diagnosis. They come last, since they often delete and build again. */
+async function advised(finding: Finding, subject: Subject, present: World): Promise<Command[] | null> {
+  if (!('goal' in subject)) return null;
+  const { lab } = finding.replay;
+  const commands: Command[] = [];
+  for (let world = present; commands.length < ADVISED_MAX; ) {
+    const command = (await adviceFor(lab, world, subject.goal.id))?.command;
+    if (!command || command.text === commands.at(-1)?.text) return null;
+    commands.push(command);
+    world = await afterTyping(lab, world, command);
+    if (await works(world, finding, subject, present)) return commands;
+  }
+  return null;
 }
 
 async function nextStep(finding: Finding, present: World): Promise<Command[] | null> {
@@ -95,7 +112,7 @@ async function drafted(
   const draft = new Draft(present);
   const wanted = await replay.end();
   const onClusters = async (commandsFor: typeof updates) => {
-    for (const each of configurationsOf(draft.world, wanted))
+    for (const each of configurationsOf(draft.world, wanted, edits[0]?.line?.machine))
       for (const command of commandsFor(each)) await draft.type(each, command);
   };
   const outcomeOf = (line: Line) => work.played.find((each) => each.line === line);
