@@ -109,6 +109,22 @@ test('a slip is found although the work is unfinished', async () => {
   });
 });
 
+test('without a solution, only the machines that need a line are named', async () => {
+  const lab = { ...readLab(null, FILES), solutions: [], machines: ['node1', 'node2', 'node3'] };
+  const script = SOLUTION.replace('node1-2# mkdir', 'node1# mkdir');
+  const work = workOfScript(await startWorld('bare', 1), expandRanges(parseScript(script)));
+  expect((await explain(await Replay.of(lab, work), { goal: 'page' }))?.cause?.machines).toEqual(['node2']);
+});
+
+test('without a solution, commands that were entered together are repeated together', async () => {
+  const script = 'node1# mkdir /srv/site && echo welcome > /srv/site/index; chmod 640 /srv/site/index\n';
+  expect((await explained(script, false))?.repair).toEqual([
+    'node2# mkdir /srv/site',
+    'node2# echo welcome > /srv/site/index',
+    'node2# chmod 640 /srv/site/index',
+  ]);
+});
+
 test('no cause is made up', async () => {
   expect(await explained('node1-2# mkdir /srv/site\n', false)).toEqual({});
   expect(await explained(SOLUTION)).toBeNull();

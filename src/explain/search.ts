@@ -58,7 +58,7 @@ export class Search {
     for (const edit of this.candidates.edits) {
       if (this.replays >= this.#limit - COMBINING_REPLAYS) break;
       const finding = await this.#try([edit]);
-      if (finding) return finding;
+      if (finding) return edit.kind === 'repeat' && !edit.isFromSolution ? this.#narrow(edit, finding) : finding;
     }
     return (await this.#combine()) ?? (await this.#pairs()) ?? continued;
   }
@@ -108,6 +108,18 @@ export class Search {
     const completed = before && (await this.#complete(replay));
     const later = before && completed ? await gainsIn(completed, before) : [];
     return before && completed && later.length > 0 ? { edits, replay, completed, gains: later, before } : null;
+  }
+
+  /** Without a solution, a line is repeated on all other machines. Those that don't need it are taken out again. */
+  async #narrow(repetition: Edit, found: Finding): Promise<Finding> {
+    let [edit, finding] = [repetition, found];
+    for (const machine of new Set(repetition.inserted?.lines.map((line) => line.machine))) {
+      const lines = edit.inserted?.lines.filter((line) => line.machine !== machine) ?? [];
+      const fewer = { ...edit, inserted: { lines, after: edit.inserted?.after ?? null } };
+      const smaller = lines.length > 0 ? await this.#try([fewer]) : null;
+      if (smaller && smaller.gains.length === finding.gains.length) [edit, finding] = [fewer, smaller];
+    }
+    return finding;
   }
 
   /** Makes the likeliest edits towards the solution all at once, and then takes back each that isn't needed. */

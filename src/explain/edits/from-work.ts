@@ -111,15 +111,30 @@ function withoutSavedLines(own: PlayedLine, surroundings: Surroundings): Proposa
   }));
 }
 
-function repetitions(own: PlayedLine, surroundings: Surroundings): Edit[] {
+/** The other machines of a line's kind on which nothing like it was done. */
+function machinesWithout(own: PlayedLine, surroundings: Surroundings): string[] {
   const { line, hasEffect, status } = own;
   if (!hasEffect || status !== 0 || isClusterWide(line)) return [];
   const stem = (name: string) => name.replace(/\d+$/, '');
   const done = [line, ...siblingsOf(own, surroundings).map((other) => other.line)].map(({ machine }) => machine);
-  const others = surroundings.machines.filter((name) => stem(name) === stem(line.machine) && !done.includes(name));
-  if (others.length === 0) return [];
-  const lines = others.map((machine) => ({ ...standalone(line), machine, command: forMachine(line, machine) }));
-  return [{ kind: 'repeat', score: done.length > 1 ? 6 : 3.5, line, inserted: { lines, after: line } }];
+  return surroundings.machines.filter((name) => stem(name) === stem(line.machine) && !done.includes(name));
+}
+
+/** The commands that were entered after the line, and that a machine lacks too, are repeated with it. */
+function repetitions(own: PlayedLine, surroundings: Surroundings): Edit[] {
+  const { line } = own;
+  const { work } = surroundings;
+  const entered = work
+    .slice(work.indexOf(own))
+    .filter((other) => other.line.source === line.source && other.line.machine === line.machine);
+  const lines = machinesWithout(own, surroundings).flatMap((machine) =>
+    entered
+      .filter((other) => machinesWithout(other, surroundings).includes(machine))
+      .map((other) => ({ ...standalone(other.line), machine, command: forMachine(other.line, machine) })),
+  );
+  if (lines.length === 0) return [];
+  const score = siblingsOf(own, surroundings).length > 0 ? 6 : 3.5;
+  return [{ kind: 'repeat', score, line, inserted: { lines, after: line } }];
 }
 
 /** A line that failed may have come too early. Any other may belong before the last one that names the same thing. */
