@@ -172,3 +172,19 @@ test('the remote steps through a chapter in large type, and runs its commands', 
   await expect(slide).toHaveCount(0);
   await expect(page.getByRole('heading', { name: 'The three layers of LVM' })).toBeInViewport();
 });
+
+test('in a lab, the remote opens the step of its command', async ({ page }) => {
+  const lecturer = new Student(page);
+  await lecturer.open('en', { address: '#lab=first-cluster&present' });
+  const [step, strip] = [page.locator('.step[aria-current]'), page.locator('.presenter')];
+  await expect(strip).toContainText(/0 \/ [1-9]/);
+  await expect(step).toContainText('Create the cluster');
+  for (const does of ['Run', 'Type']) {
+    await page.keyboard.press('PageDown');
+    await expect(strip).toContainText(does);
+  }
+  await lecturer.waitForPrompt('node1');
+  await page.keyboard.press('PageDown');
+  await expect(step).toContainText('Add a resource');
+  await expect(step.getByText('pcs resource create')).toBeInViewport();
+});

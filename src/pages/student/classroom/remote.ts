@@ -1,20 +1,39 @@
 import { useEffect, useEffectEvent, useState } from 'react';
 import type { Command } from '../../../lab/format/text-notation';
-import { parseBlocks } from '../../shared/markdown/blocks';
+import { expanded, parseSections } from '../../shared/markdown/blocks';
 import { act, showError } from '../../shared/state/actions';
+import { afterPaint } from '../../shared/state/after-paint';
 import { engine } from '../../shared/state/engine';
 import { useSession } from '../../shared/state/session';
 import { useSettings } from '../../shared/state/settings';
 import { terminalOf } from '../../shared/terminals/pool';
 import { goToStep, useFollowing } from './following';
+import { usePresentedStep } from './presenting';
 
-/** A command, and the index of its block in the lab text. */
-type PlacedCommand = Command & { readonly block: number };
+/** A command, and the index of its step. It is -1 in the text before the first step. */
+type PlacedCommand = Command & { readonly step: number };
 
-const commandsIn = (text: string): PlacedCommand[] =>
-  parseBlocks(text)
-    .filter((block) => block.kind === 'command')
-    .flatMap(({ commands }, block) => commands.map((command) => ({ ...command, block })));
+function commandsIn(text: string): PlacedCommand[] {
+  const sections = parseSections(text);
+  const steps = sections.filter(({ title }) => title !== undefined);
+  return sections.flatMap((section) =>
+    section.blocks
+      .flatMap(expanded)
+      .flatMap((block) => (block.kind === 'command' ? block.commands : []))
+      .map((command) => ({ ...command, step: steps.indexOf(section) })),
+  );
+}
+
+/** A command that a question or a task still holds back stays hidden, for the lecturer to reveal. */
+function showInText({ step, text }: PlacedCommand): void {
+  if (step >= 0) usePresentedStep.setState({ step });
+  afterPaint(() => {
+    const lines = document.querySelectorAll('#lab-text .command:not(.hints *, [hidden] *) code');
+    const line = [...lines].find(({ textContent }) => textContent === text);
+    line?.closest('details')?.setAttribute('open', '');
+    line?.scrollIntoView({ block: 'center' });
+  });
+}
 
 /** Keys that move to the end of the line and delete it. */
 export const CLEAR_LINE = '\x05\x15';
@@ -50,9 +69,7 @@ export function useRemote() {
   const next = () => {
     if (!command) return;
     if (typed) return terminalOf(command.machine).xterm.input('\r');
-    const block = document.querySelectorAll('#lab-text .command:not(.hints *)')[command.block];
-    block?.closest('details')?.setAttribute('open', '');
-    block?.scrollIntoView({ block: 'center' });
+    showInText(command);
     act.type(command.machine, command.text);
     setPlace({ at, typed: true });
   };

@@ -1,6 +1,7 @@
-import { useState } from 'react';
+import { useEffect, useState } from 'react';
 import type { LabView } from '../../../../engine/view';
 import { useSession } from '../../../shared/state/session';
+import { usePresentedStep } from '../../classroom/presenting';
 import { isChecking } from '../goal-state';
 import { firstPosition, followProgress, lastDoneStep, type Plan, type Position } from './plan';
 
@@ -28,8 +29,7 @@ export function usePosition(plan: Plan | null, lab: LabView): [Position, (step: 
   const current = position ?? START;
   // The text in the other language may have fewer headings.
   const open = Math.min(current.open, (plan?.steps.length ?? 1) - 1);
-  return [
-    { ...current, open },
-    (step) => setKnown({ ...current, open: step, furthest: Math.max(current.furthest, step) }),
-  ];
+  const openStep = (step: number) => setKnown({ ...current, open: step, furthest: Math.max(current.furthest, step) });
+  useEffect(() => usePresentedStep.subscribe(({ step }) => openStep(step)));
+  return [{ ...current, open }, openStep];
 }
