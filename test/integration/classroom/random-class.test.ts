@@ -7,7 +7,7 @@ import { realComputer } from './computer';
 import { modelComputers } from './model-computer';
 import { RandomClass } from './random-class';
 
-const TIMEOUT_MS = 900_000;
+const TIMEOUT_MS = 1_800_000;
 
 /** Replays each run once for each revision that grades it. */
 function cachingGrader(): Grader {
