@@ -7,6 +7,7 @@ import { type Contents, contentsOf } from './files/contents';
 import { type CorosyncSettings, readCorosyncConf } from './files/corosync-conf';
 import { type MonitorStatus, readMonitorStatus } from './files/crm-mon';
 import { assumptionsFor, inputsOf } from './files/inputs';
+import { zoneStatedIn } from './files/status-events';
 import { type GivenFile, unpack } from './files/unpack';
 import { pairsIn } from './harmless';
 import { LogFacts } from './logs/facts';
@@ -66,7 +67,14 @@ export async function read(
   const secrets = new Secrets(piecesOf(...texts));
   const pairs = pairsIn(piecesOf(...texts));
   const [statusTime] = contents.pasted.statuses.flatMap((each) => timeOfStatus(each, 0) ?? []);
-  const merged = mergeLogs(contents.logs, inputs, (fraction) => onProgress('logs', fraction), statusTime);
+  const stamped = [
+    ...contents.statuses.map(({ text }) => text),
+    ...contents.pasted.statuses.flatMap(({ fencing, failures }) =>
+      [...fencing, ...failures].map(({ line }) => line.text),
+    ),
+  ];
+  const clock = { time: statusTime, zone: stamped.map(zoneStatedIn).find(Boolean) };
+  const merged = mergeLogs(contents.logs, inputs, (fraction) => onProgress('logs', fraction), clock);
   const replayed = replay(inputs, merged.offsets, secrets, (fraction) => onProgress('scheduling', fraction));
   errors.push(...replayed.errors);
   const conf = newestConf(contents.corosyncConfs, inputs.at(-1)?.path);

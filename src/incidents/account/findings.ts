@@ -6,7 +6,7 @@ import type { Run } from '../evidence/run';
 import { byTime, NEVER } from '../evidence/source';
 import type { Reading } from '../reading';
 import { levelOf } from '../replay';
-import { ofKind, type StoryEvent } from '../story/events';
+import { type FailureEvent, ofKind, type StoryEvent } from '../story/events';
 import { gather } from '../story/gather';
 import { storyMessages } from '../story/messages';
 import { causedBy } from './causes';
@@ -22,6 +22,7 @@ import { availabilityOf, serviceTest } from './outages';
 import { fallback, type Statement, statement } from './statement';
 import type { Findings } from './summary';
 import { brokenConnections, brokenDevices, missingQuorum, openFailures } from './unresolved';
+import { usualCauses } from './usual-causes';
 import { wasOutOfTouch } from './watch';
 
 /** crm_mon's times are those of the history, which may be of an operation's beginning. */
@@ -123,6 +124,11 @@ export function findingsOf(
   );
   const mask = (text: string) => secrets.mask(text);
   const isExcerpt = !state && reading.merged.lines.length <= EXCERPT_LINES_MAX;
+  const hasStartedSince = ({ resource, time }: FailureEvent) =>
+    runsOf.get(resource)?.some((run) => run.task === 'start' && !run.isFailure && run.time > time);
+  const agentOf = (resource: string) =>
+    last?.cluster.instancesOf(resource).find((each) => each.kind === 'primitive')?.agent.type;
+  const lasting = [...ofKind(events, 'failure'), ...(pasted?.undated ?? [])].filter((each) => !hasStartedSince(each));
   return {
     events,
     isWatched,
@@ -152,6 +158,7 @@ export function findingsOf(
     wrong: [
       ...final.wrong,
       ...(isFromLogs ? [...missingQuorum(facts), ...openFailures(events, gathered.runs, facts)] : []),
+      ...usualCauses(lasting, agentOf),
       ...brokenDevices(events),
       ...brokenConnections(events),
     ],

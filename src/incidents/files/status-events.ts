@@ -22,6 +22,12 @@ export function timeIn(text: string | undefined, zone: number): number | null {
   return stamp && stamp.wallTime(Number(year)) - (stamp.zone ?? zone);
 }
 
+/** The offset of the first time in a status that has one. Its other times, and the logs beside it, are of the same clock. */
+export function zoneStatedIn(text: string): number | undefined {
+  const stamp = /\d{4}-\d\d-\d\d \d\d:\d\d:\d\d(\.\d+)? [+-]\d\d:\d\d/.exec(text)?.[0];
+  return (stamp && readStamp(`${stamp} `)?.zone) || undefined;
+}
+
 export function failureEvent(failure: Fields, sources: Source[], { time, zone, secrets }: Context): FailureEvent {
   const [, resource = '', task = '', interval] =
     /^(.+?)(?::\d+)?_((?:migrate_)?[a-z-]+)_(\d+)$/.exec(failure.op_key ?? '') ?? [];

@@ -49,8 +49,15 @@ function shift(log: Log, zone: number | null): void {
   for (const line of log.lines) line.time -= zone;
 }
 
-/** Turns the logs' times into Unix time. Returns the zone that most of them are in; null if nothing tells. */
-export function alignLogs(logs: readonly Log[], inputs: readonly Input[]): number | null {
+/**
+ * Turns the logs' times into Unix time. Returns the zone that most of them are in, or else `statusZone`, which a status
+ * has stated. Null if nothing tells.
+ */
+export function alignLogs(
+  logs: readonly Log[],
+  inputs: readonly Input[],
+  statusZone: number | null = null,
+): number | null {
   const open = () => logs.filter(({ zone }) => zone === null);
   const executed = groupBy(inputs, ({ path }) => inputName(path));
   const executionOf = ({ text }: LogLine) => {
@@ -64,7 +71,7 @@ export function alignLogs(logs: readonly Log[], inputs: readonly Input[]): numbe
   // Where nothing tells a zone, the other logs are still set by the longest.
   const isKnown = aligned.length > 0;
   if (!isKnown) aligned.push(...logs.toSorted((a, b) => lengthOf(b) - lengthOf(a)).slice(0, 1));
-  if (!isKnown && aligned[0]) shift(aligned[0], 0);
+  if (!isKnown && aligned[0]) shift(aligned[0], statusZone ?? 0);
   const shared = new Map<string, number[]>();
   for (const { lines } of aligned) {
     for (const { text, time } of lines) {
@@ -77,5 +84,5 @@ export function alignLogs(logs: readonly Log[], inputs: readonly Input[]): numbe
     const sibling = aligned.find(({ lines }) => lines[0]?.node === log.lines[0]?.node);
     shift(log, vote(log, ({ text }) => shared.get(SHARED.exec(text)?.[0] ?? '') ?? []) ?? sibling?.zone ?? usual);
   }
-  return isKnown ? commonest(logs.flatMap(({ zone }) => zone ?? [])) : null;
+  return isKnown ? commonest(logs.flatMap(({ zone }) => zone ?? [])) : statusZone;
 }

@@ -51,18 +51,23 @@ function evidenceTest(): (line: LogLine) => boolean {
   };
 }
 
-/** `statusTime` is that of a status given with the logs, which tells their year if nothing else does. */
+/** What a status that is given with the logs tells of their year and their zone, if nothing else does. */
+interface StatusClock {
+  readonly time?: number | undefined;
+  readonly zone?: number | undefined;
+}
+
 export function mergeLogs(
   files: readonly LogFile[],
   inputs: readonly Input[],
   onProgress: (fraction: number) => void,
-  statusTime: number | null = null,
+  status: StatusClock = {},
   keptRows = KEPT_ROWS_MAX,
 ): MergedLog {
   const rows = files.map(rowCount);
   const share = fairShare(rows);
   const keepsAll = rows.reduce((sum, count) => sum + count, 0) <= keptRows;
-  const dated = inputs[inputs.length >> 1]?.time || dateWithin(files) || statusTime;
+  const dated = inputs[inputs.length >> 1]?.time || dateWithin(files) || (status.time ?? null);
   const byFile = files.map((file, at) => {
     onProgress(at / files.length);
     return parseLog(file, {
@@ -76,7 +81,7 @@ export function mergeLogs(
   const parsed = byFile.flat();
   const hasDates = inputs.length > 0 || parsed.some(({ kind }) => kind !== 'uptime');
   const logs = parsed.filter(({ kind, lines }) => lines.length > 0 && !(hasDates && kind === 'uptime'));
-  const zone = alignLogs(logs, inputs);
+  const zone = alignLogs(logs, inputs, status.zone);
   const offsets = correctClocks(logs, inputs);
   const notices = rows.some((count) => count > share) ? [notice('logs-cut')] : [];
   if (logs.length > 0 && !hasDates) notices.push(notice('uptime'));
@@ -87,7 +92,7 @@ export function mergeLogs(
   const lines = distinctLines(logs);
   return {
     lines,
-    allLines: () => (keepsAll ? lines : mergeLogs(files, inputs, () => {}, statusTime, Number.POSITIVE_INFINITY).lines),
+    allLines: () => (keepsAll ? lines : mergeLogs(files, inputs, () => {}, status, Number.POSITIVE_INFINITY).lines),
     zone: zone ?? 0,
     offsets,
     controllerSpans: controllerSpans(logs),

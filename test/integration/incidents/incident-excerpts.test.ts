@@ -188,7 +188,7 @@ test.each([
 test('of a long log only the evidence is kept, and the rest is read on demand', () => {
   const noise = line(1, 'sshd[5]: 세션을 열었습니다').repeat(1_000);
   const bytes = new TextEncoder().encode(noise + result(1, 'start', 'ok') + noise);
-  const merged = mergeLogs([given('messages', bytes)], [], () => {}, null, 100);
+  const merged = mergeLogs([given('messages', bytes)], [], () => {}, {}, 100);
   expect(merged.lines.map((each) => each.line)).toEqual([1, 1_001, 2_001]);
   expect(merged.allLines().filter(({ text }) => text === '세션을 열었습니다')).toHaveLength(2_000);
 });

@@ -17,6 +17,11 @@ export const pacemakerMeanings = [
     ko: '에이전트가 주소에 쓸 인터페이스를 정하지 못했습니다. 일치하는 경로가 없거나 여러 개일 때 생기는 일입니다. ip, cidr_netmask, nic 값을 "ip route"와 비교하십시오.',
   },
   {
+    pattern: /stonith-enabled may not be deactivated to use the DLM/,
+    en: 'The DLM does not start without fencing. Configure a fence device, set stonith-enabled=true, and then clean up the resource.',
+    ko: 'DLM은 펜싱 없이는 시작하지 않습니다. 펜스 장치를 구성하고 stonith-enabled=true로 설정한 뒤 cleanup을 실행하십시오.',
+  },
+  {
     pattern: /Setup problem: couldn't find command/,
     en: 'A program that the agent needs is missing. Install it on every node that may run the resource.',
     ko: '에이전트에 필요한 프로그램이 없습니다. 리소스를 실행할 수 있는 모든 노드에 설치하십시오.',
