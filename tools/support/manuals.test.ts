@@ -2,6 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { namesIn } from '../../src/kernel/support';
+import manualOptions from '../../src/programs/kit/manual-options.json';
 import { readReference } from '../../src/simulation/support/entries';
 import { iscsiadmOptions, lvmNames, pcsNames, targetcliCommands, virshNames } from './manuals';
 
@@ -9,6 +10,18 @@ const json = (value: unknown) => `${JSON.stringify(value, null, 2)}\n`;
 const entries = readReference(JSON.parse(readFileSync('src/simulation/support/reference.json', 'utf8')));
 const declared = (kind: string, of: string) =>
   entries.filter((entry) => entry.kind === kind && entry.of === of).flatMap(({ name }) => name.split(', '));
+
+test('no real option is taken for the abbreviation of one that is simulated', () => {
+  const mistaken = Object.entries(manualOptions).flatMap(([command, list]) => {
+    const simulated = entries
+      .filter(({ kind, of, state }) => kind === 'option' && of === command && state !== 'not-simulated')
+      .flatMap(({ name }) => name.split(', '));
+    return (list.match(/--[\w-]+/g) ?? [])
+      .filter((option) => !simulated.includes(option) && simulated.some((name) => name.startsWith(option)))
+      .map((option) => `${command} ${option}`);
+  });
+  expect(mistaken).toEqual([]);
+});
 
 const [virsh, lvm, pcs, iscsiadm, targetcli] = [
   virshNames(),

@@ -128,8 +128,6 @@ export interface ParsedArgs<K extends string = string> {
   readonly given: { readonly key: K; readonly value: string | null }[];
   /** The options that were given and are not simulated, each with the message that says so. */
   readonly unsimulated: readonly { readonly message: string; readonly isRefused: boolean }[];
-  /** The long options that were taken for the beginning of another's name, as typed. */
-  readonly abbreviations: readonly string[];
   has(key: K): boolean;
   /** The value of the option's last occurrence, or undefined if the option is absent or has no value. */
   value(key: K): string | undefined;
@@ -225,13 +223,12 @@ export function parseWords<K extends string>(
 ): ParsedArgs<K> {
   const reader = new Reader(words, known, dialect);
   reader.read(order);
-  const { operands, given, literal, unsimulated, abbreviations } = reader;
+  const { operands, given, literal, unsimulated } = reader;
   return {
     operands,
     given,
     literal,
     unsimulated,
-    abbreviations,
     has: (key) => given.some((option) => option.key === key),
     value: (key) => given.findLast((option) => option.key === key)?.value ?? undefined,
     values: (key) => given.flatMap((option) => (option.key === key ? [option.value ?? ''] : [])),
@@ -243,7 +240,6 @@ class Reader<K extends string> {
   readonly operands: string[] = [];
   readonly given: { key: K; value: string | null }[] = [];
   readonly unsimulated: { message: string; isRefused: boolean }[] = [];
-  readonly abbreviations: string[] = [];
   literal = 0;
   readonly #unknown: string[] = [];
   readonly #queue: string[];
@@ -346,7 +342,6 @@ class Reader<K extends string> {
       const candidates = fitting.map(({ name }) => `--${name}`);
       this.#fail({ kind: 'ambiguous', option: `--${typed}`, word, candidates });
     }
-    if (first) this.abbreviations.push(`--${typed}`);
     return first ?? null;
   }
 

@@ -53,13 +53,10 @@ async function parse<K extends string>(process: Process, call: CommandSpec<K>): 
   try {
     given = parseWords((call.rewrite?.(argv) ?? argv).slice(1), call.options, dialect, call.order);
   } catch (error) {
-    const mistake = error instanceof UsageError ? error.mistake : undefined;
-    if (mistake?.kind === 'unknown') await refuseManualOption(process, mistake, dialect.names !== 'whole');
-    if (mistake?.kind === 'ambiguous') await refuseManualOption(process, mistake, false);
+    if (error instanceof UsageError && error.mistake?.kind === 'unknown')
+      await refuseManualOption(process, error.mistake, dialect.names !== 'whole');
     throw error;
   }
-  // The whole name of a real option is no abbreviation of another.
-  for (const option of given.abbreviations) await refuseManualOption(process, { option, word: option }, false);
   const refusal = given.unsimulated.find(({ isRefused }) => isRefused);
   if (refusal && !call.changesNothing?.(given)) throw new UnsimulatedOptionError(refusal.message);
   for (const { message } of given.unsimulated) await warn(process, message, call.name);
@@ -74,7 +71,7 @@ export async function warn(process: Process, message: string, name = programName
 /** Throws `UnsimulatedOptionError` if the real tool has the option. Nothing is known of its effect, so going on isn't safe. */
 async function refuseManualOption(
   process: Process,
-  { option, word }: Pick<InvalidOption, 'option' | 'word'>,
+  { option, word }: InvalidOption,
   mayAbbreviate: boolean,
 ): Promise<void> {
   const { manualOption } = await import('./manual-option');

@@ -33,7 +33,7 @@ export const OPTIONS = optionList(
   '-v, --verbose',
   harmless('-z, --compress'),
   '-e, --rsh=COMMAND',
-  '--delete',
+  '--delete, --del',
   '--exclude=PATTERN',
   '--help',
   '-V, --version',

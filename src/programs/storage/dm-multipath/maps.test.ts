@@ -51,6 +51,11 @@ const OWN = section('multipaths', section('multipath', 'wwid WWID', 'no_path_ret
 test.each([
   ['devices before defaults', DEVICE + DEFAULT, [10_000, 5000]],
   ['overrides before devices', OVERRIDE + DEVICE, [15_000, 15_000]],
+  [
+    'overrides, past a protocol subsection',
+    section('overrides', section('protocol', 'type scsi:fcp'), 'no_path_retry 3'),
+    [15_000, 15_000],
+  ],
   ['multipaths before overrides', OWN + OVERRIDE, [null, 15_000]],
   ['the polling interval', section('defaults', 'polling_interval 2') + OVERRIDE, [6000, 6000]],
   ['no_path_retry before features', section('defaults', 'features "1 queue_if_no_path"') + DEVICE, [10_000, null]],

@@ -40,7 +40,7 @@ const OPTIONS = optionList(
   '-t, --typecode=partnum:hexcode',
   '-v, --verify',
   '-V, --version',
-  '-Z, --zap-all',
+  '-Z, --zap-all, --zap',
   '-?, --help',
 );
 const USAGE = `Usage: sgdisk  [OPTION...] <device>\n${optionLines(OPTIONS)}`;
