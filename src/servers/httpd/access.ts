@@ -49,12 +49,17 @@ function readRequire(line: ConfigLine, needs: Requirement['needs']): string {
   return line.words.join(' ').toLowerCase();
 }
 
+const GROUPS = new Map<string, Requirement['needs']>([
+  ['<requireall', 'all'],
+  ['<requireany', undefined],
+  ['<requirenone', 'none'],
+]);
+
 /** Null if the lines require nothing. Throws HttpdConfigError. */
 export function readRequirement(body: readonly ConfigLine[], needs?: Requirement['needs']): Requirement | null {
   const require = body.flatMap((line): (string | Requirement)[] => {
     if (line.name === 'require') return [readRequire(line, needs)];
-    const kind = /^<require(all|any|none)$/.exec(line.name)?.[1];
-    const group = kind && readRequirement(line.body, kind === 'all' || kind === 'none' ? kind : undefined);
+    const group = GROUPS.has(line.name) && readRequirement(line.body, GROUPS.get(line.name));
     return group ? [group] : [];
   });
   return require.length > 0 ? { ...(needs && { needs }), require } : null;

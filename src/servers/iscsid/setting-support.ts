@@ -1,9 +1,9 @@
 import type { SupportTable } from '../../kernel/support';
 
 const under = (prefix: string, names: string) => names.replace(/\S+/g, `${prefix}.$&`);
-const CHAP = 'auth.authmethod auth.username auth.password auth.username_in auth.password_in';
+const CHAP = 'auth.username auth.password auth.username_in auth.password_in';
 
-/** The settings of iscsid.conf, and the other fields of a node record. The harmless ones tune speed. */
+/** The settings of iscsid.conf, and the other fields of a node record. Most harmless ones tune speed. */
 export const ISCSI_SETTINGS: SupportTable = {
   works: [
     under('iscsid', 'startup safe_logout'),
@@ -15,6 +15,8 @@ export const ISCSI_SETTINGS: SupportTable = {
   ].join(' '),
   harmless: [
     'iscsid.ipc_auth_uid discovery.sendtargets.iscsi.MaxRecvDataSegmentLength',
+    // The initiator offers CHAP whenever it has credentials.
+    'discovery.sendtargets.auth.authmethod node.session.auth.authmethod',
     under('node.session', 'initial_cmdsn xmit_thread_priority cmds_max queue_depth auth.chap_algs'),
     under('node.session.iscsi', 'FastAbort InitialR2T ImmediateData FirstBurstLength MaxBurstLength MaxOutstandingR2T'),
     under('node.conn[0]', 'tcp.window_size tcp.type_of_service timeo.logout_timeout timeo.auth_timeout'),
