@@ -1,6 +1,7 @@
 /** What a stress test of this cluster has not tried, to be shown beside its result. */
 
 import { hasStandIn } from '../../agents/stand-ins/choice';
+import { unsimulatedDirectives } from '../../servers/httpd/server';
 import { joined, type Translated } from '../../text/translated';
 import { clustersOf } from '../facts/clusters';
 import type { Primitive } from '../facts/primitives';
@@ -50,7 +51,11 @@ export function limitsOf(baseline: Baseline): Translated[] {
   );
   const members = clustersOf(world).flatMap(({ nodes }) => nodes.map(({ machine }) => machine.name));
   const offline = [...new Set(members)].filter((name) => !topology.nodes.some(({ machine }) => machine === name));
-  const ignored = Object.values(world.machines).flatMap(({ notices }) => notices?.settings ?? []);
+  const ignored = Object.values(world.machines).flatMap((machine) => [
+    ...(machine.notices?.settings ?? []),
+    // A standby node's web server reads its files only in a failover.
+    ...unsimulatedDirectives(machine),
+  ]);
   const about = (names: readonly string[], { ko, en }: Translated) =>
     names.length > 0 ? [{ ko: `${ko}: ${names.join(', ')}`, en: `${en}: ${names.join(', ')}.` }] : [];
   return [

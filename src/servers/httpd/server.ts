@@ -1,3 +1,4 @@
+import { recover } from '../../kernel/expected-errors';
 import { findUser } from '../../machine/accounts';
 import { profileOf } from '../../machine/distribution/profile';
 import { FileError, readFileIfThere, removeFileIfThere, writeFile } from '../../machine/files';
@@ -40,6 +41,12 @@ export type HttpdStart =
 export function loadConfig(machine: Machine, path: string, defines: readonly string[]): HttpdConfig {
   const flavour = profileOf(machine).httpd;
   return readConfig(machine, path, { root: flavour.root, pidFile: flavour.pidFile, defines });
+}
+
+/** The directives in a machine's files that would have no effect, whether or not its server has read them yet. */
+export function unsimulatedDirectives(machine: Machine): readonly string[] {
+  const config = recover(HttpdConfigError, null, () => loadConfig(machine, profileOf(machine).httpd.config, []));
+  return config?.unsimulated ?? [];
 }
 
 /** The warning of a server that can't find out its own name. */
