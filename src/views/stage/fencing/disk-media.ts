@@ -51,7 +51,7 @@ const reservation: Medium = {
   hops(route) {
     const keyHop = (kind: 'ownKey' | 'key', { name }: Machine): PathHop => {
       const keys = keysOn(namedDisks(route), name);
-      return keys.length > 0 ? { kind, code: keys.join(' ') } : { kind, text: route.t.noKey };
+      return keys.length > 0 ? { kind, code: keys.join(' ') } : { kind, text: route.t.none };
     };
     const victim = route.probe && entryOf(route.world.machines, this.victim(route, route.probe) ?? '');
     return [diskHop(route), keyHop('ownKey', route.from), keyHop('key', victim ?? route.target.machine)];
@@ -68,7 +68,7 @@ const reservation: Medium = {
     const { name } = target.machine;
     const disks = namedDisks(route, after);
     const open = disks.find(({ keys }) => !keys.some(({ holdsReservation }) => holdsReservation));
-    if (open) return silentFault('disk', t.problems.unreserved(open.name, name));
+    if (open) return silentFault('disk', t.problems.unreserved(open.name));
     const [kept] = keysOn(disks, name);
     if (kept) return silentFault('key', t.problems.keyStays(name, kept));
 

@@ -11,8 +11,7 @@ const en = {
   inNoLevel: 'In no level: never used',
   lastResort: 'If no device is left',
   none: 'none',
-  noPeer: 'no other node is running',
-  noKey: 'no key',
+  noPeer: 'nobody: no other node runs',
   multicast: 'multicast',
   port: (port: string) => `port ${port}`,
   seconds: (seconds: number) => `${seconds} s`,
@@ -62,8 +61,8 @@ const en = {
     sharesPower: (node: string) =>
       `This BMC loses its power together with ${node}, and then no other path can confirm that ${node} is off.`,
     servesDisk: (node: string) => `${node} serves this disk itself, so the path fails together with it.`,
-    unreserved: (disk: string, node: string) =>
-      `The disk ${disk} has no reservation, so ${node} can write without a key. Unfencing makes the reservation.`,
+    unreserved: (disk: string) =>
+      `The disk ${disk} has no reservation, so any node can write without a key. Unfencing makes the reservation.`,
     keyStays: (node: string, key: string) =>
       `The agent reports success, but the key of ${node}, ${key}, stays on the disk.`,
     otherDisk: (disk: string, node: string) =>
@@ -91,8 +90,7 @@ const ko: FencingMessages = {
   inNoLevel: '레벨에 없어 쓰이지 않음',
   lastResort: '쓸 장치가 없을 때',
   none: '없음',
-  noPeer: '실행 중인 다른 노드 없음',
-  noKey: '키 없음',
+  noPeer: '없음 (다른 노드가 모두 정지됨)',
   multicast: '멀티캐스트',
   port: (port) => `포트 ${port}`,
   seconds: (seconds) => `${seconds}초`,
@@ -140,8 +138,8 @@ const ko: FencingMessages = {
     sharesPower: (node) =>
       `${node}의 전원 공급이 끊기면 이 BMC도 함께 꺼집니다. 그때 펜싱을 확인해 줄 다른 경로가 없습니다.`,
     servesDisk: (node) => `이 디스크는 ${node}에서 제공하므로 그 노드가 죽으면 경로도 함께 끊깁니다.`,
-    unreserved: (disk, node) =>
-      `${disk} 디스크에 예약이 없어 키가 없어도 ${node}에서 쓸 수 있습니다. 예약은 언펜싱할 때 만들어집니다.`,
+    unreserved: (disk) =>
+      `${disk} 디스크에 예약이 없어 키가 없는 노드도 쓸 수 있습니다. 예약은 언펜싱할 때 만들어집니다.`,
     keyStays: (node, key) => `에이전트는 성공을 보고하지만 ${node}의 키(${key})가 디스크에 그대로 남습니다.`,
     otherDisk: (disk, node) =>
       `${disk} 디스크도 사용 중인데, 이 경로는 그 디스크에 대한 ${node}의 접근을 막지 않습니다.`,

@@ -24,6 +24,8 @@ export interface PathHop {
   /** A name, address or key, as the tools print it. */
   readonly code?: string;
   readonly text?: string;
+  /** It isn't at work now, as the sbd of a machine that is down, so nothing has shown that it would be. */
+  readonly isIdle?: boolean;
 }
 
 export interface PathProblem {

@@ -13,10 +13,14 @@ import type { Target } from './ways';
 const PROPERTY = 'stonith-watchdog-timeout';
 
 export function watchdogHops({ name, sbd, power }: Machine, t: FencingMessages): PathHop[] {
-  const state = sbd?.starvingSince === undefined ? t.sbd.feeding : t.sbd.starving;
+  if (!sbd || power !== 'running')
+    return [
+      { kind: 'sbd', code: name, text: t.sbd.stopped, isIdle: true },
+      { kind: 'watchdog', isIdle: true },
+    ];
   return [
-    { kind: 'sbd', code: name, text: sbd && power === 'running' ? state : t.sbd.stopped },
-    { kind: 'watchdog', text: sbd && (sbd.withoutWatchdog ? t.none : t.seconds(sbd.watchdogMs / 1000)) },
+    { kind: 'sbd', code: name, text: sbd.starvingSince === undefined ? t.sbd.feeding : t.sbd.starving },
+    { kind: 'watchdog', text: sbd.withoutWatchdog ? t.none : t.seconds(sbd.watchdogMs / 1000) },
   ];
 }
 

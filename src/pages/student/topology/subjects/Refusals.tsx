@@ -33,7 +33,9 @@ export default function Refusals({ stage }: { stage: Stage }) {
   const [dismissed, setDismissed] = useState<readonly string[]>([]);
   const [paged, setPaged] = useState({ newest: '', at: 0 });
   const all = useSession(({ view }) => view.refusals);
-  const refusals = all.filter((each) => !dismissed.includes(keyOf(each)));
+  const drawn = stage.shown?.diagram?.fencing?.nodes.flatMap(({ paths }) => paths.map(({ problem }) => problem?.text));
+  const isDrawn = ({ stop }: RefusalView) => drawn?.some((text) => text === stop.text.en || text === stop.text.ko);
+  const refusals = all.filter((each) => !dismissed.includes(keyOf(each)) && !isDrawn(each));
   const newest = refusals[0] ? keyOf(refusals[0]) : '';
   const at = paged.newest === newest ? paged.at % refusals.length : 0;
   const refusal = refusals[at];

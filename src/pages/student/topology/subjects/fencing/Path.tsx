@@ -15,6 +15,7 @@ export function Path({ path: { caption, hops, isTried, problem, activity } }: { 
   const stateAt = (at: number) => {
     if (problem && at === marked) return problem.tone;
     if (at > end) return 'unreached';
+    if (hops[at]?.isIdle) return 'untried';
     // What lies behind a silent fault is reached, but does no good.
     return isTried && !(problem?.tone === 'bad' && at > marked) ? 'passed' : 'untried';
   };
