@@ -10,6 +10,7 @@ import { sampleSizes } from '../../../src/kernel/test-runs';
 import type { LabPromise } from '../../../src/lab/format/model';
 import type { Comparison } from '../../../src/lab/grading/failure';
 import { judgePromise } from '../../../src/lab/grading/promises';
+import { promiseOf } from '../../../src/lab/grading/testing';
 import { startWorld } from '../../../src/lab/worlds/worlds';
 import { clientsOf } from '../../../src/views/client-probe';
 import type { World } from '../../../src/world/world';
@@ -20,7 +21,7 @@ const TITLE = { ko: '', en: '' };
 async function tested(start: string, setup: string, served: string, under: LabPromise['under']): Promise<Comparison> {
   const { run, simulation } = machinesOf(await startWorld(start, 1));
   await run('node1', setup);
-  const promise = { served, under, within: 120, commands: [], lab: () => ({ machines: [] }) } as unknown as LabPromise;
+  const promise = promiseOf({ served, under, within: 120 });
   const comparison = await judgePromise(promise, simulation.world, false);
   expect(comparison.isWorse, comparison.detail.en).toBe(false);
   return comparison;

@@ -12,6 +12,7 @@ import { type Medium, optionOf, plugIn, type Route, silentFault, weakness } from
 import { watchdogFlaw, watchdogHops } from './watchdog';
 
 const disksIn = weakMemoize(disksOf);
+const sharedDisksIn = weakMemoize(sharedDisksOf);
 
 const pathsOf = (route: Route): string[] => optionOf(route, 'devices')?.match(/[^\s,]+/g) ?? [];
 
@@ -28,7 +29,7 @@ function namedDisks(route: Route, world = route.world): DiskView[] {
   const devices = paths
     .flatMap((path) => withBelow(findDevice(from, path)?.name ?? ''))
     .flatMap((name) => entryOf(from.devices, name) ?? []);
-  const ids = sharedDisksOf(route.world).flatMap(({ id, isSeenAs }) => (devices.some(isSeenAs) ? id : []));
+  const ids = sharedDisksIn(route.world).flatMap(({ id, isSeenAs }) => (devices.some(isSeenAs) ? id : []));
   return disksIn(world).filter(({ id }) => ids.includes(id));
 }
 
