@@ -1,7 +1,7 @@
 import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { Catalogue } from '../lab/catalogue';
+import { Catalogue, type LabSource } from '../lab/catalogue';
 import { contentOf, filesOf, isLitter, type LabFiles, tally } from '../lab/format/files';
 import { unpackZip } from '../lab/format/pack';
 import { LabError } from '../lab/format/problem';
@@ -17,11 +17,17 @@ const UNNUMBERED = 'z';
 
 /** The catalogue of a folder of labs. A folder's name is the lab's id. In the order of the exercises. */
 export function labCatalogue(folder = FOLDER): Catalogue {
-  const found = readdirSync(folder)
-    .filter((name) => existsSync(join(folder, name, 'lab.yaml')))
-    .map((id) => summary(folder, id));
+  const ids = readdirSync(folder).filter((name) => existsSync(join(folder, name, 'lab.yaml')));
+  let labs: LabSource['labs'] | undefined;
   return new Catalogue({
-    labs: found.sort((a, b) => a.exercise.localeCompare(b.exercise) || a.id.localeCompare(b.id)),
+    // Parsing every lab.yaml takes longer than checking one lab does.
+    get labs() {
+      labs ??= ids
+        .map((id) => summary(folder, id))
+        .sort((a, b) => a.exercise.localeCompare(b.exercise) || a.id.localeCompare(b.id));
+      return labs;
+    },
+    has: (id) => ids.includes(id),
     read: async (id) => readLabFiles(join(folder, id)),
   });
 }

@@ -14,19 +14,17 @@ interface Located {
   readonly find: FindLab;
 }
 
-const has = ({ labs }: Catalogue, id: string) => labs.some((lab) => lab.id === id);
-
 /** Looks for the lab named by `after` in the same directory first, then in the course. */
 const among =
   (neighbours: () => Catalogue): FindLab =>
   (id) => {
     const beside = neighbours();
-    return (has(beside, id) ? beside : labCatalogue()).lab(id);
+    return (beside.has(id) ? beside : labCatalogue()).lab(id);
   };
 
 /** A lab by its id, or by the path of its folder, its lab.yaml or its zip. */
 export function locate(name: string, catalogue: Catalogue, folder = '.'): Located {
-  if (has(catalogue, name)) return { name, id: name, read: () => catalogue.files(name), find: among(() => catalogue) };
+  if (catalogue.has(name)) return { name, id: name, read: () => catalogue.files(name), find: among(() => catalogue) };
   const found = [join(folder, name), name].find((path) => existsSync(path));
   if (found === undefined)
     throw new CliError(`there is no lab "${name}"; there are: ${catalogue.labs.map(({ id }) => id).join(', ')}`);

@@ -18,6 +18,8 @@ import { offerStart } from './worlds/starts';
 /** A source of labs: a folder, or the chunks of the built page. */
 export interface LabSource {
   readonly labs: readonly { readonly id: string; readonly title: Translated; readonly world: string }[];
+  /** Tells whether a lab exists, where that is much quicker than listing all. */
+  has?(id: string): boolean;
   /** The files in one lab's folder. */
   read(id: string): Promise<LabFiles>;
   /** A lab's `lab.yaml`, if it has been read and checked in advance. */
@@ -81,10 +83,22 @@ export class Catalogue {
     return this.#source.labs;
   }
 
+  has(id: string): boolean {
+    return this.#source.has?.(id) ?? this.labs.some((lab) => lab.id === id);
+  }
+
   /** Rejects with LabError if the lab is invalid, or MistakeError if it doesn't exist. */
   lab(id: string): Promise<Lab> {
-    const known = this.labs.map((each) => each.id);
-    if (!known.includes(id)) return Promise.reject(new MistakeError(unknown('lab', id, known)));
+    if (!this.has(id))
+      return Promise.reject(
+        new MistakeError(
+          unknown(
+            'lab',
+            id,
+            this.labs.map((each) => each.id),
+          ),
+        ),
+      );
     let lab = this.#cache.get(id);
     if (!lab) {
       lab = this.#read(id);

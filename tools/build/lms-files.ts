@@ -16,7 +16,7 @@ export function lmsFiles(workers: () => Promise<WorkerBundle>): Plugin {
     generateBundle: {
       order: 'post',
       async handler(_options, bundle) {
-        const files = [...Object.keys(PAGES), ...(await siteFiles(Object.values(PAGES), bundle, await workers()))];
+        const files = [...Object.keys(PAGES), ...siteFiles(Object.values(PAGES), bundle, await workers())];
         this.emitFile({ type: 'asset', fileName: 'lms-files.json', source: JSON.stringify(files.sort()) });
       },
     },

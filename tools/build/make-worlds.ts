@@ -1,10 +1,9 @@
-// `node tools/run.mjs tools/build/make-worlds.ts FILE`: writes the labs' start worlds and previews to FILE, for worlds.ts.
-import { writeFileSync } from 'node:fs';
+// A process of world-pool.ts: answers each job with the files of a start world or a lab.
 import { join } from 'node:path';
 import { portOf } from '../../src/engine/labs/lab-registry';
 import type { LabPreview } from '../../src/engine/labs/preview';
 import { earlyTicks } from '../../src/engine/labs/ticks';
-import { foldWorlds } from '../../src/engine/worlds/folded-world';
+import { WorldFolder } from '../../src/engine/worlds/folded-world';
 import { Catalogue, LoadedLab } from '../../src/lab/catalogue';
 import { labOfFile } from '../../src/lab/format/assemble-lab';
 import { labFileOf } from '../../src/lab/format/read-lab';
@@ -13,8 +12,9 @@ import { startWorld } from '../../src/lab/worlds/worlds';
 import { parseSections, type Section } from '../../src/pages/shared/markdown/blocks';
 import { families } from '../../src/programs/families';
 import type { World } from '../../src/world/world';
-import { cards, readFolder, worldNameOf } from './labs';
-import { DEMO_WORLDS, type PrebuiltWorlds } from './worlds';
+import { cards, readFolder } from './labs';
+import type { Job } from './world-names';
+import type { Made } from './world-pool';
 
 /** The families whose commands or packages a lab's files mention, or whose daemons its start world has. */
 function familiesUsed(text: string, world: World): string[] {
@@ -51,23 +51,33 @@ const labs = cards('labs');
 const read = (id: string) => readFolder(join('labs', id));
 const catalogue = new Catalogue({ labs, read: async (id) => read(id) });
 
+/** What most of these share is in the common file. They are few and early, so that no world has to wait for all others. */
+const folder = new WorldFolder([
+  await startWorld('bare', 1),
+  await startWorld('ready', 1),
+  await startWorld('after-practice-trio', 1),
+]);
+
 // Booting five machines and running a lab's before.sh would take a slow browser several seconds.
-const worlds = new Map<string, World>([['bare', await startWorld('bare', 1)]]);
-const needs: PrebuiltWorlds['needs'] = {};
-const previews = new Map<string, LabPreview>();
-for (const lab of labs) {
+async function make(job: Job): Promise<Made> {
+  if (job === 'common') return { files: { common: JSON.stringify(folder.common) } };
+  const lab = labs.find(({ id }) => job === `lab/${id}`);
+  if (!lab) return { files: { [job]: JSON.stringify(folder.fold(await startWorld(job, 1))) } };
+
   const loaded = await catalogue.load(lab.id);
   const world = await (lab.prepared ? loaded.start(1) : startWorld(lab.world, 1));
-  previews.set(`preview/${lab.id}`, await previewOf(loaded, world));
-  worlds.set(worldNameOf(lab), world);
-  needs[lab.id] = { world: worldNameOf(lab), families: familiesUsed(Object.values(read(lab.id)).join('\n'), world) };
+  return {
+    files: {
+      [`preview/${lab.id}`]: JSON.stringify(await previewOf(loaded, world)),
+      ...(lab.prepared && { [job]: JSON.stringify(folder.fold(world)) }),
+    },
+    families: familiesUsed(Object.values(read(lab.id)).join('\n'), world),
+  };
 }
-for (const name of DEMO_WORLDS) worlds.set(name, await startWorld(name, 1));
 
-const { common, folded } = foldWorlds(worlds);
-const files = [['common', common] as const, ...folded, ...previews].map(([name, value]) => [
-  name,
-  JSON.stringify(value),
-]);
-const prebuilt: PrebuiltWorlds = { files: Object.fromEntries(files), needs };
-writeFileSync(process.argv[2] as string, JSON.stringify(prebuilt));
+// A rejection ends the process, which the pool reports.
+process.on('message', async (job: Job) => {
+  const made = await make(job);
+  if (process.connected) process.send?.(made);
+});
+process.send?.({ files: {} });

@@ -23,7 +23,7 @@ export function progress(workers: () => Promise<unknown>): Plugin {
       [began, done] = [Date.now(), 0];
       console.error('Building Quorate...');
       void watch(workers(), 'bundled the simulator');
-      void watch(makeWorlds(), "made the labs' start worlds");
+      void watch(makeWorlds(), 'made the start worlds');
     },
     generateBundle: { order: 'pre', handler: () => report('bundled the pages') },
     writeBundle: () => report('wrote the site'),

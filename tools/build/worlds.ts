@@ -1,33 +1,11 @@
-import { spawn } from 'node:child_process';
-import { createHash } from 'node:crypto';
-import { once } from 'node:events';
-import { existsSync, mkdirSync, readdirSync, readFileSync, renameSync, rmSync } from 'node:fs';
+import { existsSync, renameSync, writeFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import type { Plugin } from 'vite';
-import { filesBelow, ROOT, sourcePath } from './graph.ts';
 import { cards, worldNameOf } from './labs.ts';
+import { hurry, isMade, made, madeFiles, worldFile } from './prebuilt-worlds.ts';
+import { DEMO_WORLDS, essentialFiles, type Job, siteWorldFiles } from './world-names.ts';
 
 const ID = 'virtual:start-worlds';
-const CACHE = join(ROOT, 'node_modules/.cache/quorate-worlds');
-/** With package-lock.json, everything that a start world can depend on. */
-const INPUTS = ['src', 'content', 'labs', 'tools/build'];
-const NOT_INPUTS =
-  /^src\/(pages\/(?!shared\/markdown\/blocks)|cli\/|conformance\/)|\.test\.ts$|\/examples\/|^tools\/build\/(?!make-worlds|labs)/;
-
-/** The clusters of the home page's demo, which a first visit must not wait for. */
-export const DEMO_WORLDS = ['after-practice-trio', 'after-practice-unfenced', 'after-practice-pair'];
-
-/** What a lab loads besides the engine. */
-export interface LabNeeds {
-  readonly world: string;
-  readonly families: readonly string[];
-}
-
-export interface PrebuiltWorlds {
-  /** The JSON of each file, by its name. */
-  readonly files: Record<string, string>;
-  readonly needs: Record<string, LabNeeds>;
-}
 
 /**
  * `virtual:start-worlds` gives the URL of a file that make-worlds.ts has written. The simulation is deterministic, so a
@@ -46,15 +24,13 @@ export function startWorlds({ inline = false } = {}): Plugin {
       filter: { id: new RegExp(`^\0${ID}$`) },
       async handler() {
         const labWorlds = cards('labs').map((lab) => [lab.id, worldNameOf(lab)] as const);
-        const names = new Set(building ? ['common', 'bare', ...DEMO_WORLDS, ...labWorlds.map(([, name]) => name)] : []);
-        const files = inline ? (await makeWorlds()).files : null;
-        // The page in one file has nothing to download, and so no use for previews.
-        if (building && !inline) for (const [lab] of labWorlds) names.add(`preview/${lab}`);
+        const files = building ? (inline ? essentialFiles() : siteWorldFiles()) : new Map<string, Job>();
+        const inlined = inline && [...(await madeFiles(files))].map(([name, json]) => [name, dataUrl(json)]);
         // The files lie beside the worker's chunks.
-        const url = files
-          ? `new Map(${JSON.stringify([...names].map((name) => [name, dataUrl(files[name] as string)]))}).get(name)`
+        const url = inlined
+          ? `new Map(${JSON.stringify(inlined)}).get(name)`
           : `${JSON.stringify(basename(worldFile('*')))}.replace('*', name.replace('/', '-'))`;
-        return `const names = new Set(${JSON.stringify([...names])});
+        return `const names = new Set(${JSON.stringify([...files.keys()])});
           export const prebuilt = (name) => (names.has(name) ? ${url} : undefined);
           export const labWorlds = new Map(${JSON.stringify(labWorlds)});`;
       },
@@ -62,7 +38,23 @@ export function startWorlds({ inline = false } = {}): Plugin {
   };
 }
 
-/** Adds the start worlds and the labs' previews to the site. They are made in another process while the code is bundled. */
+const dataUrl = (json: string) => `data:application/json;base64,${Buffer.from(json).toString('base64')}`;
+
+/** Set by `npm start`, whose server makes the worlds that the home page and the first lab don't need. */
+const isDeferring = Boolean(process.env.QUORATE_DEFER_WORLDS);
+const FIRST_JOBS = ['common', 'bare', 'ready', 'lab/first-cluster', ...DEMO_WORLDS];
+
+export const isDeferred = (job: Job): boolean => isDeferring && !FIRST_JOBS.includes(job) && !isMade(job);
+
+let builtFiles: Promise<Map<string, string>> | undefined;
+
+/** The files that the build itself writes. */
+export function makeWorlds(): Promise<Map<string, string>> {
+  builtFiles ??= madeFiles(new Map([...siteWorldFiles()].filter(([, job]) => !isDeferred(job))));
+  return builtFiles;
+}
+
+/** Adds the start worlds and the labs' previews to the site. They are made in other processes while the code is bundled. */
 export function worldFiles(): Plugin {
   return {
     name: 'quorate-world-files',
@@ -74,47 +66,34 @@ export function worldFiles(): Plugin {
       makeWorlds().catch(() => {});
     },
     async generateBundle() {
-      for (const [name, source] of Object.entries((await makeWorlds()).files))
+      for (const [name, source] of await makeWorlds())
         this.emitFile({ type: 'asset', fileName: worldFile(name), source });
     },
   };
 }
 
-export const worldFile = (name: string): string => `assets/world-${name.replace('/', '-')}-${stamp()}.json`;
+/** Writes the deferred files into a site that is being served. Returns what to await before answering a request. */
+export function completeSite(folder: string): (url: string) => Promise<void> | undefined {
+  const pending = new Map<string, { readonly job: Job; readonly written: Promise<void> }>();
+  for (const [name, job] of isDeferring ? siteWorldFiles() : []) {
+    const path = join(folder, worldFile(name));
+    if (existsSync(path)) continue;
+    const written = made(job).then(({ files }) => {
+      writeFileSync(`${path}.new`, files[name] as string);
+      renameSync(`${path}.new`, path);
+    });
+    pending.set(basename(path), { job, written });
+  }
+  if (pending.size > 0)
+    Promise.all([...pending.values()].map(({ written }) => written)).then(
+      () => console.error('All start worlds are made.'),
+      (error: Error) => console.error(error.message),
+    );
 
-const dataUrl = (json: string) => `data:application/json;base64,${Buffer.from(json).toString('base64')}`;
-
-let knownStamp: string | undefined;
-
-/** A hash of the inputs rather than of the worlds, so that bundling need not wait for them. It is also the cache key. */
-function stamp(): string {
-  if (knownStamp) return knownStamp;
-  const hash = createHash('sha1');
-  for (const path of [...filesBelow(INPUTS).map(sourcePath).sort(), 'package-lock.json'])
-    if (!NOT_INPUTS.test(path)) hash.update(`${path}\0`).update(readFileSync(join(ROOT, path)));
-  knownStamp = hash.digest('hex').slice(0, 8);
-  return knownStamp;
-}
-
-let making: Promise<PrebuiltWorlds> | undefined;
-
-export function makeWorlds(): Promise<PrebuiltWorlds> {
-  making ??= (async () => {
-    const file = join(CACHE, `${stamp()}.json`);
-    if (!existsSync(file)) await fillCache(file);
-    return JSON.parse(readFileSync(file, 'utf8'));
-  })();
-  return making;
-}
-
-/** Keeps only the latest worlds. Another build may be running, so the file appears whole or not at all. */
-async function fillCache(file: string): Promise<void> {
-  mkdirSync(CACHE, { recursive: true });
-  const unfinished = `${file}.${process.pid}`;
-  const args = ['tools/run.mjs', 'tools/build/make-worlds.ts', unfinished];
-  const [status] = await once(spawn(process.execPath, args, { cwd: ROOT, stdio: ['ignore', 2, 2] }), 'exit');
-  if (status !== 0) throw new Error('the start worlds could not be made');
-  for (const name of readdirSync(CACHE))
-    if (!name.startsWith(stamp()) && name.endsWith('.json')) rmSync(join(CACHE, name), { force: true });
-  renameSync(unfinished, file);
+  return (url) => {
+    const { job, written } = pending.get(basename(url)) ?? {};
+    if (job) hurry(job);
+    // A file that couldn't be made is then not found.
+    return written?.catch(() => {});
+  };
 }

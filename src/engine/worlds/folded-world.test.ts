@@ -2,11 +2,13 @@ import { expect, test } from 'vitest';
 import { startWorld } from '../../lab/worlds/worlds';
 import { Simulation } from '../../simulation/simulation';
 import type { World } from '../../world/world';
-import { foldWorlds, unfoldParts, unfoldWorld } from './folded-world';
+import { unfoldParts, unfoldWorld, WorldFolder } from './folded-world';
 
 test('folded worlds are unchanged, store repeated values once, and run alike', async () => {
   const [world, other] = [await startWorld('ready', 5), await startWorld('qdevice', 5)];
-  const { common, folded } = foldWorlds(new Map([world, other].map((each) => [each, each])));
+  const folder = new WorldFolder([world, other]);
+  const { common } = folder;
+  const folded = new Map([world, other].map((each) => [each, folder.fold(each)]));
   const parts = unfoldParts(JSON.parse(JSON.stringify(common)));
   const restore = (each: World) => unfoldWorld(JSON.parse(JSON.stringify(folded.get(each))), parts);
   const unfolded = restore(world);
@@ -14,6 +16,11 @@ test('folded worlds are unchanged, store repeated values once, and run alike', a
   expect(JSON.stringify(unfolded)).toBe(text);
   expect(JSON.stringify(restore(other))).toBe(JSON.stringify(other));
   expect(JSON.stringify([common, ...folded.values()]).length).toBeLessThan(text.length * 0.6);
+
+  const atypical = await startWorld('bare', 5);
+  expect(JSON.stringify(unfoldWorld(JSON.parse(JSON.stringify(folder.fold(atypical))), parts))).toBe(
+    JSON.stringify(atypical),
+  );
 
   const nodes = 'node1.example.com node2.example.com';
   const ends = [world, unfolded].map(async (start) => {

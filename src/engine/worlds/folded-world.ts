@@ -16,6 +16,9 @@ const SHORTEST_STRING = 40;
 /** Shorter values lie close enough to their likes once their parents do. */
 const SHORTEST_NEIGHBOUR = 6000;
 
+/** A longer common value is a part even if it is used once, because other worlds may have it in another parent. */
+const SHORTEST_SPARE = 400;
+
 /** Each part refers only to earlier ones. */
 export type Parts = readonly unknown[];
 
@@ -35,28 +38,36 @@ interface ValueNode {
   readonly children: ReadonlyMap<string, ValueNode>;
 }
 
-export function foldWorlds<Name>(worlds: ReadonlyMap<Name, World>): { common: Parts; folded: Map<Name, FoldedWorld> } {
-  const nodeOf = interner();
-  const roots = [...worlds].map(([name, world]) => ({ name, root: nodeOf(world) as ValueNode }));
-  const worldsUsing = new Map<ValueNode, number>();
-  for (const { root } of roots) for (const node of countUses([root], new Map()).keys()) increment(worldsUsing, node);
-  const isCommon = (node: ValueNode) => (worldsUsing.get(node) ?? 0) * 2 > roots.length;
+export class WorldFolder {
+  readonly #nodeOf = interner();
+  readonly #common: PartWriter;
 
-  const common = new PartWriter(new Map(), (node) => isCommon(node) && (uses.get(node) ?? 0) > 1);
-  const uses = countUses(
-    roots.map(({ root }) => root),
-    new Map(),
-  );
-  for (const node of uses.keys()) if (isCommon(node)) common.add(node);
+  /** The parts that most of the `typical` worlds use become the common ones. */
+  constructor(typical: readonly World[]) {
+    const roots = typical.map((world) => this.#nodeOf(world) as ValueNode);
+    const worldsUsing = new Map<ValueNode, number>();
+    for (const root of roots) for (const node of countUses([root], new Map()).keys()) increment(worldsUsing, node);
+    const isCommon = (node: ValueNode) => (worldsUsing.get(node) ?? 0) * 2 > roots.length;
 
-  const folded = new Map<Name, FoldedWorld>();
-  for (const { name, root } of roots) {
-    const ownUses = countUses([root], common.numbers);
-    const own = new PartWriter(common.numbers, (node) => (ownUses.get(node) ?? 0) > 1);
-    own.addSideBySide([...(root.children.get('machines')?.children.values() ?? [])]);
-    folded.set(name, { world: own.fold(root), parts: own.parts });
+    const uses = countUses(roots, new Map());
+    this.#common = new PartWriter(
+      new Map(),
+      (node) => isCommon(node) && ((uses.get(node) ?? 0) > 1 || node.length > SHORTEST_SPARE),
+    );
+    for (const node of uses.keys()) if (isCommon(node)) this.#common.add(node);
   }
-  return { common: common.parts, folded };
+
+  get common(): Parts {
+    return this.#common.parts;
+  }
+
+  fold(world: World): FoldedWorld {
+    const root = this.#nodeOf(world) as ValueNode;
+    const uses = countUses([root], this.#common.numbers);
+    const own = new PartWriter(this.#common.numbers, (node) => (uses.get(node) ?? 0) > 1);
+    own.addSideBySide([...(root.children.get('machines')?.children.values() ?? [])]);
+    return { world: own.fold(root), parts: own.parts };
+  }
 }
 
 /** Gives the node of a value; none for a value that is too small to share. */

@@ -7,7 +7,7 @@ import { narrate } from '../../../src/pages/student/home/narration';
 import { CLUSTER_IDS, type ClusterId } from '../../../src/pages/student/practice/clusters';
 import { SUGGESTIONS } from '../../../src/pages/student/practice/suggestions';
 import { Simulation } from '../../../src/simulation/simulation';
-import { DEMO_WORLDS } from '../../../tools/build/worlds';
+import { DEMO_WORLDS } from '../../../tools/build/world-names';
 
 const start = async (stage: string) => Simulation.ofFork(await startWorld(`after-${stage}`, 1));
 
