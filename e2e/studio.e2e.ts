@@ -211,3 +211,34 @@ test('a dialog copies its link without the clipboard API, as on plain HTTP', asy
   await page.getByRole('dialog').getByRole('button', { name: 'Copy' }).click();
   await expect.poll(() => page.evaluate(() => navigator.clipboard.readText())).toBe(link);
 });
+
+test('a pasted exercise is corrected, becomes a lab, and the author overrules a verdict', async ({ page }) => {
+  const instructor = new Instructor(page);
+  const exercise = (service: string) =>
+    [
+      '# Open <img src=x> the port',
+      '```',
+      `[root@web1 ~]# firewall-cmd --permanent --add-service=${service}`,
+      '[root@web1 ~]# firewall-cmd --reload',
+      'success',
+      '```',
+    ].join('\n');
+  await page.goto('./studio.html');
+  await page.getByRole('button', { name: 'Paste an exercise' }).click();
+  const dialog = page.getByRole('dialog');
+  await dialog.getByLabel('The exercise').fill(exercise('htp'));
+  await dialog.getByRole('button', { name: 'Import' }).click();
+  await expect(dialog.getByRole('listitem').first()).toContainText(/Line 3.*INVALID_SERVICE/);
+  expect.soft(await accessibilityProblems(page)).toEqual([]);
+
+  await dialog.getByLabel('The exercise').fill(exercise('http'));
+  await dialog.getByRole('button', { name: 'Import' }).click();
+  await expect(dialog).toContainText('web1 → node1');
+  await dialog.getByRole('button', { name: 'Open the lab' }).click();
+  await expect(instructor.panel('Preview').locator('h1')).toHaveText('Open <img src=x> the port');
+  expect(await instructor.prove()).toBe(true);
+
+  await page.getByRole('button', { name: 'It should fail' }).click();
+  await expect(instructor.editor).toContainText('--add-port=80/tcp');
+  expect(await instructor.prove()).toBe(false);
+});

@@ -35,7 +35,7 @@ export function ImportDialog({ exercise, pictures, isRunning, result }: Exercise
   };
 
   return (
-    <Dialog title={t.title} close={closeImport}>
+    <Dialog title={t.title} close={closeImport} className={styles.wide}>
       <p className="soft">{t.note}</p>
       <textarea
         ref={field}
