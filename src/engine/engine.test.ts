@@ -92,7 +92,7 @@ test('a request that arrives while the world is loading is answered once it has 
   const { host, engine, answers } = new Page();
   await Promise.all([
     host.receive({ id: 1, request: 'start', params: { language: 'en', lab: null, fresh: false } }),
-    host.receive({ id: 2, request: 'courses', params: null }),
+    host.receive({ id: 2, request: 'branches', params: null }),
   ]);
   await engine.close();
   expect(answers).toMatchObject([{ answerTo: 1 }, { answerTo: 2, answer: { other: null } }]);

@@ -101,7 +101,7 @@ function answersOf(engine: Engine, { factory, store }: Pick<EngineOptions, 'fact
     look: ({ branch, time }) => done(() => engine.look(branch, time))(),
     stage: (request) => done(() => engine.stage.choose(request))(),
     fork: done(() => engine.fork()),
-    courses: async () => visibleHistories(engine.world, engine.timeline.histories(engine.world)),
+    branches: async () => visibleHistories(engine.world, engine.timeline.histories(engine.world)),
     glance: async ({ branch, time }) => (await import('./timeline/view-at')).snapshotAt(engine, branch, time),
     share: async () => (await import('./replay/shared-run')).shareRun(engine),
     replay: async ({ run }) => (await import('./replay/shared-run')).openRun(engine, run, factory),

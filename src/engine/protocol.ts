@@ -60,7 +60,7 @@ export interface Requests {
   fork: { params: null; answer: null };
   /** Chooses the picture that the view's `stage` holds from now on; null for none. */
   stage: { params: StageRequest | null; answer: null };
-  courses: { params: null; answer: BranchHistories };
+  branches: { params: null; answer: BranchHistories };
   /** The cluster's state at a moment, without displaying it. A null `time` means the end of the branch. */
   glance: { params: { branch: BranchName; time: Millis | null }; answer: ClusterSnapshot };
   /** Encodes the input log of the current world, for a link. */
@@ -339,7 +339,7 @@ const READ_ONLY_REQUESTS: readonly RequestName[] = [
   'export',
   'look',
   'stage',
-  'courses',
+  'branches',
   'glance',
   'share',
   'class',

@@ -5,6 +5,31 @@ export interface Figure {
   readonly value: number;
   readonly limit?: number;
   readonly atLeast?: boolean;
+  /** It depends on the machine, so `npm run bench` limits its ratio to the last release's. */
+  readonly isCompared?: boolean;
+}
+
+/** Two runs of the same code differ by up to a third on a shared machine. */
+const SLOWDOWN_MAX = 1.35;
+
+export const isWithin = ({ value, limit, atLeast }: Figure): boolean =>
+  limit === undefined || (atLeast ? value >= limit : value <= limit);
+
+export function figureText(figure: Figure): string {
+  const { name, value, unit, limit, atLeast } = figure;
+  const demand = limit === undefined ? '' : ` (${atLeast ? 'at least' : 'at most'} ${limit})`;
+  return `${isWithin(figure) ? '  ' : '! '}${name}: ${value.toFixed(2)} ${unit}${demand}`;
+}
+
+/** How much worse a compared figure is than the baseline's. A name may hold a count that has changed since. */
+export function slowdownOf({ name, unit, value, atLeast, isCompared }: Figure, baseline: readonly Figure[]): Figure[] {
+  if (!isCompared) return [];
+  const sameUnit = baseline.filter((each) => each.unit === unit);
+  const withoutCounts = (text: string) => text.replace(/\d+/g, '');
+  const earlier =
+    sameUnit.find((each) => each.name === name) ?? sameUnit.find((each) => withoutCounts(each.name) === withoutCounts(name));
+  const ratio = value / (earlier?.value ?? Number.NaN);
+  return [{ name, unit: '× the baseline', value: atLeast ? 1 / ratio : ratio, limit: SLOWDOWN_MAX }];
 }
 
 /** Measures; `data` is the folder with the recordings, which need not be there. */

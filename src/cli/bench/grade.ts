@@ -71,7 +71,7 @@ export const gradeBench: Bench = async () => {
     );
   const name = `grading of ${STUDENTS} results of an hour each`;
   return [
-    { name: `${name}, in ${JOBS} threads`, unit: 's', value: seconds, limit: 60 },
+    { name: `${name}, in ${JOBS} threads`, unit: 's', value: seconds, isCompared: true },
     { name, unit: 'CPU s', value: (user + system) / 1e6 },
   ];
 };

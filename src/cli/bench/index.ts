@@ -11,7 +11,7 @@ import { asTranslated } from '../../text/translated';
 import type { World } from '../../world/world';
 import { parseArguments } from '../arguments';
 import { CliError } from '../cli-error';
-import type { Bench, Figure } from './figure';
+import { type Bench, type Figure, figureText, isWithin } from './figure';
 import { gradeBench } from './grade';
 import { growthBench } from './growth';
 import { sanBench } from './san';
@@ -22,7 +22,7 @@ import { stacksBench } from './stacks';
 import { stressBench } from './stress';
 
 /** Default of `--data`. A benchmark that needs recordings says so if they are missing. */
-const RECORDINGS = join(
+export const RECORDINGS = join(
   process.env.QUORATE_EXTERNAL_DATA || fileURLToPath(new URL('../../../../shared', import.meta.url)),
   'conformance',
 );
@@ -59,43 +59,43 @@ async function timed(times: number, action: () => unknown): Promise<number> {
   return median(values);
 }
 
-async function idleSpeed(name: string, world: World, limit: number): Promise<Figure> {
+async function idleSpeed(name: string, world: World): Promise<Figure> {
   const simulation = Simulation.ofFork(world);
   const seconds = 100_000;
   const before = process.cpuUsage();
   await simulation.runtime.run(simulation.world.now + seconds * 1000);
   const { user, system } = process.cpuUsage(before);
-  return { name, unit: 'simulated s/CPU s', value: seconds / ((user + system) / 1e6), limit, atLeast: true };
+  return { name, unit: 'simulated s/CPU s', value: seconds / ((user + system) / 1e6), atLeast: true, isCompared: true };
 }
 
 const benches: Record<string, Bench> = {
   // Runs first, so that collecting the other benchmarks' garbage does not count against it.
   scheduler: schedulerBench,
   idle: async () => [
-    await idleSpeed('idle 4-node cluster', await runningCluster(), 10_000),
-    await idleSpeed('idle after-nfs', await startWorld('after-nfs', 1), 11_500),
+    await idleSpeed('idle 4-node cluster', await runningCluster()),
+    await idleSpeed('idle after-nfs', await startWorld('after-nfs', 1)),
   ],
   fork: async () => {
     const world = await runningCluster();
     const value = await timed(200, () => Simulation.ofFork(world));
-    return [{ name: 'fork', unit: 'ms', value, limit: 1 }];
+    return [{ name: 'fork', unit: 'ms', value, isCompared: true }];
   },
   reset: async () => {
     const start = await startWorld('bare', 1);
     const value = await timed(50, () => new Simulation(start));
-    return [{ name: 'world reset', unit: 'ms', value, limit: 50 }];
+    return [{ name: 'world reset', unit: 'ms', value, isCompared: true }];
   },
   status: async () => {
     const simulation = Simulation.ofFork(await runningCluster());
     const value = await timed(20, () => simulation.command('node1', 'pcs status'));
-    return [{ name: 'pcs status', unit: 'ms', value, limit: 50 }];
+    return [{ name: 'pcs status', unit: 'ms', value, isCompared: true }];
   },
   exam: async () => {
     const world = await runningCluster();
     const begin = performance.now();
     for (let fault = 0; fault < 10; fault++) await runTrial(examTrial(`node${(fault % 4) + 1}`), world);
     return [
-      { name: 'exam of 10 faults × 10 simulated minutes', unit: 'ms', value: performance.now() - begin, limit: 3000 },
+      { name: 'exam of 10 faults × 10 simulated minutes', unit: 'ms', value: performance.now() - begin, isCompared: true },
     ];
   },
   growth: growthBench,
@@ -114,6 +114,8 @@ const benches: Record<string, Bench> = {
     ];
   },
 };
+
+export const BENCH_NAMES = Object.keys(benches);
 
 /** A node loses power; the fork runs for ten simulated minutes because the awaited condition never holds. */
 function examTrial(machine: string): Trial {
@@ -144,25 +146,16 @@ export async function benchCommand(args: readonly string[]): Promise<number> {
   });
   const unknown = positionals.find((name) => !Object.hasOwn(benches, name));
   if (unknown !== undefined)
-    throw new CliError(`there is no bench "${unknown}"; there are: ${Object.keys(benches).join(', ')}`);
+    throw new CliError(`there is no bench "${unknown}"; there are: ${BENCH_NAMES.join(', ')}`);
   // Users have no cache of start worlds, so no figure may profit from a checkout's. Threads inherit this.
   process.env.QUORATE_WORLD_CACHE = 'off';
   let good = true;
-  for (const name of positionals.length > 0 ? positionals : Object.keys(benches)) {
+  for (const name of positionals.length > 0 ? positionals : BENCH_NAMES) {
     for (const figure of await (entryOf(benches, name) as Bench)(values.data)) {
-      const within =
-        figure.limit === undefined || (figure.atLeast ? figure.value >= figure.limit : figure.value <= figure.limit);
+      const within = isWithin(figure);
       good = within && good;
-      if (values.json) process.stdout.write(`${JSON.stringify({ bench: name, ...figure, within })}\n`);
-      else
-        process.stdout.write(
-          `${within ? '  ' : '! '}${figure.name}: ${figure.value.toFixed(2)} ${figure.unit}${limitText(figure)}\n`,
-        );
+      process.stdout.write(`${values.json ? JSON.stringify({ bench: name, ...figure, within }) : figureText(figure)}\n`);
     }
   }
   return good ? 0 : 1;
-}
-
-function limitText(figure: Figure): string {
-  return figure.limit === undefined ? '' : ` (${figure.atLeast ? 'at least' : 'at most'} ${figure.limit})`;
 }

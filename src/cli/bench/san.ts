@@ -69,10 +69,10 @@ export async function sanBench(): Promise<Figure[]> {
   return [
     login(LUNS / PART, INITIATORS, fewLuns.ms),
     login(LUNS, INITIATORS / PART, fewInitiators.ms),
-    { ...login(LUNS, INITIATORS, all.ms), limit: 10_000 },
+    { ...login(LUNS, INITIATORS, all.ms), isCompared: true },
     growth('LUNs', fewLuns.ms),
     growth('initiators', fewInitiators.ms),
-    { name: 'an idle hour of that SAN', unit: 'ms', value: idle.ms, limit: 1000 },
+    { name: 'an idle hour of that SAN', unit: 'ms', value: idle.ms, isCompared: true },
     {
       name: `the course's world with ${LUNS} LUNs on its 4 nodes, saved`,
       unit: 'MB',

@@ -21,7 +21,8 @@ const ROUNDS = 5;
 const LARGE = { nodes: 32, resources: 1000, settled: true } as const;
 /** Heap limit of the measured process in MB, so that its peak reflects what it needs rather than lazy garbage collection. */
 const HEAP_MB = 200;
-const PEAK_MB_MAX = 250;
+/** Over a process that has loaded the scheduler and is otherwise idle, whose size depends on Node's version. */
+const GROWTH_MB_MAX = 180;
 
 /** Limits: times the C library in process, and times whole processes of crm_simulate. */
 const IN_PROCESS_MAX = 0.5;
@@ -31,6 +32,8 @@ const PROCESSES_MAX = 0.3;
 interface Timing {
   readonly ms: number;
   readonly peakMb: number;
+  /** The process's size before it read the cluster. */
+  readonly idleMb: number;
 }
 
 /** Times of our scheduler beside those of the real one, on the regression suite and on a large made-up cluster. */
@@ -80,11 +83,12 @@ function suiteFigures(suite: string, real: boolean): Figure[] {
 }
 
 function largeFigures(real: boolean): Figure[] {
-  const { ms, peakMb } = measureApart(LARGE);
+  const { ms, peakMb, idleMb } = measureApart(LARGE);
   const name = `scheduler, ${LARGE.nodes} nodes × ${LARGE.resources} resources`;
   const figures: Figure[] = [
     { name, unit: 'ms', value: ms },
-    { name: `${name}, whole process at its peak`, unit: 'MB', value: peakMb, limit: PEAK_MB_MAX },
+    { name: `${name}, whole process at its peak`, unit: 'MB', value: peakMb },
+    { name: `${name}, growth over an idle process`, unit: 'MB', value: peakMb - idleMb, limit: GROWTH_MB_MAX },
   ];
   if (!real) return figures;
   const library = profileOf(madeUpCib(LARGE), 2);
@@ -117,11 +121,19 @@ function measureApart(size: { nodes: number; resources: number; settled: boolean
  * the process ever had.
  */
 export function measureMadeUp(size: { nodes: number; resources: number; settled: boolean }, repeat = 1): Timing {
+  const idleMb = settledSizeMb();
   const cib = parseXml(madeUpCib(size));
   const roundMs = rounds(processorMs, () => {
     for (let time = 0; time < repeat; time++) runScheduler(cib, NOW);
   });
-  return { ms: roundMs / repeat, peakMb: process.resourceUsage().maxRSS / 1000 };
+  return { ms: roundMs / repeat, peakMb: process.resourceUsage().maxRSS / 1000, idleMb };
+}
+
+/** V8 enlarges its young generation for any program that allocates, so scheduling a tiny cluster lets it do that first. */
+function settledSizeMb(): number {
+  const text = madeUpCib({ nodes: 2, resources: 20, settled: true });
+  for (let round = 0; round < 200; round++) runScheduler(parseXml(text), NOW);
+  return process.resourceUsage().maxRSS / 1000;
 }
 
 const wallMs = (): number => performance.now();

@@ -42,7 +42,7 @@ export async function scrubBench(cluster: World): Promise<Figure[]> {
       name: 'look at any instant of an hour, 99 of 100',
       unit: 'ms',
       value: times[Math.ceil(LOOKS * 0.99) - 1] as number,
-      limit: 50,
+      isCompared: true,
     },
     { name: 'worlds kept of the hour', unit: 'worlds', value: branch.worlds.length },
   ];

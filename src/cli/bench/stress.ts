@@ -14,8 +14,8 @@ export const stressBench: Bench = async () => {
   };
   await runOnWorkers([answerStress], world, {}, { planned: () => {}, finished });
   return [
-    { name: 'stress test: first fault', unit: 'CPU s', value: times[1] as number, limit: 1 },
+    { name: 'stress test: first fault', unit: 'CPU s', value: times[1] as number, isCompared: true },
     // Two cores share the scenarios.
-    { name: `stress test: ${times.length} scenarios`, unit: 'CPU s', value: times.at(-1) as number, limit: 20 },
+    { name: `stress test: ${times.length} scenarios`, unit: 'CPU s', value: times.at(-1) as number, isCompared: true },
   ];
 };

@@ -164,13 +164,13 @@ describe('locks', () => {
     const aidsOf = async (files: LabFiles) => {
       const { engine, ask, type } = await visit(files);
       const isAnswered = async (request: string, params?: unknown) => 'answer' in ((await ask(request, params)) ?? {});
-      const courses = (await ask('courses')) as { answer: ReturnType<typeof engine.timeline.histories> };
+      const branches = (await ask('branches')) as { answer: ReturnType<typeof engine.timeline.histories> };
       return {
         repairs: publicViewOf(engine).repairs.length > 0,
         diagnosis: (await diagnose(engine.world, { kind: 'connection', from: 'node1', host: 'nowhere' })).length > 0,
         hint: (await engine.labSession.hint(engine.world, 'note', 2)) !== null,
         command: (await type('lab hint note')).includes('secret'),
-        causes: courses.answer.present.history.some(({ cause }) => cause !== null),
+        causes: branches.answer.present.history.some(({ cause }) => cause !== null),
         why: await isAnswered('explain', { resource: 'ip' }),
         quorum: await isAnswered('quorum', { options: {} }),
         stress: await isAnswered('stress.world'),

@@ -62,7 +62,7 @@ export default function Prediction({ fault }: { fault: FaultRequest }) {
   };
   const grade = async (from: Millis) => {
     const after = await engine().ask('glance', { branch: 'present', time: from + WATCH_MS });
-    const { history } = (await engine().ask('courses', null)).present;
+    const { history } = (await engine().ask('branches', null)).present;
     const actual = outcomeOf(
       before,
       history.filter(({ time }) => time >= from && time <= after.time),

@@ -61,7 +61,7 @@ export function BranchComparison() {
 
 function useSnapshots(): readonly ClusterSnapshot[] {
   const [snapshots, setSnapshots] = useState<readonly ClusterSnapshot[]>([]);
-  const { machines, resources, timelineRevision: course, past } = useSession((session) => session.view);
+  const { machines, resources, timelineRevision: revision, past } = useSession((session) => session.view);
   const time = past?.time ?? null;
   // biome-ignore lint/correctness/useExhaustiveDependencies: asked again when the cluster has changed
   useEffect(() => {
@@ -71,6 +71,6 @@ function useSnapshots(): readonly ClusterSnapshot[] {
     return () => {
       wanted = false;
     };
-  }, [machines, resources, course, time]);
+  }, [machines, resources, revision, time]);
   return snapshots;
 }

@@ -40,7 +40,7 @@ export function TimelinePanel() {
   const core = useMessages();
   const t = useMessages(timelineMessages);
   const branches = useBranches();
-  const course = useSession((session) => session.view.timelineRevision);
+  const revision = useSession((session) => session.view.timelineRevision);
   const [asList, setAsList] = useState(false);
   const [comparing, setComparing] = useState(false);
   const [hasLegend, setHasLegend] = useState(false);
@@ -70,13 +70,13 @@ export function TimelinePanel() {
   const repeatable = isPractice ? incidents.findLast(({ fault }) => fault !== null) : undefined;
   const [retry, setRetry] = useState<RetryRequest | null>(null);
 
-  // biome-ignore lint/correctness/useExhaustiveDependencies: another course has other events
+  // biome-ignore lint/correctness/useExhaustiveDependencies: another revision has other events
   useEffect(() => {
     choose(null);
     setSelected(null);
     setSelection(null);
     setRetry(null);
-  }, [course]);
+  }, [revision]);
 
   const brush = (brushed: Range | null) => {
     setSelection(brushed);

@@ -14,7 +14,7 @@ const prepared = (history: readonly HistoryEntry[], areCausesLocked: boolean) =>
 /** The history of the current branch and of the other one; null until the engine has answered. */
 export function useBranches(): BranchHistories | null {
   const [known, setKnown] = useState<BranchHistories | null>(null);
-  const course = useSession((session) => session.view.timelineRevision);
+  const revision = useSession((session) => session.view.timelineRevision);
   const areCausesLocked = useLocked('causes');
   const history = useSession((session) => session.history);
   const isElsewhere = useSession(({ view }) => view.past !== null || view.playback !== null);
@@ -27,16 +27,16 @@ export function useBranches(): BranchHistories | null {
   // A panel that was opened meanwhile has seen none.
   const end = latest.current || (known?.present.end ?? 0);
 
-  // biome-ignore lint/correctness/useExhaustiveDependencies: asked again for each course
+  // biome-ignore lint/correctness/useExhaustiveDependencies: asked again for each revision
   useEffect(() => {
     let wanted = true;
     engine()
-      .ask('courses', null)
+      .ask('branches', null)
       .then((courses) => wanted && setKnown(courses));
     return () => {
       wanted = false;
     };
-  }, [course]);
+  }, [revision]);
 
   const other = useMemo(
     () => known?.other && { ...known.other, history: prepared(known.other.history, areCausesLocked) },

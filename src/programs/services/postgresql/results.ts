@@ -73,7 +73,7 @@ export const printed = (report: Report, format: Format) =>
     .map((line) => `${line}\n`)
     .join('');
 
-/** What says that a statement has been done; nothing for one that only reads. */
+/** The command tag that psql prints. Empty for a statement that only reads. */
 export function tagOf({ verb, affected }: Result): string {
   if (/^(SELECT|SHOW|)$/.test(verb)) return '';
   return /^(INSERT|UPDATE|DELETE|COPY)$/.test(verb)

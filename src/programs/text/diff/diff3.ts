@@ -6,7 +6,7 @@ import { type Change, changesBetween } from './changes';
 const HINT = "diff3: Try 'diff3 --help' for more information.\n";
 const HELP = 'Usage: diff3 [OPTION]... MYFILE OLDFILE YOURFILE\nCompare three files line by line.\n';
 
-/** From a line to before another one. */
+/** A range of lines, without its end. */
 type Span = readonly [number, number];
 
 /** Lines that aren't the same in all three: where they stand in mine, the old and yours. */

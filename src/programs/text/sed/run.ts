@@ -7,7 +7,7 @@ import { matchesIn, posixRegex } from '../../posix-regex';
 import { ScriptError } from './parse';
 import type { Address, Command, Pattern, Piece, Substitution } from './script';
 
-/** One file after the other, or one by itself; what sed needs to know of where it stands. */
+/** sed's input files, and its position in them. */
 export interface Source {
   /** The next file's lines, or null. `name` is what `F` prints. */
   open(): Promise<{ readonly name: string; readonly lines: LineReader } | null>;

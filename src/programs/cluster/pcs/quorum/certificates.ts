@@ -5,7 +5,7 @@
 import { FileError, readFile, removeDirectory, removeFileIfThere, writeFile } from '../../../../machine/files';
 import { CLIENT_STORE, hasStore, SERVER_STORE } from '../../../../servers/qnetd/store';
 import type { RemoteHost } from '../rpc/client';
-import { give, runTool, said } from './tools';
+import { fail, runTool, said } from './tools';
 
 const SERVER = { tool: '/usr/bin/corosync-qnetd-certutil', store: SERVER_STORE };
 const CLIENT = { tool: '/usr/sbin/corosync-qdevice-net-certutil', store: CLIENT_STORE };
@@ -45,7 +45,7 @@ export type CertificateStep = keyof typeof STEPS;
 const timeOn = ({ process: { world } }: RemoteHost) => world.epoch + world.now;
 
 export function requireStore({ machine }: RemoteHost, store: string): void {
-  if (!hasStore(machine, store)) give("Quorum device 'net' has not been initialized yet");
+  if (!hasStore(machine, store)) fail("Quorum device 'net' has not been initialized yet");
 }
 
 /** Removes a database with its directory. A directory without a database stays. */
@@ -75,11 +75,11 @@ export async function certify(
       argv.push('-c', path);
     }
     const run = await runTool(host, cluster ? [...argv, '-n', cluster] : argv);
-    if (run.status !== 0) give(`Unable to ${purpose}: ${said(run)}`);
+    if (run.status !== 0) fail(`Unable to ${purpose}: ${said(run)}`);
     return result ? readFile(host.machine, `${side.store}/${result(cluster)}`) : '';
   } catch (failure) {
     if (!(failure instanceof FileError)) throw failure;
-    return give(`Unable to ${purpose}: ${failure.text}`);
+    return fail(`Unable to ${purpose}: ${failure.text}`);
   } finally {
     host.transact((machine) => removeFileIfThere(machine, scratch, time));
   }

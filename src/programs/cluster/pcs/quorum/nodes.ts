@@ -9,7 +9,7 @@ import { askHosts, contactReport, RemoteHost } from '../rpc/client';
 import { readKnownHosts } from '../rpc/hosts';
 import { isActive, START_SPREAD_MS, SUBPROCESS_MS } from '../rpc/server';
 import { certify, removeStore } from './certificates';
-import { give } from './tools';
+import { fail } from './tools';
 
 const SERVICE = 'corosync-qdevice';
 
@@ -115,7 +115,7 @@ export async function manageClients(
     const late = verb === 'start' ? host.transact((_machine, world) => randomInteger(world, 0, START_SPREAD_MS)) : 0;
     await host.process.sleep(late);
     const { status } = await host.capture(['systemctl', verb, SERVICE]);
-    return status === 0 ? `${SERVICE} ${DONE[verb]}` : give(`${DOING[verb]} ${SERVICE} failed`);
+    return status === 0 ? `${SERVICE} ${DONE[verb]}` : fail(`${DOING[verb]} ${SERVICE} failed`);
   });
 }
 

@@ -7,7 +7,7 @@ import { command, PcsUsageError, type Router, type Run } from '../router';
 import { RemoteHost } from '../rpc/client';
 import { badValue } from '../validate';
 import { type CertificateStep, certify, removeStore, requireStore } from './certificates';
-import { give, runTool, said } from './tools';
+import { fail, runTool, said } from './tools';
 
 const SERVICE = 'corosync-qnetd';
 /** The exit status of its tool when it doesn't run. */
@@ -22,7 +22,7 @@ type Step = (pcs: Pcs) => Promise<void> | void;
 function sequence(...steps: Step[]) {
   return async (pcs: Pcs, [model, ...rest]: string[]): Promise<void> => {
     if (model === undefined || rest.length > 0) throw new PcsUsageError();
-    if (model !== 'net') give(badValue('model', model, ['net']).message);
+    if (model !== 'net') fail(badValue('model', model, ['net']).message);
     for (const step of steps) await step(pcs);
   };
 }
@@ -30,7 +30,7 @@ function sequence(...steps: Step[]) {
 /** What the daemon's tool prints; nothing if there is no daemon to ask. */
 async function query(pcs: Pcs, ...options: string[]): Promise<string> {
   const result = await runTool(here(pcs), ['/usr/bin/corosync-qnetd-tool', ...options]);
-  if (![0, NO_DAEMON].includes(result.status)) give(`Unable to get status of quorum device 'net': ${said(result)}`);
+  if (![0, NO_DAEMON].includes(result.status)) fail(`Unable to get status of quorum device 'net': ${said(result)}`);
   return result.stdout;
 }
 
@@ -41,7 +41,7 @@ export function providerStatus(pcs: Pcs, args: string[]): Promise<void> {
 
 async function printStatus(pcs: Pcs, cluster: string | undefined): Promise<void> {
   const verbose = pcs.options.has('--full') ? ['-v'] : [];
-  const state = (await query(pcs, '-s', ...verbose)) || give("Quorum device 'net' is not running");
+  const state = (await query(pcs, '-s', ...verbose)) || fail("Quorum device 'net' is not running");
   const clusters = await query(pcs, '-l', ...verbose, ...(cluster ? ['-c', cluster] : []));
   pcs.raw(`${state}${clusters}\n`);
 }
@@ -49,7 +49,7 @@ async function printStatus(pcs: Pcs, cluster: string | undefined): Promise<void>
 async function systemctl(pcs: Pcs, verb: 'start' | 'stop' | 'enable' | 'disable'): Promise<void> {
   await pcs.flush();
   const result = await pcs.process.capture(['systemctl', verb, SERVICE]);
-  if (result.status !== 0) give(`Unable to ${verb} ${SERVICE}: ${result.stderr.trimEnd()}`);
+  if (result.status !== 0) fail(`Unable to ${verb} ${SERVICE}: ${result.stderr.trimEnd()}`);
 }
 
 async function start(pcs: Pcs): Promise<void> {
@@ -75,7 +75,7 @@ async function disable(pcs: Pcs): Promise<void> {
 }
 
 async function initialize(pcs: Pcs): Promise<void> {
-  if (hasStore(pcs.process.machine, SERVER_STORE)) give("Quorum device 'net' has been already initialized");
+  if (hasStore(pcs.process.machine, SERVER_STORE)) fail("Quorum device 'net' has been already initialized");
   await certify(here(pcs), 'createAuthority');
   pcs.note("Quorum device 'net' initialized");
   if (pcs.options.has('--enable')) await enable(pcs);
@@ -112,7 +112,7 @@ function forPcsd(step: CertificateStep, name: string): Run {
     const input = await pcs.process.stdin.readAll();
     const document =
       fromBase64(input) ??
-      give(badValue(name, `b'${input.replaceAll('\n', '\\n')}'`, ['base64 encoded certificate']).message);
+      fail(badValue(name, `b'${input.replaceAll('\n', '\\n')}'`, ['base64 encoded certificate']).message);
     const result = await certify(here(pcs), step, { document, cluster: pcs.options.value('--name') });
     if (result !== '') pcs.print(btoa(String.fromCharCode(...bytesOf(result))));
   };

@@ -5,14 +5,14 @@ import { error } from '../reports';
 import type { RemoteHost } from '../rpc/client';
 
 /** Ends the command with an error. */
-export function give(message: string): never {
+export function fail(message: string): never {
   throw new LibraryError([error(message)]);
 }
 
 /** Runs a tool as pcs does, which fails in words of its own when it isn't installed. */
 export async function runTool(host: RemoteHost, argv: readonly string[]) {
   if (!exists(host.machine, argv[0] as string))
-    give(`unable to run command ${argv.join(' ')}: No such file or directory`);
+    fail(`unable to run command ${argv.join(' ')}: No such file or directory`);
   return host.capture(argv);
 }
 

@@ -1,0 +1,31 @@
+import { execFileSync } from 'node:child_process';
+import { existsSync, mkdirSync, readFileSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { npm } from '../tools/check/commands';
+
+/** The last row of the table of past releases. */
+function lastReleaseCommit(): string {
+  const rows = [...readFileSync('docs/contributors/releasing.md', 'utf8').matchAll(/^\| [\d.]+ \| `(\w+)` \|/gm)];
+  const commit = rows.at(-1)?.[1];
+  if (commit === undefined) throw new Error('docs/contributors/releasing.md lists no release');
+  return commit;
+}
+
+/** A built checkout of the last release. It is kept for the next run. */
+export function lastRelease(): string {
+  const commit = lastReleaseCommit();
+  const folder = join(tmpdir(), `quorate-${commit}`);
+  if (existsSync(join(folder, 'dist/index.html'))) return folder;
+
+  rmSync(folder, { recursive: true, force: true });
+  mkdirSync(folder);
+  const commands = [
+    ['git', 'clone', '--quiet', '--no-checkout', process.cwd(), '.'],
+    ['git', 'checkout', '--quiet', commit],
+    npm('ci', '--prefer-offline', '--no-audit'),
+    npm('run', '-s', 'build'),
+  ];
+  for (const [program = '', ...args] of commands) execFileSync(program, args, { cwd: folder, stdio: ['ignore', 2, 2] });
+  return folder;
+}

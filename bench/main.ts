@@ -1,0 +1,38 @@
+/*
+ * `npm run bench [-- NAME…] [--baseline CHECKOUT]`: runs each benchmark on this checkout and on the last release, one
+ * right after the other. A machine's speed varies more than the code's does, so only their ratio has a limit.
+ */
+import { spawnSync } from 'node:child_process';
+import { resolve } from 'node:path';
+import { parseArgs } from 'node:util';
+import { BENCH_NAMES, RECORDINGS } from '../src/cli/bench';
+import { type Figure, figureText, isWithin, slowdownOf } from '../src/cli/bench/figure';
+import { lastRelease } from './last-release';
+
+const { values, positionals } = parseArgs({ allowPositionals: true, options: { baseline: { type: 'string' } } });
+const names = positionals.length > 0 ? positionals : ['page', ...BENCH_NAMES];
+const baseline = resolve(values.baseline ?? lastRelease());
+
+function figuresOf(checkout: string, name: string): Figure[] {
+  const { stdout } = spawnSync(process.execPath, ['bin/quorate.mjs', 'bench', name, '--json', '--data', RECORDINGS], {
+    cwd: checkout,
+    encoding: 'utf8',
+    stdio: ['ignore', 'pipe', 'inherit'],
+  });
+  return stdout.split('\n').flatMap((line): Figure[] => (line === '' ? [] : [JSON.parse(line)]));
+}
+
+function comparePage(): boolean {
+  const run = (...args: string[]) => spawnSync(process.execPath, args, { stdio: 'inherit' }).status === 0;
+  return run('node_modules/vite/bin/vite.js', 'build') && run('tools/run.mjs', 'bench/page.ts', '--previous', baseline);
+}
+
+function compareEngine(name: string): boolean {
+  const [own, earlier] = [figuresOf('.', name), figuresOf(baseline, name)];
+  const figures = own.flatMap((figure) => [figure, ...slowdownOf(figure, earlier)]);
+  for (const figure of figures) console.log(figureText(figure));
+  return figures.length > 0 && figures.every(isWithin);
+}
+
+const results = names.map((name) => (name === 'page' ? comparePage() : compareEngine(name)));
+process.exitCode = results.every(Boolean) ? 0 : 1;
