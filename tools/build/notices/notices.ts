@@ -34,8 +34,7 @@ export function noticesText(modules: readonly string[]): string {
   const folders = new Set(moduleIds.flatMap((id) => packageFolder(id) ?? []));
   const others = [...[...folders].map(packageNotice), ...embeddedNotices(moduleIds)];
   const entries: Notice[] = [
-    { title: 'Quorate (MIT, except for the parts listed below)', body: read('LICENSE'), texts: [] },
-    { title: 'Parts that follow other projects', body: read('tools/build/notices/provenance.txt'), texts: ['GPL-2.0'] },
+    { title: 'Quorate (MIT)', body: read('LICENSE'), texts: [] },
     ...(hasFonts ? FONTS.map(fontNotice) : []),
     bundlerNotice(),
     ...[...new Map(others.map((notice) => [notice.title, notice])).values()].sort((a, b) =>
