@@ -27,7 +27,8 @@ export function slowdownOf({ name, unit, value, atLeast, isCompared }: Figure, b
   const sameUnit = baseline.filter((each) => each.unit === unit);
   const withoutCounts = (text: string) => text.replace(/\d+/g, '');
   const earlier =
-    sameUnit.find((each) => each.name === name) ?? sameUnit.find((each) => withoutCounts(each.name) === withoutCounts(name));
+    sameUnit.find((each) => each.name === name) ??
+    sameUnit.find((each) => withoutCounts(each.name) === withoutCounts(name));
   const ratio = value / (earlier?.value ?? Number.NaN);
   return [{ name, unit: '× the baseline', value: atLeast ? 1 / ratio : ratio, limit: SLOWDOWN_MAX }];
 }

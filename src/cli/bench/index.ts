@@ -95,7 +95,12 @@ const benches: Record<string, Bench> = {
     const begin = performance.now();
     for (let fault = 0; fault < 10; fault++) await runTrial(examTrial(`node${(fault % 4) + 1}`), world);
     return [
-      { name: 'exam of 10 faults × 10 simulated minutes', unit: 'ms', value: performance.now() - begin, isCompared: true },
+      {
+        name: 'exam of 10 faults × 10 simulated minutes',
+        unit: 'ms',
+        value: performance.now() - begin,
+        isCompared: true,
+      },
     ];
   },
   growth: growthBench,
@@ -145,8 +150,7 @@ export async function benchCommand(args: readonly string[]): Promise<number> {
     data: { type: 'string', default: RECORDINGS },
   });
   const unknown = positionals.find((name) => !Object.hasOwn(benches, name));
-  if (unknown !== undefined)
-    throw new CliError(`there is no bench "${unknown}"; there are: ${BENCH_NAMES.join(', ')}`);
+  if (unknown !== undefined) throw new CliError(`there is no bench "${unknown}"; there are: ${BENCH_NAMES.join(', ')}`);
   // Users have no cache of start worlds, so no figure may profit from a checkout's. Threads inherit this.
   process.env.QUORATE_WORLD_CACHE = 'off';
   let good = true;
@@ -154,7 +158,9 @@ export async function benchCommand(args: readonly string[]): Promise<number> {
     for (const figure of await (entryOf(benches, name) as Bench)(values.data)) {
       const within = isWithin(figure);
       good = within && good;
-      process.stdout.write(`${values.json ? JSON.stringify({ bench: name, ...figure, within }) : figureText(figure)}\n`);
+      process.stdout.write(
+        `${values.json ? JSON.stringify({ bench: name, ...figure, within }) : figureText(figure)}\n`,
+      );
     }
   }
   return good ? 0 : 1;
