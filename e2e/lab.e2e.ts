@@ -56,9 +56,12 @@ test('the first lab leads a newcomer to a shorter one, and back', async ({ page 
   const student = new Student(page);
   await student.open('en');
   await page.getByRole('link', { name: 'your first cluster in a minute' }).click();
-  await expect(page.locator('[data-goal="survived"]')).toBeVisible();
+  await page.getByRole('link', { name: 'Switch to this lab' }).click();
+  await expect(page.locator('[data-goal="together"]')).toBeVisible();
+  await student.showWholeText();
   await page.getByRole('link', { name: 'Create the cluster cluster-lab' }).click();
-  await expect(page.locator('[data-goal="keys"]')).toBeVisible();
+  await page.getByRole('link', { name: 'Switch to this lab' }).click();
+  await expect(page.locator('[data-goal="network"]')).toBeVisible();
 });
 
 test("a guide types into targetcli's shell, and hides a solution until it is asked for", async ({ page }, info) => {

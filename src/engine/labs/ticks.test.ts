@@ -42,6 +42,8 @@ async function openLab() {
   const reaches = (expected: ReturnType<typeof standing>) => expect.poll(standing, PATIENT).toEqual(expected);
   const type = async (machine: string, line: string) => {
     await engine.openTerminal(++terminal, machine, 80, 24);
+    // A line that is typed ahead of the prompt makes no undo step.
+    await expect.poll(() => engine.terminals.portOf(terminal)?.state, PATIENT).toBe('prompt');
     engine.notice({ kind: 'terminal.input', terminal, data: `${line}\r` });
   };
   await reaches({ shown: 0, graded: 1, ticks: [{ goal: 'up', kind: 'early' }] });

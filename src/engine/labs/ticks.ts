@@ -47,6 +47,8 @@ export class Ticks {
   readonly #changed: () => void;
   readonly #earned = new Map<string, Earned>();
   readonly #recalled = new WeakSet<Checkpoint>();
+  /** The commands that met a latched goal, by the world before them. The lab asked for whatever else they did. */
+  readonly #askedFor = new WeakSet<World>();
   #early: readonly string[] = [];
   #changes: readonly Change[] = [];
   #work: Promise<void> = Promise.resolve();
@@ -89,8 +91,11 @@ export class Ticks {
     const isChecking = (id: string) => verdicts.some((each) => each.goal === id && each.isChecking);
     this.#early = isAtStart ? early : this.#early.filter((goal) => early.includes(goal) || isChecking(goal));
 
+    const last = this.#changes.at(-1);
     for (const { goal, verdict } of verdicts) {
       const earned = this.#earned.get(goal);
+      const isLatched = this.#lab.goals.some(({ id, latched }) => id === goal && latched);
+      if (last && isLatched && verdict === 'met' && !earned) this.#askedFor.add(last.before);
       if (this.#early.includes(goal)) this.#earned.delete(goal);
       else if (verdict === 'met') this.#earned.set(goal, { world, cleared: new WeakSet() });
       else if (earned && !isChecking(goal) && !leadsTo(earned.undoneBy?.after ?? earned.world, world))
@@ -127,6 +132,7 @@ export class Ticks {
     if (!world || this.#displayOf(world).isDrill) return;
     const changes = this.#changes.filter(({ after }) => leadsTo(after, world));
     for (const [at, change] of [...changes.entries()].reverse()) {
+      if (this.#askedFor.has(change.before)) continue;
       // The last command before a goal was seen met may have taken its time.
       const next = changes[at + 1]?.after.sequence ?? Number.POSITIVE_INFINITY;
       const suspected = [...this.#earned].filter(
