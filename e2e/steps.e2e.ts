@@ -49,7 +49,7 @@ test('ticks outlast a fault, the outline fills in, and the finished lab leaves a
   await shoot('runbook');
   expect(await accessibilityProblems(page)).toEqual([]);
   const saved = page.waitForEvent('download');
-  await page.getByRole('button', { name: 'Download' }).click();
+  await page.getByRole('button', { name: 'Download', exact: true }).click();
   const runbook = readFileSync(await (await saved).path(), 'utf8');
   expect(runbook.split(ADDRESS)).toHaveLength(2);
   expect(runbook).not.toMatch(/resource (delete|disable)/);

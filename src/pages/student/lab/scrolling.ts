@@ -2,7 +2,7 @@
 export const labText = (): HTMLElement | null => document.getElementById('lab-text');
 
 /** How far below the top of the visible text an element begins, in CSS pixels. */
-export const offsetInText = (element: Element, text: HTMLElement): number =>
+const offsetInText = (element: Element, text: HTMLElement): number =>
   element.getBoundingClientRect().top - text.getBoundingClientRect().top;
 
 /** Scrolls an element to the top of the text. Unlike `scrollIntoView`, this moves no panel around it. */
