@@ -10,7 +10,7 @@ import { engine } from '../shared/state/engine';
 import { enterFirstWorld } from '../shared/state/entry';
 import { afterFirstScreen } from '../shared/state/first-screen';
 import { followModesOfOtherTabs } from '../shared/state/lab-modes';
-import { connectSession, isSaved, useSession } from '../shared/state/session';
+import { connectSession, isSaved, sessionActions, useSession } from '../shared/state/session';
 import { applySettings } from '../shared/state/settings';
 import { keepStrayKeys } from '../shared/terminals/kept-keys';
 import {
@@ -50,7 +50,7 @@ window.addEventListener('beforeunload', (event) => {
 beforeReload(
   async () => {
     // Keys typed during the outage were never run, so they are no reason to ask before leaving.
-    if (await engine().ask('save', null)) useSession.setState({ actions: 0 });
+    if (await engine().ask('save', null)) sessionActions.allowLeaving();
   },
   () => useSession.getState().view.saving.reason === null,
 );

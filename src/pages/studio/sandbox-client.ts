@@ -8,7 +8,7 @@ import { act } from '../shared/state/actions';
 import { engine, launchEngine } from '../shared/state/engine';
 import { enterFirstWorld } from '../shared/state/entry';
 import { usePredictions } from '../shared/state/predictions';
-import { connectSession, useSession } from '../shared/state/session';
+import { connectSession, sessionActions, useSession } from '../shared/state/session';
 import { useSettings } from '../shared/state/settings';
 import { screenText, syncTerminals } from '../shared/terminals/pool';
 import { screens } from '../shared/terminals/screens';
@@ -124,7 +124,7 @@ export function launchSandbox(): void {
   onDraftChange(DEBOUNCE_MS, (files, isNewDraft) => {
     if (isNewDraft) {
       useSandbox.setState(INITIAL_STATE);
-      useSession.setState({ activeMachine: textAt(files['lab.yaml'], 'machines', 0) ?? 'node1' });
+      sessionActions.activateMachine(textAt(files['lab.yaml'], 'machines', 0) ?? 'node1');
       actionsAtStart = engine().actions;
     }
     void enqueue(isNewDraft ? 'starting' : null, async () => {

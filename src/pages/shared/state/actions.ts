@@ -6,17 +6,17 @@ import { abandonEditing, isEditing, terminalOf } from '../terminals/pool';
 import { engine } from './engine';
 import { prepareWorld, undoStep } from './entry';
 import { requestPrediction } from './predictions';
-import { useSession } from './session';
+import { sessionActions, useSession } from './session';
 import { chosenTools } from './tool-choice';
 
 /** Shows an error in the error dialog. */
 export function showError(error: unknown): void {
   if (error instanceof InaccessibleFileError) {
-    useSession.setState({ trouble: { kind: 'import', defect: 'inaccessible', message: '', detail: error.path } });
+    sessionActions.showTrouble({ kind: 'import', defect: 'inaccessible', message: '', detail: error.path });
     return;
   }
   const message = error instanceof Error ? error.message : String(error);
-  useSession.setState({ trouble: { kind: 'failure', message, detail: '' } });
+  sessionActions.showTrouble({ kind: 'failure', message, detail: '' });
 }
 
 /** Injects a fault immediately. Resolves to whether the engine accepted it. */
@@ -26,7 +26,7 @@ const inject = async (request: FaultRequest) => (await engine().ask('fault', req
 async function fault(request: FaultRequest): Promise<'asked' | 'done' | 'refused'> {
   const { view } = useSession.getState();
   if (view.locked.includes('faults')) {
-    useSession.setState({ notice: getMessages().app.faultsLocked });
+    sessionActions.showNotice(getMessages().app.faultsLocked);
     return 'refused';
   }
   if (requestPrediction(request, view)) return 'asked';
@@ -84,7 +84,7 @@ export const act = {
   /** Types text into a machine's terminal without running it. */
   type: (machine: string, text: string) => {
     showTerminal(machine);
-    if (useSession.getState().view.playback?.isDebugging) useSession.setState({ textForCopy: text });
+    if (useSession.getState().view.playback?.isDebugging) sessionActions.queueForCopy(text);
     else terminalOf(machine).type(text);
   },
   showTerminal: (machine: string) => showTerminal(machine),
@@ -96,7 +96,7 @@ export const act = {
   /** Opens the placement explanation of a resource beside the topology. */
   explain: (resource: string) => {
     revealTopology();
-    useSession.setState({ selection: { kind: 'resource', resource } });
+    sessionActions.select({ kind: 'resource', resource });
   },
   /**
    * Explains the selected resource, or else the first stopped one, or else the first one, and focuses the explanation.
@@ -153,7 +153,7 @@ function focusWhenPresent(selector: string, until = performance.now() + FOCUS_TI
 
 function showTerminal(machine: string): void {
   revealTerminal(machine);
-  useSession.setState({ activeMachine: machine });
+  sessionActions.activateMachine(machine);
   // The panel attaches the terminal in an effect, so focus it one frame later.
   requestAnimationFrame(() => terminalOf(machine).focus());
 }

@@ -1,6 +1,6 @@
 import { engine, engineStarted } from './engine';
 import { endFirstScreen, FIRST_PROMPT_MS_MAX } from './first-screen';
-import { endEntry, useSession } from './session';
+import { endEntry, sessionActions } from './session';
 
 /*
  * An entry is the time from asking for another world until it is in place: a link, a reset, an import, an undo. Meanwhile the
@@ -31,7 +31,7 @@ export const undoStep = (): Promise<void> =>
 /** Runs `change`, which may replace the world any number of times. Entries may overlap, and then end together. */
 export async function enterWorld<R>(change: () => Promise<R>): Promise<R> {
   if (unfinished++ === 0) [isNew, isFile, undone] = [false, false, null];
-  useSession.setState({ entering: true });
+  sessionActions.beginEntry();
   try {
     return await change();
   } finally {
@@ -51,7 +51,7 @@ export function prepareWorld<R>(change: () => Promise<R>, kind: 'new' | 'stored'
   return enterWorld(() => {
     isNew ||= kind === 'new';
     isFile ||= kind === 'file';
-    useSession.setState({ exam: null, preparing: true, setupProgress: undefined });
+    sessionActions.beginPreparing();
     return change();
   });
 }

@@ -81,6 +81,22 @@ export const useSession = create<Session>()(() => ({
   activeMachine: 'node1',
 }));
 
+/** How the page changes the session. The rest of it comes from the engine. */
+export const sessionActions = {
+  select: (selection: Selection) => useSession.setState({ selection }),
+  activateMachine: (activeMachine: string) => useSession.setState({ activeMachine }),
+  setUnseen: (unseen: Session['unseen']) => useSession.setState({ unseen }),
+  showNotice: (notice: string | null) => useSession.setState({ notice }),
+  showTrouble: (trouble: Trouble | null) => useSession.setState({ trouble }),
+  showExam: (exam: Exam | null) => useSession.setState({ exam }),
+  showRestored: (restored: RestoredWork | null) => useSession.setState({ restored }),
+  queueForCopy: (textForCopy: string | undefined) => useSession.setState({ textForCopy }),
+  /** Lets the page be left without the question about unsaved changes. */
+  allowLeaving: () => useSession.setState({ actions: 0 }),
+  beginEntry: () => useSession.setState({ entering: true }),
+  beginPreparing: () => useSession.setState({ exam: null, preparing: true, setupProgress: undefined }),
+};
+
 /** Whether every change has been saved. */
 export const isSaved = ({ actions, view }: Session): boolean =>
   view.saving.state === 'saved' && view.saving.actions >= actions;

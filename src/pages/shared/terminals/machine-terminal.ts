@@ -4,7 +4,7 @@ import type { Offer } from '../../../shell/tty';
 import { getMessages } from '../../messages';
 import { FIRST_TERMINAL } from '../state/engine';
 import { afterFirstScreen, endFirstScreen, useIsPastFirstScreen } from '../state/first-screen';
-import { useSession } from '../state/session';
+import { sessionActions, useSession } from '../state/session';
 import { useSettings } from '../state/settings';
 import { installCursorBlink, mayBlink } from './blink';
 import { copyText } from './clipboard';
@@ -119,7 +119,7 @@ export class MachineTerminal {
       void afterFirstScreen.then(() => setTimeout(() => void this.#startWebgl(), isLoading ? WEBGL_AFTER_MS : 0));
       const { unseen } = useSession.getState();
       if (unseen.has(this.#machine)) {
-        useSession.setState({ unseen: new Set([...unseen].filter((name) => name !== this.#machine)) });
+        sessionActions.setUnseen(new Set([...unseen].filter((name) => name !== this.#machine)));
       }
     } else {
       this.#focusWanted = false;
@@ -237,11 +237,11 @@ export class MachineTerminal {
     this.#awaitingOutput = false;
     const { unseen } = useSession.getState();
     if (this.#opened && !this.#visible && !unseen.has(this.#machine))
-      useSession.setState({ unseen: new Set([...unseen, this.#machine]) });
+      sessionActions.setUnseen(new Set([...unseen, this.#machine]));
   }
 
   #handleFocus(): void {
-    if (useSession.getState().activeMachine !== this.#machine) useSession.setState({ activeMachine: this.#machine });
+    if (useSession.getState().activeMachine !== this.#machine) sessionActions.activateMachine(this.#machine);
     this.#takeKeptKeys();
   }
 

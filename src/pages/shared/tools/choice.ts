@@ -3,7 +3,7 @@ import { versionsText } from '../../../kernel/tool-set';
 import type { ToolSetName } from '../../../world/tool-set';
 import { getMessages } from '../../messages';
 import { engine } from '../state/engine';
-import { useSession } from '../state/session';
+import { sessionActions } from '../state/session';
 import { choiceListeners, chosenTools } from '../state/tool-choice';
 import { toolMessages } from './messages';
 
@@ -17,5 +17,5 @@ export const useChosenTools = (): ToolSetName => useSyncExternalStore(subscribe,
 /** Gives the open lab or cluster a tool set, or says why it keeps another. */
 export async function applyTools(tools: ToolSetName): Promise<void> {
   const kept = await engine().ask('tools.apply', { tools });
-  if (kept) useSession.setState({ notice: getMessages(toolMessages).kept[kept.because](versionsText(kept.tools)) });
+  if (kept) sessionActions.showNotice(getMessages(toolMessages).kept[kept.because](versionsText(kept.tools)));
 }

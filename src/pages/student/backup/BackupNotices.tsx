@@ -1,5 +1,5 @@
 import { useMessages } from '../../messages';
-import { useSession } from '../../shared/state/session';
+import { sessionActions, useSession } from '../../shared/state/session';
 import { EvictionWarning } from '../../shared/storage/EvictionWarning';
 import { Banner } from '../../shared/ui/Banner';
 import { backupMessages } from './messages';
@@ -15,7 +15,7 @@ export function BackupNotices() {
       {restored && (
         <Banner
           isWarning={restored.practice !== null || restored.endedChallenge}
-          close={() => useSession.setState({ restored: null })}
+          close={() => sessionActions.showRestored(null)}
         >
           {restored.practice === null ? t.restored : `${t.practice} ${t.reasons[restored.practice]}`}
           {restored.replacedWork && ` ${t.replaced}`}

@@ -5,7 +5,7 @@ import { bytesOf } from '../../shared/files/read-file';
 import { showError } from '../../shared/state/actions';
 import { engine } from '../../shared/state/engine';
 import { prepareWorld } from '../../shared/state/entry';
-import { useSession } from '../../shared/state/session';
+import { sessionActions, useSession } from '../../shared/state/session';
 import { finaleMessages } from '../finale/messages';
 
 const timestamp = () => new Date().toISOString().slice(0, 16).replace(/[-:]/g, '').replace('T', '-');
@@ -21,7 +21,7 @@ export async function exportWorld(): Promise<void> {
     new Uint8Array(bytes),
     'application/gzip',
   );
-  if (useSession.getState().view.playback) useSession.setState({ notice: getMessages(finaleMessages).exportedOwn });
+  if (useSession.getState().view.playback) sessionActions.showNotice(getMessages(finaleMessages).exportedOwn);
 }
 
 /** Opens a file picker and replaces the current world with the chosen file. */
@@ -37,15 +37,13 @@ export async function openWorldFile(file: File): Promise<void> {
       const { restored } = answer;
       // Before the lab is shown, because its guided text would end a challenge.
       (await import('./page-state')).restorePageState(restored.lab, restored.page);
-      useSession.setState({ restored });
+      sessionActions.showRestored(restored);
     }
     return answer;
   };
   const answer = await prepareWorld(open, 'file').catch(showError);
   if (!answer || answer.error === null) return;
-  useSession.setState({
-    trouble: { kind: 'import', defect: answer.defect, message: answer.error, detail: file.name },
-  });
+  sessionActions.showTrouble({ kind: 'import', defect: answer.defect, message: answer.error, detail: file.name });
 }
 
 /** Downloads the unreadable saved data unchanged, so that it can be recovered by hand. */
@@ -56,5 +54,5 @@ export async function exportBroken(): Promise<void> {
 
 export async function discardBroken(): Promise<void> {
   await engine().ask('broken.discard', null);
-  useSession.setState({ trouble: null });
+  sessionActions.showTrouble(null);
 }

@@ -5,7 +5,7 @@ import { act } from '../../shared/state/actions';
 import { groupByPartition, type Partition, partitionCount } from '../../shared/state/cluster';
 import { isInSplitBrain } from '../../shared/state/health';
 import { summarizeResources } from '../../shared/state/resource-summary';
-import { isSaved, useSession } from '../../shared/state/session';
+import { isSaved, sessionActions, useSession } from '../../shared/state/session';
 import { useSettings } from '../../shared/state/settings';
 import { useEviction } from '../../shared/storage/eviction';
 import { exportWorld } from '../backup/world-files';
@@ -14,7 +14,7 @@ import { headlineOf } from '../topology/headline-text';
 import { healthMessages } from '../topology/health-messages';
 import { topologyMessages } from '../topology/messages';
 
-const dismissNotice = () => useSession.setState({ notice: null });
+const dismissNotice = () => sessionActions.showNotice(null);
 const exportCopy = () => void exportWorld();
 
 /** Shows the DC, quorum, votes, the running command and the save state. */

@@ -1,10 +1,10 @@
 import { useMessages } from '../../messages';
 import { act } from '../../shared/state/actions';
-import { type Trouble as TroubleState, useSession } from '../../shared/state/session';
+import { sessionActions, type Trouble as TroubleState, useSession } from '../../shared/state/session';
 import { Dialog } from '../../shared/ui/Dialog';
 import { discardBroken, exportBroken, exportWorld } from '../backup/world-files';
 
-const close = () => useSession.setState({ trouble: null });
+const close = () => sessionActions.showTrouble(null);
 
 /** The error dialog: what happened, whether the work is safe, and what the user can do. */
 export function Trouble() {

@@ -1,5 +1,5 @@
 import { useMessages } from '../../messages';
-import { useSession } from '../../shared/state/session';
+import { sessionActions, useSession } from '../../shared/state/session';
 import { diskMessages } from './messages';
 
 /** The shared disks in the topology's list view. */
@@ -16,7 +16,7 @@ export function DiskList() {
             <button
               type="button"
               className="quiet-button"
-              onClick={() => useSession.setState({ selection: { kind: 'disk', disk: id } })}
+              onClick={() => sessionActions.select({ kind: 'disk', disk: id })}
             >
               {t.disk(name)}
             </button>{' '}

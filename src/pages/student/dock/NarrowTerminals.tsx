@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react';
 import { entryOf } from '../../../kernel/records';
 import { useMessages } from '../../messages';
-import { useSession } from '../../shared/state/session';
+import { sessionActions, useSession } from '../../shared/state/session';
 import { PanelBoundary } from '../../shared/ui/PanelBoundary';
 import { StateMark } from '../../shared/ui/StateMark';
 import { MachineTerminal } from './MachineTerminal';
@@ -25,7 +25,7 @@ export function NarrowTerminals({ children }: { children: ReactNode }) {
               type="button"
               key={name}
               aria-pressed={name === machine}
-              onClick={() => useSession.setState({ activeMachine: name })}
+              onClick={() => sessionActions.activateMachine(name)}
             >
               {state && <StateMark state={state} label={t.state[state]} />}
               {name}

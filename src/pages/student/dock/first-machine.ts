@@ -2,7 +2,7 @@ import type { PublicView } from '../../../engine/view';
 import { entryOf } from '../../../kernel/records';
 import { onActivityEnd } from '../../shared/state/activity';
 import { FIRST_TERMINAL } from '../../shared/state/engine';
-import { useSession } from '../../shared/state/session';
+import { sessionActions, useSession } from '../../shared/state/session';
 import { terminalOf } from '../../shared/terminals/pool';
 import { selectTab } from './extra-tabs';
 import { isBrowserInFront, useDock } from './presets';
@@ -32,7 +32,7 @@ export function startOnFirstMachine(): void {
     const left = focused?.closest<HTMLElement>('.terminal-panel')?.dataset.machine;
     const movesFocus = left !== undefined && left !== machine;
     if (movesFocus && focused instanceof HTMLElement) focused.blur();
-    useSession.setState({ activeMachine: machine });
+    sessionActions.activateMachine(machine);
     if (isBrowserInFront()) return;
     selectTab(useDock.getState().model, terminalTabId(machine));
     if (movesFocus) terminalOf(machine).focus();

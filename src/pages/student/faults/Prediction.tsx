@@ -7,7 +7,7 @@ import { useMessages } from '../../messages';
 import { act } from '../../shared/state/actions';
 import { engine } from '../../shared/state/engine';
 import { type Question, usePredictions } from '../../shared/state/predictions';
-import { useSession } from '../../shared/state/session';
+import { sessionActions, useSession } from '../../shared/state/session';
 import { useSettings } from '../../shared/state/settings';
 import { seekTo } from '../timeline/seek';
 import { faultText } from './fault-text';
@@ -216,7 +216,7 @@ function Explanations() {
   const explain = async (question: Question) => {
     if (question === 'place') return act.explain(service?.id ?? '');
     act.showTopology();
-    useSession.setState({ selection: question === 'quorate' ? { kind: 'quorum' } : null });
+    sessionActions.select(question === 'quorate' ? { kind: 'quorum' } : null);
     if (question === 'quorate') return;
     const after = useSession.getState().history.filter(({ time }) => time >= (since ?? 0));
     const first = (kind: string) => after.find((entry) => entry.kind === kind);

@@ -2,7 +2,7 @@ import { lazy, Suspense, useEffect, useRef, useState } from 'react';
 import { entryOf } from '../../../kernel/records';
 import { useMessages } from '../../messages';
 import { act } from '../../shared/state/actions';
-import { useSession } from '../../shared/state/session';
+import { sessionActions, useSession } from '../../shared/state/session';
 import { TouchKeys } from '../../shared/terminals/TouchKeys';
 import { useTransfer } from '../../shared/transfer/state';
 import { copyTerminals } from '../../shared/transfer/target';
@@ -39,7 +39,7 @@ export default function CopyTerminal({ machine, visible }: { machine: string; vi
   useEffect(() => {
     if (text === undefined || (isRunning && !shell)) return;
     shell?.type(text);
-    useSession.setState({ textForCopy: undefined });
+    sessionActions.queueForCopy(undefined);
   }, [text, shell, isRunning]);
   return (
     <div className="copy-terminal" data-machine={machine}>

@@ -1,6 +1,6 @@
 import { act, showError } from '../../shared/state/actions';
 import { engine } from '../../shared/state/engine';
-import { type Session, useSession } from '../../shared/state/session';
+import { type Session, sessionActions, useSession } from '../../shared/state/session';
 
 /** Tells the running exam from a cancelled one, whose answer may still arrive. */
 let examNumber = 0;
@@ -9,7 +9,7 @@ export function startExam(): void {
   const { activity } = useSession.getState();
   const own = ++examNumber;
   const show = (exam: Session['exam']) =>
-    own === examNumber && useSession.getState().activity === activity && useSession.setState({ exam });
+    own === examNumber && useSession.getState().activity === activity && sessionActions.showExam(exam);
   const run = async () => {
     const examining = engine().ask('lab.exam', null);
     const { actions } = engine();
@@ -26,6 +26,6 @@ export function startExam(): void {
 
 export function cancelExam(): void {
   examNumber++;
-  useSession.setState({ exam: null });
+  sessionActions.showExam(null);
   void engine().ask('lab.cancelExam', null).catch(showError);
 }

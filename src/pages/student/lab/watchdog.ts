@@ -1,5 +1,5 @@
 import { engine } from '../../shared/state/engine';
-import { useSession } from '../../shared/state/session';
+import { sessionActions, useSession } from '../../shared/state/session';
 import { clearUrlFragment, isImported, useImportState } from './import-state';
 
 /**
@@ -46,7 +46,7 @@ function setRecoveryUrl(): void {
 /** Stops the engine by reloading the page. */
 export function stopLab(): void {
   // Nothing more can be saved, so suppress the unsaved-changes prompt.
-  useSession.setState({ actions: 0 });
+  sessionActions.allowLeaving();
   location.reload();
 }
 

@@ -1,7 +1,7 @@
 import { activityStore } from '../../shared/state/activity';
 import { engine } from '../../shared/state/engine';
 import { prepareWorld } from '../../shared/state/entry';
-import { useSession } from '../../shared/state/session';
+import { sessionActions, useSession } from '../../shared/state/session';
 import { useSettings } from '../../shared/state/settings';
 import { copyText } from '../../shared/terminals/clipboard';
 import { differenceMessages } from './difference-messages';
@@ -21,7 +21,7 @@ useSession.subscribe(({ entering, notice }, before) => {
   const { shared } = useStore.getState();
   if (!entering || before.entering || !shared || shared.message === 'playing') return;
   useStore.setState({ shared: null });
-  if (notice === shared.detail) useSession.setState({ notice: null });
+  if (notice === shared.detail) sessionActions.showNotice(null);
 });
 
 /** The result of the last attempt to share or open a run. */
@@ -46,7 +46,7 @@ export async function openSharedRun(run: string): Promise<void> {
   setStatus('playing');
   const { error, print, difference } = await prepareWorld(() => engine().ask('replay', { run }));
   const notice = difference ? differenceMessages[useSettings.getState().language].notice(difference) : null;
-  useSession.setState({ notice });
+  sessionActions.showNotice(notice);
   // Drop the link from the URL, so that a reload resumes the work instead of replaying.
   if (error === null) history.replaceState(null, '', location.pathname + location.search);
   if (error !== null) setStatus('notOpened', error);

@@ -1,6 +1,6 @@
 import type { ResourceView } from '../../../views/cluster-view';
 import { useMessages } from '../../messages';
-import { useSession } from '../../shared/state/session';
+import { sessionActions } from '../../shared/state/session';
 import type { ChipState } from './chips';
 import { topologyMessages } from './messages';
 import { ResourceMark } from './ResourceMark';
@@ -14,7 +14,7 @@ export function ResourceButton({ resource, state }: { resource: ResourceView; st
       className="resource-button"
       data-resource={resource.id}
       title={t.askWhy}
-      onClick={() => useSession.setState({ selection: { kind: 'resource', resource: resource.id } })}
+      onClick={() => sessionActions.select({ kind: 'resource', resource: resource.id })}
     >
       <ResourceMark state={state} label={t.state[state]} />
       {resource.id}

@@ -3,7 +3,7 @@ import type { PublicView } from '../../../engine/view';
 import { useMessages } from '../../messages';
 import { groupByPartition } from '../../shared/state/cluster';
 import { useLocked } from '../../shared/state/locks';
-import { useSession } from '../../shared/state/session';
+import { sessionActions, useSession } from '../../shared/state/session';
 import { ListToggle } from '../../shared/ui/ListToggle';
 import { useSize } from '../../shared/ui/use-size';
 import { useIsTimeShown } from '../dock/time-shown';
@@ -91,7 +91,7 @@ export function TopologyPanel() {
                 type="button"
                 className="bar-button"
                 aria-pressed={hasLegend}
-                onClick={() => useSession.setState({ selection: hasLegend ? null : { kind: 'legend' } })}
+                onClick={() => sessionActions.select(hasLegend ? null : { kind: 'legend' })}
               >
                 {t.legend}
               </button>
@@ -180,7 +180,7 @@ function WhyOff() {
   return (
     <p className="topology-notice locked-note" role="status">
       {isDrill ? t.whyOffInDrills : t.whyLocked}{' '}
-      <button type="button" className="quiet-button" onClick={() => useSession.setState({ selection: null })}>
+      <button type="button" className="quiet-button" onClick={() => sessionActions.select(null)}>
         {t.close}
       </button>
     </p>
@@ -199,7 +199,7 @@ function Notice({ view }: { view: PublicView }) {
         <button
           type="button"
           className="quiet-button"
-          onClick={() => useSession.setState({ selection: { kind: 'resource', resource: first.id } })}
+          onClick={() => sessionActions.select({ kind: 'resource', resource: first.id })}
         >
           {t.what}
         </button>

@@ -1,17 +1,15 @@
 import { act } from '../../shared/state/actions';
-import { type Session, useSession } from '../../shared/state/session';
+import { sessionActions } from '../../shared/state/session';
 import type { TopologyActions } from './actions';
 import type { Cut } from './CutNote';
-
-const select = (selection: Session['selection']) => useSession.setState({ selection });
 
 /** The topology's controls, acting on the running lab. `onCut` gets what a click has cut, or null after a repair. */
 export function liveActions(onCut: (cut: Cut | null) => void) {
   return {
-    select: (machine) => select({ kind: 'machine', machine }),
-    selectResource: (resource) => select({ kind: 'resource', resource }),
-    selectDisk: (disk) => select({ kind: 'disk', disk }),
-    explainQuorum: () => select({ kind: 'quorum' }),
+    select: (machine) => sessionActions.select({ kind: 'machine', machine }),
+    selectResource: (resource) => sessionActions.select({ kind: 'resource', resource }),
+    selectDisk: (disk) => sessionActions.select({ kind: 'disk', disk }),
+    explainQuorum: () => sessionActions.select({ kind: 'quorum' }),
     openTerminal: act.showTerminal,
     async toggleLink({ network, from, to, repairs }, oneWay) {
       const link = { kind: 'link', ...(network !== undefined && { network }), from, to, oneWay } as const;

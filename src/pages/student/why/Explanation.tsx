@@ -1,9 +1,9 @@
 import type { ReactNode } from 'react';
 import { useMessages } from '../../messages';
-import { useSession } from '../../shared/state/session';
+import { sessionActions } from '../../shared/state/session';
 import './why.css';
 
-const close = () => useSession.setState({ selection: null });
+const close = () => sessionActions.select(null);
 
 /** The frame of the panel below the topology that describes the selected item. */
 export function Explanation(props: { className: string; title: string; note?: string; children: ReactNode }) {

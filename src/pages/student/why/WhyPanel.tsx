@@ -5,7 +5,7 @@ import type { Decision, ResourceAnswer } from '../../../engine/protocol';
 import type { ConstraintView, ResourceExplanation } from '../../../pacemaker/explain/index';
 import { useMessages } from '../../messages';
 import { CommandLine } from '../../shared/markdown/CommandLine';
-import { useSession } from '../../shared/state/session';
+import { sessionActions, useSession } from '../../shared/state/session';
 import { useSettings } from '../../shared/state/settings';
 import { clockText } from '../../shared/time-text';
 import { entryText } from '../timeline/entry-text';
@@ -18,11 +18,11 @@ import { useWhy } from './use-why';
 import './why.css';
 import { entryOf } from '../../../kernel/records';
 
-const selectResource = (resource: string) => useSession.setState({ selection: { kind: 'resource', resource } });
+const selectResource = (resource: string) => sessionActions.select({ kind: 'resource', resource });
 
 /** Closes the panel and returns focus to the resource that opened it. */
 function closePanel(resource: string): void {
-  useSession.setState({ selection: null });
+  sessionActions.select(null);
   document.querySelector<HTMLElement>(`[data-resource="${CSS.escape(resource)}"]`)?.focus();
 }
 

@@ -6,7 +6,7 @@ import { locksCauses, type StageRequest } from '../../../../views/stage/stage-vi
 import { activityStore } from '../../../shared/state/activity';
 import { engine } from '../../../shared/state/engine';
 import { useLabModes } from '../../../shared/state/lab-modes';
-import { useSession } from '../../../shared/state/session';
+import { sessionActions, useSession } from '../../../shared/state/session';
 import { useSettings } from '../../../shared/state/settings';
 import { useVisibleView } from '../use-visible-view';
 
@@ -24,7 +24,7 @@ const useChoice = activityStore<Choice>(() => ({}));
 
 export function chooseStage(choice: Choice): void {
   useChoice.setState(choice);
-  useSession.setState({ selection: null });
+  sessionActions.select(null);
 }
 
 /** What the stage shows: the learner's choice, or else the lab's subject. The engine is asked to keep it up to date. */
