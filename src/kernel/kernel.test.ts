@@ -106,7 +106,9 @@ describe('kernel', () => {
     kernel.transact((world) => schedule(world, 0, 'test.chain', { left: 3 }));
     while (kernel.step());
     const last = kernel.world.history.at(-1);
-    expect(causesOf(kernel.world, last?.id ?? -1).map((entry) => entry.facts.left)).toEqual([0, 1, 2, 3]);
+    expect(causesOf(kernel.world, last?.id ?? -1).map(({ facts }) => Number(String(facts.line).split(' ')[1]))).toEqual(
+      [0, 1, 2, 3],
+    );
   });
 
   it('tells listeners of every new world', () => {

@@ -28,7 +28,7 @@ describe('layer imports', () => {
     "const engines = import.meta.glob(['./a.ts', '../engine/*.ts']);",
   ])('refuse %s in a layer below', (statement) => {
     expect(lines(layerImports, 'src/kernel/kernel.ts', `\n${statement}`)).toEqual([2]);
-    expect(lines(layerImports, 'src/pages/student/App.tsx', `\n${statement}`)).toEqual([]);
+    expect(lines(layerImports, 'src/cli/main.ts', `\n${statement}`)).toEqual([]);
   });
 
   it('name both layers and the rule', () => {

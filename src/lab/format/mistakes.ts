@@ -221,14 +221,8 @@ export const FIELDS = {
     }),
   oneOf: (fields: readonly string[]) =>
     say({
-      ko: [
-        `이 항목에는 다음 필드 가운데 하나만 있어야 합니다: ${fields.join(', ')}`,
-        '하나를 쓰고, 나머지는 별도 항목으로 나눕니다.',
-      ],
-      en: [
-        `this entry needs exactly one of these fields: ${fields.join(', ')}`,
-        'write one, and give any other an entry of its own',
-      ],
+      ko: ['이 항목에는 다음 필드 가운데 정확히 하나가 있어야 합니다.', `하나만 씁니다: ${fields.join(', ')}`],
+      en: ['this entry needs exactly one of these fields', `give either ${fields.join(' or ')}`],
     }),
   comma: (rest: string) =>
     say({
