@@ -11,14 +11,17 @@ import type { Persistence } from './persistence/persistence';
 import type { ExplainerPort, SimulationFactory, SimulationPort } from './ports';
 import type { EngineNotice } from './protocol';
 import type { Origin } from './replay/input-log';
+import type { Terminals } from './terminals/terminals';
 import type { TimelineBranch } from './timeline/branch';
 import type { Timeline } from './timeline/timeline';
+import type { BranchName } from './view';
 import type { StartWorlds } from './worlds/start-worlds';
 
 /** The parts of `Engine` that its operations use (start-up, time travel, lab switching). Avoids an import cycle. */
 export interface EngineContext {
   readonly loop: RunLoop;
   readonly timeline: Timeline;
+  readonly terminals: Terminals;
   readonly labSession: LabSession;
   readonly persistence: Persistence;
   readonly examClock: {
@@ -49,6 +52,7 @@ export interface EngineContext {
   act<R>(action: () => R | Promise<R>): Promise<R>;
   install(world: World, origin: Origin, why?: 'replaced' | 'lab', branch?: TimelineBranch | null): void;
   expect(change: Promise<void>): void;
+  look(branch: BranchName, time: number | null): Promise<void>;
   show(shown: Timeline['shown']): void;
   checkpoint(label: string): void;
   reset(): Promise<void>;

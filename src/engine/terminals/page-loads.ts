@@ -1,6 +1,6 @@
 import { type Browsing, browse } from '../../programs/network/browser/browse';
 import type { Outcome, Visit } from '../../programs/network/browser/page';
-import type { Engine } from '../engine';
+import type { EngineContext } from '../context';
 import type { SimulationPort } from '../ports';
 
 /** How often a pending page load checks whether the world was replaced, in wall-clock ms. */
@@ -31,7 +31,7 @@ export function visitWhile(
 }
 
 /** Every visit is logged, since even a GET adds a line to the server's log. Submitting a form is also an undo step. */
-export async function answerVisit(engine: Engine, visit: Visit | null): Promise<Outcome | null> {
+export async function answerVisit(engine: EngineContext, visit: Visit | null): Promise<Outcome | null> {
   const { playback } = engine.labSession;
   if (playback?.visit) return playback.visit(visit);
   if (engine.timeline.shown) await engine.look('present', null);

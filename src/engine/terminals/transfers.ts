@@ -18,7 +18,7 @@ import { isTerminalLocked } from '../../simulation/locks';
 import { charactersLeft, keepWithinDisk } from '../../storage/space';
 import type { Machine } from '../../world/machine';
 import type { World } from '../../world/world';
-import type { Engine } from '../engine';
+import type { EngineContext } from '../context';
 import type { ShellPort } from '../ports';
 import type { Moment } from '../replay/input-log';
 import {
@@ -97,7 +97,7 @@ function uploadedBytes({ branch: { entries, origin }, entries: count }: Moment):
 }
 
 /** Only an upload that succeeds is logged, and is an undo step. */
-export async function answerUpload(engine: Engine, terminal: number, file: Upload): Promise<Transfer> {
+export async function answerUpload(engine: EngineContext, terminal: number, file: Upload): Promise<Transfer> {
   const { playback } = engine.labSession;
   if (playback?.upload) return playback.upload(terminal, file);
   if (engine.timeline.shown) await engine.look('present', null);
