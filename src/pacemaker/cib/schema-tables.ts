@@ -10,6 +10,7 @@ interface ProbedElement {
   attributes?: Record<string, ProbedValues>;
   /** The name of each child's table, by its tag. */
   children?: Record<string, string>;
+  /** Children are in the order in which the validator reports them missing. */
   required?: string[];
   /** The children of which there may be only one. */
   single?: string[];

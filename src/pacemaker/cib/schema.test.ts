@@ -63,3 +63,14 @@ it.each(ACCEPTED)('accepts %j', (sections) => {
 it.each(REFUSED)('refuses %j', (sections, message) => {
   expect(messagesFor(sections)).toEqual([message]);
 });
+
+it.each([
+  ['', 'crm_config'],
+  ['<resources/><constraints/>', 'crm_config'],
+  ['<crm_config/>', 'nodes'],
+  ['<crm_config/><nodes/>', 'resources'],
+  ['<crm_config/><nodes/><resources/>', 'constraints'],
+])('with only the sections "%s", asks for %s first', (sections, missing) => {
+  const cib = cibWith({}).replace(/<crm_config>.*<\/constraints>/s, sections);
+  expect(validateCib(parseXml(cib), COURSE)[0]?.message).toBe(`Expecting an element ${missing}, got nothing`);
+});

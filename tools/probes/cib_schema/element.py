@@ -65,7 +65,7 @@ class ElementProbe:
         required, combinations = self._rules(parts, types)
         table = {
             "attributes": {part[1:]: each for part, each in types.items()},
-            "required": required,
+            "required": [*filter(is_attribute, required), *self._in_order_missed(set(required) & set(places))],
             "single": [tag for tag in places if not self._repeats(tag)],
             "combinations": combinations,
         }
@@ -153,6 +153,16 @@ class ElementProbe:
         if "only" in found:
             self._findings.setdefault(part, sorted({*seen, *found["only"]}))
         return found
+
+    def _in_order_missed(self, tags):
+        """The required children, in the order in which the validator asks for them. It names only one at a time."""
+        missing, named = set(tags), []
+        while len(missing) > 1:
+            _, errors = self._place.ask(self._node(changed(self._minimal[0], dict.fromkeys(missing))))
+            [tag] = (tag for tag in missing if f"Expecting an element {tag}, got nothing" in errors)
+            named.append(tag)
+            missing.remove(tag)
+        return [*named, *missing]
 
     def _repeats(self, tag):
         node = self._place.accepted_order(self._node(self._minimised(self._hosts[tag], tag)))
