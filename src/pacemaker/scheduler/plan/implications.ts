@@ -13,7 +13,7 @@ import type { Draft } from './draft';
 import { isInterleaved } from './interleave';
 import { migrationRules } from './migration';
 import { EffectiveStates, isReplicated, partsIn } from './milestones';
-import { isPhase, outermost } from './phases';
+import { isPartOf, isPhase, outermost } from './phases';
 import { type Fact, type Rule, Solver } from './solver';
 
 /** An ordering prepared for rule generation. `next` may belong to a member of the resource that the ordering names. */
@@ -170,6 +170,10 @@ function isRepetition(ordering: Ordering): boolean {
   );
 }
 
+/** Whether a constraint orders a member's action after the beginning of the same phase of its own collective. */
+const followsOwnCollective = ({ first, next, source }: Ordering): boolean =>
+  source !== null && first.task === next.task && first.resource !== null && isPartOf(next.resource, first.resource);
+
 /** The node of an action, used to select the relevant instances of a clone that it is ordered after. */
 function observingNode(draft: Draft, { resource, task, node }: Action): Node | null {
   if (resource?.kind !== 'group' || task !== 'start') return node;
@@ -220,6 +224,7 @@ function colocationRules(draft: Draft): Rule<Cause>[] {
  */
 function rulesOf(draft: Draft, states: EffectiveStates, action: Action) {
   const own: Rule<Cause>[] = [];
+  const late: Rule<Cause>[] = [];
   let reached: Reached[] | undefined;
   const handedOn: { readonly member: Action; readonly rules: Rule<Cause>[] }[] = [];
   for (const ordering of action.inputs.toReversed()) {
@@ -233,11 +238,12 @@ function rulesOf(draft: Draft, states: EffectiveStates, action: Action) {
     for (const implication of implies)
       for (const { action: next, exempt } of INHERITED.has(implication) ? reached : reached.slice(0, 1)) {
         const rules = RULE_BUILDERS[implication]({ first, next, source, firstRequired, firstBlocked, exempt }, draft);
-        if (next === action) own.push(...rules);
+        if (followsOwnCollective(ordering)) late.push(...rules);
+        else if (next === action) own.push(...rules);
         else handedOn.push({ member: next, rules });
       }
   }
-  return { own, handedOn };
+  return { own, handedOn, late };
 }
 
 /** Works out which actions are required and which are blocked. */
@@ -265,7 +271,8 @@ export function solvePlan(draft: Draft, thresholds: readonly Threshold[]): void 
     ]);
   solver.addBatch([migrationRules(draft)]);
   solver.solve();
-  solver.addBatch([lastResort]);
+  // A member names its own collective as the cause only if it has not inherited the collective's cause.
+  solver.addBatch([lastResort, [...compiled.values()].flatMap(({ late }) => late)]);
   solver.solve();
 }
 

@@ -93,6 +93,17 @@ it('does not start a member that is ordered after a promotion of its own group, 
   expect(summary).toEqual(['Start a ( node1 ) due to unrunnable g promote (blocked)']);
 });
 
+it.each(['a', 'b'])('names what blocks a group, although its member %s is ordered after the group', (member) => {
+  const { summary } = decide({
+    resources: `${dummy('x', STOPPED)}<group id="g">${dummy('a')}${dummy('b')}</group>`,
+    constraints: order('x', 'g') + order('g', member) + on('g', 'node1'),
+  });
+  expect(summary).toEqual([
+    'Start a ( node1 ) due to unrunnable x start (blocked)',
+    'Start b ( node1 ) due to unrunnable x start (blocked)',
+  ]);
+});
+
 it('does not migrate what depends on a resource that stops and starts', () => {
   const { summary } = decide({
     resources: dummy('a') + dummy('b', MIGRATES),
