@@ -44,8 +44,11 @@ export async function suspectsOf(symptom: StressSymptom, run: Run): Promise<Caus
     each.name,
     observer.isolated.has(each.name) ? { ...each, pacemaker: null } : each,
   ]);
-  const isDueToTest = ({ kind, subject }: Cause) =>
-    isDamage({ kind }) || (kind === 'banned' && subject && !clustersOf(before).some(({ cib }) => byId(cib, subject)));
+  const sentToStandby = faults.flatMap((fault) => (fault.kind === 'standby' ? fault.machine : []));
+  const isDueToTest = ({ kind, subject, machine = '' }: Cause) =>
+    isDamage({ kind }) ||
+    (kind === 'standby' && sentToStandby.includes(machine)) ||
+    (kind === 'banned' && subject && !clustersOf(before).some(({ cib }) => byId(cib, subject)));
   // Nothing is recovered until fencing has succeeded, so there is no more to learn.
   for (const question of unfencedMachines(world, observer).length > 0 ? [] : questionsAbout(symptom, run)) {
     const causes = await diagnose({ ...world, machines: Object.fromEntries(machines) }, question);
