@@ -117,10 +117,18 @@ describe('a result that does not reproduce', () => {
   });
 
   test('is said to be for another revision if the instructor changed a goal', async () => {
-    const changed = { ...DRILL, 'lab.yaml': DRILL['lab.yaml']!.replace('id: editor', 'id: renamed') };
+    const changed = { ...DRILL, 'lab.yaml': DRILL['lab.yaml']!.replace('/root/note', '/root/other') };
     expect(await orRefused(() => checkResult(resultOf('programs'), changed, stageWith(simulations)))).toEqual({
       refused: { reason: 'unverified', about: '0.1.0', isOtherRevision: true },
     });
+  });
+
+  test('keeps its other goals if the instructor removed one', async () => {
+    const lab: LabFile = parse(DRILL['lab.yaml']!);
+    const goals = lab.goals.filter(({ id }) => id !== 'editor');
+    const changed = { ...DRILL, 'lab.yaml': stringify({ ...lab, goals }) };
+    const { score, gradedBy } = await checkResult(resultOf('programs'), changed, stageWith(simulations));
+    expect([score.points, gradedBy?.kind]).toEqual([2, 'equivalent']);
   });
 
   test('earns nothing, whichever release it names', async () => {
