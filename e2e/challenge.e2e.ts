@@ -31,6 +31,7 @@ test('a link opens challenge mode, which is completed without seeing a command',
   await test.step('after a look at the guided text, only a reset begins a new challenge', async () => {
     page.once('dialog', (dialog) => dialog.accept());
     await student.chooseMode('Guided');
+    await student.showWholeText();
     await expect(panel.locator('.command').first()).toBeVisible();
     await student.chooseMode('Challenge');
     await panel.getByRole('button', { name: 'Start the challenge over' }).click();

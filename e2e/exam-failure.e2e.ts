@@ -77,6 +77,7 @@ for (const language of ['en', 'ko'] as const) {
       await expect(page.locator('.playback-bar b')).not.toHaveText(words.headline);
       await page.getByTitle(/node1# pcs constraint remove.*Ctrl/).click();
       await expect(page.locator('.downtime-counter')).toHaveAttribute('data-down', 'true');
+      await student.showWholeText();
       await page.getByRole('button', { name: words.typeForMe }).first().click();
       await expect(page.locator('.copy-terminal[data-machine="node1"]')).toContainText('# fence_virsh');
       await page.getByRole('button', { name: words.back }).click();
