@@ -55,7 +55,8 @@ for (let from = 0; from < LABS.length; from += LABS_PER_TEST) {
     page,
   }, info) => {
     const student = new Student(page);
-    await student.chooseSettings('en');
+    // A page that is still loading forgets a request for the time controls.
+    await student.open('en', { lab: 'first-cluster' });
     for (const lab of labs) {
       await page.goto(`./#lab=${lab}`);
       await expect.poll(() => page.evaluate(() => history.state?.lab)).toBe(lab);

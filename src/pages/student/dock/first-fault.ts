@@ -4,7 +4,10 @@ import { showTime } from './time-shown';
 
 /** Each is a reason to control time, and has another value when there is a new one. */
 const REASONS: readonly ((session: Session) => unknown)[] = [
-  ({ history }) => history.findLast(isDisruption)?.id,
+  // A set-up powers off the machines that it removes.
+  ({ history, view }) =>
+    history.findLast((entry) => isDisruption(entry) && (!entry.machine || Object.hasOwn(view.machines, entry.machine)))
+      ?.id,
   ({ view }) => view.clock.speed !== 1 && !view.playback && view.clock.speed + 1,
   ({ view }) => view.past !== null,
   // A puzzle is about the right moment, so it begins with pausing.
