@@ -6,7 +6,8 @@ const SUBJECTS = ['cluster', 'fencing', 'storage', 'hypervisor'] as const;
 
 /** The commands whose effects only that subject draws. */
 const TOOLS = {
-  fencing: /\b(stonith|stonith_admin|fence_\w+|sbd|ipmitool)\b/,
+  // Switching fencing off leaves nothing to draw.
+  fencing: /\b(stonith(?!-enabled=false)|stonith_admin|fence_\w+|sbd|ipmitool)\b/,
   storage: /\b(targetcli|iscsiadm|parted|fdisk|(pv|vg|lv)create|mkfs|mount|exportfs)\b/,
   hypervisor: /\b(virsh|virt-\w+|qemu-img|nmcli|nmtui)\b/,
 };
