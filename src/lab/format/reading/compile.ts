@@ -85,10 +85,12 @@ export class Compiler {
     for (const [at, id] of topics.entries())
       if (topics.indexOf(id) < at) this.#note(['topics', at, 'id'], FIELDS.sameId(id));
     const isBehavioural = (check: CheckFile) => BEHAVIOURS.some((name) => check[name] !== undefined);
+    // A closed port before anything listens on it has no diagnosis.
+    const hasDiagnosis = (check: CheckFile) => isBehavioural(check) && !check.admits;
     // Where hints are optional, the diagnosis stands in for them only if it covers every goal.
     const isDiagnosable =
       file.goals.some(({ checks }) => checks?.some(isBehavioural)) &&
-      (!this.#features.promises || file.goals.every(({ guard, checks }) => guard || checks?.every(isBehavioural)));
+      (!this.#features.promises || file.goals.every(({ guard, checks }) => guard || checks?.every(hasDiagnosis)));
     return {
       hasHints:
         !file.locked?.includes('hints') &&
