@@ -71,7 +71,7 @@ export function headlineOf(view: PublicView, language: Language): HeadlineText {
 }
 
 /** A lab that was passed without fencing doesn't use it, so its absence is a fact to state and no warning. */
-const isUnfencedByDesign = ({ lab, health }: PublicView): boolean =>
+export const isUnfencedByDesign = ({ lab, health }: PublicView): boolean =>
   lab !== null &&
   !lab.isDrill &&
   health.issues.every(({ kind }) => kind === 'fencing-off') &&

@@ -1,6 +1,7 @@
 import { useMemo } from 'react';
 import { useShallow } from 'zustand/react/shallow';
 import type { PublicView } from '../../../engine/view';
+import { isUnfencedByDesign } from './headline-text';
 import { useVisibleView } from './use-visible-view';
 
 /** The live view, but only as often as something that is drawn changes. Its clock alone changes 20 times a second. */
@@ -27,6 +28,7 @@ export function useDrawnView(): PublicView {
         health,
         hold,
         second,
+        isUnfencedByDesign(view),
         !view.playback && !view.past,
       ];
     }),
