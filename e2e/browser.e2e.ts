@@ -44,6 +44,8 @@ test('the final exercise, typed from its Korean text: the post is read before an
 
   const active = (await status.textContent())?.match(/node\d/)?.[0] ?? 'none';
   // Pause the clock, so that even a slow test sees the outage.
+  // Keys that are pressed inside the page's frame don't reach the workspace.
+  await status.click();
   await page.keyboard.press('Alt+p');
   await expect(page.getByRole('button', { name: '일시 정지' })).toHaveAttribute('aria-pressed', 'true');
   await page.getByRole('button', { name: `${active} 전원`, exact: true }).click();

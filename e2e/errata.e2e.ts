@@ -44,6 +44,7 @@ test('challenge mode shows no erratum', async ({ page }) => {
   await expect(page.locator('.erratum-note')).toHaveCount(0);
   page.once('dialog', (dialog) => dialog.accept());
   await student.chooseMode('Guided');
+  await student.showWholeText();
   await expect(page.locator('.lab-panel .command').first()).toBeVisible();
   await student.focusTerminal('node1');
   await student.type(MISTAKE, 'node1');
