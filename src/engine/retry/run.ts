@@ -60,10 +60,10 @@ export async function runEpisode(start: World, steps: Episode['steps'], pause?: 
   fork.write();
 
   const since = fork.world.now;
-  for (const [at, { after, deed }] of steps.entries()) {
+  for (const [at, { after, action }] of steps.entries()) {
     if (since + after > fork.world.now) await fork.advanceTo(since + after);
-    if (!('fault' in deed)) await fork.sandbox.type(deed);
-    else if (!fork.inject(deed.fault) && at === 0) return undefined;
+    if (!('fault' in action)) await fork.sandbox.type(action);
+    else if (!fork.inject(action.fault) && at === 0) return undefined;
     fork.look();
   }
   await fork.settle();
