@@ -5,9 +5,8 @@ import { startWorld } from '../worlds/worlds';
 import { FUNCTIONS } from './functions';
 
 test('the manual names every fact and function', async () => {
-  const [factsPage, grading] = ['facts', 'grading'].map((page) => readFileSync(`docs/reference/${page}.md`, 'utf8'));
-  const conditions = grading!.slice(grading!.indexOf('## Conditions'), grading!.indexOf('## Hints'));
-  const words = new Set((factsPage + conditions).match(/(?<=[`.])\w+/g));
+  const manual = ['facts', 'conditions'].map((page) => readFileSync(`docs/reference/${page}.md`, 'utf8')).join();
+  const words = new Set(manual.match(/(?<=[`.])\w+/g));
   const facts = worldFacts(await startWorld('bare', 1));
   const machine = facts.machines.node1!;
   const { firewall, cluster, site, alerts, target, initiator, drbd, sbd, units } = machine;

@@ -138,7 +138,7 @@ export function functions(present: () => World | null) {
   ];
 }
 
-/** Signatures of the functions above. docs/reference/grading.md documents them. */
+/** Signatures of the functions above. docs/reference/conditions.md documents them. */
 export const FUNCTIONS: Readonly<Record<string, string>> = {
   password: 'password(machine, user, text)',
   inGroup: 'inGroup(machine, user, group)',

@@ -74,6 +74,6 @@ describe('a topology', () => {
 });
 
 it('documents every start world', async () => {
-  const manual = ['grading', 'start-worlds'].map((page) => readFileSync(`docs/reference/${page}.md`, 'utf8')).join();
+  const manual = ['lab-start', 'start-worlds'].map((page) => readFileSync(`docs/reference/${page}.md`, 'utf8')).join();
   expect((await allWorldNames()).filter((name) => !manual.includes(`\`${name}\``))).toEqual([]);
 });

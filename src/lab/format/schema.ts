@@ -379,8 +379,8 @@ const trial = z.strictObject({
   noWorse: optional(
     z.strictObject({
       strict: optional(z.boolean(), {
-        en: 'SQL and NFS clients count too, and so does how many nodes can take over after a crash. The default is true from format 8 on.',
-        ko: 'SQL과 NFS 클라이언트, 리소스 장애 뒤에 서비스를 넘겨받을 수 있는 노드 수도 비교합니다. 형식 8부터는 기본값이 true입니다.',
+        en: 'SQL and NFS clients count too, and so does how many nodes can take over after a crash. The default is true.',
+        ko: 'SQL과 NFS 클라이언트, 리소스 장애 뒤에 서비스를 넘겨받을 수 있는 노드 수도 비교합니다. 기본값은 true입니다.',
       }),
       after: optional(list(z.strictObject({ when: condition, machine, command })), {
         en: 'Commands that are typed in the copy first, each only if its condition holds.',
@@ -528,8 +528,8 @@ export const labSchema = z.strictObject({
     ko: '명령이 끝나기를 기다리는 동안에는 제한 시간이 줄지 않습니다.',
   }),
   enforcesLabels: optional(z.boolean(), {
-    en: 'SELinux denies web and database servers the files that have a wrong label. The default is true from format 6 on.',
-    ko: 'SELinux가 레이블이 맞지 않는 파일에 대한 웹 서버와 데이터베이스 서버의 접근을 거부합니다. 형식 6부터는 기본값이 true입니다.',
+    en: 'SELinux denies web and database servers the files that have a wrong label. The default is true.',
+    ko: 'SELinux가 레이블이 맞지 않는 파일에 대한 웹 서버와 데이터베이스 서버의 접근을 거부합니다. 기본값은 true입니다.',
   }),
   tools: optional(z.enum(TOOL_SETS), {
     en: 'course (pcs 0.11.5, Pacemaker 2.1.5) or current (pcs 0.12, Pacemaker 3.0): the lab is set up and done with these tools only. Without it, students choose.',
@@ -576,8 +576,8 @@ export const labSchema = z.strictObject({
     ko: '학생 클러스터의 복사본에 장애를 일으키는 시험입니다.',
   }),
   tolerated: optional(z.union([z.literal('all'), list(z.union([weakness, tolerance]))]), {
-    en: 'From format 8 on: the weaknesses that students may leave besides those of the start (docs/reference/grading.md), or all.',
-    ko: '형식 8부터 씁니다. 시작 상태에 있던 것 외에 학생이 남겨도 되는 약점(docs/reference/grading.md) 또는 all입니다.',
+    en: 'The weaknesses that students may leave besides those of the start (docs/reference/weaknesses.md), or all.',
+    ko: '시작 상태에 있던 것 외에 학생이 남겨도 되는 약점(docs/reference/weaknesses.md) 또는 all입니다.',
   }),
   exempt: optional(list(z.string().check(z.minLength(1))), {
     en: 'The prover skips each mutant of the solution whose change, as it is printed, contains one of these texts. “without COMMAND” lets a step go unchecked, with a warning.',

@@ -1,6 +1,6 @@
 import { RULE_IDS } from '../../analysis/review/rule-ids';
 
-/** What `tolerated` can name: the review's rules, and what only a trial shows. docs/reference/grading.md describes those. */
+/** What `tolerated` can name: the review's rules, and what only a trial shows. docs/reference/weaknesses.md describes those. */
 export const WEAKNESS_IDS = [
   ...RULE_IDS,
   'cluster-stopped',

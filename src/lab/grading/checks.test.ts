@@ -1,4 +1,4 @@
-// The expectations come from "Checks" in docs/reference/grading.md, and from docs/reference/lab-yaml.md.
+// The expectations come from docs/reference/checks.md and docs/reference/lab-yaml.md.
 import { expect, test } from 'vitest';
 import type { World } from '../../world/world';
 import { startWorld } from '../worlds/worlds';

@@ -1,4 +1,4 @@
-// The expectations come from "The state" in docs/reference/grading.md.
+// The expectations come from "The state" in docs/reference/checks.md.
 import { expect, test } from 'vitest';
 import { changesFrom } from '../../../src/authoring/proposals/state-changes';
 import { stateFailure, valueIn } from '../../../src/lab/grading/state';

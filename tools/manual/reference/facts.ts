@@ -72,7 +72,7 @@ const rowsOf = (prefix: string, facts: readonly Fact[]): string[][] =>
 export function factsPage(): string {
   const factsOf = readInterfaces();
   return page('Facts', [
-    "What a lab's [conditions](grading.md#conditions) can read.",
+    "What a lab's [conditions](conditions.md) can read.",
     ...Object.entries(ROOTS).flatMap(([title, root]) => [
       `## ${title}`,
       table(['fact', 'type', 'meaning'], rowsOf('', factsOf(root))),

@@ -16,14 +16,13 @@ const WITHOUT: Readonly<Record<Feature, string>> = {
   experiments:
     "The trial `weaknesses` doesn't look for `firewall-open`, `crash-not-recovered`, `lost-at-boot`, `stays-off` or `false-fencing`.",
   effects:
-    'The exam has no trial [`weaknesses`](grading.md#weaknesses), so `tolerated` can list nothing. No check runs in the background. ' +
+    'The exam has no trial [`weaknesses`](weaknesses.md), so `tolerated` can list nothing. No check runs in the background. ' +
     '`noWorse.strict` is false by default, and `survives` has no SQL or NFS clients.',
   scriptDirectives: 'Scripts have no `wait#` or `fault#`.',
   labelsByDefault: '`enforcesLabels` is false by default.',
   judgedClients: "`servedAt` doesn't demand that the service at the address [works](judge.md#when-a-service-works).",
   extendedFaults: 'Fewer faults are tried.',
-  provenVariants:
-    '[Mutants](grading.md#mutants) of the kinds `variant`, `option` and `weakening` may be graded wrongly.',
+  provenVariants: '[Mutants](proof.md#mutants) of the kinds `variant`, `option` and `weakening` may be graded wrongly.',
   bothToolSets: 'A solution may fail with the current [tool set](../students/tool-sets.md).',
   examFollowsGoals: 'The exam may fail when the required goals are first met.',
   commandsEnd: "A solution's command may run for more than ten minutes.",

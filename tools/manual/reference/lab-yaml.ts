@@ -53,7 +53,7 @@ export function labYamlPage(): string {
     return sections.includes(field) ? row.with(1, `[${row[1]}](#${field.name})`) : row;
   });
   return page('The fields of lab.yaml', [
-    'Required fields are marked \\*. [Grading and proof](grading.md) has the details.',
+    'Required fields are marked \\*. [Grading](grading.md) has the details.',
     table(HEADINGS, overview),
     ...sections.flatMap(({ name, schema }) => [`## ${name}`, table(HEADINGS, rowsBelow(name, '', schema))]),
   ]);

@@ -13,7 +13,7 @@ function stageRow(file: string): string[] {
 
 export const startWorldsPage = (): string =>
   page('Start worlds', [
-    "These can be a lab's `world`, or follow `--world`. They build on [the basic worlds](grading.md#the-start).",
+    "These can be a lab's `world`, or follow `--world`. They build on [the basic worlds](lab-start.md).",
     '## Checkpoints',
     'Each has the machines as a chapter of the slides leaves them. `#cluster=NAME` opens `after-NAME` in the page.',
     table(

@@ -1,4 +1,4 @@
-// The expectations come from "Weaknesses" in docs/reference/grading.md.
+// The expectations come from docs/reference/weaknesses.md.
 import { expect, test } from 'vitest';
 import { startWorld } from '../../worlds/worlds';
 import { typed } from '../testing';

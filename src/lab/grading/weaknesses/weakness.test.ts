@@ -1,4 +1,4 @@
-// docs/reference/grading.md: the trial fails on a weakness that the start lacks and `tolerated` doesn't list.
+// docs/reference/weaknesses.md: the trial fails on a weakness that the start lacks and `tolerated` doesn't list.
 import { expect, test } from 'vitest';
 import { asTranslated } from '../../../text/translated';
 import { startWorld } from '../../worlds/worlds';
