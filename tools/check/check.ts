@@ -31,6 +31,8 @@ export interface Check {
   readonly releaseOnly?: boolean;
   /** Names of the checks that must have passed before this one starts. They are run even if they weren't chosen. */
   readonly needs?: readonly string[];
+  /** The name of a check that asserts everything that this one does. A run with both leaves this one out. */
+  readonly coveredBy?: string;
   /** How many cores the command keeps busy. The default is 1. */
   readonly cores?: number;
   /** Why the check cannot run here, if it cannot. */

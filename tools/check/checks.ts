@@ -15,7 +15,21 @@ interface Setting {
   readonly cores: number;
 }
 
-const EVERYDAY_DEMANDS: readonly Demand[] = ['solution', 'exam'];
+/** An exam repeats the same trials from lab to lab, so `npm test` takes those of one lab for each kind of cluster. */
+const LABS_WITH_EVERYDAY_EXAMS = [
+  'cluster-lab',
+  'lvm',
+  'gfs2',
+  'drbd',
+  'sbd',
+  'third-vote',
+  'booth',
+  'bonded-link',
+  'fence-race',
+  'pg-replication',
+  'ha-guest',
+  'keepalived',
+];
 
 /** The current tools get these labs' hints in another syntax. */
 const LABS_WITH_RESPELLED_HINTS = ['lost-uplink', 'lone-survivor'];
@@ -42,13 +56,14 @@ export function allChecks(setting: Setting, ratchet: readonly Check[]): Check[] 
     { name: 'build', command: tool('vite', 'build', '--logLevel', 'warn') },
     { ...subcommand('lab proofs', 'lab', 'check', '--strict'), releaseOnly },
     vitest('unit tests', ['--project=unit*', '--tagsFilter=!release'], half, setting),
-    labs('lab solutions', EVERYDAY_DEMANDS),
+    { ...labs('lab solutions', ['solution']), coveredBy: 'lab proofs' },
+    { ...labs('lab exams', ['exam'], LABS_WITH_EVERYDAY_EXAMS), coveredBy: 'lab proofs' },
     // After the labs, whose start worlds it reads.
     vitest('integration tests', ['--project=integration*', '--tagsFilter=!release'], half, setting),
     // They often wait for simulated time, so they share their cores with other checks.
     { ...playwright('browser tests', '--grep', setting), cores: half, needs: ['build'] },
     { ...subcommand('drills', 'drill', 'check', '--count', '10'), releaseOnly },
-    { ...withCurrentTools(labs('lab solutions', [...EVERYDAY_DEMANDS, 'symptom'])), releaseOnly },
+    { ...withCurrentTools(labs('lab solutions', ['solution', 'exam', 'symptom'])), releaseOnly },
     { ...withCurrentTools(labs('lab hints', ['hints'], LABS_WITH_RESPELLED_HINTS)), releaseOnly },
     {
       ...withCurrentTools(subcommand('drills', 'drill', 'check', '--base', 'web', ...VERSION_DEPENDENT_CAUSES)),
@@ -77,7 +92,8 @@ export function allChecks(setting: Setting, ratchet: readonly Check[]): Check[] 
       judge: byAuditOfBundle(join('dist', NOTICES_FILE)),
       releaseOnly,
     },
-    { name: 'types', command: tool('tsc', '--noEmit') },
+    // Each further thread works out the shared types again, and other checks keep the cores busy anyway.
+    { name: 'types', command: tool('tsc', '--noEmit', '--singleThreaded') },
     { name: 'lint by Biome', command: tool('biome', 'check', '--error-on-warnings') },
     { name: 'lint by own rules', command: node('tools/run.mjs', 'tools/tidy/main.ts') },
     { name: 'unused code', command: tool('knip') },

@@ -15,7 +15,9 @@ export function chooseChecks(checks: readonly Check[], run: Run, words: readonly
       );
     return found;
   };
-  const chosen = new Set(words.length > 0 ? words.flatMap(named) : offered);
+  const wanted = words.length > 0 ? words.flatMap(named) : offered;
+  const isCovered = ({ coveredBy }: Check) => wanted.some(({ name }) => name === coveredBy);
+  const chosen = new Set(wanted.filter((check) => !isCovered(check)));
   // The loop also visits what it adds.
   for (const { needs = [] } of chosen) for (const needed of needs.flatMap(named)) chosen.add(needed);
   return checks.filter((check) => chosen.has(check));

@@ -89,3 +89,12 @@ test('checks are chosen by run and by name, with those that they need', () => {
   expect(names('release', ['tests'])).toEqual(['tests']);
   expect(() => names('everyday', ['build', 'more'])).toThrow('"more"');
 });
+
+test('a check is left out only if the one that covers it runs', () => {
+  const checks = [passing('proofs', { releaseOnly: true }), passing('solutions', { coveredBy: 'proofs' })];
+  const names = (...choice: [Parameters<typeof chooseChecks>[1], string[]]) =>
+    chooseChecks(checks, ...choice).map(({ name }) => name);
+  expect(names('everyday', [])).toEqual(['solutions']);
+  expect(names('release', [])).toEqual(['proofs']);
+  expect(names('release', ['solutions'])).toEqual(['solutions']);
+});

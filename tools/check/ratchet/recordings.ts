@@ -38,7 +38,7 @@ export function recordingSuites(scratch: string): Suite[] {
     { ...external('cli', 'cli', 'conformance'), releaseOnly },
     external('cli-2', 'cli', 'conformance-2'),
     external('scheduler', 'scheduler', 'conformance'),
-    external('scheduler-2', 'scheduler', 'conformance-2'),
+    { ...external('scheduler-2', 'scheduler', 'conformance-2'), releaseOnly },
     { ...withCrmSimulate(external('rehearsal', 'rehearsal', 'conformance', 'scheduler')), releaseOnly },
     { ...withCrmSimulate(external('rehearsal-2', 'rehearsal', 'conformance-2', 'scheduler')), releaseOnly },
     { ...withCrmSimulate(oneMoreFault(join(scratch, 'one-more-fault'))), releaseOnly },
