@@ -50,12 +50,12 @@ test('the links of 0.5.0 to 0.7.0 can be rebuilt', RELEASE_ONLY, () => {
   expect(printOf(linksOf('0.7.0', causes))).toBe('a989c976a2c4052f');
 });
 
-test('the sets of 0.5.0 to 0.7.0 can be rebuilt', () => {
+test('the sets of 0.5.0 to 0.7.0 can be rebuilt', RELEASE_ONLY, () => {
   const codes = Array.from({ length: 40 }, (_, seed) => `set-2-${seed}-${seed % 2 ? 'agents' : 'any'}-any`);
   expect(printOf(codes.map((code) => setOf('0.7.0', code)))).toBe('8ee5fc135767b66c');
 });
 
-test('the links of 0.8.1 can be rebuilt', () => {
+test('the links of 0.8.1 can be rebuilt', RELEASE_ONLY, () => {
   expect(printOf(linksOf('0.8.1', definitionsOf('0.8.1').causes))).toBe('c4885b153f78b022');
 });
 

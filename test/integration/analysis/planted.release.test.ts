@@ -3,8 +3,8 @@ import { BASE_IDS } from '../../../src/drills/bases';
 import { builtInCauses } from '../../../src/drills/library';
 import { expectCured, expectNamed, findingsIn, healthy, isLossOfDrbdBase } from './planted';
 
-/** Each breaks several rules, or leaves an offline node or a fail count behind. */
-const WITH_SEVERAL_TRACES = ['opt-in-cluster', 'blocked-port', 'fence-network-down'];
+/** Each fails several scenarios, breaks several rules, or leaves an offline node or a fail count behind. */
+const WITH_SEVERAL_TRACES = ['opt-in-cluster', 'blocked-port', 'fence-network-down', 'fence-password', 'manual-login'];
 
 test.each(builtInCauses().map(({ id }) => id))(
   'the stress test names %s, and its cures pass the whole test',

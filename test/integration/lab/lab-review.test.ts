@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
 import { labCatalogue } from '../../../src/cli/labs';
+import { RELEASE_ONLY } from '../../../src/kernel/test-runs';
 import type { LabFiles } from '../../../src/lab/format/files';
 import { problemText } from '../../../src/lab/format/problem';
 import { reviewLab } from '../../../src/lab/prover/check';
@@ -12,13 +13,10 @@ async function problems(id: string, change: (files: LabFiles) => LabFiles = (fil
   return (await reviewLab(files, { id, find })).map((problem) => problemText(problem, 'en'));
 }
 
-test.each(catalogue.labs.map(({ id }) => id))(
-  '%s names nothing that it has not',
-  async (id) => {
-    expect(await problems(id)).toEqual([]);
-  },
-  120_000,
-);
+// In `npm test`, the check of the labs' solutions reviews every lab first.
+test.each(catalogue.labs.map(({ id }) => id))('%s names nothing that it has not', RELEASE_ONLY, async (id) => {
+  expect(await problems(id)).toEqual([]);
+});
 
 test('a misspelt machine is named with its place', async () => {
   const misspelt = (files: LabFiles) => ({ ...files, 'solution.sh': `\nnod1# hostname\n${files['solution.sh']}` });
