@@ -1,74 +1,53 @@
 /*
- * `node tools/run.mjs tools/stage/animation.ts URL`: films a fence race in the page that is served at URL, and
- * writes the animated PNGs that the READMEs link to.
+ * `node tools/run.mjs tools/stage/animation.ts [failover|fence-race]…`: films the built page in both languages, and writes
+ * the animated PNGs docs/NAME.png and docs/NAME.ko.png.
  */
 import { writeFileSync } from 'node:fs';
-import { chromium, type Page } from '@playwright/test';
-import UPNG from 'upng-js';
-import { Student } from '../../e2e/student';
-import { findChromium } from '../browsers.mjs';
+import { type Browser, chromium } from '@playwright/test';
+import { preview } from 'vite';
+import { findChromium, findHeadlessShell } from '../browsers.mjs';
+import { failover } from './films/failover';
+import { fenceRace } from './films/fence-race';
+import { encode, type Film, type Frame } from './films/film';
 
-const FILES = { en: 'docs/fence-race.png', ko: 'docs/fence-race.ko.png' };
-const FIRST_FRAME_MS = 1500;
-const LAST_FRAME_MS = 2500;
-const FRAME_MS = 100;
-/** A development server compiles the page on its first visit. */
-const LOAD_MS_MAX = 180_000;
-/** The slider's end may lie this far beyond the present. */
-const ROUNDING_MS = 1000;
-const COLOURS = 256;
+const FILMS = { failover, 'fence-race': fenceRace };
+const SUFFIXES = { en: '', ko: '.ko' };
+const STEP_MS_MAX = 60_000;
 
-async function film(page: Page) {
+async function shoot(browser: Browser, baseURL: string | undefined, film: Film, locale: string): Promise<Frame[]> {
+  const { open, preset, viewport } = film;
+  const page = await browser.newPage({ baseURL, viewport, locale, colorScheme: 'dark', serviceWorkers: 'block' });
+  page.setDefaultTimeout(STEP_MS_MAX);
+  const settings = JSON.stringify({ state: { preset }, version: 1 });
+  await page.addInitScript((text) => localStorage.setItem('quorate.settings', text), settings);
+  await page.goto(`./#${open}`);
   await page.locator('.topology-head.tone-good').waitFor();
-  // Otherwise the time controls would appear during the film, and resize its frame.
-  await new Student(page).showTime();
-  const panel = page.locator('.topology-panel');
-  const clip = (await panel.boundingBox()) ?? undefined;
-  const frames = [await page.screenshot({ clip })];
-  await panel.locator('.link-handle').click();
-  await page.mouse.move(0, 0);
-  await panel.locator('.shot.is-abandoned').waitFor({ state: 'attached' });
-  await panel.locator('.shot.is-done').waitFor({ state: 'attached' });
-  await page.waitForTimeout(2 * ROUNDING_MS);
-  await page
-    .getByRole('button', { name: /^(Pause|일시 ?정지)/ })
-    .first()
-    .click();
-  // Stepping through the past gives even frames, however long a screenshot takes.
-  const slider = page.locator('.scrubber input');
-  const [from, to] = [Number(await slider.getAttribute('min')), Number(await slider.getAttribute('max'))];
-  for (let time = from; time < to - ROUNDING_MS; time += FRAME_MS) {
-    await slider.fill(String(time));
-    await slider.and(page.locator(`[value="${time}"]`)).waitFor();
-    frames.push(await page.screenshot({ clip, animations: 'disabled' }));
-  }
+
+  const frames = await film.shoot(page);
+  await page.close();
   return frames;
 }
 
-const [url] = process.argv.slice(2);
-if (url === undefined) throw new Error('Usage: animation.ts URL');
+const names = process.argv.slice(2);
+if (names.some((name) => !Object.hasOwn(FILMS, name)))
+  throw new Error(`Usage: animation.ts [${Object.keys(FILMS).join('|')}]…`);
 
-const browser = await chromium.launch({ executablePath: findChromium(), args: ['--no-sandbox', '--disable-lcd-text'] });
+const server = await preview({ configFile: false, preview: { host: '127.0.0.1', port: 0 } });
+const browser = await chromium.launch({
+  executablePath: findHeadlessShell() ?? findChromium(),
+  args: ['--no-sandbox', '--disable-lcd-text', '--disable-gpu', '--disable-webgl'],
+});
 try {
-  for (const [locale, file] of Object.entries(FILES)) {
-    const page = await browser.newPage({ viewport: { width: 1366, height: 768 }, locale, colorScheme: 'dark' });
-    page.setDefaultTimeout(LOAD_MS_MAX);
-    // The READMEs are wide, as is this layout's picture.
-    const settings = { state: { preset: 'stage' }, version: 1 };
-    await page.addInitScript((text) => localStorage.setItem('quorate.settings', text), JSON.stringify(settings));
-    await page.goto(`${url}#cluster=pair`);
-    const frames = await film(page);
-    await page.close();
-    const images = frames.map((png) => UPNG.decode(new Uint8Array(png).buffer));
-    const { width = 0, height = 0 } = images[0] ?? {};
-    const delays = frames
-      .map(() => FRAME_MS)
-      .with(0, FIRST_FRAME_MS)
-      .with(-1, LAST_FRAME_MS);
-    const pixels = images.flatMap((image) => UPNG.toRGBA8(image));
-    writeFileSync(file, new Uint8Array(UPNG.encode(pixels, width, height, COLOURS, delays)));
-    console.log(`${file}: ${frames.length} frames`);
+  for (const [name, film] of Object.entries(FILMS)) {
+    if (names.length > 0 && !names.includes(name)) continue;
+    for (const [locale, suffix] of Object.entries(SUFFIXES)) {
+      const frames = await shoot(browser, server.resolvedUrls?.local[0], film, locale);
+      const file = `docs/${name}${suffix}.png`;
+      writeFileSync(file, encode(frames));
+      console.log(`${file}: ${frames.length} frames`);
+    }
   }
 } finally {
   await browser.close();
+  await server.close();
 }

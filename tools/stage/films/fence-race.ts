@@ -1,0 +1,41 @@
+import type { Page } from '@playwright/test';
+import { Student } from '../../../e2e/student';
+import type { Film, Frame } from './film';
+
+const FIRST_FRAME_MS = 1500;
+const LAST_FRAME_MS = 2500;
+const FRAME_MS = 100;
+/** The slider's end may lie this far beyond the present. */
+const ROUNDING_MS = 1000;
+
+/** The link between two nodes is cut, and each tries to fence the other. Only the topology is shown. */
+export const fenceRace: Film = { open: 'cluster=pair', preset: 'stage', viewport: { width: 1366, height: 768 }, shoot };
+
+async function shoot(page: Page): Promise<Frame[]> {
+  // Otherwise the time controls would appear during the film, and resize its frame.
+  await new Student(page).showTime();
+  const panel = page.locator('.topology-panel');
+  const clip = (await panel.boundingBox()) ?? undefined;
+  const frames = [{ png: await page.screenshot({ clip }), ms: FIRST_FRAME_MS }];
+  await panel.locator('.link-handle').click();
+  await page.mouse.move(0, 0);
+  await panel.locator('.shot.is-abandoned').waitFor({ state: 'attached' });
+  await panel.locator('.shot.is-done').waitFor({ state: 'attached' });
+  await page.waitForTimeout(2 * ROUNDING_MS);
+  await page
+    .getByRole('button', { name: /^(Pause|일시 ?정지)/ })
+    .first()
+    .click();
+
+  // Stepping through the past gives even frames, however long a screenshot takes.
+  const slider = page.locator('.scrubber input');
+  const from = Number(await slider.getAttribute('min'));
+  const to = Number(await slider.getAttribute('max')) - ROUNDING_MS;
+  for (let time = from; time < to; time += FRAME_MS) {
+    await slider.fill(String(time));
+    await slider.and(page.locator(`[value="${time}"]`)).waitFor();
+    const png = await page.screenshot({ clip, animations: 'disabled' });
+    frames.push({ png, ms: time + FRAME_MS < to ? FRAME_MS : LAST_FRAME_MS });
+  }
+  return frames;
+}

@@ -1,0 +1,28 @@
+import type { Page } from '@playwright/test';
+import UPNG from 'upng-js';
+import type { Preset } from '../../../src/pages/shared/state/settings';
+
+export interface Frame {
+  readonly png: Buffer;
+  /** How long it is shown. */
+  readonly ms: number;
+}
+
+export interface Film {
+  /** What follows `#` in the page's address. */
+  readonly open: string;
+  readonly preset: Preset;
+  readonly viewport: { readonly width: number; readonly height: number };
+  readonly shoot: (page: Page) => Promise<Frame[]>;
+}
+
+const COLOURS = 256;
+
+/** The frames as an animated PNG. */
+export function encode(frames: readonly Frame[]): Uint8Array {
+  const images = frames.map(({ png }) => UPNG.decode(new Uint8Array(png).buffer));
+  const { width = 0, height = 0 } = images[0] ?? {};
+  const pixels = images.flatMap((image) => UPNG.toRGBA8(image));
+  const delays = frames.map(({ ms }) => ms);
+  return new Uint8Array(UPNG.encode(pixels, width, height, COLOURS, delays));
+}
