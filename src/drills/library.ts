@@ -1,5 +1,5 @@
 import type { Cause } from './cause';
-import { EDITION } from './edition';
+import { EDITION, existedIn } from './edition';
 
 /** A cause's id is the name of its file. */
 export const causeIdOf = (file: string): string => file.replace(/^.*[/\\]|\.ya?ml$/g, '');
@@ -15,5 +15,5 @@ const CAUSE_LIST: readonly Cause[] = Object.entries(FILES).map(([path, cause]) =
 
 /** The causes that come with Quorate, as of an edition. */
 export function builtInCauses(edition = EDITION): Cause[] {
-  return CAUSE_LIST.filter((cause) => (cause.edition ?? 1) <= edition);
+  return CAUSE_LIST.filter((cause) => existedIn(edition, cause));
 }

@@ -1,6 +1,7 @@
 import { memoize } from '../../kernel/memoize';
 import { type Changes, withChanges } from '../../lab/format/changes';
 import type { Cause } from '../cause';
+import { existedIn } from '../edition';
 import { BASE_SCRIPTS, type BaseScripts } from '../history';
 import { builtInCauses } from '../library';
 
@@ -43,7 +44,7 @@ export const definitionsOf = memoize((release: string): Definitions => {
     edition,
     causes: changesTo('causes')
       .reduce<Cause[]>(withChanges, builtInCauses())
-      .filter((cause) => (cause.edition ?? 1) <= edition),
+      .filter((cause) => existedIn(edition, cause)),
     scripts: changesTo('scripts').reduce<BaseScripts>(withChanges, BASE_SCRIPTS),
     labChanges: changesTo('lab'),
   };

@@ -7,6 +7,7 @@ import { codeOf, drillOfCode } from '../code';
 import type { Drill } from '../drill';
 import { drillLab } from '../drill-lab';
 import { drillOfSet, readSet, setOfStudent } from '../drill-set';
+import { existedIn } from '../edition';
 import { setupOf } from '../history';
 import { SET_FILE } from '../lab-files';
 import { withOwnCauses } from '../read-cause';
@@ -27,9 +28,9 @@ export function* releasedDrills(files: LabFiles, studentSeed?: number): Generato
     : (readAnswerKey(files)?.code ?? '');
   for (const release of RELEASES) {
     const { edition, causes } = definitionsOf(release);
-    if (set && set.edition > edition) return;
+    if (set && !existedIn(edition, set)) return;
     // An instructor's cause may have a name that a later edition took.
-    const builtIn = causes.filter((cause) => (cause.edition ?? 1) <= (set?.edition ?? edition));
+    const builtIn = causes.filter((cause) => existedIn(set?.edition ?? edition, cause));
     const drill = drillOfCode(withOwnCauses(builtIn, set?.causes ?? {}), code);
     if (drill && !drill.grading) yield { release, files: releasedLab(release, drill, id) };
   }
