@@ -3,8 +3,8 @@
 import { holderOf } from '../analysis/judge/roles';
 import type { Baseline } from '../analysis/stress/baseline';
 import { votersOf } from '../analysis/stress/faults';
-import { storageServers } from '../analysis/stress/topology';
-import { type Harm, isOutage, nodesOf } from './harm';
+import { machinesOf, storageServers } from '../analysis/stress/topology';
+import { type Harm, isOutage } from './harm';
 import type { Outcome } from './run';
 import { isBrief, type Pair, type SearchFault } from './schedule';
 import { spacedOut } from './spaced-out';
@@ -20,7 +20,9 @@ function victimsOf(baseline: Baseline, fault: SearchFault, isAlone: boolean): re
   const voters = votersOf(baseline);
   // Another fault may have moved the resource, so it could die on any node.
   if (fault.kind === 'kill')
-    return isAlone ? [holderOf(nodesOf(baseline, baseline.world), fault.resource)?.name ?? []].flat() : voters;
+    return isAlone
+      ? [holderOf(machinesOf(baseline.topology, baseline.world), fault.resource)?.name ?? []].flat()
+      : voters;
   const smallerSide = fault.kind === 'split' ? fault.sides[0] : [fault.machine];
   const isEven = ['split', 'isolate', 'link'].includes(fault.kind) && 2 * smallerSide.length === voters.length;
   return isEven && !isAlone ? voters : smallerSide;

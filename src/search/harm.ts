@@ -1,7 +1,7 @@
 /** The promises that a cluster makes, and which of them one world breaks. */
 import { roleOn } from '../analysis/judge/roles';
 import type { Baseline } from '../analysis/stress/baseline';
-import { entryOf } from '../kernel/records';
+import { machinesOf } from '../analysis/stress/topology';
 import type { Danger } from '../world/danger';
 import type { Machine } from '../world/machine';
 import type { World } from '../world/world';
@@ -21,18 +21,18 @@ export type Harm =
 /** Enough faults excuse an outage. Nothing excuses the other kinds. */
 export const isOutage = ({ kind }: Pick<Harm, 'kind'>): boolean => kind === 'no-node-left' || kind === 'stays-down';
 
-export const nodesOf = ({ topology }: Baseline, world: World): Machine[] =>
-  topology.nodes.map(({ machine }) => entryOf(world.machines, machine) as Machine);
-
 /** What shows at one instant. Lost writes and lasting outages take a run to see. */
 export function harmsIn(baseline: Baseline, world: World): Harm[] {
-  const nodes = nodesOf(baseline, world);
+  const nodes = machinesOf(baseline.topology, world);
   const harms = (world.watch?.standing ?? []).flatMap((danger) => doubleOf(danger, baseline, nodes));
   for (const { id: what, kind, primitives } of baseline.topology.services) {
     if (kind !== 'promotable') continue;
     const isPromoted = (machine: Machine) => primitives.some(({ id }) => roleOn(machine, id) === 'promoted');
     const machines = nodes.filter((each) => isPromoted(each) && !isOffDisks(each, baseline, nodes));
-    if (machines.length > 1 && machines.length > nodesOf(baseline, baseline.world).filter(isPromoted).length)
+    if (
+      machines.length > 1 &&
+      machines.length > machinesOf(baseline.topology, baseline.world).filter(isPromoted).length
+    )
       harms.push({ kind: 'promoted-twice', what, machines: machines.map(({ name }) => name) });
   }
   if (!nodes.some(({ pacemaker }) => pacemaker && !pacemaker.remote)) harms.push({ kind: 'no-node-left' });

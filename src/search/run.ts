@@ -6,6 +6,7 @@ import { isMembershipPending } from '../analysis/recovery/waits';
 import { QUIET_MS, RecoveryWatch } from '../analysis/recovery/watch';
 import { type Baseline, forkOf } from '../analysis/stress/baseline';
 import { faultsToKeepDead } from '../analysis/stress/dead-machines';
+import { machinesOf } from '../analysis/stress/topology';
 import type { Fault } from '../faults/fault';
 import { injectFault } from '../faults/inject';
 import { newEntries } from '../faults/watchers/watcher';
@@ -21,7 +22,7 @@ import type { World } from '../world/world';
 import { applyChance, type Chance, hasRandomDelay } from './chance';
 import { type Clients, connect, looked, lostWrites, missedServices, written } from './clients';
 import { injectionsOfAction, isPossible } from './faults';
-import { type Harm, harmsIn, isOutage, nodesOf } from './harm';
+import { type Harm, harmsIn, isOutage } from './harm';
 import { quorumOf } from './quorum';
 import type { Action, Schedule, Step } from './schedule';
 import { stateKey } from './state-key';
@@ -233,7 +234,7 @@ export class Run {
 
   /** What has no process is stopped by its agent, behind the cluster's back. */
   async #kill(resource: string): Promise<boolean> {
-    const machine = holderOf(nodesOf(this.#baseline, this.world), resource)?.name;
+    const machine = holderOf(machinesOf(this.#baseline.topology, this.world), resource)?.name;
     if (!machine) return false;
     if (this.#inject({ kind: 'process', machine, resource, action: 'kill' })) return true;
     const [from, command] = [this.world.now, `crm_resource --resource ${resource} --force-stop --force`];
@@ -295,7 +296,7 @@ export class Run {
     const [progress, { runtime }] = [this.#progress, this.#sandbox];
     const { expected, workload } = progress.clients;
     if (workload.isIdle) return;
-    const nodes = nodesOf(this.#baseline, this.world);
+    const nodes = machinesOf(this.#baseline.topology, this.world);
     const holders = expected.map((service) => nodes.flatMap((each) => (runsOn(each, service) ? each.name : [])));
     const promoted = holders.filter((_, at) => expected[at]?.kind === 'promotable').flat();
     const replicas = nodes.map(({ power, drbd }) => [power, peerDisks(drbd)]);
@@ -335,7 +336,7 @@ export class Run {
     const down = missedServices(looked(clients, this.world)).map((service): Harm => ({ kind: 'stays-down', service }));
     return {
       harms: [...harms, ...down],
-      ...quorumOf(nodesOf(this.#baseline, this.world)),
+      ...quorumOf(machinesOf(this.#baseline.topology, this.world)),
       ...(delay && { isUnfinished: true, pending: pendingText(delay) }),
     };
   }
