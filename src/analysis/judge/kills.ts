@@ -1,7 +1,7 @@
 /** Resources that a fault has killed, and that the cluster may still believe to be running. */
 import { newEntries } from '../../faults/watchers/watcher';
 import { entryOf } from '../../kernel/records';
-import type { HistoryEntry } from '../../world/history';
+import type { HistoryEntry, HistoryKind } from '../../world/history';
 import type { World } from '../../world/world';
 import { primitiveId } from './roles';
 
@@ -14,7 +14,7 @@ export interface Kill {
 export const RESOURCE_KILLED = 'fault.resource';
 
 /** An action that succeeds shows that a resource is alive again. Some agents revive one by demoting it. */
-const REVIVALS = ['resource.started', 'resource.promoted', 'resource.demoted'];
+const REVIVALS: readonly HistoryKind[] = ['resource.started', 'resource.promoted', 'resource.demoted'];
 
 /** The primitive that a history entry is about, without a clone's instance number. */
 export const resourceOf = ({ facts }: HistoryEntry): string => primitiveId(String(facts.resource));

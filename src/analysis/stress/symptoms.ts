@@ -1,7 +1,7 @@
 /** Reads the symptoms off a finished fork. */
 
 import { entryOf } from '../../kernel/records';
-import type { HistoryEntry } from '../../world/history';
+import type { HistoryEntry, HistoryKind } from '../../world/history';
 import type { Machine } from '../../world/machine';
 import type { World } from '../../world/world';
 import { clustersOf } from '../facts/clusters';
@@ -29,7 +29,7 @@ export interface Run {
   readonly pending?: Wait;
 }
 
-const DOUBLES = ['danger.active-twice', 'danger.mounted-twice', 'danger.ticket-twice'];
+const DOUBLES: readonly HistoryKind[] = ['danger.active-twice', 'danger.mounted-twice', 'danger.ticket-twice'];
 const activeTwice = (what: string, machines: readonly string[]) => ({ kind: 'active-twice' as const, what, machines });
 /** In these the cluster stops resources in good order, so nothing excuses a stop that fails. */
 const ORDERLY = ['move', 'slow-start', 'reboot', 'standby'];
