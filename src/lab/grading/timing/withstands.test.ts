@@ -1,8 +1,10 @@
 import { afterEach, expect, test, vi } from 'vitest';
+import { RULESETS } from '../../../analysis/ruleset';
 import { baselineOf } from '../../../analysis/stress/baseline';
 import { Explorer, type Trial } from '../../../search/explorer';
 import { startWorld } from '../../worlds/worlds';
-import { harmfulPair, sweepsOf } from './withstands';
+import { typed } from '../testing';
+import { harmfulPair, searchFailure, sweepsOf } from './withstands';
 
 const baseline = await baselineOf(await startWorld('after-practice-pair', 1));
 const MOMENTS = [1000, 2000, 3000, 4000, 5000];
@@ -42,6 +44,16 @@ test.each<[Partial<Trial>, boolean]>([
   const { failure, times } = await searched(last);
   expect(failure === null).toBe(expected);
   expect(times).toEqual([0, ...MOMENTS]);
+});
+
+test('a harmless search passes nothing under a setting that is not simulated, except in older labs', async () => {
+  await searched({});
+  const edit = "sed -i '/^totem/a heartbeat_failures_allowed: 3' /etc/corosync/corosync.conf";
+  const world = await typed(baseline.world, `${edit}; pcs cluster sync; pcs cluster reload corosync`);
+  const kinds = ['link', 'reset'] as const;
+  expect((await searchFailure(kinds, world, RULESETS.current))?.reason.en).toContain('heartbeat_failures_allowed');
+  expect(await searchFailure(kinds, world, RULESETS.sessions)).toBeNull();
+  expect(await searchFailure(kinds, baseline.world, RULESETS.current)).toBeNull();
 });
 
 test('a limited search spans the whole recovery', async () => {

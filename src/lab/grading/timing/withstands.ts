@@ -2,6 +2,7 @@
 
 import type { Ruleset } from '../../../analysis/ruleset';
 import { type Baseline, baselineOf } from '../../../analysis/stress/baseline';
+import { unsimulatedSettings } from '../../../analysis/stress/blind-spots';
 import type { Pause } from '../../../kernel/runtime';
 import { Explorer } from '../../../search/explorer';
 import type { Lead } from '../../../search/finding';
@@ -37,7 +38,10 @@ export async function searchFailure(
   const baseline = await baselineOf(world, ruleset);
   const plan = sweepsOf(kinds, baseline);
   if (!plan.some(({ second }) => second) || baseline.topology.services.length === 0) return { reason: NOTHING_TO_TRY };
-  return harmfulPair(plan, baseline, world.now, pause);
+  const harm = await harmfulPair(plan, baseline, world.now, pause);
+  // Harm that was seen says more than a setting that could not be judged.
+  const [unjudged] = harm ? [] : await unsimulatedSettings(baseline);
+  return unjudged ? { reason: unjudged, isUntried: true } : harm;
 }
 
 /** Each fault of the first kind, alone and followed by each of the second. */
