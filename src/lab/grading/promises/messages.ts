@@ -47,6 +47,14 @@ export const MESSAGES = {
     ko: `서비스가 ${seconds}초 넘게 중단되었습니다.`,
     en: `The service was down for more than ${seconds} s.`,
   }),
+  monitorDelayed: (resource: string, machine: string, seconds: number) => ({
+    ko: `${machine}의 ${resource} 모니터는 start-delay가 ${seconds}초여서 아직 실행되지 않은 상태였습니다.`,
+    en: `The monitor of ${resource} on ${machine} had not run yet, because its start-delay is ${seconds} s.`,
+  }),
+  bondUnmonitored: (bond: string, machine: string) => ({
+    ko: `${machine}의 ${bond} 인터페이스는 miimon이 0이어서 링크가 끊겨도 알아채지 못합니다.`,
+    en: `${bond} on ${machine} doesn't notice a lost link, because its miimon is 0.`,
+  }),
   noPage: { ko: '클라이언트가 받을 수 있는 페이지가 없습니다.', en: 'Clients get no page at all.' },
   pageGone: { ko: '실습을 시작할 때는 제공되던 페이지입니다.', en: 'That page was served when the lab began.' },
   serverGone: (endpoint: string) => ({

@@ -9,6 +9,7 @@ import type { Failure } from '../failure';
 import { brokenAtRest, longestOutage, lostWrites, secondHolder, takenDown, unserved, wrongFencing } from './claims';
 import type { Copy } from './copy';
 import type { DerivedFault, SingleKind } from './faults';
+import { inactiveMonitors } from './inactive-monitors';
 import { MESSAGES } from './messages';
 import { absentNodes, notRejoined } from './recovery';
 import { servicesNamed } from './services';
@@ -78,14 +79,16 @@ export async function playFault(
     ...failure,
     reason: joined(...(monitors.haveRun ? [MESSAGES.rareMonitors] : []), failure.reason, ...more),
   });
+  const inactive = () => (monitors.haveRun ? [] : inactiveMonitors(fork.baseline.world, kind, fault, promise.within));
   /** An outage while the cluster waits is named with its timer. */
-  const late = (failure: Failure) => told(failure, ...(watch.delay?.setting ? [delayText(watch.delay)] : []));
+  const late = (failure: Failure) =>
+    told(failure, ...(watch.delay?.setting ? [delayText(watch.delay)] : []), ...inactive());
   for (let polls = 0; ; polls++) {
     if (polls < EARLY_WRITES) write();
     await copy.advance();
     watch = watch.at(fork.world);
     const breach = secondHolder(promise, copy) ?? takenDown(promise, fork, FATAL.includes(kind) ? fault.machines : []);
-    if (breach) return told(breach);
+    if (breach) return told(breach, ...inactive());
     const outage = overdue(promise, copy, kind);
     if (outage) return late(outage);
 
