@@ -320,16 +320,12 @@ hints:
       type: >-
         echo "<network><name>storage</name><ip address='192.168.100.1' netmask='255.255.255.0'></ip></network>" > storage-network.xml && virsh net-define storage-network.xml; virsh net-start storage; virsh net-autostart storage
 
-exam:
+promises:
   - id: host-reboots
     title: {ko: 호스트가 재부팅됩니다., en: The host reboots.}
-    weight: 1
-    do: [{reboot: host}]
-    expect:
-      - {within: 120, holds: "['1', '2', '3', '4'].all(i, machines['node' + i].running && '192.168.90.1' + i + '0' in machines['node' + i].addresses.eth1)", text: {ko: 네 노드가 모두 자기 주소로 자동 복귀합니다., en: All four come back at their addresses on their own.}}
-      - {within: 120, holds: "['node1', 'node2', 'node3', 'node4'].all(n, machines[n].hostname == n + '.example.com' && synchronized(n))", text: {ko: 호스트 이름이 유지되고 시간이 동기화됩니다., en: "They keep their host names, and their clocks are synchronized."}}
-
-promises:
+    keepsGoals: [addresses, names, time]
+    under: [reboot]
+    on: [host]
   - id: guests-reboot
     keepsGoals: [addresses, names, time]
     under: [restart]
