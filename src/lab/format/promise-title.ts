@@ -21,36 +21,49 @@ export const FAULT_NAMES: Readonly<Record<PromisedFault | SearchKind, Translated
   restart: { ko: '모든 머신 재시작', en: 'restart of all machines' },
 };
 
-const SEPARATOR: Translated = { ko: ', ', en: '; ' };
+const AFTER_FAULTS: Translated = { ko: ' 후에도 ', en: ': ' };
 
-function claimsOf(promise: PromiseFile): Translated[] {
+/** A Korean clause ends differently in the middle of a sentence and at its end. */
+interface Claim {
+  readonly joining: Translated;
+  readonly final: Translated;
+}
+
+function claimsOf(promise: PromiseFile): Claim[] {
   const { served, oneHolder, keepsWrites, staysUp, keepsQuorum, fencedBy, succeeds, keepsGoals } = promise;
+  const claim = (en: string, start: string, joining: string, final: string): Claim => ({
+    joining: { ko: `${start}${joining}, `, en: `${en}; ` },
+    final: { ko: `${start}${final}.`, en },
+  });
+  const isSame = oneHolder === served;
   const claims = [
-    served && { ko: `${served} 서비스 제공`, en: `${served} is served` },
-    oneHolder && {
-      ko: oneHolder === served ? '중복 실행 없음' : `${oneHolder} 중복 실행 없음`,
-      en: `${oneHolder === served ? 'it' : oneHolder} has one holder`,
-    },
-    keepsWrites && { ko: '완료된 쓰기 보존', en: 'no confirmed write is lost' },
-    staysUp && {
-      ko: `${staysUp.join(', ')} 노드 가동 유지`,
-      en: `nothing takes down ${staysUp.join(' or ')}`,
-    },
-    keepsQuorum && { ko: '한 파티션의 쿼럼 유지', en: 'one partition has quorum' },
-    fencedBy && { ko: `${fencedBy} 장치로 펜싱`, en: `${fencedBy} does the fencing` },
-    succeeds && { ko: '확인용 명령 성공', en: 'the test commands succeed' },
-    keepsGoals && { ko: '복구 후 목표 충족', en: 'the goals are met again afterwards' },
+    served && claim(`${served} is served`, `${served} 서비스가 `, '응답하고', '응답합니다'),
+    oneHolder &&
+      claim(
+        `${isSame ? 'it' : oneHolder} has one holder`,
+        `${isSame ? '' : `${oneHolder} 서비스가 `}한 곳에서만 `,
+        '실행되고',
+        '실행됩니다',
+      ),
+    keepsWrites && claim('no confirmed write is lost', '완료된 쓰기가 ', '보존되고', '보존됩니다'),
+    staysUp &&
+      claim(`nothing takes down ${staysUp.join(' or ')}`, `${staysUp.join(', ')} 노드가 `, '살아남고', '살아남습니다'),
+    keepsQuorum && claim('one partition has quorum', '한 파티션이 쿼럼을 ', '유지하고', '유지합니다'),
+    fencedBy && claim(`${fencedBy} does the fencing`, `${fencedBy} 장치로 `, '펜싱하고', '펜싱합니다'),
+    succeeds && claim('the test commands succeed', '확인용 명령이 ', '성공하고', '성공합니다'),
+    keepsGoals && claim('the goals are met again afterwards', '복구한 뒤 목표를 다시 ', '충족하고', '충족합니다'),
   ];
-  return claims.flatMap((claim) => claim || []);
+  return claims.flatMap((each) => each || []);
 }
 
 /** For example "Power loss, freeze: web is served; it has one holder". */
 export function promiseTitle(promise: PromiseFile): Translated {
   const { under = [], underBoth } = promise;
+  const claims = claimsOf(promise).map(({ joining, final }, at, all) => (at < all.length - 1 ? joining : final));
   return inBoth((language) => {
     const nameOf = (kind: keyof typeof FAULT_NAMES) => FAULT_NAMES[kind][language];
     const faults = [...under.map(nameOf), ...(underBoth ? [underBoth.map(nameOf).join(' + ')] : [])].join(', ');
-    const claims = claimsOf(promise).map((claim) => claim[language]);
-    return `${faults.charAt(0).toUpperCase()}${faults.slice(1)}: ${claims.join(SEPARATOR[language])}`;
+    const text = claims.map((claim) => claim[language]).join('');
+    return `${faults.charAt(0).toUpperCase()}${faults.slice(1)}${AFTER_FAULTS[language]}${text}`;
   });
 }
