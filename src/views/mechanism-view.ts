@@ -73,8 +73,8 @@ export interface ShotView {
   readonly device: string | null;
   /** The machine whose power the agent cut; null if there is none, or if that is withheld. */
   readonly hit: string | null;
-  /** The number of failures, once they have reached stonith-max-attempts. */
-  readonly gaveUpAfter?: number;
+  /** stonith-max-attempts, once the failures have reached it. They can exceed it, since each new transition tries once more. */
+  readonly reachedLimit?: number;
 }
 
 /** A resource action that a DC has planned and that has not finished. */

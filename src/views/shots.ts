@@ -33,12 +33,13 @@ function stateOf({ end }: Fencing): ShotView['state'] {
   return end.facts.ok ? 'done' : 'failed';
 }
 
-function exhaustion(world: World, { request }: Fencing): Pick<ShotView, 'gaveUpAfter'> {
+function exhaustion(world: World, { request }: Fencing): Pick<ShotView, 'reachedLimit'> {
   const leader = entryOf(world.machines, request.machine ?? '');
   if (!hasPacemaker(leader) || leader.pacemaker.controller.dc !== leader.pacemaker.nodeName) return {};
 
   const failures = entryOf(leader.pacemaker.controller.fencingFailures, String(request.facts.node)) ?? 0;
-  return failures >= maxAttempts(leader) ? { gaveUpAfter: failures } : {};
+  const limit = maxAttempts(leader);
+  return failures >= limit ? { reachedLimit: limit } : {};
 }
 
 /** The latest attempt to fence each node, while it still explains the state of the cluster, and its timer. */

@@ -56,7 +56,7 @@ const concealMechanism = ({ waits, shots, steps }: MechanismView): MechanismView
   rings: [],
   unnoticed: [],
   waits: waits.filter(({ kind }) => SHOWN_WAITS.includes(kind)),
-  shots: shots.flatMap(({ gaveUpAfter: _gaveUpAfter, ...shot }) =>
+  shots: shots.flatMap(({ reachedLimit: _reachedLimit, ...shot }) =>
     shot.state === 'abandoned' ? [] : { ...shot, device: null, hit: null },
   ),
   steps,

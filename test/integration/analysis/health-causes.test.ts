@@ -9,6 +9,7 @@ import { fenceText } from '../../../src/pages/student/topology/fence-text';
 import { headlineOf } from '../../../src/pages/student/topology/headline-text';
 import { narrate } from '../../../src/pages/student/topology/mechanism/narrate';
 import { topologyMessages } from '../../../src/pages/student/topology/messages';
+import { Sandbox } from '../../../src/simulation/scripts/sandbox';
 import { played } from './diagnosis/testing';
 
 async function shownAfter(...lines: readonly string[]) {
@@ -77,5 +78,24 @@ test('a cluster that has given up fencing says so, also after the device works a
     'node1# pcs property set stonith-max-attempts=2',
     'host# systemctl stop sshd; virsh destroy node3; sleep 200; systemctl start sshd',
   );
-  expect(caption).toMatch(/^node[12] gave up fencing node3 after [23] attempts \(stonith-max-attempts\)\.$/);
+  expect(caption).toMatch(/^node[12] gave up fencing node3: the failures have reached stonith-max-attempts=2\.$/);
 });
+
+test(
+  'the headline says what a failed fence device means for fencing, also while it restarts',
+  RELEASE_ONLY,
+  async () => {
+    const start = await startWorld('after-practice-pair', 1);
+    const sandbox = new Sandbox(start);
+    await sandbox.type({ machine: 'host', command: 'systemctl stop sshd' });
+    const details: string[] = [];
+    for (let second = 0; second < 200; second += 2) {
+      await sandbox.wait(2000);
+      details.push(headlineOf(sceneViewOf(sandbox.world, [start]), 'en').detail);
+    }
+    expect(details).toContainEqual(expect.stringMatching(/^fencing is unproven while its device restarts/));
+
+    const settled = sceneViewOf(sandbox.world, [start], await runTrials(sandbox.world));
+    expect(headlineOf(settled, 'en').detail).toMatch(/^node1 and node2 can't be fenced · (?!.*fenced)/);
+  },
+);

@@ -19,6 +19,8 @@ export interface HeadlineText {
 /** What the cluster is struggling with. It says more than the outage that it causes. */
 const URGENT: readonly Issue['kind'][] = ['cluster-stopped', 'fencing', 'unclean', 'no-quorum', 'silent', 'failed'];
 
+const FAILURES: readonly Issue['kind'][] = ['failed', 'failure', 'barred'];
+
 const line = (...parts: readonly (string | undefined)[]) => parts.filter(Boolean).join(' · ');
 
 /** Puts the engine's verdict on the cluster's health into words. */
@@ -63,11 +65,27 @@ export function headlineOf(view: PublicView, language: Language): HeadlineText {
       if (isServing && isUnfencedByDesign(view))
         return { tone: 'good', title: t.serving, detail: line(move, counts, t.noFencingHere) };
       const title = isServing ? t.servingBut(first) : t.alone(first);
-      return { tone: isUrgent ? 'bad' : 'warn', title, detail: note ?? line(move, ...others, counts) };
+      // What a broken device means for fencing matters more than the device's other issues.
+      const fencing = fencingText(view, t);
+      const rest = new Set([fencing === first ? '' : fencing, ...others]);
+      return { tone: isUrgent ? 'bad' : 'warn', title, detail: note ?? line(move, line(...rest) || counts) };
     }
     default:
       return { tone: state === 'healthy' ? 'good' : 'plain', title: t[state], detail: counts };
   }
+}
+
+/** Which nodes can't be fenced. That is tried only in an idle cluster, so it is unknown while a failed device restarts. */
+function fencingText({ health: { issues }, resources }: PublicView, t: HealthMessages): string {
+  const nodes = issues.flatMap(({ kind, node }) => (kind === 'unfenceable' && node) || []);
+  if (nodes.length > 0) return t.issue.unfenceable(nodes, []);
+  const isRestarting = Object.values(resources).some(
+    ({ id, isFenceDevice, places }) =>
+      isFenceDevice &&
+      issues.some(({ kind, subject }) => subject === id && FAILURES.includes(kind)) &&
+      places.some(({ state }) => state === 'starting' || state === 'stopping'),
+  );
+  return isRestarting && !issues.some(({ kind }) => kind === 'fencing-off') ? t.fencingUnproven : '';
 }
 
 /** A lab that was passed without fencing doesn't use it, so its absence is a fact to state and no warning. */

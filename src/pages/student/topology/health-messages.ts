@@ -32,6 +32,7 @@ const en = {
   stalled: (machine: string) => `Commits wait on ${machine}`,
   serving: 'The cluster is serving',
   noFencingHere: 'Fencing is disabled, which a real cluster can’t afford.',
+  fencingUnproven: 'fencing is unproven while its device restarts',
   servingBut: (issue: string) => `Serving, but ${issue}`,
   /** An issue as a title. Names keep their case. */
   alone: (issue: string) =>
@@ -114,6 +115,7 @@ const ko: HealthMessages = {
   stalled: (machine) => `${machine}에서 커밋 대기`,
   serving: '클러스터가 서비스 중입니다',
   noFencingHere: '펜싱은 꺼져 있습니다. 실제 클러스터에서는 반드시 켜야 합니다.',
+  fencingUnproven: '펜스 장치 재시작 중, 펜싱 가능 여부 미확인',
   servingBut: (issue) => `서비스 중이지만 ${issue}`,
   alone: (issue) => issue,
   issue: {
@@ -128,7 +130,7 @@ const ko: HealthMessages = {
     fenced: (nodes) => `${list(nodes)} 펜싱됨`,
     'maintenance-mode': () => '클러스터가 유지보수 모드입니다',
     maintenance: (nodes) => `${list(nodes)} 유지보수 모드`,
-    standby: (nodes) => `${list(nodes)} 대기(standby) 상태`,
+    standby: (nodes) => `${list(nodes)} 스탠바이 상태`,
     barred: (nodes, ids) => `${at(nodes)}${list(ids)} 실행 불가`,
     unmanaged: (_, ids) => `${list(ids)} 관리되지 않음`,
     disabled: (_, ids) => `${list(ids)} 비활성화됨`,

@@ -86,8 +86,8 @@ const en = {
     'active-twice': (nodes, id) => `${id} runs on several nodes at once (${nodes}).`,
   } as Record<'mounted-twice' | 'active-twice', (nodes: string, id: string) => string>,
   delay: (node: string, timer: string) => `${node} waits for the ${timer} to end.`,
-  gaveUp: (by: string, target: string, attempts: number) =>
-    `${by} gave up fencing ${target} after ${attempts} ${attempts === 1 ? 'attempt' : 'attempts'} (stonith-max-attempts).`,
+  gaveUp: (by: string, target: string, limit: number) =>
+    `${by} gave up fencing ${target}: the failures have reached stonith-max-attempts=${limit}.`,
   notFenced: (by: string, target: string) => `${by} could not fence ${target}.`,
   believedRunning: 'believed running',
   unnoticed: (id: string, node: string, isMonitored: boolean) =>
@@ -205,8 +205,8 @@ const ko: MechanismMessages = {
     'active-twice': (nodes, id) => `${id} 리소스가 ${nodes}에서 동시에 실행되고 있습니다.`,
   },
   delay: (node, timer) => `${node}에서 타이머(${timer})가 끝나기를 기다립니다.`,
-  gaveUp: (by, target, attempts) =>
-    `${by}에서 ${target} 펜싱을 ${attempts}회 시도한 뒤 포기했습니다(stonith-max-attempts).`,
+  gaveUp: (by, target, limit) =>
+    `실패 횟수가 한도(stonith-max-attempts=${limit})에 이르러 ${by}에서 ${target} 펜싱을 포기했습니다.`,
   notFenced: (by, target) => `${by}에서 ${target} 펜싱에 실패했습니다.`,
   believedRunning: '실행 중으로 인식',
   unnoticed: (id, node, isMonitored) =>
@@ -225,7 +225,7 @@ const ko: MechanismMessages = {
   master: (node) => `${node}에서 VRRP 광고를 보냅니다. 광고가 끊기면 백업이 주소를 넘겨받습니다.`,
   masters: (nodes) => `마스터(${nodes})가 저마다 주소를 갖고 있습니다. VRRP에는 쿼럼도 펜싱도 없습니다.`,
   noTicket: (ticket) => `${ticket} 티켓을 가진 사이트가 없어 리소스가 티켓을 기다립니다.`,
-  allStandby: '온라인 노드가 모두 대기(standby) 상태여서 리소스를 실행할 수 없습니다.',
+  allStandby: '온라인 노드가 모두 스탠바이 상태여서 리소스를 실행할 수 없습니다.',
   returned: (node, by) => plain`${by} 노드가 펜싱했던 ${node} 노드가 돌아왔습니다.`,
   barred: (id, node) => `원인을 고친 뒤 실패 기록을 지워야 ${node}에서 ${id} 리소스를 실행할 수 있습니다.`,
   notReplicating: (volume) => `DRBD ${volume} 볼륨이 동기화되지 않아 복제본에 최신 데이터가 없을 수 있습니다.`,

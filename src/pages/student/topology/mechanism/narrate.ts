@@ -56,9 +56,9 @@ function failedFencingTexts(view: PublicView, t: MechanismMessages, cause?: stri
   return view.mechanism.shots
     .filter((shot) => phaseOf(view, shot) === 'failed')
     .map((shot) => {
-      const { by, target, gaveUpAfter } = shot;
+      const { by, target, reachedLimit } = shot;
       const why = cause && target === unclean ? ` ${cause}` : '';
-      if (gaveUpAfter) return t.gaveUp(by, target, gaveUpAfter) + why;
+      if (reachedLimit) return t.gaveUp(by, target, reachedLimit) + why;
       return why ? t.notFenced(by, target) + why : t.shot.failed(shot);
     });
 }
