@@ -52,7 +52,8 @@ test('a lab comes as a dropped folder, a dropped zip, or from beside the page', 
   const text = page.locator('.prose');
   await expect(text).toBeVisible();
   await drop(page, SMALL);
-  await expect(text).toContainText('Name a machine');
+  await expect(page.locator('.lab-title')).toContainText('Name a machine');
+  await expect(text).toContainText('hostnamectl');
   writeFileSync(info.outputPath('lab.zip'), packZip({ ...small, 'en.md': 'Second version' }));
   await drop(page, info.outputPath('lab.zip'));
   await expect(text).toHaveText('Second version');

@@ -33,6 +33,9 @@ const shortcomings = (page: Page) =>
       if (!panel || panel.scrollWidth > panel.clientWidth) found.push(`${selector} is missing or cut off`);
     }
     if (!shown('#lab-text :is(h1, h2, h3, p)')) found.push('there is no step');
+    for (const word of document.querySelectorAll('#lab-text .command-line > span'))
+      if (word.getBoundingClientRect().width > (word.closest('pre')?.clientWidth ?? 0))
+        found.push(`${word.textContent} is cut off in its command`);
 
     const picture = shown('.topology-box');
     const excess =

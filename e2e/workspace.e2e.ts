@@ -114,7 +114,9 @@ for (const language of ['en', 'ko'] as const) {
       await expect(page.locator('[data-goal="service"]')).toHaveAttribute('data-verdict', 'met', { timeout: 90_000 });
       await expectOnlyThisActivity('node1', 'PCSD_SSL');
       await expect(page.locator('.unused .tray-name')).toHaveText(words.client);
-      const subject = await page.locator('.prose h1').innerText();
+      await expect(page.locator('.lab-panel .prose blockquote')).toBeVisible();
+      await expect(page.locator('.lab-panel h1')).toHaveCount(0);
+      const subject = await page.locator('.lab-title-text').innerText();
       await expect(page.locator('.lab-panel').getByText(subject)).toHaveCount(1);
       await expectRoomyText('drill');
       await button(page, words.share).click();

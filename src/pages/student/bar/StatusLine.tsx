@@ -97,7 +97,7 @@ export function StatusLine() {
       {(eviction !== null || saving.state === 'off' || saving.state === 'failed') && (
         <button
           type="button"
-          className="status-item status-button"
+          className="status-item status-button status-backup"
           title={eviction === 'never' ? undefined : t.status.mayPurge}
           onClick={exportCopy}
         >

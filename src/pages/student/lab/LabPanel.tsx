@@ -10,6 +10,7 @@ import { Handouts } from './Handouts';
 import { isImported, useImportState } from './import-state';
 import { LabFooter } from './LabFooter';
 import { LabMenu } from './LabMenu';
+import { useLabTitle } from './LabTitle';
 import { AttemptNote, ModeLabel, useMode } from './Mode';
 import { labMessages } from './messages';
 import { labText, scrollToTop } from './scrolling';
@@ -22,6 +23,7 @@ import { InterruptionNote } from './TickNote';
 import { TimeLeft } from './TimeLeft';
 import { useKeptState } from './use-kept-state';
 import { useLabText } from './use-lab-text';
+import { withoutTitle } from './without-title';
 import './lab.css';
 
 const DrillActions = lazy(() => import('../drills/DrillActions'));
@@ -80,7 +82,10 @@ function Lab({ lab: graded }: { lab: LabView }) {
   const isTesting = useSession(({ exam }) => exam?.state === 'running');
   const lab = isTesting ? { ...graded, exam: null } : graded;
   const t = useMessages(labMessages);
-  const sections = useLabText(graded);
+  const text = useLabText(graded);
+  const title = useLabTitle(lab.id);
+  // The header has the title. A ticket's heading only says the same in its reporter's words.
+  const sections = text && withoutTitle(text, lab.isDrill ? undefined : title);
   const linked = sections?.flatMap(({ goals }) => goals) ?? [];
   const listed = lab.goals.filter(({ id }) => !linked.includes(id));
   const [isExpanded, setExpanded] = useState(false);
