@@ -6,7 +6,7 @@ test("a promise's Korean title is one sentence", () => {
     ko: '네트워크 분할 후에도 web 서비스가 응답하고, 한 곳에서만 실행되고, node1 노드가 살아남습니다.',
     en: 'Network split: web is served; it has one holder; nothing takes down node1',
   });
-  expect(promiseTitle({ under: ['reset', 'kill'], oneHolder: 'db' }).ko).toBe(
-    '리셋, 리소스 강제 종료 후에도 db 서비스가 한 곳에서만 실행됩니다.',
+  expect(promiseTitle({ under: ['reboot', 'kill'], oneHolder: 'db' }).ko).toBe(
+    '재부팅, 리소스 강제 종료 후에도 db 서비스가 한 곳에서만 실행됩니다.',
   );
 });
