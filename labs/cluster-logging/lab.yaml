@@ -38,11 +38,12 @@ goals:
           en: An attribute of $node was changed in a copy, and /var/log/pacemaker/$node.log or the journal has no word of it.
 
   - id: cause
-    text: {ko: 백업 중에 node2가 재부팅되는 최초 원인은 무엇입니까?, en: What sets off the reboot of node2 during the backup?}
-    choices: [failed-stop, kernel-panic, monitor-timeout, token-timeout]
+    text:
+      ko: 백업이 시작되면 node1의 Corosync가 토큰이 오지 않는다고 경고합니다. 첫 경고에 적힌 시간은 몇 밀리초입니까? 숫자만 적습니다.
+      en: During the backup, Corosync on node1 warns that the token is missing. For how many milliseconds, according to its first warning? Give only the number.
     checks:
-      - answer: "'token-timeout'"
-        otherwise: {ko: node1의 로그에서 백업이 시작된 뒤의 첫 메시지를 찾습니다., en: 'In the logs of node1, find the first message after the backup began.'}
+      - answer: '2250'
+        otherwise: {ko: node1의 로그에서 백업이 시작된 뒤의 첫 TOTEM 메시지를 찾습니다., en: 'In the logs of node1, find the first TOTEM message after the backup began.'}
 
   - id: safe
     guard: true
@@ -84,7 +85,7 @@ hints:
   - goal: cause
     nudge: {ko: host에서 nightly-backup을 실행한 뒤 node1의 membership.log를 읽습니다., en: 'Run nightly-backup on host, then read membership.log on node1.'}
     diagnosis: {ko: 백업이 머신을 일시 정지하므로 토큰이 돌아오지 않고 node2가 펜싱됩니다., en: "The backup pauses the machine, so the token doesn't return, and node2 is fenced."}
-    command: {machine: node1, type: lab answer cause token-timeout}
+    command: {machine: node1, type: lab answer cause 2250}
 
 exam:
   - id: node1

@@ -3,4 +3,4 @@ node1-2# sed -i '/to_syslog/d; s|to_logfile: no|logfile: /var/log/cluster/member
 node1-2# printf 'PCMK_logfacility="daemon"\nPCMK_logpriority=info\nPCMK_logfile="/var/log/pacemaker/%s.log"\n' $(hostname -s) >> /etc/sysconfig/pacemaker
 node1# reboot
 node2# reboot
-node1# lab answer cause token-timeout
+node1# lab answer cause 2250

@@ -3,4 +3,4 @@ node1# sed -i 's|to_syslog: no|to_syslog: yes|; s|to_logfile: no|to_logfile: yes
 node1# pcs cluster reload corosync
 node1-2# sed -i "/^PCMK_logfacility=/d; s|^PCMK_logfile=.*|PCMK_logfile=/var/log/pacemaker/$(hostname -s).log|" /etc/sysconfig/pacemaker
 node1-2# pcs cluster stop; pcs cluster start --wait
-node1# lab answer cause token-timeout
+node1# lab answer cause 2250

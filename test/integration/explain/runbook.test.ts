@@ -118,7 +118,7 @@ test('a correction that only the test needs is kept', RELEASE_ONLY, async () => 
 });
 
 test('answers, and the script that provokes the failure, are left out', RELEASE_ONLY, async () => {
-  const detours = 'host# nightly-backup; sleep 120\nnode1# lab answer cause kernel-panic\n';
+  const detours = 'host# nightly-backup; sleep 120\nnode1# lab answer cause 3000\n';
   const lines = await shortened('cluster-logging', (script) => detours + script);
   expect(lines.join('\n')).not.toMatch(/nightly-backup|lab answer/);
 });
