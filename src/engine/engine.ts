@@ -1,4 +1,5 @@
 import { entryOf } from '../kernel/records';
+import type { ExamProgress } from '../lab/grading/exam';
 import { recordReached } from '../lab/grading/reached';
 import { isLocked, isTerminalLocked, LockedError, requireUnlocked } from '../simulation/locks';
 import type { Language } from '../text/translated';
@@ -7,6 +8,8 @@ import type { World } from '../world/world';
 import { RunLoop } from './clock/run-loop';
 import type { WallClock } from './clock/wall-clock';
 import type { EngineContext } from './context';
+import { Examiner } from './exam/examiner';
+import type { WorkerPool } from './exam/protocol';
 import type { TrialHost } from './feeds/health-trials';
 import { Projector } from './feeds/projector';
 import { publicViewOf } from './feeds/public-view';
@@ -62,6 +65,8 @@ export interface EngineOptions {
   readonly writeLock?: WriteLock;
   /** The page runs the searches for causes, in another worker. Otherwise they run here. */
   readonly searchesInPage?: boolean;
+  /** Workers for the lab's test. Without them, its trials run here, and only when asked for. */
+  readonly pool?: WorkerPool;
 }
 
 const activityOf = ({ lab, name }: World): string => (lab ? `lab ${lab.id} ${lab.seed ?? ''}` : `world ${name}`);
@@ -90,6 +95,7 @@ export class Engine implements EngineContext {
   readonly options: EngineOptions;
   explainer: ExplainerPort | undefined;
   readonly #publisher: Publisher;
+  readonly #examiner: Examiner | undefined;
   readonly #savePoint = new SavePoint({
     capture: () => ({ world: this.world, closedWorld: this.simulation.closed(), moment: this.timeline.log.moment }),
     isInTurn: () => this.loop.isInTurn,
@@ -109,6 +115,7 @@ export class Engine implements EngineContext {
     const { wallClock, emit, labs, store, factory } = options;
     this.options = options;
     this.#publisher = new Publisher(wallClock, emit);
+    this.#examiner = options.pool && new Examiner(this, options.pool);
     const trialHost: TrialHost = {
       wallClock,
       isBusy: () => this.labSession.isBusy,
@@ -327,6 +334,7 @@ export class Engine implements EngineContext {
         if (notice.down) void this.save();
         break;
       case 'visibility':
+        this.#examiner?.setVisible(notice.visible);
         if (!notice.visible) void this.persistence.flush(this.lab);
     }
   }
@@ -408,11 +416,12 @@ export class Engine implements EngineContext {
     const { emit, wallClock } = this.options;
     const examined = this.lab;
     let reported: number | undefined;
-    const result = await this.labSession.exam(this.world, async (done, of, _attempt, tried) => {
+    const progress: ExamProgress = async (done, of, _attempt, tried) => {
       if (tried || done !== reported) emit({ kind: 'exam.progress', done, of, tried: tried?.title });
       reported = done;
       await wallClock.yieldToEventLoop();
-    });
+    };
+    const result = await this.labSession.exam(this.world, progress, this.#examiner?.examine.bind(this.#examiner));
     if (this.lab === examined) this.recordExam(result);
     return result;
   }
@@ -461,6 +470,7 @@ export class Engine implements EngineContext {
     }
     this.loop.resetFastForward();
     this.labSession.postponeGrading();
+    this.#examiner?.noteKey();
     this.terminals.input(terminal, data);
   }
 
@@ -513,6 +523,7 @@ export class Engine implements EngineContext {
     // Until a file's lab has loaded, the session still has the previous one, whose mark must not change.
     if (this.labSession.lab?.id === this.lab) this.#watchGoals(this.labSession.lab.id);
     this.examClock.watch();
+    this.#examiner?.watch();
     this.persistence.watch(this.world, this.lab);
     if (!this.examClock.withheld)
       this.persistence.mark(this.labSession.view, this.timeline.log.branch, this.world.tools);

@@ -1,6 +1,7 @@
 import { labs, read } from 'virtual:labs';
 import { realWallClock } from './clock/wall-clock';
 import { Engine, type EngineOptions } from './engine';
+import { pagePool } from './exam/page-pool';
 import { EngineHost } from './host';
 import { labCatalogue } from './labs/catalogue';
 import type { FromEngine } from './protocol';
@@ -9,7 +10,7 @@ import { FIRST_WORLD, fetchPreview } from './worlds/prebuilt-worlds';
 
 /** Creates the engine that the student page's worker runs. */
 export function serve(
-  send: (message: FromEngine) => void,
+  send: (message: FromEngine, transfer?: Transferable[]) => void,
   storage: Pick<EngineOptions, 'store' | 'writeLock'>,
 ): EngineHost {
   const options: EngineOptions = {
@@ -23,6 +24,7 @@ export function serve(
     world: FIRST_WORLD,
     preview: fetchPreview,
     searchesInPage: true,
+    pool: pagePool((notice, transfer) => send({ notice }, transfer)),
     // The only real randomness in a world. It is recorded, so that a replay can repeat it.
     seed: () => crypto.getRandomValues(new Uint32Array(1))[0] ?? 1,
     emit: (notice) => send({ notice }),

@@ -6,7 +6,7 @@ import { expectWorldOf } from './worlds/prebuilt-worlds';
 
 /** The part of a dedicated worker's global scope that is used here. */
 interface WorkerScope {
-  postMessage(message: FromEngine): void;
+  postMessage(message: FromEngine, transfer: Transferable[]): void;
   onmessage: ((event: MessageEvent<ToEngine>) => void) | null;
 }
 
@@ -20,8 +20,11 @@ if (self.name === 'checker') {
   // Simulates the course's explainers and command questions, without the store.
   self.onmessage = async (order) => (await import('./labs/course-scenarios').catch(reportError))?.serveScenario(order);
 } else if (self.name === 'stress') {
-  // Runs scenarios of the stress test, without the store.
-  self.onmessage = async ({ data }) => self.postMessage(await (await import('./stress/worker')).answerStress(data));
+  // Runs scenarios of the stress test or, for the engine at the other end of a port, trials. It needs no store.
+  self.onmessage = async ({ data, ports: [port] }) =>
+    port
+      ? (await import('./exam/serve')).serveExam(port)
+      : self.postMessage(await (await import('./stress/worker')).answerStress(data));
 } else if (self.name === 'explain') {
   // Searches for the cause of a failure, without the store.
   self.onmessage = async ({ data }) => (await import('./explain/worker').catch(reportError))?.answerOrder(data);
@@ -36,7 +39,9 @@ if (self.name === 'checker') {
   // The home page's demo must neither read nor overwrite the user's work.
   const storage =
     self.name === 'demo' ? { store: memoryStore() } : { store: indexedDbStore(), writeLock: requestWriteLock() };
-  const serving = import('./serve').then(({ serve }) => serve((message) => scope.postMessage(message), storage));
+  const serving = import('./serve').then(({ serve }) =>
+    serve((message, transfer = []) => scope.postMessage(message, transfer), storage),
+  );
   scope.onmessage = async ({ data }) => {
     if ('request' in data && data.request === 'start')
       expectWorldOf(data.params.lab ?? data.params.first?.lab, data.params.first?.world);

@@ -18,7 +18,9 @@ export interface Trials {
 const INCIDENTAL = new RegExp(
   `^/(${[
     'now|random|sequence|queue|cause|history|steadyMonitors|lab|networks/[^/]+/leases',
-    'machines/[^/]+/(log|logins|nextPid|booth|iscsi/sessions/[^/]+/attempts|network/(neighbours/.*/at|manager/leases/.*/expires))',
+    'machines/[^/]+/(log|logins|nextPid|nextJob|jobResults|booth|iscsi/sessions/[^/]+/attempts|network/(neighbours/.*/at|manager/leases/.*/expires))',
+    'machines/[^/]+/units/systemd-tmpfiles-clean\\.(timer/timer|service)',
+    'machines/[^/]+/volumes/[^/]+/nfs/call',
     'machines/[^/]+/pacemaker/(executor/running|fenceRuns|inputs|cib/.*/(num_updates|expires)|controller/(state|work|nextTransition))',
     'machines/[^/]+/root/(var/log|var/lib/pacemaker/pengine|.*/\\.bash_history)|.*/[acm]time',
   ].join('|')})$`,

@@ -242,7 +242,11 @@ export class LabSession {
   }
 
   /** Rejects if it is cancelled, or another exam begins. The previous exam's trials are then kept. */
-  async exam(world: World, progress: ExamProgress): Promise<ExamResult> {
+  async exam(
+    world: World,
+    progress: ExamProgress,
+    examine?: (progress: ExamProgress) => Promise<ExamResult>,
+  ): Promise<ExamResult> {
     const lab = this.#lab;
     if (!lab) throw new Error('no lab is open');
     this.cancelExam();
@@ -251,14 +255,17 @@ export class LabSession {
 
     const running: RunningExam = { attempts: [] };
     this.runningExam = running;
+    const follow: ExamProgress = async (done, of, attempt, tried) => {
+      if (attempt) running.attempts.push(attempt);
+      if (tried?.moments) running.firstDerived ??= { title: tried.title, moments: tried.moments };
+      if (!signal.aborted) await progress(done, of, attempt, tried);
+      if (signal.aborted) throw new Error('the test was cancelled');
+    };
     try {
-      const result = await lab.exam(world, async (done, of, attempt, tried) => {
-        if (attempt) running.attempts.push(attempt);
-        running.firstDerived ??= tried;
-        if (!signal.aborted) await progress(done, of, attempt, tried);
-        if (signal.aborted) throw new Error('the test was cancelled');
-      });
-      if (this.#lab === lab) this.attempts = running.attempts;
+      const result = await (examine?.(follow) ?? lab.exam(world, follow));
+      // Trials end in any order, and are played in the lab's.
+      const placeOf = (attempt: Attempt) => result.faults.findIndex(({ id }) => id === attempt.result.id);
+      if (this.#lab === lab) this.attempts = running.attempts.toSorted((a, b) => placeOf(a) - placeOf(b));
       return result;
     } finally {
       if (this.runningExam === running) this.runningExam = undefined;

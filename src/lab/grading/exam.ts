@@ -20,15 +20,29 @@ export interface ExamResult {
   readonly faults: readonly ExplainedTrial[];
 }
 
-export type ExamProgress = (done: number, of: number, attempt?: Attempt, tried?: PassedTrial) => void | Promise<void>;
+/** A derived trial that has passed. Another thread sends the moments of a promise's first one only. */
+export type TriedTrial = Pick<PassedTrial, 'title'> & Partial<PassedTrial>;
+
+export type ExamProgress = (done: number, of: number, attempt?: Attempt, tried?: TriedTrial) => void | Promise<void>;
+
+/** The world that the trials begin in; null if a required goal is unmet. */
+export async function worldToExamine(lab: Lab, world: World): Promise<World | null> {
+  const examined = await settle(lab, worldToGrade(world));
+  return unmetRequiredGoals(lab, await grade(lab, examined)).length > 0 ? null : examined;
+}
+
+export const examResult = (faults: readonly ExplainedTrial[]): ExamResult => ({
+  passed: faults.every((fault) => fault.verdict === 'passed'),
+  faults,
+});
 
 /**
  * Runs each trial on its own copy of the world, provided that all required goals are met. `progress` is called and
  * awaited after each trial, also a derived one, which lets the caller yield, or cancel by throwing.
  */
 export async function runExam(lab: Lab, world: World, progress: ExamProgress = () => {}): Promise<ExamResult> {
-  const examined = await settle(lab, worldToGrade(world));
-  if (unmetRequiredGoals(lab, await grade(lab, examined)).length > 0) return { passed: false, faults: [] };
+  const examined = await worldToExamine(lab, world);
+  if (!examined) return { passed: false, faults: [] };
   const faults: ExplainedTrial[] = [];
   for (const trial of lab.exam) {
     const attempt = await attemptTrial(trial, examined, {
@@ -37,7 +51,7 @@ export async function runExam(lab: Lab, world: World, progress: ExamProgress = (
     faults.push(await explained(attempt));
     await progress(faults.length, lab.exam.length, attempt);
   }
-  return { passed: faults.every((fault) => fault.verdict === 'passed'), faults };
+  return examResult(faults);
 }
 
 /** A trial's result, with the evidence if it failed. */

@@ -99,7 +99,6 @@ for (const name of ['pair', 'trio'])
     );
 
 test('a trial outlasts idling and looking, but not a change that the cluster has yet to notice', async () => {
-  // systemd's daily cleanup, a real change, runs 15 minutes after boot.
   const start = await after(await practice('trio'), 'host# sleep 500', 'host# sleep 500');
   const trials = await runTrials(start);
   expect(appliesTo(start, await after(start, 'node1# pcs status; ls; sleep 500', 'node1# sleep 500'))).toBe(true);

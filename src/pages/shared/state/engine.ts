@@ -1,6 +1,7 @@
 import { downloads, hasFailed } from '../../../engine/downloads/status';
 import type { StartAnswer } from '../../../engine/protocol';
 import { EngineLink } from './link';
+import { leaseWorkers } from './pool';
 import { choiceListeners, chooseTools, chosenTools } from './tool-choice';
 import { startWorker } from './worker';
 
@@ -25,6 +26,7 @@ export function launchEngine(worker = startWorker('quorate', window.quorateWorke
   });
   link = new EngineLink(worker);
   link.listen((notice) => {
+    if (notice.kind === 'pool.lease') leaseWorkers(notice.id, notice.ports);
     if (notice.kind === 'explain.order')
       void import('./search-worker').then(({ relayOrder }) =>
         relayOrder(notice.order, (report) => engine().tell({ kind: 'explain.report', id: notice.id, report })),

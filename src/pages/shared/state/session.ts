@@ -110,6 +110,8 @@ export function connectSession(): void {
       const trouble: Trouble | null =
         start.outcome === 'broken' ? { kind: 'broken-world', message: start.reason ?? '', detail: '' } : null;
       useSession.setState({ start, trouble });
+      // A tab that was opened in the background gets no event for that.
+      if (document.hidden) engine().tell({ kind: 'visibility', visible: false });
     },
     (error: Error) => useSession.setState({ trouble: { kind: 'engine', message: error.message, detail: '' } }),
   );

@@ -1,0 +1,47 @@
+import type { Lab } from '../../lab/format/model';
+import { type ExamProgress, type ExamResult, worldToExamine } from '../../lab/grading/exam';
+import type { World } from '../../world/world';
+import type { WallClock } from '../clock/wall-clock';
+import { ExamRun } from './exam-run';
+import type { Lease, WorkerPool } from './protocol';
+
+export interface ExamOrder {
+  readonly lab: Lab;
+  readonly world: World;
+  /** The ids of the trials that failed in the last test. */
+  readonly failedBefore: readonly string[];
+}
+
+/** Examines a world now. This thread has the code loaded and compiled already, so it takes the first trial. */
+export async function examineNow(
+  { lab, world, failedBefore }: ExamOrder,
+  pool: WorkerPool,
+  progress: ExamProgress,
+  wallClock: WallClock,
+): Promise<ExamResult> {
+  const examined = await worldToExamine(lab, world);
+  if (!examined) return { passed: false, faults: [] };
+  const run = new ExamRun(lab, examined, failedBefore);
+  const lease = pool.lease(Math.max(0, Math.min(pool.spareCores, lab.exam.length - 1)));
+  try {
+    for (const worker of lease.workers) void run.employ(worker);
+    return await run.finish(progress, wallClock);
+  } finally {
+    lease.release();
+  }
+}
+
+/**
+ * Examines a world in workers alone, so that the terminals stay as quick. Resolves when the trials have begun, or with
+ * undefined if they can't be run ahead. The workers are released when they have nothing left to do.
+ */
+export async function examineAhead(
+  { lab, world, failedBefore }: ExamOrder,
+  { workers: [first, ...others], release }: Lease,
+): Promise<ExamRun | undefined> {
+  const { examined } = (await first?.({ prepare: { lab: lab.id, files: lab.files, world } })) ?? {};
+  if (!first || !examined) return void release();
+  const run = new ExamRun(lab, examined, failedBefore);
+  void Promise.all([run.employ(first, true), ...others.map((worker) => run.employ(worker))]).then(release);
+  return run;
+}
