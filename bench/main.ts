@@ -1,6 +1,6 @@
 /*
- * `npm run bench [-- NAME…] [--baseline CHECKOUT]`: runs each benchmark on this checkout and on the last release, one
- * right after the other. A machine's speed varies more than the code's does, so only their ratio has a limit.
+ * `npm run bench [-- NAME…] [--baseline CHECKOUT] [--only ID,…]`: runs each benchmark on this checkout and on the last
+ * release, one right after the other. A machine's speed varies more than the code's does, so only their ratio has a limit.
  */
 import { spawnSync } from 'node:child_process';
 import { resolve } from 'node:path';
@@ -9,7 +9,13 @@ import { BENCH_NAMES, RECORDINGS } from '../src/cli/bench';
 import { type Figure, figureText, isWithin, slowdownOf } from '../src/cli/bench/figure';
 import { lastRelease } from './last-release';
 
-const { values, positionals } = parseArgs({ allowPositionals: true, options: { baseline: { type: 'string' } } });
+/** These take many minutes each, and run only when they are named. */
+const WAITS = ['verdict', 'prompts', 'start'];
+
+const { values, positionals } = parseArgs({
+  allowPositionals: true,
+  options: { baseline: { type: 'string' }, only: { type: 'string' } },
+});
 const names = positionals.length > 0 ? positionals : ['page', ...BENCH_NAMES];
 const baseline = resolve(values.baseline ?? lastRelease());
 
@@ -22,9 +28,16 @@ function figuresOf(checkout: string, name: string): Figure[] {
   return stdout.split('\n').flatMap((line): Figure[] => (line === '' ? [] : [JSON.parse(line)]));
 }
 
-function comparePage(): boolean {
-  const run = (...args: string[]) => spawnSync(process.execPath, args, { stdio: 'inherit' }).status === 0;
-  return run('node_modules/vite/bin/vite.js', 'build') && run('tools/run.mjs', 'bench/page.ts', '--previous', baseline);
+const run = (...args: string[]) => spawnSync(process.execPath, args, { stdio: 'inherit' }).status === 0;
+
+let isBuilt: boolean | undefined;
+const build = () => (isBuilt ??= run('node_modules/vite/bin/vite.js', 'build'));
+
+const comparePage = () => build() && run('tools/run.mjs', 'bench/page.ts', '--previous', baseline);
+
+function compareWait(name: string): boolean {
+  const only = values.only === undefined ? [] : ['--only', values.only];
+  return (name === 'start' || build()) && run('tools/run.mjs', 'bench/waits.ts', name, '--baseline', baseline, ...only);
 }
 
 function compareEngine(name: string): boolean {
@@ -34,5 +47,8 @@ function compareEngine(name: string): boolean {
   return figures.length > 0 && figures.every(isWithin);
 }
 
-const results = names.map((name) => (name === 'page' ? comparePage() : compareEngine(name)));
+const results = names.map((name) => {
+  if (name === 'page') return comparePage();
+  return WAITS.includes(name) ? compareWait(name) : compareEngine(name);
+});
 process.exitCode = results.every(Boolean) ? 0 : 1;

@@ -3,14 +3,13 @@
  * Chromium and prints JSON. The baseline is a built checkout of release 0.1.0, and `--previous` one of the last release.
  * They take turns, and each figure is the median of all its runs.
  */
-import { type ChildProcess, spawn } from 'node:child_process';
 import { parseArgs } from 'node:util';
-import { chromium } from '@playwright/test';
-import { findChromium } from '../tools/browsers.mjs';
 import { enterToPaint } from './page/enter-to-paint';
 import { failoverFrames, hiddenChanges } from './page/failover-frames';
 import { loadTime, ticketTime } from './page/load-time';
+import { median } from './page/median';
 import { bootToPrompt, duringEndlessCommands } from './page/responsiveness';
+import { launchBrowser, serve } from './page/site';
 
 const LOAD_RATIO_MAX = 0.4;
 const ENTER_TO_PAINT_MS_MAX = 25;
@@ -24,35 +23,13 @@ const { values: options } = parseArgs({
 const runs = Number(options.runs);
 if (!Number.isInteger(runs) || runs < 1) throw new Error(`--runs takes a positive number, not "${options.runs}"`);
 
-function median(values: readonly number[]): number {
-  const sorted = values.toSorted((a, b) => a - b);
-  const middle = (sorted.length - 1) / 2;
-  return ((sorted[Math.floor(middle)] as number) + (sorted[Math.ceil(middle)] as number)) / 2;
-}
-
 function summary(loads: readonly Load[]) {
   const of = (part: keyof Load) => Math.round(median(loads.map((load) => load[part])));
   const ms = { prompt: of('prompt'), text: of('text'), goals: of('goals'), topBar: of('topBar'), all: of('all') };
   return { ms, kilobytes: of('kilobytes'), runs: loads.map(({ all }) => Math.round(all)) };
 }
 
-const servers: ChildProcess[] = [];
-
-/** Starts a checkout's own `quorate serve`, and gives its URL. */
-function serve(checkout: string): Promise<string> {
-  const args = ['bin/quorate.mjs', 'serve', '--port', '0'];
-  const server = spawn(process.execPath, args, { cwd: checkout, stdio: ['ignore', 'pipe', 'inherit'] });
-  servers.push(server);
-  return new Promise((resolve, reject) => {
-    server.stdout.once('data', (line) => resolve(String(line).trim()));
-    server.once('error', reject).once('exit', () => reject(new Error(`quorate serve failed in ${checkout}`)));
-  });
-}
-
-const browser = await chromium.launch({
-  executablePath: findChromium(),
-  args: ['--no-sandbox', '--disable-background-networking', '--disable-component-update', '--no-first-run'],
-});
+const browser = await launchBrowser();
 try {
   const url = await serve('.');
   const baselineUrl = options.baseline === undefined ? null : await serve(options.baseline);
@@ -93,5 +70,4 @@ try {
   process.exitCode = Object.values(limited).some(({ value, limit }) => (value ?? 0) > limit) ? 1 : 0;
 } finally {
   await browser.close();
-  for (const server of servers) server.kill();
 }

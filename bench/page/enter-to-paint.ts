@@ -1,4 +1,4 @@
-import type { Browser } from '@playwright/test';
+import type { Browser, Page } from '@playwright/test';
 
 /** Waiting for a frame alone varies by 17 ms, and the browser is still compiling during the first dozen: fewer give no stable median. */
 const COMMANDS = 75;
@@ -10,8 +10,16 @@ export async function enterToPaint(browser: Browser, url: string, command: strin
   await page.goto(`${url}#lab=node-add-remove`);
   await page.waitForFunction(() => /[#$]\s*$/.test(window.quorate?.screen('node1') ?? ''));
   await page.waitForTimeout(3_000);
-  await page.locator('.terminal-panel[data-machine="node1"] .xterm-helper-textarea').focus();
-  await page.evaluate(() => {
+  const times = await timeCommands(page, 'node1', command, COMMANDS);
+  await page.close();
+  return times;
+}
+
+/** The same in a page that is open, for a command that is typed `repeats` times. */
+export async function timeCommands(page: Page, machine: string, command: string, repeats: number): Promise<number[]> {
+  const panel = `.terminal-panel[data-machine="${machine}"]`;
+  await page.locator(`${panel} .xterm-helper-textarea`).focus();
+  await page.evaluate((terminal) => {
     const times: number[] = [];
     Object.assign(window, { measuredTimes: times });
     // A message that is posted while a frame is being made is handled when it has been painted.
@@ -29,15 +37,15 @@ export async function enterToPaint(browser: Browser, url: string, command: strin
       { capture: true },
     );
     // Asking for frames would change what is measured: browsers hold back answers until a frame that is asked for is made.
-    const rows = document.querySelector('.terminal-panel[data-machine="node1"] .xterm-rows');
+    const rows = document.querySelector(`${terminal} .xterm-rows`);
     if (!rows) throw new Error('the terminal is not drawn as text');
     const lastLine = () => [...rows.children].findLast(({ textContent }) => textContent.trim() !== '')?.textContent;
     new MutationObserver(() => {
       // The rows are made ahead of the frame that paints them. Those made within a frame count one frame late.
       if (begin !== null && /[#$]\s*$/.test(lastLine() ?? '')) requestAnimationFrame(() => frame.postMessage(null));
     }).observe(rows, { subtree: true, childList: true, characterData: true });
-  });
-  for (let run = 1; run <= COMMANDS; run++) {
+  }, panel);
+  for (let run = 1; run <= repeats; run++) {
     await page.keyboard.type(command);
     // A typist takes a moment to reach Enter, in which the last letter is painted.
     await page.waitForTimeout(KEY_DELAY_MS + run);
@@ -49,7 +57,5 @@ export async function enterToPaint(browser: Browser, url: string, command: strin
       run,
     );
   }
-  const times = await page.evaluate(() => (window as unknown as { measuredTimes: number[] }).measuredTimes);
-  await page.close();
-  return times;
+  return page.evaluate(() => (window as unknown as { measuredTimes: number[] }).measuredTimes);
 }

@@ -1,0 +1,36 @@
+/*
+ * `node tools/run.mjs bench/waits.ts verdict|prompts|start --baseline CHECKOUT [--only ID,…]`: measures a wait that
+ * people meet, beside a built checkout of the last release. `npm run bench -- NAME` builds both and calls this.
+ */
+import { parseArgs } from 'node:util';
+import { launchBrowser } from './page/site';
+import { comparePrompts } from './waits/prompts';
+import { compareStarts } from './waits/start';
+import { compareVerdicts } from './waits/verdict';
+
+const WAITS = new Map([
+  ['verdict', compareVerdicts],
+  ['prompts', comparePrompts],
+  ['start', compareStarts],
+]);
+
+const { values, positionals } = parseArgs({
+  allowPositionals: true,
+  options: { baseline: { type: 'string' }, only: { type: 'string' } },
+});
+const { baseline, only } = values;
+const compare = WAITS.get(positionals[0] ?? '');
+if (!compare || baseline === undefined) throw new Error(`Give one of ${[...WAITS.keys()].join(', ')}, and --baseline.`);
+
+const browser = await launchBrowser();
+try {
+  const figures = await compare({ browser, baseline, isChosen: (id) => only?.split(',').includes(id) ?? true });
+  for (const [name, { value, limit }] of Object.entries(figures)) {
+    // A figure of which nothing was measured doesn't pass.
+    const isWithin = Number.isFinite(value) && value <= limit;
+    console.log(`${name}: ${Number(value.toFixed(2))}, at most ${limit}${isWithin ? '' : ': MISSED'}`);
+    if (!isWithin) process.exitCode = 1;
+  }
+} finally {
+  await browser.close();
+}

@@ -1,0 +1,107 @@
+/** From pressing *Test my cluster* to its verdict, in the course's exercises. Each release tests its own solution. */
+import { execFileSync } from 'node:child_process';
+import { copyFileSync, mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
+import { join, resolve } from 'node:path';
+import type { Browser, Page } from '@playwright/test';
+import { timeCommands } from '../page/enter-to-paint';
+import { median } from '../page/median';
+import { serve } from '../page/site';
+import { type Comparison, inNewProfile, type Limited, untilPrompt } from './wait';
+
+const READING_MS = 30_000;
+/** Long enough for the test to begin in the background. */
+const PAUSE_MS = 3_000;
+/** Few enough to be typed while it runs. */
+const COMMANDS = 20;
+
+interface Solved {
+  readonly url: string;
+  readonly lab: string;
+  readonly world: string;
+}
+
+function solve(checkout: string, lab: string): string {
+  const folder = mkdtempSync(resolve(checkout, 'bench/solve-'));
+  try {
+    const [script, file] = [join(folder, 'solve.ts'), join(folder, 'world.json')];
+    copyFileSync('bench/waits/solve.ts', script);
+    execFileSync(process.execPath, ['tools/run.mjs', script, lab, file], { cwd: checkout, stdio: ['ignore', 2, 2] });
+    return readFileSync(file, 'utf8');
+  } finally {
+    rmSync(folder, { recursive: true });
+  }
+}
+
+/** Runs in the page. */
+function storeWorld(world: string): Promise<unknown> {
+  return new Promise((done, fail) => {
+    const opening = indexedDB.open('quorate', 1);
+    opening.onupgradeneeded = () => opening.result.createObjectStore('worlds').put(world, 'current');
+    opening.onsuccess = () => done(opening.result.close());
+    opening.onerror = () => fail(opening.error);
+  });
+}
+
+const testButton = (page: Page) => page.getByRole('button', { name: 'Test my cluster' });
+
+/** Opens a solved lab as saved work, and uses the page as soon as its goals are met. */
+function whenSolved<R>(browser: Browser, { url, lab, world }: Solved, use: (page: Page) => Promise<R>): Promise<R> {
+  return inNewProfile(browser, async (page) => {
+    await page.goto(new URL('favicon.svg', url).href);
+    await page.evaluate(storeWorld, world);
+    await page.goto(`${url}#lab=${lab}`);
+    await untilPrompt(page);
+    await testButton(page).and(page.locator('.primary')).waitFor();
+    return use(page);
+  });
+}
+
+async function pressToVerdict(page: Page): Promise<number> {
+  const pressedAt = await testButton(page).evaluate((button: HTMLElement) => {
+    button.click();
+    return performance.now();
+  });
+  const shown = await page.waitForFunction(
+    () => document.querySelector('[data-exam="passed"], [data-exam="failed"]') && performance.now(),
+    null,
+    { polling: 20 },
+  );
+  if ((await page.locator('[data-exam="passed"]').count()) === 0) throw new Error(`${page.url()} failed its test`);
+  return Math.round(((await shown.jsonValue()) as number) - pressedAt);
+}
+
+async function afterReading(page: Page): Promise<number> {
+  await page.waitForTimeout(READING_MS);
+  return pressToVerdict(page);
+}
+
+async function typingMeanwhile(page: Page): Promise<number> {
+  await page.waitForTimeout(PAUSE_MS);
+  const machine = await page.locator('.terminal-panel:visible').first().getAttribute('data-machine');
+  return Number(median(await timeCommands(page, machine ?? '', 'pcs status', COMMANDS)).toFixed(1));
+}
+
+export async function compareVerdicts({ browser, baseline, isChosen }: Comparison): Promise<Limited> {
+  const isExercise = (lab: string) => /^exercise: ex/m.test(readFileSync(`labs/${lab}/lab.yaml`, 'utf8'));
+  const [url, earlierUrl] = [await serve('.'), await serve(baseline)];
+  const rows: Record<'atOnce' | 'atOnceBefore' | 'afterReading' | 'enter' | 'enterBefore', number>[] = [];
+  for (const lab of readdirSync('labs').filter((id) => isChosen(id) && isExercise(id))) {
+    const own = { url, lab, world: solve('.', lab) };
+    const earlier = { url: earlierUrl, lab, world: solve(baseline, lab) };
+    const row = {
+      atOnce: await whenSolved(browser, own, pressToVerdict),
+      atOnceBefore: await whenSolved(browser, earlier, pressToVerdict),
+      afterReading: await whenSolved(browser, own, afterReading),
+      enter: await whenSolved(browser, own, typingMeanwhile),
+      enterBefore: await whenSolved(browser, earlier, typingMeanwhile),
+    };
+    console.log(lab, JSON.stringify(row));
+    rows.push(row);
+  }
+  const sum = (column: keyof (typeof rows)[number]) => rows.reduce((total, row) => total + row[column], 0);
+  return {
+    atOnceRatio: { value: sum('atOnce') / sum('atOnceBefore'), limit: 0.6 },
+    slowestAfterReadingMs: { value: Math.max(...rows.map((row) => row.afterReading)), limit: 1000 },
+    enterToPaintRatio: { value: sum('enter') / sum('enterBefore'), limit: 1 },
+  };
+}

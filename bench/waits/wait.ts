@@ -1,0 +1,46 @@
+import type { Browser, Page } from '@playwright/test';
+import { Student } from '../../e2e/student';
+
+const TIMEOUT_MS = 300_000;
+
+export interface Comparison {
+  readonly browser: Browser;
+  /** The built checkout of the last release. */
+  readonly baseline: string;
+  /** Whether `--only` leaves a lab, cluster or chapter in. */
+  readonly isChosen: (id: string) => boolean;
+}
+
+/** A benchmark's figures, by name. */
+export type Limited = Record<string, { readonly value: number; readonly limit: number }>;
+
+/** Uses a page in a new English profile. Motion is reduced, or a test's playback would come before its verdict. */
+export async function inNewProfile<R>(browser: Browser, use: (page: Page) => Promise<R>): Promise<R> {
+  const context = await browser.newContext({
+    viewport: { width: 1440, height: 900 },
+    reducedMotion: 'reduce',
+    // The offline copy would be downloaded during every measurement.
+    serviceWorkers: 'block',
+  });
+  context.setDefaultTimeout(TIMEOUT_MS);
+  try {
+    const page = await context.newPage();
+    await new Student(page).chooseSettings('en');
+    return await use(page);
+  } finally {
+    await context.close();
+  }
+}
+
+/** Waits until a terminal shows a prompt, which none does while a world is set up. Gives the ms since the navigation. */
+export async function untilPrompt(page: Page): Promise<number> {
+  const reached = await page.waitForFunction(
+    () => {
+      const screens = [...document.querySelectorAll('.xterm-rows')].filter((rows) => rows.checkVisibility());
+      return screens.some(({ textContent }) => /[#$]\s*$/.test(textContent)) && performance.now();
+    },
+    null,
+    { polling: 20 },
+  );
+  return (await reached.jsonValue()) as number;
+}
