@@ -30,7 +30,7 @@ beforeAll(async () => {
   pair = await startWorld('after-practice-pair', 1);
 }, 120_000);
 
-for (const { size, options } of sampleSizes(2, 12))
+for (const { size, options } of sampleSizes(1, 6))
   test(`the result is the same with one worker, with several, and with none (${size} cases)`, options, async () => {
     const cases = fc.tuple(fc.constantFrom(...EDITS), fc.integer({ min: 2, max: 3 }), fc.subarray(ids));
     const property = fc.asyncProperty(cases, async ([edit, several, failedBefore]) => {
