@@ -22,7 +22,7 @@ function chaptersWithMachines(): string[] {
 
 async function setUpChapter(page: Page): Promise<void> {
   // Clicked from within, since Playwright's own click first waits for the layout to be still.
-  await page.locator('.course-machines button').dispatchEvent('click');
+  await page.locator('.course-machines button[aria-disabled="false"]').dispatchEvent('click');
   await page.waitForFunction(
     () => document.querySelector('.course-machines')?.textContent.includes('are ready'),
     null,
