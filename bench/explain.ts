@@ -1,5 +1,6 @@
-// `node tools/run.mjs bench/explain.ts [LAB…] [--sample N] [--seed N] [--no-solution] [--count]`: how often the search names
-// the line of a slip, with the written hints off. The sample takes a slip from each lab in turn, and of each kind in turn.
+// `node tools/run.mjs bench/explain.ts [LAB…] [--sample N] [--seed N] [--shard I/N] [--no-solution] [--count]`: how often
+// the search names the line of a slip, with the written hints off. The sample takes a slip from each lab in turn, and of each
+// kind in turn. The shards 1/N to N/N have no slip in common, and each measures its share of the sample.
 import { parseArgs } from 'node:util';
 import { labCatalogue } from '../src/cli/labs';
 import { explain, firstQuestion, type Question } from '../src/explain/explain';
@@ -23,11 +24,15 @@ const { values, positionals } = parseArgs({
   options: {
     sample: { type: 'string', default: '1000' },
     seed: { type: 'string', default: '1' },
+    shard: { type: 'string', default: '1/1' },
     'no-solution': { type: 'boolean', default: false },
     count: { type: 'boolean', default: false },
   },
   allowPositionals: true,
 });
+const [shard = 0, shards = 0] = /^(\d+)\/(\d+)$/.exec(values.shard)?.slice(1).map(Number) ?? [];
+if (shard < 1 || shard > shards) throw new Error(`--shard takes I/N, with I from 1 to N: ${values.shard}`);
+const sample = Math.ceil((Number(values.sample) - shard + 1) / shards);
 const catalogue = labCatalogue(`${process.cwd()}/labs`);
 const rank = (text: string) => hashText(`${values.seed} ${text}`);
 const ids = (positionals.length > 0 ? positionals : catalogue.labs.map(({ id }) => id)).sort(
@@ -45,7 +50,9 @@ async function sourceOf(id: string): Promise<Source> {
   const start = await loaded.start(1);
   const lab = loaded.variantFor(start);
   const solved = await aftermath((await play(lab, start, lab.solutions[0]?.steps ?? [])).at(-1) as World);
-  const slips = slipsOf(lab, solved).sort((a, b) => rank(a.change) - rank(b.change));
+  const slips = slipsOf(lab, solved)
+    .sort((a, b) => rank(a.change) - rank(b.change))
+    .filter((_, at) => at % shards === shard - 1);
   return { lab: { ...lab, hints: [], ...(values['no-solution'] && { solutions: [] }) }, start, slips };
 }
 
@@ -121,7 +128,7 @@ async function measure({ lab, start }: Source, slip: Slip): Promise<Outcome | un
 const sources = new Map<string, Source>();
 const outcomes: Outcome[] = [];
 let [unnoticed, turn] = [0, 0];
-const isOpen = () => outcomes.length < Number(values.sample);
+const isOpen = () => outcomes.length < sample;
 if (values.count) for (const id of ids) sources.set(id, await sourceOf(id));
 while (!values.count && isOpen() && ids.some((id) => sources.get(id)?.slips.length !== 0))
   for (const id of ids) {
