@@ -117,14 +117,13 @@ export class Explainer implements ExplainerPort {
     const { world, timeline, persistence } = this.engine;
     const { branch } = timeline.log;
     const change = persistence.checkpoints.newest;
-    const ladder = {
-      question,
-      branch,
-      change,
-      exam: persistence.exam,
-      shown: 1,
-      first: await firstRung(lab, world, goal),
-    };
+    const { exam } = persistence;
+    const replaced = this.#ladders.get(goal);
+    const first = await firstRung(lab, world, goal);
+    // A second click while the first rung was made must not replace a ladder that is being climbed by now.
+    const begun = this.#ladders.get(goal);
+    if (begun && begun !== replaced && begun.branch === branch && !this.#isStale(begun)) return begun;
+    const ladder = { question, branch, change, exam, shown: 1, first };
     this.#ladders.set(goal, ladder);
     return ladder;
   }
