@@ -24,6 +24,8 @@ const writes = ({ command }: Line): string | undefined =>
 /** What a line is called: its verb, with the file if it only writes one. A save is called by its file. */
 function nameOf(line: Line): string {
   if (!isCommand(line)) return line.machine;
+  // Called by its tool alone, it would seem to be one of the student's other lines.
+  if (/^(firewall-cmd --[a-z-]+|targetcli \w+)$/.test(line.command)) return line.command;
   const [verb, path] = [verbOf(line.command), writes(line)];
   return saveOf(line.command)?.path ?? (path === undefined ? verb : `${verb} … ${path}`);
 }
@@ -59,6 +61,13 @@ function asChange(edit: Edit, work: Replay, replay: Replay): Edit {
   return own ? { ...edit, kind: 'change', line: own.line, replaced: new Map([[own.line, null]]) } : edit;
 }
 
+/** Of a repetition, only the commands that were entered with the student's line may have been needed. */
+function asAddition(edit: Edit, added: readonly Line[]): Edit {
+  const { kind, line } = edit;
+  const isOther = kind === 'repeat' && line && !added.some((each) => verbOf(each.command) === verbOf(line.command));
+  return isOther ? { ...edit, kind: 'add', line: undefined } : edit;
+}
+
 /** A command for the whole cluster belongs to no machine, which lets students be grouped wherever they typed it. */
 const placeOf = (lines: readonly Line[]) => (lines.every(isClusterWide) ? '' : machinesOf(lines).join(', '));
 
@@ -75,13 +84,18 @@ function wordingOf(edit: Edit, lines: readonly Line[], work: Replay): Wording {
       return CAUSES.missing(stepName(steps[0] as Line), placeOf(steps), new Set(steps.map(stepName)).size - 1);
     }
     case 'repeat':
-      return CAUSES.notRepeated(name, line.machine, on);
+      return CAUSES.notRepeated(
+        name,
+        line.machine,
+        placeOf(lines.filter((each) => verbOf(each.command) === verbOf(line.command))),
+      );
     case 'leave-out':
       return isCommand(line) ? CAUSES.harmful(brief(line), on) : CAUSES.fault();
     case 'machine':
       return CAUSES.wrongMachine(name, line.machine);
     case 'move':
-      return before ? CAUSES.tooLate(brief(line), brief(before)) : CAUSES.tooEarly(brief(line));
+      if (before) return CAUSES.tooLate(brief(line), brief(before));
+      return (work.played[work.lines.indexOf(line)]?.status === 0 ? CAUSES.premature : CAUSES.tooEarly)(brief(line));
     case 'change': {
       if (!word) return CAUSES.wrongLine(name, on);
       if (word.from === '') return CAUSES.lacks(name, on);
@@ -115,7 +129,7 @@ function brief(line: Line): string {
 
 function causeOfEdit(found: Edit, work: Replay, replay: Replay): Cause {
   const added = effectiveLines(found, replay);
-  const edit = asChange(found, work, replay);
+  const edit = asChange(asAddition(found, added), work, replay);
   const { kind, line, before, word } = edit;
   const concerned = added.length > 0 ? added : [...(edit.replaced?.keys() ?? [])];
   return {

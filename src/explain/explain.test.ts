@@ -140,3 +140,15 @@ test('no cause is made up', async () => {
   expect(await explained('node1-2# mkdir /srv/site\n', false)).toEqual({});
   expect(await explained(SOLUTION)).toBeNull();
 });
+
+test('of a missing line of the solution, only the part that was not done in other words is named', async () => {
+  const lab = readLab(null, { ...FILES, 'solution.sh': SOLUTION.replace('\nnode1-2# echo', ' -p && echo') });
+  const script = `node1-2# install -d /srv/site
+node1# echo welcome > /srv/site/index
+node1-2# chmod 640 /srv/site/index
+`;
+  const work = workOfScript(await startWorld('bare', 1), expandRanges(parseScript(script)));
+  expect((await explain(await Replay.of(lab, work), { goal: 'page' }))?.cause?.corrected).toEqual([
+    { machine: 'node2', text: 'echo welcome > /srv/site/index' },
+  ]);
+});

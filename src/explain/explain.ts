@@ -9,8 +9,9 @@ import { causeOf } from './cause';
 import { candidatesOf } from './edits/candidates';
 import { isTypo } from './edits/tokens';
 import type { Explanation } from './explanation';
+import { mechanismOf } from './mechanism';
 import { MESSAGES } from './messages';
-import { diagnosisOf, lookAt, mechanismOf } from './observation';
+import { diagnosisOf, lookAt } from './observation';
 import { repairOf } from './repair/repair';
 import { type Finding, Search, type SearchProgress } from './search';
 import { holdsEntirely, type Standing, type Subject, standingOf } from './subject';
@@ -129,7 +130,7 @@ async function mechanismIn({ edits, replay }: Finding, work: Replay, subject: Su
   // An author's hint is about the mistake that they expected, which is no slip of the finger.
   const isMistyped = edit.word !== undefined && isTypo(edit.word.from, edit.word.to);
   const goal = 'goal' in subject && !isMistyped ? subject.goal.id : undefined;
-  return mechanismOf(work.lab, goal, failure, await work.end(), await replay.end());
+  return mechanismOf(work.lab, goal, failure, edit, [await work.end(), await replay.end()]);
 }
 
 async function alsoCured({ replay, completed = replay }: Finding, ids: readonly string[]): Promise<string[]> {

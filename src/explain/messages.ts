@@ -81,6 +81,13 @@ export const CAUSES = {
       en: `\`${name}\` failed because it came too early, and it wasn't run again.`,
     },
   }),
+  premature: (name: string): Wording => ({
+    label: CAUSES.tooEarly(name).label,
+    text: {
+      ko: `\`${name}\` 명령을 너무 일찍 실행했습니다. 그 뒤에 한 작업보다 나중에 실행해야 합니다.`,
+      en: `\`${name}\` came too early: it must follow work that you did after it.`,
+    },
+  }),
   wrongLine: (name: string, on: string): Wording => ({
     label: { ko: `${at(on).koOf}${name} 오류`, en: `a mistake in ${name}${at(on).en}` },
     text: {

@@ -1,15 +1,12 @@
-/** What was seen of a failure, the command that shows it, and the mechanism behind it. */
-import { type Cause, type Command, keyOf } from '../analysis/diagnosis/cause';
+/** What was seen of a failure, and the command that shows it. */
+import type { Cause, Command } from '../analysis/diagnosis/cause';
 import { clustersOf } from '../analysis/facts/clusters';
 import { primitivesIn } from '../analysis/facts/primitives';
-import { worldFacts } from '../analysis/facts/world-facts';
 import { recover } from '../kernel/expected-errors';
-import { holds } from '../lab/expressions/predicate';
-import type { Check, Lab, Trial } from '../lab/format/model';
+import type { Check, Trial } from '../lab/format/model';
 import type { Failure } from '../lab/grading/failure';
 import { withMachines } from '../lab/grading/machine-references';
 import { MistakeError } from '../text/mistake';
-import type { Translated } from '../text/translated';
 import type { World } from '../world/world';
 import { namesIn } from './edits/tokens';
 
@@ -59,31 +56,4 @@ export function lookAt(check: Check | Trial, world: World, diagnosis: readonly C
     if (match && machine !== undefined) return { machine, text: match[0].replace(pattern, command) };
   }
   return undefined;
-}
-
-/**
- * A sentence on how the student's line leads to the failure. It must be true of their world and not of the corrected one,
- * which ties it to that line: an author's hint, a cause of the diagnosis, or a finding of the review.
- */
-export async function mechanismOf(
-  lab: Lab,
-  goal: string | undefined,
-  failure: Failure,
-  world: World,
-  corrected: World,
-): Promise<Translated | undefined> {
-  const gone = (before: readonly Cause[], after: readonly Cause[]) =>
-    before.find((cause) => !after.some((other) => keyOf(other) === keyOf(cause) && other.machine === cause.machine));
-  const diagnosis = await diagnosisOf(failure, world);
-  const diagnosed = diagnosis.length > 0 && gone(diagnosis, await diagnosisOf(failure, corrected));
-  if (diagnosed) return diagnosed.text;
-
-  const fitsOnlyNow = lab.hints.find(
-    ({ when, goal: own }) =>
-      own === goal && when && holds(when, worldFacts(world), world) && !holds(when, worldFacts(corrected), corrected),
-  );
-  if (fitsOnlyNow) return fitsOnlyNow.diagnosis;
-
-  const { reviewCluster } = await import('../analysis/review/index');
-  return gone(reviewCluster(world).findings, reviewCluster(corrected).findings)?.text;
 }

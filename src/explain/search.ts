@@ -2,6 +2,7 @@ import type { Check, Trial } from '../lab/format/model';
 import { MistakeError } from '../text/mistake';
 import type { Candidates } from './edits/candidates';
 import { applyEdits, type Edit, newLinesOf } from './edits/edit';
+import { doubtfulParts, inPlaceOfAttempts, isAddition, withoutBlamed, withoutLines } from './edits/smaller';
 import { namesIn, verbOf } from './edits/tokens';
 import { failsSlowly, gainsOf, holdsEntirely, keepsGoals, type Standing, type Subject, standingOf } from './subject';
 import { isWait, type Line } from './work/line';
@@ -13,6 +14,8 @@ const REPLAYS_MAX = { goal: 40, trial: 20 } as const;
 /** So many replays are kept for combinations of edits. */
 const COMBINING_REPLAYS = 8;
 const COMBINED_MAX = 6;
+/** So many parts of an added step are tried without. */
+const PARTS_MAX = 6;
 /** More changes than this are another solution, not a cause. */
 const EDITS_MAX = 2;
 
@@ -76,10 +79,12 @@ export class Search {
     for (const edit of this.candidates.edits) {
       if (this.replays >= this.#limit - COMBINING_REPLAYS) break;
       const finding = await this.#try([edit]);
-      if (finding && edit.kind === 'add') return this.#widen(edit, finding);
-      if (finding) return edit.kind === 'repeat' && !edit.isFromSolution ? this.#narrow(edit, finding) : finding;
+      if (!finding) continue;
+      const smallest = await this.#narrow(finding);
+      return smallest.edits[0]?.kind === 'add' ? this.#widen(smallest.edits[0], smallest) : smallest;
     }
-    return (await this.#combine()) ?? (await this.#pairs()) ?? continued;
+    const combined = (await this.#combine()) ?? (await this.#pairs());
+    return combined ? this.#narrow(combined) : continued;
   }
 
   /** Types the rest of the solution. */
@@ -145,14 +150,22 @@ export class Search {
     return (await keepsGoals(lab, half, both, false)) && !(await keepsGoals(lab, both, half, false)) ? whole : found;
   }
 
-  /** Without a solution, a line is repeated on all other machines. Those that don't need it are taken out again. */
-  async #narrow(repetition: Edit, found: Finding): Promise<Finding> {
-    let [edit, finding] = [repetition, found];
-    for (const machine of new Set(repetition.inserted?.lines.map((line) => line.machine))) {
-      const lines = edit.inserted?.lines.filter((line) => line.machine !== machine) ?? [];
-      const fewer = { ...edit, inserted: { lines, after: edit.inserted?.after ?? null } };
-      const smaller = lines.length > 0 ? await this.#try([fewer]) : null;
-      if (smaller && smaller.gains.length === finding.gains.length) [edit, finding] = [fewer, smaller];
+  /** Takes out of each edit what isn't needed, since the cause would blame that too. */
+  async #narrow(found: Finding): Promise<Finding> {
+    const { ownWords } = this.candidates;
+    let finding = found;
+    for (const [at, edit] of found.edits.entries()) {
+      const shrinks = async (smaller: (current: Edit) => Edit | undefined) => {
+        const other = smaller(finding.edits[at] as Edit);
+        const next = other && (await this.#try(finding.edits.with(at, other)));
+        if (!next || !(await achievesAsMuch(next, finding))) return false;
+        finding = next;
+        return true;
+      };
+      const parts = isAddition(edit) ? doubtfulParts(edit, ownWords).slice(0, PARTS_MAX) : [];
+      for (const part of parts) await shrinks((current) => withoutLines(current, part));
+      while (await shrinks(withoutBlamed));
+      if (found.edits.length === 1) await shrinks((current) => inPlaceOfAttempts(current, ownWords));
     }
     return finding;
   }
@@ -181,6 +194,11 @@ export class Search {
       }
     return null;
   }
+}
+
+async function achievesAsMuch(one: Finding, other: Finding): Promise<boolean> {
+  if (one.before !== other.before || !other.gains.every((check) => one.gains.includes(check))) return false;
+  return keepsGoals(one.replay.lab, await other.replay.end(), await one.replay.end(), false);
 }
 
 /** Without the edits that touch a line, or add a step, which an earlier one does. */

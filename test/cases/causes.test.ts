@@ -17,7 +17,9 @@ for (const [name = '', ...patterns] of rows)
     expect(rc).toBe(1);
     expect(stdout.trim().split('\n').length).toBeLessThanOrEqual(12);
     const cause = stdout.slice(stdout.indexOf('\nCause: '), stdout.indexOf('\nSeen: '));
-    for (const pattern of patterns) expect(cause).toMatch(new RegExp(pattern));
+    for (const pattern of patterns)
+      if (pattern.startsWith('!')) expect(stdout).not.toMatch(new RegExp(pattern.slice(1)));
+      else expect(cause).toMatch(new RegExp(pattern));
     expect(stdout).toMatch(/^This (meets the goal|repairs it) from where you are now\./m);
   });
 

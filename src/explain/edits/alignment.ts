@@ -3,7 +3,7 @@ import type { Line } from '../work/line';
 import type { PlayedLine } from '../work/replay';
 import { saveOf } from '../work/saves';
 import { isSamePlace, Likeness } from './likeness';
-import { namesIn, pathsIn, renamed } from './tokens';
+import { namesIn, pathsIn, renamed, verbOf, wordsOf } from './tokens';
 
 /** Lines that are less alike have nothing to do with each other. */
 const RELATED = 0.4;
@@ -36,8 +36,16 @@ export function align(work: readonly PlayedLine[], solution: readonly Line[]): A
   const matches = matchesOf(work, steps, likeness);
   const isDone = (step: Line) =>
     matches.some((match) => match.step === step && (match.fit !== 'loose' || match.own.status !== 0)) ||
-    work.some(({ line }) => isSavedInstead(line, step));
+    work.some(({ line, status }) => isSavedInstead(line, step) || (status === 0 && includes(line, step)));
   return { steps, matches, missing: steps.filter((step) => !isDone(step)), names, likeness };
+}
+
+/** Whether a line enables or installs what a step does, among other things or in another spelling. */
+function includes(line: Line, step: Line): boolean {
+  const isListing = line.machine === step.machine && /^(systemctl enable|dnf install)$/.test(verbOf(step.command));
+  if (!isListing || line.command === step.command) return false;
+  const keysOf = ({ command }: Line) => wordsOf(command).map(({ key }) => key.replace(/\.service$/, ''));
+  return keysOf(step).every((key) => key === '-y' || keysOf(line).includes(key));
 }
 
 /** Whether a line saves the file that a step writes with a command. */

@@ -21,6 +21,8 @@ export interface Candidates {
   readonly edits: readonly Edit[];
   /** The rest of the solution, if the student hasn't come to its end. */
   readonly remaining: readonly Line[];
+  /** The student's lines that did something, and that the solution has in other words or not at all. */
+  readonly ownWords: readonly Line[];
   /** Whether a world lacks a file that the solution writes, and that the student has made too. */
   readonly losesWork: (world: World) => boolean;
 }
@@ -73,7 +75,9 @@ export async function candidatesOf(replay: Replay, clues: string, withAnswers: b
       const has = (each: World) => path !== undefined && fileIn(each, machine, path) !== undefined;
       return has(end) && !has(world);
     });
-  return { edits: distinct(ranked, replay.lines), remaining: remainingSteps(work, best).map(standalone), losesWork };
+  const ownWords = work.filter((own) => own.hasEffect && !exact.has(own)).map(({ line }) => line);
+  const remaining = remainingSteps(work, best).map(standalone);
+  return { edits: distinct(ranked, replay.lines), remaining, ownWords, losesWork };
 }
 
 const fitOf = ({ matches, missing }: Alignment) =>

@@ -24,6 +24,9 @@ const ADVISED_MAX = 3;
 /** The time that a student takes between two commands. */
 const PAUSE_MS = 5_000;
 
+/** Where the later lines that had succeeded are typed again: nowhere, on the machines of the mistake, or on all. */
+const REACHES = ['none', 'machine', 'all'] as const;
+
 /** Commands that leave a file the same however often they run. */
 const REWRITES_FILE = /^(echo|printf) [^>]*> *\S+$|^sed -i\S* ['"]?s\W/;
 
@@ -69,15 +72,16 @@ export async function repairOf(
     if (finding.edits.length === 0) return await nextStep(finding, present);
     let tried = '';
     let partial: Repair | null = null;
-    for (const repeatsLater of [false, true]) {
-      const draft = await drafted(finding, work, present, repeatsLater);
+    for (const reach of REACHES) {
+      const draft = await drafted(finding, work, present, reach);
       const commands = draft.lines.map(commandOf);
       if (commands.length === 0 || commands.length > COMMANDS_MAX || JSON.stringify(commands) === tried) continue;
       tried = JSON.stringify(commands);
       const repaired = await cameToRest(work.lab, draft.world);
       if (!(await works(repaired, finding, subject, present))) continue;
       // The slip may have spoilt later goals too, which the corrected work meets.
-      if (await keepsGoals(work.lab, await finding.replay.end(), repaired, false)) return { commands, world: repaired };
+      if (await keepsGoals(work.lab, await finding.replay.end(), repaired, reach === 'machine'))
+        return { commands, world: repaired };
       partial ??= { commands, world: repaired };
     }
     return partial ?? (await advised(finding, subject, present));
@@ -113,7 +117,7 @@ async function drafted(
   { edits, replay }: Finding,
   work: Replay,
   present: World,
-  repeatsLater: boolean,
+  reach: (typeof REACHES)[number],
 ): Promise<Draft> {
   const draft = new Draft(present);
   const wanted = await replay.end();
@@ -141,20 +145,28 @@ async function drafted(
   await onClusters(removals);
 
   // A line that only came too late has had its effect.
-  const isDone = ({ kind, line }: Edit) => kind === 'move' && line && outcomeOf(line)?.status === 0;
+  const isDone = ({ line, before }: Edit) => before && line && outcomeOf(line)?.status === 0;
   const fresh = new Set(edits.flatMap((edit) => (isDone(edit) ? [] : effectiveLines(edit, replay))));
+  const machines = new Set([...fresh, ...replaced.keys()].map(({ machine }) => machine));
   const first = replay.played.findIndex(({ line }, at) => line !== work.played[at]?.line);
   for (const { line, status } of replay.played.slice(first)) {
     if (status !== 0 || !isCommand(line) || isWait(line) || updated.has(line)) continue;
     const before = outcomeOf(line);
-    const isDue = fresh.has(line) || (before && (before.status !== 0 || /--reload$|saveconfig$/.test(line.command)));
+    const isDue = fresh.has(line) || (before && (before.status !== 0 || commits(line, draft.lines)));
     if (isDue) await draft.type(line, line.command);
-    else if (before && repeatsLater) await draft.type(line, repetitionOf(line.command));
+    else if (before && (reach === 'all' || (reach === 'machine' && machines.has(line.machine))))
+      await draft.type(line, repetitionOf(line.command));
   }
 
   await onClusters(updates);
   await onClusters(({ machine }) => (hasFailures(draft.world, machine) ? ['pcs resource cleanup'] : []));
   return draft;
+}
+
+/** Whether a line reloads or saves what the repair has changed so far. */
+function commits({ machine, command }: Line, typed: readonly Line[]): boolean {
+  const [, tool] = /^(firewall|targetcli).*(?:--reload|saveconfig)$/.exec(command) ?? [];
+  return tool !== undefined && typed.some((line) => line.machine === machine && line.command.includes(tool));
 }
 
 async function works(repaired: World, finding: Finding, subject: Subject, present: World): Promise<boolean> {

@@ -35,13 +35,40 @@ const RENAMINGS: readonly (readonly [RegExp, (from: string[], to: string[]) => s
   [/^lvcreate .*(?:-n|--name) (\S+).* (\S+)$/, ([from, group], [to]) => `lvrename ${group} ${from} ${to}`],
 ];
 
+/** An account keeps its home and password. */
+function accountUpdate(old: string, corrected: string): string | undefined {
+  const [, oldOptions, oldName] = /^(?:useradd|adduser)(.*) (\S+)$/.exec(old) ?? [];
+  const [, options, name] = /^(?:useradd|adduser)((?: -[Ggsu] \S+)+) (\S+)$/.exec(corrected) ?? [];
+  if (options === undefined || name !== oldName) return undefined;
+  return `usermod${oldOptions?.includes(' -G') ? options : options.replace(' -G', ' -aG')} ${name}`;
+}
+
+/** A cluster that was set up with too many nodes keeps running. */
+function membersUpdate(old: string, corrected: string): string | undefined {
+  const [from = [], to = []] = [old, corrected].map((command) =>
+    /^pcs cluster setup (.*)/
+      .exec(command)?.[1]
+      ?.split(/\s+/)
+      .filter((word) => !/^-|=/.test(word)),
+  );
+  const extra = from.filter((word) => !to.includes(word));
+  const isSubset = from[0] === to[0] && extra.length > 0 && to.every((word) => from.includes(word));
+  return isSubset ? `pcs cluster node remove ${extra.join(' ')}` : undefined;
+}
+
+/** Whether the corrected command only makes lasting what the old one did. Taking that back would interrupt a service. */
+function makesLasting(old: string, corrected: string): boolean {
+  const forNow = corrected.replace(' --permanent', '').replace(/^systemctl enable --now /, 'systemctl start ');
+  return forNow !== corrected && forNow.replace(/\.service$/, '') === old.replace(/\.service$/, '');
+}
+
 /** An update that has the effect of the corrected command, where typing that would fail or destroy something. */
 export function updateOf(old: string, corrected: string): string | undefined {
   for (const [pattern, rename] of RENAMINGS) {
     const [from, to] = [old, corrected].map((command) => pattern.exec(command)?.slice(1));
     if (from && to && from[0] !== to[0]) return rename(from, to);
   }
-  return undefined;
+  return makesLasting(old, corrected) ? corrected : (accountUpdate(old, corrected) ?? membersUpdate(old, corrected));
 }
 
 const REPETITIONS: readonly Rule[] = [
