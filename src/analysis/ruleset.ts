@@ -34,6 +34,8 @@ const FIRST_RULESET = {
   everyTime: 4,
   /** What could not be judged fails a check. */
   onlyKeptPasses: 4,
+  /** An address whose clients all get a read-only share keeps no writes, even if its server can write. */
+  clientWrites: 4,
 } as const;
 
 export type Ruleset = Readonly<Record<keyof typeof FIRST_RULESET, boolean>>;

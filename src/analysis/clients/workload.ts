@@ -124,6 +124,15 @@ export class Workload {
     return operations.some((operation) => operation.kind === 'write' && operation.outcome !== 'refused');
   }
 
+  /** Whether an address has clients, and all of them found its storage read-only. */
+  isReadOnlyAt(address: string): boolean {
+    const firsts = this.#clients.flatMap((client) => (client.address === address ? client.history.slice(0, 1) : []));
+    return (
+      firsts.length > 0 &&
+      firsts.every((first) => first.kind === 'write' && first.outcome === 'refused' && first.error === errorText.EROFS)
+    );
+  }
+
   /** The same sessions in another copy of the world, with histories of their own from here on. */
   fork(copy: WorldCopy, observation: Observation): Workload {
     const fork = new Workload(copy, observation, [], this.#ruleset);

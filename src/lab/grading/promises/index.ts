@@ -35,7 +35,9 @@ function untestable(promise: LabPromise, baseline: Baseline): Failure | null {
   if (outage || promise.keepsWrites === undefined) return outage ?? null;
 
   const workload = fork.write();
-  if (servicesNamed(baseline, promise.keepsWrites).some(({ id }) => workload.hasWritten(id))) return null;
+  const isReadOnly = promise.ruleset.clientWrites && workload.isReadOnlyAt(promise.keepsWrites);
+  if (!isReadOnly && servicesNamed(baseline, promise.keepsWrites).some(({ id }) => workload.hasWritten(id)))
+    return null;
   return { reason: joined(MESSAGES.noWrites(promise.keepsWrites), ...workload.untried) };
 }
 
