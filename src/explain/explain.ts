@@ -82,7 +82,7 @@ export async function explain(
         ? { kind: 'goal', id, title: subject.goal.text }
         : { kind: 'trial', id, title: subject.trial.title },
     seen: failure.reason,
-    look: lookAt(check, world, await diagnosisOf(failure, world)),
+    look: await lookAt(check, failure, world),
     cause: finding && causeOf(finding, work, await mechanismIn(finding, work, subject, failure)),
     trials: finding && 'trials' in question ? [id, ...(await alsoCured(finding, question.trials.slice(1)))] : [],
     replays,

@@ -7,7 +7,7 @@ import { joined, type Translated } from '../text/translated';
 import type { World } from '../world/world';
 import type { Explanation } from './explanation';
 import { MESSAGES } from './messages';
-import { diagnosisOf, lookAt } from './observation';
+import { lookAt } from './observation';
 import { remedyOf } from './report';
 import { standingOf } from './subject';
 
@@ -33,7 +33,7 @@ export async function firstRung(lab: Lab, world: World, id: string): Promise<Hin
 
   const [check, failure] = [...(await standingOf({ goal }, world))].find(([, each]) => each) ?? [];
   const seen = failure?.reason ?? (await grade(lab, world)).find((each) => each.goal === id)?.reason ?? NOTHING;
-  const look = check && failure ? lookAt(check, world, await diagnosisOf(failure, world)) : undefined;
+  const look = check && failure ? await lookAt(check, failure, world) : undefined;
   return rung(id, 0, look || !authored ? seenText({ seen, look }) : authored.nudge);
 }
 

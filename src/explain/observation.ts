@@ -32,18 +32,20 @@ const LOOKS: readonly (readonly [RegExp, string])[] = [
   [/\bfirewall/, 'firewall-cmd --list-all'],
   [/\bmounts\b/, 'findmnt'],
   [/\b(preference|colocated|ordered)\(/, 'pcs constraint'],
-  [/\b(quorate|votes|quorum)\b/, 'corosync-quorumtool'],
+  [/\b(quorate|votes|quorum|quorumOptions)\b/, 'corosync-quorumtool'],
   [/\b(cib|property)\(/, 'pcs config'],
   [/\b(resources?|runs)\(|\.cluster\b/, 'pcs status --full'],
 ];
 
 /** A real command that shows why a check fails. A probe isn't one if it changes something, or its quoting is the author's. */
-export function lookAt(check: Check | Trial, world: World, diagnosis: readonly Cause[]): Command | undefined {
-  const look = diagnosis.find((cause) => cause.look)?.look;
+export async function lookAt(check: Check | Trial, failure: Failure, world: World): Promise<Command | undefined> {
+  const look = failure.look ?? (await diagnosisOf(failure, world)).find((cause) => cause.look)?.look;
   if (look || !('behaviour' in check)) return look;
   const { probe, behaviour, expression } = check;
   const node = clustersOf(world)[0]?.machine.name;
-  if (behaviour) return node === undefined ? undefined : { machine: node, text: 'pcs status --full' };
+  if (behaviour?.state) return undefined;
+  const ofBehaviour = behaviour?.startsBefore || behaviour?.mayRun ? 'pcs config' : 'pcs status --full';
+  if (behaviour) return node === undefined ? undefined : { machine: node, text: ofBehaviour };
   if (probe) {
     const isPlain = /^[\w ./:=@+-]{1,80}$/.test(probe.run) && !/^(test|\[) | -q\w* /.test(probe.run) && !probe.user;
     const command = () => ({ machine: withMachines(probe.machine, world), text: probe.run });

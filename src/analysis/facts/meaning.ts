@@ -3,10 +3,11 @@ import { entryOf } from '../../kernel/records';
 import { normalizePath } from '../../machine/files';
 import { isAddress, prefixOfNetmask } from '../../network/addresses';
 import { resolveHost } from '../../network/resolve';
+import { hostMapIn, hostNames } from '../../pacemaker/fencer/hosts';
 import { parseScore } from '../../pacemaker/scheduler/model/score';
 import { parseBoolean } from '../../pacemaker/scheduler/values/interval';
 import type { World } from '../../world/world';
-import { clustersOf } from './clusters';
+import { clustersOf, shortName } from './clusters';
 import { secondsOf } from './durations';
 
 /** The former names that fence agents still accept. */
@@ -18,6 +19,13 @@ const KEYWORD = /^(stop(ped)?|started|(un)?promoted|freeze|ignore|demote|suicide
 export function parameterIn(parameters: Readonly<Record<string, string>>, name: string): string | undefined {
   const names = Object.entries(ALIASES).find((pair) => pair.includes(name)) ?? [];
   return [name, ...names].map((each) => entryOf(parameters, each)).find((value) => value !== undefined);
+}
+
+/** The hosts that a fence device is for, whether a list, a map or its only plug names them. */
+export function fencedHosts(parameters: Readonly<Record<string, string>>): string {
+  const named = [...hostNames(parameters.pcmk_host_list ?? ''), ...hostMapIn(parameters.pcmk_host_map).keys()];
+  const hosts = named.length > 0 ? named : hostNames(parameterIn(parameters, 'plug') ?? '');
+  return [...new Set(hosts.map(shortName))].sort().join();
 }
 
 export function pathOf(text: string): string {

@@ -5,7 +5,7 @@ import type { Agent } from '../../pacemaker/scheduler/model/history';
 import type { World } from '../../world/world';
 import type { Element } from '../../world/xml';
 import { type Cluster, clustersOf } from './clusters';
-import { isSame, parameterIn } from './meaning';
+import { fencedHosts, isSame, parameterIn } from './meaning';
 import { lineage, modelOf, writtenPrimitives } from './model';
 
 /** A primitive of the scheduler's model as plain data, which expressions can read and workers can exchange. */
@@ -76,8 +76,10 @@ export function findResources(
 ): { cluster: Cluster; primitives: Primitive[] } | undefined {
   const loose = /\s([^\s=~]+)~(\S*)/g;
   const fits = ({ parameters }: Primitive) =>
-    [...selector.matchAll(loose)].every(([, name = '', value = '']) =>
-      isSame(world, parameterIn(parameters, name) ?? '', value),
+    [...selector.matchAll(loose)].every(
+      ([, name = '', value = '']) =>
+        isSame(world, parameterIn(parameters, name) ?? '', value) ||
+        (name === 'pcmk_host_list' && fencedHosts(parameters) === fencedHosts({ [name]: value })),
     );
   return clustersOf(world)
     .map((cluster) => ({ cluster, primitives: select(cluster.cib, selector.replace(loose, '')).filter(fits) }))

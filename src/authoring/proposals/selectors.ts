@@ -1,4 +1,5 @@
 import { clustersOf } from '../../analysis/facts/clusters';
+import { fencedHosts } from '../../analysis/facts/meaning';
 import { type Primitive, primitivesIn } from '../../analysis/facts/primitives';
 import { entryOf } from '../../kernel/records';
 import type { World } from '../../world/world';
@@ -12,6 +13,11 @@ export const primitivesOf = (world: World): readonly Primitive[] =>
     .slice(0, 1)
     .flatMap(({ cib }) => primitivesIn(cib));
 
+const identityOf = (primitive: Primitive, name: string) =>
+  name === 'pcmk_host_list' && primitive.class === 'stonith'
+    ? fencedHosts(primitive.parameters)
+    : entryOf(primitive.parameters, name);
+
 /** A resource as a goal names it. */
 export interface Named {
   readonly primitive: Primitive;
@@ -23,14 +29,16 @@ export interface Named {
 
 /** Names a resource by what it is, so that students may choose its id, unless the start or the task has chosen it. */
 export function nameOf(primitive: Primitive, { world, start, prescribed }: Context): Named {
-  const { id, type, parameters } = primitive;
+  const { id, type } = primitive;
   const alikeIn = (name?: string) =>
     primitivesOf(world).filter(
-      (other) => other.type === type && (!name || entryOf(other.parameters, name) === entryOf(parameters, name)),
+      (other) => other.type === type && (!name || identityOf(other, name) === identityOf(primitive, name)),
     );
-  const keys = IDENTIFYING.filter((each) => /^\S+$/.test(entryOf(parameters, each) ?? ''));
+  const keys = IDENTIFYING.filter((each) => /^\S+$/.test(identityOf(primitive, each) ?? ''))
+    // The only device of an agent needn't be told from others.
+    .filter((each) => each !== 'pcmk_host_list' || alikeIn().length > 1);
   const key = keys.find((each) => alikeIn(each).length === 1) ?? keys[0];
-  const value = key && entryOf(parameters, key);
+  const value = key && identityOf(primitive, key);
   // An address that the resource only connects to may be given by name.
   const isLiteral = key === 'directory' || (key === 'ip' && primitive.address !== undefined);
   const detail = key ? ` ${key}${isLiteral ? '=' : '~'}${value}` : '';

@@ -22,6 +22,7 @@ type Place = Omit<Change, 'value'>;
 const LINES_MAX = 10;
 /** Every new thing has these, so they count only if the solution gives them. */
 const DETAIL = /^op |^meta globally-unique$|^(file|user|group) \S+ (mode|owner|group|uid|gid|shell|home)$/;
+const SHOWN_BY_BEHAVIOUR = /^(meta promotable|parameter fstype)$/;
 const PLACEMENT = /^(prefers|avoids|banned|score|rule) /;
 
 const wordsOf = (text: string) => [...new Set(text.split(/[\s<>;,=|&()'"]+/))].filter(Boolean);
@@ -33,7 +34,13 @@ function isImplied(world: World, id: string, key: string): boolean {
   const first = ids.find((each) => each === id || has(id, `with ${each}`));
   const [, relation, other = ''] = RELATION.exec(key) ?? [];
   if (relation === 'with') return other !== first;
-  if (relation === 'apart from') return ids.indexOf(other) > ids.indexOf(id);
+  const leads = (leader: string, follower: string) =>
+    has(follower, `follows ${leader}`) && !has(leader, `follows ${follower}`);
+  if (relation === 'apart from')
+    return (
+      ids.indexOf(other) > ids.indexOf(id) ||
+      ids.some((each) => (leads(each, other) && has(id, `apart from ${each}`)) || (leads(each, id) && has(each, key)))
+    );
   if (relation === 'after' || relation === 'follows')
     return ids.some(
       (between) => has(id, `${relation} ${between}`) && has(between, key) && !has(other, `${relation} ${between}`),
@@ -48,9 +55,10 @@ function* resourcePlaces(context: Context): Iterable<Place> {
     for (const key of stateOf(world, `resource ${primitive.id}`).keys()) {
       const [, relation, id] = RELATION.exec(key) ?? [];
       const other = named.find((each) => each.primitive.id === id);
-      const isInSelector = key.startsWith('parameter ') && selector.includes(key.slice('parameter'.length));
-      // A behaviour shows the promotion.
-      if (isInSelector || key === 'meta promotable' || isImplied(world, primitive.id, key)) continue;
+      const isInSelector =
+        key.startsWith('parameter ') &&
+        selector.includes(key.slice('parameter'.length).replace('_host_map', '_host_list'));
+      if (isInSelector || SHOWN_BY_BEHAVIOUR.test(key) || isImplied(world, primitive.id, key)) continue;
       const subject = `resource ${selector}`;
       yield { subject, label, key: other ? `${relation} ${other.selector}` : key, other: other?.label };
     }

@@ -1,4 +1,4 @@
-import type { Symptom } from '../../analysis/diagnosis/cause';
+import type { Command, Symptom } from '../../analysis/diagnosis/cause';
 import type { ReviewFinding } from '../../analysis/review/rule';
 import type { Translated } from '../../text/translated';
 import type { World } from '../../world/world';
@@ -8,6 +8,8 @@ import type { ActionFile } from '../format/schema';
 export interface Failure {
   readonly reason: Translated;
   readonly symptom?: Symptom;
+  /** A command that shows what was observed. */
+  readonly look?: Command;
   /** Waiting won't help, so the goal isn't settling. */
   readonly isLasting?: boolean;
   /** Something else kept the check from being tried, so the author's `otherwise` would be untrue. */

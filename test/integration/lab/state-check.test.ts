@@ -1,5 +1,7 @@
 // The expectations come from "The state" in docs/reference/checks.md.
 import { expect, test } from 'vitest';
+import { experiment } from '../../../src/analysis/diagnosis/experiment';
+import { findResources } from '../../../src/analysis/facts/primitives';
 import { changesFrom } from '../../../src/authoring/proposals/state-changes';
 import { stateFailure, valueIn } from '../../../src/lab/grading/state';
 import { typed } from '../../../src/lab/grading/testing';
@@ -66,6 +68,52 @@ test('`true` asks for a thing whatever its value, and for a setting that is on',
   expect(verdict(world, 'resource web', 'meta critical', true)).toMatch(/is ture, not true/);
 });
 
+test.each([
+  ['cluster', 'property stonith-enabled', 'Cluster Properties'],
+  ['resource vip', 'parameter ip', 'ip=192.168.90.'],
+  ['node2', 'file /etc/passwd mode', '-rw-r--r--'],
+  ['node2', 'file /etc/passwd line x', 'root:x:0'],
+  ['node2', 'hostname at boot', 'Static hostname: node2'],
+  ['node2', 'package pcs', 'pcs-0.'],
+  ['node2', 'service pcsd enabled', 'pcsd.service; enabled'],
+  ['node2', 'firewall 80/tcp permanent', 'services:'],
+  ['node2', 'user root shell', '/bin/bash'],
+  ['node2', 'user root password', 'root:$'],
+  ['node2', 'group haclient gid', 'haclient:x:'],
+  ['node2', 'node attribute rack', 'Node Attributes'],
+])('the command for %s "%s" shows it', async (subject, key, shown) => {
+  const { look } = stateFailure({ [subject]: { [key]: 'other' } }, pair) ?? {};
+  expect(look && (await experiment(pair, look))?.stdout).toContain(shown);
+});
+
+test('a fence device is found by the hosts that it fences', async () => {
+  const ways = [
+    'pcmk_host_list=a.example.com',
+    'pcmk_host_map=a:vm1',
+    'plug=a',
+    'pcmk_host_map=b:a',
+    'pcmk_host_list=a,b',
+  ];
+  const commands = ways.map(
+    (way, at) => `pcs stonith create f${at} fence_virsh ip=192.168.122.1 username=root ${way} --disabled`,
+  );
+  const found = findResources(await typed(pair, commands.join(' && ')), 'fence_virsh pcmk_host_list~a');
+  expect(found?.primitives.map(({ id }) => id)).toEqual(['f0', 'f1', 'f2']);
+});
+
+const changesBy = (world: World, command: string) =>
+  changesFrom(pair, { start: pair, world, typed: command, prose: '', prescribed: new Set(), asksFor: () => false });
+
+test('a separation that only follows from two constraints is not proposed', async () => {
+  const command = [
+    'for id in db api report; do pcs resource create $id ocf:pacemaker:Dummy; done',
+    'pcs constraint colocation add api with db',
+    'pcs constraint colocation add report with db -INFINITY',
+  ].join(' && ');
+  const apart = changesBy(await typed(pair, command), command).filter(({ key }) => key.startsWith('apart '));
+  expect(apart.map(({ label, key }) => `${label} ${key}`)).toEqual(['report apart from db']);
+});
+
 const addRule = (rule: string) => `firewall-cmd --add-rich-rule='rule ${rule}'`;
 
 test.each([
@@ -84,14 +132,7 @@ test.each([
   ['pcs cluster stop --all', 'service pacemaker running'],
 ])('what is proposed for `%s` is met after it', async (command, key) => {
   const world = await typed(pair, command);
-  const changes = changesFrom(pair, {
-    start: pair,
-    world,
-    typed: command,
-    prose: '',
-    prescribed: new Set(),
-    asksFor: () => false,
-  });
+  const changes = changesBy(world, command);
   expect(changes.map((change) => change.key)).toContain(key);
   expect(new Set(changes.map((each) => verdict(world, each.subject, each.key, each.value)))).toEqual(new Set(['met']));
 });

@@ -1,4 +1,5 @@
 /** The check `state`: what the running system holds, in a form that doesn't depend on how it was typed. */
+import type { Command } from '../../../analysis/diagnosis/cause';
 import { clustersOf, findNode } from '../../../analysis/facts/clusters';
 import { isSame } from '../../../analysis/facts/meaning';
 import { findResources } from '../../../analysis/facts/primitives';
@@ -13,6 +14,7 @@ import type { Behaviour } from '../../format/model';
 import { type Failure, NO_CLUSTER, noNode } from '../failure';
 import { clusterEntries } from './cluster';
 import type { Entries, Value } from './entries';
+import { clusterLook, machineLook } from './look';
 import { MACHINE_TOPICS } from './machine';
 import { RELATION, resourceEntries } from './resource';
 
@@ -95,7 +97,9 @@ export function entriesIn(check: NonNullable<Behaviour['state']>, world: World):
 }
 
 function reasonFor(world: World, { subject, key, value }: Entry): Translated {
-  const owner = selectorIn(subject) ?? subject;
+  const named = selectorIn(subject) ?? subject;
+  // A student knows a resource by its id, not by a selector's parameters.
+  const owner = named.includes(' ') ? (findResources(world, named)?.primitives[0]?.id ?? named) : named;
   // A line may be a repair that students must find.
   const path = /^file (\S+) (line|digest) /.exec(key)?.[1];
   if (path)
@@ -104,12 +108,20 @@ function reasonFor(world: World, { subject, key, value }: Entry): Translated {
       en: `${path} on ${owner} isn't as the task says.`,
     };
   const found = valueIn(world, subject, key);
-  if (found === false) return { ko: `${owner}에 "${key}" 항목이 없습니다.`, en: `${owner} lacks "${key}".` };
-  if (value === false) return { ko: `${owner}에 "${key}" 항목이 남아 있습니다.`, en: `${owner} still has "${key}".` };
+  const name = key.replace(/^(parameter|meta|property) /, '');
+  if (found === false) return { ko: `${owner}에 "${name}" 항목이 없습니다.`, en: `${owner} lacks "${name}".` };
+  if (value === false) return { ko: `${owner}에 "${name}" 항목이 남아 있습니다.`, en: `${owner} still has "${name}".` };
   return {
-    ko: `${owner}의 "${key}" 값이 ${value} 대신 ${found}입니다.`,
-    en: `"${key}" of ${owner} is ${found}, not ${value}.`,
+    ko: `${owner}의 "${name}" 값이 ${value} 대신 ${found}입니다.`,
+    en: `"${name}" of ${owner} is ${found}, not ${value}.`,
   };
+}
+
+function lookFor(world: World, { subject, key }: Entry): Command | undefined {
+  const isMachine = entryOf(world.machines, subject) !== undefined;
+  const machine = isMachine ? subject : clustersOf(world)[0]?.machine.name;
+  const text = isMachine ? machineLook(key) : clusterLook(key);
+  return machine && text ? { machine, text } : undefined;
 }
 
 /** Why an entry can't be read. Otherwise switching something off would pass for removing a setting. */
@@ -138,7 +150,7 @@ export function stateFailure(check: NonNullable<Behaviour['state']>, world: Worl
   for (const entry of entriesIn(check, world)) {
     const failure = unreadable(world, entry);
     if (failure) return failure;
-    if (!isHeld(world, entry)) return { reason: reasonFor(world, entry) };
+    if (!isHeld(world, entry)) return { reason: reasonFor(world, entry), look: lookFor(world, entry) };
   }
   return null;
 }
