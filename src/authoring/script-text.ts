@@ -10,12 +10,15 @@ export function withInput(command: string, text: string): string {
   return [`${command} <<'${end}'`, ...lines, end].join('\n');
 }
 
+export const promptFor = (machine: string, user: string): string =>
+  user === 'root' ? `${machine}# ` : `${user}@${machine}$ `;
+
 /**
  * Formats a step for a lab script. Scripts don't support multi-line commands such as loops, so those are passed to
  * `bash`.
  */
 export function stepText({ machine, user, command }: Step): string {
-  const prompt = user === 'root' ? `${machine}# ` : `${user}@${machine}$ `;
+  const prompt = promptFor(machine, user);
   return prompt + (stepsOf(prompt + command)[0]?.command === command ? command : withInput('bash', command));
 }
 

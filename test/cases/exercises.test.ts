@@ -119,8 +119,35 @@ test('a log that a later command needs is created, and a value that no goal asks
   expect(problems).toEqual([]);
   expect(files['lab.yaml']).toContain('file /var/log/a.log owner: nobody');
   expect(notes.map(({ line, message }) => `${line}: ${message.en}`)).toEqual([
-    '3: no goal asks for these values: Clerk',
+    '3: no goal checks this directly: -c Clerk',
   ]);
+});
+
+test.each([
+  ['[kim@node1 ~]$ touch a', '[kim@node1 ~]$ touch /etc/b'],
+  ['node1# su - kim\n$ touch a', '$ touch /etc/b\n$ exit'],
+])("a user's commands stay that user's: %j", async (first, second) => {
+  const { files, problems } = await imported(['node1# useradd kim', first, second, '$ touch /etc/c'].join('\n'));
+  expect(files['en.md']).toContain("\nsu - kim -c 'touch a'\nsu - kim -c 'touch /etc/b'\n");
+  expect(files['en.md']).not.toMatch(/^su - kim$/m);
+  expect(files['solution.sh']).toMatch(/^kim@node1\$ touch a\n[\s\S]*^node1# touch \/etc\/c$/m);
+  expect(problems.map(({ message }) => message.en)).toEqual([expect.stringMatching(/^kim@node1\$ touch \/etc\/b: /)]);
+});
+
+test.each([
+  ['', true],
+  ['There are three nodes.', false],
+  ['Take two servers.', false],
+])('after %j, a note says which nodes are assumed: %s', async (count, isNoted) => {
+  const { notes } = await imported(`${count} On all nodes:\n\n$ groupadd staff`);
+  expect(notes.some(({ message }) => message.en.includes('assumed to be node1, node2, node3'))).toBe(isNoted);
+});
+
+test('an option that a goal asks for by name is not listed as unchecked', RELEASE_ONLY, async () => {
+  const lines = ['pcs cluster stop --all', 'pcs quorum update wait_for_all=1', 'pcs cluster start --all'];
+  const { files, notes } = await imported(lines.map((line) => `node1# ${line}`).join('\n'));
+  expect(files['lab.yaml']).toContain('The output of corosync-quorumtool');
+  expect(notes.map(({ message }) => message.en).join()).not.toContain('wait_for_all');
 });
 
 test.each([

@@ -50,7 +50,8 @@ export function entriesOf({ lines, line: first, info }: Part, isCommand: IsComma
   if (!hasPrompts && !isShell && !(info === '' && isCommand(opening) && !/^[A-Z_]+=/.test(opening))) return [];
 
   const startOf = (line: string): Prompted | null => {
-    if (hasRootPrompts && isRootLine(line, isCommand)) return { hosts: [], command: line.trim().slice(2) };
+    if (hasRootPrompts && isRootLine(line, isCommand))
+      return { hosts: [], user: 'root', command: line.trim().slice(2) };
     if (hasPrompts) return promptOf(line);
     return isCommand(line) || (isShell && WORDS.test(line)) ? { hosts: [], command: line.trim() } : null;
   };

@@ -151,6 +151,12 @@ describe('renaming', () => {
       "$ pcs stonith create f fence_xvm pcmk_host_map='z1.example.com:a;z2.example.com:b'",
       "$ pcs stonith create f fence_xvm pcmk_host_map='node1.example.com:a;node2.example.com:b'",
     ],
+    ['The cluster (alpha, bravo, charlie).\n\nalpha# sync', 'The cluster (node1, node2, node3).\n\nnode1# sync'],
+    ['The nodes are `red` and `white`.\n\nred# sync', 'The nodes are `node1` and `node2`.\n\nnode1# sync'],
+    [
+      'Log in (alpha, admin) to alpha and look.\n\nalpha# sync',
+      'Log in (node1, admin) to node1 and look.\n\nnode1# sync',
+    ],
     ['Use serverb, not servera.\n\n$ sync', 'Use node2, not node1.\n\n$ sync'],
   ])('finds the hosts in %j', (text, expected) => {
     expect(renamed(text).text).toBe(expected);

@@ -38,6 +38,26 @@ export const operandHosts = (commands: readonly string[]): string[] =>
     .filter((word) => isHostWord(word) && word !== 'localhost')
     .map(shortName);
 
+const NAME = String.raw`\x60?[a-z][\w-]*(?:\.[a-z][\w-]*)*\x60?`;
+const MACHINES = '(?:cluster|nodes|servers|hosts|machines|클러스터|노드|서버)';
+/** "the cluster (a, b, c)", "the nodes are a, b and c" */
+const LISTS = [
+  new RegExp(String.raw`${MACHINES}(?: [^\s(]+){0,2} ?\((${NAME}(?:(?:,? and |, ?)${NAME}){1,3})\)`, 'g'),
+  new RegExp(`${MACHINES}(?:[:,]| of| are)? (${NAME}(?:, ${NAME}){0,2},? and ${NAME})(?=[.,:;)]| are |$)`, 'gm'),
+];
+
+/** The hosts that a sentence lists together with a known one. */
+export const listedBeside = (text: string, known: readonly string[]): string[] =>
+  LISTS.flatMap((list) => [...text.matchAll(list)])
+    .map(([, list = '']) =>
+      list
+        .replaceAll('`', '')
+        .split(/,? and |, ?/)
+        .map(shortName),
+    )
+    .filter((hosts) => hosts.some((host) => known.includes(host)))
+    .flat();
+
 const MEMBER = /^(.*\D)\d+$|^(.*-|node|server|host)[a-d]$/;
 const USUAL_STEMS = ['node', 'node-', 'server', 'server-', 'srv', 'host', 'pcmk-'];
 

@@ -12,7 +12,7 @@ import { SEED, withItems, yamlText } from '../lab-yaml';
 import { setupOnlyLab } from '../partial-lab';
 import { addProposals, idsFor } from '../proposals/add-proposals';
 import { propose } from '../proposals/propose';
-import { stepsOf, stepText } from '../script-text';
+import { promptFor, stepsOf, stepText } from '../script-text';
 import { editedFile } from './entries';
 import { asidesIn, type Command, entriesByPart, passagesOf } from './exercise';
 import { commandTest } from './known-commands';
@@ -78,7 +78,7 @@ export async function importExercise(
   const terminals = [...new Set([...nodes, ...commands.flatMap((command) => command.machines)])];
   const draftOf = ({ world, before }: Start): LabFiles => ({
     'lab.yaml': `${yamlText({ id, format: LAB_FORMAT, title, duration, world, machines: terminals })}\ngoals: []\n`,
-    [`${language}.md`]: labText(passages, title, new Map()),
+    [`${language}.md`]: labText(passages, title, new Map(), new Map()),
     ...(before && { 'before.sh': before }),
   });
 
@@ -100,7 +100,7 @@ export async function importExercise(
   const files = {
     ...draft,
     'lab.yaml': withItems(graded, 'exempt', [...exempt]) ?? graded,
-    [`${language}.md`]: labText(passages, title, new Map(links)),
+    [`${language}.md`]: labText(passages, title, new Map(links), rehearsal.ofUsers),
     'solution.sh': solutionText(steps, language),
   };
   const notes = [
@@ -144,9 +144,13 @@ async function bestStart(
 function failuresOf(file: string, steps: readonly Played[]): Problem[] {
   const failed = steps.filter(({ error }) => error !== undefined);
   return [...groupBy(failed, ({ line }) => line)].map(([line, alike]) => {
-    const [{ command, error = '' }] = alike;
+    const [{ user, command, error = '' }] = alike;
     const path = editedFile(command.split('; ').at(-1) ?? '');
     const machines = alike.map(({ machine }) => machine).join();
-    return problemIn(file, path ? IMPORT.editor(path) : IMPORT.failed(machines, command, error), line);
+    return problemIn(
+      file,
+      path ? IMPORT.editor(path) : IMPORT.failed(promptFor(machines, user) + command, error),
+      line,
+    );
   });
 }

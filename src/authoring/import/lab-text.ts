@@ -1,6 +1,9 @@
+import { quoteSingle } from '../../shell/bash/quote';
+import type { Step } from '../script-text';
 import { SHELL } from './entries';
 import type { Command, Passage } from './exercise';
 import { loginOf } from './places';
+import { accountOpenedBy } from './script-form';
 import { headingText, UNDERLINE } from './title';
 
 const HEADING = /^#{1,6} /;
@@ -11,13 +14,20 @@ function fenced(info: string, lines: readonly string[]): string[] {
   return [fence + info, ...lines, fence, ''];
 }
 
+/** Each machine has a terminal of its own, which is root's. So nobody logs in or out, and a user's command goes through `su`. */
+function linesToType({ command, input }: Command, ofUser?: Step): string[] {
+  if (ofUser) return [`su - ${ofUser.user} -c ${quoteSingle(ofUser.command)}`];
+  const changesShell = loginOf(command) !== undefined || accountOpenedBy(command) !== undefined;
+  return [changesShell ? `# ${command}` : command, ...input];
+}
+
 /** Commands in blocks that name their machines, so that the page can offer to type them, and their output apart. */
-function blocksOf(commands: readonly Command[]): string[] {
+function blocksOf(commands: readonly Command[], ofUsers: ReadonlyMap<Command, Step>): string[] {
   const lines: string[] = [];
   let typed: string[] = [];
-  for (const [at, { machines, comments, command, input, output }] of commands.entries()) {
-    // Each machine has a terminal of its own, so nobody has to log in or out.
-    typed.push(...comments, loginOf(command) === undefined ? command : `# ${command}`, ...input);
+  for (const [at, command] of commands.entries()) {
+    const { machines, comments, output } = command;
+    typed.push(...comments, ...linesToType(command, ofUsers.get(command)));
     const shown = output.join('\n').replace(/^\s*\n|\s+$/g, '');
     if (shown === '' && commands[at + 1]?.machines.join() === machines.join()) continue;
     lines.push(...fenced(`sh ${machines.join()}`, typed), ...(shown === '' ? [] : fenced('output', shown.split('\n'))));
@@ -27,7 +37,12 @@ function blocksOf(commands: readonly Command[]): string[] {
 }
 
 /** The author's text for a lab. `goals` gives, for each goal, the line of the exercise that completes it. */
-export function labText(passages: readonly Passage[], title: string, goals: ReadonlyMap<string, number>): string {
+export function labText(
+  passages: readonly Passage[],
+  title: string,
+  goals: ReadonlyMap<string, number>,
+  ofUsers: ReadonlyMap<Command, Step>,
+): string {
   const headings = passages.flatMap(({ part }) =>
     part.kind === 'prose' ? part.lines.flatMap((line, at) => (HEADING.test(line) ? part.line + at : [])) : [],
   );
@@ -41,7 +56,7 @@ export function labText(passages: readonly Passage[], title: string, goals: Read
       );
       // The page would offer to type a shell block, even one that the text warns of.
       const info = SHELL.test(part.info) ? 'text' : part.info;
-      return ['', ...(commands.length > 0 && !isFileText ? blocksOf(commands) : fenced(info, part.lines))];
+      return ['', ...(commands.length > 0 && !isFileText ? blocksOf(commands, ofUsers) : fenced(info, part.lines))];
     }
     return part.lines.flatMap((line, at) => {
       const linked = line.startsWith('##') ? goalsUnder(part.line + at) : [];

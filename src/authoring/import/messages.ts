@@ -26,10 +26,10 @@ export const IMPORT = {
       ko: [`명령이 ${most}개를 넘습니다.`, '여러 실습으로 나눕니다.'],
       en: [`there are more than ${most} commands`, 'divide the exercise into several labs'],
     }),
-  failed: (machines: string, command: string, said: string) =>
+  failed: (command: string, said: string) =>
     say({
-      ko: [`${machines}# ${command}: ${said}`, '명령을 고치거나 그 명령에 필요한 단계를 추가한 뒤 다시 가져옵니다.'],
-      en: [`${machines}# ${command}: ${said}`, 'correct the command or add the step that it needs, and import again'],
+      ko: [`${command}: ${said}`, '명령을 고치거나 그 명령에 필요한 단계를 추가한 뒤 다시 가져옵니다.'],
+      en: [`${command}: ${said}`, 'correct the command or add the step that it needs, and import again'],
     }),
   editor: (path: string) =>
     say({
@@ -44,16 +44,13 @@ export const IMPORT = {
       ko: [`실습이 끝났는데도 ${id} 리소스가 실행되지 않습니다.`, '풀이를 실행하고 pcs status에서 원인을 확인합니다.'],
       en: [`${id} isn't running at the end of the exercise`, 'play the solution, and read the reason in pcs status'],
     }),
-  ungraded: (machines: string, command: string) =>
+  ungraded: (command: string) =>
     say({
       ko: [
-        `어떤 목표도 이 명령을 확인하지 않습니다: ${machines}# ${command}`,
+        `어떤 목표도 이 명령을 확인하지 않습니다: ${command}`,
         '채점하려면 목표를 추가하고 lab.yaml의 exempt에서 지웁니다.',
       ],
-      en: [
-        `no goal checks this command: ${machines}# ${command}`,
-        'to grade it, add a goal and take it out of exempt in lab.yaml',
-      ],
+      en: [`no goal checks this command: ${command}`, 'to grade it, add a goal and take it out of exempt in lab.yaml'],
     }),
   idle: (commands: string) =>
     say({
@@ -66,25 +63,25 @@ export const IMPORT = {
         'if one should change something, prepare the start for it in before.sh',
       ],
     }),
-  unchecked: (values: string) =>
+  unchecked: (values: Translated) =>
     say({
       ko: [
-        `다음 값을 직접 확인하는 목표는 없습니다: ${values}`,
+        `다음 내용을 직접 확인하는 목표는 없습니다: ${values.ko}`,
         '채점하려면 그 값을 본문의 문장에 쓰고 다시 가져오거나, 목표를 추가합니다.',
       ],
       en: [
-        `no goal asks for these values: ${values}`,
-        'to grade one, give it in a sentence and import again, or add a goal',
+        `no goal checks this directly: ${values.en}`,
+        'to grade a value, give it in a sentence and import again, or add a goal',
       ],
     }),
   addedNodes: (nodes: string) =>
     say({
       ko: [
-        `본문에 이름이 없는 다음 노드에서도 명령을 실행하고 채점합니다: ${nodes}`,
+        `클러스터의 노드로 가정한 다음 머신에서 명령을 실행하고 채점합니다: ${nodes}`,
         '노드가 두 대라면 본문에 "두 노드"라고 쓰고 다시 가져옵니다.',
       ],
       en: [
-        `this is also played and checked on nodes that the text doesn't name: ${nodes}`,
+        `the nodes are assumed to be ${nodes}, so this is played and checked on each of them`,
         'if there are only two, say "both nodes" in the text, and import again',
       ],
     }),

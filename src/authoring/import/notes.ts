@@ -5,11 +5,13 @@ import { type Problem, problemIn } from '../../lab/format/problem';
 import type { World } from '../../world/world';
 import type { Proposed } from '../proposals/proposal';
 import { primitivesOf } from '../proposals/selectors';
+import { promptFor } from '../script-text';
 import type { Entry } from './entries';
 import type { Command, Passage } from './exercise';
 import type { IsCommand } from './known-commands';
 import { IMPORT } from './messages';
 import type { Played, Rehearsal } from './rehearse';
+import { givesNodeCount } from './starts';
 
 const listOf = (entries: readonly Entry[]) =>
   [...new Set(entries.map(({ command }) => command.split('\n', 1)[0]))].join(' · ');
@@ -39,13 +41,14 @@ export function readingNotes(
   ];
 }
 
-/** The nodes on which commands are played although the exercise doesn't name them. */
+/** The nodes on which commands are played although the exercise neither names nor counts them. */
 export function nodeNotes(file: string, commands: readonly Command[], text: string): Problem[] {
   const isAdded = (machine: string) => /^node[2-9]$/.test(machine) && !text.includes(machine);
   const first = commands.find(
     ({ machines, hosts }) => machines.length > 1 && machines.some(isAdded) && hosts.length < 2,
   );
-  return first ? [problemIn(file, IMPORT.addedNodes(first.machines.filter(isAdded).join(', ')), first.line)] : [];
+  if (!first || givesNodeCount(text, first.machines.length)) return [];
+  return [problemIn(file, IMPORT.addedNodes(first.machines.join(', ')), first.line)];
 }
 
 /** What was played, but isn't demanded of students. */
@@ -57,11 +60,12 @@ export function gradingNotes(
 ): Problem[] {
   return [
     ...[...groupBy(unnoticed, ({ line, command }) => `${line} ${command}`).values()].map((alike) => {
-      const [{ command, line }] = alike;
-      return problemIn(file, IMPORT.ungraded(alike.map(({ machine }) => machine).join(), command), line);
+      const [{ user, command, line }] = alike;
+      const prompt = promptFor(alike.map(({ machine }) => machine).join(), user);
+      return problemIn(file, IMPORT.ungraded(prompt + command), line);
     }),
     ...(idle.length > 0 ? [problemIn(file, IMPORT.idle(listOf(idle)), idle[0]?.line)] : []),
-    ...unchecked.map(({ line, values }) => problemIn(file, IMPORT.unchecked(values.join(' · ')), line)),
+    ...unchecked.map(({ line, values }) => problemIn(file, IMPORT.unchecked(values), line)),
     ...(tolerated !== 'all' && tolerated.length > 0 ? [problemIn(file, IMPORT.tolerated(tolerated.join(', ')))] : []),
     ...stoppedResources(start, end, steps).map(({ id, line }) => problemIn(file, IMPORT.stopped(id), line)),
   ];

@@ -48,7 +48,7 @@ export function promptOf(line: string): Prompted | null {
     if (match)
       return {
         hosts: hostsIn(match.groups?.hosts ?? ''),
-        user: match.groups?.user,
+        user: match.groups?.user ?? (match[0].endsWith('#') ? 'root' : undefined),
         command: text.slice(match[0].length).trim(),
       };
   }

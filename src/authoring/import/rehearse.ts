@@ -19,6 +19,8 @@ export interface Rehearsal {
   readonly steps: readonly Played[];
   /** The commands that change nothing, and so have no step. */
   readonly idle: readonly Command[];
+  /** How the commands of accounts other than root were played. */
+  readonly ofUsers: ReadonlyMap<Command, Step>;
   readonly end: World;
 }
 
@@ -44,6 +46,7 @@ export async function rehearse(
   const writer = new ScriptWriter();
   const steps: Played[] = [];
   const idle: Command[] = [];
+  const ofUsers = new Map<Command, Step>();
   let world = start;
   const waitUntil = (later: World, line: number) => {
     const seconds = Math.round((later.now - world.now) / 1000);
@@ -57,6 +60,7 @@ export async function rehearse(
     for (const machine of command.machines) {
       const step = writer.stepFor(command, machine, world);
       if (!step) continue;
+      if (step.user !== 'root') ofUsers.set(command, step);
       if (!command.file && editedFile(command.command)) {
         steps.push({ ...step, line, error: '' });
         continue;
@@ -88,7 +92,7 @@ export async function rehearse(
     if (NOTICED_LATE.test(command.command) && steps.at(-1)?.line === line && steps.at(-1)?.error === undefined)
       waitUntil(await atRest(await afterIdling(world, NOTICE_MS)), line);
   }
-  return { steps, idle, end: await atRest(world) };
+  return { steps, idle, ofUsers, end: await atRest(world) };
 }
 
 /** A line that fails on several machines counts once. */

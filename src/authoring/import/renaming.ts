@@ -1,5 +1,5 @@
 import type { Entry } from './entries';
-import { escaped, listedNodes, operandHosts, rankOf, relativesIn, shortName } from './hosts';
+import { escaped, listedBeside, listedNodes, operandHosts, rankOf, relativesIn, shortName } from './hosts';
 import { ALL_NODES } from './prompt';
 
 /** How an author's machines and addresses become Quorate's. */
@@ -102,9 +102,10 @@ export function renamingFor(text: string, entries: readonly Entry[]): Renaming {
   const operands = operandHosts(commands);
   const prompted = entries.flatMap(({ hosts }) => hosts.filter((host) => host !== ALL_NODES).map(shortName));
   const known = [...prompted, ...operands];
-  const machines = machinesFor(entries, listed, [...known, ...relativesIn(text, [...listed, ...known])]);
   const words = new Set(commands.flatMap((command) => command.split(/\W+/)));
   const meansOnlyHost = (host: string) => !ROLES.test(host) && (operands.includes(host) || !words.has(host));
+  const unprompted = [...relativesIn(text, [...listed, ...known]), ...listedBeside(text, known).filter(meansOnlyHost)];
+  const machines = machinesFor(entries, listed, [...known, ...unprompted]);
   const addresses = addressesFor(text, commands, machines);
   const cards = [...new Set(text.match(/(?<=\bnic=)(?!eth1\b)[\w.]+/g))].filter(
     (card) => card !== 'eth0' || addresses.size > 0,

@@ -9,6 +9,9 @@ import type { Command } from './exercise';
 const PASSWORD = 'centos';
 /** These only open or leave a shell, which a script expresses with its prompts. */
 const CHANGES_SHELL = /^(exit|logout|clear|history|ssh (-\S+ )*[\w@.-]+|(sudo )?su( -l?)?( \w+)?|sudo -[is])$/;
+/** The account, other than root's, in which a command opens a shell. */
+export const accountOpenedBy = (command: string): string | undefined =>
+  /^(?:sudo )?su(?: -l?)? (?!root$)(\w+)$/.exec(command)?.[1];
 /** These show something until they are interrupted. */
 const WATCHES =
   /^(watch |top$|man |less |tail .*-f|journalctl .*-\w*f\b|ping (?!.*-c)|crm_mon(?!.*(-\w*1|--one-shot)))/;
@@ -45,12 +48,16 @@ function savingCommand(path: string, wanted: readonly string[], present: string 
 export class ScriptWriter {
   /** By machine. */
   readonly #preludes = new Map<string, string[]>();
+  /** The account that `su` has changed to, by machine. */
+  readonly #accounts = new Map<string, string | undefined>();
   #password = PASSWORD;
 
   /** Null if nothing is to be played. */
   stepFor(entry: Command, machine: string, world: World): Step | null {
     const command = entry.command.replace(/^sudo (?!-)/, '');
     const prelude = this.#preludes.get(machine) ?? [];
+    if (/^(exit|logout|su|sudo)\b/.test(entry.command) && CHANGES_SHELL.test(entry.command))
+      this.#accounts.set(machine, accountOpenedBy(entry.command));
     if (CHANGES_SHELL.test(entry.command) || WATCHES.test(command)) return null;
     if (SETS_UP_SHELL.test(command)) {
       this.#preludes.set(machine, [
@@ -62,7 +69,7 @@ export class ScriptWriter {
 
     const computer = entryOf(world.machines, machine);
     const read = (path: string) => computer && readFileIfThere(computer, normalizePath(path, '/root'));
-    const { user = 'root', file } = entry;
+    const { user = this.#accounts.get(machine) ?? 'root', file } = entry;
     const isOwnAccount = command === entry.command && read('/etc/passwd')?.includes(`\n${user}:`);
     const text = file ? savingCommand(file.path, file.lines, read(file.path)) : this.#unattended(command, entry);
     return { machine, user: isOwnAccount ? user : 'root', command: [...prelude, text].join('; ') };

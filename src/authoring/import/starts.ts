@@ -68,12 +68,27 @@ function clusterFor(typed: string, world: string, nodes: readonly string[]): Sta
   return { world, before: lines.map((line) => `${line}\n`).join('') };
 }
 
+const COUNT_WORDS: Readonly<Record<number, readonly [en: string, ko: string]>> = {
+  2: ['both|two', '두|양쪽'],
+  3: ['three', '세'],
+  4: ['four', '네'],
+};
+
+/** Whether a text says that there are so many nodes. */
+export function givesNodeCount(text: string, count: number): boolean {
+  const [en, ko] = COUNT_WORDS[count] ?? [count, count];
+  const forms = [
+    `\\b(${en})[ -](cluster )?(nodes?|servers|machines|hosts)\\b`,
+    `\\b${count}[ -]node`,
+    `(${ko}|${count}) ?노드`,
+    `(노드|서버)[^.\\n]* (${ko}|${count}) ?대`,
+  ];
+  return new RegExp(forms.join('|'), 'i').test(text);
+}
+
 /** The nodes of the cluster that an exercise assumes. Unless it says that there are two, there are at least three. */
 export function assumedNodes(text: string, named: readonly string[]): string[] {
-  const isPair =
-    /\b(both|two)[ -](cluster )?(nodes?|servers|machines|hosts)\b|\b2[ -]node|(두|양쪽|2) ?노드|(노드|서버)[^.\n]* (두|2) ?대|\bcluster (of|consists of) node1\S* and node2\b/i.test(
-      text,
-    );
+  const isPair = givesNodeCount(text, 2) || /\bcluster (of|consists of) node1\S* and node2\b/i.test(text);
   const highest = Math.max(isPair ? 2 : 3, ...named.map((name) => Number(name.at(-1))));
   return Array.from({ length: highest }, (_, at) => `node${at + 1}`);
 }

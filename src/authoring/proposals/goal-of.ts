@@ -14,6 +14,7 @@ export interface ChosenGoal {
 
 /** Where a student can see what a condition reads. */
 const LOOKS: readonly (readonly [reads: RegExp, command: string])[] = [
+  [/\.(votes|quorumOptions)\b/, 'corosync-quorumtool'],
   [/\b(runs|resource)\(|\.cluster\./, 'pcs status'],
   [/\bpreference\(/, 'pcs config'],
 ];

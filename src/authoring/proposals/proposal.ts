@@ -16,10 +16,10 @@ export interface Proposal {
   readonly promise?: PromiseFile;
 }
 
-/** What a line of the solution sets, and no proposed goal asks for. */
+/** What a line of the solution sets, and no proposed goal checks directly. */
 export interface Unchecked {
   readonly line: number;
-  readonly values: readonly string[];
+  readonly values: Translated;
 }
 
 export interface Proposed {

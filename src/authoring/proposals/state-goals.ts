@@ -7,12 +7,11 @@ import type { Demanded } from './state-chooser';
 import { sentencesFor } from './state-messages';
 
 /** Entries of one name become one goal. */
-function goalName({ subject, label, key, other }: Demanded): string {
+function goalName({ subject, key, other }: Demanded): string {
   const [topic = '', name = ''] = key.split(' ');
   if (subject === 'cluster') return /^(property|default)$/.test(topic) ? 'cluster settings' : topic;
   if (!selectorIn(subject)) return /^(service|user|node|file)$/.test(topic) ? `${topic} ${name}` : topic;
-  if (other) return /^(after|order)$/.test(topic) ? 'order' : 'colocation';
-  return /^(prefers|avoids|banned|score|rule)$/.test(topic) ? 'location' : `${label} settings`;
+  return other || /^(prefers|avoids|banned|score|rule)$/.test(topic) ? 'constraints' : 'resource settings';
 }
 
 function checkOf(entries: readonly Demanded[]) {

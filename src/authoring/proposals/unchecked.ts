@@ -1,31 +1,40 @@
-/** Lists what a solution sets and no proposed goal asks for. */
-import { groupBy } from '../../kernel/group';
+/** Lists what a solution sets and no proposed goal checks directly. */
 import { readCommandLine } from '../../shell/bash/command-line';
 import { isDirective, type ScriptStep } from '../../simulation/scripts/script';
+import { inBoth } from '../../text/translated';
 import type { ChosenGoal } from './goal-of';
 import type { Unchecked } from './proposal';
 import type { Change } from './state-changes';
-import { settingText } from './state-messages';
+import { sentencesFor, settingText } from './state-messages';
 
 const tokensOf = (text: string) =>
   (text.toLowerCase().match(/[\p{L}\d]+/gu) ?? []).map((token) => token.replace(/^0(?=\d)/, ''));
+
+/** `-y` takes no value. */
+const SHORT_OPTION = /^-[a-xzA-Z]$/;
 
 /** Subcommands are plain words in the middle. Whatever else pcs is given without a name is in the state. */
 function isValue(word: string, at: number, words: readonly string[]): boolean {
   if (at === 0 || /[$`]|^(id=|--wait)/.test(word)) return false;
   if (word.includes('=')) return true;
   if (words[0] === 'pcs' || word.startsWith('-')) return false;
-  return /[^a-z-]/.test(word) || /^-[a-xzA-Z]$/.test(words[at - 1] ?? '');
+  return /[^a-z-]/.test(word) || SHORT_OPTION.test(words[at - 1] ?? '');
 }
 
-/** The values in a command, and in the lines that it types into a program. */
+/** The values in a command, each with its option, and in the lines that it types into a program. */
 function valuesIn(command: string): string[] {
   const input = /^(?!cat|tee)\S.*<<.*\n([\s\S]*)\n/.exec(command)?.[1]?.split('\n') ?? [];
   const commands = [
     ...readCommandLine(command).commands.map((words) => words.map(({ text }) => text)),
     ...input.map((line) => line.trim().split(/\s+/)),
   ];
-  return commands.flatMap((words) => words.filter(isValue));
+  return commands.flatMap((words) =>
+    words.flatMap((word, at) => {
+      const option = words[at - 1] ?? '';
+      if (!isValue(word, at, words)) return [];
+      return SHORT_OPTION.test(option) ? `${option} ${word}` : word;
+    }),
+  );
 }
 
 /**
@@ -38,19 +47,25 @@ export function uncheckedValues(
   changes: readonly (Change & { readonly step: number })[],
   unnoticed: readonly ScriptStep[],
 ): Unchecked[] {
-  const ofState = changes.map((change) => ({
-    line: steps[change.step]?.line ?? 1,
-    text: /^(node\d|)$/.test(change.label) ? settingText(change) : `${change.label} ${settingText(change)}`,
-  }));
+  const asked = goals.map(({ goal }) => goal);
   const known = new Set([
     'dev',
-    ...tokensOf(JSON.stringify([goals.map(({ goal }) => goal), ofState.map(({ text }) => text)])),
+    ...tokensOf(JSON.stringify([asked, changes.map((each) => [each.label, settingText(each)])])),
   ]);
-  const isKnown = (word: string) => tokensOf(word.replace(/^[\w.-]+=/, '')).every((token) => known.has(token));
-  const typed = steps
-    .filter((step) => !isDirective(step) && !unnoticed.includes(step))
-    .flatMap(({ line, command }) => valuesIn(command).flatMap((text) => (isKnown(text) ? [] : { line, text })));
-  return [...groupBy([...ofState, ...typed], ({ line }) => line)]
-    .map(([line, alike]) => ({ line, values: [...new Set(alike.map(({ text }) => text))] }))
-    .sort((one, other) => one.line - other.line);
+  const hasTokens = (text: string) => tokensOf(text).every((token) => known.has(token));
+  // A goal asks for an option that is switched on by its name alone.
+  const isKnown = (word: string) =>
+    hasTokens(word.replace(/^-\w |^[\w.-]+=/, '')) || hasTokens(word.replace(/=(1|true|yes|on)$/, ''));
+  const ofLine = (line: number) => {
+    const typed = steps
+      .filter((step) => step.line === line && !isDirective(step) && !unnoticed.includes(step))
+      .flatMap(({ command }) => valuesIn(command).filter((text) => !isKnown(text)));
+    const sentences = sentencesFor(changes.filter(({ step }) => (steps[step]?.line ?? 1) === line));
+    return inBoth((language) =>
+      [...sentences.map((each) => each[language]), [...new Set(typed)].join(' · ')].join(' ').trim(),
+    );
+  };
+  return [...new Set(steps.map(({ line }) => line))]
+    .map((line) => ({ line, values: ofLine(line) }))
+    .filter(({ values }) => values.en !== '');
 }

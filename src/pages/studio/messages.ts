@@ -147,7 +147,8 @@ const en = {
   tolerated: (ids: string) => `The solution leaves these weaknesses, so students may too: ${ids}`,
   unnoticed: (line: number, machine: string) =>
     `No goal needs line ${line} of solution.sh (${machine}). Write a goal for it, or delete the line.`,
-  unchecked: (line: number, values: string) => `Line ${line} of solution.sh: no proposed goal asks for ${values}`,
+  unchecked: (line: number, values: string) =>
+    `Line ${line} of solution.sh: no proposed goal checks this directly: ${values}`,
   fixYamlFirst: 'Fix the problems in lab.yaml before adding goals.',
   expression: 'Try an expression',
   noGoals: 'Goals are tested here once lab.yaml is valid and defines at least one.',
@@ -301,7 +302,7 @@ const ko: StudioMessages = {
   tolerated: (ids) => `풀이가 다음 약점을 남기므로 학생에게도 허용합니다: ${ids}`,
   unnoticed: (line, machine) =>
     `solution.sh의 ${line}번째 줄(${machine})은 어떤 목표에도 필요하지 않습니다. 목표를 추가하거나 줄을 지우십시오.`,
-  unchecked: (line, values) => `solution.sh의 ${line}번째 줄에서 제안된 목표가 확인하지 않는 값: ${values}`,
+  unchecked: (line, values) => `solution.sh의 ${line}번째 줄에서 제안된 목표가 직접 확인하지 않는 내용: ${values}`,
   fixYamlFirst: '지금의 lab.yaml에는 목표를 추가할 수 없습니다. 먼저 문제를 해결하십시오.',
   expression: '표현식 테스트',
   noGoals: 'lab.yaml에 목표가 있고 문제가 없으면 여기에서 목표를 시험합니다.',

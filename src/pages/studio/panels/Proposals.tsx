@@ -75,7 +75,7 @@ export function Proposals() {
       ))}
       {proposed.unchecked.map(({ line, values }) => (
         <p key={line} className="is-warn">
-          {t.unchecked(line, values.join(' · '))}
+          {t.unchecked(line, translate(values))}
         </p>
       ))}
     </Pane>
