@@ -16,7 +16,7 @@ build_hosts() {
 
 build_san() {
   bootstrap targetcli-fb open-iscsi multipath-tools sg3-utils lsscsi lvm2 xfsprogs e2fsprogs parted \
-    resource-agents nftables procps psmisc
+    resource-agents fence-agents nftables procps psmisc
   chroot "$root" systemctl --quiet disable multipathd.service multipathd.socket
 }
 

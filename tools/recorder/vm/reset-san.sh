@@ -14,7 +14,7 @@ dmsetup remove_all
 for disk in /dev/vd[bcd]; do blkdiscard -f "$disk"; done
 find /dev -maxdepth 2 -xtype l -lname '../dm-*' -delete
 rmdir /dev/data /dev/vg
-rm -rf /root/* /etc/iscsi/{nodes,send_targets,static,ifaces}/* /etc/multipath{.conf,/*} \
+rm -rf /root/{*,.targetcli} /etc/iscsi/{nodes,send_targets,static,ifaces}/* /etc/multipath{.conf,/*} \
   /etc/lvm/{archive,backup,devices} /run/lvm/*_online/* /etc/rtslib-fb-target/{saveconfig.json,backup/*}
 
 # These are the defaults and commands of CentOS.
