@@ -1,5 +1,6 @@
 /** ocf:heartbeat:LVM-activate */
 import { OCF } from '../../../../pacemaker/executor/agent';
+import { releaseOf } from '../../../../pacemaker/release/profile';
 import { blockDevices, devicePath } from '../../../../storage/devices';
 import type { BlockDevice } from '../../../../world/storage';
 import type { Actions, AgentProcess } from '../../../cluster/agents/scripted';
@@ -35,9 +36,16 @@ async function checkDevices(run: AgentProcess, vg: string): Promise<void> {
     .split(/\s+/)
     .map(Number);
   if (missing === 0) return;
-  if (run.isTrue('majority_pvs') && 2 * missing < all)
+  // The agent of the course's tools doesn't have majority_pvs yet.
+  const isNewer = releaseOf(run.process.world).agents !== undefined;
+  if (isNewer && run.isTrue('majority_pvs') && 2 * missing < all)
     await run.log('WARNING', `Volume group ${vg} is missing ${missing} of ${all} PVs.`);
-  else if (!run.isTrue('partial_activation'))
+  else if (run.isTrue('partial_activation'))
+    await run.log(
+      'WARNING',
+      'Volume group inconsistency detected with missing device(s) and partial_activation enabled.  Proceeding with requested action.',
+    );
+  else
     await run.exit(
       OCF.error,
       `Volume group [${vg}] has devices missing.  Consider partial_activation=true to attempt to activate partially`,

@@ -65,7 +65,7 @@ async function stop(run: AgentProcess): Promise<void> {
 
 /** ocf:heartbeat:iSCSILogicalUnit */
 export const actions = actionsOf({
-  required: ['target_iqn', 'lun', 'path'],
+  required: () => ['target_iqn', 'lun', 'path'],
   ignored: namesIn('vendor_id product_id tgt_bstype tgt_bsoflags tgt_bsopts tgt_device_type additional_parameters'),
   monitor,
   start,

@@ -56,7 +56,7 @@ async function start(run: AgentProcess): Promise<void> {
 
 /** ocf:heartbeat:iSCSITarget */
 export const actions = actionsOf({
-  required: ['iqn'],
+  required: (implementation) => (implementation === 'tgt' ? ['iqn', 'tid'] : ['iqn']),
   ignored: ['tid', 'iser_portals'],
   monitor: (run) => (groupOf(run)?.enabled ? OCF.ok : OCF.notRunning),
   start,
