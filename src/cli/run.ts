@@ -1,6 +1,7 @@
 import { writeFileSync } from 'node:fs';
 import { noteText } from '../analysis/rehearsal-notes';
 import { causesOf } from '../kernel/history';
+import { matchesKind } from '../kernel/history-kinds';
 import { Simulation } from '../simulation/simulation';
 import type { HistoryEntry } from '../world/history';
 import type { World } from '../world/world';
@@ -60,7 +61,7 @@ function dangersSince(world: World, before: number, start: number): object[] {
     ...facts,
   });
   return world.history
-    .filter(({ id, kind }) => id >= before && kind.startsWith('danger.'))
+    .filter(({ id, kind }) => id >= before && matchesKind(kind, ['danger.*']))
     .map((entry) => {
       const causes = causesOf(world, entry.id).slice(1).map(shown);
       const danger = entry.kind.replace('danger.', '');

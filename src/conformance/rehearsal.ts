@@ -2,6 +2,7 @@
  * Rehearses the CIBs of the scheduler's cases. Each copy must settle where the real crm_simulate does, and again after the
  * node with the most resources has lost its power. A refusal fails both.
  */
+
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { gunzipSync } from 'node:zlib';
@@ -11,6 +12,7 @@ import { injectFault } from '../faults/inject';
 import { planOfFiles } from '../incidents/rehearsal/files';
 import { RehearsalError } from '../incidents/rehearsal/refusals';
 import { rehearsalWorld } from '../incidents/rehearsal/world';
+import { type KindPattern, matchesKind } from '../kernel/history-kinds';
 import { Role } from '../pacemaker/scheduler/model/role';
 import { readStatus } from '../pacemaker/scheduler/state';
 import { isTrue } from '../pacemaker/scheduler/values/interval';
@@ -28,7 +30,17 @@ const QUIET_MS = 30_000;
 const SETTLE_MS = 600_000;
 
 const POLL_MS = 1_100;
-const CHANGES = /^(resource|power|token|quorum)\.|^pacemaker\.(fenc|member|dc|joined)/;
+const CHANGES: readonly KindPattern[] = [
+  'pacemaker.dc',
+  'pacemaker.fenced',
+  'pacemaker.fencing',
+  'pacemaker.joined',
+  'pacemaker.membership',
+  'power.*',
+  'quorum.*',
+  'resource.*',
+  'token.*',
+];
 const EVENTS_MAX = 20_000;
 
 const isEligible = (cib: string) => cib.includes('<lrm_rsc_op') && !/<bundle|name="remote-node"/.test(cib);
@@ -108,7 +120,7 @@ interface Run {
 
 async function settle({ runtime }: Simulation): Promise<Run> {
   const { now: began, sequence } = runtime.world;
-  const lastChange = ({ history }: World) => history.findLast(({ kind }) => CHANGES.test(kind))?.time ?? 0;
+  const lastChange = ({ history }: World) => history.findLast(({ kind }) => matchesKind(kind, CHANGES))?.time ?? 0;
   const isQuiet = (world: World) => world.now - lastChange(world) >= QUIET_MS && worldFacts(world).idle;
   const isEndless = () => runtime.world.sequence > sequence + EVENTS_MAX || runtime.world.now > began + SETTLE_MS;
   await runtime.run(began + QUIET_MS, isEndless);

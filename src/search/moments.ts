@@ -2,6 +2,7 @@
 
 import type { Baseline } from '../analysis/stress/baseline';
 import { newEntries } from '../faults/watchers/watcher';
+import { matchesKind } from '../kernel/history-kinds';
 import type { Millis } from '../world/time';
 import type { World } from '../world/world';
 import { openingOf } from './opening';
@@ -58,7 +59,7 @@ export class RecoveryRecorder {
     const activity = activityIn(world);
     const isChange =
       activity !== this.#seen.activity ||
-      newEntries(this.#seen.world, world).some(({ kind }) => !kind.startsWith('unit.'));
+      newEntries(this.#seen.world, world).some(({ kind }) => !matchesKind(kind, ['unit.*']));
     this.#seen = { world, activity };
     if (isChange) this.#changes.push(atMs);
 

@@ -1,4 +1,5 @@
 import { causesOf } from '../kernel/history';
+import { matchesKind } from '../kernel/history-kinds';
 import type { HistoryEntry, StoredHistoryEntry } from '../world/history';
 
 const namesIn = (entries: readonly HistoryEntry[], of: (entry: HistoryEntry) => unknown): string[] => [
@@ -45,7 +46,14 @@ export function withMergedFaults(history: readonly HistoryEntry[]): readonly His
 /** Steps that happen on the way but explain nothing. */
 function isIncidental({ kind, facts }: HistoryEntry): boolean {
   if (kind === 'pacemaker.transition') return Array.isArray(facts.changes) && facts.changes.length === 0;
-  return /^(address\.|unit\.st|fault\.removed|pacemaker\.(membership|joined))/.test(kind);
+  return matchesKind(kind, [
+    'address.*',
+    'fault.removed',
+    'pacemaker.joined',
+    'pacemaker.membership',
+    'unit.started',
+    'unit.stopped',
+  ]);
 }
 
 /** The causes of an entry that matter, nearest first. `history` comes from `withMergedFaults`. */
@@ -55,6 +63,7 @@ export function relevantCauses(history: readonly HistoryEntry[], id: number): Hi
   const kept = chain.filter((cause, at) => at === chain.length - 1 || !isIncidental(cause));
   // Every node reports the same token loss and the same membership.
   return kept.filter(
-    ({ kind }, at) => kind !== (kept[at - 1] ?? entry)?.kind || !/^(token|membership|link)\./.test(kind),
+    ({ kind }, at) =>
+      kind !== (kept[at - 1] ?? entry)?.kind || !matchesKind(kind, ['link.*', 'membership.*', 'token.*']),
   );
 }

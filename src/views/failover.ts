@@ -1,3 +1,4 @@
+import { matchesKind } from '../kernel/history-kinds';
 import { entryOf } from '../kernel/records';
 import type { HistoryEntry } from '../world/history';
 import type { World } from '../world/world';
@@ -26,7 +27,7 @@ export function failedOverFrom(
   if (!isAway(entryOf(machines, former))) return undefined;
   const since = history.slice(at).filter(({ machine }) => machine === former);
   const end = since.find(
-    (entry) => is('resource.stopped', entry) || /^(quorum\.lost|power\.|corosync\.ended)/.test(entry.kind),
+    (entry) => is('resource.stopped', entry) || matchesKind(entry.kind, ['corosync.ended', 'power.*', 'quorum.lost']),
   );
   const hasBeenBack = since.some((entry) => entry.kind === 'quorum.gained');
   return end && !is('resource.stopped', end) && end.kind !== 'power.shutdown' && !hasBeenBack ? former : undefined;

@@ -1,3 +1,4 @@
+import { matchesKind } from '../kernel/history-kinds';
 import { entryOf, setEntry } from '../kernel/records';
 import { type FencingAction, HUMAN } from '../world/fencing';
 import type { HistoryEntry } from '../world/history';
@@ -73,7 +74,9 @@ export function executorOf(world: World, leader: string, node: string): string {
 function confirmation(world: World, target: string, since: Millis): Pick<FenceView, 'isConfirmed' | 'hasMissed'> {
   const keptRunning =
     entryOf(world.machines, target)?.power === 'running' &&
-    !world.history.some(({ kind, machine, time }) => machine === target && time >= since && kind.startsWith('power.'));
+    !world.history.some(
+      ({ kind, machine, time }) => machine === target && time >= since && matchesKind(kind, ['power.*']),
+    );
   return { isConfirmed: true, ...(keptRunning && { hasMissed: true }) };
 }
 

@@ -1,4 +1,5 @@
 /** Compares each fencing with what its agent did to the machines' power. */
+import { matchesKind } from '../kernel/history-kinds';
 import type { HistoryEntry } from '../world/history';
 
 export interface Fencing {
@@ -34,7 +35,7 @@ function ends(request: HistoryEntry, entry: HistoryEntry): boolean {
 export function fencingsOf(history: readonly HistoryEntry[], machineOf: (node: string) => string): Fencing[] {
   const requests = history.filter(({ kind, facts }) => kind === 'pacemaker.fencing' && facts.action !== 'on');
   if (requests.length === 0) return [];
-  const entries = history.filter(({ kind }) => /^(power\.|pacemaker\.(fenced|stopped))/.test(kind));
+  const entries = history.filter(({ kind }) => matchesKind(kind, ['pacemaker.fenced', 'pacemaker.stopped', 'power.*']));
   const cuts = entries
     .filter(({ kind }) => kind === 'power.off')
     .map((cut) => ({ cut, causes: directCauses(history, history.indexOf(cut)) }));

@@ -1,5 +1,6 @@
 import { sitesOf } from '../analysis/health/sites';
 import { primitiveId } from '../analysis/judge/roles';
+import { matchesKind } from '../kernel/history-kinds';
 import { entryOf } from '../kernel/records';
 import { dampeningOf } from '../pacemaker/attributes/table';
 import { timeOption } from '../pacemaker/controller/options';
@@ -21,7 +22,7 @@ function recheckWait(world: World, dc: string, time: number): Wait | null {
     .find(({ machine }) => machine.name === dc)
     ?.model.recheckAt();
   if (!due || due * 1000 > world.epoch + time) return null;
-  return { kind: 'recheck', since: world.history.findLast(({ kind }) => kind.startsWith('resource.'))?.time ?? 0 };
+  return { kind: 'recheck', since: world.history.findLast(({ kind }) => matchesKind(kind, ['resource.*']))?.time ?? 0 };
 }
 
 /** A recurring monitor matters only if it has news, which the cluster can learn in no other way. */

@@ -1,5 +1,7 @@
 /** Tells whether a job has left a cluster as it was. Whatever is not known to be harmless counts as a change. */
+
 import { newEntries } from '../../faults/watchers/watcher';
+import { matchesKind } from '../../kernel/history-kinds';
 import { entryOf } from '../../kernel/records';
 import { triggeredUnit } from '../../machine/systemd/timers';
 import { TRANSIENT_PATH } from '../../machine/unitload';
@@ -68,7 +70,7 @@ function differsOn(machine: Machine, path: string, before?: Inode, after?: Inode
 /** That a timer's service runs is no change yet. */
 function isOfTimer({ machines }: World, { kind, machine, facts }: HistoryEntry): boolean {
   const host = entryOf(machines, machine ?? '');
-  if (!host || !kind.startsWith('unit.')) return false;
+  if (!host || !matchesKind(kind, ['unit.*'])) return false;
   return Object.entries(host.units).some(([unit, { timer }]) => timer && triggeredUnit(host, unit) === facts.unit);
 }
 

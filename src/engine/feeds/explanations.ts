@@ -1,5 +1,6 @@
 import type { Cause } from '../../analysis/diagnosis/cause';
 import { explainPartitions, supposeQuorum } from '../../corosync/explanation';
+import { matchesKind } from '../../kernel/history-kinds';
 import { entryOf } from '../../kernel/records';
 import { explainResource, type ResourceExplanation, type Why } from '../../pacemaker/explain/index';
 import { releaseOf } from '../../pacemaker/release/profile';
@@ -76,5 +77,5 @@ function concerns({ kind, facts }: HistoryEntry, names: ReadonlySet<string>): bo
       Array.isArray(changes) && changes.some((change) => names.has(withoutInstance(String(change).split(' ')[1] ?? '')))
     );
   }
-  return kind.startsWith('resource.') && names.has(withoutInstance(String(facts.resource ?? '')));
+  return matchesKind(kind, ['resource.*']) && names.has(withoutInstance(String(facts.resource ?? '')));
 }

@@ -1,12 +1,33 @@
+import { type KindPattern, matchesKind } from '../../kernel/history-kinds';
 import { isLocked } from '../../simulation/locks';
 import type { HistoryEntry } from '../../world/history';
 import type { World } from '../../world/world';
 import type { BranchHistories, BranchHistory } from '../protocol';
 
-const INJECTED = /^(fault\.|link\.(un)?plugged)/;
+const INJECTED: readonly KindPattern[] = ['fault.*', 'link.plugged', 'link.unplugged'];
 /** What the cluster's own status and logs show of the time before the lab began. */
-const SYMPTOM =
-  /^(power\.(on|off|booted|crash|paused|resumed)$|membership|quorum|resource|ticket|corosync\.ended|pacemaker\.(?!configured))/;
+const SYMPTOM: readonly KindPattern[] = [
+  'corosync.ended',
+  'membership.*',
+  'pacemaker.dc',
+  'pacemaker.fenced',
+  'pacemaker.fencing',
+  'pacemaker.joined',
+  'pacemaker.membership',
+  'pacemaker.started',
+  'pacemaker.stopped',
+  'pacemaker.stopping',
+  'pacemaker.transition',
+  'power.booted',
+  'power.crash',
+  'power.off',
+  'power.on',
+  'power.paused',
+  'power.resumed',
+  'quorum.*',
+  'resource.*',
+  'ticket.*',
+];
 
 /** Cached, because views are compared by identity. */
 const filtered = new WeakMap<readonly HistoryEntry[], { key: string; entries: readonly HistoryEntry[] }>();
@@ -27,11 +48,11 @@ export function visibleHistory(
   const known = filtered.get(history);
   if (known?.key === key) return known.entries;
   const entries = history.flatMap((entry): HistoryEntry[] => {
-    if (faults && INJECTED.test(entry.kind)) return [];
+    if (faults && matchesKind(entry.kind, INJECTED)) return [];
     if (!causes) return [entry];
     if (entry.id >= began) return [{ ...entry, cause: null }];
     const { how: _how, ...facts } = entry.facts;
-    return SYMPTOM.test(entry.kind) ? [{ ...entry, facts, cause: null } as HistoryEntry] : [];
+    return matchesKind(entry.kind, SYMPTOM) ? [{ ...entry, facts, cause: null } as HistoryEntry] : [];
   });
   filtered.set(history, { key, entries });
   return entries;

@@ -1,13 +1,25 @@
 import type { ExplainerFrames, Frame } from '../../../engine/labs/explainer-frames';
+import { type KindPattern, matchesKind } from '../../../kernel/history-kinds';
 import type { Step } from '../../../simulation/scripts/steps';
 import type { HistoryEntry } from '../../../world/history';
 import type { CourseMessages } from './messages';
 
 /** Event kinds shown in the player. Unit starts and individual link events would drown them out. */
-const RELEVANT_KINDS =
-  /^(power\.|token\.|membership\.formed|quorum\.|pacemaker\.(dc|fenc)|resource\.|danger\.|ticket\.|filesystem\.)/;
+const RELEVANT_KINDS: readonly KindPattern[] = [
+  'danger.*',
+  'filesystem.*',
+  'membership.formed',
+  'pacemaker.dc',
+  'pacemaker.fenced',
+  'pacemaker.fencing',
+  'power.*',
+  'quorum.*',
+  'resource.*',
+  'ticket.*',
+  'token.*',
+];
 /** Event kinds that every member reports at about the same time. */
-const DUPLICATED_KINDS = /^(token|membership|quorum|pacemaker)\./;
+const DUPLICATED_KINDS: readonly KindPattern[] = ['membership.*', 'pacemaker.*', 'quorum.*', 'token.*'];
 
 /** Selects the frames to show: those with a topology change or a relevant event. Duplicate events are removed. */
 export function keyFrames({ frames }: ExplainerFrames): Frame[] {
@@ -16,7 +28,10 @@ export function keyFrames({ frames }: ExplainerFrames): Frame[] {
     const key = JSON.stringify([kind, facts]);
     const before = lastSeen.get(key);
     lastSeen.set(key, time);
-    return RELEVANT_KINDS.test(kind) && (!DUPLICATED_KINDS.test(kind) || before === undefined || time - before > 1000);
+    return (
+      matchesKind(kind, RELEVANT_KINDS) &&
+      (!matchesKind(kind, DUPLICATED_KINDS) || before === undefined || time - before > 1000)
+    );
   };
   return frames
     .map((frame) => ({ ...frame, entries: frame.entries.filter(isRelevant) }))

@@ -2,6 +2,7 @@ import { useEffect, useState } from 'react';
 import { create } from 'zustand';
 import type { FaultRequest } from '../../../engine/protocol';
 import type { PublicView } from '../../../engine/view';
+import type { HistoryKind } from '../../../world/history';
 import type { Millis } from '../../../world/time';
 import { useMessages } from '../../messages';
 import { act } from '../../shared/state/actions';
@@ -219,7 +220,7 @@ function Explanations() {
     sessionActions.select(question === 'quorate' ? { kind: 'quorum' } : null);
     if (question === 'quorate') return;
     const after = useSession.getState().history.filter(({ time }) => time >= (since ?? 0));
-    const first = (kind: string) => after.find((entry) => entry.kind === kind);
+    const first = (kind: HistoryKind) => after.find((entry) => entry.kind === kind);
     await seekTo('present', (first('pacemaker.fencing') ?? first('membership.formed'))?.time ?? since);
   };
   return (wrong.length > 0 ? wrong : asked).map((question) => (

@@ -1,4 +1,5 @@
 import type { ClusterSnapshot } from '../../../engine/protocol';
+import { matchesKind } from '../../../kernel/history-kinds';
 import { entryOf } from '../../../kernel/records';
 import type { ResourceView } from '../../../views/cluster-view';
 import type { HistoryEntry } from '../../../world/history';
@@ -22,11 +23,16 @@ export function serviceOf({ resources }: Cluster): ResourceView | undefined {
 export function outcomeOf(before: Cluster, between: readonly HistoryEntry[], after: Cluster): Outcome {
   const nodes = Object.values(before.machines).flatMap(({ name, cluster }) => (cluster ? { name, ...cluster } : []));
   const wasAway = (name: string) =>
-    between.some(({ kind, machine }) => machine === name && /^(power\.(off|crash)|corosync\.ended)$/.test(kind));
+    between.some(
+      ({ kind, machine }) => machine === name && matchesKind(kind, ['corosync.ended', 'power.crash', 'power.off']),
+    );
   // When two nodes fence each other, no node may survive to report success, so a later power-off counts too.
   const wasFenced = ({ name, nodeName }: (typeof nodes)[number]) => {
     const fencings = between.filter(
-      ({ kind, facts }) => kind.startsWith('pacemaker.fenc') && facts.node === nodeName && facts.action !== 'on',
+      ({ kind, facts }) =>
+        matchesKind(kind, ['pacemaker.fenced', 'pacemaker.fencing']) &&
+        facts.node === nodeName &&
+        facts.action !== 'on',
     );
     const off = between.findLast(({ kind, machine }) => kind === 'power.off' && machine === name);
     return fencings.some(({ id, facts }) => facts.ok === true || (off !== undefined && off.id > id));

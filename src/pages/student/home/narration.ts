@@ -1,4 +1,5 @@
-import type { HistoryEntry, StoredHistoryEntry } from '../../../world/history';
+import { matchesKind } from '../../../kernel/history-kinds';
+import type { HistoryEntry, HistoryKind, StoredHistoryEntry } from '../../../world/history';
 
 /** One line of the demo's story. `time` is in milliseconds since the first fault. */
 export type Step = { readonly id: number; readonly time: number } & Event;
@@ -29,14 +30,15 @@ function partitionsOf(reports: readonly HistoryEntry[]): string[][] {
 function eventOf(entry: HistoryEntry, history: readonly HistoryEntry[]): Event | null {
   const { facts, time } = entry;
   const node = entry.machine ?? '';
-  const nearby = (kind: string) =>
+  const nearby = (kind: HistoryKind) =>
     history.filter((other) => other.kind === kind && Math.abs(other.time - time) < SAME_EVENT_WINDOW_MS);
   const alike = nearby(entry.kind);
   const isFirst = alike[0] === entry;
   switch (entry.kind) {
     case 'power.off': {
       const fencing = history.findLast(
-        ({ id, kind, facts }) => id < entry.id && /^pacemaker\.fenc(ing|ed)$/.test(kind) && facts.node === node,
+        ({ id, kind, facts }) =>
+          id < entry.id && matchesKind(kind, ['pacemaker.fenced', 'pacemaker.fencing']) && facts.node === node,
       );
       return fencing?.kind === 'pacemaker.fencing' ? null : { kind: 'power', node };
     }

@@ -1,3 +1,4 @@
+import { type KindPattern, matchesKind } from '../../../kernel/history-kinds';
 import { entryOf } from '../../../kernel/records';
 import type { Language } from '../../../text/translated';
 import type { HistoryEntry, StoredHistoryEntry } from '../../../world/history';
@@ -7,18 +8,38 @@ import { eventMessages } from './event-messages';
 const CLUSTER_UNITS =
   /^(corosync|pacemaker|pcsd|sbd|firewalld|target|iscsi|drbd|dlm|lvmlock|httpd|nfs-server|booth)|^corosync-q/;
 
-const GOOD = /^(membership\.formed|quorum\.gained|pacemaker\.(dc|joined)|resource\.(started|promoted))$/;
-const BAD =
-  /^(power\.(off|crash)|quorum\.lost|token\.lost|unit\.failed|resource\.failed|fault\.injected|danger\.\w+-\w+|link\.(down|unplugged))$/;
+const GOOD: readonly KindPattern[] = [
+  'membership.formed',
+  'pacemaker.dc',
+  'pacemaker.joined',
+  'quorum.gained',
+  'resource.promoted',
+  'resource.started',
+];
+const BAD: readonly KindPattern[] = [
+  'danger.active-twice',
+  'danger.mounted-twice',
+  'danger.ticket-twice',
+  'danger.two-partitions',
+  'fault.injected',
+  'link.down',
+  'link.unplugged',
+  'power.crash',
+  'power.off',
+  'quorum.lost',
+  'resource.failed',
+  'token.lost',
+  'unit.failed',
+];
 
 export function toneOf({ kind }: HistoryEntry): 'good' | 'bad' | 'plain' {
-  return GOOD.test(kind) ? 'good' : BAD.test(kind) ? 'bad' : 'plain';
+  return matchesKind(kind, GOOD) ? 'good' : matchesKind(kind, BAD) ? 'bad' : 'plain';
 }
 
 /** Whether an entry is shown in the filtered list. */
 export function isNotable(entry: HistoryEntry): boolean {
   // Link-local addresses come and go with every boot.
-  if (entry.kind.startsWith('address.')) return !String(entry.facts.address ?? '').startsWith('fe80');
+  if (matchesKind(entry.kind, ['address.*'])) return !String(entry.facts.address ?? '').startsWith('fe80');
   // Configuration changes appear as causes of the decisions that they trigger.
   if (entry.kind === 'pacemaker.configured') return false;
   if (entry.kind === 'pacemaker.transition')

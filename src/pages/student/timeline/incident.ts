@@ -1,3 +1,4 @@
+import { matchesKind } from '../../../kernel/history-kinds';
 import type { HistoryEntry } from '../../../world/history';
 import type { Millis } from '../../../world/time';
 import type { Range } from './axis';
@@ -29,15 +30,16 @@ function isFault({ kind, facts }: HistoryEntry): boolean {
   if (kind === 'power.off') return facts.how === 'plug' || facts.how === 'reset';
   if (kind === 'fault.process') return facts.signal !== 'CONT';
   if (kind === 'fault.disk') return facts.action === 'fill' || facts.action === 'slow';
-  return /^(fault\.injected|power\.(crash|paused)|link\.unplugged)$/.test(kind);
+  return matchesKind(kind, ['fault.injected', 'link.unplugged', 'power.crash', 'power.paused']);
 }
 
 const isFencing = ({ kind, facts }: HistoryEntry) => kind === 'pacemaker.fencing' && facts.action !== 'on';
 const hasLeft = ({ kind, facts }: HistoryEntry) => kind === 'membership.formed' && `${facts.left ?? ''}` !== '';
-const isRecovery = ({ kind }: HistoryEntry) => /^resource\.(started|promoted|migrated)$/.test(kind);
+const isRecovery = ({ kind }: HistoryEntry) =>
+  matchesKind(kind, ['resource.migrated', 'resource.promoted', 'resource.started']);
 const baseName = (resource: unknown) => String(resource).replace(/:\d+$/, '');
 const isSymptom = (entry: HistoryEntry) =>
-  isFencing(entry) || /^(token\.lost|resource\.failed|ticket\.expired)$/.test(entry.kind);
+  isFencing(entry) || matchesKind(entry.kind, ['resource.failed', 'ticket.expired', 'token.lost']);
 
 /** Whether an entry is a fault, or the first sign of one. */
 export const isDisruption = (entry: HistoryEntry): boolean => isFault(entry) || isSymptom(entry);

@@ -1,3 +1,4 @@
+import { matchesKind } from '../../../kernel/history-kinds';
 import { entryOf } from '../../../kernel/records';
 import type { HistoryEntry } from '../../../world/history';
 import type { Millis } from '../../../world/time';
@@ -107,7 +108,8 @@ class LaneBuilder {
   }
 
   #change({ kind, time }: HistoryEntry): void {
-    if (/^power\.(?!shutdown)/.test(kind)) this.#isFrozen = kind === 'power.paused';
+    if (matchesKind(kind, ['power.booted', 'power.crash', 'power.off', 'power.on', 'power.paused', 'power.resumed']))
+      this.#isFrozen = kind === 'power.paused';
     switch (kind) {
       case 'power.on':
         this.#power = 'booting';
@@ -167,7 +169,7 @@ const FENCING_MS_MAX = 60_000;
 
 /** The machine that an entry is about. For operations and fencing, that is not the machine that recorded it. */
 function machineOf({ kind, machine, facts }: HistoryEntry, machineOfNode: ReadonlyMap<unknown, string | null>) {
-  if (!/^resource\.|^pacemaker\.fenc/.test(kind)) return machine;
+  if (!matchesKind(kind, ['pacemaker.fenced', 'pacemaker.fencing', 'resource.*'])) return machine;
   return machineOfNode.get(facts.node) ?? String(facts.node ?? machine).replace(/\..*/, '');
 }
 
@@ -185,7 +187,7 @@ function typeOf({ kind, facts }: HistoryEntry): MarkType | undefined {
 function addMark(marks: Mark[], entry: HistoryEntry): void {
   const type = typeOf(entry);
   if (!type) return;
-  const last = marks.findLast((mark) => mark.entry.kind.startsWith('pacemaker.fenc'))?.entry;
+  const last = marks.findLast((mark) => matchesKind(mark.entry.kind, ['pacemaker.fenced', 'pacemaker.fencing']))?.entry;
   if (
     (type === 'fence' || entry.facts.hit !== undefined) &&
     last?.kind === entry.kind &&
@@ -208,7 +210,7 @@ function dangersOf(machine: string, history: readonly HistoryEntry[], end: Milli
   return history
     .filter(
       ({ kind, facts }) =>
-        kind.startsWith('danger.') && Array.isArray(facts.machines) && facts.machines.includes(machine),
+        matchesKind(kind, ['danger.*']) && Array.isArray(facts.machines) && facts.machines.includes(machine),
     )
     .map(({ id, time }) => {
       const over = history.find(({ kind, facts }) => kind === 'danger.over' && facts.since === id);
@@ -219,7 +221,7 @@ function dangersOf(machine: string, history: readonly HistoryEntry[], end: Milli
 /** A history may begin after the cluster has formed. Its first change, or else the present, tells how a node began. */
 function beganQuorate(machine: string, history: readonly HistoryEntry[], quorate: readonly string[]): boolean {
   const first = history.find(
-    (entry) => entry.machine === machine && /^(quorum\.(gained|lost)|power\.on)$/.test(entry.kind),
+    (entry) => entry.machine === machine && matchesKind(entry.kind, ['power.on', 'quorum.gained', 'quorum.lost']),
   );
   return first ? first.kind === 'quorum.lost' : quorate.includes(machine);
 }
@@ -234,7 +236,7 @@ export function lanesOf(
 ): Lane[] {
   const builders = new Map<string, LaneBuilder>();
   for (const machine of machines) {
-    const first = history.find((entry) => entry.machine === machine && entry.kind.startsWith('power.'));
+    const first = history.find((entry) => entry.machine === machine && matchesKind(entry.kind, ['power.*']));
     builders.set(machine, new LaneBuilder(history[0]?.time ?? 0, first, beganQuorate(machine, history, quorate)));
   }
   const machineOfNode = new Map<unknown, string | null>();

@@ -1,6 +1,7 @@
 import { useMemo } from 'react';
 import type { BranchHistories } from '../../../engine/protocol';
 import type { PublicView } from '../../../engine/view';
+import { matchesKind } from '../../../kernel/history-kinds';
 import type { HistoryEntry } from '../../../world/history';
 import type { Millis } from '../../../world/time';
 import { useSession } from '../../shared/state/session';
@@ -35,7 +36,7 @@ function machinesInUse(machines: PublicView['machines'], history: readonly Histo
   const hasCluster = guests.some(({ site }) => site);
   const busy = new Set(
     history.flatMap(({ machine, kind, time }) =>
-      time >= start && /^(command|power|fault)\./.test(kind) ? machine : [],
+      time >= start && matchesKind(kind, ['command.*', 'fault.*', 'power.*']) ? machine : [],
     ),
   );
   return guests
