@@ -3,14 +3,14 @@ import { record } from '../../kernel/history';
 import type { Reaction } from '../../kernel/kernel';
 import { plain } from '../../kernel/plain';
 import type { Danger, Watch } from '../../world/danger';
-import type { HistoryEntry } from '../../world/history';
+import type { HistoryEntry, HistoryKind } from '../../world/history';
 import type { Machine } from '../../world/machine';
 import type { World } from '../../world/world';
 
 export type Found = Omit<Danger, 'entry'>;
 
 /** History entry kinds that change where a resource runs. */
-export const MOVES = ['resource.started', 'resource.stopped', 'resource.migrated'];
+export const MOVES: readonly HistoryKind[] = ['resource.started', 'resource.stopped', 'resource.migrated'];
 
 interface WatcherSpec {
   readonly kind: Danger['kind'];
