@@ -36,6 +36,8 @@ const FIRST_RULESET = {
   onlyKeptPasses: 4,
   /** An address whose clients all get a read-only share keeps no writes, even if its server can write. */
   clientWrites: 4,
+  /** The cable of a bond that has another port is no single point of failure. */
+  sparePorts: 4,
 } as const;
 
 export type Ruleset = Readonly<Record<keyof typeof FIRST_RULESET, boolean>>;

@@ -61,6 +61,17 @@ const BLOCKED_SECOND_LINK: readonly Line[] = [
   ...on(PAIR, 'firewall-cmd --zone=drop --change-interface=eth2'),
   ['node1', 'pcs cluster link add node1=192.168.100.110 node2=192.168.100.120'],
 ];
+const UNMONITORED_BONDS: readonly Line[] = [
+  ...addCables(PAIR, 'internal'),
+  ['node1', 'pcs cluster stop --all'],
+  ...on(PAIR, 'nmcli con delete eth1'),
+  ...on(
+    PAIR,
+    'nmcli con add type bond ifname bond0 con-name bond0 bond.options mode=active-backup,miimon=0 ipv4.method manual ipv4.addresses 192.168.90.1$(hostname -s | cut -c5)0/24',
+  ),
+  ...on(PAIR, 'for port in eth1 eth2; do nmcli con add type ethernet ifname $port master bond0; done'),
+  ['node1', 'pcs cluster start --all --wait; sleep 60'],
+];
 const PATHS_WITHOUT_MULTIPATH: readonly Line[] = [
   ...addCables(SAN, 'storage'),
   ...addAddresses(SAN, '192.168.100'),
@@ -71,7 +82,10 @@ const PATHS_WITHOUT_MULTIPATH: readonly Line[] = [
 const FRAGILE: Record<RareKind, readonly [FragileCluster, ...FragileCluster[]]> = {
   isolate: [{ start: 'after-practice-pair', setup: [NO_FENCING] }],
   link: [{ start: 'after-practice-pair', setup: [...BLOCKED_SECOND_LINK, NO_FENCING] }, LAST_VOTES],
-  uplink: [{ start: 'after-practice-pair', setup: [], hasNoSpare: true }],
+  uplink: [
+    { start: 'after-practice-pair', setup: [], hasNoSpare: true },
+    { start: 'after-practice-pair', setup: UNMONITORED_BONDS },
+  ],
   'storage-path': [
     { start: 'after-practice-san', setup: [], hasNoSpare: true },
     { start: 'after-practice-san', setup: PATHS_WITHOUT_MULTIPATH },

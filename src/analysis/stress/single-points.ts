@@ -1,8 +1,9 @@
 /** Losses that no setting of the cluster could have made up for. */
 
 import { entryOf } from '../../kernel/records';
+import type { World } from '../../world/world';
 import type { Service } from '../judge/services';
-import { faultsIn } from './faults';
+import { type FaultOf, faultsIn } from './faults';
 import { quorateNodes, unfencedMachines } from './fencing';
 import type { SinglePoint, StressSymptom } from './finding';
 import { Fork } from './fork';
@@ -45,11 +46,20 @@ async function lostUplinks(fork: Fork, faults: readonly StressFault[]): Promise<
       ? entryOf(world.machines, machine)?.corosync?.quorum.quorate
       : !baseline.observation.services.some(({ service }) => watchesUplink(service));
   const pulled = faults.find((fault) => fault.kind === 'uplink');
+  if (pulled && baseline.ruleset.sparePorts && hasSparePort(baseline.world, pulled)) return [];
   const network = (pulled ?? faultsIn(baseline, ['uplink'])[0])?.network;
   const machine = (pulled ? [pulled.machine] : [...observer.isolated]).find(isUnavoidable);
   if (!machine || !network) return [];
   // If only the link was taken away, the scenario was the trial.
   return pulled || (await recoversWithLink(fork, machine)) ? [{ kind: 'uplink', machine, network, isShared }] : [];
+}
+
+/** A bond with two ports is meant to survive the loss of one. */
+function hasSparePort(world: World, { machine, nic }: FaultOf<'uplink'>): boolean {
+  const nics = entryOf(world.machines, machine)?.network.nics ?? [];
+  const master = nics.find(({ name }) => name === nic)?.port?.master;
+  const isBond = nics.some(({ name, bond }) => name === master && bond);
+  return isBond && nics.some(({ name, port }) => name !== nic && port?.master === master);
 }
 
 /** Gives a node its clients back in a copy, but not its peers. */
