@@ -21,12 +21,15 @@ const machinesOf = (lines: readonly Line[]) => [...new Set(lines.map(({ machine 
 const writes = ({ command }: Line): string | undefined =>
   saveOf(command)?.path ?? (/^(echo|printf|cat|sed|tee)$/.test(verbOf(command)) ? pathsIn(command).at(-1) : undefined);
 
+/** A loop is called by what it repeats. */
+const LOOP_HEAD = /^for .*?[;\n]\s*do\s+/s;
+
 /** What a line is called: its verb, with the file if it only writes one. A save is called by its file. */
 function nameOf(line: Line): string {
   if (!isCommand(line)) return line.machine;
   // Called by its tool alone, it would seem to be one of the student's other lines.
   if (/^(firewall-cmd --[a-z-]+|targetcli \w+)$/.test(line.command)) return line.command;
-  const [verb, path] = [verbOf(line.command), writes(line)];
+  const [verb, path] = [verbOf(line.command.replace(LOOP_HEAD, '')), writes(line)];
   return saveOf(line.command)?.path ?? (path === undefined ? verb : `${verb} … ${path}`);
 }
 

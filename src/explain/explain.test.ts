@@ -152,3 +152,23 @@ node1-2# chmod 640 /srv/site/index
     { machine: 'node2', text: 'echo welcome > /srv/site/index' },
   ]);
 });
+
+test('waits do not decide which solution the work is compared with', async () => {
+  const waits = 'node1# sleep 1; sleep 2; sleep 3\n';
+  const otherWay = `${waits}node1-2# install -D -m 640 /dev/null /srv/site/index && printf 'welcome' >> /srv/site/index\n`;
+  const lab = readLab(null, FILES);
+  const solutions = [...lab.solutions, ...readLab(null, { ...FILES, 'solution.sh': otherWay }).solutions];
+  const steps = expandRanges(parseScript(`node1-2# mkdir /srv/site\n${waits}`));
+  const work = await Replay.of({ ...lab, solutions }, workOfScript(await startWorld('bare', 1), steps));
+  expect((await explain(work, { goal: 'page' }))?.cause?.corrected).toEqual([
+    { machine: 'node1', text: 'echo welcome > /srv/site/index' },
+  ]);
+});
+
+test('a missing loop is called by the command that it repeats', async () => {
+  const solution = SOLUTION.replace('mkdir /srv/site', () => 'for n in 5; do mkdir -m $((750+n)) /srv/site; done');
+  const lab = readLab(null, { ...FILES, 'solution.sh': solution });
+  const steps = expandRanges(parseScript(SOLUTION.replace(/.*mkdir.*\n/, '')));
+  const work = await Replay.of(lab, workOfScript(await startWorld('bare', 1), steps));
+  expect((await explain(work, { goal: 'page' }))?.cause?.text.en).toContain('`mkdir`');
+});

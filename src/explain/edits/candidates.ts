@@ -5,7 +5,7 @@ import type { Lab } from '../../lab/format/model';
 import { readFileIfThere } from '../../machine/files';
 import type { World } from '../../world/world';
 import { walk } from '../../xml/walk';
-import { isAnswer, type Line } from '../work/line';
+import { isAnswer, isWait, type Line } from '../work/line';
 import { Replay } from '../work/replay';
 import { saveOf } from '../work/saves';
 import { workOfScript } from '../work/script-work';
@@ -80,8 +80,12 @@ export async function candidatesOf(replay: Replay, clues: string, withAnswers: b
   return { edits: distinct(ranked, replay.lines), remaining, ownWords, losesWork };
 }
 
+const FITS = { exact: 1, close: 0.7, loose: 0.2 } as const;
+/** Waits only break ties: they say little about the student's way, and another way's steps can hide a mistake. */
+const WAIT_WEIGHT = 0.1;
+
 const fitOf = ({ matches, missing }: Alignment) =>
-  matches.reduce((sum, { fit }) => sum + { exact: 1, close: 0.7, loose: 0.2 }[fit], -missing.length / 100);
+  matches.reduce((sum, { fit, step }) => sum + FITS[fit] * (isWait(step) ? WAIT_WEIGHT : 1), -missing.length / 100);
 
 const solvedWorlds = weakMemoize((_start: World) => new Map<string, Promise<World>>());
 
