@@ -72,3 +72,22 @@ test('a cluster with a timer that is about to fire is not at rest', async () => 
   expect(await isAtRest(pair)).toBe(true);
   expect(await isAtRest(await typed(pair, later(900, 'touch /root/fired')))).toBe(false);
 });
+
+test.each([
+  ['a ban that ends', 'pcs resource ban web node2 lifetime=PT5M'],
+  ['a rule that begins', `pcs constraint location web rule score=10 date gt $(date -u -d '+5 minutes' +%FT%TZ)`],
+  [
+    'a date_spec',
+    `cibadmin --create -o constraints -X "<rsc_location id='l' rsc='web'><rule id='r' score='10'>
+      <date_expression id='d' operation='date_spec'><date_spec id='s' minutes='$(( ($(date +%s) / 60 + 5) % 60 ))'/></date_expression>
+    </rule></rsc_location>"`,
+  ],
+  ['a cron job', "echo '*/5 * * * * root true' > /etc/cron.d/repair"],
+  ['a failure timeout', 'pcs resource meta website failure-timeout=10min; crm_resource --fail -r website -N node1'],
+])('%s within the time of the trials keeps a cluster from being at rest', async (_what, command) => {
+  expect(await isAtRest(await typed(pair, `${command} && sleep 70`))).toBe(false);
+});
+
+test('a rule that turns after the trials leaves a cluster at rest', async () => {
+  expect(await isAtRest(await typed(pair, 'pcs resource ban web node2 lifetime=PT2H && sleep 70'))).toBe(true);
+});
