@@ -69,17 +69,20 @@ export function select(cib: Element, selector: string): Primitive[] {
   return primitivesIn(cib).filter((primitive) => isNamed(primitive) && pairs.every((pair) => has(primitive, pair)));
 }
 
-/** The first cluster that has primitives for a selector, and those. A parameter written `name~value` is compared by meaning. */
+/**
+ * The first cluster that has primitives for a selector, and those. A parameter written `name~value` is compared by meaning,
+ * and `fences~node1` asks for a fence device of exactly that node.
+ */
 export function findResources(
   world: World,
   selector: string,
 ): { cluster: Cluster; primitives: Primitive[] } | undefined {
   const loose = /\s([^\s=~]+)~(\S*)/g;
-  const fits = ({ parameters }: Primitive) =>
-    [...selector.matchAll(loose)].every(
-      ([, name = '', value = '']) =>
-        isSame(world, parameterIn(parameters, name) ?? '', value) ||
-        (name === 'pcmk_host_list' && fencedHosts(parameters) === fencedHosts({ [name]: value })),
+  const fits = ({ class: standard, parameters }: Primitive) =>
+    [...selector.matchAll(loose)].every(([, name = '', value = '']) =>
+      name === 'fences' && standard === 'stonith'
+        ? fencedHosts(parameters) === fencedHosts({ pcmk_host_list: value })
+        : isSame(world, parameterIn(parameters, name) ?? '', value),
     );
   return clustersOf(world)
     .map((cluster) => ({ cluster, primitives: select(cluster.cib, selector.replace(loose, '')).filter(fits) }))

@@ -5,8 +5,8 @@ import { entryOf } from '../../kernel/records';
 import type { World } from '../../world/world';
 import type { Context } from './effect';
 
-/** The parameters by which an administrator tells two resources of one agent apart. */
-const IDENTIFYING = ['ip', 'directory', 'vgname', 'drbd_resource', 'iqn', 'lun', 'config', 'pcmk_host_list'];
+/** What an administrator tells two resources of one agent apart by: parameters, and the nodes that a device fences. */
+const IDENTIFYING = ['ip', 'directory', 'vgname', 'drbd_resource', 'iqn', 'lun', 'config', 'fences'];
 
 export const primitivesOf = (world: World): readonly Primitive[] =>
   clustersOf(world)
@@ -14,7 +14,7 @@ export const primitivesOf = (world: World): readonly Primitive[] =>
     .flatMap(({ cib }) => primitivesIn(cib));
 
 const identityOf = (primitive: Primitive, name: string) =>
-  name === 'pcmk_host_list' && primitive.class === 'stonith'
+  name === 'fences' && primitive.class === 'stonith'
     ? fencedHosts(primitive.parameters)
     : entryOf(primitive.parameters, name);
 
@@ -36,7 +36,7 @@ export function nameOf(primitive: Primitive, { world, start, prescribed }: Conte
     );
   const keys = IDENTIFYING.filter((each) => /^\S+$/.test(identityOf(primitive, each) ?? ''))
     // The only device of an agent needn't be told from others.
-    .filter((each) => each !== 'pcmk_host_list' || alikeIn().length > 1);
+    .filter((each) => each !== 'fences' || alikeIn().length > 1);
   const key = keys.find((each) => alikeIn(each).length === 1) ?? keys[0];
   const value = key && identityOf(primitive, key);
   // An address that the resource only connects to may be given by name.

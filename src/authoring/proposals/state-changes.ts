@@ -57,7 +57,7 @@ function* resourcePlaces(context: Context): Iterable<Place> {
       const other = named.find((each) => each.primitive.id === id);
       const isInSelector =
         key.startsWith('parameter ') &&
-        selector.includes(key.slice('parameter'.length).replace('_host_map', '_host_list'));
+        selector.includes(key.slice('parameter'.length).replace(/pcmk_host_(list|map)/, 'fences~'));
       if (isInSelector || SHOWN_BY_BEHAVIOUR.test(key) || isImplied(world, primitive.id, key)) continue;
       const subject = `resource ${selector}`;
       yield { subject, label, key: other ? `${relation} ${other.selector}` : key, other: other?.label };

@@ -2,6 +2,7 @@
 import { expect, test } from 'vitest';
 import { experiment } from '../../../src/analysis/diagnosis/experiment';
 import { findResources } from '../../../src/analysis/facts/primitives';
+import { nameOf } from '../../../src/authoring/proposals/selectors';
 import { changesFrom } from '../../../src/authoring/proposals/state-changes';
 import { stateFailure, valueIn } from '../../../src/lab/grading/state';
 import { typed } from '../../../src/lab/grading/testing';
@@ -97,12 +98,30 @@ test('a fence device is found by the hosts that it fences', async () => {
   const commands = ways.map(
     (way, at) => `pcs stonith create f${at} fence_virsh ip=192.168.122.1 username=root ${way} --disabled`,
   );
-  const found = findResources(await typed(pair, commands.join(' && ')), 'fence_virsh pcmk_host_list~a');
-  expect(found?.primitives.map(({ id }) => id)).toEqual(['f0', 'f1', 'f2']);
+  const world = await typed(pair, commands.join(' && '));
+  const found = (selector: string) => findResources(world, selector)?.primitives.map(({ id }) => id);
+  expect(found('fence_virsh fences~a')).toEqual(['f0', 'f1', 'f2']);
+  expect(found('fence_virsh fences~b,a')).toEqual(['f4']);
+  // As in 0.13, whose results must keep their grades.
+  expect(found('fence_virsh pcmk_host_list~a.example.com')).toEqual(['f0']);
+  expect(found('fence_virsh pcmk_host_list~b')).toBeUndefined();
+
+  const context = { start: pair, world, typed: '', prose: '', prescribed: new Set<string>(), asksFor: () => false };
+  const mapped = findResources(world, 'f3')?.primitives ?? [];
+  expect(mapped.map((device) => nameOf(device, context).selector)).toEqual(['fence_virsh fences~b']);
 });
 
 const changesBy = (world: World, command: string) =>
   changesFrom(pair, { start: pair, world, typed: command, prose: '', prescribed: new Set(), asksFor: () => false });
+
+test('the hosts that name a fence device are not proposed again as its parameters', async () => {
+  const command = ['pcmk_host_list=a', 'pcmk_host_map=b:vm']
+    .map((way, at) => `pcs stonith create f${at} fence_virsh ip=192.168.122.1 username=root ${way} --disabled`)
+    .join(' && ');
+  const changes = changesBy(await typed(pair, command), command).map(({ subject, key }) => `${subject}: ${key}`);
+  expect(changes).toContain('resource fence_virsh fences~b: parameter username');
+  expect(changes.filter((change) => change.includes('pcmk_host'))).toEqual([]);
+});
 
 test('a separation that only follows from two constraints is not proposed', async () => {
   const command = [
