@@ -1,5 +1,3 @@
-import { quoteSingle } from '../../shell/bash/quote';
-import type { Step } from '../script-text';
 import { SHELL } from './entries';
 import type { Command, Passage } from './exercise';
 import { loginOf } from './places';
@@ -15,14 +13,14 @@ function fenced(info: string, lines: readonly string[]): string[] {
 }
 
 /** Each machine has a terminal of its own, which is root's. So nobody logs in or out, and a user's command goes through `su`. */
-function linesToType({ command, input }: Command, ofUser?: Step): string[] {
-  if (ofUser) return [`su - ${ofUser.user} -c ${quoteSingle(ofUser.command)}`];
+function linesToType({ command, input }: Command, ofUser?: string): string[] {
+  if (ofUser) return [ofUser];
   const changesShell = loginOf(command) !== undefined || accountOpenedBy(command) !== undefined;
   return [changesShell ? `# ${command}` : command, ...input];
 }
 
 /** Commands in blocks that name their machines, so that the page can offer to type them, and their output apart. */
-function blocksOf(commands: readonly Command[], ofUsers: ReadonlyMap<Command, Step>): string[] {
+function blocksOf(commands: readonly Command[], ofUsers: ReadonlyMap<Command, string>): string[] {
   const lines: string[] = [];
   let typed: string[] = [];
   for (const [at, command] of commands.entries()) {
@@ -41,7 +39,7 @@ export function labText(
   passages: readonly Passage[],
   title: string,
   goals: ReadonlyMap<string, number>,
-  ofUsers: ReadonlyMap<Command, Step>,
+  ofUsers: ReadonlyMap<Command, string>,
 ): string {
   const headings = passages.flatMap(({ part }) =>
     part.kind === 'prose' ? part.lines.flatMap((line, at) => (HEADING.test(line) ? part.line + at : [])) : [],

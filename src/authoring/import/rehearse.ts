@@ -19,8 +19,8 @@ export interface Rehearsal {
   readonly steps: readonly Played[];
   /** The commands that change nothing, and so have no step. */
   readonly idle: readonly Command[];
-  /** How the commands of accounts other than root were played. */
-  readonly ofUsers: ReadonlyMap<Command, Step>;
+  /** What a reader types in place of the commands of accounts other than root. */
+  readonly ofUsers: ReadonlyMap<Command, string>;
   readonly end: World;
 }
 
@@ -46,7 +46,6 @@ export async function rehearse(
   const writer = new ScriptWriter();
   const steps: Played[] = [];
   const idle: Command[] = [];
-  const ofUsers = new Map<Command, Step>();
   let world = start;
   const waitUntil = (later: World, line: number) => {
     const seconds = Math.round((later.now - world.now) / 1000);
@@ -60,7 +59,6 @@ export async function rehearse(
     for (const machine of command.machines) {
       const step = writer.stepFor(command, machine, world);
       if (!step) continue;
-      if (step.user !== 'root') ofUsers.set(command, step);
       if (!command.file && editedFile(command.command)) {
         steps.push({ ...step, line, error: '' });
         continue;
@@ -92,7 +90,7 @@ export async function rehearse(
     if (NOTICED_LATE.test(command.command) && steps.at(-1)?.line === line && steps.at(-1)?.error === undefined)
       waitUntil(await atRest(await afterIdling(world, NOTICE_MS)), line);
   }
-  return { steps, idle, ofUsers, end: await atRest(world) };
+  return { steps, idle, ofUsers: writer.ofUsers, end: await atRest(world) };
 }
 
 /** A line that fails on several machines counts once. */

@@ -44,10 +44,22 @@ function savingCommand(path: string, wanted: readonly string[], present: string 
   );
 }
 
+/** Adds a command to those that set up a shell. An absolute `cd` makes the earlier ones needless. */
+const extended = (prelude: readonly string[], command: string) => [
+  ...prelude.filter((line) => !/^cd( [/~]|$)/.test(command) || !line.startsWith('cd')),
+  command,
+];
+
+/** A user's prelude for root, who starts in another home. */
+const preludeForRoot = (prelude: readonly string[], home: string) =>
+  prelude.map((line) => line.replace(/^cd( ~)?(?=\/|$)/, `cd ${home}`)).reduce(extended, [`cd ${home}`]);
+
 /** Keeps what the author's shells remember between commands. */
 export class ScriptWriter {
-  /** By machine. */
-  readonly #preludes = new Map<string, string[]>();
+  /** What a reader, whose terminal is root's, types in place of the commands in other accounts' shells. */
+  readonly ofUsers = new Map<Command, string>();
+  /** By `account@machine`. */
+  readonly #preludes = new Map<string, readonly string[]>();
   /** The account that `su` has changed to, by machine. */
   readonly #accounts = new Map<string, string | undefined>();
   #password = PASSWORD;
@@ -55,24 +67,52 @@ export class ScriptWriter {
   /** Null if nothing is to be played. */
   stepFor(entry: Command, machine: string, world: World): Step | null {
     const command = entry.command.replace(/^sudo (?!-)/, '');
-    const prelude = this.#preludes.get(machine) ?? [];
-    if (/^(exit|logout|su|sudo)\b/.test(entry.command) && CHANGES_SHELL.test(entry.command))
-      this.#accounts.set(machine, accountOpenedBy(entry.command));
-    if (CHANGES_SHELL.test(entry.command) || WATCHES.test(command)) return null;
-    if (SETS_UP_SHELL.test(command)) {
-      this.#preludes.set(machine, [
-        ...prelude.filter((line) => !/^cd( [/~]|$)/.test(command) || !line.startsWith('cd')),
-        command,
-      ]);
-      return null;
-    }
-
     const computer = entryOf(world.machines, machine);
     const read = (path: string) => computer && readFileIfThere(computer, normalizePath(path, '/root'));
     const { user = this.#accounts.get(machine) ?? 'root', file } = entry;
-    const isOwnAccount = command === entry.command && read('/etc/passwd')?.includes(`\n${user}:`);
+    const record = read('/etc/passwd')
+      ?.split('\n')
+      .find((line) => line.startsWith(`${user}:`));
+    // Root stands in for an account that only the author's machine has.
+    const account = record ? user : 'root';
+    const prelude = this.#preludeOf(account, machine);
+    if (/^(exit|logout|su|sudo)\b/.test(entry.command) && CHANGES_SHELL.test(entry.command))
+      this.#changeShell(entry.command, machine, prelude);
+    if (CHANGES_SHELL.test(entry.command) || WATCHES.test(command)) return null;
+    if (SETS_UP_SHELL.test(command)) {
+      this.#preludes.set(`${account}@${machine}`, extended(prelude, command));
+      // Each of the user's later commands repeats it, and it must not change root's terminal.
+      if (account !== 'root') this.ofUsers.set(entry, `# ${command}`);
+      return null;
+    }
+
     const text = file ? savingCommand(file.path, file.lines, read(file.path)) : this.#unattended(command, entry);
-    return { machine, user: isOwnAccount ? user : 'root', command: [...prelude, text].join('; ') };
+    const stepAs = (user: string, lines: readonly string[]) => ({
+      machine,
+      user,
+      command: [...lines, text].join('; '),
+    });
+    if (account === 'root') return stepAs('root', prelude);
+
+    const isSudo = command !== entry.command;
+    if (isSudo && prelude.length + this.#preludeOf('root', machine).length === 0) return stepAs('root', []);
+    const step = isSudo
+      ? stepAs('root', preludeForRoot(prelude, record?.split(':')[5] ?? '/'))
+      : stepAs(account, prelude);
+    this.ofUsers.set(entry, `su - ${step.user} -c ${quoteSingle(step.command)}`);
+    return step;
+  }
+
+  #preludeOf(account: string, machine: string): readonly string[] {
+    return this.#preludes.get(`${account}@${machine}`) ?? [];
+  }
+
+  /** `su -` starts afresh, while plain `su` keeps the caller's directory and exported variables. */
+  #changeShell(command: string, machine: string, callers: readonly string[]): void {
+    const account = accountOpenedBy(command);
+    this.#accounts.set(machine, account);
+    const inherited = command.includes(' -') ? [] : callers.filter((line) => /^(cd|export)\b/.test(line));
+    if (account) this.#preludes.set(`${account}@${machine}`, inherited);
   }
 
   /** Answers what a command would ask. */
