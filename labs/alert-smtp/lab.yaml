@@ -105,7 +105,7 @@ hints:
     each: *nodes
     when: "!(machines.$node.units.postfix.active && machines.$node.units.postfix.enabled)"
     nudge: {ko: $node에서 mailq와 systemctl status postfix를 확인합니다., en: Check mailq and systemctl status postfix on $node.}
-    diagnosis: {ko: 스크립트는 메일을 sendmail에 넘기기만 합니다. 배달하려면 postfix가 실행 중이어야 합니다., en: The script only hands the message to sendmail. Postfix must be running to deliver it.}
+    diagnosis: {ko: 스크립트는 메일을 sendmail에 넘기기만 합니다. 배달하려면 postfix가 실행 중이어야 하고 부팅할 때도 시작되도록 설정되어 있어야 합니다., en: 'The script only hands the message to sendmail. To deliver it, Postfix must be running and enabled at boot.'}
     command: {machine: $node, type: dnf -y install postfix s-nail && systemctl enable --now postfix}
   - goal: mail
     each: *nodes
