@@ -172,3 +172,16 @@ test('a missing loop is called by the command that it repeats', async () => {
   const work = await Replay.of(lab, workOfScript(await startWorld('bare', 1), steps));
   expect((await explain(work, { goal: 'page' }))?.cause?.text.en).toContain('`mkdir`');
 });
+
+test('a line that another solution has is not called wrong', async () => {
+  const lab = readLab(null, FILES);
+  const otherWay = `node1-2# install -D /dev/null /srv/site/index
+node1-2# chmod 600 /srv/site/index
+node1-2# tee /srv/site/index <<< welcome
+node1-2# chmod g+r /srv/site/index
+`;
+  const solutions = [...lab.solutions, ...readLab(null, { ...FILES, 'solution.sh': otherWay }).solutions];
+  const steps = expandRanges(parseScript(SOLUTION.replace('640', '600')));
+  const work = await Replay.of({ ...lab, solutions }, workOfScript(await startWorld('bare', 1), steps));
+  expect((await explain(work, { goal: 'page' }))?.cause?.text.en).toContain("doesn't fit the rest");
+});

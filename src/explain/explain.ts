@@ -6,8 +6,9 @@ import { runTrial } from '../lab/grading/trial';
 import { firstOutputLine } from '../simulation/scripts/sandbox';
 import type { World } from '../world/world';
 import { causeOf } from './cause';
+import { type Confirm, confirmationIn } from './confirmation';
 import { candidatesOf } from './edits/candidates';
-import { isTypo } from './edits/tokens';
+import { isTypo, verbOf } from './edits/tokens';
 import type { Explanation } from './explanation';
 import { mechanismOf } from './mechanism';
 import { MESSAGES } from './messages';
@@ -15,7 +16,7 @@ import { diagnosisOf, lookAt } from './observation';
 import { repairOf } from './repair/repair';
 import { type Finding, Search, type SearchProgress } from './search';
 import { holdsEntirely, type Standing, type Subject, standingOf } from './subject';
-import { cameToRest, type Replay } from './work/replay';
+import { cameToRest, type PlayedLine, type Replay } from './work/replay';
 
 /** Longer work isn't searched, since each replay would take too long. */
 const LINES_MAX = 400;
@@ -72,7 +73,10 @@ export async function explain(
   const standing = isSearchable || !real ? replayed : await standingOf(subject, real);
   if (holdsEntirely(standing)) return null;
 
-  const { finding, replays } = isSearchable ? await search(work, subject, standing, options.progress) : NOT_SEARCHED;
+  const confirm = confirmationIn(lab, world, subject, 'trials' in question ? question.trials : []);
+  const { finding, replays } = isSearchable
+    ? await search(work, subject, standing, confirm, options.progress)
+    : NOT_SEARCHED;
   const gained = finding?.gains.find((check) => standing.get(check));
   const [check, failure] = gained ? [gained, standing.get(gained) as Failure] : firstFailure(standing);
   const { id } = 'goal' in subject ? subject.goal : subject.trial;
@@ -89,7 +93,7 @@ export async function explain(
   };
   if (!finding || !explanation.cause || options.withoutRepair) return explanation;
   options.onCause?.(explanation);
-  const repair = await repairOf(finding, work, subject, options.present ?? world);
+  const repair = await repairOf(finding, work, subject, options.present ?? world, confirm);
   const isRepaired = repair?.world !== undefined && (await passesIn(repair.world, lab, question));
   return { ...explanation, repair: repair?.commands ?? null, isRepaired };
 }
@@ -109,15 +113,24 @@ async function isFaithful(work: Replay, present: World): Promise<boolean> {
   return lab.goals.every(({ latched }, at) => latched || holds(replayed[at]) === holds(real[at]));
 }
 
-async function search(work: Replay, subject: Subject, standing: Standing, progress?: SearchProgress) {
+async function search(work: Replay, subject: Subject, standing: Standing, confirm: Confirm, progress?: SearchProgress) {
   if (work.played.length > LINES_MAX) return NOT_SEARCHED;
   const [check, failure] = firstFailure(standing);
   const diagnosis = await diagnosisOf(failure, await work.end());
   const read = 'behaviour' in check ? [check.expression, check.probe?.run] : [];
   const clues = [failure.reason.en, ...diagnosis.flatMap(({ text, fix }) => [text.en, fix?.text]), ...read].join(' ');
   const isQuestion = 'goal' in subject && subject.goal.question !== null;
-  const searching = new Search(work, subject, standing, await candidatesOf(work, clues, isQuestion), progress);
+  const searching = new Search(work, subject, standing, await candidatesOf(work, clues, isQuestion), confirm, progress);
   return { finding: await searching.run(), replays: searching.replays };
+}
+
+/** Some tools print their version or their progress before the error. */
+function errorOf(played: PlayedLine): string {
+  const program = verbOf(played.line.command).split(' ')[0];
+  const lines = (played.stderr || played.stdout).split('\n');
+  const isError = (line: string) =>
+    /^error\b/i.test(line) || (line.startsWith(`${program}: `) && !/warning/i.test(line));
+  return lines.find(isError) ?? firstOutputLine(played);
 }
 
 /** A line's own error says the most. */
@@ -125,8 +138,9 @@ async function mechanismIn({ edits, replay }: Finding, work: Replay, subject: Su
   const [edit] = edits;
   if (!edit) return undefined;
   const own = work.played.find(({ line }) => line === (edit.before ?? edit.line));
-  const error = own && own.status !== 0 && !own.line.keys && firstOutputLine(own);
-  if (error) return MESSAGES.lineFailed(shortened(error));
+  const error = own && own.status !== 0 && !own.line.keys && shortened(errorOf(own));
+  if (error)
+    return edit.kind === 'add' ? MESSAGES.attemptFailed(verbOf(own.line.command), error) : MESSAGES.lineFailed(error);
   // An author's hint is about the mistake that they expected, which is no slip of the finger.
   const isMistyped = edit.word !== undefined && isTypo(edit.word.from, edit.word.to);
   const goal = 'goal' in subject && !isMistyped ? subject.goal.id : undefined;

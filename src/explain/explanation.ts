@@ -12,7 +12,7 @@ export interface Cause {
   readonly text: Translated;
   /** How it leads to the failure, if that is known. */
   readonly mechanism?: Translated;
-  /** The student's lines that it is about. A missing step has none. */
+  /** The student's lines that it is about. A missing step has none, unless one failed in its place. */
   readonly lines: readonly ShownLine[];
   /** Where the work has to change. */
   readonly machines: readonly string[];

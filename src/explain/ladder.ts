@@ -1,10 +1,11 @@
 /** An explanation as the three steps of a hint: what was seen, the student's line, and the repair. */
-import type { Lab } from '../lab/format/model';
+import type { HintLadder, Lab } from '../lab/format/model';
 import { ladderFor } from '../lab/grading/advice';
-import { grade } from '../lab/grading/goals';
+import { grade, gradeQuickly } from '../lab/grading/goals';
 import { HINT_STEPS, type Hint } from '../lab/grading/hint';
 import { joined, type Translated } from '../text/translated';
 import type { World } from '../world/world';
+import { namesIn } from './edits/tokens';
 import type { Explanation } from './explanation';
 import { MESSAGES } from './messages';
 import { lookAt } from './observation';
@@ -24,11 +25,21 @@ const rung = (goal: string, step: number, text: Translated): Hint => ({
 const seenText = ({ seen, look }: Pick<Explanation, 'seen' | 'look'>) =>
   look ? joined(seen, MESSAGES.look(look)) : seen;
 
+/** Of the author's hints that fit, one about a machine that the failure names goes before one about another machine. */
+async function authoredFor(lab: Lab, world: World, id: string): Promise<HintLadder | undefined> {
+  const machinesIn = ({ en }: Translated) => namesIn(en).filter((name) => lab.machines.includes(name));
+  const first = ladderFor(lab, world, id);
+  if (!first?.when || machinesIn(first.nudge).length === 0) return first;
+  const failing = machinesIn((await gradeQuickly(lab, world)).find(({ goal }) => goal === id)?.reason ?? NOTHING);
+  const hints = lab.hints.filter(({ when, nudge }) => when && machinesIn(nudge).some((name) => failing.includes(name)));
+  return ladderFor({ ...lab, hints }, world, id) ?? first;
+}
+
 /** It needs no search. The nudge of an author's hint that was written for this state comes first. */
 export async function firstRung(lab: Lab, world: World, id: string): Promise<Hint> {
   const goal = lab.goals.find((each) => each.id === id);
   if (!goal) return rung(id, 0, NOTHING);
-  const authored = ladderFor(lab, world, id);
+  const authored = await authoredFor(lab, world, id);
   if (authored?.when) return rung(id, 0, authored.nudge);
 
   const [check, failure] = [...(await standingOf({ goal }, world))].find(([, each]) => each) ?? [];

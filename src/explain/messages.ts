@@ -95,6 +95,13 @@ export const CAUSES = {
       en: `There is a mistake in \`${name}\`${at(on).en}.`,
     },
   }),
+  mismatch: (name: string, on: string): Wording => ({
+    label: { ko: `${at(on).koOf}${name} 불일치`, en: `${name}${at(on).en} doesn't fit the rest` },
+    text: {
+      ko: `${at(on).koOf}\`${name}\` 명령은 그 자체로는 맞지만, 나머지 작업과 맞지 않습니다.`,
+      en: `\`${name}\`${at(on).en} is right in itself, but doesn't fit the rest of your work.`,
+    },
+  }),
   wrongWord: (name: string, on: string, word: string): Wording => ({
     label: CAUSES.wrongLine(name, on).label,
     text: {
@@ -146,6 +153,10 @@ export const MESSAGES = {
   lineFailed: (error: string): Translated => ({
     ko: `이 명령은 실패했습니다: “${error}”`,
     en: `The command failed: “${error}”`,
+  }),
+  attemptFailed: (name: string, error: string): Translated => ({
+    ko: `그 자리에서 실행한 \`${name}\` 명령은 실패했습니다: “${error}”`,
+    en: `At that point you ran \`${name}\`, which failed: “${error}”`,
   }),
   searching: {
     ko: '입력한 명령을 복사본에서 조금씩 바꿔 실행하며 원인을 찾고 있습니다…',

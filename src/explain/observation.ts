@@ -32,8 +32,9 @@ const LOOKS: readonly (readonly [RegExp, string])[] = [
   [/\bfirewall/, 'firewall-cmd --list-all'],
   [/\bmounts\b/, 'findmnt'],
   [/\b(preference|colocated|ordered)\(/, 'pcs constraint'],
-  [/\b(quorate|votes|quorum|quorumOptions)\b/, 'corosync-quorumtool'],
-  [/\b(cib|property)\(/, 'pcs config'],
+  // `quorate ? a : b` only chooses the node to ask.
+  [/\b(quorate(?! \?)|votes|quorum|quorumOptions)\b/, 'corosync-quorumtool'],
+  [/\b(cib|property|meta|parameter)\(/, 'pcs config'],
   [/\b(resources?|runs)\(|\.cluster\b/, 'pcs status --full'],
 ];
 
@@ -52,10 +53,13 @@ export async function lookAt(check: Check | Trial, failure: Failure, world: Worl
     return isPlain ? recover(MistakeError, undefined, command) : undefined;
   }
   const named = expression?.match(/[\w-]+/g)?.find((word) => Object.hasOwn(world.machines, word));
-  const machine = named ?? node;
   for (const [pattern, command] of LOOKS) {
     const match = pattern.exec(expression ?? '');
-    if (match && machine !== undefined) return { machine, text: match[0].replace(pattern, command) };
+    if (!match) continue;
+    // A condition may compare the facts of two machines.
+    const owner = /\bmachines\.([\w-]+)\.?$/.exec(match.input.slice(0, match.index))?.[1];
+    const machine = owner ?? named ?? node;
+    if (machine !== undefined) return { machine, text: match[0].replace(pattern, command) };
   }
   return undefined;
 }

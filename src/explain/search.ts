@@ -1,5 +1,6 @@
 import type { Check, Trial } from '../lab/format/model';
 import { MistakeError } from '../text/mistake';
+import type { Confirm } from './confirmation';
 import type { Candidates } from './edits/candidates';
 import { applyEdits, type Edit, newLinesOf } from './edits/edit';
 import { doubtfulParts, inPlaceOfAttempts, isAddition, withoutBlamed, withoutLines } from './edits/smaller';
@@ -10,6 +11,9 @@ import type { PlayedLine, Replay } from './work/replay';
 
 /** The search gives up after this many replays, on any computer. */
 const REPLAYS_MAX = { goal: 40, trial: 20 } as const;
+
+/** It also gives up after so many changes that passed the check were tried against all else that held. */
+const CONFIRMATIONS_MAX = 5;
 
 /** So many replays are kept for combinations of edits. */
 const COMBINING_REPLAYS = 8;
@@ -55,10 +59,11 @@ function isOtherHalf(...edits: [Edit, Edit]): boolean {
   return one !== other && partOf(one) === partOf(other);
 }
 
-/** Looks for the smallest change to the work after which a failing check passes, and no goal that was met is lost. */
+/** Looks for the smallest change to the work after which a failing check passes, and nothing that held breaks. */
 export class Search {
   replays = 0;
   readonly #limit: number;
+  #confirmations = 0;
   /** How the subject stands once the rest of the solution has been typed. */
   #completed: Standing | undefined;
 
@@ -67,6 +72,7 @@ export class Search {
     private readonly subject: Subject,
     private readonly standing: Standing,
     private readonly candidates: Candidates,
+    private readonly confirm: Confirm,
     private readonly progress: SearchProgress = () => {},
   ) {
     this.#limit = 'goal' in subject ? REPLAYS_MAX.goal : REPLAYS_MAX.trial;
@@ -80,11 +86,48 @@ export class Search {
       if (this.replays >= this.#limit - COMBINING_REPLAYS) break;
       const finding = await this.#try([edit]);
       if (!finding) continue;
-      const smallest = await this.#narrow(finding);
-      return smallest.edits[0]?.kind === 'add' ? this.#widen(smallest.edits[0], smallest) : smallest;
+      const proved = (await this.#rival(edit, finding)) ?? (await this.#proved(finding)) ?? (await this.#rewrite(edit));
+      if (proved) return proved;
     }
-    const combined = (await this.#combine()) ?? (await this.#pairs());
-    return combined ? this.#narrow(combined) : continued;
+    const combined = await this.#combine();
+    return (combined && (await this.#proved(combined))) ?? (await this.#pairs()) ?? continued;
+  }
+
+  /** The only way from a replay that passes to a cause. Null if the change breaks something else, or the budget is spent. */
+  async #proved(found: Finding): Promise<Finding | null> {
+    const smallest = await this.#narrow(found);
+    const [only, second] = smallest.edits;
+    const refined = only?.kind === 'add' && !second ? await this.#widen(only, smallest) : smallest;
+    for (const finding of new Set([refined, found])) {
+      if (this.#confirmations === CONFIRMATIONS_MAX) return null;
+      this.#confirmations++;
+      await this.progress(this.replays, this.#limit);
+      if (!(await this.confirm(await finding.replay.end(), await finding.completed?.end()))) continue;
+      const marked = (edit: Edit): Edit =>
+        this.candidates.otherWays.changesRightLine(edit) ? { ...edit, isMismatch: true } : edit;
+      return { ...finding, edits: finding.edits.map(marked) };
+    }
+    return null;
+  }
+
+  /** A line isn't wrong if a missing step achieves as much with the line as it is. */
+  async #rival(edit: Edit, found: Finding): Promise<Finding | null> {
+    for (const rival of this.candidates.otherWays.rivalsOf(edit)) {
+      const finding = await this.#try([rival]);
+      const proved = finding && (await achievesAsMuch(finding, found)) && (await this.#proved(finding));
+      if (proved) return proved;
+    }
+    return null;
+  }
+
+  /** A change that passed by chance has often hit the right line, with the wrong word. */
+  async #rewrite(edit: Edit): Promise<Finding | null> {
+    for (const rewrite of this.candidates.otherWays.rewritesOf(edit)) {
+      const finding = await this.#try([rewrite]);
+      const proved = finding && (await this.#proved(finding));
+      if (proved) return proved;
+    }
+    return null;
   }
 
   /** Types the rest of the solution. */
@@ -104,7 +147,7 @@ export class Search {
   }
 
   async #try(edits: readonly Edit[]): Promise<Finding | null> {
-    if (this.replays >= this.#limit) return null;
+    if (this.replays >= this.#limit || this.#confirmations === CONFIRMATIONS_MAX) return null;
     await this.progress(this.replays, this.#limit);
     const replay = await played(this.work, applyEdits(this.work.lines, edits), rejectsUseless(edits));
     // An edit that is rejected at its own line costs next to nothing.
@@ -190,7 +233,8 @@ export class Search {
     for (const [at, second] of edits.entries())
       for (const first of edits.slice(0, at)) {
         const finding = compatible([first, second]).length === 2 ? await this.#try([first, second]) : null;
-        if (finding) return finding;
+        const proved = finding && (await this.#proved(finding));
+        if (proved) return proved;
       }
     return null;
   }

@@ -49,5 +49,6 @@ export async function keepsGoals(lab: Lab, before: World, after: World, isThorou
     const holds = (at: number, verdicts = later) => verdicts[at]?.verdict === 'met' || verdicts[at]?.isChecking;
     return earlier.every((_, at) => !holds(at, earlier) || holds(at));
   };
-  return (await keeps(gradeQuickly)) && (!isThorough || (await keeps(grade)));
+  const needsSlow = isThorough && (await gradeQuickly(lab, before)).some(({ isChecking }) => isChecking);
+  return (await keeps(gradeQuickly)) && (!needsSlow || (await keeps(grade)));
 }

@@ -13,6 +13,7 @@ import { type Alignment, align } from './alignment';
 import { type Edit, newLinesOf, standalone } from './edit';
 import { editsFromSolution, remainingSteps } from './from-solution';
 import { editsFromWork } from './from-work';
+import { OtherWays } from './other-ways';
 import { withoutRetried } from './retries';
 import { namesIn, overwrittenBy } from './tokens';
 
@@ -25,6 +26,7 @@ export interface Candidates {
   readonly ownWords: readonly Line[];
   /** Whether a world lacks a file that the solution writes, and that the student has made too. */
   readonly losesWork: (world: World) => boolean;
+  readonly otherWays: OtherWays;
 }
 
 /** Where there is a solution, it is the better guide. */
@@ -77,7 +79,8 @@ export async function candidatesOf(replay: Replay, clues: string, withAnswers: b
     });
   const ownWords = work.filter((own) => own.hasEffect && !exact.has(own)).map(({ line }) => line);
   const remaining = remainingSteps(work, best).map(standalone);
-  return { edits: distinct(ranked, replay.lines), remaining, ownWords, losesWork };
+  const otherWays = new OtherWays(work, alignments, lab.text.en);
+  return { edits: distinct(ranked, replay.lines), remaining, ownWords, losesWork, otherWays };
 }
 
 const FITS = { exact: 1, close: 0.7, loose: 0.2 } as const;

@@ -9,7 +9,7 @@ export interface Edit {
   readonly kind: 'change' | 'leave-out' | 'add' | 'repeat' | 'move' | 'machine';
   /** How likely it is to be the cause, before the failure is looked at. */
   readonly score: number;
-  /** The student's line that it is about. An added step has none. */
+  /** The student's line that it is about. An added step has none, unless a line failed in its place. */
   readonly line?: Line;
   /** New lines by the student's. Null leaves one out. */
   readonly replaced?: ReadonlyMap<Line, Line | null>;
@@ -20,6 +20,8 @@ export interface Edit {
   readonly word?: Pick<Difference, 'from' | 'to'>;
   /** The solution does it this way. */
   readonly isFromSolution?: boolean;
+  /** Another solution has `line` as it is, so it only doesn't fit the rest of the work. */
+  readonly isMismatch?: true;
 }
 
 /** What a line's failure adds to the score of its edits. */
@@ -73,12 +75,14 @@ export interface Proposal {
   readonly score: number;
 }
 
-/** The letters that differ, and the one before them. */
+/** The letters that differ, and the one before them. A wrong name is the same slip alone and as a setting's value. */
 function slipOf({ difference: { from, to } }: Proposal): string {
   let [start, end] = [0, 0];
   while (start < from.length && from[start] === to[start]) start++;
   while (start + end < Math.min(from.length, to.length) && from.at(-1 - end) === to.at(-1 - end)) end++;
-  return [from, to].map((text) => text.slice(Math.max(start - 1, 0), text.length - end)).join(' ');
+  return [from, to]
+    .map((text) => text.slice(Math.max(start - 1, 0), text.length - end).replace(/^=(?=[a-z])/i, ''))
+    .join(' ');
 }
 
 /** One edit for each slip, on all lines that have it: a loop repeats a slip, and a wrong name is used again. */

@@ -133,7 +133,7 @@ function renamings(work: readonly PlayedLine[], { names }: Alignment): Edit[] {
 }
 
 /** The places for a step: after all that precedes it in the solution, and before the first line that should follow it. */
-function placesOf(step: Line, work: readonly PlayedLine[], { steps, matches }: Alignment): (Line | null)[] {
+export function placesOf(step: Line, work: readonly PlayedLine[], { steps, matches }: Alignment): (Line | null)[] {
   const positions = (fits: (other: Line) => boolean) => [
     ...matches.filter((match) => match.fit !== 'loose' && fits(match.step)).map(({ own }) => work.indexOf(own)),
     ...steps.filter(fits).flatMap((other) => work.flatMap(({ line }, at) => (isSavedInstead(line, other) ? at : []))),

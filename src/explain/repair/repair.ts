@@ -5,9 +5,10 @@ import { respell } from '../../programs/cluster/pcs/profile/respell';
 import { MistakeError } from '../../text/mistake';
 import type { World } from '../../world/world';
 import { commandOf, effectiveLines, nextStepOf } from '../cause';
+import type { Confirm } from '../confirmation';
 import { fileIn } from '../edits/candidates';
 import { type Edit, standalone } from '../edits/edit';
-import { pathsIn } from '../edits/tokens';
+import { overwrittenBy, pathsIn } from '../edits/tokens';
 import type { Finding } from '../search';
 import { failsSlowly, keepsGoals, type Subject, standingOf } from '../subject';
 import { isCommand, isWait, type Line } from '../work/line';
@@ -45,6 +46,8 @@ class Draft {
         ...model,
         command,
       });
+      const last = this.lines.at(-1);
+      if (last?.machine === line.machine && last.command === command && command.startsWith('systemctl ')) continue;
       const sandbox = new LineSandbox(this.world);
       const { status, hasEffect } = await sandbox.run(line);
       if (status !== 0 || !hasEffect) continue;
@@ -61,12 +64,13 @@ interface Repair {
   readonly world?: World;
 }
 
-/** Null if no repair was found. One that is returned has made the check pass in a copy of `present`, if need be with the rest of the solution. */
+/** Null if no repair was found. One that is returned has made the check pass in a copy of `present`, if need be with the rest of the solution, and broken nothing. */
 export async function repairOf(
   finding: Finding,
   work: Replay,
   subject: Subject,
   present: World,
+  confirm: Confirm,
 ): Promise<Repair | null> {
   try {
     if (finding.edits.length === 0) return await nextStep(finding, present);
@@ -78,13 +82,13 @@ export async function repairOf(
       if (commands.length === 0 || commands.length > COMMANDS_MAX || JSON.stringify(commands) === tried) continue;
       tried = JSON.stringify(commands);
       const repaired = await cameToRest(work.lab, draft.world);
-      if (!(await works(repaired, finding, subject, present))) continue;
+      if (!(await works(repaired, finding, subject, present, confirm))) continue;
       // The slip may have spoilt later goals too, which the corrected work meets.
       if (await keepsGoals(work.lab, await finding.replay.end(), repaired, reach === 'machine'))
         return { commands, world: repaired };
       partial ??= { commands, world: repaired };
     }
-    return partial ?? (await advised(finding, subject, present));
+    return partial ?? (await advised(finding, subject, present, confirm));
   } catch (error) {
     if (!(error instanceof MistakeError)) throw error;
     return null;
@@ -92,7 +96,7 @@ export async function repairOf(
 }
 
 /** The commands of the author's hints and of the diagnosis. They come last, since they often delete and build again. */
-async function advised(finding: Finding, subject: Subject, present: World): Promise<Repair | null> {
+async function advised(finding: Finding, subject: Subject, present: World, confirm: Confirm): Promise<Repair | null> {
   if (!('goal' in subject)) return null;
   const { lab } = finding.replay;
   const commands: Command[] = [];
@@ -101,7 +105,7 @@ async function advised(finding: Finding, subject: Subject, present: World): Prom
     if (!command || command.text === commands.at(-1)?.text) return null;
     commands.push(command);
     world = await afterTyping(lab, world, command);
-    if (await works(world, finding, subject, present)) return { commands, world };
+    if (await works(world, finding, subject, present, confirm)) return { commands, world };
   }
   return null;
 }
@@ -135,7 +139,8 @@ async function drafted(
     const isWritten = !corrected || saveOf(old.command) || /\bsed\b|>/.test(old.command);
     const count = draft.lines.length;
     // The student's own line, corrected, is easier to read than an edit by line number.
-    if (corrected && REWRITES_FILE.test(corrected.command)) await draft.type(corrected, corrected.command);
+    if (corrected && REWRITES_FILE.test(corrected.command) && !writesOutOfReach(corrected, wanted))
+      await draft.type(corrected, corrected.command);
     for (const path of isWritten ? pathsIn(old.command) : []) {
       const [now, then] = [draft.world, wanted].map((world) => fileIn(world, old.machine, path));
       await draft.type({ machine: old.machine }, fileUpdate(path, now, then));
@@ -163,18 +168,30 @@ async function drafted(
   return draft;
 }
 
+/** Whether the file that a line wrote is no longer there in the end, as on a volume that was unmounted. */
+function writesOutOfReach({ machine, command }: Line, end: World): boolean {
+  const path = overwrittenBy(command);
+  return path !== undefined && fileIn(end, machine, path) === undefined;
+}
+
 /** Whether a line reloads or saves what the repair has changed so far. */
 function commits({ machine, command }: Line, typed: readonly Line[]): boolean {
   const [, tool] = /^(firewall|targetcli).*(?:--reload|saveconfig)$/.exec(command) ?? [];
   return tool !== undefined && typed.some((line) => line.machine === machine && line.command.includes(tool));
 }
 
-async function works(repaired: World, finding: Finding, subject: Subject, present: World): Promise<boolean> {
+async function works(
+  repaired: World,
+  finding: Finding,
+  subject: Subject,
+  present: World,
+  confirm: Confirm,
+): Promise<boolean> {
   const { replay, completed, gains, before } = finding;
   const { lab } = replay;
   if (!(await keepsGoals(lab, present, repaired, false))) return false;
   const lines = completed?.lines.slice(replay.played.length);
   const judged = lines ? await (await Replay.of(lab, { start: repaired, lines })).end() : repaired;
   const standing = await standingOf(subject, judged, failsSlowly(before));
-  return gains.every((check) => standing.get(check) === null);
+  return gains.every((check) => standing.get(check) === null) && confirm(repaired, judged);
 }

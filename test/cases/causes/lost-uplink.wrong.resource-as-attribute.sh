@@ -1,0 +1,3 @@
+# The rule has the resource's name for the attribute, twice.
+node1# pcs resource create gateway ocf:pacemaker:ping host_list=192.168.90.1 multiplier=1000 dampen=15s op monitor interval=10s clone
+node1# pcs constraint location web rule score-attribute=gateway defined gateway
