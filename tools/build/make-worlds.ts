@@ -75,9 +75,9 @@ async function make(job: Job): Promise<Made> {
   };
 }
 
+/** Sending fails if the build was stopped meanwhile. Without a callback, Node would print that as a crash. */
+const answer = (made: Made) => process.send?.(made, (error) => error && process.exit(1));
+
 // A rejection ends the process, which the pool reports.
-process.on('message', async (job: Job) => {
-  const made = await make(job);
-  if (process.connected) process.send?.(made);
-});
-process.send?.({ files: {} });
+process.on('message', async (job: Job) => answer(await make(job)));
+answer({ files: {} });
