@@ -29,6 +29,13 @@ const GUIDED = labs.filter(({ text }) => commandsIn(blocksOf(text.en)).length > 
 /** The moments after a fault at which the goals are graded: before the cluster has noticed it, and when it has reacted. */
 const AFTER_FAULT_MS = [1_000, 89_000];
 
+/** Answers and waits that a step asks for in words, by lab and step. Later ticks are not shown without them. */
+const ASKED_IN_WORDS: Readonly<Record<string, Readonly<Record<number, { machine: string; text: string }>>>> = {
+  'fence-loop': { 2: { machine: 'host', text: 'sleep 90' } },
+  'pg-lost-orders': { 1: { machine: 'node2', text: 'lab answer count 7' } },
+  'pg-two-primaries': { 1: { machine: 'node1', text: 'lab answer diverged 3' } },
+};
+
 /** Follows a guide, and returns the score that the page shows and the one that is graded, after every change of the view. */
 async function scoresAlong(id: string) {
   const loaded = await catalogue.load(id);
@@ -53,7 +60,9 @@ async function scoresAlong(id: string) {
   await session.grade(runtime.world);
 
   for (const { title = '', blocks } of parseSections(loaded.lab.text.en)) {
-    for (const command of commandsIn(blocks)) {
+    const step = Number.parseInt(title, 10);
+    const asked = ASKED_IN_WORDS[id]?.[step];
+    for (const command of [...commandsIn(blocks), ...(asked ? [asked] : [])]) {
       after = command.text;
       // The terminal may have to be opened first, which types a line of its own.
       await reader.awaitPrompt(command.machine);
@@ -61,7 +70,7 @@ async function scoresAlong(id: string) {
       await reader.type(command);
       await session.grade(runtime.world);
     }
-    for (const fault of GUIDE_FAULTS[id]?.[Number.parseInt(title, 10)] ?? []) {
+    for (const fault of GUIDE_FAULTS[id]?.[step] ?? []) {
       after = JSON.stringify(fault);
       undo.push('fault', runtime.world);
       expect(runtime.transact((world) => injectFault(world, fault))).toBeNull();
