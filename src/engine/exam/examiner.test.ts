@@ -109,7 +109,7 @@ test.each<[string, (engine: Engine) => unknown]>([
   const { engine, examiner, runAhead } = setUp();
   await runAhead();
   change(engine);
-  // A test that begins anew reads the lab again.
+  // A test that starts over reads the lab again.
   engine.labSession.lab.variantFor = () => undefined;
   await expect(examiner.examine(() => {})).rejects.toThrow('no lab is open');
 });

@@ -16,7 +16,7 @@ export type RunInGuest = (command: string, options?: GuestOptions) => Promise<Co
 
 const BOOT_LIMIT_SECONDS = 900;
 const ANSWER_MARGIN_SECONDS = 60;
-// With random addresses, the emulator would translate a program anew at each of its runs.
+// With random addresses, the emulator would translate a program again each time it runs.
 const KERNEL_OPTIONS = 'root=/dev/vda rw console=ttyS0 net.ifnames=0 mitigations=off norandmaps quiet nowatchdog';
 
 /** Creates an empty disk, and returns the value of QEMU's option -drive for it. */
