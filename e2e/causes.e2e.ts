@@ -16,7 +16,14 @@ test('the hints name the line with the slip, and their repair meets the goal', a
   }
 
   const goal = page.locator('[data-goal="identity"]');
-  await goal.getByRole('button', { name: 'Hint' }).click();
+  // The row is read before the engine can have answered.
+  const atOnce = await goal.getByRole('button', { name: 'Hint' }).evaluate(async (button: HTMLElement) => {
+    const row = button.closest('li');
+    button.click();
+    await Promise.resolve();
+    return row?.textContent;
+  });
+  expect(atOnce).toContain('Looking at your work');
   await expect(goal.locator('.hints')).toContainText('lvm systemid');
 
   await test.step('the search can be cancelled, and the terminal answers meanwhile', async () => {

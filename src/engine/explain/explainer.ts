@@ -1,14 +1,16 @@
 import type { Question } from '../../explain/explain';
 import type { Explanation } from '../../explain/explanation';
 import { firstRung, rungsOf } from '../../explain/ladder';
-import type { Lab } from '../../lab/format/model';
-import { unmetVisibleGoals } from '../../lab/grading/goals';
+import type { Goal, Lab } from '../../lab/format/model';
+import { grade, gradeQuickly } from '../../lab/grading/goals';
 import { type Hint, TEST_HINTS } from '../../lab/grading/hint';
 import { withoutSessions } from '../../simulation/simulation';
+import type { World } from '../../world/world';
 import type { EngineContext } from '../context';
 import type { ExplainerPort } from '../ports';
 import { type Branch, branchesOf } from '../replay/input-log';
 import { stageOf } from '../replay/stage';
+import { sameExceptTime } from '../timeline/checkpoints';
 import type { ExplainOrder } from './order';
 import type { ExplainReport } from './report';
 
@@ -28,6 +30,17 @@ interface Ladder {
   explanation?: Explanation | null;
   isFinal?: boolean;
   isSolved?: boolean;
+}
+
+/** The wanted goal, or else the first visible one, unless it is met. It doesn't wait for the slow checks of other goals. */
+async function openGoal(lab: Lab, world: World, wanted: string | null): Promise<Goal | undefined> {
+  const quick = await gradeQuickly(lab, world);
+  for (const [at, goal] of lab.goals.entries()) {
+    if (goal.hidden || goal.id !== (wanted ?? goal.id)) continue;
+    const verdicts = quick[at]?.isChecking ? await grade(lab, world) : quick;
+    if (verdicts[at]?.verdict !== 'met') return goal;
+  }
+  return undefined;
 }
 
 /** Gives hints from a search of the student's own lines. Where that finds no slip, the author's hints are used. */
@@ -96,6 +109,13 @@ export class Explainer implements ExplainerPort {
     this.#changed();
   }
 
+  /** The present world as it was last graded, if only time has passed since. Its checks needn't be run again. */
+  get #gradedWorld(): World {
+    const { world, labSession } = this.engine;
+    const graded = labSession.graded?.world;
+    return graded && graded.lab === world.lab && sameExceptTime(graded, world) ? graded : world;
+  }
+
   /** Null if only the author can help: with a question, a puzzle, or a goal that is met. */
   async #questionFor(lab: Lab, wanted: string | null): Promise<Question | null> {
     const { world, timeline, persistence } = this.engine;
@@ -106,20 +126,19 @@ export class Explainer implements ExplainerPort {
       const trials = persistence.exam?.faults.flatMap(({ id, verdict }) => (verdict === 'passed' ? [] : id)) ?? [];
       return trials.length > 0 ? { trials } : null;
     }
-    const open = (await unmetVisibleGoals(lab, world)).find(({ goal }) => goal === (wanted ?? goal));
-    const goal = lab.goals.find(({ id }) => id === open?.goal);
+    const goal = await openGoal(lab, this.#gradedWorld, wanted);
     return goal && !goal.question && !goal.checks.some(({ behaviour }) => behaviour?.brokenBy)
       ? { goal: goal.id }
       : null;
   }
 
   async #begin(lab: Lab, goal: string, question: Question): Promise<Ladder> {
-    const { world, timeline, persistence } = this.engine;
+    const { timeline, persistence } = this.engine;
     const { branch } = timeline.log;
     const change = persistence.checkpoints.newest;
     const { exam } = persistence;
     const replaced = this.#ladders.get(goal);
-    const first = await firstRung(lab, world, goal);
+    const first = await firstRung(lab, this.#gradedWorld, goal);
     // A second click while the first rung was made must not replace a ladder that is being climbed by now.
     const begun = this.#ladders.get(goal);
     if (begun && begun !== replaced && begun.branch === branch && !this.#isStale(begun)) return begun;

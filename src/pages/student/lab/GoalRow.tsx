@@ -10,7 +10,7 @@ import { useSettings } from '../../shared/state/settings';
 import { Answer } from './Answer';
 import { asTask } from './as-task';
 import { awaitsTest, isChecking, tickOn, verdictOn } from './goal-state';
-import { Hints } from './Hints';
+import { Hints, PendingHint } from './Hints';
 import { useIsChallenge } from './Mode';
 import { labMessages } from './messages';
 import { scrollIntoText } from './scrolling';
@@ -47,6 +47,7 @@ export function GoalRow({ goal, lab, isCurrent, onSelect, onHint }: Props) {
   const language = useSettings((settings) => settings.language);
   const isChallenge = useIsChallenge(lab);
   const [noHint, setNoHint] = useState(false);
+  const [awaitedStep, setAwaitedStep] = useState<number>();
   const verdict = verdictOn(goal, lab);
   const state = verdict?.isChecking || isChecking(lab) ? 'checking' : (verdict?.verdict ?? 'unmet');
   const isUntested = awaitsTest(goal, lab);
@@ -70,7 +71,9 @@ export function GoalRow({ goal, lab, isCurrent, onSelect, onHint }: Props) {
   const text = isHidden ? translate(HIDDEN) : isTask ? asTask(translate(goal.text), language) : translate(goal.text);
   const requestHint = async () => {
     onHint?.();
-    setNoHint((await act.hint(goal.id, steps)) === null);
+    setAwaitedStep(steps);
+    const hint = await act.hint(goal.id, steps).finally(() => setAwaitedStep(undefined));
+    setNoHint(hint === null);
   };
   const row = useRef<HTMLLIElement>(null);
   const shownSteps = useRef(steps);
@@ -103,6 +106,7 @@ export function GoalRow({ goal, lab, isCurrent, onSelect, onHint }: Props) {
         <TickNote goal={goal} lab={lab} />
         <Suspense>{goal.puzzle && <PuzzleWin goal={goal} verdict={verdict?.verdict} />}</Suspense>
         {needsWork && <Hints hints={hints} />}
+        {needsWork && awaitedStep === steps && <PendingHint />}
         {isChallenge && needsWork && stepsLeft === 1 && <p className="goal-reason">{t.revealsCommand}</p>}
         {noHint && <p className="goal-reason">{t.noHint}</p>}
       </div>

@@ -5,6 +5,16 @@ import { labMessages } from './messages';
 
 const HintStep = lazy(() => import('./cause/HintStep'));
 
+/** Shown from the click until the hint is there. */
+export function PendingHint() {
+  const t = useMessages(labMessages);
+  return (
+    <p className="goal-reason">
+      <progress aria-label={t.preparingHint} /> {t.preparingHint}
+    </p>
+  );
+}
+
 /** The hints revealed so far for one goal. */
 export function Hints({ hints }: { hints: readonly Hint[] }) {
   const t = useMessages(labMessages);
@@ -14,7 +24,7 @@ export function Hints({ hints }: { hints: readonly Hint[] }) {
       {hints.map((hint) => (
         <li key={hint.step}>
           <span className="hint-step">{t.hintStep(hint.step + 1, hint.steps)}</span>
-          <Suspense>
+          <Suspense fallback={<PendingHint />}>
             <HintStep hint={hint} isLast={hint === hints.at(-1)} />
           </Suspense>
         </li>
