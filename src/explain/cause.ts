@@ -24,9 +24,19 @@ const writes = ({ command }: Line): string | undefined =>
 /** A loop is called by what it repeats. */
 const LOOP_HEAD = /^for .*?[;\n]\s*do\s+/s;
 
-/** What a line is called: its verb, with the file if it only writes one. A save is called by its file. */
-function nameOf(line: Line): string {
+/** A shell of another user is called by what it runs. */
+const IN_SHELL = /^(?:su|runuser|sh|bash)\b[^'"]* -l?c (['"])(.*)\1$/s;
+/** These say little without the word that follows. */
+const PCS_TOPIC = /^pcs (cluster (node|link)|quorum device|stonith (level|sbd)|resource (group|op)) [a-z]+\b/;
+
+/** What a line is called: its verb, with the file if it only writes one. A save is called by its file. `word` is the part of interest. */
+function nameOf(line: Line, word = ''): string {
   if (!isCommand(line)) return line.machine;
+  const inner = IN_SHELL.exec(line.command)?.[2]?.split(/\s*(?:;|&&)\s*/);
+  const command = inner && (inner.find((each) => each.includes(word)) ?? inner[0]);
+  if (command) return nameOf({ ...line, command });
+  const [topic] = PCS_TOPIC.exec(line.command) ?? [];
+  if (topic) return topic;
   // Called by its tool alone, it would seem to be one of the student's other lines.
   if (/^(firewall-cmd --[a-z-]+|targetcli \w+)$/.test(line.command)) return line.command;
   const [verb, path] = [verbOf(line.command.replace(LOOP_HEAD, '')), writes(line)];
@@ -78,8 +88,8 @@ const placeOf = (lines: readonly Line[]) => (lines.every(isClusterWide) ? '' : m
 const stepName = (line: Line) => (/^pcs \S+ create /.test(line.command) ? brief(line) : nameOf(line));
 
 function wordingOf(edit: Edit, lines: readonly Line[], work: Replay): Wording {
-  const { kind, line = lines[0] as Line, word, before } = edit;
-  const [name, on] = [nameOf(line), placeOf(lines)];
+  const { kind, line = lines[0] as Line, word, before, disagreesWith: other } = edit;
+  const [name, on] = [nameOf(line, word?.from), placeOf(lines)];
   switch (kind) {
     case 'add': {
       const steps = lines.filter((each) => isCommand(each) && !isWait(each));
@@ -102,6 +112,11 @@ function wordingOf(edit: Edit, lines: readonly Line[], work: Replay): Wording {
     case 'change': {
       if (edit.isMismatch) return CAUSES.mismatch(name, on);
       if (!word) return CAUSES.wrongLine(name, on);
+      if (other)
+        return CAUSES.disagreement(
+          { name, on, word: word.from },
+          { name: nameOf(other, word.to), on: placeOf([other]), word: word.to },
+        );
       if (word.from === '') return CAUSES.lacks(name, on);
       const wrong = wrongPart(word);
       if (isCorrectedLater(edit, line, work)) return CAUSES.stillInEffect(name, on, wrong);
@@ -134,13 +149,17 @@ function brief(line: Line): string {
 function causeOfEdit(found: Edit, work: Replay, replay: Replay): Cause {
   const added = effectiveLines(found, replay);
   const edit = asChange(asAddition(found, added), work, replay);
-  const { kind, line, before, word } = edit;
+  const { kind, line, before, word, disagreesWith: other } = edit;
   const concerned = added.length > 0 ? added : [...(edit.replaced?.keys() ?? [])];
   return {
     kind,
     ...wordingOf(edit, concerned, work),
-    lines: [...(before ? [shown(before)] : []), ...(line ? [shown(line, word && wrongPart(word))] : [])],
-    machines: machinesOf(concerned.filter((each) => isCommand(each) && !isClusterWide(each))),
+    lines: [
+      ...(before ? [shown(before)] : []),
+      ...(line ? [shown(line, word && wrongPart(word))] : []),
+      ...(other ? [shown(other, word?.to)] : []),
+    ],
+    machines: machinesOf(concerned.concat(other ?? []).filter((each) => isCommand(each) && !isClusterWide(each))),
     corrected: added.map((each) => (saveOf(each.command) && line ? savedLines(each, line) : commandOf(each))),
   };
 }

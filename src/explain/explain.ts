@@ -12,7 +12,7 @@ import { isTypo, verbOf } from './edits/tokens';
 import type { Explanation } from './explanation';
 import { mechanismOf } from './mechanism';
 import { MESSAGES } from './messages';
-import { diagnosisOf, lookAt } from './observation';
+import { diagnosisOf, lookAt, seenOf } from './observation';
 import { repairOf } from './repair/repair';
 import { type Finding, Search, type SearchProgress } from './search';
 import { holdsEntirely, type Standing, type Subject, standingOf } from './subject';
@@ -85,7 +85,7 @@ export async function explain(
       'goal' in subject
         ? { kind: 'goal', id, title: subject.goal.text }
         : { kind: 'trial', id, title: subject.trial.title },
-    seen: failure.reason,
+    seen: seenOf(failure, standing, world),
     look: await lookAt(check, failure, world),
     cause: finding && causeOf(finding, work, await mechanismIn(finding, work, subject, failure)),
     trials: finding && 'trials' in question ? [id, ...(await alsoCured(finding, question.trials.slice(1)))] : [],

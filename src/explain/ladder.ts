@@ -8,7 +8,7 @@ import type { World } from '../world/world';
 import { namesIn } from './edits/tokens';
 import type { Explanation } from './explanation';
 import { MESSAGES } from './messages';
-import { lookAt } from './observation';
+import { lookAt, seenOf } from './observation';
 import { remedyOf } from './report';
 import { standingOf } from './subject';
 
@@ -42,8 +42,11 @@ export async function firstRung(lab: Lab, world: World, id: string): Promise<Hin
   const authored = await authoredFor(lab, world, id);
   if (authored?.when) return rung(id, 0, authored.nudge);
 
-  const [check, failure] = [...(await standingOf({ goal }, world))].find(([, each]) => each) ?? [];
-  const seen = failure?.reason ?? (await grade(lab, world)).find((each) => each.goal === id)?.reason ?? NOTHING;
+  const standing = await standingOf({ goal }, world);
+  const [check, failure] = [...standing].find(([, each]) => each) ?? [];
+  const seen = failure
+    ? seenOf(failure, standing, world)
+    : ((await grade(lab, world)).find((each) => each.goal === id)?.reason ?? NOTHING);
   const look = check && failure ? await lookAt(check, failure, world) : undefined;
   return rung(id, 0, look || !authored ? seenText({ seen, look }) : authored.nudge);
 }

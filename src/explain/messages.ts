@@ -13,6 +13,18 @@ const at = (on: string) => ({
   koOf: on && `${on}의 `,
 });
 
+/** One of two lines that must have the same value. */
+interface Side {
+  readonly name: string;
+  readonly on: string;
+  readonly word: string;
+}
+
+const side = ({ name, on, word }: Side): Translated => ({
+  ko: `${at(on).koOf}\`${name}\`에는 \`${word}\``,
+  en: `\`${name}\`${at(on).en} has \`${word}\``,
+});
+
 /** `name` is a command's verb or a file. Korean particles follow a fixed noun, never a name. */
 export const CAUSES = {
   missing: (name: string, on: string, more = 0): Wording => ({
@@ -102,6 +114,16 @@ export const CAUSES = {
       en: `\`${name}\`${at(on).en} is right in itself, but doesn't fit the rest of your work.`,
     },
   }),
+  disagreement: (one: Side, other: Side): Wording => {
+    const names = [...new Set([one.name, other.name])].sort();
+    return {
+      label: { ko: `${names.join(', ')}의 값 불일치`, en: `different values in ${names.join(' and ')}` },
+      text: {
+        ko: `같아야 하는 두 값이 서로 다릅니다. ${side(one).ko}, ${side(other).ko} 값을 썼습니다.`,
+        en: `Two values must be the same, but ${side(one).en} and ${side(other).en}.`,
+      },
+    };
+  },
   wrongWord: (name: string, on: string, word: string): Wording => ({
     label: CAUSES.wrongLine(name, on).label,
     text: {
@@ -157,6 +179,10 @@ export const MESSAGES = {
   attemptFailed: (name: string, error: string): Translated => ({
     ko: `그 자리에서 실행한 \`${name}\` 명령은 실패했습니다: “${error}”`,
     en: `At that point you ran \`${name}\`, which failed: “${error}”`,
+  }),
+  sameOn: (machines: string): Translated => ({
+    ko: `${machines}도 마찬가지입니다.`,
+    en: `The same goes for ${machines}.`,
   }),
   searching: {
     ko: '입력한 명령을 복사본에서 조금씩 바꿔 실행하며 원인을 찾고 있습니다…',

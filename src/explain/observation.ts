@@ -7,8 +7,21 @@ import type { Check, Trial } from '../lab/format/model';
 import type { Failure } from '../lab/grading/failure';
 import { withMachines } from '../lab/grading/machine-references';
 import { MistakeError } from '../text/mistake';
+import { joined, type Translated } from '../text/translated';
 import type { World } from '../world/world';
-import { namesIn } from './edits/tokens';
+import { namesIn, renamed } from './edits/tokens';
+import { MESSAGES } from './messages';
+import type { Standing } from './subject';
+
+/** A check is often made for each machine, and the first that fails needn't be the one at fault. So all are named. */
+export function seenOf({ reason }: Failure, standing: Standing, world: World): Translated {
+  const machines = Object.keys(world.machines);
+  const [named, another] = machines.filter((name) => namesIn(reason.en).includes(name));
+  if (named === undefined || another !== undefined) return reason;
+  const reasons = [...standing.values()].map((failure) => failure?.reason.en);
+  const others = machines.filter((name) => name !== named && reasons.includes(renamed(reason.en, named, name)));
+  return others.length > 0 ? joined(reason, MESSAGES.sameOn(others.join(', '))) : reason;
+}
 
 /** If the failure names a resource, causes about the others of its group are left out: those only follow from it. */
 export async function diagnosisOf({ symptom, reason }: Failure, world: World): Promise<Cause[]> {
@@ -27,6 +40,7 @@ const LOOKS: readonly (readonly [RegExp, string])[] = [
   [/\blvm\(.*\.lvs\b/, 'lvs'],
   [/\blvm\(/, 'vgs --foreign -o +systemid'],
   [/\.target\b/, 'targetcli ls'],
+  [/\.initiator\.name\b(?!.*\.sessions)/, 'cat /etc/iscsi/initiatorname.iscsi'],
   [/\.(iscsi|initiator)\b/, 'iscsiadm -m session'],
   [/\bdrbd\b/, 'drbdadm status'],
   [/\bfirewall/, 'firewall-cmd --list-all'],

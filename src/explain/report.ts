@@ -18,15 +18,31 @@ const LABELS = {
 } as const satisfies Record<string, Translated>;
 
 /** Commands that follow each other on one machine share a line. */
-function commandLines(commands: readonly Command[]): string[] {
+function byMachine(commands: readonly Command[]): Command[] {
   const lines: Command[] = [];
   for (const command of commands) {
     const last = lines.at(-1);
     if (last?.machine !== command.machine || last.text.includes('\n')) lines.push(command);
     else lines[lines.length - 1] = { ...last, text: `${last.text}; ${command.text}` };
   }
-  return lines.flatMap(({ machine, text }) => `${machine}# ${text}`.split('\n')).map((line) => `  ${line}`);
+  return lines;
 }
+
+/** The same command on machines with consecutive numbers gets one prompt, such as `node1-4#`, as in a script. */
+function withRanges(commands: readonly Command[]): Command[] {
+  const lines: Command[] = [];
+  for (const command of commands) {
+    const previous = lines.at(-1);
+    const [, stem, first, last = first] = /^(\D+)(\d+)(?:-(\d+))?$/.exec(previous?.machine ?? '') ?? [];
+    const next = Number(last) + 1;
+    if (previous?.text !== command.text || command.machine !== `${stem}${next}`) lines.push(command);
+    else lines[lines.length - 1] = { ...command, machine: `${stem}${first}-${next}` };
+  }
+  return lines;
+}
+
+const commandLines = (commands: readonly Command[]): string[] =>
+  commands.flatMap(({ machine, text }) => `${machine}# ${text}`.split('\n')).map((line) => `  ${line}`);
 
 /** The third rung of the ladder: a sentence, and what to type. */
 export function remedyOf(explanation: Explanation): { text: Translated; commands: readonly Command[] } {
@@ -47,7 +63,7 @@ export function reportOf(explanation: Explanation, language: Language): string[]
     );
   const remedy = remedyOf(explanation);
   const others = trials.slice(1).join(', ');
-  const lines = [
+  const head = [
     labelled(subject.kind, subject.title),
     ...(cause ? [labelled('cause', cause.text, cause.mechanism)] : []),
     ...(cause?.lines ?? [])
@@ -58,7 +74,9 @@ export function reportOf(explanation: Explanation, language: Language): string[]
     labelled('seen', seen, look && MESSAGES.look(look)),
     ...(others === '' ? [] : [`${LABELS.same[language]}: ${others}`]),
     remedy.text[language],
-    ...commandLines(remedy.commands),
   ];
+  const commands = byMachine(remedy.commands);
+  const fits = head.length + commandLines(commands).length <= LINES_MAX;
+  const lines = [...head, ...commandLines(fits ? commands : withRanges(commands))];
   return lines.length <= LINES_MAX ? lines : [...lines.slice(0, LINES_MAX - 1), `  … ${LABELS.more[language]}`];
 }

@@ -80,17 +80,28 @@ export class Search {
 
   async run(): Promise<Finding | null> {
     const continued = await this.#continue();
-    if (continued && this.#completed && holdsEntirely(this.#completed)) return continued;
+    if (continued?.completed && this.#completed && holdsEntirely(this.#completed))
+      return (await this.#overwritten(this.candidates.remaining, continued.completed)) ?? continued;
 
     for (const edit of this.candidates.edits) {
       if (this.replays >= this.#limit - COMBINING_REPLAYS) break;
-      const finding = await this.#try([edit]);
-      if (!finding) continue;
-      const proved = (await this.#rival(edit, finding)) ?? (await this.#proved(finding)) ?? (await this.#rewrite(edit));
+      const proved = await this.#single(edit);
       if (proved) return proved;
     }
     const combined = await this.#combine();
     return (combined && (await this.#proved(combined))) ?? (await this.#pairs()) ?? continued;
+  }
+
+  /** Tries one edit, and the other explanations of its success that go before it. */
+  async #single(edit: Edit): Promise<Finding | null> {
+    const replay = await this.#play([edit]);
+    if (!replay) return null;
+    const overwritten = isAddition(edit) && (await this.#overwritten(newLinesOf(edit), replay));
+    if (overwritten) return overwritten;
+    const finding = await this.#judge([edit], replay);
+    if (!finding) return null;
+    const other = (await this.#rival(edit, finding)) ?? (await this.#eitherSide(edit, finding));
+    return other ?? (await this.#proved(finding)) ?? (await this.#rewrite(edit));
   }
 
   /** The only way from a replay that passes to a cause. Null if the change breaks something else, or the budget is spent. */
@@ -120,10 +131,29 @@ export class Search {
     return null;
   }
 
+  /** A line isn't wrong just for differing from another, if changing that one achieves as much. */
+  async #eitherSide(edit: Edit, found: Finding): Promise<Finding | null> {
+    const { agreements } = this.candidates;
+    const opposite = agreements.oppositeOf(edit);
+    const other = opposite && (await this.#try([opposite]));
+    if (!opposite || !other || !(await achievesAsMuch(other, found))) return null;
+    const { chosen, isOpposite } = agreements.choose(edit, opposite);
+    return this.#proved({ ...(isOpposite ? other : found), edits: [chosen] });
+  }
+
+  /** Added steps may pass the check by overwriting a wrong line, or fail it because that line overwrites them. */
+  #overwritten(steps: readonly Line[], replay: Replay): Promise<Finding | null> {
+    return this.#firstProved(this.candidates.overwrites.insteadOf(steps, replay));
+  }
+
   /** A change that passed by chance has often hit the right line, with the wrong word. */
-  async #rewrite(edit: Edit): Promise<Finding | null> {
-    for (const rewrite of this.candidates.otherWays.rewritesOf(edit)) {
-      const finding = await this.#try([rewrite]);
+  #rewrite(edit: Edit): Promise<Finding | null> {
+    return this.#firstProved(this.candidates.otherWays.rewritesOf(edit));
+  }
+
+  async #firstProved(edits: readonly Edit[]): Promise<Finding | null> {
+    for (const edit of edits) {
+      const finding = await this.#try([edit]);
       const proved = finding && (await this.#proved(finding));
       if (proved) return proved;
     }
@@ -147,12 +177,20 @@ export class Search {
   }
 
   async #try(edits: readonly Edit[]): Promise<Finding | null> {
+    const replay = await this.#play(edits);
+    return replay && this.#judge(edits, replay);
+  }
+
+  async #play(edits: readonly Edit[]): Promise<Replay | null> {
     if (this.replays >= this.#limit || this.#confirmations === CONFIRMATIONS_MAX) return null;
     await this.progress(this.replays, this.#limit);
     const replay = await played(this.work, applyEdits(this.work.lines, edits), rejectsUseless(edits));
     // An edit that is rejected at its own line costs next to nothing.
-    if (!replay) return null;
-    this.replays++;
+    if (replay) this.replays++;
+    return replay;
+  }
+
+  async #judge(edits: readonly Edit[], replay: Replay): Promise<Finding | null> {
     // A check may pass for lack of the very thing that the task asks for.
     if (this.candidates.losesWork(await replay.end())) return null;
 

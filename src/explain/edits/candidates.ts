@@ -1,20 +1,20 @@
-import { clustersOf } from '../../analysis/facts/clusters';
 import { weakMemoize } from '../../kernel/memoize';
-import { entryOf } from '../../kernel/records';
 import type { Lab } from '../../lab/format/model';
-import { readFileIfThere } from '../../machine/files';
 import type { World } from '../../world/world';
-import { walk } from '../../xml/walk';
 import { isAnswer, isWait, type Line } from '../work/line';
 import { Replay } from '../work/replay';
 import { saveOf } from '../work/saves';
 import { workOfScript } from '../work/script-work';
+import { fileIn } from '../work/settings';
+import { Agreements } from './agreements';
 import { type Alignment, align } from './alignment';
 import { type Edit, newLinesOf, standalone } from './edit';
 import { editsFromSolution, remainingSteps } from './from-solution';
 import { editsFromWork } from './from-work';
 import { OtherWays } from './other-ways';
+import { Overwrites } from './overwrites';
 import { withoutRetried } from './retries';
+import { Task } from './task';
 import { namesIn, overwrittenBy } from './tokens';
 
 export interface Candidates {
@@ -27,15 +27,12 @@ export interface Candidates {
   /** Whether a world lacks a file that the solution writes, and that the student has made too. */
   readonly losesWork: (world: World) => boolean;
   readonly otherWays: OtherWays;
+  readonly agreements: Agreements;
+  readonly overwrites: Overwrites;
 }
 
 /** Where there is a solution, it is the better guide. */
 const UNGUIDED_PENALTY = 1;
-
-export function fileIn({ machines }: World, name: string, path: string): string | undefined {
-  const machine = entryOf(machines, name);
-  return machine && readFileIfThere(machine, path);
-}
 
 /** The edits that are worth a replay. `clues` is what is known of the failure, as text. Answers are edited only `withAnswers`. */
 export async function candidatesOf(replay: Replay, clues: string, withAnswers: boolean): Promise<Candidates> {
@@ -45,6 +42,8 @@ export async function candidatesOf(replay: Replay, clues: string, withAnswers: b
   const solutions = lab.solutions.map(({ steps }) => workOfScript(start, steps).lines);
   const alignments = (solutions.length > 0 ? solutions : [[]]).map((lines) => align(work, lines.filter(isWanted)));
   const best = alignments.reduce((one, other) => (fitOf(other) > fitOf(one) ? other : one));
+  const task = new Task(lab, start, solutions.flat());
+  const agreements = new Agreements(work, task);
 
   const solution = solutions[alignments.indexOf(best)];
   const solved = solution && work.some(({ line }) => saveOf(line.command)) && (await solvedWorld(lab, start, solution));
@@ -57,7 +56,7 @@ export async function candidatesOf(replay: Replay, clues: string, withAnswers: b
     {
       work,
       machines: lab.machines,
-      names: knownNames(lab, start, best.steps),
+      names: new Set([...task.texts, ...best.steps.map(({ command }) => command)].flatMap(namesIn)),
       likeness: best.likeness,
       fileBefore: (line, path) => fileIn(replay.before(replay.lines.indexOf(line)), line.machine, path) ?? '',
     },
@@ -67,7 +66,7 @@ export async function candidatesOf(replay: Replay, clues: string, withAnswers: b
   });
 
   const named = new Set(namesIn(clues.toLowerCase()));
-  const ranked = [...guided, ...unguided]
+  const ranked = [...guided, ...agreements.between(guided), ...unguided]
     .map((edit) => ({ ...edit, score: edit.score + relevanceOf(edit, named) }))
     .sort((one, other) => other.score - one.score);
   const end = await replay.end();
@@ -77,10 +76,16 @@ export async function candidatesOf(replay: Replay, clues: string, withAnswers: b
       const has = (each: World) => path !== undefined && fileIn(each, machine, path) !== undefined;
       return has(end) && !has(world);
     });
-  const ownWords = work.filter((own) => own.hasEffect && !exact.has(own)).map(({ line }) => line);
-  const remaining = remainingSteps(work, best).map(standalone);
-  const otherWays = new OtherWays(work, alignments, lab.text.en);
-  return { edits: distinct(ranked, replay.lines), remaining, ownWords, losesWork, otherWays };
+  const suspects = work.filter((own) => own.hasEffect && !exact.has(own));
+  return {
+    edits: distinct(ranked, replay.lines),
+    remaining: remainingSteps(work, best).map(standalone),
+    ownWords: suspects.map(({ line }) => line),
+    losesWork,
+    otherWays: new OtherWays(work, alignments, task),
+    agreements,
+    overwrites: new Overwrites(suspects, best, task),
+  };
 }
 
 const FITS = { exact: 1, close: 0.7, loose: 0.2 } as const;
@@ -98,18 +103,6 @@ function solvedWorld(lab: Lab, start: World, lines: readonly Line[]): Promise<Wo
   const world = known.get(key) ?? Replay.of(lab, { start, lines }).then((replay) => replay.before(lines.length));
   known.set(key, world);
   return world;
-}
-
-function knownNames({ text, goals }: Lab, start: World, steps: readonly Line[]): Set<string> {
-  const machines = Object.values(start.machines);
-  const texts = [
-    text.en,
-    ...goals.map((goal) => goal.text.en),
-    ...steps.map(({ command }) => command),
-    ...machines.flatMap((machine) => [machine.name, machine.hostname, readFileIfThere(machine, '/etc/hosts') ?? '']),
-    ...clustersOf(start).flatMap(({ cib }) => [...walk(cib)].flatMap(({ attributes }) => attributes.id ?? [])),
-  ];
-  return new Set(texts.flatMap(namesIn));
 }
 
 /** An edit comes earlier if the failure names its machine, or what its line works on. */

@@ -7,6 +7,7 @@ import type { Alignment } from './alignment';
 import { type Edit, standalone } from './edit';
 import { placesOf } from './from-solution';
 import { isSamePlace } from './likeness';
+import type { Task } from './task';
 import { renamed, verbOf } from './tokens';
 
 const RIVALS_MAX = 3;
@@ -15,7 +16,7 @@ export class OtherWays {
   constructor(
     private readonly work: readonly PlayedLine[],
     private readonly alignments: readonly Alignment[],
-    private readonly guide: string,
+    private readonly task: Task,
   ) {}
 
   /** Whether an edit changes a line that succeeded, and that some solution has as it is. */
@@ -33,7 +34,7 @@ export class OtherWays {
     const own = this.work.find(({ line }) => line === edit.line);
     if (edit.kind !== 'change' || own?.status !== 0) return [];
     const { command } = own.line;
-    const isVouchedFor = this.changesRightLine(edit) || this.guide.split('\n').includes(command);
+    const isVouchedFor = this.changesRightLine(edit) || this.task.shows(own.line);
     return this.alignments
       .flatMap((alignment) => this.#additions(alignment, verbOf(command)))
       .filter(({ line }) => line || isVouchedFor)

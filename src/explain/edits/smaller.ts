@@ -30,7 +30,7 @@ export function withoutLines(edit: Edit, part: readonly Line[]): Edit | undefine
 /** A word that is changed in several commands may be harmless in the one that is blamed. A typo is wrong in all. */
 export function withoutBlamed(edit: Edit): Edit | undefined {
   const { kind, line: blamed, word, replaced = [] } = edit;
-  if (kind !== 'change' || !blamed || !word || isTypo(word.from, word.to)) return undefined;
+  if (kind !== 'change' || !blamed || !word || edit.disagreesWith || isTypo(word.from, word.to)) return undefined;
   const rest = new Map([...replaced].filter(([{ command }]) => verbOf(command) !== verbOf(blamed.command)));
   const [line] = rest.keys();
   return line && { ...edit, line, replaced: rest, word: line.command.includes(word.from) ? word : undefined };

@@ -76,6 +76,22 @@ export const overwrittenBy = (command: string): string | undefined =>
 /** The names, addresses and values in a text. */
 export const namesIn = (text: string): string[] => text.match(/\w(?:[\w.-]*\w)?/g) ?? [];
 
+/** Like `namesIn`, but an IQN or a password stays whole. */
+export const valuesIn = (text: string): string[] => text.match(/[^\s='"`/,;|<>()]+/g) ?? [];
+
+/** The one value that only the first text has, and the one that only the second has. */
+export function differingValues(one: string, other: string, split = valuesIn): [string, string] | undefined {
+  const only = (text: string, rest: string) => new Set(split(text).filter((value) => !split(rest).includes(value)));
+  const [[from, second], [to, another]] = [only(one, other), only(other, one)];
+  return from === undefined || to === undefined || (second ?? another) !== undefined ? undefined : [from, to];
+}
+
+const escaped = (text: string) => text.replace(/\W/g, '\\$&');
+
+/** Whether a text has a value that isn't part of a longer name or address. */
+export const hasValue = (text: string, value: string): boolean =>
+  new RegExp(`(?<![\\w.-])${escaped(value)}(?!\\w|\\.\\w|-(?!clone))`).test(text);
+
 /** Replaces a name wherever it isn't part of a longer one. */
 export const renamed = (text: string, from: string, to: string): string =>
-  text.replace(new RegExp(`(?<![\\w-])${from.replace(/\W/g, '\\$&')}(?!\\w|-(?!clone))`, 'g'), () => to);
+  text.replace(new RegExp(`(?<![\\w-])${escaped(from)}(?!\\w|-(?!clone))`, 'g'), () => to);

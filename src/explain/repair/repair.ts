@@ -6,21 +6,21 @@ import { MistakeError } from '../../text/mistake';
 import type { World } from '../../world/world';
 import { commandOf, effectiveLines, nextStepOf } from '../cause';
 import type { Confirm } from '../confirmation';
-import { fileIn } from '../edits/candidates';
 import { type Edit, standalone } from '../edits/edit';
-import { overwrittenBy, pathsIn } from '../edits/tokens';
+import { overwrittenBy, pathsIn, renamed } from '../edits/tokens';
 import type { Finding } from '../search';
 import { failsSlowly, keepsGoals, type Subject, standingOf } from '../subject';
 import { isCommand, isWait, type Line } from '../work/line';
 import { LineSandbox } from '../work/line-sandbox';
 import { cameToRest, Replay } from '../work/replay';
 import { saveOf } from '../work/saves';
+import { fileIn } from '../work/settings';
 import { configurationsOf, hasFailures, removals, updates } from './cib-updates';
 import { fileUpdate } from './file-updates';
 import { repetitionOf, reversalOf, updateOf, withPrerequisites } from './reversals';
 
-/** A longer repair is no help: undoing is quicker. */
-const COMMANDS_MAX = 12;
+/** A longer repair is no help: undoing is quicker. A command that is typed on several machines is one step. */
+const STEPS_MAX = 12;
 const ADVISED_MAX = 3;
 /** The time that a student takes between two commands. */
 const PAUSE_MS = 5_000;
@@ -79,7 +79,8 @@ export async function repairOf(
     for (const reach of REACHES) {
       const draft = await drafted(finding, work, present, reach);
       const commands = draft.lines.map(commandOf);
-      if (commands.length === 0 || commands.length > COMMANDS_MAX || JSON.stringify(commands) === tried) continue;
+      const steps = new Set(commands.map(({ machine, text }) => renamed(text, machine, '')));
+      if (steps.size === 0 || steps.size > STEPS_MAX || JSON.stringify(commands) === tried) continue;
       tried = JSON.stringify(commands);
       const repaired = await cameToRest(work.lab, draft.world);
       if (!(await works(repaired, finding, subject, present, confirm))) continue;

@@ -30,3 +30,16 @@ test('of two hints that fit, the one about the failing machine is given', RELEAS
   await sandbox.wait(5_000);
   expect((await firstRung(lab, sandbox.world, 'addresses')).text.en).toContain('on node2');
 });
+
+test('a check that fails on several machines names them all', RELEASE_ONLY, async () => {
+  const { lab, world } = await opened('iscsi');
+  const sandbox = new Sandbox(world);
+  for (const [machine, name] of Object.entries({ node1: 'a', node2: 'b', node3: 'b', node4: 'c' }))
+    await sandbox.type({
+      machine,
+      command: `dnf -y install iscsi-initiator-utils; echo InitiatorName=iqn.2023-02.com.example:${name} > /etc/iscsi/initiatorname.iscsi`,
+    });
+  expect((await firstRung({ ...lab, hints: [] }, sandbox.world, 'acls')).text.en).toMatch(
+    /node2 is missing or not unique\. The same goes for node3\. .*`cat \/etc\/iscsi\/initiatorname\.iscsi`/,
+  );
+});
