@@ -15,10 +15,21 @@ const WORDS = {
     power: 'Power of node1',
     off: 'Pull the plug',
     on: 'Power on',
+    next: 'Next step',
+    unsure: 'I don’t know',
     finisher: 'Mina Kim',
     beginner: 'Jun Lee',
   },
-  ko: { suffix: '.ko', power: 'node1 전원', off: '전원 뽑기', on: '전원 켜기', finisher: '김민아', beginner: '이준' },
+  ko: {
+    suffix: '.ko',
+    power: 'node1 전원',
+    off: '전원 뽑기',
+    on: '전원 켜기',
+    next: '다음 단계',
+    unsure: '모르겠습니다',
+    finisher: '김민아',
+    beginner: '이준',
+  },
 };
 
 export async function playClass(page: Page, language: Language): Promise<void> {
@@ -34,12 +45,13 @@ export async function playClass(page: Page, language: Language): Promise<void> {
 
 /** Returns the result that the student hands in. */
 async function solveLab(page: Page, language: Language): Promise<string> {
-  const { suffix, power, off, on, finisher } = WORDS[language];
+  const { suffix, power, off, on, next, unsure, finisher } = WORDS[language];
   const student = new Student(page);
   const reach = (goal: string) =>
     page.locator(`[data-goal="${goal}"][data-verdict="met"]`).waitFor({ state: 'attached' });
+  const press = (name: string) => page.getByRole('button', { name }).click();
   const switchPower = async (item: string) => {
-    await page.getByRole('button', { name: power }).click();
+    await press(power);
     await page.getByRole('menuitem', { name: item }).click();
   };
   const showResources = async (machine: string, block: string) => {
@@ -52,17 +64,23 @@ async function solveLab(page: Page, language: Language): Promise<string> {
   await student.open(language, { address: `${LAB_LINK}&student=${finisher}` });
   await student.focusTerminal('node1');
   await student.type(SETUP, 'node1');
+  await reach('together');
+  await press(next);
+  await student.focusTerminal('node1');
   await student.type('pcs property set stonith-enabled=false', 'node1');
   await student.type('pcs resource create address ocf:heartbeat:IPaddr2 ip=192.168.90.200', 'node1');
   await reach('address');
   await showResources('node1', 'before');
   await writePicture(`workspace${suffix}`, page);
 
+  await press(next);
+  await press(unsure);
   await switchPower(off);
   await reach('survived');
   await showResources('node2', 'after');
   await writePicture(`failover${suffix}`, page.locator('.topology-panel'));
 
+  await press(next);
   await switchPower(on);
   await reach('back');
   await page.locator('.lab-footer .button').click();
