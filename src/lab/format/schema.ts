@@ -484,8 +484,8 @@ export const labSchema = z.strictObject({
     ko: '예상 소요 시간(분)입니다. 실습 목록에 표시되며, 제한 시간은 아닙니다.',
   }),
   subject: optional(z.enum(['cluster', 'fencing', 'storage', 'hypervisor']), {
-    en: 'cluster, fencing, storage or hypervisor. The topology opens on that subject, at full width above the terminals.',
-    ko: '구성도가 처음에 보여 줄 주제(cluster, fencing, storage, hypervisor)입니다. 지정하면 구성도가 터미널 위에 넓게 배치됩니다.',
+    en: 'cluster, fencing, storage or hypervisor. The topology opens on that subject.',
+    ko: '구성도가 처음에 보여 줄 주제(cluster, fencing, storage, hypervisor)입니다.',
   }),
   difficulty: optional(z.enum(['beginner', 'intermediate', 'advanced']), {
     en: 'beginner, intermediate or advanced. It is shown in the list of labs.',
