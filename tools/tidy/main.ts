@@ -14,16 +14,28 @@ import { layerImports } from './layer-imports';
 import { leftovers } from './leftovers';
 import { manifests } from './manifests';
 import { privateParsers } from './private-parsers';
-import { recordKeys } from './record-keys';
+import { recordKeys, usesKeys } from './record-keys';
 import { sharedHelpers } from './shared-helpers';
-import { Source } from './source';
+import { type Import, Source } from './source';
 import { sourceTreeProblems } from './source-tree';
 import { toolSets } from './tool-sets';
 import { translations } from './translations';
-import { unreadOptions } from './unread-options';
+import { type OptionUse, optionUseIn, unreadOptions } from './unread-options';
 
 const ROOT = resolve(fileURLToPath(import.meta.url), '../../..');
 const FOLDERS = ['src', 'test', 'tools', 'bench', 'e2e'];
+const RULES = [
+  layerImports,
+  determinism,
+  catches,
+  distributions,
+  toolSets,
+  translations,
+  leftovers,
+  manifests,
+  privateParsers,
+  sharedHelpers,
+];
 
 /** An option may be read anywhere in its command's family. */
 const scopeOf = (path: string) => /^src\/programs\/[^/]+\/[^/]+(?=\/)/.exec(path)?.[0] ?? dirname(path);
@@ -35,25 +47,21 @@ const files = FOLDERS.flatMap((folder) =>
     .filter((path) => /\.tsx?$/.test(path) && !/\bfixtures\b/.test(path))
     .map((path) => `${folder}/${path}`),
 ).filter(isChosen);
-const sources = files.sort().map((path) => new Source(path, readFileSync(join(ROOT, path), 'utf8')));
 const problems = [...sourceTreeProblems(ROOT), ...fileNameProblems(ROOT)];
-for (const source of sources)
-  for (const rule of [
-    layerImports,
-    determinism,
-    catches,
-    distributions,
-    toolSets,
-    translations,
-    leftovers,
-    manifests,
-    privateParsers,
-    sharedHelpers,
-  ])
-    for (const { line, problem } of rule(source)) problems.push(`${source.path}:${line}: ${problem}`);
-problems.push(...unreadOptions(sources));
-problems.push(...(await recordKeys(ROOT, isChosen)));
-const cycle = importCycle(sources);
+// Only what the rules over several files need is kept. All syntax trees together would keep the garbage collector busy.
+const imports = new Map<string, readonly Import[]>();
+const optionUses: OptionUse[] = [];
+const withKeys = new Set<string>();
+for (const path of files.sort()) {
+  const source = new Source(path, readFileSync(join(ROOT, path), 'utf8'));
+  for (const rule of RULES) for (const { line, problem } of rule(source)) problems.push(`${path}:${line}: ${problem}`);
+  imports.set(path, source.imports());
+  optionUses.push(...optionUseIn(source));
+  if (usesKeys(source)) withKeys.add(path);
+}
+problems.push(...unreadOptions(optionUses));
+problems.push(...(await recordKeys(ROOT, (path) => withKeys.has(path))));
+const cycle = importCycle(imports);
 if (cycle.length > 0) problems.push(`import cycle: ${cycle.join(' > ')}`);
 for (const problem of problems) console.error(problem);
 console.log(`${files.length} files: ${problems.length} problems`);

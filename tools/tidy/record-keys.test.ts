@@ -2,7 +2,8 @@ import { mkdirSync, mkdtempSync, realpathSync, rmSync, writeFileSync } from 'nod
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
-import { recordKeys } from './record-keys';
+import { recordKeys, usesKeys } from './record-keys';
+import { Source } from './source';
 
 const SOURCE = `declare const record: Record<string, number>, list: number[], name: string, at: number, tag: 'a' | 'b';
 record[name]; // reported
@@ -27,4 +28,12 @@ test('reports the keys that may be any text, and no others', async () => {
     line.endsWith('// reported') ? `src/sample.ts:${at + 1}` : [],
   );
   expect((await recordKeys(root)).map((problem) => problem.split(': ')[0])).toEqual(wanted);
+});
+
+test('a file is passed over only if none of its keys could be reported', () => {
+  const isChecked = (text: string) => usesKeys(new Source('src/sample.ts', text));
+  for (const line of SOURCE.split('\n').filter((each) => each.endsWith('// reported')))
+    expect(isChecked(line), line).toBe(true);
+  expect(isChecked('record?.[name];')).toBe(true);
+  expect(isChecked('record.a + list[0];')).toBe(false);
 });

@@ -7,6 +7,7 @@ import {
   SyntaxKind,
 } from 'typescript/unstable/ast';
 import { API, type Checker, type Type, TypeFlags } from 'typescript/unstable/async';
+import type { Source } from './source';
 
 /** `record[key]` or `key in record`. */
 interface KeyUse {
@@ -84,6 +85,20 @@ async function unsafeKeyUses(source: SourceFile, checker: Checker): Promise<KeyU
   const types = uses.length > 0 ? await checker.getTypeAtLocation(uses.map(({ key }) => key)) : [];
   const anyText = await Promise.all(types.map(isAnyText));
   return uses.filter((use, at) => anyText[at] && !isSafe(use));
+}
+
+/** Whether `recordKeys` could find anything in a file. This is much quicker than asking the type checker. */
+export function usesKeys(source: Source): boolean {
+  let isFound = false;
+  source.visit({
+    MemberExpression: ({ computed, property }) => {
+      isFound ||= computed && !(property.type === 'Literal' && typeof property.value === 'number');
+    },
+    BinaryExpression: ({ operator }) => {
+      isFound ||= operator === 'in';
+    },
+  });
+  return isFound;
 }
 
 /** Checks the sources below `src` of the TypeScript project in `root`. Unlike the other rules, this one needs types. */

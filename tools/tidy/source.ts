@@ -45,8 +45,12 @@ export class Source {
     new Visitor(visitor).visit(this.#parsed.program);
   }
 
+  lineOf(node: ESTree.Span): number {
+    return this.text.slice(0, node.start).split('\n').length;
+  }
+
   finding(node: ESTree.Span, problem: string): Finding {
-    return { line: this.text.slice(0, node.start).split('\n').length, problem };
+    return { line: this.lineOf(node), problem };
   }
 
   /** All relative imports, including re-exports, type imports, globs and module augmentations. */

@@ -119,16 +119,14 @@ describe('manifests', () => {
 
 describe('an import cycle', () => {
   const cycle = (files: Record<string, string>) =>
-    importCycle(Object.entries(files).map(([path, text]) => new Source(`src/lab/${path}`, text))).map((path) =>
-      path.replace('src/lab/', ''),
-    );
+    importCycle(new Map(Object.entries(files).map(([path, text]) => [path, new Source(path, text).imports()])));
 
   it.each([
     "import { a } from './a';",
     "import type { A } from './a';",
     "type A = import('./a').A;",
     "const a = () => import('./a');",
-    "export * from '../lab/a';",
+    "export * from './b/../a';",
   ])('is closed by %s', (statement) => {
     const files = { 'goals.ts': "import './a';", 'a.ts': "import './b';", 'b/index.ts': "import '../c';" };
     expect(cycle({ ...files, 'c.tsx': '' })).toEqual([]);

@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest';
 import { Source } from './source';
-import { unreadOptions } from './unread-options';
+import { optionUseIn, unreadOptions } from './unread-options';
 
 const unreadIn = (files: Record<string, string>) =>
-  unreadOptions(Object.entries(files).map(([name, text]) => new Source(`src/programs/system/x/${name}.ts`, text))).map(
-    (problem) => /option (\S+):/.exec(problem)?.[1],
-  );
+  unreadOptions(
+    Object.entries(files).flatMap(([name, text]) => optionUseIn(new Source(`src/programs/system/x/${name}.ts`, text))),
+  ).map((problem) => /option (\S+):/.exec(problem)?.[1]);
 
 test('an option must be read, or declared as harmless or unsimulated', () => {
   const list = "optionList('-a, --all', '-f, --force', harmless('-q'), unsimulated('-z')); given.has('all');";
