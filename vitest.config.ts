@@ -1,8 +1,8 @@
 import { defineConfig } from 'vitest/config';
+import { constantImports } from './tools/build/constant-imports.ts';
 import { contentFiles } from './tools/build/content-files.mjs';
 import { labs } from './tools/build/labs.ts';
 import { moduleCache } from './tools/build/module-cache.ts';
-import { plainExports } from './tools/build/plain-exports.ts';
 import { startWorlds } from './tools/build/worlds.ts';
 import { V8_FLAGS } from './tools/check/v8-flags.ts';
 import { worldCache } from './tools/world-cache/plugin.mjs';
@@ -15,7 +15,7 @@ const isolated = { isolate: true, env: { QUORATE_WORLD_CACHE: 'off' } };
 const RELEASE = '**/*.release.test.ts';
 
 export default defineConfig({
-  plugins: [labs(), contentFiles(), startWorlds(), worldCache(), moduleCache(), plainExports()],
+  plugins: [labs(), contentFiles(), startWorlds(), worldCache(), moduleCache(), constantImports()],
   test: {
     // Only there to end a test that hangs: speed is measured by `npm run bench`.
     testTimeout: 180_000,
@@ -24,7 +24,6 @@ export default defineConfig({
     isolate: false,
     maxWorkers: '100%',
     tags: [{ name: 'release', description: 'Repeats what another test covers: see src/kernel/test-runs.ts.' }],
-    setupFiles: ['tools/build/plain-exports-setup.ts'],
     execArgv: [...V8_FLAGS],
     coverage: {
       include: ['src/**/*.ts'],
