@@ -15,7 +15,7 @@ test('every program and every completer can be loaded, and belongs to one family
       }
     }
   }
-}, 60_000);
+});
 
 test('tables name each of their programs', async () => {
   const modules = import.meta.glob<{ programs?: object; completions?: object }>('./*/*/{programs,completion}.ts');
@@ -26,7 +26,7 @@ test('tables name each of their programs', async () => {
     for (const name of Object.keys(completions ?? {}))
       expect(Object.keys(family?.completions ?? {}), path).toContain(name);
   }
-}, 60_000);
+});
 
 test('what a minimal installation lists as commands can be run, daemons aside', async () => {
   const known = new Set(['bash', 'sh', ...families.flatMap(({ programs }) => Object.keys(programs ?? {}))]);
