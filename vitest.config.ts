@@ -32,22 +32,14 @@ export default defineConfig({
       reportsDirectory: 'coverage/tests',
       reportOnFailure: true,
     },
+    // Projects share no worker, and each worker imports and optimizes the whole simulator. So there are few of them.
     projects: [
       {
         extends: true,
-        test: {
-          name: 'unit',
-          include: ['{src,tools}/**/*.test.{ts,tsx}'],
-          exclude: [ISOLATED, RELEASE, 'tools/build/**'],
-        },
+        test: { name: 'everyday', include: ['{src,test,tools}/**/*.test.{ts,tsx}'], exclude: [ISOLATED, RELEASE] },
       },
-      {
-        extends: true,
-        test: { name: 'integration', include: ['{test,tools/build}/**/*.test.ts'], exclude: [ISOLATED, RELEASE] },
-      },
+      { extends: true, test: { name: 'isolated', include: [`{src,test}/${ISOLATED}`], ...isolated } },
       { extends: true, test: { name: 'release', include: [`{src,test,tools}/${RELEASE}`] } },
-      { extends: true, test: { name: 'unit-isolated', include: [`src/${ISOLATED}`], ...isolated } },
-      { extends: true, test: { name: 'integration-isolated', include: [`test/${ISOLATED}`], ...isolated } },
     ],
   },
 });

@@ -1,8 +1,10 @@
+import { existsSync } from 'node:fs';
 import { type AddressInfo, createServer } from 'node:net';
 import { join } from 'node:path';
 import type { Demand } from '../../src/lab/prover/demands';
 import { canHaveChromium, ensureChromium, ensureHeadlessShell } from '../browsers.mjs';
 import { NOTICES_FILE } from '../build/notices/notices';
+import { listFolder } from '../folders';
 import { findNode } from '../smoke/node-versions';
 import { byAuditOfBundle } from './audit';
 import type { Check } from './check';
@@ -31,11 +33,17 @@ const LABS_WITH_EVERYDAY_EXAMS = [
   'keepalived',
 ];
 
+/** Taking an exam begins with checking the lab's solutions. */
+const labsWithoutExam = () =>
+  listFolder('labs').filter((id) => existsSync(join('labs', id, 'lab.yaml')) && !LABS_WITH_EVERYDAY_EXAMS.includes(id));
+
 /** The current tools get these labs' hints in another syntax. */
 const LABS_WITH_RESPELLED_HINTS = ['lost-uplink', 'lone-survivor'];
 
 /** The clues or the effect of these causes differ between the tool sets. */
 const VERSION_DEPENDENT_CAUSES = ['disabled-dependency', 'wrong-interface', 'anti-colocation'];
+
+const EVERYDAY = ['--project=!release', '--tagsFilter=!release'];
 
 const NO_BROWSER =
   'no browser was found: install Chrome or Edge, set CHROMIUM_PATH, or run npx playwright install chromium';
@@ -55,11 +63,11 @@ export function allChecks(setting: Setting, ratchet: readonly Check[]): Check[] 
     { name: 'command', command: quorate('--version') },
     { name: 'build', command: tool('vite', 'build', '--logLevel', 'warn') },
     { ...subcommand('lab proofs', 'lab', 'check', '--strict'), releaseOnly },
-    vitest('unit tests', ['--project=unit*', '--tagsFilter=!release'], half, setting),
-    { ...labs('lab solutions', ['solution']), coveredBy: 'lab proofs' },
+    vitest('everyday tests', EVERYDAY, half, setting),
+    { ...vitest('unit tests', [...EVERYDAY, 'src/', 'tools/'], half, setting), coveredBy: 'everyday tests' },
+    { ...vitest('integration tests', [...EVERYDAY, 'test/'], half, setting), coveredBy: 'everyday tests' },
+    { ...labs('lab solutions', ['solution'], labsWithoutExam()), coveredBy: 'lab proofs' },
     { ...labs('lab exams', ['exam'], LABS_WITH_EVERYDAY_EXAMS), coveredBy: 'lab proofs' },
-    // After the labs, whose start worlds it reads.
-    vitest('integration tests', ['--project=integration*', '--tagsFilter=!release'], half, setting),
     // They often wait for simulated time, so they share their cores with other checks.
     { ...playwright('browser tests', '--grep', setting), cores: half, needs: ['build'] },
     { ...subcommand('drills', 'drill', 'check', '--count', '10'), releaseOnly },
