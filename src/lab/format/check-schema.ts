@@ -1,0 +1,185 @@
+import * as z from 'zod/mini';
+import { RULE_IDS } from '../../analysis/review/rule-ids';
+import { faultSchema } from '../../faults/fault';
+import {
+  anyMachine,
+  command,
+  condition,
+  each,
+  expression,
+  field,
+  list,
+  machineReference,
+  optional,
+  resource,
+  seconds,
+  shows,
+  translated,
+} from './schema-fields';
+import { SEARCH_KINDS } from './search-kinds';
+import { STRESS_KINDS } from './stress-kinds';
+
+/** The schema of what a goal or a trial checks. */
+
+export const probe = z.strictObject({
+  machine: anyMachine,
+  run: command,
+  user: optional(z.string(), {
+    en: 'The account that types it; default root.',
+    ko: '명령을 입력하는 계정입니다. 기본값은 root입니다.',
+  }),
+  status: optional(z.number(), {
+    en: 'The exit status that is wanted; default 0.',
+    ko: '기대하는 종료 코드입니다. 기본값은 0입니다.',
+  }),
+  shows: z.optional(shows),
+  limit: optional(seconds, {
+    en: 'Simulated seconds after which it counts as failed; default 60.',
+    ko: '이 시간(시뮬레이션 초)이 지나면 실패입니다. 기본값은 60입니다.',
+  }),
+});
+
+const rules = list(z.enum(RULE_IDS), 1);
+
+const puzzle = z.strictObject({
+  faults: field(list(z.enum(SEARCH_KINDS), 1), {
+    en: 'The kinds of faults that the student may choose from.',
+    ko: '학생이 고를 수 있는 장애의 종류입니다.',
+  }),
+  harm: optional(z.enum(['stays-down', 'active-twice', 'lost-writes']), {
+    en: 'The harm that counts. By default, any does.',
+    ko: '인정하는 피해입니다. 생략하면 모든 피해를 인정합니다.',
+  }),
+  fenceOutage: optional(seconds, {
+    en: 'In the replay, a failing fence device works again after at most this many seconds.',
+    ko: '재생할 때 펜스 장치의 장애는 늦어도 이 시간(초)이 지나면 해제됩니다.',
+  }),
+  text: optional(translated, {
+    en: 'Why the cluster broke. It is shown once the goal is met.',
+    ko: '클러스터가 무너진 이유입니다. 목표를 달성한 뒤에 보여 줍니다.',
+  }),
+});
+
+/** Checks of what the cluster does. They word their own reasons, and hints can diagnose them. */
+export const behaviour = z.strictObject({
+  fenceable: optional(
+    z.union([
+      machineReference,
+      z.strictObject({
+        node: anyMachine,
+        notBefore: optional(seconds, {
+          en: 'It keeps its power for at least so many seconds.',
+          ko: '적어도 이 시간(초) 동안은 전원이 유지됩니다.',
+        }),
+        within: optional(seconds, { en: 'It is fenced within so many seconds.', ko: '이 시간(초) 안에 펜싱됩니다.' }),
+        despite: optional(faultSchema, {
+          en: 'A fault that is injected first, such as that of a fence device.',
+          ko: '먼저 주입할 장애입니다. 예: 펜스 장치의 장애',
+        }),
+      }),
+    ]),
+    {
+      en: 'A node, or all: another node can fence it, and no other machine is hit.',
+      ko: '노드 하나 또는 all입니다. 다른 노드가 그 노드를 펜싱할 수 있고, 엉뚱한 머신이 꺼지지 않습니다.',
+    },
+  ),
+  running: optional(z.union([resource, z.strictObject({ resource, on: anyMachine })]), {
+    en: 'A resource runs, anywhere or on a given node.',
+    ko: '리소스가 어느 노드에서든, 또는 지정한 노드에서 실행됩니다.',
+  }),
+  works: optional(resource, {
+    en: "The service that a resource belongs to works for its clients, as the topology's client sees it.",
+    ko: '리소스가 속한 서비스가 클라이언트 입장에서 동작합니다. 구성도의 클라이언트와 같은 기준입니다.',
+  }),
+  mayRun: optional(z.strictObject({ resource, on: anyMachine }), {
+    en: 'No location constraint, standby or maintenance keeps the cluster from moving a resource to a node.',
+    ko: '위치 제약 조건, 스탠바이, 유지보수 모드가 리소스를 그 노드로 옮기는 것을 막지 않습니다.',
+  }),
+  takesOver: optional(z.strictObject({ resource, on: anyMachine }), {
+    en: 'A node, or all, can take over: the service is put there in a copy, and a client is served.',
+    ko: '노드 하나 또는 all이 서비스를 넘겨받을 수 있습니다. 복사본에서 서비스를 그 노드로 옮기고 클라이언트가 응답을 받는지 확인합니다.',
+  }),
+  servedAt: optional(
+    z.strictObject({
+      address: field(expression, {
+        en: 'An http(s) URL, HOST:PORT, or a host to ping.',
+        ko: 'http(s) URL, 호스트:포트, 또는 ping을 보낼 호스트입니다.',
+      }),
+      from: anyMachine,
+      shows: z.optional(shows),
+    }),
+    {
+      en: 'A client on a machine gets an answer from an address.',
+      ko: '머신의 클라이언트가 주소에서 응답을 받습니다.',
+    },
+  ),
+  admits: optional(
+    z.strictObject({
+      machine: anyMachine,
+      from: field(expression, { en: "The client's IP address.", ko: '클라이언트의 IP 주소입니다.' }),
+      port: field(z.int().check(z.minimum(1), z.maximum(65_535)), { en: 'A TCP port.', ko: 'TCP 포트입니다.' }),
+    }),
+    {
+      en: "A connection gets through a machine's firewall, now and after a reboot in a copy. No server has to listen.",
+      ko: '지금도, 복사본을 재부팅한 뒤에도 연결이 머신의 방화벽을 통과합니다. 서버가 실행 중일 필요는 없습니다.',
+    },
+  ),
+  startsBefore: optional(list(resource, 2), {
+    en: 'Each resource must start before the next, by groups or order constraints.',
+    ko: '그룹이나 순서 제약 조건에 따라 각 리소스가 다음 리소스보다 먼저 시작합니다.',
+  }),
+  state: optional(z.record(expression, z.record(expression, z.union([expression, z.number(), z.boolean()]))), {
+    en: 'Values that the cluster, a resource or machines hold, however they were set: {node1-3: {service pcsd enabled: true}}.',
+    ko: '설정한 방법과 관계없이 클러스터, 리소스, 머신에 적용되어 있어야 하는 값입니다. 예: {node1-3: {service pcsd enabled: true}}',
+  }),
+  reviewed: optional(
+    z.union([
+      z.literal('all'),
+      rules,
+      z.strictObject({ except: field(rules, { en: 'All rules but these.', ko: '이 규칙을 제외한 모든 규칙입니다.' }) }),
+    ]),
+    {
+      en: 'The configuration review has no finding for these rules (docs/reference/review-rules.md), or for all.',
+      ko: '지정한 규칙(docs/reference/review-rules.md) 또는 all에 대해 구성 검토가 문제를 찾지 못합니다.',
+    },
+  ),
+  survives: optional(z.union([z.literal('all'), list(z.enum(STRESS_KINDS), 1)]), {
+    en: 'The stress test has no finding for these kinds of faults, or for all. It is slow, so it belongs in the exam.',
+    ko: '지정한 종류의 장애(또는 all)에서 스트레스 테스트가 문제를 찾지 못합니다. 오래 걸리므로 시험에 씁니다.',
+  }),
+  withstands: optional(list(z.enum(SEARCH_KINDS), 2).check(z.maxLength(2)), {
+    en: 'In the exam: the search finds no harm when a fault of the first kind is followed by one of the second.',
+    ko: '시험에 씁니다. 첫째 종류의 장애에 둘째 종류의 장애가 이어져도 탐색이 피해를 찾지 못합니다.',
+  }),
+  brokenBy: optional(z.union([list(z.enum(SEARCH_KINDS), 1), puzzle]), {
+    en: "In a goal: at most two such faults of the student's harm the lab's unchanged start.",
+    ko: '목표에 씁니다. 학생이 주입한 이 종류의 장애(두 개까지)가 실습의 시작 상태에 피해를 줍니다.',
+  }),
+});
+
+/** What goals and exams can both check. */
+export const observation = {
+  holds: z.optional(condition),
+  probe: optional(probe, {
+    en: 'A command, run in a copy of the world, so that looking changes nothing.',
+    ko: '월드의 복사본에서 실행하는 명령입니다. 학생의 머신은 바뀌지 않습니다.',
+  }),
+  ...behaviour.shape,
+  each,
+};
+
+export const check = z.strictObject({
+  ...observation,
+  always: optional(expression, {
+    en: 'In a guard: a CEL condition that must hold at every instant since the lab began. Only undo takes a breach back.',
+    ko: 'guard에 씁니다. 실습을 시작한 뒤 매 순간 참이어야 하는 CEL 조건입니다. 한 번 깨지면 되돌리기로만 복구됩니다.',
+  }),
+  answer: optional(expression, {
+    en: "Makes the goal's text a question. A CEL expression computes the right answer: machines.node1.cluster.dc.",
+    ko: '목표의 글을 질문으로 만듭니다. machines.node1.cluster.dc 같은 CEL 식이 정답을 계산합니다.',
+  }),
+  otherwise: optional(translated, {
+    en: 'What is missing, said when this is the first check that fails. Required with holds, always, probe and answer.',
+    ko: '이 검사에서 처음 실패했을 때 무엇이 빠졌는지 알려 주는 글입니다. holds, always, probe, answer에는 반드시 씁니다.',
+  }),
+});

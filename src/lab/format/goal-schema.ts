@@ -1,0 +1,105 @@
+import * as z from 'zod/mini';
+import { action } from './action-schema';
+import { check } from './check-schema';
+import { commandLines } from './promise-schema';
+import {
+  command,
+  each,
+  expression,
+  field,
+  id,
+  list,
+  machineReference,
+  optional,
+  resource,
+  translated,
+  word,
+} from './schema-fields';
+
+/** The schema of a goal and of its hints. */
+
+export const goal = z.strictObject({
+  id,
+  level: optional(z.enum(['required', 'extended']), {
+    en: 'required (default) is needed to pass; extended is what a careful administrator adds.',
+    ko: 'required(기본값)는 통과에 필요하고, extended는 꼼꼼한 관리자가 더 하는 일입니다.',
+  }),
+  topic: optional(z.string(), {
+    en: 'The id of the topic that its points count for.',
+    ko: '이 목표의 점수가 집계되는 주제의 id입니다.',
+  }),
+  text: field(translated, { en: 'What is to be true, or the question.', ko: '이루어야 할 상태 또는 질문입니다.' }),
+  succeeds: optional(commandLines, {
+    en: 'Commands that must succeed in a copy, each behind a prompt: node1-3# systemctl is-active chronyd.',
+    ko: '복사본에서 성공해야 하는 명령입니다. 프롬프트 뒤에 씁니다. 예: node1-3# systemctl is-active chronyd',
+  }),
+  neverStops: optional(resource, {
+    en: 'Makes the goal a guard: this resource runs and serves its clients at every instant while the student works.',
+    ko: '목표를 guard로 만듭니다. 학생이 작업하는 동안 이 리소스가 한순간도 멈추지 않고 클라이언트에 응답해야 합니다.',
+  }),
+  checks: optional(list(check, 1), {
+    en: 'All must pass, in this order. Each has one condition, probe, answer or behaviour.',
+    ko: '순서대로 모두 통과해야 합니다. 각각 조건, 프로브, 정답, 동작 검사 중 하나를 가집니다.',
+  }),
+  settling: optional(expression, {
+    en: "While this holds, a failing goal may still come true by itself: '!idle'.",
+    ko: "이 조건이 참인 동안은 목표가 저절로 이루어지기를 기다립니다. 예: '!idle'",
+  }),
+  latched: optional(z.boolean(), {
+    en: 'Once met it stays met. Default: true for a question, else false.',
+    ko: '한 번 이루면 유지됩니다. 기본값은 질문이면 true, 아니면 false입니다.',
+  }),
+  weight: optional(z.number().check(z.minimum(0), z.maximum(1000)), {
+    en: 'The points that it is worth; default 1.',
+    ko: '배점입니다. 기본값은 1입니다.',
+  }),
+  partial: optional(z.boolean(), {
+    en: 'Each check that passes earns its share of the weight.',
+    ko: '통과한 검사의 비율만큼 부분 점수를 줍니다.',
+  }),
+  hidden: optional(z.boolean(), {
+    en: 'Students learn what it asks when they have met it, or time is up. It has no hints.',
+    ko: '이루거나 시간이 끝난 뒤에야 내용이 보입니다. 힌트는 없습니다.',
+  }),
+  guard: optional(z.boolean(), {
+    en: 'It is met at the start and must still be at the end, such as "keep the data". Its weight is 0 by default.',
+    ko: '데이터 보존처럼 처음부터 이루어져 있고 끝까지 지켜야 하는 목표입니다. 기본 배점은 0입니다.',
+  }),
+  latent: optional(z.boolean(), {
+    en: 'A fault that only the exam shows may remain when it is met, so its hints with when are still given then.',
+    ko: '이룬 뒤에도 시험에서만 드러나는 결함이 남을 수 있습니다. when이 있는 힌트는 그때에도 제공됩니다.',
+  }),
+  tries: optional(z.int().check(z.minimum(1), z.maximum(100)), {
+    en: 'How many answers the question takes; default any number. Undo and reset give none back.',
+    ko: '질문에 답할 수 있는 횟수입니다. 기본값은 무제한입니다. 되돌리거나 초기화해도 횟수는 돌아오지 않습니다.',
+  }),
+  choices: optional(list(word, 2), {
+    en: 'Answers to choose one from, each up to 64 characters.',
+    ko: '하나를 고르는 보기입니다. 각각 64자까지 씁니다.',
+  }),
+});
+
+export const hint = z.strictObject({
+  goal: field(z.string(), { en: 'The id of the goal that it helps with.', ko: '이 힌트가 돕는 목표의 id입니다.' }),
+  each,
+  when: optional(expression, {
+    en: 'The state in which it fits (CEL); the first that fits is taken. Default: always.',
+    ko: '이 힌트가 맞는 상태(CEL)입니다. 처음 맞는 힌트를 씁니다. 없으면 항상 맞습니다.',
+  }),
+  nudge: field(translated, { en: 'Where to look.', ko: '어디를 볼지 알려 줍니다.' }),
+  diagnosis: field(translated, { en: 'What is wrong.', ko: '무엇이 잘못되었는지 알려 줍니다.' }),
+  command: optional(
+    z.strictObject({
+      machine: field(machineReference, { en: 'The machine to type on.', ko: '입력할 머신입니다.' }),
+      type: command,
+    }),
+    {
+      en: 'What to type, and where. Required unless the hint has do.',
+      ko: '어디에 무엇을 입력할지 알려 줍니다. do가 없으면 필수입니다.',
+    },
+  ),
+  do: optional(list(action, 1), {
+    en: 'Instead of a command: faults and waits that meet the goal from the start.',
+    ko: 'command 대신 씁니다. 시작 상태에서 목표를 이루는 장애와 대기입니다.',
+  }),
+});
