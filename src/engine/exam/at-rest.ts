@@ -1,8 +1,7 @@
 import { clustersOf } from '../../analysis/facts/clusters';
-import { dateHolds } from '../../pacemaker/scheduler/values/rule';
+import { ruleTimes } from '../../pacemaker/scheduler/values/rule-times';
 import { Sandbox } from '../../simulation/scripts/sandbox';
 import type { World } from '../../world/world';
-import { walk } from '../../xml/walk';
 import { AHEAD_MS_MAX, isSameCluster } from './same-cluster';
 
 /** The trials of a test that is pressed at the last moment still take simulated time. */
@@ -10,16 +9,10 @@ const TRIALS_MS = 20 * 60_000;
 const WINDOW_MS = AHEAD_MS_MAX + TRIALS_MS;
 const CHECK_MS = 30_000;
 
-/** Every second is tried, because `ruleTimes` may skip the first time that a `date_spec` turns. */
 function isRuleDue(world: World): boolean {
   const now = Math.floor((world.epoch + world.now) / 1000);
-  const dates = clustersOf(world).flatMap(({ cib }) => [...walk(cib)].filter(({ name }) => name === 'date_expression'));
-  return dates.some((date) => {
-    const present = dateHolds(date, { now });
-    for (let at = now + 1; at <= now + WINDOW_MS / 1000; at++)
-      if (dateHolds(date, { now: at }) !== present) return true;
-    return false;
-  });
+  const cibs = clustersOf(world).map(({ cib }) => cib);
+  return ruleTimes(cibs, now).some(({ at }) => at <= now + WINDOW_MS / 1000);
 }
 
 async function isJobDue({ machines, epoch, now }: World): Promise<boolean> {

@@ -24,17 +24,24 @@ export function ruleTimes(cibs: readonly Element[], now: number): RuleTime[] {
     dates.map(({ expression }) => dateHolds(expression, { now: at, onChange }));
   const specs = elements.filter(({ name }) => name === 'date_spec');
   /** The values of a field at which some range begins, or has just ended. */
-  const edges = (field: 'years' | 'hours' | 'minutes') => [
+  const edges = (field: 'years' | 'hours' | 'minutes' | 'seconds') => [
     ...new Set(specs.flatMap(({ attributes }) => attributes[field]?.match(/\d+/g) ?? []).flatMap((n) => [+n, +n + 1])),
   ];
   const fixed = new Set([now, ...edges('years').map((year) => Date.UTC(year, 0) / 1000)]);
   for (const at of fixed) valuesAt(at, (time) => fixed.add(time));
-  const hours = [0, new Date(now * 1000).getUTCHours() + 1, ...edges('hours')];
-  const timesOfDay = hours.flatMap((hour) => [0, ...edges('minutes')].map((minute) => hour * 3600 + minute * 60));
+  const [hourEdges, minuteEdges, secondEdges] = [edges('hours'), edges('minutes'), edges('seconds')];
+  const timesOfDay = (from: number) => {
+    const [hour, minute] = [Math.floor((from % DAY) / 3600), Math.floor(from / 60) % 60];
+    // A field turns within every unit of the next larger one: in what is left of the current unit, or else in the next.
+    const minutes = [0, ...minuteEdges, ...(secondEdges.length > 0 ? [minute, minute + 1] : [])];
+    return [0, hour, hour + 1, ...hourEdges].flatMap((h) =>
+      minutes.flatMap((m) => [0, ...secondEdges].map((s) => h * 3600 + m * 60 + s)),
+    );
+  };
   const candidates = new Set(fixed);
   for (const from of specs.length > 0 ? fixed : [])
-    for (let day = 0; day < DAYS; day++)
-      for (const time of timesOfDay) candidates.add(from - (from % DAY) + day * DAY + time);
+    for (const time of timesOfDay(from))
+      for (let day = 0; day < DAYS; day++) candidates.add(from - (from % DAY) + day * DAY + time);
 
   const present = valuesAt(now);
   const seen = new Set([present.join()]);
