@@ -25,7 +25,8 @@ function directCauses(history: readonly HistoryEntry[], index: number): (number 
   return causes;
 }
 
-function ends(request: HistoryEntry, entry: HistoryEntry): boolean {
+/** Whether an entry is the result of a request, or the end of the fencer that leads it. */
+export function endsFencing(request: HistoryEntry, entry: HistoryEntry): boolean {
   if (entry.id < request.id || entry.machine !== request.machine) return false;
   if (entry.kind !== 'pacemaker.fenced') return isDown(entry) || entry.kind === 'pacemaker.stopped';
   return entry.facts.node === request.facts.node && entry.facts.action === request.facts.action;
@@ -40,7 +41,7 @@ export function fencingsOf(history: readonly HistoryEntry[], machineOf: (node: s
     .filter(({ kind }) => kind === 'power.off')
     .map((cut) => ({ cut, causes: directCauses(history, history.indexOf(cut)) }));
   return requests.map((request) => {
-    const end = entries.find((entry) => ends(request, entry)) ?? null;
+    const end = entries.find((entry) => endsFencing(request, entry)) ?? null;
     const target = machineOf(String(request.facts.node));
     const own = cuts.flatMap(({ cut, causes }) => (causes.includes(request.id) ? cut : []));
     return { request, target, end, hit: own.findLast(({ machine }) => machine === target) ?? own.at(-1) ?? null };

@@ -77,3 +77,39 @@ test.each([
   );
   expect(incidentsOf(history, 500_000)[0]?.phases.at(-1)?.name).toBe(name);
 });
+
+const request = (seconds: number, client: string): Row => [
+  seconds,
+  'pacemaker.fencing',
+  { node: 'n2', action: 'reboot', client },
+];
+const result = (seconds: number, ok: boolean): Row => [
+  seconds,
+  'pacemaker.fenced',
+  { node: 'n2', action: 'reboot', ok },
+];
+const phasesOf = (...rows: Row[]) =>
+  incidentsOf(historyOf(...rows), 500_000).map(({ phases }) =>
+    phases.map(({ name, from, to, isOpen }) => `${name} ${from / 1000}-${isOpen ? '' : to / 1000}`),
+  );
+
+test('a manual fencing is over when it fails, and another try is an incident of its own', () => {
+  const asked = request(10, 'stonith_admin.7');
+  expect(phasesOf(asked)).toEqual([['fencing 10-']]);
+  expect(phasesOf(asked, result(14, false))).toEqual([['unfenced 10-14']]);
+  expect(phasesOf(asked, result(14, false), request(20, 'stonith_admin.8'), result(22, true))).toEqual([
+    ['unfenced 10-14'],
+    ['fencing 20-22'],
+  ]);
+});
+
+test('a manual fencing is over when the node that leads it goes down', () => {
+  expect(phasesOf(request(10, 'stonith_admin.7'), [12, 'power.off', { how: 'plug' }])).toEqual([['fencing 10-12']]);
+});
+
+test('the cluster goes on waiting for its own fencing, even after a manual one has failed too', () => {
+  const failed = [...FAILOVER.slice(0, 3), request(108, 'pacemaker-controld.3'), result(110, false)];
+  const waiting = [['token 100-103', 'membership 103-107', 'fencing 107-']];
+  expect(phasesOf(...failed)).toEqual(waiting);
+  expect(phasesOf(...failed, request(200, 'stonith_admin.7'), result(204, false))).toEqual(waiting);
+});

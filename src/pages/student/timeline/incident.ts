@@ -1,9 +1,19 @@
 import { matchesKind } from '../../../kernel/history-kinds';
+import { endsFencing } from '../../../views/fencings';
 import type { HistoryEntry } from '../../../world/history';
 import type { Millis } from '../../../world/time';
 import type { Range } from './axis';
 
-export type PhaseName = 'token' | 'detection' | 'membership' | 'ticket' | 'fencing' | 'recovery' | 'stalled' | 'danger';
+export type PhaseName =
+  | 'token'
+  | 'detection'
+  | 'membership'
+  | 'ticket'
+  | 'fencing'
+  | 'unfenced'
+  | 'recovery'
+  | 'stalled'
+  | 'danger';
 
 export interface Phase extends Range {
   readonly name: PhaseName;
@@ -34,6 +44,8 @@ function isFault({ kind, facts }: HistoryEntry): boolean {
 }
 
 const isFencing = ({ kind, facts }: HistoryEntry) => kind === 'pacemaker.fencing' && facts.action !== 'on';
+const isManualFencing = (entry: HistoryEntry) =>
+  isFencing(entry) && String(entry.facts.client).startsWith('stonith_admin');
 const hasLeft = ({ kind, facts }: HistoryEntry) => kind === 'membership.formed' && `${facts.left ?? ''}` !== '';
 const isRecovery = ({ kind }: HistoryEntry) =>
   matchesKind(kind, ['resource.migrated', 'resource.promoted', 'resource.started']);
@@ -64,8 +76,8 @@ class IncidentBuilder {
   readonly #phases: Phase[] = [];
   /** The phase that has begun and awaits its end. */
   #awaited: PhaseName | null = null;
-  /** The nodes whose fencing has been requested and has not succeeded. */
-  readonly #targets = new Set<unknown>();
+  /** The request for each node whose fencing is awaited. The cluster's own outlasts a failure, and a manual one doesn't. */
+  readonly #requests = new Map<unknown, HistoryEntry>();
   /** The time of the latest sign that the cluster is still working on it. */
   #active: Millis;
   /** The resources that the scheduler has decided to start. That may take minutes. */
@@ -84,7 +96,7 @@ class IncidentBuilder {
       (fault) => time - fault.time <= (token === null ? DETECTION_MS : token + TOKEN_SLACK_MS),
     );
     const last = recent.at(-1);
-    const isByHand = isFencing(symptom) && String(facts.client).startsWith('stonith_admin');
+    const isByHand = isManualFencing(symptom);
     // Faults that follow each other closely are one action, such as switching a whole site off.
     this.fault = (!isByHand && last && recent.find((fault) => last.time - fault.time <= FOLLOWS_MS / 3)) || null;
     this.from = this.fault?.time ?? time - (token ?? 0);
@@ -116,6 +128,8 @@ class IncidentBuilder {
   accepts(entry: HistoryEntry): boolean {
     if (this.#awaited === 'fencing') return entry.kind !== 'token.lost' || entry.time - this.#active <= FOLLOWS_MS;
     if (this.#awaited !== null) return entry.time - this.#active <= DETECTION_MS;
+    // A manual fencing that failed has changed nothing, so nothing follows from it.
+    if (this.#phases[0]?.name === 'unfenced') return false;
     // What follows a node's return is a failback.
     if (entry.kind === 'membership.formed' && !hasLeft(entry) && `${entry.facts.members}`.includes(',')) return false;
     // In a fence race the winner's power may be cut too, a moment after its own fencing has succeeded.
@@ -131,10 +145,10 @@ class IncidentBuilder {
     else if (kind === 'ticket.expired') this.#awaited = 'ticket';
     else if (kind === 'ticket.granted' && this.#awaited === 'ticket') this.#close('ticket', time);
     else if (isFencing(entry)) {
-      this.#targets.add(facts.node);
+      if (!isManualFencing(entry) || !this.#requests.has(facts.node)) this.#requests.set(facts.node, entry);
       this.#awaited = 'fencing';
       this.#active = time;
-    } else if (kind === 'pacemaker.fenced' && facts.ok && this.#targets.delete(facts.node))
+    } else if (kind === 'pacemaker.fenced' && facts.ok && this.#requests.delete(facts.node))
       this.#close('fencing', time);
     else if (kind === 'pacemaker.transition') this.#plan(facts.changes);
     else if (isRecovery(entry) && this.#planned.delete(baseName(facts.resource))) {
@@ -142,9 +156,20 @@ class IncidentBuilder {
       if (this.#awaited === 'fencing') this.#close('fencing', this.#plannedAt);
       this.#close('recovery', time);
     }
+    this.#watchManualFencings(entry);
     this.#watchStarts(entry);
     if (kind === 'danger.active-twice' || kind === 'danger.mounted-twice') this.#isActiveTwice = true;
     if (kind === 'pacemaker.transition') this.#plannedAt = time;
+  }
+
+  /** Nobody repeats a manual fencing that has failed, or whose fencer has gone down. */
+  #watchManualFencings(entry: HistoryEntry): void {
+    for (const [node, request] of this.#requests) {
+      if (!isManualFencing(request) || !endsFencing(request, entry)) continue;
+      this.#requests.delete(node);
+      if (this.#requests.size === 0)
+        this.#close(entry.kind === 'pacemaker.fenced' ? 'unfenced' : 'fencing', entry.time);
+    }
   }
 
   #watchStarts(entry: HistoryEntry): void {
