@@ -120,3 +120,21 @@ test('a link to an unknown cluster says so, and offers those that exist', async 
   await expect(page.locator('a[href="#cluster=pair"]')).toBeVisible();
   await expect(page.locator('.unknown-cluster')).toHaveCount(0);
 });
+
+test('a missing fence device is named once, in the cluster and in its fencing paths', async ({ page }) => {
+  const student = new Student(page);
+  await student.open('en', { lab: 'sbd' });
+  const panel = page.locator('.topology-panel');
+  // The headline and the narration get their texts from the same check.
+  const expectNamedOnce = async () => {
+    await expect(panel.locator('.topology-head')).toContainText("can't be fenced");
+    expect((await panel.innerText()).match(/no fence device/g)).toHaveLength(1);
+  };
+  await expectNamedOnce();
+
+  await student.focusTerminal('node1');
+  await student.type('pcs stonith config', 'node1');
+  await page.locator('button[data-subject=fencing]').click();
+  await expect(panel.locator('[data-problem=device]')).toBeVisible();
+  await expectNamedOnce();
+});

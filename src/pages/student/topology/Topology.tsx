@@ -51,6 +51,8 @@ export interface TopologyProps {
   readonly headline?: boolean;
   /** Whether it ends with a sentence about what the cluster is waiting for. */
   readonly narration?: boolean;
+  /** What is said beside the drawing, so that the narration doesn't repeat it. */
+  readonly said?: readonly string[];
   /** The height to lay out for, if the box is only smaller for a while. */
   readonly layoutHeight?: number;
   /** Whether the tall form shrinks to be in view whole, as the wide one always does. */
@@ -146,7 +148,7 @@ export function Topology(props: TopologyProps) {
           </div>
         )}
       </div>
-      {props.narration && <Narration view={view} />}
+      {props.narration && <Narration view={view} said={props.said} />}
     </div>
   );
 }

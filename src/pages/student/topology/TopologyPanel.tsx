@@ -1,6 +1,7 @@
 import { lazy, Suspense, useCallback, useMemo, useState } from 'react';
+import { NO_FENCE_DEVICE } from '../../../analysis/causes/catalog';
 import type { PublicView } from '../../../engine/view';
-import { useMessages } from '../../messages';
+import { useMessages, useTranslate } from '../../messages';
 import { groupByPartition } from '../../shared/state/cluster';
 import { useLocked } from '../../shared/state/locks';
 import { sessionActions, useSession } from '../../shared/state/session';
@@ -44,6 +45,7 @@ const WIDE_FROM = 760;
 export function TopologyPanel() {
   const core = useMessages();
   const t = useMessages(topologyMessages).topology;
+  const translate = useTranslate();
   const live = useDrawnView();
   const stage = useStage();
   const copy = stage.shown?.rebooted?.scene;
@@ -75,6 +77,8 @@ export function TopologyPanel() {
   const menuMachine = menu && view.machines[menu.machine];
   const hasLegend = selection?.kind === 'legend';
   const isWide = width >= WIDE_FROM;
+  const hasNotice = !cut && !selection && stage.subject === 'cluster' && !stage.reboot;
+  const isNoDeviceNoted = hasNotice && view.hold === 'no-fencing' && Object.keys(view.resources).length > 0;
   return (
     <section
       className={classes('topology-panel', isWide && 'is-wide', copy && 'is-copy')}
@@ -124,6 +128,7 @@ export function TopologyPanel() {
             actions={drawnActions}
             headline={false}
             narration={isWide || !selection}
+            said={isNoDeviceNoted ? [translate(NO_FENCE_DEVICE)] : []}
             layoutHeight={isWide ? undefined : height - TEXT_HEIGHT - notesHeight}
             networks={height >= CABLES_FROM || undefined}
             shrinksToFit={!selection}
@@ -144,7 +149,7 @@ export function TopologyPanel() {
           <CutNote key={JSON.stringify(cut)} cut={cut} close={closeNote} />
         </Suspense>
       ) : (
-        !selection && stage.subject === 'cluster' && !stage.reboot && <Notice view={view} />
+        hasNotice && <Notice view={view} />
       )}
       <Suspense>
         <Selected actions={actions} />

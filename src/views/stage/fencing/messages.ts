@@ -1,3 +1,4 @@
+import { NO_FENCE_DEVICE } from '../../../analysis/causes/catalog';
 import type { Catalog, Language } from '../../../text/translated';
 import type { Machine } from '../../../world/machine';
 
@@ -46,7 +47,7 @@ const en = {
     spare: (network: string, list: string) => `Also on the network ${network}: ${list}`,
   },
   problems: {
-    noDevice: 'The cluster has no fence device.',
+    noDevice: NO_FENCE_DEVICE.en,
     uncovered: (node: string, lists: string) => `No device has ${node} in its host list or map. They have: ${lists}.`,
     missing: (id: string) => `The level names ${id}, but there is no such device.`,
     disabled: (id: string) => `${id} is disabled, so no node uses it.`,
@@ -140,7 +141,7 @@ const ko: FencingMessages = {
     spare: (network, list) => `${network} 네트워크의 다른 장비: ${list}`,
   },
   problems: {
-    noDevice: '클러스터에 펜스 장치가 없습니다.',
+    noDevice: NO_FENCE_DEVICE.ko,
     uncovered: (node, lists) => `호스트 목록이나 맵에 ${node} 이름이 적힌 장치가 없습니다. 지금 적힌 이름: ${lists}`,
     missing: (id) => `레벨에 적힌 장치(${id})가 존재하지 않습니다.`,
     disabled: (id) => `${id} 장치가 비활성화되어 어느 노드도 쓰지 않습니다.`,

@@ -2,10 +2,16 @@ import type { PublicView } from '../../../../engine/view';
 import { useSettings } from '../../../shared/state/settings';
 import { narrate } from './narrate';
 
+interface NarrationProps {
+  readonly view: PublicView;
+  /** The sentences that the panel shows elsewhere, and that are therefore left out. */
+  readonly said?: readonly string[];
+}
+
 /** One sentence about what the cluster is doing. It has no running number, so a screen reader says it only once. */
-export function Narration({ view }: { view: PublicView }) {
+export function Narration({ view, said = [] }: NarrationProps) {
   const language = useSettings((settings) => settings.language);
-  const lines = narrate(view, language);
+  const lines = narrate(view, language).filter(({ text }) => !said.includes(text));
   if (view.clients.length === 0 && !Object.values(view.machines).some(({ site }) => site)) return null;
   return (
     <p

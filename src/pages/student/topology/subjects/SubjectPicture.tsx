@@ -32,6 +32,9 @@ interface PictureProps {
   readonly actions: TopologyActions | undefined;
 }
 
+const problemsOf = ({ fencing }: Diagram): string[] =>
+  fencing?.nodes.flatMap(({ paths }) => paths.flatMap(({ problem }) => problem?.text ?? [])) ?? [];
+
 /** A subject other than the cluster. */
 export default function SubjectPicture({ diagram, ...props }: PictureProps & { diagram: Diagram | undefined }) {
   return (
@@ -44,7 +47,7 @@ export default function SubjectPicture({ diagram, ...props }: PictureProps & { d
             <DiagramTable {...props} diagram={diagram} />
           )}
           <FailedResources view={props.view} actions={props.actions} />
-          {props.actions && <Narration view={props.view} />}
+          {props.actions && <Narration view={props.view} said={problemsOf(diagram)} />}
         </>
       )}
     </div>
