@@ -114,6 +114,15 @@ test('restored work has no undo steps, but keeps the tick of a goal that was met
   await tuesday.reaches(standing);
 });
 
+test('work that follows an unanswered question gets its tick', async () => {
+  const question = "goals:\n  - {id: sum, text: Sum, checks: [{answer: '2', otherwise: wrong}]}\n";
+  const { type, reaches } = await startLab({ ...files, 'lab.yaml': files['lab.yaml'].replace('goals:\n', question) });
+  const ticks = [{ goal: 'up', kind: 'early' as const }];
+  await reaches({ shown: 0, graded: 1, ticks });
+  await type('node1', 'touch /root/note');
+  await reaches({ shown: 1, graded: 2, ticks });
+});
+
 test('a goal that holds from the start gets no tick when undo leads back there past other commands', async () => {
   const { engine, type, reaches } = await startLab(files);
   const atStart = { shown: 0, graded: 1, ticks: [{ goal: 'up', kind: 'early' as const }] };

@@ -37,11 +37,17 @@ export function earlyTicks({ goals, isDrill }: LabDisplay, verdicts: readonly Ve
     .flatMap(({ id, guard }): Tick[] => (isMet(id) && !guard ? [{ goal: id, kind: 'early' }] : []));
 }
 
-/** The goals after a latched one that is still open. They describe the state after its event, such as a node's return. */
+/**
+ * The goals after a latched one that is still open. They describe the state after its event, such as a node's return.
+ * A question is latched too, but its answer changes nothing on the machines.
+ */
 function awaitingEvent({ goals }: LabDisplay, verdicts: readonly Verdict[]): string[] {
   const event = goals.findIndex(
-    ({ id, level, latched }) =>
-      latched && level === 'required' && !verdicts.some(({ goal, verdict }) => goal === id && verdict === 'met'),
+    ({ id, level, latched, question }) =>
+      latched &&
+      !question &&
+      level === 'required' &&
+      !verdicts.some(({ goal, verdict }) => goal === id && verdict === 'met'),
   );
   return event < 0
     ? []

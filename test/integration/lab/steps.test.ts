@@ -5,6 +5,7 @@ import { portOf } from '../../../src/engine/labs/lab-registry';
 import { LabSession } from '../../../src/engine/labs/lab-session';
 import { Checkpoints } from '../../../src/engine/timeline/checkpoints';
 import { checkpointOnChange } from '../../../src/engine/timeline/command-steps';
+import type { LabView } from '../../../src/engine/view';
 import { injectFault } from '../../../src/faults/inject';
 import { everydayIf, RELEASE_ONLY } from '../../../src/kernel/test-runs';
 import { shownVerdicts } from '../../../src/lab/grading/display';
@@ -14,6 +15,7 @@ import { scoreOf } from '../../../src/lab/grading/score';
 import { latchGoals, settle } from '../../../src/lab/grading/settle';
 import { type Block, expanded, parseSections } from '../../../src/pages/shared/markdown/blocks';
 import { roleOf } from '../../../src/pages/student/lab/steps/passages';
+import { planOf, skippedStep } from '../../../src/pages/student/lab/steps/plan';
 import { GUIDE_FAULTS } from './guide-faults';
 import { GuideReader } from './guide-reader';
 
@@ -29,20 +31,22 @@ const GUIDED = labs.filter(({ text }) => commandsIn(blocksOf(text.en)).length > 
 /** The moments after a fault at which the goals are graded: before the cluster has noticed it, and when it has reacted. */
 const AFTER_FAULT_MS = [1_000, 89_000];
 
-/** Answers and waits that a step asks for in words, by lab and step. Later ticks are not shown without them. */
-const ASKED_IN_WORDS: Readonly<Record<string, Readonly<Record<number, { machine: string; text: string }>>>> = {
+/** Answers and waits that a step asks for in words, by step. */
+type AskedInWords = Readonly<Record<number, { machine: string; text: string }>>;
+
+const ASKED_IN_WORDS: Readonly<Record<string, AskedInWords>> = {
   'fence-loop': { 2: { machine: 'host', text: 'sleep 90' } },
   'pg-lost-orders': { 1: { machine: 'node2', text: 'lab answer count 7' } },
   'pg-two-primaries': { 1: { machine: 'node1', text: 'lab answer diverged 3' } },
 };
 
 /** Follows a guide, and returns the score that the page shows and the one that is graded, after every change of the view. */
-async function scoresAlong(id: string) {
+async function scoresAlong(id: string, askedInWords = ASKED_IN_WORDS[id]) {
   const loaded = await catalogue.load(id);
   const reader = new GuideReader(await loaded.start(1));
   const { runtime } = reader.sandbox;
   const undo = new Checkpoints();
-  const scores: { after: string; shown: number; graded: number }[] = [];
+  const scores: { after: string; shown: number; graded: number; view: LabView }[] = [];
   let after = 'the start';
   const session: LabSession = new LabSession(
     { labs: [], load: async () => portOf(loaded) },
@@ -51,7 +55,7 @@ async function scoresAlong(id: string) {
       const { view } = session;
       if (!view) return;
       const [shown, graded] = [scoreOf(view.goals, shownVerdicts(view)), scoreOf(view.goals, view.verdicts)];
-      scores.push({ after, shown: shown.points, graded: graded.points });
+      scores.push({ after, shown: shown.points, graded: graded.points, view: { ...view, exam: null } });
     },
     (_, goals) => runtime.transact((world) => recordReached(world, id, goals)),
     () => undo.all,
@@ -61,7 +65,7 @@ async function scoresAlong(id: string) {
 
   for (const { title = '', blocks } of parseSections(loaded.lab.text.en)) {
     const step = Number.parseInt(title, 10);
-    const asked = ASKED_IN_WORDS[id]?.[step];
+    const asked = askedInWords?.[step];
     for (const command of [...commandsIn(blocks), ...(asked ? [asked] : [])]) {
       after = command.text;
       // The terminal may have to be opened first, which types a line of its own.
@@ -91,6 +95,23 @@ test('goals that follow an event are not ticked before it', RELEASE_ONLY, async 
   expect(Math.max(...before.map(({ graded }) => graded))).toBe(4);
   expect(Math.max(...before.map(({ shown }) => shown))).toBe(3);
   expect(scores.at(-1)?.shown).toBe(5);
+});
+
+test.each(['pg-lost-orders', 'pg-two-primaries'])(
+  'a skipped question of %s hides no points',
+  RELEASE_ONLY,
+  async (id) => {
+    const last = (await scoresAlong(id, {})).at(-1);
+    expect(last?.graded).toBeGreaterThan(1);
+    expect(last?.shown).toBe(last?.graded);
+  },
+);
+
+test('a skipped wait is named, with the number of goals whose ticks it holds back', RELEASE_ONLY, async () => {
+  const { view, shown, graded } = (await scoresAlong('fence-loop', {})).at(-1)!;
+  const { steps } = planOf(parseSections((await catalogue.lab('fence-loop')).text.en), view.goals)!;
+  expect([shown, graded]).toEqual([0, 3]);
+  expect(skippedStep(steps, view, steps.length - 1)).toEqual({ step: '2. Break the loop', waiting: 3 });
 });
 
 describe.each(GUIDED)('the guide of $id', (lab) => {

@@ -14,7 +14,7 @@ import { useLabTitle } from './LabTitle';
 import { AttemptNote, ModeLabel, useMode } from './Mode';
 import { labMessages } from './messages';
 import { labText, scrollToTop } from './scrolling';
-import { planOf } from './steps/plan';
+import { planOf, skippedStep } from './steps/plan';
 import { useRecordPractice } from './steps/practised';
 import { Steps, WholeText } from './steps/Steps';
 import { usePosition } from './steps/use-position';
@@ -100,6 +100,7 @@ function Lab({ lab: graded }: { lab: LabView }) {
   const [position, openStep] = usePosition(plan, lab);
   const [isWhole, setWhole] = useKeptState(`${lab.id} whole text`, false);
   const played = isWhole ? null : plan;
+  const skipped = plan && skippedStep(plan.steps, lab, isWhole ? undefined : position.furthest);
   useRecordPractice(lab.id);
   return (
     <>
@@ -119,7 +120,7 @@ function Lab({ lab: graded }: { lab: LabView }) {
           <Goals lab={lab} goals={listed} isCompact={isListWanted && !isExpanded} expand={() => setExpanded(true)} />
         )}
       </Scroll>
-      <InterruptionNote lab={lab} />
+      <InterruptionNote lab={lab} skipped={skipped} />
       <LabFooter lab={lab} isUnderWay={played !== null && position.open < played.steps.length - 1}>
         {plan && (
           <button type="button" className="quiet-button" onClick={() => setWhole(!isWhole)}>

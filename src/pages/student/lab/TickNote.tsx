@@ -3,6 +3,7 @@ import type { LabView } from '../../../engine/view';
 import { useMessages, useTranslate } from '../../messages';
 import { interruptedGoals, tickOn } from './goal-state';
 import { labMessages } from './messages';
+import type { Skipped } from './steps/plan';
 
 /** Why a goal has lost its tick, or has none yet although it holds. */
 export function TickNote({ goal, lab }: { goal: Goal; lab: LabView }) {
@@ -18,13 +19,14 @@ export function TickNote({ goal, lab }: { goal: Goal; lab: LabView }) {
 }
 
 /** The ticks say what was achieved. While that differs from what would be graded now, this says so. */
-export function InterruptionNote({ lab }: { lab: LabView }) {
+export function InterruptionNote({ lab, skipped }: { lab: LabView; skipped: Skipped | null }) {
   const t = useMessages(labMessages);
   const translate = useTranslate();
   const goals = interruptedGoals(lab);
   const named = goals.find(({ hidden }) => !hidden);
   return (
     <p className="interruption-note" role="status">
+      {skipped && `${t.skipped(skipped.step, skipped.waiting)} `}
       {goals.length > 0 && t.interrupted(goals.length)}
       {named && ` “${translate(named.text)}”${goals.length > 1 ? ' …' : ''}`}
     </p>

@@ -21,7 +21,9 @@ const en = {
   rightNow: (reason: string) => `Right now: ${reason}`,
   interrupted: (count: number) =>
     `${count === 1 ? 'One ticked goal does' : `${count} ticked goals do`} not hold right now, which matters only when you test or hand in.`,
-  holdsEarly: 'This holds for now. It counts once the goals before it are met.',
+  holdsEarly: 'This holds for now. It is ticked once the goals before it are met.',
+  skipped: (step: string, count: number) =>
+    `Still to do: “${step}”. ${count === 1 ? 'One later goal is' : `${count} later goals are`} met and would count if you handed in now, but the ticks and points here wait for that step.`,
   undoneBy: (machine: string) => `This was met until you ran on ${machine}:`,
   checking: 'Checking…',
   expand: 'Expand',
@@ -101,7 +103,9 @@ const ko: typeof en = {
   rightNow: (reason) => `현재 상태: ${reason}`,
   interrupted: (count) =>
     `달성한 목표 ${count}개가 지금은 충족되지 않습니다. 테스트하거나 제출할 때는 다시 충족되어야 합니다.`,
-  holdsEarly: '지금은 충족됩니다. 앞의 목표를 달성하면 점수에 반영됩니다.',
+  holdsEarly: '지금은 충족됩니다. 앞의 목표를 달성하면 체크됩니다.',
+  skipped: (step, count) =>
+    `“${step}” 단계가 아직 남았습니다. 뒤의 목표 ${count}개는 이미 충족되어 지금 제출해도 인정되며, 체크 표시와 여기의 점수에는 그 단계를 마친 뒤에 반영됩니다.`,
   undoneBy: (machine) => `${machine}에서 다음 명령을 실행하여 달성이 취소되었습니다:`,
   checking: '확인하는 중…',
   expand: '펼치기',

@@ -3,7 +3,7 @@ import type { Goal } from '../../../../engine/ports';
 import type { LabView } from '../../../../engine/view';
 import { parseSections } from '../../../shared/markdown/blocks';
 import { passagesOf } from './passages';
-import { firstPosition, followProgress, lastDoneStep, planOf, stateOf } from './plan';
+import { firstPosition, followProgress, lastDoneStep, planOf, skippedStep, stateOf } from './plan';
 
 const text = { ko: '', en: '' };
 const GOALS: Goal[] = [
@@ -39,6 +39,21 @@ test('a wrong prediction ends its step, and a fault leaves a step done', () => {
 test('a goal that holds ahead of its turn is no progress', () => {
   expect(lastDoneStep(steps, labWith(['b']))).toBe(-1);
   expect(lastDoneStep(steps, labWith(['a', 'b']))).toBe(2);
+});
+
+test('a step that holds back later ticks is named once the student has reached the steps of those', () => {
+  const lab = labWith(['b'], { ticks: [{ goal: 'b', kind: 'early' }] });
+  expect([0, 1].map((furthest) => skippedStep(steps, lab, furthest))).toEqual([null, null]);
+  expect(skippedStep(steps, lab, 3)).toEqual({ step: 'A', waiting: 1 });
+  expect(skippedStep(steps, labWith(['b']), 3)).toBeNull();
+  expect(skippedStep(steps, labWith(['a', 'b']), 3)).toBeNull();
+});
+
+test('in the whole text, such a step is named when no other is left', () => {
+  const last: Goal = { id: 'c', level: 'required', text, latched: false };
+  const lab = labWith(['b'], { ticks: [{ goal: 'b', kind: 'early' }] });
+  expect(skippedStep(steps, lab)).toEqual({ step: 'A', waiting: 1 });
+  expect(skippedStep([...steps, { title: 'C', blocks: [], goals: [last] }], lab)).toBeNull();
 });
 
 test('a step stays open until a later one is done, and a lost tick moves nothing', () => {

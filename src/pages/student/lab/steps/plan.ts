@@ -46,15 +46,40 @@ export function stateOf({ goals }: Pick<Step, 'goals'>, lab: LabView): StepState
   return due.some((goal) => tickOn(goal, lab)?.kind === 'kept' && !verdictOn(goal, lab)?.isChecking) ? 'held' : 'done';
 }
 
+const isAhead = (goal: Goal, lab: LabView) => tickOn(goal, lab)?.kind === 'early';
+
+/** The first step with required work left; -1 if there is none. */
+const firstDueStep = (steps: readonly Step[], lab: LabView): number =>
+  steps.findIndex(({ goals }) =>
+    goals.some((goal) => goal.level === 'required' && isOpen(goal, lab) && !isAhead(goal, lab)),
+  );
+
 /** The last step that is done before the first one with required work left; -1 if there is none. */
 export function lastDoneStep(steps: readonly Step[], lab: LabView): number {
-  const isAhead = (goal: Goal) => tickOn(goal, lab)?.kind === 'early';
-  const blocked = steps.findIndex(({ goals }) =>
-    goals.some((goal) => goal.level === 'required' && isOpen(goal, lab) && !isAhead(goal)),
-  );
+  const blocked = firstDueStep(steps, lab);
   return steps
     .slice(0, blocked < 0 ? undefined : blocked)
     .findLastIndex((step) => ['done', 'held'].includes(stateOf(step, lab)));
+}
+
+export interface Skipped {
+  /** The title of the first step with a required goal that is not met. */
+  readonly step: string;
+  /** How many later goals are met, and get no tick until then. */
+  readonly waiting: number;
+}
+
+/**
+ * A step that the student has gone past, if that keeps the points in the panel below the grade.
+ * In the whole text there is no `furthest` step, so one counts as skipped when no other is left to do.
+ */
+export function skippedStep(steps: readonly Step[], lab: LabView, furthest?: number): Skipped | null {
+  const at = firstDueStep(steps, lab);
+  const step = steps[at];
+  const later = steps.slice(at + 1, (furthest ?? steps.length) + 1);
+  if (!step || (furthest === undefined && firstDueStep(later, lab) >= 0)) return null;
+  const waiting = later.flatMap(({ goals }) => goals).filter((goal) => isAhead(goal, lab)).length;
+  return waiting > 0 ? { step: step.title, waiting } : null;
 }
 
 export interface Position {
