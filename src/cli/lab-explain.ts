@@ -1,4 +1,3 @@
-import { readFileSync } from 'node:fs';
 import { refusalText } from '../classroom/roster/refusal-messages';
 import { CODE_MARK } from '../engine/class/code-text';
 import { explain, firstQuestion } from '../explain/explain';
@@ -20,6 +19,7 @@ import { printable } from './grade/report';
 import { labCatalogue } from './labs';
 import { LANGUAGE, languageOf } from './language-option';
 import { locate } from './locate-lab';
+import { readText } from './read-text';
 import { chosenTools, TOOLS_OPTION } from './tools-option';
 
 /** `quorate lab explain`. Exits with 0 if nothing fails, and with 1 if something does. */
@@ -36,7 +36,7 @@ export async function explainLab(args: readonly string[]): Promise<number> {
     throw new CliError('lab explain takes a lab, and one script or result');
   const language = languageOf(values.language);
   const { id, read, find } = locate(name, labCatalogue(values.labs), values.labs);
-  const text = path.startsWith(CODE_MARK) ? path : readFileSync(path === '-' ? 0 : path, 'utf8');
+  const text = path.startsWith(CODE_MARK) ? path : readText(path);
 
   const ofScript = async (files: LabFiles) => {
     const seed = values.student === undefined ? 1 : studentSeed(values.student);

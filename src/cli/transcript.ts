@@ -1,4 +1,3 @@
-import { readFileSync } from 'node:fs';
 import * as z from 'zod/mini';
 import { type Fault, faultProblem } from '../faults/fault';
 import { entryOf } from '../kernel/records';
@@ -17,9 +16,9 @@ import {
 } from '../simulation/scripts/script';
 import type { Simulation } from '../simulation/simulation';
 import { withToolSet } from '../simulation/tool-set';
-import { decodeText } from '../text/decode';
 import type { Language } from '../text/translated';
 import { CliError } from './cli-error';
+import { readText } from './read-text';
 import { chosenTools, TOOLS_OPTION } from './tools-option';
 
 const stepSchema = z.object({
@@ -76,15 +75,6 @@ export async function worldFor(
   } catch (error) {
     if (error instanceof UnknownWorldError) throw new CliError(error.message);
     throw error;
-  }
-}
-
-function readText(file: string): string {
-  try {
-    return decodeText(readFileSync(file === '-' ? 0 : file));
-  } catch (error) {
-    if (!(error instanceof Error)) throw error;
-    throw new CliError(`can't read ${file}: ${error.message}`);
   }
 }
 

@@ -39,3 +39,9 @@ test('names the line of a script that has no prompt', async () => {
   const { rc, stderr } = await quorate('lab', 'explain', 'lvm', temporaryFile('a.sh', 'node1# true\npartprobe\n'));
   expect([rc, stderr]).toEqual([2, expect.stringContaining('a.sh:2: ')]);
 });
+
+test.each(['utf8', 'utf16le'] as const)('reads a script that Windows has saved as %s', async (encoding) => {
+  const script = temporaryFile('a.sh', Buffer.from('\ufeffnode1# true\r\npartprobe\r\n', encoding));
+  const { rc, stderr } = await quorate('lab', 'explain', 'lvm', script);
+  expect([rc, stderr]).toEqual([2, expect.stringContaining('a.sh:2: ')]);
+});
