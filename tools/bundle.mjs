@@ -8,16 +8,15 @@ import {
   mkdtempSync,
   readdirSync,
   realpathSync,
-  renameSync,
   rmSync,
   statSync,
   utimesSync,
 } from 'node:fs';
 import module from 'node:module';
 import { join, relative, resolve } from 'node:path';
-import { setTimeout } from 'node:timers/promises';
 import { pathToFileURL } from 'node:url';
 import { privateFolder } from '../bin/private-folder.mjs';
+import { publish } from './publish.mjs';
 import { mapStackTraces } from './stack-traces.mjs';
 
 const ROOT = resolve(import.meta.dirname, '..');
@@ -28,7 +27,6 @@ const TEST_DATA = ['cases', 'recordings', 'released', 'conformance/baseline'].ma
 /** A process reads its bundle's few files early on: one that nobody started for so long is in nobody's way. */
 const UNUSED_MS = 3_600_000;
 const MAIN = 'main.mjs';
-const RENAME_ATTEMPTS = 20;
 
 /**
  * Imports a TypeScript file of this package, by its path from the root. It runs as a bundle, which is made when there is
@@ -68,20 +66,6 @@ async function make(file, bundle) {
     const { mtimeMs } = statSync(path, { throwIfNoEntry: false }) ?? { mtimeMs: Date.now() };
     if (Date.now() - mtimeMs > UNUSED_MS) rmSync(path, { recursive: true, force: true });
   }
-}
-
-/** Windows refuses to rename a folder while a virus scanner reads a new file in it. */
-async function publish(unfinished, bundle) {
-  // If another run was faster, its bundle is the same.
-  for (let attempt = 1; !existsSync(bundle); attempt++) {
-    try {
-      renameSync(unfinished, bundle);
-    } catch (error) {
-      if (attempt === RENAME_ATTEMPTS) throw error;
-      await setTimeout(attempt * 50);
-    }
-  }
-  rmSync(unfinished, { recursive: true, force: true, maxRetries: 5 });
 }
 
 /** Where bundles are kept: with the installed packages, or in the system's temporary folder when that can't be written. */

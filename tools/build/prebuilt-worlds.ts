@@ -1,6 +1,7 @@
 import { createHash } from 'node:crypto';
-import { existsSync, mkdirSync, readdirSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { publish } from '../publish.mjs';
 import { filesBelow, ROOT, sourcePath } from './graph.ts';
 import type { Job } from './world-names.ts';
 import { type Made, WorldPool } from './world-pool.ts';
@@ -46,13 +47,13 @@ export function made(job: Job): Promise<Made> {
 export const hurry = (job: Job): void => pool.hurry(job);
 
 /** Keeps only the latest worlds. Another build may be running, so the file appears whole or not at all. */
-function keep(job: Job, files: Made): Made {
+async function keep(job: Job, files: Made): Promise<Made> {
   mkdirSync(join(CACHE, stamp()), { recursive: true });
   for (const name of readdirSync(CACHE))
     if (name !== stamp()) rmSync(join(CACHE, name), { recursive: true, force: true });
   const unfinished = `${cacheFile(job)}.${process.pid}`;
   writeFileSync(unfinished, JSON.stringify(files));
-  renameSync(unfinished, cacheFile(job));
+  await publish(unfinished, cacheFile(job));
   return files;
 }
 

@@ -1,6 +1,7 @@
-import { readdirSync, readFileSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { CHAPTERS } from '../../src/lab/worlds/chapters.ts';
+import { listFolder } from '../folders.ts';
 import { ROOT } from './graph.ts';
 import { cards, worldNameOf } from './labs.ts';
 
@@ -29,8 +30,8 @@ export function siteWorldFiles(): Map<string, Job> {
 /** The practice clusters, the checkpoints, and the starts of chapters. */
 function linkedWorlds(): string[] {
   const folder = (name: string) => join(ROOT, 'content/course', name);
-  const practice = readdirSync(folder('stages')).flatMap((name) => /^(practice-.+)\.sh$/.exec(name)?.[1] ?? []);
-  const chapterStarts = readdirSync(folder('chapters')).flatMap(
+  const practice = listFolder(folder('stages')).flatMap((name) => /^(practice-.+)\.sh$/.exec(name)?.[1] ?? []);
+  const chapterStarts = listFolder(folder('chapters')).flatMap(
     (name) => /^after: (\S+)/m.exec(readFileSync(join(folder('chapters'), name), 'utf8'))?.[1] ?? [],
   );
   return [...practice, ...Object.keys(CHAPTERS), ...chapterStarts].map((name) => `after-${name}`);

@@ -1,6 +1,7 @@
-import { existsSync, renameSync, writeFileSync } from 'node:fs';
+import { existsSync, writeFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import type { Plugin } from 'vite';
+import { publish } from '../publish.mjs';
 import { cards, worldNameOf } from './labs.ts';
 import { hurry, isMade, made, madeFiles, worldFile } from './prebuilt-worlds.ts';
 import { DEMO_WORLDS, essentialFiles, type Job, siteWorldFiles } from './world-names.ts';
@@ -80,7 +81,7 @@ export function completeSite(folder: string): (url: string) => Promise<void> | u
     if (existsSync(path)) continue;
     const written = made(job).then(({ files }) => {
       writeFileSync(`${path}.new`, files[name] as string);
-      renameSync(`${path}.new`, path);
+      return publish(`${path}.new`, path);
     });
     pending.set(basename(path), { job, written });
   }

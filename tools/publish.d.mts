@@ -1,0 +1,1 @@
+export function publish(unfinished: string, path: string): Promise<void>;
