@@ -6,6 +6,9 @@ import type { Command, Execution } from './check';
 const TIMED = '"$@" 3>&-; status=$?; times >&3; exit $status';
 const SHELL = '/bin/sh';
 
+/** TypeScript's compiler is written in Go. By default it looks for garbage often, although it makes little. */
+const DEFAULT_ENV = { GOGC: '400' };
+
 export const MEASURES_PROCESSOR_TIME = process.platform !== 'win32' && existsSync(SHELL);
 
 export function execute(command: Command, env: Record<string, string>): Promise<Execution> {
@@ -13,7 +16,7 @@ export function execute(command: Command, env: Record<string, string>): Promise<
     const [program, ...args]: Command = MEASURES_PROCESSOR_TIME ? [SHELL, '-c', TIMED, 'sh', ...command] : command;
     const child = spawn(program, args, {
       stdio: ['ignore', 'pipe', 'pipe', MEASURES_PROCESSOR_TIME ? 'pipe' : 'ignore'],
-      env: { ...process.env, ...env },
+      env: { ...DEFAULT_ENV, ...process.env, ...env },
     });
     let [stdout, output, times] = ['', '', ''];
     child.stdout?.setEncoding('utf8').on('data', (text) => {
