@@ -17,12 +17,17 @@ export async function after(world: World | Promise<World>, ...lines: string[]): 
   return simulation.world;
 }
 
-export async function resultOf(world: World, id: string): Promise<ScenarioResult> {
+/** Without the search for causes, which plays the scenario again for each cure. */
+export async function observedResultOf(world: World, id: string): Promise<ScenarioResult> {
   const baseline = await baselineOf(world);
   const scenario = scenariosOf(baseline, { pairs: id.includes('+') }).find((each) => each.id === id);
   if (!scenario) throw new Error(`no scenario ${id}`);
-  const result = await runScenario(baseline, scenario);
-  return withCauses(result, await attribute(baseline, result));
+  return runScenario(baseline, scenario);
+}
+
+export async function resultOf(world: World, id: string): Promise<ScenarioResult> {
+  const result = await observedResultOf(world, id);
+  return withCauses(result, await attribute(await baselineOf(world), result));
 }
 
 export async function resultsOf(world: World, ...ids: string[]): Promise<Map<string, ScenarioResult>> {

@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
 import type { Fault } from '../../src/faults/fault';
+import { everydayIf } from '../../src/kernel/test-runs';
 import type { Move } from './liveness/moves';
 import { shrink } from './liveness/shrink';
 import { worldOf } from './liveness/starts';
@@ -65,9 +66,10 @@ const REGRESSIONS: readonly (readonly [title: string, start: string, moves: read
   ],
 ];
 
-test.each([554, 557])('the walk of seed %i leaves nothing stuck', async (seed) => {
-  await expect(searchLiveness(seed)).resolves.toBeUndefined();
-});
+for (const seed of [554, 557])
+  test(`the walk of seed ${seed} leaves nothing stuck`, everydayIf(seed === 554), async () => {
+    await expect(searchLiveness(seed)).resolves.toBeUndefined();
+  });
 
 test.each(REGRESSIONS)('everything returns after %s', async (_title, name, moves) => {
   expect((await failureOf(await start(name), moves))?.error).toBeUndefined();

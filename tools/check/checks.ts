@@ -19,7 +19,6 @@ interface Setting {
 
 /** An exam repeats the same trials from lab to lab, so `npm test` takes those of one lab for each kind of cluster. */
 const LABS_WITH_EVERYDAY_EXAMS = [
-  'cluster-lab',
   'lvm',
   'gfs2',
   'drbd',

@@ -7,7 +7,7 @@ import { answerStress } from '../../../src/engine/stress/worker';
 import { RELEASE_ONLY } from '../../../src/kernel/test-runs';
 import { startWorld } from '../../../src/lab/worlds/worlds';
 import type { World } from '../../../src/world/world';
-import { after, causesIn, resultOf, resultsOf } from '../stress-runs';
+import { after, causesIn, observedResultOf, resultOf, resultsOf } from '../stress-runs';
 
 function once(build: () => Promise<World>): () => Promise<World> {
   let world: Promise<World> | undefined;
@@ -486,7 +486,7 @@ test.each<[string, string[], string, object]>([
     { kind: 'unprotected-dependency', user: 'web', provider: 'vip', through: 'address', lacks: ['order'] },
   ],
 ])('finds %s', async (_, planting, scenario, finding) => {
-  const { findings } = await resultOf(await after(trio(), ...planting), scenario);
+  const { findings } = await observedResultOf(await after(trio(), ...planting), scenario);
   expect(findings.map(({ kind }) => kind)).toContain((finding as { kind: string }).kind);
   expect(findings.find(({ kind }) => kind === (finding as { kind: string }).kind)).toMatchObject(finding);
 });

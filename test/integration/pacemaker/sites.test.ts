@@ -52,7 +52,7 @@ beforeAll(() => begin(), 120_000);
 
 describe('a ticket', { timeout: 120_000 }, () => {
   for (const seed of SEEDS)
-    it(`is never on two sites, and on one when all is whole again (seed ${seed})`, everydayIf(seed <= 2), async () => {
+    it(`is never on two sites, and on one when all is whole again (seed ${seed})`, everydayIf(seed === 1), async () => {
       await begin(seed);
       for (let step = 0; step < 10; step++) {
         inject(simulation.runtime.transact(mishap));
