@@ -30,7 +30,7 @@ function setUp(answers = true) {
     return 'prepare' in request ? { examined: request.prepare.world } : { outcome: PASSED as never };
   };
   const examiner = new Examiner(engine as unknown as EngineContext, {
-    spareCores: 1,
+    spareWorkers: 1,
     lease() {
       workers.started++;
       workers.running++;

@@ -136,7 +136,7 @@ export class Examiner {
     const order = this.#order;
     if (!order) return;
     this.#starts++;
-    const lease = this.#pool.lease(Math.max(1, Math.min(this.#pool.spareCores, order.lab.exam.length)));
+    const lease = this.#pool.lease(Math.max(1, Math.min(this.#pool.spareWorkers, order.lab.exam.length)));
     const ahead: Ahead = {
       work: this.#present,
       release() {

@@ -2,6 +2,9 @@ import type { TriedTrial } from '../../lab/grading/exam';
 import type { EngineNotice } from '../protocol';
 import type { ExamAnswer, ExamWorker, WorkerPool } from './protocol';
 
+/** While a thread simulates, the browser compiles its code and collects its garbage on another core. */
+const CORES_PER_THREAD = 2;
+
 /**
  * Borrows workers of the stress test's pool, which the page starts. Each gets a channel of its own to the engine, since
  * copying worlds through the page's thread would stall typing.
@@ -9,7 +12,7 @@ import type { ExamAnswer, ExamWorker, WorkerPool } from './protocol';
 export function pagePool(emit: (notice: EngineNotice, transfer?: Transferable[]) => void): WorkerPool {
   let leases = 0;
   return {
-    spareCores: (navigator.hardwareConcurrency || 1) - 1,
+    spareWorkers: Math.max(0, Math.floor((navigator.hardwareConcurrency || 1) / CORES_PER_THREAD) - 1),
     lease(count) {
       const id = ++leases;
       const channels = Array.from({ length: count }, () => new MessageChannel());

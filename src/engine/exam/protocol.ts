@@ -41,6 +41,6 @@ export interface Lease {
 
 export interface WorkerPool {
   /** How many workers can run without slowing down the engine's own thread. */
-  readonly spareCores: number;
+  readonly spareWorkers: number;
   lease(count: number): Lease;
 }

@@ -22,7 +22,7 @@ export async function examineNow(
   const examined = await worldToExamine(lab, world);
   if (!examined) return { passed: false, faults: [] };
   const run = new ExamRun(lab, examined, failedBefore);
-  const lease = pool.lease(Math.max(0, Math.min(pool.spareCores, lab.exam.length - 1)));
+  const lease = pool.lease(Math.max(0, Math.min(pool.spareWorkers, lab.exam.length - 1)));
   try {
     for (const worker of lease.workers) void run.employ(worker);
     return await run.finish(progress, wallClock);
