@@ -1,11 +1,21 @@
 import '../shared/downloads/page-setup';
+import type { FirstWorld } from '../../engine/protocol';
 import { engine, launchEngine } from '../shared/state/engine';
 import { returnToLastPage } from './arrival';
 import { fetchBuiltText } from './lab/built-text';
+import { stageOf } from './practice/stage';
+
+/** What the engine begins with if there is no saved work. */
+function firstWorld(address: URLSearchParams): FirstWorld | undefined {
+  const stage = stageOf(address.get('cluster') ?? '');
+  if (stage !== null && !address.has('lab')) return { world: `after-${stage}` };
+  // A newcomer who goes from the home page to the workspace should find the easiest lab there.
+  return address.has('home') ? { lab: 'first-cluster' } : undefined;
+}
 
 returnToLastPage();
-launchEngine();
 const address = new URLSearchParams(location.hash.slice(1));
+launchEngine(firstWorld(address));
 const lab = address.get('lab');
 if (lab) void fetchBuiltText(lab);
 const code = address.get('drill');

@@ -116,7 +116,7 @@ export function launchSandbox(): void {
   usePredictions.persist.setOptions({ name: 'quorate.studio.predictions' });
   usePredictions.setState({ asking: false, marks: [] });
   window.quorate = { screen: screenText };
-  launchEngine(worker);
+  launchEngine(undefined, worker);
   syncTerminals();
   connectSession();
   void enterFirstWorld();

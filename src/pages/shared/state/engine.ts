@@ -1,5 +1,5 @@
 import { downloads, hasFailed } from '../../../engine/downloads/status';
-import type { StartAnswer } from '../../../engine/protocol';
+import type { FirstWorld, StartAnswer } from '../../../engine/protocol';
 import { EngineLink } from './link';
 import { leaseWorkers } from './pool';
 import { choiceListeners, chooseTools, chosenTools } from './tool-choice';
@@ -18,8 +18,8 @@ let firstTerminal: Promise<boolean> | null = null;
 const fatal = new Set<(message: string) => void>();
 let fatalMessage: string | null = null;
 
-/** Starts the worker and asks it to load the saved world, or the lab named in the URL (`#lab=…`). */
-export function launchEngine(worker = startWorker('quorate', window.quorateWorker)): void {
+/** Starts the worker and asks it to load the lab named in the URL (`#lab=…`), or the saved world, or else `first`. */
+export function launchEngine(first?: FirstWorld, worker = startWorker('quorate', window.quorateWorker)): void {
   worker.onCrash((message) => {
     fatalMessage = message;
     for (const listener of fatal) listener(message);
@@ -46,8 +46,7 @@ export function launchEngine(worker = startWorker('quorate', window.quorateWorke
     student: address.has('lab') ? (address.get('student') ?? undefined) : undefined,
     tools: chosenTools(),
     fresh: address.has('fresh'),
-    // A newcomer who goes from the home page to the workspace should find the easiest lab there.
-    ...(address.has('home') && { first: { lab: 'first-cluster' } }),
+    first,
   });
   downloads.subscribe((state) => engine().tell({ kind: 'network', down: hasFailed(state) }));
   // Sent right away, so that the shell logs in while the page is still loading.

@@ -30,8 +30,27 @@ function hashOf(route: Route, term: string | undefined): string {
   return term ? `#course=glossary/${term}` : '#course=glossary';
 }
 
+interface LoadedChapter {
+  readonly chapter: Chapter;
+  readonly outputs: Outputs;
+}
+
+const chapters = new Map<string, Promise<LoadedChapter>>();
+
+function chapterOf({ id }: Entry): Promise<LoadedChapter> {
+  const loaded =
+    chapters.get(id) ??
+    Promise.all([loadChapter(id), loadOutputs(id)]).then(([chapter, outputs]) => ({ chapter, outputs }));
+  chapters.set(id, loaded);
+  return loaded;
+}
+
 function show(route: Route, term?: string): void {
-  if (typeof route === 'object') recordChapter(route.id);
+  if (typeof route === 'object') {
+    recordChapter(route.id);
+    // The panel may not be open yet. It reports a failure.
+    chapterOf(route).catch(() => {});
+  }
   useRoute.setState({ route, term });
 }
 
@@ -51,18 +70,5 @@ function routeFromUrl(): void {
 routeFromUrl();
 window.addEventListener('hashchange', routeFromUrl);
 
-interface LoadedChapter {
-  readonly chapter: Chapter;
-  readonly outputs: Outputs;
-}
-
-const chapters = new Map<string, Promise<LoadedChapter>>();
-
 /** Suspends until the chapter has loaded. */
-export function useChapter({ id }: Entry): LoadedChapter {
-  const loaded =
-    chapters.get(id) ??
-    Promise.all([loadChapter(id), loadOutputs(id)]).then(([chapter, outputs]) => ({ chapter, outputs }));
-  chapters.set(id, loaded);
-  return use(loaded);
-}
+export const useChapter = (entry: Entry): LoadedChapter => use(chapterOf(entry));
