@@ -60,8 +60,8 @@ export function worldFiles(): Plugin {
   return {
     name: 'quorate-world-files',
     apply: 'build',
-    // For src/pages/student/lab/built-text.ts.
-    config: () => ({ define: { 'import.meta.env.LAB_PREVIEW_FILE': JSON.stringify(worldFile('preview/*')) } }),
+    // For src/pages/student/world-file.ts.
+    config: () => ({ define: { 'import.meta.env.WORLD_FILE': JSON.stringify(worldFile('*')) } }),
     buildStart() {
       // A failure is reported by generateBundle.
       makeWorlds().catch(() => {});

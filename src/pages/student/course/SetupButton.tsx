@@ -1,7 +1,8 @@
-import { useState } from 'react';
+import { useEffect, useState } from 'react';
 import { useMessages } from '../../messages';
 import { act, mayLeaveMachines } from '../../shared/state/actions';
 import { useSession } from '../../shared/state/session';
+import { prefetchWorld } from '../offline/prefetch-world';
 import { courseMessages } from './messages';
 
 /** Replaces the student's machines with those that a chapter's commands expect. */
@@ -11,6 +12,7 @@ export function SetupButton({ after }: { after: string }) {
   const [requested, setRequested] = useState(false);
   const preparing = useSession((session) => session.preparing);
   const isLoaded = useSession(({ view }) => view.world === `after-${after}`);
+  useEffect(() => prefetchWorld(`after-${after}`), [after]);
   const prepare = () => {
     if (!preparing && !mayLeaveMachines()) return;
     setRequested(true);

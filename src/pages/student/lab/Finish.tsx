@@ -37,6 +37,11 @@ export function Finish({ lab }: { lab: LabView }) {
     if (isComplete && !wasComplete.current && lab.without?.exam) scrollToTop(note.current);
     wasComplete.current = isComplete;
   }, [isComplete, lab.without?.exam]);
+  useEffect(() => {
+    // In a secure context, the offline copy has every lab.
+    if (isReached && !isStandalone && !isSecureContext)
+      import('../path/onward').then(({ prefetchNextLab }) => prefetchNextLab(lab.id)).catch(showError);
+  }, [isReached, isStandalone, lab.id]);
   if (lab.gradeAfterRestart || !isReached) return null;
   const isTestOpen = !lab.without?.exam && !exam?.passed;
   const openNext = async () => (await import('../path/onward')).onward(lab.id, isChallenge);

@@ -1,10 +1,9 @@
 import type { LabPreview } from '../../../engine/labs/preview';
 import type { Section } from '../../shared/markdown/blocks';
+import { worldFile } from '../world-file';
 
 type BuiltText = LabPreview<readonly Section[]>['text'];
 
-/** Only the built site has previews. */
-const FILE: string | undefined = import.meta.env.LAB_PREVIEW_FILE;
 const TIMEOUT_MS = 10_000;
 
 const requests = new Map<string, Promise<BuiltText>>();
@@ -21,8 +20,9 @@ export function fetchBuiltText(lab: string): Promise<BuiltText> {
 
 /** An imported lab's id has an `@`. */
 async function download(lab: string): Promise<BuiltText> {
-  if (FILE === undefined || !/^[a-z0-9-]+$/.test(lab)) return undefined;
-  const response = await fetch(FILE.replace('*', lab), { signal: AbortSignal.timeout(TIMEOUT_MS) });
+  const url = worldFile(`preview/${lab}`);
+  if (url === undefined || !/^[a-z0-9-]+$/.test(lab)) return undefined;
+  const response = await fetch(url, { signal: AbortSignal.timeout(TIMEOUT_MS) });
   const { text }: LabPreview<readonly Section[]> = await response.json();
   builtTexts.set(lab, text);
   return text;

@@ -4,6 +4,7 @@ import { useSession } from '../../shared/state/session';
 import { useProgress } from '../course/progress';
 import { useAttempts } from '../drills/attempts';
 import { nextLab } from '../lab/next-lab';
+import { prefetchLab } from '../offline/prefetch-world';
 import { navigate } from '../pages';
 import { storedSyllabus } from '../syllabus/state';
 import { FINAL_LABS, ticketAfter } from './position';
@@ -21,4 +22,12 @@ export async function onward(lab: string, isChallenge: boolean): Promise<void> {
   if (ticketAfter(unitsOf(record, labs), lab)) return navigate('#catalogue');
   if (isChallenge) chooseMode(next, 'challenge');
   await act.openLab(next);
+}
+
+/** Downloads the lab that `onward` is likely to open. */
+export function prefetchNextLab(lab: string): void {
+  const { labs, marks } = useSession.getState().view;
+  const id = nextLab(lab, marks, labs, useProgress.getState().order);
+  const next = labs.find((each) => each.id === id);
+  if (next) prefetchLab(next);
 }
