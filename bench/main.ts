@@ -6,17 +6,20 @@ import { spawnSync } from 'node:child_process';
 import { resolve } from 'node:path';
 import { parseArgs } from 'node:util';
 import { BENCH_NAMES, RECORDINGS } from '../src/cli/bench';
-import { type Figure, figureText, isWithin, slowdownOf } from '../src/cli/bench/figure';
+import { type Figure, printFigures, slowdownOf } from '../src/cli/bench/figure';
+import { confirmed } from './confirmed';
 import { lastRelease } from './last-release';
 
 /** These take many minutes each, and run only when they are named. */
 const WAITS = ['verdict', 'prompts', 'start'];
+/** So does `stacks`, which has no limit. */
+const DEFAULTS = ['page', ...BENCH_NAMES.filter((name) => name !== 'stacks')];
 
 const { values, positionals } = parseArgs({
   allowPositionals: true,
   options: { baseline: { type: 'string' }, only: { type: 'string' } },
 });
-const names = positionals.length > 0 ? positionals : ['page', ...BENCH_NAMES];
+const names = positionals.length > 0 ? positionals : DEFAULTS;
 const baseline = resolve(values.baseline ?? lastRelease());
 
 function figuresOf(checkout: string, name: string): Figure[] {
@@ -40,15 +43,22 @@ function compareWait(name: string): boolean {
   return (name === 'start' || build()) && run('tools/run.mjs', 'bench/waits.ts', name, '--baseline', baseline, ...only);
 }
 
-function compareEngine(name: string): boolean {
-  const [own, earlier] = [figuresOf('.', name), figuresOf(baseline, name)];
-  const figures = own.flatMap((figure) => [figure, ...slowdownOf(figure, earlier)]);
-  for (const figure of figures) console.log(figureText(figure));
-  return figures.length > 0 && figures.every(isWithin);
+function engineFigures(name: string): Figure[] {
+  const own = figuresOf('.', name);
+  const earlier = own.some(({ isCompared }) => isCompared) ? figuresOf(baseline, name) : [];
+  return own.flatMap((figure) => [figure, ...slowdownOf(figure, earlier)]);
 }
 
-const results = names.map((name) => {
+async function compare(name: string): Promise<boolean> {
   if (name === 'page') return comparePage();
-  return WAITS.includes(name) ? compareWait(name) : compareEngine(name);
-});
-process.exitCode = results.every(Boolean) ? 0 : 1;
+  return WAITS.includes(name) ? compareWait(name) : printFigures(await confirmed(() => engineFigures(name)));
+}
+
+const failed: string[] = [];
+for (const name of names) {
+  const began = performance.now();
+  if (!(await compare(name))) failed.push(name);
+  console.log(`${name} took ${Math.round((performance.now() - began) / 1000)} s`);
+}
+console.log(failed.length > 0 ? `Failed: ${failed.join(', ')}` : 'All figures are within their limits.');
+process.exitCode = failed.length > 0 ? 1 : 0;

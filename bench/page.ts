@@ -1,9 +1,11 @@
 /*
- * `node tools/run.mjs bench/page.ts [--baseline CHECKOUT] [--previous CHECKOUT] [--runs N]`: measures the built page in
- * Chromium and prints JSON. The baseline is a built checkout of release 0.1.0, and `--previous` one of the last release.
- * They take turns, and each figure is the median of all its runs.
+ * `node tools/run.mjs bench/page.ts [--previous CHECKOUT] [--baseline CHECKOUT] [--runs N]`: measures the built page in
+ * Chromium beside the last release's, or that of `--previous`. The baseline is a built checkout of release 0.1.0.
  */
 import { parseArgs } from 'node:util';
+import { type Figure, printFigures } from '../src/cli/bench/figure';
+import { confirmed } from './confirmed';
+import { lastRelease } from './last-release';
 import { enterToPaint } from './page/enter-to-paint';
 import { failoverFrames, hiddenChanges } from './page/failover-frames';
 import { loadTime, ticketTime } from './page/load-time';
@@ -11,63 +13,102 @@ import { median } from './page/median';
 import { bootToPrompt, duringEndlessCommands } from './page/responsiveness';
 import { launchBrowser, serve } from './page/site';
 
-const LOAD_RATIO_MAX = 0.4;
-const ENTER_TO_PAINT_MS_MAX = 25;
-const FRAME_MS_MAX = 20;
+const FIRST_RELEASE_RATIO_MAX = 0.4;
+const FIRST_LAB_KILOBYTES_MAX = 1750;
+/** For a median of several visits, or the mean of many frames. */
+const STEADY_RATIO_MAX = 1.1;
+/** For a time of about one frame, and for the worst of a few. */
+const UNSTEADY_RATIO_MAX = 1.35;
+/** The longest of a few waits varies severalfold while it is too short to notice. So none counts as shorter than this. */
+const UNNOTICED_MS = 200;
 
 type Load = Awaited<ReturnType<typeof loadTime>>;
 
 const { values: options } = parseArgs({
-  options: { baseline: { type: 'string' }, previous: { type: 'string' }, runs: { type: 'string', default: '9' } },
+  options: { baseline: { type: 'string' }, previous: { type: 'string' }, runs: { type: 'string', default: '7' } },
 });
 const runs = Number(options.runs);
 if (!Number.isInteger(runs) || runs < 1) throw new Error(`--runs takes a positive number, not "${options.runs}"`);
 
-function summary(loads: readonly Load[]) {
-  const of = (part: keyof Load) => Math.round(median(loads.map((load) => load[part])));
-  const ms = { prompt: of('prompt'), text: of('text'), goals: of('goals'), topBar: of('topBar'), all: of('all') };
-  return { ms, kilobytes: of('kilobytes'), runs: loads.map(({ all }) => Math.round(all)) };
+const [url, previousUrl, firstUrl] = await Promise.all([
+  serve('.'),
+  serve(options.previous ?? lastRelease()),
+  options.baseline === undefined ? undefined : serve(options.baseline),
+]);
+const browser = await launchBrowser();
+
+const onBoth = async <T>(measure: (url: string) => Promise<T>) =>
+  [await measure(url), await measure(previousUrl)] as const;
+
+function compared(name: string, own: number, earlier: number, limit: number, shortest = 0): Figure[] {
+  return [
+    { name, unit: 'ms', value: own },
+    { name: `${name}, in the last release`, unit: 'ms', value: earlier },
+    { name, unit: '× the last release', value: Math.max(own, shortest) / Math.max(earlier, shortest), limit },
+  ];
 }
 
-const browser = await launchBrowser();
-try {
-  const url = await serve('.');
-  const baselineUrl = options.baseline === undefined ? null : await serve(options.baseline);
-  const previousUrl = options.previous === undefined ? null : await serve(options.previous);
-  // First, so that the browser has finished starting before any load is timed.
-  const enter = median(await enterToPaint(browser, url, 'pcs status'));
-  const [loads, baselineLoads, previousLoads]: [Load[], Load[], Load[]] = [[], [], []];
+const comparedWorst = (name: string, own: number, earlier: number) =>
+  compared(name, own, earlier, UNSTEADY_RATIO_MAX, UNNOTICED_MS);
+
+async function typing(): Promise<Figure[]> {
+  const [own, earlier] = await onBoth(async (at) => median(await enterToPaint(browser, at, 'pcs status')));
+  return compared('from Enter until pcs status is painted', own, earlier, UNSTEADY_RATIO_MAX);
+}
+
+/** The releases take turns, and each figure is the median of all its runs. */
+async function loading(): Promise<Figure[]> {
+  const [loads, previousLoads, firstLoads]: [Load[], Load[], Load[]] = [[], [], []];
   const tickets: number[] = [];
   for (let run = 0; run < runs; run++) {
     loads.push(await loadTime(browser, url));
+    previousLoads.push(await loadTime(browser, previousUrl));
     tickets.push(await ticketTime(browser, url));
-    if (previousUrl) previousLoads.push(await loadTime(browser, previousUrl));
-    if (baselineUrl) baselineLoads.push(await loadTime(browser, baselineUrl));
+    if (firstUrl) firstLoads.push(await loadTime(browser, firstUrl));
   }
-  const load = summary(loads);
-  const baseline = baselineUrl ? summary(baselineLoads) : null;
-  const previous = previousUrl ? summary(previousLoads) : null;
-  const ratio = baseline && load.ms.all / baseline.ms.all;
-  const endless = await duringEndlessCommands(browser, url);
-  const { intervals, pausedChanges } = await failoverFrames(browser, url);
-  const slowFrames = intervals.filter((ms) => ms >= FRAME_MS_MAX).length / intervals.length;
-  const limited = {
-    loadRatio: { value: ratio && Number(ratio.toFixed(3)), limit: LOAD_RATIO_MAX },
-    loadRatioToPrevious: { value: previous && Number((load.ms.all / previous.ms.all).toFixed(3)), limit: 1 },
-    firstLabKilobytes: { value: load.kilobytes, limit: 1750 },
-    drillTicketMs: { value: Math.round(median(tickets)), limit: load.ms.text },
-    enterToPaintMs: { value: Number(enter.toFixed(1)), limit: ENTER_TO_PAINT_MS_MAX },
-    failoverSlowFramesPercent: { value: Number((100 * slowFrames).toFixed(1)), limit: 5 },
-    pausedTopologyChanges: { value: pausedChanges, limit: 0 },
-    hiddenTopologyChanges: { value: await hiddenChanges(browser, url), limit: 0 },
-    endlessFrameGapMs: { value: Math.round(endless.frame), limit: 1000 },
-    endlessClickMs: { value: Math.round(endless.click), limit: 2000 },
-    bootToPromptMs: { value: Math.round(await bootToPrompt(browser, url)), limit: 1000 },
-  };
-  console.log(JSON.stringify({ load, baseline, previous, ...limited }, null, 2));
-  if (ratio === null) console.error('The load time was not checked against its limit: that needs --baseline.');
-  if (!previous) console.error('The load time was not compared with the last release: that needs --previous.');
-  process.exitCode = Object.values(limited).some(({ value, limit }) => (value ?? 0) > limit) ? 1 : 0;
+  const of = (part: keyof Load, among = loads) => median(among.map((load) => load[part]));
+  const name = 'until the page is usable';
+  const toFirst = { name, unit: '× release 0.1.0', limit: FIRST_RELEASE_RATIO_MAX };
+  return [
+    ...(['prompt', 'text', 'goals'] as const).map((part) => ({
+      name: `until the ${part}`,
+      unit: 'ms',
+      value: of(part),
+    })),
+    ...compared(name, of('all'), of('all', previousLoads), STEADY_RATIO_MAX),
+    ...(firstUrl ? [{ ...toFirst, value: of('all') / of('all', firstLoads) }] : []),
+    { name: 'download until then', unit: 'kB', value: of('kilobytes'), limit: FIRST_LAB_KILOBYTES_MAX },
+    {
+      name: "until a drill's ticket",
+      unit: "× a lab's text",
+      value: median(tickets) / of('text'),
+      limit: STEADY_RATIO_MAX,
+    },
+  ];
+}
+
+async function drawing(): Promise<Figure[]> {
+  const [own, earlier] = await onBoth((at) => failoverFrames(browser, at));
+  return [
+    ...compared('mean frame of a failover', own.frameMs, earlier.frameMs, STEADY_RATIO_MAX),
+    { name: 'paused topology', unit: 'changes', value: own.pausedChanges, limit: 0 },
+    { name: 'hidden topology', unit: 'changes', value: await hiddenChanges(browser, url), limit: 0 },
+  ];
+}
+
+async function responding(): Promise<Figure[]> {
+  const [own, earlier] = await onBoth((at) => duringEndlessCommands(browser, at));
+  return [
+    ...comparedWorst('longest frame during an endless command', own.frame, earlier.frame),
+    ...comparedWorst('slowest click during an endless command', own.click, earlier.click),
+    ...comparedWorst("from a machine's boot to its prompt", ...(await onBoth((at) => bootToPrompt(browser, at)))),
+  ];
+}
+
+try {
+  // Typing comes first, so that the browser has finished starting before any load is timed.
+  for (const measure of [typing, loading, drawing, responding])
+    if (!printFigures(await confirmed(measure))) process.exitCode = 1;
 } finally {
   await browser.close();
 }

@@ -41,24 +41,21 @@ export async function hiddenChanges(browser: Browser, url: string): Promise<numb
   return changes;
 }
 
-/** The intervals between the frames of a failover in ms, and the number of changes to the paused topology. */
+/** The mean interval between the frames of a failover in ms, and the number of changes to the paused topology. */
 export async function failoverFrames(browser: Browser, url: string) {
   const page = await beginFailover(browser, url);
   const pause = page.getByRole('button', { name: 'Pause' }).first();
   await pause.click();
   const pausedChanges = await changesOf(page);
   await pause.click();
-  const intervals = await page.evaluate(async (ms) => {
-    const found: number[] = [];
+  const frameMs = await page.evaluate(async (ms) => {
     const began = await new Promise(requestAnimationFrame);
-    for (let last = began; last < began + ms; ) {
-      const now = await new Promise(requestAnimationFrame);
-      found.push(now - last);
-      last = now;
+    for (let frames = 1; ; frames++) {
+      const elapsed = (await new Promise(requestAnimationFrame)) - began;
+      if (elapsed >= ms) return elapsed / frames;
     }
-    return found;
   }, FAILOVER_MS);
   await page.locator('.client', { hasText: /node[23] answers/ }).waitFor();
   await page.close();
-  return { intervals, pausedChanges };
+  return { frameMs, pausedChanges };
 }

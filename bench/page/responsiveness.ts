@@ -1,4 +1,5 @@
 import type { Browser, Page } from '@playwright/test';
+import { Student } from '../../e2e/student';
 
 const ENDLESS = ['yes', 'while true; do :; done', 'while true; do echo again; done'];
 const IMAGE = '/var/lib/libvirt/images/node5.qcow2';
@@ -31,7 +32,9 @@ export async function duringEndlessCommands(browser: Browser, url: string): Prom
       }
       return longest;
     });
-    await page.locator('.clock [aria-haspopup]').click();
+    const speedMenu = page.getByRole('button', { name: 'Simulation speed: 1×' });
+    if (!(await speedMenu.isVisible())) await new Student(page).showTime();
+    await speedMenu.click();
     await page.getByRole('menuitemradio', { name: '10×' }).waitFor();
     const start = performance.now();
     await page.getByRole('menuitemradio', { name: '10×' }).click();

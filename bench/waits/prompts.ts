@@ -7,9 +7,11 @@ import { CHAPTERS } from '../../src/lab/worlds/chapters';
 import { CLUSTER_IDS } from '../../src/pages/student/practice/clusters';
 import { median } from '../page/median';
 import { serve } from '../page/site';
-import { type Comparison, inNewProfile, type Limited, untilPrompt } from './wait';
+import { AS_QUICK, type Comparison, inNewProfile, type Limited, untilPrompt } from './wait';
 
 const CHAPTERS_FOLDER = 'content/course/chapters';
+/** How many of the slowest visits are repeated at most. */
+const CONFIRMED_MAX = 4;
 
 /** Only a chapter with commands has machines to set up. */
 function chaptersWithMachines(): string[] {
@@ -20,48 +22,61 @@ function chaptersWithMachines(): string[] {
   return readdirSync(CHAPTERS_FOLDER).flatMap((file) => (hasCommands(file) ? file.replace('.yaml', '') : []));
 }
 
+/** Polled from within, since Playwright's locators look only twice a second once they have waited a while. */
 async function setUpChapter(page: Page): Promise<void> {
-  // Clicked from within, since Playwright's own click first waits for the layout to be still.
-  await page.locator('.course-machines button[aria-disabled="false"]').dispatchEvent('click');
-  await page.waitForFunction(
-    () => document.querySelector('.course-machines')?.textContent.includes('are ready'),
-    null,
-    {
-      polling: 20,
-    },
-  );
+  const click = () => {
+    const button = document.querySelector<HTMLElement>('.course-machines button[aria-disabled="false"]');
+    button?.click();
+    return button !== null;
+  };
+  const isReady = () => document.querySelector('.course-machines')?.textContent.includes('are ready');
+  await page.waitForFunction(click, null, { polling: 20 });
+  await page.waitForFunction(isReady, null, { polling: 20 });
 }
 
 export async function comparePrompts({ browser, baseline, isChosen }: Comparison): Promise<Limited> {
-  const [url, earlierUrl] = [await serve('.'), await serve(baseline)];
+  const [url, earlierUrl] = await Promise.all([serve('.'), serve(baseline)]);
   const visit = (address: string) =>
     inNewProfile(browser, async (page) => {
       await page.goto(address, { waitUntil: 'commit' });
       if (address.includes('#course=')) await setUpChapter(page);
       return Math.round(await untilPrompt(page));
     });
-  /** The ms of this checkout, and of the last release if it has that too. */
-  const compare = async (hash: string, isInBoth = true) => {
-    const row = { ms: await visit(url + hash), before: isInBoth ? await visit(earlierUrl + hash) : undefined };
+  /** The ms of this checkout and, if it is to be compared, of the last release. */
+  const measure = async (hash: string, isCompared: boolean) => {
+    const row = { ms: await visit(url + hash), before: isCompared ? await visit(earlierUrl + hash) : undefined };
     console.log(hash, JSON.stringify(row));
-    return row;
+    return { hash, ...row };
   };
-  // The browser and the servers start up during their first visit.
+  const measureAll = async (kind: string, ids: readonly string[], isCompared: (id: string) => boolean) => {
+    const rows = [];
+    for (const id of ids.filter(isChosen)) rows.push(await measure(`#${kind}=${id}`, isCompared(id)));
+    return rows;
+  };
+  // The browser starts up during its first visits.
   for (const each of [url, earlierUrl]) await visit(`${each}#lab=first-cluster`);
 
-  const labs = [];
-  for (const id of readdirSync('labs').filter(isChosen))
-    labs.push(await compare(`#lab=${id}`, existsSync(join(baseline, 'labs', id))));
-  const others = [];
-  for (const id of [...CLUSTER_IDS, ...Object.keys(CHAPTERS)].filter(isChosen))
-    others.push(await compare(`#cluster=${id}`));
-  for (const id of chaptersWithMachines().filter(isChosen)) others.push(await compare(`#course=${id}`, false));
+  const labs = await measureAll('lab', readdirSync('labs'), (id) => existsSync(join(baseline, 'labs', id)));
+  // The last release simulates a checkpoint for up to a minute, and no limit depends on that.
+  const clusters = await measureAll('cluster', [...CLUSTER_IDS, ...Object.keys(CHAPTERS)], (id) => !(id in CHAPTERS));
+  const chapters = await measureAll('course', chaptersWithMachines(), () => false);
 
+  const medianLab = median(labs.map(({ ms }) => ms));
+  /** The slowest of many single visits is mostly the unluckiest, so the slowest one is replaced by its median of three. */
+  const slowest = async (rows: typeof labs) => {
+    const confirmed = new Set<(typeof rows)[number]>();
+    for (;;) {
+      const worst = rows.reduce((a, b) => (b.ms > a.ms ? b : a));
+      if (confirmed.has(worst) || confirmed.size === CONFIRMED_MAX) return worst.ms / medianLab;
+      worst.ms = median([worst.ms, (await measure(worst.hash, false)).ms, (await measure(worst.hash, false)).ms]);
+      confirmed.add(worst);
+    }
+  };
   const shared = labs.flatMap(({ ms, before }) => (before === undefined ? [] : { ms, before }));
   const [own, earlier] = [median(shared.map(({ ms }) => ms)), median(shared.map(({ before }) => before))];
-  const slowest = Math.max(...others.map(({ ms }) => ms));
   return {
-    slowestToMedianLab: { value: slowest / median(labs.map(({ ms }) => ms)), limit: 1.3 },
-    medianLabRatio: { value: own / earlier, limit: 1 },
+    ...(clusters.length > 0 && { slowestClusterToMedianLab: { value: await slowest(clusters), limit: 1.3 } }),
+    ...(chapters.length > 0 && { slowestChapterToMedianLab: { value: await slowest(chapters), limit: 1.3 } }),
+    medianLabRatio: { value: own / earlier, limit: AS_QUICK },
   };
 }

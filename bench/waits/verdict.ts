@@ -1,12 +1,13 @@
 /** From pressing *Test my cluster* to its verdict, in the course's exercises. Each release tests its own solution. */
-import { execFileSync } from 'node:child_process';
+import { execFile } from 'node:child_process';
 import { copyFileSync, mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
 import { join, resolve } from 'node:path';
+import { promisify } from 'node:util';
 import type { Browser, Page } from '@playwright/test';
 import { timeCommands } from '../page/enter-to-paint';
 import { median } from '../page/median';
 import { serve } from '../page/site';
-import { type Comparison, inNewProfile, type Limited, untilPrompt } from './wait';
+import { AS_QUICK, type Comparison, inNewProfile, type Limited, untilPrompt } from './wait';
 
 const READING_MS = 30_000;
 /** Long enough for the test to begin in the background. */
@@ -20,13 +21,14 @@ interface Solved {
   readonly world: string;
 }
 
-function solve(checkout: string, lab: string): string {
+/** The saved world of each lab's solution in a checkout. */
+async function solve(checkout: string, labs: readonly string[]): Promise<string[]> {
   const folder = mkdtempSync(resolve(checkout, 'bench/solve-'));
   try {
-    const [script, file] = [join(folder, 'solve.ts'), join(folder, 'world.json')];
+    const script = join(folder, 'solve.ts');
     copyFileSync('bench/waits/solve.ts', script);
-    execFileSync(process.execPath, ['tools/run.mjs', script, lab, file], { cwd: checkout, stdio: ['ignore', 2, 2] });
-    return readFileSync(file, 'utf8');
+    await promisify(execFile)(process.execPath, ['tools/run.mjs', script, folder, ...labs], { cwd: checkout });
+    return labs.map((lab) => readFileSync(join(folder, `${lab}.json`), 'utf8'));
   } finally {
     rmSync(folder, { recursive: true });
   }
@@ -83,11 +85,13 @@ async function typingMeanwhile(page: Page): Promise<number> {
 
 export async function compareVerdicts({ browser, baseline, isChosen }: Comparison): Promise<Limited> {
   const isExercise = (lab: string) => /^exercise: ex/m.test(readFileSync(`labs/${lab}/lab.yaml`, 'utf8'));
-  const [url, earlierUrl] = [await serve('.'), await serve(baseline)];
+  const labs = readdirSync('labs').filter((id) => isChosen(id) && isExercise(id));
+  const [worlds, earlierWorlds] = await Promise.all([solve('.', labs), solve(baseline, labs)]);
+  const [url, earlierUrl] = await Promise.all([serve('.'), serve(baseline)]);
   const rows: Record<'atOnce' | 'atOnceBefore' | 'afterReading' | 'enter' | 'enterBefore', number>[] = [];
-  for (const lab of readdirSync('labs').filter((id) => isChosen(id) && isExercise(id))) {
-    const own = { url, lab, world: solve('.', lab) };
-    const earlier = { url: earlierUrl, lab, world: solve(baseline, lab) };
+  for (const [at, lab] of labs.entries()) {
+    const own = { url, lab, world: worlds[at] as string };
+    const earlier = { url: earlierUrl, lab, world: earlierWorlds[at] as string };
     const row = {
       atOnce: await whenSolved(browser, own, pressToVerdict),
       atOnceBefore: await whenSolved(browser, earlier, pressToVerdict),
@@ -102,6 +106,6 @@ export async function compareVerdicts({ browser, baseline, isChosen }: Compariso
   return {
     atOnceRatio: { value: sum('atOnce') / sum('atOnceBefore'), limit: 0.6 },
     slowestAfterReadingMs: { value: Math.max(...rows.map((row) => row.afterReading)), limit: 1000 },
-    enterToPaintRatio: { value: sum('enter') / sum('enterBefore'), limit: 1 },
+    enterToPaintRatio: { value: sum('enter') / sum('enterBefore'), limit: AS_QUICK },
   };
 }

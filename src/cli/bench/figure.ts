@@ -21,6 +21,12 @@ export function figureText(figure: Figure): string {
   return `${isWithin(figure) ? '  ' : '! '}${name}: ${value.toFixed(2)} ${unit}${demand}`;
 }
 
+/** Returns whether there are any, and all are within their limits. */
+export function printFigures(figures: readonly Figure[]): boolean {
+  for (const figure of figures) process.stdout.write(`${figureText(figure)}\n`);
+  return figures.length > 0 && figures.every(isWithin);
+}
+
 /** How much worse a compared figure is than the baseline's. A name may hold a count that has changed since. */
 export function slowdownOf({ name, unit, value, atLeast, isCompared }: Figure, baseline: readonly Figure[]): Figure[] {
   if (!isCompared) return [];
