@@ -132,3 +132,10 @@ test('a file may take all space but the reserved blocks', () => {
   allocate(7 * MIB);
   expect(spaceLeft(disk.machine, '/mnt')).toBe(0);
 });
+
+test('a file that takes all the space left fits, also if that is no whole number of blocks', () => {
+  formatDisk(disk, 'ext4', { space: { size: 10 * MIB, used: MIB + 1024, reserved: 0, inodes: 100 } });
+  mountDisk(disk);
+  reserve(disk.machine, '/mnt/a', spaceLeft(disk.machine, '/mnt') ?? 0, { time: 0 });
+  expect(spaceLeft(disk.machine, '/mnt')).toBe(0);
+});

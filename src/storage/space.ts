@@ -164,7 +164,9 @@ export function spaceLeft(machine: Machine, path: string): number | null {
   const view = plain(machine);
   const mounts = mountTable(view);
   const mount = mountOf(mounts, path);
-  return (mount && usage(view, mounts, mount)?.available) ?? null;
+  const available = mount && usage(view, mounts, mount)?.available;
+  // Files take whole blocks, so none can use the odd kilobytes of a small ext4.
+  return available === undefined ? null : Math.floor(available / BLOCK) * BLOCK;
 }
 
 /**
