@@ -19,8 +19,8 @@ export const versionsOf = (tools: ToolSetName): readonly [pcs: string, pacemaker
 
 export const versionsText = (tools: ToolSetName): string => versionsOf(tools).join(' · ');
 
-/** What a link ends in, to open with a tool set. Links of the course's tools name none. */
-export const toolsParameter = (tools?: ToolSetName): string => (tools === 'current' ? `&tools=${tools}` : '');
+/** What a link ends in, to open with a tool set. A link that names none opens with its reader's choice. */
+export const toolsParameter = (tools?: ToolSetName): string => (tools === undefined ? '' : `&tools=${tools}`);
 
 /** The format of a result, lecture or link. Releases that would replay the current tools' work with the course's read only 1. */
 export const runFormatOf = (start: WithTools): 1 | 2 => (start.tools === 'current' ? 2 : 1);

@@ -57,6 +57,7 @@ test('a folder is packed as a zip or a link, unless something is wrong with it',
   await lab('pack', folder, '-o', zip);
   expect((await lab('check', zip))[0]).toBe(0);
   expect(unpackLink((await lab('pack', folder, '--link', 'http://page/'))[1])).toEqual(readLabFiles(zip));
+  expect((await lab('pack', folder, '--link', 'http://page/', '--tools', 'course'))[1]).toMatch(/&tools=course\n$/);
   writeFileSync(join(folder, 'solution.sh'), 'nod1# true\n');
   expect(await lab('pack', folder, '-o', zip, '--language', 'ko')).toEqual([
     1,
