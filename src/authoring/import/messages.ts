@@ -63,6 +63,17 @@ export const IMPORT = {
         'if one should change something, prepare the start for it in before.sh',
       ],
     }),
+  unwritten: (lines: string) =>
+    say({
+      ko: [
+        `다음 줄은 파일에서 들어갈 자리를 알 수 없어 쓰지 않았습니다: ${lines}`,
+        '필요한 줄이라면 sed 같은 명령으로 추가합니다.',
+      ],
+      en: [
+        `these lines weren't written, since their place in the file is unknown: ${lines}`,
+        'if they are needed, add them with a command such as sed',
+      ],
+    }),
   unchecked: (values: Translated) =>
     say({
       ko: [

@@ -55,7 +55,7 @@ export function nodeNotes(file: string, commands: readonly Command[], text: stri
 export function gradingNotes(
   file: string,
   start: World,
-  { steps, idle, end }: Rehearsal,
+  { steps, idle, unwritten, end }: Rehearsal,
   { unnoticed, unchecked, tolerated }: Proposed,
 ): Problem[] {
   return [
@@ -65,6 +65,7 @@ export function gradingNotes(
       return problemIn(file, IMPORT.ungraded(prompt + command), line);
     }),
     ...(idle.length > 0 ? [problemIn(file, IMPORT.idle(listOf(idle)), idle[0]?.line)] : []),
+    ...[...unwritten].map(([{ line }, lines]) => problemIn(file, IMPORT.unwritten(lines.join(' · ')), line)),
     ...unchecked.map(({ line, values }) => problemIn(file, IMPORT.unchecked(values), line)),
     ...(tolerated !== 'all' && tolerated.length > 0 ? [problemIn(file, IMPORT.tolerated(tolerated.join(', ')))] : []),
     ...stoppedResources(start, end, steps).map(({ id, line }) => problemIn(file, IMPORT.stopped(id), line)),

@@ -21,6 +21,8 @@ export interface Rehearsal {
   readonly idle: readonly Command[];
   /** What a reader types in place of the commands of accounts other than root. */
   readonly ofUsers: ReadonlyMap<Command, string>;
+  /** The lines of an edit that no step writes. */
+  readonly unwritten: ReadonlyMap<Command, readonly string[]>;
   readonly end: World;
 }
 
@@ -90,7 +92,7 @@ export async function rehearse(
     if (NOTICED_LATE.test(command.command) && steps.at(-1)?.line === line && steps.at(-1)?.error === undefined)
       waitUntil(await atRest(await afterIdling(world, NOTICE_MS)), line);
   }
-  return { steps, idle, ofUsers: writer.ofUsers, end: await atRest(world) };
+  return { steps, idle, ofUsers: writer.ofUsers, unwritten: writer.unwritten, end: await atRest(world) };
 }
 
 /** A line that fails on several machines counts once. */

@@ -5,6 +5,7 @@ import { quoteIfNeeded, quoteSingle } from '../../shell/bash/quote';
 import type { World } from '../../world/world';
 import { type Step, withInput } from '../script-text';
 import type { Command } from './exercise';
+import { savingOf } from './saving';
 
 const PASSWORD = 'centos';
 /** These only open or leave a shell, which a script expresses with its prompts. */
@@ -17,32 +18,6 @@ const WATCHES =
   /^(watch |top$|man |less |tail .*-f|journalctl .*-\w*f\b|ping (?!.*-c)|crm_mon(?!.*(-\w*1|--one-shot)))/;
 /** These are put before the commands that follow them. */
 export const SETS_UP_SHELL = /^(cd( [^;&|]*)?|(export )?\w+=("[^"]*"|'[^']*'|[^\s;&|]*))$/;
-
-/** Puts the lines of an edit into a file: each setting in place of the one that is there, and the rest at its end. */
-function savingCommand(path: string, wanted: readonly string[], present: string | undefined): string {
-  const lines = wanted
-    .join('\n')
-    .trim()
-    .split('\n')
-    .filter((line) => !/^\s*(\.\.\.|…|:wq!?)\s*$/.test(line));
-  const file = quoteIfNeeded(path);
-  if (present === undefined) return withInput(`cat > ${file}`, lines.join('\n'));
-
-  const settings = lines.flatMap((line) => {
-    const key = /^\s*([\w.]+)\s*=/.exec(line)?.[1];
-    const pattern = key && `^[#[:space:]]*${key.replaceAll('.', '\\.')}[[:space:]]*=.*`;
-    const isThere =
-      pattern && new RegExp(pattern.replace('#[:space:]', '# \\t').replace('[[:space:]]', '\\s'), 'm').test(present);
-    return isThere ? `-e ${quoteSingle(`s|${pattern}|${line.trim().replace(/[|&\\]/g, '\\$&')}|`)}` : [];
-  });
-  // The other lines of such an excerpt only show where the settings are.
-  if (settings.length > 0) return `sed -i ${settings.join(' ')} ${file}`;
-  const known = new Set(present.split('\n').map((line) => line.trim()));
-  return withInput(
-    `cat >> ${file}`,
-    lines.filter((line) => !known.has(line.trim()) || /^\s*[<}]/.test(line)).join('\n'),
-  );
-}
 
 /** Adds a command to those that set up a shell. An absolute `cd` makes the earlier ones needless. */
 const extended = (prelude: readonly string[], command: string) => [
@@ -58,6 +33,8 @@ const preludeForRoot = (prelude: readonly string[], home: string) =>
 export class ScriptWriter {
   /** What a reader, whose terminal is root's, types in place of the commands in other accounts' shells. */
   readonly ofUsers = new Map<Command, string>();
+  /** The lines of an edit that no step writes. */
+  readonly unwritten = new Map<Command, readonly string[]>();
   /** By `account@machine`. */
   readonly #preludes = new Map<string, readonly string[]>();
   /** The account that `su` has changed to, by machine. */
@@ -86,7 +63,9 @@ export class ScriptWriter {
       return null;
     }
 
-    const text = file ? savingCommand(file.path, file.lines, read(file.path)) : this.#unattended(command, entry);
+    const saving = file && savingOf(file.path, file.lines, read(file.path));
+    if (saving?.unwritten.length) this.unwritten.set(entry, saving.unwritten);
+    const text = saving?.command ?? this.#unattended(command, entry);
     const stepAs = (user: string, lines: readonly string[]) => ({
       machine,
       user,
