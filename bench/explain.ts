@@ -1,6 +1,8 @@
-// `node tools/run.mjs bench/explain.ts [LAB…] [--sample N] [--seed N] [--shard I/N] [--no-solution] [--count]`: how often
+// `node tools/run.mjs bench/explain.ts [LAB…] [--sample N] [--seed N] [--shard I/N] [--no-solution] [--count] [--missed LOG]`: how often
 // the search names the line of a slip, with the written hints off. The sample takes a slip from each lab in turn, and of each
 // kind in turn. The shards 1/N to N/N have no slip in common, and each measures its share of the sample.
+// `--missed` takes the output of an earlier run, and measures again the slips that weren't both named and repaired there.
+import { readFileSync } from 'node:fs';
 import { parseArgs } from 'node:util';
 import { labCatalogue } from '../src/cli/labs';
 import { explain, firstQuestion, type Question } from '../src/explain/explain';
@@ -27,6 +29,7 @@ const { values, positionals } = parseArgs({
     shard: { type: 'string', default: '1/1' },
     'no-solution': { type: 'boolean', default: false },
     count: { type: 'boolean', default: false },
+    missed: { type: 'string' },
   },
   allowPositionals: true,
 });
@@ -35,9 +38,22 @@ if (shard < 1 || shard > shards) throw new Error(`--shard takes I/N, with I from
 const sample = Math.ceil((Number(values.sample) - shard + 1) / shards);
 const catalogue = labCatalogue(`${process.cwd()}/labs`);
 const rank = (text: string) => hashText(`${values.seed} ${text}`);
-const ids = (positionals.length > 0 ? positionals : catalogue.labs.map(({ id }) => id)).sort(
-  (a, b) => rank(a) - rank(b),
-);
+const missed = values.missed === undefined ? undefined : missedIn(readFileSync(values.missed, 'utf8'));
+const ids = (positionals.length > 0 ? positionals : catalogue.labs.map(({ id }) => id))
+  .filter((id) => missed?.some((title) => title.startsWith(`${id} `)) ?? true)
+  .sort((a, b) => rank(a) - rank(b));
+
+const titleOf = (lab: string, { change }: Slip) => `${lab} ${change.slice(0, 110)}`;
+
+/** The titles of a log's slips that weren't named, or got no repair that works. */
+function missedIn(log: string): string[] {
+  const entries = log.matchAll(
+    /^(named|other|none) (.*) \| (?:goal|trial) .*\n.* Repair (works|fails|none|next step):/gm,
+  );
+  return [...entries].flatMap(([, verdict, title = '', repair]) =>
+    verdict !== 'named' || repair === 'fails' || repair === 'none' ? title : [],
+  );
+}
 
 interface Source {
   readonly lab: Lab;
@@ -51,6 +67,7 @@ async function sourceOf(id: string): Promise<Source> {
   const lab = loaded.variantFor(start);
   const solved = await aftermath((await play(lab, start, lab.solutions[0]?.steps ?? [])).at(-1) as World);
   const slips = slipsOf(lab, solved)
+    .filter((slip) => missed?.includes(titleOf(id, slip)) ?? true)
     .sort((a, b) => rank(a.change) - rank(b.change))
     .filter((_, at) => at % shards === shard - 1);
   return { lab: { ...lab, hints: [], ...(values['no-solution'] && { solutions: [] }) }, start, slips };
@@ -113,7 +130,7 @@ async function measure({ lab, start }: Source, slip: Slip): Promise<Outcome | un
     toRepair,
   };
   const times = `${outcome.toCause.toFixed(1)}/${toRepair.toFixed(1)} s, ${replays} replays`;
-  console.log(`${outcome.verdict} ${lab.id} ${slip.change.slice(0, 110)} | ${subject.kind} ${subject.id}, ${times}`);
+  console.log(`${outcome.verdict} ${titleOf(lab.id, slip)} | ${subject.kind} ${subject.id}, ${times}`);
   console.log(
     `    ${cause?.text.en ?? ''} Repair ${outcome.repair}: ${
       repair
