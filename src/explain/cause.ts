@@ -3,45 +3,21 @@ import type { Command } from '../analysis/diagnosis/cause';
 import type { ShownLine } from '../lab/grading/hint';
 import { joined, type Translated } from '../text/translated';
 import { differencesOf } from './edits/differences';
-import { type Edit, newLinesOf } from './edits/edit';
+import { type Edit, leaveOut, newLinesOf } from './edits/edit';
 import { isClusterWide } from './edits/likeness';
-import { pathsIn, verbOf } from './edits/tokens';
+import { isAddition } from './edits/smaller';
+import { isTypo, verbOf } from './edits/tokens';
 import type { Cause } from './explanation';
+import { brief, fileWrittenBy, nameBefore, nameOf, stepName } from './line-names';
 import { CAUSES, type Wording } from './messages';
 import type { Finding } from './search';
-import { isCommand, isWait, type Line, withSetup } from './work/line';
+import { isAnswer, isCommand, isWait, type Line, withSetup } from './work/line';
 import type { PlayedLine, Replay } from './work/replay';
 import { saveOf } from './work/saves';
 
 export const commandOf = (line: Line): Command => ({ machine: line.machine, text: withSetup(line) });
 
 const machinesOf = (lines: readonly Line[]) => [...new Set(lines.map(({ machine }) => machine))].sort();
-
-/** The file of a line that does nothing but write one. */
-const writes = ({ command }: Line): string | undefined =>
-  saveOf(command)?.path ?? (/^(echo|printf|cat|sed|tee)$/.test(verbOf(command)) ? pathsIn(command).at(-1) : undefined);
-
-/** A loop is called by what it repeats. */
-const LOOP_HEAD = /^for .*?[;\n]\s*do\s+/s;
-
-/** A shell of another user is called by what it runs. */
-const IN_SHELL = /^(?:su|runuser|sh|bash)\b[^'"]* -l?c (['"])(.*)\1$/s;
-/** These say little without the word that follows. */
-const PCS_TOPIC = /^pcs (cluster (node|link)|quorum device|stonith (level|sbd)|resource (group|op)) [a-z]+\b/;
-
-/** What a line is called: its verb, with the file if it only writes one. A save is called by its file. `word` is the part of interest. */
-function nameOf(line: Line, word = ''): string {
-  if (!isCommand(line)) return line.machine;
-  const inner = IN_SHELL.exec(line.command)?.[2]?.split(/\s*(?:;|&&)\s*/);
-  const command = inner && (inner.find((each) => each.includes(word)) ?? inner[0]);
-  if (command) return nameOf({ ...line, command });
-  const [topic] = PCS_TOPIC.exec(line.command) ?? [];
-  if (topic) return topic;
-  // Called by its tool alone, it would seem to be one of the student's other lines.
-  if (/^(firewall-cmd --[a-z-]+|targetcli \w+)$/.test(line.command)) return line.command;
-  const [verb, path] = [verbOf(line.command.replace(LOOP_HEAD, '')), writes(line)];
-  return saveOf(line.command)?.path ?? (path === undefined ? verb : `${verb} … ${path}`);
-}
 
 /** A word that is part of a quoted text comes without the quotes and marks that the right word has too. */
 function wrongPart({ from, to }: NonNullable<Edit['word']>): string {
@@ -81,19 +57,35 @@ function asAddition(edit: Edit, added: readonly Line[]): Edit {
   return isOther ? { ...edit, kind: 'add', line: undefined } : edit;
 }
 
+/** Combined with another edit, a change may help only because it makes its line fail. */
+function asOmission(edit: Edit, work: Replay, { played }: Replay): Edit {
+  const { kind, line, replaced } = edit;
+  const hasWorked = work.played.some((each) => each.line === line && each.hasEffect);
+  const isVoid = (fresh: Line) => played.some((each) => each.line === fresh && each.status !== 0 && !each.hasEffect);
+  if (kind !== 'change' || !hasWorked || !replaced || !newLinesOf(edit).every(isVoid)) return edit;
+  return leaveOut([...replaced.keys()], edit.score);
+}
+
+/** A missing wait is about the command that follows it. */
+function asHaste(edit: Edit, added: readonly Line[], { lines }: Replay): Edit {
+  if (!isAddition(edit) || !added.every(isWait)) return edit;
+  const next = lines.slice(lines.indexOf(edit.inserted?.after as Line) + 1).find((line) => !isAnswer(line));
+  return { ...edit, kind: 'add', line: next && isCommand(next) && !isWait(next) ? next : undefined };
+}
+
 /** A command for the whole cluster belongs to no machine, which lets students be grouped wherever they typed it. */
 const placeOf = (lines: readonly Line[]) => (lines.every(isClusterWide) ? '' : machinesOf(lines).join(', '));
 
-/** Among several that are created, a step is told by its resource. */
-const stepName = (line: Line) => (/^pcs \S+ create /.test(line.command) ? brief(line) : nameOf(line));
-
 function wordingOf(edit: Edit, lines: readonly Line[], work: Replay): Wording {
   const { kind, line = lines[0] as Line, word, before, disagreesWith: other } = edit;
-  const [name, on] = [nameOf(line, word?.from), placeOf(lines)];
+  // A wrong value may also have been changed in other commands, on machines whose line of this name is right.
+  const alike = [...(edit.replaced?.keys() ?? [])].filter((each) => nameOf(each) === nameOf(line));
+  const [name, on] = [nameOf(line, word?.from), placeOf(kind === 'change' && word && alike.length > 0 ? alike : lines)];
   switch (kind) {
     case 'add': {
       const steps = lines.filter((each) => isCommand(each) && !isWait(each));
-      if (steps.length === 0) return lines.every(isWait) ? CAUSES.noWait() : CAUSES.noFault();
+      if (steps.length === 0)
+        return lines.every(isWait) ? CAUSES.noWait(edit.line && brief(edit.line)) : CAUSES.noFault();
       return CAUSES.missing(stepName(steps[0] as Line), placeOf(steps), new Set(steps.map(stepName)).size - 1);
     }
     case 'repeat':
@@ -117,38 +109,39 @@ function wordingOf(edit: Edit, lines: readonly Line[], work: Replay): Wording {
           { name, on, word: word.from },
           { name: nameOf(other, word.to), on: placeOf([other]), word: word.to },
         );
-      if (word.from === '') return CAUSES.lacks(name, on);
+      if (word.from === '' || isShortList(word)) return CAUSES.lacks(name, on);
       const wrong = wrongPart(word);
       if (isCorrectedLater(edit, line, work)) return CAUSES.stillInEffect(name, on, wrong);
-      return (word.to === '' ? CAUSES.extraWord : CAUSES.wrongWord)(name, on, wrong);
+      if (word.to === '') return CAUSES.extraWord(name, on, wrong);
+      const rest = nameBefore(line, word.from);
+      if (!isTypo(word.from, word.to) && name.split(' ').includes(word.from) && !word.from.includes('/'))
+        return CAUSES.wrongLine(name, on);
+      return rest === '' ? CAUSES.wrongProgram(wrong, on) : CAUSES.wrongWord(rest, on, wrong);
     }
   }
 }
 
+/** Whether a list such as `a,b` only lacks an item. */
+const isShortList = ({ from, to }: NonNullable<Edit['word']>): boolean =>
+  from !== to && from.split(',').every((item) => to.split(',').includes(item));
+
 /** Whether the student has corrected the slip since, in the same file or resource, but not made that take effect. */
 function isCorrectedLater({ word, replaced }: Edit, line: Line, { played, lines }: Replay): boolean {
   const [, id] = /^pcs \S+ create (\S+)/.exec(line.command) ?? [];
+  const path = fileWrittenBy(line.command);
   const last = Math.max(...[...(replaced?.keys() ?? [])].map((each) => lines.indexOf(each)));
   return played.slice(last + 1).some(({ line: later, hasEffect }) => {
     const { command } = later;
     const isUpdate = id !== undefined && command.includes(` update ${id} `);
-    const isSameFile = later.machine === line.machine && writes(later) !== undefined && writes(later) === writes(line);
+    const isSameFile = later.machine === line.machine && path !== undefined && fileWrittenBy(command) === path;
     const isRight = word && command.includes(word.to) && (word.to.includes(word.from) || !command.includes(word.from));
     return hasEffect && (isUpdate || isSameFile) && isRight;
   });
 }
 
-/** Enough of a line to tell it from others with its verb. */
-function brief(line: Line): string {
-  const name = nameOf(line);
-  const rest = line.command.startsWith(name) ? line.command.slice(name.length) : '';
-  const [, operand] = /^(?: --[\w-]+)* ([^\s'"-][^\s'"]*|--[\w-]+=[^\s'"]+)(?= |$)/.exec(rest) ?? [];
-  return operand === undefined ? name : `${name} ${operand}`;
-}
-
 function causeOfEdit(found: Edit, work: Replay, replay: Replay): Cause {
   const added = effectiveLines(found, replay);
-  const edit = asChange(asAddition(found, added), work, replay);
+  const edit = asChange(asHaste(asAddition(found, added), added, work), work, replay);
   const { kind, line, before, word, disagreesWith: other } = edit;
   const concerned = added.length > 0 ? added : [...(edit.replaced?.keys() ?? [])];
   return {
@@ -170,6 +163,14 @@ function savedLines(save: Line, own: Line): Command {
   return { machine: save.machine, text: own.command === save.command ? save.command : lines.join('\n') };
 }
 
+/** Another command that has the same wrong word, and had to change too. */
+function reuseOf([edit, second]: readonly Edit[]): ShownLine[] {
+  const { line, word, replaced, disagreesWith } = edit ?? {};
+  if (second || disagreesWith || !line || !word?.from) return [];
+  const other = [...(replaced?.keys() ?? [])].find((each) => nameOf(each) !== nameOf(line));
+  return other ? [shown(other, wrongPart(word))] : [];
+}
+
 /** The first remaining step that does something. */
 export function nextStepOf({ replay, completed }: Finding): Line | undefined {
   return completed?.played
@@ -178,7 +179,9 @@ export function nextStepOf({ replay, completed }: Finding): Line | undefined {
 }
 
 export function causeOf(finding: Finding, work: Replay, mechanism?: Translated): Cause | null {
-  const [first, ...others] = finding.edits.map((edit) => causeOfEdit(edit, work, finding.replay));
+  const [first, ...others] = finding.edits.map((edit) =>
+    causeOfEdit(asOmission(edit, work, finding.replay), work, finding.replay),
+  );
   if (!first) {
     const step = nextStepOf(finding);
     if (!step) return null;
@@ -190,7 +193,7 @@ export function causeOf(finding: Finding, work: Replay, mechanism?: Translated):
   return {
     ...first,
     text: joined(...all.slice(0, 2).map(({ text }) => text)),
-    lines: all.flatMap(({ lines }) => lines),
+    lines: [...all.flatMap(({ lines }) => lines), ...reuseOf(finding.edits)],
     machines: [...new Set(all.flatMap(({ machines }) => machines))],
     corrected: all.flatMap(({ corrected }) => corrected).filter(({ text }) => text !== ''),
     ...(mechanism && { mechanism }),

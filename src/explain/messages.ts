@@ -1,4 +1,4 @@
-import type { Translated } from '../text/translated';
+import { asTranslated, type Translated } from '../text/translated';
 
 export interface Wording {
   readonly label: Translated;
@@ -12,6 +12,12 @@ const at = (on: string) => ({
   /** Before a noun. */
   koOf: on && `${on}의 `,
 });
+
+/** A step that is called by its file edits that file. */
+const step = (name: string): Translated =>
+  name.startsWith('/') ? { ko: `\`${name}\` 편집`, en: `editing \`${name}\`` } : asTranslated(`\`${name}\``);
+
+const theStep = (name: string) => `${name.startsWith('/') ? 'The edit of' : 'The step'} \`${name}\``;
 
 /** One of two lines that must have the same value. */
 interface Side {
@@ -30,18 +36,18 @@ export const CAUSES = {
   missing: (name: string, on: string, more = 0): Wording => ({
     label: { ko: `${at(on).ko}${name} 누락`, en: `no ${name}${at(on).en}` },
     text: {
-      ko: `${at(on).ko}\`${name}\` 단계${more > 0 ? `와 그 밖의 ${more}개 단계` : ''}가 빠졌습니다.`,
+      ko: `${at(on).ko}${step(name).ko} 단계${more > 0 ? `와 그 밖의 ${more}개 단계` : ''}가 빠졌습니다.`,
       en:
         more > 0
-          ? `${more + 1} steps are missing${at(on).en}, beginning with \`${name}\`.`
-          : `A step is missing${at(on).en}: \`${name}\`.`,
+          ? `${more + 1} steps are missing${at(on).en}, beginning with ${step(name).en}.`
+          : `A step is missing${at(on).en}: ${step(name).en}.`,
     },
   }),
-  noWait: (): Wording => ({
+  noWait: (name?: string): Wording => ({
     label: { ko: '기다리지 않고 진행', en: 'went on without waiting' },
     text: {
-      ko: '앞의 작업이 끝나기 전에 다음 명령을 실행했습니다.',
-      en: 'A command was run before the previous work had ended.',
+      ko: `앞의 작업이 끝나기 전에 ${name ? `\`${name}\`` : '다음'} 명령을 실행했습니다.`,
+      en: `${name ? `\`${name}\`` : 'A command'} was run before the previous work had ended.`,
     },
   }),
   noFault: (): Wording => ({
@@ -54,8 +60,8 @@ export const CAUSES = {
   notRepeated: (name: string, done: string, on: string): Wording => ({
     label: CAUSES.missing(name, on).label,
     text: {
-      ko: `\`${name}\` 단계를 ${done}에서는 했지만 ${on}에서는 하지 않았습니다.`,
-      en: `The step \`${name}\` was done on ${done}, but not on ${on}.`,
+      ko: `${step(name).ko} 단계를 ${done}에서는 했지만 ${on}에서는 하지 않았습니다.`,
+      en: `${theStep(name)} was done on ${done}, but not on ${on}.`,
     },
   }),
   harmful: (name: string, on: string): Wording => ({
@@ -75,8 +81,8 @@ export const CAUSES = {
   wrongMachine: (name: string, on: string): Wording => ({
     label: { ko: `${name} 단계를 ${on}에서 실행`, en: `${name} on the wrong machine, ${on}` },
     text: {
-      ko: `\`${name}\` 단계를 ${on}에서 했지만, 다른 머신에서 해야 합니다.`,
-      en: `The step \`${name}\` was done on ${on}, but belongs on another machine.`,
+      ko: `${step(name).ko} 단계를 ${on}에서 했지만, 다른 머신에서 해야 합니다.`,
+      en: `${theStep(name)} was done on ${on}, but belongs on another machine.`,
     },
   }),
   tooLate: (name: string, before: string): Wording => ({
@@ -131,6 +137,13 @@ export const CAUSES = {
       en: `\`${word}\` is wrong in \`${name}\`${at(on).en}.`,
     },
   }),
+  wrongProgram: (word: string, on: string): Wording => ({
+    label: { ko: `${at(on).koOf}명령 이름 오류`, en: `a wrong command name${at(on).en}` },
+    text: {
+      ko: `${at(on).ko}입력한 명령 이름 \`${word}\` 부분이 잘못되었습니다.`,
+      en: `The command name \`${word}\` is wrong${at(on).en}.`,
+    },
+  }),
   stillInEffect: (name: string, on: string, word: string): Wording => ({
     label: {
       ko: `${at(on).koOf}${name} 수정이 적용되지 않음`,
@@ -158,8 +171,8 @@ export const CAUSES = {
   next: (name: string, on: string): Wording => ({
     label: { ko: `진행 중: 다음은 ${name}`, en: `not finished: ${name} is next` },
     text: {
-      ko: `아직 남은 작업이 있습니다. 다음은 ${at(on).koOf}\`${name}\` 단계입니다.`,
-      en: `The work isn't finished yet. The next step is \`${name}\`${at(on).en}.`,
+      ko: `아직 남은 작업이 있습니다. 다음은 ${at(on).koOf}${step(name).ko} 단계입니다.`,
+      en: `The work isn't finished yet. The next step is ${step(name).en}${at(on).en}.`,
     },
   }),
   nextFault: (): Wording => ({

@@ -1,0 +1,28 @@
+import { expect, test } from 'vitest';
+import { labCatalogue } from '../../../src/cli/labs';
+import { explain, firstQuestion } from '../../../src/explain/explain';
+import { Replay } from '../../../src/explain/work/replay';
+import { workOfScript } from '../../../src/explain/work/script-work';
+import { expandRanges, parseScript } from '../../../src/simulation/scripts/script';
+
+const course = labCatalogue();
+
+test.for([
+  ['cluster-lab', 'firewall-closed', /is wrong in `nmcli con add` on node2\./, [/^nmcli/, /\/etc\/hosts/]],
+  ['pcs-lab', 'other-nodes', /^`node2.example.com` is wrong/, [/host auth/, /cluster setup/]],
+  ['bonded-link', 'round-robin', /^Something is missing from `nmcli con add` on node1\./, [/miimon/]],
+  ['tie-breaker', 'other-node', /`sed … \/etc\/corosync\/corosync.conf`/, [/^sed/]],
+] as const)('the cause of %s/%s says only what is so', async ([id, name, text, lines]) => {
+  const loaded = await course.load(id);
+  const start = await loaded.start(1);
+  const lab = loaded.variantFor(start);
+  const work = await Replay.of(
+    lab,
+    workOfScript(start, expandRanges(parseScript(lab.files[`wrong/${name}.sh`] ?? ''))),
+  );
+  const question = await firstQuestion(lab, await work.end());
+  expect(question && (await explain(work, question, { withoutRepair: true }))?.cause).toMatchObject({
+    text: { en: expect.stringMatching(text) },
+    lines: lines.map((line) => ({ text: expect.stringMatching(line) })),
+  });
+});
