@@ -17,12 +17,15 @@ const LABELS = {
   more: { ko: '전체 내용은 --json으로 볼 수 있습니다.', en: '--json prints the rest.' },
 } as const satisfies Record<string, Translated>;
 
+/** Nothing can be typed behind a text of several lines, or behind a reboot. */
+const ENDS_LINE = /\n|\breboot$/;
+
 /** Commands that follow each other on one machine share a line. */
 function byMachine(commands: readonly Command[]): Command[] {
   const lines: Command[] = [];
   for (const command of commands) {
     const last = lines.at(-1);
-    if (last?.machine !== command.machine || last.text.includes('\n')) lines.push(command);
+    if (last?.machine !== command.machine || ENDS_LINE.test(last.text)) lines.push(command);
     else lines[lines.length - 1] = { ...last, text: `${last.text}; ${command.text}` };
   }
   return lines;

@@ -36,9 +36,12 @@ export async function standingOf(subject: Subject, world: World, withSlow = true
 export const failsSlowly = (standing: Standing): boolean =>
   [...standing].some(([check, failure]) => failure && 'behaviour' in check && isSlow(check));
 
+export const losesCheck = (before: Standing, after: Standing): boolean =>
+  [...before].some(([check, failure]) => !failure && after.get(check));
+
 /** The checks that failed before and pass now. None if one that passed now fails. */
 export function gainsOf(before: Standing, after: Standing): (Check | Trial)[] {
-  if ([...before].some(([check, failure]) => !failure && after.get(check))) return [];
+  if (losesCheck(before, after)) return [];
   return [...before].flatMap(([check, failure]) => (failure && after.get(check) === null ? check : []));
 }
 

@@ -1,4 +1,4 @@
-/** The pcs commands that turn one cluster configuration into another, without creating anything. */
+/** The pcs commands that turn one cluster configuration into another, without creating a resource. */
 import { clustersOf } from '../../analysis/facts/clusters';
 import { quoteIfNeeded } from '../../shell/bash/quote';
 import type { World } from '../../world/world';
@@ -52,6 +52,16 @@ export function removals({ present, wanted }: Configurations): string[] {
       .filter(isUnwanted)
       .map((primitive) => `${pcsFor(primitive)} delete ${idOf(primitive)}`),
   ];
+}
+
+/** A location constraint replaces the one for the same resource and node, which removing it doesn't bring back. */
+export function lostLocations({ present, wanted }: Configurations): string[] {
+  const known = within(present, 'constraints').map(meaningOf);
+  return within(wanted, 'constraints')
+    .filter((each) => each.name === 'rsc_location' && !known.includes(meaningOf(each)))
+    .flatMap(({ attributes: { rsc, node, score } }) =>
+      rsc && node && score ? `pcs constraint location ${rsc} prefers ${node}=${score}` : [],
+    );
 }
 
 function pairsOf(parent: Element | undefined, set: string): Map<string, string> {

@@ -1,0 +1,173 @@
+/** Composes a repair by typing its commands in a copy. */
+import type { Lab } from '../../lab/format/model';
+import { latchGoals } from '../../lab/grading/settle';
+import { respell } from '../../programs/cluster/pcs/profile/respell';
+import type { Millis } from '../../world/time';
+import type { World } from '../../world/world';
+import { effectiveLines } from '../cause';
+import { type Edit, standalone } from '../edits/edit';
+import { overwrittenBy, pathsIn } from '../edits/tokens';
+import type { Finding } from '../search';
+import { isCommand, isWait, type Line } from '../work/line';
+import { LineSandbox } from '../work/line-sandbox';
+import type { Replay } from '../work/replay';
+import { saveOf } from '../work/saves';
+import { fileIn } from '../work/settings';
+import { configurationsOf, hasFailures, lostLocations, removals, updates } from './cib-updates';
+import { fileUpdate } from './file-updates';
+import { removalOf, repetitionOf, reversalOf, updateOf, withPrerequisites } from './reversals';
+
+/** The time that a student takes between two commands. */
+const PAUSE_MS = 5_000;
+const SLEEP_SECONDS_MAX = 60;
+
+/** Commands that leave a file the same however often they run. */
+const REWRITES_FILE = /^(echo|printf) [^>]*> *\S+$|^sed -i\S* ['"]?s\W/;
+
+export interface Plan {
+  /** Where the later lines that had succeeded are typed again: nowhere, on the machines of the mistake, or on all. */
+  readonly reach: 'none' | 'machine' | 'all';
+  /** Removes what no command updates, and goes through the later lines as the work did, with its waits and restarts. */
+  readonly isThorough?: true;
+}
+
+/** A command of a repair, and the world after it. */
+export interface Typed {
+  readonly line: Line;
+  readonly world: World;
+}
+
+/** Commands that are typed one by one on a copy. Those that fail or change nothing are forgotten, with their world. */
+class Draft {
+  readonly typed: Typed[] = [];
+
+  constructor(
+    private readonly lab: Lab,
+    private readonly present: World,
+  ) {}
+
+  get world(): World {
+    return this.typed.at(-1)?.world ?? this.present;
+  }
+
+  /** `wait` is the time that the cluster gets first. It becomes a `sleep` if the command does something. */
+  async type(model: Pick<Line, 'machine'> & Partial<Line>, text: string | undefined, wait: Millis = 0): Promise<void> {
+    const { machine } = model;
+    const lineOf = (command: string, like = model) =>
+      standalone({ user: 'root', source: { number: 0, machine, text: command }, ...like, command });
+    for (const [at, written] of (text === undefined ? [] : withPrerequisites(text)).entries()) {
+      const command = await respell(written, this.world.tools);
+      const last = this.typed.at(-1)?.line;
+      if (last?.machine === machine && last.command === command && command.startsWith('systemctl ')) continue;
+      const seconds = this.#secondsToWait(at === 0 ? wait : 0);
+      const sleep = seconds > 0 ? [lineOf(`sleep ${seconds}`, { machine })] : [];
+      this.typed.push(...(await this.#tried([...sleep, lineOf(command)])));
+    }
+  }
+
+  /** A goal that was reached in passing may not be if the next command follows at once, as when both are pasted. */
+  #secondsToWait(wait: Millis): number {
+    if (this.typed.length === 0) return 0;
+    const hasLatched = this.world.lab?.reached !== (this.typed.at(-2)?.world ?? this.present).lab?.reached;
+    const pauses = Math.max(Math.ceil(wait / PAUSE_MS), hasLatched ? 2 : 0);
+    return pauses > 1 ? Math.min((pauses * PAUSE_MS) / 1000, SLEEP_SECONDS_MAX) : 0;
+  }
+
+  async #tried(lines: readonly Line[]): Promise<Typed[]> {
+    const sandbox = new LineSandbox(this.world);
+    const typed: Typed[] = [];
+    for (const line of lines) {
+      const { status, hasEffect } = await sandbox.run(line);
+      if (status !== 0 || !(hasEffect || isWait(line))) return [];
+      await sandbox.wait(PAUSE_MS);
+      await latchGoals(this.lab, sandbox);
+      typed.push({ line, world: sandbox.world });
+    }
+    return typed;
+  }
+
+  async onClusters(wanted: World, commandsFor: typeof updates, preferred?: string): Promise<void> {
+    for (const each of configurationsOf(this.world, wanted, preferred))
+      for (const command of commandsFor(each)) await this.type(each, command);
+  }
+}
+
+/** Takes back the wrong lines, types the right ones and those that failed for lack of them, and updates the cluster. */
+export async function drafted({ edits, replay }: Finding, work: Replay, present: World, plan: Plan): Promise<Typed[]> {
+  const { reach, isThorough } = plan;
+  const draft = new Draft(work.lab, present);
+  const wanted = await replay.end();
+  const onClusters = (commandsFor: typeof updates) => draft.onClusters(wanted, commandsFor, edits[0]?.line?.machine);
+  const updateClusters = async () => {
+    await onClusters(updates);
+    if (isThorough) await onClusters(lostLocations);
+    await onClusters(({ machine }) => (hasFailures(draft.world, machine) ? ['pcs resource cleanup'] : []));
+  };
+  const outcomeOf = (line: Line) => work.played.find((each) => each.line === line);
+  const replaced = new Map(edits.flatMap((edit) => (edit.kind === 'move' ? [] : [...(edit.replaced ?? [])])));
+  const updated = new Set<Line>();
+
+  for (const [old, corrected] of [...replaced].filter(([line]) => isCommand(line) && outcomeOf(line)?.hasEffect))
+    if ((await takeBack(draft, old, corrected, wanted, plan)) && corrected) updated.add(corrected);
+  await onClusters(removals);
+
+  // A line that only came too late has had its effect.
+  const isDone = ({ line, before }: Edit) => before && line && outcomeOf(line)?.status === 0;
+  const fresh = new Set(edits.flatMap((edit) => (isDone(edit) ? [] : effectiveLines(edit, replay))));
+  const machines = new Set([...fresh, ...replaced.keys()].map(({ machine }) => machine));
+  const first = replay.played.findIndex(({ line }, at) => line !== work.played[at]?.line);
+  const lastFresh = replay.lines.findLast((line) => fresh.has(line));
+  let typedAt = replay.before(first + 1).now;
+  for (const [at, { line, status, after }] of [...replay.played.entries()].slice(first)) {
+    const count = draft.typed.length;
+    const before = outcomeOf(line);
+    const wait = isThorough ? replay.before(at).now + (line.pause ?? 0) - typedAt : 0;
+    if (status === 0 && isCommand(line) && !isWait(line) && !updated.has(line)) {
+      const isDue = fresh.has(line) || (before && (before.status !== 0 || commits(line, draft.typed)));
+      if (isDue) await draft.type(line, line.command, wait);
+      else if (before && (reach === 'all' || (reach === 'machine' && machines.has(line.machine)))) {
+        if (isThorough && needsStop(line, draft.typed)) await draft.type(line, 'pcs cluster stop --all');
+        await draft.type(line, repetitionOf(line.command), wait);
+      }
+    }
+    // The later lines may need the corrected cluster.
+    if (isThorough && line === lastFresh) await updateClusters();
+    if (draft.typed.length > count) typedAt = after.now;
+  }
+
+  await updateClusters();
+  return draft.typed;
+}
+
+/** Undoes a line's effect, or brings it up to date. True if the corrected line needn't be typed any more. */
+async function takeBack(draft: Draft, old: Line, corrected: Line | null, wanted: World, { isThorough }: Plan) {
+  const update = corrected && updateOf(old.command, corrected.command);
+  const reversal = reversalOf(old.command) ?? (isThorough && removalOf(old.command));
+  await draft.type(old, update ?? (corrected && saveOf(old.command) ? undefined : reversal));
+  const isWritten = !corrected || saveOf(old.command) || /\bsed\b|>/.test(old.command);
+  const count = draft.typed.length;
+  // The student's own line, corrected, is easier to read than an edit by line number.
+  if (corrected && REWRITES_FILE.test(corrected.command) && !writesOutOfReach(corrected, wanted))
+    await draft.type(corrected, corrected.command);
+  for (const path of isWritten ? pathsIn(old.command) : []) {
+    const [now, then] = [draft.world, wanted].map((world) => fileIn(world, old.machine, path));
+    await draft.type({ machine: old.machine }, fileUpdate(path, now, then));
+  }
+  return Boolean(update) || draft.typed.length > count;
+}
+
+/** Whether the file that a line wrote is no longer there in the end, as on a volume that was unmounted. */
+function writesOutOfReach({ machine, command }: Line, end: World): boolean {
+  const path = overwrittenBy(command);
+  return path !== undefined && fileIn(end, machine, path) === undefined;
+}
+
+/** Whether a line reloads or saves what the repair has changed so far. */
+function commits({ machine, command }: Line, typed: readonly Typed[]): boolean {
+  const [, tool] = /^(firewall|targetcli).*(?:--reload|saveconfig)$/.exec(command) ?? [];
+  return tool !== undefined && typed.some(({ line }) => line.machine === machine && line.command.includes(tool));
+}
+
+/** Whether a line starts a cluster that has to take up what the repair has changed since it last started. */
+const needsStop = ({ command }: Line, typed: readonly Typed[]): boolean =>
+  command.startsWith('pcs cluster start --all') && !typed.at(-1)?.line.command.startsWith('pcs cluster start');
