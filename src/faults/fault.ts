@@ -30,8 +30,8 @@ const power = z.strictObject({
 const cable = z.strictObject({ kind: z.literal('cable'), machine, nic: z.string(), plugged: z.boolean() });
 
 /**
- * The link between two machines, or between one and all others. Replaces any earlier link fault; `cut: false` repairs
- * it.
+ * The link between two machines, or between one and all others. Replaces earlier faults of that link; `cut: false`
+ * repairs it.
  */
 const link = z
   .strictObject({
@@ -56,7 +56,7 @@ const link = z
     ),
   );
 
-/** Cuts the machines in `island` off from all others. Replaces the other faults of that network. */
+/** Cuts the machines in `island` off from the other guests. Replaces the other faults of that network. */
 const split = z.strictObject({ kind: z.literal('split'), network, island: z.array(machine).check(z.minLength(1)) });
 
 /** Signals the processes with a given name (`corosync`, `pacemaker-controld`), or those of a resource. */
@@ -104,7 +104,7 @@ export const PRESETS = ['isolate', 'halves', 'one-way', 'flapping', 'fence-race'
 const preset = z.strictObject({
   kind: z.literal('preset'),
   preset: z.enum(PRESETS),
-  /** Default: the first node. */
+  /** Default: the first node, or for `random` one that the seed picks. */
   machine: z.optional(machine),
   /** For `random`: the same seed gives the same fault in the same cluster. */
   seed: z.optional(z.int()),

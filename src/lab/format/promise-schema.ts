@@ -81,8 +81,8 @@ export const promise = z.strictObject({
     ko: '장애의 종류 두 가지입니다. 한 장애에서 복구하는 여러 시점에 다른 장애를 주입하며, 두 순서를 모두 시험합니다.',
   }),
   on: optional(list(machine, 1), {
-    en: "The machines that the faults in under hit. Default: every node or, without a cluster, the lab's machines.",
-    ko: 'under의 장애를 주입할 머신입니다. 기본값은 모든 노드이며, 클러스터가 없으면 실습의 머신입니다.',
+    en: "The machines that the faults in under hit. Default: every node that serves no shared disks or, without a cluster, the lab's machines.",
+    ko: 'under의 장애를 주입할 머신입니다. 기본값은 공유 디스크를 제공하지 않는 모든 노드이며, 클러스터가 없으면 실습의 머신입니다.',
   }),
   within: optional(z.number().check(z.minimum(0), z.maximum(900)), {
     en: 'The longest outage, and the time that the cluster gets to deal with a fault, in seconds; default 120. It does not limit the outage of a restart.',
