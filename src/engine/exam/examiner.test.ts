@@ -10,7 +10,7 @@ import './start-run';
 const PASSED = { attempt: { moments: [] }, explained: { id: 'ahead', verdict: 'passed' } };
 
 /** An engine whose goals are met, with workers that answer only if `answers` is set. */
-function setUp(answers = true) {
+function setUp(answers = true, spareWorkers = 1) {
   let now = 0;
   const lab = { id: 'tiny', goals: [], exam: [{ id: 'ahead' }] };
   const view = { goals: [{ id: 'g', level: 'required' }], verdicts: [{ goal: 'g', verdict: 'met' }] };
@@ -30,7 +30,7 @@ function setUp(answers = true) {
     return 'prepare' in request ? { examined: request.prepare.world } : { outcome: PASSED as never };
   };
   const examiner = new Examiner(engine as unknown as EngineContext, {
-    spareWorkers: 1,
+    spareWorkers,
     lease() {
       workers.started++;
       workers.running++;
@@ -77,6 +77,26 @@ test('nothing runs ahead in a hidden tab, or after a pass', () => {
   engine.persistence.checkpoints.newest = {};
   wait(2 * PAUSE_MS);
   expect(workers).toEqual({ started: 2, running: 0 });
+});
+
+test.each([
+  ['stops the test until the next pause if no core is spare', 0, { started: 2, running: 1 }],
+  ['lets the test go on if cores are spare', 1, { started: 1, running: 1 }],
+])('typing %s', (_, spareWorkers, afterPause) => {
+  const { examiner, workers, wait } = setUp(false, spareWorkers);
+  wait(2 * PAUSE_MS);
+  examiner.noteKey();
+  expect(workers.running).toBe(spareWorkers);
+  wait(2 * PAUSE_MS);
+  expect(workers).toEqual(afterPause);
+});
+
+test('typing keeps a result that is complete', async () => {
+  const { examiner, workers, runAhead } = setUp(true, 0);
+  await runAhead();
+  examiner.noteKey();
+  expect(await examiner.examine(() => {})).toEqual({ passed: true, faults: [PASSED.explained] });
+  expect(workers.started).toBe(1);
 });
 
 test('a cluster that keeps changing by itself is given up', () => {

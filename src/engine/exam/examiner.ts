@@ -50,6 +50,8 @@ export class Examiner {
   noteKey(): void {
     this.#quietSince = this.#engine.options.wallClock.now();
     this.#starts = 0;
+    // Without cores of its own, a worker delays the terminal's answers.
+    if (this.#pool.spareWorkers === 0 && !this.#ahead?.isReleased) this.#discard();
   }
 
   setVisible(isVisible: boolean): void {
