@@ -21,6 +21,8 @@ const ROUNDS = 5;
 const LARGE = { nodes: 32, resources: 1000, settled: true } as const;
 /** Heap limit of the measured process in MB, so that its peak reflects what it needs rather than lazy garbage collection. */
 const HEAP_MB = 200;
+/** Node 20's limit of the young generation. Node 24 lets it grow several times larger, whatever a program needs. */
+const SEMI_SPACE_MB = 16;
 /** Over a process that has loaded the scheduler and is otherwise idle, whose size depends on Node's version. */
 const GROWTH_MB_MAX = 180;
 
@@ -107,11 +109,10 @@ export function profileOf(text: string, repeat: number): number {
 /** A process of its own schedules a made-up cluster, since the peak of memory is a process's. */
 function measureApart(size: { nodes: number; resources: number; settled: boolean }): Timing {
   const runner = fileURLToPath(new URL('../../../tools/run.mjs', import.meta.url));
-  const child = spawnSync(
-    process.execPath,
-    [`--max-old-space-size=${HEAP_MB}`, runner, 'bench/made-up-cluster.ts', JSON.stringify(size)],
-    { encoding: 'utf8' },
-  );
+  const limits = [`--max-old-space-size=${HEAP_MB}`, `--max-semi-space-size=${SEMI_SPACE_MB}`];
+  const child = spawnSync(process.execPath, [...limits, runner, 'bench/made-up-cluster.ts', JSON.stringify(size)], {
+    encoding: 'utf8',
+  });
   if (child.status !== 0) throw new Error(`the made-up cluster can't be scheduled: ${child.stderr}`);
   return JSON.parse(child.stdout) as Timing;
 }
