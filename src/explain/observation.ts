@@ -3,6 +3,7 @@ import type { Cause, Command } from '../analysis/diagnosis/cause';
 import { clustersOf } from '../analysis/facts/clusters';
 import { primitivesIn } from '../analysis/facts/primitives';
 import { recover } from '../kernel/expected-errors';
+import { entryOf } from '../kernel/records';
 import type { Check, Trial } from '../lab/format/model';
 import type { Failure } from '../lab/grading/failure';
 import { withMachines } from '../lab/grading/machine-references';
@@ -46,9 +47,12 @@ const LOOKS: readonly (readonly [RegExp, string])[] = [
   [/\bfirewall/, 'firewall-cmd --list-all'],
   [/\bmounts\b/, 'findmnt'],
   [/\b(preference|colocated|ordered)\(/, 'pcs constraint'],
+  [/\.(votes|quorum|quorumOptions)\b/, 'corosync-quorumtool'],
+  // Beside these, quorum is only a precondition, and the CIB is read for what has happened.
+  [/^(?=.*\.cluster\.quorate\b(?! \?)).*(node_state|\.online\b|\.addresses\b).*/s, 'pcs status --full'],
   // `quorate ? a : b` only chooses the node to ask.
-  [/\b(quorate(?! \?)|votes|quorum|quorumOptions)\b/, 'corosync-quorumtool'],
-  [/\b(cib|property|meta|parameter)\(/, 'pcs config'],
+  [/\bquorate\b(?! \?)/, 'corosync-quorumtool'],
+  [/\b(cib|property|option|meta|parameter)\(/, 'pcs config'],
   [/\b(resources?|runs)\(|\.cluster\b/, 'pcs status --full'],
 ];
 
@@ -66,7 +70,7 @@ export async function lookAt(check: Check | Trial, failure: Failure, world: Worl
     const command = () => ({ machine: withMachines(probe.machine, world), text: probe.run });
     return isPlain ? recover(MistakeError, undefined, command) : undefined;
   }
-  const named = expression?.match(/[\w-]+/g)?.find((word) => Object.hasOwn(world.machines, word));
+  const named = expression?.match(/[\w-]+/g)?.find((word) => entryOf(world.machines, word)?.power === 'running');
   for (const [pattern, command] of LOOKS) {
     const match = pattern.exec(expression ?? '');
     if (!match) continue;

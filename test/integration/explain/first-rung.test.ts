@@ -15,6 +15,8 @@ async function opened(id: string) {
 test.for([
   ['iscsi', 'machines.node2.initiator.name in', { machine: 'node4', text: 'targetcli ls' }],
   ['priority-fencing', "'priority'", { machine: 'node1', text: 'pcs config' }],
+  ['first-cluster', "'192.168.90.200' in machines[n].addresses", { machine: 'node1', text: 'pcs status --full' }],
+  ['third-vote', "property('no-quorum-policy')", { machine: expect.any(String), text: 'pcs config' }],
 ] as const)('in %s, the command shows what the check reads', RELEASE_ONLY, async ([id, part, look]) => {
   const { lab, world } = await opened(id);
   const check = lab.goals.flatMap(({ checks }) => checks).find(({ expression }) => expression?.includes(part));
