@@ -140,6 +140,20 @@ describe('the clock', () => {
     await page.type('\x03');
   });
 
+  test('keeps its speed for a waiting command, until a real-time program in another terminal ends', async () => {
+    await page.type('ping\r');
+    await page.engine.openTerminal(2, 'node2', 80, 24);
+    await expect.poll(() => page.shown.match(/\$ /g), { timeout: 30_000 }).toHaveLength(2);
+    page.engine.notice({ kind: 'terminal.input', terminal: 2, data: 'sleep 600000\r' });
+    await expect.poll(() => page.shown, { timeout: 30_000 }).toContain('sleep 600000');
+    await pause(100);
+    expect(page.engine.terminals.states).toEqual(['realtime', 'work']);
+    expect(page.engine.loop.view.fastForwarding).toBe(false);
+
+    await page.type('\x03');
+    await expect.poll(() => page.engine.world.now, { timeout: 30_000 }).toBeGreaterThan(600_000);
+  });
+
   test('stands still when paused, while commands still run', async () => {
     page.engine.setSpeed(0);
     const before = page.engine.world.now;

@@ -132,6 +132,27 @@ test('the diagnosis removes a ban from a node that the lab wants to take over', 
   expect(hint?.type?.text).toBe('pcs constraint remove pinned');
 });
 
+test.each([
+  ['pacemaker', "meta('a', 'priority')", 'pcs resource meta a priority=VALUE'],
+  ['root', "file('node1', '/b')", 'printf VALUE > /b'],
+] as const)('a hint follows a change to `%s` alone that changes no verdict', async (part, expression, change) => {
+  const command = `{machine: node1, type: "echo fact(${expression}) > /a"}`;
+  const lab = labWith(
+    holds("file('node1', '/a') != ''"),
+    `hints: [{goal: g, nudge: ${text}, diagnosis: ${text}, command: ${command}}]`,
+  );
+  for (const value of ['1', '2']) {
+    const changed = await typed(cluster, change.replace('VALUE', value));
+    // A command changes several parts, and one would hide that another is overlooked.
+    const machines = Object.entries(cluster.machines).map(([name, machine]) => [
+      name,
+      { ...machine, [part]: changed.machines[name]?.[part] },
+    ]);
+    const world = { ...cluster, machines: Object.fromEntries(machines) };
+    expect((await hintFor(lab, world, 'g', LAST_HINT_STEP))?.type?.text).toBe(`echo ${value} > /a`);
+  }
+});
+
 test('a hint whose command changes nothing says so, and offers none', async () => {
   const lab = labWith(holds("file('node1', '/a') != ''"), guess);
   expect((await hintFor(lab, cluster, null, 1))?.text.en).toMatch(/changes nothing here: Old failures/);
