@@ -4,6 +4,7 @@ import { localTime, machineZone } from '../../machine/localtime';
 import { md5 } from '../../machine/md5';
 import type { Machine } from '../../world/machine';
 import type { World } from '../../world/world';
+import { checkedOperand, refuseArithmetic } from './arithmetic';
 import { fault } from './errors';
 import type { Scope } from './scope';
 import { charge, MOST_BYTES, type SqlFunction } from './sqlite';
@@ -84,6 +85,9 @@ function epochOf(text: string): number {
 }
 
 function shifted(moment: string, interval: string, sign: string): string | null {
+  const isTimeOrInterval = /^-?\d+(:\d\d| [a-z])/i.test(moment);
+  if (isTimeOrInterval) refuseArithmetic(moment);
+
   const [, amount, unit = ''] =
     /^(-?\d+) *(second|minute|hour|day|week|month|year)s?$/.exec(interval.toLowerCase()) ??
     fault('unsupported', `INTERVAL ${interval}`);
@@ -188,6 +192,7 @@ export function functionsOf({ store: { world, machine }, dialect, functions }: S
       Math.max(1, text.length) * Number(count) > MOST_BYTES ? fault('full') : text.repeat(Math.max(0, Number(count))),
     ),
     'as type': (value = null, type) => converted(value, JSON.parse(String(type))),
+    'as operand': (value = null) => checkedOperand(value, dialect),
     'as shifted': onTexts(shifted),
     ...Object.fromEntries(parts),
     ...own,

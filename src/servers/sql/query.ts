@@ -148,11 +148,23 @@ function limited(tokens: readonly Token[], name: string, translator: Translator)
   return `${translator.all(tokens.slice(0, at))} WHERE _rowid_ IN (SELECT _rowid_ FROM ${name} ${translator.all(tokens.slice(at))})`;
 }
 
+/** `cursor` stands after the verb and its modifiers. PostgreSQL's `UPDATE … FROM` is left to SQLite, which has it too. */
+function namesSeveralTables({ tokens, index }: Cursor, verb: string, isMysql: boolean): boolean {
+  const rest = tokens.slice(index);
+  const end = rest.findIndex(({ key }) => /^(SET|WHERE|ORDER|LIMIT|RETURNING)$/.test(key));
+  const head = end < 0 ? rest : rest.slice(0, end);
+  const has = (keys: RegExp) => head.some(({ key }) => keys.test(key));
+  if (verb === 'UPDATE') return isMysql && rest[end]?.key === 'SET' && has(/^(,|JOIN|STRAIGHT_JOIN)$/);
+  if (verb !== 'DELETE') return false;
+  return head[0]?.key === 'FROM' ? has(/^USING$/) : isMysql && isName(head[0]) && has(/^FROM$/);
+}
+
 function change(workspace: Workspace, verb: string): Result {
   const { scope, statement: cursor } = workspace;
   const isMysql = scope.dialect === 'mysql';
   const inserts = verb === 'INSERT' || verb === 'REPLACE';
   const ignoring = isMysql && cursor.take('IGNORE') ? 'OR IGNORE' : '';
+  if (namesSeveralTables(cursor, verb, isMysql)) fault('unsupported', `${verb} with several tables`);
   if (verb === 'DELETE') cursor.expect('FROM');
   if (inserts && !cursor.take('INTO') && !isMysql) cursor.fail();
   const target = cursor.tableName();

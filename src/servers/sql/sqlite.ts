@@ -211,10 +211,13 @@ export class Scratch {
       const given = Array.from({ length: count }, (_, at) => this.#value(wordAt(values + 4 * at)));
       const result = this.#functions[c('user_data', call)]?.(...given) ?? null;
       this.charge(CROSSING + (typeof result === 'string' ? result.length : 0));
+      // A fraction that is only handed back stays one, or 5.0 / 2 would be 2.
+      const isFraction = count === 1 && result === given[0];
       if (result === null) c('result_null', call);
       else if (typeof result === 'string')
         withText(result, (text, length) => c('result_text', call, text, length, TRANSIENT));
-      else if (typeof result === 'bigint' || Number.isSafeInteger(result)) c('result_int64', call, BigInt(result));
+      else if (typeof result === 'bigint' || (Number.isSafeInteger(result) && !isFraction))
+        c('result_int64', call, BigInt(result));
       else c('result_double', call, result);
     } catch (error) {
       this.#thrown = error;

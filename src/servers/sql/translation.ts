@@ -1,3 +1,4 @@
+import { isOneValue, needsCheck } from './arithmetic';
 import { fault } from './errors';
 import type { Scope } from './scope';
 import type { Value } from './sqlite';
@@ -26,6 +27,8 @@ const KEYWORDS = /^(SELECT|FROM|JOIN|WHERE|AND|OR|NOT|IN|ON|AS|BY|WHEN|THEN|ELSE
 
 /** Log positions are text here, so their subtraction is recognized by the column's or function's name. */
 const LSN = /^(\w+\.)?(sent|write|written|flush|flushed|replay|restart|latest_end|redo)_lsn$|^pg_\w+_lsn\(/;
+
+const checked = (term: string) => `\`as operand\`(${term})`;
 
 export const identifier = (name: string) => quoted(name, '`');
 
@@ -58,7 +61,11 @@ export class Translator {
   all(tokens: readonly Token[]): string {
     const cursor = new Cursor(this.sql, tokens);
     const terms: string[] = [];
-    while (cursor.token) terms.push(`/*${cursor.token.at}*/${this.#term(cursor)}`);
+    while (cursor.token) {
+      const [from, { at }] = [cursor.index, cursor.token];
+      const term = this.#term(cursor);
+      terms.push(`/*${at}*/${needsCheck(tokens, from, cursor.index) ? checked(term) : term}`);
+    }
     return terms.join(' ');
   }
 
@@ -106,7 +113,7 @@ export class Translator {
     if (key === '||' && dialect === 'mysql') return 'OR';
     // A divisor goes through text, where 2.0 and 2 stay apart.
     if (key === '/' && cursor.token?.kind !== 'symbol' && !cursor.sees('CASE'))
-      return `/ \`as divisor\`(${this.#term(cursor)} || '')`;
+      return `/ \`as divisor\`(${checked(this.#term(cursor))} || '')`;
     if (kind === 'symbol' && /[;?:$@#[\]`\0]/.test(key)) syntaxFault(this.sql, token.at);
     if (!isName(token)) return text;
     return cursor.sees('(') ? this.#call(token, cursor) : this.#name(token, cursor);
@@ -133,6 +140,7 @@ export class Translator {
       const as = inner.findLastIndex((token) => token.key === 'AS');
       return this.#cast(this.all(inner.slice(0, as)), new Cursor(this.sql, inner.slice(as + 1)));
     }
+    if (/^(SUM|AVG)$/.test(key) && isOneValue(inner)) return `${text}(${checked(this.all(inner))} /*${end - 1}*/)`;
     if (key === 'GENERATE_SERIES' && this.scope.dialect === 'postgres') {
       if (!isSource) fault('unsupported', 'generate_series in this position');
       return this.#series(inner, cursor);

@@ -144,6 +144,52 @@ describe.each(SERVERS)('$name on a shared disk', { timeout: 120_000 }, (server) 
     expect(await type('SELECT n FROM t;\r')).toContain('110');
   });
 
+  test('arithmetic on dates and times is refused, not done with their first digits', async () => {
+    const { sql } = await lab();
+    await sql("CREATE TABLE d (a date, b date); INSERT INTO d VALUES ('2020-01-03', '2020-01-01')");
+    for (const expression of [
+      "date '2020-01-03' - date '2020-01-01'",
+      'a - b',
+      'd.a + 1',
+      '1 + a',
+      '1 / a',
+      'max(a) - min(b)',
+      'avg(a)',
+      'current_time * 2',
+      `current_time + interval ${name === 'mariadb' ? '1 hour' : "'1 hour'"}`,
+    ])
+      expect(await sql(`SELECT ${expression} FROM d`), expression).toMatch(/arithmetic on ".+"'? is not simulated/);
+  });
+
+  test('arithmetic on numbers keeps its results', async () => {
+    const { sql } = await lab();
+    await sql('CREATE TABLE f (x float, CHECK (x - 1 > 0)); INSERT INTO f VALUES (5)');
+    for (const [query, result] of [
+      ['x / 2 FROM f', '2.5'],
+      ['sum(x) / 2 FROM f', '2.5'],
+      ["n + '1' FROM t", '101'],
+      ['DISTINCT -n FROM t WHERE -n BETWEEN -200 AND -1', '-100'],
+      ['CASE WHEN n > 0 THEN -n ELSE +n END * CASE n WHEN 100 THEN 2 END FROM t', '-200'],
+      ['n - sum(n) OVER () + 1 FROM t', '1'],
+      ['* FROM t', '100'],
+    ])
+      expect(await sql(`SELECT ${query}`), query).toBe(`${result}\n`);
+  });
+
+  test('a change that joins tables is refused, and a slip stays a syntax error', async () => {
+    const { sql } = await lab();
+    const ofMariadb = [
+      'UPDATE t JOIN t u ON t.n = u.n SET t.n = 1',
+      'UPDATE t, t u SET t.n = 1',
+      'DELETE t FROM t JOIN t u ON t.n = u.n',
+    ];
+    for (const statement of ['DELETE FROM t USING t, t u', ...(name === 'mariadb' ? ofMariadb : [])])
+      expect(await sql(statement), statement).toMatch(/with several tables'? is not simulated/);
+    for (const slip of ['DELETE * FROM t', 'DELETE t', 'UPDATE t n = 1, n = 2'])
+      expect(await sql(slip), slip).toContain('syntax');
+    expect(await sql('SELECT n FROM t')).toBe('100\n');
+  });
+
   test("time and randomness are the world's, and endless queries end", async () => {
     const [one, other] = [await lab(), await lab()];
     const query = `SELECT now(), datetime('now'), ${server.random}, random()`;
