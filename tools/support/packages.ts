@@ -1,15 +1,25 @@
 import { basename } from 'node:path/posix';
-import { namesIn } from '../../src/kernel/support';
+import { isRefused, namesIn } from '../../src/kernel/support';
 import { catalogue, packagesFor } from '../../src/machine/packages/catalogue';
 import { UNSIMULATED_CONTENTS } from '../../src/machine/packages/unsimulated/contents';
 import { PACKAGE_ALTERNATIVES, UNSIMULATED_PACKAGES } from '../../src/machine/packages/unsimulated/packages';
+import { WATCHDOG_AGENT } from '../../src/pacemaker/fencer/registry';
 import { families } from '../../src/programs/families';
+import { UNSIMULATED_COMMANDS } from '../../src/programs/system/packages/dnf';
 import type { Entry } from '../../src/simulation/support/entries';
 import { entry, tableEntries } from './entries';
 
+/** Whether a script only calls a command of dnf that is refused. */
+const callsRefusedVerb = (script = '') => isRefused(UNSIMULATED_COMMANDS, /^exec dnf (\S+)/m.exec(script)?.[1] ?? '');
+
 /** Packages with their commands and units. Call `offerPackages` first. */
 export function packageEntries(): Entry[] {
-  const programs = new Set(['bash', ...families.flatMap((family) => Object.keys(family.programs ?? {}))]);
+  // The fencer answers for the watchdog's agent itself.
+  const programs = new Set([
+    'bash',
+    WATCHDOG_AGENT,
+    ...families.flatMap((family) => Object.keys(family.programs ?? {})),
+  ]);
   const offered = [...catalogue.values()].flatMap(({ name: of, files = [] }) =>
     files.flatMap(({ path, program, content }) => {
       const name = basename(path);
@@ -20,7 +30,7 @@ export function packageEntries(): Entry[] {
         name.startsWith('fence_') ? 'agent' : 'command',
         of,
         name,
-        content !== '' || programs.has(program ?? ''),
+        (content !== '' && !callsRefusedVerb(content)) || programs.has(program ?? ''),
       );
     }),
   );

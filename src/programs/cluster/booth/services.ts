@@ -72,7 +72,7 @@ const site: AgentBehaviour = {
     if (!['start', 'stop', 'restart', 'reload'].includes(action)) return { rc: OCF.unimplemented };
     if (running && action !== 'start') delete machine.processes[running.pid];
     if (action === 'stop' || daemonFor(machine, path)) return { rc: OCF.ok };
-    const command = `boothd daemon -c ${path} ${parameters.args ?? ''}`.trim();
+    const command = `boothd daemon -c ${path}`;
     const spawn = () => spawnDaemon(world, machine, command, readConfig(world, machine, path));
     return validate(call, path) ?? { rc: starts(world, machine, machine.nextPid, spawn) ? OCF.ok : OCF.error };
   },
