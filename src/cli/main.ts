@@ -16,12 +16,12 @@ const COMMANDS: Readonly<Record<string, Command>> = {
     does: 'plays a transcript in a simulated world',
     help: `Each line of FILE is "node1# command", "wait# 30" or "fault# {kind: heal}", as in a lab's scripts,
 or JSON: {"node":"node1","cmd":"hostname"}, {"wait":30},
-{"fault":{"kind":"power","machine":"node2","action":"off"}}. Prints a JSON line a step.
+{"fault":{"kind":"power","machine":"node2","action":"off"}}. Prints a JSON line a step, and one for each danger that arises.
 
   --world NAME  begins in this world: bare (machines just installed), ready (prepared for a cluster), ...
                 A name that ends in .json or .gz is a saved world, which goes on with its own random numbers
   --from FILE   begins in a copy of a real cluster: its report, CIB or corosync.conf. May be repeated.
-                Lists the stand-ins and assumptions on stderr, and ends with a line of the configuration's changes
+                Lists the stand-ins and assumptions on stderr, and ends with a line of the configuration's changes, if any
   --tools NAME  course (pcs 0.11.5, Pacemaker 2.1.5; the default) or current (pcs 0.12, Pacemaker 3.0)
   --seed N      seed of the random generator, a whole number
   --save FILE   writes the world at the end, gzipped: the page imports it, and a lab can start in it`,
@@ -46,7 +46,7 @@ Exits with 0 without findings, 1 with findings, and 2 for bad input.
   --jobs N       runs so many scenarios at once (default: one a core, at most 16)
   --language ko  prints in Korean
   --full         prints every scenario and effect, what happened, and all of pcs status
-  --json         prints a JSON line for each scenario`,
+  --json         prints a JSON line for each scenario, and one for the search`,
     run: async (args) => (await import('./stress')).stressCommand(args),
   },
   incident: {
@@ -106,7 +106,7 @@ It exits with 1 if something fails.
       'drill check [CAUSE...] [--seed N] [--count N] [--topic NAME] [--difficulty NAME] [--base NAME] [--causes DIR] [--tools NAME] [--json]',
     ],
     does: 'lists, makes and proves troubleshooting drills',
-    help: `list prints the causes. new writes one drill as a lab, and set a lab that gives each student another drill.
+    help: `list prints the causes. new writes one drill as a lab, and set a lab that draws a drill for each student.
 check proves each named cause, or every cause, alone on each of its bases. With --count it proves drawn drills instead.
 
   --seed N           a whole number; the same options give the same drill (check: default 1)
@@ -177,7 +177,7 @@ words narrow the search: quorate support curl --retry. Without a name it counts 
     help: `AREA is scheduler, pcs, cluster or another; the command lists them all if none is given.
 
   --data DIR     where the recordings are
-  --tools NAME   course (default) or current: the tool set with which the recordings were made
+  --tools NAME   course (default) or, in some areas, current: the tool set with which the recordings were made
   --failures N   shows so many differences
   --filter TEXT  only cases whose name contains it; may be repeated
   --no-aids      replays without election winners, timings and unrecorded steps taken from the recordings`,

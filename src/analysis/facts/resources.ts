@@ -11,7 +11,7 @@ import type { Element } from '../../world/xml';
 export interface ResourceFacts {
   /** For example `ocf:heartbeat:IPaddr2`. */
   readonly agent: string;
-  /** Names of the nodes where it is active, sorted. */
+  /** Names of the nodes where the CIB has it active, sorted. That includes a start under way. */
   readonly running: readonly string[];
   /** The nodes where it is promoted. */
   readonly promoted: readonly string[];

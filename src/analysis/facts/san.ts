@@ -25,12 +25,12 @@ export interface TargetFacts {
   readonly acls: Readonly<Record<string, number>>;
   /** How many of those are not write-protected. */
   readonly writable: Readonly<Record<string, number>>;
-  /** saveconfig.json matches the running configuration. */
+  /** There is a target, and saveconfig.json matches the running configuration. */
   readonly saved: boolean;
 }
 
 export interface InitiatorFacts {
-  /** The name in initiatorname.iscsi. */
+  /** The name in initiatorname.iscsi, in lower case. */
   readonly name: string;
   /** The initiator name of each active session. */
   readonly sessions: readonly string[];
@@ -38,7 +38,7 @@ export interface InitiatorFacts {
   readonly targets: readonly string[];
   /** WWNs of the disks of those sessions, sorted. */
   readonly disks: readonly string[];
-  /** At least one node record logs in at boot. */
+  /** At least one node record has `node.startup = automatic`. */
   readonly automatic: boolean;
 }
 

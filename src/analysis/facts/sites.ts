@@ -13,13 +13,13 @@ export interface SiteFacts {
   readonly boothFiles: string;
   /** The address of this machine's boothd; empty if it isn't running. */
   readonly booth: string;
-  /** The key or tickets in the files have changed since boothd read them. */
+  /** The key or the tickets' names in the files have changed since boothd read them. */
   readonly boothStale: boolean;
   /** The tickets of the running boothd, with their times in seconds. */
   readonly boothTickets: readonly { readonly name: string; readonly expire: number; readonly timeout: number }[];
   /** The tickets granted to this machine's cluster. */
   readonly tickets: readonly string[];
-  /** The ticket that each resource depends on. */
+  /** The ticket that each resource depends on. Constraints with sets are left out. */
   readonly needs: Readonly<Record<string, string>>;
   /** The `pcs dr` role, `PRIMARY` or `RECOVERY`; empty if there is none. */
   readonly role: string;

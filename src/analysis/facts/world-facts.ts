@@ -65,14 +65,14 @@ export interface MachineFacts {
   /** The same with their prefix lengths: `192.168.90.110/24`. */
   readonly cidrs: Readonly<Record<string, readonly string[]>>;
   readonly packages: readonly string[];
-  /** The units by name. An expression can name any unit outright: `units['nfs-server'].enabled`. */
+  /** It lists only common services, but an expression can name any unit outright: `units['nfs-server'].enabled`. */
   readonly units: Readonly<Record<string, UnitFacts>>;
   readonly firewall: {
     readonly running: boolean;
-    /** The services that are allowed permanently, and (`runtime`) now. */
+    /** The services that the default zone allows permanently, and (`runtime`) now. */
     readonly permanent: readonly string[];
     readonly runtime: readonly string[];
-    /** The ports that were opened by number, such as `80/tcp`. */
+    /** The ports that were opened by number in the default zone, such as `80/tcp`. */
     readonly permanentPorts: readonly string[];
     readonly runtimePorts: readonly string[];
   };
@@ -95,13 +95,13 @@ export interface ClusterFacts {
   readonly nodes: readonly string[];
   /** corosync runs. */
   readonly running: boolean;
-  /** The address of link 0, by node name. */
+  /** The address of link 0 in the running corosync, by node name. */
   readonly link0: Readonly<Record<string, string>>;
   readonly members: readonly string[];
   readonly quorate: boolean;
   readonly votes: number;
   readonly expectedVotes: number;
-  /** The votequorum options that the running corosync has switched on, such as `auto_tie_breaker`. */
+  /** Which of `auto_tie_breaker`, `last_man_standing`, `two_node` and `wait_for_all` are on in the running corosync. */
   readonly quorumOptions: readonly string[];
   /** Name of the DC; empty while none is known. */
   readonly dc: string;

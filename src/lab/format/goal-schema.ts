@@ -21,8 +21,8 @@ import {
 export const goal = z.strictObject({
   id,
   level: optional(z.enum(['required', 'extended']), {
-    en: 'required (default) is needed to pass; extended is what a careful administrator adds.',
-    ko: 'required(기본값)는 통과에 필요하고, extended는 꼼꼼한 관리자가 더 하는 일입니다.',
+    en: 'required (default, unless the lab has passMark) is needed to pass; extended is what a careful administrator adds.',
+    ko: 'required(passMark가 없을 때의 기본값)는 통과에 필요하고, extended는 꼼꼼한 관리자가 더 하는 일입니다.',
   }),
   topic: optional(z.string(), {
     en: 'The id of the topic that its points count for.',

@@ -37,8 +37,8 @@ export const promise = z.strictObject({
     ko: '보장 조건을 설명하는 글입니다. 생략하면 다른 필드로부터 만듭니다.',
   }),
   weight: optional(z.number().check(z.minimum(0), z.maximum(1000)), {
-    en: 'Its points; default 1. Even with 0 it must be kept to pass the lab.',
-    ko: '배점입니다. 기본값은 1이며, 0이어도 지켜야 실습을 통과합니다.',
+    en: 'Its points; default 1. Even with 0 it must be kept to pass a lab without passMark.',
+    ko: '배점입니다. 기본값은 1이며, passMark가 없으면 0이어도 지켜야 실습을 통과합니다.',
   }),
   served: optional(selector, {
     en: 'A virtual IP or a resource, whose clients get their answers again.',

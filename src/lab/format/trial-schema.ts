@@ -14,8 +14,8 @@ export const trial = z.strictObject({
   id,
   title: field(translated, { en: 'What is done to the cluster.', ko: '클러스터에 일어나는 일입니다.' }),
   weight: optional(z.number().check(z.minimum(0), z.maximum(1000)), {
-    en: 'Its points. A trial with a weight must be passed to pass the lab.',
-    ko: '배점입니다. 배점이 있는 시험을 통과해야 실습을 통과합니다.',
+    en: 'Its points. A trial with a weight must be passed to pass a lab without passMark.',
+    ko: '배점입니다. passMark가 없으면 배점이 있는 시험을 통과해야 실습을 통과합니다.',
   }),
   do: optional(list(action, 1), {
     en: 'Faults, waits and commands, in this order.',
