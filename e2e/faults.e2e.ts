@@ -102,6 +102,21 @@ test('a prediction is asked for, held against what happened, and kept', async ({
   await expect(page.locator('.prediction')).toContainText('quorum 1/2 · fencing 2/2 · placement 1/2');
 });
 
+test('two branches are compared, each under its own heading', { tag: '@everyday' }, async ({ page }) => {
+  const student = await openLab(page, 'fence-race');
+  await wait(student, 600);
+  await clickLine(page, 'Cut the link node1 – node2');
+  await wait(student, 20);
+  await expect(voteLabels(page)).toHaveCount(2);
+  await student.scrub(0.6);
+  await button(page, 'Continue from here').click();
+  await button(page, 'Compare').click();
+  const comparison = page.locator('.branch-comparison');
+  await expect(comparison.getByRole('columnheader')).toHaveText([/^This branch/, /^Previous branch/]);
+  const cells = comparison.locator('.is-different', { hasText: /^node1/ }).getByRole('cell');
+  await expect(cells).toHaveText([/2\/2 votes/, /1\/2 votes/]);
+});
+
 test('a node that can’t be fenced is unclean until somebody confirms it', { tag: '@everyday' }, async ({ page }) => {
   const student = await openLab(page, 'broken-fence');
   const card = page.locator('.card[data-machine=node3]');
