@@ -4,9 +4,9 @@ import type { ShownLine } from '../lab/grading/hint';
 import { joined, type Translated } from '../text/translated';
 import { differencesOf } from './edits/differences';
 import { type Edit, leaveOut, newLinesOf } from './edits/edit';
-import { isClusterWide } from './edits/likeness';
+import { isClusterWide, isSamePlace } from './edits/likeness';
 import { isAddition } from './edits/smaller';
-import { isTypo, verbOf } from './edits/tokens';
+import { assignmentsIn, isTypo, verbOf } from './edits/tokens';
 import type { Cause } from './explanation';
 import { brief, fileWrittenBy, nameBefore, nameOf, stepName } from './line-names';
 import { CAUSES, type Wording } from './messages';
@@ -76,11 +76,31 @@ function asHaste(edit: Edit, added: readonly Line[], { lines }: Replay): Edit {
 /** A command for the whole cluster belongs to no machine, which lets students be grouped wherever they typed it. */
 const placeOf = (lines: readonly Line[]) => (lines.every(isClusterWide) ? '' : machinesOf(lines).join(', '));
 
+/** A step isn't called missing if the student has edited its file, or made its settings. One that creates something is. */
+function notEnough(lines: readonly Line[], { played }: Replay): Wording | undefined {
+  const steps = lines.filter((each) => isCommand(each) && !isWait(each));
+  const [step] = steps;
+  if (!step || new Set(steps.map(stepName)).size > 1 || / (create|add) /.test(step.command)) return undefined;
+  const done = played.flatMap(({ line, status, hasEffect }) =>
+    status === 0 && hasEffect && isSamePlace(line, step) ? line : [],
+  );
+  const path = fileWrittenBy(step.command);
+  if (path !== undefined && done.some(({ command }) => fileWrittenBy(command) === path))
+    return CAUSES.editNotEnough(path, stepName(step), placeOf(steps));
+
+  const namesOf = ({ command }: Line) => assignmentsIn(command).map(({ name }) => name);
+  const settings = namesOf(step);
+  const own = done.findLast((line) => settings.every((name) => namesOf(line).includes(name)));
+  return own && settings[0] ? CAUSES.notEnough(nameOf(own), settings[0], stepName(step), placeOf(steps)) : undefined;
+}
+
 function wordingOf(edit: Edit, lines: readonly Line[], work: Replay): Wording {
   const { kind, line = lines[0] as Line, word, before, disagreesWith: other } = edit;
   // A wrong value may also have been changed in other commands, on machines whose line of this name is right.
   const alike = [...(edit.replaced?.keys() ?? [])].filter((each) => nameOf(each) === nameOf(line));
   const [name, on] = [nameOf(line, word?.from), placeOf(kind === 'change' && word && alike.length > 0 ? alike : lines)];
+  const attempted = isAddition(edit) && notEnough(lines, work);
+  if (attempted) return attempted;
   switch (kind) {
     case 'add': {
       const steps = lines.filter((each) => isCommand(each) && !isWait(each));
@@ -111,6 +131,7 @@ function wordingOf(edit: Edit, lines: readonly Line[], work: Replay): Wording {
         );
       if (word.from === '' || isShortList(word)) return CAUSES.lacks(name, on);
       const wrong = wrongPart(word);
+      if (edit.isTransfer) return CAUSES.misplacedWord(name, on, wrong);
       if (isCorrectedLater(edit, line, work)) return CAUSES.stillInEffect(name, on, wrong);
       if (word.to === '') return CAUSES.extraWord(name, on, wrong);
       const rest = nameBefore(line, word.from);

@@ -68,7 +68,8 @@ export async function explain(
   const subject = subjectOf(lab, question);
   const replayed = await standingOf(subject, await work.end());
   const real = options.present && (await cameToRest(lab, options.present));
-  const isSearchable = !holdsEntirely(replayed) && (!real || (await isFaithful(work, real)));
+  const isQuestion = 'goal' in subject && subject.goal.question !== null;
+  const isSearchable = !isQuestion && !holdsEntirely(replayed) && (!real || (await isFaithful(work, real)));
   const world = isSearchable || !real ? await work.end() : real;
   const standing = isSearchable || !real ? replayed : await standingOf(subject, real);
   if (holdsEntirely(standing)) return null;
@@ -90,6 +91,7 @@ export async function explain(
     cause: finding && causeOf(finding, work, await mechanismIn(finding, work, subject, failure)),
     trials: finding && 'trials' in question ? [id, ...(await alsoCured(finding, question.trials.slice(1)))] : [],
     replays,
+    ...(isQuestion && { isQuestion }),
   };
   if (!finding || !explanation.cause || options.withoutRepair) return explanation;
   options.onCause?.(explanation);
@@ -119,8 +121,7 @@ async function search(work: Replay, subject: Subject, standing: Standing, confir
   const diagnosis = await diagnosisOf(failure, await work.end());
   const read = 'behaviour' in check ? [check.expression, check.probe?.run] : [];
   const clues = [failure.reason.en, ...diagnosis.flatMap(({ text, fix }) => [text.en, fix?.text]), ...read].join(' ');
-  const isQuestion = 'goal' in subject && subject.goal.question !== null;
-  const searching = new Search(work, subject, standing, await candidatesOf(work, clues, isQuestion), confirm, progress);
+  const searching = new Search(work, subject, standing, await candidatesOf(work, clues), confirm, progress);
   return { finding: await searching.run(), replays: searching.replays };
 }
 

@@ -34,6 +34,8 @@ export interface Explanation {
   readonly repair?: readonly Command[] | null;
   /** Right after the repair, the whole goal was met in the copy, or every trial that had failed was passed. */
   readonly isRepaired?: boolean;
+  /** The goal is a question. It isn't searched, since the cause would be its answer. */
+  readonly isQuestion?: true;
   /** How many changes were tried. */
   readonly replays: number;
 }

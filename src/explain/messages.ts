@@ -43,6 +43,20 @@ export const CAUSES = {
           : `A step is missing${at(on).en}: ${step(name).en}.`,
     },
   }),
+  notEnough: (own: string, setting: string, name: string, on: string): Wording => ({
+    label: CAUSES.missing(name, on).label,
+    text: {
+      ko: `\`${own}\`에서 \`${setting}\` 값을 설정했지만 그것만으로는 부족합니다. ${at(on).ko}${step(name).ko} 단계를 더하면 검사를 통과합니다.`,
+      en: `You set \`${setting}\` in \`${own}\`, but that isn't enough. The check passes with one more step${at(on).en}: ${step(name).en}.`,
+    },
+  }),
+  editNotEnough: (path: string, name: string, on: string): Wording => ({
+    label: CAUSES.missing(name, on).label,
+    text: {
+      ko: `${at(on).koOf}\`${path}\` 파일은 한 번 더 고쳐야 합니다. 앞서 고친 내용만으로는 부족합니다.`,
+      en: `\`${path}\`${at(on).en} needs another change: your edit of it isn't enough.`,
+    },
+  }),
   noWait: (name?: string): Wording => ({
     label: { ko: '기다리지 않고 진행', en: 'went on without waiting' },
     text: {
@@ -161,6 +175,13 @@ export const CAUSES = {
       en: `\`${word}\` doesn't belong in \`${name}\`${at(on).en}.`,
     },
   }),
+  misplacedWord: (name: string, on: string, word: string): Wording => ({
+    label: CAUSES.wrongLine(name, on).label,
+    text: {
+      ko: `\`${word}\` 부분은 이 명령이 아니라 ${at(on).koOf}다른 \`${name}\` 명령에 있어야 합니다.`,
+      en: `\`${word}\` is in the wrong \`${name}\` command${at(on).en}.`,
+    },
+  }),
   lacks: (name: string, on: string): Wording => ({
     label: { ko: `${at(on).koOf}${name}에 빠진 내용`, en: `an incomplete ${name}${at(on).en}` },
     text: {
@@ -211,8 +232,12 @@ export const MESSAGES = {
     en: 'In the present state, this check no longer fails.',
   },
   noCause: {
-    ko: '입력한 명령을 한두 군데 바꾸는 것으로는 원인을 찾지 못했습니다.',
-    en: 'No cause was found: no small change to your commands makes this check pass.',
+    ko: '시험해 본 변경으로는 원인을 찾지 못했습니다.',
+    en: 'No cause was found among the changes that were tried.',
+  },
+  question: {
+    ko: '이 목표는 질문이므로 답은 보여 주지 않습니다.',
+    en: "This goal is a question, so its answer isn't shown.",
   },
   repair: {
     goal: {

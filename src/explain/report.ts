@@ -50,7 +50,7 @@ const commandLines = (commands: readonly Command[]): string[] =>
 /** The third rung of the ladder: a sentence, and what to type. */
 export function remedyOf(explanation: Explanation): { text: Translated; commands: readonly Command[] } {
   const { subject, cause, repair, isRepaired } = explanation;
-  if (!cause) return { text: MESSAGES.noCause, commands: [] };
+  if (!cause) return { text: explanation.isQuestion ? MESSAGES.question : MESSAGES.noCause, commands: [] };
   if (cause.kind === 'next') return { text: MESSAGES.nextStep, commands: repair ?? cause.corrected };
   if (repair) return { text: MESSAGES.repair[isRepaired ? subject.kind : 'partial'], commands: repair };
   return { text: cause.corrected.length > 0 ? MESSAGES.undoAndType : MESSAGES.undo, commands: cause.corrected };
@@ -78,8 +78,9 @@ export function reportOf(explanation: Explanation, language: Language): string[]
     ...(others === '' ? [] : [`${LABELS.same[language]}: ${others}`]),
     remedy.text[language],
   ];
-  const commands = byMachine(remedy.commands);
-  const fits = head.length + commandLines(commands).length <= LINES_MAX;
-  const lines = [...head, ...commandLines(fits ? commands : withRanges(commands))];
+  // The commands were tried one by one, so they share a line only for lack of room.
+  const shared = byMachine(remedy.commands);
+  const fits = (commands: readonly Command[]) => head.length + commandLines(commands).length <= LINES_MAX;
+  const lines = [...head, ...commandLines([remedy.commands, shared].find(fits) ?? withRanges(shared))];
   return lines.length <= LINES_MAX ? lines : [...lines.slice(0, LINES_MAX - 1), `  … ${LABELS.more[language]}`];
 }

@@ -233,7 +233,7 @@ export class Search {
 
   /** Takes out of each edit what isn't needed, since the cause would blame that too. */
   async #narrow(found: Finding): Promise<Finding> {
-    const { ownWords } = this.candidates;
+    const { ownWords, overwrites } = this.candidates;
     let finding = found;
     for (const [at, edit] of found.edits.entries()) {
       const shrinks = async (smaller: (current: Edit) => Edit | undefined) => {
@@ -246,7 +246,11 @@ export class Search {
       const parts = isAddition(edit) ? doubtfulParts(edit, ownWords).slice(0, PARTS_MAX) : [];
       for (const part of parts) await shrinks((current) => withoutLines(current, part));
       while (await shrinks(withoutBlamed));
-      if (found.edits.length === 1) await shrinks((current) => inPlaceOfAttempts(current, ownWords));
+      if (found.edits.length > 1) continue;
+      await shrinks((current) => inPlaceOfAttempts(current, ownWords));
+      const narrowed = finding.edits[at] as Edit;
+      for (const correction of isAddition(narrowed) ? overwrites.besides(newLinesOf(narrowed)) : [])
+        if (await shrinks(() => correction)) break;
     }
     return finding;
   }

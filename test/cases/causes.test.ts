@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { everydayIf } from '../../src/kernel/test-runs';
+import { everydayIf, RELEASE_ONLY } from '../../src/kernel/test-runs';
 import { quorate, temporaryFile } from './quorate';
 
 const read = (name: string) => readFileSync(new URL(`causes/${name}`, import.meta.url), 'utf8');
@@ -22,6 +22,13 @@ for (const [name = '', ...patterns] of rows)
       else expect(cause).toMatch(new RegExp(pattern));
     expect(stdout).toMatch(/^This (meets the goal|repairs it) from where you are now\./m);
   });
+
+test("a question's answer is not given away", RELEASE_ONLY, async () => {
+  const script = temporaryFile('attempt.sh', read('lost-uplink.unanswered.sh'));
+  const { rc, stdout } = await quorate('lab', 'explain', 'lost-uplink', script);
+  expect([rc, stdout]).toEqual([1, expect.stringContaining('This goal is a question')]);
+  expect(stdout).not.toMatch(/lab answer|\bnone\b/);
+});
 
 test.each([
   [['lvm'], 'lab explain takes a lab, and one script or result'],

@@ -3,10 +3,12 @@ import type { Line } from '../work/line';
 import type { PlayedLine } from '../work/replay';
 import { saveOf } from '../work/saves';
 import { isSamePlace, Likeness } from './likeness';
-import { namesIn, pathsIn, renamed, verbOf, wordsOf } from './tokens';
+import { namesIn, pathsIn, renamed, settingOf, verbOf, wordsOf } from './tokens';
 
 /** Lines that are less alike have nothing to do with each other. */
 const RELATED = 0.4;
+/** Being about the same thing outweighs an option that only one of two similar steps has. */
+const IDENTITY_WEIGHT = 0.2;
 
 export interface Match {
   readonly own: PlayedLine;
@@ -54,7 +56,31 @@ export function isSavedInstead(line: Line, step: Line): boolean {
   return !!path && /^(sed|echo|printf|cat|tee)\b/.test(step.command) && pathsIn(step.command).includes(path);
 }
 
+/** The words that tell what a step defines from similar things: its name, and the settings that those have with other values. */
+function identityOf(step: Line, steps: readonly Line[], likeness: Likeness): string[] {
+  const nameIn = ({ command }: Line) => DEFINITIONS.map((definition) => definition.exec(command)?.[1]).find(Boolean);
+  const name = nameIn(step);
+  if (name === undefined) return [];
+  const others = steps
+    .filter((other) => nameIn(other) !== name && isSamePlace(step, other) && likeness.isClose(step, other))
+    .flatMap(({ command }) => wordsOf(command));
+  if (others.length === 0) return [];
+  const settings = wordsOf(step.command).filter(
+    (word) =>
+      settingOf(word) !== undefined &&
+      others.some((other) => settingOf(other) === settingOf(word)) &&
+      others.every(({ key }) => key !== word.key),
+  );
+  return [name, ...settings.map(({ key }) => key)];
+}
+
+function shareOf(identity: readonly string[], { command }: Line): number {
+  const keys = wordsOf(command).map(({ key }) => key);
+  return identity.filter((key) => keys.includes(key)).length / Math.max(identity.length, 1);
+}
+
 function matchesOf(work: readonly PlayedLine[], steps: readonly Line[], likeness: Likeness): Match[] {
+  const identities = steps.map((step) => identityOf(step, steps, likeness));
   const pairs = work.flatMap((own, at) =>
     steps.flatMap((step, index) => {
       const value = isSamePlace(own.line, step) ? likeness.of(own.line, step) : 0;
@@ -62,7 +88,9 @@ function matchesOf(work: readonly PlayedLine[], steps: readonly Line[], likeness
       // A step that occurs twice is told by its neighbours.
       const neighbours = [-1, 1].filter((side) => work[at + side]?.line.command === steps[index + side]?.command);
       const bonus = neighbours.length + Number(own.status === 0) * 3 + Number(own.line.machine === step.machine) / 2;
-      return { own, step, value, rank: value + bonus / 1000 };
+      // Paired with each other's steps, two lines would be corrected by exchanging what they are about.
+      const identity = value === 1 ? 1 : shareOf(identities[index] ?? [], own.line);
+      return { own, step, value, rank: value + identity * IDENTITY_WEIGHT + bonus / 1000 };
     }),
   );
   const taken = new Set<PlayedLine | Line>();

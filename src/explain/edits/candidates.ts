@@ -34,10 +34,10 @@ export interface Candidates {
 /** Where there is a solution, it is the better guide. */
 const UNGUIDED_PENALTY = 1;
 
-/** The edits that are worth a replay. `clues` is what is known of the failure, as text. Answers are edited only `withAnswers`. */
-export async function candidatesOf(replay: Replay, clues: string, withAnswers: boolean): Promise<Candidates> {
+/** The edits that are worth a replay. `clues` is what is known of the failure, as text. Answers are left out, so that none is given away. */
+export async function candidatesOf(replay: Replay, clues: string): Promise<Candidates> {
   const { lab, start } = replay;
-  const isWanted = (line: Line) => withAnswers || !isAnswer(line);
+  const isWanted = (line: Line) => !isAnswer(line);
   const work = withoutRetried(replay.played).filter(({ line }) => isWanted(line));
   const solutions = lab.solutions.map(({ steps }) => workOfScript(start, steps).lines);
   const alignments = (solutions.length > 0 ? solutions : [[]]).map((lines) => align(work, lines.filter(isWanted)));

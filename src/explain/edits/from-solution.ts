@@ -93,12 +93,36 @@ function corrections(work: readonly PlayedLine[], alignment: Alignment, solvedFi
   const together = groupBy(rewrites, ({ own: { line } }) => `${line.source.number} ${verbOf(line.command)}`);
   return [
     ...changes(proposals),
+    ...transfers(proposals),
     ...[...together.values()].map((alike): Edit => {
       const [{ own, score }] = alike;
       const replaced = new Map(alike.map((each) => [each.own.line, each.line]));
       return { kind: 'change', score: score + (own.status === 0 ? 0 : FAILURE_SCORE), line: own.line, replaced };
     }),
   ];
+}
+
+/** A setting was given to the wrong one of two things. */
+function transfers(proposals: readonly Proposal[]): Edit[] {
+  const [extra, missing] = (['extra', 'missing'] as const).map((kind) =>
+    proposals.filter(({ own, difference }) => difference.kind === kind && !saveOf(own.line.command)),
+  ) as [Proposal[], Proposal[]];
+  return extra.flatMap((source): Edit[] => {
+    const [{ line }, { from }] = [source.own, source.difference];
+    const target = missing.find(
+      ({ own: { line: other }, difference: { to } }) =>
+        to === from && other !== line && isSamePlace(line, other) && verbOf(other.command) === verbOf(line.command),
+    );
+    if (!target || !/^\w\S*=\S+$/.test(from)) return [];
+    const replaced = new Map(
+      [source, target].map(({ own, difference }) => [
+        own.line,
+        { ...own.line, command: withDifferences(own.line.command, [difference]) },
+      ]),
+    );
+    // It goes before its halves, each of which would be only a part of the cause.
+    return [{ kind: 'change', score: target.score + 1, line, replaced, word: { from, to: '' }, isTransfer: true }];
+  });
 }
 
 /** `pcs resource create` may do in one line what the solution does in two, and lack a setting of the second. */

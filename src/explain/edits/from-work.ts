@@ -31,6 +31,7 @@ export function editsFromWork(suspects: readonly PlayedLine[], surroundings: Sur
     ...changes(commands.flatMap((own) => withoutSavedLines(own, surroundings))),
     ...commands.flatMap((own) => repetitions(own, surroundings)),
     ...commands.flatMap((own) => swaps(own, surroundings)),
+    ...lateRetries(suspects, surroundings),
   ];
 }
 
@@ -135,6 +136,14 @@ function repetitions(own: PlayedLine, surroundings: Surroundings): Edit[] {
   if (lines.length === 0) return [];
   const score = siblingsOf(own, surroundings).length > 0 ? 6 : 3.5;
   return [{ kind: 'repeat', score, line, inserted: { lines, after: line } }];
+}
+
+/** A line that is right in itself may have been refused for coming too early. More often, an earlier line is at fault. */
+function lateRetries(suspects: readonly PlayedLine[], { work }: Surroundings): Edit[] {
+  return work
+    .slice(0, -1)
+    .filter((own) => own.status !== 0 && isCommand(own.line) && !isWait(own.line) && !suspects.includes(own))
+    .map(({ line }) => move(line, (work.at(-1) as PlayedLine).line, 0));
 }
 
 /** A line that failed may have come too early. Any other may belong before the last one that names the same thing. */

@@ -6,7 +6,18 @@ import type { Alignment } from './alignment';
 import { changes, type Edit, type Proposal, standalone } from './edit';
 import { isSamePlace } from './likeness';
 import type { Task } from './task';
-import { differingValues, hasValue, namesIn, pathsIn, renamed, tokensOf, valuesIn, verbOf } from './tokens';
+import {
+  assignmentsIn,
+  differingValues,
+  hasValue,
+  namesIn,
+  overwrittenBy,
+  pathsIn,
+  renamed,
+  tokensOf,
+  valuesIn,
+  verbOf,
+} from './tokens';
 
 /** A line and a step, of which the later has overwritten a setting of the earlier. */
 interface Clash {
@@ -53,6 +64,23 @@ function corrections({ own, values }: Clash): Proposal[] {
   });
 }
 
+/** So many of the values in which a line and a step differ are tried. */
+const VALUES_MAX = 3;
+
+/** The step's values in a line that uses the same command, or that writes a file as the step does. */
+function valuesFrom(step: Line, own: PlayedLine): Proposal[] {
+  const commands = [own.line.command, step.command];
+  const isAlike = verbOf(own.line.command) === verbOf(step.command) || commands.every(overwrittenBy);
+  if (!isAlike || !isSamePlace(own.line, step)) return [];
+  const wanted = assignmentsIn(step.command);
+  return assignmentsIn(own.line.command).flatMap(({ name, value, text: from, pos, end }): Proposal[] => {
+    const [other, another] = wanted.filter((each) => each.name === name);
+    if (!other || another || other.value === value) return [];
+    const to = from.slice(0, -value.length) + other.value;
+    return [{ own, difference: { kind: 'value', from, to, pos, end, text: to }, score: 0 }];
+  });
+}
+
 export class Overwrites {
   /** `suspects` did something, and are not in the solution as they are. */
   constructor(
@@ -70,10 +98,7 @@ export class Overwrites {
       )
       .filter((clash) => !this.#isStage(clash));
 
-    // A line that stands for another step is needed for that.
-    const replaceable = clashes.filter(({ own }) =>
-      this.alignment.matches.every((each) => each.own !== own || each.fit === 'loose'),
-    );
+    const replaceable = clashes.filter(({ own }) => this.#isFree(own));
     const replaced = new Map(
       replaceable.map(({ own: { line }, step }) => {
         const { machine, source, pause } = line;
@@ -83,6 +108,22 @@ export class Overwrites {
     const [line] = replaced.keys();
     const rewrites: Edit[] = line ? [{ kind: 'change', score: 0, line, replaced }] : [];
     return [...changes(clashes.flatMap(corrections)), ...rewrites].map((edit) => ({ ...edit, isFromSolution: true }));
+  }
+
+  /** The same for lines that the steps don't overwrite, since they have another name or another file. */
+  besides(steps: readonly Line[]): Edit[] {
+    const attempts = this.suspects.filter((own) => this.#isFree(own) && !this.task.shows(own.line));
+    const proposals = steps.flatMap((step) => attempts.flatMap((own) => valuesFrom(step, own)));
+    // A guide may print a file's setting as it is before the work, but a word that it gives is meant to be typed.
+    const isGiven = ({ difference: { from } }: Proposal) => !from.includes(' ') && this.task.gives(from);
+    return changes(proposals.filter((each) => !isGiven(each)))
+      .slice(0, VALUES_MAX)
+      .map((edit) => ({ ...edit, isFromSolution: true }));
+  }
+
+  /** A line that stands for another step is needed for that. */
+  #isFree(own: PlayedLine): boolean {
+    return this.alignment.matches.every((each) => each.own !== own || each.fit === 'loose');
   }
 
   /** A lab may have one value tried before another, and then the second step is just not done yet. */

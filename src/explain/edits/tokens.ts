@@ -48,6 +48,13 @@ export function isTypo(one: string, other: string): boolean {
 /** The name of a setting, as in `name=value` or a file's `name value`. */
 export const settingOf = ({ key }: Token): string | undefined => /^#? ?([\w.-]+)[= ]/.exec(key)?.[1];
 
+/** The `name=value` and `name = value` in a command, or in the text that it writes. Options aren't among them. */
+export const assignmentsIn = (command: string): (Token & { readonly name: string; readonly value: string })[] =>
+  [...command.matchAll(/(?<![\w.$-])([a-z][\w.-]*)(?:=| = )([^\s'";]+)/gi)].map((match) => {
+    const [, name = '', value = ''] = match;
+    return { ...tokenOf(match, `${name}=${value}`), name, value };
+  });
+
 const SUBCOMMANDS: ReadonlyMap<string, number> = new Map([
   ['pcs', 2],
   ['systemctl', 1],

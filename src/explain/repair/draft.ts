@@ -8,7 +8,7 @@ import { effectiveLines } from '../cause';
 import { type Edit, standalone } from '../edits/edit';
 import { overwrittenBy, pathsIn } from '../edits/tokens';
 import type { Finding } from '../search';
-import { isCommand, isWait, type Line } from '../work/line';
+import { isAnswer, isCommand, isWait, type Line } from '../work/line';
 import { LineSandbox } from '../work/line-sandbox';
 import type { Replay } from '../work/replay';
 import { saveOf } from '../work/saves';
@@ -115,6 +115,7 @@ export async function drafted({ edits, replay }: Finding, work: Replay, present:
   const isDone = ({ line, before }: Edit) => before && line && outcomeOf(line)?.status === 0;
   const fresh = new Set(edits.flatMap((edit) => (isDone(edit) ? [] : effectiveLines(edit, replay))));
   const machines = new Set([...fresh, ...replaced.keys()].map(({ machine }) => machine));
+  const isReached = ({ machine }: Line) => reach === 'all' || (reach === 'machine' && machines.has(machine));
   const first = replay.played.findIndex(({ line }, at) => line !== work.played[at]?.line);
   const lastFresh = replay.lines.findLast((line) => fresh.has(line));
   let typedAt = replay.before(first + 1).now;
@@ -122,10 +123,10 @@ export async function drafted({ edits, replay }: Finding, work: Replay, present:
     const count = draft.typed.length;
     const before = outcomeOf(line);
     const wait = isThorough ? replay.before(at).now + (line.pause ?? 0) - typedAt : 0;
-    if (status === 0 && isCommand(line) && !isWait(line) && !updated.has(line)) {
+    if (status === 0 && isCommand(line) && !isWait(line) && !isAnswer(line) && !updated.has(line)) {
       const isDue = fresh.has(line) || (before && (before.status !== 0 || commits(line, draft.typed)));
       if (isDue) await draft.type(line, line.command, wait);
-      else if (before && (reach === 'all' || (reach === 'machine' && machines.has(line.machine)))) {
+      else if (before && isReached(line) && !isSaved(line, draft.world)) {
         if (isThorough && needsStop(line, draft.typed)) await draft.type(line, 'pcs cluster stop --all');
         await draft.type(line, repetitionOf(line.command), wait);
       }
@@ -160,6 +161,12 @@ async function takeBack(draft: Draft, old: Line, corrected: Line | null, wanted:
 function writesOutOfReach({ machine, command }: Line, end: World): boolean {
   const path = overwrittenBy(command);
   return path !== undefined && fileIn(end, machine, path) === undefined;
+}
+
+/** Whether a line saves a file as it already is. */
+function isSaved({ machine, command }: Line, world: World): boolean {
+  const save = saveOf(command);
+  return save !== undefined && fileIn(world, machine, save.path) === save.content;
 }
 
 /** Whether a line reloads or saves what the repair has changed so far. */

@@ -62,14 +62,17 @@ export async function repairOf(
         return repair;
       partial ??= repair;
     }
-    let repair = partial ?? (await advised(finding, subject, present, confirm));
+    if (partial) return partial;
+    const advice = await advised(finding, subject, present, confirm);
+    // A hint that must fit any state looks values up with `$(…)`, which is hard to read.
+    let repair = advice?.commands.some(({ text }) => text.includes('$(')) ? null : advice;
     for (const typed of drafts) repair ??= await proved(await untilMet(typed, subject));
     for (const plan of THOROUGH_PLANS) {
       if (repair) break;
       const typed = await drafted(finding, work, present, plan);
       repair = (await proved(typed)) ?? (await proved(await untilMet(typed, subject)));
     }
-    return repair;
+    return repair ?? advice;
   } catch (error) {
     if (!(error instanceof MistakeError)) throw error;
     return null;

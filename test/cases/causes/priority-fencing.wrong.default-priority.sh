@@ -1,0 +1,4 @@
+# The priority is a default, so every resource has it.
+node1# pcs resource defaults update priority=10
+node1# pcs property set priority-fencing-delay=15s
+node1# pcs stonith update fence pcmk_delay_base= pcmk_delay_max=15s

@@ -1,0 +1,5 @@
+# The address of node2 lacks a digit.
+node1# nmcli con add type ethernet ifname eth2 con-name ring1 ipv4.method manual ipv4.addresses 192.168.110.110/24
+node2# nmcli con add type ethernet ifname eth2 con-name ring1 ipv4.method manual ipv4.addresses 192.168.110.120/24
+node1# pcs cluster link add node1=192.168.110.110 node2=192.168.110.12
+node1# sleep 5; corosync-cfgtool -s
