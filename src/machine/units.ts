@@ -354,10 +354,8 @@ export const handlers: EventHandlers = {
     if (state?.sub !== 'auto-restart') return;
     state.restarts++;
     unitLog(world, machine, unit, `${unit}: Scheduled restart job, restart counter is at ${state.restarts}.`);
-    const starts = state.starts;
     setActive(world, machine, unit, 'inactive', 'dead');
     unitLog(world, machine, unit, stoppedMessage(machine, unit));
-    ensureState(world, machine, unit).starts = starts;
     enqueue(world, machine, unit, 'start');
     settle(world, machine);
   },
