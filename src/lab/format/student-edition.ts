@@ -24,5 +24,7 @@ export function studentEdition(files: LabFiles): LabFiles {
 /** A line of a heredoc may look like a comment, and stays. */
 function withoutComments(text: string, { steps }: Script): string {
   const lines = text.split('\n');
-  return steps.flatMap(({ line, command }) => lines.slice(line - 1, line - 1 + command.split('\n').length)).join('\n');
+  // A prompt such as `node1-3#` gives several steps from the same lines.
+  const lengths = new Map(steps.map(({ line, command }) => [line, command.split('\n').length]));
+  return [...lengths].flatMap(([line, length]) => lines.slice(line - 1, line - 1 + length)).join('\n');
 }
