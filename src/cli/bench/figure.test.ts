@@ -17,3 +17,8 @@ test('a rate is worse when it is lower', () => {
 test('a figure that the baseline lacks fails, rather than going unchecked', () => {
   expect(verdicts(time('fork', 1), time('save', 1))).toEqual([false]);
 });
+
+test('microseconds are not compared, until they add up to more than noise', () => {
+  expect(verdicts(time('reset', 0.02), time('reset', 0.01))).toEqual([true]);
+  expect(verdicts(time('reset', 0.2), time('reset', 0.01))).toEqual([false]);
+});

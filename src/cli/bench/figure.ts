@@ -11,6 +11,8 @@ export interface Figure {
 
 /** Two runs of the same code differ by up to a third on a shared machine. */
 const SLOWDOWN_MAX = 1.35;
+/** Times of a few microseconds vary twofold from run to run, so none counts as shorter than this. */
+const SHORTEST_MS = 0.1;
 
 export const isWithin = ({ value, limit, atLeast }: Figure): boolean =>
   limit === undefined || (atLeast ? value >= limit : value <= limit);
@@ -35,7 +37,8 @@ export function slowdownOf({ name, unit, value, atLeast, isCompared }: Figure, b
   const earlier =
     sameUnit.find((each) => each.name === name) ??
     sameUnit.find((each) => withoutCounts(each.name) === withoutCounts(name));
-  const ratio = value / (earlier?.value ?? Number.NaN);
+  const shortest = unit === 'ms' ? SHORTEST_MS : 0;
+  const ratio = Math.max(value, shortest) / Math.max(earlier?.value ?? Number.NaN, shortest);
   return [{ name, unit: '× the baseline', value: atLeast ? 1 / ratio : ratio, limit: SLOWDOWN_MAX }];
 }
 
