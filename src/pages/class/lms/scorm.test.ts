@@ -14,8 +14,7 @@ const unobserved: DeliveryCheck = async (commit) => {
 };
 
 /** An LMS that keeps so many characters of `suspend_data`, silently, and may have no interactions. */
-function limitedLms(suspendMax: number, hasInteractions: boolean) {
-  const data = new Map<string, string>();
+function limitedLms(suspendMax: number, hasInteractions: boolean, data = new Map<string, string>()) {
   const yes = () => 'true';
   const lms = scormSession(
     {
@@ -79,4 +78,11 @@ test('a grade never gives way to a worse one', () => {
   expect(isWorse({ percent: 90, passed: false }, { percent: 60, passed: true })).toBe(true);
   expect(isWorse({ percent: 50, passed: false }, { percent: 60, passed: false })).toBe(true);
   expect(isWorse({ percent: 60, passed: true }, { percent: 90, passed: false })).toBe(false);
+});
+
+test('complete work that was not handed in keeps its score against less at the next launch', async () => {
+  const { lms, data } = limitedLms(4096, true);
+  await lms.report({ grade: { percent: 80, passed: true }, code: codeOf(100) }, false);
+  expect(data.get('cmi.core.lesson_status')).toBe('incomplete');
+  expect(isWorse({ percent: 70, passed: true }, limitedLms(4096, true, data).lms.best)).toBe(true);
 });

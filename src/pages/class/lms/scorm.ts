@@ -12,6 +12,9 @@ export interface ScormApi {
   LMSGetLastError(): unknown;
 }
 
+/** The bookmark of work that is complete. Until that is handed in, the status doesn't say so. */
+const COMPLETE = 'complete';
+
 type ScormHost = typeof window & { readonly API: ScormApi };
 
 /** Searches the enclosing frames, then those around the window that opened them. */
@@ -41,6 +44,7 @@ export function scormSession(api: ScormApi, deliver: DeliveryCheck): Lms {
   demand('LMSInitialize', api.LMSInitialize(''));
   const begun = Date.now();
   const [status, raw] = [get('core.lesson_status'), get('core.score.raw')];
+  const wasComplete = status === 'passed' || get('core.lesson_location') === COMPLETE;
   const counts = get('core.credit') !== 'no-credit' && !['browse', 'review'].includes(get('core.lesson_mode'));
   if (counts && status === 'not attempted') set('core.lesson_status', 'incomplete');
   // Set now, because browsers restrict what a closing window can send.
@@ -80,6 +84,7 @@ export function scormSession(api: ScormApi, deliver: DeliveryCheck): Lms {
     offer('core.score.raw', percent > 0 ? (percent - 0.01).toFixed(2) : '');
     if (isPassed && status !== 'passed') offer('core.lesson_status', 'incomplete');
     offer('core.exit', '');
+    offer('core.lesson_location', '');
     offer('suspend_data', `${get('suspend_data').trim()} `);
     for (let at = 0; first !== undefined && at < used; at++) {
       offer(`interactions.${first + at}.id`, `part-${at + 1}`);
@@ -93,7 +98,7 @@ export function scormSession(api: ScormApi, deliver: DeliveryCheck): Lms {
   return {
     learner: `${get('core.student_name')} ${get('core.student_id')}`.trim(),
     code: codesIn(get('suspend_data'))[0] ?? null,
-    best: raw === '' ? null : { percent: Number(raw), passed: status === 'passed' },
+    best: raw === '' ? null : { percent: Number(raw), passed: wasComplete },
     counts,
     returnTo: null,
     languages: [],
@@ -107,6 +112,7 @@ export function scormSession(api: ScormApi, deliver: DeliveryCheck): Lms {
       offer('core.score.min', '0');
       offer('core.score.max', '100');
       set('core.lesson_status', isPassed ? 'passed' : 'incomplete');
+      offer('core.lesson_location', grade.passed ? COMPLETE : '');
       const isResumable = suspend(code);
       const isReported = record(code) || isResumable;
 
