@@ -1,4 +1,5 @@
 import { stringify } from 'yaml';
+import { enforcesLabels } from '../lab/format/features';
 import type { LabFiles } from '../lab/format/files';
 import type { Lab } from '../lab/format/model';
 import { LabError } from '../lab/format/problem';
@@ -26,7 +27,8 @@ export function gradableLab(files: LabFiles): Lab | null {
 
 /** Builds a minimal lab with the draft's start state and nothing else, in particular no time limit. */
 export function setupOnlyLab(draft: LabFiles): LabFiles {
-  const { world, topology, after, variables, files, faults, tools } = fieldsOf(draft['lab.yaml']);
+  const fields = fieldsOf(draft['lab.yaml']);
+  const { world, topology, after, variables, files, faults, tools } = fields;
   const text = asTranslated('-');
   const goals = [{ id: DRAFT_ID, text, checks: [{ holds: 'false', otherwise: text }] }];
   const source = stringify(
@@ -41,6 +43,8 @@ export function setupOnlyLab(draft: LabFiles): LabFiles {
       files,
       faults,
       tools,
+      // The draft's format may imply it, and this lab has none.
+      enforcesLabels: enforcesLabels(fields) || undefined,
       goals,
     },
     { lineWidth: 0 },
