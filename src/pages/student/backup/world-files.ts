@@ -2,7 +2,7 @@ import { getMessages } from '../../messages';
 import { chooseFile } from '../../shared/files/choose-file';
 import { download } from '../../shared/files/download';
 import { bytesOf } from '../../shared/files/read-file';
-import { showError } from '../../shared/state/actions';
+import { mayLeaveMachines, showError } from '../../shared/state/actions';
 import { engine } from '../../shared/state/engine';
 import { prepareWorld } from '../../shared/state/entry';
 import { sessionActions, useSession } from '../../shared/state/session';
@@ -31,6 +31,7 @@ export function importWorld(): void {
 
 export async function openWorldFile(file: File): Promise<void> {
   if (/\.zip$/i.test(file.name)) return (await import('../portfolio/opening')).openWorkFile(file);
+  if (!mayLeaveMachines()) return;
   const open = async () => {
     const answer = await engine().ask('import', { bytes: await bytesOf(file) });
     if (answer.error === null && answer.restored) {
