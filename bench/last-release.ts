@@ -2,13 +2,14 @@ import { execFileSync } from 'node:child_process';
 import { existsSync, mkdirSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { RELEASE } from '../src/kernel/release';
 import { npm } from '../tools/check/commands';
 
-/** The last row of the table of past releases. */
+/** The last row of the table of past releases. A release itself is compared with the one before it. */
 function lastReleaseCommit(): string {
-  const rows = [...readFileSync('docs/contributors/releasing.md', 'utf8').matchAll(/^\| [\d.]+ \| `(\w+)` \|/gm)];
-  const commit = rows.at(-1)?.[1];
-  if (commit === undefined) throw new Error('docs/contributors/releasing.md lists no release');
+  const rows = [...readFileSync('docs/contributors/releasing.md', 'utf8').matchAll(/^\| ([\d.]+) \| `(\w+)` \|/gm)];
+  const commit = rows.findLast(([, version]) => version !== RELEASE)?.[2];
+  if (commit === undefined) throw new Error('docs/contributors/releasing.md lists no earlier release');
   return commit;
 }
 
