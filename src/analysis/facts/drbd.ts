@@ -13,7 +13,7 @@ export interface DrbdFacts {
   readonly replicating: readonly string[];
   /** The resources with writes that a peer lacks. If that is so on both sides, it is a split brain. */
   readonly ahead: readonly string[];
-  /** The options and handlers in effect, by resource: `options.r0['fence-peer']`. */
+  /** The configured options and handlers in effect, by resource: `options.r0['fence-peer']`. */
   readonly options: Readonly<Record<string, Readonly<Record<string, string>>>>;
 }
 

@@ -11,7 +11,7 @@ import { lineage, modelOf, writtenPrimitives } from './model';
 /** A primitive of the scheduler's model as plain data, which expressions can read and workers can exchange. */
 export interface Primitive extends Agent {
   readonly id: string;
-  /** Ids of the group and the clone that hold it, outermost first. */
+  /** Ids of the group, clone or bundle that hold it, outermost first. */
   readonly parents: readonly string[];
   readonly parameters: Readonly<Record<string, string>>;
   /** The attributes of each `op`. */

@@ -8,7 +8,7 @@ import { type ResourceFacts, resourceFacts } from './resources';
 export interface SelectedResource
   extends ResourceFacts,
     Pick<Primitive, 'id' | 'parents' | 'parameters' | 'operations'> {
-  /** The machines of the online nodes where it has finished starting, those where it is promoted first. */
+  /** The machines of the online full members where it has finished starting, those where it is promoted first. */
   readonly machines: readonly string[];
 }
 

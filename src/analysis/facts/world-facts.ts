@@ -41,13 +41,13 @@ export interface MachineFacts {
   readonly booting: boolean;
   /** Its disk held an operating system at the latest boot. */
   readonly installed: boolean;
-  /** The value of `now` when its latest boot began. */
+  /** The value of `now` when its latest completed boot began. */
   readonly bootedAt: number;
   /** It starts with its hypervisor. */
   readonly autostart: boolean;
   readonly cpus: number;
   readonly memoryMib: number;
-  /** The size of the disk image that it last booted from; 0 if it has none. */
+  /** The size of its system disk's image. It can be 0 for a machine that came with the start world. */
   readonly diskGib: number;
   /** The network that each interface is plugged into. */
   readonly networks: Readonly<Record<string, string>>;
@@ -105,7 +105,7 @@ export interface ClusterFacts {
   readonly quorumOptions: readonly string[];
   /** Name of the DC; empty while none is known. */
   readonly dc: string;
-  /** Names of the nodes that Pacemaker reports online, sorted. `offline` lists the other configured nodes. */
+  /** Names of the full members that are online, sorted. `offline` has the rest of the CIB's `nodes` section. */
   readonly online: readonly string[];
   readonly offline: readonly string[];
   readonly standby: readonly string[];

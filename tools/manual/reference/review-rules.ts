@@ -12,7 +12,7 @@ const tableOf = (rules: Readonly<Record<string, Advice>>) =>
 export const reviewRulesPage = (): string =>
   page('Review rules', [
     'The rules of the [configuration review](../engineers/stress.md#the-configuration-review).',
-    'A reason says what can go wrong, which need not happen in every cluster. Many rules skip disabled resources, and some skip those that only watch, such as `ping`. The rules about operations skip fence devices, except for `no-monitor`.',
+    'A reason says what can go wrong, which need not happen in every cluster, and a cure is the usual one. Many rules skip disabled resources, and some skip those that only watch, such as `ping`. The rules about operations skip fence devices, except for `no-monitor`.',
     '## Rules for a CIB',
     tableOf(CIB_RULES),
     '## Rules for the nodes',

@@ -15,7 +15,7 @@ export const startWorldsPage = (): string =>
   page('Start worlds', [
     "These can be a lab's `world`, or follow `--world`. They build on [the basic worlds](lab-start.md).",
     '## Checkpoints',
-    'Each has the machines as a chapter of the slides leaves them. `#cluster=NAME` opens `after-NAME` in the page.',
+    'Each has what a chapter of the slides builds. `#cluster=NAME` opens `after-NAME` in the page.',
     table(
       ['world', 'chapter'],
       Object.entries(CHAPTERS).map(([name, { en }]) => [code(`after-${name}`), en]),
