@@ -68,8 +68,8 @@ export const behaviour = z.strictObject({
       z.strictObject({
         node: anyMachine,
         notBefore: optional(seconds, {
-          en: 'It keeps its power for at least so many seconds.',
-          ko: '적어도 이 시간(초) 동안은 전원이 유지됩니다.',
+          en: 'It is fenced no sooner than after so many seconds.',
+          ko: '적어도 이 시간(초) 동안은 펜싱되지 않습니다.',
         }),
         within: optional(seconds, { en: 'It is fenced within so many seconds.', ko: '이 시간(초) 안에 펜싱됩니다.' }),
         despite: optional(faultSchema, {
@@ -171,8 +171,8 @@ export const observation = {
 export const check = z.strictObject({
   ...observation,
   always: optional(expression, {
-    en: 'In a guard: a CEL condition that must hold at every instant since the lab began. Only undo takes a breach back.',
-    ko: 'guard에 씁니다. 실습을 시작한 뒤 매 순간 참이어야 하는 CEL 조건입니다. 한 번 깨지면 되돌리기로만 복구됩니다.',
+    en: "In a guard: a CEL condition that must hold at every instant since the lab began. A breach can't be repaired, only undone.",
+    ko: 'guard에 씁니다. 실습을 시작한 뒤 매 순간 참이어야 하는 CEL 조건입니다. 한 번 깨지면 고칠 수 없고, 그 전으로 되돌려야 합니다.',
   }),
   answer: optional(expression, {
     en: "Makes the goal's text a question. A CEL expression computes the right answer: machines.node1.cluster.dc.",

@@ -21,8 +21,8 @@ import {
 export const goal = z.strictObject({
   id,
   level: optional(z.enum(['required', 'extended']), {
-    en: 'required (default, unless the lab has passMark) is needed to pass; extended is what a careful administrator adds.',
-    ko: 'required(passMark가 없을 때의 기본값)는 통과에 필요하고, extended는 꼼꼼한 관리자가 더 하는 일입니다.',
+    en: 'required (default; with passMark, only for guards) is needed to pass; extended is what a careful administrator adds.',
+    ko: 'required(기본값. passMark가 있으면 guard만 해당)는 통과에 필요하고, extended는 꼼꼼한 관리자가 더 하는 일입니다.',
   }),
   topic: optional(z.string(), {
     en: 'The id of the topic that its points count for.',
@@ -38,8 +38,8 @@ export const goal = z.strictObject({
     ko: '목표를 guard로 만듭니다. 학생이 작업하는 동안 이 리소스가 한순간도 멈추지 않고 클라이언트에 응답해야 합니다.',
   }),
   checks: optional(list(check, 1), {
-    en: 'All must pass, in this order. Each has one condition, probe, answer or behaviour.',
-    ko: '순서대로 모두 통과해야 합니다. 각각 조건, 프로브, 정답, 동작 검사 중 하나를 가집니다.',
+    en: 'All must pass. They are tried in this order, but slow ones may come last. Each has one condition, probe, answer or behaviour.',
+    ko: '모두 통과해야 합니다. 순서대로 검사하지만, 오래 걸리는 검사는 뒤로 미룰 수 있습니다. 각각 조건, 프로브, 정답, 동작 검사 중 하나를 가집니다.',
   }),
   settling: optional(expression, {
     en: "While this holds, a failing goal may still come true by itself: '!idle'.",
@@ -50,16 +50,16 @@ export const goal = z.strictObject({
     ko: '한 번 이루면 유지됩니다. 기본값은 질문이면 true, 아니면 false입니다.',
   }),
   weight: optional(z.number().check(z.minimum(0), z.maximum(1000)), {
-    en: 'The points that it is worth; default 1.',
-    ko: '배점입니다. 기본값은 1입니다.',
+    en: 'The points that it is worth; default 1, or 0 for a guard.',
+    ko: '배점입니다. 기본값은 1이고, guard는 0입니다.',
   }),
   partial: optional(z.boolean(), {
     en: 'Each check that passes earns its share of the weight.',
     ko: '통과한 검사의 비율만큼 부분 점수를 줍니다.',
   }),
   hidden: optional(z.boolean(), {
-    en: 'Students learn what it asks when they have met it, or time is up. It has no hints.',
-    ko: '이루거나 시간이 끝난 뒤에야 내용이 보입니다. 힌트는 없습니다.',
+    en: 'Students learn what it asks when they have met it, or the work is over. It has no hints.',
+    ko: '이루거나 작업이 끝난 뒤에야 내용이 보입니다. 힌트는 없습니다.',
   }),
   guard: optional(z.boolean(), {
     en: 'It is met at the start and must still be at the end, such as "keep the data". Its weight is 0 by default.',
@@ -83,8 +83,8 @@ export const hint = z.strictObject({
   goal: field(z.string(), { en: 'The id of the goal that it helps with.', ko: '이 힌트가 돕는 목표의 id입니다.' }),
   each,
   when: optional(expression, {
-    en: 'The state in which it fits (CEL); the first that fits is taken. Default: always.',
-    ko: '이 힌트가 맞는 상태(CEL)입니다. 처음 맞는 힌트를 씁니다. 없으면 항상 맞습니다.',
+    en: 'The state in which it fits (CEL); the first that fits is usually taken. Default: always.',
+    ko: '이 힌트가 맞는 상태(CEL)입니다. 보통 처음 맞는 힌트를 씁니다. 없으면 항상 맞습니다.',
   }),
   nudge: field(translated, { en: 'Where to look.', ko: '어디를 볼지 알려 줍니다.' }),
   diagnosis: field(translated, { en: 'What is wrong.', ko: '무엇이 잘못되었는지 알려 줍니다.' }),

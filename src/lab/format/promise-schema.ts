@@ -69,20 +69,20 @@ export const promise = z.strictObject({
     ko: '클러스터가 장애를 처리한 뒤에 성공해야 하는 명령입니다. 예: host# curl -f 192.168.90.200',
   }),
   keepsGoals: optional(z.union([z.literal('all'), list(z.string(), 1)]), {
-    en: 'The ids of goals that are met again once the fault is over, or all for the required ones.',
-    ko: '장애가 끝난 뒤에도 이루어져 있어야 하는 목표의 id입니다. all은 모든 필수 목표입니다.',
+    en: "The ids of goals that are met again once the fault is over, or all for the required ones that aren't latched.",
+    ko: '장애가 끝난 뒤에도 이루어져 있어야 하는 목표의 id입니다. all은 latched가 아닌 모든 필수 목표입니다.',
   }),
   under: optional(list(z.enum(FAULT_KINDS), 1), {
     en: 'The kinds of faults, which are tried one at a time (docs/reference/promises.md).',
     ko: '하나씩 시험할 장애의 종류입니다(docs/reference/promises.md).',
   }),
   underBoth: optional(list(z.enum(SEARCH_KINDS), 2).check(z.maxLength(2)), {
-    en: 'Two kinds of faults. Each is tried at many moments of the recovery from the other.',
-    ko: '장애의 종류 두 가지입니다. 한 장애에서 복구하는 여러 시점에 다른 장애를 주입하며, 두 순서를 모두 시험합니다.',
+    en: 'Two kinds of faults. One is tried at many moments of the recovery from the other, in both orders where possible.',
+    ko: '장애의 종류 두 가지입니다. 한 장애에서 복구하는 여러 시점에 다른 장애를 주입하며, 가능하면 두 순서를 모두 시험합니다.',
   }),
   on: optional(list(machine, 1), {
-    en: "The machines that the faults in under hit. Default: every node that serves no shared disks or, without a cluster, the lab's machines.",
-    ko: 'under의 장애를 주입할 머신입니다. 기본값은 공유 디스크를 제공하지 않는 모든 노드이며, 클러스터가 없으면 실습의 머신입니다.',
+    en: "The machines that the faults in under hit. Default: every node that serves no shared disks or, without a cluster, the lab's machines but the host.",
+    ko: 'under의 장애를 주입할 머신입니다. 기본값은 공유 디스크를 제공하지 않는 모든 노드이며, 클러스터가 없으면 호스트를 제외한 실습의 머신입니다.',
   }),
   within: optional(z.number().check(z.minimum(0), z.maximum(900)), {
     en: 'The longest outage, and the time that the cluster gets to deal with a fault, in seconds; default 120. It does not limit the outage of a restart.',

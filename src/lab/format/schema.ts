@@ -103,8 +103,8 @@ export const labSchema = z.strictObject({
     ko: '채점 규칙만 따를 더 새로운 형식의 번호입니다. 검증 조건은 그대로 `format`을 따릅니다.',
   }),
   exercise: optional(z.string(), {
-    en: 'The exercise of the course (ex01) or the place in a series. Labs are listed in this order.',
-    ko: '과정의 연습 번호(ex01)나 시리즈의 순서입니다. 실습은 이 순서로 나열됩니다.',
+    en: 'The exercise of the course (ex01) or the place in a series. Built-in labs are listed in this order.',
+    ko: '과정의 연습 번호(ex01)나 시리즈의 순서입니다. 내장 실습은 이 순서로 나열됩니다.',
   }),
   title: field(translated, { en: 'Its name in the list of labs.', ko: '실습 목록에 보이는 이름입니다.' }),
   duration: optional(z.int().check(z.minimum(1), z.maximum(LIMITS.seconds / 60)), {
@@ -112,8 +112,8 @@ export const labSchema = z.strictObject({
     ko: '예상 소요 시간(분)입니다. 실습 목록에 표시되며, 제한 시간은 아닙니다.',
   }),
   subject: optional(z.enum(['cluster', 'fencing', 'storage', 'hypervisor']), {
-    en: 'cluster, fencing, storage or hypervisor. The topology opens on that subject.',
-    ko: '구성도가 처음에 보여 줄 주제(cluster, fencing, storage, hypervisor)입니다.',
+    en: 'cluster, fencing, storage or hypervisor. The topology opens on that subject, unless a lock hides it.',
+    ko: '구성도가 처음에 보여 줄 주제(cluster, fencing, storage, hypervisor)입니다. 잠금으로 가려진 경우는 제외합니다.',
   }),
   difficulty: optional(z.enum(['beginner', 'intermediate', 'advanced']), {
     en: 'beginner, intermediate or advanced. It is shown in the list of labs.',
@@ -136,8 +136,8 @@ export const labSchema = z.strictObject({
     ko: '터미널을 열 머신입니다. 주로 입력할 머신을 먼저 씁니다.',
   }),
   variables: optional(variablesSchema, {
-    en: 'Values that differ by student; {{name}} stands for one in every file. Names have letters, digits and _.',
-    ko: '학생마다 다른 값입니다. 모든 파일에서 {{name}}으로 씁니다. 이름에는 영문자, 숫자, _를 씁니다.',
+    en: 'Values that differ by student; {{name}} stands for one in lab.yaml, texts, scripts and handed-out files. Names have letters, digits and _.',
+    ko: '학생마다 다른 값입니다. lab.yaml, 본문, 스크립트, 나누어 주는 파일에서 {{name}}으로 씁니다. 이름에는 영문자, 숫자, _를 씁니다.',
   }),
   files: optional(list(handout), {
     en: 'Files that are handed out, before before.sh is typed.',
@@ -168,8 +168,8 @@ export const labSchema = z.strictObject({
     ko: '학생이 끝내거나 시간이 다 되었을 때 호스트를 제외한 모든 머신의 전원을 껐다 켠 뒤에만 채점합니다. 힌트는 없습니다.',
   }),
   passMark: optional(z.number().check(z.positive(), z.maximum(100)), {
-    en: 'The percentage of the points that passes the lab. Only guards and goals marked as required must then be met.',
-    ko: '합격에 필요한 점수의 비율(%)입니다. 이때는 guard와 required로 표시한 목표만 필수입니다.',
+    en: 'The percentage of the points that passes the lab. With it, only guards are required by default.',
+    ko: '합격에 필요한 점수의 비율(%)입니다. 이 값이 있으면 기본적으로 guard만 필수입니다.',
   }),
   topics: optional(
     list(
@@ -192,8 +192,8 @@ export const labSchema = z.strictObject({
   goals: field(list(goal, 1), { en: 'What students are to reach.', ko: '학생이 이루어야 할 목표입니다.' }),
   hints: optional(list(hint), { en: 'Help for each goal.', ko: '목표별 힌트입니다.' }),
   unaided: optional(z.boolean(), {
-    en: 'It has no hints at all, and is meant so: a test.',
-    ko: '평가처럼 일부러 힌트를 두지 않은 실습입니다.',
+    en: 'No hints are given but those that you write, as in a test.',
+    ko: '평가처럼, 직접 쓴 힌트 외에는 힌트를 주지 않습니다.',
   }),
   promises: optional(list(promise), {
     en: "What must hold under which faults. The trials are derived from the student's cluster.",

@@ -34,8 +34,8 @@ export const topology = z.strictObject({
           ko: 'eth1, eth2 순서로 연결할 네트워크입니다. 기본값은 전부입니다.',
         }),
         number: optional(z.int().check(z.minimum(2), z.maximum(254)), {
-          en: 'The last part of its addresses. Default: 11 for the first machine, 12 for the second, and so on.',
-          ko: '주소의 마지막 숫자입니다. 기본값은 첫 머신부터 11, 12 순입니다.',
+          en: 'The last part of its addresses from eth1 on, in the world ready. Default: 11 for the first machine, 12 for the second, and so on.',
+          ko: 'ready 월드에서 eth1부터 쓰는 주소의 마지막 숫자입니다. 기본값은 첫 머신부터 11, 12 순입니다.',
         }),
       }),
       1,

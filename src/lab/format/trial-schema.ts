@@ -27,12 +27,15 @@ export const trial = z.strictObject({
         text: expected.text,
         ...observation,
         within: optional(seconds, {
-          en: 'Simulated seconds after the last action by which it must hold. Required if the trial has actions.',
-          ko: '마지막 동작 뒤 이 시간(시뮬레이션 초) 안에 참이 되어야 합니다. do가 있으면 반드시 씁니다.',
+          en: 'Simulated seconds after the last action at which it must hold. Required if the trial has actions.',
+          ko: '마지막 동작 뒤 이 시간(시뮬레이션 초)이 지난 시점에 참이어야 합니다. do가 있으면 반드시 씁니다.',
         }),
       }),
     ),
-    { en: 'What must come true, and stay so.', ko: '참이 되어 유지되어야 하는 조건입니다.' },
+    {
+      en: 'What must hold, each entry when its within is up.',
+      ko: '각자의 within이 지난 시점에 참이어야 하는 조건입니다.',
+    },
   ),
   noWorse: optional(
     z.strictObject({
@@ -41,8 +44,8 @@ export const trial = z.strictObject({
         ko: 'SQL과 NFS 클라이언트, 리소스 장애 뒤에 서비스를 넘겨받을 수 있는 노드 수도 비교합니다. 기본값은 true입니다.',
       }),
       after: optional(list(z.strictObject({ when: condition, machine, command })), {
-        en: 'Commands that are typed in the copy first, each only if its condition holds.',
-        ko: '복사본에 먼저 입력할 명령입니다. 조건이 참인 것만 입력합니다.',
+        en: 'If something is worse, these commands are typed in the copy before it is compared again, each only if its condition holds.',
+        ko: '나빠진 것이 있을 때, 다시 비교하기 전에 복사본에 입력할 명령입니다. 조건이 참인 것만 입력합니다.',
       }),
     }),
     {
@@ -51,7 +54,7 @@ export const trial = z.strictObject({
     },
   ),
   always: optional(z.strictObject(expected), {
-    en: 'What must hold at every moment.',
-    ko: '매 순간 참이어야 하는 조건입니다.',
+    en: 'What must hold at every moment while the trial waits.',
+    ko: '시험이 기다리는 동안 매 순간 참이어야 하는 조건입니다.',
   }),
 });

@@ -9,7 +9,7 @@ const WITHOUT: Readonly<Record<Feature, string>> = {
     "Promises aren't repeated at later times. `served` passes for an error page, and for a server whose protocol no client speaks. " +
     'What is not judged passes, unless the cluster is still reacting.',
   promises:
-    'A lab has no [promises](promises.md). It needs hints, unless it has `unaided`, `gradeAfterRestart` or locked hints.',
+    'A lab has no [promises](promises.md). Unless it is `unaided`, it must have the [hints](hints.md) that its goals need.',
   packagedPrograms: 'Checks and trials run a program that the student has overwritten or shadowed.',
   extendedReview:
     "The review in the trial `weaknesses` doesn't know what a LUN needs, or what a volume is like after a takeover.",
