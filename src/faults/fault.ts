@@ -110,7 +110,7 @@ const preset = z.strictObject({
   seed: z.optional(z.int()),
 });
 
-/** Clears all active faults. It switches no machine on, and starts no killed daemon. */
+/** Clears the active faults. It switches no machine on, resumes no paused one, and starts no killed daemon. */
 const heal = z.strictObject({ kind: z.literal('heal') });
 
 export const faultSchema = z.discriminatedUnion('kind', [

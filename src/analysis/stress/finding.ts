@@ -45,7 +45,7 @@ export type StressSymptom =
   | { readonly kind: 'fence-race'; readonly machines: readonly string[] }
   /** A fenced side boots and fences the other. */
   | { readonly kind: 'fence-loop'; readonly machines: readonly string[] }
-  /** A resource, a non-cluster file system or a ticket (`what`) is active on several nodes. */
+  /** A resource, an address, a non-cluster file system or a ticket (`what`) is active on several nodes. */
   | {
       readonly kind: 'active-twice';
       readonly isPromoted?: true;
@@ -111,7 +111,7 @@ export type Finding = StressSymptom & {
 
 /** Something that the cluster depends on and can't replace. Its loss is no fault of the cluster's configuration. */
 export type SinglePoint =
-  /** The only iSCSI target, also if it is on a node. */
+  /** The iSCSI target that the shared disks depend on, also if it is on a node. */
   | { readonly kind: 'storage-server'; readonly machine: string }
   /** A node's only path to an iSCSI target. */
   | { readonly kind: 'storage-path'; readonly machine: string; readonly server: string }

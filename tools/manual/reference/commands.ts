@@ -10,7 +10,7 @@ export function commandsPage(): string {
   const programs = working.filter(({ kind, of }) => ['command', 'agent'].includes(kind) && of !== '');
   const packages = [...new Set(programs.map(({ of }) => of))].sort();
   return page('Commands and agents', [
-    'These [work](simulated/README.md). `quorate support NAME` gives the state of their options and parameters.',
+    'These are [simulated](simulated/README.md), some only in part. `quorate support NAME` gives the state of their options and parameters.',
     '## Resource agents',
     table(
       ['agent', 'purpose'],
