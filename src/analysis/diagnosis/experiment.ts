@@ -25,17 +25,24 @@ export function inBackground(world: World, pause: Pause | undefined): World {
   return copy;
 }
 
+interface Options extends Partial<Pick<Runtime, 'onAttempt' | 'onLeave' | 'pause'>> {
+  readonly stdin?: string;
+  /** Changes the copy before the command runs. */
+  readonly prepare?: (sandbox: Sandbox) => void;
+}
+
 /** Runs a command in a copy of the world. Null if its machine isn't running, or a student's script never ends. */
 export async function experiment(
   world: World,
   { machine, text }: Command,
-  { stdin, ...hooks }: { stdin?: string } & Partial<Pick<Runtime, 'onAttempt' | 'onLeave' | 'pause'>> = {},
+  { stdin, prepare, ...hooks }: Options = {},
 ): Promise<(CommandResult & { readonly world: World }) | null> {
   if (entryOf(world.machines, machine)?.power !== 'running') return null;
   const sandbox = new Sandbox(world, { turns: TURNS_MAX });
   const pause = pauseOf(world);
   Object.assign(sandbox.runtime, { pause }, hooks);
   try {
+    prepare?.(sandbox);
     const result = await sandbox.command(machine, text, { stdin, limit: LIMIT_MS });
     return { ...result, world: pause ? inBackground(sandbox.world, pause) : sandbox.world };
   } catch (error) {

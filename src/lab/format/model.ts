@@ -34,6 +34,8 @@ export type Behaviour = Omit<BehaviourFile, 'servedAt' | 'survives' | 'brokenBy'
     readonly pattern: Pattern | null;
     /** The judge's client must be satisfied too. */
     readonly isJudged: boolean;
+    /** The request uses the packaged `curl`, even if the student has replaced it. */
+    readonly restoresPrograms?: boolean;
   };
 };
 

@@ -9,9 +9,9 @@ import { hintFor, LAST_HINT_STEP } from './hints';
 import { scoreOf } from './score';
 
 const text = '{ko: 가, en: a}';
-const labWith = (check: string, rest = '') =>
+const labWith = (check: string, rest = '', format = 2) =>
   readLab('tiny', {
-    'lab.yaml': `id: tiny\nformat: 2\ntitle: ${text}\nworld: ready\nmachines: [node1]\ngoals:\n  - {id: g, text: ${text}, settling: '!idle', checks: [${check}]}\n${rest}`,
+    'lab.yaml': `id: tiny\nformat: ${format}\ntitle: ${text}\nworld: ready\nmachines: [node1]\ngoals:\n  - {id: g, text: ${text}, settling: '!idle', checks: [${check}]}\n${rest}`,
     'ko.md': '가',
     'en.md': 'a',
     'solution.sh': 'node1# true\n',
@@ -96,6 +96,18 @@ test.each([
 ])('%s after %s', async (check, command, reason) => {
   const [verdict] = await grade(labWith(check), await typed(cluster, command));
   expect([verdict?.verdict === 'met', verdict?.reason.en]).toEqual([reason === '', reason]);
+});
+
+test('a replaced curl fools servedAt only before format 11', async () => {
+  const replace = "echo 'echo bank' > /usr/local/bin/curl; chmod +x /usr/local/bin/curl";
+  const world = await typed(await typed(cluster, openHttp), replace, 'node3');
+  const verdict = async (shows: string, format: number) =>
+    (await grade(labWith(page(shows), 'tolerated: all', format), world))[0]?.verdict;
+  expect([await verdict('bank', 10), await verdict('bank', 11), await verdict('shop', 11)]).toEqual([
+    'met',
+    'unmet',
+    'met',
+  ]);
 });
 
 test('an exam that counts breaks the node that runs the resource, and decides points and passing', async () => {

@@ -20,6 +20,7 @@ import { performAction } from './actions';
 import { type Failure, NO_CLUSTER, noNode } from './failure';
 import { unwatched } from './invariants';
 import { withMachines } from './machine-references';
+import { restorePrograms } from './packaged-programs';
 
 type Of<Kind extends keyof Behaviour> = NonNullable<Behaviour[Kind]>;
 
@@ -180,7 +181,7 @@ async function takesOver(
 }
 
 async function servedAt(
-  { address, pattern, isJudged, ...client }: Of<'servedAt'>,
+  { address, pattern, isJudged, restoresPrograms, ...client }: Of<'servedAt'>,
   world: World,
 ): Promise<Failure | null> {
   const from = withMachines(client.from, world);
@@ -199,7 +200,9 @@ async function servedAt(
   const symptom = scheme ? ({ kind: 'request', from, url: address } as const) : undefined;
   if (complaint) return { reason: complaint, symptom };
   if (!scheme) return null;
-  const answer = await experiment(world, { machine: from, text: `curl -fksSL -m 30 ${quoteSingle(address)}` });
+  const request = { machine: from, text: `curl -fksSL -m 30 ${quoteSingle(address)}` };
+  const prepare = restoresPrograms ? (sandbox: Sandbox) => restorePrograms(sandbox, 'curl') : undefined;
+  const answer = await experiment(world, request, { prepare });
   if (answer?.status !== 0) {
     const said = answer?.stderr.trim() ?? '';
     return failure(

@@ -219,6 +219,7 @@ export class Compiler {
       servedAt: {
         ...servedAt,
         isJudged: this.#features.judgedClients,
+        restoresPrograms: this.#features.oneJudge,
         pattern: this.#pattern(servedAt.shows, [...path, 'servedAt', 'shows']),
       },
     };
