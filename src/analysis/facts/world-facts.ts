@@ -1,5 +1,6 @@
 import { guestState, guestsOn } from '../../agents/facts/virtual-domain';
-import { lastValue, parseCorosyncConf, sectionsOf } from '../../corosync/config';
+import { ConfigSyntaxError, lastValue, newSection, parseCorosyncConf, sectionsOf } from '../../corosync/config';
+import { recover } from '../../kernel/expected-errors';
 import { weakMemoize } from '../../kernel/memoize';
 import { entryOf, mapValues } from '../../kernel/records';
 import { peekInode, readFileIfThere } from '../../machine/files';
@@ -266,7 +267,8 @@ function quorumOptions({ settings: { quorum } }: CorosyncState): string[] {
 function configuredCluster(machine: Machine): Pick<ClusterFacts, 'configured' | 'name' | 'nodes'> {
   const text = readFileIfThere(machine, '/etc/corosync/corosync.conf');
   if (text === undefined) return { configured: false, name: '', nodes: [] };
-  const config = parseCorosyncConf(text);
+  // A file that corosync can't read names no cluster and no nodes.
+  const config = recover(ConfigSyntaxError, newSection(''), () => parseCorosyncConf(text));
   const totem = sectionsOf(config, 'totem')[0];
   const nodelist = sectionsOf(config, 'nodelist')[0];
   const nodes = sectionsOf(nodelist, 'node').map(

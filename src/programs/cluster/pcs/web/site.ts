@@ -1,4 +1,5 @@
-import { lastValue, parseCorosyncConf, sectionsOf } from '../../../../corosync/config';
+import { ConfigSyntaxError, lastValue, parseCorosyncConf, sectionsOf } from '../../../../corosync/config';
+import { recover } from '../../../../kernel/expected-errors';
 import { readFileIfThere } from '../../../../machine/files';
 import { settingsOf } from '../../../../machine/systemd/sysconfig';
 import type { HttpRequest, HttpResponse } from '../../../../network/http';
@@ -65,7 +66,8 @@ async function clusterPage(host: RemoteHost, run: Run, section: string, id: stri
   const text = host.machine?.power === 'running' ? readFileIfThere(host.machine, COROSYNC_CONF) : undefined;
   if (text === undefined)
     return html`<h1>No cluster</h1>\n<p>This host is in no cluster. Make one with pcs cluster setup.</p>`;
-  const conf = parseCorosyncConf(text);
+  const conf = recover(ConfigSyntaxError, null, () => parseCorosyncConf(text));
+  if (!conf) return html`<h1>Unable to parse corosync.conf</h1>\n<p>To see why, run corosync -t.</p>`;
   const monitor = await run('crm_mon', '--one-shot', '--inactive', '--output-as=xml');
   const cluster: Cluster = {
     name: lastValue(sectionsOf(conf, 'totem')[0], 'cluster_name') ?? '',
