@@ -148,8 +148,8 @@ export const behaviour = z.strictObject({
     ko: '지정한 종류의 장애(또는 all)에서 스트레스 테스트가 문제를 찾지 못합니다. 오래 걸리므로 시험에 씁니다.',
   }),
   withstands: optional(list(z.enum(SEARCH_KINDS), 2).check(z.maxLength(2)), {
-    en: 'In the exam: the search finds no harm when a fault of the first kind is followed by one of the second.',
-    ko: '시험에 씁니다. 첫째 종류의 장애에 둘째 종류의 장애가 이어져도 탐색이 피해를 찾지 못합니다.',
+    en: 'In the exam: the search finds no harm when a fault of the first kind is followed by one of the second. Only the second can be fence-outage.',
+    ko: '시험에 씁니다. 첫째 종류의 장애에 둘째 종류의 장애가 이어져도 탐색이 피해를 찾지 못합니다. fence-outage 장애는 둘째에만 쓸 수 있습니다.',
   }),
   brokenBy: optional(z.union([list(z.enum(SEARCH_KINDS), 1), puzzle]), {
     en: "In a goal: at most two such faults of the student's harm the lab's unchanged start.",
