@@ -53,6 +53,14 @@ test('nothing is written before the start, or before there is a world', async ()
 describe('once started', () => {
   beforeEach(() => autosave.start());
 
+  test('a change that only removes a field of a machine is written', async () => {
+    await at(1000, withNode1(first, { powerControl: 'fails' }));
+    await at(1250);
+    await at(2000, first);
+    await at(2250);
+    expect(written()).toHaveLength(2);
+  });
+
   test('a world is written when it has been unchanged for 250 ms, and only once', async () => {
     await at(1000);
     await at(1249);

@@ -184,5 +184,7 @@ const TRANSIENT_FIELDS: readonly (keyof Machine)[] = ['processes', 'nextPid'];
 
 function sameMachine(a: Machine | undefined, b: Machine | undefined): boolean {
   if (a === b || !a || !b) return a === b;
-  return (Object.keys(a) as (keyof Machine)[]).every((key) => TRANSIENT_FIELDS.includes(key) || a[key] === b[key]);
+  return (Object.keys({ ...a, ...b }) as (keyof Machine)[]).every(
+    (key) => TRANSIENT_FIELDS.includes(key) || a[key] === b[key],
+  );
 }

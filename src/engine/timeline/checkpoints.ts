@@ -75,7 +75,7 @@ export function sameExceptTime(a: World, b: World): boolean {
     const after = entryOf(b.machines, name);
     if (before === after) return true;
     if (!before || !after) return false;
-    return (Object.keys(before) as (keyof typeof before)[]).every(
+    return (Object.keys({ ...before, ...after }) as (keyof typeof before)[]).every(
       (key) => key === 'processes' || key === 'nextPid' || key === 'log' || before[key] === after[key],
     );
   });
