@@ -45,7 +45,8 @@ export default function CoursePanel() {
           {t.pages.skills}
         </button>
       </nav>
-      <div className="course-page" key={isChapter ? route.id : route} ref={restoreScroll}>
+      {/* biome-ignore lint/a11y/noNoninteractiveTabindex: a page without links must scroll by keyboard too */}
+      <div className="course-page" key={isChapter ? route.id : route} ref={restoreScroll} tabIndex={0}>
         <h2 ref={heading} tabIndex={-1}>
           {isChapter ? translate(route.title) : t.pages[route]}
         </h2>
