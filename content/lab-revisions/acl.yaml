@@ -1,11 +1,11 @@
 # Written by `npm run keep-revisions`. Results are graded by these definitions: do not edit them.
 # The newest comes first. Each of the others is the one above it with its `changes` (src/lab/format/changes.ts).
-- revision: ace8fcef051c7f44
+- revision: d47ce510cb781583
   releases:
-    - 0.13.0
+    - 1.0.0
   lab:
     id: acl
-    format: 10
+    format: 11
     enforcesLabels: false
     title:
       ko: "ACL: 읽기 전용 사용자"
@@ -203,6 +203,11 @@
       node4# pcs cluster setup ha_cluster_lab node1.example.com node2.example.com node3.example.com node4.example.com --enable --start --wait=120
       node4# pcs property set stonith-enabled=false
       node4# pcs resource create web ocf:pacemaker:Dummy
+- revision: ace8fcef051c7f44
+  releases:
+    - 0.13.0
+  changes:
+    lab/format: 10
 - revision: ce2072a744621d38
   releases:
     - 0.10.0

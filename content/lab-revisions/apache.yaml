@@ -1,11 +1,11 @@
 # Written by `npm run keep-revisions`. Results are graded by these definitions: do not edit them.
 # The newest comes first. Each of the others is the one above it with its `changes` (src/lab/format/changes.ts).
-- revision: dcfd2307d871cb8e
+- revision: 2faf8565a55482e3
   releases:
-    - 0.13.0
+    - 1.0.0
   lab:
     id: apache
-    format: 10
+    format: 11
     title:
       ko: 아파치 서비스
       en: Apache service
@@ -136,10 +136,10 @@
               ko: 이 페이지가 볼륨의 index.html에 저장되어 있지 않습니다.
               en: The page is not stored in index.html on the volume.
       - id: existing
-        guard: true
+        neverStops: ha_httpd
         text:
-          ko: 기존 서비스가 http://192.168.90.210/ 주소에서 계속 응답합니다.
-          en: The existing service still answers at http://192.168.90.210/.
+          ko: 기존 서비스가 http://192.168.90.210/ 주소에서 중단 없이 응답합니다.
+          en: The existing service answers at http://192.168.90.210/ without a break.
         settling: "!idle"
         checks:
           - running: ha_httpd
@@ -210,6 +210,15 @@
       node1# pcs resource create httpd_vip ocf:heartbeat:IPaddr2 ip=192.168.90.210 cidr_netmask=24 --group ha_httpd
       node1# pcs constraint location ha_httpd avoids node1.example.com
       node1# pcs resource create website ocf:heartbeat:apache configfile=/etc/httpd/conf/httpd.conf statusurl=http://127.0.0.1/server-status --group ha_httpd --wait=60
+- revision: dcfd2307d871cb8e
+  releases:
+    - 0.13.0
+  changes:
+    lab/format: 10
+    lab/goals/existing/neverStops: null
+    lab/goals/existing/text/ko: 기존 서비스가 http://192.168.90.210/ 주소에서 계속 응답합니다.
+    lab/goals/existing/text/en: The existing service still answers at http://192.168.90.210/.
+    lab/goals/existing/guard: true
 - revision: 303972a5da5dd1dd
   releases:
     - 0.11.0

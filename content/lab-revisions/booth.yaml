@@ -1,11 +1,11 @@
 # Written by `npm run keep-revisions`. Results are graded by these definitions: do not edit them.
 # The newest comes first. Each of the others is the one above it with its `changes` (src/lab/format/changes.ts).
-- revision: 5836565c90fc9607
+- revision: a110dabc282ec70b
   releases:
-    - 0.13.0
+    - 1.0.0
   lab:
     id: booth
-    format: 10
+    format: 11
     enforcesLabels: false
     title:
       ko: "Booth: 두 사이트와 티켓 하나"
@@ -286,6 +286,11 @@
       node3# dnf -y --enablerepo=highavailability install booth-site fence-agents-virsh
       node4# dnf -y --enablerepo=highavailability install booth-site fence-agents-virsh
       arbitrator# dnf -y --enablerepo=highavailability install booth-arbitrator
+- revision: 5836565c90fc9607
+  releases:
+    - 0.13.0
+  changes:
+    lab/format: 10
 - revision: 23528348731353f9
   releases:
     - 0.10.0

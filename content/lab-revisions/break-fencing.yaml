@@ -1,11 +1,11 @@
 # Written by `npm run keep-revisions`. Results are graded by these definitions: do not edit them.
 # The newest comes first. Each of the others is the one above it with its `changes` (src/lab/format/changes.ts).
-- revision: 1b2791d862378b57
+- revision: 0cea98d65702a46e
   releases:
-    - 0.13.0
+    - 1.0.0
   lab:
     id: break-fencing
-    format: 10
+    format: 11
     title:
       ko: "무너뜨리기: 성급한 클러스터"
       en: "Break it: the impatient cluster"
@@ -35,8 +35,8 @@
                 en: After `stonith-max-attempts` failures, Pacemaker stops trying until something else changes or `cluster-recheck-interval` (15 minutes by default) has passed. A short timeout uses the attempts up quickly. In the test, the fence device fails for ten seconds.
       - id: repaired
         text:
-          ko: 서비스가 다시 동작하고, 고친 설계가 같은 장애를 견딥니다.
-          en: The service works again, and the repaired design withstands such faults.
+          ko: 서비스가 다시 동작하고, 모든 노드를 펜싱할 수 있습니다. 설계를 고쳤는지는 테스트로 확인합니다.
+          en: The service works again, and every node can be fenced. The test shows whether the design is repaired.
         latent: true
         settling: reached('broken') && !idle
         checks:
@@ -55,6 +55,7 @@
             otherwise:
               ko: 192.168.90.200의 웹 사이트가 응답하지 않습니다.
               en: The website at 192.168.90.200 doesn't answer.
+          - fenceable: all
     promises:
       - id: search
         weight: 2
@@ -67,6 +68,14 @@
     before.sh: |
       # Fencing is given up after two short attempts.
       node1# pcs property set stonith-max-attempts=2; pcs stonith update fence pcmk_reboot_timeout=5s
+- revision: 1b2791d862378b57
+  releases:
+    - 0.13.0
+  changes:
+    lab/format: 10
+    lab/goals/repaired/text/ko: 서비스가 다시 동작하고, 고친 설계가 같은 장애를 견딥니다.
+    lab/goals/repaired/text/en: The service works again, and the repaired design withstands such faults.
+    lab/goals/repaired/checks/4..5: []
 - revision: 7bc97d577c82a93f
   releases:
     - 0.11.0

@@ -1,11 +1,11 @@
 # Written by `npm run keep-revisions`. Results are graded by these definitions: do not edit them.
 # The newest comes first. Each of the others is the one above it with its `changes` (src/lab/format/changes.ts).
-- revision: 1e149ec8b3be26c5
+- revision: f6fabf77368491fa
   releases:
-    - 0.13.0
+    - 1.0.0
   lab:
     id: break-mirror
-    format: 10
+    format: 11
     title:
       ko: "무너뜨리기: 사라진 주문"
       en: "Break it: the missing order"
@@ -34,8 +34,8 @@
                 en: Node fencing prevents two writers, but does not know which replica is current. DRBD's `fencing` policy, with the handlers `fence-peer` and `unfence-peer`, bars a stale replica from promotion. The service then stops rather than serve old data. If the replicas have diverged, first discard one and reconnect them.
       - id: repaired
         text:
-          ko: 서비스가 다시 동작하고, 고친 설계가 같은 장애를 견딥니다.
-          en: The service works again, and the repaired design withstands such faults.
+          ko: 서비스가 다시 동작합니다. 설계를 고쳤는지는 테스트로 확인합니다.
+          en: The service works again. The test shows whether the design is repaired.
         latent: true
         settling: reached('broken') && !idle
         checks:
@@ -75,6 +75,13 @@
       node2# nmcli con add type ethernet ifname eth2 con-name replication ipv4.method manual ipv4.addresses 192.168.110.120/24
       node1-2# sed -i s/192.168.90/192.168.110/ /etc/drbd.d/r0.res; drbdadm adjust r0
       wait# 40
+- revision: 1e149ec8b3be26c5
+  releases:
+    - 0.13.0
+  changes:
+    lab/format: 10
+    lab/goals/repaired/text/ko: 서비스가 다시 동작하고, 고친 설계가 같은 장애를 견딥니다.
+    lab/goals/repaired/text/en: The service works again, and the repaired design withstands such faults.
 - revision: 8910f1d13201b57d
   releases:
     - 0.11.0

@@ -1,11 +1,11 @@
 # Written by `npm run keep-revisions`. Results are graded by these definitions: do not edit them.
 # The newest comes first. Each of the others is the one above it with its `changes` (src/lab/format/changes.ts).
-- revision: 1782300dba9eac04
+- revision: 9717f12fa793d5c9
   releases:
-    - 0.13.0
+    - 1.0.0
   lab:
     id: break-reboot
-    format: 10
+    format: 11
     title:
       ko: "무너뜨리기: 잠깐의 재부팅"
       en: "Break it: just a quick reboot"
@@ -34,8 +34,8 @@
                 en: "`shutdown-lock` ties resources to a node that was shut down cleanly. That is no failure, so nothing is fenced and nothing fails over. Decide how long to wait for a node that never returns. An outage of five minutes fails the test."
       - id: repaired
         text:
-          ko: 서비스가 다시 동작하고, 고친 설계가 같은 장애를 견딥니다.
-          en: The service works again, and the repaired design withstands such faults.
+          ko: 서비스가 다시 동작합니다. 설계를 고쳤는지는 테스트로 확인합니다.
+          en: The service works again. The test shows whether the design is repaired.
         latent: true
         settling: reached('broken') && !idle
         checks:
@@ -66,6 +66,13 @@
     before.sh: |
       # Resources wait half an hour for a node that was shut down.
       node1# pcs property set shutdown-lock=true shutdown-lock-limit=30min
+- revision: 1782300dba9eac04
+  releases:
+    - 0.13.0
+  changes:
+    lab/format: 10
+    lab/goals/repaired/text/ko: 서비스가 다시 동작하고, 고친 설계가 같은 장애를 견딥니다.
+    lab/goals/repaired/text/en: The service works again, and the repaired design withstands such faults.
 - revision: d20ccc773d0dc8e6
   releases:
     - 0.11.0

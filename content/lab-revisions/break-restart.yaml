@@ -1,11 +1,11 @@
 # Written by `npm run keep-revisions`. Results are graded by these definitions: do not edit them.
 # The newest comes first. Each of the others is the one above it with its `changes` (src/lab/format/changes.ts).
-- revision: 83c689f2bd55941a
+- revision: bb6fc79a3bd21706
   releases:
-    - 0.13.0
+    - 1.0.0
   lab:
     id: break-restart
-    format: 10
+    format: 11
     title:
       ko: "무너뜨리기: 재시작은 없다"
       en: "Break it: no second chance"
@@ -33,8 +33,8 @@
                 en: Pacemaker counts a resource's failures on each node. At `migration-threshold`, the node is barred until `failure-timeout` has passed or the failures are cleaned up. A cleanup brings the service back, but leaves the weakness.
       - id: repaired
         text:
-          ko: 서비스가 다시 동작하고, 고친 설계가 같은 장애를 견딥니다.
-          en: The service works again, and the repaired design withstands such faults.
+          ko: 서비스가 다시 동작합니다. 설계를 고쳤는지는 테스트로 확인합니다.
+          en: The service works again. The test shows whether the design is repaired.
         latent: true
         settling: reached('broken') && !idle
         checks:
@@ -65,6 +65,13 @@
     before.sh: |
       # One failure bars the web server from a node for an hour.
       node1# pcs resource meta website migration-threshold=1 failure-timeout=1h
+- revision: 83c689f2bd55941a
+  releases:
+    - 0.13.0
+  changes:
+    lab/format: 10
+    lab/goals/repaired/text/ko: 서비스가 다시 동작하고, 고친 설계가 같은 장애를 견딥니다.
+    lab/goals/repaired/text/en: The service works again, and the repaired design withstands such faults.
 - revision: 5de9e722c8093505
   releases:
     - 0.11.0

@@ -1,11 +1,11 @@
 # Written by `npm run keep-revisions`. Results are graded by these definitions: do not edit them.
 # The newest comes first. Each of the others is the one above it with its `changes` (src/lab/format/changes.ts).
-- revision: f662ec331454f79d
+- revision: 65139ff7d3bef8f3
   releases:
-    - 0.13.0
+    - 1.0.0
   lab:
     id: break-sbd
-    format: 10
+    format: 11
     title:
       ko: "무너뜨리기: 읽지 못한 메시지"
       en: "Break it: the unread message"
@@ -35,8 +35,8 @@
                 en: SBD reports success `msgwait` seconds after writing its message. A node that cannot read it stops only when its watchdog expires, so `msgwait` should be twice the watchdog timeout. Both are in the disk's header, and `stonith-timeout` must be longer than `msgwait`.
       - id: repaired
         text:
-          ko: 서비스가 다시 동작하고, 고친 설계가 같은 장애를 견딥니다.
-          en: The service works again, and the repaired design withstands such faults.
+          ko: 서비스가 다시 동작합니다. 설계를 고쳤는지는 테스트로 확인합니다.
+          en: The service works again. The test shows whether the design is repaired.
         latent: true
         settling: reached('broken') && !idle
         checks:
@@ -73,6 +73,13 @@
       node1# pcs cluster stop --all; pcs cluster start --all --wait=200
       node1# pcs stonith create disk fence_sbd devices=/dev/sdb --wait; pcs resource defaults update resource-stickiness=100
       node1# pcs resource create vip IPaddr2 ip=192.168.90.200 cidr_netmask=24 --wait
+- revision: f662ec331454f79d
+  releases:
+    - 0.13.0
+  changes:
+    lab/format: 10
+    lab/goals/repaired/text/ko: 서비스가 다시 동작하고, 고친 설계가 같은 장애를 견딥니다.
+    lab/goals/repaired/text/en: The service works again, and the repaired design withstands such faults.
 - revision: 03b06617113a97ce
   releases:
     - 0.11.0

@@ -1,11 +1,11 @@
 # Written by `npm run keep-revisions`. Results are graded by these definitions: do not edit them.
 # The newest comes first. Each of the others is the one above it with its `changes` (src/lab/format/changes.ts).
-- revision: 7613f222bd593a13
+- revision: da69328e2e32229a
   releases:
-    - 0.13.0
+    - 1.0.0
   lab:
     id: break-startup
-    format: 10
+    format: 11
     title:
       ko: "무너뜨리기: 기억을 잃은 노드"
       en: "Break it: the node that forgot"
@@ -33,8 +33,8 @@
                 en: A node that has just booted cannot know what an unseen node is running, so by default Pacemaker fences that node first. Here, `startup-fencing` has been switched off. Reset the node that lost corosync to bring it back.
       - id: repaired
         text:
-          ko: 서비스가 다시 동작하고, 고친 설계가 같은 장애를 견딥니다.
-          en: The service works again, and the repaired design withstands such faults.
+          ko: 서비스가 다시 동작합니다. 설계를 고쳤는지는 테스트로 확인합니다.
+          en: The service works again. The test shows whether the design is repaired.
         latent: true
         settling: reached('broken') && !idle
         checks:
@@ -65,6 +65,13 @@
     before.sh: |
       # A node that starts alone takes the other for dead.
       node1# pcs property set startup-fencing=false
+- revision: 7613f222bd593a13
+  releases:
+    - 0.13.0
+  changes:
+    lab/format: 10
+    lab/goals/repaired/text/ko: 서비스가 다시 동작하고, 고친 설계가 같은 장애를 견딥니다.
+    lab/goals/repaired/text/en: The service works again, and the repaired design withstands such faults.
 - revision: bb3a9a6e29711217
   releases:
     - 0.11.0

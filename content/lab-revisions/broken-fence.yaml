@@ -1,11 +1,11 @@
 # Written by `npm run keep-revisions`. Results are graded by these definitions: do not edit them.
 # The newest comes first. Each of the others is the one above it with its `changes` (src/lab/format/changes.ts).
-- revision: 962edd9f255b4b3e
+- revision: 06a4b009c7bdc87e
   releases:
-    - 0.13.0
+    - 1.0.0
   lab:
     id: broken-fence
-    format: 10
+    format: 11
     enforcesLabels: false
     title:
       ko: 고장 난 펜스 장치
@@ -83,6 +83,11 @@
       host# echo root:lighthouse | chpasswd
       host# virsh destroy node3
       node1# sleep 40
+- revision: 962edd9f255b4b3e
+  releases:
+    - 0.13.0
+  changes:
+    lab/format: 10
 - revision: 4ad1c7ec65390ac8
   releases:
     - 0.10.0

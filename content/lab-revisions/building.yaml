@@ -1,11 +1,11 @@
 # Written by `npm run keep-revisions`. Results are graded by these definitions: do not edit them.
 # The newest comes first. Each of the others is the one above it with its `changes` (src/lab/format/changes.ts).
-- revision: e9be184eb6a78bdb
+- revision: 005a9035649b1a98
   releases:
-    - 0.13.0
+    - 1.0.0
   lab:
     id: building
-    format: 10
+    format: 11
     enforcesLabels: false
     title:
       ko: 실습 환경 구축
@@ -205,7 +205,34 @@
             otherwise:
               ko: 활성 상태이고 자동 시작되는 storage 네트워크가 없습니다.
               en: No network storage is both active and set to autostart.
-    exam:
+    promises:
+      - id: host-reboots
+        title:
+          ko: 호스트가 재부팅됩니다.
+          en: The host reboots.
+        keepsGoals:
+          - addresses
+          - names
+          - time
+        under:
+          - reboot
+        on:
+          - host
+      - id: guests-reboot
+        keepsGoals:
+          - addresses
+          - names
+          - time
+        under:
+          - restart
+  files: {}
+- revision: e9be184eb6a78bdb
+  releases:
+    - 0.13.0
+  changes:
+    lab/format: 10
+    lab/promises/0..1: []
+    lab/exam:
       - id: host-reboots
         title:
           ko: 호스트가 재부팅됩니다.
@@ -224,15 +251,6 @@
             text:
               ko: 호스트 이름이 유지되고 시간이 동기화됩니다.
               en: They keep their host names, and their clocks are synchronized.
-    promises:
-      - id: guests-reboot
-        keepsGoals:
-          - addresses
-          - names
-          - time
-        under:
-          - restart
-  files: {}
 - revision: 4684c57cb1f944d3
   releases:
     - 0.10.0

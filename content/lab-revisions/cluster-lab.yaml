@@ -1,11 +1,11 @@
 # Written by `npm run keep-revisions`. Results are graded by these definitions: do not edit them.
 # The newest comes first. Each of the others is the one above it with its `changes` (src/lab/format/changes.ts).
-- revision: 44859824570b88db
+- revision: af6fdc4f36e4322a
   releases:
-    - 0.13.0
+    - 1.0.0
   lab:
     id: cluster-lab
-    format: 10
+    format: 11
     enforcesLabels: false
     title:
       ko: 클러스터 만들기
@@ -240,6 +240,11 @@
         under:
           - restart
   files: {}
+- revision: 44859824570b88db
+  releases:
+    - 0.13.0
+  changes:
+    lab/format: 10
 - revision: 2a6fc1ebc24d2e00
   releases:
     - 0.10.0

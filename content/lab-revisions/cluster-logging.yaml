@@ -1,11 +1,11 @@
 # Written by `npm run keep-revisions`. Results are graded by these definitions: do not edit them.
 # The newest comes first. Each of the others is the one above it with its `changes` (src/lab/format/changes.ts).
-- revision: 1bd7614b2d3a28c8
+- revision: ba754d7d9760f34d
   releases:
-    - 0.13.0
+    - 1.0.0
   lab:
     id: cluster-logging
-    format: 10
+    format: 11
     title:
       ko: 로그를 남기지 않는 클러스터
       en: The cluster that kept no logs
@@ -52,18 +52,13 @@
               en: An attribute of $node was changed in a copy, and /var/log/pacemaker/$node.log or the journal has no word of it.
       - id: cause
         text:
-          ko: 백업 중에 node2가 재부팅되는 첫 원인은 무엇입니까?
-          en: What sets off the reboot of node2 during the backup?
-        choices:
-          - failed-stop
-          - kernel-panic
-          - monitor-timeout
-          - token-timeout
+          ko: 백업이 시작되면 node1의 Corosync가 토큰이 오지 않는다고 경고합니다. 첫 경고에 적힌 시간은 몇 밀리초입니까? 숫자만 적습니다.
+          en: During the backup, Corosync on node1 warns that the token is missing. For how many milliseconds, according to its first warning? Give only the number.
         checks:
-          - answer: "'token-timeout'"
+          - answer: "2250"
             otherwise:
-              ko: node1의 로그에서 백업이 시작된 뒤의 첫 메시지를 찾습니다.
-              en: In the logs of node1, find the first message after the backup began.
+              ko: node1의 로그에서 백업이 시작된 뒤의 첫 TOTEM 메시지를 찾습니다.
+              en: In the logs of node1, find the first TOTEM message after the backup began.
       - id: safe
         guard: true
         text:
@@ -144,6 +139,23 @@
       node1-2# printf '\n# Saves disk space.\nPCMK_logfile=none\nPCMK_logfacility=none\n' >> /etc/sysconfig/pacemaker; rm -f /var/log/cluster/*.log /var/log/pacemaker/*.log
       node1# pcs cluster start --all --wait; crm_resource --wait
       host# printf '#!/bin/bash\necho Backing up node2...\nvirsh suspend node2 > /dev/null\nsleep 20\nvirsh resume node2 &> /dev/null\necho Done.\n' > /usr/local/bin/nightly-backup; chmod +x /usr/local/bin/nightly-backup
+- revision: 1bd7614b2d3a28c8
+  releases:
+    - 0.13.0
+  changes:
+    lab/format: 10
+    lab/goals/cause/text/ko: 백업 중에 node2가 재부팅되는 첫 원인은 무엇입니까?
+    lab/goals/cause/text/en: What sets off the reboot of node2 during the backup?
+    lab/goals/cause/checks/0..1:
+      - answer: "'token-timeout'"
+        otherwise:
+          ko: node1의 로그에서 백업이 시작된 뒤의 첫 메시지를 찾습니다.
+          en: In the logs of node1, find the first message after the backup began.
+    lab/goals/cause/choices:
+      - failed-stop
+      - kernel-panic
+      - monitor-timeout
+      - token-timeout
 - revision: 0f1c12ec8299770b
   releases:
     - 0.12.1

@@ -1,11 +1,11 @@
 # Written by `npm run keep-revisions`. Results are graded by these definitions: do not edit them.
 # The newest comes first. Each of the others is the one above it with its `changes` (src/lab/format/changes.ts).
-- revision: d087d50e489e7154
+- revision: 9315ea79e18a2b50
   releases:
-    - 0.13.0
+    - 1.0.0
   lab:
     id: dr
-    format: 10
+    format: 11
     enforcesLabels: false
     title:
       ko: "DR: 복구 사이트"
@@ -108,6 +108,11 @@
               ko: 역할은 자동으로 바뀌지 않습니다.
               en: Its role does not change automatically.
   files: {}
+- revision: d087d50e489e7154
+  releases:
+    - 0.13.0
+  changes:
+    lab/format: 10
 - revision: 0ec1f5edd8387381
   releases:
     - 0.10.0

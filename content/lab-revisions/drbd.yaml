@@ -1,11 +1,11 @@
 # Written by `npm run keep-revisions`. Results are graded by these definitions: do not edit them.
 # The newest comes first. Each of the others is the one above it with its `changes` (src/lab/format/changes.ts).
-- revision: abbbf49c570b218f
+- revision: 1fdbdde8fdb38966
   releases:
-    - 0.13.0
+    - 1.0.0
   lab:
     id: drbd
-    format: 10
+    format: 11
     title:
       ko: Pacemaker로 DRBD 관리하기
       en: DRBD under Pacemaker
@@ -161,6 +161,11 @@
           - split
         within: 60
   files: {}
+- revision: abbbf49c570b218f
+  releases:
+    - 0.13.0
+  changes:
+    lab/format: 10
 - revision: c4a0dda36431c6ce
   releases:
     - 0.10.0

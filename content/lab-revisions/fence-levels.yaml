@@ -1,11 +1,11 @@
 # Written by `npm run keep-revisions`. Results are graded by these definitions: do not edit them.
 # The newest comes first. Each of the others is the one above it with its `changes` (src/lab/format/changes.ts).
-- revision: 84eef1c6520e8047
+- revision: c82b4496ebf82a28
   releases:
-    - 0.13.0
+    - 1.0.0
   lab:
     id: fence-levels
-    format: 10
+    format: 11
     title:
       ko: "펜싱 레벨: BMC도 함께 꺼질 때"
       en: "Fencing levels: when the BMC dies too"
@@ -52,17 +52,17 @@
           - running: fence_apc
       - id: first
         text:
-          ko: 각 노드의 레벨 1은 그 노드의 BMC 하나이고, 그 장치가 실행됩니다.
-          en: Level 1 of each node is its BMC alone, and that device is running.
+          ko: 각 노드의 첫 레벨은 그 노드의 BMC 하나이고, 그 장치가 실행됩니다.
+          en: The first level of each node is its BMC alone, and that device is running.
         settling: "!idle"
         checks:
           - each:
               - node1
               - node2
-            holds: "resources('stonith ip~' + {'node1': '10.0.0.11', 'node2': '10.0.0.12'}['$node']) .exists(d, fenceLevels('$node')[0] == [d.id] && machines.exists(n, cib(n, \"//fencing-level[@index='1' and @devices='\" + d.id + \"']\")))"
+            holds: "resources('stonith ip~' + {'node1': '10.0.0.11', 'node2': '10.0.0.12'}['$node']) .exists(d, size(fenceLevels('$node')) > 0 && fenceLevels('$node')[0] == [d.id])"
             otherwise:
-              ko: $node의 BMC만으로 된 레벨 1이 없습니다.
-              en: There is no level 1 that consists of the BMC of $node.
+              ko: $node에 가장 먼저 시도하는 레벨이 그 노드의 BMC 하나가 아닙니다.
+              en: The level that is tried first for $node is not its BMC alone.
           - running: stonith ip~10.0.0.11
           - running: stonith ip~10.0.0.12
       - id: fallback
@@ -75,8 +75,8 @@
               - node2
             holds: size(fenceLevels('$node')) > 1
             otherwise:
-              ko: $node에는 레벨 1 다음에 시도할 레벨이 없습니다.
-              en: $node has no level to try after level 1.
+              ko: $node에는 첫 레벨 다음에 시도할 레벨이 없습니다.
+              en: $node has no level to try after the first.
           - each:
               - node1
               - node2
@@ -225,6 +225,23 @@
         under:
           - power-off
   files: {}
+- revision: 84eef1c6520e8047
+  releases:
+    - 0.13.0
+  changes:
+    lab/format: 10
+    lab/goals/first/text/ko: 각 노드의 레벨 1은 그 노드의 BMC 하나이고, 그 장치가 실행됩니다.
+    lab/goals/first/text/en: Level 1 of each node is its BMC alone, and that device is running.
+    lab/goals/first/checks/0..1:
+      - each:
+          - node1
+          - node2
+        holds: "resources('stonith ip~' + {'node1': '10.0.0.11', 'node2': '10.0.0.12'}['$node']) .exists(d, fenceLevels('$node')[0] == [d.id] && machines.exists(n, cib(n, \"//fencing-level[@index='1' and @devices='\" + d.id + \"']\")))"
+        otherwise:
+          ko: $node의 BMC만으로 된 레벨 1이 없습니다.
+          en: There is no level 1 that consists of the BMC of $node.
+    lab/goals/fallback/checks/0/otherwise/ko: $node에는 레벨 1 다음에 시도할 레벨이 없습니다.
+    lab/goals/fallback/checks/0/otherwise/en: $node has no level to try after level 1.
 - revision: cdee3d3e95ffdfa1
   releases:
     - 0.10.0

@@ -1,11 +1,11 @@
 # Written by `npm run keep-revisions`. Results are graded by these definitions: do not edit them.
 # The newest comes first. Each of the others is the one above it with its `changes` (src/lab/format/changes.ts).
-- revision: cb639e1e168d5289
+- revision: ffb53af9d79b4bee
   releases:
-    - 0.13.0
+    - 1.0.0
   lab:
     id: fence-race
-    format: 10
+    format: 11
     enforcesLabels: false
     title:
       ko: 두 노드와 펜스 레이스
@@ -34,13 +34,17 @@
           - fenceable: all
       - id: head-start
         text:
-          ko: node1의 펜싱이 5초 지연되어 펜스 레이스에서 node1이 이깁니다.
-          en: node1 wins a fence race, because fencing it is delayed by 5 seconds.
+          ko: node1의 펜싱만 지연되어 펜스 레이스에서 node1이 이깁니다. 그 펜싱도 30초 안에는 끝납니다.
+          en: node1 wins a fence race, because only its own fencing is delayed. That still takes at most 30 seconds.
         checks:
+          - holds: resources('stonith').all(d, !has(d.parameters.pcmk_delay_max) || seconds(d.parameters.pcmk_delay_max) == 0 || has(d.parameters.pcmk_delay_base) || has(d.parameters.delay))
+            otherwise:
+              ko: 무작위 지연만으로는 누가 이길지 정해지지 않습니다.
+              en: A random delay alone leaves the winner to chance.
           - fenceable:
               node: node1
-              notBefore: 5
-              within: 6.5
+              notBefore: 2
+              within: 30
           - fenceable:
               node: node2
           - fenceable:
@@ -147,6 +151,18 @@
       node1# dnf install -y fence-agents-virsh
       node2# dnf install -y fence-agents-virsh
       node1# pcs resource create web ocf:pacemaker:Dummy --wait=30
+- revision: cb639e1e168d5289
+  releases:
+    - 0.13.0
+  changes:
+    lab/format: 10
+    lab/goals/head-start/text/ko: node1의 펜싱이 5초 지연되어 펜스 레이스에서 node1이 이깁니다.
+    lab/goals/head-start/text/en: node1 wins a fence race, because fencing it is delayed by 5 seconds.
+    lab/goals/head-start/checks/0..2:
+      - fenceable:
+          node: node1
+          notBefore: 5
+          within: 6.5
 - revision: 2592af12392374a5
   releases:
     - 0.11.0

@@ -3,6 +3,7 @@
 - revision: 8b10dd98e9f5ecf0
   releases:
     - 0.13.0
+    - 1.0.0
   lab:
     id: first-cluster
     format: 9

@@ -1,11 +1,11 @@
 # Written by `npm run keep-revisions`. Results are graded by these definitions: do not edit them.
 # The newest comes first. Each of the others is the one above it with its `changes` (src/lab/format/changes.ts).
-- revision: 87c6ffa10b1fa377
+- revision: 3e1bfd85f3ad0263
   releases:
-    - 0.13.0
+    - 1.0.0
   lab:
     id: grow-volume
-    format: 10
+    format: 11
     title:
       ko: 서비스 중에 볼륨 늘리기
       en: Grow a volume while it serves
@@ -92,3 +92,8 @@
       node1-3# for disk in sdc sdd; do echo 1 > /sys/block/$disk/device/delete; done
       node4# for disk in sdc sdd; do targetcli backstores/fileio delete $disk; rm /var/lib/iscsi_disks/$disk.img; done; targetcli saveconfig
       node1# fallocate -l 1900M /var/www/html/catalogue.tar; sync
+- revision: 87c6ffa10b1fa377
+  releases:
+    - 0.13.0
+  changes:
+    lab/format: 10

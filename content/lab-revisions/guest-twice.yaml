@@ -1,11 +1,11 @@
 # Written by `npm run keep-revisions`. Results are graded by these definitions: do not edit them.
 # The newest comes first. Each of the others is the one above it with its `changes` (src/lab/format/changes.ts).
-- revision: 9fd64c6df2feafa5
+- revision: d07f402eb1ba1a82
   releases:
-    - 0.13.0
+    - 1.0.0
   lab:
     id: guest-twice
-    format: 10
+    format: 11
     title:
       ko: 두 곳에서 실행되는 게스트
       en: One guest, running twice
@@ -80,3 +80,8 @@
       # Two separate settings each let a node start the guest before the other is fenced.
       node1# pcs property set stonith-enabled=false; pcs resource meta shop requires=quorum
       host# curl -s '192.168.90.210/?order=piano'
+- revision: 9fd64c6df2feafa5
+  releases:
+    - 0.13.0
+  changes:
+    lab/format: 10

@@ -1,11 +1,11 @@
 # Written by `npm run keep-revisions`. Results are graded by these definitions: do not edit them.
 # The newest comes first. Each of the others is the one above it with its `changes` (src/lab/format/changes.ts).
-- revision: 0a8a4b6c4536e5c7
+- revision: 437d359fb9f91d67
   releases:
-    - 0.13.0
+    - 1.0.0
   lab:
     id: ha-guest
-    format: 10
+    format: 11
     title:
       ko: 멈추지 않고 옮겨 가는 게스트
       en: A guest that moves without stopping
@@ -35,7 +35,7 @@
           - each:
               - node1
               - node2
-            holds: "[49152, 49215].all(port, allows('$node', '$node' == 'node1' ? '192.168.90.120' : '192.168.90.110', port))"
+            holds: "reached('emptied') || allows('$node', '$node' == 'node1' ? '192.168.90.120' : '192.168.90.110', 49152)"
             otherwise:
               ko: $node의 방화벽이 지금 또는 재부팅 뒤에 마이그레이션 포트를 막습니다.
               en: The firewall of $node blocks the migration ports, now or after a reboot.
@@ -68,7 +68,7 @@
               en: A cron job, rc.local or a unit on $node has a command that starts a guest.
       - id: emptied
         text:
-          ko: node1을 스탠바이로 바꾸자 게스트가 재부팅 없이 node2로 옮겨 갔습니다.
+          ko: node1을 스탠바이로 바꾸면 게스트가 재부팅 없이 node2로 옮겨 갑니다.
           en: With node1 on standby, the guest has moved to node2 without a reboot.
         latched: true
         settling: "!idle"
@@ -119,3 +119,10 @@
           - kill
         within: 60
   files: {}
+- revision: 0a8a4b6c4536e5c7
+  releases:
+    - 0.13.0
+  changes:
+    lab/format: 10
+    lab/goals/path/checks/2/holds: "[49152, 49215].all(port, allows('$node', '$node' == 'node1' ? '192.168.90.120' : '192.168.90.110', port))"
+    lab/goals/emptied/text/ko: node1을 스탠바이로 바꾸자 게스트가 재부팅 없이 node2로 옮겨 갔습니다.

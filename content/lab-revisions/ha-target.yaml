@@ -1,11 +1,11 @@
 # Written by `npm run keep-revisions`. Results are graded by these definitions: do not edit them.
 # The newest comes first. Each of the others is the one above it with its `changes` (src/lab/format/changes.ts).
-- revision: 462c4d00e6d956b8
+- revision: e9770f9c63aee0ce
   releases:
-    - 0.13.0
+    - 1.0.0
   lab:
     id: ha-target
-    format: 10
+    format: 11
     title:
       ko: 고가용성 iSCSI 타깃
       en: A highly available iSCSI target
@@ -131,6 +131,8 @@
       # try-switchover gives its commands to the servers over ssh.
       node3# dnf -y install sshpass; test -f .ssh/id_rsa || ssh-keygen -N '' -f /root/.ssh/id_rsa
       node3# for node in node1 node2; do sshpass -p centos ssh-copy-id -o StrictHostKeyChecking=no $node.example.com; done
+      # Node fencing doesn't notice broken replication, so a failover could promote a stale copy.
+      node1-2# sed -i '/^resource/a\  net { fencing resource-and-stonith; }\n  handlers { fence-peer /usr/lib/drbd/crm-fence-peer.9.sh; unfence-peer /usr/lib/drbd/crm-unfence-peer.9.sh; }' /etc/drbd.d/r0.res; drbdadm adjust r0
     files/try-switchover: |
       #!/bin/bash
       # Writes orders to /srv while the active storage server goes into standby and comes back.
@@ -155,3 +157,12 @@
       done
       if ! wait $!; then echo "The target didn't leave $active." >&2; exit 1; fi
       echo "All orders were written. Longest wait: $longest s"
+- revision: 462c4d00e6d956b8
+  releases:
+    - 0.13.0
+  changes:
+    lab/format: 10
+    files/before.sh: |
+      # try-switchover gives its commands to the servers over ssh.
+      node3# dnf -y install sshpass; test -f .ssh/id_rsa || ssh-keygen -N '' -f /root/.ssh/id_rsa
+      node3# for node in node1 node2; do sshpass -p centos ssh-copy-id -o StrictHostKeyChecking=no $node.example.com; done

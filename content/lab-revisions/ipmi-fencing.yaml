@@ -1,11 +1,11 @@
 # Written by `npm run keep-revisions`. Results are graded by these definitions: do not edit them.
 # The newest comes first. Each of the others is the one above it with its `changes` (src/lab/format/changes.ts).
-- revision: 4fff5f2d26c46fa7
+- revision: 1369a7cc0a1458ef
   releases:
-    - 0.13.0
+    - 1.0.0
   lab:
     id: ipmi-fencing
-    format: 10
+    format: 11
     title:
       ko: 처음부터 설정하는 IPMI 펜싱
       en: IPMI fencing from scratch
@@ -90,6 +90,11 @@
       node1-2# printf 'server  BMC\nnode1   10.0.0.12\nnode2   10.0.0.11\n' > /root/inventory.txt
       node2# nmcli con mod eth2 connection.autoconnect no
       node2# reboot
+- revision: 4fff5f2d26c46fa7
+  releases:
+    - 0.13.0
+  changes:
+    lab/format: 10
 - revision: 9904cf788d12208a
   releases:
     - 0.12.0

@@ -1,11 +1,11 @@
 # Written by `npm run keep-revisions`. Results are graded by these definitions: do not edit them.
 # The newest comes first. Each of the others is the one above it with its `changes` (src/lab/format/changes.ts).
-- revision: 53ccb2434d6579e3
+- revision: b89f6f95cd9bcf0c
   releases:
-    - 0.13.0
+    - 1.0.0
   lab:
     id: iscsi
-    format: 10
+    format: 11
     enforcesLabels: false
     title:
       ko: iSCSI로 디스크 함께 쓰기
@@ -207,6 +207,11 @@
         under:
           - restart
   files: {}
+- revision: 53ccb2434d6579e3
+  releases:
+    - 0.13.0
+  changes:
+    lab/format: 10
 - revision: ab5ad84bc72d4878
   releases:
     - 0.10.0

@@ -1,11 +1,11 @@
 # Written by `npm run keep-revisions`. Results are graded by these definitions: do not edit them.
 # The newest comes first. Each of the others is the one above it with its `changes` (src/lab/format/changes.ts).
-- revision: 3fe278f9df274df2
+- revision: 2428980bc238e6a7
   releases:
-    - 0.13.0
+    - 1.0.0
   lab:
     id: keepalived
-    format: 10
+    format: 11
     title:
       ko: keepalived와 두 마스터
       en: keepalived and two masters
@@ -87,7 +87,7 @@
               - node2
             probe:
               machine: $node
-              run: find /etc/keepalived -name '*.conf' | xargs sed -i -e '/^ *priority/d' -e '/virtual_router_id/a priority 1'; systemctl restart keepalived; sleep 15; ! ip addr | grep 192.168.90.200
+              run: own=$(find /etc/keepalived -type f); included=$(sed -nE 's#^\s*include\w*\s+(/\S+).*#\1#p' $own); grep -ls virtual_router_id $own $included | xargs sed -i -e '/^\s*priority/d' -e '/virtual_router_id/a priority 1'; systemctl restart keepalived; sleep 15; ! ip addr | grep 192.168.90.200
               limit: 30
             otherwise:
               ko: 복사본에서 $node의 우선순위를 낮추어도 주소를 내놓지 않았습니다. 상대의 광고를 받고 있습니까?
@@ -148,6 +148,12 @@
           server node4 192.168.90.140:80 check
       END
       node1# dnf -y install sshpass; ssh-keygen -q -N '' -f /root/.ssh/id_rsa; ssh-keyscan node2 >> /root/.ssh/known_hosts; sshpass -p centos ssh-copy-id node2
+- revision: 3fe278f9df274df2
+  releases:
+    - 0.13.0
+  changes:
+    lab/format: 10
+    lab/goals/serve/checks/3/probe/run: find /etc/keepalived -name '*.conf' | xargs sed -i -e '/^ *priority/d' -e '/virtual_router_id/a priority 1'; systemctl restart keepalived; sleep 15; ! ip addr | grep 192.168.90.200
 - revision: d5373019fcde8027
   releases:
     - 0.12.0

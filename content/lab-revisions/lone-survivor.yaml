@@ -8,6 +8,7 @@
     - 0.12.1
     - 0.12.2
     - 0.13.0
+    - 1.0.0
   lab:
     id: lone-survivor
     format: 9

@@ -1,11 +1,11 @@
 # Written by `npm run keep-revisions`. Results are graded by these definitions: do not edit them.
 # The newest comes first. Each of the others is the one above it with its `changes` (src/lab/format/changes.ts).
-- revision: eb155f12b251572a
+- revision: 777d11412f1d4986
   releases:
-    - 0.13.0
+    - 1.0.0
   lab:
     id: lost-uplink
-    format: 10
+    format: 11
     title:
       ko: 끊어진 업링크
       en: A lost uplink
@@ -65,10 +65,10 @@
             otherwise:
               ko: 연결 상태를 검사하는 리소스가 없습니다.
               en: No resource checks connectivity.
-          - holds: "!machines.exists(n, cib(n, '//rsc_location//date_expression'))"
+          - holds: "!machines.exists(n, cib(n, \"//rsc_location[.//date_expression][.//@score-attribute or .//expression[not(starts-with(@attribute, '#'))]]\"))"
             otherwise:
-              ko: 날짜나 시각에 따라 달라지는 위치 규칙이 있습니다.
-              en: A location rule depends on the date or time.
+              ko: 노드 속성을 읽는 규칙이 날짜나 시각에 따라 달라집니다.
+              en: A rule that reads a node attribute depends on the date or time.
           - reviewed:
               - ping-unused
               - attribute-not-maintained
@@ -152,6 +152,16 @@
           - uplink
         within: 90
   files: {}
+- revision: eb155f12b251572a
+  releases:
+    - 0.13.0
+  changes:
+    lab/format: 10
+    lab/goals/follow/checks/1..2:
+      - holds: "!machines.exists(n, cib(n, '//rsc_location//date_expression'))"
+        otherwise:
+          ko: 날짜나 시각에 따라 달라지는 위치 규칙이 있습니다.
+          en: A location rule depends on the date or time.
 - revision: 02cde221cd9bd8b6
   releases:
     - 0.11.0

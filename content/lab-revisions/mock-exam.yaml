@@ -1,11 +1,11 @@
 # Written by `npm run keep-revisions`. Results are graded by these definitions: do not edit them.
 # The newest comes first. Each of the others is the one above it with its `changes` (src/lab/format/changes.ts).
-- revision: e5ae3fcbcdaae6b0
+- revision: ab366589d1262d7d
   releases:
-    - 0.13.0
+    - 1.0.0
   lab:
     id: mock-exam
-    format: 10
+    format: 11
     title:
       ko: 모의시험
       en: Mock exam
@@ -417,6 +417,11 @@
       saveconfig
       exit
       EOF
+- revision: e5ae3fcbcdaae6b0
+  releases:
+    - 0.13.0
+  changes:
+    lab/format: 10
 - revision: 52878d52942ef35e
   releases:
     - 0.10.0

@@ -1,11 +1,11 @@
 # Written by `npm run keep-revisions`. Results are graded by these definitions: do not edit them.
 # The newest comes first. Each of the others is the one above it with its `changes` (src/lab/format/changes.ts).
-- revision: fb6f25b92d3b4df0
+- revision: adc7313dafd95545
   releases:
-    - 0.13.0
+    - 1.0.0
   lab:
     id: replace-array
-    format: 10
+    format: 11
     title:
       ko: 서비스 중에 스토리지 교체하기
       en: Replace the array under a running service
@@ -124,3 +124,8 @@
       # Only the website's LUN remains on the old array, so that the listings are short.
       node1-2# for disk in sdc sdd; do echo 1 > /sys/block/$disk/device/delete; done
       node4# targetcli backstores/fileio delete sdc; targetcli backstores/fileio delete sdd; targetcli saveconfig
+- revision: fb6f25b92d3b4df0
+  releases:
+    - 0.13.0
+  changes:
+    lab/format: 10

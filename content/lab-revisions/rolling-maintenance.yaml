@@ -1,11 +1,11 @@
 # Written by `npm run keep-revisions`. Results are graded by these definitions: do not edit them.
 # The newest comes first. Each of the others is the one above it with its `changes` (src/lab/format/changes.ts).
-- revision: edac89829f5eb8a6
+- revision: 8e4a3bb76e091260
   releases:
-    - 0.13.0
+    - 1.0.0
   lab:
     id: rolling-maintenance
-    format: 10
+    format: 11
     title:
       ko: 쿼럼과 서비스를 지키는 롤링 유지보수
       en: Rolling maintenance
@@ -128,6 +128,11 @@
     before.sh: |
       # The last maintenance left a ban and a standby behind, and the cluster is started by hand.
       node1# pcs cluster disable --all; pcs resource ban web node2; pcs node standby node3 --wait
+- revision: edac89829f5eb8a6
+  releases:
+    - 0.13.0
+  changes:
+    lab/format: 10
 - revision: 7acaef77ee5cacf2
   releases:
     - 0.10.0

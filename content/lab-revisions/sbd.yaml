@@ -1,11 +1,11 @@
 # Written by `npm run keep-revisions`. Results are graded by these definitions: do not edit them.
 # The newest comes first. Each of the others is the one above it with its `changes` (src/lab/format/changes.ts).
-- revision: 8096571a1c406f98
+- revision: c0405430371e44cc
   releases:
-    - 0.13.0
+    - 1.0.0
   lab:
     id: sbd
-    format: 10
+    format: 11
     title:
       ko: 공유 디스크 SBD와 디스크 없는 SBD
       en: SBD with and without a disk
@@ -31,8 +31,8 @@
       - id: disk
         latched: true
         text:
-          ko: 두 노드가 디스크로 서로를 펜싱할 수 있고, node1의 펜싱은 5초 지연됩니다.
-          en: The nodes can fence each other through the disk, and fencing node1 is delayed by 5 seconds.
+          ko: 두 노드가 디스크로 서로를 펜싱할 수 있고, node1의 펜싱만 지연됩니다. 그 펜싱도 30초 안에는 끝납니다.
+          en: The nodes can fence each other through the disk, and only the fencing of node1 is delayed. That still takes at most 30 seconds.
         settling: "!idle && size(machines.node1.cluster.online) == 2"
         checks:
           - holds: size(resources('fence_sbd')) > 0 && size(resources('fence_sbd')) == size(resources('stonith'))
@@ -53,8 +53,8 @@
               within: 3
           - fenceable:
               node: node1
-              notBefore: 5
-              within: 8
+              notBefore: 3
+              within: 30
       - id: predict
         level: extended
         weight: 0
@@ -172,6 +172,18 @@
           - uplink
           - power-off
   files: {}
+- revision: 8096571a1c406f98
+  releases:
+    - 0.13.0
+  changes:
+    lab/format: 10
+    lab/goals/disk/text/ko: 두 노드가 디스크로 서로를 펜싱할 수 있고, node1의 펜싱은 5초 지연됩니다.
+    lab/goals/disk/text/en: The nodes can fence each other through the disk, and fencing node1 is delayed by 5 seconds.
+    lab/goals/disk/checks/5..6:
+      - fenceable:
+          node: node1
+          notBefore: 5
+          within: 8
 - revision: 164c0ee6cfc40309
   releases:
     - 0.10.0

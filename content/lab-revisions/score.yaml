@@ -1,11 +1,11 @@
 # Written by `npm run keep-revisions`. Results are graded by these definitions: do not edit them.
 # The newest comes first. Each of the others is the one above it with its `changes` (src/lab/format/changes.ts).
-- revision: e2dad99183af8c58
+- revision: c1e1270b83d19004
   releases:
-    - 0.13.0
+    - 1.0.0
   lab:
     id: score
-    format: 10
+    format: 11
     enforcesLabels: false
     title:
       ko: INFINITY와 점수
@@ -21,7 +21,7 @@
     goals:
       - id: priorities
         text:
-          ko: 리소스 A의 priority는 5, B의 priority는 50입니다.
+          ko: 리소스 A의 우선순위는 5, B의 우선순위는 50입니다.
           en: Resource A has priority 5, and B has priority 50.
         checks:
           - holds: "'A' in machines.node4.cluster.resources"
@@ -76,7 +76,7 @@
               en: 'No constraint forces B to follow A. Check the score and the direction: "B with A" is not "A with B".'
       - id: scores
         text:
-          ko: 두 리소스가 모두 node2에서 실행되고, node2에서 A의 점수는 1010에 두 리소스의 stickiness를 더한 값입니다.
+          ko: 두 리소스가 모두 node2에서 실행되고, node2에서 A의 점수는 1010에 두 리소스의 스티키니스를 더한 값입니다.
           en: Both run on node2, where A scores 1010 plus the stickiness of both.
         settling: "!idle"
         checks:
@@ -91,11 +91,11 @@
               run: crm_simulate -sL
               shows: "A allocation score on node2\\.example\\.com: (1010|1012|2010)$"
             otherwise:
-              ko: crm_simulate -sL에서 A의 node2 점수가 1012도, 2010(stickiness가 500일 때)도 아닙니다.
+              ko: crm_simulate -sL에서 A의 node2 점수가 1012도, 2010(스티키니스가 500일 때)도 아닙니다.
               en: In crm_simulate -sL, the score of A on node2 is neither 1012 nor, with a stickiness of 500, 2010.
       - id: stickiness
         text:
-          ko: 모든 리소스의 stickiness가 500입니다.
+          ko: 모든 리소스의 스티키니스가 500입니다.
           en: Every resource has a stickiness of 500.
         checks:
           - holds: "['A', 'B'].all(id, score(meta(id, 'resource-stickiness')) == 500)"
@@ -109,7 +109,7 @@
     exam:
       - id: standby
         title:
-          ko: node2를 standby로 전환합니다.
+          ko: node2를 스탠바이로 전환합니다.
           en: node2 is put into standby.
         weight: 1
         do:
@@ -124,7 +124,7 @@
               en: A and B move to node1 together.
       - id: back
         title:
-          ko: node2가 standby였다가 복귀합니다.
+          ko: node2를 스탠바이로 전환했다가 복귀시킵니다.
           en: node2 returns from standby.
         weight: 1
         do:
@@ -138,7 +138,7 @@
           - within: 30
             holds: "!('node2.example.com' in machines.node4.cluster.standby) && runs('A') == 'node1' && runs('B') == 'node1'"
             text:
-              ko: stickiness가 500이므로 두 리소스 모두 node1에 머뭅니다(1100 대 1010).
+              ko: 스티키니스가 500이므로 두 리소스 모두 node1에 머뭅니다(1100 대 1010).
               en: With a stickiness of 500, both stay on node1 (1100 against 1010).
     promises:
       - id: failure
@@ -153,6 +153,18 @@
       node4# pcs host auth -u hacluster -p centos node1.example.com node2.example.com node3.example.com node4.example.com
       node4# pcs cluster setup ha_cluster_lab node1.example.com node2.example.com node3.example.com node4.example.com --enable --start --wait=120
       node4# pcs property set stonith-enabled=false
+- revision: e2dad99183af8c58
+  releases:
+    - 0.13.0
+  changes:
+    lab/format: 10
+    lab/goals/priorities/text/ko: 리소스 A의 priority는 5, B의 priority는 50입니다.
+    lab/goals/scores/text/ko: 두 리소스가 모두 node2에서 실행되고, node2에서 A의 점수는 1010에 두 리소스의 stickiness를 더한 값입니다.
+    lab/goals/scores/checks/2/otherwise/ko: crm_simulate -sL에서 A의 node2 점수가 1012도, 2010(stickiness가 500일 때)도 아닙니다.
+    lab/goals/stickiness/text/ko: 모든 리소스의 stickiness가 500입니다.
+    lab/exam/standby/title/ko: node2를 standby로 전환합니다.
+    lab/exam/back/title/ko: node2가 standby였다가 복귀합니다.
+    lab/exam/back/expect/0/text/ko: stickiness가 500이므로 두 리소스 모두 node1에 머뭅니다(1100 대 1010).
 - revision: 8427341f5a0d3220
   releases:
     - 0.10.0

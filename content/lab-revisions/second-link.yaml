@@ -1,11 +1,11 @@
 # Written by `npm run keep-revisions`. Results are graded by these definitions: do not edit them.
 # The newest comes first. Each of the others is the one above it with its `changes` (src/lab/format/changes.ts).
-- revision: a5714bfe84509f09
+- revision: 7adb65a4ca014005
   releases:
-    - 0.13.0
+    - 1.0.0
   lab:
     id: second-link
-    format: 10
+    format: 11
     title:
       ko: 두 번째 Corosync 링크
       en: A second corosync link
@@ -110,6 +110,11 @@
       host# echo '<network><name>heartbeat</name></network>' > /tmp/heartbeat.xml; virsh net-define /tmp/heartbeat.xml && virsh net-start heartbeat && virsh net-autostart heartbeat
       host# for n in node1 node2; do virsh attach-interface $n network heartbeat --model virtio --live --config; done
       node1# pcs cluster enable --all
+- revision: a5714bfe84509f09
+  releases:
+    - 0.13.0
+  changes:
+    lab/format: 10
 - revision: d409a38f9c484fa5
   releases:
     - 0.10.0

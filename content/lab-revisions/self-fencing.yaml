@@ -1,11 +1,11 @@
 # Written by `npm run keep-revisions`. Results are graded by these definitions: do not edit them.
 # The newest comes first. Each of the others is the one above it with its `changes` (src/lab/format/changes.ts).
-- revision: 700c0d4f46e5ab04
+- revision: 7c3e4e477efa87c3
   releases:
-    - 0.13.0
+    - 1.0.0
   lab:
     id: self-fencing
-    format: 10
+    format: 11
     enforcesLabels: false
     title:
       ko: 워치독을 이용한 자체 펜싱
@@ -39,21 +39,29 @@
               en: sbd is not running on $node. It starts together with the cluster.
       - id: trust
         text:
-          ko: 클러스터는 사라진 노드가 10초 안에 스스로 리셋된다고 간주합니다.
-          en: The cluster assumes that a lost node has reset itself within 10 seconds.
+          ko: 클러스터는 워치독이 만료될 때까지 기다린 뒤에 사라진 노드가 리셋되었다고 간주합니다.
+          en: The cluster waits for the watchdog of a lost node, and then assumes that the node has reset itself.
         checks:
-          - holds: "option('stonith-watchdog-timeout').startsWith('-') ? ['node1', 'node2', 'node3'].all(n, machines[n].sbd.timeout == 5.0) : seconds(option('stonith-watchdog-timeout')) == 10"
+          - holds: option('stonith-watchdog-timeout').startsWith('-') || seconds(option('stonith-watchdog-timeout')) > 0
             otherwise:
-              ko: stonith-watchdog-timeout이 10초가 아닙니다. 이 속성은 sbd가 실행 중일 때만 설정할 수 있습니다.
-              en: stonith-watchdog-timeout is not 10 seconds. It can only be set while sbd is running.
+              ko: stonith-watchdog-timeout이 설정되지 않았거나 0입니다. 이 속성은 sbd가 실행 중일 때만 설정할 수 있습니다.
+              en: stonith-watchdog-timeout is unset or 0. It can only be set while sbd is running.
+          - each:
+              - node1
+              - node2
+              - node3
+            holds: option('stonith-watchdog-timeout').startsWith('-') || seconds(option('stonith-watchdog-timeout')) > machines.$node.sbd.timeout
+            otherwise:
+              ko: stonith-watchdog-timeout이 $node의 워치독 타임아웃보다 길지 않습니다.
+              en: stonith-watchdog-timeout is no longer than the timeout of the watchdog on $node.
           - holds: "!property('stonith-enabled').matches('(?i)^(false|off|no|n|0)$')"
             otherwise:
               ko: 펜싱이 꺼져 있습니다.
               en: Fencing is disabled.
       - id: service
         text:
-          ko: 워치독을 사용하는 클러스터에서 web이 실행되고, 어느 노드든 넘겨받을 수 있습니다.
-          en: web is running in the watchdog-protected cluster, and any node can take it over.
+          ko: 워치독을 사용하는 클러스터에서 web이 실행되고, 어느 노드로든 옮길 수 있습니다.
+          en: web is running in the watchdog-protected cluster, and can be moved to any node.
         settling: "!idle"
         checks:
           - holds: property('have-watchdog') == 'true'
@@ -120,6 +128,20 @@
       node1# pcs resource create web ocf:pacemaker:Dummy --wait=30
       node1# pcs constraint location web prefers node3.example.com=100
       node1# pcs property set stonith-enabled=true
+- revision: 700c0d4f46e5ab04
+  releases:
+    - 0.13.0
+  changes:
+    lab/format: 10
+    lab/goals/trust/text/ko: 클러스터는 사라진 노드가 10초 안에 스스로 리셋된다고 간주합니다.
+    lab/goals/trust/text/en: The cluster assumes that a lost node has reset itself within 10 seconds.
+    lab/goals/trust/checks/0..2:
+      - holds: "option('stonith-watchdog-timeout').startsWith('-') ? ['node1', 'node2', 'node3'].all(n, machines[n].sbd.timeout == 5.0) : seconds(option('stonith-watchdog-timeout')) == 10"
+        otherwise:
+          ko: stonith-watchdog-timeout이 10초가 아닙니다. 이 속성은 sbd가 실행 중일 때만 설정할 수 있습니다.
+          en: stonith-watchdog-timeout is not 10 seconds. It can only be set while sbd is running.
+    lab/goals/service/text/ko: 워치독을 사용하는 클러스터에서 web이 실행되고, 어느 노드든 넘겨받을 수 있습니다.
+    lab/goals/service/text/en: web is running in the watchdog-protected cluster, and any node can take it over.
 - revision: 19568e066c4e5721
   releases:
     - 0.10.0

@@ -1,11 +1,11 @@
 # Written by `npm run keep-revisions`. Results are graded by these definitions: do not edit them.
 # The newest comes first. Each of the others is the one above it with its `changes` (src/lab/format/changes.ts).
-- revision: 7c977da09cf04a45
+- revision: 24b153a12d6c55f9
   releases:
-    - 0.13.0
+    - 1.0.0
   lab:
     id: tie-breaker
-    format: 10
+    format: 11
     enforcesLabels: false
     title:
       ko: 타이브레이커
@@ -119,6 +119,11 @@
       node1# pcs cluster setup quartet node1.example.com node2.example.com node3.example.com node4.example.com --enable --start --wait=120
       node1# pcs property set stonith-enabled=false
       node1# pcs resource create web ocf:pacemaker:Dummy --wait=30
+- revision: 7c977da09cf04a45
+  releases:
+    - 0.13.0
+  changes:
+    lab/format: 10
 - revision: 4594bded4e20cbd3
   releases:
     - 0.11.0

@@ -1,11 +1,11 @@
 # Written by `npm run keep-revisions`. Results are graded by these definitions: do not edit them.
 # The newest comes first. Each of the others is the one above it with its `changes` (src/lab/format/changes.ts).
-- revision: f2d3a620d1d9e0d8
+- revision: 99aefccff4da9d9e
   releases:
-    - 0.13.0
+    - 1.0.0
   lab:
     id: torn-disk
-    format: 10
+    format: 11
     enforcesLabels: false
     title:
       ko: 찢어진 디스크
@@ -104,6 +104,11 @@
       node1# echo 'order 1002: 12 chairs' > /srv/orders/1002.txt; sync
       node2# echo 'order 1003: 1 table' > /srv/orders/1003.txt; sync
       host# virsh reset node1; virsh reset node2; sleep 90
+- revision: f2d3a620d1d9e0d8
+  releases:
+    - 0.13.0
+  changes:
+    lab/format: 10
 - revision: 4fd7c94c77cff2c6
   releases:
     - 0.10.0
