@@ -44,8 +44,17 @@ export interface Debrief {
 const LOG_LINES_MAX = 8;
 const CLUE_LINES_MAX = 6;
 
-/** `start` is the world in which this student's run began, so the lines are those that they could have seen. */
-export async function debriefOf(lab: Lab, key: AnswerKey, start: World, present: World): Promise<Debrief> {
+/**
+ * `start` is the world in which this student's run began, so the lines are those that they could have seen. `comparable` is
+ * what their input makes of that very world, which `present` isn't if it came from another release.
+ */
+export async function debriefOf(
+  lab: Lab,
+  key: AnswerKey,
+  start: World,
+  present: World,
+  comparable = present,
+): Promise<Debrief> {
   const logs = await logsByCause(lab, key, start);
   const causes: Debrief['causes'][number][] = [];
   for (const [at, { clues, log, actions: _actions, cure: _cure, ...cause }] of key.causes.entries()) {
@@ -68,7 +77,7 @@ export async function debriefOf(lab: Lab, key: AnswerKey, start: World, present:
   return {
     causes,
     repair: { steps, unmet: unmet?.reason ?? null },
-    changes: { own: differencesOf(start, present), model: differencesOf(start, model) },
+    changes: { own: differencesOf(start, comparable), model: differencesOf(start, model) },
     safeguards: {
       rules: reviewCluster(present).rules.length,
       weakened: newFindings(present, earlier, rulesetsOf(lab.features).noWorse),

@@ -7,14 +7,28 @@ import { builtInCauses } from '../../drills/library';
 import { labOfCode } from '../../drills/link';
 import { codeOfSet } from '../../drills/set-code';
 import { labOfStudent } from '../../drills/student-lab';
+import { RELEASE } from '../../kernel/release';
 import { toolSetOf } from '../../kernel/tool-set';
 import { LabError } from '../../lab/format/problem';
 import { requireUnlocked } from '../../simulation/locks';
-import { runOf } from '../class/run';
+import type { World } from '../../world/world';
+import { orRefused } from '../class/refusal';
+import { reproduceRun, watchdog } from '../class/reproduce-run';
+import { type Run, runOf } from '../class/run';
 import type { Engine } from '../engine';
 import { seedOf } from '../labs/lab-switching';
+import { releaseOf } from '../replay/input-log';
+import { stageOf } from '../replay/stage';
 import { prepareDrill } from './prepare';
 import { endWarmUp, warmUp } from './warm-up';
+
+/** Another release installs its machines differently, and a comparison with today's start would blame that on the student. */
+async function replayIfUpdated(engine: Engine, run: Run): Promise<World | null> {
+  if (run.legs.every((leg) => releaseOf(leg) === RELEASE)) return null;
+  const options = { stage: stageOf(engine, engine.options.factory), recorded: { verdicts: {} }, observe: () => ({}) };
+  const replayed = await orRefused(() => reproduceRun(run, '', { ...options, watchdog: watchdog() }));
+  return 'refused' in replayed ? null : replayed.closed;
+}
 
 function answersOf(engine: Engine) {
   const answerKey = async () =>
@@ -59,11 +73,12 @@ function answersOf(engine: Engine) {
       const { lab, world } = engine;
       if (!isPassed) requireUnlocked(world, 'hints');
       const key = await answerKey();
-      const seed = runOf(engine.timeline.log.moment)?.start.seed;
+      const run = runOf(engine.timeline.log.moment);
       const registry = await engine.labSession.catalogue.registry?.();
       if (!key || !registry || lab === null) return null;
-      const { world: start } = await engine.startWorlds.of(lab, '', seed, toolSetOf(world));
-      return debriefOf(await registry.catalogue.lab(lab), key, start, world);
+      const { world: start } = await engine.startWorlds.of(lab, '', run?.start.seed, toolSetOf(world));
+      const comparable = (run && (await replayIfUpdated(engine, run))) ?? world;
+      return debriefOf(await registry.catalogue.lab(lab), key, start, world, comparable);
     },
   };
 }
