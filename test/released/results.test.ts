@@ -8,7 +8,7 @@ import { typedSteps } from '../../src/engine/class/transcript';
 import { stageOf } from '../../src/engine/replay/stage';
 import { simulations } from '../../src/engine/simulations';
 import { RELEASE } from '../../src/kernel/release';
-import { everydayIf } from '../../src/kernel/test-runs';
+import { everydayIf, RELEASE_ONLY } from '../../src/kernel/test-runs';
 import type { LabFiles } from '../../src/lab/format/files';
 import { labRevision } from '../../src/lab/format/revision';
 import type { LabFile } from '../../src/lab/format/schema';
@@ -182,5 +182,51 @@ describe('when a course lab has other goals and another start', () => {
   test('the course’s goals do not apply to an instructor’s own variant of the lab', async () => {
     const { score } = await checkResult(resultOf('first-full'), next, stageWith());
     expect(score).toMatchObject({ of: 7, passed: false });
+  });
+});
+
+describe('when work began before an update of a course lab and was saved after it', () => {
+  const file: LabFile = parse(FIRST_CLUSTER['lab.yaml']!);
+  const text = { ko: '새 목표', en: 'New goal' };
+  const checks = [{ holds: "machines.node1.hostname == 'other'", otherwise: text }];
+  const labWith = (goals: readonly object[]) => ({ ...FIRST_CLUSTER, 'lab.yaml': stringify({ ...file, goals }) });
+  // The saved world remembers `survived` as met, whatever the goal asks now.
+  const changed = labWith(file.goals.map((goal) => (goal.id === 'survived' ? { ...goal, checks } : goal)));
+  const extended = labWith([...file.goals, { id: 'added', text, checks }]);
+
+  const savedFor = (lab: LabFiles, added: Result['verdicts'] = {}) => {
+    const result = resultOf('first-full');
+    const verdicts = { ...result.verdicts, ...added };
+    return sealed({ ...result, release: RELEASE, revision: labRevision(lab), verdicts });
+  };
+  const check = (result: Result, lab: LabFiles, { course = lab, regrade = false } = {}) =>
+    orRefused(() => checkResult(result, lab, stageWith(simulations, course), { regrade }));
+  const AS_BEFORE = { score: { points: 3, of: 3, passed: true }, gradedBy: { kind: 'released', release: '0.1.0' } };
+
+  test('a latched goal that has changed costs no grade', RELEASE_ONLY, async () => {
+    expect(await check(savedFor(changed), changed)).toMatchObject(AS_BEFORE);
+  });
+
+  test('regrading takes only that goal away', RELEASE_ONLY, async () => {
+    expect(await check(savedFor(changed), changed, { regrade: true })).toMatchObject({
+      score: { passed: false },
+      gradedBy: { kind: 'regraded', lost: ['survived'] },
+    });
+  });
+
+  test('the better grade counts, unless the instructor regrades', async () => {
+    const result = savedFor(extended, { added: 'unmet' });
+    expect(await check(result, extended)).toMatchObject(AS_BEFORE);
+    expect(await check(result, extended, { regrade: true })).toMatchObject({ score: { of: 7, passed: false } });
+  });
+
+  test('an instructor’s own variant is not graded by the course’s goals', async () => {
+    const result = savedFor(extended, { added: 'unmet' });
+    expect(await check(result, extended, { course: FIRST_CLUSTER })).toMatchObject({ score: { of: 7, passed: false } });
+  });
+
+  test('an edited result stays refused', async () => {
+    const result = { ...savedFor(extended), name: 'Another' };
+    expect(await check(result, extended)).toMatchObject({ refused: { reason: 'edited' } });
   });
 });

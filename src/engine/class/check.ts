@@ -18,7 +18,7 @@ import { capped } from '../replay/outcome';
 import type { ReplayObserver } from '../replay/player';
 import type { Reproduction } from '../replay/reproduce';
 import type { Stage } from '../replay/stage';
-import { asksTheSame, earlierRevisionOf, gradingBasisOf, releasesOf } from './grading-basis';
+import { asksTheSame, earlierRevisionOf, forOtherRevision, gradingBasisOf, releasesOf } from './grading-basis';
 import { orRefused, RefusalError } from './refusal';
 import { reproduceRun } from './reproduce-run';
 import { type Result, sealed } from './result';
@@ -91,7 +91,7 @@ async function checkRevision(
   stage: Stage,
   options: Pick<CheckOptions, 'regrade'>,
 ): Promise<VerifiedResult> {
-  if (!(ANSWER_KEY in files)) return checkAgainst(result, files, stage, options);
+  if (!(ANSWER_KEY in files)) return checkAcrossUpdate(result, files, stage, options);
   const { releasedDrills } = await import('../../drills/released/revisions');
   const isItsLab = (lab: LabFiles) => labRevision(lab) === result.revision;
   const releasedFor = (seed?: number) => {
@@ -112,6 +112,30 @@ async function checkRevision(
   const isRegraded = released && options.regrade && hasSameStart(own, released.files);
   const verified = asReleased && !isRegraded ? asReleased : await checkAgainst(result, own, stage, options);
   return isSet ? { ...verified, otherValues: seed !== studentSeed(result.name) } : verified;
+}
+
+/**
+ * Only a rehearsed hand-in knows which of two revisions suits the work. A work file, a live class and an LMS name one without a
+ * replay or a test, and a world keeps the latched goals of both.
+ */
+async function checkAcrossUpdate(
+  result: Result,
+  files: LabFiles,
+  stage: Stage,
+  options: Pick<CheckOptions, 'regrade'>,
+): Promise<VerifiedResult> {
+  const restated = forOtherRevision(result, files, await courseLabFiles(stage, result.lab));
+  if (!restated) return checkAgainst(result, files, stage, options);
+
+  const named = await orRefused(() => checkAgainst(result, files, stage, options));
+  const isVerified = !('refused' in named);
+  if (isVerified && (options.regrade || (named.score.passed && named.score.points === named.score.of))) return named;
+
+  const other = await orRefused(() => checkAgainst(restated, files, stage, options));
+  if (isVerified) return 'refused' in other || rankOf(named.score) >= rankOf(other.score) ? named : other;
+  if ('refused' in other)
+    throw new RefusalError(named.refused.reason, named.refused.about, named.refused.isOtherRevision);
+  return other;
 }
 
 async function checkAgainst(

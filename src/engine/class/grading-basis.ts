@@ -1,10 +1,11 @@
+import { RELEASE } from '../../kernel/release';
 import { featuresOf } from '../../lab/format/features';
 import { type LabFiles, labPrint } from '../../lab/format/files';
 import { readLab } from '../../lab/format/read-lab';
 import { releasedRevisions } from '../../lab/format/released-revisions';
 import { gradingDefinition, hasSameGrading, labRevision } from '../../lab/format/revision';
 import { releaseOf } from '../replay/input-log';
-import type { Result } from './result';
+import { type Result, sealed } from './result';
 
 /** How the revision that a result names relates to the instructor's lab. */
 export type GradingBasis =
@@ -43,6 +44,29 @@ export function earlierRevisionOf(
 ): LabFiles | undefined {
   const isKnownTo = (lab: LabFiles) => gradingBasisOf(result, lab, courseFiles).kind !== 'unknown';
   return earlier.length === 0 || isKnownTo(files) ? undefined : earlier.find(isKnownTo);
+}
+
+/**
+ * Work that went on through an update of a course lab was done for two revisions, and its result names only one of them.
+ * Returns the result as it would be for the other.
+ */
+export function forOtherRevision(result: Result, files: LabFiles, courseFiles: LabFiles | null): Result | undefined {
+  const releases = releasesOf(result);
+  const isUpdated = releases[0] !== releases.at(-1) && result.run?.start.lab === result.lab;
+  if (!isUpdated || !courseFiles || sealed(result).seal !== result.seal) return undefined;
+
+  const released = releasedRevisions(result.lab);
+  const labOf = (release = '') =>
+    release === RELEASE ? courseFiles : released.findLast((each) => each.releases.includes(release))?.files;
+  const labs = [labOf(releases[0]), labOf(releases.at(-1))].filter((lab) => lab !== undefined);
+  const isNamed = (lab: LabFiles) => labRevision(lab) === result.revision;
+  const other = labs.find((lab) => !isNamed(lab));
+  if (!other || !labs.some(isNamed)) return undefined;
+
+  const goals = readLab(null, other).goals.map(({ id }) => id);
+  const verdicts = Object.fromEntries(Object.entries(result.verdicts).filter(([goal]) => goals.includes(goal)));
+  const restated = sealed({ ...result, revision: labRevision(other), verdicts });
+  return gradingBasisOf(restated, files, courseFiles).kind === 'unknown' ? undefined : restated;
 }
 
 const hasPromises = (files: LabFiles) => featuresOf(gradingDefinition(files).lab).promises;
