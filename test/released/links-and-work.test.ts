@@ -1,17 +1,22 @@
 import { readFileSync } from 'node:fs';
 import { brotliDecompressSync } from 'node:zlib';
 import { afterEach, expect, test } from 'vitest';
+import { parse, stringify } from 'yaml';
 import { checkResult } from '../../src/engine/class/check';
 import { codesIn } from '../../src/engine/class/code-text';
 import { handIn } from '../../src/engine/class/hand-in';
 import { readLecture } from '../../src/engine/class/lecture';
+import { resultsOf } from '../../src/engine/class/work-results';
 import type { Engine } from '../../src/engine/engine';
 import { memoryStore } from '../../src/engine/persistence/stores';
 import { openRun, shareRun } from '../../src/engine/replay/shared-run';
 import { stageOf } from '../../src/engine/replay/stage';
 import { RELEASE } from '../../src/kernel/release';
+import { releasedRevisions } from '../../src/lab/format/released-revisions';
+import { labRevision } from '../../src/lab/format/revision';
+import type { LabFile } from '../../src/lab/format/schema';
 import { changedSimulator } from './changed-simulator';
-import { engineWith, FIRST_CLUSTER, pathOf, reworded, textOf } from './specimens';
+import { engineWith, FIRST_CLUSTER, pathOf, resultOf, reworded, textOf } from './specimens';
 
 const factory = changedSimulator(2.5);
 const course = reworded(FIRST_CLUSTER);
@@ -69,4 +74,25 @@ test.each([
   expect(refused).toBeNull();
   expect(JSON.parse(file)).toMatchObject({ release: RELEASE });
   expect(await checkResult(JSON.parse(file), files, stage)).toMatchObject({ score: { points, of: points }, gradedBy });
+});
+
+test.each([
+  ['asks the same', 'current', (goal: object) => goal],
+  [
+    'has changed',
+    'original',
+    (goal: object) => ({ ...goal, checks: [{ holds: 'false', otherwise: { ko: '아직입니다.', en: 'Not yet.' } }] }),
+  ],
+])('if a goal that was latched before an update %s, the %s revision is preferred', async (_, which, change) => {
+  const { files: original } = releasedRevisions('first-cluster').findLast(({ releases }) =>
+    releases.includes('0.1.0'),
+  )!;
+  const file: LabFile = parse(original['lab.yaml']!);
+  const goals = file.goals.map((goal) => (goal.id === 'survived' ? change(goal) : goal));
+  const current = { ...original, 'lab.yaml': stringify({ ...file, goals, passMark: 50 }) };
+  const engine = await started(current);
+  const work = { world: engine.world, closed: engine.world, run: resultOf('first-full').run, mode: 'guided' } as const;
+
+  const [first] = await resultsOf(work, stageOf(engine, factory), { name: 'Student' });
+  expect(first?.result.revision).toBe(labRevision(which === 'current' ? current : original));
 });

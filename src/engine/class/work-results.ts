@@ -1,14 +1,15 @@
 import { RELEASE } from '../../kernel/release';
 import { runFormatOf } from '../../kernel/tool-set';
 import { labPrint } from '../../lab/format/files';
-import { labRevision } from '../../lab/format/revision';
+import { hasSameGoal, labRevision } from '../../lab/format/revision';
 import type { LabMode } from '../../lab/grading/display';
 import type { World } from '../../world/world';
+import { releaseOf } from '../replay/input-log';
 import { labIdOf, originalLabFiles, stageWithLab } from '../replay/lab-stage';
 import { recordOutcome } from '../replay/outcome';
 import type { Stage } from '../replay/stage';
 import { NAME_MAX, printOf, type Result, sealed } from './result';
-import { momentOf, type Run } from './run';
+import { entriesOf, momentOf, type Run } from './run';
 
 /** An attempt at a lab, which need not be the open one. */
 interface Work {
@@ -23,15 +24,27 @@ export type Author = Pick<Result, 'name' | 'sender'>;
 
 export const cleanName = (name: string): string => name.trim().normalize('NFC').slice(0, NAME_MAX);
 
-/** Work that began before an update changed its lab was done for two revisions, so it has a result for each. */
+const latchedBeforeUpdate = ({ legs }: Run): string[] =>
+  legs
+    .filter((leg) => releaseOf(leg) !== RELEASE)
+    .flatMap(entriesOf)
+    .flatMap(({ deed }) => (deed.kind === 'reached' ? deed.goals : []));
+
+/**
+ * Work that began before an update changed its lab was done for two revisions, so it has a result for each. Of equal results,
+ * the first is the one to use.
+ */
 export async function resultsOf({ world, closed, run, mode }: Work, stage: Stage, { name, sender }: Author) {
   const current = await stage.lab(world);
   if (!current) throw new Error('no lab is open');
   const currentFiles = (await stage.labs.files?.(current.id)) ?? {};
   const revisions = [{ lab: current, files: currentFiles }];
   const original = run && (await originalLabFiles(momentOf(run)));
-  if (original && labRevision(original) !== labRevision(currentFiles))
+  if (original && labRevision(original) !== labRevision(currentFiles)) {
     revisions.push({ lab: (await stageWithLab(stage, current.id, original)).onlyLab, files: original });
+    // The world counts such a goal as met for both, and a replay would search for today's version at length.
+    if (latchedBeforeUpdate(run).some((goal) => !hasSameGoal(original, currentFiles, goal))) revisions.reverse();
+  }
   const results = [];
   for (const { lab, files } of revisions) {
     const verdicts = await lab.grade(world);

@@ -67,7 +67,7 @@ async function gradeAttempt(stage: Stage, id: string, attempt: Attempt, author: 
 
   const mode = isChallenge ? 'challenge' : 'guided';
   const graded = await resultsOf({ world: running, closed: world, run, mode }, stage, author);
-  // Reversed, so that the current revision wins a tie.
+  // Reversed, so that the first wins a tie.
   return graded.toReversed().map(({ result, lab, verdicts }) => ({
     rank: rankOf(scoreOf(lab.goals, verdicts)) + (isTested ? PASSED_TEST : 0),
     text: JSON.stringify(result),

@@ -59,6 +59,16 @@ export function hasSameGrading(a: LabFiles, b: LabFiles): boolean {
   return asked(a) === asked(b);
 }
 
+/** Whether two labs ask the same in the goal `id`. Throws LabError. */
+export function hasSameGoal(a: LabFiles, b: LabFiles, id: string): boolean {
+  const asked = (files: LabFiles) => {
+    const { lab } = gradingDefinition(files);
+    const goal = lab.goals?.find((each) => each.id === id);
+    return canonical(essenceOf(goal, featuresOf(lab)));
+  };
+  return asked(a) === asked(b);
+}
+
 function partsOf(all: LabFiles): { start: LabFiles; grading: object } {
   const { lab, files } = gradingDefinition(all);
   // The format counts only through those of its features that decide a grade.
