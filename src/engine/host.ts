@@ -104,7 +104,10 @@ function answersOf(engine: Engine, { factory, store }: Pick<EngineOptions, 'fact
     branches: async () => visibleHistories(engine.world, engine.timeline.histories(engine.world)),
     glance: async ({ branch, time }) => (await import('./timeline/view-at')).snapshotAt(engine, branch, time),
     share: async () => (await import('./replay/shared-run')).shareRun(engine),
-    replay: async ({ run }) => (await import('./replay/shared-run')).openRun(engine, run, factory),
+    async replay({ run }) {
+      await (await importedLabs()).list();
+      return (await import('./replay/shared-run')).openRun(engine, run, factory);
+    },
     class: async (request) => (await import('./class/requests')).answerClass(await importedLabs(), factory, request),
     drill: async (request) => (await import('./drills/requests')).answerDrill(engine, request),
     'drill.ticket': async ({ code }) => (await import('./drills/linked-ticket')).linkedTicket(code),

@@ -26,12 +26,18 @@ export class ImportedLabs {
     return (await ignoreStorageError(this.store.read('shelf'))) ?? [];
   }
 
-  /** Lists the stored labs, and opens the current world's lab if it is one of them. */
-  async restore(): Promise<null> {
-    const { engine, store } = this;
+  /** Makes the stored labs known to the engine. The page asks for that only after its first screen, so a link comes earlier. */
+  async list(): Promise<readonly LabSummary[]> {
     const stored = await this.#storedLabs();
     for (const summary of stored)
-      (await this.#registry).list(summary, async () => (await store.read(`files/${summary.id}`)) ?? {});
+      (await this.#registry).list(summary, async () => (await this.store.read(`files/${summary.id}`)) ?? {});
+    return stored;
+  }
+
+  /** Lists the stored labs, and opens the current world's lab if it is one of them. */
+  async restore(): Promise<null> {
+    const { engine } = this;
+    const stored = await this.list();
     const { lab } = engine;
     if (lab !== null && engine.labSession.lab?.id !== lab && stored.some(({ id }) => id === lab))
       await engine.openLab(lab);
@@ -43,7 +49,7 @@ export class ImportedLabs {
   async add({ files, student }: Requests['lab.add']['params']): Promise<Requests['lab.add']['answer']> {
     const { engine } = this;
     const seed = seedOf(student);
-    const used = (await this.#storedLabs()).map(({ id }) => id);
+    const used = (await this.list()).map(({ id }) => id);
     try {
       const lab = await this.#register(await labOfStudent(files, seed), async (id) => {
         const existing = id === engine.lab ? engine : await engine.persistence.progress.find(id);

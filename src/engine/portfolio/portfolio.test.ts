@@ -25,8 +25,7 @@ const labOf = (id: string, fields = '') => ({
 const engines: Engine[] = [];
 afterEach(() => Promise.all(engines.splice(0).map((engine) => engine.close())));
 
-async function computer() {
-  const store = memoryStore();
+async function computer(store = memoryStore()) {
   const options = { factory: simulations, labs: labCatalogue([], async () => ({})), store, world: 'bare' };
   const engine = new Engine({ ...options, wallClock: realWallClock(), seed: () => engines.length, emit: () => {} });
   engines.push(engine);
@@ -183,4 +182,17 @@ test.each([
 
   expect(markOf((await save()).marks)?.done).toBe(done);
   expect(markOf(engine.persistence.progress.marks)?.done).toBe(done);
+});
+
+test('a corrected lab that a new tab opens first continues the stored work', async () => {
+  const store = memoryStore();
+  const before = await computer(store);
+  await before.work('monday', ['one']);
+  await before.work('tuesday', ['two']);
+  await before.engine.save();
+
+  const tab = await computer(store);
+  const files = { ...labOf('monday'), 'en.md': '# Corrected' };
+  expect((await tab.labs.add({ files, student: 'Kim' })).problems).toEqual([]);
+  expect(tab.notes()).toEqual(['one']);
 });
