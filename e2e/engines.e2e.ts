@@ -13,6 +13,16 @@ const OTHER_ENGINES = {
   WebKit: { ensure: ensureWebKit, launch: launchWebKit },
 };
 
+/** The warning follows the lab by a moment and lifts its footer, so a click that was aimed before then would miss. */
+async function seeStorageWarning(user: User): Promise<void> {
+  await user.see('.page-banner', 'after 7 days without a visit');
+  const overlap = () => {
+    const box = (selector: string) => (document.querySelector(selector) as Element).getBoundingClientRect();
+    return box('.lab-footer').bottom - box('.page-banner').top;
+  };
+  await expect.poll(() => user.driver.evaluate(overlap)).toBeLessThan(1);
+}
+
 const site = new Site();
 base.beforeAll(() => site.start());
 base.afterAll(() => site.stop());
@@ -70,6 +80,7 @@ for (const engine of ['Chromium', 'Firefox', 'WebKit'] as const) {
 
     await driver.reload();
     await user.see('.exam-result[data-exam="passed"]');
+    if (engine === 'WebKit') await seeStorageWarning(user);
     await user.click('button', 'Whole text');
     await user.see('[data-goal="together"][data-verdict="met"]');
     await user.click('.top-bar .palette-button');
