@@ -1,7 +1,8 @@
 import { strToU8, zipSync } from 'fflate';
 import { expect, test } from 'vitest';
+import type { GradedBy } from '../../engine/class/check';
 import { csvOf } from './csv';
-import { goalSummaryOf, rosterOf } from './roster';
+import { countGradedByEarlierGoals, goalSummaryOf, rosterOf } from './roster';
 import { type Submission, submissionsInFile } from './submissions';
 
 const text = { ko: '', en: '' };
@@ -43,6 +44,22 @@ test('each student counts once, at the first goal that is open; copies name each
     { met: 3, of: 4, held: ['D'] },
     { met: 1, held: ['A', 'B'] },
   ]);
+});
+
+test('the summary knows how many of its results were graded by earlier goals', () => {
+  const graded = (name: string, gradedBy: GradedBy): Submission => {
+    const result = submission(name, 2, name, '1');
+    return { ...result, verified: { ...result.verified!, gradedBy } };
+  };
+  const roster = rosterOf([
+    graded('A', { kind: 'earlier' }),
+    graded('B', { kind: 'released', release: '0.13.0' }),
+    graded('C', { kind: 'regraded', lost: [] }),
+    graded('D', { kind: 'equivalent' }),
+    graded('E', { kind: 'earlier' }),
+    submission('E', 1, 'E', '2'),
+  ]);
+  expect(countGradedByEarlierGoals(roster)).toBe(2);
 });
 
 test.each([

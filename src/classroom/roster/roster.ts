@@ -107,6 +107,12 @@ export function goalSummaryOf(goals: Goals, roster: readonly Row[]) {
   });
 }
 
+/** The summary matches goals by id, though a goal of an earlier revision may have asked for something else. */
+export function countGradedByEarlierGoals(roster: readonly Row[]): number {
+  const kinds = roster.filter(({ superseded }) => !superseded).map((row) => row.submission.verified?.gradedBy?.kind);
+  return kinds.filter((kind) => kind === 'earlier' || kind === 'released').length;
+}
+
 /** What the instructor should know about a row. */
 export function notesOf({ submission, copies, otherValues, superseded, hasNamesake }: Row, language: Language): string {
   const words = rosterMessages[language];

@@ -3,7 +3,7 @@ import type { Gap } from '../../classroom/gradebook/gradebook';
 import { gradebookMessages } from '../../classroom/gradebook/messages';
 import { csvOf } from '../../classroom/roster/csv';
 import { isDue, needsRetry, retried } from '../../classroom/roster/pending';
-import { goalSummaryOf, namesTools, rosterOf } from '../../classroom/roster/roster';
+import { countGradedByEarlierGoals, goalSummaryOf, namesTools, rosterOf } from '../../classroom/roster/roster';
 import { useMessages } from '../messages';
 import { download } from '../shared/files/download';
 import { useSettings } from '../shared/state/settings';
@@ -27,6 +27,7 @@ export function Overview({ lab }: { lab: ClassLab }) {
   const checked = submissions.filter((submission) => !isDue(submission)).length;
   const { columns } = words;
   const hasTools = namesTools(roster);
+  const gradedEarlier = countGradedByEarlierGoals(roster);
   const saveCsv = (gap?: Gap) => {
     const rows = rosterOf(useClass.getState().submissions);
     download(
@@ -67,6 +68,7 @@ export function Overview({ lab }: { lab: ClassLab }) {
         />
       </div>
       <Causes lab={lab.id} />
+      {gradedEarlier > 0 && <p className="is-warn">{words.earlierGoals(gradedEarlier)}</p>}
       {lab.topics.length > 0 && <TopicTable topics={lab.topics} roster={roster} />}
       <ol className="class-card hurdles" aria-label={words.goals}>
         {goalSummaryOf(lab.goals, roster).map(({ goal, met, of, held, reason }, at) => (

@@ -54,6 +54,8 @@ const en = {
   extended: 'optional',
   met: (met: number, of: number) => `${met} of ${of}`,
   held: (count: number) => `${count} stuck here:`,
+  earlierGoals: (count: number) =>
+    `The counts below include ${count === 1 ? 'one result' : `${count} results`} graded by earlier goals, which may have asked for something else.`,
   regrade: 'Regrade results of other revisions with this lab’s goals',
   unverifiedVerdict: (verdict: string) => `recorded as ${verdict}, not verified`,
   steps: 'Command history',
@@ -130,6 +132,8 @@ const ko: typeof en = {
   extended: '선택',
   met: (met, of) => `${of}명 중 ${met}명`,
   held: (count) => `${count}명이 여기서 막혔습니다:`,
+  earlierGoals: (count) =>
+    `아래 집계에는 이전 목표로 채점한 결과 ${count}개가 들어 있습니다. 이전 목표는 지금과 내용이 다를 수 있습니다.`,
   regrade: '다른 리비전의 결과를 이 실습의 목표로 다시 채점',
   unverifiedVerdict: (verdict) => `기록된 판정: ${verdict}, 검증 안 됨`,
   steps: '명령 기록',
