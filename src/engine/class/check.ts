@@ -6,6 +6,7 @@ import { toolSetOf, versionsText } from '../../kernel/tool-set';
 import type { LabFiles } from '../../lab/format/files';
 import { LabError } from '../../lab/format/problem';
 import { readLab } from '../../lab/format/read-lab';
+import { continuesStart } from '../../lab/format/repeated-start';
 import { hasSameStart, labRevision } from '../../lab/format/revision';
 import { studentSeed } from '../../lab/format/variables';
 import type { Verdict } from '../../lab/grading/goals';
@@ -77,7 +78,7 @@ export async function checkResult(
     gradedBy: { kind: 'earlier' },
   };
   // The same input means something else on other machines.
-  if (!hasSameStart(own, files)) return asHandedOut;
+  if (!continuesStart(own, files)) return asHandedOut;
 
   // Unless the instructor asks for it, a correction never lowers the grade that the student was shown.
   const regraded = await orRefused(() => checkRevision(result, files, stage, { regrade: true }));

@@ -3,6 +3,7 @@ import { featuresOf } from '../../lab/format/features';
 import { type LabFiles, labPrint } from '../../lab/format/files';
 import { readLab } from '../../lab/format/read-lab';
 import { releasedRevisions } from '../../lab/format/released-revisions';
+import { withRepeatedStart } from '../../lab/format/repeated-start';
 import { gradingDefinition, hasSameGrading, labRevision } from '../../lab/format/revision';
 import { releaseOf } from '../replay/input-log';
 import { type Result, sealed } from './result';
@@ -35,7 +36,7 @@ export function gradingBasisOf(result: Result, files: LabFiles, courseFiles: Lab
   return named && isCourseLab && release ? { kind: 'released', release, files: named.files } : { kind: 'unknown' };
 }
 
-/** The one of the instructor's `earlier` revisions that a result was made for, unless it was made for `files`. */
+/** The one of the instructor's `earlier` revisions, or the faulty student edition, that a result was made for, unless it was made for `files`. */
 export function earlierRevisionOf(
   result: Result,
   files: LabFiles,
@@ -43,7 +44,17 @@ export function earlierRevisionOf(
   courseFiles: LabFiles | null,
 ): LabFiles | undefined {
   const isKnownTo = (lab: LabFiles) => gradingBasisOf(result, lab, courseFiles).kind !== 'unknown';
-  return earlier.length === 0 || isKnownTo(files) ? undefined : earlier.find(isKnownTo);
+  if (isKnownTo(files)) return undefined;
+  return earlier.find(isKnownTo) ?? repeatedRevisionOf(result, [files, ...earlier], courseFiles);
+}
+
+function repeatedRevisionOf(result: Result, labs: LabFiles[], courseFiles: LabFiles | null): LabFiles | undefined {
+  const isAccepted = (revision: string) =>
+    labs.some((lab) => gradingBasisOf({ ...result, revision }, lab, courseFiles).kind === 'released');
+  const released = releasedRevisions(result.lab).filter(({ revision }) => isAccepted(revision));
+  return [...labs, ...released.map(({ files }) => files)]
+    .map(withRepeatedStart)
+    .find((lab) => labRevision(lab) === result.revision);
 }
 
 /**

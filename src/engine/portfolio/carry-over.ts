@@ -1,9 +1,10 @@
 import { entryOf } from '../../kernel/records';
 import type { LabFiles } from '../../lab/format/files';
-import { hasSameStart, labRevision } from '../../lab/format/revision';
+import { continuesStart } from '../../lab/format/repeated-start';
+import { labRevision } from '../../lab/format/revision';
 import type { World } from '../../world/world';
 import { orRefused } from '../class/refusal';
-import { reproduceRun } from '../class/reproduce-run';
+import { replayForOtherGoals } from '../class/reproduce-run';
 import { runOf } from '../class/run';
 import type { Engine } from '../engine';
 import { slotOf } from '../persistence/lab-progress';
@@ -31,7 +32,7 @@ export async function carryOver(engine: Engine, key: string, used: readonly stri
   for (const version of versions.toReversed()) {
     const { state, slot } = await ownState(engine, version, learner);
     const before = await filesOf(version);
-    if (!state || !hasWork(state) || !('lab.yaml' in before) || !hasSameStart(before, files)) continue;
+    if (!state || !hasWork(state) || !('lab.yaml' in before) || !continuesStart(before, files)) continue;
     const run = state.moment ? runOf(state.moment) : null;
     if (compare(here.state, { run }) !== 'newer') return;
 
@@ -61,9 +62,7 @@ async function continued(engine: Engine, state: LabState, before: LabFiles, file
 
   const run = state.moment && runOf(state.moment);
   const stage = stageOf(engine, engine.options.factory);
-  // The old verdicts don't apply, so there is nothing that a second, slower replay could find.
-  const options = { stage, latchAll: true, recorded: { verdicts: {} }, observe: () => ({}) };
-  const replayed = run && (await orRefused(() => reproduceRun(run, '', options)));
+  const replayed = run && (await orRefused(() => replayForOtherGoals(run, stage)));
   if (!replayed || 'refused' in replayed) return { ...state, exam: null };
   return { world: replayed.closed, moment: replayed.moment, undo: [], exam: null, learner: state.learner };
 }
