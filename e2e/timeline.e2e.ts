@@ -76,6 +76,8 @@ test('wheel, drag and pinch move the view, and a selected range filters the even
   await page.mouse.wheel(0, -200);
   await expect.poll(() => xOf('late')).toBeGreaterThan(late + 15);
   expect(Math.abs((await xOf('middle')) - middle)).toBeLessThan(3);
+  // d3-zoom ends a wheel gesture 150 ms after its last turn, and with it a pinch that has begun in the meantime.
+  await page.evaluate(() => new Promise((resolve) => setTimeout(resolve, 150)));
   await drag(middle + 20, middle + 40, y);
   await expect.poll(async () => Math.abs((await xOf('middle')) - middle - 20)).toBeLessThan(3);
   await expect(lanes).toHaveAttribute('aria-valuetext', /now/);
