@@ -3,7 +3,7 @@ import { featuresOf } from '../../lab/format/features';
 import { type LabFiles, labPrint } from '../../lab/format/files';
 import { readLab } from '../../lab/format/read-lab';
 import { releasedRevisions } from '../../lab/format/released-revisions';
-import { withRepeatedStart } from '../../lab/format/repeated-start';
+import { repeatedStarts } from '../../lab/format/repeated-start';
 import { gradingDefinition, hasSameGrading, labRevision } from '../../lab/format/revision';
 import { releaseOf } from '../replay/input-log';
 import { type Result, sealed } from './result';
@@ -53,7 +53,7 @@ function repeatedRevisionOf(result: Result, labs: LabFiles[], courseFiles: LabFi
     labs.some((lab) => gradingBasisOf({ ...result, revision }, lab, courseFiles).kind === 'released');
   const released = releasedRevisions(result.lab).filter(({ revision }) => isAccepted(revision));
   return [...labs, ...released.map(({ files }) => files)]
-    .map(withRepeatedStart)
+    .flatMap(repeatedStarts)
     .find((lab) => labRevision(lab) === result.revision);
 }
 

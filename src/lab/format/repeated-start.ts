@@ -4,9 +4,16 @@ import { hasSameStart } from './revision';
 
 /**
  * Up to 0.13.0, a student edition repeated each line of `before.sh` that has a prompt such as `node1-3#`, once for each machine.
- * So students worked in a revision that their instructor never had. This gives that revision. Throws LabError.
+ * So students worked in revisions that their instructor never had. This gives those revisions. Throws LabError.
  */
-export function withRepeatedStart(files: LabFiles): LabFiles {
+export function repeatedStarts(files: LabFiles): LabFiles[] {
+  // Editions were made of editions: by the author, by the course that handed the lab out, and by the student's page.
+  const once = withRepeatedLines(files);
+  const twice = withRepeatedLines(once);
+  return [once, twice, withRepeatedLines(twice)];
+}
+
+function withRepeatedLines(files: LabFiles): LabFiles {
   const { before } = readLab(null, files);
   if (!before) return files;
 
@@ -19,5 +26,5 @@ export function withRepeatedStart(files: LabFiles): LabFiles {
 
 /** Whether work that began in the lab `before` can go on in the lab `files`. Throws LabError. */
 export function continuesStart(before: LabFiles, files: LabFiles): boolean {
-  return hasSameStart(before, files) || hasSameStart(before, withRepeatedStart(files));
+  return hasSameStart(before, files) || repeatedStarts(files).some((lab) => hasSameStart(before, lab));
 }

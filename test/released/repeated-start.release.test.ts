@@ -23,6 +23,8 @@ const specimen = (name: string) => readFileSync(new URL(`0.13.0/${name}`, import
 const FULL = specimen('package-full.code.txt').toString().trim();
 const HALF = specimen('package-half.code.txt').toString().trim();
 const OLD_EDITION = unpackZip(specimen('package-lab.zip'));
+const CLASS_DONE = specimen('class-done.code.txt').toString().trim();
+const CLASS_LAB = unpackZip(specimen('class-lab.zip'));
 
 const course = courseCatalogue();
 const LISTED = course.labs.map((lab) => ({ ...lab, prepared: true }));
@@ -46,7 +48,7 @@ async function browser() {
     launch: async (files: LabFiles) =>
       expect((await new ImportedLabs(engine, store).add({ files, student: 'Eve' })).problems).toEqual([]),
     resume: (code: string) => resume(engine, stage, code),
-    points: async () => (await check((await handIn(engine, stage, 'Eve', true)).code)).score.points,
+    points: async (files = LAB) => (await check((await handIn(engine, stage, 'Eve', true)).code, files)).score.points,
   };
 }
 
@@ -76,4 +78,19 @@ test('a replaced package continues the work that only the LMS has', async () => 
   await launch(studentEdition(LAB));
   expect(await resume(HALF)).toBe('resumed');
   expect(await points()).toBe(2);
+});
+
+test("work from 0.13.0's live class, which made an edition of an edition, goes on in the corrected course", async () => {
+  const { launch, resume, points } = await browser();
+  const asHandedOut = { ...studentEdition(CLASS_LAB), 'before.sh': CLASS_LAB['before.sh']!.repeat(4) };
+  await launch(asHandedOut);
+  expect(await resume(CLASS_DONE)).toBe('resumed');
+  await launch(studentEdition(CLASS_LAB));
+  expect(await points(CLASS_LAB)).toBe(2);
+});
+
+test("a result from 0.13.0's live class is recognised by the instructor's own lab", async () => {
+  const { launch, resume } = await browser();
+  await launch(studentEdition(CLASS_LAB));
+  expect(await resume(CLASS_DONE)).toBe('resumed');
 });
