@@ -25,6 +25,7 @@ const HALF = specimen('package-half.code.txt').toString().trim();
 const OLD_EDITION = unpackZip(specimen('package-lab.zip'));
 const CLASS_DONE = specimen('class-done.code.txt').toString().trim();
 const CLASS_LAB = unpackZip(specimen('class-lab.zip'));
+const CLASS_EDITION = { ...studentEdition(CLASS_LAB), 'before.sh': CLASS_LAB['before.sh']!.repeat(4) };
 
 const course = courseCatalogue();
 const LISTED = course.labs.map((lab) => ({ ...lab, prepared: true }));
@@ -82,8 +83,7 @@ test('a replaced package continues the work that only the LMS has', async () => 
 
 test("work from 0.13.0's live class, which made an edition of an edition, goes on in the corrected course", async () => {
   const { launch, resume, points } = await browser();
-  const asHandedOut = { ...studentEdition(CLASS_LAB), 'before.sh': CLASS_LAB['before.sh']!.repeat(4) };
-  await launch(asHandedOut);
+  await launch(CLASS_EDITION);
   expect(await resume(CLASS_DONE)).toBe('resumed');
   await launch(studentEdition(CLASS_LAB));
   expect(await points(CLASS_LAB)).toBe(2);

@@ -1,7 +1,7 @@
 import { entryOf } from '../../kernel/records';
 import type { LabFiles } from '../../lab/format/files';
 import { continuesStart } from '../../lab/format/repeated-start';
-import { labRevision } from '../../lab/format/revision';
+import { hasSameStart, labRevision } from '../../lab/format/revision';
 import type { World } from '../../world/world';
 import { orRefused } from '../class/refusal';
 import { replayForOtherGoals } from '../class/reproduce-run';
@@ -34,7 +34,7 @@ export async function carryOver(engine: Engine, key: string, used: readonly stri
     const before = await filesOf(version);
     if (!state || !hasWork(state) || !('lab.yaml' in before) || !continuesStart(before, files)) continue;
     const run = state.moment ? runOf(state.moment) : null;
-    if (compare(here.state, { run }) !== 'newer') return;
+    if (compare(here.state, { run }, { isShifted: !hasSameStart(before, files) }) !== 'newer') return;
 
     persistence.progress.put(here.slot, await continued(engine, renamed(state, key), before, files));
     const mark = entryOf(persistence.progress.marks, version);

@@ -41,24 +41,34 @@ export const earlierAttempts = ({ undo }: LabState): Checkpoint[] =>
 
 const WORK: readonly InputAction['kind'][] = ['fault', 'answer', 'upload', 'visit', 'finish'];
 
-/** Merely opening a lab adds to its log, but not to this. */
-export const stepsOf = ({ legs }: Run): string[] =>
+/** Merely opening a lab adds to its log, but not to this. Times count from `origin`. */
+export const stepsOf = ({ legs }: Run, origin = 0): string[] =>
   legs
     .flatMap(entriesOf)
     .filter(({ deed }) => (deed.kind === 'keys' ? /[\r\n]/.test(deed.data) : WORK.includes(deed.kind)))
-    .map(({ time, deed }) => canonical([time, deed]));
+    .map(({ time, deed }) => canonical([time - origin, deed]));
+
+interface CompareOptions {
+  /** The copies began in starts that take different times, so a replay has shifted every step. */
+  readonly isShifted?: boolean;
+}
 
 /** Whether `later` has all the work of `earlier`. */
-function continues(later: Run | null, earlier: Run | null): boolean {
+function continues(later: Run | null, earlier: Run | null, { isShifted }: CompareOptions): boolean {
   if (!later || later.start.seed !== earlier?.start.seed) return false;
-  const steps = stepsOf(later);
-  return stepsOf(earlier).every((step, at) => step === steps[at]);
+  const originOf = ({ legs }: Run) => (isShifted ? legs.flatMap(entriesOf)[0]?.time : 0);
+  const steps = stepsOf(later, originOf(later));
+  return stepsOf(earlier, originOf(earlier)).every((step, at) => step === steps[at]);
 }
 
 /** How another copy of a lab's work relates to the one `here`. */
-export function compare(here: LabState | null, { run }: { run: Run | null }): 'known' | 'newer' | 'conflict' {
+export function compare(
+  here: LabState | null,
+  { run }: { run: Run | null },
+  options: CompareOptions = {},
+): 'known' | 'newer' | 'conflict' {
   if (!here) return 'newer';
   const runs = [here, ...earlierAttempts(here)].map(({ moment }) => (moment ? runOf(moment) : null));
-  if (runs.some((own) => continues(own, run))) return 'known';
-  return !hasWork(here) || continues(run, runs[0] ?? null) ? 'newer' : 'conflict';
+  if (runs.some((own) => continues(own, run, options))) return 'known';
+  return !hasWork(here) || continues(run, runs[0] ?? null, options) ? 'newer' : 'conflict';
 }

@@ -42,8 +42,8 @@ async function computer(store = memoryStore()) {
     save,
     merge: async (file: Portfolio) =>
       (await mergeWork(labs, simulations, file)).map(({ outcome, practice }) => practice ?? outcome),
-    async work(id: string, names: string[], student = 'Kim', fields = '') {
-      expect((await labs.add({ files: labOf(id, fields), student })).problems).toEqual([]);
+    async work(id: string, names: string[], student = 'Kim', fields = '', otherFiles = {}) {
+      expect((await labs.add({ files: { ...labOf(id, fields), ...otherFiles }, student })).problems).toEqual([]);
       if (engine.terminals.states.length === 0) await engine.openTerminal(1, 'node1', 80, 24);
       await vi.waitUntil(() => engine.terminals.states[0] === 'prompt', 60_000);
       engine.notice({ kind: 'terminal.input', terminal: 1, data: `touch ${names.join(' ')}\r` });
@@ -195,4 +195,14 @@ test('a corrected lab that a new tab opens first continues the stored work', asy
   const files = { ...labOf('monday'), 'en.md': '# Corrected' };
   expect((await tab.labs.add({ files, student: 'Kim' })).problems).toEqual([]);
   expect(tab.notes()).toEqual(['one']);
+});
+
+test("work goes back and forth between a lab and 0.13.0's edition of it, whose start takes longer", async () => {
+  const { work, notes } = await computer();
+  const start = (times: number) => ({ 'before.sh': 'node1-2# sleep 1\n'.repeat(times) });
+  await work('monday', ['one'], 'Kim', '', start(1));
+  await work('monday', ['two'], 'Kim', '', start(2));
+  expect(notes()).toEqual(['one', 'two']);
+  await work('monday', ['three'], 'Kim', '', start(1));
+  expect(notes()).toEqual(NOTES);
 });

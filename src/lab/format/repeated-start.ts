@@ -24,7 +24,12 @@ function withRepeatedLines(files: LabFiles): LabFiles {
   return { ...files, 'before.sh': repeated.join('\n') };
 }
 
-/** Whether work that began in the lab `before` can go on in the lab `files`. Throws LabError. */
+const repeats = (copy: LabFiles, files: LabFiles) => repeatedStarts(files).some((lab) => hasSameStart(copy, lab));
+
+/**
+ * Whether work that began in the lab `before` can go on in the lab `files`. Either may have the repeated lines, because an old
+ * link still opens after the corrected one. Throws LabError.
+ */
 export function continuesStart(before: LabFiles, files: LabFiles): boolean {
-  return hasSameStart(before, files) || repeatedStarts(files).some((lab) => hasSameStart(before, lab));
+  return hasSameStart(before, files) || repeats(before, files) || repeats(files, before);
 }
