@@ -5,7 +5,7 @@ import type { Language } from '../../../text/translated';
 const FILES = import.meta.glob<string>(
   [
     '../../../../docs/instructors/*.md',
-    '../../../../docs/reference/{lab-yaml,lab-start,start-worlds,faults,restrictions,proof,drill-parts,limits,cli,formats}.md',
+    '../../../../docs/reference/{lab-yaml,lab-start,start-worlds,faults,guarantees,proof,drill-parts,limits,cli,formats}.md',
     '../../../../docs/reference/{grading,checks,conditions,facts,promises,weaknesses,hints,causes,judge,review-rules}.md',
     '../../../../docs/engineers/stress.md',
     '../../../../docs/students/{tutorial,saving,tool-sets}{,.ko}.md',
