@@ -7,9 +7,9 @@ import type { Dialect, Token } from './tokens';
 const OPERATOR = /^([-+*/%]|DIV)$/;
 /** Words that may stand beside a sign or a `*` without being a value. */
 const KEYWORD =
-  /^(SELECT|SQL_NO_CACHE|PG_CATALOG|DISTINCT|ALL|RETURNING|FROM|WHERE|HAVING|ON|BY|LIMIT|OFFSET|VALUES|AND|OR|NOT|IN|IS|I?LIKE|BETWEEN|DIV|CASE|WHEN|THEN|ELSE|END)$/;
+  /^(SELECT|SQL_NO_CACHE|PG_CATALOG|DISTINCT|ALL|RETURNING|FROM|WHERE|HAVING|ON|BY|LIMIT|OFFSET|VALUES|AND|OR|NOT|IN|IS|I?LIKE|BETWEEN|DIV|WHEN|THEN|ELSE|END)$/;
 /** What joins several terms into one value, of which no part can be checked alone. */
-const JOINT = /^(OVER|FILTER|COLLATE|IN|->>?)$/;
+const JOINT = /^(COLLATE|IN|->>?)$/;
 const DATE_OR_TIME = /^(\d{4}-\d\d-\d\d|-?\d+:\d\d)/;
 
 /** Whether the term from `from` up to `to` is an operand that may turn out to be no number. */

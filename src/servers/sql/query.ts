@@ -30,11 +30,22 @@ function headingOf(item: readonly Token[], { scope, statement }: Workspace): str
   return (cast === 1 && item.length === 3 && item[2]?.text.replace(/^int(eger)?$/, 'int4')) || '?column?';
 }
 
+/** The conditions inside a `CASE` say nothing about its value. */
+function isCondition(item: readonly Token[]): boolean {
+  let depth = 0;
+  for (const { key } of item) {
+    if (key === 'CASE') depth++;
+    else if (key === 'END') depth--;
+    else if (depth <= 0 && CONDITION.test(key)) return true;
+  }
+  return false;
+}
+
 /** SQLite knows no truth values and no decimal places: what an expression has of them is read off its words. */
 function typeOf(item: readonly Token[], { scope, tables }: Workspace): Pick<Type, 'kind' | 'scale'> {
   const [first, second] = item;
   const isMysql = scope.dialect === 'mysql';
-  if (!isMysql && first?.key !== 'CASE' && item.some(({ key }) => CONDITION.test(key))) return { kind: 'boolean' };
+  if (!isMysql && isCondition(item)) return { kind: 'boolean' };
   const isArithmetic = item.every(
     ({ kind }, at) => kind !== 'group' || /^(SUM|AVG|MIN|MAX|ABS|COALESCE|IFNULL|\W*)$/.test(item[at - 1]?.key ?? ''),
   );

@@ -179,6 +179,20 @@ export class Cursor {
     return items;
   }
 
+  /** After a `CASE`: the tokens up to and including its `END`. */
+  caseBody(): readonly Token[] {
+    const from = this.index;
+    for (let depth = 1; depth > 0; ) {
+      if (depth > MOST_DEPTH) this.fail();
+      const { key } = this.next();
+      if (key === 'CASE') depth++;
+      else if (key === 'END') depth--;
+      // What follows a dot is a column's name.
+      else if (key === '.') this.next();
+    }
+    return this.tokens.slice(from, this.index);
+  }
+
   /** The text of at least one token, up to one of these phrases or the end. */
   until(phrases = ';'): string {
     const { at } = this.next();

@@ -99,6 +99,7 @@ export class Translator {
     const { kind, key, text } = token;
     if (kind === 'string') return literal(text);
     if (kind === 'group') return `(${this.all(token.inner)} /*${token.end - 1}*/)`;
+    if (key === 'CASE') return `${text} ${this.all(cursor.caseBody())}`;
     if (key === 'INTERVAL')
       return dialect === 'mysql'
         ? `(${cursor.take('-') ?? ''}${this.all([cursor.next()])} || ${quoted(` ${cursor.name()}`)})`
@@ -112,11 +113,17 @@ export class Translator {
       return this.#cast(literal(cursor.value()), new Cursor(this.sql, [token]));
     if (key === '||' && dialect === 'mysql') return 'OR';
     // A divisor goes through text, where 2.0 and 2 stay apart.
-    if (key === '/' && cursor.token?.kind !== 'symbol' && !cursor.sees('CASE'))
-      return `/ \`as divisor\`(${checked(this.#term(cursor))} || '')`;
+    if (key === '/' && cursor.token?.kind !== 'symbol') return `/ \`as divisor\`(${checked(this.#term(cursor))} || '')`;
     if (kind === 'symbol' && /[;?:$@#[\]`\0]/.test(key)) syntaxFault(this.sql, token.at);
     if (!isName(token)) return text;
-    return cursor.sees('(') ? this.#call(token, cursor) : this.#name(token, cursor);
+    return cursor.sees('(') ? this.#call(token, cursor) + this.#window(cursor) : this.#name(token, cursor);
+  }
+
+  /** The clauses after a call that belong to its value. */
+  #window(cursor: Cursor): string {
+    let clauses = '';
+    while (cursor.sees('FILTER (|OVER')) clauses += ` ${this.all([cursor.next()])} ${this.all([cursor.next()])}`;
+    return clauses;
   }
 
   /** The session's own schema is SQLite's `main`, and needs no name. */

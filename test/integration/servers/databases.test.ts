@@ -155,6 +155,11 @@ describe.each(SERVERS)('$name on a shared disk', { timeout: 120_000 }, (server) 
       '1 / a',
       'max(a) - min(b)',
       'avg(a)',
+      'CASE WHEN a > b THEN a ELSE b END - 1',
+      '1 + CASE WHEN a > b THEN CASE 1 WHEN 1 THEN a END END',
+      '1 / CASE 1 WHEN 1 THEN a END',
+      'max(a) OVER () - min(b) OVER (ORDER BY a)',
+      ...(name === 'mariadb' ? [] : ['max(a) FILTER (WHERE a > b) - 1']),
       'current_time * 2',
       `current_time + interval ${name === 'mariadb' ? '1 hour' : "'1 hour'"}`,
     ])
@@ -171,6 +176,9 @@ describe.each(SERVERS)('$name on a shared disk', { timeout: 120_000 }, (server) 
       ['DISTINCT -n FROM t WHERE -n BETWEEN -200 AND -1', '-100'],
       ['CASE WHEN n > 0 THEN -n ELSE +n END * CASE n WHEN 100 THEN 2 END FROM t', '-200'],
       ['n - sum(n) OVER () + 1 FROM t', '1'],
+      ['x / sum(x * 2) OVER w FROM f WINDOW w AS (ORDER BY x)', '0.5'],
+      ['x / CASE WHEN x > 0 THEN (2) ELSE(1) END FROM f', '2.5'],
+      ['CASE (n) WHEN 100 THEN 1 END + 1 FROM t', '2'],
       ['* FROM t', '100'],
     ])
       expect(await sql(`SELECT ${query}`), query).toBe(`${result}\n`);
