@@ -1,6 +1,5 @@
 import { entryOf } from '../kernel/records';
 import { profileOf } from '../machine/distribution/profile';
-import { hasUpdate } from '../machine/packages/updates';
 import type { Machine } from '../world/machine';
 import type { World } from '../world/world';
 import type { DescribedAgent, MetadataProblem } from './describe';
@@ -23,6 +22,7 @@ import {
   type AgentMetadata,
   loadAgents,
 } from './metadata';
+import { asPackagedOn } from './packaged-metadata';
 import { hasStandIn, isRecordedAgent } from './stand-ins/choice';
 import { standInMetadata } from './stand-ins/metadata';
 
@@ -52,15 +52,6 @@ function withDescriptions(agent: AgentMetadata, [short, long, parameters]: Agent
       longdesc: entryOf(parameters, parameter.name) ?? null,
       advanced: false,
     })),
-  };
-}
-
-/** An agent as the update of resource-agents has it. */
-function updated(agent: AgentMetadata): AgentMetadata {
-  if (agent.type !== 'exportfs') return agent;
-  return {
-    ...agent,
-    parameters: agent.parameters.map((each) => (each.name === 'fsid' ? { ...each, required: false } : each)),
   };
 }
 
@@ -131,7 +122,7 @@ export class AgentSource {
       if (said) return isAgent(said) ? said : undefined;
     }
     const packaged = this.#catalogue.agent(standard, provider, type);
-    const found = packaged && hasUpdate(machine, 'resource-agents') ? updated(packaged) : packaged;
+    const found = packaged && machine ? asPackagedOn(machine, packaged) : packaged;
     return found && withDescriptions(found, this.#catalogue.descriptions(standard, provider, type));
   }
 

@@ -1,5 +1,6 @@
 import { findAgent } from '../../../agents/agents';
 import { metadataText } from '../../../agents/metadata-text';
+import { asPackagedOn } from '../../../agents/packaged-metadata';
 import { loadAgentSource } from '../../../agents/source';
 import { setEntry } from '../../../kernel/records';
 import { type AgentCall, OCF } from '../../../pacemaker/executor/agent';
@@ -72,6 +73,6 @@ export const ocfAgent: Program = async (process) => {
 async function showMetadata(process: Process, provider: string, type: string): Promise<number> {
   const agent = (await loadAgentSource()).of(process.world).agent('ocf', provider, type);
   if (!agent) return OCF.error;
-  await process.stdout.write(metadataText(agent));
+  await process.stdout.write(metadataText(asPackagedOn(process.machine, agent)));
   return OCF.ok;
 }

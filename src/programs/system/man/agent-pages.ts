@@ -1,6 +1,7 @@
 /** The pages of the agents that are installed on a machine. As the real ones, they are made from the agents' metadata. */
 import { fenceTypes, ocfProviders, ocfTypes } from '../../../agents/installed';
 import { type AgentCatalogue, type AgentParameter, loadAgents } from '../../../agents/metadata';
+import { asPackagedOn } from '../../../agents/packaged-metadata';
 import { entryOf } from '../../../kernel/records';
 import type { Machine } from '../../../world/machine';
 import type { World } from '../../../world/world';
@@ -19,11 +20,13 @@ function meaningOf(
   return [name, remarks.filter(Boolean).join(' ')];
 }
 
-function pageOf(catalogue: AgentCatalogue, provider: string | null, type: string): Page[] {
+function pageOf(catalogue: AgentCatalogue, machine: Machine, provider: string | null, type: string): Page[] {
   const isFence = provider === null;
   const standard = isFence ? 'stonith' : 'ocf';
-  const agent = catalogue.agent(standard, provider, type);
-  if (!agent) return [];
+  const known = catalogue.agent(standard, provider, type);
+  if (!known) return [];
+
+  const agent = asPackagedOn(machine, known);
   const [short = `the agent ${type}`, long, words] = catalogue.descriptions(standard, provider, type);
   const actions = agent.actions.map(({ name = '', ...rest }): [string, string] => [
     name,
@@ -55,9 +58,9 @@ function pageOf(catalogue: AgentCatalogue, provider: string | null, type: string
 export async function agentPages(world: World, machine: Machine): Promise<Page[]> {
   const catalogue = (await loadAgents()).of(world);
   return [
-    ...fenceTypes(machine).flatMap((type) => pageOf(catalogue, null, type)),
+    ...fenceTypes(machine).flatMap((type) => pageOf(catalogue, machine, null, type)),
     ...ocfProviders(machine).flatMap((provider) =>
-      ocfTypes(machine, provider).flatMap((type) => pageOf(catalogue, provider, type)),
+      ocfTypes(machine, provider).flatMap((type) => pageOf(catalogue, machine, provider, type)),
     ),
   ];
 }
