@@ -262,3 +262,11 @@ test('a lecture has each step with its output and its world', PATIENT, async () 
   expect(scenes[3]?.output).toMatch(/^안녕\r\n/);
   expect(worlds.map(({ machines }) => machines.node2?.power)).toEqual(['running', 'running', 'running', 'off', 'off']);
 });
+
+test('undo in a shell with another HISTFILE doesn’t get the result refused', PATIENT, async () => {
+  const engine = await visit();
+  await type(engine, 'HISTFILE=/root/typed; touch note');
+  await type(engine, 'touch mistake');
+  await engine.undo();
+  expect(await handIn(engine, stage(engine), 'x', true)).toMatchObject({ refused: null, score: { points: 2 } });
+});

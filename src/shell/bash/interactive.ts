@@ -297,6 +297,9 @@ function keepHistory(shell: Shell, world: World, all: boolean): void {
   const lines = all ? shell.history : shell.history.slice(shell.historySaved);
   const machine = world.machines[shell.running.machineName];
   if (!path || lines.length === 0 || !machine) return;
+  // A result is refused if an undo has written any other file.
+  if (all && !path.endsWith('/.bash_history')) return;
+
   // A home that can't be written keeps no history; bash says nothing either.
   suppress(FileError, () =>
     writeFile(machine, path, `${lines.join('\n')}\n`, {
