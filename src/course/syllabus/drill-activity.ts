@@ -1,6 +1,6 @@
 import { ANY, codeOfSet } from '../../drills/set-code';
-import { TOPICS } from '../../drills/topics';
-import { inBoth } from '../../text/translated';
+import { type Difficulty, TOPICS, type Topic } from '../../drills/topics';
+import { inBoth, type Translated } from '../../text/translated';
 import type { Activity } from './model';
 import type { ActivityEntry } from './schema';
 
@@ -20,6 +20,11 @@ const LEVELS = {
   advanced: { ko: '고급', en: 'advanced' },
 };
 
+export function drillSetTitle({ topic, difficulty }: { topic?: Topic; difficulty?: Difficulty }): Translated {
+  const subject = topic ? TOPICS[topic] : ANY_TOPIC;
+  return difficulty ? inBoth((language) => `${subject[language]} (${LEVELS[difficulty][language]})`) : subject;
+}
+
 export function drillActivity({
   drills,
   difficulty = 'beginner',
@@ -28,8 +33,5 @@ export function drillActivity({
 }: Extract<ActivityEntry, { drills: string }>): Activity {
   const topic = drills === ANY ? undefined : drills;
   const code = codeOfSet({ edition, seed, topic, difficulty });
-  const title = inBoth(
-    (language) => `${(topic ? TOPICS[topic] : ANY_TOPIC)[language]} (${LEVELS[difficulty][language]})`,
-  );
-  return { kind: 'drills', id: `drill-${code}`, code, title };
+  return { kind: 'drills', id: `drill-${code}`, code, title: drillSetTitle({ topic, difficulty }) };
 }

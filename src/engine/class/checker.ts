@@ -1,4 +1,6 @@
 import { labs, read } from 'virtual:labs';
+import { drillSetTitle } from '../../course/syllabus/drill-activity';
+import { SET_FILE, TASK_KEY } from '../../drills/lab-files';
 import { labOfStudent } from '../../drills/student-lab';
 import type { LabFiles } from '../../lab/format/files';
 import { LabError } from '../../lab/format/problem';
@@ -16,6 +18,12 @@ import { sheetOf } from './sheet';
 
 const filesOf = async (lab: string | LabFiles) => (typeof lab === 'string' ? read(lab) : lab);
 
+/** The title in a drill set's files is that of one drill, and each student has another. Throws LabError. */
+async function titleOfSet(files: LabFiles) {
+  if (!(SET_FILE in files) || TASK_KEY in files) return undefined;
+  return drillSetTitle((await import('../../drills/drill-set')).readSet(files));
+}
+
 export const answers = {
   labs: async () => labs,
   /** Reads a course lab by its id, or the instructor's own from its files. */
@@ -26,7 +34,7 @@ export const answers = {
       return {
         lab: {
           id,
-          title,
+          title: (await titleOfSet(files)) ?? title,
           files,
           isCourse: typeof lab === 'string',
           revision: labRevision(files),

@@ -62,7 +62,7 @@ async function updateTable(id: string, checker: Checker): Promise<void> {
   const isInCourse = course !== null && activitiesOf(course).some((activity) => activity.id === id);
   const isSame =
     isInCourse || opened.isCourse
-      ? labPrint(stored?.lab.files ?? {}) === labPrint(opened.files)
+      ? labPrint(stored?.lab.files ?? {}) === labPrint(opened.files) && stored?.lab.title.en === opened.title.en
       : stored?.lab.revision === opened.revision;
   const lab = stored && isSame ? stored.lab : opened;
   if (stored) noteOpened(lab, stored.lab);
