@@ -34,7 +34,8 @@ export interface Debrief {
   })[];
   /** `unmet` is the reason of a goal that the steps miss in a copy of the start. */
   readonly repair: { readonly steps: readonly RepairStep[]; readonly unmet: Translated | null };
-  readonly changes: { readonly own: readonly Difference[]; readonly model: readonly Difference[] };
+  /** `own` is null if the student's changes can't be told from those of an update. */
+  readonly changes: { readonly own: readonly Difference[] | null; readonly model: readonly Difference[] };
   /** How many rules the configuration review applied, and what it finds now and didn't at the start. */
   readonly safeguards: { readonly rules: number; readonly weakened: readonly ReviewFinding[] };
   readonly typed: number;
@@ -53,7 +54,7 @@ export async function debriefOf(
   key: AnswerKey,
   start: World,
   present: World,
-  comparable = present,
+  comparable: World | null = present,
 ): Promise<Debrief> {
   const logs = await logsByCause(lab, key, start);
   const causes: Debrief['causes'][number][] = [];
@@ -77,7 +78,7 @@ export async function debriefOf(
   return {
     causes,
     repair: { steps, unmet: unmet?.reason ?? null },
-    changes: { own: differencesOf(start, comparable), model: differencesOf(start, model) },
+    changes: { own: comparable && differencesOf(start, comparable), model: differencesOf(start, model) },
     safeguards: {
       rules: reviewCluster(present).rules.length,
       weakened: newFindings(present, earlier, rulesetsOf(lab.features).noWorse),

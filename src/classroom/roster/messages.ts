@@ -47,6 +47,7 @@ const en = {
   otherValues: 'Solved with other values than this name gets.',
   superseded: 'This student’s best result counts.',
   supersededStanding: 'Superseded',
+  gaveUp: 'Gave up and read the debrief.',
   restored: 'Continued from a backup.',
   namesake: 'Another result has this name and may be another student’s. Both count.',
 };
@@ -94,6 +95,7 @@ const ko: typeof en = {
   otherValues: '이 이름에 주어지는 값이 아닌 다른 값으로 풀었습니다.',
   superseded: '같은 학생의 가장 좋은 결과를 집계합니다.',
   supersededStanding: '이전 결과',
+  gaveUp: '포기하고 해설을 읽었습니다.',
   restored: '백업 파일에서 이어서 작업했습니다.',
   namesake: '이름이 같은 결과가 또 있으며 동명이인일 수 있습니다. 둘 다 집계합니다.',
 };

@@ -168,3 +168,10 @@ test.each([
     { standing, superseded: false },
   ]);
 });
+
+test('the notes say that a student gave a drill up', () => {
+  const solved = submission('A', 2);
+  const roster = rosterOf([{ ...solved, label: { ...solved.label!, gaveUp: true } }]);
+  expect(csvOf(goals, roster, 'en')).toContain('Gave up');
+  expect(csvOf(goals, rosterOf([solved]), 'en')).not.toContain('Gave up');
+});

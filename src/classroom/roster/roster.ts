@@ -147,6 +147,7 @@ export function notesOf({ submission, copies, otherValues, superseded, hasNamesa
     verified?.gradedBy && gradedByText(verified.gradedBy, language),
     copies.length > 0 && words.copies(copies.join(', ')),
     submission.label?.restored && words.restored,
+    submission.label?.gaveUp && words.gaveUp,
     otherValues && words.otherValues,
     superseded && words.superseded,
     hasNamesake && words.namesake,

@@ -25,6 +25,7 @@ export interface Submission {
     readonly release: string;
     readonly sender?: string;
     readonly mode?: LabMode;
+    readonly gaveUp?: true;
     /** The work was continued from a backup. */
     readonly restored?: boolean;
     /** Absent for the course's tools. */

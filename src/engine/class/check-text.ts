@@ -14,10 +14,20 @@ export const labelOf = (text: string) =>
   orRefused(async () => {
     if (worldHeaderOf(text)) throw new RefusalError('backup');
     const result = readAs(resultSchema, text);
-    const { name, date, lab, sender, mode, run } = result;
+    const { name, date, lab, sender, mode, gaveUp, run } = result;
     const restored = run?.start.restored;
     return {
-      label: { name, date, lab, sender, mode, restored, release: releaseOf(result), ...toolsField(run?.start.tools) },
+      label: {
+        name,
+        date,
+        lab,
+        sender,
+        mode,
+        gaveUp,
+        restored,
+        release: releaseOf(result),
+        ...toolsField(run?.start.tools),
+      },
     };
   });
 

@@ -1,8 +1,11 @@
+import { entryOf } from '../../kernel/records';
 import { RELEASE } from '../../kernel/release';
 import type { LabFiles } from '../../lab/format/files';
 import { WITHHELD } from '../../lab/grading/display';
+import type { ExamProgress } from '../../lab/grading/exam';
 import { bestAttempt, improves, scaledTo } from '../../lab/grading/grade';
 import { type Score, scoreOf } from '../../lab/grading/score';
+import type { Attempt } from '../../lab/grading/trial';
 import type { Engine } from '../engine';
 import { modeOf } from '../labs/attempt';
 import { labIdOf } from '../replay/lab-stage';
@@ -80,17 +83,25 @@ async function candidatesOf(engine: Engine, stage: Stage, name: string, sender?:
   const start = run ? await ownStartOf(stage, run) : undefined;
   const current = await stage.lab(world);
   const { of } = scoreOf(current?.goals ?? [], [], current?.trials);
-  const work = { world, closed, run, mode: modeOf(engine) };
+  const gaveUp = entryOf(engine.persistence.progress.marks, engine.lab ?? '')?.gaveUp;
+  const work = { world, closed, run, mode: modeOf(engine), gaveUp };
   for (const { result, files, lab, verdicts } of await resultsOf(work, stage, { name, sender })) {
     const isExamDue = lab.trials?.length && scoreOf(lab.goals, verdicts).passed;
-    const exam = isExamDue ? await lab.exam(world, async () => {}) : null;
+    const attempts: Attempt[] = [];
+    const keepAttempt: ExamProgress = (_done, _of, attempt) => {
+      if (attempt) attempts.push(attempt);
+    };
+    const exam = isExamDue ? await lab.exam(world, keepAttempt) : null;
     const score = scoreOf(lab.goals, verdicts, lab.trials, exam, lab.passMark);
     candidates.push({ result, files: onStart(files, start), score: scaledTo(score, of) });
 
     // The test that completes the lab for the instructor completes it for the student too.
     const shown = scoreOf(lab.goals, verdicts, lab.trials, engine.persistence.exam, lab.passMark);
     const isOnScreen = lab === engine.labSession.lab && log === engine.timeline.log;
-    if (exam && isOnScreen && score.passed && improves(score, shown)) engine.recordExam(exam);
+    if (exam && isOnScreen && score.passed && improves(score, shown)) {
+      engine.labSession.attempts = attempts;
+      engine.recordExam(exam);
+    }
   }
   const best = bestAttempt(candidates, ({ score }) => score);
   return best ? [{ ...best.attempt, score: best.grade }, ...candidates.filter((each) => each !== best.attempt)] : [];

@@ -32,6 +32,8 @@ export const resultSchema = z
     locked: z.optional(z.array(short)),
     /** How the attempt counted, by the student's page; a replay can't confirm it. Added in 0.6.0, for labs that have both modes. */
     mode: z.optional(z.enum(['guided', 'challenge'])),
+    /** The student gave this drill up and read its debrief, by their page. Added in 1.1.0. */
+    gaveUp: z.optional(z.literal(true)),
     /** Tells students of the same name apart: a random id of their browser. */
     sender: z.optional(short),
     ...outcomeSchema.shape,

@@ -18,6 +18,7 @@ interface Work {
   readonly closed: World;
   readonly run: Run | null;
   readonly mode: LabMode;
+  readonly gaveUp?: true;
 }
 
 export type Author = Pick<Result, 'name' | 'sender'>;
@@ -30,7 +31,7 @@ const attemptOf = (run: Run) => `${run.start.revision ?? ''} ${runIdOf(run)}`;
  * Work that began before an update changed its lab was done for two revisions, so it has a result for each. Of equal results,
  * the first is the one to use.
  */
-export async function resultsOf({ world, closed, run, mode }: Work, stage: Stage, { name, sender }: Author) {
+export async function resultsOf({ world, closed, run, mode, gaveUp }: Work, stage: Stage, { name, sender }: Author) {
   const current = await stage.lab(world);
   if (!current) throw new Error('no lab is open');
   const currentFiles = (await stage.labs.files?.(current.id)) ?? {};
@@ -56,6 +57,7 @@ export async function resultsOf({ world, closed, run, mode }: Work, stage: Stage
       attempt: run && lab.id !== labIdOf(lab.id) ? attemptOf(run) : undefined,
       locked: world.lab?.locked,
       mode: current.display?.(world).hasChallenge ? mode : undefined,
+      gaveUp,
       sender,
       ...recordOutcome(verdicts),
       worldPrint: printOf(closed),

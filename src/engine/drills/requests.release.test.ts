@@ -5,16 +5,21 @@ import type { Debrief } from '../../drills/debrief';
 import { builtInCauses } from '../../drills/library';
 import { labOfCode } from '../../drills/link';
 import { readFileIfThere } from '../../machine/files';
+import { labelOf } from '../class/check-text';
+import { handIn } from '../class/hand-in';
 import { momentOf, type Run, runOf } from '../class/run';
 import { realWallClock } from '../clock/wall-clock';
 import { Engine } from '../engine';
 import { labCatalogue } from '../labs/catalogue';
 import { ImportedLabs } from '../persistence/imported-labs';
 import { memoryStore } from '../persistence/stores';
+import { stageOf } from '../replay/stage';
 import { simulations } from '../simulations';
 import { answerDrill } from './requests';
 
-test('the debrief of an earlier release’s work lists only the student’s changes', { timeout: 600_000 }, async () => {
+test('a debrief lists only the student’s changes after an update, and giving up is recorded', {
+  timeout: 600_000,
+}, async () => {
   const store = memoryStore();
   const options = { factory: simulations, labs: labCatalogue([], async () => ({})), store, world: 'bare' };
   const engine = new Engine({ ...options, wallClock: realWallClock(), seed: () => 1, emit: () => {} });
@@ -46,4 +51,16 @@ test('the debrief of an earlier release’s work lists only the student’s chan
 
   const { changes } = (await answerDrill(engine, ['debrief', true])) as Debrief;
   expect(changes.own).toEqual([{ place: `${name}: /etc/note`, removed: [], added: ['mine'] }]);
+
+  const handedIn = async () => labelOf((await handIn(engine, stageOf(engine, simulations), 'Student', false)).file);
+  expect(await handedIn()).not.toMatchObject({ label: { gaveUp: true } });
+
+  // A replay refuses this patch.
+  const damaged = legs.map((leg) => ({ ...leg, patches: [{ op: 'remove' as const, path: ['cause'] }] }));
+  await engine.replace(engine.simulation.closed(), 'shared run', {
+    from: momentOf({ ...run, legs: [...legs, ...damaged] }),
+  });
+  const afterGivingUp = (await answerDrill(engine, ['debrief', false])) as Debrief;
+  expect(afterGivingUp.changes.own).toBeNull();
+  expect(await handedIn()).toMatchObject({ label: { gaveUp: true } });
 });

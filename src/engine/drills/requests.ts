@@ -23,9 +23,12 @@ import { prepareDrill } from './prepare';
 import { taskAnswersOf } from './task-requests';
 import { endWarmUp, warmUp } from './warm-up';
 
-/** Another release installs its machines differently, and a comparison with today's start would blame that on the student. */
-async function replayIfUpdated(engine: Engine, run: Run): Promise<World | null> {
-  if (run.legs.every((leg) => releaseOf(leg) === RELEASE)) return null;
+/**
+ * Another release installs its machines differently, and a comparison with today's start would blame that on the student.
+ * Null if the run can't be replayed.
+ */
+async function replayIfUpdated(engine: Engine, run: Run, world: World): Promise<World | null> {
+  if (run.legs.every((leg) => releaseOf(leg) === RELEASE)) return world;
   const options = { stage: stageOf(engine, engine.options.factory), recorded: { verdicts: {} }, observe: () => ({}) };
   const replayed = await orRefused(() => reproduceRun(run, '', { ...options, watchdog: watchdog() }));
   return 'refused' in replayed ? null : replayed.closed;
@@ -79,8 +82,10 @@ function answersOf(engine: Engine) {
       const run = runOf(engine.timeline.log.moment);
       const registry = await engine.labSession.catalogue.registry?.();
       if (!key || !registry || lab === null) return null;
+      if (!isPassed) engine.persistence.progress.amend(lab, { gaveUp: true });
+
       const { world: start } = await engine.startWorlds.of(lab, '', run?.start.seed, toolSetOf(world));
-      const comparable = (run && (await replayIfUpdated(engine, run))) ?? world;
+      const comparable = run ? await replayIfUpdated(engine, run, world) : world;
       return debriefOf(await registry.catalogue.lab(lab), key, start, world, comparable);
     },
   };

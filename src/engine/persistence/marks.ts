@@ -30,6 +30,8 @@ export interface Mark {
    * the first command. It is not in the world, because undo doesn't make a student forget what they have seen.
    */
   readonly attempt?: LabMode;
+  /** The student has given this drill up, and read its debrief. */
+  readonly gaveUp?: true;
   /** When the running exam ends for each learner, in ms since 1970. */
   readonly examEnds?: Readonly<Record<string, number | undefined>>;
 }

@@ -20,6 +20,7 @@ const PASSED_TEST = 1e-6;
 interface Attempt extends Pick<LabWork, 'world' | 'running' | 'moment'> {
   readonly isChallenge?: boolean;
   readonly isTested?: boolean;
+  readonly gaveUp?: true;
 }
 
 /** The results of a lab's attempts that can be handed in, oldest first. A higher score that was lost again precedes them. */
@@ -45,7 +46,11 @@ export async function gradeAttempts(
   ];
   const results: KeptResult[] = [];
   const grade = async (attempt: Attempt) =>
-    (await gradeAttempt(stage, id, attempt, author)).map((result) => ({ lab: id, learner: state.learner, ...result }));
+    (await gradeAttempt(stage, id, { ...attempt, gaveUp: mark?.gaveUp }, author)).map((result) => ({
+      lab: id,
+      learner: state.learner,
+      ...result,
+    }));
   for (const attempt of attempts) results.push(...(await grade(attempt)));
 
   const highScores = engine.highScores.find(id, state.learner);
@@ -60,14 +65,14 @@ export async function gradeAttempts(
 }
 
 async function gradeAttempt(stage: Stage, id: string, attempt: Attempt, author: Author) {
-  const { world, running = world, moment, isChallenge, isTested } = attempt;
+  const { world, running = world, moment, isChallenge, isTested, gaveUp } = attempt;
   const run = moment && hasWork(attempt) && runOf(moment);
   if (!run || run.start.shared || labIdOf(run.start.lab ?? '') !== labIdOf(id)) return [];
   const display = (await stage.lab(world))?.display?.(world);
   if (!display || awaitsGrading(display)) return [];
 
   const mode = isChallenge ? 'challenge' : 'guided';
-  const graded = await resultsOf({ world: running, closed: world, run, mode }, stage, author);
+  const graded = await resultsOf({ world: running, closed: world, run, mode, gaveUp }, stage, author);
   // Reversed, so that the first wins a tie.
   return graded.toReversed().map(({ result, lab, verdicts }) => ({
     rank: rankOf(scoreOf(lab.goals, verdicts)) + (isTested ? PASSED_TEST : 0),

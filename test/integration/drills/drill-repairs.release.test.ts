@@ -79,7 +79,7 @@ b# echo 'Timeout 5' > /etc/httpd/conf.d/own.conf`);
     const { safeguards, changes } = await debriefOf(lab, readAnswerKey(lab.files) as AnswerKey, start, unsound);
     expect(safeguards.weakened.map(({ text }) => text.en)).toEqual([expect.stringContaining('ignore')]);
     const [a, b] = site.nodes;
-    expect(changes.own.map(({ place }) => place)).toEqual(['CIB', `${b}: /etc/httpd/conf.d/own.conf`]);
+    expect(changes.own?.map(({ place }) => place)).toEqual(['CIB', `${b}: /etc/httpd/conf.d/own.conf`]);
     expect(changes.model).toEqual([
       {
         place: 'CIB',

@@ -19,8 +19,9 @@ export function RepairReport({ debrief: { changes, safeguards, risks } }: { debr
           {(['own', 'model'] as const).map((side) => (
             <div key={side} data-side={side}>
               <h4>{t[side]}</h4>
-              {changes[side].length === 0 && <p>{t.unchanged}</p>}
-              {changes[side].map((difference) => (
+              {!changes[side] && <p>{t.notCompared}</p>}
+              {changes[side]?.length === 0 && <p>{t.unchanged}</p>}
+              {changes[side]?.map((difference) => (
                 <Diff key={difference.place} difference={difference} />
               ))}
             </div>

@@ -1,0 +1,34 @@
+import { expect, onTestFinished, test } from 'vitest';
+import { tinyLab } from '../../lab/grading/testing';
+import { realWallClock } from '../clock/wall-clock';
+import { Engine } from '../engine';
+import { labCatalogue } from '../labs/catalogue';
+import { ImportedLabs } from '../persistence/imported-labs';
+import { memoryStore } from '../persistence/stores';
+import { answerPlayback } from '../playback/requests';
+import { stageOf } from '../replay/stage';
+import { simulations } from '../simulations';
+import { handIn } from './hand-in';
+
+const FAILOVER = {
+  id: 'failover',
+  title: 'T',
+  weight: 1,
+  do: [{ powerOff: 'runs(web)' }],
+  expect: [{ holds: "runs('web') != ''", text: 'E', within: 60 }],
+};
+
+test('a test that was passed by handing in has its downtimes', { timeout: 600_000 }, async () => {
+  const store = memoryStore();
+  const options = { factory: simulations, labs: labCatalogue([], async () => ({})), store, world: 'bare' };
+  const engine = new Engine({ ...options, wallClock: realWallClock(), seed: () => 1, emit: () => {} });
+  onTestFinished(() => engine.close());
+  await engine.start(null, false);
+  const { files } = tinyLab(undefined, { format: 7, world: 'after-practice-trio', exam: [FAILOVER] });
+  expect((await new ImportedLabs(engine, store).add({ files })).problems).toEqual([]);
+
+  await handIn(engine, stageOf(engine, simulations), 'Student', false);
+
+  expect(engine.persistence.exam?.passed).toBe(true);
+  expect(await answerPlayback(engine, ['downtimes'])).toMatchObject([{ id: 'failover' }]);
+});
