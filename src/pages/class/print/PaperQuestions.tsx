@@ -5,7 +5,7 @@ import { useMessages, useTranslate } from '../../messages';
 import { InlineCode } from '../../shared/ui/InlineCode';
 import { AnnotatedOutput } from '../../student/course/AnnotatedOutput';
 import { readingText } from '../../student/course/AnswerField';
-import { variantOf } from '../../student/course/cards';
+import { settingForTurn } from '../../student/course/cards';
 import { stepText } from '../../student/course/key-frames';
 import { courseMessages } from '../../student/course/messages';
 import { PaperCommand } from './PaperText';
@@ -40,7 +40,7 @@ function Prediction({ explainer, withKey }: { explainer: Explainer; withKey: boo
   const t = useMessages(courseMessages);
   const translate = useTranslate();
   const { story, play, question, gauge, settings, knob } = explainer;
-  const { value, gives, because } = variantOf(settings, 0);
+  const { value, gives, because } = settingForTurn(settings, 0);
   return (
     <li>
       <p>

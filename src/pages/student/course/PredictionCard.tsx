@@ -3,7 +3,7 @@ import type { Explainer } from '../../../course/schema';
 import { entryOf } from '../../../kernel/records';
 import { useMessages, useTranslate } from '../../messages';
 import { InlineCode } from '../../shared/ui/InlineCode';
-import { variantOf } from './cards';
+import { settingForTurn } from './cards';
 import { courseMessages } from './messages';
 import { NextReview } from './NextReview';
 import { recordAnswer, useProgress } from './progress';
@@ -18,7 +18,7 @@ export function PredictionCard({ explainer }: { explainer: Explainer }) {
   const [turn, setTurn] = useState(card?.turn ?? 0);
   const [isAnswered, setAnswered] = useState(false);
   const given = useRef<HTMLParagraphElement>(null);
-  const setting = variantOf(settings, turn);
+  const setting = settingForTurn(settings, turn);
   const another = () => {
     setTurn(turn + 1);
     setAnswered(false);

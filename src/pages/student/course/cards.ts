@@ -32,4 +32,5 @@ export function scheduleCard(card: Card | undefined, turn: number, right: boolea
 }
 
 /** Turn 0 asks about the last setting, which the explainer hides until then. */
-export const variantOf = <T>(settings: readonly T[], turn: number): T => settings.at((turn % settings.length) - 1) as T;
+export const settingForTurn = <T>(settings: readonly T[], turn: number): T =>
+  settings.at((turn % settings.length) - 1) as T;

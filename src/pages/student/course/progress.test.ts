@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { isCorrectAnswer } from '../../../course/answers';
 import { ENTRIES } from '../../../course/contents';
-import { scheduleCard, variantOf } from './cards';
+import { scheduleCard, settingForTurn } from './cards';
 import { mergeProgress, parseProgress } from './progress';
 import { completion, reviewQueue } from './statistics';
 
@@ -13,7 +13,7 @@ test('correct answers lengthen the interval and rotate the setting', () => {
   const asked = Array.from({ length: 6 }, () => {
     const { due, turn } = card;
     card = scheduleCard(card, turn, true, due);
-    return `${variantOf([...'abc'], turn)}${due / DAY}`;
+    return `${settingForTurn([...'abc'], turn)}${due / DAY}`;
   });
   expect(asked).toEqual(['a1', 'b4', 'c11', 'a32', 'b92', 'c152']);
 });

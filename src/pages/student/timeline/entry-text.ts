@@ -67,7 +67,7 @@ function changeText(change: string, language: Language): string {
 }
 
 /** Names the template for an entry whose kind has several. */
-function variantOf({ kind, facts }: HistoryEntry): unknown {
+function templateSuffix({ kind, facts }: HistoryEntry): unknown {
   if (facts.hit !== undefined) return facts.hit === '' ? 'ineffective' : 'missed';
   if (facts.insteadOf !== undefined) return 'mistaken';
   switch (kind) {
@@ -111,7 +111,7 @@ function fill(
     const fact = entryOf(facts, name);
     return fact === undefined ? '' : show(fact);
   };
-  return (templates[`${entry.kind}:${variantOf(entry)}`] ?? entryOf(templates, entry.kind))
+  return (templates[`${entry.kind}:${templateSuffix(entry)}`] ?? entryOf(templates, entry.kind))
     ?.replace(/\{(\w+)\}/g, (_, name: string) => (NODE_FACTS.includes(name) ? shortName(text(name)) : text(name)))
     .replace(/ \(\)|: *$/g, '')
     .replace(/\s+/g, ' ')
