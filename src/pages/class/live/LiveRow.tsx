@@ -49,6 +49,8 @@ export function LiveRow({
         {state === 'hand' && hand && <small>{words.ago(minutes(hand.age))}</small>}
         {state === 'offline' && student.status && <small>{words.ago(minutes(0))}</small>}
         {hasOverdueWork(student) && <small className="is-warn">{words.unsent}</small>}
+        {/* A paused browser doesn't even say whether its student works. */}
+        {status.isPaused && <small className="is-warn">{words.maybeUnsent}</small>}
       </td>
       <td className="live-activity">
         {activity && translate(activity.title)}

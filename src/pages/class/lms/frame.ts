@@ -30,9 +30,13 @@ function showButton(name: 'finish' | 'fullScreen' | 'takeOver' | 'keep', press: 
   return Object.assign(button, { textContent: words[name], onclick: press, hidden: false });
 }
 
+let status = { text: '', isError: false };
+let isLabOpen = true;
+
 function showStatus(text: string, isError = false): void {
-  statusLine.textContent = text;
-  statusLine.classList.toggle('is-bad', isError);
+  status = { text, isError };
+  statusLine.textContent = isLabOpen ? text : `${words.otherLab} ${text}`;
+  statusLine.classList.toggle('is-bad', isError || !isLabOpen);
 }
 
 const fail = (error: Error) => showStatus(words.failed(error.message), true);
@@ -147,6 +151,10 @@ function frameFor(lms: Lms): LmsFrame {
       if (lab.takeOver) offerOtherWork(lab.takeOver, reporter);
     },
     changed: () => enqueue(() => report(false)),
+    setLabOpen(isOpen) {
+      isLabOpen = isOpen;
+      showStatus(status.text, status.isError);
+    },
   };
 }
 

@@ -3,6 +3,7 @@ import type { Catalog } from '../../../text/translated';
 const en = {
   finish: 'Hand in and leave',
   none: 'No LMS was found, so your score is not reported. Launch the lab from your LMS course.',
+  otherLab: 'This is not the assigned lab, so your work here is not reported.',
   review: 'The lab is open in review mode, so your score is not reported.',
   working: 'Handing in…',
   fullScreen: 'Full screen',
@@ -25,6 +26,7 @@ const en = {
 const ko: typeof en = {
   finish: '제출하고 나가기',
   none: 'LMS를 찾지 못해 점수가 기록되지 않습니다. 강좌에서 실습을 여십시오.',
+  otherLab: '과제로 받은 실습이 아니므로 여기서 한 작업은 기록되지 않습니다.',
   review: '복습 모드에서는 점수가 기록되지 않습니다.',
   working: '제출하고 있습니다…',
   fullScreen: '전체 화면',

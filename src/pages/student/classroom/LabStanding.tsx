@@ -8,7 +8,7 @@ import { useMessages } from '../../messages';
 import { showError } from '../../shared/state/actions';
 import { prepareWorld } from '../../shared/state/entry';
 import { useSession } from '../../shared/state/session';
-import { isChecking, standingVerdicts } from '../lab/goal-state';
+import { isChecking, isScoreKnown, standingVerdicts } from '../lab/goal-state';
 import { updateOf } from '../syllabus/activity-status';
 import { useSyllabus } from '../syllabus/state';
 import { gradeMessages } from './grade-messages';
@@ -63,7 +63,7 @@ function GradeLine({ lab }: { lab: LabView }) {
   const verdicts = standingVerdicts(lab);
   const now = scoreOf(lab.goals, verdicts, lab.trials, lab.exam, lab.passMark);
   const counted = grade ?? bestSoFar(marks, id);
-  if (!counted || (!grade && !improves(counted, now))) return null;
+  if (!counted || (!grade && !(isScoreKnown(lab) && improves(counted, now)))) return null;
 
   const parts = [
     grade ? t.grade(grade) : t.best(scaledTo(counted, now.of)),
@@ -74,7 +74,8 @@ function GradeLine({ lab }: { lab: LabView }) {
   const remarks = [isOutdated && t.outdated, isUntested && t.untested].filter(Boolean).join(', ');
   return (
     <p className={styles.standing} title={t.rule} data-grade>
-      <b>{parts.filter(Boolean).join(' · ')}</b> <span>{remarks ? `${t.now(now)} (${remarks})` : t.now(now)}</span>
+      <b>{parts.filter(Boolean).join(' · ')}</b>{' '}
+      {isScoreKnown(lab) && <span>{remarks ? `${t.now(now)} (${remarks})` : t.now(now)}</span>}
       {grade?.earned && <span> {t.earned(grade.earned)}</span>}
     </p>
   );

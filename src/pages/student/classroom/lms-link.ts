@@ -24,6 +24,8 @@ export interface LmsFrame {
   ready(page: LmsPage): void;
   /** Called whenever the verdict on a goal or a trial changes. */
   changed(): void;
+  /** Called when the student leaves the package's lab, which alone is reported, or returns to it. */
+  setLabOpen(isOpen: boolean): void;
 }
 
 /** Who worked last in each lab, as releases before 0.3.0 noted it. Now the saved work names its learner. */
@@ -51,6 +53,10 @@ export async function joinLms(): Promise<void> {
   frame.ready({
     handIn: async (rehearsed) => (isOpen() ? askClass('handIn', learner, rehearsed, 'lms') : null),
     takeOver: resumed === 'resumed' || resumed === 'nothing-new' ? undefined : takeOver,
+  });
+
+  useSession.subscribe(({ view }, before) => {
+    if (view.labId !== before.view.labId) frame.setLabOpen(view.labId === lab);
   });
 
   let told = '';

@@ -5,7 +5,7 @@ import { isScored, scoreOf } from '../../../lab/grading/score';
 import { useMessages } from '../../messages';
 import { useSession } from '../../shared/state/session';
 import { startExam } from './exam';
-import { isChecking, progressOf, standingVerdicts } from './goal-state';
+import { isChecking, isScoreKnown, progressOf, standingVerdicts } from './goal-state';
 import { labMessages } from './messages';
 
 const FinishWork = lazy(() => import('./FinishWork'));
@@ -43,7 +43,7 @@ function Progress({ lab }: { lab: LabView }) {
     <>
       <progress value={met} max={of} aria-label={t.goals} />
       <span className="goals-count" role="status">
-        {isChecking(lab) ? t.checking : counts.join(' · ')}
+        {isScoreKnown(lab) ? counts.join(' · ') : t.checking}
       </span>
     </>
   );

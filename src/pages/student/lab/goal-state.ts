@@ -12,6 +12,10 @@ export const tickOn = ({ id }: Goal, { ticks }: LabView): Tick | undefined => ti
 /** The lab has not been graded since it was opened. */
 export const isChecking = ({ verdicts }: LabView): boolean => verdicts.length === 0;
 
+/** A goal whose slow check is running may be met, so counting it as open would understate the score. */
+export const isScoreKnown = (lab: LabView): boolean =>
+  !isChecking(lab) && lab.goals.every((goal) => !verdictOn(goal, lab)?.isChecking || tickOn(goal, lab));
+
 const isTicked = ({ id }: Goal, lab: LabView) =>
   shownVerdicts(lab).some(({ goal, verdict }) => goal === id && verdict === 'met');
 
