@@ -1,19 +1,25 @@
-/** Whether the answer to a packet finds its way back. Reverse path filtering is off, so it may take another network. */
+/** Whether the answer to a packet finds its way back. It may take another network unless either end filters by reverse path. */
 import { entryOf } from '../kernel/records';
 import { traceRefused } from '../kernel/trace';
 import type { Machine } from '../world/machine';
 import type { World } from '../world/world';
 import { hasCarrier, holdsAddress, interfacesOf } from './interfaces';
 import { type Hop, routeTo } from './routes';
+import { hasStrictPathFilter } from './sysctl';
 
-function leadsBack(world: World, { nic, gateway }: Hop, sender: Machine, sent: Hop): boolean {
+const acceptsDetour = (world: World, machine: Machine, network: string | null): boolean =>
+  interfacesOf(world, machine).some(
+    (nic) => nic.network === network && !nic.port && hasCarrier(world, nic) && !hasStrictPathFilter(machine, nic.name),
+  );
+
+function leadsBack(world: World, receiver: Machine, { nic, gateway }: Hop, sender: Machine, sent: Hop): boolean {
   if (nic.port || !hasCarrier(world, nic)) return false;
 
   const isSameNetwork = nic.network === sent.nic.network;
   // Linux answers ARP for any of its addresses on any of its interfaces.
   if (gateway === null || holdsAddress(world, sender, gateway))
     return (
-      isSameNetwork || interfacesOf(world, sender).some((own) => own.network === nic.network && hasCarrier(world, own))
+      isSameNetwork || (acceptsDetour(world, receiver, sent.nic.network) && acceptsDetour(world, sender, nic.network))
     );
 
   // Only the hypervisor forwards, and not from one of its networks to another.
@@ -29,6 +35,6 @@ export function canReply(world: World, receiver: Machine, sender: Machine, sent:
     return traceRefused('address.duplicate', receiver.name, source, sender.name);
 
   const back = routeTo(world, receiver, source);
-  if (back && leadsBack(world, back, sender, sent)) return true;
+  if (back && leadsBack(world, receiver, back, sender, sent)) return true;
   return traceRefused('address.no-way-back', receiver.name, source, sender.name);
 }

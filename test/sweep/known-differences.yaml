@@ -5,10 +5,6 @@
   cases: [practice-san:delete sdb, nfs:delete sdb, blog:delete sdb]
 - reason: "keepalived.txt: both routers hold the address, and the client is served by the second."
   cases: [keepalived:freeze keepalived]
-- reason: >-
-    keepalived.txt: the answer takes the default route if rp_filter is 0, as it is on the simulated machines.
-    Wrong for a machine with rp_filter=1, where the request times out. That setting is not simulated.
-  cases: [keepalived:unroute eth1]
 - reason: "lvmlockd.txt: the monitor succeeds, and only requests to the daemon hang. No GFS2 was mounted in the recording."
   cases: [gfs2:freeze lvmlockd]
 

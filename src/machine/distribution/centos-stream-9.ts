@@ -100,6 +100,7 @@ export const CENTOS_STREAM_9: Profile = {
   },
 
   networkConfig: 'NetworkManager',
+  reversePathFilter: 1,
   firewalld: { interpreter: '/usr/bin/python3 -s', usesNetworkManager: true, extraServices: ['cockpit'] },
   ssh: {
     banner: 'SSH-2.0-OpenSSH_8.7',

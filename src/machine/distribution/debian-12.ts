@@ -72,6 +72,7 @@ export const DEBIAN_12: Profile = {
   },
 
   networkConfig: 'ifupdown',
+  reversePathFilter: 0,
   firewalld: { interpreter: '/usr/bin/python3', usesNetworkManager: false, extraServices: [] },
   ssh: {
     banner: 'SSH-2.0-OpenSSH_9.2p1 Debian-2+deb12u2',

@@ -93,6 +93,8 @@ interface SystemFacts {
 interface NetworkFacts {
   /** The tool that configures network interfaces on a fresh installation. */
   networkConfig: 'NetworkManager' | 'ifupdown';
+  /** The `rp_filter` that interfaces get at boot: 0 is off, and 1 is strict. */
+  reversePathFilter: 0 | 1;
   firewalld: {
     interpreter: string;
     /**

@@ -101,8 +101,9 @@ const SYSCTL: readonly (readonly [string, string])[] = [
   ['net/core/rmem_max', '212992'],
   ['net/core/wmem_max', '212992'],
   ...['all', 'default', 'lo'].flatMap((scope) =>
-    ['rp_filter', 'arp_ignore', 'arp_announce'].map((name) => [`net/ipv4/conf/${scope}/${name}`, '0'] as const),
+    ['arp_ignore', 'arp_announce'].map((name) => [`net/ipv4/conf/${scope}/${name}`, '0'] as const),
   ),
+  ['net/ipv4/conf/all/rp_filter', '0'],
   ['net/ipv4/tcp_keepalive_intvl', '75'],
   ['net/ipv4/tcp_keepalive_probes', '9'],
   ['net/ipv4/tcp_keepalive_time', '7200'],
@@ -160,6 +161,8 @@ function fillProc(machine: Machine, time: number): void {
   const write = (path: string, content: string, mode = 0o444) =>
     writeFile(machine, path, content, { time, mode, makeParents: true });
   for (const [name, value] of SYSCTL) write(`/proc/sys/${name}`, `${value}\n`, 0o644);
+  for (const scope of ['default', 'lo', ...machine.network.nics.map(({ name }) => name)])
+    write(`/proc/sys/net/ipv4/conf/${scope}/rp_filter`, `${profileOf(machine).reversePathFilter}\n`, 0o644);
   write('/proc/sys/vm/drop_caches', '', 0o200).control = true;
   if (machine.virtualization !== 'container') write('/proc/sysrq-trigger', '', 0o200).control = true;
   write('/proc/swaps', SWAPS_HEADING);

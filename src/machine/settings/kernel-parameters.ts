@@ -22,7 +22,7 @@ const ABSENT =
 
 /** Parameters that keep their value, but would change what a cluster's network does. */
 const INERT = pattern(
-  `net.ipv4.(ip_forward|tcp_retries2|tcp_keepalive_\\w+|conf.\\w+.\\w+) net.ipv6.conf.\\w+.disable_ipv6`,
+  `net.ipv4.(ip_forward|tcp_retries2|tcp_keepalive_\\w+|conf.\\w+.arp_\\w+) net.ipv6.conf.\\w+.disable_ipv6`,
 );
 
 export const isAbsentParameter = (name: string) => ABSENT.test(name.replaceAll('/', '.'));
