@@ -1,6 +1,7 @@
 import { isUnsimulated, type Setting, type SupportTable } from '../../kernel/support';
 import { normalizePath } from '../../machine/files';
-import { unescapeField } from '../../storage/mounts';
+import { isUnder, mountTable, unescapeField } from '../../storage/mounts';
+import type { Machine } from '../../world/machine';
 
 /** A directory as one client, or a set of them, may have it. */
 export interface Export {
@@ -94,12 +95,19 @@ export function settingOf(option: string): Setting {
   return [name, value];
 }
 
+/** The options that make a difference on a server. `crossmnt` makes none unless something is mounted below the export. */
+export function relevantOptions(server: Machine, { path, options }: Export): string[] {
+  const hasMountBelow = () => mountTable(server).some(({ target }) => target !== path && isUnder(target, path));
+  return options.filter((word) => word !== 'crossmnt' || hasMountBelow());
+}
+
 /** What an export asks for that has no effect here. */
-export function unsimulatedParts({ client, options }: Export): string[] {
+export function unsimulatedParts(server: Machine, entry: Export): string[] {
+  const { client } = entry;
   return [
     ...(clientKind(client) === 'netgroup' ? [`the netgroup ${client}`] : []),
     ...(client.includes(':') ? ['NFS over IPv6'] : []),
-    ...options
+    ...relevantOptions(server, entry)
       .filter((word) => isUnsimulated(EXPORT_OPTIONS, ...settingOf(word)))
       .map((word) => `the export option ${word}`),
   ];

@@ -18,7 +18,7 @@ import { DOMAIN_SETTINGS, settingsIn } from '../../programs/virt/hypervisor/libv
 import { ISCSI_SETTINGS } from '../../servers/iscsid/setting-support';
 import { sessionsOf } from '../../servers/iscsid/state';
 import { exportTable } from '../../servers/nfs/access';
-import { EXPORT_OPTIONS, settingOf } from '../../servers/nfs/exports';
+import { EXPORT_OPTIONS, relevantOptions, settingOf } from '../../servers/nfs/exports';
 import { ConfigError, Config as LvmConfig } from '../../storage/lvm/config';
 import type { Machine } from '../../world/machine';
 import type { World } from '../../world/world';
@@ -88,8 +88,8 @@ const lvm: Source = (machine) =>
   recover(ConfigError, [], () => among(LVM_SETTINGS, realSettings(new LvmConfig(machine).given), 'lvm.conf'));
 
 const nfs: Source = (machine) =>
-  exportTable(machine).flatMap(({ path, options }) =>
-    among(EXPORT_OPTIONS, options.map(settingOf), `the export ${path}`),
+  exportTable(machine).flatMap((entry) =>
+    among(EXPORT_OPTIONS, relevantOptions(machine, entry).map(settingOf), `the export ${entry.path}`),
   );
 
 const guests: Source = ({ libvirt }) =>

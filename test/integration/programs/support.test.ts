@@ -93,7 +93,8 @@ describe('a setting without an effect that could decide a failover', () => {
     await run(`pcs resource create v IPaddr2 ip=192.168.90.78 lvs_support=true preferred_lft=5 --disabled
       printf '[Unit]\\nRequiresMountsFor=/a\\n[Service]\\nLimitCORE=0\\n' > /etc/systemd/system/crond.service.d/a.conf
       systemctl daemon-reload; printf 'defaults {\\ndev_loss_tmo 5\\nverbosity 3\\n}\\n' > /etc/multipath.conf
-      echo 'tags { hosttags = 1 }' >> /etc/lvm/lvmlocal.conf; exportfs -o crossmnt '*:/srv'`);
+      echo 'tags { hosttags = 1 }' >> /etc/lvm/lvmlocal.conf; mkdir /srv/below; mount -t tmpfs none /srv/below
+      exportfs -o crossmnt '*:/srv' '*:/opt'`);
     expect(decisive()).toEqual([
       'lvs_support in the parameters of v',
       'RequiresMountsFor in crond.service',

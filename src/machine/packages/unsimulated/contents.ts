@@ -206,3 +206,6 @@ export const UNSIMULATED_CONTENTS: Readonly<Record<string, string>> = {
   xmlstarlet: 'xmlstarlet',
   zstd: 'zstd',
 };
+
+/** Commands that come from PyPI, with their projects. */
+export const PYPI_COMMANDS: Readonly<Record<string, string>> = { ghclone: 'github-clone' };

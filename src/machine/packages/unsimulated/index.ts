@@ -4,7 +4,7 @@ import { entryOf } from '../../../kernel/records';
 import { namesIn, notSimulated } from '../../../kernel/support';
 import type { Machine } from '../../../world/machine';
 import { packagesFor } from '../catalogue';
-import { UNSIMULATED_CONTENTS } from './contents';
+import { PYPI_COMMANDS, UNSIMULATED_CONTENTS } from './contents';
 import { ownersOf } from './owners';
 import { PACKAGE_ALTERNATIVES, UNSIMULATED_PACKAGES } from './packages';
 
@@ -22,6 +22,9 @@ export function unsimulatedPackage(name: string): string | undefined {
 
 /** Looks a command or unit that no simulated package has up in the lists of real packages' contents. */
 export function unsimulatedContent(machine: Machine, name: string): Lack | undefined {
+  const project = entryOf(PYPI_COMMANDS, name);
+  if (project) return { message: notSimulated(`the Python package ${project}`), isInstalled: false };
+
   const [owner] =
     Object.entries(UNSIMULATED_CONTENTS).find(([, names]) => namesIn(names).includes(name.replace(/@.*\./, '@.'))) ??
     [];

@@ -111,7 +111,7 @@ class Reading {
     const { path } = entry;
     const kind = peekInode(machine, path)?.kind;
     const type = volumeAt(machine, path)?.type;
-    for (const part of unsimulatedParts(entry)) await this.warn(`warning: ${notSimulated(part)}`);
+    for (const part of unsimulatedParts(machine, entry)) await this.warn(`warning: ${notSimulated(part)}`);
     if (!kind) await this.fail(`Failed to stat ${path}: ${errorText.ENOENT}`);
     else if (kind !== 'directory') await this.fail(`${path} is not a directory. Remote access will fail`);
     else if (type === 'nfs') await this.fail(`${path} does not support NFS export`);
