@@ -20,6 +20,16 @@ type Recogniser = (attempt: Attempt) => Finding | undefined | Promise<Finding | 
 
 export type Recognisers = { readonly [Id in KindId]?: Recogniser };
 
+const PCS_OPTION = / --(?:(?:group|before|after)[ =]\S+|future|force|disabled|wait(?:=\S+)?)(?= |$)/g;
+
+/** pcs takes its options anywhere, but patterns need its operands in fixed places. */
+function withOptionsLast(command: string): string {
+  if (!command.startsWith('pcs ')) return command;
+
+  const options = command.match(PCS_OPTION) ?? [];
+  return command.replace(PCS_OPTION, '') + options.join('').replace('--group=', '--group ');
+}
+
 /** A line that has ended, and the world after it. */
 export class Attempt {
   readonly line: string;
@@ -89,6 +99,6 @@ export class Attempt {
   /** With ssh, this machine's state says nothing about a command. */
   #local(): string[] {
     const texts = this.commands.map((words) => unquoted(textOf(words)).replace(/^sudo /, ''));
-    return texts.some((text) => /^ssh(pass)? /.test(text)) ? [] : texts;
+    return texts.some((text) => /^ssh(pass)? /.test(text)) ? [] : texts.map(withOptionsLast);
   }
 }

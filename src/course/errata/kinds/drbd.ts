@@ -89,6 +89,17 @@ export const DRBD = {
   'drbd-no-disk': refusal(/open\((.+?)\) failed: No such file/),
   'drbd-already-up': refusal(/is configured!\nCommand 'drbdmeta \d+ \S+ (\S+) \S+ apply-al/),
 
+  'drbd-resource-name'(attempt) {
+    const missing = attempt.printed(/'([\w.-]+)' not defined in your config/);
+    if (!missing || !attempt.ran(/^drbdadm /)) return;
+
+    const known = resourcesOn(attempt.machine)?.map(({ name }) => name) ?? [];
+    if (known.length === 0 || known.includes(missing)) return;
+
+    // The command may destroy data, so it is not proposed for another resource.
+    return { subjects: [`${missing} → ${known.join(', ')}`] };
+  },
+
   'drbd-no-metadata'(attempt) {
     const [, resource] = attempt.typed(/^drbdadm (?:up|adjust|attach) ([\w.-]+)$/);
     if (!resource || !/No valid meta.?data/i.test(attempt.output)) return;

@@ -39,7 +39,8 @@ export async function findKind(outcome: Outcome, world: World): Promise<KindNote
     const finding = await RECOGNISERS[id](attempt);
     if (!finding) continue;
 
-    const fix = finding.fix ? [{ machine: machine.name, command: finding.fix }] : [];
+    // A rewrite that missed the line's spelling would only repeat the mistake.
+    const fix = finding.fix && finding.fix !== outcome.line ? [{ machine: machine.name, command: finding.fix }] : [];
     return { id, ...KINDS[id], subjects: finding.subjects, fix };
   }
   return null;

@@ -4,7 +4,7 @@ export const LVM = {
   'lvm-arguments'(attempt) {
     if (attempt.status === 0) return;
 
-    const [, devices, group] = attempt.typed(/^vgcreate .*?((?:\/dev\/\S+ )+)(\w[\w.-]*)$/);
+    const [, devices, group] = attempt.typed(/^vgcreate .*?((?:\/dev\/\S+ )+)(\w[\w.-]*)(?: -|$)/);
     if (devices && group)
       return { subjects: [group], fix: attempt.line.replace(devices + group, () => `${group} ${devices.trim()}`) };
 
@@ -14,13 +14,19 @@ export const LVM = {
       : undefined;
   },
 
+  'volume-name'(attempt) {
+    const [, option] = attempt.typed(/^lvcreate (?:.* )?(-n|--name)(?: -|$)/);
+    return option && attempt.status !== 0 ? { subjects: [option] } : undefined;
+  },
+
   'lock-start'(attempt) {
     const program = attempt.printed(/(\w+): unrecognized option '--lock-?start'/);
     return program ? { subjects: [`${program} → vgchange`], fix: 'vgchange --lock-start' } : undefined;
   },
 
   'no-lock-manager'({ output }) {
-    if (output.includes('shared lock type requires lvmlockd')) return { subjects: ['lvmlockd'] };
+    if (/shared lock type requires lvmlockd|lock failed: check that lvmlockd is running/.test(output))
+      return { subjects: ['lvmlockd'] };
     if (output.includes('Failed to detect a running lock manager')) return { subjects: ['dlm'] };
   },
 

@@ -22,7 +22,7 @@ export const PACKAGES = {
 
     // firewalld's service on the same line really is high-availability.
     const fix = attempt.line.replace(
-      /(--(?:enable)?repo[= ]+)(\S+)/g,
+      /(--(?:enablerepo|repoid|repo)[= ]+)(\S+)/g,
       (_, option: string, names: string) => option + names.replace(unknown, meant),
     );
     return { subjects: [`${unknown} → ${meant}`], fix: confirmed(fix) };

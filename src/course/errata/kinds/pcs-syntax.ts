@@ -69,6 +69,16 @@ export const PCS_SYNTAX = {
     rewrite: '$2$1',
   }),
 
+  async 'piped-alternatives'({ world, line, output }) {
+    const [, section, other] = /^pcs ((?:[\w-]+ )+)[\w-]+ *\| *([\w-]+)$/.exec(line.trim()) ?? [];
+    if (!section || !other || !output.includes(`${other}: command not found`)) return;
+
+    const screens = await (await loadProfile(world.tools)).help.screens();
+    if (!pcsSubcommands(screens, section.trim().split(' '))?.includes(other)) return;
+
+    return { subjects: [`| ${other}`], fix: `pcs ${section}${other}` };
+  },
+
   async 'pcs-command'(attempt) {
     const { world, machine, line, output } = attempt;
     if (!USAGE.test(output)) return;

@@ -9,7 +9,8 @@ import type { Recognisers } from './attempt';
 export const QUORUM = {
   'no-safeguards'(attempt) {
     const { cib } = attempt;
-    if (!cib || attempt.status !== 0 || !attempt.ran(/^pcs property set .*no-quorum-policy=ignore/)) return;
+    if (!cib || attempt.status !== 0 || !attempt.ran(/^pcs property set .*(no-quorum-policy|stonith-enabled)=/)) return;
+    if (propertyOf(cib, 'no-quorum-policy') !== 'ignore') return;
     if (!/^(false|no|off|0)$/i.test(propertyOf(cib, 'stonith-enabled'))) return;
 
     return { subjects: ['stonith-enabled=false', 'no-quorum-policy=ignore'] };

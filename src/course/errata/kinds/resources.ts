@@ -82,6 +82,23 @@ export const RESOURCES = {
     }
   },
 
+  'address-before-export'(attempt) {
+    for (const share of attempt.configured(/^exportfs$/)) {
+      const [group] = share.parents;
+      if (!group) continue;
+
+      const members = attempt.primitives.filter(({ parents }) => parents.includes(group));
+      const position = members.findIndex(({ id }) => id === share.id);
+      const address = members.slice(0, position).find(({ type }) => /^IPaddr2?$/.test(type));
+      const last = members.findLast(({ type }) => type === 'exportfs') ?? share;
+      if (address)
+        return {
+          subjects: [address.id, share.id],
+          fix: `pcs resource group add ${group} ${address.id} --after ${last.id}`,
+        };
+    }
+  },
+
   'java-home'(attempt) {
     const hasJava = (home?: string) => peekInode(attempt.machine, `${home}/bin/java`) !== undefined;
     const resource = attempt.configured(/^tomcat$/).find(({ parameters }) => !hasJava(parameters.java_home));

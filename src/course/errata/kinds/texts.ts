@@ -63,6 +63,13 @@ export const KINDS = {
       en: 'What follows `group` or `clone` belongs to that group or clone. The resource’s `op` must come before it.',
     },
   },
+  'piped-alternatives': {
+    title: { ko: '둘 중 하나를 뜻하는 세로줄', en: 'A bar that means “or”' },
+    why: {
+      ko: '사용법에 나오는 `|` 기호는 둘 중 하나를 고르라는 뜻이지만, 셸은 파이프로 해석합니다. 하위 명령을 하나만 입력합니다.',
+      en: 'In a synopsis, `|` separates alternatives, but the shell takes it for a pipe. Type only one of the subcommands.',
+    },
+  },
   'pcs-command': {
     title: { ko: '없는 pcs 명령', en: 'No such pcs command' },
     why: {
@@ -161,6 +168,13 @@ export const KINDS = {
       en: 'This resource is already up on this node. Check the resource’s name and the node. To apply a changed configuration, use `drbdadm adjust`.',
     },
   },
+  'drbd-resource-name': {
+    title: { ko: 'DRBD 리소스 이름', en: 'A DRBD resource’s name' },
+    why: {
+      ko: '이 머신의 `.res` 파일에는 그 이름의 리소스가 없습니다. 이름은 파일 안의 `resource` 줄이 정합니다.',
+      en: 'No `.res` file on this machine defines that resource. The name comes from the file’s `resource` line.',
+    },
+  },
   'drbd-no-metadata': {
     title: { ko: '없는 DRBD 메타데이터', en: 'Missing DRBD metadata' },
     why: {
@@ -196,6 +210,13 @@ export const KINDS = {
       en: '`vgcreate` takes the group’s name first and then the devices. `vgchange` takes only names of groups, as `vgs` lists them.',
     },
   },
+  'volume-name': {
+    title: { ko: '이름이 빠진 논리 볼륨', en: 'A logical volume without its name' },
+    why: {
+      ko: '`-n` 바로 뒤에 논리 볼륨의 이름을, 맨 끝에 볼륨 그룹을 적습니다: `lvcreate -n NAME -l 100%FREE GROUP`.',
+      en: 'The volume’s name follows `-n`, and the volume group comes last: `lvcreate -n NAME -l 100%FREE GROUP`.',
+    },
+  },
   'lock-start': {
     title: { ko: '볼륨 그룹의 잠금 시작', en: 'Starting a volume group’s locks' },
     why: {
@@ -206,8 +227,8 @@ export const KINDS = {
   'no-lock-manager': {
     title: { ko: '잠금 관리자 없는 공유 볼륨 그룹', en: 'A shared volume group without locking' },
     why: {
-      ko: '`--shared`를 쓰려면 lvm.conf에 `use_lvmlockd = 1`이 있고 dlm과 lvmlockd가 이미 실행 중이어야 합니다. XFS처럼 한 노드만 마운트한다면 `--shared`와 `--locktype`을 빼고 시스템 ID를 씁니다.',
-      en: '`--shared` needs `use_lvmlockd = 1` in lvm.conf, and dlm and lvmlockd already running. If only one node mounts the volume, as with XFS, leave out `--shared` and `--locktype`, and use a system ID.',
+      ko: '`--shared`를 쓰려면 lvm.conf에 `use_lvmlockd = 1`이 있고 dlm과 lvmlockd가 이미 실행 중이어야 합니다. XFS처럼 한 노드만 마운트한다면 `--shared`와 `--locktype`을 빼고 `use_lvmlockd = 0`으로 둔 채 시스템 ID를 씁니다.',
+      en: '`--shared` needs `use_lvmlockd = 1` in lvm.conf, and dlm and lvmlockd already running. If only one node mounts the volume, as with XFS, leave out `--shared` and `--locktype`, keep `use_lvmlockd = 0`, and use a system ID.',
     },
   },
   'volume-too-large': {
@@ -243,6 +264,13 @@ export const KINDS = {
     why: {
       ko: '내보낼 디렉터리가 볼륨에는 없습니다. 마운트 전에 만든 디렉터리는 로컬 디스크에 남아 가려집니다. 볼륨이 마운트된 노드에서 다시 만들고 `pcs resource cleanup`을 실행합니다.',
       en: 'The exported directory isn’t on the volume. One that is created before the mount stays on the local disk, hidden. Create it again where the volume is mounted, and run `pcs resource cleanup`.',
+    },
+  },
+  'address-before-export': {
+    title: { ko: '공유보다 먼저 시작하는 가상 IP', en: 'A virtual IP before its export' },
+    why: {
+      ko: '그룹은 나열된 순서로 시작하고 역순으로 중지합니다. 페일오버 중에 주소는 있는데 공유가 없으면 클라이언트가 기다리지 않고 `Stale file handle` 오류를 받습니다. 가상 IP를 모든 공유 뒤에 둡니다.',
+      en: 'A group starts in its order, and stops in reverse. While a failover has the address up without the export, clients get `Stale file handle` instead of waiting. Put the virtual IP after all exports.',
     },
   },
   'java-home': {
