@@ -17,7 +17,7 @@ import type { Translated } from '../../text/translated';
 import type { World } from '../../world/world';
 import type { Behaviour } from '../format/model';
 import { performAction } from './actions';
-import { type Failure, NO_CLUSTER, noNode } from './failure';
+import { type Failure, NO_CLUSTER, noNode, noResource } from './failure';
 import { unwatched } from './invariants';
 import { withMachines } from './machine-references';
 import { restorePrograms } from './packaged-programs';
@@ -25,9 +25,6 @@ import { restorePrograms } from './packaged-programs';
 type Of<Kind extends keyof Behaviour> = NonNullable<Behaviour[Kind]>;
 
 const failure = (text: Translated, symptom?: Symptom): Failure => ({ reason: text, symptom });
-
-const noResource = (selector: string) =>
-  failure({ ko: `해당하는 리소스가 없습니다: ${selector}`, en: `There is no such resource: ${selector}` });
 
 /**
  * Null if the world behaves as described. `earlier` are the moments of the trial that led to it. Throws MistakeError if a

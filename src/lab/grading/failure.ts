@@ -26,6 +26,19 @@ export const noNode = (name: string): Failure => ({
   reason: { ko: `${name} 머신은 클러스터의 노드가 아닙니다.`, en: `${name} is not a node of the cluster.` },
 });
 
+/** Of a selector's alternatives only the first is named, since their list is no text for a student. */
+export function noResource(selector: string): Failure {
+  const first = selector.replace(/^([^\s|]+)\|\S+/, '$1');
+  const others =
+    first === selector ? { ko: '', en: '' } : { ko: ' 또는 이를 대신할 리소스', en: ', or an alternative to it' };
+  return {
+    reason: {
+      ko: `해당하는 리소스가 없습니다: ${first}${others.ko}`,
+      en: `There is no such resource: ${first}${others.en}`,
+    },
+  };
+}
+
 /** The outcome of a trial that compares a cluster with an earlier one, or with a promise. */
 export interface Comparison {
   readonly isWorse: boolean;

@@ -14,7 +14,7 @@ import type { World } from '../../../world/world';
 import { factOf } from '../../effects/facts';
 import { metaOf, optionOf, parameterOf } from '../../expressions/settings';
 import type { Behaviour } from '../../format/model';
-import { type Failure, NO_CLUSTER, noNode } from '../failure';
+import { type Failure, NO_CLUSTER, noNode, noResource } from '../failure';
 import { isComparison, satisfies } from './amount';
 import { clusterEntries } from './cluster';
 import type { Entries, Entry, Value } from './entries';
@@ -168,7 +168,7 @@ export function unreadable(world: World, { subject, key, value }: Entry): Failur
     if (clustersOf(world).length === 0) return NO_CLUSTER;
     const isDeletion = key === 'agent' && value === false;
     if (selector === undefined || isDeletion || findResources(world, selector)) return null;
-    return { reason: { ko: `해당하는 리소스가 없습니다: ${selector}`, en: `There is no such resource: ${selector}` } };
+    return noResource(selector);
   }
 
   const machine = entryOf(world.machines, subject);
