@@ -10,9 +10,12 @@ difficulty: intermediate
 tools: course
 world: after-volume-2025
 machines: [node1, node2, node3, node4]
-# The slides' own commands leave weaknesses and ignore SELinux's labels. Work that follows them must pass.
-tolerated: all
+# The slides ignore SELinux's labels.
 enforcesLabels: false
+tolerated:
+  # The slides let students switch these off.
+  - firewall-off
+  - selinux-not-enforcing
 
 goals:
   - id: mail

@@ -10,9 +10,19 @@ difficulty: intermediate
 tools: course
 world: after-volume-2025
 machines: [node1, node2, node3, node4]
-# The slides' own commands leave weaknesses and ignore SELinux's labels. Work that follows them must pass.
-tolerated: all
+# The slides ignore SELinux's labels.
 enforcesLabels: false
+tolerated:
+  # The slides let students switch these off.
+  - firewall-off
+  - selinux-not-enforcing
+  # The exercise leaves node2 without Apache.
+  - {weakness: software-missing, on: [node2]}
+  - {weakness: port-closed, on: [node2]}
+  - {weakness: leftover-ban, on: [node2]}
+  - {weakness: fail-count, on: [node2]}
+  - {weakness: takeover-forbidden, on: [node2]}
+  - {weakness: takeover-fails, on: [node2]}
 
 goals:
   - id: volume

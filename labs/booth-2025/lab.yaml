@@ -21,9 +21,18 @@ topology:
     - {name: node5, number: 150}
     - {name: node6, number: 160}
 machines: [node1, node3, node5, node2, node4, node6, host]
-# The slides' own commands leave weaknesses and ignore SELinux's labels. Work that follows them must pass.
-tolerated: all
+# The slides ignore SELinux's labels.
 enforcesLabels: false
+tolerated:
+  # The slides let students switch these off.
+  - firewall-off
+  - selinux-not-enforcing
+  # The slides run these sites without fencing.
+  - fencing-disabled
+  - {weakness: no-fence-device, on: [node5, node6]}
+  - {weakness: not-fenceable, on: [node5, node6]}
+  # No site has the ticket after a power cut at all of them. The promise checks the rest.
+  - lost-at-boot
 
 goals:
   - id: clusters
@@ -34,7 +43,7 @@ goals:
     checks:
       - holds: >-
           [['node1', 'node2'], ['node3', 'node4'], ['node5', 'node6']].all(pair,
-          size(machines[pair[0]].cluster.nodes) == 2 && machines[pair[0]].cluster.nodes[1].startsWith(pair[1]))
+          size(machines[pair[0]].cluster.nodes) == 2 && machines[pair[0]].cluster.nodes.exists(name, name.startsWith(pair[1])))
         otherwise:
           ko: node1과 node2, node3과 node4, node5와 node6이 각각 클러스터를 이루어야 합니다.
           en: The pairs must be node1 and node2, node3 and node4, and node5 and node6.

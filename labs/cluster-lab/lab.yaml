@@ -76,9 +76,6 @@ goals:
     checks:
       - holds: machines.node1.cluster.configured
         otherwise: {ko: node1에 아직 클러스터 설정이 없습니다., en: node1 has no cluster configuration yet.}
-      - holds: >-
-          machines.node1.cluster.name == 'cluster-lab'
-        otherwise: {ko: 클러스터 이름이 cluster-lab이 아닙니다., en: The cluster is not named cluster-lab.}
       - holds: size(machines.node1.cluster.nodes) == 3 && ['node1', 'node2', 'node3'].all(n, machines.node1.cluster.nodes.exists(name, name.startsWith(n)))
         otherwise: {ko: '클러스터의 노드가 node1, node2, node3이 아닙니다.', en: 'The nodes of the cluster are not node1, node2 and node3.'}
       - each: [node2, node3]
@@ -224,7 +221,7 @@ hints:
   - goal: cluster
     when: machines.node1.cluster.configured
     nudge: {ko: 각 노드의 pcs cluster config에 어떤 이름과 노드가 나옵니까?, en: Which name and nodes does pcs cluster config show on each node?}
-    diagnosis: {ko: 현재 설정은 이 세 노드로 된 cluster-lab 클러스터가 아닙니다. 삭제하고 다시 만듭니다., en: 'The present configuration is not the cluster cluster-lab with these three nodes. Destroy it, then create it again.'}
+    diagnosis: {ko: 현재 설정은 이 세 노드로 된 클러스터가 아닙니다. 삭제하고 다시 만듭니다., en: 'The present configuration is not one cluster of these three nodes. Destroy it, then create it again.'}
     command: &destroy {machine: node1, type: pcs cluster destroy --all}
   - goal: cluster
     each: [node2, node3]

@@ -21,9 +21,17 @@ topology:
     - {name: node5, number: 150}
     - {name: node6, number: 160}
 machines: [node1, node3, node5, node2, node4, node6, host]
-# The slides' own commands leave weaknesses and ignore SELinux's labels. Work that follows them must pass.
-tolerated: all
+# The slides ignore SELinux's labels.
 enforcesLabels: false
+tolerated:
+  # The slides let students switch these off.
+  - firewall-off
+  - selinux-not-enforcing
+  # The slides run these sites without fencing.
+  - fencing-disabled
+  # Page 177 doesn't start the clusters at boot, and a power cut would bring the lost site back.
+  - manual-start
+  - lost-at-boot
 
 goals:
   - id: clusters

@@ -19,9 +19,14 @@ topology:
 machines: [node1, node2]
 # DRBD connects as long as either node admits the other.
 exempt: [--permanent]
-# The slides' own commands leave weaknesses and ignore SELinux's labels. Work that follows them must pass.
-tolerated: all
+# The slides ignore SELinux's labels.
 enforcesLabels: false
+tolerated:
+  # The slides let students switch these off.
+  - firewall-off
+  - selinux-not-enforcing
+  # Page 124 opens 805 ports.
+  - firewall-open
 
 goals:
   - id: mirror

@@ -10,9 +10,18 @@ difficulty: intermediate
 tools: course
 world: after-volume-2025
 machines: [node3, node1, node2, node4]
-# The slides' own commands leave weaknesses and ignore SELinux's labels. Work that follows them must pass.
-tolerated: all
+# The slides ignore SELinux's labels.
 enforcesLabels: false
+tolerated:
+  # The slides let students switch these off.
+  - firewall-off
+  - selinux-not-enforcing
+  # Page 249 adds fence_scsi. It doesn't restart a node, and gets no keys while the lab's own device unfences them.
+  - stays-off
+  - false-fencing
+  - {weakness: fail-count, resource: fence_scsi}
+  # The exercise doesn't mention autoactivation.
+  - volume-autoactivation
 
 goals:
   - id: volume

@@ -23,9 +23,17 @@ topology:
     - {name: sdd, size: 2G, machines: [node3]}
     - {name: sdd, size: 2G, machines: [node4]}
 machines: [node1, node2, node3, node4, host]
-# The slides' own commands leave weaknesses and ignore SELinux's labels. Work that follows them must pass.
-tolerated: all
+# The slides ignore SELinux's labels.
 enforcesLabels: false
+tolerated:
+  # The slides let students switch these off.
+  - firewall-off
+  - selinux-not-enforcing
+  # The exercise doesn't mention autoactivation.
+  - volume-autoactivation
+  # The mirror is not used in the end.
+  - drbd-unprotected
+  - drbd-disconnected
 
 goals:
   - id: mirror
@@ -89,6 +97,9 @@ goals:
 
 promises:
   - id: power
+    title:
+      ko: 어느 노드의 전원이 꺼져도 MariaDB가 데이터와 함께 복구됩니다.
+      en: MariaDB returns with its data whichever node loses power.
     served: *server
     keepsWrites: *server
     under: [power-off]

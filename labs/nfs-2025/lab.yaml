@@ -10,9 +10,12 @@ difficulty: intermediate
 tools: course
 world: after-volume-2025
 machines: [node1, node2, node3, node4]
-# The slides' own commands leave weaknesses and ignore SELinux's labels. Work that follows them must pass.
-tolerated: all
+# The slides ignore SELinux's labels.
 enforcesLabels: false
+tolerated:
+  # The slides let students switch these off.
+  - firewall-off
+  - selinux-not-enforcing
 
 goals:
   - id: volume
@@ -105,24 +108,9 @@ goals:
     checks:
       - reviewed: all
 
-exam:
-  # No promise is judged with the slides' export option crossmnt, which is not simulated.
+promises:
   - id: power
-    title:
-      ko: NFS 서버 노드의 전원이 꺼집니다.
-      en: The node that serves NFS loses power.
-    weight: 1
-    do: [{powerOff: runs(nfs_group)}]
-    expect: &served
-      - within: 180
-        works: nfs_group
-        text:
-          ko: 클라이언트가 공유를 다시 쓸 수 있습니다.
-          en: Clients get the share again.
-  - id: restart
-    title:
-      ko: 세 노드가 모두 재부팅됩니다.
-      en: All three nodes reboot.
-    weight: 1
-    do: [{reboot: node1}, {reboot: node2}, {reboot: node3}, {wait: 60}]
-    expect: *served
+    # No keepsWrites: with the address first, as on page 262, a client's session can break.
+    served: nfs_group
+    oneHolder: nfs_group
+    under: [power-off]

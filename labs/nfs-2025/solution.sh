@@ -11,8 +11,7 @@ node1# pcs resource create nfs_fs Filesystem device=/dev/vg_ha_lvm/lv_ha_nfs dir
   pcs resource enable nfs_fs --wait
 
 # The export
-node1# for n in node{1..3}; do ssh $n dnf -y install nfs-utils; done; \
-  for n in node{1..3}; do ssh $n 'firewall-cmd --permanent --add-service={nfs,rpc-bind,mountd}; firewall-cmd --reload'; done
+node1# for n in node{1..3}; do ssh $n 'dnf -y install nfs-utils; firewall-cmd --permanent --add-service={nfs,rpc-bind,mountd}; firewall-cmd --reload'; done
 node1# mkdir /home/nfs_directory/nfs_data; \
   pcs resource create nfs_daemon nfsserver nfs_shared_infodir=/home/nfs_directory/nfsinfo --group nfs_group; \
   pcs resource create nfs_exports exportfs clientspec=192.168.90.0/24 options=rw,sync,no_root_squash directory=/home/nfs_directory/nfs_data fsid=1 --group nfs_group; \

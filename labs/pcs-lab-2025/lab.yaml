@@ -10,9 +10,16 @@ difficulty: intermediate
 tools: course
 world: after-nodes-2025
 machines: [node1, node2, node3, node4]
-# The slides' own commands leave weaknesses and ignore SELinux's labels. Work that follows them must pass.
-tolerated: all
+# The slides ignore SELinux's labels.
 enforcesLabels: false
+tolerated:
+  # The slides let students switch these off.
+  - firewall-off
+  - selinux-not-enforcing
+  # The slides' fence_scsi doesn't restart a node.
+  - stays-off
+  # That trial leaves a member running if it is the target, as in the slides. The promise restarts all machines instead.
+  - lost-at-boot
 
 goals:
   - id: luns
@@ -84,3 +91,6 @@ promises:
     keepsQuorum: true
     fencedBy: fence_scsi
     under: [power-off]
+  - id: restart
+    keepsGoals: [disks, fencing]
+    under: [restart]

@@ -23,18 +23,28 @@ topology:
     - {name: sdd, size: 2G, machines: [node3]}
     - {name: sdd, size: 2G, machines: [node4]}
 machines: [node1, node2, node3, node4, host]
-# The slides' own commands leave weaknesses and ignore SELinux's labels. Work that follows them must pass.
-tolerated: all
+# The slides ignore SELinux's labels.
 enforcesLabels: false
+tolerated:
+  # The slides let students switch these off.
+  - firewall-off
+  - selinux-not-enforcing
+  # The slides give DRBD no fencing policy.
+  - drbd-unprotected
+  # Two copies are enough.
+  - takeover-forbidden
+  - leftover-ban
 
 goals:
   - id: mirror
     text:
       ko: DRBD 미러가 연결되어 있고 모든 사본이 UpToDate입니다.
       en: A DRBD mirror is connected, and all its copies are UpToDate.
-    settling: '!idle'
+    # It is taken down before the cluster gets it. The next goal checks it again.
+    latched: true
     checks:
-      - holds: size(machines.filter(m, size(machines[m].drbd.replicating) > 0)) >= 2
+      - &replicating
+        holds: size(machines.filter(m, size(machines[m].drbd.replicating) > 0)) >= 2
         otherwise:
           ko: 연결과 동기화가 끝난 DRBD 리소스가 없습니다.
           en: No DRBD resource is connected and in sync.
@@ -46,6 +56,7 @@ goals:
     settling: '!idle'
     checks:
       - running: linbit:drbd
+      - *replicating
       - running: &mount Filesystem directory=/var/lib/pgsql/data
       - holds: file(runs('Filesystem directory=/var/lib/pgsql/data'), '/proc/mounts').matches('/dev/drbd[^ ]+ /var/lib/pgsql/data ')
         otherwise:

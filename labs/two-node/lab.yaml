@@ -10,11 +10,19 @@ difficulty: intermediate
 tools: course
 world: after-nodes-2025
 machines: [node1, node2, node3, host]
-# The slides' own commands leave weaknesses and ignore SELinux's labels. Work that follows them must pass.
-tolerated: all
+# The slides ignore SELinux's labels.
 enforcesLabels: false
-# The task asks for no fencing delay.
-exempt: [pcmk_delay_base]
+tolerated:
+  # The slides let students switch these off.
+  - firewall-off
+  - selinux-not-enforcing
+  # Page 339 disables fencing, ignores quorum and sets auto_tie_breaker.
+  - fencing-disabled
+  - quorum-ignored
+  - node-holds-quorum
+  # The exercise asks for neither a fencing delay nor shared data.
+  - fence-race
+  - lost-writes
 
 goals:
   - id: cluster

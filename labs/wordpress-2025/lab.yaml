@@ -10,9 +10,17 @@ difficulty: advanced
 tools: course
 world: after-san-2025
 machines: [node1, node2, node3, node4, host]
-# The slides' own commands leave weaknesses and ignore SELinux's labels. Work that follows them must pass.
-tolerated: all
+# The slides ignore SELinux's labels.
 enforcesLabels: false
+tolerated:
+  # The slides let students switch these off.
+  - firewall-off
+  - selinux-not-enforcing
+  # The exercise doesn't mention autoactivation.
+  - volume-autoactivation
+  # Fencing is optional, and the slides' fence_scsi doesn't restart a node.
+  - fencing-disabled
+  - stays-off
 
 goals:
   - id: cluster

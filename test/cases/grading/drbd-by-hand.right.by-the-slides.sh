@@ -14,4 +14,4 @@ node1# drbdadm primary --force resource0; mkfs.xfs /dev/drbd1; drbdadm wait-sync
 node1# mkdir -p /mnt/drbd; mount /dev/drbd1 /mnt/drbd; touch /mnt/drbd/test{1..100}; umount /mnt/drbd; drbdadm secondary resource0
 node2# drbdadm primary resource0; mkdir -p /mnt/drbd; mount /dev/drbd1 /mnt/drbd
 node2# umount /mnt/drbd
-node1-2# drbdadm down resource0; modprobe -r drbd_transport_tcp drbd
+node1-2# drbdadm down resource0; modprobe -r drbd
