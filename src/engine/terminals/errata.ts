@@ -27,10 +27,14 @@ export async function answerErratum(
 
   const note = await findErratum(errataWith(added), outcome, world);
   // A lab may have its student try something unsafe or futile, and explains that itself.
-  return note && isKind(note) && isShownIn(engine.labSession.text('en', world), outcome.line) ? null : note;
+  return note && isKind(note) && isShownIn(engine.labSession.text('en', world), outcome) ? null : note;
 }
 
-const isShownIn = (text: string, line: string): boolean => text.split(/[\n`]/).some((shown) => shown.endsWith(line));
+/** A line of a folded solution is meant to work, so the lab doesn't explain its failure. */
+function isShownIn(text: string, { line, status }: Outcome): boolean {
+  const explained = status === 0 ? text : text.replace(/<summary>Solution<.*?<\/details>/gs, '');
+  return explained.split(/[\n`]/).some((shown) => shown.endsWith(line));
+}
 
 function errataWith(added: string | null): readonly Erratum[] {
   // The page of errata shows what is wrong with the file.

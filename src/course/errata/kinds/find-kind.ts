@@ -6,6 +6,7 @@ import { mayBeUnsafe } from '../unsafe-lines';
 import { ADDRESSES } from './addresses';
 import { Attempt, type Recognisers } from './attempt';
 import { DRBD } from './drbd';
+import { EXPORTS } from './exports';
 import { LVM } from './lvm';
 import { NAMES } from './names';
 import { PACKAGES } from './packages';
@@ -24,6 +25,7 @@ const RECOGNISERS: Required<Recognisers> = {
   ...LVM,
   ...ADDRESSES,
   ...RESOURCES,
+  ...EXPORTS,
   ...QUORUM,
   ...SYSTEM,
   ...SHELL,

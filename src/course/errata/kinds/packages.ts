@@ -1,4 +1,6 @@
+import { entryOf } from '../../../kernel/records';
 import { knownPackage } from '../../../machine/packages/install';
+import { ownersOf } from '../../../machine/packages/unsimulated/owners';
 import { nearest } from '../../../text/nearest';
 import type { Recognisers } from './attempt';
 
@@ -37,6 +39,17 @@ export const PACKAGES = {
     if (!needed.every((id) => DISABLED_REPOSITORIES.includes(id) && !line.includes(id))) return;
 
     return { subjects: names, fix: confirmed(line.replace(/\b(dnf|yum) /g, `$1 --enablerepo=${needed.join(',')} `)) };
+  },
+
+  'not-installed-yet'(attempt) {
+    const { machine, line } = attempt;
+    const name = attempt.printed(/Unit (?:file )?([\w-]+)\.service (?:not found|does not exist)/);
+    if (!name || machine.kind !== 'guest' || !attempt.ran(/^systemctl .*\b(start|enable) /)) return;
+
+    const [owner] = ownersOf(`${name}.service`);
+    if (!owner || entryOf(machine.packages, owner)) return;
+
+    return { subjects: [owner], fix: `dnf -y install ${owner} && ${line}` };
   },
 
   'build-dependencies'(attempt) {

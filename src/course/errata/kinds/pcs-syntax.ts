@@ -17,11 +17,15 @@ const rewriting =
     return { subjects: [], fix: fix === line ? undefined : fix };
   };
 
-const asPromotable = (call: string) =>
-  call
+/** An agent such as DRBD's has failed to start until it is promotable, and stays stopped without the cleanup. */
+function asPromotable(call: string): string {
+  const [, , , , resource] = call.split(' ');
+  const promotable = call
     .replace(/^pcs resource master (\S+) (\S+)(?: meta)?/, 'pcs resource promotable $2 $1 meta')
     .replace(/ master-(?=(node-)?max=)/g, ' promoted-')
     .replace(/ meta$/, '');
+  return `${promotable} && pcs resource cleanup ${resource}`;
+}
 
 /** The one command that ends in the verb and has most of the words of `context`. */
 function commandWith(verb: string, context: readonly string[], commands: readonly string[]): string | undefined {

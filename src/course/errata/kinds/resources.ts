@@ -3,8 +3,6 @@ import type { Primitive } from '../../../analysis/facts/primitives';
 import { isKeptWith } from '../../../analysis/judge/colocations';
 import { configurationOf } from '../../../analysis/judge/services';
 import { peekInode } from '../../../machine/files';
-import { quoteIfNeeded } from '../../../shell/bash/quote';
-import { isUnder, mountTable } from '../../../storage/mounts';
 import { walk } from '../../../xml/walk';
 import type { Attempt, Recognisers } from './attempt';
 import { lunsBelow, seesLun, volumeGroupOf } from './luns';
@@ -64,44 +62,11 @@ export const RESOURCES = {
     return device ? { subjects: [device] } : undefined;
   },
 
-  'hidden-directory'(attempt) {
-    for (const {
-      id,
-      parameters: { directory = '' },
-    } of attempt.configured(/^exportfs$/)) {
-      const mountPoint = attempt.primitives.find(
-        (each) => each.directory && isUnder(directory, each.directory),
-      )?.directory;
-      const machines = Object.values(attempt.world.machines);
-      const holder = machines.find((machine) => mountTable(machine).some(({ target }) => target === mountPoint));
-      if (!holder || peekInode(holder, directory) || !machines.some((machine) => peekInode(machine, directory)))
-        continue;
-
-      const fix = `mkdir -p ${quoteIfNeeded(directory)} && pcs resource cleanup ${id}`;
-      return { subjects: [`${holder.name}:${directory}`], fix: holder === attempt.machine ? fix : undefined };
-    }
-  },
-
-  'address-before-export'(attempt) {
-    for (const share of attempt.configured(/^exportfs$/)) {
-      const [group] = share.parents;
-      if (!group) continue;
-
-      const members = attempt.primitives.filter(({ parents }) => parents.includes(group));
-      const position = members.findIndex(({ id }) => id === share.id);
-      const address = members.slice(0, position).find(({ type }) => /^IPaddr2?$/.test(type));
-      const last = members.findLast(({ type }) => type === 'exportfs') ?? share;
-      if (address)
-        return {
-          subjects: [address.id, share.id],
-          fix: `pcs resource group add ${group} ${address.id} --after ${last.id}`,
-        };
-    }
-  },
-
   'java-home'(attempt) {
     const hasJava = (home?: string) => peekInode(attempt.machine, `${home}/bin/java`) !== undefined;
-    const resource = attempt.configured(/^tomcat$/).find(({ parameters }) => !hasJava(parameters.java_home));
+    const resource = attempt
+      .configured(/^tomcat$/)
+      .find((each) => each.class === 'ocf' && !hasJava(each.parameters.java_home));
     const home = resource && ['/usr/lib/jvm/jre', '/usr/lib/jvm/default-java'].find(hasJava);
     if (!resource || !home) return;
 

@@ -14,6 +14,13 @@ export const KINDS = {
       en: 'The package is in a repository that is disabled by default, so dnf needs `--enablerepo`. If one package is missing, it installs none.',
     },
   },
+  'not-installed-yet': {
+    title: { ko: '설치하기 전에 시작한 서비스', en: 'A service before its package' },
+    why: {
+      ko: '이 머신에는 그 유닛을 제공하는 패키지가 아직 없습니다. 먼저 설치합니다.',
+      en: 'The package with that unit isn’t on this machine yet. Install it first.',
+    },
+  },
   'build-dependencies': {
     title: { ko: '빌드에 필요한 패키지', en: 'Packages for a build' },
     why: {
@@ -264,6 +271,13 @@ export const KINDS = {
     why: {
       ko: '내보낼 디렉터리가 볼륨에는 없습니다. 마운트 전에 만든 디렉터리는 로컬 디스크에 남아 가려집니다. 볼륨이 마운트된 노드에서 다시 만들고 `pcs resource cleanup`을 실행합니다.',
       en: 'The exported directory isn’t on the volume. One that is created before the mount stays on the local disk, hidden. Create it again where the volume is mounted, and run `pcs resource cleanup`.',
+    },
+  },
+  'export-outside-group': {
+    title: { ko: '그룹 밖에 만든 공유', en: 'An export outside its group' },
+    why: {
+      ko: '`--group` 옵션이나 제약 조건이 없으면 이 공유는 볼륨이 없는 노드에서 시작해 그 노드의 로컬 디렉터리를 내보낼 수 있습니다.',
+      en: 'Without `--group` or constraints, this export can start on a node that lacks the volume, and offer that node’s local directory.',
     },
   },
   'address-before-export': {
