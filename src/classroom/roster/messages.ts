@@ -48,6 +48,7 @@ const en = {
   superseded: 'This student’s best result counts.',
   supersededStanding: 'Superseded',
   gaveUp: 'Gave up and read the debrief.',
+  sittings: (count: number) => `Sat this exam ${count} times.`,
   restored: 'Continued from a backup.',
   namesake: 'Another result has this name and may be another student’s. Both count.',
 };
@@ -96,6 +97,7 @@ const ko: typeof en = {
   superseded: '같은 학생의 가장 좋은 결과를 집계합니다.',
   supersededStanding: '이전 결과',
   gaveUp: '포기하고 해설을 읽었습니다.',
+  sittings: (count) => `이 시험에 ${count}번 응시했습니다.`,
   restored: '백업 파일에서 이어서 작업했습니다.',
   namesake: '이름이 같은 결과가 또 있으며 동명이인일 수 있습니다. 둘 다 집계합니다.',
 };

@@ -148,6 +148,7 @@ export function notesOf({ submission, copies, otherValues, superseded, hasNamesa
     copies.length > 0 && words.copies(copies.join(', ')),
     submission.label?.restored && words.restored,
     submission.label?.gaveUp && words.gaveUp,
+    submission.label?.sittings && words.sittings(submission.label.sittings),
     otherValues && words.otherValues,
     superseded && words.superseded,
     hasNamesake && words.namesake,

@@ -26,6 +26,8 @@ export interface Submission {
     readonly sender?: string;
     readonly mode?: LabMode;
     readonly gaveUp?: true;
+    /** How often a timed exam was begun, if more than once. */
+    readonly sittings?: number;
     /** The work was continued from a backup. */
     readonly restored?: boolean;
     /** Absent for the course's tools. */

@@ -14,7 +14,7 @@ export const labelOf = (text: string) =>
   orRefused(async () => {
     if (worldHeaderOf(text)) throw new RefusalError('backup');
     const result = readAs(resultSchema, text);
-    const { name, date, lab, sender, mode, gaveUp, run } = result;
+    const { name, date, lab, sender, mode, gaveUp, sittings, run } = result;
     const restored = run?.start.restored;
     return {
       label: {
@@ -24,6 +24,7 @@ export const labelOf = (text: string) =>
         sender,
         mode,
         gaveUp,
+        sittings,
         restored,
         release: releaseOf(result),
         ...toolsField(run?.start.tools),

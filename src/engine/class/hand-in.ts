@@ -8,6 +8,7 @@ import { type Score, scoreOf } from '../../lab/grading/score';
 import type { Attempt } from '../../lab/grading/trial';
 import type { Engine } from '../engine';
 import { modeOf } from '../labs/attempt';
+import { examineeOf } from '../persistence/marks';
 import { labIdOf } from '../replay/lab-stage';
 import type { ReplayObserver } from '../replay/player';
 import type { Stage } from '../replay/stage';
@@ -84,7 +85,9 @@ async function candidatesOf(engine: Engine, stage: Stage, name: string, sender?:
   const current = await stage.lab(world);
   const { of } = scoreOf(current?.goals ?? [], [], current?.trials);
   const gaveUp = entryOf(engine.persistence.progress.marks, engine.lab ?? '')?.gaveUp;
-  const work = { world, closed, run, mode: modeOf(engine), gaveUp };
+  const { progress, learner } = engine.persistence;
+  const sittings = progress.sittings(world.lab?.id ?? '', examineeOf(learner, world));
+  const work = { world, closed, run, mode: modeOf(engine), gaveUp, sittings };
   for (const { result, files, lab, verdicts } of await resultsOf(work, stage, { name, sender })) {
     const isExamDue = lab.trials?.length && scoreOf(lab.goals, verdicts).passed;
     const attempts: Attempt[] = [];

@@ -34,6 +34,8 @@ export const resultSchema = z
     mode: z.optional(z.enum(['guided', 'challenge'])),
     /** The student gave this drill up and read its debrief, by their page. Added in 1.1.0. */
     gaveUp: z.optional(z.literal(true)),
+    /** How often a timed exam was begun, by the student's page, if more than once. Added in 1.1.0. */
+    sittings: z.optional(z.int().check(z.minimum(2))),
     /** Tells students of the same name apart: a random id of their browser. */
     sender: z.optional(short),
     ...outcomeSchema.shape,

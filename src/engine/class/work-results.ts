@@ -19,6 +19,7 @@ interface Work {
   readonly run: Run | null;
   readonly mode: LabMode;
   readonly gaveUp?: true;
+  readonly sittings?: number;
 }
 
 export type Author = Pick<Result, 'name' | 'sender'>;
@@ -31,7 +32,11 @@ const attemptOf = (run: Run) => `${run.start.revision ?? ''} ${runIdOf(run)}`;
  * Work that began before an update changed its lab was done for two revisions, so it has a result for each. Of equal results,
  * the first is the one to use.
  */
-export async function resultsOf({ world, closed, run, mode, gaveUp }: Work, stage: Stage, { name, sender }: Author) {
+export async function resultsOf(
+  { world, closed, run, mode, gaveUp, sittings = 1 }: Work,
+  stage: Stage,
+  { name, sender }: Author,
+) {
   const current = await stage.lab(world);
   if (!current) throw new Error('no lab is open');
   const currentFiles = (await stage.labs.files?.(current.id)) ?? {};
@@ -58,6 +63,7 @@ export async function resultsOf({ world, closed, run, mode, gaveUp }: Work, stag
       locked: world.lab?.locked,
       mode: current.display?.(world).hasChallenge ? mode : undefined,
       gaveUp,
+      sittings: sittings > 1 ? sittings : undefined,
       sender,
       ...recordOutcome(verdicts),
       worldPrint: printOf(closed),

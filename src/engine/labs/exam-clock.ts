@@ -1,6 +1,7 @@
 import type { Withheld } from '../../lab/grading/display';
 import type { World } from '../../world/world';
 import type { EngineContext } from '../context';
+import { examineeOf } from '../persistence/marks';
 import { type Branch, isCopy } from '../replay/input-log';
 import { finish } from './finish';
 
@@ -76,6 +77,10 @@ export class ExamClock {
       return;
     }
     if (this.isPractice) return;
+    // A finished exam that this browser hasn't counted was sat at another computer.
+    const isNew = isRunning ? this.endsAt === undefined : progress.sittings(lab, this.#learner) === 0;
+    if (isNew) progress.countSitting(lab, this.#learner);
+
     if (isRunning) {
       const endsAt = this.endsAt ?? Date.now() + (world.lab?.deadline ?? 0) - world.now;
       progress.setExamEnd(lab, this.#learner, endsAt);
@@ -104,8 +109,7 @@ export class ExamClock {
     );
   }
 
-  /** Each learner on a shared computer has their own clock. */
   get #learner(): string {
-    return String(this.#engine.persistence.learner ?? this.#engine.world.lab?.seed ?? '');
+    return examineeOf(this.#engine.persistence.learner, this.#engine.world);
   }
 }

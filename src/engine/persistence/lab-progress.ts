@@ -78,6 +78,16 @@ export class LabProgress {
       this.#set(lab, { ...UNMARKED, ...before, examEnds: { ...before?.examEnds, [learner]: end } });
   }
 
+  sittings(lab: string, learner: string): number {
+    return entryOf(entryOf(this.#marks, lab)?.sittings, learner) ?? 0;
+  }
+
+  countSitting(lab: string, learner: string): void {
+    this.amend(lab, {
+      sittings: { ...entryOf(this.#marks, lab)?.sittings, [learner]: this.sittings(lab, learner) + 1 },
+    });
+  }
+
   #set(lab: string, mark: Mark): boolean {
     if (JSON.stringify(entryOf(this.#marks, lab)) === JSON.stringify(mark)) return false;
     this.#marks = { ...this.#marks, [lab]: mark };
@@ -88,9 +98,9 @@ export class LabProgress {
 
   /** Forgets that a lab was ever completed. The exams of other learners go on. */
   clearMark(lab: string): void {
-    const { examEnds } = entryOf(this.#marks, lab) ?? {};
+    const { examEnds, sittings } = entryOf(this.#marks, lab) ?? {};
     this.#marks = Object.fromEntries(Object.entries(this.#marks).filter(([id]) => id !== lab));
-    if (examEnds) this.#set(lab, { ...UNMARKED, examEnds });
+    if (examEnds || sittings) this.#set(lab, { ...UNMARKED, examEnds, sittings });
   }
 
   put(lab: string | null, state: LabState): void {

@@ -34,6 +34,12 @@ export interface Mark {
   readonly gaveUp?: true;
   /** When the running exam ends for each learner, in ms since 1970. */
   readonly examEnds?: Readonly<Record<string, number | undefined>>;
+  /** How often each learner has begun the exam. */
+  readonly sittings?: Readonly<Record<string, number>>;
 }
 
 export type Marks = Readonly<Record<string, Mark>>;
+
+/** Each learner on a shared computer has their own clock and sittings. */
+export const examineeOf = (learner: number | undefined, world: World): string =>
+  String(learner ?? world.lab?.seed ?? '');

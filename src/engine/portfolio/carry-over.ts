@@ -100,9 +100,10 @@ async function moveWork(engine: Engine, from: string, to: string, learner: numbe
   // A mark describes whoever has the lab now, but a running exam's clock goes on for everybody.
   const mark = entryOf(progress.marks, from);
   const examEnds = { ...mark?.examEnds, ...entryOf(progress.marks, to)?.examEnds };
+  const sittings = entryOf(progress.marks, to)?.sittings;
   if (mark && source.slot === from && slot === to)
     progress.mark(to, { ...mark, isEarlier: entryOf(progress.marks, to)?.isEarlier });
-  progress.amend(to, { examEnds, movedWork: undefined });
+  progress.amend(to, { examEnds, sittings: sittings ?? mark?.sittings, movedWork: undefined });
   if (isOpen) await engine.openLab(to);
 }
 

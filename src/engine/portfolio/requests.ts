@@ -42,7 +42,8 @@ const answersOf = (labs: ImportedLabs, factory: SimulationFactory) => ({
     await engine.settle();
     const previous = progress.marks;
     for (const lab of Object.keys(previous)) progress.clearMark(lab);
-    for (const [lab, { examEnds: _, ...mark }] of Object.entries(marks)) progress.mark(lab, mark);
+    for (const [lab, { examEnds: _ends, sittings: _sittings, ...mark }] of Object.entries(marks))
+      progress.mark(lab, mark);
     engine.wake();
     await engine.save();
     return previous;

@@ -8,6 +8,7 @@ import { runOf } from '../class/run';
 import { type Author, cleanName, resultsOf } from '../class/work-results';
 import type { Engine } from '../engine';
 import { ignoreStorageError } from '../persistence/imported-labs';
+import { examineeOf } from '../persistence/marks';
 import { migrateStored } from '../persistence/migrate-stored';
 import type { KeptResult, WorldStore } from '../persistence/world-store';
 import { labIdOf } from '../replay/lab-stage';
@@ -19,6 +20,7 @@ const PASSED_TEST = 1e-6;
 
 interface Attempt extends Pick<LabWork, 'world' | 'running' | 'moment'> {
   readonly isChallenge?: boolean;
+  readonly sittings?: number;
   readonly isTested?: boolean;
   readonly gaveUp?: true;
 }
@@ -44,9 +46,10 @@ export async function gradeAttempts(
     })),
     { ...state, isChallenge: mark?.attempt === 'challenge', isTested: state.exam?.passed },
   ];
+  const sittings = progress.sittings(id, examineeOf(state.learner, state.world));
   const results: KeptResult[] = [];
   const grade = async (attempt: Attempt) =>
-    (await gradeAttempt(stage, id, { ...attempt, gaveUp: mark?.gaveUp }, author)).map((result) => ({
+    (await gradeAttempt(stage, id, { ...attempt, gaveUp: mark?.gaveUp, sittings }, author)).map((result) => ({
       lab: id,
       learner: state.learner,
       ...result,
@@ -65,14 +68,14 @@ export async function gradeAttempts(
 }
 
 async function gradeAttempt(stage: Stage, id: string, attempt: Attempt, author: Author) {
-  const { world, running = world, moment, isChallenge, isTested, gaveUp } = attempt;
+  const { world, running = world, moment, isChallenge, isTested, gaveUp, sittings } = attempt;
   const run = moment && hasWork(attempt) && runOf(moment);
   if (!run || run.start.shared || labIdOf(run.start.lab ?? '') !== labIdOf(id)) return [];
   const display = (await stage.lab(world))?.display?.(world);
   if (!display || awaitsGrading(display)) return [];
 
   const mode = isChallenge ? 'challenge' : 'guided';
-  const graded = await resultsOf({ world: running, closed: world, run, mode, gaveUp }, stage, author);
+  const graded = await resultsOf({ world: running, closed: world, run, mode, gaveUp, sittings }, stage, author);
   // Reversed, so that the first wins a tie.
   return graded.toReversed().map(({ result, lab, verdicts }) => ({
     rank: rankOf(scoreOf(lab.goals, verdicts)) + (isTested ? PASSED_TEST : 0),

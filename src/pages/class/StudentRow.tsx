@@ -87,7 +87,9 @@ export function StudentRow({
         </td>
         {hasModes && <td>{modeText(row, language)}</td>}
         {hasTools && <td>{toolsText(row)}</td>}
-        <td className={`roll-notes ${row.copies.length > 0 || row.otherValues || row.hasNamesake ? 'is-warn' : ''}`}>
+        <td
+          className={`roll-notes ${row.copies.length > 0 || row.otherValues || row.hasNamesake || label?.sittings ? 'is-warn' : ''}`}
+        >
           {notesOf(row, language)}
         </td>
       </tr>
