@@ -198,6 +198,34 @@ test('in Moodle’s frame, the task and a terminal are both in view, and a butto
   await expect(lab.locator('.small-page')).toBeVisible();
 });
 
+test("an exam's package gives the learner their own paper, and reports its grade", async ({ page }) => {
+  const link = '#exam=set-1-5-30-2';
+  await page.goto(`./class.html${link}`);
+  lms = new TestLms(await downloaded(page.getByRole('button', { name: 'SCORM 1.2 package' })));
+  await lms.listen();
+  const frame = await launchScorm(page, { core: { ...STUDENT, student_name: '김민준', student_id: '' } });
+  await frame.getByRole('button', { name: 'Full screen' }).click();
+
+  const paper = frame.frameLocator('iframe');
+  const terminal = paper.locator('.terminal-panel[data-machine="busan1"]');
+  await expect(terminal).toContainText(']#', { timeout: 120_000 });
+  await terminal
+    .locator('textarea')
+    .pressSequentially('pcs resource update website op monitor interval=8s timeout=30s --wait; echo exit=$?\n');
+  await expect(terminal).toContainText('exit=0');
+  await paper.getByRole('button', { name: 'Finish and grade' }).click();
+  await paper.getByRole('button', { name: 'Grade now' }).click();
+  await expect(paper.locator('.score-total')).toContainText('10 / 30', { timeout: 120_000 });
+
+  const report = await finishScorm(page);
+  expect(Math.floor(report.core.score.raw)).toBe(33);
+
+  await page.goto(`./class.html${link}`);
+  await page.getByLabel('Or paste result codes').fill(report.suspend_data);
+  await page.locator('.class-codes button').click();
+  await expect(rowOf(page, 'pasted')).toContainText(/김민준.*10 \/ 30/, { timeout: 120_000 });
+});
+
 test('a cmi5 package from the command line keeps the rules for assignable units', async ({ page }, info) => {
   const [folder, zip] = [info.outputPath('files'), info.outputPath('cmi5.zip')];
   mkdirSync(folder);

@@ -1,10 +1,15 @@
 import { expect, type Page, test } from '@playwright/test';
 import { checkResults, handIn, rowOf } from './class';
+import { startClassServer } from './class-server';
+import { button, rowOf as rowOfStudent, show } from './live-class';
 import { Student } from './student';
 
 test.use({ viewport: { width: 1366, height: 768 } });
 
 const SLOW = { timeout: 120_000 };
+const EXAM_LINK = '#exam=set-1-5-30-2';
+/** It solves the first task of 김민준's paper. */
+const FIRST_ANSWER = 'pcs resource update website op monitor interval=8s timeout=30s --wait';
 
 test('a failed task is explained, corrected, and comes back in the session', async ({ page }) => {
   const student = new Student(page);
@@ -33,19 +38,18 @@ test('a failed task is explained, corrected, and comes back in the session', asy
 });
 
 test("a student sits their own paper of a class's exam, and the class page verifies it", async ({ page }) => {
-  const link = '#exam=set-1-5-30-2';
   const student = new Student(page);
   await student.open('ko', { lab: 'first-cluster' });
   await page.goto('./#exam&class');
   await page.getByRole('button', { name: '링크 만들기' }).click();
   await expect(page.locator('.drill-actions input')).toHaveValue(/#exam=set-1-\d+-60-0/);
 
-  await page.goto(`./${link}`);
+  await page.goto(`./${EXAM_LINK}`);
   await page.getByRole('textbox', { name: '이름' }).fill('김민준');
   await page.getByRole('button', { name: '내 시험 시작' }).click();
   await expect(page.locator('.lab-title')).toContainText('실기 시험', SLOW);
   await student.focusTerminal('busan1');
-  await student.type('pcs resource update website op monitor interval=8s timeout=30s --wait', 'busan1');
+  await student.type(FIRST_ANSWER, 'busan1');
   // Once the change is in effect, an outage costs nothing.
   await student.type('pcs node standby --all --wait; pcs node unstandby --all', 'busan1');
   await finish(page, '끝내고 채점하기', '지금 채점');
@@ -53,12 +57,50 @@ test("a student sits their own paper of a class's exam, and the class page verif
   await expect(page.locator('[data-answer="fault"] .task-failure')).toBeVisible();
 
   const { file } = await handIn(page, '김민준');
-  await checkResults(page, link, { 'paper.json': file });
+  await checkResults(page, EXAM_LINK, { 'paper.json': file });
   await expect(rowOf(page, 'paper.json')).toContainText(/10\s*\/\s*\d0/, SLOW);
 });
 
-async function finish(page: Page, button: string, confirmation: string): Promise<void> {
-  await page.getByRole('button', { name: button }).click();
+test('a course takes an exam by its link, and the gradebook shows a second sitting', async ({
+  page,
+  browser,
+}, info) => {
+  const server = await startClassServer(info.outputPath('class.json'));
+  try {
+    await new Student(page).chooseSettings('en');
+    await page.goto(server.instructor);
+    await show(page, 'Course');
+    await button(page, 'New course').click();
+    await button(page, 'Add an exam or task (link)…').click();
+    await page.getByRole('textbox', { name: 'Link', exact: true }).fill(EXAM_LINK);
+    await page.keyboard.press('Enter');
+    await expect(page.locator('.composer-day li')).toContainText('Practical exam');
+    await show(page, 'Gradebook');
+
+    const own = await browser.newPage();
+    const student = new Student(own);
+    await student.chooseSettings('en');
+    await own.goto(server.students);
+    await own.getByRole('dialog').getByLabel('Your name').fill('김민준');
+    await own.keyboard.press('Enter');
+    await own.locator('.syllabus').getByText('Practical exam').last().click();
+    await finish(own, 'Finish and grade', 'Grade now');
+
+    await own.locator('.score-card button').first().click();
+    await expect(own.locator('.task-review')).toBeHidden(SLOW);
+    await student.focusTerminal('busan1');
+    await student.type(FIRST_ANSWER, 'busan1');
+    await finish(own, 'Finish and grade', 'Grade now');
+
+    await expect(rowOfStudent(page, '김민준').getByTitle('Sat this exam 2 times.')).toContainText('10 /', SLOW);
+    await own.close();
+  } finally {
+    await server.kill();
+  }
+});
+
+async function finish(page: Page, label: string, confirmation: string): Promise<void> {
+  await page.getByRole('button', { name: label }).click();
   await page.getByRole('button', { name: confirmation }).click();
   await expect(page.locator('.task-review')).toBeVisible(SLOW);
 }
