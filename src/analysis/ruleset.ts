@@ -40,6 +40,8 @@ const FIRST_RULESET = {
   sparePorts: 4,
   /** Each page that any client got before a takeover is asked for again afterwards. */
   everyOffer: 5,
+  /** The searches for weaknesses follow long timers too. */
+  everyTrial: 5,
 } as const;
 
 export type Ruleset = Readonly<Record<keyof typeof FIRST_RULESET, boolean>>;

@@ -1,11 +1,19 @@
 import { entryOf } from '../../kernel/records';
-import type { CorosyncSettings } from '../../world/corosync';
+import type { CorosyncSettings, CorosyncState } from '../../world/corosync';
 
 const COROSYNC_PORT = 5405;
 const QNETD_PORT = 5403;
 
 export const linkPort = (settings: CorosyncSettings | undefined, link: string): number =>
   entryOf(settings?.totem.interfaces, link)?.port ?? COROSYNC_PORT;
+
+/** A node's address on each of its links, in the order in which knet prefers them. */
+export function ownAddresses({ settings, links }: CorosyncState): string[] {
+  const priorityOf = (link: string) => entryOf(settings.totem.interfaces, link)?.priority ?? 1;
+  const byNumber = new Map(Object.values(links).flatMap((toPeer) => Object.entries(toPeer)));
+
+  return [...byNumber].sort(([a], [b]) => priorityOf(b) - priorityOf(a)).map(([, { localAddress }]) => localAddress);
+}
 
 /** Where a node looks for its quorum device. */
 export function qnetdOf(settings: CorosyncSettings | undefined): { host?: string; port: number } {

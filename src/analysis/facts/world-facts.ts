@@ -12,6 +12,7 @@ import type { World } from '../../world/world';
 import type { Element } from '../../world/xml';
 import { type AlertFacts, alertFacts } from './alerts';
 import { isIdle, listedNodes } from './clusters';
+import { ownAddresses } from './corosync';
 import { type DrbdFacts, drbdFacts } from './drbd';
 import { modelOf } from './model';
 import { type NetworkFacts, networkFacts } from './network';
@@ -98,6 +99,8 @@ export interface ClusterFacts {
   readonly running: boolean;
   /** The address of link 0 in the running corosync, by node name. */
   readonly link0: Readonly<Record<string, string>>;
+  /** Its own addresses on the links of the running corosync, the preferred link first. */
+  readonly links: readonly string[];
   readonly members: readonly string[];
   readonly quorate: boolean;
   readonly votes: number;
@@ -243,6 +246,7 @@ function clusterFacts(machine: Machine, conf: FileFacts['cluster'], now: number)
     ...conf,
     running: corosync !== null,
     link0: corosync ? linkAddresses(corosync) : {},
+    links: corosync ? ownAddresses(corosync) : [],
     members,
     quorate: corosync?.quorum.quorate ?? false,
     votes: corosync?.quorum.totalVotes ?? 0,

@@ -78,3 +78,21 @@ export function lostOffer(before: Observation, after: Observation, service: stri
   }
   return undefined;
 }
+
+/** A machine outside the cluster that gets none of the answers that the judge's own client gets. */
+export function refusedClient(observation: Observation, service: string): string | undefined {
+  const { world } = observation;
+  const answers = answersOf(observation, service).filter(({ port }) => port !== null);
+  const [first] = answers;
+  if (!first) return undefined;
+
+  const isRefused = (answer: Answer) => {
+    const { problem } = ask(world, answer, servicesOf(observation), answer);
+    return problem !== null && problem.kind !== 'other-content' && !isCutOff(world, answer, answer.machine ?? '');
+  };
+  const nodes = new Set(serversIn(world).map(({ name }) => name));
+
+  return clientsFor(world, first.address, nodes).find((client) =>
+    answers.every((answer) => client !== answer.client && isRefused({ ...answer, client })),
+  );
+}

@@ -1,4 +1,4 @@
-/** Decides when a cluster has finished reacting to a fault, for promises, the stress test and the search. */
+/** Decides when a cluster has finished reacting to a fault, for a lab's trials, the stress test and the search. */
 import type { Millis } from '../../world/time';
 import type { World } from '../../world/world';
 import type { Ruleset } from '../ruleset';
@@ -36,7 +36,7 @@ export interface WatchedTrial {
   /** Whether nothing more will happen before a time. A step between two faults has none, since the watch goes on afterwards. */
   staysQuietUntil?(time: Millis): boolean | Promise<boolean>;
   /** Default: when the overtime is over. */
-  isTimeUp?(): boolean;
+  isTimeUp?(watch: RecoveryWatch): boolean;
 }
 
 const hasExpired = ({ due }: Wait, now: Millis) => due !== null && due <= now;
@@ -87,7 +87,7 @@ export class RecoveryWatch {
       if (await this.#isFinal(trial)) return 'at-rest';
       if (this.delay && this.isOutOfTime) return 'not-judged';
     }
-    return (trial.isTimeUp?.() ?? this.isOutOfTime) ? 'not-judged' : 'go-on';
+    return (trial.isTimeUp?.(this) ?? this.isOutOfTime) ? 'not-judged' : 'go-on';
   }
 
   /** Lets time pass with `advance` until the trial is over. Returns the watch of that moment too. */

@@ -16,12 +16,13 @@ import { configuredLevelsFor } from '../../pacemaker/fencer/topology';
 import { parseScore } from '../../pacemaker/scheduler/model/score';
 import type { World } from '../../world/world';
 import { selectElements, selectPaths } from '../../xml/xpath';
+import { admissions, writableBy } from './access';
 import { celInput } from './cel-input';
 import { areApart, follows, lossPolicyOf, preferenceOf, waitsFor } from './constraints';
 import { allows } from './firewall';
 import { httpdFacts } from './httpd';
 import { operationsOf } from './operations';
-import { serves } from './serves';
+import { refusesClient, serves } from './serves';
 import { metaOf, optionOf, parameterOf } from './settings';
 
 /** The functions added to CEL's own. They read the world that `present` returns. */
@@ -108,6 +109,13 @@ export function functions(present: () => World | null) {
     ),
     celFunc('runs', [STRING], STRING, (selector) => machineRunning(present() as World, selector) ?? ''),
     celFunc('serves', [STRING], BOOL, (selector) => serves(present() as World, selector)),
+    celFunc('refusesClient', [STRING], BOOL, (selector) => refusesClient(present() as World, selector)),
+    celFunc('admissions', [STRING, STRING, CelScalar.INT], CelScalar.DYN, (client, address, port) =>
+      celInput(admissions(present() as World, client, address, Number(port))),
+    ),
+    celFunc('writable', [STRING, STRING], CelScalar.DYN, (machine, user) =>
+      celInput(writableBy(present() as World, machine, user)),
+    ),
     celFunc('property', [STRING], STRING, (name) => {
       const [cluster] = clustersOf(present() as World);
       return cluster ? propertyOf(cluster.cib, name) : '';
@@ -161,6 +169,9 @@ export const FUNCTIONS: Readonly<Record<string, string>> = {
   resource: 'resource(selector)',
   runs: 'runs(selector)',
   serves: 'serves(selector)',
+  refusesClient: 'refusesClient(selector)',
+  admissions: 'admissions(machine, address, port)',
+  writable: 'writable(machine, user)',
   property: 'property(name)',
   seconds: 'seconds(duration)',
   reached: 'reached(goal)',

@@ -64,8 +64,8 @@ const puzzle = z.strictObject({
 
 export const allowance = z.strictObject({
   mayChange: optional(list(expression.check(z.minLength(1))), {
-    en: 'Settings that may change: those whose subject and key, as `quorate run --effects` prints them, contain one of these texts.',
-    ko: '바꿔도 되는 설정입니다. `quorate run --effects`가 출력하는 대상과 키에 이 글이 들어 있으면 허용합니다.',
+    en: 'Settings that may change: those whose subject and key, as `quorate run --effects` prints them, contain one of these texts. For a ban, the text must have the word banned.',
+    ko: '바꿔도 되는 설정입니다. `quorate run --effects`가 출력하는 대상과 키에 이 글이 들어 있으면 허용합니다. 금지 설정을 허용하려면 글에 banned가 있어야 합니다.',
   }),
   tolerated: optional(list(z.enum(WEAKNESS_IDS)), {
     en: 'The weaknesses that may be new.',
@@ -190,6 +190,10 @@ export const check = z.strictObject({
   after: optional(list(action, 1), {
     en: 'Faults, waits and commands. The check is made in a copy, after them. It fails if a command does.',
     ko: '장애, 대기, 명령입니다. 복사본에서 이를 실행한 뒤에 검사하며, 명령이 실패하면 검사도 실패합니다.',
+  }),
+  beforeRestart: optional(z.boolean(), {
+    en: 'With gradeAfterRestart: the check is made on the machines as the student left them.',
+    ko: 'gradeAfterRestart 실습에 씁니다. 학생이 작업을 끝낸 상태 그대로의 머신에서 검사합니다.',
   }),
   always: optional(expression, {
     en: "In a guard, or with gradeAfterRestart: a CEL condition that must hold at every instant since the lab began. A breach can't be repaired, only undone.",

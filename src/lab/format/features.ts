@@ -34,7 +34,7 @@ const OF_GRADING = {
   everySample: 12,
   /** `state` knows all facts of a machine and compares amounts, and a selector may have alternatives. */
   widerState: 12,
-  /** A check may have `after` or `unharmed`. */
+  /** A check may have `after`, `beforeRestart` or `unharmed`, and a goal a `penalty`. */
   taskChecks: 12,
 } as const;
 

@@ -57,6 +57,10 @@ export const goal = z.strictObject({
     en: 'The points that it is worth; default 1, or 0 for a guard.',
     ko: '배점입니다. 기본값은 1이고, guard는 0입니다.',
   }),
+  penalty: optional(z.number().check(z.positive(), z.maximum(100)), {
+    en: "The percentage of the earned points that is lost if this goal isn't met. Of several, the largest counts.",
+    ko: '이 목표를 충족하지 못하면 얻은 점수에서 빼는 비율(%)입니다. 여러 개이면 가장 큰 값을 적용합니다.',
+  }),
   partial: optional(z.boolean(), {
     en: 'Each check that passes earns its share of the weight.',
     ko: '통과한 검사의 비율만큼 부분 점수를 줍니다.',

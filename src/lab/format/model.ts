@@ -59,7 +59,11 @@ export interface Check {
   readonly probe: (Probe & { readonly pattern: Pattern | null }) | null;
   readonly behaviour: Behaviour | null;
   /** A check that is made in a copy, after some actions. */
-  readonly after?: { readonly actions: readonly ActionFile[]; readonly check: Check };
+  readonly after?: {
+    readonly actions: readonly ActionFile[];
+    readonly check: Check;
+    readonly isBeforeRestart?: boolean;
+  };
   readonly otherwise: Translated | null;
   /** A command of `succeeds`, whose failure is told by quoting it. */
   readonly isQuoted?: true;
@@ -74,6 +78,7 @@ export interface Goal {
   readonly settling: Predicate | null;
   readonly latched: boolean;
   readonly weight: number;
+  readonly penalty?: number;
   readonly partial: boolean;
   readonly hidden: boolean;
   readonly guard: boolean;
@@ -125,8 +130,8 @@ export interface Trial {
   /** As in a probe, for the commands among its actions. */
   readonly restoresPrograms?: boolean;
   readonly expect: readonly { readonly text: Translated; readonly check: Check; readonly within: number }[];
-  /** If its actions hit a resource's node, it is repeated after each takeover, which is judged by this ruleset. */
-  readonly takeoverRuleset?: Ruleset;
+  /** With it, the trial outlasts long timers, and is repeated after each takeover if it hits a resource's node. */
+  readonly ruleset?: Ruleset;
   /** The trial stands for those that are derived from a promise, and has no actions or expectations. */
   readonly promise?: LabPromise;
   /** The trial compares the cluster with that of `lab` before its faults, and has no actions or expectations. */
@@ -138,6 +143,8 @@ export interface Trial {
   };
   /** The trial looks for weaknesses that the start of `lab` lacks, and has no actions or expectations. */
   readonly weaknesses?: { readonly lab: () => Lab; readonly tolerated: readonly Tolerance[] };
+  /** The trial only repeats the goals of this lab, which tolerates every weakness. */
+  readonly samples?: () => Lab;
   readonly always: { readonly text: Translated; readonly expression: string; readonly predicate: Predicate } | null;
 }
 

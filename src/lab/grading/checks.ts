@@ -54,9 +54,16 @@ export async function failureOf(
 }
 
 /** Throws MistakeError. */
-async function failureAfter({ actions, check }: NonNullable<Check['after']>, world: World, pause?: Pause) {
-  const outcome = await (await import('./after-actions')).afterActions(unwatched(world), actions, pause);
-  return outcome.failure ?? failureOf(check, outcome.world, probeBudget(), [world], pause);
+async function failureAfter(
+  { actions, check, isBeforeRestart }: NonNullable<Check['after']>,
+  world: World,
+  pause?: Pause,
+) {
+  const { afterActions, asHandedIn } = await import('./after-actions');
+  const start = isBeforeRestart ? await asHandedIn(world) : world;
+
+  const outcome = await afterActions(unwatched(start), actions, pause);
+  return outcome.failure ?? failureOf(check, outcome.world, probeBudget(), [start], pause);
 }
 
 const observations = new WeakMap<World, Map<Behaviour, Promise<Failure | null>>>();

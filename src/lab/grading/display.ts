@@ -15,6 +15,7 @@ export interface DisplayedGoal {
   /** Stays met once it has been met. */
   readonly latched: boolean;
   readonly weight?: number;
+  readonly penalty?: number;
   readonly partial?: boolean;
   readonly hidden?: boolean;
   /** Met from the start, and to be kept so. */

@@ -13,7 +13,7 @@ const BOOT_MS_MIN = 120_000;
 const BOOT_MS_MAX = 420_000;
 const STEP_MS = 10_000;
 
-/** Each restarted world, with the one that it is a copy of. */
+/** Each restarted world, with the last one before its power was cut. */
 const restartedWorlds = new WeakMap<World, World>();
 
 /** Whether a world was returned by `restarted`. */
@@ -33,6 +33,7 @@ export async function restarted(world: World, pause?: Pause): Promise<World> {
       for (const { name } of guests) injectFault(draft, { kind: 'power', machine: name, action });
     });
   await sandbox.wait(FLUSH_MS);
+  const before = sandbox.world;
   power('off');
   await sandbox.wait(DARK_MS);
   power('on');
@@ -44,6 +45,6 @@ export async function restarted(world: World, pause?: Pause): Promise<World> {
     await sandbox.wait(STEP_MS);
     await pause?.();
   }
-  restartedWorlds.set(sandbox.world, world);
+  restartedWorlds.set(sandbox.world, before);
   return sandbox.world;
 }

@@ -4,6 +4,7 @@ interface WeightedGoal {
   readonly id: string;
   readonly level: 'required' | 'extended';
   readonly weight?: number;
+  readonly penalty?: number;
   readonly topic?: string;
 }
 
@@ -48,12 +49,14 @@ export function scoreOf(
   passMark?: number,
 ): Score {
   let [points, of, passed] = [0, 0, true];
-  for (const { id, level, weight = 1 } of goals) {
+  let percentLost = 0;
+  for (const { id, level, weight = 1, penalty = 0 } of goals) {
     const graded = verdicts.find(({ goal }) => goal === id);
     const isMet = graded?.verdict === 'met';
     points += weight * (isMet ? 1 : (graded?.credit ?? 0));
     of += weight;
     passed &&= isMet || level !== 'required';
+    if (!isMet) percentLost = Math.max(percentLost, penalty);
   }
   const results = passed && exam ? exam.faults : [];
   for (const { id, weight } of trials) {
@@ -64,6 +67,7 @@ export function scoreOf(
     const isNewer = weight === 0 && results.length > 0 && !results.some((result) => result.id === id);
     passed &&= isPassed || isNewer || passMark !== undefined;
   }
+  points *= 1 - percentLost / 100;
   passed &&= rounded(points) >= rounded((of * (passMark ?? 0)) / 100);
   return { points: rounded(points), of: rounded(of), passed };
 }
@@ -73,7 +77,7 @@ export function topicScores(
   verdicts: readonly GoalGrade[],
 ): TopicScore[] {
   return topics.map(({ id, title }) => {
-    const own = goals.filter(({ topic }) => topic === id);
+    const own = goals.filter(({ topic }) => topic === id).map(({ penalty: _, ...goal }) => goal);
     const { points, of } = scoreOf(own, verdicts);
     return { id, title, points, of };
   });

@@ -60,7 +60,7 @@ export const runTrial = async (trial: Trial, world: World): Promise<TrialResult>
 
 /** Undefined unless the trial compares the cluster with an earlier one, or with a promise. */
 async function comparison(
-  { id, title, noWorse, weaknesses, promise }: Trial,
+  { id, title, noWorse, weaknesses, samples, promise }: Trial,
   world: World,
   explains: boolean,
   { progress }: TrialOptions = {},
@@ -68,6 +68,7 @@ async function comparison(
   const compared =
     (promise && (await (await import('./promises')).judgePromise(promise, world, explains, progress))) ??
     (noWorse && (await (await import('./no-worse')).compareWithHealthy(noWorse, world, explains))) ??
+    (samples && (await (await import('./weaknesses/goal-samples')).compareSamples(samples(), world))) ??
     (weaknesses && (await (await import('./weaknesses')).compareWithStart(weaknesses, world, explains)));
   if (!compared) return undefined;
   const { isWorse, detail, scenario, moments, tried, actions = [] } = compared;
@@ -92,10 +93,10 @@ async function comparison(
 export async function attemptTrial(trial: Trial, world: World, options: TrialOptions = {}): Promise<Attempt> {
   const first = (await comparison(trial, world, true, options)) ?? (await playScript(trial, world, options.wrap));
   const resource = referredResource(trial.actions);
-  if (first.result.verdict === 'failed' || !trial.takeoverRuleset || resource === undefined) return first;
+  if (first.result.verdict === 'failed' || !trial.ruleset || resource === undefined) return first;
 
   const { otherRoles } = await import('./samples/other-roles');
-  for await (const moved of otherRoles(trial, resource, trial.takeoverRuleset, world)) {
+  for await (const moved of otherRoles(trial, resource, trial.ruleset, world)) {
     const { result, ...attempt } = await playScript(trial, moved.world);
     if (result.verdict === 'failed')
       return { ...attempt, result: { ...result, detail: joined(result.detail, moved.told) } };
@@ -184,10 +185,37 @@ async function playScript(
       since[index] = failure ? null : (since[index] ?? (check.predicate ? now - actionsEnd : 0));
     }
     const ahead = deadlines.filter((deadline) => deadline > now);
-    if (ahead.length === 0) return end('passed', { detail: passText(trial, since) });
+    if (ahead.length === 0) {
+      const late = await lateFailure(trial, sandbox, moments);
+      return late ? end('failed', late) : end('passed', { detail: passText(trial, since) });
+    }
     await watch(Math.min(...ahead, now + POLL_MS));
   }
   return end('failed', breach);
+}
+
+/** A long timer can put the cluster's reaction off until after the last deadline. What was expected then must outlast it. */
+async function lateFailure(
+  { ruleset, actions, expect }: Trial,
+  sandbox: Sandbox,
+  moments: Attempt['moments'],
+): Promise<Told | null> {
+  if (!ruleset || actions.length === 0) return null;
+
+  const { awaitLateReaction } = await import('./watching');
+  const lastDeadline = sandbox.world.now;
+  await awaitLateReaction(sandbox, ruleset, moments[0]);
+
+  const { world } = sandbox;
+  if (world.now === lastDeadline) return null;
+
+  const longest = Math.max(...expect.map(({ within }) => within));
+  const within = Math.round(longest + (world.now - lastDeadline) / 1000);
+  for (const expected of expect.filter((each) => each.within === longest)) {
+    const failure = await failureOf(expected.check, world, probeBudget(), moments);
+    if (failure) return missed({ ...expected, within }, failure, world);
+  }
+  return null;
 }
 
 /** Runs the sandbox and checks a condition after every change. Stops where it is false. */

@@ -8,19 +8,25 @@ import { weakMemoize } from '../../kernel/memoize';
 import { familyLoader } from '../../simulation/families';
 import { joined } from '../../text/translated';
 import type { World } from '../../world/world';
-import { clusterEffects } from '../effects/cluster';
 import type { Effect } from '../effects/fact';
 import type { Behaviour } from '../format/model';
 import type { WeaknessId } from '../format/weakness-ids';
 import { startOf } from '../worlds/start-of';
+import { asHandedIn } from './after-actions';
 import { type Failure, NO_CLUSTER } from './failure';
 import { unwatched } from './invariants';
-import { beforeRestart } from './restart';
+import { changedSettings } from './kept/settings';
 import { openFirewalls } from './weaknesses/open-firewalls';
 import { addedSince, type Weakness } from './weaknesses/weakness';
 
-/** A restart switches these protections on again, which would hide that the student left them off. */
-const HIDDEN_BY_RESTART: readonly WeaknessId[] = ['firewall-off', 'firewall-open', 'selinux-not-enforcing'];
+/** A restart can end these, which would hide that the student left them. */
+const HIDDEN_BY_RESTART: readonly WeaknessId[] = [
+  'firewall-off',
+  'firewall-open',
+  'selinux-not-enforcing',
+  'port-closed',
+  'standby',
+];
 
 export async function harmDone(
   { lab, mayChange = [], tolerated = [] }: NonNullable<Behaviour['unharmed']>,
@@ -30,17 +36,15 @@ export async function harmDone(
   if (clustersOf(world).length === 0) return NO_CLUSTER;
 
   const start = await startOf(lab(), { seed: world.lab?.seed, tools: world.tools });
-  const handedIn = beforeRestart(world);
   const weaknessesIn = weaknessesBy(ruleset);
-  const left = handedIn ? await weaknessesIn(handedIn) : [];
+  const left = await weaknessesIn(await asHandedIn(world));
   const found = [...(await weaknessesIn(world)), ...left.filter(({ id }) => HIDDEN_BY_RESTART.includes(id))];
 
   const added = found.length > 0 ? addedSince(start, await weaknessesIn(start), world, found) : [];
   const weakness = added.find(({ id }) => !tolerated.includes(id));
   if (weakness) return { reason: weakness.advice ? joined(weakness.text, weakness.advice) : weakness.text };
 
-  const isAllowed = ({ subject, key }: Effect) => mayChange.some((text) => `${subject} ${key}`.includes(text));
-  const loss = lossesOf(clusterEffects(start, world)).find((effect) => !isAllowed(effect));
+  const loss = changedSettings(start, world).find((effect) => !mayChange.some((text) => allows(text, effect)));
   return loss ? lossFailure(loss) : null;
 }
 
@@ -66,18 +70,9 @@ const stoppedFirewalls = ({ machines }: World): Weakness[] =>
       text: { ko: `${name}의 방화벽이 꺼져 있습니다.`, en: `The firewall of ${name} is off.` },
     }));
 
-/** Settings of the start that are gone or different, and additions that stop or ban one of its resources. */
-function lossesOf(effects: readonly Effect[]): Effect[] {
-  const created = effects.filter(({ key, was }) => key === 'agent' && was.now === false).map(({ subject }) => subject);
-
-  return effects.filter(({ subject, key, now, was, isDetail, isAutomatic }) => {
-    // A group may gain members. One that it loses no longer follows the others.
-    if (isAutomatic || created.includes(subject) || key.startsWith('members ')) return false;
-    if (key === 'meta target-role') return /^stopped$/i.test(String(now));
-    if (was.now === false) return key.startsWith('banned from ');
-
-    return !isDetail || /^(after|follows) /.test(key);
-  });
+/** A ban costs a resource a node, so it has to be allowed by name. */
+function allows(text: string, { subject, key }: Effect): boolean {
+  return `${subject} ${key}`.includes(text) && (text.includes('banned') || !key.startsWith('banned from '));
 }
 
 function lossFailure({ subject, key, now }: Effect): Failure {

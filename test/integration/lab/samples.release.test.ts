@@ -2,6 +2,7 @@
 import { expect, test } from 'vitest';
 import type { Lab } from '../../../src/lab/format/model';
 import { grade } from '../../../src/lab/grading/goals';
+import { lostFiles } from '../../../src/lab/grading/kept/files';
 import { settle } from '../../../src/lab/grading/settle';
 import { tinyLab, typed } from '../../../src/lab/grading/testing';
 import { runTrial } from '../../../src/lab/grading/trial';
@@ -93,6 +94,7 @@ test.each([
   ],
   ['node4', 'node4', 'curl -o page 192.168.90.200; targetcli ls', /^$/],
   ['resource web', 'node1', 'pcs resource meta vip migration-threshold=1', /vip has changed/],
+  ['resource web', 'node1', 'pcs constraint location web avoids node3', /banned from node3/],
   ['resource web', 'node1', 'pcs resource delete website', /website has changed/],
   ['resource web', 'node1', 'pcs resource restart website; pcs resource move web', /^$/],
 ])(
@@ -127,6 +129,68 @@ test(
     const resultIn = (format: number) => runTrial(tinyLab(undefined, { format, exam: [trial] }).exam[0]!, world);
 
     expect((await resultIn(12)).detail.en).toContain('first moved to node2');
+    expect((await resultIn(11)).verdict).toBe('passed');
+  },
+  SLOW,
+);
+
+test('neverStops is about every client', async () => {
+  const world = await typed(start, REJECT_NODE4);
+  const goals = [{ neverStops: 'website' }];
+
+  expect(await reasonOf(tinyLab(goals), start)).toBe('');
+  expect(await reasonOf(tinyLab(goals), world)).toContain("didn't answer its clients");
+  expect(await reasonOf(tinyLab(goals, { format: 11 }), world)).toBe('');
+});
+
+test('a lab that tolerates every weakness still repeats its goals', async () => {
+  const fields = { tolerated: 'all', promises: [{ served: 'web', under: ['standby'] }] };
+  const [, trial] = tinyLab([PAGE], fields).exam;
+
+  expect((await runTrial(trial!, await typed(start, REJECT_NODE4))).detail.en).toContain("node4 can't connect");
+  expect(tinyLab([PAGE], { ...fields, format: 11 }).exam).toHaveLength(1);
+});
+
+test.each([
+  [
+    '/var/lib/mysql',
+    'dnf -y install mariadb-server; systemctl start mariadb; mysql -e "CREATE DATABASE shop"',
+    'mysql shop',
+  ],
+  [
+    '/var/lib/pgsql',
+    'dnf -y install postgresql-server; postgresql-setup --initdb; systemctl start postgresql',
+    'su - postgres -c psql',
+  ],
+])(
+  'the database in %s may gain rows and columns, but not lose a row',
+  async (directory, setup, client) => {
+    const query = (world: World, sql: string) => typed(world, `echo '${sql}' | ${client}`);
+    const filled = await query(
+      await typed(start, setup),
+      'CREATE TABLE orders (id int); INSERT INTO orders VALUES (1), (2);',
+    );
+    const lostAfter = async (sql: string) => lostFiles(filled, await query(filled, sql), directory);
+
+    expect(await lostAfter('INSERT INTO orders VALUES (3); ALTER TABLE orders ADD COLUMN price int;')).toEqual([]);
+    expect(await lostAfter('UPDATE orders SET id = 3 WHERE id = 2;')).toMatchObject([{ table: 'orders' }]);
+  },
+  SLOW,
+);
+
+test(
+  'a scripted trial outlasts a timer that puts the reaction off',
+  async () => {
+    const world = await typed(start, 'pcs cluster config update totem token=310000');
+    const trial = {
+      id: 'cut',
+      title: 'T',
+      do: [{ unplug: 'node3 eth1' }],
+      expect: [{ text: 'E', within: 30, holds: "'node3' in machines.node1.cluster.members" }],
+    };
+    const resultIn = (format: number) => runTrial(tinyLab(undefined, { format, exam: [trial] }).exam[0]!, world);
+
+    expect((await resultIn(12)).verdict).toBe('failed');
     expect((await resultIn(11)).verdict).toBe('passed');
   },
   SLOW,

@@ -3,6 +3,7 @@ import { type Mistake, MistakeError } from '../../../text/mistake';
 import { compilePattern, type Pattern } from '../../expressions/pattern';
 import { compileFormula, conditionOf, type Formula, type Predicate } from '../../expressions/predicate';
 import { answerPredicate } from '../../grading/question';
+import { mayBeRepeated } from '../../grading/samples/repeatable';
 import { FIRST_FORMAT, featuresOf, rulesetsOf } from '../features';
 import { FIELDS, unknown } from '../mistakes';
 import type { Check, Goal, HintLadder, Lab, Trial } from '../model';
@@ -12,6 +13,7 @@ import { promiseTitle } from '../promise-title';
 import type { BehaviourFile, CheckFile, GoalFile, LabFile, TrialFile } from '../schema';
 import { allStressKinds, LATEST_KINDS } from '../stress-kinds';
 import { probesOfLine } from './command-line';
+import { withGuard } from './guards';
 import { promiseMistakes } from './promises';
 import { repeated } from './repeat';
 import type { Path, Source } from './source';
@@ -47,19 +49,14 @@ const WEAKNESS_TRIAL: Trial = {
   always: null,
 };
 
-/** Spells out `neverStops`. Like `keeps`, it makes the goal a guard. */
-function withGuard({ neverStops, ...goal }: GoalFile): GoalFile {
-  if (neverStops === undefined) return goal.keeps ? { ...goal, guard: true } : goal;
-  const selector = JSON.stringify(neverStops);
-  const check = {
-    always: `runs(${selector}) != '' && serves(${selector})`,
-    otherwise: {
-      ko: `${neverStops} 리소스가 중지되었거나 클라이언트에 응답하지 않았습니다.`,
-      en: `${neverStops} was stopped, or didn't answer its clients.`,
-    },
-  };
-  return { ...goal, guard: true, checks: [...(goal.checks ?? []), check] };
-}
+const SAMPLE_TRIAL: Trial = {
+  ...WEAKNESS_TRIAL,
+  id: 'samples',
+  title: {
+    ko: '다른 클라이언트와 노드에서도 목표를 확인합니다.',
+    en: 'The goals are checked with other clients and nodes.',
+  },
+};
 
 /** Compiles the expressions and patterns of `lab.yaml`, and collects their errors. */
 export class Compiler {
@@ -95,6 +92,15 @@ export class Compiler {
     const isDiagnosable =
       file.goals.some(({ checks }) => checks?.some(isBehavioural)) &&
       (!this.#features.promises || file.goals.every(({ guard, checks }) => guard || checks?.every(hasDiagnosis)));
+    const goals = file.goals
+      .map((goal) => withGuard(goal, features))
+      .map((goal, at) => {
+        if (ids.indexOf(goal.id) < at) this.#note(['goals', at, 'id'], FIELDS.sameId(goal.id));
+        if (goal.topic !== undefined && !topics.includes(goal.topic))
+          this.#note(['goals', at, 'topic'], unknown('topic', goal.topic, topics));
+        const isRequired = file.passMark === undefined || goal.guard;
+        return this.#goal(goal, goal.level ?? (isRequired ? 'required' : 'extended'), ['goals', at]);
+      });
     return {
       hasHints:
         !file.locked?.includes('hints') &&
@@ -104,13 +110,7 @@ export class Compiler {
         !file.unaided &&
         !file.gradeAfterRestart &&
         !file.locked?.some((lock) => lock === 'hints' || lock === 'diagnosis' || lock === 'causes'),
-      goals: file.goals.map(withGuard).map((goal, at) => {
-        if (ids.indexOf(goal.id) < at) this.#note(['goals', at, 'id'], FIELDS.sameId(goal.id));
-        if (goal.topic !== undefined && !topics.includes(goal.topic))
-          this.#note(['goals', at, 'topic'], unknown('topic', goal.topic, topics));
-        const isRequired = file.passMark === undefined || goal.guard;
-        return this.#goal(goal, goal.level ?? (isRequired ? 'required' : 'extended'), ['goals', at]);
-      }),
+      goals,
       hints: (file.hints ?? []).flatMap((hint, at): HintLadder[] => {
         if (!ids.includes(hint.goal)) this.#note(['hints', at, 'goal'], unknown('goal', hint.goal, ids));
         if (!hint.command === !hint.do) this.#note(['hints', at], FIELDS.oneOf(['command', 'do']));
@@ -128,6 +128,7 @@ export class Compiler {
         })),
         ...(file.promises ?? []).map((promise, at) => this.#promise(promise, at)),
         ...this.#weaknessTrial(file),
+        ...this.#sampleTrial(file, goals),
       ],
       symptoms: (file.symptoms ?? []).map((symptom, at) => ({
         ...symptom,
@@ -146,6 +147,8 @@ export class Compiler {
     if (goal.tries && !isQuestion) this.#note([...path, 'tries'], FIELDS.triesWithoutQuestion());
     if (goal.hidden && isQuestion) this.#note([...path, 'hidden'], FIELDS.hiddenQuestion());
     if (goal.guard && (goal.latched ?? isQuestion)) this.#note([...path, 'guard'], FIELDS.latchedGuard());
+    if (goal.penalty && !this.#features.taskChecks)
+      this.#note([...path, 'penalty'], FIELDS.needsFormat('penalty', FIRST_FORMAT.taskChecks));
     return {
       id: goal.id,
       level,
@@ -154,6 +157,7 @@ export class Compiler {
       // A correct answer stays correct when the cluster changes later.
       latched: goal.latched ?? isQuestion,
       weight: goal.weight ?? (goal.guard ? 0 : 1),
+      ...(goal.penalty && { penalty: goal.penalty }),
       guard: goal.guard ?? false,
       ...(goal.latent && { latent: true }),
       partial: goal.partial ?? false,
@@ -182,7 +186,8 @@ export class Compiler {
   #goalCheck(check: CheckFile, goal: GoalFile, path: Path): Check[] {
     if (check.always !== undefined && !goal.guard && !this.#isGradedOnce)
       this.#note([...path, 'always'], FIELDS.alwaysWithoutGuard());
-    if (check.after) this.#hasOne(check, ['after', 'always', 'answer'], path);
+    for (const field of ['after', 'beforeRestart'] as const)
+      if (check[field]) this.#hasOne(check, [field, 'always', 'answer'], path);
     const needsReason = (check.holds ?? check.always ?? check.probe ?? check.answer) !== undefined;
     if (this.#hasOne(check, [...OBSERVATIONS, 'always', 'answer'], path) && needsReason && !check.otherwise)
       this.#note(
@@ -229,12 +234,13 @@ export class Compiler {
   }
 
   #check(check: CheckFile, path: Path, goal = ''): Check {
-    for (const field of ['after', 'unharmed'] as const)
+    for (const field of ['after', 'beforeRestart', 'unharmed'] as const)
       if (check[field] && !this.#features.taskChecks)
         this.#note([...path, field], FIELDS.needsFormat(field, FIRST_FORMAT.taskChecks));
 
-    if (check.after) {
-      const after = { actions: check.after, check: this.#check({ ...check, after: undefined }, path, goal) };
+    if (check.after || check.beforeRestart) {
+      const { after: actions = [], beforeRestart: isBeforeRestart, ...inner } = check;
+      const after = { actions, isBeforeRestart, check: this.#check(inner, path, goal) };
       return { path, expression: null, predicate: null, probe: null, behaviour: null, otherwise: null, after };
     }
 
@@ -285,7 +291,7 @@ export class Compiler {
       weight: weight ?? null,
       actions,
       restoresPrograms: this.#features.packagedPrograms,
-      ...(this.#features.everySample && { takeoverRuleset: rulesetsOf(this.#features).promises }),
+      ...(this.#features.everySample && { ruleset: rulesetsOf(this.#features).promises }),
       expect: expect.flatMap((expected, at) => {
         const place = [...path, 'expect', at];
         this.#hasOne(expected, OBSERVATIONS, place);
@@ -337,6 +343,14 @@ export class Compiler {
     if (taken >= 0) this.#note(['exam', taken, 'id'], FIELDS.sameId(WEAKNESS_TRIAL.id));
     const entries = tolerated.map((each) => (typeof each === 'string' ? { weakness: each } : each));
     return [{ ...WEAKNESS_TRIAL, weaknesses: { lab: this.lab, tolerated: entries } }];
+  }
+
+  /** The goals are repeated by the trial `weaknesses`, unless `tolerated: all` has removed that. */
+  #sampleTrial({ tolerated, exam = [], promises = [], gradeAfterRestart }: LabFile, goals: readonly Goal[]): Trial[] {
+    const hasTest = exam.length + promises.length > 0 && !exam.some(({ noWorse }) => noWorse);
+    if (tolerated !== 'all' || !this.#features.everySample || gradeAfterRestart || !hasTest) return [];
+
+    return goals.some(mayBeRepeated) ? [{ ...SAMPLE_TRIAL, samples: this.lab }] : [];
   }
 
   #optional(text: string | undefined, path: Path): Predicate | null {

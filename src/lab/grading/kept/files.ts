@@ -9,14 +9,17 @@ import type { Translated } from '../../../text/translated';
 import type { RegularFile } from '../../../world/file';
 import type { Machine } from '../../../world/machine';
 import type { World } from '../../../world/world';
+import { lostTables } from './rows';
 
 export interface LostFile {
   readonly path: string;
   readonly machine: string;
-  readonly isMissing: boolean;
+  readonly isMissing?: boolean;
+  /** The file holds this table of a database. */
+  readonly table?: string;
 }
 
-/** A directory with one of these belongs to a database, which rewrites its files by itself. */
+/** A directory with one of these belongs to a database. */
 const DATABASE_FILES = ['PG_VERSION', 'ibdata1', 'aria_log_control'];
 
 const primitivesOf = (world: World) => clustersOf(world).flatMap(({ cib }) => primitivesIn(cib));
@@ -36,9 +39,12 @@ const readersOf = (world: World, directory: string): Machine[] =>
 
 function lostBetween(start: World, before: Machine, after: Machine, directory: string): LostFile[] {
   const serverState = primitivesOf(start).flatMap(({ parameters }) => parameters.nfs_shared_infodir ?? []);
-  const isSkipped = (path: string) =>
-    serverState.some((each) => isUnder(directory + path, each)) ||
-    DATABASE_FILES.some((name) => peekInode(before, `${directory}${path}/${name}`));
+  const databases: string[] = [];
+  const isSkipped = (path: string) => {
+    const isDatabase = DATABASE_FILES.some((name) => peekInode(before, `${directory}${path}/${name}`));
+    if (isDatabase) databases.push(directory + path);
+    return isDatabase || serverState.some((each) => isUnder(directory + path, each));
+  };
 
   const isSameDisk = volumeAt(before, directory)?.disk?.uuid === volumeAt(after, directory)?.disk?.uuid;
   const isKept = (old: RegularFile, file: RegularFile) => {
@@ -48,11 +54,14 @@ function lostBetween(start: World, before: Machine, after: Machine, directory: s
     return (file.size ?? 0) >= old.size && !isRewritten;
   };
 
-  return [...filesBelow(before, directory, isSkipped)].flatMap(([below, old]) => {
+  const files = [...filesBelow(before, directory, isSkipped)].flatMap(([below, old]) => {
     const path = directory + below;
     const file = peekInode(after, path);
-    return file?.kind === 'file' && isKept(old, file) ? [] : { path, machine: after.name, isMissing: !file };
+    return file?.kind === 'file' && isKept(old, file) ? [] : { path, isMissing: !file };
   });
+  const tables = databases.flatMap((each) => lostTables(before, after, each));
+
+  return [...files, ...tables].map((lost) => ({ ...lost, machine: after.name }));
 }
 
 /** Empty while shared data is mounted nowhere, as during a takeover. */
@@ -68,8 +77,14 @@ export function lostFiles(start: World, world: World, directory: string): LostFi
   return originals.flatMap((before) => mounting.flatMap((after) => lostBetween(start, before, after, directory)));
 }
 
-export const lossText = ({ path, machine, isMissing }: LostFile): Translated =>
-  isMissing
+export function lossText({ path, machine, isMissing, table }: LostFile): Translated {
+  if (table !== undefined)
+    return {
+      ko: `${machine}의 ${table} 테이블에서 시작할 때 있던 행이 없어졌거나 바뀌었습니다.`,
+      en: `The table ${table} on ${machine} no longer has all the rows that it had at the start.`,
+    };
+
+  return isMissing
     ? {
         ko: `시작할 때 있던 ${path} 파일이 ${machine}에 없습니다.`,
         en: `${path} was there at the start, and is missing on ${machine}.`,
@@ -78,3 +93,4 @@ export const lossText = ({ path, machine, isMissing }: LostFile): Translated =>
         ko: `${machine}의 ${path} 파일에 시작할 때의 내용이 남아 있지 않습니다.`,
         en: `${path} on ${machine} no longer has what it had at the start.`,
       };
+}

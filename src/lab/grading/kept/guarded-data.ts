@@ -31,9 +31,9 @@ export async function guardedDataLoss(
   for (const directory of dataDirectories(world).filter((each) => guarded.includes(`${each}/`))) {
     const [start, ...faulty] = await setup();
     const planted = faulty.flatMap((stage) => lostFiles(start, stage, directory)).map(({ path }) => path);
-    // A file that a task is about may have to change.
+    // A file or table that a task is about may have to change.
     const lost = lostFiles(start, world, directory).find(
-      ({ path }) => !planted.includes(path) && !asked.includes(path),
+      ({ path, table }) => !planted.includes(path) && !asked.includes(table ?? path),
     );
     if (lost) return lossText(lost);
   }

@@ -12,6 +12,7 @@ import type { Behaviour } from '../../format/model';
 import { startOf } from '../../worlds/start-of';
 import type { Failure } from '../failure';
 import { lossText, lostFiles } from './files';
+import { isConstraint } from './settings';
 
 /** What a machine offers to others. Using it as a client changes none of these. */
 const OFFERED = ['target', 'backstore', 'export', 'firewall', 'zone', 'filter', 'profile'];
@@ -22,7 +23,7 @@ const nothingToKeep = (subject: string): Translated => ({
 });
 
 function firstChange(effects: readonly Effect[]): Translated | undefined {
-  const effect = effects.find(({ isAutomatic, isDetail }) => !isAutomatic && !isDetail);
+  const effect = effects.find(({ key, isAutomatic, isDetail }) => !isAutomatic && (!isDetail || isConstraint(key)));
   if (!effect) return undefined;
 
   const name = resourceIn(effect.subject) ?? effect.subject;

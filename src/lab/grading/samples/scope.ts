@@ -7,15 +7,14 @@ import { reach } from '../../../network/reach';
 import type { Machine } from '../../../world/machine';
 import type { World } from '../../../world/world';
 import type { Check, Lab } from '../../format/model';
+import { CLIENT_PROGRAM, OTHER_USER } from './repeatable';
 
 /** A command with one of these makes an experiment of its own, or would notice the constraint that forces a takeover. */
 const ADMINISTERS =
   /\b(pcs|crm\w*|cibadmin|drbdadm|virsh|ssh|p?kill|reboot|iptables|ip route (add|del|replace)|systemctl (re)?(start|stop))\b/;
 const ASKS_CLUSTER = /\b(cibadmin|crm_\w+|pcs (status|config|resource|property|constraint|node))\b/;
-const CLIENT_PROGRAM = /\b(curl|wget|mysql|mariadb|psql|showmount|ping|nc)\b/;
 /** One request that needs no file of the machine that sends it. */
 const PLAIN_REQUEST = /^curl( -[fsSLkm\d]+| \d+| --(max-time|fail|silent))* [^\s;&|]+( *\| *grep [^;&]+)?$/;
-const OTHER_USER = /\b(?:su (?:-l? )?|(?:sudo|runuser) -u )([a-z_][\w-]*)/;
 
 const requestOf = ({ probe, behaviour }: Check): string => probe?.run.trim() ?? behaviour?.servedAt?.address ?? '';
 

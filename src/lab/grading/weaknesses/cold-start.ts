@@ -17,6 +17,7 @@ import { joined } from '../../../text/translated';
 import type { World } from '../../../world/world';
 import { takeoverText } from '../takeover';
 import { unfinishedStarts } from '../unfinished-starts';
+import { awaitOutcome } from '../watching';
 import type { Search, Weakness } from './weakness';
 
 const POLL_MS = 5_000;
@@ -82,12 +83,8 @@ export const coldStart = weakMemoize(async (baseline: Baseline): Promise<{ world
   for (const machine of machines)
     if (!unitFacts(machine, 'pacemaker').enabled && powerOf(machine.name) === 'running')
       await sandbox.command(machine.name, 'systemctl start --no-block pacemaker');
-  const deadline = sandbox.world.now + RECOVERY_MS;
-  while (sandbox.world.now < deadline) {
-    await sandbox.wait(POLL_MS);
-    if (isIdle(sandbox.world) && losses(baseline, sandbox.world).length === 0)
-      return { world: sandbox.world, lost: [] };
-  }
+  const isBack = () => isIdle(sandbox.world) && losses(baseline, sandbox.world).length === 0;
+  await awaitOutcome(sandbox, baseline.ruleset, isBack, { stepMs: POLL_MS });
   return { world: sandbox.world, lost: losses(baseline, sandbox.world) };
 });
 

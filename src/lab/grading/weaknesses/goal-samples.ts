@@ -3,12 +3,14 @@ import { joined } from '../../../text/translated';
 import type { World } from '../../../world/world';
 import type { Lab } from '../../format/model';
 import { failureOf } from '../checks';
+import type { Comparison } from '../failure';
 import { guardedDataLoss } from '../kept/guarded-data';
 import { sampleFailure } from '../samples';
+import { mayBeRepeated } from '../samples/repeatable';
 import type { Weakness } from './weakness';
 
 export async function narrowlyMetGoals(lab: Lab, world: World): Promise<Weakness[]> {
-  for (const { text, hidden, checks } of lab.goals.filter(({ level, latched }) => level === 'required' && !latched))
+  for (const { text, hidden, checks } of lab.goals.filter(mayBeRepeated))
     for (const check of checks) {
       const failure = await sampleFailure(check, lab, world);
       // What fails in the author's own sample is an unmet goal, and no weakness.
@@ -19,6 +21,19 @@ export async function narrowlyMetGoals(lab: Lab, world: World): Promise<Weakness
       return [{ id: 'goal-not-general', text: joined(headline, failure.reason), advice: hidden ? undefined : goal }];
     }
   return [];
+}
+
+const NO_DIFFERENCE = {
+  ko: '해당하는 경우 다른 클라이언트에서, 그리고 서비스를 옮긴 뒤에 목표를 다시 확인했습니다. 실패한 목표는 없습니다.',
+  en: 'Where that applies, the goals were checked again from other clients and after takeovers. None failed.',
+};
+
+/** The trial `samples`. */
+export async function compareSamples(lab: Lab, world: World): Promise<Comparison> {
+  const [found] = await narrowlyMetGoals(lab, world);
+  if (!found) return { isWorse: false, detail: NO_DIFFERENCE, moments: [world] };
+
+  return { isWorse: true, detail: found.advice ? joined(found.text, found.advice) : found.text, moments: [world] };
 }
 
 export async function changedData(lab: Lab, world: World, start: () => Promise<World>): Promise<Weakness[]> {

@@ -4,12 +4,14 @@ import { type Cluster, type ClusterNode, clustersOf, findNode } from '../../../a
 import { modelOf, writtenPrimitives } from '../../../analysis/facts/model';
 import { initiatorFacts } from '../../../analysis/facts/san';
 import { RECOVERY_MS } from '../../../analysis/recovery/watch';
+import type { Ruleset } from '../../../analysis/ruleset';
 import { forkOf } from '../../../analysis/stress/baseline';
 import type { Fault } from '../../../faults/fault';
 import { injectFault } from '../../../faults/inject';
 import { entryOf } from '../../../kernel/records';
 import type { Machine } from '../../../world/machine';
 import type { World } from '../../../world/world';
+import { awaitOutcome } from '../watching';
 import { coldStart, LOST_AT_BOOT } from './cold-start';
 import type { Search, Weakness } from './weakness';
 
@@ -36,7 +38,7 @@ function fateOf(machine: Machine, earlier: World, later: World): Fate {
   return keyedDisks(machine, later) < keyedDisks(machine, earlier) ? 'cut-off' : 'untouched';
 }
 
-async function hang(world: World, { name, machine }: ClusterNode): Promise<Fate> {
+async function hang(world: World, { name, machine }: ClusterNode, ruleset: Ruleset): Promise<Fate> {
   const sandbox = forkOf(world);
   // Freezing a virtual machine also freezes its watchdog, which no setting could help.
   const fault: Fault = machine.sbd
@@ -49,8 +51,7 @@ async function hang(world: World, { name, machine }: ClusterNode): Promise<Fate>
         time > world.now && kind === 'pacemaker.fenced' && facts.node === name && facts.action !== 'on',
     );
   const fate = () => fateOf(machine, world, sandbox.world);
-  while (!report() && fate() !== 'restarted' && sandbox.world.now < world.now + RECOVERY_MS)
-    await sandbox.wait(POLL_MS);
+  await awaitOutcome(sandbox, ruleset, () => report() !== undefined || fate() === 'restarted', { stepMs: POLL_MS });
   if (fate() === 'restarted') return 'restarted';
   if (!report()?.facts.ok) return 'not-fenced';
   if (fate() === 'cut-off') return 'cut-off';
@@ -126,7 +127,7 @@ export const hungNodes: Search = async (baseline) => {
     const nodes = cluster.nodes.filter((each) => each.online && peersOf(cluster, each).length > 0);
     for (const node of nodes) {
       const machine = node.machine.name;
-      const fate = await hang(world, node);
+      const fate = await hang(world, node, baseline.ruleset);
       if (fate === 'off') found.push(staysOff(machine));
       // The others may merely have lost quorum with it.
       if (fate === 'not-fenced' && !(await isFenceable(world, machine)) && (await isFenceable(baseline.world, machine)))

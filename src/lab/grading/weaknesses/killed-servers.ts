@@ -2,10 +2,10 @@
 import { resourceOf } from '../../../analysis/judge/kills';
 import { primitiveId, roleOn } from '../../../analysis/judge/roles';
 import { RECOVERY_MS } from '../../../analysis/recovery/watch';
-import { forkOf } from '../../../analysis/stress/baseline';
+import { type Baseline, forkOf } from '../../../analysis/stress/baseline';
 import { injectFault } from '../../../faults/inject';
 import type { Machine } from '../../../world/machine';
-import type { World } from '../../../world/world';
+import { awaitOutcome } from '../watching';
 import type { Search, Weakness } from './weakness';
 
 const POLL_MS = 1_000;
@@ -13,7 +13,7 @@ const POLL_MS = 1_000;
 const LIMIT_MS = 2 * RECOVERY_MS;
 
 async function staysDead(
-  world: World,
+  { world, ruleset }: Baseline,
   id: string,
   { name: machine, pacemaker }: Machine,
   isClone: boolean,
@@ -32,16 +32,17 @@ async function staysDead(
           ? isClone && entry.facts.ok
           : entry.kind === 'resource.started' && resourceOf(entry) === id),
     );
-  while (!isBack() && sandbox.world.now < world.now + LIMIT_MS) await sandbox.wait(POLL_MS);
+  await awaitOutcome(sandbox, ruleset, isBack, { stepMs: POLL_MS, allowedMs: LIMIT_MS });
   return !isBack();
 }
 
-export const killedServers: Search = async ({ world, topology }) => {
+export const killedServers: Search = async (baseline) => {
+  const { world, topology } = baseline;
   const found: Weakness[] = [];
   for (const { kind, primitives } of topology.services)
     for (const { id } of primitives)
       for (const machine of Object.values(world.machines).filter((each) => roleOn(each, id)))
-        if (await staysDead(world, id, machine, kind === 'clone'))
+        if (await staysDead(baseline, id, machine, kind === 'clone'))
           found.push({
             id: 'crash-not-recovered',
             resources: [id],
