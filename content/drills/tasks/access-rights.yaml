@@ -20,6 +20,7 @@ values:
 setup: |
   nodes# useradd {{account}}
   a# pcs resource create {{app}} ocf:pacemaker:Dummy meta target-role=Started
+mayChange: [property enable-acl]
 
 request:
   ko: "`{{account}}` 계정이 모든 노드에서 sudo 없이 클러스터의 상태와 설정을 볼 수 있게 하십시오."
@@ -30,13 +31,26 @@ checks:
     otherwise:
       ko: "{{account}} 계정이 {{node}}에서 상태를 볼 수 없습니다."
       en: "{{account}} can't see the status on {{node}}."
+  - probe: {machine: '{{a}}', user: '{{account}}', run: 'cib=$(cibadmin -Q); for part in dc-version rsc_location IPaddr2 resource-stickiness; do [[ $cib == *$part* ]] || exit 1; done'}
+    otherwise:
+      ko: "{{account}} 계정이 설정의 일부를 볼 수 없습니다."
+      en: "{{account}} can't see all of the configuration."
   - probe:
       machine: '{{a}}'
       user: '{{account}}'
-      run: "! (pcs property set batch-limit=7 || pcs resource disable {{server}} || pcs node standby {{b}} || pcs resource ban {{group}} {{b}})"
-    otherwise:
+      run: "! (pcs property set maintenance-mode=true || pcs resource disable {{server}} || pcs node standby {{b}} || pcs resource ban {{group}} {{b}})"
+    otherwise: &excess
       ko: "{{account}} 계정이 허용되지 않은 것을 바꿀 수 있습니다."
       en: "{{account}} can change more than is allowed."
+  - each: nodes
+    after: a# pcs resource create {{record}} ocf:pacemaker:Dummy --disabled; pcs alert create path=/bin/true
+    holds: writable('{{node}}', '{{account}}').all(path, path.contains('/{{own}}/'))
+    otherwise: *excess
+  - each: nodes
+    holds: "!inGroup('{{node}}', '{{account}}', 'wheel') && !(file('{{node}}', '/etc/sudoers') + files('{{node}}', '/etc/sudoers.d')).matches('(?m)^%?({{account}}|haclient)')"
+    otherwise:
+      ko: "{{account}} 계정이 {{node}}에서 sudo를 쓸 수 있습니다."
+      en: "{{account}} may use sudo on {{node}}."
 
 prepare: |
   nodes# usermod -aG haclient {{account}}
@@ -44,6 +58,7 @@ prepare: |
 
 requirements:
   - id: read-only
+    values: {own: [none]}
     request:
       ko: 아무것도 바꿀 수 없어야 합니다.
       en: It must not be able to change anything.
@@ -58,6 +73,7 @@ requirements:
     mistake: a# pcs acl user create {{account}} viewer
 
   - id: one-resource
+    values: {own: ['{{app}}']}
     request:
       ko: "`{{app}}` 리소스를 중지하고 시작할 수도 있어야 하지만, 그 리소스 이외의 것은 바꿀 수 없어야 합니다."
       en: It must also be able to stop and start `{{app}}`, but change nothing outside that resource.

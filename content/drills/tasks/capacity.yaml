@@ -15,6 +15,7 @@ values:
   app: [cache, index, model]
   vital: [2, 3]
 setup: a# for n in 1 2 3; do pcs resource create {{app}}$n ocf:pacemaker:Dummy; done
+mayChange: ['resource {{app}}', property placement-strategy]
 
 request:
   ko: >-
@@ -33,6 +34,28 @@ checks:
     otherwise:
       ko: "{{node}} 노드만 남았을 때 실행된 개수가 메모리에 맞지 않거나 {{app}}{{vital}} 리소스가 빠졌습니다."
       en: With only {{node}} left, too many or too few of them ran, or {{app}}{{vital}} wasn't among them.
+  - after: a# pcs node standby {{c}}; sleep 20
+    holds: "size(['1', '2', '3'].filter(n, runs('{{app}}' + n) != '')) == 8 / {{need}} + 1"
+    otherwise:
+      ko: "두 노드가 남았을 때 실행된 개수가 메모리에 맞지 않았습니다."
+      en: "With two nodes left, too many or too few of them ran."
+  - after: |
+      a# pcs node standby {{b}} {{c}}
+      a# pcs resource disable {{app}}1; sleep 20
+    holds: &full size(['1', '2', '3'].filter(n, runs('{{app}}' + n) != '')) == 8 / {{need}}
+    otherwise: &miscounted
+      ko: 한 노드만 남기고 셋 중 하나를 중지했을 때 실행된 개수가 메모리에 맞지 않았습니다.
+      en: With one node left and one of the three stopped, too many or too few of the others ran.
+  - after: |
+      a# pcs node standby {{b}} {{c}}
+      a# pcs resource disable {{app}}2; sleep 20
+    holds: *full
+    otherwise: *miscounted
+  - after: |
+      a# pcs node standby {{b}} {{c}}
+      a# pcs resource disable {{app}}3; sleep 20
+    holds: *full
+    otherwise: *miscounted
 
 prepare: |
   a# for node in {{nodes}}; do pcs node utilization $node memory=8; done

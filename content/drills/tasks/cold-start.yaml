@@ -15,10 +15,11 @@ explanation:
     With wait_for_all there is no quorum until all nodes have been seen together. After that a majority is enough. Without it,
     the first majority fences the missing node and starts the services.
 touches: [quorum]
+mayChange: [quorum.wait_for_all]
 
 request:
-  ko: 정전 뒤에는 노드 하나가 다른 노드보다 훨씬 늦게 켜지곤 합니다. 이 작업을 위해 클러스터를 중지해도 됩니다.
-  en: After a power cut, one node often comes up much later than the others. You may stop the cluster for this change.
+  ko: 정전 뒤에는 노드 하나가 다른 노드보다 훨씬 늦게 켜지곤 합니다. 이 작업을 위해 클러스터를 중지해도 되며, 변경은 다음 시작부터 적용되면 됩니다.
+  en: After a power cut, one node often comes up much later than the others. You may stop the cluster for this change, which need only apply from its next start.
 
 requirements:
   - id: wait

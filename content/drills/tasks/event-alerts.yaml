@@ -32,6 +32,10 @@ checks:
     otherwise:
       ko: "{{node}}에서 리소스를 시작했지만 {{log}} 파일에 기록되지 않았습니다."
       en: A resource was started on {{node}}, but {{log}} doesn't show it.
+  - holds: size(machines.{{a}}.alerts.paths) > 0
+    otherwise:
+      ko: "클러스터에 알림이 설정되어 있지 않습니다."
+      en: "The cluster has no alert."
 
 prepare: |
   nodes# install -m 755 /usr/share/pacemaker/alerts/alert_file.sh.sample {{agent}}
@@ -43,11 +47,18 @@ requirements:
       ko: 각 줄에는 2023-12-31 형식의 날짜가 있어야 합니다.
       en: Each line must have the date, in the form 2023-12-31.
     checks:
-      - after: *event
-        probe: {machine: '{{a}}', run: 'grep test-{{record}} {{log}} | grep $(date +%F)'}
+      - each: nodes
+        after: *event
+        probe: {machine: '{{node}}', run: 'grep test-{{record}} {{log}} | grep $(date +%F)'}
         otherwise:
           ko: 기록된 줄에 그 형식의 날짜가 없습니다.
           en: The recorded lines don't have the date in that form.
+      - holds: >-
+          !cib('{{a}}', "//nvpair[@name='timestamp-format']") ||
+          cib('{{a}}', "//nvpair[@name='timestamp-format'][contains(@value, '%F') or contains(@value, '%Y-%m-%d')]")
+        otherwise:
+          ko: 오늘은 날짜가 맞지만 다른 날에는 그 형식이 되지 않습니다.
+          en: The date is right today, but wouldn't have that form on other days.
     solutions:
       - a# pcs alert create id=audit path={{agent}} meta timestamp-format='%Y-%m-%d %H:%M:%S'; pcs alert recipient add audit value={{log}}
       - a# pcs alert create id=events path={{agent}}; pcs alert recipient add events value={{log}} meta timestamp-format=%F

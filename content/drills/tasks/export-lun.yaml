@@ -20,7 +20,7 @@ values:
 setup: |
   store# dnf -y install targetcli
   nodes# dnf -y install iscsi-initiator-utils; echo InitiatorName={{iqn}}:{{node}} > /etc/iscsi/initiatorname.iscsi
-tolerated: [single-path]
+tolerated: [single-path, manual-login]
 
 request:
   ko: >-
@@ -31,14 +31,15 @@ request:
     cluster's nodes may use it, under the initiator names that they have. They needn't log in yet.
 checks:
   - holds: >-
-      machines.{{store}}.target.backstores.exists(b, b.exported && b.gib == {{size}}) && size(machines.{{store}}.target.acls) ==
+      machines.{{store}}.target.backstores.exists(b, b.exported && b.gib == {{size}} && !b.path.matches('^(/dev/|/run/|$)')) && size(machines.{{store}}.target.acls) ==
       size(machines.{{a}}.cluster.nodes)
     otherwise:
-      ko: 재시작한 뒤 {{store}} 머신이 {{size}} GiB LUN을 정확히 노드들에게만 제공하고 있지 않습니다.
-      en: After the restart, {{store}} doesn't offer a LUN of {{size}} GiB to exactly the nodes.
+      ko: 재시작한 뒤 {{store}} 머신이 파일 기반의 {{size}} GiB LUN을 정확히 노드들에게만 제공하고 있지 않습니다.
+      en: After the restart, {{store}} doesn't offer a file-backed LUN of {{size}} GiB to exactly the nodes.
   - each: nodes
     after: nodes# iscsiadm -m discovery -t sendtargets -p {{public}}.100 --login; sleep 3
     holds: size(machines.{{node}}.initiator.disks) == 1 && '{{target}}' in machines.{{node}}.initiator.targets
+    inEffect: true
     otherwise:
       ko: "{{node}}에서 로그인해 보았지만 그 타깃의 디스크를 얻지 못했습니다."
       en: "{{node}} tried to log in, but didn't get that target's disk."
@@ -47,6 +48,13 @@ checks:
     otherwise:
       ko: "{{node}} 노드의 쓰기 권한이 요청과 다릅니다."
       en: "{{node}} doesn't have the write access that was asked for."
+  - after: |
+      a# iscsiadm -m node -u; echo InitiatorName={{iqn}}:{{record}} > /etc/iscsi/initiatorname.iscsi; systemctl restart iscsid
+      a# iscsiadm -m discovery -t sendtargets -p {{public}}.100 --login; sleep 3
+    holds: size(machines.{{a}}.initiator.disks) == 0
+    otherwise:
+      ko: "노드의 것이 아닌 이니시에이터 이름으로도 디스크를 얻었습니다."
+      en: "An initiator name that belongs to no node got the disk too."
 
 prepare: |
   store# targetcli backstores/fileio create lun /var/lib/lun.img {{size}}G; targetcli iscsi/ create {{target}}
@@ -54,7 +62,7 @@ prepare: |
   store# for node in {{nodes}}; do targetcli iscsi/{{target}}/tpg1/acls create {{iqn}}:$node; done
 solutions:
   - store# targetcli saveconfig; systemctl enable target; firewall-cmd --permanent --add-service=iscsi-target; firewall-cmd --reload
-  - store# targetcli saveconfig; systemctl enable --now target; firewall-cmd --permanent --add-port=3260/tcp
+  - store# targetcli saveconfig; systemctl enable --now target; firewall-cmd --permanent --add-port=3260/tcp; firewall-cmd --reload
 mistake: store# targetcli saveconfig; systemctl enable target; firewall-cmd --add-service=iscsi-target
 
 requirements:

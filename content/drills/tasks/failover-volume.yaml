@@ -28,6 +28,8 @@ request:
     mount it at boot.
 checks:
   - running: LVM-activate vgname=vg_{{name}}
+  - running: Filesystem directory~/srv/{{name}}
+    inEffect: true
   - each: nodes
     after: |
       a# pcs node standby --all; pcs node unstandby {{node}}
@@ -75,7 +77,7 @@ requirements:
       ko: 지금은 {{a}} 노드가 이 볼륨을 혼자 마운트하고 있습니다. 데이터를 보존하십시오.
       en: Today {{a}} mounts this volume by itself. Keep its data.
     checks:
-      - holds: file(runs('Filesystem directory=/srv/{{name}}'), '/srv/{{name}}/index.txt').contains('{{record}}')
+      - holds: file(runs('Filesystem directory~/srv/{{name}}'), '/srv/{{name}}/index.txt').contains('{{record}}')
         otherwise:
           ko: 볼륨의 데이터가 없어졌습니다.
           en: The volume's data is gone.

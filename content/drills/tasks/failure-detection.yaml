@@ -15,11 +15,13 @@ explanation:
     A pause shorter than the token timeout, which is in milliseconds, goes unnoticed. A new membership forms only after
     consensus, by default 1.2 times as long again, so detection takes about 2.2 times the token.
 touches: [timing]
+mayChange: [totem.token, totem.consensus, totem.join, knet_p]
 checks:
   - after: |
       fault# {kind: power, machine: "{{b}}", action: freeze}
       wait# {{pause}}
-    holds: "'{{b}}' in machines.{{a}}.cluster.members"
+    holds: "'{{b}}' in machines.{{a}}.cluster.members && !machines.{{b}}.running"
+    inEffect: true
     otherwise:
       ko: "{{pause}}초 동안 멈춘 {{b}} 노드가 멤버십에서 제외되었습니다."
       en: "{{b}} was dropped from the membership during a pause of {{pause}} s."
@@ -28,12 +30,15 @@ checks:
       fault# {kind: power, machine: "{{b}}", action: off}
       wait# {{limit}}
     holds: "!('{{b}}' in machines.{{a}}.cluster.members)"
+    inEffect: true
     otherwise:
       ko: "{{b}} 노드가 꺼지고 {{limit}}초가 지나도 멤버로 남아 있었습니다."
       en: "{{limit}} s after {{b}} lost power, it was still a member."
 solutions:
   - a# pcs cluster config update totem token={{token}}
-  - "nodes# sed -i '/token:/d; /^totem/a token: {{token}}' /etc/corosync/corosync.conf"
+  - |
+    nodes# sed -i '/token:/d; /^totem/a token: {{token}}' /etc/corosync/corosync.conf
+    a# corosync-cfgtool -R
 
 requirements:
   - id: more-patient

@@ -15,7 +15,7 @@ explanation:
     Fence devices can be changed without touching the service, but one that was missed shows only when it has to fence.
     password_script or an SSH key keeps the password out of the CIB, and every node then needs that file.
 touches: [fence-devices]
-mayChange: [parameter password, parameter ip]
+mayChange: [parameter passw, parameter identity_file, parameter ssh]
 checks:
   - fenceable: all
   - each: nodes
@@ -29,9 +29,10 @@ checks:
 
 requirements:
   - id: new-address
+    mayChange: ['fence-{{a}} parameter ip', 'fence-{{b}} parameter ip', 'fence-{{c}} parameter ip']
     request:
-      ko: 하이퍼바이저의 관리 주소 192.168.122.1은 곧 없어집니다. 모든 펜스 장치가 {{public}}.1 주소를 쓰게 하십시오.
-      en: The hypervisor's address 192.168.122.1 is being retired. Make all fence devices use {{public}}.1 instead.
+      ko: 하이퍼바이저의 관리 주소 192.168.122.1은 곧 없어집니다. 모든 펜스 장치가 {{public}}.1 주소를 쓰게 하십시오. 모든 노드가 계속 모든 장치를 실행할 수 있어야 합니다.
+      en: The hypervisor's address 192.168.122.1 is being retired. Make all fence devices use {{public}}.1 instead. Every node must still be able to run every device.
     live: &moved size(resources('stonith')) > 0 && resources('stonith').all(r, same(parameter(r.id, 'ip'), '{{public}}.1'))
     checks:
       - holds: *moved
@@ -57,6 +58,11 @@ requirements:
         otherwise:
           ko: 펜스 장치의 매개변수에 아직 암호가 있습니다.
           en: The password is still in a fence device's parameters.
+      - holds: >-
+          !cib('{{a}}', "//configuration//*[contains(@value, '{{password}}') or contains(@description, '{{password}}')]")
+        otherwise:
+          ko: "클러스터 설정의 다른 곳에 암호가 있습니다."
+          en: "The password is elsewhere in the cluster's configuration."
     solutions:
       - |
         nodes# printf '#!/bin/sh\necho {{password}}\n' > /root/fence-password; chmod 700 /root/fence-password

@@ -15,7 +15,7 @@ explanation:
     A fixed delay on a device protects the node that the device fences. priority-fencing-delay protects whichever node runs the
     resources with the highest priority, if any has one. The two delays add up.
 touches: [fence-devices, quorum, timing, priority]
-mayChange: [resource fence-]
+mayChange: [parameter pcmk_delay, parameter delay, _timeout, property stonith-timeout]
 
 request:
   ko: 두 노드는 서로 연결이 끊기면 상대를 펜싱하려고 합니다.
@@ -40,8 +40,14 @@ requirements:
         {{b}} now has the better hardware, so it must survive wherever the service runs. Give it a head start of 5 to 30 seconds, and
         don't delay the fencing of {{a}}.
     checks:
-      - fenceable: {node: '{{b}}', notBefore: 5, within: 33}
+      - fenceable: {node: '{{b}}', notBefore: 5, within: 32}
       - fenceable: {node: '{{a}}', within: 3}
+      - holds: >-
+          resources('stonith').all(r, seconds(parameter(r.id, 'pcmk_delay_max')) == 0 ||
+          (seconds(parameter(r.id, 'pcmk_delay_base')) >= 5 && seconds(parameter(r.id, 'pcmk_delay_max')) <= 30))
+        otherwise:
+          ko: "무작위 지연 때문에 여유 시간이 5초에서 30초 사이를 벗어날 수 있습니다."
+          en: "A random delay can make the head start less than 5 seconds, or more than 30."
       - after: &cut |
           a# pcs node standby {{b}}; sleep 20; pcs node unstandby {{b}}; sleep 5
           fault# {kind: link, from: "{{a}}", to: "{{b}}", cut: true}
@@ -56,6 +62,7 @@ requirements:
     mistake: a# pcs stonith update fence-{{b}} pcmk_delay_base=5s
 
   - id: serving-node
+    mayChange: [property priority-fencing-delay, meta priority, default priority]
     request:
       ko: 어느 쪽이든 그 순간 {{service}}을 실행하는 노드가 운에 기대지 않고 살아남아야 합니다.
       en: Whichever node runs the {{service}} at that moment must survive, and not by luck.
@@ -64,6 +71,12 @@ requirements:
         otherwise:
           ko: 서비스를 실행하는 노드에 시간 여유를 주는 설정이 없습니다.
           en: Nothing gives the node that runs the service a head start.
+      - holds: >-
+          resources('stonith').all(r, resources('stonith').all(other, ['pcmk_delay_base', 'pcmk_delay_max'].all(name,
+          seconds(parameter(r.id, name)) < sum([seconds(parameter(other.id, 'pcmk_delay_base')), seconds(option('priority-fencing-delay'))]))))
+        otherwise:
+          ko: "펜스 장치의 지연이 그 여유 시간을 상쇄할 수 있습니다."
+          en: "A fence device's own delay can cancel out that head start."
       - after: *cut
         holds: now - machines.{{a}}.bootedAt > 100.0 && machines.{{a}}.cluster.quorate
         otherwise:

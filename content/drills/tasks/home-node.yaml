@@ -17,7 +17,7 @@ values:
   home: ['{{a}}', '{{b}}']
   stickiness: [60, 300, 800]
 setup: a# pcs resource create {{app}} ocf:pacemaker:Dummy meta resource-stickiness={{stickiness}}
-mayChange: ['{{app}} meta']
+mayChange: ['resource {{app}} ']
 
 request:
   ko: "`{{app}}` 리소스는 {{home}}에서 가장 빠릅니다. 시작할 때는 항상 그 노드를 고르고, 그 노드를 쓸 수 없으면 다른 노드에서 실행되게 하십시오."

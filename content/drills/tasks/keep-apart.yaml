@@ -16,21 +16,29 @@ values:
   database: [orders-db, stock-db, ledger-db]
   job: [reindex, nightly-batch, bulk-import]
 setup: a# for name in {{database}} {{job}}; do pcs resource create $name ocf:pacemaker:Dummy; done
-mayChange: ['{{database}} meta', '{{job}} meta']
+mayChange: ['resource {{database}} ', 'resource {{job}} ']
 
 request:
   ko: 배치 작업 `{{job}}` 때문에 데이터베이스 `{{database}}`의 응답이 느려집니다. 둘을 서로 다른 노드에서 실행하십시오.
   en: The batch job `{{job}}` slows down the database `{{database}}`. Run them on different nodes.
 checks:
+  - each: nodes
+    after: |
+      a# pcs node standby --all; pcs node unstandby {{node}}
+      wait# 30
+      a# set -- {{nodes}} {{nodes}}; until test $1 = {{node}}; do shift; done; pcs node unstandby $2; sleep 20
+    holds: &apart runs('{{job}}') != '' && runs('{{database}}') != '' && runs('{{job}}') != runs('{{database}}')
+    otherwise:
+      ko: "{{node}} 노드만 남았다가 다른 노드가 돌아온 뒤, 둘이 서로 다른 노드에서 실행되지 않았습니다."
+      en: After {{node}} had been alone and another node was back, the two didn't run on different nodes.
   - after: |
       a# pcs node standby --all; pcs node unstandby {{a}}
       wait# 30
-      a# pcs node unstandby --all
-      wait# 30
-    holds: runs('{{job}}') != '' && runs('{{database}}') != '' && runs('{{job}}') != runs('{{database}}')
+      a# pcs resource disable {{database}} {{job}}; pcs node unstandby {{b}}; sleep 10; pcs resource enable {{database}} {{job}}; sleep 10
+    holds: *apart
     otherwise:
-      ko: 한 노드만 남았다가 다른 노드가 돌아온 뒤, 둘이 서로 다른 노드에서 실행되지 않았습니다.
-      en: After one node had been alone and the others were back, the two didn't run on different nodes.
+      ko: "둘을 함께 재시작하자 서로 다른 노드에서 실행되지 않았습니다."
+      en: "When both were restarted, they didn't run on different nodes."
 
 requirements:
   - id: never

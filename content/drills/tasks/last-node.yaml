@@ -16,6 +16,7 @@ explanation:
     one. To lose two nodes at once, the cluster needs a quorum device with the lms algorithm.
 touches: [quorum, timing]
 machines: [spare]
+mayChange: [corosync quorum.]
 
 request:
   ko: 노드가 하나만 남아도 쿼럼을 유지하고 싶습니다. 두 파티션이 동시에 쿼럼을 가질 수 있어서는 안 됩니다. 클러스터를 중지해도 됩니다.
@@ -33,6 +34,7 @@ requirements:
           en: The cluster counts on other votes than one for each node.
       - after: first# for node in {{nodes}}; do test $node = {{first}} || { pcs cluster stop $node --force; sleep 60; }; done
         holds: machines.{{first}}.cluster.quorate
+        inEffect: true
         otherwise:
           ko: 다른 노드가 하나씩 빠진 뒤 {{first}} 노드가 쿼럼을 잃었습니다.
           en: "{{first}} lost quorum after the others had left one by one."
@@ -40,6 +42,7 @@ requirements:
       - a# pcs cluster stop --all; pcs quorum update last_man_standing=1 auto_tie_breaker=1 wait_for_all=1; pcs cluster start --all --wait=120
       - |
         nodes# sed -i '/provider:/a last_man_standing: 1\nlast_man_standing_window: 20000\nauto_tie_breaker: 1\nwait_for_all: 1' /etc/corosync/corosync.conf
+        a# pcs cluster stop --all; pcs cluster start --all --wait=120
     mistake: a# pcs cluster stop --all; pcs quorum update last_man_standing=1 wait_for_all=1; pcs cluster start --all --wait=120
 
   - id: two-at-once
@@ -52,6 +55,7 @@ requirements:
           host# for other in {{nodes}}; do test $other = {{node}} || virsh destroy $other; done
           wait# 40
         holds: machines.{{node}}.cluster.quorate
+        inEffect: true
         otherwise:
           ko: 다른 두 노드가 동시에 꺼지자 {{node}} 노드가 쿼럼을 잃었습니다.
           en: "{{node}} lost quorum when the other two lost power together."

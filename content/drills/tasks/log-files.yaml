@@ -19,6 +19,7 @@ values:
 
 requirements:
   - id: corosync
+    mayChange: [logging.logfile, logging.timestamp]
     request:
       ko: 로그 수집기가 `/var/log/cluster/{{name}}.log` 파일을 읽습니다. 늦어도 다음 시작부터 모든 노드의 Corosync가 이 파일에 기록하게 하십시오.
       en: >-

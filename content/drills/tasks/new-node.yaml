@@ -16,7 +16,7 @@ explanation:
     it needs the software and the data. Otherwise the service must be kept off it.
 standalone: true
 machines: [spare]
-mayChange: [resource fence-]
+mayChange: [parameter pcmk_host, parameter pcmk_delay, '{{spare}}', corosync nodelist, quorum.two_node]
 
 request:
   ko: >-
@@ -32,6 +32,10 @@ checks:
       ko: 재시작한 뒤 온라인인 노드가 세 대가 아닙니다.
       en: After the restart, there aren't three nodes online.
   - fenceable: '{{spare}}'
+  - probe: {machine: '{{spare}}', run: 'fence_virsh -a 192.168.122.1 -l root -p {{password}} -n {{a}} -o status'}
+    otherwise:
+      ko: "{{spare}} 노드가 펜스 에이전트를 실행할 수 없어 다른 노드를 펜싱하지 못합니다."
+      en: "{{spare}} can't run the fence agent, so it can't fence the others."
 
 prepare: |
   spare# dnf -y --enablerepo=highavailability install fence-agents-virsh
@@ -46,6 +50,7 @@ requirements:
     checks:
       - after: a# pcs node standby {{a}} {{b}}; sleep 30
         servedAt: {address: 'http://{{address}}/records.txt', from: '{{client}}', shows: '{{record}}'}
+        inEffect: true
         otherwise:
           ko: "{{spare}} 노드만 남겨 보았습니다."
           en: Only {{spare}} was left.
@@ -59,10 +64,10 @@ requirements:
     request:
       ko: 이 노드는 투표를 위한 것이므로, 클러스터가 여기서 {{service}}의 어떤 리소스도 시작하려고 해서는 안 됩니다.
       en: It is there for its vote, so the cluster must never try to start any part of the {{service}} on it.
-    mayChange: ['banned from {{spare}}']
+    mayChange: ['banned from {{spare}}', rule text, rule reads]
     tolerated: [standby, leftover-ban, software-missing, port-closed]
     checks:
-      - holds: preference('{{spare}}', '{{vip}}') <= score('-INFINITY') || size(machines.{{a}}.cluster.standby) == 1
+      - holds: preference('{{spare}}', '{{vip}}') <= score('-INFINITY') || machines.{{a}}.cluster.standby == ['{{spare}}']
         otherwise:
           ko: 서비스가 {{spare}} 노드에 배치되는 것을 막는 설정이 없습니다.
           en: Nothing keeps the service off {{spare}}.

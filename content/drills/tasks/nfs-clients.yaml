@@ -30,7 +30,7 @@ checks:
     after: |
       a# pcs node standby --all; pcs node unstandby {{node}}
       wait# 150
-    probe:
+    probe: &access
       machine: '{{spare}}'
       run: >-
         umount /mnt; mount -o soft,retry=0 {{address}}:/ /mnt || { echo none; exit; }; touch /mnt/test 2>&1 | grep -q Read-only &&
@@ -40,10 +40,22 @@ checks:
     otherwise:
       ko: 서비스가 {{node}}에 있을 때 {{spare}} 머신의 권한이 요청과 달랐습니다.
       en: With the service on {{node}}, {{spare}} didn't have the access that was asked for.
+  - after: spare# ip addr flush dev eth2; ip addr add {{public}}.4/24 dev eth2
+    probe: *access
+    otherwise:
+      ko: "{{public}}.4 주소를 쓰는 머신의 권한이 요청과 달랐습니다."
+      en: "A machine at {{public}}.4 didn't have the access that was asked for."
+  - probe:
+      machine: runs({{server}})
+      run: exportfs -s | grep -vE ' ({{public}}.5(/32)?|{{client}}[a-z.]*)\(' | grep -vE ' {{readers}}\((.*,)?ro[,)]'
+      status: 1
+    otherwise:
+      ko: 요청에 없는 클라이언트 지정이나 권한으로 내보내는 익스포트가 있습니다.
+      en: An export has other clients or rights than were asked for.
 
 requirements:
   - id: nobody-else
-    values: {access: [none]}
+    values: {access: [none], readers: [nobody]}
     request:
       ko: "{{spare}} 같은 다른 머신은 마운트할 수 없어야 합니다."
       en: No other machine, such as {{spare}}, may mount it.
@@ -53,7 +65,7 @@ requirements:
     mistake: a# exportfs -o rw,no_root_squash,fsid=0 {{public}}.5:{{directory}}; exportfs -u {{public}}.0/24:{{directory}}
 
   - id: others-read
-    values: {access: [read]}
+    values: {access: [read], readers: ['{{public}}.0/(24|255.255.255.0)']}
     request:
       ko: "{{spare}} 등 그 네트워크의 다른 머신에는 읽기 전용으로 제공해야 합니다."
       en: For the rest of that network, such as {{spare}}, the share must be read-only.

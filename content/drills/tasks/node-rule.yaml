@@ -21,7 +21,7 @@ values:
 setup: >-
   a# pcs resource create {{app}} ocf:pacemaker:Dummy; pcs node attribute {{b}} {{attribute}}={{wanted}}; pcs node attribute
   {{a}} {{attribute}}=basic
-mayChange: ['{{app}} banned', '{{app}} meta']
+mayChange: ['resource {{app}} ', '{{app}} banned']
 tolerated: [no-failover]
 
 request:
@@ -34,11 +34,16 @@ request:
 checks:
   - running: {resource: '{{app}}', on: '{{b}}'}
   - each: nodes
-    after: a# pcs node attribute {{b}} {{attribute}}=expired; pcs node attribute {{node}} {{attribute}}={{wanted}}; sleep 15
+    after: a# pcs node attribute {{b}} {{attribute}}={{newPassword}}; pcs node attribute {{node}} {{attribute}}={{wanted}}; sleep 15
     running: {resource: '{{app}}', on: '{{node}}'}
     otherwise:
       ko: "{{node}} 노드에만 그 값을 주어 보았습니다."
       en: Only {{node}} was given that value.
+  - holds: >-
+      !cib('{{a}}', "//expression[@attribute='{{attribute}}'][@value][@value!='{{wanted}}' or not(@operation='eq' or @operation='ne')]")
+    otherwise:
+      ko: "규칙이 값이 {{wanted}}인지만 따지지 않아, 다른 값들을 서로 다르게 취급합니다."
+      en: "A rule asks for more than whether the value is {{wanted}}, so it doesn't treat all other values alike."
 
 requirements:
   - id: only
@@ -46,11 +51,16 @@ requirements:
       ko: 라이선스 조건이므로, 그런 노드가 없으면 실행되어서는 안 됩니다.
       en: Its licence demands this, so without such a node it must not run at all.
     checks:
-      - after: a# pcs node attribute {{b}} {{attribute}}=expired; sleep 15
+      - after: a# pcs node attribute {{b}} {{attribute}}={{newPassword}}; sleep 15
         holds: runs('{{app}}') == ''
         otherwise:
           ko: 그 값을 가진 노드가 없는데도 {{app}} 리소스가 실행되었습니다.
           en: "{{app}} ran although no node had that value."
+      - after: a# pcs node attribute {{b}} {{attribute}}=; sleep 15
+        holds: runs('{{app}}') == ''
+        otherwise:
+          ko: "{{b}}에서 그 속성을 지웠는데도 {{app}} 리소스가 실행되었습니다."
+          en: "{{app}} ran although the attribute was removed from {{b}}."
     solutions:
       - a# pcs constraint location {{app}} rule score=-INFINITY not_defined {{attribute}} or {{attribute}} ne {{wanted}}
       - a# pcs constraint location {{app}} rule score=-INFINITY {{attribute}} ne {{wanted}}

@@ -34,6 +34,10 @@ requirements:
         otherwise:
           ko: 간격이 {{limit}}초 이하이고 제한 시간이 20초 이상인 모니터가 없습니다.
           en: No monitor runs at least every {{limit}} s with a timeout of 20 s or more.
+      - holds: operations('{{server}}').all(o, o.name != 'monitor' || seconds(o.timeout) >= 20)
+        otherwise:
+          ko: "제한 시간이 20초보다 짧은 모니터가 있습니다."
+          en: "One of its monitors has a timeout of less than 20 s."
     solutions:
       - a# pcs resource update {{server}} op monitor interval={{limit}}s timeout=30s
       - a# pcs resource op remove {{server}} monitor; pcs resource op add {{server}} monitor interval=4 timeout=1min

@@ -21,6 +21,7 @@ setup: a# pcs resource create {{app}} ocf:pacemaker:Dummy; pcs constraint locati
 
 requirements:
   - id: empty-node
+    mayChange: ['{{c}} node standby']
     request:
       ko: >-
         이번 주에 {{c}} 노드의 팬을 점검합니다. 별도의 통보가 있을 때까지 재부팅한 뒤에도 이 노드에는 어떤 리소스도 배치되면 안 됩니다. 쿼럼 투표는
@@ -55,7 +56,7 @@ requirements:
         The vendor will upgrade `{{app}}`, and stop and start it by hand. Leave it running, but have the cluster neither start nor
         stop it. Everything else must stay protected, on all nodes.
     tolerated: [unmanaged, no-monitor]
-    mayChange: ['{{app}} op monitor']
+    mayChange: ['{{app}} op monitor', '{{app}} meta is-managed', '{{app}} meta maintenance']
     live: "!resource('{{app}}').managed && runs('{{app}}') == '{{c}}'"
     checks:
       - holds: resources('ocf|stonith').all(r, r.managed == (r.id != '{{app}}'))

@@ -16,7 +16,7 @@ explanation:
     the lowest node id. qnetd must start at boot too.
 touches: [quorum, timing]
 machines: [spare]
-mayChange: [parameter pcmk_delay_base]
+mayChange: [parameter pcmk_delay, corosync quorum.]
 
 request:
   ko: >-
@@ -28,6 +28,7 @@ request:
 checks:
   - each: nodes
     holds: machines.{{node}}.cluster.votes == 3 && size(machines.{{node}}.cluster.nodes) == 2
+    inEffect: true
     otherwise:
       ko: 재시작한 뒤 {{node}} 노드가 중재자의 표를 받지 못합니다.
       en: After the restart, {{node}} doesn't have the arbiter's vote.
@@ -35,6 +36,7 @@ checks:
       fault# {kind: link, from: "{{a}}", to: "{{b}}", cut: true}
       wait# 70
     holds: "['{{a}}', '{{b}}'].all(n, machines[n].cluster.quorate == (n == '{{winner}}'))"
+    inEffect: true
     otherwise:
       ko: 노드 사이의 연결을 끊었을 때 {{winner}} 노드만 쿼럼을 유지하지는 않았습니다.
       en: When the link between the nodes was cut, {{winner}} wasn't the one that kept quorum.

@@ -15,6 +15,7 @@ explanation:
 values:
   app: [gateway, notifier, importer]
 setup: a# pcs resource create {{app}} ocf:pacemaker:Dummy; pcs constraint location {{app}} prefers {{b}}=500
+mayChange: ['{{app}} meta', '{{app}} op monitor', property cluster-recheck-interval]
 
 request:
   ko: "{{b}} 노드를 선호하는 `{{app}}` 리소스가 가끔 죽습니다. 이 리소스의 복구 방식만 바꾸십시오."
@@ -44,6 +45,10 @@ requirements:
         otherwise:
           ko: 5분이 지나도 돌아오지 않았습니다.
           en: It hadn't returned after five minutes.
+      - holds: seconds(meta('{{app}}', 'failure-timeout')) >= 60 && seconds(meta('{{app}}', 'failure-timeout')) <= 300
+        otherwise:
+          ko: "실패 기록이 1분에서 5분 사이에 만료되지 않습니다."
+          en: "Its failure doesn't expire after one to five minutes."
     solutions:
       - a# pcs resource meta {{app}} migration-threshold=1 failure-timeout=2min
       - a# pcs resource update {{app}} meta migration-threshold=1 failure-timeout=300

@@ -14,15 +14,16 @@ explanation:
     stopping the cluster.
 values:
   links: ['{{a}}={{publicA}} {{b}}={{publicB}}']
+mayChange: [_addr, totem.interface, totem.link_mode]
 
 request:
   ko: >-
     eth1의 케이블 하나만 빠져도 노드가 펜싱됩니다. Corosync가 eth2의 네트워크도 쓰게 하여, 어느 한쪽이 끊겨도 멤버십이 유지되게 하십시오.
-    둘 다 정상일 때는 {{nic}} 쪽을 써야 합니다.
+    둘 다 정상일 때는 {{nic}} 쪽만 써야 합니다.
   en: >-
     One loose cable on eth1 gets a node fenced. Let Corosync use the network of eth2 as well, so that the membership survives the
-    loss of either. While both work, it must use {{nic}}.
-live: "['{{a}}', '{{b}}'].all(n, file(n, '/etc/corosync/corosync.conf').matches('ring[1-7]_addr'))"
+    loss of either. While both work, it must use only {{nic}}.
+live: &linked "'{{publicA}}' in machines.{{a}}.cluster.links && '{{publicB}}' in machines.{{b}}.cluster.links"
 checks:
   - after: |
       fault# {kind: cable, machine: "{{b}}", nic: eth1, plugged: false}
@@ -31,9 +32,7 @@ checks:
     otherwise:
       ko: "{{b}}의 eth1 케이블을 뽑자 멤버십이 깨졌습니다."
       en: The membership broke when the cable of eth1 was pulled on {{b}}.
-  - holds: >-
-      file('{{a}}', '/etc/corosync/corosync.conf').contains('{{publicB}}') || !file('{{a}}',
-      '/etc/corosync/corosync.conf').contains('192.168.122.')
+  - holds: *linked
     otherwise:
       ko: 새 링크가 eth2의 네트워크에 있지 않습니다.
       en: The new link isn't on the network of eth2.
@@ -44,25 +43,22 @@ checks:
     otherwise:
       ko: "{{b}}의 eth2 케이블을 뽑자 멤버십이 깨졌습니다."
       en: The membership broke when the cable of eth2 was pulled on {{b}}.
-  - probe:
-      machine: '{{a}}'
-      run: >-
-        priority() { corosync-cmapctl | grep "interface.$1.knet_link_priority" | awk '{print $NF}'; }; old=$(priority 0);
-        new=$(priority '[1-7]'); test ${new:-1} {{comparison}} ${old:-1}
+  - holds: machines.{{a}}.cluster.links[0] == '{{preferred}}' && !file('{{a}}', '/etc/corosync/corosync.conf').matches('link_mode:.*(active|rr)')
+    inEffect: true
     otherwise:
-      ko: 두 링크가 모두 정상일 때 Corosync가 {{nic}} 쪽을 쓰지 않습니다.
-      en: While both links work, Corosync doesn't use {{nic}}.
+      ko: 두 링크가 모두 정상일 때 Corosync가 {{nic}} 쪽만 쓰지는 않습니다.
+      en: While both links work, Corosync doesn't use {{nic}} alone.
 
 requirements:
   - id: as-spare
-    values: {nic: [eth1], comparison: [-le]}
+    values: {nic: [eth1], preferred: ['{{addressA}}']}
     solutions:
       - a# pcs cluster link add {{links}}
       - b# pcs cluster link add {{links}} options linknumber=3
     mistake: a# pcs cluster link add {{links}}; pcs cluster stop --all; pcs cluster start --all --wait=120
 
   - id: as-main
-    values: {nic: [eth2], comparison: [-gt]}
+    values: {nic: [eth2], preferred: ['{{publicA}}']}
     solutions:
       - a# pcs cluster link add {{links}} options link_priority=10
       - b# pcs cluster link add {{links}} options linknumber=2 link_priority=200

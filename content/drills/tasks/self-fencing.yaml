@@ -17,22 +17,29 @@ explanation:
 touches: [fence-devices, fenced-nodes, quorum, timing]
 disks: [vdb]
 setup: nodes# dnf -y --enablerepo=highavailability install sbd fence-agents-sbd
-mayChange: [resource fence-]
+mayChange: [resource fence-, watchdog-timeout, property stonith-timeout, quorum.auto_tie_breaker]
 
 request:
   ko: >-
     클러스터가 더는 하이퍼바이저에 로그인할 수 없게 됩니다. 지금의 펜스 장치를 없애고 SBD로 바꾸십시오. 패키지와 워치독은 준비되어 있고, 클러스터를
-    중지해도 됩니다. 이 머신은 몇 초 만에 부팅되는데, 리셋된 노드가 펜싱이 끝나기 전에 다시 합류해서는 안 됩니다.
+    중지해도 됩니다. 이 머신은 몇 초 만에 부팅되므로, 리셋된 노드는 펜싱이 끝날 때까지 SBD가 시작을 늦춰야 합니다.
   en: >-
     The cluster is losing its account on the hypervisor. Replace its fence devices with SBD. The packages and watchdogs are in
-    place, and you may stop the cluster. These machines boot in seconds, and one that was reset must not rejoin before its
+    place, and you may stop the cluster. These machines boot in seconds, so SBD must hold back one that was reset until its
     fencing is complete.
 checks:
-  - holds: size(resources('fence_virsh')) == 0
+  - holds: size(resources('stonith')) == size(resources('fence_sbd|fence_watchdog'))
     otherwise:
-      ko: 하이퍼바이저를 쓰는 펜스 장치가 남아 있습니다.
-      en: A fence device still uses the hypervisor.
+      ko: SBD를 쓰지 않는 펜스 장치가 남아 있습니다.
+      en: A fence device that doesn't use SBD remains.
   - fenceable: all
+  - each: nodes
+    probe:
+      machine: '{{node}}'
+      run: . /etc/sysconfig/sbd; [[ ${SBD_DELAY_START,,} =~ ^(yes|y|true|on|1|[1-9][0-9]+s?|[1-9]m(in)?)$ ]]
+    otherwise:
+      ko: "{{node}}의 SBD가 펜싱이 끝날 때까지 시작을 늦추지 않습니다."
+      en: "SBD on {{node}} doesn't delay its start until the fencing is complete."
 
 prepare: a# for node in {{nodes}}; do pcs stonith delete fence-$node; done
 
@@ -44,6 +51,7 @@ requirements:
     checks:
       - each: nodes
         holds: machines.{{node}}.sbd.timeout > 0 && size(machines.{{node}}.sbd.disks) == 0
+        inEffect: true
         otherwise:
           ko: "{{node}}에서 SBD가 디스크 없이 실행되고 있지 않습니다."
           en: SBD isn't running without a disk on {{node}}.
@@ -61,6 +69,7 @@ requirements:
       - running: fence_sbd
       - each: nodes
         holds: size(machines.{{node}}.sbd.disks) == 1
+        inEffect: true
         otherwise:
           ko: "{{node}}의 SBD가 그 디스크를 감시하지 않습니다."
           en: SBD on {{node}} isn't watching the disk.

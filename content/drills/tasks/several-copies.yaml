@@ -42,6 +42,7 @@ requirements:
     mistake: a# pcs resource clone {{app}}
 
   - id: all-but-one
+    mayChange: ['{{app}} banned from {{c}}']
     request:
       ko: 이 리소스를 {{c}} 이외의 모든 노드에서 실행하십시오. {{c}}에서는 어떤 경우에도 실행되면 안 됩니다.
       en: Run this resource on every node except {{c}}, where it must never run.

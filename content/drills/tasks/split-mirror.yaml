@@ -30,6 +30,7 @@ request:
 checks:
   - each: nodes
     holds: "'{{lv}}' in machines.{{node}}.drbd.replicating"
+    inEffect: true
     otherwise:
       ko: "{{node}} 노드가 복제하고 있지 않습니다."
       en: "{{node}} isn't replicating."

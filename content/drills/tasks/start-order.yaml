@@ -16,6 +16,7 @@ values:
   queue: [broker, queue, spooler]
   worker: [worker, consumer, dispatcher]
 setup: a# for name in {{worker}} {{queue}}; do pcs resource create $name ocf:pacemaker:Dummy; done
+mayChange: ['resource {{worker}} ', 'resource {{queue}} ']
 
 request:
   ko: >-

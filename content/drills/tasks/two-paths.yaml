@@ -27,22 +27,29 @@ setup: |
 
 request:
   ko: >-
-    {{store}} 머신이 포털 {{heartbeat}}.100, {{public}}.100에서 노드에 LUN 하나를 제공합니다. 모든 노드가 부팅할
-    때부터 두 경로로 연결하여 `/dev/mapper/{{alias}}` 장치로 쓰게 하십시오. 패키지와 이니시에이터 이름은 준비되어 있습니다.
+    {{store}} 머신이 포털 {{heartbeat}}.100, {{public}}.100에서 노드에 LUN 하나를 제공합니다. 모든 노드가 지금도
+    재부팅한 뒤에도 두 경로로 연결하여 `/dev/mapper/{{alias}}` 장치로 쓰게 하십시오. 패키지와 이니시에이터 이름은 준비되어 있습니다.
   en: >-
-    {{store}} offers the nodes a LUN at the portals {{heartbeat}}.100 and {{public}}.100. From boot on, every node must have it
+    {{store}} offers the nodes a LUN at the portals {{heartbeat}}.100 and {{public}}.100. Now and after a reboot, every node must have it
     as `/dev/mapper/{{alias}}`, over both paths. The packages and initiator names are in place.
 checks:
   - each: nodes
     probe: {machine: '{{node}}', run: 'multipath -ll {{alias}} | grep -c "active ready"', shows: '^[2-9]$'}
+    inEffect: true
     otherwise:
       ko: 재시작한 뒤 {{node}}에 경로가 두 개인 {{alias}} 장치가 없습니다.
       en: After the restart, {{node}} has no device {{alias}} with two paths.
   - each: nodes
     probe: {machine: '{{node}}', run: 'multipath -ll {{alias}} | grep -c policy=', shows: '^{{groups}}$'}
+    inEffect: true
     otherwise:
       ko: "{{node}} 노드가 경로를 요청한 방식으로 쓰지 않습니다."
       en: "{{node}} doesn't use the paths in the way that was asked for."
+  - each: nodes
+    probe: {machine: '{{node}}', run: 'iscsiadm -m session | grep -F {{heartbeat}}.100 && iscsiadm -m session | grep -F {{public}}.100'}
+    otherwise:
+      ko: "{{node}} 노드가 두 포털에 모두 로그인하지는 않았습니다."
+      en: "{{node}} isn't logged in at both portals."
 
 prepare: |
   nodes# for portal in {{heartbeat}}.100 {{public}}.100; do iscsiadm -m discovery -t sendtargets -p $portal --login; done; sleep 3

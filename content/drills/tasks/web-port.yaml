@@ -24,9 +24,21 @@ checks:
       a# pcs node standby --all; pcs node unstandby {{node}}
       wait# 30
     probe: {machine: '{{client}}', run: 'curl -fsm 5 {{address}}:{{port}}/records.txt', shows: '{{record}}'}
+    inEffect: true
     otherwise:
       ko: "{{node}} 노드만 남았을 때 {{client}} 머신이 {{port}}번 포트에서 페이지를 받지 못했습니다."
       en: With only {{node}} left, {{client}} got no page on port {{port}}.
+  - each: nodes
+    after: *move
+    probe: {machine: host, run: 'curl -fsm 5 {{address}}/records.txt'}
+    otherwise:
+      ko: "{{node}} 노드가 {{public}}.1에 80번 포트로 더는 응답하지 않았습니다."
+      en: "{{node}} no longer served {{public}}.1 on port 80."
+  - beforeRestart: true
+    probe: {machine: '{{client}}', run: 'curl -fsm 5 {{address}}:{{port}}/records.txt'}
+    otherwise:
+      ko: "작업을 끝냈을 때 실행 중인 웹 서버는 {{port}}번 포트에서 응답하지 않았습니다."
+      en: "When you finished, the running web server didn't answer on port {{port}}."
 
 prepare: |
   nodes# echo Listen {{port}} > /etc/httpd/conf.d/port.conf
@@ -40,15 +52,15 @@ requirements:
     checks:
       - each: nodes
         after: *move
-        probe: {machine: host, run: 'curl -fsm 5 {{address}}:{{port}}/records.txt'}
+        holds: "[admissions('{{client}}', '{{address}}', {{port}})].all(served, served.all(source, served[source]))"
         otherwise:
-          ko: "{{node}} 노드가 {{public}}.1에서 온 요청을 받지 않았습니다."
-          en: "{{node}} refused a request from {{public}}.1."
+          ko: "{{node}} 노드가 그 네트워크의 일부 주소에는 응답하지 않았습니다."
+          en: "{{node}} refused some addresses of that network."
     solutions:
       - nodes# firewall-cmd --permanent --add-port={{port}}/tcp; firewall-cmd --reload
       - >-
         nodes# firewall-cmd --permanent --add-rich-rule='rule family=ipv4 source address={{public}}.0/24 port port={{port}}
-        protocol=tcp accept'
+        protocol=tcp accept'; firewall-cmd --reload
     mistake: nodes# systemctl disable --now firewalld
 
   - id: for-one
@@ -58,13 +70,14 @@ requirements:
     checks:
       - each: nodes
         after: *move
-        probe: {machine: host, run: '! curl -fsm 5 {{address}}:{{port}}/records.txt && curl -fsm 5 {{address}}/records.txt'}
+        holds: "[admissions('{{client}}', '{{address}}', {{port}})].all(served, served.all(source, served[source] == (source == '{{public}}.5')))"
+        inEffect: true
         otherwise:
-          ko: "{{node}} 노드가 {{public}}.1에 새 포트로도 응답했거나 80번 포트로 응답하지 않았습니다."
-          en: "{{node}} served {{public}}.1 on the new port too, or no longer on port 80."
+          ko: "{{node}} 노드가 그 네트워크의 다른 주소에도 새 포트로 응답했습니다."
+          en: "{{node}} served other addresses of that network on the new port too."
     solutions:
       - >-
         nodes# firewall-cmd --permanent --add-rich-rule='rule family=ipv4 source address={{public}}.5 port port={{port}} protocol=tcp
         accept'; firewall-cmd --reload
-      - nodes# for rule in source={{public}}.5 service=http port={{port}}/tcp; do firewall-cmd --permanent --zone=work --add-$rule; done
+      - nodes# for rule in source={{public}}.5 service=http port={{port}}/tcp; do firewall-cmd --permanent --zone=work --add-$rule; done; firewall-cmd --reload
     mistake: a# firewall-cmd --permanent --add-rich-rule='rule family=ipv4 source address={{public}}.5 port port={{port}} protocol=tcp accept'

@@ -11,10 +11,18 @@ export const POINTS = 10;
 
 /** `serves` is false while a new member at the end of the group starts, although no client notices that. */
 const IS_GROWING = "runs('{{vip}}') != '' && resources('{{group}}').exists(r, size(r.machines) == 0)";
-const IS_SERVING = `runs('{{server}}') != '' && (serves('{{server}}') || (${IS_GROWING}))`;
+const IS_SERVING = `runs('{{server}}') != '' && !refusesClient('{{server}}') && (serves('{{server}}') || (${IS_GROWING}))`;
+
+const NOT_IN_EFFECT = {
+  ko: '작업을 끝냈을 때 실행 중인 머신에는 변경이 적용되어 있지 않았습니다.',
+  en: "The change wasn't in effect on the running machines when you finished.",
+};
+
+const DATE_RULE = 'rule reads date';
 
 /** Keeping a fence device off the node that it fences is sound, and the review reports any other ban. */
-const fenceBans = ({ nodes }: Site) => nodes.map((node) => `fence-${node} banned from`);
+const fencePlacements = ({ nodes }: Site) =>
+  nodes.flatMap((node) => ['banned from', 'avoids', 'prefers', 'score'].map((key) => `fence-${node} ${key}`));
 
 function filledIn<Value>(value: Value, site: Site, node?: string): Value {
   const escaped = [...site.values].map(([name, text]) => [name, JSON.stringify(text).slice(1, -1)] as const);
@@ -22,7 +30,11 @@ function filledIn<Value>(value: Value, site: Site, node?: string): Value {
 }
 
 export function checksOf(checks: readonly TaskCheck[], site: Site): CheckFile[] {
-  return checks.flatMap(({ each, ...written }) => {
+  const repeated = checks
+    .filter(({ inEffect }) => inEffect)
+    .map((check) => ({ ...check, beforeRestart: true, otherwise: NOT_IN_EFFECT }));
+
+  return [...checks, ...repeated].flatMap(({ each, inEffect: _, ...written }) => {
     const nodes = each ? site.nodes.slice(each === 'others' ? 1 : 0).toSorted() : ['{{node}}'];
 
     return nodes.map((node) => {
@@ -44,25 +56,24 @@ export function goalsOfTask(task: Task, isInExam = false): GoalFile[] {
   const live = liveConditionOf(task);
   if (live === undefined) return [goal];
 
-  const notInEffect = {
-    ko: '변경이 재시작 전에 적용되지 않았습니다.',
-    en: "The change wasn't in effect before the restart.",
-  };
   const inService = [
-    { holds: "reached('live')", otherwise: notInEffect },
+    { holds: live, beforeRestart: true, otherwise: NOT_IN_EFFECT },
     {
       always: isInExam ? `reached('live') || (${IS_SERVING})` : IS_SERVING,
       otherwise: { ko: '작업 중에 서비스가 중단되었습니다.', en: 'The service was interrupted while you worked.' },
     },
   ];
+  const liveGoal = { ...goal, checks: [...checks, ...checksOf(inService, site)] };
+  if (!isInExam) return [liveGoal];
+
   return [
-    { ...goal, checks: [...checks, ...checksOf(inService, site)] },
+    liveGoal,
     {
       id: 'live',
       text: { ko: '변경이 운영 중인 클러스터에 적용됩니다.', en: 'The change takes effect in the running cluster.' },
       weight: 0,
       latched: true,
-      checks: checksOf([{ holds: `idle && (${live})`, otherwise: notInEffect }], site),
+      checks: checksOf([{ holds: `idle && (${live})`, otherwise: NOT_IN_EFFECT }], site),
     },
   ];
 }
@@ -86,6 +97,7 @@ export const failoverChecks = ({ base }: Task): TaskCheck[] => [
 export const failoverGuard = (task: Task): GoalFile => ({
   id: 'failover',
   guard: true,
+  penalty: 100,
   text: { ko: '노드가 다운되어도 서비스가 복구됩니다.', en: 'The service survives the crash of its node.' },
   checks: checksOf([{ fenceable: 'all' }, ...failoverChecks(task)], siteOfTask(task)),
 });
@@ -108,11 +120,36 @@ export function keepGuard(tasks: readonly [Task, ...Task[]], mayChange: readonly
     },
     {
       unharmed: {
-        mayChange: [...allowed, ...mayChange, ...fenceBans(site)],
+        mayChange: [...allowed, ...mayChange, ...fencePlacements(site)],
         tolerated: tasks.flatMap((task) => allOf(task, 'tolerated').flat()),
       },
     },
+    {
+      each: 'nodes',
+      beforeRestart: true,
+      holds: "'{{node}}' in machines.{{node}}.cluster.online",
+      otherwise: {
+        ko: '작업을 끝냈을 때 {{node}} 노드가 온라인이 아니었습니다.',
+        en: "{{node}} wasn't online when you finished.",
+      },
+    },
+    {
+      beforeRestart: true,
+      holds: "serves('{{server}}')",
+      otherwise: {
+        ko: '작업을 끝냈을 때 서비스가 중단되어 있었습니다.',
+        en: 'The service was down when you finished.',
+      },
+    },
   ];
+  if (!allowed.includes(DATE_RULE))
+    checks.push({
+      holds: "!cib('{{a}}', '//date_expression')",
+      otherwise: {
+        ko: '특정 날짜나 시간에만 적용되는 설정이 있습니다.',
+        en: 'A setting applies only at certain dates or times.',
+      },
+    });
   if (base.storage === 'local' && base.protocol === 'http')
     checks.push({
       each: 'nodes',
@@ -126,6 +163,7 @@ export function keepGuard(tasks: readonly [Task, ...Task[]], mayChange: readonly
   return {
     id: 'keep',
     guard: true,
+    penalty: 100,
     text: {
       ko: '서비스, 다른 설정, 보호 기능을 유지합니다.',
       en: 'The service, the other settings and the protections are kept.',

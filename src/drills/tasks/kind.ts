@@ -10,6 +10,8 @@ const name = z.string().check(z.regex(/^[a-z0-9-]{1,60}$/));
 
 const taskCheck = z.extend(z.omit(check, { answer: true }), {
   after: z.optional(text),
+  /** It must pass before the restart too, because a daemon has to load the change. */
+  inEffect: z.optional(z.boolean()),
   each: z.optional(z.enum(['nodes', 'others'])),
 });
 

@@ -100,9 +100,14 @@ async function judge(lab: Lab, start: World, { demand, steps }: Attempt): Promis
 
   const scored = lab.goals.filter(({ weight }) => weight > 0);
   const lost = await reasonsOf(scored);
-  if (demand === 'nothing') return { demand, holds: lost.length === scored.length, seen: lost };
+  const guards = lab.goals.filter(({ guard }) => guard);
+  if (demand === 'nothing') {
+    // What is left undone in an exam must not cost the points of the rest.
+    const harms = lab.passMark === undefined ? [] : await reasonsOf(guards);
+    return { demand, holds: lost.length === scored.length && harms.length === 0, seen: [...harms, ...lost] };
+  }
 
-  const reasons = lost.length > 0 ? lost : await reasonsOf(lab.goals.filter(({ guard }) => guard));
+  const reasons = lost.length > 0 ? lost : await reasonsOf(guards);
   // A mistake that the tools refuse says nothing about the checks.
   const isRefused = demand === 'mistake' && errors.length > 0;
   return { demand, holds: reasons.length > 0 && !isRefused, seen: [...errors, ...reasons] };

@@ -2,6 +2,7 @@ import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { readLab } from '../../lab/format/read-lab';
 import { labRevision } from '../../lab/format/revision';
+import { scoreOf } from '../../lab/grading/score';
 import { codeIn, fragmentOf } from '../address';
 import { labOfStudent } from '../student-lab';
 import { codeOfExam, codeOfTask, type ExamPlan } from './code';
@@ -82,6 +83,17 @@ test("a class's link gives a student their own paper, whose review has no comman
   expect(readLab(null, paper).id).toBe(code);
   expect(labRevision(paper)).not.toBe(labRevision(set));
   expect(readTaskKey(paper)?.tasks.flatMap(({ solution }) => solution)).toEqual([]);
+});
+
+test.each([
+  ['task-capacity-1', 0],
+  [codeOfExam(PLAN), 0.5],
+])('in %s, damage leaves a share of %d of the points', (code, share) => {
+  const { goals, passMark } = readLab(null, labOfTaskCode(code));
+  const verdicts = goals.map(({ id }) => ({ goal: id, verdict: id === 'keep' ? 'unmet' : 'met' }));
+  const { points, of, passed } = scoreOf(goals, verdicts, [], null, passMark);
+
+  expect([points / of, passed]).toEqual([share, false]);
 });
 
 test.each([

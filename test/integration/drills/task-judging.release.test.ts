@@ -3,12 +3,15 @@ import { builtInKinds } from '../../../src/drills/tasks/library';
 import { proveTask } from '../../../src/drills/tasks/prove-task';
 import { drawTask } from '../../../src/drills/tasks/task';
 
-const TASK = drawTask(builtInKinds().find(({ id }) => id === 'start-order')!, 1, 'web');
+/** What a student is told who types a script after the kind's `prepare`. `…` stands for the first solution. */
+async function toldAfter(script: string, name = 'start-order/any-node'): Promise<string | undefined> {
+  const kind = builtInKinds().find(({ id }) => name.startsWith(`${id}/`))!;
+  const requirement = kind.requirements.find(({ id }) => name.endsWith(`/${id}`))!;
+  const [solution] = requirement.solutions ?? kind.solutions ?? [];
+  const mistake = script.replace('…', () => `${solution}\n`);
 
-/** What a student is told who solves the task, and types `extra` too. */
-async function toldAfter(extra: string): Promise<string | undefined> {
-  const mistake = `${TASK.requirement.solutions?.[0]}\n${extra}`;
-  const [finding] = await proveTask({ ...TASK, requirement: { ...TASK.requirement, mistake } }, { only: ['mistake'] });
+  const task = { ...drawTask(kind, 1, kind.bases[0]), requirement: { ...requirement, mistake } };
+  const [finding] = await proveTask(task, { only: ['mistake'] });
   return finding?.seen.join();
 }
 
@@ -22,15 +25,75 @@ test.each([
   ['a# pcs resource defaults update resource-stickiness=0', /^keep: .*stickiness/],
   ['a# pcs resource group remove {{group}} {{server}}', /^keep: /],
   ['a# pcs node standby {{c}}', /^keep: .*standby/],
+  ['a# pcs cluster stop --all', /^keep: .*when you finished/],
+  ['a# pcs property set stonith-action=off', /^keep: .*stonith-action/],
+  ['a# pcs constraint order {{queue}} then {{group}}', /^keep: .*after /],
+  ['a# pcs cluster config update totem token=9000', /^keep: .*totem.token/],
+  ['c# firewall-cmd --remove-service=http', /^keep: .*80/],
+  ['c# systemctl disable pcsd', /^keep: .*pcsd/],
 ])('a solution fails with %s', async (extra, reason) => {
-  expect(await toldAfter(extra)).toMatch(reason);
+  expect(await toldAfter(`…${extra}`)).toMatch(reason);
 });
 
 test.each([
   'a# pcs node standby --wait; pcs node unstandby',
   'a# pcs resource disable {{group}} --wait; pcs resource enable {{group}}; pcs resource cleanup',
   'a# pcs stonith fence {{b}}',
-  'a# pcs cluster stop --all',
+  'a# pcs property set maintenance-mode=true; pcs property set maintenance-mode=false; pcs resource move {{group}}; pcs resource clear {{group}}',
 ])('a solution still passes after %s', async (extra) => {
-  expect(await toldAfter(extra)).toBe('');
+  expect(await toldAfter(`…${extra}`)).toBe('');
+});
+
+test.each([
+  ['web-port/for-all', 'nodes# firewall-cmd --permanent --add-port={{port}}/tcp', /you finished/],
+  [
+    'failure-detection/quicker',
+    "nodes# sed -i 's/token: .*/token: 3500/' /etc/corosync/corosync.conf",
+    /wasn't in effect/,
+  ],
+  [
+    'second-link/as-spare',
+    "nodes# sed -i -e '/name: {{a}}/a ring1_addr: {{publicA}}' -e '/name: {{b}}/a ring1_addr: {{publicB}}' /etc/corosync/corosync.conf",
+    /wasn't in effect/,
+  ],
+  [
+    'operation-timing/slow-stop',
+    '…a# iptables -I INPUT -s {{public}}.5 -j DROP; sleep 2; iptables -D INPUT 1',
+    /interrupted/,
+  ],
+  ['keep-apart/unless-alone', 'a# pcs resource meta {{job}} resource-stickiness=0', /different nodes/],
+  ['nfs-clients/nobody-else', 'a# pcs resource update {{export}} clientspec={{public}}.0/29', /\.4 didn't have/],
+  [
+    'web-port/for-one',
+    "…b# firewall-cmd --permanent --add-rich-rule='rule family=ipv4 source address={{public}}.107 port port={{port}} protocol=tcp accept'",
+    /other addresses/,
+  ],
+  [
+    'nfs-clients/nobody-else',
+    '…a# pcs resource create more exportfs clientspec={{public}}.107 directory={{directory}} fsid=0 --group {{group}}',
+    /other clients/,
+  ],
+  [
+    'export-lun/all-write',
+    '…store# targetcli iscsi/{{target}}/tpg1 set attribute generate_node_acls=1; targetcli saveconfig',
+    /belongs to no node/,
+  ],
+  [
+    'node-rule/preferably',
+    '…a# pcs constraint location {{app}} rule score=500 {{attribute}} eq silver',
+    /other values/,
+  ],
+  [
+    'capacity/two-fit',
+    '…a# pcs constraint colocation add {{app}}1 with {{app}}{{vital}} -INFINITY',
+    /too many or too few/,
+  ],
+  ['access-rights/read-only', '…a# pcs acl permission add viewer write xpath //acls', /more than is allowed/],
+  [
+    'several-copies/all-but-one',
+    'a# pcs resource clone {{app}}; pcs resource ban {{app}}-clone {{c}} lifetime=P1D',
+    /certain dates/,
+  ],
+])('%s fails with %s', async (name, script, reason) => {
+  expect(await toldAfter(script, name)).toMatch(reason);
 });

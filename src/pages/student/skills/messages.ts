@@ -19,7 +19,7 @@ const en = {
   goals: (met: number, of: number) => `${met} of ${of} goals`,
   completed: 'completed',
   drills: {
-    givenUp: (count: number) => `${drills(count)} given up`,
+    givenUp: (count: number) => `${count} ${count === 1 ? 'repair' : 'repairs'} left unsolved`,
     hinted: (count: number) => `${drills(count)} solved with hints`,
     unaided: (count: number) => `${drills(count)} solved without hints`,
   },
@@ -83,7 +83,7 @@ const ko: typeof en = {
   goals: (met, of) => `목표 ${of}개 중 ${met}개`,
   completed: '완료',
   drills: {
-    givenUp: (count) => `드릴 ${count}개 포기`,
+    givenUp: (count) => `복구 ${count}건 미해결`,
     hinted: (count) => `드릴 ${count}개를 힌트를 보고 해결`,
     unaided: (count) => `드릴 ${count}개를 힌트 없이 해결`,
   },
