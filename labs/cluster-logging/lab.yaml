@@ -21,6 +21,14 @@ goals:
         otherwise:
           ko: 복사본에서 $node의 Corosync를 중지해 보았지만 파일이나 저널에 기록되지 않았습니다.
           en: Corosync on $node was stopped in a copy, and the file or the journal has no word of it.
+      - each: *nodes
+        probe:
+          machine: $node
+          run: corosync-cmapctl | grep -E 'logger_subsys.*(to_(syslog|logfile) .* = (off|no)|_priority .* = (warning|err|crit|alert|emerg))'
+          status: 1
+        otherwise:
+          ko: $node에서 Corosync의 일부 서브시스템이 파일이나 저널에 기록하지 않습니다.
+          en: On $node, a subsystem of Corosync keeps its notices from the file or the journal.
 
   - id: pacemaker
     text: {ko: Pacemaker가 노드 이름을 딴 파일과 저널에 기록합니다., en: 'Pacemaker logs to a file named after its node, and to the journal.'}
@@ -42,6 +50,8 @@ goals:
       ko: 백업이 시작되면 node1의 Corosync가 토큰이 오지 않는다고 경고합니다. 첫 경고에 적힌 시간은 몇 밀리초입니까? 숫자만 적습니다.
       en: During the backup, Corosync on node1 warns that the token is missing. For how many milliseconds, according to its first warning? Give only the number.
     checks:
+      - holds: file('node1', '/var/log/cluster/membership.log').contains('Token has not been received')
+        otherwise: {ko: node1의 membership.log에 아직 그 경고가 없습니다. 로그를 설정한 뒤 백업을 실행합니다., en: membership.log on node1 has no such warning yet. Run the backup once the log is set up.}
       - answer: '2250'
         otherwise: {ko: node1의 로그에서 백업이 시작된 뒤의 첫 TOTEM 메시지를 찾습니다., en: 'In the logs of node1, find the first TOTEM message after the backup began.'}
 
@@ -82,6 +92,11 @@ hints:
     nudge: {ko: 설정을 바꾼 뒤 Pacemaker를 다시 시작했습니까?, en: Has Pacemaker been restarted since the change?}
     diagnosis: *restart
     command: {machine: node1, type: 'pcs cluster start --all --wait; for n in node1 node2; do pcs cluster stop $n; pcs cluster start $n --wait; done'}
+  - goal: cause
+    when: "!file('node1', '/var/log/cluster/membership.log').contains('Token has not been received')"
+    nudge: {ko: 로그를 설정한 뒤에 백업을 실행했습니까?, en: Has the backup run since you set up the log?}
+    diagnosis: {ko: 로그를 켜기 전의 일은 기록되어 있지 않습니다., en: Nothing from before the log was switched on is in it.}
+    command: {machine: host, type: nightly-backup; sleep 40}
   - goal: cause
     nudge: {ko: host에서 nightly-backup을 실행한 뒤 node1의 membership.log를 읽습니다., en: 'Run nightly-backup on host, then read membership.log on node1.'}
     diagnosis: {ko: 백업이 머신을 일시 정지하므로 토큰이 돌아오지 않고 node2가 펜싱됩니다., en: "The backup pauses the machine, so the token doesn't return, and node2 is fenced."}

@@ -14,6 +14,10 @@ goals:
     checks:
       - holds: size(machines.node4.target.backstores.filter(b, b.exported && b.path != '')) >= 2
         otherwise: {ko: 파일이나 디스크에 저장되는 두 번째 LUN이 없습니다., en: There is no second LUN that is stored in a file or on a disk.}
+      - holds: size(machines.node4.target.backstores.filter(b, b.exported && b.path != '' && b.gib > 1.8)) >= 2
+        otherwise: {ko: 두 번째 LUN이 2 GiB보다 작습니다., en: The second LUN is smaller than 2 GiB.}
+      - holds: machines.node4.target.acls.exists(n, machines.node4.target.acls[n] >= 2) || machines.exists(n, size(machines[n].initiator.disks) >= 2)
+        otherwise: {ko: 노드가 로그인한 타깃이 두 번째 LUN을 노드에 제공하지 않습니다., en: No target that the nodes are logged in to offers them the second LUN.}
       - holds: machines.node4.target.saved
         otherwise: {ko: 타깃의 설정이 저장되지 않았습니다., en: The target's configuration is not saved.}
 
@@ -54,6 +58,22 @@ hints:
     command:
       machine: node4
       type: targetcli iscsi/iqn.2023-02.com.example:blocks/tpg1/luns create /backstores/fileio/fact(machines.node4.target.backstores.filter(b, !b.exported)[0].name)
+  - goal: lun
+    when: machines.node4.target.backstores.exists(b, b.path != '' && b.gib <= 1.8)
+    nudge: {ko: targetcli ls에서 백스토어의 크기를 확인합니다., en: Read the backstores' sizes in targetcli ls.}
+    diagnosis: {ko: 기존 파일은 크기가 유지되므로 새 파일로 백스토어를 만듭니다., en: 'An existing file keeps its size, so make the backstore with a new one.'}
+    command:
+      machine: node4
+      type: >-
+        targetcli backstores/fileio delete fact(machines.node4.target.backstores.filter(b, b.path != '' && b.gib <= 1.8)[0].name);
+        targetcli backstores/fileio create larger /var/lib/iscsi_disks/larger.img 2G
+  - goal: lun
+    when: size(machines.node4.target.names) > 1 && machines.all(n, size(machines[n].initiator.targets) < 2)
+    nudge: {ko: 새 LUN이 어느 타깃에 있습니까?, en: Which target has the new LUN?}
+    diagnosis: {ko: 노드가 로그인하지 않은 타깃이 하나 더 있습니다., en: 'There is a second target, which no node is logged in to.'}
+    command:
+      machine: node4
+      type: targetcli iscsi/ delete fact(machines.node4.target.names.filter(n, !n.endsWith('2023-02.com.example:blocks'))[0])
   - goal: lun
     nudge: {ko: 타깃은 부팅할 때 무엇을 읽습니까?, en: What does the target read at boot?}
     diagnosis: {ko: 저장하지 않으면 재부팅한 뒤에 볼륨의 절반이 없어집니다., en: 'Unless you save, half of the volume is missing after a reboot.'}

@@ -30,8 +30,12 @@ goals:
         holds: machines.$node.units.keepalived.active
         otherwise: {ko: $node에서 keepalived가 실행되고 있지 않습니다., en: keepalived isn't running on $node.}
       - &single
-        holds: size(['node1', 'node2'].filter(n, machines[n].running && '192.168.90.200' in machines[n].addresses.eth1)) == 1
+        holds: &one size(['node1', 'node2'].filter(n, machines[n].running && '192.168.90.200' in machines[n].addresses.eth1)) == 1
         otherwise: {ko: 이 주소를 가진 노드가 없거나 둘입니다., en: 'Neither node has the address, or both have it.'}
+      # A node that hears nobody also begins as a backup.
+      - after: [wait: 15]
+        holds: *one
+        otherwise: {ko: 복사본에서 15초를 기다리자 마스터가 하나가 아니었습니다. 서로의 광고를 받고 있습니까?, en: "In a copy, there wasn't just one master 15 seconds later. Do the nodes hear each other?"}
 
   - id: split
     latched: true

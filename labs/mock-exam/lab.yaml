@@ -335,3 +335,4 @@ goals:
       ko: storage 머신의 설정을 바꾸지 않습니다.
       en: The machine storage keeps its settings.
     keeps: [storage]
+    penalty: 50
