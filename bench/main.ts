@@ -12,7 +12,7 @@ import { lastRelease } from './last-release';
 
 /** These take many minutes each, and run only when they are named. */
 const WAITS = ['verdict', 'prompts', 'start'];
-/** So does `stacks`, which has no limit. */
+/** So do `grading`, and `stacks`, which has no limit. */
 const DEFAULTS = ['page', ...BENCH_NAMES.filter((name) => name !== 'stacks')];
 
 const { values, positionals } = parseArgs({
@@ -38,8 +38,9 @@ const build = () => (isBuilt ??= run('node_modules/vite/bin/vite.js', 'build'));
 
 const comparePage = () => build() && run('tools/run.mjs', 'bench/page.ts', '--previous', baseline);
 
+const only = values.only === undefined ? [] : ['--only', values.only];
+
 function compareWait(name: string): boolean {
-  const only = values.only === undefined ? [] : ['--only', values.only];
   return (name === 'start' || build()) && run('tools/run.mjs', 'bench/waits.ts', name, '--baseline', baseline, ...only);
 }
 
@@ -51,6 +52,7 @@ function engineFigures(name: string): Figure[] {
 
 async function compare(name: string): Promise<boolean> {
   if (name === 'page') return comparePage();
+  if (name === 'grading') return run('tools/run.mjs', 'bench/grading.ts', '--baseline', baseline, ...only);
   return WAITS.includes(name) ? compareWait(name) : printFigures(await confirmed(() => engineFigures(name)));
 }
 
