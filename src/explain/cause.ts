@@ -3,7 +3,6 @@
 import type { Command } from '../analysis/diagnosis/cause';
 import type { ShownLine } from '../lab/grading/hint';
 import { firstOutputLine } from '../simulation/scripts/sandbox';
-import { joined } from '../text/translated';
 import { isInEffect, mainEffectsOf } from './chain/history';
 import { differencesOf } from './edits/differences';
 import { type Edit, leaveOut, newLinesOf } from './edits/edit';
@@ -14,7 +13,7 @@ import type { Cause } from './explanation';
 import { brief, fileWrittenBy, nameBefore, nameOf, stepName } from './line-names';
 import { CAUSES, type Wording } from './messages';
 import type { Finding } from './search';
-import { isAnswer, isCommand, isWait, type Line, withSetup } from './work/line';
+import { asTyped, isAnswer, isCommand, isWait, type Line, withSetup } from './work/line';
 import type { PlayedLine, Replay } from './work/replay';
 import { saveOf } from './work/saves';
 
@@ -34,7 +33,7 @@ function wrongPart({ from, to }: NonNullable<Edit['word']>): string {
 export function shown(line: Line, word?: string): ShownLine {
   const { machine, command, source, via } = line;
   const isWhole = saveOf(command) || (word && via && !command.includes(word));
-  const text = isWhole ? (source.text.split('\n', 1)[0] as string) : command;
+  const text = isWhole ? (source.text.split('\n', 1)[0] as string) : asTyped(line);
   const entered = { machine: source.machine, text: source.text };
   return { machine, text, number: source.number, entered, ...(word && text.includes(word) && { word }) };
 }
@@ -72,7 +71,7 @@ function asAddition(edit: Edit, added: readonly Line[]): Edit {
   return isOther ? { ...edit, kind: 'add', line: undefined } : edit;
 }
 
-/** Combined with another edit, a change may help only because it makes its line fail. */
+/** A change may help only because it makes its line fail. */
 function asOmission(edit: Edit, work: Replay, { played }: Replay): Edit {
   const { kind, line, replaced } = edit;
   const hasWorked = work.played.some((each) => each.line === line && each.hasEffect);
@@ -145,7 +144,6 @@ function wordingOf(edit: Edit, lines: readonly Line[], work: Replay): Wording {
         );
       if (word.from === '' || isShortList(word)) return CAUSES.lacks(name, on);
       const wrong = wrongPart(word);
-      if (edit.isTransfer) return CAUSES.misplacedWord(name, on, wrong);
       if (isCorrectedLater(edit, line, work)) return CAUSES.stillInEffect(name, on, wrong);
       if (word.to === '') return CAUSES.extraWord(name, on, wrong);
       const rest = nameBefore(line, word.from);
@@ -210,9 +208,8 @@ function savedLines(save: Line, own: Line): Command {
 }
 
 /** Another command that has the same wrong word, and had to change too. */
-function reuseOf([edit, second]: readonly Edit[]): ShownLine[] {
-  const { line, word, replaced, disagreesWith } = edit ?? {};
-  if (second || disagreesWith || !line || !word?.from) return [];
+function reuseOf({ line, word, replaced, disagreesWith }: Edit): ShownLine[] {
+  if (disagreesWith || !line || !word?.from) return [];
   const other = [...(replaced?.keys() ?? [])].find((each) => nameOf(each) !== nameOf(line));
   return other ? [shown(other, wrongPart(word))] : [];
 }
@@ -225,22 +222,17 @@ export function nextStepOf({ replay, completed }: Finding): Line | undefined {
 }
 
 export function causeOf(finding: Finding, work: Replay): Cause | null {
-  const [first, ...others] = finding.edits.map((edit) =>
-    causeOfEdit(asOmission(edit, work, finding.replay), work, finding.replay),
-  );
-  if (!first) {
-    const step = nextStepOf(finding);
-    if (!step) return null;
-    const machines = isCommand(step) && !isClusterWide(step) ? [step.machine] : [];
-    const wording = isCommand(step) ? CAUSES.next(stepName(step), placeOf([step])) : CAUSES.nextFault();
-    return { kind: 'next', ...wording, lines: [], machines, corrected: [commandOf(step)] };
+  const { edit, replay } = finding;
+  if (edit) {
+    const cause = causeOfEdit(asOmission(edit, work, replay), work, replay);
+    const corrected = cause.corrected.filter(({ text }) => text !== '');
+    return { ...cause, lines: [...cause.lines, ...reuseOf(edit)], corrected };
   }
-  const all = [first, ...others];
-  return {
-    ...first,
-    text: joined(...all.slice(0, 2).map(({ text }) => text)),
-    lines: [...all.flatMap(({ lines }) => lines), ...reuseOf(finding.edits)],
-    machines: [...new Set(all.flatMap(({ machines }) => machines))],
-    corrected: all.flatMap(({ corrected }) => corrected).filter(({ text }) => text !== ''),
-  };
+
+  const step = nextStepOf(finding);
+  if (!step) return null;
+
+  const machines = isCommand(step) && !isClusterWide(step) ? [step.machine] : [];
+  const wording = isCommand(step) ? CAUSES.next(stepName(step), placeOf([step])) : CAUSES.nextFault();
+  return { kind: 'next', ...wording, lines: [], machines, corrected: [commandOf(step)] };
 }

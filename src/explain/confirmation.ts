@@ -11,8 +11,15 @@ import type { World } from '../world/world';
 import { failureIn, holdsEntirely, keepsGoals, type Subject, standingOf } from './subject';
 import type { Replay } from './work/replay';
 
-/** Whether a world keeps what held. `completed` is that world with the rest of the solution, if the check passes only then. */
-export type Confirm = (changed: World, completed?: World) => Promise<boolean>;
+interface ConfirmOptions {
+  /** The changed world with the rest of the solution, if the check passes only then. */
+  readonly completed?: World;
+  /** Leaves out the slow checks of other goals. A repair is never confirmed so. */
+  readonly isQuick?: boolean;
+}
+
+/** Whether a world keeps what held. */
+export type Confirm = (changed: World, options?: ConfirmOptions) => Promise<boolean>;
 
 /** `failed` has the ids of the trials that are known to fail in `world`, and `solved` is where the solution ends. */
 export function confirmationIn(
@@ -25,10 +32,10 @@ export function confirmationIn(
   const passes = async (trial: Trial, tried: World) => holdsEntirely(await standingOf({ trial }, tried));
   const held = new Map<Trial, boolean>(lab.exam.filter(({ id }) => failed.includes(id)).map((trial) => [trial, false]));
 
-  return async (changed, completed = changed) => {
+  return async (changed, { completed = changed, isQuick = false } = {}) => {
     if (dropsProtection(world, changed, solved)) return false;
     if (await losesProgress(lab, start, world, completed)) return false;
-    if (!(await keepsGoals(lab, world, changed, true))) return false;
+    if (!(await keepsGoals(lab, world, changed, !isQuick))) return false;
     if (!(await isTestable(lab, world, subject))) return true;
     for (const trial of lab.exam) {
       if (held.get(trial) === false || (await passes(trial, completed))) continue;

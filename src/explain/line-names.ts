@@ -42,6 +42,7 @@ function nameOfCommand(command: string): string {
   if (node) return `targetcli ${node.replace(/^.*iqn.*\/(?=.)/, '…/')} ${action}`;
   const plain = command.replace(/^pcs -f \S+/, 'pcs').replace(/^\/\S*\//, '');
   const [verb, path] = [PCS_TOPIC.exec(plain)?.[0] ?? verbOf(plain), fileWrittenBy(plain)];
+  if (plain.startsWith('yum ')) return verb.replace('dnf', 'yum');
   return path === undefined ? verb : `${verb} … ${path}`;
 }
 
@@ -67,7 +68,9 @@ export function brief(line: Line): string {
   const name = nameOf(line);
   const rest = line.command.startsWith(name) ? line.command.slice(name.length) : '';
   const [, operand] = /^(?: --[\w-]+)* ([^\s'"-][^\s'"]*|--[\w-]+=[^\s'"]+)(?= |$)/.exec(rest) ?? [];
-  return operand === undefined || /^(nmcli con add|vgcreate)$/.test(name) ? name : `${name} ${operand}`;
+  return operand === undefined || /^(nmcli c\w* add|vgcreate|lvcreate|lvextend)$/.test(name)
+    ? name
+    : `${name} ${operand}`;
 }
 
 /** Among several that are created or changed, a step is told by its resource. */

@@ -169,13 +169,6 @@ export const CAUSES = {
       en: `In a copy, the check passed without \`${word}\` in \`${name}\`${at(on).en}.`,
     },
   }),
-  misplacedWord: (name: string, on: string, word: string): Wording => ({
-    label: CAUSES.wrongLine(name, on).label,
-    text: {
-      ko: `\`${word}\` 부분은 이 명령이 아니라 ${at(on).koOf}다른 \`${name}\` 명령에 있어야 합니다.`,
-      en: `\`${word}\` is in the wrong \`${name}\` command${at(on).en}.`,
-    },
-  }),
   lacks: (name: string, on: string): Wording => ({
     label: { ko: `${at(on).koOf}${name}에 빠진 내용`, en: `an incomplete ${name}${at(on).en}` },
     text: {

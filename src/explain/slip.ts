@@ -2,22 +2,33 @@
 
 import { effectsBetween } from '../lab/effects';
 import { joined } from '../text/translated';
+import type { Answer } from './answer';
 import { causeOf, errorOf, nextStepOf } from './cause';
-import { effectsOf, idOf, telling } from './chain/history';
+import { effectsOf, idOf, mainEffectsOf, telling } from './chain/history';
 import { cluesOf, type Inquiry } from './chain/inquiry';
 import { factsText, lookFor } from './chain/statements';
 import { candidatesOf } from './edits/candidates';
 import { type Edit, newLinesOf } from './edits/edit';
+import { isAddition } from './edits/smaller';
 import type { Cause } from './explanation';
 import { MESSAGES } from './messages';
 import { diagnosisOf } from './observation';
+import { repairByHints } from './repair/from-cure';
+import { repairOf } from './repair/repair';
+import { typeLines } from './repair/typing';
+import { repartitions } from './repair/volume-updates';
 import { type Finding, Search } from './search';
-import { failureIn, holdsEntirely, isCostly, standingOf } from './subject';
+import { failureIn, holdsEntirely, isCostly, keepsGoals, standingOf } from './subject';
 import type { Line } from './work/line';
+import { isCommand } from './work/line';
 import type { PlayedLine } from './work/replay';
 
-/** Picks the edits that are worth a replay, from all in their order. */
-export type Suspects = (edits: readonly Edit[]) => readonly Edit[];
+/** Longer work isn't replayed with changes, since each replay would take too long. The chain has no such limit. */
+const LINES_MAX = 400;
+/** With a cure in hand, only the likeliest slips are worth a replay. */
+const SUSPECTS_MAX = 4;
+
+export type IsSuspect = (edit: Edit) => boolean;
 
 /** Of the model's remaining steps, those up to where it meets the goal. The others belong to later goals. */
 async function upToGoal({ model, subject, check }: Inquiry, remaining: readonly Line[]): Promise<readonly Line[]> {
@@ -32,25 +43,26 @@ async function upToGoal({ model, subject, check }: Inquiry, remaining: readonly 
   return remaining;
 }
 
-export async function findSlip(inquiry: Inquiry, suspects: Suspects): Promise<Finding | null> {
+async function findSlip(inquiry: Inquiry, isSuspect?: IsSuspect): Promise<Finding | null> {
   const { work, model, subject, standing, failure, world, confirm, beforeExperiment } = inquiry;
   const diagnosis = await diagnosisOf(failure, world);
   const clues = [cluesOf(inquiry), ...diagnosis.flatMap(({ text, fix }) => [text.en, fix?.text])].join(' ');
 
   const candidates = await candidatesOf(work, model, clues);
-  const edits = suspects(candidates.edits);
+  const edits = isSuspect ? candidates.edits.filter(isSuspect).slice(0, SUSPECTS_MAX) : candidates.edits;
   const remaining = await upToGoal(inquiry, candidates.remaining);
+  if ((isSuspect && edits.length === 0) || !(await isFaithful(inquiry))) return null;
+
   return new Search(work, subject, standing, { ...candidates, edits, remaining }, confirm, beforeExperiment).run();
 }
 
 /** The slip, with its error or else with the facts in which the corrected work differs. */
-export async function causeOfSlip(inquiry: Inquiry, finding: Finding): Promise<Cause | null> {
+async function causeOfSlip(inquiry: Inquiry, finding: Finding): Promise<Cause | null> {
   const { work, world } = inquiry;
-  const { edits, replay, completed = replay } = finding;
+  const { edit, replay, completed = replay } = finding;
   const cause = causeOf(finding, work);
   if (!cause) return null;
 
-  const [edit] = edits;
   const own = work.played.find(({ line }) => line === (edit?.before ?? edit?.line));
   const error = own && own.status !== 0 && errorOf(own);
   if (error) return { ...cause, mechanism: MESSAGES.lineFailed(error) };
@@ -69,4 +81,51 @@ export async function causeOfSlip(inquiry: Inquiry, finding: Finding): Promise<C
   const facts = [...unwanted.slice(0, 1), ...lacked, ...unwanted].filter(({ isDetail }) => !isDetail);
   const [first] = facts;
   return first ? { ...cause, text: joined(factsText(facts), cause.text), look: lookFor(world, first) } : cause;
+}
+
+/** Lines don't hold all of a session, such as two terminals at work at once. If that mattered, a cause could be false. */
+async function isFaithful({ work, world, check }: Inquiry): Promise<boolean> {
+  const end = await work.end();
+  if (end === world) return true;
+
+  const lab = { ...work.lab, goals: work.lab.goals.filter(({ latched }) => !latched) };
+  const agree = (await keepsGoals(lab, world, end, false)) && (await keepsGoals(lab, end, world, false));
+  return agree && (await failureIn(check, end)) !== null;
+}
+
+/** With `isSuspect`, only a few edits are tried, and a mere next step is no answer. */
+export async function slipAnswer(inquiry: Inquiry, isSuspect?: IsSuspect): Promise<Answer | null> {
+  const { work, subject, world, standing, confirm } = inquiry;
+  if (work.played.filter(({ hasEffect }) => hasEffect).length > LINES_MAX) return null;
+
+  const finding = await findSlip(inquiry, isSuspect);
+  const cause = finding && (await causeOfSlip(inquiry, finding));
+  if (!finding || !cause || (isSuspect && !finding.edit)) return null;
+
+  // A slip that only a later check will notice doesn't explain what fails now.
+  const { edit, gains, replay, completed = replay } = finding;
+  const check = gains.find((each) => standing.get(each));
+  if (!check) return null;
+
+  // A step that does nothing from here is not the next one.
+  const next = !edit && nextStepOf(finding);
+  if (next && isCommand(next) && (await typeLines(work.lab, world, [next])).length === 0) return null;
+
+  // A step is not missing if it would be done over what the student has built.
+  if ((!edit || isAddition(edit)) && cause.corrected.some((each) => repartitions(each, work.played))) return null;
+
+  return {
+    cause,
+    check,
+    cured: await ('trial' in subject ? completed : replay).end(),
+    results: work.played
+      .filter(({ line }) => edit?.kind !== 'move' && edit?.replaced?.has(line))
+      .flatMap(mainEffectsOf),
+    async repair() {
+      const repair = await repairOf(finding, work, subject, world, confirm);
+      // The hints would also do what the student hasn't come to yet.
+      const isOnlySlip = !repair && holdsEntirely(await standingOf(subject, await replay.end()));
+      return isOnlySlip ? repairByHints(inquiry) : repair;
+    },
+  };
 }

@@ -3,7 +3,6 @@ import { weakMemoize } from '../kernel/memoize';
 import type { Check, Goal, Lab, Trial } from '../lab/format/model';
 import { failureOf } from '../lab/grading/checks';
 import type { Failure } from '../lab/grading/failure';
-import { grade, gradeQuickly } from '../lab/grading/goals';
 import { runTrial } from '../lab/grading/trial';
 import type { World } from '../world/world';
 
@@ -13,7 +12,8 @@ export type Subject = { readonly goal: Goal } | { readonly trial: Trial };
 export type Standing = ReadonlyMap<Check | Trial, Failure | null>;
 
 /** It tries something in copies of the cluster, which costs more than a replay. */
-const isSlow = ({ behaviour: is }: Check) =>
+const isSlow = ({ behaviour: is, after }: Check) =>
+  Boolean(after) ||
   Boolean(
     is &&
       !(is.running ?? is.works ?? is.mayRun ?? is.servedAt ?? is.startsBefore ?? is.state ?? is.keeps ?? is.reviewed),
@@ -69,13 +69,22 @@ export function gainsOf(before: Standing, after: Standing): (Check | Trial)[] {
   return [...before].flatMap(([check, failure]) => (failure && after.get(check) === null ? check : []));
 }
 
+/** Runs as few checks as it can, the conditions first. */
+export async function meets({ id, checks, latched }: Goal, world: World, withSlow: boolean): Promise<boolean> {
+  if (latched && Object.hasOwn(world.lab?.reached ?? {}, id)) return true;
+
+  const quick = checks.filter((check) => !isSlow(check));
+  for (const check of [...quick.filter(({ predicate }) => predicate), ...quick, ...(withSlow ? checks : [])])
+    if (await failureIn(check, world)) return false;
+  return true;
+}
+
 /** Whether the goals that one world meets are met in another too. Their slow checks are tried only if `isThorough`. */
 export async function keepsGoals(lab: Lab, before: World, after: World, isThorough: boolean): Promise<boolean> {
-  const keeps = async (graded: typeof grade) => {
-    const [earlier, later] = [await graded(lab, before), await graded(lab, after)];
-    const holds = (at: number, verdicts = later) => verdicts[at]?.verdict === 'met' || verdicts[at]?.isChecking;
-    return earlier.every((_, at) => !holds(at, earlier) || holds(at));
-  };
-  const needsSlow = isThorough && (await gradeQuickly(lab, before)).some(({ isChecking }) => isChecking);
-  return (await keeps(gradeQuickly)) && (!needsSlow || (await keeps(grade)));
+  for (const withSlow of new Set([false, isThorough]))
+    for (const goal of lab.goals) {
+      if (!(await meets(goal, before, false)) || (await meets(goal, after, withSlow))) continue;
+      if (await meets(goal, before, withSlow)) return false;
+    }
+  return true;
 }

@@ -27,9 +27,19 @@ for (const [name = '', ...patterns] of rows)
   });
 
 test("a question's answer is not given away", RELEASE_ONLY, async () => {
+  const solution = readFileSync(new URL('../../labs/cluster-logging/solution.sh', import.meta.url), 'utf8');
+  const [line = '', answer = ''] = /^.*lab answer \w+ (.+)$/m.exec(solution) ?? [];
+  const script = temporaryFile('attempt.sh', solution.replace(line, ''));
+
+  const { rc, stdout } = await quorate('lab', 'explain', 'cluster-logging', script);
+  expect([rc, stdout]).toEqual([1, expect.stringContaining('This goal is a question')]);
+  expect(stdout).not.toContain(answer);
+});
+
+test('an optional question is no failure, and its answer is not given away either', RELEASE_ONLY, async () => {
   const script = temporaryFile('attempt.sh', read('lost-uplink.unanswered.sh'));
   const { rc, stdout } = await quorate('lab', 'explain', 'lost-uplink', script);
-  expect([rc, stdout]).toEqual([1, expect.stringContaining('This goal is a question')]);
+  expect([rc, stdout]).toEqual([0, expect.stringContaining('optional questions aside')]);
   expect(stdout).not.toMatch(/lab answer|\bnone\b/);
 });
 

@@ -37,7 +37,7 @@ const CASES: readonly Case[] = [
     name: 'acl.own-role-unassigned',
     goal: 'role',
     isStudentEdition: true,
-    says: /missing from `pcs acl user create`.*meets the goal.* ops/s,
+    says: /made `ops`, but no later command uses it.*meets the goal.* ops/s,
     never: /monitor-ro/,
   },
   {
@@ -77,10 +77,10 @@ const CASES: readonly Case[] = [
   {
     name: 'apache.copied-to-other-folder',
     goal: 'prepared',
-    says: /`scp.* has the text.*# mv /s,
+    says: /conf\/server-status.conf` has the text.*# scp .*# mv /s,
     never: /dnf|pcs config/,
   },
-  { name: 'iscsi.lun-repeated', goal: 'luns', says: /made `fileio\/gfs2`, but.*meets the goal/s },
+  { name: 'iscsi.lun-repeated', goal: 'luns', says: /no LUN 2.*nfs already exists.*meets the goal.*gfs2/s },
   {
     name: 'second-link.not-applied',
     goal: 'addresses',

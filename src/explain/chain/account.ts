@@ -6,12 +6,15 @@ import { describeEffects } from '../../lab/effects';
 import { joined, type Translated } from '../../text/translated';
 import { commandOf, errorOf, placeOf, shown } from '../cause';
 import { differencesOf } from '../edits/differences';
+import { standalone } from '../edits/edit';
+import { remainingSteps } from '../edits/from-solution';
 import { hasValue, renamed, tokensOf } from '../edits/tokens';
 import type { Cause } from '../explanation';
-import { brief, nameOf, stepName } from '../line-names';
+import { brief, fileWrittenBy, nameOf, stepName } from '../line-names';
 import { CAUSES } from '../messages';
+import type { Model } from '../model/model';
 import { reversed } from '../repair/fact-updates';
-import { isCommand, withSetup } from '../work/line';
+import { isCommand, type Line } from '../work/line';
 import type { PlayedLine } from '../work/replay';
 import type { Cure } from './cure';
 import { writtenSetting } from './file-origins';
@@ -19,6 +22,7 @@ import { mainEffectsOf } from './history';
 import type { Inquiry } from './inquiry';
 import type { Link } from './links';
 import { CHAIN, lineName, ORIGINS } from './messages';
+import { modelStepsFor, skippedSteps } from './model-steps';
 import type { Origin } from './origin';
 import { factsText, lookFor } from './statements';
 
@@ -44,6 +48,26 @@ function idleText(played: PlayedLine, { wanted }: Link): Translated[] {
   return [setting.text.startsWith('#') ? CHAIN.isComment(setting.text) : CHAIN.wrote(setting.text, setting.section)];
 }
 
+/** The student has saved or reloaded, but before the line that needed it. */
+function prematureText(link: Link, played: PlayedLine, model: Model): Translated[] {
+  const steps = modelStepsFor(model, link).filter((step) => !model.nearest.missing.includes(step));
+  const isStep = ({ machine, command }: Line) =>
+    steps.some((step) => step.machine === machine && step.command === command);
+  const early = model.attempts
+    .slice(0, model.attempts.indexOf(played))
+    .find(({ line, status }) => status === 0 && /save|reload|restart/.test(line.command) && isStep(line));
+  return early ? [CAUSES.premature(brief(early.line)).text] : [];
+}
+
+/** The one word in which a failed line differs from the command that has worked in its place. */
+function correctionText(line: Line, step: Line): Translated[] {
+  const [difference, another] = step.completes === line ? differencesOf(line.command, step.command) : [];
+  if (!difference || another || difference.kind === 'extra') return [];
+
+  const { from, to } = difference;
+  return [from === '' ? CHAIN.worksCompleted(to.split(/[= ]/, 1)[0] as string) : CHAIN.worksChanged(from)];
+}
+
 /** Machines that the cure makes alike. Either one's value may be right in itself. */
 const disagree = (links: readonly Link[]): boolean =>
   [...groupBy(links, ({ wanted }) => `${wanted.key} ${wanted.now}`).values()].some(
@@ -51,10 +75,13 @@ const disagree = (links: readonly Link[]): boolean =>
       alike[0].wanted.key.startsWith('setting ') && new Set(alike.map(({ wanted }) => wanted.was.now)).size > 1,
   );
 
-function sentencesOf(links: readonly [Link, ...Link[]], cure: Cure): Translated {
+function sentencesOf(links: readonly [Link, ...Link[]], cure: Cure, model: Model): Translated {
   const [{ origin }] = links;
   const facts = factsText(links.map(({ wanted }) => reversed(wanted)));
-  if (!origin) return joined(facts, CHAIN.noLine);
+  if (!origin) {
+    const [step] = skippedSteps(model, links).filter(({ command }) => !fileWrittenBy(command));
+    return joined(facts, CHAIN.noLine(step && stepName(step)));
+  }
 
   const { kind, played, other = played, strays = [], thing = '' } = origin;
   const names = new Set(links.map((link) => link.origin && brief(link.origin.played.line)));
@@ -71,18 +98,22 @@ function sentencesOf(links: readonly [Link, ...Link[]], cure: Cure): Translated 
   const isRetried =
     first?.machine === played.line.machine &&
     first.user === played.line.user &&
-    withSetup(first) === withSetup(played.line) &&
+    first.command === played.line.command &&
     !played.line.keys;
   if (kind === 'failed' && isRetried) return joined(facts, sentence, CHAIN.worksNow);
+  if (kind === 'temporary' || kind === 'pending')
+    return joined(facts, sentence, ...prematureText(links[0], played, model));
+  if (kind === 'failed' && origin.isMistake)
+    return joined(facts, sentence, ...correctionText(played.line, links[0].step));
   if (kind === 'idle') return joined(facts, sentence, ...idleText(played, links[0]));
   if (kind === 'set' && disagree(links)) return joined(facts, sentence, CHAIN.disagree);
   return strays.length > 0 ? joined(facts, sentence, factsText(strays.slice(0, 1))) : joined(facts, sentence);
 }
 
-function kindOf({ origin, step }: Link, on: string): Pick<Cause, 'kind' | 'label'> {
-  if (!origin) return { kind: 'next', label: CAUSES.next(stepName(step), on).label };
-  if (!origin.isMistake)
-    return { kind: origin.kind === 'elsewhere' ? 'repeat' : 'add', label: CAUSES.missing(stepName(step), on).label };
+function kindOf({ origin, step }: Link, on: string, isPassedOver: boolean): Pick<Cause, 'kind' | 'label'> {
+  if (!origin && !isPassedOver) return { kind: 'next', label: CAUSES.next(stepName(step), on).label };
+  if (!origin?.isMistake)
+    return { kind: origin?.kind === 'elsewhere' ? 'repeat' : 'add', label: CAUSES.missing(stepName(step), on).label };
 
   const { line } = origin.played;
   if (!isCommand(line)) return { kind: 'leave-out', label: CAUSES.fault().label };
@@ -104,10 +135,9 @@ function mistakeOf({ origin, step }: Link): string {
 export function causeFrom(inquiry: Inquiry, cure: Cure, links: readonly Link[]): Cause | null {
   const mistakes = links.filter(({ origin }) => origin?.isMistake);
   const groups = [...groupBy(mistakes.length > 0 ? mistakes : links, mistakeOf).values()];
-  // A command that failed after another mistake has probably failed because of it.
   const independent = groups.filter(
     ([{ origin, step }], at) =>
-      at === 0 || (origin?.isMistake && !/^(failed|ineffective)$/.test(origin.kind) && step !== groups[0]?.[0].step),
+      at === 0 || (origin?.isMistake && origin.kind !== 'ineffective' && step !== groups[0]?.[0].step),
   );
   const told = distinctBy(independent, ([{ origin }]) => (origin ? nameOf(origin.played.line) : '')).slice(
     0,
@@ -116,7 +146,10 @@ export function causeFrom(inquiry: Inquiry, cure: Cure, links: readonly Link[]):
   // What the cure needs even before it fixes the mistake doesn't follow from that.
   const [earliest] = links;
   const isUndone =
-    earliest && !earliest.origin && mistakes.length > 0 && mistakes.every(({ step }) => step !== earliest.step);
+    earliest &&
+    (!earliest.origin || /^(pending|elsewhere|unnoticed)$/.test(earliest.origin.kind)) &&
+    mistakes.length > 0 &&
+    mistakes.every(({ step }) => step !== earliest.step);
   const [first, second = isUndone ? ([earliest] as const) : undefined] = told;
   if (!first) return null;
 
@@ -130,13 +163,45 @@ export function causeFrom(inquiry: Inquiry, cure: Cure, links: readonly Link[]):
         return [shown(origin.played.line, wrongWordOf(link, origin)), ...other];
       }),
   );
+
+  const { model } = inquiry;
+  const skipped = mistakes.length > 0 ? [] : skippedSteps(model, links);
+  const remaining = remainingSteps(model.attempts, model.nearest);
+  const isPassedOver = skipped.some((step) => !remaining.includes(step));
+  const text = sentencesOf(first, cure, model);
   const on = placeOf(first.map(({ step }) => step));
   return {
-    ...kindOf(first[0], placeOf(first.map(({ origin, step }) => (origin?.isMistake ? origin.played.line : step)))),
-    text: second ? joined(sentencesOf(first, cure), CHAIN.second, sentencesOf(second, cure)) : sentencesOf(first, cure),
+    ...kindOf(
+      first[0],
+      placeOf(first.map(({ origin, step }) => (origin?.isMistake ? origin.played.line : step))),
+      isPassedOver,
+    ),
+    text: second ? joined(text, CHAIN.second, sentencesOf(second, cure, model)) : text,
     look: lookFor(inquiry.world, reversed(first[0].wanted)),
     lines,
     machines: on === '' ? [] : on.split(', '),
-    corrected: cure.typed.map(({ line }) => commandOf(line)),
+    corrected: (skipped.length > 0 ? skipped.map(standalone) : cure.typed.map(({ line }) => line)).map(commandOf),
+  };
+}
+
+/** For a cure that changes no known fact. */
+export function causeOfSteps({ model }: Inquiry, { typed }: Cure): Cause {
+  const steps = typed.map(({ line }) => line);
+  const [step] = steps as [Line];
+  const failed = model.attempts.find(({ line, status }) => line === step.completes && status !== 0);
+  const on = placeOf([step]);
+  const common = { machines: on === '' ? [] : [on], corrected: steps.map(commandOf) };
+  if (!failed) {
+    const { label } = CAUSES.next(stepName(step), on);
+    return { ...common, kind: 'next', label, text: CHAIN.passesAfter(stepName(step), step.machine), lines: [] };
+  }
+
+  const text = CHAIN.failed(lineName(brief(failed.line)), errorOf(failed));
+  return {
+    ...common,
+    kind: 'change',
+    label: CAUSES.refused(nameOf(failed.line), on),
+    text,
+    lines: [shown(failed.line)],
   };
 }

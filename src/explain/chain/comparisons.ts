@@ -19,9 +19,17 @@ import { diagnosisOf } from '../observation';
 import { activationOf } from '../repair/activations';
 import { imageRemovals } from '../repair/fact-updates';
 import { repetitionOf, reversalOf, withPrerequisites } from '../repair/reversals';
-import { editedPaths, factSteps, fileSteps, removalSteps, settingSteps } from '../repair/towards';
+import {
+  editedPaths,
+  factSteps,
+  fileSteps,
+  parameterSteps,
+  removalSteps,
+  settingSteps,
+  statementSteps,
+} from '../repair/towards';
 import { lineOn, type Step, stepsOf, typeLines } from '../repair/typing';
-import { renamingSteps, rereadSteps } from '../repair/volume-updates';
+import { growthSteps, renamingSteps, rereadSteps } from '../repair/volume-updates';
 import { failingLike } from '../subject';
 import { fileIn } from '../work/files';
 import { isCommand, type Line } from '../work/line';
@@ -30,12 +38,15 @@ import { saveCommand } from '../work/saves';
 import { splitLine } from '../work/statements';
 import { effectsOf, fileOf, haveSameValues, historyOf, isInEffect, mainEffectsOf } from './history';
 import { cluesOf, type Inquiry } from './inquiry';
+import { movingSteps } from './misplaced-files';
 import { obstaclesIn } from './obstacles';
+import { retrySteps, withCompletions } from './open-failures';
 import { straysOf } from './provenance';
 
 /** So many of the author's hints are followed in a row. */
 const HINTS_MAX = 4;
 const FIXES_MAX = 2;
+const PARAMETERS_MAX = 4;
 
 const linesOf = ({ machine, text }: Command, { machines }: World): Line[] =>
   splitLine(lineOn(machine, text), Object.keys(machines)).map(standalone);
@@ -51,7 +62,9 @@ function reloads({ model }: Inquiry): Step[] {
   const lines = model.attempts
     .map(({ line }) => line)
     .filter(({ command }) =>
-      /^(systemctl (start|restart|reload|enable --now) |sysctl (--system|-p)|pcs cluster reload )/.test(command),
+      /^(systemctl (start|restart|reload|enable --now) |sysctl (--system|-p)|drbdadm (up|adjust) |pcs cluster (sync|reload))/.test(
+        command,
+      ),
     )
     .filter(({ command }) => !/^systemctl .*(firewalld|pacemaker|corosync|target\b)/.test(command));
   return lines.map((line) => [lineOn(line.machine, repetitionOf(line.command) ?? line.command)]);
@@ -72,7 +85,9 @@ async function lackingSteps(inquiry: Inquiry, model: Replay): Promise<Step[]> {
   };
   // These change only what a kernel or a daemon has noticed.
   const isSkipped = ({ line }: PlayedLine) =>
-    inquiry.model.nearest.missing.includes(line) && /^(restorecon|partprobe|iscsiadm|lvmdevices) /.test(line.command);
+    inquiry.model.nearest.missing.some(
+      ({ machine, command }) => machine === line.machine && command === line.command,
+    ) && /^(restorecon|partprobe|iscsiadm|lvmdevices) /.test(line.command);
 
   const stop = model.lines.find(({ command }) => command.startsWith('pcs cluster stop --all'));
   // A start is the second half of a restart.
@@ -202,7 +217,7 @@ function namedByCheck(inquiry: Inquiry, steps: readonly Step[]): Step[] {
   return steps.filter((step) => step.some(({ command }) => namesIn(command.replace(verbOf(command), '')).some(isClue)));
 }
 
-/** The comparisons that name a single setting come before those that build something. */
+/** What goes on from the student's own lines comes first, then single settings, then what builds something. */
 export async function* comparisons(inquiry: Inquiry): AsyncGenerator<Step[]> {
   const { world, work, model, failure } = inquiry;
   const withReloads = (steps: Step[]) =>
@@ -210,7 +225,18 @@ export async function* comparisons(inquiry: Inquiry): AsyncGenerator<Step[]> {
 
   yield withReloads(overwrittenSteps(inquiry));
 
+  const unapplied = [...lostSteps(inquiry), ...pendingSteps(inquiry)];
+  const retries = retrySteps(inquiry);
+  yield await withCompletions(inquiry, unapplied);
+
+  const moves = movingSteps(inquiry);
+  if (moves.length > 0) yield [...moves, ...unapplied, ...reloads(inquiry), ...retries];
+
   const solved = await model.replay?.end();
+  const statements = solved ? statementSteps(world, solved, work.lines) : [];
+  if (solved && statements.length > 0)
+    yield [...statements, ...settingSteps(world, solved, []), ...reloads(inquiry), ...retries];
+
   const settings = solved ? withReloads(settingSteps(world, solved, work.lines)) : [];
   // On a route of the student's own, some of the solution's settings may do harm.
   yield namedByCheck(inquiry, settings);
@@ -219,15 +245,22 @@ export async function* comparisons(inquiry: Inquiry): AsyncGenerator<Step[]> {
   const earlier = work.played.findLast(({ hasEffect, started }) => hasEffect && passesIn(inquiry, started))?.started;
   if (earlier) yield [...removalSteps(world, earlier), ...settingSteps(world, earlier, work.lines)];
 
-  const lost = [...lostSteps(inquiry), ...pendingSteps(inquiry), ...rereadSteps(work.lines, work.lab.machines)];
-  yield [...lost, ...(solved ? renamingSteps(world, solved, work.lines) : [])];
+  const lost = [...unapplied, ...rereadSteps(work.lines, work.lab.machines)];
+  yield [
+    ...lost,
+    ...(solved ? renamingSteps(world, solved, work.lines) : []),
+    ...growthSteps(model.attempts.filter(({ line }) => !model.vouchesFor(line))),
+  ];
 
   for (const { fix } of (await diagnosisOf(failure, world)).filter((cause) => cause.fix).slice(0, FIXES_MAX))
     if (fix) yield stepsOf(linesOf(fix, world));
 
   if (model.replay && solved) {
     const lacking = await lackingSteps(inquiry, model.replay);
-    yield [...settings, ...lost, ...lacking];
+    if (retries.length > 0) yield await withCompletions(inquiry, [...settings, ...lost]);
+    yield [...moves, ...settings, ...lost, ...lacking, ...retries];
+    for (const step of parameterSteps(world, solved).slice(0, PARAMETERS_MAX)) yield [step];
+    yield await withCompletions(inquiry, [...statements, ...lost, ...lacking]);
     yield [...reversalSteps(inquiry), ...removalSteps(world, solved), ...settings, ...lacking];
   }
 
@@ -240,5 +273,5 @@ export async function* comparisons(inquiry: Inquiry): AsyncGenerator<Step[]> {
   yield reviewCluster(world).findings.map(({ commands = [] }) => commands.flatMap((each) => linesOf(each, world)));
 
   const working = work.lab.machines.filter((name) => !failure.reason.en.includes(name));
-  for (const peer of working.slice(0, 2)) yield withReloads(peerSteps(inquiry, peer));
+  for (const peer of working.slice(0, 2)) yield [...withReloads(peerSteps(inquiry, peer)), ...retries];
 }

@@ -1,15 +1,12 @@
 /** What a line was meant to do is a guess, until an experiment bears it out. */
 
-import { quoteIfNeeded } from '../../shell/bash/quote';
-import { overwrittenBy } from '../edits/tokens';
-import { fileWrittenBy } from '../line-names';
+import { standalone } from '../edits/edit';
 import { takingBack } from '../repair/from-cure';
-import { lineOn, typeLines } from '../repair/typing';
-import { failureIn, losesCheck, standingOf } from '../subject';
+import { typeLines } from '../repair/typing';
+import { losesCheck, standingOf } from '../subject';
 import type { Line } from '../work/line';
-import { cameToRest, type PlayedLine } from '../work/replay';
+import type { PlayedLine } from '../work/replay';
 import type { Cure } from './cure';
-import { fileOf } from './history';
 import type { Inquiry } from './inquiry';
 import { type Link, linksOf } from './links';
 
@@ -25,23 +22,14 @@ async function isInUse(inquiry: Inquiry, cure: Cure, played: PlayedLine): Promis
   return false;
 }
 
-/** A file's name or place is at fault only if its text, as it is, works where the cure writes its own. */
-async function withPlacesTried({ work: { lab }, world, check }: Inquiry, cure: Cure, links: Link[]): Promise<Link[]> {
-  const unread = links.filter(({ origin }) => origin?.kind === 'unread');
-  if (unread.length === 0) return links;
+/** A line that works as it is, once the cure has come to it, has failed for an earlier reason. */
+async function withFailureTried({ work }: Inquiry, cure: Cure, link: Link): Promise<Link> {
+  const { origin, step } = link;
+  const before = cure.typed.find(({ line }) => line === step)?.before;
+  if (origin?.kind !== 'failed' || !origin.isMistake || !before) return link;
 
-  const pathOf = ({ command }: Line) => quoteIfNeeded(fileWrittenBy(command) ?? '');
-  const lines = cure.typed.map(({ line }) => {
-    const own = unread.find(({ step }) => step === line)?.origin?.played;
-    const redirection = overwrittenBy(line.command) ? '>' : '>>';
-    return own ? lineOn(line.machine, `cat ${quoteIfNeeded(fileOf(own) ?? '')} ${redirection} ${pathOf(line)}`) : line;
-  });
-  const moved = (await typeLines(lab, world, lines)).at(-1)?.world;
-  if (moved && !(await failureIn(check, await cameToRest(lab, moved)))) return links;
-
-  return links.map((link) =>
-    link.origin?.kind === 'unread' ? { ...link, origin: { ...link.origin, kind: 'idle' } } : link,
-  );
+  const [typed] = await typeLines(work.lab, before, [standalone(origin.played.line)]);
+  return typed ? { ...link, origin: { ...origin, isMistake: false } } : link;
 }
 
 /** The links of a cure, in which no line that is in use is said to have done the wrong thing instead. */
@@ -57,5 +45,8 @@ export async function confirmedLinks(inquiry: Inquiry, cure: Cure): Promise<Link
     const vouchesFor = (line: Line) => line === played.line || model.vouchesFor(line);
     return confirmedLinks({ ...inquiry, model: { ...model, vouchesFor } }, cure);
   }
-  return withPlacesTried(inquiry, cure, links);
+
+  const confirmed: Link[] = [];
+  for (const link of links) confirmed.push(await withFailureTried(inquiry, cure, link));
+  return confirmed;
 }

@@ -1,13 +1,12 @@
 /** Narrows the differences from something that works down to those that the failing check depends on. */
 
-import { distinctBy } from '../../analysis/review/rule';
 import { type Effect, factOf } from '../../lab/effects';
 import type { Check, Trial } from '../../lab/format/model';
 import type { World } from '../../world/world';
 import { standalone } from '../edits/edit';
 import { verbOf } from '../edits/tokens';
 import { fewest } from '../repair/fewest';
-import { cleanupSteps, settingSteps, textOfStep } from '../repair/towards';
+import { cleanupSteps, settingSteps, textOfStep, waitSteps } from '../repair/towards';
 import { type Step, type Typed, typeLines } from '../repair/typing';
 import { failingLike, failureIn, isCostly, losesCheck, standingOf } from '../subject';
 import { cameToRest } from '../work/replay';
@@ -46,7 +45,10 @@ class Narrowing {
       const lines = found.typed.map(({ line }) => line);
       const isCoarse = lines.some(({ command }) => /^pcs (resource|stonith) (delete|remove)|[^>]> *\//.test(command));
       const finer = isCoarse ? await this.#narrowed(settingSteps(world, found.world, this.inquiry.work.lines)) : null;
-      const cure = (finer && (await this.#confirmed(finer))) ?? (await this.#confirmed(found));
+      const cure =
+        (finer && (await this.#confirmed(finer))) ??
+        (await this.#confirmed(found)) ??
+        (isCoarse ? null : await this.#narrowed(steps, true));
       if (cure && isFair(cure)) return (await this.#shorterByHints(cure)) ?? cure;
     }
     return null;
@@ -58,28 +60,34 @@ class Narrowing {
     const overwrites = cure.typed.some(
       ({ line }) => line.reverses ?? /^(sed|echo|pcs \S+ (update|delete)) /.test(line.command),
     );
-    if (!overwrites || lengthOf(cure) === 1) return null;
+    if (!overwrites || cure.typed.some(({ line }) => line.completes) || lengthOf(cure) === 1) return null;
 
     const other = await this.#narrowed(await hintSteps(this.inquiry));
     return other && lengthOf(other) < lengthOf(cure) ? this.#confirmed(other) : null;
   }
 
-  async #narrowed(proposed: readonly Step[]): Promise<Cure | null> {
+  /** With `isCareful`, the steps stay too without which something else would break. */
+  async #narrowed(proposed: readonly Step[], isCareful = false): Promise<Cure | null> {
     const { world, check, work } = this.inquiry;
     if (proposed.length === 0) return null;
 
     const steps: Step[] = [];
     let current = world;
-    for (const step of distinctBy([...proposed, ...cleanupSteps(world)], textOfStep)) {
+    for (const step of [...proposed, ...cleanupSteps(world)]) {
+      if (steps.some((each) => textOfStep(each) === textOfStep(step))) continue;
+
       const typed = await typeLines(work.lab, current, step);
       if (typed.length > 0) steps.push(step);
       current = typed.at(-1)?.world ?? current;
     }
+    steps.push(...waitSteps(current));
 
     const whole = await this.#tried(steps, [check]);
-    if (!whole) return null;
+    const isEnough = async (cure: Cure | null) => cure !== null && (!isCareful || (await this.#isHarmless(cure)));
+    if (!whole || !(await isEnough(whole))) return null;
+
     const gains = await this.#gainsIn(whole.world);
-    const needed = await fewest(steps, async (some) => (await this.#tried(some, gains)) !== null);
+    const needed = await fewest(steps, async (some) => isEnough(await this.#tried(some, gains)));
     return this.#tried(needed, gains);
   }
 
@@ -90,19 +98,24 @@ class Narrowing {
     return gains;
   }
 
+  async #isHarmless({ typed, world }: Cure): Promise<boolean> {
+    const { subject, standing, confirm } = this.inquiry;
+    // Only a cure that takes something away is likely to pass one check at the cost of a slow one.
+    const isQuick = !typed.some(({ line }) => line.reverses ?? /delete|remove|disable|destroy/.test(line.command));
+    return !losesCheck(standing, await standingOf(subject, world, false)) && confirm(world, { isQuick });
+  }
+
   /** A cure that deletes something takes with it what the student has built on that, which must be typed again. */
   async #confirmed(cure: Cure): Promise<Cure | null> {
-    const { subject, standing, model, world, confirm } = this.inquiry;
-    const isHarmless = async ({ world: cured }: Cure) =>
-      !losesCheck(standing, await standingOf(subject, cured, false)) && confirm(cured);
-    if (await isHarmless(cure)) return cure;
+    const { model, world } = this.inquiry;
+    if (await this.#isHarmless(cure)) return cure;
 
     const isDeleted = (effect: Effect) =>
       effect.now !== false && isInEffect(effect, world) && factOf(cure.world, effect.subject, effect.key).now === false;
     const undone = model.attempts.filter((played) => mainEffectsOf(played).some(isDeleted));
     const lines = [...cure.typed.map(({ line }) => line), ...undone.map(({ line }) => standalone(line))];
     const whole = await this.#tried([lines], cure.gains);
-    return whole && whole.world !== cure.world && (await isHarmless(whole)) ? whole : null;
+    return whole && whole.world !== cure.world && (await this.#isHarmless(whole)) ? whole : null;
   }
 
   async #tried(steps: readonly Step[], gains: Cure['gains']): Promise<Cure | null> {

@@ -46,7 +46,7 @@ export function hiddenFile({ model, world }: Inquiry, { subject, key }: Effect):
     : undefined;
 }
 
-/** What the cure writes is in another file of the student's. Whether only its place is wrong remains to be confirmed. */
+/** What the cure writes is in another file of the student's. Had only its place been wrong, the cure would have moved it. */
 export function otherFile({ model, work, world }: Inquiry, wanted: Effect, step: Line): Origin | undefined {
   const wantedPath = fileWrittenBy(step.command);
   if (wantedPath === undefined) return undefined;
@@ -71,7 +71,7 @@ export function otherFile({ model, work, world }: Inquiry, wanted: Effect, step:
     const wasCovered = later.some(
       ({ line, after }) => /^mount /.test(line.command) && fileIn(after, machine, path) === undefined,
     );
-    return { kind: wasCovered ? 'hidden' : 'unread', played, isMistake: !model.vouchesFor(played.line) };
+    return { kind: wasCovered ? 'hidden' : 'idle', played, isMistake: !model.vouchesFor(played.line) };
   }
   return undefined;
 }

@@ -40,13 +40,20 @@ export const effectsOf = weakMemoize(({ line, hasEffect, started, after }: Playe
 
 export const mainEffectsOf = weakMemoize((played: PlayedLine): readonly Effect[] => principal(effectsOf(played)));
 
-/** The one file to which a line has given a text on its machine, be it by a copy or through a relative path. */
+/** The files to which a line has given a text, on any machine. What a package or a tool brings doesn't count. */
+export function filesOf(played: PlayedLine): { machine: string; path: string; content: string }[] {
+  const { command } = played.line;
+  if (!fileWrittenBy(command) && !/>|^(cp|mv|scp|rsync|install|curl|sed|vim?|nano) /.test(command)) return [];
+
+  return effectsOf(played).flatMap(({ subject, key, now }) => {
+    const path = /^file (\S+) content$/.exec(key)?.[1];
+    return path && typeof now === 'string' && !path.includes('/.ssh/') ? { machine: subject, path, content: now } : [];
+  });
+}
+
 export function fileOf(played: PlayedLine): string | undefined {
-  const { machine, command } = played.line;
-  const [path, another] = effectsOf(played).flatMap(({ subject, key, now }) =>
-    subject === machine && now && !key.includes('/.ssh/') ? (/^file (\S+) content$/.exec(key)?.[1] ?? []) : [],
-  );
-  return fileWrittenBy(command) ?? (another === undefined ? path : undefined);
+  const [file, another] = filesOf(played);
+  return fileWrittenBy(played.line.command) ?? (another ? undefined : file?.path);
 }
 
 /** Of a line's effects, those that are worth stating. */
@@ -55,9 +62,9 @@ export function telling(effects: readonly Effect[], line: Line): Effect[] {
   // A new resource also changes its group, a property changes defaults, and a volume can't be read without its disks.
   // A volume's size is that of its file system, which misleads if the two differ.
   const roots = main.filter(({ key }) => /^(agent|property \S+|volume \S+ (disks|unused))$/.test(key));
-  if (roots.length > 0) return roots;
+  if (roots.length > 0 && !effects.some(({ key }) => key.startsWith('service '))) return roots;
 
-  const others = main.filter(({ key }) => !key.startsWith('file '));
+  const others = main.filter((each) => !each.key.startsWith('file ') && !roots.includes(each));
   return others.length > 0 && fileWrittenBy(line.command) === undefined ? others : main;
 }
 

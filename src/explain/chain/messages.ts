@@ -61,9 +61,9 @@ export const ORIGINS: Readonly<Record<Origin['kind'], (parts: Parts) => Translat
     ko: `${line.ko}은 파일을 ${on}의 로컬 디스크에 썼습니다. 그 뒤에 마운트한 파일 시스템에는 이 파일이 없고, 마운트된 동안에는 가려집니다.`,
     en: `${line.en} wrote the file to the local disk of ${on}. A file system that is mounted there afterwards doesn't have it, and hides it.`,
   }),
-  unread: ({ line }) => ({
-    ko: `${line.ko}으로 그 내용을 썼지만, 파일의 이름이나 위치가 달라서 효과가 없습니다.`,
-    en: `${line.en} has the text, but a file of that name, in that place, has no effect.`,
+  unread: ({ thing }) => ({
+    ko: `그 내용은 \`${thing}\` 파일에 있지만, 파일의 이름이나 위치가 맞지 않습니다.`,
+    en: `Your file \`${thing}\` has the text, but its name or its folder is wrong.`,
   }),
   failed: ({ line, error }) => failed(line, error),
   replaced: ({ line, other, on }) => ({
@@ -107,7 +107,26 @@ export const ORIGINS: Readonly<Record<Origin['kind'], (parts: Parts) => Translat
 
 export const CHAIN = {
   failed,
-  noLine: { ko: '이것을 바꾸는 단계가 아직 남아 있습니다.', en: 'The step that changes this is still to be done.' },
+  noLine: (name?: string): Translated => ({
+    ko: `이것을 바꾸는 ${name ? `\`${name}\` ` : ''}단계가 아직 남아 있습니다.`,
+    en: `The step that changes this is still to be done${name ? `: \`${name}\`` : ''}.`,
+  }),
+  passesAfter: (name: string, machine: string): Translated => ({
+    ko: `원인이 된 명령은 찾지 못했습니다. 복사본에서는 ${machine}의 \`${name}\` 단계부터 진행하자 검사를 통과했습니다.`,
+    en: `No command of yours was found to be the cause. In a copy, the check passed after more work, beginning with \`${name}\` on ${machine}.`,
+  }),
+  hasValue: (line: Translated, value: string): Translated => ({
+    ko: `\`${value}\` 값은 ${line.ko}에 있습니다.`,
+    en: `\`${value}\` is in ${inside(line)}.`,
+  }),
+  worksChanged: (word: string): Translated => ({
+    ko: `복사본에서 \`${word}\` 부분을 고치자 성공했습니다.`,
+    en: `In a copy, it worked once \`${word}\` was corrected.`,
+  }),
+  worksCompleted: (word: string): Translated => ({
+    ko: `복사본에서 빠진 \`${word}\` 부분을 더하자 성공했습니다.`,
+    en: `In a copy, it worked once \`${word}\` was added.`,
+  }),
   worksNow: {
     ko: '그 원인은 이제 없어졌지만 명령을 다시 실행하지 않았습니다.',
     en: "What stopped it is gone by now, but it wasn't run again.",

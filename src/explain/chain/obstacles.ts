@@ -1,10 +1,11 @@
 /** What the student's world refuses at present. That is true whatever the route, and whether or not a cure is found. */
+
 import { type Cause as Diagnosis, keyOf } from '../../analysis/diagnosis/cause';
 import { experiment } from '../../analysis/diagnosis/experiment';
 import { joined } from '../../text/translated';
 import type { World } from '../../world/world';
 import { commandOf, errorOf, placeOf, shown } from '../cause';
-import { verbOf } from '../edits/tokens';
+import { hasValue, valuesIn, verbOf } from '../edits/tokens';
 import type { Cause } from '../explanation';
 import { brief, nameOf } from '../line-names';
 import { CAUSES } from '../messages';
@@ -16,6 +17,7 @@ import type { PlayedLine } from '../work/replay';
 import { isInEffect, mainEffectsOf } from './history';
 import type { Inquiry } from './inquiry';
 import { CHAIN, lineName } from './messages';
+import { openFailures } from './open-failures';
 
 const failedText = (played: PlayedLine) => CHAIN.failed(lineName(brief(played.line)), errorOf(played));
 
@@ -41,15 +43,26 @@ export async function obstaclesIn({ failure, work }: Inquiry, world: World): Pro
 /** The first step that the model takes before it passes the check, and that the student has tried in vain. */
 async function refusedStep(inquiry: Inquiry): Promise<PlayedLine | undefined> {
   const { model, check, world } = inquiry;
-  if (!model.replay || isCostly(check)) return undefined;
 
-  for (const [at, step] of model.replay.played.entries()) {
-    const { own, fit } = model.nearest.matches.find((match) => match.step === model.nearest.steps[at]) ?? {};
-    if (!own || own.status === 0 || own.isSkipped || fit !== 'exact') continue;
-    if (!(await failureIn(check, step.started))) return undefined;
+  for (const { played, step } of openFailures(model)) {
+    const inModel = step && model.replay?.played[model.nearest.steps.indexOf(step)];
+    if (!inModel || played.isSkipped) continue;
+    if (!isCostly(check) && !(await failureIn(check, inModel.started))) continue;
 
-    const isLacked = mainEffectsOf(step).some((effect) => !isInEffect(effect, world));
-    if (isLacked && (await isRefusedIn(own, world))) return own;
+    const isLacked = mainEffectsOf(inModel).some((effect) => !isInEffect(effect, world));
+    if (isLacked && (await isRefusedIn(played, world))) return played;
+  }
+  return undefined;
+}
+
+/** The last line with a value that the diagnosis names, and that neither the lab nor the model has. */
+function sourceOf({ model, work }: Inquiry, { text, resource }: Diagnosis) {
+  const given = [work.lab.text.en, ...model.nearest.steps.map(({ command }) => command)].join('\n');
+  const isOwn = (value: string) => value !== resource && /\w[:.]\w|\d{4}/.test(value) && !hasValue(given, value);
+
+  for (const { line } of model.attempts.filter(({ hasEffect }) => hasEffect).reverse()) {
+    const value = valuesIn(line.command).find((each) => isOwn(each) && hasValue(text.en, each));
+    if (value) return { text: CHAIN.hasValue(lineName(brief(line)), value), line: shown(line, value) };
   }
   return undefined;
 }
@@ -61,12 +74,13 @@ export async function causeWithoutCure(inquiry: Inquiry): Promise<Cause | null> 
   const label = refused ? CAUSES.refused(nameOf(refused.line), placeOf([refused.line])) : obstacle?.text;
   if (!label) return null;
 
+  const source = obstacle && sourceOf(inquiry, obstacle);
   return {
     kind: 'refused',
     label,
-    text: joined(...(obstacle ? [obstacle.text] : []), ...(refused ? [failedText(refused)] : [])),
+    text: joined(...[obstacle?.text, source?.text, refused && failedText(refused)].flatMap((each) => each ?? [])),
     look: obstacle?.look,
-    lines: refused ? [shown(refused.line)] : [],
+    lines: [source?.line, refused && shown(refused.line)].flatMap((each) => each ?? []),
     machines: [...new Set([obstacle?.machine ?? [], refused?.line.machine ?? []].flat())],
     corrected: [],
   };
@@ -82,6 +96,7 @@ export async function withCorrectedFailure(inquiry: Inquiry, cure: readonly Type
     );
     if (!own || own.status === 0 || own.isSkipped || own.line.source.number === cause.lines[0]?.number) continue;
     if (own.line.command === cause.lines[0]?.text || !inquiry.model.nearest.likeness.isClose(own.line, step)) continue;
+    if (cure.some(({ line }) => line.command === own.line.command)) continue;
     if (!(await isRefusedIn(own, before))) continue;
 
     return {

@@ -3,7 +3,7 @@
 import { type Effect, type Fact, factOf } from '../../lab/effects';
 import { nameIn, topicOf } from '../../lab/effects/fact';
 import { isSamePlace } from '../edits/likeness';
-import { assignmentsIn, isTypo, namesIn, verbOf } from '../edits/tokens';
+import { assignmentsIn, hasValue, isTypo, namesIn, pathsIn, programOf, verbOf } from '../edits/tokens';
 import { fileWrittenBy } from '../line-names';
 import { isRetry } from '../model/retries';
 import { isCommand, type Line } from '../work/line';
@@ -34,7 +34,7 @@ export function straysOf(inquiry: Inquiry, played: PlayedLine): Effect[] {
 /** A package's or a command's defaults are not what the student has set. */
 function isIntended({ played, effect }: Change): boolean {
   const { command } = played.line;
-  if (/^(dnf|yum) install$/.test(verbOf(command))) return false;
+  if (verbOf(command) === 'dnf install') return false;
   return mainEffectsOf(played).includes(effect) || effect.now !== false;
 }
 
@@ -109,6 +109,16 @@ function takenBack({ model }: Inquiry, step: Line): Origin | undefined {
     .slice(at + 1)
     .find(({ line, status }) => status === 0 && isRetry(played.line, line, model.nearest.likeness));
   return { kind: other ? 'leftover' : 'set', played, other, isMistake: true };
+}
+
+/** The cure does the job of a line that has failed, or moves the file that a line has written. */
+function completed({ model }: Inquiry, step: Line): Origin | undefined {
+  const played = model.attempts.find(({ line }) => line === step.completes);
+  if (!played) return undefined;
+
+  return played.status === 0
+    ? { kind: 'unread', played, thing: pathsIn(step.command)[0], isMistake: true }
+    : { kind: 'failed', played, isMistake: true };
 }
 
 /** The student has edited the file, or made the resource or account, but without this setting. */
@@ -257,13 +267,22 @@ function attempt(inquiry: Inquiry, wanted: Effect, step: Line): Origin | undefin
     isSamePlace(line, step) &&
     names.length > 1 &&
     names.every((name) => line.command.includes(name));
+  const file = fileWrittenBy(step.command)?.replace(/.*\//, '');
+  const isCopy = ({ line: { command, machine } }: PlayedLine) =>
+    file && /^(s?cp|rsync) /.test(command) && hasValue(command, file) && `${machine} ${command}`.includes(step.machine);
+  const copy = model.attempts.findLast(isCopy);
+  if (copy && copy.status !== 0) return { kind: 'failed', played: copy, isMistake: true };
+
   const refused = model.attempts.findLast((each) => hasFailed(each) && (isClose(each) || isAbout(each)));
   if (refused) return { kind: 'failed', played: refused, isMistake: false };
 
-  const programOf = ({ command }: Line) => verbOf(command).split(' ')[0];
   // What is made on a shared disk is not made again on the other nodes.
   const isShared = /^(volume|disk) /.test(wanted.key);
-  const repeatable = model.attempts.filter(({ line }) => !isShared || programOf(line) === programOf(step));
+  const isTypedHere = (line: Line) =>
+    model.attempts.some((each) => each.line.machine === step.machine && likeness.of(line, each.line) === 1);
+  const repeatable = model.attempts.filter(
+    ({ line }) => (!isShared || programOf(line.command) === programOf(step.command)) && !isTypedHere(line),
+  );
   const elsewhere = repeatable.find((each) =>
     mainEffectsOf(each).some(
       ({ subject, key, now, boot }) =>
@@ -290,6 +309,7 @@ function unnoticed({ model }: Inquiry, wanted: Effect, step: Line): Origin | und
 export function originOf(inquiry: Inquiry, wanted: Effect, step: Line): Origin | undefined {
   const direct =
     takenBack(inquiry, step) ??
+    completed(inquiry, step) ??
     onlyInReplay(inquiry, wanted) ??
     hiddenFile(inquiry, wanted) ??
     lastChange(inquiry, wanted) ??

@@ -72,6 +72,7 @@ export function differencesOf(command: string, model: string): Difference[] {
   pair('value', (one, other) => settingOf(one) !== undefined && settingOf(one) === settingOf(other));
   pair('value', (one, other) => [-1, 1].every((side) => keyAt(one, own, side) === keyAt(other, wanted, side)));
   pair('value', (one, other) => !isFile && keyAt(one, own, -1) === keyAt(other, wanted, -1) && !/^-|=/.test(other.key));
+  pair('value', (one, other) => [one, other].every(({ key }) => key.startsWith('/dev/')));
 
   const counts = (token: Token) => !isFile || !isComment(token);
   const spanOf = (run: readonly Token[]) => ({ pos: (run[0] as Token).pos, end: (run.at(-1) as Token).end });

@@ -20,8 +20,6 @@ export interface Edit {
   readonly word?: Pick<Difference, 'from' | 'to'>;
   /** The solution does it this way. */
   readonly isFromSolution?: boolean;
-  /** `word.from` is taken out of `line`, and put into another line. */
-  readonly isTransfer?: true;
   /** This line has `word.to`, and might just as well be changed to `word.from`. */
   readonly disagreesWith?: Line;
 }
@@ -32,12 +30,11 @@ export const FAILURE_SCORE = 3;
 const NOTHING = 'true';
 
 /** A line that is left out keeps its place, so that the same time passes. */
-export function applyEdits(lines: readonly Line[], edits: readonly Edit[]): Line[] {
-  const insertedAfter = (line: Line | null) =>
-    edits.flatMap(({ inserted }) => (inserted?.after === line ? inserted.lines : []));
+export function applyEdit(lines: readonly Line[], { inserted, replaced }: Edit): Line[] {
+  const insertedAfter = (line: Line | null) => (inserted?.after === line ? inserted.lines : []);
   const edited = (line: Line): Line => {
     const { machine, source, pause } = line;
-    const other = edits.find(({ replaced }) => replaced?.has(line))?.replaced?.get(line);
+    const other = replaced?.get(line);
     if (other !== null) return other ?? line;
     return machine === 'fault' || machine === 'wait'
       ? { machine: 'wait', user: 'root', command: '0.001', source, pause }

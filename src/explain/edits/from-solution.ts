@@ -7,7 +7,7 @@ import { saveCommand, saveOf } from '../work/saves';
 import { type Difference, differencesOf, withDifferences } from './differences';
 import { changes, DIFFERENCE_SCORES, type Edit, FAILURE_SCORE, move, type Proposal, standalone } from './edit';
 import { isSamePlace, writeSameFile } from './likeness';
-import { isTypo, namesIn, renamed, settingOf, type Token, verbOf, wordsOf } from './tokens';
+import { isTypo, namesIn, renamed, verbOf, wordsOf } from './tokens';
 
 /** The content that the solution gives a file; undefined if there is no such file. */
 export type SolvedFile = (machine: string, path: string) => string | undefined;
@@ -28,7 +28,6 @@ export function remainingSteps(work: readonly PlayedLine[], { steps, missing }: 
 export function editsFromSolution(work: readonly PlayedLine[], alignment: Alignment, solvedFile: SolvedFile): Edit[] {
   return [
     ...corrections(work, alignment, solvedFile),
-    ...mergedSettings(work, alignment),
     ...renamings(work, alignment),
     ...additions(work, alignment),
     ...relocations(work, alignment),
@@ -93,54 +92,12 @@ function corrections(work: readonly PlayedLine[], alignment: Alignment, solvedFi
   const together = groupBy(rewrites, ({ own: { line } }) => `${line.source.number} ${verbOf(line.command)}`);
   return [
     ...changes(proposals),
-    ...transfers(proposals),
     ...[...together.values()].map((alike): Edit => {
       const [{ own, score }] = alike;
       const replaced = new Map(alike.map((each) => [each.own.line, each.line]));
       return { kind: 'change', score: score + (own.status === 0 ? 0 : FAILURE_SCORE), line: own.line, replaced };
     }),
   ];
-}
-
-/** A setting was given to the wrong one of two things. */
-function transfers(proposals: readonly Proposal[]): Edit[] {
-  const [extra, missing] = (['extra', 'missing'] as const).map((kind) =>
-    proposals.filter(({ own, difference }) => difference.kind === kind && !saveOf(own.line.command)),
-  ) as [Proposal[], Proposal[]];
-  return extra.flatMap((source): Edit[] => {
-    const [{ line }, { from }] = [source.own, source.difference];
-    const target = missing.find(
-      ({ own: { line: other }, difference: { to } }) =>
-        to === from && other !== line && isSamePlace(line, other) && verbOf(other.command) === verbOf(line.command),
-    );
-    if (!target || !/^\w\S*=\S+$/.test(from)) return [];
-    const replaced = new Map(
-      [source, target].map(({ own, difference }) => [
-        own.line,
-        { ...own.line, command: withDifferences(own.line.command, [difference]) },
-      ]),
-    );
-    // It goes before its halves, each of which would be only a part of the cause.
-    return [{ kind: 'change', score: target.score + 1, line, replaced, word: { from, to: '' }, isTransfer: true }];
-  });
-}
-
-/** `pcs resource create` may do in one line what the solution does in two, and lack a setting of the second. */
-function mergedSettings(work: readonly PlayedLine[], { missing }: Alignment): Edit[] {
-  const proposals = missing.flatMap(({ command }) => {
-    const [, keyword, id, settings = ''] = /^pcs .*\bresource (clone|promotable|meta) (\S+) (.*)/.exec(command) ?? [];
-    return work.flatMap((own): Proposal[] => {
-      const words = own.line.command.includes(` create ${id} `) ? wordsOf(own.line.command) : [];
-      const at = words.find(({ key }) => key === keyword)?.end;
-      const isSet = (setting: Token) => words.some((word) => settingOf(word) === settingOf(setting));
-      const lacking = wordsOf(settings).filter((word) => word.key.includes('=') && !isSet(word));
-      const to = lacking.map(({ text }) => text).join(' ');
-      if (at === undefined || to === '') return [];
-      const difference = { kind: 'missing', from: '', to, pos: at, end: at, text: ` ${to}` } as const;
-      return [{ own, difference, score: DIFFERENCE_SCORES.value }];
-    });
-  });
-  return changes(proposals);
 }
 
 /** The task may prescribe a name. */

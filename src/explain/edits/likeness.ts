@@ -22,9 +22,17 @@ export function writeSameFile(one: Line, other: Line): boolean {
   return path !== undefined && path === overwrittenBy(other.command);
 }
 
+/** These programs take their options anywhere. */
+function meaningOf(words: readonly Token[]): string {
+  const keys = words.map(({ key }) => key);
+  const isFree = (key: string) => key.startsWith('-') && /^(dnf|systemctl|firewall-cmd|drbdadm)$/.test(keys[0] ?? '');
+  return [...keys.filter((key) => !isFree(key)), ...keys.filter(isFree).sort()].join(' ');
+}
+
 /** Compares commands. A word counts for more the fewer of the given lines have it. */
 export class Likeness {
   readonly #words = new Map<string, Token[]>();
+  readonly #known = new Map<string, number>();
   readonly #counts = new Map<string, number>();
 
   constructor(lines: readonly Line[]) {
@@ -41,12 +49,19 @@ export class Likeness {
 
   /** From 0 to 1, which means the same words in the same order. The machines are not compared. */
   of(one: Line, other: Line): number {
+    const key = `${one.command}\0${other.command}`;
+    const likeness = this.#known.get(key) ?? this.#compare(one, other);
+    this.#known.set(key, likeness);
+    return likeness;
+  }
+
+  #compare(one: Line, other: Line): number {
     if (one.command === other.command) return 1;
     if (!isCommand(one) || !isCommand(other)) return 0;
     const [own, others] = [this.#wordsOf(one.command), this.#wordsOf(other.command)];
     const [save, otherSave] = [saveOf(one.command), saveOf(other.command)];
     if (save || otherSave) return save && save.path === otherSave?.path ? 0.99 : 0;
-    if (own.length === others.length && own.every(({ key }, at) => key === others[at]?.key)) return 1;
+    if (own.length === others.length && meaningOf(own) === meaningOf(others)) return 1;
 
     const [program = '', otherProgram = ''] = [one, other].map(({ command }) => verbOf(command).split(' ')[0]);
     const isRelated =

@@ -20,7 +20,10 @@ const tokenOf = (match: RegExpExecArray, key: string, offset = 0): Token => ({
 export function wordsOf(command: string): Token[] {
   const isTargetPath = (at: number) => at === 1 && command.startsWith('targetcli ');
   return [...command.matchAll(/\S+/g)].map((match, at) => {
-    const key = match[0].replace(/['"]/g, '').replace(/^ocf:heartbeat:|(?<=.)\/$/g, '');
+    const key = match[0]
+      .replace(/^yum$/, 'dnf')
+      .replace(/['"]/g, '')
+      .replace(/^ocf:heartbeat:|(?<=.)\/$/g, '');
     return tokenOf(match, isTargetPath(at) ? key.replace(/^\//, '') : key);
   });
 }
@@ -67,10 +70,13 @@ const SUBCOMMANDS: ReadonlyMap<string, number> = new Map([
 
 /** The program that does a command's work, with its subcommand: `pcs resource create`, or `passwd` after `echo |`. */
 export function verbOf(command: string): string {
-  const [program = '', ...rest] = command.replace(/^(sudo |(echo|printf|yes) [^|\n]*\| *)+/, '').split(/\s+/);
+  const [name = '', ...rest] = command.replace(/^(sudo |(echo|printf|yes) [^|\n]*\| *)+/, '').split(/\s+/);
+  const program = name === 'yum' ? 'dnf' : name;
   const subcommands = rest.filter((word) => !word.startsWith('-')).slice(0, SUBCOMMANDS.get(program) ?? 0);
   return [program, ...subcommands].join(' ');
 }
+
+export const programOf = (command: string): string => verbOf(command).split(/[ .]/, 1)[0] as string;
 
 /** The absolute paths in the first line of a command, except those of devices. */
 export const pathsIn = (command: string): string[] =>

@@ -34,9 +34,16 @@ export const withNames = (step: Line, names: Alignment['names']): Line => ({
   command: [...names].reduce((command, [from, to]) => renamed(command, from, to), step.command),
 });
 
-export function align(work: readonly PlayedLine[], solution: readonly Line[]): Alignment {
+/** `fixed` has the names that the solution keeps, whatever the student's. */
+export function align(
+  work: readonly PlayedLine[],
+  solution: readonly Line[],
+  fixed: readonly string[] = [],
+): Alignment {
   const likeness = new Likeness([...work.map(({ line }) => line), ...solution]);
   const names = ownNames(work, matchesOf(work, solution, likeness));
+  for (const name of fixed) names.delete(name);
+
   const steps = solution.map((step) => withNames(step, names));
   const matches = matchesOf(work, steps, likeness);
   const isDone = (step: Line) =>

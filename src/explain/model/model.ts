@@ -1,24 +1,23 @@
 /** Work that is known to be right, to compare the student's with: the nearest solution, or else the lab's guide. */
 
 import { weakMemoize } from '../../kernel/memoize';
-import type { Lab } from '../../lab/format/model';
-import { MistakeError } from '../../text/mistake';
-import type { World } from '../../world/world';
+import type { Goal } from '../../lab/format/model';
 import { isSamePlace } from '../edits/likeness';
 import { isAnswer, isWait, type Line } from '../work/line';
-import { type PlayedLine, Replay } from '../work/replay';
+import type { PlayedLine, Replay } from '../work/replay';
 import { workOfScript } from '../work/script-work';
 import { type Alignment, align, withNames } from './alignment';
 import { guideLines } from './guide';
+import { playedSteps } from './played-steps';
 import { withoutRetried } from './retries';
-import { namesByRole } from './roles';
+import { isDemanded, namesByRole } from './roles';
 
 export interface Model {
   /** The student's lines that still count. Answers are left out here and in the steps, so that none is given away. */
   readonly attempts: readonly PlayedLine[];
   readonly alignments: readonly Alignment[];
   readonly nearest: Alignment;
-  /** The nearest one's steps, played. Null if there are none, or they can't be played. */
+  /** The nearest one's steps, played as far as the question needs. Null if there are none, or they can't be played. */
   readonly replay: Replay | null;
   /** Whether a solution or the guide has a line as it is, for that machine. */
   readonly vouchesFor: (line: Line) => boolean;
@@ -31,43 +30,32 @@ const WAIT_WEIGHT = 0.1;
 const fitOf = ({ matches, missing }: Alignment) =>
   matches.reduce((sum, { fit, step }) => sum + FITS[fit] * (isWait(step) ? WAIT_WEIGHT : 1), -missing.length / 100);
 
-const replays = weakMemoize((_start: World) => new Map<string, Promise<Replay | null>>());
-
-function played(lab: Lab, start: World, lines: readonly Line[]): Promise<Replay | null> {
-  const play = async () => {
-    try {
-      const replay = await Replay.of(lab, { start, lines });
-      await replay.end();
-      return replay;
-    } catch (error) {
-      if (!(error instanceof MistakeError)) throw error;
-      return null;
-    }
-  };
-
-  const key = lines.map(({ machine, command }) => `${machine}# ${command}`).join('\n');
-  const replay = replays(start).get(key) ?? play();
-  replays(start).set(key, replay);
-  return replay;
-}
-
-export async function modelFor(work: Replay): Promise<Model> {
+export async function modelFor(work: Replay, goal?: Goal): Promise<Model> {
   const { lab, start } = work;
   const attempts = withoutRetried(work).filter(({ line }) => !isAnswer(line));
   const guide = guideLines(lab, start);
   const solutions = lab.solutions.map(({ steps }) => workOfScript(start, steps).lines);
   const ways = (solutions.length > 0 ? solutions : [guide]).map((lines) => lines.filter((line) => !isAnswer(line)));
 
-  const compared = async (solutions: readonly Line[][]) => {
-    const alignments = solutions.map((lines) => align(attempts, lines));
+  const groups = ways.flat().flatMap(({ command }) => /--group[ =](\S+)/.exec(command)?.[1] ?? []);
+  // A plain word may be in a goal's text by chance.
+  const fixed = groups.filter((name) => /[_-]/.test(name) && isDemanded(lab, name));
+
+  const compared = async (solutions: readonly Line[][], similar?: Replay | null) => {
+    const alignments = solutions.map((lines) => align(attempts, lines, fixed));
     const nearest = alignments.reduce((one, other) => (fitOf(other) > fitOf(one) ? other : one));
-    return { alignments, nearest, replay: nearest.steps.length > 0 ? await played(lab, start, nearest.steps) : null };
+    return {
+      alignments,
+      nearest,
+      replay: await playedSteps(work, nearest, goal, similar),
+    };
   };
 
   const asWritten = await compared(ways);
   const names = asWritten.replay ? namesByRole(attempts, asWritten.replay) : new Map<string, string>();
   const bound = (lines: readonly Line[]) => lines.map((line) => withNames(line, names));
-  const { alignments, nearest, replay } = names.size > 0 ? await compared(ways.map(bound)) : asWritten;
+  const { alignments, nearest, replay } =
+    names.size > 0 ? await compared(ways.map(bound), asWritten.replay) : asWritten;
 
   const right = bound([...guide, ...ways.flat()]);
   return {

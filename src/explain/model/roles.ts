@@ -1,5 +1,7 @@
 /** Binds the model's names to the student's by what the named things are, however they were made. */
+
 import type { Effect } from '../../lab/effects';
+import type { Lab } from '../../lab/format/model';
 import { effectsOf } from '../chain/history';
 import { hasValue } from '../edits/tokens';
 import type { PlayedLine, Replay } from '../work/replay';
@@ -18,19 +20,21 @@ function namesFor(role: RegExp, work: readonly PlayedLine[]): string[] {
   return [...new Set(work.flatMap(effectsOf).flatMap(nameOf))];
 }
 
+/** Whether a goal asks for a name, so that the student isn't free to choose it. */
+export const isDemanded = ({ goals }: Lab, name: string): boolean =>
+  goals
+    .flatMap(({ text, checks }) => [text.en, ...checks.flatMap(({ expression, probe }) => [expression, probe?.run])])
+    .some((demand) => demand && hasValue(demand, name));
+
 /** The student's names by the model's. A role is bound if each side has just one name that the other lacks. */
 export function namesByRole(work: readonly PlayedLine[], model: Replay): Map<string, string> {
-  const demands = model.lab.goals
-    .flatMap(({ text, checks }) => [text.en, ...checks.flatMap(({ expression, probe }) => [expression, probe?.run])])
-    .join('\n');
-
   const names = new Map<string, string>();
   for (const role of ROLES) {
     const own = namesFor(role, work);
     const given = namesFor(role, model.played);
     const [from, second] = given.filter((name) => !own.includes(name));
     const [to, another] = own.filter((name) => !given.includes(name));
-    if (from && to && !second && !another && !hasValue(demands, from)) names.set(from, to);
+    if (from && to && !second && !another && !isDemanded(model.lab, from)) names.set(from, to);
   }
   return names;
 }

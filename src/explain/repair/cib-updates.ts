@@ -1,6 +1,8 @@
 /** The pcs commands that turn one cluster configuration into another, without creating a resource. */
+
 import { clustersOf } from '../../analysis/facts/clusters';
 import { quoteIfNeeded } from '../../shell/bash/quote';
+import { distance } from '../../text/nearest';
 import type { World } from '../../world/world';
 import type { Element } from '../../world/xml';
 import { byId, descendant, walk } from '../../xml/walk';
@@ -187,3 +189,21 @@ export const hasFailures = (world: World, machine: string): boolean =>
       cluster.nodes.some((node) => node.machine.name === machine) &&
       named(cluster.cib, 'nvpair').some(({ attributes }) => attributes.name?.startsWith('fail-count-')),
   );
+
+/** Parameters that have another value in a wanted resource of the same agent, whatever its id. Likely typos come first. */
+export function parameterUpdates({ present, wanted }: Configurations): string[] {
+  const changes = named(present, 'primitive').flatMap((own) => {
+    const alike = named(wanted, 'primitive').filter((other) => agentOf(other) === agentOf(own));
+    const same = alike.filter((other) => idOf(other) === idOf(own));
+    const values = pairsOf(own, 'instance_attributes');
+
+    return (same.length > 0 ? same : alike.toReversed())
+      .flatMap((other) => [...pairsOf(other, 'instance_attributes')])
+      .filter(([name, value]) => values.get(name) !== value)
+      .map(([name, value]) => ({
+        command: `${pcsFor(own)} update ${idOf(own)} ${quoteIfNeeded(`${name}=${value}`)}`,
+        difference: distance(values.get(name) ?? '', value) / Math.max(value.length, 1),
+      }));
+  });
+  return [...new Set(changes.sort((one, other) => one.difference - other.difference).map(({ command }) => command))];
+}

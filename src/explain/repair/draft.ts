@@ -7,7 +7,6 @@ import { effectiveLines } from '../cause';
 import { effectsOf } from '../chain/history';
 import { type Edit, standalone } from '../edits/edit';
 import { overwrittenBy, pathsIn } from '../edits/tokens';
-import type { Finding } from '../search';
 import { fileIn } from '../work/files';
 import { isAnswer, isCommand, isWait, type Line } from '../work/line';
 import type { Replay } from '../work/replay';
@@ -81,18 +80,18 @@ class Draft {
 }
 
 /** Takes back the wrong lines, types the right ones and those that failed for lack of them, and updates the cluster. */
-export async function drafted({ edits, replay }: Finding, work: Replay, present: World, plan: Plan): Promise<Typed[]> {
+export async function drafted(edit: Edit, replay: Replay, work: Replay, present: World, plan: Plan): Promise<Typed[]> {
   const { reach, isThorough } = plan;
   const draft = new Draft(work.lab, present);
   const wanted = await replay.end();
-  const onClusters = (commandsFor: typeof updates) => draft.onClusters(wanted, commandsFor, edits[0]?.line?.machine);
+  const onClusters = (commandsFor: typeof updates) => draft.onClusters(wanted, commandsFor, edit.line?.machine);
   const updateClusters = async () => {
     await onClusters((each) => [...joinUpdates(updates(each)), ...levelUpdates(each)]);
     if (isThorough) await onClusters(lostLocations);
     await onClusters(({ machine }) => (hasFailures(draft.world, machine) ? ['pcs resource cleanup'] : []));
   };
   const outcomeOf = (line: Line) => work.played.find((each) => each.line === line);
-  const replaced = new Map(edits.flatMap((edit) => (edit.kind === 'move' ? [] : [...(edit.replaced ?? [])])));
+  const replaced = new Map(edit.kind === 'move' ? [] : edit.replaced);
   const updated = new Set<Line>();
 
   for (const [old, corrected] of [...replaced].filter(([line]) => isCommand(line) && outcomeOf(line)?.hasEffect)) {
@@ -104,7 +103,7 @@ export async function drafted({ edits, replay }: Finding, work: Replay, present:
 
   // A line that only came too late has had its effect.
   const isDone = ({ line, before }: Edit) => before && line && outcomeOf(line)?.status === 0;
-  const fresh = new Set(edits.flatMap((edit) => (isDone(edit) ? [] : effectiveLines(edit, replay))));
+  const fresh = new Set(isDone(edit) ? [] : effectiveLines(edit, replay));
   const machines = new Set([...fresh, ...replaced.keys()].map(({ machine }) => machine));
   const isReached = ({ machine }: Line) => reach === 'all' || (reach === 'machine' && machines.has(machine));
   const first = replay.played.findIndex(({ line }, at) => line !== work.played[at]?.line);

@@ -19,5 +19,8 @@ export async function fewest<T>(items: readonly T[], isEnough: (some: readonly T
   };
 
   await drop(items, true);
+
+  // An item may have been needed only to make up for an earlier one, which has gone since.
+  for (const [at, item] of [...kept.entries()].reverse()) if (items[at] !== item) await drop([item], false);
   return kept;
 }

@@ -1,16 +1,16 @@
 /** A cure passes one check. A repair also removes what the mistake left behind, and catches up on what failed because of it. */
 
 import { factOf } from '../../lab/effects';
-import { quoteIfNeeded } from '../../shell/bash/quote';
 import { hintSteps } from '../chain/comparisons';
 import type { Cure } from '../chain/cure';
-import { fileOf, isInEffect } from '../chain/history';
+import { isInEffect } from '../chain/history';
 import type { Inquiry } from '../chain/inquiry';
 import type { Link } from '../chain/links';
+import { movingSteps } from '../chain/misplaced-files';
 import { straysOf } from '../chain/provenance';
 import { standalone } from '../edits/edit';
 import { isSamePlace } from '../edits/likeness';
-import { renamed } from '../edits/tokens';
+import { assignmentsIn, renamed } from '../edits/tokens';
 import { fileWrittenBy } from '../line-names';
 import { failureIn, holdsEntirely, losesCheck, standingOf } from '../subject';
 import { fileIn } from '../work/files';
@@ -22,7 +22,7 @@ import { fewest } from './fewest';
 import { hunksBetween, sedFor } from './file-updates';
 import { type Repair, repairFrom } from './repair';
 import { reversalOf } from './reversals';
-import { factSteps, removalSteps } from './towards';
+import { factSteps, removalSteps, settingSteps } from './towards';
 import { lineOn, type Step, stepsOf, typeLines } from './typing';
 
 /** A block that was typed in the wrong terminal has more lines than the one that this check needs. */
@@ -109,14 +109,12 @@ function correctionFor(step: Line, links: readonly Link[], { world }: Inquiry): 
   return lineOn(step.machine, sedFor(path, { first: at + 1, old: [old], fresh: [fresh] }));
 }
 
-/** A file whose text is right gets the right name, rather than a twin. */
-function renamingFor(step: Line, links: readonly Link[], { world }: Inquiry): Line | undefined {
-  const own = links.find((link) => link.step === step && link.origin?.kind === 'unread')?.origin?.played;
-  const from = own && fileOf(own);
-  const to = fileWrittenBy(step.command);
-  if (!from || !to || fileIn(world, step.machine, to) !== undefined) return undefined;
-
-  return lineOn(step.machine, `mv ${quoteIfNeeded(from)} ${quoteIfNeeded(to)}`);
+/** A setting that one resource lacks may have been given to another instead. */
+async function counterparts({ model }: Inquiry, { typed, world }: Cure): Promise<Step[]> {
+  const names = typed.flatMap(({ line }) => assignmentsIn(line.command).map(({ name }) => name));
+  const solved = names.length > 0 && (await model.replay?.end());
+  const steps = solved ? settingSteps(world, solved, []) : [];
+  return steps.filter(([line]) => names.some((name) => line?.command.endsWith(` ${name}=`)));
 }
 
 function joinLines(lines: readonly Line[]): Line[] {
@@ -146,7 +144,7 @@ export async function repairByHints(inquiry: Inquiry): Promise<Repair | null> {
   return typedIn(inquiry, (await fewest(steps, isEnough)).flat());
 }
 
-export async function repairOfCure(inquiry: Inquiry, cure: Cure, links: readonly Link[]): Promise<Required<Repair>> {
+export async function repairOfCure(inquiry: Inquiry, cure: Cure, links: readonly Link[]): Promise<Repair | null> {
   const { model, subject, confirm } = inquiry;
   const tried = (lines: readonly Line[]) => typedIn(inquiry, lines);
   const cures = async (lines: readonly Line[], mayLose = false) => {
@@ -157,7 +155,7 @@ export async function repairOfCure(inquiry: Inquiry, cure: Cure, links: readonly
   const passes = async (lines: readonly Line[]) => holdsEntirely(await standingOf(subject, (await tried(lines)).world));
 
   let lines = cure.typed.map(({ line }) => line);
-  const inPlace = lines.map((line) => correctionFor(line, links, inquiry) ?? renamingFor(line, links, inquiry) ?? line);
+  const inPlace = lines.map((line) => correctionFor(line, links, inquiry) ?? line);
   if (await cures(inPlace)) lines = inPlace;
 
   // What failed only because of the mistake is typed as the student had it. A second mistake in it gets its own hint,
@@ -172,17 +170,22 @@ export async function repairOfCure(inquiry: Inquiry, cure: Cure, links: readonly
   // A file is edited by line number, so its leftovers go last. Others may be in the cure's way.
   const removals = leftovers(inquiry, cure, links);
   const edits = removals.filter(({ command }) => command.startsWith('sed '));
+  const sameMoves = movingSteps(inquiry)
+    .flat()
+    .filter(({ command }) => command.startsWith('mv ') && lines.some((line) => line.command === command));
   const clean = [
     ...removals.filter((line) => !edits.includes(line)),
     ...lines,
+    ...sameMoves,
     ...edits,
     ...replacements(inquiry, links),
   ];
   if (await cures(clean)) lines = clean;
+  if (!(await cures(lines, true))) return null;
   if (await passes(lines)) return tried(lines);
 
   const failed = model.attempts.filter(({ line, status }) => status !== 0 && isCommand(line));
-  const retries = stepsOf(failed.map(({ line }) => standalone(line)));
+  const retries = [...(await counterparts(inquiry, cure)), ...stepsOf(failed.map(({ line }) => standalone(line)))];
   const isEnough = (steps: readonly Step[]) => passes([...lines, ...steps.flat()]);
   const whole = (await isEnough(retries)) ? [...lines, ...(await fewest(retries, isEnough)).flat()] : lines;
   return tried((await cures(whole)) ? whole : lines);

@@ -1,4 +1,4 @@
-/** Finds the commands that have the effect of a finding's edits in the world that the student is in now. */
+/** Finds the commands that have the effect of a finding's edit in the world that the student is in now. */
 
 import type { Command } from '../../analysis/diagnosis/cause';
 import type { Lab } from '../../lab/format/model';
@@ -71,6 +71,7 @@ export async function repairOf(
   present: World,
   confirm: Confirm,
 ): Promise<Repair | null> {
+  const { edit, replay } = finding;
   const tried = new Set<string>();
   const proved = async (typed: readonly Typed[]): Promise<Required<Repair> | null> => {
     const commands = typed.map(({ line }) => commandOf(line));
@@ -82,10 +83,10 @@ export async function repairOf(
     return (await isEnough(world)) ? shortened(work.lab, typed, present, isEnough) : null;
   };
   try {
-    if (finding.edits.length === 0) return await nextStep(finding, present);
+    if (!edit) return await nextStep(finding, present);
     const drafts: Typed[][] = [];
     for (const plan of PLANS) {
-      const typed = await drafted(finding, work, present, plan);
+      const typed = await drafted(edit, replay, work, present, plan);
       drafts.push(typed);
       const repair = await proved(typed);
       if (repair) return repair;
@@ -95,7 +96,7 @@ export async function repairOf(
     for (const typed of drafts) repair ??= await proved(await untilMet(typed, subject));
     for (const plan of THOROUGH_PLANS) {
       if (repair) break;
-      const typed = await drafted(finding, work, present, plan);
+      const typed = await drafted(edit, replay, work, present, plan);
       repair = (await proved(typed)) ?? (await proved(await untilMet(typed, subject)));
     }
     return repair;
@@ -136,5 +137,5 @@ async function works(
   // Commands that pass fewer checks than the corrected work have adapted the rest to the slip, or repaired only a part of it.
   const isLess =
     !holdsEntirely(standing) && losesCheck(await standingOf(subject, await (completed ?? replay).end()), standing);
-  return !isLess && confirm(repaired, judged);
+  return !isLess && confirm(repaired, { completed: judged });
 }

@@ -87,6 +87,7 @@ export function updateOf(old: string, corrected: string): string | undefined {
 
 const REPETITIONS: readonly Rule[] = [
   [/^pcs acl (user|group) create (\S+) .*$/, 'pcs acl $1 delete $2; $&'],
+  [/^drbdadm up /, 'drbdadm adjust '],
   [/^systemctl (?:start|enable --now) (.*)$/, 'systemctl restart $1'],
   [/^(iscsiadm -m node.*) (--login|-l)\b(.*)$/, '$1 --logout$3; $1 $2$3'],
 ];

@@ -10,9 +10,10 @@ import { fileWrittenBy } from '../line-names';
 import { fileIn } from '../work/files';
 import type { Line } from '../work/line';
 import { aclUpdates } from './acl-updates';
-import { configurationsOf, hasFailures, levelUpdates, removals, updates } from './cib-updates';
+import { configurationsOf, hasFailures, levelUpdates, parameterUpdates, removals, updates } from './cib-updates';
 import { factUpdate } from './fact-updates';
 import { hunksBetween, sedFor } from './file-updates';
+import { statementUpdates } from './statement-updates';
 import { lineOn, type Step } from './typing';
 
 /** Files that differ in more places were written in another way. */
@@ -42,6 +43,13 @@ export function fileSteps(machine: string, path: string, present?: string, wante
 export const editedPaths = (lines: readonly Line[]): string[] => [
   ...new Set(lines.flatMap(({ command }) => fileWrittenBy(command) ?? [])),
 ];
+
+export const statementSteps = (present: World, reference: World, lines: readonly Line[]): Step[] =>
+  Object.keys(present.machines).flatMap((machine) =>
+    editedPaths(lines)
+      .flatMap((path) => statementUpdates(path, fileIn(present, machine, path), fileIn(reference, machine, path)))
+      .map((command) => stepOn(machine, [command])),
+  );
 
 function clusterSteps(present: World, reference: World, commandsFor: typeof updates): Step[] {
   return configurationsOf(present, reference).flatMap((each) =>
@@ -73,8 +81,21 @@ export function settingSteps(present: World, reference: World, lines: readonly L
   ];
 }
 
+export const parameterSteps = (present: World, reference: World): Step[] =>
+  clusterSteps(present, reference, parameterUpdates);
+
 export const removalSteps = (present: World, reference: World): Step[] => clusterSteps(present, reference, removals);
 
 /** A recorded failure outlives its cause. */
 export const cleanupSteps = (world: World): Step[] =>
   clusterSteps(world, world, ({ machine }) => (hasFailures(world, machine) ? ['pcs resource cleanup'] : []));
+
+/** A mirror takes longer to synchronize than a cluster takes to come to rest. */
+export function waitSteps({ machines }: World): Step[] {
+  const steps = Object.values(machines).flatMap(({ name, drbd = {} }) =>
+    Object.entries(drbd)
+      .filter(([, { peer, disk }]) => peer && disk?.meta.state === 'Inconsistent')
+      .map(([resource]) => stepOn(name, [`drbdadm wait-sync ${quoteIfNeeded(resource)}`])),
+  );
+  return steps.slice(0, 1);
+}

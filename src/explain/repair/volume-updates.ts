@@ -13,10 +13,11 @@ const disksIn = (command: string): string[] => command.match(/\/dev\/sd\w+/g) ??
 
 /** Other nodes see what was made on a shared disk only once they have read its table again, and told LVM of it. */
 export function rereadSteps(lines: readonly Line[], machines: readonly string[]): Step[] {
-  if (!lines.some(({ command }) => PARTITIONS.test(command))) return [];
+  const isPartitioned = lines.some(({ command }) => PARTITIONS.test(command));
+  const volumes = lines.flatMap(({ command }) => (/^vg(create|extend) /.test(command) ? disksIn(command) : []));
+  const additions = volumes.map((disk) => `lvmdevices --adddev ${disk}`);
 
-  const volumes = lines.flatMap(({ command }) => (command.startsWith('vgcreate ') ? disksIn(command) : []));
-  const commands = ['partprobe', ...volumes.map((disk) => `lvmdevices --adddev ${disk}`)];
+  const commands = [...(isPartitioned ? ['partprobe'] : []), ...additions];
   return commands.flatMap((command) => machines.map((machine) => [lineOn(machine, command)]));
 }
 
@@ -45,3 +46,15 @@ export function renamingSteps(present: World, reference: World, lines: readonly 
   };
   return [...renaming('vgrename', /^volume \S+ disks$/), ...renaming('lvrename', /^volume \S+\/\S+ size$/)];
 }
+
+/** Gives the volumes that lines have made the rest of their group. Only a formatted one grows with `-r`. */
+export const growthSteps = (work: readonly PlayedLine[]): Step[] =>
+  work
+    .filter(({ line }) => line.command.startsWith('lvcreate '))
+    .flatMap(({ line, started, after }) =>
+      effectsBetween(started, after)
+        .filter(({ subject, key }) => subject === line.machine && /^volume \S+\/\S+ size$/.test(key))
+        .map(({ key }) =>
+          ['-r -l', '-l'].map((options) => lineOn(line.machine, `lvextend ${options} +100%FREE ${nameIn(key)}`)),
+        ),
+    );

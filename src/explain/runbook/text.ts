@@ -1,7 +1,7 @@
 import type { Lab } from '../../lab/format/model';
 import { quoteSingle } from '../../shell/bash/quote';
 import type { Language } from '../../text/translated';
-import { type Line, withSetup } from '../work/line';
+import { asTyped, type Line, withSetup } from '../work/line';
 import { type Messages, messages } from './messages';
 import type { Entry, Runbook, Section } from './runbook';
 
@@ -24,11 +24,11 @@ function chainsOf(entries: readonly Entry[]): Chain[] {
   return chains;
 }
 
-const asTyped = ({ via, command }: Line) => (via ? `${via.command} ${quoteSingle(command)}` : command);
+const asEntered = (line: Line) => (line.via ? `${line.via.command} ${quoteSingle(asTyped(line))}` : asTyped(line));
 
 /** A script takes further lines only for a here-document or after a backslash. */
 function commandOf(chain: Chain): string {
-  const typed = withSetup({ ...chain[0].line, command: chain.map(({ line }) => asTyped(line)).join(' && ') });
+  const typed = withSetup({ ...chain[0].line, command: chain.map(({ line }) => asEntered(line)).join(' && ') });
   const isOneStep = /^[^\n]*<<|^(.*\\\n)*.*$/.test(typed);
   return isOneStep ? typed : `bash <<'END_OF_COMMAND'\n${typed}\nEND_OF_COMMAND`;
 }

@@ -8,7 +8,7 @@ import { DeviceTty, TerminalDevice } from '../../shell/tty';
 import { Sandbox, STEP_LIMIT_MS } from '../../simulation/scripts/sandbox';
 import type { World } from '../../world/world';
 import { hasLastingChange } from './lasting-change';
-import { isCommand, type Line, withSetup } from './line';
+import { asTyped, isCommand, type Line, withSetup } from './line';
 
 /** Enough for some hundred lines. */
 const TURNS = 300_000;
@@ -32,14 +32,14 @@ export class LineSandbox extends Sandbox {
   }
 
   async run(line: Line): Promise<LineResult> {
-    const { via, setup } = line;
+    const { via } = line;
     const typed = via
       ? {
           ...line,
           machine: via.machine,
-          command: withSetup({ ...line, command: `${via.command} ${quoteSingle(line.command)}` }),
+          command: withSetup({ ...line, command: `${via.command} ${quoteSingle(asTyped(line))}` }),
         }
-      : { ...line, command: setup ? withSetup(line) : line.command };
+      : { ...line, command: withSetup(line) };
     this.#hasEffect = !isCommand(line);
     const result = await this.step(typed);
     return { ...result, hasEffect: this.#hasEffect };

@@ -19,6 +19,8 @@ export interface Line {
   readonly machine: string;
   readonly user: string;
   readonly command: string;
+  /** What was typed for a command whose paths have been made absolute. */
+  readonly spelling?: { readonly typed: string; readonly of: string };
   /** Shared by the commands that were entered together. */
   readonly source: Source;
   /** The time that passed before it. */
@@ -31,6 +33,8 @@ export interface Line {
   readonly keys?: readonly string[];
   /** Of a repair: the student's line that it takes back. */
   readonly reverses?: Line;
+  /** Of a repair: the student's line that has failed, or has misplaced a file, and whose job it does. */
+  readonly completes?: Line;
   /** It followed `&&`. */
   readonly needsPrevious?: true;
 }
@@ -48,7 +52,10 @@ export const isCommand = (line: Line): boolean => !isDirective(line);
 export const isAnswer = ({ command }: Line): boolean => command.startsWith('lab answer ');
 
 export const isWait = ({ machine, command }: Line): boolean =>
-  machine === 'wait' || /^(sleep [\d.]+[sm]?|crm_resource --wait)$/.test(command);
+  machine === 'wait' || /^(sleep [\d.]+[sm]?|crm_resource --wait|drbdadm wait-sync \S+)$/.test(command);
+
+/** A command that has been changed since has no other spelling. */
+export const asTyped = ({ command, spelling }: Line): string => (spelling?.of === command ? spelling.typed : command);
 
 /** The command for a new shell in the home directory. */
-export const withSetup = ({ setup = [], command }: Line): string => [...setup, command].join('; ');
+export const withSetup = (line: Line): string => [...(line.setup ?? []), asTyped(line)].join('; ');

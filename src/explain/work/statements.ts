@@ -1,24 +1,38 @@
 /** Splits what was entered into single commands, so that each can be changed by itself. What splitting could alter stays whole. */
+
 import type { For, Statement } from 'unbash';
 import { expandBraces } from '../../shell/bash/brace';
 import { parseSource } from '../../shell/bash/syntax';
 import type { Line } from './line';
+import { withAbsolutePaths } from './paths';
 
 /** Commands that affect the rest of their line. */
 const SHARES_STATE =
   /(^|[;&|({\n]|\bdo|\bthen)\s*(\w+=|\w+\(\)|(cd|set|export|umask|source|\.|exit|exec|trap|read|break|continue|wait)(\s|;|$))|\$[?!]/;
 const PLAIN_WORD = /^[\w./:@,{}=-]+$/;
+const IN_DIRECTORY = /^(cd \/[\w./-]*) *(;|&&)[\s\\]*([^\s\\].*)$/s;
 const ITERATIONS_MAX = 16;
 const SSH = /^((?:sshpass -p ?\S+ )?ssh(?: -o ?\S+| -[nqt]+)* (?:root@)?([\w.-]+)) (?!-)(.+)$/s;
 
-export function splitLine(line: Line, machines: readonly string[]): Line[] {
+export const splitLine = (line: Line, machines: readonly string[]): Line[] =>
+  commandsOf(line, machines).map(withAbsolutePaths);
+
+function commandsOf(line: Line, machines: readonly string[]): Line[] {
   if (line.keys) return [line];
+
+  const [, change, operator, rest] = (line.via ? null : IN_DIRECTORY.exec(line.command)) ?? [];
+  if (change && rest && !/\|\||\$\?/.test(rest)) {
+    const inside = { ...line, command: rest, setup: [...(line.setup ?? []), change] };
+    if (operator === ';') return commandsOf(inside, machines);
+    return [{ ...line, command: change }, ...commandsOf({ ...inside, pause: 0, needsPrevious: true }, machines)];
+  }
+
   const parts = partsOf(line.command);
   if (parts.length === 1 && parts[0]?.command === line.command) return onRemote(line, machines);
 
   const { pause, needsPrevious, ...common } = line;
   return parts.flatMap((part, at) =>
-    splitLine({ ...common, ...part, ...(at === 0 && { pause, needsPrevious }) }, machines),
+    commandsOf({ ...common, ...part, ...(at === 0 && { pause, needsPrevious }) }, machines),
   );
 }
 
@@ -66,5 +80,5 @@ function onRemote(line: Line, machines: readonly string[]): Line[] {
   const [, ...forms] = /^(?:'([^']*)'|"([^"$`\\]*)"|([\w ./:=@,-]+))$/s.exec(argument) ?? [];
   const command = forms.find((form) => form !== undefined);
   if (ssh === undefined || machine === undefined || command === undefined || line.user !== 'root') return [line];
-  return splitLine({ ...line, machine, command, via: { machine: line.machine, command: ssh } }, machines);
+  return commandsOf({ ...line, machine, command, via: { machine: line.machine, command: ssh } }, machines);
 }
