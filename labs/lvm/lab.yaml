@@ -121,7 +121,8 @@ hints:
 
   - goal: volume
     when: >-
-      !has(lvm('node3').vgs.ha_lvm_vg_sdc) && !file('node3', '/proc/partitions').contains('sdc1')
+      ['node1', 'node2', 'node3'].all(n, !file(n, '/proc/partitions').contains('sdc1')
+      && !has(lvm(n).vgs.ha_lvm_vg_sdc) && lvm(n).vgs.all(vg, !('/dev/sdc' in lvm(n).vgs[vg].pvs)))
     nudge: {ko: node3에서 lsblk를 봅니다., en: Look at lsblk on node3.}
     diagnosis: {ko: /dev/sdc에 파티션이 없습니다., en: /dev/sdc has no partition.}
     command: {machine: node3, type: parted --script /dev/sdc mklabel gpt mkpart primary 0% 100% set 1 lvm on}

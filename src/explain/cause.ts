@@ -43,7 +43,8 @@ export function errorOf(played: PlayedLine): string {
   const program = verbOf(played.line.command).split(' ')[0];
   const lines = (played.stderr || played.stdout).trim().split(/\r?\n/);
   const isError = (line: string) =>
-    /^error\b/i.test(line) || (line.startsWith(`${program}: `) && !/warning/i.test(line));
+    /^error\b|Permission denied|verification failed|does not exist/i.test(line) ||
+    (line.startsWith(`${program}: `) && !/warning/i.test(line));
   const error = lines.find(isError) ?? (played.line.keys ? (lines.at(-1) ?? '') : firstOutputLine(played));
   return error.length > ERROR_LENGTH_MAX ? `${error.slice(0, ERROR_LENGTH_MAX)}…` : error;
 }

@@ -169,6 +169,7 @@ test('waits do not decide which solution the work is compared with', async () =>
   const work = await Replay.of({ ...lab, solutions }, workOfScript(await startWorld('bare', 1), steps));
   expect((await explain(work, { goal: 'page' }))?.cause?.corrected).toEqual([
     { machine: 'node1', text: 'echo welcome > /srv/site/index' },
+    { machine: 'node2', text: 'echo welcome > /srv/site/index' },
   ]);
 });
 

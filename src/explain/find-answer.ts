@@ -69,7 +69,7 @@ async function answerForMistake(inquiry: Inquiry, chain: Chain): Promise<Answer>
   const isOfBlamed = ({ replaced }: Edit) => blamed.some((line) => replaced?.has(line));
 
   // Two lines may differ from the solution only by a name of the student's own, which one of them misspells.
-  const isMisspelling = (edit: Edit) => isOfBlamed(edit) && !!edit.word && isTypo(edit.word.from, edit.word.to);
+  const isMisspelling = (edit: Edit) => isOfBlamed(edit) && !!edit.word?.from && !!edit.word.to;
   const single = new Set(blamed.map((line) => nameOf(line))).size > 1 ? await slipAnswer(inquiry, isMisspelling) : null;
   if (single?.check === check) return { ...single, repair: () => firstWhole(inquiry, single.repair, chain.repair) };
 

@@ -72,7 +72,8 @@ function correctionText(line: Line, step: Line): Translated[] {
 const disagree = (links: readonly Link[]): boolean =>
   [...groupBy(links, ({ wanted }) => `${wanted.key} ${wanted.now}`).values()].some(
     (alike) =>
-      alike[0].wanted.key.startsWith('setting ') && new Set(alike.map(({ wanted }) => wanted.was.now)).size > 1,
+      alike[0].wanted.key.startsWith('setting ') &&
+      new Set(alike.flatMap(({ wanted }) => wanted.was.now || [])).size > 1,
   );
 
 function sentencesOf(links: readonly [Link, ...Link[]], cure: Cure, model: Model): Translated {
@@ -169,6 +170,7 @@ export function causeFrom(inquiry: Inquiry, cure: Cure, links: readonly Link[]):
   const remaining = remainingSteps(model.attempts, model.nearest);
   const isPassedOver = skipped.some((step) => !remaining.includes(step));
   const text = sentencesOf(first, cure, model);
+  const steps = skipped.length > 0 ? skipped.map(standalone) : cure.typed.map(({ line }) => line);
   const on = placeOf(first.map(({ step }) => step));
   return {
     ...kindOf(
@@ -180,7 +182,7 @@ export function causeFrom(inquiry: Inquiry, cure: Cure, links: readonly Link[]):
     look: lookFor(inquiry.world, reversed(first[0].wanted)),
     lines,
     machines: on === '' ? [] : on.split(', '),
-    corrected: (skipped.length > 0 ? skipped.map(standalone) : cure.typed.map(({ line }) => line)).map(commandOf),
+    corrected: steps.map(commandOf),
   };
 }
 

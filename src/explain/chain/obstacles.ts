@@ -5,14 +5,15 @@ import { experiment } from '../../analysis/diagnosis/experiment';
 import { joined } from '../../text/translated';
 import type { World } from '../../world/world';
 import { commandOf, errorOf, placeOf, shown } from '../cause';
-import { hasValue, valuesIn, verbOf } from '../edits/tokens';
+import { isSamePlace } from '../edits/likeness';
+import { hasValue, valuesIn } from '../edits/tokens';
 import type { Cause } from '../explanation';
 import { brief, nameOf } from '../line-names';
 import { CAUSES } from '../messages';
 import { directDiagnosisOf } from '../observation';
 import type { Typed } from '../repair/typing';
 import { failureIn, isCostly } from '../subject';
-import { isCommand } from '../work/line';
+import { asTyped } from '../work/line';
 import type { PlayedLine } from '../work/replay';
 import { isInEffect, mainEffectsOf } from './history';
 import type { Inquiry } from './inquiry';
@@ -91,11 +92,13 @@ export async function withCorrectedFailure(inquiry: Inquiry, cure: readonly Type
   if (cause.lines.length !== 1) return cause;
 
   for (const { line: step, before } of cure) {
-    const own = inquiry.model.attempts.findLast(
-      ({ line }) => isCommand(line) && line.machine === step.machine && verbOf(line.command) === verbOf(step.command),
-    );
-    if (!own || own.status === 0 || own.isSkipped || own.line.source.number === cause.lines[0]?.number) continue;
-    if (own.line.command === cause.lines[0]?.text || !inquiry.model.nearest.likeness.isClose(own.line, step)) continue;
+    const own = openFailures(inquiry.model).findLast(
+      (each) =>
+        each.played.line === step.completes ||
+        (each.step?.command === step.command && isSamePlace(each.played.line, step)),
+    )?.played;
+    if (!own || own.isSkipped || own.line.source.number === cause.lines[0]?.number) continue;
+    if (asTyped(own.line) === cause.lines[0]?.text) continue;
     if (cure.some(({ line }) => line.command === own.line.command)) continue;
     if (!(await isRefusedIn(own, before))) continue;
 

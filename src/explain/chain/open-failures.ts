@@ -6,7 +6,7 @@ import { standalone } from '../edits/edit';
 import { isSamePlace } from '../edits/likeness';
 import { isTypo, programOf, verbOf } from '../edits/tokens';
 import type { Model } from '../model/model';
-import { type Step, typeLines } from '../repair/typing';
+import { type Step, stepsOf, typeLines } from '../repair/typing';
 import { isCommand, isWait, type Line } from '../work/line';
 import type { PlayedLine } from '../work/replay';
 import type { Inquiry } from './inquiry';
@@ -83,11 +83,15 @@ function addsOptionTo(line: Line, step: Line): boolean {
 
 /** Goes through the failed lines again after some steps. One that still fails is typed as the model has it. */
 export async function withCompletions({ model, work, world }: Inquiry, first: readonly Step[]): Promise<Step[]> {
-  const steps = [...first];
+  const lines: Line[] = [];
   let current = (await typeLines(work.lab, world, first.flat())).at(-1)?.world ?? world;
 
   for (const { played, step } of openFailures(model)) {
     const { line } = played;
+    // The student has closed the procedure that the line begins, such as a standby. Alone, it would be left open.
+    const later = model.attempts.slice(model.attempts.indexOf(played) + 1).filter(({ status }) => status === 0);
+    if (later.some((each) => stepsOf([step ?? line, each.line]).length === 1)) continue;
+
     const others = [
       ...(step ? [...withOneWordOf(line, step), step] : []),
       ...model.nearest.missing.filter((each) => addsOptionTo(line, each)),
@@ -97,10 +101,10 @@ export async function withCompletions({ model, work, world }: Inquiry, first: re
       const [typed] = await typeLines(work.lab, current, [form]);
       if (!typed) continue;
 
-      steps.push([form]);
+      lines.push(form);
       current = typed.world;
       break;
     }
   }
-  return steps;
+  return [...first, ...stepsOf(lines)];
 }

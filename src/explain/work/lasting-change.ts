@@ -33,8 +33,15 @@ function differs(before: unknown, after: unknown, path: string): boolean {
   if (PROCESS.test(path) && ((after ?? before) as Fields).session) return false;
   if (!hasFields(before) || !hasFields(after)) return true;
   if (MACHINE.test(path) && isSyslogFlush(before as unknown as Machine, after as unknown as Machine)) return false;
-  return Object.keys({ ...before, ...after }).some((key) =>
-    differs(entryOf(before, key), entryOf(after, key), `${path}/${key}`),
+
+  const differsAt = (key: string) => {
+    const old = entryOf(before, key);
+    const present = entryOf(after, key);
+    return old !== present && differs(old, present, `${path}/${key}`);
+  };
+  return (
+    Object.keys(after).some(differsAt) ||
+    Object.keys(before).some((key) => !Object.hasOwn(after, key) && differsAt(key))
   );
 }
 
