@@ -66,7 +66,7 @@ const CASES: readonly Case[] = [
     never: /cluster_name|hello/,
   },
   { name: 'drbd-by-hand.own-port', goal: 'mirror', says: /Cause: .*7788.*meets the goal/s, never: /resource0/ },
-  { name: 'drbd-by-hand.still-mounted', goal: 'copy', says: /7788.*secondary r0` failed/, never: /resource0/ },
+  { name: 'drbd-by-hand.still-mounted', goal: 'copy', says: /data is mounted.*7788.*umount/s, never: /resource0/ },
   {
     name: 'drbd-by-hand.no-metadata-no-reload',
     goal: 'mirror',
