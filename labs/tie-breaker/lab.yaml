@@ -21,10 +21,10 @@ goals:
       en: In an even split, the side with the lowest node ID is configured to keep quorum.
     checks:
       - each: &nodes [node1, node2, node3, node4]
-        holds: file('$node', '/etc/corosync/corosync.conf').matches(r'\n\s*auto_tie_breaker:\s*1')
+        holds: file('$node', '/etc/corosync/corosync.conf').matches(r'\n\s*quorum\s*\{[^}]*\n\s*auto_tie_breaker:\s*1')
         otherwise:
-          ko: $node의 corosync.conf에 auto_tie_breaker가 설정되어 있지 않습니다.
-          en: auto_tie_breaker is not set in corosync.conf on $node.
+          ko: $node의 corosync.conf에서 quorum 섹션에 auto_tie_breaker가 설정되어 있지 않습니다.
+          en: auto_tie_breaker is not set in the quorum section of corosync.conf on $node.
       - each: *nodes
         holds: >-
           !file('$node', '/etc/corosync/corosync.conf').matches(r'\n\s*auto_tie_breaker_node:\s*(highest|[2-9]|1\d)')

@@ -29,7 +29,8 @@ checks:
       fault# {kind: fence, machine: "{{b}}", state: hangs}
       fault# {kind: power, machine: "{{b}}", action: off}
       wait# {{limit}}
-    holds: "!('{{b}}' in machines.{{a}}.cluster.members)"
+    # If it runs again, it was given up and fenced in time.
+    holds: "!('{{b}}' in machines.{{a}}.cluster.members) || machines.{{b}}.running"
     inEffect: true
     otherwise:
       ko: "{{b}} 노드가 꺼지고 {{limit}}초가 지나도 멤버로 남아 있었습니다."

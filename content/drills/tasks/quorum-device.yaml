@@ -30,8 +30,8 @@ checks:
     holds: machines.{{node}}.cluster.votes == 3 && size(machines.{{node}}.cluster.nodes) == 2
     inEffect: true
     otherwise:
-      ko: 재시작한 뒤 {{node}} 노드가 중재자의 표를 받지 못합니다.
-      en: After the restart, {{node}} doesn't have the arbiter's vote.
+      ko: "{{node}} 노드가 중재자의 표를 받지 못합니다."
+      en: "{{node}} doesn't have the arbiter's vote."
   - after: |
       fault# {kind: link, from: "{{a}}", to: "{{b}}", cut: true}
       wait# 70

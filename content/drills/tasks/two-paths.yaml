@@ -37,8 +37,8 @@ checks:
     probe: {machine: '{{node}}', run: 'multipath -ll {{alias}} | grep -c "active ready"', shows: '^[2-9]$'}
     inEffect: true
     otherwise:
-      ko: 재시작한 뒤 {{node}}에 경로가 두 개인 {{alias}} 장치가 없습니다.
-      en: After the restart, {{node}} has no device {{alias}} with two paths.
+      ko: "{{node}}에 경로가 두 개인 {{alias}} 장치가 없습니다."
+      en: "{{node}} has no device {{alias}} with two paths."
   - each: nodes
     probe: {machine: '{{node}}', run: 'multipath -ll {{alias}} | grep -c policy=', shows: '^{{groups}}$'}
     inEffect: true

@@ -1,5 +1,6 @@
 /** The goals of tasks, and the guards of their cluster. */
 import type { CheckFile, GoalFile } from '../../lab/format/schema';
+import { joined } from '../../text/translated';
 import { BASES } from '../bases';
 import { served } from '../requirements';
 import type { Site } from '../site';
@@ -32,7 +33,11 @@ function filledIn<Value>(value: Value, site: Site, node?: string): Value {
 export function checksOf(checks: readonly TaskCheck[], site: Site): CheckFile[] {
   const repeated = checks
     .filter(({ inEffect }) => inEffect)
-    .map((check) => ({ ...check, beforeRestart: true, otherwise: NOT_IN_EFFECT }));
+    .map((check) => ({
+      ...check,
+      beforeRestart: true,
+      otherwise: joined(NOT_IN_EFFECT, ...(check.otherwise ? [check.otherwise] : [])),
+    }));
 
   return [...checks, ...repeated].flatMap(({ each, inEffect: _, ...written }) => {
     const nodes = each ? site.nodes.slice(each === 'others' ? 1 : 0).toSorted() : ['{{node}}'];
@@ -135,7 +140,7 @@ export function keepGuard(tasks: readonly [Task, ...Task[]], mayChange: readonly
     },
     {
       beforeRestart: true,
-      holds: "serves('{{server}}')",
+      ...served(base),
       otherwise: {
         ko: '작업을 끝냈을 때 서비스가 중단되어 있었습니다.',
         en: 'The service was down when you finished.',
