@@ -7,7 +7,7 @@ import { join, resolve } from 'node:path';
 import { stripVTControlCharacters } from 'node:util';
 import type { Browser } from '@playwright/test';
 import { npm } from '../../tools/check/commands';
-import { type Comparison, inNewProfile, type Limited, untilPrompt } from './wait';
+import { AS_QUICK, type Comparison, inNewProfile, type Limited, untilPrompt } from './wait';
 
 function addressOf(server: ChildProcess): Promise<string> {
   let output = '';
@@ -61,5 +61,5 @@ async function inNewClone(browser: Browser, checkout: string): Promise<number> {
 export async function compareStarts({ browser, baseline }: Comparison): Promise<Limited> {
   const row = { ms: await inNewClone(browser, '.'), before: await inNewClone(browser, baseline) };
   console.log('npm start', JSON.stringify(row));
-  return { startRatio: { value: row.ms / row.before, limit: 0.4 } };
+  return { startRatio: { value: row.ms / row.before, limit: AS_QUICK } };
 }
