@@ -23,14 +23,8 @@ function chaptersWithMachines(): string[] {
 }
 
 /** Polled from within, since Playwright's locators look only twice a second once they have waited a while. */
-async function setUpChapter(page: Page): Promise<void> {
-  const click = () => {
-    const button = document.querySelector<HTMLElement>('.course-machines button[aria-disabled="false"]');
-    button?.click();
-    return button !== null;
-  };
+async function untilChapterIsReady(page: Page): Promise<void> {
   const isReady = () => document.querySelector('.course-machines')?.textContent.includes('are ready');
-  await page.waitForFunction(click, null, { polling: 20 });
   await page.waitForFunction(isReady, null, { polling: 20 });
 }
 
@@ -39,7 +33,7 @@ export async function comparePrompts({ browser, baseline, isChosen }: Comparison
   const visit = (address: string) =>
     inNewProfile(browser, async (page) => {
       await page.goto(address, { waitUntil: 'commit' });
-      if (address.includes('#course=')) await setUpChapter(page);
+      if (address.includes('#course=')) await untilChapterIsReady(page);
       return Math.round(await untilPrompt(page));
     });
   /** The ms of this checkout and, if it is to be compared, of the last release. */

@@ -1,5 +1,5 @@
 import { readFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { basename, join } from 'node:path';
 import { CHAPTERS } from '../../src/lab/worlds/chapters.ts';
 import { listFolder } from '../folders.ts';
 import { ROOT } from './graph.ts';
@@ -27,12 +27,20 @@ export function siteWorldFiles(): Map<string, Job> {
   return new Map([...essentialFiles(), ...previews, ...linkedWorlds().map((name) => [name, name] as const)]);
 }
 
+const folder = (name: string) => join(ROOT, 'content/course', name);
+
+/** The world that each chapter's commands expect, by the chapter's id. */
+export function chapterWorlds(): Record<string, string> {
+  const entries = listFolder(folder('chapters')).flatMap((name) => {
+    const after = /^after: (\S+)/m.exec(readFileSync(join(folder('chapters'), name), 'utf8'))?.[1];
+    return after ? [[basename(name, '.yaml'), `after-${after}`]] : [];
+  });
+  return Object.fromEntries(entries);
+}
+
 /** The practice clusters, the checkpoints, and the starts of chapters. */
 function linkedWorlds(): string[] {
-  const folder = (name: string) => join(ROOT, 'content/course', name);
   const practice = listFolder(folder('stages')).flatMap((name) => /^(practice-.+)\.sh$/.exec(name)?.[1] ?? []);
-  const chapterStarts = listFolder(folder('chapters')).flatMap(
-    (name) => /^after: (\S+)/m.exec(readFileSync(join(folder('chapters'), name), 'utf8'))?.[1] ?? [],
-  );
-  return [...practice, ...Object.keys(CHAPTERS), ...chapterStarts].map((name) => `after-${name}`);
+  const clusters = [...practice, ...Object.keys(CHAPTERS)].map((name) => `after-${name}`);
+  return [...clusters, ...Object.values(chapterWorlds())];
 }

@@ -4,7 +4,7 @@ import type { Plugin } from 'vite';
 import { publish } from '../publish.mjs';
 import { cards, worldNameOf } from './labs.ts';
 import { hurry, isMade, made, madeFiles, worldFile } from './prebuilt-worlds.ts';
-import { DEMO_WORLDS, essentialFiles, type Job, siteWorldFiles } from './world-names.ts';
+import { chapterWorlds, DEMO_WORLDS, essentialFiles, type Job, siteWorldFiles } from './world-names.ts';
 
 const ID = 'virtual:start-worlds';
 
@@ -61,7 +61,12 @@ export function worldFiles(): Plugin {
     name: 'quorate-world-files',
     apply: 'build',
     // For src/pages/student/world-file.ts.
-    config: () => ({ define: { 'import.meta.env.WORLD_FILE': JSON.stringify(worldFile('*')) } }),
+    config: () => ({
+      define: {
+        'import.meta.env.WORLD_FILE': JSON.stringify(worldFile('*')),
+        'import.meta.env.CHAPTER_WORLDS': JSON.stringify(Object.entries(chapterWorlds())),
+      },
+    }),
     buildStart() {
       // A failure is reported by generateBundle.
       makeWorlds().catch(() => {});

@@ -5,11 +5,14 @@ import { engine, launchEngine } from '../shared/state/engine';
 import { returnToLastPage } from './arrival';
 import { fetchBuiltText } from './lab/built-text';
 import { stageOf } from './practice/stage';
+import { chapterWorld } from './world-file';
 
 /** What the engine begins with if there is no saved work. */
 function firstWorld(address: URLSearchParams): FirstWorld | undefined {
   const stage = stageOf(address.get('cluster') ?? '');
-  if (stage !== null && !address.has('lab')) return { world: `after-${stage}` };
+  const world = stage === null ? chapterWorld(address.get('course') ?? '') : `after-${stage}`;
+  if (world && !address.has('lab')) return { world };
+
   // A newcomer who goes from the home page to the workspace should find the easiest lab there.
   return address.has('home') ? { lab: 'first-cluster' } : undefined;
 }

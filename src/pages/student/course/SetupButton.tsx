@@ -5,17 +5,23 @@ import { useSession } from '../../shared/state/session';
 import { prefetchWorld } from '../offline/prefetch-world';
 import { courseMessages } from './messages';
 
+/** A first visit to a chapter begins with its machines. */
+function isUntouched(): boolean {
+  const { start, actions } = useSession.getState();
+  return start?.outcome === 'fresh' && actions === 0;
+}
+
 /** Replaces the student's machines with those that a chapter's commands expect. */
 export function SetupButton({ after }: { after: string }) {
   const t = useMessages(courseMessages);
   // Chapters share start worlds, so a matching world name doesn't prove that another chapter hasn't modified it.
-  const [requested, setRequested] = useState(false);
+  const [isSetUp, setIsSetUp] = useState(isUntouched);
   const preparing = useSession((session) => session.preparing);
   const isLoaded = useSession(({ view }) => view.world === `after-${after}`);
   useEffect(() => prefetchWorld(`after-${after}`), [after]);
   const prepare = () => {
     if (!preparing && !mayLeaveMachines()) return;
-    setRequested(true);
+    setIsSetUp(true);
     if (!preparing) act.openChapter(after);
   };
   return (
@@ -24,7 +30,7 @@ export function SetupButton({ after }: { after: string }) {
         {t.machines}
       </button>
       <output className="course-note">
-        {preparing ? t.preparing : requested && isLoaded ? t.prepared : t.machinesNote}
+        {preparing ? t.preparing : isSetUp && isLoaded ? t.prepared : t.machinesNote}
       </output>
     </div>
   );
