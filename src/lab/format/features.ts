@@ -36,6 +36,8 @@ const OF_GRADING = {
   widerState: 12,
   /** A check may have `after`, `beforeRestart` or `unharmed`, and a goal a `penalty`. */
   taskChecks: 12,
+  /** A check that asks for what can't be tried is a mistake. */
+  feasibleChecks: 12,
 } as const;
 
 /** The prover's demands. Where a lab lacks the feature, an unmet one is only a warning. */

@@ -305,6 +305,16 @@ export const FIELDS = {
       ko: ['always는 guard에만 쓸 수 있습니다.', '목표에 guard: true를 쓰거나, holds로 바꿉니다.'],
       en: ['always belongs in a guard', 'give the goal guard: true, or write holds'],
     }),
+  showsWithoutUrl: () =>
+    say({
+      ko: ['shows는 주소가 URL일 때만 쓸 수 있습니다.', '주소를 http://로 시작하거나 shows를 지웁니다.'],
+      en: ['shows needs a URL', 'begin the address with http://, or take out shows'],
+    }),
+  outageFirst: () =>
+    say({
+      ko: ['fence-outage 장애는 첫째에 쓸 수 없습니다.', '펜싱을 일으키는 장애를 먼저 씁니다.'],
+      en: ["fence-outage can't be the first fault", 'put the fault that calls for fencing first'],
+    }),
   noPrompt: () =>
     say({
       ko: ['명령 앞에 프롬프트가 없습니다.', 'node1# 또는 node1-3#처럼 실행할 머신을 앞에 씁니다.'],

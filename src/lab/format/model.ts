@@ -130,7 +130,7 @@ export interface Trial {
   /** As in a probe, for the commands among its actions. */
   readonly restoresPrograms?: boolean;
   readonly expect: readonly { readonly text: Translated; readonly check: Check; readonly within: number }[];
-  /** With it, the trial outlasts long timers, and is repeated after each takeover if it hits a resource's node. */
+  /** With it, the trial watches its commands, outlasts long timers, and is repeated after each takeover if it hits a resource's node. */
   readonly ruleset?: Ruleset;
   /** The trial stands for those that are derived from a promise, and has no actions or expectations. */
   readonly promise?: LabPromise;

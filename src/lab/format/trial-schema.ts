@@ -54,7 +54,7 @@ export const trial = z.strictObject({
     },
   ),
   always: optional(z.strictObject(expected), {
-    en: 'What must hold at every moment while the trial waits.',
-    ko: '시험이 기다리는 동안 매 순간 참이어야 하는 조건입니다.',
+    en: 'What must hold at every moment of the trial, except during commands that prepare its first fault.',
+    ko: '시험 중 매 순간 참이어야 하는 조건입니다. 첫 장애를 준비하는 명령이 실행되는 동안은 제외합니다.',
   }),
 });

@@ -10,8 +10,8 @@ const PRESENT = { holds: "file('node1', '/a') == 'a'", text: 'Present.' };
 const ABSENT = { holds: "file('node1', '/a') == ''", text: 'Absent.' };
 const PROBED = { probe: { machine: 'node1', run: 'test -e /a' }, text: 'Present.' };
 
-async function verdictOf(fields: object): Promise<string> {
-  const [trial] = tinyLab(undefined, { exam: [{ id: 't', title: 'T', ...fields }] }).exam;
+async function verdictOf(fields: object, lab: object = {}): Promise<string> {
+  const [trial] = tinyLab(undefined, { ...lab, exam: [{ id: 't', title: 'T', ...fields }] }).exam;
   return (await runTrial(trial!, world)).verdict;
 }
 
@@ -50,6 +50,29 @@ test.each([
   ['before a deadline', 1, 10, 'failed'],
 ])('a brief breach of `always` %s', async (_, wait, within, verdict) => {
   expect(await verdictOf({ do: [{ wait }], always: ABSENT, expect: [{ ...ABSENT, within }] })).toBe(verdict);
+});
+
+const SLEEP = { run: { machine: 'node1', command: 'sleep 10' } };
+const FAULT = { powerOff: 'node2' };
+
+test.each([
+  ['a command', [SLEEP], 12, 'failed'],
+  ['a command after the fault', [FAULT, SLEEP], 12, 'failed'],
+  ['a command that prepares the fault', [SLEEP, FAULT], 12, 'passed'],
+  ['a command in an older lab', [SLEEP], 11, 'passed'],
+])('a brief breach of `always` during %s', async (_, actions, format, verdict) => {
+  expect(await verdictOf({ do: actions, always: ABSENT, expect: [{ ...ABSENT, within: 1 }] }, { format })).toBe(
+    verdict,
+  );
+});
+
+test.each([
+  [{ servedAt: { address: 'node1:80', from: 'node2', shows: 'Welcome' } }, /shows needs a URL/],
+  [{ withstands: ['fence-outage', 'reset'] }, /can't be the first fault/],
+])('%j cannot be tried, and is refused from format 12 on', (check, message) => {
+  const exam = [{ id: 't', title: 'T', expect: [{ text: 'E', ...check }] }];
+  expect(() => tinyLab(undefined, { exam })).toThrow(message);
+  expect(() => tinyLab(undefined, { exam, format: 11 })).not.toThrow();
 });
 
 test('a trial fails if its fault has no machine to hit', async () => {

@@ -15,6 +15,7 @@ import { referredResource, withMachines } from './machine-references';
 import { keepMoment } from './moments';
 import { restorePrograms } from './packaged-programs';
 import type { TrialProgress } from './promises';
+import { watchCommand } from './watch-command';
 
 export interface TrialResult {
   readonly id: string;
@@ -154,6 +155,7 @@ async function playScript(
   };
   for (const [at, action] of actions.entries()) {
     performed.push(action);
+    const stopWatching = watchCommand(trial, at, sandbox);
     await wrap(at, async () => {
       const result = await performAction(sandbox, action, (ms) => watch(sandbox.world.now + ms));
       if ('run' in action && result && result.status !== 0)
@@ -161,6 +163,13 @@ async function playScript(
       return result;
     });
     if (breach) return end('failed', breach);
+
+    const broken = stopWatching?.();
+    if (broken && trial.always) {
+      const earlier = moments.slice(1).filter(({ now }) => now < broken.now);
+      const told = await breached(trial.always, broken, broken.now - world.now);
+      return { ...end('failed', told), moments: [untouched, ...earlier, broken] };
+    }
   }
 
   const actionsEnd = sandbox.world.now;

@@ -5,10 +5,12 @@ import { codes, page, table } from '../markdown';
 /** What a lab without the feature does, in an author's terms. The type demands a text for each new feature. */
 const WITHOUT: Readonly<Record<Feature, string>> = {
   taskChecks: 'Checks have neither `after` nor `unharmed`.',
+  feasibleChecks:
+    'Two mistakes are accepted: `servedAt.shows` without a URL, which is ignored, and a `withstands` that begins with `fence-outage`, which fails.',
   sites:
     'A [`topology`](sites.md) has only `clock`, subnets, disks without names, and the `name`, `networks` and `number` of machines.',
   everySample:
-    'A check is tried only where it says, and a takeover with one page and one client: the judge takes no [samples](judge.md#samples) of its own. Goals have no `keeps`.',
+    'A check is tried only where it says, and a takeover with one page and one client: the judge takes no [samples](judge.md#samples) of its own. A trial’s `always` is evaluated only during waits. Goals have no `keeps`.',
   widerState:
     "`state` has no comparisons such as `'> 0'`, and fewer keys for machines. A selector has no alternatives such as `apache|httpd`.",
   oneJudge:

@@ -233,6 +233,12 @@ export class Compiler {
     return given.length === 1;
   }
 
+  #noteInfeasible({ servedAt, withstands }: CheckFile, path: Path): void {
+    if (servedAt?.shows !== undefined && !/^https?:\/\//.test(servedAt.address))
+      this.#note([...path, 'servedAt', 'shows'], FIELDS.showsWithoutUrl());
+    if (withstands?.[0] === 'fence-outage') this.#note([...path, 'withstands'], FIELDS.outageFirst());
+  }
+
   #check(check: CheckFile, path: Path, goal = ''): Check {
     for (const field of ['after', 'beforeRestart', 'unharmed'] as const)
       if (check[field] && !this.#features.taskChecks)
@@ -243,6 +249,8 @@ export class Compiler {
       const after = { actions, isBeforeRestart, check: this.#check(inner, path, goal) };
       return { path, expression: null, predicate: null, probe: null, behaviour: null, otherwise: null, after };
     }
+
+    if (this.#features.feasibleChecks) this.#noteInfeasible(check, path);
 
     const { always, holds = always, probe, answer, servedAt, survives, brokenBy, otherwise = null } = check;
     const name = BEHAVIOURS.find((each) => check[each] !== undefined);
