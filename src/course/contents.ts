@@ -43,12 +43,26 @@ export const labsOf = ({ labs }: { readonly labs: readonly string[] }, edition =
   labs.filter((id) => !LEFT_OUT[edition].includes(id));
 
 /** The labs that follow a chapter. The slides keep only their own exercises there, since the others need later chapters. */
-export const labsAfter = (entry: Entry, { order, edition = FIRST_EDITION }: PathChoice): string[] =>
-  labsOf(entry, edition).filter((id) => order === 'learning' || EXERCISES[edition].includes(id));
+const SLIDE_ENTRIES = SLIDE_PARTS.flatMap(({ chapters }) => chapters);
+
+/** The chapters keep the first edition's order, so an exercise of 2025 also waits for those on earlier pages. */
+function exercises2025After({ id }: Entry): string[] {
+  return EXERCISES[2025].filter((_, at, all) => {
+    const soFar = all.slice(0, at + 1);
+    return SLIDE_ENTRIES.findLast(({ labs }) => labs.some((lab) => soFar.includes(lab)))?.id === id;
+  });
+}
+
+export function labsAfter(entry: Entry, { order, edition = FIRST_EDITION }: PathChoice): string[] {
+  if (order === 'learning') return labsOf(entry, edition);
+  return edition === 2025 ? exercises2025After(entry) : entry.labs.filter((id) => EXERCISES[edition].includes(id));
+}
 
 /** The labs that an order leaves for after its last chapter. */
-export const furtherLabs = (choice: PathChoice): string[] =>
-  ENTRIES.flatMap((entry) => labsOf(entry, choice.edition).filter((id) => !labsAfter(entry, choice).includes(id)));
+export const furtherLabs = ({ order, edition = FIRST_EDITION }: PathChoice): string[] =>
+  order === 'learning'
+    ? []
+    : ENTRIES.flatMap((entry) => labsOf(entry, edition)).filter((id) => !EXERCISES[edition].includes(id));
 
 /** The ids of all of a chapter's questions. Each explainer is also asked as a question. */
 export const questionsOf = ({ explainers, questions, newQuestions }: Entry) => [

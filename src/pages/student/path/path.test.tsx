@@ -121,6 +121,14 @@ describe.each(ORDERS)('the editions in the %s order', (order) => {
   });
 });
 
+test('the order of the slides has the exercises of 2025 by page', () => {
+  const ids = unitsOf(learner([], [], { order: 'slides', edition: 2025 }), labs)
+    .flatMap(({ items }) => items)
+    .flatMap((item) => (item.kind === 'lab' ? item.lab.id : []));
+  const exercises = EXERCISES_2025.map(({ lab }) => lab);
+  expect(ids.filter((id) => exercises.includes(id))).toEqual(exercises);
+});
+
 test('after the first lab, Continue leads through the whole course, and to nothing before what it builds on', () => {
   const done = ['first-cluster'];
   const read: Entry[] = [];
