@@ -1,5 +1,5 @@
 const SUSPECTS = [
-  /\bpcs\s+(--\S+\s+)*(booth|client|quorum\s+device|resource\s+(create|update|group|move|ban))\b/,
+  /\bpcs\s+(--\S+\s+)*(booth|client|cluster\s+(sync|reload)|quorum\s+device|resource\s+(create|update|group|move|ban))\b/,
   /\b(drbd|drbdadm|vbmcd|useradd|adduser|usermod|partprobe|no-quorum-policy|stonith-enabled)\b/,
   /--add-rich-rule|^for\s|^sed\s/,
 ];

@@ -43,6 +43,12 @@ test('a kind of mistake is explained, unless help is withheld or the lab itself 
   expect(await answerErratum(engineIn('guided', [], 'Try `pcs resource stop web`.'), failure, null)).toBeNull();
 });
 
+test('a line of the lab’s solution is explained when it fails', async () => {
+  const failure = { ...FAILURE, line: 'drbdadm up r0', output: 'No valid meta data found' };
+  const text = '<details><summary>Solution</summary>\n\n`drbdadm up r0`\n\n</details>';
+  expect((await answerErratum(engineIn('guided', [], text), failure, null))?.id).toBe('drbd-no-metadata');
+});
+
 test('a stored file that is no longer valid leaves the course’s errata working', async () => {
   expect((await answerErratum(engineIn('guided'), FAILURE, 'not: errata'))?.id).toBe('start-enable');
 });

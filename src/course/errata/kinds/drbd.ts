@@ -132,6 +132,11 @@ export const DRBD = {
     return { subjects: [`${device} → ${known.join(', ')}`], fix };
   },
 
+  'drbd-not-promotable'(attempt) {
+    const resource = attempt.configured(/^drbd$/).find((each) => each.class === 'ocf' && each.parents.length === 0);
+    return resource && { subjects: [resource.id] };
+  },
+
   'drbd-unmanaged'(attempt) {
     for (const device of mountedDevices(attempt)) {
       const name = resourcesOn(attempt.machine)?.find((each) => devicesOf(each).includes(device))?.name;

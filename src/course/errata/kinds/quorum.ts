@@ -2,9 +2,17 @@
 import { listedNodes, machineOfNode, propertyOf } from '../../../analysis/facts/clusters';
 import { machinesWith } from '../../../analysis/judge/endpoints';
 import { COROSYNC_CONF } from '../../../corosync/config';
-import { peekInode } from '../../../machine/files';
+import { peekInode, readFileIfThere } from '../../../machine/files';
 import { resolveHost } from '../../../network/resolve';
-import type { Recognisers } from './attempt';
+import type { Attempt, Recognisers } from './attempt';
+
+/** A value of corosync.conf, if the line hands that file out or loads it. The file need not be valid. */
+function appliedSetting(attempt: Attempt, key: string): string | undefined {
+  if (!attempt.ran(/^pcs cluster (sync|reload corosync)/)) return;
+
+  const text = readFileIfThere(attempt.machine, COROSYNC_CONF) ?? '';
+  return new RegExp(`^\\s*${key}: *(\\S+)`, 'm').exec(text)?.[1];
+}
 
 export const QUORUM = {
   'no-safeguards'(attempt) {
@@ -21,6 +29,21 @@ export const QUORUM = {
     if (!command || !/^Error: \S+ corosync is running/m.test(attempt.output)) return;
 
     return { subjects: [], fix: `pcs cluster stop --all && ${command}; pcs cluster start --all --wait` };
+  },
+
+  'quorum-provider'(attempt) {
+    const provider = appliedSetting(attempt, 'provider');
+    if (!provider || provider === 'corosync_votequorum') return;
+
+    return {
+      subjects: [`${provider} → corosync_votequorum`],
+      fix: `sed -i 's/provider:.*/provider: corosync_votequorum/' ${COROSYNC_CONF} && pcs cluster sync`,
+    };
+  },
+
+  'two-node-tie-breaker'(attempt) {
+    const subjects = ['two_node', 'auto_tie_breaker'];
+    return subjects.every((key) => appliedSetting(attempt, key) === '1') ? { subjects } : undefined;
   },
 
   'qdevice-not-set-up'(attempt) {

@@ -31,7 +31,7 @@ export const KINDS = {
   'old-pcs': {
     title: { ko: 'pcs 0.9의 문법', en: 'Syntax of pcs 0.9' },
     why: {
-      ko: '지금은 호스트 인증에 `host auth`, `resource master` 대신 `resource promotable`, `show` 대신 `status`나 `config`를 씁니다. `cluster setup`에는 `--name` 없이 이름을 적습니다.',
+      ko: 'pcs 0.10부터 없어진 문법입니다. 바뀐 형식: `cluster auth` → `host auth`, `resource master` → `resource promotable`, `show` → `status` 또는 `config`, `cluster setup --name NAME` → `cluster setup NAME`.',
       en: 'Hosts are now authenticated with `host auth`, `resource master` is `resource promotable`, and `show` is `status` or `config`. `cluster setup` takes the name without `--name`.',
     },
   },
@@ -203,6 +203,13 @@ export const KINDS = {
       en: 'No `.res` file defines this device. The number comes from the `device` line, not from the resource’s name.',
     },
   },
+  'drbd-not-promotable': {
+    title: { ko: '클론보다 먼저 시작한 DRBD', en: 'DRBD started before its clone exists' },
+    why: {
+      ko: '이 에이전트는 `notify=true`인 승격 가능 클론에서만 동작하므로 지금은 모든 노드에서 실패합니다. `pcs resource promotable` 명령으로 클론을 만든 뒤 `pcs resource cleanup` 명령을 실행합니다.',
+      en: 'This agent works only in a promotable clone with `notify=true`, so it fails on every node for now. Make the clone with `pcs resource promotable`, and then run `pcs resource cleanup`.',
+    },
+  },
   'drbd-unmanaged': {
     title: { ko: '클러스터가 관리하지 않는 DRBD', en: 'DRBD that the cluster doesn’t manage' },
     why: {
@@ -350,6 +357,20 @@ export const KINDS = {
       en: 'Quorum options can be changed only while the whole cluster is stopped. The services are down meanwhile.',
     },
   },
+  'quorum-provider': {
+    title: { ko: '쿼럼 제공자의 이름', en: 'The quorum provider’s name' },
+    why: {
+      ko: '이 이름은 대소문자까지 정확해야 합니다. 다른 이름이면 Corosync가 다음에 시작할 때부터 쿼럼을 계산하지 않습니다.',
+      en: 'The name must be exact, in lower case. With any other, Corosync counts no votes from its next start on.',
+    },
+  },
+  'two-node-tie-breaker': {
+    title: { ko: '함께 쓸 수 없는 쿼럼 옵션', en: 'Quorum options that conflict' },
+    why: {
+      ko: '둘 다 설정하면 Corosync가 `two_node` 설정을 무시하므로 정해진 한 노드만 혼자서 쿼럼을 유지합니다. 노드가 두 대라면 `two_node` 설정만 남기고 펜싱을 구성합니다.',
+      en: 'With both, Corosync ignores `two_node`, so only one chosen node keeps quorum alone. For two nodes, keep only `two_node`, and set up fencing.',
+    },
+  },
   'qdevice-not-set-up': {
     title: { ko: '설정 전의 쿼럼 장치', en: 'A quorum device before its setup' },
     why: {
@@ -442,7 +463,7 @@ export const KINDS = {
     },
   },
   'inside-mount': {
-    title: { ko: '안에서 하는 마운트 해제', en: 'Unmounting from inside' },
+    title: { ko: '사용 중인 디렉터리의 마운트 해제', en: 'Unmounting from inside' },
     why: {
       ko: '셸의 작업 디렉터리가 파일 시스템 안에 있으면 마운트를 해제할 수 없습니다. 먼저 `cd`로 나옵니다.',
       en: 'A file system can’t be unmounted while a shell’s working directory is inside it. Leave it with `cd` first.',
