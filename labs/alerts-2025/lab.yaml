@@ -30,6 +30,9 @@ goals:
           en: hacluster can't run /var/lib/pacemaker/alert_smtp.sh on $node.
       - state:
           cluster: {alert /var/lib/pacemaker/alert_smtp.sh recipient root@localhost: true}
+        otherwise:
+          ko: /var/lib/pacemaker/alert_smtp.sh를 실행하고 수신자가 root@localhost인 알림이 없습니다.
+          en: No alert runs /var/lib/pacemaker/alert_smtp.sh with the recipient root@localhost.
 
   - id: file
     text:
@@ -48,6 +51,9 @@ goals:
           en: hacluster can't write to /var/log/pcmk_alert_file.log on $node.
       - state:
           cluster: {alert /var/lib/pacemaker/alert_file.sh recipient /var/log/pcmk_alert_file.log: true}
+        otherwise:
+          ko: /var/lib/pacemaker/alert_file.sh를 실행하고 수신자가 /var/log/pcmk_alert_file.log인 알림이 없습니다.
+          en: No alert runs /var/lib/pacemaker/alert_file.sh with the recipient /var/log/pcmk_alert_file.log.
 
   - id: review
     text:

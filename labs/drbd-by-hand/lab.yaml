@@ -31,7 +31,7 @@ tolerated:
 goals:
   - id: mirror
     text:
-      ko: 두 노드의 DRBD가 연결되어 있고 두 사본 모두 UpToDate입니다.
+      ko: 두 노드의 DRBD가 연결되어 있고 두 사본 모두 UpToDate 상태입니다.
       en: DRBD connects the two nodes, and both copies are UpToDate.
     latched: true
     checks:
@@ -64,17 +64,29 @@ goals:
       ko: 확인을 마친 미러를 두 노드에서 내렸습니다.
       en: After the check, the mirror is down on both nodes.
     checks:
-      - holds: reached('mirror') && reached('copy')
+      - &checked
+        holds: reached('mirror') && reached('copy')
         otherwise:
           ko: 먼저 미러를 동기화하고 node2에서 파일을 확인하십시오.
           en: First let the mirror synchronize, and find the file on node2.
-      - each: *nodes
+      - &down
+        each: *nodes
         probe: {machine: $node, run: '! lsblk -rno NAME | grep ^drbd[0-9]'}
         otherwise:
           ko: $node에 DRBD 장치가 남아 있습니다.
           en: $node still has a DRBD device.
 
-promises:
-  - id: restart
-    keepsGoals: [removed]
-    under: [restart]
+  # Page 134 is content with unloading the module, although page 126 has enabled the service.
+  - id: stays-down
+    text:
+      ko: 재부팅해도 미러가 다시 올라오지 않습니다.
+      en: A reboot doesn't bring the mirror back.
+    level: extended
+    checks:
+      - *checked
+      - *down
+      - each: *nodes
+        probe: {machine: $node, run: '! systemctl is-enabled drbd || ! drbdadm dump all | grep ^resource'}
+        otherwise:
+          ko: $node에 미러의 설정이 남아 있고 drbd 서비스가 부팅할 때 시작됩니다.
+          en: $node still has the mirror's configuration, and starts the service drbd at boot.

@@ -38,7 +38,7 @@ tolerated:
 goals:
   - id: mirror
     text:
-      ko: DRBD 미러가 연결되어 있고 모든 사본이 UpToDate입니다.
+      ko: DRBD 미러가 연결되어 있고 모든 사본이 UpToDate 상태입니다.
       en: A DRBD mirror is connected, and all its copies are UpToDate.
     latched: true
     checks:

@@ -27,7 +27,7 @@ tolerated:
 goals:
   - id: cluster
     text:
-      ko: node1과 node2가 2노드 클러스터를 이룹니다.
+      ko: node1과 node2가 2노드 클러스터를 구성합니다.
       en: node1 and node2 form a two-node cluster.
     settling: '!idle'
     checks:

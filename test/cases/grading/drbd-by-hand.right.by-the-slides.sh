@@ -2,7 +2,7 @@
 node1-2# vgcreate drbd-demo /dev/sdb; lvcreate --name drbd-demo -l 100%Free drbd-demo
 node1-2# firewall-cmd --add-port=6996-7800/tcp --permanent; firewall-cmd --reload
 node1-2# dnf install -y epel-release https://www.elrepo.org/elrepo-release-9.el9.elrepo.noarch.rpm
-node1-2# dnf install drbd drbd-bash-completion drbd-pacemaker drbd-utils kmod-drbd9x -y; modprobe drbd
+node1-2# dnf install drbd drbd-bash-completion drbd-pacemaker drbd-utils kmod-drbd9x -y; modprobe drbd; systemctl enable drbd
 node1-2# cat > /etc/drbd.d/resource0.res <<END
 resource resource0 {
   on node1.example.com { device /dev/drbd1; disk /dev/drbd-demo/drbd-demo; address 192.168.90.110:7789; meta-disk internal; }

@@ -111,6 +111,14 @@ limits:
       - not-rejoined after reboot
     en: node2 now runs alone
     ko: 지금은 node2만 동작하므로
+  - labs: [booth-2025]
+    findings: [not-recovered after cold-restart]
+    en: check whether the ticket must be granted again
+    ko: 티켓을 다시 부여해야 하는지 확인합니다
+  - labs: [nfs-2025]
+    findings: [not-recovered after kill]
+    en: the export can be restarted before the mount
+    ko: 공유가 마운트보다 먼저 재시작될 수 있습니다
   - labs: [rolling-maintenance]
     findings: [not-rejoined after reboot, not-recovered after cold-restart, not-recovered after second-fault]
     en: No node starts the cluster at boot
@@ -150,7 +158,7 @@ limits:
     findings: [single-point:uplink]
     en: *one-cable
     ko: *one-cable-ko
-  - labs: [ipmi-fencing, fence-levels, two-node]
+  - labs: [ipmi-fencing, fence-levels]
     findings: [single-point:uplink]
     en: *one-cable
     ko: *one-cable-ko
@@ -162,3 +170,7 @@ limits:
     findings: [single-point:uplink]
     en: A second link protects membership, not the service.
     ko: 두 번째 링크가 보호하는 것은 서비스가 아니라 멤버십입니다.
+  - labs: [booth-2025, dr-2025]
+    findings: [single-point:uplink]
+    en: Nothing watches the link to the clients
+    ko: 클라이언트 쪽 링크도 감시하지 않으므로

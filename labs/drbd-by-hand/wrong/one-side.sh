@@ -1,4 +1,4 @@
-# The mirror is down, but the service brings it back.
+# The mirror is taken down on one node only.
 node1-2# dnf -y install elrepo-release; \
   dnf -y install kmod-drbd9x drbd9x-utils; \
   firewall-cmd --permanent --add-port=7789/tcp; \
@@ -25,5 +25,4 @@ node2# drbdadm primary resource0; \
   mount /dev/drbd1 /mnt; \
   cat /mnt/note
 node2# umount /mnt
-node1-2# drbdadm down resource0; \
-  systemctl enable drbd
+node2# drbdadm down resource0
