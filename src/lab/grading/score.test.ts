@@ -116,3 +116,17 @@ test('a trial without points must be passed, unless the stored test is older tha
   expect(scoreOf([], [], trials, { faults: [plug, { id: 'weaknesses', verdict: 'failed' }] }).passed).toBe(false);
   expect(scoreOf([], [], trials.slice(1), null).passed).toBe(false);
 });
+
+test.each([
+  [['half', 'fifth'], 10],
+  [['half'], 8],
+  [[], 5],
+])('the largest penalty of the unmet goals counts: with %j met, %i points remain', (kept, points) => {
+  const goals = [
+    extended('work', 10),
+    { ...extended('half', 0), penalty: 50 },
+    { ...extended('fifth', 0), penalty: 20 },
+  ];
+
+  expect(scoreOf(goals, met('work', ...kept))).toMatchObject({ points, of: 10 });
+});
