@@ -87,7 +87,7 @@ async function lackingSteps(inquiry: Inquiry, model: Replay): Promise<Step[]> {
   const isSkipped = ({ line }: PlayedLine) =>
     inquiry.model.nearest.missing.some(
       ({ machine, command }) => machine === line.machine && command === line.command,
-    ) && /^(restorecon|partprobe|iscsiadm|lvmdevices) /.test(line.command);
+    ) && /^(restorecon|partprobe|iscsiadm|lvmdevices|drbdadm (create-md|up)) /.test(line.command);
 
   const stop = model.lines.find(({ command }) => command.startsWith('pcs cluster stop --all'));
   // A start is the second half of a restart.

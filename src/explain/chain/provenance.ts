@@ -271,7 +271,7 @@ function attempt(inquiry: Inquiry, wanted: Effect, step: Line): Origin | undefin
   const isCopy = ({ line: { command, machine } }: PlayedLine) =>
     file && /^(s?cp|rsync) /.test(command) && hasValue(command, file) && `${machine} ${command}`.includes(step.machine);
   const copy = model.attempts.findLast(isCopy);
-  if (copy && copy.status !== 0) return { kind: 'failed', played: copy, isMistake: true };
+  if (copy && copy.status !== 0) return { kind: 'failed', played: copy, isMistake: !model.vouchesFor(copy.line) };
 
   const refused = model.attempts.findLast((each) => hasFailed(each) && (isClose(each) || isAbout(each)));
   if (refused) return { kind: 'failed', played: refused, isMistake: false };
