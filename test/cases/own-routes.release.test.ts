@@ -71,7 +71,7 @@ const CASES: readonly Case[] = [
     name: 'drbd-by-hand.no-metadata-no-reload',
     goal: 'mirror',
     isStudentEdition: true,
-    says: /Cause: (?=.*(create-md|meta.?data)).*firewall/,
+    says: /Cause: (?=[^\n]*create-md).*firewall.*meets the goal/s,
     never: /resource0/,
   },
   {

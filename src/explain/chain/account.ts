@@ -8,7 +8,7 @@ import { commandOf, errorOf, placeOf, shown } from '../cause';
 import { differencesOf } from '../edits/differences';
 import { standalone } from '../edits/edit';
 import { remainingSteps } from '../edits/from-solution';
-import { hasValue, renamed, tokensOf } from '../edits/tokens';
+import { hasValue, programOf, renamed, tokensOf } from '../edits/tokens';
 import type { Cause } from '../explanation';
 import { brief, fileWrittenBy, nameOf, stepName } from '../line-names';
 import { CAUSES } from '../messages';
@@ -22,7 +22,7 @@ import { mainEffectsOf } from './history';
 import type { Inquiry } from './inquiry';
 import type { Link } from './links';
 import { CHAIN, lineName, ORIGINS } from './messages';
-import { modelStepsFor, skippedSteps } from './model-steps';
+import { modelStepsFor, skippedSteps, untriedStep } from './model-steps';
 import type { Origin } from './origin';
 import { factsText, lookFor } from './statements';
 
@@ -132,6 +132,18 @@ function mistakeOf({ origin, step }: Link): string {
   return origin.kind === 'misplaced' ? origin.kind : `${origin.kind} ${nameOf(origin.played.line)}`;
 }
 
+/** The cure must not take a skipped step in silence. After a missing or misplaced step, the others belong to that. */
+function untriedText(told: readonly Link[], cure: Cure, model: Model): Translated | undefined {
+  if (told.some(({ origin }) => !origin || /^(misplaced|elsewhere|unnoticed)$/.test(origin.kind))) return undefined;
+
+  const isTold = ({ command }: Line) => told.some(({ step }) => programOf(step.command) === programOf(command));
+  const step = untriedStep(
+    model,
+    cure.typed.map(({ line }) => line).filter((line) => !isTold(line)),
+  );
+  return step && CAUSES.missing(stepName(step), placeOf([step])).text;
+}
+
 /** Null if the cure changes no fact that is known. Mistakes go before what is only missing. */
 export function causeFrom(inquiry: Inquiry, cure: Cure, links: readonly Link[]): Cause | null {
   const mistakes = links.filter(({ origin }) => origin?.isMistake);
@@ -170,6 +182,7 @@ export function causeFrom(inquiry: Inquiry, cure: Cure, links: readonly Link[]):
   const remaining = remainingSteps(model.attempts, model.nearest);
   const isPassedOver = skipped.some((step) => !remaining.includes(step));
   const text = sentencesOf(first, cure, model);
+  const more = second ? sentencesOf(second, cure, model) : untriedText(first, cure, model);
   const steps = skipped.length > 0 ? skipped.map(standalone) : cure.typed.map(({ line }) => line);
   const on = placeOf(first.map(({ step }) => step));
   return {
@@ -178,7 +191,7 @@ export function causeFrom(inquiry: Inquiry, cure: Cure, links: readonly Link[]):
       placeOf(first.map(({ origin, step }) => (origin?.isMistake ? origin.played.line : step))),
       isPassedOver,
     ),
-    text: second ? joined(text, CHAIN.second, sentencesOf(second, cure, model)) : text,
+    text: more ? joined(text, CHAIN.second, more) : text,
     look: lookFor(inquiry.world, reversed(first[0].wanted)),
     lines,
     machines: on === '' ? [] : on.split(', '),
