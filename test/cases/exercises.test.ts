@@ -128,7 +128,7 @@ test('a log that a later command needs is created, and a value that no goal asks
   expect(problems).toEqual([]);
   expect(files['lab.yaml']).toContain('file /var/log/a.log owner: nobody');
   expect(notes.map(({ line, message }) => `${line}: ${message.en}`)).toEqual([
-    '3: no goal checks this directly: -c Clerk',
+    '3: no goal checks this directly: The command gives -c Clerk.',
   ]);
 });
 
@@ -153,6 +153,7 @@ test('an option that a goal asks for by name is not listed as unchecked', RELEAS
 test.each([
   ['Names\n=====\n\n    $ hostnamectl set-hostname web', 'Names'],
   ['Lab 2 - names\nRename it.\n\nnode1# hostnamectl set-hostname web', 'Lab 2 - names'],
+  ['Last login: Tue Mar  4 09:12:40 2025\nnode1# hostnamectl set-hostname web', 'a'],
   ['Rename it.\n\nnode1# hostnamectl set-hostname web', 'a'],
 ])('the title of %j is %s', async (text, title) => {
   const { files } = await imported(text);
@@ -204,6 +205,24 @@ test.each([
       isAccepted ? [] : [expect.stringMatching(/^extra isn't running at the end\. \w/)],
     );
     expect((await checkLab(files, { find, only: ['solution'] })).holds).toBe(isAccepted);
+  },
+);
+
+test.each([
+  ['If the failover fails, ask for help.', false],
+  ['For now, the failover will fail.', true],
+])(
+  'a service that only one node can serve, after %j, is accepted: %s',
+  { ...RELEASE_ONLY, timeout: 300_000 },
+  async (sentence, isAccepted) => {
+    const text = readFileSync(`${FOLDER}/other-port-ko.txt`, 'utf8').replace(' (maru2에서도 똑같이 실행)', '');
+    const { files, problems, notes } = await imported(`${text}\n${sentence}\n`);
+
+    expect(notes[0]?.message.en).toMatch(/^these were not typed on maru2: .*semanage/);
+    expect(problems.map(({ line, message }) => `${line}: ${message.en}`)).toEqual(
+      isAccepted ? [] : [expect.stringMatching(/^5: the failover doesn't work.* maru2 failed to serve shop/)],
+    );
+    expect((await checkLab(files, { find, only: ['exam'] })).holds).toBe(isAccepted);
   },
 );
 

@@ -32,20 +32,28 @@ export function inlineAside(before: string, after: string): Aside | undefined {
   return CONDITION.test(opening) ? 'conditional' : undefined;
 }
 
-const TELLS_BEFORE = /(?::|\b(?:run|type|execute|enter|with)|^\s*(?:[-*]|\d+[.)])?)\s*$/i;
-const TELLS_AFTER = /^ ?(?:명령어?)?(?:[을를] (?:실행|입력)(?!하면)|으?로 )/;
+const TELLS_BEFORE =
+  /(?::|\b(?:run|type|execute|enter|issue|with|using|running|followed by|CODE,? (?:and|then|and then))|^\s*(?:[-*]|\d+[.)])?)\s*$/i;
+const TELLS_AFTER = /^ ?(?:명령어?)?(?:[을를도]? ?(?:실행|입력|수행)(?!하면)|으?로 )/;
 const ONLY_OFFERS =
   /\b(?:can|could|may|might|would|later|tip|hint|note|optional\w*|example|why|what|was|were)\b|수 있|려면|참고|힌트|예:|^\s*>/i;
+/** Short commands that change something, and need no more words. */
+const SHORT_COMMAND =
+  /--reload$|^(?:sudo )?(?:systemctl (?:daemon-reload|reboot|poweroff)|pcs (?:node (?:un)?standby|cluster (?:start|stop|sync|enable)|(?:resource|stonith) (?:cleanup|refresh)|acl enable)|(?:useradd|groupadd|passwd|modprobe|setenforce|killall|pkill|targetcli) \w\S*|(?:exportfs|mount|sysctl|dracut|vgchange) -\S+|\S+ \/\S+)$/;
 
 /** Whether the words around some inline code have it typed. The mere name of a command lacks operands. */
 export function isInstruction(before: string, command: string, after: string): boolean {
   const opening = sentencesOf(before).at(-1) ?? '';
   const ending = sentencesOf(after)[0] ?? '';
-  const isWhole = command.split(' ').length >= (/\bpcs /.test(command) ? 4 : 3) || command.endsWith('--reload');
+  const isWhole = command.split(' ').length >= (/\bpcs /.test(command) ? 4 : 3) || SHORT_COMMAND.test(command);
   const isSubject = !/\p{L}/u.test(opening) && /\p{L}/u.test(ending);
   const isTold = (TELLS_BEFORE.test(opening) && !isSubject) || TELLS_AFTER.test(ending);
   return isWhole && isTold && !ONLY_OFFERS.test(opening + ending);
 }
+
+/** "If you have no fence device, …" holds for a cluster that the text builds without one. */
+export const isNeededHere = (command: string, text: string): boolean =>
+  command.includes('stonith-enabled=false') && text.includes('cluster setup') && !/stonith (create|sbd)/.test(text);
 
 /** What the prose before a block says about it. */
 export function blockAside(prose: string): Aside | undefined {

@@ -9,6 +9,8 @@ export interface Direction {
   readonly machines: readonly string[];
   /** The words only speak of these machines, as "both nodes see the disk" does. */
   readonly isVague?: boolean;
+  /** They come on top of the machine that a prompt shows: "on node2 as well". */
+  readonly isFurther?: boolean;
 }
 
 interface Mention extends Direction {
@@ -18,13 +20,19 @@ interface Mention extends Direction {
 
 /** Stands for whichever node runs the service by then. */
 export const ACTIVE_NODE = '(active)';
+/** Stands for the node that the text has taken out of service, or else for one without the service. */
+export const IDLE_NODE = '(idle)';
+
+/** Words that add a machine to another. */
+export const ALSO =
+  /\b(?:also|too|as well|likewise|similarly|identical\w*|ditto|repeat\w*|same(?! time))\b|(?:\w|노드|서버|호기) ?(?:에서|에)?도(?![가-힣])|동일|똑같|마찬가지|반복/i;
 
 const NOUN = '(?:node|server|machine|host|member|initiator|vm|system|instance)';
 const KO_NOUN = '(?:(?:클러스터|웹|DB) ?)?(?:노드|서버|머신|호스트|장비|VM)';
 const COUNT = String.raw`(?:two|three|four|five|\d)`;
 const ORDINALS = [
   ['first|1st|primary|master', '첫 ?번째|첫|주|마스터|프라이머리'],
-  ['second|2nd|secondary|passive|standby|backup', '두 ?번째|보조|대기|스탠바이|세컨더리'],
+  ['second|2nd|secondary|backup', '두 ?번째|보조|세컨더리'],
   ['third|3rd', '세 ?번째'],
 ];
 
@@ -55,11 +63,16 @@ const ACTIVE = anyOf(
   `${NOUN} (?:that |which )?(?:now |currently )?(?:runs|running|holds|holding|hosting|owns)`,
   `(?:활성|액티브|active|실행 중인|넘겨받은|살아남은) ?${KO_NOUN}`,
 );
+const IDLE = anyOf(
+  `(?:standby|passive|inactive|idle|drained|stopped|fenced|failed) ${NOUN}`,
+  `${NOUN} (?:that is )?in standby|(?<=the )standby(?! \\w)`,
+  `(?:(?:대기|스탠바이|standby)(?: 중인| 상태[인의])?|패시브|(?:중지|정지|펜싱)[된한]) ?${KO_NOUN}`,
+);
 
 const PLACE_BEFORE =
   /\b(?:on|from|in|inside|(?:log ?(?:in|on)|connect|ssh(?: in)?|switch|go)(?: back)? ?to) (?:(?:the|an?|your|our|both|only|just) )*(?:(?:\w+ )?(?:node|server|host|machine)s?,? |(?:nfs|web) )?$/i;
 const PLACE_AFTER =
-  /^\)?(?: ?(?:노드|서버|모두|각각|양쪽|쪽|측|터미널|PC|[두세] ?대|\([^)]*\)))* ?(?:에서|에 (?:로그인|접속)|에[는도만]? [^.\n]*설치)/;
+  /^\)?(?: ?(?:노드|서버|모두|각각|양쪽|쪽|측|터미널|PC|[두세] ?대|\([^)]*\)))* ?(?:에서|에 (?:로그인|접속)|에[는도만]? [^.\n]*(?:설치|적용))/;
 const ADVERB = /^(?:everywhere|한 ?번만|once only)|^\S+ ?\S* (?:모두|공통|각각)|^공통으로/;
 const LABEL_BEFORE =
   /(?:^|[([|:]|\. | [-–—] )[^\p{L}]*(?:(?:now|then|next|and|only|just|for|run|do|this|the|step \d+\W*|[가나다라마바]\.),? )*$/iu;
@@ -87,6 +100,7 @@ function nounsIn(text: string, cast: Cast): Mention[] {
     [list, []],
     ...roles,
     [ACTIVE, [ACTIVE_NODE]],
+    [IDLE, [IDLE_NODE]],
     [OTHERS, nodes.slice(1)],
     [ONE, nodes.slice(0, 1)],
     ...ordinals,
@@ -110,24 +124,46 @@ function nounsIn(text: string, cast: Cast): Mention[] {
 /** How much of a line on each side of a noun decides what it is. */
 const CONTEXT = 120;
 
+/** "Repeat for node2", "node2 needs the same", "node2도 동일" */
+const FURTHER_BEFORE = /\b(?:repeat\w*|same|likewise|ditto)\b[^,.]* (?:for|to) (?:the )?$|\((?:and|also) $/i;
+const FURTHER_AFTER =
+  /^ (?:needs?|gets?) (?:the same|th\w+ too)|^,? (?:too|as well)\)|^ ?(?:노드|서버)?에?도? ?(?:동일|똑같|마찬가지|같[은이게])/;
+
 function directionsIn(paragraph: string, cast: Cast): Direction[] {
   // A place that opens a sentence holds for all of it: "On node2, copy the key from node1."
   let settledUntil = 0;
+  let previous: Mention | undefined;
 
-  return nounsIn(paragraph, cast).flatMap(({ machines, isVague, from, to }): Direction[] => {
+  return nounsIn(paragraph, cast).flatMap((mention): Direction[] => {
+    const { machines, isVague, from, to } = mention;
     const before = paragraph.slice(Math.max(0, from - CONTEXT), from).replace(/.*\n/s, '');
     const after = paragraph.slice(to, to + CONTEXT).replace(/\n.*/s, '');
     const noun = paragraph.slice(from, to);
-    if (from < settledUntil || NO_PLACE_BEFORE.test(before) || NO_PLACE_AFTER.test(after)) return [];
+    const isFurther = ALSO.test(before.replace(/.*(?:[.,;] |\()/, '') + noun + after.replace(/(?:[.,;] |[()]).*/, ''));
+    if ((from < settledUntil && !isFurther) || NO_PLACE_BEFORE.test(before) || NO_PLACE_AFTER.test(after)) return [];
 
     if (/\b(On|From) (the )?$/.test(before)) settledUntil = to + after.search(/[.;] |\bthen\b|\band on\b|$/);
 
     const isPlace = PLACE_BEFORE.test(before) || PLACE_AFTER.test(after) || ADVERB.test(noun + after);
     const isDeclaration = /\d\.\d+\.\d/.test(noun + after) && !/:\s*$/.test(after);
     const isLabel = !isDeclaration && LABEL_BEFORE.test(before) && LABEL_AFTER.test(after);
-    const opensHeading = /^#+ (?:\d\S* )?$/.test(before) && cast.machines.has(noun);
-    if (isPlace || isLabel || opensHeading || noun === 'once') return [{ machines }];
-    return isVague ? [{ machines, isVague }] : [];
+    const opensHeading = /^#+ (?:\d\S* )?$/.test(before) && cast.machines.has(noun.replace(/[. (].*/, ''));
+    const isAdded = FURTHER_BEFORE.test(before) || FURTHER_AFTER.test(after);
+    if (!(isPlace || isLabel || opensHeading || isAdded || noun === 'once'))
+      return isVague ? [{ machines, isVague }] : [];
+
+    // Only some of the nodes can be added to another.
+    const canAdd =
+      machines.length < cast.nodes.length && machines.every((each) => cast.nodes.includes(each) || each === IDLE_NODE);
+    // "On node1, and on node2 as well" means both, and so does "Install it (likewise on node2)".
+    const implied = /\S \([^)]*$/.test(before) ? cast.nodes.slice(0, 1) : [];
+    const first = previous && !/\.\s|\n/.test(paragraph.slice(previous.to, from)) ? previous.machines : implied;
+    previous = mention;
+    return [
+      canAdd && (isFurther || isAdded)
+        ? { machines: [...new Set([...first, ...machines])], isFurther: true }
+        : { machines },
+    ];
   });
 }
 

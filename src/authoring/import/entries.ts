@@ -1,6 +1,6 @@
 import { type Aside, inlineAside, isInstruction } from './asides';
 import type { IsCommand } from './known-commands';
-import { isBareCommand, isFileLine, wholeCommand } from './line-kinds';
+import { isBareCommand, isFileLine, isTargetLine, isTypedLine, wholeCommand } from './line-kinds';
 import type { Part } from './parts';
 import { answerIn, innerInput, isRootLine, type Prompted, promptOf } from './prompt';
 
@@ -27,8 +27,7 @@ export interface Entry extends Prompted {
 export const SHELL = /^(sh|bash|zsh|shell|shell-?session|console|terminal)\b/i;
 const PLAIN = /^(|text|txt|plain(text)?|none|task)$/i;
 export const OUTPUT = /^(output|error)/;
-/** A program that Quorate lacks, or a misspelt one, is reported rather than taken for output. */
-const WORDS = /^(?!success$)[a-z][\w.+-]*( +[^\s=:(]|$)/;
+const TARGET_VERB = /^\s*(cd|ls|create|delete|set|saveconfig|exit)\b/;
 
 /** A remark between commands that isn't written as a comment, such as `[node2]` or `On node2:`. */
 const CAPTION = /^\s*(\[[^\]]+\]|\([^)]+\)|(\/\/|--+|==+) .+|On .+:|.+에서\S*( 실행)?:?)\s*$/;
@@ -52,7 +51,10 @@ export function entriesOf({ lines, line: first, info }: Part, isCommand: IsComma
 
   const rootLines = lines.filter((line) => isRootLine(line, isCommand)).length;
   const bareLines = lines.filter((line, at) => /^\S/.test(line) && isCommand(line) && !lines[at - 1]?.endsWith('\\'));
-  const hasRootPrompts = rootLines > 0 && (rootLines > bareLines.length || isRootLine(lines[0] ?? '', isCommand));
+  const hasRootPrompts =
+    rootLines > 0 &&
+    !bareLines.some((line) => line.startsWith('sudo ')) &&
+    (rootLines > bareLines.length || isRootLine(lines[0] ?? '', isCommand));
   const hasPrompts =
     hasRootPrompts ||
     lines.some((line) => promptOf(line) || (innerInput(line) !== null && !isBareCommand(opening, isCommand)));
@@ -64,7 +66,7 @@ export function entriesOf({ lines, line: first, info }: Part, isCommand: IsComma
   const isScript = isShell
     ? !isFileText
     : opensWithCommand || hasAdminCommand || (info === '' && isCommand(opening) && !/^[A-Z_]+=/.test(opening));
-  if (!hasPrompts && !isScript) return [];
+  if (!hasPrompts && !isScript && !isTargetLine(opening)) return [];
 
   const entries: Entry[] = [];
   const startOf = (line: string): Prompted | null => {
@@ -72,7 +74,7 @@ export function entriesOf({ lines, line: first, info }: Part, isCommand: IsComma
       return { hosts: [], user: 'root', command: line.trim().slice(1).trim() };
     if (hasPrompts) return promptOf(line);
     if (isEditor(entries.at(-1)) && !isBareCommand(line, isCommand)) return null;
-    return isCommand(line) || (isShell && WORDS.test(line)) ? { hosts: [], command: line.trim() } : null;
+    return isTypedLine(line, entries.at(-1), isShell, isCommand) ? { hosts: [], command: line.trim() } : null;
   };
 
   let comments: string[] = [];
@@ -91,7 +93,9 @@ export function entriesOf({ lines, line: first, info }: Part, isCommand: IsComma
   };
   for (let at = 0; at < lines.length; at++) {
     const line = lines[at] as string;
-    const [start, input] = [startOf(line), innerInput(line)];
+    const isForTarget = isTargetLine(line) || (isInTargetShell(entries.at(-1)) && TARGET_VERB.test(line));
+    const start = isForTarget ? null : startOf(line);
+    const input = isForTarget ? line.trim() : innerInput(line);
     if (start) {
       const { command, length } = wholeCommand(plain(start.command), lines, at + 1);
       if (command.startsWith('#')) comments.push(command);
@@ -99,7 +103,8 @@ export function entriesOf({ lines, line: first, info }: Part, isCommand: IsComma
       at += length;
     } else if (input !== null) {
       // A block may go on in the shell that an earlier one opened.
-      if (entries.length === 0 && line.trim().startsWith('/')) add({ hosts: [], command: 'targetcli' }, at);
+      const opensShell = isForTarget ? !isInTargetShell(entries.at(-1)) : entries.length === 0 && /^\s*\//.test(line);
+      if (opensShell) add({ hosts: [], command: 'targetcli' }, at);
       if (input === '') continue;
       entries.at(-1)?.input.push(plain(input));
       entries.at(-1)?.inputLines?.push(first + at);
@@ -124,6 +129,9 @@ export function entriesOf({ lines, line: first, info }: Part, isCommand: IsComma
 /** The file that a command opens in an editor. */
 export const editedFile = (command: string): string | undefined =>
   /^(?:sudo (?:-u \S+ )?)?(?:vim?|nano|emacs|gedit|sudoedit) +(\S+)(?: +#.*)?$/.exec(command)?.[1];
+
+const isInTargetShell = (entry?: Entry) =>
+  /^(sudo )?targetcli$/.test(entry?.command ?? '') && entry?.input.at(-1) !== 'exit';
 
 const isEditor = (entry?: Entry) => editedFile(entry?.command ?? '') !== undefined;
 

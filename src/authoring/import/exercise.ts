@@ -1,4 +1,4 @@
-import { type Aside, blockAside, commandAside, sectionAside } from './asides';
+import { type Aside, blockAside, commandAside, isNeededHere, sectionAside } from './asides';
 import type { Cast } from './cast';
 import { type Entry, editedFile, entriesOf, inlineEntries, OUTPUT } from './entries';
 import { fileOf, fileShownBy, isWrittenNotTyped } from './file-texts';
@@ -41,6 +41,8 @@ function allEntries(text: string, isCommand: IsCommand): (readonly [Part, Entry[
       const heading = headings.findLast(({ line }) => line < entry.line)?.text ?? '';
       const comments = entries.slice(0, at + 1).findLast((each) => each.comments.length > 0)?.comments ?? [];
       const own = isOtherSystem([heading, caption, ...comments]) ? 'elsewhere' : commandAside(entry.command, text);
+      if (entry.aside === 'conditional' && isNeededHere(entry.command, text)) return { ...entry, aside: own };
+
       return {
         ...entry,
         aside: entry.aside ?? sectionAside(heading) ?? (entry.isInstruction ? undefined : aside) ?? own,
@@ -141,8 +143,7 @@ export function passagesOf(text: string, isCommand: IsCommand, cast: Cast): Pass
       if (content) consumed.add(content);
       return { ...entry, machines, file: content && { path: edited, lines: content.lines } };
     });
-    const isRepeated = entries.some((entry) => placer.further.has(entry.line));
-    return { part, commands: isRepeated ? commands.flatMap((command) => withOwnNames(command, text)) : commands };
+    return { part, commands: commands.flatMap((command) => withOwnNames(command, text)) };
   });
   return withoutRepetitions(passages);
 }

@@ -1,20 +1,34 @@
 /** Reads "do the same on node2". */
 import type { Cast } from './cast';
-import { directionIn } from './directions';
+import { ALSO, directionIn } from './directions';
 import type { Entry } from './entries';
 import type { Part } from './parts';
 
 type Step = Pick<Entry, 'line' | 'hosts'>;
 
-const REPEAT =
-  /\b(?:repeat|do the same|same (?:\w+ )?(?:commands|steps)|likewise)\b[^.]*\b(?:on|for)\b|(?:나머지|다른) [^.]*(?:에서도|반복|동일)|\w ?에서도 [^.]*(?:반복|동일|똑같|같은|같이|마찬가지)/i;
+/** With a word such as "also", these speak of work, and not of what a machine has or shows. */
+const WORK =
+  /\b(?:repeat\w*|likewise|ditto|same (?:\w+ )?(?:commands|steps)|(?:do|run|apply|perform|execute|type) (?:the same|it|this|these|them|that|all|the above))\b.*\b(?:on|for|to)\b|^\W*(?:the )?same (?:on|for)\b|\b(?:needs?|gets?) the same\W*$|(?:\w|노드|서버|호기) ?(?:에서|에)?도 [^.]*(?:반복|동일|똑같|같은|같이|마찬가지|(?:실행|수행|진행|적용|설치|설정)(?![되된됩]))|(?:나머지|다른) [^.]*(?:반복|동일)/i;
+const LOOKS_AHEAD = /^#|:\s*$|\b(?:following|below)\b|다음 (?:명령|작업)|다음[을과]|아래|[는은한]지 (?:확인|봅)/i;
+const LOOKS_BACK =
+  /\b(?:repeat|do the same|above|previous)\b|위의? |앞의|반복|(?:같은|동일한) (?:작업|과정|명령)|^\s*\d+[.)] \S+(?: 노드)?(?:에서)?도 /i;
 const ONLY_LAST = /^[^.]*(\b(this|that|last) (command|step|line)|(이|마지막) (명령|단계))/i;
 const NEW_STEP = /^\s*(#+|\d+[.)]) /m;
 
-/** The first sentence after a block, if it has that block repeated. One that ends in a colon introduces the next block instead. */
+const asksToRepeat = (words: string) => ALSO.test(words) && WORK.test(words.replaceAll('\n', ' '));
+
+/** The sentence after a block that has that block repeated, unless it introduces the next one. */
 export function repeatSentence(following: string): string {
-  const [sentence = ''] = following.trim().split(/\n\s*\n|(?<=\D\.|\w\d\.)\s/);
-  return REPEAT.test(sentence) && !/^#|:\s*$/.test(sentence) ? sentence : '';
+  const [paragraph = ''] = following.trim().split(/\n\s*\n|\n(?=#|\d+[.)] )/);
+  const sentences = paragraph.split(/(?<=\D\.|\w\d\.)\s/);
+  const isAboutLast = (sentence: string, at: number) => {
+    // A remark in brackets belongs to the words before it.
+    const words = sentence.replace(/(?<=\S) ?\([^)]*\)/g, '');
+    if (!asksToRepeat(words) || LOOKS_AHEAD.test(words)) return false;
+    if (NEW_STEP.test(paragraph)) return at === 0 && LOOKS_BACK.test(words);
+    return at === 0 || !following.trim().endsWith(paragraph);
+  };
+  return sentences.find(isAboutLast) ?? '';
 }
 
 function repeatedOn(sentence: string, cast: Cast): readonly string[] {
@@ -39,6 +53,11 @@ export function furtherMachines(
       const steps = entries.length > 0 ? entries : [{ line: part.line, hosts: [] }];
       visit?.push(...steps);
       block = entries.length > 0 ? steps : [...block, ...steps];
+
+      const remark = entries.at(-1)?.output.findLast(Boolean) ?? '';
+      if (asksToRepeat(remark) && directionIn(remark, cast))
+        for (const { line, hosts } of entries)
+          if (hosts.join() === entries.at(-1)?.hosts.join()) further.set(line, repeatedOn(remark, cast));
       continue;
     }
 

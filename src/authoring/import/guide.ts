@@ -1,12 +1,13 @@
-import { LabError, problemIn } from '../../lab/format/problem';
+import { LabError, type Problem, problemIn } from '../../lab/format/problem';
 import type { TopologyFile } from '../../lab/format/schema';
 import { readSite } from '../../lab/format/site/read-site';
 import type { Translated } from '../../text/translated';
 import { yamlText } from '../lab-yaml';
 import { hostsOf } from '../site/machines';
-import type { Command } from './exercise';
+import { asidesIn, type Command } from './exercise';
 import { labText } from './lab-text';
 import { IMPORT } from './messages';
+import { asideNotes } from './notes';
 import { onOwnSite, readDocument } from './reading';
 import { titleOf } from './title';
 
@@ -21,6 +22,8 @@ export interface Guide {
   readonly markdown: string;
   /** A hosts file has none. */
   readonly steps: readonly Command[];
+  /** The commands that the text only mentions. */
+  readonly unplayed: readonly Problem[];
   /** What a reader answers when asked for the password of hacluster. */
   readonly password?: string;
 }
@@ -35,7 +38,7 @@ interface Options {
 /** Reads a text without playing it. Throws LabError if it has neither machines nor commands, or exceeds a limit. */
 export async function readGuide(text: string, { file = 'guide', topology }: Options = {}): Promise<Guide> {
   const document = await readDocument({ file, text });
-  const { source, matter } = document;
+  const { source, matter, isCommand } = document;
   if (source.entries.length === 0 && hostsOf(source).length === 0)
     throw new LabError([problemIn(file, IMPORT.noMachines())]);
 
@@ -48,5 +51,6 @@ export async function readGuide(text: string, { file = 'guide', topology }: Opti
     title,
     markdown: labText(passages, { title }),
     steps,
+    unplayed: asideNotes(file, asidesIn(source.text, isCommand)),
   };
 }

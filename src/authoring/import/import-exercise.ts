@@ -17,7 +17,7 @@ import { asidesIn } from './exercise';
 import { failedLines } from './failures';
 import { labText } from './lab-text';
 import { IMPORT, type ImportProgress } from './messages';
-import { gradingNotes, readingNotes } from './notes';
+import { gradingNotes, readingNotes, unevenNotes } from './notes';
 import { type Document, type Exercise, onOwnSite, readDocument, type Staging } from './reading';
 import { rehearse } from './rehearse';
 import { solutionText } from './solution-text';
@@ -87,15 +87,19 @@ export async function importExercise(exercise: Exercise, options: ImportOptions)
     'solution.sh': solutionText(steps, language),
   };
 
+  const uneven = unevenNotes(file, passages, start.nodes, idle);
   const notes = [
+    ...uneven,
     ...(matter.unused.length > 0 ? [problemIn(file, IMPORT.frontMatter(matter.unused.join(', ')))] : []),
     ...[...unsupplied].map(([what, why]) => problemIn(file, IMPORT.unsupplied(what, why))),
     ...readingNotes(file, passages, asidesIn(source.text, isCommand), isCommand),
     ...gradingNotes(file, rehearsal, proposed),
   ];
+  const dead = await deadServices(begun, rehearsal.end, { file, steps: solution }, text);
+  const failovers = proposed.failedTakeovers.map((seen) => problemIn(file, IMPORT.noFailover(seen), uneven[0]?.line));
   const problems = [
     ...failedLines(file, steps),
-    ...(await deadServices(begun, rehearsal.end, { file, steps: solution }, text)),
+    ...(dead.length > 0 ? dead : failovers),
     ...(proposals.some(({ goal }) => goal) ? [] : [problemIn(file, IMPORT.noGoals())]),
   ];
   return { files, world, renamed, assumptions, problems, notes };

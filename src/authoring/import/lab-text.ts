@@ -36,7 +36,10 @@ function blocksOf({ part, commands }: Passage, { ofUsers, isTask }: Options): st
   for (const [at, command] of commands.entries()) {
     const { comments, output } = command;
     typed.push(...comments, ...linesToType(command, ofUsers?.get(command)));
-    const shown = output.join('\n').replace(/^\s*\n|\s+$/g, '');
+    const shown = output
+      .filter((line) => line !== 'logout')
+      .join('\n')
+      .replace(/^\s*\n|\s+$/g, '');
     if (shown === '' && infoOf(commands[at + 1]) === infoOf(command)) continue;
     lines.push(...fenced(infoOf(command) ?? '', typed), ...(shown === '' ? [] : fenced('output', shown.split('\n'))));
     typed = [];

@@ -31,6 +31,32 @@ export const isFileLine = (line: string): boolean =>
     line.trimEnd(),
   );
 
+/** A line for targetcli's shell, without that shell's prompt. */
+export const isTargetLine = (line: string): boolean =>
+  /^\s*(cd \/?(backstores|iscsi)(\/|\s*$)|\/?(backstores|iscsi|tpg\d|luns|acls|portals)(\/\S*)? +(create|delete|set)\b)/.test(
+    line,
+  );
+
+const COLUMNS = /^[^'"#]*\S {3,}[^\s#\\].*\S {2,}[^\s#\\]/;
+/** What follows one of these is more likely its answer than a program that Quorate doesn't know. */
+const PRINTS =
+  /^(sudo )?(cat|curl|ls\w*|df|ip|grep|getent|hostname|uname|[plv][vg]s|rpm -q\w*|.* (status|show|list|ls|is-\w+|--list-\S+))( [^>]*)?$/;
+/** A program that Quorate lacks, or a misspelt one, is reported rather than taken for output. */
+const WORDS = /^(?!success$)[a-z][\w.+-]*( +[^\s=:(]|$)/;
+
+/** Whether a line of a block without prompts is typed, rather than printed by the `previous` command. */
+export function isTypedLine(
+  line: string,
+  previous: { readonly command: string; readonly output: readonly string[] } | undefined,
+  isShell: boolean,
+  isCommand: IsCommand,
+): boolean {
+  const isInOutput =
+    previous && (previous.output.length > 0 ? previous.output.at(-1) !== '' : PRINTS.test(previous.command));
+  if (isCommand(line)) return !(isInOutput && COLUMNS.test(line));
+  return isShell && !isInOutput && WORDS.test(line) && !COLUMNS.test(line);
+}
+
 const isUnfinished = (command: string) =>
   command.endsWith('\\') || parseSource(`${command}\n`).problem?.incomplete === true;
 

@@ -120,14 +120,36 @@ export const IMPORT = {
         'to grade a value, give it in a sentence and import again, or add a goal',
       ],
     }),
-  tolerated: (ids: string) =>
+  uneven: (nodes: string, commands: string) =>
     say({
       ko: [
-        `풀이가 다음 약점을 남기므로 학생에게도 허용됩니다: ${ids}`,
+        `다음 명령은 ${nodes}에서는 실행하지 않았습니다: ${commands}`,
+        '그 노드에도 필요하다면 블록 앞에 "모든 노드에서"라고 씁니다.',
+      ],
+      en: [
+        `these were not typed on ${nodes}: ${commands}`,
+        'if they are needed there too, write "On all nodes:" before their block',
+      ],
+    }),
+  noFailover: (seen: Translated) =>
+    say({
+      ko: [
+        `페일오버가 작동하지 않습니다. ${seen.ko}`,
+        '모든 노드를 준비합니다. 의도한 것이라면 본문에 "페일오버는 아직 실패합니다"라고 씁니다.',
+      ],
+      en: [
+        `the failover doesn't work. ${seen.en}`,
+        'prepare every node or, if you intend this, say in the text that the failover will fail',
+      ],
+    }),
+  tolerated: (weakness: Translated) =>
+    say({
+      ko: [
+        `풀이가 다음 약점을 남기므로 학생에게도 허용됩니다: ${weakness.ko}`,
         '의도한 것이 아니라면 명령을 고치고 다시 가져옵니다.',
       ],
       en: [
-        `your commands leave these weaknesses, so students may too: ${ids}`,
+        `your commands leave this weakness, so students may too: ${weakness.en}`,
         "if you don't intend that, correct the commands and import again",
       ],
     }),

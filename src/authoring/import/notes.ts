@@ -3,6 +3,7 @@ import { groupBy } from '../../kernel/group';
 import { type Problem, problemIn } from '../../lab/format/problem';
 import type { Proposed } from '../proposals/proposal';
 import { promptFor } from '../script-text';
+import { scopeOf } from './command-scope';
 import type { Entry } from './entries';
 import type { Passage } from './exercise';
 import type { IsCommand } from './known-commands';
@@ -24,6 +25,38 @@ function strayLines({ part: { kind, lines, line } }: Passage, isCommand: IsComma
   });
 }
 
+export const asideNotes = (file: string, asides: readonly Entry[]): Problem[] =>
+  [...groupBy(asides, ({ aside }) => aside)].flatMap(([aside, alike]) =>
+    aside ? problemIn(file, IMPORT.aside(aside, listOf(alike)), alike[0].line) : [],
+  );
+
+/** Preparations that some nodes never get. Whatever the words, this shows a direction that was missed, or that the text lacks. */
+export function unevenNotes(
+  file: string,
+  passages: readonly Passage[],
+  nodes: readonly string[],
+  idle: readonly Entry[],
+): Problem[] {
+  const commands = passages.flatMap((passage) => passage.commands);
+  if (!commands.some(({ command }) => /\bpcs /.test(command))) return [];
+
+  // Each node may write its own name into a file.
+  const workOf = ({ command }: Entry) => command.replace(/^sudo |^.*>/, '');
+  const lacking = (entry: Entry) => {
+    const prepared = commands.flatMap((each) => (workOf(each) === workOf(entry) ? each.machines : []));
+    return nodes.filter((node) => !prepared.includes(node)).join(', ');
+  };
+  const preparations = commands
+    // The node that creates a volume knows its device already.
+    .filter(({ command }) => !command.includes('lvmdevices'))
+    .filter((each) => !idle.includes(each) && each.machines.some((machine) => nodes.includes(machine)))
+    .filter(({ command }) => /^(node|software)$/.test(scopeOf(command.replace(/^sudo /, '')) ?? ''));
+
+  return [...groupBy(preparations, lacking)].flatMap(([others, alike]) =>
+    others === '' ? [] : problemIn(file, IMPORT.uneven(others, listOf(alike)), alike[0].line),
+  );
+}
+
 /** What was not taken for a command to type. */
 export function readingNotes(
   file: string,
@@ -39,9 +72,7 @@ export function readingNotes(
     return !isOutput && !asides.some((entry) => entry.line >= line && entry.line < line + lines.length);
   });
   return [
-    ...[...groupBy(asides, ({ aside }) => aside)].flatMap(([aside, alike]) =>
-      aside ? problemIn(file, IMPORT.aside(aside, listOf(alike)), alike[0].line) : [],
-    ),
+    ...asideNotes(file, asides),
     ...passages
       .flatMap((passage) => strayLines(passage, isCommand))
       .map(({ command, line }) => problemIn(file, IMPORT.aside('inline', command), line)),
@@ -57,9 +88,10 @@ export function readingNotes(
 export function gradingNotes(
   file: string,
   { idle, unwritten }: Rehearsal,
-  { unnoticed, unchecked, tolerated }: Proposed,
+  { unnoticed, unchecked, weaknesses }: Proposed,
 ): Problem[] {
   return [
+    ...weaknesses.map((text) => problemIn(file, IMPORT.tolerated(text))),
     ...[...groupBy(unnoticed, ({ line, command }) => `${line} ${command}`).values()].map((alike) => {
       const [{ user, command, line }] = alike;
       const prompt = promptFor(alike.map(({ machine }) => machine).join(), user);
@@ -68,6 +100,5 @@ export function gradingNotes(
     ...(idle.length > 0 ? [problemIn(file, IMPORT.idle(listOf(idle)), idle[0]?.line)] : []),
     ...[...unwritten].map(([{ line }, lines]) => problemIn(file, IMPORT.unwritten(lines.join(' · ')), line)),
     ...unchecked.map(({ line, values }) => problemIn(file, IMPORT.unchecked(values), line)),
-    ...(tolerated !== 'all' && tolerated.length > 0 ? [problemIn(file, IMPORT.tolerated(tolerated.join(', ')))] : []),
   ];
 }

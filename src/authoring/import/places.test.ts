@@ -53,12 +53,56 @@ describe('a direction', () => {
     [block('[elm]', 'sync', '[san]', 'sync'), 'elm san'],
     [`On san:${block('san# sync')}Then:${block('oak# date')}Do the same on elm.`, 'san oak,elm'],
     [`${block('pcs node standby oak')}On the active node:${block('sync')}`, 'oak elm'],
+    [`${block('pcs node standby oak')}On the standby node:${block('sync')}`, 'oak oak'],
+    [`대기 노드에서 확인합니다.${block('sync')}`, 'elm'],
+    [`## san.lab.test (10.1.0.7)${block('sync')}`, 'san'],
+    [`Flush (likewise on elm):${block('sync')}Then:${block('date')}`, 'oak,elm oak'],
+    [`${block('oak# date')}Do the same on elm:${block('elm# sync')}`, 'oak elm'],
+    [`${block('oak# date')}elm에서도 같은 내용이 보이는지 확인합니다.${block('elm# sync')}`, 'oak elm'],
   ])('reaches as far as a reader takes it: %j', async (text, machines) => {
     expect(await placesIn(text)).toBe(machines);
   });
 });
 
+describe('a further machine', () => {
+  it.each([
+    '2. 설치 (elm에서도 똑같이 실행)',
+    '2. 설치 (elm도 동일)',
+    '2) 방화벽 - 2번 노드에서도 수행',
+    '아래 명령은 나머지 노드에서도 실행합니다.',
+    '## Flush (repeat for elm)',
+    'Flush the caches (elm too).',
+    'Run the following on elm as well.',
+    'On oak, and then also on elm:',
+    'Flush the caches. elm needs the same.',
+  ])('is added to the next block by %j', async (words) => {
+    expect(await placesIn(`${block('oak# date')}${words}${block('oak# sync')}`)).toBe('oak oak,elm');
+  });
+
+  it.each([
+    'Run this on elm too.',
+    'Same for elm.',
+    '(elm도 동일)',
+    '※ elm에도 적용합니다.',
+    'That flushes. Repeat on elm.',
+  ])('is added to the last block by %j', async (words) => {
+    const next = `\n\n## Later${block('oak# date')}`;
+    for (const text of [block('oak# sync') + words, block('oak# sync', `# ${words}`)])
+      expect(await placesIn(text + next), text).toBe('oak,elm oak');
+  });
+});
+
+it("gives targetcli the lines that lack its shell's prompt", async () => {
+  const input = ['/iscsi create iqn.a:b', 'cd /iscsi/iqn.a:b/tpg1', 'set attribute authentication=1', 'exit'];
+  expect(await stepsIn(block(...input, 'ls /etc'))).toMatchObject([
+    { command: 'targetcli', input },
+    { command: 'ls /etc' },
+  ]);
+});
+
 it.each([
+  [block('pcs node standby elm', 'dnf -y update', 'reboot'), 'oak elm elm'],
+  [`Upgrade all nodes.${block('ssh oak reboot', 'ssh elm reboot')}`, 'elm oak'],
   [`On both nodes:${block('lsblk')}Format it:${block('mkfs.xfs /dev/sdb')}`, 'oak,elm oak'],
   [`Both nodes see the disk.${block('pvcreate /dev/sdb')}`, 'oak'],
   [`On oak:${block('sync')}Install Apache:${block('dnf install httpd')}`, 'oak oak,elm'],
@@ -77,6 +121,13 @@ it.each([
   ['Type:\n$ pcs status\n', ['pcs status']],
   ['Bring it back with `pcs node unstandby oak`.', ['pcs node unstandby oak']],
   ['`pcs node unstandby oak` 명령으로 복귀시킵니다.', ['pcs node unstandby oak']],
+  ['Then run `systemctl daemon-reload` and `exportfs -r`.', ['systemctl daemon-reload', 'exportfs -r']],
+  ['If this is a test, run `pcs property set stonith-enabled=false`.', ['pcs property set stonith-enabled=false']],
+  [
+    block('lsblk', 'NAME   SIZE', 'vdb    1G', 'cat /a', 'hello', 'sync', 'pcss status'),
+    ['lsblk', 'cat /a', 'sync', 'pcss status'],
+  ],
+  [block('# install web server', 'dnf install httpd'), ['dnf install httpd']],
   ['You can stop it with `pcs cluster stop oak`.', []],
   [`- CentOS7${block('yum install a', 'sync')}- CentOS8${block('dnf install b')}`, ['dnf install b']],
   [block('# RHEL 8', 'dnf install a', '# RHEL 9', 'dnf install b', '# Then', 'sync'), ['dnf install b', 'sync']],

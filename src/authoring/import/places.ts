@@ -1,7 +1,7 @@
 /** Finds the machines on which an exercise has each command typed. */
 import { type Cast, machineOf } from './cast';
 import { scopeOf } from './command-scope';
-import { ACTIVE_NODE, type Direction, directionIn } from './directions';
+import { type Direction, directionIn } from './directions';
 import type { Entry } from './entries';
 import { furtherMachines, repeatSentence } from './further-machines';
 import { hostnameSetBy } from './hosts';
@@ -12,6 +12,10 @@ import { RunningNodes } from './running-nodes';
 /** A block with one of these isn't for the storage or quorum server alone. */
 const NODES_WORK = /\b(iscsiadm|pcs (status|(?!qdevice)\w+ (device|auth|create|setup)))\b/;
 const USES_SERVER = /\biscsiadm|iscsi-initiator|initiatorname|corosync-qdevice/;
+/** What a node is put in standby for. */
+const UPKEEP =
+  /^((dnf|yum) (-\S+ )*(update|upgrade)|(systemctl )?reboot|shutdown -r|pcs (cluster (stop|start)|node unstandby)$)/;
+const REACHES = /^ssh (?:-\S+ )*(?:[\w.-]+@)?(\w[\w.-]*) \S|^(?:scp|rsync) .* (?:[\w.-]+@)?([\w.-]+):/;
 
 /** The machine that a command logs in to, null if it logs out, and otherwise undefined. */
 export const loginOf = (command: string): string | null | undefined =>
@@ -24,7 +28,7 @@ const carried = (direction?: Direction) => direction && { ...direction, isVague:
 
 /** Follows a text from top to bottom. Prompts and clear directions are obeyed, and a command's scope decides the rest. */
 export class Placer {
-  readonly further: ReadonlyMap<number, readonly string[]>;
+  readonly #further: ReadonlyMap<number, readonly string[]>;
   readonly #commands: readonly string[];
   readonly #isAboutCluster: boolean;
   readonly #sharesDisks: boolean;
@@ -39,7 +43,7 @@ export class Placer {
     byPart: ReadonlyMap<Part, readonly Entry[]>,
     readonly cast: Cast,
   ) {
-    this.further = furtherMachines(byPart, cast);
+    this.#further = furtherMachines(byPart, cast);
     this.#commands = [...byPart.values()].flat().map(({ command }) => withoutSudo(command));
     this.#isAboutCluster = this.#commands.some((command) => /\bpcs\b/.test(command));
     this.#sharesDisks =
@@ -49,6 +53,8 @@ export class Placer {
 
   /** Takes the prose before some commands. */
   read(prose: string): void {
+    if (this.#said?.isFurther && this.#said.machines.length > 1 && prose.trim() !== '') this.#said = undefined;
+
     const sections = prose.replace(repeatSentence(prose), '').split(/^(#{1,6} .*)/m);
     for (const heading of sections.filter((_, at) => at % 2 === 1)) {
       const level = heading.indexOf(' ');
@@ -85,12 +91,16 @@ export class Placer {
 
       // Authors show one node's prompt for what they have typed on all.
       const direction = remark ?? said;
+      const isShownOnce = remark !== undefined || (hasOnePrompt && shell === hosts);
       const standsForAll =
-        (remark !== undefined || (hasOnePrompt && shell === hosts)) &&
+        isShownOnce &&
         direction?.machines.length !== 1 &&
         prompted.every((machine) => direction?.machines.includes(machine));
       const given = prompted.length === 0 || standsForAll ? direction : { machines: prompted };
-      const machines = this.#running.place(entry, this.#machinesFor(entry, prompted, given));
+      const isOnNodes = prompted.every((machine) => cast.nodes.includes(machine));
+      const added = isShownOnce && isOnNodes && direction?.isFurther && !direction.isVague ? direction.machines : [];
+      const further = [...(this.#further.get(entry.line) ?? []), ...added];
+      const machines = this.#running.place(entry, this.#machinesFor(entry, prompted, further, given));
       this.#noteMount(withoutSudo(command), machines);
       return machines;
     });
@@ -119,14 +129,14 @@ export class Placer {
     return this.#said;
   }
 
-  #machinesFor(entry: Entry, prompted: readonly string[], direction?: Direction): string[] {
+  #machinesFor(entry: Entry, prompted: readonly string[], further: readonly string[], direction?: Direction): string[] {
     const { cast } = this;
     const command = withoutSudo(entry.command);
     const scope = scopeOf(command);
     const isSure = direction !== undefined && !direction.isVague;
-    const given = direction?.machines.map((machine) => (machine === ACTIVE_NODE ? this.#running.active : machine));
-    const own = given ?? this.#usualMachines(command);
-    const all = [...new Set([...own, ...(this.further.get(entry.line) ?? [])])];
+    const resolved = (machines: readonly string[]) => machines.map((machine) => this.#running.resolve(machine));
+    const own = resolved(direction?.machines ?? this.#usualMachines(command));
+    const all = [...new Set([...own, ...resolved(further)])];
 
     // Each machine gets only its own name, even under "on every node".
     const named = machineOf(hostnameSetBy(command) ?? '', cast);
@@ -137,8 +147,15 @@ export class Placer {
     if (node === undefined) return all;
 
     if (this.#sharesDisks && (scope === 'disk' || this.#mountedBy(command)))
-      return isSure ? [...own] : [prompted[0] ?? node];
+      return isSure && !direction.isFurther ? own : [prompted[0] ?? node];
+
+    const target = machineOf(REACHES.exec(command)?.slice(1).find(Boolean) ?? '', cast);
+    if (target && (!isSure || own.join() === target))
+      return [prompted[0] ?? [...all, ...cast.nodes].find((each) => each !== target) ?? node];
     if (isSure) return all;
+
+    const { resting } = this.#running;
+    if (resting && UPKEEP.test(command)) return [prompted[0] ?? resting];
 
     const holder = [...this.#mounts].find(([directory]) => command.includes(directory))?.[1];
     if (holder) return [prompted[0] ?? holder];

@@ -58,12 +58,19 @@ export function promptOf(line: string): Prompted | null {
 }
 
 const SENTENCE = /^[^#'"]*(\b(the|this|these|each|every|both|your|its|nodes|up an?)\b(?![-=.])|\p{Script=Hangul})/u;
+/** These programs are English verbs too, and a command of theirs has a path, an option or a number. */
+const VERB_PHRASE =
+  /^(set|install|test|enable|make|find|wait|kill|u?mount|export|reboot|join|read|write)( [a-zA-Z]+,?)+[.:]?$/;
 
 /** Whether `# …` is root's prompt rather than a comment, going by the line alone. */
 export function isRootLine(line: string, isCommand: IsCommand): boolean {
   const [, space, command = ''] = /^\s*#( *)(.*)/.exec(line) ?? [];
   if (!space) return /^(pcs|dnf|yum|systemctl|firewall-cmd) /.test(command);
-  return isCommand(command) && !SENTENCE.test(command.replace(/ --\S+|(?<=^pcs \w+) nodes/g, ''));
+  return (
+    isCommand(command) &&
+    !VERB_PHRASE.test(command) &&
+    !SENTENCE.test(command.replace(/ --\S+|(?<=^pcs \w+) nodes/g, ''))
+  );
 }
 
 /** targetcli's shell and the databases' clients. */

@@ -53,13 +53,17 @@ const fromAsciiDoc = (text: string) =>
     .replace(/^----$/gm, '```')
     .replace(/^=+(?= \S)/gm, (marks) => '#'.repeat(marks.length));
 
+const LOGIN_BANNER =
+  /^(Last (failed )?login:|Activate the web console|Script (started|done)|login as:|Register this system with).*/gm;
+
 /** Without what terminals and other systems add. In a page without headings, its numbered steps become them. */
 function plainText(written: string): string {
   const text = written
     .replace(/^\ufeff|\u200b/g, '')
     .replace(/\r+\n|\r/g, '\n')
     .replace(/\x1b(\[[\d;?]*[A-Za-z]|\][^\x07]*\x07)/g, '')
-    .replace(/[\u00a0\u3000]/g, ' ');
+    .replace(/[\u00a0\u3000]/g, ' ')
+    .replace(LOGIN_BANNER, '');
   if (/^\[source\b.*\]\n----$/m.test(text)) return fromAsciiDoc(text);
   return /^(#{2,3} |```)/m.test(text)
     ? text

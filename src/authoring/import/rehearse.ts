@@ -10,6 +10,7 @@ import { editedFile } from './entries';
 import type { Command } from './exercise';
 import { hiddenError } from './hidden-error';
 import { ScriptWriter, SETS_UP_SHELL } from './script-form';
+import { endsRemoteMachine } from './shutdowns';
 
 /** A step of the solution, and the line of the exercise that it comes from. */
 export interface Played extends Step {
@@ -31,7 +32,7 @@ export interface Rehearsal {
 
 /** A cluster takes a while to notice these, so it can look idle just after them. */
 const NOTICED_LATE =
-  /pcs cluster (start|stop)|--start\b|stonith fence|sysrq-trigger|virsh (destroy|start|reset|shutdown|reboot)|^(systemctl )?(poweroff|halt|shutdown)|\bp?kill(all)?\b/;
+  /pcs cluster (start|stop)|--start\b|stonith fence|^ssh .*(reboot|poweroff|shutdown)|sysrq-trigger|virsh (destroy|start|reset|shutdown|reboot)|^(systemctl )?(poweroff|halt|shutdown)|\bp?kill(all)?\b/;
 const NOT_FOUND = 127;
 const ASKS = /^(inactive|disabled|failed|no|0|)\s*$|\n\s*Active: /;
 const NOTICE_MS = 40_000;
@@ -124,13 +125,15 @@ export async function rehearse(
 /** A failure that the author intends, or an exit status that only answers a question, as that of `systemctl is-active` does. */
 function isExpected(
   { output, mayFail }: Command,
-  { machine }: Step,
+  { machine, command }: Step,
   outcome: Outcome,
   before: World,
   isLook: boolean,
 ): boolean {
   const isRunning = (world: World) => entryOf(world.machines, machine)?.power === 'running';
   if (isRunning(before) && !isRunning(outcome.world)) return true;
+  if (endsRemoteMachine(command, outcome.stderr)) return true;
+
   const isShown = SHOWN_ERROR.test(output.join('\n'));
   if (!isLook) return isShown && mayFail === true;
   return (

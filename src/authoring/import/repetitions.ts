@@ -26,7 +26,9 @@ function repeatedIn(shown: readonly Placed[], given: readonly Placed[]): Placed[
   if (detailOf(shown) <= detailOf(given)) return [];
   const opening = shown.slice(0, given.length);
   const repeats = (one: Placed, other: Placed) =>
-    textOf(one) === textOf(other) && one.machines.every((machine) => other.machines.includes(machine));
+    textOf(one) === textOf(other) &&
+    (other.input.length === 0 || one.input[0] === other.input[0]) &&
+    one.machines.every((machine) => other.machines.includes(machine));
   const isGiven = (one: Placed) => given.some((other) => repeats(one, other));
   if (shown.every(isGiven)) return [...shown];
   return opening.every(isGiven) ? opening : [];

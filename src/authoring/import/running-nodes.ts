@@ -1,6 +1,7 @@
 /** Once a text has taken a node down, its reader goes on at another, even if it doesn't say so. */
 
 import { type Cast, machineOf } from './cast';
+import { ACTIVE_NODE, IDLE_NODE } from './directions';
 import type { Entry } from './entries';
 
 const STOPS =
@@ -8,6 +9,7 @@ const STOPS =
 const STARTS = /^(?:pcs cluster|virsh) start(?: ([\w.-]+))?|^systemctl start (?:corosync|pacemaker)/;
 const VACATES = /^pcs (?:node standby|stonith fence|resource ban \S+|resource move \S+(?= --|$))(?: (\w[\w.-]*))?/;
 const ATTRACTS = /^pcs (?:resource move\S* \S+|constraint location \S+ prefers) (\w[\w.-]*)/;
+const RESTS = /^pcs node standby(?: (\w[\w.-]*))?/;
 const NEEDS_CLUSTER =
   /^(pcs (status|resource|constraint|node|stonith|property|quorum status|cluster (status|start \w))|crm_mon|curl)/;
 
@@ -16,9 +18,18 @@ export class RunningNodes {
 
   /** The node that has the service, going by the commands so far. */
   active: string;
+  /** The node that is in standby. */
+  resting?: string;
 
   constructor(readonly cast: Cast) {
     this.active = cast.nodes[0] ?? '';
+  }
+
+  /** The node that a role stands for by now. Any other machine stands for itself. */
+  resolve(machine: string): string {
+    if (machine === ACTIVE_NODE) return this.active;
+    if (machine !== IDLE_NODE) return machine;
+    return this.resting ?? [...this.#down, ...this.cast.nodes].find((node) => node !== this.active) ?? this.active;
   }
 
   /** Takes each entry in turn, with the machines that the text gives it. */
@@ -35,6 +46,7 @@ export class RunningNodes {
     };
     for (const node of meantBy(STOPS.exec(text))) this.#down.add(node);
     for (const node of meantBy(STARTS.exec(text))) this.#down.delete(node);
+    this.resting = text.startsWith('pcs node unstandby') ? undefined : (meantBy(RESTS.exec(text))[0] ?? this.resting);
 
     if (this.#down.has(this.active) || meantBy(VACATES.exec(text)).includes(this.active))
       this.active = this.cast.nodes.find((node) => node !== this.active && !this.#down.has(node)) ?? this.active;

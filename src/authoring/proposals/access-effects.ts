@@ -19,21 +19,31 @@ export function* accessEffects({ world, start, typed }: Context): Effects {
   const resources = primitivesOf(start).filter((primitive) => primitive.class !== 'stonith');
   const tries = [
     // Whatever the ACLs say, some commands of pcs need a login to pcsd.
-    'cibadmin --query',
-    'crm_attribute --name maintenance-mode --update true',
-    ...resources.slice(0, RESOURCES_MAX).map(({ id }) => `crm_resource -r ${id} --meta -p target-role -v Stopped`),
+    { command: 'cibadmin --query', ko: '클러스터 구성을 조회할', en: "read the cluster's configuration" },
+    {
+      command: 'crm_attribute --name maintenance-mode --update true',
+      ko: '클러스터 속성을 변경할',
+      en: "change the cluster's properties",
+    },
+    ...resources
+      .slice(0, RESOURCES_MAX)
+      .map(({ id }) => ({
+        command: `crm_resource -r ${id} --meta -p target-role -v Stopped`,
+        ko: `${id} 리소스를 중지할`,
+        en: `stop ${id}`,
+      })),
   ];
   for (const user of membersOn(machine).filter((name) => name !== 'hacluster'))
-    for (const command of tries) {
+    for (const { command, ko, en } of tries) {
       const run = `su - ${user} -c ${quoteSingle(command)}`;
-      const allowed = shownBy('purpose', `${user} may`, machine.name, run, (all) => ({
-        ko: `${user} 계정으로 다음 명령을 실행할 수 있습니다: ${all}`,
-        en: `${user} may run: ${all}.`,
+      const allowed = shownBy('purpose', `${user} may ${en}`, machine.name, run, () => ({
+        ko: `${user} 계정은 ${ko} 수 있습니다.`,
+        en: `${user} may ${en}.`,
       }));
-      const refused = shownBy('purpose', `${user} may not`, machine.name, `id ${user} && ! ${run}`, (all) => ({
-        ko: `${user} 계정으로 실행한 다음 명령은 거부됩니다: ${all}`,
-        en: `${user} is refused: ${all}.`,
+      const refused = shownBy('purpose', `${user} may not ${en}`, machine.name, `id ${user} && ! ${run}`, () => ({
+        ko: `${user} 계정은 ${ko} 수 없습니다.`,
+        en: `${user} may not ${en}.`,
       }));
-      for (const effect of [allowed, refused]) yield { ...effect, subject: command, mustLast: true };
+      for (const effect of [allowed, refused]) yield { ...effect, mustLast: true };
     }
 }

@@ -1,9 +1,13 @@
 import { groupBy } from '../../kernel/group';
 import { weakMemoize } from '../../kernel/memoize';
 import type { Goal } from '../../lab/format/model';
+import { weaknessesLeft } from '../../lab/grading/weaknesses';
 import { excuseFor } from '../../lab/prover/inessential';
+import { changedEffect, newWeakness } from '../../lab/prover/mutants/effects';
 import { harmfulEdits } from '../../lab/prover/mutants/harms';
+import { droppedOptions } from '../../lab/prover/mutants/options';
 import type { ScriptStep } from '../../simulation/scripts/script';
+import { joined } from '../../text/translated';
 import type { World } from '../../world/world';
 import { uniqueId } from '../lab-yaml';
 import { accessEffects } from './access-effects';
@@ -12,17 +16,21 @@ import { clusterEffects } from './cluster-effects';
 import { dataEffects } from './data-effects';
 import type { Context, Effect, GoalKind, Rank } from './effect';
 import { exclusionEffects } from './exclusion-effects';
+import { failoverEffects, TRIES_FAILOVER } from './failover-effects';
 import { type ChosenGoal, goalOf } from './goal-of';
 import { machineEffects } from './machine-effects';
 import { isMet, keyOf, Observer } from './observer';
 import { serviceEffects } from './service-effects';
 import { spareDiskEffects } from './spare-disks';
 import type { StateChooser } from './state-chooser';
-import { stateGoals } from './state-goals';
+import { ONLY_ONCE, stateGoals } from './state-goals';
 import { stepEffects } from './step-effects';
 import { storageEffects } from './storage-effects';
 
 const SOURCES = [clusterEffects, serviceEffects, dataEffects, storageEffects, machineEffects, accessEffects];
+
+/** pcs and the agent fill these in, so they aren't worth a stress test each. */
+const HAS_SAFE_DEFAULT = /^(op|monitor|start|stop|interval|timeout|cidr_netmask|nic)\b/;
 
 /** Effects that become one goal. */
 interface Choice {
@@ -63,7 +71,8 @@ export class GoalChooser {
     onAttempt: (done: number, of: number) => void,
   ): Promise<{ goals: ChosenGoal[]; unnoticed: ScriptStep[] }> {
     const edits = harmfulEdits(this.steps);
-    const attempts = this.steps.length + edits.length;
+    const drops = droppedOptions(this.steps).filter(({ change }) => !HAS_SAFE_DEFAULT.test(change));
+    const attempts = this.steps.length + edits.length + drops.length;
     onAttempt(0, attempts);
     await this.#choosePurposes();
     const unnoticed: ScriptStep[] = [];
@@ -79,6 +88,11 @@ export class GoalChooser {
       onAttempt(this.steps.length + index, attempts);
       await this.#cover(await attemptOf(states.slice(0, at + 1), steps), at);
     }
+    for (const [index, { at, steps }] of drops.entries()) {
+      onAttempt(attempts - drops.length + index, attempts);
+      const dropped = await attemptOf(states.slice(0, at + 1), steps);
+      if (await this.#passesThoughWeaker(dropped)) await this.#cover(dropped, at);
+    }
 
     const goals: ChosenGoal[] = [];
     for (const choice of this.#choices) goals.push(await this.#finished(choice));
@@ -92,10 +106,33 @@ export class GoalChooser {
     const moment = this.solved.states[this.steps[at + 1]?.machine === 'wait' ? at + 2 : at + 1] as World;
     return (
       (await this.#isNoticed(attempt)) ||
+      (await this.#chooseFailover(attempt, at, moment)) ||
       (!this.state.notices(attempt) && (await this.#chooseAgainst(attempt, at, moment, ['purpose', 'behaviour']))) ||
       this.state.demandAgainst(attempt, at, moment) ||
       this.#chooseAgainst(attempt, at, moment, ['trace'])
     );
+  }
+
+  /** What the prover objects to: the stress test finds a new weakness, and neither a goal nor the exam does. */
+  async #passesThoughWeaker(attempt: Attempt): Promise<boolean> {
+    const { end } = this.solved;
+    if (changedEffect(end, attempt.end) === undefined) return false;
+    if (this.state.notices(attempt) || (await this.#isNoticed(attempt))) return false;
+    return (await newWeakness(end, attempt.end)) !== undefined && (await weaknessesLeft(end, attempt.end)).length === 0;
+  }
+
+  /** For a step that only sends a service to another node, its arrival is the goal. */
+  async #chooseFailover(attempt: Attempt, at: number, moment: World): Promise<boolean> {
+    if (!TRIES_FAILOVER.test(this.steps[at]?.command ?? '') || this.state.lacksSetting(attempt)) return false;
+
+    for (const effect of failoverEffects({ ...this.context, world: moment })) {
+      const sees = (world: World) => this.#observer.sees(effect, world);
+      if (!(await sees(moment)) || (await someOf([...attempt.states, attempt.end], sees))) continue;
+
+      this.#choices.push({ effects: [effect], kind: 'latched' });
+      return true;
+    }
+    return false;
   }
 
   async #choosePurposes(): Promise<void> {
@@ -181,6 +218,7 @@ export class GoalChooser {
   async #finished({ effects, kind }: Choice): Promise<ChosenGoal> {
     const { name } = effects[0];
     const goal = { ...goalOf(effects), ...(kind !== 'plain' && { [kind]: true }) };
+    if (kind === 'latched') goal.text = joined(goal.text, ONLY_ONCE);
     if (kind === 'guard') return { name, goal, step: this.steps.length };
     // An effect that needs a moment belongs to the step that began it.
     const isThere = async (at: number) => {

@@ -1,9 +1,31 @@
 /** Membership, votes and fencing. */
 import { clustersOf } from '../../analysis/facts/clusters';
+import { fencedHosts } from '../../analysis/facts/meaning';
 import { worldFacts } from '../../analysis/facts/world-facts';
 import { entryOf } from '../../kernel/records';
 import { quoteIfNeeded } from '../../shell/bash/quote';
 import { type Context, celMember, celText, type Effects, heldBy, shownBy } from './effect';
+import { primitivesOf } from './selectors';
+
+/** A BMC's device that isn't told its node would also be asked to fence the others. A list and a map do equally well. */
+function* fenceTargets(context: Context): Effects {
+  for (const primitive of primitivesOf(context.world)) {
+    const node = primitive.class === 'stonith' && fencedHosts(primitive.parameters);
+    if (!node || /[ ,]/.test(node)) continue;
+
+    yield {
+      name: 'fence devices',
+      subject: node,
+      rank: 'behaviour',
+      causedBy: /pcmk_host_/,
+      text: (all) => ({
+        ko: `다음 노드마다 그 노드만 펜싱하는 장치가 있습니다: ${all}`,
+        en: `Each of these nodes has a device that fences only that node: ${all}.`,
+      }),
+      seen: { check: { running: `${primitive.type} fences~${node}` } },
+    };
+  }
+}
 
 export function* clusterEffects(context: Context): Effects {
   const { world, prescribed, typed } = context;
@@ -14,10 +36,11 @@ export function* clusterEffects(context: Context): Effects {
   if (!cluster || witness === undefined || !facts) return;
   const subject = `machines${celMember(witness)}.cluster`;
 
+  const isWhole = members.length === cluster.nodes.length;
   for (const member of members)
     yield shownBy('purpose', 'cluster', member, `test $(crm_node -p | wc -w) = ${members.length}`, (all) => ({
-      ko: `다음 노드가 하나의 클러스터를 이룹니다: ${all}`,
-      en: `These nodes form one cluster: ${all}.`,
+      ko: isWhole ? `다음 노드가 하나의 클러스터를 이룹니다: ${all}` : `클러스터에 다음 노드만 남아 있습니다: ${all}`,
+      en: isWhole ? `These nodes form one cluster: ${all}.` : `The cluster is down to ${all}.`,
     }));
   if (prescribed.has(facts.name)) {
     const run = `corosync-cmapctl totem.cluster_name | grep -w ${quoteIfNeeded(facts.name)}`;
@@ -34,6 +57,7 @@ export function* clusterEffects(context: Context): Effects {
     seen: { check: { fenceable: 'all' } },
     mustLast: typed.includes('pcs stonith '),
   };
+  yield* fenceTargets(context);
   if (facts.votes !== members.length)
     yield heldBy('purpose', 'votes', '', `${subject}.votes == ${facts.votes}`, () => ({
       ko: `클러스터에 표가 ${facts.votes}개 있습니다.`,

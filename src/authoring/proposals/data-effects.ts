@@ -1,7 +1,7 @@
 /** Data that must follow its service. It is looked for wherever that runs, so the judge looks again after each takeover. */
 import { quoteIfNeeded } from '../../shell/bash/quote';
 import { captures, unique } from '../site/source';
-import { type Context, type Effects, shownBy } from './effect';
+import { type Context, celCall, celText, type Effects, heldBy, shownBy } from './effect';
 import { type Named, nameOf, primitivesOf } from './selectors';
 
 const DATABASE = /\b(?:create database (?:if not exists )?\W?|createdb |mysqladmin create )(\w+)/gi;
@@ -40,10 +40,23 @@ function* files({ primitive: { directory }, selector }: Named, { typed }: Contex
     }));
 }
 
+/** Clients lose their locks in a takeover unless the server's records move too. Any directory on the shared disk will do. */
+function* nfsState({ primitive: { parameters }, selector, label }: Named, { world }: Context): Effects {
+  for (const { directory } of primitivesOf(world)) {
+    if (!directory || !parameters.nfs_shared_infodir?.startsWith(`${directory}/`)) continue;
+
+    const holds = `${celCall('parameter', selector, 'nfs_shared_infodir')}.startsWith(${celText(`${directory}/`)})`;
+    yield heldBy('purpose', 'nfs state', label, holds, () => ({
+      ko: `NFS 서버가 상태 정보를 공유 스토리지의 ${directory} 아래에 저장합니다.`,
+      en: `The NFS server keeps its state on the shared storage, below ${directory}.`,
+    }));
+  }
+}
+
 export function* dataEffects(context: Context): Effects {
   for (const primitive of primitivesOf(context.world)) {
     const resource = nameOf(primitive, context);
-    for (const effect of [...databases(resource, context), ...files(resource, context)])
+    for (const effect of [...databases(resource, context), ...files(resource, context), ...nfsState(resource, context)])
       yield { ...effect, mustLast: true };
   }
 }

@@ -17,7 +17,7 @@ export interface ChosenGoal {
 const LOOKS: readonly (readonly [reads: RegExp, command: string])[] = [
   [/\.(votes|quorumOptions)\b/, 'corosync-quorumtool'],
   [/\b(runs|resource)\(|\.cluster\./, 'pcs status'],
-  [/\bpreference\(/, 'pcs config'],
+  [/\b(preference|parameter)\(/, 'pcs config'],
 ];
 
 function otherwiseOf(holds: string): Translated {

@@ -11,6 +11,9 @@ import type { Proposal } from './proposal';
 /** The most that is promised comes first. */
 const FAULTS: readonly PromisedFault[][] = [['power-off', 'kill'], ['power-off']];
 
+/** Each service takes seconds to try, so only the newest are. */
+const SERVICES_MAX = 3;
+
 const proposalOf = (name: string, promise: PromiseFile): Proposal => ({ name, text: promiseTitle(promise), promise });
 
 /** The promises that a solution keeps, which is found by judging it. `source` is a lab.yaml with all goals. */
@@ -29,11 +32,12 @@ export async function proposePromises(
   if (nodes.length === 0) return [];
 
   const proposals: Proposal[] = [];
-  // Each service takes seconds to try, so only the newest is.
-  const service = services.findLast((each) => addressesOf(each).length > 0) ?? services.at(-1);
-  const last = service?.primitives.at(-1);
-  const name = service && last && (addressesOf(service).at(-1) ?? selectorOf(last.id));
-  if (service && name !== undefined) {
+  const addressed = services.filter((each) => addressesOf(each).length > 0);
+  for (const service of addressed.length > 0 ? addressed.slice(-SERVICES_MAX) : services.slice(-1)) {
+    const last = service.primitives.at(-1);
+    if (!last) continue;
+
+    const name = addressesOf(service).at(-1) ?? selectorOf(last.id);
     const claims = { served: name, ...(service.kind !== 'clone' && { oneHolder: name }) };
     const hasData = service.primitives.some(({ directory }) => directory);
     const candidates = FAULTS.flatMap((under) =>

@@ -28,4 +28,8 @@ export interface Proposed {
   readonly unnoticed: readonly ScriptStep[];
   readonly unchecked: readonly Unchecked[];
   readonly tolerated: Tolerated;
+  /** What was seen of each tolerated weakness. */
+  readonly weaknesses: readonly Translated[];
+  /** These aren't tolerated, so the lab's proof fails. */
+  readonly failedTakeovers: readonly Translated[];
 }

@@ -1,7 +1,5 @@
-import { clustersOf } from '../../analysis/facts/clusters';
 import { featuresOf } from '../../lab/format/features';
 import type { LabFiles } from '../../lab/format/files';
-import { weaknessesLeft } from '../../lab/grading/weaknesses';
 import { asksFor } from '../../lab/prover/mutants/task';
 import type { ScriptStep } from '../../simulation/scripts/script';
 import type { World } from '../../world/world';
@@ -17,6 +15,7 @@ import { proposePromises } from './promises';
 import type { Proposed } from './proposal';
 import { nameOf, primitivesOf } from './selectors';
 import { StateChooser } from './state-chooser';
+import { tolerancesFor } from './tolerances';
 import { uncheckedValues } from './unchecked';
 
 /** Long enough to change a timestamp's minutes and seconds. */
@@ -57,9 +56,7 @@ export async function propose(
   onProgress?.({ stage: 'faults', done: 0, of: 2 });
   const withGoals = addProposals(source, proposals, []) ?? '';
   const lab = gradableLab({ ...files, 'lab.yaml': withGoals }) ?? undefined;
-  // Without a cluster there is nothing to test, so students needn't.
-  const tolerated =
-    clustersOf(solved.end).length === 0 ? 'all' : await weaknessesLeft(start, solved.end, [], undefined, lab);
+  const tolerances = await tolerancesFor(start, solved.end, prose, lab);
   const { format = 1, promises: stated } = fieldsOf(source);
   const lacksPromises = featuresOf({ format: Number(format) }).promises && !stated && steps.length > 0;
   const selectorOf = (id: string) => {
@@ -68,5 +65,5 @@ export async function propose(
   };
   onProgress?.({ stage: 'faults', done: 1, of: 2 });
   const promises = lacksPromises ? await proposePromises(solved.end, withGoals, selectorOf) : [];
-  return { proposals: [...proposals, ...promises], unnoticed, unchecked, tolerated };
+  return { proposals: [...proposals, ...promises], unnoticed, unchecked, ...tolerances };
 }

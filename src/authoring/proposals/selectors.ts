@@ -66,5 +66,7 @@ export function nameOf(primitive: Primitive, { world, start, prescribed, prose }
   const server = serverOf(type, prose);
   if (server && alikeIn().length === 1) return { primitive, selector: server.agents.join('|'), label: server.name };
   if (primitive.address) return { primitive, selector: type + detail, label: `IP ${primitive.address}` };
+  // These agents say nothing about what a resource is for.
+  if (/^(Dummy|Stateful|Delay|anything)$/.test(type)) return { primitive, selector: type, label: `${id} (${type})` };
   return { primitive, selector: type + detail, label: value ? `${type} (${value})` : type };
 }

@@ -4,6 +4,7 @@ import { statementOf } from '../../lab/effects';
 import { isOfCluster } from '../../lab/effects/fact';
 import { RELATION } from '../../lab/grading/state/resource';
 import type { Translated } from '../../text/translated';
+import { purposeOf } from './purposes';
 import type { Change } from './state-changes';
 
 const AT_BOOT = / (permanent|at boot)$/;
@@ -28,6 +29,23 @@ function clauseOf({ key, value, label, other }: Change): Translated {
   return { ko: statementOf(named, `${bound} 초과`, label).ko, en: statementOf(named, `more than ${bound}`, label).en };
 }
 
+const listed = (names: readonly string[]) => new Intl.ListFormat('en-GB').format(names);
+
+/** One clause for all the resources that are kept with the same one. */
+function togetherness({ key, value, other }: Change, all: readonly Change[]): Translated | undefined {
+  if (!key.startsWith('with ') || value !== true || !other) return undefined;
+
+  const names = [other, ...all.flatMap((each) => (each.key === key && each.value === true ? each.label : []))];
+  return {
+    ko: `${names.join(', ')} 리소스가 항상 같은 노드에서 실행됩니다`,
+    en: `${listed(names)} always run on the same node`,
+  };
+}
+
+/** A file that has a text or an owner exists. */
+const goesWithoutSaying = ({ subject, key }: Change, all: readonly Change[]) =>
+  /^file \S+$/.test(key) && all.some((each) => each.subject === subject && each.key.startsWith(`${key} `));
+
 export function sentencesFor(changes: readonly Change[]): Translated[] {
   const twinsOf = ({ subject, key, value }: Change) =>
     changes.filter(
@@ -39,9 +57,9 @@ export function sentencesFor(changes: readonly Change[]): Translated[] {
 
   const clauses = changes.flatMap((change) => {
     const isLasting = twinsOf(change).length > 1;
-    if (isLasting && AT_BOOT.test(change.key)) return [];
+    if ((isLasting && AT_BOOT.test(change.key)) || goesWithoutSaying(change, changes)) return [];
 
-    const { ko, en } = clauseOf(change);
+    const { ko, en } = togetherness(change, changes) ?? purposeOf(change) ?? clauseOf(change);
     const machine = isOfCluster(change.subject) ? '' : change.subject;
     return isLasting
       ? { machine, ko: `지금도 재부팅 후에도 ${ko}`, en: `${en}, also after a reboot` }
@@ -57,7 +75,7 @@ export function sentencesFor(changes: readonly Change[]): Translated[] {
     if (isSaid) return { ko: `${ko}.`, en: `${en.replace(/^the/, 'The')}.` };
     return {
       ko: `${machines.join(', ')}${EXISTENCE.test(ko) ? '에' : '에서'} ${ko}.`,
-      en: `On ${new Intl.ListFormat('en-GB').format(machines)}, ${en}.`,
+      en: `On ${listed(machines)}, ${en}.`,
     };
   });
 }

@@ -160,7 +160,8 @@ function* placement(resource: Named, { world, start, typed, prescribed, prose }:
         en: `The resources are grouped as ${all}.`,
       }),
     );
-  if (typed.includes('resource-stickiness')) yield noFailback(resource, world);
+  const isSticky = typed.includes('resource-stickiness');
+  if (isSticky) yield noFailback(resource, world);
 
   yield* connectivity(resource, world);
 
@@ -177,7 +178,8 @@ function* placement(resource: Named, { world, start, typed, prescribed, prose }:
   yield {
     name: `${service} place`,
     subject: label,
-    rank: isPreferred ? 'purpose' : 'trace',
+    // A sticky resource stays wherever a student's own test has left it.
+    rank: isPreferred && !isSticky ? 'purpose' : 'trace',
     causedBy: /\b(pcs|crm_\w+|cibadmin|attrd_updater|virsh|reboot)\b/,
     text: () => ({ ko: `${label} 리소스가 ${holder}에서 실행됩니다.`, en: `${label} runs on ${holder}.` }),
     seen: { check: { running: { resource: selector, on: holder } } },

@@ -93,7 +93,12 @@ function placesOf(from: World, context: Context): Place[] {
 
     // A shared volume is asked for on the first machine that finds it.
     const isRepeated = key.startsWith('volume ') && entries.find((each) => each.key === key) !== entry;
-    return !isRepeated && isAuthors(entry, context) ? { subject, label: subject, key } : [];
+    // A node learns what another has written on a shared disk only when it uses the disk.
+    const isOldNews =
+      /^disk \S+ format$/.test(key) &&
+      primitivesOf(from).some(({ directory }) => directory) &&
+      Object.keys(from.machines).some((name) => valueIn(from, name, key) === entry.value);
+    return !isRepeated && !isOldNews && isAuthors(entry, context) ? { subject, label: subject, key } : [];
   });
 }
 

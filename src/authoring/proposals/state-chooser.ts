@@ -51,6 +51,10 @@ export class StateChooser {
     );
   }
 
+  lacksSetting({ end }: Attempt): boolean {
+    return this.#lastingChanges(end).some(({ key }) => !MEANS.test(key));
+  }
+
   /** Demands all that an attempt lacks. It differs in the step `at`, which has had its effect at `moment`. False if nothing shows that. */
   demandAgainst(attempt: Attempt, at: number, moment: World): boolean {
     const differences = this.#lastingChanges(attempt.end);

@@ -7,7 +7,10 @@ import type { ChosenGoal } from './goal-of';
 import { sentencesFor } from './sentences';
 import type { Demanded } from './state-chooser';
 
-const ONLY_ONCE = { ko: '실습 중에 한 번만 이 상태가 되면 됩니다.', en: 'This only has to be so once during the lab.' };
+export const ONLY_ONCE = {
+  ko: '실습 중에 한 번만 이 상태가 되면 됩니다.',
+  en: 'This only has to be so once during the lab.',
+};
 
 /** Entries of one name become one goal. */
 function goalName({ subject, key, other }: Demanded): string {

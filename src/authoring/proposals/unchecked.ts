@@ -1,7 +1,7 @@
 /** Lists what a solution sets and no proposed goal checks directly. */
 import { readCommandLine } from '../../shell/bash/command-line';
 import { isDirective, type ScriptStep } from '../../simulation/scripts/script';
-import { inBoth } from '../../text/translated';
+import { joined } from '../../text/translated';
 import type { ChosenGoal } from './goal-of';
 import type { Unchecked } from './proposal';
 import { sentencesFor } from './sentences';
@@ -16,6 +16,8 @@ const SHORT_OPTION = /^-[a-xzA-Z]$/;
 /** Subcommands are plain words in the middle. Whatever else pcs is given without a name is in the state. */
 function isValue(word: string, at: number, words: readonly string[]): boolean {
   if (at === 0 || /[$`]|^(id=|--wait)/.test(word)) return false;
+  // What a script of sed writes shows in its file.
+  if (words[0] === 'sed') return false;
   if (word.includes('=')) return true;
   if (words[0] === 'pcs' || word.startsWith('-')) return false;
   return /[^a-z-]/.test(word) || SHORT_OPTION.test(words[at - 1] ?? '');
@@ -61,9 +63,9 @@ export function uncheckedValues(
       .filter((step) => step.line === line && !isDirective(step) && !unnoticed.includes(step))
       .flatMap(({ command }) => valuesIn(command).filter((text) => !isKnown(text)));
     const sentences = sentencesFor(changes.filter(({ step }) => (steps[step]?.line ?? 1) === line));
-    return inBoth((language) =>
-      [...sentences.map((each) => each[language]), [...new Set(typed)].join(' · ')].join(' ').trim(),
-    );
+    const values = [...new Set(typed)].join(' · ');
+    const rest = { ko: `입력한 값은 ${values}입니다.`, en: `The command gives ${values}.` };
+    return joined(...sentences, ...(values === '' ? [] : [rest]));
   };
   return [...new Set(steps.map(({ line }) => line))]
     .map((line) => ({ line, values: ofLine(line) }))

@@ -4,6 +4,7 @@ import { editedFile } from '../../authoring/import/entries';
 import type { Command } from '../../authoring/import/exercise';
 import { hiddenError } from '../../authoring/import/hidden-error';
 import { ScriptWriter } from '../../authoring/import/script-form';
+import { ENDS_MACHINE, endsRemoteMachine } from '../../authoring/import/shutdowns';
 import { entryOf } from '../../kernel/records';
 import { describeEffects, effectsBetween, principal } from '../../lab/effects';
 import { Sandbox, STEP_LIMIT_MS } from '../../simulation/scripts/sandbox';
@@ -18,8 +19,6 @@ import type { Procedure } from './procedure';
 const NOTICE_MS = 60_000;
 const REST_MAX_MS = 120_000;
 const KILLED = 137;
-/** Any other command that dies with its machine has failed. */
-const ENDS_OWN_MACHINE = /\b(reboot|poweroff|halt|shutdown|init [06]|sysrq-trigger|stonith fence)\b/;
 const LINK_FIELDS = ['nics', 'up', 'plugged', 'addresses', 'address', 'sockets', 'port'];
 
 const DANGERS: Readonly<Record<`danger.${Danger['kind']}`, string>> = {
@@ -132,7 +131,8 @@ export class Player {
     print(printed);
     print(simulation.processes.notices.take(simulation.world));
 
-    if (status === KILLED && ENDS_OWN_MACHINE.test(cmd)) return simulation.waitForReboots(before, [node]);
+    if (status === KILLED && ENDS_MACHINE.test(cmd)) return simulation.waitForReboots(before, [node]);
+    if (endsRemoteMachine(cmd, printed)) return simulation.waitForReboots(before);
     if (shown && isExpected(shown, status, printed)) return;
     if (status !== 0) throw new CheckFailure(line, `exit status ${status} on ${node}: ${cmd.split('\n')[0]}`);
 

@@ -44,10 +44,11 @@ export async function readProcedure(file: string, text: string, options: WorldOp
   const guide = await readGuide(prose, { file, topology: isWorldGiven ? topologyOf(named) : undefined });
   const steps = entries ?? withDirectives(guide.steps, directives);
   const { password } = guide;
-  if (isWorldGiven) return { world: named, steps, password, assumptions: [] };
+  const unplayed = entries ? [] : guide.unplayed.map(({ line, message }) => `${file}:${line}: ${message.en}`);
+  if (isWorldGiven) return { world: named, steps, password, assumptions: unplayed };
 
   const world = await withToolSet(await preparedSite(guide, Number(options.seed)), chosenTools(options));
-  return { world, steps, password, assumptions: guide.assumptions.map(({ en }) => en) };
+  return { world, steps, password, assumptions: [...guide.assumptions.map(({ en }) => en), ...unplayed] };
 }
 
 /** Null for text that `run` doesn't read, such as a terminal's log with its output. */

@@ -147,7 +147,7 @@ const en = {
   noProposals: 'Record or write solution.sh, then press Propose goals.',
   nothingChanged: 'solution.sh has no further effect to propose. To check anything else, write a goal with succeeds.',
   addGoals: (count: number) => `Add ${count} to lab.yaml`,
-  tolerated: (ids: string) => `The solution leaves these weaknesses, so students may too: ${ids}`,
+  tolerated: (seen: string) => `The solution leaves these weaknesses, so students may too: ${seen}`,
   unnoticed: (line: number, machine: string) =>
     `No goal needs line ${line} of solution.sh (${machine}). Write a goal for it, or delete the line.`,
   unchecked: (line: number, values: string) =>
@@ -305,7 +305,7 @@ const ko: StudioMessages = {
   nothingChanged:
     'solution.sh에서 새로 제안할 결과를 찾지 못했습니다. succeeds를 쓰면 명령으로 볼 수 있는 것은 무엇이든 확인할 수 있습니다.',
   addGoals: (count) => `lab.yaml에 ${count}개 추가`,
-  tolerated: (ids) => `풀이가 다음 약점을 남기므로 학생에게도 허용합니다: ${ids}`,
+  tolerated: (seen) => `풀이가 다음 약점을 남기므로 학생에게도 허용합니다: ${seen}`,
   unnoticed: (line, machine) =>
     `solution.sh의 ${line}번째 줄(${machine})은 어떤 목표에도 필요하지 않습니다. 목표를 추가하거나 줄을 지우십시오.`,
   unchecked: (line, values) => `solution.sh의 ${line}번째 줄에서 제안된 목표가 직접 확인하지 않는 내용: ${values}`,

@@ -75,17 +75,21 @@ async function* newWeaknesses(
 }
 
 /** What a lab has to tolerate, besides `tolerated`, for a solution to pass. With `lab`, its goals are sampled too. */
-export async function weaknessesLeft(
+export async function findWeaknesses(
   start: World,
   solved: World,
   tolerated: readonly Tolerance[] = [],
   features = featuresOf({ format: LAB_FORMAT }),
   lab?: Lab,
-): Promise<WeaknessId[]> {
-  const ids = new Set<WeaknessId>();
-  for await (const found of newWeaknesses(async () => start, solved, tolerated, features, lab))
-    for (const { id } of found) ids.add(id);
-  return [...ids];
+): Promise<Weakness[]> {
+  const all: Weakness[] = [];
+  for await (const found of newWeaknesses(async () => start, solved, tolerated, features, lab)) all.push(...found);
+  return all;
+}
+
+/** The same, as `tolerated` names them. */
+export async function weaknessesLeft(...search: Parameters<typeof findWeaknesses>): Promise<WeaknessId[]> {
+  return [...new Set((await findWeaknesses(...search)).map(({ id }) => id))];
 }
 
 export async function compareWithStart(

@@ -21,6 +21,11 @@ function renamings(step: ScriptStep, id: string, renamed: string): Edit[] {
   );
 }
 
+/** A loop, a variable or a nested script may spell an id where no renaming finds it. */
+const mayCompute = ({ command }: ScriptStep, id: string) =>
+  /\b(pcs|crm_\w+) [^;\n]*[${]|\b(bash|sh|su|xargs) .*\b(pcs|crm_\w+) /s.test(command) &&
+  command.includes(id.slice(0, -1));
+
 /** The solution with another name for each id that it defines, unless the lab prescribes it or the start has it. */
 export function renamedIds(lab: Lab, steps: readonly ScriptStep[], existing: ReadonlySet<string>): Mutant[] {
   const kept = new Set([...wordsOfTask(lab), ...existing]);
@@ -29,6 +34,8 @@ export function renamedIds(lab: Lab, steps: readonly ScriptStep[], existing: Rea
       .flatMap((words) => [...textOf(words).matchAll(DEFINITION)])
       .flatMap(([, id = '']) => {
         if (kept.has(id) || kept.has(`${id}-clone`)) return [];
+        if (steps.some((each) => mayCompute(each, id))) return [];
+
         kept.add(id);
         const renamed = `my-${id}`;
         const rest = steps.slice(at).map((later) => edited(later, renamings(later, id, renamed)));

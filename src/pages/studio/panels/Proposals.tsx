@@ -2,6 +2,7 @@ import { useState } from 'react';
 import { yamlText } from '../../../authoring/lab-yaml';
 import { addProposals } from '../../../authoring/proposals/add-proposals';
 import type { Proposal } from '../../../authoring/proposals/proposal';
+import { joined } from '../../../text/translated';
 import { useMessages, useTranslate } from '../../messages';
 import { showFile, updateFiles, useDraft } from '../drafts/draft';
 import { showPanel } from '../layout';
@@ -46,8 +47,11 @@ export function Proposals() {
   );
   return (
     <Pane name="proposals" head={head}>
-      {proposed.tolerated !== 'all' && proposed.tolerated.length > 0 && (
-        <p className="is-warn">{t.tolerated(proposed.tolerated.join(', '))}</p>
+      {proposed.failedTakeovers.length > 0 && (
+        <p className="is-warn">{translate(joined(...proposed.failedTakeovers))}</p>
+      )}
+      {proposed.weaknesses.length > 0 && (
+        <p className="is-warn">{t.tolerated(translate(joined(...proposed.weaknesses)))}</p>
       )}
       <ul className="rows">
         {proposed.proposals.map((proposal) => (
