@@ -27,6 +27,11 @@ const REPAIRS: Readonly<Record<string, string>> = {
   'indented-crlf.wrong.sh': 'Welcome to ACME',
 };
 
+const PROMISES: Readonly<Record<string, string>> = {
+  'nfs-ko.md': 'served: 10.0.7.100',
+  'racks.txt': 'served: 10.61.8.53',
+};
+
 describe('an exercise becomes a lab that is proved, and that grades other attempts rightly', () => {
   for (const file of listFolder(FOLDER))
     test(file, { ...RELEASE_ONLY, timeout: 900_000 }, async () => {
@@ -34,6 +39,8 @@ describe('an exercise becomes a lab that is proved, and that grades other attemp
       expect(problems).toEqual([]);
       const { findings } = await checkLab(files, { find });
       expect(findings.flatMap((each) => each.problems.map((problem) => problemText(problem, 'en')))).toEqual([]);
+
+      if (file in PROMISES) expect(files['lab.yaml']).toContain(PROMISES[file]);
 
       const lab = readLab(null, files);
       const start = await labWorld(lab, 1, find);
@@ -225,6 +232,14 @@ test.each([
     expect((await checkLab(files, { find, only: ['exam'] })).holds).toBe(isAccepted);
   },
 );
+
+test('a command that fails on the guessed node is typed where it works', async () => {
+  const { files, problems } = await imported(
+    'node1# date\nnode2# touch /srv/a\n\n## On the active node\n\n$ cp /srv/a /srv/b',
+  );
+  expect(problems).toEqual([]);
+  expect(files['en.md']).toContain('```sh node2\ncp /srv/a /srv/b');
+});
 
 test('a corrected description is used, and a named world renames', async () => {
   const exercise = { file: 'a.md', text: 'web1# groupadd staff' };

@@ -6,12 +6,11 @@ import { withOwnNames } from './further-machines';
 import type { IsCommand } from './known-commands';
 import { otherSystemTest } from './other-systems';
 import { type Part, partsOf } from './parts';
-import { Placer } from './places';
+import { type Placement, Placer } from './places';
 import { withoutRepetitions } from './repetitions';
 
 /** An entry with its machines. */
-export interface Command extends Entry {
-  readonly machines: readonly string[];
+export interface Command extends Entry, Placement {
   /** The words around it speak of a failure. */
   readonly mayFail?: boolean;
   /** What is to be written into a file, where the author uses an editor or only shows the text. */
@@ -85,7 +84,7 @@ function inlineCommands({ lines, line: first }: Part, entries: readonly Entry[],
     const to = entry.line - first + 1;
     placer.read(lines.slice(Math.min(from, to - 1), to).join('\n'));
     from = to;
-    return placer.place([entry]).map((machines) => ({ ...entry, machines }));
+    return placer.place([entry]).map((placement) => ({ ...entry, ...placement }));
   });
 
   placer.read(lines.slice(from).join('\n'));
@@ -121,7 +120,7 @@ export function passagesOf(text: string, isCommand: IsCommand, cast: Cast): Pass
         ]
       : [];
     const all = [...entries, ...shown];
-    const commands = placer.place(all).map((machines, index): Command => {
+    const commands = placer.place(all).map((placement, index): Command => {
       const entry = all[index] as Entry;
       const edited = editedFile(entry.command) ?? fileShownBy(entry, proseAt(at - 1), typed);
       const around = [
@@ -135,13 +134,13 @@ export function passagesOf(text: string, isCommand: IsCommand, cast: Cast): Pass
           .trim()
           .split(/\n\n|^#/)[0],
       ];
-      if (edited === undefined) return { ...entry, machines, mayFail: FAILS.test(around.join(' ')) };
+      if (edited === undefined) return { ...entry, ...placement, mayFail: FAILS.test(around.join(' ')) };
       if (entry.output.some((line) => /^\s*[^\s#]/.test(line)))
-        return { ...entry, machines, file: { path: edited, lines: entry.output } };
+        return { ...entry, ...placement, file: { path: edited, lines: entry.output } };
       const next = index === all.length - 1 ? [at + 1, at + 2].find(isFileText) : undefined;
       const content = next === undefined ? undefined : found[next]?.[0];
       if (content) consumed.add(content);
-      return { ...entry, machines, file: content && { path: edited, lines: content.lines } };
+      return { ...entry, ...placement, file: content && { path: edited, lines: content.lines } };
     });
     return { part, commands: commands.flatMap((command) => withOwnNames(command, text)) };
   });

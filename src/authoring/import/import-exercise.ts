@@ -62,7 +62,7 @@ export async function importExercise(exercise: Exercise, options: ImportOptions)
   const { start, title, unsupplied, draft, begun, rehearsal } = await playedWhereItFits(document, options);
   const { passages, world, renamed = [] } = start;
   const assumptions = start.assumptions.filter((each) => !unsupplied.has(each[language]));
-  const { steps, idle, ofUsers } = rehearsal;
+  const { steps, idle, ofUsers, moved } = rehearsal;
   const solution = steps.filter(({ error }) => error === undefined);
   const proposed = await propose(draft, begun, solution, options.onProgress);
   const { proposals, unnoticed, tolerated } = proposed;
@@ -78,6 +78,7 @@ export async function importExercise(exercise: Exercise, options: ImportOptions)
     title,
     goals,
     ofUsers,
+    moved,
     isTask: (command) => options.asTasks === true && !idle.includes(command),
   });
   const files = {

@@ -24,13 +24,15 @@ interface Options {
   /** For each goal, the line of the exercise that completes it. */
   readonly goals?: ReadonlyMap<string, number>;
   readonly ofUsers?: ReadonlyMap<Command, string>;
+  readonly moved?: ReadonlyMap<Command, string>;
   readonly isTask?: (command: Command) => boolean;
 }
 
 /** Commands in blocks that name their machines, so that the page can offer to type them, and their output apart. */
-function blocksOf({ part, commands }: Passage, { ofUsers, isTask }: Options): string[] {
+function blocksOf({ part, commands }: Passage, { ofUsers, moved, isTask }: Options): string[] {
   const infoOf = (command?: Command) =>
-    command && `sh ${command.machines.join()}${/\btask$/.test(part.info) || isTask?.(command) ? ' task' : ''}`;
+    command &&
+    `sh ${moved?.get(command) ?? command.machines.join()}${/\btask$/.test(part.info) || isTask?.(command) ? ' task' : ''}`;
   const lines: string[] = [];
   let typed: string[] = [];
   for (const [at, command] of commands.entries()) {

@@ -229,11 +229,13 @@ export const progressText = ({ stage, done, of }: ImportProgress): Translated =>
 
 const en = {
   failed: 'FIXME: this failed:',
+  addedFencing: 'Added by Quorate: the guide counts on fencing.',
 };
 
 const ko: typeof en = {
   failed: 'FIXME: 실패한 명령입니다:',
+  addedFencing: '가이드가 펜싱을 전제하므로 Quorate가 추가한 단계입니다.',
 };
 
-/** The comments in an imported solution. */
+/** The comments that an import adds to commands. */
 export const remarks: Catalog<typeof en> = { en, ko };

@@ -54,6 +54,7 @@ describe('a direction', () => {
     [`On san:${block('san# sync')}Then:${block('oak# date')}Do the same on elm.`, 'san oak,elm'],
     [`${block('pcs node standby oak')}On the active node:${block('sync')}`, 'oak elm'],
     [`${block('pcs node standby oak')}On the standby node:${block('sync')}`, 'oak oak'],
+    [`On the active node:${block('pcs cluster stop', 'pcs cluster start')}`, 'oak oak'],
     [`대기 노드에서 확인합니다.${block('sync')}`, 'elm'],
     [`## san.lab.test (10.1.0.7)${block('sync')}`, 'san'],
     [`Flush (likewise on elm):${block('sync')}Then:${block('date')}`, 'oak,elm oak'],
@@ -140,6 +141,14 @@ it.each([
   ],
 ])('the commands of %j are %j', async (text, commands) => {
   expect((await stepsIn(text)).map(({ command }) => command)).toEqual(commands);
+});
+
+it.each([
+  ['Fencing must be configured.', 2],
+  ['Add a resource.', 0],
+])('after %j, a guide gets %i steps that create fence devices', async (words, count) => {
+  const steps = await stepsIn(words + block('pcs resource create a Dummy'));
+  expect(steps.filter(({ command }) => command.includes('stonith create'))).toHaveLength(count);
 });
 
 it('supplies no resource that a loop creates', async () => {

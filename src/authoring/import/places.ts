@@ -1,7 +1,7 @@
 /** Finds the machines on which an exercise has each command typed. */
 import { type Cast, machineOf } from './cast';
 import { scopeOf } from './command-scope';
-import { type Direction, directionIn } from './directions';
+import { ACTIVE_NODE, type Direction, directionIn } from './directions';
 import type { Entry } from './entries';
 import { furtherMachines, repeatSentence } from './further-machines';
 import { hostnameSetBy } from './hosts';
@@ -25,6 +25,12 @@ const withoutSudo = (command: string) => command.replace(/^sudo (-u \S+ )?/, '')
 
 /** A direction that was given for earlier commands may not be meant for these. */
 const carried = (direction?: Direction) => direction && { ...direction, isVague: true };
+
+export interface Placement {
+  readonly machines: readonly string[];
+  /** The nodes that may be meant, if the one in `machines` is a guess at which has the service or still runs. */
+  readonly candidates?: readonly string[];
+}
 
 /** Follows a text from top to bottom. Prompts and clear directions are obeyed, and a command's scope decides the rest. */
 export class Placer {
@@ -70,7 +76,7 @@ export class Placer {
   }
 
   /** The machines for each entry of a block. */
-  place(entries: readonly Entry[]): string[][] {
+  place(entries: readonly Entry[]): Placement[] {
     const { cast } = this;
     const hasOnePrompt = new Set(entries.map(({ hosts }) => hosts.join())).size === 1;
     let said = this.#directionFor(entries);
@@ -102,7 +108,15 @@ export class Placer {
       const further = [...(this.#further.get(entry.line) ?? []), ...added];
       const machines = this.#running.place(entry, this.#machinesFor(entry, prompted, further, given));
       this.#noteMount(withoutSudo(command), machines);
-      return machines;
+
+      const isOpen = (!given || given.isVague) && /^(service|cluster)$/.test(scopeOf(withoutSudo(command)) ?? '');
+      const isOnOneNode = prompted.length === 0 && cast.nodes.includes(machines.join());
+      const isGuess = isOnOneNode && (isOpen || given?.machines.includes(ACTIVE_NODE));
+
+      // The reader stays at that terminal, even once the service has left it.
+      if (said && !remark && said.machines.includes(ACTIVE_NODE) && !machines.includes(this.#running.active))
+        said = { ...said, machines };
+      return isGuess ? { machines, candidates: cast.nodes } : { machines };
     });
   }
 

@@ -12,6 +12,7 @@ import { procedureOf } from '../site/procedure';
 import { castOf, type Roster, rosterOf } from '../site/roles';
 import { captures, type Source, sourceOf } from '../site/source';
 import { topologyOf } from '../site/topology';
+import { withAddedFencing } from './added-fencing';
 import type { Cast } from './cast';
 import { entriesByPart, type Passage, passagesOf } from './exercise';
 import { commandTest, type IsCommand } from './known-commands';
@@ -155,6 +156,7 @@ export async function onOwnSite(
   const topology = options.topology ?? topologyOf(procedure, roster, writesHosts);
   const site = planSite(topology);
   const prerequisites = await prerequisitesOf({ ...procedure, site });
+  const fenced = options.isGraded ? undefined : withAddedFencing(passages, { ...procedure, site }, language);
 
   const namesOf = (hosts: readonly { name: string }[]) => hosts.map(({ name }) => name).join(', ');
   const unnamed = namesOf(roster.guests.filter(({ isAssumed }) => isAssumed));
@@ -165,7 +167,15 @@ export async function onOwnSite(
     ...(unaddressed ? [ASSUMED.addresses(unaddressed)] : []),
     ...(ready ? [ASSUMED.ready(ready)] : []),
     ...prerequisites.map(({ text }) => text),
+    ...(fenced?.assumptions ?? []),
   ];
   const password = givenPassword(source) ?? site.password;
-  return { passages, nodes: cast.nodes, topology, before: setupScript(prerequisites, language), assumptions, password };
+  return {
+    passages: fenced?.passages ?? passages,
+    nodes: cast.nodes,
+    topology,
+    before: setupScript(prerequisites, language),
+    assumptions,
+    password,
+  };
 }

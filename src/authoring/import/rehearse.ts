@@ -9,6 +9,7 @@ import type { Step } from '../script-text';
 import { editedFile } from './entries';
 import type { Command } from './exercise';
 import { hiddenError } from './hidden-error';
+import { whereItWorks } from './other-reading';
 import { ScriptWriter, SETS_UP_SHELL } from './script-form';
 import { endsRemoteMachine } from './shutdowns';
 
@@ -23,6 +24,8 @@ export interface Rehearsal {
   readonly steps: readonly Played[];
   /** The commands that change nothing, and so have no step. */
   readonly idle: readonly Command[];
+  /** The node that turned out to be meant, where the guess was wrong. */
+  readonly moved: ReadonlyMap<Command, string>;
   /** What a reader types in place of the commands of accounts other than root. */
   readonly ofUsers: ReadonlyMap<Command, string>;
   /** The lines of an edit that no step writes. */
@@ -61,6 +64,7 @@ export async function rehearse(
   const writer = new ScriptWriter(password);
   const steps: Played[] = [];
   const idle: Command[] = [];
+  const moved = new Map<Command, string>();
   let world = start;
   const waitUntil = (later: World, line: number) => {
     const seconds = Math.round((later.now - world.now) / 1000);
@@ -73,7 +77,7 @@ export async function rehearse(
     const { line } = command;
     const earlier = steps.length;
     for (const machine of command.machines) {
-      const step = writer.stepFor(command, machine, world);
+      let step = writer.stepFor(command, machine, world);
       if (!step) continue;
       if (!command.file && editedFile(command.command)) {
         steps.push({ ...step, line, error: '' });
@@ -82,6 +86,9 @@ export async function rehearse(
 
       // A file must not be written before the cluster has mounted its directory.
       if (!/\b(pcs|sleep) /.test(step.command)) waitUntil(await atRest(world), line);
+
+      step = await whereItWorks(world, step, command);
+      if (step.machine !== machine) moved.set(command, step.machine);
 
       let outcome = await outcomeOf(world, step);
       let isLook = !(await hasEffect(world, step, outcome));
@@ -116,6 +123,7 @@ export async function rehearse(
   return {
     steps,
     idle,
+    moved,
     ofUsers: writer.ofUsers,
     unwritten: writer.unwritten,
     end,

@@ -83,8 +83,8 @@ function nodeNames({ source, site, nodes }: Setting): string[] {
   return nodes.map((node, at) => forms[at]?.[used] ?? node);
 }
 
-function fencing(setting: Setting, names: readonly string[]): Prerequisite[] {
-  const { source, site, nodes } = setting;
+function fencing(setting: Setting): Prerequisite[] {
+  const { source, nodes } = setting;
   const first = nodes.slice(0, 1);
   const isTask = types(setting, /\bstonith (create|sbd)/);
   if (types(setting, /stonith-enabled=false/) || (isTask && !types(setting, /stonith-enabled=true/))) return [];
@@ -94,6 +94,13 @@ function fencing(setting: Setting, names: readonly string[]): Prerequisite[] {
       en: 'Fencing is switched off.',
     }));
 
+  return [fenceDevices(setting)];
+}
+
+export function fenceDevices(setting: Setting): Prerequisite {
+  const { site, nodes } = setting;
+  const names = nodeNames(setting);
+  const first = nodes.slice(0, 1);
   const { name, address, password } = site.hypervisor;
   const members = site.machines.filter(
     (machine) => nodes.includes(machine.name) || types(setting, new RegExp(`node add ${machine.name}\\b`)),
@@ -111,8 +118,11 @@ function fencing(setting: Setting, names: readonly string[]): Prerequisite[] {
     ko: `노드마다 하이퍼바이저(${name})를 통해 펜싱하는 펜스 장치가 있습니다.`,
     en: `Each node has a fence device, which works through the hypervisor, ${name}.`,
   };
-  const commands: Typed[] = [[pcsMachines(setting), 'dnf -y install fence-agents-virsh'], ...devices];
-  return [{ text, commands }];
+  const commands: Typed[] = [
+    [pcsMachines(setting), 'dnf -y --enablerepo=highavailability install fence-agents-virsh'],
+    ...devices,
+  ];
+  return { text, commands };
 }
 
 export function clusterPrerequisites(setting: Setting): Prerequisite[] {
@@ -142,5 +152,5 @@ export function clusterPrerequisites(setting: Setting): Prerequisite[] {
     [first, `${auth} ${[...names, ...others].join(' ')}`],
     [first, `pcs cluster setup ${name} ${names.join(' ')} --start${atBoot} --wait=120`],
   ];
-  return [{ text, commands }, ...fencing(setting, names)];
+  return [{ text, commands }, ...fencing(setting)];
 }

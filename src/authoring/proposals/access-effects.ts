@@ -25,13 +25,11 @@ export function* accessEffects({ world, start, typed }: Context): Effects {
       ko: '클러스터 속성을 변경할',
       en: "change the cluster's properties",
     },
-    ...resources
-      .slice(0, RESOURCES_MAX)
-      .map(({ id }) => ({
-        command: `crm_resource -r ${id} --meta -p target-role -v Stopped`,
-        ko: `${id} 리소스를 중지할`,
-        en: `stop ${id}`,
-      })),
+    ...resources.slice(0, RESOURCES_MAX).map(({ id }) => ({
+      command: `crm_resource -r ${id} --meta -p target-role -v Stopped`,
+      ko: `${id} 리소스를 중지할`,
+      en: `stop ${id}`,
+    })),
   ];
   for (const user of membersOn(machine).filter((name) => name !== 'hacluster'))
     for (const { command, ko, en } of tries) {

@@ -64,7 +64,9 @@ export class StateChooser {
     const ends = lacking.filter(({ key, isAccidental }) => !MEANS.test(key) && !isAccidental);
     const essential = ends.filter(({ key }) => !DETAIL.test(key));
     const wanted = this.notices(attempt) ? essential : ([essential, ends].find(({ length }) => length > 0) ?? lacking);
-    for (const change of wanted) this.#demand(change, attempt.end);
+    // A file is given to an account because that account must write to it.
+    const owners = lacking.filter(({ key }) => /^file \S+ owner$/.test(key));
+    for (const change of [...wanted, ...owners]) this.#demand(change, attempt.end);
     if (lacking.length > 0 || this.notices(attempt)) return true;
 
     const passing = changesFrom(this.solved.states[at] as World, { ...this.context, world: moment }).filter(

@@ -3,6 +3,7 @@ import { isIdle } from '../../analysis/facts/clusters';
 import { editedFile } from '../../authoring/import/entries';
 import type { Command } from '../../authoring/import/exercise';
 import { hiddenError } from '../../authoring/import/hidden-error';
+import { whereItWorks } from '../../authoring/import/other-reading';
 import { ScriptWriter } from '../../authoring/import/script-form';
 import { ENDS_MACHINE, endsRemoteMachine } from '../../authoring/import/shutdowns';
 import { entryOf } from '../../kernel/records';
@@ -97,10 +98,11 @@ export class Player {
     const edited = editedFile(command.command);
     if (edited && !file) throw new CheckFailure(line, `the text doesn't show what to write into ${edited}`);
 
-    for (const node of machines) {
-      const step = this.#writer.stepFor(command, node, this.simulation.world);
+    for (const machine of machines) {
+      const step = this.#writer.stepFor(command, machine, this.simulation.world);
       if (!step) continue;
 
+      const { machine: node } = await whereItWorks(this.simulation.world, step, command);
       const limit = STEP_LIMIT_MS / 1000;
       await this.#type({ kind: 'step', node, cmd: step.command, user: step.user, stdin: '', limit, line }, command);
     }

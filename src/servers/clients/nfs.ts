@@ -2,6 +2,7 @@
 import { entryOf } from '../../kernel/records';
 import { errorText, makeDirectory } from '../../machine/files';
 import type { ClientSession, Probe, ServiceClient, Target, Untried, WorldCopy } from '../../network/clients';
+import { interfacesOf } from '../../network/interfaces';
 import { isUnder } from '../../storage/mounts';
 import type { Machine } from '../../world/machine';
 import { exportsFor, exportTable } from '../nfs/access';
@@ -22,7 +23,8 @@ const probe: Probe = {
   request(world, target) {
     const { server } = target;
     const sources = Object.values(world.machines)
-      .flatMap(({ name, network }) => (name === server.name ? [] : network.nics.flatMap(({ addresses }) => addresses)))
+      .flatMap((machine) => (machine.name === server.name ? [] : interfacesOf(world, machine)))
+      .flatMap(({ addresses }) => addresses)
       .filter(({ address }) => !/^(127\.|::1$|fe80:)/.test(address));
     const exported = exportedBy(target);
     const offered = exported.filter((path) =>
