@@ -115,6 +115,19 @@ describe('a terminal session', () => {
     expect(await terminal.type('\x1b[A')).toBe('for i in 1 2; do echo $i; done');
   });
 
+  it('continues a line that ends in a backslash, unless that is escaped or in a comment', async () => {
+    const terminal = await ready();
+    expect(await terminal.type('echo a \\\r')).toBe('echo a \\\r\n> ');
+    expect(await terminal.type('b\\\r')).toBe('b\\\r\n> ');
+    expect(await terminal.type('c\r')).toContain('a bc\r\n');
+    expect(await terminal.type('\x1b[A')).toBe('echo a bc');
+
+    await terminal.type('\x15echo d \\\r');
+    expect(await terminal.type('\r')).toContain('d\r\n$ ');
+    expect(await terminal.type('echo e\\\\\r')).toContain('\ne\\\r\n$ ');
+    expect(await terminal.type('echo f # \\\r')).toContain('\nf\r\n$ ');
+  });
+
   it('completes commands and files, and lists them at the second Tab', async () => {
     const terminal = await ready();
     expect(await terminal.type('ls /etc/ho\t')).toBe('ls /etc/ho\x07st');

@@ -16,7 +16,7 @@ import { jobLine, stateOf } from './joblist';
 import { offerNote } from './offers';
 import { decodePrompt } from './prompt';
 import type { Shell } from './shell';
-import { parseSource } from './syntax';
+import { needsAnotherLine, parseSource } from './syntax';
 import { parseWord } from './words';
 
 /** What one reading of a line gave. */
@@ -152,7 +152,7 @@ async function readCommand(shell: Shell): Promise<string | null> {
     const line = await expandEvents(shell, read.text);
     if (line === null) return '';
     text += `${line}\n`;
-    if (parseSource(text).problem?.incomplete) continue;
+    if (needsAnotherLine(text)) continue;
     remember(shell, text.replace(/\n$/, ''));
     return text;
   }

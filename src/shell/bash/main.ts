@@ -16,7 +16,7 @@ import type { Interpreter } from './shell';
 import { BASH_VERSION, Shell } from './shell';
 import { runSimple } from './simple';
 import { runSubstitution, startProcessSubstitution } from './substitution';
-import { parseSource } from './syntax';
+import { needsAnotherLine } from './syntax';
 import { protectInteractive } from './traps';
 import { isName } from './variables';
 
@@ -284,8 +284,7 @@ async function runInput(shell: Shell): Promise<void> {
     const next = await input.readLine();
     if (next !== null) pending += `${next}\n`;
     if (next === null && pending === '') return;
-    const { problem } = parseSource(pending);
-    if (problem?.incomplete && next !== null) continue;
+    if (next !== null && needsAnotherLine(pending)) continue;
     const text = pending;
     pending = '';
     const goOn = await runSource(shell, { text, file: '', firstLine, command: false });

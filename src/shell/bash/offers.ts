@@ -15,7 +15,8 @@ export function offerNote(shell: Shell, command: string): void {
   const device = deviceOf(shell.running.tty);
   if (!device?.hooks.offer) return;
   const { status } = shell;
-  const line = command.trim();
+  // A backslash before an empty line continues nothing.
+  const line = command.replace(/ \\\n\s*$/, '').trim();
   const output = device.takeWritten();
   const correction = correctionOf(shell, line);
   const why = status !== 0 || TROUBLE.test(output) ? 'failure' : 'success';

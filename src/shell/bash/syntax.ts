@@ -56,6 +56,12 @@ export function parseSource(text: string): Parsed {
   return result;
 }
 
+/** Whether a shell that has read these whole lines needs another before it can run them. */
+export function needsAnotherLine(lines: string): boolean {
+  const isIncomplete = (text: string) => parseSource(text).problem?.incomplete ?? false;
+  return isIncomplete(lines) || (lines.endsWith('\\\n') && isIncomplete(lines.slice(0, -1)));
+}
+
 /** Line (from 1) of a position. */
 export function lineAt(text: string, at: number): number {
   let line = 1;
