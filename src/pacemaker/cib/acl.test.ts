@@ -70,3 +70,14 @@ describe('access control lists', () => {
     expect(mayChange(whole, change('is-managed'), rights)).toBe(false);
   });
 });
+
+it.each([
+  ['</crm_config>', '<cluster_property_set id="new"/>', true],
+  ['</acls>', '<acl_role id="new"/>', false],
+  ['</acls>', '<acl_target id="new"/>', false],
+  ['</acl_target>', '<role id="admin"/>', false],
+])('before %s, a reader may create %s: %s', (place, element, isAllowed) => {
+  const before = cib(permission('read', '/cib'));
+  const after = parseXml(formatXmlLine(before).replace(place, element + place));
+  expect(mayChange(before, after, rightsOf(before, 'amy'))).toBe(isAllowed);
+});

@@ -140,7 +140,7 @@ export function readablePart(cib: Element, rights: Rights | 'all'): Element | nu
 
 /**
  * Whether ACLs allow this change. Deletions and attribute changes need write permission in the old tree, and new
- * elements need it in the new tree. Any user with ACLs may create an element whose only attribute is an id.
+ * elements need it in the new tree. Any user with ACLs may create an element whose only attribute is an id, except among the ACLs.
  */
 export function mayChange(before: Element, after: Element, rights: Rights | 'all'): boolean {
   if (rights === 'all') return true;
@@ -165,9 +165,12 @@ export function mayChange(before: Element, after: Element, rights: Rights | 'all
   return compare(before, after, false, false);
 }
 
+const ACL_ELEMENTS = ['acl_role', 'acl_target', 'acl_group', 'role'];
+
 function mayCreate(element: Element, above: boolean, writable: (each: Element, above: boolean) => boolean): boolean {
   const mine = writable(element, above);
-  const scaffolding = Object.keys(element.attributes).every((name) => name === 'id');
+  const scaffolding =
+    !ACL_ELEMENTS.includes(element.name) && Object.keys(element.attributes).every((name) => name === 'id');
   if (!mine && !scaffolding) return false;
   return element.children.every((child) => mayCreate(child, mine, writable));
 }
