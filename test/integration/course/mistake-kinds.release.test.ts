@@ -30,6 +30,14 @@ test.each(sections)('mistakes in $world raise their kinds, and right lines none'
   }
 });
 
+test('a correction that would fail is withheld, unless its failure gets a note too', async () => {
+  const reader = new Reader(Simulation.ofFork(await startWorld('after-shared', 1)));
+  const noteOn = async (command: string) => (await reader.examine({ machine: 'node1', command })).note;
+
+  expect(await noteOn('pcs resource start absent')).toMatchObject({ id: 'start-stop', fix: [] });
+  expect((await noteOn('vgcreate --shared /dev/sdc pool'))?.fix).toHaveLength(1);
+});
+
 test('every kind has a case', () => {
   expect(Object.keys(KINDS).filter((id) => !CASES.includes(`\n# ${id}`))).toEqual([]);
 });

@@ -38,7 +38,7 @@ export const ADDRESSES = {
   'both-sites'(attempt) {
     const { world, machine, cib } = attempt;
 
-    for (const { id, address = '', parents } of attempt.configured(/^IPaddr2?$/)) {
+    for (const { address = '', parents } of attempt.configured(/^IPaddr2?$/)) {
       if (!cib || [...walk(cib)].some(({ name }) => name === 'rsc_ticket')) return;
       if (
         !configurationOf(cib).services.some((service) => !service.isDisabled && addressesOf(service).includes(address))
@@ -50,7 +50,11 @@ export const ADDRESSES = {
         .filter((other) => primitivesIn(other.cib).some((each) => each.address === address))
         .flatMap(({ nodes }) => nodes)
         .find((node) => machinesWith(world, address).includes(node.machine));
-      if (holder) return { subjects: [`${address} (${holder.name})`], fix: `pcs resource disable ${parents[0] ?? id}` };
+      if (!holder) continue;
+
+      // A resource that is disabled on its own stays so when the group that it joins later is enabled.
+      const [group] = parents;
+      return { subjects: [`${address} (${holder.name})`], fix: group && `pcs resource disable ${group}` };
     }
   },
 

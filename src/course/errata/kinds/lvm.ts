@@ -1,3 +1,4 @@
+import { quoteIfNeeded } from '../../../shell/bash/quote';
 import type { Recognisers } from './attempt';
 
 export const LVM = {
@@ -28,6 +29,20 @@ export const LVM = {
     if (/shared lock type requires lvmlockd|lock failed: check that lvmlockd is running/.test(output))
       return { subjects: ['lvmlockd'] };
     if (output.includes('Failed to detect a running lock manager')) return { subjects: ['dlm'] };
+  },
+
+  async 'exclusive-lock'(attempt) {
+    const refused = attempt.printed(/LV locked by other host: (\S+)/);
+    if (refused && attempt.ran(/^(vg|lv)change /)) return { subjects: [refused] };
+
+    for (const { parameters } of attempt.configured(/^LVM-activate$/)) {
+      const { vgname = '', lvname, activation_mode: mode } = parameters;
+      const volume = quoteIfNeeded(lvname ? `${vgname}/${lvname}` : vgname);
+      if (mode !== 'shared' || parameters.vg_access_mode !== 'lvmlockd') continue;
+
+      if (await attempt.succeeds(`lvs --noheadings -o lv_active_exclusively ${volume} | grep exclusively`))
+        return { subjects: [volume], fix: `lvchange -an ${volume} && lvchange -asy ${volume} && pcs resource cleanup` };
+    }
   },
 
   'volume-too-large'(attempt) {

@@ -2,6 +2,7 @@ import { nearName } from '../../../analysis/diagnosis/near-names';
 import { listedNodes, shortName } from '../../../analysis/facts/clusters';
 import { entryOf } from '../../../kernel/records';
 import { peekInode, readFileIfThere } from '../../../machine/files';
+import { ownersOf } from '../../../machine/packages/unsimulated/owners';
 import { distance } from '../../../text/nearest';
 import type { Machine } from '../../../world/machine';
 import type { Attempt, Recognisers } from './attempt';
@@ -33,8 +34,11 @@ export const NAMES = {
       attempt.printed(/Agent 'stonith:([\w.-]+)' is not installed/);
     if (!missing || attempt.output.includes('not simulated')) return;
 
-    const hasSuffix = (name: string) => name.startsWith('fence_') && missing.startsWith(`${name}-`);
-    const near = programsOn(attempt.machine).filter((name) => distance(name, missing) === 1 || hasSuffix(name));
+    // The agent that is meant need not be installed yet.
+    const [, agent] = /^(fence_\w+)-/.exec(missing) ?? [];
+    if (agent && ownersOf(agent).length > 0) return attempt.renaming((name) => (name === missing ? agent : undefined));
+
+    const near = programsOn(attempt.machine).filter((name) => distance(name, missing) === 1);
     if (new Set(near).size !== 1 || (await attempt.succeeds(`dnf --enablerepo='*' provides '*/${missing}'`))) return;
 
     return attempt.renaming((name) => (name === missing ? near[0] : undefined));

@@ -245,6 +245,13 @@ export const KINDS = {
       en: '`--shared` needs `use_lvmlockd = 1` in lvm.conf, and dlm and lvmlockd already running. If only one node mounts the volume, as with XFS, leave out `--shared` and `--locktype`, keep `use_lvmlockd = 0`, and use a system ID.',
     },
   },
+  'exclusive-lock': {
+    title: { ko: '한 노드가 독점한 공유 볼륨', en: 'A shared volume that one node has locked' },
+    why: {
+      ko: '`lvcreate`와 `-ay` 옵션은 볼륨을 배타적으로 활성화하므로 한 노드만 쓸 수 있습니다. GFS2에 쓸 볼륨이라면 그 노드에서 비활성화한 뒤 `-asy` 옵션으로 활성화합니다.',
+      en: '`lvcreate` and `-ay` activate a volume exclusively, for one node only. If it is for GFS2, deactivate it on that node, and activate it with `-asy`.',
+    },
+  },
   'volume-too-large': {
     title: { ko: '너무 큰 볼륨', en: 'A volume that is too large' },
     why: {
@@ -325,8 +332,8 @@ export const KINDS = {
   'both-sites': {
     title: { ko: '두 사이트에서 실행되는 서비스', en: 'A service at both sites' },
     why: {
-      ko: '다른 클러스터가 이미 이 주소를 쓰고 있는데, 이 클러스터의 시작을 막는 설정이 없습니다. `pcs dr`은 상태만 보여 줍니다. 전환할 때까지, 또는 티켓 제약 조건을 넣을 때까지 비활성화해 둡니다.',
-      en: 'Another cluster already runs this address, and nothing holds this one back. `pcs dr` only shows status. Keep the resource disabled until you switch sites, or until it has a ticket constraint.',
+      ko: '다른 클러스터가 이미 이 주소를 쓰고 있는데, 이 클러스터의 시작을 막는 설정이 없습니다. `pcs dr`은 상태만 보여 줍니다. 서비스를 그룹으로 묶고, 전환하거나 티켓 제약 조건을 넣을 때까지 그 그룹을 비활성화해 둡니다.',
+      en: 'Another cluster already runs this address, and nothing holds this one back. `pcs dr` only shows status. Group the service, and keep the group disabled until you switch sites, or until it has a ticket constraint.',
     },
   },
   'bind-address': {
@@ -395,8 +402,8 @@ export const KINDS = {
   'booth-on-member': {
     title: { ko: '멤버에서 서비스로 실행한 Booth', en: 'Booth’s service on a member' },
     why: {
-      ko: '`pcs booth start`와 `enable`은 중재자용입니다. 이 서비스가 시작되면 같은 머신의 Pacemaker가 정지합니다. 되돌린 뒤, 사이트에서는 `pcs booth create ip 주소`를 씁니다.',
-      en: '`pcs booth start` and `enable` are for arbitrators. When that service starts, it stops Pacemaker on the same machine. Undo this, and at a site use `pcs booth create ip ADDRESS`.',
+      ko: '`pcs booth start`와 `enable`은 클러스터 밖의 중재자용이며, 클러스터 노드에서는 Pacemaker를 중지합니다. 사이트든 중재자든 클러스터에서는 Booth 설정에 가상 IP를 적고 `pcs booth create ip 주소`를 씁니다.',
+      en: '`pcs booth start` and `enable` are for an arbitrator outside any cluster. On a node, that service stops Pacemaker. A cluster, whether site or arbitrator, needs a virtual IP in Booth’s configuration, and `pcs booth create ip ADDRESS`.',
     },
   },
   'login-shell': {
