@@ -1,6 +1,7 @@
 import type { Translated } from '../../text/translated';
 import type { PromisedFault, PromiseFile } from './promise-schema';
 import type { SearchKind } from './search-kinds';
+import { selectorName } from './selector-name';
 
 export const FAULT_NAMES: Readonly<Record<PromisedFault | SearchKind, Translated>> = {
   'power-off': { ko: '전원 차단', en: 'power loss' },
@@ -33,7 +34,10 @@ const ANY = new Intl.ListFormat('en', { type: 'disjunction' });
 const withArticle = (name: string) => `${/^[aeiou]/.test(name) ? 'an' : 'a'} ${name}`;
 
 function claimsOf(promise: PromiseFile): Claim[] {
-  const { served, oneHolder, keepsWrites, staysUp, keepsQuorum, fencedBy, succeeds, keepsGoals } = promise;
+  const { keepsWrites, staysUp, keepsQuorum, succeeds, keepsGoals } = promise;
+  const [served, oneHolder, fencedBy] = [promise.served, promise.oneHolder, promise.fencedBy].map(
+    (selector) => selector && selectorName(selector),
+  );
   const claim = (en: string, start: string, joining: string, final: string): Claim => ({
     joining: { ko: `${start}${joining}, `, en },
     final: { ko: `${start}${final}.`, en },

@@ -3,6 +3,7 @@ import type { ReviewFinding } from '../../analysis/review/rule';
 import type { Translated } from '../../text/translated';
 import type { World } from '../../world/world';
 import type { ActionFile } from '../format/schema';
+import { selectorName } from '../format/selector-name';
 
 /** Why a check fails. The reason says what was observed; the symptom leads to its cause. */
 export interface Failure {
@@ -26,11 +27,11 @@ export const noNode = (name: string): Failure => ({
   reason: { ko: `${name} 머신은 클러스터의 노드가 아닙니다.`, en: `${name} is not a node of the cluster.` },
 });
 
-/** Of a selector's alternatives only the first is named, since their list is no text for a student. */
 export function noResource(selector: string): Failure {
-  const first = selector.replace(/^([^\s|]+)\|\S+/, '$1');
-  const others =
-    first === selector ? { ko: '', en: '' } : { ko: ' 또는 이를 대신할 리소스', en: ', or an alternative to it' };
+  const first = selectorName(selector);
+  const others = /^\S+\|/.test(selector)
+    ? { ko: ' 또는 이를 대신할 리소스', en: ', or an alternative to it' }
+    : { ko: '', en: '' };
   return {
     reason: {
       ko: `해당하는 리소스가 없습니다: ${first}${others.ko}`,

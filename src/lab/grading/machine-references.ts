@@ -2,6 +2,7 @@ import { machineRunning, spareMachine } from '../../analysis/facts/selected-reso
 import { SCRIPTS } from '../../simulation/scripts/mistakes';
 import { MistakeError } from '../../text/mistake';
 import type { World } from '../../world/world';
+import { selectorName } from '../format/selector-name';
 
 /** `runs(RESOURCE)` or `spare(RESOURCE)`, where a machine's name is expected. */
 const REFERENCE = /^(runs|spare)\((.+)\)/;
@@ -18,9 +19,9 @@ export function referredResource(value: unknown): string | undefined {
 export function withMachines<Value>(value: Value, world: World): Value {
   if (Array.isArray(value)) return value.map((entry) => withMachines(entry, world)) as Value;
   if (typeof value === 'string') {
-    return value.replace(REFERENCE, (reference, kind: string, selector: string) => {
+    return value.replace(REFERENCE, (_reference, kind: string, selector: string) => {
       const machine = (kind === 'runs' ? machineRunning : spareMachine)(world, selector);
-      if (machine === undefined) throw new MistakeError(SCRIPTS.noMachineFor(reference));
+      if (machine === undefined) throw new MistakeError(SCRIPTS.noMachineFor(`${kind}(${selectorName(selector)})`));
       return machine;
     }) as Value;
   }

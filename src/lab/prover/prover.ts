@@ -472,7 +472,7 @@ async function whyUnmet(lab: Lab, goal: number, end: World, file: string): Promi
       ? `${formula.source}: ${JSON.stringify(plainValue(formula.evaluate(worldFacts(end), end)))}`
       : probe
         ? `${probe.machine}# ${probe.run}: ${result ? `$? = ${result.status}, "${firstOutputLine(result)}"` : 'power off'}`
-        : (invariant ?? Object.keys(behaviour ?? {}).join());
+        : (invariant ?? Object.keys(behaviour ?? {})[0] ?? (check.after?.isBeforeRestart ? 'beforeRestart' : 'after'));
     return [{ ...place, ...PROOFS.unmet(file, id, reason, seen) }];
   }
   // Each passes alone: time was up, or the probes are too much work together.

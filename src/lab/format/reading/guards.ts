@@ -1,5 +1,6 @@
 import type { Features } from '../features';
 import type { GoalFile } from '../schema';
+import { selectorName } from '../selector-name';
 
 /** Spells out `neverStops`. Like `keeps`, it makes the goal a guard. */
 export function withGuard({ neverStops, ...goal }: GoalFile, { everySample }: Features): GoalFile {
@@ -7,8 +8,8 @@ export function withGuard({ neverStops, ...goal }: GoalFile, { everySample }: Fe
 
   const selector = JSON.stringify(neverStops);
   const otherwise = {
-    ko: `${neverStops} 리소스가 중지되었거나 클라이언트에 응답하지 않았습니다.`,
-    en: `${neverStops} was stopped, or didn't answer its clients.`,
+    ko: `${selectorName(neverStops)} 리소스가 중지되었거나 클라이언트에 응답하지 않았습니다.`,
+    en: `${selectorName(neverStops)} was stopped, or didn't answer its clients.`,
   };
   // Stored worlds record a breach under the condition's text, so the first must stay as it is.
   const conditions = [`runs(${selector}) != '' && serves(${selector})`];

@@ -9,6 +9,7 @@ import { MistakeError } from '../../../text/mistake';
 import { joined, type Translated } from '../../../text/translated';
 import type { World } from '../../../world/world';
 import type { LabPromise } from '../../format/model';
+import { selectorName } from '../../format/selector-name';
 import type { Comparison, Failure } from '../failure';
 import { unwatched } from '../invariants';
 import { unmetGoal, unserved } from './claims';
@@ -28,7 +29,7 @@ export type TrialProgress = (tried?: PassedTrial) => void | Promise<void>;
 /** A promise about something that isn't there, or that no client can observe, must not pass for lack of evidence. */
 function untestable(promise: LabPromise, baseline: Baseline): Failure | null {
   const unknown = selectorsOf(promise).find((selector) => servicesNamed(baseline, selector).length === 0);
-  if (unknown !== undefined) return { reason: MESSAGES.noService(unknown) };
+  if (unknown !== undefined) return { reason: MESSAGES.noService(selectorName(unknown)) };
 
   const fork = new Fork(baseline);
   const [outage] = selectorsOf(promise).flatMap((served) => unserved({ ...promise, served }, fork) ?? []);

@@ -14,6 +14,7 @@ import type { World } from '../../../world/world';
 import { factOf } from '../../effects/facts';
 import { metaOf, optionOf, parameterOf } from '../../expressions/settings';
 import type { Behaviour } from '../../format/model';
+import { selectorName } from '../../format/selector-name';
 import { type Failure, NO_CLUSTER, noNode, noResource } from '../failure';
 import { isComparison, satisfies } from './amount';
 import { clusterEntries } from './cluster';
@@ -129,9 +130,10 @@ export function entriesIn(check: NonNullable<Behaviour['state']>, world: World):
 }
 
 function reasonFor(world: World, { subject, key, value }: Entry): Translated {
-  const named = selectorIn(subject) ?? subject;
-  // A student knows a resource by its id, not by a selector's parameters.
-  const owner = named.includes(' ') ? (findResources(world, named)?.primitives[0]?.id ?? named) : named;
+  // A student knows a resource by its id, not by a selector's parameters or alternatives.
+  const idOf = (selector: string) =>
+    (/[ |]/.test(selector) && findResources(world, selector)?.primitives[0]?.id) || selectorName(selector);
+  const owner = idOf(selectorIn(subject) ?? subject);
   // A line may be a repair that students must find.
   const path = /^file (\S+) (line|digest) /.exec(key)?.[1];
   if (path)
@@ -140,7 +142,9 @@ function reasonFor(world: World, { subject, key, value }: Entry): Translated {
       en: `${path} on ${owner} isn't as the task says.`,
     };
   const found = valueIn(world, subject, key);
-  const name = key.replace(/^(parameter|meta|property) /, '');
+  const name = key
+    .replace(/^(parameter|meta|property) /, '')
+    .replace(RELATION, (_, relation, other) => `${relation} ${idOf(other)}`);
   if (found === false && isComparison(value) && key.startsWith('colocation '))
     return {
       ko: `${owner}에 점수가 유한한 "${name}" 항목이 없습니다.`,
