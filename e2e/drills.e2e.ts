@@ -46,7 +46,7 @@ test('a student solves their own drill of a set, reads the debrief, and the clas
   await page.goto('./#course');
   await page.getByRole('button', { name: '내 역량' }).click();
   await expect(page.locator('[data-skill="placement"][data-level="guided"]')).toContainText(
-    '드릴 1개를 힌트 없이 해결',
+    '복구 1건을 힌트 없이 해결',
   );
 
   await checkResults(page, SET, { 'good.json': file, 'tampered.json': tamper(file) });

@@ -47,7 +47,9 @@ checks:
     holds: writable('{{node}}', '{{account}}').all(path, path.contains('/{{own}}/'))
     otherwise: *excess
   - each: nodes
-    holds: "!inGroup('{{node}}', '{{account}}', 'wheel') && !(file('{{node}}', '/etc/sudoers') + files('{{node}}', '/etc/sudoers.d')).matches('(?m)^%?({{account}}|haclient)')"
+    holds: >-
+      !(groups('{{node}}', '{{account}}') + ['{{account}}']).exists(name,
+      (file('{{node}}', '/etc/sudoers') + files('{{node}}', '/etc/sudoers.d')).matches('(?m)^(ALL |[^#\\n]*' + name + ')'))
     otherwise:
       ko: "{{account}} 계정이 {{node}}에서 sudo를 쓸 수 있습니다."
       en: "{{account}} may use sudo on {{node}}."

@@ -32,6 +32,14 @@ checks:
     otherwise:
       ko: "{{node}}에서 리소스를 시작했지만 {{log}} 파일에 기록되지 않았습니다."
       en: A resource was started on {{node}}, but {{log}} doesn't show it.
+  - each: nodes
+    after: *event
+    probe:
+      machine: '{{node}}'
+      run: old=$(grep -c test-{{record}} {{log}}); rm /run/Dummy-test-*; sleep 15; test $(grep -c test-{{record}} {{log}}) -ge $((old + 3))
+    otherwise:
+      ko: "{{node}}에서 리소스가 죽었을 때 실패, 중지, 시작이 모두 기록되지는 않았습니다."
+      en: "A resource crashed on {{node}}, but its failure, stop and start weren't all recorded."
   - holds: size(machines.{{a}}.alerts.paths) > 0
     otherwise:
       ko: "클러스터에 알림이 설정되어 있지 않습니다."

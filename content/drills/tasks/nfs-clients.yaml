@@ -27,7 +27,7 @@ request:
     outage is acceptable.
 checks:
   - each: nodes
-    after: |
+    after: &move |
       a# pcs node standby --all; pcs node unstandby {{node}}
       wait# 150
     probe: &access
@@ -45,8 +45,10 @@ checks:
     otherwise:
       ko: "{{public}}.4 주소를 쓰는 머신의 권한이 요청과 달랐습니다."
       en: "A machine at {{public}}.4 didn't have the access that was asked for."
-  - probe:
-      machine: runs({{server}})
+  - each: nodes
+    after: *move
+    probe:
+      machine: '{{node}}'
       run: exportfs -s | grep -vE ' ({{public}}.5(/32)?|{{client}}[a-z.]*)\(' | grep -vE ' {{readers}}\((.*,)?ro[,)]'
       status: 1
     otherwise:

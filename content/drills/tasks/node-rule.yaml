@@ -76,6 +76,16 @@ requirements:
         otherwise:
           ko: 그 값을 가진 유일한 노드를 스탠바이로 전환해 보았습니다.
           en: The only node with that value was put into standby.
+      - after: nodes# pcs node attribute {{node}} {{attribute}}=basic; sleep 5
+        running: '{{app}}'
+        otherwise:
+          ko: "모든 노드에 다른 값을 주어 보았습니다."
+          en: "Every node was given another value."
+      - after: nodes# pcs node attribute {{node}} {{attribute}}= --force; sleep 5
+        running: '{{app}}'
+        otherwise:
+          ko: "모든 노드에서 그 속성을 지워 보았습니다."
+          en: "The attribute was removed from every node."
     solutions:
       - a# pcs constraint location {{app}} rule score=500 {{attribute}} eq {{wanted}}
       - a# pcs constraint location {{app}} rule score=1 {{attribute}} eq {{wanted}}; pcs resource meta {{app}} resource-stickiness=0

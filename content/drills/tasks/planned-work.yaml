@@ -21,7 +21,7 @@ setup: a# pcs resource create {{app}} ocf:pacemaker:Dummy; pcs constraint locati
 
 requirements:
   - id: empty-node
-    mayChange: ['{{c}} node standby']
+    mayChange: ['{{c}} node standby', 'banned from {{c}}']
     request:
       ko: >-
         이번 주에 {{c}} 노드의 팬을 점검합니다. 별도의 통보가 있을 때까지 재부팅한 뒤에도 이 노드에는 어떤 리소스도 배치되면 안 됩니다. 쿼럼 투표는

@@ -36,7 +36,15 @@ checks:
   - each: nodes
     probe:
       machine: '{{node}}'
-      run: . /etc/sysconfig/sbd; [[ ${SBD_DELAY_START,,} =~ ^(yes|y|true|on|1|[1-9][0-9]+s?|[1-9]m(in)?)$ ]]
+      run: |
+        . /etc/sysconfig/sbd
+        seconds() { case $1 in *ms) echo $((${1%ms} / 1000));; *m*) echo $((${1%m*} * 60));; *) echo ${1%s*};; esac; }
+        if test -n "$SBD_DEVICE"; then
+          usual=$(sbd -d $SBD_DEVICE dump | awk '/msgwait/ {print $NF}'); needed=$usual
+        else
+          usual=$((2 * ${SBD_WATCHDOG_TIMEOUT:-5})); needed=$(seconds $(crm_attribute -Gq -n stonith-watchdog-timeout -d $usual))
+        fi
+        [[ ${SBD_DELAY_START,,} =~ ^(yes|y|true|on|1)$ ]] || test $(seconds ${SBD_DELAY_START:-0}) -ge $((needed > usual ? needed : usual))
     otherwise:
       ko: "{{node}}의 SBD가 펜싱이 끝날 때까지 시작을 늦추지 않습니다."
       en: "SBD on {{node}} doesn't delay its start until the fencing is complete."

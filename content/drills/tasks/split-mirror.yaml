@@ -34,7 +34,7 @@ checks:
     otherwise:
       ko: "{{node}} 노드가 복제하고 있지 않습니다."
       en: "{{node}} isn't replicating."
-  - holds: file(runs('{{fs}}'), '{{directory}}/orders.txt').contains('{{orders}}')
+  - holds: file(runs('{{fs}}'), '{{directory}}/orders.txt') == '{{orders}}\n'
     otherwise:
       ko: 서비스의 orders.txt 파일이 {{right}}에 있던 것이 아닙니다.
       en: The service's orders.txt isn't the one that {{right}} had.

@@ -75,6 +75,14 @@ requirements:
         otherwise:
           ko: "{{node}} 노드가 그 네트워크의 다른 주소에도 새 포트로 응답했습니다."
           en: "{{node}} served other addresses of that network on the new port too."
+      - each: nodes
+        after: *move
+        holds: >-
+          ['eth0', 'eth1'].all(nic, [admissions('{{client}}', machines.{{node}}.addresses[nic][0], {{port}})].all(served,
+          served.all(source, !served[source])))
+        otherwise:
+          ko: "{{node}} 노드가 다른 네트워크에도 새 포트로 응답했습니다."
+          en: "{{node}} served another network on the new port too."
     solutions:
       - >-
         nodes# firewall-cmd --permanent --add-rich-rule='rule family=ipv4 source address={{public}}.5 port port={{port}} protocol=tcp

@@ -67,7 +67,9 @@ export function drawExam(library: readonly Kind[], plan: ExamPlan, studentSeed?:
   const lacking = plan.skills.find((skill) => !possible.includes(skill));
   if (lacking) throw new DrillError(`no task on ${lacking} fits an exam; these skills do: ${possible.join(', ')}`);
 
-  const { base, model } = broadestPaper(library, plan);
+  // A practice paper's review has commands, so it must tell nothing about the class's exam of the same seed.
+  const modelSeed = studentSeed === undefined ? drawn(plan.seed, 'practice') : plan.seed;
+  const { base, model } = broadestPaper(library, { ...plan, seed: modelSeed });
   const pool = kindsOn(library, base);
   const seed = studentSeed === undefined ? plan.seed : drawn(plan.seed, `student ${studentSeed}`);
   const kinds = studentSeed === undefined ? model : exchanged(model, shuffled(pool, seed));

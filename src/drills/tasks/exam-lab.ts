@@ -84,8 +84,8 @@ function paperOf({ tasks, minutes }: Exam): Translated {
   const heading = (at: number, title: Translated) => inBoth((language) => `## ${at + 1}. ${title[language]}`);
   const count = tasks.length + 1;
   const lead = {
-    ko: `# ${TITLE.ko}\n\n제한 시간은 **${minutes}분**이며 타이머는 이미 시작되었습니다. 과제는 ${count}개, 배점은 각 ${POINTS}점이고 **${PASS_MARK}%** 이상이면 합격입니다. 힌트와 부분 점수는 없으며, 매뉴얼 페이지는 볼 수 있습니다. 시스템 정보와 규칙은 맨 끝에 있습니다. 규칙을 어기면 점수의 ${PENALTY}%를 잃습니다. 다시 응시하면 그 사실이 결과에 기록됩니다.`,
-    en: `# ${TITLE.en}\n\nYou have **${minutes} minutes**, and the timer has started. Each of the ${count} tasks is worth ${POINTS} points, and **${PASS_MARK}%** passes. There are no hints and no partial points. Manual pages are available. The system and the rules are described at the end. Breaking a rule costs ${PENALTY}% of your points. If you sit this paper again, your result says so.`,
+    ko: `# ${TITLE.ko}\n\n제한 시간은 문제지를 연 때부터 **${minutes}분**입니다. 과제는 ${count}개, 배점은 각 ${POINTS}점이고 **${PASS_MARK}%** 이상이면 합격입니다. 힌트와 부분 점수는 없으며, 매뉴얼 페이지는 볼 수 있습니다. 시스템 정보와 규칙은 맨 끝에 있습니다. 규칙을 어기면 점수의 ${PENALTY}%를 잃습니다. 다시 응시하면 그 사실이 결과에 기록됩니다.`,
+    en: `# ${TITLE.en}\n\nThe time limit is **${minutes} minutes** from when the paper opens. Each of the ${count} tasks is worth ${POINTS} points, and **${PASS_MARK}%** passes. There are no hints and no partial points. Manual pages are available. The system and the rules are described at the end. Breaking a rule costs ${PENALTY}% of your points. If you sit this paper again, your result says so.`,
   };
 
   return paragraphs(

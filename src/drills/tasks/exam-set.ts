@@ -30,7 +30,7 @@ const setSchema = z.strictObject({
 /** Null if it is no exam, or one of a later release. */
 export const parseExamSet = (value: unknown): ExamSet | null => z.safeParse(setSchema, value).data ?? null;
 
-function paperOf(set: ExamSet, id: string, studentSeed?: number): LabFiles {
+function paperOf(set: ExamSet, id: string, studentSeed = 0): LabFiles {
   const library = withOwnKinds(builtInKinds(set.edition), set.kinds ?? {});
   return examLab(drawExam(library, set, studentSeed), id, true);
 }

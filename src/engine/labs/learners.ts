@@ -29,7 +29,7 @@ export async function changeLearner(engine: Engine, name: string, previous?: str
     engine.timeline.restoreCheckpoints(undo, world);
   });
   await engine.openLab(lab);
-  persistence.progress.clearMark(lab);
+  persistence.progress.changeOwner(lab, owner, learner);
   if (start) beginAttempt(engine);
   await engine.save();
   return true;

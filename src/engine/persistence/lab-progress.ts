@@ -103,6 +103,15 @@ export class LabProgress {
     if (examEnds || sittings) this.#set(lab, { ...UNMARKED, examEnds, sittings });
   }
 
+  /** Clears a mark for another learner. Whoever has read a debrief still knows it when they come back. */
+  changeOwner(lab: string, from: number, to: number): void {
+    const { gaveUp, gaveUpEarlier = [] } = entryOf(this.#marks, lab) ?? {};
+    const learners = gaveUp ? [...new Set([...gaveUpEarlier, from])] : gaveUpEarlier;
+
+    this.clearMark(lab);
+    if (learners.length > 0) this.amend(lab, { gaveUpEarlier: learners, gaveUp: learners.includes(to) || undefined });
+  }
+
   put(lab: string | null, state: LabState): void {
     this.#inMemory.set(lab, state);
     this.#unwritten.set(keyOf(lab), state);

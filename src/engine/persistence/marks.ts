@@ -34,6 +34,8 @@ export interface Mark {
   readonly gaveUp?: true;
   /** When the running exam ends for each learner, in ms since 1970. */
   readonly examEnds?: Readonly<Record<string, number | undefined>>;
+  /** The learners who had given up when their work was put aside for another's. */
+  readonly gaveUpEarlier?: readonly number[];
   /** How often each learner has begun the exam. */
   readonly sittings?: Readonly<Record<string, number>>;
 }

@@ -195,7 +195,11 @@ async function playScript(
     }
     const ahead = deadlines.filter((deadline) => deadline > now);
     if (ahead.length === 0) {
-      const late = await lateFailure(trial, sandbox, moments);
+      const late = await lateFailure(trial, sandbox, moments, async (ms) => {
+        await watch(sandbox.world.now + ms);
+        return !breach;
+      });
+      if (breach) break;
       return late ? end('failed', late) : end('passed', { detail: passText(trial, since) });
     }
     await watch(Math.min(...ahead, now + POLL_MS));
@@ -208,12 +212,13 @@ async function lateFailure(
   { ruleset, actions, expect }: Trial,
   sandbox: Sandbox,
   moments: Attempt['moments'],
+  wait: (ms: Millis) => Promise<boolean>,
 ): Promise<Told | null> {
   if (!ruleset || actions.length === 0) return null;
 
   const { awaitLateReaction } = await import('./watching');
   const lastDeadline = sandbox.world.now;
-  await awaitLateReaction(sandbox, ruleset, moments[0]);
+  await awaitLateReaction(sandbox, ruleset, moments[0], wait);
 
   const { world } = sandbox;
   if (world.now === lastDeadline) return null;

@@ -7,11 +7,6 @@ import type { World } from '../../world/world';
 
 const LATE_STEP_MS = 5_000;
 
-const stepsOf = (sandbox: Sandbox, ms: Millis) => async () => {
-  await sandbox.wait(ms);
-  return sandbox.world;
-};
-
 /** Runs a copy until `isReached`, or until its cluster has had its time and waits for nothing. */
 export async function awaitOutcome(
   sandbox: Sandbox,
@@ -20,17 +15,34 @@ export async function awaitOutcome(
   { stepMs, allowedMs }: { stepMs: Millis; allowedMs?: Millis },
 ): Promise<void> {
   const watch = RecoveryWatch.from(sandbox.world, { ...ruleset, followsWaits: ruleset.everyTrial }, allowedMs);
+  const advance = async () => {
+    await sandbox.wait(stepMs);
+    return sandbox.world;
+  };
 
-  await watch.follow(stepsOf(sandbox, stepMs), {
+  await watch.follow(advance, {
     assess: ({ isLate, pending }) => (isLate && !pending ? 'ready' : 'busy'),
     isTimeUp: ({ isOutOfTime }) => isOutOfTime || isReached(),
   });
 }
 
-/** Runs a copy on, if a timer holds its cluster up beyond the time for a recovery since `start`. */
-export async function awaitLateReaction(sandbox: Sandbox, ruleset: Ruleset, start: World): Promise<void> {
+/** Calls `wait` until it gives false, for as long as a timer holds the cluster up beyond the time for a recovery since `start`. */
+export async function awaitLateReaction(
+  sandbox: Sandbox,
+  ruleset: Ruleset,
+  start: World,
+  wait: (ms: Millis) => Promise<boolean>,
+): Promise<void> {
   const watch = RecoveryWatch.from(start, { ...ruleset, everyTimer: false }).at(sandbox.world);
   if (watch.isLate || (watch.delay?.due ?? 0) <= watch.horizon) return;
 
-  await watch.follow(stepsOf(sandbox, LATE_STEP_MS), { assess: ({ pending }) => (pending ? 'busy' : 'ready') });
+  let goesOn = true;
+  const advance = async () => {
+    goesOn = await wait(LATE_STEP_MS);
+    return sandbox.world;
+  };
+  await watch.follow(advance, {
+    assess: ({ pending }) => (pending ? 'busy' : 'ready'),
+    isTimeUp: ({ isOutOfTime }) => isOutOfTime || !goesOn,
+  });
 }

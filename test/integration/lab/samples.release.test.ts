@@ -190,6 +190,10 @@ test(
     };
     const resultIn = (format: number) => runTrial(tinyLab(undefined, { format, exam: [trial] }).exam[0]!, world);
 
+    const always = { text: 'A', holds: trial.expect[0]!.holds };
+    const [watched] = tinyLab(undefined, { exam: [{ ...trial, always }] }).exam;
+
+    expect((await runTrial(watched!, world)).detail.en).toContain('must always hold');
     expect((await resultIn(12)).verdict).toBe('failed');
     expect((await resultIn(11)).verdict).toBe('passed');
   },

@@ -1,6 +1,7 @@
 import type { Catalog } from '../../../text/translated';
 
-const drills = (count: number) => (count === 1 ? '1 drill' : `${count} drills`);
+// The hidden fault of an exam counts as a drill does.
+const repairs = (count: number) => (count === 1 ? '1 repair' : `${count} repairs`);
 const tasks = (count: number) => (count === 1 ? '1 task' : `${count} tasks`);
 
 const en = {
@@ -19,9 +20,9 @@ const en = {
   goals: (met: number, of: number) => `${met} of ${of} goals`,
   completed: 'completed',
   drills: {
-    givenUp: (count: number) => `${count} ${count === 1 ? 'repair' : 'repairs'} left unsolved`,
-    hinted: (count: number) => `${drills(count)} solved with hints`,
-    unaided: (count: number) => `${drills(count)} solved without hints`,
+    givenUp: (count: number) => `${repairs(count)} left unsolved`,
+    hinted: (count: number) => `${repairs(count)} done with hints`,
+    unaided: (count: number) => `${repairs(count)} done without hints`,
   },
   tasks: {
     failed: (count: number) => `${tasks(count)} not solved`,
@@ -84,8 +85,8 @@ const ko: typeof en = {
   completed: '완료',
   drills: {
     givenUp: (count) => `복구 ${count}건 미해결`,
-    hinted: (count) => `드릴 ${count}개를 힌트를 보고 해결`,
-    unaided: (count) => `드릴 ${count}개를 힌트 없이 해결`,
+    hinted: (count) => `복구 ${count}건을 힌트를 보고 해결`,
+    unaided: (count) => `복구 ${count}건을 힌트 없이 해결`,
   },
   tasks: {
     failed: (count) => `과제 ${count}개 미해결`,
