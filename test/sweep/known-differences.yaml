@@ -7,9 +7,7 @@
   cases: [keepalived:freeze keepalived]
 - reason: "lvmlockd.txt: the monitor succeeds, and only requests to the daemon hang. No GFS2 was mounted in the recording."
   cases: [gfs2:freeze lvmlockd]
-
-# Recording these needs a virtual machine: a kernel with iSCSI or nfsd, or a guest.
-- reason: Not recorded. The kernel carries an established session. iscsid is needed only to log in again.
+- reason: "iscsid.jsonl: an established session still writes 50 s after iscsid was frozen or killed."
   cases:
     - practice-san:kill iscsid
     - practice-san:freeze iscsid
@@ -21,18 +19,19 @@
     - gfs2:freeze iscsid
     - guest:kill iscsid
     - guest:freeze iscsid
-- reason: Not recorded. The service uses neither the target's own initiator nor these LUNs.
-  cases:
     - gfs2:kill iscsid on node4
     - gfs2:freeze iscsid on node4
+- reason: "iscsid.jsonl: a LUN still writes after the file of another was removed."
+  cases:
     - gfs2:remove /var/lib/iscsi_disks/sdc.img on node4
     - gfs2:remove /var/lib/iscsi_disks/sdd.img on node4
-- reason: Not recorded. The monitor only asks whether the units are active, and NFS 4 with numeric ids needs neither.
-  cases: [nfs:freeze rpc.statd, nfs:freeze rpc.idmapd]
-- reason: Not recorded. A new client is served but not remembered, so it loses its locks only at the next failover.
+- reason: "nfs-daemons.jsonl: the monitor succeeds, and a new client of version 4.2 writes. The kernel's threads don't stop."
+  cases: [nfs:freeze rpc.idmapd, nfs:freeze nfsd]
+- reason: >-
+    nfs-daemons.jsonl: the monitor succeeds, and a new client writes but is not remembered.
+    The real kernel first waits for a timeout, which the simulator leaves out.
   cases: [nfs:kill nfsdcld]
-- reason: Not recorded. Kernel threads ignore SIGSTOP.
-  cases: [nfs:freeze nfsd]
+
 - reason: Not recorded. Guests outlive libvirtd, and systemd starts it again.
   cases: [guest:kill libvirtd]
 
@@ -41,5 +40,5 @@
   cases: [booth:kill boothd on arbitrator, booth:freeze boothd on arbitrator]
 - reason: Not recorded. The monitor only looks for the process. A frozen holder can't give up its ticket, so its site serves on.
   cases: [booth:freeze boothd]
-- reason: Not recorded. boothd reads its configuration only when it starts.
+- reason: Not recorded. boothd reads its configuration only when it starts. Doubtful, since the real monitor may need the file.
   cases: [booth:remove /etc/booth/booth.conf]

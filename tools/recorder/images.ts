@@ -31,6 +31,7 @@ const IMAGES = {
   agents: { ...GUEST, variant: 'agents' },
   hosts: { ...GUEST, variant: 'hosts' },
   san: { ...GUEST, variant: 'san' },
+  sweep: { ...GUEST, variant: 'sweep' },
 };
 
 export type ImageName = keyof typeof IMAGES;

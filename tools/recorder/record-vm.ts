@@ -1,6 +1,6 @@
 // `npm run record:vm`: plays scenarios one after the other in one virtual machine.
 import { readFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { join, resolve } from 'node:path';
 import { readSanScenario } from '../../test/conformance/san-scenario';
 import { runCommand } from './command-line';
 import { keep } from './files';
@@ -15,7 +15,8 @@ async function recordAgentScenarios(folder: string, paths: readonly string[]): P
   const instructions = paths.flatMap((path) => readGuestScenario(path, readFileSync(path, 'utf8')));
   if (!instructions.some(({ kind }) => kind === 'output')) throw new Error('No line "> NAME" names a recording.');
 
-  keepAll(folder, await runJob({ kind: 'guest scenario', instructions }, 'agents'));
+  const image = paths.every((path) => resolve(path).includes('/test/sweep/')) ? 'sweep' : 'agents';
+  keepAll(folder, await runJob({ kind: 'guest scenario', instructions }, image));
 }
 
 async function recordSanScenarios(folder: string, paths: readonly string[]): Promise<void> {

@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# build-guest.sh agents|hosts|san FOLDER: builds a Debian 12 guest, as the tree FOLDER/root and the disk FOLDER/disk.img.
+# build-guest.sh agents|hosts|san|sweep FOLDER: builds a Debian 12 guest, as the tree FOLDER/root and the disk FOLDER/disk.img.
 set -eu
 kind=$1
 folder=$2
@@ -18,6 +18,13 @@ build_san() {
   bootstrap targetcli-fb open-iscsi multipath-tools sg3-utils lsscsi lvm2 xfsprogs e2fsprogs parted \
     resource-agents fence-agents nftables procps psmisc
   chroot "$root" systemctl --quiet disable multipathd.service multipathd.socket
+}
+
+build_sweep() {
+  bootstrap targetcli-fb open-iscsi nfs-kernel-server resource-agents pacemaker-cli-utils procps psmisc
+  # As on CentOS, the NFS agent works through systemd.
+  rm -f "$root"/etc/init.d/{nfs-kernel-server,nfs-common}
+  chroot "$root" systemctl --quiet disable nfs-server
 }
 
 build_agents() {

@@ -1,5 +1,6 @@
 /** ocf:heartbeat:nfsserver: the server and its daemons, by systemd or, where there is one, by an init script. */
 import { exists } from '../../../../machine/files';
+import { isSuspended } from '../../../../machine/process-records';
 import { findUnitFile } from '../../../../machine/unitload';
 import { isActive } from '../../../../machine/units';
 import { OCF } from '../../../../pacemaker/executor/agent';
@@ -43,9 +44,15 @@ async function validate(run: AgentProcess): Promise<number> {
   return OCF.ok;
 }
 
+const isStatdFrozen = ({ process: { machine } }: AgentProcess) =>
+  isSuspended(machine, machine.units['rpc-statd.service']?.mainPid ?? 0);
+
 async function monitor(run: AgentProcess): Promise<number> {
   await validate(run);
   if (!run.process.machine.nfsd || !runs(run, 'nfs-server')) return OCF.notRunning;
+  // As recorded, a frozen rpc.statd fails the monitor without a reason, although its unit is active.
+  if (!run.isTrue('nfsv4_only') && isStatdFrozen(run)) return OCF.notRunning;
+
   const down = daemonsOf(run).find((daemon) => !runs(run, daemon));
   if (down) await run.reason(`${down} is not running`);
   else if (!initScript(run)) await showStatd(run);
