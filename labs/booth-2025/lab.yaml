@@ -31,6 +31,8 @@ tolerated:
   - fencing-disabled
   - {weakness: no-fence-device, on: [node5, node6]}
   - {weakness: not-fenceable, on: [node5, node6]}
+  # Page 160's arbitrator is a service, which stops Pacemaker on its node.
+  - {weakness: node-offline, on: [node5, node6]}
   # No site has the ticket after a power cut at all of them. The promise checks the rest.
   - lost-at-boot
 

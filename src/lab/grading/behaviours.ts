@@ -121,7 +121,10 @@ function running(wanted: Of<'running'>, world: World): Failure | null {
     if (on !== undefined && !machines.includes(on)) {
       const actual = machines.join(', ');
       return failure(
-        { ko: `${id} 리소스가 ${on} 대신 ${actual}에서 실행됩니다.`, en: `${id} runs on ${actual}, not on ${on}.` },
+        {
+          ko: `${id} 리소스가 ${actual}에서 실행되고 ${on}에서는 실행되지 않습니다.`,
+          en: `${id} runs on ${actual}, not on ${on}.`,
+        },
         symptom,
       );
     }

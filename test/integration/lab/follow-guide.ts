@@ -30,7 +30,9 @@ function contradictions({ output, hasFailed }: Response, prose: PlainBlock | und
     .map((line) => `doesn't print "${line}"`);
 
   if (hasFailed && !quotes.some(([, kind]) => kind === 'error')) problems.push('fails');
-  if (output.includes('not simulated')) problems.push('is not simulated');
+  const isQuoted = (line: string) => quotes.some(([, , lines = '']) => unescapeAll(lines).includes(line.trim()));
+  if (output.split('\n').some((line) => line.includes('not simulated') && !isQuoted(line)))
+    problems.push('is not simulated');
   return problems;
 }
 

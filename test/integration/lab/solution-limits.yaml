@@ -115,6 +115,10 @@ limits:
     findings: [not-recovered after cold-restart]
     en: check whether the ticket must be granted again
     ko: 티켓을 다시 부여해야 하는지 확인합니다
+  - labs: [mariadb-drbd]
+    findings: [not-fenced after split]
+    en: an idle node that is lost together with the DC may not be fenced
+    ko: DC와 함께 끊긴 유휴 노드는 펜싱되지 않을 수 있습니다
   - labs: [nfs-2025]
     findings: [not-recovered after kill]
     en: the export can be restarted before the mount

@@ -402,7 +402,7 @@ export const KINDS = {
   'booth-on-member': {
     title: { ko: '멤버에서 서비스로 실행한 Booth', en: 'Booth’s service on a member' },
     why: {
-      ko: '`pcs booth start`와 `enable`은 클러스터 밖의 중재자용이며, 클러스터 노드에서는 Pacemaker를 중지합니다. 사이트든 중재자든 클러스터에서는 Booth 설정에 가상 IP를 적고 `pcs booth create ip 주소`를 씁니다.',
+      ko: '`pcs booth start`와 `enable`은 클러스터 밖의 중재자용이며, 클러스터 노드에서는 Pacemaker를 중지합니다. 사이트든 중재자든 클러스터에서는 Booth 설정에 가상 IP를 적고 `pcs booth create ip ADDRESS` 명령을 씁니다.',
       en: '`pcs booth start` and `enable` are for an arbitrator outside any cluster. On a node, that service stops Pacemaker. A cluster, whether site or arbitrator, needs a virtual IP in Booth’s configuration, and `pcs booth create ip ADDRESS`.',
     },
   },
