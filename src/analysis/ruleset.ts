@@ -42,6 +42,10 @@ const FIRST_RULESET = {
   everyOffer: 5,
   /** The searches for weaknesses follow long timers too. */
   everyTrial: 5,
+  /** `state` reads all of a machine's facts, and accepts a host's other names and a firewall service for its ports. */
+  stateByMeaning: 5,
+  /** The fault `kill` doesn't remove storage from under its users. */
+  sparesUsedStorage: 5,
 } as const;
 
 export type Ruleset = Readonly<Record<keyof typeof FIRST_RULESET, boolean>>;

@@ -1,23 +1,26 @@
 import { LAB_FORMAT } from '../lab/format/features';
 import { readLab } from '../lab/format/read-lab';
 import type { TopologyFile } from '../lab/format/schema';
-import { labWorld, type SetupObserver } from '../lab/worlds/lab-world';
+import type { SetupObserver } from '../lab/worlds/lab-world';
+import type { Translated } from '../text/translated';
 import type { World } from '../world/world';
 import { yamlText } from './lab-yaml';
 import { setupOnlyLab } from './partial-lab';
+import { builtStart } from './prerequisites/built-start';
 
 /** A site after the script `before`, as a lab would begin in it, but outside any lab. Throws LabError. */
 export async function preparedSite(
   { topology, before }: { topology: TopologyFile; before?: string },
   seed: number,
   observer?: SetupObserver,
-): Promise<World> {
+): Promise<{ world: World; unsupplied: ReadonlyMap<string, Translated> }> {
   const files = {
     'lab.yaml': yamlText({ format: LAB_FORMAT, world: 'ready', topology }),
     ...(before && { 'before.sh': before }),
   };
   const setup = readLab(null, setupOnlyLab(files));
 
-  const { lab, ...world } = await labWorld(setup, seed, async () => setup, [], observer);
-  return world;
+  const { begun, unsupplied } = await builtStart(files, async () => setup, seed, observer);
+  const { lab, ...world } = begun;
+  return { world, unsupplied };
 }

@@ -27,6 +27,8 @@ export interface Passage {
 const HEADING = /^#{1,6} /;
 const FAILS =
   /\b((must|should|will|to) fail(?! ?(over|back))|(this|it|that|command) fails|(is|are|be|gets?) (refused|denied|rejected))\b|(실패|거부)(합니다|됩니다|해야|되어야|하는지|되는지)/i;
+const BUILDS =
+  /^(sudo )?(dnf|yum|targetcli|firewall-cmd|sed|mkfs|useradd|usermod|exportfs|semanage|[lpv][vg]create|systemctl enable|pcs (acl|constraint|.*\b(create|add|setup)))\b/;
 
 /** Every command in each part, typed or not. */
 function allEntries(text: string, isCommand: IsCommand): (readonly [Part, Entry[]])[] {
@@ -128,13 +130,15 @@ export function passagesOf(text: string, isCommand: IsCommand, cast: Cast): Pass
           .trim()
           .split('\n\n')
           .at(-1),
-        ...entry.comments,
-        /\s#.*/.exec(entry.command)?.[0],
         proseAt(at + 1)
           .trim()
           .split(/\n\n|^#/)[0],
       ];
-      if (edited === undefined) return { ...entry, ...placement, mayFail: FAILS.test(around.join(' ')) };
+      const remarks = [...entry.comments, /\s#.*/.exec(entry.command)?.[0]];
+      // "Other clients are refused" doesn't excuse a typo in the steps that set this up.
+      const isTried = all.length === 1 || !BUILDS.test(entry.command);
+      const mayFail = FAILS.test([...remarks, ...(isTried ? around : [])].join(' '));
+      if (edited === undefined) return { ...entry, ...placement, mayFail };
       if (entry.output.some((line) => /^\s*[^\s#]/.test(line)))
         return { ...entry, ...placement, file: { path: edited, lines: entry.output } };
       const next = index === all.length - 1 ? [at + 1, at + 2].find(isFileText) : undefined;

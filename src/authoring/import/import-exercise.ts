@@ -17,7 +17,7 @@ import { asidesIn } from './exercise';
 import { failedLines } from './failures';
 import { labText } from './lab-text';
 import { IMPORT, type ImportProgress } from './messages';
-import { gradingNotes, readingNotes, unevenNotes } from './notes';
+import { gradingNotes, readingNotes, unevenNotes, visibleAnswerNotes } from './notes';
 import { type Document, type Exercise, onOwnSite, readDocument, type Staging } from './reading';
 import { rehearse } from './rehearse';
 import { solutionText } from './solution-text';
@@ -91,6 +91,7 @@ export async function importExercise(exercise: Exercise, options: ImportOptions)
   const uneven = unevenNotes(file, passages, start.nodes, idle);
   const notes = [
     ...uneven,
+    ...(options.asTasks ? visibleAnswerNotes(file, passages, idle) : []),
     ...(matter.unused.length > 0 ? [problemIn(file, IMPORT.frontMatter(matter.unused.join(', ')))] : []),
     ...[...unsupplied].map(([what, why]) => problemIn(file, IMPORT.unsupplied(what, why))),
     ...readingNotes(file, passages, asidesIn(source.text, isCommand), isCommand),

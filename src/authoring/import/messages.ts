@@ -120,6 +120,17 @@ export const IMPORT = {
         'to grade a value, give it in a sentence and import again, or add a goal',
       ],
     }),
+  visible: (what: string) =>
+    say({
+      ko: [
+        `문장 속의 명령과 파일 내용은 과제에서도 학생에게 보입니다: ${what}`,
+        '숨기려면 코드 블록의 명령으로 씁니다.',
+      ],
+      en: [
+        `students still see a command in a sentence, or a file's text: ${what}`,
+        'to hide it, write it as a command in a code block',
+      ],
+    }),
   uneven: (nodes: string, commands: string) =>
     say({
       ko: [

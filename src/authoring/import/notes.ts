@@ -84,6 +84,13 @@ export function readingNotes(
   ];
 }
 
+/** Only blocks of commands can be hidden as tasks. */
+export const visibleAnswerNotes = (file: string, passages: readonly Passage[], idle: readonly Entry[]): Problem[] =>
+  passages
+    .flatMap(({ part, commands }) => commands.filter((command) => part.kind === 'prose' || command.file))
+    .filter((command) => !idle.includes(command))
+    .map((command) => problemIn(file, IMPORT.visible(command.file?.path ?? command.command), command.line));
+
 /** What was played, but isn't demanded of students. */
 export function gradingNotes(
   file: string,

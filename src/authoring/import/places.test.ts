@@ -151,6 +151,11 @@ it.each([
   expect(steps.filter(({ command }) => command.includes('stonith create'))).toHaveLength(count);
 });
 
+it('a failure that a sentence announces excuses the test, and not the steps before it', async () => {
+  const steps = await stepsIn(`Others are refused.${block('firewall-cmd --reload', 'curl elm')}`);
+  expect(steps.map(({ mayFail }) => mayFail)).toEqual([false, true]);
+});
+
 it('supplies no resource that a loop creates', async () => {
   const loop = 'oak# for r in a b c; do pcs resource create $r Dummy; done';
   const { before } = await readGuide(`Start b after a.${block(loop, 'oak# pcs constraint order a then b')}`);

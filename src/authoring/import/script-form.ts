@@ -117,7 +117,7 @@ export class ScriptWriter {
         .replace(/(?<=\s)-u \S+/, '')
         .trimEnd()
         .replace(/\s*\\$/, '')
-        .replace('auth', `auth -u hacluster -p ${quoteIfNeeded(this.#password)}`);
+        .replace('auth', () => `auth -u hacluster -p ${quoteIfNeeded(this.#password)}`);
     if (ASKS_FOR_CONSENT.test(command)) return `${command} --force`;
     if (/^(lvremove|vgremove|lvreduce) (?!.*-[fy])/.test(command)) return command.replace(' ', ' -y ');
     if (/^ssh-keygen(?!.* -N)/.test(command))

@@ -1,6 +1,7 @@
 /** Reads the file of `run --check`, and builds the world that it begins in. */
 import type { Command } from '../../authoring/import/exercise';
 import { readGuide } from '../../authoring/import/guide';
+import { IMPORT } from '../../authoring/import/messages';
 import { preparedSite } from '../../authoring/prepared-site';
 import type { TopologyFile } from '../../lab/format/schema';
 import { hypervisorOf } from '../../machine/domain';
@@ -47,8 +48,14 @@ export async function readProcedure(file: string, text: string, options: WorldOp
   const unplayed = entries ? [] : guide.unplayed.map(({ line, message }) => `${file}:${line}: ${message.en}`);
   if (isWorldGiven) return { world: named, steps, password, assumptions: unplayed };
 
-  const world = await withToolSet(await preparedSite(guide, Number(options.seed)), chosenTools(options));
-  return { world, steps, password, assumptions: [...guide.assumptions.map(({ en }) => en), ...unplayed] };
+  const site = await preparedSite(guide, Number(options.seed));
+  const { unsupplied } = site;
+  const assumptions = [
+    ...guide.assumptions.filter(({ ko, en }) => !unsupplied.has(ko) && !unsupplied.has(en)).map(({ en }) => en),
+    ...[...unsupplied].map(([what, why]) => IMPORT.unsupplied(what, why).message.en),
+    ...unplayed,
+  ];
+  return { world: await withToolSet(site.world, chosenTools(options)), steps, password, assumptions };
 }
 
 /** Null for text that `run` doesn't read, such as a terminal's log with its output. */

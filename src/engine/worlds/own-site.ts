@@ -59,6 +59,9 @@ export const sitePreview = (description: string): Promise<Checked<PublicView>> =
 /** Throws LabError. */
 export async function ownSiteWorld(name: string, site: OwnSite, seed: number, observer: SetupObserver): Promise<World> {
   const topology = readSite(site.description, SITE_FILE);
-  const world = await preparedSite({ topology, before: site.guide?.before }, seed, observer);
-  return { ...world, name, ownSite: site };
+  const { world, unsupplied } = await preparedSite({ topology, before: site.guide?.before }, seed, observer);
+  if (!site.guide || unsupplied.size === 0) return { ...world, name, ownSite: site };
+
+  const assumptions = site.guide.assumptions.filter(({ ko, en }) => !unsupplied.has(ko) && !unsupplied.has(en));
+  return { ...world, name, ownSite: { ...site, guide: { ...site.guide, assumptions } } };
 }

@@ -47,7 +47,7 @@ export async function behaviourFailure(
   if (behaviour.admits)
     return (await import('./admits')).admissionFailure(withMachines(behaviour.admits, world), world);
   if (behaviour.startsBefore) return ordered(behaviour.startsBefore, world);
-  if (behaviour.state) return (await import('./state')).stateFailure(behaviour.state, world);
+  if (behaviour.state) return (await import('./state')).stateFailure(behaviour.state, world, ruleset);
   if (behaviour.reviewed) return reviewed(behaviour.reviewed, world, ruleset);
   if (behaviour.unharmed) return (await import('./unharmed')).harmDone(behaviour.unharmed, world, ruleset);
   if (behaviour.brokenBy) return (await import('./timing/broken-by')).unbroken(behaviour.brokenBy, world);

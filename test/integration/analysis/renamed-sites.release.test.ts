@@ -39,7 +39,7 @@ const anyNames: fc.Arbitrary<Names> = fc.record({
   disk: fc.constantFrom('vdb', 'sda', 'sdf', 'nvme0n2'),
 });
 
-function clusterOf(names: Names, slip: string) {
+async function clusterOf(names: Names, slip: string) {
   const { nodes, hypervisor, domain, guestPrefix, networks, subnets, prefix, cards, disk } = names;
   const description = {
     domain,
@@ -67,7 +67,12 @@ function clusterOf(names: Names, slip: string) {
     ...once.map((command) => `${nodes[0]}# ${command}`),
     `${nodes[1]}# ${slip}`,
   ];
-  return preparedSite({ topology: readSite(JSON.stringify(description), 'site.yaml'), before: lines.join('\n') }, 1);
+  const { world, unsupplied } = await preparedSite(
+    { topology: readSite(JSON.stringify(description), 'site.yaml'), before: lines.join('\n') },
+    1,
+  );
+  expect([...unsupplied]).toEqual([]);
+  return world;
 }
 
 /** A line for each scenario, with the course's names put back. */

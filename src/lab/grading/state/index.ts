@@ -4,6 +4,7 @@ import type { Command } from '../../../analysis/diagnosis/cause';
 import { clustersOf, findNode } from '../../../analysis/facts/clusters';
 import { isSame, isSameHost } from '../../../analysis/facts/meaning';
 import { findResources } from '../../../analysis/facts/primitives';
+import { RULESETS } from '../../../analysis/ruleset';
 import { weakMemoize } from '../../../kernel/memoize';
 import { entryOf } from '../../../kernel/records';
 import { findService } from '../../../network/firewall';
@@ -99,16 +100,19 @@ function isOpenByPorts(world: World, subject: string, key: string): boolean {
   return portsOf(item).length > 0 && portsOf(item).every((port) => open.includes(port));
 }
 
-export function isHeld(world: World, { subject, key, value }: Entry): boolean {
+export function isHeld(world: World, { subject, key, value }: Entry, { stateByMeaning } = RULESETS.current): boolean {
+  if (!stateByMeaning && entryOf(world.machines, subject) && isFactKey(key)) return value === false;
+
   const found = valueIn(world, subject, key);
   if (isComparison(value)) return satisfies(found || mirroredColocation(world, subject, key), value);
-  if (found === false) return value === false || (value === true && isOpenByPorts(world, subject, key));
+  if (found === false)
+    return value === false || (value === true && stateByMeaning && isOpenByPorts(world, subject, key));
   const [actual, wanted] = [String(found), String(value)];
   if (value === true && !SETTING.test(key)) return parseBoolean(actual) !== false;
   if (key === 'rule text') return actual === wanted;
   if (/^(volume|target) .* size( permanent)?$/.test(key))
     return Math.abs(mibOf(actual) / mibOf(wanted) - 1) <= SIZE_TOLERANCE;
-  if (HOST.test(key) && isSameHost(world, actual, wanted)) return true;
+  if (stateByMeaning && HOST.test(key) && isSameHost(world, actual, wanted)) return true;
   const isPacemakers = !entryOf(world.machines, subject) || /^(node|setting corosync) /.test(key);
   return isPacemakers ? isSame(world, actual, wanted) : actual === wanted;
 }
@@ -187,11 +191,15 @@ export function unreadable(world: World, { subject, key, value }: Entry): Failur
   return null;
 }
 
-export function stateFailure(check: NonNullable<Behaviour['state']>, world: World): Failure | null {
+export function stateFailure(
+  check: NonNullable<Behaviour['state']>,
+  world: World,
+  ruleset = RULESETS.current,
+): Failure | null {
   for (const entry of entriesIn(check, world)) {
     const failure = unreadable(world, entry);
     if (failure) return failure;
-    if (!isHeld(world, entry)) return { reason: reasonFor(world, entry), look: lookFor(world, entry) };
+    if (!isHeld(world, entry, ruleset)) return { reason: reasonFor(world, entry), look: lookFor(world, entry) };
   }
   return null;
 }
