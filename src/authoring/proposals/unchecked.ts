@@ -58,11 +58,12 @@ export function uncheckedValues(
   // A goal asks for an option that is switched on by its name alone.
   const isKnown = (word: string) =>
     hasTokens(word.replace(/^-\w |^[\w.-]+=/, '')) || hasTokens(word.replace(/=(1|true|yes|on)$/, ''));
+  const open = changes.filter(({ key }) => !goals.some(({ name }) => key.split(' ').includes(`quorum.${name}`)));
   const ofLine = (line: number) => {
     const typed = steps
       .filter((step) => step.line === line && !isDirective(step) && !unnoticed.includes(step))
       .flatMap(({ command }) => valuesIn(command).filter((text) => !isKnown(text)));
-    const sentences = sentencesFor(changes.filter(({ step }) => (steps[step]?.line ?? 1) === line));
+    const sentences = sentencesFor(open.filter(({ step }) => (steps[step]?.line ?? 1) === line));
     const values = [...new Set(typed)].join(' · ');
     const rest = { ko: `입력한 값은 ${values}입니다.`, en: `The command gives ${values}.` };
     return joined(...sentences, ...(values === '' ? [] : [rest]));
