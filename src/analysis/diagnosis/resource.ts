@@ -2,7 +2,7 @@ import { hasStandIn } from '../../agents/stand-ins/choice';
 import type { Failure, ResourceExplanation } from '../../pacemaker/explain/index';
 import type { World } from '../../world/world';
 import { type Cluster, type ClusterNode, machineOfNode } from '../facts/clusters';
-import { findResources, type Primitive } from '../facts/primitives';
+import { findResources, type Primitive, primitivesIn } from '../facts/primitives';
 import { type Cause, on } from './cause';
 import { experiment } from './experiment';
 import { deviceCauses } from './fence-device';
@@ -84,8 +84,25 @@ async function primitiveCauses(subject: Omit<Start, 'machine'>, visited: Set<str
   const needed =
     other === undefined ? [] : await resourceCauses(world, other.replace(/:\d+$/, ''), node?.name, visited);
   if (needed.length > 0) return needed;
+
+  // What keeps it off some nodes doesn't explain why it hasn't started on another.
+  const hasFreeNode = cluster.nodes.some(
+    ({ online, machine }) => online && causes.every((cause) => cause.machine && cause.machine !== machine.name),
+  );
+  const isHeldUp =
+    hasFreeNode && !node && running.length + explanation.failures.length === 0 && primitive.class !== 'stonith';
+  const unfencing = isHeldUp ? await unfencingCauses(subject) : [];
+  if (unfencing.length > 0) return unfencing;
+
   if (causes.length > 0 || isUp || node) return causes;
   return cluster.nodes.flatMap(({ online, machine }) => (online ? [] : membershipCauses(world, machine)));
+}
+
+/** With fencing by disk keys, nothing starts on a node before its key is registered. */
+async function unfencingCauses({ world, cluster }: Omit<Start, 'machine'>): Promise<Cause[]> {
+  const device = primitivesIn(cluster.cib).find(({ type }) => type === 'fence_scsi' || type === 'fence_mpath');
+  const causes = device ? await resourceCauses(world, device.id) : [];
+  return causes.filter(({ kind }) => kind === 'device-failed');
 }
 
 function activeTwice(world: World, { machine }: Cluster, { id }: Primitive, nodes: readonly string[]): Cause {
