@@ -162,6 +162,7 @@ const CASES: readonly Case[] = [
     says: /meets the goal.*ens3\|interface eth1/s,
     never: /global_defs/,
   },
+  { name: 'apache.local-fence-disk', goal: 'fencing', says: /Cause: .*\/dev\/sda.*meets the goal/s },
 ];
 
 test.each(CASES)('explains $name', async ({ name, goal, says, never, isStudentEdition, overtakes }) => {
