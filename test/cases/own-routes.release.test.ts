@@ -163,6 +163,8 @@ const CASES: readonly Case[] = [
     never: /global_defs/,
   },
   { name: 'apache.local-fence-disk', goal: 'fencing', says: /Cause: .*\/dev\/sda.*meets the goal/s },
+  { name: 'lvm.other-file-system', goal: 'group', says: /holds ext4.*line 7: node3# mkfs/s, never: /fstype=ext4/ },
+  { name: 'apache.mount-failed', goal: 'service', says: /`mount .*lv-web` failed/ },
 ];
 
 test.each(CASES)('explains $name', async ({ name, goal, says, never, isStudentEdition, overtakes }) => {

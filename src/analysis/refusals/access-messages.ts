@@ -83,8 +83,8 @@ export const ACCESS = {
     look: `ls -ld ${quote(file)}`,
   }),
   'page.status': ({ machine, subject: url, detail: status }) => ({
-    ko: `${machine}의 웹 서버가 오류(${status})로 응답합니다.`,
-    en: `The web server on ${machine} answers ${status}.`,
+    ko: `${machine}의 웹 서버가 오류(${status.trim()})로 응답합니다.`,
+    en: `The web server on ${machine} answers ${status.trim()}.`,
     look: `curl -I ${quote(url)}`,
     lookOn: 'client',
   }),

@@ -67,6 +67,16 @@ export function otherFile({ model, work, world }: Inquiry, wanted: Effect, step:
       continue;
     }
 
+    const mount = work.played
+      .slice(0, work.played.indexOf(played))
+      .findLast(
+        ({ line }) =>
+          line.machine === machine &&
+          line.command.startsWith('mount ') &&
+          isUnder(path, line.command.replace(/.* |\/$/g, '')),
+      );
+    if (mount && mount.status !== 0) return { kind: 'failed', played: mount, isMistake: true };
+
     const later = work.played.slice(work.played.indexOf(played));
     const wasCovered = later.some(
       ({ line, after }) => /^mount /.test(line.command) && fileIn(after, machine, path) === undefined,

@@ -20,12 +20,11 @@ export function onlyInReplay({ work }: Inquiry, wanted: Effect): Origin | undefi
 }
 
 /** A port has to be open only because a line has configured it, where the model uses another. */
-export function chosenPort({ model, world }: Inquiry, { subject, key }: Effect): Origin | undefined {
+export function chosenPort({ model, world }: Inquiry, { key }: Effect): Origin | undefined {
   const port = /^firewall (\d+)\//.exec(key)?.[1];
   if (!port || model.nearest.steps.some(({ command }) => hasValue(command, port))) return undefined;
 
-  const usesPort = (effect: Effect) =>
-    effect.subject === subject && topicOf(effect.key) === 'setting' && hasValue(`${effect.now}`, port);
+  const usesPort = (effect: Effect) => topicOf(effect.key) === 'setting' && hasValue(`${effect.now}`, port);
   for (const played of model.attempts.filter(({ line }) => hasValue(line.command, port)).reverse()) {
     const strays = effectsOf(played).filter((each) => usesPort(each) && isInEffect(each, world));
     if (strays.length > 0) return { kind: 'demanded', played, strays, isMistake: true };

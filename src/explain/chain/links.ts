@@ -1,6 +1,6 @@
 /** The facts behind a failure are those that its cure changes. */
 
-import { type Effect, effectsBetween } from '../../lab/effects';
+import { type Effect, effectsBetween, factOf } from '../../lab/effects';
 import { nameIn } from '../../lab/effects/fact';
 import { isWarning } from '../../lab/effects/principal';
 import { commandOf } from '../cause';
@@ -104,6 +104,17 @@ function imposesName(inquiry: Inquiry, cure: Cure): boolean {
   );
 }
 
+/** Whether a cure changes a parameter that the student has as the model does. It adapts that to a mistake elsewhere. */
+function adaptsToMistake({ world, model: { replay } }: Inquiry, cure: Cure): boolean {
+  const solved = replay?.before(replay.played.length);
+  return effectsBetween(world, cure.world).some(
+    ({ subject, key, now, was }) =>
+      solved && key.startsWith('parameter ') && now && was.now && factOf(solved, subject, key).now === was.now,
+  );
+}
+
 /** A cure must go on from the student's work, and not do the model's over it. */
 export const respectsWork = (inquiry: Inquiry, cure: Cure): boolean =>
-  !imposesName(inquiry, cure) && !cure.typed.some(({ line }) => repartitions(commandOf(line), inquiry.work.played));
+  !imposesName(inquiry, cure) &&
+  !adaptsToMistake(inquiry, cure) &&
+  !cure.typed.some(({ line }) => repartitions(commandOf(line), inquiry.work.played));

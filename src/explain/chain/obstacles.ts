@@ -62,7 +62,8 @@ function sourceOf({ model, work }: Inquiry, { text, resource }: Diagnosis) {
   const isOwn = (value: string) => value !== resource && /\w[:.]\w|\d{4}/.test(value) && !hasValue(given, value);
 
   for (const { line } of model.attempts.filter(({ hasEffect }) => hasEffect).reverse()) {
-    const value = valuesIn(line.command).find((each) => isOwn(each) && hasValue(text.en, each));
+    const type = model.vouchesFor(line) ? undefined : /^mkfs(?:\.| -t )(\w+)/.exec(line.command)?.[1];
+    const value = [...valuesIn(line.command).filter(isOwn), type].find((each) => each && hasValue(text.en, each));
     if (value) return { text: CHAIN.hasValue(lineName(brief(line)), value), line: shown(line, value) };
   }
   return undefined;

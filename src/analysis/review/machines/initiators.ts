@@ -84,8 +84,8 @@ export const INITIATOR_RULES = {
   },
   'initiator-without-acl': {
     reason: {
-      ko: '지금의 세션은 유지되지만, 타깃이 다음 로그인을 거부합니다.',
-      en: 'A present session lives on, but the target refuses the next login.',
+      ko: '타깃이 새 로그인을 거부합니다. 이미 열린 세션이 있다면 그것만 유지됩니다.',
+      en: 'The target refuses a new login. Only a session that is already open would live on.',
     },
     source: 'targetcli(8), Configuring iSCSI: ACLs',
     cure: {
