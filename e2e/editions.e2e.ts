@@ -32,6 +32,7 @@ test("a class's course file chooses the edition", async ({ page }) => {
   await drop(page, course);
   await expect(page.locator('[data-activity="lab tomcat"]')).toBeVisible();
 
+  await page.goto('./#catalogue');
   await page.getByRole('button', { name: 'All built-in chapters and labs' }).click();
   await expect(editionSwitch(page)).toHaveValue('2025');
 });
