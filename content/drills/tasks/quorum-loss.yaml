@@ -29,6 +29,10 @@ checks:
     otherwise:
       ko: 혼자 남은 {{a}} 노드가 쿼럼이 있는 것처럼 동작했거나 재부팅되었습니다.
       en: Left alone, {{a}} acted as if it had quorum, or rebooted.
+  - holds: "!same(option('no-quorum-policy'), 'ignore')"
+    otherwise:
+      ko: "혼자 남은 노드가 다른 노드를 펜싱하려고 합니다. 펜싱이 실패해서 그러지 못했을 뿐입니다."
+      en: "A node that is left alone tries to fence the others. Only a failure of the fencing stopped it."
 
 requirements:
   - id: keep-running
