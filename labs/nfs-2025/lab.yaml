@@ -58,6 +58,12 @@ goals:
         otherwise:
           ko: /home/nfs_directory의 nfs_data를 내보내는 exportfs 리소스가 nfs_group에 없습니다.
           en: nfs_group has no exportfs resource for nfs_data in /home/nfs_directory.
+      - holds: >-
+          resources('exportfs').exists(r, (r.id + r.parameters.directory).contains('nfs_data')
+          && has(r.parameters.options) && r.parameters.options.matches('(^|,)rw(,|$)'))
+        otherwise:
+          ko: nfs_data를 읽기 전용으로 내보내고 있습니다.
+          en: nfs_data is exported read-only.
       - state:
           node1-3: {package nfs-utils: true}
       - each: [node1, node2, node3]
