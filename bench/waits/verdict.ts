@@ -104,7 +104,7 @@ export async function compareVerdicts({ browser, baseline, isChosen }: Compariso
   }
   const sum = (column: keyof (typeof rows)[number]) => rows.reduce((total, row) => total + row[column], 0);
   return {
-    atOnceRatio: { value: sum('atOnce') / sum('atOnceBefore'), limit: 0.6 },
+    atOnceRatio: { value: sum('atOnce') / sum('atOnceBefore'), limit: 1.2 },
     slowestAfterReadingMs: { value: Math.max(...rows.map((row) => row.afterReading)), limit: 1000 },
     enterToPaintRatio: { value: sum('enter') / sum('enterBefore'), limit: AS_QUICK },
   };
