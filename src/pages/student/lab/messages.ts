@@ -111,7 +111,7 @@ const ko: typeof en = {
   holdsEarly: '지금은 충족됩니다. 앞의 목표를 달성하면 체크됩니다.',
   skipped: (step, count) =>
     `“${step}” 단계가 아직 남았습니다. 뒤의 목표 ${count}개는 이미 충족되어 지금 제출해도 인정되며, 체크 표시와 여기의 점수에는 그 단계를 마친 뒤에 반영됩니다.`,
-  undoneBy: (machine) => `${machine}에서 다음 명령을 실행하여 달성이 취소되었습니다:`,
+  undoneBy: (machine) => `${machine}에서 다음 명령을 실행한 뒤로 목표를 충족하지 않습니다:`,
   checking: '확인하는 중…',
   expand: '펼치기',
   collapse: '접기',
