@@ -109,6 +109,7 @@ test('a typed command is judged by its effect, a diagnosis by real output, and t
 }) => {
   const course = page.locator('.course');
   await new Student(page).open('en', { address: './#course=move' });
+  await expect(course.locator('.course-machines')).toContainText('are ready');
   const command = course.locator('[data-command-question]');
   const input = command.getByRole('textbox');
   await input.fill('pcs resource cleanup wbe');
