@@ -12,6 +12,8 @@ export const attemptSchema = z.object({
   difficulty: z.enum(DIFFICULTIES),
   causes: z.array(z.object({ id: z.string(), topic: z.enum(TOPIC_IDS) })),
   isHinted: z.boolean(),
+  /** It was an exam's hidden fault. */
+  isOfExam: z.optional(z.boolean()),
   /** The first way in which it ended. */
   outcome: z.enum(['open', 'solved', 'gave-up']),
 });
@@ -58,7 +60,7 @@ export function mergeAttempts(ours: readonly Attempt[], theirs: readonly Attempt
 export const addAttempts = (text: string): void =>
   save(mergeAttempts(useAttempts.getState().attempts, parseAttempts(text)));
 
-export function beginAttempt(drill: Pick<Attempt, 'lab' | 'difficulty' | 'causes'>): void {
+export function beginAttempt(drill: Pick<Attempt, 'lab' | 'difficulty' | 'causes' | 'isOfExam'>): void {
   const { attempts } = useAttempts.getState();
   if (attempts.some(({ lab }) => lab === drill.lab)) return;
   save([...attempts, { ...drill, isHinted: false, outcome: 'open' as const }].slice(-ATTEMPTS_MAX));

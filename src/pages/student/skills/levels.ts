@@ -67,12 +67,20 @@ export const hasTasks = ({ id }: Skill): boolean => !SKILLS_WITHOUT_TASKS.includ
 
 export const hasDrills = ({ topic, causes }: Skill): boolean => topic !== undefined || causes.length > 0;
 
+/**
+ * Drills are drawn, and missed causes repeated, by their topic, so they count there too. An exam's repaired fault credits only
+ * the skill that names it, if one does.
+ */
+function isAbout(skill: Skill, { causes, isOfExam, outcome }: Attempt): boolean {
+  const isNamedBy = (each: Skill) => causes.some(({ id }) => each.causes.includes(id));
+  if (isOfExam && outcome === 'solved' && SKILLS.some(isNamedBy)) return isNamedBy(skill);
+
+  return isNamedBy(skill) || causes.some(({ topic }) => topic === skill.topic);
+}
+
 /** An open drill is left out, since its place on the map would give its causes away. */
 export const drillsOf = (skill: Skill, attempts: readonly Attempt[]): Attempt[] =>
-  attempts.filter(
-    ({ outcome, causes }) =>
-      outcome !== 'open' && causes.some(({ id, topic }) => topic === skill.topic || skill.causes.includes(id)),
-  );
+  attempts.filter((attempt) => attempt.outcome !== 'open' && isAbout(skill, attempt));
 
 export const isUnaided = ({ outcome, isHinted }: Attempt | TaskAttempt): boolean => outcome === 'solved' && !isHinted;
 

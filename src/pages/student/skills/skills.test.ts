@@ -77,6 +77,15 @@ test('questions, predictions, labs, challenges and finished drills each give the
   });
 });
 
+test.each([
+  ['http-port-closed', { resources: 'guided', services: 'guided' }],
+  ['package-missing', { resources: 'unaided' }],
+])("an exam's fault %s counts only for the skill that it is about", (id, levels) => {
+  const fault: Attempt = { ...drill('agents', 'solved'), causes: [{ id, topic: 'agents' }], isOfExam: true };
+
+  expect(levelsOf(recordOf({ attempts: [fault], tasks: [task('resources', 'solved')] }))).toEqual(levels);
+});
+
 test('the next step is unfinished work, or else what follows the last lab', () => {
   const marks = { 'first-cluster': DONE, 'cluster-lab': DONE, 'node-add-remove': DONE };
   const next = (open: string, parts = {}) => nextStep(recordOf({ marks, ...parts }), labs, { id: open, hasWork: true });

@@ -20,6 +20,6 @@ export function recordResults({ id: lab, goals, verdicts }: LabView, { tasks, fa
   );
   if (!fault) return;
 
-  beginAttempt({ lab, difficulty: 'intermediate', causes: [{ id: fault.cause, topic: fault.topic }] });
+  beginAttempt({ lab, difficulty: 'intermediate', causes: [{ id: fault.cause, topic: fault.topic }], isOfExam: true });
   updateAttempt(lab, { outcome: isSolved(fault.goal) ? 'solved' : 'gave-up' });
 }
