@@ -16,6 +16,8 @@ explanation:
     multibus uses all in one group. Every node needs the configuration.
 touches: [iscsi]
 machines: [store]
+# The cluster may do the logging in.
+mayAdd: [resource iscsi]
 values:
   alias: [archive, bulkdisk, sandisk]
 setup: |

@@ -14,6 +14,8 @@ explanation:
     or a zone instead of opening the port.
 values:
   port: [81, 8008, 9000]
+# A second web server may serve the new port.
+mayAdd: [resource apache, resource nginx]
 
 request:
   ko: 어느 노드에서 실행되든 {{service}}이 80번 외에 {{port}}번 포트에서도 같은 페이지를 제공하게 하십시오. 웹 서버를 재시작해도 됩니다.

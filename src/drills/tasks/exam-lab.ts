@@ -45,8 +45,8 @@ export function examLab(exam: Exam, id: string, isForClass = false): LabFiles {
     ),
   };
   const repairs = isOfFencing
-    ? ['resource fence-', 'node fencing level']
-    : ['constraint location {{group}} {{b}}', 'prefers {{b}}', 'score {{b}}'];
+    ? { mayChange: ['resource fence-', 'node fencing level'], mayAdd: ['fence-device'] }
+    : { mayChange: ['constraint location {{group}} {{b}}', 'prefers {{b}}', 'score {{b}}'] };
   const keep = { ...keepGuard(tasks, repairs), penalty: PENALTY };
 
   const cure = cause.cure.flatMap(({ type }) => stepsOf(type, site));

@@ -5,6 +5,7 @@ import { BASES } from '../bases';
 import { served } from '../requirements';
 import type { Site } from '../site';
 import { actionsOf, fill } from '../steps';
+import { askedAdditions } from './asked-additions';
 import type { TaskCheck } from './kind';
 import { allOf, liveConditionOf, siteOfTask, type Task } from './task';
 
@@ -107,11 +108,18 @@ export const failoverGuard = (task: Task): GoalFile => ({
   checks: checksOf([{ fenceable: 'all' }, ...failoverChecks(task)], siteOfTask(task)),
 });
 
-/** `mayChange` adds to what the tasks allow. */
-export function keepGuard(tasks: readonly [Task, ...Task[]], mayChange: readonly string[] = []): GoalFile {
+/** The second argument adds to what the tasks allow. */
+export function keepGuard(
+  tasks: readonly [Task, ...Task[]],
+  { mayChange = [], mayAdd = [] }: NonNullable<CheckFile['unharmed']> = {},
+): GoalFile {
   const site = siteOfTask(tasks[0]);
   const base = BASES[tasks[0].base];
   const allowed = tasks.flatMap((task) => filledIn(allOf(task, 'mayChange').flat(), siteOfTask(task)));
+  const additions = tasks.flatMap((task) => [
+    ...askedAdditions(task),
+    ...filledIn(allOf(task, 'mayAdd').flat(), siteOfTask(task)),
+  ]);
 
   const checks: TaskCheck[] = [
     { works: '{{server}}' },
@@ -126,6 +134,7 @@ export function keepGuard(tasks: readonly [Task, ...Task[]], mayChange: readonly
     {
       unharmed: {
         mayChange: [...allowed, ...mayChange, ...fencePlacements(site)],
+        mayAdd: [...new Set([...additions, ...mayAdd])],
         tolerated: tasks.flatMap((task) => allOf(task, 'tolerated').flat()),
       },
     },

@@ -15,6 +15,7 @@ import { startOf } from '../worlds/start-of';
 import { asHandedIn } from './after-actions';
 import { type Failure, NO_CLUSTER } from './failure';
 import { unwatched } from './invariants';
+import { unaskedAdditions } from './kept/additions';
 import { changedSettings } from './kept/settings';
 import { openFirewalls } from './weaknesses/open-firewalls';
 import { addedSince, type Weakness } from './weaknesses/weakness';
@@ -29,7 +30,7 @@ const HIDDEN_BY_RESTART: readonly WeaknessId[] = [
 ];
 
 export async function harmDone(
-  { lab, mayChange = [], tolerated = [] }: NonNullable<Behaviour['unharmed']>,
+  { lab, mayChange = [], mayAdd = [], tolerated = [] }: NonNullable<Behaviour['unharmed']>,
   world: World,
   ruleset: Ruleset,
 ): Promise<Failure | null> {
@@ -45,7 +46,17 @@ export async function harmDone(
   if (weakness) return { reason: weakness.advice ? joined(weakness.text, weakness.advice) : weakness.text };
 
   const loss = changedSettings(start, world).find((effect) => !mayChange.some((text) => allows(text, effect)));
-  return loss ? lossFailure(loss) : null;
+  if (loss) return lossFailure(loss);
+
+  const [addition] = unaskedAdditions(start, world, mayAdd);
+  if (!addition) return null;
+
+  return {
+    reason: {
+      ko: `요청하지 않은 항목이 추가되었습니다: ${addition}.`,
+      en: `This addition wasn't asked for: ${addition}.`,
+    },
+  };
 }
 
 const weaknessesBy = weakMemoize((ruleset: Ruleset) =>

@@ -31,6 +31,13 @@ test.each([
   ['a# pcs cluster config update totem token=9000', /^keep: .*totem.token/],
   ['c# firewall-cmd --remove-service=http', /^keep: .*80/],
   ['c# systemctl disable pcsd', /^keep: .*pcsd/],
+  ['a# pcs resource create extra ocf:pacemaker:Dummy', /^keep: This addition .*resource Dummy/],
+  ['a# pcs alert create path=/bin/true', /^keep: This addition .*alert/],
+  ['a# pcs acl role create all write xpath /cib; pcs acl user create guest all', /^keep: This addition .*acl guest/],
+  ["c# echo '%users ALL=(ALL) ALL' > /etc/sudoers.d/users", /^keep: This addition .*sudo %users/],
+  ['c# useradd -G wheel guest', /^keep: This addition .*group wheel guest/],
+  ["c# echo '/srv *(rw)' >> /etc/exports", /^keep: This addition .*export .srv/],
+  ['c# firewall-cmd --permanent --add-service=mysql', /^keep: This addition .*port 3306/],
 ])('a solution fails with %s', async (extra, reason) => {
   expect(await toldAfter(`…${extra}`)).toMatch(reason);
 });
@@ -39,6 +46,8 @@ test.each([
   'a# pcs node standby --wait; pcs node unstandby',
   'a# pcs resource disable {{group}} --wait; pcs resource enable {{group}}; pcs resource cleanup',
   'a# pcs stonith fence {{b}}',
+  'a# pcs resource create extra ocf:pacemaker:Dummy --wait; pcs resource delete extra',
+  'c# useradd guest; firewall-cmd --permanent --add-service=https; firewall-cmd --permanent --add-port=5404-5406/udp',
   'a# pcs property set maintenance-mode=true; pcs property set maintenance-mode=false; pcs resource move {{group}}; pcs resource clear {{group}}',
 ])('a solution still passes after %s', async (extra) => {
   expect(await toldAfter(`…${extra}`)).toBe('');
@@ -93,6 +102,22 @@ test.each([
     'several-copies/all-but-one',
     'a# pcs resource clone {{app}}; pcs resource ban {{app}}-clone {{c}} lifetime=P1D',
     /certain dates/,
+  ],
+  [
+    'second-address/with-service',
+    '…a# pcs resource create extra IPaddr2 ip={{public}}.201 cidr_netmask=24 --group {{group}}',
+    /addition .*address .*201/,
+  ],
+  ['event-alerts/with-date', '…a# pcs alert recipient add audit value=/tmp/extra.log', /addition .*recipient/],
+  [
+    'web-port/for-all',
+    "…b# firewall-cmd --permanent --add-rich-rule='rule family=ipv4 source address={{public}}.5 port port=8443 protocol=tcp accept'",
+    /addition .*port 8443/,
+  ],
+  [
+    'two-paths/both-at-once',
+    '…store# targetcli iscsi/ create iqn.2023-01.com.example:extra; targetcli saveconfig',
+    /addition .*target/,
   ],
 ])('%s fails with %s', async (name, script, reason) => {
   expect(await toldAfter(script, name)).toMatch(reason);

@@ -28,9 +28,9 @@ function boundsOf(range: string): { first: number; last: number } {
 }
 
 /** Every port range that a rule names, such as `5405-5412/udp`, the widest first. */
-export function namedRanges(state: FirewallState): string[] {
+export function namedRanges(state: FirewallState, counts: (rule: RichRule) => boolean = () => true): string[] {
   const ranges = filtersOf(state).flatMap(({ ports, services }) => [...ports, ...serviceRanges(state, services)]);
-  for (const { element } of richRulesOf(state)) {
+  for (const { element } of richRulesOf(state).filter(counts)) {
     if (element?.kind === 'port') ranges.push(`${element.values.port}/${element.values.protocol}`);
     if (element?.kind === 'service') ranges.push(...serviceRanges(state, [element.values.name ?? '']));
   }
