@@ -1,10 +1,9 @@
 /** A guide may build its cluster, and leave the fence devices to another guide. No start can supply those, so they become steps. */
-import type { Language } from '../../text/translated';
+import type { Language, Translated } from '../../text/translated';
 import { fenceDevices } from '../prerequisites/cluster';
 import { type Setting, types } from '../prerequisites/prerequisite';
 import type { Command, Passage } from './exercise';
 import { remarks } from './messages';
-import type { Staging } from './reading';
 
 const COUNTS_ON_FENCING =
   /(fencing|stonith|fence devices?)\b[^.\n]{0,30}\b(configured|set up|in place)|(configure|set up|working) (stonith|fencing)|(펜싱|펜스 장치|STONITH)[^.\n]{0,20}(구성|설정)/i;
@@ -15,7 +14,7 @@ export function withAddedFencing(
   passages: readonly Passage[],
   setting: Setting,
   language: Language,
-): Pick<Staging, 'passages' | 'assumptions'> | undefined {
+): { passages: Passage[]; assumptions: Translated[] } | undefined {
   const isLeftOut =
     types(setting, /pcs cluster setup/) && !types(setting, /stonith (create|sbd)|stonith-enabled=false/);
   const first = passages
