@@ -12,7 +12,7 @@ const WITHOUT: Readonly<Record<Feature, string>> = {
   everySample:
     'A check is tried only where it says, and a takeover with one page and one client: the judge takes no [samples](judge.md#samples) of its own. A trial’s `always` is evaluated only during waits. Goals have no `keeps`.',
   widerState:
-    "`state` has no comparisons such as `'> 0'`, and fewer keys for machines. A selector has no alternatives such as `apache|httpd`.",
+    "`state` has no comparisons such as `'> 0'`, and fewer keys for machines. It takes host names and firewall entries literally. The fault `kill` may remove storage that is in use. A selector has no alternatives such as `apache|httpd`.",
   oneJudge:
     "The [judge](judge.md) follows fewer timers and tries no scheduled jobs, and a student's own mounts and iSCSI logins are no clients. " +
     "Promises aren't repeated at later times. `served` passes for an error page, and for a server whose protocol no client speaks. " +
