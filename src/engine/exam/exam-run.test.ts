@@ -64,7 +64,7 @@ test('what failed last time is tried first, and a failed worker leaves its trial
   const { faults } = await run.finish((_done, _of, attempt) => {
     if (attempt) order.push(attempt.result.id);
   }, realWallClock());
-  expect(order).toEqual(['look', 'kill', 'stop']);
+  expect(order).toEqual(['look', 'kill', 'stop', 'samples']);
   expect(faults.map(({ id }) => id)).toEqual(ids);
 });
 

@@ -255,6 +255,10 @@ test('a service that outlasts the time for a restart is said to be still startin
   const { detail } = await judgePromise(promiseOf({ served: 'slow', under: ['restart'] }), world, false);
   expect(detail.en).toContain('slow is still starting on node');
 
-  const { lost } = await coldStart(await baselineOf(world));
+  // The search for weaknesses waits for the start, except under the rules of released labs.
+  const baseline = await baselineOf(world);
+  expect((await coldStart(baseline)).lost).toEqual([]);
+
+  const { lost } = await coldStart({ ...baseline, ruleset: { ...baseline.ruleset, everyTrial: false } });
   expect(lost.map(({ text }) => text.en)).toEqual([expect.stringMatching(/within 5 minutes.*slow is still starting/)]);
 });

@@ -15,7 +15,7 @@ const VOCABULARY = new Set(
   nfsserver nfs_shared_infodir exportfs nfsnotify bind-address priority priority-fencing-delay xpath mysqld_db_t
   drbd_resource fencing fence-peer unfence-peer wait_for_all SBD_DELAY_START fence_sbd host_list crm_resource
   algorithm password echo pcs nmcli ipv4.addresses id for do done stop iscsiadm connection.autoconnect
-  iSCSITarget iSCSILogicalUnit allowed_initiators Promoted promote m o virsh create config true
+  iSCSITarget iSCSILogicalUnit allowed_initiators Promoted promote m o virsh create config true quorum logfile
   su psql sleep systemctl pg_isready pg_ctl pg_reload_conf synchronous_commit rep_mode sync SELECT INSERT INTO VALUES FROM Atc c D U`.split(
     /\s+/,
   ),
