@@ -49,6 +49,8 @@ export type Resolution =
 /** The process table as those in it use it. */
 export interface Processes {
   readonly isHeadless: boolean;
+  /** Whether a typed line that ends in a backslash waits for the next. Work from before 1.1.0 counts on its running at once. */
+  readonly continuesLines: boolean;
   readonly processes: ReadonlySet<RunningProcess>;
   readonly runtime: Runtime;
   readonly completers: Completers;

@@ -83,6 +83,7 @@ export class ProcessTable implements Processes {
   readonly notices: Notices;
   /** Set by the command line's scripts: see `Process.isHeadless`. */
   isHeadless = false;
+  continuesLines = true;
   declare onTyped: Processes['onTyped'];
   declare onSubcommand: Processes['onSubcommand'];
   #programs: ProgramTable;

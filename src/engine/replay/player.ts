@@ -1,4 +1,5 @@
 import { entryOf } from '../../kernel/records';
+import { isBefore } from '../../kernel/release';
 import { recordReached } from '../../lab/grading/reached';
 import type { LabHost } from '../../lab/lab-command';
 import { recordAnswer } from '../../simulation/answers';
@@ -78,6 +79,9 @@ export class Player {
     this.#to = to;
     this.#options = options;
     this.simulation = stage.factory.run(world, this.#labHost());
+    const { processes } = this.simulation;
+    if (processes) processes.continuesLines = !isBefore(releaseOf(to.branch), '1.1.0');
+
     this.log = new InputLog(this.simulation, origin, releaseOf(to.branch));
     this.clock = new ReplayClock(this.simulation.runtime, (seen) => {
       latched?.observe(seen);

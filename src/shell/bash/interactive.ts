@@ -152,7 +152,7 @@ async function readCommand(shell: Shell): Promise<string | null> {
     const line = await expandEvents(shell, read.text);
     if (line === null) return '';
     text += `${line}\n`;
-    if (needsAnotherLine(text)) continue;
+    if (shell.running.table.continuesLines ? needsAnotherLine(text) : parseSource(text).problem?.incomplete) continue;
     remember(shell, text.replace(/\n$/, ''));
     return text;
   }
