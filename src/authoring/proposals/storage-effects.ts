@@ -2,9 +2,7 @@
 import { type MachineFacts, worldFacts } from '../../analysis/facts/world-facts';
 import { entryOf } from '../../kernel/records';
 import { factsOf } from '../../lab/effects';
-import { lioOf } from '../../servers/lio/state';
 import { quoteIfNeeded } from '../../shell/bash/quote';
-import type { Machine } from '../../world/machine';
 import { type Context, celMember, type Effects, heldBy, shownBy } from './effect';
 import { nameOf, primitivesOf } from './selectors';
 
@@ -13,7 +11,6 @@ export function* storageEffects(context: Context): Effects {
   for (const machine of Object.values(world.machines)) {
     const facts = entryOf(worldFacts(world).machines, machine.name);
     if (!facts?.running) continue;
-    yield* exportedDisks(machine, context);
     yield* initiator(machine.name, facts, context);
 
     // The disk may still be being copied when the solution ends.
@@ -32,19 +29,6 @@ export function* storageEffects(context: Context): Effects {
         }),
       );
   }
-}
-
-/** The disks that the task names for its LUNs. A cluster's target moves, and is checked by its resources. */
-function* exportedDisks(machine: Machine, { world, prose }: Context): Effects {
-  if (primitivesOf(world).some(({ type }) => type === 'iSCSILogicalUnit')) return;
-
-  const named: readonly string[] = prose.match(/\/dev\/\w+/g) ?? [];
-  for (const { path = '' } of lioOf(machine).backstores)
-    if (named.includes(path))
-      yield shownBy('purpose', `lun ${path}`, machine.name, `targetcli ls /iscsi | grep -F '(${path})'`, (all) => ({
-        ko: `${all}에서 ${path} 디스크를 LUN으로 내보냅니다.`,
-        en: `${all} exports ${path} as a LUN.`,
-      }));
 }
 
 function* initiator(on: string, { initiator: { targets, disks } }: MachineFacts, context: Context): Effects {

@@ -1,9 +1,9 @@
 san01# dnf -y install targetcli
 san01# systemctl enable --now target
 san01# targetcli <<'EOF'
-backstores/block create dbdisk /dev/vdb
+backstores/fileio create dbdisk /var/dbdisk.img 1G
 iscsi/ create iqn.2026-03.test.school:san01
-iscsi/iqn.2026-03.test.school:san01/tpg1/luns create /backstores/block/dbdisk
+iscsi/iqn.2026-03.test.school:san01/tpg1/luns create /backstores/fileio/dbdisk
 iscsi/iqn.2026-03.test.school:san01/tpg1 set attribute generate_node_acls=1
 exit
 EOF
