@@ -15,6 +15,10 @@ The cluster has two nodes, castor (192.168.56.101) and pollux (192.168.56.102).
 ## Move it
 
     [root@pollux ~]# pcs node standby castor --wait
+
+On the active node:
+
+    $ ip -br address
 `;
 
 test('a hosts file and the table describe machines, which a link shares', async ({ page }) => {
@@ -73,8 +77,10 @@ test('a pasted guide stands beside its machines, also after a reload and a reset
   await expect(page.getByText('Saved', { exact: true })).toBeVisible();
   await page.reload();
   await expect(step).toContainText('pcs node standby castor');
+  await expect(step.getByRole('button', { pressed: true })).toHaveText('castor');
   await student.focusTerminal('pollux');
   expect(await student.type('pcs node standby castor --wait; pcs resource', 'pollux')).toMatch(/vip.*Started pollux/);
+  await expect(step.getByRole('button', { pressed: true })).toHaveText('pollux');
 
   await page.getByRole('button', { name: 'Menu', exact: true }).click();
   await page.getByRole('menuitem', { name: /Start over/ }).click();

@@ -16,6 +16,12 @@ const NOT_THIS_BLOCK =
   /\b(?:never|do not|don['’]t|must not) (?:run|type|use|do|execute|try)\b[^,]*:$|(?:다음|아래)[^,]*(?:(?<!잊)지 (?:마|말)|면 안|금지)/i;
 const ONLY_IF =
   /^\W*(?:alternatively\b|or\W*$|또는\W*$|or,? (?:if|use|with|you)\b|to (?:start (?:over|again)|undo)\b|if\b[^,]*\b(?:wrong|mistake|stuck|start (?:over|again))\b|if (?:something|anything|that|this|you)\b[^,]*\bfails\b)|처음부터 다시|잘못 \S+다면/i;
+const ON_ERROR =
+  /^\W*if you (?:get|see|encounter|receive|hit)\b[^,]*\berrors?\b|(?:오류|에러)가? ?(?:나면|발생하면|발생 ?시)/i;
+const SYNTAX =
+  /^[^\p{L}]*(?:(?:the )?(?:general |basic |command )?(?:syntax|usage)(?: is)?(?: as follows)?|형식|구문|사용법)[^\p{L}]*$/iu;
+const APPENDIX =
+  /^#+ [^\p{L}]*(?:(?:troubleshooting|(?:useful|common|other) (?:\w+ )?commands|(?:유용한|기타|주요) 명령어?)[^\p{L}]*$|option [2-4B-D]\b)/iu;
 const CLEANUP =
   /^#+ (?:(?:step )?\d+\W+)?(?:clean(?:ing)?[ -]?up|tear ?down|(?:실습 |환경 )?정리(?:하기)?|원상 ?복구)\W*$/i;
 
@@ -48,7 +54,8 @@ export function isInstruction(before: string, command: string, after: string): b
   const isWhole = command.split(' ').length >= (/\bpcs /.test(command) ? 4 : 3) || SHORT_COMMAND.test(command);
   const isSubject = !/\p{L}/u.test(opening) && /\p{L}/u.test(ending);
   const isTold = (TELLS_BEFORE.test(opening) && !isSubject) || TELLS_AFTER.test(ending);
-  return isWhole && isTold && !ONLY_OFFERS.test(opening + ending);
+  const standsAlone = /\n\s*$/.test(before) && /^ *(\n|$)/.test(after);
+  return (isWhole || standsAlone) && isTold && !ONLY_OFFERS.test(opening + ending);
 }
 
 /** "If you have no fence device, …" holds for a cluster that the text builds without one. */
@@ -60,13 +67,24 @@ export function blockAside(prose: string): Aside | undefined {
   const sentences = sentencesOf(prose.replace(/\([^)]*\)/g, ''));
   const last = sentences.findLast((each) => each.trim())?.trim() ?? '';
   if (NOT_THIS_BLOCK.test(last)) return 'forbidden';
-  return ONLY_IF.test(last) ? 'conditional' : undefined;
+  if (SYNTAX.test(last)) return 'pattern';
+  return ONLY_IF.test(last) || ON_ERROR.test(last) ? 'conditional' : undefined;
 }
 
-/** A section that only takes the exercise apart again would leave nothing to grade. */
-export const sectionAside = (heading = ''): Aside | undefined => (CLEANUP.test(heading) ? 'cleanup' : undefined);
+/** A section that only takes the exercise apart again would leave nothing to grade. `text` is the whole exercise. */
+export function sectionAside(heading: string, text: string): Aside | undefined {
+  if (CLEANUP.test(heading)) return 'cleanup';
+  // In a text that builds no cluster, troubleshooting is the lesson itself.
+  return APPENDIX.test(heading) && text.slice(0, text.indexOf(heading)).includes('cluster setup')
+    ? 'conditional'
+    : undefined;
+}
 
-const PLACEHOLDER = /[\s=/@]<\p{L}[\p{L}\d _-]*>|^(?:sudo )?pcs .*\s(?:\[[\p{L}-][^\]]*\]|\.{2,3}$)/u;
+/** A comment such as "# or" offers its command in place of the one before. */
+export const commentAside = (comments: readonly string[]): Aside | undefined =>
+  /^#+ ?(?:or\b|alternatively\b|또는)/i.test(comments[0] ?? '') ? 'conditional' : undefined;
+
+const PLACEHOLDER = /[\s=/@]<\p{L}[\p{L}\d _-]*>|^(?:sudo )?pcs .*\s(?:\[[\p{L}-][^\]]*\]|\{[\p{L}_ -]+\}|\.{2,3}$)/u;
 
 /** Commands for other systems, each with the one that takes its place here. */
 const COUNTERPARTS: readonly (readonly [other: RegExp, own: RegExp])[] = [

@@ -13,6 +13,7 @@ const SCOPES: readonly (readonly [Scope, RegExp])[] = [
   ['cluster', /^for [^;\n]*[;\s]+do\s+(sudo )?pcs |^drbdadm .*primary|^mkfs.*\/dev\/drbd/],
   ['disk', /^(mkfs\S*|pvcreate|vgcreate|vgextend|lvcreate|lvextend|parted|[sc]?fdisk|wipefs) /],
   ['software', /^(dnf|yum) .*\binstall |^firewall-cmd .*--(add-(service|port)|reload)|passwd.* hacluster|hacluster:/],
+  ['software', /^systemctl (start|enable) .*\bpcsd\b|^(dnf config-manager|subscription-manager repos) .*-enable/],
   ['node', /^(dnf|yum|rpm|subscription-manager|firewall-cmd|setenforce|setsebool|semanage|mkdir|iscsiadm)\b/],
   ['node', /^(useradd|usermod|groupadd|modprobe|sysctl|partprobe|lvmdevices|mpathconf|drbdadm (create-md|up))\b/],
   ['node', /^(userdel|groupmod|groupdel|gpasswd|timedatectl set-\w+|dracut|grubby|udevadm|rescan-scsi-bus\.sh)\b/],

@@ -62,17 +62,19 @@ const ACTIVE = anyOf(
   `(?:new |now |currently )?(?:active|surviving) ${NOUN}`,
   `${NOUN} (?:that |which )?(?:now |currently )?(?:runs|running|holds|holding|hosting|owns)`,
   `(?:활성|액티브|active|실행 중인|넘겨받은|살아남은) ?${KO_NOUN}`,
+  '(?<![/,] ?)active(?= ?에서)',
 );
 const IDLE = anyOf(
   `(?:standby|passive|inactive|idle|drained|stopped|fenced|failed) ${NOUN}`,
   `${NOUN} (?:that is )?in standby|(?<=the )standby(?! \\w)`,
   `(?:(?:대기|스탠바이|standby)(?: 중인| 상태[인의])?|패시브|(?:중지|정지|펜싱)[된한]) ?${KO_NOUN}`,
+  '(?<![/,과와] ?)standby(?= ?에서 (?!해제|복귀))',
 );
 
 const PLACE_BEFORE =
-  /\b(?:on|from|in|inside|(?:log ?(?:in|on)|connect|ssh(?: in)?|switch|go)(?: back)? ?to) (?:(?:the|an?|your|our|both|only|just) )*(?:(?:\w+ )?(?:node|server|host|machine)s?,? |(?:nfs|web) )?$/i;
+  /在 ?$|\b(?:on|from|in|inside|trên|sur|auf|en|pada|(?:log ?(?:in|on)|connect|ssh(?: in)?|switch|go)(?: back)? ?to) (?:(?:the|an?|your|our|both|only|just) )*(?:(?:\w+ )?(?:node|server|host|machine)s?,? |(?:nfs|web) )?$/i;
 const PLACE_AFTER =
-  /^\)?(?: ?(?:노드|서버|모두|각각|양쪽|쪽|측|터미널|PC|[두세] ?대|\([^)]*\)))* ?(?:에서|에 (?:로그인|접속)|에[는도만]? [^.\n]*(?:설치|적용))/;
+  /^\)?(?: ?(?:노드|서버|모두|각각|양쪽|쪽|측|터미널|PC|[두세] ?대|\([^)]*\)))* ?(?:で|에서|에 (?:로그인|접속)|에[는도만]? [^.\n]*(?:설치|적용))/;
 const ADVERB = /^(?:everywhere|한 ?번만|once only)|^\S+ ?\S* (?:모두|공통|각각)|^공통으로/;
 const LABEL_BEFORE =
   /(?:^|[([|:]|\. | [-–—] )[^\p{L}]*(?:(?:now|then|next|and|only|just|for|run|do|this|the|step \d+\W*|[가나다라마바]\.),? )*$/iu;

@@ -1,4 +1,6 @@
 import { type Aside, inlineAside, isInstruction } from './asides';
+import { fileToWrite } from './described-edits';
+import { isInputFor, partitionedDisk } from './dialogues';
 import type { IsCommand } from './known-commands';
 import { isBareCommand, isFileLine, isTargetLine, isTypedLine, wholeCommand } from './line-kinds';
 import type { Part } from './parts';
@@ -27,10 +29,13 @@ export interface Entry extends Prompted {
 export const SHELL = /^(sh|bash|zsh|shell|shell-?session|console|terminal)\b/i;
 const PLAIN = /^(|text|txt|plain(text)?|none|task)$/i;
 export const OUTPUT = /^(output|error)/;
-const TARGET_VERB = /^\s*(cd|ls|create|delete|set|saveconfig|exit)\b/;
 
 /** A remark between commands that isn't written as a comment, such as `[node2]` or `On node2:`. */
 const CAPTION = /^\s*(\[[^\]]+\]|\([^)]+\)|(\/\/|--+|==+) .+|On .+:|.+에서\S*( 실행)?:?)\s*$/;
+
+/** A remark after a command that isn't written as a comment. */
+const REMARK =
+  /^((?:[^'"#]|"[^"]*"|'[^']*')*?)\s+(?=(?:\/\/|<-+|<=+|-+>|=+>) |[←→※]|(?<![;&|] )\((?:\p{Script=Hangul}|(?:on|only|all|both) )[^)]*\)$)/u;
 
 /** Undoes what word processors and slides do to a command. */
 const plain = (command: string) =>
@@ -38,6 +43,7 @@ const plain = (command: string) =>
     .replaceAll('\u00a0', ' ')
     .replace(/[“”]/g, '"')
     .replace(/[‘’]/g, "'")
+    .replace(REMARK, '$1 # ')
     .replace(/(?<= )[–—]-?(?=[a-z]{2})/g, '--')
     .replace(/(?<= )[–—](?=\w)/g, '-');
 
@@ -73,8 +79,16 @@ export function entriesOf({ lines, line: first, info }: Part, isCommand: IsComma
     if (hasRootPrompts && isRootLine(line, isCommand))
       return { hosts: [], user: 'root', command: line.trim().slice(1).trim() };
     if (hasPrompts) return promptOf(line);
-    if (isEditor(entries.at(-1)) && !isBareCommand(line, isCommand)) return null;
+    const takesKeys = isEditor(entries.at(-1)) || partitionedDisk(entries.at(-1)?.command ?? '');
+    if (takesKeys && !isBareCommand(line, isCommand)) return null;
     return isTypedLine(line, entries.at(-1), isShell, isCommand) ? { hosts: [], command: line.trim() } : null;
+  };
+
+  // Any other comment after an editor belongs to its file.
+  const opensStep = (at: number) => {
+    if (lines[at - 1] !== '' || !entries.at(-1)?.output.some(Boolean)) return false;
+    const next = lines.slice(at).find((line) => !line.startsWith('#') || startOf(line)) ?? '';
+    return startOf(next) !== null || (isFileLine(next) && fileToWrite(lines[at] ?? '') !== undefined);
   };
 
   let comments: string[] = [];
@@ -93,9 +107,13 @@ export function entriesOf({ lines, line: first, info }: Part, isCommand: IsComma
   };
   for (let at = 0; at < lines.length; at++) {
     const line = lines[at] as string;
-    const isForTarget = isTargetLine(line) || (isInTargetShell(entries.at(-1)) && TARGET_VERB.test(line));
-    const start = isForTarget ? null : startOf(line);
-    const input = isForTarget ? line.trim() : innerInput(line);
+    const path = isFileLine(line) && !isCommand(line) ? fileToWrite(comments.join('\n')) : undefined;
+    if (path) add({ hosts: [], command: `vi ${path}` }, at);
+
+    const isForTarget = isTargetLine(line);
+    const isInput = isForTarget || isInputFor(entries.at(-1), line);
+    const start = isInput ? null : startOf(line);
+    const input = isInput ? line.trim() : innerInput(line);
     if (start) {
       const { command, length } = wholeCommand(plain(start.command), lines, at + 1);
       if (command.startsWith('#')) comments.push(command);
@@ -111,7 +129,7 @@ export function entriesOf({ lines, line: first, info }: Part, isCommand: IsComma
     } else if (
       /^#/.test(line) &&
       (!hasPrompts || !entries.at(-1)?.output.some(Boolean) || lines[at - 1] === '') &&
-      !isEditor(entries.at(-1))
+      (!isEditor(entries.at(-1)) || comments.length > 0 || opensStep(at))
     ) {
       comments.push(line);
     } else if (entries.length === 0 || (CAPTION.test(line) && startOf(lines[at + 1] ?? ''))) {
@@ -128,7 +146,20 @@ export function entriesOf({ lines, line: first, info }: Part, isCommand: IsComma
 
 /** The file that a command opens in an editor. */
 export const editedFile = (command: string): string | undefined =>
-  /^(?:sudo (?:-u \S+ )?)?(?:vim?|nano|emacs|gedit|sudoedit) +(\S+)(?: +#.*)?$/.exec(command)?.[1];
+  /^(?:sudo (?:-u \S+ )?)?(?:(?:vim?|nano|emacs|gedit|mcedit|sudoedit)(?: [+-]\w+)* +|cat >>? ?)([^\s<]+)(?: +#.*)?$/.exec(
+    command,
+  )?.[1];
+
+/** Stands for an edit for which the text gives no command. */
+export const editorEntry = (path: string, line: number): Entry => ({
+  hosts: [],
+  command: `vi ${path}`,
+  line,
+  comments: [],
+  input: [],
+  answers: [],
+  output: [],
+});
 
 const isInTargetShell = (entry?: Entry) =>
   /^(sudo )?targetcli$/.test(entry?.command ?? '') && entry?.input.at(-1) !== 'exit';

@@ -1,7 +1,9 @@
-import { type Aside, blockAside, commandAside, isNeededHere, sectionAside } from './asides';
+import { type Aside, blockAside, commandAside, commentAside, isNeededHere, sectionAside } from './asides';
 import type { Cast } from './cast';
-import { type Entry, editedFile, entriesOf, inlineEntries, OUTPUT } from './entries';
-import { fileOf, fileShownBy, isWrittenNotTyped } from './file-texts';
+import { isInputFor } from './dialogues';
+import { type Edit, editOf, editsInProse, isFileText, proseOf } from './edits';
+import { type Entry, editedFile, editorEntry, entriesOf, inlineEntries, SHELL } from './entries';
+import { captionOf, fileOf, fileShownBy, isWrittenNotTyped } from './file-texts';
 import { withOwnNames } from './further-machines';
 import type { IsCommand } from './known-commands';
 import { otherSystemTest } from './other-systems';
@@ -14,7 +16,7 @@ export interface Command extends Entry, Placement {
   /** The words around it speak of a failure. */
   readonly mayFail?: boolean;
   /** What is to be written into a file, where the author uses an editor or only shows the text. */
-  readonly file?: { readonly path: string; readonly lines: readonly string[] };
+  readonly file?: Edit;
 }
 
 export interface Passage {
@@ -25,6 +27,8 @@ export interface Passage {
 }
 
 const HEADING = /^#{1,6} /;
+/** Blogs mark output as shell too. */
+const SHOWS_OUTPUT = /(^|\n)[*_# ]*((sample|example|expected) )?(output|result|(실행 )?결과|출력( 예시)?)[*_: ]*$/i;
 const FAILS =
   /\b((must|should|will|to) fail(?! ?(over|back))|(this|it|that|command) fails|(is|are|be|gets?) (refused|denied|rejected))\b|(실패|거부)(합니다|됩니다|해야|되어야|하는지|되는지)/i;
 const BUILDS =
@@ -42,20 +46,29 @@ function allEntries(text: string, isCommand: IsCommand): (readonly [Part, Entry[
       const heading = headings.findLast(({ line }) => line < entry.line)?.text ?? '';
       const comments = entries.slice(0, at + 1).findLast((each) => each.comments.length > 0)?.comments ?? [];
       const own = isOtherSystem([heading, caption, ...comments]) ? 'elsewhere' : commandAside(entry.command, text);
-      if (entry.aside === 'conditional' && isNeededHere(entry.command, text)) return { ...entry, aside: own };
-
-      return {
-        ...entry,
-        aside: entry.aside ?? sectionAside(heading) ?? (entry.isInstruction ? undefined : aside) ?? own,
-      };
+      const said =
+        entry.aside ??
+        sectionAside(heading, text) ??
+        commentAside(entry.comments) ??
+        (entry.isInstruction ? undefined : aside);
+      return { ...entry, aside: said === 'conditional' && isNeededHere(entry.command, text) ? own : (said ?? own) };
     });
 
   let previous: Entry | undefined;
   const inBlocks = parts.map((part, at) => {
     if (part.kind === 'prose') return [];
 
+    const filled = part.lines.filter((line) => line.trim() !== '');
+    if (/sql/i.test(part.info) && isInputFor(previous, filled[0] ?? '')) {
+      previous?.input.push(...filled);
+      return [];
+    }
+
     const prose = (parts[at - 1]?.kind === 'prose' && parts[at - 1]?.lines.join('\n')) || '';
-    const read = entriesOf(part, isCommand);
+    const read = entriesOf(
+      SHOWS_OUTPUT.test(prose.trim()) && SHELL.test(part.info) ? { ...part, info: 'text' } : part,
+      isCommand,
+    );
     const entries = isWrittenNotTyped(part, read, { prose, previous }, isCommand) ? [] : read;
     previous = entries.at(-1);
     return marked(entries, blockAside(prose), prose.trim().split('\n').at(-1));
@@ -63,12 +76,14 @@ function allEntries(text: string, isCommand: IsCommand): (readonly [Part, Entry[
   const typed = inBlocks.flat().filter(({ aside }) => !aside);
   // A sentence often names the command that a block spells out.
   const isNew = ({ command }: Entry) => !typed.some((entry) => entry.command.includes(command));
-  return parts.map((part, at) => [
-    part,
-    part.kind === 'code'
-      ? (inBlocks[at] ?? [])
-      : marked(inlineEntries(part, isCommand).filter(isNew), typed.length > 0 ? 'inline' : undefined),
-  ]);
+  const code = parts.flatMap(({ kind, lines }) => (kind === 'code' ? lines : [])).join('\n');
+  const inProse = (part: Part) => {
+    const inline = inlineEntries(part, isCommand).filter(isNew);
+    const edits = editsInProse(part, code + inline.map(({ command }) => command).join('\n'));
+    const entries = [...inline, ...edits].sort((one, other) => one.line - other.line);
+    return marked(entries, typed.length > 0 ? 'inline' : undefined);
+  };
+  return parts.map((part, at) => [part, part.kind === 'code' ? (inBlocks[at] ?? []) : inProse(part)]);
 }
 
 /** The entries that the reader types, by their parts. */
@@ -97,34 +112,31 @@ function inlineCommands({ lines, line: first }: Part, entries: readonly Entry[],
 export function passagesOf(text: string, isCommand: IsCommand, cast: Cast): Passage[] {
   const byPart = entriesByPart(text, isCommand);
   const found = [...byPart];
-  const proseAt = (at: number) => (found[at]?.[0].kind === 'prose' ? found[at][0].lines.join('\n') : '');
-  const isFileText = (at: number) =>
-    found[at]?.[0].kind === 'code' && found[at][1].length === 0 && !OUTPUT.test(found[at][0].info);
+  const proseAt = (at: number) => proseOf(found[at]);
   const typed = found.flatMap(([, entries]) => entries);
-  const consumed = new Set<Part>();
+  const consumed = new Set<readonly string[]>();
   const placer = new Placer(byPart, cast);
 
-  const passages = found.map(([part, entries], at): Passage => {
-    if (part.kind === 'prose') return { part, commands: inlineCommands(part, entries, placer) };
+  const withEdit = (command: Command, entry: Entry, at: number): Command => {
+    const path = editedFile(entry.command) ?? fileShownBy(entry, proseAt(at - 1), typed);
+    if (path === undefined) return command;
 
-    const path = isFileText(at) && !consumed.has(part) ? fileOf(part, proseAt(at - 1)) : undefined;
-    const shown = path
-      ? [
-          {
-            hosts: [],
-            command: `vi ${path}`,
-            line: part.line,
-            comments: part.lines.slice(0, 1).filter((line) => line.startsWith('# /')),
-            input: [],
-            answers: [],
-            output: [...part.lines],
-          },
-        ]
-      : [];
+    const file = editOf(path, entry, found, at);
+    if (file) consumed.add(file.lines);
+    return { ...command, file, mayFail: false };
+  };
+
+  const passages = found.map(([part, entries], at): Passage => {
+    if (part.kind === 'prose') {
+      const placed = inlineCommands(part, entries, placer);
+      return { part, commands: placed.map((command, index) => withEdit(command, entries[index] as Entry, at)) };
+    }
+
+    const path = isFileText(found[at]) && !consumed.has(part.lines) ? fileOf(part, proseAt(at - 1)) : undefined;
+    const shown = path ? [{ ...editorEntry(path, part.line), comments: captionOf(part), output: [...part.lines] }] : [];
     const all = [...entries, ...shown];
     const commands = placer.place(all).map((placement, index): Command => {
       const entry = all[index] as Entry;
-      const edited = editedFile(entry.command) ?? fileShownBy(entry, proseAt(at - 1), typed);
       const around = [
         proseAt(at - 1)
           .trim()
@@ -137,14 +149,12 @@ export function passagesOf(text: string, isCommand: IsCommand, cast: Cast): Pass
       const remarks = [...entry.comments, /\s#.*/.exec(entry.command)?.[0]];
       // "Other clients are refused" doesn't excuse a typo in the steps that set this up.
       const isTried = all.length === 1 || !BUILDS.test(entry.command);
-      const mayFail = FAILS.test([...remarks, ...(isTried ? around : [])].join(' '));
-      if (edited === undefined) return { ...entry, ...placement, mayFail };
-      if (entry.output.some((line) => /^\s*[^\s#]/.test(line)))
-        return { ...entry, ...placement, file: { path: edited, lines: entry.output } };
-      const next = index === all.length - 1 ? [at + 1, at + 2].find(isFileText) : undefined;
-      const content = next === undefined ? undefined : found[next]?.[0];
-      if (content) consumed.add(content);
-      return { ...entry, ...placement, file: content && { path: edited, lines: content.lines } };
+      // Guides run crm_verify to show that fencing is still missing.
+      const showsNeed =
+        /^(sudo )?crm_verify/.test(entry.command) &&
+        typed.some(({ line, command }) => line > entry.line && /stonith( create|-enabled=false)/.test(command));
+      const mayFail = showsNeed || FAILS.test([...remarks, ...(isTried ? around : [])].join(' '));
+      return withEdit({ ...entry, ...placement, mayFail }, entry, at);
     });
     return { part, commands: commands.flatMap((command) => withOwnNames(command, text)) };
   });

@@ -1,12 +1,12 @@
 /** Finds the blocks that show what the reader writes into a file. */
+import { fileToWrite, PATH, WRITES } from './described-edits';
 import { type Entry, editedFile, OUTPUT } from './entries';
 import type { IsCommand } from './known-commands';
-import { isBareCommand } from './line-kinds';
+import { isBareCommand, isFileLine } from './line-kinds';
 import type { Part } from './parts';
 
-const WRITES =
-  /\b(create|edit|add|put|write|set|append|save|change|update|insert|configure|contents?|contain)\b|등록|작성|추가|수정|만[듭들든]|설정|생성|편집|변경|저장|넣/i;
-const PATH = String.raw`(?<![\w/])/(?:etc|var|root|usr|srv|opt)/[\w./-]*\w`;
+/** No command fills these, so an author who shows one has written it by hand. */
+const HANDWRITTEN = /^\/etc\/(exports|drbd\.d\/.*\.res|httpd\/conf\.d\/.*status.*|iscsi\/initiatorname\.iscsi)$/;
 const CAPTION = new RegExp(String.raw`^(?:# ?(?:[Ff]ile: )?|\w*(?::| title="))(${PATH})(?:"|$| \(| on )`);
 
 /** The file that the last paragraph of some prose tells the reader to write. */
@@ -19,17 +19,29 @@ function fileNamedIn(prose: string, block?: Part): string | undefined {
   if (!WRITES.test(paragraph)) return undefined;
 
   const isHostsFile = /\bhosts\b/.test(paragraph) && block?.lines.some((line) => /^\s*\d+(\.\d+){3}\s/.test(line));
-  return isHostsFile ? '/etc/hosts' : paragraph.match(new RegExp(PATH, 'g'))?.at(-1);
+  return isHostsFile ? '/etc/hosts' : fileToWrite(paragraph);
+}
+
+/** The comments with which a block opens, if they name the file for the lines below. */
+export function captionOf({ lines }: Part): string[] {
+  const opening = lines.findIndex((line) => /^[^#]/.test(line));
+  const comments = lines.slice(0, opening);
+  if (isFileLine(lines[opening] ?? '') && fileToWrite(comments.join(' '))) return comments;
+  return lines.slice(0, 1).filter((line) => line.startsWith('# /'));
 }
 
 /** The file that a block's caption or the prose before it names. */
 export const fileOf = (block: Part, prose: string): string | undefined =>
-  (CAPTION.exec(block.info) ?? CAPTION.exec(block.lines[0] ?? ''))?.[1] ?? fileNamedIn(prose, block);
+  (CAPTION.exec(block.info) ?? CAPTION.exec(block.lines[0] ?? ''))?.[1] ??
+  fileNamedIn(prose, block) ??
+  fileToWrite(captionOf(block).join(' '));
 
 /** The file that the reader is told to write, if the author only shows it with `cat`. */
 export function fileShownBy(entry: Entry, prose: string, all: readonly Entry[]): string | undefined {
   const path = /^(?:sudo )?cat (\/(?:etc|var\/www)\/\S+)$/.exec(entry.command)?.[1];
-  if (path === undefined || !entry.output.some(Boolean) || path !== fileNamedIn(prose)) return undefined;
+  if (path === undefined || !entry.output.some(Boolean)) return undefined;
+  if (path !== fileNamedIn(prose) && !HANDWRITTEN.test(path)) return undefined;
+
   const isWritten = all.some(
     ({ command, line }) => line < entry.line && command !== entry.command && command.includes(path),
   );

@@ -1,6 +1,7 @@
 /** Reads "do the same on node2". */
 import type { Cast } from './cast';
 import { ALSO, directionIn } from './directions';
+import type { Edit } from './edits';
 import type { Entry } from './entries';
 import type { Part } from './parts';
 
@@ -81,14 +82,24 @@ export function furtherMachines(
 }
 
 /** A reader who repeats a step gives each initiator its own name, if the text has one for it. */
-export function withOwnNames<Placed extends Entry & { readonly machines: readonly string[] }>(
+export function withOwnNames<Placed extends Entry & { readonly machines: readonly string[]; readonly file?: Edit }>(
   placed: Placed,
   text: string,
 ): Placed[] {
   const [first = ''] = placed.machines;
-  const name = /InitiatorName=([\w.:-]+)/.exec(placed.command)?.[1];
+  const { command, file, output } = placed;
+  const name = /InitiatorName=([\w.:-]+)/.exec(file?.lines.join('\n') ?? command)?.[1];
   if (!name?.includes(first) || !placed.machines.every((each) => text.includes(name.replace(first, each))))
     return [placed];
 
-  return placed.machines.map((each) => ({ ...placed, machines: [each], command: placed.command.replace(first, each) }));
+  return placed.machines.map((each) => {
+    const own = (line: string) => line.replace(first, each);
+    return {
+      ...placed,
+      machines: [each],
+      command: own(command),
+      output: output.map(own),
+      file: file && { ...file, lines: file.lines.map(own) },
+    };
+  });
 }

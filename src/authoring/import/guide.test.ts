@@ -100,3 +100,54 @@ it('supplies a package only where the text does not install it', async () => {
   const { before } = await readGuide(block('a1# dnf install httpd', 'a2# pcs resource create web apache'));
   expect(before.match(/.*install httpd/g)).toEqual(['a2# dnf -y install httpd']);
 });
+
+it.each([
+  '{% highlight bash %}\npcs node standby a1\n{% endhighlight %}',
+  '1. ```bash\n   pcs node standby a1\n   ```',
+  '**[root@a1 ~]# pcs node standby a1**',
+  '\\[root@a1 \\~\\]# pcs node standby a1',
+  '\\# pcs node standby a1',
+  '> pcs node standby a1',
+  '<code>pcs node standby a1</code>',
+  block('pcs node standby a1', '# or', 'pcs cluster stop a1'),
+  `Syntax:${block('pcs node standby name')}Here:${block('pcs node standby a1')}`,
+  `${block('pcs node standby a1')}Output:\n~~~bash\nnode stopped\n~~~`,
+  `${block('pcs node standby a1')}## Troubleshooting${block('pcs cluster destroy')}`,
+])('finds the one step in %j', async (text) => {
+  const steps = await stepsIn(`${block('pcs cluster setup c a1 a2')}\n${text}`);
+  expect(steps.slice(1)).toEqual(['a1# pcs node standby a1']);
+});
+
+it.each([
+  ['sync <-- flush', 'sync # <-- flush'],
+  ['echo "a -> b"', 'echo "a -> b"'],
+  ['pcs resource create a Dummy\n  --group g', 'pcs resource create a Dummy \\\n  --group g'],
+])('reads %j as %j', async (written, command) => {
+  expect(await stepsIn(block(`a1# ${written}`))).toEqual([`a1# ${command}`]);
+});
+
+it('fills in the placeholders that the machines have values for, and says so', async () => {
+  const text = `---\ntitle: A\n---\noak (10.1.0.5), elm (10.1.0.6)${block(
+    'pcs cluster setup <cluster_name> <node1> <node2-hostname>',
+    'pcs resource create ip IPaddr2 ip=<your-virtual-ip> cidr_netmask=<netmask>',
+    'pcs cluster node remove <node>',
+    'pcs node standby <active-node>',
+  )}`;
+
+  expect(await stepsIn(text)).toEqual([
+    'oak# pcs cluster setup mycluster oak elm',
+    'oak# pcs resource create ip IPaddr2 ip=10.1.0.7 cidr_netmask=24',
+    'oak# pcs node standby',
+  ]);
+  expect((await readGuide(text)).assumptions.map(({ en }) => en)).toContain('<node1> was replaced with oak.');
+});
+
+it.each([
+  [block('mysql -u root', 'CREATE DATABASE a;', 'exit'), 'CREATE DATABASE a;|exit'],
+  [`${block('mysql -u root')}~~~sql\nCREATE DATABASE a;\n~~~`, 'CREATE DATABASE a;'],
+  [block('# parted /dev/sdb', '(parted) mklabel gpt', '(parted) quit'), 'mklabel gpt|quit'],
+  [block('fdisk /dev/sdb', 'n', 'w'), 'n|p|1|||w'],
+])('the dialogue of %j gets %j', async (text, lines) => {
+  const { steps } = await readGuide(text + block('pvcreate /dev/sdb1'));
+  expect(steps.map(({ input, answers }) => [...input, ...answers].join('|'))).toEqual([lines, '']);
+});

@@ -1,13 +1,17 @@
 import { LabError, type Problem, problemIn } from '../../lab/format/problem';
 import type { TopologyFile } from '../../lab/format/schema';
+import { planSite } from '../../lab/format/site/plan';
 import { readSite } from '../../lab/format/site/read-site';
 import type { Translated } from '../../text/translated';
 import { yamlText } from '../lab-yaml';
 import { hostsOf } from '../site/machines';
+import { withAssumedAnswers } from './assumed-answers';
 import { asidesIn, type Command } from './exercise';
 import { labText } from './lab-text';
 import { IMPORT } from './messages';
-import { asideNotes } from './notes';
+import { asideNotes, outputNotes } from './notes';
+import { type Omission, omissionsIn } from './omissions';
+import { withValues } from './placeholders';
 import { onOwnSite, readDocument } from './reading';
 import { titleOf } from './title';
 
@@ -22,8 +26,9 @@ export interface Guide {
   readonly markdown: string;
   /** A hosts file has none. */
   readonly steps: readonly Command[];
-  /** The commands that the text only mentions. */
+  /** The commands that the text only mentions, and the lines that were taken for output. */
   readonly unplayed: readonly Problem[];
+  readonly omissions: readonly Omission[];
   /** What a reader answers when asked for the password of hacluster. */
   readonly password?: string;
 }
@@ -35,22 +40,38 @@ interface Options {
   readonly topology?: TopologyFile;
 }
 
-/** Reads a text without playing it. Throws LabError if it has neither machines nor commands, or exceeds a limit. */
-export async function readGuide(text: string, { file = 'guide', topology }: Options = {}): Promise<Guide> {
+async function staged(text: string, file: string, given?: TopologyFile) {
   const document = await readDocument({ file, text });
-  const { source, matter, isCommand } = document;
-  if (source.entries.length === 0 && hostsOf(source).length === 0)
+  if (document.source.entries.length === 0 && hostsOf(document.source).length === 0)
     throw new LabError([problemIn(file, IMPORT.noMachines())]);
 
-  const { passages, nodes: _nodes, ...staging } = await onOwnSite(document, { topology });
-  const steps = passages.flatMap(({ commands }) => commands);
+  const staging = await onOwnSite(document, { topology: given });
+  return { ...staging, document, topology: given ?? readSite(yamlText(staging.topology), 'topology') };
+}
+
+/** Reads a text without playing it. Throws LabError if it has neither machines nor commands, or exceeds a limit. */
+export async function readGuide(text: string, { file = 'guide', topology }: Options = {}): Promise<Guide> {
+  const written = await staged(text, file, topology);
+  const filled = withValues(text, written.document, { ...written, site: planSite(written.topology) });
+  const {
+    document,
+    passages,
+    nodes: _nodes,
+    ...staging
+  } = filled ? await staged(filled.text, file, topology) : written;
+
+  const { source, matter, isCommand } = document;
+  const commands = passages.flatMap((passage) => passage.commands);
+  const { steps, assumptions } = withAssumedAnswers(commands, source.text);
+  const asides = asidesIn(source.text, isCommand);
   const title = steps.length > 0 ? (matter.title ?? titleOf(passages)) : undefined;
   return {
     ...staging,
-    topology: topology ?? readSite(yamlText(staging.topology), 'topology'),
+    assumptions: [...staging.assumptions, ...(filled?.assumptions ?? []), ...assumptions],
     title,
     markdown: labText(passages, { title }),
     steps,
-    unplayed: asideNotes(file, asidesIn(source.text, isCommand)),
+    unplayed: [...asideNotes(file, asides), ...outputNotes(file, steps)],
+    omissions: omissionsIn(passages, steps, asides),
   };
 }

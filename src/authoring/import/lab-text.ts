@@ -24,15 +24,17 @@ interface Options {
   /** For each goal, the line of the exercise that completes it. */
   readonly goals?: ReadonlyMap<string, number>;
   readonly ofUsers?: ReadonlyMap<Command, string>;
+  /** Where playing the text has put commands. Without it, their roles are left to the page. */
   readonly moved?: ReadonlyMap<Command, string>;
   readonly isTask?: (command: Command) => boolean;
 }
 
 /** Commands in blocks that name their machines, so that the page can offer to type them, and their output apart. */
 function blocksOf({ part, commands }: Passage, { ofUsers, moved, isTask }: Options): string[] {
-  const infoOf = (command?: Command) =>
-    command &&
-    `sh ${moved?.get(command) ?? command.machines.join()}${/\btask$/.test(part.info) || isTask?.(command) ? ' task' : ''}`;
+  const infoOf = (command: Command) => {
+    if (command.role && !moved) return `sh ${command.candidates?.join()} ${command.role.name}`;
+    return `sh ${moved?.get(command) ?? command.machines.join()}${/\btask$/.test(part.info) || isTask?.(command) ? ' task' : ''}`;
+  };
   const lines: string[] = [];
   let typed: string[] = [];
   for (const [at, command] of commands.entries()) {
@@ -42,8 +44,9 @@ function blocksOf({ part, commands }: Passage, { ofUsers, moved, isTask }: Optio
       .filter((line) => line !== 'logout')
       .join('\n')
       .replace(/^\s*\n|\s+$/g, '');
-    if (shown === '' && infoOf(commands[at + 1]) === infoOf(command)) continue;
-    lines.push(...fenced(infoOf(command) ?? '', typed), ...(shown === '' ? [] : fenced('output', shown.split('\n'))));
+    const next = commands[at + 1];
+    if (shown === '' && next && infoOf(next) === infoOf(command) && (moved || next.role === command.role)) continue;
+    lines.push(...fenced(infoOf(command), typed), ...(shown === '' ? [] : fenced('output', shown.split('\n'))));
     typed = [];
   }
   return lines;

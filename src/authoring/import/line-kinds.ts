@@ -1,5 +1,6 @@
 /** Tells commands, sentences and the lines of files apart where no markup does, as in text copied from a web page. */
 import { parseSource } from '../../shell/bash/syntax';
+import { distance } from '../../text/nearest';
 import type { IsCommand } from './known-commands';
 
 const COMMAND_LINES_MAX = 500;
@@ -40,9 +41,16 @@ export const isTargetLine = (line: string): boolean =>
 const COLUMNS = /^[^'"#]*\S {3,}[^\s#\\].*\S {2,}[^\s#\\]/;
 /** What follows one of these is more likely its answer than a program that Quorate doesn't know. */
 const PRINTS =
-  /^(sudo )?(cat|curl|ls\w*|df|ip|grep|getent|hostname|uname|[plv][vg]s|rpm -q\w*|.* (status|show|list|ls|is-\w+|--list-\S+))( [^>]*)?$/;
+  /^(sudo )?(cat|curl(?!.* -\w*[oO])|ls\w*|df|ip(?!.* (add|del|set) )|grep|getent|hostname(?! \w)|uname|[plv][vg]s|rpm -q\w*|.* (status|show|list|ls|repolist|is-\w+|--list-\S+))( [^>]*)?$/;
 /** A program that Quorate lacks, or a misspelt one, is reported rather than taken for output. */
 const WORDS = /^(?!success$)[a-z][\w.+-]*( +[^\s=:(]|$)/;
+
+const USUAL_PROGRAMS = ['sudo', 'pcs', 'dnf', 'systemctl', 'firewall-cmd'];
+
+function resemblesCommand(line: string): boolean {
+  const program = /^(\S+) [a-z-]/.exec(line)?.[1] ?? '';
+  return / --[a-z]/.test(line) || USUAL_PROGRAMS.some((name) => distance(program, name) <= 1);
+}
 
 /** Whether a line of a block without prompts is typed, rather than printed by the `previous` command. */
 export function isTypedLine(
@@ -54,11 +62,15 @@ export function isTypedLine(
   const isInOutput =
     previous && (previous.output.length > 0 ? previous.output.at(-1) !== '' : PRINTS.test(previous.command));
   if (isCommand(line)) return !(isInOutput && COLUMNS.test(line));
-  return isShell && !isInOutput && WORDS.test(line) && !COLUMNS.test(line);
+  return isShell && WORDS.test(line) && !COLUMNS.test(line) && (!isInOutput || resemblesCommand(line));
 }
 
+/** A page may wrap a long command without a backslash. */
+const PCS_OPTIONS = /^\s*(op (monitor|start|stop|promote|demote) |meta \S+=|--[a-z]|[a-z_]+=\S)/;
+
+/** A placeholder at the end is no redirection that waits for its file. */
 const isUnfinished = (command: string) =>
-  command.endsWith('\\') || parseSource(`${command}\n`).problem?.incomplete === true;
+  command.endsWith('\\') || parseSource(`${command.replace(/<[\p{L}\d _-]+>$/u, '_')}\n`).problem?.incomplete === true;
 
 /** Adds the lines from `next` on that a command needs. One that never ends is left as it is, and fails when it is played. */
 export function wholeCommand(
@@ -69,7 +81,10 @@ export function wholeCommand(
   const delimiter = /<<-? ?['"]?(\w+)/.exec(start)?.[1];
   let command = start;
   let length = 0;
-  while (isUnfinished(command)) {
+  const isWrapped = () => /^(sudo )?pcs .* create [^#]*$/.test(command) && PCS_OPTIONS.test(lines[next + length] ?? '');
+  while (isUnfinished(command) || isWrapped()) {
+    if (!isUnfinished(command)) command += ' \\';
+
     const line = lines[next + length++];
     if (line === undefined || length > COMMAND_LINES_MAX) return { command: start, length: 0 };
 

@@ -216,6 +216,22 @@ export const ASSUMED = {
     ko: `본문에 주소가 없는 머신에는 빈 주소를 배정했습니다: ${names}`,
     en: `Free addresses were chosen for ${names}.`,
   }),
+  value: (placeholder: string, value: string) => ({
+    ko: `${placeholder} 자리에 ${value} 값을 넣었습니다.`,
+    en: `${placeholder} was replaced with ${value}.`,
+  }),
+  localNode: (placeholder: string) => ({
+    ko: `${placeholder} 자리는 비워 두었습니다. 그 명령은 입력한 노드에 적용됩니다.`,
+    en: `${placeholder} was left out, so its command acts on the node where it is typed.`,
+  }),
+  onePartition: (disk: string) => ({
+    ko: `fdisk에서는 ${disk} 전체를 파티션 하나로 만든다고 가정합니다: n, p, 1, Enter, Enter, w`,
+    en: `fdisk is assumed to make one partition of all of ${disk}: n, p, 1, Enter, Enter, w.`,
+  }),
+  securedDatabase: () => ({
+    ko: '데이터베이스 보안 설정에서는 root의 로그인 방식을 바꾸지 않는다고 가정합니다.',
+    en: "Securing the database is assumed to leave root's login unchanged.",
+  }),
   ready: (names: string) => ({
     ko: `${names}에 pcs와 Pacemaker가 설치되어 있고, pcsd가 실행 중이며, 방화벽이 클러스터 통신을 허용합니다.`,
     en: `On ${names}, pcs and Pacemaker are installed, pcsd runs, and the firewall admits the cluster.`,

@@ -5,7 +5,7 @@ import type { Proposed } from '../proposals/proposal';
 import { promptFor } from '../script-text';
 import { scopeOf } from './command-scope';
 import type { Entry } from './entries';
-import type { Passage } from './exercise';
+import type { Command, Passage } from './exercise';
 import type { IsCommand } from './known-commands';
 import { isBareCommand } from './line-kinds';
 import { IMPORT } from './messages';
@@ -57,6 +57,13 @@ export function unevenNotes(
   );
 }
 
+/** Without prompts, only their looks tell these lines from commands. */
+export const outputNotes = (file: string, commands: readonly Command[]): Problem[] =>
+  commands.flatMap(({ isBare, file: written, output, line }) => {
+    const shown = isBare && !written && output.find((each) => /^\s*[^\s#]/.test(each));
+    return shown ? problemIn(file, IMPORT.takenForOutput(shown.trim()), line) : [];
+  });
+
 /** What was not taken for a command to type. */
 export function readingNotes(
   file: string,
@@ -77,10 +84,7 @@ export function readingNotes(
       .flatMap((passage) => strayLines(passage, isCommand))
       .map(({ command, line }) => problemIn(file, IMPORT.aside('inline', command), line)),
     ...unread.map(({ part }) => problemIn(file, IMPORT.unread(), part.line)),
-    ...commands.flatMap(({ isBare, file: written, output, line }) => {
-      const shown = isBare && !written && output.find((each) => /^\s*[^\s#]/.test(each));
-      return shown ? problemIn(file, IMPORT.takenForOutput(shown.trim()), line) : [];
-    }),
+    ...outputNotes(file, commands),
   ];
 }
 

@@ -15,6 +15,9 @@ export interface Part {
 
 const FENCE = /^((?:\s|>)*)(`{3,}|~{3,})([^`]*)$/;
 
+/** How a command begins that its author forgot to fence. */
+const UNFENCED = /^(\s{2}|\t|sudo |(# )?(pcs \S+|dnf|yum|systemctl|firewall-cmd) \S+ \S)/;
+
 const isBlank = (line = '') => line.trim() === '';
 
 function dedented(lines: readonly string[]): string[] {
@@ -44,6 +47,7 @@ const codePart = (at: number, lines: readonly string[], info = ''): Part => ({
 const withoutHtml = (line: string) =>
   line
     .replace(/<\/?(pre|code|b|strong|em|span)\b[^>]*>/g, '')
+    .replace(/<br ?\/?>$/, '')
     .replaceAll('&lt;', '<')
     .replaceAll('&gt;', '>')
     .replaceAll('&quot;', '"')
@@ -75,7 +79,7 @@ class BlockFinder {
     if (isIndented(line) && isBlank(this.lines[at - 1]) && (isCode || this.isCommand(line))) return this.#indented(at);
     if (this.#hasFences) {
       // Here `#` begins a heading, and a sentence may begin with a program's name.
-      const typed = promptOf(line)?.command ?? (/^(\s{2}|\t|sudo )/.test(line) ? line : '');
+      const typed = promptOf(line)?.command ?? (UNFENCED.test(line) ? line.replace(/^# /, '') : '');
       const isTyped = /^\s*\[\w+@/.test(line) ? isCode : isBareCommand(typed, this.isCommand) && !line.includes('`');
       return isTyped ? this.#unmarked(at) : undefined;
     }

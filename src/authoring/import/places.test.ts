@@ -128,6 +128,8 @@ it.each([
     block('lsblk', 'NAME   SIZE', 'vdb    1G', 'cat /a', 'hello', 'sync', 'pcss status'),
     ['lsblk', 'cat /a', 'sync', 'pcss status'],
   ],
+  [block('pcs status', 'sytemctl start a'), ['pcs status', 'sytemctl start a']],
+  [block('ip link set eth0 up', 'tuch a'), ['ip link set eth0 up', 'tuch a']],
   [block('# install web server', 'dnf install httpd'), ['dnf install httpd']],
   ['You can stop it with `pcs cluster stop oak`.', []],
   [`- CentOS7${block('yum install a', 'sync')}- CentOS8${block('dnf install b')}`, ['dnf install b']],
@@ -160,4 +162,13 @@ it('supplies no resource that a loop creates', async () => {
   const loop = 'oak# for r in a b c; do pcs resource create $r Dummy; done';
   const { before } = await readGuide(`Start b after a.${block(loop, 'oak# pcs constraint order a then b')}`);
   expect(before).not.toContain('resource create');
+});
+
+it.each([
+  [`On the active node:${block('pcs node standby', 'reboot', 'pcs node unstandby')}`, 'active standby standby'],
+  [`On the active node:${block('pcs cluster stop')}Bring it back:${block('pcs cluster start')}`, 'active standby'],
+  [block('pcs cluster stop', 'pcs status', 'pcs cluster start', 'sync'), 'active active standby -'],
+  [`On elm:${block('pcs cluster stop', 'pcs cluster start')}`, '- -'],
+])('the roles in %j are %s', async (text, roles) => {
+  expect((await stepsIn(text)).map(({ role }) => role?.name ?? '-').join(' ')).toBe(roles);
 });

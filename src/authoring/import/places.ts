@@ -1,7 +1,8 @@
 /** Finds the machines on which an exercise has each command typed. */
+import type { NodeRole } from '../../lab/format/text-notation';
 import { type Cast, machineOf } from './cast';
 import { scopeOf } from './command-scope';
-import { ACTIVE_NODE, type Direction, directionIn } from './directions';
+import { ACTIVE_NODE, type Direction, directionIn, IDLE_NODE } from './directions';
 import type { Entry } from './entries';
 import { furtherMachines, repeatSentence } from './further-machines';
 import { hostnameSetBy } from './hosts';
@@ -15,6 +16,10 @@ const USES_SERVER = /\biscsiadm|iscsi-initiator|initiatorname|corosync-qdevice/;
 /** What a node is put in standby for. */
 const UPKEEP =
   /^((dnf|yum) (-\S+ )*(update|upgrade)|(systemctl )?reboot|shutdown -r|pcs (cluster (stop|start)|node unstandby)$)/;
+/** These test a failover on the node where they are typed, and bring that node back. */
+const LEAVES =
+  /^pcs (node standby|cluster (stop|kill))( --(?!all)\S+)*( +#.*)?$|^(killall|pkill) |^echo .*sysrq-trigger/;
+const RETURNS = /^pcs (node unstandby|cluster start)( --(?!all)\S+)*( +#.*)?$/;
 const REACHES = /^ssh (?:-\S+ )*(?:[\w.-]+@)?(\w[\w.-]*) \S|^(?:scp|rsync) .* (?:[\w.-]+@)?([\w.-]+):/;
 
 /** The machine that a command logs in to, null if it logs out, and otherwise undefined. */
@@ -26,10 +31,17 @@ const withoutSudo = (command: string) => command.replace(/^sudo (-u \S+ )?/, '')
 /** A direction that was given for earlier commands may not be meant for these. */
 const carried = (direction?: Direction) => direction && { ...direction, isVague: true };
 
+/** Commands that share one of these are typed at one terminal. */
+export interface Role {
+  readonly name: NodeRole;
+}
+
 export interface Placement {
   readonly machines: readonly string[];
   /** The nodes that may be meant, if the one in `machines` is a guess at which has the service or still runs. */
   readonly candidates?: readonly string[];
+  /** The candidate that has this role when the command's turn comes is meant. */
+  readonly role?: Role;
 }
 
 /** Follows a text from top to bottom. Prompts and clear directions are obeyed, and a command's scope decides the rest. */
@@ -44,6 +56,8 @@ export class Placer {
   /** What the open headings say, by their levels. */
   #headings: (Direction | undefined)[] = [];
   #said?: Direction;
+  /** A node is out of service, and only playing the text tells which. */
+  #lacksUnknownNode = false;
 
   constructor(
     byPart: ReadonlyMap<Part, readonly Entry[]>,
@@ -81,13 +95,15 @@ export class Placer {
     const hasOnePrompt = new Set(entries.map(({ hosts }) => hosts.join())).size === 1;
     let said = this.#directionFor(entries);
     let remote: string | null = null;
+    let role: Role | undefined;
     if (entries.length > 0) this.#said = carried(this.#said);
 
     return entries.map((entry) => {
       const { hosts, comments, command } = entry;
       const inherited =
         comments.length > 0 && entry !== entries[0] && said?.machines.length !== 1 ? carried(said) : said;
-      said = directionIn(comments.join('\n'), cast) ?? inherited;
+      const stated = directionIn(comments.join('\n'), cast);
+      said = stated ?? inherited;
       const remark = directionIn(/\s#(.*)/.exec(command.split('\n', 1)[0] ?? '')?.[1] ?? '', cast);
 
       const login = loginOf(command);
@@ -106,18 +122,32 @@ export class Placer {
       const isOnNodes = prompted.every((machine) => cast.nodes.includes(machine));
       const added = isShownOnce && isOnNodes && direction?.isFurther && !direction.isVague ? direction.machines : [];
       const further = [...(this.#further.get(entry.line) ?? []), ...added];
+      const { active, isComplete } = this.#running;
       const machines = this.#running.place(entry, this.#machinesFor(entry, prompted, further, given));
       this.#noteMount(withoutSudo(command), machines);
 
       const isOpen = (!given || given.isVague) && /^(service|cluster)$/.test(scopeOf(withoutSudo(command)) ?? '');
       const isOnOneNode = prompted.length === 0 && cast.nodes.includes(machines.join());
-      const isGuess = isOnOneNode && (isOpen || given?.machines.includes(ACTIVE_NODE));
+      const name = isOnOneNode ? this.#roleOf(withoutSudo(command), machines.includes(active), given) : undefined;
+      if (name !== role?.name || stated || remark) role = name && { name };
+      if (isComplete !== this.#running.isComplete) this.#lacksUnknownNode = isComplete && role !== undefined;
 
       // The reader stays at that terminal, even once the service has left it.
       if (said && !remark && said.machines.includes(ACTIVE_NODE) && !machines.includes(this.#running.active))
-        said = { ...said, machines };
-      return isGuess ? { machines, candidates: cast.nodes } : { machines };
+        said = { machines: [IDLE_NODE], isVague: true };
+      return role || (isOnOneNode && isOpen) ? { machines, candidates: cast.nodes, role } : { machines };
     });
+  }
+
+  #roleOf(command: string, isOnActive: boolean, direction?: Direction): NodeRole | undefined {
+    const isSaid = direction?.machines.some((machine) => machine === ACTIVE_NODE || machine === IDLE_NODE);
+    const isOpen = direction?.machines.length !== 1;
+    const isImplied = isOpen && this.#isAboutCluster && (this.#lacksUnknownNode || LEAVES.test(command));
+    if (!(isSaid || isImplied) || hostnameSetBy(command) || REACHES.test(command)) return undefined;
+
+    if (RETURNS.test(command)) return 'standby';
+    const needsCluster = scopeOf(command) === 'cluster' && (!isSaid || direction?.isVague);
+    return isOnActive || needsCluster ? 'active' : 'standby';
   }
 
   #directionFor(entries: readonly Entry[]): Direction | undefined {
@@ -179,7 +209,7 @@ export class Placer {
 
   #usualMachines(command: string): readonly string[] {
     const scope = scopeOf(command);
-    if (scope === 'service') return [this.#running.active];
+    if (scope === 'service' || (LEAVES.test(command) && this.#running.isComplete)) return [this.#running.active];
 
     const preparesNode = scope === 'node' || scope === 'software' || (scope === 'disk' && !command.includes('drbd'));
     return this.#isAboutCluster && preparesNode ? this.cast.nodes : this.cast.nodes.slice(0, 1);

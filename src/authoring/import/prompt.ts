@@ -22,6 +22,9 @@ const FORMS = [
   new RegExp(String.raw`^(?<hosts>${HOST}(?:[,/~] ?[\w.-]+)*|${HOST}[[{][\d.,-]+[\]}])(?::[~/]\S* ?)?\]?[#$](?= |$)`),
 ];
 
+/** These signs have other uses, so they count only before a cluster's usual commands. */
+const ODD_PROMPT = /^(?:[>%❯] |\$)(?:sudo|pcs|dnf|yum|systemctl|firewall-cmd) (?!is |will |can |command)[a-z-]/;
+
 const ALL = /^(all|both|all[ -]?nodes|nodes?|node[xn]|모든 ?노드)$/i;
 export const ALL_NODES = '*';
 const RANGE_MAX = 16;
@@ -44,7 +47,7 @@ function hostsIn(written: string): string[] {
 /** Reads any prompt but a bare `#`, which may also begin a comment. */
 export function promptOf(line: string): Prompted | null {
   const text = line.trim();
-  if (/^\$( |$)/.test(text)) return { hosts: [], command: text.slice(1).trim() };
+  if (/^\$( |$)/.test(text) || ODD_PROMPT.test(text)) return { hosts: [], command: text.slice(1).trim() };
   for (const form of FORMS) {
     const match = form.exec(text);
     if (match)
@@ -73,8 +76,8 @@ export function isRootLine(line: string, isCommand: IsCommand): boolean {
   );
 }
 
-/** targetcli's shell and the databases' clients. */
-const INNER_PROMPT = /^(?:\/[^\s>]*>|MariaDB \[[^\]]*\]>|mysql>|\w+=[#>])(?: (.*)|$)/;
+/** The shells of targetcli and parted, and the databases' clients. */
+const INNER_PROMPT = /^(?:\/[^\s>]*>|MariaDB \[[^\]]*\]>|mysql>|\(parted\)|\w+=[#>])(?: (.*)|$)/;
 const FDISK_QUESTION =
   /^(?:Command \(\S+ for help\)|Select \(default|Partition number|First sector|Last sector|Hex code|Partition type or alias)[^:]*:(.*)$/;
 

@@ -16,6 +16,7 @@ import { withAddedFencing } from './added-fencing';
 import type { Cast } from './cast';
 import { entriesByPart, type Passage, passagesOf } from './exercise';
 import { commandTest, type IsCommand } from './known-commands';
+import { plainText } from './markup';
 import { ASSUMED, IMPORT } from './messages';
 import { type FrontMatter, frontMatterOf } from './title';
 
@@ -46,30 +47,6 @@ export interface Staging {
 
 /** Far more than the machines of a site can have. */
 const ADDRESSES_MAX = 300;
-
-/** Its headings and blocks as Markdown, line for line. */
-const fromAsciiDoc = (text: string) =>
-  text
-    .replace(/^\[source,? ?(\w*).*\]\n----$/gm, '\n```$1')
-    .replace(/^----$/gm, '```')
-    .replace(/^=+(?= \S)/gm, (marks) => '#'.repeat(marks.length));
-
-const LOGIN_BANNER =
-  /^(Last (failed )?login:|Activate the web console|Script (started|done)|login as:|Register this system with).*/gm;
-
-/** Without what terminals and other systems add. In a page without headings, its numbered steps become them. */
-function plainText(written: string): string {
-  const text = written
-    .replace(/^\ufeff|\u200b/g, '')
-    .replace(/\r+\n|\r/g, '\n')
-    .replace(/\x1b(\[[\d;?]*[A-Za-z]|\][^\x07]*\x07)/g, '')
-    .replace(/[\u00a0\u3000]/g, ' ')
-    .replace(LOGIN_BANNER, '');
-  if (/^\[source\b.*\]\n----$/m.test(text)) return fromAsciiDoc(text);
-  return /^(#{2,3} |```)/m.test(text)
-    ? text
-    : text.replace(/^(?=(?:Step|STEP) \d+\b.{0,80}$|\d+ ?단계.{0,40}$|\d+\.\d+\.? \p{L}.{0,60}$)/gmu, '## ');
-}
 
 /** Throws LabError if it is too long. */
 export async function readDocument({ file, text }: Exercise): Promise<Document> {

@@ -10,6 +10,7 @@ import { editedFile } from './entries';
 import type { Command } from './exercise';
 import { hiddenError } from './hidden-error';
 import { whereItWorks } from './other-reading';
+import { RoleFollower } from './role-follower';
 import { ScriptWriter, SETS_UP_SHELL } from './script-form';
 import { endsRemoteMachine } from './shutdowns';
 
@@ -62,6 +63,7 @@ export async function rehearse(
   onCommand?: (index: number) => void,
 ): Promise<Rehearsal> {
   const writer = new ScriptWriter(password);
+  const roles = new RoleFollower();
   const steps: Played[] = [];
   const idle: Command[] = [];
   const moved = new Map<Command, string>();
@@ -76,7 +78,11 @@ export async function rehearse(
     onCommand?.(index);
     const { line } = command;
     const earlier = steps.length;
-    for (const machine of command.machines) {
+    if (command.role) waitUntil(await atRest(world), line);
+
+    for (const machine of roles.machinesFor(command, world)) {
+      if (!command.machines.includes(machine)) moved.set(command, machine);
+
       let step = writer.stepFor(command, machine, world);
       if (!step) continue;
       if (!command.file && editedFile(command.command)) {

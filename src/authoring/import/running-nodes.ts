@@ -25,6 +25,11 @@ export class RunningNodes {
     this.active = cast.nodes[0] ?? '';
   }
 
+  /** No node is stopped or in standby. */
+  get isComplete(): boolean {
+    return this.#down.size === 0 && this.resting === undefined;
+  }
+
   /** The node that a role stands for by now. Any other machine stands for itself. */
   resolve(machine: string): string {
     if (machine === ACTIVE_NODE) return this.active;

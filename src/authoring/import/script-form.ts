@@ -17,6 +17,7 @@ export const accountOpenedBy = (command: string): string | undefined =>
 /** These show something until they are interrupted. */
 const WATCHES =
   /^(watch |top$|man |while (true|:|sleep)|less |tail .*-f|journalctl .*-\w*f\b|ping (?!.*-c)|crm_mon(?!.*(-\w*1|--one-shot)))/;
+const ASKS_FOR_PASSWORD = /(?<=^|; |&& )(?:sudo )?passwd (\w+)(?=$| ?;| &&)/;
 const ASKS_FOR_CONSENT = /^pcs (stonith (sbd device setup|confirm)|quorum unblock)(?!.*--(force|yes))[^;&|]*$/;
 const UNCONFIRMED_TRANSACTION =
   /\b(dnf|yum)(?![^;&|]*\s(-\w*y|--assumeyes))(?= [^;&|]*(install|remove|update|upgrade|module (enable|reset))\b)/g;
@@ -53,7 +54,7 @@ export class ScriptWriter {
 
   /** Null if nothing is to be played. */
   stepFor(entry: Command, machine: string, world: World): Step | null {
-    const command = entry.command.replace(/^sudo (?!-)/, '').replace(/^([^'"\n]*?)\s+#\s.*$/, '$1');
+    const command = entry.command.replace(/^sudo (?!-)/, '').replace(/^([^'"\n]*?)\s+#.*$/, '$1');
     const computer = entryOf(world.machines, machine);
     const read = (path: string) => computer && readFileIfThere(computer, normalizePath(path, '/root'));
     const { user = this.#accounts.get(machine) ?? 'root', file } = entry;
@@ -73,8 +74,10 @@ export class ScriptWriter {
       return null;
     }
 
-    const saving = file && savingOf(file.path, file.lines, read(file.path));
+    const saving = file && savingOf(file, read(file.path));
     if (saving?.unwritten.length) this.unwritten.set(entry, saving.unwritten);
+    if (saving && !saving.command) return null;
+
     const text = saving?.command ?? this.#logins.answered(this.#unattended(command, entry));
     const stepAs = (user: string, lines: readonly string[]) => ({
       machine,
@@ -109,8 +112,11 @@ export class ScriptWriter {
     const given = /echo ['"]?([^\s'"]+)['"]? *\| *(?:sudo )?passwd|hacluster:([^\s'"]+)['"]? *\|/.exec(command);
     if (given && command.includes('hacluster')) this.#password = given[1] ?? given[2] ?? PASSWORD;
     if (input.length + answers.length > 0) return withInput(command, `${[...input, ...answers].join('\n')}\n`);
-    if (/^passwd \w+$/.test(command))
-      return `echo ${quoteIfNeeded(command.endsWith(' hacluster') ? this.#password : PASSWORD)} | ${command.replace(' ', ' --stdin ')}`;
+    if (ASKS_FOR_PASSWORD.test(command))
+      return command.replace(
+        ASKS_FOR_PASSWORD,
+        (_, user) => `echo ${quoteIfNeeded(user === 'hacluster' ? this.#password : PASSWORD)} | passwd --stdin ${user}`,
+      );
     if (/^(dnf|yum) /.test(command)) return command.replace(UNCONFIRMED_TRANSACTION, '$& -y');
     if (/^pcs host auth(?!.*\s-p)/s.test(command))
       return command

@@ -37,6 +37,7 @@ const OF_COMMANDS: readonly (readonly [command: RegExp, name: string, where: 'no
 const OPTIONAL_REPOSITORIES = ['highavailability', 'resilientstorage', 'crb'];
 const INSTALLATION = /\b(?:dnf|yum) [^;&|]*\binstall [^;&|]*/g;
 const ENABLES_REPOSITORY = /config-manager|subscription-manager repos|yum\.repos\.d/;
+const ADD_EL8_NAME = String.raw`sed -n '/^\[highavailability\]/,/^$/p' /etc/yum.repos.d/centos-addons.repo | sed '1s/.*/[ha]/' > /etc/yum.repos.d/ha.repo && dnf config-manager --set-enabled highavailability`;
 
 /** The package of each program and unit, by its file's name. */
 function owners(): Map<string, string> {
@@ -124,6 +125,10 @@ export function packagePrerequisites(setting: Setting): Prerequisite[] {
       names: alike[0][field],
     }));
   return [
+    ...onEach(setting.machinesTyping(/--enablerepo[= ]ha(?!\S)/), ADD_EL8_NAME, (all) => ({
+      ko: `${all}에는 EL 8의 ha 저장소가 비어 있는 대신 highavailability 저장소가 활성화되어 있습니다.`,
+      en: `On ${all}, EL 8's repository ha is empty, and highavailability is enabled in its place.`,
+    })),
     ...grouped('repositories').flatMap(({ machines, names }) =>
       onEach(machines, `dnf config-manager --set-enabled ${names.join(' ')}`, (all) => ({
         ko: `${all}에 ${names.join(', ')} 저장소가 활성화되어 있습니다.`,

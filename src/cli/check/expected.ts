@@ -22,6 +22,9 @@ export function isExpected(
   if (mayFail && status !== NOT_FOUND) return true;
 
   const shown = plain(output.join('\n'));
+  // A text may look at a unit to see that it is stopped. `systemctl is-active` demands that it runs.
+  if (actual.includes('active: inactive (dead)') && !shown.includes('active: active')) return true;
+
   const complaints: readonly string[] = shown.match(COMPLAINTS) ?? [];
   const isSame = actual !== '' && `\n${shown}\n`.includes(`\n${actual}\n`);
   return isSame || (actual.match(COMPLAINTS) ?? []).some((complaint) => complaints.includes(complaint));

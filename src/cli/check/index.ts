@@ -24,12 +24,28 @@ export async function checkProcedure(
     const failure = await firstFailure(player, procedure, file, text);
     const count = player.typed.length;
     const passed = `${file}: ${count} ${count === 1 ? 'command' : 'commands'}, no unexpected failure or danger`;
-    process.stderr.write(`${failure ?? passed}\n`);
-    return { status: failure ? 1 : 0, world: player.simulation.closed() };
+    const faults = faultsOf(player, procedure, failure);
+    process.stderr.write(`${faults.map((fault) => `${file}:${fault}`).join('\n') || passed}\n`);
+    return { status: faults.length > 0 ? 1 : 0, world: player.simulation.closed() };
   } catch (error) {
     if (!(error instanceof LabError)) throw error;
     throw new CliError(error.problems.map((problem) => problemText(problem, 'en')).join('\n'));
   }
+}
+
+/** Each begins with its line. What wasn't played comes before a failure, since the text may not be to blame. */
+function faultsOf({ skippedEdits, typed }: Player, { omissions = [] }: Procedure, failure?: CheckFailure): string[] {
+  if (!failure)
+    return skippedEdits.map(({ line, what }) => `${line}: no command failed, but this was not played: ${what}`);
+
+  const reached = typed.at(-1)?.line ?? 0;
+  const earlier = [...omissions.filter(({ line }) => line <= reached), ...skippedEdits].sort(
+    (one, other) => one.line - other.line,
+  );
+  return [
+    ...earlier.map((each) => `${each.line}: not played, which may cause the failure below: ${each.what}`),
+    `${failure.line}: ${failure.message}`,
+  ];
 }
 
 async function firstFailure(
@@ -37,7 +53,7 @@ async function firstFailure(
   { world, steps }: Procedure,
   file: string,
   text: string,
-): Promise<string | undefined> {
+): Promise<CheckFailure | undefined> {
   try {
     for (const step of steps) await placed({ file, line: step.line }, () => player.play(step));
 
@@ -45,9 +61,9 @@ async function firstFailure(
     await placed({ file, line }, () => player.settle(line));
   } catch (error) {
     if (!(error instanceof CheckFailure)) throw error;
-    return `${file}:${error.line}: ${error.message}`;
+    return error;
   }
 
   const [dead] = await deadServices(world, player.simulation.world, { file, steps: player.typed }, text);
-  return dead && `${file}:${dead.line}: ${dead.message.en}`;
+  return dead && new CheckFailure(dead.line ?? 1, dead.message.en);
 }

@@ -3,7 +3,9 @@ import { isIdle } from '../../analysis/facts/clusters';
 import { editedFile } from '../../authoring/import/entries';
 import type { Command } from '../../authoring/import/exercise';
 import { hiddenError } from '../../authoring/import/hidden-error';
+import type { Omission } from '../../authoring/import/omissions';
 import { whereItWorks } from '../../authoring/import/other-reading';
+import { RoleFollower } from '../../authoring/import/role-follower';
 import { ScriptWriter } from '../../authoring/import/script-form';
 import { ENDS_MACHINE, endsRemoteMachine } from '../../authoring/import/shutdowns';
 import { entryOf } from '../../kernel/records';
@@ -20,6 +22,7 @@ import type { Procedure } from './procedure';
 const NOTICE_MS = 60_000;
 const REST_MAX_MS = 120_000;
 const KILLED = 137;
+const OLDER_SYNTAX = /has been replaced with .* Changes in pcs-0\.11/;
 const LINK_FIELDS = ['nics', 'up', 'plugged', 'addresses', 'address', 'sockets', 'port'];
 
 const DANGERS: Readonly<Record<`danger.${Danger['kind']}`, string>> = {
@@ -57,6 +60,9 @@ const isDisturbed = (before: World, after: World) =>
 export class Player {
   readonly simulation: Sandbox;
   readonly typed: ScriptStep[] = [];
+  /** The edits that couldn't be made, wholly or in part. */
+  readonly skippedEdits: Omission[] = [];
+  readonly #roles = new RoleFollower();
   readonly #writer: ScriptWriter;
   readonly #showsEffects: boolean;
   /** The history up to here has no danger. */
@@ -93,12 +99,12 @@ export class Player {
 
   /** A text's reader answers a command's questions, and waits for the cluster before going on. */
   async #follow(command: Command): Promise<void> {
-    const { line, file, machines } = command;
+    const { line, file } = command;
     const before = this.simulation.world;
     const edited = editedFile(command.command);
-    if (edited && !file) throw new CheckFailure(line, `the text doesn't show what to write into ${edited}`);
+    if (edited && !file) return this.#skip(line, `the edit of ${edited}, for which no lines were found`);
 
-    for (const machine of machines) {
+    for (const machine of this.#roles.machinesFor(command, before)) {
       const step = this.#writer.stepFor(command, machine, this.simulation.world);
       if (!step) continue;
 
@@ -106,7 +112,16 @@ export class Player {
       const limit = STEP_LIMIT_MS / 1000;
       await this.#type({ kind: 'step', node, cmd: step.command, user: step.user, stdin: '', limit, line }, command);
     }
+
+    const unwritten = this.#writer.unwritten.get(command);
+    if (unwritten) this.#skip(line, `these lines for ${file?.path}: ${unwritten.join(' · ')}`);
+
     await this.settle(line, isDisturbed(before, this.simulation.world) ? NOTICE_MS : 1000);
+  }
+
+  #skip(line: number, what: string): void {
+    print(`# not played: ${what}`);
+    this.skippedEdits.push({ line, what });
   }
 
   async #type({ node, cmd, user, stdin, limit, line }: Entry & { kind: 'step' }, shown?: Command): Promise<void> {
@@ -136,7 +151,10 @@ export class Player {
     if (status === KILLED && ENDS_MACHINE.test(cmd)) return simulation.waitForReboots(before, [node]);
     if (endsRemoteMachine(cmd, printed)) return simulation.waitForReboots(before);
     if (shown && isExpected(shown, status, printed)) return;
-    if (status !== 0) throw new CheckFailure(line, `exit status ${status} on ${node}: ${cmd.split('\n')[0]}`);
+    if (status !== 0) {
+      const remark = OLDER_SYNTAX.test(printed) ? ' (pcs 0.10 of EL 8 has this command, and is not simulated)' : '';
+      throw new CheckFailure(line, `exit status ${status} on ${node}: ${cmd.split('\n')[0]}${remark}`);
+    }
 
     const hidden = hiddenError(cmd, printed);
     if (hidden) throw new CheckFailure(line, `on ${node}: ${hidden}`);

@@ -2,6 +2,7 @@
 import type { Command } from '../../authoring/import/exercise';
 import { readGuide } from '../../authoring/import/guide';
 import { IMPORT } from '../../authoring/import/messages';
+import type { Omission } from '../../authoring/import/omissions';
 import { preparedSite } from '../../authoring/prepared-site';
 import type { TopologyFile } from '../../lab/format/schema';
 import { hypervisorOf } from '../../machine/domain';
@@ -19,6 +20,7 @@ export interface Procedure {
   /** An entry is played as `run` plays it, and a command as the reader of a text would type it. */
   readonly steps: readonly (Entry | Command)[];
   readonly assumptions: readonly string[];
+  readonly omissions?: readonly Omission[];
   readonly password?: string;
 }
 
@@ -45,8 +47,9 @@ export async function readProcedure(file: string, text: string, options: WorldOp
   const guide = await readGuide(prose, { file, topology: isWorldGiven ? topologyOf(named) : undefined });
   const steps = entries ?? withDirectives(guide.steps, directives);
   const { password } = guide;
+  const omissions = entries ? [] : guide.omissions;
   const unplayed = entries ? [] : guide.unplayed.map(({ line, message }) => `${file}:${line}: ${message.en}`);
-  if (isWorldGiven) return { world: named, steps, password, assumptions: unplayed };
+  if (isWorldGiven) return { world: named, steps, password, omissions, assumptions: unplayed };
 
   const site = await preparedSite(guide, Number(options.seed));
   const { unsupplied } = site;
@@ -55,7 +58,7 @@ export async function readProcedure(file: string, text: string, options: WorldOp
     ...[...unsupplied].map(([what, why]) => IMPORT.unsupplied(what, why).message.en),
     ...unplayed,
   ];
-  return { world: await withToolSet(site.world, chosenTools(options)), steps, password, assumptions };
+  return { world: await withToolSet(site.world, chosenTools(options)), steps, password, omissions, assumptions };
 }
 
 /** Null for text that `run` doesn't read, such as a terminal's log with its output. */

@@ -34,6 +34,11 @@ export function fenceMachines(info: string): string[] {
 /** Whether a fence such as `sh node1 experiment` provokes a failure or ends one, and so is no part of the procedure. */
 export const isExperimentFence = (info: string): boolean => /\sexperiment\s*$/.test(info);
 
+export type NodeRole = 'active' | 'standby';
+
+/** In a pasted guide, `sh a,b active` is for whichever of its machines has that role. */
+export const fenceRole = (info: string) => /^sh \S+ (active|standby)$/.exec(info)?.[1] as NodeRole | undefined;
+
 /** The parts of a command that differ between its machines, such as `{{110|120|130}}`. */
 export const alternativesIn = (text: string): string[][] =>
   [...text.matchAll(BRACES)].map(([, inner = '']) => inner.split('|')).filter(({ length }) => length > 1);

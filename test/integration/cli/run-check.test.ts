@@ -17,7 +17,7 @@ async function check(name: string, text: string, ...args: string[]) {
   try {
     const status = await main(['run', '--check', ...args, saved(name, text)]);
     const [stdout = '', stderr = ''] = spies.map(({ mock }) => mock.calls.map(([text]) => text).join(''));
-    return { status, stdout, verdict: stderr.trim().split('\n').at(-1)?.replace(root, '') };
+    return { status, stdout, stderr, verdict: stderr.trim().split('\n').at(-1)?.replace(root, '') };
   } finally {
     vi.restoreAllMocks();
   }
@@ -40,7 +40,9 @@ wait# 60
 `.replaceAll('~~~', '```');
 
 test('a transcript is printed as in a terminal, up to its first failure', async () => {
-  expect(await check('a.txt', 'node1# echo a >&2; echo b\nnode1# ! false\n\nnode2# false\nnode1# date\n')).toEqual({
+  expect(
+    await check('a.txt', 'node1# echo a >&2; echo b\nnode1# ! false\n\nnode2# false\nnode1# date\n'),
+  ).toMatchObject({
     status: 1,
     stdout: '[root@node1 ~]# echo a >&2; echo b\na\nb\n[root@node1 ~]# ! false\n[root@node2 ~]# false\n',
     verdict: '/a.txt:4: exit status 1 on node2: false',
@@ -75,4 +77,28 @@ test.each([
     status,
     verdict: expect.stringMatching(verdict),
   });
+});
+
+test("a guide for EL 8 gets that release's name for the cluster's repository", async () => {
+  const { status, stderr } = await check('a.md', '[root@ash ~]# dnf --enablerepo=ha -y install pcs');
+  expect([status, stderr]).toEqual([0, expect.stringContaining('repository ha is empty')]);
+});
+
+test('the active node is the one that has the service by then', async () => {
+  const lines = [
+    'The nodes are ash (10.1.1.11) and birch (10.1.1.12).',
+    '~~~sh\npcs resource create job ocf:pacemaker:Dummy\npcs constraint location job avoids ash=50\n~~~',
+    'On the active node:\n~~~sh\npcs node standby\n~~~',
+    'On the standby node:\n~~~sh\nsync\n~~~',
+  ];
+  const { stdout } = await check('a.md', lines.join('\n'));
+  expect(stdout).toContain('[root@birch ~]# pcs node standby\n[root@birch ~]# sync\n');
+});
+
+test.each([
+  ['cat /etc/a', /:2: not played, which may cause the failure below: the edit of \/etc\/a.*\n.*:3: exit status 1/],
+  ['ls /etc', /:2: no command failed, but this was not played: the edit of \/etc\/a/],
+])('an edit without lines fails the check, and is named after %s', async (command, report) => {
+  const { status, stderr } = await check('a.md', `~~~sh\nvi /etc/a\n${command}\n~~~`, '--world', SITE);
+  expect([status, stderr]).toEqual([1, expect.stringMatching(report)]);
 });

@@ -5,14 +5,16 @@ import {
   type Command,
   commandsFor,
   fenceMachines,
+  fenceRole,
   linkedGoals,
+  type NodeRole,
   QUESTION_MARK,
 } from '../../../lab/format/text-notation';
 
 /** A piece of lab text: rendered prose, or a command for one or more machines, which gets its own buttons. */
 export type PlainBlock =
   | { readonly kind: 'html'; readonly html: string }
-  | { readonly kind: 'command'; readonly commands: readonly Command[] };
+  | { readonly kind: 'command'; readonly commands: readonly Command[]; readonly role?: NodeRole };
 
 /** Blocks that stay hidden until the reader asks for them, such as the answer to a question. */
 export interface Details {
@@ -178,7 +180,8 @@ function plainBlocksOf(tokens: Tokens): PlainBlock[] {
       prose.push(token);
     } else {
       flush();
-      blocks.push({ kind: 'command', commands: commandsFor(machines, token.content.replace(/\n$/, '')) });
+      const commands = commandsFor(machines, token.content.replace(/\n$/, ''));
+      blocks.push({ kind: 'command', commands, role: fenceRole(token.info) });
     }
   }
   flush();

@@ -50,6 +50,7 @@ const en = {
   router: 'Router',
   change: 'Change these machines',
   step: (number: number) => `Step ${number}`,
+  onRole: { active: 'on the active node', standby: 'on the standby node' },
 };
 
 const ko: typeof en = {
@@ -97,6 +98,7 @@ const ko: typeof en = {
   router: '라우터',
   change: '머신 구성 바꾸기',
   step: (number) => `${number}단계`,
+  onRole: { active: '활성 노드에서', standby: '대기 노드에서' },
 };
 
 export const machineMessages: Catalog<typeof en> = { en, ko };

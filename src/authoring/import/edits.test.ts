@@ -1,0 +1,54 @@
+import { expect, test } from 'vitest';
+import { readGuide } from './guide';
+import { savingOf } from './saving';
+
+const block = (...lines: string[]) => ['', '```bash', ...lines, '```', ''].join('\n');
+const read = (text: string) => readGuide(`# Lab\n${block('pcs cluster setup c oak elm')}\n## Next\n\n${text}`);
+
+const EDITOR = 'vi /etc/a.conf';
+const SETTING = 'id_source = "uname"';
+
+test.each([
+  block(EDITOR, `# Set ${SETTING}`),
+  block(EDITOR, '# Add this line:', `# ${SETTING}`),
+  block(`${EDITOR}  # change id_source from none to uname`),
+  block(EDITOR, 'id_source = "none" -> "uname"'),
+  block('vi +12 /etc/a.conf', '.....', `12   ${SETTING}   <- here`, ':wq'),
+  block('sync', '', '# adjust /etc/a.conf', `${SETTING} # uncomment`, '', '# Then flush', 'sync -f'),
+  block('# edit the file /etc/a.conf on both nodes', SETTING),
+  block(`# ${EDITOR}`, '# grep id_source /etc/a.conf', SETTING),
+  `${block(EDITOR)}Change \`id_source = "none"\` to \`${SETTING}\`.`,
+  `${block(EDITOR)}id_source 값을 none에서 uname으로 변경합니다.`,
+  `${block(EDITOR)}Find:${block('id_source = "none"')}Change it to:${block(SETTING)}`,
+  `Set **id_source** to **uname**:${block(EDITOR)}`,
+  'Set the `id_source` option in `/etc/a.conf` to `uname`.',
+])('%j changes the setting on both nodes', async (text) => {
+  const { steps, omissions } = await read(text);
+  const savings = steps.flatMap(({ file, machines }) =>
+    file ? { ...savingOf(file, '# id_source = "none"\n'), machines } : [],
+  );
+
+  expect(savings).toEqual([
+    { command: expect.stringContaining(`|${SETTING}|' /etc/a.conf`), unwritten: [], machines: ['oak', 'elm'] },
+  ]);
+  expect(omissions).toEqual([]);
+});
+
+test.each([
+  ['Edit /etc/a.conf, and set id_source to match your site.', '/etc/a.conf'],
+  [`Then:${block(SETTING)}`, SETTING],
+  [block('fdisk /dev/sdb', 'pvcreate /dev/sdb1 /dev/sdb2'), 'fdisk /dev/sdb'],
+  [block('pcs stonith create f <agent>'), '<agent>'],
+])('%j is known not to be played', async (text, words) => {
+  expect((await read(text)).omissions.map(({ what }) => what)).toEqual([expect.stringContaining(words)]);
+});
+
+test('a described setting that the file lacks is not written', () => {
+  expect(savingOf({ path: '/etc/a', lines: ['it=1'], isDescribed: true }, 'a=2')).toEqual({ unwritten: ['it=1'] });
+});
+
+test('a whole file replaces the present one, unless it has an ellipsis', () => {
+  const lines = ['global', ...Array.from({ length: 10 }, (_, at) => `  option ${at}`)];
+  expect(savingOf({ path: '/etc/a', lines }, 'global\n').command).toMatch(/^cat > /);
+  expect(savingOf({ path: '/etc/a', lines: [...lines, '...'] }, 'global\n').command).toMatch(/^cat >> /);
+});

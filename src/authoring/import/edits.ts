@@ -1,0 +1,68 @@
+/** Finds what the reader is to write, once a command has opened an editor. */
+import { commentedText, fileToWrite, settingsIn } from './described-edits';
+import { type Entry, editorEntry, OUTPUT } from './entries';
+import type { Part } from './parts';
+
+export interface Edit {
+  readonly path: string;
+  readonly lines: readonly string[];
+  /** They were read from sentences, so only settings that the file has are trusted. */
+  readonly isDescribed?: boolean;
+}
+
+type Stretch = readonly [Part, readonly Entry[]];
+
+const CHANGED_TO = /^\W*(?:(?:and )?(?:change|replace) (?:it|them|this) )?(?:to|with|after|변경 ?후|수정 ?후)\W*$/i;
+const ONLY_OFFERED = /\b(if|can|could|may|not|never|optional\w*|default|already)\b|수 있|경우|려면|마세요|않|이미/i;
+
+export const proseOf = (stretch?: Stretch): string =>
+  stretch?.[0].kind === 'prose' ? stretch[0].lines.join('\n') : '';
+
+export const isFileText = (stretch?: Stretch): boolean =>
+  stretch?.[0].kind === 'code' && stretch[1].length === 0 && !OUTPUT.test(stretch[0].info);
+
+const hasText = (lines: readonly string[]) => lines.some((line) => /^\s*[^\s#]/.test(line));
+
+/** The first block, or the second of "find this … change it to …". */
+function blockIn(following: readonly Stretch[]): Part | undefined {
+  const at = following.slice(0, 2).findIndex(isFileText);
+  if (at < 0) return undefined;
+
+  const isReplaced = CHANGED_TO.test(proseOf(following[at + 1])) && isFileText(following[at + 2]);
+  return following[isReplaced ? at + 2 : at]?.[0];
+}
+
+/** `entry` opens `path`, and is in the stretch at `at`. */
+export function editOf(path: string, entry: Entry, stretches: readonly Stretch[], at: number): Edit | undefined {
+  if (hasText(entry.output)) return { path, lines: entry.output, isDescribed: entry.isInstruction };
+
+  const following = stretches[at]?.[1].at(-1) === entry ? stretches.slice(at + 1, at + 5) : [];
+  const next = stretches.flatMap(([, entries]) => entries).find(({ line }) => line > entry.line);
+  const isShownNext = next && /^(sudo )?(cat|e?grep|tail) /.test(next.command) && next.command.includes(path);
+  const lines = [commentedText(entry.output), blockIn(following)?.lines ?? [], isShownNext ? next.output : []].find(
+    hasText,
+  );
+  if (lines) return { path, lines };
+
+  const descriptions = [
+    [...entry.comments, entry.command, ...entry.output].join('\n'),
+    proseOf(following[0]).split(/^#/m)[0] ?? '',
+    proseOf(stretches[at - 1])
+      .trim()
+      .split('\n\n')
+      .at(-1) ?? '',
+  ];
+  const settings = descriptions.map(settingsIn).find(hasText);
+  return settings && { path, lines: settings, isDescribed: true };
+}
+
+/** The edits that only a sentence gives. `code` is the text of all blocks and inline commands. */
+export function editsInProse({ lines, line }: Part, code: string): Entry[] {
+  return lines.flatMap((words, at) => {
+    const path = fileToWrite(words);
+    if (!path || code.includes(path) || ONLY_OFFERED.test(words)) return [];
+
+    const settings = settingsIn(words).filter((setting) => !code.includes(setting.replace(/=.*/, '')));
+    return settings.length > 0 ? { ...editorEntry(path, line + at), output: settings, isInstruction: true } : [];
+  });
+}

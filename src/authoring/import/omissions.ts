@@ -1,0 +1,45 @@
+/** Finds what a text asks for and no step does. A later failure may be due to that, and not to the text. */
+import { fileToWrite } from './described-edits';
+import { partitionedDisk } from './dialogues';
+import type { Entry } from './entries';
+import type { Command, Passage } from './exercise';
+import { isFileLine } from './line-kinds';
+
+export interface Omission {
+  readonly line: number;
+  readonly what: string;
+}
+
+/** The machines know each other's names from the start. */
+const HOSTS = /\/etc\/host|^\s*\d+(\.\d+){3}\s/;
+
+function unreadEdits({ part, commands }: Passage, steps: readonly Command[]): Omission[] {
+  const [opening = ''] = part.lines.filter((line) => /^\s*[^\s#]/.test(line));
+  if (part.kind === 'code' && commands.length === 0 && isFileLine(opening)) {
+    // A block may show a setting before or after its edit.
+    const name = opening.replace(/=.*/, '').trim();
+    const isRead =
+      HOSTS.test(opening) || steps.some(({ command, file }) => (file?.lines.join() ?? command).includes(name));
+    return isRead ? [] : [{ line: part.line, what: `lines for an unknown file: ${opening.trim()}` }];
+  }
+
+  return part.lines.flatMap((words, at) => {
+    const path = part.kind === 'prose' || words.startsWith('#') ? fileToWrite(words) : undefined;
+    if (!path || HOSTS.test(path) || steps.some(({ command }) => command.includes(path))) return [];
+    return { line: part.line + at, what: `what the text says about ${path}` };
+  });
+}
+
+export const omissionsIn = (
+  passages: readonly Passage[],
+  steps: readonly Command[],
+  asides: readonly Entry[],
+): Omission[] => [
+  ...passages.flatMap((passage) => unreadEdits(passage, steps)),
+  ...steps
+    .filter(({ command, answers }) => partitionedDisk(command) && answers.length === 0)
+    .map(({ line, command }) => ({ line, what: `the answers to ${command}` })),
+  ...asides
+    .filter(({ aside }) => aside === 'pattern')
+    .map(({ line, command }) => ({ line, what: `a command with placeholders: ${command.split('\n', 1)[0]}` })),
+];
