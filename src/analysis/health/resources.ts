@@ -72,7 +72,8 @@ function* cloneRequirements(
   const hosts = model.nodes.filter((node) => !isRemote(node) || allowed.includes(node));
   const isComplete = active.length >= Math.min(clone.cloneMax, hosts.length * clone.cloneNodeMax);
   const idle = clone.cloneMax === hosts.length ? hosts.filter((node) => !active.includes(node)) : [null];
-  for (const node of idle) yield [isComplete, issue('stopped', member, node)];
+  for (const node of idle)
+    yield [isComplete, node && !allowed.includes(node) ? issue('banned', clone, node) : issue('stopped', member, node)];
   if (!clone.promotable || limit !== undefined) return;
   const promoted = clone.children.filter((each) => currentRole(each) === Role.Promoted);
   yield [promoted.length >= Math.min(clone.promotedMax, active.length), issue('unpromoted', clone)];
