@@ -114,7 +114,7 @@ function Lab({ lab: graded }: { lab: LabView }) {
         <div className="lab-content">
           <Suspense>{(lab.isPractice || lab.withheld) && <ExamNote lab={lab} />}</Suspense>
           <Suspense>{hasScoreCard(lab) && <ScoreCard lab={lab} />}</Suspense>
-          <Suspense>{lab.hasTasks && lab.isOver && <Review lab={lab} />}</Suspense>
+          <Suspense>{lab.hasTasks && <Review lab={lab} />}</Suspense>
           {sections && <AttemptNote lab={lab} />}
           {played && <Steps lab={lab} plan={played} position={position} onOpen={openStep} />}
           {!played && (sections ? <WholeText lab={lab} sections={sections} /> : <p className="empty">{t.loading}</p>)}

@@ -26,11 +26,14 @@ export default function Review({ lab }: { lab: LabView }) {
   const t = useMessages(taskMessages);
   const translate = useTranslate();
   const [key, setKey] = useState<TaskKey | null>(null);
-  const isGraded = lab.verdicts.length > 0 && lab.verdicts.every(({ verdict }) => verdict !== 'unsettled');
+  const isGraded =
+    lab.isOver && lab.verdicts.length > 0 && lab.verdicts.every(({ verdict }) => verdict !== 'unsettled');
 
+  // The key is fetched early, so that a result is recorded as soon as its score shows.
+  // biome-ignore lint/correctness/useExhaustiveDependencies: an exam's key is withheld until it is over
   useEffect(() => {
     askDrill('taskKey').then(setKey, showError);
-  }, []);
+  }, [lab.isOver]);
   // biome-ignore lint/correctness/useExhaustiveDependencies: the verdicts of finished work don't change
   useEffect(() => {
     if (!key || !isGraded) return;
