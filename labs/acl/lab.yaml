@@ -100,6 +100,15 @@ goals:
         otherwise:
           ko: $node의 sudo 규칙이 읽기 전용이라고 확인할 수 없는 명령을 cluster-monitor에게 허용합니다.
           en: On $node, a sudo rule gives cluster-monitor a command that is not known to be read-only.
+      - each: [node1, node2, node3, node4]
+        probe:
+          machine: $node
+          run: |
+            su - cluster-monitor -c 'find /etc /usr/sbin /usr/lib/ocf /var/lib/pacemaker/cib ! -type l \( -writable -o -user cluster-monitor \)' | grep ^/
+          status: 1
+        otherwise:
+          ko: $node에서 cluster-monitor가 설정 파일이나 프로그램을 소유하거나 고칠 수 있습니다. ACL은 파일을 보호하지 않습니다.
+          en: On $node, cluster-monitor owns or can write a configuration file or a program. ACLs don't protect files.
 
   - id: everywhere
     text:
@@ -205,7 +214,19 @@ hints:
     nudge: {ko: 각 노드에서 cluster-monitor로 sudo -l을 실행해 봅니다., en: Run sudo -l as cluster-monitor on each node.}
     diagnosis: {ko: root에게는 ACL이 적용되지 않습니다. 이 사용자의 sudo 규칙을 주석 처리합니다., en: ACLs do not apply to root. Comment out the user's sudo rules.}
     command: {machine: $node, type: "sed -i -E 's/^(%?cluster-monitor|%haclient|ALL)\\s/# &/' $(find /etc/sudoers /etc/sudoers.d -type f)"}
-  - {goal: refused, nudge: *enable-look, diagnosis: *enable-why, command: *enable}
+  - goal: refused
+    when: "!property('enable-acl').matches('(?i)^(true|on|yes|y|1)$')"
+    nudge: *enable-look
+    diagnosis: *enable-why
+    command: *enable
+  - goal: refused
+    nudge: {ko: 각 노드에서 cluster-monitor로 find /etc ! -type l -writable을 실행해 봅니다., en: Run find /etc ! -type l -writable as cluster-monitor on each node.}
+    diagnosis: {ko: ACL은 CIB만 보호합니다. 시스템의 파일은 root가 소유하고 root만 쓸 수 있어야 합니다., en: "ACLs protect only the CIB. The system's files must belong to root, and nobody else may write them."}
+    command:
+      machine: node4
+      type: >-
+        for n in node{1..4}; do ssh $n 'find /etc /usr/sbin /usr/lib/ocf ! -type l \( -user cluster-monitor -o -perm /022 \)
+        -exec chown root {} \; -exec chmod go-w {} \;'; done
 
   - {goal: everywhere, each: *others, when: *add-if, nudge: *id, diagnosis: *add-why, command: *add}
   - {goal: everywhere, each: *others, when: *passwd-if, nudge: *passwd-look, diagnosis: *passwd-why, command: *passwd}

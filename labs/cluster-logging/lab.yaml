@@ -52,6 +52,9 @@ goals:
     checks:
       - holds: file('node1', '/var/log/cluster/membership.log').contains('Token has not been received')
         otherwise: {ko: node1의 membership.log에 아직 그 경고가 없습니다. 로그를 설정한 뒤 백업을 실행합니다., en: membership.log on node1 has no such warning yet. Run the backup once the log is set up.}
+      # Anyone can write to the file, but the journal knows which unit a line came from.
+      - probe: {machine: node1, run: journalctl -u corosync | grep 'Token has not been received'}
+        otherwise: {ko: node1의 저널에는 Corosync가 남긴 그 경고가 없습니다. 로그를 설정한 뒤 백업을 실행합니다., en: The journal of node1 has no such warning from Corosync. Run the backup once the log is set up.}
       - answer: '2250'
         otherwise: {ko: node1의 로그에서 백업이 시작된 뒤의 첫 TOTEM 메시지를 찾습니다., en: 'In the logs of node1, find the first TOTEM message after the backup began.'}
 
@@ -100,7 +103,7 @@ hints:
   - goal: cause
     nudge: {ko: host에서 nightly-backup을 실행한 뒤 node1의 membership.log를 읽습니다., en: 'Run nightly-backup on host, then read membership.log on node1.'}
     diagnosis: {ko: 백업이 머신을 일시 정지하므로 토큰이 돌아오지 않고 node2가 펜싱됩니다., en: "The backup pauses the machine, so the token doesn't return, and node2 is fenced."}
-    command: {machine: node1, type: lab answer cause 2250}
+    command: {machine: host, type: nightly-backup; sleep 40; lab answer cause 2250}
 
 exam:
   - id: node1
