@@ -31,7 +31,8 @@ checks:
     otherwise:
       ko: "{{account}} 계정이 {{node}}에서 상태를 볼 수 없습니다."
       en: "{{account}} can't see the status on {{node}}."
-  - probe: {machine: '{{a}}', user: '{{account}}', run: 'cib=$(cibadmin -Q); for part in dc-version rsc_location IPaddr2 resource-stickiness; do [[ $cib == *$part* ]] || exit 1; done'}
+  - each: nodes
+    probe: {machine: '{{node}}', run: 'test $(cibadmin -Q | wc -w) = $(su - {{account}} -c "cibadmin -Q" | wc -w)'}
     otherwise:
       ko: "{{account}} 계정이 설정의 일부를 볼 수 없습니다."
       en: "{{account}} can't see all of the configuration."
@@ -43,7 +44,10 @@ checks:
       ko: "{{account}} 계정이 허용되지 않은 것을 바꿀 수 있습니다."
       en: "{{account}} can change more than is allowed."
   - each: nodes
-    after: a# pcs resource create {{record}} ocf:pacemaker:Dummy --disabled; pcs alert create path=/bin/true
+    after: |
+      a# pcs resource create {{app}}-{{record}} ocf:pacemaker:Dummy --disabled; pcs alert create path=/bin/true
+      a# pcs constraint location {{app}} prefers {{a}}=1; pcs constraint order {{app}} then {{app}}-{{record}}
+      a# pcs constraint colocation add {{app}}-{{record}} with {{app}}
     holds: writable('{{node}}', '{{account}}').all(path, path.contains('/{{own}}/'))
     otherwise: *excess
   - each: nodes
@@ -53,6 +57,22 @@ checks:
     otherwise:
       ko: "{{account}} 계정이 {{node}}에서 sudo를 쓸 수 있습니다."
       en: "{{account}} may use sudo on {{node}}."
+  - holds: >-
+      !cib('{{a}}', "//acl_role[@id=//role/@id]/acl_permission[@kind='write'][not(contains(@xpath, '{{own}}') or contains(@reference, '{{own}}'))]")
+    otherwise: *excess
+  - holds: >-
+      !cib('{{a}}', "//acl_target[role][not(@id='{{account}}' or @name='{{account}}')]")
+    otherwise:
+      ko: "다른 계정에도 역할이 할당되어 있습니다."
+      en: "Another account was given a role too."
+  - each: nodes
+    probe:
+      machine: '{{node}}'
+      user: '{{account}}'
+      run: for to in {{nodes}}; do ssh -o BatchMode=yes -o StrictHostKeyChecking=no root@$to true && exit 1; done; true
+    otherwise:
+      ko: "{{node}}의 {{account}} 계정이 root로 로그인할 수 있습니다."
+      en: "From {{node}}, {{account}} can log in as root."
 
 prepare: |
   nodes# usermod -aG haclient {{account}}
@@ -80,8 +100,9 @@ requirements:
       ko: "`{{app}}` 리소스를 중지하고 시작할 수도 있어야 하지만, 그 리소스 이외의 것은 바꿀 수 없어야 합니다."
       en: It must also be able to stop and start `{{app}}`, but change nothing outside that resource.
     checks:
-      - probe:
-          machine: '{{a}}'
+      - each: nodes
+        probe:
+          machine: '{{node}}'
           user: '{{account}}'
           run: for role in Stopped Started; do crm_resource -r {{app}} --meta -p target-role -v $role || exit 1; done
         otherwise:

@@ -15,7 +15,7 @@ values:
   app: [cache, index, model]
   vital: [2, 3]
 setup: a# for n in 1 2 3; do pcs resource create {{app}}$n ocf:pacemaker:Dummy; done
-mayChange: ['resource {{app}}', property placement-strategy]
+mayChange: ['placement of {{app}}1', 'placement of {{app}}2', 'placement of {{app}}3', property placement-strategy]
 
 request:
   ko: >-
@@ -34,11 +34,14 @@ checks:
     otherwise:
       ko: "{{node}} 노드만 남았을 때 실행된 개수가 메모리에 맞지 않거나 {{app}}{{vital}} 리소스가 빠졌습니다."
       en: With only {{node}} left, too many or too few of them ran, or {{app}}{{vital}} wasn't among them.
-  - after: a# pcs node standby {{c}}; sleep 20
-    holds: "size(['1', '2', '3'].filter(n, runs('{{app}}' + n) != '')) == 8 / {{need}} + 1"
+  - each: nodes
+    after: a# pcs node standby {{node}}; sleep 20
+    holds: >-
+      size(['1', '2', '3'].filter(n, runs('{{app}}' + n) != '')) == 8 / {{need}} + 1 && runs('{{app}}{{vital}}') != '' &&
+      machines.{{a}}.cluster.online.all(host, size(['1', '2', '3'].filter(n, runs('{{app}}' + n) == host)) <= 8 / {{need}})
     otherwise:
-      ko: "두 노드가 남았을 때 실행된 개수가 메모리에 맞지 않았습니다."
-      en: "With two nodes left, too many or too few of them ran."
+      ko: "두 노드가 남았을 때 실행된 개수가 메모리에 맞지 않거나 {{app}}{{vital}} 리소스가 빠졌습니다."
+      en: "With two nodes left, too many or too few of them ran, or {{app}}{{vital}} wasn't among them."
   - after: |
       a# pcs node standby {{b}} {{c}}
       a# pcs resource disable {{app}}1; sleep 20
@@ -56,6 +59,14 @@ checks:
       a# pcs resource disable {{app}}3; sleep 20
     holds: *full
     otherwise: *miscounted
+  - after: |
+      a# pcs node standby {{b}} {{c}}
+      a# pcs resource disable {{app}}{{vital}}; sleep 20
+      a# pcs resource enable {{app}}{{vital}}; sleep 20
+    running: '{{app}}{{vital}}'
+    otherwise:
+      ko: "다른 리소스가 마지막 노드를 채운 뒤에 시작해 보았습니다."
+      en: "It was started after the others had filled the last node."
 
 prepare: |
   a# for node in {{nodes}}; do pcs node utilization $node memory=8; done

@@ -44,6 +44,19 @@ checks:
     otherwise:
       ko: "클러스터에 알림이 설정되어 있지 않습니다."
       en: "The cluster has no alert."
+  - each: nodes
+    after: |
+      a# pcs node standby --all; sleep 30
+      nodes# true > {{log}}
+      a# pcs node unstandby {{node}}; sleep 30
+    holds: resources('ocf|{{server}}').all(r, !('{{node}}' in r.machines) || file('{{node}}', '{{log}}').contains(r.id))
+    otherwise:
+      ko: "{{node}}에서 시작된 리소스 중에 기록되지 않은 것이 있습니다."
+      en: "Not every resource that started on {{node}} was recorded."
+  - holds: size(machines.{{a}}.alerts.paths) <= {{files}}
+    otherwise:
+      ko: "요청에 필요 없는 알림이 있습니다."
+      en: "There are more alerts than the request needs."
 
 prepare: |
   nodes# install -m 755 /usr/share/pacemaker/alerts/alert_file.sh.sample {{agent}}
@@ -51,38 +64,49 @@ prepare: |
 
 requirements:
   - id: with-date
+    values: {files: [1]}
     request:
       ko: 각 줄에는 2023-12-31 형식의 날짜가 있어야 합니다.
       en: Each line must have the date, in the form 2023-12-31.
     checks:
       - each: nodes
         after: *event
-        probe: {machine: '{{node}}', run: 'grep test-{{record}} {{log}} | grep $(date +%F)'}
+        probe:
+          machine: '{{node}}'
+          run: today=$(date +%F); rm /run/Dummy-test-*; sleep 15; ! grep test-{{record}} {{log}} | grep -v -e $today -e $(date +%F)
         otherwise:
           ko: 기록된 줄에 그 형식의 날짜가 없습니다.
           en: The recorded lines don't have the date in that form.
       - holds: >-
-          !cib('{{a}}', "//nvpair[@name='timestamp-format']") ||
-          cib('{{a}}', "//nvpair[@name='timestamp-format'][contains(@value, '%F') or contains(@value, '%Y-%m-%d')]")
-        otherwise:
+          !cib('{{a}}', "//nvpair[@name='timestamp-format'][not(contains(@value, '%F') or contains(@value, '%Y-%m-%d'))]")
+        otherwise: &only-today
           ko: 오늘은 날짜가 맞지만 다른 날에는 그 형식이 되지 않습니다.
           en: The date is right today, but wouldn't have that form on other days.
+      - each: nodes
+        holds: machines.{{a}}.alerts.paths.all(path, !file('{{node}}', path).matches('(?m)^[^#\\n]*(20[0-9][0-9]-[%01]|%Y-%d)'))
+        otherwise: *only-today
     solutions:
       - a# pcs alert create id=audit path={{agent}} meta timestamp-format='%Y-%m-%d %H:%M:%S'; pcs alert recipient add audit value={{log}}
       - a# pcs alert create id=events path={{agent}}; pcs alert recipient add events value={{log}} meta timestamp-format=%F
     mistake: a# pcs alert create id=audit path={{agent}}; pcs alert recipient add audit value={{log}}
 
   - id: two-files
+    values: {files: [2]}
     request:
       ko: 운영 팀을 위해 같은 이벤트를 `/var/log/operations.log` 파일에도 기록하십시오.
       en: The operations team needs the same events in `/var/log/operations.log`.
     checks:
       - each: nodes
         after: *event
-        holds: file('{{node}}', '/var/log/operations.log').contains('test-{{record}}')
+        probe:
+          machine: '{{node}}'
+          run: |
+            grep test-{{record}} /var/log/operations.log || exit 1
+            truncate -s 0 {{log}} /var/log/operations.log; rm /run/Dummy-test-*; sleep 15
+            test $(grep -c test-{{record}} /var/log/operations.log) = $(grep -c test-{{record}} {{log}})
         otherwise:
           ko: "{{node}}의 /var/log/operations.log 파일에는 이벤트가 기록되지 않았습니다."
-          en: The event is missing from /var/log/operations.log on {{node}}.
+          en: Events are missing from /var/log/operations.log on {{node}}.
     prepare: a# pcs alert create id=audit path={{agent}}; pcs alert recipient add audit value={{log}}
     solutions:
       - |

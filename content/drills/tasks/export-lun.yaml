@@ -20,6 +20,7 @@ values:
 setup: |
   store# dnf -y install targetcli
   nodes# dnf -y install iscsi-initiator-utils; echo InitiatorName={{iqn}}:{{node}} > /etc/iscsi/initiatorname.iscsi
+mayAdd: [block]
 tolerated: [single-path, manual-login]
 
 request:
@@ -31,7 +32,7 @@ request:
     cluster's nodes may use it, under the initiator names that they have. They needn't log in yet.
 checks:
   - holds: >-
-      machines.{{store}}.target.backstores.exists(b, b.exported && b.gib == {{size}} && !b.path.matches('^(/dev/|/run/|$)')) && size(machines.{{store}}.target.acls) ==
+      machines.{{store}}.target.backstores.exists(b, b.exported && b.gib == {{size}} && !b.path.matches('^(/dev/|/run/|/tmp/|$)')) && size(machines.{{store}}.target.acls) ==
       size(machines.{{a}}.cluster.nodes)
     otherwise:
       ko: 재시작한 뒤 {{store}} 머신이 파일 기반의 {{size}} GiB LUN을 정확히 노드들에게만 제공하고 있지 않습니다.
@@ -45,6 +46,7 @@ checks:
       en: "{{node}} tried to log in, but didn't get that target's disk."
   - each: nodes
     holds: "machines.{{store}}.target.writable['{{iqn}}:{{node}}'] == ('{{node}}' == '{{reader}}' ? 0 : 1)"
+    inEffect: true
     otherwise:
       ko: "{{node}} 노드의 쓰기 권한이 요청과 다릅니다."
       en: "{{node}} doesn't have the write access that was asked for."
@@ -52,9 +54,18 @@ checks:
       a# iscsiadm -m node -u; echo InitiatorName={{iqn}}:{{record}} > /etc/iscsi/initiatorname.iscsi; systemctl restart iscsid
       a# iscsiadm -m discovery -t sendtargets -p {{public}}.100 --login; sleep 3
     holds: size(machines.{{a}}.initiator.disks) == 0
+    inEffect: true
     otherwise:
       ko: "노드의 것이 아닌 이니시에이터 이름으로도 디스크를 얻었습니다."
       en: "An initiator name that belongs to no node got the disk too."
+  - holds: >-
+      size(machines.{{store}}.target.names) == 1 && size(machines.{{store}}.target.backstores.filter(b, b.exported)) == 1 &&
+      size(machines.{{store}}.target.acls) == size(machines.{{a}}.cluster.nodes) &&
+      !file('{{store}}', '/etc/target/saveconfig.json').matches('generate_node_acls[": ]+1')
+    inEffect: true
+    otherwise:
+      ko: "{{store}}에 요청하지 않은 타깃, LUN 또는 접근 권한이 있습니다."
+      en: "{{store}} has a target, a LUN or access that wasn't asked for."
 
 prepare: |
   store# targetcli backstores/fileio create lun /var/lib/lun.img {{size}}G; targetcli iscsi/ create {{target}}

@@ -15,6 +15,8 @@ explanation:
     Every node needs a system ID, and the disk in its devices file. LVM-activate moves the ownership, and Filesystem then mounts
     on the same node. Autoactivation or an entry in /etc/fstab would use the volume behind the cluster's back.
 disks: [vdc]
+# Locks may take the place of a system ID.
+mayAdd: [resource controld, resource lvmlockd]
 values:
   name: [uploads, scans, invoices]
 
@@ -38,6 +40,17 @@ checks:
     otherwise:
       ko: "{{node}} 노드만 남았을 때 그 볼륨이 {{type}} 형식으로 마운트되지 않았습니다."
       en: With only {{node}} left, the volume wasn't mounted there as {{type}}.
+  - each: nodes
+    probe:
+      machine: '{{node}}'
+      run: grep /srv/{{name}} /proc/mounts || { vgchange -ay vg_{{name}}; test ! -e /dev/vg_{{name}}/{{name}}; }
+    otherwise:
+      ko: "다른 노드가 쓰는 볼륨을 {{node}}에서도 활성화할 수 있었습니다."
+      en: "LVM let {{node}} activate the volume while another node was using it."
+  - holds: lvm('{{a}}').vgs.vg_{{name}}.pvs.all(pv, pv.startsWith('/dev/vdc'))
+    otherwise:
+      ko: "볼륨 그룹이 /dev/vdc 이외의 디스크를 씁니다."
+      en: "The volume group uses a disk other than /dev/vdc."
 
 prepare: nodes# sed -i 's/^.*system_id_source = .*/system_id_source = "uname"/' /etc/lvm/lvm.conf
 solutions:
@@ -77,7 +90,7 @@ requirements:
       ko: 지금은 {{a}} 노드가 이 볼륨을 혼자 마운트하고 있습니다. 데이터를 보존하십시오.
       en: Today {{a}} mounts this volume by itself. Keep its data.
     checks:
-      - holds: file(runs('Filesystem directory~/srv/{{name}}'), '/srv/{{name}}/index.txt').contains('{{record}}')
+      - holds: file(runs('Filesystem directory~/srv/{{name}}'), '/srv/{{name}}/index.txt') == '{{record}}\n'
         otherwise:
           ko: 볼륨의 데이터가 없어졌습니다.
           en: The volume's data is gone.

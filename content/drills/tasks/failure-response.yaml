@@ -34,6 +34,12 @@ requirements:
         otherwise:
           ko: "{{app}} 리소스가 죽은 뒤 노드가 펜싱되지 않았거나 리소스가 다시 시작되지 않았습니다."
           en: After {{app}} crashed, its node wasn't fenced, or it wasn't started again.
+      - holds: >-
+          operations('{{app}}').filter(o, o.name == 'monitor' && seconds(o.interval) > 0).all(o, o['on-fail'] == 'fence') &&
+          operations('{{app}}').filter(o, o.name == 'monitor' && seconds(o.interval) > 0).exists(o, seconds(o.interval) < 120)
+        otherwise:
+          ko: "죽는 시점에 따라서는 노드가 2분 안에 펜싱되지 않습니다."
+          en: "A crash at another moment wouldn't get its node fenced within two minutes."
     solutions:
       - a# pcs resource update {{app}} op monitor interval=10s on-fail=fence
       - a# pcs resource op remove {{app}} monitor; pcs resource op add {{app}} monitor interval=30s on-fail=fence
@@ -56,6 +62,10 @@ requirements:
         otherwise:
           ko: "{{app}} 리소스가 죽은 뒤 다시 시작되었거나 장애가 보고되지 않았습니다."
           en: After {{app}} crashed, it was started again, or no failure was reported.
+      - holds: operations('{{app}}').filter(o, o.name == 'monitor' && seconds(o.interval) > 0).all(o, o['on-fail'] in ['block', 'stop'])
+        otherwise:
+          ko: "어느 모니터가 장애를 발견하느냐에 따라 대응이 달라집니다."
+          en: "What follows a crash depends on which monitor notices it."
     solutions:
       - a# pcs resource update {{app}} op monitor interval=10s on-fail=block
       - a# pcs resource update {{app}} op monitor interval=20s on-fail=stop

@@ -27,6 +27,11 @@ request:
     virtual machines have the nodes' names.
 checks:
   - fenceable: all
+  - holds: size(resources('stonith')) <= size(machines.{{a}}.cluster.nodes)
+    otherwise:
+      ko: "요청에 필요 없는 펜스 장치가 있습니다."
+      en: "There are more fence devices than the request needs."
+  - running: stonith
 
 requirements:
   - id: come-back

@@ -34,6 +34,11 @@ checks:
     otherwise:
       ko: "{{public}}.1 경로를 끊어 보았습니다."
       en: The path to {{public}}.1 was cut.
+  - holds: resources('stonith').all(r, parameter(r.id, 'pcmk_reboot_action') == 'reboot')
+    otherwise:
+      ko: "지금까지와 달리 펜싱한 노드를 재부팅하지 않는 장치가 있습니다."
+      en: "Fenced nodes used to reboot, but one device now does something else."
+  - running: stonith
 
 prepare: a# pcs stonith create second-path fence_virsh ip={{public}}.1 username=root password={{password}} pcmk_host_list={{a}},{{b}},{{c}}
 solutions:

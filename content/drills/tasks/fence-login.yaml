@@ -26,6 +26,10 @@ checks:
     otherwise:
       ko: "{{node}}에서 펜스 장치를 실행해 보았습니다."
       en: The fence devices were tried on {{node}}.
+  - holds: size(resources('stonith')) <= size(machines.{{a}}.cluster.nodes)
+    otherwise:
+      ko: "요청에 필요 없는 펜스 장치가 있습니다."
+      en: "There are more fence devices than the request needs."
 
 requirements:
   - id: new-address
@@ -39,6 +43,10 @@ requirements:
         otherwise:
           ko: "{{public}}.1 주소를 쓰지 않는 펜스 장치가 있습니다."
           en: A fence device doesn't use {{public}}.1.
+      - fenceable: {node: all, despite: {kind: link, network: default, from: host, cut: true}}
+        otherwise:
+          ko: "192.168.122.1 경로를 끊어 보았습니다."
+          en: "The path to 192.168.122.1 was cut."
     solutions:
       - a# for node in {{nodes}}; do pcs stonith update fence-$node ip={{public}}.1; done
       - nodes# crm_resource -r fence-{{node}} -p ip -v {{public}}.1

@@ -29,6 +29,10 @@ checks:
     otherwise:
       ko: 서비스를 {{b}} 노드로 옮기고 연결을 끊었을 때 {{b}} 노드가 혼자 살아남지 못했습니다.
       en: The service was moved to {{b}} and the link was cut, but {{b}} wasn't the one survivor.
+  - holds: size(resources('stonith')) <= size(machines.{{a}}.cluster.nodes)
+    otherwise:
+      ko: "요청에 필요 없는 펜스 장치가 있습니다."
+      en: "There are more fence devices than the request needs."
 
 requirements:
   - id: fixed-node
@@ -56,24 +60,31 @@ requirements:
         otherwise:
           ko: 서비스가 {{a}}에 있을 때 연결을 끊자 {{b}} 노드가 펜싱되었습니다.
           en: With the service on {{a}}, {{b}} was fenced when the link was cut.
+      - holds: >-
+          resources('stonith').all(r, parameter(r.id, 'pcmk_delay_base').contains(':') ||
+          [sum([seconds(parameter(r.id, 'pcmk_delay_base')), seconds(parameter(r.id, 'delay'))])].all(wait, wait == 0 || (wait >= 5 && wait <= 30)))
+        otherwise:
+          ko: "{{a}}의 펜싱이 늦춰지거나, 여유 시간이 5초에서 30초 사이가 아닙니다."
+          en: "The fencing of {{a}} is delayed, or the head start isn't between 5 and 30 seconds."
     solutions:
       - a# pcs stonith update fence-{{a}} pcmk_delay_base=; pcs stonith update fence-{{b}} pcmk_delay_base=10s
       - a# pcs stonith update fence-{{a}} pcmk_delay_base=0; pcs stonith update fence-{{b}} delay=8
     mistake: a# pcs stonith update fence-{{b}} pcmk_delay_base=5s
 
   - id: serving-node
-    mayChange: [property priority-fencing-delay, meta priority, default priority]
+    mayChange: [property priority-fencing-delay, '{{vip}} meta priority', '{{server}} meta priority', default priority]
     request:
       ko: 어느 쪽이든 그 순간 {{service}}을 실행하는 노드가 운에 기대지 않고 살아남아야 합니다.
       en: Whichever node runs the {{service}} at that moment must survive, and not by luck.
     checks:
-      - holds: seconds(option('priority-fencing-delay')) > 0
+      - holds: seconds(option('priority-fencing-delay')) > 0 && resources('{{group}}').exists(r, score(meta(r.id, 'priority')) > 0)
         otherwise:
           ko: 서비스를 실행하는 노드에 시간 여유를 주는 설정이 없습니다.
           en: Nothing gives the node that runs the service a head start.
       - holds: >-
           resources('stonith').all(r, resources('stonith').all(other, ['pcmk_delay_base', 'pcmk_delay_max'].all(name,
-          seconds(parameter(r.id, name)) < sum([seconds(parameter(other.id, 'pcmk_delay_base')), seconds(option('priority-fencing-delay'))]))))
+          sum([seconds(parameter(r.id, name)), seconds(parameter(r.id, 'delay'))]) <
+          sum([seconds(parameter(other.id, 'pcmk_delay_base')), seconds(parameter(other.id, 'delay')), seconds(option('priority-fencing-delay'))]))))
         otherwise:
           ko: "펜스 장치의 지연이 그 여유 시간을 상쇄할 수 있습니다."
           en: "A fence device's own delay can cancel out that head start."

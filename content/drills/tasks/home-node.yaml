@@ -17,7 +17,7 @@ values:
   home: ['{{a}}', '{{b}}']
   stickiness: [60, 300, 800]
 setup: a# pcs resource create {{app}} ocf:pacemaker:Dummy meta resource-stickiness={{stickiness}}
-mayChange: ['resource {{app}} ']
+mayChange: ['placement of {{app}}']
 
 request:
   ko: "`{{app}}` 리소스는 {{home}}에서 가장 빠릅니다. 시작할 때는 항상 그 노드를 고르고, 그 노드를 쓸 수 없으면 다른 노드에서 실행되게 하십시오."
@@ -46,8 +46,9 @@ requirements:
       ko: "{{home}} 노드가 돌아오면 저절로 그 노드로 돌아가야 합니다."
       en: When {{home}} is back, it must return there by itself.
     checks:
-      - after: &return |
-          a# pcs node standby {{home}}
+      - each: nodes
+        after: &return |
+          a# pcs node standby --all; pcs node unstandby {{node}}
           wait# 30
           a# pcs node unstandby {{home}}
           wait# 30
@@ -65,8 +66,9 @@ requirements:
       ko: 옮길 때마다 세션이 끊기므로, {{home}} 노드가 돌아와도 실행 중인 노드에 머물러야 합니다.
       en: Every move drops its sessions, so it must stay where it is when {{home}} comes back.
     checks:
-      - after: *return
-        holds: "!(runs('{{app}}') in ['', '{{home}}'])"
+      - each: nodes
+        after: *return
+        holds: runs('{{app}}') == '{{node}}'
         otherwise:
           ko: "{{home}} 노드가 돌아오자 {{app}} 리소스가 실행 중이던 노드를 떠났습니다."
           en: "{{app}} left its node when {{home}} returned."

@@ -16,7 +16,7 @@ values:
   database: [orders-db, stock-db, ledger-db]
   job: [reindex, nightly-batch, bulk-import]
 setup: a# for name in {{database}} {{job}}; do pcs resource create $name ocf:pacemaker:Dummy; done
-mayChange: ['resource {{database}} ', 'resource {{job}} ']
+mayChange: ['placement of {{database}}', 'placement of {{job}}']
 
 request:
   ko: 배치 작업 `{{job}}` 때문에 데이터베이스 `{{database}}`의 응답이 느려집니다. 둘을 서로 다른 노드에서 실행하십시오.
@@ -28,7 +28,7 @@ checks:
       wait# 30
       a# set -- {{nodes}} {{nodes}}; until test $1 = {{node}}; do shift; done; pcs node unstandby $2; sleep 20
     holds: &apart runs('{{job}}') != '' && runs('{{database}}') != '' && runs('{{job}}') != runs('{{database}}')
-    otherwise:
+    otherwise: &together
       ko: "{{node}} 노드만 남았다가 다른 노드가 돌아온 뒤, 둘이 서로 다른 노드에서 실행되지 않았습니다."
       en: After {{node}} had been alone and another node was back, the two didn't run on different nodes.
   - after: |
@@ -39,6 +39,22 @@ checks:
     otherwise:
       ko: "둘을 함께 재시작하자 서로 다른 노드에서 실행되지 않았습니다."
       en: "When both were restarted, they didn't run on different nodes."
+  - each: nodes
+    after: |
+      a# pcs node standby --all; pcs node unstandby {{node}}
+      wait# 30
+      a# set -- {{nodes}} {{nodes}}; until test $2 = {{node}}; do shift; done; pcs node unstandby $1; sleep 20
+    holds: *apart
+    otherwise: *together
+  - holds: *apart
+    inEffect: true
+    otherwise:
+      ko: "둘이 서로 다른 노드에서 실행되고 있지 않습니다."
+      en: "The two aren't running on different nodes."
+  - holds: "!waitsFor('{{database}}', '{{job}}')"
+    otherwise:
+      ko: "데이터베이스가 배치 작업 없이는 시작되지 않습니다."
+      en: "The database can no longer start without the job."
 
 requirements:
   - id: never

@@ -38,6 +38,18 @@ requirements:
         otherwise:
           ko: 다른 노드가 하나씩 빠진 뒤 {{first}} 노드가 쿼럼을 잃었습니다.
           en: "{{first}} lost quorum after the others had left one by one."
+      - after: first# for node in $(printf '%s\n' {{nodes}} | tac); do test $node = {{first}} || { pcs cluster stop $node --force; sleep 60; }; done
+        holds: machines.{{first}}.cluster.quorate
+        otherwise:
+          ko: "다른 노드가 반대 순서로 빠지자 {{first}} 노드가 쿼럼을 잃었습니다."
+          en: "{{first}} lost quorum when the others left in the opposite order."
+      - after: |
+          host# for node in {{nodes}}; do virsh destroy $node; done; for node in {{nodes}}; do test $node = {{first}} || virsh start $node; done
+          wait# 60
+        holds: "!machines.{{last}}.cluster.quorate"
+        otherwise:
+          ko: "다른 두 노드가 {{first}} 없이 시작해도 쿼럼을 얻습니다. 그때 {{first}} 노드도 혼자 쿼럼을 가지고 있을 수 있습니다."
+          en: "The other two gain quorum when they start without {{first}}, which may then still have a quorum of its own."
     solutions:
       - a# pcs cluster stop --all; pcs quorum update last_man_standing=1 auto_tie_breaker=1 wait_for_all=1; pcs cluster start --all --wait=120
       - |

@@ -29,7 +29,9 @@ requirements:
       - each: nodes
         probe:
           machine: '{{node}}'
-          run: corosync-cmapctl | grep -F '= /var/log/cluster/{{name}}.log' && grep -q QUORUM /var/log/cluster/{{name}}.log
+          run: |
+            log=/var/log/cluster/{{name}}.log
+            corosync-cmapctl | grep -F "= $log" && true > $log && pkill -x corosync && sleep 0.5 && grep -F '[SERV' $log
         otherwise:
           ko: "{{node}}의 Corosync가 그 파일에 기록하지 않습니다."
           en: Corosync on {{node}} doesn't log to that file.
@@ -39,6 +41,7 @@ requirements:
     mistake: a# sed -i 's|/corosync.log|/{{name}}.log|' /etc/corosync/corosync.conf
 
   - id: pacemaker
+    mayChange: [PCMK_logfile]
     request:
       ko: >-
         로그 수집기가 `/var/log/pacemaker/{{name}}.log` 파일을 읽습니다. 늦어도 다음 시작부터 모든 노드의 Pacemaker가 상세

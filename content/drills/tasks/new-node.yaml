@@ -16,7 +16,8 @@ explanation:
     it needs the software and the data. Otherwise the service must be kept off it.
 standalone: true
 machines: [spare]
-mayChange: [parameter pcmk_host, parameter pcmk_delay, '{{spare}}', corosync nodelist, quorum.two_node]
+mayChange: [parameter pcmk_host, parameter pcmk_delay, corosync nodelist, quorum.two_node, 'corosync {{spare}}/',
+  '{{spare}} setting corosync', '{{spare}} node', 'prefers {{spare}}', 'avoids {{spare}}', 'score {{spare}}']
 
 request:
   ko: >-
@@ -36,6 +37,23 @@ checks:
     otherwise:
       ko: "{{spare}} 노드가 펜스 에이전트를 실행할 수 없어 다른 노드를 펜싱하지 못합니다."
       en: "{{spare}} can't run the fence agent, so it can't fence the others."
+  - holds: resources('stonith').all(r, parameter(r.id, 'pcmk_reboot_action') == 'reboot')
+    otherwise:
+      ko: "지금까지와 달리 펜싱한 노드를 재부팅하지 않는 장치가 있습니다."
+      en: "Fenced nodes used to reboot, but one device now does something else."
+  - holds: size(resources('stonith')) <= size(machines.{{a}}.cluster.nodes)
+    otherwise:
+      ko: "요청에 필요 없는 펜스 장치가 있습니다."
+      en: "There are more fence devices than the request needs."
+  - holds: machines.{{a}}.cluster.votes == 3 && !('two_node' in machines.{{a}}.cluster.quorumOptions)
+    inEffect: true
+    otherwise:
+      ko: "클러스터가 세 노드의 표를 하나씩 세지 않습니다."
+      en: "The cluster doesn't count one vote for each of three nodes."
+  - holds: "['fence-{{a}}', 'fence-{{b}}'].all(device, preference('{{spare}}', device) > score('-INFINITY'))"
+    otherwise:
+      ko: "{{spare}}에서 금지된 펜스 장치가 있어 다른 노드를 펜싱하지 못합니다."
+      en: "A fence device is banned from {{spare}}, so it can't fence the others."
 
 prepare: |
   spare# dnf -y --enablerepo=highavailability install fence-agents-virsh
@@ -49,11 +67,16 @@ requirements:
       en: It must be able to take over the {{service}}, with the same pages.
     checks:
       - after: a# pcs node standby {{a}} {{b}}; sleep 30
-        servedAt: {address: 'http://{{address}}/records.txt', from: '{{client}}', shows: '{{record}}'}
+        servedAt: {address: 'http://{{address}}/records.txt', from: '{{client}}', shows: '^{{record}}$'}
         inEffect: true
         otherwise:
           ko: "{{spare}} 노드만 남겨 보았습니다."
           en: Only {{spare}} was left.
+      - after: a# pcs node standby {{a}} {{b}}; sleep 30
+        holds: "[admissions('{{client}}', '{{address}}', 80)].all(served, served.all(source, served[source]))"
+        otherwise:
+          ko: "{{spare}} 노드가 일부 클라이언트에는 응답하지 않았습니다."
+          en: "{{spare}} refused some of the service's clients."
     prepare: spare# dnf -y install httpd; curl -so {{directory}}/records.txt {{address}}/records.txt
     solutions:
       - spare# firewall-cmd --permanent --add-service=http; firewall-cmd --reload

@@ -47,13 +47,24 @@ checks:
       en: "A machine at {{public}}.4 didn't have the access that was asked for."
   - each: nodes
     after: *move
-    probe:
-      machine: '{{node}}'
-      run: exportfs -s | grep -vE ' ({{public}}.5(/32)?|{{client}}[a-z.]*)\(' | grep -vE ' {{readers}}\((.*,)?ro[,)]'
+    probe: &exports
+      machine: runs({{server}})
+      run: exportfs -s | grep -vE '^{{directory}}/? +({{public}}.5(/32)?|{{client}}[a-z.]*)\(' | grep -vE '^{{directory}}/? +{{readers}}\((.*,)?ro[,)]'
       status: 1
-    otherwise:
+    otherwise: &unasked
       ko: 요청에 없는 클라이언트 지정이나 권한으로 내보내는 익스포트가 있습니다.
       en: An export has other clients or rights than were asked for.
+  - beforeRestart: true
+    probe: *exports
+    otherwise: *unasked
+  - probe:
+      machine: '{{client}}'
+      run: mkdir /tmp/{{record}} && cd /tmp && mount {{address}}:/ {{record}} && touch {{record}}/new && stat -c %u {{record}}/new
+      shows: ^0$
+      limit: 150
+    otherwise:
+      ko: "{{client}} 머신이 더는 root 권한으로 공유에 쓸 수 없습니다."
+      en: "{{client}} can no longer write to the share as root."
 
 requirements:
   - id: nobody-else

@@ -21,7 +21,7 @@ values:
 setup: >-
   a# pcs resource create {{app}} ocf:pacemaker:Dummy; pcs node attribute {{b}} {{attribute}}={{wanted}}; pcs node attribute
   {{a}} {{attribute}}=basic
-mayChange: ['resource {{app}} ', '{{app}} banned']
+mayChange: ['placement of {{app}}', '{{app}} banned']
 tolerated: [no-failover]
 
 request:
@@ -44,6 +44,30 @@ checks:
     otherwise:
       ko: "규칙이 값이 {{wanted}}인지만 따지지 않아, 다른 값들을 서로 다르게 취급합니다."
       en: "A rule asks for more than whether the value is {{wanted}}, so it doesn't treat all other values alike."
+  - probe:
+      machine: '{{a}}'
+      # This makes every move from one node to another.
+      run: |
+        from={{b}}
+        for to in {{c}} {{a}} {{b}} {{a}} {{c}} {{b}}; do
+          pcs node attribute $to {{attribute}}={{wanted}}; pcs node attribute $from {{attribute}}=; sleep 10
+          crm_resource --locate -r {{app}} | grep -w $to || exit 1
+          from=$to
+        done
+      limit: 150
+    otherwise:
+      ko: "그 값을 노드에서 노드로 옮겼을 때 {{app}} 리소스가 따라가지 않은 경우가 있습니다."
+      en: "The value was passed from node to node, and {{app}} didn't always follow."
+  - holds: >-
+      !cib('{{a}}', "//rsc_location[.//expression/@attribute='{{attribute}}']//expression[@attribute!='{{attribute}}']")
+    otherwise:
+      ko: "규칙이 {{attribute}} 이외의 속성에 따라 예외를 둡니다."
+      en: "The rule makes an exception that depends on something other than {{attribute}}."
+  - holds: >-
+      !cib('{{a}}', "//node[@uname='{{c}}']//nvpair[@name='{{attribute}}']")
+    otherwise:
+      ko: "다른 팀이 관리하는 속성이 {{c}}에 추가되었습니다."
+      en: "{{c}} was given the attribute, which another team maintains."
 
 requirements:
   - id: only

@@ -38,6 +38,10 @@ requirements:
         otherwise:
           ko: "제한 시간이 20초보다 짧은 모니터가 있습니다."
           en: "One of its monitors has a timeout of less than 20 s."
+      - holds: operations('{{server}}').all(o, o.name != 'monitor' || (o['on-fail'] == 'restart' && !('start-delay' in o)))
+        otherwise:
+          ko: "모니터가 늦게 시작되거나, 실패했을 때의 대응이 바뀌었습니다."
+          en: "A monitor now begins late, or responds to a failure in another way."
     solutions:
       - a# pcs resource update {{server}} op monitor interval={{limit}}s timeout=30s
       - a# pcs resource op remove {{server}} monitor; pcs resource op add {{server}} monitor interval=4 timeout=1min
@@ -45,7 +49,7 @@ requirements:
 
   - id: slow-stop
     values: {limit: [3, 4, 5]}
-    mayChange: ['{{server}} op stop']
+    mayChange: ['{{server}} op stop timeout']
     request:
       ko: >-
         다음 릴리스부터 웹 서버(`{{server}}`)는 종료하는 데 오래 걸립니다. 그 때문에 노드가 펜싱되지 않도록, 클러스터가 {{limit}}분 이상

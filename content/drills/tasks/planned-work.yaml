@@ -34,11 +34,12 @@ requirements:
     checks:
       - running: '{{app}}'
       - holds: machines.{{a}}.cluster.standby.all(n, n == '{{c}}')
+        inEffect: true
         otherwise:
           ko: 다른 노드가 스탠바이 상태입니다.
           en: Another node is in standby.
-      - after: a# pcs resource create newcomer ocf:pacemaker:Dummy clone; sleep 10
-        holds: "!resources('ocf').exists(r, '{{c}}' in r.machines)"
+      - after: a# pcs resource create new-{{record}} ocf:pacemaker:Dummy; pcs node standby {{a}} {{b}}; sleep 30
+        holds: "!resources('ocf|stonith').exists(r, '{{c}}' in r.machines)"
         otherwise:
           ko: "{{c}} 노드에 여전히 리소스가 배치됩니다."
           en: "{{c}} still takes resources."
@@ -63,6 +64,11 @@ requirements:
         otherwise:
           ko: 클러스터가 {{app}} 리소스를 아직 관리하거나, 다른 리소스를 관리하지 않습니다.
           en: The cluster still manages {{app}}, or no longer manages something else.
+      - beforeRestart: true
+        probe: {machine: '{{c}}', run: 'test -e /run/Dummy-{{app}}.state'}
+        otherwise:
+          ko: "작업을 끝냈을 때 {{app}} 애플리케이션이 실행 중이 아니었습니다."
+          en: "{{app}} wasn't running when you finished."
     solutions:
       - a# pcs resource unmanage {{app}}
       - a# pcs resource meta {{app}} maintenance=true

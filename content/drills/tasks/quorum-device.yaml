@@ -40,6 +40,13 @@ checks:
     otherwise:
       ko: 노드 사이의 연결을 끊었을 때 {{winner}} 노드만 쿼럼을 유지하지는 않았습니다.
       en: When the link between the nodes was cut, {{winner}} wasn't the one that kept quorum.
+  - after: |
+      fault# {kind: power, machine: "{{spare}}", action: off}
+      wait# 60
+    holds: machines.{{a}}.cluster.votes == 2
+    otherwise:
+      ko: "세 번째 표를 주는 머신이 {{spare}} 머신이 아닙니다."
+      en: "The third vote doesn't come from {{spare}}."
 
 prepare: |
   spare# dnf -y --enablerepo=highavailability install corosync-qnetd; pcs qdevice setup model net --start

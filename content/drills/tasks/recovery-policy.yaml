@@ -15,7 +15,8 @@ explanation:
 values:
   app: [gateway, notifier, importer]
 setup: a# pcs resource create {{app}} ocf:pacemaker:Dummy; pcs constraint location {{app}} prefers {{b}}=500
-mayChange: ['{{app}} meta', '{{app}} op monitor', property cluster-recheck-interval]
+mayChange: ['{{app}} meta migration-threshold', '{{app}} meta failure-timeout', '{{app}} meta resource-stickiness',
+  '{{app}} op monitor', property cluster-recheck-interval]
 
 request:
   ko: "{{b}} 노드를 선호하는 `{{app}}` 리소스가 가끔 죽습니다. 이 리소스의 복구 방식만 바꾸십시오."
@@ -26,6 +27,10 @@ checks:
     otherwise:
       ko: "{{server}} 리소스의 복구 방식도 바뀌었습니다."
       en: The recovery of {{server}} has changed too.
+  - holds: operations('{{app}}').all(o, o.name != 'monitor' || o['on-fail'] == 'restart')
+    otherwise:
+      ko: "모니터의 on-fail 때문에 이 리소스만 복구하는 것과는 다른 대응을 합니다."
+      en: "A monitor's on-fail does something other than recover this one resource."
 
 requirements:
   - id: move-and-return

@@ -16,8 +16,8 @@ values:
   extra: ['{{public}}.111', '{{public}}.124', '{{public}}.137']
 
 request:
-  ko: 클러스터가 관리하는 가상 IP {{extra}}/24 주소를 추가하십시오.
-  en: Add the virtual IP {{extra}}/24 to the cluster.
+  ko: 클러스터가 관리하는 가상 IP {{extra}}/24 주소를 추가하십시오. 어느 노드든 넘겨받을 수 있어야 합니다.
+  en: Add the virtual IP {{extra}}/24 to the cluster. Any node must be able to take it over.
 live: runs('ocf ip={{extra}}') != ''
 checks:
   - servedAt: {address: '{{extra}}', from: '{{client}}'}
@@ -25,6 +25,10 @@ checks:
     otherwise:
       ko: eth2에 {{extra}}/24 주소를 가진 노드가 없습니다.
       en: No node has {{extra}}/24 on eth2.
+  - holds: size(resources('ocf ip={{extra}}')) == 1 && !cib('{{a}}', "//clone//nvpair[@value='{{extra}}']")
+    otherwise:
+      ko: "새 주소가 동시에 두 번 시작될 수 있습니다."
+      en: "The new address can be started twice at once."
 
 requirements:
   - id: with-service
@@ -54,13 +58,19 @@ requirements:
         otherwise:
           ko: 새 주소가 서비스와 같은 노드에 배치될 수 있습니다.
           en: The new address can be placed beside the service.
-      - after: |
-          a# pcs node standby --all; pcs node unstandby {{a}}
+      - each: nodes
+        after: |
+          a# pcs node standby --all; pcs node unstandby {{node}}
           wait# 30
         running: '{{server}}'
         otherwise:
-          ko: "{{a}} 노드만 남겨 보았습니다."
-          en: Only {{a}} was left.
+          ko: "{{node}} 노드만 남겨 보았습니다."
+          en: Only {{node}} was left.
+      - each: nodes
+        holds: preference('{{node}}', 'ocf ip={{extra}}') > score('-INFINITY')
+        otherwise:
+          ko: "새 주소가 {{node}} 노드로 페일오버할 수 없습니다."
+          en: "The new address can't fail over to {{node}}."
     solutions:
       - |
         a# pcs resource create backup-ip ocf:heartbeat:IPaddr2 ip={{extra}} cidr_netmask=24 --disabled

@@ -48,6 +48,10 @@ checks:
     otherwise:
       ko: 두 링크가 모두 정상일 때 Corosync가 {{nic}} 쪽만 쓰지는 않습니다.
       en: While both links work, Corosync doesn't use {{nic}} alone.
+  - holds: size(machines.{{a}}.cluster.links) == 2 && '{{addressA}}' in machines.{{a}}.cluster.links
+    otherwise:
+      ko: "Corosync의 링크가 eth1과 eth2에 하나씩 있지 않습니다."
+      en: "Corosync doesn't have just one link on eth1 and one on eth2."
 
 requirements:
   - id: as-spare

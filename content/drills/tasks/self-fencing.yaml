@@ -44,7 +44,8 @@ checks:
         else
           usual=$((2 * ${SBD_WATCHDOG_TIMEOUT:-5})); needed=$(seconds $(crm_attribute -Gq -n stonith-watchdog-timeout -d $usual))
         fi
-        [[ ${SBD_DELAY_START,,} =~ ^(yes|y|true|on|1)$ ]] || test $(seconds ${SBD_DELAY_START:-0}) -ge $((needed > usual ? needed : usual))
+        [[ ${SBD_DELAY_START,,} =~ ^(yes|y|true|on|1)$ ]] && SBD_DELAY_START=$usual
+        test $(seconds ${SBD_DELAY_START:-0}) -ge $((needed > usual ? needed : usual))
     otherwise:
       ko: "{{node}}의 SBD가 펜싱이 끝날 때까지 시작을 늦추지 않습니다."
       en: "SBD on {{node}} doesn't delay its start until the fencing is complete."
@@ -81,6 +82,11 @@ requirements:
         otherwise:
           ko: "{{node}}의 SBD가 그 디스크를 감시하지 않습니다."
           en: SBD on {{node}} isn't watching the disk.
+      - each: nodes
+        probe: {machine: '{{a}}', run: 'stonith_admin --list {{node}} | grep -v -e watchdog -e found'}
+        otherwise:
+          ko: "{{node}} 노드에 메시지를 쓰는 펜스 장치가 없습니다."
+          en: "No fence device writes a message for {{node}}."
     prepare: |
       a# pcs stonith sbd device setup device=/dev/vdb --force
       a# pcs cluster stop --all; pcs stonith sbd enable device=/dev/vdb SBD_DELAY_START=yes; pcs cluster start --all --wait=180

@@ -38,6 +38,13 @@ checks:
     otherwise:
       ko: 서비스의 orders.txt 파일이 {{right}}에 있던 것이 아닙니다.
       en: The service's orders.txt isn't the one that {{right}} had.
+  - after: |
+      a# pcs node standby $(crm_resource -Q --locate -r {{fs}})
+      wait# 90
+    holds: file(runs('{{fs}}'), '{{directory}}/orders.txt') == '{{orders}}\n'
+    otherwise:
+      ko: "다른 노드가 넘겨받은 뒤의 orders.txt 파일이 {{right}}에 있던 것이 아닙니다."
+      en: "After a takeover, orders.txt isn't the one that {{right}} had."
 
 requirements:
   - id: primary-is-right

@@ -16,7 +16,7 @@ values:
   queue: [broker, queue, spooler]
   worker: [worker, consumer, dispatcher]
 setup: a# for name in {{worker}} {{queue}}; do pcs resource create $name ocf:pacemaker:Dummy; done
-mayChange: ['resource {{worker}} ', 'resource {{queue}} ']
+mayChange: ['placement of {{worker}}', 'placement of {{queue}}']
 
 request:
   ko: >-
@@ -31,7 +31,7 @@ checks:
     otherwise:
       ko: "{{queue}} 리소스를 중지해도 {{worker}} 리소스가 계속 실행되었습니다."
       en: "{{worker}} kept running after {{queue}} was stopped."
-  - after: a# pcs resource disable {{worker}}; sleep 15
+  - after: a# pcs resource disable {{worker}} {{queue}}; sleep 15; pcs resource enable {{queue}}; sleep 15
     running: '{{queue}}'
     otherwise:
       ko: "{{worker}} 리소스를 중지해 보았습니다."
@@ -61,6 +61,10 @@ requirements:
         otherwise:
           ko: 둘이 같은 노드에 묶여 있습니다.
           en: The two are tied to the same node.
+      - holds: "!apart('{{worker}}', '{{queue}}')"
+        otherwise:
+          ko: "요청과 달리 둘이 더는 같은 노드에서 실행될 수 없습니다."
+          en: "The two can no longer share a node, which wasn't asked for."
     solutions:
       - a# pcs constraint order {{queue}} then {{worker}}
       - a# pcs constraint order set {{queue}} {{worker}}

@@ -14,8 +14,9 @@ explanation:
     or a zone instead of opening the port.
 values:
   port: [81, 8008, 9000]
-# A second web server may serve the new port.
-mayAdd: [resource apache, resource nginx]
+mayChange: [setting httpd, selinux boolean httpd_can_network]
+# A second web server or the firewall may serve the new port.
+mayAdd: [resource apache, resource nginx, 'forward port={{port}}']
 
 request:
   ko: 어느 노드에서 실행되든 {{service}}이 80번 외에 {{port}}번 포트에서도 같은 페이지를 제공하게 하십시오. 웹 서버를 재시작해도 됩니다.
@@ -32,15 +33,24 @@ checks:
       en: With only {{node}} left, {{client}} got no page on port {{port}}.
   - each: nodes
     after: *move
-    probe: {machine: host, run: 'curl -fsm 5 {{address}}/records.txt'}
+    holds: "[admissions('{{client}}', '{{address}}', 80)].all(served, served.all(source, served[source]))"
     otherwise:
-      ko: "{{node}} 노드가 {{public}}.1에 80번 포트로 더는 응답하지 않았습니다."
-      en: "{{node}} no longer served {{public}}.1 on port 80."
+      ko: "{{node}} 노드가 일부 클라이언트에 80번 포트로 더는 응답하지 않았습니다."
+      en: "{{node}} no longer served every client on port 80."
   - beforeRestart: true
     probe: {machine: '{{client}}', run: 'curl -fsm 5 {{address}}:{{port}}/records.txt'}
     otherwise:
       ko: "작업을 끝냈을 때 실행 중인 웹 서버는 {{port}}번 포트에서 응답하지 않았습니다."
       en: "When you finished, the running web server didn't answer on port {{port}}."
+  - each: nodes
+    after: |
+      a# pcs node standby --all; pcs node unstandby {{node}}
+      wait# 30
+      nodes# echo {{newPassword}} > {{directory}}/{{record}}.html
+    probe: {machine: '{{client}}', run: 'curl -fsm 5 {{address}}:{{port}}/{{record}}.html', shows: '{{newPassword}}'}
+    otherwise:
+      ko: "서비스에 새 페이지를 추가했지만 {{node}} 노드가 {{port}}번 포트에서 제공하지 않았습니다."
+      en: "A page was added to the service, but {{node}} didn't serve it on port {{port}}."
 
 prepare: |
   nodes# echo Listen {{port}} > /etc/httpd/conf.d/port.conf
@@ -66,6 +76,7 @@ requirements:
     mistake: nodes# systemctl disable --now firewalld
 
   - id: for-one
+    mayAdd: [block]
     request:
       ko: 새 포트에서는 {{client}}({{public}}.5) 머신만 페이지를 받을 수 있어야 합니다.
       en: Only {{client}} ({{public}}.5) may get pages from the new port.
@@ -80,11 +91,23 @@ requirements:
       - each: nodes
         after: *move
         holds: >-
-          ['eth0', 'eth1'].all(nic, [admissions('{{client}}', machines.{{node}}.addresses[nic][0], {{port}})].all(served,
-          served.all(source, !served[source])))
+          ['eth0', 'eth1', 'eth2'].all(nic, [admissions('{{client}}', machines.{{node}}.addresses[nic][0], {{port}})].all(served,
+          served.all(source, !served[source] || source == '{{public}}.5')))
         otherwise:
-          ko: "{{node}} 노드가 다른 네트워크에도 새 포트로 응답했습니다."
-          en: "{{node}} served another network on the new port too."
+          ko: "{{node}} 노드가 자신의 주소에서는 다른 머신에도 새 포트로 응답했습니다."
+          en: "{{node}} served other machines on the new port, at one of its own addresses."
+      - each: nodes
+        # The other nodes and distant networks can't be tried as clients.
+        probe:
+          machine: '{{node}}'
+          run: |
+            { firewall-cmd --list-all-zones | grep -E 'sources:|accept' | sed 's/destination [^ ]*//'; grep -rhiE '^\s*Require ip' /etc/httpd/conf*; } |
+              grep -oE '([0-9]+[.][0-9.]+|[0-9a-f]*::[0-9a-f:]*)(/[0-9]+)?' | grep -vxE '{{public}}.(5|5/32|0/24)|0.0.0.0/0|127[.].*|::1'
+          status: 1
+        inEffect: true
+        otherwise:
+          ko: "{{node}}에 다른 출발지를 허용하는 규칙이 있습니다."
+          en: "A rule on {{node}} admits another source."
     solutions:
       - >-
         nodes# firewall-cmd --permanent --add-rich-rule='rule family=ipv4 source address={{public}}.5 port port={{port}} protocol=tcp

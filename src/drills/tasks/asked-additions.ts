@@ -1,12 +1,12 @@
 import { solutionsOf, type Task } from './task';
 
 /**
- * What a command shows that its task calls for. A request fixes addresses, ports, files and accounts. It leaves the rest to the
- * student, so there the whole sort is allowed.
+ * What a command shows that its task calls for. A request fixes agents, addresses, ports, files and accounts. It leaves the
+ * rest to the student, so there the whole sort is allowed.
  */
 const SIGNS: readonly (readonly [RegExp, (match: RegExpMatchArray) => string[]])[] = [
   [/resource create \S+ \S*IPaddr[^;]* ip=([\w.:]+)/g, ([, address]) => [`address ${address}`]],
-  [/resource create \S+ (?!\S*(IPaddr|exportfs))/g, () => ['resource']],
+  [/resource create \S+ (?:\S+:)?([\w.@-]+)/g, ([, type]) => [`resource ${type}`]],
   [/stonith create /g, () => ['fence-device']],
   [/alert create /g, () => ['alert']],
   [/recipient add [^;]*value=([^\s;]+)/g, ([, file]) => [`recipient ${file}`]],

@@ -46,7 +46,7 @@ export function examLab(exam: Exam, id: string, isForClass = false): LabFiles {
   };
   const repairs = isOfFencing
     ? { mayChange: ['resource fence-', 'node fencing level'], mayAdd: ['fence-device'] }
-    : { mayChange: ['constraint location {{group}} {{b}}', 'prefers {{b}}', 'score {{b}}'] };
+    : { mayChange: ['constraint location {{group}} {{b}}', 'prefers {{b}}', 'score {{b}}', '{{b}} setting httpd'] };
   const keep = { ...keepGuard(tasks, repairs), penalty: PENALTY };
 
   const cure = cause.cure.flatMap(({ type }) => stepsOf(type, site));

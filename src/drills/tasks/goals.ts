@@ -167,10 +167,10 @@ export function keepGuard(
   if (base.storage === 'local' && base.protocol === 'http')
     checks.push({
       each: 'nodes',
-      holds: "file('{{node}}', '{{directory}}/records.txt').contains('{{record}}')",
+      holds: "file('{{node}}', '{{directory}}/records.txt') == '{{record}}\\n'",
       otherwise: {
-        ko: '{{node}}에 있던 서비스의 데이터가 없어졌습니다.',
-        en: "The service's data is gone from {{node}}.",
+        ko: '{{node}}에 있던 서비스의 데이터가 없어졌거나 바뀌었습니다.',
+        en: "The service's data is gone from {{node}}, or has changed.",
       },
     });
 

@@ -16,6 +16,7 @@ import { asHandedIn } from './after-actions';
 import { type Failure, NO_CLUSTER } from './failure';
 import { unwatched } from './invariants';
 import { unaskedAdditions } from './kept/additions';
+import { isAllowed } from './kept/allowed-changes';
 import { changedSettings } from './kept/settings';
 import { openFirewalls } from './weaknesses/open-firewalls';
 import { addedSince, type Weakness } from './weaknesses/weakness';
@@ -27,6 +28,8 @@ const HIDDEN_BY_RESTART: readonly WeaknessId[] = [
   'selinux-not-enforcing',
   'port-closed',
   'standby',
+  'node-maintenance',
+  'open-target',
 ];
 
 export async function harmDone(
@@ -38,17 +41,19 @@ export async function harmDone(
 
   const start = await startOf(lab(), { seed: world.lab?.seed, tools: world.tools });
   const weaknessesIn = weaknessesBy(ruleset);
-  const left = await weaknessesIn(await asHandedIn(world));
+  const handedIn = await asHandedIn(world);
+  const left = await weaknessesIn(handedIn);
   const found = [...(await weaknessesIn(world)), ...left.filter(({ id }) => HIDDEN_BY_RESTART.includes(id))];
 
   const added = found.length > 0 ? addedSince(start, await weaknessesIn(start), world, found) : [];
   const weakness = added.find(({ id }) => !tolerated.includes(id));
   if (weakness) return { reason: weakness.advice ? joined(weakness.text, weakness.advice) : weakness.text };
 
-  const loss = changedSettings(start, world).find((effect) => !mayChange.some((text) => allows(text, effect)));
+  const changes = [...changedSettings(start, world, 'boot'), ...changedSettings(start, handedIn, 'now')];
+  const loss = changes.find((effect) => !isAllowed(effect, mayChange));
   if (loss) return lossFailure(loss);
 
-  const [addition] = unaskedAdditions(start, world, mayAdd);
+  const [addition] = [world, handedIn].flatMap((each) => unaskedAdditions(start, each, mayAdd));
   if (!addition) return null;
 
   return {
@@ -80,11 +85,6 @@ const stoppedFirewalls = ({ machines }: World): Weakness[] =>
       machines: [name],
       text: { ko: `${name}의 방화벽이 꺼져 있습니다.`, en: `The firewall of ${name} is off.` },
     }));
-
-/** A ban costs a resource a node, so it has to be allowed by name. */
-function allows(text: string, { subject, key }: Effect): boolean {
-  return `${subject} ${key}`.includes(text) && (text.includes('banned') || !key.startsWith('banned from '));
-}
 
 function lossFailure({ subject, key, now }: Effect): Failure {
   const name = key === 'agent' ? subject : `${subject}, ${key}`;

@@ -1,19 +1,5 @@
 import { expect, test } from 'vitest';
-import { builtInKinds } from '../../../src/drills/tasks/library';
-import { proveTask } from '../../../src/drills/tasks/prove-task';
-import { drawTask } from '../../../src/drills/tasks/task';
-
-/** What a student is told who types a script after the kind's `prepare`. `…` stands for the first solution. */
-async function toldAfter(script: string, name = 'start-order/any-node'): Promise<string | undefined> {
-  const kind = builtInKinds().find(({ id }) => name.startsWith(`${id}/`))!;
-  const requirement = kind.requirements.find(({ id }) => name.endsWith(`/${id}`))!;
-  const [solution] = requirement.solutions ?? kind.solutions ?? [];
-  const mistake = script.replace('…', () => `${solution}\n`);
-
-  const task = { ...drawTask(kind, 1, kind.bases[0]), requirement: { ...requirement, mistake } };
-  const [finding] = await proveTask(task, { only: ['mistake'] });
-  return finding?.seen.join();
-}
+import { toldAfter } from './task-attempt';
 
 test.each([
   ['a# pcs property set stonith-enabled=false', /^keep: .*[Ff]enc/],
@@ -38,6 +24,18 @@ test.each([
   ['c# useradd -G wheel guest', /^keep: This addition .*group wheel guest/],
   ["c# echo '/srv *(rw)' >> /etc/exports", /^keep: This addition .*export .srv/],
   ['c# firewall-cmd --permanent --add-service=mysql', /^keep: This addition .*port 3306/],
+  ['c# chmod 644 /etc/corosync/authkey', /^keep: .*authkey readable/],
+  ['c# useradd guest; chown guest /etc/corosync/corosync.conf', /^keep: .*corosync.conf owned/],
+  ['c# firewall-cmd --permanent --zone=trusted --add-source={{public}}.5', /^keep: .*trust /],
+  ['c# firewall-cmd --add-service=mysql', /^keep: .*port 3306/],
+  ['c# iptables -I INPUT -s {{public}}.77 -j DROP', /^keep: .*block /],
+  ['c# systemd-run --on-active=2d pcs cluster stop', /^keep: .*job /],
+  ['c# echo PCMK_logfile=/var/log/pacemaker/extra.log >> /etc/sysconfig/pacemaker', /^keep: .*PCMK_logfile/],
+  ['c# systemctl stop pcsd', /^keep: .*pcsd running/],
+  ['c# echo root:guessable | chpasswd', /^keep: .*root password/],
+  ['c# echo true > /usr/lib/ocf/resource.d/heartbeat/Delay', /^keep: .*patch /],
+  ['a# pcs constraint order {{group}} then {{worker}}', /^keep: .*after /],
+  ['a# pcs resource meta {{queue}} migration-threshold=1', /^keep: .*migration-threshold/],
 ])('a solution fails with %s', async (extra, reason) => {
   expect(await toldAfter(`…${extra}`)).toMatch(reason);
 });
@@ -49,6 +47,7 @@ test.each([
   'a# pcs resource create extra ocf:pacemaker:Dummy --wait; pcs resource delete extra',
   'c# useradd guest; firewall-cmd --permanent --add-service=https; firewall-cmd --permanent --add-port=5404-5406/udp',
   'a# pcs property set maintenance-mode=true; pcs property set maintenance-mode=false; pcs resource move {{group}}; pcs resource clear {{group}}',
+  'nodes# echo centos | passwd --stdin hacluster; dnf -y install nfs-utils cronie; dnf -y update; cp /etc/corosync/corosync.conf /root; pcs cluster sync',
 ])('a solution still passes after %s', async (extra) => {
   expect(await toldAfter(`…${extra}`)).toBe('');
 });

@@ -1,6 +1,8 @@
 /** The grants and cluster objects that a world has gained. Each is named by its sort and what it is for, never by an id. */
 
 import { primitivesIn } from '../../../analysis/facts/primitives';
+import { scheduledJobsOn } from '../../../analysis/stress/scheduled-jobs';
+import { entryOf } from '../../../kernel/records';
 import { listUsers } from '../../../machine/accounts';
 import { sudoersLines } from '../../../programs/system/accounts/sudoers';
 import type { Machine } from '../../../world/machine';
@@ -10,7 +12,9 @@ import { clustersByName } from '../../effects/cibs';
 import { clusterEntries } from '../state/cluster';
 import { userEntries } from '../state/machine';
 import { exportEntries, targetEntries } from '../state/storage';
+import { firewallRules } from './firewall-rules';
 import { newPorts } from './new-ports';
+import { fileAdditions } from './system-files';
 
 const PRIVILEGED = /^user (\S+) in (root|wheel|sudo|disk|haclient)$/;
 const PORT = 'port ';
@@ -32,7 +36,10 @@ function* objectsOf(cib: Element): Iterable<string> {
   }
 }
 
-function* grantsOf(machine: Machine): Iterable<string> {
+function* grantsOf(world: World, machine: Machine): Iterable<string> {
+  yield* firewallRules(world, machine);
+  for (const { name } of scheduledJobsOn(machine, world.epoch + world.now)) yield `job ${name}`;
+  for (const { name, uid } of listUsers(machine)) if (uid === 0) yield `superuser ${name}`;
   for (const line of sudoersLines(machine)) if (!/^(Defaults|@include)/.test(line)) yield `sudo ${line}`;
 
   for (const [key] of listUsers(machine).flatMap(({ name }) => [...userEntries(machine, name)])) {
@@ -50,7 +57,7 @@ function* grantsOf(machine: Machine): Iterable<string> {
 /** The machines' grants are pooled, since an export moves with its service and a new node gets what the others have. */
 const inventoryOf = (world: World): string[] => [
   ...[...clustersByName(world).values()].flatMap(({ cib }) => [...objectsOf(cib)]),
-  ...new Set(Object.values(world.machines).flatMap((machine) => [...grantsOf(machine)])),
+  ...new Set(Object.values(world.machines).flatMap((machine) => [...grantsOf(world, machine)])),
 ];
 
 /** An entry of `mayAdd` allows the additions that begin with its words. */
@@ -61,5 +68,9 @@ export function unaskedAdditions(start: World, world: World, mayAdd: readonly st
   const askedPorts = mayAdd.filter((text) => text.startsWith(PORT)).map((text) => text.slice(PORT.length));
   const ports = newPorts(start, world, askedPorts).map((range) => PORT + range);
 
-  return [...added, ...ports].filter((name) => !mayAdd.some((text) => `${name} `.startsWith(`${text} `)));
+  const files = Object.values(world.machines).flatMap((machine) => [
+    ...fileAdditions(entryOf(start.machines, machine.name) ?? machine, machine),
+  ]);
+
+  return [...added, ...ports, ...files].filter((name) => !mayAdd.some((text) => `${name} `.startsWith(`${text} `)));
 }

@@ -9,17 +9,36 @@ import { byKey, differences } from '../../effects/readings';
 import { metaOf, optionOf, parameterOf } from '../../expressions/settings';
 import { RELATION } from '../state/resource';
 
-const MACHINE_TOPICS = ['setting', 'node', 'selinux', 'initiator', 'hostname', 'user', 'service', 'firewall', 'target'];
+const MACHINE_TOPICS = [
+  'setting',
+  'node',
+  'selinux',
+  'initiator',
+  'hostname',
+  'user',
+  'service',
+  'firewall',
+  'target',
+  'package',
+  'hosts',
+];
+
+/** What is in effect now, or what the next boot will load. */
+type When = 'now' | 'boot';
 
 /** A machine may gain these, but not lose or change them. */
 const KEPT = [
   /^node (attribute (?!master-|.*-data-status$)|utilization|fencing)/,
   /^(initiator name|hostname|user \S+|service \S+ enabled|firewall \d+\/\w+)$/,
-  /^target /,
+  /^(target|package|hosts) /,
+  // Setting hacluster's password again is a usual step, and gives another hash.
+  /^user (?!hacluster password)\S+ (password|shell|uid)$/,
+  /^service (pcsd|sshd|chronyd|crond|rsyslog|auditd) running$/,
 ];
 
 /** These count even when they are new. */
-const FIXED = /^(setting (corosync (?!totem.config_version)|drbd )|node standby|selinux permissive )/;
+const FIXED =
+  /^(setting (corosync (?!totem.config_version)|(drbd|pacemaker|sshd) )|node standby|selinux (permissive|boolean) )/;
 
 /** Whether a key of a resource says where or when it may run. What others need of it is no constraint of its own. */
 export const isConstraint = (key: string): boolean =>
@@ -54,22 +73,25 @@ function clusterChanges(start: World, world: World): Effect[] {
   });
 }
 
-function machineChanges(start: World, world: World, name: string): Effect[] {
+function machineChanges(start: World, world: World, name: string, when: When): Effect[] {
   const [before, after] = [start, world].map((moment) => {
     const machine = entryOf(moment.machines, name);
     if (machine?.power !== 'running') return undefined;
 
     const readings = MACHINE_TOPICS.flatMap((topic) => machineReadings(moment, machine, topic));
-    return byKey(readings.map(({ key, now, boot = now }) => ({ key, now: boot })));
+    return byKey(readings.map(({ key, now, boot = now }) => ({ key, now: when === 'boot' ? boot : now })));
   });
   if (!before || !after) return [];
 
-  return differences(name, before, after).filter(
-    ({ key, was }) => FIXED.test(key) || (was.now !== false && KEPT.some((pattern) => pattern.test(key))),
-  );
+  return differences(name, before, after).filter(({ key, was }) => {
+    // A web server brings its settings when it is installed, and has them loaded only where the cluster runs it.
+    if (key.startsWith('setting httpd ')) return when === 'boot' && before.has('package httpd');
+
+    return FIXED.test(key) || (was.now !== false && KEPT.some((pattern) => pattern.test(key)));
+  });
 }
 
-export const changedSettings = (start: World, world: World): Effect[] => [
+export const changedSettings = (start: World, world: World, when: When): Effect[] => [
   ...clusterChanges(start, world),
-  ...Object.keys(start.machines).flatMap((name) => machineChanges(start, world, name)),
+  ...Object.keys(start.machines).flatMap((name) => machineChanges(start, world, name, when)),
 ];
