@@ -11,4 +11,6 @@ export interface CommandView {
   readonly omitted: number;
   /** The machines for which the lab gives this line, if it was typed on another. */
   readonly meantFor: readonly string[];
+  /** It ended last, but another line has been typed since it began. */
+  readonly isEarlier?: true;
 }

@@ -1,3 +1,4 @@
+import { weakMemoize } from '../../kernel/memoize';
 import type { Process } from '../../shell/process';
 import type { ProcessTable } from '../../shell/table';
 import { deviceOf, type TerminalDevice } from '../../shell/tty';
@@ -11,6 +12,7 @@ const KEPT_MAX = 500;
 interface EndedLine extends TypedLine {
   /** The newest history entry at its end, by which a world shows that the line is part of its past. */
   readonly mark: HistoryEntry | undefined;
+  readonly typed: RunningLine;
 }
 
 interface RunningLine {
@@ -20,6 +22,8 @@ interface RunningLine {
   hasChanged: boolean;
 }
 
+const asEarlier = weakMemoize((view: CommandView): CommandView => ({ ...view, isEarlier: true }));
+
 /** Keeps the lines typed in the terminals and their effects, outside the world. */
 export class TypedLines {
   readonly #changed: () => void;
@@ -27,6 +31,7 @@ export class TypedLines {
   readonly #running = new Set<RunningLine>();
   #ended: EndedLine[] = [];
   #nextId = 1;
+  #lastTyped: RunningLine | undefined;
   #describe: typeof commandViewOf | undefined;
   #isLoading = false;
 
@@ -62,7 +67,11 @@ export class TypedLines {
   }
 
   latest(labText: () => string): CommandView | null {
-    return this.#ended.at(-1)?.view ?? this.views(labText).at(-1) ?? null;
+    const last = this.#ended.at(-1);
+    const view = last?.view ?? this.views(labText).at(-1);
+    if (!view) return null;
+
+    return last?.typed === this.#lastTyped ? view : asEarlier(view);
   }
 
   #begin(process: Process, text: string, hasChanged: boolean): () => void {
@@ -75,6 +84,7 @@ export class TypedLines {
 
     const running = { machine, text, terminal, hasChanged };
     this.#running.add(running);
+    this.#lastTyped = running;
 
     return () => {
       if (!this.#running.delete(running)) return;
@@ -85,7 +95,15 @@ export class TypedLines {
       // Its own lines have told everything, and the last of them, the save on exit, should stay in view.
       if (text === 'targetcli' && meanwhile.some((line) => line.machine === machine)) return;
 
-      this.#ended.push({ id: this.#nextId++, machine, text, change, meanwhile, mark: after.history.at(-1) });
+      this.#ended.push({
+        id: this.#nextId++,
+        machine,
+        text,
+        change,
+        meanwhile,
+        typed: running,
+        mark: after.history.at(-1),
+      });
       if (this.#ended.length > KEPT_MAX) this.#ended.shift();
     };
   }

@@ -53,6 +53,19 @@ test("an editor's line has its own save, and not what another terminal did meanw
   expect(await finish(1, ':1s/^/10.0.0.1 extra\\r/\r:wq')).toEqual(['node1: /etc/hosts maps extra to 10.0.0.1']);
 });
 
+test('while a line runs, the effects on display are marked as those of an earlier one', async () => {
+  await open(1, 'node1');
+  await finish(1, 'useradd cy');
+  expect(lastCommand()?.isEarlier).toBeUndefined();
+
+  press(1, 'read name\r');
+  await until(() => lastCommand()?.isEarlier === true);
+  expect(lastCommand()?.line).toBe('useradd cy');
+
+  await finish(1, 'cy');
+  expect(lastCommand()?.isEarlier).toBeUndefined();
+});
+
 test('each line of targetcli has its effects, and so has the save at its exit', async () => {
   await open(1, 'node1');
   await finish(1, 'dnf -y install targetcli');

@@ -22,6 +22,7 @@ export default function LastCommand() {
 
   return (
     <section className={styles.strip} aria-label={t.title}>
+      {command.isEarlier && <code title={command.line}>{`${command.machine}# ${command.line}`}</code>}
       <p role="status">
         <WrongMachine command={command} />
         {first ? <EffectSentence effect={first} /> : t.nothing}
