@@ -154,3 +154,14 @@ test.each([
 ])('%s is an interruption: %s', (line, expected) => {
   expect(isInterruption(line)).toBe(expected);
 });
+
+test('the step that an earlier goal asks for is not blamed for a goal that held only without it', async () => {
+  const last = `  - {id: last, text: Last, checks: [{probe: {machine: node1, run: 'test -f /root/last && ! test -f /root/note'}, otherwise: missing}]}\n`;
+  const { type, reaches } = await startLab({ ...files, 'lab.yaml': files['lab.yaml'] + last });
+  await reaches({ shown: 0, graded: 1, ticks: [{ goal: 'up', kind: 'early' }] });
+  await type('node1', 'touch /root/last');
+  await reaches({ shown: 1, graded: 2, ticks: [{ goal: 'up', kind: 'early' }] });
+
+  await type('node1', 'touch /root/note');
+  await reaches({ shown: 2, graded: 2, ticks: [] });
+});

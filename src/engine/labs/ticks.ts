@@ -15,6 +15,8 @@ interface Earned {
   readonly world: World;
   /** The commands that were found not to have undone it, by the world after them. */
   readonly cleared: WeakSet<World>;
+  /** The earlier goals that were open then. */
+  readonly open?: readonly string[];
   undoneBy?: Change;
 }
 
@@ -125,12 +127,15 @@ export class Ticks {
     this.#early = [...new Set([...stillEarly, ...early.filter((goal) => awaiting.includes(goal))])];
 
     const last = this.#changes.at(-1);
-    for (const { goal, verdict } of verdicts) {
+    for (const [at, { goal, verdict }] of verdicts.entries()) {
       const earned = this.#earned.get(goal);
+      const open = verdicts
+        .slice(0, at)
+        .flatMap((each) => (each.verdict === 'unmet' && !each.isChecking ? each.goal : []));
       const isLatched = this.#lab.goals.some(({ id, latched }) => id === goal && latched);
       if (last && isLatched && verdict === 'met' && !earned) this.#askedFor.add(last.before);
       if (this.#early.includes(goal)) this.#earned.delete(goal);
-      else if (verdict === 'met') this.#earned.set(goal, { world, cleared: new WeakSet() });
+      else if (verdict === 'met') this.#earned.set(goal, { world, open, cleared: new WeakSet() });
       else if (earned && !isChecking(goal) && !leadsTo(earned.undoneBy?.after ?? earned.world, world))
         this.#earned.delete(goal);
     }
@@ -180,8 +185,11 @@ export class Ticks {
       const goals = suspected.map(([goal]) => goal);
       const undone = await this.#undoneBy(change, goals);
       for (const [goal, earned] of suspected) {
-        if (undone.includes(goal)) earned.undoneBy = change;
-        else earned.cleared.add(change.after);
+        // It held only for lack of an earlier step, as anyone may read until ACLs are enabled. That step is no mistake.
+        const wasPremature = verdicts.some((each) => each.verdict === 'met' && earned.open?.includes(each.goal));
+        if (!undone.includes(goal)) earned.cleared.add(change.after);
+        else if (wasPremature) this.#earned.delete(goal);
+        else earned.undoneBy = change;
       }
       if (undone.length > 0) this.#changed();
     }
