@@ -106,7 +106,7 @@ interface Outcome {
   readonly repair: 'works' | 'fails' | 'none' | 'next step';
   readonly toCause: number;
   readonly toRepair: number;
-  /** The part of `toCause` that the page can't do while the first hint is read. */
+  /** The part of `toCause` that the page can't do beforehand. */
   readonly searching: number;
 }
 

@@ -11,6 +11,7 @@ import type { EngineContext } from './context';
 import { Examiner } from './exam/examiner';
 import type { WorkerPool } from './exam/protocol';
 import { workStamp } from './exam/tested-work';
+import { keepReplayCurrent } from './explain/keep-up';
 import type { TrialHost } from './feeds/health-trials';
 import { Projector } from './feeds/projector';
 import { publicViewOf } from './feeds/public-view';
@@ -477,6 +478,7 @@ export class Engine implements EngineContext {
         this.typedLines.noteChange(change);
       });
       this.loop.noteCommandStart();
+      keepReplayCurrent(this).catch((error) => this.reportFailure(error));
     }
     this.loop.resetFastForward();
     this.labSession.postponeGrading();

@@ -9,7 +9,7 @@ import { withoutSessions } from '../../simulation/simulation';
 import type { World } from '../../world/world';
 import type { EngineContext } from '../context';
 import type { ExplainerPort } from '../ports';
-import { type Branch, branchesOf } from '../replay/input-log';
+import { type Branch, branchesOf, type Moment } from '../replay/input-log';
 import { stageOf } from '../replay/stage';
 import { sameExceptTime } from '../timeline/checkpoints';
 import type { ExplainOrder } from './order';
@@ -85,7 +85,7 @@ export class Explainer implements ExplainerPort {
     const ladder = isCurrent ? known : await this.#begin(lab, goal, question);
     ladder.shown = Math.max(ladder.shown, step + 1);
     if (step > 0) await this.#searchFor(ladder, lab, step, isForTerminal);
-    else if (!isCurrent) this.#prepare(lab);
+    else if (!isCurrent) this.prepare(lab);
     engine.wake();
 
     const cause = ladder.explanation?.cause;
@@ -96,6 +96,12 @@ export class Explainer implements ExplainerPort {
     }
     const rungs = this.#rungs(ladder);
     return rungs[step] ?? rungs.at(-1) ?? null;
+  }
+
+  prepare(lab: Lab, moment = this.#moment): void {
+    const { options } = this.engine;
+    if (options.searchesInPage && !this.#search && this.#canExplain)
+      options.emit({ kind: 'explain.order', id: ++this.#searches, order: this.#orderFor(lab, moment) });
   }
 
   receive(id: number, report: ExplainReport): void {
@@ -127,10 +133,8 @@ export class Explainer implements ExplainerPort {
 
   /** Null if only the author can help: with a question, a puzzle, or a goal that is met. */
   async #questionFor(lab: Lab, wanted: string | null): Promise<Question | null> {
-    const { world, timeline, persistence } = this.engine;
-    const [{ origin }] = branchesOf({ branch: timeline.log.branch, entries: 0, time: world.now });
-    // Of work that began in a file, the lines are not known.
-    if (!('start' in origin) || world.lab?.handedIn) return null;
+    const { persistence } = this.engine;
+    if (!this.#canExplain) return null;
     if (wanted === TEST_HINTS) {
       const trials = persistence.exam?.faults.flatMap(({ id, verdict }) => (verdict === 'passed' ? [] : id)) ?? [];
       return trials.length > 0 ? { trials } : null;
@@ -167,19 +171,22 @@ export class Explainer implements ExplainerPort {
       await new Promise<void>((resolve) => this.#waiting.push(resolve));
   }
 
-  #orderFor({ id, files }: Lab, question?: Question): ExplainOrder {
-    const { world, timeline, lab } = this.engine;
+  /** `lab hint` asks in the middle of a turn. Only the lines matter, so the moment needn't be exact. */
+  get #moment(): Moment {
+    const { world, timeline } = this.engine;
     const { branch } = timeline.log;
-    // `lab hint` asks in the middle of a turn. Only the lines matter, so the moment needn't be exact.
-    const moment = { branch, entries: branch.entries.length, time: world.now };
-    return { lab: lab ?? id, files, moment, present: withoutSessions(world), question };
+    return { branch, entries: branch.entries.length, time: world.now };
   }
 
-  /** The page's worker replays the work while the student reads the first rung. */
-  #prepare(lab: Lab): void {
-    const { options } = this.engine;
-    if (options.searchesInPage && !this.#search)
-      options.emit({ kind: 'explain.order', id: ++this.#searches, order: this.#orderFor(lab) });
+  /** Of work that began in a file, the lines are not known. */
+  get #canExplain(): boolean {
+    const [{ origin }] = branchesOf(this.#moment);
+    return 'start' in origin && !this.engine.world.lab?.handedIn;
+  }
+
+  #orderFor({ id, files }: Lab, moment: Moment): ExplainOrder {
+    const { world, lab } = this.engine;
+    return { lab: lab ?? id, files, moment, seed: world.lab?.seed ?? 1 };
   }
 
   #start(ladder: Ladder, lab: Lab, isForTerminal: boolean): void {
@@ -189,7 +196,8 @@ export class Explainer implements ExplainerPort {
     const id = ++this.#searches;
     this.#search = { id, ladder, isForTerminal };
     ladder.progress = undefined;
-    const order = this.#orderFor(lab, ladder.question);
+    const search = { question: ladder.question, present: withoutSessions(engine.world) };
+    const order = { ...this.#orderFor(lab, this.#moment), search };
     if (options.searchesInPage) options.emit({ kind: 'explain.order', id, order });
     else void this.#runHere(id, order);
     engine.wake();

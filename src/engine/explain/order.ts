@@ -8,7 +8,8 @@ export interface ExplainOrder {
   readonly lab: string;
   readonly files: LabFiles;
   readonly moment: Moment;
-  readonly present: World;
+  /** Of the lab's variant. */
+  readonly seed: number;
   /** Without one, the work is only replayed, so that the next order is answered sooner. */
-  readonly question?: Question;
+  readonly search?: { readonly question: Question; readonly present: World };
 }

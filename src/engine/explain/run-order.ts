@@ -13,7 +13,7 @@ import type { ExplainReport } from './report';
 /** A student asks again a few commands later. Their earlier lines and the solution have been played by then. */
 let latest: { readonly key: string; readonly reader: SessionReader; readonly replay: Replay } | undefined;
 
-async function replayOf({ lab: id, files, moment, present }: ExplainOrder, stage: Stage): Promise<Replay> {
+async function replayOf({ lab: id, files, moment, seed }: ExplainOrder, stage: Stage): Promise<Replay> {
   const [{ origin }] = branchesOf(moment);
   const key = JSON.stringify([id, files, origin]);
   const known = latest?.key === key ? latest : undefined;
@@ -24,7 +24,7 @@ async function replayOf({ lab: id, files, moment, present }: ExplainOrder, stage
     return latest.replay;
   }
 
-  const lab = readLab(id, files).variant(present.lab?.seed ?? 1);
+  const lab = readLab(id, files).variant(seed);
   offerStart(lab, async () => work.start);
   latest = { key, reader, replay: await Replay.of(lab, work) };
   return latest.replay;
@@ -36,13 +36,13 @@ export async function runOrder(
   stage: Stage,
   report: (report: ExplainReport) => void | Promise<void>,
 ): Promise<void> {
-  const { present, question } = order;
+  const { search } = order;
   try {
     const work = await replayOf(order, stage);
-    if (!question) return await prepare(work);
+    if (!search) return await prepare(work);
 
-    const explanation = await explain(work, question, {
-      present,
+    const explanation = await explain(work, search.question, {
+      present: search.present,
       progress: (done, of) => report({ done, of }),
       onCause: (found) => void report({ explanation: found, isFinal: false }),
     });

@@ -2,10 +2,11 @@ import { expect } from 'vitest';
 import { courseStage } from '../../../src/cli/grade/course-stage';
 import { realWallClock } from '../../../src/engine/clock/wall-clock';
 import { Engine } from '../../../src/engine/engine';
+import type { ExplainOrder } from '../../../src/engine/explain/order';
 import { memoryStore } from '../../../src/engine/persistence/stores';
 
-/** A student in a lab of the course, with one terminal. Close its engine afterwards. */
-export async function openSession(lab: string) {
+/** A student in a lab of the course, with one terminal. Close its engine afterwards. `onOrder` stands for the page's worker. */
+export async function openSession(lab: string, onOrder?: (order: ExplainOrder) => void) {
   const stage = courseStage();
   let screen = '';
   const engine: Engine = new Engine({
@@ -15,7 +16,9 @@ export async function openSession(lab: string) {
     world: 'bare',
     wallClock: realWallClock(),
     seed: () => 1,
+    searchesInPage: onOrder !== undefined,
     emit: (notice) => {
+      if (notice.kind === 'explain.order' && notice.order) onOrder?.(structuredClone(notice.order) as ExplainOrder);
       if (notice.kind !== 'terminal.output') return;
       screen += notice.data;
       engine.notice({ kind: 'terminal.ack', terminal: 1, characters: notice.data.length });

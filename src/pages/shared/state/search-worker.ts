@@ -3,8 +3,8 @@ import type { Connection } from '../../../engine/rpc';
 import { remote } from './remote';
 import { startWorker } from './worker';
 
-/** It holds a whole simulator, so it is kept only while another hint is likely. */
-const IDLE_MS = 300_000;
+/** It holds a whole simulator, so it is kept only while the student goes on working. */
+const IDLE_MS = 900_000;
 
 interface Searcher {
   answerOrder(order: object, tell: (report: ExplainReport) => void): void;
