@@ -13,5 +13,7 @@ export interface Answer {
   readonly results?: readonly Effect[];
   /** The saved configuration is right, and only not applied. */
   readonly isSavedRight?: boolean;
+  /** The running state is right, and only not saved. */
+  readonly isUnsaved?: boolean;
   readonly repair: () => Promise<Repair | null>;
 }

@@ -2,6 +2,7 @@
 
 import type { Command } from '../analysis/diagnosis/cause';
 import type { ShownLine } from '../lab/grading/hint';
+import { shortened } from '../lab/grading/quoted-command';
 import { firstOutputLine } from '../simulation/scripts/sandbox';
 import { isInEffect, mainEffectsOf } from './chain/history';
 import { differencesOf } from './edits/differences';
@@ -215,6 +216,14 @@ function reuseOf({ line, word, replaced, disagreesWith }: Edit): ShownLine[] {
   return other ? [shown(other, wrongPart(word))] : [];
 }
 
+/** The first command from a position on that has changed something. Undo knows no others. */
+function undoPoint({ played }: Replay, from: number): Command | undefined {
+  const first = played.slice(from).find(({ line, hasEffect }) => hasEffect && isCommand(line))?.line.source;
+  return from >= 0 && first
+    ? { machine: first.machine, text: shortened(first.text.split('\n', 1)[0] as string) }
+    : undefined;
+}
+
 /** The first remaining step that does something. */
 export function nextStepOf({ replay, completed }: Finding): Line | undefined {
   return completed?.played
@@ -227,7 +236,8 @@ export function causeOf(finding: Finding, work: Replay): Cause | null {
   if (edit) {
     const cause = causeOfEdit(asOmission(edit, work, replay), work, replay);
     const corrected = cause.corrected.filter(({ text }) => text !== '');
-    return { ...cause, lines: [...cause.lines, ...reuseOf(edit)], corrected };
+    const parting = work.played.findIndex(({ line }, at) => line !== replay.played[at]?.line);
+    return { ...cause, lines: [...cause.lines, ...reuseOf(edit)], corrected, undoBefore: undoPoint(work, parting) };
   }
 
   const step = nextStepOf(finding);

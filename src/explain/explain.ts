@@ -111,7 +111,7 @@ export async function explain(
     cause.mechanism ??
     (cause.kind === 'next' && cause.lines.length === 0 && 'goal' in subject
       ? undefined
-      : await mechanismOf(inquiry, standing.get(answer.check) as Failure, cured, cause.corrected, answer.isSavedRight));
+      : await mechanismOf(inquiry, standing.get(answer.check) as Failure, answer));
   const explanation = {
     ...(await observed(answer.check)),
     cause: { ...cause, ...(mechanism && { mechanism }) },

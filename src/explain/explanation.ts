@@ -20,6 +20,8 @@ export interface Cause {
   readonly machines: readonly string[];
   /** What the replay typed instead, or in addition. */
   readonly corrected: readonly Command[];
+  /** The first command that has to be undone if there is no repair. */
+  readonly undoBefore?: Command;
 }
 
 /** Plain data, which a worker can send and `--json` prints. */

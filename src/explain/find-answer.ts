@@ -43,6 +43,7 @@ async function chainOf(inquiry: Inquiry): Promise<Chain | null> {
     check: inquiry.check,
     cured: cure.world,
     isSavedRight: links.every(({ origin }) => origin?.kind === 'pending'),
+    isUnsaved: links[0]?.origin?.kind === 'temporary',
     repair: () => repairOfCure(inquiry, cure, links),
     cure,
     links,

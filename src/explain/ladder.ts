@@ -3,13 +3,13 @@ import type { HintLadder, Lab } from '../lab/format/model';
 import { ladderFor } from '../lab/grading/advice';
 import { grade, gradeQuickly } from '../lab/grading/goals';
 import { HINT_STEPS, type Hint } from '../lab/grading/hint';
-import { joined, type Translated } from '../text/translated';
+import type { Translated } from '../text/translated';
 import type { World } from '../world/world';
 import { namesIn } from './edits/tokens';
 import type { Explanation } from './explanation';
 import { MESSAGES } from './messages';
 import { lookAt, seenOf } from './observation';
-import { causeText, remedyOf } from './report';
+import { causeText, remedyOf, seenText } from './report';
 import { standingOf } from './subject';
 
 const NOTHING: Translated = { ko: '', en: '' };
@@ -21,9 +21,6 @@ const rung = (goal: string, step: number, text: Translated): Hint => ({
   text,
   type: null,
 });
-
-const seenText = ({ seen, look }: Pick<Explanation, 'seen' | 'look'>) =>
-  look ? joined(seen, MESSAGES.look(look)) : seen;
 
 /** The author's order counts for as much as one word. A machine's name counts for two. */
 const MACHINE_WEIGHT = 2;

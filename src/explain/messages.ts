@@ -245,14 +245,12 @@ export const MESSAGES = {
     en: `Caution: \`${name}\` erases what is there.`,
   }),
   nextStep: { ko: '다음과 같이 입력합니다.', en: 'Type:' },
-  undoAndType: {
-    ko: '지금 상태에서 고치는 명령은 찾지 못했습니다. 그 지점 전으로 실행 취소한 뒤, 다음 내용으로 다시 진행하십시오.',
-    en: 'No repair was found for the present state. Undo to before that point, and go on with:',
-  },
-  undo: {
-    ko: '지금 상태에서 고치는 명령은 찾지 못했습니다. 그 지점 전으로 실행 취소하십시오.',
-    en: 'No repair was found for the present state. Undo to before that point.',
-  },
+  noRepair: { ko: '지금 상태에서 고치는 명령은 찾지 못했습니다.', en: 'No repair was found for the present state.' },
+  undo: ({ machine, text }: { machine: string; text: string }): Translated => ({
+    ko: `${machine}의 \`${text}\` 명령 전으로 실행 취소하십시오.`,
+    en: `Undo to before \`${text}\` on ${machine}.`,
+  }),
+  goOn: { ko: '그 뒤에 다음 내용으로 다시 진행하십시오.', en: 'Then go on with:' },
   look: ({ machine, text }: { machine: string; text: string }): Translated => ({
     ko: `${machine}에서 \`${text}\` 명령으로 확인할 수 있습니다.`,
     en: `To see it, run \`${text}\` on ${machine}.`,

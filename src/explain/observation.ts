@@ -42,6 +42,7 @@ export const directDiagnosisOf = async (failure: Failure, world: World): Promise
 /** The commands that show what a condition reads, by the function or fact that it uses. */
 const LOOKS: readonly (readonly [RegExp, string])[] = [
   [/\bfile\([^,]+, *['"]([^'"]+)['"]\)/, 'cat $1'],
+  [/^machines\.[\w-]+\.cluster\.configured$/, 'ls -l /etc/corosync/corosync.conf'],
   [/\.units(?:\.|\[['"])([\w@-]+)/, 'systemctl status $1'],
   [/\blvm\([^)]*\)\.systemId/, 'lvm systemid'],
   [/\blvm\(.*\.lvs\b/, 'lvs'],

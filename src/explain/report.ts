@@ -12,7 +12,7 @@ const LABELS = {
   trial: { ko: '실패한 테스트', en: 'Failed trial' },
   seen: { ko: '관찰', en: 'Seen' },
   cause: { ko: '원인', en: 'Cause' },
-  same: { ko: '원인이 같은 테스트', en: 'With the same cause' },
+  same: { ko: '원인이 같은 테스트', en: 'Other trials that fail for this cause' },
   line: { ko: '줄', en: 'line' },
   more: { ko: '전체 내용은 --json으로 볼 수 있습니다.', en: '--json prints the rest.' },
 } as const satisfies Record<string, Translated>;
@@ -53,10 +53,17 @@ function asSentence({ ko, en }: Translated): Translated {
   return { ko: closed(ko), en: closed(en) };
 }
 
+export const seenText = ({ seen, look }: Pick<Explanation, 'seen' | 'look'>): Translated =>
+  look ? joined(asSentence(seen), MESSAGES.look(look)) : seen;
+
 /** The whole cause. `offered` is a command that the reader has been given already. */
 export function causeText({ text, mechanism, look }: Cause, offered?: Command): Translated {
   const isNew = look && (look.text !== offered?.text || look.machine !== offered.machine);
-  return joined(text, ...(mechanism ? [asSentence(mechanism)] : []), ...(isNew ? [MESSAGES.look(look)] : []));
+  return joined(
+    asSentence(text),
+    ...(mechanism ? [asSentence(mechanism)] : []),
+    ...(isNew ? [MESSAGES.look(look)] : []),
+  );
 }
 
 /** The goals don't know of all that a student keeps on a disk. */
@@ -74,12 +81,17 @@ export function remedyOf(explanation: Explanation): { text: Translated; commands
     const eraser = repair.map((command) => ERASES.exec(command.text)?.[0]).find(Boolean);
     return { text: eraser ? joined(MESSAGES.erases(eraser), text) : text, commands: repair };
   }
-  return { text: cause.corrected.length > 0 ? MESSAGES.undoAndType : MESSAGES.undo, commands: cause.corrected };
+
+  const { undoBefore, corrected } = cause;
+  if (!undoBefore) return { text: MESSAGES.noRepair, commands: [] };
+
+  const undo = joined(MESSAGES.noRepair, MESSAGES.undo(undoBefore));
+  return { text: corrected.length > 0 ? joined(undo, MESSAGES.goOn) : undo, commands: corrected };
 }
 
 /** At most twelve lines. */
 export function reportOf(explanation: Explanation, language: Language): string[] {
-  const { subject, seen, look, cause, trials } = explanation;
+  const { subject, look, cause, trials } = explanation;
   const labelled = (label: keyof typeof LABELS, ...texts: (Translated | undefined)[]) =>
     `${LABELS[label][language]}: ${texts.flatMap((text) => text?.[language] || []).join(' ')}`.replace(
       /\s*\n\s*/g,
@@ -95,7 +107,7 @@ export function reportOf(explanation: Explanation, language: Language): string[]
       .map(
         ({ number, machine, text }) => `  ${LABELS.line[language]} ${number}: ${machine}# ${text.split('\n', 1)[0]}`,
       ),
-    labelled('seen', seen, look && MESSAGES.look(look)),
+    labelled('seen', seenText(explanation)),
     ...(others === '' ? [] : [`${LABELS.same[language]}: ${others}`]),
     remedy.text[language],
   ];

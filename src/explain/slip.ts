@@ -6,11 +6,13 @@ import type { Answer } from './answer';
 import { causeOf, errorOf, nextStepOf } from './cause';
 import { effectsOf, idOf, mainEffectsOf, telling } from './chain/history';
 import { cluesOf, type Inquiry } from './chain/inquiry';
+import { CHAIN, lineName } from './chain/messages';
 import { factsText, lookFor } from './chain/statements';
 import { candidatesOf } from './edits/candidates';
 import { type Edit, newLinesOf } from './edits/edit';
 import { isAddition } from './edits/smaller';
 import type { Cause } from './explanation';
+import { brief } from './line-names';
 import { MESSAGES } from './messages';
 import { diagnosisOf } from './observation';
 import { repairByHints } from './repair/from-cure';
@@ -66,6 +68,9 @@ async function causeOfSlip(inquiry: Inquiry, finding: Finding): Promise<Cause | 
   const own = work.played.find(({ line }) => line === (edit?.before ?? edit?.line));
   const error = own && own.status !== 0 && errorOf(own);
   if (error) return { ...cause, mechanism: MESSAGES.lineFailed(error) };
+
+  const late = edit?.before && work.played.find(({ line, status }) => line === edit.line && status !== 0);
+  if (late) return { ...cause, mechanism: CHAIN.failed(lineName(brief(late.line)), errorOf(late)) };
 
   const corrected = await (edit ? replay : completed).end();
   const differences = new Map(effectsBetween(corrected, world).map((each) => [idOf(each), each]));

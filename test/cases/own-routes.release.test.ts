@@ -77,7 +77,7 @@ const CASES: readonly Case[] = [
   {
     name: 'apache.copied-to-other-folder',
     goal: 'prepared',
-    says: /conf\/server-status.conf` has the text.*# scp .*# mv /s,
+    says: /conf\/server-status.conf` has the content.*# scp .*# mv /s,
     never: /dnf|pcs config/,
   },
   { name: 'iscsi.lun-repeated', goal: 'luns', says: /no LUN 2.*nfs already exists.*meets the goal.*gfs2/s },
@@ -91,7 +91,7 @@ const CASES: readonly Case[] = [
   {
     name: 'apache.written-in-other-folder',
     goal: 'prepared',
-    says: /`\/etc\/httpd\/status.conf` has the text.*meets the goal.*# mv /s,
+    says: /`\/etc\/httpd\/status.conf` has the content.*meets the goal.*# mv /s,
   },
   {
     name: 'lvm.edited-after-cd',
@@ -108,7 +108,7 @@ const CASES: readonly Case[] = [
     name: 'tomcat.archive-in-other-folder',
     goal: 'application',
     isStudentEdition: true,
-    says: /tomcat\/ROOT.war` has the text.*node3# mv /s,
+    says: /tomcat\/ROOT.war` has the content.*node3# mv /s,
     never: /dnf/,
   },
   {
@@ -119,7 +119,7 @@ const CASES: readonly Case[] = [
     never: /node1#/,
   },
   { name: 'two-node.second-device-password', goal: 'fencing', says: /password of f2 is centso/s, never: /delete/ },
-  { name: 'drbd-by-hand.other-suffix', goal: 'mirror', says: /d.conf` has the text.*meets the goal/s },
+  { name: 'drbd-by-hand.other-suffix', goal: 'mirror', says: /d.conf` has the content.*meets the goal/s },
   {
     name: 'drbd-by-hand.not-forced',
     goal: 'mirror',
@@ -144,7 +144,7 @@ const CASES: readonly Case[] = [
     name: 'cluster-logging.copy-edited',
     goal: 'corosync',
     isStudentEdition: true,
-    says: /root\/corosync.conf` has the text.*meets the goal/s,
+    says: /root\/corosync.conf` has the content.*meets the goal/s,
     never: />>/,
   },
   {
@@ -165,6 +165,44 @@ const CASES: readonly Case[] = [
   { name: 'apache.local-fence-disk', goal: 'fencing', says: /Cause: .*\/dev\/sda.*meets the goal/s },
   { name: 'lvm.other-file-system', goal: 'group', says: /holds ext4.*line 7: node3# mkfs/s, never: /fstype=ext4/ },
   { name: 'apache.mount-failed', goal: 'service', says: /`mount .*lv-web` failed/ },
+  {
+    name: 'lvm-2025.own-type-mkfs-failed',
+    goal: 'mounted',
+    says: /mkfs.ext4 \S+` failed.*meets the goal.*# mkfs.ext4/s,
+    never: /fstype|xfs|second cause/,
+  },
+  {
+    name: 'lvm-2025.own-type-unformatted',
+    goal: 'mounted',
+    says: /is not formatted.*meets the goal.*# mkfs.ext4/s,
+    never: /fstype|xfs/,
+  },
+  {
+    name: 'lvm.forbidden-type-unformatted',
+    goal: 'group',
+    says: /is not formatted.*meets the goal.*# mkfs.xfs/s,
+    never: /mkfs.ext4/,
+  },
+  { name: 'nfs-2025.unformatted', goal: 'mounted', says: /is not formatted.*meets the goal/s },
+  { name: 'nfs-2025.other-network', goal: 'export', says: /clientspec of exp.*it was `192.168.90.0\/24`/s },
+  {
+    name: 'second-link.no-autoconnect',
+    goal: 'addresses',
+    says: /meets the goal.*node2# nmcli con mod hb/s,
+    never: /\n {2}node2# nmcli con add/,
+  },
+  { name: 'second-link.swapped', goal: 'links', says: /is swapped.*node2\/ring1_addr/s },
+  {
+    name: 'drbd-by-hand.other-port-opened',
+    goal: 'mirror',
+    says: /7790\/tcp is closed.*7789\/tcp` opens another port/s,
+  },
+  {
+    name: 'node-add-remove.reloaded-elsewhere',
+    goal: 'node4-member',
+    says: /reload` ran on node1, but belongs on node4/s,
+    never: /pcs status/,
+  },
 ];
 
 test.each(CASES)('explains $name', async ({ name, goal, says, never, isStudentEdition, overtakes }) => {

@@ -20,10 +20,12 @@ import type { Cure } from './cure';
 import { writtenSetting } from './file-origins';
 import { mainEffectsOf } from './history';
 import type { Inquiry } from './inquiry';
+import { isLateFormatting } from './late-formatting';
 import type { Link } from './links';
 import { CHAIN, lineName, ORIGINS } from './messages';
 import { modelStepsFor, skippedSteps, untriedStep } from './model-steps';
 import type { Origin } from './origin';
+import { machineRemark, valueRemark } from './remarks';
 import { factsText, lookFor } from './statements';
 
 const LINES_MAX = 2;
@@ -76,7 +78,8 @@ const disagree = (links: readonly Link[]): boolean =>
       new Set(alike.flatMap(({ wanted }) => wanted.was.now || [])).size > 1,
   );
 
-function sentencesOf(links: readonly [Link, ...Link[]], cure: Cure, model: Model): Translated {
+function sentencesOf(links: readonly [Link, ...Link[]], cure: Cure, inquiry: Inquiry): Translated {
+  const { model } = inquiry;
   const [{ origin }] = links;
   const facts = factsText(links.map(({ wanted }) => reversed(wanted)));
   if (!origin) {
@@ -102,12 +105,21 @@ function sentencesOf(links: readonly [Link, ...Link[]], cure: Cure, model: Model
     first.command === played.line.command &&
     !played.line.keys;
   if (kind === 'failed' && isRetried) return joined(facts, sentence, CHAIN.worksNow);
-  if (kind === 'temporary' || kind === 'pending')
-    return joined(facts, sentence, ...prematureText(links[0], played, model));
+  if (kind === 'temporary' || kind === 'pending') {
+    const later = model.attempts.slice(model.attempts.indexOf(played) + 1);
+    const misplaced = machineRemark(model, later, skippedSteps(model, links));
+    return joined(facts, sentence, ...prematureText(links[0], played, model), ...misplaced);
+  }
+  if (kind === 'demanded' && other !== played)
+    return joined(facts, sentence, CHAIN.otherPort(lineName(brief(other.line))));
   if (kind === 'failed' && origin.isMistake)
     return joined(facts, sentence, ...correctionText(played.line, links[0].step));
   if (kind === 'idle') return joined(facts, sentence, ...idleText(played, links[0]));
   if (kind === 'set' && disagree(links)) return joined(facts, sentence, CHAIN.disagree);
+  if (kind === 'set' || kind === 'overwritten') {
+    const misplaced = machineRemark(model, [played], model.nearest.missing);
+    return joined(facts, sentence, ...valueRemark(inquiry, cure, links), ...misplaced);
+  }
   return strays.length > 0 ? joined(facts, sentence, factsText(strays.slice(0, 1))) : joined(facts, sentence);
 }
 
@@ -180,9 +192,10 @@ export function causeFrom(inquiry: Inquiry, cure: Cure, links: readonly Link[]):
   const { model } = inquiry;
   const skipped = mistakes.length > 0 ? [] : skippedSteps(model, links);
   const remaining = remainingSteps(model.attempts, model.nearest);
-  const isPassedOver = skipped.some((step) => !remaining.includes(step));
-  const text = sentencesOf(first, cure, model);
-  const more = second ? sentencesOf(second, cure, model) : untriedText(first, cure, model);
+  const isPassedOver =
+    isLateFormatting(first[0].step, inquiry.world) || skipped.some((step) => !remaining.includes(step));
+  const text = sentencesOf(first, cure, inquiry);
+  const more = second ? sentencesOf(second, cure, inquiry) : untriedText(first, cure, model);
   const steps = skipped.length > 0 ? skipped.map(standalone) : cure.typed.map(({ line }) => line);
   const on = placeOf(first.map(({ step }) => step));
   return {

@@ -38,6 +38,7 @@ import { saveCommand } from '../work/saves';
 import { splitLine } from '../work/statements';
 import { effectsOf, fileOf, haveSameValues, historyOf, isInEffect, mainEffectsOf } from './history';
 import { cluesOf, type Inquiry } from './inquiry';
+import { lateFormatting } from './late-formatting';
 import { movingSteps } from './misplaced-files';
 import { obstaclesIn } from './obstacles';
 import { retrySteps, withCompletions } from './open-failures';
@@ -241,6 +242,9 @@ export async function* comparisons(inquiry: Inquiry): AsyncGenerator<Step[]> {
   // On a route of the student's own, some of the solution's settings may do harm.
   yield namedByCheck(inquiry, settings);
   yield settings;
+
+  const formatting = await lateFormatting(inquiry);
+  if (formatting) yield [formatting, ...settings.filter(([line]) => line?.command.includes(' fstype='))];
 
   const earlier = work.played.findLast(({ hasEffect, started }) => hasEffect && passesIn(inquiry, started))?.started;
   if (earlier) yield [...removalSteps(world, earlier), ...settingSteps(world, earlier, work.lines)];

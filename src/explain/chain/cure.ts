@@ -8,11 +8,12 @@ import { verbOf } from '../edits/tokens';
 import { fewest } from '../repair/fewest';
 import { cleanupSteps, settingSteps, textOfStep, waitSteps } from '../repair/towards';
 import { type Step, type Typed, typeLines } from '../repair/typing';
-import { failingLike, failureIn, isCostly, losesCheck, standingOf } from '../subject';
+import { failingLike, failureIn, isCostly, keepsGoals, losesCheck, standingOf } from '../subject';
 import { cameToRest } from '../work/replay';
 import { comparisons, hintSteps } from './comparisons';
 import { isInEffect, mainEffectsOf } from './history';
 import type { Inquiry } from './inquiry';
+import { withOwnValues } from './own-values';
 
 /** Work is counted, not timed, so that every computer finds the same. */
 const EXPERIMENTS_MAX = { cheap: 60, costly: 20 } as const;
@@ -49,7 +50,20 @@ class Narrowing {
         (finer && (await this.#confirmed(finer))) ??
         (await this.#confirmed(found)) ??
         (isCoarse ? null : await this.#narrowed(steps, true));
-      if (cure && isFair(cure)) return (await this.#shorterByHints(cure)) ?? cure;
+      if (cure && isFair(cure)) return (await this.#withOwnValue(cure)) ?? (await this.#shorterByHints(cure)) ?? cure;
+    }
+    return null;
+  }
+
+  /** A value that differs from the model's is no cause if the cure achieves as much with it. */
+  async #withOwnValue(cure: Cure): Promise<Cure | null> {
+    const { model, work } = this.inquiry;
+    for (const lines of withOwnValues(cure.typed, model)) {
+      const other = await this.#narrowed([lines]);
+      if (!other || other.gains.length < cure.gains.length) continue;
+
+      if ((await keepsGoals(work.lab, cure.world, other.world, false)) && (await this.#isHarmless(other)))
+        return (await this.#withOwnValue(other)) ?? other;
     }
     return null;
   }

@@ -1,7 +1,7 @@
 /** Lines that never changed a fact in the student's world, but whose effects have to do with it. */
 import { type Effect, factOf } from '../../lab/effects';
 import { nameIn, topicOf } from '../../lab/effects/fact';
-import { hasValue } from '../edits/tokens';
+import { hasValue, isTypo } from '../edits/tokens';
 import type { Line } from '../work/line';
 import { effectsOf, historyOf, isInEffect } from './history';
 import type { Inquiry } from './inquiry';
@@ -20,14 +20,24 @@ export function onlyInReplay({ work }: Inquiry, wanted: Effect): Origin | undefi
 }
 
 /** A port has to be open only because a line has configured it, where the model uses another. */
-export function chosenPort({ model, world }: Inquiry, { key }: Effect): Origin | undefined {
+export function chosenPort({ model, world }: Inquiry, { subject, key }: Effect): Origin | undefined {
   const port = /^firewall (\d+)\//.exec(key)?.[1];
   if (!port || model.nearest.steps.some(({ command }) => hasValue(command, port))) return undefined;
+
+  const opening = model.attempts.findLast((played) =>
+    effectsOf(played).some(
+      (each) =>
+        each.subject === subject &&
+        isTypo(each.key, key) &&
+        (each.now || each.boot) &&
+        played.line.command.includes(nameIn(each.key)),
+    ),
+  );
 
   const usesPort = (effect: Effect) => topicOf(effect.key) === 'setting' && hasValue(`${effect.now}`, port);
   for (const played of model.attempts.filter(({ line }) => hasValue(line.command, port)).reverse()) {
     const strays = effectsOf(played).filter((each) => usesPort(each) && isInEffect(each, world));
-    if (strays.length > 0) return { kind: 'demanded', played, strays, isMistake: true };
+    if (strays.length > 0) return { kind: 'demanded', played, other: opening, strays, isMistake: true };
   }
   return undefined;
 }

@@ -72,7 +72,12 @@ function withFirstOrigin(link: Link, links: readonly Link[]): Link {
 export function linksOf(inquiry: Inquiry, cure: Cure): Link[] {
   const differences = new Map(effectsBetween(inquiry.world, cure.world).map((effect) => [idOf(effect), effect]));
   const links = cure.typed.flatMap(({ line: step, before, ended }) => {
-    const changed = effectsOfLine(step, before, ended).flatMap((effect) => differences.get(idOf(effect)) ?? []);
+    // A file system stays on its volume, although the cluster may take that to another node.
+    const changed = effectsOfLine(step, before, ended).flatMap((effect) =>
+      /^volume \S+ format$/.test(effect.key) && step.command.startsWith('mkfs')
+        ? effect
+        : (differences.get(idOf(effect)) ?? []),
+    );
     for (const effect of changed) differences.delete(idOf(effect));
 
     // The table is on the disk already, although the kernel hasn't read it.
@@ -113,8 +118,14 @@ function adaptsToMistake({ world, model: { replay } }: Inquiry, cure: Cure): boo
   );
 }
 
+const doublesProfile = ({ world }: Inquiry, cure: Cure): boolean =>
+  effectsBetween(world, cure.world).some(
+    ({ key, now, was }) => /^profile .* copies$/.test(key) && Number(now) > Number(was.now),
+  );
+
 /** A cure must go on from the student's work, and not do the model's over it. */
 export const respectsWork = (inquiry: Inquiry, cure: Cure): boolean =>
   !imposesName(inquiry, cure) &&
   !adaptsToMistake(inquiry, cure) &&
+  !doublesProfile(inquiry, cure) &&
   !cure.typed.some(({ line }) => repartitions(commandOf(line), inquiry.work.played));

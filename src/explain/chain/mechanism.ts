@@ -12,6 +12,7 @@ import type { Failure } from '../../lab/grading/failure';
 import { quoteSingle } from '../../shell/bash/quote';
 import { joined, type Translated } from '../../text/translated';
 import type { World } from '../../world/world';
+import type { Answer } from '../answer';
 import { assignmentsIn, verbOf } from '../edits/tokens';
 import { fileWrittenBy } from '../line-names';
 import { diagnosisOf, directDiagnosisOf } from '../observation';
@@ -102,9 +103,7 @@ function reasonOfStep(
 export async function mechanismOf(
   inquiry: Inquiry,
   failure: Failure,
-  cured: World,
-  corrected: readonly Command[],
-  isSavedRight = false,
+  { cured, cause: { corrected }, isSavedRight, isUnsaved }: Answer,
 ): Promise<Translated | undefined> {
   const { world, subject } = inquiry;
   if (failure.rule) return failure.rule.reason;
@@ -120,7 +119,8 @@ export async function mechanismOf(
 
   const { reviewCluster } = await import('../../analysis/review/index');
   const [finding, another] = goneFrom(reviewCluster(world).findings, reviewCluster(cured).findings);
-  return finding && (!another || 'trial' in subject)
-    ? joined(finding.text, finding.reason)
-    : reasonOfStep(inquiry, cured, corrected);
+  if (!finding || (another && 'goal' in subject)) return reasonOfStep(inquiry, cured, corrected);
+
+  // The cause has said already what is not saved.
+  return isUnsaved ? finding.reason : joined(finding.text, finding.reason);
 }

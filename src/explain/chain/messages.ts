@@ -26,6 +26,11 @@ const failed = (line: Translated, error: string): Translated => ({
   en: `${line.en} failed: “${error}”`,
 });
 
+const misplaced = (line: Translated, on: string, wantedOn: string): Translated => ({
+  ko: `${line.ko}은 ${wantedOn}에서 실행해야 하는데 ${on}에서 실행했습니다.`,
+  en: `${line.en} ran on ${on}, but belongs on ${wantedOn}.`,
+});
+
 /** Each follows a sentence that states the fact. */
 export const ORIGINS: Readonly<Record<Origin['kind'], (parts: Parts) => Translated>> = {
   set: ({ line }) => ({
@@ -63,7 +68,7 @@ export const ORIGINS: Readonly<Record<Origin['kind'], (parts: Parts) => Translat
   }),
   unread: ({ thing }) => ({
     ko: `그 내용은 \`${thing}\` 파일에 있지만, 파일의 이름이나 위치가 맞지 않습니다.`,
-    en: `Your file \`${thing}\` has the text, but its name or its folder is wrong.`,
+    en: `Your file \`${thing}\` has the content, but its name or its folder is wrong.`,
   }),
   failed: ({ line, error }) => failed(line, error),
   replaced: ({ line, other, on }) => ({
@@ -95,10 +100,7 @@ export const ORIGINS: Readonly<Record<Origin['kind'], (parts: Parts) => Translat
     ko: `${line.ko}은 그 대신 다음과 같은 결과를 냈습니다.`,
     en: `${line.en} had this effect instead.`,
   }),
-  misplaced: ({ line, on, wantedOn }) => ({
-    ko: `${line.ko}은 ${wantedOn}에서 실행해야 하는데 ${on}에서 실행했습니다.`,
-    en: `${line.en} ran on ${on}, but belongs on ${wantedOn}.`,
-  }),
+  misplaced: ({ line, on, wantedOn }) => misplaced(line, on, wantedOn),
   elsewhere: ({ line, on, wantedOn }) => ({
     ko: `${on}에서는 ${line.ko}으로 설정했지만 ${wantedOn}에서는 하지 않았습니다.`,
     en: `${line.en} took care of this on ${on}, but not on ${wantedOn}.`,
@@ -107,6 +109,17 @@ export const ORIGINS: Readonly<Record<Origin['kind'], (parts: Parts) => Translat
 
 export const CHAIN = {
   failed,
+  misplaced,
+  swapped: { ko: '이 값은 다음 값과 서로 바뀌어 있습니다.', en: 'The value is swapped with another one.' },
+  bothSwapped: { ko: '값이 서로 바뀌어 있습니다.', en: 'The values are swapped.' },
+  passesWith: (value: string): Translated => ({
+    ko: `검사를 통과한 복사본에서는 이 값이 \`${value}\`입니다.`,
+    en: `In a copy where the check passed, it was \`${value}\`.`,
+  }),
+  otherPort: (line: Translated): Translated => ({
+    ko: `${line.ko}은 다른 포트를 허용합니다.`,
+    en: `${line.en} opens another port.`,
+  }),
   noLine: (name?: string): Translated => ({
     ko: `이것을 바꾸는 ${name ? `\`${name}\` ` : ''}단계가 아직 남아 있습니다.`,
     en: `The step that changes this is still to be done${name ? `: \`${name}\`` : ''}.`,

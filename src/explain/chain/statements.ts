@@ -22,7 +22,10 @@ function statementOf(difference: Effect): Translated {
   if (user !== undefined) return CHAIN.otherPassword(subject, user);
 
   const path = /^file (.+) content$/.exec(key)?.[1];
-  if (path === undefined) return describeFact(difference);
+  // How long a wrong value lasts is beside the point, if the right one lasts no longer.
+  const isUnsaved = difference.boot === false && was.boot === false;
+  if (path === undefined) return describeFact(isUnsaved ? { ...difference, boot: undefined } : difference);
+
   const line = hunksBetween(now, was.now)
     .flatMap(({ old }) => old)
     .findLast((each) => each.trim() !== '');
@@ -59,6 +62,9 @@ const BOOT_QUERIES: ReadonlyMap<string, string> = new Map([
 export function lookFor(world: World, difference: Effect): Command | undefined {
   const { subject, key, now, was } = difference;
   if (/^user \S+ password$/.test(key) && now && was.now) return undefined;
+
+  // These are queried in their files, which don't show that a daemon still has an older value.
+  if (/^(initiator|setting) /.test(key) && now !== was.now && difference.boot === was.now) return undefined;
 
   const text = now === was.now ? BOOT_QUERIES.get(topicOf(key)) : undefined;
   return text === undefined ? queryOf(world, difference) : { machine: subject, text };

@@ -1,10 +1,11 @@
 /** The edits that need no solution. */
+
 import { groupBy } from '../../kernel/group';
+import { memoize } from '../../kernel/memoize';
 import { isCommand, isWait, type Line } from '../work/line';
 import type { PlayedLine } from '../work/replay';
 import { saveOf } from '../work/saves';
-import { differencesOf } from './differences';
-import { changes, DIFFERENCE_SCORES, type Edit, leaveOut, move, type Proposal, standalone } from './edit';
+import { changes, type Edit, leaveOut, move, type Proposal, standalone } from './edit';
 import { isClusterWide, isSamePlace, type Likeness } from './likeness';
 import { isTypo, namesIn, renamed, tokensOf } from './tokens';
 
@@ -24,11 +25,10 @@ const NEAR_NAMES_MAX = 2;
 
 export function editsFromWork(suspects: readonly PlayedLine[], surroundings: Surroundings): Edit[] {
   const commands = suspects.filter(({ line }) => isCommand(line) && !isWait(line));
+  const typosOf = typosAmong(surroundings);
   return [
     ...omissions(suspects),
-    ...changes(commands.flatMap((own) => nearNames(own, surroundings))),
-    ...changes(commands.flatMap((own) => asOnOtherMachines(own, surroundings))),
-    ...changes(commands.flatMap((own) => withoutSavedLines(own, surroundings))),
+    ...changes(commands.flatMap((own) => nearNames(own, surroundings, typosOf))),
     ...commands.flatMap((own) => repetitions(own, surroundings)),
     ...lateRetries(suspects, surroundings),
   ];
@@ -57,16 +57,26 @@ function writtenBy(line: Line, { fileBefore }: Surroundings) {
   return tokensOf(line.command).filter(({ text }) => !earlier.has(text));
 }
 
-function nearNames(own: PlayedLine, surroundings: Surroundings): Proposal[] {
+/** Finds the names, of the lab or of a line that has succeeded, that a name may be a typo for. Long work repeats its names. */
+function typosAmong({ work, names }: Surroundings): (name: string) => string[] {
+  const used = work.flatMap(({ line, status }) => (status === 0 ? namesIn(line.command) : []));
+  const known = [...new Set([...names, ...used])];
+  return memoize((name: string) => known.filter((other) => isTypo(name, other)));
+}
+
+function nearNames(own: PlayedLine, surroundings: Surroundings, typosOf: (name: string) => string[]): Proposal[] {
   const { work, names } = surroundings;
-  const earlier = work.filter(({ status, line }) => status === 0 && line.source !== own.line.source);
-  const known = [...new Set([...names, ...earlier.flatMap(({ line }) => namesIn(line.command))])];
+  const isUsedElsewhere = (name: string) =>
+    work.some(
+      ({ status, line }) => status === 0 && line.source !== own.line.source && namesIn(line.command).includes(name),
+    );
+
   return writtenBy(own.line, surroundings).flatMap((token) =>
     namesIn(token.text)
       .filter((name) => name.length > 2 && !names.has(name))
       .flatMap((name) =>
-        known
-          .filter((other) => isTypo(name, other))
+        typosOf(name)
+          .filter((other) => names.has(other) || isUsedElsewhere(other))
           .sort((one, other) => commonStart(name, other) - commonStart(name, one))
           .slice(0, NEAR_NAMES_MAX)
           .map((other, rank): Proposal => {
@@ -88,28 +98,6 @@ const forMachine = ({ command, machine }: Line, other: string) => renamed(comman
 
 const siblingsOf = ({ line }: PlayedLine, { work, likeness }: Surroundings) =>
   work.filter((other) => !isSamePlace(line, other.line) && likeness.isClose(line, other.line));
-
-function asOnOtherMachines(own: PlayedLine, surroundings: Surroundings): Proposal[] {
-  const models = siblingsOf(own, surroundings).flatMap(({ line, status }) =>
-    status === 0 ? forMachine(line, own.line.machine) : [],
-  );
-  return [...groupBy(models, (model) => model)].flatMap(([model, { length: votes }]) => {
-    const differences = differencesOf(own.line.command, model);
-    const score = (kind: keyof typeof DIFFERENCE_SCORES) => DIFFERENCE_SCORES[kind] - 3 + votes / 2;
-    return differences.length > 2
-      ? []
-      : differences.map((difference) => ({ own, difference, score: score(difference.kind) }));
-  });
-}
-
-function withoutSavedLines(own: PlayedLine, surroundings: Surroundings): Proposal[] {
-  const added = saveOf(own.line.command) ? writtenBy(own.line, surroundings) : [];
-  return (added.length > 1 ? added : []).map(({ text, pos, end }) => ({
-    own,
-    difference: { kind: 'extra', from: text, to: '', pos, end, text: '' },
-    score: 2,
-  }));
-}
 
 /** The other machines of a line's kind on which nothing like it was done. */
 function machinesWithout(own: PlayedLine, surroundings: Surroundings): string[] {

@@ -26,6 +26,9 @@ const firewall: Update = ({ now, boot, was }, item, zone) => {
   ];
 };
 
+const profile: Update = ({ now, was }, name) =>
+  was.now === `${now} autoconnect=no` ? [`nmcli con mod ${name} connection.autoconnect yes`] : [];
+
 /** For a fact that has a text before and after. */
 const setting =
   (command: (value: string, name: string) => string): Update =>
@@ -38,6 +41,7 @@ const UPDATES: readonly (readonly [key: RegExp, update: Update])[] = [
   [/^service (\S+) running$/, service],
   [/^service (\S+) enabled$/, ({ now }, name) => [`systemctl ${now ? 'enable' : 'disable'} ${name}`]],
   [/^firewall (\S+)(?: in (\S+))?$/, firewall],
+  [/^profile (\S+)$/, profile],
   [/^zone default$/, setting((zone) => `firewall-cmd --set-default-zone=${zone}`)],
   [/^user (\S+) in (\S+)$/, ({ now }, user, group) => (now ? [`usermod -aG ${group} ${user}`] : [])],
   [/^file (\S+) mode$/, setting((mode, path) => `chmod ${mode} ${path}`)],

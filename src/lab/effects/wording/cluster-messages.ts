@@ -35,7 +35,7 @@ export const CLUSTER_PHRASES: readonly Phrase[] = [
   when('members *', /^(?!false$)\S+$/, ['the group $1 has only $v', '$1 그룹에 $v 리소스만 있습니다']),
   either(
     'members *',
-    ['the group $1 starts in the order $v', '$1 그룹이 $v 순서로 시작됩니다'],
+    ['the group $1 starts in the order $l', '$1 그룹이 $l 순서로 시작됩니다'],
     ['there is no group $1', '$1 그룹이 없습니다'],
   ),
 

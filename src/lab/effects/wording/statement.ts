@@ -33,12 +33,13 @@ export function statementOf(key: string, value: Value, resource = ''): Translate
   const names = phrase.key.exec(key) ?? [];
   const fill = (_: string, mark: string) => {
     if (mark === 'r') return resource;
+    if (mark === 'l') return shortened(String(value).replaceAll(' ', ', '));
     return shortened(mark === 'v' ? String(value) : (names[Number(mark)] ?? ''));
   };
 
   return inBoth((language) => {
     const text = (value === false ? phrase.absent : phrase.present)[language];
     const template = typeof value === 'boolean' ? text.replace(/ ?\(\$v\)/, '') : text;
-    return withPlainNames(template.replace(/\$([\dvr])/g, fill));
+    return withPlainNames(template.replace(/\$([\dvlr])/g, fill));
   });
 }
