@@ -23,7 +23,7 @@ for (const [name = '', ...patterns] of rows)
       else if (pattern.startsWith('>')) expect(stdout).toMatch(new RegExp(pattern.slice(1)));
       else expect(cause).toMatch(new RegExp(pattern));
     if (!patterns.some((pattern) => pattern.includes('more remained')))
-      expect(stdout).toMatch(/^This (meets the goal|repairs it) from where you are now\./m);
+      expect(stdout).toMatch(/^(Caution: .* )?This (meets the goal|repairs it) from where you are now\./m);
   });
 
 test("a question's answer is not given away", RELEASE_ONLY, async () => {
