@@ -41,6 +41,7 @@ describe('an exercise becomes a lab that is proved, and that grades other attemp
       expect(findings.flatMap((each) => each.problems.map((problem) => problemText(problem, 'en')))).toEqual([]);
 
       if (file in PROMISES) expect(files['lab.yaml']).toContain(PROMISES[file]);
+      if (file === 'strikes.md') expect(files['solution.sh']).toMatch(/debug-stop.*debug-stop.*cleanup/s);
 
       const lab = readLab(null, files);
       const start = await labWorld(lab, 1, find);
@@ -115,7 +116,7 @@ test('whatever the lab does not check is listed, and the proof warns of it too',
   expect(notes.map(({ message }) => message.en)).toEqual([
     'these fields of the front matter were left out: author',
     'not played or checked, since the text warns against it: userdel -r root',
-    'not played or checked, since it is in a sentence, and the steps are in blocks: getent passwd',
+    'not played or checked, since it is in a sentence or a table, and the steps are in blocks: getent passwd',
     'not played or checked, since it only cleans up after the exercise: userdel kim',
     "this block wasn't read as commands or as a file's text, so it isn't checked",
     'what follows this command was taken for its output: /opt/tool --go',
@@ -232,6 +233,21 @@ test.each([
     expect((await checkLab(files, { find, only: ['exam'] })).holds).toBe(isAccepted);
   },
 );
+
+test('a service that Quorate lacks is not blamed on the author', RELEASE_ONLY, async () => {
+  const { problems, notes } = await imported(
+    'a1-2# dnf install nginx squid\na1# pcs resource create cache systemd:squid',
+  );
+  expect(problems.map(({ message }) => message.en).join()).toContain(
+    "cache can't run in Quorate: the package squid is not simulated",
+  );
+  expect(notes.map(({ message }) => message.en).join()).toContain('Warning: the package squid is not simulated');
+});
+
+test("the author's pause stays in the solution", async () => {
+  const { files } = await imported('node1# groupadd a\nnode1# sleep 7\nnode1# groupadd b');
+  expect(files['solution.sh']).toBe('node1# groupadd a\nwait# 7\nnode1# groupadd b\n');
+});
 
 test('a command that fails on the guessed node is typed where it works', async () => {
   const { files, problems } = await imported(

@@ -1,7 +1,9 @@
 /** Tells the commands that an exercise only mentions from those that its reader types. */
+import { capitalPlaceholders } from './capital-placeholders';
+import { forbidsLast, forbidsNext } from './prohibitions';
 
 /**
- * `inline`: in a sentence, although the exercise has its steps in blocks. `pattern`: with placeholders. `elsewhere`: for another
+ * `inline`: in a sentence or a table, although the exercise has its steps in blocks. `pattern`: with placeholders. `elsewhere`: for another
  * distribution or an older pcs, beside the command for this one.
  */
 export type Aside = 'forbidden' | 'conditional' | 'cleanup' | 'inline' | 'pattern' | 'elsewhere';
@@ -12,8 +14,6 @@ const NOT_AFTER =
   /^ (?:(?:is|are) (?:forbidden|not allowed)|must (?:not|never))|^[^,]{0,30}(?:(?<!잊)지 (?:마|말|않)|면 안|금지)/;
 const CONDITION =
   /^\W*(?:if|in case|should (?:you|it)|to (?:start over|undo|reset))\b|(?:실패|문제|오류|잘못|처음부터)[^,]*(?:면|경우)/i;
-const NOT_THIS_BLOCK =
-  /\b(?:never|do not|don['’]t|must not) (?:run|type|use|do|execute|try)\b[^,]*:$|(?:다음|아래)[^,]*(?:(?<!잊)지 (?:마|말)|면 안|금지)/i;
 const ONLY_IF =
   /^\W*(?:alternatively\b|or\W*$|또는\W*$|or,? (?:if|use|with|you)\b|to (?:start (?:over|again)|undo)\b|if\b[^,]*\b(?:wrong|mistake|stuck|start (?:over|again))\b|if (?:something|anything|that|this|you)\b[^,]*\bfails\b)|처음부터 다시|잘못 \S+다면/i;
 const ON_ERROR =
@@ -21,7 +21,7 @@ const ON_ERROR =
 const SYNTAX =
   /^[^\p{L}]*(?:(?:the )?(?:general |basic |command )?(?:syntax|usage)(?: is)?(?: as follows)?|형식|구문|사용법)[^\p{L}]*$/iu;
 const APPENDIX =
-  /^#+ [^\p{L}]*(?:(?:troubleshooting|(?:useful|common|other) (?:\w+ )?commands|(?:유용한|기타|주요) 명령어?)[^\p{L}]*$|option [2-4B-D]\b)/iu;
+  /^#+ [^\p{L}]*(?:(?:troubleshooting|(?:command|quick) reference|cheat ?sheet|명령어? (?:요약|모음)|(?:useful|common|other) (?:\w+ )?commands|(?:유용한|기타|주요) 명령어?)[^\p{L}]*$|option [2-4B-D]\b)/iu;
 const CLEANUP =
   /^#+ (?:(?:step )?\d+\W+)?(?:clean(?:ing)?[ -]?up|tear ?down|(?:실습 |환경 )?정리(?:하기)?|원상 ?복구)\W*$/i;
 
@@ -30,6 +30,11 @@ const sentencesOf = (prose: string) =>
     .replace(/`[^`]*`/g, 'CODE')
     .replace(/\*/g, '')
     .split(SENTENCE_END);
+
+const statementsIn = (prose: string) =>
+  sentencesOf(prose.replace(/\([^)]*\)/g, '').replace(/\b_+|_+\b/g, ''))
+    .map((each) => each.replace(/\s+/g, ' ').trim())
+    .filter(Boolean);
 
 /** What the words on both sides of some inline code say about it. */
 export function inlineAside(before: string, after: string): Aside | undefined {
@@ -42,7 +47,11 @@ const TELLS_BEFORE =
   /(?::|\b(?:run|type|execute|enter|issue|with|using|running|followed by|CODE,? (?:and|then|and then))|^\s*(?:[-*]|\d+[.)])?)\s*$/i;
 const TELLS_AFTER = /^ ?(?:명령어?)?(?:[을를도]? ?(?:실행|입력|수행)(?!하면)|으?로 )/;
 const ONLY_OFFERS =
-  /\b(?:can|could|may|might|would|later|tip|hint|note|optional\w*|example|why|what|was|were)\b|수 있|려면|참고|힌트|예:|^\s*>/i;
+  /\b(?:can|could|may|might|would|later|tip|hint|note|optional\w*|consider|example|why|what|was|were)\b|수 있|려면|참고|힌트|예:|^\s*>/i;
+/** The items of such a list are suggestions. */
+const OFFERING_LIST = /(?:\b(?:consider|optional\w*|alternatives?)\b|고려)[^.\n]*:\**\n\n?[-*] (?:.|\n(?!\n))*$/i;
+/** A table whose rows aren't numbered is for looking things up. */
+const REFERENCE_ROW = /(?:^|\n) *\|(?![ *]*(?:step )?\d).*$/i;
 /** Short commands that change something, and need no more words. */
 const SHORT_COMMAND =
   /--reload$|^(?:sudo )?(?:systemctl (?:daemon-reload|reboot|poweroff)|pcs (?:node (?:un)?standby|cluster (?:start|stop|sync|enable)|(?:resource|stonith) (?:cleanup|refresh)|acl enable)|(?:useradd|groupadd|passwd|modprobe|setenforce|killall|pkill|targetcli) \w\S*|(?:exportfs|mount|sysctl|dracut|vgchange) -\S+|\S+ \/\S+)$/;
@@ -58,15 +67,23 @@ export function isInstruction(before: string, command: string, after: string): b
   return (isWhole || standsAlone) && isTold && !ONLY_OFFERS.test(opening + ending);
 }
 
+/** Whether the list or table that some prose ends in gives no steps. */
+export const isForReference = (prose: string): boolean => OFFERING_LIST.test(prose) || REFERENCE_ROW.test(prose);
+
 /** "If you have no fence device, …" holds for a cluster that the text builds without one. */
 export const isNeededHere = (command: string, text: string): boolean =>
   command.includes('stonith-enabled=false') && text.includes('cluster setup') && !/stonith (create|sbd)/.test(text);
 
-/** What the prose before a block says about it. */
-export function blockAside(prose: string): Aside | undefined {
-  const sentences = sentencesOf(prose.replace(/\([^)]*\)/g, ''));
-  const last = sentences.findLast((each) => each.trim())?.trim() ?? '';
-  if (NOT_THIS_BLOCK.test(last)) return 'forbidden';
+/** What the prose around a block says about it. */
+export function blockAside(before: string, after: string): Aside | undefined {
+  const paragraph =
+    before
+      .trim()
+      .split(/\n\s*\n/)
+      .at(-1) ?? '';
+  if (forbidsNext(statementsIn(paragraph)) || forbidsLast(statementsIn(after)[0])) return 'forbidden';
+
+  const last = statementsIn(before).at(-1) ?? '';
   if (SYNTAX.test(last)) return 'pattern';
   return ONLY_IF.test(last) || ON_ERROR.test(last) ? 'conditional' : undefined;
 }
@@ -80,11 +97,16 @@ export function sectionAside(heading: string, text: string): Aside | undefined {
     : undefined;
 }
 
+/** Whether comments warn against the commands that they belong to. */
+export const isWarning = (comments: readonly string[]): boolean =>
+  forbidsNext(comments.flatMap((comment) => statementsIn(comment.replace(/^[\s#]+/, ''))));
+
 /** A comment such as "# or" offers its command in place of the one before. */
 export const commentAside = (comments: readonly string[]): Aside | undefined =>
   /^#+ ?(?:or\b|alternatively\b|또는)/i.test(comments[0] ?? '') ? 'conditional' : undefined;
 
-const PLACEHOLDER = /[\s=/@]<\p{L}[\p{L}\d _-]*>|^(?:sudo )?pcs .*\s(?:\[[\p{L}-][^\]]*\]|\{[\p{L}_ -]+\}|\.{2,3}$)/u;
+const PLACEHOLDER =
+  /[\s=/@]<\p{L}[\p{L}\d _-]*>|[\s=](?:\.{3}|…)(?:\s|$)(?<!^echo .*)|^(?:sudo )?pcs .*\s(?:\[[\p{L}-][^\]]*\]|\{[\p{L}_ -]+\}|\.{2,3}$)/u;
 
 /** Commands for other systems, each with the one that takes its place here. */
 const COUNTERPARTS: readonly (readonly [other: RegExp, own: RegExp])[] = [
@@ -97,5 +119,6 @@ const COUNTERPARTS: readonly (readonly [other: RegExp, own: RegExp])[] = [
 export function commandAside(command: string, text: string): Aside | undefined {
   const [first = ''] = command.replaceAll('\\\n', ' ').split('\n', 1);
   if (PLACEHOLDER.test(first.replace(/"[^"]*("|$)|'[^']*('|$)|\s#.*/g, ''))) return 'pattern';
+  if (capitalPlaceholders(command).length > 0) return 'pattern';
   return COUNTERPARTS.some(([other, own]) => other.test(first) && own.test(text)) ? 'elsewhere' : undefined;
 }

@@ -80,6 +80,8 @@ const LABEL_BEFORE =
   /(?:^|[([|:]|\. | [-–—] )[^\p{L}]*(?:(?:now|then|next|and|only|just|for|run|do|this|the|step \d+\W*|[가나다라마바]\.),? )*$/iu;
 const LABEL_AFTER =
   /^(?: ?(?:only|terminal|side|setup|steps|configuration|노드|서버|모두|공통|작업|설정|구성|준비|실행|전용|측|만))*(?: ?\([^)]*\))?(?: ?[)\]|]|:(?! *[\w.-]*\d)| [-–—] |\.(?: |$)|[^\p{L}\d]*$)/iu;
+/** "The cluster (a, b) is running" only introduces its nodes. */
+const SUBJECT_AFTER = /^\)(?: (?:is|are|has|have|runs?|gets?|already)\b|[이가은는] )/;
 /** "It should run on web2" says where a service is, and "not on web2" where nothing is typed. */
 const NO_PLACE_BEFORE =
   /\b(?:runs|running|started|mounted|stays?|away|moves?|not|never|accessible|visible|(?:should|must|will|normally|always) run) (?:only )?\w+ (?:the |only )?$/i;
@@ -147,7 +149,7 @@ function directionsIn(paragraph: string, cast: Cast): Direction[] {
     if (/\b(On|From) (the )?$/.test(before)) settledUntil = to + after.search(/[.;] |\bthen\b|\band on\b|$/);
 
     const isPlace = PLACE_BEFORE.test(before) || PLACE_AFTER.test(after) || ADVERB.test(noun + after);
-    const isDeclaration = /\d\.\d+\.\d/.test(noun + after) && !/:\s*$/.test(after);
+    const isDeclaration = (/\d\.\d+\.\d/.test(noun + after) && !/:\s*$/.test(after)) || SUBJECT_AFTER.test(after);
     const isLabel = !isDeclaration && LABEL_BEFORE.test(before) && LABEL_AFTER.test(after);
     const opensHeading = /^#+ (?:\d\S* )?$/.test(before) && cast.machines.has(noun.replace(/[. (].*/, ''));
     const isAdded = FURTHER_BEFORE.test(before) || FURTHER_AFTER.test(after);

@@ -1,4 +1,4 @@
-import { type Aside, inlineAside, isInstruction } from './asides';
+import { type Aside, inlineAside, isForReference, isInstruction } from './asides';
 import { fileToWrite } from './described-edits';
 import { isInputFor, partitionedDisk } from './dialogues';
 import type { IsCommand } from './known-commands';
@@ -169,6 +169,9 @@ const isEditor = (entry?: Entry) => editedFile(entry?.command ?? '') !== undefin
 /** Inline code, which may go on in the next line. Every span is matched, so that the words between two are never taken for one. */
 const SPAN = /(`{1,2})((?:[^`\n]|\n(?!\s*\n))+)\1/g;
 
+/** How far before some inline code its list may be introduced. */
+const LEAD_MAX = 600;
+
 /** The commands in some sentences. */
 export function inlineEntries({ lines, line: first }: Part, isCommand: IsCommand): Entry[] {
   const text = lines.join('\n');
@@ -188,7 +191,9 @@ export function inlineEntries({ lines, line: first }: Part, isCommand: IsCommand
     return {
       ...start,
       aside: inlineAside(before, after),
-      isInstruction: isInstruction(before, start.command, after),
+      isInstruction:
+        isInstruction(before, start.command, after) &&
+        !isForReference(text.slice(Math.max(0, index - LEAD_MAX), index)),
       command: plain(start.command),
       line,
       comments: [],

@@ -1,4 +1,4 @@
-import { type Aside, blockAside, commandAside, commentAside, isNeededHere, sectionAside } from './asides';
+import { type Aside, blockAside, commandAside, commentAside, isNeededHere, isWarning, sectionAside } from './asides';
 import type { Cast } from './cast';
 import { isInputFor } from './dialogues';
 import { type Edit, editOf, editsInProse, isFileText, proseOf } from './edits';
@@ -34,6 +34,15 @@ const FAILS =
 const BUILDS =
   /^(sudo )?(dnf|yum|targetcli|firewall-cmd|sed|mkfs|useradd|usermod|exportfs|semanage|[lpv][vg]create|systemctl enable|pcs (acl|constraint|.*\b(create|add|setup)))\b/;
 
+/** A warning in a comment is for its own line, or for those up to the next comment or empty line. */
+function isWarnedOf(entries: readonly Entry[], at: number): boolean {
+  const first = entries.findLast(
+    ({ comments }, index) => index <= at && (comments.length > 0 || entries[index - 1]?.output.includes('')),
+  );
+  const remark = /^[^\n'"]*\s(#.*)/.exec(entries[at]?.command ?? '')?.slice(1);
+  return isWarning(first?.comments ?? []) || isWarning(remark ?? []);
+}
+
 /** Every command in each part, typed or not. */
 function allEntries(text: string, isCommand: IsCommand): (readonly [Part, Entry[]])[] {
   const parts = partsOf(text, isCommand);
@@ -47,13 +56,14 @@ function allEntries(text: string, isCommand: IsCommand): (readonly [Part, Entry[
       const comments = entries.slice(0, at + 1).findLast((each) => each.comments.length > 0)?.comments ?? [];
       const own = isOtherSystem([heading, caption, ...comments]) ? 'elsewhere' : commandAside(entry.command, text);
       const said =
-        entry.aside ??
+        (isWarnedOf(entries, at) ? 'forbidden' : entry.aside) ??
         sectionAside(heading, text) ??
         commentAside(entry.comments) ??
         (entry.isInstruction ? undefined : aside);
       return { ...entry, aside: said === 'conditional' && isNeededHere(entry.command, text) ? own : (said ?? own) };
     });
 
+  const proseAt = (at: number) => (parts[at]?.kind === 'prose' && parts[at]?.lines.join('\n')) || '';
   let previous: Entry | undefined;
   const inBlocks = parts.map((part, at) => {
     if (part.kind === 'prose') return [];
@@ -64,14 +74,14 @@ function allEntries(text: string, isCommand: IsCommand): (readonly [Part, Entry[
       return [];
     }
 
-    const prose = (parts[at - 1]?.kind === 'prose' && parts[at - 1]?.lines.join('\n')) || '';
+    const prose = proseAt(at - 1);
     const read = entriesOf(
       SHOWS_OUTPUT.test(prose.trim()) && SHELL.test(part.info) ? { ...part, info: 'text' } : part,
       isCommand,
     );
     const entries = isWrittenNotTyped(part, read, { prose, previous }, isCommand) ? [] : read;
     previous = entries.at(-1);
-    return marked(entries, blockAside(prose), prose.trim().split('\n').at(-1));
+    return marked(entries, blockAside(prose, proseAt(at + 1)), prose.trim().split('\n').at(-1));
   });
   const typed = inBlocks.flat().filter(({ aside }) => !aside);
   // A sentence often names the command that a block spells out.

@@ -101,6 +101,11 @@ it('supplies a package only where the text does not install it', async () => {
   expect(before.match(/.*install httpd/g)).toEqual(['a2# dnf -y install httpd']);
 });
 
+it('supplies a package that is used before another one pulls it in', async () => {
+  const { before } = await readGuide(block('a1# pvcreate /dev/vdb', 'a1# dnf install pcs pacemaker fence-agents-all'));
+  expect(before).toContain('install lvm2');
+});
+
 it.each([
   '{% highlight bash %}\npcs node standby a1\n{% endhighlight %}',
   '1. ```bash\n   pcs node standby a1\n   ```',

@@ -4,12 +4,13 @@ import { planSite } from '../../lab/format/site/plan';
 import { readSite } from '../../lab/format/site/read-site';
 import type { Translated } from '../../text/translated';
 import { yamlText } from '../lab-yaml';
+import { TRIES_FAILOVER } from '../proposals/failover-effects';
 import { hostsOf } from '../site/machines';
 import { withAssumedAnswers } from './assumed-answers';
 import { asidesIn, type Command } from './exercise';
 import { labText } from './lab-text';
 import { IMPORT } from './messages';
-import { asideNotes, outputNotes } from './notes';
+import { asideNotes, outputNotes, strayNotes } from './notes';
 import { type Omission, omissionsIn } from './omissions';
 import { withValues } from './placeholders';
 import { onOwnSite, readDocument } from './reading';
@@ -49,6 +50,13 @@ async function staged(text: string, file: string, given?: TopologyFile) {
   return { ...staging, document, topology: given ?? readSite(yamlText(staging.topology), 'topology') };
 }
 
+/** A guide may test its cluster only in words, such as "now switch off a node". */
+function failoverNotes(file: string, steps: readonly Command[]): Problem[] {
+  const setup = steps.findIndex(({ command }) => command.includes('cluster setup'));
+  if (setup < 0 || steps.slice(setup).some(({ command }) => TRIES_FAILOVER.test(command))) return [];
+  return [problemIn(file, IMPORT.untriedFailover(), steps.at(-1)?.line)];
+}
+
 /** Reads a text without playing it. Throws LabError if it has neither machines nor commands, or exceeds a limit. */
 export async function readGuide(text: string, { file = 'guide', topology }: Options = {}): Promise<Guide> {
   const written = await staged(text, file, topology);
@@ -71,7 +79,12 @@ export async function readGuide(text: string, { file = 'guide', topology }: Opti
     title,
     markdown: labText(passages, { title }),
     steps,
-    unplayed: [...asideNotes(file, asides), ...outputNotes(file, steps)],
+    unplayed: [
+      ...asideNotes(file, asides),
+      ...strayNotes(file, passages, asides, isCommand),
+      ...outputNotes(file, steps),
+      ...failoverNotes(file, steps),
+    ],
     omissions: omissionsIn(passages, steps, asides),
   };
 }

@@ -88,6 +88,7 @@ export async function importExercise(exercise: Exercise, options: ImportOptions)
     'solution.sh': solutionText(steps, language),
   };
 
+  const dead = await deadServices(begun, rehearsal.end, { file, steps: solution }, text);
   const uneven = unevenNotes(file, passages, start.nodes, idle);
   const notes = [
     ...uneven,
@@ -95,9 +96,9 @@ export async function importExercise(exercise: Exercise, options: ImportOptions)
     ...(matter.unused.length > 0 ? [problemIn(file, IMPORT.frontMatter(matter.unused.join(', ')))] : []),
     ...[...unsupplied].map(([what, why]) => problemIn(file, IMPORT.unsupplied(what, why))),
     ...readingNotes(file, passages, asidesIn(source.text, isCommand), isCommand),
-    ...gradingNotes(file, rehearsal, proposed),
+    // The weaknesses of a dead service would only bury its cause.
+    ...gradingNotes(file, rehearsal, dead.length > 0 ? { ...proposed, weaknesses: [] } : proposed),
   ];
-  const dead = await deadServices(begun, rehearsal.end, { file, steps: solution }, text);
   const failovers = proposed.failedTakeovers.map((seen) => problemIn(file, IMPORT.noFailover(seen), uneven[0]?.line));
   const problems = [
     ...failedLines(file, steps),

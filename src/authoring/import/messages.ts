@@ -8,7 +8,10 @@ const ASIDES: Readonly<Record<Aside, Translated>> = {
   cleanup: { ko: '실습을 정리하는 명령이므로', en: 'since it only cleans up after the exercise' },
   pattern: { ko: '값 대신 자리 표시자가 있는 명령이므로', en: 'since it has placeholders instead of values' },
   elsewhere: { ko: '다른 배포판이나 이전 버전용 명령이므로', en: 'since it is for another distribution or version' },
-  inline: { ko: '코드 블록이 아닌 문장 속의 명령이므로', en: 'since it is in a sentence, and the steps are in blocks' },
+  inline: {
+    ko: '코드 블록이 아닌 문장이나 표 속의 명령이므로',
+    en: 'since it is in a sentence or a table, and the steps are in blocks',
+  },
 };
 
 /** What keeps an exercise, or one of its lines, from being imported. */
@@ -173,6 +176,28 @@ export const IMPORT = {
       en: [
         `not played or checked, ${ASIDES[aside].en}: ${commands}`,
         'if one is a step, put it into a code block among the others, and import again',
+      ],
+    }),
+  stray: (command: string) =>
+    say({
+      ko: [
+        `명령처럼 보이지만 실행하지 않았습니다: ${command}`,
+        '실습의 한 단계라면 다른 명령과 같은 형식으로 코드 블록에 씁니다.',
+      ],
+      en: [
+        `not played, although it looks like a command: ${command}`,
+        'if it is a step, write it in a code block like the others',
+      ],
+    }),
+  untriedFailover: () =>
+    say({
+      ko: [
+        '노드를 내리거나 서비스를 옮기는 명령이 없습니다. 문장으로만 설명한 페일오버는 실행하지 않습니다.',
+        'pcs node standby 같은 명령을 추가합니다.',
+      ],
+      en: [
+        'no command takes a node down or moves a service; a failover that only sentences describe is not played',
+        'add a command such as pcs node standby',
       ],
     }),
   unread: () =>

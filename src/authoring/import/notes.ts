@@ -7,23 +7,20 @@ import { scopeOf } from './command-scope';
 import type { Entry } from './entries';
 import type { Command, Passage } from './exercise';
 import type { IsCommand } from './known-commands';
-import { isBareCommand } from './line-kinds';
 import { IMPORT } from './messages';
 import type { Rehearsal } from './rehearse';
+import { strayLines } from './stray-lines';
 
 const listOf = (entries: readonly Entry[]) =>
   [...new Set(entries.map(({ command }) => command.split('\n', 1)[0]))].join(' · ');
 
-/** The lines of prose that look like commands behind a bullet, a number, a label or the bar of a table. */
-function strayLines({ part: { kind, lines, line } }: Passage, isCommand: IsCommand) {
-  if (kind === 'code') return [];
-
-  return lines.flatMap((text, at) => {
-    const pieces = text.includes('`') ? [] : text.split(/^[\s>*#$•-]+|^\s*\d+[.)] |: |\|/);
-    const command = pieces.find((piece) => isBareCommand(piece, isCommand));
-    return command ? { command: command.trim(), line: line + at } : [];
-  });
-}
+export const strayNotes = (
+  file: string,
+  passages: readonly Passage[],
+  asides: readonly Entry[],
+  isCommand: IsCommand,
+): Problem[] =>
+  strayLines(passages, asides, isCommand).map(({ command, line }) => problemIn(file, IMPORT.stray(command), line));
 
 export const asideNotes = (file: string, asides: readonly Entry[]): Problem[] =>
   [...groupBy(asides, ({ aside }) => aside)].flatMap(([aside, alike]) =>
@@ -80,9 +77,7 @@ export function readingNotes(
   });
   return [
     ...asideNotes(file, asides),
-    ...passages
-      .flatMap((passage) => strayLines(passage, isCommand))
-      .map(({ command, line }) => problemIn(file, IMPORT.aside('inline', command), line)),
+    ...strayNotes(file, passages, asides, isCommand),
     ...unread.map(({ part }) => problemIn(file, IMPORT.unread(), part.line)),
     ...outputNotes(file, commands),
   ];
@@ -98,10 +93,11 @@ export const visibleAnswerNotes = (file: string, passages: readonly Passage[], i
 /** What was played, but isn't demanded of students. */
 export function gradingNotes(
   file: string,
-  { idle, unwritten }: Rehearsal,
+  { idle, unwritten, unsimulated }: Rehearsal,
   { unnoticed, unchecked, weaknesses }: Proposed,
 ): Problem[] {
   return [
+    ...[...unsimulated].map(([entry, said]) => problemIn(file, IMPORT.unsimulated(listOf([entry]), said), entry.line)),
     ...weaknesses.map((text) => problemIn(file, IMPORT.tolerated(text))),
     ...[...groupBy(unnoticed, ({ line, command }) => `${line} ${command}`).values()].map((alike) => {
       const [{ user, command, line }] = alike;

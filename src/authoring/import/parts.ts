@@ -55,6 +55,8 @@ const withoutHtml = (line: string) =>
 
 class BlockFinder {
   readonly #hasFences: boolean;
+  /** The text has had root's prompt outside its fences. */
+  #hasLoosePrompts = false;
 
   constructor(
     readonly lines: readonly string[],
@@ -78,12 +80,22 @@ class BlockFinder {
     const isCode = this.#isPrompted(line) || isFileLine(line);
     if (isIndented(line) && isBlank(this.lines[at - 1]) && (isCode || this.isCommand(line))) return this.#indented(at);
     if (this.#hasFences) {
-      // Here `#` begins a heading, and a sentence may begin with a program's name.
+      if (this.#isLoosePrompt(line)) {
+        this.#hasLoosePrompts = true;
+        return this.#unmarked(at);
+      }
+
+      // Any other `#` begins a heading, and a sentence may begin with a program's name.
       const typed = promptOf(line)?.command ?? (UNFENCED.test(line) ? line.replace(/^# /, '') : '');
       const isTyped = /^\s*\[\w+@/.test(line) ? isCode : isBareCommand(typed, this.isCommand) && !line.includes('`');
       return isTyped ? this.#unmarked(at) : undefined;
     }
     return isCode || isBareCommand(line, this.isCommand) ? this.#unmarked(at) : undefined;
+  }
+
+  #isLoosePrompt(line: string): boolean {
+    if (!isRootLine(line, this.isCommand) || !isBareCommand(line.trim().slice(1), this.isCommand)) return false;
+    return !line.includes('`') && (this.#hasLoosePrompts || UNFENCED.test(line) || /\s(--?|\/)\w/.test(line));
   }
 
   #promptedCommand(line: string): string | undefined {
@@ -142,7 +154,9 @@ class BlockFinder {
       }
 
       openBraces += Number(/\{\s*$/.test(line)) - Number(/^\s*\}/.test(line));
-      const isBreak = (isBlank(line) && openBraces <= 0) || isSentence(line);
+      const isInFile =
+        openBraces > 0 || (hasPrompts && isFileLine(lines[end - 1] ?? '') && isFileLine(lines[end + 1] ?? ''));
+      const isBreak = (isBlank(line) && !isInFile) || isSentence(line);
       const isMarkup = FENCE.test(line) || (/^#{2,} /.test(line) && !isFileLine(lines[end + 1] ?? ''));
       if (end > at && (isMarkup || (isBreak && !this.#dialogueGoesOn(end)))) break;
     }

@@ -1,6 +1,7 @@
-/** The reader of a guide puts the values of their own machines in place of `<node1>` or `<virtual-ip>`. */
+/** The reader of a guide puts the values of their own machines in place of `<node1>` or `VIRTUAL_IP`. */
 import type { Site } from '../../lab/format/site/plan';
 import type { Translated } from '../../text/translated';
+import { capitalPlaceholders } from './capital-placeholders';
 import type { Entry } from './entries';
 import { asidesIn } from './exercise';
 import { ASSUMED } from './messages';
@@ -10,7 +11,7 @@ const PLACEHOLDER = /<\p{L}[\p{L}\d _-]*>/gu;
 const NUMBERED_NODE = /^(?:ip|address|hostname)*(?:node|server|host)0?(\d)(?:ip|address|hostname|name|fqdn)*$/;
 const ANY_NODE = /^(?:active|current|primary)*(?:node|host)(?:name)?$/;
 /** Without a name, these act on the node where they are typed. */
-const ACTS_LOCALLY = /\bpcs (node (un)?standby|cluster (stop|start)) </;
+const ACTS_LOCALLY = /\bpcs (node (un)?standby|cluster (stop|start)) [<A-Z]/;
 
 interface Values extends Pick<Staging, 'nodes' | 'password'> {
   readonly site: Site;
@@ -38,6 +39,7 @@ function valueFor(placeholder: string, { command }: Entry, document: Document, v
   if (number) return /ip|address/.test(name) ? card.address : node.name;
   if (ANY_NODE.test(name) && ACTS_LOCALLY.test(command)) return '';
   if (/^(vip|(virtual|floating|cluster)ip)(address)?$/.test(name)) return virtualAddress(document, site, card.address);
+  if (/^(hypervisor|kvmhost)(ip|address)*$/.test(name)) return site.hypervisor.address;
   if (/^(nic|(network)?interface(name)?)$/.test(name)) return card.name;
   if (/^(cidr|(cidr|sub)?netmask|prefix)$/.test(name)) return String(card.network.prefix);
   if (name.endsWith('password') && command.includes('hacluster'))
@@ -63,7 +65,7 @@ export function withValues(
   const lines = text.split(/\r*\n|\r/);
   const filled = new Map<string, string>();
   for (const entry of [...source.entries, ...patterns]) {
-    const own = (entry.command.match(PLACEHOLDER) ?? []).map(
+    const own = [...(entry.command.match(PLACEHOLDER) ?? []), ...capitalPlaceholders(entry.command)].map(
       (placeholder) => [placeholder, valueFor(placeholder, entry, document, values)] as const,
     );
     if (own.some(([, value]) => value === undefined)) continue;
@@ -71,7 +73,8 @@ export function withValues(
     const end = entry.line - 1 + entry.command.split('\n').length;
     for (const [placeholder, value = ''] of own) {
       filled.set(placeholder, value);
-      for (let at = entry.line - 1; at < end; at++) lines[at] = lines[at]?.replaceAll(placeholder, () => value) ?? '';
+      const whole = placeholder.startsWith('<') ? placeholder : new RegExp(`(?<!create )\\b${placeholder}\\b`, 'g');
+      for (let at = entry.line - 1; at < end; at++) lines[at] = lines[at]?.replaceAll(whole, () => value) ?? '';
     }
   }
 

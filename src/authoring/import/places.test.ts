@@ -56,6 +56,8 @@ describe('a direction', () => {
     [`${block('pcs node standby oak')}On the standby node:${block('sync')}`, 'oak oak'],
     [`On the active node:${block('pcs cluster stop', 'pcs cluster start')}`, 'oak oak'],
     [`대기 노드에서 확인합니다.${block('sync')}`, 'elm'],
+    [`Soon both nodes agree:${block('elm# crm_mon -1')}`, 'elm'],
+    [`Our pair (oak, elm) is up.${block('oak# sync')}Then:${block('oak# date')}`, 'oak oak'],
     [`## san.lab.test (10.1.0.7)${block('sync')}`, 'san'],
     [`Flush (likewise on elm):${block('sync')}Then:${block('date')}`, 'oak,elm oak'],
     [`${block('oak# date')}Do the same on elm:${block('elm# sync')}`, 'oak elm'],

@@ -114,8 +114,11 @@ export class Placer {
       // Authors show one node's prompt for what they have typed on all.
       const direction = remark ?? said;
       const isShownOnce = remark !== undefined || (hasOnePrompt && shell === hosts);
+      // Words that merely speak of the nodes add to a prompt only what every node needs.
+      const isMeant = !direction?.isVague || /^(node|software)$/.test(scopeOf(withoutSudo(command)) ?? '');
       const standsForAll =
         isShownOnce &&
+        isMeant &&
         direction?.machines.length !== 1 &&
         prompted.every((machine) => direction?.machines.includes(machine));
       const given = prompted.length === 0 || standsForAll ? direction : { machines: prompted };

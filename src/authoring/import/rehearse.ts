@@ -31,12 +31,15 @@ export interface Rehearsal {
   readonly ofUsers: ReadonlyMap<Command, string>;
   /** The lines of an edit that no step writes. */
   readonly unwritten: ReadonlyMap<Command, readonly string[]>;
+  /** What Quorate left out of a command that succeeded all the same. */
+  readonly unsimulated: ReadonlyMap<Command, string>;
   readonly end: World;
 }
 
 /** A cluster takes a while to notice these, so it can look idle just after them. */
 const NOTICED_LATE =
-  /pcs cluster (start|stop)|--start\b|stonith fence|^ssh .*(reboot|poweroff|shutdown)|sysrq-trigger|virsh (destroy|start|reset|shutdown|reboot)|^(systemctl )?(poweroff|halt|shutdown)|\bp?kill(all)?\b/;
+  /pcs cluster (start|stop)|--start\b|stonith fence|debug-stop|--force-stop|^ssh .*(reboot|poweroff|shutdown)|sysrq-trigger|virsh (destroy|start|reset|shutdown|reboot)|^(systemctl )?(poweroff|halt|shutdown)|\bp?kill(all)?\b/;
+const PAUSE = /^(sudo )?sleep \S+( +#.*)?$/;
 const NOT_FOUND = 127;
 const ASKS = /^(inactive|disabled|failed|no|0|)\s*$|\n\s*Active: /;
 const NOTICE_MS = 40_000;
@@ -67,6 +70,7 @@ export async function rehearse(
   const steps: Played[] = [];
   const idle: Command[] = [];
   const moved = new Map<Command, string>();
+  const unsimulated = new Map<Command, string>();
   let world = start;
   const waitUntil = (later: World, line: number) => {
     const seconds = Math.round((later.now - world.now) / 1000);
@@ -97,6 +101,11 @@ export async function rehearse(
       if (step.machine !== machine) moved.set(command, step.machine);
 
       let outcome = await outcomeOf(world, step);
+      if (outcome.status === 0 && PAUSE.test(command.command)) {
+        waitUntil(outcome.world, line);
+        break;
+      }
+
       let isLook = !(await hasEffect(world, step, outcome));
       if (outcome.status !== 0 || (isLook && !isIdle(world))) {
         const later = await atRest(outcome.status === 0 ? world : await afterIdling(world, NOTICE_MS));
@@ -107,6 +116,9 @@ export async function rehearse(
           outcome = again;
         }
       }
+
+      const lack = outcome.stderr.match(/^.*not simulated.*/gm)?.join(' · ');
+      if (outcome.status === 0 && lack) unsimulated.set(command, lack);
 
       if (outcome.status === 0) steps.push(...refusedInput(command, step, outcome));
       if (outcome.status !== 0 && !isExpected(command, step, outcome, world, isLook))
@@ -132,6 +144,7 @@ export async function rehearse(
     moved,
     ofUsers: writer.ofUsers,
     unwritten: writer.unwritten,
+    unsimulated,
     end,
   };
 }

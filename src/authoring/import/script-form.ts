@@ -15,7 +15,7 @@ const CHANGES_SHELL = /^(exit|logout|clear|history|ssh (-\S+ )*[\w@.-]+|(sudo )?
 export const accountOpenedBy = (command: string): string | undefined =>
   /^(?:sudo )?su(?: -l?)? (?!root$)(\w+)$/.exec(command)?.[1];
 /** These show something until they are interrupted. */
-const WATCHES =
+export const WATCHES =
   /^(watch |top$|man |while (true|:|sleep)|less |tail .*-f|journalctl .*-\w*f\b|ping (?!.*-c)|crm_mon(?!.*(-\w*1|--one-shot)))/;
 const ASKS_FOR_PASSWORD = /(?<=^|; |&& )(?:sudo )?passwd (\w+)(?=$| ?;| &&)/;
 const ASKS_FOR_CONSENT = /^pcs (stonith (sbd device setup|confirm)|quorum unblock)(?!.*--(force|yes))[^;&|]*$/;

@@ -96,15 +96,22 @@ export function packagePrerequisites(setting: Setting): Prerequisite[] {
   const ready = readyMachines(setting);
 
   const needs = [...setting.site.machines, setting.site.hypervisor].map(({ name: machine }) => {
-    const installations = captures(
-      setting.typed.flatMap((each) => (each.machine === machine ? each.text : [])),
-      INSTALLATION,
-    );
+    const commands = setting.typed.flatMap((each) => (each.machine === machine ? each.text : []));
+    const installations = captures(commands, INSTALLATION);
     const present = ready.includes(machine) ? ['pcs', 'pacemaker', 'firewalld'] : [];
     if (machine === setting.hypervisor) present.push(...VIRTUALIZATION);
-    const coming = closure(minimal, [...present, ...installations.flatMap(packagesNamedIn)]).map(({ name }) => name);
+    const named = installations.flatMap(packagesNamedIn);
+    // A package that only a later installation pulls in comes too late for its first use.
+    const comesInTime = (name: string) => {
+      const use = commands.findIndex((command) => ownerOf.get(command.replace(/ .*/s, '')) === name);
+      const earlier =
+        use < 0 || named.includes(name)
+          ? named
+          : captures(commands.slice(0, use), INSTALLATION).flatMap(packagesNamedIn);
+      return closure(minimal, [...present, ...earlier]).some((each) => each.name === name);
+    };
     const missing = neededOn(machine, setting, ownerOf).filter(
-      (name) => !coming.includes(name) && closure(minimal, [name]).length > 0,
+      (name) => closure(minimal, [name]).length > 0 && !comesInTime(name),
     );
 
     const unaided = installations.filter((command) => !command.includes('--enablerepo')).flatMap(packagesNamedIn);

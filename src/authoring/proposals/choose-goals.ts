@@ -218,7 +218,7 @@ export class GoalChooser {
   async #finished({ effects, kind }: Choice): Promise<ChosenGoal> {
     const { name } = effects[0];
     const goal = { ...goalOf(effects), ...(kind !== 'plain' && { [kind]: true }) };
-    if (kind === 'latched') goal.text = joined(goal.text, ONLY_ONCE);
+    if (kind === 'latched') goal.text = joined({ ...goal.text, ko: goal.text.ko.replace(/\.?$/, '.') }, ONLY_ONCE);
     if (kind === 'guard') return { name, goal, step: this.steps.length };
     // An effect that needs a moment belongs to the step that began it.
     const isThere = async (at: number) => {

@@ -1,8 +1,9 @@
-/** Membership, votes and fencing. */
+/** Membership, votes, fencing and capacities. */
 import { clustersOf } from '../../analysis/facts/clusters';
 import { fencedHosts } from '../../analysis/facts/meaning';
 import { worldFacts } from '../../analysis/facts/world-facts';
 import { entryOf } from '../../kernel/records';
+import { optionOf } from '../../lab/expressions/settings';
 import { quoteIfNeeded } from '../../shell/bash/quote';
 import { type Context, celMember, celText, type Effects, heldBy, shownBy } from './effect';
 import { primitivesOf } from './selectors';
@@ -25,6 +26,31 @@ function* fenceTargets(context: Context): Effects {
       seen: { check: { running: `${primitive.type} fences~${node}` } },
     };
   }
+}
+
+const HEEDS_CAPACITY = ['utilization', 'balanced', 'minimal'];
+
+/** Any of these strategies keeps a node from being overbooked. One that the task names is demanded as a setting. */
+function* capacities({ world, asksFor }: Context): Effects {
+  const strategy = optionOf(world, 'placement-strategy');
+  if (!HEEDS_CAPACITY.includes(strategy) || asksFor('placement-strategy', strategy)) return;
+
+  yield {
+    name: 'capacities',
+    subject: '',
+    rank: 'purpose',
+    text: () => ({
+      ko: '클러스터가 노드의 용량을 넘지 않게 리소스를 배치합니다.',
+      en: 'The cluster gives no node more than its capacity.',
+    }),
+    seen: {
+      holds: `option('placement-strategy') in [${HEEDS_CAPACITY.map(celText).join(', ')}]`,
+      otherwise: {
+        ko: '현재의 placement-strategy 값은 용량을 고려하지 않습니다.',
+        en: 'The present placement-strategy ignores capacities.',
+      },
+    },
+  };
 }
 
 export function* clusterEffects(context: Context): Effects {
@@ -58,6 +84,7 @@ export function* clusterEffects(context: Context): Effects {
     mustLast: typed.includes('pcs stonith '),
   };
   yield* fenceTargets(context);
+  yield* capacities(context);
   if (facts.votes !== members.length)
     yield heldBy('purpose', 'votes', '', `${subject}.votes == ${facts.votes}`, () => ({
       ko: `클러스터에 표가 ${facts.votes}개 있습니다.`,

@@ -46,10 +46,15 @@ function* nfsState({ primitive: { parameters }, selector, label }: Named, { worl
     if (!directory || !parameters.nfs_shared_infodir?.startsWith(`${directory}/`)) continue;
 
     const holds = `${celCall('parameter', selector, 'nfs_shared_infodir')}.startsWith(${celText(`${directory}/`)})`;
-    yield heldBy('purpose', 'nfs state', label, holds, () => ({
+    const effect = heldBy('purpose', 'nfs state', label, holds, () => ({
       ko: `NFS 서버가 상태 정보를 공유 스토리지의 ${directory} 아래에 저장합니다.`,
       en: `The NFS server keeps its state on the shared storage, below ${directory}.`,
     }));
+    const otherwise = {
+      ko: `NFS 서버의 nfs_shared_infodir 값이 ${directory} 아래의 디렉터리가 아닙니다.`,
+      en: `The NFS server has no nfs_shared_infodir below ${directory}.`,
+    };
+    yield { ...effect, seen: { holds, otherwise } };
   }
 }
 

@@ -15,7 +15,7 @@ export type GoalKind = 'plain' | 'guard' | 'latched';
 /** A shell command that succeeds on a machine, a condition, or a check of behaviour. */
 export type Observation =
   | { readonly on: string; readonly run: string }
-  | { readonly holds: string }
+  | { readonly holds: string; readonly otherwise?: Translated }
   | { readonly check: CheckFile };
 
 export interface Statement {

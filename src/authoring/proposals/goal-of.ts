@@ -38,8 +38,9 @@ export function goalOf(effects: readonly [Effect, ...Effect[]]): ProposedGoal {
   );
   const conditions = observations.flatMap((seen) => ('holds' in seen ? seen.holds : []));
   const holds = conditions.join(' && ');
+  const otherwise = observations.find((seen) => 'holds' in seen)?.otherwise ?? otherwiseOf(holds);
   const checks = [
-    ...(conditions.length > 0 ? [{ holds, otherwise: otherwiseOf(holds) }] : []),
+    ...(conditions.length > 0 ? [{ holds, otherwise }] : []),
     ...observations.flatMap((seen) => ('check' in seen ? seen.check : [])),
   ];
 

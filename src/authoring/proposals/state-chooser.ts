@@ -1,11 +1,12 @@
 import type { Goal } from '../../lab/format/model';
-import { type Entry, entriesIn, isHeld, selectorIn } from '../../lab/grading/state';
+import { type Entry, entriesIn, isHeld, selectorIn, unreadable } from '../../lab/grading/state';
 import { RELATION } from '../../lab/grading/state/resource';
 import type { World } from '../../world/world';
 import type { Attempt } from './attempt';
 import type { Context, GoalKind } from './effect';
 import { isGiven, isHeadStart, loosened } from './given';
 import { type Change, changesFrom } from './state-changes';
+import { byUsedPorts } from './used-ports';
 
 /** These are one way among others to an effect, so they are demanded only for a step that changes nothing else. */
 const MEANS = /^(file|disk|rule text|score)\b/;
@@ -78,7 +79,8 @@ export class StateChooser {
 
   /** Without a `with` where the direction is demanded too. */
   demanded(): Demanded[] {
-    const all = [...this.#demanded.values()];
+    const solved = { ...this.context, world: this.solved.end };
+    const all = [...this.#demanded.values()].flatMap((change) => byUsedPorts(change, solved));
     const pairOf = ({ subject, key }: Change) => [selectorIn(subject), RELATION.exec(key)?.[2]].sort().join();
     const directed = new Set(all.filter(({ key }) => key.startsWith('follows ')).map(pairOf));
     return all.filter((change) => !(change.key.startsWith('with ') && directed.has(pairOf(change))));
@@ -107,7 +109,7 @@ export class StateChooser {
       !selectorIn(subject) && key === change.key && value === change.value;
     for (const each of [...this.#changes.filter(isAlike), change]) {
       const asked = without ? loosened(each, without) : each;
-      const kind = isHeld(this.context.start, asked) ? 'guard' : 'plain';
+      const kind = isHeld(this.context.start, asked) && !unreadable(this.context.start, asked) ? 'guard' : 'plain';
       this.#demanded.set(idOf(each), { ...asked, kind, step: this.#stepOf(each) });
     }
   }

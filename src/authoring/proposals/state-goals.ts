@@ -22,7 +22,11 @@ function goalName({ subject, key, other }: Demanded): string {
 }
 
 function checkOf(entries: readonly Demanded[]) {
-  const subjects = [...groupBy(entries, ({ subject }) => subject)].map(([subject, own]) => ({
+  // Only the first difference is reported, and a wrong owner explains more than a wrong mode.
+  const ordered = entries.toSorted(
+    (one, other) => Number(one.key.endsWith(' mode')) - Number(other.key.endsWith(' mode')),
+  );
+  const subjects = [...groupBy(ordered, ({ subject }) => subject)].map(([subject, own]) => ({
     subject,
     wanted: Object.fromEntries(own.map(({ key, value }) => [key, value])),
   }));

@@ -6,7 +6,7 @@ import { hiddenError } from '../../authoring/import/hidden-error';
 import type { Omission } from '../../authoring/import/omissions';
 import { whereItWorks } from '../../authoring/import/other-reading';
 import { RoleFollower } from '../../authoring/import/role-follower';
-import { ScriptWriter } from '../../authoring/import/script-form';
+import { ScriptWriter, WATCHES } from '../../authoring/import/script-form';
 import { ENDS_MACHINE, endsRemoteMachine } from '../../authoring/import/shutdowns';
 import { entryOf } from '../../kernel/records';
 import { describeEffects, effectsBetween, principal } from '../../lab/effects';
@@ -103,6 +103,9 @@ export class Player {
     const before = this.simulation.world;
     const edited = editedFile(command.command);
     if (edited && !file) return this.#skip(line, `the edit of ${edited}, for which no lines were found`);
+
+    if (WATCHES.test(command.command.replace(/^sudo /, '')))
+      print(`# not played, since it runs until it is interrupted: ${command.command.split('\n', 1)[0]}`);
 
     for (const machine of this.#roles.machinesFor(command, before)) {
       const step = this.#writer.stepFor(command, machine, this.simulation.world);

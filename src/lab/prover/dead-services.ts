@@ -50,6 +50,14 @@ function isMeantToStop({ id, parents, meta }: SelectedResource, text: string, { 
   );
 }
 
+/** dnf goes on without a package that isn't simulated, so the lack shows only when a resource needs it. */
+async function lackOf(world: World, agent: string): Promise<string | undefined> {
+  const { unsimulatedContent, unsimulatedPackage } = await import('../../machine/packages/unsimulated');
+  const name = agent.replace(/.*:|\.service$/g, '').toLowerCase();
+  const machine = clustersOf(world)[0]?.machine;
+  return (machine && unsimulatedContent(machine, `${name}.service`)?.message) ?? unsimulatedPackage(name);
+}
+
 async function stoppedResources(start: World, end: World, script: Script, text: string): Promise<Dead[]> {
   const stoppedBefore = resourcesOf(start)
     .filter(isStopped)
@@ -60,12 +68,14 @@ async function stoppedResources(start: World, end: World, script: Script, text: 
     ['after', 'follows'].some((relation) => stateOf(end, `resource ${id}`).has(`${relation} ${other}`));
 
   const dead: Dead[] = [];
-  for (const { id } of stopped.filter((each) => !meant.includes(each))) {
+  for (const { id, agent } of stopped.filter((each) => !meant.includes(each))) {
     // What only waits for another stopped resource says nothing new.
     if ([...meant.map((each) => each.id), ...dead.map(({ name }) => name)].some((other) => waitsFor(id, other)))
       continue;
     const causes = await diagnose(end, { kind: 'resource', resource: id });
-    dead.push({ name: id, mistake: PROOFS.stopped(id, joined(...causes.slice(0, 1).map((cause) => cause.text))) });
+    const cause = joined(...causes.slice(0, 1).map((each) => each.text));
+    const lack = cause.en.includes('not simulated') ? cause.en : await lackOf(end, agent);
+    dead.push({ name: id, mistake: lack ? PROOFS.unsimulated(id, lack) : PROOFS.stopped(id, cause) });
   }
   return dead;
 }

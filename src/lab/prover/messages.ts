@@ -20,6 +20,17 @@ export const PROOFS = {
         `correct the commands or, if you intend this, say in the text that ${id} stays stopped`,
       ],
     }),
+  unsimulated: (id: string, lack: string) =>
+    say({
+      ko: [
+        `${id} 리소스는 Quorate에서 실행할 수 없습니다: ${lack}`,
+        'Quorate의 한계이며, 명령은 옳을 수 있습니다. 다른 서비스로 바꿉니다.',
+      ],
+      en: [
+        `${id} can't run in Quorate: ${lack}`,
+        'the commands may be right, but Quorate lacks this; use another service',
+      ],
+    }),
   unserved: (id: string, symptom: Translated) =>
     say({
       ko: [

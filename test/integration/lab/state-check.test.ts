@@ -23,6 +23,25 @@ test('only the newest ruleset takes a port for its firewall service', async () =
   expect(stateFailure(check, world, RULESETS.timers)).not.toBeNull();
 });
 
+test('a port is open if a range has it', async () => {
+  const world = await typed(pair, 'firewall-cmd --add-port=7000-7005/udp');
+  expect(verdict(world, 'node1', 'firewall 7003/udp', true)).toBe('met');
+  expect(verdict(world, 'node1', 'firewall 7003/tcp', true)).toMatch(/lacks/);
+});
+
+test('a label stands for its own device only', async () => {
+  const commands = [
+    'truncate -s 400M /a /b',
+    'losetup /dev/loop0 /a',
+    'losetup /dev/loop1 /b',
+    'mkfs.xfs -L books /dev/loop0',
+    'pcs resource create books Filesystem device=LABEL=books directory=/mnt fstype=xfs --disabled',
+  ];
+  const world = await typed(pair, commands.join(' && '));
+  expect(verdict(world, 'resource books', 'parameter device', '/dev/loop0')).toBe('met');
+  expect(verdict(world, 'resource books', 'parameter device', '/dev/loop1')).toMatch(/is LABEL=books, not/);
+});
+
 test.each([
   ['cluster', 'property maintenance-mode'],
   ['node2', 'node standby'],

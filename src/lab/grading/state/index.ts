@@ -7,9 +7,10 @@ import { findResources } from '../../../analysis/facts/primitives';
 import { RULESETS } from '../../../analysis/ruleset';
 import { weakMemoize } from '../../../kernel/memoize';
 import { entryOf } from '../../../kernel/records';
-import { findService } from '../../../network/firewall';
+import { findService, portMatches } from '../../../network/firewall';
 import { parseBoolean } from '../../../pacemaker/scheduler/values/interval';
 import { expandRanges } from '../../../simulation/scripts/script';
+import { findDevice } from '../../../storage/devices';
 import type { Translated } from '../../../text/translated';
 import type { World } from '../../../world/world';
 import { factOf } from '../../effects/facts';
@@ -86,6 +87,11 @@ function mirroredColocation(world: World, subject: string, key: string): Value {
 
 const OPENING = /^firewall (\S+)( permanent)?$/;
 
+function covers(range: string, port: string): boolean {
+  const [, number, protocol] = /^(\d+)\/(\w+)$/.exec(port) ?? [];
+  return protocol === 'tcp' || protocol === 'udp' ? portMatches(range, Number(number), protocol) : range === port;
+}
+
 /** A firewall may admit a service by its ports, and a port by a service. */
 function isOpenByPorts(world: World, subject: string, key: string): boolean {
   const [, item, permanent] = OPENING.exec(key) ?? [];
@@ -97,7 +103,16 @@ function isOpenByPorts(world: World, subject: string, key: string): boolean {
     const [, name, when] = OPENING.exec(each) ?? [];
     return name !== undefined && when === permanent ? portsOf(name) : [];
   });
-  return portsOf(item).length > 0 && portsOf(item).every((port) => open.includes(port));
+  return portsOf(item).length > 0 && portsOf(item).every((port) => open.some((range) => covers(range, port)));
+}
+
+/** Whether a label, a UUID or a link leads to a device, on the nodes that know both names. */
+function isSameDisk(world: World, one: string, other: string): boolean {
+  const known = clustersOf(world)
+    .flatMap(({ nodes }) => nodes)
+    .map(({ machine }) => [one, other].map((name) => findDevice(machine, name)?.name))
+    .filter((names) => names.every(Boolean));
+  return known.length > 0 && known.every(([first, second]) => first === second);
 }
 
 export function isHeld(world: World, { subject, key, value }: Entry, { stateByMeaning } = RULESETS.current): boolean {
@@ -113,6 +128,7 @@ export function isHeld(world: World, { subject, key, value }: Entry, { stateByMe
   if (/^(volume|target) .* size( permanent)?$/.test(key))
     return Math.abs(mibOf(actual) / mibOf(wanted) - 1) <= SIZE_TOLERANCE;
   if (stateByMeaning && HOST.test(key) && isSameHost(world, actual, wanted)) return true;
+  if (stateByMeaning && key === 'parameter device' && isSameDisk(world, actual, wanted)) return true;
   const isPacemakers = !entryOf(world.machines, subject) || /^(node|setting corosync) /.test(key);
   return isPacemakers ? isSame(world, actual, wanted) : actual === wanted;
 }
