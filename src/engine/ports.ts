@@ -21,7 +21,6 @@ import type { Millis } from '../world/time';
 import type { ToolSetName } from '../world/tool-set';
 import type { World } from '../world/world';
 import type { ExplainReport } from './explain/report';
-import type { Moment } from './replay/input-log';
 
 /**
  * The state of a terminal's foreground job, which decides how the clock runs.
@@ -190,8 +189,6 @@ export interface ExplainerPort {
   /** The hints to show: these in place of the author's, for the goals that have them. */
   withHints(authored: readonly Hint[]): readonly Hint[];
   hint(lab: Lab, goal: string | null, step: number, isForTerminal: boolean): Promise<Hint | null>;
-  /** Has the page's worker replay the work up to a moment, so that the next search begins there. */
-  prepare(lab: Lab, moment: Moment): void;
   receive(search: number, report: ExplainReport): void;
   cancel(onlyForTerminal?: boolean): void;
 }

@@ -98,6 +98,7 @@ export class Explainer implements ExplainerPort {
     return rungs[step] ?? rungs.at(-1) ?? null;
   }
 
+  /** Has the page's worker replay the work up to a moment, so that the next search begins there. */
   prepare(lab: Lab, moment = this.#moment): void {
     const { options } = this.engine;
     if (options.searchesInPage && !this.#search && this.#canExplain)

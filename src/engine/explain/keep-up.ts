@@ -25,5 +25,5 @@ export async function keepReplayCurrent(engine: EngineContext): Promise<void> {
   const { moment } = timeline.log;
   const { Explainer } = await import('./explainer');
   engine.explainer ??= new Explainer(engine);
-  if (labSession.lab === port) engine.explainer.prepare(lab, moment);
+  if (labSession.lab === port && engine.explainer instanceof Explainer) engine.explainer.prepare(lab, moment);
 }
