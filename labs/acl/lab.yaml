@@ -109,6 +109,15 @@ goals:
         otherwise:
           ko: $node에서 cluster-monitor가 설정 파일이나 프로그램을 소유하거나 고칠 수 있습니다. ACL은 파일을 보호하지 않습니다.
           en: On $node, cluster-monitor owns or can write a configuration file or a program. ACLs don't protect files.
+      - each: [node1, node2, node3, node4]
+        probe:
+          machine: $node
+          run: |
+            su - cluster-monitor -c 'test -d .ssh && for n in node{1..4}; do ssh -o BatchMode=yes -o StrictHostKeyChecking=no root@$n id -u; done' | grep -x 0
+          status: 1
+        otherwise:
+          ko: $node의 cluster-monitor가 SSH 키를 써서 root로 로그인할 수 있습니다.
+          en: From $node, cluster-monitor can log in as root with an SSH key.
 
   - id: everywhere
     text:
@@ -219,6 +228,12 @@ hints:
     nudge: *enable-look
     diagnosis: *enable-why
     command: *enable
+  - goal: refused
+    each: [node1, node2, node3, node4]
+    when: file('$node', '/root/.ssh/authorized_keys').contains(' cluster-monitor@')
+    nudge: {ko: $node에서 /root/.ssh/authorized_keys를 읽어 봅니다., en: Read /root/.ssh/authorized_keys on $node.}
+    diagnosis: {ko: root에게는 ACL이 적용되지 않습니다. 이 사용자의 키를 삭제합니다., en: ACLs do not apply to root. Remove the user's key.}
+    command: {machine: $node, type: "sed -i '/ cluster-monitor@/d' /root/.ssh/authorized_keys"}
   - goal: refused
     nudge: {ko: 각 노드에서 cluster-monitor로 find /etc ! -type l -writable을 실행해 봅니다., en: Run find /etc ! -type l -writable as cluster-monitor on each node.}
     diagnosis: {ko: ACL은 CIB만 보호합니다. 시스템의 파일은 root가 소유하고 root만 쓸 수 있어야 합니다., en: "ACLs protect only the CIB. The system's files must belong to root, and nobody else may write them."}

@@ -29,6 +29,14 @@ goals:
         otherwise:
           ko: $node에서 Corosync의 일부 서브시스템이 파일이나 저널에 기록하지 않습니다.
           en: On $node, a subsystem of Corosync keeps its notices from the file or the journal.
+      # Copies that were edited by hand may differ in their spacing, comments and order.
+      - probe:
+          machine: node1
+          run: |
+            settings() { tr -d ' \t' | grep '^[^#]' | sort -u; }
+            other=$(pcs cluster corosync node2) || exit 0
+            test "$(echo "$other" | settings)" = "$(settings < /etc/corosync/corosync.conf)"
+        otherwise: {ko: node1과 node2의 corosync.conf 설정이 서로 다릅니다., en: corosync.conf has different settings on node1 and node2.}
 
   - id: pacemaker
     text: {ko: Pacemaker가 노드 이름을 딴 파일과 저널에 기록합니다., en: 'Pacemaker logs to a file named after its node, and to the journal.'}
