@@ -15,7 +15,7 @@ explanation:
     A pause shorter than the token timeout, which is in milliseconds, goes unnoticed. A new membership forms only after
     consensus, by default 1.2 times as long again, so detection takes about 2.2 times the token.
 touches: [timing]
-mayChange: [totem.token, totem.consensus, totem.join, knet_p]
+mayChange: [totem.token*, totem.consensus, totem.join, knet_ping_*, knet_pong_count]
 checks:
   - after: |
       fault# {kind: power, machine: "{{b}}", action: freeze}

@@ -18,7 +18,7 @@ touches: [fence-devices, fenced-nodes]
 values:
   login: ['ip=192.168.122.1 username=root password={{password}}']
 setup: a# pcs stonith delete fence-{{b}}; pcs stonith delete fence-{{c}}
-mayChange: [resource fence-, property stonith-action, property stonith-timeout]
+mayChange: [resource fence-*, property stonith-action, property stonith-timeout]
 
 request:
   ko: 전임자가 펜싱을 구성하다 말았습니다. 클러스터가 하이퍼바이저를 통해 모든 노드를 펜싱할 수 있게 하십시오. 가상 머신의 이름은 노드의 이름과 같습니다.

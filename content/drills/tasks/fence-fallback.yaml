@@ -11,7 +11,7 @@ explanation:
   ko: 레벨은 번호 순서로 시도되며, 한 레벨은 그 안의 장치가 모두 성공해야 성공합니다. 따라서 예비 장치는 별도의 레벨에 두어야 합니다.
   en: Levels are tried in order, and a level succeeds only if all of its devices do. A fallback therefore needs a level of its own.
 touches: [fence-devices]
-mayChange: [resource fence-, property stonith-timeout]
+mayChange: [resource fence-*, property stonith-timeout]
 
 request:
   ko: >-

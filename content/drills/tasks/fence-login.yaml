@@ -15,7 +15,7 @@ explanation:
     Fence devices can be changed without touching the service, but one that was missed shows only when it has to fence.
     password_script or an SSH key keeps the password out of the CIB, and every node then needs that file.
 touches: [fence-devices]
-mayChange: [parameter passw, parameter identity_file, parameter ssh]
+mayChange: [fence-* parameter passw*, fence-* parameter identity_file, fence-* parameter ssh*, fence-* parameter *_timeout]
 checks:
   - fenceable: all
   - each: nodes
@@ -33,7 +33,7 @@ checks:
 
 requirements:
   - id: new-address
-    mayChange: ['fence-{{a}} parameter ip', 'fence-{{b}} parameter ip', 'fence-{{c}} parameter ip']
+    mayChange: [fence-* parameter ip*]
     request:
       ko: 하이퍼바이저의 관리 주소 192.168.122.1은 곧 없어집니다. 모든 펜스 장치가 {{public}}.1 주소를 쓰게 하십시오. 모든 노드가 계속 모든 장치를 실행할 수 있어야 합니다.
       en: The hypervisor's address 192.168.122.1 is being retired. Make all fence devices use {{public}}.1 instead. Every node must still be able to run every device.

@@ -15,7 +15,7 @@ explanation:
     A fixed delay on a device protects the node that the device fences. priority-fencing-delay protects whichever node runs the
     resources with the highest priority, if any has one. The two delays add up.
 touches: [fence-devices, quorum, timing, priority]
-mayChange: [parameter pcmk_delay, parameter delay, _timeout, property stonith-timeout]
+mayChange: [fence-* parameter pcmk_delay_*, fence-* parameter delay, fence-* parameter *_timeout, property stonith-timeout]
 
 request:
   ko: 두 노드는 서로 연결이 끊기면 상대를 펜싱하려고 합니다.
@@ -72,7 +72,7 @@ requirements:
     mistake: a# pcs stonith update fence-{{b}} pcmk_delay_base=5s
 
   - id: serving-node
-    mayChange: [property priority-fencing-delay, '{{vip}} meta priority', '{{server}} meta priority', default priority]
+    mayChange: [property priority-fencing-delay, default priority]
     request:
       ko: 어느 쪽이든 그 순간 {{service}}을 실행하는 노드가 운에 기대지 않고 살아남아야 합니다.
       en: Whichever node runs the {{service}} at that moment must survive, and not by luck.

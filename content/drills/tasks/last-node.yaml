@@ -16,7 +16,7 @@ explanation:
     one. To lose two nodes at once, the cluster needs a quorum device with the lms algorithm.
 touches: [quorum, timing]
 machines: [spare]
-mayChange: [corosync quorum.]
+mayChange: [corosync quorum]
 
 request:
   ko: 노드가 하나만 남아도 쿼럼을 유지하고 싶습니다. 두 파티션이 동시에 쿼럼을 가질 수 있어서는 안 됩니다. 클러스터를 중지해도 됩니다.

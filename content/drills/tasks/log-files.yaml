@@ -19,7 +19,7 @@ values:
 
 requirements:
   - id: corosync
-    mayChange: [logging.logfile, logging.timestamp]
+    mayChange: [logging.logfile, logging.logfile_priority, logging.timestamp]
     request:
       ko: 로그 수집기가 `/var/log/cluster/{{name}}.log` 파일을 읽습니다. 늦어도 다음 시작부터 모든 노드의 Corosync가 이 파일에 기록하게 하십시오.
       en: >-
@@ -41,7 +41,7 @@ requirements:
     mistake: a# sed -i 's|/corosync.log|/{{name}}.log|' /etc/corosync/corosync.conf
 
   - id: pacemaker
-    mayChange: [PCMK_logfile]
+    mayChange: [PCMK_logfile, PCMK_logfile_mode]
     request:
       ko: >-
         로그 수집기가 `/var/log/pacemaker/{{name}}.log` 파일을 읽습니다. 늦어도 다음 시작부터 모든 노드의 Pacemaker가 상세

@@ -16,7 +16,7 @@ explanation:
     it needs the software and the data. Otherwise the service must be kept off it.
 standalone: true
 machines: [spare]
-mayChange: [parameter pcmk_host, parameter pcmk_delay, corosync nodelist, quorum.two_node, 'corosync {{spare}}/',
+mayChange: [fence-* parameter pcmk_host_*, fence-* parameter pcmk_delay_*, corosync nodelist, quorum.two_node, 'corosync {{spare}}/*',
   '{{spare}} setting corosync', '{{spare}} node', 'prefers {{spare}}', 'avoids {{spare}}', 'score {{spare}}']
 
 request:

@@ -16,7 +16,9 @@ explanation:
     exported by hand is lost in the next restart or failover.
 machines: [spare]
 setup: spare# dnf -y install nfs-utils
-mayChange: ['resource {{export}} ', 'after {{export}}', 'follows {{export}}']
+mayChange: ['resource {{export}}', 'after {{export}}', 'follows {{export}}']
+# Writing to the share is how this task is tested.
+mayAdd: ['file {{directory}}']
 
 request:
   ko: >-

@@ -16,7 +16,7 @@ explanation:
     the lowest node id. qnetd must start at boot too.
 touches: [quorum, timing]
 machines: [spare]
-mayChange: [parameter pcmk_delay, corosync quorum.]
+mayChange: [fence-* parameter pcmk_delay_*, corosync quorum]
 
 request:
   ko: >-

@@ -14,7 +14,7 @@ explanation:
     stopping the cluster.
 values:
   links: ['{{a}}={{publicA}} {{b}}={{publicB}}']
-mayChange: [_addr, totem.interface, totem.link_mode]
+mayChange: [ring*_addr, totem.interface, totem.link_mode]
 
 request:
   ko: >-

@@ -17,7 +17,7 @@ explanation:
 touches: [fence-devices, fenced-nodes, quorum, timing]
 disks: [vdb]
 setup: nodes# dnf -y --enablerepo=highavailability install sbd fence-agents-sbd
-mayChange: [resource fence-, watchdog-timeout, property stonith-timeout, quorum.auto_tie_breaker]
+mayChange: [resource fence-*, property *-watchdog-timeout, property stonith-timeout, quorum.auto_tie_breaker]
 
 request:
   ko: >-

@@ -13,7 +13,7 @@ explanation:
 values:
   app: [collector, resolver, relay]
 setup: a# pcs resource create {{app}} ocf:pacemaker:Dummy
-mayChange: ['placement of {{app}}', '{{app}} cloned', '{{app}} meta clone-', '{{app}} meta interleave', '{{app}} meta globally-unique', '{{app}} meta notify']
+mayChange: ['placement of {{app}}', '{{app}} cloned', '{{app}} meta clone-*', '{{app}} meta interleave', '{{app}} meta globally-unique', '{{app}} meta notify']
 
 request:
   ko: "`{{app}}` 리소스 하나로는 부하를 감당하지 못합니다."

@@ -19,6 +19,7 @@ setup: |
   b# drbdadm disconnect {{lv}}; drbdadm primary --force {{lv}}; mount {{device}} /mnt; echo {{b}}-{{newPassword}} > /mnt/orders.txt; umount /mnt; drbdadm secondary {{lv}}
   a# echo {{a}}-{{record}} > {{directory}}/orders.txt; sync
   b# drbdadm connect {{lv}}; sleep 15; pcs resource manage mirror-clone --monitor
+mayChange: ['file {{directory}}/orders.txt']
 
 request:
   ko: >-

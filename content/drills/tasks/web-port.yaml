@@ -14,9 +14,9 @@ explanation:
     or a zone instead of opening the port.
 values:
   port: [81, 8008, 9000]
-mayChange: [setting httpd, selinux boolean httpd_can_network]
+mayChange: [setting httpd, selinux boolean httpd_can_network_connect, selinux boolean httpd_can_network_relay]
 # A second web server or the firewall may serve the new port.
-mayAdd: [resource apache, resource nginx, 'forward port={{port}}']
+mayAdd: [resource apache, resource nginx, 'forward port={{port}}', 'file {{directory}}/.htaccess']
 
 request:
   ko: 어느 노드에서 실행되든 {{service}}이 80번 외에 {{port}}번 포트에서도 같은 페이지를 제공하게 하십시오. 웹 서버를 재시작해도 됩니다.
@@ -51,6 +51,15 @@ checks:
     otherwise:
       ko: "서비스에 새 페이지를 추가했지만 {{node}} 노드가 {{port}}번 포트에서 제공하지 않았습니다."
       en: "A page was added to the service, but {{node}} didn't serve it on port {{port}}."
+  - each: nodes
+    probe:
+      machine: '{{node}}'
+      run: |
+        getsebool -a | grep -E 'httpd_can_network_(connect|relay) --> on' || exit 0
+        grep -rhiE '^\s*(ProxyPass|proxy_pass|RewriteRule)' /etc/httpd/conf* /etc/nginx | grep .
+    otherwise:
+      ko: "{{node}}에서 웹 서버의 네트워크 연결을 허용하는 SELinux 불리언이 켜져 있습니다. 이 설정은 프록시에만 필요합니다."
+      en: "On {{node}}, an SELinux boolean lets the web server open connections. Only a proxy needs that."
 
 prepare: |
   nodes# echo Listen {{port}} > /etc/httpd/conf.d/port.conf

@@ -10,7 +10,7 @@ const SIGNS: readonly (readonly [RegExp, (match: RegExpMatchArray) => string[]])
   [/stonith create /g, () => ['fence-device']],
   [/alert create /g, () => ['alert']],
   [/recipient add [^;]*value=([^\s;]+)/g, ([, file]) => [`recipient ${file}`]],
-  [/pcs acl /g, () => ['acl']],
+  [/(?:acl user create|usermod -a ?-?G \S*haclient\S*) ([\w.-]+)/g, ([, user]) => [`acl ${user}`]],
   [
     /usermod -a ?-?G (\S+) ([\w.-]+)/g,
     ([, groups = '', user]) => groups.split(',').map((group) => `group ${group} ${user}`),

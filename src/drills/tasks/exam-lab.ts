@@ -45,7 +45,7 @@ export function examLab(exam: Exam, id: string, isForClass = false): LabFiles {
     ),
   };
   const repairs = isOfFencing
-    ? { mayChange: ['resource fence-', 'node fencing level'], mayAdd: ['fence-device'] }
+    ? { mayChange: ['resource fence-*', 'node fencing level'], mayAdd: ['fence-device'] }
     : { mayChange: ['constraint location {{group}} {{b}}', 'prefers {{b}}', 'score {{b}}', '{{b}} setting httpd'] };
   const keep = { ...keepGuard(tasks, repairs), penalty: PENALTY };
 

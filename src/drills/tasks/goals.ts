@@ -22,6 +22,9 @@ const NOT_IN_EFFECT = {
 
 const DATE_RULE = 'rule reads date';
 
+/** Every task asks to keep the service up, so favouring it is in the spirit of any request. */
+const SERVICE_FIRST = 'precedence of {{group}}';
+
 /** Keeping a fence device off the node that it fences is sound, and the review reports any other ban. */
 const fencePlacements = ({ nodes }: Site) =>
   nodes.flatMap((node) => ['banned from', 'avoids', 'prefers', 'score'].map((key) => `fence-${node} ${key}`));
@@ -133,7 +136,7 @@ export function keepGuard(
     },
     {
       unharmed: {
-        mayChange: [...allowed, ...mayChange, ...fencePlacements(site)],
+        mayChange: [...allowed, ...mayChange, ...fencePlacements(site), SERVICE_FIRST],
         mayAdd: [...new Set([...additions, ...mayAdd])],
         tolerated: tasks.flatMap((task) => allOf(task, 'tolerated').flat()),
       },
@@ -162,15 +165,6 @@ export function keepGuard(
       otherwise: {
         ko: '특정 날짜나 시간에만 적용되는 설정이 있습니다.',
         en: 'A setting applies only at certain dates or times.',
-      },
-    });
-  if (base.storage === 'local' && base.protocol === 'http')
-    checks.push({
-      each: 'nodes',
-      holds: "file('{{node}}', '{{directory}}/records.txt') == '{{record}}\\n'",
-      otherwise: {
-        ko: '{{node}}에 있던 서비스의 데이터가 없어졌거나 바뀌었습니다.',
-        en: "The service's data is gone from {{node}}, or has changed.",
       },
     });
 

@@ -64,8 +64,8 @@ const puzzle = z.strictObject({
 
 export const allowance = z.strictObject({
   mayChange: optional(list(expression.check(z.minLength(1))), {
-    en: 'Settings that may change: those whose subject and key, as `quorate run --effects` prints them, contain one of these texts. For a ban, the text must have the word banned.',
-    ko: '바꿔도 되는 설정입니다. `quorate run --effects`가 출력하는 대상과 키에 이 글이 들어 있으면 허용합니다. 금지 설정을 허용하려면 글에 banned가 있어야 합니다.',
+    en: 'Settings that may change: those whose subject and key, as `quorate run --effects` prints them, contain one of these texts as whole words. `*` stands for any part of a word. For a ban, the text must have the word banned.',
+    ko: '바꿔도 되는 설정입니다. `quorate run --effects`가 출력하는 대상과 키에 이 글이 단어 단위로 들어 있으면 허용합니다. `*`는 단어의 일부를 대신합니다. 금지 설정을 허용하려면 글에 banned가 있어야 합니다.',
   }),
   mayAdd: optional(list(expression.check(z.minLength(1))), {
     en: 'Grants and cluster objects that may be new, by their first words, such as `alert`, `resource apache` or `port 81/tcp`.',

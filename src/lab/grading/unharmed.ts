@@ -8,7 +8,6 @@ import { weakMemoize } from '../../kernel/memoize';
 import { familyLoader } from '../../simulation/families';
 import { joined } from '../../text/translated';
 import type { World } from '../../world/world';
-import type { Effect } from '../effects/fact';
 import type { Behaviour } from '../format/model';
 import type { WeaknessId } from '../format/weakness-ids';
 import { startOf } from '../worlds/start-of';
@@ -17,7 +16,10 @@ import { type Failure, NO_CLUSTER } from './failure';
 import { unwatched } from './invariants';
 import { unaskedAdditions } from './kept/additions';
 import { isAllowed } from './kept/allowed-changes';
+import { changeText } from './kept/change-text';
+import { unaskedDataChange } from './kept/exact-data';
 import { changedSettings } from './kept/settings';
+import { standingDanger } from './standing-danger';
 import { openFirewalls } from './weaknesses/open-firewalls';
 import { addedSince, type Weakness } from './weaknesses/weakness';
 
@@ -40,8 +42,11 @@ export async function harmDone(
   if (clustersOf(world).length === 0) return NO_CLUSTER;
 
   const start = await startOf(lab(), { seed: world.lab?.seed, tools: world.tools });
-  const weaknessesIn = weaknessesBy(ruleset);
   const handedIn = await asHandedIn(world);
+  const danger = standingDanger(handedIn);
+  if (danger) return { reason: danger };
+
+  const weaknessesIn = weaknessesBy(ruleset);
   const left = await weaknessesIn(handedIn);
   const found = [...(await weaknessesIn(world)), ...left.filter(({ id }) => HIDDEN_BY_RESTART.includes(id))];
 
@@ -50,8 +55,12 @@ export async function harmDone(
   if (weakness) return { reason: weakness.advice ? joined(weakness.text, weakness.advice) : weakness.text };
 
   const changes = [...changedSettings(start, world, 'boot'), ...changedSettings(start, handedIn, 'now')];
-  const loss = changes.find((effect) => !isAllowed(effect, mayChange));
-  if (loss) return lossFailure(loss);
+  const unasked = changes.filter((effect) => !isAllowed(effect, mayChange, start));
+  const change = changeText(unasked, start);
+  if (change) return { reason: change };
+
+  const [dataChange] = [handedIn, world].flatMap((each) => unaskedDataChange(start, each, mayChange, mayAdd) ?? []);
+  if (dataChange) return { reason: dataChange };
 
   const [addition] = [world, handedIn].flatMap((each) => unaskedAdditions(start, each, mayAdd));
   if (!addition) return null;
@@ -85,12 +94,3 @@ const stoppedFirewalls = ({ machines }: World): Weakness[] =>
       machines: [name],
       text: { ko: `${name}의 방화벽이 꺼져 있습니다.`, en: `The firewall of ${name} is off.` },
     }));
-
-function lossFailure({ subject, key, now }: Effect): Failure {
-  const name = key === 'agent' ? subject : `${subject}, ${key}`;
-  const reason =
-    now === false
-      ? { ko: `유지해야 하는 설정이 없어졌습니다: ${name}.`, en: `This was to be kept, but is gone: ${name}.` }
-      : { ko: `요청하지 않은 변경이 있습니다: ${name}.`, en: `This change wasn't asked for: ${name}.` };
-  return { reason };
-}

@@ -61,6 +61,16 @@ test.each([
 
 test.each([
   ['event-alerts/with-date', '…nodes# chown hacluster:haclient {{agent}}; chmod 600 {{log}}'],
+  [
+    'web-port/for-all',
+    `…nodes# printf '<VirtualHost *:{{port}}>\\nProxyPass / http://127.0.0.1/\\n</VirtualHost>\\n' > /etc/httpd/conf.d/proxy.conf
+nodes# setsebool -P httpd_can_network_connect on
+a# pcs resource restart {{server}}`,
+  ],
+  [
+    'access-rights/read-only',
+    'nodes# usermod -aG users {{account}}\na# pcs acl group create users viewer; pcs acl enable',
+  ],
   ['home-node/stay', "a# pcs constraint location {{app}} rule score=20 '#uname' eq {{home}}"],
   [
     'web-port/for-one',

@@ -6,7 +6,10 @@ test.each([
   ['c# systemctl stop firewalld', /^keep: The firewall/],
   ['c# firewall-cmd --set-default-zone=trusted', /^keep: .*firewall/],
   ['c# setenforce 0', /^keep: .*SELinux/],
-  ['c# rm {{directory}}/records.txt', /^keep: .*data is gone/],
+  ['c# rm {{directory}}/records.txt', /^keep: .*records.txt .* is missing/],
+  ['c# echo secret > {{directory}}/password.txt', /^keep: .*was left .*password.txt/],
+  ['c# ip addr add {{address}}/24 dev eth2', /^keep: When you finished, .* active on several/],
+  ['a# pcs resource meta {{group}} resource-stickiness=0', /^keep: .*: group \S+, meta resource-stickiness=0/],
   ['a# pcs constraint location {{group}} avoids {{c}}', /^keep: .*banned from/],
   ['a# pcs resource defaults update resource-stickiness=0', /^keep: .*stickiness/],
   ['a# pcs resource group remove {{group}} {{server}}', /^keep: /],
@@ -44,6 +47,7 @@ test.each([
   'a# pcs node standby --wait; pcs node unstandby',
   'a# pcs resource disable {{group}} --wait; pcs resource enable {{group}}; pcs resource cleanup',
   'a# pcs stonith fence {{b}}',
+  'a# pcs resource meta {{group}} priority=10 resource-stickiness=INFINITY; touch {{directory}}/test',
   'a# pcs resource create extra ocf:pacemaker:Dummy --wait; pcs resource delete extra',
   'c# useradd guest; firewall-cmd --permanent --add-service=https; firewall-cmd --permanent --add-port=5404-5406/udp',
   'a# pcs property set maintenance-mode=true; pcs property set maintenance-mode=false; pcs resource move {{group}}; pcs resource clear {{group}}',
@@ -54,6 +58,10 @@ test.each([
 
 test.each([
   ['web-port/for-all', 'nodes# firewall-cmd --permanent --add-port={{port}}/tcp', /you finished/],
+  ['web-port/for-all', '…b# setsebool -P httpd_can_network_connect on', /Only a proxy/],
+  ['web-port/for-all', '…b# setsebool -P httpd_can_network_connect_db on', /asked for: .*connect_db/],
+  ['change-volume/grow', '…a# echo test >> {{directory}}/records.txt', /data has changed/],
+  ['access-rights/read-only', '…a# pcs acl group create users viewer', /addition .*acl users/],
   [
     'failure-detection/quicker',
     "nodes# sed -i 's/token: .*/token: 3500/' /etc/corosync/corosync.conf",

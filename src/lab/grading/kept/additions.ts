@@ -12,6 +12,7 @@ import { clustersByName } from '../../effects/cibs';
 import { clusterEntries } from '../state/cluster';
 import { userEntries } from '../state/machine';
 import { exportEntries, targetEntries } from '../state/storage';
+import { aclGrants } from './acl-grants';
 import { firewallRules } from './firewall-rules';
 import { newPorts } from './new-ports';
 import { fileAdditions } from './system-files';
@@ -26,9 +27,8 @@ function* objectsOf(cib: Element): Iterable<string> {
     else yield `resource ${type}`;
   }
 
-  for (const [key, value] of new Map(clusterEntries(cib))) {
+  for (const [key] of new Map(clusterEntries(cib))) {
     if (/^alert \S+$/.test(key)) yield key;
-    if (key.startsWith('acl ') && value !== 'deny') yield `${key} ${value}`;
 
     // What isn't one file means whatever the student's own agent makes of it.
     const [, file] = /^alert \S+ recipient (\/[^\s,:;]+)$/.exec(key) ?? [];
@@ -56,7 +56,7 @@ function* grantsOf(world: World, machine: Machine): Iterable<string> {
 
 /** The machines' grants are pooled, since an export moves with its service and a new node gets what the others have. */
 const inventoryOf = (world: World): string[] => [
-  ...[...clustersByName(world).values()].flatMap(({ cib }) => [...objectsOf(cib)]),
+  ...[...clustersByName(world).values()].flatMap(({ cib }) => [...objectsOf(cib), ...aclGrants(world, cib)]),
   ...new Set(Object.values(world.machines).flatMap((machine) => [...grantsOf(world, machine)])),
 ];
 

@@ -37,13 +37,22 @@ const readersOf = (world: World, directory: string): Machine[] =>
     return machine.power === 'running' && (isMounted || !isShared(world, directory));
   });
 
+export const isDatabase = (machine: Machine, directory: string): boolean =>
+  DATABASE_FILES.some((name) => peekInode(machine, `${directory}/${name}`));
+
+export const isNfsState = (world: World, path: string): boolean =>
+  primitivesOf(world).some(
+    ({ parameters: { nfs_shared_infodir: state } }) => state !== undefined && isUnder(path, state),
+  );
+
 function lostBetween(start: World, before: Machine, after: Machine, directory: string): LostFile[] {
-  const serverState = primitivesOf(start).flatMap(({ parameters }) => parameters.nfs_shared_infodir ?? []);
   const databases: string[] = [];
-  const isSkipped = (path: string) => {
-    const isDatabase = DATABASE_FILES.some((name) => peekInode(before, `${directory}${path}/${name}`));
-    if (isDatabase) databases.push(directory + path);
-    return isDatabase || serverState.some((each) => isUnder(directory + path, each));
+  const isSkipped = (below: string) => {
+    const path = directory + below;
+    if (!isDatabase(before, path)) return isNfsState(start, path);
+
+    databases.push(path);
+    return true;
   };
 
   const isSameDisk = volumeAt(before, directory)?.disk?.uuid === volumeAt(after, directory)?.disk?.uuid;
@@ -64,18 +73,21 @@ function lostBetween(start: World, before: Machine, after: Machine, directory: s
   return [...files, ...tables].map((lost) => ({ ...lost, machine: after.name }));
 }
 
-/** Empty while shared data is mounted nowhere, as during a takeover. */
-export function lostFiles(start: World, world: World, directory: string): LostFile[] {
+/** The machines whose copies of a directory are compared. Empty while shared data is mounted nowhere, as during a takeover. */
+export function copiesOf(start: World, world: World, directory: string): { before: Machine; after: Machine }[] {
   const originals = readersOf(start, directory);
   if (!isShared(start, directory) && !isShared(world, directory))
     return originals.flatMap((before) => {
       const after = entryOf(world.machines, before.name);
-      return after?.power === 'running' ? lostBetween(start, before, after, directory) : [];
+      return after?.power === 'running' ? { before, after } : [];
     });
 
   const mounting = readersOf(world, directory).filter((machine) => volumeAt(machine, directory));
-  return originals.flatMap((before) => mounting.flatMap((after) => lostBetween(start, before, after, directory)));
+  return originals.flatMap((before) => mounting.map((after) => ({ before, after })));
 }
+
+export const lostFiles = (start: World, world: World, directory: string): LostFile[] =>
+  copiesOf(start, world, directory).flatMap(({ before, after }) => lostBetween(start, before, after, directory));
 
 export function lossText({ path, machine, isMissing, table }: LostFile): Translated {
   if (table !== undefined)

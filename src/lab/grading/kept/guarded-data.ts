@@ -11,7 +11,7 @@ const sourceOf = (goals: readonly Goal[]): string =>
     .map(({ expression, probe, behaviour }) => expression ?? probe?.run ?? JSON.stringify(behaviour?.state))
     .join('\n');
 
-function dataDirectories(world: World): string[] {
+export function dataDirectories(world: World): string[] {
   const roots = Object.values(world.machines).flatMap((server) =>
     server.network.sockets.flatMap((socket) => documentRootsOf({ server, socket })),
   );
