@@ -43,23 +43,26 @@ export function pcsdPrerequisites(setting: Setting): Prerequisite[] {
     ? []
     : arbiterNames(setting).map((name) => machineOf(name, setting.cast));
 
+  const unstarted = without(lacking(/systemctl .*(start|--now).*pcsd|pcsd\S* --now|service pcsd/), ready);
+  const passwordless = without(lacking(SETS_PASSWORD), password === site.password ? ready : []);
+  // The daemon and its account come with pcs, so they can't wait for the text to install it.
+  const early = machinesTyping(/\binstall (.* )?pcs\b/).filter((name) =>
+    [...unstarted, ...passwordless].includes(name),
+  );
+
   return [
-    ...onEach(
-      without(lacking(/systemctl .*(start|--now).*pcsd|pcsd\S* --now|service pcsd/), ready),
-      'systemctl enable --now pcsd',
-      (all) => ({
-        ko: `${all}에서 pcsd가 실행 중입니다.`,
-        en: `pcsd runs on ${all}.`,
-      }),
-    ),
-    ...onEach(
-      without(lacking(SETS_PASSWORD), password === site.password ? ready : []),
-      `echo ${quoteIfNeeded(password)} | passwd --stdin hacluster`,
-      (all) => ({
-        ko: `${all}의 hacluster 암호는 ${password}입니다.`,
-        en: `The password of hacluster on ${all} is ${password}.`,
-      }),
-    ),
+    ...onEach(early, 'dnf -y --enablerepo=highavailability install pcs', (all) => ({
+      ko: `${all}에 pcs가 이미 설치되어 있습니다.`,
+      en: `pcs is installed on ${all} already.`,
+    })),
+    ...onEach(unstarted, 'systemctl enable --now pcsd', (all) => ({
+      ko: `${all}에서 pcsd가 실행 중입니다.`,
+      en: `pcsd runs on ${all}.`,
+    })),
+    ...onEach(passwordless, `echo ${quoteIfNeeded(password)} | passwd --stdin hacluster`, (all) => ({
+      ko: `${all}의 hacluster 암호는 ${password}입니다.`,
+      en: `The password of hacluster on ${all} is ${password}.`,
+    })),
     ...onEach(
       unique(arbiters).filter((name) => pcsMachines(setting).includes(name)),
       'dnf -y --enablerepo=highavailability install corosync-qnetd && pcs qdevice setup model net --enable --start',
