@@ -47,7 +47,7 @@ export class LoadedLab {
   variantFor(world: World | undefined): Lab {
     const seed = world?.lab?.seed;
     const lab = seed === undefined ? this.lab : this.lab.variant(seed);
-    offerStart(lab, async () => (await this.prebuiltStart?.()) ?? this.start(seed ?? 1));
+    offerStart(lab, async () => (await this.prebuiltStart?.()) ?? this.start(seed ?? world?.lab?.setupSeed ?? 1));
     return lab;
   }
   text(language: Language, world?: World, mode: LabMode = 'guided'): string {

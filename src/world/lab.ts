@@ -22,7 +22,7 @@ export interface LabProgress<World> {
   injected?: { at: Millis; fault: unknown }[];
   /** The seed of the student's variables; absent in a lab without variables. */
   seed?: number;
-  /** The seed of the lab's set-up, if its test builds the healthy cluster again to compare with it. */
+  /** The seed of the lab's set-up, if its checks build the start or the healthy cluster again to compare with it. */
   setupSeed?: number;
   /** The latest answer to each question, by goal id. */
   answers?: Record<string, string>;

@@ -10,7 +10,7 @@ import { joined } from '../../text/translated';
 import type { World } from '../../world/world';
 import type { Behaviour } from '../format/model';
 import type { WeaknessId } from '../format/weakness-ids';
-import { startOf } from '../worlds/start-of';
+import { exactStartOf } from '../worlds/start-of';
 import { asHandedIn } from './after-actions';
 import { type Failure, NO_CLUSTER } from './failure';
 import { unwatched } from './invariants';
@@ -41,7 +41,7 @@ export async function harmDone(
 ): Promise<Failure | null> {
   if (clustersOf(world).length === 0) return NO_CLUSTER;
 
-  const start = await startOf(lab(), { seed: world.lab?.seed, tools: world.tools });
+  const start = await exactStartOf(lab(), world);
   const handedIn = await asHandedIn(world);
   const danger = standingDanger(handedIn);
   if (danger) return { reason: danger };

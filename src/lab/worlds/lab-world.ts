@@ -80,7 +80,7 @@ export async function labWorld(
     ...(invariants.length > 0 && { invariants }),
     ...(lab.goals.some(({ checks }) => checks.some(({ behaviour }) => behaviour?.brokenBy)) && { injected: [] }),
     ...(lab.values.size > 0 && { seed }),
-    ...(isCompared && { setupSeed: seed }),
+    ...((isCompared || comparesWithStart(lab)) && { setupSeed: seed }),
     ...(locked.length > 0 && { locked: [...locked] }),
     ...(locked.includes('causes') && { began: prepared.sequence }),
   };
@@ -92,6 +92,10 @@ export async function labWorld(
   timed.runtime.transact(approachDeadline);
   return timed.world;
 }
+
+/** After a reload such a lab's start is built again, and even its random values, such as passwords' salts, must be the same. */
+const comparesWithStart = ({ goals }: Lab): boolean =>
+  goals.some(({ checks }) => checks.some(({ behaviour }) => behaviour?.unharmed));
 
 /**
  * A lab's start world for a student who chose `tools`. The choice is applied after the set-up, so that the set-up scripts of
