@@ -5,7 +5,7 @@ import type { Machine } from '../../../world/machine';
 
 const FIRST_USER_ID = 1000;
 
-/** Users' own files, and what the kernel or a boot makes anew. */
+/** Users' own files, and what the kernel or a boot recreates. */
 const UNPROTECTED = /^\/(home|tmp|mnt|proc|sys|dev|run|var\/(tmp|cache|spool\/mail))$/;
 /** Root reads or runs even a new file here. */
 const TRUSTED = /^\/(etc|usr|root|var\/lib\/pacemaker)\//;
