@@ -33,7 +33,9 @@ it.each([
   "Don't use kill, but this:",
   "Don't run this on a2:",
   'Never do this by hand. Let pcs do it:',
+  'The two resources should not run on the same node:',
   '다음 명령을 잊지 마세요.',
+  '이 명령으로 공유 스토리지 마운트를 해제합니다.',
 ])('%j forbids nothing here', async (words) => {
   expect((await read(words + block(STOP))).played).toEqual([STOP]);
 });

@@ -16,7 +16,7 @@ const CLAUSE_END = String.raw`(?=[.,;:)]?\s*$|[.,;:] | (?:and|in|on|so) | \()`;
 /** A later form corrects an earlier one, as in "change a=1 to 2". */
 const SETTINGS = [
   `${KEY} ?= ?${VALUE}`,
-  String.raw`\b(?:set|change|and) (?:the )?(?:value of )?(?:the )?(?!set |change )${KEY}(?: ?= ?\S+)?(?: (?:configuration|option|parameter|setting|value|file|(?:from|in)(?: the)? \S+))* to ${VALUE}${CLAUSE_END}`,
+  String.raw`\b(?:set|change|and) (?:the )?(?:value of )?(?:the )?(?!set |change )${KEY}(?: ?= ?\S+)?(?: (?:configuration|option|parameter|setting|value|file|(?:from|in)(?: the)? \S+)){0,6} to ${VALUE}${CLAUSE_END}`,
   String.raw`${KEY}(?: ?= ?\S+?)?의? ?(?:값|항목|옵션|설정)?[을를] (?:\S+ ?에서 )?${VALUE} ?으?로`,
 ].map((form) => new RegExp(form, 'gim'));
 

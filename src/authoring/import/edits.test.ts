@@ -52,3 +52,10 @@ test('a whole file replaces the present one, unless it has an ellipsis', () => {
   expect(savingOf({ path: '/etc/a', lines }, 'global\n').command).toMatch(/^cat > /);
   expect(savingOf({ path: '/etc/a', lines: [...lines, '...'] }, 'global\n').command).toMatch(/^cat >> /);
 });
+
+test('a value with a space keeps its quotes in a file that has none', async () => {
+  const { steps } = await read('In /etc/sysconfig/sbd, set SBD_OPTS to "-v -v".');
+  const savings = steps.flatMap(({ file }) => (file ? savingOf(file, 'SBD_OPTS=\n') : []));
+
+  expect(savings).toMatchObject([{ command: expect.stringContaining('|SBD_OPTS="-v -v"|') }]);
+});

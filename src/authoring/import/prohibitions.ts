@@ -1,7 +1,8 @@
 /** Reads the words with which a text shows a block only as a warning. */
 
 const DO_NOT = String.raw`\b(?:never|(?:do|must|should)(?: not|n['’]t))(?: ever)? (?:run|type|use|do|execute|try|enter)\b`;
-const KO_DO_NOT = '(?:(?<!잊|빠뜨리|생략하|건너뛰)지 (?:마|말)|(?:면|서는) 안 ?[되됩된]|금지(?![하합한]))';
+const KO_DO_NOT =
+  '(?:(?<!잊|빠뜨리|생략하|건너뛰)지 (?:마(?=[세십시라]|\\P{L}|$)|말)|(?:면|서는) 안 ?[되됩된]|금지(?![하합한]))';
 
 const anyOf = (...forms: string[]) => new RegExp(forms.join('|'), 'iu');
 
@@ -11,7 +12,7 @@ const NAMES_NEXT = anyOf(
   `(?:다음|아래)[^,]*${KO_DO_NOT}`,
 );
 const INTRODUCES = anyOf(
-  `${DO_NOT}[^,]*:$`,
+  String.raw`${DO_NOT}(?! (?:together|on(?! any)|at the same)\b)[^,]*:$`,
   String.raw`(?:${DO_NOT}|^\W*avoid(?: \w+ing)?) (?:it like )?(?:this|these)\b`,
   `(?:이렇게|이 명령)[^,]*${KO_DO_NOT}`,
   String.raw`^\P{L}*(?:(?:wrong|bad|incorrect)(?: way| example)?|what not to do|don['’]t|(?:잘못된|나쁜) (?:예시?|방법)|금지)\P{L}*$`,

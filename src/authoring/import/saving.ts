@@ -37,7 +37,10 @@ function replacementOf(line: string, present: string): string | undefined {
 /** A sentence gives a value, and the file shows how it is spaced and quoted. */
 function inStyleOf(present: string, setting: string): string {
   const [, equals = '=', quote = ''] = /( ?= ?)(["']?)/.exec(counterpartOf(setting, present) ?? '') ?? [];
-  return setting.replace(/=(["']?)(.*)\1$/, (_, _quote, value) => equals + quote + value + quote);
+  return setting.replace(/=(["']?)(.*)\1$/, (_, given: string, value: string) => {
+    const mark = quote || (value.includes(' ') ? given : '');
+    return equals + mark + value + mark;
+  });
 }
 
 function isWholeFile(lines: readonly string[], present: string): boolean {
