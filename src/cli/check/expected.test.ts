@@ -13,5 +13,9 @@ test.each([
   ['Failed Resource Actions:', 'Error: cluster is not available\n', false],
   ['Error: no quorum', 'Error: this is not simulated\n', false],
 ])('a text that shows "%s" expects %j: %s', (shown, printed, expected) => {
-  expect(isExpected({ output: [shown] }, 1, printed)).toBe(expected);
+  expect(isExpected('systemctl status httpd', { output: [shown] }, 1, printed)).toBe(expected);
+});
+
+test.each(['|| exit 1', '&& curl localhost', '; pcs resorce'])('a stopped unit is no excuse before "%s"', (rest) => {
+  expect(isExpected(`systemctl status httpd ${rest}`, { output: [] }, 1, 'Active: inactive (dead)\n')).toBe(false);
 });

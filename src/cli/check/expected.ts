@@ -13,6 +13,7 @@ const plain = (text: string) =>
 
 /** Whether a text says that a command fails, or shows the kind of failure that it has had. */
 export function isExpected(
+  line: string,
   { output, mayFail }: Pick<Command, 'output' | 'mayFail'>,
   status: number,
   printed: string,
@@ -23,7 +24,8 @@ export function isExpected(
 
   const shown = plain(output.join('\n'));
   // A text may look at a unit to see that it is stopped. `systemctl is-active` demands that it runs.
-  if (actual.includes('active: inactive (dead)') && !shown.includes('active: active')) return true;
+  const isLook = !/[;\n]|&&|\|\|/.test(line.trim());
+  if (isLook && actual.includes('active: inactive (dead)') && !shown.includes('active: active')) return true;
 
   const complaints: readonly string[] = shown.match(COMPLAINTS) ?? [];
   const isSame = actual !== '' && `\n${shown}\n`.includes(`\n${actual}\n`);

@@ -153,7 +153,7 @@ export class Player {
 
     if (status === KILLED && ENDS_MACHINE.test(cmd)) return simulation.waitForReboots(before, [node]);
     if (endsRemoteMachine(cmd, printed)) return simulation.waitForReboots(before);
-    if (shown && isExpected(shown, status, printed)) return;
+    if (shown && isExpected(cmd, shown, status, printed)) return;
     if (status !== 0) {
       const remark = OLDER_SYNTAX.test(printed) ? ' (pcs 0.10 of EL 8 has this command, and is not simulated)' : '';
       throw new CheckFailure(line, `exit status ${status} on ${node}: ${cmd.split('\n')[0]}${remark}`);
