@@ -40,7 +40,7 @@ describe('two values must be the same', () => {
       expect(
         await explained({ ...exercise, task: 'Use `lemon`.', isSolutionKnown }, script(server, client)),
       ).toMatchObject({
-        text: expect.stringContaining('`key=lemonn` is wrong'),
+        text: expect.stringContaining('`key=lemon` in place of `key=lemonn`'),
         lines: [line],
         isRepaired: true,
       });
@@ -97,6 +97,7 @@ describe("a step of the solution sets what a line of the student's does", () => 
     const check = 'node1# dnf -y install sshpass; sshpass -p orange ssh -o StrictHostKeyChecking=no ann@localhost true';
     const password = { check, solution: `${account}node1# echo orange | passwd --stdin ann\n` };
     expect(await explained(password, `${account}node1# echo ann:ornage | chpasswd\n`)).toMatchObject({
+      text: expect.not.stringContaining('orange'),
       kind: 'change',
       lines: [2],
       isRepaired: true,

@@ -3,22 +3,21 @@
 import type { Command } from '../analysis/diagnosis/cause';
 import type { ShownLine } from '../lab/grading/hint';
 import { shortened } from '../lab/grading/quoted-command';
-import { firstOutputLine } from '../simulation/scripts/sandbox';
+import { addedStep } from './added-step';
 import { isInEffect, mainEffectsOf } from './chain/history';
+import { lineContrast } from './contrast';
 import { differencesOf } from './edits/differences';
 import { type Edit, leaveOut, newLinesOf } from './edits/edit';
 import { isClusterWide, isSamePlace } from './edits/likeness';
 import { isAddition } from './edits/smaller';
-import { assignmentsIn, isTypo, verbOf } from './edits/tokens';
+import { verbOf } from './edits/tokens';
 import type { Cause } from './explanation';
-import { brief, fileWrittenBy, nameBefore, nameOf, stepName } from './line-names';
-import { CAUSES, type Wording } from './messages';
+import { fileWrittenBy, nameOf, stepName } from './line-names';
+import { CAUSES, LABELS, type Wording } from './messages';
 import type { Finding } from './search';
 import { asTyped, isAnswer, isCommand, isWait, type Line, withSetup } from './work/line';
 import type { PlayedLine, Replay } from './work/replay';
 import { saveOf } from './work/saves';
-
-const ERROR_LENGTH_MAX = 160;
 
 export const commandOf = (line: Line): Command => ({ machine: line.machine, text: withSetup(line) });
 
@@ -34,20 +33,12 @@ function wrongPart({ from, to }: NonNullable<Edit['word']>): string {
 export function shown(line: Line, word?: string): ShownLine {
   const { machine, command, source, via } = line;
   const isWhole = saveOf(command) || (word && via && !command.includes(word));
-  const text = isWhole ? (source.text.split('\n', 1)[0] as string) : asTyped(line);
+  const typed = source.text.split('\n', 1)[0] as string;
+  // The shell may have split the line where the student didn't mean it to.
+  const isPart = machine === source.machine && typed.includes(asTyped(line));
+  const text = isWhole || isPart ? typed : asTyped(line);
   const entered = { machine: source.machine, text: source.text };
   return { machine, text, number: source.number, entered, ...(word && text.includes(word) && { word }) };
-}
-
-/** Some tools print their version, their progress or a prompt before the error. */
-export function errorOf(played: PlayedLine): string {
-  const program = verbOf(played.line.command).split(' ')[0];
-  const lines = (played.stderr || played.stdout).trim().split(/\r?\n/);
-  const isError = (line: string) =>
-    /^error\b|Permission denied|verification failed|does not exist/i.test(line) ||
-    (line.startsWith(`${program}: `) && !/warning/i.test(line));
-  const error = lines.find(isError) ?? (played.line.keys ? (lines.at(-1) ?? '') : firstOutputLine(played));
-  return error.length > ERROR_LENGTH_MAX ? `${error.slice(0, ERROR_LENGTH_MAX)}…` : error;
 }
 
 /** The new lines that did something in the replay. */
@@ -92,66 +83,46 @@ function asHaste(edit: Edit, added: readonly Line[], { lines }: Replay): Edit {
 /** A command for the whole cluster belongs to no machine, which lets students be grouped wherever they typed it. */
 export const placeOf = (lines: readonly Line[]) => (lines.every(isClusterWide) ? '' : machinesOf(lines).join(', '));
 
-/** A step isn't called missing if the student has edited its file, or made its settings. One that creates something is. */
-function notEnough(lines: readonly Line[], { played }: Replay): Wording | undefined {
-  const steps = lines.filter((each) => isCommand(each) && !isWait(each));
-  const [step] = steps;
-  if (!step || new Set(steps.map(stepName)).size > 1 || / (create|add) /.test(step.command)) return undefined;
-  const done = played.flatMap(({ line, status, hasEffect }) =>
-    status === 0 && hasEffect && isSamePlace(line, step) ? line : [],
+function wordingOfAddition({ kind, line }: Edit, lines: readonly Line[], work: Replay, replay: Replay): Wording {
+  const original = kind === 'repeat' ? line : undefined;
+  const steps = lines.filter((each) =>
+    original ? verbOf(each.command) === verbOf(original.command) : isCommand(each) && !isWait(each),
   );
-  const path = fileWrittenBy(step.command);
-  if (path !== undefined && done.some(({ command }) => fileWrittenBy(command) === path))
-    return CAUSES.editNotEnough(path, stepName(step), placeOf(steps));
+  const [step] = steps;
+  if (!step) return lines.every(isWait) ? CAUSES.noWait(line) : CAUSES.noFault();
 
-  const namesOf = ({ command }: Line) => assignmentsIn(command).map(({ name }) => name);
-  const settings = namesOf(step);
-  const own = done.findLast((line) => settings.every((name) => namesOf(line).includes(name)));
-  return own && settings[0] ? CAUSES.notEnough(nameOf(own), settings[0], stepName(step), placeOf(steps)) : undefined;
+  const on = placeOf(steps);
+  const isTried = (own: Line) => nameOf(own) === nameOf(step) && steps.some((each) => isSamePlace(own, each));
+  if (original && !work.lines.some(isTried)) return CAUSES.notRepeated(original, on);
+  return { label: LABELS.missing(stepName(step), on), ...addedStep(step, on, work, replay) };
 }
 
-function wordingOf(edit: Edit, lines: readonly Line[], work: Replay): Wording {
+function wordingOf(edit: Edit, lines: readonly Line[], work: Replay, replay: Replay): Wording {
   const { kind, line = lines[0] as Line, word, before, disagreesWith: other } = edit;
+  const name = nameOf(line);
   // A wrong value may also have been changed in other commands, on machines whose line of this name is right.
-  const alike = [...(edit.replaced?.keys() ?? [])].filter((each) => nameOf(each) === nameOf(line));
-  const [name, on] = [nameOf(line, word?.from), placeOf(kind === 'change' && word && alike.length > 0 ? alike : lines)];
-  const attempted = isAddition(edit) && notEnough(lines, work);
-  if (attempted) return attempted;
+  const alike = [...(edit.replaced?.keys() ?? [])].filter((each) => nameOf(each) === name);
+  const on = placeOf(kind === 'change' && word && alike.length > 0 ? alike : lines);
+
   switch (kind) {
-    case 'add': {
-      const steps = lines.filter((each) => isCommand(each) && !isWait(each));
-      if (steps.length === 0)
-        return lines.every(isWait) ? CAUSES.noWait(edit.line && brief(edit.line)) : CAUSES.noFault();
-      return CAUSES.missing(stepName(steps[0] as Line), placeOf(steps));
-    }
+    case 'add':
     case 'repeat':
-      return CAUSES.notRepeated(
-        name,
-        line.machine,
-        placeOf(lines.filter((each) => verbOf(each.command) === verbOf(line.command))),
-      );
+      return wordingOfAddition(edit, lines, work, replay);
     case 'leave-out':
-      return isCommand(line) ? CAUSES.harmful(brief(line), on) : CAUSES.fault();
+      return isCommand(line) ? CAUSES.harmful(line, on) : CAUSES.fault();
     case 'machine':
-      return CAUSES.wrongMachine(name, line.machine);
+      return CAUSES.wrongMachine(line);
     case 'move':
-      if (before) return CAUSES.tooLate(brief(line), brief(before));
-      return (work.played[work.lines.indexOf(line)]?.status === 0 ? CAUSES.premature : CAUSES.tooEarly)(brief(line));
+      if (before) return CAUSES.tooLate(line, before);
+      return (work.played[work.lines.indexOf(line)]?.status === 0 ? CAUSES.premature : CAUSES.tooEarly)(line);
     case 'change': {
-      if (!word) return CAUSES.wrongLine(name, on);
-      if (other)
-        return CAUSES.disagreement(
-          { name, on, word: word.from },
-          { name: nameOf(other, word.to), on: placeOf([other]), word: word.to },
-        );
-      if (word.from === '' || isShortList(word)) return CAUSES.lacks(name, on);
-      const wrong = wrongPart(word);
-      if (isCorrectedLater(edit, line, work)) return CAUSES.stillInEffect(name, on, wrong);
-      if (word.to === '') return CAUSES.extraWord(name, on, wrong);
-      const rest = nameBefore(line, word.from);
-      if (!isTypo(word.from, word.to) && name.split(' ').includes(word.from) && !word.from.includes('/'))
-        return CAUSES.wrongLine(name, on);
-      return rest === '' ? CAUSES.wrongProgram(wrong, on) : CAUSES.wrongWord(rest, on, wrong);
+      if (word && other)
+        return CAUSES.disagreement({ line, on, word: word.from }, { line: other, on: placeOf([other]), word: word.to });
+
+      const text = lineContrast(line, edit.replaced?.get(line) ?? (lines[0] as Line), word, on);
+      if (word && (word.from === '' || isShortList(word))) return { label: LABELS.lacks(name, on), text };
+      if (word && isCorrectedLater(edit, line, work)) return CAUSES.stillInEffect(line, on, wrongPart(word));
+      return { label: LABELS.wrongLine(name, on), text };
     }
   }
 }
@@ -190,13 +161,16 @@ function causeOfEdit(found: Edit, work: Replay, replay: Replay): Cause {
   const edit = asChange(asHaste(asAddition(found, added), added, work), work, replay);
   const { kind, line, before, word, disagreesWith: other } = edit;
   const concerned = added.length > 0 ? added : [...(edit.replaced?.keys() ?? [])];
+  const { label, text, tried = [] } = wordingOf(edit, concerned, work, replay);
   return {
     kind,
-    ...wordingOf(edit, concerned, work),
+    label,
+    text,
     lines: [
       ...(before ? [shown(before)] : []),
       ...(line ? [shown(line, word && wrongPart(word))] : []),
       ...(other ? [shown(other, word?.to)] : []),
+      ...tried.map((each) => shown(each)),
     ],
     machines: machinesOf(concerned.concat(other ?? []).filter((each) => isCommand(each) && !isClusterWide(each))),
     corrected: added.map((each) => (saveOf(each.command) && line ? savedLines(each, line) : commandOf(each))),
@@ -244,6 +218,11 @@ export function causeOf(finding: Finding, work: Replay): Cause | null {
   if (!step) return null;
 
   const machines = isCommand(step) && !isClusterWide(step) ? [step.machine] : [];
-  const wording = isCommand(step) ? CAUSES.next(stepName(step), placeOf([step])) : CAUSES.nextFault();
-  return { kind: 'next', ...wording, lines: [], machines, corrected: [commandOf(step)] };
+  const on = placeOf([step]);
+  const {
+    label,
+    text,
+    tried = [],
+  } = isCommand(step) ? { label: LABELS.next(stepName(step)), ...addedStep(step, on, work) } : CAUSES.nextFault();
+  return { kind: 'next', label, text, lines: tried.map((each) => shown(each)), machines, corrected: [commandOf(step)] };
 }

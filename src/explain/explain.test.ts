@@ -191,5 +191,5 @@ node1-2# chmod g+r /srv/site/index
   const solutions = [...lab.solutions, ...readLab(null, { ...FILES, 'solution.sh': otherWay }).solutions];
   const steps = expandRanges(parseScript(SOLUTION.replace('640', '600')));
   const work = await Replay.of({ ...lab, solutions }, workOfScript(await startWorld('bare', 1), steps));
-  expect((await explain(work, { goal: 'page' }))?.cause?.text.en).toMatch(/is 600\..* still to be done/);
+  expect((await explain(work, { goal: 'page' }))?.cause?.text.en).toMatch(/is 600\..* is 640\..* after more work/);
 });

@@ -1,3 +1,4 @@
+import { distinctBy } from '../analysis/review/rule';
 import type { Check, Lab, Trial } from '../lab/format/model';
 import type { Failure } from '../lab/grading/failure';
 import { grade } from '../lab/grading/goals';
@@ -112,9 +113,10 @@ export async function explain(
     (cause.kind === 'next' && cause.lines.length === 0 && 'goal' in subject
       ? undefined
       : await mechanismOf(inquiry, standing.get(answer.check) as Failure, answer));
+  const lines = distinctBy(cause.lines, ({ number, machine, text }) => `${number} ${machine} ${text}`);
   const explanation = {
     ...(await observed(answer.check)),
-    cause: { ...cause, ...(mechanism && { mechanism }) },
+    cause: { ...cause, lines, ...(mechanism && { mechanism }) },
     trials: [...failed.slice(0, 1), ...(await passedIn(cured, lab, failed.slice(1)))],
   };
   if (options.withoutRepair) return explanation;

@@ -8,7 +8,7 @@ export interface Cause {
   readonly kind: 'change' | 'leave-out' | 'add' | 'repeat' | 'move' | 'machine' | 'next' | 'refused';
   /** A few words that are the same for all students with this cause. */
   readonly label: Translated;
-  /** The fact, and what the student's lines have to do with it. It doesn't give the right command away. */
+  /** The fact, what the student's lines have to do with it, and what differed in the copy. It gives no password away. */
   readonly text: Translated;
   /** A command that shows the fact that `text` states. */
   readonly look?: Command;

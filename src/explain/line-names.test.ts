@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
-import { nameBefore, nameOf } from './line-names';
+import { nameOf } from './line-names';
+import { lineName } from './quotation';
 import type { Line } from './work/line';
 
 const lineOf = (command: string): Line => ({
@@ -10,22 +11,22 @@ const lineOf = (command: string): Line => ({
 });
 
 test.each([
-  [`su - postgres -c "psql -c 'SELECT 1; SELECT 2'; pg_ctl stop -D dataa"`, 'dataa', 'pg_ctl'],
-  ['su - postgress -c "pg_ctl stop"', 'postgress', 'su'],
+  'firewall-cmd --permanent --add-service=high-availability',
+  'pcs node standby a || pcs node standby b',
+  '/bin/ls',
+])('%j is quoted whole', (command) => {
+  expect(lineName(lineOf(command)).en).toBe(`Your \`${command}\``);
+});
+
+test.each([
   [
-    `for n in a b; do sshpass -p x ssh -q $n 'dnf -y install htpd'; done && \\\n lvcreate -L 801M vg`,
-    'htpd',
-    'dnf install',
+    `pcs -f a.xml resource create a Dummy fake=1 state=${'x'.repeat(60)}`,
+    'pcs -f a.xml resource create a Dummy fake=1 …',
   ],
-  [`for n in a b; do ssh $n 'dnf -y install httpd'; done && \\\n lvcreate -L 801M vg`, '801M', 'lvcreate'],
-  ["pcs stonith create f 'pcmk_host_map=a:1;b:3'", 'b:3', 'pcs stonith create'],
-  ['pcs -f db.xml resource create db pgsq', 'pgsq', 'pcs resource create'],
-  ['pcs cluster link add node1=10.0.0.1', 'node1=10.0.0.1', 'pcs cluster link add'],
-  ['dnf -y installl httpd', 'installl', 'dnf'],
-  ['sed -i s/a/b/ /etc/lvm/lvm.conff', '/etc/lvm/lvm.conff', 'sed'],
-  ['systemclt start pcsd', 'systemclt', ''],
-])('in %j, %s belongs to %j', (command, word, name) => {
-  expect(nameBefore(lineOf(command), word)).toBe(name);
+  ['fdisk /dev/sdb <<EOF\nw\nEOF', 'fdisk /dev/sdb <<EOF …'],
+  ['echo `hostname`', 'echo …'],
+])('%j is quoted by its beginning', (command, beginning) => {
+  expect(lineName(lineOf(command)).en).toBe(`Your \`${beginning}\``);
 });
 
 test.each([

@@ -1,4 +1,4 @@
-/** What a sentence calls a line: enough to find it, without giving a missing command away. */
+/** The kind of a line, by which causes are grouped and a step is named without giving it away. */
 import { pathsIn, verbOf } from './edits/tokens';
 import { isCommand, type Line } from './work/line';
 import { saveOf } from './work/saves';
@@ -24,14 +24,14 @@ function writes(command: string): boolean {
 export const fileWrittenBy = (command: string): string | undefined =>
   saveOf(command)?.path ?? (writes(command) ? pathsIn(command).at(-1) : undefined);
 
-/** The commands of a list, a loop or another shell. That shell stays whole if `word` is one of its own. */
-function commandsIn(text: string, word: string): string[] {
+/** The commands of a list, a loop or another shell. */
+function commandsIn(text: string): string[] {
   return (/(?<!<)<<(?!<)/.test(text) ? [text] : (text.match(STATEMENT) ?? []))
     .map((part) => part.replace(PREFIX, '').trim())
     .filter((part) => !NO_COMMAND.test(part))
     .flatMap((part) => {
       const inner = IN_SHELL.exec(part)?.[2];
-      return inner?.includes(word) ? commandsIn(inner, word) : part;
+      return inner === undefined ? part : commandsIn(inner);
     });
 }
 
@@ -46,33 +46,14 @@ function nameOfCommand(command: string): string {
   return path === undefined ? verb : `${verb} … ${path}`;
 }
 
-/** A line's verb, with the file if it only writes one. A save is called by its file. `word` is the part of interest. */
-export function nameOf(line: Line, word = ''): string {
+/** A line's verb, with the file if it only writes one. A save is called by its file. */
+export function nameOf(line: Line): string {
   if (!isCommand(line)) return line.machine;
-  const commands = commandsIn(line.command, word);
-  const own = word === '' ? undefined : commands.find((command) => command.includes(word));
-  // Without a word, what is said of a list needn't be true of its first command.
-  const rest = own === undefined && commands.length > 1 ? '; …' : '';
-  return saveOf(line.command)?.path ?? nameOfCommand(own ?? commands[0] ?? line.command) + rest;
-}
 
-/** A line's name up to a wrong word in it. Empty if that is the program. */
-export function nameBefore(line: Line, word: string): string {
-  const words = nameOf(line, word).split(' ');
-  const at = saveOf(line.command) ? -1 : words.indexOf(word);
-  return (at < 0 ? words : words.slice(0, at)).join(' ').replace(/ …$/, '');
-}
-
-/** Enough of a line to tell it from others with its verb. */
-export function brief(line: Line): string {
-  const name = nameOf(line);
-  const rest = line.command.startsWith(name) ? line.command.slice(name.length) : '';
-  const [, operand] = /^(?: --[\w-]+)* ([^\s'"-][^\s'"]*|--[\w-]+=[^\s'"]+)(?= |$)/.exec(rest) ?? [];
-  return operand === undefined || /^(nmcli c\w* add|vgcreate|lvcreate|lvextend)$/.test(name)
-    ? name
-    : `${name} ${operand}`;
+  const [first = line.command, another] = commandsIn(line.command);
+  return saveOf(line.command)?.path ?? nameOfCommand(first) + (another ? '; …' : '');
 }
 
 /** Among several that are created or changed, a step is told by its resource. */
 export const stepName = (line: Line): string =>
-  /^pcs (\S+ create|(resource|stonith) (update|meta)) /.test(line.command) ? brief(line) : nameOf(line);
+  /^pcs (\S+ create|(resource|stonith) (update|meta)) \w\S*/.exec(line.command)?.[0] ?? nameOf(line);

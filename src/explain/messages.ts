@@ -1,8 +1,13 @@
-import { asTranslated, type Translated } from '../text/translated';
+import type { Translated } from '../text/translated';
+import { nameOf, stepName } from './line-names';
+import { inside, lineName } from './quotation';
+import type { Line } from './work/line';
 
 export interface Wording {
   readonly label: Translated;
   readonly text: Translated;
+  /** The student's lines that came to nothing, where a step is added. */
+  readonly tried?: readonly Line[];
 }
 
 /** `on` lists machines, and is empty for a command that acts on the whole cluster. */
@@ -13,56 +18,106 @@ const at = (on: string) => ({
   koOf: on && `${on}의 `,
 });
 
-/** A step that is called by its file edits that file. */
-const step = (name: string): Translated =>
-  name.startsWith('/') ? { ko: `\`${name}\` 편집`, en: `editing \`${name}\`` } : asTranslated(`\`${name}\``);
-
-const theStep = (name: string) => `${name.startsWith('/') ? 'The edit of' : 'The step'} \`${name}\``;
+/** A line with its place, in the middle of a sentence. */
+const your = (line: Line, on = ''): Translated => ({
+  ko: at(on).koOf + lineName(line).ko,
+  en: inside(lineName(line)) + at(on).en,
+});
 
 /** One of two lines that must have the same value. */
 interface Side {
-  readonly name: string;
+  readonly line: Line;
   readonly on: string;
   readonly word: string;
 }
 
-const side = ({ name, on, word }: Side): Translated => ({
-  ko: `${at(on).koOf}\`${name}\`에는 \`${word}\``,
-  en: `\`${name}\`${at(on).en} has \`${word}\``,
+const side = ({ line, on, word }: Side): Translated => ({
+  ko: `${your(line, on).ko}에는 \`${word}\``,
+  en: `${your(line, on).en} has \`${word}\``,
 });
 
-/** `name` is a command's verb or a file. Korean particles follow a fixed noun, never a name. */
+const passed = ({ ko, en }: Translated): Translated => ({
+  ko: `복사본에서는 ${ko} 검사를 통과했습니다.`,
+  en: `In a copy, the check passed ${en}.`,
+});
+
+export const CONTRAST = {
+  facts: (clauses: readonly Translated[]): Translated => ({
+    ko: `검사를 통과한 복사본에서는 ${clauses.map(({ ko }) => ko).join('. 또한 ')}.`,
+    en: `In a copy that passes the check, ${clauses.map(({ en }) => en).join(', and ')}.`,
+  }),
+  clause: ({ ko, en }: Translated, on: string): Translated => ({ ko: at(on).koOf + ko, en: en + at(on).en }),
+  secret: { ko: '이 값이 설정되어 있습니다', en: 'it is set' },
+  otherSecret: { ko: '다른 값으로 설정되어 있습니다', en: 'it has another value' },
+  word: (line: Line, on: string, from: string, to: string) =>
+    passed({
+      ko: `${your(line, on).ko}에서 \`${from}\` 대신 \`${to}\` 값을 쓰자`,
+      en: `with \`${to}\` in place of \`${from}\` in ${your(line, on).en}`,
+    }),
+  added: (line: Line, on: string, word: string) =>
+    passed({
+      ko: `${your(line, on).ko}에 \`${word}\` 부분을 더하자`,
+      en: `with \`${word}\` added to ${your(line, on).en}`,
+    }),
+  without: (line: Line, on: string, word: string) =>
+    passed({
+      ko: `${your(line, on).ko}에서 \`${word}\` 부분을 빼자`,
+      en: `without \`${word}\` in ${your(line, on).en}`,
+    }),
+  line: (line: Line, on: string, command: string) =>
+    passed({
+      ko: `${your(line, on).ko} 대신 \`${command}\` 명령을 실행하자`,
+      en: `with \`${command}\` in place of ${your(line, on).en}`,
+    }),
+  changed: (line: Line, on: string, word = '') =>
+    passed({
+      ko: `${your(line, on).ko}${word && `의 \`${word}\` 부분`}을 고치자`,
+      en: `after a change to ${word && `\`${word}\` in `}${your(line, on).en}`,
+    }),
+};
+
+/** `name` is a command's verb, or the file that it edits. */
+export const STEPS = {
+  taken: (name: string, on: string) =>
+    passed({
+      ko: `${at(on).koOf}\`${name}\` ${name.startsWith('/') ? '편집' : '명령'}을 포함해 작업을 더 하자`,
+      en: `after more work, including ${name.startsWith('/') ? 'an edit of' : 'a step with'} \`${name}\`${at(on).en}`,
+    }),
+  notEnough: (line: Line): Translated => ({
+    ko: `${your(line).ko}만으로는 부족합니다.`,
+    en: `${lineName(line).en} isn't enough.`,
+  }),
+  onlyInFile: (line: Line, file: string): Translated => ({
+    ko: `${your(line).ko}은 \`${file}\` 파일만 바꾸었고, 그 뒤에 이 파일을 클러스터에 적용한 명령이 없습니다.`,
+    en: `${lineName(line).en} changed only the file \`${file}\`, and no later command pushed that to the cluster.`,
+  }),
+  cameLater: (line: Line, name: string, on: string): Translated => ({
+    ko: `복사본에서는 ${at(on).koOf}\`${name}\` 단계를 먼저 하자 성공했습니다. ${your(line).ko}은 실패한 뒤에 실행했습니다.`,
+    en: `In a copy, it worked after a step with \`${name}\`${at(on).en}. ${lineName(line).en} came after the failure.`,
+  }),
+};
+
+export const LABELS = {
+  missing: (name: string, on: string) => ({ ko: `${at(on).ko}${name} 누락`, en: `no ${name}${at(on).en}` }),
+  refused: (name: string, on: string) => ({ ko: `${at(on).ko}${name} 실패`, en: `${name} failed${at(on).en}` }),
+  wrongLine: (name: string, on: string) => ({
+    ko: `${at(on).koOf}${name} 오류`,
+    en: `a mistake in ${name}${at(on).en}`,
+  }),
+  lacks: (name: string, on: string) => ({
+    ko: `${at(on).koOf}${name}에 빠진 내용`,
+    en: `an incomplete ${name}${at(on).en}`,
+  }),
+  next: (name: string) => ({ ko: `진행 중: 다음은 ${name}`, en: `not finished: ${name} is next` }),
+};
+
+/** Korean particles follow a fixed noun, never a name. */
 export const CAUSES = {
-  missing: (name: string, on: string): Wording => ({
-    label: { ko: `${at(on).ko}${name} 누락`, en: `no ${name}${at(on).en}` },
-    text: {
-      ko: `${at(on).ko}${step(name).ko} 단계가 빠졌습니다.`,
-      en: `A step is missing${at(on).en}: ${step(name).en}.`,
-    },
-  }),
-  refused: (name: string, on: string): Translated => ({
-    ko: `${at(on).ko}${name} 실패`,
-    en: `${name} failed${at(on).en}`,
-  }),
-  notEnough: (own: string, setting: string, name: string, on: string): Wording => ({
-    label: CAUSES.missing(name, on).label,
-    text: {
-      ko: `\`${own}\`에서 \`${setting}\` 값을 설정했지만 그것만으로는 부족합니다. ${at(on).ko}${step(name).ko} 단계를 더하면 검사를 통과합니다.`,
-      en: `You set \`${setting}\` in \`${own}\`, but that isn't enough. The check passes with one more step${at(on).en}: ${step(name).en}.`,
-    },
-  }),
-  editNotEnough: (path: string, name: string, on: string): Wording => ({
-    label: CAUSES.missing(name, on).label,
-    text: {
-      ko: `${at(on).koOf}\`${path}\` 파일은 한 번 더 고쳐야 합니다. 앞서 고친 내용만으로는 부족합니다.`,
-      en: `\`${path}\`${at(on).en} needs another change: your edit of it isn't enough.`,
-    },
-  }),
-  noWait: (name?: string): Wording => ({
+  noWait: (line?: Line): Wording => ({
     label: { ko: '기다리지 않고 진행', en: 'went on without waiting' },
     text: {
-      ko: `앞의 작업이 끝나기 전에 ${name ? `\`${name}\`` : '다음'} 명령을 실행했습니다.`,
-      en: `${name ? `\`${name}\`` : 'A command'} was run before the previous work had ended.`,
+      ko: `앞의 작업이 끝나기 전에 ${line ? your(line).ko : '다음 명령'}을 실행했습니다.`,
+      en: `${line ? lineName(line).en : 'A command'} was run before the previous work had ended.`,
     },
   }),
   noFault: (): Wording => ({
@@ -72,19 +127,16 @@ export const CAUSES = {
       en: 'A step is missing: causing or clearing a fault.',
     },
   }),
-  notRepeated: (name: string, done: string, on: string): Wording => ({
-    label: CAUSES.missing(name, on).label,
+  notRepeated: (line: Line, on: string): Wording => ({
+    label: LABELS.missing(nameOf(line), on),
     text: {
-      ko: `${step(name).ko} 단계를 ${done}에서는 했지만 ${on}에서는 하지 않았습니다.`,
-      en: `${theStep(name)} was done on ${done}, but not on ${on}.`,
+      ko: `${your(line).ko}을 ${line.machine}에서는 실행했지만 ${on}에서는 하지 않았습니다.`,
+      en: `${lineName(line).en} was done on ${line.machine}, but not on ${on}.`,
     },
   }),
-  harmful: (name: string, on: string): Wording => ({
-    label: { ko: `${at(on).koOf}불필요한 ${name}`, en: `an extra ${name}${at(on).en}` },
-    text: {
-      ko: `${at(on).koOf}\`${name}\` 작업이 원인입니다. 이 작업이 없으면 검사를 통과합니다.`,
-      en: `The cause is \`${name}\`${at(on).en}: without it, the check passes.`,
-    },
+  harmful: (line: Line, on: string): Wording => ({
+    label: { ko: `${at(on).koOf}불필요한 ${stepName(line)}`, en: `an extra ${stepName(line)}${at(on).en}` },
+    text: passed({ ko: `${your(line, on).ko}을 빼자`, en: `without ${your(line, on).en}` }),
   }),
   fault: (): Wording => ({
     label: { ko: '직접 일으킨 장애', en: 'a fault of their own' },
@@ -93,43 +145,39 @@ export const CAUSES = {
       en: 'The cause is a fault that you injected: without it, the check passes.',
     },
   }),
-  wrongMachine: (name: string, on: string): Wording => ({
-    label: { ko: `${name} 단계를 ${on}에서 실행`, en: `${name} on the wrong machine, ${on}` },
+  wrongMachine: (line: Line): Wording => ({
+    label: {
+      ko: `${nameOf(line)} 단계를 ${line.machine}에서 실행`,
+      en: `${nameOf(line)} on the wrong machine, ${line.machine}`,
+    },
     text: {
-      ko: `${step(name).ko} 단계를 ${on}에서 했지만, 다른 머신에서 해야 합니다.`,
-      en: `${theStep(name)} was done on ${on}, but belongs on another machine.`,
+      ko: `${your(line).ko}을 ${line.machine}에서 실행했지만, 다른 머신에서 해야 합니다.`,
+      en: `${lineName(line).en} was done on ${line.machine}, but belongs on another machine.`,
     },
   }),
-  tooLate: (name: string, before: string): Wording => ({
-    label: { ko: `${name} 순서 오류`, en: `${name} too late` },
+  tooLate: (line: Line, before: Line): Wording => ({
+    label: { ko: `${stepName(line)} 순서 오류`, en: `${stepName(line)} too late` },
     text: {
-      ko: `순서가 바뀌었습니다. \`${name}\` 명령이 \`${before}\` 명령보다 먼저여야 합니다.`,
-      en: `The order is wrong: \`${name}\` must come before \`${before}\`.`,
+      ko: `순서가 바뀌었습니다. ${your(line).ko}이 ${your(before).ko}보다 먼저여야 합니다.`,
+      en: `The order is wrong: ${your(line).en} must come before ${your(before).en}.`,
     },
   }),
-  tooEarly: (name: string): Wording => ({
-    label: { ko: `${name} 순서 오류`, en: `${name} too early` },
+  tooEarly: (line: Line): Wording => ({
+    label: { ko: `${stepName(line)} 순서 오류`, en: `${stepName(line)} too early` },
     text: {
-      ko: `\`${name}\` 명령을 너무 일찍 실행해서 실패했고, 그 뒤에 다시 실행하지 않았습니다.`,
-      en: `\`${name}\` failed because it came too early, and it wasn't run again.`,
+      ko: `${your(line).ko}을 너무 일찍 실행해서 실패했고, 그 뒤에 다시 실행하지 않았습니다.`,
+      en: `${lineName(line).en} failed because it came too early, and it wasn't run again.`,
     },
   }),
-  premature: (name: string): Wording => ({
-    label: CAUSES.tooEarly(name).label,
+  premature: (line: Line): Wording => ({
+    label: CAUSES.tooEarly(line).label,
     text: {
-      ko: `\`${name}\` 명령을 너무 일찍 실행했습니다. 그 뒤에 한 작업보다 나중에 실행해야 합니다.`,
-      en: `\`${name}\` came too early: it must follow work that you did after it.`,
-    },
-  }),
-  wrongLine: (name: string, on: string): Wording => ({
-    label: { ko: `${at(on).koOf}${name} 오류`, en: `a mistake in ${name}${at(on).en}` },
-    text: {
-      ko: `${at(on).koOf}\`${name}\` 내용이 잘못되었습니다.`,
-      en: `There is a mistake in \`${name}\`${at(on).en}.`,
+      ko: `${your(line).ko}을 너무 일찍 실행했습니다. 그 뒤에 한 작업보다 나중에 실행해야 합니다.`,
+      en: `${lineName(line).en} came too early: it must follow work that you did after it.`,
     },
   }),
   disagreement: (one: Side, other: Side): Wording => {
-    const names = [...new Set([one.name, other.name])].sort();
+    const names = [...new Set([nameOf(one.line), nameOf(other.line)])].sort();
     return {
       label: { ko: `${names.join(', ')}의 값 불일치`, en: `different values in ${names.join(' and ')}` },
       text: {
@@ -138,49 +186,14 @@ export const CAUSES = {
       },
     };
   },
-  wrongWord: (name: string, on: string, word: string): Wording => ({
-    label: CAUSES.wrongLine(name, on).label,
-    text: {
-      ko: `${at(on).koOf}\`${name}\`에서 \`${word}\` 부분이 잘못되었습니다.`,
-      en: `\`${word}\` is wrong in \`${name}\`${at(on).en}.`,
-    },
-  }),
-  wrongProgram: (word: string, on: string): Wording => ({
-    label: { ko: `${at(on).koOf}명령 이름 오류`, en: `a wrong command name${at(on).en}` },
-    text: {
-      ko: `${at(on).ko}입력한 명령 이름 \`${word}\` 부분이 잘못되었습니다.`,
-      en: `The command name \`${word}\` is wrong${at(on).en}.`,
-    },
-  }),
-  stillInEffect: (name: string, on: string, word: string): Wording => ({
+  stillInEffect: (line: Line, on: string, word: string): Wording => ({
     label: {
-      ko: `${at(on).koOf}${name} 수정이 적용되지 않음`,
-      en: `a correction of ${name}${at(on).en} not in effect`,
+      ko: `${at(on).koOf}${nameOf(line)} 수정이 적용되지 않음`,
+      en: `a correction of ${nameOf(line)}${at(on).en} not in effect`,
     },
     text: {
-      ko: `${at(on).koOf}\`${name}\`에서 잘못 쓴 \`${word}\` 부분은 고쳤지만, 그 영향이 아직 남아 있습니다.`,
-      en: `You have corrected \`${word}\` in \`${name}\`${at(on).en}, but its effect remains.`,
-    },
-  }),
-  extraWord: (name: string, on: string, word: string): Wording => ({
-    label: CAUSES.wrongLine(name, on).label,
-    text: {
-      ko: `${at(on).koOf}\`${name}\`에서 \`${word}\` 부분을 빼고 복사본에서 다시 실행하자 검사를 통과했습니다.`,
-      en: `In a copy, the check passed without \`${word}\` in \`${name}\`${at(on).en}.`,
-    },
-  }),
-  lacks: (name: string, on: string): Wording => ({
-    label: { ko: `${at(on).koOf}${name}에 빠진 내용`, en: `an incomplete ${name}${at(on).en}` },
-    text: {
-      ko: `${at(on).koOf}\`${name}\`에 빠진 내용이 있습니다.`,
-      en: `Something is missing from \`${name}\`${at(on).en}.`,
-    },
-  }),
-  next: (name: string, on: string): Wording => ({
-    label: { ko: `진행 중: 다음은 ${name}`, en: `not finished: ${name} is next` },
-    text: {
-      ko: `아직 남은 작업이 있습니다. 다음은 ${at(on).koOf}${step(name).ko} 단계입니다.`,
-      en: `The work isn't finished yet. The next step is ${step(name).en}${at(on).en}.`,
+      ko: `${your(line, on).ko}에서 잘못 쓴 \`${word}\` 부분은 고쳤지만, 그 영향이 아직 남아 있습니다.`,
+      en: `You have corrected \`${word}\` in ${your(line, on).en}, but its effect remains.`,
     },
   }),
   nextFault: (): Wording => ({
@@ -244,7 +257,7 @@ export const MESSAGES = {
     ko: `주의: \`${name}\` 명령은 기존 내용을 지웁니다.`,
     en: `Caution: \`${name}\` erases what is there.`,
   }),
-  nextStep: { ko: '다음과 같이 입력합니다.', en: 'Type:' },
+  nextStep: { ko: '다음 단계를 진행하는 한 가지 방법입니다.', en: 'This is one way to take the next step:' },
   noRepair: { ko: '지금 상태에서 고치는 명령은 찾지 못했습니다.', en: 'No repair was found for the present state.' },
   undo: ({ machine, text }: { machine: string; text: string }): Translated => ({
     ko: `${machine}의 \`${text}\` 명령 전으로 실행 취소하십시오.`,

@@ -3,18 +3,17 @@
 import { effectsBetween } from '../lab/effects';
 import { joined } from '../text/translated';
 import type { Answer } from './answer';
-import { causeOf, errorOf, nextStepOf } from './cause';
+import { causeOf, nextStepOf } from './cause';
 import { effectsOf, idOf, mainEffectsOf, telling } from './chain/history';
 import { cluesOf, type Inquiry } from './chain/inquiry';
-import { CHAIN, lineName } from './chain/messages';
-import { factsText, lookFor } from './chain/statements';
+import { factsText, lacksOnlyName, lookFor } from './chain/statements';
 import { candidatesOf } from './edits/candidates';
 import { type Edit, newLinesOf } from './edits/edit';
 import { isAddition } from './edits/smaller';
 import type { Cause } from './explanation';
-import { brief } from './line-names';
 import { MESSAGES } from './messages';
 import { diagnosisOf } from './observation';
+import { errorOf, failedText } from './quotation';
 import { repairByHints } from './repair/from-cure';
 import { repairOf } from './repair/repair';
 import { typeLines } from './repair/typing';
@@ -67,10 +66,10 @@ async function causeOfSlip(inquiry: Inquiry, finding: Finding): Promise<Cause | 
 
   const own = work.played.find(({ line }) => line === (edit?.before ?? edit?.line));
   const error = own && own.status !== 0 && errorOf(own);
-  if (error) return { ...cause, mechanism: MESSAGES.lineFailed(error) };
+  if (error) return cause.text.en.includes(error) ? cause : { ...cause, mechanism: MESSAGES.lineFailed(error) };
 
   const late = edit?.before && work.played.find(({ line, status }) => line === edit.line && status !== 0);
-  if (late) return { ...cause, mechanism: CHAIN.failed(lineName(brief(late.line)), errorOf(late)) };
+  if (late) return { ...cause, mechanism: failedText(late) };
 
   const corrected = await (edit ? replay : completed).end();
   const differences = new Map(effectsBetween(corrected, world).map((each) => [idOf(each), each]));
@@ -83,7 +82,9 @@ async function causeOfSlip(inquiry: Inquiry, finding: Finding): Promise<Cause | 
   const unwanted = work.played.filter(({ line }) => edit?.replaced?.has(line)).flatMap(changedBy);
   const lacked = completed.played.filter(({ line }) => fresh.includes(line)).flatMap(changedBy);
 
-  const facts = [...unwanted.slice(0, 1), ...lacked, ...unwanted].filter(({ isDetail }) => !isDetail);
+  const facts = [...unwanted.slice(0, 1), ...lacked, ...unwanted].filter(
+    (each) => !each.isDetail && !lacksOnlyName(inquiry, each),
+  );
   const [first] = facts;
   return first ? { ...cause, text: joined(factsText(facts), cause.text), look: lookFor(world, first) } : cause;
 }

@@ -25,7 +25,7 @@ const CASES: readonly Case[] = [
   {
     name: 'third-vote.repository-and-password',
     goal: 'vote',
-    says: /dnf install` failed.*host auth.*password.*meets the goal/s,
+    says: /dnf -y install corosync-qdevice` failed.*host auth.*password.*meets the goal/s,
   },
   {
     name: 'acl.own-role-writes',
@@ -44,7 +44,7 @@ const CASES: readonly Case[] = [
     name: 'cluster-logging.synced-from-other',
     goal: 'corosync',
     says: /sync` then overwrote it from node2.*meets the goal/s,
-    never: /leaves this out|>>/,
+    never: /left it that way|>>/,
   },
   {
     name: 'grow-volume.early-rescan',
@@ -102,7 +102,7 @@ const CASES: readonly Case[] = [
     name: 'lvm-2025.too-large',
     goal: 'volume',
     isStudentEdition: true,
-    says: /`lvcreate` failed.*insufficient free space/s,
+    says: /`lvcreate --size 20G [^`]*` failed.*insufficient free space/s,
   },
   {
     name: 'tomcat.archive-in-other-folder',
@@ -118,7 +118,12 @@ const CASES: readonly Case[] = [
     says: /once `redhat` was corrected.*meets the goal/s,
     never: /node1#/,
   },
-  { name: 'two-node.second-device-password', goal: 'fencing', says: /password of f2 is centso/s, never: /delete/ },
+  {
+    name: 'two-node.second-device-password',
+    goal: 'fencing',
+    says: /password of f2 is centso/s,
+    never: /delete|Cause: .*centos/,
+  },
   { name: 'drbd-by-hand.other-suffix', goal: 'mirror', says: /d.conf` has the content.*meets the goal/s },
   {
     name: 'drbd-by-hand.not-forced',
@@ -131,14 +136,14 @@ const CASES: readonly Case[] = [
     goal: 'disks',
     isStudentEdition: true,
     says: /Cause: node2: 3260.* no later command applied it/s,
-    never: /iscsiadm` failed/,
+    never: /iscsiadm[^`]*` failed/,
   },
   {
     name: 'multipath.not-started',
     goal: 'daemon',
     isStudentEdition: true,
     says: /multipathd is not running.*`mpathconf`/s,
-    never: /volume group|took care/,
+    never: /volume group|was done on/,
   },
   {
     name: 'cluster-logging.copy-edited',
@@ -151,7 +156,7 @@ const CASES: readonly Case[] = [
     name: 'ipmi-fencing.no-lanplus',
     goal: 'fence',
     isStudentEdition: true,
-    says: /Cause: Cluster: lanplus of a is not set/s,
+    says: /Cause: Cluster: the parameter lanplus of a is not set/s,
     never: /ip of a/,
   },
   { name: 'gfs2-2025.lock-table', goal: 'mounted', isStudentEdition: true, says: /lock table.*line 7: node2# mkfs/s },
@@ -164,7 +169,7 @@ const CASES: readonly Case[] = [
   },
   { name: 'apache.local-fence-disk', goal: 'fencing', says: /Cause: .*\/dev\/sda.*meets the goal/s },
   { name: 'lvm.other-file-system', goal: 'group', says: /holds ext4.*line 7: node3# mkfs/s, never: /fstype=ext4/ },
-  { name: 'apache.mount-failed', goal: 'service', says: /`mount .*lv-web` failed/ },
+  { name: 'apache.mount-failed', goal: 'service', says: /`mount .*lv-web \/mnt` failed/ },
   {
     name: 'lvm-2025.own-type-mkfs-failed',
     goal: 'mounted',
@@ -184,7 +189,11 @@ const CASES: readonly Case[] = [
     never: /mkfs.ext4/,
   },
   { name: 'nfs-2025.unformatted', goal: 'mounted', says: /is not formatted.*meets the goal/s },
-  { name: 'nfs-2025.other-network', goal: 'export', says: /clientspec of exp.*it was `192.168.90.0\/24`/s },
+  {
+    name: 'nfs-2025.other-network',
+    goal: 'export',
+    says: /clientspec of exp.*passes the check, the parameter clientspec of exp is 192.168.90.0\/24/s,
+  },
   {
     name: 'second-link.no-autoconnect',
     goal: 'addresses',
@@ -203,6 +212,81 @@ const CASES: readonly Case[] = [
     says: /reload` ran on node1, but belongs on node4/s,
     never: /pcs status/,
   },
+  {
+    name: 'acl.misspelled-user',
+    goal: 'reads',
+    says: /passes the check, the ACL role ops \(read \/cib\).*cluster_monitor.*passes the check, [^.]*the permission of cluster-monitor/s,
+  },
+  {
+    name: 'keepalived.other-router-id',
+    goal: 'elect',
+    says: /id = 52.*passes the check.*id = 51\. node1 has that value/s,
+  },
+  {
+    name: 'cluster-logging.facility-left-in',
+    goal: 'pacemaker',
+    says: /= none\..*left it that way.*has no PCMK_logfacility/s,
+  },
+  {
+    name: 'third-vote.other-package',
+    goal: 'vote',
+    says: /qnetd is installed\. This comes from your `dnf -y \S+ install corosync-qnetd`.*passes the check, corosync-qdevice is installed/s,
+  },
+  {
+    name: 'priority-fencing.parameter-for-meta',
+    goal: 'priority',
+    says: /parameter priority of db is 10.*meta attribute priority of db is not set.*`meta` in place of `update`/s,
+  },
+  {
+    name: 'fence-levels.separate-and-swapped',
+    goal: 'fallback',
+    says: /pduB is node1:1;node2:2.*2nd fencing level has one device.*2nd fencing level uses several/s,
+  },
+  {
+    name: 'grow-volume.size-without-plus',
+    goal: 'space',
+    says: /2560M\. In a copy that passes the check, [^.]*holds about \d+.*`lvextend -L 2.5G \S+` isn't enough/s,
+  },
+  {
+    name: 'cluster-lab.misspelled-domain',
+    goal: 'names',
+    says: /exmaple.*passes the check, the host name is node3.example.com/s,
+  },
+  {
+    name: 'node-add-remove.not-reloaded',
+    goal: 'node4-ready',
+    says: /Your `firewall-cmd --permanent --add-service=high-availability` changed only the saved/s,
+  },
+  {
+    name: 'node-add-remove.password-of-root',
+    goal: 'node4-member',
+    says: /password of root is set\. This comes from.*password of hacluster is not set/s,
+    never: /another value|\$6\$/,
+  },
+  {
+    name: 'nfs-2025.folder-before-mount',
+    goal: 'export',
+    says: /nfs_data` wrote .*to the local disk of node1/s,
+    never: /but not on/,
+  },
+  {
+    name: 'fence-levels.unquoted-map',
+    goal: 'fallback',
+    says: /pdu2 is node1:1\..*pdu2 is node1:1;node2:2.*line 2: [^\n]*=node1:1;node2:2\n/s,
+  },
+  {
+    name: 'grow-volume.added-before-rescan',
+    goal: 'takeover',
+    says: /adddev \/dev\/sdc` failed.*`iscsiadm -m node -R` came after.*node3# lvmdevices/s,
+    never: /more work/,
+  },
+  {
+    name: 'tomcat.order-only',
+    goal: 'service',
+    says: /Cause: In a copy.*group add.*one way/s,
+    never: /Cause: .*tomcat_group/,
+  },
+  { name: 'lost-uplink.rule-after-push', goal: 'follow', says: /changed only the file `work.xml`.*line 4: /s },
 ];
 
 test.each(CASES)('explains $name', async ({ name, goal, says, never, isStudentEdition, overtakes }) => {

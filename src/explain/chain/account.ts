@@ -4,29 +4,31 @@ import { distinctBy } from '../../analysis/review/rule';
 import { groupBy } from '../../kernel/group';
 import { describeEffects } from '../../lab/effects';
 import { joined, type Translated } from '../../text/translated';
-import { commandOf, errorOf, placeOf, shown } from '../cause';
+import { addedStep } from '../added-step';
+import { commandOf, placeOf, shown } from '../cause';
 import { differencesOf } from '../edits/differences';
 import { standalone } from '../edits/edit';
 import { remainingSteps } from '../edits/from-solution';
 import { hasValue, programOf, renamed, tokensOf } from '../edits/tokens';
 import type { Cause } from '../explanation';
-import { brief, fileWrittenBy, nameOf, stepName } from '../line-names';
-import { CAUSES } from '../messages';
+import { nameOf, stepName } from '../line-names';
+import { CAUSES, LABELS } from '../messages';
 import type { Model } from '../model/model';
+import { failedText, lineName } from '../quotation';
 import { reversed } from '../repair/fact-updates';
 import { isCommand, type Line } from '../work/line';
 import type { PlayedLine } from '../work/replay';
 import type { Cure } from './cure';
-import { writtenSetting } from './file-origins';
+import { missedMount, writtenSetting } from './file-origins';
 import { mainEffectsOf } from './history';
 import type { Inquiry } from './inquiry';
 import { isLateFormatting } from './late-formatting';
 import type { Link } from './links';
-import { CHAIN, lineName, ORIGINS } from './messages';
+import { CHAIN, ORIGINS } from './messages';
 import { modelStepsFor, skippedSteps, untriedStep } from './model-steps';
 import type { Origin } from './origin';
 import { machineRemark, valueRemark } from './remarks';
-import { factsText, lookFor } from './statements';
+import { factsText, lacksOnlyName, lookFor } from './statements';
 
 const LINES_MAX = 2;
 const MISTAKES_MAX = 2;
@@ -58,7 +60,7 @@ function prematureText(link: Link, played: PlayedLine, model: Model): Translated
   const early = model.attempts
     .slice(0, model.attempts.indexOf(played))
     .find(({ line, status }) => status === 0 && /save|reload|restart/.test(line.command) && isStep(line));
-  return early ? [CAUSES.premature(brief(early.line)).text] : [];
+  return early ? [CAUSES.premature(early.line).text] : [];
 }
 
 /** The one word in which a failed line differs from the command that has worked in its place. */
@@ -78,25 +80,47 @@ const disagree = (links: readonly Link[]): boolean =>
       new Set(alike.flatMap(({ wanted }) => wanted.was.now || [])).size > 1,
   );
 
+const stepOf = (links: readonly [Link, ...Link[]], { work }: Inquiry) =>
+  addedStep(links[0].step, placeOf(links.map(({ step }) => step)), work);
+
+function originText(
+  { kind, played, other = played, thing = '' }: Origin,
+  links: readonly [Link, ...Link[]],
+  { world }: Inquiry,
+): Translated {
+  const line = lineName(played.line);
+  const wantedOn = [...new Set(links.map(({ step }) => step.machine))].join(', ');
+  const parts = { line, other: lineName(other.line), on: played.line.machine, wantedOn, thing };
+
+  if (kind === 'failed') return failedText(played);
+  if (kind === 'instead' || (kind === 'overwritten' && line.en === parts.other.en)) return ORIGINS.set(parts);
+  if (kind === 'elsewhere')
+    return missedMount(world, links[0].wanted, played)
+      ? ORIGINS.hidden(parts)
+      : CAUSES.notRepeated(played.line, wantedOn).text;
+
+  const another = links.map(({ origin }) => lineName((origin?.played ?? played).line)).find(({ en }) => en !== line.en);
+  return ORIGINS[kind](kind === 'set' && another ? { ...parts, line: CHAIN.both(line, another) } : parts);
+}
+
 function sentencesOf(links: readonly [Link, ...Link[]], cure: Cure, inquiry: Inquiry): Translated {
   const { model } = inquiry;
   const [{ origin }] = links;
-  const facts = factsText(links.map(({ wanted }) => reversed(wanted)));
+  const differences = links.map(({ wanted }) => reversed(wanted));
+  // That something is absent needs no contrast, unless a line seems to have seen to it.
+  const contrast = valueRemark(inquiry, cure, links);
+  const otherValue = typeof differences[0]?.now === 'string' ? contrast : [];
   if (!origin) {
-    const [step] = skippedSteps(model, links).filter(({ command }) => !fileWrittenBy(command));
-    return joined(facts, CHAIN.noLine(step && stepName(step)));
+    const required = differences.filter((each) => !lacksOnlyName(inquiry, each));
+    const { text } = stepOf(links, inquiry);
+    return required.length > 0 ? joined(factsText(required), ...otherValue, text) : text;
   }
 
-  const { kind, played, other = played, strays = [], thing = '' } = origin;
-  const names = new Set(links.map((link) => link.origin && brief(link.origin.played.line)));
-  const sentence = ORIGINS[kind === 'overwritten' && brief(played.line) === brief(other.line) ? 'set' : kind]({
-    line: lineName(names.size > 1 ? nameOf(played.line) : brief(played.line)),
-    other: lineName(brief(other.line)),
-    on: played.line.machine,
-    wantedOn: [...new Set(links.map(({ step }) => step.machine))].join(', '),
-    error: errorOf(played),
-    thing,
-  });
+  const { kind, played, other = played, strays = [] } = origin;
+  const facts = factsText(differences);
+  const sentence = originText(origin, links, inquiry);
+  const stray = describeEffects(strays.slice(0, 1));
+  if (kind === 'instead') return joined(...stray, sentence, facts, ...contrast);
 
   const first = cure.typed[0]?.line;
   const isRetried =
@@ -110,31 +134,30 @@ function sentencesOf(links: readonly [Link, ...Link[]], cure: Cure, inquiry: Inq
     const misplaced = machineRemark(model, later, skippedSteps(model, links));
     return joined(facts, sentence, ...prematureText(links[0], played, model), ...misplaced);
   }
-  if (kind === 'demanded' && other !== played)
-    return joined(facts, sentence, CHAIN.otherPort(lineName(brief(other.line))));
+  if (kind === 'demanded' && other !== played) return joined(facts, sentence, CHAIN.otherPort(lineName(other.line)));
   if (kind === 'failed' && origin.isMistake)
     return joined(facts, sentence, ...correctionText(played.line, links[0].step));
   if (kind === 'idle') return joined(facts, sentence, ...idleText(played, links[0]));
   if (kind === 'set' && disagree(links)) return joined(facts, sentence, CHAIN.disagree);
   if (kind === 'set' || kind === 'overwritten') {
     const misplaced = machineRemark(model, [played], model.nearest.missing);
-    return joined(facts, sentence, ...valueRemark(inquiry, cure, links), ...misplaced);
+    return joined(facts, sentence, ...contrast, ...misplaced);
   }
-  return strays.length > 0 ? joined(facts, sentence, factsText(strays.slice(0, 1))) : joined(facts, sentence);
+  if (kind === 'omitted' || kind === 'default') return joined(facts, sentence, ...contrast);
+  return joined(facts, sentence, ...stray, ...(kind === 'elsewhere' ? otherValue : []));
 }
 
 function kindOf({ origin, step }: Link, on: string, isPassedOver: boolean): Pick<Cause, 'kind' | 'label'> {
-  if (!origin && !isPassedOver) return { kind: 'next', label: CAUSES.next(stepName(step), on).label };
+  if (!origin && !isPassedOver) return { kind: 'next', label: LABELS.next(stepName(step)) };
   if (!origin?.isMistake)
-    return { kind: origin?.kind === 'elsewhere' ? 'repeat' : 'add', label: CAUSES.missing(stepName(step), on).label };
+    return { kind: origin?.kind === 'elsewhere' ? 'repeat' : 'add', label: LABELS.missing(stepName(step), on) };
 
   const { line } = origin.played;
   if (!isCommand(line)) return { kind: 'leave-out', label: CAUSES.fault().label };
-  if (origin.kind === 'misplaced')
-    return { kind: 'machine', label: CAUSES.wrongMachine(nameOf(line), line.machine).label };
+  if (origin.kind === 'misplaced') return { kind: 'machine', label: CAUSES.wrongMachine(line).label };
   return {
     kind: origin.kind === 'overwritten' ? 'leave-out' : 'change',
-    label: CAUSES.wrongLine(nameOf(line), on).label,
+    label: LABELS.wrongLine(nameOf(line), on),
   };
 }
 
@@ -145,7 +168,7 @@ function mistakeOf({ origin, step }: Link): string {
 }
 
 /** The cure must not take a skipped step in silence. After a missing or misplaced step, the others belong to that. */
-function untriedText(told: readonly Link[], cure: Cure, model: Model): Translated | undefined {
+function untriedText(told: readonly Link[], cure: Cure, { model, work }: Inquiry): Translated | undefined {
   if (told.some(({ origin }) => !origin || /^(misplaced|elsewhere|unnoticed)$/.test(origin.kind))) return undefined;
 
   const isTold = ({ command }: Line) => told.some(({ step }) => programOf(step.command) === programOf(command));
@@ -153,7 +176,7 @@ function untriedText(told: readonly Link[], cure: Cure, model: Model): Translate
     model,
     cure.typed.map(({ line }) => line).filter((line) => !isTold(line)),
   );
-  return step && CAUSES.missing(stepName(step), placeOf([step])).text;
+  return step && addedStep(step, placeOf([step]), work).text;
 }
 
 /** Null if the cure changes no fact that is known. Mistakes go before what is only missing. */
@@ -183,7 +206,7 @@ export function causeFrom(inquiry: Inquiry, cure: Cure, links: readonly Link[]):
       .slice(0, second ? 1 : LINES_MAX)
       .flatMap((link) => {
         const { origin } = link;
-        if (!origin) return [];
+        if (!origin) return stepOf(group, inquiry).tried.map((line) => shown(line));
         const other = origin.other && origin.kind !== 'overwritten' ? [shown(origin.other.line)] : [];
         return [shown(origin.played.line, wrongWordOf(link, origin)), ...other];
       }),
@@ -195,7 +218,7 @@ export function causeFrom(inquiry: Inquiry, cure: Cure, links: readonly Link[]):
   const isPassedOver =
     isLateFormatting(first[0].step, inquiry.world) || skipped.some((step) => !remaining.includes(step));
   const text = sentencesOf(first, cure, inquiry);
-  const more = second ? sentencesOf(second, cure, inquiry) : untriedText(first, cure, model);
+  const more = second ? sentencesOf(second, cure, inquiry) : untriedText(first, cure, inquiry);
   const steps = skipped.length > 0 ? skipped.map(standalone) : cure.typed.map(({ line }) => line);
   const on = placeOf(first.map(({ step }) => step));
   return {
@@ -213,23 +236,23 @@ export function causeFrom(inquiry: Inquiry, cure: Cure, links: readonly Link[]):
 }
 
 /** For a cure that changes no known fact. */
-export function causeOfSteps({ model }: Inquiry, { typed }: Cure): Cause {
+export function causeOfSteps({ model, work }: Inquiry, { typed }: Cure): Cause {
   const steps = typed.map(({ line }) => line);
   const [step] = steps as [Line];
   const failed = model.attempts.find(({ line, status }) => line === step.completes && status !== 0);
   const on = placeOf([step]);
   const common = { machines: on === '' ? [] : [on], corrected: steps.map(commandOf) };
   if (!failed) {
-    const { label } = CAUSES.next(stepName(step), on);
-    return { ...common, kind: 'next', label, text: CHAIN.passesAfter(stepName(step), step.machine), lines: [] };
+    const { text, tried } = addedStep(step, on, work);
+    return {
+      ...common,
+      kind: 'next',
+      label: LABELS.next(stepName(step)),
+      text,
+      lines: tried.map((line) => shown(line)),
+    };
   }
 
-  const text = CHAIN.failed(lineName(brief(failed.line)), errorOf(failed));
-  return {
-    ...common,
-    kind: 'change',
-    label: CAUSES.refused(nameOf(failed.line), on),
-    text,
-    lines: [shown(failed.line)],
-  };
+  const label = LABELS.refused(nameOf(failed.line), on);
+  return { ...common, kind: 'change', label, text: failedText(failed), lines: [shown(failed.line)] };
 }

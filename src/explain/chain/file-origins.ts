@@ -1,8 +1,9 @@
 /** Text that the student has written, but not where it takes effect. */
 import { entryOf } from '../../kernel/records';
 import type { Effect } from '../../lab/effects';
-import { topicOf } from '../../lab/effects/fact';
+import { nameIn, topicOf } from '../../lab/effects/fact';
 import { isUnder } from '../../storage/mounts';
+import type { World } from '../../world/world';
 import { isTypo } from '../edits/tokens';
 import { fileWrittenBy } from '../line-names';
 import { fileIn } from '../work/files';
@@ -31,19 +32,23 @@ export function writtenSetting(played: PlayedLine, { key }: Effect) {
   return text === undefined ? undefined : { text, section };
 }
 
+/** Whether a line wrote to a local disk what is wanted on a file system that is mounted by now. */
+export function missedMount(world: World, { subject, key }: Effect, { line, after }: PlayedLine): boolean {
+  const isCovered = ({ machines }: World, machine: string) =>
+    entryOf(machines, machine)?.mounts?.some(({ target }) => target !== '/' && isUnder(nameIn(key), target));
+  return topicOf(key) === 'file' && !!isCovered(world, subject) && !isCovered(after, line.machine);
+}
+
 /** A file that a line wrote is still there, below a file system that was mounted later. */
-export function hiddenFile({ model, world }: Inquiry, { subject, key }: Effect): Origin | undefined {
+export function hiddenFile({ model, world }: Inquiry, wanted: Effect): Origin | undefined {
+  const { subject, key } = wanted;
   const path = /^file (\S+)/.exec(key)?.[1];
   if (path === undefined || fileIn(world, subject, path) !== undefined) return undefined;
 
-  const isCovered = ({ machines }: typeof world) =>
-    entryOf(machines, subject)?.mounts?.some(({ target }) => target !== '/' && isUnder(path, target));
   const played = model.attempts.findLast(
     (each) => each.status === 0 && each.line.machine === subject && fileOf(each) === path,
   );
-  return played && isCovered(world) && !isCovered(played.after)
-    ? { kind: 'hidden', played, isMistake: true }
-    : undefined;
+  return played && missedMount(world, wanted, played) ? { kind: 'hidden', played, isMistake: true } : undefined;
 }
 
 /** What the cure writes is in another file of the student's. Had only its place been wrong, the cure would have moved it. */

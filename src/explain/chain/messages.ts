@@ -1,15 +1,6 @@
 import type { Translated } from '../../text/translated';
+import { inside } from '../quotation';
 import type { Origin } from './origin';
-
-/** A line as the subject of a sentence. In Korean it ends in a noun with a final consonant, which decides the particles. */
-export const lineName = (name: string): Translated => {
-  if (name === 'fault') return { ko: '장애 주입', en: 'Your injected fault' };
-  return name.startsWith('/')
-    ? { ko: `\`${name}\` 편집`, en: `Your edit of \`${name}\`` }
-    : { ko: `\`${name}\` 명령`, en: `Your \`${name}\`` };
-};
-
-const inside = ({ en }: Translated) => en.replace(/^Y/, 'y');
 
 interface Parts {
   readonly line: Translated;
@@ -17,14 +8,8 @@ interface Parts {
   /** The machine on which the line ran, and those on which its effect is wanted. */
   readonly on: string;
   readonly wantedOn: string;
-  readonly error: string;
   readonly thing: string;
 }
-
-const failed = (line: Translated, error: string): Translated => ({
-  ko: `${line.ko}이 실패했습니다: “${error}”`,
-  en: `${line.en} failed: “${error}”`,
-});
 
 const misplaced = (line: Translated, on: string, wantedOn: string): Translated => ({
   ko: `${line.ko}은 ${wantedOn}에서 실행해야 하는데 ${on}에서 실행했습니다.`,
@@ -32,12 +17,14 @@ const misplaced = (line: Translated, on: string, wantedOn: string): Translated =
 });
 
 /** Each follows a sentence that states the fact. */
-export const ORIGINS: Readonly<Record<Origin['kind'], (parts: Parts) => Translated>> = {
+export const ORIGINS: Readonly<
+  Record<Exclude<Origin['kind'], 'failed' | 'instead' | 'elsewhere'>, (parts: Parts) => Translated>
+> = {
   set: ({ line }) => ({
     ko: `${line.ko}의 결과입니다.`,
     en: `This comes from ${inside(line)}.`,
   }),
-  omitted: ({ line }) => ({ ko: `${line.ko}에 이 설정이 빠져 있습니다.`, en: `${line.en} leaves this out.` }),
+  omitted: ({ line }) => ({ ko: `${line.ko}은 이 설정을 그대로 두었습니다.`, en: `${line.en} left it that way.` }),
   default: ({ line }) => ({
     ko: `${line.ko}으로 파일이 생겼을 때 그대로이며, 그 뒤에 이를 바꾼 명령이 없습니다.`,
     en: `It has been so since ${inside(line)}, and no later command changed it.`,
@@ -63,14 +50,13 @@ export const ORIGINS: Readonly<Record<Origin['kind'], (parts: Parts) => Translat
     en: `What ${inside(line)} made earlier is still there: the later command didn't replace that.`,
   }),
   hidden: ({ line, on }) => ({
-    ko: `${line.ko}은 파일을 ${on}의 로컬 디스크에 썼습니다. 그 뒤에 마운트한 파일 시스템에는 이 파일이 없고, 마운트된 동안에는 가려집니다.`,
-    en: `${line.en} wrote the file to the local disk of ${on}. A file system that is mounted there afterwards doesn't have it, and hides it.`,
+    ko: `${line.ko}은 이것을 ${on}의 로컬 디스크에 썼습니다. 그 뒤에 마운트한 파일 시스템에는 그 내용이 없고, 마운트된 동안에는 가려집니다.`,
+    en: `${line.en} wrote it to the local disk of ${on}. A file system that is mounted there afterwards doesn't have it, and hides it.`,
   }),
   unread: ({ thing }) => ({
     ko: `그 내용은 \`${thing}\` 파일에 있지만, 파일의 이름이나 위치가 맞지 않습니다.`,
     en: `Your file \`${thing}\` has the content, but its name or its folder is wrong.`,
   }),
-  failed: ({ line, error }) => failed(line, error),
   replaced: ({ line, other, on }) => ({
     ko: `${other.ko}으로 맞게 설정했지만, 그 뒤에 ${on}에서 실행한 ${line.ko}이 그 내용을 덮어썼습니다.`,
     en: `${other.en} had it right, but ${inside(line)} then overwrote it from ${on}.`,
@@ -96,37 +82,24 @@ export const ORIGINS: Readonly<Record<Origin['kind'], (parts: Parts) => Translat
     en: `${line.en} changed the shared disk from ${on}, but that isn't known on ${wantedOn} yet.`,
   }),
   idle: ({ line }) => ({ ko: `${line.ko}으로는 이것이 바뀌지 않았습니다.`, en: `${line.en} didn't change this.` }),
-  instead: ({ line }) => ({
-    ko: `${line.ko}은 그 대신 다음과 같은 결과를 냈습니다.`,
-    en: `${line.en} had this effect instead.`,
-  }),
   misplaced: ({ line, on, wantedOn }) => misplaced(line, on, wantedOn),
-  elsewhere: ({ line, on, wantedOn }) => ({
-    ko: `${on}에서는 ${line.ko}으로 설정했지만 ${wantedOn}에서는 하지 않았습니다.`,
-    en: `${line.en} took care of this on ${on}, but not on ${wantedOn}.`,
-  }),
 };
 
 export const CHAIN = {
-  failed,
+  both: (one: Translated, other: Translated): Translated => ({
+    ko: `${one.ko}과 ${other.ko}`,
+    en: `${one.en} and ${inside(other)}`,
+  }),
   misplaced,
   swapped: { ko: '이 값은 다음 값과 서로 바뀌어 있습니다.', en: 'The value is swapped with another one.' },
   bothSwapped: { ko: '값이 서로 바뀌어 있습니다.', en: 'The values are swapped.' },
-  passesWith: (value: string): Translated => ({
-    ko: `검사를 통과한 복사본에서는 이 값이 \`${value}\`입니다.`,
-    en: `In a copy where the check passed, it was \`${value}\`.`,
+  alreadyOn: (machine: string): Translated => ({
+    ko: `${machine}에는 이미 그 값이 설정되어 있습니다.`,
+    en: `${machine} has that value already.`,
   }),
   otherPort: (line: Translated): Translated => ({
     ko: `${line.ko}은 다른 포트를 허용합니다.`,
     en: `${line.en} opens another port.`,
-  }),
-  noLine: (name?: string): Translated => ({
-    ko: `이것을 바꾸는 ${name ? `\`${name}\` ` : ''}단계가 아직 남아 있습니다.`,
-    en: `The step that changes this is still to be done${name ? `: \`${name}\`` : ''}.`,
-  }),
-  passesAfter: (name: string, machine: string): Translated => ({
-    ko: `원인이 된 명령은 찾지 못했습니다. 복사본에서는 ${machine}의 \`${name}\` 단계부터 진행하자 검사를 통과했습니다.`,
-    en: `No command of yours was found to be the cause. In a copy, the check passed after more work, beginning with \`${name}\` on ${machine}.`,
   }),
   hasValue: (line: Translated, value: string): Translated => ({
     ko: `\`${value}\` 값은 ${line.ko}에 있습니다.`,
@@ -145,10 +118,6 @@ export const CHAIN = {
     en: "What stopped it is gone by now, but it wasn't run again.",
   },
   second: { ko: '원인이 하나 더 있습니다.', en: 'There is a second cause.' },
-  otherPassword: (machine: string, user: string): Translated => ({
-    ko: `${machine}: ${user} 계정에 필요한 것과 다른 암호가 설정되어 있습니다.`,
-    en: `${machine}: ${user} has a password, but not the one that is needed.`,
-  }),
   hasLine: (machine: string, path: string, line: string): Translated => ({
     ko: `${machine}: ${path} 파일에 \`${line}\` 줄이 있습니다.`,
     en: `${machine}: ${path} has the line \`${line}\`.`,

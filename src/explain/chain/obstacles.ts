@@ -4,23 +4,21 @@ import { type Cause as Diagnosis, keyOf } from '../../analysis/diagnosis/cause';
 import { experiment } from '../../analysis/diagnosis/experiment';
 import { joined } from '../../text/translated';
 import type { World } from '../../world/world';
-import { commandOf, errorOf, placeOf, shown } from '../cause';
+import { commandOf, placeOf, shown } from '../cause';
 import { isSamePlace } from '../edits/likeness';
 import { hasValue, valuesIn } from '../edits/tokens';
 import type { Cause } from '../explanation';
-import { brief, nameOf } from '../line-names';
-import { CAUSES } from '../messages';
+import { nameOf } from '../line-names';
+import { LABELS } from '../messages';
 import { directDiagnosisOf } from '../observation';
+import { errorOf, failedText, lineName } from '../quotation';
 import type { Typed } from '../repair/typing';
 import { failureIn, isCostly } from '../subject';
-import { asTyped } from '../work/line';
 import type { PlayedLine } from '../work/replay';
 import { isInEffect, mainEffectsOf } from './history';
 import type { Inquiry } from './inquiry';
-import { CHAIN, lineName } from './messages';
+import { CHAIN } from './messages';
 import { openFailures } from './open-failures';
-
-const failedText = (played: PlayedLine) => CHAIN.failed(lineName(brief(played.line)), errorOf(played));
 
 /** Whether a line that has failed would fail with the same error. */
 async function isRefusedIn(played: PlayedLine, world: World): Promise<boolean> {
@@ -64,7 +62,7 @@ function sourceOf({ model, work }: Inquiry, { text, resource }: Diagnosis) {
   for (const { line } of model.attempts.filter(({ hasEffect }) => hasEffect).reverse()) {
     const type = model.vouchesFor(line) ? undefined : /^mkfs(?:\.| -t )(\w+)/.exec(line.command)?.[1];
     const value = [...valuesIn(line.command).filter(isOwn), type].find((each) => each && hasValue(text.en, each));
-    if (value) return { text: CHAIN.hasValue(lineName(brief(line)), value), line: shown(line, value) };
+    if (value) return { text: CHAIN.hasValue(lineName(line), value), line: shown(line, value) };
   }
   return undefined;
 }
@@ -73,7 +71,7 @@ function sourceOf({ model, work }: Inquiry, { text, resource }: Diagnosis) {
 export async function causeWithoutCure(inquiry: Inquiry): Promise<Cause | null> {
   const [obstacle] = await obstaclesIn(inquiry, inquiry.world);
   const refused = await refusedStep(inquiry);
-  const label = refused ? CAUSES.refused(nameOf(refused.line), placeOf([refused.line])) : obstacle?.text;
+  const label = refused ? LABELS.refused(nameOf(refused.line), placeOf([refused.line])) : obstacle?.text;
   if (!label) return null;
 
   const source = obstacle && sourceOf(inquiry, obstacle);
@@ -99,7 +97,7 @@ export async function withCorrectedFailure(inquiry: Inquiry, cure: readonly Type
         (each.step?.command === step.command && isSamePlace(each.played.line, step)),
     )?.played;
     if (!own || own.isSkipped || own.line.source.number === cause.lines[0]?.number) continue;
-    if (asTyped(own.line) === cause.lines[0]?.text) continue;
+    if (cause.lines[0]?.text === shown(own.line).text) continue;
     if (cure.some(({ line }) => line.command === own.line.command)) continue;
     if (!(await isRefusedIn(own, before))) continue;
 

@@ -1,7 +1,7 @@
 import type { Effect } from '../../lab/effects';
 import type { PlayedLine } from '../work/replay';
 
-/** What one of the student's lines has to do with a fact. `ORIGINS` in messages.ts says what each kind means. */
+/** What one of the student's lines has to do with a fact. account.ts puts each kind into words. */
 export interface Origin {
   readonly kind:
     | 'set'

@@ -7,19 +7,19 @@ import { resourceIn, topicOf } from '../../lab/effects/fact';
 import { shortened } from '../../lab/grading/quoted-command';
 import { joined, type Translated } from '../../text/translated';
 import type { World } from '../../world/world';
+import { hasValue } from '../edits/tokens';
 import { MESSAGES } from '../messages';
+import { isDemanded } from '../model/roles';
 import { hunksBetween } from '../repair/file-updates';
+import type { Inquiry } from './inquiry';
 import { CHAIN } from './messages';
 
 const FACTS_MAX = 2;
 
-/** A file's text and a password say nothing by themselves, so they are told by how they differ. */
+/** A file's text says nothing by itself, so it is told by how it differs. */
 function statementOf(difference: Effect): Translated {
   const { subject, key, now, was } = difference;
   if (typeof now !== 'string' || typeof was.now !== 'string') return describeFact(difference);
-
-  const user = /^user (\S+) password$/.exec(key)?.[1];
-  if (user !== undefined) return CHAIN.otherPassword(subject, user);
 
   const path = /^file (.+) content$/.exec(key)?.[1];
   // How long a wrong value lasts is beside the point, if the right one lasts no longer.
@@ -44,6 +44,16 @@ export function factsText(differences: readonly Effect[]): Translated {
     return names === '' ? statementOf(first) : joined(statementOf(first), MESSAGES.sameOn(names));
   });
   return joined(...sentences);
+}
+
+/** Whether the student only lacks a thing by a name that neither they nor a goal have chosen. */
+export function lacksOnlyName(inquiry: Inquiry, { subject, key, now }: Effect): boolean {
+  const { lab, lines } = inquiry.work;
+  const name =
+    key === 'agent' ? resourceIn(subject) : /^(?:members |role |tag |profile |backstore \w+\/)(\S+)$/.exec(key)?.[1];
+  if (now !== false || name === undefined) return false;
+
+  return !isDemanded(lab, name) && !lines.some(({ command }) => hasValue(command, name));
 }
 
 /** By topic, where the stored value isn't shown with the running one. */

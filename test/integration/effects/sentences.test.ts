@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { describeEffects, effectsBetween, factOf, principal, queryOf } from '../../../src/lab/effects';
+import { describeEffects, describeFact, effectsBetween, factOf, principal, queryOf } from '../../../src/lab/effects';
 import { meantFor } from '../../../src/lab/effects/wrong-machine';
 import { typed } from '../../../src/lab/grading/testing';
 import { startWorld } from '../../../src/lab/worlds/worlds';
@@ -78,6 +78,26 @@ test('a Korean sentence has the particle that its noun needs', async () => {
     'node1: 다음 재부팅 전까지만 호스트 이름이 a입니다.',
     'node1: 다음 재부팅 전까지만 SELinux 모드가 permissive입니다.',
   ]);
+});
+
+test('different facts have different words, whether they hold or not', async () => {
+  const lines = [
+    'pcs resource create a ocf:pacemaker:Dummy priority=1 meta priority=1 --force',
+    'pcs resource utilization a priority=1',
+    'pcs resource defaults update timeout=9; pcs resource op defaults update timeout=9',
+    'pcs node attribute $(crm_node -n) cpu=1; pcs node utilization $(crm_node -n) cpu=1; attrd_updater -n cpu -U 1',
+    'useradd a',
+  ];
+  const effects = effectsBetween(start, await typed(start, lines.join('; ')));
+  const facts = effects
+    .filter(({ key }) => !key.startsWith('file '))
+    .flatMap((each) => [each, { ...each, ...each.was }]);
+
+  expect(facts.map(({ key }) => key)).toEqual(expect.arrayContaining(['parameter priority', 'meta priority']));
+  for (const language of ['en', 'ko'] as const) {
+    const sentences = facts.map((fact) => describeFact(fact)[language]);
+    expect(sentences).toEqual([...new Set(sentences)]);
+  }
 });
 
 test('a port is open by the range of a service', () => {

@@ -22,7 +22,8 @@ test(
     const cause = await showHint(engine, 'identity', 1);
     expect(cause).toMatchObject({ type: null, machines: ['node2'], lines: [{ text: 'vi /etc/lvm/lvm.conf' }] });
     expect(cause?.text.en).toContain('system_id_source = unmae. This comes from your edit of `/etc/lvm/lvm.conf`.');
-    expect(JSON.stringify(publicViewOf(engine).lab?.hints)).not.toContain('uname');
+    expect(cause?.text.en).toMatch(/passes the check, .*system_id_source = uname\./);
+    expect(JSON.stringify(publicViewOf(engine).lab?.hints)).not.toContain('sed -i');
 
     const { code: result } = await handIn(engine, stage, 'Student 1', false);
     expect((await causeOfResult(stage, (await stage.labs.files?.('lvm')) ?? {}, result))?.label.en).toBe(
@@ -31,6 +32,7 @@ test(
 
     const printed = await type('node1', 'lab hint\r');
     const repair = (await showHint(engine, 'identity', 2))?.type;
+    expect(repair?.text).toContain('sed -i');
     expect(printed).toContain('node2# vi /etc/lvm/lvm.conf');
     expect(printed).toContain(`node2# ${repair?.text}`);
     await type('node2', `${repair?.text}\r`);

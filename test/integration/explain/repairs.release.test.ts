@@ -58,11 +58,11 @@ test.for([
 
 test('commands that adapt the rest of the work to a slip are no repair', async () => {
   expect(await explained('nfs-vdo', 'mkdir /mnt/export', 'mkdir /mnt/exportt')).toMatchObject({
-    cause: expect.stringContaining('`/mnt/exportt` is wrong'),
+    cause: expect.stringContaining('`/mnt/export` in place of `/mnt/exportt`'),
     repair: null,
   });
 });
 
 test('a missing wait names the command that came too soon', async () => {
-  expect((await explained('fence-loop', /.*sleep 80\n/, '')).cause).toMatch(/^`firewall-cmd.*` was run before/);
+  expect((await explained('fence-loop', /.*sleep 80\n/, '')).cause).toMatch(/^Your `firewall-cmd.*` was run before/);
 });

@@ -9,7 +9,15 @@ export const CLUSTER_PHRASES: readonly Phrase[] = [
   valued('node attribute *', ['the node attribute $1', '노드 속성 $1 값']),
   valued('node transient *', ['the transient attribute $1', '임시 노드 속성 $1 값']),
   valued('node utilization *', ["the node's capacity for $1", '노드의 $1 용량']),
-  valued('node fencing level *', ['step $1 of fencing the node', '노드의 $1번째 펜싱 단계']),
+  when('node fencing level *', / /, [
+    'the $o fencing level uses several devices together ($l)',
+    '$1번째 펜싱 레벨이 여러 장치를 함께 사용합니다($l)',
+  ]),
+  either(
+    'node fencing level *',
+    ['the $o fencing level has one device ($v)', '$1번째 펜싱 레벨에 장치가 하나 있습니다($v)'],
+    ['there is no $o fencing level', '$1번째 펜싱 레벨이 없습니다'],
+  ),
   either(
     'node failures * *',
     ['the fail count of $1 ($2) is $v', '$1 리소스의 실패 횟수가 $v입니다($2)'],
@@ -73,7 +81,8 @@ export const CLUSTER_PHRASES: readonly Phrase[] = [
     'no target-role keeps $r from starting',
     '$r 리소스의 시작을 막는 target-role 설정이 없습니다',
   ]),
-  valued('(?:parameter|meta) *', ['$1 of $r', '$r 리소스의 $1 값']),
+  valued('parameter *', ['the parameter $1 of $r', '$r 리소스의 $1 매개변수']),
+  valued('meta *', ['the meta attribute $1 of $r', '$r 리소스의 $1 메타 속성']),
   valued('utilization *', ['the $1 that $r needs', '$r 리소스의 $1 사용량']),
   when('op monitor interval', /^[1-9]\w*$/, ['$r is monitored every $v', '$r 리소스를 $v 간격으로 모니터링합니다']),
   valued('op **', ['the $1 of $r', '$r 리소스의 $1 값']),

@@ -68,5 +68,8 @@ export function withLifetime(fact: Fact, resource: string, was?: Values): Transl
   if (isAboutNow) return { en: `${en} until ${event.en}`, ko: `${event.ko} 전까지만 ${ko}` };
 
   const later = statementOf(key, boot, resource);
-  return { en: `${later.en} only after ${event.en}`, ko: `아직 적용되지 않았으며, ${event.ko} 후에는 ${later.ko}` };
+  return {
+    en: `${later.en} only after ${event.en}`,
+    ko: `저장된 설정으로는 ${later.ko}. 이 설정은 ${event.ko} 후에 적용됩니다`,
+  };
 }

@@ -2,7 +2,7 @@ import type { Translated } from '../../../text/translated';
 
 /**
  * How the facts with certain keys are put into words. In its texts, `$1` stands for what the key's pattern has found,
- * `$v` for the value, `$l` for its words as a list, and `$r` for the resource.
+ * `$o` for that digit as an English ordinal, `$v` for the value, `$l` for its words as a list, and `$r` for the resource.
  * A value in brackets is left out if it is only `true`.
  */
 export interface Phrase {

@@ -33,6 +33,7 @@ export function statementOf(key: string, value: Value, resource = ''): Translate
   const names = phrase.key.exec(key) ?? [];
   const fill = (_: string, mark: string) => {
     if (mark === 'r') return resource;
+    if (mark === 'o') return `${names[1]}${['st', 'nd', 'rd'][Number(names[1]) - 1] ?? 'th'}`;
     if (mark === 'l') return shortened(String(value).replaceAll(' ', ', '));
     return shortened(mark === 'v' ? String(value) : (names[Number(mark)] ?? ''));
   };
@@ -40,6 +41,6 @@ export function statementOf(key: string, value: Value, resource = ''): Translate
   return inBoth((language) => {
     const text = (value === false ? phrase.absent : phrase.present)[language];
     const template = typeof value === 'boolean' ? text.replace(/ ?\(\$v\)/, '') : text;
-    return withPlainNames(template.replace(/\$([\dvlr])/g, fill));
+    return withPlainNames(template.replace(/\$([\dovlr])/g, fill));
   });
 }
