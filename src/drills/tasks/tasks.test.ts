@@ -47,6 +47,10 @@ test('a code always gives the same task or exam', async () => {
   await expect(lines.join('')).toMatchFileSnapshot('../../../content/drills/task-revisions.txt');
 });
 
+test('a released edition gains no kind, which would change the papers of its exams', () => {
+  expect(builtInKinds(1)).toHaveLength(34);
+});
+
 test("a class's papers differ, but have the same cluster and skills", () => {
   const papers = Array.from({ length: 10 }, (_, student) => drawExam(LIBRARY, PLAN, student));
   const distinct = (describe: (task: Exam['tasks'][0]) => string) =>
