@@ -10,6 +10,10 @@ import { beginAttempt, endChallenge } from './attempt';
 export const seedOf = (student: string | undefined): number | undefined =>
   student?.trim() ? studentSeed(student) : undefined;
 
+/** A grader draws a student's values, drill or paper from the seed of their start, so every attempt needs the same one. */
+const seedToKeep = ({ lab }: World): number | undefined =>
+  lab?.seed ?? (lab?.id.includes('@') ? lab.setupSeed : undefined);
+
 /** Restores the start world of the open lab, or the default world if no lab is open. Can be undone. */
 export async function resetLab(engine: EngineContext, tools = toolSetOf(engine.world)): Promise<void> {
   const { startWorlds, labSession, timeline, persistence } = engine;
@@ -22,7 +26,7 @@ export async function resetLab(engine: EngineContext, tools = toolSetOf(engine.w
   const { world, start } =
     ownSite && engine.lab === null
       ? await startWorlds.ofSite(ownSite, tools)
-      : await startWorlds.of(labSession.lab?.id ?? null, engine.world.name, engine.world.lab?.seed, tools);
+      : await startWorlds.of(labSession.lab?.id ?? null, engine.world.name, seedToKeep(engine.world), tools);
   await engine.act(() => {
     // A finish of a moment ago has to end its attempt before the next one begins.
     engine.examClock.watch();

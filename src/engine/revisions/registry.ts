@@ -2,6 +2,7 @@ import { ANSWER_KEY, SET_FILE } from '../../drills/lab-files';
 import { labOfStudent } from '../../drills/student-lab';
 import type { LabFiles } from '../../lab/format/files';
 import { hasSameStart, labRevision } from '../../lab/format/revision';
+import { studentSeed } from '../../lab/format/variables';
 import type { Result } from '../class/result';
 import { courseLabFiles } from '../replay/lab-stage';
 import type { Stage } from '../replay/stage';
@@ -102,10 +103,18 @@ export async function lineageOf(result: Result, files: LabFiles, stage: Stage, h
   };
 }
 
-async function drillLineageOf({ revision, run }: Result, files: LabFiles): Promise<Lineage> {
+async function drillLineageOf({ name, revision, run }: Result, files: LabFiles): Promise<Lineage> {
   // Whoever opened a set without a name has worked on the set's own drill.
   const isDrawn = SET_FILE in files && labRevision(files) !== revision && !(await pastDrillOf(files, revision));
-  const drawnBy = isDrawn ? run?.start.seed : undefined;
+  const bySeed = await drawnLineageOf(files, revision, isDrawn ? run?.start.seed : undefined);
+  if (bySeed.named || !isDrawn) return bySeed;
+
+  // Up to 1.0.0, starting over after a reload gave the student's drill a random seed.
+  const byName = await drawnLineageOf(files, revision, studentSeed(name));
+  return byName.named ? byName : bySeed;
+}
+
+async function drawnLineageOf(files: LabFiles, revision?: string, drawnBy?: number): Promise<Lineage> {
   const current = revisionOf({ files: await labOfStudent(files, drawnBy) });
 
   const own = current.hash === revision ? current : await pastDrillOf(files, revision, drawnBy);
