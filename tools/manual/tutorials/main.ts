@@ -4,7 +4,7 @@
  */
 import { chromium } from '@playwright/test';
 import { preview } from 'vite';
-import { findHeadlessShell } from '../../browsers.mjs';
+import { findChromium, findHeadlessShell } from '../../browsers.mjs';
 import { playClass } from './class';
 import { playEngineer } from './engineer';
 
@@ -17,7 +17,7 @@ if (parts.length < named.length) throw new Error(`Usage: npm run tutorials [${PA
 
 const server = await preview({ configFile: false, preview: { host: '127.0.0.1', port: 0 } });
 const browser = await chromium.launch({
-  executablePath: findHeadlessShell(),
+  executablePath: findHeadlessShell() ?? findChromium(),
   args: ['--no-sandbox', '--disable-lcd-text', '--disable-gpu', '--disable-webgl'],
 });
 try {
