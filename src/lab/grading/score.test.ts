@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { goalsToReach, isScored, scoreOf, topicScores } from './score';
+import { covers, goalsToReach, isScored, rankOf, scoreOf, topicScores } from './score';
 
 const required = (id: string, weight?: number) => ({ id, level: 'required', weight }) as const;
 const extended = (id: string, weight?: number) => ({ id, level: 'extended', weight }) as const;
@@ -129,4 +129,25 @@ test.each([
   ];
 
   expect(scoreOf(goals, met('work', ...kept))).toMatchObject({ points, of: 10 });
+});
+
+describe('the rank of a result', () => {
+  const complete = (points: number) => rankOf({ passed: true, points, of: 8 });
+  const unfinished = (points: number) => rankOf({ passed: false, points, of: 8 });
+
+  test('keeps the values that browsers have stored', () => {
+    expect([unfinished(2), complete(6)]).toEqual([0.25, 1.75]);
+    expect(rankOf({ passed: true, points: 0, of: 0 })).toBe(1);
+  });
+
+  test.each([
+    ['the same result', unfinished(4), unfinished(4), true],
+    ['a result with more points', unfinished(4), unfinished(5), false],
+    ['a complete result with fewer points', complete(4), complete(0), true],
+    ['unfinished work with as many points', complete(4), unfinished(4), true],
+    ['unfinished work with more points', complete(0), unfinished(4), false],
+    ['a complete result, while unfinished itself', unfinished(7), complete(4), false],
+  ])('tells whether it replaces %s', (_, rank, other, replaces) => {
+    expect(covers(rank, other)).toBe(replaces);
+  });
 });
