@@ -1,11 +1,12 @@
 import { either, type Phrase, state, thing, valued, when } from './phrase';
 
 export const SYSTEM_PHRASES: readonly Phrase[] = [
-  when('power', /^off$/, ['the machine is off', '머신이 꺼져 있습니다']),
-  when('power', /^booting$/, ['the machine is booting', '머신이 부팅 중입니다']),
-  when('power', /^rebooting$/, ['the machine is rebooting', '머신이 재부팅 중입니다']),
-  when('power', /^stopping$/, ['the machine is shutting down', '머신이 종료 중입니다']),
-  when('power', /^paused$/, ['the machine is paused', '머신이 일시 정지되어 있습니다']),
+  // In the past tense, because the line stays on the page while fencing or a boot moves on.
+  when('power', /^off$/, ['the machine went off', '머신이 꺼졌습니다']),
+  when('power', /^booting$/, ['the machine began to boot', '머신이 부팅을 시작했습니다']),
+  when('power', /^rebooting$/, ['the machine began to reboot', '머신이 재부팅을 시작했습니다']),
+  when('power', /^stopping$/, ['the machine began to shut down', '머신이 종료를 시작했습니다']),
+  when('power', /^paused$/, ['the machine was paused', '머신이 일시 정지되었습니다']),
   when('power', /^crashed$/, ['the machine has crashed', '머신이 비정상적으로 멈췄습니다']),
   state('power', ['the machine', '머신'], ['running', '켜져']),
   when('power boots', /./, ['the machine has been restarted', '머신이 다시 시작되었습니다']),
