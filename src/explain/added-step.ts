@@ -47,5 +47,7 @@ export function addedStep(step: Line, on: string, work: Replay, replay?: Replay)
   if (blocked && late)
     return { text: joined(failedText(blocked), STEPS.cameLater(late, nameOf(step), on)), tried: [blocked.line, late] };
 
-  return { text: own ? joined(STEPS.notEnough(own.line), taken) : taken, tried: [] };
+  // A line that only looks alike, such as the creation of another resource, is no attempt at this step.
+  const isAttempt = own && (hasSameTarget(own.line, step) || fileWrittenBy(step.command) !== undefined);
+  return { text: isAttempt ? joined(STEPS.notEnough(own.line), taken) : taken, tried: [] };
 }

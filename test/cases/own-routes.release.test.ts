@@ -287,6 +287,7 @@ const CASES: readonly Case[] = [
     never: /Cause: .*tomcat_group/,
   },
   { name: 'lost-uplink.rule-after-push', goal: 'follow', says: /changed only the file `work.xml`.*line 4: /s },
+  { name: 'score.one-of-two-resources', goal: 'priorities', says: /no resource A/, never: /isn't enough/ },
 ];
 
 test.each(CASES)('explains $name', async ({ name, goal, says, never, isStudentEdition, overtakes }) => {
