@@ -106,8 +106,12 @@ export const isFinishedExam = (display: LabDisplay | null): boolean =>
   display?.gradeAfterRestart === true && display.deadline !== undefined && display.isOver === true;
 
 /** Whether there is a score to show beyond the list of goals. */
-export const hasScoreCard = (display: LabDisplay): boolean =>
-  (display.passMark !== undefined || Boolean(display.topics?.length)) && !awaitsGrading(display);
+export function hasScoreCard(display: LabDisplay): boolean {
+  // A single task ends with its review instead.
+  const endsWithScore = display.gradeAfterRestart === true && !display.hasTasks;
+  const hasFigures = display.passMark !== undefined || Boolean(display.topics?.length);
+  return (endsWithScore || hasFigures) && !awaitsGrading(display);
+}
 
 /** An exam ends by the simulated clock or by the real one, whichever runs out first. */
 export const timeLeft = (deadline: number, now: number, realTimeLeft = Number.POSITIVE_INFINITY): number =>
