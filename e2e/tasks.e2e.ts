@@ -86,6 +86,7 @@ test('a course takes an exam by its link, and the gradebook shows a second sitti
     await own.locator('.syllabus').getByText('Practical exam').last().click();
     await finish(own, 'Finish and grade', 'Grade now');
 
+    await own.reload();
     await own.locator('.score-card button').first().click();
     await expect(own.locator('.task-review')).toBeHidden(SLOW);
     await student.focusTerminal('busan1');
@@ -93,6 +94,7 @@ test('a course takes an exam by its link, and the gradebook shows a second sitti
     await finish(own, 'Finish and grade', 'Grade now');
 
     await expect(rowOfStudent(page, '김민준').getByTitle('Sat this exam 2 times.')).toContainText('10 /', SLOW);
+    await expect(own.locator('.class-offer')).toBeHidden();
     await own.close();
   } finally {
     await server.kill();

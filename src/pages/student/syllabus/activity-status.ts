@@ -1,5 +1,6 @@
 import { ENTRIES } from '../../../course/contents';
 import { type Activity, activitiesOf, type Syllabus } from '../../../course/syllabus/model';
+import { SET_FILE } from '../../../drills/lab-files';
 import { entryOf } from '../../../kernel/records';
 import { labPrint } from '../../../lab/format/files';
 import { completion } from '../course/statistics';
@@ -15,6 +16,9 @@ export function isLabOf(activity: Activity, key: string): boolean {
 export function updateOf(syllabus?: Syllabus | null, lab?: string | null) {
   const activity = syllabus && lab ? activitiesOf(syllabus).find((each) => isLabOf(each, lab)) : undefined;
   if (activity?.kind !== 'lab' || !activity.files) return null;
+  // Each student's paper or drill differs from the set that it was drawn from.
+  if (SET_FILE in activity.files) return null;
+
   const key = `${activity.id}@${labPrint(activity.files)}`;
   return key === lab ? null : { activity, key, files: activity.files };
 }
