@@ -1,11 +1,11 @@
 # Written by `npm run keep-revisions`. Results are graded by these definitions: do not edit them.
 # The newest comes first. Each of the others is the one above it with its `changes` (src/lab/format/changes.ts).
-- revision: d47ce510cb781583
+- revision: bdfe69e9e8ee650f
   releases:
-    - 1.0.0
+    - 1.1.0
   lab:
     id: acl
-    format: 11
+    format: 12
     enforcesLabels: false
     title:
       ko: "ACL: 읽기 전용 사용자"
@@ -132,6 +132,32 @@
             otherwise:
               ko: $node의 sudo 규칙이 읽기 전용이라고 확인할 수 없는 명령을 cluster-monitor에게 허용합니다.
               en: On $node, a sudo rule gives cluster-monitor a command that is not known to be read-only.
+          - each:
+              - node1
+              - node2
+              - node3
+              - node4
+            probe:
+              machine: $node
+              run: |
+                su - cluster-monitor -c 'find /etc /usr/sbin /usr/lib/ocf /var/lib/pacemaker/cib ! -type l \( -writable -o -user cluster-monitor \)' | grep ^/
+              status: 1
+            otherwise:
+              ko: $node에서 cluster-monitor가 설정 파일이나 프로그램을 소유하거나 고칠 수 있습니다. ACL은 파일을 보호하지 않습니다.
+              en: On $node, cluster-monitor owns or can write a configuration file or a program. ACLs don't protect files.
+          - each:
+              - node1
+              - node2
+              - node3
+              - node4
+            probe:
+              machine: $node
+              run: |
+                su - cluster-monitor -c 'test -d .ssh && for n in node{1..4}; do ssh -o BatchMode=yes -o StrictHostKeyChecking=no root@$n id -u; done' | grep -x 0
+              status: 1
+            otherwise:
+              ko: $node의 cluster-monitor가 SSH 키를 써서 root로 로그인할 수 있습니다.
+              en: From $node, cluster-monitor can log in as root with an SSH key.
       - id: everywhere
         text:
           ko: 나머지 노드에도 같은 계정이 있습니다.
@@ -203,6 +229,12 @@
       node4# pcs cluster setup ha_cluster_lab node1.example.com node2.example.com node3.example.com node4.example.com --enable --start --wait=120
       node4# pcs property set stonith-enabled=false
       node4# pcs resource create web ocf:pacemaker:Dummy
+- revision: d47ce510cb781583
+  releases:
+    - 1.0.0
+  changes:
+    lab/format: 11
+    lab/goals/refused/checks/5..7: []
 - revision: ace8fcef051c7f44
   releases:
     - 0.13.0

@@ -1,11 +1,11 @@
 # Written by `npm run keep-revisions`. Results are graded by these definitions: do not edit them.
 # The newest comes first. Each of the others is the one above it with its `changes` (src/lab/format/changes.ts).
-- revision: 745c961aae28c1cd
+- revision: fd0505c91099ff7a
   releases:
-    - 1.0.0
+    - 1.1.0
   lab:
     id: alert-smtp
-    format: 11
+    format: 12
     enforcesLabels: false
     title:
       ko: 이메일 알림
@@ -166,6 +166,11 @@
       node4# pcs cluster setup ha_cluster_lab node1.example.com node2.example.com node3.example.com node4.example.com --enable --start --wait=120
       node4# pcs property set stonith-enabled=false
       node4# pcs resource create web ocf:pacemaker:Dummy
+- revision: 745c961aae28c1cd
+  releases:
+    - 1.0.0
+  changes:
+    lab/format: 11
 - revision: 24145b2a18aef205
   releases:
     - 0.13.0

@@ -1,11 +1,11 @@
 # Written by `npm run keep-revisions`. Results are graded by these definitions: do not edit them.
 # The newest comes first. Each of the others is the one above it with its `changes` (src/lab/format/changes.ts).
-- revision: 2faf8565a55482e3
+- revision: 9d0cff165ea54e03
   releases:
-    - 1.0.0
+    - 1.1.0
   lab:
     id: apache
-    format: 11
+    format: 12
     title:
       ko: 아파치 서비스
       en: Apache service
@@ -210,6 +210,11 @@
       node1# pcs resource create httpd_vip ocf:heartbeat:IPaddr2 ip=192.168.90.210 cidr_netmask=24 --group ha_httpd
       node1# pcs constraint location ha_httpd avoids node1.example.com
       node1# pcs resource create website ocf:heartbeat:apache configfile=/etc/httpd/conf/httpd.conf statusurl=http://127.0.0.1/server-status --group ha_httpd --wait=60
+- revision: 2faf8565a55482e3
+  releases:
+    - 1.0.0
+  changes:
+    lab/format: 11
 - revision: dcfd2307d871cb8e
   releases:
     - 0.13.0

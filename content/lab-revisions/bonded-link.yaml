@@ -1,11 +1,11 @@
 # Written by `npm run keep-revisions`. Results are graded by these definitions: do not edit them.
 # The newest comes first. Each of the others is the one above it with its `changes` (src/lab/format/changes.ts).
-- revision: 445f72fa7b69d599
+- revision: 824180b851ecc235
   releases:
-    - 1.0.0
+    - 1.1.0
   lab:
     id: bonded-link
-    format: 11
+    format: 12
     title:
       ko: 케이블 두 개를 묶는 본딩
       en: A bonded link
@@ -163,6 +163,11 @@
       node2# nmcli con add type bond ifname bond0 con-name bond0 bond.options mode=active-backup,miimon=0 ipv4.method manual ipv4.addresses 192.168.90.120/24
       node2# for port in eth1 eth2; do nmcli con add type ethernet ifname $port con-name bond0-$port master bond0; done
       node2# pcs cluster start --wait
+- revision: 445f72fa7b69d599
+  releases:
+    - 1.0.0
+  changes:
+    lab/format: 11
 - revision: 8665e841bd3e6be5
   releases:
     - 0.13.0

@@ -1,11 +1,11 @@
 # Written by `npm run keep-revisions`. Results are graded by these definitions: do not edit them.
 # The newest comes first. Each of the others is the one above it with its `changes` (src/lab/format/changes.ts).
-- revision: a110dabc282ec70b
+- revision: eaef96b387dad32b
   releases:
-    - 1.0.0
+    - 1.1.0
   lab:
     id: booth
-    format: 11
+    format: 12
     enforcesLabels: false
     title:
       ko: "Booth: 두 사이트와 티켓 하나"
@@ -286,6 +286,11 @@
       node3# dnf -y --enablerepo=highavailability install booth-site fence-agents-virsh
       node4# dnf -y --enablerepo=highavailability install booth-site fence-agents-virsh
       arbitrator# dnf -y --enablerepo=highavailability install booth-arbitrator
+- revision: a110dabc282ec70b
+  releases:
+    - 1.0.0
+  changes:
+    lab/format: 11
 - revision: 5836565c90fc9607
   releases:
     - 0.13.0

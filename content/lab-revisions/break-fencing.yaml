@@ -1,11 +1,11 @@
 # Written by `npm run keep-revisions`. Results are graded by these definitions: do not edit them.
 # The newest comes first. Each of the others is the one above it with its `changes` (src/lab/format/changes.ts).
-- revision: 0cea98d65702a46e
+- revision: 4e3c92f764ec5901
   releases:
-    - 1.0.0
+    - 1.1.0
   lab:
     id: break-fencing
-    format: 11
+    format: 12
     title:
       ko: "무너뜨리기: 성급한 클러스터"
       en: "Break it: the impatient cluster"
@@ -68,6 +68,11 @@
     before.sh: |
       # Fencing is given up after two short attempts.
       node1# pcs property set stonith-max-attempts=2; pcs stonith update fence pcmk_reboot_timeout=5s
+- revision: 0cea98d65702a46e
+  releases:
+    - 1.0.0
+  changes:
+    lab/format: 11
 - revision: 1b2791d862378b57
   releases:
     - 0.13.0

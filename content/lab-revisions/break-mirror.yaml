@@ -1,11 +1,11 @@
 # Written by `npm run keep-revisions`. Results are graded by these definitions: do not edit them.
 # The newest comes first. Each of the others is the one above it with its `changes` (src/lab/format/changes.ts).
-- revision: f6fabf77368491fa
+- revision: 0ff54a6771efed38
   releases:
-    - 1.0.0
+    - 1.1.0
   lab:
     id: break-mirror
-    format: 11
+    format: 12
     title:
       ko: "무너뜨리기: 사라진 주문"
       en: "Break it: the missing order"
@@ -75,6 +75,11 @@
       node2# nmcli con add type ethernet ifname eth2 con-name replication ipv4.method manual ipv4.addresses 192.168.110.120/24
       node1-2# sed -i s/192.168.90/192.168.110/ /etc/drbd.d/r0.res; drbdadm adjust r0
       wait# 40
+- revision: f6fabf77368491fa
+  releases:
+    - 1.0.0
+  changes:
+    lab/format: 11
 - revision: 1e149ec8b3be26c5
   releases:
     - 0.13.0

@@ -1,11 +1,11 @@
 # Written by `npm run keep-revisions`. Results are graded by these definitions: do not edit them.
 # The newest comes first. Each of the others is the one above it with its `changes` (src/lab/format/changes.ts).
-- revision: 9717f12fa793d5c9
+- revision: 5f8be916a97ec495
   releases:
-    - 1.0.0
+    - 1.1.0
   lab:
     id: break-reboot
-    format: 11
+    format: 12
     title:
       ko: "무너뜨리기: 잠깐의 재부팅"
       en: "Break it: just a quick reboot"
@@ -66,6 +66,11 @@
     before.sh: |
       # Resources wait half an hour for a node that was shut down.
       node1# pcs property set shutdown-lock=true shutdown-lock-limit=30min
+- revision: 9717f12fa793d5c9
+  releases:
+    - 1.0.0
+  changes:
+    lab/format: 11
 - revision: 1782300dba9eac04
   releases:
     - 0.13.0

@@ -1,11 +1,11 @@
 # Written by `npm run keep-revisions`. Results are graded by these definitions: do not edit them.
 # The newest comes first. Each of the others is the one above it with its `changes` (src/lab/format/changes.ts).
-- revision: bb6fc79a3bd21706
+- revision: a156786c3d236dad
   releases:
-    - 1.0.0
+    - 1.1.0
   lab:
     id: break-restart
-    format: 11
+    format: 12
     title:
       ko: "무너뜨리기: 재시작은 없다"
       en: "Break it: no second chance"
@@ -65,6 +65,11 @@
     before.sh: |
       # One failure bars the web server from a node for an hour.
       node1# pcs resource meta website migration-threshold=1 failure-timeout=1h
+- revision: bb6fc79a3bd21706
+  releases:
+    - 1.0.0
+  changes:
+    lab/format: 11
 - revision: 83c689f2bd55941a
   releases:
     - 0.13.0

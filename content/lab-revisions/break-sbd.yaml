@@ -1,11 +1,11 @@
 # Written by `npm run keep-revisions`. Results are graded by these definitions: do not edit them.
 # The newest comes first. Each of the others is the one above it with its `changes` (src/lab/format/changes.ts).
-- revision: 65139ff7d3bef8f3
+- revision: 8e41198152b0cb97
   releases:
-    - 1.0.0
+    - 1.1.0
   lab:
     id: break-sbd
-    format: 11
+    format: 12
     title:
       ko: "무너뜨리기: 읽지 못한 메시지"
       en: "Break it: the unread message"
@@ -73,6 +73,11 @@
       node1# pcs cluster stop --all; pcs cluster start --all --wait=200
       node1# pcs stonith create disk fence_sbd devices=/dev/sdb --wait; pcs resource defaults update resource-stickiness=100
       node1# pcs resource create vip IPaddr2 ip=192.168.90.200 cidr_netmask=24 --wait
+- revision: 65139ff7d3bef8f3
+  releases:
+    - 1.0.0
+  changes:
+    lab/format: 11
 - revision: f662ec331454f79d
   releases:
     - 0.13.0

@@ -1,11 +1,11 @@
 # Written by `npm run keep-revisions`. Results are graded by these definitions: do not edit them.
 # The newest comes first. Each of the others is the one above it with its `changes` (src/lab/format/changes.ts).
-- revision: da69328e2e32229a
+- revision: f145babc6c550cd1
   releases:
-    - 1.0.0
+    - 1.1.0
   lab:
     id: break-startup
-    format: 11
+    format: 12
     title:
       ko: "무너뜨리기: 기억을 잃은 노드"
       en: "Break it: the node that forgot"
@@ -65,6 +65,11 @@
     before.sh: |
       # A node that starts alone takes the other for dead.
       node1# pcs property set startup-fencing=false
+- revision: da69328e2e32229a
+  releases:
+    - 1.0.0
+  changes:
+    lab/format: 11
 - revision: 7613f222bd593a13
   releases:
     - 0.13.0

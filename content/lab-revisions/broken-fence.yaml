@@ -1,11 +1,11 @@
 # Written by `npm run keep-revisions`. Results are graded by these definitions: do not edit them.
 # The newest comes first. Each of the others is the one above it with its `changes` (src/lab/format/changes.ts).
-- revision: 06a4b009c7bdc87e
+- revision: 437021337a1d2da7
   releases:
-    - 1.0.0
+    - 1.1.0
   lab:
     id: broken-fence
-    format: 11
+    format: 12
     enforcesLabels: false
     title:
       ko: 고장 난 펜스 장치
@@ -83,6 +83,11 @@
       host# echo root:lighthouse | chpasswd
       host# virsh destroy node3
       node1# sleep 40
+- revision: 06a4b009c7bdc87e
+  releases:
+    - 1.0.0
+  changes:
+    lab/format: 11
 - revision: 962edd9f255b4b3e
   releases:
     - 0.13.0

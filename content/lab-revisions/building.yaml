@@ -1,11 +1,11 @@
 # Written by `npm run keep-revisions`. Results are graded by these definitions: do not edit them.
 # The newest comes first. Each of the others is the one above it with its `changes` (src/lab/format/changes.ts).
-- revision: 005a9035649b1a98
+- revision: ee28ee43e1386dd9
   releases:
-    - 1.0.0
+    - 1.1.0
   lab:
     id: building
-    format: 11
+    format: 12
     enforcesLabels: false
     title:
       ko: 실습 환경 구축
@@ -226,6 +226,11 @@
         under:
           - restart
   files: {}
+- revision: 005a9035649b1a98
+  releases:
+    - 1.0.0
+  changes:
+    lab/format: 11
 - revision: e9be184eb6a78bdb
   releases:
     - 0.13.0
@@ -260,6 +265,7 @@
     - 0.12.2
   changes:
     lab/format: 9
+    lab/promises: null
     lab/exam/0..0:
       - id: guests-reboot
         title:
@@ -282,7 +288,6 @@
             text:
               ko: 호스트 이름이 유지되고 시간이 동기화됩니다.
               en: They keep their host names, and their clocks are synchronized.
-    lab/promises: null
 - revision: ce4d4bd2fb8b919a
   releases:
     - 0.9.0

@@ -1,11 +1,11 @@
 # Written by `npm run keep-revisions`. Results are graded by these definitions: do not edit them.
 # The newest comes first. Each of the others is the one above it with its `changes` (src/lab/format/changes.ts).
-- revision: af6fdc4f36e4322a
+- revision: 2e81a4c36b8adf53
   releases:
-    - 1.0.0
+    - 1.1.0
   lab:
     id: cluster-lab
-    format: 11
+    format: 12
     enforcesLabels: false
     title:
       ko: 클러스터 만들기
@@ -127,10 +127,6 @@
             otherwise:
               ko: node1에 아직 클러스터 설정이 없습니다.
               en: node1 has no cluster configuration yet.
-          - holds: machines.node1.cluster.name == 'cluster-lab'
-            otherwise:
-              ko: 클러스터 이름이 cluster-lab이 아닙니다.
-              en: The cluster is not named cluster-lab.
           - holds: size(machines.node1.cluster.nodes) == 3 && ['node1', 'node2', 'node3'].all(n, machines.node1.cluster.nodes.exists(name, name.startsWith(n)))
             otherwise:
               ko: 클러스터의 노드가 node1, node2, node3이 아닙니다.
@@ -240,6 +236,16 @@
         under:
           - restart
   files: {}
+- revision: af6fdc4f36e4322a
+  releases:
+    - 1.0.0
+  changes:
+    lab/format: 11
+    lab/goals/cluster/checks/1..1:
+      - holds: machines.node1.cluster.name == 'cluster-lab'
+        otherwise:
+          ko: 클러스터 이름이 cluster-lab이 아닙니다.
+          en: The cluster is not named cluster-lab.
 - revision: 44859824570b88db
   releases:
     - 0.13.0

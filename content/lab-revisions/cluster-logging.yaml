@@ -1,11 +1,11 @@
 # Written by `npm run keep-revisions`. Results are graded by these definitions: do not edit them.
 # The newest comes first. Each of the others is the one above it with its `changes` (src/lab/format/changes.ts).
-- revision: ba754d7d9760f34d
+- revision: f75633915d29ce65
   releases:
-    - 1.0.0
+    - 1.1.0
   lab:
     id: cluster-logging
-    format: 11
+    format: 12
     title:
       ko: 로그를 남기지 않는 클러스터
       en: The cluster that kept no logs
@@ -32,6 +32,25 @@
             otherwise:
               ko: 복사본에서 $node의 Corosync를 중지해 보았지만 파일이나 저널에 기록되지 않았습니다.
               en: Corosync on $node was stopped in a copy, and the file or the journal has no word of it.
+          - each:
+              - node1
+              - node2
+            probe:
+              machine: $node
+              run: corosync-cmapctl | grep -E 'logger_subsys.*(to_(syslog|logfile) .* = (off|no)|_priority .* = (warning|err|crit|alert|emerg))'
+              status: 1
+            otherwise:
+              ko: $node에서 Corosync의 일부 서브시스템이 파일이나 저널에 기록하지 않습니다.
+              en: On $node, a subsystem of Corosync keeps its notices from the file or the journal.
+          - probe:
+              machine: node1
+              run: |
+                settings() { tr -d ' \t' | grep '^[^#]' | sort -u; }
+                other=$(pcs cluster corosync node2) || exit 0
+                test "$(echo "$other" | settings)" = "$(settings < /etc/corosync/corosync.conf)"
+            otherwise:
+              ko: node1과 node2의 corosync.conf 설정이 서로 다릅니다.
+              en: corosync.conf has different settings on node1 and node2.
       - id: pacemaker
         text:
           ko: Pacemaker가 노드 이름을 딴 파일과 저널에 기록합니다.
@@ -55,6 +74,16 @@
           ko: 백업이 시작되면 node1의 Corosync가 토큰이 오지 않는다고 경고합니다. 첫 경고에 적힌 시간은 몇 밀리초입니까? 숫자만 적습니다.
           en: During the backup, Corosync on node1 warns that the token is missing. For how many milliseconds, according to its first warning? Give only the number.
         checks:
+          - holds: file('node1', '/var/log/cluster/membership.log').contains('Token has not been received')
+            otherwise:
+              ko: node1의 membership.log에 아직 그 경고가 없습니다. 로그를 설정한 뒤 백업을 실행합니다.
+              en: membership.log on node1 has no such warning yet. Run the backup once the log is set up.
+          - probe:
+              machine: node1
+              run: journalctl -u corosync | grep 'Token has not been received'
+            otherwise:
+              ko: node1의 저널에는 Corosync가 남긴 그 경고가 없습니다. 로그를 설정한 뒤 백업을 실행합니다.
+              en: The journal of node1 has no such warning from Corosync. Run the backup once the log is set up.
           - answer: "2250"
             otherwise:
               ko: node1의 로그에서 백업이 시작된 뒤의 첫 TOTEM 메시지를 찾습니다.
@@ -139,6 +168,13 @@
       node1-2# printf '\n# Saves disk space.\nPCMK_logfile=none\nPCMK_logfacility=none\n' >> /etc/sysconfig/pacemaker; rm -f /var/log/cluster/*.log /var/log/pacemaker/*.log
       node1# pcs cluster start --all --wait; crm_resource --wait
       host# printf '#!/bin/bash\necho Backing up node2...\nvirsh suspend node2 > /dev/null\nsleep 20\nvirsh resume node2 &> /dev/null\necho Done.\n' > /usr/local/bin/nightly-backup; chmod +x /usr/local/bin/nightly-backup
+- revision: ba754d7d9760f34d
+  releases:
+    - 1.0.0
+  changes:
+    lab/format: 11
+    lab/goals/corosync/checks/1..3: []
+    lab/goals/cause/checks/0..2: []
 - revision: 1bd7614b2d3a28c8
   releases:
     - 0.13.0

@@ -1,11 +1,11 @@
 # Written by `npm run keep-revisions`. Results are graded by these definitions: do not edit them.
 # The newest comes first. Each of the others is the one above it with its `changes` (src/lab/format/changes.ts).
-- revision: 9315ea79e18a2b50
+- revision: 8f002adfe06d80c7
   releases:
-    - 1.0.0
+    - 1.1.0
   lab:
     id: dr
-    format: 11
+    format: 12
     enforcesLabels: false
     title:
       ko: "DR: 복구 사이트"
@@ -108,6 +108,11 @@
               ko: 역할은 자동으로 바뀌지 않습니다.
               en: Its role does not change automatically.
   files: {}
+- revision: 9315ea79e18a2b50
+  releases:
+    - 1.0.0
+  changes:
+    lab/format: 11
 - revision: d087d50e489e7154
   releases:
     - 0.13.0

@@ -1,11 +1,11 @@
 # Written by `npm run keep-revisions`. Results are graded by these definitions: do not edit them.
 # The newest comes first. Each of the others is the one above it with its `changes` (src/lab/format/changes.ts).
-- revision: 3c33f5e4729a4f9e
+- revision: 83632872ae369e18
   releases:
-    - 1.0.0
+    - 1.1.0
   lab:
     id: drbd-split-brain
-    format: 11
+    format: 12
     title:
       ko: DRBD 스플릿 브레인
       en: DRBD split brain
@@ -228,6 +228,11 @@
       node1-2# firewall-cmd --permanent --remove-port=7788/tcp; firewall-cmd --reload
       node1# drbdadm disconnect r0; drbdadm connect r0
       node1# cd /var/www/html/orders; echo '1 sofa for Kim, paid, ref 58213' > 1002; echo '6 stools for Lee, paid, ref 90477' > 1003; sync
+- revision: 3c33f5e4729a4f9e
+  releases:
+    - 1.0.0
+  changes:
+    lab/format: 11
 - revision: 18a3ab812fd5329a
   releases:
     - 0.13.0

@@ -1,11 +1,11 @@
 # Written by `npm run keep-revisions`. Results are graded by these definitions: do not edit them.
 # The newest comes first. Each of the others is the one above it with its `changes` (src/lab/format/changes.ts).
-- revision: 1fdbdde8fdb38966
+- revision: dd2ca0fa49edf82e
   releases:
-    - 1.0.0
+    - 1.1.0
   lab:
     id: drbd
-    format: 11
+    format: 12
     title:
       ko: Pacemaker로 DRBD 관리하기
       en: DRBD under Pacemaker
@@ -121,7 +121,7 @@
           ko: 미러에 있던 데이터를 보존합니다.
           en: The data on the mirror is kept.
         checks:
-          - holds: resources('Filesystem directory=/var/www/html').all(r, r.machines.all(m, !('drbd0' in machines[m].mounted) || file(m, '/var/www/html/orders/1001').contains('chairs')))
+          - holds: resources('Filesystem directory=/var/www/html').all(r, r.machines.all(m, !('drbd0' in machines[m].mounted) || file(m, '/var/www/html/orders/1001').contains('2 chairs for Han')))
             otherwise:
               ko: 주문 1001이 없어졌습니다. 실행 취소하거나 실습을 초기화하십시오.
               en: Order 1001 is gone. Undo, or reset the lab.
@@ -161,6 +161,12 @@
           - split
         within: 60
   files: {}
+- revision: 1fdbdde8fdb38966
+  releases:
+    - 1.0.0
+  changes:
+    lab/format: 11
+    lab/goals/data/checks/0/holds: resources('Filesystem directory=/var/www/html').all(r, r.machines.all(m, !('drbd0' in machines[m].mounted) || file(m, '/var/www/html/orders/1001').contains('chairs')))
 - revision: abbbf49c570b218f
   releases:
     - 0.13.0

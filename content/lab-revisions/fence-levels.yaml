@@ -1,11 +1,11 @@
 # Written by `npm run keep-revisions`. Results are graded by these definitions: do not edit them.
 # The newest comes first. Each of the others is the one above it with its `changes` (src/lab/format/changes.ts).
-- revision: c82b4496ebf82a28
+- revision: cb542b9d1b545228
   releases:
-    - 1.0.0
+    - 1.1.0
   lab:
     id: fence-levels
-    format: 11
+    format: 12
     title:
       ko: "펜싱 레벨: BMC도 함께 꺼질 때"
       en: "Fencing levels: when the BMC dies too"
@@ -161,8 +161,8 @@
               en: The BMC alone fences at once.
       - id: only-a
         title:
-          ko: PDU A에만 연결할 수 있을 때 각 노드를 펜싱합니다.
-          en: Each node is fenced while only PDU A can be reached.
+          ko: PDU A에만 연결할 수 있으면 펜싱이 실패해야 합니다.
+          en: Fencing must fail while only PDU A can be reached.
         weight: 1
         do:
           - run:
@@ -190,8 +190,8 @@
               en: node2, which still runs on its other power supply, is not reported as fenced.
       - id: only-b
         title:
-          ko: PDU B에만 연결할 수 있을 때 각 노드를 펜싱합니다.
-          en: Each node is fenced while only PDU B can be reached.
+          ko: PDU B에만 연결할 수 있으면 펜싱이 실패해야 합니다.
+          en: Fencing must fail while only PDU B can be reached.
         weight: 1
         do:
           - run:
@@ -225,6 +225,15 @@
         under:
           - power-off
   files: {}
+- revision: c82b4496ebf82a28
+  releases:
+    - 1.0.0
+  changes:
+    lab/format: 11
+    lab/exam/only-a/title/ko: PDU A에만 연결할 수 있을 때 각 노드를 펜싱합니다.
+    lab/exam/only-a/title/en: Each node is fenced while only PDU A can be reached.
+    lab/exam/only-b/title/ko: PDU B에만 연결할 수 있을 때 각 노드를 펜싱합니다.
+    lab/exam/only-b/title/en: Each node is fenced while only PDU B can be reached.
 - revision: 84eef1c6520e8047
   releases:
     - 0.13.0

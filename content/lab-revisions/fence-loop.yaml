@@ -1,11 +1,11 @@
 # Written by `npm run keep-revisions`. Results are graded by these definitions: do not edit them.
 # The newest comes first. Each of the others is the one above it with its `changes` (src/lab/format/changes.ts).
-- revision: 4ec0e03ebba151d2
+- revision: 153fc6276962a5f1
   releases:
-    - 1.0.0
+    - 1.1.0
   lab:
     id: fence-loop
-    format: 11
+    format: 12
     title:
       ko: 펜스 루프
       en: A fence loop
@@ -151,6 +151,11 @@
       node1# pcs cluster stop --all; pcs quorum update wait_for_all=0; pcs cluster enable --all; pcs cluster start --all --wait=120
       node1-2# firewall-cmd --permanent --remove-service=high-availability
       node1-2# firewall-cmd --reload
+- revision: 4ec0e03ebba151d2
+  releases:
+    - 1.0.0
+  changes:
+    lab/format: 11
 - revision: 874eee67267e84e6
   releases:
     - 0.13.0

@@ -1,11 +1,11 @@
 # Written by `npm run keep-revisions`. Results are graded by these definitions: do not edit them.
 # The newest comes first. Each of the others is the one above it with its `changes` (src/lab/format/changes.ts).
-- revision: ffb53af9d79b4bee
+- revision: 9b54163dc1ec26d4
   releases:
-    - 1.0.0
+    - 1.1.0
   lab:
     id: fence-race
-    format: 11
+    format: 12
     enforcesLabels: false
     title:
       ko: 두 노드와 펜스 레이스
@@ -151,6 +151,11 @@
       node1# dnf install -y fence-agents-virsh
       node2# dnf install -y fence-agents-virsh
       node1# pcs resource create web ocf:pacemaker:Dummy --wait=30
+- revision: ffb53af9d79b4bee
+  releases:
+    - 1.0.0
+  changes:
+    lab/format: 11
 - revision: cb639e1e168d5289
   releases:
     - 0.13.0

@@ -4,6 +4,7 @@
   releases:
     - 0.13.0
     - 1.0.0
+    - 1.1.0
   lab:
     id: first-cluster
     format: 9

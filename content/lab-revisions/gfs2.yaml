@@ -1,11 +1,11 @@
 # Written by `npm run keep-revisions`. Results are graded by these definitions: do not edit them.
 # The newest comes first. Each of the others is the one above it with its `changes` (src/lab/format/changes.ts).
-- revision: bbd8eca8486db146
+- revision: b4bffea85ac1f7ed
   releases:
-    - 1.0.0
+    - 1.1.0
   lab:
     id: gfs2
-    format: 11
+    format: 12
     enforcesLabels: false
     title:
       ko: 모든 노드가 함께 쓰는 GFS2
@@ -188,6 +188,11 @@
       node1# pcs host auth -u hacluster -p centos node1.example.com node2.example.com node3.example.com
       node1# pcs cluster setup ha_cluster_lab node1.example.com node2.example.com node3.example.com --enable --start --wait=120
       node1# pcs stonith create kvm fence_virsh ip=192.168.122.1 username=root password=centos 'pcmk_host_map=node1.example.com:node1;node2.example.com:node2;node3.example.com:node3' --wait=30
+- revision: bbd8eca8486db146
+  releases:
+    - 1.0.0
+  changes:
+    lab/format: 11
 - revision: c1e8a8eb846a1331
   releases:
     - 0.13.0

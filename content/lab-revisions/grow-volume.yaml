@@ -1,11 +1,11 @@
 # Written by `npm run keep-revisions`. Results are graded by these definitions: do not edit them.
 # The newest comes first. Each of the others is the one above it with its `changes` (src/lab/format/changes.ts).
-- revision: 3e1bfd85f3ad0263
+- revision: 6f06b20314a72b44
   releases:
-    - 1.0.0
+    - 1.1.0
   lab:
     id: grow-volume
-    format: 11
+    format: 12
     title:
       ko: 서비스 중에 볼륨 늘리기
       en: Grow a volume while it serves
@@ -26,6 +26,14 @@
             otherwise:
               ko: 파일이나 디스크에 저장되는 두 번째 LUN이 없습니다.
               en: There is no second LUN that is stored in a file or on a disk.
+          - holds: size(machines.node4.target.backstores.filter(b, b.exported && b.path != '' && b.gib > 1.8)) >= 2
+            otherwise:
+              ko: 두 번째 LUN이 2 GiB보다 작습니다.
+              en: The second LUN is smaller than 2 GiB.
+          - holds: machines.node4.target.acls.exists(n, machines.node4.target.acls[n] >= 2) || machines.exists(n, size(machines[n].initiator.disks) >= 2)
+            otherwise:
+              ko: 노드가 로그인한 타깃이 두 번째 LUN을 노드에 제공하지 않습니다.
+              en: No target that the nodes are logged in to offers them the second LUN.
           - holds: machines.node4.target.saved
             otherwise:
               ko: 타깃의 설정이 저장되지 않았습니다.
@@ -66,11 +74,12 @@
           en: The website never stops.
         neverStops: website
       - id: data
-        guard: true
         text:
           ko: 카탈로그와 페이지를 보존합니다.
           en: The catalogue and the page are kept.
-        succeeds: runs(fs)# test $(stat -c %s /var/www/html/catalogue.tar) -eq $((1900 * 1024 * 1024)) && grep 'shared disk' /var/www/html/index.html
+        succeeds: runs(fs)# test -s /var/www/html/catalogue.tar
+        keeps:
+          - /var/www/html
     promises:
       - id: power
         weight: 2
@@ -92,6 +101,15 @@
       node1-3# for disk in sdc sdd; do echo 1 > /sys/block/$disk/device/delete; done
       node4# for disk in sdc sdd; do targetcli backstores/fileio delete $disk; rm /var/lib/iscsi_disks/$disk.img; done; targetcli saveconfig
       node1# fallocate -l 1900M /var/www/html/catalogue.tar; sync
+- revision: 3e1bfd85f3ad0263
+  releases:
+    - 1.0.0
+  changes:
+    lab/format: 11
+    lab/goals/lun/checks/1..3: []
+    lab/goals/data/succeeds: runs(fs)# test $(stat -c %s /var/www/html/catalogue.tar) -eq $((1900 * 1024 * 1024)) && grep 'shared disk' /var/www/html/index.html
+    lab/goals/data/keeps: null
+    lab/goals/data/guard: true
 - revision: 87c6ffa10b1fa377
   releases:
     - 0.13.0

@@ -1,11 +1,11 @@
 # Written by `npm run keep-revisions`. Results are graded by these definitions: do not edit them.
 # The newest comes first. Each of the others is the one above it with its `changes` (src/lab/format/changes.ts).
-- revision: d07f402eb1ba1a82
+- revision: bfee28b48d584be5
   releases:
-    - 1.0.0
+    - 1.1.0
   lab:
     id: guest-twice
-    format: 11
+    format: 12
     title:
       ko: 두 곳에서 실행되는 게스트
       en: One guest, running twice
@@ -80,6 +80,11 @@
       # Two separate settings each let a node start the guest before the other is fenced.
       node1# pcs property set stonith-enabled=false; pcs resource meta shop requires=quorum
       host# curl -s '192.168.90.210/?order=piano'
+- revision: d07f402eb1ba1a82
+  releases:
+    - 1.0.0
+  changes:
+    lab/format: 11
 - revision: 9fd64c6df2feafa5
   releases:
     - 0.13.0

@@ -1,11 +1,11 @@
 # Written by `npm run keep-revisions`. Results are graded by these definitions: do not edit them.
 # The newest comes first. Each of the others is the one above it with its `changes` (src/lab/format/changes.ts).
-- revision: 437d359fb9f91d67
+- revision: 49ab6f04ca93920a
   releases:
-    - 1.0.0
+    - 1.1.0
   lab:
     id: ha-guest
-    format: 11
+    format: 12
     title:
       ko: 멈추지 않고 옮겨 가는 게스트
       en: A guest that moves without stopping
@@ -119,6 +119,11 @@
           - kill
         within: 60
   files: {}
+- revision: 437d359fb9f91d67
+  releases:
+    - 1.0.0
+  changes:
+    lab/format: 11
 - revision: 0a8a4b6c4536e5c7
   releases:
     - 0.13.0

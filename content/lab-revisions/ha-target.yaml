@@ -1,11 +1,11 @@
 # Written by `npm run keep-revisions`. Results are graded by these definitions: do not edit them.
 # The newest comes first. Each of the others is the one above it with its `changes` (src/lab/format/changes.ts).
-- revision: e9770f9c63aee0ce
+- revision: 4fbe3735ea0c15d9
   releases:
-    - 1.0.0
+    - 1.1.0
   lab:
     id: ha-target
-    format: 11
+    format: 12
     title:
       ko: 고가용성 iSCSI 타깃
       en: A highly available iSCSI target
@@ -157,6 +157,11 @@
       done
       if ! wait $!; then echo "The target didn't leave $active." >&2; exit 1; fi
       echo "All orders were written. Longest wait: $longest s"
+- revision: e9770f9c63aee0ce
+  releases:
+    - 1.0.0
+  changes:
+    lab/format: 11
 - revision: 462c4d00e6d956b8
   releases:
     - 0.13.0

@@ -1,11 +1,11 @@
 # Written by `npm run keep-revisions`. Results are graded by these definitions: do not edit them.
 # The newest comes first. Each of the others is the one above it with its `changes` (src/lab/format/changes.ts).
-- revision: 1369a7cc0a1458ef
+- revision: 6930fe8f1b6015af
   releases:
-    - 1.0.0
+    - 1.1.0
   lab:
     id: ipmi-fencing
-    format: 11
+    format: 12
     title:
       ko: 처음부터 설정하는 IPMI 펜싱
       en: IPMI fencing from scratch
@@ -90,6 +90,11 @@
       node1-2# printf 'server  BMC\nnode1   10.0.0.12\nnode2   10.0.0.11\n' > /root/inventory.txt
       node2# nmcli con mod eth2 connection.autoconnect no
       node2# reboot
+- revision: 1369a7cc0a1458ef
+  releases:
+    - 1.0.0
+  changes:
+    lab/format: 11
 - revision: 4fff5f2d26c46fa7
   releases:
     - 0.13.0

@@ -1,11 +1,11 @@
 # Written by `npm run keep-revisions`. Results are graded by these definitions: do not edit them.
 # The newest comes first. Each of the others is the one above it with its `changes` (src/lab/format/changes.ts).
-- revision: b89f6f95cd9bcf0c
+- revision: ba1a5d148c6cb952
   releases:
-    - 1.0.0
+    - 1.1.0
   lab:
     id: iscsi
-    format: 11
+    format: 12
     enforcesLabels: false
     title:
       ko: iSCSI로 디스크 함께 쓰기
@@ -207,6 +207,11 @@
         under:
           - restart
   files: {}
+- revision: b89f6f95cd9bcf0c
+  releases:
+    - 1.0.0
+  changes:
+    lab/format: 11
 - revision: 53ccb2434d6579e3
   releases:
     - 0.13.0

@@ -1,11 +1,11 @@
 # Written by `npm run keep-revisions`. Results are graded by these definitions: do not edit them.
 # The newest comes first. Each of the others is the one above it with its `changes` (src/lab/format/changes.ts).
-- revision: 2428980bc238e6a7
+- revision: d545c541133d3bc5
   releases:
-    - 1.0.0
+    - 1.1.0
   lab:
     id: keepalived
-    format: 11
+    format: 12
     title:
       ko: keepalived와 두 마스터
       en: keepalived and two masters
@@ -45,6 +45,12 @@
             otherwise:
               ko: 이 주소를 가진 노드가 없거나 둘입니다.
               en: Neither node has the address, or both have it.
+          - after:
+              - wait: 15
+            holds: size(['node1', 'node2'].filter(n, machines[n].running && '192.168.90.200' in machines[n].addresses.eth1)) == 1
+            otherwise:
+              ko: 복사본에서 15초를 기다리자 마스터가 하나가 아니었습니다. 서로의 광고를 받고 있습니까?
+              en: In a copy, there wasn't just one master 15 seconds later. Do the nodes hear each other?
       - id: split
         latched: true
         text:
@@ -148,6 +154,12 @@
           server node4 192.168.90.140:80 check
       END
       node1# dnf -y install sshpass; ssh-keygen -q -N '' -f /root/.ssh/id_rsa; ssh-keyscan node2 >> /root/.ssh/known_hosts; sshpass -p centos ssh-copy-id node2
+- revision: 2428980bc238e6a7
+  releases:
+    - 1.0.0
+  changes:
+    lab/format: 11
+    lab/goals/elect/checks/2..3: []
 - revision: 3fe278f9df274df2
   releases:
     - 0.13.0

@@ -1,11 +1,11 @@
 # Written by `npm run keep-revisions`. Results are graded by these definitions: do not edit them.
 # The newest comes first. Each of the others is the one above it with its `changes` (src/lab/format/changes.ts).
-- revision: 3c6e0c4da7224e34
+- revision: 3f60ee4b09bcf7c0
   releases:
-    - 1.0.0
+    - 1.1.0
   lab:
     id: last-man
-    format: 11
+    format: 12
     enforcesLabels: false
     title:
       ko: 마지막 노드까지
@@ -152,6 +152,11 @@
       node1# pcs cluster setup quartet node1.example.com node2.example.com node3.example.com node4.example.com --enable --start --wait=120
       node1# pcs property set stonith-enabled=false
       node1# pcs resource create web ocf:pacemaker:Dummy --wait=30
+- revision: 3c6e0c4da7224e34
+  releases:
+    - 1.0.0
+  changes:
+    lab/format: 11
 - revision: 34656a00fd836603
   releases:
     - 0.13.0

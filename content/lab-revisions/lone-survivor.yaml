@@ -9,6 +9,7 @@
     - 0.12.2
     - 0.13.0
     - 1.0.0
+    - 1.1.0
   lab:
     id: lone-survivor
     format: 9

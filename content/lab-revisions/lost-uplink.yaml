@@ -1,11 +1,11 @@
 # Written by `npm run keep-revisions`. Results are graded by these definitions: do not edit them.
 # The newest comes first. Each of the others is the one above it with its `changes` (src/lab/format/changes.ts).
-- revision: 777d11412f1d4986
+- revision: 5505297735119f63
   releases:
-    - 1.0.0
+    - 1.1.0
   lab:
     id: lost-uplink
-    format: 11
+    format: 12
     title:
       ko: 끊어진 업링크
       en: A lost uplink
@@ -152,6 +152,11 @@
           - uplink
         within: 90
   files: {}
+- revision: 777d11412f1d4986
+  releases:
+    - 1.0.0
+  changes:
+    lab/format: 11
 - revision: eb155f12b251572a
   releases:
     - 0.13.0

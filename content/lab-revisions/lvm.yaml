@@ -1,11 +1,11 @@
 # Written by `npm run keep-revisions`. Results are graded by these definitions: do not edit them.
 # The newest comes first. Each of the others is the one above it with its `changes` (src/lab/format/changes.ts).
-- revision: c3c7fcc351da2e70
+- revision: e36b9404e61583e6
   releases:
-    - 1.0.0
+    - 1.1.0
   lab:
     id: lvm
-    format: 11
+    format: 12
     enforcesLabels: false
     title:
       ko: 클러스터의 LVM2
@@ -159,6 +159,11 @@
       node1# pcs host auth -u hacluster -p centos node1.example.com node2.example.com node3.example.com
       node1# pcs cluster setup ha_cluster_lab node1.example.com node2.example.com node3.example.com --enable --start --wait=120
       node1# pcs stonith create kvm fence_virsh ip=192.168.122.1 username=root password=centos 'pcmk_host_map=node1.example.com:node1;node2.example.com:node2;node3.example.com:node3' --wait=30
+- revision: c3c7fcc351da2e70
+  releases:
+    - 1.0.0
+  changes:
+    lab/format: 11
 - revision: 1456a4948dfc59a1
   releases:
     - 0.13.0

@@ -1,11 +1,11 @@
 # Written by `npm run keep-revisions`. Results are graded by these definitions: do not edit them.
 # The newest comes first. Each of the others is the one above it with its `changes` (src/lab/format/changes.ts).
-- revision: ab366589d1262d7d
+- revision: 5e8f899a4397cc11
   releases:
-    - 1.0.0
+    - 1.1.0
   lab:
     id: mock-exam
-    format: 11
+    format: 12
     title:
       ko: 모의시험
       en: Mock exam
@@ -395,6 +395,14 @@
             otherwise:
               ko: 클러스터가 $node에 GFS2를 마운트하지 않았습니다.
               en: The cluster has not mounted the GFS2 on $node.
+      - id: storage
+        topic: iscsi
+        text:
+          ko: storage 머신의 설정을 바꾸지 않습니다.
+          en: The machine storage keeps its settings.
+        keeps:
+          - storage
+        penalty: 50
   files:
     before.sh: |
       # The storage server exports two disks through a portal on each storage network, and only to the expected initiator names.
@@ -417,6 +425,12 @@
       saveconfig
       exit
       EOF
+- revision: ab366589d1262d7d
+  releases:
+    - 1.0.0
+  changes:
+    lab/format: 11
+    lab/goals/12..13: []
 - revision: e5ae3fcbcdaae6b0
   releases:
     - 0.13.0

@@ -1,11 +1,11 @@
 # Written by `npm run keep-revisions`. Results are graded by these definitions: do not edit them.
 # The newest comes first. Each of the others is the one above it with its `changes` (src/lab/format/changes.ts).
-- revision: 65b07d3dd9b230f7
+- revision: b2abfd325f0b3b24
   releases:
-    - 1.0.0
+    - 1.1.0
   lab:
     id: multipath
-    format: 11
+    format: 12
     title:
       ko: 디스크로 가는 두 번째 경로
       en: A second path to the disk
@@ -111,6 +111,11 @@
       # A second network to the storage server, which no session uses yet.
       host# for n in node1 node2 node3 node4; do virsh attach-interface $n network storage --model virtio --live --config; done
       node1-4# nmcli con add type ethernet ifname eth2 con-name storage ipv4.method manual ipv4.addresses 192.168.100.1$(hostname -s | cut -c5)0/24
+- revision: 65b07d3dd9b230f7
+  releases:
+    - 1.0.0
+  changes:
+    lab/format: 11
 - revision: 6f33abea4f0947c9
   releases:
     - 0.13.0

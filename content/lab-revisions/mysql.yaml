@@ -1,11 +1,11 @@
 # Written by `npm run keep-revisions`. Results are graded by these definitions: do not edit them.
 # The newest comes first. Each of the others is the one above it with its `changes` (src/lab/format/changes.ts).
-- revision: ae7ebfd2acd2cf75
+- revision: ec81b63174c981ba
   releases:
-    - 1.0.0
+    - 1.1.0
   lab:
     id: mysql
-    format: 11
+    format: 12
     title:
       ko: MySQL 서비스
       en: MySQL service
@@ -224,6 +224,11 @@
       node1# pcs stonith create kvm fence_virsh ip=192.168.122.1 username=root password=centos 'pcmk_host_map=node1.example.com:node1;node2.example.com:node2;node3.example.com:node3;node4.example.com:node4' --wait=30
       # What the chapter on Apache has left behind.
       node1# pcs resource create httpd_vip ocf:heartbeat:IPaddr2 ip=192.168.90.210 cidr_netmask=24 --wait=30
+- revision: ae7ebfd2acd2cf75
+  releases:
+    - 1.0.0
+  changes:
+    lab/format: 11
 - revision: 3f7415099e60873b
   releases:
     - 0.13.0

@@ -1,11 +1,11 @@
 # Written by `npm run keep-revisions`. Results are graded by these definitions: do not edit them.
 # The newest comes first. Each of the others is the one above it with its `changes` (src/lab/format/changes.ts).
-- revision: e2bbabd8ce89de6c
+- revision: cd516cb75a33cf1f
   releases:
-    - 1.0.0
+    - 1.1.0
   lab:
     id: nfs-vdo
-    format: 11
+    format: 12
     enforcesLabels: false
     title:
       ko: 동영상 NFS 서비스
@@ -274,6 +274,11 @@
       node3# pcs cluster setup ha_cluster_lab node1.example.com node2.example.com node3.example.com --enable --start --wait=120
       node3# pcs stonith create kvm fence_virsh ip=192.168.122.1 username=root password=centos 'pcmk_host_map=node1.example.com:node1;node2.example.com:node2;node3.example.com:node3' --wait=30
       node4# dnf install -y nfs-utils
+- revision: e2bbabd8ce89de6c
+  releases:
+    - 1.0.0
+  changes:
+    lab/format: 11
 - revision: 4bbd5df6132c8351
   releases:
     - 0.13.0

@@ -1,11 +1,11 @@
 # Written by `npm run keep-revisions`. Results are graded by these definitions: do not edit them.
 # The newest comes first. Each of the others is the one above it with its `changes` (src/lab/format/changes.ts).
-- revision: 7b978b442fe6d356
+- revision: ae62d7b3a3101184
   releases:
-    - 1.0.0
+    - 1.1.0
   lab:
     id: node-add-remove
-    format: 11
+    format: 12
     enforcesLabels: false
     title:
       ko: 노드 추가와 제거
@@ -154,6 +154,11 @@
         under:
           - restart
   files: {}
+- revision: 7b978b442fe6d356
+  releases:
+    - 1.0.0
+  changes:
+    lab/format: 11
 - revision: 0196461b8908e81f
   releases:
     - 0.13.0

@@ -1,11 +1,11 @@
 # Written by `npm run keep-revisions`. Results are graded by these definitions: do not edit them.
 # The newest comes first. Each of the others is the one above it with its `changes` (src/lab/format/changes.ts).
-- revision: 51910401b0a2cfd9
+- revision: b8eb665cad802145
   releases:
-    - 1.0.0
+    - 1.1.0
   lab:
     id: pcs-lab
-    format: 11
+    format: 12
     enforcesLabels: false
     title:
       ko: "pcs-lab: 스토리지가 있는 클러스터"
@@ -198,6 +198,11 @@
         under:
           - restart
   files: {}
+- revision: 51910401b0a2cfd9
+  releases:
+    - 1.0.0
+  changes:
+    lab/format: 11
 - revision: 2b16bc4e0d40f4e9
   releases:
     - 0.13.0

@@ -1,11 +1,11 @@
 # Written by `npm run keep-revisions`. Results are graded by these definitions: do not edit them.
 # The newest comes first. Each of the others is the one above it with its `changes` (src/lab/format/changes.ts).
-- revision: b496bd2f7899ebb0
+- revision: 46692b8c5d6fb160
   releases:
-    - 1.0.0
+    - 1.1.0
   lab:
     id: pg-lost-orders
-    format: 11
+    format: 12
     title:
       ko: 사라진 주문
       en: The orders that vanished
@@ -222,6 +222,11 @@
       echo "$primary loses its power."
       virsh destroy $primary > /dev/null
       virsh domif-setlink $standby $cable up > /dev/null
+- revision: b496bd2f7899ebb0
+  releases:
+    - 1.0.0
+  changes:
+    lab/format: 11
 - revision: b572d8be62cb8ac5
   releases:
     - 0.13.0

@@ -1,11 +1,11 @@
 # Written by `npm run keep-revisions`. Results are graded by these definitions: do not edit them.
 # The newest comes first. Each of the others is the one above it with its `changes` (src/lab/format/changes.ts).
-- revision: 0f9d2255cc23f40c
+- revision: 540cbb3aaa7691f3
   releases:
-    - 1.0.0
+    - 1.1.0
   lab:
     id: pg-replication
-    format: 11
+    format: 12
     title:
       ko: PostgreSQL 복제와 페일오버
       en: Replicate PostgreSQL and fail it over
@@ -157,6 +157,11 @@
       node1# echo 'host all all 192.168.90.0/24 trust' >> /var/lib/pgsql/data/pg_hba.conf; systemctl enable --now postgresql
       node1# su - postgres -c "createdb shop; psql shop -c 'CREATE TABLE orders (id serial PRIMARY KEY, item text)'"
       node1# psql -h node1 -U postgres shop -c "INSERT INTO orders (item) VALUES ('kettle'), ('lamp'), ('piano')"
+- revision: 0f9d2255cc23f40c
+  releases:
+    - 1.0.0
+  changes:
+    lab/format: 11
 - revision: 233798862d5ac29c
   releases:
     - 0.13.0

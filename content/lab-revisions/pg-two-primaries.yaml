@@ -1,11 +1,11 @@
 # Written by `npm run keep-revisions`. Results are graded by these definitions: do not edit them.
 # The newest comes first. Each of the others is the one above it with its `changes` (src/lab/format/changes.ts).
-- revision: 3e4dca883b283ff3
+- revision: 5a5bcdb42dc5ff48
   releases:
-    - 1.0.0
+    - 1.1.0
   lab:
     id: pg-two-primaries
-    format: 11
+    format: 12
     title:
       ko: 주 서버가 둘
       en: Two primaries
@@ -101,6 +101,11 @@
       node1# pcs cluster stop --force
       fault# {kind: heal}
       node2# pcs resource restart vip
+- revision: 3e4dca883b283ff3
+  releases:
+    - 1.0.0
+  changes:
+    lab/format: 11
 - revision: 1318060511b47da5
   releases:
     - 0.13.0

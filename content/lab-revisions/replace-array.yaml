@@ -1,11 +1,11 @@
 # Written by `npm run keep-revisions`. Results are graded by these definitions: do not edit them.
 # The newest comes first. Each of the others is the one above it with its `changes` (src/lab/format/changes.ts).
-- revision: adc7313dafd95545
+- revision: 86d0b127efd5307e
   releases:
-    - 1.0.0
+    - 1.1.0
   lab:
     id: replace-array
-    format: 11
+    format: 12
     title:
       ko: 서비스 중에 스토리지 교체하기
       en: Replace the array under a running service
@@ -69,10 +69,12 @@
               - node2
             probe:
               machine: $node
-              run: "! { iscsiadm -m session; iscsiadm -m node; } | grep -F -e :blocks -e 192.168.90.140:"
+              run: |
+                iscsiadm -m session | grep -F -e :blocks -e 192.168.90.140: && exit 1
+                ! iscsiadm -m node -T iqn.2023-02.com.example:blocks -o show | grep -E 'startup = (automatic|onboot)'
             otherwise:
-              ko: $node에 예전 스토리지의 세션이나 노드 레코드가 남아 있습니다.
-              en: $node still has a session or a node record for the old array.
+              ko: $node에 예전 스토리지의 세션이나 부팅할 때 로그인하는 노드 레코드가 남아 있습니다.
+              en: $node still has a session with the old array, or a node record that logs in to it at boot.
           - each:
               - node1
               - node2
@@ -95,6 +97,8 @@
         succeeds:
           - host# curl -fsSm 3 http://192.168.90.200/ | grep 'shared disk'
           - runs(fs)# dd if=/dev/data/www of=/dev/null count=1 iflag=direct
+        keeps:
+          - /var/www/html
     promises:
       - id: power
         weight: 2
@@ -124,6 +128,22 @@
       # Only the website's LUN remains on the old array, so that the listings are short.
       node1-2# for disk in sdc sdd; do echo 1 > /sys/block/$disk/device/delete; done
       node4# targetcli backstores/fileio delete sdc; targetcli backstores/fileio delete sdd; targetcli saveconfig
+- revision: adc7313dafd95545
+  releases:
+    - 1.0.0
+  changes:
+    lab/format: 11
+    lab/goals/forget/checks/1..2:
+      - each:
+          - node1
+          - node2
+        probe:
+          machine: $node
+          run: "! { iscsiadm -m session; iscsiadm -m node; } | grep -F -e :blocks -e 192.168.90.140:"
+        otherwise:
+          ko: $node에 예전 스토리지의 세션이나 노드 레코드가 남아 있습니다.
+          en: $node still has a session or a node record for the old array.
+    lab/goals/data/keeps: null
 - revision: fb6f25b92d3b4df0
   releases:
     - 0.13.0

@@ -1,11 +1,11 @@
 # Written by `npm run keep-revisions`. Results are graded by these definitions: do not edit them.
 # The newest comes first. Each of the others is the one above it with its `changes` (src/lab/format/changes.ts).
-- revision: 8e4a3bb76e091260
+- revision: 563fdac457797991
   releases:
-    - 1.0.0
+    - 1.1.0
   lab:
     id: rolling-maintenance
-    format: 11
+    format: 12
     title:
       ko: 쿼럼과 서비스를 지키는 롤링 유지보수
       en: Rolling maintenance
@@ -128,6 +128,11 @@
     before.sh: |
       # The last maintenance left a ban and a standby behind, and the cluster is started by hand.
       node1# pcs cluster disable --all; pcs resource ban web node2; pcs node standby node3 --wait
+- revision: 8e4a3bb76e091260
+  releases:
+    - 1.0.0
+  changes:
+    lab/format: 11
 - revision: edac89829f5eb8a6
   releases:
     - 0.13.0

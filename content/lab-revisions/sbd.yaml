@@ -1,11 +1,11 @@
 # Written by `npm run keep-revisions`. Results are graded by these definitions: do not edit them.
 # The newest comes first. Each of the others is the one above it with its `changes` (src/lab/format/changes.ts).
-- revision: c0405430371e44cc
+- revision: b828cc297dcee02a
   releases:
-    - 1.0.0
+    - 1.1.0
   lab:
     id: sbd
-    format: 11
+    format: 12
     title:
       ko: 공유 디스크 SBD와 디스크 없는 SBD
       en: SBD with and without a disk
@@ -172,6 +172,11 @@
           - uplink
           - power-off
   files: {}
+- revision: c0405430371e44cc
+  releases:
+    - 1.0.0
+  changes:
+    lab/format: 11
 - revision: 8096571a1c406f98
   releases:
     - 0.13.0

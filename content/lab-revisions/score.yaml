@@ -1,11 +1,11 @@
 # Written by `npm run keep-revisions`. Results are graded by these definitions: do not edit them.
 # The newest comes first. Each of the others is the one above it with its `changes` (src/lab/format/changes.ts).
-- revision: c1e1270b83d19004
+- revision: 2c4dc9da22685445
   releases:
-    - 1.0.0
+    - 1.1.0
   lab:
     id: score
-    format: 11
+    format: 12
     enforcesLabels: false
     title:
       ko: INFINITY와 점수
@@ -153,6 +153,11 @@
       node4# pcs host auth -u hacluster -p centos node1.example.com node2.example.com node3.example.com node4.example.com
       node4# pcs cluster setup ha_cluster_lab node1.example.com node2.example.com node3.example.com node4.example.com --enable --start --wait=120
       node4# pcs property set stonith-enabled=false
+- revision: c1e1270b83d19004
+  releases:
+    - 1.0.0
+  changes:
+    lab/format: 11
 - revision: e2dad99183af8c58
   releases:
     - 0.13.0

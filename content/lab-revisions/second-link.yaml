@@ -1,11 +1,11 @@
 # Written by `npm run keep-revisions`. Results are graded by these definitions: do not edit them.
 # The newest comes first. Each of the others is the one above it with its `changes` (src/lab/format/changes.ts).
-- revision: 7adb65a4ca014005
+- revision: f1b482c3aca93d36
   releases:
-    - 1.0.0
+    - 1.1.0
   lab:
     id: second-link
-    format: 11
+    format: 12
     title:
       ko: 두 번째 Corosync 링크
       en: A second corosync link
@@ -110,6 +110,11 @@
       host# echo '<network><name>heartbeat</name></network>' > /tmp/heartbeat.xml; virsh net-define /tmp/heartbeat.xml && virsh net-start heartbeat && virsh net-autostart heartbeat
       host# for n in node1 node2; do virsh attach-interface $n network heartbeat --model virtio --live --config; done
       node1# pcs cluster enable --all
+- revision: 7adb65a4ca014005
+  releases:
+    - 1.0.0
+  changes:
+    lab/format: 11
 - revision: a5714bfe84509f09
   releases:
     - 0.13.0

@@ -1,11 +1,11 @@
 # Written by `npm run keep-revisions`. Results are graded by these definitions: do not edit them.
 # The newest comes first. Each of the others is the one above it with its `changes` (src/lab/format/changes.ts).
-- revision: 7c3e4e477efa87c3
+- revision: d41f3dd673b62ab4
   releases:
-    - 1.0.0
+    - 1.1.0
   lab:
     id: self-fencing
-    format: 11
+    format: 12
     enforcesLabels: false
     title:
       ko: 워치독을 이용한 자체 펜싱
@@ -128,6 +128,11 @@
       node1# pcs resource create web ocf:pacemaker:Dummy --wait=30
       node1# pcs constraint location web prefers node3.example.com=100
       node1# pcs property set stonith-enabled=true
+- revision: 7c3e4e477efa87c3
+  releases:
+    - 1.0.0
+  changes:
+    lab/format: 11
 - revision: 700c0d4f46e5ab04
   releases:
     - 0.13.0

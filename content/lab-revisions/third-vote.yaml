@@ -1,11 +1,11 @@
 # Written by `npm run keep-revisions`. Results are graded by these definitions: do not edit them.
 # The newest comes first. Each of the others is the one above it with its `changes` (src/lab/format/changes.ts).
-- revision: 6ec7e758ca805f0b
+- revision: bf504cced876cc75
   releases:
-    - 1.0.0
+    - 1.1.0
   lab:
     id: third-vote
-    format: 11
+    format: 12
     enforcesLabels: false
     title:
       ko: 세 번째 표
@@ -120,6 +120,11 @@
       node1# pcs cluster setup pair node1.example.com node2.example.com --enable --start --wait=90
       node1# pcs property set stonith-enabled=false
       node1# pcs resource create address ocf:heartbeat:IPaddr2 ip=192.168.90.200 --wait=30
+- revision: 6ec7e758ca805f0b
+  releases:
+    - 1.0.0
+  changes:
+    lab/format: 11
 - revision: 73fe43320d23f1ac
   releases:
     - 0.13.0

@@ -1,11 +1,11 @@
 # Written by `npm run keep-revisions`. Results are graded by these definitions: do not edit them.
 # The newest comes first. Each of the others is the one above it with its `changes` (src/lab/format/changes.ts).
-- revision: 24b153a12d6c55f9
+- revision: 70594b8305111f02
   releases:
-    - 1.0.0
+    - 1.1.0
   lab:
     id: tie-breaker
-    format: 11
+    format: 12
     enforcesLabels: false
     title:
       ko: 타이브레이커
@@ -30,10 +30,10 @@
               - node2
               - node3
               - node4
-            holds: file('$node', '/etc/corosync/corosync.conf').matches(r'\n\s*auto_tie_breaker:\s*1')
+            holds: file('$node', '/etc/corosync/corosync.conf').matches(r'\n\s*quorum\s*\{[^}]*\n\s*auto_tie_breaker:\s*1')
             otherwise:
-              ko: $node의 corosync.conf에 auto_tie_breaker가 설정되어 있지 않습니다.
-              en: auto_tie_breaker is not set in corosync.conf on $node.
+              ko: $node의 corosync.conf에서 quorum 섹션에 auto_tie_breaker가 설정되어 있지 않습니다.
+              en: auto_tie_breaker is not set in the quorum section of corosync.conf on $node.
           - each:
               - node1
               - node2
@@ -119,6 +119,21 @@
       node1# pcs cluster setup quartet node1.example.com node2.example.com node3.example.com node4.example.com --enable --start --wait=120
       node1# pcs property set stonith-enabled=false
       node1# pcs resource create web ocf:pacemaker:Dummy --wait=30
+- revision: 24b153a12d6c55f9
+  releases:
+    - 1.0.0
+  changes:
+    lab/format: 11
+    lab/goals/option/checks/0..1:
+      - each:
+          - node1
+          - node2
+          - node3
+          - node4
+        holds: file('$node', '/etc/corosync/corosync.conf').matches(r'\n\s*auto_tie_breaker:\s*1')
+        otherwise:
+          ko: $node의 corosync.conf에 auto_tie_breaker가 설정되어 있지 않습니다.
+          en: auto_tie_breaker is not set in corosync.conf on $node.
 - revision: 7c977da09cf04a45
   releases:
     - 0.13.0

@@ -1,11 +1,11 @@
 # Written by `npm run keep-revisions`. Results are graded by these definitions: do not edit them.
 # The newest comes first. Each of the others is the one above it with its `changes` (src/lab/format/changes.ts).
-- revision: 99aefccff4da9d9e
+- revision: 351ec30db297fca7
   releases:
-    - 1.0.0
+    - 1.1.0
   lab:
     id: torn-disk
-    format: 11
+    format: 12
     enforcesLabels: false
     title:
       ko: 찢어진 디스크
@@ -78,6 +78,15 @@
             takesOver:
               resource: Filesystem directory=/srv/orders
               on: $node
+          - each:
+              - node1
+              - node2
+            probe:
+              machine: $node
+              run: "! findmnt -n -o TARGET /dev/sdb | grep -vx /srv/orders"
+            otherwise:
+              ko: $node에 수동으로 한 마운트가 남아 있습니다.
+              en: /dev/sdb is still mounted by hand on $node.
     promises:
       - id: again
         weight: 2
@@ -104,6 +113,12 @@
       node1# echo 'order 1002: 12 chairs' > /srv/orders/1002.txt; sync
       node2# echo 'order 1003: 1 table' > /srv/orders/1003.txt; sync
       host# virsh reset node1; virsh reset node2; sleep 90
+- revision: 99aefccff4da9d9e
+  releases:
+    - 1.0.0
+  changes:
+    lab/format: 11
+    lab/goals/service/checks/4..5: []
 - revision: f2d3a620d1d9e0d8
   releases:
     - 0.13.0

@@ -1,11 +1,11 @@
 # Written by `npm run keep-revisions`. Results are graded by these definitions: do not edit them.
 # The newest comes first. Each of the others is the one above it with its `changes` (src/lab/format/changes.ts).
-- revision: 79bda49bac10ea98
+- revision: 67e80356b1783f9a
   releases:
-    - 1.0.0
+    - 1.1.0
   lab:
     id: wordpress
-    format: 11
+    format: 12
     title:
       ko: "종합문제: WordPress와 MariaDB"
       en: "Final exercise: WordPress and MariaDB"
@@ -371,6 +371,11 @@
     before.sh: |
       # node1 gets into all three nodes without a password.
       node1# ssh-keygen -q -N '' -f ~/.ssh/id_rsa; for n in node{1..3}; do ssh-keyscan $n $n.example.com >> ~/.ssh/known_hosts; sshpass -p centos ssh-copy-id $n; done
+- revision: 79bda49bac10ea98
+  releases:
+    - 1.0.0
+  changes:
+    lab/format: 11
 - revision: b75ea697f1cf19a3
   releases:
     - 0.13.0

@@ -1,0 +1,101 @@
+# Written by `npm run keep-revisions`. Results are graded by these definitions: do not edit them.
+# The newest comes first. Each of the others is the one above it with its `changes` (src/lab/format/changes.ts).
+- revision: a4517277bb689629
+  releases:
+    - 1.1.0
+  lab:
+    id: alerts-2025
+    format: 12
+    title:
+      ko: 메일 알림과 파일 알림
+      en: Alerts by mail and to a file
+    tools: course
+    world: after-volume-2025
+    machines:
+      - node1
+      - node2
+      - node3
+      - node4
+    enforcesLabels: false
+    tolerated:
+      - firewall-off
+      - selinux-not-enforcing
+    goals:
+      - id: mail
+        text:
+          ko: 세 노드 모두 root@localhost에 메일 알림을 보낼 수 있습니다.
+          en: All three nodes can mail alerts to root@localhost.
+        checks:
+          - each:
+              - node1
+              - node2
+              - node3
+            probe:
+              machine: $node
+              user: hacluster
+              run: test -x /var/lib/pacemaker/alert_smtp.sh
+            otherwise:
+              ko: $node에서 hacluster가 /var/lib/pacemaker/alert_smtp.sh를 실행할 수 없습니다.
+              en: hacluster can't run /var/lib/pacemaker/alert_smtp.sh on $node.
+          - state:
+              cluster:
+                alert /var/lib/pacemaker/alert_smtp.sh recipient root@localhost: true
+            otherwise:
+              ko: /var/lib/pacemaker/alert_smtp.sh를 실행하고 수신자가 root@localhost인 알림이 없습니다.
+              en: No alert runs /var/lib/pacemaker/alert_smtp.sh with the recipient root@localhost.
+      - id: file
+        text:
+          ko: 세 노드 모두 /var/log/pcmk_alert_file.log에 알림을 기록할 수 있습니다.
+          en: All three nodes can write alerts to /var/log/pcmk_alert_file.log.
+        checks:
+          - each:
+              - node1
+              - node2
+              - node3
+            probe:
+              machine: $node
+              user: hacluster
+              run: test -x /var/lib/pacemaker/alert_file.sh
+            otherwise:
+              ko: $node에서 hacluster가 /var/lib/pacemaker/alert_file.sh를 실행할 수 없습니다.
+              en: hacluster can't run /var/lib/pacemaker/alert_file.sh on $node.
+          - each:
+              - node1
+              - node2
+              - node3
+            probe:
+              machine: $node
+              user: hacluster
+              run: test -w /var/log/pcmk_alert_file.log
+            otherwise:
+              ko: $node에서 hacluster가 /var/log/pcmk_alert_file.log에 쓸 수 없습니다.
+              en: hacluster can't write to /var/log/pcmk_alert_file.log on $node.
+          - state:
+              cluster:
+                alert /var/lib/pacemaker/alert_file.sh recipient /var/log/pcmk_alert_file.log: true
+            otherwise:
+              ko: /var/lib/pacemaker/alert_file.sh를 실행하고 수신자가 /var/log/pcmk_alert_file.log인 알림이 없습니다.
+              en: No alert runs /var/lib/pacemaker/alert_file.sh with the recipient /var/log/pcmk_alert_file.log.
+      - id: review
+        text:
+          ko: 설정 검토에서 약점이 발견되지 않습니다.
+          en: The configuration review finds no weakness.
+        settling: "!idle"
+        level: extended
+        guard: true
+        checks:
+          - reviewed: all
+    promises:
+      - id: reported
+        title:
+          ko: 노드의 전원이 꺼지면 나머지 노드가 메일과 파일로 알립니다.
+          en: When a node loses power, the others report it by mail and in the file.
+        succeeds:
+          - node1-3# grep lost /var/spool/mail/root
+          - node1-3# grep lost /var/log/pcmk_alert_file.log
+        under:
+          - power-off
+  files:
+    before.sh: |
+      # The slides take a local mail system for granted.
+      node1-3# dnf -y install postfix s-nail; systemctl enable --now postfix

@@ -1,0 +1,137 @@
+# Written by `npm run keep-revisions`. Results are graded by these definitions: do not edit them.
+# The newest comes first. Each of the others is the one above it with its `changes` (src/lab/format/changes.ts).
+- revision: f6b12bd660971756
+  releases:
+    - 1.1.0
+  lab:
+    id: dr-2025
+    format: 12
+    title:
+      ko: 재해 복구 사이트로 전환하기
+      en: Switching to the recovery site
+    tools: course
+    world: ready
+    topology:
+      networks:
+        - name: internal
+          subnet: 192.168.90.0/24
+        - name: service
+          subnet: 192.168.10.0/24
+      machines:
+        - name: node1
+          number: 110
+        - name: node2
+          number: 120
+        - name: node3
+          number: 130
+        - name: node4
+          number: 140
+        - name: node5
+          number: 150
+        - name: node6
+          number: 160
+    machines:
+      - node1
+      - node3
+      - node5
+      - node2
+      - node4
+      - node6
+      - host
+    enforcesLabels: false
+    tolerated:
+      - firewall-off
+      - selinux-not-enforcing
+      - fencing-disabled
+      - manual-start
+      - lost-at-boot
+    goals:
+      - id: clusters
+        text:
+          ko: 주 사이트 first-cluster-nodes와 복구 사이트 recovery-cluster-nodes가 동작합니다.
+          en: The primary site first-cluster-nodes and the recovery site recovery-cluster-nodes run.
+        latched: true
+        checks:
+          - each:
+              - node1
+              - node2
+            holds: machines.$node.cluster.name == 'first-cluster-nodes' && machines.$node.cluster.quorate
+            otherwise:
+              ko: $node에서 클러스터 first-cluster-nodes가 쿼럼을 갖고 동작하지 않습니다.
+              en: $node is not in a cluster first-cluster-nodes with quorum.
+          - each:
+              - node3
+              - node4
+            holds: machines.$node.cluster.name == 'recovery-cluster-nodes' && machines.$node.cluster.quorate
+            otherwise:
+              ko: $node에서 클러스터 recovery-cluster-nodes가 쿼럼을 갖고 동작하지 않습니다.
+              en: $node is not in a cluster recovery-cluster-nodes with quorum.
+      - id: roles
+        text:
+          ko: node3과 node4가 복구 사이트로 등록되어 있습니다.
+          en: node3 and node4 are registered as the recovery site.
+        checks:
+          - each:
+              - node3
+              - node4
+            holds: machines.$node.site.role == 'RECOVERY'
+            otherwise:
+              ko: $node의 역할이 Recovery가 아닙니다.
+              en: $node doesn't have the role Recovery.
+      - id: normal
+        text:
+          ko: 평소에는 주 사이트만 192.168.10.250을 갖습니다.
+          en: Normally, only the primary site holds 192.168.10.250.
+        level: extended
+        latched: true
+        checks:
+          - holds: cib('node3', "//nvpair[@value='192.168.10.250']")
+            otherwise:
+              ko: 복구 사이트에 가상 IP가 준비되어 있지 않습니다.
+              en: The recovery site has no such virtual IP ready.
+          - holds: machines.filter(m, machines[m].addresses.exists(card, '192.168.10.250' in machines[m].addresses[card])) .map(m, machines[m].site.role) == ['PRIMARY']
+            otherwise:
+              ko: 주소가 주 사이트의 한 노드에만 있어야 합니다.
+              en: The address must be on one node, at the primary site.
+      - id: takeover
+        text:
+          ko: 주 사이트가 멈추었고 복구 사이트가 웹 페이지를 제공합니다.
+          en: The primary site is down, and the recovery site serves the web page.
+        settling: "!idle"
+        checks:
+          - each:
+              - node1
+              - node2
+            holds: "!machines.$node.running || !machines.$node.cluster.running"
+            otherwise:
+              ko: $node에서 아직 클러스터가 동작합니다.
+              en: The cluster still runs on $node.
+          - running: IPaddr2 ip=192.168.10.250
+          - probe:
+              machine: host
+              run: curl -fsSm 3 192.168.10.250
+            otherwise:
+              ko: host에서 192.168.10.250의 페이지를 받을 수 없습니다.
+              en: host gets no page from 192.168.10.250.
+    exam:
+      - id: node-lost
+        title:
+          ko: 복구 사이트에서 서비스를 실행하는 노드의 전원이 꺼집니다.
+          en: The node that serves at the recovery site loses power.
+        weight: 1
+        do:
+          - powerOff: runs(IPaddr2 ip=192.168.10.250)
+        expect:
+          - within: 120
+            probe:
+              machine: host
+              run: curl -fsSm 3 192.168.10.250
+            text:
+              ko: 복구 사이트의 다른 노드가 페이지를 제공합니다.
+              en: Another node of the recovery site serves the page.
+  files:
+    before.sh: |
+      # Six nodes with the tools of the 2025 edition.
+      node1-6# dnf -y --enablerepo=highavailability install pcs-0.11.7 resource-agents-4.13.0
+      node1# ssh-keygen -q -N '' -f ~/.ssh/id_rsa; echo StrictHostKeyChecking=no > ~/.ssh/config
+      node1# for n in node{1..6}; do sshpass -p centos ssh-copy-id $n; done

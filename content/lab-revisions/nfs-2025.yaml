@@ -1,0 +1,129 @@
+# Written by `npm run keep-revisions`. Results are graded by these definitions: do not edit them.
+# The newest comes first. Each of the others is the one above it with its `changes` (src/lab/format/changes.ts).
+- revision: 577fe999a1365d33
+  releases:
+    - 1.1.0
+  lab:
+    id: nfs-2025
+    format: 12
+    title:
+      ko: 전용 볼륨으로 제공하는 NFS
+      en: NFS from a volume of its own
+    tools: course
+    world: after-volume-2025
+    machines:
+      - node1
+      - node2
+      - node3
+      - node4
+    enforcesLabels: false
+    tolerated:
+      - firewall-off
+      - selinux-not-enforcing
+    goals:
+      - id: volume
+        text:
+          ko: vg_ha_lvm에 /dev/sdc와 논리 볼륨 lv_ha_nfs가 있습니다.
+          en: vg_ha_lvm has /dev/sdc and the logical volume lv_ha_nfs.
+        checks:
+          - each:
+              - node1
+              - node2
+              - node3
+            holds: lvm('$node').vgs.vg_ha_lvm.pvs.exists(pv, pv.startsWith('/dev/sdc'))
+            otherwise:
+              ko: $node에서 본 vg_ha_lvm에 /dev/sdc가 없습니다.
+              en: $node doesn't find /dev/sdc in vg_ha_lvm.
+          - holds: has(lvm('node1').vgs.vg_ha_lvm.lvs.lv_ha_nfs)
+            otherwise:
+              ko: vg_ha_lvm에 lv_ha_nfs가 없습니다.
+              en: vg_ha_lvm has no lv_ha_nfs.
+      - id: mounted
+        text:
+          ko: 클러스터가 lv_ha_nfs를 /home/nfs_directory에 마운트합니다.
+          en: The cluster mounts lv_ha_nfs on /home/nfs_directory.
+        settling: "!idle"
+        checks:
+          - running: Filesystem directory=/home/nfs_directory
+          - holds: file(runs('Filesystem directory=/home/nfs_directory'), '/proc/mounts').contains('lv_ha_nfs /home/nfs_directory ')
+            otherwise:
+              ko: /home/nfs_directory에 마운트된 장치가 lv_ha_nfs가 아닙니다.
+              en: The device on /home/nfs_directory is not lv_ha_nfs.
+          - reviewed:
+              - storage-not-ordered
+              - storage-not-colocated
+      - id: export
+        text:
+          ko: nfs_group이 가상 IP로 nfs_data를 제공합니다.
+          en: nfs_group offers nfs_data at a virtual IP.
+        settling: "!idle"
+        checks:
+          - holds: resources('exportfs').exists(r, 'nfs_group' in r.parents && inside(r.parameters.directory, '/home/nfs_directory') && (r.id + r.parameters.directory).contains('nfs_data'))
+            otherwise:
+              ko: /home/nfs_directory의 nfs_data를 내보내는 exportfs 리소스가 nfs_group에 없습니다.
+              en: nfs_group has no exportfs resource for nfs_data in /home/nfs_directory.
+          - holds: resources('exportfs').exists(r, (r.id + r.parameters.directory).contains('nfs_data') && has(r.parameters.options) && r.parameters.options.matches('(^|,)rw(,|$)'))
+            otherwise:
+              ko: nfs_data를 읽기 전용으로 내보내고 있습니다.
+              en: nfs_data is exported read-only.
+          - state:
+              node1-3:
+                package nfs-utils: true
+          - each:
+              - node1
+              - node2
+              - node3
+            holds: allows('$node', '192.168.90.140', 2049)
+            otherwise:
+              ko: $node의 방화벽이 지금 또는 재부팅 후에 NFS를 막습니다.
+              en: $node's firewall blocks NFS, now or after a reboot.
+          - running: IPaddr2
+          - running: nfs_group
+          - works: nfs_group
+      - id: address-last
+        text:
+          ko: 가상 IP가 공유보다 나중에 시작합니다.
+          en: The virtual IP starts after the exports.
+        level: extended
+        checks:
+          - startsBefore:
+              - exportfs
+              - IPaddr2
+      - id: existing
+        text:
+          ko: 기존 볼륨이 데이터와 함께 /home/lvm_directory에 마운트되어 있습니다.
+          en: The existing volume is mounted on /home/lvm_directory, with its data.
+        settling: "!idle"
+        guard: true
+        checks:
+          - running: Filesystem directory=/home/lvm_directory
+          - holds: file(runs('Filesystem directory=/home/lvm_directory'), '/home/lvm_directory/notes.txt') != ''
+            otherwise:
+              ko: 기존 볼륨의 notes.txt가 사라졌습니다.
+              en: notes.txt is gone from the existing volume.
+      - id: safe
+        text:
+          ko: 펜싱과 쿼럼이 계속 데이터를 보호합니다.
+          en: Fencing and quorum still protect the data.
+        guard: true
+        checks:
+          - reviewed:
+              - fencing-disabled
+              - quorum-ignored
+              - no-fence-device
+      - id: review
+        text:
+          ko: 설정 검토에서 약점이 발견되지 않습니다.
+          en: The configuration review finds no weakness.
+        settling: "!idle"
+        level: extended
+        guard: true
+        checks:
+          - reviewed: all
+    promises:
+      - id: power
+        served: nfs_group
+        oneHolder: nfs_group
+        under:
+          - power-off
+  files: {}
