@@ -58,10 +58,11 @@ async function expectGrades(page: Page, hash: string, papers: readonly Paper[]):
   await timeLimit.selectOption(await timeLimit.locator('option').last().getAttribute('value'));
   await page.locator('input[name="results"]').setInputFiles(papers.map(({ file }) => file));
 
-  for (const { file, name, standing, points } of papers) {
+  for (const { file, name, standing, points, note } of papers) {
     const row = page.locator(`tr[data-source="${basename(file)}"]`);
     await expect(row).toHaveAttribute('data-standing', standing);
     await expect(row).toContainText(name);
+    if (note) await expect(row).toContainText(note);
     const shown = await row.innerText();
     if (points) expect(keepsGrade(shown, points), `${shown} had ${points}`).toBe(true);
   }
@@ -111,8 +112,9 @@ for (const { name, folder, link, storage, steps } of storedWork('page'))
     }
   });
 
-for (const { name, folder, lab, storage, points, ...progress } of storedWork('work'))
+for (const { name, folder, lab, storage, ...work } of storedWork('work'))
   test(`${name}: the work can be finished and handed in`, async ({ page }) => {
+    const { student = 'Student', standing = 'passed', points, note, ...progress } = work;
     await restoreStorage(page, textOf(folder, storage));
     await page.goto('./');
     await expectToContinue(page, progress);
@@ -122,10 +124,10 @@ for (const { name, folder, lab, storage, points, ...progress } of storedWork('wo
       .getByRole('option', { name: /Hand in|결과 제출/ })
       .first()
       .click();
-    await page.locator('.hand-in input').first().fill('Student');
+    await page.locator('.hand-in input').first().fill(student);
     await page.keyboard.press('Enter');
     const file = await download(page.locator('.hand-in-save'), 'result.json');
-    await expectGrades(page, hashOf(folder, lab), [{ file, name: 'Student', standing: 'passed', points }]);
+    await expectGrades(page, hashOf(folder, lab), [{ file, name: student, standing, points, note }]);
   });
 
 for (const { name, folder, storage, shows } of storedWork('draft'))

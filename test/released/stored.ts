@@ -20,6 +20,8 @@ export interface Paper {
   readonly standing: string;
   /** For example `4 / 6`. */
   readonly points?: string;
+  /** What the class page notes beside the grade. */
+  readonly note?: string;
   readonly topics?: Readonly<Record<string, number>>;
 }
 
@@ -37,7 +39,14 @@ interface Kinds {
   lab: Progress & { link?: string; zip?: string; student?: string };
   run: Progress & { link: string; lab?: string };
   page: { link: string; storage?: string; steps: { click?: string; shows?: string[] }[] };
-  work: Progress & { lab: string; storage: string; points?: string };
+  work: Progress & {
+    lab: string;
+    storage: string;
+    student?: string;
+    standing?: string;
+    points?: string;
+    note?: string;
+  };
   draft: { storage: string; shows: string[] };
 }
 
