@@ -56,7 +56,7 @@ const STRICTER = { ...course, 'lab.yaml': course['lab.yaml']!.replace("name.star
 
 test.each([
   ['current goals that it meets', course, 6, undefined],
-  ['goals that were rewritten meanwhile', STRICTER, 6, { kind: 'released', release: '0.1.0' }],
+  ['goals that were rewritten meanwhile', STRICTER, 6, { kind: 'released', release: '1.1.0' }],
 ])('work begun in 0.1.0 is finished in a changed simulator and counts, with %s', async (_, files, points, gradedBy) => {
   const store = memoryStore();
   const { idb } = JSON.parse(brotliDecompressSync(readFileSync(pathOf('first-half.storage.json.br'))).toString());

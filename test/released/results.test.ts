@@ -227,7 +227,10 @@ describe('when work began before an update of a course lab and was saved after i
 
   test('the better grade counts, unless the instructor regrades', async () => {
     const result = savedFor(extended, { added: 'unmet' });
-    expect(await check(result, extended)).toMatchObject(AS_BEFORE);
+    expect(await check(result, extended)).toMatchObject({
+      score: { passed: true },
+      gradedBy: { kind: 'released', release: '1.1.0', earned: { points: 6, of: 6 } },
+    });
     expect(await check(result, extended, { regrade: true })).toMatchObject({ score: { of: 7, passed: false } });
   });
 
