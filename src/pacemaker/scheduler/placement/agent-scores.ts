@@ -32,8 +32,12 @@ function agentScoreText(board: Board, primitive: Primitive, node: Node): string 
 
 /** An instance's promotion score on a node, summed over a group's members. Undefined if the agent has set none. */
 export function agentScore(board: Board, instance: Resource, node: Node): number | undefined {
-  const texts = primitivesOf(instance).flatMap((primitive) => agentScoreText(board, primitive, node) ?? []);
-  return texts.length === 0 ? undefined : texts.reduce((sum, text) => sum + parseScore(text), 0);
+  let sum: number | undefined;
+  for (const primitive of primitivesOf(instance)) {
+    const text = agentScoreText(board, primitive, node);
+    if (text !== undefined) sum = (sum ?? 0) + parseScore(text);
+  }
+  return sum;
 }
 
 /** Adds positive promotion scores to the node scores, so that instances prefer nodes where they can be promoted. */

@@ -12,8 +12,19 @@ import { hasInfluence, type Preference, partnerPreferences, withPreferences } fr
 
 const hasFailed = (instance: Resource): boolean => primitivesOf(instance).some(({ status }) => status.failed);
 
+/** The preferences of the resource at either end of a colocation. */
+type Partners = Record<'primary' | 'dependent', (link: Link) => readonly Preference[]>;
+
+/** They are the same for all instances, and collecting them follows every chain of colocations. */
+function sharedPartners(board: Board): Partners {
+  return {
+    primary: memoize((link) => partnerPreferences(board, link.primary, link, 'dependents', new Set())),
+    dependent: memoize((link) => partnerPreferences(board, link.dependent, link, 'dependents', new Set())),
+  };
+}
+
 /** The score of an instance's current node, including the preferences of all resources colocated with its clone. */
-function currentNodeScore(board: Board, instance: Resource, home: Node): number {
+function currentNodeScore(board: Board, instance: Resource, home: Node, partners: Partners): number {
   const clone = instance.parent as Resource;
   const { primaries, dependents } = board.links;
   const isGone = !board.isOnline(home) || (home.shuttingDown && !home.connection);
@@ -24,11 +35,8 @@ function currentNodeScore(board: Board, instance: Resource, home: Node): number 
   );
   const above: Preference[] = [];
   const below: Preference[] = [];
-  const preferencesOf = (partner: Resource, link: Link) =>
-    partnerPreferences(board, partner, link, 'dependents', new Set());
-  for (const link of primaries.of(clone)) above.push(...preferencesOf(link.primary, link));
-  for (const link of dependents.of(clone))
-    if (hasInfluence(link, instance)) below.push(...preferencesOf(link.dependent, link));
+  for (const link of primaries.of(clone)) above.push(...partners.primary(link));
+  for (const link of dependents.of(clone)) if (hasInfluence(link, instance)) below.push(...partners.dependent(link));
   const sheet = withPreferences(board, here, above, { drops: 'onward' });
   return withPreferences(board, sheet, below, { drops: 'onward', keepsNodes: true }).scoreOn(home);
 }
@@ -59,7 +67,10 @@ export function byPlacementOrder(board: Board, priorityOf: (instance: Resource) 
     const home = homeOf(instance);
     return home && board.isUsable(home) ? home : null;
   };
-  const currentScoreOf = memoize((instance: Resource) => currentNodeScore(board, instance, homeOf(instance) as Node));
+  const partners = sharedPartners(board);
+  const currentScoreOf = memoize((instance: Resource) =>
+    currentNodeScore(board, instance, homeOf(instance) as Node, partners),
+  );
   const atHome = byCriteria<Resource>(
     higher((instance) => !hasFailed(instance)),
     higher(currentScoreOf),

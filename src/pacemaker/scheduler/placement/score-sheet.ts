@@ -87,7 +87,7 @@ export class ScoreSheet {
       const amount = score === undefined && mode !== 'admit' ? undefined : amountOn(node, score ?? 0);
       if (amount === undefined) continue;
       scores ??= this.scores.slice();
-      amounts ??= this.scores.slice().fill(undefined);
+      amounts ??= new Array(scores.length);
       scores[node.index] = mode === 'set' ? amount : addScores(score ?? 0, amount);
       amounts[node.index] = amount;
     }

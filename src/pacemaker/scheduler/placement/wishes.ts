@@ -108,6 +108,7 @@ function bestNearby(board: Board, { of, link }: Preference): (node: Node) => num
   if (link.nodeAttribute === '#uname' && board.cluster.nodes.every(({ kind }) => kind === 'cluster')) return scoreOn;
   const best = new Map<string | undefined, number>();
   for (const node of board.cluster.nodes) {
+    if (sheet.scoreOn(node) === -INFINITY) continue;
     const place = placeOf(node, link);
     best.set(place, Math.max(best.get(place) ?? -INFINITY, scoreOn(node)));
   }

@@ -43,6 +43,15 @@ const NO_OPTIONS: OrderOptions = {};
 
 const slotOf = (resource: Resource | null): number => (resource ? resource.index + 1 : 0);
 
+type Slots = (Action[] | undefined)[];
+
+function addTo(slots: Slots, action: Action): void {
+  const slot = slotOf(action.resource);
+  const actions = slots[slot];
+  if (actions) actions.push(action);
+  else slots[slot] = [action];
+}
+
 export class Draft {
   readonly actions: Action[] = [];
   readonly declarations: Declaration[] = [];
@@ -54,7 +63,9 @@ export class Draft {
   /** The top-level resources, in the order in which their actions are numbered and listed. */
   readonly resources: readonly Resource[];
   /** Each resource's actions, indexed by `slotOf(resource)`. */
-  readonly #byResource: ({ all: Action[]; byTask: Map<Task, Action[]> } | undefined)[];
+  readonly #byResource: Slots;
+  /** The same for each task. One table for all resources stays in the processor's cache, and one for each doesn't. */
+  readonly #byTask = new Map<Task, Slots>();
   readonly #revised = new Map<Primitive, Assignment>();
 
   constructor(
@@ -63,7 +74,7 @@ export class Draft {
     /** Sorts nodes into their default processing order. */
     readonly inTurn: (nodes: readonly Node[]) => readonly Node[],
   ) {
-    this.#byResource = new Array(cluster.all.length + 1).fill(undefined);
+    this.#byResource = new Array(cluster.all.length + 1);
     this.resources = cluster.options.placementStrategy === 'default' ? cluster.resources : placement.order;
     for (const node of cluster.nodes)
       if (node.unclean && !(isFencingRevocable(node) && node.connection && placement.of(node.connection).node))
@@ -81,11 +92,11 @@ export class Draft {
 
   /** A resource's actions in creation order. */
   actionsOf(resource: Resource | null): readonly Action[] {
-    return this.#byResource[slotOf(resource)]?.all ?? NONE;
+    return this.#byResource[slotOf(resource)] ?? NONE;
   }
 
   all(resource: Resource | null, task: Task): readonly Action[] {
-    return this.#byResource[slotOf(resource)]?.byTask.get(task) ?? NONE;
+    return this.#byTask.get(task)?.[slotOf(resource)] ?? NONE;
   }
 
   /** The most recently created matching action. If `node` is omitted, any node matches. */
@@ -186,15 +197,14 @@ export class Draft {
       inputs: [],
     };
     this.actions.push(action);
-    let own = this.#byResource[slotOf(resource)];
-    if (!own) {
-      own = { all: [], byTask: new Map() };
-      this.#byResource[slotOf(resource)] = own;
+    addTo(this.#byResource, action);
+
+    let ofTask = this.#byTask.get(task);
+    if (!ofTask) {
+      ofTask = new Array(this.#byResource.length);
+      this.#byTask.set(task, ofTask);
     }
-    own.all.push(action);
-    const same = own.byTask.get(task);
-    if (same) same.push(action);
-    else own.byTask.set(task, [action]);
+    addTo(ofTask, action);
     return action;
   }
 }

@@ -164,10 +164,13 @@ function stopInsteadOfMigration(link: Link, draft: Draft): Rule<Cause>[] {
 /** Whether an earlier ordering of the same actions has the same implications, as with duplicate constraints. */
 function isRepetition(ordering: Ordering): boolean {
   const { first, next, implies, source } = ordering;
-  return (
-    source !== null &&
-    next.inputs.find((each) => each.first === first && each.implies.join() === implies.join()) !== ordering
-  );
+  if (source === null) return false;
+
+  for (const each of next.inputs) {
+    if (each === ordering) break;
+    if (each.first === first && each.implies.join() === implies.join()) return true;
+  }
+  return false;
 }
 
 /** Whether a constraint orders a member's action after the beginning of the same phase of its own collective. */
@@ -264,15 +267,19 @@ export function solvePlan(draft: Draft, thresholds: readonly Threshold[]): void 
   const compiled = new Map<Action, ReturnType<typeof rulesOf>>();
   for (const action of actions.toReversed())
     if (action.inputs.length > 0) compiled.set(action, rulesOf(draft, states, action));
-  for (const { own, handedOn } of compiled.values())
-    solver.addBatch([
-      own,
-      ...handedOn.map(({ member, rules }) => asMember(member, rules, compiled.get(member)?.own ?? [])),
-    ]);
+  const lateRules: Rule<Cause>[] = [];
+  for (const { own, handedOn, late } of compiled.values()) {
+    for (const rule of late) lateRules.push(rule);
+    if (own.length + handedOn.length === 0) continue;
+
+    const batch = [own];
+    for (const { member, rules } of handedOn) batch.push(asMember(member, rules, compiled.get(member)?.own ?? []));
+    solver.addBatch(batch);
+  }
   solver.addBatch([migrationRules(draft)]);
   solver.solve();
   // A member names its own collective as the cause only if it has not inherited the collective's cause.
-  solver.addBatch([lastResort, [...compiled.values()].flatMap(({ late }) => late)]);
+  solver.addBatch([lastResort, lateRules]);
   solver.solve();
 }
 

@@ -57,8 +57,10 @@ export class Solver<Cause> {
     for (const set of sets)
       for (const { when } of set)
         for (const fact of when) {
-          fact.readers ??= [];
-          if (fact.readers.at(-1) !== set) fact.readers.push(set);
+          // A fact that holds is not concluded again, so it needs no readers.
+          if (fact.holds) continue;
+          if (!fact.readers) fact.readers = [set];
+          else if (fact.readers.at(-1) !== set) fact.readers.push(set);
         }
   }
 
@@ -67,10 +69,8 @@ export class Solver<Cause> {
     const tally = { missing: count, conclude, cause };
     for (const fact of facts) {
       if (fact.holds) tally.missing--;
-      else {
-        fact.tallies ??= [];
-        fact.tallies.push(tally);
-      }
+      else if (fact.tallies) fact.tallies.push(tally);
+      else fact.tallies = [tally];
     }
     if (tally.missing <= 0) this.#conclude(conclude, cause);
   }

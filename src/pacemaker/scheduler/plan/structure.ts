@@ -194,12 +194,14 @@ export function orderStructure(draft: Draft, resource: Resource): void {
       if (pair[0] && pair[1]) for (const row of rows) apply(draft, pair[0], pair[1], row);
 }
 
+const NOTHING: readonly Implication[] = [];
+
 function apply(draft: Draft, own: Resource, other: Resource, row: Row): void {
   // Skip an ordering within one resource if the resource has no action for the row's first task.
   if (own === other && draft.all(own, row[0]).length === 0) return;
   const ownStep = step(own, row[0]);
   const otherStep = step(other, row[2]);
-  const implies = row.slice(3) as Implication[];
+  const implies = row.length > 3 ? (row.slice(3) as Implication[]) : NOTHING;
   if (row[1] === 'before') draft.order(ownStep, otherStep, implies);
   else draft.order(otherStep, ownStep, implies);
 }

@@ -120,7 +120,7 @@ export function layered(
   const values = new Map<string, string>();
   for (const name in attributes) values.set(name, entryOf(attributes, name) as string);
   const add = (value: string, name: string) => values.has(name) || values.set(name, value);
-  for (const layer of layers) layer.forEach(add);
+  for (const layer of layers) if (layer.size > 0) layer.forEach(add);
   return values;
 }
 

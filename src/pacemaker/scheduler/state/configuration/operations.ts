@@ -32,10 +32,16 @@ const ON_FAIL: Readonly<Record<string, OnFail>> = {
  */
 function configuredFor(resource: Resource, task: string, intervalMs: number): ConfiguredOperation | null {
   if (resource.kind !== 'primitive' || resource.operations.length === 0) return null;
-  const matches = resource.operations.filter((op) => op.task === task && op.intervalMs === intervalMs);
-  if (task.startsWith('migrate_'))
-    matches.push(...resource.operations.filter((op) => op.task === 'migrate' && op.intervalMs === intervalMs));
-  return matches.find((op) => op.enabled) ?? matches[0] ?? null;
+
+  let disabled: ConfiguredOperation | null = null;
+  for (const op of resource.operations) {
+    if (op.intervalMs !== intervalMs || op.task !== task) continue;
+    if (op.enabled) return op;
+    disabled ??= op;
+  }
+
+  const general = task.startsWith('migrate_') ? configuredFor(resource, 'migrate', intervalMs) : null;
+  return general?.enabled ? general : (disabled ?? general);
 }
 
 const monitorsOf = (resource: Primitive): ConfiguredOperation[] =>
