@@ -7,13 +7,15 @@ import { resolve } from 'node:path';
 import { parseArgs } from 'node:util';
 import { BENCH_NAMES, RECORDINGS } from '../src/cli/bench';
 import { type Figure, printFigures, slowdownOf } from '../src/cli/bench/figure';
-import { confirmed } from './confirmed';
+import { confirmed, medians } from './confirmed';
 import { lastRelease } from './last-release';
 
 /** These take many minutes each, and run only when they are named. */
 const WAITS = ['verdict', 'prompts', 'start'];
 /** So do `grading`, and `stacks`, which has no limit. */
 const DEFAULTS = ['page', ...BENCH_NAMES.filter((name) => name !== 'stacks')];
+/** `scrub` gives one of its slowest looks, which a single pause of the garbage collector decides. */
+const SCRUB_RUNS = 9;
 
 const { values, positionals } = parseArgs({
   allowPositionals: true,
@@ -53,6 +55,7 @@ function engineFigures(name: string): Figure[] {
 async function compare(name: string): Promise<boolean> {
   if (name === 'page') return comparePage();
   if (name === 'grading') return run('tools/run.mjs', 'bench/grading.ts', '--baseline', baseline, ...only);
+  if (name === 'scrub') return printFigures(medians(Array.from({ length: SCRUB_RUNS }, () => engineFigures(name))));
   return WAITS.includes(name) ? compareWait(name) : printFigures(await confirmed(() => engineFigures(name)));
 }
 

@@ -18,6 +18,8 @@ const NOW = Date.UTC(2024, 2, 1, 12);
 /** Warm-up rounds for the JIT compiler, and measured rounds. */
 const WARM_UP = 2;
 const ROUNDS = 5;
+/** These take about as long as the C library's ten, so that a busy moment weighs alike on both. */
+const SUITE_ROUNDS = 21;
 const LARGE = { nodes: 32, resources: 1000, settled: true } as const;
 /** Heap limit of the measured process in MB, so that its peak reflects what it needs rather than lazy garbage collection. */
 const HEAP_MB = 200;
@@ -54,9 +56,10 @@ function suiteFigures(suite: string, real: boolean): Figure[] {
   for (const file of readdirSync(suite).sort())
     texts.set(file.replace(/\.gz$/, ''), gunzipSync(readFileSync(join(suite, file))).toString('utf8'));
   const cibs = [...texts.values()].map((text) => parseXml(text));
-  const inProcess = rounds(processorMs, () => {
+  const scheduleAll = () => {
     for (const cib of cibs) runScheduler(cib, NOW);
-  });
+  };
+  const inProcess = rounds(processorMs, scheduleAll, SUITE_ROUNDS);
   const whole = rounds(wallMs, () => {
     for (const text of texts.values()) {
       const cib = parseXml(text);
@@ -146,9 +149,9 @@ function processorMs(): number {
 }
 
 /** Median of the rounds after warming up, in milliseconds of that clock. */
-function rounds(clock: () => number, action: () => void): number {
+function rounds(clock: () => number, action: () => void, count = ROUNDS): number {
   const values: number[] = [];
-  for (let round = 0; round < WARM_UP + ROUNDS; round++) {
+  for (let round = 0; round < WARM_UP + count; round++) {
     const begin = clock();
     action();
     if (round >= WARM_UP) values.push(clock() - begin);
