@@ -1,8 +1,7 @@
-import { parse } from 'yaml';
 import { type Chapter, chapterSchema, type Outputs, outputsSchema } from './schema';
 
-const files = import.meta.glob<string>('../../content/course/{chapters,outputs}/*.yaml', {
-  query: '?raw',
+const files = import.meta.glob<unknown>('../../content/course/{chapters,outputs}/*.yaml', {
+  query: '?data',
   import: 'default',
 });
 
@@ -10,7 +9,7 @@ const files = import.meta.glob<string>('../../content/course/{chapters,outputs}/
 async function load(path: string): Promise<unknown> {
   const read = files[`../../content/course/${path}.yaml`];
   if (!read) throw new Error(`the course has no file "${path}.yaml"`);
-  return parse(await read());
+  return await read();
 }
 
 export const loadChapter = async (id: string): Promise<Chapter> => chapterSchema.parse(await load(`chapters/${id}`));

@@ -1,9 +1,8 @@
-import { parse } from 'yaml';
-import source from '../../content/course/contents.yaml?raw';
+import source from '../../content/course/contents.yaml?data';
 import { type CourseEdition, FIRST_EDITION } from './editions';
 import { contentsSchema, type Entry } from './schema';
 
-const contents = contentsSchema.parse(parse(source));
+const contents = contentsSchema.parse(source);
 
 /** `PARTS` groups the chapters in the learning order. */
 export const { topics: TOPICS, parts: PARTS, exercises2025: EXERCISES_2025 } = contents;

@@ -17,8 +17,6 @@ import { showEntryReference, useReference } from './reference/state';
 
 /** Follows the URL that the page was loaded with, and from then on remembers the page for the next visit. */
 export async function followFirstAddress(): Promise<void> {
-  // A linked chapter downloads while the engine starts. Its panel asks again, and reports a failure.
-  if (new URLSearchParams(location.hash.slice(1)).has('course')) import('./course/CoursePanel').catch(() => {});
   const { outcome } = await engineStarted();
   const hasUnexpectedWork = seemsNew && cameWithoutTarget && outcome !== 'fresh';
   if (hasUnexpectedWork && usePage.getState().page === 'home') {

@@ -24,6 +24,7 @@ import { App } from './App';
 import { followFirstAddress, watchAddress } from './address';
 import { askForPersistence } from './backup/persistence';
 import { startOnFirstMachine } from './dock/first-machine';
+import { preloadCoursePanel } from './dock/LazyCoursePanel';
 import { keepActivitiesInHistory } from './history-entry';
 import { keepOfflineCopy } from './offline/offline-copy';
 
@@ -57,6 +58,8 @@ beforeReload(
 
 async function start(): Promise<void> {
   await messagesLoaded;
+  // A linked chapter downloads while the engine starts.
+  if (new URLSearchParams(location.hash.slice(1)).has('course')) preloadCoursePanel();
   // First, so that the terminal of the activity that has ended doesn't take the kept keys.
   startOnFirstMachine();
   syncTerminals();

@@ -36,11 +36,18 @@ interface LoadedChapter {
 }
 
 const chapters = new Map<string, Promise<LoadedChapter>>();
+/** React suspends even for a settled promise that it hasn't seen, and then keeps its fallback for 300 ms. */
+const arrived = new Map<string, LoadedChapter>();
+
+async function download(id: string): Promise<LoadedChapter> {
+  const [chapter, outputs] = await Promise.all([loadChapter(id), loadOutputs(id)]);
+  const loaded = { chapter, outputs };
+  arrived.set(id, loaded);
+  return loaded;
+}
 
 function chapterOf({ id }: Entry): Promise<LoadedChapter> {
-  const loaded =
-    chapters.get(id) ??
-    Promise.all([loadChapter(id), loadOutputs(id)]).then(([chapter, outputs]) => ({ chapter, outputs }));
+  const loaded = chapters.get(id) ?? download(id);
   chapters.set(id, loaded);
   return loaded;
 }
@@ -71,4 +78,4 @@ routeFromUrl();
 window.addEventListener('hashchange', routeFromUrl);
 
 /** Suspends until the chapter has loaded. */
-export const useChapter = (entry: Entry): LoadedChapter => use(chapterOf(entry));
+export const useChapter = (entry: Entry): LoadedChapter => arrived.get(entry.id) ?? use(chapterOf(entry));

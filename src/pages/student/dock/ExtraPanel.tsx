@@ -2,10 +2,11 @@ import { type ComponentType, lazy, useEffect, useRef } from 'react';
 import { entryOf } from '../../../kernel/records';
 import { afterPaint } from '../../shared/state/after-paint';
 import type { ExtraName } from './extras';
+import { LazyCoursePanel } from './LazyCoursePanel';
 import { usePanelToFocus } from './panels';
 
 const PANELS: Record<ExtraName, ComponentType> = {
-  course: lazy(() => import('../course/CoursePanel')),
+  course: LazyCoursePanel,
   browser: lazy(() => import('../browser/BrowserPanel')),
   reference: lazy(() => import('../reference/ReferencePanel')),
   support: lazy(() => import('../support/SupportPanel')),
