@@ -2,7 +2,7 @@ import { strToU8, zipSync } from 'fflate';
 import { expect, test } from 'vitest';
 import type { GradedBy } from '../../engine/class/check';
 import { csvOf } from './csv';
-import { countGradedByEarlierGoals, goalSummaryOf, rosterOf } from './roster';
+import { countGradedByEarlierGoals, goalSummaryOf, notesOf, rosterOf } from './roster';
 import { type Submission, submissionsInFile } from './submissions';
 
 const text = { ko: '', en: '' };
@@ -174,4 +174,15 @@ test('the notes say that a student gave a drill up', () => {
   const roster = rosterOf([{ ...solved, label: { ...solved.label!, gaveUp: true } }]);
   expect(csvOf(goals, roster, 'en')).toContain('Gave up');
   expect(csvOf(goals, rosterOf([solved]), 'en')).not.toContain('Gave up');
+});
+
+test('the result that counts tells of a later, worse sitting', () => {
+  const first = submission('A', 2);
+  const label = { ...first.label!, sender: 'a' };
+  const roster = rosterOf([
+    { ...first, label },
+    { ...submission('A', 1), label: { ...label, sittings: 2 } },
+  ]);
+
+  expect(roster.filter(({ grade }) => grade).map((row) => notesOf(row, 'en'))).toEqual(['Sat this exam 2 times.']);
 });

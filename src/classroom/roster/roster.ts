@@ -28,6 +28,8 @@ export interface Row {
   readonly copies: readonly string[];
   /** Its variables are not those of its name, though other students' are. With one link for the whole class, nobody's would be. */
   readonly otherValues: boolean;
+  /** How often the exam was sat. The result that counts also tells of later sittings. */
+  readonly sittings?: number;
   /** Another result of the same student counts. */
   readonly superseded: boolean;
   /** Another result that counts has this name, and nothing shows that it is the same student's. */
@@ -60,9 +62,14 @@ export function rosterOf(
   const nameOf = (submission: Submission) => owners.get(submission)?.[0].listed?.name ?? submission.label?.name ?? '';
 
   const grades = new Map<Submission, Score>();
+  const sittings = new Map<Submission, number>();
   for (const own of groupBy(submissions, (each) => owners.get(each) ?? each).values()) {
     const best = bestAttempt(own.toSorted(newestFirst), ({ verified }) => verified?.score);
-    if (best) grades.set(best.attempt, best.grade);
+    if (!best) continue;
+
+    grades.set(best.attempt, best.grade);
+    const counts = own.flatMap(({ label }) => label?.sittings ?? []);
+    if (counts.length > 0) sittings.set(best.attempt, Math.max(...counts));
   }
 
   const sorted = submissions.toSorted((a, b) => byName(nameOf(a), nameOf(b)) || newestFirst(b, a));
@@ -85,6 +92,7 @@ export function rosterOf(
       standing: grade?.passed ? 'passed' : standingOf(submission),
       copies: [...new Set(copies.map(nameOf))],
       otherValues: isByName && verified?.otherValues === true,
+      sittings: sittings.get(submission) ?? label?.sittings,
       superseded: verified !== undefined && !grade,
       hasNamesake:
         grade !== undefined && [...grades.keys()].some((other) => other !== submission && nameOf(other) === name),
@@ -136,7 +144,10 @@ export function countGradedByEarlierGoals(roster: readonly Row[]): number {
 }
 
 /** What the instructor should know about a row. */
-export function notesOf({ submission, copies, otherValues, superseded, hasNamesake }: Row, language: Language): string {
+export function notesOf(
+  { submission, copies, otherValues, sittings, superseded, hasNamesake }: Row,
+  language: Language,
+): string {
   const words = rosterMessages[language];
   const { refused, recorded, verified, pending } = submission;
   const claimed = Object.values(recorded?.verdicts ?? {});
@@ -148,7 +159,7 @@ export function notesOf({ submission, copies, otherValues, superseded, hasNamesa
     copies.length > 0 && words.copies(copies.join(', ')),
     submission.label?.restored && words.restored,
     submission.label?.gaveUp && words.gaveUp,
-    submission.label?.sittings && words.sittings(submission.label.sittings),
+    sittings && words.sittings(sittings),
     otherValues && words.otherValues,
     superseded && words.superseded,
     hasNamesake && words.namesake,

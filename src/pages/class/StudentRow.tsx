@@ -88,7 +88,7 @@ export function StudentRow({
         {hasModes && <td>{modeText(row, language)}</td>}
         {hasTools && <td>{toolsText(row)}</td>}
         <td
-          className={`roll-notes ${row.copies.length > 0 || row.otherValues || row.hasNamesake || label?.sittings ? 'is-warn' : ''}`}
+          className={`roll-notes ${row.copies.length > 0 || row.otherValues || row.hasNamesake || row.sittings ? 'is-warn' : ''}`}
         >
           {notesOf(row, language)}
         </td>
