@@ -1,4 +1,5 @@
 import { expect, onTestFinished, test } from 'vitest';
+import { SET_FILE } from '../../drills/lab-files';
 import { linkedLab } from '../../drills/linked-lab';
 import { labOfStudent } from '../../drills/student-lab';
 import { studentSeed } from '../../lab/format/variables';
@@ -10,6 +11,7 @@ import { Engine } from '../engine';
 import { labCatalogue } from '../labs/catalogue';
 import { ImportedLabs } from '../persistence/imported-labs';
 import { memoryStore } from '../persistence/stores';
+import { previewUpdate } from '../portfolio/carry-over';
 import { stageOf } from '../replay/stage';
 import { simulations } from '../simulations';
 
@@ -51,4 +53,14 @@ test('a drill whose start had a random seed is recognised as its student’s, an
 
   expect(await checkAs(STUDENT)).toMatchObject({ otherValues: false });
   expect(await checkAs('Student 55')).toMatchObject({ otherValues: true });
+});
+
+test.each([DRILL_SET, EXAM_SET])('%s is an update of a student’s draw only once it is replaced', async (code) => {
+  const files = await linkedLab(code);
+  const { engine, labs } = await openPage();
+  const lab = await labs.keep(await labOfStudent(files, studentSeed(STUDENT)));
+  const replaced = { ...files, [SET_FILE]: JSON.stringify({ ...JSON.parse(files[SET_FILE]!), seed: 99 }) };
+
+  expect(await previewUpdate(engine, lab, files, STUDENT)).toBeNull();
+  expect(await previewUpdate(engine, lab, replaced, STUDENT)).toEqual({ keepsMachines: false });
 });

@@ -1,11 +1,13 @@
+import { labOfStudent } from '../../drills/student-lab';
 import { entryOf } from '../../kernel/records';
 import type { LabFiles } from '../../lab/format/files';
+import { labKey } from '../../lab/format/read-lab';
 import { labRevision } from '../../lab/format/revision';
 import type { World } from '../../world/world';
 import { orRefused } from '../class/refusal';
 import { runOf } from '../class/run';
 import type { Engine } from '../engine';
-import { switchLab } from '../labs/lab-switching';
+import { seedOf, switchLab } from '../labs/lab-switching';
 import { slotOf } from '../persistence/lab-progress';
 import type { LabState } from '../persistence/world-store';
 import type { Branch, Moment, Origin } from '../replay/input-log';
@@ -62,9 +64,11 @@ export async function carryOver(engine: Engine, key: string, keys: readonly stri
     progress.amend(key, { rival, movedWork: undefined, declinedWork: undefined, isOfOtherLearner: undefined });
 }
 
-/** Whether the work in the version `key` can go on in the lab `files`. */
-export const keepsMachines = async (engine: Engine, key: string, files: LabFiles): Promise<boolean> =>
-  sharesStart(await filesOf(engine, key), files);
+/** Whether a student's work in the version `key` can go on in the lab `files`. Null if they draw that very version from it. */
+export async function previewUpdate(engine: Engine, key: string, files: LabFiles, student: string) {
+  const own = await labOfStudent(files, seedOf(student));
+  return labKey(own) === key ? null : { keepsMachines: sharesStart(await filesOf(engine, key), own) };
+}
 
 /** Settles the open lab's rival. Work that is replaced becomes an undo step, and work that is declined stays in the list of labs. */
 export async function chooseWork(engine: Engine, takesRival: boolean): Promise<void> {

@@ -6,7 +6,7 @@ import type { Marks } from '../persistence/marks';
 import type { WorkSource } from '../persistence/restore-backup';
 import type { SimulationFactory } from '../ports';
 import { captureLab } from './capture';
-import { chooseWork, keepsMachines } from './carry-over';
+import { chooseWork, previewUpdate } from './carry-over';
 import { catchUp, type WorkElsewhere } from './catch-up';
 import { collectWork } from './collect';
 import { markCompleted } from './completion';
@@ -25,7 +25,7 @@ const answersOf = (labs: ImportedLabs, factory: SimulationFactory) => ({
   startedLabs: async () => Object.keys(labs.engine.persistence.progress.marks),
   capture: (author: Author, lab: string) => captureLab(labs, factory, author, lab),
   markCompleted: async (ids: readonly string[]) => markCompleted(labs.engine, ids),
-  keepsMachines: (lab: string, files: LabFiles) => keepsMachines(labs.engine, lab, files),
+  previewUpdate: (lab: string, files: LabFiles, student: string) => previewUpdate(labs.engine, lab, files, student),
   chooseWork: (takesRival: boolean) => chooseWork(labs.engine, takesRival),
   catchUp: (author: Author, work: WorkElsewhere) => catchUp(labs, factory, author, work),
   /** Checks a file and changes nothing. */

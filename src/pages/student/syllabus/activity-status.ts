@@ -12,15 +12,19 @@ export function isLabOf(activity: Activity, key: string): boolean {
   return activity.kind === 'lab' && !activity.files ? key === activity.id : key.startsWith(`${activity.id}@`);
 }
 
-/** The course's version of a lab, if that is another. */
-export function updateOf(syllabus?: Syllabus | null, lab?: string | null) {
+/** The course's files for a lab, if they are not its own: another version, or a set, from which it may have been drawn. */
+export function possibleUpdateOf(syllabus?: Syllabus | null, lab?: string | null) {
   const activity = syllabus && lab ? activitiesOf(syllabus).find((each) => isLabOf(each, lab)) : undefined;
   if (activity?.kind !== 'lab' || !activity.files) return null;
-  // Each student's paper or drill differs from the set that it was drawn from.
-  if (SET_FILE in activity.files) return null;
 
   const key = `${activity.id}@${labPrint(activity.files)}`;
   return key === lab ? null : { activity, key, files: activity.files };
+}
+
+/** The course's version of a lab, if that is certainly another. Of a set, only the engine can tell. */
+export function updateOf(syllabus?: Syllabus | null, lab?: string | null) {
+  const update = possibleUpdateOf(syllabus, lab);
+  return update && SET_FILE in update.files ? null : update;
 }
 
 /** `met` and `of` count a chapter's questions or a lab's goals. */

@@ -5,7 +5,7 @@ import { useMessages, useTranslate } from '../../../messages';
 import { act, showError } from '../../../shared/state/actions';
 import { useSession } from '../../../shared/state/session';
 import { askPortfolio } from '../../portfolio/work';
-import { isLabOf, updateOf } from '../../syllabus/activity-status';
+import { isLabOf, possibleUpdateOf } from '../../syllabus/activity-status';
 import { useSyllabus } from '../../syllabus/state';
 import { changeMembership, type Membership, useLive } from './membership';
 import { liveMessages } from './messages';
@@ -17,22 +17,22 @@ async function open(activity: Activity, syllabus: Syllabus, isFresh = false): Pr
 }
 
 /** The course's version of the open lab, if that is another, and whether the student's machines would stay. */
-function useUpdate(syllabus?: Syllabus | null) {
+function useUpdate(student: string, syllabus?: Syllabus | null) {
   const lab = useSession(({ view }) => view.labId);
   const [update, setUpdate] = useState<{ activity: Activity; key: string; keepsMachines: boolean } | null>(null);
   useEffect(() => {
-    const found = updateOf(syllabus, lab);
+    const found = possibleUpdateOf(syllabus, lab);
     let isWanted = true;
     if (found && lab)
-      askPortfolio('keepsMachines', lab, found.files).then(
-        (keepsMachines) => isWanted && setUpdate({ ...found, keepsMachines }),
+      askPortfolio('previewUpdate', lab, found.files, student).then(
+        (preview) => isWanted && setUpdate(preview && { ...found, ...preview }),
         showError,
       );
     return () => {
       isWanted = false;
       setUpdate(null);
     };
-  }, [syllabus, lab]);
+  }, [student, syllabus, lab]);
   return update;
 }
 
@@ -42,7 +42,7 @@ export function ActivityOffer({ member }: { member: Membership }) {
   const translate = useTranslate();
   const { syllabus } = useSyllabus();
   const announcement = useLive((live) => (live.announcement?.id === member.answered ? undefined : live.announcement));
-  const update = useUpdate(syllabus);
+  const update = useUpdate(member.name, syllabus);
   const [dismissed, dismiss] = useState('');
   if (!syllabus) return null;
 
