@@ -32,6 +32,7 @@ export interface EngineContext {
     readonly isPractice: boolean;
     forbids(world: World): boolean;
     watch(): void;
+    catchUp(): Promise<void>;
   };
   readonly startWorlds: StartWorlds;
   readonly projector: Projector;

@@ -93,6 +93,16 @@ export class ExamClock {
     if (wasRunning) void persistence.flush(lab);
   }
 
+  /** Ends an attempt whose time ran out while its lab was closed, without waiting for the run loop to notice. */
+  async catchUp(): Promise<void> {
+    const engine = this.#engine;
+    if (!this.#isExam) return;
+
+    await engine.persistence.restore(engine.lab);
+    this.#isStoreRead = true;
+    if (Date.now() >= (this.endsAt ?? Infinity)) await finish(engine);
+  }
+
   logWithheld(): void {
     const { log } = this.#engine.timeline;
     const why = this.withheld;

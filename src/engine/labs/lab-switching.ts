@@ -27,6 +27,7 @@ export async function resetLab(engine: EngineContext, tools = toolSetOf(engine.w
     ownSite && engine.lab === null
       ? await startWorlds.ofSite(ownSite, tools)
       : await startWorlds.of(labSession.lab?.id ?? null, engine.world.name, seedToKeep(engine.world), tools);
+  await engine.examClock.catchUp();
   await engine.act(() => {
     // A finish of a moment ago has to end its attempt before the next one begins.
     engine.examClock.watch();

@@ -16,6 +16,8 @@ export async function changeLearner(engine: Engine, name: string, previous?: str
   const owner =
     previous === undefined ? (persistence.learner ?? engine.world.lab?.seed ?? learner) : studentSeed(previous);
   if (owner === learner) {
+    persistence.claim(engine.world, learner);
+    // `previous` overrules the stored owner.
     persistence.learner = learner;
     engine.wake();
     return false;

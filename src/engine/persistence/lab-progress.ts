@@ -1,4 +1,4 @@
-import { entryOf } from '../../kernel/records';
+import { entryOf, setEntry } from '../../kernel/records';
 import { bestGrade } from '../../lab/grading/grade';
 import type { Mark, Marks } from './marks';
 import { migrateStored } from './migrate-stored';
@@ -86,6 +86,18 @@ export class LabProgress {
     this.amend(lab, {
       sittings: { ...entryOf(this.#marks, lab)?.sittings, [learner]: this.sittings(lab, learner) + 1 },
     });
+  }
+
+  /** Moves a clock and its sittings to another learner. If they have some too, those are of the same work. */
+  moveExam(lab: string, from: string, to: string): void {
+    const mark = entryOf(this.#marks, lab);
+    const { [from]: end, ...examEnds } = mark?.examEnds ?? {};
+    const { [from]: count, ...sittings } = mark?.sittings ?? {};
+    if (end === undefined && count === undefined) return;
+
+    if (end !== undefined) setEntry(examEnds, to, Math.min(end, this.examEnd(lab, to) ?? end));
+    if (count !== undefined) setEntry(sittings, to, Math.max(count, this.sittings(lab, to)));
+    this.amend(lab, { examEnds, sittings });
   }
 
   #set(lab: string, mark: Mark): boolean {

@@ -43,8 +43,5 @@ export interface Mark {
 export type Marks = Readonly<Record<string, Mark>>;
 
 /** Each learner on a shared computer has their own clock and sittings. */
-export function examineeOf(learner: number | undefined, { lab }: World): string {
-  // A class's paper is set up with its student's seed, which is known before the page has named them.
-  const drawnFor = lab?.id.startsWith('exam-set-') ? lab.setupSeed : undefined;
-  return String(learner ?? lab?.seed ?? drawnFor ?? '');
-}
+export const examineeOf = (learner: number | undefined, world: World): string =>
+  String(learner ?? world.lab?.seed ?? '');

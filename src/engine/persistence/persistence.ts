@@ -9,6 +9,7 @@ import { type Checkpoint, Checkpoints } from '../timeline/checkpoints';
 import type { LabView, SavingView } from '../view';
 import { Autosave } from './autosave';
 import { LabProgress, slotOf } from './lab-progress';
+import { examineeOf } from './marks';
 import type { SavePoint, Snapshot } from './save-point';
 import { serializeWorld } from './world-size';
 import type { LabState, WorldStore } from './world-store';
@@ -50,6 +51,8 @@ export class Persistence {
   #exam: ExamResult | null = null;
   /** The newest undo step, exam result and learner in the store; undefined until they have been read. */
   #storedExtras: readonly [Checkpoint | null, ExamResult | null, number?] | undefined;
+  /** The lab that the stored extras name. A later visit ignores those of another lab, however alike they are. */
+  #storedLab: string | null | undefined;
   #restoring: Promise<void> | undefined;
   #extrasWrite: 'pending' | 'done' | 'failed' = 'done';
   /** Wall-clock time from which the extras may be written. */
@@ -92,6 +95,15 @@ export class Persistence {
     this.#extrasDue = 0;
   }
 
+  /** Gives the open lab's work, if it has no owner, to a learner, with its exam clock and sittings. Call `restore` first. */
+  claim(world: World, learner: number): void {
+    if (this.learner !== undefined) return;
+
+    this.learner = learner;
+    this.#extrasDue = 0;
+    if (world.lab) this.progress.moveExam(world.lab.id, examineeOf(undefined, world), examineeOf(learner, world));
+  }
+
   /** Waits for the write lock, then starts saving. `opened` is the saved text that this tab started from. */
   async acquire(writeLock: WriteLock, opened: string | null): Promise<void> {
     if (!(await writeLock.wasFree)) {
@@ -112,9 +124,7 @@ export class Persistence {
   async #mergeClosedTab(world: World, length?: number): Promise<void> {
     const { store, closedWorld, adopt } = this.#options;
     const { progress, checkpoints } = this;
-    const [extras, log] = await Promise.all([store.read('beside'), store.read('way'), progress.readMarks()]).catch(
-      () => [],
-    );
+    const [extras, log] = await Promise.all([store.read('beside'), store.read('way')]).catch(() => []);
     const moment = log?.length === length ? log?.moment : undefined;
     const asStep = (state: LabState | null) =>
       state ? [{ label: 'other tab', world: state.world, moment: state.moment }] : [];
@@ -132,9 +142,13 @@ export class Persistence {
         progress.put(lab, { ...state, undo: [...asStep(await findOwn(lab, state.learner)), ...state.undo] });
     }
     const theirs = await findOwn(open, this.learner);
+    // Read last: beside this tab's running exam, the marks of a finished one would start another sitting.
+    await progress.readMarks().catch(() => {});
+    this.#storedLab = undefined;
+    this.learner ??= theirs?.learner;
     if (this.#modifiedLabs.has(open) || checkpoints.newest !== this.#baseline) checkpoints.prepend(asStep(theirs));
     else if (theirs) {
-      this.#adoptExtras({ ...theirs, learner: theirs.learner ?? this.learner });
+      this.#adoptExtras({ ...theirs, learner: this.learner });
       adopt(theirs);
     }
   }
@@ -158,6 +172,7 @@ export class Persistence {
 
   async #restore(lab: string | null): Promise<void> {
     this.#storedExtras = [null, null];
+    this.#storedLab = lab;
     const [extras] = await Promise.all([this.#options.store.read('beside'), this.progress.loadMarks()]).catch(() => []);
     if (extras?.lab === lab) {
       this.checkpoints.prepend(extras.undo);
@@ -233,9 +248,12 @@ export class Persistence {
 
   async #writeExtras(lab: string | null): Promise<void> {
     const { newest, all } = this.checkpoints;
-    if (!this.#storedExtras || !this.autosave.mayWrite || !this.#hasUnsavedExtras()) return;
+    if (!this.#storedExtras || !this.autosave.mayWrite) return;
+    if (lab === this.#storedLab && !this.#hasUnsavedExtras()) return;
+
     const before = this.#storedExtras;
     this.#storedExtras = [newest, this.#exam, this.learner];
+    this.#storedLab = lab;
     this.#extrasWrite = 'pending';
     try {
       await this.#options.store.write({ beside: { lab, undo: all, exam: this.#exam, learner: this.learner } });
@@ -245,6 +263,7 @@ export class Persistence {
       if (!(error instanceof Error)) throw error;
       this.#extrasWrite = 'failed';
       this.#storedExtras = before;
+      this.#storedLab = undefined;
       this.#extrasDue = this.#options.wallClock.now() + RETRY_MS;
     }
     this.#options.changed();

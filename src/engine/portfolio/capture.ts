@@ -10,7 +10,7 @@ import type { KeptResult } from '../persistence/world-store';
 import type { SimulationFactory } from '../ports';
 import { stageOf } from '../replay/stage';
 import type { Checkpoint } from '../timeline/checkpoints';
-import { isOwn, stateOf, stepsOf } from './lab-work';
+import { isExamUnderWay, isOwn, stateOf, stepsOf } from './lab-work';
 import { bestOf, gradeAttempts, keepResults, signed } from './results';
 
 /** A lab's work in a few kB. Replaying it gives the world back. */
@@ -51,7 +51,7 @@ export async function captureLab(
   const { progress } = persistence;
   const stage = stageOf(engine, factory);
   const own = seedOf(author.name);
-  if (engine.lab === lab) persistence.learner ??= own;
+  if (engine.lab === lab && own !== undefined) persistence.claim(engine.world, own);
   const bestWith = async (graded: readonly KeptResult[]) => {
     const kept = (await keepResults(store, graded)).filter((result) => result.lab === lab && isOwn(result, own));
     return bestOf(kept, () => lab).map((result) => signed(result, author));
@@ -63,7 +63,7 @@ export async function captureLab(
   // A work file may have brought a result without a world.
   if (!state) return { isOccupied, mayBeDrill: lab.includes('@'), results: await bestWith([]) };
 
-  const isInExam = progress.hasExamAt(lab, Date.now());
+  const isInExam = isExamUnderWay(engine, lab, state);
   if (isInExam && state.world.lab?.handedIn) return { isWithheld: true };
 
   const undo = state.undo.filter((step) => !gradedSteps.has(step));

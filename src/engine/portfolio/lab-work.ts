@@ -2,9 +2,10 @@ import { canonical } from '../../lab/format/revision';
 import type { World } from '../../world/world';
 import { entriesOf, inputOf, type Run, runOf } from '../class/run';
 import type { Engine } from '../engine';
+import { examineeOf } from '../persistence/marks';
 import type { LabState } from '../persistence/world-store';
 import { fingerprint } from '../replay/fingerprint';
-import { type InputAction, isUntouched } from '../replay/input-log';
+import { type InputAction, isCopy, isUntouched } from '../replay/input-log';
 import type { Checkpoint } from '../timeline/checkpoints';
 
 export interface LabWork extends LabState {
@@ -32,6 +33,14 @@ export const isOwn = ({ learner }: { learner?: number }, own: number | undefined
 
 export const hasWork = ({ moment }: Pick<LabState, 'moment'>): boolean =>
   !moment || !isUntouched(moment.branch, moment.entries);
+
+/** Whether grades for this work would help in a running exam: its learner's own or, since a copy may be anybody's, any. */
+export function isExamUnderWay(engine: Engine, lab: string, { world, moment, learner }: LabState): boolean {
+  const { progress } = engine.persistence;
+  if (!moment || isCopy(moment.branch)) return progress.hasExamAt(lab, Date.now());
+
+  return (progress.examEnd(lab, examineeOf(learner, world)) ?? 0) > Date.now();
+}
 
 /** The labels of undo steps that replaced a whole attempt. */
 const REPLACEMENTS = ['reset', 'import', 'backup', 'other tab', 'shared run'];

@@ -13,7 +13,7 @@ import { migrateStored } from '../persistence/migrate-stored';
 import type { KeptResult, WorldStore } from '../persistence/world-store';
 import { labIdOf } from '../replay/lab-stage';
 import type { Stage } from '../replay/stage';
-import { earlierAttempts, hasWork, type LabWork } from './lab-work';
+import { earlierAttempts, hasWork, isExamUnderWay, type LabWork } from './lab-work';
 
 /** Between attempts with equal goals, a passed test decides. Running every lab's test again would take minutes. */
 const PASSED_TEST = 1e-6;
@@ -35,7 +35,7 @@ export async function gradeAttempts(
 ): Promise<KeptResult[]> {
   const { progress } = engine.persistence;
   // A result has verdicts, which would help in an exam that is still running.
-  if (progress.hasExamAt(id, Date.now())) return [];
+  if (isExamUnderWay(engine, id, state)) return [];
   const mark = entryOf(progress.marks, id);
   const attempts = [
     ...earlierAttempts(state).map((step) => ({
