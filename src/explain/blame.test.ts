@@ -46,6 +46,18 @@ describe('two values must be the same', () => {
       });
   });
 
+  test('a correction is not said to be enough while a step remains', async () => {
+    const unfinished = {
+      task: 'Use `lemon`.',
+      check: `${exercise.check} && test -d /etc/ready`,
+      solution: `${exercise.solution}node1# mkdir /etc/ready\n`,
+    };
+    const work = script('lemonn', 'lemon');
+
+    expect((await explained(unfinished, work)).text).toMatch(/in place of .*remaining steps/);
+    expect((await explained(unfinished, `${work}node1# mkdir /etc/ready\n`)).text).not.toContain('remaining steps');
+  });
+
   test('the task goes before the solution', async () => {
     expect(await explained({ ...exercise, task: 'Use `orangee`.' }, script('orangee', 'orangey'))).toMatchObject({
       lines: [2],

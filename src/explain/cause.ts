@@ -3,6 +3,7 @@
 import type { Command } from '../analysis/diagnosis/cause';
 import type { ShownLine } from '../lab/grading/hint';
 import { shortened } from '../lab/grading/quoted-command';
+import { joined } from '../text/translated';
 import { addedStep } from './added-step';
 import { isInEffect, mainEffectsOf } from './chain/history';
 import { lineContrast } from './contrast';
@@ -13,7 +14,7 @@ import { isAddition } from './edits/smaller';
 import { verbOf } from './edits/tokens';
 import type { Cause } from './explanation';
 import { fileWrittenBy, nameOf, stepName } from './line-names';
-import { CAUSES, LABELS, type Wording } from './messages';
+import { CAUSES, CONTRAST, LABELS, type Wording } from './messages';
 import type { Finding } from './search';
 import { asTyped, isAnswer, isCommand, isWait, type Line, withSetup } from './work/line';
 import type { PlayedLine, Replay } from './work/replay';
@@ -206,12 +207,17 @@ export function nextStepOf({ replay, completed }: Finding): Line | undefined {
 }
 
 export function causeOf(finding: Finding, work: Replay): Cause | null {
-  const { edit, replay } = finding;
+  const { edit, replay, completed } = finding;
   if (edit) {
     const cause = causeOfEdit(asOmission(edit, work, replay), work, replay);
     const corrected = cause.corrected.filter(({ text }) => text !== '');
     const parting = work.played.findIndex(({ line }, at) => line !== replay.played[at]?.line);
-    return { ...cause, lines: [...cause.lines, ...reuseOf(edit)], corrected, undoBefore: undoPoint(work, parting) };
+    const lines = [...cause.lines, ...reuseOf(edit)];
+
+    // These kinds say that the check passed with the edit, which alone may not have been enough.
+    const needsRest = completed && (cause.kind === 'change' || cause.kind === 'leave-out');
+    const text = needsRest ? joined(cause.text, CONTRAST.withRest) : cause.text;
+    return { ...cause, text, lines, corrected, undoBefore: undoPoint(work, parting) };
   }
 
   const step = nextStepOf(finding);

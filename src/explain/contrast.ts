@@ -34,15 +34,17 @@ export function factContrast(facts: readonly Effect[]): Translated[] {
 
 /** `corrected` took the place of `line` in the replay. */
 export function lineContrast(line: Line, corrected: Line, word: Edit['word'], on: string): Translated {
-  const { command } = corrected;
-  if (!word)
-    return isSecret(command) || /[\n`]/.test(command) ? CONTRAST.changed(line, on) : CONTRAST.line(line, on, command);
+  // A whole command is left to the repair, which ends a challenge.
+  if (!word) return CONTRAST.changed(line, on);
 
   const from = quoted(word.from);
   const to = quoted(word.to);
   if (to === '') return CONTRAST.without(line, on, from);
 
+  // Long words may differ only in the end that isn't quoted.
+  if (to === from) return CONTRAST.changed(line, on, from);
+
   // A setting has its own name, but a bare word is known only by its command.
-  if (isSecret(/^[\w.-]+[= ]/.test(to) ? to : command)) return CONTRAST.changed(line, on, from);
+  if (isSecret(/^[\w.-]+[= ]/.test(to) ? to : corrected.command)) return CONTRAST.changed(line, on, from);
   return from === '' ? CONTRAST.added(line, on, to) : CONTRAST.word(line, on, from, to);
 }

@@ -8,7 +8,7 @@ export interface Cause {
   readonly kind: 'change' | 'leave-out' | 'add' | 'repeat' | 'move' | 'machine' | 'next' | 'refused';
   /** A few words that are the same for all students with this cause. */
   readonly label: Translated;
-  /** The fact, what the student's lines have to do with it, and what differed in the copy. It gives no password away. */
+  /** The fact, the part of the student's lines in it, and what differed in the copy, except for a password or a whole command. */
   readonly text: Translated;
   /** A command that shows the fact that `text` states. */
   readonly look?: Command;

@@ -49,6 +49,10 @@ export const CONTRAST = {
   clause: ({ ko, en }: Translated, on: string): Translated => ({ ko: at(on).koOf + ko, en: en + at(on).en }),
   secret: { ko: '이 값이 설정되어 있습니다', en: 'it is set' },
   otherSecret: { ko: '다른 값으로 설정되어 있습니다', en: 'it has another value' },
+  withRest: {
+    ko: '검사를 통과한 복사본에서는 실습의 남은 단계도 진행했습니다.',
+    en: "To pass the check, the copy also took the lab's remaining steps.",
+  },
   word: (line: Line, on: string, from: string, to: string) =>
     passed({
       ko: `${your(line, on).ko}에서 \`${from}\` 대신 \`${to}\` 값을 쓰자`,
@@ -63,11 +67,6 @@ export const CONTRAST = {
     passed({
       ko: `${your(line, on).ko}에서 \`${word}\` 부분을 빼자`,
       en: `without \`${word}\` in ${your(line, on).en}`,
-    }),
-  line: (line: Line, on: string, command: string) =>
-    passed({
-      ko: `${your(line, on).ko} 대신 \`${command}\` 명령을 실행하자`,
-      en: `with \`${command}\` in place of ${your(line, on).en}`,
     }),
   changed: (line: Line, on: string, word = '') =>
     passed({
