@@ -89,7 +89,7 @@ export class ExamClock {
     }
     if (this.withheld) return;
     checkpoints.replace(checkpoints.all.filter((step) => !this.forbids(step.world)));
-    progress.setExamEnd(lab, this.#learner, undefined);
+    progress.endExam(lab, this.#learner, Date.now());
     if (wasRunning) void persistence.flush(lab);
   }
 

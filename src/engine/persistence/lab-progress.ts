@@ -21,6 +21,8 @@ export class LabProgress {
   readonly #inMemory = new Map<string | null, LabState>();
   /** Not yet stored. Written in one transaction with the next current world, so that a lab switch is atomic. */
   readonly #unwritten = new Map<`lab/${string}`, LabState>();
+  /** An exam that has ended, although the stored world may still be running it. */
+  #unsavedFinish: { readonly lab: string; readonly learner: string; readonly at: number } | undefined;
   readonly #store: WorldStore;
   readonly #mayWrite: () => boolean;
 
@@ -78,6 +80,13 @@ export class LabProgress {
       this.#set(lab, { ...UNMARKED, ...before, examEnds: { ...before?.examEnds, [learner]: end } });
   }
 
+  endExam(lab: string, learner: string, at: number): void {
+    if (this.examEnd(lab, learner) === undefined) return;
+
+    this.#unsavedFinish = { lab, learner, at };
+    this.setExamEnd(lab, learner, undefined);
+  }
+
   sittings(lab: string, learner: string): number {
     return entryOf(entryOf(this.#marks, lab)?.sittings, learner) ?? 0;
   }
@@ -103,9 +112,24 @@ export class LabProgress {
   #set(lab: string, mark: Mark): boolean {
     if (JSON.stringify(entryOf(this.#marks, lab)) === JSON.stringify(mark)) return false;
     this.#marks = { ...this.#marks, [lab]: mark };
-    // A failed write is repeated with the next world, and Autosave reports storage errors.
-    if (this.#marksRead && this.#mayWrite()) void this.#store.write({ marks: this.#marks }).catch(() => {});
+    this.#writeMarks();
     return true;
+  }
+
+  #writeMarks(): void {
+    // A failed write is repeated with the next world, and Autosave reports storage errors.
+    if (this.#marksRead && this.#mayWrite())
+      void this.#store.write({ marks: this.#marksAheadOfWorld() }).catch(() => {});
+  }
+
+  /** A reload takes a running exam without an end for a new sitting. With an end in the past, it finishes it again. */
+  #marksAheadOfWorld(): Marks {
+    if (!this.#unsavedFinish) return this.#marks;
+
+    const { lab, learner, at } = this.#unsavedFinish;
+    const mark = entryOf(this.#marks, lab) ?? UNMARKED;
+    const examEnds = { ...mark.examEnds, [learner]: this.examEnd(lab, learner) ?? at };
+    return { ...this.#marks, [lab]: { ...mark, examEnds } };
   }
 
   /** Forgets that a lab was ever completed. The exams of other learners go on. */
@@ -135,6 +159,12 @@ export class LabProgress {
 
   written(values: Partial<StoredData>): void {
     for (const [key, state] of this.#unwritten) if (values[key] === state) this.#unwritten.delete(key);
+
+    const finish = this.#unsavedFinish;
+    if (!finish || entryOf(entryOf(values.marks, finish.lab)?.examEnds, finish.learner) !== undefined) return;
+
+    this.#unsavedFinish = undefined;
+    this.#writeMarks();
   }
 
   /** Returns and clears the in-memory states, so that `find` sees what another tab has stored. */

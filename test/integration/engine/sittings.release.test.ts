@@ -178,6 +178,31 @@ test('work whose time ran out while the page was closed counts, even if the exam
   expect(await tab.capture('Kim')).toMatchObject([{ verdicts: { name: 'met' } }]);
 });
 
+test('a reload before the finished exam is stored neither reopens it nor counts another sitting', async () => {
+  const first = await openTab();
+  await first.open(EXAM, 'Kim');
+  await first.clock();
+  await first.solve();
+  await first.engine.save();
+
+  // The marks are small, and reach the store before the world does.
+  const { write } = first.store;
+  first.store.write = (values) => ('current' in values ? Promise.reject(new Error('closed')) : write(values));
+  await first.finish();
+  await first.close();
+  first.store.write = write;
+
+  const tab = await openTab(first.store);
+  await vi.waitUntil(() => tab.engine.world.lab?.handedIn, PATIENT);
+  expect(tab.sittings()).toEqual({ [KIM]: 1 });
+  expect(await tab.capture('Kim')).toMatchObject([{ verdicts: { name: 'met' } }]);
+
+  await tab.engine.reset();
+  const end = await tab.clock();
+  expect(end).toBeGreaterThan(Date.now());
+  expect(await (await reload(tab)).clock()).toBe(end);
+});
+
 describe('a second tab that takes over', () => {
   test('stores whose exam it has, although the first had gone to another lab', async () => {
     const first = await openTab();
