@@ -68,7 +68,7 @@ const en = {
   link: 'Link for students',
   studentEdition: 'Student edition, without solutions',
   linkHoldsEdition:
-    'The link contains the lab without its solutions, so keep your draft or its zip. Nothing is uploaded.',
+    'The link contains the lab without its solution files, so keep your draft or its zip. Students see any commands in its text. Nothing is uploaded.',
   isStudentEdition: 'This is a student edition, which can’t be edited. Open the instructor’s full lab.',
   linkHolds: 'The link contains the whole lab, including its solution. Nothing is uploaded.',
   linkProblems: 'The lab has problems: students may not be able to open or solve it.',
@@ -227,7 +227,8 @@ const ko: StudioMessages = {
   replace: (names) => `내용이 다른 ${names} 파일이 이미 있습니다. 바꾸시겠습니까?`,
   link: '학생용 링크',
   studentEdition: '풀이를 뺀 학생용 사본',
-  linkHoldsEdition: '링크에는 풀이가 들어 있지 않으므로 초안이나 zip을 보관하십시오. 업로드되는 것은 없습니다.',
+  linkHoldsEdition:
+    '링크에는 풀이 파일이 들어 있지 않으므로 초안이나 zip을 보관하십시오. 본문에 있는 명령은 학생에게 보입니다. 업로드되는 것은 없습니다.',
   isStudentEdition: '학생용 사본은 편집할 수 없습니다. 강사용 원본 실습을 여십시오.',
   linkHolds: '링크에는 풀이를 포함한 실습 전체가 들어 있습니다. 업로드되는 것은 없습니다.',
   linkProblems: '실습에 문제가 있어 학생이 열거나 풀지 못할 수 있습니다.',

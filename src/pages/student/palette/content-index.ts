@@ -6,6 +6,7 @@ import { CHAPTERS } from '../../../lab/worlds/chapters';
 import { readReference } from '../../../simulation/support/entries';
 import reference from '../../../simulation/support/reference.json';
 import { asTranslated, inBoth } from '../../../text/translated';
+import { courseMessages } from '../course/messages';
 import { ACTIVITIES } from '../practice/activities';
 import { CLUSTER_IDS, CLUSTERS } from '../practice/clusters';
 import type { SearchItem } from './search';
@@ -53,7 +54,12 @@ export function contentItems(labs: readonly LabSummary[], open: (fragment: strin
     keywords: KEYWORDS.help,
     run: link('#course=glossary'),
   };
-  return [...terms, ...chapters, ...labItems, ...practice, ...checkpoints, glossary];
+  const errata = {
+    title: inBoth((language) => courseMessages[language].pages.errata),
+    group: groupOf('chapter'),
+    run: link('#course=errata'),
+  };
+  return [...terms, ...chapters, ...labItems, ...practice, ...checkpoints, glossary, errata];
 }
 
 const COMMANDS = [

@@ -27,6 +27,7 @@ test.each([
   ['pcs status', 'pcs status '],
   ['drbd', '#cluster=drbd'],
   ['경쟁', '#lab=fence-race'],
+  ['정오표', '#course=errata'],
   ['help', '#course=glossary'],
 ])('"%s" offers %s on the first screen', (query, target) => {
   expect(targets(query).slice(0, 8)).toContain(target);
