@@ -12,7 +12,8 @@ const en = {
   finish: 'Finish and grade',
   sure: 'A copy of your machines will be restarted and graded. Later work does not count.',
   final: 'You can’t undo this.',
-  practice: 'This is a practice copy from a file or a link. It can’t be handed in.',
+  practice:
+    'This is a practice copy from a file, a link or another computer. It can’t be handed in: finish the exam where it began, or start it over.',
   confirm: 'Grade now',
   goOn: 'Keep working',
   grading: 'Restarting and grading…',
@@ -28,7 +29,8 @@ const ko: typeof en = {
   finish: '끝내고 채점하기',
   sure: '머신의 복사본을 재시작하여 채점합니다. 이후의 작업은 점수에 반영되지 않습니다.',
   final: '실행 취소로 되돌릴 수 없습니다.',
-  practice: '파일이나 링크에서 연 연습용 복사본입니다. 제출할 수 없습니다.',
+  practice:
+    '파일이나 링크, 다른 컴퓨터에서 가져온 연습용 복사본이므로 제출할 수 없습니다. 시험을 시작한 곳에서 마치거나 처음부터 다시 하십시오.',
   confirm: '지금 채점',
   goOn: '계속 작업',
   grading: '재시작하고 채점하는 중…',

@@ -52,7 +52,7 @@ export function currentStatus({ isPaused, handSince, grades }: Membership): Stat
   };
 }
 
-const isGraded = (lab: LabView) => !isChecking(lab) && !awaitsGrading(lab);
+const isGraded = (lab: LabView) => !isChecking(lab) && !awaitsGrading(lab) && !lab.isPractice;
 
 export function labSummary(lab: LabView): RunSummary {
   const title = useSession.getState().view.labs.find(({ id }) => id === lab.id)?.title ?? asTranslated(lab.id);
@@ -76,6 +76,7 @@ function currentActivity(grades?: Grades): Status {
   return {
     ...labSummary(lab),
     ...(isGraded(lab) && goalIn(lab, entryOf(grades, resultIdOf(lab.id)))),
+    ...(lab.isPractice && { goal: practiceNote(lab) }),
     ...(failure && {
       error: {
         machine: short(failure.machine),
@@ -85,6 +86,12 @@ function currentActivity(grades?: Grades): Status {
       },
     }),
   };
+}
+
+/** Stands in for the goal, so that the instructor can step in before the student has done the whole paper. */
+function practiceNote(lab: LabView): Status['goal'] {
+  const text = inBoth((language) => liveMessages[language].practiceCopy);
+  return { id: 'copy', text, age: timeOn(`${lab.id} copy`) };
 }
 
 /** The gradebook runs the test itself. After a regrade, an earlier version's goals finish nothing. */
