@@ -8,7 +8,8 @@ const en = {
   grade: (grade: Score) => `Grade: ${figures(grade)}`,
   best: (score: Score) => `Best so far: ${figures(score)}`,
   bestShare: (percent: number) => `Best so far: ${percent}%`,
-  handedIn: 'This is the score of your machines now. Your best attempt counts.',
+  handedIn:
+    'This is the score of your machines now. The best attempt that you hand in counts, and “Save all my work” includes your best so far.',
   earned: (score: Score) => `Your best attempt scores ${figures(score)} by the goals before a correction.`,
   complete: 'Complete',
   regraded: 'Regraded',
@@ -29,7 +30,8 @@ const ko: typeof en = {
   grade: (grade) => `성적: ${figures(grade)}`,
   best: (score) => `최고 기록: ${figures(score)}`,
   bestShare: (percent) => `최고 기록: ${percent}%`,
-  handedIn: '현재 머신의 점수입니다. 성적에는 가장 좋은 시도가 반영됩니다.',
+  handedIn:
+    '현재 머신의 점수입니다. 제출한 시도 중 가장 좋은 것이 성적에 반영되며, 지금까지의 최고 기록은 “내 작업 모두 저장”으로 제출할 수 있습니다.',
   earned: (score) => `가장 좋은 시도는 수정 전 목표로 ${figures(score)}점입니다.`,
   complete: '완료',
   regraded: '다시 채점됨',

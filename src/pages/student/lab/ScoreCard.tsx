@@ -7,7 +7,7 @@ import { act } from '../../shared/state/actions';
 import { useMayHandIn } from '../classroom/classroom';
 import { EXTRAS } from '../dock/extras';
 import { openExtra } from '../dock/panels';
-import { standingVerdicts } from './goal-state';
+import { isChecking, isScoreKnown, standingVerdicts } from './goal-state';
 import { scoreMessages } from './score-messages';
 import { labText } from './scrolling';
 import './score-card.css';
@@ -23,6 +23,10 @@ export default function ScoreCard({ lab }: { lab: LabView }) {
   const mayHandIn = useMayHandIn();
   // The student is at the end of the tasks when the score appears above them.
   useEffect(() => void labText()?.scrollTo(0, 0), []);
+
+  // Finished work is graded again after a reload.
+  if (lab.isOver ? !isScoreKnown(lab) : isChecking(lab)) return null;
+
   return (
     <section className="score-card" aria-label={t.score} data-passed={passed}>
       <p className="score-total" role="status">

@@ -24,7 +24,8 @@ export function Schedule({ syllabus, open }: { syllabus: Syllabus; open: (activi
     if (grade) return grade.regrade ? `${grading.grade(grade)} · ${grading.regraded}` : grading.grade(grade);
 
     const best = bestSoFar(record.marks, id);
-    return best && grading.bestShare(Math.round(100 * shareOf(best)));
+    // An exam that is still running has no points yet.
+    return best && shareOf(best) > 0 && grading.bestShare(Math.round(100 * shareOf(best)));
   };
   const next = useNextStep(record)?.activity;
   const row = (activity: Activity, index: number) => {

@@ -24,7 +24,7 @@ const en = {
   allTasks: 'All tasks',
   exam: {
     title: 'Practical exam',
-    lead: 'Every sitting is a new paper on one cluster: a change in service, things to build, and a hidden fault. It is graded after a restart and a crash, and the review explains each lost point. It predicts no result of a real exam.',
+    lead: 'Your paper is drawn for you, on one cluster: a change in service, things to build, and a hidden fault. It is graded after a restart and a crash, and the review explains each lost point. It predicts no result of a real exam.',
     skills: 'Skills',
     anySkill: 'Any skill',
     length: 'Length',
@@ -62,7 +62,7 @@ const ko: typeof en = {
   allTasks: '모든 과제',
   exam: {
     title: '실기 시험',
-    lead: '응시할 때마다 새 문제지를 받습니다. 한 클러스터에서 운영 중 변경, 구축 과제, 숨은 결함을 풉니다. 재시작과 노드 장애 뒤에 채점하고, 감점된 이유를 해설합니다. 실제 시험의 결과를 예측하지는 않습니다.',
+    lead: '문제지는 응시자마다 따로 뽑습니다. 한 클러스터에서 운영 중 변경, 구축 과제, 숨은 결함을 풉니다. 재시작과 노드 장애 뒤에 채점하고, 감점된 이유를 해설합니다. 실제 시험의 결과를 예측하지는 않습니다.',
     skills: '역량',
     anySkill: '모든 역량',
     length: '시간',
