@@ -59,6 +59,7 @@ test("a student sits their own paper of a class's exam, and the class page verif
   const { file } = await handIn(page, '김민준');
   await checkResults(page, EXAM_LINK, { 'paper.json': file });
   await expect(rowOf(page, 'paper.json')).toContainText(/10\s*\/\s*\d0/, SLOW);
+  await expect(page.locator('.hurdles')).not.toContainText('0 of 0');
 });
 
 test('a course takes an exam by its link, and the gradebook shows a second sitting', async ({

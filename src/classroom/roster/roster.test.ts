@@ -2,7 +2,7 @@ import { strToU8, zipSync } from 'fflate';
 import { expect, test } from 'vitest';
 import type { GradedBy } from '../../engine/class/check';
 import { csvOf } from './csv';
-import { countGradedByEarlierGoals, goalSummaryOf, notesOf, rosterOf } from './roster';
+import { countGradedByEarlierGoals, goalColumnsOf, goalSummaryOf, notesOf, rosterOf } from './roster';
 import { type Submission, submissionsInFile } from './submissions';
 
 const text = { ko: '', en: '' };
@@ -185,4 +185,16 @@ test('the result that counts tells of a later, worse sitting', () => {
   ]);
 
   expect(roster.filter(({ grade }) => grade).map((row) => notesOf(row, 'en'))).toEqual(['Sat this exam 2 times.']);
+});
+
+test('the columns of a drawn exam are the tasks that its students had', () => {
+  const withPaper = (name: string, ...ids: string[]): Submission => {
+    const plain = submission(name, 1);
+    const ownGoals = ids.map((id) => ({ id, level: 'required' as const, text }));
+    return { ...plain, verified: { ...plain.verified!, ownGoals } };
+  };
+  const roster = rosterOf([withPaper('A', 'a', 'home', 'fault'), withPaper('B', 'a', 'apart', 'fault')]);
+
+  expect(goalColumnsOf(goals, roster).map(({ id }) => id)).toEqual(['a', 'home', 'apart', 'fault']);
+  expect(goalColumnsOf(goals, rosterOf([submission('C', 1)]))).toEqual(goals);
 });

@@ -10,7 +10,7 @@ import { rosterMessages } from './messages';
 import { refusalText } from './refusal-messages';
 import { isChecked, type Submission } from './submissions';
 
-type Goals = readonly Pick<Goal, 'id' | 'level' | 'text'>[];
+export type Goals = readonly Pick<Goal, 'id' | 'level' | 'text'>[];
 export type Standing = 'passed' | 'open' | 'unverified' | 'refused' | 'waiting' | 'pending';
 
 /** A submission, compared with the others. */
@@ -113,6 +113,15 @@ export const toolsText = ({ submission: { label } }: Row): string => (label ? ve
 
 export const verdictOf = ({ submission }: Row, goal: string) =>
   submission.verified?.verdicts.find((each) => each.goal === goal);
+
+/** The goals that get a column: the lab's, or those of all papers if each student had their own. */
+export function goalColumnsOf(goals: Goals, roster: readonly Row[]): Goals {
+  const drawn = roster.flatMap(({ submission }) => [...(submission.verified?.ownGoals ?? []).entries()]);
+  if (drawn.length === 0) return goals;
+
+  const inPaperOrder = drawn.sort(([a], [b]) => a - b);
+  return [...new Map(inPaperOrder.map(([, goal]) => [goal.id, goal])).values()];
+}
 
 /** For each goal: how many have met it, for whom it is the first open required goal, and their most common reason. */
 export function goalSummaryOf(goals: Goals, roster: readonly Row[]) {

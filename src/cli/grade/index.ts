@@ -3,7 +3,7 @@ import { gradebookCsv } from '../../classroom/gradebook/gradebook';
 import { GradebookError, gradebookMessages } from '../../classroom/gradebook/messages';
 import { csvOf } from '../../classroom/roster/csv';
 import { LIMIT_SECONDS_MAX } from '../../classroom/roster/pending';
-import { namesTools, rosterOf } from '../../classroom/roster/roster';
+import { goalColumnsOf, namesTools, rosterOf } from '../../classroom/roster/roster';
 import { codeIn } from '../../drills/address';
 import { linkedLab } from '../../drills/linked-lab';
 import { LabError, problemText } from '../../lab/format/problem';
@@ -85,7 +85,7 @@ async function printLab(
   const hasModes = challenge !== null;
   process.stdout.write(
     csv
-      ? csvOf(goals, roster, language, topics, hasModes)
+      ? csvOf(goalColumnsOf(goals, roster), roster, language, topics, hasModes)
       : roster.map((row) => line(row, language, hasModes, namesTools(roster))).join(''),
   );
   return graded;

@@ -1,4 +1,4 @@
-import { SET_FILE } from '../../drills/lab-files';
+import { SET_FILE, TASK_KEY } from '../../drills/lab-files';
 import { toolSetOf, versionsText } from '../../kernel/tool-set';
 import type { LabFiles } from '../../lab/format/files';
 import { LabError } from '../../lab/format/problem';
@@ -9,7 +9,7 @@ import type { Verdict } from '../../lab/grading/goals';
 import { bestAttempt, isFullMarks, scaledTo } from '../../lab/grading/grade';
 import { rounded, type Score, scoreOf, type TopicScore, topicScores } from '../../lab/grading/score';
 import type { Millis } from '../../world/time';
-import type { ExamResult } from '../ports';
+import type { ExamResult, Goal } from '../ports';
 import type { Stage } from '../replay/stage';
 import { hasOutdatedLatch } from '../revisions/legacy';
 import { onFairStart, onStart } from '../revisions/own-start';
@@ -49,6 +49,8 @@ export interface VerifiedResult {
   /** The lab has values for each student, and these are not the ones of the result's name. */
   readonly otherValues: boolean;
   readonly gradedBy?: GradedBy;
+  /** In a class's exam, the goals of this student's paper. */
+  readonly ownGoals?: readonly Pick<Goal, 'id' | 'level' | 'text'>[];
 }
 
 export interface CheckOptions {
@@ -106,7 +108,9 @@ export async function checkResult(
   if (!best) throw new RefusalError('log');
   const { revision, replayed, verified } = best.attempt;
   // Tables have a column for each current goal, and an earlier goal of the same id may have asked for something else.
-  const { verdicts, points } = (scored.find((each) => each.revision.hash === current.hash) ?? best.attempt).verified;
+  const shown = scored.find((each) => each.revision.hash === current.hash) ?? best.attempt;
+  const { verdicts, points } = shown.verified;
+  const isPaper = SET_FILE in files && TASK_KEY in files;
   const total = pointsOf(current.files);
   const scaled = (earned: number) => rounded((earned * total) / (verified.score.of || 1));
   const isRegraded = counted.includes(revision) && (!confirmed || counted.length < revisions.length);
@@ -119,6 +123,7 @@ export async function checkResult(
     topics: verified.topics?.map((topic) => ({ ...topic, points: scaled(topic.points), of: scaled(topic.of) })),
     gradedBy: isRegraded ? { kind: 'regraded', lost: replayed.missing } : gradedBy(revision, verified.score, lineage),
     ...(SET_FILE in files && { otherValues: lineage.drawnBy !== studentSeed(result.name) }),
+    ...(isPaper && { ownGoals: shown.replayed.lab.goals.map(({ id, level, text }) => ({ id, level, text })) }),
   };
 }
 

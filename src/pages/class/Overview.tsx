@@ -3,7 +3,7 @@ import type { Gap } from '../../classroom/gradebook/gradebook';
 import { gradebookMessages } from '../../classroom/gradebook/messages';
 import { csvOf } from '../../classroom/roster/csv';
 import { isDue, needsRetry, retried } from '../../classroom/roster/pending';
-import { countGradedByEarlierGoals, goalSummaryOf, namesTools } from '../../classroom/roster/roster';
+import { countGradedByEarlierGoals, goalColumnsOf, goalSummaryOf, namesTools } from '../../classroom/roster/roster';
 import { useMessages } from '../messages';
 import { download } from '../shared/files/download';
 import { useSettings } from '../shared/state/settings';
@@ -29,13 +29,21 @@ export function Overview({ lab }: { lab: ClassLab }) {
   const roster = useMemo(() => labRoster(lab.id, submissions, records), [lab.id, submissions, records]);
   const checked = submissions.filter((submission) => !isDue(submission)).length;
   const { columns } = words;
+  const goals = goalColumnsOf(lab.goals, roster);
   const hasTools = namesTools(roster);
   const gradedEarlier = countGradedByEarlierGoals(roster);
   const saveCsv = (gap?: Gap) => {
     const rows = labRoster(lab.id, useClass.getState().submissions);
     download(
       `${lab.id}.csv`,
-      csvOf(lab.goals, rows, language, lab.topics, lab.hasModes, gap && gradebookMessages[language][gap]),
+      csvOf(
+        goalColumnsOf(lab.goals, rows),
+        rows,
+        language,
+        lab.topics,
+        lab.hasModes,
+        gap && gradebookMessages[language][gap],
+      ),
       'text/csv',
     );
   };
@@ -74,7 +82,7 @@ export function Overview({ lab }: { lab: ClassLab }) {
       {gradedEarlier > 0 && <p className="is-warn">{words.earlierGoals(gradedEarlier)}</p>}
       {lab.topics.length > 0 && <TopicTable topics={lab.topics} roster={roster} />}
       <ol className="class-card hurdles" aria-label={words.goals}>
-        {goalSummaryOf(lab.goals, roster).map(({ goal, met, of, held, reason }, at) => (
+        {goalSummaryOf(goals, roster).map(({ goal, met, of, held, reason }, at) => (
           <li key={goal.id} data-goal={goal.id}>
             <b>{at + 1}</b>
             <div>
@@ -99,7 +107,7 @@ export function Overview({ lab }: { lab: ClassLab }) {
               <th>{columns.name}</th>
               <th>{columns.standing}</th>
               <th>{columns.points}</th>
-              {lab.goals.map(({ id, text }, at) => (
+              {goals.map(({ id, text }, at) => (
                 <th key={id} className="roll-goal" title={text[language]}>
                   {at + 1}
                 </th>
@@ -112,7 +120,13 @@ export function Overview({ lab }: { lab: ClassLab }) {
           </thead>
           <tbody>
             {roster.map((row) => (
-              <StudentRow key={`${row.number} ${row.submission.source}`} row={row} lab={lab} hasTools={hasTools} />
+              <StudentRow
+                key={`${row.number} ${row.submission.source}`}
+                row={row}
+                goals={goals}
+                hasModes={lab.hasModes}
+                hasTools={hasTools}
+              />
             ))}
           </tbody>
         </table>

@@ -1,5 +1,13 @@
 import { useState } from 'react';
-import { modeText, notesOf, type Row, type Standing, toolsText, verdictOf } from '../../classroom/roster/roster';
+import {
+  type Goals,
+  modeText,
+  notesOf,
+  type Row,
+  type Standing,
+  toolsText,
+  verdictOf,
+} from '../../classroom/roster/roster';
 import type { Recorded } from '../../classroom/roster/submissions';
 import type { VerifiedResult } from '../../engine/class/check';
 import { failureReport } from '../../lab/grading/failure-report';
@@ -7,7 +15,6 @@ import { useMessages } from '../messages';
 import { useSettings } from '../shared/state/settings';
 import { durationText } from '../shared/time-text';
 import { GoalText } from '../shared/ui/GoalText';
-import type { ClassLab } from './checkers';
 import { withdrawResults } from './live/added-results';
 import { isFromServer, SECRET } from './live/secret';
 import { classMessages } from './messages';
@@ -35,11 +42,13 @@ export function StandingMark({ standing }: { standing: Standing }) {
 /** One result. Clicking its name shows the details of the replay. */
 export function StudentRow({
   row,
-  lab: { goals, hasModes },
+  goals,
+  hasModes,
   hasTools,
 }: {
   row: Row;
-  lab: ClassLab;
+  goals: Goals;
+  hasModes: boolean;
   hasTools: boolean;
 }) {
   const words = useMessages(classMessages);
@@ -125,7 +134,7 @@ export function StudentRow({
   );
 }
 
-export function Replayed({ verdicts, exam, steps, goals }: VerifiedResult & { goals: ClassLab['goals'] }) {
+export function Replayed({ verdicts, exam, steps, goals }: VerifiedResult & { goals: Goals }) {
   const language = useSettings((settings) => settings.language);
   return (
     <>

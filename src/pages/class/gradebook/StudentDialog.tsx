@@ -40,7 +40,7 @@ export function StudentDialog({ row, lab, columns, rows, close }: Props) {
                 {source} · {label && new Date(label.date).toLocaleString(language)}
               </small>
               <p className="is-warn">{cellNotes(cell, column, language)}</p>
-              {verified && <Replayed {...verified} goals={goals} />}
+              {verified && <Replayed {...verified} goals={verified.ownGoals ?? goals} />}
               {recorded && <AsRecorded {...recorded} />}
             </details>
           );
