@@ -87,6 +87,12 @@ test('a course takes an exam by its link, and the gradebook shows a second sitti
     await own.locator('.syllabus').getByText('Practical exam').last().click();
     await finish(own, 'Finish and grade', 'Grade now');
 
+    // The link leads to the same paper as the course, whatever name it carries.
+    await own.goto(new URL(`${EXAM_LINK}&student=Classmate`, server.students).href);
+    await expect(own.locator('.drill-actions input')).toHaveValue('김민준');
+    await own.locator('.drill-actions button').click();
+    await expect(own.locator('.task-review')).toBeVisible(SLOW);
+
     await own.reload();
     await own.locator('.score-card button').first().click();
     await expect(own.locator('.task-review')).toBeHidden(SLOW);

@@ -3,10 +3,11 @@ import { codeIn, fragmentOf, isSetCode } from '../../../drills/address';
 import { useMessages } from '../../messages';
 import { showError } from '../../shared/state/actions';
 import { useSession } from '../../shared/state/session';
+import { useLive } from '../classroom/live/membership';
 import { navigate } from '../pages';
 import { askDrill } from './ask';
 import { drillMessages } from './messages';
-import { openCode } from './open-drill';
+import { openLink } from './open-link';
 
 function onHashChange(notify: () => void): () => void {
   addEventListener('hashchange', notify);
@@ -25,12 +26,15 @@ export function LinkOpener({ words, children }: Props) {
   const address = new URLSearchParams(useSyncExternalStore(onHashChange, () => location.hash).slice(1));
   const code = codeIn(address) ?? '';
   const student = address.get('student')?.trim() || undefined;
-  const needsName = isSetCode(code) && student === undefined;
+  // A class credits all work to whoever is signed in, so another name's paper would count for nobody.
+  const signedIn = useLive(({ member }) => member?.name.trim());
+  const isOtherName = signedIn !== undefined && student !== signedIn;
+  const needsName = isSetCode(code) && (student === undefined || isOtherName);
   const isStarted = useSession(({ start }) => start !== null);
 
   useEffect(() => {
     if (!isStarted) return;
-    if (code !== '' && !needsName) void openCode(code, student);
+    if (code !== '' && !needsName) openLink(code, student).catch(showError);
     else askDrill('warmUp').catch(showError);
   }, [isStarted, code, student, needsName]);
 
@@ -41,9 +45,17 @@ export function LinkOpener({ words, children }: Props) {
   return (
     <form action={open}>
       <h2>{t.name}</h2>
-      <p className="site-lead">{t.nameNeeded}</p>
+      <p className="site-lead">{signedIn ? t.signedIn : t.nameNeeded}</p>
       <div className="drill-actions">
-        <input name="name" aria-label={t.name} required autoComplete="name" />
+        <input
+          key={signedIn}
+          name="name"
+          defaultValue={signedIn}
+          readOnly={signedIn !== undefined}
+          aria-label={t.name}
+          required
+          autoComplete="name"
+        />
         <button type="submit" className="button primary">
           {t.openOwn}
         </button>

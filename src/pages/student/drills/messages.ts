@@ -16,6 +16,8 @@ const en = {
   resume: 'Continue your drill',
   name: 'Your name',
   nameNeeded: 'This link gives each student their own drill. Enter the name under which you will hand it in.',
+  signedIn:
+    'You are signed in to a class under this name. If it isn’t yours, sign out under “What is shared”, then open the class link again.',
   openOwn: 'Open my drill',
   forClass: 'For a class',
   forClassText: 'Make one link that gives each student a different drill of this topic and difficulty.',
@@ -88,6 +90,8 @@ const ko: typeof en = {
   resume: '진행 중인 드릴 계속하기',
   name: '이름',
   nameNeeded: '이 링크는 학생마다 다른 드릴을 엽니다. 결과를 제출할 때 쓸 이름을 입력하십시오.',
+  signedIn:
+    '이 이름으로 수업에 참여하고 있습니다. 본인이 아니면 “공유 내용”에서 로그아웃한 뒤 수업 링크를 다시 여십시오.',
   openOwn: '내 드릴 열기',
   forClass: '수업에서 쓰기',
   forClassText: '링크 하나로 학생마다 이 주제와 난이도의 서로 다른 드릴을 나누어 줍니다.',
