@@ -140,6 +140,7 @@ export const en = {
       'shared run': 'open a shared run',
     },
     prepared: 'The machines are ready. A new session has started.',
+    unsaved: 'The page closed before saving was finished. Check that your last commands took effect.',
     reloaded: 'The page was reloaded. A new session has started.',
     returned: 'Lab resumed. A new session has started.',
     lostPower: 'Connection lost: the machine has stopped.',

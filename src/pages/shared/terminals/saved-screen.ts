@@ -3,6 +3,7 @@ import type { Terminal } from '@xterm/xterm';
 import { getMessages } from '../../messages';
 import { onActivityEnd } from '../state/activity';
 import { afterFirstScreen } from '../state/first-screen';
+import { isSaved, useSession } from '../state/session';
 import { screens } from './screens';
 import { awaitWidths } from './unicode-widths';
 
@@ -18,6 +19,12 @@ onActivityEnd(() => {
 
 /** A grey line that explains why a new session starts. */
 export const noteLine = (text: string): string => `\x1b[0m\r\n\x1b[90m${text}\x1b[0m\r\n`;
+
+/** A screen is saved as the page closes, and can be ahead of the saved machines. */
+function unsavedNote(): string {
+  const session = useSession.getState();
+  return session.actions > 0 && !isSaved(session) ? noteLine(getMessages().terminal.unsaved) : '';
+}
 
 /** Keeps one screen of a terminal for each lab, also across reloads. */
 export class SavedScreen {
@@ -42,7 +49,7 @@ export class SavedScreen {
     const { SerializeAddon } = await import('@xterm/addon-serialize');
     this.#serializer = new SerializeAddon();
     this.#xterm.loadAddon(this.#serializer);
-    addEventListener('pagehide', () => this.#save(this.#lab));
+    addEventListener('pagehide', () => this.#save(this.#lab, unsavedNote()));
   }
 
   /** Shows the screen of `lab`, followed by `note`. With a note, another activity's screen begins empty. */
@@ -73,8 +80,8 @@ export class SavedScreen {
     if (this.#lab === lab) this.#xterm.write(FULL_RESET);
   }
 
-  #save(lab: string | null | undefined): void {
+  #save(lab: string | null | undefined, note = ''): void {
     const screen = this.#serializer?.serialize({ scrollback: SAVED_LINES, excludeAltBuffer: true, excludeModes: true });
-    if (lab !== undefined && screen !== undefined) screens.save(lab, this.#machine, screen);
+    if (lab !== undefined && screen !== undefined) screens.save(lab, this.#machine, screen + note);
   }
 }
