@@ -1,5 +1,5 @@
 id: failover
-format: 12
+format: 13
 title:
   ko: 장애를 견디는 주소
   en: An address that survives a failure

@@ -1,5 +1,5 @@
 id: repair
-format: 12
+format: 13
 title:
   ko: 사라진 노드 찾기
   en: Find the missing node

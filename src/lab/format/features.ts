@@ -38,6 +38,8 @@ const OF_GRADING = {
   taskChecks: 12,
   /** A check that asks for what can't be tried is a mistake. */
   feasibleChecks: 12,
+  /** A check may try a whole network or set of nodes, and its outside. */
+  boundaryChecks: 13,
 } as const;
 
 /** The prover's demands. Where a lab lacks the feature, an unmet one is only a warning. */

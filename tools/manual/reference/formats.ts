@@ -4,6 +4,7 @@ import { codes, page, table } from '../markdown';
 
 /** What a lab without the feature does, in an author's terms. The type demands a text for each new feature. */
 const WITHOUT: Readonly<Record<Feature, string>> = {
+  boundaryChecks: 'No check tries a whole network or set of nodes, and its outside.',
   taskChecks: 'Checks have neither `after` nor `unharmed`.',
   feasibleChecks:
     'Two mistakes are accepted: `servedAt.shows` without a URL, which is ignored, and a `withstands` that begins with `fence-outage`, which fails.',
@@ -65,7 +66,7 @@ export function formatsPage(): string {
     'What a row about the proof allows is still a warning (`warnings` in `--json`), and fails with `--strict`. The studio always enforces the demands of format 2.',
     `\`grading: ${LAB_FORMAT}\` grades a lab by that format's rules, and leaves the demands of the proof at those of \`format\`.`,
     '## Releases',
-    "Formats 12, 11, 10, 9 and 8 need at least Quorate 1.1.0, 1.0.0, 0.13.0, 0.10.0 and 0.9.0 respectively. An earlier format N needs 0.N.0, but 0.1.0 doesn't know the field `format`.",
+    "Formats 13, 12, 11, 10, 9 and 8 need at least Quorate 1.2.0, 1.1.0, 1.0.0, 0.13.0, 0.10.0 and 0.9.0 respectively. An earlier format N needs 0.N.0, but 0.1.0 doesn't know the field `format`.",
     'Two corrections apply to labs of every format, but not to earlier results, which keep their grades. Since 0.13.0, the port of a configured `fence_kdump` device is no weakness. Since 1.0.0, `survives` fails while the cluster is still reacting.',
   ]);
 }
