@@ -42,6 +42,7 @@ import type {
   ResourceAnswer,
   StartAnswer,
 } from './protocol';
+import { InputFeed } from './replay/input-feed';
 import { isUntouched, type Origin } from './replay/input-log';
 import { installFirstWorld, parseSaved } from './startup';
 import { Terminals } from './terminals/terminals';
@@ -84,6 +85,7 @@ export class Engine implements EngineContext {
   readonly loop: RunLoop;
   readonly terminals: Terminals;
   readonly timeline = new Timeline();
+  readonly inputFeed = new InputFeed();
   readonly labSession: LabSession;
   readonly persistence: Persistence;
   readonly startWorlds: StartWorlds;
@@ -520,6 +522,7 @@ export class Engine implements EngineContext {
   #afterSlice(): void {
     const { machines } = this.world;
     this.terminals.flush((machine) => entryOf(machines, machine)?.power === 'running');
+    if (!this.loop.isInTurn) this.inputFeed.publish(this.lab, this.timeline.log.moment, this.terminals.states);
     this.labSession.observe(this.world);
     this.#latchWatcher?.observe(this.world);
     const { lab } = this.labSession;
