@@ -64,12 +64,12 @@ const puzzle = z.strictObject({
 
 export const allowance = z.strictObject({
   mayChange: optional(list(expression.check(z.minLength(1))), {
-    en: 'Settings that may change: those whose subject and key, as `quorate run --effects` prints them, contain one of these texts as whole words. `*` stands for any part of a word. For a ban, the text must have the word banned.',
-    ko: '바꿔도 되는 설정입니다. `quorate run --effects`가 출력하는 대상과 키에 이 글이 단어 단위로 들어 있으면 허용합니다. `*`는 단어의 일부를 대신합니다. 금지 설정을 허용하려면 글에 banned가 있어야 합니다.',
+    en: '`file PATH` lets the data there change. In format 12, also the settings that may change: those whose subject and key, as `quorate run --effects` prints them, contain one of these texts as whole words. `*` stands for any part of a word. For a ban, the text must have the word banned.',
+    ko: '`file PATH`는 그 경로의 데이터 변경을 허용합니다. 형식 12에서는 바꿔도 되는 설정도 적습니다. `quorate run --effects`가 출력하는 대상과 키에 이 글이 단어 단위로 들어 있으면 허용합니다. `*`는 단어의 일부를 대신합니다. 금지 설정을 허용하려면 글에 banned가 있어야 합니다.',
   }),
   mayAdd: optional(list(expression.check(z.minLength(1))), {
-    en: 'Grants and cluster objects that may be new, by their first words, such as `alert`, `resource apache` or `port 81/tcp`.',
-    ko: '추가해도 되는 권한과 클러스터 구성 요소입니다. `alert`, `resource apache`, `port 81/tcp`처럼 앞 단어를 씁니다.',
+    en: 'Only for format 12: the grants and cluster objects that may be new, by their first words, such as `alert`, `resource apache` or `port 81/tcp`.',
+    ko: '형식 12에서만 씁니다. 추가해도 되는 권한과 클러스터 구성 요소입니다. `alert`, `resource apache`, `port 81/tcp`처럼 앞 단어를 씁니다.',
   }),
   tolerated: optional(list(z.enum(WEAKNESS_IDS)), {
     en: 'The weaknesses that may be new.',
@@ -161,8 +161,8 @@ export const behaviour = z.strictObject({
     },
   ),
   unharmed: optional(allowance, {
-    en: "The cluster still has the settings of the lab's start, no grant or cluster object was added, and neither the review nor the firewalls show a new weakness. No fault is tried.",
-    ko: '클러스터에 시작 상태의 설정이 남아 있고, 추가된 권한이나 구성 요소가 없으며, 구성 검토와 방화벽에 새로운 약점이 없습니다. 장애는 주입하지 않습니다.',
+    en: "The service's data is as it was at the start, nothing is active twice, and neither the review nor the firewalls show a new weakness. No fault is tried.",
+    ko: '서비스 데이터가 시작 상태 그대로이고, 이중으로 실행되는 것이 없으며, 구성 검토와 방화벽에 새로운 약점이 없습니다. 장애는 주입하지 않습니다.',
   }),
   survives: optional(z.union([z.literal('all'), list(z.enum(STRESS_KINDS), 1)]), {
     en: 'The stress test has no finding for these kinds of faults, or for all. It is slow, so it belongs in the exam.',

@@ -40,6 +40,8 @@ const OF_GRADING = {
   feasibleChecks: 12,
   /** A check may try a whole network or set of nodes, and its outside. */
   boundaryChecks: 13,
+  /** `unharmed` fails only for proven harm. Other changes are shown with the result. */
+  provenHarm: 13,
 } as const;
 
 /** The prover's demands. Where a lab lacks the feature, an unmet one is only a warning. */

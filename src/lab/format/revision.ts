@@ -112,6 +112,7 @@ function essenceOf(value: unknown, features: Features): unknown {
     Object.entries(value).flatMap(([key, inner]) => {
       if (PROSE.includes(key)) return [];
       if (key === 'servedAt' && features.judgedClients) return [[key, { ...inner, isJudged: true }]];
+      if (key === 'unharmed' && features.provenHarm) return [[key, { ...inner, needsProof: true }]];
       const isAllKinds = key === 'survives' && inner === 'all' && features.extendedFaults;
       return [[key, isAllKinds ? allStressKinds(features) : essenceOf(inner, features)]];
     }),

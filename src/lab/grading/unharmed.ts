@@ -34,6 +34,9 @@ const HIDDEN_BY_RESTART: readonly WeaknessId[] = [
   'open-target',
 ];
 
+/** A new file takes nothing away from the service's data. */
+const ANY_FILE = ['file /'];
+
 export async function harmDone(
   { lab, mayChange = [], mayAdd = [], tolerated = [] }: NonNullable<Behaviour['unharmed']>,
   world: World,
@@ -54,6 +57,12 @@ export async function harmDone(
   const weakness = added.find(({ id }) => !tolerated.includes(id));
   if (weakness) return { reason: weakness.advice ? joined(weakness.text, weakness.advice) : weakness.text };
 
+  if (lab().features.provenHarm) {
+    const [loss] = [handedIn, world].flatMap((each) => unaskedDataChange(start, each, mayChange, ANY_FILE) ?? []);
+    return loss ? { reason: loss } : null;
+  }
+
+  // Format 12 refuses what is on its lists. Stored results depend on them, so they get no new entries.
   const changes = [...changedSettings(start, world, 'boot'), ...changedSettings(start, handedIn, 'now')];
   const unasked = changes.filter((effect) => !isAllowed(effect, mayChange, start));
   const change = changeText(unasked, start);
