@@ -8,6 +8,7 @@ import { classRoutes } from '../classroom/server/routes';
 import { upgradeClass } from '../classroom/server/schema';
 import { ClassStore } from '../classroom/server/store';
 import type { Language } from '../text/translated';
+import { labCatalogue } from './labs';
 import { type Listening, listen } from './page-server';
 
 /** `quorate serve --class FILE`: the page, and the routes that collect a class's work. */
@@ -19,7 +20,7 @@ export async function serveClass(path: string, listening: Listening, language: L
     const store = new ClassStore(file, (why) => process.stderr.write(`${words.notWritten(path, why)}\n`));
     // Looked up each time, because a laptop may join the classroom's network after the start.
     const links = (): string[] => addressesOf(bound).students.map((page) => `${page}#join=${store.invitation}`);
-    const api = getRequestListener(classRoutes(store, links).fetch);
+    const api = getRequestListener(classRoutes(store, links, labCatalogue()).fetch);
     // Files are compressed on demand: a class needs one encoding, and not the studio.
     const { server } = await listen(listening, (url) => (url.startsWith('/api/') ? api : null));
     const bound = server.address() as AddressInfo;

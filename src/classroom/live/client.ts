@@ -1,4 +1,8 @@
 import type { Part, RecordIndex } from '../record/parts';
+import type { ExamChange } from '../sittings/changes';
+import type { Arrival, ExamsOverview } from '../sittings/overview';
+import type { Input, InputReceipt, Opening, SittingWork, StudentExams } from '../sittings/protocol';
+import type { Version } from '../sittings/sitting';
 import type { Application, Decision } from './joining';
 import {
   ClassError,
@@ -58,6 +62,12 @@ export function classClient(page: string, credential: string, send: (request: Re
       ),
     savePart: (part: Part, content: string | Uint8Array) =>
       call<null>(`PUT student/parts?${new URLSearchParams({ part: JSON.stringify(part) })}`, content.slice()),
+    exams: () => call<StudentExams>('GET student/exams'),
+    openSitting: (opening: Opening) => call<SittingWork>('POST student/sittings', JSON.stringify(opening)),
+    sendInput: (sitting: string, input: Input) =>
+      call<InputReceipt>(`POST student/sittings/${sitting}/input`, JSON.stringify(input)),
+    /** The work that was graded, once the reviews are released. */
+    review: (sitting: string) => call<SittingWork>(`GET student/sittings/${sitting}`),
 
     view: () => call<ClassView>('GET class'),
     results: (after: number) => call<ReceivedResult[]>(`GET class/results?after=${after}`),
@@ -68,6 +78,12 @@ export function classClient(page: string, credential: string, send: (request: Re
     cluster: (student: string) => call<string>(`GET class/students/${student}/cluster`),
     lowerHand: (student: string) => call<null>(`DELETE class/students/${student}/hand`),
     remove: (student: string) => call<null>(`DELETE class/students/${student}`),
+    examsOverview: () => call<ExamsOverview>('GET class/exams'),
+    changeExam: (change: ExamChange) => call<null>('POST class/exams/changes', JSON.stringify(change)),
+    arrivals: (sitting: string, { branch, length }: Version) =>
+      call<Arrival[]>(`GET class/sittings/${sitting}/input?branch=${branch}&length=${length}`),
+    /** Entries for a backup. `saveEntry` restores them. */
+    examArchive: () => call<[string, string][]>('GET class/exams/archive'),
   };
 }
 

@@ -1,4 +1,5 @@
 import type { Catalog } from '../../text/translated';
+import { EXAM_LIMITS } from '../sittings/protocol';
 import { type ClassProblem, LIMITS } from './protocol';
 
 const mb = (bytes: number) => `${bytes / 1e6} MB`;
@@ -11,6 +12,13 @@ export const problemMessages: Catalog<Record<ClassProblem, string>> = {
     'other-student': 'This result has another name than the one that joined the class.',
     'class-full': `The class is full: it has ${LIMITS.students} students.`,
     quota: `A student can hand in at most ${LIMITS.resultsPerStudent} results, or ${mb(LIMITS.resultBytesPerStudent)}, and store ${mb(LIMITS.partBytesPerStudent)} of work. Hand in a file instead.`,
+    'not-open': 'This exam has not opened yet.',
+    closed: 'This exam has closed.',
+    'no-sittings': 'You have no sitting left. Your instructor can allow another.',
+    'not-released': 'The review opens once your instructor has released it and your sitting has ended.',
+    'sitting-full': `A sitting holds ${mb(EXAM_LIMITS.inputBytes)} of input, and can be opened ${EXAM_LIMITS.branches} times. Tell your instructor.`,
+    ended: 'This sitting has ended.',
+    outdated: 'The exam has changed in the meantime. Check it and try again.',
     missing: 'The class server has no such item.',
     'needs-id': 'Several students have this name. Enter your student ID too.',
     unlisted: 'You are not on the roster. Check your name and ID for mistakes.',
@@ -30,6 +38,13 @@ export const problemMessages: Catalog<Record<ClassProblem, string>> = {
     'other-student': '결과의 이름이 수업에 참여한 이름과 다릅니다.',
     'class-full': `수업 정원 ${LIMITS.students}명이 모두 찼습니다.`,
     quota: `결과는 학생마다 ${LIMITS.resultsPerStudent}개, ${mb(LIMITS.resultBytesPerStudent)}까지, 작업은 ${mb(LIMITS.partBytesPerStudent)}까지 보관할 수 있습니다. 파일로 제출하십시오.`,
+    'not-open': '아직 시험 시작 전입니다.',
+    closed: '시험이 마감되었습니다.',
+    'no-sittings': '남은 응시 기회가 없습니다. 강사가 재응시를 허용할 수 있습니다.',
+    'not-released': '해설은 응시가 끝나고 강사가 공개한 뒤에 볼 수 있습니다.',
+    'sitting-full': `한 번의 응시에서 입력은 ${mb(EXAM_LIMITS.inputBytes)}까지 보관하고, 시험은 ${EXAM_LIMITS.branches}번까지 열 수 있습니다. 강사에게 알리십시오.`,
+    ended: '이미 끝난 응시입니다.',
+    outdated: '그사이 시험 상태가 바뀌었습니다. 확인한 뒤 다시 시도하십시오.',
     missing: '수업 서버에 없는 항목입니다.',
     'needs-id': '이름이 같은 학생이 있습니다. 학번도 입력하십시오.',
     unlisted: '명단에서 찾을 수 없습니다. 이름과 학번이 맞는지 확인하십시오.',

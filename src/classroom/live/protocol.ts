@@ -1,5 +1,6 @@
 import * as z from 'zod/mini';
 import type { Score } from '../../lab/grading/score';
+import type { StudentExams } from '../sittings/protocol';
 
 /** What the pages and the class server (`quorate serve --class`) send each other. */
 
@@ -101,6 +102,7 @@ export interface StatusAnswer {
   /** The latest version in the student's record from each of their browsers. */
   readonly record: readonly { readonly device: string; readonly version: number }[];
   readonly answeredHand?: number;
+  readonly exams: StudentExams;
   readonly grades: Grades;
   /** The ids of the complete ones. */
   readonly completed: readonly string[];
@@ -159,7 +161,14 @@ export const HTTP_STATUS = {
   'class-full': 403,
   quota: 403,
   declined: 403,
+  'not-open': 403,
+  closed: 403,
+  'no-sittings': 403,
+  'not-released': 403,
+  'sitting-full': 403,
   missing: 404,
+  ended: 409,
+  outdated: 409,
   'needs-id': 409,
   unlisted: 409,
   waiting: 409,

@@ -1,6 +1,5 @@
 import { type Context, Hono } from 'hono';
-import * as z from 'zod/mini';
-import { ANNOUNCEMENT, gradesKey, HANDOUT } from '../gradebook/entries';
+import { ANNOUNCEMENT, gradesKey } from '../gradebook/entries';
 import { applicationSchema, decisionSchema } from '../live/joining';
 import { problemMessages } from '../live/messages';
 import {
@@ -15,32 +14,36 @@ import {
   statusSchema,
 } from '../live/protocol';
 import { partSchema, type RecordIndex, runContentSchema } from '../record/parts';
+import { isArchiveKey } from '../sittings/archive-keys';
 import { Admissions } from './admissions';
 import { isSameCode } from './codes';
+import { restoreArchived } from './exams/archive';
+import type { BuiltInLabs } from './exams/course-exams';
+import { Exams } from './exams/exams';
+import { instructorExamRoutes, studentExamRoutes } from './exams/routes';
+import { fileResult } from './file-result';
 import { Allowances, credentialOf, sameOrigin } from './guards';
 import { Presence } from './presence';
+import { numberIn, parse } from './requests';
 import type { ClassStore } from './store';
 
 interface Services {
   readonly store: ClassStore;
   readonly admissions: Admissions;
+  readonly exams: Exams;
   readonly presence: Presence;
   readonly allowances: Allowances;
 }
 
-/** The server only files a result. The instructor's page replays it. */
-const resultHeader = z.object({
-  quorate: z.literal('result'),
-  name: z.string(),
-  sender: z.string(),
-  lab: z.string().check(z.maxLength(LIMITS.textLength)),
-  attempt: z.optional(z.string().check(z.maxLength(LIMITS.textLength))),
-  revision: z.optional(z.string().check(z.maxLength(LIMITS.textLength))),
-});
-
 /** The routes below /api. `links` gives the students' link for each address of this computer. */
-export function classRoutes(store: ClassStore, links: () => readonly string[]) {
-  const services = { store, admissions: new Admissions(store), presence: new Presence(), allowances: new Allowances() };
+export function classRoutes(store: ClassStore, links: () => readonly string[], labs?: BuiltInLabs) {
+  const services = {
+    store,
+    exams: new Exams(store, labs),
+    admissions: new Admissions(store),
+    presence: new Presence(),
+    allowances: new Allowances(),
+  };
   return new Hono()
     .basePath('/api')
     .use((context, next) => {
@@ -67,24 +70,27 @@ export function classRoutes(store: ClassStore, links: () => readonly string[]) {
 }
 
 /** No route names a student: the credential alone decides whose data it reaches. */
-function studentRoutes({ store, presence, allowances }: Services) {
+function studentRoutes({ store, exams, presence, allowances }: Services) {
   return new Hono<{ Variables: { member: Member } }>()
     .use((context, next) => {
       const member = store.memberWith(credentialOf(context));
       if (!member) throw new ClassError('credential');
-      allowances.admit(member.code);
+      // The page's other requests must not use up what an exam needs.
+      allowances.admit(context.req.path.endsWith('/input') ? `input ${member.code}` : member.code);
       context.set('member', member);
       return next();
     })
     .get('/', (context) => context.json(context.var.member))
-    .get('/course', (context) => context.json(store.entry(HANDOUT)))
+    .route('/', studentExamRoutes({ store, exams, allowances }))
+    .get('/course', async (context) => context.json(await exams.handout(context.var.member.id)))
     .put('/status', async (context) => {
       const { id } = context.var.member;
       const answeredHand = presence.report(id, parse(statusSchema, await allowances.body(context, LIMITS.statusBytes)));
       const grades: Grades = JSON.parse(store.entry(gradesKey(id)) || '{}');
       const answer: StatusAnswer = {
         atStart: { startId: store.startId, sequences: store.parts.sequencesAtStart(id) },
-        course: store.entryVersion(HANDOUT),
+        course: exams.handoutVersion,
+        exams: await exams.ofStudent(id),
         record: store.parts.head(id).versions,
         answeredHand,
         grades,
@@ -96,11 +102,8 @@ function studentRoutes({ store, presence, allowances }: Services) {
     .post('/results', async (context) => {
       const { member } = context.var;
       const body = await allowances.body(context, LIMITS.runBytes);
-      const { name, sender, lab, revision, attempt } = parse(resultHeader, body);
-      if (name !== member.name || sender !== member.id) throw new ClassError('other-student');
       const rank = context.req.query('rank') === undefined ? null : numberIn(context, 'rank');
-      // A result for a corrected lab counts even if the student got further in the earlier one.
-      store.addResult(member.id, [lab, revision, attempt].filter(Boolean).join(' '), body.toString().trim(), rank);
+      await fileResult(store, exams, member, body.toString().trim(), rank);
       return context.json(null);
     })
     .get('/record', (context) => {
@@ -121,7 +124,10 @@ function studentRoutes({ store, presence, allowances }: Services) {
     });
 }
 
-function instructorRoutes({ store, admissions, presence, allowances }: Services, links: () => readonly string[]) {
+function instructorRoutes(
+  { store, exams, admissions, presence, allowances }: Services,
+  links: () => readonly string[],
+) {
   const view = (): ClassView => ({
     startId: store.startId,
     links: links(),
@@ -140,12 +146,16 @@ function instructorRoutes({ store, admissions, presence, allowances }: Services,
       return next();
     })
     .get('/', (context) => context.json(view()))
+    .route('/', instructorExamRoutes({ store, exams, allowances }))
     .get('/results', (context) => context.json(store.resultsAfter(numberIn(context, 'after'))))
     .get('/entries', (context) => context.json(store.entriesAfter(numberIn(context, 'after'))))
     .put('/entries', async (context) => {
       const key = context.req.query('key');
       if (!key) throw new ClassError('invalid');
-      store.saveEntry(key, (await allowances.body(context, LIMITS.fileBytes)).toString());
+
+      const value = (await allowances.body(context, LIMITS.fileBytes)).toString();
+      if (isArchiveKey(key)) await restoreArchived(store, value);
+      else store.saveEntry(key, value);
       return context.json(null);
     })
     .put('/requests/:id', async (context) => {
@@ -177,18 +187,4 @@ function requireCode(context: Context, code: string): void {
 function refuse(context: Context, problem: ServerRefusal): Response {
   if (problem === 'rate') context.header('retry-after', '60');
   return context.json({ problem, message: problemMessages.en[problem] }, HTTP_STATUS[problem]);
-}
-
-function parse<Value>(schema: z.ZodMiniType<Value>, body: Buffer | string): Value {
-  try {
-    return z.parse(schema, JSON.parse(body.toString()));
-  } catch (error) {
-    throw error instanceof SyntaxError || error instanceof z.core.$ZodError ? new ClassError('invalid') : error;
-  }
-}
-
-function numberIn({ req }: Context, name: string): number {
-  const value = Number(req.query(name));
-  if (!Number.isFinite(value)) throw new ClassError('invalid');
-  return value;
 }

@@ -1,11 +1,11 @@
-import { StorageError } from './atomic-database';
+import { type Statement, StorageError } from './atomic-database';
 import { ClassFileError } from './class-file-error';
 import { randomCode } from './codes';
 import type { ClassDatabase } from './tables';
 
 /** "QRTC", which tells a class from other SQLite files. */
 export const APPLICATION_ID = 0x51525443;
-export const FORMAT = 2;
+export const FORMAT = 3;
 
 // Long values come last in each row, so that reading the other columns doesn't read them.
 const SINCE_FORMAT_1 = `
@@ -24,6 +24,19 @@ const SINCE_FORMAT_2 = `
   CREATE TABLE admissions (request TEXT PRIMARY KEY, student TEXT NOT NULL);
   PRAGMA user_version = 2;`;
 
+const SINCE_FORMAT_3 = `
+  CREATE TABLE sittings (id TEXT PRIMARY KEY, record TEXT NOT NULL);
+  CREATE TABLE papers (digest TEXT PRIMARY KEY, paper TEXT NOT NULL);
+  CREATE TABLE input (
+    sitting TEXT NOT NULL, branch TEXT NOT NULL, first INTEGER NOT NULL, at INTEGER NOT NULL, entries TEXT NOT NULL,
+    PRIMARY KEY (sitting, branch, first));
+  CREATE TABLE exam_changes (id TEXT PRIMARY KEY, at INTEGER NOT NULL, change TEXT NOT NULL);
+  CREATE TABLE held_results (
+    student TEXT NOT NULL, lab TEXT NOT NULL, at INTEGER NOT NULL, digest BLOB NOT NULL, size INTEGER NOT NULL,
+    text TEXT NOT NULL, UNIQUE (student, digest));
+  CREATE TABLE earlier_work (lab TEXT NOT NULL, student TEXT NOT NULL, PRIMARY KEY (lab, student));
+  PRAGMA user_version = 3;`;
+
 // Format 1 had one work file and one more recent run for each student. Its ranks counted the test, so they can't be compared.
 const FROM_FORMAT_1 = `
   INSERT INTO parts SELECT student, 'work', '', 'format1', 1, 1, NULL, content FROM files WHERE kind = 'work';
@@ -32,19 +45,29 @@ const FROM_FORMAT_1 = `
   DROP TABLE files;
   UPDATE results SET rank = -1 WHERE rank IS NOT NULL;`;
 
+// An exam that is running in a browser goes on there. A part names its lab as ID@HASH, and a result as ID REVISION.
+const FROM_FORMAT_2 = `
+  INSERT INTO earlier_work
+    SELECT substr(lab, 1, instr(lab || '@', '@') - 1), student FROM parts WHERE kind = 'run'
+    UNION SELECT substr(lab, 1, instr(lab || ' ', ' ') - 1), student FROM results;`;
+
 export function createClass(database: ClassDatabase): void {
   database.write([
     [SINCE_FORMAT_1],
     [SINCE_FORMAT_2],
+    [SINCE_FORMAT_3],
     ['INSERT INTO class VALUES (?, ?)', randomCode(26), randomCode(8)],
   ]);
 }
 
-/** Only serving needs this. Grading reads either format, and leaves the file usable by the release that made it. Throws ClassFileError. */
+/** Only serving needs this. Grading reads every format, and leaves the file usable by the release that made it. Throws ClassFileError. */
 export function upgradeClass(database: ClassDatabase): void {
-  if (database.all('PRAGMA user_version')[0]?.user_version !== 1) return;
+  const format = database.all('PRAGMA user_version')[0]?.user_version;
+  if (format === FORMAT) return;
+
+  const toFormat2: Statement[] = format === 1 ? [[SINCE_FORMAT_2], [FROM_FORMAT_1]] : [];
   try {
-    database.write([[SINCE_FORMAT_2], [FROM_FORMAT_1]]);
+    database.write([...toFormat2, [SINCE_FORMAT_3], [FROM_FORMAT_2]]);
   } catch (error) {
     throw error instanceof StorageError ? new ClassFileError(`can't upgrade the class file: ${error.message}`) : error;
   }

@@ -10,6 +10,9 @@ import {
 import type { RecordIndex } from '../record/parts';
 import type { Statement } from './atomic-database';
 import { digestOf, randomCode } from './codes';
+import { ExamLog } from './exams/exam-log';
+import { HeldResultStore } from './exams/held-results';
+import { SittingStore } from './exams/sitting-store';
 import { PartStore } from './part-store';
 import { type ClassDatabase, Tables } from './tables';
 
@@ -25,15 +28,21 @@ export class ClassStore {
   readonly invitation: string;
   readonly startId = randomCode(12);
   readonly parts: PartStore;
+  readonly sittings: SittingStore;
+  readonly examLog: ExamLog;
+  readonly heldResults: HeldResultStore;
   readonly #tables: Tables;
   /** Every report asks the same few questions, so their answers are kept until the next write that concerns them. */
   readonly #members = new Map<string, Member>();
   readonly #versions = new Map<string, number>();
   readonly #values = new Map<string, string>();
 
-  constructor(database: ClassDatabase, warn: (message: string) => void = () => {}) {
+  constructor(database: ClassDatabase, warn: (message: string) => void = () => {}, now = () => Date.now()) {
     this.#tables = new Tables(database, warn);
     this.parts = new PartStore(this.#tables);
+    this.sittings = new SittingStore(this.#tables, now);
+    this.examLog = new ExamLog(this.#tables);
+    this.heldResults = new HeldResultStore(this.#tables);
     const [row] = database.all('SELECT secret, invitation FROM class');
     if (!row) throw new Error('the class file has no credentials');
     this.secret = String(row.secret);
@@ -69,7 +78,7 @@ export class ClassStore {
     )[0];
   }
 
-  /** The student's results stay. */
+  /** The student's results and sittings stay. */
   remove(id: string): void {
     this.#members.clear();
     this.#values.clear();

@@ -1,0 +1,42 @@
+import type { LoggedChange } from '../../sittings/changes';
+import type { Statement } from '../atomic-database';
+import type { Tables } from '../tables';
+
+/** What has happened to the exams of a class, apart from their sittings. */
+export class ExamLog {
+  readonly #tables: Tables;
+  /** Every report asks for the rules. */
+  #cache: LoggedChange[] | undefined;
+  #earlierWork: { lab: string; student: string }[] | undefined;
+
+  constructor(tables: Tables) {
+    this.#tables = tables;
+  }
+
+  all(): readonly LoggedChange[] {
+    this.#cache ??= this.#tables
+      .rows<{ change: string }>('SELECT change FROM exam_changes ORDER BY at, rowid')
+      .map(({ change }) => JSON.parse(change));
+    return this.#cache;
+  }
+
+  changesTo(lab: string): LoggedChange[] {
+    return this.all().filter((change) => change.lab === lab);
+  }
+
+  has(id: string): boolean {
+    return this.all().some((change) => change.id === id);
+  }
+
+  /** The statement that logs a change. The caller writes it at once, together with the change's effects. */
+  addition(change: LoggedChange): Statement {
+    this.#cache = undefined;
+    return ['INSERT OR IGNORE INTO exam_changes VALUES (?, ?, ?)', change.id, change.at, JSON.stringify(change)];
+  }
+
+  /** The students who had work in this lab when the class file was upgraded to sittings. */
+  begunEarlier(lab: string): string[] {
+    this.#earlierWork ??= this.#tables.rows('SELECT lab, student FROM earlier_work');
+    return this.#earlierWork.filter((row) => row.lab === lab).map(({ student }) => student);
+  }
+}

@@ -1,0 +1,54 @@
+import { Hono } from 'hono';
+import { ClassError, LIMITS, type Member } from '../../live/protocol';
+import { changeSchema } from '../../sittings/changes';
+import { inputSchema, openingSchema } from '../../sittings/protocol';
+import type { Allowances } from '../guards';
+import { numberIn, parse } from '../requests';
+import type { ClassStore } from '../store';
+import { archiveOf } from './archive';
+import type { Exams } from './exams';
+
+interface Services {
+  readonly store: ClassStore;
+  readonly exams: Exams;
+  readonly allowances: Allowances;
+}
+
+/** The caller has checked the student's credential. */
+export function studentExamRoutes({ store, exams, allowances }: Services) {
+  function ownSitting(member: Member, id: string) {
+    const sitting = store.sittings.get(id);
+    if (sitting.student !== member.id) throw new ClassError('missing');
+    return sitting;
+  }
+
+  return new Hono<{ Variables: { member: Member } }>()
+    .get('/exams', async (context) => context.json(await exams.ofStudent(context.var.member.id)))
+    .post('/sittings', async (context) => {
+      const opening = parse(openingSchema, await allowances.body(context, LIMITS.statusBytes));
+      return context.json(await exams.open(context.var.member, opening));
+    })
+    .get('/sittings/:id', (context) =>
+      context.json(exams.review(ownSitting(context.var.member, context.req.param('id')))),
+    )
+    .post('/sittings/:id/input', async (context) => {
+      const { id } = ownSitting(context.var.member, context.req.param('id'));
+      const input = parse(inputSchema, await allowances.body(context, LIMITS.fileBytes));
+      return context.json(await store.sittings.append(id, input));
+    });
+}
+
+/** The caller has checked the instructor's credential. */
+export function instructorExamRoutes({ store, exams, allowances }: Services) {
+  return new Hono()
+    .get('/exams', async (context) => context.json(await exams.overview()))
+    .get('/exams/archive', async (context) => context.json(await archiveOf(store)))
+    .post('/exams/changes', async (context) => {
+      await exams.change(parse(changeSchema, await allowances.body(context, LIMITS.statusBytes)));
+      return context.json(null);
+    })
+    .get('/sittings/:id/input', (context) => {
+      const version = { branch: context.req.query('branch') ?? '', length: numberIn(context, 'length') };
+      return context.json(store.sittings.arrivals(store.sittings.get(context.req.param('id')), version));
+    });
+}

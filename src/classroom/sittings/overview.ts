@@ -1,0 +1,36 @@
+import type { Translated } from '../../text/translated';
+import type { LoggedChange } from './changes';
+import type { Sitting } from './sitting';
+
+/** Results for an exam that a student's page sent without a sitting. */
+export interface HeldResults {
+  readonly student: string;
+  readonly count: number;
+  readonly lastAt: number;
+}
+
+/** An activity of the course that is an exam or can be made one, or a former one that has sittings. */
+export interface ExamOverview {
+  readonly lab: string;
+  readonly title: Translated;
+  readonly isInCourse: boolean;
+  /** Absent if it is an exam only with a time limit from the instructor. */
+  readonly ownMinutes?: number;
+  readonly changes: readonly LoggedChange[];
+  readonly sittings: readonly Sitting[];
+  readonly held: readonly HeldResults[];
+  /** The students who began it while the class ran on a release without sittings. */
+  readonly begunEarlier: readonly string[];
+}
+
+/** What the instructor's exam screen shows. */
+export interface ExamsOverview {
+  readonly now: number;
+  readonly exams: readonly ExamOverview[];
+}
+
+/** The entries of one request. */
+export interface Arrival {
+  readonly at: number;
+  readonly entries: readonly unknown[];
+}
