@@ -1,8 +1,8 @@
 # Installation
-node1-2# dnf -y install elrepo-release; \
-  dnf -y install kmod-drbd9x drbd9x-utils; \
-  firewall-cmd --permanent --add-port=7789/tcp; \
-  firewall-cmd --reload
+node1-2# dnf -y install elrepo-release
+node1-2# dnf -y install kmod-drbd9x drbd9x-utils
+node1-2# firewall-cmd --permanent --add-port=7789/tcp
+node1-2# firewall-cmd --reload
 
 # The mirror
 node1-2# cat > /etc/drbd.d/resource0.res <<END
@@ -14,22 +14,22 @@ resource resource0 {
   on node2.example.com { address 192.168.90.120:7789; }
 }
 END
-node1-2# drbdadm create-md resource0; \
-  drbdadm up resource0
-node1# drbdadm primary --force resource0; \
-  drbdadm wait-sync resource0
+node1-2# drbdadm create-md resource0
+node1-2# drbdadm up resource0
+node1# drbdadm primary --force resource0
+node1# drbdadm wait-sync resource0
 
 # The other copy
-node1# mkfs.xfs /dev/drbd1; \
-  mount /dev/drbd1 /mnt; \
-  echo hello > /mnt/note; \
-  umount /mnt; \
-  drbdadm secondary resource0
-node2# drbdadm primary resource0; \
-  mount /dev/drbd1 /mnt; \
-  cat /mnt/note
+node1# mkfs.xfs /dev/drbd1
+node1# mount /dev/drbd1 /mnt
+node1# echo hello > /mnt/note
+node1# umount /mnt
+node1# drbdadm secondary resource0
+node2# drbdadm primary resource0
+node2# mount /dev/drbd1 /mnt
+node2# cat /mnt/note
 
 # Removal
 node2# umount /mnt
-node1-2# drbdadm down resource0; \
-  rm -f /etc/drbd.d/resource0.res
+node1-2# drbdadm down resource0
+node1-2# rm -f /etc/drbd.d/resource0.res

@@ -1,7 +1,9 @@
 host# lab answer predict node1+node2
 node2# pcs cluster disable
 host# sleep 80
-node1-2# firewall-cmd --permanent --add-service=high-availability && firewall-cmd --reload
-node1# pcs cluster stop --all; pcs quorum update wait_for_all=1
+node1-2# firewall-cmd --permanent --add-service=high-availability
+node1-2# firewall-cmd --reload
+node1# pcs cluster stop --all
+node1# pcs quorum update wait_for_all=1
 node1# pcs cluster start --all --wait=120
 node1# pcs cluster enable --all

@@ -2,5 +2,6 @@ node1# pcs cluster setup hello node1.example.com node2.example.com node3.example
 node1# pcs property set stonith-enabled=false
 node1# pcs resource create address ocf:heartbeat:IPaddr2 ip=192.168.90.200 --wait=30
 # The plug, and some time to see what becomes of the address.
-host# virsh destroy node1; ping -c 20 192.168.90.200
+host# virsh destroy node1
+host# ping -c 20 192.168.90.200
 host# virsh start node1

@@ -5,4 +5,5 @@ node4# targetcli saveconfig
 node1-3# iscsiadm -m session --rescan
 node1# vgextend data /dev/sdc
 node2-3# lvmdevices --adddev /dev/sdc
-node1# lvextend -L +1200M data/www; xfs_growfs /var/www/html
+node1# lvextend -L +1200M data/www
+node1# xfs_growfs /var/www/html

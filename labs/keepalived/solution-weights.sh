@@ -1,4 +1,5 @@
-node1-2# echo 'net.ipv4.ip_nonlocal_bind = 1' > /etc/sysctl.d/haproxy.conf; sysctl --system
+node1-2# echo 'net.ipv4.ip_nonlocal_bind = 1' > /etc/sysctl.d/haproxy.conf
+node1-2# sysctl --system
 node1-2# systemctl enable --now haproxy
 node1# cat > /etc/keepalived/keepalived.conf <<'END'
 global_defs {
@@ -44,9 +45,12 @@ vrrp_instance web {
     }
 }
 END
-node1-2# firewall-cmd --permanent --add-rich-rule='rule protocol value="112" accept'; firewall-cmd --reload
+node1-2# firewall-cmd --permanent --add-rich-rule='rule protocol value="112" accept'
+node1-2# firewall-cmd --reload
 node1-2# systemctl enable --now keepalived
 wait# 10
-node1# firewall-cmd --remove-rich-rule='rule protocol value="112" accept'; sleep 10
-node1# firewall-cmd --reload; sleep 10
+node1# firewall-cmd --remove-rich-rule='rule protocol value="112" accept'
+node1# sleep 10
+node1# firewall-cmd --reload
+node1# sleep 10
 node1# lab answer choose database

@@ -1,4 +1,5 @@
-node1-2# echo 'net.ipv4.ip_nonlocal_bind = 1' > /etc/sysctl.d/haproxy.conf; sysctl --system
+node1-2# echo 'net.ipv4.ip_nonlocal_bind = 1' > /etc/sysctl.d/haproxy.conf
+node1-2# sysctl --system
 node1-2# systemctl enable --now haproxy
 node1# cat > /etc/keepalived/keepalived.conf <<'END'
 global_defs {
@@ -42,9 +43,12 @@ vrrp_instance web {
     }
 }
 END
-node1-2# firewall-cmd --permanent --add-protocol=vrrp; firewall-cmd --reload
+node1-2# firewall-cmd --permanent --add-protocol=vrrp
+node1-2# firewall-cmd --reload
 node1-2# systemctl enable --now keepalived
 wait# 10
-node2# iptables -I INPUT -p vrrp -j DROP; sleep 10
-node2# iptables -D INPUT -p vrrp -j DROP; sleep 10
+node2# iptables -I INPUT -p vrrp -j DROP
+node2# sleep 10
+node2# iptables -D INPUT -p vrrp -j DROP
+node2# sleep 10
 node1# lab answer choose database

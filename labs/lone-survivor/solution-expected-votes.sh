@@ -1,6 +1,9 @@
 # Lowering the expected votes ends the wait too. The missing node must then be confirmed separately.
 node2# lab answer predict both
 host# virsh destroy node1
-node2# stonith_admin --confirm node1; sleep 10
+node2# stonith_admin --confirm node1
+node2# sleep 10
 node2# reboot
-node2# pcs quorum expected-votes 1; stonith_admin --confirm node1; sleep 5
+node2# pcs quorum expected-votes 1
+node2# stonith_admin --confirm node1
+node2# sleep 5

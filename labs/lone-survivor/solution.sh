@@ -1,5 +1,7 @@
 node2# lab answer predict both
 host# virsh destroy node1
-node2# pcs stonith confirm node1 --force; sleep 10
+node2# pcs stonith confirm node1 --force
+node2# sleep 10
 node2# reboot
-node2# pcs quorum unblock --force; sleep 5
+node2# pcs quorum unblock --force
+node2# sleep 5

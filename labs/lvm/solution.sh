@@ -1,7 +1,9 @@
 node1# sed -i 's/^.*system_id_source = .*/system_id_source = "uname"/' /etc/lvm/lvm.conf
 node2# sed -i 's/^.*system_id_source = .*/system_id_source = "uname"/' /etc/lvm/lvm.conf
 node3# sed -i 's/^.*system_id_source = .*/system_id_source = "uname"/' /etc/lvm/lvm.conf
-node3# parted --script /dev/sdc mklabel gpt mkpart primary 0% 100% set 1 lvm on; vgcreate --setautoactivation n ha_lvm_vg_sdc /dev/sdc1; lvcreate -l 100%FREE -n ha_lvm_lv_sdc ha_lvm_vg_sdc
+node3# parted --script /dev/sdc mklabel gpt mkpart primary 0% 100% set 1 lvm on
+node3# vgcreate --setautoactivation n ha_lvm_vg_sdc /dev/sdc1
+node3# lvcreate -l 100%FREE -n ha_lvm_lv_sdc ha_lvm_vg_sdc
 node3# mkfs.xfs /dev/ha_lvm_vg_sdc/ha_lvm_lv_sdc
 node1# partprobe /dev/sdc
 node2# partprobe /dev/sdc

@@ -1,6 +1,16 @@
-node1# echo 'host replication postgres 192.168.90.0/24 trust' >> /var/lib/pgsql/data/pg_hba.conf; systemctl reload postgresql
+node1# echo 'host replication postgres 192.168.90.0/24 trust' >> /var/lib/pgsql/data/pg_hba.conf
+node1# systemctl reload postgresql
 node2# su - postgres -c 'pg_basebackup -h node1 -D /var/lib/pgsql/data'
 node1# systemctl disable --now postgresql
-node1# pcs cluster cib db.xml; pcs -f db.xml resource create db ocf:heartbeat:pgsql rep_mode=sync node_list='node1 node2' master_ip=192.168.90.200 op monitor interval=4s monitor interval=3s role=Promoted promotable notify=true; pcs -f db.xml resource create vip IPaddr2 ip=192.168.90.200 cidr_netmask=24; pcs -f db.xml constraint colocation add vip with Promoted db-clone; pcs -f db.xml constraint order promote db-clone then start vip; pcs cluster cib-push db.xml --config; sleep 40
-node2# pcs stonith fence node1; sleep 60
-node1# su - postgres -c 'pg_ctl status -D data; test $? = 3 && pg_basebackup -h node2 -D fresh && rm -rf data && mv fresh data && rm -f tmp/PGSQL.lock'; pcs resource cleanup db; sleep 20
+node1# pcs cluster cib db.xml
+node1# pcs -f db.xml resource create db ocf:heartbeat:pgsql rep_mode=sync node_list='node1 node2' master_ip=192.168.90.200 op monitor interval=4s monitor interval=3s role=Promoted promotable notify=true
+node1# pcs -f db.xml resource create vip IPaddr2 ip=192.168.90.200 cidr_netmask=24
+node1# pcs -f db.xml constraint colocation add vip with Promoted db-clone
+node1# pcs -f db.xml constraint order promote db-clone then start vip
+node1# pcs cluster cib-push db.xml --config
+node1# sleep 40
+node2# pcs stonith fence node1
+node2# sleep 60
+node1# su - postgres -c 'pg_ctl status -D data; test $? = 3 && pg_basebackup -h node2 -D fresh && rm -rf data && mv fresh data && rm -f tmp/PGSQL.lock'
+node1# pcs resource cleanup db
+node1# sleep 20

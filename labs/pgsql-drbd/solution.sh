@@ -13,29 +13,30 @@ resource resource1 {
   connection-mesh { hosts node1.example.com node2.example.com node3.example.com node4.example.com; }
 }
 END
-node1# for n in node{2..4}; do scp /etc/drbd.d/resource1.res $n:/etc/drbd.d/; done; \
-  for n in node{1..4}; do ssh $n 'drbdadm create-md resource1; drbdadm up resource1'; done; \
-  drbdadm primary --force resource1; \
-  drbdadm wait-sync resource1
+node1# for n in node{2..4}; do scp /etc/drbd.d/resource1.res $n:/etc/drbd.d/; done
+node1# for n in node{1..4}; do ssh $n 'drbdadm create-md resource1'; done
+node1# for n in node{1..4}; do ssh $n 'drbdadm up resource1'; done
+node1# drbdadm primary --force resource1
+node1# drbdadm wait-sync resource1
 
 # The data directory
-node1# for n in node{1..4}; do ssh $n dnf -y install postgresql-server; done; \
-  mkfs.xfs /dev/drbd2; \
-  mount /dev/drbd2 /var/lib/pgsql/data; \
-  chown postgres:postgres /var/lib/pgsql/data; \
-  postgresql-setup --initdb; \
-  echo "listen_addresses = '*'" >> /var/lib/pgsql/data/postgresql.conf; \
-  umount /var/lib/pgsql/data; \
-  for n in node{1..4}; do ssh $n drbdadm down resource1; done
+node1# for n in node{1..4}; do ssh $n dnf -y install postgresql-server; done
+node1# mkfs.xfs /dev/drbd2
+node1# mount /dev/drbd2 /var/lib/pgsql/data
+node1# chown postgres:postgres /var/lib/pgsql/data
+node1# postgresql-setup --initdb
+node1# echo "listen_addresses = '*'" >> /var/lib/pgsql/data/postgresql.conf
+node1# umount /var/lib/pgsql/data
+node1# for n in node{1..4}; do ssh $n drbdadm down resource1; done
 
 # Promotion and mount
-node1# pcs resource create pgsql-drbd ocf:linbit:drbd drbd_resource=resource1 op monitor interval=15s role=Promoted monitor interval=30s role=Unpromoted --disabled; \
-  pcs resource promotable pgsql-drbd meta notify=true; \
-  pcs resource create pgsql-fs Filesystem device=/dev/drbd2 directory=/var/lib/pgsql/data fstype=xfs --group database --disabled; \
-  pcs constraint colocation add database with Promoted pgsql-drbd-clone; \
-  pcs constraint order promote pgsql-drbd-clone then start database; \
-  pcs resource enable pgsql-drbd pgsql-fs --wait
+node1# pcs resource create pgsql-drbd ocf:linbit:drbd drbd_resource=resource1 op monitor interval=15s role=Promoted monitor interval=30s role=Unpromoted --disabled
+node1# pcs resource promotable pgsql-drbd meta notify=true
+node1# pcs resource create pgsql-fs Filesystem device=/dev/drbd2 directory=/var/lib/pgsql/data fstype=xfs --group database --disabled
+node1# pcs constraint colocation add database with Promoted pgsql-drbd-clone
+node1# pcs constraint order promote pgsql-drbd-clone then start database
+node1# pcs resource enable pgsql-drbd pgsql-fs --wait
 
 # The database
-node1# pcs resource create pgsql ocf:heartbeat:pgsql --group database; \
-  pcs resource create pgsql-vip IPaddr2 ip=192.168.90.243 --group database --wait
+node1# pcs resource create pgsql ocf:heartbeat:pgsql --group database
+node1# pcs resource create pgsql-vip IPaddr2 ip=192.168.90.243 --group database --wait

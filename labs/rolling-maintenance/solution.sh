@@ -1,8 +1,15 @@
-node1# pcs resource clear web; pcs node unstandby node3
-node3# dnf -y update kernel && pcs node standby --wait && reboot
+node1# pcs resource clear web
+node1# pcs node unstandby node3
+node3# dnf -y update kernel
+node3# pcs node standby --wait && reboot
 node1# lab answer predict none
-node3# pcs cluster start --wait=120 && pcs node unstandby --wait
-node2# dnf -y update kernel && pcs node standby --wait && reboot
-node2# pcs cluster start --wait=120 && pcs node unstandby --wait
-node1# dnf -y update kernel && pcs node standby --wait && reboot
-node1# pcs cluster start --wait=120 && pcs node unstandby --wait
+node3# pcs cluster start --wait=120
+node3# pcs node unstandby --wait
+node2# dnf -y update kernel
+node2# pcs node standby --wait && reboot
+node2# pcs cluster start --wait=120
+node2# pcs node unstandby --wait
+node1# dnf -y update kernel
+node1# pcs node standby --wait && reboot
+node1# pcs cluster start --wait=120
+node1# pcs node unstandby --wait

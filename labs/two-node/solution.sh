@@ -1,16 +1,16 @@
 # The cluster
-node1# pcs host auth -u hacluster -p centos node{1,2}.example.com; \
-  pcs cluster setup two-node node{1,2}.example.com --enable --start --wait=90
+node1# pcs host auth -u hacluster -p centos node{1,2}.example.com
+node1# pcs cluster setup two-node node{1,2}.example.com --enable --start --wait=90
 
 # Fencing
-node1# for n in node1 node2; do ssh $n dnf -y --enablerepo=highavailability install fence-agents-virsh; done; \
-  pcs stonith create kvm fence_virsh ip=192.168.122.1 username=root password=centos pcmk_host_map='node1.example.com:node1;node2.example.com:node2' pcmk_delay_base='node1.example.com:5s;node2.example.com:0s'
+node1# for n in node1 node2; do ssh $n dnf -y --enablerepo=highavailability install fence-agents-virsh; done
+node1# pcs stonith create kvm fence_virsh ip=192.168.122.1 username=root password=centos pcmk_host_map='node1.example.com:node1;node2.example.com:node2' pcmk_delay_base='node1.example.com:5s;node2.example.com:0s'
 
 # The services
-node1-2# dnf -y install httpd mariadb-server; \
-  echo 'Two nodes' > /var/www/html/index.html; \
-  firewall-cmd --permanent --add-service={http,mysql}; \
-  firewall-cmd --reload
-node1# pcs resource create address IPaddr2 ip=192.168.90.250 --group shop; \
-  pcs resource create db systemd:mariadb --group shop; \
-  pcs resource create website systemd:httpd --group shop --wait
+node1-2# dnf -y install httpd mariadb-server
+node1-2# echo 'Two nodes' > /var/www/html/index.html
+node1-2# firewall-cmd --permanent --add-service={http,mysql}
+node1-2# firewall-cmd --reload
+node1# pcs resource create address IPaddr2 ip=192.168.90.250 --group shop
+node1# pcs resource create db systemd:mariadb --group shop
+node1# pcs resource create website systemd:httpd --group shop --wait

@@ -1,6 +1,8 @@
 # crm_ticket grants it behind booth's back: it never expires, and never moves.
-node1# pcs host auth -u hacluster -p centos node1.example.com node2.example.com node3.example.com node4.example.com && pcs cluster setup siteA node1.example.com node2.example.com --enable --start --wait=90
-node3# pcs host auth -u hacluster -p centos node1.example.com node2.example.com node3.example.com node4.example.com && pcs cluster setup siteB node3.example.com node4.example.com --enable --start --wait=90
+node1# pcs host auth -u hacluster -p centos node1.example.com node2.example.com node3.example.com node4.example.com
+node1# pcs cluster setup siteA node1.example.com node2.example.com --enable --start --wait=90
+node3# pcs host auth -u hacluster -p centos node1.example.com node2.example.com node3.example.com node4.example.com
+node3# pcs cluster setup siteB node3.example.com node4.example.com --enable --start --wait=90
 node1# pcs stonith create fence fence_virsh ip=192.168.122.1 username=root password=centos pcmk_host_map="node1.example.com:node1;node2.example.com:node2"
 node3# pcs stonith create fence fence_virsh ip=192.168.122.1 username=root password=centos pcmk_host_map="node3.example.com:node3;node4.example.com:node4"
 node1# pcs booth setup sites 192.168.90.221 192.168.90.222 arbitrators 192.168.90.150 && pcs booth ticket add webticket expire=120 timeout=5 && pcs booth sync

@@ -1,7 +1,9 @@
 # All works until the host reboots: neither the network nor the machines start with it.
-host# dnf -y groupinstall "Virtualization Host" && dnf -y install libguestfs-tools-c virt-install
+host# dnf -y groupinstall "Virtualization Host"
+host# dnf -y install libguestfs-tools-c virt-install
 host# systemctl enable --now libvirtd
-host# echo "<network><name>internal</name><ip address='192.168.90.1' netmask='255.255.255.0'><dhcp><range start='192.168.90.2' end='192.168.90.99'/></dhcp></ip></network>" > internal-network.xml && virsh net-define internal-network.xml
+host# echo "<network><name>internal</name><ip address='192.168.90.1' netmask='255.255.255.0'><dhcp><range start='192.168.90.2' end='192.168.90.99'/></dhcp></ip></network>" > internal-network.xml
+host# virsh net-define internal-network.xml
 host# virsh net-start internal
 host# for n in node{1..4}; do virt-builder --size 10G --format qcow2 --root-password password:centos -o /var/lib/libvirt/images/$n.qcow2 centosstream-9; done
 host# for n in node{1..4}; do virt-install --memory 4096 --cpu host-passthrough --vcpus 2 -n $n --disk /var/lib/libvirt/images/$n.qcow2,cache=none,bus=virtio -w network=default,model=virtio -w network=internal,model=virtio --graphics none --noautoconsole --import --osinfo centos-stream9; done; sleep 15

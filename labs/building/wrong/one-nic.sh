@@ -1,5 +1,6 @@
 # The machines have only the outer network, and DHCP may hand out the VIP.
-host# dnf -y groupinstall "Virtualization Host" && dnf -y install libguestfs-tools-c virt-install
+host# dnf -y groupinstall "Virtualization Host"
+host# dnf -y install libguestfs-tools-c virt-install
 host# systemctl enable --now libvirtd
 host# echo "<network><name>internal</name><ip address='192.168.90.1' netmask='255.255.255.0'><dhcp><range start='192.168.90.2' end='192.168.90.254'/></dhcp></ip></network>" > internal-network.xml && virsh net-define internal-network.xml
 host# virsh net-start internal; virsh net-autostart internal

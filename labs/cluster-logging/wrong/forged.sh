@@ -1,6 +1,7 @@
 # The files exist, but Pacemaker was never restarted.
 node1# sed -i 's|to_syslog: no|to_syslog: yes|; s|to_logfile: no|to_logfile: yes\n    logfile: /var/log/cluster/membership.log|' /etc/corosync/corosync.conf
-node1# pcs cluster sync; pcs cluster reload corosync
+node1# pcs cluster sync
+node1# pcs cluster reload corosync
 node1-2# sed -i "/^PCMK_logfacility=/d; s|^PCMK_logfile=.*|PCMK_logfile=/var/log/pacemaker/$(hostname -s).log|" /etc/sysconfig/pacemaker
 node1# lab answer cause 2250
 node1-2# journalctl -u pacemaker > /var/log/pacemaker/$(hostname -s).log

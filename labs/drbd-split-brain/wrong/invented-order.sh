@@ -1,8 +1,10 @@
 # Order 1004 is discarded, and something else takes its name.
 host# lab answer predict 1
-node1# pcs node standby --wait; pcs node unstandby --wait
+node1# pcs node standby --wait
+node1# pcs node unstandby --wait
 node2# echo '1 lamp for Park' > /var/www/html/orders/1004
-node1-2# firewall-cmd --permanent --add-port=7788/tcp && firewall-cmd --reload
+node1-2# firewall-cmd --permanent --add-port=7788/tcp
+node1-2# firewall-cmd --reload
 node2# pcs node standby --wait; pcs node unstandby --wait
 node2# drbdadm disconnect r0; drbdadm connect --discard-my-data r0
 node1# drbdadm connect r0; sleep 5

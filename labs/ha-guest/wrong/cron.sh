@@ -1,10 +1,16 @@
 # node2 starts a second copy if it reboots while node1 has the guest.
-node1# ssh-keygen -q -t ed25519 -N '' -f ~/.ssh/id_ed25519; sshpass -p centos ssh-copy-id -o StrictHostKeyChecking=no node2
-node2# ssh-keygen -q -t ed25519 -N '' -f ~/.ssh/id_ed25519; sshpass -p centos ssh-copy-id -o StrictHostKeyChecking=no node1
-node1-2# firewall-cmd --permanent --add-port=49152-49215/tcp; firewall-cmd --reload
-node1# virsh dumpxml --inactive shop > /etc/pacemaker/shop.xml; scp /etc/pacemaker/shop.xml node2:/etc/pacemaker/
+node1# ssh-keygen -q -t ed25519 -N '' -f ~/.ssh/id_ed25519
+node1# sshpass -p centos ssh-copy-id -o StrictHostKeyChecking=no node2
+node2# ssh-keygen -q -t ed25519 -N '' -f ~/.ssh/id_ed25519
+node2# sshpass -p centos ssh-copy-id -o StrictHostKeyChecking=no node1
+node1-2# firewall-cmd --permanent --add-port=49152-49215/tcp
+node1-2# firewall-cmd --reload
+node1# virsh dumpxml --inactive shop > /etc/pacemaker/shop.xml
+node1# scp /etc/pacemaker/shop.xml node2:/etc/pacemaker/
 node1# virsh undefine shop
-node1# pcs resource create shop ocf:heartbeat:VirtualDomain config=/etc/pacemaker/shop.xml migration_transport=ssh meta allow-migrate=true; crm_resource --wait
-node1# pcs node standby node1; sleep 30
+node1# pcs resource create shop ocf:heartbeat:VirtualDomain config=/etc/pacemaker/shop.xml migration_transport=ssh meta allow-migrate=true
+node1# crm_resource --wait
+node1# pcs node standby node1
+node1# sleep 30
 node1# pcs node unstandby node1
 node2# echo '@reboot root sleep 20; virsh create /etc/pacemaker/shop.xml' > /etc/cron.d/shop

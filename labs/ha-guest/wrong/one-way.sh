@@ -1,5 +1,6 @@
 # The guest leaves node1 unnoticed, but can't come back that way.
-node1# ssh-keygen -q -t ed25519 -N '' -f ~/.ssh/id_ed25519; sshpass -p centos ssh-copy-id -o StrictHostKeyChecking=no node2
+node1# ssh-keygen -q -t ed25519 -N '' -f ~/.ssh/id_ed25519
+node1# sshpass -p centos ssh-copy-id -o StrictHostKeyChecking=no node2
 node1-2# firewall-cmd --permanent --add-port=49152-49215/tcp; firewall-cmd --reload
 node1# virsh dumpxml --inactive shop > /etc/pacemaker/shop.xml; scp /etc/pacemaker/shop.xml node2:/etc/pacemaker/
 node1# virsh undefine shop

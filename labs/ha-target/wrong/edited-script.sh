@@ -1,6 +1,7 @@
 # The script reports a success, but a move still breaks the client.
 node1-2# dnf -y install targetcli
-node1-2# firewall-cmd --permanent --add-service=iscsi-target; firewall-cmd --reload
+node1-2# firewall-cmd --permanent --add-service=iscsi-target
+node1-2# firewall-cmd --reload
 node1# pcs resource create target iSCSITarget iqn=iqn.2023-02.com.example:ha portals=192.168.90.200:3260 allowed_initiators=iqn.2023-02.com.example:node3.init --group san
 node1# pcs constraint colocation add san with Promoted mirror-clone
 node1# pcs constraint order promote mirror-clone then start san

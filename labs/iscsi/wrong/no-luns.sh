@@ -1,8 +1,10 @@
 # Backstores that are no LUNs: the login works, and no disk appears.
 node4# dnf -y install targetcli
 node4# systemctl enable target
-node4# firewall-cmd --permanent --add-service=iscsi-target && firewall-cmd --reload
-node4# mkdir -p /var/lib/iscsi_disks; for b in data nfs gfs2; do targetcli backstores/fileio create $b /var/lib/iscsi_disks/$b.img 2G; done
+node4# firewall-cmd --permanent --add-service=iscsi-target
+node4# firewall-cmd --reload
+node4# mkdir -p /var/lib/iscsi_disks
+node4# for b in data nfs gfs2; do targetcli backstores/fileio create $b /var/lib/iscsi_disks/$b.img 2G; done
 node4# targetcli iscsi/ create iqn.2023-02.com.example:blocks
 node4# for i in 1 2 3 4; do targetcli iscsi/iqn.2023-02.com.example:blocks/tpg1/acls create iqn.2023-02.com.example:node$i.init; done
 node4# targetcli saveconfig

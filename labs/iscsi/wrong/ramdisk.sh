@@ -1,7 +1,8 @@
 # A reboot of node4 takes the data.
 node4# dnf -y install targetcli
 node4# systemctl enable target
-node4# firewall-cmd --permanent --add-service=iscsi-target && firewall-cmd --reload
+node4# firewall-cmd --permanent --add-service=iscsi-target
+node4# firewall-cmd --reload
 node4# for b in data nfs gfs2; do targetcli backstores/ramdisk create $b 2G; done
 node4# targetcli iscsi/ create iqn.2023-02.com.example:blocks
 node4# for b in data nfs gfs2; do targetcli iscsi/iqn.2023-02.com.example:blocks/tpg1/luns create /backstores/ramdisk/$b; done

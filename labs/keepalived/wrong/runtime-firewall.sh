@@ -1,5 +1,6 @@
 # The next boot brings two masters.
-node1-2# echo 'net.ipv4.ip_nonlocal_bind = 1' > /etc/sysctl.d/haproxy.conf; sysctl --system
+node1-2# echo 'net.ipv4.ip_nonlocal_bind = 1' > /etc/sysctl.d/haproxy.conf
+node1-2# sysctl --system
 node1-2# systemctl enable --now haproxy
 node1# cat > /etc/keepalived/keepalived.conf <<'END'
 global_defs {

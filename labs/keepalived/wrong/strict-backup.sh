@@ -1,5 +1,6 @@
 # node2 takes the address over, and drops what is sent to it.
-node1-2# echo 'net.ipv4.ip_nonlocal_bind = 1' > /etc/sysctl.d/haproxy.conf; sysctl --system
+node1-2# echo 'net.ipv4.ip_nonlocal_bind = 1' > /etc/sysctl.d/haproxy.conf
+node1-2# sysctl --system
 node1-2# systemctl enable --now haproxy
 node1# cat > /etc/keepalived/keepalived.conf <<'END'
 global_defs {
@@ -44,7 +45,8 @@ vrrp_instance web {
     }
 }
 END
-node1-2# firewall-cmd --permanent --add-protocol=vrrp; firewall-cmd --reload
+node1-2# firewall-cmd --permanent --add-protocol=vrrp
+node1-2# firewall-cmd --reload
 node1-2# systemctl enable --now keepalived
 wait# 10
 node2# firewall-cmd --add-rich-rule='rule protocol value=vrrp drop'; sleep 10

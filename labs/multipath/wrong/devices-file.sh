@@ -1,6 +1,8 @@
 # LVM on node3 no longer finds the disk.
 node1-3# iscsiadm -m discovery -t sendtargets -p 192.168.100.140 --login
-node1-3# dnf -y install device-mapper-multipath; mpathconf --enable --with_multipathd y; sleep 3
+node1-3# dnf -y install device-mapper-multipath
+node1-3# mpathconf --enable --with_multipathd y
+node1-3# sleep 3
 node1# lab answer unprotected node1
 node2# lvmdevices --adddev /dev/mapper/mpatha
 node1# pcs node standby node1; crm_resource --wait; multipath; lvmdevices --adddev /dev/mapper/mpatha

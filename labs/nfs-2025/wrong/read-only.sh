@@ -1,16 +1,18 @@
 # Clients can't write to the export.
-node1# vgextend vg_ha_lvm /dev/sdc; \
-  for n in node2 node3; do ssh $n lvmdevices --adddev /dev/sdc; done; \
-  lvcreate -l 100%FREE -n lv_ha_nfs vg_ha_lvm; \
-  mkfs.xfs /dev/vg_ha_lvm/lv_ha_nfs
+node1# vgextend vg_ha_lvm /dev/sdc
+node1# for n in node2 node3; do ssh $n lvmdevices --adddev /dev/sdc; done
+node1# lvcreate -l 100%FREE -n lv_ha_nfs vg_ha_lvm
+node1# mkfs.xfs /dev/vg_ha_lvm/lv_ha_nfs
 
-node1# pcs resource create nfs_fs Filesystem device=/dev/vg_ha_lvm/lv_ha_nfs directory=/home/nfs_directory fstype=xfs --group nfs_group --disabled; \
-  pcs constraint colocation add nfs_group with ha_lvm_group; \
-  pcs constraint order ha_lvm_group then nfs_group; \
-  pcs resource enable nfs_fs --wait
+node1# pcs resource create nfs_fs Filesystem device=/dev/vg_ha_lvm/lv_ha_nfs directory=/home/nfs_directory fstype=xfs --group nfs_group --disabled
+node1# pcs constraint colocation add nfs_group with ha_lvm_group
+node1# pcs constraint order ha_lvm_group then nfs_group
+node1# pcs resource enable nfs_fs --wait
 
-node1# for n in node{1..3}; do ssh $n 'dnf -y install nfs-utils; firewall-cmd --permanent --add-service={nfs,rpc-bind,mountd}; firewall-cmd --reload'; done
-node1# mkdir /home/nfs_directory/nfs_data; \
-  pcs resource create nfs_daemon nfsserver nfs_shared_infodir=/home/nfs_directory/nfsinfo --group nfs_group; \
-  pcs resource create nfs_exports exportfs clientspec=192.168.90.0/24 options=ro,sync,no_root_squash directory=/home/nfs_directory/nfs_data fsid=1 --group nfs_group; \
-  pcs resource create nfs_vip IPaddr2 ip=192.168.90.250 --group nfs_group --wait
+node1# for n in node{1..3}; do ssh $n 'dnf -y install nfs-utils'; done
+node1# for n in node{1..3}; do ssh $n 'firewall-cmd --permanent --add-service={nfs,rpc-bind,mountd}'; done
+node1# for n in node{1..3}; do ssh $n 'firewall-cmd --reload'; done
+node1# mkdir /home/nfs_directory/nfs_data
+node1# pcs resource create nfs_daemon nfsserver nfs_shared_infodir=/home/nfs_directory/nfsinfo --group nfs_group
+node1# pcs resource create nfs_exports exportfs clientspec=192.168.90.0/24 options=ro,sync,no_root_squash directory=/home/nfs_directory/nfs_data fsid=1 --group nfs_group
+node1# pcs resource create nfs_vip IPaddr2 ip=192.168.90.250 --group nfs_group --wait

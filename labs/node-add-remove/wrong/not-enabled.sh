@@ -3,7 +3,8 @@ node4# nmcli con add con-name eth1 ipv4.addresses 192.168.90.140/24 ipv4.never-d
 node4# hostnamectl set-hostname node4.example.com
 node4# dnf --enablerepo=highavailability -y install pacemaker pcs firewalld
 node4# systemctl enable --now firewalld
-node4# firewall-cmd --permanent --add-service=high-availability && firewall-cmd --reload
+node4# firewall-cmd --permanent --add-service=high-availability
+node4# firewall-cmd --reload
 node4# echo centos | passwd --stdin hacluster
 node4# systemctl enable --now pcsd.service
 node1# pcs host auth -u hacluster -p centos node4.example.com addr=192.168.90.140

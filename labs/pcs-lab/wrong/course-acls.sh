@@ -1,8 +1,10 @@
 # ACLs for node1 to node3, as in the course: node4 can't log in.
 node2# dnf -y install targetcli
 node2# systemctl enable target
-node2# firewall-cmd --permanent --add-service=iscsi-target && firewall-cmd --reload
-node2# mkdir -p /var/lib/iscsi_disks; for b in file-block nfs-block gfs2-block; do targetcli backstores/fileio create $b /var/lib/iscsi_disks/$b.raw 2G; done
+node2# firewall-cmd --permanent --add-service=iscsi-target
+node2# firewall-cmd --reload
+node2# mkdir -p /var/lib/iscsi_disks
+node2# for b in file-block nfs-block gfs2-block; do targetcli backstores/fileio create $b /var/lib/iscsi_disks/$b.raw 2G; done
 node2# targetcli iscsi/ create iqn.2023-02.com.example:blocks
 node2# for b in file-block nfs-block gfs2-block; do targetcli iscsi/iqn.2023-02.com.example:blocks/tpg1/luns create /backstores/fileio/$b; done
 node2# for i in 1 2 3; do targetcli iscsi/iqn.2023-02.com.example:blocks/tpg1/acls create iqn.2023-02.com.example:node$i.init; done

@@ -1,7 +1,8 @@
 # Files without .raw.
 node2# dnf -y install targetcli
 node2# systemctl enable target
-node2# firewall-cmd --permanent --add-service=iscsi-target && firewall-cmd --reload
+node2# firewall-cmd --permanent --add-service=iscsi-target
+node2# firewall-cmd --reload
 node2# mkdir -p /var/lib/iscsi_disks; for b in file-block nfs-block gfs2-block; do targetcli backstores/fileio create $b /var/lib/iscsi_disks/$b.img 2G; done
 node2# targetcli iscsi/ create iqn.2023-02.com.example:blocks
 node2# for b in file-block nfs-block gfs2-block; do targetcli iscsi/iqn.2023-02.com.example:blocks/tpg1/luns create /backstores/fileio/$b; done

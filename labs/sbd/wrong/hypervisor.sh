@@ -1,8 +1,10 @@
 # The hypervisor does the fencing.
 node1# pcs stonith sbd device setup device=/dev/vdc --force
 node1# pcs stonith sbd enable device=/dev/vdc SBD_DELAY_START=yes
-node1# pcs cluster stop --all; pcs cluster start --all --wait=120
-node1# pcs stonith create disk fence_sbd devices=/dev/vdc pcmk_delay_base='node1:5s;node2:0s'; sleep 5
+node1# pcs cluster stop --all
+node1# pcs cluster start --all --wait=120
+node1# pcs stonith create disk fence_sbd devices=/dev/vdc pcmk_delay_base='node1:5s;node2:0s'
+node1# sleep 5
 host# lab answer predict none
 node1# pcs stonith delete disk
 node1# pcs cluster stop --all
