@@ -16,7 +16,18 @@ const isSlow = ({ behaviour: is, after }: Check) =>
   Boolean(after) ||
   Boolean(
     is &&
-      !(is.running ?? is.works ?? is.mayRun ?? is.servedAt ?? is.startsBefore ?? is.state ?? is.keeps ?? is.reviewed),
+      !(
+        is.running ??
+        is.works ??
+        is.mayRun ??
+        is.servedAt ??
+        is.reachable ??
+        is.exports ??
+        is.startsBefore ??
+        is.state ??
+        is.keeps ??
+        is.reviewed
+      ),
   );
 
 export const isCostly = (check: Check | Trial): boolean => !('behaviour' in check) || isSlow(check);

@@ -62,6 +62,34 @@ const puzzle = z.strictObject({
   }),
 });
 
+const takeover = z.strictObject({
+  resource,
+  on: field(z.union([machineReference, list(machineReference, 1)]), {
+    en: 'A node, a list of nodes, or all.',
+    ko: '노드 하나, 노드 목록 또는 all입니다.',
+  }),
+  only: optional(z.boolean(), {
+    en: 'The service must not come to run on any other node.',
+    ko: '그 밖의 노드에서는 서비스가 실행되지 않아야 합니다.',
+  }),
+});
+
+const share = z.strictObject({
+  machine: anyMachine,
+  directory: field(expression, {
+    en: 'The exported directory. `*` stands for any text.',
+    ko: '내보내는 디렉터리입니다. `*`는 임의의 글을 대신합니다.',
+  }),
+  to: field(expression, {
+    en: "The clients' network, such as 192.168.90.0/24.",
+    ko: '192.168.90.0/24 같은 클라이언트 네트워크입니다.',
+  }),
+  writable: optional(z.boolean(), {
+    en: 'Whether the export allows writing. By default, either passes.',
+    ko: '쓰기를 허용해야 하는지 여부입니다. 생략하면 어느 쪽이든 통과합니다.',
+  }),
+});
+
 export const allowance = z.strictObject({
   mayChange: optional(list(expression.check(z.minLength(1))), {
     en: '`file PATH` lets the data there change. In format 12, also the settings that may change: those whose subject and key, as `quorate run --effects` prints them, contain one of these texts as whole words. `*` stands for any part of a word. For a ban, the text must have the word banned.',
@@ -112,7 +140,7 @@ export const behaviour = z.strictObject({
     en: 'No location constraint, standby or maintenance keeps the cluster from moving a resource to a node.',
     ko: '위치 제약 조건, 스탠바이, 유지보수 모드가 리소스를 그 노드로 옮기는 것을 막지 않습니다.',
   }),
-  takesOver: optional(z.strictObject({ resource, on: anyMachine }), {
+  takesOver: optional(takeover, {
     en: 'A node, or all, can take over: the service is put there in a copy, and a client is served.',
     ko: '노드 하나 또는 all이 서비스를 넘겨받을 수 있습니다. 복사본에서 서비스를 그 노드로 옮기고 클라이언트가 응답을 받는지 확인합니다.',
   }),
@@ -130,10 +158,22 @@ export const behaviour = z.strictObject({
       ko: '머신의 클라이언트가 주소에서 응답을 받습니다.',
     },
   ),
+  reachable: optional(resource, {
+    en: 'This server answers at a virtual IP that moves with it, for each machine of that network outside the cluster.',
+    ko: '이 서버가 함께 이동하는 가상 IP에서, 그 네트워크에 있는 클러스터 밖의 모든 머신에 응답합니다.',
+  }),
+  exports: optional(share, {
+    en: 'An NFS server exports a directory to a whole network, and to no address outside it.',
+    ko: 'NFS 서버가 디렉터리를 네트워크 전체에 내보내고, 그 밖의 주소에는 내보내지 않습니다.',
+  }),
   admits: optional(
     z.strictObject({
       machine: anyMachine,
-      from: field(expression, { en: "The client's IP address.", ko: '클라이언트의 IP 주소입니다.' }),
+      from: field(expression, {
+        en: "The client's IP address, or a whole network such as 192.168.90.0/24.",
+        ko: '클라이언트의 IP 주소, 또는 192.168.90.0/24 같은 네트워크 전체입니다.',
+      }),
+      only: optional(z.boolean(), { en: 'Other addresses must be refused.', ko: '그 밖의 주소는 거부해야 합니다.' }),
       port: field(z.int().check(z.minimum(1), z.maximum(65_535)), { en: 'A TCP port.', ko: 'TCP 포트입니다.' }),
     }),
     {

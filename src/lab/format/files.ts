@@ -6,6 +6,8 @@ import { LIMITS } from './limits';
 import { FILES } from './mistakes';
 import { LabError, lineAt, problemIn } from './problem';
 
+export const REQUIREMENTS_FILE = 'wrong/requirements.yaml';
+
 /** The files of a lab by path (`lab.yaml`, `wrong/forgot-hosts.sh`). Binary files are `data:` URLs. */
 export type LabFiles = Readonly<Record<string, string>>;
 

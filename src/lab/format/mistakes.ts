@@ -310,6 +310,11 @@ export const FIELDS = {
       ko: ['shows는 주소가 URL일 때만 쓸 수 있습니다.', '주소를 http://로 시작하거나 shows를 지웁니다.'],
       en: ['shows needs a URL', 'begin the address with http://, or take out shows'],
     }),
+  notNetwork: (text: string) =>
+    say({
+      ko: [`IPv4 네트워크가 아닙니다: ${text}`, '192.168.90.0/24처럼 씁니다.'],
+      en: [`${text} is not an IPv4 network`, 'write it like 192.168.90.0/24'],
+    }),
   outageFirst: () =>
     say({
       ko: ['fence-outage 장애는 첫째에 쓸 수 없습니다.', '펜싱을 일으키는 장애를 먼저 씁니다.'],

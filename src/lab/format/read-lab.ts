@@ -10,6 +10,7 @@ import { LIMITS } from './limits';
 import { FIELDS, FILES } from './mistakes';
 import type { Lab } from './model';
 import { LabError, type Problem, problemIn } from './problem';
+import { boundaryProblems } from './reading/boundary-checks';
 import { ALL_TEXTS, doubtsOf, TEXTS } from './reading/doubts';
 import { notationProblems } from './reading/newer-notation';
 import { shaped } from './reading/shape';
@@ -101,7 +102,11 @@ function assemble(name: string | null, files: LabFiles, seed: number, problems: 
   const file = shapedFile(source, values);
   if (name !== null && !name.includes('@') && name !== file.id)
     problems.push(source.problem(['id'], FIELDS.folder(file.id, name)));
-  problems.push(...topologyProblems(file, source), ...notationProblems(file, source));
+  problems.push(
+    ...topologyProblems(file, source),
+    ...notationProblems(file, source),
+    ...boundaryProblems(file, source),
+  );
   const student = { seed, readFor: (other: number) => readLab(name, files, other, release) };
   const lab = assembleLab({ name, file, files, source, variables, values, scripts, student, release }, problems);
   problems.push(...stepProblems(lab));

@@ -2,11 +2,13 @@
 import { forkOf } from '../../analysis/stress/baseline';
 import { injectFault } from '../../faults/inject';
 import { entryOf } from '../../kernel/records';
+import { parseCidr } from '../../network/addresses';
 import { syncAll } from '../../storage/cache';
 import type { Machine } from '../../world/machine';
 import type { World } from '../../world/world';
 import type { Behaviour } from '../format/model';
 import type { Failure } from './failure';
+import { networkSamples } from './network-samples';
 import { tryConnection } from './trial-connection';
 
 type Connection = NonNullable<Behaviour['admits']>;
@@ -52,12 +54,35 @@ function connectionFailure({ machine, from, port }: Connection, world: World, se
   return { reason: { ko, en: `${from} can't connect to port ${port}/tcp of ${machine}.` } };
 }
 
+function networkFailure(connection: Connection, world: World, server?: Machine): Failure | null {
+  const { machine, from, port, only } = connection;
+  const network = parseCidr(from.includes('/') ? from : `${from}/32`);
+  if (!server || !network || (!only && !from.includes('/'))) return connectionFailure(connection, world, server);
+
+  const { firewall, tables, nics } = server.network;
+  const { inside, outside } = networkSamples(network, JSON.stringify([firewall, tables]));
+  const own = nics.flatMap(({ addresses }) => addresses.map(({ address }) => address));
+
+  for (const address of inside.filter((each) => !own.includes(each))) {
+    const failure = connectionFailure({ ...connection, from: address }, world, server);
+    if (failure) return failure;
+  }
+
+  const isAdmitted = (address: string) =>
+    !own.includes(address) && tryConnection(world, server, address, port) === 'connected';
+  const outsider = only && outside.find(isAdmitted);
+  if (!outsider) return null;
+
+  const ko = `${from} 밖의 ${outsider}에서도 ${machine}의 ${port}/tcp 포트에 연결할 수 있습니다.`;
+  return { reason: { ko, en: `${outsider} can connect to port ${port}/tcp of ${machine}, but is outside ${from}.` } };
+}
+
 export async function admissionFailure(connection: Connection, world: World): Promise<Failure | null> {
   const server = entryOf(world.machines, connection.machine);
-  const present = connectionFailure(connection, world, server);
+  const present = networkFailure(connection, world, server);
   if (present || !server) return present;
 
-  const later = connectionFailure(connection, world, await afterBoot(world, server));
+  const later = networkFailure(connection, world, await afterBoot(world, server));
   if (!later) return null;
   const reason = { ko: `복사본을 재부팅하면 ${later.reason.ko}`, en: `After a reboot in a copy, ${later.reason.en}` };
   return { ...later, reason, isLasting: true };

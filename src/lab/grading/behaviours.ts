@@ -44,6 +44,9 @@ export async function behaviourFailure(
   if (behaviour.takesOver) return takesOver(withMachines(behaviour.takesOver, world), world, ruleset, pause);
   if (behaviour.keeps) return (await import('./kept')).keptFailure(behaviour.keeps, world);
   if (behaviour.servedAt) return servedAt(behaviour.servedAt, world);
+  if (behaviour.reachable) return (await import('./reachable')).reachFailure(behaviour.reachable, world);
+  if (behaviour.exports)
+    return (await import('./exported')).exportFailure(withMachines(behaviour.exports, world), world);
   if (behaviour.admits)
     return (await import('./admits')).admissionFailure(withMachines(behaviour.admits, world), world);
   if (behaviour.startsBefore) return ordered(behaviour.startsBefore, world);
@@ -165,15 +168,24 @@ async function mayRun({ resource, on }: Of<'mayRun'>, world: World): Promise<Fai
 }
 
 async function takesOver(
-  { resource, on }: Of<'takesOver'>,
+  { resource, on, only }: Of<'takesOver'>,
   world: World,
   ruleset: Ruleset,
   pause?: Pause,
 ): Promise<Failure | null> {
   const { cluster } = findResources(world, resource) ?? {};
   if (!cluster) return noResource(resource);
-  const { takeoverFailure } = await import('./takeover');
-  for (const machine of on === 'all' ? cluster.nodes.map((node) => node.machine.name) : [on]) {
+
+  const { exclusionFailure, takeoverFailure } = await import('./takeover');
+  const all = cluster.nodes.map((node) => node.machine.name);
+  const wanted = on === 'all' ? all : [on].flat();
+
+  for (const machine of only ? all.filter((name) => !wanted.includes(name)) : []) {
+    const failed = await exclusionFailure(resource, machine, world, ruleset, pause);
+    if (failed) return failed;
+  }
+
+  for (const machine of wanted) {
     const failed =
       (await mayRun({ resource, on: machine }, world)) ??
       (await takeoverFailure(resource, machine, world, ruleset, pause));

@@ -1,11 +1,14 @@
+import { restrictionCauses } from '../../analysis/diagnosis/placement';
 import { findResources } from '../../analysis/facts/primitives';
 import type { Ruleset } from '../../analysis/ruleset';
 import { baselineOf } from '../../analysis/stress/baseline';
 import { symptomText } from '../../analysis/stress/messages';
 import { isServed, type Takeover, tryTakeover } from '../../analysis/stress/takeover';
 import type { Pause } from '../../kernel/runtime';
+import { INFINITY } from '../../pacemaker/scheduler/model/score';
 import { joined, type Translated } from '../../text/translated';
 import type { World } from '../../world/world';
+import { preferenceOf } from '../expressions/constraints';
 import type { Failure } from './failure';
 
 /** What was seen in a takeover that failed. */
@@ -23,6 +26,9 @@ export function takeoverText(service: string, { machine, outcome, symptoms: [sym
   return symptom && symptom.kind !== 'rule' ? joined(tried, symptomText(symptom)) : tried;
 }
 
+const servicesOf = (selector: string, world: World) =>
+  new Set(findResources(world, selector)?.primitives.map(({ id, parents }) => parents[0] ?? id));
+
 /** Puts each service that a selector names on a machine, in a copy. Null if their clients are served there. */
 export async function takeoverFailure(
   selector: string,
@@ -32,8 +38,7 @@ export async function takeoverFailure(
   pause?: Pause,
 ): Promise<Failure | null> {
   const baseline = await baselineOf(world, ruleset);
-  const services = findResources(world, selector)?.primitives.map(({ id, parents }) => parents[0] ?? id);
-  for (const service of new Set(services)) {
+  for (const service of servicesOf(selector, world)) {
     const takeover = await tryTakeover(baseline, service, machine, pause);
     if (isServed(takeover)) continue;
     return {
@@ -45,6 +50,35 @@ export async function takeoverFailure(
       // The copy has settled before the trial.
       isLasting: true,
     };
+  }
+  return null;
+}
+
+/** Tries to put each service that a selector names on a machine, in a copy. Null if none comes to run there. */
+export async function exclusionFailure(
+  selector: string,
+  machine: string,
+  world: World,
+  ruleset: Ruleset,
+  pause?: Pause,
+): Promise<Failure | null> {
+  for (const service of servicesOf(selector, world)) {
+    if (preferenceOf(world, machine, service) <= -INFINITY) continue;
+
+    const takeover = await tryTakeover(await baselineOf(world, ruleset), service, machine, pause);
+    if (takeover.moved) {
+      const ko = `복사본에서 시험한 결과 ${service} 서비스가 ${machine} 노드에서도 실행됩니다.`;
+      return { reason: { ko, en: `In a copy of the cluster, ${service} also ran on ${machine}.` }, isLasting: true };
+    }
+
+    const isResting = restrictionCauses(world, service, machine).some(({ kind }) =>
+      ['standby', 'unmanaged'].includes(kind),
+    );
+    if (takeover.outcome === 'offline' || isResting) {
+      const ko = `${machine} 노드가 지금은 리소스를 받지 않아 ${service} 서비스의 배치를 시험할 수 없습니다.`;
+      const en = `${machine} takes no resources now, so it is unknown whether ${service} stays off it.`;
+      return { reason: { ko, en }, isUntried: true };
+    }
   }
   return null;
 }

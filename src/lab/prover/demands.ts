@@ -5,6 +5,7 @@ export const DEMANDS = [
   'expressions',
   'omission',
   'near-miss',
+  'requirement',
   'hints',
   'exam',
   'offer',

@@ -31,6 +31,8 @@ import { PROOFS } from './messages';
 import { MUTANT_KINDS, type MutantKind } from './mutants/mutant';
 import { proveMutants } from './mutants/prove';
 import { aftermath, type Failed, failedTrial, play } from './play';
+import { proveRequirement } from './requirements/prove';
+import { type Requirement, requirementsOf } from './requirements/read';
 import { failures } from './review';
 import { situationOf } from './situation';
 import { isUnchecked } from './unchecked';
@@ -72,6 +74,7 @@ export async function prove(
     () => prover.hints(prover.start, { ko: '시작 상태', en: 'the start' }),
     ...lab.solutions.flatMap((solution) => prover.partsOf(solution)),
     ...(log.wants('near-miss', 'hints') ? lab.nearMisses : []).map((script) => () => prover.nearMiss(script, options)),
+    ...(log.wants('requirement') ? requirementsOf(lab) : []).map((each) => () => prover.requirement(each)),
     ...MUTANT_KINDS.filter((kind) => log.wants(kind)).map((kind) => () => prover.mutants(kind, options)),
     ...(isChoiceOpen && log.wants('tools') ? lab.solutions : []).map((script) => () => prover.withCurrentTools(script)),
     ...(log.wants('variables') ? otherSeeds(lab.variables, seed) : []).map((other) => async () => {
@@ -163,7 +166,7 @@ class Prover {
       ...(log.wants('offer') ? [passed((_end, states) => this.#offer(solution, states))] : []),
       ...(log.wants('symptom') ? [passed((end) => this.#symptoms(end))] : []),
     ];
-    return dependent.length > 0 || log.wants('solution', ...MUTANT_KINDS)
+    return dependent.length > 0 || log.wants('solution', 'requirement', ...MUTANT_KINDS)
       ? [() => this.solution(solution), ...dependent]
       : [];
   }
@@ -288,6 +291,14 @@ class Prover {
     if (this.log.wants('near-miss')) await this.#refused(script, end, typos);
     const slip = { start: this.start, steps: script.steps, findRepair };
     await this.hints(end, { ko: `${file} 뒤의 상태`, en: file }, (...way) => followHintsAfter(slip, ...way));
+  }
+
+  async requirement(requirement: Requirement): Promise<void> {
+    const endOf = (attempt: Script) => {
+      const { world, played } = this.#afterCommonSteps(attempt);
+      return this.#after(world, { ...attempt, steps: attempt.steps.slice(played) });
+    };
+    this.log.add(await proveRequirement(requirement, this.lab, endOf));
   }
 
   /** A near miss often begins like the solution, and those steps needn't be played again. */

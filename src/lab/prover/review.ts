@@ -86,7 +86,8 @@ function machinesIn(behaviour: Behaviour | null): string[] {
     typeof fenceable === 'object' ? fenceable.node : fenceable,
     typeof running === 'object' ? running.on : undefined,
     mayRun?.on,
-    takesOver?.on,
+    ...[takesOver?.on].flat(),
+    behaviour?.exports?.machine,
     servedAt?.from,
     admits?.machine,
   ];

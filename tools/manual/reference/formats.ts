@@ -4,9 +4,10 @@ import { codes, page, table } from '../markdown';
 
 /** What a lab without the feature does, in an author's terms. The type demands a text for each new feature. */
 const WITHOUT: Readonly<Record<Feature, string>> = {
-  boundaryChecks: 'No check tries a whole network or set of nodes, and its outside.',
   provenHarm:
     '`unharmed` also fails for [certain changes and additions](checks.md#unharmed-in-format-12), even if they do no harm.',
+  boundaryChecks:
+    'There is no check `reachable` or `exports`. `admits` takes no network, `takesOver` no list, and neither has `only`.',
   taskChecks: 'Checks have neither `after` nor `unharmed`.',
   feasibleChecks:
     'Two mistakes are accepted: `servedAt.shows` without a URL, which is ignored, and a `withstands` that begins with `fence-outage`, which fails.',

@@ -26,6 +26,8 @@ const BEHAVIOURS = Object.keys({
   mayRun: true,
   takesOver: true,
   servedAt: true,
+  reachable: true,
+  exports: true,
   admits: true,
   startsBefore: true,
   state: true,
@@ -87,7 +89,7 @@ export class Compiler {
       if (topics.indexOf(id) < at) this.#note(['topics', at, 'id'], FIELDS.sameId(id));
     const isBehavioural = (check: CheckFile) => BEHAVIOURS.some((name) => check[name] !== undefined);
     // A closed port before anything listens on it has no diagnosis, and neither has a missing value.
-    const hasDiagnosis = (check: CheckFile) => isBehavioural(check) && !check.admits && !check.state;
+    const hasDiagnosis = (check: CheckFile) => isBehavioural(check) && !check.admits && !check.exports && !check.state;
     // Where hints are optional, the diagnosis stands in for them only if it covers every goal.
     const isDiagnosable =
       file.goals.some(({ checks }) => checks?.some(isBehavioural)) &&

@@ -1,6 +1,6 @@
 import { isLanguage } from '../../../text/translated';
 import { CHALLENGE_TEXTS } from '../challenge';
-import { isSource } from '../files';
+import { isSource, REQUIREMENTS_FILE } from '../files';
 import { isTranslatedField } from '../languages';
 import { FIELDS, FILES, HINTS, unknown } from '../mistakes';
 import type { Lab } from '../model';
@@ -74,7 +74,12 @@ function ofHints({ goals, hints, locked, gradeAfterRestart, features }: Lab, sou
 
 function ofScripts({ files, before, solutions, nearMisses, handouts }: Lab): Problem[] {
   const scripts = [...solutions, ...nearMisses];
-  const used = [before?.file, ...scripts.map(({ file }) => file), ...handouts.map(({ from }) => from)];
+  const used = [
+    REQUIREMENTS_FILE,
+    before?.file,
+    ...scripts.map(({ file }) => file),
+    ...handouts.map(({ from }) => from),
+  ];
   return [
     ...scripts.filter(({ steps }) => steps.length === 0).map(({ file }) => problemIn(file, FILES.empty())),
     ...Object.keys(files)
