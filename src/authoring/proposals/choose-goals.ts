@@ -2,10 +2,10 @@ import { groupBy } from '../../kernel/group';
 import { weakMemoize } from '../../kernel/memoize';
 import type { Goal } from '../../lab/format/model';
 import { weaknessesLeft } from '../../lab/grading/weaknesses';
-import { excuseFor } from '../../lab/prover/inessential';
 import { changedEffect, newWeakness } from '../../lab/prover/mutants/effects';
 import { harmfulEdits } from '../../lab/prover/mutants/harms';
 import { droppedOptions } from '../../lab/prover/mutants/options';
+import { commandOmissions, stepOmission } from '../../lab/prover/omissions/omission';
 import type { ScriptStep } from '../../simulation/scripts/script';
 import { joined } from '../../text/translated';
 import type { World } from '../../world/world';
@@ -77,12 +77,9 @@ export class GoalChooser {
     await this.#choosePurposes();
     const unnoticed: ScriptStep[] = [];
     const { states } = this.solved;
-    for (const [at, step] of this.steps.entries()) {
+    for (const at of this.steps.keys()) {
       onAttempt(at, attempts);
-      const later = this.steps.slice(at + 1);
-      if (await excuseFor(step, later, states[at] as World, states[at + 1] as World)) continue;
-      const omitted = await attemptOf(states.slice(0, at + 1), later);
-      if (!(await this.#cover(omitted, at))) unnoticed.push(step);
+      unnoticed.push(...(await this.#coverOmissions(at)));
     }
     for (const [index, { at, steps }] of edits.entries()) {
       onAttempt(this.steps.length + index, attempts);
@@ -98,6 +95,23 @@ export class GoalChooser {
     for (const choice of this.#choices) goals.push(await this.#finished(choice));
     goals.push(...stateGoals(this.state.demanded()));
     return { goals: goals.sort((one, other) => one.step - other.step || 0), unnoticed };
+  }
+
+  /** Sees to it that a goal needs the step `at`, and each command that it chains. Returns what none can need. */
+  async #coverOmissions(at: number): Promise<ScriptStep[]> {
+    const { states } = this.solved;
+    const cover = async (rest: readonly ScriptStep[]) =>
+      this.#cover(await attemptOf(states.slice(0, at + 1), rest), at);
+
+    const whole = stepOmission(this.steps, at, states);
+    if (await whole.excuse()) return [];
+    if (!(await cover(whole.rest))) return [whole.omitted];
+
+    const unnoticed: ScriptStep[] = [];
+    for (const { omitted, rest, excuse } of commandOmissions(this.steps, at, states))
+      if (!(await excuse()) && !(await cover(rest))) unnoticed.push(omitted);
+
+    return unnoticed;
   }
 
   /** Sees to it that a goal notices an attempt, which differs in the step `at`. False if none can. */

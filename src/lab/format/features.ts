@@ -61,6 +61,8 @@ const OF_PROOF = {
   provenVariants: 8,
   /** What a solution builds works at its end, and none of its lines is marked as failed. */
   workingSolutions: 12,
+  /** Each command of a chain is needed, and not only the line as a whole. */
+  everyCommand: 13,
 } as const;
 
 export const FIRST_FORMAT = { ...OF_GRADING, ...OF_PROOF };

@@ -22,11 +22,18 @@ export async function excuseFor(
   return null;
 }
 
-async function isInessential(step: ScriptStep, before: World, after: World): Promise<boolean> {
-  if (step.machine === 'wait' && isDirective(step, Object.keys(before.machines))) return true;
+export function isWait(step: ScriptStep, { machines }: World): boolean {
+  if (step.machine === 'wait' && isDirective(step, Object.keys(machines))) return true;
+
   const commands = readCommandLine(step.command).commands.map(textOf);
+  return commands.length > 0 && commands.every((text) => /^(sleep \d+|crm_resource --wait)$/.test(text));
+}
+
+async function isInessential(step: ScriptStep, before: World, after: World): Promise<boolean> {
   // An agent that is at work starts again in a copy of the world, so the comparison below can't excuse every wait.
-  if (commands.length > 0 && commands.every((text) => /^sleep \d+$/.test(text))) return true;
+  if (isWait(step, before)) return true;
+
+  const commands = readCommandLine(step.command).commands.map(textOf);
   if (commands.some((text) => CLEANUP.test(text)))
     return commands.every((text) => CLEANUP.test(text) || READ_ONLY_COMMAND.test(text));
   const idle = new Sandbox(before);

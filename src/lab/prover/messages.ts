@@ -112,9 +112,12 @@ export const PROOFS = {
     say({
       ko: [
         `이 명령을 빼도 모든 목표가 이루어집니다: ${command}`,
-        '그 효과를 확인하는 검사를 추가하거나 줄을 지웁니다.',
+        '그 효과를 확인하는 검사를 추가하거나 명령을 지웁니다. 예방 조치라면 윗줄에 "# 예방 조치: 이유"를 적습니다.',
       ],
-      en: [`every goal is met without: ${command}`, 'add a check of what it does, or take the line out'],
+      en: [
+        `every goal is met without: ${command}`,
+        'add a check of what it does, take it out, or write "# Precaution: REASON" above its line',
+      ],
     }),
   passes: () =>
     say({

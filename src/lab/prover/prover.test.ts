@@ -105,7 +105,7 @@ describe('a demand that came with format 2', () => {
   it('is a warning for an older lab', async () => {
     const found = await check('');
     expect([found.holds, failures(found)]).toEqual([true, []]);
-    expect(new Set(found.warnings.map(({ kind }) => kind))).toEqual(new Set(['review', 'hints', 'typo']));
+    expect(new Set(found.warnings.map(({ kind }) => kind))).toEqual(new Set(['review', 'hints', 'typo', 'omission']));
   });
 
   it('is an error for a lab that declares that format, or with strict', async () => {

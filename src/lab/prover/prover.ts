@@ -26,16 +26,15 @@ import { deadServices } from './dead-services';
 import { earlyExam } from './early-exam';
 import { type Finding, findingOf, type Observed, type Proof, ProofLog, type ProofOptions } from './finding';
 import { type FindRepair, followHints, followHintsAfter, promisesHints, type Way } from './follow-hints';
-import { excuseFor } from './inessential';
 import { PROOFS } from './messages';
 import { MUTANT_KINDS, type MutantKind } from './mutants/mutant';
 import { proveMutants } from './mutants/prove';
+import { proveOmissions } from './omissions/prove';
 import { aftermath, type Failed, failedTrial, play } from './play';
 import { proveRequirement } from './requirements/prove';
 import { type Requirement, requirementsOf } from './requirements/read';
 import { failures } from './review';
 import { situationOf } from './situation';
-import { isUnchecked } from './unchecked';
 
 export interface ProverOptions extends ProofOptions {
   readonly seed?: number;
@@ -52,7 +51,7 @@ export interface ProverOptions extends ProofOptions {
 
 /**
  * Proves that a lab is solvable and that its grading can fail: the solution meets every goal; doing nothing meets none;
- * leaving out any one step is noticed; near misses don't pass; from each of these, the hints lead to every goal; the exam
+ * leaving out any one command is noticed; near misses don't pass; from each of these, the hints lead to every goal; the exam
  * is survived; promised symptoms are seen; mutants of the solution are graded rightly; other students' values can be
  * solved too, and so can the lab with the current tools. Throws LabError for what can't be played.
  */
@@ -252,31 +251,20 @@ class Prover {
     );
   }
 
-  async #omission({ file, steps }: Script, at: number, states: readonly World[]): Promise<void> {
+  async #omission(script: Script, at: number, states: readonly World[]): Promise<void> {
+    const { lab, log } = this;
+    const { file, steps } = script;
     const step = steps[at] as ScriptStep;
-    const { line, command } = step;
-    const [before, after] = states.slice(at) as [World, World];
+    const { line } = step;
     // One line can stand for several machines.
     const on = steps.some((other) => other !== step && other.line === line) ? ` (${step.machine})` : '';
-    const end = await this.#afterPossible(before, { file, steps: steps.slice(at + 1) });
-    if (this.log.wants('omission')) {
-      const goals = ids((await grade(this.lab, end)).filter(({ verdict }) => verdict !== 'met'));
-      const excuse = goals.length === 0 ? await excuseFor(step, steps.slice(at + 1), before, after) : null;
-      if (goals.length === 0 && !excuse) goals.push(...(await this.#failedTrial(end)));
-      const subject = `${file}:${line}${on}`;
-      const finding = findingOf(
-        'omission',
-        {
-          en: excuse ? `${subject} ${excuse.en}` : `leaving out ${subject} is noticed`,
-          ko: excuse ? `${subject} 줄은 ${excuse.ko}` : `${subject} 줄을 빼면 알아챕니다`,
-        },
-        goals.length > 0 || excuse ? [] : [problemIn(file, PROOFS.unnoticed(command), line)],
-        { detail: excuse ? '' : `by ${goals.join(', ')}`, step: { file, line, command }, goals },
-      );
-      // An exempt step stays a warning, so that no proof is silent about what the lab doesn't check.
-      if (isUnchecked(this.lab, step)) this.log.advise(finding);
-      else this.log.add(finding);
-    }
+
+    const endOf = (rest: readonly ScriptStep[]) => this.#afterPossible(states[at] as World, { file, steps: rest });
+    const context = { lab, log, script, states, endOf, failedTrial: (world: World) => this.#failedTrial(world) };
+    const played = log.wants('omission') ? await proveOmissions(context, at, `${file}:${line}${on}`) : undefined;
+    if (!promisesHints(lab) || !log.wants('hints')) return;
+
+    const end = played ?? (await endOf(steps.slice(at + 1)));
     await this.hints(end, { ko: `${file}:${line}${on} 줄을 뺀 상태`, en: `${file} without line ${line}${on}` });
   }
 

@@ -37,6 +37,7 @@ const WITHOUT: Readonly<Record<Feature, string>> = {
   judgedClients: "`servedAt` doesn't demand that the service at the address [works](judge.md#when-a-service-works).",
   extendedFaults: 'Fewer faults are tried.',
   provenVariants: '[Mutants](proof.md#mutants) of the kinds `variant`, `option` and `weakening` may be graded wrongly.',
+  everyCommand: 'A line of a solution may chain a command that no goal needs.',
   workingSolutions: 'A solution may leave a service that doesn’t work, or a step marked `# FIXME`.',
   bothToolSets: 'A solution may fail with the current [tool set](../students/tool-sets.md).',
   examFollowsGoals: 'The exam may fail when the required goals are first met.',

@@ -5,6 +5,7 @@ import type { World } from '../../../world/world';
 import { walk } from '../../../xml/walk';
 import type { Lab, Script } from '../../format/model';
 import { promisesHints } from '../follow-hints';
+import { precautionOf } from '../omissions/precaution';
 import { isUnchecked } from '../unchecked';
 import { harms } from './harms';
 import { renamedIds } from './ids';
@@ -53,10 +54,11 @@ function generate(kind: MutantKind, lab: Lab, { script: { steps }, states }: Pla
 /** All mutants of a kind, except those that the lab exempts. */
 export function candidatesOf(kind: MutantKind, lab: Lab, solutions: readonly Played[]): Candidate[] {
   // A step that may be left out may also be spoilt.
-  const isFree = (step?: ScriptStep) => (kind === 'harm' || kind === 'option') && step && isUnchecked(lab, step);
+  const isFree = ({ file }: Script, step?: ScriptStep) =>
+    (kind === 'harm' || kind === 'option') && step && (isUnchecked(lab, step) || precautionOf(lab, file, step));
   return solutions.flatMap((played) =>
     generate(kind, lab, played)
-      .filter(({ at }) => !isFree(played.script.steps[at]))
+      .filter(({ at }) => !isFree(played.script, played.script.steps[at]))
       .filter(({ change }) => !lab.exempt.some((text) => change.includes(text)))
       .map((mutant) => ({ ...played, mutant })),
   );

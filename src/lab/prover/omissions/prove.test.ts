@@ -1,0 +1,67 @@
+import { expect, test } from 'vitest';
+import { readLab } from '../../format/read-lab';
+import type { Finding } from '../finding';
+import { prove } from '../prover';
+
+const TEXT = '{ko: 가, en: a}';
+
+/** The commands that the proof objects to, in a lab that only asks for the file `needed`. */
+async function unneeded(solution: string, { format = 13, strict = false, exempt = '' } = {}) {
+  const yaml = `
+id: tiny
+format: ${format}
+title: ${TEXT}
+world: bare
+machines: [node1]
+tolerated: all
+exempt: [${exempt}]
+goals:
+  - id: file
+    level: required
+    text: ${TEXT}
+    checks: [{probe: {machine: node1, run: test -e /root/needed}, otherwise: ${TEXT}}]
+`;
+  const lab = readLab('tiny', { 'lab.yaml': yaml, 'ko.md': '가', 'en.md': 'a', 'solution.sh': solution });
+  const { findings, warnings } = await prove(lab, { find: async () => lab, only: ['omission'], strict });
+
+  const commandsOf = (all: readonly Finding[]) => all.filter(({ holds }) => !holds).map(({ step }) => step?.command);
+  return { errors: commandsOf(findings), warnings: commandsOf(warnings) };
+}
+
+const CHAIN = 'node1# touch other && touch needed';
+
+test('an unneeded command of a chain is an error from format 13 on, and a warning before', async () => {
+  expect(await unneeded(CHAIN)).toEqual({ errors: ['touch other'], warnings: [] });
+  expect(await unneeded(CHAIN, { format: 12 })).toEqual({ errors: [], warnings: ['touch other'] });
+  expect(await unneeded(CHAIN, { format: 12, strict: true })).toEqual({ errors: ['touch other'], warnings: [] });
+});
+
+test('an exempt command stays a warning', async () => {
+  expect(await unneeded(CHAIN, { exempt: 'without touch other' })).toEqual({ errors: [], warnings: ['touch other'] });
+});
+
+test('an unneeded chain is one error in every format', async () => {
+  const { errors } = await unneeded('node1# touch a; touch b\nnode1# touch needed', { format: 12 });
+
+  expect(errors).toEqual(['touch a; touch b']);
+});
+
+test.each([
+  'cd /root; ls; name=needed; touch $name; sleep 3; cat needed',
+  'until test -e needed; do touch needed; sleep 1; done',
+])('a chain may look, wait and loop: %s', async (line) => {
+  expect(await unneeded(`node1# ${line}`)).toEqual({ errors: [], warnings: [] });
+});
+
+test('a precaution needs a reason, and covers only its own line', async () => {
+  const { errors } = await unneeded(`# Precaution: keeps a copy.
+node1# cp /etc/hosts a
+node1# cp /etc/hosts b
+node1# cp /etc/hosts c # 예방 조치: 사본을 남깁니다.
+node1# cp /etc/hosts d
+# Precaution:
+node1# cp /etc/hosts e
+node1# touch needed`);
+
+  expect(errors).toEqual(['cp /etc/hosts b', 'cp /etc/hosts d', 'cp /etc/hosts e']);
+});

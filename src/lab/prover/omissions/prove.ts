@@ -1,0 +1,103 @@
+/** Proves that each command of a solution is needed: without it, a goal or a trial fails. */
+import type { ScriptStep } from '../../../simulation/scripts/script';
+import type { Translated } from '../../../text/translated';
+import type { World } from '../../../world/world';
+import type { Feature } from '../../format/features';
+import type { Lab } from '../../format/model';
+import { LabError, problemIn } from '../../format/problem';
+import { grade, gradeQuickly } from '../../grading/goals';
+import { findingOf, type ProofLog } from '../finding';
+import { isWait } from '../inessential';
+import { PROOFS } from '../messages';
+import type { Played } from '../mutants';
+import { isUnchecked } from '../unchecked';
+import { commandOmissions, type Omission, stepOmission } from './omission';
+import { precautionOf } from './precaution';
+
+interface Context extends Played {
+  readonly lab: Lab;
+  readonly log: ProofLog;
+  /** Plays steps from the world before the omission, and lets it settle. */
+  readonly endOf: (steps: readonly ScriptStep[]) => Promise<World>;
+  /** The id of the first trial that counts and fails, if there is one. */
+  readonly failedTrial: (world: World) => Promise<string[]>;
+}
+
+interface Outcome {
+  /** The first goal or trial that notices the omission, if any does. */
+  readonly goals: readonly string[];
+  readonly excuse?: Translated | null;
+}
+
+/** Leaves out the step `at`, and then each command that it chains. Returns the end without the step, if it was played. */
+export async function proveOmissions(context: Context, at: number, subject: string): Promise<World | undefined> {
+  const { lab, script, states } = context;
+  const whole = stepOmission(script.steps, at, states);
+
+  const precaution = precautionOf(lab, script.file, whole.omitted);
+  if (precaution) {
+    const excuse = { ko: `예방 조치입니다: ${precaution}`, en: `is a precaution: ${precaution}` };
+    report(context, whole, subject, { goals: [], excuse });
+    return undefined;
+  }
+
+  const { end, ...outcome } = await outcomeOf(context, whole);
+  report(context, whole, subject, outcome);
+  if (outcome.goals.length === 0) return end;
+
+  for (const part of commandOmissions(script.steps, at, states)) {
+    const named = `${subject} (${part.omitted.command.split('\n', 1)[0]})`;
+    report(context, part, named, await outcomeOf(context, part).catch(unplayable), 'everyCommand');
+  }
+
+  return end;
+}
+
+/** A loop may never end without one of its commands, which must not end the proof. */
+function unplayable(error: unknown): Outcome {
+  if (!(error instanceof LabError)) throw error;
+
+  return { goals: [], excuse: { ko: '풀이가 끝나려면 필요합니다', en: 'is needed for the solution to end' } };
+}
+
+async function outcomeOf(context: Context, omission: Omission): Promise<Outcome & { end?: World }> {
+  if (isWait(omission.omitted, context.states[0] as World)) return { goals: [], excuse: await omission.excuse() };
+
+  const end = await context.endOf(omission.rest);
+  const goal = await firstUnmetGoal(context.lab, end);
+  if (goal !== undefined) return { end, goals: [goal] };
+
+  const excuse = await omission.excuse();
+  return { end, excuse, goals: excuse ? [] : await context.failedTrial(end) };
+}
+
+/** Most omissions show in a quick check, so takeovers and other samples come last. */
+async function firstUnmetGoal(lab: Lab, world: World): Promise<string | undefined> {
+  const features = { ...lab.features, everySample: false };
+  for (const goal of lab.goals) {
+    const verdicts = await gradeQuickly({ ...lab, features, goals: [goal] }, world);
+    if (verdicts.some(({ verdict, isChecking }) => verdict !== 'met' && !isChecking)) return goal.id;
+  }
+
+  return (await grade(lab, world)).find(({ verdict }) => verdict !== 'met')?.goal;
+}
+
+function report(context: Context, { omitted }: Omission, subject: string, outcome: Outcome, feature?: Feature): void {
+  const { lab, log, script } = context;
+  const { line, command } = omitted;
+  const { goals, excuse } = outcome;
+
+  const title = excuse
+    ? { ko: `${subject} 줄은 ${excuse.ko}`, en: `${subject} ${excuse.en}` }
+    : { ko: `${subject} 줄을 빼면 알아챕니다`, en: `leaving out ${subject} is noticed` };
+  const problems = goals.length > 0 || excuse ? [] : [problemIn(script.file, PROOFS.unnoticed(command), line)];
+  const finding = findingOf('omission', title, problems, {
+    detail: excuse ? '' : `by ${goals.join(', ')}`,
+    step: { file: script.file, line, command },
+    goals,
+  });
+
+  // An exempt step stays a warning, so that no proof is silent about what the lab doesn't check.
+  if (isUnchecked(lab, omitted)) log.advise(finding);
+  else log.add(finding, feature);
+}
