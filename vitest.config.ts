@@ -4,7 +4,7 @@ import { contentFiles } from './tools/build/content-files.mjs';
 import { labs } from './tools/build/labs.ts';
 import { moduleCache } from './tools/build/module-cache.ts';
 import { startWorlds } from './tools/build/worlds.ts';
-import { unitTestFiles } from './tools/check/unit-tests.ts';
+import { unitTestFiles } from './tools/check/test-files.ts';
 import { V8_FLAGS } from './tools/check/v8-flags.ts';
 import { worldCache } from './tools/world-cache/plugin.mjs';
 
@@ -12,7 +12,7 @@ import { worldCache } from './tools/world-cache/plugin.mjs';
 const ISOLATED = '**/*.isolated.test.ts';
 /** What they build is not what the sources alone would build. */
 const isolated = { isolate: true, env: { QUORATE_WORLD_CACHE: 'off' } };
-/** Slow tests, which `npm run test:release` runs and `npm run test:ci` leaves out. */
+/** Slow tests, which `npm run test:ci` leaves to the gate and the sweep. */
 const RELEASE = '**/*.release.test.ts';
 
 const ALL = '{src,test,tools}/**/*.test.{ts,tsx}';
@@ -33,6 +33,7 @@ export default defineConfig({
     isolate: false,
     maxWorkers: '100%',
     tags: [{ name: 'release', description: 'Repeats what another test covers: see src/kernel/test-runs.ts.' }],
+    setupFiles: process.env.QUORATE_TEST_PART ? ['tools/check/test-part.ts'] : [],
     execArgv: [...V8_FLAGS],
     coverage: {
       include: ['src/**/*.ts'],

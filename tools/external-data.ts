@@ -12,3 +12,7 @@ export function whyMissing(...paths: string[]): string | undefined {
   const missing = paths.find((path) => !existsSync(externalPath(path)));
   return missing && `the folder that ${SETTING} names has no ${missing}`;
 }
+
+/** The folders that checks may read. Some may be missing. */
+export const externalFolders = (): string[] =>
+  process.env[SETTING] ? ['conformance', 'conformance-2', 'course'].map(externalPath) : [];

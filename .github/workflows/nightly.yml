@@ -1,4 +1,4 @@
-name: Release run
+name: Gate and sweep
 
 on:
   schedule:
@@ -9,13 +9,19 @@ permissions:
   contents: read
 
 jobs:
-  release-run:
+  checks:
+    name: ${{ matrix.run }} ${{ matrix.shard }}
+    strategy:
+      fail-fast: false
+      matrix:
+        run: [release, sweep]
+        shard: [1, 2, 3, 4, 5, 6]
     runs-on: ubuntu-latest
     # The browsers are Debian's packages.
     container:
       image: node:24-bookworm
       options: --init --shm-size=1g
-    timeout-minutes: 240
+    timeout-minutes: 120
     steps:
       - uses: actions/checkout@v5
         with:
@@ -25,4 +31,10 @@ jobs:
       - run: chown -R root .
       - run: npm ci
       - run: npm run install-browsers -- --all
-      - run: npm run test:release
+      # The runners lack the external data, which may not be published.
+      - run: npm run test:${{ matrix.run }} -- --shard ${{ matrix.shard }}/6 --allow-skipped
+      - uses: actions/upload-artifact@v4
+        if: always()
+        with:
+          name: results-${{ matrix.run }}-${{ matrix.shard }}
+          path: test-results/checks

@@ -11,10 +11,19 @@ permissions:
 
 concurrency:
   group: pages
+  # A newer push must not wait for this one's tests on the other systems.
+  cancel-in-progress: true
 
 jobs:
-  test:
+  linux:
     uses: ./.github/workflows/test.yml
+    with:
+      systems: '["ubuntu-latest"]'
+
+  other-systems:
+    uses: ./.github/workflows/test.yml
+    with:
+      systems: '["macos-latest", "windows-latest"]'
 
   build:
     runs-on: ubuntu-latest
@@ -34,7 +43,7 @@ jobs:
           path: dist
 
   deploy:
-    needs: [test, build]
+    needs: [linux, build]
     runs-on: ubuntu-latest
     permissions:
       pages: write

@@ -4,12 +4,17 @@ on:
   pull_request:
   # A push to main is tested by pages.yml, before it publishes.
   workflow_call:
+    inputs:
+      systems:
+        description: The runners' labels, as a JSON array
+        type: string
+        required: true
 
 permissions:
   contents: read
 
 concurrency:
-  group: test-${{ github.ref }}
+  group: test-${{ github.ref }}-${{ inputs.systems }}
   cancel-in-progress: true
 
 jobs:
@@ -17,7 +22,7 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        os: [ubuntu-latest, macos-latest, windows-latest]
+        os: ${{ fromJSON(inputs.systems || '["ubuntu-latest", "macos-latest", "windows-latest"]') }}
         node: [20, 22, 24]
     runs-on: ${{ matrix.os }}
     timeout-minutes: 45

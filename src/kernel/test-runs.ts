@@ -1,4 +1,4 @@
-/** The options of a test that repeats what another covers. `npm run test:release` runs it, and `npm run test:ci` leaves it out. */
+/** The options of a test that repeats what another covers. The gate or the sweep runs it, and `npm run test:ci` leaves it out. */
 export const RELEASE_ONLY = { tags: ['release'] };
 
 /** The options of one row of a table whose other rows are enough for `npm run test:ci`. */

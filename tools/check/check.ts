@@ -22,11 +22,18 @@ export interface Tally {
   readonly parts?: readonly { readonly name: string; readonly seconds: number }[];
   /** Printed instead of the command's output. */
   readonly text?: string;
+  /** The project's paths that the check has read, if that is known. */
+  readonly reads?: readonly string[];
 }
 
-/** `npm test`, `npm run test:ci` and `npm run test:release`. Each includes the one before it. */
-export const RUNS = ['quick', 'ci', 'release'] as const;
-export type Run = (typeof RUNS)[number];
+/** `npm test`, `npm run test:ci` and `npm run test:release`. Each includes the one before it, and `npm run test:sweep` has the rest. */
+export type Run = 'quick' | 'ci' | 'release' | 'sweep';
+
+export interface Setting {
+  /** An empty folder that lasts for this run. */
+  readonly scratch: string;
+  readonly cores: number;
+}
 
 export interface Check {
   readonly name: string;
@@ -35,8 +42,10 @@ export interface Check {
   readonly run?: Run;
   /** Names of the checks that must have passed before this one starts. They are run even if they weren't chosen. */
   readonly needs?: readonly string[];
-  /** The name of a check that asserts everything that this one does. A run with both leaves this one out. */
-  readonly coveredBy?: string;
+  /** A run that leaves it out, because smaller checks there assert all that it does. */
+  readonly replacedIn?: Run;
+  /** It reads labs, tests and the manual only through Node's `fs`, so an edit to one that it hasn't read leaves its pass valid. */
+  readonly isTraced?: boolean;
   /** How many cores the command keeps busy. The default is 1. */
   readonly cores?: number;
   /** Why the check cannot run here, if it cannot. */

@@ -1,66 +1,105 @@
-// The three test runs. docs/contributors/testing.md explains the arguments. The last line is `N passed, N failed`.
+// The four test runs. docs/contributors/testing.md explains the arguments. The last line is `N passed, N failed`.
 import { mkdtempSync, rmSync } from 'node:fs';
 import { availableParallelism, tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { parseArgs } from 'node:util';
-import type { Run } from './check';
+import type { Check, Run } from './check';
 import { allChecks } from './checks';
-import { chooseChecks } from './choose';
+import { chooseChecks, withNeeded } from './choose';
+import { recordedDurations, saveDurations } from './durations';
+import { traced } from './inputs/read-log';
 import { ratchetChecks } from './ratchet/ratchet';
 import { recordingSuites } from './ratchet/recordings';
 import { currentCommit, KeptResults } from './results';
 import { runChecks } from './runner';
+import { inStartOrder, sampleOf, shardOf } from './schedule';
 import { summary } from './summary';
+import { verdictOf } from './verdict';
 
 const FLAG = { type: 'boolean', default: false } as const;
+const TEXT = { type: 'string' } as const;
 const OPTIONS = {
   ci: FLAG,
   release: FLAG,
+  sweep: FLAG,
   resume: FLAG,
   list: FLAG,
+  status: FLAG,
   update: FLAG,
   accept: FLAG,
-  cores: { type: 'string' },
+  'allow-skipped': FLAG,
+  'save-durations': FLAG,
+  cores: TEXT,
+  shard: TEXT,
+  seed: TEXT,
 } as const;
 
-async function main(scratch: string): Promise<boolean> {
+/** How long one core works on the gate's sample of the sweep. */
+const SAMPLE_SECONDS = 300;
+
+async function main(scratch: string): Promise<number> {
   const { values, positionals: words } = parseArgs({ allowPositionals: true, options: OPTIONS });
   const cores = Number(values.cores ?? availableParallelism());
   if (!Number.isInteger(cores) || cores < 1) throw new Error('--cores takes a whole number from 1 on');
 
   const mode = values.accept ? 'accept' : values.update ? 'update' : 'compare';
   const all = allChecks({ scratch, cores }, ratchetChecks(recordingSuites(scratch), mode));
+  const results = new KeptResults('.');
+  const secondsOf = recordedDurations();
 
-  const run: Run = values.release ? 'release' : values.ci ? 'ci' : 'quick';
-  const whole = chooseChecks(all, run);
-  const results = new KeptResults('test-results/checks.json');
-  const named = values.resume ? [...words, ...results.open(whole)] : words;
-  const checks = values.resume || named.length > 0 ? chooseChecks(all, run, named) : whole;
-
-  if (values.list) {
-    console.log(checks.map(({ name }) => name).join('\n'));
-    return true;
+  if (values['save-durations']) {
+    const { current, stale } = results.statusOf(all);
+    saveDurations(all, [...current, ...stale]);
+    return 0;
   }
 
-  // An interrupted release run must not be completed with the results of an earlier release.
-  if (run === 'release' && checks === whole) results.clear();
+  const run: Run = (['sweep', 'release', 'ci'] as const).find((name) => values[name]) ?? 'quick';
+  const chosen = chooseChecks(all, run, words);
+  const remarks: string[] = [];
+
+  if (run === 'release' && words.length === 0) {
+    // The sample rotates with the code, and stays when only a lab or the manual is edited.
+    const seed = values.seed ?? results.atStart.code.slice(0, 8);
+    const sample = sampleOf(chooseChecks(all, 'sweep'), seed, SAMPLE_SECONDS, secondsOf);
+    chosen.push(...sample);
+    remarks.push(`sample of npm run test:sweep, with --seed ${seed}: ${namesOf(sample).join(', ')}`);
+  }
+  if (run === 'quick' && words.length === 0) {
+    const later = chooseChecks(all, 'ci').filter((check) => !chosen.includes(check));
+    remarks.push(`left to npm run test:ci: ${namesOf(later).join(', ')}`);
+  }
+
+  const isForRelease = run === 'release' || run === 'sweep';
+  const allowsSkipped = values['allow-skipped'] || !isForRelease;
+  const wanted = values.shard ? shardOf(chosen, values.shard, secondsOf) : chosen;
+  const due = values.status ? [] : withNeeded(all, values.resume ? results.open(wanted, allowsSkipped) : wanted);
+
+  if (values.list) {
+    console.log(namesOf(due).join('\n'));
+    return 0;
+  }
 
   const commit = currentCommit();
   const start = performance.now();
+  const checks = inStartOrder(due, secondsOf).map((check) => traced(check, '.', scratch));
   const write = (text: string) => process.stdout.write(text);
   const ran = await runChecks(checks, cores, write, (outcome) => results.keep(outcome, commit));
-  const outcomes = values.resume ? results.outcomesOf([...new Set([...whole, ...checks])]) : ran;
 
-  const later = run === 'quick' && checks === whole ? chooseChecks(all, 'ci') : [];
-  const leftOut = later.filter((check) => !whole.includes(check)).map(({ name }) => name);
+  // A developer may go on editing during an everyday run, and --update writes baselines itself.
+  const mustBeCurrent = values.resume || values.status || (isForRelease && mode === 'compare');
+  const reported = [...new Set([...wanted, ...due])];
+  const status = mustBeCurrent ? results.statusOf(reported) : { current: ran, stale: [], notRun: [] };
+  const { lines, exitStatus } = verdictOf(status, allowsSkipped);
 
-  console.log(`\n${summary(outcomes, (performance.now() - start) / 1000, leftOut)}`);
-  return outcomes.every(({ failed }) => failed === 0);
+  console.log(`\n${summary(status.current, (performance.now() - start) / 1000, [...remarks, ...lines])}`);
+  return exitStatus;
 }
+
+const namesOf = (checks: readonly Check[]) => checks.map(({ name }) => name);
 
 const scratch = mkdtempSync(join(tmpdir(), 'quorate-'));
 try {
-  process.exitCode = (await main(scratch)) ? 0 : 1;
+  process.exitCode = await main(scratch);
 } catch (error) {
   console.error(error instanceof Error ? error.message : error);
   process.exitCode = 2;

@@ -1,7 +1,8 @@
 import { spawnSync } from 'node:child_process';
-import { existsSync, mkdirSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
-import { dirname } from 'node:path';
+import { existsSync, mkdirSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
+import { dirname, join } from 'node:path';
 import type { Check, Outcome } from './check';
+import { dataAmong, Inputs } from './inputs/inputs';
 
 /** The commit that is being tested, with `+` if the checkout has changes. */
 export function currentCommit(): string {
@@ -12,35 +13,66 @@ export function currentCommit(): string {
   return git('status', '--porcelain') ? `${commit}+` : commit;
 }
 
-/** The latest outcome of each check. Each is written at once, so that an interrupted run can go on. */
-export class KeptResults {
-  constructor(private readonly file: string) {}
+interface Kept extends Outcome {
+  /** Of the inputs that it ran on. It has none if they changed while it ran. */
+  readonly key?: string;
+}
 
-  clear(): void {
-    rmSync(this.file, { force: true });
+export interface Status {
+  /** The results for the present code and data. */
+  readonly current: readonly Outcome[];
+  readonly stale: readonly Outcome[];
+  readonly notRun: readonly string[];
+}
+
+/** The latest outcome of each check. Each has a file of its own, so the results of shards are joined by copying. */
+export class KeptResults {
+  /** The inputs when the run began. A later edit may have missed the builds that checks use. */
+  readonly atStart: Inputs;
+
+  constructor(private readonly root: string) {
+    this.atStart = new Inputs(root);
   }
 
   keep(outcome: Outcome, commit: string): void {
-    const others = this.#read().filter(({ name }) => name !== outcome.name);
-    const unfinished = `${this.file}.${process.pid}`;
+    const reads = outcome.reads && dataAmong(this.root, outcome.reads);
+    const key = this.atStart.keyOf(reads);
+    const isUnchanged = new Inputs(this.root).keyOf(reads) === key;
+    const kept: Kept = { ...outcome, text: undefined, commit, reads, key: isUnchanged ? key : undefined };
 
-    mkdirSync(dirname(this.file), { recursive: true });
-    writeFileSync(unfinished, JSON.stringify([...others, { ...outcome, text: undefined, commit }]));
-    renameSync(unfinished, this.file);
+    const file = this.#fileOf(outcome.name);
+    const unfinished = `${file}.${process.pid}`;
+    mkdirSync(dirname(file), { recursive: true });
+    writeFileSync(unfinished, JSON.stringify(kept));
+    renameSync(unfinished, file);
   }
 
-  outcomesOf(checks: readonly Check[]): Outcome[] {
-    const kept = this.#read();
-    return checks.flatMap((check) => kept.filter(({ name }) => name === check.name));
+  statusOf(checks: readonly Check[]): Status {
+    const inputs = new Inputs(this.root);
+    const kept = checks.flatMap(({ name }) => this.#read(name) ?? []);
+    const current = kept.filter(({ key, reads }) => key === inputs.keyOf(reads));
+
+    return {
+      current,
+      stale: kept.filter((outcome) => !current.includes(outcome)),
+      notRun: checks.map(({ name }) => name).filter((name) => !kept.some((outcome) => outcome.name === name)),
+    };
   }
 
-  /** The names of the checks that failed, were skipped or have not run. */
-  open(checks: readonly Check[]): string[] {
-    const done = this.#read().filter(({ passed, failed }) => passed > 0 && failed === 0);
-    return checks.map(({ name }) => name).filter((name) => !done.some((outcome) => outcome.name === name));
+  /** The checks that have not passed on the present inputs. Unless `allowsSkipped`, a pass with a skipped test is not enough. */
+  open(checks: readonly Check[], allowsSkipped: boolean): Check[] {
+    const done = this.statusOf(checks).current.filter(
+      ({ passed, failed, skipped = [] }) => failed === 0 && (skipped.length === 0 || (allowsSkipped && passed > 0)),
+    );
+    return checks.filter((check) => !done.some(({ name }) => name === check.name));
   }
 
-  #read(): Outcome[] {
-    return existsSync(this.file) ? JSON.parse(readFileSync(this.file, 'utf8')) : [];
+  #fileOf(name: string): string {
+    return join(this.root, 'test-results/checks', `${encodeURIComponent(name)}.json`);
+  }
+
+  #read(name: string): Kept | undefined {
+    const file = this.#fileOf(name);
+    return existsSync(file) ? JSON.parse(readFileSync(file, 'utf8')) : undefined;
   }
 }

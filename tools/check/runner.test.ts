@@ -3,11 +3,10 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
 import type { Check } from './check';
-import { chooseChecks } from './choose';
+import { chooseChecks, withNeeded } from './choose';
 import { node } from './commands';
 import { MEASURES_PROCESSOR_TIME } from './execute';
 import { byPlaywrightReport, byVitestReport } from './reports';
-import { KeptResults } from './results';
 import { runChecks } from './runner';
 import { summary } from './summary';
 
@@ -82,7 +81,7 @@ test('checks are chosen by run and by name, with those that they need', () => {
     passing('more tests', { needs: ['file'], run: 'release' }),
   ];
   const names = (...choice: [Parameters<typeof chooseChecks>[1], string[]?]) =>
-    chooseChecks(checks, ...choice).map(({ name }) => name);
+    withNeeded(checks, chooseChecks(checks, ...choice)).map(({ name }) => name);
   expect(names('ci')).toEqual(['build', 'tests']);
   expect(names('release')).toEqual(['build', 'tests', 'file', 'more tests']);
   expect(names('quick')).toEqual(['tests']);
@@ -91,32 +90,17 @@ test('checks are chosen by run and by name, with those that they need', () => {
   expect(() => names('ci', ['build', 'more'])).toThrow('"more"');
 });
 
-test('a check is left out only if the one that covers it runs', () => {
-  const checks = [passing('proofs', { run: 'release' }), passing('solutions', { coveredBy: 'proofs' })];
+test('the gate leaves out what it replaces, and the sweep has only the rest', () => {
+  const checks = [
+    passing('solutions', { replacedIn: 'release' }),
+    passing('exam', { run: 'release' }),
+    passing('proof', { run: 'sweep' }),
+  ];
   const names = (...choice: [Parameters<typeof chooseChecks>[1], string[]?]) =>
     chooseChecks(checks, ...choice).map(({ name }) => name);
+
   expect(names('ci')).toEqual(['solutions']);
-  expect(names('release')).toEqual(['proofs']);
+  expect(names('release')).toEqual(['exam']);
+  expect(names('sweep')).toEqual(['proof']);
   expect(names('release', ['solutions'])).toEqual(['solutions']);
-});
-
-test('a resumed run repeats what did not pass, and names the commit of each result', async () => {
-  const file = join(folder, 'kept/checks.json');
-  const runAt = (commit: string, checks: Check[]) =>
-    runChecks(
-      checks,
-      2,
-      () => {},
-      (outcome) => new KeptResults(file).keep(outcome, commit),
-    );
-  const broken = passing('broken', { command: node('--no-such-option') });
-  await runAt('aaaa', [passing('good'), broken, passing('dependent', { needs: ['broken'] })]);
-
-  const fixed = ['good', 'broken', 'dependent', 'interrupted'].map((name) => passing(name));
-  const results = new KeptResults(file);
-  expect(results.open(fixed)).toEqual(['broken', 'dependent', 'interrupted']);
-
-  await runAt('bbbb', chooseChecks(fixed, 'release', results.open(fixed)));
-  expect(summary(results.outcomesOf(fixed), 1)).toMatch(/good .* aaaa\nbroken .* bbbb\n.*4 passed, 0 failed$/s);
-  expect(chooseChecks(fixed, 'release', results.open(fixed))).toEqual([]);
 });

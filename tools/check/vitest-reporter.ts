@@ -3,6 +3,9 @@ import { relative } from 'node:path';
 import type { Reporter, TestCase, TestModule, Vitest } from 'vitest/node';
 import type { Tally } from './check';
 
+/** The note of a test that test-part.ts leaves to another check. */
+export const OTHER_PART = 'in another part';
+
 /** Writes a run's tally to the file that QUORATE_REPORT names. Vitest's JSON report leaves imports and hooks out of a file's duration. */
 export default class TallyReporter implements Reporter {
   #filter: string | undefined;
@@ -12,7 +15,11 @@ export default class TallyReporter implements Reporter {
   }
 
   /** Vitest calls the tests that `--tagsFilter=TAG` or `--tagsFilter=!TAG` leaves out skipped, but another check runs them. */
-  #isChosen({ tags }: TestCase): boolean {
+  #isChosen(test: TestCase): boolean {
+    const result = test.result();
+    if (result.state === 'skipped' && result.note === OTHER_PART) return false;
+
+    const { tags } = test;
     if (this.#filter === undefined) return true;
     return this.#filter.startsWith('!') ? !tags.includes(this.#filter.slice(1)) : tags.includes(this.#filter);
   }

@@ -31,7 +31,7 @@ function mutate(name) {
     concurrency: values.cores && Number(values.cores),
     reporters: ['html'],
     htmlReporter: { fileName: `coverage/mutation/${name}.html` },
-    tempDirName: 'coverage/.stryker',
+    tempDirName: `coverage/.stryker-${name}`,
     cleanTempDir: 'always',
     logLevel: 'warn',
   }).runMutationTest();

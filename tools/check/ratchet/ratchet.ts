@@ -1,5 +1,4 @@
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
-import { join } from 'node:path';
 import type { Check, Execution, Tally } from '../check';
 import { type Baseline, changesOf, updated } from './baseline';
 import { type Results, readResults, type Suite } from './suite';
@@ -17,6 +16,7 @@ export function ratchetChecks(suites: readonly Suite[], mode: Mode, baselines = 
       ...suite,
       name,
       needs: ['command'],
+      isTraced: true,
       judge: ({ stdout, output }: Execution) => {
         let results: Results;
         try {
@@ -24,7 +24,9 @@ export function ratchetChecks(suites: readonly Suite[], mode: Mode, baselines = 
         } catch (error) {
           return { passed: 0, failed: 1, text: `${output}\nThe replay did not finish: ${error}\n` };
         }
-        return judge(results, join(baselines, `${suite.name}.json`), mode, `npm test -- --update "${name}"`);
+
+        const baseline = `${baselines}/${suite.name}.json`;
+        return { ...judge(results, baseline, mode, `npm test -- --update "${name}"`), reads: [baseline] };
       },
     };
   });

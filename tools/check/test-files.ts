@@ -5,6 +5,7 @@ import { importsOf } from '../world-cache/sources.ts';
 
 /** Whatever imports this runs whole machines, and first has to load the simulator and build a start world. */
 const SIMULATION = join('src', 'simulation', 'simulation.ts');
+const REPETITIONS = join('src', 'kernel', 'test-runs.ts');
 const TEST = /(?<!\.isolated|\.release)\.test\.tsx?$/;
 
 function importersByFile(): Map<string, string[]> {
@@ -20,17 +21,31 @@ function importersByFile(): Map<string, string[]> {
   return importers;
 }
 
+/** A file, and those that import it directly or not. */
+function dependentsOf(module: string, importers: ReadonlyMap<string, readonly string[]>): Set<string> {
+  if (!importers.has(module)) throw new Error(`${module} has moved`);
+
+  // The loop also visits what it adds.
+  const dependents = new Set([module]);
+  for (const file of dependents) for (const importer of importers.get(file) ?? []) dependents.add(importer);
+
+  return dependents;
+}
+
 /** The test files that need no simulated machines. */
 export function unitTestFiles(): string[] {
   const importers = importersByFile();
-  if (!importers.has(SIMULATION)) throw new Error(`${SIMULATION} has moved`);
-
-  // The loop also visits what it adds.
-  const simulating = new Set([SIMULATION]);
-  for (const file of simulating) for (const importer of importers.get(file) ?? []) simulating.add(importer);
+  const simulating = dependentsOf(SIMULATION, importers);
 
   return [...importers.keys()]
     .filter((file) => TEST.test(file) && !simulating.has(file))
     .map((file) => file.replaceAll(sep, '/'))
     .filter((file) => !file.startsWith('test/'));
 }
+
+/** The test files of which CI may leave some tests out. */
+export const filesWithRepetitions = (): string[] =>
+  [...dependentsOf(REPETITIONS, importersByFile())]
+    .filter((file) => /(?<!\.release)\.test\.tsx?$/.test(file))
+    .map((file) => file.replaceAll(sep, '/'))
+    .sort();

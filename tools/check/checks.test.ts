@@ -1,0 +1,40 @@
+import { readFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { expect, test } from 'vitest';
+import { builtInCauses } from '../../src/drills/library';
+import { builtInKinds } from '../../src/drills/tasks/library';
+import { summaries } from '../build/labs';
+import { listFiles } from '../folders';
+import { allChecks } from './checks';
+import { chooseChecks } from './choose';
+
+const all = allChecks({ scratch: tmpdir(), cores: 2 }, []);
+const both = [...chooseChecks(all, 'release'), ...chooseChecks(all, 'sweep')];
+
+test('no two checks share a name, under which results are kept', () => {
+  expect(new Set(all.map(({ name }) => name)).size).toBe(all.length);
+});
+
+test('the gate or the sweep runs each file with a test that CI leaves out', () => {
+  const isLeftOut = (path: string) =>
+    /\.(e2e|release\.test)\.ts$/.test(path) ||
+    (/\.test\.tsx?$/.test(path) && /\/test-runs['.]|tags: \[?'release'/.test(readFileSync(path, 'utf8')));
+  const files = ['src', 'test', 'tools', 'e2e'].flatMap((folder) =>
+    listFiles(folder).map((path) => `${folder}/${path}`),
+  );
+  const leftOut = files.filter(isLeftOut);
+  const operands = new Set(both.flatMap(({ command }) => command));
+
+  expect(leftOut).toContain('src/corosync/quorum.test.ts');
+  expect(leftOut.filter((path) => !operands.has(path))).toEqual([]);
+});
+
+test('every lab, cause and kind of task is proved', () => {
+  const proofs = [
+    ...summaries('labs').map(({ id }) => `lab check --strict ${id}`),
+    ...builtInCauses().map(({ id }) => `drill check ${id}`),
+    ...builtInKinds().map(({ id }) => `task check ${id}`),
+  ];
+
+  expect(proofs.filter((proof) => !both.some(({ command }) => command.join(' ').endsWith(proof)))).toEqual([]);
+});

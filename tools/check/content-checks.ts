@@ -1,0 +1,97 @@
+import { existsSync } from 'node:fs';
+import { join } from 'node:path';
+import type { Demand } from '../../src/lab/prover/demands';
+import { listFolder } from '../folders';
+import type { Check } from './check';
+import { quorate } from './commands';
+
+/** `npm test` solves these, grades them and takes their exams. */
+const FIRST_LABS = ['first-cluster', 'iscsi', 'fence-race'];
+
+/** An exam repeats the same trials from lab to lab, so CI takes those of one lab for each kind of cluster. */
+const LABS_WITH_EVERYDAY_EXAMS = [
+  'lvm',
+  'gfs2',
+  'drbd',
+  'sbd',
+  'third-vote',
+  'booth',
+  'bonded-link',
+  'pg-replication',
+  'ha-guest',
+  'keepalived',
+];
+
+/** The current tools get these labs' hints in another syntax. */
+const LABS_WITH_RESPELLED_HINTS = ['lost-uplink', 'lone-survivor'];
+
+/** The clues or the effect of these causes differ between the tool sets. */
+const VERSION_DEPENDENT_CAUSES = ['disabled-dependency', 'wrong-interface', 'anti-colocation'];
+
+const DRAWN_DRILLS = 10;
+const DRAWN_EXAMS = 6;
+
+/** The proofs of labs, drills and tasks. */
+export function contentChecks(): Check[] {
+  const ids = listFolder('labs').filter((id) => existsSync(join('labs', id, 'lab.yaml')));
+  // Taking an exam begins with checking the lab's solutions.
+  const withoutExam = ids.filter((id) => ![...FIRST_LABS, ...LABS_WITH_EVERYDAY_EXAMS].includes(id));
+  const sweep = [...ids.flatMap(labProofs), ...drillProofs(), ...taskProofs()];
+
+  return [
+    { ...labs('first labs', ['exam'], FIRST_LABS), run: 'quick', replacedIn: 'release' },
+    { ...labs('lab solutions', ['solution'], withoutExam), replacedIn: 'release' },
+    { ...labs('lab exams', ['exam'], LABS_WITH_EVERYDAY_EXAMS), replacedIn: 'release' },
+    subcommand('task sample', 'task', 'check', 'fence-race'),
+    ...ids.map((id): Check => ({ ...labs(`lab exam ${id}`, ['exam'], [id]), run: 'release' })),
+    ...sweep.map((check): Check => ({ ...check, run: 'sweep' })),
+  ];
+}
+
+function labProofs(id: string): Check[] {
+  const demands: Demand[] = ['solution', 'exam', 'symptom'];
+  if (LABS_WITH_RESPELLED_HINTS.includes(id)) demands.push('hints');
+
+  return [
+    subcommand(`lab proof ${id}`, 'lab', 'check', '--strict', id),
+    withCurrentTools(labs(`lab exam ${id}`, demands, [id])),
+  ];
+}
+
+const drillProofs = (): Check[] => [
+  ...idsIn('content/drills/causes').map((id) => subcommand(`drill cause ${id}`, 'drill', 'check', id)),
+  ...VERSION_DEPENDENT_CAUSES.map((id) =>
+    withCurrentTools(subcommand(`drill cause ${id}`, 'drill', 'check', '--base', 'web', id)),
+  ),
+  ...seeds(DRAWN_DRILLS).map((seed) =>
+    subcommand(`drawn drill ${seed}`, 'drill', 'check', '--count', '1', '--seed', seed),
+  ),
+];
+
+const taskProofs = (): Check[] => [
+  ...idsIn('content/drills/tasks').flatMap((id) => [
+    subcommand(`task kind ${id}`, 'task', 'check', id),
+    withCurrentTools(subcommand(`task kind ${id}`, 'task', 'check', '--seed', '100', id)),
+  ]),
+  ...seeds(DRAWN_EXAMS).map((seed) => subcommand(`drawn exam ${seed}`, 'task', 'check', '--exam', '--seed', seed)),
+];
+
+const idsIn = (folder: string) => listFolder(folder).flatMap((name) => /^(.*)\.yaml$/.exec(name)?.[1] ?? []);
+
+const seeds = (count: number) => Array.from({ length: count }, (_, at) => String(at + 1));
+
+const subcommand = (name: string, ...args: string[]): Check => ({
+  name,
+  command: quorate(...args),
+  needs: ['command'],
+  isTraced: true,
+});
+
+const labs = (name: string, demands: readonly Demand[], ids: readonly string[]) =>
+  subcommand(name, 'lab', 'check', '--strict', '--only', demands.join(), ...ids);
+
+const withCurrentTools = (check: Check): Check => ({
+  ...check,
+  name: `${check.name}, current tools`,
+  command: [...check.command, '--tools', 'current'],
+});

@@ -1,0 +1,88 @@
+import { join } from 'node:path';
+import { listFiles } from '../folders';
+import type { Check, Setting } from './check';
+import { tool } from './commands';
+import { byVitestReport } from './reports';
+import { filesWithRepetitions } from './test-files';
+
+const EVERYDAY = '--tagsFilter=!release';
+const SLOW = ['--project=release'];
+const REPEATED = ['--project=!release', '--tagsFilter=release'];
+
+/** The slow tests and repetitions that the gate runs, by their paths. All others are the sweep's. */
+const IN_GATE = {
+  recordings:
+    /^test\/conformance\/|^test\/integration\/(real-|agents\/experiments|pacemaker\/pcs-votes|shell\/bash\/compat)/,
+  'earlier releases': /^test\/released\/|^src\/drills\/released\//,
+  'build and manual': /^tools\/(?!prose)/,
+};
+
+/** Into how many checks a long table is divided. Its tests must not depend on each other. */
+const PARTS = new Map([
+  ['test/cases/exercises.test.ts', 4],
+  ['test/cases/grading.release.test.ts', 12],
+  ['test/cases/stress.release.test.ts', 6],
+  ['test/integration/analysis/planted.release.test.ts', 12],
+  ['test/integration/drills/drill-recipes.release.test.ts', 6],
+  ['test/integration/lab/solution-limits.release.test.ts', 10],
+]);
+
+const slowFiles = () =>
+  ['src', 'test', 'tools']
+    .flatMap((folder) => listFiles(folder).map((path) => `${folder}/${path}`))
+    .filter((path) => path.endsWith('.release.test.ts'));
+
+export function vitestChecks(setting: Setting): Check[] {
+  // Each further worker imports and optimizes the whole simulator again.
+  const cores = Math.ceil(setting.cores / 2);
+  const everyday = (half: string, project: string): Check => ({
+    ...vitest(`${half} tests`, [project, EVERYDAY], setting, { QUORATE_TESTS: half, VITEST_MAX_WORKERS: `${cores}` }),
+    cores,
+  });
+
+  return [
+    everyday('integration', '--project=!release'),
+    { ...everyday('unit', '--project=everyday'), run: 'quick' },
+    ...laterChecks('slow tests', SLOW, slowFiles(), setting),
+    ...laterChecks('repetitions', REPEATED, filesWithRepetitions(), setting),
+  ];
+}
+
+function laterChecks(kind: string, filters: readonly string[], files: readonly string[], setting: Setting): Check[] {
+  const gate = Object.entries(IN_GATE).flatMap(([subject, pattern]): Check[] => {
+    const chosen = files.filter((path) => pattern.test(path));
+    if (chosen.length === 0) return [];
+
+    return [{ ...vitest(`${kind} of ${subject}`, [...filters, ...chosen], setting), run: 'release' }];
+  });
+
+  const others = files.filter((path) => !Object.values(IN_GATE).some((pattern) => pattern.test(path)));
+  const sweep = others.flatMap((path) => {
+    const count = PARTS.get(path);
+    if (!count) return vitest(`${kind} ${path}`, [...filters, path], setting);
+
+    const parts = Array.from({ length: count }, (_, at) => `${at + 1}/${count}`);
+    return parts.map((part) =>
+      vitest(`${kind} ${path} ${part}`, [...filters, path], setting, { QUORATE_TEST_PART: part }),
+    );
+  });
+
+  return [...gate, ...sweep.map((check): Check => ({ ...check, run: 'sweep' }))];
+}
+
+function vitest(
+  name: string,
+  filters: readonly string[],
+  { scratch }: Setting,
+  env: Record<string, string> = {},
+): Check {
+  const report = join(scratch, `${encodeURIComponent(name)}.json`);
+
+  return {
+    name,
+    command: tool('vitest', 'run', ...filters, '--reporter=default', '--reporter=./tools/check/vitest-reporter.ts'),
+    isTraced: true,
+    setUp: async () => ({ VITEST_MAX_WORKERS: '1', QUORATE_TESTS: 'all', QUORATE_REPORT: report, ...env }),
+    judge: byVitestReport(report),
+  };
+}

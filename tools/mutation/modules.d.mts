@@ -1,0 +1,1 @@
+export const MODULES: Readonly<Record<string, { readonly sources: string[]; readonly tests: string[] }>>;
