@@ -27,10 +27,11 @@ export function startWorlds({ inline = false } = {}): Plugin {
         const labWorlds = cards('labs').map((lab) => [lab.id, worldNameOf(lab)] as const);
         const files = building ? (inline ? essentialFiles() : siteWorldFiles()) : new Map<string, Job>();
         const inlined = inline && [...(await madeFiles(files))].map(([name, json]) => [name, dataUrl(json)]);
-        // The files lie beside the worker's chunks.
+        // Their names hash every lab, which a test must not read without need. They lie beside the worker's chunks.
+        const pattern = building ? basename(worldFile('*')) : '';
         const url = inlined
           ? `new Map(${JSON.stringify(inlined)}).get(name)`
-          : `${JSON.stringify(basename(worldFile('*')))}.replace('*', name.replace('/', '-'))`;
+          : `${JSON.stringify(pattern)}.replace('*', name.replace('/', '-'))`;
         return `const names = new Set(${JSON.stringify([...files.keys()])});
           export const prebuilt = (name) => (names.has(name) ? ${url} : undefined);
           export const labWorlds = new Map(${JSON.stringify(labWorlds)});`;

@@ -84,6 +84,7 @@ test.each(['src/kernel.ts', 'src/new.ts', 'package-lock.json', 'content/template
 test('editing a lab or the manual repeats only the checks that may have read it', async () => {
   const checks = [
     reading('file', 'labs/one/lab.yaml'),
+    script('probe', `fs.existsSync('docs/page.md'); fs.existsSync('labs/two/before.sh')`),
     script('listing', `fs.promises.readdir('labs/two')`),
     script('child', `child_process.execFileSync(process.execPath, ['-e', 'fs.readFileSync("docs/page.md")'])`),
     { ...reading('untraced', 'src/kernel.ts'), isTraced: false },
@@ -97,7 +98,7 @@ test('editing a lab or the manual repeats only the checks that may have read it'
   expect(open(checks)).toEqual([]);
 
   write('labs/two/before.sh', 'new');
-  expect(open(checks)).toEqual(['listing', 'untraced']);
+  expect(open(checks)).toEqual(['probe', 'listing', 'untraced']);
 });
 
 test.each([

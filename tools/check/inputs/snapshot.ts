@@ -53,8 +53,9 @@ export class Snapshot {
     return digestOf([...this.#files].filter(([path]) => isChosen(path)).join('\n'));
   }
 
-  /** Stands for a file's content or the names in a folder. With a slash at the end, it stands for all that is below the folder. */
+  /** Stands for a file's content or the names in a folder. `PATH/` stands for all that is below it, and `PATH?` for whether it exists. */
   ofPath(path: string): string {
+    if (path.endsWith('?')) return String(this.ofPath(path.slice(0, -1)) !== '');
     if (path.endsWith('/')) return this.ofFiles((each) => each.startsWith(path));
 
     return this.#files.get(path) ?? [...(this.#folders.get(path) ?? [])].join();
