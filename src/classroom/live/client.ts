@@ -1,6 +1,6 @@
 import type { Part, RecordIndex } from '../record/parts';
 import type { ExamChange } from '../sittings/changes';
-import type { Arrival, ExamsOverview } from '../sittings/overview';
+import type { ExamsOverview } from '../sittings/overview';
 import type { Input, InputReceipt, Opening, SittingWork, StudentExams } from '../sittings/protocol';
 import type { Version } from '../sittings/sitting';
 import type { Application, Decision } from './joining';
@@ -80,8 +80,8 @@ export function classClient(page: string, credential: string, send: (request: Re
     remove: (student: string) => call<null>(`DELETE class/students/${student}`),
     examsOverview: () => call<ExamsOverview>('GET class/exams'),
     changeExam: (change: ExamChange) => call<null>('POST class/exams/changes', JSON.stringify(change)),
-    arrivals: (sitting: string, { branch, length }: Version) =>
-      call<Arrival[]>(`GET class/sittings/${sitting}/input?branch=${branch}&length=${length}`),
+    sittingInput: (sitting: string, { branch, length }: Version) =>
+      call<unknown[]>(`GET class/sittings/${sitting}/input?branch=${branch}&length=${length}`),
     /** Entries for a backup. `saveEntry` restores them. */
     examArchive: () => call<[string, string][]>('GET class/exams/archive'),
   };

@@ -17,8 +17,8 @@ export class Allowances {
   readonly #used = new Map<string, { readonly until: number; requests: number; bytes: number }>();
 
   /** Counts a request. Throws ClassError. */
-  admit(credential: string): void {
-    if (++this.#usageOf(credential).requests > LIMITS.requestsPerMinute) throw new ClassError('rate');
+  admit(credential: string, perMinute: number = LIMITS.requestsPerMinute): void {
+    if (++this.#usageOf(credential).requests > perMinute) throw new ClassError('rate');
   }
 
   /** Reads a request's body, counting as it arrives, so that parallel uploads can't fill the memory. Throws ClassError. */

@@ -15,6 +15,7 @@ import {
 } from '../live/protocol';
 import { partSchema, type RecordIndex, runContentSchema } from '../record/parts';
 import { isArchiveKey } from '../sittings/archive-keys';
+import { EXAM_LIMITS } from '../sittings/protocol';
 import { Admissions } from './admissions';
 import { isSameCode } from './codes';
 import { restoreArchived } from './exams/archive';
@@ -75,8 +76,9 @@ function studentRoutes({ store, exams, presence, allowances }: Services) {
     .use((context, next) => {
       const member = store.memberWith(credentialOf(context));
       if (!member) throw new ClassError('credential');
-      // The page's other requests must not use up what an exam needs.
-      allowances.admit(context.req.path.endsWith('/input') ? `input ${member.code}` : member.code);
+      if (context.req.path.endsWith('/input'))
+        allowances.admit(`input ${member.code}`, EXAM_LIMITS.inputRequestsPerMinute);
+      else allowances.admit(member.code);
       context.set('member', member);
       return next();
     })
@@ -142,7 +144,8 @@ function instructorRoutes(
   return new Hono()
     .use((context, next) => {
       requireCode(context, store.secret);
-      allowances.admit(store.secret);
+      // A gradebook that is catching up must not lock the instructor out of an exam.
+      allowances.admit(context.req.path.startsWith('/api/class/exams') ? `exams ${store.secret}` : store.secret);
       return next();
     })
     .get('/', (context) => context.json(view()))

@@ -28,9 +28,3 @@ export interface ExamsOverview {
   readonly now: number;
   readonly exams: readonly ExamOverview[];
 }
-
-/** The entries of one request. */
-export interface Arrival {
-  readonly at: number;
-  readonly entries: readonly unknown[];
-}

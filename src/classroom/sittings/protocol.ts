@@ -12,6 +12,8 @@ export const EXAM_LIMITS = {
   branches: 500,
   /** The input of one sitting. */
   inputBytes: 20_000_000,
+  /** Apart from a student's other requests, which must not use up what an exam needs. */
+  inputRequestsPerMinute: 1_500,
 } as const;
 
 /** Made by the sender with `randomId`, so that a repeated request is recognised. */

@@ -7,7 +7,7 @@ import { ServerClock } from './server-clock';
 import { inputKey, type SittingStorage, type StoredInput, storedWork } from './storage';
 
 /** Keeps a fast typist within the limit on requests. */
-const SEND_GAP_MS = 200;
+const SEND_GAP_MS = 50;
 const RETRY_MS = 1_000;
 /** An idle page hears of extra time or a collection within this time. */
 const IDLE_MS = 2_000;
@@ -27,6 +27,8 @@ export interface SenderOptions {
 export class SittingSender {
   readonly branch: string;
   sitting: SittingState;
+  /** How many entries the server has on its disk. */
+  received: number;
   isSuperseded = false;
   /** Why the last request failed. */
   problem: ClassProblem | undefined;
@@ -36,7 +38,6 @@ export class SittingSender {
   /** Acknowledged ones stay, because the class file may be replaced by an older copy. */
   readonly #entries: unknown[];
   readonly #stored = new Set<StoredInput>();
-  #received: number;
   #origin: BranchOrigin | undefined;
   /** An earlier page's input must reach the server first. */
   #hasBacklog = false;
@@ -80,7 +81,7 @@ export class SittingSender {
     this.sitting = work.sitting;
     this.#opened = work;
     this.#entries = [...work.entries];
-    this.#received = work.entries.length;
+    this.received = work.entries.length;
   }
 
   /** In ms. It may rise again after 0, if the instructor gives more time. */
@@ -97,7 +98,7 @@ export class SittingSender {
   /** Whether the server has everything on its disk. */
   get isConfirmed(): boolean {
     const isFinishDue = this.#isFinal && !this.sitting.end && !this.isSuperseded;
-    return this.#received >= this.length && !isFinishDue && !this.#hasBacklog;
+    return this.received >= this.length && !isFinishDue && !this.#hasBacklog;
   }
 
   /** Resolves once the entries would outlast the tab. If the storage rejects, so does this, but they are still sent. */
@@ -139,13 +140,16 @@ export class SittingSender {
       this.#isSending = false;
       this.#options.onChange?.();
     }
+
+    // Input that came during a slow request has waited long enough.
+    if (!this.problem && !this.isConfirmed) await this.tick();
   }
 
   async #send(): Promise<void> {
     const { server, student, storage } = this.#options;
     if (this.#hasBacklog) await sendStoredInput(server, student, storage);
 
-    const from = this.#received;
+    const from = this.received;
     const input = {
       branch: this.branch,
       origin: this.#origin,
@@ -159,7 +163,7 @@ export class SittingSender {
     const isRescheduled = sitting.deadline !== this.sitting.deadline || sitting.end?.at !== this.sitting.end?.at;
 
     this.#hasBacklog = false;
-    this.#received = received;
+    this.received = received;
     this.sitting = sitting;
     this.isSuperseded = isSuperseded;
 
@@ -173,7 +177,7 @@ export class SittingSender {
     const { sitting, branch } = this;
     const work = { ...this.#opened, sitting, now: this.#clock.now, entries: [...this.#entries] };
     const confirmed = [...this.#stored].filter(({ isFinal, from, entries }) =>
-      isFinal ? this.isConfirmed : from + entries.length <= this.#received,
+      isFinal ? this.isConfirmed : from + entries.length <= this.received,
     );
 
     const [saving] = await Promise.allSettled([

@@ -5,6 +5,8 @@ import { requestId, type SittingEnd, type SittingState, shortText, whole } from 
 const branchSchema = z.object({
   id: requestId,
   openedAt: whole,
+  /** Its page was reloaded while the server was unreachable. */
+  isResumed: z.optional(z.boolean()),
   parent: z.optional(requestId),
   inherited: whole,
   onTime: whole,
@@ -30,6 +32,8 @@ export const sittingSchema = z.object({
   seed: whole,
   startedAt: whole,
   deadline: whole,
+  /** Its deadline no longer follows from the exam's settings. */
+  isReopened: z.optional(z.boolean()),
   stopped: z.optional(z.object({ at: whole, by: z.enum(['student', 'instructor']) })),
   /** A later one outranks an earlier one. */
   branches: z.array(branchSchema),
@@ -86,10 +90,8 @@ export function versionsOf(sitting: Sitting): ListedVersion[] {
 }
 
 export function stateOf(sitting: Sitting, now: number): SittingState {
-  const { id, lab, number, startedAt, deadline, branches } = sitting;
+  const { id, lab, number, startedAt, deadline } = sitting;
   const counted = countedVersion(sitting);
-  const hasLateInput = branches.some(
-    ({ id: branch, onTime, length }) => length > onTime && !isSameVersion({ branch, length }, counted),
-  );
+  const hasLateInput = versionsOf(sitting).some((version) => version.isLate && !isSameVersion(version, counted));
   return { id, lab, number, startedAt, deadline, end: endOf(sitting, now), hasLateInput };
 }

@@ -12,6 +12,10 @@ export class InjectedFault extends Error {}
 /** The real routes and store on SQLite in memory, behind a network that misbehaves while `isFaulty`. No socket is opened. */
 export class UnreliableClass {
   isFaulty = false;
+  /** The server's clock. */
+  now = Date.UTC(2027, 0, 4, 9);
+  /** Sees each request that the server has accepted, even if the answer is then lost. */
+  onServed?: (request: Request, response: Response) => Promise<void>;
   store!: ClassStore;
   #routes!: ReturnType<typeof classRoutes>;
   readonly #sqlite = new sqlite.Database();
@@ -47,7 +51,12 @@ export class UnreliableClass {
 
   /** Forgets all that the server held in memory. */
   restart(): void {
-    this.store = new ClassStore(this.#database);
+    const write: ClassDatabase['write'] = (statements) => {
+      if (store !== this.store) throw new StorageError('the server was killed');
+      this.#database.write(statements);
+    };
+    const store: ClassStore = new ClassStore({ ...this.#database, write }, undefined, () => this.now);
+    this.store = store;
     this.#routes = classRoutes(this.store, () => []);
   }
 
@@ -62,18 +71,24 @@ export class UnreliableClass {
     return classClient('http://127.0.0.1/', credential, async (request) => {
       if (mayComeLate && request.method !== 'GET' && this.fails(0.3)) this.#delayed.push(request.clone());
       if (this.fails(0.15)) throw new InjectedFault('the request is lost');
-      const response = await this.#routes.fetch(request);
+      const response = await this.#serve(request);
       await meanwhile();
       if (this.fails(0.15)) throw new InjectedFault('the response is lost');
       return response;
     });
   }
 
+  async #serve(request: Request): Promise<Response> {
+    const response = await this.#routes.fetch(this.onServed ? request.clone() : request);
+    if (response.ok) await this.onServed?.(request, response.clone());
+    return response;
+  }
+
   /** Delivers copies of earlier requests, in any order. */
   async deliverDelayed(count = this.#delayed.length): Promise<void> {
     for (let done = 0; done < count; done++)
       for (const request of this.#delayed.splice(Math.floor(this.random() * this.#delayed.length), 1))
-        await this.#routes.fetch(request);
+        await this.#serve(request);
   }
 
   close(): void {

@@ -74,10 +74,11 @@ export async function restoreArchived({ sittings, examLog, heldResults }: ClassS
   );
 }
 
-/** Whether `saved` has all the input of `known`, and more. */
+/** Whether `saved` has all the input of `known`, and more or its end. */
 function isAheadOf(saved: Sitting, known: Sitting): boolean {
   const hasAll = known.branches.every(({ id, length }) =>
     saved.branches.some((each) => each.id === id && each.length >= length),
   );
-  return hasAll && saved.inputBytes > known.inputBytes;
+  const hasEnd = saved.stopped !== undefined && !known.stopped && !known.isReopened;
+  return hasAll && (saved.inputBytes > known.inputBytes || hasEnd);
 }

@@ -20,13 +20,15 @@ export function withResumedBranch(sitting: Sitting, id: string, origin: BranchOr
   const parentAt = sitting.branches.findIndex((each) => each.id === origin.parent && each.length >= origin.inherited);
   if (parentAt < 0) throw new ClassError('missing');
 
-  return withBranch(sitting, parentAt + 1, { id, openedAt: now, ...origin });
+  const nextOpened = sitting.branches.findIndex(({ isResumed }, at) => at > parentAt && !isResumed);
+  const position = nextOpened < 0 ? sitting.branches.length : nextOpened;
+  return withBranch(sitting, position, { id, openedAt: now, isResumed: true, ...origin });
 }
 
 function withBranch(
   sitting: Sitting,
   position: number,
-  start: Pick<Branch, 'id' | 'openedAt' | 'parent' | 'inherited'>,
+  start: Omit<Branch, 'onTime' | 'length' | 'lastInputAt'>,
 ): Sitting {
   if (sitting.branches.length >= EXAM_LIMITS.branches) throw new ClassError('sitting-full');
 

@@ -49,6 +49,6 @@ export function instructorExamRoutes({ store, exams, allowances }: Services) {
     })
     .get('/sittings/:id/input', (context) => {
       const version = { branch: context.req.query('branch') ?? '', length: numberIn(context, 'length') };
-      return context.json(store.sittings.arrivals(store.sittings.get(context.req.param('id')), version));
+      return context.json(store.sittings.entries(store.sittings.get(context.req.param('id')), version));
     });
 }

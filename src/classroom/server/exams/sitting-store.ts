@@ -1,5 +1,4 @@
 import { ClassError } from '../../live/protocol';
-import type { Arrival } from '../../sittings/overview';
 import { EXAM_LIMITS, type Input, type InputReceipt, type Paper, type SittingWork } from '../../sittings/protocol';
 import { countedVersion, endOf, isSuperseded, type Sitting, stateOf, type Version } from '../../sittings/sitting';
 import type { Statement } from '../atomic-database';
@@ -131,21 +130,19 @@ export class SittingStore {
     }
   }
 
-  /** A version's entries, including the inherited ones, as they arrived. */
-  arrivals(sitting: Sitting, { branch: id, length }: Version): Arrival[] {
+  /** A version's entries, including the inherited ones. */
+  entries(sitting: Sitting, { branch: id, length }: Version): unknown[] {
     const branch = sitting.branches.find((each) => each.id === id);
     if (!branch) return [];
 
-    const earlier = this.arrivals(sitting, { branch: branch.parent ?? '', length: Math.min(length, branch.inherited) });
-    const own = this.#tables.rows<Omit<InputRow, 'branch'>>(
-      'SELECT first, at, entries FROM input WHERE sitting = ? AND branch = ? AND first < ? ORDER BY first',
+    const earlier = this.entries(sitting, { branch: branch.parent ?? '', length: Math.min(length, branch.inherited) });
+    const own = this.#tables.rows<Pick<InputRow, 'entries'>>(
+      'SELECT entries FROM input WHERE sitting = ? AND branch = ? AND first < ? ORDER BY first',
       sitting.id,
       id,
       length,
     );
-    return earlier.concat(
-      own.map(({ first, at, entries }) => ({ at, entries: JSON.parse(entries).slice(0, length - first) })),
-    );
+    return earlier.concat(own.flatMap(({ entries }) => JSON.parse(entries))).slice(0, length);
   }
 
   inputRows(id: string): InputRow[] {
@@ -160,7 +157,7 @@ export class SittingStore {
 
   work(sitting: Sitting, version = countedVersion(sitting)): SittingWork {
     const now = this.now();
-    const entries = this.arrivals(sitting, version).flatMap((arrival) => arrival.entries);
+    const entries = this.entries(sitting, version);
     return { now, sitting: stateOf(sitting, now), paper: this.paperOf(sitting), seed: sitting.seed, entries };
   }
 }

@@ -41,6 +41,8 @@ export function afterChange(sitting: Sitting, change: LoggedChange, circumstance
   const end = endOf(sitting, at);
   switch (action.kind) {
     case 'settings':
+      return sitting.isReopened ? sitting : rescheduled(sitting, change, circumstances);
+
     case 'extra-time':
       return rescheduled(sitting, change, circumstances);
 
@@ -49,7 +51,7 @@ export function afterChange(sitting: Sitting, change: LoggedChange, circumstance
 
     case 'reopen':
       if (!end || end.by === 'student' || !circumstances.isLatest) throw new ClassError('outdated');
-      return reopened(sitting, at + action.minutes * MINUTE_MS);
+      return { ...reopened(sitting, at + action.minutes * MINUTE_MS), isReopened: true };
 
     case 'count':
       if (!end || !versionsOf(sitting).some((version) => isSameVersion(version, action)))
