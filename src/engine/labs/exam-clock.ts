@@ -1,5 +1,7 @@
+import { entryOf } from '../../kernel/records';
 import type { Withheld } from '../../lab/grading/display';
 import type { World } from '../../world/world';
+import { DateWatch, siteDate } from '../clock/date-watch';
 import type { EngineContext } from '../context';
 import { examineeOf } from '../persistence/marks';
 import { type Branch, isCopy } from '../replay/input-log';
@@ -13,6 +15,7 @@ export class ExamClock {
   readonly #engine: EngineContext;
   #wasRunning = false;
   #isStoreRead = false;
+  #dateWatch: DateWatch | undefined;
   #logged: { readonly branch: Branch; readonly why: Withheld | undefined } | undefined;
 
   constructor(engine: EngineContext) {
@@ -65,6 +68,7 @@ export class ExamClock {
     const { lab, world, loop, persistence } = this.#engine;
     const [isRunning, wasRunning] = [this.isRunning, this.#wasRunning];
     this.#wasRunning = isRunning;
+    this.#dateWatch?.check();
     if (this.withheld !== this.loggedWithheld) void this.#engine.act(() => this.logWithheld());
     if (lab === null || !this.#isExam) return;
     const { progress, checkpoints } = persistence;
@@ -84,7 +88,8 @@ export class ExamClock {
     if (isRunning) {
       const endsAt = this.endsAt ?? Date.now() + (world.lab?.deadline ?? 0) - world.now;
       progress.setExamEnd(lab, this.#learner, endsAt);
-      if (Date.now() >= endsAt && !this.withheld) void finish(this.#engine);
+      this.#dateWatch ??= new DateWatch((shift) => this.#shiftEnds(shift), siteDate);
+      if (this.#isTimeUp() && !this.withheld) void finish(this.#engine);
       return;
     }
     if (this.withheld) return;
@@ -100,7 +105,19 @@ export class ExamClock {
 
     await engine.persistence.restore(engine.lab);
     this.#isStoreRead = true;
-    if (Date.now() >= (this.endsAt ?? Infinity)) await finish(engine);
+    if (this.#isTimeUp()) await finish(engine);
+  }
+
+  /** Takes over the deadline and the count of sittings of an exam that was begun in another browser. */
+  continueFrom({ endsAt, sittings = 1 }: { readonly endsAt?: number; readonly sittings?: number }): void {
+    const { lab, persistence } = this.#engine;
+    if (lab === null || !this.#isExam) return;
+
+    const { progress } = persistence;
+    const counts = entryOf(progress.marks, lab)?.sittings;
+    if (sittings > progress.sittings(lab, this.#learner))
+      progress.amend(lab, { sittings: { ...counts, [this.#learner]: sittings } });
+    if (endsAt !== undefined) progress.setExamEnd(lab, this.#learner, endsAt);
   }
 
   logWithheld(): void {
@@ -109,6 +126,17 @@ export class ExamClock {
     if (why === this.loggedWithheld) return;
     log.write({ kind: 'withhold', ...(why && { why }) });
     this.#logged = { branch: log.branch, why };
+  }
+
+  #isTimeUp(): boolean {
+    return this.#dateWatch?.check() !== false && Date.now() >= (this.endsAt ?? Infinity);
+  }
+
+  #shiftEnds(shift: number): void {
+    const { progress } = this.#engine.persistence;
+    for (const [lab, { examEnds = {} }] of Object.entries(progress.marks))
+      for (const [learner, end] of Object.entries(examEnds))
+        if (end !== undefined) progress.setExamEnd(lab, learner, end + shift);
   }
 
   get #isExam(): boolean {
