@@ -1,7 +1,7 @@
 import { entryOf } from '../../kernel/records';
 import { RELEASE } from '../../kernel/release';
 import type { LabFiles } from '../../lab/format/files';
-import { WITHHELD } from '../../lab/grading/display';
+import { isFinishedExam, WITHHELD } from '../../lab/grading/display';
 import type { ExamProgress } from '../../lab/grading/exam';
 import { bestAttempt, improves, scaledTo } from '../../lab/grading/grade';
 import { type Score, scoreOf } from '../../lab/grading/score';
@@ -21,11 +21,15 @@ import { compacted, runOf } from './run';
 import { verify } from './verify';
 import { resultsOf } from './work-results';
 
+export type ExamState = 'running' | 'finished';
+
 export interface HandedIn {
   readonly lab: string;
   readonly file: string;
   readonly code: string;
   readonly score: Score;
+  /** Absent unless the lab is an exam. */
+  readonly exam?: ExamState;
   /** What the instructor's page is going to say against it. */
   readonly refused: Refusal | null;
 }
@@ -35,6 +39,7 @@ interface Candidate {
   readonly result: Result;
   readonly files: LabFiles;
   readonly score: Score;
+  readonly exam?: ExamState;
 }
 
 /** The present work as a result. With `rehearsed` it is replayed here first, which also makes it shorter. */
@@ -50,7 +55,8 @@ export async function handIn(
   const { run, lab } = best.result;
   if (!run?.start.lab || labIdOf(run.start.lab) !== lab) return handed(best, { reason: 'start', about: '' });
   if (run.start.shared) return handed(best, { reason: 'shared', about: '' });
-  if (!rehearsed) return handed(best, null);
+  // An LMS has little room, and gets a running exam too often for a rehearsal.
+  if (!rehearsed) return handed(best.exam === 'running' ? shortened(best) : best, null);
   const limit = watchdog();
   const failed: HandedIn[] = [];
   for (const candidate of candidates) {
@@ -61,11 +67,17 @@ export async function handIn(
   return failed[0] as HandedIn;
 }
 
-const handed = ({ result, score }: Candidate, refused: Refusal | null): HandedIn => ({
+const shortened = ({ result, ...rest }: Candidate): Candidate => ({
+  ...rest,
+  result: sealed({ ...result, run: result.run && compacted(result.run) }),
+});
+
+const handed = ({ result, score, exam }: Candidate, refused: Refusal | null): HandedIn => ({
   lab: result.lab,
   file: `${JSON.stringify(result)}\n`,
   code: codeOf(result),
   score,
+  exam,
   refused,
 });
 
@@ -78,7 +90,7 @@ async function candidatesOf(engine: Engine, stage: Stage, name: string, sender?:
     closed: engine.simulation.closed(),
     run: runOf(engine.timeline.log.moment),
   }));
-  const { withheld } = engine.examClock;
+  const { withheld, endsAt } = engine.examClock;
   if (withheld && world.lab?.handedIn) throw new Error(WITHHELD[withheld][engine.language]);
   const candidates: Candidate[] = [];
   const start = run ? await ownStartOf(stage, run) : undefined;
@@ -87,7 +99,9 @@ async function candidatesOf(engine: Engine, stage: Stage, name: string, sender?:
   const gaveUp = entryOf(engine.persistence.progress.marks, engine.lab ?? '')?.gaveUp;
   const { progress, learner } = engine.persistence;
   const sittings = progress.sittings(world.lab?.id ?? '', examineeOf(learner, world));
-  const work = { world, closed, run, mode: modeOf(engine), gaveUp, sittings };
+  const work = { world, closed, run, mode: modeOf(engine), gaveUp, sittings, endsAt };
+  const isFinished = isFinishedExam(current?.display?.(world) ?? null);
+  const examState = isFinished ? 'finished' : endsAt === undefined ? undefined : 'running';
   for (const { result, files, lab, verdicts } of await resultsOf(work, stage, { name, sender })) {
     const isExamDue = lab.trials?.length && scoreOf(lab.goals, verdicts).passed;
     const attempts: Attempt[] = [];
@@ -96,7 +110,7 @@ async function candidatesOf(engine: Engine, stage: Stage, name: string, sender?:
     };
     const exam = isExamDue ? await lab.exam(world, keepAttempt) : null;
     const score = scoreOf(lab.goals, verdicts, lab.trials, exam, lab.passMark);
-    candidates.push({ result, files: onStart(files, start), score: scaledTo(score, of) });
+    candidates.push({ result, files: onStart(files, start), score: scaledTo(score, of), exam: examState });
 
     // The test that completes the lab for the instructor completes it for the student too.
     const shown = scoreOf(lab.goals, verdicts, lab.trials, engine.persistence.exam, lab.passMark);
@@ -113,7 +127,7 @@ async function candidatesOf(engine: Engine, stage: Stage, name: string, sender?:
 /** Prefers the compacted log, unless only the complete one replays exactly. */
 async function rehearse(whole: Candidate, stage: Stage, limit: ReplayObserver): Promise<HandedIn> {
   const { result, files } = whole;
-  const short = { ...whole, result: sealed({ ...result, run: result.run && compacted(result.run) }) };
+  const short = shortened(whole);
   const attempt = (candidate: Candidate) =>
     orRefused(() => verify(candidate.result, files, stage, { watchdog: limit }));
   const first = await attempt(short);

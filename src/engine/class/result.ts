@@ -36,6 +36,8 @@ export const resultSchema = z
     gaveUp: z.optional(z.literal(true)),
     /** How often a timed exam was begun, by the student's page, if more than once. Added in 1.1.0. */
     sittings: z.optional(z.int().check(z.minimum(2))),
+    /** The deadline of an exam that is still running, in ms since 1970. Added in 1.2.0. */
+    endsAt: z.optional(z.number()),
     /** Tells students of the same name apart: a random id of their browser. */
     sender: z.optional(short),
     ...outcomeSchema.shape,

@@ -34,9 +34,14 @@ export async function resume(
   if (hasOtherStart && !isSameLab) return 'nothing-new';
 
   const ownInput = here && inputOf(here);
+  const theirInput = inputOf(result.run);
+  // Keeping an earlier state of an exam would take back its finish.
+  const isExamBehind =
+    engine.examClock.isRunning && ownInput !== null && theirInput !== ownInput && theirInput.startsWith(ownInput);
+  const hasOwnWork = ownInput !== '' && !isExamBehind;
   // Work whose start is unknown may not fit this lab, so the student decides.
-  if ((ownInput !== '' || !(start || isSameLab)) && !isChosen)
-    return (ownInput ?? '').startsWith(inputOf(result.run)) ? 'nothing-new' : 'conflict';
+  if ((hasOwnWork || !(start || isSameLab)) && !isChosen)
+    return (ownInput ?? '').startsWith(theirInput) ? 'nothing-new' : 'conflict';
 
   const run = { ...result.run, start: { ...result.run.start, lab } };
   const original = stageWithOwnStart(stage, momentOf(run));
@@ -46,5 +51,6 @@ export async function resume(
     ? reproduceRun(run, result.worldPrint, { stage: original, recorded: result, observe: () => ({}), watchdog: limit })
     : moveRun(stage, run, { lab, revision: result.revision, start, watchdog: limit }));
   await engine.replace(closed, 'shared run', { from: moment });
+  engine.examClock.continueFrom(result);
   return 'resumed';
 }

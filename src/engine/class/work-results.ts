@@ -20,6 +20,7 @@ interface Work {
   readonly mode: LabMode;
   readonly gaveUp?: true;
   readonly sittings?: number;
+  readonly endsAt?: number;
 }
 
 export type Author = Pick<Result, 'name' | 'sender'>;
@@ -33,7 +34,7 @@ const attemptOf = (run: Run) => `${run.start.revision ?? ''} ${runIdOf(run)}`;
  * the first is the one to use.
  */
 export async function resultsOf(
-  { world, closed, run, mode, gaveUp, sittings = 1 }: Work,
+  { world, closed, run, mode, gaveUp, sittings = 1, endsAt }: Work,
   stage: Stage,
   { name, sender }: Author,
 ) {
@@ -64,6 +65,7 @@ export async function resultsOf(
       mode: current.display?.(world).hasChallenge ? mode : undefined,
       gaveUp,
       sittings: sittings > 1 ? sittings : undefined,
+      endsAt,
       sender,
       ...recordOutcome(verdicts),
       worldPrint: printOf(closed),

@@ -16,6 +16,7 @@ interface LaunchData {
 /** Stored by the LMS per registration, in which "completed" and "passed" may each be sent only once. */
 interface State {
   code?: string;
+  latest?: string;
   best?: Grade;
   said: Verb[];
 }
@@ -116,22 +117,28 @@ export async function cmi5Session(launch: URLSearchParams): Promise<Lms> {
   return {
     learner: `${actor.name ?? ''} ${actor.account?.name ?? ''}`.trim(),
     code: state.code ?? null,
+    latest: state.latest,
     best: state.best ?? null,
     counts: data.launchMode === 'Normal',
     returnTo: data.returnURL ?? null,
     languages: preferences?.languagePreference?.split(',') ?? [],
-    async report({ grade: best, code }, final) {
+    async report({ grade: best, code, latest, exam }, final) {
       const score = {
         scaled: Math.round(best.percent * 100) / 10_000,
         raw: Math.round(best.percent),
         min: 0,
         max: 100,
       };
-      await stateOf(STATE, Object.assign(state, { code, best }));
-      await say('progressed', { score, extensions: { [RESULT]: code } });
+      await stateOf(STATE, Object.assign(state, { code, latest, best }));
+      const receipt = { isResumable: true, isReported: true, isConfirmed: true };
+      if (exam === 'running' && !best.passed) return receipt;
+
+      if (exam !== 'running') await say('progressed', { score, extensions: { [RESULT]: code } });
       if (best.passed) await sayOnce('completed', { completion: true });
-      if (final || (best.passed && isSettled(best, final))) await judge(best.passed, score, code);
-      return { isResumable: true, isReported: true, isConfirmed: true };
+      if (final || exam || (best.passed && isSettled(best, final))) await judge(best.passed, score, code);
+
+      const hasPassed = best.passed && score.scaled >= (data.masteryScore ?? 0);
+      return { ...receipt, needsRelaunch: hasPassed && session.said.includes('failed') };
     },
     async end() {
       session.said.push('terminated');

@@ -67,14 +67,21 @@ function offerFullScreen(): void {
   });
 }
 
-function showStanding({ best, receipt, refused }: Standing, final: boolean): void {
-  const mayHandIn = best?.passed && !isSettled(best, final);
-  const grade = `${best?.percent ?? 0}%, ${best?.passed && !mayHandIn ? words.complete : words.incomplete}`;
+function showStanding({ best, receipt, refused, exam }: Standing, final: boolean): void {
+  if (exam === 'running' && !refused) {
+    showStatus(receipt.isResumable ? words.examRunning : words.examTooLong, !receipt.isResumable);
+    return;
+  }
+
+  const mayHandIn = best?.passed && !exam && !isSettled(best, final);
+  const unpassed = exam ? words.notPassed : words.incomplete;
+  const grade = `${best?.percent ?? 0}%, ${best?.passed && !mayHandIn ? words.complete : unpassed}`;
   const sentences = refused
     ? [words.refused, refusalText(refused, language)]
     : [
         receipt.isConfirmed ? words.reported(grade) : words.sent(grade),
         mayHandIn && words.mayHandIn,
+        receipt.needsRelaunch && words.relaunch,
         !receipt.isReported && words.codeTooLong,
       ];
   showStatus(sentences.filter(Boolean).join(' '), Boolean(refused) || !receipt.isReported);
@@ -144,7 +151,7 @@ function frameFor(lms: Lms): LmsFrame {
   addEventListener('pagehide', () => void reporter.end().catch(fail));
   return {
     learner: lms.learner,
-    code: lms.code,
+    code: lms.latest ?? lms.code,
     ready(opened) {
       lab = opened;
       showButton('finish', () => enqueue(leave));

@@ -1,9 +1,13 @@
+import type { ExamState } from '../../../engine/class/hand-in';
 import { bestGrade, scaledTo } from '../../../lab/grading/grade';
 import type { Score } from '../../../lab/grading/score';
 
 export interface Report {
   readonly grade: Grade;
   readonly code: string;
+  /** The code of an exam's latest sitting, if that is not the best one. */
+  readonly latest?: string;
+  readonly exam?: ExamState;
 }
 
 /** Where the LMS has put a code. */
@@ -14,6 +18,8 @@ export interface Receipt {
   readonly isReported: boolean;
   /** The LMS's server was seen to accept the report. */
   readonly isConfirmed: boolean;
+  /** The LMS can take the pass only at the next launch. */
+  readonly needsRelaunch?: boolean;
 }
 
 /** A session with a learning management system. Its methods reject with LmsError. */
@@ -21,6 +27,8 @@ export interface Lms {
   readonly learner: string;
   /** The result of an earlier session, where the LMS can give it back. */
   readonly code: string | null;
+  /** As in the last report. */
+  readonly latest?: string;
   /** The best grade reported so far. */
   readonly best: Grade | null;
   /** False when the learner only browses or reviews. */

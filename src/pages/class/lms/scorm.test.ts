@@ -88,3 +88,15 @@ test('complete work that was not handed in keeps its score against less at the n
   expect(data.get('cmi.core.lesson_status')).toBe('incomplete');
   expect(bestOf({ percent: 70, passed: true }, limitedLms(4096, true, data).lms.best).percent).toBe(80);
 });
+
+test('a failed exam stays failed during the next sitting, which is kept beside it, until one passes', async () => {
+  const { lms, data } = limitedLms(4096, true);
+  const [code, latest] = [codeOf(10), codeOf(20)];
+  await lms.report({ grade: HALF, code, exam: 'finished' }, false);
+  await lms.report({ grade: HALF, code, latest, exam: 'running' }, false);
+  expect(data.get('cmi.core.lesson_status')).toBe('failed');
+  expect(limitedLms(4096, true, data).lms).toMatchObject({ code, latest });
+
+  await lms.report({ grade: { percent: 80, passed: true }, code: latest, exam: 'finished' }, false);
+  expect(data.get('cmi.core.lesson_status')).toBe('passed');
+});

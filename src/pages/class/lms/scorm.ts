@@ -1,6 +1,6 @@
 import { codesIn, piecesOf } from '../../../engine/class/code-text';
 import type { DeliveryCheck } from './delivery';
-import { isSettled, type Lms, LmsError } from './lms';
+import { isSettled, type Lms, LmsError, type Report } from './lms';
 
 /** The run-time API of SCORM 1.2. */
 export interface ScormApi {
@@ -80,9 +80,9 @@ export function scormSession(api: ScormApi, deliver: DeliveryCheck): Lms {
    * Moodle sends only the values that differ from the last commit, even if that one was lost. So other values are committed just
    * before the real ones. Should only these arrive, they overstate nothing and still resume the work.
    */
-  const commitOtherValues = (percent: number, isPassed: boolean) => {
+  const commitOtherValues = (percent: number, next: string) => {
     offer('core.score.raw', percent > 0 ? (percent - 0.01).toFixed(2) : '');
-    if (isPassed && status !== 'passed') offer('core.lesson_status', 'incomplete');
+    if (next !== 'incomplete' && next !== status) offer('core.lesson_status', 'incomplete');
     offer('core.exit', '');
     offer('core.lesson_location', '');
     offer('suspend_data', `${get('suspend_data').trim()} `);
@@ -98,22 +98,24 @@ export function scormSession(api: ScormApi, deliver: DeliveryCheck): Lms {
   return {
     learner: `${get('core.student_name')} ${get('core.student_id')}`.trim(),
     code: codesIn(get('suspend_data'))[0] ?? null,
+    latest: codesIn(get('suspend_data'))[1],
     best: raw === '' ? null : { percent: Number(raw), passed: wasComplete },
     counts,
     returnTo: null,
     languages: [],
-    async report({ grade, code }, final) {
-      const isPassed = grade.passed && (isSettled(grade, final) || get('core.lesson_status') === 'passed');
-      if (final || !isConfirmed) commitOtherValues(grade.percent, isPassed);
+    async report(report, final) {
+      const { grade, code, latest } = report;
+      const next = statusOf(report, final, get('core.lesson_status'));
+      if (final || !isConfirmed) commitOtherValues(grade.percent, next);
       isConfirmed = false;
 
       set('core.score.raw', String(grade.percent));
       // An LMS need not have these two.
       offer('core.score.min', '0');
       offer('core.score.max', '100');
-      set('core.lesson_status', isPassed ? 'passed' : 'incomplete');
+      set('core.lesson_status', next);
       offer('core.lesson_location', grade.passed ? COMPLETE : '');
-      const isResumable = suspend(code);
+      const isResumable = suspend(latest ? `${code} ${latest}` : code);
       const isReported = record(code) || isResumable;
 
       const delivery = await deliver(commit);
@@ -126,6 +128,13 @@ export function scormSession(api: ScormApi, deliver: DeliveryCheck): Lms {
       demand('LMSFinish', api.LMSFinish(''));
     },
   };
+}
+
+/** Beginning an exam again doesn't take a failure back, or an LMS's limit on attempts would never apply. */
+function statusOf({ grade, exam }: Report, final: boolean, before: string): string {
+  if (exam === 'finished') return grade.passed ? 'passed' : 'failed';
+  if (grade.passed) return isSettled(grade, final) || before === 'passed' ? 'passed' : 'incomplete';
+  return exam && before === 'failed' ? 'failed' : 'incomplete';
 }
 
 const timespan = (ms: number): string =>

@@ -22,7 +22,7 @@ export interface LmsFrame {
   /** The result that the LMS has. */
   readonly code: string | null;
   ready(page: LmsPage): void;
-  /** Called whenever the verdict on a goal or a trial changes. */
+  /** Called whenever the verdict on a goal or a trial changes, and regularly during work in an exam. */
   changed(): void;
   /** Called when the student leaves the package's lab, which alone is reported, or returns to it. */
   setLabOpen(isOpen: boolean): void;
@@ -30,6 +30,26 @@ export interface LmsFrame {
 
 /** Who worked last in each lab, as releases before 0.3.0 noted it. Now the saved work names its learner. */
 const useLearners = create<Record<string, string | undefined>>()(persist(() => ({}), { name: 'quorate.learners' }));
+
+/** Each report is a request to the LMS, which a whole class shares. */
+const EXAM_REPORT_MS = 5_000;
+
+/** An exam has no verdicts until its end, so its work is reported as it goes. */
+function watchExam(frame: LmsFrame, lab: string): void {
+  let isDue = false;
+  const report = () => {
+    isDue = false;
+    frame.changed();
+  };
+
+  useSession.subscribe(({ view, actions }, before) => {
+    if (isDue || view.lab?.id !== lab || view.lab.endsAt === undefined) return;
+    if (actions === before.actions && view.clock.waitingFor === before.view.clock.waitingFor) return;
+
+    isDue = true;
+    setTimeout(report, EXAM_REPORT_MS);
+  });
+}
 
 /** Starts reporting the open lab to the LMS. */
 export async function joinLms(): Promise<void> {
@@ -59,10 +79,12 @@ export async function joinLms(): Promise<void> {
     if (view.labId !== before.view.labId) frame.setLabOpen(view.labId === lab);
   });
 
+  watchExam(frame, lab);
+
   let told = '';
   useSession.subscribe(({ view }) => {
     const verdicts = view.lab?.verdicts.map(({ verdict, credit }) => verdict === 'met' || credit || 0).join() ?? '';
-    const standing = `${verdicts} ${view.lab?.exam?.faults.map(({ verdict }) => verdict)}`;
+    const standing = `${verdicts} ${view.lab?.endsAt} ${view.lab?.exam?.faults.map(({ verdict }) => verdict)}`;
     if (!isOpen() || verdicts === '' || standing === told) return;
     told = standing;
     frame.changed();
