@@ -12,6 +12,7 @@ import type { Persistence } from './persistence/persistence';
 import type { ExplainerPort, SimulationFactory, SimulationPort } from './ports';
 import type { EngineNotice } from './protocol';
 import type { Origin } from './replay/input-log';
+import type { SittingAccess } from './sittings/access';
 import type { Terminals } from './terminals/terminals';
 import type { TimelineBranch } from './timeline/branch';
 import type { Timeline } from './timeline/timeline';
@@ -34,6 +35,7 @@ export interface EngineContext {
     watch(): void;
     catchUp(): Promise<void>;
   };
+  readonly sittingAccess: SittingAccess;
   readonly startWorlds: StartWorlds;
   readonly projector: Projector;
   readonly stage: StageFeed;

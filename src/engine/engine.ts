@@ -1,4 +1,5 @@
 import { entryOf } from '../kernel/records';
+import { sittingOf } from '../lab/format/sitting-key';
 import type { ExamProgress } from '../lab/grading/exam';
 import { recordReached } from '../lab/grading/reached';
 import { isLocked, isTerminalLocked, LockedError, requireUnlocked } from '../simulation/locks';
@@ -44,6 +45,7 @@ import type {
 } from './protocol';
 import { InputFeed } from './replay/input-feed';
 import { isUntouched, type Origin } from './replay/input-log';
+import { SittingAccess } from './sittings/access';
 import { installFirstWorld, parseSaved } from './startup';
 import { Terminals } from './terminals/terminals';
 import type { TimelineBranch } from './timeline/branch';
@@ -100,6 +102,7 @@ export class Engine implements EngineContext {
     (error) => this.reportFailure(error),
   );
   readonly examClock = new ExamClock(this);
+  readonly sittingAccess = new SittingAccess(() => this.lab);
   readonly highScores = new HighScores();
   readonly options: EngineOptions;
   explainer: ExplainerPort | undefined;
@@ -149,7 +152,8 @@ export class Engine implements EngineContext {
       wallClock,
       terminals: this.terminals,
       simulation: () => this.simulation,
-      isFrozen: () => this.timeline.shown !== null || this.#latchWatcher?.isBehind === true,
+      isFrozen: () =>
+        this.sittingAccess.isLocked || this.timeline.shown !== null || this.#latchWatcher?.isBehind === true,
       hasPendingView: () => this.#publisher.pending || this.labSession.isPlaying,
       beforeRun: () => this.#savePoint.mark(),
       afterSlice: () => this.#afterSlice(),
@@ -362,14 +366,14 @@ export class Engine implements EngineContext {
   setSpeed(speed: Speed): void {
     const clock = this.labSession.playback?.clock;
     if (clock) clock.setSpeed(speed);
-    else this.loop.setSpeed(this.examClock.isRunning ? 1 : speed);
+    else this.loop.setSpeed(this.#isTimed ? 1 : speed);
     this.wake();
   }
 
   async step(): Promise<void> {
     const clock = this.labSession.playback?.clock;
     if (clock) await clock.step();
-    else if (!this.examClock.isRunning) await this.loop.step();
+    else if (!this.#isTimed) await this.loop.step();
     this.wake();
   }
 
@@ -468,7 +472,12 @@ export class Engine implements EngineContext {
     this.wake();
   }
 
+  get #isTimed(): boolean {
+    return this.examClock.isRunning || this.sittingAccess.isSealed;
+  }
+
   #input(terminal: number, data: string): void {
+    if (this.sittingAccess.isLocked) return;
     // Terminals belong to the present, so typing returns to it.
     if (this.timeline.shown || this.labSession.playback) this.show(null);
     // These keys may arrive before the clock is next watched.
@@ -535,12 +544,13 @@ export class Engine implements EngineContext {
   }
 
   #housekeeping(): void {
+    if (this.world.lab?.handedIn) this.sittingAccess.noteFinished();
     // Until a file's lab has loaded, the session still has the previous one, whose mark must not change.
-    if (this.labSession.lab?.id === this.lab) this.#watchGoals(this.labSession.lab.id);
+    if (this.labSession.lab?.id === this.lab && !this.sittingAccess.isLocked) this.#watchGoals(this.labSession.lab.id);
     this.examClock.watch();
     this.#examiner?.watch();
     this.persistence.watch(this.world, this.lab);
-    if (!this.examClock.withheld)
+    if (!this.examClock.withheld && !sittingOf(this.lab))
       this.persistence.mark(this.labSession.view, this.timeline.log.branch, this.world.tools);
     this.#publish();
   }

@@ -121,6 +121,7 @@ function answersOf(engine: Engine, { factory, store }: Pick<EngineOptions, 'fact
         : (await import('./drills/linked-ticket')).linkedTicket(code),
     portfolio: async (request) =>
       (await import('./portfolio/requests')).answerPortfolio(await importedLabs(), factory, request),
+    sitting: async (request) => (await import('./sittings/requests')).answerSitting(await importedLabs(), request),
     playback: async (request) => (await import('./playback/requests')).answerPlayback(engine, request),
     reset: (params) => done(() => engine.reset(params?.tools))(),
     async 'tools.choose'({ tools }) {

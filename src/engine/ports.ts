@@ -108,8 +108,8 @@ export interface LabSummary {
   readonly enforcesLabels?: boolean;
   /** The lab's own tool set, if it leaves no choice. */
   readonly tools?: ToolSetName;
-  /** The hashes that work in an imported lab records in its `Start`. */
-  readonly origin?: { readonly revision: string; readonly setup: string };
+  /** The hashes that work in an imported lab records in its `Start`, and a sitting's seed. */
+  readonly origin?: { readonly revision: string; readonly setup: string; readonly seed?: number };
 }
 
 export type Goal = DisplayedGoal;
@@ -203,11 +203,18 @@ export interface LabCatalogue {
 }
 
 /** Catalogue operations that need the lab reader to be loaded. */
+/** What a class server has fixed for one sitting of a lab. */
+export interface SittingTerms {
+  readonly key: string;
+  readonly seed: number;
+  readonly tools: ToolSetName;
+}
+
 export interface LabRegistryPort {
   readonly catalogue: Catalogue;
   load(id: string): Promise<LabPort>;
   /** Rejects with LabError. */
-  add(files: LabFiles): Promise<LabSummary>;
+  add(files: LabFiles, sitting?: SittingTerms): Promise<LabSummary>;
   /** Lists an imported lab whose files are read when it is opened. */
   list(summary: LabSummary, read: () => Promise<LabFiles>): void;
   remove(id: string): void;

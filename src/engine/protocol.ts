@@ -80,6 +80,8 @@ export interface Requests {
   'drill.ticket': { params: { code: string }; answer: Translated | null };
   /** The file of all work: the name of a request in portfolio/requests.ts, followed by its parameters. */
   portfolio: { params: readonly unknown[]; answer: unknown };
+  /** Exams on a class server: the name of a request in sittings/requests.ts, followed by its parameters. */
+  sitting: { params: readonly unknown[]; answer: unknown };
   /** Recordings on the stage: the name of a request in playback/requests.ts, followed by its parameters. */
   playback: { params: readonly unknown[]; answer: unknown };
   /** Restores the start world of the open lab, or the default world. It keeps its tool set unless another is named. */
@@ -292,6 +294,13 @@ export type PageNotice =
   | { readonly kind: 'visibility'; readonly visible: boolean };
 
 export type EngineNotice =
+  /** Journal entries for the class server. With `isFinal`, the student has finished. */
+  | {
+      readonly kind: 'sitting.input';
+      readonly lab: string;
+      readonly entries: readonly unknown[];
+      readonly isFinal: boolean;
+    }
   | { readonly kind: 'view'; readonly diff: ViewDiff }
   | { readonly kind: 'terminal.output'; readonly terminal: number; readonly data: string }
   /** A suggested correction of the typed line, valid until the next key, or an outcome that an erratum may explain. */
@@ -369,6 +378,7 @@ const READ_ONLY_REQUESTS: readonly RequestName[] = [
   'drill',
   'drill.ticket',
   'portfolio',
+  'sitting',
   'playback',
 ];
 

@@ -58,6 +58,8 @@ export interface LabView extends LabDisplay {
   /** The exam came from a file or a link. */
   readonly isPractice?: boolean;
   readonly withheld?: Withheld;
+  /** Present in an exam on a class server. */
+  readonly sitting?: 'sealed' | 'review';
   /** The latest exam result in this world. */
   readonly exam: ExamResult | null;
   /** The student has changed or broken something since that test. */
@@ -160,6 +162,8 @@ export interface PublicView {
   readonly lab: LabView | null;
   /** The world belongs to no lab. `lab` is also null while a lab is loading. */
   readonly isOutsideLabs: boolean;
+  /** The open lab is a class's exam that the student may not work in now. */
+  readonly isExamLocked?: boolean;
   /** The id of the world's lab, if that lab isn't in the catalogue. */
   readonly unknownLab: string | null;
   /** Progress in each lab. */

@@ -5,6 +5,7 @@ import { recordAnswer, triesLeft } from '../simulation/answers';
 import { finishWork } from '../simulation/deadline';
 import type { Language, Translated } from '../text/translated';
 import type { World } from '../world/world';
+import { sittingOf } from './format/sitting-key';
 import {
   awaitsGrading,
   countdown,
@@ -74,6 +75,10 @@ const messages = {
   finished: {
     ko: '작업이 끝났습니다. 그 순간의 머신을 재시작하여 채점했습니다.\n',
     en: 'The work is finished. The machines were restarted and graded as they were then.\n',
+  },
+  sittingOver: {
+    ko: '시험이 끝났습니다. 채점은 수업 서버에서 합니다.\n',
+    en: 'The exam is over. The class server grades it.\n',
   },
   notFinished: {
     ko: '이 실습은 끝낸 뒤에 채점합니다. 끝내려면 lab finish를 실행하십시오.\n',
@@ -195,6 +200,12 @@ function scoreLines(display: LabDisplay, verdicts: readonly Verdict[], language:
 
 async function grade(process: Process, host: LabHost): Promise<number> {
   const { language } = host;
+  const { lab } = process.world;
+  if (lab?.handedIn && sittingOf(lab.id)) {
+    await process.stdout.write(messages.sittingOver[language]);
+    return 0;
+  }
+
   const verdicts = await host.grade();
   const display = displayOf(host, process.world);
   if (host.withheld && display.gradeAfterRestart && display.isOver) return refuse(process, host, host.withheld);
@@ -213,7 +224,8 @@ async function grade(process: Process, host: LabHost): Promise<number> {
 }
 
 async function finish(process: Process, host: LabHost): Promise<number> {
-  if (!displayOf(host, process.world).gradeAfterRestart) return fail(process, messages.gradedLive[host.language], 1);
+  const hasFinish = displayOf(host, process.world).gradeAfterRestart || sittingOf(process.world.lab?.id);
+  if (!hasFinish) return fail(process, messages.gradedLive[host.language], 1);
   if (host.withheld) return refuse(process, host, host.withheld);
   process.transact(finishWork);
   return grade(process, host);
@@ -247,6 +259,8 @@ async function hint(process: Process, host: LabHost, goal: string | undefined): 
   if (goal !== undefined && !host.open?.goals.some((each) => each.id === goal)) {
     return fail(process, `${messages.unknownGoal[language]}${goal}\n`, 1);
   }
+  // After the finish, “no hint is needed” would give a verdict away.
+  if (sittingOf(process.world.lab?.id)) return fail(process, messages.noHintAvailable[language], 1);
   for (let step = 0; ; step++) {
     const next = await host.hint(goal ?? null, step);
     if (!next) {

@@ -13,6 +13,7 @@ import { labIdOf } from '../replay/lab-stage';
 import type { ReplayObserver } from '../replay/player';
 import type { Stage } from '../replay/stage';
 import { onStart, ownStartOf } from '../revisions/own-start';
+import { refuseSittingCopy } from '../sittings/access';
 import { codeOf } from './code';
 import { orRefused, type Refusal } from './refusal';
 import { watchdog } from './reproduce-run';
@@ -50,6 +51,7 @@ export async function handIn(
   rehearsed: boolean,
   sender?: string,
 ): Promise<HandedIn> {
+  refuseSittingCopy(engine.lab);
   const candidates = await candidatesOf(engine, stage, name, sender);
   const [best] = candidates as [Candidate];
   const { run, lab } = best.result;

@@ -12,6 +12,7 @@ import type { ReplayObserver } from '../replay/player';
 import { differenceOf } from '../replay/reproduce';
 import type { Stage } from '../replay/stage';
 import { stageWithOwnStart } from '../revisions/own-start';
+import { refuseSittingCopy } from '../sittings/access';
 import { codeOf, readAs } from './code';
 import { RefusalError } from './refusal';
 import { reproduceRun, watchdog } from './reproduce-run';
@@ -60,6 +61,7 @@ export async function recordLecture(engine: Engine, stage: Stage): Promise<strin
 /** `world` is where the run ends, with its terminals closed. */
 export async function lectureCode(run: Run, world: World, stage: Stage): Promise<string> {
   const { lab } = run.start;
+  refuseSittingCopy(lab);
   const verdicts = await (await stage.lab(world))?.grade(world);
   const lecture: z.infer<typeof lectureSchema> = {
     quorate: 'lecture',

@@ -36,7 +36,9 @@ async function replayIfUpdated(engine: Engine, run: Run, world: World): Promise<
 
 function answersOf(engine: Engine) {
   const answerKey = async () =>
-    engine.lab === null ? null : readAnswerKey((await engine.labSession.catalogue.files?.(engine.lab)) ?? {});
+    engine.lab === null || engine.sittingAccess.isSealed
+      ? null
+      : readAnswerKey((await engine.labSession.catalogue.files?.(engine.lab)) ?? {});
   return {
     /** The code of a new drill. `avoid` lists causes that the student has had lately. */
     async draw(wish: Wish, avoid: readonly string[]) {

@@ -3,7 +3,9 @@ import type { Engine } from '../engine';
 
 export function taskAnswersOf(engine: Engine) {
   const taskKey = async () =>
-    engine.lab === null ? null : readTaskKey((await engine.labSession.catalogue.files?.(engine.lab)) ?? {});
+    engine.lab === null || engine.sittingAccess.isSealed
+      ? null
+      : readTaskKey((await engine.labSession.catalogue.files?.(engine.lab)) ?? {});
 
   return {
     /** The built-in kinds of task, and the skills that an exam can ask for. */

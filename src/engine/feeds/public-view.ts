@@ -1,4 +1,5 @@
 import { toolSetOf } from '../../kernel/tool-set';
+import { sittingOf } from '../../lab/format/sitting-key';
 import type { CommandView } from '../../views/command-view';
 import { locksCauses } from '../../views/stage/stage-view';
 import type { EngineContext } from '../context';
@@ -42,8 +43,10 @@ export function publicViewOf(engine: EngineContext): PublicView {
   // Also before a new world is first graded, or the page would show the guided text and so end a challenge.
   const hasChallenge = lab?.hasChallenge ?? labSession.lab?.display?.(engine.world).hasChallenge;
   const { endsAt, isPractice, withheld } = engine.examClock;
+  const { isSealed, isLocked } = engine.sittingAccess;
   // A world whose time has run out is graded all the same.
-  const ungraded = withheld && (lab?.isOver || lab?.isGrading) && { isOver: false, isGrading: false, verdicts: [] };
+  const ungraded = (withheld || isSealed) &&
+    (lab?.isOver || lab?.isGrading) && { isOver: false, isGrading: false, verdicts: [] };
   const { labs } = labSession.catalogue;
   const earlier =
     labSession.playback && !timeline.shown ? labSession.playback.leadingTo(world) : timeline.leadingTo(world);
@@ -94,9 +97,11 @@ export function publicViewOf(engine: EngineContext): PublicView {
       endsAt,
       ...(isPractice && { isPractice }),
       withheld,
+      ...(sittingOf(lab.id) && { sitting: isSealed ? 'sealed' : 'review' }),
       ...ungraded,
     },
     isOutsideLabs: engine.lab === null,
+    isExamLocked: isLocked,
     unknownLab: labs.some(({ id }) => id === engine.lab) ? null : engine.lab,
     marks: progress.marks,
   };

@@ -59,7 +59,10 @@ export class ExamClock {
     if (this.isPractice) return false;
     const { lab } = this.#engine.world;
     // Until the lab has loaded, any lab whose time is up may be an exam.
-    const mayBeExam = this.#isExam || (lab?.deadline !== undefined && this.#engine.labSession.lab?.id !== lab.id);
+    const mayBeExam =
+      this.#isExam ||
+      this.#engine.sittingAccess.isSealed ||
+      (lab?.deadline !== undefined && this.#engine.labSession.lab?.id !== lab.id);
     return mayBeExam && lab?.handedIn !== undefined && world.lab?.id === lab.id && !world.lab.handedIn;
   }
 

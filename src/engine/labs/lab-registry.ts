@@ -5,7 +5,7 @@ import type { Lab } from '../../lab/format/model';
 import type { LabDisplay } from '../../lab/grading/display';
 import { recordTrial } from '../../lab/grading/exam';
 import { gradeQuickly, latchedGoalsMet, probeLatchedGoals } from '../../lab/grading/goals';
-import type { LabPort, LabRegistryPort, LabSummary } from '../ports';
+import type { LabPort, LabRegistryPort, LabSummary, SittingTerms } from '../ports';
 
 /** All labs that an engine can open: the built-in ones, followed by the imported ones. */
 export class LabRegistry implements LabRegistryPort {
@@ -28,11 +28,12 @@ export class LabRegistry implements LabRegistryPort {
     return portOf(await this.catalogue.load(id));
   }
 
-  async add(files: LabFiles): Promise<LabSummary> {
+  async add(files: LabFiles, sitting?: SittingTerms): Promise<LabSummary> {
     const { labKey, readLab } = await import('../../lab/format/read-lab');
-    const { id, title, duration, difficulty, subject, world, tools } = readLab(labKey(files), files);
+    const lab = readLab(sitting?.key ?? labKey(files), files);
+    const { id, title, duration, difficulty, subject, world, tools = sitting?.tools } = lab;
     const { labRevision, startPrint } = await import('../../lab/format/revision');
-    const origin = { revision: labRevision(files), setup: startPrint(files) };
+    const origin = { revision: labRevision(files), setup: startPrint(files), ...(sitting && { seed: sitting.seed }) };
     const summary = { id, title, duration, difficulty, subject, world, prepared: true, tools, origin };
     this.list(summary, async () => files);
     return summary;

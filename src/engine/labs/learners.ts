@@ -1,3 +1,4 @@
+import { sittingOf } from '../../lab/format/sitting-key';
 import { studentSeed } from '../../lab/format/variables';
 import type { Engine } from '../engine';
 import { slotOf } from '../persistence/lab-progress';
@@ -10,7 +11,7 @@ import { beginAttempt } from './attempt';
  */
 export async function changeLearner(engine: Engine, name: string, previous?: string): Promise<boolean> {
   const { persistence, lab } = engine;
-  if (lab === null || name.trim() === '') return false;
+  if (lab === null || sittingOf(lab) || name.trim() === '') return false;
   await persistence.restore(lab);
   const learner = studentSeed(name);
   const owner =

@@ -3,6 +3,7 @@ import type { World } from '../../world/world';
 import { runOf, runSchema } from '../class/run';
 import { attemptOf } from '../labs/attempt';
 import { fingerprint } from '../replay/fingerprint';
+import { refuseSittingCopy } from '../sittings/access';
 import type { ImportedLabs } from './imported-labs';
 import { packWorld } from './world-file';
 
@@ -32,6 +33,7 @@ export const withBackup = (world: World, backup: Omit<Backup, 'seal'>): World & 
 export async function packBackup(labs: ImportedLabs, page?: unknown): Promise<Uint8Array> {
   const { engine } = labs;
   const { persistence } = engine;
+  refuseSittingCopy(engine.lab);
   await persistence.restore(engine.lab);
   const { closedWorld, moment } = await persistence.snapshot();
   if (!closedWorld.lab) return packWorld(closedWorld);

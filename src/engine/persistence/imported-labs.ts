@@ -1,11 +1,12 @@
 import { labOfStudent } from '../../drills/student-lab';
 import type { LabFiles } from '../../lab/format/files';
 import { LabError } from '../../lab/format/problem';
+import { sittingOf } from '../../lab/format/sitting-key';
 import type { World } from '../../world/world';
 import type { Engine } from '../engine';
 import { seedOf } from '../labs/lab-switching';
 import { changeLearner } from '../labs/learners';
-import type { LabRegistryPort, LabSummary } from '../ports';
+import type { LabRegistryPort, LabSummary, SittingTerms } from '../ports';
 import type { Requests } from '../protocol';
 import type { StoredData, WorldStore } from './world-store';
 
@@ -56,7 +57,7 @@ export class ImportedLabs {
         return existing ? null : (await engine.startWorlds.of(id, '', seed)).world;
       });
       const stem = lab.slice(0, lab.indexOf('@') + 1);
-      const others = used.filter((id) => id !== lab && id.startsWith(stem));
+      const others = used.filter((id) => id !== lab && id.startsWith(stem) && !sittingOf(id));
       if (others.length > 0) {
         await (await import('../portfolio/carry-over')).carryOver(engine, lab, others, seed);
         for (const id of [lab, ...others])
@@ -71,15 +72,19 @@ export class ImportedLabs {
   }
 
   /** Stores a lab that has run elsewhere, without opening it, and returns its id. Throws LabError. */
-  keep(files: LabFiles): Promise<string> {
-    return this.#register(files, async () => null);
+  keep(files: LabFiles, sitting?: SittingTerms): Promise<string> {
+    return this.#register(files, async () => null, sitting);
   }
 
   /** Validates and stores a lab. `testWorld` returns a world to test it in, or null if it has run here before. */
-  async #register(files: LabFiles, testWorld: (id: string) => Promise<World | null>): Promise<string> {
+  async #register(
+    files: LabFiles,
+    testWorld: (id: string) => Promise<World | null>,
+    sitting?: SittingTerms,
+  ): Promise<string> {
     const registry = await this.#registry;
     const before = this.engine.labSession.catalogue.labs;
-    const summary = await registry.add(files);
+    const summary = await registry.add(files, sitting);
     const { id } = summary;
     try {
       const world = await testWorld(id);

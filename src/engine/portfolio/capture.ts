@@ -1,4 +1,5 @@
 import { entryOf } from '../../kernel/records';
+import { sittingOf } from '../../lab/format/sitting-key';
 import { lectureCode } from '../class/lecture';
 import { printOf, type Result } from '../class/result';
 import { runOf } from '../class/run';
@@ -47,6 +48,8 @@ export async function captureLab(
   author: Author,
   lab: string,
 ): Promise<Capture> {
+  if (sittingOf(lab)) return {};
+
   const { persistence } = engine;
   const { progress } = persistence;
   const stage = stageOf(engine, factory);

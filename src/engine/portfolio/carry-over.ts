@@ -3,6 +3,7 @@ import { entryOf } from '../../kernel/records';
 import type { LabFiles } from '../../lab/format/files';
 import { labKey } from '../../lab/format/read-lab';
 import { labRevision } from '../../lab/format/revision';
+import { sittingOf } from '../../lab/format/sitting-key';
 import type { World } from '../../world/world';
 import { orRefused } from '../class/refusal';
 import { runOf } from '../class/run';
@@ -28,10 +29,12 @@ const filesOf = async ({ labSession }: Engine, lab: string) => (await labSession
  * the mark of `key` names the rival for the learner to choose. Of `keys`, the one that was opened last comes last.
  */
 export async function carryOver(engine: Engine, key: string, keys: readonly string[], learner?: number): Promise<void> {
+  if (sittingOf(key)) return;
+
   const { progress } = engine.persistence;
   await engine.persistence.restore(engine.lab);
   const files = await filesOf(engine, key);
-  const versions = keys.filter((lab) => lab !== key && lab.startsWith(`${labIdOf(key)}@`));
+  const versions = keys.filter((lab) => lab !== key && lab.startsWith(`${labIdOf(key)}@`) && !sittingOf(lab));
   let rival: string | undefined;
 
   for (const version of versions.toReversed()) {

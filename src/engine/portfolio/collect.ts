@@ -1,5 +1,6 @@
 import { entryOf } from '../../kernel/records';
 import { LabError } from '../../lab/format/problem';
+import { sittingOf } from '../../lab/format/sitting-key';
 import { runOf } from '../class/run';
 import type { Author } from '../class/work-results';
 import { seedOf } from '../labs/lab-switching';
@@ -50,7 +51,7 @@ export async function collectWork(
   const graded: KeptResult[] = [];
   const omitted: Omission[] = [];
   for (const { id: lab } of stage.labs.labs) {
-    const present = await stateOf(engine, lab);
+    const present = sittingOf(lab) ? null : await stateOf(engine, lab);
     if (!present) continue;
     // On a shared computer, the learner's own work may have been put aside for someone else's.
     const state = own === undefined || isOwn(present, own) ? present : await progress.find(slotOf(lab, own));

@@ -7,6 +7,7 @@ import { unpackWorld } from '../persistence/world-file';
 import type { SimulationFactory } from '../ports';
 import type { OpenedRun, SharedRun } from '../protocol';
 import { stageWithOwnStart } from '../revisions/own-start';
+import { refuseSittingCopy } from '../sittings/access';
 import { TimelineBranch } from '../timeline/branch';
 import { fingerprint } from './fingerprint';
 import { type Branch, type Moment, type Origin, releaseOf } from './input-log';
@@ -31,6 +32,7 @@ const printOf = (world: World) => fingerprint(JSON.stringify(world));
 
 /** The run that led to the present world, as text that fits into an address. */
 export async function shareRun(engine: Engine): Promise<SharedRun> {
+  refuseSittingCopy(engine.lab);
   const { world, print, moment } = await engine.act(() => ({
     world: engine.world,
     print: printOf(engine.simulation.closed()),

@@ -18,6 +18,7 @@ import { Source } from './reading/source';
 import { stepProblems } from './reading/steps';
 import { topologyProblems } from './reading/topology';
 import { type LabFile, variablesSchema } from './schema';
+import { sittingOf } from './sitting-key';
 import { filled, type Values, valuesOf } from './variables';
 
 export type { Lab, LabFiles };
@@ -88,6 +89,13 @@ function shapedFile(source: Source, values: Values): LabFile {
 /** The checked `lab.yaml` of a lab without variables, for `labOfFile`. */
 export const labFileOf = (files: LabFiles): LabFile => shapedFile(new Source(files['lab.yaml'] ?? ''), new Map());
 
+/** A class server keeps the time, which the instructor may extend, and gives no hints. */
+const inSitting = (file: LabFile): LabFile => ({
+  ...file,
+  minutes: undefined,
+  locked: [...new Set([...(file.locked ?? []), 'hints' as const])],
+});
+
 function assemble(name: string | null, files: LabFiles, seed: number, problems: Problem[], release?: string): Lab {
   const source = new Source(files['lab.yaml'] ?? '');
   const isInOneLanguage = hasOneLanguage(source);
@@ -108,7 +116,8 @@ function assemble(name: string | null, files: LabFiles, seed: number, problems: 
     ...boundaryProblems(file, source),
   );
   const student = { seed, readFor: (other: number) => readLab(name, files, other, release) };
-  const lab = assembleLab({ name, file, files, source, variables, values, scripts, student, release }, problems);
+  const rules = sittingOf(name) ? inSitting(file) : file;
+  const lab = assembleLab({ name, file: rules, files, source, variables, values, scripts, student, release }, problems);
   problems.push(...stepProblems(lab));
   return lab;
 }
