@@ -25,6 +25,7 @@ export async function labCommand(args: readonly string[]): Promise<number> {
     if (verb === 'new') return newLab(rest);
     if (verb === 'import') return await (await import('./lab-import')).importLab(rest);
     if (verb === 'explain') return await (await import('./lab-explain')).explainLab(rest);
+    if (verb === 'changes') return await (await import('./lab-changes')).listChanges(rest);
     if (verb === 'pack') return await packLab(rest);
     if (verb === 'serve') return await serveLab(rest);
     return await listOrCheck(args);
@@ -59,7 +60,7 @@ async function listOrCheck(args: readonly string[]): Promise<number> {
     return 0;
   }
   if (action !== 'check')
-    throw new CliError('lab takes list, check, explain, new, import, pack or serve; see quorate lab --help');
+    throw new CliError('lab takes list, check, explain, changes, new, import, pack or serve; see quorate lab --help');
   const language = languageOf(values.language);
   const seed = values.student === undefined ? 1 : studentSeed(values.student);
   const tools = chosenTools(values);

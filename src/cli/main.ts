@@ -77,6 +77,7 @@ Exits with 0, and with 2 for bad input.
       'lab import FILE [--output FOLDER] [--world NAME|FILE.yaml] [--tasks]',
       'lab check [ID|FOLDER|ZIP...] [--labs DIR] [--student NAME] [--tools NAME] [--only DEMANDS] [--all-mutants] [--strict] [--json]',
       'lab explain ID|FOLDER|ZIP SCRIPT|RESULT [--labs DIR] [--student NAME] [--tools NAME] [--json]',
+      'lab changes ID|FOLDER|ZIP SCRIPT|RESULT [--labs DIR] [--student NAME] [--tools NAME] [--json]',
       'lab pack FOLDER [--output FILE] [--link PAGE [--tools NAME]] [--student-edition]',
       'lab serve FOLDER [--host ADDRESS] [--port N]',
     ],
@@ -86,6 +87,7 @@ check proves that a lab is solvable and that its grading can fail. pack makes a 
 serve shows a folder's lab in the page, as it is at each reload.
 explain names the line of a script or a student's result that makes a goal or trial fail, and the commands that repair it.
 It exits with 1 if something fails.
+changes lists the lasting changes of a script or result that neither the lab's text nor its solution makes, and cautions.
 
   --labs DIR       looks for labs in this folder instead of the course's
   --json           prints a JSON line for each lab

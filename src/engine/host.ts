@@ -170,6 +170,8 @@ function answersOf(engine: Engine, { factory, store }: Pick<EngineOptions, 'fact
     'lab.finish': () => finish(engine),
     'lab.runbook': async () => (await import('./labs/runbook')).answerRunbook(engine, engine.options),
     'lab.cancelRunbook': done(async () => (await import('./labs/runbook')).cancelRunbook(engine)),
+    'lab.changes': async () => (await import('./labs/changes')).answerChanges(engine),
+    'lab.cancelChanges': done(async () => (await import('./labs/changes')).cancelChanges(engine)),
     'lab.exam': () => engine.exam(),
     'lab.cancelExam': done(() => engine.labSession.cancelExam()),
     'lab.watch': ({ trial }) =>

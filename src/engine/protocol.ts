@@ -2,6 +2,7 @@ import type { Cause } from '../analysis/diagnosis/cause';
 import type { Scenario } from '../analysis/stress/scenarios';
 import type { PartitionExplanation, QuorumExplanation } from '../corosync/explanation';
 import type { Note } from '../course/errata/erratum';
+import type { ChangeReport } from '../explain/changes/report';
 import type { Fault, PowerAction } from '../faults/fault';
 import type { LabFiles } from '../lab/format/files';
 import type { Problem } from '../lab/format/problem';
@@ -131,6 +132,10 @@ export interface Requests {
   'lab.runbook': { params: null; answer: RunbookAnswer | null };
   /** `lab.runbook` then fails. */
   'lab.cancelRunbook': { params: null; answer: null };
+  /** The work's other changes and cautions, which takes some replays. Null if they can't be told. */
+  'lab.changes': { params: null; answer: ChangeReport | null };
+  /** `lab.changes` then fails. */
+  'lab.cancelChanges': { params: null; answer: null };
   'lab.exam': { params: null; answer: ExamResult };
   /** Ends the running exam after its present trial. `lab.exam` then fails. */
   'lab.cancelExam': { params: null; answer: null };
@@ -357,6 +362,8 @@ const READ_ONLY_REQUESTS: readonly RequestName[] = [
   'lab.cancelHint',
   'lab.runbook',
   'lab.cancelRunbook',
+  'lab.changes',
+  'lab.cancelChanges',
   'lab.watch',
   'rehearsal.view',
   'site.read',

@@ -30,14 +30,15 @@ export async function workOfResult(
   if (result.lab !== template.id) throw new RefusalError('other-lab', result.lab);
   if (!run?.start.lab || labIdOf(run.start.lab) !== result.lab) throw new RefusalError('start');
 
-  const { start } = await lineageOf(result, files, stage);
+  const { start, current } = await lineageOf(result, files, stage);
   const { observer, closed } = await reproduceRun(run, result.worldPrint, {
-    stage: await stageWithLab(stage, run.start.lab, onStart(files, start)),
+    stage: await stageWithLab(stage, run.start.lab, onStart(current.files, start)),
     recorded: result,
     observe: () => new WorkObserver(),
   });
   const { work } = observer;
-  const lab = template.variant(work.start.lab?.seed ?? 1);
+  // In a set, each student has another drill or paper.
+  const lab = readLab(null, current.files).variant(work.start.lab?.seed ?? 1);
   offerStart(lab, async () => work.start);
   return { lab, work, present: closed };
 }

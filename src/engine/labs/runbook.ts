@@ -1,29 +1,23 @@
 import { runbookOf } from '../../explain/runbook/runbook';
 import { runbookText } from '../../explain/runbook/text';
-import { inSlices } from '../clock/slices';
 import type { WallClock } from '../clock/wall-clock';
 import type { EngineContext } from '../context';
 import type { SimulationFactory } from '../ports';
 import type { RunbookAnswer } from '../protocol';
 import { workOfSession } from '../replay/session-work';
 import { stageOf } from '../replay/stage';
+import { BackgroundJob } from './background-job';
 
-const running = new WeakMap<EngineContext, AbortController>();
+const job = new BackgroundJob();
 
-export const cancelRunbook = (engine: EngineContext): void => running.get(engine)?.abort();
+export const cancelRunbook = (engine: EngineContext): void => job.cancel(engine);
 
 /** The runbook of the work in the open lab. Null without a lab, or without commands. Rejects if it is cancelled. */
 export async function answerRunbook(
   engine: EngineContext,
   { factory, wallClock }: { factory: SimulationFactory; wallClock: WallClock },
 ): Promise<RunbookAnswer | null> {
-  cancelRunbook(engine);
-  const cancel = new AbortController();
-  running.set(engine, cancel);
-  const pause = inSlices(wallClock, async () => {
-    await wallClock.yieldToEventLoop();
-    cancel.signal.throwIfAborted();
-  });
+  const pause = job.begin(engine, wallClock);
 
   const { lab: id, world, language } = engine;
   const moment = await engine.act(() => engine.timeline.log.moment);

@@ -1,5 +1,6 @@
 import type { Work } from '../../explain/work/line';
 import { WorkRecorder } from '../../explain/work/recorder';
+import type { Pause } from '../../kernel/runtime';
 import { quoteIfNeeded } from '../../shell/bash/quote';
 import type { World } from '../../world/world';
 import type { SimulationPort } from '../ports';
@@ -34,23 +35,36 @@ export class WorkObserver implements ReplayObserver {
 }
 
 /** Replays the input log, without the work of hints. */
-async function observed(moment: Moment, stage: Stage): Promise<{ observer: WorkObserver; player: Player }> {
+async function observed(
+  moment: Moment,
+  stage: Stage,
+  pause?: Pause,
+): Promise<{ observer: WorkObserver; player: Player }> {
   const observer = new WorkObserver();
   const lab: Stage['lab'] = async (world) => {
     const port = await stage.lab(world);
     return port && { ...port, hint: async () => null };
   };
+  const slicer: ReplayObserver = {
+    onSimulation({ runtime }) {
+      runtime.pause = pause;
+    },
+  };
   const { player } = await replay(moment, {
     stage: { ...stageWithOwnStart(stage, moment), lab },
     pacing: 'recorded',
-    observers: [observer],
+    observers: [observer, slicer],
   });
   return { observer, player };
 }
 
 /** The lines that lead to a moment of a session. Throws ReplayError. */
-export async function workOfSession(moment: Moment, stage: Stage, { withChecks = false } = {}): Promise<Work> {
-  const { observer } = await observed(moment, stage);
+export async function workOfSession(
+  moment: Moment,
+  stage: Stage,
+  { withChecks, pause }: { withChecks?: boolean; pause?: Pause } = {},
+): Promise<Work> {
+  const { observer } = await observed(moment, stage, pause);
   return withChecks ? observer.workWithChecks : observer.work;
 }
 

@@ -5,7 +5,7 @@ import type { Line } from '../work/line';
 import type { PlayedLine, Replay } from '../work/replay';
 import { isAbout, withCorrections } from './corrections';
 import { changesOf, configuredBetween, fruitlessLines, idOf, undoneWith } from './dead-ends';
-import { idlePauses } from './events';
+import { idlePauses } from './pauses';
 import { placesOf } from './placement';
 
 /** The budget, in lines played. Past it, the remaining lines stay. */

@@ -1,14 +1,16 @@
 import type { Pause } from '../../kernel/runtime';
+import type { Caution } from '../../lab/effects/cautions';
+import type { Change } from '../../lab/effects/lasting/change';
 import type { Lab } from '../../lab/format/model';
 import { grade } from '../../lab/grading/goals';
 import { runTrial } from '../../lab/grading/trial';
-import { aftermath } from '../../lab/prover/play';
 import type { Language } from '../../text/translated';
+import { cautionsByLine } from '../changes/cautions';
+import { compareWithLab, restedEnd } from '../changes/other-changes';
 import { type GuideStep, guideSteps } from '../work/guide-steps';
 import { isAnswer, type Line, type Work } from '../work/line';
 import { Replay } from '../work/replay';
 import { changesOf, isReversed } from './dead-ends';
-import { type Hazard, hazardsAfter } from './events';
 import { placesOf } from './placement';
 import { Pruner } from './pruner';
 
@@ -19,7 +21,9 @@ export interface Entry {
   readonly isExperiment: boolean;
   /** The student's own line, which a later one reverses. It may be a precaution or a mistake. */
   readonly isReversed: boolean;
-  readonly hazards: readonly Hazard[];
+  /** Its lasting changes that neither the lab's text nor its solutions make. */
+  readonly otherChanges: readonly Change[];
+  readonly cautions: readonly Caution[];
 }
 
 export interface Section extends Pick<GuideStep, 'title' | 'cautions'> {
@@ -47,14 +51,16 @@ async function passesTrials(replay: Replay, pause?: Pause): Promise<boolean> {
   return true;
 }
 
-async function sectionsOf(replay: Replay, steps: readonly GuideStep[]): Promise<Section[]> {
-  // Not the replay's end, before which an exam restarts every machine.
-  const end = await aftermath(replay.before(replay.played.length));
+async function sectionsOf(replay: Replay, steps: readonly GuideStep[], pause?: Pause): Promise<Section[]> {
+  const end = await restedEnd(replay);
+  const { others } = await compareWithLab(replay, replay.start, end, pause);
+  const lineCautions = cautionsByLine(replay, end, 'all');
   const changes = changesOf(replay);
   const places = placesOf(replay.lines, steps);
   const sections = steps.map(({ title, cautions }) => ({ title, cautions, entries: [] as Entry[] }));
 
-  for (const [at, { line, status, hasEffect }] of replay.played.entries()) {
+  for (const [at, played] of replay.played.entries()) {
+    const { line, status, hasEffect } = played;
     if (isAnswer(line)) continue;
 
     const { step = 0, block, isTaught } = places[at] ?? {};
@@ -64,7 +70,8 @@ async function sectionsOf(replay: Replay, steps: readonly GuideStep[]): Promise<
       status,
       isExperiment,
       isReversed: !isTaught && !isExperiment && isReversed(line, changes),
-      hazards: hazardsAfter(replay, at, end),
+      otherChanges: others.get(played) ?? [],
+      cautions: lineCautions.get(played) ?? [],
     });
   }
 
@@ -78,7 +85,7 @@ async function judged(replay: Replay, steps: readonly GuideStep[], pause?: Pause
   const unmetGoals = lab.goals.flatMap(({ id, level }) => (level === 'required' && !isMet(id) ? id : []));
 
   const passes = unmetGoals.length === 0 && (await passesTrials(replay, pause));
-  return { sections: await sectionsOf(replay, steps), unmetGoals, passes };
+  return { sections: await sectionsOf(replay, steps, pause), unmetGoals, passes };
 }
 
 /** The student's work as a procedure, without what failed or was undone. Throws MistakeError if the lines do too much work. */

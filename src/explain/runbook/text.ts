@@ -1,12 +1,16 @@
+import { cautionText } from '../../lab/effects/cautions';
+import { describeChanges } from '../../lab/effects/lasting/describe';
 import type { Lab } from '../../lab/format/model';
 import { quoteSingle } from '../../shell/bash/quote';
-import type { Language } from '../../text/translated';
-import { asTyped, type Line, withSetup } from '../work/line';
+import { joined, type Language } from '../../text/translated';
+import { asTyped, type Line, promptOf, withSetup } from '../work/line';
 import { type Messages, messages } from './messages';
 import type { Entry, Runbook, Section } from './runbook';
 
 /** Commands that were joined by `&&`. They stay so, since a reboot must not follow a standby that failed. */
 type Chain = [Entry, ...Entry[]];
+
+const BACKSPACE = '\x7f';
 
 const comment = (text: string) => `# ${text.replace(/\s+/g, ' ').trim()}`;
 
@@ -33,30 +37,53 @@ function commandOf(chain: Chain): string {
   return isOneStep ? typed : `bash <<'END_OF_COMMAND'\n${typed}\nEND_OF_COMMAND`;
 }
 
-function linesOf(chain: Chain, t: Messages): string[] {
+/** Keys arrive one by one or pasted. An answer ends with Enter, and Backspace takes a character back. */
+function answersIn(keys: readonly string[]): string[] {
+  const typed: string[] = [];
+
+  for (const key of keys.join('')) {
+    if (key !== BACKSPACE) typed.push(key);
+    else if (typed.at(-1) !== '\r') typed.pop();
+  }
+
+  return typed.join('').replace(/\r$/, '').split('\r');
+}
+
+function linesOf(chain: Chain, lab: Lab, language: Language): string[] {
+  const t = messages[language];
   const { via, user, keys } = chain[0].line;
   const machine = via?.machine ?? chain[0].line.machine;
-  const hazards = new Set(chain.flatMap((entry) => entry.hazards).map(({ kind, name }) => t.hazards[kind](name)));
+  const cautions = new Set(chain.flatMap((entry) => entry.cautions).map((each) => cautionText(each)[language]));
+  const changes = joined(...describeChanges(chain.flatMap(({ otherChanges }) => otherChanges)))[language];
   const status = chain.at(-1)?.status;
 
   const notes = [
     chain.some(({ isExperiment }) => isExperiment) && t.experiment,
     machine === 'wait' && t.wait,
     machine === 'fault' && t.fault,
-    keys && t.keys(keys.map((key) => JSON.stringify(key.replace(/\r$/, ''))).join(', ')),
+    keys &&
+      t.keys(
+        answersIn(keys)
+          .map((answer) => JSON.stringify(answer))
+          .join(', '),
+      ),
     chain.every(({ isReversed }) => isReversed) && t.reversed,
     status && t.status(status),
-    hazards.size > 0 && t.caution(t.happened([...hazards].join('; '))),
+    changes && (lab.solutions.length > 0 ? t.otherChange(changes) : t.untaughtChange(changes)),
+    cautions.size > 0 && t.caution([...cautions].join(' ')),
   ];
-  const prompt = user === 'root' ? `${machine}#` : `${user}@${machine}$`;
-  return [...notes.flatMap((note) => (note ? comment(note) : [])), `${prompt} ${commandOf(chain)}`];
+  return [
+    ...notes.flatMap((note) => (note ? comment(note) : [])),
+    `${promptOf({ machine, user })} ${commandOf(chain)}`,
+  ];
 }
 
 const cautionsOf = ({ cautions }: Section, t: Messages) => cautions.map((text) => t.caution(withoutMarkup(text)));
 
-function sectionText(section: Section, t: Messages): string[] {
+function sectionText(section: Section, lab: Lab, language: Language): string[] {
+  const t = messages[language];
   const heading = section.title === undefined ? [] : [`=== ${withoutMarkup(section.title)} ===`];
-  const body = chainsOf(section.entries).flatMap((chain) => linesOf(chain, t));
+  const body = chainsOf(section.entries).flatMap((chain) => linesOf(chain, lab, language));
   return ['', ...[...heading, ...cautionsOf(section, t)].map(comment), ...body];
 }
 
@@ -76,5 +103,5 @@ export function runbookText(lab: Lab, { sections, unmetGoals, passes }: Runbook,
     ...sections.filter((section) => !worked.includes(section)).flatMap((section) => cautionsOf(section, t)),
   ];
 
-  return `${[...head.map(comment), ...worked.flatMap((section) => sectionText(section, t))].join('\n')}\n`;
+  return `${[...head.map(comment), ...worked.flatMap((section) => sectionText(section, lab, language))].join('\n')}\n`;
 }

@@ -57,5 +57,8 @@ export const isWait = ({ machine, command }: Line): boolean =>
 /** A command that has been changed since has no other spelling. */
 export const asTyped = ({ command, spelling }: Line): string => (spelling?.of === command ? spelling.typed : command);
 
+export const promptOf = ({ machine, user }: Pick<Line, 'machine' | 'user'>): string =>
+  user === 'root' ? `${machine}#` : `${user}@${machine}$`;
+
 /** The command for a new shell in the home directory. */
 export const withSetup = (line: Line): string => [...(line.setup ?? []), asTyped(line)].join('; ');

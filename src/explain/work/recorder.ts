@@ -33,6 +33,8 @@ interface Entry {
   readonly files?: Map<string, string | undefined>;
   /** Its saves or the lines of its own shell stand for it. */
   isReplaced?: boolean;
+  /** It was typed after the work was handed in. */
+  readonly isLate?: boolean;
 }
 
 /**
@@ -86,7 +88,8 @@ export class WorkRecorder {
     const machines = Object.keys(present.machines);
     let endedAt = start.now;
     const pauseUntil = (time: Millis) => Math.min(Math.max(time - endedAt, 0), PAUSE_MS_MAX);
-    const lines = entries.flatMap(({ line, startedAt, keys, end }) => {
+    const graded = entries.filter(({ isLate }) => !isLate);
+    const lines = graded.flatMap(({ line, startedAt, keys, end }) => {
       const pause = pauseUntil(startedAt);
       endedAt = Math.max(endedAt, end?.time ?? startedAt);
       const whole = { ...line, pause, ...(keys.length > 0 && { keys: [...keys] }) };
@@ -109,6 +112,7 @@ export class WorkRecorder {
       keys: [],
       hasEffect: false,
       files: editedFiles(process, command),
+      isLate: world.lab?.handedIn !== undefined,
     };
     this.#entries.push(entry);
     return entry;
@@ -159,7 +163,7 @@ export class WorkRecorder {
     };
   }
 
-  #noteSaves({ line, files }: Entry, world: World): void {
+  #noteSaves({ line, files, isLate }: Entry, world: World): void {
     const machine = entryOf(world.machines, line.machine);
     for (const [path, known] of files ?? []) {
       const content = machine && readFileIfThere(machine, path);
@@ -167,7 +171,7 @@ export class WorkRecorder {
       files?.set(path, content);
       const command = saveCommand({ path, content }, line.command.startsWith('sudo '));
       const end = { time: world.now, status: 0 };
-      this.#entries.push({ line: { ...line, command }, startedAt: world.now, keys: [], end, hasEffect: true });
+      this.#entries.push({ line: { ...line, command }, startedAt: world.now, keys: [], end, hasEffect: true, isLate });
     }
   }
 }

@@ -11,7 +11,7 @@ import type { Effect, Reading } from './fact';
 import { byKey, differences, stored } from './readings';
 
 /** What the kernel, daemons and tools write for themselves. */
-const BOOKKEEPING = [
+export const BOOKKEEPING = [
   /^\/(proc|sys|dev|run|var\/(cache|spool\/(mail|postfix)))$/,
   /^\/var\/lib\/(pacemaker\/(cib|pengine|cores)|corosync|pcsd|dnf|rpm|nfs|rsyslog|systemd|NetworkManager|chrony)$/,
   /^\/etc\/(lvm\/(archive|backup)|target\/backup|(passwd|group|g?shadow)-|mtab)$/,

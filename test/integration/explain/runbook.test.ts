@@ -123,7 +123,7 @@ test('stopping the whole cluster has a caution', async () => {
 });
 
 test('formatting has a caution, and reading a new partition table has none', RELEASE_ONLY, async () => {
-  const formatting = [...(await textOf('lvm')).matchAll(/was formatted.*\n\w+# (\S+)/g)];
+  const formatting = [...(await textOf('lvm')).matchAll(/Formatting destroys.*\n\w+# (\S+)/g)];
 
   expect(formatting.map(([, program]) => program)).toEqual(['vgcreate', 'mkfs.xfs']);
 });
@@ -139,7 +139,7 @@ test('a reboot still depends on the standby before it', RELEASE_ONLY, async () =
 test('the line that causes a split brain is marked, and a wait stays a wait', RELEASE_ONLY, async () => {
   const text = await textOf('guest-twice');
 
-  expect(text).toMatch(/# EXPERIMENT.*\n# CAUTION.*shop was in use on several machines.*\nnode1# iptables -I/);
+  expect(text).toMatch(/# EXPERIMENT.*\n# CAUTION.*several machines used .*shop.*\nnode1# iptables -I/);
   expect(text).toContain('node1# crm_resource --wait\nnode1# qemu-img');
 });
 

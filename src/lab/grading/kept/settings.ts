@@ -45,7 +45,7 @@ export const isConstraint = (key: string): boolean =>
   /^(after|follows|order after|colocation with|ticket|prefers|avoids|banned from|score|rule) /.test(key);
 
 /** Switching something on and off again often leaves its default written out. */
-function restatesDefault({ subject, key, now }: Effect, start: World): boolean {
+export function restatesDefault({ subject, key, now }: Effect, start: World): boolean {
   const resource = resourceIn(subject) ?? '';
   const name = nameIn(key);
   const defaults = {

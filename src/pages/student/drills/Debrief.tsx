@@ -2,6 +2,7 @@ import { useEffect, useState } from 'react';
 import type { Debrief as DebriefData } from '../../../drills/debrief';
 import { useMessages } from '../../messages';
 import { showError } from '../../shared/state/actions';
+import { OwnChanges } from '../finale/OwnChanges';
 import { scrollToTop } from '../lab/scrolling';
 import { askDrill } from './ask';
 import { type Attempt, useAttempts } from './attempts';
@@ -55,6 +56,7 @@ function Report({ attempt }: { attempt: Attempt }) {
       ))}
       <ModelRepair debrief={debrief} />
       <RepairReport debrief={debrief} />
+      <OwnChanges />
       <section>
         <h3>{t.next}</h3>
         <NextDrill attempt={attempt} />

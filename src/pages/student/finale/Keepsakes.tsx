@@ -9,6 +9,7 @@ import { copyText } from '../../shared/terminals/clipboard';
 import { Dialog } from '../../shared/ui/Dialog';
 import { keepsakeMessages } from './keepsake-messages';
 import styles from './keepsakes.module.css';
+import { OwnChanges } from './OwnChanges';
 
 /** What a finished lab leaves the student with: the failure that their work survived, and their own commands. */
 export default function Keepsakes({ lab }: { lab: LabView }) {
@@ -29,6 +30,7 @@ export default function Keepsakes({ lab }: { lab: LabView }) {
       <button type="button" onClick={() => setOpen(true)}>
         <b>{t.runbook}</b> <span>{t.runbookAbout}</span>
       </button>
+      {(lab.without?.exam || lab.exam) && <OwnChanges key={lab.id} />}
       {isOpen && (
         <Dialog title={t.runbook} close={() => setOpen(false)}>
           <Runbook name={`${lab.id.split('@')[0]}-runbook.txt`} />

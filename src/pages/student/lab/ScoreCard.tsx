@@ -7,6 +7,7 @@ import { act } from '../../shared/state/actions';
 import { useMayHandIn } from '../classroom/classroom';
 import { EXTRAS } from '../dock/extras';
 import { openExtra } from '../dock/panels';
+import { OwnChanges } from '../finale/OwnChanges';
 import { isChecking, isScoreKnown, standingVerdicts } from './goal-state';
 import { scoreMessages } from './score-messages';
 import { labText } from './scrolling';
@@ -58,6 +59,7 @@ export default function ScoreCard({ lab }: { lab: LabView }) {
       {gradeAfterRestart && (
         <>
           <p className="exam-text">{t.restarted}</p>
+          {!lab.hasTasks && <OwnChanges key={lab.id} isFinal />}
           <button type="button" className="button" onClick={act.reset}>
             {t.again}
           </button>{' '}

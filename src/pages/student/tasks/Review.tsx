@@ -9,6 +9,7 @@ import { EXTRAS } from '../dock/extras';
 import { openExtra } from '../dock/panels';
 import { askDrill } from '../drills/ask';
 import { openDrillAmong } from '../drills/open-drill';
+import { OwnChanges } from '../finale/OwnChanges';
 import { labText } from '../lab/scrolling';
 import { taskMessages } from './messages';
 import { openNewTask } from './open-task';
@@ -71,6 +72,7 @@ export default function Review({ lab }: { lab: LabView }) {
           </button>
         </AnswerReport>
       )}
+      <OwnChanges key={lab.id} isFinal />
       <div className="drill-actions">
         {fault ? <a href="#exam">{t.exam.another}</a> : <Onward isSolved={isSolved} />}
       </div>

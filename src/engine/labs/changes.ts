@@ -1,0 +1,41 @@
+import type { ChangeReport } from '../../explain/changes/report';
+import { reportChanges } from '../../explain/changes/report-changes';
+import { exactStartOf } from '../../lab/worlds/start-of';
+import { MistakeError } from '../../text/mistake';
+import type { EngineContext } from '../context';
+import { branchesOf } from '../replay/input-log';
+import { workOfSession } from '../replay/session-work';
+import { stageOf } from '../replay/stage';
+import { BackgroundJob } from './background-job';
+
+const job = new BackgroundJob();
+
+export const cancelChanges = (engine: EngineContext): void => job.cancel(engine);
+
+/** The other changes of the work in the open lab. Null if they can't be told. Rejects if it is cancelled. */
+export async function answerChanges(engine: EngineContext): Promise<ChangeReport | null> {
+  const { factory, wallClock } = engine.options;
+  const pause = job.begin(engine, wallClock);
+
+  const { id, world, moment } = await engine.act(() => ({
+    id: engine.lab,
+    world: engine.world,
+    moment: engine.timeline.log.moment,
+  }));
+  const registry = await engine.labSession.catalogue.registry?.();
+  if (!registry || id === null) return null;
+
+  const lab = (await registry.catalogue.load(id)).variantFor(world);
+  // During an exam, the list would tell which commands agree with the solution.
+  if ((lab.gradeAfterRestart && !world.lab?.handedIn) || engine.examClock.withheld) return null;
+
+  try {
+    const work = await workOfSession(moment, stageOf(engine, factory), { pause });
+    const [{ origin }] = branchesOf(moment);
+    const start = 'start' in origin ? work.start : await exactStartOf(lab, world);
+    return await reportChanges(lab, work, { start, present: world, pause });
+  } catch (error) {
+    if (!(error instanceof MistakeError)) throw error;
+    return null;
+  }
+}

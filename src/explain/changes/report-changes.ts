@@ -1,0 +1,62 @@
+import { groupBy } from '../../kernel/group';
+import type { Pause } from '../../kernel/runtime';
+import { cautionText } from '../../lab/effects/cautions';
+import { describeChanges } from '../../lab/effects/lasting/describe';
+import { shortened } from '../../lab/effects/wording/statement';
+import type { Lab } from '../../lab/format/model';
+import { aftermath } from '../../lab/prover/play';
+import { joined } from '../../text/translated';
+import type { World } from '../../world/world';
+import { asTyped, type Line, promptOf, type Work } from '../work/line';
+import { Replay } from '../work/replay';
+import { saveOf } from '../work/saves';
+import { cautionsByLine } from './cautions';
+import { compareWithLab, restedEnd } from './other-changes';
+import type { ChangeReport, Remark } from './report';
+
+interface Options {
+  /** The lab's start, if the work doesn't reach back to it. */
+  readonly start?: World;
+  /** The student's world, which also has what was not typed. */
+  readonly present?: World;
+  readonly pause?: Pause;
+}
+
+const commandOf = (line: Line) =>
+  `${promptOf(line)} ${shortened(saveOf(line.command) ? line.source.text : asTyped(line))}`;
+
+/** One for each kind of caution, with the commands that called for it. */
+function cautionRemarks(replay: Replay, end: World): Map<string, Remark> {
+  const found = [...cautionsByLine(replay, end, 'standing')].flatMap(([{ line }, cautions]) =>
+    cautions.map((caution) => ({ ...caution, line })),
+  );
+
+  return new Map(
+    [...groupBy(found, ({ id }) => id)].map(([id, alike]) => {
+      const command = [...new Set(alike.map(({ line }) => commandOf(line)))].join('\n');
+      return [id, { command, text: cautionText({ id, names: alike.flatMap(({ names }) => names) }) }];
+    }),
+  );
+}
+
+/** The other changes and the cautions of a student's work. Throws MistakeError if the lines do too much work. */
+export async function reportChanges(lab: Lab, work: Work, options: Options = {}): Promise<ChangeReport> {
+  const { start = work.start, present, pause } = options;
+  const replay = await Replay.of(lab, work, pause);
+  const replayed = await restedEnd(replay);
+  const end = present ? await aftermath(present.lab?.handedIn ?? present) : replayed;
+
+  const { others, model } = await compareWithLab(replay, start, end, pause);
+  const cautions = cautionRemarks(replay, replayed);
+  const ofModel = model ? [...cautionRemarks(model, await restedEnd(model))] : [];
+
+  return {
+    hasSolution: model !== undefined,
+    changes: [...others].map(([played, changes]) => ({
+      command: played ? commandOf(played.line) : null,
+      text: joined(...describeChanges(changes)),
+    })),
+    cautions: [...cautions.values()],
+    solutionCautions: ofModel.flatMap(([id, { text }]) => (cautions.has(id) ? [] : { command: null, text })),
+  };
+}

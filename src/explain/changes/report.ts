@@ -1,0 +1,18 @@
+import type { Translated } from '../../text/translated';
+
+/** Something to say about a command. */
+export interface Remark {
+  /** With its prompt, or several on a line each. Null if no command was found. */
+  readonly command: string | null;
+  readonly text: Translated;
+}
+
+/** What a result says besides its grade. */
+export interface ChangeReport {
+  /** Without a solution, the changes include those that the lab asks for. */
+  readonly hasSolution: boolean;
+  readonly changes: readonly Remark[];
+  readonly cautions: readonly Remark[];
+  /** The model solution's further cautions. They name no command, since the solution may be withheld. */
+  readonly solutionCautions: readonly Remark[];
+}

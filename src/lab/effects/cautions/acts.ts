@@ -1,0 +1,61 @@
+/** What a step did that no later step can take back. Each function names the things that it happened to. */
+import { entryOf } from '../../../kernel/records';
+import { devicePath } from '../../../storage/devices';
+import type { DrbdResource } from '../../../world/drbd';
+import type { World } from '../../../world/world';
+import { clustersByName } from '../cibs';
+import { nameIn, resourceIn } from '../fact';
+import { effectsBetween, factOf } from '../facts';
+import { unprotectedMirrors, withFenceDevices } from './conditions';
+import type { Step } from './step';
+
+const devicesIn = (world: World, machine: string) => entryOf(world.machines, machine)?.devices ?? {};
+
+/** The devices that got a new signature. One that any machine knew before has only been read again. */
+export function formattedDevices({ before, after, machine }: Step): string[] {
+  // Becoming Primary shows what a DRBD device already holds.
+  if (effectsBetween(before, after).some(({ key }) => /^drbd \S+ role$/.test(key))) return [];
+
+  const known = Object.keys(before.machines).flatMap((name) => Object.values(devicesIn(before, name)));
+  const uuids = new Set(known.map(({ signature }) => signature?.uuid));
+
+  return Object.entries(devicesIn(after, machine)).flatMap(([id, device]) => {
+    const isNew = device.signature !== undefined && !uuids.has(device.signature.uuid);
+    return isNew && Object.hasOwn(devicesIn(before, machine), id) ? devicePath(device) : [];
+  });
+}
+
+export function leftUnfenced({ before, after }: Step): string[] {
+  const hasSbd = Object.values(after.machines).some(({ sbd }) => sbd);
+  if (hasSbd && factOf(after, 'cluster', 'property stonith-watchdog-timeout').now) return [];
+
+  const fenced = withFenceDevices(after);
+  return withFenceDevices(before).filter((name) => clustersByName(after).has(name) && !fenced.includes(name));
+}
+
+export const removedPasswords = ({ before, after }: Step): string[] =>
+  effectsBetween(before, after).flatMap(({ subject, key, now }) =>
+    /^parameter \w*passw(or)?d$/.test(key) && (!now || now === 'lrm://') ? (resourceIn(subject) ?? []) : [],
+  );
+
+function isDiscarding(old: DrbdResource, { link, disk }: DrbdResource): boolean {
+  if (link?.discardsData) return !old.link?.discardsData;
+
+  // The flag is gone once the peers have met. A copy with writes of its own then takes the peer's.
+  const hadOwnData = old.disk?.meta.state === 'UpToDate' && (old.disk.meta.base !== undefined || !old.link === !link);
+  return hadOwnData && disk?.meta.state === 'Inconsistent';
+}
+
+export const discardedCopies = ({ before, after, machine }: Step): string[] =>
+  Object.entries(entryOf(after.machines, machine)?.drbd ?? {}).flatMap(([id, resource]) => {
+    const old = entryOf(entryOf(before.machines, machine)?.drbd, id);
+    return old && isDiscarding(old, resource) ? resource.name : [];
+  });
+
+/** Connecting counts, and not only setting up: whoever repairs a split brain should know what prevents the next. */
+export function connectedUnprotected({ before, settled }: Step): string[] {
+  const connected = effectsBetween(before, settled).flatMap(({ key, now }) =>
+    /^drbd \S+ connection$/.test(key) && now === 'Connected' ? nameIn(key) : [],
+  );
+  return unprotectedMirrors(settled).filter((name) => connected.includes(name));
+}

@@ -1,0 +1,82 @@
+/** States of a world that deserve a caution. Each function names the things that are in that state. */
+import { isSame } from '../../../analysis/facts/meaning';
+import { primitivesIn } from '../../../analysis/facts/primitives';
+import { filesBelow } from '../../../machine/file-tree';
+import { readFileIfThere } from '../../../machine/files';
+import { matchesPattern } from '../../../shell/bash/pattern';
+import type { Machine } from '../../../world/machine';
+import type { World } from '../../../world/world';
+import { clusterEntries } from '../../grading/state/cluster';
+import { clustersByName } from '../cibs';
+import { factOf } from '../facts';
+
+type Condition = (world: World) => string[];
+
+/** A program's setting, as its files have it. Empty if they don't. */
+type Setting = (name: string) => string;
+
+const onMachines =
+  (find: (setting: Setting, machine: Machine) => string[]): Condition =>
+  (world) =>
+    Object.values(world.machines).flatMap((machine) =>
+      find((name) => String(factOf(world, machine.name, `setting ${name}`).boot || ''), machine),
+    );
+
+const withProperty =
+  (property: string, value: string): Condition =>
+  (world) =>
+    [...clustersByName(world)].flatMap(([name, { cib }]) =>
+      isSame(world, String(new Map(clusterEntries(cib)).get(`property ${property}`)), value) ? name : [],
+    );
+
+export const withoutFencing = withProperty('stonith-enabled', 'false');
+
+export const ignoringQuorum = withProperty('no-quorum-policy', 'ignore');
+
+export const withAcls = withProperty('enable-acl', 'true');
+
+export const withFenceDevices: Condition = (world) =>
+  [...clustersByName(world)].flatMap(([name, { cib }]) =>
+    primitivesIn(cib).some((primitive) => primitive.class === 'stonith') ? name : [],
+  );
+
+export const waitingForBoth = onMachines((setting) =>
+  setting('corosync quorum.two_node') === '1' && setting('corosync quorum.wait_for_all') !== '0'
+    ? [setting('corosync totem.cluster_name')]
+    : [],
+);
+
+export const usingLms = onMachines((setting) =>
+  setting('corosync quorum.device.net.algorithm') === 'lms' ? [setting('corosync totem.cluster_name')] : [],
+);
+
+export const unstableSbdDisks = onMachines((setting) =>
+  setting('sbd SBD_DEVICE')
+    .split(';')
+    .filter((path) => /^\/dev\/[^/]+$/.test(path)),
+);
+
+export const writeBackLuns = onMachines((_, { lio }) =>
+  (lio?.backstores ?? []).flatMap(({ name, attributes }) => (attributes.emulate_write_cache === '1' ? name : [])),
+);
+
+export const unprotectedMirrors = onMachines((_, { drbd = {} }) =>
+  Object.values(drbd).flatMap(({ name, options: { fencing = 'dont-care', quorum = 'off' } }) =>
+    fencing === 'dont-care' && quorum === 'off' ? name : [],
+  ),
+);
+
+function isRotated(machine: Machine, log: string): boolean {
+  const dropIns = [...filesBelow(machine, '/etc/logrotate.d', () => false)].map(([, { content }]) => content);
+  const rules = [readFileIfThere(machine, '/etc/logrotate.conf'), ...dropIns].join('\n').replace(/#.*/g, '');
+
+  return (rules.match(/\/[^\s"'{]+/g) ?? []).some((pattern) =>
+    matchesPattern(log, pattern, { extended: false, path: true }),
+  );
+}
+
+export const unrotatedLogs = onMachines((setting, machine) =>
+  [setting('corosync logging.logfile'), setting('pacemaker PCMK_logfile')].filter(
+    (log) => log.startsWith('/') && log !== '/dev/null' && !isRotated(machine, log),
+  ),
+);

@@ -1,0 +1,84 @@
+import type { Catalog } from '../../../text/translated';
+
+const en = {
+  fencingDisabled: () =>
+    'While fencing is disabled, the cluster assumes that a silent node is off, so two nodes can write to the same data. Enable fencing before any resource uses shared storage.',
+  quorumIgnored: () => 'With no-quorum-policy=ignore, each side of a split cluster tries to run the services.',
+  acls: () =>
+    'ACLs protect only the CIB. A member of haclient can still fence a node with stonith_admin, and can read every password in the parts of the CIB that its role may read.',
+  twoNode: () =>
+    'two_node also turns on wait_for_all. A node that boots alone has no quorum, and starts nothing until it has seen the other node.',
+  lms: () =>
+    'With lms, the quorum device has almost half of the votes. While it is unreachable, the loss of any one node stops the services.',
+  sbdDiskName: (disks: string) =>
+    `SBD uses ${disks}. Such a name can mean another disk after a reboot or on another node. Use a name under /dev/disk/by-id.`,
+  writeBack: (luns: string) =>
+    `A write-back cache is on for ${luns}. If the storage server loses power, writes that it has confirmed can be lost. Create a fileio backstore with write_back=false.`,
+  unrotatedLog: (logs: string) =>
+    `No rule in /etc/logrotate.d names ${logs}. Add one, or the log grows until the disk is full.`,
+  unprotectedMirror: (resources: string) =>
+    `DRBD has neither a fencing policy nor quorum for ${resources}. If replication is cut, an outdated copy can be promoted, which causes a split brain. Configure one of the two.`,
+  lastFenceDevice: () =>
+    'The last fence device was deleted, which leaves the cluster unable to fence. Set up and test the replacement first. Newer versions of pcs refuse this step.',
+  oldPassword: (resources: string) =>
+    `The password that was removed from ${resources} remains in older copies of the CIB and in the logs. If it must stay secret, change the password itself.`,
+  discardedData: (resources: string) =>
+    `This node gives up its copy of ${resources}, with every write that the peer lacks. Check which side has the right data, and back this one up first.`,
+  rawWrite: (disks: string) =>
+    `A direct write to ${disks} destroys what is there, for every machine that shares the disk. Check its name and contents with lsblk -f first.`,
+  formatted: (devices: string) =>
+    `Formatting destroys the data on ${devices}. Check first that nothing there is needed.`,
+  filterChanged: (machines: string) => `In the lab, the packet filter of ${machines} changed.`,
+  clusterStopped: () => 'In the lab, the cluster stopped on every node, and all its services with it.',
+  powerLost: (machines: string) => `In the lab, ${machines} lost power.`,
+  halted: (machines: string) => `In the lab, ${machines} stopped running.`,
+  unplugged: (machines: string) => `In the lab, ${machines} lost a link.`,
+  fenced: (nodes: string) => `In the lab, the cluster fenced ${nodes}.`,
+  resourceFailed: (resources: string) => `In the lab, ${resources} failed.`,
+  splitBrain: () => 'In the lab, two partitions of the cluster had quorum.',
+  usedTwice: (things: string) => `In the lab, several machines used ${things} at once.`,
+  damaged: (things: string) => `In the lab, the data of ${things} was damaged.`,
+};
+
+const ko: typeof en = {
+  fencingDisabled: () =>
+    '펜싱이 꺼져 있으면 클러스터는 응답 없는 노드를 꺼진 것으로 간주하므로, 두 노드가 같은 데이터에 쓸 수 있습니다. 리소스가 공유 스토리지를 쓰기 전에 펜싱을 켜십시오.',
+  quorumIgnored: () => 'no-quorum-policy=ignore이면 클러스터가 나뉘었을 때 양쪽 모두 서비스를 실행하려고 합니다.',
+  acls: () =>
+    'ACL은 CIB만 보호합니다. haclient 그룹의 계정은 여전히 stonith_admin으로 노드를 펜싱할 수 있고, CIB에서 읽기 권한이 있는 부분의 암호도 모두 볼 수 있습니다.',
+  twoNode: () =>
+    'two_node를 켜면 wait_for_all도 켜집니다. 혼자 부팅한 노드는 상대 노드를 만날 때까지 쿼럼이 없어 아무것도 시작하지 않습니다.',
+  lms: () =>
+    'lms에서는 쿼럼 장치가 전체 표의 절반 가까이를 가집니다. 쿼럼 장치에 연결할 수 없는 동안에는 노드 하나만 잃어도 서비스가 중지됩니다.',
+  sbdDiskName: (disks) =>
+    `SBD가 ${disks} 이름을 씁니다. 이런 이름은 재부팅 후나 다른 노드에서 다른 디스크를 가리킬 수 있습니다. /dev/disk/by-id 아래의 이름을 쓰십시오.`,
+  writeBack: (luns) =>
+    `${luns} 백스토어에 write-back 캐시가 켜져 있습니다. 스토리지 서버의 전원이 꺼지면 완료했다고 응답한 쓰기도 잃을 수 있습니다. fileio 백스토어는 write_back=false로 만드십시오.`,
+  unrotatedLog: (logs) =>
+    `/etc/logrotate.d에 ${logs} 파일의 규칙이 없습니다. 규칙을 추가하지 않으면 디스크가 가득 찰 때까지 로그가 커집니다.`,
+  unprotectedMirror: (resources) =>
+    `DRBD의 ${resources} 리소스에 펜싱 정책도 쿼럼도 없습니다. 복제가 끊기면 오래된 사본이 승격되어 스플릿 브레인이 생길 수 있습니다. 둘 중 하나를 설정하십시오.`,
+  lastFenceDevice: () =>
+    '마지막 펜스 장치를 삭제하면 클러스터가 펜싱을 할 수 없습니다. 대체 수단을 먼저 설정하고 시험하십시오. 최신 pcs는 이 작업을 거부합니다.',
+  oldPassword: (resources) =>
+    `${resources}에서 없앤 암호는 이전 CIB 사본과 로그에 남아 있습니다. 노출되면 안 되는 암호라면 암호 자체를 바꾸십시오.`,
+  discardedData: (resources) =>
+    `이 노드의 ${resources} 사본을 버리므로, 상대 노드에 없는 쓰기는 모두 사라집니다. 어느 쪽 데이터가 맞는지 확인하고 이쪽을 먼저 백업하십시오.`,
+  rawWrite: (disks) =>
+    `${disks} 디스크에 직접 쓰면 그 디스크를 공유하는 모든 머신에서 기존 데이터가 사라집니다. 먼저 lsblk -f로 이름과 내용을 확인하십시오.`,
+  formatted: (devices) => `포맷하면 ${devices}의 데이터가 사라집니다. 필요한 데이터가 없는지 먼저 확인하십시오.`,
+  filterChanged: (machines) => `실습에서는 ${machines}의 패킷 필터가 바뀌었습니다.`,
+  clusterStopped: () => '실습에서는 모든 노드에서 클러스터와 서비스가 중지되었습니다.',
+  powerLost: (machines) => `실습에서는 ${machines}의 전원이 차단되었습니다.`,
+  halted: (machines) => `실습에서는 ${machines}의 동작이 멈췄습니다.`,
+  unplugged: (machines) => `실습에서는 ${machines}의 링크가 끊겼습니다.`,
+  fenced: (nodes) => `실습에서는 ${nodes} 노드가 펜싱되었습니다.`,
+  resourceFailed: (resources) => `실습에서는 ${resources} 리소스가 실패했습니다.`,
+  splitBrain: () => '실습에서는 클러스터의 두 파티션이 모두 쿼럼을 가졌습니다.',
+  usedTwice: (things) => `실습에서는 여러 머신이 동시에 사용했습니다: ${things}.`,
+  damaged: (things) => `실습에서는 ${things}의 데이터가 손상되었습니다.`,
+};
+
+export type CautionId = keyof typeof en;
+
+export const messages: Catalog<typeof en> = { en, ko };
