@@ -168,7 +168,7 @@ Exits with 0 if every result was graded, 1 if one is refused, pending or not ver
   --gradebook      grades each result by its own lab, and prints students by activities. The next three imply it
   --course COURSE  your course: its file, folder, zip or link
   --roster FILE    the students, as CSV or .xlsx
-  --class FILE     starts from a gradebook's backup, or the file of a stopped class server
+  --class FILE     starts from a gradebook's backup, or the file of a stopped class server, and keeps its grades
   --csv            prints the class page's CSV
   --json           prints a JSON line for each result, or for each student of a gradebook
   --regrade        grades results of other revisions by this lab's goals
@@ -190,7 +190,7 @@ Exits with 0 if every result was graded, 1 if one is refused, pending or not ver
   serve: {
     synopsis: ['serve [--class FILE] [--host ADDRESS] [--port N] [--language ko]'],
     does: 'serves the page, or a live class',
-    help: `  --class FILE    collects students' progress and results in this SQLite file, which is created if it is missing
+    help: `  --class FILE    collects and grades students' work in this SQLite file, which is created if it is missing
   --language ko   prints in Korean
   --host ADDRESS  listens there (default 127.0.0.1, this computer alone; 0.0.0.0 is for classrooms)
   --port N        default 4173; 0 takes a free one`,

@@ -8,10 +8,11 @@ import { classRoutes } from '../classroom/server/routes';
 import { upgradeClass } from '../classroom/server/schema';
 import { ClassStore } from '../classroom/server/store';
 import type { Language } from '../text/translated';
+import { startGrading } from './grade/server/supervisor';
 import { labCatalogue } from './labs';
 import { type Listening, listen } from './page-server';
 
-/** `quorate serve --class FILE`: the page, and the routes that collect a class's work. */
+/** `quorate serve --class FILE`: the page, the routes that collect a class's work, and its grading. */
 export async function serveClass(path: string, listening: Listening, language: Language): Promise<number> {
   const words = serverMessages[language];
   const file = await openClassFile(path);
@@ -38,7 +39,9 @@ export async function serveClass(path: string, listening: Listening, language: L
     for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP'])
       process.once(signal, () => server.close().closeAllConnections());
     process.stdout.write(`${lines.join('\n')}\n`);
-    await once(server, 'close');
+
+    const stopGrading = startGrading(store, () => process.stderr.write(`${words.gradingRestarted}\n`));
+    await once(server, 'close').finally(stopGrading);
     return 0;
   } finally {
     file.close();

@@ -4,8 +4,11 @@ import { spawn } from 'node:child_process';
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { setTimeout as sleep } from 'node:timers/promises';
 import { pathToFileURL } from 'node:url';
+import { gunzipSync } from 'node:zlib';
 import { startClassServer } from '../../e2e/class-server';
+import { classClient } from '../../src/classroom/live/client';
 import { ROOT } from '../build/graph';
 import { npm } from '../check/commands';
 import { addressIn, run, snapshotRepository, verify, verifyPage } from './steps';
@@ -49,12 +52,25 @@ async function tryOut(name: string, source: string): Promise<void> {
   } finally {
     server.kill();
   }
+  writeFileSync(join(cwd, 'class.db'), gunzipSync(readFileSync(join(ROOT, 'test/released/1.0.0/class.db.gz'))));
   const live = await startClassServer(join(cwd, 'class.db'), '0', join(installed, 'bin/quorate.mjs'));
   try {
     verify('it serves a class', (await fetch(new URL('api/class', live.students))).status === 401);
+    verify('the class server grades', await tellsGrades(live.instructor));
   } finally {
     await live.kill();
   }
+}
+
+/** Whether the first student gets a grade within two minutes. A class file of 1.0.0 has none. */
+async function tellsGrades(instructorLink: string): Promise<boolean> {
+  const { students } = await classClient(instructorLink, instructorLink.replace(/.*=/, '')).view();
+  const student = classClient(instructorLink, students[0]?.code ?? '');
+  for (let second = 0; second < 120; second++) {
+    if (Object.keys((await student.report({})).grades).length > 0) return true;
+    await sleep(1_000);
+  }
+  return false;
 }
 
 try {

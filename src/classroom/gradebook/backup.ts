@@ -1,15 +1,18 @@
 import * as z from 'zod/mini';
 import { decodeText, EncodingError } from '../../text/decode';
+import { inheritedEntries } from '../grades/inherited';
+import { GRADED_THROUGH, OVERRIDE, SITTING } from '../grades/keys';
+import { validateGradeEntries } from '../grades/schemas';
 import { COURSE, commentKey, type Entries, ROSTER } from './entries';
 import { GradebookError } from './messages';
 import { rosterChanges } from './replace-roster';
 import { rosterSchema } from './students';
 
-const FORMAT = 1;
+const FORMAT = 2;
 const files = z.record(z.string(), z.string());
 const header = z.object({ quorate: z.literal('gradebook'), format: z.int() });
 
-/** It has no grades: they are made again by replay. */
+/** The records of its grades are among the entries. */
 const backupSchema = z.object({
   entries: z.array(z.tuple([z.string(), z.string()])),
   /** A built-in lab's id or the files of the instructor's own, and how its results are graded. */
@@ -21,8 +24,12 @@ const backupSchema = z.object({
 
 export type GradebookBackup = z.infer<typeof backupSchema>;
 
+/** 1.1.0 would overlook changed grades and sittings, so it must refuse a backup that has any. */
+const formatOf = ({ entries }: GradebookBackup) =>
+  entries.some(([key]) => key.startsWith(OVERRIDE) || key.startsWith(SITTING)) ? FORMAT : 1;
+
 export const backupText = (backup: GradebookBackup): string =>
-  `${JSON.stringify({ quorate: 'gradebook', format: FORMAT, ...backup })}\n`;
+  `${JSON.stringify({ quorate: 'gradebook', format: formatOf(backup), ...backup })}\n`;
 
 /** Throws GradebookError. */
 export function readGradebookBackup(bytes: Uint8Array): GradebookBackup {
@@ -33,7 +40,11 @@ export function readGradebookBackup(bytes: Uint8Array): GradebookBackup {
     const entries = new Map(backup.entries);
     z.parse(rosterSchema, JSON.parse(entries.get(ROSTER) || '[]'));
     z.parse(files, JSON.parse(entries.get(COURSE) || '{}'));
-    return backup;
+    validateGradeEntries(entries);
+
+    // Another class file numbers its results differently.
+    entries.delete(GRADED_THROUGH);
+    return { ...backup, entries: [...entries, ...inheritedEntries(entries)] };
   } catch (error) {
     const isDamaged =
       error instanceof SyntaxError || error instanceof EncodingError || error instanceof z.core.$ZodError;

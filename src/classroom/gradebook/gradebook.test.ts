@@ -85,7 +85,7 @@ test('a backup is read whole or refused', () => {
   const read = (text: string) => readGradebookBackup(strToU8(text));
   expect(read(backupText(backup))).toEqual(backup);
   expect(() => read(backupText({ ...backup, entries: [[ROSTER, '[1]']] }))).toThrow('damaged');
-  expect(() => read('{"quorate":"gradebook","format":2}')).toThrow('newer release');
+  expect(() => read('{"quorate":"gradebook","format":3}')).toThrow('newer release');
 });
 
 test.each([
@@ -197,6 +197,6 @@ test('a member is told their own grades, and not those that a namesake handed in
   const member: Entry = [memberKey('class-1'), 'Kim'];
   const gradebook = book([result('Kim', 'x', 'a', 5), result('Kim', 'class-1', 'b', 2)], member);
   expect(gradeEntries(gradebook, new Map([member])).map(([, text]) => JSON.parse(text))).toEqual([
-    { b: { points: 2, of: 5, passed: false } },
+    { b: { points: 2, of: 5, passed: false, isRecorded: true } },
   ]);
 });

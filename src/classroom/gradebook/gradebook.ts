@@ -1,15 +1,16 @@
 import type { Summary, Syllabus } from '../../course/syllabus/model';
 import { groupBy } from '../../kernel/group';
-import { isFullMarks } from '../../lab/grading/grade';
 import type { Score } from '../../lab/grading/score';
 import { asTranslated, type Language } from '../../text/translated';
+import { classResults } from '../grades/class-results';
+import { type Override, overridesIn, overridesOf } from '../grades/overrides';
 import { csvText } from '../roster/csv';
 import { rosterMessages } from '../roster/messages';
-import { newestFirst, notesOf, type Row, rosterOf } from '../roster/roster';
+import { newestFirst, notesOf, type Row, sittingText } from '../roster/roster';
 import { isChecked, type Submission } from '../roster/submissions';
 import { commentKey, type Entries } from './entries';
 import { gradebookMessages } from './messages';
-import { nameKey, type Student, studentsOf } from './students';
+import { nameKey, type Student } from './students';
 
 export interface Column extends Summary {
   /** Counted from 1. Absent for a lab outside the course. */
@@ -26,6 +27,10 @@ export interface Cell {
   readonly latest: Row;
   /** The best grade so far, while `best` is a result without a grade that may exceed it. */
   readonly earned?: Score;
+  /** Newest first. */
+  readonly results: readonly Row[];
+  /** Those of them that are sittings on the class server, oldest first. */
+  readonly sittings: readonly Row[];
 }
 
 /** Why results may be missing. `unread`: some are known to be on their way. `offline`: the class server can't be asked. */
@@ -38,6 +43,8 @@ export interface GradebookRow {
   readonly completed: number | null;
   readonly points: number | null;
   readonly comment: string;
+  /** Every change of this student's grades, oldest first. */
+  readonly overrides: readonly Override[];
   readonly flags: readonly ('absent' | 'nothing' | 'unlisted' | 'namesake' | Gap)[];
 }
 
@@ -48,21 +55,20 @@ export interface Gradebook {
 
 /** Students by activities. `labs` are those that can be graded besides the course's. */
 export function gradebookOf(
-  submissions: readonly Submission[],
+  graded: readonly Submission[],
   entries: Entries,
   course: Syllabus | null,
   labs: readonly Summary[],
   gap?: Gap,
 ): Gradebook {
+  const { submissions, students, rowsOf } = classResults(graded, entries);
   const byLab = groupBy(
     submissions.filter(({ label }) => label),
     ({ label }) => label?.lab ?? '',
   );
   const columns = columnsOf([...byLab.keys()], course, labs);
-  const students = studentsOf(submissions, entries);
-  const compared = new Map(
-    [...byLab.values()].flatMap((own) => rosterOf(own, students)).map((row) => [row.submission, row]),
-  );
+  const overrides = overridesIn(entries);
+  const compared = new Map([...byLab].flatMap(([lab, own]) => rowsOf(lab, own)).map((row) => [row.submission, row]));
   const names = groupBy(students, ([{ name }]) => nameKey(name));
   const hasRoster = students.some(([{ listed }]) => listed);
   const rows = students.map((student): GradebookRow => {
@@ -72,8 +78,7 @@ export function gradebookOf(
     const counted = cells.filter((_, at) => !course || columns[at]?.day);
     const scores = counted.flatMap((cell) => cell?.best.grade ?? []);
     const isGraded =
-      gap !== 'unread' &&
-      counted.every((cell) => !cell || isChecked(cell.best.submission) || columns[cells.indexOf(cell)]?.isUnknown);
+      gap !== 'unread' && counted.every((cell) => !cell || isSettled(cell) || columns[cells.indexOf(cell)]?.isUnknown);
     const hasNamesake = names.get(nameKey(name))?.length !== 1;
     const flags: GradebookRow['flags'][number][] = gap ? [gap] : [];
     if (own.length === 0 && gap !== 'unread')
@@ -86,6 +91,7 @@ export function gradebookOf(
       completed: isGraded ? scores.filter(({ passed }) => passed).length : null,
       points: isGraded ? Math.round(scores.reduce((sum, { points }) => sum + points, 0) * 100) / 100 : null,
       comment: student.flatMap(({ key }) => entries.get(commentKey(key)) || []).join(' '),
+      overrides: overridesOf(student, overrides),
       flags,
     };
   });
@@ -113,20 +119,34 @@ function cellOf(rows: readonly Row[]): Cell | undefined {
 
   const best = sorted.find(({ grade }) => grade) ?? latest;
   const pending = sorted.find(({ submission }) => !isChecked(submission));
-  const earned = best.grade;
-  return pending && !(earned && isFullMarks(earned)) ? { best: pending, latest, earned } : { best, latest };
+  const cell = {
+    best,
+    latest,
+    results: sorted,
+    sittings: sorted.filter(({ submission }) => submission.sitting).reverse(),
+  };
+  if (!pending || (best.grade && !best.isProvisional)) return cell;
+  return { ...cell, best: pending, earned: best.grade };
 }
 
-export function cellNotes({ best, latest, earned }: Cell, column: Column, language: Language): string {
+/** Nothing that is still to be graded can change it. */
+export const isSettled = ({ best }: Cell): boolean => (best.grade ? !best.isProvisional : isChecked(best.submission));
+
+export function cellNotes({ best, latest, earned, sittings }: Cell, column: Column, language: Language): string {
   const words = gradebookMessages[language];
   const { verified, refused } = latest.submission;
+  const listed = sittings.every((row) => row === best) ? [] : sittings;
   const notes = [
     column.isUnknown ? words.unknownLab : column.isOutside && words.notCounted,
     !column.isUnknown && best.standing === 'waiting' && words.ungraded,
-    // The gradebook has its own rules for namesakes and for earlier results.
-    notesOf({ ...best, superseded: false, hasNamesake: false }, language),
+    // The gradebook has its own rules for namesakes, earlier results and sittings.
+    notesOf(
+      { ...best, submission: { ...best.submission, sitting: undefined }, superseded: false, hasNamesake: false },
+      language,
+    ),
+    ...listed.map(({ submission }) => sittingText(submission, language)),
     earned && words.atLeast(earned.points, earned.of),
-    latest !== best && ((verified && !earned && words.best) || (refused && words.alsoRefused)),
+    latest !== best && !best.override && ((verified && !earned && words.best) || (refused && words.alsoRefused)),
   ];
   return notes.filter(Boolean).join(' ');
 }

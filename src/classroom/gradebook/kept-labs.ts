@@ -143,7 +143,8 @@ export function currentLab(entries: Entries, course: Syllabus | null, id: string
   return keptLab(entries, id, latestRevision(entries, id) ?? '');
 }
 
-async function labOf(id: string, { files, code }: Definition): Promise<LabFiles | string> {
+/** Its files, or the id of a built-in lab. Throws LabError. */
+export async function labOf(id: string, { files, code }: Definition): Promise<LabFiles | string> {
   return code === undefined ? (files ?? id) : (await import('../../drills/link')).labOfCode(code);
 }
 
@@ -159,6 +160,20 @@ const regradedIn = (entries: Entries, id: string) =>
 
 export const wasEverRegraded = (entries: Entries, id: string): boolean =>
   isRegraded(entries, id) || successionOf(entries, id).withdrawn !== undefined;
+
+/** What regrades have set aside. Only a further regrade adds to it. */
+export function withdrawalsOf(
+  entries: Entries,
+  id: string,
+  current = latestRevision(entries, id) ?? BUILT_IN,
+  regrade = isRegraded(entries, id),
+): string[] {
+  const earlier = () => keptRevisions(entries, id).filter((name) => name !== current && name !== DRILL_SET);
+  const withdrawn = regrade
+    ? [...earlier(), `releases before ${regradedIn(entries, id) ?? RELEASE}`]
+    : successionOf(entries, id).withdrawn;
+  return withdrawn ? ['unknown revisions', ...withdrawn] : [];
+}
 
 export const regradeEntry = (id: string, regrade: boolean): [string, string] => [
   regradeKey(id),

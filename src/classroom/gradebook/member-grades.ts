@@ -1,34 +1,50 @@
 import { entryOf } from '../../kernel/records';
-import { improves } from '../../lab/grading/grade';
+import { exceeds } from '../../lab/grading/grade';
 import type { Score } from '../../lab/grading/score';
 import type { Grades, ToldGrade } from '../live/protocol';
-import { isChecked } from '../roster/submissions';
 import { assignmentKey, type Entries, gradesKey, memberKey } from './entries';
-import type { Gradebook } from './gradebook';
+import { type Gradebook, isSettled } from './gradebook';
 import { wasEverRegraded } from './kept-labs';
 import type { Person } from './students';
 
 /** The entries that tell the members of a live class their grades. While a result awaits its replay, the last grade stands. */
 export function gradeEntries({ columns, rows }: Gradebook, entries: Entries): [string, string][] {
-  return rows.flatMap(({ student, cells }) =>
+  return rows.flatMap(({ student, cells, overrides }) =>
     student.flatMap((member): [string, string][] => {
       const { sender } = member;
       if (!sender || !entries.get(memberKey(sender))) return [];
 
       const stored = entries.get(gradesKey(sender)) || '{}';
       const told: Grades = JSON.parse(stored);
-      const own = student
-        .filter((person) => isSurely(member, person, entries))
-        .flatMap(({ submissions }) => submissions);
+      const people = student.filter((person) => isSurely(member, person, entries));
+      const own = people.flatMap(({ submissions }) => submissions);
+      const changes = overrides.filter(({ person }) => people.some(({ key }) => key === person));
       const grades = columns.map(({ id }, at) => {
-        const best = cells[at]?.best;
+        const cell = cells[at];
         const last = entryOf(told, id);
-        if (best && !isChecked(best.submission)) return [id, last];
-        if (!best?.grade || !own.includes(best.submission)) return [id, undefined];
+        // A sitting may run for hours, and the earlier ones count meanwhile.
+        if (cell && !isSettled(cell) && cell.best.standing !== 'begun') return [id, last];
 
-        const by = best.submission.verified?.gradedBy;
-        const grade = { ...best.grade, earned: by && 'earned' in by ? by.earned : undefined };
-        return [id, wasEverRegraded(entries, id) ? regraded(grade, last) : grade];
+        const best = cell?.results.find((row) => row.grade);
+        const change = changes.findLast(({ lab }) => lab === id);
+        if (cell && isSettled(cell) && !best && last && !last.change && wasEverRegraded(entries, id))
+          return [id, withoutPoints(last)];
+        if (!best?.grade || !(best.override ? change : own.includes(best.submission))) return [id, undefined];
+
+        const by = best.override ? undefined : best.submission.verified?.gradedBy;
+        const grade: ToldGrade = {
+          ...best.grade,
+          earned: by && 'earned' in by ? by.earned : undefined,
+          change:
+            change && (best.override || !change.to)
+              ? { at: change.at, reason: change.reason, isUndone: !change.to }
+              : undefined,
+          isRecorded: true,
+        };
+        if (best.override || !wasEverRegraded(entries, id)) return [id, grade];
+
+        // A fall after a change was undone is no regrade's doing.
+        return [id, { ...grade, regrade: regradeOf(best.grade, last?.change?.isUndone === false ? undefined : last) }];
       });
 
       const text = JSON.stringify(Object.fromEntries(grades));
@@ -45,15 +61,18 @@ function isSurely(member: Person, other: Person, entries: Entries): boolean {
   return runsOf(member).some((run) => runsOf(other).includes(run));
 }
 
-function regraded(grade: Score, last?: ToldGrade): ToldGrade {
-  // Scaling a rounded grade may be off by a little, which is no loss.
-  const isHigher = (score: Score) =>
-    improves({ ...score, points: score.points - 0.01 }, { ...grade, points: grade.points + 0.01 });
-  if (last && isHigher(last)) {
+/** After a regrade, none of the student's results can be verified. They are told of that fall too. */
+function withoutPoints(last: ToldGrade): ToldGrade {
+  const grade = { points: 0, of: last.of, passed: false };
+  return { ...grade, isRecorded: true, regrade: regradeOf(grade, last) };
+}
+
+function regradeOf(grade: Score, last?: ToldGrade): ToldGrade['regrade'] {
+  if (last && exceeds(last, grade)) {
     const from = { points: last.points, of: last.of, passed: last.passed };
-    return { ...grade, regrade: { at: Date.now(), from, to: grade } };
+    return { at: Date.now(), from, to: grade };
   }
 
   const from = last?.regrade?.from;
-  return { ...grade, regrade: from && isHigher(from) ? last?.regrade : {} };
+  return from && exceeds(from, grade) ? last?.regrade : {};
 }

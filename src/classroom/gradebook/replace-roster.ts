@@ -1,4 +1,6 @@
 import { groupBy } from '../../kernel/group';
+import { OVERRIDE } from '../grades/keys';
+import type { Override } from '../grades/overrides';
 import { assignmentKey, commentKey, type Entries, ROSTER } from './entries';
 import { listedIn, nameKey, type Person } from './students';
 
@@ -31,7 +33,7 @@ function matchKeys(before: readonly Person[], after: readonly Person[]): Map<str
   return keys;
 }
 
-/** The entries that change with a new roster. Comments and assigned results follow a student whose line has changed. */
+/** The entries that change with a new roster. Comments, changed grades and assigned results follow a student whose line has changed. */
 export function rosterChanges(entries: Entries, roster: string): [string, string][] {
   const changes = new Map([[ROSTER, roster]]);
   const moves = new Map([...matchKeys(listedIn(entries), listedIn(changes))].filter(([from, to]) => from !== to));
@@ -44,6 +46,13 @@ export function rosterChanges(entries: Entries, roster: string): [string, string
   for (const [key, target] of entries) {
     const moved = key.startsWith(assignmentKey('')) && moves.get(target);
     if (moved) changes.set(key, moved);
+  }
+  for (const [key, value] of entries) {
+    if (!value || !key.startsWith(OVERRIDE)) continue;
+
+    const override: Override = JSON.parse(value);
+    const person = moves.get(override.person);
+    if (person) changes.set(key, JSON.stringify({ ...override, person }));
   }
   return [...changes];
 }

@@ -7,6 +7,7 @@ import type { Application, Decision } from './joining';
 import {
   ClassError,
   type ClassView,
+  ENTRIES_PER_PAGE,
   HTTP_STATUS,
   type Member,
   type ReceivedEntry,
@@ -71,7 +72,14 @@ export function classClient(page: string, credential: string, send: (request: Re
 
     view: () => call<ClassView>('GET class'),
     results: (after: number) => call<ReceivedResult[]>(`GET class/results?after=${after}`),
-    entries: (after: number) => call<ReceivedEntry[]>(`GET class/entries?after=${after}`),
+    async entries(after: number) {
+      const entries: ReceivedEntry[] = [];
+      for (;;) {
+        const page = await call<ReceivedEntry[]>(`GET class/entries?after=${entries.at(-1)?.version ?? after}`);
+        entries.push(...page);
+        if (page.length < ENTRIES_PER_PAGE) return entries;
+      }
+    },
     saveEntry: (key: string, value: string) => call<null>(`PUT class/entries?${new URLSearchParams({ key })}`, value),
     decide: (request: string, decision: Decision) =>
       call<null>(`PUT class/requests/${request}`, JSON.stringify(decision)),

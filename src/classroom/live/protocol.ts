@@ -32,6 +32,9 @@ export const POLL_MS = 500;
 /** Browsers run the timers of a hidden tab only once a minute. */
 export const OFFLINE_MS = 75_000;
 
+/** The records of a large class's grades would hold the server up if it sent them in one answer. */
+export const ENTRIES_PER_PAGE = 1_000;
+
 /** The ids that the server gives to students begin with this. They are the `sender` of their results. */
 export const MEMBER_PREFIX = 'class-';
 
@@ -81,6 +84,10 @@ export interface Announcement {
 export interface ToldGrade extends Score {
   /** The score behind it, if an earlier revision gave it. */
   readonly earned?: Score;
+  /** Absent in the grades of 1.1.0, which had no record behind them. */
+  readonly isRecorded?: true;
+  /** The instructor has set this grade, or has undone that. `at` is in ms since 1970. */
+  readonly change?: { readonly at: number; readonly reason: string; readonly isUndone: boolean };
   /** Present if the instructor has regraded this lab. */
   readonly regrade?: {
     /** When that last lowered the grade, in ms since 1970. */

@@ -10,6 +10,7 @@ const en = {
     refused: 'Refused',
     waiting: 'Not checked yet',
     pending: 'Pending',
+    begun: 'Begun',
   },
   verdicts: { met: 'met', unmet: 'not met', unsettled: 'not settled yet' },
   columns: {
@@ -49,6 +50,12 @@ const en = {
   supersededStanding: 'Superseded',
   gaveUp: 'Gave up and read the debrief.',
   sittings: (count: number) => `Sat this exam ${count} times.`,
+  sitting: (number: number, outcome: string) => `Sitting ${number}: ${outcome}.`,
+  untimed: 'Not timed by the class server.',
+  claims: (points: number, of: number) => `They would earn ${points} / ${of}.`,
+  lacksRevision: 'The grade may be too low, because an earlier revision of the lab is missing.',
+  changed: (reason: string) => `Changed by the instructor: “${reason}”.`,
+  replayGives: (points: number, of: number) => `The work itself earns ${points} / ${of}.`,
   restored: 'Continued from a backup.',
   namesake: 'Another result has this name and may be another student’s. Both count.',
 };
@@ -61,6 +68,7 @@ const ko: typeof en = {
     refused: '인정 불가',
     waiting: '확인 전',
     pending: '채점 보류',
+    begun: '응시 중',
   },
   verdicts: { met: '달성', unmet: '미달성', unsettled: '판정 대기' },
   columns: {
@@ -98,6 +106,12 @@ const ko: typeof en = {
   supersededStanding: '이전 결과',
   gaveUp: '포기하고 해설을 읽었습니다.',
   sittings: (count) => `이 시험에 ${count}번 응시했습니다.`,
+  sitting: (number, outcome) => `${number}차 응시: ${outcome}.`,
+  untimed: '수업 서버가 시간을 재지 않은 결과입니다.',
+  claims: (points, of) => `기록대로라면 ${points} / ${of}점입니다.`,
+  lacksRevision: '실습의 이전 리비전이 없어 점수가 실제보다 낮을 수 있습니다.',
+  changed: (reason) => `강사가 변경한 성적입니다. 사유: “${reason}”.`,
+  replayGives: (points, of) => `작업 자체의 점수는 ${points} / ${of}점입니다.`,
   restored: '백업 파일에서 이어서 작업했습니다.',
   namesake: '이름이 같은 결과가 또 있으며 동명이인일 수 있습니다. 둘 다 집계합니다.',
 };

@@ -15,6 +15,7 @@ const en = {
   log: 'The log can’t be played to its end',
   verdicts: 'It claims verdicts that the replay doesn’t give',
   edited: 'Its name, date or log was edited after it was made',
+  'no-sitting': 'In this exam, only sittings on the class server count',
   time: 'The replay didn’t end within the time limit',
   crash: 'The replay failed',
 } satisfies Record<Exclude<RefusalReason, 'unverified'>, string>;
@@ -33,6 +34,7 @@ const ko: typeof en = {
   verdicts: '적혀 있는 판정이 재실행한 판정과 다릅니다',
   tools: '실습에서 지정한 것과 다른 버전의 pcs와 Pacemaker로 작업했습니다',
   edited: '만든 뒤에 이름이나 날짜 등을 고쳤습니다',
+  'no-sitting': '이 시험은 수업 서버에 기록된 응시만 집계합니다',
   time: '제한 시간 안에 재실행이 끝나지 않았습니다',
   crash: '재실행하다가 오류가 났습니다',
 };

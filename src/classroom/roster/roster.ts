@@ -2,27 +2,26 @@ import type { GradedBy } from '../../engine/class/check';
 import type { Goal } from '../../engine/ports';
 import { groupBy } from '../../kernel/group';
 import { toolSetOf, versionsText } from '../../kernel/tool-set';
-import { bestAttempt, isFullMarks } from '../../lab/grading/grade';
 import type { Score } from '../../lab/grading/score';
 import type { Language } from '../../text/translated';
 import { type Student, studentsOf } from '../gradebook/students';
+import { type Override, overridesOf } from '../grades/overrides';
+import { type CountedResult, countedResult } from './counted-result';
 import { rosterMessages } from './messages';
 import { refusalText } from './refusal-messages';
-import { isChecked, type Submission } from './submissions';
+import type { Submission } from './submissions';
 
 export type Goals = readonly Pick<Goal, 'id' | 'level' | 'text'>[];
-export type Standing = 'passed' | 'open' | 'unverified' | 'refused' | 'waiting' | 'pending';
+export type Standing = 'passed' | 'open' | 'unverified' | 'refused' | 'waiting' | 'pending' | 'begun';
 
-/** A submission, compared with the others. */
-export interface Row {
+/** A submission, compared with the others. Only the one that counts has a grade. */
+export interface Row extends Partial<CountedResult> {
   readonly submission: Submission;
   /** Its index among the submissions. */
   readonly number: number;
   readonly name: string;
-  /** The student's grade, if this is the result that counts. */
-  readonly grade?: Score;
-  /** Another of their results awaits its replay, and may raise that grade. */
-  readonly isProvisional?: boolean;
+  /** The key of its student's first `Person`. */
+  readonly person?: string;
   readonly standing: Standing;
   /** Others who handed in the same run, or one that goes on from it. */
   readonly copies: readonly string[];
@@ -38,7 +37,9 @@ export interface Row {
 
 const byName = new Intl.Collator('ko', { numeric: true }).compare;
 
-function standingOf({ verified, refused, pending }: Submission): Standing {
+function standingOf({ verified, refused, pending, sitting }: Submission, grade?: Score): Standing {
+  if (grade) return grade.passed ? 'passed' : 'open';
+  if (sitting?.isRunning) return 'begun';
   if (pending) return 'pending';
   if (refused) return refused.reason === 'unverified' ? 'unverified' : 'refused';
   if (!verified) return 'waiting';
@@ -47,12 +48,15 @@ function standingOf({ verified, refused, pending }: Submission): Standing {
 
 /** The text decides between results of one instant, so that the order of arrival never matters. */
 export const newestFirst = (a: Submission, b: Submission): number =>
-  byName(b.label?.date ?? '', a.label?.date ?? '') || Number(a.text < b.text) - Number(a.text > b.text);
+  (b.sitting?.number ?? 0) - (a.sitting?.number ?? 0) ||
+  byName(b.label?.date ?? '', a.label?.date ?? '') ||
+  Number(a.text < b.text) - Number(a.text > b.text);
 
 /** The results of one lab. Each student's best counts. `students` has whose they are, and may have other labs' results too. */
 export function rosterOf(
   submissions: readonly Submission[],
   students: readonly Student[] = studentsOf(submissions, new Map()),
+  overrides: readonly Override[] = [],
 ): Row[] {
   const owners = new Map(
     students.flatMap((student) =>
@@ -61,35 +65,39 @@ export function rosterOf(
   );
   const nameOf = (submission: Submission) => owners.get(submission)?.[0].listed?.name ?? submission.label?.name ?? '';
 
-  const grades = new Map<Submission, Score>();
+  const totals = new Set(submissions.flatMap(({ verified }) => verified?.score.of ?? []));
+  const [total] = totals.size === 1 ? totals : [];
+  const grades = new Map<Submission, CountedResult>();
   const sittings = new Map<Submission, number>();
   for (const own of groupBy(submissions, (each) => owners.get(each) ?? each).values()) {
-    const best = bestAttempt(own.toSorted(newestFirst), ({ verified }) => verified?.score);
+    const student = owners.get(own[0]);
+    const best = countedResult(own.toSorted(newestFirst), student && overridesOf(student, overrides).at(-1), total);
     if (!best) continue;
 
-    grades.set(best.attempt, best.grade);
+    grades.set(best.submission, best);
     const counts = own.flatMap(({ label }) => label?.sittings ?? []);
-    if (counts.length > 0) sittings.set(best.attempt, Math.max(...counts));
+    if (counts.length > 0) sittings.set(best.submission, Math.max(...counts));
   }
 
   const sorted = submissions.toSorted((a, b) => byName(nameOf(a), nameOf(b)) || newestFirst(b, a));
-  const waiting = new Set(submissions.filter((each) => !isChecked(each)).map((each) => owners.get(each) ?? each));
-  const isByName = submissions.some(({ verified }) => verified?.otherValues === false);
+  const runs = groupBy(sorted, ({ verified }) => verified?.runId);
+  const isByName = submissions.some(({ verified, sitting }) => !sitting && verified?.otherValues === false);
   return sorted.map((submission) => {
     const { verified, label } = submission;
     const name = nameOf(submission);
-    const grade = grades.get(submission);
-    const same = verified?.runId ? sorted.filter((other) => other.verified?.runId === verified.runId) : [];
+    const counted = grades.get(submission);
+    const grade = counted?.grade;
+    const same = (verified?.runId && runs.get(verified.runId)) || [];
     const copies = same.filter(
       (other) => owners.get(other) !== owners.get(submission) && other.label?.name !== label?.name,
     );
     return {
+      ...counted,
       submission,
       number: submissions.indexOf(submission),
       name,
-      grade,
-      isProvisional: grade && !isFullMarks(grade) && waiting.has(owners.get(submission) ?? submission),
-      standing: grade?.passed ? 'passed' : standingOf(submission),
+      person: owners.get(submission)?.[0].key,
+      standing: standingOf(submission, grade),
       copies: [...new Set(copies.map(nameOf))],
       otherValues: isByName && verified?.otherValues === true,
       sittings: sittings.get(submission) ?? label?.sittings,
@@ -154,17 +162,23 @@ export function countGradedByEarlierGoals(roster: readonly Row[]): number {
 
 /** What the instructor should know about a row. */
 export function notesOf(
-  { submission, copies, otherValues, sittings, superseded, hasNamesake }: Row,
+  { submission, copies, otherValues, sittings, superseded, hasNamesake, override, lacksRevision }: Row,
   language: Language,
 ): string {
   const words = rosterMessages[language];
   const { refused, recorded, verified, pending } = submission;
   const claimed = Object.values(recorded?.verdicts ?? {});
   const notes = [
+    override && words.changed(override.reason),
+    override && verified && words.replayGives(verified.score.points, verified.score.of),
+    sittingText(submission, language),
+    submission.isUntimed && words.untimed,
     refused && refusalText(refused, language),
     pending && words.pending(pending.seconds),
     recorded && words.recorded(claimed.filter((verdict) => verdict === 'met').length, claimed.length),
+    recorded?.score && words.claims(recorded.score.points, recorded.score.of),
     verified?.gradedBy && gradedByText(verified.gradedBy, language),
+    lacksRevision && words.lacksRevision,
     copies.length > 0 && words.copies(copies.join(', ')),
     submission.label?.restored && words.restored,
     submission.label?.gaveUp && words.gaveUp,
@@ -174,6 +188,18 @@ export function notesOf(
     hasNamesake && words.namesake,
   ];
   return notes.filter(Boolean).join(' ');
+}
+
+/** Empty for a result that is no sitting on the class server. */
+export function sittingText(submission: Submission, language: Language): string {
+  const { sitting, verified } = submission;
+  if (!sitting) return '';
+
+  const words = rosterMessages[language];
+  const outcome = verified
+    ? `${verified.score.points} / ${verified.score.of}`
+    : words.standings[standingOf(submission)];
+  return words.sitting(sitting.number, outcome);
 }
 
 function gradedByText(by: GradedBy, language: Language): string {

@@ -9,6 +9,7 @@ import { gunzip } from '../../lab/format/pack';
 import { LabError } from '../../lab/format/problem';
 import { isZip, zipEntries } from '../../lab/format/zip';
 import type { LabMode } from '../../lab/grading/display';
+import type { Score } from '../../lab/grading/score';
 import { decodeText, EncodingError } from '../../text/decode';
 import type { ToolSetName } from '../../world/tool-set';
 import { mailParts, officeText } from './containers';
@@ -23,6 +24,8 @@ export interface Submission {
     readonly date: string;
     readonly lab: string;
     readonly release: string;
+    /** Names the result in the class's records. */
+    readonly digest?: string;
     readonly sender?: string;
     readonly mode?: LabMode;
     readonly gaveUp?: true;
@@ -38,14 +41,23 @@ export interface Submission {
   readonly recorded?: Recorded;
   /** Its replay ran out of time, at a limit of `seconds`. It is tried `retries` more times without being asked. */
   readonly pending?: { readonly seconds: number; readonly retries: number };
+  /** It stands for a sitting on the class server. */
+  readonly sitting?: { readonly number: number; readonly isRunning: boolean };
+  /** It is work on an exam that has such sittings, but is none of them. */
+  readonly isUntimed?: boolean;
+  /** Nothing was handed in. It only carries a grade from the instructor. */
+  readonly isBlank?: boolean;
 }
 
 /** What a result of another release says, shown when it cannot be verified. */
 export interface Recorded extends RecordedOutcome {
   readonly steps: readonly Step[];
+  /** What its goals would earn. */
+  readonly score?: Score;
 }
 
-export const isChecked = ({ verified, refused }: Submission): boolean => Boolean(verified ?? refused);
+export const isChecked = ({ verified, refused, isBlank }: Submission): boolean =>
+  Boolean(verified ?? refused ?? isBlank);
 export const unchecked = ({ source, text, label }: Submission): Submission => ({ source, text, label });
 
 /** What the file of a student's whole work has besides results. It may arrive unpacked. */

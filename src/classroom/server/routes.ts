@@ -5,6 +5,7 @@ import { problemMessages } from '../live/messages';
 import {
   ClassError,
   type ClassView,
+  ENTRIES_PER_PAGE,
   type Grades,
   HTTP_STATUS,
   LIMITS,
@@ -151,7 +152,7 @@ function instructorRoutes(
     .get('/', (context) => context.json(view()))
     .route('/', instructorExamRoutes({ store, exams, allowances }))
     .get('/results', (context) => context.json(store.resultsAfter(numberIn(context, 'after'))))
-    .get('/entries', (context) => context.json(store.entriesAfter(numberIn(context, 'after'))))
+    .get('/entries', (context) => context.json(store.entriesAfter(numberIn(context, 'after'), ENTRIES_PER_PAGE)))
     .put('/entries', async (context) => {
       const key = context.req.query('key');
       if (!key) throw new ClassError('invalid');

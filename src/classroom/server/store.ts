@@ -1,4 +1,5 @@
 import { memberKey } from '../gradebook/entries';
+import { RECEIVED } from '../grades/keys';
 import {
   ClassError,
   LIMITS,
@@ -18,6 +19,7 @@ import { type ClassDatabase, Tables } from './tables';
 
 const RESULTS_PER_PAGE = 10;
 const SAVE_ENTRY = 'REPLACE INTO entries (key, value) VALUES (?, ?)';
+const ADD_RESULT = 'INSERT OR IGNORE INTO results VALUES (NULL, ?, ?, ?, ?, ?, ?)';
 const ADMIT = 'REPLACE INTO admissions VALUES (?, ?)';
 
 /** What a class keeps in its file. A method that writes returns once the change is on the disk, or throws ClassError. */
@@ -112,7 +114,18 @@ export class ClassStore {
       this.#tables.number(`SELECT sum(size) ${own}`, student) + size > LIMITS.resultBytesPerStudent
     )
       throw new ClassError('quota');
-    this.#tables.write(['INSERT INTO results VALUES (NULL, ?, ?, ?, ?, ?, ?)', student, lab, rank, digest, size, text]);
+    this.#tables.write(
+      [ADD_RESULT, student, lab, rank, digest, size, text],
+      [SAVE_ENTRY, RECEIVED + digest.toString('hex'), String(this.sittings.now())],
+    );
+  }
+
+  /** The server made it, so no quota applies. It has no rank, and so never goes back to the student. */
+  addSittingResult(student: string, lab: string, text: string, summary: readonly [string, string]): void {
+    this.#tables.write(
+      [ADD_RESULT, student, lab, null, digestOf(text), Buffer.byteLength(text), text],
+      [SAVE_ENTRY, ...summary],
+    );
   }
 
   resultsAfter(number: number, count = RESULTS_PER_PAGE): ReceivedResult[] {
@@ -157,13 +170,23 @@ export class ClassStore {
     return version;
   }
 
-  entriesAfter(version: number): ReceivedEntry[] {
-    return this.#tables.rows('SELECT key, value, version FROM entries WHERE version > ? ORDER BY version', version);
+  entriesAfter(version: number, count = Number.MAX_SAFE_INTEGER): ReceivedEntry[] {
+    return this.#tables.rows(
+      'SELECT key, value, version FROM entries WHERE version > ? ORDER BY version LIMIT ?',
+      version,
+      count,
+    );
   }
 
   saveEntry(key: string, value: string): void {
-    this.#tables.write([SAVE_ENTRY, key, value]);
-    this.#versions.delete(key);
-    this.#values.delete(key);
+    this.saveEntries([[key, value]]);
+  }
+
+  saveEntries(entries: readonly (readonly [key: string, value: string])[]): void {
+    this.#tables.write(...entries.map((entry): Statement => [SAVE_ENTRY, ...entry]));
+    for (const [key] of entries) {
+      this.#versions.delete(key);
+      this.#values.delete(key);
+    }
   }
 }

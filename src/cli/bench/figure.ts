@@ -10,7 +10,7 @@ export interface Figure {
 }
 
 /** Two runs of the same code differ by up to a third on a shared machine. */
-const SLOWDOWN_MAX = 1.35;
+export const SLOWDOWN_MAX = 1.35;
 /** Times of a few microseconds vary twofold from run to run, so none counts as shorter than this. */
 const SHORTEST_MS = 0.1;
 

@@ -1,5 +1,5 @@
 import { codeOf } from '../../engine/class/code';
-import { sealed } from '../../engine/class/result';
+import { type Result, sealed } from '../../engine/class/result';
 import type { Run } from '../../engine/class/run';
 import { RELEASE } from '../../kernel/release';
 import { labPrint } from '../../lab/format/files';
@@ -38,24 +38,31 @@ function hourOf({ id, machines, solutions }: Lab, seed: number): Run {
   return { start: { lab: id, world: 'bare', seed }, legs: [{ release: RELEASE, log, time }] };
 }
 
+/** The result of student number `at`, who has solved the lab in that way. */
+export function hourLongResult(lab: Lab, at: number, sender?: string): Result {
+  const { files } = lab;
+  return sealed({
+    quorate: 'result',
+    format: 1,
+    release: RELEASE,
+    name: `Student ${at}`,
+    sender,
+    date: '',
+    lab: lab.id,
+    labPrint: labPrint(files),
+    revision: labRevision(files),
+    verdicts: Object.fromEntries(lab.goals.map(({ id }) => [id, 'met' as const])),
+    worldPrint: '',
+    run: hourOf(lab, at + 1),
+  });
+}
+
 /** `quorate grade lvm --jobs 2` for a class, with the start world and each student's exam. */
 export const gradeBench: Bench = async () => {
   const lab = await labCatalogue().lab('lvm');
   const { files } = lab;
   const submissions = Array.from({ length: STUDENTS }, (_, at) => {
-    const result = sealed({
-      quorate: 'result',
-      format: 1,
-      release: RELEASE,
-      name: `Student ${at}`,
-      date: '',
-      lab: lab.id,
-      labPrint: labPrint(files),
-      revision: labRevision(files),
-      verdicts: Object.fromEntries(lab.goals.map(({ id }) => [id, 'met' as const])),
-      worldPrint: '',
-      run: hourOf(lab, at + 1),
-    });
+    const result = hourLongResult(lab, at);
     return { source: result.name, text: codeOf(result) };
   });
   const before = process.cpuUsage();

@@ -4,13 +4,18 @@ import { addedResultsIn, isAddedKey } from '../../classroom/gradebook/added-resu
 import { type GradebookBackup, readGradebookBackup } from '../../classroom/gradebook/backup';
 import type { Entries } from '../../classroom/gradebook/entries';
 import { HISTORY_FILE, readHistoryFile } from '../../classroom/gradebook/history-file';
+import { sittingsWithoutResult } from '../../classroom/grades/sitting-results';
 import { isSqlite, openClassFile } from '../../classroom/server/database';
 import { ClassStore } from '../../classroom/server/store';
 import { SYLLABUS_FILE } from '../../course/syllabus/model';
 import { syllabusFilesOf, syllabusOfLink } from '../../course/syllabus/pack';
+import type { Catalogue } from '../../lab/catalogue';
 import type { FileEntry, LabFiles } from '../../lab/format/files';
 import { isZip, zipEntries } from '../../lab/format/zip';
+import { labCatalogue } from '../labs';
 import { filesAt } from './inputs';
+import { type ClassSource, classSource } from './server/class-source';
+import { changedSummaries, resultOfSitting } from './server/sitting-summaries';
 
 const isLink = (name: string) => /#(.*&)?syllabus=/.test(name);
 const coursePath = (name: string) => (statSync(name).isDirectory() ? join(name, SYLLABUS_FILE) : name);
@@ -44,7 +49,7 @@ export function readCourseHistory(name: string): Entries {
 }
 
 /** A gradebook's backup, or the file of a class server that has stopped. Throws GradebookError and CliError. */
-export async function readClass(path: string): Promise<GradebookBackup> {
+export async function readClass(path: string, catalogue = labCatalogue()): Promise<GradebookBackup> {
   const bytes = readFileSync(path);
   if (!isSqlite(bytes)) return readGradebookBackup(bytes);
   const file = await openClassFile(path);
@@ -52,15 +57,38 @@ export async function readClass(path: string): Promise<GradebookBackup> {
     const store = new ClassStore(file);
     const received = store.resultsAfter(0, Number.MAX_SAFE_INTEGER);
     const entries = new Map(store.entriesAfter(0).map(({ key, value }) => [key, value]));
+    const hasSittings = file.all("SELECT 1 FROM sqlite_schema WHERE name = 'sittings'").length > 0;
+    const sat = hasSittings ? await collectSittings(classSource(store), entries, catalogue) : [];
     return {
       entries: [...entries].filter(([key]) => !isAddedKey(key)),
       labs: [],
       results: [
         ...received.map(({ number, text }) => ({ source: `${path} (${number})`, text })),
+        ...sat.map((text) => ({ source: path, text })),
         ...addedResultsIn(entries),
       ],
     };
   } finally {
     file.close();
   }
+}
+
+/** Returns the results of the sittings that have ended since the server stopped, and brings `entries` up to date. */
+async function collectSittings(
+  source: ClassSource,
+  entries: Map<string, string>,
+  catalogue: Catalogue,
+): Promise<string[]> {
+  for (const entry of await changedSummaries(source, entries)) entries.set(...entry);
+
+  const texts: string[] = [];
+  for (const summary of sittingsWithoutResult(entries)) {
+    const work = await source.workOf(summary.id, summary.input);
+    if (!work) continue;
+
+    const { entry, text } = await resultOfSitting(summary, work, catalogue);
+    entries.set(...entry);
+    if (text) texts.push(text);
+  }
+  return texts;
 }

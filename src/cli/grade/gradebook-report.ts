@@ -1,6 +1,8 @@
 import { allNotes, type Gradebook } from '../../classroom/gradebook/gradebook';
 import { gradebookMessages } from '../../classroom/gradebook/messages';
+import type { Override } from '../../classroom/grades/overrides';
 import { rosterMessages } from '../../classroom/roster/messages';
+import type { Row } from '../../classroom/roster/roster';
 import type { Language } from '../../text/translated';
 import { printable } from './report';
 
@@ -27,6 +29,22 @@ export function gradebookText({ columns, rows }: Gradebook, language: Language):
   return lines.map((line) => `${printable(line)}\n`).join('');
 }
 
+const sittingJson = ({ submission: { sitting, label, verified } }: Row) => ({
+  number: sitting?.number,
+  date: label?.date || null,
+  points: verified?.score.points ?? null,
+  of: verified?.score.of ?? null,
+});
+
+const overrideJson = ({ lab, at, from, to, isMinimum = false, reason }: Override) => ({
+  id: lab,
+  date: new Date(at).toISOString(),
+  from: from ?? null,
+  to: to ?? null,
+  isMinimum,
+  reason,
+});
+
 export function gradebookJson({ columns, rows }: Gradebook, language: Language): string {
   const lines = rows.map((row) => {
     const {
@@ -39,7 +57,15 @@ export function gradebookJson({ columns, rows }: Gradebook, language: Language):
     const activities = columns.map(({ id, day = null }, at) => {
       const best = row.cells[at]?.best;
       const score = best?.grade;
-      return { id, day, standing: best?.standing ?? null, points: score?.points ?? null, of: score?.of ?? null };
+      const sittings = row.cells[at]?.sittings.map(sittingJson) ?? [];
+      return {
+        id,
+        day,
+        standing: best?.standing ?? null,
+        points: score?.points ?? null,
+        of: score?.of ?? null,
+        ...(sittings.length > 0 && { sittings }),
+      };
     });
     return {
       name,
@@ -51,6 +77,7 @@ export function gradebookJson({ columns, rows }: Gradebook, language: Language):
       flags,
       notes: allNotes(row, columns, language),
       comment,
+      ...(row.overrides.length > 0 && { changes: row.overrides.map(overrideJson) }),
     };
   });
   return lines.map((line) => `${JSON.stringify(line)}\n`).join('');

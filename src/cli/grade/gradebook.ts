@@ -3,27 +3,22 @@ import type { GradebookBackup } from '../../classroom/gradebook/backup';
 import { revisionsIn } from '../../classroom/gradebook/course-changes';
 import { COURSE } from '../../classroom/gradebook/entries';
 import { gradebookOf } from '../../classroom/gradebook/gradebook';
-import {
-  currentLab,
-  historyOf,
-  isRegraded,
-  keepLabs,
-  regradeEntry,
-  withHistories,
-} from '../../classroom/gradebook/kept-labs';
+import { keepLabs, regradeEntry, withHistories } from '../../classroom/gradebook/kept-labs';
 import { readRoster } from '../../classroom/gradebook/read-roster';
 import { rosterChanges } from '../../classroom/gradebook/replace-roster';
-import type { Submission } from '../../classroom/roster/submissions';
-import type { Summary } from '../../course/syllabus/model';
+import { classResults } from '../../classroom/grades/class-results';
+import { GradeRecords, isConclusive } from '../../classroom/grades/grade-records';
+import { inheritedEntries } from '../../classroom/grades/inherited';
+import { type Submission, unchecked } from '../../classroom/roster/submissions';
 import { readSyllabus } from '../../course/syllabus/read';
 import { labelOf } from '../../engine/class/check-text';
-import { withFiles } from '../../engine/revisions/registry';
 import type { Catalogue } from '../../lab/catalogue';
 import type { LabFiles } from '../../lab/format/files';
 import { readLab } from '../../lab/format/read-lab';
 import { labCatalogue } from '../labs';
 import { readClass, readCourseFiles, readCourseHistory } from './class-inputs';
-import { type Grader, gradeAll, type Task } from './graders';
+import { type Grader, gradeAll } from './graders';
+import { type LabGrading, labGrading } from './lab-grading';
 
 export interface ClassOptions {
   readonly course?: string;
@@ -35,8 +30,10 @@ export interface ClassOptions {
 
 /** Grades each result by its own lab, and makes the class page's gradebook. Throws LabError and GradebookError. */
 export async function gradeClass(options: ClassOptions, added: readonly Submission[], graders: readonly Grader[]) {
-  const kept = options.class === undefined ? { entries: [], labs: [], results: [] } : await readClass(options.class);
-  return gradeBackup(kept, options, added, graders, labCatalogue());
+  const catalogue = labCatalogue();
+  const kept =
+    options.class === undefined ? { entries: [], labs: [], results: [] } : await readClass(options.class, catalogue);
+  return gradeBackup(kept, options, added, graders, catalogue);
 }
 
 /** The same for a class that has been read already. */
@@ -48,7 +45,7 @@ export async function gradeBackup(
   catalogue: Catalogue,
 ) {
   const histories = options.course === undefined ? new Map() : readCourseHistory(options.course);
-  const entries = withHistories(new Map(kept.entries), histories);
+  const entries = withHistories(new Map([...kept.entries, ...inheritedEntries(new Map(kept.entries))]), histories);
   const roster = options.roster === undefined ? null : readRoster(readFileSync(options.roster));
   if (roster)
     for (const [key, value] of rosterChanges(entries, JSON.stringify(roster.students))) entries.set(key, value);
@@ -60,24 +57,43 @@ export async function gradeBackup(
   const tables = new Map(
     kept.labs.map((table) => [typeof table.lab === 'string' ? table.lab : readLab(null, table.lab).id, table]),
   );
-  const filesOf = async (lab: string | LabFiles) => (typeof lab === 'string' ? catalogue.files(lab) : lab);
 
-  const submissions = [...kept.results, ...added];
-  const labels = await Promise.all(submissions.map(({ text }) => labelOf(text)));
-  const tasks = new Map<string, Omit<Task, 'text'>>();
-  const labs: Summary[] = [];
-  for (const id of new Set(labels.flatMap((each) => ('label' in each ? each.label.lab : [])))) {
-    const lab = (await currentLab(entries, course, id)) ?? tables.get(id)?.lab ?? id;
-    if (lab === id && !catalogue.labs.some((each) => each.id === id)) continue;
-    const files = await filesOf(lab);
+  const submissions = await Promise.all(
+    [...kept.results, ...added].map(
+      async ({ source, text }): Promise<Submission> => ({ source, text, ...(await labelOf(text)) }),
+    ),
+  );
+  const labs = new Map<string, LabGrading>();
+  for (const id of new Set(submissions.flatMap(({ label }) => label?.lab ?? []))) {
     if (options.regrade) entries.set(...regradeEntry(id, true));
-    tasks.set(id, {
-      files,
-      history: await withFiles(await historyOf(entries, id), filesOf),
-      regrade: isRegraded(entries, id) ?? tables.get(id)?.regrade,
-    });
-    labs.push({ id, title: readLab(null, files).title });
+    const lab = await labGrading(id, { entries, course, catalogue }, tables.get(id));
+    if (lab) labs.set(id, lab);
   }
-  const graded = await gradeAll(submissions, (lab) => tasks.get(lab), graders, options.limit);
-  return { graded, gradebook: gradebookOf(graded, entries, course, labs), skipped: roster?.skipped ?? [] };
+
+  const graded = await gradeUnrecorded(submissions, new GradeRecords(entries), labs, graders, options.limit);
+  return {
+    graded,
+    counted: classResults(graded, entries).submissions.filter(({ isBlank }) => !isBlank),
+    gradebook: gradebookOf(graded, entries, course, [...labs.values()]),
+    skipped: roster?.skipped ?? [],
+  };
+}
+
+/** Replays only the results whose outcome is not on record. */
+async function gradeUnrecorded(
+  submissions: readonly Submission[],
+  records: GradeRecords,
+  labs: ReadonlyMap<string, LabGrading>,
+  graders: readonly Grader[],
+  limit?: number,
+): Promise<Submission[]> {
+  const withRecords = (submission: Submission) => {
+    const lab = labs.get(submission.label?.lab ?? '');
+    return lab ? records.applyTo(submission, lab.basis) : submission;
+  };
+
+  const known = submissions.map(withRecords);
+  const due = known.filter((each) => !isConclusive(each)).map(unchecked);
+  const replayed = await gradeAll(due, (id) => labs.get(id)?.task, graders, limit);
+  return known.map((each) => (isConclusive(each) ? each : withRecords(replayed.shift() ?? each)));
 }

@@ -1,4 +1,5 @@
 import { once } from 'node:events';
+import { availableParallelism } from 'node:os';
 import { parentPort, Worker, workerData } from 'node:worker_threads';
 import { DEFAULT_LIMIT_SECONDS, isDue, limitFor, withOutcome } from '../../classroom/roster/pending';
 import type { Submission } from '../../classroom/roster/submissions';
@@ -20,6 +21,11 @@ export interface Grader {
   close(): Promise<unknown>;
 }
 
+/** Each thread keeps its own worlds in memory. */
+const DEFAULT_JOBS_MAX = 4;
+
+export const defaultJobs = (): number => Math.min(availableParallelism(), DEFAULT_JOBS_MAX);
+
 /** Has no time limit, because a replay can't be interrupted from within. */
 export function localGrader(): Grader {
   const stage = courseStage();
@@ -39,8 +45,8 @@ export function serveGrading(): number {
   return 0;
 }
 
-/** Grades in a thread, which is replaced when a result crashes it or runs out of time. */
-export function threadGrader(): Grader {
+/** Grades in a thread, which is replaced when a result crashes it or runs out of time or memory. */
+export function threadGrader(memoryMb?: number): Grader {
   let thread: Worker | undefined;
   const close = async () => {
     await thread?.terminate();
@@ -51,8 +57,13 @@ export function threadGrader(): Grader {
     async grade(task, seconds) {
       if (!thread) {
         // The thread runs this same command, whether that is the sources' bundle or the installed one.
-        thread = new Worker(process.argv[1] ?? '', { argv: ['grade'], workerData: THREAD });
-        await once(thread, 'message');
+        const started = new Worker(process.argv[1] ?? '', {
+          argv: ['grade'],
+          workerData: THREAD,
+          resourceLimits: { maxOldGenerationSizeMb: memoryMb },
+        });
+        await once(started, 'message');
+        thread = started;
       }
       const signal = AbortSignal.timeout(Math.ceil(seconds * 1000));
       try {

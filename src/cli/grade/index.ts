@@ -1,4 +1,3 @@
-import { availableParallelism } from 'node:os';
 import { gradebookCsv } from '../../classroom/gradebook/gradebook';
 import { GradebookError, gradebookMessages } from '../../classroom/gradebook/messages';
 import { csvOf } from '../../classroom/roster/csv';
@@ -16,16 +15,16 @@ import { LANGUAGE, languageOf } from '../language-option';
 import { locate } from '../locate-lab';
 import { type ClassOptions, gradeClass } from './gradebook';
 import { gradebookJson, gradebookText } from './gradebook-report';
-import { type Grader, gradeAll, isGradingThread, serveGrading, threadGrader } from './graders';
+import { defaultJobs, type Grader, gradeAll, isGradingThread, serveGrading, threadGrader } from './graders';
 import { readSubmissions } from './inputs';
 import { jsonLine, printable, textLine } from './report';
-
-/** Each thread keeps its own worlds in memory. */
-const DEFAULT_JOBS_MAX = 4;
+import { GRADING_PROCESS } from './server/endpoint';
 
 /** `quorate grade`: what the class page does, without a browser. Exits with 1 if a result is refused, pending or not verified. */
-export async function gradeCommand(args: readonly string[], makeGrader = threadGrader): Promise<number> {
+export async function gradeCommand(args: readonly string[], makeGrader: () => Grader = threadGrader): Promise<number> {
   if (isGradingThread()) return serveGrading();
+  if (process.env[GRADING_PROCESS]) return (await import('./server/grading-process')).gradeForServer();
+
   const { values, positionals } = parseArguments(args, {
     csv: { type: 'boolean', default: false },
     json: { type: 'boolean', default: false },
@@ -35,7 +34,7 @@ export async function gradeCommand(args: readonly string[], makeGrader = threadG
     class: { type: 'string' },
     regrade: { type: 'boolean', default: false },
     limit: { type: 'string' },
-    jobs: { type: 'string', default: String(Math.min(availableParallelism(), DEFAULT_JOBS_MAX)) },
+    jobs: { type: 'string', default: String(defaultJobs()) },
     ...LANGUAGE,
   });
   const [language, jobs] = [languageOf(values.language), Number(values.jobs)];
@@ -93,7 +92,7 @@ async function printLab(
 
 async function printGradebook(results: readonly string[], options: Options, graders: readonly Grader[]) {
   const { csv, json, language } = options;
-  const { graded, gradebook, skipped } = await gradeClass(options, await readSubmissions(results), graders);
+  const { counted: graded, gradebook, skipped } = await gradeClass(options, await readSubmissions(results), graders);
   if (graded.length === 0 && gradebook.rows.length === 0) throw new CliError('there are no results and no roster');
   process.stdout.write((csv ? gradebookCsv : json ? gradebookJson : gradebookText)(gradebook, language));
   if (skipped.length > 0)

@@ -2,9 +2,10 @@ import { toolsField } from '../../kernel/tool-set';
 import type { LabFiles } from '../../lab/format/files';
 import { releaseOf } from '../replay/input-log';
 import type { Stage } from '../replay/stage';
-import { type CheckOptions, checkResult } from './check';
+import { type CheckOptions, checkResult, claimedScore } from './check';
 import { readAs } from './code';
 import { worldHeaderOf } from './code-text';
+import { resultDigest } from './digest';
 import { orRefused, RefusalError } from './refusal';
 import { resultSchema } from './result';
 import { typedSteps } from './transcript';
@@ -26,6 +27,7 @@ export const labelOf = (text: string) =>
         gaveUp,
         sittings,
         restored,
+        digest: resultDigest(text),
         release: releaseOf(result),
         ...toolsField(run?.start.tools),
       },
@@ -38,6 +40,9 @@ export async function checkText(stage: Stage, files: LabFiles, text: string, opt
     verified: await checkResult(readAs(resultSchema, text), files, stage, options),
   }));
   if (!('refused' in outcome) || outcome.refused.reason !== 'unverified') return outcome;
-  const { verdicts, run } = readAs(resultSchema, text);
-  return { ...outcome, recorded: { verdicts, steps: run ? typedSteps(run) : [] } };
+
+  const result = readAs(resultSchema, text);
+  const { verdicts, run } = result;
+  const score = await claimedScore(result, files, stage, options.history);
+  return { ...outcome, recorded: { verdicts, score, steps: run ? typedSteps(run) : [] } };
 }

@@ -1,4 +1,5 @@
 import { SET_FILE, TASK_KEY } from '../../drills/lab-files';
+import { entryOf } from '../../kernel/records';
 import { toolSetOf, versionsText } from '../../kernel/tool-set';
 import type { LabFiles } from '../../lab/format/files';
 import { LabError } from '../../lab/format/problem';
@@ -7,7 +8,7 @@ import { hasSameGrading, hasSameStart } from '../../lab/format/revision';
 import { studentSeed } from '../../lab/format/variables';
 import type { Verdict } from '../../lab/grading/goals';
 import { bestAttempt, isFullMarks, scaledTo } from '../../lab/grading/grade';
-import { rounded, type Score, scoreOf, type TopicScore, topicScores } from '../../lab/grading/score';
+import { type Score, scoreOf, type TopicScore, topicScores } from '../../lab/grading/score';
 import type { Millis } from '../../world/time';
 import type { ExamResult, Goal } from '../ports';
 import type { Stage } from '../replay/stage';
@@ -17,6 +18,7 @@ import { type LabHistory, type Lineage, lineageOf, type Revision } from '../revi
 import { RefusalError } from './refusal';
 import { type Result, sealed } from './result';
 import { runIdOf } from './run';
+import { scaledResult } from './scaled-result';
 import type { Step } from './transcript';
 import { type ReplayedResult, replayResult, verify } from './verify';
 
@@ -111,20 +113,33 @@ export async function checkResult(
   const shown = scored.find((each) => each.revision.hash === current.hash) ?? best.attempt;
   const { verdicts, points } = shown.verified;
   const isPaper = SET_FILE in files && TASK_KEY in files;
-  const total = pointsOf(current.files);
-  const scaled = (earned: number) => rounded((earned * total) / (verified.score.of || 1));
   const isRegraded = counted.includes(revision) && (!confirmed || counted.length < revisions.length);
   return {
-    ...verified,
+    ...scaledResult({ ...verified, score: best.grade }, pointsOf(current.files)),
     verdicts,
     points,
-    score: scaledTo(best.grade, total),
-    examPoints: scaled(verified.examPoints),
-    topics: verified.topics?.map((topic) => ({ ...topic, points: scaled(topic.points), of: scaled(topic.of) })),
     gradedBy: isRegraded ? { kind: 'regraded', lost: replayed.missing } : gradedBy(revision, verified.score, lineage),
     ...(SET_FILE in files && { otherValues: lineage.drawnBy !== studentSeed(result.name) }),
     ...(isPaper && { ownGoals: shown.replayed.lab.goals.map(({ id, level, text }) => ({ id, level, text })) }),
   };
+}
+
+/** What a result's goals would earn if its verdicts were true. A result doesn't record the test, so that earns nothing. */
+export async function claimedScore(
+  result: Result,
+  files: LabFiles,
+  stage: Stage,
+  history?: LabHistory,
+): Promise<Score> {
+  const { current, named = current } = await lineageOf(result, files, stage, history);
+  const { goals, passMark } = readLab(null, named.files);
+  const verdicts = Object.entries(result.verdicts).map(([goal, verdict]) => ({
+    goal,
+    verdict,
+    credit: entryOf(result.credits, goal),
+  }));
+  const claimed = scoreOf(goals, verdicts, [], null, passMark);
+  return scaledTo({ ...claimed, of: pointsOf(named.files) }, pointsOf(current.files));
 }
 
 const distinct = (revisions: readonly (Revision | undefined)[]): Revision[] =>
@@ -132,7 +147,7 @@ const distinct = (revisions: readonly (Revision | undefined)[]): Revision[] =>
     .filter((each) => each !== undefined)
     .filter(({ hash }, at, all) => at === all.findIndex((other) => other.hash === hash));
 
-function pointsOf(files: LabFiles): number {
+export function pointsOf(files: LabFiles): number {
   const { goals, exam } = readLab(null, files);
   const trials = exam.map(({ id, weight }) => ({ id, weight: weight ?? 0 }));
   return scoreOf(goals, [], trials).of;
@@ -141,9 +156,10 @@ function pointsOf(files: LabFiles): number {
 function gradedBy(
   { hash, files, release }: Revision,
   earned: Score,
-  { current, first }: Lineage,
+  { current, first, named }: Lineage,
 ): GradedBy | undefined {
-  if (hash === current.hash || hasSameGrading(files, current.files)) return first ? undefined : { kind: 'equivalent' };
+  if (hash === current.hash || hasSameGrading(files, current.files))
+    return first && named ? undefined : { kind: 'equivalent' };
   return release ? { kind: 'released', release, earned } : { kind: 'earlier', earned };
 }
 

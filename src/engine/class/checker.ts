@@ -11,6 +11,7 @@ import { studentSeed } from '../../lab/format/variables';
 import type { LabMode } from '../../lab/grading/display';
 import { workerStage as stage } from '../replay/worker-stage';
 import { type LabHistory, withFiles } from '../revisions/registry';
+import { pointsOf } from './check';
 import { checkText, labelOf } from './check-text';
 import { sheetOf } from './sheet';
 
@@ -39,6 +40,7 @@ export const answers = {
           isCourse: typeof lab === 'string',
           revision: labRevision(files),
           ...(typeof lab !== 'string' && { edition: studentEdition(files) }),
+          points: pointsOf(files),
           topics,
           passMark,
           tools,

@@ -12,6 +12,7 @@ export type RefusalReason =
   | 'log'
   | 'verdicts'
   | 'edited'
+  | 'no-sitting'
   /** Made with another release and not reproduced by this one. This is no accusation; `about` is that release. */
   | 'unverified'
   | 'time'

@@ -21,6 +21,10 @@ export const isFullMarks = (score: Score): boolean => score.passed && shareOf(sc
 export const improves = (score: Score, grade: Score): boolean =>
   shareOf(score) > shareOf(grade) || (score.passed && !grade.passed);
 
+/** The same, apart from the little that scaling a rounded grade may be off. */
+export const exceeds = (score: Score, grade: Score): boolean =>
+  improves({ ...score, points: score.points - 0.01 }, { ...grade, points: grade.points + 0.01 });
+
 /** The attempt that counts, which is the first of equal ones, and the grade. A lab that any attempt completed stays complete. */
 export function bestAttempt<Attempt>(
   attempts: readonly Attempt[],

@@ -9,6 +9,7 @@ import { useSettings } from '../shared/state/settings';
 import { EvictionWarning } from '../shared/storage/EvictionWarning';
 import { Banner } from '../shared/ui/Banner';
 import { LicensesButton } from '../shared/ui/LicensesButton';
+import { labRoster } from './gradebook/lab-roster';
 import { useRecords } from './gradebook/records';
 import { HandOut } from './HandOut';
 import { LabChoice, ResultChoice } from './Inputs';
@@ -109,6 +110,7 @@ export function ClassPage() {
 }
 
 function LabResults() {
+  const records = useRecords((state) => state.records);
   const words = useMessages(classMessages);
   const language = useSettings((settings) => settings.language);
   const { lab, submissions, isOverruled } = useClass();
@@ -123,7 +125,7 @@ function LabResults() {
         </div>
       )}
       {isOverruled && <p className="is-warn">{words.overruled}</p>}
-      {lab && submissions.length > 0 ? (
+      {lab && (submissions.length > 0 || labRoster(lab.id, [], records).length > 0) ? (
         <Overview lab={lab} />
       ) : (
         <p className="class-empty">{submissions.length > 0 ? words.needsLab(submissions.length) : words.empty}</p>

@@ -15,10 +15,11 @@ import { useMessages } from '../messages';
 import { useSettings } from '../shared/state/settings';
 import { durationText } from '../shared/time-text';
 import { GoalText } from '../shared/ui/GoalText';
+import { ChangeGradeButton } from './gradebook/ChangeGrade';
 import { withdrawResults } from './live/added-results';
 import { isFromServer, SECRET } from './live/secret';
 import { classMessages } from './messages';
-import { setSubmissions, useClass } from './state';
+import { isSame, setSubmissions, useClass } from './state';
 
 export const STANDINGS = {
   passed: ['✓', 'is-good'],
@@ -26,6 +27,7 @@ export const STANDINGS = {
   unverified: ['?', 'is-warn'],
   refused: ['✗', 'is-bad'],
   pending: ['…', 'is-warn'],
+  begun: ['…', 'is-warn'],
   waiting: ['', ''],
 } as const;
 const VERDICTS = { met: '✓', unmet: '○', unsettled: '…' };
@@ -53,11 +55,12 @@ export function StudentRow({
 }) {
   const words = useMessages(classMessages);
   const language = useSettings((settings) => settings.language);
-  const { busy, submissions, stopped } = useClass();
+  const { lab, busy, submissions, stopped } = useClass();
   const [open, setOpen] = useState(false);
   const { submission, name, standing } = row;
   const { verified, recorded, source, label } = submission;
-  const points = verified && `${row.isProvisional ? '≥ ' : ''}${verified.score.points} / ${verified.score.of}`;
+  const score = row.grade ?? verified?.score;
+  const points = score && `${row.isProvisional ? '≥ ' : ''}${score.points} / ${score.of}`;
   return (
     <>
       <tr data-source={source} data-standing={standing}>
@@ -105,21 +108,28 @@ export function StudentRow({
       {open && (
         <tr className="roll-detail">
           <td colSpan={goals.length + (hasModes ? 6 : 5) + Number(hasTools)}>
-            <p>
+            <p hidden={!source}>
               {words.columns.source}: {source}
               {label && ` · ${words.columns.date}: ${new Date(label.date).toLocaleString(language)}`}
               {label && ` · Quorate ${label.release} · ${toolsText(row)}`}
             </p>
             {verified && <Replayed {...verified} goals={goals} />}
             {recorded && <AsRecorded {...recorded} />}
-            {!(SECRET && isFromServer(source)) && (
+            {label && label.lab === lab?.id && (
+              <ChangeGradeButton
+                person={row.person}
+                lab={label.lab}
+                claim={row.override ? undefined : recorded?.score}
+              />
+            )}{' '}
+            {source && !(SECRET && isFromServer(source)) && (
               <button
                 type="button"
                 className="button"
                 onClick={() => {
                   withdrawResults([submission]);
                   setSubmissions(
-                    submissions.filter((each) => each !== submission),
+                    submissions.filter((each) => !isSame(each, submission)),
                     stopped,
                   );
                 }}

@@ -21,13 +21,13 @@ export function TopicTable({ topics, roster }: { topics: ClassLab['topics']; ros
         </thead>
         <tbody>
           {roster.map(
-            ({ number, name, superseded, submission: { verified } }) =>
+            ({ number, name, grade, submission: { verified } }) =>
               verified &&
-              !superseded && (
+              grade && (
                 <tr key={number}>
                   <th scope="row">{name}</th>
                   <td>
-                    {verified.score.points} / {verified.score.of}
+                    {grade.points} / {grade.of}
                   </td>
                   {topics.map((topic) => {
                     const score = verified.topics?.find(({ id }) => id === topic.id);

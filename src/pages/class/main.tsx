@@ -6,6 +6,7 @@ import { beforeReload } from '../shared/downloads/banner';
 import { applySettings } from '../shared/state/settings';
 import { ClassPage } from './ClassPage';
 import { askOnce } from './checkers';
+import { adoptCachedGrades } from './gradebook/cached-grades';
 import { flushRecords, loadRecords, useRecords } from './gradebook/records';
 import { storedLabs } from './gradebook/tables';
 import { labAt } from './lab-address';
@@ -34,6 +35,7 @@ function followAddress(): void {
 /** Opens the lab of the address, or else the one that was graded last, preferably in this tab. */
 async function restore(): Promise<void> {
   await loadRecords(showStoredRows);
+  adoptCachedGrades();
   showStoredRows();
   const labs = storedLabs();
   const last = labs.find(({ lab }) => lab.id === history.state?.lab) ?? labs[0];

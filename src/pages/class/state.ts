@@ -1,6 +1,7 @@
 import { create } from 'zustand';
 import { COURSE } from '../../classroom/gradebook/entries';
 import { regradeEntry } from '../../classroom/gradebook/kept-labs';
+import { basisFor } from '../../classroom/grades/basis';
 import { DEFAULT_LIMIT_SECONDS, isDue, retried } from '../../classroom/roster/pending';
 import { isChecked, type Submission } from '../../classroom/roster/submissions';
 import { type Refusal, RefusalError } from '../../engine/class/refusal';
@@ -11,6 +12,7 @@ import { errorText } from '../shared/error-text';
 import { requestPersistence } from '../shared/storage/eviction';
 import { askOnce, Checker, type ClassLab } from './checkers';
 import { entriesIn, storeEntries } from './gradebook/entry-store';
+import { isLeftToServer, recordGrade, withRecords } from './gradebook/recorded-grades';
 import { noteOpened, noteUsed, tableFor } from './gradebook/revisions';
 import { clearTables, collectRows, storedLab, storedSubmissions, storeTable } from './gradebook/tables';
 import { useView } from './view';
@@ -64,7 +66,7 @@ export function showFailure(error: Error): void {
   else set({ failure: error instanceof RefusalError ? error.refused : { reason: 'crash', about: errorText(error) } });
 }
 
-const isSame = (a: Submission, b: Submission) => a.source === b.source && a.text === b.text;
+export const isSame = (a: Submission, b: Submission) => a.source === b.source && a.text === b.text;
 
 let openings = 0;
 
@@ -150,10 +152,14 @@ export function setSubmissions(submissions: readonly Submission[], stopped = fal
 
 /** Shows the rows that are stored now. This tab keeps its own grades, since another may grade by another revision. */
 export function showStoredRows(): void {
-  const { submissions, stopped } = get();
+  const { lab, submissions, stopped } = get();
   const rows = storedSubmissions(get()).map((stored) => {
     const own = submissions.find((each) => isSame(each, stored));
-    return own && (isChecked(own) || !isChecked(stored)) ? own : stored;
+    if (!own || (isChecked(stored) && !isChecked(own))) return stored;
+    if (!lab || get().busy.has(own)) return own;
+
+    // The server or a backup may have brought a record since.
+    return isChecked(own) ? withRecords(own, { ...get(), lab }) : stored;
   });
   showSubmissions(rows, stopped);
 }
@@ -164,11 +170,11 @@ function showSubmissions(submissions: readonly Submission[], stopped: boolean): 
   for (const [submission, checker] of get().busy) if (!submissions.includes(submission)) checker.end();
   const { lab } = get();
   if (stopped || !lab) return;
-  for (const submission of submissions.filter(isDue)) {
+  const due = submissions.filter((each) => isDue(each) && !isLeftToServer(each, { ...get(), lab }));
+  for (const submission of due) {
     const busy = [...get().busy.keys()];
     // A retry may take minutes, so they run one at a time, after the first tries.
-    const mustWait =
-      submission.pending && (busy.length > 0 || submissions.some((each) => isDue(each) && !each.pending));
+    const mustWait = submission.pending && (busy.length > 0 || due.some((each) => !each.pending));
     const checker = mustWait || busy.includes(submission) ? undefined : idle.pop();
     if (checker) void check(submission, lab, checker);
   }
@@ -177,7 +183,11 @@ function showSubmissions(submissions: readonly Submission[], stopped: boolean): 
 async function check(submission: Submission, lab: ClassLab, checker: Checker): Promise<void> {
   const { seconds, regrade, busy } = get();
   set({ busy: new Map(busy).set(submission, checker) });
-  const graded = await checker.grade(submission, { lab, seconds, regrade }, entriesIn());
+  const entries = entriesIn();
+  const replayed = await checker.grade(submission, { lab, seconds, regrade }, entries);
+  if (get().submissions.includes(submission)) recordGrade(replayed, lab.id, basisFor(entries, lab, regrade));
+
+  const graded = withRecords(replayed, { ...get(), lab });
   idle.push(checker);
   set({ busy: new Map([...get().busy].filter(([each]) => each !== submission)) });
   setSubmissions(

@@ -1,3 +1,4 @@
+import { RECEIVED } from '../../grades/keys';
 import { ClassError, LIMITS } from '../../live/protocol';
 import type { HeldResults } from '../../sittings/overview';
 import type { Statement } from '../atomic-database';
@@ -55,6 +56,12 @@ export class HeldResultStore {
     const own = 'FROM held_results WHERE student = ? AND lab = ?';
     return [
       [`INSERT OR IGNORE INTO results (${columns}) SELECT ${columns} ${own} ORDER BY rowid`, student, lab],
+      [
+        `REPLACE INTO entries (key, value) SELECT ? || lower(hex(digest)), at ${own} ORDER BY rowid`,
+        RECEIVED,
+        student,
+        lab,
+      ],
       [`DELETE ${own}`, student, lab],
     ];
   }

@@ -12,6 +12,7 @@ import { withdrawResults } from '../live/added-results';
 import { classMessages } from '../messages';
 import { takeResults } from '../result-files';
 import { showFailure } from '../state';
+import { ChangedGrades } from './ChangedGrades';
 import { currentGradebook, useGradebook } from './current-gradebook';
 import { ExportButton } from './ExportButton';
 import { openRoster, restoreBackup, saveBackup } from './files';
@@ -107,6 +108,7 @@ export default function GradebookView() {
       )}
       <Causes />
       {gradebook.rows.length > 0 ? <GradebookTable {...gradebook} /> : <p className="class-empty">{words.empty}</p>}
+      <ChangedGrades gradebook={gradebook} />
     </>
   );
 }

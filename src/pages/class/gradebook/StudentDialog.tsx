@@ -1,10 +1,12 @@
 import { assignmentKey } from '../../../classroom/gradebook/entries';
 import { cellNotes, type Gradebook, type GradebookRow } from '../../../classroom/gradebook/gradebook';
 import type { Person } from '../../../classroom/gradebook/students';
+import { bestGrade, improves } from '../../../lab/grading/grade';
 import { useMessages } from '../../messages';
 import { useSettings } from '../../shared/state/settings';
 import { Dialog } from '../../shared/ui/Dialog';
 import { AsRecorded, Replayed, StandingMark } from '../StudentRow';
+import { ChangeGradeButton } from './ChangeGrade';
 import { storedEntry, storeEntries } from './entry-store';
 import { bookMessages } from './messages';
 import { storedLabs } from './tables';
@@ -27,19 +29,33 @@ export function StudentDialog({ row, lab, columns, rows, close }: Props) {
         {!row.cells.some(Boolean) && <p>{words.nothing}</p>}
         {columns.map((column, at) => {
           const cell = row.cells[at];
-          if (!cell) return null;
+          const target = { person: row.student[0].key, lab: column.id };
+          if (!cell)
+            return (
+              <details key={column.id}>
+                <summary>{column.title[language]}</summary>
+                <ChangeGradeButton {...target} />
+              </details>
+            );
+
+          const { grade } = cell.best;
+          const claim = bestGrade(cell.results.map(({ submission }) => submission.recorded?.score));
           const { verified, recorded, label, source } = cell.best.submission;
           const goals = storedLabs().find((stored) => stored.lab.id === column.id)?.lab.goals ?? [];
           return (
             <details key={column.id} open={column.id === lab}>
               <summary>
                 <b>{column.title[language]}</b> <StandingMark standing={cell.best.standing} />{' '}
-                {verified && `${verified.score.points} / ${verified.score.of}`}
+                {grade && `${grade.points} / ${grade.of}`}
               </summary>
-              <small>
+              <small hidden={!source}>
                 {source} · {label && new Date(label.date).toLocaleString(language)}
               </small>
               <p className="is-warn">{cellNotes(cell, column, language)}</p>
+              <p>
+                <ChangeGradeButton {...target} />{' '}
+                {claim && (!grade || improves(claim, grade)) && <ChangeGradeButton {...target} claim={claim} />}
+              </p>
               {verified && <Replayed {...verified} goals={verified.ownGoals ?? goals} />}
               {recorded && <AsRecorded {...recorded} />}
             </details>

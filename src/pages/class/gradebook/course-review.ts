@@ -3,6 +3,7 @@ import { courseChanges, gradeChanges, revisionsIn } from '../../../classroom/gra
 import { membersIn } from '../../../classroom/gradebook/entries';
 import { gradebookOf } from '../../../classroom/gradebook/gradebook';
 import { currentLab, regradeEntry } from '../../../classroom/gradebook/kept-labs';
+import { basisFor } from '../../../classroom/grades/basis';
 import { newestFirst } from '../../../classroom/roster/roster';
 import { type Submission, unchecked } from '../../../classroom/roster/submissions';
 import { activitiesOf, type Summary, type Syllabus } from '../../../course/syllabus/model';
@@ -14,10 +15,11 @@ import { showFailure, useClass } from '../state';
 import { storedCourse } from './course';
 import { useGradebook } from './current-gradebook';
 import { entriesIn } from './entry-store';
-import { currentSubmission, gradeInBackground } from './grading';
+import { gradeInBackground } from './grading';
 import { OPEN_SECONDS } from './lab-reading';
+import { gradeRecords } from './recorded-grades';
 import { revisionOf, tableFor } from './revisions';
-import { allRows, isOutdated, storedLab, storedLabs } from './tables';
+import { allRows, currentSubmission, isOutdated, storedLab, storedLabs } from './tables';
 
 export interface LabChange extends Summary {
   readonly kind: 'goals' | 'regraded' | 'start' | 'added' | 'removed';
@@ -87,7 +89,11 @@ export function useGradeChanges(next: Syllabus | null, changes: readonly LabChan
   const after = submissions.map((each) =>
     isChanged(each) ? { ...(regraded.get(each.text) ?? unchecked(each)), source: each.source } : each,
   );
-  return { left, students: gradeChanges(gradebook, gradebookOf(after, entriesIn(), next, known)) };
+  const regrades = changes.filter(({ kind }) => kind === 'regraded').map(({ id }) => regradeEntry(id, true));
+  return {
+    left,
+    students: gradeChanges(gradebook, gradebookOf(after, new Map([...entriesIn(), ...regrades]), next, known)),
+  };
 }
 
 /** Rejects with LabError or RefusalError. */
@@ -103,5 +109,6 @@ async function gradeUnder(
   const { lab, problems } = await checker.ask(OPEN_SECONDS, 'open', (await currentLab(entries, next, id)) ?? id);
   if (!lab) throw new LabError(problems);
   const table = tableFor(lab, storedLab(id) ?? useClass.getState(), entries);
-  return checker.grade({ source: '', text }, table, entries);
+  const replayed = await checker.grade({ source: '', text }, table, entries);
+  return gradeRecords().applyTo(replayed, basisFor(entries, lab, table.regrade));
 }

@@ -1,12 +1,13 @@
 import { labs } from 'virtual:labs';
 import { useMemo } from 'react';
 import { type Gap, gradebookOf } from '../../../classroom/gradebook/gradebook';
+import { sittingsWithoutResult } from '../../../classroom/grades/sitting-results';
 import { isDue, needsRetry } from '../../../classroom/roster/pending';
+import { SECRET } from '../live/secret';
 import { storedCourse } from './course';
 import { entriesIn } from './entry-store';
-import { currentRows, currentSubmission } from './grading';
 import { useRecords } from './records';
-import { storedLabs } from './tables';
+import { currentRows, currentSubmission, storedLabs } from './tables';
 
 /** The gradebook as this browser has it now, and what remains to be done for it. */
 export function currentGradebook(gap?: Gap) {
@@ -16,6 +17,7 @@ export function currentGradebook(gap?: Gap) {
   const known = [...tables.map(({ lab }) => lab), ...labs];
   const gradebook = gradebookOf(submissions, entriesIn(), course, known, gap);
   const unknown = gradebook.columns.filter(({ isUnknown }) => isUnknown).map(({ id }) => id);
+  const ended = SECRET ? sittingsWithoutResult(entriesIn()).filter(({ refused }) => !refused) : [];
   return {
     gradebook,
     known,
@@ -23,7 +25,8 @@ export function currentGradebook(gap?: Gap) {
     title: course?.title,
     unreadable: rows.filter(({ submission }) => !submission.label && submission.refused),
     canRetry: submissions.some(needsRetry),
-    waiting: submissions.filter((each) => isDue(each) && !unknown.includes(each.label?.lab ?? '')).length,
+    waiting:
+      ended.length + submissions.filter((each) => isDue(each) && !unknown.includes(each.label?.lab ?? '')).length,
   };
 }
 

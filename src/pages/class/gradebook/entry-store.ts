@@ -8,7 +8,7 @@ import { changeRecords, useRecords } from './records';
 /** False until a class server's entries have been read. */
 export const useHasEntries = create<boolean>()(() => !SECRET);
 
-const recordKey = (key: string) => `entry/${key}`;
+export const recordKey = (key: string) => `entry/${key}`;
 
 export const storedEntries = (records = useRecords.getState().records): StoredEntry[] =>
   [...records.values()].filter((record) => 'value' in record);

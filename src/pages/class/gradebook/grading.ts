@@ -1,5 +1,6 @@
-import { isDue, needsRetry, retried, withoutTimeRefusal } from '../../../classroom/roster/pending';
-import { type Submission, unchecked } from '../../../classroom/roster/submissions';
+import { basisFor } from '../../../classroom/grades/basis';
+import { isDue, needsRetry, retried } from '../../../classroom/roster/pending';
+import { unchecked } from '../../../classroom/roster/submissions';
 import { improves, isFullMarks } from '../../../lab/grading/grade';
 import type { Score } from '../../../lab/grading/score';
 import { Checker } from '../checkers';
@@ -9,8 +10,9 @@ import { useView } from '../view';
 import type { StoredLab, StoredRow } from './database';
 import { entriesIn } from './entry-store';
 import { readLabOf, unreadLabs } from './lab-reading';
+import { isLeftToServer, recordGrade, useServerGrades } from './recorded-grades';
 import { changeRecords, useRecords } from './records';
-import { allRows, basisOf, isOutdated, rowKey, storedLab, storedLabs } from './tables';
+import { basisOf, currentRows, currentSubmission, rowKey, storedLab, storedLabs, tableOf } from './tables';
 
 /** The sources of results that a student's page sent by itself begin with this. */
 export const AUTOMATIC = `${FROM_SERVER}auto-`;
@@ -28,6 +30,7 @@ let isStale = false;
 export function gradeInBackground(): void {
   useRecords.subscribe(wake);
   useView.subscribe(wake);
+  useServerGrades.subscribe(wake);
   useClass.subscribe(wake);
   void wake();
 }
@@ -46,29 +49,18 @@ async function wake(): Promise<void> {
   isRunning = false;
 }
 
-const tableOf = ({ table }: StoredRow, tables: readonly StoredLab[]) => tables.find(({ lab }) => lab.id === table);
-
-/** The rows that count. */
-export const currentRows = (tables: readonly StoredLab[]): StoredRow[] =>
-  allRows().filter((row) => !isOutdated(row, tableOf(row, tables)));
-
-/** A row's result, without a grade that other goals gave it. */
-export function currentSubmission({ table, submission, basis }: StoredRow, tables: readonly StoredLab[]): Submission {
-  const stored = tables.find(({ lab }) => lab.id === table);
-  return !submission.label || (stored && basis === basisOf(stored))
-    ? withoutTimeRefusal(submission)
-    : unchecked(submission);
-}
-
 /** The newest comes first, because it may make a student's earlier automatic results unnecessary. */
 async function gradeNext(): Promise<void> {
   const tables = storedLabs();
   hideOutdated(tables);
-  const isWaiting = (row: StoredRow) =>
-    row.table !== useClass.getState().lab?.id &&
-    tables.some(({ lab }) => lab.id === row.table) &&
-    (isDue(currentSubmission(row, tables)) ||
-      (row.submission.refused?.reason === 'crash' && !tried.has(rowKey(row.table, row.submission))));
+  const isWaiting = (row: StoredRow) => {
+    const table = tableOf(row, tables);
+    if (!table || row.table === useClass.getState().lab?.id) return false;
+
+    const submission = currentSubmission(row, tables);
+    if (submission.refused?.reason === 'crash') return !tried.has(rowKey(row.table, submission));
+    return isDue(submission) && !isLeftToServer(submission, table);
+  };
   const waiting = currentRows(tables).filter(isWaiting);
   const firstTry = waiting.findLast((row) => !currentSubmission(row, tables).pending);
   if (firstTry) return gradeRow(firstTry, checker);
@@ -90,10 +82,20 @@ async function retryRow(row: StoredRow): Promise<void> {
 /** Gives each pending result of every lab another, longer try. */
 export function retryPending(): void {
   setSubmissions(useClass.getState().submissions.map(retried));
-  const rows = allRows().filter(({ submission }) => needsRetry(submission));
-  changeRecords(
-    new Map(rows.map((row) => [rowKey(row.table, row.submission), { ...row, submission: retried(row.submission) }])),
-  );
+
+  const tables = storedLabs();
+  const changes = new Map<string, StoredRow>();
+  for (const row of currentRows(tables)) {
+    const table = tableOf(row, tables);
+    const submission = currentSubmission(row, tables);
+    if (table && needsRetry(submission))
+      changes.set(rowKey(row.table, submission), {
+        table: row.table,
+        submission: retried(submission),
+        basis: basisOf(table),
+      });
+  }
+  changeRecords(changes);
 }
 
 async function gradeRow(row: StoredRow, worker: Checker): Promise<void> {
@@ -101,9 +103,12 @@ async function gradeRow(row: StoredRow, worker: Checker): Promise<void> {
   if (!table) return;
   const key = rowKey(row.table, row.submission);
   tried.add(key);
-  const submission = await worker.grade(currentSubmission(row, [table]), table, entriesIn());
-  if (useRecords.getState().records.get(key) === row)
-    changeRecords(new Map([[key, { table: row.table, submission, basis: basisOf(table) }]]));
+  const entries = entriesIn();
+  const submission = await worker.grade(currentSubmission(row, [table]), table, entries);
+  if (useRecords.getState().records.get(key) !== row) return;
+
+  recordGrade(submission, row.table, basisFor(entries, table.lab, table.regrade));
+  changeRecords(new Map([[key, { table: row.table, submission, basis: basisOf(table) }]]));
 }
 
 /** Keeps a lab's table short, and spares the replay of what came before full marks. */

@@ -1,11 +1,12 @@
+import { basisPrint } from '../../../classroom/grades/basis';
 import { withoutTimeRefusal } from '../../../classroom/roster/pending';
 import { isChecked, type Submission, unchecked } from '../../../classroom/roster/submissions';
-import { SET_FILE } from '../../../drills/lab-files';
 import { fingerprint } from '../../../engine/replay/fingerprint';
-import { entryOf } from '../../../kernel/records';
 import { RELEASE } from '../../../kernel/release';
 import type { ClassLab } from '../checkers';
+import { SECRET } from '../live/secret';
 import type { StoredLab, StoredRecord, StoredRow } from './database';
+import { forgetGrades, withRecords } from './recorded-grades';
 import { changeRecords, useRecords } from './records';
 
 /** Each lab has a table of its own, so that this week's results don't mix with last week's. */
@@ -17,15 +18,16 @@ const labKey = (id: string) => `lab/${id}`;
 export const rowKey = (table: string, { source, text }: Submission) => `row/${table}/${source}/${fingerprint(text)}`;
 const idOf = ({ lab }: Table) => lab?.id ?? '';
 /** Everything besides a result itself that decides its grade. */
-export const basisOf = ({ lab, regrade, history }: Table) =>
-  [RELEASE, lab?.revision, fingerprint(entryOf(lab?.files, SET_FILE) ?? ''), regrade, history].join(' ');
+export const basisOf = ({ lab, regrade, history }: Table) => `${RELEASE} ${basisPrint(lab, regrade, history)}`;
+/** The same without the release. */
+export const printIn = (basis: string) => basis.slice(basis.indexOf(' ') + 1);
 const allRecords = () => [...useRecords.getState().records.values()];
 export const allRows = () => allRecords().filter((record) => 'table' in record);
 const rowsOf = (id: string) => allRows().filter(({ table }) => table === id);
 
 /** An outdated row is hidden rather than deleted, because other goals may rank it higher. */
 export const isOutdated = (row: StoredRow, table?: Table): boolean =>
-  row.isOutdated === true && table !== undefined && row.basis === basisOf(table);
+  row.isOutdated === true && table !== undefined && printIn(row.basis) === printIn(basisOf(table));
 
 /** The labs that have rows, the last used first. */
 export const storedLabs = (records = allRecords()): (StoredLab & { readonly rows: number })[] =>
@@ -39,15 +41,32 @@ export const storedLabs = (records = allRecords()): (StoredLab & { readonly rows
     }))
     .sort((a, b) => b.usedAt - a.usedAt);
 
-/** A table's rows. Grades by other goals, and checks that crashed, have to be made again. */
+export const tableOf = ({ table }: StoredRow, tables: readonly StoredLab[]) =>
+  tables.find(({ lab }) => lab.id === table);
+
+/** The rows that count. */
+export const currentRows = (tables: readonly StoredLab[]): StoredRow[] =>
+  allRows().filter((row) => !isOutdated(row, tableOf(row, tables)));
+
+/** A row's result with the grade that it has in this table, if that is known. */
+function submissionIn(table: Table, { submission, basis }: StoredRow): Submission {
+  const own = basis === basisOf(table) ? withoutTimeRefusal(submission) : unchecked(submission);
+  return table.lab ? withRecords(own, { ...table, lab: table.lab }) : own;
+}
+
+export function currentSubmission(row: StoredRow, tables: readonly StoredLab[]): Submission {
+  if (!row.submission.label) return withoutTimeRefusal(row.submission);
+
+  const table = tableOf(row, tables);
+  return table ? submissionIn(table, row) : unchecked(row.submission);
+}
+
+/** A table's rows. Checks that crashed have to be made again. */
 export const storedSubmissions = (table: Table): Submission[] =>
   rowsOf(idOf(table))
     .filter((row) => !isOutdated(row, table))
-    .map(({ submission, basis }) =>
-      basis === basisOf(table) && submission.refused?.reason !== 'crash'
-        ? withoutTimeRefusal(submission)
-        : unchecked(submission),
-    );
+    .map((row) => submissionIn(table, row))
+    .map((submission) => (submission.refused?.reason === 'crash' ? unchecked(submission) : submission));
 
 export const storedLab = (id: string): StoredLab | undefined => {
   const record = useRecords.getState().records.get(labKey(id));
@@ -72,6 +91,7 @@ export function storeTable(table: Table, submissions: readonly Submission[], bef
   if (lab && submissions.length > 0 && !isStored)
     changes.set(labKey(id), { lab, seconds, regrade, history, usedAt: Date.now() });
   changeRecords(changes);
+  if (!SECRET && submissions.length < before.length) forgetGrades(before, submissions);
   dropUnusedLabs();
 }
 

@@ -14,7 +14,6 @@ import { ClassStore } from '../../../classroom/server/store';
 vi.mock('../gradebook/database', () => ({ writeRecords: async () => {} }));
 vi.mock('virtual:labs', () => ({ labs: [] }));
 vi.mock('../gradebook/grading', () => ({ gradeInBackground: () => {} }));
-vi.mock('./tell-grades', () => ({ tellGrades: () => {} }));
 vi.mock('../../shared/storage/eviction', () => ({ requestPersistence: async () => {} }));
 vi.mock('../state', () => ({ showStoredRows: () => {}, showFailure: (error: Error) => expect.fail(error.stack) }));
 vi.mock('../checkers', () => ({

@@ -1,7 +1,15 @@
 import { create } from 'zustand';
 import { isAddedKey } from '../../../classroom/gradebook/added-results';
-import { COURSE, gradesKey, HANDOUT } from '../../../classroom/gradebook/entries';
+import { COURSE, HANDOUT } from '../../../classroom/gradebook/entries';
 import type { Gap } from '../../../classroom/gradebook/gradebook';
+import {
+  GRADED_THROUGH,
+  INHERITED,
+  OVERRIDE,
+  RECEIVED as RECEIPT,
+  RECORD,
+  SITTING,
+} from '../../../classroom/grades/keys';
 import { classClient } from '../../../classroom/live/client';
 import {
   ClassError,
@@ -15,12 +23,12 @@ import type { Submission } from '../../../classroom/roster/submissions';
 import { storedEntries, storedEntry, storeEntries, useHasEntries } from '../gradebook/entry-store';
 import { fileResults } from '../gradebook/filing';
 import { AUTOMATIC, gradeInBackground } from '../gradebook/grading';
+import { useServerGrades } from '../gradebook/recorded-grades';
 import { changeRecords, useRecords } from '../gradebook/records';
 import { allRows } from '../gradebook/tables';
-import { showFailure } from '../state';
+import { showFailure, showStoredRows } from '../state';
 import { dropWithdrawnRows, shareAddedResults } from './added-results';
 import { FROM_SERVER, isFromServer, SECRET } from './secret';
-import { tellGrades } from './tell-grades';
 
 interface Connection {
   readonly view: ClassView | null;
@@ -43,6 +51,8 @@ let viewedAt = 0;
 
 /** Follows the class, and keeps the gradebook and the server's file in step. */
 export function connect(): void {
+  useServerGrades.subscribe(showStoredRows);
+  useConnection.subscribe(({ view, problem }) => useServerGrades.setState(!problem && !view?.isStorageFailing));
   gradeInBackground();
   void repeat('problem', async () => {
     useConnection.setState({ view: await server.view() });
@@ -56,7 +66,6 @@ export function connect(): void {
     useHasEntries.setState(true);
     await fetchResults(view.results);
     await shareAddedResults();
-    if (!serverGap()) tellGrades();
     await sendEntries();
   });
 }
@@ -90,6 +99,7 @@ async function fetchEntries(latest: number): Promise<void> {
     true,
   );
   await dropWithdrawnRows(news.flatMap(({ key, value }) => (value === '' ? key : [])));
+  if (news.some(({ key }) => key.startsWith(RECORD) || key === GRADED_THROUGH)) showStoredRows();
   entriesVersion = latest;
 }
 
@@ -99,8 +109,10 @@ async function sendEntries(): Promise<void> {
   const unsent = storedEntries()
     .filter(({ isOnServer }) => !isOnServer)
     .sort((a, b) => turnOf(a.key) - turnOf(b.key) || a.value.length - b.value.length);
-  // Added results wait in a queue of their own, so that they and the course don't hold each other up.
-  const queues = [unsent.filter(({ key }) => !isAddedKey(key)), unsent.filter(({ key }) => isAddedKey(key))];
+  // Added results and records wait in queues of their own, so that they and the course don't hold each other up.
+  const queueOf = (key: string) =>
+    [isAddedKey(key), key.startsWith(RECORD) || key.startsWith(RECEIPT)].indexOf(true) + 1;
+  const queues = [0, 1, 2].map((queue) => unsent.filter(({ key }) => queueOf(key) === queue));
   const errors: unknown[] = [];
   let requests = 0;
   for (const queue of queues) {
@@ -124,21 +136,18 @@ async function checkCursor({ startId }: ClassView): Promise<void> {
   checkedStartId = startId;
 }
 
-/** An older copy of the class file lacks the results that were added since, and has older grades. */
+/** An older copy of the class file lacks the results that were added since, and the grades that were confirmed or changed. */
 async function resendEntries(): Promise<void> {
-  const isGrades = (key: string) => key.startsWith(gradesKey(''));
+  const isOfGrade = (key: string) => [RECORD, OVERRIDE, INHERITED, SITTING].some((prefix) => key.startsWith(prefix));
   const sent = storedEntries().filter(
-    ({ key, value, isOnServer }) => (isAddedKey(key) || isGrades(key)) && value && isOnServer,
+    ({ key, value, isOnServer }) => (isAddedKey(key) || isOfGrade(key)) && value && isOnServer,
   );
   if (sent.length === 0) return;
 
-  const kept = new Map((await server.entries(0)).map(({ key, value }) => [key, value]));
+  const kept = new Set((await server.entries(0)).map(({ key }) => key));
   storeEntries(sent.flatMap(({ key }) => (kept.has(key) ? [] : [[key, storedEntry(key)?.value ?? ''] as const])));
-  // Those that are out of date are then told again.
-  storeEntries(
-    [...kept].filter(([key]) => isGrades(key)),
-    true,
-  );
+  // Its versions may be lower than those that were read.
+  entriesVersion = 0;
 }
 
 async function fetchResults(latest: number): Promise<void> {

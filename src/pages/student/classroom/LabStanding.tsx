@@ -69,6 +69,7 @@ function GradeLine({ lab }: { lab: LabView }) {
     grade ? t.grade(grade) : t.best(scaledTo(counted, now.of)),
     counted.passed && t.complete,
     grade?.regrade && t.regraded,
+    grade?.change && t.change(grade.change),
   ];
   const isUntested = Boolean(lab.trials?.length) && !lab.exam && scoreOf(lab.goals, verdicts).passed;
   const remarks = [isOutdated && t.outdated, isUntested && t.untested].filter(Boolean).join(', ');

@@ -1,3 +1,4 @@
+import type { ToldGrade } from '../../../classroom/live/protocol';
 import type { Score } from '../../../lab/grading/score';
 import type { Catalog } from '../../../text/translated';
 
@@ -13,6 +14,8 @@ const en = {
   earned: (score: Score) => `Your best attempt scores ${figures(score)} by the goals before a correction.`,
   complete: 'Complete',
   regraded: 'Regraded',
+  change: ({ reason, isUndone }: NonNullable<ToldGrade['change']>) =>
+    `${isUndone ? 'Your instructor undid their change' : 'Changed by your instructor'}: ${reason}`,
   now: (score: Score) => `Your machines now: ${figures(score)}`,
   outdated: 'in the old version that you have open',
   untested: 'before the test',
@@ -35,6 +38,7 @@ const ko: typeof en = {
   earned: (score) => `가장 좋은 시도는 수정 전 목표로 ${figures(score)}점입니다.`,
   complete: '완료',
   regraded: '다시 채점됨',
+  change: ({ reason, isUndone }) => `${isUndone ? '강사가 변경을 취소함' : '강사가 변경함'}: ${reason}`,
   now: (score) => `현재 머신: ${figures(score)}`,
   outdated: '지금 열린 이전 버전 기준',
   untested: '테스트 전',

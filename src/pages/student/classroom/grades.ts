@@ -27,14 +27,14 @@ export function bestSoFar(marks: Marks, id: string): Score | undefined {
   return best?.passed || !own.some(({ done }) => done) ? best : undefined;
 }
 
-/** The marks of labs. After a regrade, only the gradebook knows whether a lab is complete. */
+/** The marks of labs. After a regrade or a change, only the gradebook knows whether a lab is complete. */
 export function useMarks(): Marks {
   const marks = useSession(({ view }) => view.marks);
   const { grades } = useGrades();
   return useMemo(() => {
     const entries = Object.entries(marks).map(([key, mark]) => {
       const grade = entryOf(grades, resultIdOf(key));
-      return [key, grade?.regrade ? { ...mark, done: grade.passed } : mark];
+      return [key, grade?.regrade || grade?.change ? { ...mark, done: grade.passed } : mark];
     });
     return Object.fromEntries(entries);
   }, [marks, grades]);

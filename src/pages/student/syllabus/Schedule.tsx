@@ -21,6 +21,7 @@ export function Schedule({ syllabus, open }: { syllabus: Syllabus; open: (activi
   const grading = useMessages(gradeMessages);
   const gradeText = (id: string) => {
     const grade = entryOf(record.grades, id);
+    if (grade?.change) return `${grading.grade(grade)} · ${grading.change(grade.change)}`;
     if (grade) return grade.regrade ? `${grading.grade(grade)} · ${grading.regraded}` : grading.grade(grade);
 
     const best = bestSoFar(record.marks, id);

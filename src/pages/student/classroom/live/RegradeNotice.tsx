@@ -6,7 +6,7 @@ import { gradeMessages } from '../grade-messages';
 import { resultIdOf } from '../grades';
 import { changeMembership, type Membership } from './membership';
 
-/** Tells the student of each grade that a regrade has lowered, until they close the notice. */
+/** Tells the student of each grade that a regrade has lowered or the instructor has changed, until they close the notice. */
 export function RegradeNotice({ member }: { member: Membership }) {
   const { app } = useMessages();
   const t = useMessages(gradeMessages);
@@ -17,13 +17,19 @@ export function RegradeNotice({ member }: { member: Membership }) {
   const { grades = {}, seenRegrades = [] } = member;
 
   return Object.entries(grades).map(([lab, grade]) => {
-    const key = `${lab} ${grade.regrade?.at}`;
-    if (!grade.regrade?.from || seenRegrades.includes(key)) return null;
-
     const title = known.find(({ id }) => resultIdOf(id) === lab)?.title;
+    const name = title ? translate(title) : lab;
+    const { change, regrade } = grade;
+    const isChange = change && change.at > (regrade?.at ?? 0);
+    const key = `${lab} ${isChange ? change.at : regrade?.at}`;
+    const text = isChange
+      ? `${name} · ${t.grade(grade)} · ${t.change(change)}`
+      : regrade?.from && t.lowered(name, regrade.from, regrade.to ?? grade);
+    if (!text || seenRegrades.includes(key)) return null;
+
     return (
       <div key={lab} className="class-offer">
-        <b role="alert">{t.lowered(title ? translate(title) : lab, grade.regrade.from, grade.regrade.to ?? grade)}</b>
+        <b role="alert">{text}</b>
         <button
           type="button"
           className="button"

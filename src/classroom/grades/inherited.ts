@@ -1,0 +1,89 @@
+import type { VerifiedResult } from '../../engine/class/check';
+import { groupBy } from '../../kernel/group';
+import { bestAttempt, bestGrade, exceeds, scaledTo } from '../../lab/grading/grade';
+import type { Score } from '../../lab/grading/score';
+import { type Entries, gradesKey } from '../gradebook/entries';
+import { wasEverRegraded, withdrawalsOf } from '../gradebook/kept-labs';
+import { studentsOf } from '../gradebook/students';
+import type { Grades } from '../live/protocol';
+import { isChecked, type Submission, unchecked } from '../roster/submissions';
+import { stillStands } from './basis';
+import { INHERITED, valuesUnder } from './keys';
+
+/** A class file or backup of 1.1.0 has no records. It has only the grade that each student was told, without naming a result. */
+interface InheritedGrade {
+  readonly student: string;
+  readonly lab: string;
+  readonly grade: Score;
+  readonly earned?: Score;
+  readonly withdrawn: readonly string[];
+}
+
+/** The entries that keep those grades. Call it before anything changes in the class. */
+export function inheritedEntries(entries: Entries): [string, string][] {
+  const told = [...entries].filter(([key, value]) => value && key.startsWith(gradesKey('')));
+  return told.flatMap(([toldKey, value]) => {
+    const student = toldKey.slice(gradesKey('').length);
+    const grades: Grades = JSON.parse(value);
+
+    return Object.entries(grades).flatMap(([lab, { points, of, passed, earned, regrade, isRecorded }]) => {
+      const key = `${INHERITED}${student}/${lab}`;
+      if (isRecorded || entries.has(key)) return [];
+
+      // The instructor's page may have been closed between a regrade and telling of it.
+      if (regrade && !wasEverRegraded(entries, lab)) return [];
+      const withdrawn = regrade ? withdrawalsOf(entries, lab) : [];
+      const inherited: InheritedGrade = { student, lab, grade: { points, of, passed }, earned, withdrawn };
+      return [[key, JSON.stringify(inherited)] as [string, string]];
+    });
+  });
+}
+
+/** Where none of a student's results earns an inherited grade any more, the one that comes nearest gets it. */
+export function withInheritedGrades(submissions: readonly Submission[], entries: Entries): readonly Submission[] {
+  const inherited = valuesUnder<InheritedGrade>(entries, INHERITED);
+  if (inherited.length === 0) return submissions;
+
+  const students = studentsOf(submissions, entries);
+  const raised = new Map<Submission, Submission>();
+  for (const [lab, grades] of groupBy(inherited, (each) => each.lab)) {
+    const withdrawn = withdrawalsOf(entries, lab);
+    for (const kept of grades.filter((each) => stillStands(each.withdrawn, withdrawn))) {
+      const people = students.find((student) => student.some(({ sender }) => sender === kept.student)) ?? [];
+      const own = people.flatMap((person) => person.submissions).filter(({ label }) => label?.lab === lab);
+      const result = resultBehind(kept.grade, own);
+      if (result) raised.set(result, { ...unchecked(result), verified: verifiedAs(kept, result) });
+    }
+  }
+  return submissions.map((each) => raised.get(each) ?? each);
+}
+
+function resultBehind(grade: Score, own: readonly Submission[]): Submission | undefined {
+  const earned = bestGrade(own.map(({ verified }) => verified?.score));
+  if (earned && !exceeds(grade, earned)) return undefined;
+
+  const older = own.filter(predatesRecords).reverse();
+  if (!older.every(isChecked)) return undefined;
+  return bestAttempt(older, ({ verified, recorded }) => (verified ?? recorded)?.score)?.attempt ?? older[0];
+}
+
+/** Records and the server's sittings both came with 1.2.0. */
+export const predatesRecords = ({ label }: Submission): boolean => /^(0|1\.[01])\./.test(label?.release ?? '');
+
+/** Only the total is known, so the goals of a result that no longer replays stay blank. */
+function verifiedAs({ grade, earned }: InheritedGrade, { verified, recorded }: Submission): VerifiedResult {
+  const steps = recorded?.steps ?? [];
+  return {
+    verdicts: [],
+    points: {},
+    examPoints: 0,
+    exam: null,
+    elapsed: steps.at(-1)?.time ?? 0,
+    steps,
+    runId: null,
+    otherValues: false,
+    ...verified,
+    score: scaledTo(grade, (verified ?? recorded)?.score?.of ?? grade.of),
+    gradedBy: earned && { kind: 'earlier', earned },
+  };
+}

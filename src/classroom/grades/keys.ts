@@ -1,0 +1,18 @@
+import type { Entries } from '../gradebook/entries';
+
+/** The keys of a class's entries about grades begin with these. */
+export const RECORD = 'graded/';
+export const OVERRIDE = 'override/';
+export const SITTING = 'sat/';
+export const INHERITED = 'inherited/';
+/** Followed by a result's digest. The value is the server's time of receipt, in ms since 1970. */
+export const RECEIVED = 'received/';
+
+/** The server has tried to grade every result up to this number. */
+export const GRADED_THROUGH = 'graded-through';
+
+export function valuesUnder<Value>(entries: Entries, prefix: string): Value[] {
+  const values: Value[] = [];
+  for (const [key, value] of entries) if (value && key.startsWith(prefix)) values.push(JSON.parse(value));
+  return values;
+}

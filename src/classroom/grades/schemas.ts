@@ -1,0 +1,33 @@
+import * as z from 'zod/mini';
+import { type Entries, gradesKey } from '../gradebook/entries';
+import { INHERITED, OVERRIDE, RECEIVED, RECORD, SITTING, valuesUnder } from './keys';
+
+const text = z.string();
+const time = z.int().check(z.minimum(0), z.maximum(8.64e15));
+const score = z.object({ points: z.number(), of: z.number(), passed: z.boolean() });
+const list = z.array(z.object({}));
+
+const SCHEMAS = {
+  [RECORD]: z.object({
+    release: text,
+    basis: z.object({ print: text, withdrawn: z.array(text) }),
+    verified: z.optional(z.object({ score, verdicts: list, steps: list })),
+  }),
+  [OVERRIDE]: z.object({ person: text, lab: text, number: z.int(), at: time, reason: text, to: z.optional(score) }),
+  [SITTING]: z.object({
+    student: text,
+    name: text,
+    lab: text,
+    number: z.int(),
+    endedAt: z.optional(time),
+    results: z.array(text),
+  }),
+  [INHERITED]: z.object({ student: text, lab: text, grade: score, withdrawn: z.array(text) }),
+  [RECEIVED]: time,
+  [gradesKey('')]: z.record(text, score),
+};
+
+/** Checks what the views rely on in a backup's entries about grades. Throws SyntaxError or a ZodError. */
+export function validateGradeEntries(entries: Entries): void {
+  for (const [prefix, schema] of Object.entries(SCHEMAS)) z.parse(z.array(schema), valuesUnder(entries, prefix));
+}

@@ -1,0 +1,68 @@
+import { groupBy } from '../../kernel/group';
+import type { Entries } from '../gradebook/entries';
+import { isChecked, type Submission, unchecked } from '../roster/submissions';
+import { predatesRecords } from './inherited';
+import { RECEIVED, SITTING, valuesUnder } from './keys';
+
+/** What the gradebook knows of a sitting. The server keeps it among the entries, so that every view and backup has it. */
+export interface SittingSummary extends Pick<Submission, 'refused'> {
+  readonly id: string;
+  readonly student: string;
+  readonly name: string;
+  readonly lab: string;
+  readonly number: number;
+  /** Absent while it runs. */
+  readonly endedAt?: number;
+  /** Names the input that counts, once it has ended. */
+  readonly input?: string;
+  /** The digest of the result that was made from that input. If that failed, `refused` says why. */
+  readonly counted?: string;
+  /** The digests of all results that were made for it. The instructor may have chosen other input since. */
+  readonly results: readonly string[];
+}
+
+export const summaryEntry = (summary: SittingSummary): [string, string] => [
+  SITTING + summary.id,
+  JSON.stringify(summary),
+];
+
+export const summariesIn = (entries: Entries): SittingSummary[] => valuesUnder(entries, SITTING);
+
+/** The sittings that have ended, and of which no result has been made. */
+export const sittingsWithoutResult = (entries: Entries): SittingSummary[] =>
+  summariesIn(entries).filter(({ input, counted }) => input !== undefined && !counted);
+
+/** Gives each sitting exactly one submission. Other work on its exam counts only if the server let it in, or if it is older. */
+export function withSittings(submissions: readonly Submission[], entries: Entries): readonly Submission[] {
+  const summaries = summariesIn(entries);
+  if (summaries.length === 0) return submissions;
+
+  const exams = new Set(summaries.map(({ lab }) => lab));
+  const made = new Set(summaries.flatMap(({ results }) => results));
+  const others = submissions.flatMap((submission): Submission | [] => {
+    const { lab = '', digest = '' } = submission.label ?? {};
+    if (made.has(digest)) return [];
+    if (!exams.has(lab)) return submission;
+    if (predatesRecords(submission) || entries.has(RECEIVED + digest)) return { ...submission, isUntimed: true };
+    return { ...unchecked(submission), refused: { reason: 'no-sitting', about: '' } };
+  });
+
+  const byDigest = groupBy(submissions, ({ label }) => label?.digest);
+  const sat = summaries.map((summary) => {
+    const copies = (summary.counted && byDigest.get(summary.counted)) || [];
+    return submissionOf(summary, copies.find(isChecked) ?? copies[0]);
+  });
+  return [...others, ...sat];
+}
+
+function submissionOf(summary: SittingSummary, result?: Submission): Submission {
+  const { student, name, lab, number, endedAt, refused } = summary;
+  const date = endedAt === undefined ? '' : new Date(endedAt).toISOString();
+  return {
+    ...(result ?? { source: '', text: '', refused }),
+    label: { release: '', ...result?.label, name, sender: student, lab, date },
+    // The server drew the paper, so it is never that of the student's name.
+    verified: result?.verified && { ...result.verified, otherValues: false },
+    sitting: { number, isRunning: endedAt === undefined },
+  };
+}

@@ -1,0 +1,59 @@
+import { type ChildProcess, fork } from 'node:child_process';
+import { expose } from 'comlink';
+import type { ClassStore } from '../../../classroom/server/store';
+import { type ClassSource, classSource } from './class-source';
+import { endpointOf, GRADING_PROCESS } from './endpoint';
+
+const RESTART_MS = 2_000;
+
+export interface Supervisor extends ClassSource {
+  /** The digests of the results whose replay began and never ended. */
+  suspects(): Promise<string[]>;
+  /** Returns how often this result's replay has begun without ending. */
+  begin(digest: string): Promise<number>;
+  end(digest: string): Promise<void>;
+}
+
+/**
+ * Keeps a grading process running, and returns the function that stops it. A thread would not do: one that runs out of memory
+ * can take its whole process with it.
+ */
+export function startGrading(store: ClassStore, onRestart: () => void): () => void {
+  const unfinished = new Map<string, number>();
+  const supervisor: Supervisor = {
+    ...classSource(store),
+    suspects: async () => [...unfinished.keys()],
+    async begin(digest) {
+      const count = unfinished.get(digest) ?? 0;
+      unfinished.set(digest, count + 1);
+      return count;
+    },
+    end: async (digest) => void unfinished.delete(digest),
+  };
+
+  let child: ChildProcess;
+  let timer: NodeJS.Timeout | undefined;
+  const restartSoon = () => {
+    clearTimeout(timer);
+    timer = setTimeout(() => {
+      onRestart();
+      start();
+    }, RESTART_MS);
+  };
+  const start = () => {
+    // It runs this same command, whether that is the sources' bundle or the installed one.
+    child = fork(process.argv[1] ?? '', ['grade'], {
+      env: { ...process.env, [GRADING_PROCESS]: '1' },
+      serialization: 'advanced',
+      stdio: ['ignore', 'ignore', 'inherit', 'ipc'],
+    });
+    child.on('exit', restartSoon).on('error', restartSoon);
+    expose(supervisor, endpointOf(child));
+  };
+
+  start();
+  return () => {
+    clearTimeout(timer);
+    child.off('exit', restartSoon).removeAllListeners('message').kill();
+  };
+}

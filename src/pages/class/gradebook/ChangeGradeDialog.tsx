@@ -1,0 +1,133 @@
+import { type FormEvent, useState } from 'react';
+import type { GradebookRow } from '../../../classroom/gradebook/gradebook';
+import type { Person } from '../../../classroom/gradebook/students';
+import { overrideEntry } from '../../../classroom/grades/overrides';
+import { LIMITS, MEMBER_PREFIX } from '../../../classroom/live/protocol';
+import type { Score } from '../../../lab/grading/score';
+import { useMessages, useTranslate } from '../../messages';
+import { Dialog } from '../../shared/ui/Dialog';
+import { SECRET } from '../live/secret';
+import { classMessages } from '../messages';
+import styles from './change-grade.module.css';
+import { changeMessages } from './change-messages';
+import { useGradebook } from './current-gradebook';
+import { entriesIn, storeEntries } from './entry-store';
+import { useLabPoints } from './lab-points';
+
+/** The student is named by their id on the class server, or by the key of a `Person`. */
+export interface GradeTarget {
+  readonly member?: string;
+  readonly person?: string;
+  readonly lab: string;
+  /** Of a result that can't be verified. */
+  readonly claim?: Score;
+}
+
+export default function ChangeGradeDialog({ member, person, lab, claim, close }: GradeTarget & { close: () => void }) {
+  const words = useMessages(changeMessages);
+  const translate = useTranslate();
+  const { columns, rows } = useGradebook().gradebook;
+  const isTarget = ({ key, sender }: Person) => (member ? sender === member : key === person);
+  const row = rows.find(({ student }) => student.some(isTarget));
+  const at = columns.findIndex(({ id }) => id === lab);
+  const column = columns[at];
+  const grade = row?.cells[at]?.results.find((result) => result.grade)?.grade;
+  const total = useLabPoints(lab, (grade ?? claim)?.of);
+  if (!row || !column) return null;
+
+  return (
+    <Dialog title={`${words.change}: ${row.student[0].name}`} close={close}>
+      <p>
+        <b>{translate(column.title)}</b> · {grade ? words.now(grade) : words.none}
+      </p>
+      {total === undefined && <span className="spinner" />}
+      {total === null && <p role="alert">{words.unknownLab}</p>}
+      {typeof total === 'number' && <GradeForm {...{ row, lab, grade, claim, total, close }} />}
+    </Dialog>
+  );
+}
+
+interface FormProps extends GradeTarget {
+  readonly row: GradebookRow;
+  readonly grade?: Score;
+  readonly total: number;
+  readonly close: () => void;
+}
+
+function GradeForm({ row: { student, overrides }, lab, grade, claim, total, close }: FormProps) {
+  const { app } = useMessages();
+  const words = useMessages(changeMessages);
+  const { columns, standings } = useMessages(classMessages);
+  const [points, setPoints] = useState(String((claim ?? grade)?.points ?? ''));
+  const [passed, setPassed] = useState((claim ?? grade)?.passed ?? false);
+  const [isMinimum, setMinimum] = useState(claim !== undefined);
+  const [isUndoing, setUndoing] = useState(false);
+  const [reason, setReason] = useState(claim ? words.accepted : '');
+  const isChanged = overrides.findLast((override) => override.lab === lab)?.to !== undefined;
+  const isTold = SECRET && student.some(({ sender }) => sender?.startsWith(MEMBER_PREFIX));
+
+  const save = (event: FormEvent) => {
+    event.preventDefault();
+    const change = isUndoing ? {} : { to: { points: Number(points), of: total, passed }, isMinimum };
+    storeEntries([
+      overrideEntry(entriesIn(), student, { ...change, lab, at: Date.now(), from: grade, reason: reason.trim() }),
+    ]);
+    close();
+  };
+
+  return (
+    <form className={styles.form} onSubmit={save}>
+      {claim && <p className="is-warn">{words.aboutClaim}</p>}
+      <fieldset disabled={isUndoing}>
+        <label>
+          {columns.points}
+          <input
+            type="number"
+            required
+            min={0}
+            max={total}
+            step={0.01}
+            value={points}
+            data-autofocus
+            onChange={({ target }) => setPoints(target.value)}
+          />
+          / {total}
+        </label>
+        <label>
+          <input type="checkbox" checked={passed} onChange={() => setPassed(!passed)} />
+          {standings.passed}
+        </label>
+        <label>
+          <input type="checkbox" checked={isMinimum} onChange={() => setMinimum(!isMinimum)} />
+          {words.minimum}
+        </label>
+      </fieldset>
+      {isChanged && (
+        <label>
+          <input type="checkbox" checked={isUndoing} onChange={() => setUndoing(!isUndoing)} />
+          {words.undo}
+        </label>
+      )}
+      <label>
+        {words.reason}
+        <input
+          type="text"
+          required
+          pattern=".*\S.*"
+          maxLength={LIMITS.textLength}
+          value={reason}
+          onChange={({ target }) => setReason(target.value)}
+        />
+      </label>
+      <small>{isTold ? words.told : words.untold}</small>
+      <div className="dialog-buttons">
+        <button type="button" className="button" onClick={close}>
+          {app.cancel}
+        </button>
+        <button type="submit" className="button primary">
+          {words.save}
+        </button>
+      </div>
+    </form>
+  );
+}

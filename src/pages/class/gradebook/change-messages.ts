@@ -1,0 +1,40 @@
+import type { Score } from '../../../lab/grading/score';
+import type { Catalog } from '../../../text/translated';
+
+const en = {
+  change: 'Change grade',
+  accept: ({ points, of }: Score) => `Accept the claimed ${points} / ${of}`,
+  now: ({ points, of }: Score) => `Now ${points} / ${of}`,
+  none: 'No grade yet',
+  unknownLab: 'This lab can’t be read, so its points are unknown. Add it to the course first.',
+  aboutClaim: 'Anybody can forge a claim, so read the commands first. It doesn’t show whether the test was passed.',
+  accepted: 'Accepted as handed in',
+  minimum: 'A better result still counts',
+  undo: 'Undo my change, and count the student’s results',
+  reason: 'Reason',
+  told: 'The student sees the grade and your reason.',
+  untold: 'This student has not joined a live class, so tell them yourself.',
+  save: 'Save',
+  list: 'Changed grades',
+  export: 'Export changes',
+};
+
+const ko: typeof en = {
+  change: '성적 변경',
+  accept: ({ points, of }) => `기록된 ${points} / ${of}점 인정`,
+  now: ({ points, of }) => `현재 ${points} / ${of}`,
+  none: '아직 성적 없음',
+  unknownLab: '실습을 읽을 수 없어 만점을 알 수 없습니다. 먼저 과정에 추가하십시오.',
+  aboutClaim: '기록된 점수는 위조할 수 있으므로 먼저 명령을 확인하십시오. 테스트 통과 여부는 기록에 없습니다.',
+  accepted: '제출한 대로 인정',
+  minimum: '더 좋은 결과가 있으면 그 결과를 집계',
+  undo: '변경을 취소하고 학생의 결과를 집계',
+  reason: '사유',
+  told: '성적과 사유가 학생에게 표시됩니다.',
+  untold: '실시간 수업에 참여하지 않은 학생이므로 직접 알리십시오.',
+  save: '저장',
+  list: '성적 변경 내역',
+  export: '변경 내역 내보내기',
+};
+
+export const changeMessages: Catalog<typeof en> = { en, ko };
