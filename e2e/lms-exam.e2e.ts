@@ -1,9 +1,10 @@
+import { execFileSync } from 'node:child_process';
+import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { expect, type Page, test } from '@playwright/test';
 import * as z from 'zod/mini';
 import { readAs } from '../src/engine/class/code';
 import { codesIn } from '../src/engine/class/code-text';
-import { packLink } from '../src/lab/format/pack';
-import { downloaded } from './class';
+import { COMMAND } from './class-server';
 import { EXAM, secondsLeft } from './exam-lab';
 import { TestLms, verbOf } from './lms';
 import { startScormPlayer } from './scorm-player';
@@ -14,9 +15,13 @@ let lms: TestLms;
 test.afterEach(() => lms?.close());
 test.use({ locale: 'en-US', actionTimeout: 60_000 });
 
-async function upload(page: Page, name: string): Promise<void> {
-  await page.goto(`./class.html#${packLink(EXAM)}`);
-  lms = new TestLms(await downloaded(page.getByRole('button', { name })));
+async function upload(standard: 'scorm' | 'cmi5'): Promise<void> {
+  const folder = test.info().outputPath('three-files');
+  mkdirSync(folder);
+  for (const [name, text] of Object.entries(EXAM)) writeFileSync(`${folder}/${name}`, text);
+  execFileSync(process.execPath, [COMMAND, 'package', standard, folder, '-o', `${folder}.zip`]);
+
+  lms = new TestLms(readFileSync(`${folder}.zip`));
   await lms.listen();
 }
 
@@ -35,7 +40,7 @@ async function launchScorm(page: Page) {
 }
 
 test('SCORM has an exam’s work and deadline as it goes, and is told of a failure', async ({ page, browser }) => {
-  await upload(page, 'SCORM 1.2 package');
+  await upload('scorm');
   const first = await launchScorm(page);
   await first.locator('.xterm-helper-textarea').focus();
   await page.keyboard.insertText('touch one');
@@ -63,7 +68,7 @@ test('SCORM has an exam’s work and deadline as it goes, and is told of a failu
 
 test('cmi5 gets a verdict when an exam ends, and none for leaving it', async ({ page }) => {
   const verbs = () => lms.statements.map(verbOf).filter((verb) => verb !== 'progressed');
-  await upload(page, 'cmi5 package');
+  await upload('cmi5');
   await page.goto(lms.launch());
   await page.getByRole('button', { name: 'Hand in and leave' }).click();
   await page.waitForURL(/course\.html/);

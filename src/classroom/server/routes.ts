@@ -23,6 +23,7 @@ import { restoreArchived } from './exams/archive';
 import type { BuiltInLabs } from './exams/course-exams';
 import { Exams } from './exams/exams';
 import { instructorExamRoutes, studentExamRoutes } from './exams/routes';
+import { clusterOf, runningSitting } from './exams/running-cluster';
 import { fileResult } from './file-result';
 import { Allowances, credentialOf, sameOrigin } from './guards';
 import { Presence } from './presence';
@@ -33,6 +34,7 @@ interface Services {
   readonly store: ClassStore;
   readonly admissions: Admissions;
   readonly exams: Exams;
+  readonly labs?: BuiltInLabs;
   readonly presence: Presence;
   readonly allowances: Allowances;
 }
@@ -41,6 +43,7 @@ interface Services {
 export function classRoutes(store: ClassStore, links: () => readonly string[], labs?: BuiltInLabs) {
   const services = {
     store,
+    labs,
     exams: new Exams(store, labs),
     admissions: new Admissions(store),
     presence: new Presence(),
@@ -128,7 +131,7 @@ function studentRoutes({ store, exams, presence, allowances }: Services) {
 }
 
 function instructorRoutes(
-  { store, exams, admissions, presence, allowances }: Services,
+  { store, labs, exams, admissions, presence, allowances }: Services,
   links: () => readonly string[],
 ) {
   const view = (): ClassView => ({
@@ -137,7 +140,8 @@ function instructorRoutes(
     requests: admissions.requests(),
     students: store.members().map((member) => {
       const { open } = store.parts.head(member.id);
-      return { ...member, ...presence.of(member.id), hasCluster: open !== undefined, recorded: open?.summary };
+      const hasCluster = (open ?? runningSitting(store.sittings, member.id)) !== undefined;
+      return { ...member, ...presence.of(member.id), hasCluster, recorded: open?.summary };
     }),
     isStorageFailing: store.isFailing,
     ...store.latest(),
@@ -169,8 +173,11 @@ function instructorRoutes(
       );
       return context.json(null);
     })
-    .get('/students/:id/cluster', (context) => {
+    .get('/students/:id/cluster', async (context) => {
       const id = context.req.param('id');
+      const sitting = runningSitting(store.sittings, id);
+      if (sitting) return context.json(await clusterOf(store.sittings, sitting, labs));
+
       const run = store.parts.content(id, store.parts.head(id).open?.version ?? 0);
       return context.json(parse(runContentSchema, Buffer.from(run)).code);
     })

@@ -95,7 +95,8 @@ export async function readLecture(
     lab: run.start.lab,
     scenes,
     worlds: [...worlds, made.closed],
-    ...differenceOf(made, releaseOf(lecture), outcome),
+    // A class server's copy of a sitting has no world to compare with.
+    ...(worldPrint !== '' && differenceOf(made, releaseOf(lecture), outcome)),
   };
 }
 

@@ -1,21 +1,13 @@
 import { labOfStudent } from '../../drills/student-lab';
 import { RELEASE } from '../../kernel/release';
-import { runFormatOf, toolsField } from '../../kernel/tool-set';
+import { runFormatOf } from '../../kernel/tool-set';
 import { type LabFiles, labPrint } from '../../lab/format/files';
 import { readLab } from '../../lab/format/read-lab';
-import { labRevision, startPrint } from '../../lab/format/revision';
-import { sittingKey } from '../../lab/format/sitting-key';
-import type { ToolSetName } from '../../world/tool-set';
 import { type Result, sealed } from '../class/result';
 import { type Author, cleanName } from '../class/work-results';
-import { finished, sittingRun } from './run';
+import { finished, type SittingInput, sittingRun, sittingStart } from './run';
 
-interface EndedSitting {
-  readonly id: string;
-  readonly seed: number;
-  /** The course's. */
-  readonly tools?: ToolSetName;
-  readonly entries: readonly unknown[];
+interface EndedSitting extends SittingInput {
   /** By the server's clock, in ms since 1970. */
   readonly endedAt: number;
 }
@@ -25,19 +17,9 @@ interface EndedSitting {
  * journal has no run, and is refused. Throws LabError.
  */
 export async function sittingResult(sitting: EndedSitting, files: LabFiles, { name, sender }: Author): Promise<Result> {
-  const { seed } = sitting;
-  const paper = await labOfStudent(files, seed);
-  const { id, world, locked, tools = sitting.tools } = readLab(null, paper);
-  const revision = labRevision(paper);
-
-  const start = {
-    lab: sittingKey(id, sitting.id),
-    world,
-    seed,
-    ...toolsField(tools),
-    revision,
-    setup: startPrint(paper),
-  };
+  const paper = await labOfStudent(files, sitting.seed);
+  const { id, locked } = readLab(null, paper);
+  const start = sittingStart(sitting, paper);
   const run = sittingRun(sitting.entries, start);
 
   return sealed({
@@ -48,7 +30,7 @@ export async function sittingResult(sitting: EndedSitting, files: LabFiles, { na
     date: new Date(sitting.endedAt).toISOString(),
     lab: id,
     labPrint: labPrint(paper),
-    revision,
+    revision: start.revision,
     attempt: sitting.id,
     locked: [...locked],
     sender,

@@ -1,6 +1,12 @@
 import * as z from 'zod/mini';
 import { recover } from '../../kernel/expected-errors';
 import { RELEASE } from '../../kernel/release';
+import { toolsField } from '../../kernel/tool-set';
+import type { LabFiles } from '../../lab/format/files';
+import { readLab } from '../../lab/format/read-lab';
+import { labRevision, startPrint } from '../../lab/format/revision';
+import { sittingKey } from '../../lab/format/sitting-key';
+import type { ToolSetName } from '../../world/tool-set';
 import { momentOf, type Run, runOf, runSchema } from '../class/run';
 import type { Entry, Moment, Start } from '../replay/input-log';
 import { foldJournal, type JournalEntry } from '../replay/journal';
@@ -18,6 +24,27 @@ const journalSchema = z.array(
     end: z.object({}),
   }),
 );
+
+export interface SittingInput {
+  readonly id: string;
+  readonly seed: number;
+  /** The course's. */
+  readonly tools?: ToolSetName;
+  readonly entries: readonly unknown[];
+}
+
+/** `paper` is the student's own. Throws LabError. */
+export function sittingStart(sitting: SittingInput, paper: LabFiles): Start {
+  const { id, world, tools = sitting.tools } = readLab(null, paper);
+  return {
+    lab: sittingKey(id, sitting.id),
+    world,
+    seed: sitting.seed,
+    ...toolsField(tools),
+    revision: labRevision(paper),
+    setup: startPrint(paper),
+  };
+}
 
 /** Null if the journal is empty or damaged. */
 export function logOf(entries: readonly unknown[]): Moment | null {

@@ -11,6 +11,7 @@ export const en = {
     locked: 'This lab does not allow this.',
     whyLocked: 'Why is off in this lab.',
     whyOffInDrills: 'Why is off during drills.',
+    sittingNotCopied: 'The class server keeps this exam. It can’t be saved to a file or shared.',
     faultsLocked: 'This lab locks faults, cables and power buttons. Use the terminals.',
     cancel: 'Cancel',
     copy: 'Copy',

@@ -12,6 +12,7 @@ export const ko: Messages = {
     locked: '이 실습에서는 사용할 수 없습니다.',
     whyLocked: '이 실습에서는 이유 설명이 꺼져 있습니다.',
     whyOffInDrills: '드릴 중에는 이유 설명이 꺼져 있습니다.',
+    sittingNotCopied: '이 시험은 수업 서버에 보관됩니다. 파일로 저장하거나 공유할 수 없습니다.',
     faultsLocked: '이 실습에서는 장애 주입, 케이블, 전원 버튼을 사용할 수 없습니다. 터미널을 사용하십시오.',
     cancel: '취소',
     copy: '복사',

@@ -1,4 +1,5 @@
 import { lazy, Suspense, useEffect, useState } from 'react';
+import { useSession } from '../shared/state/session';
 import { Trouble } from './bar/Trouble';
 import { DropTarget } from './drop/DropTarget';
 import { ImportedLabs } from './lab/ImportedLabs';
@@ -12,7 +13,8 @@ const Palette = lazy(() => import('./palette/Palette'));
 const ShortcutList = lazy(() => import('./palette/ShortcutList'));
 
 export function App() {
-  const { page } = usePage();
+  const isExamLocked = useSession(({ view }) => view.isExamLocked);
+  const page = usePage().page ?? (isExamLocked ? 'sitting' : null);
   const [dialog, setDialog] = useState<'palette' | 'keys' | null>(null);
   const [handlers] = useState<ShortcutHandlers>({
     openPalette: () => setDialog('palette'),

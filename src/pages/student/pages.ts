@@ -15,6 +15,7 @@ export const PAGES = {
   drill: { title: { ko: '문제 해결', en: 'Troubleshoot' } },
   task: { title: { ko: '과제', en: 'Tasks' } },
   exam: { title: { ko: '실기 시험', en: 'Practical exam' } },
+  sitting: { title: { ko: '시험', en: 'Exam' } },
   practice: { title: { ko: '연습', en: 'Practice' } },
   machines: { title: { ko: '내 머신 만들기', en: 'Your own machines' } },
   skills: { title: { ko: '내 역량', en: 'Your skills' } },

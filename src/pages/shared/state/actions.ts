@@ -1,5 +1,6 @@
 import type { FaultRequest, PowerAction, Requests } from '../../../engine/protocol';
 import type { Speed } from '../../../engine/view';
+import { SITTING_NOT_COPIED } from '../../../lab/format/sitting-key';
 import { getMessages } from '../../messages';
 import { InaccessibleFileError } from '../files/read-file';
 import { abandonEditing, isEditing, terminalOf } from '../terminals/pool';
@@ -16,7 +17,8 @@ export function showError(error: unknown): void {
     return;
   }
   const message = error instanceof Error ? error.message : String(error);
-  sessionActions.showTrouble({ kind: 'failure', message, detail: '' });
+  if (message === SITTING_NOT_COPIED) sessionActions.showNotice(getMessages().app.sittingNotCopied);
+  else sessionActions.showTrouble({ kind: 'failure', message, detail: '' });
 }
 
 /** Injects a fault immediately. Resolves to whether the engine accepted it. */

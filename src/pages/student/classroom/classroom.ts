@@ -23,7 +23,8 @@ export function useMayHandIn(): boolean {
   const isHandedOut = useSession(
     ({ view: { lab } }) => isImported(lab?.id) && !lab?.isDrill && !(lab?.hasTasks && DRAWN_FOR_PRACTICE.test(lab.id)),
   );
-  return useClassroom() || isHandedOut;
+  const isSitting = useSession(({ view }) => view.lab?.sitting !== undefined);
+  return (useClassroom() || isHandedOut) && !isSitting;
 }
 
 export function enterClassroom(): void {

@@ -1,18 +1,15 @@
-import { type ReactNode, useEffect, useSyncExternalStore } from 'react';
+import { type ReactNode, useEffect } from 'react';
 import { codeIn, fragmentOf, isSetCode } from '../../../drills/address';
 import { useMessages } from '../../messages';
 import { showError } from '../../shared/state/actions';
 import { useSession } from '../../shared/state/session';
 import { useLive } from '../classroom/live/membership';
+import { examFragment, examOf } from '../classroom/sittings/exams';
 import { navigate } from '../pages';
+import { useAddress } from '../use-address';
 import { askDrill } from './ask';
 import { drillMessages } from './messages';
 import { openLink } from './open-link';
-
-function onHashChange(notify: () => void): () => void {
-  addEventListener('hashchange', notify);
-  return () => removeEventListener('hashchange', notify);
-}
 
 interface Props {
   /** For a set that isn't one of drills. */
@@ -23,20 +20,22 @@ interface Props {
 /** Opens the drill, task or exam that the address names. For a set, it asks for a name in place of its children. */
 export function LinkOpener({ words, children }: Props) {
   const t = { ...useMessages(drillMessages), ...words };
-  const address = new URLSearchParams(useSyncExternalStore(onHashChange, () => location.hash).slice(1));
+  const address = useAddress();
   const code = codeIn(address) ?? '';
   const student = address.get('student')?.trim() || undefined;
   // A class credits all work to whoever is signed in, so another name's paper would count for nobody.
   const signedIn = useLive(({ member }) => member?.name.trim());
   const isOtherName = signedIn !== undefined && student !== signedIn;
   const needsName = isSetCode(code) && (student === undefined || isOtherName);
+  const classExam = useLive(({ member }) => (examOf(member, code) ?? examOf(member, `drill-${code}`))?.lab);
   const isStarted = useSession(({ start }) => start !== null);
 
   useEffect(() => {
     if (!isStarted) return;
-    if (code !== '' && !needsName) openLink(code, student).catch(showError);
+    if (classExam) location.replace(examFragment(classExam));
+    else if (code !== '' && !needsName) openLink(code, student).catch(showError);
     else askDrill('warmUp').catch(showError);
-  }, [isStarted, code, student, needsName]);
+  }, [isStarted, code, student, needsName, classExam]);
 
   if (!needsName) return children;
 

@@ -68,7 +68,7 @@ export function Finish({ lab }: { lab: LabView }) {
           </Suspense>
         </p>
       )}
-      <Suspense>{isComplete && !lab.isDrill && <Keepsakes lab={lab} />}</Suspense>
+      <Suspense>{isComplete && !lab.isDrill && !lab.sitting && <Keepsakes lab={lab} />}</Suspense>
       {isComplete && !isStandalone && (
         <button
           type="button"

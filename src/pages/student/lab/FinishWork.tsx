@@ -33,7 +33,8 @@ export default function FinishWork({ lab }: { lab: LabView }) {
             <p>{translate(WITHHELD[lab.withheld])}</p>
           ) : (
             <p>
-              {t.sure} {lab.endsAt !== undefined && t.final}
+              {lab.gradeAfterRestart ? t.sure : t.sureAsItIs}{' '}
+              {(lab.endsAt !== undefined || lab.sitting === 'sealed') && t.final}
             </p>
           )}
           <div className="dialog-buttons">

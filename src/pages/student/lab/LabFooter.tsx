@@ -26,7 +26,8 @@ export function LabFooter({ lab, isUnderWay, children }: Props) {
       {isGraded ? <Progress lab={lab} /> : <span className="goals-count">{t.notGraded}</span>}
       {children}
       <Suspense>
-        {isGraded ? !lab.without?.exam && <TestButton lab={lab} isUnderWay={isUnderWay} /> : <FinishWork lab={lab} />}
+        {isGraded && !lab.without?.exam && <TestButton lab={lab} isUnderWay={isUnderWay} />}
+        {(!isGraded || lab.sitting === 'sealed') && <FinishWork lab={lab} />}
       </Suspense>
     </footer>
   );

@@ -1,5 +1,6 @@
 import type { LabSummary } from '../../../engine/ports';
 import { entryOf } from '../../../kernel/records';
+import { sittingOf } from '../../../lab/format/sitting-key';
 import { useMessages, useTranslate } from '../../messages';
 import { act, showError } from '../../shared/state/actions';
 import { engine } from '../../shared/state/engine';
@@ -30,13 +31,16 @@ export function LabMenu() {
   const translate = useTranslate();
   const open = useSession((session) => session.view.lab?.id);
   const marks = useMarks();
-  const labs = useSession((session) => session.view.labs).filter(({ id }) => id === open || !isReplaced(marks, id));
+  const labs = useSession((session) => session.view.labs).filter(
+    ({ id }) => id === open || !(isReplaced(marks, id) || sittingOf(id)),
+  );
 
   const nameOf = ({ id, title }: LabSummary) =>
     translate(title).slice(0, 120) + (entryOf(marks, id)?.isEarlier ? ` (${panelText.earlierVersion})` : '');
   /** Imported labs with the same name are distinguished by their fingerprints. */
   const titleOf = (lab: LabSummary) => {
-    const isAmbiguous = labs.some((other) => other.id !== lab.id && nameOf(other) === nameOf(lab));
+    const isAmbiguous =
+      !sittingOf(lab.id) && labs.some((other) => other.id !== lab.id && nameOf(other) === nameOf(lab));
     return nameOf(lab) + (isImported(lab.id) && isAmbiguous ? ` (${lab.id.split('@')[1]?.slice(0, 6)})` : '');
   };
   const itemOf = (lab: LabSummary): MenuItem => {
@@ -54,7 +58,7 @@ export function LabMenu() {
       { label: panelText.openZip, run: () => pickLab('zip') },
       { label: panelText.openFolder, run: () => pickLab('folder') },
     ];
-    if (open && isImported(open))
+    if (open && isImported(open) && !sittingOf(open))
       imported.push({
         label: panelText.remove,
         run: () => void engine().ask('lab.remove', { lab: open }).catch(showError),

@@ -33,6 +33,8 @@ const TaskActions = lazy(() => import('../tasks/TaskActions'));
 const Review = lazy(() => import('../tasks/Review'));
 const PracticeNotes = lazy(() => import('../practice/PracticeNotes'));
 const ExamNote = lazy(() => import('./ExamNote'));
+const SittingClock = lazy(() => import('../classroom/sittings/SittingClock'));
+const SittingReview = lazy(() => import('../classroom/sittings/SittingReview'));
 const ScoreCard = lazy(() => import('./ScoreCard'));
 
 /** A header row, the lab's text with everything that is said about the work, and a footer row. */
@@ -44,9 +46,12 @@ export function LabPanel() {
       <header className="lab-header">
         <LabMenu />
         {lab && <TimeLeft lab={lab} />}
+        <Suspense>{lab?.sitting === 'sealed' && <SittingClock />}</Suspense>
         {lab && <ModeLabel lab={lab} />}
-        <Suspense>{lab?.isDrill && <DrillActions key={lab.id} lab={lab} />}</Suspense>
-        <Suspense>{lab?.hasTasks && lab.deadline === undefined && <TaskActions key={lab.id} lab={lab} />}</Suspense>
+        <Suspense>{lab?.isDrill && !lab.sitting && <DrillActions key={lab.id} lab={lab} />}</Suspense>
+        <Suspense>
+          {lab?.hasTasks && lab.deadline === undefined && !lab.sitting && <TaskActions key={lab.id} lab={lab} />}
+        </Suspense>
       </header>
       {lab ? <Lab key={lab.id} lab={lab} /> : <NoLab />}
     </section>
@@ -113,6 +118,7 @@ function Lab({ lab: graded }: { lab: LabView }) {
       <Scroll>
         <div className="lab-content">
           <Suspense>{(lab.isPractice || lab.withheld) && <ExamNote lab={lab} />}</Suspense>
+          <Suspense>{lab.sitting === 'review' && <SittingReview lab={lab} />}</Suspense>
           <Suspense>{hasScoreCard(lab) && <ScoreCard lab={lab} />}</Suspense>
           <Suspense>{lab.hasTasks && <Review lab={lab} />}</Suspense>
           {sections && <AttemptNote lab={lab} />}

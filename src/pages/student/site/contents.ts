@@ -10,6 +10,7 @@ export const CONTENTS: Readonly<Record<PageName, ComponentType>> = {
   drill: lazy(() => import('../drills/DrillPage')),
   task: lazy(() => import('../tasks/TaskPage')),
   exam: lazy(() => import('../tasks/ExamPage')),
+  sitting: lazy(() => import('../classroom/sittings/SittingPage')),
   practice: lazy(() => import('../practice/PracticePage')),
   machines: lazy(() => import('../practice/machines/MachinesPage')),
   skills: lazy(() => import('../skills/SkillsPage')),

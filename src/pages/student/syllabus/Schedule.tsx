@@ -6,6 +6,7 @@ import { activityMessages } from '../../shared/activity-messages';
 import { catalogueMessages } from '../catalogue/messages';
 import { gradeMessages } from '../classroom/grade-messages';
 import { bestSoFar } from '../classroom/grades';
+import { ExamBadge } from '../classroom/sittings/ExamBadge';
 import { useNextStep } from '../skills/use-next-step';
 import { useRecord } from '../skills/use-record';
 import { statusOf } from './activity-status';
@@ -43,6 +44,7 @@ export function Schedule({ syllabus, open }: { syllabus: Syllabus; open: (activi
         >
           <small>{kind === 'lab' && activity.mode === 'challenge' ? t.challenge : names.kinds[kind]}</small>
           <span>{translate(title)}</span>
+          {kind !== 'chapter' && <ExamBadge lab={id} />}
           {done && <small className="site-badge is-good">{catalogue.done}</small>}
           {grade && <small className="site-badge">{grade}</small>}
           {!done && !grade && met > 0 && (

@@ -3,6 +3,7 @@ import { type Activity, activitiesOf, type Syllabus } from '../../../course/syll
 import { SET_FILE } from '../../../drills/lab-files';
 import { entryOf } from '../../../kernel/records';
 import { labPrint } from '../../../lab/format/files';
+import { sittingOf } from '../../../lab/format/sitting-key';
 import { completion } from '../course/statistics';
 import type { LearnerRecord } from '../skills/record';
 
@@ -15,7 +16,7 @@ export function isLabOf(activity: Activity, key: string): boolean {
 /** The course's files for a lab, if they are not its own: another version, or a set, from which it may have been drawn. */
 export function possibleUpdateOf(syllabus?: Syllabus | null, lab?: string | null) {
   const activity = syllabus && lab ? activitiesOf(syllabus).find((each) => isLabOf(each, lab)) : undefined;
-  if (activity?.kind !== 'lab' || !activity.files) return null;
+  if (activity?.kind !== 'lab' || !activity.files || sittingOf(lab)) return null;
 
   const key = `${activity.id}@${labPrint(activity.files)}`;
   return key === lab ? null : { activity, key, files: activity.files };

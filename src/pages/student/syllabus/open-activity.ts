@@ -7,14 +7,22 @@ import { prepareWorld } from '../../shared/state/entry';
 import { chooseMode, useLabModes } from '../../shared/state/lab-modes';
 import { chooseTools } from '../../shared/state/tool-choice';
 import { nameLearner } from '../classroom/learner';
+import { useLive } from '../classroom/live/membership';
 import { useName } from '../classroom/name';
+import { examFragment, examOf } from '../classroom/sittings/exams';
 import { openCode } from '../drills/open-drill';
 import { importLab } from '../lab/import-lab';
 import { navigate, showWorkspace } from '../pages';
 import { isLabOf } from './activity-status';
 
-/** Opens an activity under the learner's name, with the course's tools. */
+/** An exam that the class server runs opens on a page of its own. */
 export async function openActivity(activity: Activity, syllabus: Syllabus): Promise<void> {
+  const isExam = activity.kind !== 'chapter' && examOf(useLive.getState().member, activity.id);
+  return isExam ? navigate(examFragment(activity.id)) : openInBrowser(activity, syllabus);
+}
+
+/** Opens an activity under the learner's name, with the course's tools. */
+export async function openInBrowser(activity: Activity, syllabus: Syllabus): Promise<void> {
   const student = useName.getState().name.trim();
   chooseTools(toolSetOf(syllabus));
   if (activity.kind === 'chapter') return navigate(`#course=${activity.id}`);

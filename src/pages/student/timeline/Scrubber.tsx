@@ -14,7 +14,7 @@ export function Scrubber() {
   const { clock } = useMessages();
   const transport = useTransport();
   const { from, position, events, speed, setSpeed, togglePause, step, seek } = transport;
-  const isExam = useSession(({ view }) => view.lab?.endsAt !== undefined);
+  const isExam = useSession(({ view }) => view.lab?.endsAt !== undefined || view.lab?.sitting === 'sealed');
   const isLecture = useSession(({ view }) => view.playback?.trial === '');
   // An internal error pauses even an exam's machines.
   if (isExam && speed !== 0) return null;

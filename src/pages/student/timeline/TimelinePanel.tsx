@@ -3,6 +3,7 @@ import type { BranchName } from '../../../engine/view';
 import { isFinishedExam } from '../../../lab/grading/display';
 import type { HistoryEntry } from '../../../world/history';
 import { useMessages } from '../../messages';
+import { showError } from '../../shared/state/actions';
 import { engine } from '../../shared/state/engine';
 import { useSession } from '../../shared/state/session';
 import { useSettings } from '../../shared/state/settings';
@@ -217,7 +218,12 @@ function TimeControls() {
   if (!past)
     return (
       <>
-        <button type="button" className="bar-button" title={t.shareHint} onClick={() => void shareRun()}>
+        <button
+          type="button"
+          className="bar-button"
+          title={t.shareHint}
+          onClick={() => void shareRun().catch(showError)}
+        >
           {t.share}
         </button>
         <output className="timeline-status">{shared && t[shared.message](shared.detail)}</output>

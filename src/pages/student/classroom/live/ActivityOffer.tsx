@@ -7,11 +7,14 @@ import { useSession } from '../../../shared/state/session';
 import { askPortfolio } from '../../portfolio/work';
 import { isLabOf, possibleUpdateOf } from '../../syllabus/activity-status';
 import { useSyllabus } from '../../syllabus/state';
+import { examOf } from '../sittings/exams';
 import { changeMembership, type Membership, useLive } from './membership';
 import { liveMessages } from './messages';
 
 async function open(activity: Activity, syllabus: Syllabus, isFresh = false): Promise<void> {
   await (await import('../../syllabus/open-activity')).openActivity(activity, syllabus);
+  // An invitation must not wipe the machines of a running exam.
+  if (examOf(useLive.getState().member, activity.id)) return;
   // If the lab couldn't be opened, another is still there.
   if (isFresh && isLabOf(activity, useSession.getState().view.labId ?? '')) await act.reset();
 }
@@ -23,7 +26,8 @@ function useUpdate(student: string, syllabus?: Syllabus | null) {
   useEffect(() => {
     const found = possibleUpdateOf(syllabus, lab);
     let isWanted = true;
-    if (found && lab)
+    // The course has no files of an exam.
+    if (found && lab && !examOf(useLive.getState().member, found.activity.id))
       askPortfolio('previewUpdate', lab, found.files, student).then(
         (preview) => isWanted && setUpdate(preview && { ...found, ...preview }),
         showError,

@@ -1,6 +1,9 @@
 import { useState } from 'react';
 import { problemMessages } from '../../../../classroom/live/messages';
 import { useMessages } from '../../../messages';
+import { sittingMessages } from '../sittings/messages';
+import { SittingNotice } from '../sittings/SittingNotice';
+import { useSitting } from '../sittings/state';
 import { ActivityOffer } from './ActivityOffer';
 import { JoinDialog } from './JoinDialog';
 import { changeMembership, isLabWorkSent, useLive } from './membership';
@@ -22,22 +25,27 @@ export function ClassBar() {
     ({ unsent }) => unsent.filter((item) => 'text' in item && item.sender === member?.id).length,
   );
   const isSent = useLive(isLabWorkSent);
+  const { offline } = useMessages(sittingMessages);
+  const sittingProblem = useSitting(({ open }) => open?.problem);
+  const phase = useSitting(({ open }) => open?.phase);
   const isPrefetching = usePrefetching();
   const [isOpen, setOpen] = useState(false);
   if (invitation !== null) return <JoinDialog invitation={invitation} />;
   if (!member) return null;
-  const problem = problems.status ?? problems.send ?? problems.receive;
+  const problem = sittingProblem ?? problems.status ?? problems.send ?? problems.receive;
+  const kept = problem === 'unreachable' && phase === 'running' ? offline : words.kept;
   const isRaised = member.handSince !== undefined;
   const state = member.isPaused ? 'paused' : 'sharing';
   return (
     <aside className="class-bar" aria-label={words.title} data-state={problem ? 'problem' : state}>
       <RegradeNotice member={member} />
       <ActivityOffer member={member} />
+      <SittingNotice />
       <b>{member.name}</b>
       <span role="status">
-        {problem ? `${problemTexts[problem]} ${problem === 'credential' ? words.rejoin : words.kept}` : words[state]}{' '}
+        {problem ? `${problemTexts[problem]} ${problem === 'credential' ? words.rejoin : kept}` : words[state]}{' '}
         {waiting > 0 && (problem || member.isPaused) && words.waiting(waiting)}
-        {problem === 'unreachable' && ` ${unsentSince === undefined ? words.newLink : words.carryOver}`}
+        {problem === 'unreachable' && !phase && ` ${unsentSince === undefined ? words.newLink : words.carryOver}`}
       </span>
       <small className="class-delivery">{isSent ? words.sent : words.unsent}</small>
       {isPrefetching && !problem && <small>{words.prefetching}</small>}

@@ -3,6 +3,7 @@ import { type Session, useSession } from '../../../shared/state/session';
 import { useOpening } from '../../portfolio/opening';
 import { updateOf } from '../../syllabus/activity-status';
 import { storedSyllabus } from '../../syllabus/state';
+import { useSitting } from '../sittings/state';
 import { useLive } from './membership';
 import { recordOf, showRecordState } from './record';
 
@@ -33,7 +34,8 @@ export function captureSoon(): void {
 /** Whether the engine can do something slow, or replace the world, without disturbing the student or another tab. */
 export function isAtRest(): boolean {
   const { view, entering } = useSession.getState();
-  return !entering && view.saving.reason !== 'other-tab' && Date.now() >= touchedAt + WORK_PAUSE_MS;
+  const isInExam = useSitting.getState().isOpening || useSitting.getState().open?.phase === 'running';
+  return !isInExam && !entering && view.saving.reason !== 'other-tab' && Date.now() >= touchedAt + WORK_PAUSE_MS;
 }
 
 export function watchWork(): void {
@@ -62,7 +64,7 @@ function noteInput({ target }: Event): void {
 function noteSession(now: Session, before: Session): void {
   const { member } = useLive.getState();
   if (now.activity !== before.activity) captureSoon();
-  if (!member || !now.view.lab) return;
+  if (!member || !now.view.lab || now.view.lab.sitting) return;
 
   const isRegraded = standingOf(now) !== standingOf(before);
   const hasChanged =

@@ -2,6 +2,7 @@ import type { Member } from '../../../../classroom/live/protocol';
 import { navigate } from '../../pages';
 import { enterClassroom } from '../classroom';
 import { forgetName, useName } from '../name';
+import { noteExams } from '../sittings/exams';
 import { captureSoon } from './capturing';
 import { handOverTo } from './hand-over';
 import { serverFor, setMembership, useLive } from './membership';
@@ -15,7 +16,8 @@ export async function enterClass(student: Member, invitation: string): Promise<v
   setMembership(member);
   enterClassroom();
   try {
-    const { course, record } = await serverFor(member).report({});
+    const { course, record, exams } = await serverFor(member).report({});
+    noteExams(member, exams, performance.now());
     await fetchCourse(member, course);
     await recordOf(member).receiver.receive(record);
   } finally {

@@ -1,6 +1,7 @@
 import { create } from 'zustand';
 import { classClient } from '../../../../classroom/live/client';
 import type { Announcement, ClassProblem, Grades, Member } from '../../../../classroom/live/protocol';
+import type { StudentExam } from '../../../../classroom/sittings/protocol';
 import { browserStorage } from '../../../shared/state/browser-storage';
 import { MEMBERSHIP_KEY } from '../classroom';
 import { useGrades } from '../grades';
@@ -15,6 +16,7 @@ export interface Membership extends Member {
   /** The id of the announcement that the student has followed or dismissed. */
   readonly answered?: string;
   readonly grades?: Grades;
+  readonly exams?: readonly StudentExam[];
   /** The notices of lowered grades that the student has closed. */
   readonly seenRegrades?: readonly string[];
 }
@@ -24,7 +26,7 @@ interface Live {
   /** The invitation that the student is being asked about. */
   readonly invitation: string | null;
   /** What keeps each kind of data from the server. */
-  readonly problems: Partial<Record<'status' | 'capture' | 'send' | 'receive', ClassProblem>>;
+  readonly problems: Partial<Record<'status' | 'capture' | 'send' | 'backlog' | 'receive', ClassProblem>>;
   /** Since when the server has lacked some work in labs, in ms since 1970. */
   readonly unsentSince?: number;
   /** The latest work file has everything that was done in this tab. */

@@ -17,13 +17,12 @@ const en = {
   goOn: 'Continue',
   returning:
     'Enter the same name above, and your instructor lets you back in. With your personal code from “What is shared”, you needn’t wait.',
-  aboutCode:
-    'To continue at another computer, open the class link there and enter this code. Keep it to yourself. A timed exam must be finished where it began.',
+  aboutCode: 'To continue at another computer, open the class link there and enter this code. Keep it to yourself.',
   practiceCopy: 'This is a practice copy of the exam, which doesn’t count.',
   sharing: 'Your progress is shared with the instructor.',
   paused: 'Sharing is paused.',
   whilePaused:
-    'Only your name, a raised hand and results that you hand in yourself are sent. When you resume, the work that you did meanwhile is sent too.',
+    'Only your name, a raised hand, your input in exams and results that you hand in yourself are sent. When you resume, the work that you did meanwhile is sent too.',
   kept: 'Keep working: your work stays in this browser.',
   rejoin: 'Your work stays in this browser. Sign out under “What is shared”, then open the class link again.',
   waiting: (count: number) => `Results waiting to be sent: ${count}.`,
@@ -79,11 +78,12 @@ const ko: typeof en = {
   returning:
     '위에 같은 이름을 입력하면 강사의 승인 후 이어서 할 수 있습니다. “공유 내용”에 있는 개인 코드를 입력하면 승인 없이 바로 이어집니다.',
   aboutCode:
-    '다른 컴퓨터에서 이어서 하려면 수업 링크를 열고 이 코드를 입력하십시오. 다른 사람에게는 알려 주지 마십시오. 제한 시간이 있는 시험은 시작한 컴퓨터에서 마쳐야 합니다.',
+    '다른 컴퓨터에서 이어서 하려면 수업 링크를 열고 이 코드를 입력하십시오. 다른 사람에게는 알려 주지 마십시오.',
   practiceCopy: '시험의 연습용 복사본이므로 성적에 반영되지 않습니다.',
   sharing: '진행 상황을 강사와 공유하고 있습니다.',
   paused: '공유를 일시 중지했습니다.',
-  whilePaused: '이름, 손 들기, 직접 제출한 결과만 전송합니다. 공유를 다시 시작하면 그동안의 작업도 전송됩니다.',
+  whilePaused:
+    '이름, 손 들기, 시험 중의 입력, 직접 제출한 결과만 전송합니다. 공유를 다시 시작하면 그동안의 작업도 전송됩니다.',
   kept: '작업은 이 브라우저에 보관되므로 계속 진행하십시오.',
   rejoin: '작업은 이 브라우저에 보관됩니다. “공유 내용”에서 로그아웃한 뒤 수업 링크를 다시 여십시오.',
   waiting: (count) => `결과 ${count}개가 전송 대기 중입니다.`,

@@ -4,6 +4,7 @@ import { RecordReceiver } from '../../../../classroom/record/receiver';
 import { RecordSender } from '../../../../classroom/record/sender';
 import { browserStorage } from '../../../shared/state/browser-storage';
 import { useOpening } from '../../portfolio/opening';
+import { isSittingSent, useSitting } from '../sittings/state';
 import { serverFor, useLive } from './membership';
 import { outbox } from './outbox';
 import { workspaceOf } from './workspace';
@@ -29,7 +30,8 @@ export function recordOf(member: Member) {
 export function showRecordState(): void {
   const live = useLive.getState();
   const record = live.member && recordOf(live.member);
-  const unsentSince = record && !record.sender.isConfirmed ? (live.unsentSince ?? Date.now()) : undefined;
+  const isSent = record?.sender.isConfirmed && isSittingSent(useSitting.getState());
+  const unsentSince = record && !isSent ? (live.unsentSince ?? Date.now()) : undefined;
   const needsReview = record?.receiver.offer !== undefined;
   if (unsentSince !== live.unsentSince || needsReview !== live.needsReview)
     useLive.setState({ unsentSince, needsReview });

@@ -12,6 +12,8 @@ import { useSession } from '../../../shared/state/session';
 import { askPortfolio } from '../../portfolio/work';
 import { joinSyllabus } from '../../syllabus/state';
 import { resultIdOf } from '../grades';
+import { noteExams } from '../sittings/exams';
+import { sendBacklog } from '../sittings/sitting';
 import { captureWork, isAtRest } from './capturing';
 import { changeMembership, type Membership, serverFor, useLive } from './membership';
 import { recordOf, sendRecord, showRecordState } from './record';
@@ -33,6 +35,7 @@ export function startReporting(): void {
   void repeat('status', sendStatus);
   void repeat('capture', captureWork);
   void repeat('send', sendRecord, SEND_MS);
+  void repeat('backlog', sendBacklog);
   void repeat('receive', async (member) => {
     if (latest?.member !== member.id) return;
     await adoptCompletions(latest.completed);
@@ -74,9 +77,11 @@ async function sendStatus(member: Membership): Promise<void> {
   if (!isReportingTab()) return;
   const status = currentStatus(member);
   const text = JSON.stringify(status, (key, value) => (key === 'age' ? undefined : value));
-  if (text === reported.text && Date.now() < reported.at + HEARTBEAT_MS) return;
+  const askedAt = performance.now();
+  if (text === reported.text && askedAt < reported.at + HEARTBEAT_MS) return;
   const answer = await serverFor(member).report(status);
-  reported = { text, at: Date.now() };
+  reported = { text, at: performance.now() };
+  noteExams(member, answer.exams, askedAt);
   latest = { ...answer, member: member.id };
   if (answer.announcement?.id !== useLive.getState().announcement?.id)
     useLive.setState({ announcement: answer.announcement });

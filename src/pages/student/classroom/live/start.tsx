@@ -1,11 +1,14 @@
 import { createRoot } from 'react-dom/client';
 import { navigate } from '../../pages';
+import { useSitting } from '../sittings/state';
+import { watchSittings } from '../sittings/watch';
 import { ClassBar } from './ClassBar';
 import { watchWork } from './capturing';
 import { keepName } from './joining';
 import { useLive } from './membership';
 import { outbox } from './outbox';
 import { prefetchPage } from './prefetch';
+import { showRecordState } from './record';
 import { startReporting } from './reporting';
 import { watchStatus } from './status';
 
@@ -24,6 +27,8 @@ export function startClass(invitation: string | null): void {
   keepName();
   watchStatus();
   watchWork();
+  watchSittings();
+  useSitting.subscribe(showRecordState);
   void outbox.load().then(startReporting);
   if (!isSecureContext) void prefetchPage();
   // A root of its own, so that the page of a learner without a class has none of this.

@@ -63,7 +63,7 @@ export function labSummary(lab: LabView): RunSummary {
 }
 
 function currentActivity(grades?: Grades): Status {
-  const { page } = usePage.getState();
+  const page = usePage.getState().page ?? (useSession.getState().view.isExamLocked ? 'sitting' : null);
   const { route } = useRoute.getState();
   const { lab } = useSession.getState().view;
   if (page !== null) return { activity: activityOf(page, PAGES[page].title) };

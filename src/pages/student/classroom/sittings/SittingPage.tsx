@@ -1,0 +1,151 @@
+import { Fragment } from 'react';
+import { problemMessages } from '../../../../classroom/live/messages';
+import type { Member } from '../../../../classroom/live/protocol';
+import type { StudentExam } from '../../../../classroom/sittings/protocol';
+import { activitiesOf } from '../../../../course/syllabus/model';
+import { useMessages, useTranslate } from '../../../messages';
+import { showError } from '../../../shared/state/actions';
+import { useSession } from '../../../shared/state/session';
+import { scoreMessages } from '../../lab/score-messages';
+import { PAGES } from '../../pages';
+import { openInBrowser } from '../../syllabus/open-activity';
+import { storedSyllabus } from '../../syllabus/state';
+import { useAddress } from '../../use-address';
+import { gradeMessages } from '../grade-messages';
+import { resultIdOf, useGrade } from '../grades';
+import { useLive } from '../live/membership';
+import { examOf, isLocalAttempt } from './exams';
+import { sittingMessages } from './messages';
+import { SittingCard } from './SittingCard';
+import { sit } from './sitting';
+import styles from './sitting.module.css';
+import { useSitting } from './state';
+import { useTimeText } from './use-time-text';
+
+/** `#sitting=LAB` is a class's exam before and after a sitting. It also stands in for the workspace of a locked exam. */
+export default function SittingPage() {
+  const t = useMessages(sittingMessages);
+  const translate = useTranslate();
+  const member = useLive((live) => live.member);
+  const openLab = useSession(({ view }) => view.labId);
+  const exam = examOf(member, useAddress().get('sitting') ?? resultIdOf(openLab ?? ''));
+
+  return (
+    <div className="site-content">
+      <div className={styles.page}>
+        <h1>{translate(exam?.title ?? PAGES.sitting.title)}</h1>
+        {member && exam ? (
+          <>
+            <Facts exam={exam} />
+            <Grade exam={exam} />
+            {exam.sittings.map((sitting) => (
+              <SittingCard key={sitting.id} member={member} sitting={sitting} hasReview={exam.areReviewsReleased} />
+            ))}
+            {exam.sittings.every(({ end }) => end) && <Begin member={member} exam={exam} />}
+            <Opening exam={exam} />
+          </>
+        ) : (
+          <p>{member ? t.unknown : t.signIn}</p>
+        )}
+        <a href="#home">{t.course}</a>
+      </div>
+    </div>
+  );
+}
+
+function Facts({ exam: { minutes, opensAt, closesAt, sittings, sittingsAllowed } }: { exam: StudentExam }) {
+  const t = useMessages(sittingMessages);
+  const timeText = useTimeText();
+  const facts = [
+    [t.limit, t.minutes(minutes)],
+    [t.opens, opensAt && timeText(opensAt)],
+    [t.closes, closesAt && timeText(closesAt)],
+    [t.used, `${sittings.length} / ${sittingsAllowed}`],
+  ].filter(([, value]) => value);
+
+  return (
+    <dl className={styles.facts}>
+      {facts.map(([name, value]) => (
+        <Fragment key={name}>
+          <dt>{name}</dt>
+          <dd>{value}</dd>
+        </Fragment>
+      ))}
+    </dl>
+  );
+}
+
+function Grade({ exam: { lab, sittings } }: { exam: StudentExam }) {
+  const t = useMessages(sittingMessages);
+  const grading = useMessages(gradeMessages);
+  const { passed, failed } = useMessages(scoreMessages);
+  const grade = useGrade(lab);
+  if (!grade) return sittings.some(({ end }) => end) && <p role="status">{t.ungraded}</p>;
+
+  return (
+    <div role="status">
+      <b className={styles.grade}>
+        {grading.grade(grade)} · {grade.passed ? passed : failed}
+      </b>
+      {grade.change && <p>{grading.change(grade.change)}</p>}
+      {sittings.length > 1 && <p>{t.best}</p>}
+    </div>
+  );
+}
+
+async function openLocalAttempt(lab: string): Promise<void> {
+  const syllabus = await storedSyllabus();
+  const activity = syllabus && activitiesOf(syllabus).find(({ kind, id }) => kind !== 'chapter' && id === lab);
+  if (activity) await openInBrowser(activity, syllabus);
+}
+
+function Begin({ member, exam }: { member: Member; exam: StudentExam }) {
+  const t = useMessages(sittingMessages);
+  const problems = useMessages(problemMessages);
+  const isOpening = useSitting((state) => state.isOpening);
+  const { lab, refusal, sittings, closesAt } = exam;
+
+  return (
+    <>
+      {isLocalAttempt(exam) && (
+        <button type="button" className="button primary" onClick={() => void openLocalAttempt(lab).catch(showError)}>
+          {t.earlier}
+        </button>
+      )}
+      <p role="status">{refusal ? problems[refusal] : t.rules}</p>
+      {!refusal && closesAt !== undefined && <p>{t.cutShort}</p>}
+      {!refusal && (
+        <button
+          type="button"
+          className={isLocalAttempt(exam) ? 'button' : 'button primary'}
+          disabled={isOpening}
+          onClick={() => void sit(member, lab, sittings.length + 1)}
+        >
+          {sittings.length > 0 ? t.again : t.begin}
+        </button>
+      )}
+    </>
+  );
+}
+
+function Opening({ exam }: { exam: StudentExam }) {
+  const t = useMessages(sittingMessages);
+  const problems = useMessages(problemMessages);
+  const { isOpening, refusal } = useSitting();
+  const progress = useSession(({ setupProgress }) => setupProgress);
+
+  if (isOpening)
+    return (
+      <p role="status">
+        {t.opening} <progress value={progress} aria-label={t.opening} />
+      </p>
+    );
+
+  // The rest of the page says these, and stays true if the instructor changes them.
+  if (refusal?.lab !== exam.lab || refusal.problem === 'ended' || refusal.problem === exam.refusal) return null;
+  return (
+    <p className="is-warn" role="alert">
+      {problems[refusal.problem]}
+    </p>
+  );
+}

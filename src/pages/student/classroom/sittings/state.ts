@@ -1,0 +1,28 @@
+import { create } from 'zustand';
+import type { ClassProblem } from '../../../../classroom/live/protocol';
+import type { SittingState } from '../../../../classroom/sittings/protocol';
+
+/** The sitting that this page has opened. */
+export interface OpenSitting {
+  readonly sitting: SittingState;
+  /** `superseded`: it goes on at another computer. The server may not know yet that it is `finished` or `over`. */
+  readonly phase: 'running' | 'superseded' | 'finished' | 'over';
+  readonly secondsLeft: number;
+  readonly isSent: boolean;
+  readonly problem?: ClassProblem;
+  /** The browser has refused to store some input. */
+  readonly isStorageFailing: boolean;
+}
+
+interface State {
+  readonly open?: OpenSitting;
+  readonly isOpening: boolean;
+  /** Why an exam or its review couldn't be opened. */
+  readonly refusal?: { readonly lab: string; readonly problem: ClassProblem };
+  /** Input that an earlier page left in this browser may not have reached the server. */
+  readonly hasBacklog: boolean;
+}
+
+export const useSitting = create<State>()(() => ({ isOpening: false, hasBacklog: false }));
+
+export const isSittingSent = ({ open, hasBacklog }: State): boolean => !hasBacklog && open?.isSent !== false;
