@@ -1,6 +1,6 @@
 /*
- * `node tools/run.mjs bench/page.ts [--previous CHECKOUT] [--baseline CHECKOUT] [--runs N]`: measures the built page in
- * Chromium beside the last release's, or that of `--previous`. The baseline is a built checkout of release 0.1.0.
+ * `node tools/run.mjs bench/page.ts [--previous CHECKOUT] [--baseline CHECKOUT] [--runs N] [--only PART,…]`: measures the built
+ * page in Chromium beside the last release's, or that of `--previous`. The baseline is a built checkout of release 0.1.0.
  */
 import { parseArgs } from 'node:util';
 import { type Figure, printFigures } from '../src/cli/bench/figure';
@@ -17,7 +17,9 @@ const FIRST_RELEASE_RATIO_MAX = 0.4;
 const FIRST_LAB_KILOBYTES_MAX = 1750;
 /** For a median of several visits, or the mean of many frames. */
 const STEADY_RATIO_MAX = 1.1;
-/** For a time of about one frame, and for the worst of a few. */
+/** For a time of about one frame. */
+const ENTER_RATIO_MAX = 1.2;
+/** For the worst of a few. */
 const UNSTEADY_RATIO_MAX = 1.35;
 /** The longest of a few waits varies severalfold while it is too short to notice. So none counts as shorter than this. */
 const UNNOTICED_MS = 200;
@@ -25,7 +27,12 @@ const UNNOTICED_MS = 200;
 type Load = Awaited<ReturnType<typeof loadTime>>;
 
 const { values: options } = parseArgs({
-  options: { baseline: { type: 'string' }, previous: { type: 'string' }, runs: { type: 'string', default: '7' } },
+  options: {
+    baseline: { type: 'string' },
+    previous: { type: 'string' },
+    runs: { type: 'string', default: '7' },
+    only: { type: 'string' },
+  },
 });
 const runs = Number(options.runs);
 if (!Number.isInteger(runs) || runs < 1) throw new Error(`--runs takes a positive number, not "${options.runs}"`);
@@ -54,12 +61,12 @@ const comparedWorst = (name: string, own: number, earlier: number) =>
 /** Each run changes the world, so its effects are worked out. */
 async function changing(): Promise<Figure[]> {
   const [own, earlier] = await onBoth(async (at) => median(await enterToPaint(browser, at, 'useradd u$RANDOM')));
-  return compared('from Enter until the prompt after useradd', own, earlier, UNSTEADY_RATIO_MAX);
+  return compared('from Enter until the prompt after useradd', own, earlier, ENTER_RATIO_MAX);
 }
 
 async function typing(): Promise<Figure[]> {
   const [own, earlier] = await onBoth(async (at) => median(await enterToPaint(browser, at, 'pcs status')));
-  return compared('from Enter until pcs status is painted', own, earlier, UNSTEADY_RATIO_MAX);
+  return compared('from Enter until pcs status is painted', own, earlier, ENTER_RATIO_MAX);
 }
 
 /** The releases take turns, and each figure is the median of all its runs. */
@@ -113,8 +120,12 @@ async function responding(): Promise<Figure[]> {
 
 try {
   // Typing comes first, so that the browser has finished starting before any load is timed.
-  for (const measure of [typing, changing, loading, drawing, responding])
+  const parts = new Map(Object.entries({ typing, changing, loading, drawing, responding }));
+  for (const name of options.only?.split(',') ?? parts.keys()) {
+    const measure = parts.get(name);
+    if (!measure) throw new Error(`--only takes ${[...parts.keys()].join(', ')}, not "${name}"`);
     if (!printFigures(await confirmed(measure))) process.exitCode = 1;
+  }
 } finally {
   await browser.close();
 }

@@ -48,8 +48,10 @@ test('reading the guided text in a second tab ends the challenge', async ({ page
 
   const second = await context.newPage();
   await second.goto('./#lab=first-cluster&mode=guided');
+  await new Student(second).workHere();
   await expect(second.locator('.lab-panel .command').first()).toBeVisible();
   await second.close();
 
+  await student.workHere();
   expect(JSON.parse((await handIn(page, 'Mina Kim')).file).mode).toBe('guided');
 });

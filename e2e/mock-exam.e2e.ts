@@ -21,17 +21,13 @@ test('the mock exam shows no verdict until it is finished, and then a score by t
   await expect(page.getByRole('button', { name: '실행 취소' })).toHaveCount(0);
 });
 
-test('a second tab does not grade the running exam', async ({ page, context }) => {
+test('a running exam goes on in one tab only', async ({ page, context }) => {
   await new Student(page).open('en', { lab: 'mock-exam' });
   const second = await context.newPage();
-  await new Student(second).open('en', { lab: 'mock-exam' });
-  await expect(second.locator('.attempt-note')).toContainText('open in another tab');
-  await second.getByRole('button', { name: 'Finish and grade' }).click();
-  await expect(second.getByRole('button', { name: 'Grade now' })).toBeDisabled();
-  await second.keyboard.press('Escape');
-  await page.close();
-  // Taking over the closed tab's work would close an open dialog.
-  await expect(second.locator('.attempt-note')).toBeHidden();
+  await second.goto('./#lab=mock-exam');
+  await new Student(second).workHere();
+  await expect(page.getByRole('dialog', { name: 'Quorate is open in another tab' })).toBeVisible();
+
   await second.getByRole('button', { name: 'Finish and grade' }).click();
   await expect(second.getByRole('button', { name: 'Grade now' })).toBeEnabled();
 });

@@ -65,7 +65,7 @@ test('Back and Forward move between labs that were opened from the menu', async 
   await expect(title).toContainText('first cluster');
 });
 
-test('text in an editor is not lost without a question', async ({ page }) => {
+test('text in an editor can be recovered after a reload', async ({ page }) => {
   const student = new Student(page);
   const asked: string[] = [];
   page.on('dialog', (dialog) => {
@@ -77,17 +77,23 @@ test('text in an editor is not lost without a question', async ({ page }) => {
   await page.keyboard.type('vi notes\n');
   await expect.poll(() => student.screen('node1')).toContain('[New]');
   await page.keyboard.type('iunsaved');
-  await expect(page.locator('.status-line')).toContainText('Saved');
+  await expect(page.locator('.status-line')).toContainText('Editor text can be recovered');
 
-  await page.evaluate(() => location.reload());
   await page.evaluate(() => location.assign('#lab=fence-race'));
-  await expect.poll(() => asked).toEqual(['beforeunload', 'confirm']);
+  await expect.poll(() => asked).toEqual(['confirm']);
   expect(await student.screen('node1')).toContain('unsaved');
 
-  await page.keyboard.press('Escape');
-  await page.keyboard.type(':wq\n');
+  await page.reload();
   await student.waitForPrompt('node1');
+  await student.focusTerminal('node1');
+  expect(await student.screen('node1')).toContain('To recover its text');
+  await page.keyboard.type('vi -r notes\n');
+  await expect.poll(() => student.screen('node1')).toContain('Recovery completed');
+  await page.keyboard.type('\n:wq\n');
+  await student.waitForPrompt('node1');
+  expect(await student.type('cat notes', 'node1')).toContain('unsaved');
+
   await page.goto('./#lab=fence-race');
   await expect(page.locator('.hull-votes')).toBeVisible();
-  expect(asked).toHaveLength(2);
+  expect(asked).toHaveLength(1);
 });

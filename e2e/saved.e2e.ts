@@ -28,7 +28,6 @@ test('a reload goes on where it was', { tag: '@everyday' }, async ({ page }) => 
   await student.open('en');
   await student.focusTerminal('node2');
   await student.type('echo kept > /root/kept', 'node2');
-  await expect.poll(async () => (await savedWorld(page))?.includes('"kept"')).toBe(true);
   await page.reload();
   await expect(page.locator('.terminal-panel[data-machine="node2"] .xterm-helper-textarea')).toBeFocused();
   await student.waitForPrompt('node2');

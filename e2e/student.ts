@@ -72,6 +72,12 @@ export class Student {
     return (await this.screen(machine)).slice(before.length);
   }
 
+  /** Takes the work over from another tab, on the English page. */
+  async workHere(): Promise<void> {
+    await this.page.getByRole('button', { name: 'Work here' }).click();
+    await expect(this.page.locator('.status-line')).toContainText('Saved', { timeout: 60_000 });
+  }
+
   /** Opens a lab from the course page, where most units are folded. */
   async chooseLab(id: string): Promise<void> {
     await this.page.locator('.catalogue').getByRole('checkbox').check();

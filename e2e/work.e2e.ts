@@ -37,7 +37,6 @@ test('closing the tab loses nothing: the last command, undo steps, history and s
   await first.type('echo one > /root/note', 'node1');
   await first.page.waitForTimeout(1_000);
   await first.type('echo two > /root/note', 'node1');
-  await expect(saved(first.page)).toBeVisible();
   await first.page.close({ runBeforeUnload: true });
 
   const again = new Student(await context.newPage());
@@ -54,7 +53,7 @@ test('closing the tab loses nothing: the last command, undo steps, history and s
   expect(await again.type('cat /root/note', 'node1')).toContain('one');
 });
 
-test('a second tab says that it saves nothing, and goes on where the first one was when that is closed', async () => {
+test('a second tab asks before it takes the work over, and the first can take it back', async () => {
   // Over http, a host other than localhost is not a secure context, so it has no Web Locks and no clipboard API.
   const intranet = await chromium.launch({
     executablePath: test.info().project.use.launchOptions?.executablePath,
@@ -68,15 +67,24 @@ test('a second tab says that it saves nothing, and goes on where the first one w
   const first = new Student(await context.newPage());
   await first.open('en');
   const second = new Student(await context.newPage());
-  await second.open('en');
-  await expect(second.page.getByText('Not saved: Quorate is open in another tab')).toBeVisible();
+  await second.page.goto('./');
+  const question = second.page.getByRole('dialog', { name: 'Quorate is open in another tab' });
+  await expect(question).toBeVisible();
+  await second.page.keyboard.type('rm -f tab\n');
+  await second.page.keyboard.press('Escape');
+  await second.page.keyboard.press('Escape');
+  await expect(question).toBeVisible();
+
   await first.focusTerminal('node1');
-  await first.type('echo theirs > /root/tab', 'node1');
-  await expect(saved(first.page)).toBeVisible();
-  await first.page.close();
-  await expect(saved(second.page)).toBeVisible({ timeout: 10_000 });
+  await first.type('echo one > tab', 'node1');
+  await second.workHere();
   await second.focusTerminal('node1');
-  expect(await second.type('cat /root/tab', 'node1')).toContain('theirs');
+  await second.type('echo two >> tab', 'node1');
+
+  await first.workHere();
+  await first.focusTerminal('node1');
+  expect(await first.type('cat tab', 'node1')).toMatch(/one\s+two/);
+  await expect(question).toBeVisible();
   await intranet.close();
 });
 
@@ -112,26 +120,22 @@ test('with site data blocked the page runs, and says that nothing is kept', asyn
   rmSync(profile, { recursive: true, force: true });
 });
 
-test('a save that fails is tried again', async ({ page }) => {
-  // Make one write in the engine's worker fail with a quota error.
-  const full = `{
-    const { put } = IDBObjectStore.prototype;
-    let puts = 0;
-    IDBObjectStore.prototype.put = function (...words) {
-      if (words[1] === 'current' && ++puts === 2) throw new DOMException('no room', 'QuotaExceededError');
-      return put.apply(this, words);
-    };
-  }`;
-  await page.route('**/worker-*.js', async (route) => {
-    const response = await route.fetch();
-    await route.fulfill({ response, body: `${full}${await response.text()}` });
-  });
+test('a full disk is named, and the work is saved once there is space', async ({ page, context, baseURL = '' }) => {
+  const devtools = await context.newCDPSession(page);
+  const { origin } = new URL(baseURL);
+  const wouldAsk = () => page.evaluate(() => !dispatchEvent(new Event('beforeunload', { cancelable: true })));
+  await devtools.send('Storage.overrideQuotaForOrigin', { origin, quotaSize: 10_000 });
+
   const student = new Student(page);
   await student.open('en');
   await student.focusTerminal('node1');
   await student.type('echo much > /root/full', 'node1');
-  await expect(page.getByText('Saving failed.')).toBeVisible();
-  await expect(saved(page)).toBeVisible({ timeout: 10_000 });
+  await expect(page.getByText('Not saved: the disk is full.')).toBeVisible();
+  expect(await wouldAsk()).toBe(true);
+
+  await devtools.send('Storage.overrideQuotaForOrigin', { origin });
+  await expect(saved(page)).toBeVisible({ timeout: 30_000 });
+  expect(await wouldAsk()).toBe(false);
 });
 
 test('a world too large to save says which file makes it so, and is saved again without it', async ({ page }) => {

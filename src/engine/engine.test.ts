@@ -3,6 +3,7 @@ import { realWallClock } from './clock/wall-clock';
 import { Engine } from './engine';
 import { EngineHost } from './host';
 import { memoryStore } from './persistence/stores';
+import { sharedLock, TestStore } from './persistence/teststore';
 import { unpackWorld } from './persistence/world-file';
 import type { StoredData, WorldStore } from './persistence/world-store';
 import type { WriteLock } from './persistence/write-lock';
@@ -211,6 +212,7 @@ describe('undo and reset', () => {
   test('restore the world before a command, and close the terminals', async () => {
     await page.type('name one\r');
     await page.type('name two\r');
+    await expect.poll(() => page.view.undo?.count).toBe(2);
     page.engine.undo();
     await pause(60);
     expect(page.engine.world.machines.node1?.hostname).toBe('one');
@@ -235,16 +237,23 @@ describe('saving', () => {
     await second.engine.close();
   });
 
-  test('reports "saved" only once the latest command has been written', async () => {
-    await page.type('name first\r');
-    await expect.poll(() => page.view.saving.state, { timeout: 10_000 }).toBe('saved');
-    await page.type('name second\r');
-    await pause(60);
-    expect(page.view.saving.state).toBe('unsaved');
-    await expect.poll(() => page.view.saving.state, { timeout: 10_000 }).toBe('saved');
-    expect(JSON.parse((await page.store.read('current')) ?? '').machines.node1.hostname).toBe('second');
-    expect((await page.store.read('beside'))?.undo).toHaveLength(2);
-  }, 20_000);
+  test('shows a prompt, and "saved", only once the command has been written', async () => {
+    const store = new TestStore();
+    const slow = new Page(store);
+    await slow.begin(null);
+    await slow.engine.save();
+
+    const release = store.hold();
+    slow.shown = '';
+    await slow.type('name second\r');
+    await expect.poll(() => slow.view.saving.state).toBe('unsaved');
+    expect([slow.engine.world.machines.node1?.hostname, slow.shown]).toEqual(['second', '']);
+
+    await release();
+    await expect.poll(() => slow.view.saving.state).toBe('saved');
+    expect(slow.shown).not.toBe('');
+    await slow.engine.close();
+  });
 
   test('retries after a failed write', async () => {
     const store = memoryStore();
@@ -255,7 +264,7 @@ describe('saving', () => {
     };
     const second = new Page(full);
     await second.engine.start(null, false);
-    await expect.poll(() => second.view.saving.state).toBe('failed');
+    await expect.poll(() => second.view.saving.state, { timeout: 5_000 }).toBe('failed');
     hasSpace = true;
     await expect.poll(() => second.view.saving.state, { timeout: 5_000 }).toBe('saved');
     expect(await store.read('current')).toContain('fake');
@@ -274,7 +283,7 @@ describe('saving', () => {
     expect(await store.read('current')).toBe('{"format": 2, "machines": ');
     await expect.poll(() => second.view.saving).toMatchObject({ state: 'off', reason: 'broken-world' });
     await second.engine.discardBroken();
-    await expect.poll(() => store.read('current')).toContain('fake');
+    await expect.poll(() => store.read('current'), { timeout: 5_000 }).toContain('fake');
     await second.engine.close();
   });
 
@@ -347,44 +356,6 @@ describe('work', () => {
     await second.engine.close();
   });
 
-  /** Opens a second tab while the first is working, then closes the first. */
-  async function survivor(lab: string | null, typed: string): Promise<Page> {
-    const store = async (name: string) => {
-      await page.type(`name ${name}\r`);
-      await expect.poll(() => nameOf(page), { timeout: 10_000 }).toBe(name);
-      await page.engine.persistence.flush('names');
-    };
-    await store('early');
-    let free = () => {};
-    const acquired = new Promise<void>((resolve) => {
-      free = resolve;
-    });
-    const second = new Page(page.store, { wasFree: Promise.resolve(false), acquired });
-    await second.begin(lab);
-    await expect.poll(() => second.view.saving.reason, { timeout: 10_000 }).toBe('other-tab');
-    await second.type(typed);
-    await store('late');
-    await page.engine.close();
-    free();
-    await expect.poll(() => second.view.saving.state, { timeout: 10_000 }).toBe('saved');
-    return second;
-  }
-
-  test('is not overwritten by an idle second tab', async () => {
-    const second = await survivor(null, '');
-    expect(nameOf(second)).toBe('late');
-    await second.engine.undo();
-    expect(nameOf(second)).toBe('early');
-    await second.engine.close();
-  });
-
-  test('in two tabs and two labs is kept for both', async () => {
-    const second = await survivor('again', 'name mine\r');
-    expect(nameOf(second)).toBe('mine');
-    expect((await page.store.read('lab/names'))?.world.machines.node1?.hostname).toBe('late');
-    await second.engine.close();
-  });
-
   test('is marked as done when its goals are met', async () => {
     await page.type('name right\r');
     await expect
@@ -392,19 +363,30 @@ describe('work', () => {
       .toEqual({ met: 1, of: 1, done: true, examPassed: false, best: { points: 1, of: 1, passed: true } });
   });
 
-  test('from another tab is taken over when that tab closes', async () => {
-    let free = () => {};
-    const acquired = new Promise<void>((resolve) => {
-      free = resolve;
-    });
-    const second = new Page(page.store, { wasFree: Promise.resolve(false), acquired });
-    await second.engine.start(null, false);
-    await expect.poll(() => second.view.saving.reason).toBe('other-tab');
-    await page.type('name theirs\r');
-    await expect.poll(() => page.view.saving.state, { timeout: 10_000 }).toBe('saved');
-    free();
-    await expect.poll(() => second.view.saving.state, { timeout: 10_000 }).toBe('saved');
-    expect(nameOf(second)).toBe('theirs');
+  test('goes to a second tab only when that asks, and when the first can save it', async () => {
+    const store = new TestStore();
+    const lock = sharedLock();
+    const first = new Page(store, lock());
+    await first.begin(null);
+    await first.type('name early\r');
+
+    const second = new Page(store, lock());
+    const starting = second.begin(null);
+    const takeOver = () => second.host.receive({ id: 1, request: 'tab.takeOver', params: null });
+    store.error = new DOMException('no space', 'QuotaExceededError');
+    await takeOver();
+    await first.type('name late\r');
+    await expect.poll(() => [nameOf(first), first.view.saving.reason]).toEqual(['late', 'disk-full']);
+    expect(second.view).toBe(EMPTY_VIEW);
+
+    store.error = null;
+    await first.engine.save();
+    await takeOver();
+    await starting;
+    await first.type('name ignored\r');
+    expect([nameOf(first), first.view.saving.reason, nameOf(second)]).toEqual(['late', 'other-tab', 'late']);
+
+    await expect.poll(() => second.view.undo?.count).toBe(2);
     await second.engine.close();
   });
 });

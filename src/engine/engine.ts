@@ -2,6 +2,7 @@ import { entryOf } from '../kernel/records';
 import { sittingOf } from '../lab/format/sitting-key';
 import type { ExamProgress } from '../lab/grading/exam';
 import { recordReached } from '../lab/grading/reached';
+import type { EditorText } from '../simulation/editor-texts';
 import { isLocked, isTerminalLocked, LockedError, requireUnlocked } from '../simulation/locks';
 import type { Language } from '../text/translated';
 import type { ToolSetName } from '../world/tool-set';
@@ -9,6 +10,7 @@ import type { World } from '../world/world';
 import { RunLoop } from './clock/run-loop';
 import type { WallClock } from './clock/wall-clock';
 import type { EngineContext } from './context';
+import { TaskRecorder } from './drills/task-recorder';
 import { Examiner } from './exam/examiner';
 import type { WorkerPool } from './exam/protocol';
 import { workStamp } from './exam/tested-work';
@@ -29,6 +31,7 @@ import { LabSession } from './labs/lab-session';
 import { replaceWorld, resetLab, switchLab } from './labs/lab-switching';
 import { LatchWatcher } from './labs/latch-watcher';
 import type { LabPreview } from './labs/preview';
+import { handOver } from './persistence/hand-over';
 import { Persistence } from './persistence/persistence';
 import { SavePoint } from './persistence/save-point';
 import type { WorldStore } from './persistence/world-store';
@@ -46,7 +49,8 @@ import type {
 import { InputFeed } from './replay/input-feed';
 import { isUntouched, type Origin } from './replay/input-log';
 import { SittingAccess } from './sittings/access';
-import { installFirstWorld, parseSaved } from './startup';
+import { installFirstWorld } from './startup';
+import { OutputGate } from './terminals/output-gate';
 import { Terminals } from './terminals/terminals';
 import type { TimelineBranch } from './timeline/branch';
 import { checkpointOnChange } from './timeline/command-steps';
@@ -106,10 +110,19 @@ export class Engine implements EngineContext {
   readonly highScores = new HighScores();
   readonly options: EngineOptions;
   explainer: ExplainerPort | undefined;
+  /** Set once another tab has asked for the work. It resolves to whether that tab gets it. */
+  handOver: Promise<boolean> | undefined;
   readonly #publisher: Publisher;
+  readonly #outputGate: OutputGate;
+  readonly #taskRecorder: TaskRecorder;
   readonly #examiner: Examiner | undefined;
   readonly #savePoint = new SavePoint({
-    capture: () => ({ world: this.world, closedWorld: this.simulation.closed(), moment: this.timeline.log.moment }),
+    capture: () => ({
+      world: this.world,
+      closedWorld: this.simulation.closed(),
+      moment: this.timeline.log.moment,
+      editors: this.#editorTexts,
+    }),
     isInTurn: () => this.loop.isInTurn,
     betweenTurns: (action) => this.loop.betweenTurns(action),
   });
@@ -122,11 +135,14 @@ export class Engine implements EngineContext {
   /** A replacement of the world that no request of the page waits for. */
   #expected: Promise<void> | undefined;
   #isStarted = false;
+  /** Whether a line was entered since this activity was opened. Until then, no prompt needs to wait for a write. */
+  #hasInput = false;
 
   constructor(options: EngineOptions) {
-    const { wallClock, emit, labs, store, factory } = options;
+    const { wallClock, emit, labs, store } = options;
     this.options = options;
     this.#publisher = new Publisher(wallClock, emit);
+    this.#taskRecorder = new TaskRecorder(this, store);
     this.#examiner = options.pool && new Examiner(this, options.pool);
     const trialHost: TrialHost = {
       wallClock,
@@ -135,7 +151,8 @@ export class Engine implements EngineContext {
     };
     this.projector = new Projector(() => this.wake(), trialHost);
     this.stage = new StageFeed(() => this.wake(), trialHost);
-    this.terminals = new Terminals(emit);
+    this.#outputGate = new OutputGate(emit, () => (this.#hasInput ? this.persistence.autosave.secure() : null));
+    this.terminals = new Terminals((notice) => this.#outputGate.send(notice));
     this.labSession = new LabSession(
       labs,
       wallClock,
@@ -153,8 +170,12 @@ export class Engine implements EngineContext {
       terminals: this.terminals,
       simulation: () => this.simulation,
       isFrozen: () =>
-        this.sittingAccess.isLocked || this.timeline.shown !== null || this.#latchWatcher?.isBehind === true,
+        this.handOver !== undefined ||
+        this.sittingAccess.isLocked ||
+        this.timeline.shown !== null ||
+        this.#latchWatcher?.isBehind === true,
       hasPendingView: () => this.#publisher.pending || this.labSession.isPlaying,
+      isOutputHeld: () => this.#outputGate.isHolding,
       beforeRun: () => this.#savePoint.mark(),
       afterSlice: () => this.#afterSlice(),
       onSecond: () => this.#latchWatcher?.observe(this.world),
@@ -165,13 +186,10 @@ export class Engine implements EngineContext {
     this.persistence = new Persistence({
       store,
       wallClock,
-      closedWorld: () => this.simulation.closed(),
-      moment: () => this.timeline.log.moment,
+      present: () => ({ world: this.world, branch: this.timeline.log.branch, editors: this.#editorTexts }),
       savePoint: this.#savePoint,
       onUndoRestored: (undo) => this.timeline.restoreCheckpoints(undo, this.world),
-      parse: (text) => parseSaved(factory, text).world,
-      adopt: ({ world, moment }) => this.install(world, moment ? { from: moment } : { world }),
-      changed: () => this.wake(),
+      changed: () => this.#savingChanged(),
     });
   }
 
@@ -182,6 +200,10 @@ export class Engine implements EngineContext {
 
   get world(): World {
     return this.simulation.runtime.world;
+  }
+
+  get #editorTexts(): readonly EditorText[] {
+    return this.simulation.editorTexts?.() ?? [];
   }
 
   /** The world on screen: a past moment, a frame of exam playback, or else the current world. */
@@ -208,17 +230,23 @@ export class Engine implements EngineContext {
 
   /** Runs the saved world, or a new one if there is none or `fresh` is set. */
   async start(lab: string | null, fresh: boolean, first?: FirstWorld, student?: string): Promise<StartAnswer> {
-    const { writeLock } = this.options;
-    const { answer, saved } = await installFirstWorld(this, this.options, { lab, fresh, first, student });
+    const { writeLock, emit } = this.options;
+    if (writeLock) {
+      await writeLock.acquire(() => emit({ kind: 'tab', state: 'waiting' }));
+      emit({ kind: 'tab', state: 'active' });
+    }
+
+    const answer = await installFirstWorld(this, this.options, { lab, fresh, first, student });
     this.#isStarted = true;
+    this.persistence.autosave.start();
     this.#publishNewWorld();
     this.loop.start();
-    if (writeLock) void this.persistence.acquire(writeLock, saved);
-    else this.persistence.autosave.start();
+    void this.#taskRecorder.resume();
+    writeLock?.serve(() => this.#answerOtherTab());
     return answer;
   }
 
-  /** Stops the loop. Only tests and the command line need this. */
+  /** Stops the loop for good. */
   close(): Promise<void> {
     this.projector.cancelTrials();
     this.stage.close();
@@ -252,12 +280,14 @@ export class Engine implements EngineContext {
     this.terminals.dropAll(why);
     const isNewActivity = !this.#simulation || activityOf(world) !== activityOf(this.world);
     if (isNewActivity) this.options.emit({ kind: 'activity', id: activityOf(world) });
+    if (isNewActivity) this.#hasInput = false;
     this.#simulation = factory.run(world, labHostOf(this));
     if (this.#simulation.processes) this.typedLines.watch(this.#simulation.processes);
     this.refusals.watch(this.#simulation.runtime);
     this.timeline.begin(this.#simulation, origin, branch);
     this.timeline.log.write({ kind: 'language', language: this.#language });
     if (left) keepSpentTries(this, left);
+    this.#savePoint.mark();
     const id = labs.labs.find((lab) => lab.id === world.lab?.id)?.id ?? null;
     if (id === null) this.labSession.close();
     this.#watchLatchedGoals(id);
@@ -341,6 +371,9 @@ export class Engine implements EngineContext {
       case 'explain.report':
         this.explainer?.receive(notice.id, notice.report);
         break;
+      case 'task.recorded':
+        this.#taskRecorder.acknowledge();
+        break;
       case 'network':
         this.loop.hold(notice.down);
         this.#savePoint.setStalled(notice.down);
@@ -349,14 +382,13 @@ export class Engine implements EngineContext {
         break;
       case 'visibility':
         this.#examiner?.setVisible(notice.visible);
-        if (!notice.visible) void this.persistence.flush(this.lab);
+        if (!notice.visible) void this.persistence.autosave.append();
     }
   }
 
   /** Writes unsaved work now, and returns whether everything is stored. It does not depend on the run loop. */
   async save(): Promise<boolean> {
-    if (!this.#simulation) return true;
-    await this.#savePoint.use(({ world }) => this.persistence.watch(world, this.lab));
+    if (!this.#isStarted) return true;
     await this.persistence.flush(this.lab);
     this.#publisher.skipThrottle();
     this.#publish();
@@ -476,8 +508,29 @@ export class Engine implements EngineContext {
     return this.examClock.isRunning || this.sittingAccess.isSealed;
   }
 
+  #savingChanged(): void {
+    const saving = this.persistence.view;
+    this.options.emit({ kind: 'saving', saving });
+    if (saving.reason !== null) this.#outputGate.release();
+    this.wake();
+  }
+
+  async #answerOtherTab(): Promise<boolean> {
+    this.handOver = handOver(this);
+    if (!(await this.handOver)) {
+      this.handOver = undefined;
+      return false;
+    }
+
+    this.options.emit({ kind: 'tab', state: 'handed-over' });
+    this.#publishNewWorld();
+    void this.close();
+    return true;
+  }
+
   #input(terminal: number, data: string): void {
     if (this.sittingAccess.isLocked) return;
+    this.#hasInput ||= /[\r\n]/.test(data);
     // Terminals belong to the present, so typing returns to it.
     if (this.timeline.shown || this.labSession.playback) this.show(null);
     // These keys may arrive before the clock is next watched.
@@ -549,7 +602,8 @@ export class Engine implements EngineContext {
     if (this.labSession.lab?.id === this.lab && !this.sittingAccess.isLocked) this.#watchGoals(this.labSession.lab.id);
     this.examClock.watch();
     this.#examiner?.watch();
-    this.persistence.watch(this.world, this.lab);
+    this.#taskRecorder.watch();
+    this.persistence.watch();
     if (!this.examClock.withheld && !sittingOf(this.lab))
       this.persistence.mark(this.labSession.view, this.timeline.log.branch, this.world.tools);
     this.#publish();
@@ -568,7 +622,7 @@ export class Engine implements EngineContext {
 
   #publishNewWorld(): void {
     // Or the view would call the world saved.
-    this.persistence.watch(this.world, this.lab);
+    this.persistence.watch();
     this.#publisher.skipThrottle();
     this.#publish();
   }

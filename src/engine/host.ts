@@ -11,7 +11,7 @@ import { type FromEngine, isUserAction, type RequestName, type Requests, type To
 
 type Answers = { [N in RequestName]: (params: Requests[N]['params']) => Promise<Requests[N]['answer']> };
 
-const ANSWERED_DURING_START: readonly RequestName[] = ['pulse', 'save', 'drill.ticket'];
+const ANSWERED_DURING_START: readonly RequestName[] = ['pulse', 'save', 'tab.takeOver', 'drill.ticket'];
 /** The page offers these before the lab has been read. */
 const NEED_THE_LAB: readonly RequestName[] = [
   'lab.text',
@@ -49,8 +49,12 @@ export class EngineHost {
   }
 
   async receive(message: ToEngine): Promise<void> {
+    const { handOver } = this.#engine;
+    // The store is now another tab's. This page has to reload before it can go on.
+    if (handOver && (await handOver) && !('request' in message && message.request === 'pulse')) return;
+
     if (isUserAction(message)) {
-      this.#engine.persistence.noteAction();
+      void this.#engine.act(() => this.#engine.persistence.noteAction());
       // The user expects to see the effect, which exam playback would hide.
       if (!keepsPlayback(message, this.#engine.labSession.playback)) this.#engine.labSession.endPlayback();
     }
@@ -159,6 +163,7 @@ function answersOf(engine: Engine, { factory, store }: Pick<EngineOptions, 'fact
     'lab.files': async ({ lab }) => engine.labSession.catalogue.files?.(lab) ?? {},
     'lab.handout': async ({ path }) => engine.labSession.lab?.handout?.(engine.world, path) ?? null,
     'lab.answer': ({ goal, text }) => answer(engine, goal, text),
+    'tab.takeOver': done(() => engine.options.writeLock?.takeOver()),
     pulse: async () => null,
     save: () => engine.save(),
     'lab.text': ({ language, lab, mode = 'guided' }) => {

@@ -15,6 +15,7 @@ import type { LabHost } from '../lab/lab-command';
 import type { RunningProcess } from '../shell/running';
 import type { ProcessTable } from '../shell/table';
 import type { Offer } from '../shell/tty';
+import type { EditorText } from '../simulation/editor-texts';
 import type { Language, Translated } from '../text/translated';
 import type { Account } from '../views/account/account-view';
 import type { Millis } from '../world/time';
@@ -69,6 +70,7 @@ export interface SimulationPort {
   openTerminal(machine: string, columns: number, rows: number, events: TerminalEvents): TerminalPort;
   /** The world as it would be if every terminal were closed now. */
   closed(): World;
+  editorTexts?(): readonly EditorText[];
   /**
    * Prepares an earlier world for use: closes its terminals and carries over the current shell histories. `patches`
    * describe the result relative to that world without its terminals, so that a replay can rebuild it.
@@ -89,8 +91,8 @@ export interface SimulationFactory {
   withEarlierDefaults(world: World): Promise<World>;
   /** Validates a world in full and runs a copy of it briefly. Rejects if it is damaged or crashes. */
   tryOut(world: World): Promise<void>;
-  /** Throws an error with a readable message if the text isn't a saved world. */
-  parse(saved: string): World;
+  /** Throws an error with a readable message if the text isn't a saved world. `update` changes it before it is checked. */
+  parse(saved: string, update?: (stored: Record<string, unknown>) => unknown): World;
 }
 
 export interface LabSummary {

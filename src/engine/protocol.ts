@@ -21,11 +21,12 @@ import type { Rehearsal } from '../world/rehearsal';
 import type { Millis } from '../world/time';
 import type { ToolSetName } from '../world/tool-set';
 import type { World } from '../world/world';
+import type { TaskResult } from './drills/task-result';
 import type { ExplainReport } from './explain/report';
 import type { ExamResult, Hint } from './ports';
 import type { RehearsalView } from './rehearsal';
 import type { Download, Transfer, Upload } from './terminals/transfer-types';
-import type { BranchName, PublicView, Speed, ViewDiff } from './view';
+import type { BranchName, PublicView, SavingView, Speed, ViewDiff } from './view';
 import type { Checked } from './worlds/own-site';
 
 /**
@@ -121,6 +122,8 @@ export interface Requests {
   pulse: { params: null; answer: null };
   /** Writes unsaved work now, even during a network outage. The answer is whether everything is stored. */
   save: { params: null; answer: boolean };
+  /** Asks the tab that has the work to hand it over, so that `start` can go on. */
+  'tab.takeOver': { params: null; answer: null };
   /** `lab` is the lab that the page shows, and `mode` the student's choice for it. */
   'lab.text': { params: { language: Language; lab?: string; mode?: LabMode }; answer: string };
   /** Ends the work in a lab that is graded at its end. */
@@ -296,6 +299,8 @@ export type PageNotice =
   /** Whether a download of the page or of any of its workers has failed and is being retried. */
   | { readonly kind: 'network'; readonly down: boolean }
   | { readonly kind: 'explain.report'; readonly id: number; readonly report: ExplainReport }
+  /** Answers each `task.result`, in their order. */
+  | { readonly kind: 'task.recorded' }
   | { readonly kind: 'visibility'; readonly visible: boolean };
 
 export type EngineNotice =
@@ -319,6 +324,10 @@ export type EngineNotice =
     }
   /** Input that arrived after the terminal's shell was gone. */
   | { readonly kind: 'terminal.unread'; readonly terminal: number; readonly data: string }
+  /** Sent ahead of the output that waited for the write. The view has it only later. */
+  | { readonly kind: 'saving'; readonly saving: SavingView }
+  /** Whether this tab has the work, waits for another tab's, or has given it to another. */
+  | { readonly kind: 'tab'; readonly state: 'active' | 'waiting' | 'handed-over' }
   /** The world is about to be replaced. */
   | { readonly kind: 'world.changing'; readonly takesLong?: true }
   /** Another lab, learner or cluster has begun. It is sent before the answer to the request that opened it. */
@@ -332,6 +341,7 @@ export type EngineNotice =
       readonly ports: readonly MessagePort[];
       readonly crashes?: MessagePort;
     }
+  | { readonly kind: 'task.result'; readonly result: TaskResult }
   | { readonly kind: 'setup.progress'; readonly done: number; readonly of: number }
   | { readonly kind: 'exam.progress'; readonly done: number; readonly of: number; readonly tried?: Translated }
   /** An internal error. `kept` says whether the world is still intact. */
@@ -358,6 +368,7 @@ const READ_ONLY_REQUESTS: readonly RequestName[] = [
   'tools.apply',
   'pulse',
   'save',
+  'tab.takeOver',
   'lab.hint',
   'lab.cancelHint',
   'lab.runbook',

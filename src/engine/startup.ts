@@ -1,7 +1,7 @@
-import type { World } from '../world/world';
 import type { EngineContext } from './context';
 import { seedOf, switchLab } from './labs/lab-switching';
 import type { LabPreview } from './labs/preview';
+import { readStoredWork, recoverWork, type SavedWork, type StoredWork } from './persistence/saved-work';
 import type { WorldStore } from './persistence/world-store';
 import type { LabCatalogue, SimulationFactory } from './ports';
 import type { StartAnswer, StartOrder } from './protocol';
@@ -15,26 +15,22 @@ interface Sources {
 
 const FRESH: StartAnswer = { outcome: 'fresh', reason: null };
 
-/**
- * Installs the first world: the saved one, or a new one if there is none or `fresh` is set. Also returns
- * the saved text, so that a later change by another tab can be detected.
- */
+/** Installs the first world: the saved one, or a new one if there is none or `fresh` is set. */
 export async function installFirstWorld(
   engine: EngineContext,
   { store, labs, factory, preview }: Sources,
   { lab, student, fresh, first = {} }: StartOrder,
-): Promise<{ answer: StartAnswer; saved: string | null }> {
+): Promise<StartAnswer> {
   const { autosave, checkpoints, progress } = engine.persistence;
-  let saved: string | null = null;
-  const storedLog = store.read('way').catch(() => null);
   // The first view needs them, or it would show completed labs as not started.
   const marksRead = progress.readMarks().catch(() => {});
-  try {
-    saved = await store.read('current');
-  } catch {
-    autosave.suspend('no-storage');
-  }
-  let { answer, world } = parseSaved(factory, saved);
+  const stored = await readStoredWork(store).catch(() => null);
+  if (!stored) autosave.suspend('no-storage');
+
+  let { answer, saved } = openSaved(factory, stored);
+  let world = saved?.world ?? null;
+  engine.persistence.continueJournal(stored?.journal.length ?? 0, saved?.updates);
+  if (saved?.isCutShort) engine.reportFailure(new Error('the last saved commands are damaged, and were left out'));
   // An unreadable world must not be overwritten until the user has exported or discarded it.
   if (answer.outcome === 'broken') autosave.suspend('broken-world');
   if (fresh && world) {
@@ -46,13 +42,7 @@ export async function installFirstWorld(
   const wanted = lab ?? (world ? world.lab?.id : firstLab);
   const known = labs.labs.find(({ id }) => id === wanted)?.id ?? null;
   if (world) {
-    engine.install(world, { world });
-    autosave.markStored(engine.world);
-    // The first prompt doesn't wait for the input log. It is attached when it arrives.
-    const { branch } = engine.timeline.log;
-    void storedLog.then((log) => {
-      if (log && log.length === saved?.length) branch.origin = { from: log.moment };
-    });
+    engine.install(world, saved?.moment ? { from: saved.moment } : { world });
     if (known !== null) await switchLab(engine, known, student);
   } else {
     const { world, start } = await engine.startWorlds.of(known, first.world, seedOf(student));
@@ -61,21 +51,21 @@ export async function installFirstWorld(
   if (known !== null && 'start' in engine.timeline.log.branch.origin)
     engine.labSession.preview = (await preview?.(known))?.view;
   await marksRead;
-  return { answer, saved };
+  return answer;
 }
 
-/** Parses a saved world. The world is null if nothing was saved or the text is unreadable. */
-export function parseSaved(
+/** `saved` is null if nothing was saved or the world is unreadable. */
+function openSaved(
   factory: SimulationFactory,
-  saved: string | null,
-): { answer: StartAnswer; world: World | null } {
-  if (saved === null) return { answer: FRESH, world: null };
+  stored: StoredWork | null,
+): { answer: StartAnswer; saved: SavedWork | null } {
   try {
-    return { answer: { outcome: 'resumed', reason: null }, world: factory.parse(saved) };
+    const saved = stored && recoverWork(stored, factory);
+    return { answer: saved ? { outcome: 'resumed', reason: null } : FRESH, saved };
   } catch (error) {
     return {
       answer: { outcome: 'broken', reason: error instanceof Error ? error.message : String(error) },
-      world: null,
+      saved: null,
     };
   }
 }

@@ -188,8 +188,8 @@ export const fakeFactory: SimulationFactory = {
   without: (world) => world,
   withEarlierDefaults: async (world) => world,
   tryOut: async () => {},
-  parse: (saved) => {
-    const world = JSON.parse(saved) as World;
+  parse: (saved, update = (stored) => stored) => {
+    const world = update(JSON.parse(saved)) as World;
     if (world.format !== 3) throw new Error(`its format is ${String(world.format)}, this program reads 3`);
     return world;
   },

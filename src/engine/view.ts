@@ -75,9 +75,11 @@ interface UndoView {
 export interface SavingView {
   readonly state: 'saved' | 'unsaved' | 'off' | 'failed';
   /** Why it is off or failed. */
-  readonly reason: 'other-tab' | 'no-storage' | 'broken-world' | 'too-large' | 'error' | null;
+  readonly reason: 'other-tab' | 'no-storage' | 'broken-world' | 'too-large' | 'disk-full' | 'error' | null;
   /** After a failure: the largest file, if it is large enough to matter. */
   readonly file?: LargeFile;
+  /** For each changed text in an open editor: how to recover it after a reload, or null if it would be lost. */
+  readonly editors?: readonly (string | null)[];
   /** How many user actions the stored world includes (see `isUserAction`). */
   readonly actions: number;
 }

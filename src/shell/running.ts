@@ -51,6 +51,7 @@ export interface Processes {
   readonly isHeadless: boolean;
   /** Whether a typed line that ends in a backslash waits for the next. Work from before 1.1.0 counts on its running at once. */
   readonly continuesLines: boolean;
+  readonly recoversEditors: boolean;
   readonly processes: ReadonlySet<RunningProcess>;
   readonly runtime: Runtime;
   readonly completers: Completers;
@@ -126,6 +127,8 @@ export class RunningProcess {
    * earlier world that the user is returning to.
    */
   onHangUp: ((world: World, isRewind: boolean) => void) | null = null;
+  /** Set by an editor: the files that it would leave if its terminal were closed now. */
+  recoveryFiles: (() => readonly RecoveryFile[]) | null = null;
   /** Called at the very end. */
   readonly atEnd: (() => void)[] = [];
   #group: ProcessGroup;
@@ -320,4 +323,13 @@ export class RunningProcess {
       if (record) record.state = state;
     });
   }
+}
+
+export interface RecoveryFile {
+  /** Null if the editor has found no place for it. */
+  readonly path: string | null;
+  readonly content: string;
+  readonly isModified: boolean;
+  /** The command that opens the text again. */
+  readonly command: string;
 }

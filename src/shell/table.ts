@@ -84,6 +84,8 @@ export class ProcessTable implements Processes {
   /** Set by the command line's scripts: see `Process.isHeadless`. */
   isHeadless = false;
   continuesLines = true;
+  /** False in a replay of work from before 1.2.0, whose keys expect neither recovery files nor a working `vi -r`. */
+  recoversEditors = true;
   declare onTyped: Processes['onTyped'];
   declare onSubcommand: Processes['onSubcommand'];
   #programs: ProgramTable;

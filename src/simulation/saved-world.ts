@@ -51,7 +51,7 @@ const DEVICE = { text: 'name type', number: 'major minor size', list: 'below lin
 const PACKAGE = { text: 'name version architecture repository' };
 
 /** Reads a saved world and checks its main parts; `validateWorld` checks the rest. Throws SavedWorldError. */
-export function parseWorld(text: string): World {
+export function parseWorld(text: string, update?: (stored: Record<string, unknown>) => unknown): World {
   let value: unknown;
   try {
     value = JSON.parse(text);
@@ -59,6 +59,7 @@ export function parseWorld(text: string): World {
     if (error instanceof SyntaxError) throw new SavedWorldError('unreadable', `it isn't JSON: ${error.message}`);
     throw error;
   }
+  if (update && isRecord(value)) value = update(value);
   if (!isRecord(value) || value.format === undefined) throw new SavedWorldError('unreadable', 'it holds no world');
   // Results, lectures and gradebooks name their kind, and number their formats separately.
   if (typeof value.quorate === 'string') throw new SavedWorldError('kind', `it is a ${value.quorate} file`);

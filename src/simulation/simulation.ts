@@ -8,6 +8,7 @@ import type { ProgramTable } from '../shell/process';
 import { ProcessTable } from '../shell/table';
 import type { Millis } from '../world/time';
 import type { World } from '../world/world';
+import { type EditorText, withRecoveryFiles } from './editor-texts';
 import { allCommands, familyLoader } from './families';
 import { missingEvaluator } from './invariants';
 import { makeKernel } from './kernel';
@@ -64,7 +65,11 @@ export class Simulation {
 
   /** The world as it would be if every terminal were closed now. */
   closed(): World {
-    return this.#hangUp(withoutSessions(this.world), false);
+    return withRecoveryFiles(this.#hangUp(withoutSessions(this.world), false), this.processes).world;
+  }
+
+  editorTexts(): readonly EditorText[] {
+    return withRecoveryFiles(this.world, this.processes).texts;
   }
 
   /**

@@ -44,17 +44,12 @@ const PATIENT = { timeout: 60_000 };
 const pause = (ms: number) => new Promise((resolve) => setTimeout(resolve, ms));
 const stage = (engine: Engine) => stageOf(engine, simulations);
 
-async function visit(
-  store: WorldStore = memoryStore(),
-  files = FILES,
-  writeLock?: ConstructorParameters<typeof Engine>[0]['writeLock'],
-): Promise<Engine> {
+async function visit(store: WorldStore = memoryStore(), files = FILES): Promise<Engine> {
   const labs = labCatalogue([], async () => ({}));
   const engine = new Engine({
     factory: simulations,
     labs,
     store,
-    writeLock,
     wallClock: realWallClock(),
     world: 'bare',
     seed: () => 1,
@@ -211,21 +206,6 @@ describe('a result', PATIENT, () => {
     const imported = await handIn(engine, stage(engine), 'x', true);
     for (const told of [imported, await check(imported.file)])
       expect(told).toMatchObject({ refused: { reason: 'start' } });
-  });
-
-  test('replays when another tab has taken the work over', async () => {
-    const store = memoryStore();
-    const first = await visit(store);
-    let grant = () => {};
-    const acquired = new Promise<void>((resolve) => {
-      grant = resolve;
-    });
-    const second = await visit(store, FILES, { wasFree: Promise.resolve(false), acquired });
-    await type(first, 'touch note');
-    await leave(first);
-    grant();
-    await expect.poll(() => second.persistence.autosave.mayWrite).toBe(true);
-    expect(await handIn(second, stage(second), 'x', true)).toMatchObject({ refused: null, score: { points: 2 } });
   });
 
   test('goes on at another computer', async () => {

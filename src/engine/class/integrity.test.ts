@@ -59,15 +59,12 @@ const find = () => Promise.reject(new Error('no other labs'));
 const engines: Engine[] = [];
 afterAll(() => Promise.all(engines.map((engine) => engine.close())));
 
-type WriteLock = ConstructorParameters<typeof Engine>[0]['writeLock'];
-
-async function visit(files: LabFiles, student?: string, store = memoryStore(), writeLock?: WriteLock) {
+async function visit(files: LabFiles, student?: string, store = memoryStore()) {
   let screen = '';
   const engine = new Engine({
     factory: simulations,
     labs: labCatalogue([], async () => ({})),
     store,
-    writeLock,
     wallClock: realWallClock(),
     world: 'bare',
     seed: () => 1,
@@ -120,27 +117,6 @@ describe('at a shared computer', () => {
     expect([await points(), engine.persistence.checkpoints.count]).toEqual([0, 0]);
     await launch('A');
     expect(await handIn()).toMatchObject({ refused: null, score: { points: 1 } });
-  });
-
-  test('closing the other learner’s tab doesn’t hand their work over', async () => {
-    const store = memoryStore();
-    const first = await visit(OPEN, 'A', store);
-    await first.type('echo x > note');
-    let grant = () => {};
-    const acquired = new Promise<void>((resolve) => {
-      grant = resolve;
-    });
-    await first.engine.save();
-    const second = await visit(OPEN, 'B', store, { wasFree: Promise.resolve(false), acquired });
-    await first.type('echo y > note');
-    await first.engine.save();
-    await first.engine.close();
-    grant();
-    await vi.waitFor(() => expect(second.engine.persistence.autosave.mayWrite).toBe(true), PATIENT);
-    await second.engine.undo();
-    expect(await second.points()).toBe(0);
-    await second.launch('A');
-    expect((await second.type('cat note')).split('\r\n').map((line) => line.slice(-1))).toContain('y');
   });
 });
 

@@ -43,6 +43,8 @@ export interface RunLoopOptions {
   readonly isFrozen: () => boolean;
   /** Whether a view update was throttled and still has to be sent. */
   readonly hasPendingView: () => boolean;
+  /** Whether output is waiting for a write, whose end housekeeping would delay. */
+  readonly isOutputHeld?: () => boolean;
   /** Called between two turns, just before the simulation runs. */
   readonly beforeRun: () => void;
   readonly afterSlice: () => void;
@@ -189,7 +191,7 @@ export class RunLoop {
         afterSlice();
         // Keystrokes that arrived during the slice come before housekeeping.
         await wallClock.yieldToEventLoop();
-        const busy = hasMore || this.#woken;
+        const busy = hasMore || this.#woken || this.#options.isOutputHeld?.() === true;
         if (!busy) onIdle();
         if (this.#isHousekeepingDue(busy)) housekeeping();
       } catch (error) {

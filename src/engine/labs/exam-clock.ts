@@ -45,7 +45,6 @@ export class ExamClock {
     const { lab } = world;
     if (lab?.deadline === undefined || (labSession.lab?.id === lab.id && !this.#isExam)) return undefined;
     const isUnderWay = persistence.progress.hasExamAt(lab.id, Date.now());
-    if (persistence.autosave.isOtherTabSaving && (isUnderWay || !lab.handedIn)) return 'other-tab';
     return isUnderWay && isCopy(timeline.log.branch) ? 'copy' : undefined;
   }
 
@@ -91,6 +90,7 @@ export class ExamClock {
     if (isRunning) {
       const endsAt = this.endsAt ?? Date.now() + (world.lab?.deadline ?? 0) - world.now;
       progress.setExamEnd(lab, this.#learner, endsAt);
+      if (isNew) void persistence.flush(lab);
       this.#dateWatch ??= new DateWatch((shift) => this.#shiftEnds(shift), siteDate);
       if (this.#isTimeUp() && !this.withheld) void finish(this.#engine);
       return;

@@ -48,9 +48,12 @@ export async function switchLab(engine: EngineContext, lab: string | null, stude
   const { world, start } = saved ? { world: saved.world } : await engine.startWorlds.of(lab, '', seedOf(student));
   const state: LabState = saved ?? { world, undo: [], exam: null };
   await persistence.restore(engine.lab);
-  await engine.act(() => persistence.switchLab(engine.lab, state));
-  engine.install(world, start ? { start } : state.moment ? { from: state.moment } : { world }, 'lab');
-  engine.timeline.restoreCheckpoints(state.undo, state.world);
+  // In one step, or a write in between would store this lab's world with the other's undo steps.
+  await engine.act(() => {
+    persistence.switchLab(engine.lab, state);
+    engine.install(world, start ? { start } : state.moment ? { from: state.moment } : { world }, 'lab');
+    engine.timeline.restoreCheckpoints(state.undo, state.world);
+  });
 }
 
 /** Installs a world and switches to its lab. That lab's previous world becomes an undo step called `label`. */
@@ -67,14 +70,17 @@ export async function replaceWorld(
     await engine.act(() => {
       engine.timeline.leave(engine.world);
       engine.checkpoint(label);
+      engine.install(world, origin, 'replaced', branch);
     });
   } else {
     const saved = await persistence.progress.find(lab);
     const undo = saved ? [...saved.undo, { label, world: saved.world, moment: saved.moment }] : [];
     await persistence.restore(engine.lab);
-    await engine.act(() => persistence.switchLab(engine.lab, { undo, exam: null, learner: saved?.learner }));
+    await engine.act(() => {
+      persistence.switchLab(engine.lab, { undo, exam: null, learner: saved?.learner });
+      engine.install(world, origin, 'replaced', branch);
+    });
   }
-  engine.install(world, origin, 'replaced', branch);
   engine.labSession.forgetVerdicts();
   endChallenge(engine);
 }

@@ -1,51 +1,71 @@
-import { entryOf } from '../../kernel/records';
-import type { Machine } from '../../world/machine';
+import type { EditorText } from '../../simulation/editor-texts';
 import type { World } from '../../world/world';
 import type { WallClock } from '../clock/wall-clock';
+import type { Branch } from '../replay/input-log';
 import type { SavingView } from '../view';
+import { hasSameUndo } from './journal-writer';
+import { sameContent } from './same-content';
+import type { Extras } from './saved-work';
 import { hasShrunk, type LargeFile, largestFile, WorldTooLargeError } from './world-size';
-import type { StoredData, WorldStore } from './world-store';
 
-/** The world is saved once it has been unchanged for this long. */
-const SAVE_DEBOUNCE_MS = 250;
-/** The longest that continuous changes can delay a save. */
-const UNSAVED_MS_MAX = 2_000;
+/** What the cluster does by itself is stored this often. A reload only makes it happen again. */
+const BACKGROUND_MS = 1_000;
+/** A checkpoint blocks the engine briefly, so it waits until the user has paused for this long. */
+const PAUSE_MS = 3_000;
 const RETRY_MS = 3_000;
+/** A write that takes longer is reported as failed, so that a store that hangs doesn't freeze the terminals. */
+const WRITE_MS_MAX = 10_000;
 
 type SuspendReason = 'other-tab' | 'no-storage' | 'broken-world';
 
+/** A strict checkpoint also survives a power cut. */
+export type WriteKind = 'append' | 'checkpoint' | 'strict';
+
+/** Everything whose change calls for a write. It is cheap to take and to compare. */
+export interface WorkStamp extends Extras {
+  readonly world: World;
+  readonly branch: Branch;
+  readonly editors: readonly EditorText[];
+  readonly actions: number;
+}
+
 interface FailedWrite {
-  readonly reason: 'too-large' | 'error';
+  readonly reason: 'too-large' | 'disk-full' | 'error';
   readonly at: number;
   readonly world: World;
   readonly file: LargeFile | null;
 }
 
 export interface AutosaveOptions {
-  readonly store: WorldStore;
   readonly wallClock: WallClock;
-  /** Serializes the current world into the values to store. */
-  readonly serialize: () => Promise<Partial<StoredData>>;
-  /** Called after the values were stored. */
-  readonly written: (values: Partial<StoredData>) => void;
+  readonly stamp: () => WorkStamp;
+  /** Stores the present work, and returns its stamp. */
+  readonly write: (kind: WriteKind) => Promise<WorkStamp>;
+  readonly wantsCheckpoint: () => boolean;
   /** Called when `view` changes. */
   readonly changed: () => void;
 }
 
-/** Saves the current world, debounced. Reports "saved" only after the write has completed. */
+const hasSameInput = (a: WorkStamp, b: WorkStamp) =>
+  a.actions === b.actions &&
+  a.branch === b.branch &&
+  a.exam === b.exam &&
+  a.learner === b.learner &&
+  hasSameUndo(a, b) &&
+  a.editors.length === b.editors.length &&
+  a.editors.every(({ content }, at) => content === b.editors[at]?.content);
+
+/** Decides when the work is written, one write at a time. Reports "saved" only after the write has completed. */
 export class Autosave {
   readonly #options: AutosaveOptions;
   readonly #suspensions = new Set<SuspendReason>();
-  #current: World | null = null;
-  #stored: World | null = null;
-  #firstChange: number | null = null;
-  #lastChange = 0;
+  #stored: WorkStamp | null = null;
   #failure: FailedWrite | null = null;
   #writing: Promise<void> | null = null;
-  /** User actions received so far, and how many of them the stored world includes. */
-  #actions = 0;
-  #storedActions = 0;
-  /** Set once the write lock is held, or known to be unnecessary. */
+  /** The write after the one under way. All who ask meanwhile share it. */
+  #queued: Promise<void> | null = null;
+  #writtenAt = 0;
+  #activeAt = 0;
   #started = false;
   #view: SavingView = { state: 'saved', reason: null, actions: 0 };
 
@@ -61,12 +81,10 @@ export class Autosave {
     return this.#started && this.#suspensions.size === 0;
   }
 
-  get isOtherTabSaving(): boolean {
-    return this.#suspensions.has('other-tab');
-  }
-
   start(): void {
     this.#started = true;
+    this.#writtenAt = this.#options.wallClock.now();
+    this.#updateView();
   }
 
   /** Stops saving until `unsuspend` is called with the same reason. */
@@ -79,112 +97,114 @@ export class Autosave {
     if (this.#suspensions.delete(reason)) this.#updateView();
   }
 
-  /** Records that the store already holds this world. */
-  markStored(world: World): void {
-    this.#stored = world;
+  /** Starts storing the present work. Null if there is nothing to wait for: it is stored already, or saving doesn't work. */
+  secure(): Promise<void> | null {
+    this.#activeAt = this.#options.wallClock.now();
+    return this.#failure || !this.mayWrite || this.#isStored() ? null : this.append();
   }
 
-  /** Resumes after another tab closed. The stored world is that tab's, so the current one counts as unsaved. */
-  takeOver(): void {
-    this.#stored = null;
-    this.unsuspend('other-tab');
-  }
-
-  /** Counts a user action that may have changed the world. */
-  noteAction(): void {
-    this.#actions++;
-  }
-
-  /** Sets the current world, and starts a write if one is due. */
-  watch(world: World): void {
+  /** Starts a write if one is due. */
+  watch(): void {
     const now = this.#options.wallClock.now();
-    if (this.#current === null || !sameContent(this.#current, world)) this.#lastChange = now;
-    this.#current = world;
-    if (this.#isStored()) this.#firstChange = null;
-    else this.#firstChange ??= now;
+    if (this.#writing && now - this.#writtenAt >= WRITE_MS_MAX) this.#failure ??= this.#failed('error');
     this.#updateView();
-    if (this.#firstChange === null || !this.mayWrite || this.#writing) return;
-    const isQuiet = now - this.#lastChange >= SAVE_DEBOUNCE_MS || now - this.#firstChange >= UNSAVED_MS_MAX;
-    if (isQuiet && this.#mayTry(world, now)) void this.write();
+    if (!this.mayWrite || this.#writing || !this.#mayTry(now)) return;
+
+    if (now - this.#activeAt >= PAUSE_MS && this.#options.wantsCheckpoint() && !this.#failure) {
+      this.#activeAt = now;
+      void this.#begin('checkpoint');
+      return;
+    }
+
+    // A visit's first write is a checkpoint, which must not delay the first prompt.
+    const isUrgent = this.#view.state !== 'saved' && (this.#stored !== null || this.#options.stamp().actions > 0);
+    if (isUrgent || now - this.#writtenAt >= BACKGROUND_MS) void this.append();
   }
 
-  #mayTry(world: World, now: number): boolean {
+  /** Writes any unsaved changes, in the quickest way. */
+  append(): Promise<void> {
+    if (!this.#writing) return this.#isStored() && !this.#failure ? Promise.resolve() : this.#begin('append');
+
+    this.#queued ??= this.#writing.then(() => {
+      this.#queued = null;
+      return this.append();
+    });
+    return this.#queued;
+  }
+
+  /** Writes the whole work, and waits until it is on the disk. */
+  async flush(): Promise<void> {
+    while (this.#writing) await this.#writing;
+    await this.#begin('strict');
+  }
+
+  /** Waits for the write under way. */
+  async settled(): Promise<void> {
+    await this.#writing;
+  }
+
+  #mayTry(now: number): boolean {
     const failure = this.#failure;
     if (failure === null) return true;
     if (now - failure.at < RETRY_MS) return false;
     // Serializing an oversized world takes seconds, so don't retry until files were removed.
-    return failure.reason !== 'too-large' || hasShrunk(failure.world, world);
+    return failure.reason !== 'too-large' || hasShrunk(failure.world, this.#options.stamp().world);
   }
 
-  /** Writes any unsaved changes now. */
-  async write(): Promise<void> {
+  async #begin(kind: WriteKind): Promise<void> {
+    if (!this.mayWrite) return;
+
+    this.#writtenAt = this.#options.wallClock.now();
+    this.#writing = this.#write(kind).finally(() => {
+      this.#writing = null;
+      this.#updateView();
+    });
     await this.#writing;
-    if (!this.mayWrite || this.#isStored()) return;
-    this.#writing = this.#put();
-    await this.#writing;
-    this.#writing = null;
-    this.#updateView();
   }
 
-  async #put(): Promise<void> {
-    const [world, actionCount] = [this.#current, this.#actions];
-    if (world === null) return;
+  async #write(kind: WriteKind): Promise<void> {
     try {
-      const values = await this.#options.serialize();
-      await this.#options.store.write(values);
-      this.#options.written(values);
-      this.#stored = world;
-      this.#storedActions = actionCount;
+      this.#stored = await this.#options.write(kind);
       this.#failure = null;
     } catch (error) {
-      // Browsers fail for many reasons (quota, a closed database). Treat all of them as temporary.
+      // Browsers fail for many reasons, such as a closed database. Treat all of them as temporary.
       if (!(error instanceof Error)) throw error;
-      const reason = error instanceof WorldTooLargeError ? 'too-large' : 'error';
-      this.#failure = { reason, at: this.#options.wallClock.now(), world, file: largestFile(world) };
+      // The journal still holds everything that this checkpoint would have replaced.
+      if (kind === 'checkpoint') return;
+
+      if (error instanceof WorldTooLargeError) this.#failure = this.#failed('too-large');
+      else this.#failure = this.#failed(error.name === 'QuotaExceededError' ? 'disk-full' : 'error');
     }
   }
 
-  /** A command that changed nothing still needs saving, because it is in the shell history. */
+  #failed(reason: FailedWrite['reason']): FailedWrite {
+    const { world } = this.#options.stamp();
+    return { reason, at: this.#options.wallClock.now(), world, file: largestFile(world) };
+  }
+
   #isStored(): boolean {
-    const [current, stored] = [this.#current, this.#stored];
-    return this.#actions === this.#storedActions && current !== null && stored !== null && sameContent(current, stored);
+    if (!this.#stored) return false;
+
+    const present = this.#options.stamp();
+    return hasSameInput(this.#stored, present) && sameContent(this.#stored.world, present.world);
   }
 
   #updateView(): void {
-    const [suspension] = this.#suspensions;
-    const state = suspension ? 'off' : this.#failure ? 'failed' : this.#isStored() ? 'saved' : 'unsaved';
-    const reason = suspension ?? this.#failure?.reason ?? null;
-    const file = this.#failure?.file ?? undefined;
-    const actions = this.#storedActions;
-    const previous = this.#view;
-    if (
-      state === previous.state &&
-      reason === previous.reason &&
-      actions === previous.actions &&
-      file === previous.file
-    )
-      return;
-    this.#view = { state, reason, actions, ...(file && { file }) };
+    if (!this.#started) return;
+
+    const present = this.#options.stamp();
+    const suspension = [...this.#suspensions].at(-1);
+    const isSaved = this.#stored !== null && hasSameInput(this.#stored, present);
+    const view: SavingView = {
+      state: suspension ? 'off' : this.#failure ? 'failed' : isSaved ? 'saved' : 'unsaved',
+      reason: suspension ?? this.#failure?.reason ?? null,
+      actions: this.#stored?.actions ?? 0,
+      ...(this.#failure?.file && { file: this.#failure.file }),
+      ...(present.editors.length > 0 && { editors: present.editors.map(({ recovery }) => recovery) }),
+    };
+    if (JSON.stringify(view) === JSON.stringify(this.#view)) return;
+
+    this.#view = view;
     this.#options.changed();
   }
-}
-
-/** Whether two worlds differ only in time and running processes. */
-function sameContent(a: World, b: World): boolean {
-  if (a === b) return true;
-  if (a.networks !== b.networks || a.faults !== b.faults || a.rack !== b.rack || a.lab !== b.lab) return false;
-  const names = Object.keys(a.machines);
-  return (
-    names.length === Object.keys(b.machines).length &&
-    names.every((name) => sameMachine(entryOf(a.machines, name), entryOf(b.machines, name)))
-  );
-}
-
-const TRANSIENT_FIELDS: readonly (keyof Machine)[] = ['processes', 'nextPid'];
-
-function sameMachine(a: Machine | undefined, b: Machine | undefined): boolean {
-  if (a === b || !a || !b) return a === b;
-  return (Object.keys({ ...a, ...b }) as (keyof Machine)[]).every(
-    (key) => TRANSIENT_FIELDS.includes(key) || a[key] === b[key],
-  );
 }

@@ -167,14 +167,6 @@ export class LabProgress {
     this.#writeMarks();
   }
 
-  /** Returns and clears the in-memory states, so that `find` sees what another tab has stored. */
-  takeAll(): Map<string | null, LabState> {
-    const all = new Map(this.#inMemory);
-    this.#inMemory.clear();
-    this.#unwritten.clear();
-    return all;
-  }
-
   /** A lab's saved state, or null if it has none. */
   async find(lab: string | null): Promise<LabState | null> {
     const cached = this.#inMemory.get(lab);

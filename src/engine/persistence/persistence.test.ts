@@ -2,13 +2,14 @@ import { beforeEach, describe, expect, test } from 'vitest';
 import type { World } from '../../world/world';
 import type { ExamResult } from '../ports';
 import type { Branch, Moment } from '../replay/input-log';
+import { fakeFactory } from '../testing';
 import type { Checkpoint } from '../timeline/checkpoints';
 import type { LabView } from '../view';
 import { Persistence } from './persistence';
 import { SavePoint } from './save-point';
+import { readStoredWork, recoverWork } from './saved-work';
 import { named, settled, TestClock, TestStore } from './teststore';
 import { PAST_CHARACTERS_MAX } from './world-size';
-import type { LabState } from './world-store';
 
 const PASSED: ExamResult = { passed: true, faults: [] };
 const FAILED: ExamResult = { passed: false, faults: [] };
@@ -18,30 +19,26 @@ const inLab = (id: string | null, hostname: string): World => ({
   lab: id === null ? undefined : ({ id } as World['lab']),
 });
 const step = (label: string): Checkpoint => ({ label, world: named(label) });
-const momentOf = (entries: number) => ({ entries }) as Moment;
+const branch: Branch = { origin: { start: { lab: 'a', world: 'fake', seed: 1 } }, entries: [] };
+const moment: Moment = { branch, entries: 0, time: 0 };
 const hostnameOf = (state?: { world: World } | null) => state?.world.machines.node1?.hostname;
 
 /** One tab's persistence, with the least of an engine around it. */
 class Tab {
   readonly clock = new TestClock();
-  readonly adopted: LabState[] = [];
   readonly restored: (readonly Checkpoint[])[] = [];
-  changes = 0;
   world = inLab('a', 'ours');
   readonly persistence = new Persistence({
     store,
     wallClock: this.clock,
-    closedWorld: () => this.world,
-    moment: () => momentOf(1),
+    present: () => ({ world: this.world, branch, editors: [] }),
     savePoint: new SavePoint({
-      capture: () => ({ world: this.world, closedWorld: this.world, moment: momentOf(1) }),
+      capture: () => ({ world: this.world, closedWorld: this.world, moment, editors: [] }),
       isInTurn: () => false,
       betweenTurns: async (action) => action(),
     }),
     onUndoRestored: (undo) => this.restored.push(undo),
-    parse: (text) => (text.startsWith('{') ? JSON.parse(text) : null),
-    adopt: (state) => this.adopted.push(state),
-    changed: () => this.changes++,
+    changed: () => {},
   });
 
   get lab(): string | null {
@@ -53,7 +50,7 @@ class Tab {
   }
 
   async start(): Promise<void> {
-    await this.persistence.acquire({ wasFree: Promise.resolve(true), acquired: Promise.resolve() }, null);
+    this.persistence.autosave.start();
     await this.persistence.restore(this.lab);
   }
 
@@ -70,7 +67,7 @@ class Tab {
 
   async at(time: number): Promise<void> {
     this.clock.time = time;
-    this.persistence.watch(this.world, this.lab);
+    this.persistence.watch();
     await settled();
   }
 }
@@ -83,7 +80,6 @@ beforeEach(() => {
 });
 
 const storedUndo = () => store.values.beside?.undo.map(({ label }) => label);
-const extrasWrites = () => store.writes.filter((values) => 'beside' in values).length;
 
 describe('the world', () => {
   test('is stored with its input log, and in one write with the lab that was left', async () => {
@@ -96,91 +92,80 @@ describe('the world', () => {
     await tab.at(0);
     await tab.persistence.flush('b');
     const { current = '', way, 'lab/a': left } = store.writes.find((values) => 'current' in values) ?? {};
-    expect([JSON.parse(current).lab.id, way]).toEqual(['b', { moment: momentOf(1), length: current.length }]);
+    expect([JSON.parse(current).lab.id, way]).toMatchObject(['b', { moment, length: current.length }]);
     expect([hostnameOf(left), left]).toMatchObject([
       'one',
-      { undo: [{ label: 'one' }], exam: PASSED, learner: 7, moment: momentOf(1) },
+      { undo: [{ label: 'one' }], exam: PASSED, learner: 7, moment },
     ]);
     expect(tab.persistence.progress.unwritten).toEqual({ marks: {} });
   });
 });
 
-describe('undo steps and the exam result', () => {
-  test('are stored two seconds after the last action, and "saved" waits for them', async () => {
+describe('the journal', () => {
+  const recovered = async () => recoverWork(await readStoredWork(store), fakeFactory);
+
+  beforeEach(async () => {
     await tab.start();
-    await tab.at(1000);
-    tab.type('one');
-    await tab.at(1000);
-    await tab.at(2999);
-    expect([tab.persistence.autosave.view.state, tab.persistence.view.state, storedUndo()]).toEqual([
-      'saved',
-      'unsaved',
-      undefined,
-    ]);
-    const release = store.hold();
-    await tab.at(3000);
-    expect([extrasWrites(), tab.persistence.view.state]).toEqual([1, 'unsaved']);
-    const { changes } = tab;
-    await release();
-    await tab.at(9000);
-    expect([storedUndo(), extrasWrites(), tab.persistence.view.state, tab.changes]).toEqual([
-      ['one'],
-      1,
-      'saved',
-      changes + 1,
-    ]);
+    for (const command of ['one', 'two', 'three']) {
+      tab.type(command);
+      await tab.at(0);
+    }
   });
 
-  test('are stored at once after an exam, or when the page is hidden', async () => {
+  test('is ignored once a release without one has saved', async () => {
+    const current = JSON.stringify(inLab('a', 'theirs'));
+    await store.write({ current, way: { moment, length: current.length } });
+    expect(hostnameOf(await recovered())).toBe('theirs');
+  });
+
+  test('counts up to a damaged record', async () => {
+    await store.write({ 'journal/1': '{"check' });
+    const saved = await recovered();
+    expect([hostnameOf(saved), saved?.isCutShort]).toEqual(['two', true]);
+  });
+
+  test('is replaced by a checkpoint once it is long and the user pauses', async () => {
+    for (let count = 0; count < 100; count++) {
+      tab.type(String(count));
+      await tab.at(0);
+    }
+    expect([hostnameOf(await recovered()), (await readStoredWork(store)).journal.length]).toEqual(['99', 102]);
+
+    await tab.at(3000);
+    expect([hostnameOf(await recovered()), (await readStoredWork(store)).journal]).toEqual(['99', []]);
+  });
+});
+
+describe('undo steps and the exam result', () => {
+  test('are appended to the journal, and come back from it', async () => {
     await tab.start();
     tab.type('one');
+    await tab.persistence.flush('a');
+    tab.type('two');
+    await tab.at(0);
     tab.persistence.setExam(PASSED);
     await tab.at(0);
-    expect(store.values.beside).toMatchObject({ lab: 'a', exam: PASSED });
-    tab.type('two');
-    await tab.persistence.flush('a');
-    expect(storedUndo()).toEqual(['one', 'two']);
+    expect(store.writes.slice(1).map(Object.keys)).toEqual([['journal/0'], ['journal/1']]);
+
+    const saved = recoverWork(await readStoredWork(store), fakeFactory);
+    const next = new Tab();
+    next.persistence.continueJournal(2, saved?.updates);
+    await next.start();
+    expect([hostnameOf(saved), next.undo, next.persistence.exam]).toEqual(['two', ['one', 'two'], PASSED]);
+
+    await next.persistence.flush('a');
+    expect((await readStoredWork(store)).journal).toEqual([]);
   });
 
-  test.each<[string, (persistence: Persistence) => void]>([
-    ['exam result', (persistence) => persistence.setExam(FAILED)],
-    ['learner', (persistence) => Object.assign(persistence, { learner: 7 })],
-  ])('are stored for a new %s alone', async (_what, change) => {
-    await tab.start();
-    await tab.persistence.flush('a');
-    change(tab.persistence);
-    await tab.persistence.flush('a');
-    expect(extrasWrites()).toBe(1);
-  });
-
-  test('are not overwritten before those of the last visit have been read, or during a suspension', async () => {
+  test('of the last visit are read before they are overwritten', async () => {
+    store.values.beside = { lab: 'a', undo: [step('old')], exam: null };
     tab.persistence.autosave.start();
     tab.type('one');
-    await tab.persistence.flush('a');
-    await tab.persistence.restore('a');
-    tab.persistence.autosave.suspend('broken-world');
-    await tab.persistence.flush('a');
-    expect([extrasWrites(), tab.persistence.view.state]).toEqual([0, 'off']);
-  });
-
-  test('are tried again five seconds after a failure, and do not keep the world from being "saved"', async () => {
-    await tab.start();
-    tab.type('one');
     await tab.at(0);
-    await tab.at(250);
-    store.error = new Error('quota');
-    await tab.at(2000);
-    store.error = null;
-    await tab.at(6999);
-    expect([storedUndo(), tab.persistence.view.state]).toEqual([undefined, 'saved']);
-    await tab.at(7000);
-    expect(storedUndo()).toEqual(['one']);
-    store.error = 'a bug';
-    tab.persistence.setExam(PASSED);
-    await expect(tab.persistence.flush('a')).rejects.toBe('a bug');
+    expect(storedUndo()).toEqual(['old', 'one']);
   });
 
-  test('of the last visit come back once, and need no write', async () => {
+  test('of the last visit come back once', async () => {
     const undo = [step('oldest'), step('older'), step('old')];
     store.values.beside = { lab: 'a', undo, exam: PASSED, learner: 7 };
     await tab.start();
@@ -191,7 +176,6 @@ describe('undo steps and the exam result', () => {
       PASSED,
       7,
     ]);
-    expect([tab.changes, tab.persistence.view.state]).toEqual([1, 'saved']);
   });
 
   test('are dropped, oldest first, when they hold too much old file content', async () => {
@@ -221,139 +205,6 @@ describe('undo steps and the exam result', () => {
       expect([tab.undo, tab.persistence.exam]).toEqual([[], null]);
     },
   );
-});
-
-describe('a second tab', () => {
-  const OPENED = JSON.stringify(inLab('a', 'opened'));
-  let closeFirstTab: () => Promise<void>;
-
-  beforeEach(async () => {
-    store.values.beside = { lab: 'a', undo: [step('older'), step('old')], exam: null };
-    const acquired = new Promise<void>((resolve) => {
-      closeFirstTab = () => {
-        resolve();
-        return acquiring;
-      };
-    });
-    const acquiring = tab.persistence.acquire({ wasFree: Promise.resolve(false), acquired }, OPENED);
-    await tab.persistence.restore('a');
-  });
-
-  /** The first tab saves its work in a lab, and closes. */
-  function firstTabLeaves(lab: string | null, learner?: number, logLengthError = 0): Promise<void> {
-    const current = JSON.stringify(inLab(lab, 'theirs'));
-    const way = { moment: momentOf(2), length: current.length + logLengthError };
-    Object.assign(store.values, { current, way, beside: { lab, undo: [step('their step')], exam: PASSED, learner } });
-    return closeFirstTab();
-  }
-
-  test('writes nothing until the first has closed', async () => {
-    tab.type('one');
-    tab.persistence.mark(
-      { id: 'a', goals: [], verdicts: [{ goal: 'g', verdict: 'met' }] } as unknown as LabView,
-      { origin: { start: {} }, entries: [] } as unknown as Branch,
-    );
-    await tab.at(0);
-    await tab.persistence.flush('a');
-    expect([store.writes, tab.persistence.view.reason]).toEqual([[], 'other-tab']);
-    await closeFirstTab();
-    await tab.persistence.flush('a');
-    expect(store.values.current).toContain('"one"');
-  });
-
-  test.each([
-    ['is the one that this tab opened', () => Object.assign(store.values, { current: OPENED })],
-    ['cannot be parsed', () => Object.assign(store.values, { current: 'damaged' })],
-    ['cannot be read', () => Object.assign(store, { isReadable: false })],
-  ])('keeps its own work if the stored world %s', async (_what, prepare) => {
-    prepare();
-    await closeFirstTab();
-    expect([tab.adopted, tab.undo, tab.persistence.autosave.mayWrite]).toEqual([[], ['older', 'old'], true]);
-  });
-
-  test('that has changed nothing goes on where the first one was', async () => {
-    tab.persistence.learner = 7;
-    await firstTabLeaves('a');
-    expect(tab.adopted.map((state) => [hostnameOf(state), state.moment])).toEqual([['theirs', momentOf(2)]]);
-    expect([tab.undo, tab.persistence.exam, tab.persistence.learner]).toEqual([['their step'], PASSED, 7]);
-  });
-
-  test('does so outside any lab too', async () => {
-    tab.world = inLab(null, 'ours');
-    await firstTabLeaves(null, 7);
-    expect([tab.adopted.map(hostnameOf), tab.persistence.learner]).toEqual([['theirs'], 7]);
-  });
-
-  test('takes no input log or undo steps that belong to another world', async () => {
-    const closing = firstTabLeaves('a', undefined, 1);
-    store.values.beside = { lab: 'b', undo: [step('of b')], exam: PASSED };
-    await closing;
-    expect(tab.adopted).toMatchObject([{ moment: undefined, undo: [], exam: null }]);
-  });
-
-  test('takes a world that an earlier release stored without either', async () => {
-    store.values.current = JSON.stringify(inLab('a', 'theirs'));
-    await store.remove('beside');
-    await closeFirstTab();
-    expect(tab.adopted.map(hostnameOf)).toEqual(['theirs']);
-  });
-
-  test('takes the world although the store fails to give its undo steps', async () => {
-    const read = store.read.bind(store);
-    store.read = (key) => (key === 'beside' ? Promise.reject(new Error('closed')) : read(key));
-    await firstTabLeaves('a');
-    expect([tab.adopted.map(hostnameOf), tab.undo]).toEqual([['theirs'], []]);
-  });
-
-  test("that has changed the same lab keeps its work, and the first one's becomes the oldest undo step", async () => {
-    tab.type('one');
-    await firstTabLeaves('a');
-    const [oldest] = tab.persistence.checkpoints.all;
-    expect([tab.adopted, tab.undo]).toEqual([[], ['other tab', 'older', 'old', 'one']]);
-    expect([hostnameOf(oldest), oldest?.moment]).toEqual(['theirs', momentOf(2)]);
-  });
-
-  test('does so after a visit to another lab too', async () => {
-    tab.type('one');
-    tab.open('b');
-    tab.open('a');
-    await firstTabLeaves('a');
-    expect([tab.adopted, tab.undo]).toEqual([[], ['other tab', 'in a']]);
-    expect(hostnameOf(await tab.persistence.progress.find('a'))).toBe('theirs');
-  });
-
-  test.each([
-    [true, 'one', ['other tab', 'older', 'old', 'one']],
-    [false, 'theirs', ['their step']],
-  ])('merges a lab that it has left in the same way (changed: %s)', async (hasChanged, hostname, undo) => {
-    if (hasChanged) tab.type('one');
-    tab.open('b');
-    await firstTabLeaves('a');
-    const state = await tab.persistence.progress.find('a');
-    expect([hostnameOf(state), state?.undo.map(({ label }) => label)]).toEqual([hostname, undo]);
-    expect([tab.adopted, tab.undo]).toEqual([[], ['in b']]);
-  });
-
-  test('keeps the work of a lab that only the first one had open', async () => {
-    tab.type('one');
-    await firstTabLeaves('b');
-    expect([tab.undo, hostnameOf(await tab.persistence.progress.find('b'))]).toEqual([
-      ['older', 'old', 'one'],
-      'theirs',
-    ]);
-  });
-
-  test.each([
-    [7, ['theirs'], undefined],
-    [8, [], 'theirs'],
-  ])("takes the same learner's work, and puts another's aside (learner %d)", async (learner, adopted, aside) => {
-    tab.persistence.learner = 7;
-    await firstTabLeaves('a', learner);
-    expect([tab.adopted.map(hostnameOf), hostnameOf(await tab.persistence.progress.find(`a#${learner}`))]).toEqual([
-      adopted,
-      aside,
-    ]);
-  });
 });
 
 describe("a lab's mark", () => {

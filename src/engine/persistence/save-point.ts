@@ -1,3 +1,4 @@
+import type { EditorText } from '../../simulation/editor-texts';
 import type { World } from '../../world/world';
 import type { Moment } from '../replay/input-log';
 
@@ -7,6 +8,7 @@ export interface Snapshot {
   /** The same world with its terminals closed, as a later visit will find it. */
   readonly closedWorld: World;
   readonly moment: Moment;
+  readonly editors: readonly EditorText[];
 }
 
 export interface SavePointOptions {
@@ -30,7 +32,12 @@ export class SavePoint {
     this.#options = options;
   }
 
-  /** Call whenever the simulation is about to run. */
+  /** The state at the last point between two turns. */
+  get latest(): Snapshot {
+    return (this.#options.isInTurn() && this.#beforeRun) || this.#options.capture();
+  }
+
+  /** Call whenever the simulation is about to run, or has been replaced. */
   mark(): void {
     this.#beforeRun = this.#options.capture();
   }
@@ -58,7 +65,7 @@ export class SavePoint {
 
   #serve(): void {
     if (this.#waiting.size === 0) return;
-    const snapshot = (this.#options.isInTurn() && this.#beforeRun) || this.#options.capture();
+    const snapshot = this.latest;
     for (const action of this.#waiting) action(snapshot);
     this.#waiting.clear();
   }

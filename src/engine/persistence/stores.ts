@@ -5,10 +5,7 @@ interface Database extends DBSchema {
   worlds: { key: string; value: StoredData[keyof StoredData] };
 }
 
-/**
- * A store in IndexedDB. Every method rejects if the browser denies storage. Opening a database is slow, so the read of
- * the current world starts immediately.
- */
+/** A store in IndexedDB. Every method rejects if the browser denies storage. */
 export function indexedDbStore(name = 'quorate'): WorldStore {
   let opened: Promise<IDBPDatabase<Database>> | null = null;
   const close = () => {
@@ -33,29 +30,28 @@ export function indexedDbStore(name = 'quorate'): WorldStore {
   };
   const read: WorldStore['read'] = (key) =>
     use(async (database) => ((await database.get('worlds', key)) as StoredData[typeof key] | undefined) ?? null);
-  let prefetched: Promise<string | null> | null = read('current');
-  // The first `read('current')` receives the rejection.
-  prefetched.catch(() => {});
+  // Opening is slow, so it starts now. The first read tries again, and reports a failure.
+  use(async () => {}).catch(() => {});
+
   return {
-    read(key) {
-      const present = key === 'current' ? prefetched : null;
-      if (present) prefetched = null;
-      return (present as ReturnType<typeof read<typeof key>> | null) ?? read(key);
-    },
-    write: (values) =>
+    read,
+    write: (values, durability) =>
       use(async (database) => {
-        const transaction = database.transaction('worlds', 'readwrite');
-        const puts = Object.entries(values).map(async ([key, value]) => {
-          if (value === undefined) return;
-          try {
-            return transaction.store.put(value, key);
-          } catch (error) {
-            // `put` can throw synchronously. Without the abort, the values before it would be committed.
-            transaction.abort();
-            throw error;
+        const transaction = database.transaction('worlds', 'readwrite', { durability: durability ?? 'relaxed' });
+        const requests: Promise<unknown>[] = [transaction.done];
+        try {
+          for (const [key, value] of Object.entries(values)) {
+            if (value === null) requests.push(transaction.store.delete(key));
+            else if (value !== undefined) requests.push(transaction.store.put(value, key));
           }
-        });
-        await Promise.all([...puts, transaction.done]);
+          // A prompt waits for this write, and committing now spares it a round trip.
+          transaction.commit();
+        } catch (error) {
+          // `put` can throw synchronously. Without the abort, the values before it would be committed.
+          transaction.abort();
+          requests.push(Promise.reject(error));
+        }
+        await Promise.all(requests).catch((error: unknown) => Promise.reject(transaction.error ?? error));
       }),
     remove: (key) => use((database) => database.delete('worlds', key)),
   };

@@ -2,6 +2,7 @@ import type { World } from '../../world/world';
 import type { WallClock } from '../clock/wall-clock';
 import { fakeWorld } from '../testing';
 import type { StoredData, WorldStore } from './world-store';
+import type { WriteLock } from './write-lock';
 
 /** Lets every promise that can settle do so. */
 export const settled = () => new Promise<void>((resolve) => setImmediate(resolve));
@@ -24,6 +25,7 @@ export class TestStore implements WorldStore {
   readonly values: Partial<StoredData> = {};
   /** Every write that was begun. */
   readonly writes: Partial<StoredData>[] = [];
+  lastStrict: Partial<StoredData> | undefined;
   /** What writes are rejected with. */
   error: unknown = null;
   isReadable = true;
@@ -34,11 +36,12 @@ export class TestStore implements WorldStore {
     return (this.values[key] as StoredData[K] | undefined) ?? null;
   }
 
-  async write(values: Partial<StoredData>): Promise<void> {
+  async write(values: Partial<StoredData>, durability?: 'strict'): Promise<void> {
     this.writes.push(values);
     await this.#gate;
     if (this.error) throw this.error;
     Object.assign(this.values, values);
+    if (durability) this.lastStrict = values;
   }
 
   async remove(key: keyof StoredData): Promise<void> {
@@ -56,4 +59,26 @@ export class TestStore implements WorldStore {
       return settled();
     };
   }
+}
+
+/** One lock for the tabs of a test. Each call gives a tab's end of it. */
+export function sharedLock(): () => WriteLock {
+  let askHolder: (() => Promise<boolean>) | undefined;
+
+  return () => {
+    let grant = () => {};
+    return {
+      async acquire(onBusy) {
+        if (!askHolder) return;
+        onBusy();
+        await new Promise<void>((resolve) => {
+          grant = resolve;
+        });
+      },
+      takeOver: () => void askHolder?.().then((isReleased) => isReleased && grant()),
+      serve(handOver) {
+        askHolder = handOver;
+      },
+    };
+  };
 }

@@ -1,5 +1,6 @@
 import type { LabFiles } from '../../lab/format/files';
 import type { World } from '../../world/world';
+import type { TaskResult } from '../drills/task-result';
 import type { ExamResult, LabSummary } from '../ports';
 import type { Moment } from '../replay/input-log';
 import type { Checkpoint } from '../timeline/checkpoints';
@@ -22,6 +23,8 @@ export interface StoredLog {
   readonly moment: Moment;
   /** Length of the serialized world. A mismatch means that an older release overwrote the world but not the log. */
   readonly length: number;
+  /** The id by which the journal's records refer to this world. Written since 1.2.0. */
+  readonly checkpoint?: string;
 }
 
 /** The best result that a learner has had in a lab, or in one attempt at an imported lab. It outlasts starting the lab over. */
@@ -36,13 +39,17 @@ export interface KeptResult {
 
 /** Everything stored between visits. The keys are part of the storage format and must not be renamed. */
 export interface StoredData {
-  /** The current world, serialized. Every release reads and writes this key. */
+  /** The current world at its last checkpoint, serialized. Every release reads and writes this key. */
   current: string;
   way: StoredLog | null;
   /** Undo steps and exam result of the current world. */
   beside: Omit<LabState, 'world'> & { readonly lab: string | null };
+  /** What has changed since the checkpoint: each a `JournalRecord` as JSON, numbered from 0. */
+  [record: `journal/${number}`]: string | null;
   marks: Marks;
   results: readonly KeptResult[];
+  /** Those that the page has yet to add to the learner's skills. */
+  taskResults: readonly TaskResult[];
   /** The list of imported labs. Each lab's files are under `files/ID`. */
   shelf: readonly LabSummary[];
   [files: `files/${string}`]: LabFiles;
@@ -50,11 +57,13 @@ export interface StoredData {
   [lab: `lab/${string}`]: LabState;
 }
 
+export const journalKey = (record: number): `journal/${number}` => `journal/${record}`;
+
 /** A key-value store. Every method rejects if storage is unavailable. */
 export interface WorldStore {
   /** Null when nothing was saved. */
   read<K extends keyof StoredData>(key: K): Promise<StoredData[K] | null>;
-  /** Writes all values atomically. */
-  write(values: Partial<StoredData>): Promise<void>;
+  /** Writes all values atomically; null removes a key. A write survives a crash of the browser, and a strict one a power cut. */
+  write(values: Partial<StoredData>, durability?: 'strict'): Promise<void>;
   remove(key: keyof StoredData): Promise<void>;
 }

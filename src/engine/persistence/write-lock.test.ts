@@ -1,17 +1,43 @@
-import { afterEach, describe, expect, test, vi } from 'vitest';
+import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
 import { settled } from './teststore';
 import { requestWriteLock } from './write-lock';
 
+beforeEach(() => {
+  const channels: Channel[] = [];
+  class Channel {
+    onmessage: (() => void) | null = null;
+
+    constructor() {
+      channels.push(this);
+    }
+
+    postMessage(): void {
+      for (const channel of channels) if (channel !== this) channel.onmessage?.();
+    }
+  }
+  vi.stubGlobal('BroadcastChannel', Channel);
+  vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout', 'performance'] });
+});
+
 afterEach(() => {
   vi.unstubAllGlobals();
+  vi.useRealTimers();
 });
 
 /** Requests the lock, and keeps what has become of the request. */
 function openTab() {
-  const tab: { wasFree?: boolean; holds: boolean } = { holds: false };
-  const { wasFree, acquired } = requestWriteLock();
-  void wasFree.then((free) => Object.assign(tab, { wasFree: free }));
-  void acquired.then(() => Object.assign(tab, { holds: true }));
+  const lock = requestWriteLock();
+  const tab = { state: 'starting', canSave: true, takeOver: lock.takeOver };
+
+  void lock
+    .acquire(() => Object.assign(tab, { state: 'waiting' }))
+    .then(() => {
+      tab.state = 'active';
+      lock.serve(async () => {
+        if (tab.canSave) tab.state = 'handed-over';
+        return tab.canSave;
+      });
+    });
   return tab;
 }
 
@@ -22,10 +48,8 @@ class Locks {
   readonly names = new Set<string>();
   readonly #queue: (() => void)[] = [];
 
-  async request(name: string, ...rest: [Callback] | [LockOptions, Callback]): Promise<unknown> {
-    const [options, callback] = rest.length === 1 ? [{}, rest[0]] : rest;
+  async request(name: string, callback: Callback): Promise<unknown> {
     this.names.add(name);
-    if (this.#queue.length > 0 && options.ifAvailable) return callback(null);
     await new Promise<void>((grant) => this.#queue.push(grant) === 1 && grant());
     await callback({});
     return this.closeHolder();
@@ -38,28 +62,52 @@ class Locks {
 }
 
 describe('with Web Locks', () => {
-  test('one tab at a time holds the lock, until it closes', async () => {
+  async function openTabs() {
     const locks = new Locks();
     vi.stubGlobal('navigator', { locks });
-    const tabs = [openTab(), openTab(), openTab()];
-    await settled();
-    expect(tabs).toEqual([
-      { wasFree: true, holds: true },
-      { wasFree: false, holds: false },
-      { wasFree: false, holds: false },
-    ]);
-    locks.closeHolder();
-    await settled();
-    expect(tabs.map(({ holds }) => holds)).toEqual([true, true, false]);
+    const tabs = [openTab(), openTab(), openTab()] as const;
+    const statesAfter = async (ms: number) => {
+      await vi.advanceTimersByTimeAsync(ms);
+      return tabs.map(({ state }) => state);
+    };
+
+    expect(await statesAfter(1000)).toEqual(['active', 'waiting', 'waiting']);
+    return { locks, tabs, statesAfter };
+  }
+
+  test('the lock goes to the tab that asks, once its holder has saved', async () => {
+    const { locks, tabs, statesAfter } = await openTabs();
+    tabs[0].canSave = false;
+    tabs[2].takeOver();
+    expect(await statesAfter(5000)).toEqual(['active', 'waiting', 'waiting']);
+
+    tabs[0].canSave = true;
+    expect(await statesAfter(5000)).toEqual(['handed-over', 'waiting', 'active']);
     // Tabs of earlier releases ask for this name.
     expect([...locks.names]).toEqual(['quorate.world']);
+  });
+
+  test('a page goes on unasked if the one before its reload was only slow to end', async () => {
+    const { locks, statesAfter } = await openTabs();
+    locks.closeHolder();
+    expect((await statesAfter(1))[1]).toBe('active');
+  });
+
+  test('a tab that has been waiting takes a free lock only when asked to', async () => {
+    const { locks, tabs, statesAfter } = await openTabs();
+    await statesAfter(5000);
+    locks.closeHolder();
+    expect((await statesAfter(1)).slice(1)).toEqual(['waiting', 'waiting']);
+
+    tabs[1].takeOver();
+    expect((await statesAfter(1)).slice(1)).toEqual(['active', 'waiting']);
   });
 
   test('a tab whose site data is blocked needs none', async () => {
     vi.stubGlobal('navigator', { locks: { request: () => Promise.reject(new DOMException('denied')) } });
     const tab = openTab();
     await settled();
-    expect(tab).toEqual({ wasFree: true, holds: true });
+    expect(tab.state).toBe('active');
   });
 });
 
@@ -72,11 +120,10 @@ describe('on plain HTTP', () => {
   }
 
   function browser() {
-    const [opens, timers]: [Open[], (() => void)[]] = [[], []];
+    const opens: Open[] = [];
     vi.stubGlobal('navigator', {});
-    vi.stubGlobal('setTimeout', (action: () => void) => timers.push(action));
     vi.stubGlobal('indexedDB', { open: (_name: string, version: number) => opens[opens.push({ version }) - 1] });
-    return { opens, timers, tab: openTab() };
+    return { opens, tab: openTab() };
   }
 
   test('the lock is a database, upgraded to the time in microseconds', async () => {
@@ -85,26 +132,26 @@ describe('on plain HTTP', () => {
     expect(opens[0]?.version).toBeGreaterThanOrEqual(before * 1000);
     opens[0]?.onsuccess?.();
     await settled();
-    expect(tab).toEqual({ wasFree: true, holds: true });
+    expect(tab.state).toBe('active');
   });
 
   test('an upgrade that does not come through waits for another tab', async () => {
-    const { opens, timers, tab } = browser();
-    timers[0]?.();
+    const { opens, tab } = browser();
+    vi.advanceTimersByTime(600);
     await settled();
-    expect(tab).toEqual({ wasFree: false, holds: false });
+    expect(tab.state).toBe('waiting');
     opens[0]?.onsuccess?.();
     await settled();
-    expect(tab.holds).toBe(true);
+    expect(tab.state).toBe('active');
   });
 
   test('a higher version is tried after a tab whose clock was ahead, and any other error needs no lock', async () => {
     const { opens, tab } = browser();
     Object.assign(opens[0]!, { error: { name: 'VersionError' } }).onerror?.();
     await settled();
-    expect([tab.holds, opens[1]!.version > opens[0]!.version]).toEqual([false, true]);
+    expect([tab.state, opens[1]!.version > opens[0]!.version]).toEqual(['starting', true]);
     opens[1]?.onerror?.();
     await settled();
-    expect(tab).toEqual({ wasFree: true, holds: true });
+    expect(tab.state).toBe('active');
   });
 });

@@ -1,65 +1,97 @@
-/** A cross-tab lock, so that only one tab writes to the store. It is held until the tab closes. */
+/** A cross-tab lock, so that only one tab's engine runs on the store. */
 export interface WriteLock {
-  /** Whether no other tab held the lock when it was requested. */
-  readonly wasFree: Promise<boolean>;
-  /** Resolves when this tab holds the lock. */
-  readonly acquired: Promise<void>;
+  /** Resolves when this tab holds the lock. Calls `onBusy` if another tab has it. */
+  acquire(onBusy: () => void): Promise<void>;
+  /** Asks the tab that holds the lock for it. */
+  takeOver(): void;
+  /** Answers other tabs that ask. The lock is released if `handOver` resolves to true. */
+  serve(handOver: () => Promise<boolean>): void;
 }
 
+type Release = () => void;
+
+/** Tabs of earlier releases use this name too. */
 const LOCK_NAME = 'quorate.world';
+const BUSY_AFTER_MS = 600;
+/** The page before a reload may keep the lock for this long, if a command has hung it. */
+const RELOAD_MS_MAX = 4_000;
+/** The request is repeated, since the other tab may still be starting. */
+const ASK_EVERY_MS = 1_000;
 
 export function requestWriteLock(): WriteLock {
-  const locks = navigator.locks as LockManager | undefined;
-  return locks ? withWebLocks(locks) : withIndexedDb();
-}
-
-function withWebLocks(locks: LockManager): WriteLock {
-  const holdForever = () => new Promise<never>(() => {});
-  let grant = () => {};
-  const acquired = new Promise<void>((resolve) => {
-    grant = resolve;
+  const channel = new BroadcastChannel(LOCK_NAME);
+  const requestedAt = performance.now();
+  const first = lock();
+  let release: Release | undefined;
+  let isWanted = false;
+  let want = () => {};
+  const wanted = new Promise<void>((resolve) => {
+    want = resolve;
   });
-  const wasFree = new Promise<boolean>((resolve) => {
-    const request = locks.request(LOCK_NAME, { ifAvailable: true }, (lock) => {
-      resolve(lock !== null);
-      if (lock) {
-        grant();
-        return holdForever();
+
+  function ask(): void {
+    if (release) return;
+    channel.postMessage('take-over');
+    setTimeout(ask, ASK_EVERY_MS);
+  }
+
+  return {
+    async acquire(onBusy) {
+      let wasBusy = false;
+      const timer = setTimeout(() => {
+        wasBusy = true;
+        onBusy();
+      }, BUSY_AFTER_MS);
+      let granted = await first;
+      clearTimeout(timer);
+
+      if (wasBusy && !isWanted && performance.now() - requestedAt > RELOAD_MS_MAX) {
+        // The other tab may only be reloading, and a forgotten tab must not take its place.
+        granted();
+        await wanted;
+        granted = await lock();
       }
-      return locks.request(LOCK_NAME, () => {
-        grant();
-        return holdForever();
-      });
-    });
-    // If site data is blocked, nothing can be stored and no lock is needed.
-    request.catch(() => {
-      resolve(true);
-      grant();
-    });
-  });
-  return { wasFree, acquired };
+      release = granted;
+    },
+    takeOver() {
+      if (!isWanted) ask();
+      isWanted = true;
+      want();
+    },
+    serve(handOver) {
+      const answer = async () => {
+        channel.onmessage = null;
+        if (await handOver()) release?.();
+        else channel.onmessage = answer;
+      };
+      channel.onmessage = answer;
+    },
+  };
 }
 
-/** An open that takes longer than this is assumed to be blocked by another tab. */
-const BLOCKED_AFTER_MS = 600;
+function lock(): Promise<Release> {
+  const locks = navigator.locks as LockManager | undefined;
+
+  return new Promise((grant) => {
+    if (!locks) return lockDatabase(Date.now() * 1000 + Math.floor(Math.random() * 1000), grant);
+    // If site data is blocked, nothing can be stored and no lock is needed.
+    locks.request(LOCK_NAME, () => new Promise<void>((release) => grant(release))).catch(() => grant(() => {}));
+  });
+}
 
 /**
  * Fallback for plain HTTP, which has no Web Locks. An IndexedDB upgrade waits until every other connection has closed,
  * and upgrades are served in order. Using the time as the version makes every open an upgrade.
  */
-function withIndexedDb(): WriteLock {
-  let grant = () => {};
-  const acquired = new Promise<void>((resolve) => {
-    grant = resolve;
-  });
-  const open = (version: number) => {
+function lockDatabase(version: number, grant: (release: Release) => void): void {
+  try {
     const request = indexedDB.open(LOCK_NAME, version);
-    // The open connection is the lock, so it is never closed.
-    request.onsuccess = grant;
+    request.onsuccess = () => grant(() => request.result.close());
     // VersionError: an earlier tab's clock was ahead. Any other error: site data is blocked, so no lock is needed.
-    request.onerror = () => (request.error?.name === 'VersionError' ? open(version * 2) : grant());
-  };
-  open(Date.now() * 1000 + Math.floor(Math.random() * 1000));
-  const late = new Promise<false>((resolve) => setTimeout(() => resolve(false), BLOCKED_AFTER_MS));
-  return { wasFree: Promise.race([acquired.then(() => true), late]), acquired };
+    request.onerror = () =>
+      request.error?.name === 'VersionError' ? lockDatabase(version * 2, grant) : grant(() => {});
+  } catch (error) {
+    if (!(error instanceof DOMException)) throw error;
+    grant(() => {});
+  }
 }

@@ -1,6 +1,6 @@
 import type { SimulationPort, TerminalPort, TerminalState } from '../ports';
-import type { EngineNotice } from '../protocol';
 import { OutputBuffer } from './output';
+import type { TerminalNotice } from './output-gate';
 
 interface OpenTerminal {
   /** `number` is its number in the input log. */
@@ -14,9 +14,9 @@ const INTERRUPT = '\x03';
 /** The page's open terminals, by the ids that the page assigned. */
 export class Terminals {
   readonly #open = new Map<number, OpenTerminal>();
-  readonly #emit: (notice: EngineNotice) => void;
+  readonly #emit: (notice: TerminalNotice) => void;
 
-  constructor(emit: (notice: EngineNotice) => void) {
+  constructor(emit: (notice: TerminalNotice) => void) {
     this.#emit = emit;
   }
 

@@ -1,4 +1,5 @@
 import { lazy, Suspense, useEffect, useState } from 'react';
+import { useTab } from '../shared/state/saving';
 import { useSession } from '../shared/state/session';
 import { Trouble } from './bar/Trouble';
 import { DropTarget } from './drop/DropTarget';
@@ -9,12 +10,14 @@ import { useTabTitle } from './tab-title';
 import { Workspace } from './Workspace';
 
 const SitePage = lazy(() => import('./site/SitePage'));
+const OtherTab = lazy(() => import('./other-tab/OtherTab'));
 const Palette = lazy(() => import('./palette/Palette'));
 const ShortcutList = lazy(() => import('./palette/ShortcutList'));
 
 export function App() {
   const isExamLocked = useSession(({ view }) => view.isExamLocked);
   const page = usePage().page ?? (isExamLocked ? 'sitting' : null);
+  const tab = useTab();
   const [dialog, setDialog] = useState<'palette' | 'keys' | null>(null);
   const [handlers] = useState<ShortcutHandlers>({
     openPalette: () => setDialog('palette'),
@@ -22,7 +25,7 @@ export function App() {
   });
   const close = () => setDialog(null);
 
-  useEffect(() => installShortcuts(handlers), [handlers]);
+  useEffect(() => (tab === 'active' ? installShortcuts(handlers) : undefined), [handlers, tab]);
   useTabTitle();
 
   return (
@@ -38,8 +41,9 @@ export function App() {
         {dialog === 'palette' && <Palette close={close} openKeys={handlers.openKeys} />}
         {dialog === 'keys' && <ShortcutList close={close} />}
       </Suspense>
+      <Suspense>{tab !== 'active' && <OtherTab />}</Suspense>
       <ImportedLabs />
-      <DropTarget />
+      {tab === 'active' && <DropTarget />}
       <Trouble />
     </>
   );

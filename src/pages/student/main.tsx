@@ -10,16 +10,11 @@ import { engine } from '../shared/state/engine';
 import { enterFirstWorld } from '../shared/state/entry';
 import { afterFirstScreen } from '../shared/state/first-screen';
 import { followModesOfOtherTabs } from '../shared/state/lab-modes';
-import { connectSession, isSaved, sessionActions, useSession } from '../shared/state/session';
+import { followSaving, wouldLoseWork } from '../shared/state/saving';
+import { connectSession, sessionActions, useSession } from '../shared/state/session';
 import { applySettings } from '../shared/state/settings';
 import { keepStrayKeys } from '../shared/terminals/kept-keys';
-import {
-  focusVisibleTerminal,
-  isEditing,
-  screenText,
-  syncTerminals,
-  waitForLatinFonts,
-} from '../shared/terminals/pool';
+import { focusVisibleTerminal, screenText, syncTerminals, waitForLatinFonts } from '../shared/terminals/pool';
 import { App } from './App';
 import { followFirstAddress, watchAddress } from './address';
 import { askForPersistence } from './backup/persistence';
@@ -38,14 +33,18 @@ window.quorate = { screen: screenText };
 
 applySettings();
 connectSession();
+followSaving();
 followModesOfOtherTabs();
 askForPersistence();
 keepOfflineCopy();
 
-// Ctrl+W is also a shell key, and what was typed a moment ago may not be saved yet. An editor's text never is.
+engine().listen((notice) => {
+  if (notice.kind === 'task.result')
+    import('./tasks/record-results').then(({ recordResult }) => recordResult(notice.result), showError);
+});
+
 window.addEventListener('beforeunload', (event) => {
-  const session = useSession.getState();
-  if (isEditing() || (session.actions > 0 && !isSaved(session))) event.preventDefault();
+  if (wouldLoseWork()) event.preventDefault();
 });
 
 beforeReload(

@@ -12,7 +12,6 @@ import { labCatalogue } from '../../../src/engine/labs/catalogue';
 import { finish } from '../../../src/engine/labs/finish';
 import { ImportedLabs } from '../../../src/engine/persistence/imported-labs';
 import { memoryStore } from '../../../src/engine/persistence/stores';
-import type { WriteLock } from '../../../src/engine/persistence/write-lock';
 import { stageOf } from '../../../src/engine/replay/stage';
 import { simulations } from '../../../src/engine/simulations';
 import { readFileIfThere } from '../../../src/machine/files';
@@ -45,9 +44,9 @@ const engines: Engine[] = [];
 afterEach(() => vi.restoreAllMocks());
 afterEach(() => Promise.all(engines.splice(0).map((engine) => engine.close())));
 
-async function open(files: ReturnType<typeof labWith>, store = memoryStore(), writeLock?: WriteLock) {
+async function open(files: ReturnType<typeof labWith>, store = memoryStore()) {
   const options = { factory: simulations, labs: labCatalogue([], async () => ({})), store, world: 'bare' };
-  const engine = new Engine({ ...options, writeLock, wallClock: realWallClock(), seed: () => 1, emit: () => {} });
+  const engine = new Engine({ ...options, wallClock: realWallClock(), seed: () => 1, emit: () => {} });
   engines.push(engine);
   await engine.start(null, false);
   expect((await new ImportedLabs(engine, store).add({ files })).problems).toEqual([]);
@@ -134,25 +133,6 @@ test('neither undo nor a fork takes the finish of an exam back, and a reset begi
   vi.spyOn(Date, 'now').mockReturnValue(later);
   await engine.reset();
   await expect.poll(() => engine.examClock.endsAt, PATIENT).toBeGreaterThan(later + 590_000);
-}, 120_000);
-
-test('a second tab finishes an exam only once it saves, and its result still replays', async () => {
-  const files = labWith('freeWaits: true');
-  let closeFirstTab = () => {};
-  const acquired = new Promise<void>((resolve) => {
-    closeFirstTab = resolve;
-  });
-  const { engine, type } = await open(files, memoryStore(), { wasFree: Promise.resolve(false), acquired });
-  await finish(engine);
-  expect(await type('lab finish')).toContain('open in another tab');
-  expect(engine.world.lab?.handedIn).toBeUndefined();
-
-  closeFirstTab();
-  await type('hostnamectl set-hostname web1');
-  expect(await type('lab finish')).toContain('Score: 3 / 5');
-  const stage = stageOf(engine, simulations);
-  const { file } = await handIn(engine, stage, 'A', true);
-  expect((await checkResult(readAs(resultSchema, file), files, stage)).score.points).toBe(3);
 }, 120_000);
 
 test("a copy of an exam is practice, and shows no grades while this browser's attempt runs", async () => {

@@ -1,4 +1,4 @@
-import { afterEach, describe, expect, onTestFinished, test, vi } from 'vitest';
+import { afterEach, expect, onTestFinished, test, vi } from 'vitest';
 import { linkedLab } from '../../../src/drills/linked-lab';
 import { realWallClock } from '../../../src/engine/clock/wall-clock';
 import { Engine } from '../../../src/engine/engine';
@@ -7,7 +7,6 @@ import { finish } from '../../../src/engine/labs/finish';
 import { changeLearner } from '../../../src/engine/labs/learners';
 import { ImportedLabs } from '../../../src/engine/persistence/imported-labs';
 import { memoryStore } from '../../../src/engine/persistence/stores';
-import type { WriteLock } from '../../../src/engine/persistence/write-lock';
 import { captureLab } from '../../../src/engine/portfolio/capture';
 import { simulations } from '../../../src/engine/simulations';
 import type { LabFiles } from '../../../src/lab/format/files';
@@ -37,9 +36,9 @@ const PATIENT = { timeout: 60_000 };
 
 afterEach(() => vi.restoreAllMocks());
 
-async function openTab(store = memoryStore(), writeLock?: WriteLock) {
+async function openTab(store = memoryStore()) {
   const options = { factory: simulations, labs: labCatalogue([], async () => ({})), store, world: 'bare' };
-  const engine = new Engine({ ...options, writeLock, wallClock: realWallClock(), seed: () => 1, emit: () => {} });
+  const engine = new Engine({ ...options, wallClock: realWallClock(), seed: () => 1, emit: () => {} });
   onTestFinished(() => engine.close());
   await engine.start(null, false);
 
@@ -81,23 +80,6 @@ type Tab = Awaited<ReturnType<typeof openTab>>;
 async function reload(tab: Tab): Promise<Tab> {
   await tab.close();
   return openTab(tab.store);
-}
-
-async function openSecondTab(first: Tab) {
-  await first.engine.save();
-  let release = () => {};
-  const acquired = new Promise<void>((resolve) => {
-    release = resolve;
-  });
-  const tab = await openTab(first.store, { wasFree: Promise.resolve(false), acquired });
-  await tab.clock();
-
-  const takeOver = async () => {
-    await first.close();
-    release();
-    await vi.waitUntil(() => tab.engine.persistence.autosave.mayWrite, PATIENT);
-  };
-  return { ...tab, takeOver };
 }
 
 test.each([
@@ -187,7 +169,8 @@ test('a reload before the finished exam is stored neither reopens it nor counts 
 
   // The marks are small, and reach the store before the world does.
   const { write } = first.store;
-  first.store.write = (values) => ('current' in values ? Promise.reject(new Error('closed')) : write(values));
+  first.store.write = (values) =>
+    Object.keys(values).join() !== 'marks' ? Promise.reject(new Error('closed')) : write(values);
   await first.finish();
   await first.close();
   first.store.write = write;
@@ -201,51 +184,4 @@ test('a reload before the finished exam is stored neither reopens it nor counts 
   const end = await tab.clock();
   expect(end).toBeGreaterThan(Date.now());
   expect(await (await reload(tab)).clock()).toBe(end);
-});
-
-describe('a second tab that takes over', () => {
-  test('stores whose exam it has, although the first had gone to another lab', async () => {
-    const first = await openTab();
-    await first.open(EXAM, 'Kim');
-    const end = await first.clock();
-    const second = await openSecondTab(first);
-    await first.open(LESSON);
-    await second.takeOver();
-
-    expect(await (await reload(second)).clock()).toBe(end);
-  });
-
-  test('keeps the clock of a learner who was named in the first', async () => {
-    const first = await openTab();
-    await first.open(EXAM);
-    const end = await first.clock();
-    const second = await openSecondTab(first);
-    await first.capture('Kim');
-    await first.solve();
-    await second.solve();
-    await second.takeOver();
-
-    expect(await second.clock()).toBe(end);
-    expect(second.sittings()).toEqual({ [KIM]: 1 });
-  });
-
-  test('counts no further sitting while it reads the exam that the first has finished', async () => {
-    const first = await openTab();
-    await first.open(EXAM, 'Kim');
-    await first.clock();
-    const second = await openSecondTab(first);
-    await first.finish();
-    await first.open(LESSON);
-
-    // A browser's store is slow enough for the run loop to come round during a read.
-    const { read } = first.store;
-    first.store.read = (key) => {
-      second.engine.examClock.watch();
-      return read(key);
-    };
-    await second.takeOver();
-
-    expect(second.engine.world.lab?.handedIn).toBeDefined();
-    expect(second.sittings()).toEqual({ [KIM]: 1 });
-  });
 });

@@ -3,10 +3,11 @@ import type { Speed } from '../../../engine/view';
 import { SITTING_NOT_COPIED } from '../../../lab/format/sitting-key';
 import { getMessages } from '../../messages';
 import { InaccessibleFileError } from '../files/read-file';
-import { abandonEditing, isEditing, terminalOf } from '../terminals/pool';
+import { terminalOf } from '../terminals/pool';
 import { engine } from './engine';
 import { prepareWorld, undoStep } from './entry';
 import { requestPrediction } from './predictions';
+import { editorTexts } from './saving';
 import { sessionActions, useSession } from './session';
 import { chosenTools } from './tool-choice';
 
@@ -41,10 +42,15 @@ export async function applyChosenTools(): Promise<void> {
   if (tools) await (await import('../tools/choice')).applyTools(tools);
 }
 
-/** Asks first if an editor is open, whose text would go with the machines. */
+/** The texts that the user has agreed to leave. One action may ask several times. */
+let abandonedTexts: ReturnType<typeof editorTexts>;
+
+/** Asks first if an editor has changed text, since it closes with its machine. */
 export function mayLeaveMachines(): boolean {
-  if (isEditing() && !confirm(getMessages().terminal.leaveEditor)) return false;
-  abandonEditing();
+  const texts = editorTexts();
+  if (texts && texts !== abandonedTexts && !confirm(getMessages().terminal.leaveEditor)) return false;
+
+  abandonedTexts = texts;
   return true;
 }
 

@@ -14,7 +14,7 @@ export function chooseMode(lab: string, mode: string | null): void {
   if (mode === 'guided' || mode === 'challenge') useLabModes.setState({ [lab]: mode });
 }
 
-/** Only the first tab saves the attempt, so it has to learn when another tab shows the guided text. */
+/** A tab that waits for the work must know the modes that were chosen meanwhile. */
 export function followModesOfOtherTabs(): void {
   addEventListener('storage', ({ key }) => {
     if (key === STORAGE_KEY) void useLabModes.persist.rehydrate();

@@ -44,8 +44,6 @@ export class MachineTerminal {
   #webgl: { dispose(): void } | null = null;
   /** Whether the user has typed here since the current lab was opened. */
   hasUserInput = false;
-  /** Keys have gone to the full-screen program that is running. It may be an editor, also behind ssh, sudo or tmux. */
-  isEditing = false;
   /** Set by the panel: asks the user to confirm a multi-line paste. */
   confirmPaste: (text: string) => void = (text) => this.xterm.paste(text);
   readonly control = new StickyControl();
@@ -74,9 +72,6 @@ export class MachineTerminal {
     });
     this.xterm.loadAddon(this.#fit);
     this.xterm.onData((data) => this.#handleInput(data));
-    this.xterm.buffer.onBufferChange(() => {
-      this.isEditing = false;
-    });
     this.xterm.attachCustomKeyEventHandler((event) => this.#filterKey(event));
     this.element.addEventListener('paste', (event) => this.#handlePaste(event), { capture: true });
     this.element.addEventListener('focusin', () => this.#handleFocus());
@@ -216,7 +211,6 @@ export class MachineTerminal {
 
   #send(data: string): void {
     this.hasUserInput = true;
-    this.isEditing = this.xterm.buffer.active.type === 'alternate';
     this.#awaitingOutput = data === '\r';
     if (this.#pendingText !== null && this.#shell.isRunning) this.#keysAfterText += data;
     else this.#shell.send(data);

@@ -84,13 +84,6 @@ function prepareScreens({ labId, machines }: PublicView, left: PublicView): void
   isOtherLearner = false;
 }
 
-/** Whether any terminal may hold text that hasn't been written to a file. */
-export const isEditing = (): boolean => [...terminals.values()].some((terminal) => terminal.isEditing);
-
-export function abandonEditing(): void {
-  for (const terminal of terminals.values()) terminal.isEditing = false;
-}
-
 /** Focuses the first terminal on screen. */
 export function focusVisibleTerminal(): void {
   const panels = [...document.querySelectorAll<HTMLElement>('.terminal-panel')];

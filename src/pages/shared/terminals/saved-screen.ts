@@ -3,7 +3,7 @@ import type { Terminal } from '@xterm/xterm';
 import { getMessages } from '../../messages';
 import { onActivityEnd } from '../state/activity';
 import { afterFirstScreen } from '../state/first-screen';
-import { isSaved, useSession } from '../state/session';
+import { editorTexts, hasUnsavedInput } from '../state/saving';
 import { screens } from './screens';
 import { awaitWidths } from './unicode-widths';
 
@@ -20,10 +20,13 @@ onActivityEnd(() => {
 /** A grey line that explains why a new session starts. */
 export const noteLine = (text: string): string => `\x1b[0m\r\n\x1b[90m${text}\x1b[0m\r\n`;
 
-/** A screen is saved as the page closes, and can be ahead of the saved machines. */
-function unsavedNote(): string {
-  const session = useSession.getState();
-  return session.actions > 0 && !isSaved(session) ? noteLine(getMessages().terminal.unsaved) : '';
+/** What the next visit should know: that saving had failed, or where an editor's text is. */
+function closingNote(): string {
+  const t = getMessages().terminal;
+  if (hasUnsavedInput()) return noteLine(t.unsaved);
+
+  const commands = editorTexts()?.flatMap((command) => command?.replace(/\p{Cc}/gu, '?') ?? []) ?? [];
+  return commands.map((command) => noteLine(t.recover(command))).join('');
 }
 
 /** Keeps one screen of a terminal for each lab, also across reloads. */
@@ -49,7 +52,7 @@ export class SavedScreen {
     const { SerializeAddon } = await import('@xterm/addon-serialize');
     this.#serializer = new SerializeAddon();
     this.#xterm.loadAddon(this.#serializer);
-    addEventListener('pagehide', () => this.#save(this.#lab, unsavedNote()));
+    addEventListener('pagehide', () => this.#save(this.#lab, closingNote()));
   }
 
   /** Shows the screen of `lab`, followed by `note`. With a note, another activity's screen begins empty. */

@@ -1,8 +1,8 @@
 import { type ReactNode, useEffect, useId, useRef } from 'react';
 import { useMessages } from '../../messages';
 
-/** A native modal dialog. It traps focus while open and restores it on close. */
-export function Dialog(props: { title: string; close: () => void; children: ReactNode; className?: string }) {
+/** A native modal dialog. It traps focus while open and restores it on close. Without `close`, the user can't dismiss it. */
+export function Dialog(props: { title: string; close?: () => void; children: ReactNode; className?: string }) {
   const t = useMessages();
   const dialog = useRef<HTMLDialogElement>(null);
   const title = useId();
@@ -25,20 +25,24 @@ export function Dialog(props: { title: string; close: () => void; children: Reac
       aria-labelledby={title}
       onCancel={(event) => {
         event.preventDefault();
-        props.close();
+        props.close?.();
       }}
+      // A second Escape closes a dialog even if that is prevented.
+      onClose={() => !props.close && dialog.current?.showModal()}
       onClick={(event) => {
-        if (event.target === dialog.current) props.close();
+        if (event.target === dialog.current) props.close?.();
       }}
     >
       <div className="dialog-body">
         <div className="dialog-header">
           <h2 id={title}>{props.title}</h2>
-          <button type="button" className="icon-button" aria-label={t.app.close} onClick={props.close}>
-            <svg viewBox="0 0 16 16" aria-hidden="true">
-              <path d="M4 4l8 8M12 4l-8 8" />
-            </svg>
-          </button>
+          {props.close && (
+            <button type="button" className="icon-button" aria-label={t.app.close} onClick={props.close}>
+              <svg viewBox="0 0 16 16" aria-hidden="true">
+                <path d="M4 4l8 8M12 4l-8 8" />
+              </svg>
+            </button>
+          )}
         </div>
         {props.children}
       </div>

@@ -29,10 +29,11 @@ export function StatusLine() {
   const { saving } = view;
   const [pcs, pacemaker] = versionsOf(view.tools);
   const allSaved = useSession(isSaved);
+  const editing = saving.editors && (saving.editors.includes(null) ? t.status.editorUnsaved : t.status.editorKept);
   const saved = allSaved
     ? view.playback?.isDebugging
       ? t.status.copy
-      : t.status.saved
+      : (editing ?? t.status.saved)
     : saving.reason !== null
       ? t.status.savingOff[saving.reason]
       : t.status.unsaved;

@@ -13,7 +13,6 @@ import { OwnChanges } from '../finale/OwnChanges';
 import { labText } from '../lab/scrolling';
 import { taskMessages } from './messages';
 import { openNewTask } from './open-task';
-import { recordResults } from './record-results';
 import '../drills/drills.css';
 import './tasks.css';
 
@@ -30,16 +29,12 @@ export default function Review({ lab }: { lab: LabView }) {
   const isGraded =
     lab.isOver && lab.verdicts.length > 0 && lab.verdicts.every(({ verdict }) => verdict !== 'unsettled');
 
-  // The key is fetched early, so that a result is recorded as soon as its score shows.
   // biome-ignore lint/correctness/useExhaustiveDependencies: an exam's key is withheld until it is over
   useEffect(() => {
     askDrill('taskKey').then(setKey, showError);
   }, [lab.isOver]);
-  // biome-ignore lint/correctness/useExhaustiveDependencies: the verdicts of finished work don't change
   useEffect(() => {
-    if (!key || !isGraded) return;
-    if (!lab.isPractice) recordResults(lab, key);
-    labText()?.scrollTo(0, 0);
+    if (key && isGraded) labText()?.scrollTo(0, 0);
   }, [key, isGraded]);
 
   if (!key || !isGraded) return null;

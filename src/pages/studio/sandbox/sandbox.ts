@@ -7,6 +7,7 @@ import { realWallClock } from '../../../engine/clock/wall-clock';
 import { Engine, type EngineOptions } from '../../../engine/engine';
 import { EngineHost } from '../../../engine/host';
 import { portOf } from '../../../engine/labs/lab-registry';
+import { readStoredWork, recoverWork } from '../../../engine/persistence/saved-work';
 import { indexedDbStore, memoryStore } from '../../../engine/persistence/stores';
 import { packWorld } from '../../../engine/persistence/world-file';
 import type { LabPort, LabSummary } from '../../../engine/ports';
@@ -175,9 +176,9 @@ export class Sandbox {
 
   /** Packs a world for use as a lab's start: the sandbox's, or the one saved by the student page (opened read-only). */
   async pack(source: 'student' | 'sandbox'): Promise<{ bytes: Uint8Array; machines: string[] } | null> {
-    const saved = source === 'student' ? await indexedDbStore().read('current') : undefined;
+    const saved = source === 'student' ? recoverWork(await readStoredWork(indexedDbStore()), simulations) : undefined;
     if (saved === null) return null;
-    const { lab: _lab, ...world } = saved === undefined ? this.#engine.simulation.closed() : simulations.parse(saved);
+    const { lab: _lab, ...world } = saved === undefined ? this.#engine.simulation.closed() : saved.world;
     const guests = Object.values(world.machines).flatMap(({ name, kind }) => (kind === 'guest' ? name : []));
     return { bytes: packWorld(world), machines: guests.length > 0 ? guests : Object.keys(world.machines) };
   }

@@ -7,7 +7,7 @@ import {
   type StatusAnswer,
 } from '../../../../classroom/live/protocol';
 import { showError } from '../../../shared/state/actions';
-import { browserStorage } from '../../../shared/state/browser-storage';
+import { useTab } from '../../../shared/state/saving';
 import { useSession } from '../../../shared/state/session';
 import { askPortfolio } from '../../portfolio/work';
 import { joinSyllabus } from '../../syllabus/state';
@@ -20,18 +20,12 @@ import { recordOf, sendRecord, showRecordState } from './record';
 import { currentStatus } from './status';
 
 const RETRY_MS = 3_000;
-const TAB_KEY = 'quorate.class-tab';
 
-const tab = String(Math.random());
 let reported = { text: '', at: 0 };
 let latest: (StatusAnswer & { readonly member: string }) | null = null;
 
 /** Each step has its own loop, so that a large upload doesn't delay a raised hand. */
 export function startReporting(): void {
-  const claim = () => browserStorage.write(TAB_KEY, tab);
-  claim();
-  addEventListener('focus', claim);
-  addEventListener('pagehide', () => isReportingTab() && browserStorage.write(TAB_KEY, ''));
   void repeat('status', sendStatus);
   void repeat('capture', captureWork);
   void repeat('send', sendRecord, SEND_MS);
@@ -43,8 +37,8 @@ export function startReporting(): void {
   });
 }
 
-/** Of several tabs, the one that was used last speaks for the student. */
-const isReportingTab = () => (browserStorage.read(TAB_KEY) || tab) === tab;
+/** Of several tabs, the one that has the work speaks for the student. */
+const isReportingTab = () => useTab.getState() === 'active';
 
 async function repeat(
   kind: keyof ReturnType<typeof useLive.getState>['problems'],

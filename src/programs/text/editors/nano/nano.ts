@@ -1,8 +1,10 @@
 import { entryOf } from '../../../../kernel/records';
-import { FileError, normalizePath } from '../../../../machine/files';
+import { exists, FileError, normalizePath } from '../../../../machine/files';
+import { quoteIfNeeded } from '../../../../shell/bash/quote';
 import { boundProcess } from '../../../../shell/bound';
 import { openInput } from '../../../../shell/openpath';
 import type { Input, Process } from '../../../../shell/process';
+import type { RecoveryFile } from '../../../../shell/running';
 import { isTerminalTty, type TerminalTty } from '../../../../shell/terminaltty';
 import { harmless, optionList } from '../../../kit/options';
 import { program } from '../../../kit/program';
@@ -144,6 +146,24 @@ class Nano {
     }
   }
 
+  #encoded(): { lines: readonly string[]; content: string } {
+    const all = this.#document.isEmpty ? [] : this.#document.lines;
+    const lines = all.at(-1) === '' && all.length > 1 ? all.slice(0, -1) : all;
+    return { lines, content: encode(lines, { ...this.#format, encoding: 'utf-8', endOfLine: true }) ?? '' };
+  }
+
+  /** On a hang-up, a changed text goes to NAME.save, or NAME.save.1 and so on if that exists. */
+  recoveryFiles(): RecoveryFile[] {
+    if (!this.#document.isModified) return [];
+
+    const { machine, cwd } = this.process;
+    const first = normalizePath(`${this.name || 'nano'}.save`, cwd);
+    let path = first;
+    for (let number = 1; exists(machine, path); number++) path = `${first}.${number}`;
+
+    return [{ path, content: this.#encoded().content, isModified: true, command: `nano ${quoteIfNeeded(path)}` }];
+  }
+
   /** Asks for the name and writes. False: it wasn't written. */
   async #write(): Promise<boolean> {
     const name = await this.#ask('File Name to Write', this.name);
@@ -155,9 +175,7 @@ class Nano {
     if (name !== this.name && !(readText(this.process, name) instanceof FileError)) {
       if ((await this.#yesOrNo(`File "${name}" exists; OVERWRITE? `)) !== 'y') return false;
     }
-    const lines = this.#document.isEmpty ? [] : this.#document.lines;
-    const last = lines.at(-1) === '' && lines.length > 1 ? lines.slice(0, -1) : lines;
-    const content = encode(last, { ...this.#format, encoding: 'utf-8', endOfLine: true }) ?? '';
+    const { lines, content } = this.#encoded();
     const before = this.wishes.backs ? readText(this.process, name) : null;
     if (before && !(before instanceof FileError)) {
       writeText(this.process, `${path}~`, encode(before.lines, before.format) ?? '');
@@ -169,7 +187,7 @@ class Nano {
     }
     this.name = name;
     this.#document.saved = this.#document.version;
-    this.#message = `Wrote ${plural(last.length)}`;
+    this.#message = `Wrote ${plural(lines.length)}`;
     return true;
   }
 
@@ -437,7 +455,8 @@ export const nano = program(
     answers: { version: VERSION },
   },
   async (process, options) => {
-    const terminal = boundProcess(process).running.tty;
+    const { running } = boundProcess(process);
+    const terminal = running.tty;
     const isPiped = options.operands[0] === '-';
     if (!isTerminalTty(terminal) || !process.stdout.isTerminal || (!process.stdin.isTerminal && !isPiped)) {
       await process.stderr.write(
@@ -468,9 +487,11 @@ export const nano = program(
         else editor.takeText(piped);
         const [, line, column] = place ?? [];
         if (line) editor.goTo(Number(line), Number(column ?? 1));
+        running.recoveryFiles = () => editor.recoveryFiles();
         await editor.run();
       }
     } finally {
+      running.recoveryFiles = null;
       terminal.setRaw(false);
       keys.close();
     }

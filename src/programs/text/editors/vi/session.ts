@@ -35,20 +35,20 @@ export class Session {
   // Files.
 
   /** Makes a file the one that is edited. False: the user wants to leave instead. */
-  async open(name: string, readOnly = false): Promise<boolean> {
+  async open(name: string, readOnly = false, recovered?: Swap): Promise<boolean> {
     const { editor } = this;
     const path = name === '' ? null : normalizePath(name, this.process.cwd);
     const known = editor.buffers.find((buffer) => buffer.path === path && path !== null);
     const buffer = known ?? this.#unused(name) ?? editor.newBuffer(name === '' ? null : name);
     const before = editor.buffer;
-    const answer = known ? 'e' : await this.#warn(buffer);
+    const answer = known || recovered ? 'e' : await this.#warn(buffer);
     if (answer === 'q' || answer === 'a') return false;
     if (before !== buffer) editor.alternate = before;
     editor.buffer = buffer;
     editor.viewport.top = 0;
     if (!known || !buffer.document.isModified) editor.say(buffer.load(readOnly || answer === 'o'));
     if (buffer.name === null) editor.say('');
-    if (answer === 'r') await this.#recover(buffer);
+    if (answer === 'r' || recovered) await this.#recover(buffer, recovered);
     buffer.beginSwap();
     return true;
   }
@@ -98,8 +98,7 @@ export class Session {
     }
   }
 
-  async #recover(buffer: Buffer): Promise<void> {
-    const [swap] = this.#swapsOf(buffer);
+  async #recover(buffer: Buffer, swap = this.#swapsOf(buffer)[0]): Promise<void> {
     if (!swap) return;
     const text = buffer.document.lines.join('\n');
     if (swap.lines.join('\n') !== text) {
@@ -114,7 +113,9 @@ export class Session {
     }
     await this.tell([
       `Using swap file "${swap.path.replace(/^.*\//, '')}"`,
-      `"${swap.file}" ${this.editor.message.text.replace(/^"[^"]*" /, '')}`,
+      swap.file === ''
+        ? 'Original file "[No Name]"'
+        : `"${swap.file}" ${this.editor.message.text.replace(/^"[^"]*" /, '')}`,
       'Recovery completed. You should check if everything is OK.',
       '(You might want to write out this file under another name',
       'and run diff with the original file to check for changes)',

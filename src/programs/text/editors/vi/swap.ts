@@ -20,7 +20,7 @@ const MAGIC = 'b0VIM 8.2';
 const AT = { pid: 0x18, user: 0x1c, host: 0x44, file: 0x6c, modified: 0x3ef, end: 0x1000 } as const;
 
 /** The first block as vim writes it, so that `file` and people recognize it, and behind it the text. */
-function swapText(process: Process, file: string, lines: readonly string[], isModified: boolean): string {
+export function swapText(process: Process, file: string, lines: readonly string[], isModified: boolean): string {
   const bytes = new Uint8Array(AT.end);
   const put = (at: number, text: string) => bytes.set(bytesOf(text), at);
   put(0, MAGIC);
@@ -58,9 +58,15 @@ export function readSwap(process: Process, path: string): Swap | null {
 }
 
 /** Where the swap file of a file would lie: `.name.swp`, and with other endings where one is there already. */
-export function swapPaths(path: string): string[] {
-  const start = `${parentPath(path).replace(/\/$/, '')}/.${baseName(path)}.sw`;
-  return [...'ponmlkjihgfedcba'].map((letter) => start + letter);
+export const swapPaths = (path: string): string[] => withEndings(parentPath(path), `.${baseName(path)}`);
+
+const withEndings = (directory: string, name: string) =>
+  [...'ponmlkjihgfedcba'].map((letter) => `${directory.replace(/\/$/, '')}/${name}.sw${letter}`);
+
+/** The place for a new swap file. `file` is null for a text without a name. */
+export function freeSwapPath(process: Process, file: string | null): string | null {
+  const paths = file === null ? withEndings(process.cwd, '') : swapPaths(file);
+  return paths.find((path) => !exists(process.machine, path)) ?? null;
 }
 
 /** The swap file of one editor. */
@@ -72,7 +78,7 @@ export class OwnSwap {
     readonly process: Process,
     readonly file: string,
   ) {
-    this.#path = swapPaths(file).find((path) => !exists(process.machine, path)) ?? null;
+    this.#path = freeSwapPath(process, file);
   }
 
   get path(): string | null {
@@ -110,6 +116,16 @@ export class OwnSwap {
   }
 }
 
+export function swapDetails(process: Process, swap: Swap, date: (time: number) => string): string[] {
+  return [
+    `          owned by: ${swap.user}   dated: ${date(swap.mtime)}`,
+    `         file name: ${swap.file || '[No Name]'}`,
+    `          modified: ${swap.isModified ? 'YES' : 'no'}`,
+    `         user name: ${swap.user}   host name: ${swap.host}`,
+    `        process ID: ${swap.pid}${isEdited(process, swap) ? ' (STILL RUNNING)' : ''}`,
+  ];
+}
+
 /** What is said where somebody else edits a file, or did until their editor died. */
 export function attention(process: Process, swap: Swap, name: string, date: (time: number) => string): string[] {
   const { machine } = process;
@@ -118,11 +134,7 @@ export function attention(process: Process, swap: Swap, name: string, date: (tim
   return [
     'E325: ATTENTION',
     `Found a swap file by the name "${name.includes('/') ? `${name.replace(/[^/]*$/, '')}${shown}` : shown}"`,
-    `          owned by: ${swap.user}   dated: ${date(swap.mtime)}`,
-    `         file name: ${swap.file}`,
-    `          modified: ${swap.isModified ? 'YES' : 'no'}`,
-    `         user name: ${swap.user}   host name: ${swap.host}`,
-    `        process ID: ${swap.pid}${isEdited(process, swap) ? ' (STILL RUNNING)' : ''}`,
+    ...swapDetails(process, swap, date),
     `While opening file "${name}"`,
     ...(file ? [`             dated: ${date(file.mtime)}`] : ['      CANNOT BE FOUND']),
     ...(file && file.mtime > swap.mtime ? ['      NEWER than swap file!'] : []),

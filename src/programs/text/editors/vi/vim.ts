@@ -11,6 +11,7 @@ import { Editor } from './editor';
 import { execute } from './ex/execute';
 import { toLine } from './ex/lines';
 import { ExError } from './ex/range';
+import { listSwaps, openRecovered, recoveryFileOf } from './recovery';
 import { Session } from './session';
 
 const VERSION = 'VIM - Vi IMproved 8.2 (2019 Dec 12)';
@@ -95,7 +96,11 @@ async function begin(session: Session, call: Call, piped: string | null): Promis
     editor.buffer.document.saved = -1;
   } else {
     editor.names = call.names;
-    if (!(await session.open(call.names[0] ?? '', call.readOnly))) return false;
+    const [name = ''] = call.names;
+    const isOpen = await (call.recover
+      ? openRecovered(session, name, call.readOnly)
+      : session.open(name, call.readOnly));
+    if (!isOpen) return false;
   }
   for (const command of call.commands) {
     if (/^\d+$/.test(command)) toLine(session, Number(command) - 1);
@@ -118,7 +123,12 @@ export const vi: Program = ownSyntax(
     const call = callOf(words, admit);
     if (call.wrong !== null)
       return failWith(process, `${VERSION}\nUnknown option argument: "${call.wrong}"\nMore info with: "vim -h"`);
-    const terminal = boundProcess(process).running.tty;
+
+    const { running } = boundProcess(process);
+    const recover = call.recover && running.table.recoversEditors;
+    if (recover && call.names.length === 0) return exitWith(process, listSwaps(process));
+
+    const terminal = running.tty;
     const isPiped = call.names[0] === '-';
     if (!isTerminalTty(terminal) || !process.stdout.isTerminal || (!process.stdin.isTerminal && !isPiped)) {
       return withoutScreen(process);
@@ -129,19 +139,21 @@ export const vi: Program = ownSyntax(
     const editor = new Editor(process, /^(vim|rvim|vimdiff)$/.test(name));
     const display = new Display(process, terminal, keys);
     const session = new Session(editor, display, execute);
+    running.recoveryFiles = () => editor.buffers.flatMap(recoveryFileOf);
     // A new size is no key: it only wakes the one who waits for one.
     process.onSignal('WINCH', () => terminal.unread('\x1b[0R'));
     const readOnly = call.readOnly || name === 'view';
     let status = 1;
     try {
       await display.open();
-      if (await begin(session, { ...call, readOnly }, piped)) status = await loop(session);
+      if (await begin(session, { ...call, readOnly, recover }, piped)) status = await loop(session);
     } catch (error) {
       // Whoever was thrown out finds what they typed in the swap file.
       if (error instanceof ProcessEndedError)
         for (const { document, swap } of editor.buffers) if (document.isModified) swap?.abandon();
       throw error;
     } finally {
+      running.recoveryFiles = null;
       for (const { swap } of editor.buffers) swap?.remove();
       terminal.setRaw(false);
       keys.close();

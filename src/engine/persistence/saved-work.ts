@@ -1,0 +1,99 @@
+import type { World } from '../../world/world';
+import type { SimulationFactory } from '../ports';
+import type { Moment } from '../replay/input-log';
+import { foldJournal } from '../replay/journal';
+import type { Checkpoint } from '../timeline/checkpoints';
+import { applyDelta } from './delta';
+import type { Advance, JournalRecord } from './journal-writer';
+import { journalKey, type LabState, type StoredLog, type WorldStore } from './world-store';
+
+const RECORDS_PER_READ = 16;
+
+/** The checkpoint's world and log, and the journal after them. */
+export interface StoredWork {
+  readonly current: string | null;
+  readonly log: StoredLog | null;
+  readonly journal: readonly string[];
+}
+
+export type Extras = Pick<LabState, 'undo' | 'exam' | 'learner'>;
+
+export interface SavedWork {
+  readonly world: World;
+  readonly moment?: Moment;
+  /** Brings the checkpoint's undo steps and test result up to date. Those are large, and are read later. */
+  readonly updates: readonly ((extras: Extras) => Extras)[];
+  /** The journal ends in records that can't be read. */
+  readonly isCutShort?: true;
+}
+
+/** Rejects if storage is unavailable. */
+export async function readStoredWork(store: WorldStore): Promise<StoredWork> {
+  const [current, log, journal] = await Promise.all([
+    store.read('current'),
+    store.read('way').catch(() => null),
+    readJournal(store),
+  ]);
+  return { current, log: log?.length === current?.length ? log : null, journal };
+}
+
+async function readJournal(store: WorldStore): Promise<string[]> {
+  const journal: string[] = [];
+
+  for (;;) {
+    const reads = Array.from({ length: RECORDS_PER_READ }, (_, at) => store.read(journalKey(journal.length + at)));
+    for (const record of await Promise.all(reads)) {
+      if (record === null) return journal;
+      journal.push(record);
+    }
+  }
+}
+
+/** The work after the journal's last record; null if nothing was saved. Throws if the world can't be read. */
+export function recoverWork(stored: StoredWork, factory: SimulationFactory): SavedWork | null {
+  if (stored.current === null) return null;
+
+  let recovered: Omit<SavedWork, 'world'> = { updates: [] };
+  // The journal is of the checkpoint's release, so it is applied before any migration.
+  const world = factory.parse(stored.current, ({ release, ...checkpoint }) => {
+    const work = applyJournal(checkpoint as unknown as World, stored);
+    recovered = work;
+    return { ...work.world, release };
+  });
+  return { ...recovered, world };
+}
+
+function applyJournal(world: World, { log, journal }: StoredWork): SavedWork {
+  let work: SavedWork = { world, moment: log?.moment, updates: [] };
+
+  try {
+    for (const text of journal) {
+      const record = JSON.parse(text) as JournalRecord;
+      // A release without a journal has saved since.
+      if (record.checkpoint !== log?.checkpoint) break;
+      work = applyRecord(work, record);
+    }
+  } catch (error) {
+    if (![SyntaxError, TypeError, RangeError].some((kind) => error instanceof kind)) throw error;
+    return { ...work, isCutShort: true };
+  }
+  return work;
+}
+
+function applyRecord(before: SavedWork, record: JournalRecord): SavedWork {
+  const advance = ({ world, input }: Advance) => ({
+    world: applyDelta(before.world, world) as World,
+    moment: (input && foldJournal(input, before.moment)) ?? undefined,
+  });
+  const steps = record.undo?.map((step) => (typeof step === 'number' ? step : { label: step.label, ...advance(step) }));
+
+  return { ...advance(record), updates: [...before.updates, extrasUpdate(steps, record.exam)] };
+}
+
+function extrasUpdate(steps: readonly (number | Checkpoint)[] | undefined, exam: JournalRecord['exam']) {
+  return (extras: Extras): Extras => ({
+    ...extras,
+    undo: steps?.flatMap((step) => (typeof step === 'number' ? (extras.undo[step] ?? []) : step)) ?? extras.undo,
+    exam: exam === undefined ? extras.exam : exam,
+  });
+}
