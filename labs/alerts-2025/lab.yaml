@@ -33,6 +33,12 @@ goals:
         otherwise:
           ko: /var/lib/pacemaker/alert_smtp.sh를 실행하고 수신자가 root@localhost인 알림이 없습니다.
           en: No alert runs /var/lib/pacemaker/alert_smtp.sh with the recipient root@localhost.
+      - holds: >-
+          cib('node1', "//alert[@path='/var/lib/pacemaker/alert_smtp.sh']"
+          + "[not(select/*) or select[select_nodes and select_fencing and select_resources]]")
+        otherwise:
+          ko: 알림이 노드, 펜싱, 리소스 이벤트 중 일부를 제외합니다.
+          en: The alert leaves out node, fencing or resource events.
 
   - id: file
     text:
@@ -54,6 +60,12 @@ goals:
         otherwise:
           ko: /var/lib/pacemaker/alert_file.sh를 실행하고 수신자가 /var/log/pcmk_alert_file.log인 알림이 없습니다.
           en: No alert runs /var/lib/pacemaker/alert_file.sh with the recipient /var/log/pcmk_alert_file.log.
+      - holds: >-
+          cib('node1', "//alert[@path='/var/lib/pacemaker/alert_file.sh']"
+          + "[not(select/*) or select[select_nodes and select_fencing and select_resources]]")
+        otherwise:
+          ko: 알림이 노드, 펜싱, 리소스 이벤트 중 일부를 제외합니다.
+          en: The alert leaves out node, fencing or resource events.
 
   - id: review
     text:

@@ -1,6 +1,6 @@
 # The exercise on page 274 of the 2025 edition.
 id: apache-2025
-format: 12
+format: 13
 title:
   ko: 두 노드에서 실행하는 Apache
   en: Apache on two of the nodes
@@ -30,7 +30,7 @@ goals:
       ko: vg_ha_lvm에 /dev/sdd와 논리 볼륨 lv_ha_httpd가 있습니다.
       en: vg_ha_lvm has /dev/sdd and the logical volume lv_ha_httpd.
     checks:
-      - each: [node1, node3]
+      - each: [node1, node2, node3]
         holds: lvm('$node').vgs.vg_ha_lvm.pvs.exists(pv, pv.startsWith('/dev/sdd'))
         otherwise:
           ko: $node에서 본 vg_ha_lvm에 /dev/sdd가 없습니다.
@@ -52,6 +52,10 @@ goals:
           ko: httpd_group이 실행 중인 노드에 lv_ha_httpd가 마운트되어 있지 않습니다.
           en: lv_ha_httpd is not mounted where httpd_group runs.
       - reviewed: [storage-not-ordered, storage-not-colocated]
+      - holds: resources('Filesystem').exists(r, 'httpd_group' in r.parents)
+        otherwise:
+          ko: 마운트 리소스가 httpd_group에 없습니다.
+          en: The mount is not in httpd_group.
 
   - id: page
     text:
@@ -62,6 +66,25 @@ goals:
       - running: httpd_group ip=192.168.90.254
       - running: heartbeat:apache|systemd:httpd|service:httpd|httpd.service
       - servedAt: {address: 'http://192.168.90.254/', from: node4, shows: Hello Apache}
+      - holds: resources('heartbeat:apache|systemd:httpd|service:httpd|httpd.service').exists(r, 'httpd_group' in r.parents)
+        otherwise:
+          ko: 웹 서버가 httpd_group에 없습니다.
+          en: The web server is not in httpd_group.
+      - holds: >-
+          httpd(runs('httpd_group'), parameter('heartbeat:apache', 'configfile')).documentRoots.exists(root,
+          resources('Filesystem').exists(r, 'httpd_group' in r.parents && inside(root, r.parameters.directory)))
+        otherwise:
+          ko: Apache의 문서 루트가 볼륨에 있지 않습니다.
+          en: Apache's document root is not on the volume.
+
+  - id: nodes
+    text:
+      ko: 사이트는 node1과 node3에서만 실행될 수 있습니다.
+      en: The site can run on node1 and node3, and nowhere else.
+    settling: '!idle'
+    checks:
+      - running: httpd_group ip=192.168.90.254
+      - takesOver: {resource: httpd_group, on: [node1, node3], only: true}
 
   - id: existing
     text:

@@ -54,6 +54,11 @@ goals:
         otherwise:
           ko: $node의 클러스터에 온라인이 아닌 노드가 있습니다.
           en: A node of $node's cluster is not online.
+      - each: [node1, node2, node3, node4, node5, node6]
+        holds: machines.$node.units.pacemaker.enabled
+        otherwise:
+          ko: $node에서 부팅할 때 클러스터가 시작되지 않습니다.
+          en: $node doesn't start the cluster at boot.
 
   - id: booth
     text:
@@ -78,6 +83,13 @@ goals:
         otherwise:
           ko: $node의 Booth 설정이나 키가 node1과 다릅니다.
           en: Booth's configuration or key on $node differs from node1's.
+      - each: [node5, node6]
+        holds: >-
+          machines.$node.site.boothFiles == machines.node1.site.boothFiles
+          || machines.$node.site.booth == '' && !cib('$node', "//primitive[@type='booth-site']")
+        otherwise:
+          ko: $node의 Booth 설정이나 키가 node1과 다릅니다.
+          en: $node's Booth configuration or key differs from node1's.
 
   - id: service
     text:
@@ -110,6 +122,13 @@ goals:
           ko: host에서 192.168.10.250의 페이지를 받을 수 없습니다.
           en: host gets no page from 192.168.10.250.
       - reviewed: [failure-ignored, stop-not-fenced, no-monitor, unmanaged, unit-enabled]
+      - each: [node1, node3]
+        holds: >-
+          ['IPaddr2|IPaddr ip=192.168.10.250', 'heartbeat:apache|systemd:httpd|service:httpd|httpd.service'].all(part,
+          lossPolicy('$node', part, cibValue('$node', '//rsc_ticket', 'ticket')) in ['stop', 'fence', 'demote'])
+        otherwise:
+          ko: $node의 사이트가 티켓을 잃어도 가상 IP나 웹 서버가 중지되지 않습니다.
+          en: If $node's site loses the ticket, the cluster doesn't stop both the virtual IP and the web server.
 
 exam:
   # The waits allow for Booth's default lease of ten minutes. The ticket may be at either site.

@@ -102,6 +102,11 @@ goals:
       - holds: &once >-
           size(['node1', 'node2', 'node3', 'node4'].filter(n, 'app' in machines[n].cluster.resources && machines[n].cluster.resources.app.running.exists(name, name.startsWith(n)))) == 1
         otherwise: {ko: app이 정확히 한 사이트에서 실행되고 있지 않습니다., en: app is not running on exactly one site.}
+      - each: [node1, node3]
+        holds: machines.$node.cluster.resources.app.agent.endsWith(':Dummy')
+        otherwise:
+          ko: $node의 사이트에서 app이 Dummy 리소스가 아닙니다.
+          en: At $node's site, app is not a Dummy resource.
 
 hints:
   - goal: clusters

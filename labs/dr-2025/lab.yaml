@@ -64,9 +64,8 @@ goals:
 
   - id: normal
     text:
-      ko: 평소에는 주 사이트만 192.168.10.250을 갖습니다.
-      en: Normally, only the primary site holds 192.168.10.250.
-    level: extended
+      ko: 평소에는 주 사이트만 192.168.10.250에서 페이지를 제공합니다.
+      en: Normally, only the primary site serves the page at 192.168.10.250.
     latched: true
     checks:
       - holds: cib('node3', "//nvpair[@value='192.168.10.250']")
@@ -79,6 +78,15 @@ goals:
         otherwise:
           ko: 주소가 주 사이트의 한 노드에만 있어야 합니다.
           en: The address must be on one node, at the primary site.
+      - each: [node1, node3]
+        holds: cib('$node', "//primitive[@type='apache' or starts-with(@type, 'httpd') or starts-with(@type, 'nginx')]")
+        otherwise:
+          ko: $node의 클러스터에 웹 서버 리소스가 없습니다.
+          en: $node's cluster has no resource for a web server.
+      - probe: &page {machine: host, run: curl -fsSm 3 192.168.10.250}
+        otherwise:
+          ko: host에서 주 사이트의 페이지를 받을 수 없습니다.
+          en: host gets no page from the primary site.
 
   - id: takeover
     text:
@@ -92,7 +100,7 @@ goals:
           ko: $node에서 아직 클러스터가 동작합니다.
           en: The cluster still runs on $node.
       - running: IPaddr2 ip=192.168.10.250
-      - probe: &page {machine: host, run: curl -fsSm 3 192.168.10.250}
+      - probe: *page
         otherwise:
           ko: host에서 192.168.10.250의 페이지를 받을 수 없습니다.
           en: host gets no page from 192.168.10.250.

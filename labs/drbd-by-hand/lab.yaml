@@ -58,6 +58,10 @@ goals:
         otherwise:
           ko: 미러에 파일이 없습니다.
           en: The mirror holds no file.
+      - probe: {machine: node1, run: dmesg | cat - /var/log/messages, shows: '\(drbd\d+\): [Mm]ount'}
+        otherwise:
+          ko: node1의 로그에 미러를 마운트한 기록이 없습니다. 파일은 node1에서 씁니다.
+          en: node1's log shows no mount of the mirror. Write the file on node1.
 
   - id: removed
     text:

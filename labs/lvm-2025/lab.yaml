@@ -42,6 +42,10 @@ goals:
         otherwise:
           ko: $node에서 ha_lvm_vg_sdc가 보이지 않습니다.
           en: $node doesn't find ha_lvm_vg_sdc.
+      - holds: size(lvm('node3').vgs.ha_lvm_vg_sdc.lvs) == 1
+        otherwise:
+          ko: 다른 논리 볼륨이 공간의 일부를 차지합니다.
+          en: Another logical volume has part of the space.
 
   - id: mounted
     text:

@@ -1,6 +1,6 @@
 # The exercise on page 330 of the 2025 edition.
 id: mariadb-drbd
-format: 12
+format: 13
 title:
   ko: "MariaDB: DRBD에서 LVM으로"
   en: "MariaDB: from DRBD to LVM"
@@ -46,6 +46,11 @@ goals:
         otherwise:
           ko: 연결과 동기화가 끝난 DRBD 리소스가 없습니다.
           en: No DRBD resource is connected and in sync.
+      - each: [node1, node2, node3, node4]
+        probe: {machine: $node, run: '! lsblk -rno NAME /dev/sdb /dev/sdc | grep ^drbd[0-9]'}
+        otherwise:
+          ko: $node의 사본이 /dev/sdd가 아닌 공유 디스크에 있습니다.
+          en: $node's copy is on a shared disk, not on /dev/sdd.
 
   - id: service
     text:
@@ -56,12 +61,7 @@ goals:
       - state:
           node1-4: {package mariadb-server: true}
       - running: &server systemd:mariadb|service:mariadb|mariadb.service|heartbeat:mysql
-      - holds: >-
-          resources('systemd:mariadb|service:mariadb|mariadb.service|heartbeat:mysql').exists(server,
-          resources('IPaddr2').exists(vip, follows(server.id, vip.id) || follows(vip.id, server.id)))
-        otherwise:
-          ko: 그룹이나 코로케이션으로 MariaDB와 묶인 가상 IP가 없습니다.
-          en: No virtual IP is grouped or colocated with MariaDB.
+      - reachable: *server
       - works: *server
 
   - id: volume

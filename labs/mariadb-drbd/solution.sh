@@ -22,6 +22,8 @@ node1# for n in node{1..4}; do ssh $n dnf -y install mariadb-server; done
 node1# mkfs.xfs /dev/drbd2
 node1# mount /dev/drbd2 /var/lib/mysql
 node1# chown mysql:mysql /var/lib/mysql
+# Precaution: on real machines, SELinux denies the server an unlabelled volume.
+node1# restorecon -R /var/lib/mysql
 node1# pcs resource create db_vip IPaddr2 ip=192.168.90.210 --group database --wait
 node1# pcs resource move database node1.example.com
 node1# pcs resource create db_server systemd:mariadb --group database --wait
@@ -38,5 +40,7 @@ node1# umount /mnt /var/lib/mysql
 node1# for n in node{1..4}; do ssh $n drbdadm down resource2; done
 node1# pcs resource create db_lvm LVM-activate vgname=vg_db vg_access_mode=system_id --group database
 node1# pcs resource create db_fs Filesystem device=/dev/vg_db/lv_db directory=/var/lib/mysql fstype=xfs --group database
-node1# pcs resource group add database db_server --after db_fs
+node1# pcs resource group add database db_server --after db_fs --wait
+# Precaution: on real machines, SELinux denies the server an unlabelled volume.
+node1# restorecon -R /var/lib/mysql
 node1# pcs resource enable db_server --wait

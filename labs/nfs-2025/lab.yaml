@@ -1,6 +1,6 @@
 # The exercise on page 266 of the 2025 edition.
 id: nfs-2025
-format: 12
+format: 13
 title:
   ko: 전용 볼륨으로 제공하는 NFS
   en: NFS from a volume of its own
@@ -45,6 +45,10 @@ goals:
           ko: /home/nfs_directory에 마운트된 장치가 lv_ha_nfs가 아닙니다.
           en: The device on /home/nfs_directory is not lv_ha_nfs.
       - reviewed: [storage-not-ordered, storage-not-colocated]
+      - holds: resources('Filesystem directory=/home/nfs_directory').exists(r, 'nfs_group' in r.parents)
+        otherwise:
+          ko: 마운트 리소스가 nfs_group에 없습니다.
+          en: The mount is not in nfs_group.
 
   - id: export
     text:
@@ -54,26 +58,26 @@ goals:
     checks:
       - holds: >-
           resources('exportfs').exists(r, 'nfs_group' in r.parents && inside(r.parameters.directory, '/home/nfs_directory')
-          && (r.id + r.parameters.directory).contains('nfs_data'))
+          && r.parameters.directory.contains('nfs_data'))
         otherwise:
           ko: /home/nfs_directory의 nfs_data를 내보내는 exportfs 리소스가 nfs_group에 없습니다.
           en: nfs_group has no exportfs resource for nfs_data in /home/nfs_directory.
-      - holds: >-
-          resources('exportfs').exists(r, (r.id + r.parameters.directory).contains('nfs_data')
-          && has(r.parameters.options) && r.parameters.options.matches('(^|,)rw(,|$)'))
+      - holds: resources('nfsserver|nfs-server|nfs-server.service').exists(r, 'nfs_group' in r.parents)
         otherwise:
-          ko: nfs_data를 읽기 전용으로 내보내고 있습니다.
-          en: nfs_data is exported read-only.
+          ko: NFS 서버 리소스가 nfs_group에 없습니다.
+          en: nfs_group has no resource for the NFS server.
       - state:
           node1-3: {package nfs-utils: true}
-      - each: [node1, node2, node3]
-        holds: allows('$node', '192.168.90.140', 2049)
+      - holds: resources('IPaddr2|IPaddr').exists(r, 'nfs_group' in r.parents)
         otherwise:
-          ko: $node의 방화벽이 지금 또는 재부팅 후에 NFS를 막습니다.
-          en: $node's firewall blocks NFS, now or after a reboot.
-      - running: IPaddr2
+          ko: 가상 IP가 nfs_group에 없습니다.
+          en: The virtual IP is not in nfs_group.
       - running: nfs_group
       - works: nfs_group
+      # The slides put the directory below an NFSv4 root.
+      - exports: {machine: runs(nfs_group), directory: /home/nfs_directory*/nfs_data, to: 192.168.90.0/24, writable: true}
+      - each: [node1, node2, node3]
+        admits: {machine: $node, from: 192.168.90.0/24, port: 2049}
 
   - id: address-last
     text:

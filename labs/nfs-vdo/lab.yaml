@@ -1,6 +1,6 @@
 # An NFS server that fails over with its disk and its address, while its client only has to wait.
 id: nfs-vdo
-format: 12
+format: 13
 enforcesLabels: false
 exercise: ex11
 title:
@@ -55,11 +55,7 @@ goals:
         holds: "'nfs-utils' in machines.$node.packages"
         otherwise: {ko: $node에 nfs-utils가 설치되어 있지 않습니다., en: nfs-utils is not installed on $node.}
       - each: [node1, node2, node3]
-        admits: {machine: $node, from: 192.168.90.1, port: 2049}
-      - each: [node1, node2, node3]
-        admits: {machine: $node, from: 192.168.90.140, port: 2049}
-      - each: [node1, node2, node3]
-        admits: {machine: $node, from: 192.168.90.254, port: 2049}
+        admits: {machine: $node, from: 192.168.90.0/24, port: 2049}
       - each: *nodes
         holds: "!machines.$node.units['nfs-server'].enabled"
         otherwise: {ko: $node에서 부팅할 때 systemd가 nfs-server를 시작합니다., en: systemd starts nfs-server at boot on $node.}
@@ -80,8 +76,7 @@ goals:
       - holds: >-
           size(resources('Filesystem directory=/nfs-vdo')) > 0 && size(resources('exportfs directory=/nfs-vdo/export')) > 0
         otherwise: {ko: 볼륨을 /nfs-vdo에 마운트하고 /nfs-vdo/export를 내보내야 합니다., en: 'The volume must be mounted on /nfs-vdo, and /nfs-vdo/export must be exported.'}
-      - holds: resources('exportfs').all(r, ['192.168.90.0/24', '192.168.90.*'].exists(clients, same(r.parameters.clientspec, clients)))
-        otherwise: {ko: 내보내는 대상이 192.168.90.0/24가 아닙니다., en: The clients of the export are not 192.168.90.0/24.}
+      - exports: {machine: runs(nfsserver), directory: /nfs-vdo/export, to: 192.168.90.0/24}
       - holds: resources('nfsserver').all(r, has(r.parameters.nfs_shared_infodir) && inside(r.parameters.nfs_shared_infodir, resource('Filesystem').parameters.directory))
         otherwise: {ko: nfs_shared_infodir이 공유 볼륨에 있지 않습니다., en: nfs_shared_infodir is not on the shared volume.}
       - holds: resources('nfsnotify').all(r, !has(r.parameters.source_host) || same(r.parameters.source_host, '192.168.90.250'))
@@ -313,7 +308,7 @@ hints:
       en: A recorded failure keeps a resource off its node until you clean it up, even after the cause is fixed.
     command: {machine: node3, type: pcs resource cleanup}
   - goal: group
-    when: resources('exportfs').exists(r, !['192.168.90.0/24', '192.168.90.*'].exists(clients, same(r.parameters.clientspec, clients)))
+    when: resources('exportfs').exists(r, !same(r.parameters.clientspec, '192.168.90.0/24'))
     nudge: {ko: pcs resource config로 exportfs의 매개변수를 확인합니다., en: Check the parameters of exportfs with pcs resource config.}
     diagnosis: {ko: 마운트할 수 있는 클라이언트는 clientspec으로 정합니다., en: clientspec says which clients may mount the export.}
     command: {machine: node3, type: pcs resource update resource(exportfs) clientspec=192.168.90.0/24}

@@ -44,6 +44,11 @@ goals:
         otherwise:
           ko: $node에 연결된 iSCSI 디스크가 세 개보다 적습니다.
           en: $node has fewer than three iSCSI disks.
+      - each: [node1, node3]
+        holds: "['node1', 'node3', 'node4'].exists_one(m, machines[m].initiator.name == machines.$node.initiator.name)"
+        otherwise:
+          ko: $node의 이니시에이터 이름을 다른 노드도 씁니다.
+          en: Another node has $node's initiator name.
 
   - id: cluster
     text:

@@ -42,6 +42,11 @@ goals:
         holds: machines.node2.target.writable[machines.$node.initiator.name] >= 3
         otherwise: {ko: $node의 ACL에 쓰기 가능한 LUN이 세 개보다 적습니다., en: The ACL of $node has fewer than three writable LUNs.}
       - reviewed: [open-target]
+      # The review accepts a target that lets strangers only read.
+      - holds: "!file('node2', '/etc/target/saveconfig.json').contains('\"generate_node_acls\": 1')"
+        otherwise:
+          ko: 저장된 설정에 generate_node_acls가 켜져 있어 ACL이 없는 이니시에이터도 로그인할 수 있습니다.
+          en: The saved configuration has generate_node_acls on, which admits initiators without an ACL.
 
   - id: disks
     text:

@@ -1,6 +1,6 @@
 # The exercise on page 317 of the 2025 edition.
 id: pgsql-drbd
-format: 12
+format: 13
 title:
   ko: DRBD 위의 PostgreSQL
   en: PostgreSQL on DRBD
@@ -48,6 +48,11 @@ goals:
         otherwise:
           ko: 연결과 동기화가 끝난 DRBD 리소스가 없습니다.
           en: No DRBD resource is connected and in sync.
+      - each: [node1, node2, node3, node4]
+        probe: {machine: $node, run: '! lsblk -rno NAME /dev/sdb /dev/sdc | grep ^drbd[0-9]'}
+        otherwise:
+          ko: $node의 사본이 /dev/sdd가 아닌 공유 디스크에 있습니다.
+          en: $node's copy is on a shared disk, not on /dev/sdd.
 
   - id: mounted
     text:
@@ -70,9 +75,11 @@ goals:
       en: PostgreSQL accepts connections at 192.168.90.243.
     settling: '!idle'
     checks:
-      - running: &server heartbeat:pgsql|systemd:postgresql|service:postgresql
+      - running: &server heartbeat:pgsql|systemd:postgresql|service:postgresql|postgresql.service
       - startsBefore: [*mount, *server]
       - servedAt: {address: '192.168.90.243:5432', from: host}
+      - reachable: *server
+      - startsBefore: [*server, IPaddr2|IPaddr ip=192.168.90.243]
 
   - id: safe
     text:

@@ -1,6 +1,6 @@
 # The exercise on page 343 of the 2025 edition.
 id: two-node
-format: 12
+format: 13
 title:
   ko: 2노드 클러스터의 웹과 데이터베이스
   en: Web and database on two nodes
@@ -36,6 +36,11 @@ goals:
         otherwise:
           ko: 2노드 클러스터의 온라인 노드 중에 $node 노드가 없습니다.
           en: $node is not online in a cluster of two nodes.
+      - each: [node1, node2]
+        holds: machines.$node.units.pacemaker.enabled
+        otherwise:
+          ko: $node에서 부팅할 때 클러스터가 시작되지 않습니다.
+          en: $node doesn't start the cluster at boot.
 
   - id: fencing
     text:
@@ -55,13 +60,19 @@ goals:
     settling: '!idle'
     checks:
       - running: &web heartbeat:apache|systemd:httpd|service:httpd|httpd.service|nginx
-      - holds: >-
-          resources('heartbeat:apache|systemd:httpd|service:httpd|httpd.service|nginx').exists(server,
-          resources('IPaddr2').exists(vip, follows(server.id, vip.id) || follows(vip.id, server.id)))
-        otherwise:
-          ko: 그룹이나 코로케이션으로 웹 서버와 묶인 가상 IP가 없습니다.
-          en: No virtual IP is grouped or colocated with the web server.
+      - reachable: *web
       - works: *web
+      - probe:
+          machine: runs(heartbeat:apache|systemd:httpd|service:httpd|httpd.service|nginx)
+          # The student chooses the address and the port.
+          run: |
+            for port in $(ss -Hltnp | grep -E 'httpd|nginx' | grep -oE ':[0-9]+ '); do
+              for address in $(hostname -I); do curl -fsm 3 $address$port && exit 0; done
+            done
+            exit 1
+        otherwise:
+          ko: 웹 서버에 첫 페이지가 없습니다.
+          en: The web server has no home page.
 
   - id: database
     text:
@@ -69,13 +80,8 @@ goals:
       en: A database accepts connections at a virtual IP.
     settling: '!idle'
     checks:
-      - running: &database systemd:mariadb|service:mariadb|mariadb.service|heartbeat:mysql|mysqld|heartbeat:pgsql|systemd:postgresql|service:postgresql
-      - holds: >-
-          resources('systemd:mariadb|service:mariadb|mariadb.service|heartbeat:mysql|mysqld|heartbeat:pgsql|systemd:postgresql|service:postgresql')
-          .exists(server, resources('IPaddr2').exists(vip, follows(server.id, vip.id) || follows(vip.id, server.id)))
-        otherwise:
-          ko: 그룹이나 코로케이션으로 데이터베이스와 묶인 가상 IP가 없습니다.
-          en: No virtual IP is grouped or colocated with the database.
+      - running: &database systemd:mariadb|service:mariadb|mariadb.service|heartbeat:mysql|mysqld|heartbeat:pgsql|systemd:postgresql|service:postgresql|postgresql.service
+      - reachable: *database
       - works: *database
 
   - id: review

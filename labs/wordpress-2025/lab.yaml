@@ -98,6 +98,12 @@ goals:
           en: The device on /var/www/html is not wp-lv-www of wp-vg-www.
       - startsBefore: [LVM-activate vgname=wp-vg-www, *pages, 'heartbeat:apache|systemd:httpd|service:httpd|httpd.service']
       - servedAt: {address: 'http://192.168.90.210/', from: host}
+      - holds: >-
+          httpd(runs('Filesystem directory=/var/www/html'), parameter('heartbeat:apache', 'configfile'))
+          .documentRoots.exists(root, inside(root, '/var/www/html'))
+        otherwise:
+          ko: Apache의 문서 루트가 볼륨에 있지 않습니다.
+          en: Apache's document root is not on the volume.
 
   - id: review
     text:

@@ -20,9 +20,11 @@ node1# for n in node{1..3}; do ssh $n 'sed -i "s/^.*system_id_source = .*/system
 node1# vgcreate --setautoactivation n wp-vg-db /dev/sdb
 node1# lvcreate -l 100%FREE -n wp-lv-db wp-vg-db
 node1# mkfs.xfs /dev/wp-vg-db/wp-lv-db
-node1# mount /dev/wp-vg-db/wp-lv-db /mnt
-node1# chown mysql:mysql /mnt
-node1# umount /mnt
+node1# mount /dev/wp-vg-db/wp-lv-db /var/lib/mysql
+node1# chown mysql:mysql /var/lib/mysql
+# Precaution: on real machines, SELinux denies the server an unlabelled volume.
+node1# restorecon -R /var/lib/mysql
+node1# umount /var/lib/mysql
 node1# vgchange -an wp-vg-db
 node1# pcs resource create db_lvm LVM-activate vgname=wp-vg-db vg_access_mode=system_id --group db_group
 node1# pcs resource create db_fs Filesystem device=/dev/wp-vg-db/wp-lv-db directory=/var/lib/mysql fstype=xfs --group db_group
@@ -33,9 +35,11 @@ node1# pcs resource create db_server systemd:mariadb --group db_group --wait
 node1# vgcreate --setautoactivation n wp-vg-www /dev/sdc
 node1# lvcreate -l 100%FREE -n wp-lv-www wp-vg-www
 node1# mkfs.xfs /dev/wp-vg-www/wp-lv-www
-node1# mount /dev/wp-vg-www/wp-lv-www /mnt
-node1# echo 'Ready for WordPress' > /mnt/index.html
-node1# umount /mnt
+node1# mount /dev/wp-vg-www/wp-lv-www /var/www/html
+node1# echo 'Ready for WordPress' > /var/www/html/index.html
+# Precaution: on real machines, SELinux denies the server an unlabelled volume.
+node1# restorecon -R /var/www/html
+node1# umount /var/www/html
 node1# vgchange -an wp-vg-www
 node1# pcs resource create www_lvm LVM-activate vgname=wp-vg-www vg_access_mode=system_id --group www_group
 node1# pcs resource create www_fs Filesystem device=/dev/wp-vg-www/wp-lv-www directory=/var/www/html fstype=xfs --group www_group

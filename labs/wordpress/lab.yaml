@@ -34,6 +34,10 @@ goals:
       - running: fence_scsi
       - running: stonith
       - fenceable: all
+      - probe: {machine: node1, run: fence_scsi --action=status --plug=$(crm_node -n) --devices=/dev/sdb}
+        otherwise:
+          ko: /dev/sdb에 node1의 키가 등록되어 있지 않아 펜싱이 이 디스크를 보호하지 못합니다.
+          en: node1's key is not registered on /dev/sdb, so fencing doesn't protect that disk.
 
   - id: operator
     text:
@@ -161,6 +165,13 @@ goals:
       - each: *nodes
         takesOver: {resource: wp_group, on: $node}
       - reviewed: [mount-at-boot, unmanaged, maintenance-mode]
+      - each: [node1, node2, node3]
+        holds: >-
+          ['node1', 'node2', 'node3'].all(other, preference('$node', 'wp_group') - preference(other, 'wp_group')
+          <= sum(resources('wp_group').map(r, score(meta(r.id, 'resource-stickiness')))))
+        otherwise:
+          ko: $node의 위치 점수가 스티키니스보다 커서 wp_group이 페일백합니다.
+          en: wp_group would fail back to $node, whose location score outweighs the stickiness.
 
   - id: database
     text:

@@ -1,0 +1,7 @@
+- says: bring every node and the service back
+  append: node2# pcs cluster stop
+  fails: repaired
+
+- says: repair the design
+  from: wrong/protocol-only.sh
+  fails: search
