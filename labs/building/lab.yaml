@@ -66,6 +66,11 @@ goals:
         holds: >-
           password('$node', 'root', 'centos')
         otherwise: {ko: $node의 root 암호가 centos가 아닙니다., en: The root password of $node is not centos.}
+      - each: [node1, node2, node3, node4]
+        holds: file('$node', '/etc/os-release').contains('CentOS Stream 9')
+        otherwise:
+          ko: $node의 운영 체제가 CentOS Stream 9가 아닙니다.
+          en: $node doesn't run CentOS Stream 9.
 
   - id: addresses
     text:

@@ -18,8 +18,9 @@
     '4096': '2048'
   fails: machines
 
-- says: a 10 GiB disk
-  from: wrong/small-disk.sh
+- says: from the template centosstream-9
+  replace:
+    centosstream-9: debian-12
   fails: machines
 
 - says: the root password centos
