@@ -45,9 +45,14 @@ test('ticks outlast a fault, the outline fills in, and the finished lab leaves a
   await student.focusTerminal('host');
   await student.type('virsh destroy node1; sleep 30', 'host');
   await student.type('virsh start node1; sleep 90', 'host');
+  await student.type('chmod 666 /etc/hosts', 'host');
   await student.waitForGoals();
   await page.getByRole('button', { name: 'Test my cluster' }).click();
   await expect(page.getByRole('button', { name: 'Watch the test again' })).toBeVisible({ timeout: 120_000 });
+  const changes = page.getByRole('region', { name: 'Other changes' });
+  await expect(changes.getByRole('listitem')).toHaveText([/chmod 666 .* is 666/, /While fencing is disabled/], {
+    timeout: 120_000,
+  });
   await shoot('finished');
 
   await page.getByRole('button', { name: 'Your runbook' }).click();

@@ -57,6 +57,8 @@ export const answers = {
   check: async (files: LabFiles, text: string, regrade: boolean, history: LabHistory<string | LabFiles>) =>
     checkText(stage, files, text, { regrade, history: await withFiles(history, filesOf) }),
   cause: async (files: LabFiles, text: string) => (await import('./explain-result')).causeOfResult(stage, files, text),
+  changes: async (files: LabFiles, text: string) =>
+    (await import('./result-changes')).changesOfResult(stage, files, text),
   studentEdition: async (files: LabFiles) => studentEdition(files),
   sheets: async (source: string | LabFiles, names: readonly string[], mode?: LabMode) => {
     const files = await filesOf(source);

@@ -19,6 +19,7 @@ import { ChangeGradeButton } from './gradebook/ChangeGrade';
 import { withdrawResults } from './live/added-results';
 import { isFromServer, SECRET } from './live/secret';
 import { classMessages } from './messages';
+import { ResultChanges } from './ResultChanges';
 import { isSame, setSubmissions, useClass } from './state';
 
 export const STANDINGS = {
@@ -113,6 +114,7 @@ export function StudentRow({
               {label && ` · ${words.columns.date}: ${new Date(label.date).toLocaleString(language)}`}
               {label && ` · Quorate ${label.release} · ${toolsText(row)}`}
             </p>
+            {verified && lab && <ResultChanges files={lab.files} text={submission.text} />}
             {verified && <Replayed {...verified} goals={goals} />}
             {recorded && <AsRecorded {...recorded} />}
             {label && label.lab === lab?.id && (

@@ -9,6 +9,8 @@ test('looking, testing a failover and what was taken back are no changes', async
 wait# 30
 node1# pcs status; lsblk; journalctl -n 3; man pcs; dnf list pcs; ping -c 1 node2.example.com
 node4# targetcli ls
+node2# ssh -o StrictHostKeyChecking=no node1.example.com true
+node1# pcs cluster sync
 node1# pcs property set maintenance-mode=true; pcs property set maintenance-mode=false
 node1# pcs resource disable ha_sdc_group --wait; pcs resource enable ha_sdc_group --wait
 node3# pcs node standby --wait; pcs node unstandby --wait

@@ -8,7 +8,7 @@ import type { Machine } from '../../../world/machine';
 import type { Value } from '../../grading/state/entries';
 import { SOURCES } from '../sources';
 import { type Change, changedLeaves, type Leaves, storedValues } from './change';
-import { COMMENT, isRecordFile, VOLATILE_FILES } from './harmless';
+import { COMMENT, isRecordFile, SSH_DIRECTORY, VOLATILE_FILES } from './harmless';
 
 export interface PlacedTree {
   readonly tree: FileTree;
@@ -114,7 +114,7 @@ export function* fileChanges(before: PlacedTree | undefined, { tree, machine, pr
 
   for (const file of changedFiles(before?.tree, tree, root)) {
     const { path, old, present, isRecord } = file;
-    if ((isRecord || path === '') && !(old && present)) continue;
+    if ((isRecord || path === '' || SSH_DIRECTORY.test(path)) && !(old && present)) continue;
 
     const about = (aspect: string, line = ''): Omit<Change, 'now' | 'was'> => ({
       id: `${isData ? 'data' : machine.name} file ${path}${aspect} ${line}`,

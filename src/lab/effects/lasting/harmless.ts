@@ -35,9 +35,12 @@ export const COMMENT = /^#(?!!|include)/;
 export const VOLATILE_FILES = /^\/(proc|sys|dev|run)$/;
 
 const LOGS = /^\/var\/log$/;
-const TRACES = /\/(\.ssh\/known_hosts(\.old)?|\.rmtab)$/;
+const TRACES = /\/(\.ssh\/known_hosts(\.old)?|\.rmtab|corosync\.conf\.\d{10})$/;
 
-/** Logs, histories and the files that daemons keep for themselves. Only their owner, mode and label count. */
+/** The first login makes it. What is put into it counts. */
+export const SSH_DIRECTORY = /\/\.ssh$/;
+
+/** Logs, histories and the files that daemons and tools keep for themselves. Only their owner, mode and label count. */
 export const isRecordFile = (path: string): boolean =>
   [...BOOKKEEPING, LOGS, TRACES].some((pattern) => pattern.test(path));
 
@@ -46,7 +49,8 @@ export const CIB_RECORDS = names('last-lrm-refresh dc-version have-watchdog clus
 
 /** Daemons maintain these, but only an administrator gives them such a value. */
 const DECIDED = /^(granted |quorum expected=|node transient (standby|maintenance)=|drbd \S+ connection=StandAlone)/;
-const PASSING = /^(saveconfig|service \S+ (starting|failed)|mount \S+ hides)$/;
+const PASSING =
+  /^(saveconfig|service \S+ (starting|failed)|mount \S+ hides|node attribute (master-\S+|\S+-data-status))$/;
 
 /** Where a resource runs, what is under way, and a default that is written out. */
 export function isHarmlessFact(effect: Effect, before: World): boolean {

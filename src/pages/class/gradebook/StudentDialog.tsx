@@ -5,6 +5,7 @@ import { bestGrade, improves } from '../../../lab/grading/grade';
 import { useMessages } from '../../messages';
 import { useSettings } from '../../shared/state/settings';
 import { Dialog } from '../../shared/ui/Dialog';
+import { ResultChanges } from '../ResultChanges';
 import { AsRecorded, Replayed, StandingMark } from '../StudentRow';
 import { ChangeGradeButton } from './ChangeGrade';
 import { storedEntry, storeEntries } from './entry-store';
@@ -40,8 +41,8 @@ export function StudentDialog({ row, lab, columns, rows, close }: Props) {
 
           const { grade } = cell.best;
           const claim = bestGrade(cell.results.map(({ submission }) => submission.recorded?.score));
-          const { verified, recorded, label, source } = cell.best.submission;
-          const goals = storedLabs().find((stored) => stored.lab.id === column.id)?.lab.goals ?? [];
+          const { verified, recorded, label, source, text } = cell.best.submission;
+          const { goals = [], files } = storedLabs().find((stored) => stored.lab.id === column.id)?.lab ?? {};
           return (
             <details key={column.id} open={column.id === lab}>
               <summary>
@@ -56,6 +57,7 @@ export function StudentDialog({ row, lab, columns, rows, close }: Props) {
                 <ChangeGradeButton {...target} />{' '}
                 {claim && (!grade || improves(claim, grade)) && <ChangeGradeButton {...target} claim={claim} />}
               </p>
+              {verified && files && <ResultChanges files={files} text={text} />}
               {verified && <Replayed {...verified} goals={verified.ownGoals ?? goals} />}
               {recorded && <AsRecorded {...recorded} />}
             </details>
