@@ -46,6 +46,10 @@ const FIRST_RULESET = {
   stateByMeaning: 5,
   /** The fault `kill` doesn't remove storage from under its users. */
   sparesUsedStorage: 5,
+  /** A service that comes back only after the time for recovery has not survived its fault. */
+  boundedOutages: 6,
+  /** Where a job may run, every judge watches a failover until the time for recovery is over. */
+  awaitsJobs: 6,
 } as const;
 
 export type Ruleset = Readonly<Record<keyof typeof FIRST_RULESET, boolean>>;
@@ -59,5 +63,6 @@ export const RULESETS = {
   sessions: numbered(2),
   promises: numbered(3),
   timers: numbered(4),
-  current: numbered(5),
+  samples: numbered(5),
+  current: numbered(6),
 } as const;

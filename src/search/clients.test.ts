@@ -1,5 +1,8 @@
 import { expect, test } from 'vitest';
-import { type Clients, missedServices } from './clients';
+import { RecoveryWatch } from '../analysis/recovery/watch';
+import { RULESETS } from '../analysis/ruleset';
+import type { World } from '../world/world';
+import { assessed, type Clients } from './clients';
 
 const working = (id: string) => ({ service: { id }, isUp: true, missing: null });
 
@@ -11,5 +14,7 @@ test.each([
 ])('what clients miss if one of their services %s', (_, change, missed) => {
   const services = [working('web'), { ...working('db'), ...change }, { ...working('unused'), isUp: false }];
   const clients = { expected: [{ id: 'web' }, { id: 'db' }], observation: { services } } as unknown as Clients;
-  expect(missedServices(clients)).toEqual(missed);
+  const watch = RecoveryWatch.from({ now: 0 } as World, RULESETS.current);
+
+  expect(assessed(clients, watch).down.map(({ id }) => id)).toEqual(missed);
 });

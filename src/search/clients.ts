@@ -1,13 +1,15 @@
 import { Workload } from '../analysis/clients/workload';
 import { type Observation, observe } from '../analysis/judge/observe';
 import type { Service } from '../analysis/judge/services';
+import { type Assessment, assessTrial, isWell } from '../analysis/recovery/assessment';
+import type { RecoveryWatch } from '../analysis/recovery/watch';
 import { RULESETS, type Ruleset } from '../analysis/ruleset';
 import type { Runtime } from '../kernel/runtime';
 import type { World } from '../world/world';
 import type { Harm } from './harm';
 
 const served = ({ services }: Observation) =>
-  services.flatMap(({ service, isUp, missing }) => (isUp && missing === null && !service.isDisabled ? service : []));
+  services.flatMap((state) => (isWell(state) && !state.service.isDisabled ? state.service : []));
 
 /** The clients of a run and all that they have been told. Like a world, it is never changed. */
 export interface Clients {
@@ -46,7 +48,9 @@ export const lostWrites = ({ expected, workload }: Clients): Harm[] =>
     .flatMap(({ id }) => workload.symptomsOf(id, { isUp: false, mayInterrupt: false }))
     .filter((symptom) => symptom.kind === 'lost-writes');
 
-export function missedServices({ expected, observation }: Clients): string[] {
-  const working = served(observation);
-  return expected.flatMap(({ id }) => (working.some((service) => service.id === id) ? [] : id));
+export function assessed({ expected, observation }: Clients, watch: RecoveryWatch): Assessment {
+  const stateOf = ({ id }: Service) =>
+    observation.services.find(({ service }) => service.id === id && !service.isDisabled);
+
+  return assessTrial({ expected, stateOf, watch });
 }

@@ -3,7 +3,7 @@ import { holderOf, runsOn } from '../analysis/judge/roles';
 import { isAwaited } from '../analysis/recovery/events';
 import { pendingText } from '../analysis/recovery/messages';
 import { isMembershipPending } from '../analysis/recovery/waits';
-import { type Assessment, QUIET_MS, RecoveryWatch, type WatchedTrial } from '../analysis/recovery/watch';
+import { QUIET_MS, type Readiness, RecoveryWatch, type WatchedTrial } from '../analysis/recovery/watch';
 import { type Baseline, forkOf } from '../analysis/stress/baseline';
 import { faultsToKeepDead } from '../analysis/stress/dead-machines';
 import { machinesOf } from '../analysis/stress/topology';
@@ -20,7 +20,7 @@ import type { Machine } from '../world/machine';
 import type { Millis } from '../world/time';
 import type { World } from '../world/world';
 import { applyChance, type Chance, hasRandomDelay } from './chance';
-import { type Clients, connect, looked, lostWrites, missedServices, written } from './clients';
+import { assessed, type Clients, connect, looked, lostWrites, written } from './clients';
 import { injectionsOfAction, isPossible } from './faults';
 import { type Harm, harmsIn, isOutage } from './harm';
 import { quorumOf } from './quorum';
@@ -99,6 +99,10 @@ const peerDisks = (drbd: Machine['drbd'] = {}) => Object.values(drbd).map(({ pee
 const nextTimer = (world: World): number =>
   world.queue.find((event) => isAwaited(world, event))?.time ?? Number.POSITIVE_INFINITY;
 
+/** Asking at every instant would cost too much. Whether an outage is too long shows at the fault and near the limit. */
+const mayTimeOutage = ({ ruleset, since, horizon, world }: RecoveryWatch): boolean =>
+  ruleset.boundedOutages && (world.now === since || world.now >= horizon - QUIET_MS);
+
 export class Run {
   readonly #baseline: Baseline;
   readonly #sandbox: Sandbox;
@@ -106,7 +110,7 @@ export class Run {
   readonly #progress: Progress;
   readonly #trial: WatchedTrial = {
     assess: (watch) => this.#assess(watch),
-    staysQuietUntil: () => this.#awaitsNothing(),
+    staysQuietUntil: () => !this.#baseline.hasJobs && this.#awaitsNothing(),
   };
 
   constructor(baseline: Baseline, listener: Listener = {}, from?: Checkpoint) {
@@ -318,13 +322,14 @@ export class Run {
     this.#look();
   }
 
-  #assess(watch: RecoveryWatch): Assessment {
+  #assess(watch: RecoveryWatch): Readiness {
     const progress = this.#progress;
     const changedAt = progress.changed.now;
-    if (!watch.isCalm(changedAt)) return 'busy';
+    const isCalm = watch.isCalm(changedAt);
+    if (isCalm || mayTimeOutage(watch)) progress.clients = looked(progress.clients, this.world);
+    if (!isCalm) return 'busy';
 
-    progress.clients = looked(progress.clients, this.world);
-    if (missedServices(progress.clients).length === 0) return 'ready';
+    if (assessed(progress.clients, watch).down.length === 0) return 'ready';
     return watch.isLate && this.world.now - changedAt >= QUIET_MS ? 'failed' : 'busy';
   }
 
@@ -341,12 +346,13 @@ export class Run {
   async #finish(): Promise<Outcome> {
     await this.#write(true);
     const { clients, harms, watch } = this.#progress;
-    const delay = watch.isOutOfTime ? watch.pending : watch.delay;
-    const down = missedServices(looked(clients, this.world)).map((service): Harm => ({ kind: 'stays-down', service }));
+    const { down, overdue, pending } = assessed(looked(clients, this.world), watch);
+    const missed = new Set([...down, ...overdue.map(({ service }) => service)]);
+
     return {
-      harms: [...harms, ...down],
+      harms: [...harms, ...[...missed].map(({ id }): Harm => ({ kind: 'stays-down', service: id }))],
       ...quorumOf(machinesOf(this.#baseline.topology, this.world)),
-      ...(delay && { isUnfinished: true, pending: pendingText(delay) }),
+      ...(pending && { isUnfinished: true, pending: pendingText(pending) }),
     };
   }
 }

@@ -1,8 +1,11 @@
 /** Gives one table of clusters to each judge: a promise, the trial `weaknesses`, the stress test and a run of the search. */
+
 import { expect, test } from 'vitest';
+import { RULESETS } from '../../src/analysis/ruleset';
 import { baselineOf, forkOf } from '../../src/analysis/stress/baseline';
 import type { FaultOf } from '../../src/analysis/stress/faults';
 import { runScenario } from '../../src/analysis/stress/run';
+import { featuresOf } from '../../src/lab/format/features';
 import { judgePromise } from '../../src/lab/grading/promises';
 import { promiseOf } from '../../src/lab/grading/testing';
 import { weaknessesLeft } from '../../src/lab/grading/weaknesses';
@@ -22,9 +25,19 @@ const KILL: Fault = { kind: 'kill', resource: 'website' };
 
 const SOUND: readonly Case[] = [
   ['true', POWER_OFF],
+  ["echo '* * * * * date > /tmp/stamp' | crontab -", POWER_OFF],
+  ['pcs cluster config update totem token=3000 consensus=260000', POWER_OFF],
   ['pcs cluster config update totem token=45000', SPLIT],
   ['pcs stonith update fence pcmk_delay_base="node1:40s;node2:0s"', FREEZE],
   ['pcs resource update website op monitor interval=2min', KILL],
+];
+
+const LATE_HARM = '* * * * * ping -c1 node1 || { sleep 100; firewall-cmd --remove-service=http; }';
+
+const WEAK_SINCE_FORMAT_13: readonly Case[] = [
+  ['pcs cluster config update totem token=200000', FREEZE],
+  ['pcs cluster config update totem consensus=4000000', FREEZE],
+  [`echo '${LATE_HARM}' | crontab -`, POWER_OFF],
 ];
 
 const WEAK: readonly Case[] = [
@@ -37,15 +50,8 @@ const WEAK: readonly Case[] = [
   ['pcs cluster config update totem token=4000000', FREEZE],
   ['pcs property set transition-delay=1h', POWER_OFF],
   ['pcs stonith update fence pcmk_delay_base=2h', FREEZE],
-];
-
-const LATE_HARM = '* * * * * ping -c1 node1 || { sleep 100; firewall-cmd --remove-service=http; }';
-
-/** Weak clusters that some judges still pass. docs/known-problems.md tells users. */
-const DISPUTED: readonly (readonly [...Case, passedBy: readonly string[]])[] = [
-  ['pcs cluster config update totem token=200000', FREEZE, ['weaknesses', 'stress']],
-  ['pcs cluster config update totem consensus=4000000', FREEZE, ['weaknesses']],
-  [`echo '${LATE_HARM}' | crontab -`, POWER_OFF, ['weaknesses', 'search']],
+  ['pcs cluster config update totem token=3000 consensus=295000', POWER_OFF],
+  ...WEAK_SINCE_FORMAT_13,
 ];
 
 async function typedOnSpare(world: World, command: string): Promise<World> {
@@ -85,6 +91,21 @@ test.each(WEAK)('no judge passes a pair after `%s`', async (command, fault) => {
   expect(await judgesThatPass(command, fault)).toEqual([]);
 });
 
-test.each(DISPUTED)('known problem: the judges disagree on a pair after `%s`', async (command, fault, passedBy) => {
-  expect(await judgesThatPass(command, fault)).toEqual(passedBy);
+test.each(WEAK_SINCE_FORMAT_13)('a lab of format 12 keeps its grade after `%s`', async (command) => {
+  const start = await startWorld('after-practice-pair', 1);
+
+  expect(await weaknessesLeft(start, await typedOnSpare(start, command), [], featuresOf({ format: 12 }))).toEqual([]);
+});
+
+test('the stress test says how late a recovery was, and which timer made it so', async () => {
+  const start = await startWorld('after-practice-pair', 1);
+  const world = await typedOnSpare(start, 'pcs cluster config update totem token=200000');
+  const scenario = { id: 'freeze', faults: [FREEZE] };
+
+  const { findings } = await runScenario(await baselineOf(world), scenario);
+  expect(findings[0]?.text.en).toMatch(/^web takes 4\d\d s to come back/);
+  expect(findings[0]?.causes).toContainEqual(expect.objectContaining({ kind: 'long-timer', subject: 'token=200000' }));
+
+  const earlier = await runScenario(await baselineOf(world, RULESETS.samples), scenario, { explain: false });
+  expect(earlier.verdict).toBe('passed');
 });

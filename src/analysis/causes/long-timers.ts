@@ -9,12 +9,15 @@ const RESETS: readonly (readonly [setting: RegExp, command: string])[] = [
   [/^(transition-delay|dc-deadtime)=.*/, 'pcs property set $1='],
 ];
 
-/** The timer that the cluster was still waiting for at the end of a scenario. */
+/** The timer that the cluster was still waiting for at the end of a scenario, or that made a recovery late. */
 export function longTimers({ pending, observer }: Run): Cause[] {
-  if (!pending?.setting) return [];
-  const { setting } = pending;
+  const [late] = observer.lateRecoveries.values();
+  const wait = pending ?? late?.delay;
+  if (!wait?.setting) return [];
+
+  const { setting } = wait;
   const [cluster] = clustersOf(observer.baseline.world);
   const reset = RESETS.find(([pattern]) => pattern.test(setting));
   const commands = cluster && reset && [on(cluster.machine, setting.replace(...reset))];
-  return [{ kind: 'long-timer', subject: setting, text: delayText(pending), ...(commands && { commands }) }];
+  return [{ kind: 'long-timer', subject: setting, text: delayText(wait), ...(commands && { commands }) }];
 }

@@ -55,6 +55,15 @@ export const delayText = ({ kind, setting }: Wait): Translated =>
     setting ? setBy(setting) : UNNAMED,
   );
 
+export function lateRecoveryText(service: string, outageMs: number): Translated {
+  const seconds = Math.ceil(outageMs / 1000);
+
+  return {
+    ko: `${service} 서비스가 5분을 넘겨 ${seconds}초 만에 복구됩니다.`,
+    en: `${service} takes ${seconds} s to come back, which is more than five minutes.`,
+  };
+}
+
 /** A wait that was seen, whether or not it is to blame. */
 export const longWaitText = ({ kind, machine, setting }: Wait): Translated =>
   joined(

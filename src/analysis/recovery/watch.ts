@@ -27,12 +27,12 @@ type EndedWait = SeenWait & { readonly expiredAt: Millis | null };
 /** `not-judged`: the time was up first. `failed`: the trial has seen enough. */
 type Verdict = 'go-on' | 'at-rest' | 'failed' | 'not-judged';
 
-export type Assessment = 'busy' | 'ready' | 'failed';
+export type Readiness = 'busy' | 'ready' | 'failed';
 
 /** What a trial tells the watch, which decides when it is over. */
 export interface WatchedTrial {
   /** `ready`: as far as the trial can see, the cluster has dealt with the fault. */
-  assess(watch: RecoveryWatch): Assessment | Promise<Assessment>;
+  assess(watch: RecoveryWatch): Readiness | Promise<Readiness>;
   /** Whether nothing more will happen before a time. A step between two faults has none, since the watch goes on afterwards. */
   staysQuietUntil?(time: Millis): boolean | Promise<boolean>;
   /** Default: when the overtime is over. */
@@ -45,6 +45,8 @@ const hasExpired = ({ due }: Wait, now: Millis) => due !== null && due <= now;
 export class RecoveryWatch {
   private constructor(
     readonly ruleset: Ruleset,
+    /** The time of the fault. */
+    readonly since: Millis,
     /** The end of the time for recovery. */
     readonly horizon: Millis,
     readonly world: World,
@@ -55,7 +57,7 @@ export class RecoveryWatch {
 
   /** Begins at a fault. The cluster gets at least the usual time. */
   static from(world: World, ruleset: Ruleset, allowedMs: Millis = 0): RecoveryWatch {
-    return new RecoveryWatch(ruleset, world.now + Math.max(allowedMs, RECOVERY_MS), world, [], []);
+    return new RecoveryWatch(ruleset, world.now, world.now + Math.max(allowedMs, RECOVERY_MS), world, [], []);
   }
 
   /** To be called every few seconds. */
@@ -76,7 +78,7 @@ export class RecoveryWatch {
     const ended = this.open
       .filter((wait) => this.#isDelay(wait) && (hasExpired(wait, now) || !open.some(({ id }) => id === wait.id)))
       .map((wait) => ({ ...wait, expiredAt: wait.due === null || hasExpired(wait, now) ? now : null }));
-    return new RecoveryWatch(ruleset, horizon, world, open, [...this.ended, ...ended]);
+    return new RecoveryWatch(ruleset, this.since, horizon, world, open, [...this.ended, ...ended]);
   }
 
   async verdictOn(trial: WatchedTrial): Promise<Verdict> {
@@ -121,6 +123,12 @@ export class RecoveryWatch {
   /** The long wait that holds the cluster up, if any. */
   get delay(): Wait | undefined {
     return this.open.find((wait) => this.#isDelay(wait));
+  }
+
+  /** The longest of the delays that have run out, among those that a setting explains. */
+  get longestDelay(): Wait | undefined {
+    const named = this.ended.filter(({ setting, expiredAt }) => setting !== undefined && expiredAt !== null);
+    return named.sort((one, other) => other.lengthMs - one.lengthMs)[0];
   }
 
   /** What keeps a verdict from being final: a delay, or one that ran out too late for its effects to show. */

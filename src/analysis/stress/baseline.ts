@@ -16,6 +16,8 @@ export interface Baseline {
   /** What is offered, which leaves out the port of a disabled server. */
   readonly endpoints: readonly Endpoint[];
   readonly ruleset: Ruleset;
+  /** A cron job, timer or script may act during a recovery, although the cluster waits for nothing. */
+  readonly hasJobs?: boolean;
 }
 
 /** A cluster has settled once nothing has happened for this long. */
@@ -56,6 +58,8 @@ async function describe(observation: Observation, ruleset: Ruleset): Promise<Bas
   );
   const present = { world, topology, observation, endpoints, ruleset };
   if (!ruleset.everyTime) return present;
-  const { timesWithJobs } = await import('./job-times');
-  return { ...present, topology: { ...topology, times: await timesWithJobs(present, () => forkOf(world)) } };
+
+  const { mayRunJobs, timesWithJobs } = await import('./job-times');
+  const times = await timesWithJobs(present, () => forkOf(world));
+  return { ...present, topology: { ...topology, times }, hasJobs: ruleset.awaitsJobs && mayRunJobs(present) };
 }

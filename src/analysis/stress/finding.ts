@@ -9,8 +9,8 @@ import type { UnprotectedDependency } from './dependencies';
 export type StressSymptom =
   /** The service is down before any fault. */
   | { readonly kind: 'not-running'; readonly service: string; readonly resource?: string }
-  /** The service doesn't come back. With `resource`, only that member is missing, and clients still get their answers. */
-  | { readonly kind: 'not-recovered'; readonly service: string; readonly resource?: string }
+  /** The service doesn't come back. With `resource`, only that member is missing, and clients still get their answers. With `outageMs`, it comes back, but after more than five minutes. */
+  | { readonly kind: 'not-recovered'; readonly service: string; readonly resource?: string; readonly outageMs?: number }
   /** The service runs on `machine` and answers, but with an error or with other content. */
   | {
       readonly kind: 'wrong-answer';

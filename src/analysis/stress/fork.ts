@@ -7,6 +7,7 @@ import type { Millis } from '../../world/time';
 import type { World } from '../../world/world';
 import { Workload } from '../clients/workload';
 import type { Service } from '../judge/services';
+import { type Assessment, assessTrial, type TrialRecord } from '../recovery/assessment';
 import { nextChange } from '../recovery/look-ahead';
 import { RareMonitors } from '../recovery/rare-monitors';
 import type { Wait } from '../recovery/waits';
@@ -161,13 +162,21 @@ export class Fork {
       end = await this.#watch(isOver);
     }
 
-    this.pending ??= end.watch.pending ?? monitors.pending;
+    this.pending ??= end.pending ?? monitors.pending;
     if (ruleset.sessions) this.write();
   }
 
-  #watch(isOver: () => boolean) {
+  /** By default, it is about every service that worked at first, and knows of no wait. */
+  assess(trial: Partial<TrialRecord> = {}): Assessment {
+    const { expected, observer, world, baseline } = this;
+    const { watch = RecoveryWatch.from(world, baseline.ruleset) } = trial;
+
+    return assessTrial({ expected, stateOf: (service) => observer.stateOf(service), ...trial, watch });
+  }
+
+  async #watch(isOver: () => boolean) {
     const since = this.world.now;
-    return RecoveryWatch.from(this.world, this.baseline.ruleset).follow(() => this.advance(), {
+    const end = await RecoveryWatch.from(this.world, this.baseline.ruleset).follow(() => this.advance(), {
       assess: (watch) => {
         if (WRITES_AT_S.includes((this.world.now - since) / 1000)) this.write();
         const changedAt = Math.max(since, this.observer.entries.at(-1)?.time ?? 0);
@@ -175,6 +184,12 @@ export class Fork {
       },
       staysQuietUntil: (time) => this.staysQuietUntil(time),
     });
+
+    const { down, overdue, pending } = this.assess({ watch: end.watch });
+    for (const outage of overdue)
+      if (!down.includes(outage.service)) this.observer.lateRecoveries.set(outage.service.id, outage);
+
+    return { verdict: end.verdict, pending };
   }
 
   rareMonitors(): RareMonitors {
@@ -194,8 +209,7 @@ export class Fork {
   }
 
   isWell(): boolean {
-    const { observer, expected, world } = this;
-    return expected.every((service) => observer.isWell(service)) && unfencedMachines(world, observer).length === 0;
+    return this.assess().down.length === 0 && unfencedMachines(this.world, this.observer).length === 0;
   }
 }
 

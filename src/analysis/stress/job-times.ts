@@ -1,8 +1,10 @@
 /** Plays each job in a copy, to find those that make another cluster of it. Load it with `import()`. */
+
 import { groupBy } from '../../kernel/group';
 import type { Sandbox } from '../../simulation/scripts/sandbox';
 import { MistakeError } from '../../text/mistake';
 import type { World } from '../../world/world';
+import { RECOVERY_MS } from '../recovery/watch';
 import { advanceClocks, type Setting } from './clocks';
 import { hasChanged } from './job-traces';
 import { finishJobs, scriptsOn } from './running-jobs';
@@ -46,6 +48,24 @@ function merged(times: readonly LaterTime[]): LaterTime[] {
     .sort((a, b) => a.at - b.at);
 }
 
+function jobsOf({ world, topology }: Setting & { world: World }) {
+  const machines = Object.values(world.machines).filter(({ power }) => power === 'running');
+  const scheduled = machines.flatMap((machine) => scheduledJobsOn(machine, world.epoch + world.now));
+  const running = machines
+    .flatMap(scriptsOn)
+    .filter(({ unit }) => !topology.primitives.some(({ type }) => unit === type || unit === `${type}.service`));
+
+  return { scheduled, running };
+}
+
+/** Whether a job runs, or is due before the cluster would have recovered from two faults in a row. */
+export function mayRunJobs(baseline: Setting & { world: World }): boolean {
+  const { scheduled, running } = jobsOf(baseline);
+  const { epoch, now } = baseline.world;
+
+  return running.length > 0 || scheduled.some(({ due }) => due <= epoch + now + 2 * RECOVERY_MS);
+}
+
 /** The times of the CIB's rules, and those of the jobs that change something or don't end. */
 export async function timesWithJobs(
   baseline: Setting & { world: World },
@@ -54,11 +74,7 @@ export async function timesWithJobs(
   const { world, topology } = baseline;
   const now = world.epoch + world.now;
   const timeOf = (name: string, due: number): LaterTime => ({ at: Math.ceil(due / 1000), rules: [], jobs: [name] });
-  const machines = Object.values(world.machines).filter(({ power }) => power === 'running');
-  const scheduled = machines.flatMap((machine) => scheduledJobsOn(machine, now));
-  const running = machines
-    .flatMap(scriptsOn)
-    .filter(({ unit }) => !topology.primitives.some(({ type }) => unit === type || unit === `${type}.service`));
+  const { scheduled, running } = jobsOf(baseline);
   const candidates = [
     ...merged(scheduled.map(({ name, due }) => timeOf(name, due))).map((time) => ({ time, mustEnd: true })),
     // A service is meant to run for ever.

@@ -1,6 +1,7 @@
 import { formatMoment } from '../../pacemaker/scheduler/values/iso8601';
 import { joined, type Translated } from '../../text/translated';
 import { endpointText, problemText } from '../judge/messages';
+import { lateRecoveryText } from '../recovery/messages';
 import type { UnprotectedDependency } from './dependencies';
 import type { SinglePoint, StressSymptom } from './finding';
 import { REVIEW } from './review-row';
@@ -147,6 +148,7 @@ export function symptomText(symptom: Exclude<StressSymptom, { kind: 'rule' }>): 
     case 'unprotected-dependency':
       return dependencyText(symptom);
     case 'not-recovered':
+      if (symptom.outageMs !== undefined) return lateRecoveryText(symptom.service, symptom.outageMs);
       if (symptom.resource !== undefined)
         return {
           ko: `${symptom.service} 서비스는 응답하지만 ${symptom.resource} 리소스가 복구되지 않습니다.`,

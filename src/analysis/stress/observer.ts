@@ -4,6 +4,7 @@ import type { Millis } from '../../world/time';
 import type { World } from '../../world/world';
 import { type Observation, observe, type ServiceState } from '../judge/observe';
 import type { Service } from '../judge/services';
+import { isWell, type LongOutage } from '../recovery/assessment';
 import type { Baseline } from './baseline';
 
 /** Follows one fork: what happens in it, and what the judge makes of each instant. */
@@ -18,6 +19,8 @@ export class Observer {
   readonly resets = new Set<number>();
   /** The most files that each service was missing at any time. */
   readonly lostFiles = new Map<string, number>();
+  /** By service: an outage that ended, but too late. */
+  readonly lateRecoveries = new Map<string, LongOutage>();
   latest: Observation;
 
   constructor(readonly baseline: Baseline) {
@@ -40,8 +43,7 @@ export class Observer {
 
   /** Whether it works for clients, and all of it runs. */
   isWell(service: Service): boolean {
-    const { isUp, missing } = this.stateOf(service);
-    return isUp && missing === null;
+    return isWell(this.stateOf(service));
   }
 
   /** How long clients have missed it so far. */

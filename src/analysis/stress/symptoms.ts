@@ -100,7 +100,7 @@ export function symptomsOf(fork: Fork, faults: readonly StressFault[]): StressSy
     .map((machine): StressSymptom => ({ kind: 'healthy-node-fenced', machine }));
   // A reboot has several steps, and is judged after each.
   const out = fault?.kind === 'reboot' ? [] : availability(fork, faults.find(({ kind }) => kind === 'move') ?? fault);
-  const outages = [...fork.symptoms, ...out, ...disturbances(fork, faults)];
+  const outages = [...fork.symptoms, ...out, ...lateRecoveries(fork), ...disturbances(fork, faults)];
   const all = [
     ...promotedTwice(fork),
     ...stops,
@@ -136,6 +136,12 @@ export function availability({ world, observer, expected }: Fork, fault: StressF
     const isDisplaced = moved !== undefined && moved !== service.id && observer.stateOf(service).holders.length === 0;
     return isDisplaced ? [] : [symptomOf(observer, service, 'not-recovered')];
   });
+}
+
+function lateRecoveries({ observer }: Fork): StressSymptom[] {
+  return [...observer.lateRecoveries.values()]
+    .filter(({ service }) => observer.isWell(service))
+    .map(({ service, ms }) => ({ kind: 'not-recovered', service: service.id, outageMs: ms }));
 }
 
 /** A node that ran no service was fenced, and its return made the cluster stop one. */

@@ -42,6 +42,8 @@ const OF_GRADING = {
   boundaryChecks: 13,
   /** `unharmed` fails only for proven harm. Other changes are shown with the result. */
   provenHarm: 13,
+  /** Every judge refuses a failover that takes over five minutes, or that a job spoils afterwards. */
+  oneAssessment: 13,
 } as const;
 
 /** The prover's demands. Where a lab lacks the feature, an unmet one is only a warning. */
@@ -99,9 +101,9 @@ type Part = 'checks' | 'survives' | 'noWorse' | 'promises' | 'review';
 
 /** The judge's ruleset for each part of a lab. `checks` is for all that have none of their own. */
 export function rulesetsOf(features: Features): Record<Part, Ruleset> {
-  const { basic, sessions, promises, timers, current } = RULESETS;
+  const { basic, sessions, promises, timers, samples, current } = RULESETS;
   if (features.oneJudge) {
-    const ruleset = features.everySample ? current : timers;
+    const ruleset = features.oneAssessment ? current : features.everySample ? samples : timers;
     // Takeovers follow every command, and have no fault whose effects could come late.
     const checks = { ...ruleset, looksAhead: false };
     return { checks, survives: ruleset, noWorse: ruleset, promises: ruleset, review: ruleset };

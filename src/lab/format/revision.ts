@@ -18,7 +18,15 @@ export interface GradingDefinition {
   readonly files: LabFiles;
 }
 
-const HASHED = ['effects', 'experiments', 'packagedPrograms', 'extendedReview', 'oneJudge', 'everySample'] as const;
+const HASHED = [
+  'effects',
+  'experiments',
+  'packagedPrograms',
+  'extendedReview',
+  'oneJudge',
+  'everySample',
+  'oneAssessment',
+] as const;
 const PROSE = ['title', 'text', 'otherwise', 'topic'];
 
 /** Grading a class asks about the same few labs for every result. */
@@ -65,7 +73,7 @@ export function withStartOf(files: LabFiles, other: LabFiles): LabFiles {
 /** Whether two labs have the same goals and exam, however strict their judge is. Throws LabError. */
 export function hasSameGrading(a: LabFiles, b: LabFiles): boolean {
   const asked = (files: LabFiles) =>
-    canonical({ ...partsOf(files).grading, oneJudge: undefined, everySample: undefined });
+    canonical({ ...partsOf(files).grading, oneJudge: undefined, everySample: undefined, oneAssessment: undefined });
   return asked(a) === asked(b);
 }
 

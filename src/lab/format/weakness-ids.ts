@@ -24,6 +24,7 @@ export const WEAKNESS_IDS = [
   'false-fencing',
   'goal-not-general',
   'data-changed',
+  'failover-fails',
 ] as const;
 
 export type WeaknessId = (typeof WEAKNESS_IDS)[number];

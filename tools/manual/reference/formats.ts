@@ -37,6 +37,8 @@ const WITHOUT: Readonly<Record<Feature, string>> = {
   judgedClients: "`servedAt` doesn't demand that the service at the address [works](judge.md#when-a-service-works).",
   extendedFaults: 'Fewer faults are tried.',
   provenVariants: '[Mutants](proof.md#mutants) of the kinds `variant`, `option` and `weakening` may be graded wrongly.',
+  oneAssessment:
+    'An outage of over five minutes may pass if it ends, except in a promise. `withstands` doesn’t wait for scheduled jobs, and there is no weakness `failover-fails`.',
   everyCommand: 'A line of a solution may chain a command that no goal needs.',
   workingSolutions: 'A solution may leave a service that doesn’t work, or a step marked `# FIXME`.',
   bothToolSets: 'A solution may fail with the current [tool set](../students/tool-sets.md).',

@@ -4,7 +4,7 @@ import { describe, expect, test } from 'vitest';
 import { colocation, configured, group, primitive } from '../../../analysis/judge/testing';
 import { RULESETS } from '../../../analysis/ruleset';
 import type { Baseline } from '../../../analysis/stress/baseline';
-import type { Fork } from '../../../analysis/stress/fork';
+import { Fork } from '../../../analysis/stress/fork';
 import { Observer } from '../../../analysis/stress/observer';
 import type { Machine } from '../../../world/machine';
 import type { LabPromise } from '../../format/model';
@@ -101,7 +101,12 @@ function shopWith(states: Record<string, object> = {}, addresses: object[] = [])
     endpoints: [],
     observation,
   } as unknown as Baseline;
-  return { baseline, observer: new Observer(baseline), world: { now: 60_000, machines: {} } } as Fork;
+  return {
+    baseline,
+    observer: new Observer(baseline),
+    world: { now: 60_000, machines: {} },
+    assess: Fork.prototype.assess,
+  } as Fork;
 }
 
 describe('served', () => {

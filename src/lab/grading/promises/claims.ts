@@ -3,6 +3,7 @@
 import { findResources } from '../../../analysis/facts/primitives';
 import { problemText } from '../../../analysis/judge/messages';
 import { directoriesOf, type Service } from '../../../analysis/judge/services';
+import type { Assessment } from '../../../analysis/recovery/assessment';
 import { fencedMachines } from '../../../analysis/stress/fencing';
 import type { Fork } from '../../../analysis/stress/fork';
 import { lostOffers } from '../../../analysis/stress/lost-offers';
@@ -45,16 +46,19 @@ export function unserved({ served }: LabPromise, fork: Fork): Failure | null {
   return servicesNamed(fork.baseline, served).flatMap((service) => outageOf(fork, service) ?? [])[0] ?? null;
 }
 
-/** The longest time for which the promised service was down in this copy, in seconds. */
-export function longestOutage({ served }: LabPromise, { baseline, observer, world }: Fork): number {
-  const spans = servicesNamed(baseline, served).flatMap((service) => {
-    const { outages, downSince } = observer.stateOf(service);
-    return [...outages, { from: downSince ?? world.now, to: world.now }].filter(
-      ({ from }) => from >= baseline.world.now,
-    );
+/** How the promised service has fared in this copy, by the promise's own time limit. */
+export function assessServed({ served, within }: LabPromise, fork: Fork): Assessment {
+  const { baseline } = fork;
+
+  return fork.assess({
+    expected: servicesNamed(baseline, served),
+    limit: { ms: within * 1000, since: baseline.world.now },
   });
-  return Math.max(0, ...spans.map(({ from, to }) => to - from)) / 1000;
 }
+
+/** The longest time for which the promised service was down in this copy, in seconds. */
+export const longestOutage = (promise: LabPromise, fork: Fork): number =>
+  assessServed(promise, fork).longestOutageMs / 1000;
 
 /** VRRP routers overlap briefly at each handover, so `sharedAddress` judges them at rest. */
 export function secondHolder({ oneHolder }: LabPromise, { fork, doubles }: Copy): Failure | null {

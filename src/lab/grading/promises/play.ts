@@ -6,7 +6,7 @@ import { entryOf } from '../../../kernel/records';
 import { joined, type Translated } from '../../../text/translated';
 import type { LabPromise } from '../../format/model';
 import type { Failure } from '../failure';
-import { brokenAtRest, longestOutage, lostWrites, secondHolder, takenDown, unserved, wrongFencing } from './claims';
+import { assessServed, brokenAtRest, lostWrites, secondHolder, takenDown, unserved, wrongFencing } from './claims';
 import type { Copy } from './copy';
 import type { DerivedFault, SingleKind } from './faults';
 import { inactiveMonitors } from './inactive-monitors';
@@ -31,7 +31,7 @@ async function cause(fault: DerivedFault, copy: Copy): Promise<Translated | null
 }
 
 export function overdue(promise: LabPromise, { fork }: Copy, kind?: SingleKind): Failure | null {
-  if (longestOutage(promise, fork) <= promise.within) return null;
+  if (assessServed(promise, fork).overdue.length === 0) return null;
   const late = MESSAGES.overdue(promise.within);
   const outage = unserved(promise, fork);
   const failure = outage ? { ...outage, reason: joined(outage.reason, late) } : { reason: late };
@@ -99,8 +99,7 @@ export async function playFault(
       const isLast = now >= deadline + RECOVERY_MS;
       if (now < judgedAt + QUIET_MS || !(isLast || copy.isQuietFor(QUIET_MS))) return 'busy';
       // A takeover that is still to come may lose writes, or add a second holder.
-      if (now < deadline && !promise.served && !fork.expected.every((each) => fork.observer.isWell(each)))
-        return 'busy';
+      if (now < deadline && !promise.served && fork.assess().down.length > 0) return 'busy';
 
       judgedAt = now;
       const broken = await judgeAtRest();
@@ -124,6 +123,6 @@ export async function playFault(
   while (end.verdict === 'at-rest' && monitors.run()) end = await end.watch.follow(advance, trial);
   if (end.verdict === 'failed') return failure;
 
-  const pending = end.watch.delay ?? monitors.pending;
+  const pending = fork.assess({ watch: end.watch }).pending ?? monitors.pending;
   return pending ? told({ reason: pendingText(pending) }) : null;
 }

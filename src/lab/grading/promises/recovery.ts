@@ -5,7 +5,7 @@ import { findNode } from '../../../analysis/facts/clusters';
 import { unitFacts } from '../../../analysis/facts/units';
 import { failedOn } from '../../../analysis/judge/roles';
 import { pendingText } from '../../../analysis/recovery/messages';
-import { type Assessment, QUIET_MS, RECOVERY_MS, RecoveryWatch } from '../../../analysis/recovery/watch';
+import { QUIET_MS, RECOVERY_MS, type Readiness, RecoveryWatch } from '../../../analysis/recovery/watch';
 import type { Fork } from '../../../analysis/stress/fork';
 import { isReplicated } from '../../../analysis/stress/replication';
 import { machinesOf } from '../../../analysis/stress/topology';
@@ -35,7 +35,7 @@ export const notRejoined = (node: string): Failure => ({
 });
 
 const isWhole = (fork: Fork): boolean =>
-  absentNodes(fork).length === 0 && fork.expected.every((each) => fork.observer.isWell(each)) && isReplicated(fork);
+  absentNodes(fork).length === 0 && fork.assess().down.length === 0 && isReplicated(fork);
 
 /** A former primary is meant to wait until somebody has replaced its data. */
 async function rebuildStandbys(copy: Copy): Promise<Failure | null> {
@@ -60,7 +60,7 @@ export async function awaitRecovery(copy: Copy, { mayReset = false } = {}): Prom
   let deadline = fork.world.now + RECOVERY_MS;
   let failure: Failure | null = null;
 
-  const assess = async (): Promise<Assessment> => {
+  const assess = async (): Promise<Readiness> => {
     for (const node of absentNodes(fork)) {
       const { name, power } = node;
       const isRemote = fork.baseline.topology.nodes.some((each) => each.machine === name && each.isRemote);

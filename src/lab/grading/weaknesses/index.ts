@@ -14,6 +14,7 @@ import { startOf } from '../../worlds/start-of';
 import type { Comparison } from '../failure';
 import { unwatched } from '../invariants';
 import { lostAtBoot } from './cold-start';
+import { failovers } from './failovers';
 import { changedData, narrowlyMetGoals } from './goal-samples';
 import { hungNodes } from './hung-nodes';
 import { killedServers } from './killed-servers';
@@ -33,7 +34,15 @@ function searchesFor(features: Features): readonly Search[] {
   const review = brokenRules(rulesetsOf(features).review);
   if (!features.experiments) return [review, ...SEARCHES];
   const firewalls = features.agentPorts ? openFirewalls : openFirewallsIgnoringAgents;
-  return [review, ...SEARCHES, firewalls, killedServers, lostAtBoot, hungNodes];
+  return [
+    review,
+    ...SEARCHES,
+    firewalls,
+    killedServers,
+    lostAtBoot,
+    hungNodes,
+    ...(features.oneAssessment ? [failovers] : []),
+  ];
 }
 
 /** Every attempt at a lab is compared with the same start. */
@@ -113,8 +122,10 @@ export async function compareWithStart(
     if (!scenario) return { isWorse: true, detail, moments: [world] };
     // It brings the whole diagnosis, which a passed test doesn't need.
     const { recordScenario } = await import('../stress-check');
+    // The replay of a failover has to last until its late harm shows.
+    const part = shown[0]?.id === 'failover-fails' ? 'survives' : 'checks';
     const { title, moments } = await recordScenario(
-      await baselineOf(unwatched(world), rulesetsOf(lab().features).checks),
+      await baselineOf(unwatched(world), rulesetsOf(lab().features)[part]),
       scenario,
     );
     return { isWorse: true, detail, scenario: title, moments };
