@@ -22,20 +22,20 @@ export async function excuseFor(
   return null;
 }
 
-export function isWait(step: ScriptStep, { machines }: World): boolean {
+/** Whether a step's words alone excuse it, so that nothing has to be played without it. */
+export function waitsOrCleansUp(step: ScriptStep, { machines }: World): boolean {
   if (step.machine === 'wait' && isDirective(step, Object.keys(machines))) return true;
 
   const commands = readCommandLine(step.command).commands.map(textOf);
+  if (commands.some((text) => CLEANUP.test(text)))
+    return commands.every((text) => CLEANUP.test(text) || READ_ONLY_COMMAND.test(text));
   return commands.length > 0 && commands.every((text) => /^(sleep \d+|crm_resource --wait)$/.test(text));
 }
 
 async function isInessential(step: ScriptStep, before: World, after: World): Promise<boolean> {
   // An agent that is at work starts again in a copy of the world, so the comparison below can't excuse every wait.
-  if (isWait(step, before)) return true;
+  if (waitsOrCleansUp(step, before)) return true;
 
-  const commands = readCommandLine(step.command).commands.map(textOf);
-  if (commands.some((text) => CLEANUP.test(text)))
-    return commands.every((text) => CLEANUP.test(text) || READ_ONLY_COMMAND.test(text));
   const idle = new Sandbox(before);
   await idle.wait(after.now - before.now);
   return !worldsDiffer({ ...idle.world, lab: undefined }, { ...after, lab: undefined }, step.command);

@@ -7,7 +7,7 @@ import type { Lab } from '../../format/model';
 import { LabError, problemIn } from '../../format/problem';
 import { grade, gradeQuickly } from '../../grading/goals';
 import { findingOf, type ProofLog } from '../finding';
-import { isWait } from '../inessential';
+import { waitsOrCleansUp } from '../inessential';
 import { PROOFS } from '../messages';
 import type { Played } from '../mutants';
 import { isUnchecked } from '../unchecked';
@@ -61,7 +61,8 @@ function unplayable(error: unknown): Outcome {
 }
 
 async function outcomeOf(context: Context, omission: Omission): Promise<Outcome & { end?: World }> {
-  if (isWait(omission.omitted, context.states[0] as World)) return { goals: [], excuse: await omission.excuse() };
+  if (waitsOrCleansUp(omission.omitted, context.states[0] as World))
+    return { goals: [], excuse: await omission.excuse() };
 
   const end = await context.endOf(omission.rest);
   const goal = await firstUnmetGoal(context.lab, end);
