@@ -60,9 +60,11 @@ async function typedOnSpare(world: World, command: string): Promise<World> {
   return sandbox.world;
 }
 
+const soundPair = async () => typedOnSpare(await startWorld('after-practice-pair', 1), 'pcs cluster enable --all');
+
 /** What is not judged doesn't pass. `weaknesses` chooses its own faults. */
 async function judgesThatPass(command: string, fault: Fault): Promise<string[]> {
-  const start = await typedOnSpare(await startWorld('after-practice-pair', 1), 'pcs cluster enable --all');
+  const start = await soundPair();
   const world = await typedOnSpare(start, command);
   const baseline = await baselineOf(world);
 
@@ -92,13 +94,13 @@ test.each(WEAK)('no judge passes a pair after `%s`', async (command, fault) => {
 });
 
 test.each(WEAK_SINCE_FORMAT_13)('a lab of format 12 keeps its grade after `%s`', async (command) => {
-  const start = await startWorld('after-practice-pair', 1);
+  const start = await soundPair();
 
   expect(await weaknessesLeft(start, await typedOnSpare(start, command), [], featuresOf({ format: 12 }))).toEqual([]);
 });
 
 test('the stress test says how late a recovery was, and which timer made it so', async () => {
-  const start = await startWorld('after-practice-pair', 1);
+  const start = await soundPair();
   const world = await typedOnSpare(start, 'pcs cluster config update totem token=200000');
   const scenario = { id: 'freeze', faults: [FREEZE] };
 
