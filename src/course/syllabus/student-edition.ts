@@ -3,6 +3,7 @@ import type { LabFiles } from '../../lab/format/files';
 import { studentEdition } from '../../lab/format/student-edition';
 import { inOwnLab, ownLabsOf, syllabusFiles } from './files';
 import { parseSyllabus } from './read';
+import { isWithheldLab } from './withheld-lab';
 
 /** A course to hand out: without the author's comments, the labs' solutions, and labs that no day lists. Throws LabError. */
 export function syllabusForStudents(files: LabFiles): LabFiles {
@@ -12,6 +13,6 @@ export function syllabusForStudents(files: LabFiles): LabFiles {
   );
   const labs = [...ownLabsOf(files)]
     .filter(([name]) => listed.includes(name))
-    .map(([name, lab]) => [name, inOwnLab(name, () => studentEdition(lab))] as const);
+    .map(([name, lab]) => [name, isWithheldLab(lab) ? lab : inOwnLab(name, () => studentEdition(lab))] as const);
   return syllabusFiles(stringify(file), new Map(labs));
 }

@@ -6,6 +6,7 @@ import type { ToolSetName } from '../../world/tool-set';
 import { reproduceRun } from '../class/reproduce-run';
 import type { Run } from '../class/run';
 import type { Engine } from '../engine';
+import { switchLab } from '../labs/lab-switching';
 import type { ImportedLabs } from '../persistence/imported-labs';
 import { stateOf } from '../portfolio/lab-work';
 import { branchesOf, isCopy, type Moment } from '../replay/input-log';
@@ -108,6 +109,7 @@ function answersOf(labs: ImportedLabs) {
     },
     setRunning: async (isRunning: boolean) => sittingAccess.setRunning(isRunning),
     leave: async () => sittingAccess.admit(undefined),
+    closeLab: () => switchLab(engine, null),
     async reserve(exams: readonly string[]) {
       sittingAccess.reserved = exams;
     },

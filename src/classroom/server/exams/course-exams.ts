@@ -2,6 +2,7 @@ import { drillActivity } from '../../../course/syllabus/drill-activity';
 import { ownLabsOf, syllabusFiles } from '../../../course/syllabus/files';
 import { SYLLABUS_FILE } from '../../../course/syllabus/model';
 import { parseSyllabus } from '../../../course/syllabus/read';
+import { withheldLab } from '../../../course/syllabus/withheld-lab';
 import { SET_FILE } from '../../../drills/lab-files';
 import { recover } from '../../../kernel/expected-errors';
 import type { Catalogue } from '../../../lab/catalogue';
@@ -73,8 +74,7 @@ export function withoutPapers(handout: string, exams: readonly CourseExam[]): st
   const files: LabFiles = JSON.parse(handout);
   const labs = new Map(ownLabsOf(files));
   for (const { secretFolder, paper, title, ownMinutes } of exams) {
-    if (secretFolder)
-      labs.set(secretFolder, { 'lab.yaml': JSON.stringify({ id: paper.id, title, duration: ownMinutes }) });
+    if (secretFolder) labs.set(secretFolder, withheldLab({ id: paper.id, title, duration: ownMinutes }));
   }
   return JSON.stringify(syllabusFiles(files[SYLLABUS_FILE] ?? '', labs));
 }

@@ -1,4 +1,5 @@
 import type { Activity, Syllabus } from '../../../course/syllabus/model';
+import { isWithheldLab } from '../../../course/syllabus/withheld-lab';
 import { entryOf } from '../../../kernel/records';
 import { toolSetOf } from '../../../kernel/tool-set';
 import { labPrint } from '../../../lab/format/files';
@@ -18,7 +19,8 @@ import { isLabOf } from './activity-status';
 /** An exam that the class server runs opens on a page of its own. */
 export async function openActivity(activity: Activity, syllabus: Syllabus): Promise<void> {
   const isExam = activity.kind !== 'chapter' && examOf(useLive.getState().member, activity.id);
-  return isExam ? navigate(examFragment(activity.id)) : openInBrowser(activity, syllabus);
+  const isWithheld = activity.kind === 'lab' && isWithheldLab(activity.files ?? {});
+  return isExam || isWithheld ? navigate(examFragment(activity.id)) : openInBrowser(activity, syllabus);
 }
 
 /** Opens an activity under the learner's name, with the course's tools. */

@@ -104,10 +104,12 @@ function Begin({ member, exam }: { member: Member; exam: StudentExam }) {
   const problems = useMessages(problemMessages);
   const isOpening = useSitting((state) => state.isOpening);
   const { lab, refusal, sittings, closesAt } = exam;
+  const hasWorkHere = useSession(({ view }) => Object.keys(view.marks).some((key) => resultIdOf(key) === lab));
+  const hasLocalAttempt = isLocalAttempt(exam) && hasWorkHere;
 
   return (
     <>
-      {isLocalAttempt(exam) && (
+      {hasLocalAttempt && (
         <button type="button" className="button primary" onClick={() => void openLocalAttempt(lab).catch(showError)}>
           {t.earlier}
         </button>
@@ -117,7 +119,7 @@ function Begin({ member, exam }: { member: Member; exam: StudentExam }) {
       {!refusal && (
         <button
           type="button"
-          className={isLocalAttempt(exam) ? 'button' : 'button primary'}
+          className={hasLocalAttempt ? 'button' : 'button primary'}
           disabled={isOpening}
           onClick={() => void sit(member, lab, sittings.length + 1)}
         >
