@@ -90,10 +90,13 @@ export function listedIn(entries: Entries): Person[] {
 export function listedNames(students: readonly Student[]): Map<string, string> {
   return new Map(
     students.flatMap(([{ listed }, ...others]) =>
-      others.flatMap(({ sender, name }): [string, string][] =>
+      others.flatMap(({ sender, name }): [string, string][] => {
+        if (!listed || !sender) return [];
+
         // A namesake's "Name (ID)" says more than the name.
-        listed && sender && !nameKey(name).includes(nameKey(listed.name)) ? [[sender, listed.name]] : [],
-      ),
+        const hasId = nameKey(name) !== nameKey(listed.name) && nameKey(name).includes(nameKey(listed.name));
+        return [[sender, hasId && listed.id ? `${listed.name} (${listed.id})` : listed.name]];
+      }),
     ),
   );
 }

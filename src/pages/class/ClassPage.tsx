@@ -27,6 +27,7 @@ const OTHER_LANGUAGE = { ko: 'en', en: 'ko' } as const;
 const CONTENTS = {
   lab: LabResults,
   live: lazy(() => import('./live/LiveView')),
+  exams: lazy(() => import('./exams/ExamsView')),
   gradebook: lazy(() => import('./gradebook/GradebookView')),
   course: lazy(() => import('./gradebook/CourseView')),
 };

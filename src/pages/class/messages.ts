@@ -4,7 +4,7 @@ import type { Catalog } from '../../text/translated';
 const en = {
   ...rosterMessages.en,
   title: 'Class',
-  views: { live: 'Live', lab: 'By lab', gradebook: 'Gradebook', course: 'Course' },
+  views: { live: 'Live', exams: 'Exams', lab: 'By lab', gradebook: 'Gradebook', course: 'Course' },
   toLab: 'Student page',
   lab: 'Lab',
   course: 'Built-in lab',
@@ -85,7 +85,7 @@ const en = {
 const ko: typeof en = {
   ...rosterMessages.ko,
   title: '수업',
-  views: { live: '실시간', lab: '실습별', gradebook: '성적표', course: '과정' },
+  views: { live: '실시간', exams: '시험', lab: '실습별', gradebook: '성적표', course: '과정' },
   toLab: '학생 페이지',
   lab: '실습',
   course: '내장 실습',

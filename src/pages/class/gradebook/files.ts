@@ -6,6 +6,7 @@ import { COURSE } from '../../../classroom/gradebook/entries';
 import { keepLabs } from '../../../classroom/gradebook/kept-labs';
 import { readRoster } from '../../../classroom/gradebook/read-roster';
 import { rosterChanges } from '../../../classroom/gradebook/replace-roster';
+import { isArchiveKey } from '../../../classroom/sittings/archive-keys';
 import { readSyllabus } from '../../../course/syllabus/read';
 import { LabError } from '../../../lab/format/problem';
 import { download } from '../../shared/files/download';
@@ -27,6 +28,7 @@ export async function openRoster(file: File): Promise<string[]> {
 /** Includes the results that are still on their way. Returns false if a class server could not be asked for those. */
 export async function saveBackup(): Promise<boolean> {
   const unread = SECRET ? await (await import('../live/connection')).unreadResults() : [];
+  const exams = SECRET ? await (await import('../exams/archive')).examArchive() : [];
   const results = [
     ...allRows().map(({ submission }) => submission),
     ...unfiledResults(),
@@ -36,7 +38,7 @@ export async function saveBackup(): Promise<boolean> {
   const distinct = new Map(results.map(({ source, text }) => [rowKey('', { source, text }), { source, text }]));
 
   const text = backupText({
-    entries: [...entriesIn()].filter(([key]) => !isAddedKey(key)),
+    entries: [...new Map([...entriesIn(), ...(exams ?? [])])].filter(([key]) => !isAddedKey(key)),
     labs: storedLabs().map(({ lab, seconds, regrade }) => ({
       lab: lab.isCourse ? lab.id : lab.files,
       seconds,
@@ -45,7 +47,7 @@ export async function saveBackup(): Promise<boolean> {
     results: [...distinct.values()],
   });
   download(`gradebook-${new Date().toLocaleDateString('sv')}.json`, text, 'application/json');
-  return unread !== null;
+  return unread !== null && exams !== null;
 }
 
 /** Adds what this browser lacks, and replaces nothing. Rejects with GradebookError, LabError or RefusalError. */
@@ -63,6 +65,8 @@ export async function restoreBackup(file: File): Promise<void> {
   const course = saved.get(COURSE) ? readSyllabus(JSON.parse(saved.get(COURSE) ?? ''), builtInLabs) : null;
   const kept = keepLabs(saved, [...tables.map(({ lab }) => revisionOf(lab)), ...revisionsIn(course)]);
   storeEntries(restoredEntries(entriesIn(), new Map([...saved, ...kept])));
+  // The class file may lack sittings that this browser has restored before.
+  storeEntries(entries.filter(([key]) => isArchiveKey(key)));
   // First, because a lab without results is not kept.
   await fileResults(SECRET ? await (await import('../live/connection')).renameForeignResults(results) : results);
   for (const table of tables) if (!ownLabs.includes(table.lab.id)) storeLab(table);

@@ -1,8 +1,10 @@
 import type { Gradebook } from '../../../classroom/gradebook/gradebook';
 import { hasOverdueWork, recordedProgress, stateOf } from '../../../classroom/live/attention';
 import type { LiveStudent } from '../../../classroom/live/protocol';
+import type { ExamsOverview } from '../../../classroom/sittings/overview';
 import { useMessages, useTranslate } from '../../messages';
 import { GoalText } from '../../shared/ui/GoalText';
+import { TimeLeft } from '../exams/TimeLeft';
 import { Grade } from '../gradebook/Grade';
 import { lowerHand, openCluster } from './actions';
 import { monitorMessages } from './messages';
@@ -20,10 +22,12 @@ function gradeToShow({ columns, rows }: Gradebook, member: string, openLab?: str
 export function LiveRow({
   student,
   gradebook,
+  exams,
   open,
 }: {
   student: LiveStudent;
   gradebook: Gradebook;
+  exams?: ExamsOverview;
   open: () => void;
 }) {
   const words = useMessages(monitorMessages);
@@ -54,6 +58,7 @@ export function LiveRow({
       </td>
       <td className="live-activity">
         {activity && translate(activity.title)}
+        {exams && <TimeLeft overview={exams} student={id} />}
         {progress && (
           <small>
             <progress aria-hidden="true" value={progress.met} max={progress.of || 1} /> {words.now} {progress.met} /{' '}

@@ -6,6 +6,7 @@ import { useMessages, useTranslate } from '../../messages';
 import { Dialog } from '../../shared/ui/Dialog';
 import { GoalText } from '../../shared/ui/GoalText';
 import { Causes } from '../causes/Causes';
+import { useExamsOverview } from '../exams/overview';
 import { useCourse } from '../gradebook/course';
 import { useGradebook } from '../gradebook/current-gradebook';
 import { Announce } from './Announce';
@@ -33,6 +34,7 @@ export default function LiveView() {
   const { view, problem } = useConnection();
   const course = useCourse();
   const { gradebook } = useGradebook();
+  const exams = useExamsOverview();
   const [isInviting, setInviting] = useState(false);
   const [openId, setOpenId] = useState<string | null>(null);
   if (!view) return null;
@@ -75,7 +77,13 @@ export default function LiveView() {
             </thead>
             <tbody>
               {byNeed(students).map((student) => (
-                <LiveRow key={student.id} student={student} gradebook={gradebook} open={() => setOpenId(student.id)} />
+                <LiveRow
+                  key={student.id}
+                  student={student}
+                  gradebook={gradebook}
+                  exams={exams}
+                  open={() => setOpenId(student.id)}
+                />
               ))}
             </tbody>
           </table>

@@ -1,0 +1,83 @@
+import type { Language } from '../../text/translated';
+import type { Gradebook } from '../gradebook/gradebook';
+import { csvText } from '../roster/csv';
+import type { ExamAction, ExamSettings } from './changes';
+import { examineesOf } from './examinees';
+import { sittingMessages } from './messages';
+import type { ExamOverview } from './overview';
+import type { Sitting, Version } from './sitting';
+
+export const dateText = (time: number, language: Language): string =>
+  new Date(time).toLocaleString(language, { dateStyle: 'medium', timeStyle: 'short' });
+
+export function settingsText(settings: ExamSettings, ownMinutes: number | undefined, language: Language): string {
+  const words = sittingMessages[language];
+  const { minutes = ownMinutes, opensAt, closesAt, sittings } = settings;
+  const parts = [
+    minutes && words.minutes(minutes),
+    words.sittings(sittings),
+    opensAt && words.opens(dateText(opensAt, language)),
+    closesAt && words.closes(dateText(closesAt, language)),
+  ];
+  return parts.filter(Boolean).join(' · ');
+}
+
+/** Pages are numbered as the server heard of them, so a number never changes. */
+export function versionText(sitting: Sitting | undefined, { branch, length }: Version, language: Language): string {
+  const pages = sitting?.branches.toSorted((a, b) => a.openedAt - b.openedAt) ?? [];
+  const at = pages.findIndex(({ id }) => id === branch);
+  return sittingMessages[language].version(at + 1, length > (pages[at]?.onTime ?? length));
+}
+
+function actionText(action: ExamAction, exam: ExamOverview, language: Language): string {
+  const words = sittingMessages[language];
+  switch (action.kind) {
+    case 'settings':
+      return `${words.settings}: ${settingsText(action.settings, exam.ownMinutes, language)}`;
+    case 'extra-time':
+      return words.extraTime(action.minutes);
+    case 'collect':
+      return words.states.instructor;
+    case 'reviews':
+      return action.areReleased ? words.released : words.withheld;
+    case 'allow-sitting':
+      return words.allowed(action.number);
+    case 'reopen':
+      return words.reopened(action.number, action.minutes);
+    case 'accept-results':
+      return words.accepted;
+    case 'count': {
+      const sitting = exam.sittings.find(
+        ({ student, number }) => student === action.student && number === action.number,
+      );
+      return words.counted(action.number, versionText(sitting, action, language));
+    }
+  }
+}
+
+/** The instructor's changes to an exam and to its grades, oldest first. */
+export function changeList(exam: ExamOverview, gradebook: Gradebook, language: Language) {
+  const words = sittingMessages[language];
+  const names = new Map(examineesOf(exam, gradebook).map(({ id, name }) => [id, name]));
+
+  const toExam = exam.changes.map(({ id, at, action }) => {
+    const student = 'student' in action ? action.student : undefined;
+    const name = student === undefined ? words.everybody : (names.get(student) ?? student);
+    return { id, at, name, text: actionText(action, exam, language) };
+  });
+  const toGrades = gradebook.rows.flatMap(({ student: [{ name }], overrides }) =>
+    overrides
+      .filter(({ lab }) => lab === exam.lab)
+      .map(({ number, at, to, reason }) => {
+        const text = `${to ? words.gradeSet(to.points, to.of) : words.gradeRestored}: ${reason}`;
+        return { id: `${number} ${at}`, at, name, text };
+      }),
+  );
+  return [...toExam, ...toGrades].sort((a, b) => a.at - b.at);
+}
+
+export const changesCsv = (exam: ExamOverview, gradebook: Gradebook, language: Language): string =>
+  csvText([
+    sittingMessages[language].changeColumns,
+    ...changeList(exam, gradebook, language).map(({ at, name, text }) => [new Date(at), name, text]),
+  ]);

@@ -1,0 +1,115 @@
+import type { Score } from '../../lab/grading/score';
+import type { Language } from '../../text/translated';
+import type { Cell, Gradebook } from '../gradebook/gradebook';
+import { listedNames } from '../gradebook/students';
+import { MEMBER_PREFIX } from '../live/protocol';
+import { csvText } from '../roster/csv';
+import { rulesOf } from './changes';
+import { sittingMessages } from './messages';
+import type { ExamOverview } from './overview';
+import { countedVersion, endOf, isSameVersion, type Sitting, stateOf, versionsOf } from './sitting';
+
+/** A line of the instructor's list for one exam. */
+export interface Examinee {
+  /** A member's id, or the key of a line of the roster. */
+  readonly id: string;
+  readonly name: string;
+  readonly listedId?: string;
+  readonly hasJoined: boolean;
+  readonly sittings: readonly Sitting[];
+  readonly cell?: Cell;
+}
+
+const byName = new Intl.Collator('ko', { numeric: true }).compare;
+
+/** The class's members, those who sat and were removed, and those on the roster who never joined. */
+export function examineesOf(exam: ExamOverview, { rows, columns }: Gradebook): Examinee[] {
+  const names = listedNames(rows.map(({ student }) => student));
+  const column = columns.findIndex(({ id }) => id === exam.lab);
+
+  // The gradebook may not have heard of the latest sitting yet.
+  const people = new Map<string, Omit<Examinee, 'id' | 'sittings'>>(
+    exam.sittings.map(({ student, name }) => [student, { name, hasJoined: true }]),
+  );
+  for (const { student, cells } of rows) {
+    const [{ key, listed }] = student;
+    const common = { listedId: listed?.id, cell: cells[column] };
+    const members = student.flatMap(({ sender, name }) => (sender?.startsWith(MEMBER_PREFIX) ? { sender, name } : []));
+
+    for (const { sender, name } of members)
+      people.set(sender, { ...common, name: names.get(sender) ?? name, hasJoined: true });
+    if (listed && members.length === 0) people.set(key, { ...common, name: listed.name, hasJoined: false });
+  }
+
+  return [...people]
+    .map(([id, person]) => ({ ...person, id, sittings: exam.sittings.filter(({ student }) => student === id) }))
+    .sort((a, b) => byName(a.name, b.name));
+}
+
+export const phaseOf = (sitting: Sitting | undefined, now: number) =>
+  sitting ? (endOf(sitting, now)?.by ?? 'running') : 'unbegun';
+
+/** What the replay gave, before any change by the instructor. */
+export function scoreOfSitting({ cell }: Examinee, { student, number }: Sitting): Score | undefined {
+  const submissions = cell?.sittings.map(({ submission }) => submission);
+  return submissions?.find(({ sitting, label }) => sitting?.number === number && label?.sender === student)?.verified
+    ?.score;
+}
+
+export function sittingNotes(sitting: Sitting, now: number, language: Language): string[] {
+  const words = sittingMessages[language];
+  const versions = versionsOf(sitting);
+  const notes = [
+    stateOf(sitting, now).hasLateInput && words.late,
+    versions.some((version) => version.isLate && isSameVersion(version, countedVersion(sitting))) && words.lateCounted,
+    versions.some(({ isSuperseded }) => isSuperseded) && words.forked,
+  ];
+  return notes.filter((note) => note !== false);
+}
+
+export function examineeNotes(
+  { changes, held, begunEarlier }: ExamOverview,
+  { id, sittings }: Examinee,
+  language: Language,
+): string[] {
+  const words = sittingMessages[language];
+  const { extraMinutes, granted } = rulesOf(changes, id);
+  const heldCount = held.find(({ student }) => student === id)?.count ?? 0;
+  const notes = [
+    extraMinutes !== rulesOf(changes).extraMinutes && words.extraTime(extraMinutes),
+    granted > sittings.length && words.allowed(granted),
+    heldCount > 0 && words.held(heldCount),
+    begunEarlier.includes(id) && words.begunEarlier,
+  ];
+  return notes.filter((note) => note !== false);
+}
+
+/** A line for each sitting, and for each student who has none. */
+export function sittingsCsv(exam: ExamOverview, gradebook: Gradebook, now: number, language: Language): string {
+  const words = sittingMessages[language];
+  const lines = examineesOf(exam, gradebook).flatMap((examinee) =>
+    (examinee.sittings.length > 0 ? examinee.sittings : [undefined]).map((sitting) => {
+      const times = [sitting?.startedAt, sitting?.deadline, sitting && endOf(sitting, now)?.at];
+      const score = sitting && scoreOfSitting(examinee, sitting);
+      const notes = [
+        ...(sitting ? sittingNotes(sitting, now, language) : []),
+        ...examineeNotes(exam, examinee, language),
+      ];
+      const { override, grade } = examinee.cell?.best ?? {};
+      if (override && grade) notes.push(`${words.gradeSet(grade.points, grade.of)}: ${override.reason}`);
+
+      return [
+        exam.title[language],
+        examinee.name,
+        examinee.listedId,
+        sitting?.number,
+        ...times.map((time) => (time === undefined ? undefined : new Date(time))),
+        words.states[phaseOf(sitting, now)],
+        score?.points,
+        score?.of,
+        notes.join('; '),
+      ];
+    }),
+  );
+  return csvText([words.sittingColumns, ...lines]);
+}

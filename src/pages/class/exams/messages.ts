@@ -1,0 +1,158 @@
+import type { Catalog } from '../../../text/translated';
+
+const en = {
+  exam: 'Exam',
+  none: 'Your course has no exam. Add one under Course.',
+  untimed: 'Students do this activity at their own pace. To make it an exam, give it a time limit under Settings.',
+  noStudents: 'Nobody has joined yet. Invite your students under Live.',
+  availability: { upcoming: 'Not open yet', open: 'Open', closed: 'Closed', removed: 'Not in the course' },
+  counts: (unbegun: number, running: number, ended: number) =>
+    `${unbegun} not begun, ${running} in progress, ${ended} ended`,
+  serverTime: (time: string) => `Server time: ${time}`,
+  columns: ['Student', 'State', 'Time left', 'Grade', 'Notes', 'Actions'],
+  timeLeft: (time: string) => `${time} left`,
+  notJoined: 'Not joined',
+  noSitting: 'This student has no sitting.',
+  sittings: 'Sittings',
+  sitting: (number: number) => `Sitting ${number}`,
+  details: 'Details',
+  minutes: 'Minutes',
+  lateBy: (duration: string) => `Last arrival ${duration} after the end`,
+  gradeChanged: (reason: string) => `Grade changed: ${reason}`,
+  changes: 'Changes',
+  exportSittings: 'Export sittings',
+  exportChanges: 'Export changes',
+  settings: {
+    title: 'Settings',
+    save: 'Save',
+    opensAt: 'Opens (optional)',
+    closesAt: 'Closes (optional)',
+    minutes: 'Time limit in minutes',
+    sittings: 'Sittings per student',
+    about:
+      'A sitting ends at its time limit or at the closing time, whichever comes first. Changes also apply to sittings in progress.',
+    closesFirst: 'The closing time must be after the opening time.',
+    needsLimit: 'Enter a time limit.',
+  },
+  extraTime: {
+    one: 'Extra time',
+    all: 'Extra time for all',
+    add: 'Add time',
+    about:
+      'Extra time applies to current and later sittings, even past the closing time. A sitting whose time has run out goes on if its new deadline is still ahead.',
+    soFar: (minutes: number) => `You have given ${minutes} min so far. A negative number takes time back.`,
+  },
+  collect: {
+    one: 'Collect',
+    all: 'Collect now',
+    aboutOne: 'This ends the student’s sitting, and grades the work that has arrived.',
+    aboutAll:
+      'This closes the exam and ends every sitting, including those with extra time. The work that has arrived is graded.',
+  },
+  reopen: {
+    title: 'Reopen',
+    about: 'The student continues the same paper. The time starts now, and input that arrived late counts.',
+  },
+  reviews: {
+    release: 'Release reviews',
+    hide: 'Hide reviews',
+    about: 'Students whose sitting has ended can then see what was wrong, including any hidden fault.',
+    aboutHiding: 'Students can then no longer open their reviews.',
+    stillOpen: 'The exam is not over for everybody.',
+  },
+  allow: {
+    title: 'Allow a new sitting',
+    about:
+      'The student can begin one new sitting with the full time, even after the closing time. Their best sitting counts.',
+  },
+  accept: {
+    title: 'Count these results',
+    about:
+      'The server did not time this work or draw its paper, so it may be practice. Once it counts, only changing the grade takes it back.',
+  },
+  count: {
+    title: 'Count this work',
+    chosen: 'Counts',
+    about: 'The sitting is graded again from this work, even if that lowers the grade. You can switch back.',
+    aboutLate: 'The server knows when input arrived, but not when it was typed.',
+  },
+  typed: { title: 'Typed lines', nothing: 'Nothing was typed.', unreadable: 'This input can’t be read.' },
+};
+
+const ko: typeof en = {
+  exam: '시험',
+  none: '과정에 시험이 없습니다. 과정 화면에서 추가하십시오.',
+  untimed: '학생이 자유롭게 진행하는 활동입니다. 시험으로 치르려면 설정에서 제한 시간을 정하십시오.',
+  noStudents: '아직 참여한 학생이 없습니다. 실시간 화면에서 학생을 초대하십시오.',
+  availability: { upcoming: '시작 전', open: '응시 가능', closed: '마감', removed: '과정에 없음' },
+  counts: (unbegun, running, ended) => `미응시 ${unbegun}명, 응시 중 ${running}명, 종료 ${ended}명`,
+  serverTime: (time) => `서버 시각: ${time}`,
+  columns: ['학생', '상태', '남은 시간', '성적', '비고', '작업'],
+  timeLeft: (time) => `${time} 남음`,
+  notJoined: '미참여',
+  noSitting: '응시 기록이 없습니다.',
+  sittings: '응시 기록',
+  sitting: (number) => `${number}회차`,
+  details: '자세히',
+  minutes: '시간(분)',
+  lateBy: (duration) => `종료 ${duration} 뒤 마지막 도착`,
+  gradeChanged: (reason) => `성적 변경: ${reason}`,
+  changes: '변경 기록',
+  exportSittings: '응시 기록 내보내기',
+  exportChanges: '변경 기록 내보내기',
+  settings: {
+    title: '설정',
+    save: '저장',
+    opensAt: '시작 시각(선택)',
+    closesAt: '마감 시각(선택)',
+    minutes: '제한 시간(분)',
+    sittings: '학생별 응시 횟수',
+    about: '제한 시간이 지나거나 마감 시각이 되면 응시가 끝납니다. 변경 내용은 응시 중인 학생에게도 적용됩니다.',
+    closesFirst: '마감 시각은 시작 시각보다 늦어야 합니다.',
+    needsLimit: '제한 시간을 입력하십시오.',
+  },
+  extraTime: {
+    one: '추가 시간',
+    all: '전체 추가 시간',
+    add: '시간 추가',
+    about:
+      '추가 시간은 현재와 이후의 응시에 적용되며, 마감 시각이 지나도 유효합니다. 시간이 다 된 학생도 추가한 뒤 남는 시간이 있으면 이어서 응시합니다.',
+    soFar: (minutes) => `지금까지 ${minutes}분을 추가했습니다. 음수를 입력하면 그만큼 취소됩니다.`,
+  },
+  collect: {
+    one: '회수',
+    all: '지금 회수',
+    aboutOne: '이 학생의 응시를 끝내고, 서버에 도착한 작업을 채점합니다.',
+    aboutAll:
+      '시험을 마감하고, 추가 시간을 받은 학생을 포함하여 모든 응시를 끝냅니다. 서버에 도착한 작업을 채점합니다.',
+  },
+  reopen: {
+    title: '다시 열기',
+    about: '학생이 같은 문제지를 이어서 풉니다. 시간은 지금부터 계산하며, 늦게 도착한 입력도 반영됩니다.',
+  },
+  reviews: {
+    release: '해설 공개',
+    hide: '해설 숨기기',
+    about: '응시를 마친 학생이 틀린 부분과 숨은 결함을 볼 수 있게 됩니다.',
+    aboutHiding: '학생이 더 이상 해설을 열 수 없게 됩니다.',
+    stillOpen: '아직 시험이 모두 끝나지 않았습니다.',
+  },
+  allow: {
+    title: '새 응시 허용',
+    about: '마감 시각이 지나도 제한 시간을 모두 받고 한 번 새로 응시할 수 있습니다. 가장 높은 점수가 성적이 됩니다.',
+  },
+  accept: {
+    title: '이 결과 반영',
+    about:
+      '서버가 출제하거나 시간을 측정한 작업이 아니므로 연습한 결과일 수 있습니다. 반영한 뒤에는 성적을 직접 변경해야만 되돌릴 수 있습니다.',
+  },
+  count: {
+    title: '이 작업으로 채점',
+    chosen: '채점 대상',
+    about: '이 작업으로 다시 채점하며, 점수가 낮아질 수도 있습니다. 나중에 되돌릴 수 있습니다.',
+    aboutLate: '서버는 입력이 도착한 시각만 알고, 실제로 입력한 시각은 알 수 없습니다.',
+  },
+  typed: { title: '입력한 내용', nothing: '입력한 내용이 없습니다.', unreadable: '읽을 수 없는 입력입니다.' },
+};
+
+export const examMessages: Catalog<typeof en> = { en, ko };
