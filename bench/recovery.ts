@@ -9,7 +9,7 @@ import { parseArgs } from 'node:util';
 import { type BrowserContext, chromium, firefox, type Page } from '@playwright/test';
 import { preview } from 'vite';
 import { printFigures } from '../src/cli/bench/figure';
-import { findChromium } from '../tools/browsers.mjs';
+import { findChromium, findHeadlessShell } from '../tools/browsers.mjs';
 
 const MISHAPS = ['reload', 'close', 'kill'] as const;
 const COMMANDS = 3;
@@ -28,10 +28,11 @@ if (!Number.isInteger(runs) || runs < 1) throw new Error(`--runs takes a positiv
 
 const server = await preview({ configFile: false, root: options.checkout, preview: { host: '127.0.0.1', port: 0 } });
 const folder = mkdtempSync(join(tmpdir(), 'quorate-recovery-'));
+const program = options.firefox ?? findHeadlessShell() ?? findChromium();
 const launcher = join(folder, 'browser');
 const pidFile = join(folder, 'pid');
 // Playwright doesn't tell the process id of a browser with a profile.
-writeFileSync(launcher, `#!/bin/sh\necho $$ > "${pidFile}"\nexec "${options.firefox ?? findChromium()}" "$@"\n`, {
+writeFileSync(launcher, `#!/bin/sh\necho $$ > "${pidFile}"\nexec "${program}" "$@"\n`, {
   mode: 0o700,
 });
 

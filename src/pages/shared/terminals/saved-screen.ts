@@ -3,7 +3,7 @@ import type { Terminal } from '@xterm/xterm';
 import { getMessages } from '../../messages';
 import { onActivityEnd } from '../state/activity';
 import { afterFirstScreen } from '../state/first-screen';
-import { editorTexts, hasUnsavedInput } from '../state/saving';
+import { editorTexts, hasUnsavedInput, useTab } from '../state/saving';
 import { screens } from './screens';
 import { awaitWidths } from './unicode-widths';
 
@@ -52,7 +52,15 @@ export class SavedScreen {
     const { SerializeAddon } = await import('@xterm/addon-serialize');
     this.#serializer = new SerializeAddon();
     this.#xterm.loadAddon(this.#serializer);
-    addEventListener('pagehide', () => this.#save(this.#lab, closingNote()));
+
+    const save = () => this.#save(this.#lab, closingNote());
+    addEventListener('pagehide', save);
+    // The screen goes to the other tab with the work, and from then on this one's is out of date.
+    useTab.subscribe((tab) => {
+      if (tab !== 'handed-over') return;
+      save();
+      removeEventListener('pagehide', save);
+    });
   }
 
   /** Shows the screen of `lab`, followed by `note`. With a note, another activity's screen begins empty. */
