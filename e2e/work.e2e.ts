@@ -120,9 +120,9 @@ test('with site data blocked the page runs, and says that nothing is kept', asyn
   rmSync(profile, { recursive: true, force: true });
 });
 
-test('a full disk is named, and the work is saved once there is space', async ({ page, context, baseURL = '' }) => {
+test('a full disk is named, and the work is saved once there is space', async ({ page, context, baseURL }) => {
   const devtools = await context.newCDPSession(page);
-  const { origin } = new URL(baseURL);
+  const { origin } = new URL(baseURL ?? '');
   const wouldAsk = () => page.evaluate(() => !dispatchEvent(new Event('beforeunload', { cancelable: true })));
   await devtools.send('Storage.overrideQuotaForOrigin', { origin, quotaSize: 10_000 });
 
