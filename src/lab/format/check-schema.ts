@@ -239,6 +239,10 @@ export const check = z.strictObject({
     en: 'With gradeAfterRestart: the check is made on the machines as the student left them.',
     ko: 'gradeAfterRestart 실습에 씁니다. 학생이 작업을 끝낸 상태 그대로의 머신에서 검사합니다.',
   }),
+  part: optional(z.string().check(z.minLength(1)), {
+    en: 'With gradeAfterRestart: the name of a part of the goal. Each part earns an equal share. The checks without a name are the main part, without which the goal earns nothing.',
+    ko: 'gradeAfterRestart 실습에 씁니다. 목표를 나눈 부분의 이름이며, 부분마다 배점이 같습니다. 이름이 없는 검사는 핵심 부분이고, 여기서 실패하면 0점입니다.',
+  }),
   always: optional(expression, {
     en: "In a guard, or with gradeAfterRestart: a CEL condition that must hold at every instant since the lab began. A breach can't be repaired, only undone.",
     ko: 'guard나 gradeAfterRestart 실습에 씁니다. 실습을 시작한 뒤 매 순간 참이어야 하는 CEL 조건입니다. 한 번 깨지면 고칠 수 없고, 그 전으로 되돌려야 합니다.',

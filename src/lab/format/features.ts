@@ -44,6 +44,8 @@ const OF_GRADING = {
   provenHarm: 13,
   /** Every judge refuses a failover that takes over five minutes, or that a job spoils afterwards. */
   oneAssessment: 13,
+  /** A check may have a `part`, and a goal a `repair` and a `minimumLoss`. */
+  separatePoints: 13,
 } as const;
 
 /** The prover's demands. Where a lab lacks the feature, an unmet one is only a warning. */

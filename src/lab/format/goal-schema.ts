@@ -4,11 +4,13 @@ import { check } from './check-schema';
 import { commandLines } from './promise-schema';
 import {
   command,
+  condition,
   each,
   expression,
   field,
   id,
   list,
+  machine,
   machineReference,
   optional,
   resource,
@@ -60,6 +62,14 @@ export const goal = z.strictObject({
   penalty: optional(z.number().check(z.positive(), z.maximum(100)), {
     en: "The percentage of the earned points that is lost if this goal isn't met. Of several, the largest counts.",
     ko: '이 목표를 충족하지 못하면 얻은 점수에서 빼는 비율(%)입니다. 여러 개이면 가장 큰 값을 적용합니다.',
+  }),
+  minimumLoss: optional(z.number().check(z.positive()), {
+    en: "With gradeAfterRestart: if this goal isn't met, at least so many points are lost. Those that other goals lose count towards it.",
+    ko: 'gradeAfterRestart 실습에 씁니다. 이 목표를 충족하지 못하면 적어도 이만큼 감점합니다. 다른 목표에서 잃은 점수도 여기에 포함됩니다.',
+  }),
+  repair: optional(z.union([z.literal('undo'), list(z.strictObject({ when: condition, machine, command }), 1)]), {
+    en: "With gradeAfterRestart: if this goal isn't met, other failing goals are graded again in a repaired copy. Give commands, or for a guard undo, which takes back the changes that broke it.",
+    ko: 'gradeAfterRestart 실습에 씁니다. 이 목표를 충족하지 못하면, 실패한 다른 목표를 수리한 복사본에서 다시 채점합니다. 명령을 쓰거나, guard에는 원인이 된 변경을 되돌리는 undo를 씁니다.',
   }),
   partial: optional(z.boolean(), {
     en: 'Each check that passes earns its share of the weight.',

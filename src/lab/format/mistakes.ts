@@ -305,6 +305,19 @@ export const FIELDS = {
       ko: ['always는 guard에만 쓸 수 있습니다.', '목표에 guard: true를 쓰거나, holds로 바꿉니다.'],
       en: ['always belongs in a guard', 'give the goal guard: true, or write holds'],
     }),
+  needsRestart: (field: string) =>
+    say({
+      ko: [
+        `${field} 필드는 재시작한 뒤에 채점하는 실습에만 쓸 수 있습니다.`,
+        'gradeAfterRestart: true를 쓰거나 이 필드를 지웁니다.',
+      ],
+      en: [`${field} needs grading after a restart`, 'add gradeAfterRestart: true, or take the field out'],
+    }),
+  noMainPart: () =>
+    say({
+      ko: ['모든 검사에 part가 있습니다.', '점수를 얻으려면 꼭 통과해야 하는 검사에서 part를 지웁니다.'],
+      en: ['every check has a part', 'take it out of the checks without which the goal should earn nothing'],
+    }),
   showsWithoutUrl: () =>
     say({
       ko: ['shows는 주소가 URL일 때만 쓸 수 있습니다.', '주소를 http://로 시작하거나 shows를 지웁니다.'],

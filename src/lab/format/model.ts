@@ -67,6 +67,21 @@ export interface Check {
   readonly otherwise: Translated | null;
   /** A command of `succeeds`, whose failure is told by quoting it. */
   readonly isQuoted?: true;
+  /** The part of its goal's points that it decides. Without one, it decides them all. */
+  readonly part?: string;
+}
+
+export interface ConditionalCommand {
+  readonly when: Predicate;
+  readonly machine: string;
+  readonly command: string;
+}
+
+/** It is no field of its goal, because goals are sent to the page. */
+export interface Repair {
+  readonly goal: string;
+  /** Null: the changes that broke the goal are undone. */
+  readonly commands: readonly ConditionalCommand[] | null;
 }
 
 export interface Goal {
@@ -79,6 +94,7 @@ export interface Goal {
   readonly latched: boolean;
   readonly weight: number;
   readonly penalty?: number;
+  readonly minimumLoss?: number;
   readonly partial: boolean;
   readonly hidden: boolean;
   readonly guard: boolean;
@@ -176,6 +192,7 @@ export interface Lab {
   readonly before: Script | null;
   readonly machines: readonly string[];
   readonly goals: readonly Goal[];
+  readonly repairs: readonly Repair[];
   readonly hints: readonly HintLadder[];
   /** It has hints of its own, or behavioural checks whose diagnosis serves as one. */
   readonly hasHints: boolean;

@@ -16,6 +16,7 @@ export interface DisplayedGoal {
   readonly latched: boolean;
   readonly weight?: number;
   readonly penalty?: number;
+  readonly minimumLoss?: number;
   readonly partial?: boolean;
   readonly hidden?: boolean;
   /** Met from the start, and to be kept so. */

@@ -17,8 +17,10 @@ export interface Verdict {
   readonly verdict: 'met' | 'unmet' | 'unsettled';
   /** Why the goal isn't met; empty when it is. */
   readonly reason: Translated;
-  /** For an unmet goal with partial credit: the fraction of its checks that pass. */
+  /** For an unmet goal with partial credit: the fraction of its checks, or of its parts, that pass. */
   readonly credit?: number;
+  /** It earned this only in a copy, after the `repair` of another goal. */
+  readonly isAfterRepair?: true;
   /** Only from `gradeQuickly`: the goal is unsettled because its trials are still to be run. */
   readonly isChecking?: true;
 }
@@ -91,16 +93,33 @@ async function gradeRestarted(lab: Lab, world: World, pause?: Pause): Promise<Ve
 }
 
 async function gradeAll(lab: Lab, world: World, pause?: Pause): Promise<Verdict[]> {
+  if (lab.gradeAfterRestart) return gradeFinished(lab, world, pause);
+
   const budget = probeBudget();
   const verdicts: Verdict[] = [];
   for (const goal of lab.goals) {
     const { quick, background } = stagesOf(goal, lab);
-    // These goals are graded once, and one that uses up its budget must not cost the points of the others.
-    const graded = await gradeGoal(goal, quick, lab, world, lab.gradeAfterRestart ? probeBudget() : budget, pause);
+    const graded = await gradeGoal(goal, quick, lab, world, budget, pause);
     const isOpen = graded.verdict === 'met' && background.length > 0;
     verdicts.push(isOpen ? { goal: goal.id, verdict: 'unsettled', reason: CHECKING, isChecking: true } : graded);
   }
   return verdicts;
+}
+
+async function gradeFinished(lab: Lab, world: World, pause?: Pause): Promise<Verdict[]> {
+  const gradeIn = async (goal: Goal, copy: World) => {
+    // These goals are graded once, and one that uses up its budget must not cost the points of the others.
+    const gradeChecks = (checks: readonly Check[]) => gradeGoal(goal, checks, lab, copy, probeBudget(), pause);
+    const hasParts = goal.checks.some(({ part }) => part);
+
+    return hasParts ? (await import('./parts')).gradeInParts(goal.checks, gradeChecks) : gradeChecks(goal.checks);
+  };
+
+  const verdicts: Verdict[] = [];
+  for (const goal of lab.goals) verdicts.push(await gradeIn(goal, world));
+  if (lab.repairs.length === 0) return verdicts;
+
+  return (await import('./repairs')).regradeAfterRepairs(lab, world, verdicts, gradeIn, pause);
 }
 
 /** Whether any goal is unsettled. Cheaper than `grade`, since it skips the goals whose `settling` doesn't hold. */

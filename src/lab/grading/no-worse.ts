@@ -1,19 +1,17 @@
 /** The trial `noWorse`: the cluster is compared with the one that the lab had before its faults. */
 
-import { worldFacts } from '../../analysis/facts/world-facts';
 import { type ReviewFinding, reviewCluster } from '../../analysis/review';
 import type { Ruleset } from '../../analysis/ruleset';
 import { baselineOf } from '../../analysis/stress/baseline';
 import { type Regression, regressions } from '../../analysis/stress/compare';
 import { runScenario } from '../../analysis/stress/run';
 import { type Scenario, scenariosOf } from '../../analysis/stress/scenarios';
-import { Sandbox } from '../../simulation/scripts/sandbox';
 import { MistakeError } from '../../text/mistake';
 import { joined } from '../../text/translated';
 import type { World } from '../../world/world';
-import { holds } from '../expressions/predicate';
 import type { Trial } from '../format/model';
 import { type SetupStages, setupStagesOf } from '../worlds/lab-world';
+import { afterCommands } from './conditional-commands';
 import type { Comparison } from './failure';
 import { harmfulReboot } from './harmful-reboot';
 import { guardedDataLoss } from './kept/guarded-data';
@@ -24,8 +22,6 @@ import { addedSince } from './weaknesses/weakness';
 type NoWorse = NonNullable<Trial['noWorse']>;
 type Worsening = Pick<Regression, 'text' | 'result'> & { readonly scenario?: Scenario };
 
-/** The time that a command of `after` gets to take effect. */
-const EFFECT_MS = 60_000;
 const FINDINGS_MAX = 4;
 
 const HELPED = {
@@ -60,18 +56,6 @@ export async function compareWithHealthy(noWorse: NoWorse, present: World, expla
       : await (first ? explanation(stages, world, noWorse) : tried(world, noWorse));
   const detail = world === present ? told.detail : joined(told.detail, HELPED);
   return { isWorse: first !== undefined, moments: [present], ...told, detail };
-}
-
-async function afterCommands(commands: NoWorse['after'], world: World): Promise<World> {
-  let sandbox: Sandbox | undefined;
-  for (const { when, ...step } of commands) {
-    const present = sandbox?.world ?? world;
-    if (!holds(when, worldFacts(present), present)) continue;
-    sandbox ??= new Sandbox(world);
-    await sandbox.type(step);
-    await sandbox.wait(EFFECT_MS);
-  }
-  return sandbox?.world ?? world;
 }
 
 /** A strict comparison also asks how many nodes can take over after a crash. */

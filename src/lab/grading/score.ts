@@ -5,6 +5,7 @@ interface WeightedGoal {
   readonly level: 'required' | 'extended';
   readonly weight?: number;
   readonly penalty?: number;
+  readonly minimumLoss?: number;
   readonly topic?: string;
 }
 
@@ -50,13 +51,17 @@ export function scoreOf(
 ): Score {
   let [points, of, passed] = [0, 0, true];
   let percentLost = 0;
-  for (const { id, level, weight = 1, penalty = 0 } of goals) {
+  let leastLost = 0;
+  for (const { id, level, weight = 1, penalty = 0, minimumLoss = 0 } of goals) {
     const graded = verdicts.find(({ goal }) => goal === id);
     const isMet = graded?.verdict === 'met';
     points += weight * (isMet ? 1 : (graded?.credit ?? 0));
     of += weight;
     passed &&= isMet || level !== 'required';
-    if (!isMet) percentLost = Math.max(percentLost, penalty);
+    if (isMet) continue;
+
+    percentLost = Math.max(percentLost, penalty);
+    leastLost = Math.max(leastLost, minimumLoss);
   }
   const results = passed && exam ? exam.faults : [];
   for (const { id, weight } of trials) {
@@ -68,6 +73,7 @@ export function scoreOf(
     passed &&= isPassed || isNewer || passMark !== undefined;
   }
   points *= 1 - percentLost / 100;
+  points = Math.min(points, Math.max(0, of - leastLost));
   passed &&= rounded(points) >= rounded((of * (passMark ?? 0)) / 100);
   return { points: rounded(points), of: rounded(of), passed };
 }
@@ -77,7 +83,7 @@ export function topicScores(
   verdicts: readonly GoalGrade[],
 ): TopicScore[] {
   return topics.map(({ id, title }) => {
-    const own = goals.filter(({ topic }) => topic === id).map(({ penalty: _, ...goal }) => goal);
+    const own = goals.filter(({ topic }) => topic === id).map((goal) => ({ ...goal, penalty: 0, minimumLoss: 0 }));
     const { points, of } = scoreOf(own, verdicts);
     return { id, title, points, of };
   });

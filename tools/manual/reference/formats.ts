@@ -8,6 +8,7 @@ const WITHOUT: Readonly<Record<Feature, string>> = {
     '`unharmed` also fails for [certain changes and additions](checks.md#unharmed-in-format-12), even if they do no harm.',
   boundaryChecks:
     'There is no check `reachable` or `exports`. `admits` takes no network, `takesOver` no list, and neither has `only`.',
+  separatePoints: 'Checks have no `part`, and goals neither `repair` nor `minimumLoss`.',
   taskChecks: 'Checks have neither `after` nor `unharmed`.',
   feasibleChecks:
     'Two mistakes are accepted: `servedAt.shows` without a URL, which is ignored, and a `withstands` that begins with `fence-outage`, which fails.',

@@ -6,7 +6,7 @@ import { answerPredicate } from '../../grading/question';
 import { mayBeRepeated } from '../../grading/samples/repeatable';
 import { FIRST_FORMAT, featuresOf, rulesetsOf } from '../features';
 import { FIELDS, unknown } from '../mistakes';
-import type { Check, Goal, HintLadder, Lab, Trial } from '../model';
+import type { Check, Goal, HintLadder, Lab, Repair, Trial } from '../model';
 import type { Problem } from '../problem';
 import type { PromiseFile } from '../promise-schema';
 import { promiseTitle } from '../promise-title';
@@ -14,6 +14,7 @@ import type { BehaviourFile, CheckFile, GoalFile, LabFile, TrialFile } from '../
 import { allStressKinds, LATEST_KINDS } from '../stress-kinds';
 import { probesOfLine } from './command-line';
 import { withGuard } from './guards';
+import { pointsMistakes } from './points';
 import { promiseMistakes } from './promises';
 import { repeated } from './repeat';
 import type { Path, Source } from './source';
@@ -77,7 +78,7 @@ export class Compiler {
   compile(
     file: LabFile,
     features = featuresOf(file),
-  ): Pick<Lab, 'goals' | 'hints' | 'hasHints' | 'findsCauses' | 'exam' | 'symptoms' | 'expressions'> {
+  ): Pick<Lab, 'goals' | 'repairs' | 'hints' | 'hasHints' | 'findsCauses' | 'exam' | 'symptoms' | 'expressions'> {
     this.#features = features;
     this.#isGradedOnce = file.gradeAfterRestart ?? false;
     this.#machines = new Set([...file.machines, ...(file.topology?.machines.map(({ name }) => name) ?? [])]);
@@ -113,6 +114,7 @@ export class Compiler {
         !file.gradeAfterRestart &&
         !file.locked?.some((lock) => lock === 'hints' || lock === 'diagnosis' || lock === 'causes'),
       goals,
+      repairs: file.goals.flatMap((goal, at) => this.#repair(goal, ['goals', at, 'repair'])),
       hints: (file.hints ?? []).flatMap((hint, at): HintLadder[] => {
         if (!ids.includes(hint.goal)) this.#note(['hints', at, 'goal'], unknown('goal', hint.goal, ids));
         if (!hint.command === !hint.do) this.#note(['hints', at], FIELDS.oneOf(['command', 'do']));
@@ -151,6 +153,8 @@ export class Compiler {
     if (goal.guard && (goal.latched ?? isQuestion)) this.#note([...path, 'guard'], FIELDS.latchedGuard());
     if (goal.penalty && !this.#features.taskChecks)
       this.#note([...path, 'penalty'], FIELDS.needsFormat('penalty', FIRST_FORMAT.taskChecks));
+    for (const [place, mistake] of pointsMistakes(goal, this.#features, this.#isGradedOnce))
+      this.#note([...path, ...place], mistake);
     return {
       id: goal.id,
       level,
@@ -160,6 +164,7 @@ export class Compiler {
       latched: goal.latched ?? isQuestion,
       weight: goal.weight ?? (goal.guard ? 0 : 1),
       ...(goal.penalty && { penalty: goal.penalty }),
+      ...(goal.minimumLoss && { minimumLoss: goal.minimumLoss }),
       guard: goal.guard ?? false,
       ...(goal.latent && { latent: true }),
       partial: goal.partial ?? false,
@@ -174,6 +179,14 @@ export class Compiler {
         ...this.#kept(goal.keeps, [...path, 'keeps']),
       ],
     };
+  }
+
+  #repair({ id: goal, repair }: GoalFile, path: Path): Repair[] {
+    if (!repair) return [];
+    if (repair === 'undo') return [{ goal, commands: null }];
+
+    const commands = repair.map((step, at) => ({ ...step, when: this.#predicate(step.when, [...path, at, 'when']) }));
+    return [{ goal, commands }];
   }
 
   #kept(subjects: GoalFile['keeps'], path: Path): Check[] {
@@ -199,7 +212,7 @@ export class Compiler {
           en: 'What is missing when this check fails.',
         }),
       );
-    return repeated(check).map((each) => this.#check(each, path, goal.id));
+    return repeated(check).map(({ part, ...each }) => ({ ...this.#check(each, path, goal.id), ...(part && { part }) }));
   }
 
   #commands(lines: GoalFile['succeeds'], path: Path): Check[] {

@@ -1,0 +1,71 @@
+/** A goal's `repair`: goals that fail only because this one does are graded in a repaired copy. */
+import type { Pause } from '../../../kernel/runtime';
+import { MistakeError } from '../../../text/mistake';
+import type { World } from '../../../world/world';
+import type { Goal, Lab, Repair } from '../../format/model';
+import { exactStartOf } from '../../worlds/start-of';
+import { asHandedIn } from '../after-actions';
+import { afterCommands } from '../conditional-commands';
+import type { Verdict } from '../goals';
+import { restarted } from '../restart';
+import { withoutDamage } from './damage';
+
+type GradeGoal = (goal: Goal, world: World) => Promise<Verdict>;
+
+const shareOf = ({ verdict, credit = 0 }: Verdict) => (verdict === 'met' ? 1 : credit);
+
+/** `world` is the restarted one that got `graded`. No goal is judged after its own repair, and none loses by another's. */
+export async function regradeAfterRepairs(
+  lab: Lab,
+  world: World,
+  graded: readonly Verdict[],
+  gradeGoal: GradeGoal,
+  pause?: Pause,
+): Promise<Verdict[]> {
+  const verdicts = new Map(graded.map((verdict) => [verdict.goal, verdict]));
+  const isOpen = (id: string) => verdicts.get(id)?.verdict === 'unmet';
+  const openGoalsBesides = (repairs: readonly Repair[]) =>
+    lab.goals.filter(({ id, latched }) => isOpen(id) && !latched && !repairs.some(({ goal }) => goal === id));
+
+  async function regrade(copy: World, repairs: readonly Repair[]): Promise<void> {
+    for (const goal of openGoalsBesides(repairs)) {
+      const verdict = await gradeGoal(goal, copy);
+      const known = verdicts.get(goal.id) as Verdict;
+
+      if (shareOf(verdict) > shareOf(known)) verdicts.set(goal.id, { ...verdict, isAfterRepair: true });
+      // Commands undo none of the student's work, so what still fails after them is this goal's own mistake.
+      else if (shareOf(verdict) === shareOf(known) && repairs.every(({ commands }) => commands))
+        verdicts.set(goal.id, verdict);
+    }
+  }
+
+  async function regradeAfterCommands(copy: World, earlier: readonly Repair[] = []): Promise<void> {
+    const due = lab.repairs.filter(({ goal, commands }) => commands && isOpen(goal));
+    if (due.length === 0 || openGoalsBesides([...earlier, ...due]).length === 0) return;
+
+    const handedIn = await asHandedIn(copy);
+    const commands = due.flatMap((repair) => repair.commands ?? []);
+    const repaired = await afterCommands(commands, handedIn);
+    if (repaired !== handedIn) await regrade(await restarted(repaired, pause), [...earlier, ...due]);
+  }
+
+  try {
+    await regradeAfterCommands(world);
+
+    for (const repair of lab.repairs) {
+      if (repair.commands || !isOpen(repair.goal) || openGoalsBesides([repair]).length === 0) continue;
+
+      const guard = lab.goals.find(({ id }) => id === repair.goal) as Goal;
+      const isSound = async (copy: World) => (await gradeGoal(guard, copy)).verdict === 'met';
+      const copy = await withoutDamage(await exactStartOf(lab, world), await asHandedIn(world), isSound, pause);
+      if (!copy) continue;
+
+      await regrade(copy, [repair]);
+      await regradeAfterCommands(copy, [repair]);
+    }
+  } catch (error) {
+    // A repair needs a machine that is off, or a program runs without end. The verdicts so far stand.
+    if (!(error instanceof MistakeError)) throw error;
+  }
+  return [...verdicts.values()];
+}
