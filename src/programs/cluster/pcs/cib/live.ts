@@ -1,7 +1,9 @@
 import { localMembership } from '../../../../corosync/membership';
 import { readCib } from '../../../../pacemaker/cib/access';
+import { rightsOf } from '../../../../pacemaker/cib/acl';
 import { CibError } from '../../../../pacemaker/cib/errors';
 import type { CibOperation } from '../../../../pacemaker/cib/operations';
+import { createPatch } from '../../../../pacemaker/cib/patch';
 import type { Process } from '../../../../shell/process';
 import type { Element } from '../../../../world/xml';
 import { childNamed, copyElement } from '../../../../xml/walk';
@@ -36,8 +38,18 @@ export class LiveStore implements CibStore {
     const configuration = childNamed(cib, 'configuration');
     const before = this.#loaded && childNamed(this.#loaded, 'configuration');
     if (!configuration || (before && sameElement(before, configuration))) return;
-    await this.apply({ kind: 'replace', section: 'configuration', input: configuration });
+
+    // A replacement would delete what ACLs hide from this user.
+    const patch = this.#loaded && this.#isUnderAcls && createPatch(this.#loaded, cib, { withoutVersions: true });
+    await this.apply(
+      patch ? { kind: 'patch', input: patch } : { kind: 'replace', section: 'configuration', input: configuration },
+    );
     this.#loaded = copyElement(cib);
+  }
+
+  get #isUnderAcls(): boolean {
+    const cib = this.process.machine.pacemaker?.cib;
+    return cib ? rightsOf(cib, clientOf(this.process).user) !== 'all' : false;
   }
 
   async apply(operation: CibOperation): Promise<void> {
