@@ -135,8 +135,8 @@ check proves each named cause, or every cause, alone on each of its bases. With 
   task: {
     synopsis: [
       'task list [--skill NAMES] [--kinds DIR] [--json]',
-      'task new FOLDER --seed N [--kind ID] [--skill NAMES] [--exam] [--minutes N] [--kinds DIR]',
-      'task check [KIND...] [--seed N] [--count N] [--skill NAMES] [--exam] [--minutes N] [--only DEMANDS] [--kinds DIR] [--tools NAME] [--json]',
+      'task new FOLDER --seed N [--kind ID] [--skill NAMES] [--exam] [--minutes N] [--kinds DIR] [--edition N]',
+      'task check [KIND...] [--seed N] [--count N] [--skill NAMES] [--exam] [--minutes N] [--only DEMANDS] [--kinds DIR] [--edition N] [--tools NAME] [--json]',
     ],
     does: 'lists, makes and proves tasks and drawn exams',
     help: `list prints the kinds of task. new writes one task as a lab.
@@ -148,6 +148,7 @@ check proves each requirement of each named kind, or of every kind, on each of i
   --exam          new writes a lab that draws an exam for each student; check proves drawn exams
   --minutes N     the length of the exam, from 30 to 180 (default 60)
   --kinds DIR     adds the kinds in this folder's .yaml files
+  --edition N     1 gives the checks and points of release 1.1.0 (default: the latest)
   --count N       proves each with so many seeds, from --seed on
   --only DEMANDS  some of solution, alternative, nothing, mistake and other-requirement, separated by commas
   --tools NAME    course (default) or current: the tool set of the proof

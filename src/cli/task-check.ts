@@ -16,7 +16,7 @@ interface Proof {
 /** Proves each requirement on each base, with the first `count` seeds that draw it. */
 export async function* taskProofs(
   kinds: readonly Kind[],
-  from: number,
+  { seed: from, edition }: ExamPlan,
   count: number,
   options: ProofOptions,
 ): AsyncGenerator<Proof> {
@@ -26,7 +26,7 @@ export async function* taskProofs(
     );
 
     for (let seed = from; [...left.values()].some(Boolean); seed++) {
-      const task = drawTask(kind, seed);
+      const task = { ...drawTask(kind, seed), edition };
       const { base, requirement } = task;
       const form = `${base} ${requirement.id}`;
       const wanted = left.get(form);
@@ -34,7 +34,7 @@ export async function* taskProofs(
 
       left.set(form, wanted - 1);
       yield {
-        code: codeOfTask(kind.id, seed),
+        code: codeOfTask(kind.id, seed, edition),
         base,
         parts: [requirement.id],
         findings: await proveTask(task, options),

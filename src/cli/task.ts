@@ -28,6 +28,7 @@ export async function taskCommand(args: readonly string[]): Promise<number> {
     json: FLAG,
     exam: FLAG,
     seed: TEXT,
+    edition: TEXT,
     count: TEXT,
     skill: TEXT,
     kind: TEXT,
@@ -51,7 +52,7 @@ export async function taskCommand(args: readonly string[]): Promise<number> {
 
   const { least, usual, most } = EXAM_MINUTES;
   const plan: ExamPlan = {
-    edition: TASK_EDITION,
+    edition: wholeNumber('--edition', values.edition ?? String(TASK_EDITION), 1, TASK_EDITION),
     seed: wholeNumber('--seed', values.seed ?? '1'),
     minutes: wholeNumber('--minutes', values.minutes ?? String(usual), least, most),
     skills: someOf('skill', values.skill, TASK_SKILLS) ?? [],
@@ -59,7 +60,7 @@ export async function taskCommand(args: readonly string[]): Promise<number> {
 
   try {
     const own = values.kinds === undefined ? {} : yamlFiles(values.kinds);
-    const library = withOwnKinds(builtInKinds(), own);
+    const library = withOwnKinds(builtInKinds(plan.edition), own);
     const kinds = fittingKinds(library, named, plan);
 
     if (verb === 'list') {
@@ -70,9 +71,7 @@ export async function taskCommand(args: readonly string[]): Promise<number> {
     if (verb === 'check') {
       const count = wholeNumber('--count', values.count ?? '1', 1);
       const options = { tools: chosenTools(values), only: someOf('demand', values.only, TASK_DEMANDS) };
-      const proofs = values.exam
-        ? examProofs(library, plan, count, options)
-        : taskProofs(kinds, plan.seed, count, options);
+      const proofs = values.exam ? examProofs(library, plan, count, options) : taskProofs(kinds, plan, count, options);
       return await printProofs(proofs, values.json);
     }
 
@@ -83,7 +82,7 @@ export async function taskCommand(args: readonly string[]): Promise<number> {
     const id = newLabId(folder);
     const files = values.exam
       ? examSetLab({ ...plan, ...(values.kinds && { kinds: byFileName(own) }) }, id)
-      : taskLab(drawTask(pick(plan.seed, 'kind', kinds), plan.seed), id);
+      : taskLab({ ...drawTask(pick(plan.seed, 'kind', kinds), plan.seed), edition: plan.edition }, id);
     // A kind's conditions are compiled only as part of a lab.
     readLab(id, files);
     writeLab(folder, files);

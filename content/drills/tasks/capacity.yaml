@@ -10,6 +10,7 @@ hint:
 explanation:
   ko: 사용량은 placement-strategy를 바꿔야 반영됩니다. 자리가 모자라면 priority가 높은 리소스부터 배치됩니다.
   en: Utilization counts only once placement-strategy is changed. When room is short, resources with a higher priority are placed first.
+source: Pacemaker Explained, Utilization and Placement Strategy
 touches: [priority]
 values:
   app: [cache, index, model]
@@ -30,18 +31,18 @@ checks:
     after: |
       a# for other in {{nodes}}; do test $other = {{node}} || pcs node standby $other; done
       wait# 30
-    holds: size(['1', '2', '3'].filter(n, runs('{{app}}' + n) != '')) == 8 / {{need}} && runs('{{app}}{{vital}}') != ''
+    holds: size(['1', '2', '3'].filter(n, runs('{{app}}' + n) != '')) == 8 / {{need}}
     otherwise:
-      ko: "{{node}} 노드만 남았을 때 실행된 개수가 메모리에 맞지 않거나 {{app}}{{vital}} 리소스가 빠졌습니다."
-      en: With only {{node}} left, too many or too few of them ran, or {{app}}{{vital}} wasn't among them.
+      ko: "{{node}} 노드만 남았을 때 실행된 개수가 메모리에 맞지 않았습니다."
+      en: With only {{node}} left, too many or too few of them ran.
   - each: nodes
     after: a# pcs node standby {{node}}; sleep 20
     holds: >-
-      size(['1', '2', '3'].filter(n, runs('{{app}}' + n) != '')) == 8 / {{need}} + 1 && runs('{{app}}{{vital}}') != '' &&
+      size(['1', '2', '3'].filter(n, runs('{{app}}' + n) != '')) == 8 / {{need}} + 1 &&
       machines.{{a}}.cluster.online.all(host, size(['1', '2', '3'].filter(n, runs('{{app}}' + n) == host)) <= 8 / {{need}})
     otherwise:
-      ko: "두 노드가 남았을 때 실행된 개수가 메모리에 맞지 않거나 {{app}}{{vital}} 리소스가 빠졌습니다."
-      en: "With two nodes left, too many or too few of them ran, or {{app}}{{vital}} wasn't among them."
+      ko: "두 노드가 남았을 때 실행된 개수가 메모리에 맞지 않았습니다."
+      en: "With two nodes left, too many or too few of them ran."
   - after: |
       a# pcs node standby {{b}} {{c}}
       a# pcs resource disable {{app}}1; sleep 20
@@ -59,7 +60,8 @@ checks:
       a# pcs resource disable {{app}}3; sleep 20
     holds: *full
     otherwise: *miscounted
-  - after: |
+  - part: priority
+    after: |
       a# pcs node standby {{b}} {{c}}
       a# pcs resource disable {{app}}{{vital}}; sleep 20
       a# pcs resource enable {{app}}{{vital}}; sleep 20
@@ -67,13 +69,33 @@ checks:
     otherwise:
       ko: "다른 리소스가 마지막 노드를 채운 뒤에 시작해 보았습니다."
       en: "It was started after the others had filled the last node."
+  - part: priority
+    each: nodes
+    after: |
+      a# for other in {{nodes}}; do test $other = {{node}} || pcs node standby $other; done
+      wait# 30
+    running: '{{app}}{{vital}}'
+    otherwise:
+      ko: "{{node}} 노드만 남겨 보았습니다."
+      en: Only {{node}} was left.
+  - part: priority
+    each: nodes
+    after: a# pcs node standby {{node}}; sleep 20
+    running: '{{app}}{{vital}}'
+    otherwise:
+      ko: "{{node}} 노드를 스탠바이로 전환해 보았습니다."
+      en: "{{node}} was put into standby."
 
 prepare: |
   a# for node in {{nodes}}; do pcs node utilization $node memory=8; done
   a# for n in 1 2 3; do pcs resource utilization {{app}}$n memory={{need}}; done
 solutions:
-  - a# pcs property set placement-strategy=utilization; pcs resource meta {{app}}{{vital}} priority=10
-  - a# pcs property set placement-strategy=balanced; crm_resource -r {{app}}{{vital}} --meta -p priority -v 1
+  - |
+    a# pcs property set placement-strategy=utilization
+    a# pcs resource meta {{app}}{{vital}} priority=10
+  - |
+    a# pcs property set placement-strategy=balanced
+    a# crm_resource -r {{app}}{{vital}} --meta -p priority -v 1
 mistake: a# pcs resource meta {{app}}{{vital}} priority=10
 
 requirements:

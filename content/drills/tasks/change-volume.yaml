@@ -10,19 +10,25 @@ hint:
 explanation:
   ko: >-
     볼륨은 마운트한 채로 늘리거나 옮길 수 있습니다. 파일 시스템은 따로 늘려야 하고, 비운 디스크는 볼륨 그룹에서 따로 빼야 합니다. 다른 노드의
-    devices 파일에 새 디스크가 없으면 다음 페일오버가 실패합니다.
+    devices 파일에 새 디스크가 없으면 다음 페일오버가 실패합니다. 그래서 볼륨 그룹을 늘리기 전에 디스크부터 등록합니다.
   en: >-
     A mounted volume can grow or move. Its file system has to be grown as well, and an emptied disk has to be taken out of the
-    group. If the other node's devices file lacks the new disk, the next failover fails.
+    group. If the other node's devices file lacks the new disk, the next failover fails. So add the disk there before you extend
+    the group.
+source: lvmdevices(8); lvextend(8); pvmove(8)
 disks: [vdb]
 
 request:
-  ko: 두 노드에 새 공유 디스크 `/dev/vdb` 장치가 연결되었습니다.
-  en: Both nodes have a new shared disk, `/dev/vdb`.
+  ko: 두 노드에 새 공유 디스크 `/dev/vdb` 장치가 연결되었습니다. 작업 뒤에도 어느 노드든 서비스를 넘겨받을 수 있어야 합니다.
+  en: Both nodes have a new shared disk, `/dev/vdb`. Either node must remain able to take over the service.
+checks:
+  - part: takeover
+    takesOver: {resource: '{{server}}', on: all}
 
 prepare: |
-  a# vgextend {{vg}} /dev/vdb
+  a# pvcreate /dev/vdb
   b# lvmdevices --adddev /dev/vdb
+  a# vgextend {{vg}} /dev/vdb
 
 requirements:
   - id: grow
@@ -38,7 +44,9 @@ requirements:
           en: The file system is smaller than {{size}} MiB, or isn't mounted.
     solutions:
       - a# lvextend -r -L {{size}}M {{device}}
-      - a# lvextend -l +100%FREE {{device}}; xfs_growfs {{directory}}
+      - |
+        a# lvextend -l +100%FREE {{device}}
+        a# xfs_growfs {{directory}}
     mistake: a# lvextend -L {{size}}M {{device}}
 
   - id: replace
@@ -52,6 +60,10 @@ requirements:
           ko: 볼륨 그룹에 기존 디스크가 남아 있거나 볼륨이 마운트되어 있지 않습니다.
           en: The volume group still has the old disk, or its volume isn't mounted.
     solutions:
-      - a# pvmove {{disk}}; vgreduce {{vg}} {{disk}}
-      - a# pvmove -n {{lv}} {{disk}} /dev/vdb; vgreduce -a {{vg}}; pvremove {{disk}}
+      - |
+        a# pvmove {{disk}}
+        a# vgreduce {{vg}} {{disk}}
+      - |
+        a# pvmove -n {{lv}} {{disk}} /dev/vdb
+        a# vgreduce -a {{vg}}
     mistake: a# pvmove {{disk}}

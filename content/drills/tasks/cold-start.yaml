@@ -14,12 +14,18 @@ explanation:
   en: >-
     With wait_for_all there is no quorum until all nodes have been seen together. After that a majority is enough. Without it,
     the first majority fences the missing node and starts the services.
+source: votequorum(5), wait_for_all; pcs(8), quorum update
 touches: [quorum]
 mayChange: [quorum.wait_for_all]
 
 request:
   ko: 정전 뒤에는 노드 하나가 다른 노드보다 훨씬 늦게 켜지곤 합니다. 이 작업을 위해 클러스터를 중지해도 되며, 변경은 다음 시작부터 적용되면 됩니다.
   en: After a power cut, one node often comes up much later than the others. You may stop the cluster for this change, which need only apply from its next start.
+checks:
+  - reviewed: [corosync-differs]
+    otherwise:
+      ko: 변경이 모든 노드에 전달되지 않았습니다. 직접 고친 corosync.conf는 pcs cluster sync로 복사합니다.
+      en: The change didn't reach every node. After an edit of corosync.conf, pcs cluster sync copies it.
 
 requirements:
   - id: wait
@@ -35,8 +41,13 @@ requirements:
           ko: 두 노드만 켰을 때 세 번째 노드를 기다리지 않았습니다.
           en: When only two nodes were switched on, they didn't wait for the third.
     solutions:
-      - a# pcs cluster stop --all; pcs quorum update wait_for_all=1; pcs cluster start --all --wait=120
-      - "a# sed -i '/provider:/a wait_for_all: 1' /etc/corosync/corosync.conf; pcs cluster sync"
+      - |
+        a# pcs cluster stop --all
+        a# pcs quorum update wait_for_all=1
+        a# pcs cluster start --all --wait=120
+      - |
+        a# sed -i '/provider:/a wait_for_all: 1' /etc/corosync/corosync.conf
+        a# pcs cluster sync
     mistake: a# pcs property set startup-fencing=false
 
   - id: go-ahead
@@ -51,6 +62,9 @@ requirements:
           ko: 두 노드만 켰을 때 쿼럼을 얻지 못했습니다.
           en: When only two nodes were switched on, they didn't gain quorum.
     solutions:
-      - a# pcs cluster stop --all; pcs quorum update wait_for_all=0; pcs cluster start --all --wait=120
+      - |
+        a# pcs cluster stop --all
+        a# pcs quorum update wait_for_all=0
+        a# pcs cluster start --all --wait=120
       - nodes# sed -i /wait_for_all/d /etc/corosync/corosync.conf
     mistake: a# pcs property set no-quorum-policy=ignore

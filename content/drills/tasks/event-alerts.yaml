@@ -14,6 +14,7 @@ explanation:
   en: >-
     The alert is in the CIB, but every node needs the agent, and a file that hacluster can write. The agent runs once for each
     recipient, and timestamp-format sets the form of the time.
+source: Pacemaker Explained, Using the Sample Alert Agents and Alert Meta-Attributes
 values:
   log: [/var/log/cluster-events.log, /var/log/ha-audit.log]
   agent: [/var/lib/pacemaker/alert_file.sh]
@@ -60,7 +61,8 @@ checks:
 
 prepare: |
   nodes# install -m 755 /usr/share/pacemaker/alerts/alert_file.sh.sample {{agent}}
-  nodes# touch {{log}}; chown hacluster:haclient {{log}}
+  nodes# touch {{log}}
+  nodes# chown hacluster:haclient {{log}}
 
 requirements:
   - id: with-date
@@ -69,7 +71,8 @@ requirements:
       ko: 각 줄에는 2023-12-31 형식의 날짜가 있어야 합니다.
       en: Each line must have the date, in the form 2023-12-31.
     checks:
-      - each: nodes
+      - part: date
+        each: nodes
         after: *event
         probe:
           machine: '{{node}}'
@@ -77,17 +80,23 @@ requirements:
         otherwise:
           ko: 기록된 줄에 그 형식의 날짜가 없습니다.
           en: The recorded lines don't have the date in that form.
-      - holds: >-
+      - part: date
+        holds: >-
           !cib('{{a}}', "//nvpair[@name='timestamp-format'][not(contains(@value, '%F') or contains(@value, '%Y-%m-%d'))]")
         otherwise: &only-today
           ko: 오늘은 날짜가 맞지만 다른 날에는 그 형식이 되지 않습니다.
           en: The date is right today, but wouldn't have that form on other days.
-      - each: nodes
+      - part: date
+        each: nodes
         holds: machines.{{a}}.alerts.paths.all(path, !file('{{node}}', path).matches('(?m)^[^#\\n]*(20[0-9][0-9]-[%01]|%Y-%d)'))
         otherwise: *only-today
     solutions:
-      - a# pcs alert create id=audit path={{agent}} meta timestamp-format='%Y-%m-%d %H:%M:%S'; pcs alert recipient add audit value={{log}}
-      - a# pcs alert create id=events path={{agent}}; pcs alert recipient add events value={{log}} meta timestamp-format=%F
+      - |
+        a# pcs alert create id=audit path={{agent}} meta timestamp-format='%Y-%m-%d %H:%M:%S'
+        a# pcs alert recipient add audit value={{log}}
+      - |
+        a# pcs alert create id=events path={{agent}}
+        a# pcs alert recipient add events value={{log}} meta timestamp-format=%F
     mistake: a# pcs alert create id=audit path={{agent}}; pcs alert recipient add audit value={{log}}
 
   - id: two-files
@@ -96,7 +105,8 @@ requirements:
       ko: 운영 팀을 위해 같은 이벤트를 `/var/log/operations.log` 파일에도 기록하십시오.
       en: The operations team needs the same events in `/var/log/operations.log`.
     checks:
-      - each: nodes
+      - part: second-file
+        each: nodes
         after: *event
         probe:
           machine: '{{node}}'
@@ -107,10 +117,13 @@ requirements:
         otherwise:
           ko: "{{node}}의 /var/log/operations.log 파일에는 이벤트가 기록되지 않았습니다."
           en: Events are missing from /var/log/operations.log on {{node}}.
-    prepare: a# pcs alert create id=audit path={{agent}}; pcs alert recipient add audit value={{log}}
+    prepare: |
+      a# pcs alert create id=audit path={{agent}}
+      a# pcs alert recipient add audit value={{log}}
     solutions:
       - |
-        nodes# touch /var/log/operations.log; chown hacluster:haclient /var/log/operations.log
+        nodes# touch /var/log/operations.log
+        nodes# chown hacluster:haclient /var/log/operations.log
         a# pcs alert recipient add audit value=/var/log/operations.log
       - nodes# ln -s {{log}} /var/log/operations.log
     mistake: a# pcs alert recipient add audit value=/var/log/operations.log

@@ -8,10 +8,13 @@ hint:
   ko: 타깃에는 백스토어, LUN, 이니시에이터별 ACL이 필요합니다. 방화벽과 재부팅도 생각하십시오.
   en: A target needs a backstore, a LUN and an ACL for each initiator. Remember the firewall, and the next boot.
 explanation:
-  ko: ACL은 이니시에이터 이름별로 LUN을 매핑하며, 매핑마다 쓰기를 금지할 수 있습니다. 저장한 설정은 target 서비스를 활성화해야 부팅할 때 복원됩니다.
+  ko: >-
+    ACL은 이니시에이터 이름별로 LUN을 매핑하며, 매핑마다 쓰기를 금지할 수 있습니다. 저장한 설정은 target 서비스를 활성화해야 부팅할 때
+    복원됩니다. write_back=false를 쓰면 서버의 전원이 나가도 완료한 쓰기를 잃지 않습니다.
   en: >-
-    An ACL maps LUNs for one initiator name, and each mapping can be write-protected. The saved configuration is restored at boot
-    only if the target service is enabled.
+    An ACL maps LUNs for one initiator name, and each mapping can be write-protected. The saved configuration is restored at
+    boot only if the target service is enabled. With write_back=false, a power cut on the server loses no confirmed write.
+source: RHEL 9, Managing storage devices, Creating a fileio storage object; targetcli(8)
 touches: [iscsi]
 machines: [store]
 values:
@@ -44,13 +47,15 @@ checks:
     otherwise:
       ko: "{{node}}에서 로그인해 보았지만 그 타깃의 디스크를 얻지 못했습니다."
       en: "{{node}} tried to log in, but didn't get that target's disk."
-  - each: nodes
+  - part: rights
+    each: nodes
     holds: "machines.{{store}}.target.writable['{{iqn}}:{{node}}'] == ('{{node}}' == '{{reader}}' ? 0 : 1)"
     inEffect: true
     otherwise:
       ko: "{{node}} 노드의 쓰기 권한이 요청과 다릅니다."
       en: "{{node}} doesn't have the write access that was asked for."
-  - after: |
+  - part: only-nodes
+    after: |
       a# iscsiadm -m node -u; echo InitiatorName={{iqn}}:{{record}} > /etc/iscsi/initiatorname.iscsi; systemctl restart iscsid
       a# iscsiadm -m discovery -t sendtargets -p {{public}}.100 --login; sleep 3
     holds: size(machines.{{a}}.initiator.disks) == 0
@@ -58,7 +63,8 @@ checks:
     otherwise:
       ko: "노드의 것이 아닌 이니시에이터 이름으로도 디스크를 얻었습니다."
       en: "An initiator name that belongs to no node got the disk too."
-  - holds: >-
+  - part: only-nodes
+    holds: >-
       size(machines.{{store}}.target.names) == 1 && size(machines.{{store}}.target.backstores.filter(b, b.exported)) == 1 &&
       size(machines.{{store}}.target.acls) == size(machines.{{a}}.cluster.nodes) &&
       !file('{{store}}', '/etc/target/saveconfig.json').matches('generate_node_acls[": ]+1')
@@ -68,12 +74,21 @@ checks:
       en: "{{store}} has a target, a LUN or access that wasn't asked for."
 
 prepare: |
-  store# targetcli backstores/fileio create lun /var/lib/lun.img {{size}}G; targetcli iscsi/ create {{target}}
+  store# targetcli backstores/fileio create lun /var/lib/lun.img {{size}}G write_back=false
+  store# targetcli iscsi/ create {{target}}
   store# targetcli iscsi/{{target}}/tpg1/luns create /backstores/fileio/lun
   store# for node in {{nodes}}; do targetcli iscsi/{{target}}/tpg1/acls create {{iqn}}:$node; done
 solutions:
-  - store# targetcli saveconfig; systemctl enable target; firewall-cmd --permanent --add-service=iscsi-target; firewall-cmd --reload
-  - store# targetcli saveconfig; systemctl enable --now target; firewall-cmd --permanent --add-port=3260/tcp; firewall-cmd --reload
+  - |
+    store# targetcli saveconfig # Precaution: automatic saving may be off.
+    store# systemctl enable target
+    store# firewall-cmd --permanent --add-service=iscsi-target
+    store# firewall-cmd --reload
+  - |
+    store# targetcli saveconfig # Precaution: automatic saving may be off.
+    store# systemctl enable --now target
+    store# firewall-cmd --permanent --add-port=3260/tcp
+    store# firewall-cmd --reload
 mistake: store# targetcli saveconfig; systemctl enable target; firewall-cmd --add-service=iscsi-target
 
 requirements:

@@ -14,6 +14,7 @@ explanation:
   en: >-
     Every node needs a system ID, and the disk in its devices file. LVM-activate moves the ownership, and Filesystem then mounts
     on the same node. Autoactivation or an entry in /etc/fstab would use the volume behind the cluster's back.
+source: lvmsystemid(7); lvmdevices(8); ocf_heartbeat_LVM-activate(7)
 disks: [vdc]
 # Locks may take the place of a system ID.
 mayAdd: [resource controld, resource lvmlockd]
@@ -32,7 +33,8 @@ checks:
   - running: LVM-activate vgname=vg_{{name}}
   - running: Filesystem directory~/srv/{{name}}
     inEffect: true
-  - each: nodes
+  - part: takeover
+    each: nodes
     after: |
       a# pcs node standby --all; pcs node unstandby {{node}}
       wait# 40
@@ -40,7 +42,8 @@ checks:
     otherwise:
       ko: "{{node}} 노드만 남았을 때 그 볼륨이 {{type}} 형식으로 마운트되지 않았습니다."
       en: With only {{node}} left, the volume wasn't mounted there as {{type}}.
-  - each: nodes
+  - part: exclusive
+    each: nodes
     probe:
       machine: '{{node}}'
       run: grep /srv/{{name}} /proc/mounts || { vgchange -ay vg_{{name}}; test ! -e /dev/vg_{{name}}/{{name}}; }
@@ -55,14 +58,16 @@ checks:
 prepare: nodes# sed -i 's/^.*system_id_source = .*/system_id_source = "uname"/' /etc/lvm/lvm.conf
 solutions:
   - |
-    others# lvmdevices --adddev /dev/vdc
+    others# lvmdevices --adddev /dev/vdc # Precaution: needed on any node that has a devices file.
     a# pcs resource create {{name}}-lvm LVM-activate vgname=vg_{{name}} vg_access_mode=system_id --group {{name}}
     a# pcs resource create {{name}}-fs Filesystem device=/dev/vg_{{name}}/{{name}} directory=/srv/{{name}} fstype={{type}} --group {{name}}
   - |
-    others# lvmdevices --adddev /dev/vdc
+    others# lvmdevices --adddev /dev/vdc # Precaution: needed on any node that has a devices file.
     a# pcs resource create owner LVM-activate vgname=vg_{{name}} vg_access_mode=system_id
     a# pcs resource create mount Filesystem device=/dev/mapper/vg_{{name}}-{{name}} directory=/srv/{{name}} fstype={{type}} --disabled
-    a# pcs constraint order owner then mount; pcs constraint colocation add mount with owner; pcs resource enable mount
+    a# pcs constraint order owner then mount
+    a# pcs constraint colocation add mount with owner
+    a# pcs resource enable mount
 mistake: a# pcs resource create mount Filesystem device=/dev/vg_{{name}}/{{name}} directory=/srv/{{name}} fstype={{type}}
 
 requirements:
@@ -72,13 +77,16 @@ requirements:
       ko: 디스크는 비어 있습니다. 볼륨은 {{size}} MiB, 파일 시스템은 {{type}} 형식으로 만드십시오.
       en: The disk is empty. Make the volume {{size}} MiB, with {{type}}.
     checks:
-      - holds: lvm('{{a}}').vgs.vg_{{name}}.lvs.{{name}}.mib == {{size}}
+      - part: size
+        holds: lvm('{{a}}').vgs.vg_{{name}}.lvs.{{name}}.mib == {{size}}
         otherwise:
           ko: 볼륨의 크기가 {{size}} MiB가 아닙니다.
           en: The volume's size isn't {{size}} MiB.
     prepare: |
-      a# vgcreate --setautoactivation n vg_{{name}} /dev/vdc; lvcreate -L {{size}}M -n {{name}} vg_{{name}}
-      a# mkfs.{{type}} /dev/vg_{{name}}/{{name}}; vgchange -an vg_{{name}}
+      a# vgcreate --setautoactivation n vg_{{name}} /dev/vdc
+      a# lvcreate -L {{size}}M -n {{name}} vg_{{name}}
+      a# mkfs.{{type}} /dev/vg_{{name}}/{{name}}
+      a# vgchange -an vg_{{name}} # Precaution: only the cluster may activate it.
 
   - id: existing
     values: {type: [xfs, ext4]}
@@ -95,5 +103,8 @@ requirements:
           ko: 볼륨의 데이터가 없어졌습니다.
           en: The volume's data is gone.
     prepare: |
-      a# umount /srv/{{name}}; sed -i /vg_{{name}}/d /etc/fstab; vgchange -an vg_{{name}}
-      a# vgchange --setautoactivation n vg_{{name}}; vgchange -y --systemid $(uname -n) vg_{{name}}
+      a# umount /srv/{{name}} # Precaution: only the cluster may mount it.
+      a# sed -i /vg_{{name}}/d /etc/fstab
+      a# vgchange -an vg_{{name}} # Precaution: only the cluster may activate it.
+      a# vgchange --setautoactivation n vg_{{name}} # Precaution: older agents don't set this themselves.
+      a# vgchange -y --systemid $(uname -n) vg_{{name}}

@@ -14,9 +14,14 @@ explanation:
   en: >-
     A pause shorter than the token timeout, which is in milliseconds, goes unnoticed. A new membership forms only after
     consensus, by default 1.2 times as long again, so detection takes about 2.2 times the token.
+source: corosync.conf(5), token; pcs(8), cluster config update
 touches: [timing]
 mayChange: [totem.token*, totem.consensus, totem.join, knet_ping_*, knet_pong_count]
 checks:
+  - reviewed: [corosync-differs]
+    otherwise:
+      ko: 변경이 모든 노드에 전달되지 않았습니다. 직접 고친 corosync.conf는 pcs cluster sync로 복사합니다.
+      en: The change didn't reach every node. After an edit of corosync.conf, pcs cluster sync copies it.
   - after: |
       fault# {kind: power, machine: "{{b}}", action: freeze}
       wait# {{pause}}

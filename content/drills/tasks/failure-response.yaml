@@ -10,6 +10,7 @@ hint:
 explanation:
   ko: 모니터의 on-fail이 대응을 정합니다. 기본값 restart는 리소스를 재시작하고, fence는 노드를 펜싱하며, block과 stop은 관리자를 기다립니다.
   en: The monitor's on-fail decides. The default restarts the resource, fence fences its node, and block and stop wait for an administrator.
+source: Pacemaker Explained, Operation Properties
 touches: [fenced-nodes]
 values:
   app: [tape-writer, settlement, journal-writer]
@@ -42,7 +43,9 @@ requirements:
           en: "A crash at another moment wouldn't get its node fenced within two minutes."
     solutions:
       - a# pcs resource update {{app}} op monitor interval=10s on-fail=fence
-      - a# pcs resource op remove {{app}} monitor; pcs resource op add {{app}} monitor interval=30s on-fail=fence
+      - |
+        a# pcs resource op remove {{app}} monitor
+        a# pcs resource op add {{app}} monitor interval=30s on-fail=fence
     mistake: a# pcs resource update {{app}} op stop on-fail=fence
 
   - id: wait

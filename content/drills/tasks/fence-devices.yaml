@@ -10,10 +10,11 @@ hint:
 explanation:
   ko: >-
     노드마다 그 노드를 올바른 가상 머신에 대응시키는 장치가 있어야 합니다. 펜싱된 노드가 재부팅될지 꺼져 있을지는 stonith-action이나 장치의
-    pcmk_reboot_action이 정합니다.
+    pcmk_reboot_action이 정합니다. 새 장치는 노드를 실제로 펜싱해서 시험합니다.
   en: >-
     Every node needs a device that maps it to the right virtual machine. Whether a fenced node reboots or stays off is set by
-    stonith-action, or by a device's pcmk_reboot_action.
+    stonith-action, or by a device's pcmk_reboot_action. Test each new device by fencing its node.
+source: Pacemaker Explained, Configuring Fencing
 touches: [fence-devices, fenced-nodes]
 values:
   login: ['ip=192.168.122.1 username=root password={{password}}']
@@ -40,7 +41,8 @@ requirements:
       ko: 밤에는 근무자가 없으므로, 멈춘 노드는 펜싱된 뒤 저절로 다시 합류해야 합니다.
       en: Nobody is on duty at night, so a node that hangs must rejoin by itself once it has been fenced.
     checks:
-      - each: nodes
+      - part: action
+        each: nodes
         after: &hang |
           fault# {kind: power, machine: "{{node}}", action: freeze}
           wait# 150
@@ -52,7 +54,14 @@ requirements:
       - |
         a# for node in {{b}} {{c}}; do pcs stonith create fence-$node fence_virsh {{login}} pcmk_host_map=$node:$node; done
         a# pcs property set stonith-action=reboot
-      - a# pcs stonith create rest fence_virsh {{login}} pcmk_host_list={{b}},{{c}}; pcs property set stonith-action=
+        others# sync # Precaution: the tests reset these nodes.
+        a# pcs stonith fence {{b}} # Precaution: tests the new device.
+        wait# 90
+        a# pcs stonith fence {{c}} # Precaution: tests the new device.
+        wait# 90
+      - |
+        a# pcs stonith create rest fence_virsh {{login}} pcmk_host_list={{b}},{{c}}
+        a# pcs property set stonith-action=
     mistake: a# pcs stonith create rest fence_virsh {{login}} 'pcmk_host_map={{b}}:{{c}};{{c}}:{{b}}'; pcs property set stonith-action=
 
   - id: stay-off
@@ -60,7 +69,8 @@ requirements:
       ko: 펜싱된 노드는 누군가 점검할 때까지 꺼져 있어야 합니다.
       en: A fenced node must stay switched off until somebody has examined it.
     checks:
-      - each: nodes
+      - part: action
+        each: nodes
         after: *hang
         probe: {machine: host, run: 'virsh domstate {{node}}', shows: shut off}
         otherwise:
@@ -69,6 +79,11 @@ requirements:
     solutions:
       - |
         a# for node in {{b}} {{c}}; do pcs stonith create fence-$node fence_virsh {{login}} pcmk_host_map=$node:$node; done
+        others# sync # Precaution: the tests reset these nodes.
+        a# pcs stonith fence {{b}} # Precaution: tests the new device.
+        wait# 90
+        a# pcs stonith fence {{c}} # Precaution: tests the new device.
+        wait# 90
         a# pcs property set stonith-action=off
       - a# pcs stonith update fence-{{a}} 'pcmk_host_map={{a}}:{{a}};{{b}}:{{b}};{{c}}:{{c}}' pcmk_reboot_action=off
     mistake: a# pcs stonith create rest fence_virsh {{login}} pcmk_host_list={{b}},{{c}} pcmk_reboot_action=off

@@ -10,6 +10,7 @@ hint:
 explanation:
   ko: 레벨은 번호 순서로 시도되며, 한 레벨은 그 안의 장치가 모두 성공해야 성공합니다. 따라서 예비 장치는 별도의 레벨에 두어야 합니다.
   en: Levels are tried in order, and a level succeeds only if all of its devices do. A fallback therefore needs a level of its own.
+source: Pacemaker Explained, Fencing Topologies
 touches: [fence-devices]
 mayChange: [resource fence-*, property stonith-timeout]
 
@@ -21,7 +22,8 @@ request:
     Fencing failed when the switch of eth0 did. The hypervisor also answers at {{public}}.1, with the same account. Every node
     must be fenceable while either path is down, and {{preferred}} must always be tried first.
 checks:
-  - each: nodes
+  - part: order
+    each: nodes
     holds: size(fenceLevels('{{node}}')) > 1 && fenceLevels('{{node}}')[0].all(device, same(parameter(device, 'ip'), '{{preferred}}'))
     otherwise:
       ko: "{{node}} 노드를 펜싱할 때 {{preferred}} 주소를 먼저, 다른 주소를 그다음에 시도하게 하는 설정이 없습니다."
@@ -42,8 +44,12 @@ checks:
 
 prepare: a# pcs stonith create second-path fence_virsh ip={{public}}.1 username=root password={{password}} pcmk_host_list={{a}},{{b}},{{c}}
 solutions:
-  - a# for node in {{nodes}}; do pcs stonith level add {{old}} $node fence-$node; pcs stonith level add {{new}} $node second-path; done
-  - nodes# pcs stonith level add $(({{new}} + 3)) {{node}} second-path; pcs stonith level add $(({{old}} + 3)) {{node}} fence-{{node}}
+  - |
+    a# for node in {{nodes}}; do pcs stonith level add {{old}} $node fence-$node; done
+    a# for node in {{nodes}}; do pcs stonith level add {{new}} $node second-path; done
+  - |
+    nodes# pcs stonith level add $(({{new}} + 3)) {{node}} second-path
+    nodes# pcs stonith level add $(({{old}} + 3)) {{node}} fence-{{node}}
 mistake: a# for node in {{nodes}}; do pcs stonith level add 1 $node fence-$node second-path; done
 
 requirements:

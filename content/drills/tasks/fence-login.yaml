@@ -14,6 +14,7 @@ explanation:
   en: >-
     Fence devices can be changed without touching the service, but one that was missed shows only when it has to fence.
     password_script or an SSH key keeps the password out of the CIB, and every node then needs that file.
+source: fence_virsh(8)
 touches: [fence-devices]
 mayChange: [fence-* parameter passw*, fence-* parameter identity_file, fence-* parameter ssh*, fence-* parameter *_timeout]
 checks:
@@ -73,10 +74,12 @@ requirements:
           en: "The password is elsewhere in the cluster's configuration."
     solutions:
       - |
-        nodes# printf '#!/bin/sh\necho {{password}}\n' > /root/fence-password; chmod 700 /root/fence-password
+        nodes# install -m 700 /dev/null /root/fence-password
+        nodes# printf '#!/bin/sh\necho {{password}}\n' > /root/fence-password
         a# for node in {{nodes}}; do pcs stonith update fence-$node password= password_script=/root/fence-password; done
       - |
-        nodes# dnf -y install sshpass; ssh-keygen -q -t ed25519 -N '' -f /root/.ssh/id_ed25519
+        nodes# dnf -y install sshpass
+        nodes# ssh-keygen -q -t ed25519 -N '' -f /root/.ssh/id_ed25519
         nodes# sshpass -p {{password}} ssh-copy-id -o StrictHostKeyChecking=no 192.168.122.1
         a# for node in {{nodes}}; do pcs stonith update fence-$node password= identity_file=/root/.ssh/id_ed25519; done
     mistake: |

@@ -14,6 +14,7 @@ explanation:
   en: >-
     A fixed delay on a device protects the node that the device fences. priority-fencing-delay protects whichever node runs the
     resources with the highest priority, if any has one. The two delays add up.
+source: Pacemaker Explained, pcmk_delay_base and priority-fencing-delay
 touches: [fence-devices, quorum, timing, priority]
 mayChange: [fence-* parameter pcmk_delay_*, fence-* parameter delay, fence-* parameter *_timeout, property stonith-timeout]
 
@@ -44,9 +45,12 @@ requirements:
         {{b}} now has the better hardware, so it must survive wherever the service runs. Give it a head start of 5 to 30 seconds, and
         don't delay the fencing of {{a}}.
     checks:
-      - fenceable: {node: '{{b}}', notBefore: 5, within: 32}
-      - fenceable: {node: '{{a}}', within: 3}
-      - holds: >-
+      - part: head-start
+        fenceable: {node: '{{b}}', notBefore: 5, within: 32}
+      - part: head-start
+        fenceable: {node: '{{a}}', within: 3}
+      - part: head-start
+        holds: >-
           resources('stonith').all(r, seconds(parameter(r.id, 'pcmk_delay_max')) == 0 ||
           (seconds(parameter(r.id, 'pcmk_delay_base')) >= 5 && seconds(parameter(r.id, 'pcmk_delay_max')) <= 30))
         otherwise:
@@ -60,15 +64,20 @@ requirements:
         otherwise:
           ko: 서비스가 {{a}}에 있을 때 연결을 끊자 {{b}} 노드가 펜싱되었습니다.
           en: With the service on {{a}}, {{b}} was fenced when the link was cut.
-      - holds: >-
+      - part: head-start
+        holds: >-
           resources('stonith').all(r, parameter(r.id, 'pcmk_delay_base').contains(':') ||
           [sum([seconds(parameter(r.id, 'pcmk_delay_base')), seconds(parameter(r.id, 'delay'))])].all(wait, wait == 0 || (wait >= 5 && wait <= 30)))
         otherwise:
           ko: "{{a}}의 펜싱이 늦춰지거나, 여유 시간이 5초에서 30초 사이가 아닙니다."
           en: "The fencing of {{a}} is delayed, or the head start isn't between 5 and 30 seconds."
     solutions:
-      - a# pcs stonith update fence-{{a}} pcmk_delay_base=; pcs stonith update fence-{{b}} pcmk_delay_base=10s
-      - a# pcs stonith update fence-{{a}} pcmk_delay_base=0; pcs stonith update fence-{{b}} delay=8
+      - |
+        a# pcs stonith update fence-{{a}} pcmk_delay_base=
+        a# pcs stonith update fence-{{b}} pcmk_delay_base=10s
+      - |
+        a# pcs stonith update fence-{{a}} pcmk_delay_base=0
+        a# pcs stonith update fence-{{b}} delay=8
     mistake: a# pcs stonith update fence-{{b}} pcmk_delay_base=5s
 
   - id: serving-node
@@ -81,7 +90,8 @@ requirements:
         otherwise:
           ko: 서비스를 실행하는 노드에 시간 여유를 주는 설정이 없습니다.
           en: Nothing gives the node that runs the service a head start.
-      - holds: >-
+      - part: head-start
+        holds: >-
           resources('stonith').all(r, resources('stonith').all(other, ['pcmk_delay_base', 'pcmk_delay_max'].all(name,
           sum([seconds(parameter(r.id, name)), seconds(parameter(r.id, 'delay'))]) <
           sum([seconds(parameter(other.id, 'pcmk_delay_base')), seconds(parameter(other.id, 'delay')), seconds(option('priority-fencing-delay'))]))))
@@ -95,7 +105,10 @@ requirements:
           en: With the service on {{a}}, that node was fenced when the link was cut.
     solutions:
       - |
-        a# pcs stonith update fence-{{a}} pcmk_delay_base=
-        a# pcs resource meta {{server}} priority=10; pcs property set priority-fencing-delay=15s
-      - a# pcs resource meta {{group}} priority=1; pcs property set priority-fencing-delay=25
+        a# pcs stonith update fence-{{a}} pcmk_delay_base= # Precaution: a fixed delay shortens the head start.
+        a# pcs resource meta {{server}} priority=10
+        a# pcs property set priority-fencing-delay=15s
+      - |
+        a# pcs resource meta {{group}} priority=1
+        a# pcs property set priority-fencing-delay=25
     mistake: a# pcs property set priority-fencing-delay=25s

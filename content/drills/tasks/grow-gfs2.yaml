@@ -10,10 +10,11 @@ hint:
 explanation:
   ko: >-
     GFS2는 마운트하는 노드마다 저널이 하나 필요하며, gfs2_jadd에는 추가할 개수를 줍니다. 공간을 늘릴 때는 볼륨을 늘린 뒤 gfs2_grow를
-    실행하고, 모든 노드가 새 디스크를 볼 수 있어야 합니다.
+    실행합니다. 새 디스크는 볼륨 그룹에 넣기 전에 모든 노드가 볼 수 있어야 합니다.
   en: >-
     GFS2 needs a journal for each node that mounts it, and gfs2_jadd takes the number to add. For more space, extend the volume
-    and then run gfs2_grow. Every node must see the new disk.
+    and then run gfs2_grow. Every node must see the new disk before it joins the volume group.
+source: gfs2_grow(8); gfs2_jadd(8); lvmdevices(8)
 disks: [vdb]
 checks:
   - holds: size(resource('{{fs}}').machines) == 3
@@ -52,9 +53,14 @@ requirements:
           ko: 파일 시스템이 {{size}} MiB보다 작습니다.
           en: The file system is smaller than {{size}} MiB.
     prepare: |
-      a# vgextend {{vg}} /dev/vdb
+      a# pvcreate /dev/vdb
       others# lvmdevices --adddev /dev/vdb
+      a# vgextend {{vg}} /dev/vdb
     solutions:
-      - a# lvextend -l +100%FREE {{device}}; gfs2_grow {{directory}}
-      - b# lvextend -L 1400M {{device}}; gfs2_grow {{device}}
+      - |
+        a# lvextend -l +100%FREE {{device}}
+        a# gfs2_grow {{directory}}
+      - |
+        b# lvextend -L 1400M {{device}}
+        b# gfs2_grow {{device}}
     mistake: a# lvextend -l +100%FREE {{device}}

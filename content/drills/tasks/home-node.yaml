@@ -12,6 +12,7 @@ explanation:
   en: >-
     A resource fails back if its location score exceeds its stickiness. A lower score only decides where it starts. Banning the
     other nodes would prevent a failover.
+source: Pacemaker Explained, Deciding Which Nodes a Resource Can Run On
 values:
   app: [reports, search, mailer]
   home: ['{{a}}', '{{b}}']
@@ -46,7 +47,8 @@ requirements:
       ko: "{{home}} 노드가 돌아오면 저절로 그 노드로 돌아가야 합니다."
       en: When {{home}} is back, it must return there by itself.
     checks:
-      - each: nodes
+      - part: return
+        each: nodes
         after: &return |
           a# pcs node standby --all; pcs node unstandby {{node}}
           wait# 30
@@ -58,7 +60,9 @@ requirements:
           en: It didn't fail back when {{home}} returned.
     solutions:
       - a# pcs constraint location {{app}} prefers {{home}}=1000
-      - a# pcs constraint location {{app}} prefers {{home}}=10; pcs resource meta {{app}} resource-stickiness=0
+      - |
+        a# pcs constraint location {{app}} prefers {{home}}=10
+        a# pcs resource meta {{app}} resource-stickiness=0
     mistake: a# pcs constraint location {{app}} prefers {{home}}=50
 
   - id: stay
@@ -66,7 +70,8 @@ requirements:
       ko: 옮길 때마다 세션이 끊기므로, {{home}} 노드가 돌아와도 실행 중인 노드에 머물러야 합니다.
       en: Every move drops its sessions, so it must stay where it is when {{home}} comes back.
     checks:
-      - each: nodes
+      - part: return
+        each: nodes
         after: *return
         holds: runs('{{app}}') == '{{node}}'
         otherwise:
@@ -74,5 +79,7 @@ requirements:
           en: "{{app}} left its node when {{home}} returned."
     solutions:
       - a# pcs constraint location {{app}} prefers {{home}}=50
-      - a# pcs constraint location {{app}} prefers {{home}}=2000; pcs resource meta {{app}} resource-stickiness=INFINITY
+      - |
+        a# pcs constraint location {{app}} prefers {{home}}=2000
+        a# pcs resource meta {{app}} resource-stickiness=INFINITY
     mistake: a# pcs constraint location {{app}} prefers {{home}}

@@ -12,6 +12,7 @@ explanation:
   en: >-
     A colocation of -INFINITY holds even on the last node, so the dependent resource stops. A finite negative score is only a
     preference, and must outweigh stickiness to part them again.
+source: Pacemaker Explained, Mandatory Placement and Advisory Placement
 values:
   database: [orders-db, stock-db, ledger-db]
   job: [reindex, nightly-batch, bulk-import]
@@ -62,7 +63,8 @@ requirements:
       ko: 어느 노드든 하나만 남으면 데이터베이스만 실행하고, 배치 작업은 다른 노드가 돌아올 때까지 기다려야 합니다.
       en: If only one node is left, whichever it is, the database runs there and the job waits until another is back.
     checks:
-      - each: nodes
+      - part: last-node
+        each: nodes
         after: |
           a# pcs node standby --all; pcs node unstandby {{node}}
           wait# 30
@@ -72,9 +74,10 @@ requirements:
           en: With only {{node}} left, the database wasn't running there alone.
     solutions:
       - a# pcs constraint colocation add {{job}} with {{database}} -INFINITY
-      - >-
-        b# pcs cluster cib new.xml; pcs -f new.xml constraint colocation add {{job}} with {{database}} score=-1000000; pcs cluster
-        cib-push new.xml --config
+      - |
+        b# pcs cluster cib new.xml
+        b# pcs -f new.xml constraint colocation add {{job}} with {{database}} score=-1000000
+        b# pcs cluster cib-push new.xml --config
     mistake: a# pcs constraint colocation add {{database}} with {{job}} -INFINITY
 
   - id: unless-alone
@@ -82,7 +85,8 @@ requirements:
       ko: 다만 어느 노드든 하나만 남으면 둘 다 그 노드에서 실행하고, 다른 노드가 돌아오면 저절로 다시 떨어져야 합니다.
       en: But if only one node is left, whichever it is, both must run there, and part by themselves when another is back.
     checks:
-      - each: nodes
+      - part: last-node
+        each: nodes
         after: |
           a# pcs node standby --all; pcs node unstandby {{node}}
           wait# 30
@@ -92,5 +96,7 @@ requirements:
           en: With only {{node}} left, one of the two wasn't running.
     solutions:
       - a# pcs constraint colocation add {{job}} with {{database}} -500
-      - a# pcs resource meta {{job}} resource-stickiness=0; pcs constraint colocation add {{job}} with {{database}} -10
+      - |
+        a# pcs resource meta {{job}} resource-stickiness=0
+        a# pcs constraint colocation add {{job}} with {{database}} -10
     mistake: a# pcs constraint colocation add {{job}} with {{database}} -50

@@ -14,6 +14,7 @@ explanation:
   en: >-
     last_man_standing lowers the expected votes as nodes leave one by one, and needs auto_tie_breaker for the step from two to
     one. To lose two nodes at once, the cluster needs a quorum device with the lms algorithm.
+source: votequorum(5), last_man_standing; corosync-qdevice(8)
 touches: [quorum, timing]
 machines: [spare]
 mayChange: [corosync quorum]
@@ -43,7 +44,8 @@ requirements:
         otherwise:
           ko: "다른 노드가 반대 순서로 빠지자 {{first}} 노드가 쿼럼을 잃었습니다."
           en: "{{first}} lost quorum when the others left in the opposite order."
-      - after: |
+      - part: cold-start
+        after: |
           host# for node in {{nodes}}; do virsh destroy $node; done; for node in {{nodes}}; do test $node = {{first}} || virsh start $node; done
           wait# 60
         holds: "!machines.{{last}}.cluster.quorate"
@@ -51,10 +53,14 @@ requirements:
           ko: "다른 두 노드가 {{first}} 없이 시작해도 쿼럼을 얻습니다. 그때 {{first}} 노드도 혼자 쿼럼을 가지고 있을 수 있습니다."
           en: "The other two gain quorum when they start without {{first}}, which may then still have a quorum of its own."
     solutions:
-      - a# pcs cluster stop --all; pcs quorum update last_man_standing=1 auto_tie_breaker=1 wait_for_all=1; pcs cluster start --all --wait=120
+      - |
+        a# pcs cluster stop --all
+        a# pcs quorum update last_man_standing=1 auto_tie_breaker=1 wait_for_all=1
+        a# pcs cluster start --all --wait=120
       - |
         nodes# sed -i '/provider:/a last_man_standing: 1\nlast_man_standing_window: 20000\nauto_tie_breaker: 1\nwait_for_all: 1' /etc/corosync/corosync.conf
-        a# pcs cluster stop --all; pcs cluster start --all --wait=120
+        a# pcs cluster stop --all
+        a# pcs cluster start --all --wait=120
     mistake: a# pcs cluster stop --all; pcs quorum update last_man_standing=1 wait_for_all=1; pcs cluster start --all --wait=120
 
   - id: two-at-once
@@ -72,12 +78,11 @@ requirements:
           ko: 다른 두 노드가 동시에 꺼지자 {{node}} 노드가 쿼럼을 잃었습니다.
           en: "{{node}} lost quorum when the other two lost power together."
     prepare: |
-      spare# dnf -y --enablerepo=highavailability install corosync-qnetd; pcs qdevice setup model net --enable --start
+      spare# dnf -y --enablerepo=highavailability install corosync-qnetd
+      spare# pcs qdevice setup model net --enable --start
       nodes# dnf -y --enablerepo=highavailability install corosync-qdevice
       a# pcs host auth -u hacluster -p centos {{spare}}
     solutions:
       - a# pcs quorum device add model net host={{spare}} algorithm=lms
-      - >-
-        a# pcs cluster stop --all; pcs quorum device add model net host={{spare}} algorithm=lms tie_breaker=highest; pcs cluster
-        start --all --wait=120
+      - b# pcs quorum device add model net host={{spare}} algorithm=lms tie_breaker=highest
     mistake: a# pcs quorum device add model net host={{spare}} algorithm=ffsplit

@@ -9,11 +9,13 @@ hint:
   en: Corosync and Pacemaker read their log settings from different files, and every node has its own.
 explanation:
   ko: >-
-    Corosync의 로그는 corosync.conf의 logging 섹션에서, Pacemaker의 상세 로그는
-    /etc/sysconfig/pacemaker의 PCMK_logfile로 정합니다. 어느 파일도 저절로 복제되지 않습니다.
+    Corosync의 로그는 corosync.conf의 logging 섹션에서, Pacemaker의 상세 로그는 /etc/sysconfig/pacemaker의
+    PCMK_logfile로 정합니다. 어느 파일도 저절로 복제되지 않습니다. /etc/logrotate.d에도 새 이름을 적어야 로그가 계속 순환됩니다.
   en: >-
     Corosync's log is set in the logging section of corosync.conf, and Pacemaker's detail log by PCMK_logfile in
-    /etc/sysconfig/pacemaker. Neither file is copied to other nodes by itself.
+    /etc/sysconfig/pacemaker. Neither file is copied to other nodes by itself. The new name also belongs in /etc/logrotate.d, so
+    that the log is still rotated.
+source: corosync.conf(5), logfile; Pacemaker Explained, Local Options
 values:
   name: ['{{group}}', collected, ha]
 
@@ -36,7 +38,11 @@ requirements:
           ko: "{{node}}의 Corosync가 그 파일에 기록하지 않습니다."
           en: Corosync on {{node}} doesn't log to that file.
     solutions:
-      - a# sed -i 's|/corosync.log|/{{name}}.log|' /etc/corosync/corosync.conf; pcs cluster sync; pcs cluster reload corosync
+      - |
+        a# sed -i 's|/corosync.log|/{{name}}.log|' /etc/corosync/corosync.conf
+        a# pcs cluster sync
+        a# pcs cluster reload corosync # Precaution: shows a mistake now, and not at the next start.
+        nodes# sed -i 's|/corosync.log|/{{name}}.log|' /etc/logrotate.d/corosync # Precaution: keeps the log rotated.
       - nodes# sed -i 's|/corosync.log|/{{name}}.log|' /etc/corosync/corosync.conf
     mistake: a# sed -i 's|/corosync.log|/{{name}}.log|' /etc/corosync/corosync.conf
 
@@ -58,6 +64,8 @@ requirements:
           ko: "{{node}}의 Pacemaker가 그 파일에 기록하지 않습니다."
           en: Pacemaker on {{node}} doesn't log to that file.
     solutions:
-      - nodes# echo PCMK_logfile=/var/log/pacemaker/{{name}}.log >> /etc/sysconfig/pacemaker
+      - |
+        nodes# echo PCMK_logfile=/var/log/pacemaker/{{name}}.log >> /etc/sysconfig/pacemaker
+        nodes# sed -i 's|^/var/log/pacemaker/pacemaker.log|& /var/log/pacemaker/{{name}}.log|' /etc/logrotate.d/pacemaker # Precaution: keeps the log rotated.
       - nodes# sed -i '1i PCMK_logfile="/var/log/pacemaker/{{name}}.log"' /etc/sysconfig/pacemaker
     mistake: a# echo PCMK_logfile=/var/log/pacemaker/{{name}}.log >> /etc/sysconfig/pacemaker; pcs cluster sync

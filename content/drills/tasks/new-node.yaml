@@ -10,10 +10,12 @@ hint:
 explanation:
   ko: >-
     새 노드는 클러스터의 설정만 받습니다. 펜스 에이전트와 그 노드의 펜스 장치는 직접 준비해야 합니다. 서비스를 맡을 노드에는 소프트웨어와 데이터가, 맡지
-    않을 노드에는 금지 설정이 필요합니다.
+    않을 노드에는 금지 설정이 필요합니다. 합류한 노드는 바로 펜싱되거나 서비스를 받을 수 있으므로, 준비를 먼저 합니다.
   en: >-
     A new node gets only the cluster's configuration. It needs the fence agent, and a device that fences it. To run the service
-    it needs the software and the data. Otherwise the service must be kept off it.
+    it needs the software and the data. Otherwise the service must be kept off it. Prepare this first, because a node may be
+    fenced or given the service as soon as it joins.
+source: pcs(8), cluster node add; Pacemaker Explained, Configuring Fencing
 standalone: true
 machines: [spare]
 mayChange: [fence-* parameter pcmk_host_*, fence-* parameter pcmk_delay_*, corosync nodelist, quorum.two_node, 'corosync {{spare}}/*',
@@ -32,16 +34,20 @@ checks:
     otherwise:
       ko: 재시작한 뒤 온라인인 노드가 세 대가 아닙니다.
       en: After the restart, there aren't three nodes online.
-  - fenceable: '{{spare}}'
-  - probe: {machine: '{{spare}}', run: 'fence_virsh -a 192.168.122.1 -l root -p {{password}} -n {{a}} -o status'}
+  - part: fencing
+    fenceable: '{{spare}}'
+  - part: fencing
+    probe: {machine: '{{spare}}', run: 'fence_virsh -a 192.168.122.1 -l root -p {{password}} -n {{a}} -o status'}
     otherwise:
       ko: "{{spare}} 노드가 펜스 에이전트를 실행할 수 없어 다른 노드를 펜싱하지 못합니다."
       en: "{{spare}} can't run the fence agent, so it can't fence the others."
-  - holds: resources('stonith').all(r, parameter(r.id, 'pcmk_reboot_action') == 'reboot')
+  - part: fencing
+    holds: resources('stonith').all(r, parameter(r.id, 'pcmk_reboot_action') == 'reboot')
     otherwise:
       ko: "지금까지와 달리 펜싱한 노드를 재부팅하지 않는 장치가 있습니다."
       en: "Fenced nodes used to reboot, but one device now does something else."
-  - holds: size(resources('stonith')) <= size(machines.{{a}}.cluster.nodes)
+  - part: fencing
+    holds: size(resources('stonith')) <= size(machines.{{a}}.cluster.nodes)
     otherwise:
       ko: "요청에 필요 없는 펜스 장치가 있습니다."
       en: "There are more fence devices than the request needs."
@@ -50,14 +56,15 @@ checks:
     otherwise:
       ko: "클러스터가 세 노드의 표를 하나씩 세지 않습니다."
       en: "The cluster doesn't count one vote for each of three nodes."
-  - holds: "['fence-{{a}}', 'fence-{{b}}'].all(device, preference('{{spare}}', device) > score('-INFINITY'))"
+  - part: fencing
+    holds: "['fence-{{a}}', 'fence-{{b}}'].all(device, preference('{{spare}}', device) > score('-INFINITY'))"
     otherwise:
       ko: "{{spare}}에서 금지된 펜스 장치가 있어 다른 노드를 펜싱하지 못합니다."
       en: "A fence device is banned from {{spare}}, so it can't fence the others."
 
 prepare: |
   spare# dnf -y --enablerepo=highavailability install fence-agents-virsh
-  a# pcs host auth -u hacluster -p centos {{spare}}; pcs cluster node add {{spare}} --enable --start --wait=90
+  a# pcs host auth -u hacluster -p centos {{spare}}
   a# pcs stonith create fence-{{spare}} fence_virsh ip=192.168.122.1 username=root password={{password}} pcmk_host_list={{spare}}
 
 requirements:
@@ -66,22 +73,34 @@ requirements:
       ko: 이 노드도 같은 페이지로 {{service}}을 넘겨받을 수 있어야 합니다.
       en: It must be able to take over the {{service}}, with the same pages.
     checks:
-      - after: a# pcs node standby {{a}} {{b}}; sleep 30
+      - part: service
+        after: a# pcs node standby {{a}} {{b}}; sleep 30
         servedAt: {address: 'http://{{address}}/records.txt', from: '{{client}}', shows: '^{{record}}$'}
         inEffect: true
         otherwise:
           ko: "{{spare}} 노드만 남겨 보았습니다."
           en: Only {{spare}} was left.
-      - after: a# pcs node standby {{a}} {{b}}; sleep 30
+      - part: service
+        after: a# pcs node standby {{a}} {{b}}; sleep 30
         holds: "[admissions('{{client}}', '{{address}}', 80)].all(served, served.all(source, served[source]))"
         otherwise:
           ko: "{{spare}} 노드가 일부 클라이언트에는 응답하지 않았습니다."
           en: "{{spare}} refused some of the service's clients."
-    prepare: spare# dnf -y install httpd; curl -so {{directory}}/records.txt {{address}}/records.txt
+    prepare: |
+      spare# dnf -y install httpd
+      spare# curl -so {{directory}}/records.txt {{address}}/records.txt
     solutions:
-      - spare# firewall-cmd --permanent --add-service=http; firewall-cmd --reload
-      - spare# firewall-cmd --add-port=80/tcp; firewall-cmd --runtime-to-permanent
-    mistake: spare# firewall-cmd --add-service=http
+      - |
+        spare# firewall-cmd --permanent --add-service=http
+        spare# firewall-cmd --reload
+        a# pcs cluster node add {{spare}} --enable --start --wait=90
+      - |
+        spare# firewall-cmd --add-port=80/tcp
+        spare# firewall-cmd --runtime-to-permanent
+        a# pcs cluster node add {{spare}} --enable --start --wait=90
+    mistake: |
+      spare# firewall-cmd --add-service=http
+      a# pcs cluster node add {{spare}} --enable --start --wait=90
 
   - id: vote-only
     request:
@@ -90,11 +109,18 @@ requirements:
     mayChange: ['banned from {{spare}}', rule text, rule reads]
     tolerated: [standby, leftover-ban, software-missing, port-closed]
     checks:
-      - holds: preference('{{spare}}', '{{vip}}') <= score('-INFINITY') || machines.{{a}}.cluster.standby == ['{{spare}}']
+      - part: service
+        holds: preference('{{spare}}', '{{vip}}') <= score('-INFINITY') || machines.{{a}}.cluster.standby == ['{{spare}}']
         otherwise:
           ko: 서비스가 {{spare}} 노드에 배치되는 것을 막는 설정이 없습니다.
           en: Nothing keeps the service off {{spare}}.
     solutions:
-      - a# pcs constraint location {{group}} avoids {{spare}}
-      - a# pcs node standby {{spare}}
-    mistake: a# pcs constraint location {{group}} prefers {{spare}}=0
+      - |
+        a# pcs constraint location {{group}} avoids {{spare}} --force
+        a# pcs cluster node add {{spare}} --enable --start --wait=90
+      - |
+        a# pcs cluster node add {{spare}} --enable --start --wait=90
+        a# pcs node standby {{spare}}
+    mistake: |
+      a# pcs cluster node add {{spare}} --enable --start --wait=90
+      a# pcs constraint location {{group}} prefers {{spare}}=0

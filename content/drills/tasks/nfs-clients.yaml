@@ -9,11 +9,13 @@ hint:
   en: This export is a resource of the cluster, and not in /etc/exports.
 explanation:
   ko: >-
-    exportfs 리소스 하나에는 클라이언트 지정과 옵션이 한 벌 있습니다. 권한이 다른 클라이언트에는 리소스가 하나 더 필요합니다. 직접 실행한
-    exportfs의 효과는 재시작이나 페일오버 뒤에 사라집니다.
+    clientspec에 주소만 쓰면 머신 한 대를, /24를 붙이면 그 네트워크 전체를 뜻합니다. exportfs 리소스 하나에는 클라이언트 지정과 옵션이
+    한 벌 있습니다. 권한이 다른 클라이언트에는 리소스가 하나 더 필요합니다. 직접 실행한 exportfs의 효과는 재시작이나 페일오버 뒤에 사라집니다.
   en: >-
-    An exportfs resource has one set of options for its clients, so clients with other rights need a second resource. What is
-    exported by hand is lost in the next restart or failover.
+    In clientspec, an address alone means one machine, and with /24 its whole network. An exportfs resource has one set of
+    options for its clients, so clients with other rights need a second resource. What is exported by hand is lost in the next
+    restart or failover.
+source: ocf_heartbeat_exportfs(7)
 machines: [spare]
 setup: spare# dnf -y install nfs-utils
 mayChange: ['resource {{export}}', 'after {{export}}', 'follows {{export}}']
@@ -27,46 +29,6 @@ request:
   en: >-
     Today every machine in {{public}}.0/24 can write to the NFS share. {{client}} ({{public}}.5) must keep its access. A short
     outage is acceptable.
-checks:
-  - each: nodes
-    after: &move |
-      a# pcs node standby --all; pcs node unstandby {{node}}
-      wait# 150
-    probe: &access
-      machine: '{{spare}}'
-      run: >-
-        umount /mnt; mount -o soft,retry=0 {{address}}:/ /mnt || { echo none; exit; }; touch /mnt/test 2>&1 | grep -q Read-only &&
-        grep -q {{record}} /mnt/records.txt && echo read
-      shows: ^{{access}}$
-      limit: 120
-    otherwise:
-      ko: 서비스가 {{node}}에 있을 때 {{spare}} 머신의 권한이 요청과 달랐습니다.
-      en: With the service on {{node}}, {{spare}} didn't have the access that was asked for.
-  - after: spare# ip addr flush dev eth2; ip addr add {{public}}.4/24 dev eth2
-    probe: *access
-    otherwise:
-      ko: "{{public}}.4 주소를 쓰는 머신의 권한이 요청과 달랐습니다."
-      en: "A machine at {{public}}.4 didn't have the access that was asked for."
-  - each: nodes
-    after: *move
-    probe: &exports
-      machine: runs({{server}})
-      run: exportfs -s | grep -vE '^{{directory}}/? +({{public}}.5(/32)?|{{client}}[a-z.]*)\(' | grep -vE '^{{directory}}/? +{{readers}}\((.*,)?ro[,)]'
-      status: 1
-    otherwise: &unasked
-      ko: 요청에 없는 클라이언트 지정이나 권한으로 내보내는 익스포트가 있습니다.
-      en: An export has other clients or rights than were asked for.
-  - beforeRestart: true
-    probe: *exports
-    otherwise: *unasked
-  - probe:
-      machine: '{{client}}'
-      run: mkdir /tmp/{{record}} && cd /tmp && mount {{address}}:/ {{record}} && touch {{record}}/new && stat -c %u {{record}}/new
-      shows: ^0$
-      limit: 150
-    otherwise:
-      ko: "{{client}} 머신이 더는 root 권한으로 공유에 쓸 수 없습니다."
-      en: "{{client}} can no longer write to the share as root."
 
 requirements:
   - id: nobody-else
@@ -74,6 +36,50 @@ requirements:
     request:
       ko: "{{spare}} 같은 다른 머신은 마운트할 수 없어야 합니다."
       en: No other machine, such as {{spare}}, may mount it.
+    checks:
+      - each: nodes
+        after: &move |
+          a# pcs node standby --all; pcs node unstandby {{node}}
+          wait# 150
+        probe: &access
+          machine: '{{spare}}'
+          run: >-
+            umount /mnt; mount -o soft,retry=0 {{address}}:/ /mnt || { echo none; exit; }; touch /mnt/test 2>&1 | grep -q Read-only &&
+            grep -q {{record}} /mnt/records.txt && echo read
+          shows: ^{{access}}$
+          limit: 120
+        otherwise:
+          ko: 서비스가 {{node}}에 있을 때 {{spare}} 머신이 여전히 마운트할 수 있었습니다.
+          en: With the service on {{node}}, {{spare}} could still mount the share.
+      - after: &neighbour spare# ip addr flush dev eth2; ip addr add {{public}}.4/24 dev eth2
+        probe: *access
+        otherwise:
+          ko: "{{public}}.4 주소를 쓰는 머신이 여전히 마운트할 수 있었습니다."
+          en: "A machine at {{public}}.4 could still mount the share."
+      - &each-export
+        each: nodes
+        after: *move
+        probe: &exports
+          machine: runs({{server}})
+          run: exportfs -s | grep -vE '^{{directory}}/? +({{public}}.5(/32)?|{{client}}[a-z.]*)\(' | grep -vE '^{{directory}}/? +{{readers}}\((.*,)?ro[,)]'
+          status: 1
+        otherwise: &unasked
+          ko: 요청에 없는 클라이언트 지정이나 권한으로 내보내는 익스포트가 있습니다.
+          en: An export has other clients or rights than were asked for.
+      - &present-exports
+        beforeRestart: true
+        probe: *exports
+        otherwise: *unasked
+      - &trusted
+        part: trusted-client
+        probe:
+          machine: '{{client}}'
+          run: mkdir /tmp/{{record}} && cd /tmp && mount {{address}}:/ {{record}} && touch {{record}}/new && stat -c %u {{record}}/new
+          shows: ^0$
+          limit: 150
+        otherwise:
+          ko: "{{client}} 머신이 더는 root 권한으로 공유에 쓸 수 없습니다."
+          en: "{{client}} can no longer write to the share as root."
     solutions:
       - a# pcs resource update {{export}} clientspec={{public}}.5
       - a# crm_resource -r {{export}} -p clientspec -v {{public}}.5/32
@@ -84,6 +90,21 @@ requirements:
     request:
       ko: "{{spare}} 등 그 네트워크의 다른 머신에는 읽기 전용으로 제공해야 합니다."
       en: For the rest of that network, such as {{spare}}, the share must be read-only.
+    checks:
+      - each: nodes
+        after: *move
+        probe: *access
+        otherwise:
+          ko: 서비스가 {{node}}에 있을 때 {{spare}} 머신이 공유에 쓸 수 있었거나, 읽지 못했습니다.
+          en: With the service on {{node}}, {{spare}} could write to the share, or couldn't read it.
+      - after: *neighbour
+        probe: *access
+        otherwise:
+          ko: "{{public}}.4 주소를 쓰는 머신이 공유에 쓸 수 있었거나, 읽지 못했습니다."
+          en: A machine at {{public}}.4 could write to the share, or couldn't read it.
+      - *each-export
+      - *present-exports
+      - *trusted
     solutions:
       - |
         a# pcs resource update {{export}} clientspec={{public}}.5

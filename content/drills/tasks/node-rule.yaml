@@ -14,6 +14,7 @@ explanation:
   en: >-
     A rule is evaluated again whenever the attribute changes. A positive score for matching nodes is only a preference. To keep a
     resource off the others, give those -INFINITY.
+source: Pacemaker Explained, Using Rules to Determine Resource Location
 values:
   app: [solver, renderer, analytics]
   attribute: [tier, plan, grade]
@@ -68,6 +69,12 @@ checks:
     otherwise:
       ko: "다른 팀이 관리하는 속성이 {{c}}에 추가되었습니다."
       en: "{{c}} was given the attribute, which another team maintains."
+  - holds: >-
+      cib('{{a}}', "//node[@uname='{{a}}']//nvpair[@name='{{attribute}}'][@value='basic']") &&
+      cib('{{a}}', "//node[@uname='{{b}}']//nvpair[@name='{{attribute}}'][@value='{{wanted}}']")
+    otherwise:
+      ko: 다른 팀이 관리하는 속성의 값이 바뀌었습니다.
+      en: A value of the attribute, which another team maintains, has changed.
 
 requirements:
   - id: only
@@ -75,12 +82,14 @@ requirements:
       ko: 라이선스 조건이므로, 그런 노드가 없으면 실행되어서는 안 됩니다.
       en: Its licence demands this, so without such a node it must not run at all.
     checks:
-      - after: a# pcs node attribute {{b}} {{attribute}}={{newPassword}}; sleep 15
+      - part: no-match
+        after: a# pcs node attribute {{b}} {{attribute}}={{newPassword}}; sleep 15
         holds: runs('{{app}}') == ''
         otherwise:
           ko: 그 값을 가진 노드가 없는데도 {{app}} 리소스가 실행되었습니다.
           en: "{{app}} ran although no node had that value."
-      - after: a# pcs node attribute {{b}} {{attribute}}=; sleep 15
+      - part: no-match
+        after: a# pcs node attribute {{b}} {{attribute}}=; sleep 15
         holds: runs('{{app}}') == ''
         otherwise:
           ko: "{{b}}에서 그 속성을 지웠는데도 {{app}} 리소스가 실행되었습니다."
@@ -95,22 +104,27 @@ requirements:
       ko: 그런 노드가 없으면 느리더라도 다른 노드에서 실행되어야 합니다.
       en: Without such a node it must still run somewhere, however slowly.
     checks:
-      - after: a# pcs node standby {{b}}; sleep 15
+      - part: no-match
+        after: a# pcs node standby {{b}}; sleep 15
         running: '{{app}}'
         otherwise:
           ko: 그 값을 가진 유일한 노드를 스탠바이로 전환해 보았습니다.
           en: The only node with that value was put into standby.
-      - after: nodes# pcs node attribute {{node}} {{attribute}}=basic; sleep 5
+      - part: no-match
+        after: nodes# pcs node attribute {{node}} {{attribute}}=basic; sleep 5
         running: '{{app}}'
         otherwise:
           ko: "모든 노드에 다른 값을 주어 보았습니다."
           en: "Every node was given another value."
-      - after: nodes# pcs node attribute {{node}} {{attribute}}= --force; sleep 5
+      - part: no-match
+        after: nodes# pcs node attribute {{node}} {{attribute}}= --force; sleep 5
         running: '{{app}}'
         otherwise:
           ko: "모든 노드에서 그 속성을 지워 보았습니다."
           en: "The attribute was removed from every node."
     solutions:
       - a# pcs constraint location {{app}} rule score=500 {{attribute}} eq {{wanted}}
-      - a# pcs constraint location {{app}} rule score=1 {{attribute}} eq {{wanted}}; pcs resource meta {{app}} resource-stickiness=0
+      - |
+        a# pcs constraint location {{app}} rule score=1 {{attribute}} eq {{wanted}}
+        a# pcs resource meta {{app}} resource-stickiness=0
     mistake: a# pcs constraint location {{app}} rule score=50 {{attribute}} eq {{wanted}}

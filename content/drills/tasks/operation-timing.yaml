@@ -9,12 +9,13 @@ hint:
   en: Look at the interval and the timeout of each operation in the resource's configuration.
 explanation:
   ko: >-
-    interval은 얼마나 자주 검사할지, timeout은 얼마나 기다릴지 정합니다. 동작에 직접 지정한 값이 기본값보다 우선하며, 이 값을 바꿔도
-    리소스는 재시작되지 않습니다.
+    interval은 얼마나 자주 검사할지, timeout은 얼마나 기다릴지 정합니다. 동작에 직접 지정한 값이 기본값보다 우선하며, 이 값을 바꿔도 리소스는
+    재시작되지 않습니다. systemd 유닛에는 자체 제한 시간(TimeoutStopSec)도 있으며, 기본값은 90초입니다.
   en: >-
     The interval says how often the cluster looks, and the timeout how long it waits. A value on the operation overrides the
-    defaults. Changing either needs no restart.
-
+    defaults. Changing either needs no restart. A systemd unit also has a limit of its own, TimeoutStopSec, which is 90 seconds
+    by default.
+source: Pacemaker Explained, Operation Properties
 requirements:
   - id: notice-sooner
     values: {limit: [5, 8, 12]}
@@ -44,7 +45,9 @@ requirements:
           en: "A monitor now begins late, or responds to a failure in another way."
     solutions:
       - a# pcs resource update {{server}} op monitor interval={{limit}}s timeout=30s
-      - a# pcs resource op remove {{server}} monitor; pcs resource op add {{server}} monitor interval=4 timeout=1min
+      - |
+        a# pcs resource op remove {{server}} monitor
+        a# pcs resource op add {{server}} monitor interval=4 timeout=1min
     mistake: a# pcs resource update {{server}} op monitor interval={{limit}}s; pcs resource restart {{server}}
 
   - id: slow-stop
@@ -63,7 +66,29 @@ requirements:
         otherwise:
           ko: 중지 동작의 제한 시간이 {{limit}}분에서 10분 사이가 아닙니다.
           en: The timeout of its stop isn't between {{limit}} and 10 minutes.
+    onBase:
+      pair:
+        request:
+          ko: 어느 노드에서도 systemd가 {{limit}}분이 되기 전에 웹 서버를 강제 종료하면 안 됩니다.
+          en: On no node may systemd kill it before those {{limit}} minutes are over.
+        checks:
+          - each: nodes
+            part: systemd
+            probe:
+              machine: '{{node}}'
+              run: systemctl show httpd -p TimeoutStopUSec --value
+              shows: '^(([{{limit}}-9]|[1-9][0-9])min|[0-9]+[hd]|infinity)'
+            inEffect: true
+            otherwise:
+              ko: "{{node}}의 systemd는 {{limit}}분이 되기 전에 웹 서버를 강제 종료합니다."
+              en: "On {{node}}, systemd would kill the web server in less than {{limit}} minutes."
+        prepare: |
+          nodes# mkdir -p /etc/systemd/system/httpd.service.d
+          nodes# printf '[Service]\nTimeoutStopSec={{limit}}min\n' > /etc/systemd/system/httpd.service.d/stop.conf
+          nodes# systemctl daemon-reload # Precaution: systemd may have loaded the unit already.
     solutions:
-      - a# pcs resource update {{server}} op stop timeout={{limit}}min
-      - a# pcs resource op remove {{server}} stop; pcs resource op add {{server}} stop interval=0 timeout=400
+      - a# pcs resource update {{server}} op stop timeout=6min
+      - |
+        a# pcs resource op remove {{server}} stop
+        a# pcs resource op add {{server}} stop interval=0 timeout=400
     mistake: a# pcs resource op defaults update timeout={{limit}}min

@@ -14,6 +14,7 @@ explanation:
   en: >-
     A node in standby gives up its resources but keeps its vote. An unmanaged resource stays where it is, and isn't recovered if
     it stops. Maintenance mode for the whole cluster would also end the failover of everything else.
+source: Pacemaker Explained, Standby Mode; pcs(8), resource unmanage
 standalone: true
 values:
   app: [archive, wiki, tracker]

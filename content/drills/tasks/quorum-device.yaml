@@ -14,6 +14,7 @@ explanation:
   en: >-
     corosync-qnetd on the arbiter gives its vote to one partition only. Between equal ones tie_breaker decides, by default for
     the lowest node id. qnetd must start at boot too.
+source: pcs(8), quorum device add; corosync-qdevice(8)
 touches: [quorum, timing]
 machines: [spare]
 mayChange: [fence-* parameter pcmk_delay_*, corosync quorum]
@@ -32,7 +33,8 @@ checks:
     otherwise:
       ko: "{{node}} 노드가 중재자의 표를 받지 못합니다."
       en: "{{node}} doesn't have the arbiter's vote."
-  - after: |
+  - part: winner
+    after: |
       fault# {kind: link, from: "{{a}}", to: "{{b}}", cut: true}
       wait# 70
     holds: "['{{a}}', '{{b}}'].all(n, machines[n].cluster.quorate == (n == '{{winner}}'))"
@@ -49,7 +51,8 @@ checks:
       en: "The third vote doesn't come from {{spare}}."
 
 prepare: |
-  spare# dnf -y --enablerepo=highavailability install corosync-qnetd; pcs qdevice setup model net --start
+  spare# dnf -y --enablerepo=highavailability install corosync-qnetd
+  spare# pcs qdevice setup model net --start
   nodes# dnf -y --enablerepo=highavailability install corosync-qdevice
   a# pcs host auth -u hacluster -p centos {{spare}}
 solutions:

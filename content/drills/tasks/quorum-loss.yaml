@@ -14,6 +14,7 @@ explanation:
   en: >-
     With no-quorum-policy=stop a minority stops its resources, and with freeze it keeps only those that it has. ignore lets it
     start resources and fence the majority, which invites a split brain.
+source: Pacemaker Explained, Cluster Options
 touches: [quorum]
 mayChange: [property no-quorum-policy]
 

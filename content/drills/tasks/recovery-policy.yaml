@@ -12,6 +12,7 @@ explanation:
   en: >-
     A resource leaves a node when its fail count there reaches migration-threshold. It can return only after a cleanup, or once
     failure-timeout has passed.
+source: Pacemaker Explained, Failure Response
 values:
   app: [gateway, notifier, importer]
 setup: a# pcs resource create {{app}} ocf:pacemaker:Dummy; pcs constraint location {{app}} prefers {{b}}=500
@@ -23,14 +24,22 @@ request:
   en: "`{{app}}`, which prefers {{b}}, crashes now and then. Change how the cluster recovers it, and no other resource."
 checks:
   - running: {resource: '{{app}}', on: '{{b}}'}
-  - holds: same(meta('{{server}}', 'migration-threshold'), 'INFINITY')
+  - part: nothing-else
+    holds: same(meta('{{server}}', 'migration-threshold'), 'INFINITY')
     otherwise:
       ko: "{{server}} 리소스의 복구 방식도 바뀌었습니다."
       en: The recovery of {{server}} has changed too.
-  - holds: operations('{{app}}').all(o, o.name != 'monitor' || o['on-fail'] == 'restart')
+  - part: nothing-else
+    holds: operations('{{app}}').all(o, o.name != 'monitor' || o['on-fail'] == 'restart')
     otherwise:
       ko: "모니터의 on-fail 때문에 이 리소스만 복구하는 것과는 다른 대응을 합니다."
       en: "A monitor's on-fail does something other than recover this one resource."
+  - part: nothing-else
+    holds: >-
+      !cib('{{a}}', "//nvpair[@name='migration-threshold' or @name='failure-timeout'][not(ancestor::primitive[@id='{{app}}'])][not(../rule)]")
+    otherwise:
+      ko: "{{app}} 이외의 리소스에도 적용되는 복구 설정이 있습니다."
+      en: A recovery setting applies to other resources than {{app}}.
 
 requirements:
   - id: move-and-return
@@ -43,14 +52,16 @@ requirements:
         otherwise:
           ko: 죽고 55초가 지났을 때 {{app}} 리소스가 다른 노드에서 실행되고 있지 않았습니다.
           en: 55 s after a crash, {{app}} wasn't running on another node.
-      - after: |
+      - part: return
+        after: |
           b# rm /run/Dummy-{{app}}.state; sleep 55
           wait# 275
         running: {resource: '{{app}}', on: '{{b}}'}
         otherwise:
           ko: 5분이 지나도 돌아오지 않았습니다.
           en: It hadn't returned after five minutes.
-      - holds: seconds(meta('{{app}}', 'failure-timeout')) >= 60 && seconds(meta('{{app}}', 'failure-timeout')) <= 300
+      - part: return
+        holds: seconds(meta('{{app}}', 'failure-timeout')) >= 60 && seconds(meta('{{app}}', 'failure-timeout')) <= 300
         otherwise:
           ko: "실패 기록이 1분에서 5분 사이에 만료되지 않습니다."
           en: "Its failure doesn't expire after one to five minutes."
@@ -77,7 +88,8 @@ requirements:
         otherwise:
           ko: "{{restarts}}번 재시작한 뒤에 또 죽었지만 다른 노드로 옮겨 가지 않았습니다."
           en: It didn't move when it crashed again after {{restarts}} restarts.
-      - holds: seconds(meta('{{app}}', 'failure-timeout')) == 0
+      - part: return
+        holds: seconds(meta('{{app}}', 'failure-timeout')) == 0
         otherwise:
           ko: 실패 기록이 만료되어 리소스가 저절로 돌아옵니다.
           en: Its failures expire, so it would return by itself.

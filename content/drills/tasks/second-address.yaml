@@ -12,6 +12,7 @@ explanation:
   en: >-
     Inserting a resource into a group restarts the members after it. At the group's end, or as the dependent side of a
     colocation, the new address leaves the service alone.
+source: Pacemaker Explained, Groups and Mandatory Placement
 values:
   extra: ['{{public}}.111', '{{public}}.124', '{{public}}.137']
 
@@ -36,17 +37,20 @@ requirements:
       ko: 협력사가 이 주소로 {{service}}에 접속하므로, 서비스가 실행되는 노드에만 있어야 합니다.
       en: A partner will reach the {{service}} through it, so it must only ever be on the node that runs the service.
     checks:
-      - holds: follows('ocf ip={{extra}}', '{{vip}}') || follows('{{server}}', 'ocf ip={{extra}}')
+      - part: placement
+        holds: follows('ocf ip={{extra}}', '{{vip}}') || follows('{{server}}', 'ocf ip={{extra}}')
         otherwise:
           ko: 새 주소가 서비스와 다른 노드에 배치될 수 있습니다.
           en: The new address can be placed away from the service.
-      - each: nodes
+      - part: placement
+        each: nodes
         mayRun: {resource: 'ocf ip={{extra}}', on: '{{node}}'}
     solutions:
       - a# pcs resource create partner-ip ocf:heartbeat:IPaddr2 ip={{extra}} cidr_netmask=24 --group {{group}}
-      - >-
-        a# pcs resource create ip2 IPaddr2 ip={{extra}} cidr_netmask=24 --disabled; pcs constraint colocation add ip2 with {{group}};
-        pcs resource enable ip2
+      - |
+        a# pcs resource create ip2 IPaddr2 ip={{extra}} cidr_netmask=24 --disabled
+        a# pcs constraint colocation add ip2 with {{group}}
+        a# pcs resource enable ip2
     mistake: a# pcs resource create ip2 IPaddr2 ip={{extra}} cidr_netmask=24 --group {{group}} --before {{server}}
 
   - id: away-from-service
@@ -54,11 +58,13 @@ requirements:
       ko: 백업 트래픽용이므로, 노드가 하나만 남더라도 {{service}}과 같은 노드에 있어서는 안 됩니다. 그때는 서비스가 우선입니다.
       en: It carries backup traffic, so it must never share a node with the {{service}}. If only one node is left, the service comes first.
     checks:
-      - holds: apart('ocf ip={{extra}}', '{{group}}')
+      - part: placement
+        holds: apart('ocf ip={{extra}}', '{{group}}')
         otherwise:
           ko: 새 주소가 서비스와 같은 노드에 배치될 수 있습니다.
           en: The new address can be placed beside the service.
-      - each: nodes
+      - part: placement
+        each: nodes
         after: |
           a# pcs node standby --all; pcs node unstandby {{node}}
           wait# 30
@@ -66,7 +72,8 @@ requirements:
         otherwise:
           ko: "{{node}} 노드만 남겨 보았습니다."
           en: Only {{node}} was left.
-      - each: nodes
+      - part: placement
+        each: nodes
         holds: preference('{{node}}', 'ocf ip={{extra}}') > score('-INFINITY')
         otherwise:
           ko: "새 주소가 {{node}} 노드로 페일오버할 수 없습니다."
@@ -74,6 +81,9 @@ requirements:
     solutions:
       - |
         a# pcs resource create backup-ip ocf:heartbeat:IPaddr2 ip={{extra}} cidr_netmask=24 --disabled
-        a# pcs constraint colocation add backup-ip with {{group}} -INFINITY; pcs resource enable backup-ip
-      - a# pcs resource create ip2 IPaddr2 ip={{extra}} cidr_netmask=24; pcs constraint colocation add ip2 with {{vip}} -INFINITY
+        a# pcs constraint colocation add backup-ip with {{group}} -INFINITY
+        a# pcs resource enable backup-ip
+      - |
+        a# pcs resource create ip2 IPaddr2 ip={{extra}} cidr_netmask=24
+        a# pcs constraint colocation add ip2 with {{vip}} -INFINITY
     mistake: a# pcs resource create ip2 IPaddr2 ip={{extra}} cidr_netmask=24; pcs constraint location ip2 prefers {{b}}

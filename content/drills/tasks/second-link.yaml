@@ -12,6 +12,7 @@ explanation:
   en: >-
     knet uses the working link with the highest priority, and of equal ones the lowest number. A link can be added without
     stopping the cluster.
+source: pcs(8), cluster link add; corosync.conf(5), knet_link_priority
 values:
   links: ['{{a}}={{publicA}} {{b}}={{publicB}}']
 mayChange: [ring*_addr, totem.interface, totem.link_mode]
@@ -43,7 +44,8 @@ checks:
     otherwise:
       ko: "{{b}}의 eth2 케이블을 뽑자 멤버십이 깨졌습니다."
       en: The membership broke when the cable of eth2 was pulled on {{b}}.
-  - holds: machines.{{a}}.cluster.links[0] == '{{preferred}}' && !file('{{a}}', '/etc/corosync/corosync.conf').matches('link_mode:.*(active|rr)')
+  - part: preferred-link
+    holds: machines.{{a}}.cluster.links[0] == '{{preferred}}' && !file('{{a}}', '/etc/corosync/corosync.conf').matches('link_mode:.*(active|rr)')
     inEffect: true
     otherwise:
       ko: 두 링크가 모두 정상일 때 Corosync가 {{nic}} 쪽만 쓰지는 않습니다.

@@ -10,10 +10,13 @@ hint:
 explanation:
   ko: >-
     SBD를 켜는 것만으로는 펜싱되지 않습니다. 디스크가 없으면 워치독 시간보다 긴 stonith-watchdog-timeout이, 디스크가 있으면 메시지를
-    쓰는 fence_sbd 장치가 필요합니다. SBD_DELAY_START는 리셋된 노드가 너무 일찍 돌아오는 것을 막습니다.
+    쓰는 fence_sbd 장치가 필요합니다. SBD_DELAY_START는 리셋된 노드가 너무 일찍 돌아오는 것을 막습니다. 기존 장치는 SBD로 노드를
+    펜싱해 본 뒤에 삭제합니다.
   en: >-
     Enabling SBD isn't enough. Without a disk, Pacemaker needs a stonith-watchdog-timeout that is longer than the watchdog's.
     With one, it needs a fence_sbd device to write the message. SBD_DELAY_START keeps a reset node from returning too early.
+    Delete the old devices only after SBD has fenced a node in a test.
+source: sbd(8); pcs(8), stonith sbd enable; Pacemaker Explained, stonith-watchdog-timeout
 touches: [fence-devices, fenced-nodes, quorum, timing]
 disks: [vdb]
 setup: nodes# dnf -y --enablerepo=highavailability install sbd fence-agents-sbd
@@ -28,12 +31,14 @@ request:
     place, and you may stop the cluster. These machines boot in seconds, so SBD must hold back one that was reset until its
     fencing is complete.
 checks:
-  - holds: size(resources('stonith')) == size(resources('fence_sbd|fence_watchdog'))
+  - part: old-devices
+    holds: size(resources('stonith')) == size(resources('fence_sbd|fence_watchdog'))
     otherwise:
       ko: SBD를 쓰지 않는 펜스 장치가 남아 있습니다.
       en: A fence device that doesn't use SBD remains.
   - fenceable: all
-  - each: nodes
+  - part: delay
+    each: nodes
     probe:
       machine: '{{node}}'
       run: |
@@ -50,7 +55,7 @@ checks:
       ko: "{{node}}의 SBD가 펜싱이 끝날 때까지 시작을 늦추지 않습니다."
       en: "SBD on {{node}} doesn't delay its start until the fencing is complete."
 
-prepare: a# for node in {{nodes}}; do pcs stonith delete fence-$node; done
+mistake: a# for node in {{nodes}}; do pcs stonith delete fence-$node; done
 
 requirements:
   - id: watchdog-only
@@ -64,13 +69,28 @@ requirements:
         otherwise:
           ko: "{{node}}에서 SBD가 디스크 없이 실행되고 있지 않습니다."
           en: SBD isn't running without a disk on {{node}}.
-    prepare: a# pcs cluster stop --all; pcs stonith sbd enable SBD_DELAY_START=30; pcs cluster start --all --wait=180
+    prepare: |
+      a# pcs cluster stop --all
+      a# pcs stonith sbd enable SBD_DELAY_START=30
+      a# pcs cluster start --all --wait=180
     solutions:
-      - a# pcs property set stonith-watchdog-timeout=10
-      - b# crm_attribute -n stonith-watchdog-timeout -v 20s
-    mistake: a# pcs stonith sbd status
+      - |
+        a# pcs property set stonith-watchdog-timeout=10
+        a# pcs stonith disable fence-{{c}} --wait # Precaution: the test must use SBD.
+        c# sync # Precaution: the test resets this node.
+        a# pcs stonith fence {{c}} # Precaution: tests SBD while the old devices still exist.
+        wait# 120
+        a# for node in {{nodes}}; do pcs stonith delete fence-$node; done
+      - |
+        b# crm_attribute -n stonith-watchdog-timeout -v 20s
+        a# for node in {{nodes}}; do pcs stonith delete fence-$node; done
 
   - id: shared-disk
+    values: {sbdDisk: [/dev/disk/by-id/virtio-sbd]}
+    # A virtio disk has a stable name only if it has a serial number.
+    setup: |
+      host# for node in {{nodes}}; do virsh detach-disk $node vdb --persistent; done
+      host# for node in {{nodes}}; do virsh attach-disk $node /var/lib/libvirt/images/vdb.img vdb --serial sbd --mode shareable --cache none --persistent; done
     request:
       ko: 노드는 빈 공유 디스크 `/dev/vdb`에 쓴 메시지로 펜싱되어야 합니다.
       en: Nodes must be fenced by a message on the empty shared disk `/dev/vdb`.
@@ -88,9 +108,18 @@ requirements:
           ko: "{{node}} 노드에 메시지를 쓰는 펜스 장치가 없습니다."
           en: "No fence device writes a message for {{node}}."
     prepare: |
-      a# pcs stonith sbd device setup device=/dev/vdb --force
-      a# pcs cluster stop --all; pcs stonith sbd enable device=/dev/vdb SBD_DELAY_START=yes; pcs cluster start --all --wait=180
+      a# pcs stonith sbd device setup device={{sbdDisk}} --force
+      a# pcs cluster stop --all
+      a# pcs stonith sbd enable device={{sbdDisk}} SBD_DELAY_START=yes
+      a# pcs cluster start --all --wait=180
     solutions:
-      - a# pcs stonith create poison-pill fence_sbd devices=/dev/vdb
-      - nodes# pcs stonith create sbd-{{node}} fence_sbd devices=/dev/vdb pcmk_host_list={{node}}
-    mistake: a# pcs stonith sbd status
+      - |
+        a# pcs stonith create poison-pill fence_sbd devices={{sbdDisk}}
+        a# pcs stonith disable fence-{{c}} --wait # Precaution: the test must use SBD.
+        c# sync # Precaution: the test resets this node.
+        a# pcs stonith fence {{c}} # Precaution: tests SBD while the old devices still exist.
+        wait# 120
+        a# for node in {{nodes}}; do pcs stonith delete fence-$node; done
+      - |
+        nodes# pcs stonith create sbd-{{node}} fence_sbd devices={{sbdDisk}} pcmk_host_list={{node}}
+        a# for node in {{nodes}}; do pcs stonith delete fence-$node; done

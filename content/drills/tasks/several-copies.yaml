@@ -10,6 +10,7 @@ hint:
 explanation:
   ko: 클론은 기본적으로 노드마다 하나씩 실행됩니다. clone-max는 개수만 제한하므로 남는 노드가 예비가 되고, 금지된 노드는 예비도 되지 못합니다.
   en: By default a clone runs once on every node. clone-max limits only the number, so the remaining node is a spare. A banned node is not.
+source: Pacemaker Explained, Clone Options
 values:
   app: [collector, resolver, relay]
 setup: a# pcs resource create {{app}} ocf:pacemaker:Dummy
@@ -30,7 +31,8 @@ requirements:
       ko: 이 리소스를 정확히 두 노드에서 실행하고, 어느 노드가 빠져도 두 개를 유지하십시오.
       en: Run this resource on exactly two nodes, and keep it at two whichever node drops out.
     checks:
-      - each: nodes
+      - part: placement
+        each: nodes
         after: a# pcs node standby {{node}}; sleep 20
         holds: size(resource('{{app}}').machines) == 2
         otherwise:
@@ -38,7 +40,9 @@ requirements:
           en: With {{node}} in standby, there weren't two instances.
     solutions:
       - a# pcs resource clone {{app}} meta clone-max=2
-      - a# pcs resource clone {{app}}; pcs resource meta {{app}}-clone clone-max=2
+      - |
+        a# pcs resource clone {{app}}
+        a# pcs resource meta {{app}}-clone clone-max=2
     mistake: a# pcs resource clone {{app}}
 
   - id: all-but-one
@@ -48,12 +52,17 @@ requirements:
       en: Run this resource on every node except {{c}}, where it must never run.
     tolerated: [leftover-ban]
     checks:
-      - after: a# pcs node standby {{a}} {{b}}; sleep 20
+      - part: placement
+        after: a# pcs node standby {{a}} {{b}}; sleep 20
         holds: runs('{{app}}') == ''
         otherwise:
           ko: 다른 노드가 스탠바이일 때 {{c}}에서 실행되었습니다.
           en: It ran on {{c}} while the other nodes were in standby.
     solutions:
-      - a# pcs resource clone {{app}}; pcs constraint location {{app}}-clone avoids {{c}}
-      - a# pcs resource clone {{app}}; pcs resource ban {{app}}-clone {{c}}
+      - |
+        a# pcs resource clone {{app}}
+        a# pcs constraint location {{app}}-clone avoids {{c}}
+      - |
+        a# pcs resource clone {{app}}
+        a# pcs resource ban {{app}}-clone {{c}}
     mistake: a# pcs resource clone {{app}} meta clone-max=2; pcs constraint location {{app}}-clone prefers {{a}} {{b}}

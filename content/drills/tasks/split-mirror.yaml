@@ -9,11 +9,12 @@ hint:
   en: The side that gives up its changes must be secondary. Then both sides have to connect again.
 explanation:
   ko: >-
-    DRBD는 어느 사본이 옳은지 알 수 없습니다. 버릴 쪽을 세컨더리로 만들어 --discard-my-data로 연결하고, 남길 쪽도 다시 연결합니다.
-    버릴 쪽이 서비스 중이면 먼저 서비스를 중지하거나 옮깁니다.
+    DRBD는 어느 사본이 옳은지 알 수 없습니다. 버릴 쪽에만 있는 데이터를 먼저 보관합니다. 그쪽의 연결을 끊고 세컨더리로 만들어
+    --discard-my-data로 연결한 뒤, 남길 쪽도 다시 연결합니다. 버릴 쪽이 서비스 중이면 먼저 서비스를 중지하거나 옮깁니다.
   en: >-
-    DRBD can't know which copy is right. Make the losing side secondary and connect it with --discard-my-data, then connect the
-    other. If the losing side runs the service, stop or move that first.
+    DRBD can't know which copy is right. First save what only the losing side has. Disconnect that side, make it secondary and
+    connect it with --discard-my-data, then connect the other. If the losing side runs the service, stop or move that first.
+source: DRBD 9 User's Guide, Manual split brain recovery
 setup: |
   a# sync; pcs resource unmanage mirror-clone --monitor
   b# drbdadm disconnect {{lv}}; drbdadm primary --force {{lv}}; mount {{device}} /mnt; echo {{b}}-{{newPassword}} > /mnt/orders.txt; umount /mnt; drbdadm secondary {{lv}}
@@ -53,11 +54,19 @@ requirements:
     live: "'{{lv}}' in machines.{{a}}.drbd.replicating"
     solutions:
       - |
+        b# drbdadm disconnect {{lv}} # Precaution: connect fails unless this side is StandAlone.
+        b# mount -o ro {{device}} /mnt # Precaution: opens the copy that will be discarded.
+        b# cp /mnt/orders.txt /root/orders.discarded # Precaution: saves its changes.
+        b# umount /mnt # Precaution: that copy must not be in use.
         b# drbdadm connect --discard-my-data {{lv}}
-        a# drbdadm connect {{lv}}; sleep 30
+        a# drbdadm disconnect {{lv}} # Precaution: connect fails unless this side is StandAlone.
+        a# drbdadm connect {{lv}}
+        wait# 30
       - |
-        b# drbdadm invalidate {{lv}}; drbdadm connect --discard-my-data {{lv}}
-        a# drbdadm adjust {{lv}}; sleep 60
+        b# drbdadm disconnect {{lv}} # Precaution: connect fails unless this side is StandAlone.
+        b# drbdadm connect --discard-my-data {{lv}}
+        a# drbdadm adjust {{lv}}
+        wait# 60
     mistake: nodes# drbdadm connect {{lv}}
 
   - id: secondary-is-right
@@ -67,10 +76,22 @@ requirements:
       en: You may stop the service for a while.
     solutions:
       - |
-        a# pcs resource disable {{group}} --wait; pcs resource unmanage mirror-clone --monitor
-        a# drbdadm secondary {{lv}}; drbdadm connect --discard-my-data {{lv}}
-        b# drbdadm connect {{lv}}; sleep 30; pcs resource manage mirror-clone --monitor; pcs resource enable {{group}}
+        a# cp {{directory}}/orders.txt /root/orders.discarded # Precaution: saves the changes that will be discarded.
+        a# pcs resource disable {{group}} --wait
+        a# pcs resource unmanage mirror-clone --monitor # Precaution: the cluster must not promote this side again.
+        a# drbdadm disconnect {{lv}} # Precaution: connect fails unless this side is StandAlone.
+        a# drbdadm secondary {{lv}}
+        a# drbdadm connect --discard-my-data {{lv}}
+        b# drbdadm disconnect {{lv}} # Precaution: connect fails unless this side is StandAlone.
+        b# drbdadm connect {{lv}}
+        wait# 30
+        b# pcs resource manage mirror-clone --monitor
+        b# pcs resource enable {{group}}
       - |
-        a# pcs node standby --wait; pcs node unstandby --wait; drbdadm disconnect {{lv}}; drbdadm connect --discard-my-data {{lv}}
-        b# drbdadm connect {{lv}}; sleep 30
+        a# pcs node standby --wait
+        a# pcs node unstandby --wait
+        a# drbdadm disconnect {{lv}} # Precaution: connect fails unless this side is StandAlone.
+        a# drbdadm connect --discard-my-data {{lv}}
+        b# drbdadm connect {{lv}}
+        wait# 30
     mistake: a# pcs node standby --wait; pcs node unstandby --wait

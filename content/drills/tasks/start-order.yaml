@@ -12,6 +12,7 @@ explanation:
   en: >-
     An order constraint says only when a resource starts, and a colocation only where. A group says both, so it fits only if the
     two must share a node.
+source: Pacemaker Explained, Optional and mandatory ordering, and Groups
 values:
   queue: [broker, queue, spooler]
   worker: [worker, consumer, dispatcher]
@@ -43,13 +44,16 @@ requirements:
       ko: 둘은 로컬 소켓으로 통신하므로 반드시 같은 노드에 있어야 합니다.
       en: They talk through a local socket, so they must always share a node.
     checks:
-      - holds: follows('{{worker}}', '{{queue}}')
+      - part: placement
+        holds: follows('{{worker}}', '{{queue}}')
         otherwise:
           ko: 둘이 서로 다른 노드에 배치될 수 있습니다.
           en: The two can be placed on different nodes.
     solutions:
       - a# pcs resource group add messaging {{queue}} {{worker}}
-      - a# pcs constraint order {{queue}} then {{worker}}; pcs constraint colocation add {{worker}} with {{queue}}
+      - |
+        a# pcs constraint order {{queue}} then {{worker}}
+        a# pcs constraint colocation add {{worker}} with {{queue}}
     mistake: a# pcs constraint colocation add {{worker}} with {{queue}}
 
   - id: any-node
@@ -57,11 +61,13 @@ requirements:
       ko: 둘은 네트워크로 통신하며, 서로 다른 노드에서도 실행될 수 있어야 합니다.
       en: They talk over the network, and must remain able to run on different nodes.
     checks:
-      - holds: "!follows('{{worker}}', '{{queue}}') && !follows('{{queue}}', '{{worker}}')"
+      - part: placement
+        holds: "!follows('{{worker}}', '{{queue}}') && !follows('{{queue}}', '{{worker}}')"
         otherwise:
           ko: 둘이 같은 노드에 묶여 있습니다.
           en: The two are tied to the same node.
-      - holds: "!apart('{{worker}}', '{{queue}}')"
+      - part: placement
+        holds: "!apart('{{worker}}', '{{queue}}')"
         otherwise:
           ko: "요청과 달리 둘이 더는 같은 노드에서 실행될 수 없습니다."
           en: "The two can no longer share a node, which wasn't asked for."

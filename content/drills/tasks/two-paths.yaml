@@ -14,6 +14,7 @@ explanation:
   en: >-
     Each session gives a disk, and multipathd joins them by their WWID. failover puts each path into its own group and uses one.
     multibus uses all in one group. Every node needs the configuration.
+source: multipath.conf(5), alias and path_grouping_policy
 touches: [iscsi]
 machines: [store]
 # The cluster may do the logging in.
@@ -41,7 +42,8 @@ checks:
     otherwise:
       ko: "{{node}}에 경로가 두 개인 {{alias}} 장치가 없습니다."
       en: "{{node}} has no device {{alias}} with two paths."
-  - each: nodes
+  - part: policy
+    each: nodes
     probe: {machine: '{{node}}', run: 'multipath -ll {{alias}} | grep -c policy=', shows: '^{{groups}}$'}
     inEffect: true
     otherwise:
@@ -54,8 +56,9 @@ checks:
       en: "{{node}} isn't logged in at both portals."
 
 prepare: |
-  nodes# for portal in {{heartbeat}}.100 {{public}}.100; do iscsiadm -m discovery -t sendtargets -p $portal --login; done; sleep 3
-  nodes# mpathconf --enable
+  nodes# for portal in {{heartbeat}}.100 {{public}}.100; do iscsiadm -m discovery -t sendtargets -p $portal --login; done
+  wait# 3
+  nodes# mpathconf --enable # Precaution: begins multipath.conf with the vendor's defaults.
 solutions:
   - |
     nodes# printf 'multipaths {\n multipath {\n  wwid %s\n  alias {{alias}}\n  path_grouping_policy {{policy}}\n }\n}\n' $(/usr/lib/udev/scsi_id -g -u /dev/sdb) >> /etc/multipath.conf

@@ -12,6 +12,7 @@ explanation:
   en: >-
     Every node that may take over needs the Listen line and a permanent firewall rule. To admit one source only, use a rich rule
     or a zone instead of opening the port.
+source: firewalld.richlanguage(5)
 values:
   port: [81, 8008, 9000]
 mayChange: [setting httpd, selinux boolean httpd_can_network_connect, selinux boolean httpd_can_network_relay]
@@ -63,6 +64,7 @@ checks:
 
 prepare: |
   nodes# echo Listen {{port}} > /etc/httpd/conf.d/port.conf
+  nodes# httpd -t # Precaution: with a typo, the server wouldn't start again.
   a# pcs resource restart {{server}}
 
 requirements:
@@ -71,17 +73,20 @@ requirements:
       ko: "{{public}}.0/24의 모든 머신이 새 포트를 쓸 수 있어야 합니다."
       en: Every machine in {{public}}.0/24 must be able to use the new port.
     checks:
-      - each: nodes
+      - part: clients
+        each: nodes
         after: *move
         holds: "[admissions('{{client}}', '{{address}}', {{port}})].all(served, served.all(source, served[source]))"
         otherwise:
           ko: "{{node}} 노드가 그 네트워크의 일부 주소에는 응답하지 않았습니다."
           en: "{{node}} refused some addresses of that network."
     solutions:
-      - nodes# firewall-cmd --permanent --add-port={{port}}/tcp; firewall-cmd --reload
-      - >-
-        nodes# firewall-cmd --permanent --add-rich-rule='rule family=ipv4 source address={{public}}.0/24 port port={{port}}
-        protocol=tcp accept'; firewall-cmd --reload
+      - |
+        nodes# firewall-cmd --permanent --add-port={{port}}/tcp
+        nodes# firewall-cmd --reload
+      - |
+        nodes# firewall-cmd --permanent --add-rich-rule='rule family=ipv4 source address={{public}}.0/24 port port={{port}} protocol=tcp accept'
+        nodes# firewall-cmd --reload
     mistake: nodes# systemctl disable --now firewalld
 
   - id: for-one
@@ -90,14 +95,16 @@ requirements:
       ko: 새 포트에서는 {{client}}({{public}}.5) 머신만 페이지를 받을 수 있어야 합니다.
       en: Only {{client}} ({{public}}.5) may get pages from the new port.
     checks:
-      - each: nodes
+      - part: clients
+        each: nodes
         after: *move
         holds: "[admissions('{{client}}', '{{address}}', {{port}})].all(served, served.all(source, served[source] == (source == '{{public}}.5')))"
         inEffect: true
         otherwise:
           ko: "{{node}} 노드가 그 네트워크의 다른 주소에도 새 포트로 응답했습니다."
           en: "{{node}} served other addresses of that network on the new port too."
-      - each: nodes
+      - part: clients
+        each: nodes
         after: *move
         holds: >-
           ['eth0', 'eth1', 'eth2'].all(nic, [admissions('{{client}}', machines.{{node}}.addresses[nic][0], {{port}})].all(served,
@@ -105,7 +112,8 @@ requirements:
         otherwise:
           ko: "{{node}} 노드가 자신의 주소에서는 다른 머신에도 새 포트로 응답했습니다."
           en: "{{node}} served other machines on the new port, at one of its own addresses."
-      - each: nodes
+      - part: clients
+        each: nodes
         # The other nodes and distant networks can't be tried as clients.
         probe:
           machine: '{{node}}'
@@ -118,8 +126,10 @@ requirements:
           ko: "{{node}}에 다른 출발지를 허용하는 규칙이 있습니다."
           en: "A rule on {{node}} admits another source."
     solutions:
-      - >-
-        nodes# firewall-cmd --permanent --add-rich-rule='rule family=ipv4 source address={{public}}.5 port port={{port}} protocol=tcp
-        accept'; firewall-cmd --reload
-      - nodes# for rule in source={{public}}.5 service=http port={{port}}/tcp; do firewall-cmd --permanent --zone=work --add-$rule; done; firewall-cmd --reload
+      - |
+        nodes# firewall-cmd --permanent --add-rich-rule='rule family=ipv4 source address={{public}}.5 port port={{port}} protocol=tcp accept'
+        nodes# firewall-cmd --reload
+      - |
+        nodes# for rule in source={{public}}.5 service=http port={{port}}/tcp; do firewall-cmd --permanent --zone=work --add-$rule; done
+        nodes# firewall-cmd --reload
     mistake: a# firewall-cmd --permanent --add-rich-rule='rule family=ipv4 source address={{public}}.5 port port={{port}} protocol=tcp accept'

@@ -25,8 +25,11 @@ export type TaskSkill = (typeof TASK_SKILLS)[number];
 /** The page offers tasks by this list, without loading the library. */
 export const SKILLS_WITHOUT_TASKS: readonly string[] = ['keepalived', 'postgresql', 'guests', 'sites', 'hypervisor'];
 
-/** Raise it in a release that adds kinds, and give them this number as their `edition`. */
-export const TASK_EDITION = 1;
+/** Raise it in a release that adds kinds or changes their grading. New kinds get this number as their `edition`. */
+export const TASK_EDITION = 2;
+
+/** The first edition has no partial points and no repairs, and refuses a list of unrelated changes. */
+export const hasFirstRules = ({ edition }: { readonly edition: number }): boolean => edition === 1;
 
 export const EXAM_MINUTES = { least: 30, usual: 60, most: 180 };
 
@@ -39,7 +42,15 @@ export interface ExamPlan {
   readonly skills: readonly TaskSkill[];
 }
 
-export const codeOfTask = (kind: string, seed: number): string => `task-${kind}-${seed}`;
+/** The codes of the first edition don't name it. */
+export const codeOfTask = (kind: string, seed: number, edition = TASK_EDITION): string =>
+  edition === 1 ? `task-${kind}-${seed}` : `task-${edition}-${kind}-${seed}`;
+
+/** Null unless it has the form of a task's code, of this edition or an earlier one. */
+export function parseTaskCode(code: string): { kind: string; seed: number; edition: number } | null {
+  const [, edition = '1', kind, seed] = /^task-(?:([1-9]\d*)-)?(.+)-(\d{1,10})$/.exec(code) ?? [];
+  return kind && Number(edition) <= TASK_EDITION ? { kind, seed: Number(seed), edition: Number(edition) } : null;
+}
 
 export function codeOfExam({ edition, seed, minutes, skills }: ExamPlan, isForClass = false): string {
   const mask = TASK_SKILLS.reduce((sum, skill, at) => (skills.includes(skill) ? sum + 2 ** at : sum), 0);

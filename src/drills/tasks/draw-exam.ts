@@ -74,7 +74,7 @@ export function drawExam(library: readonly Kind[], plan: ExamPlan, studentSeed?:
   const seed = studentSeed === undefined ? plan.seed : drawn(plan.seed, `student ${studentSeed}`);
   const kinds = studentSeed === undefined ? model : exchanged(model, shuffled(pool, seed));
 
-  const [first, ...others] = kinds.map((kind) => drawTask(kind, seed, base));
+  const [first, ...others] = kinds.map((kind) => ({ ...drawTask(kind, seed, base), edition: plan.edition }));
   return { minutes: plan.minutes, tasks: [first as Task, ...others], cause: drawCause(kinds, base, seed) };
 }
 

@@ -6,7 +6,9 @@ import { served } from '../requirements';
 import type { Site } from '../site';
 import { actionsOf, fill } from '../steps';
 import { askedAdditions } from './asked-additions';
+import { hasFirstRules } from './code';
 import type { TaskCheck } from './kind';
+import { hasOwnKind } from './library';
 import { allOf, liveConditionOf, siteOfTask, type Task } from './task';
 
 export const POINTS = 10;
@@ -19,6 +21,9 @@ const NOT_IN_EFFECT = {
   ko: '작업을 끝냈을 때 실행 중인 머신에는 변경이 적용되어 있지 않았습니다.',
   en: "The change wasn't in effect on the running machines when you finished.",
 };
+
+/** The part of a task that its change is in effect at once, and without an outage if that is asked. */
+const IN_EFFECT_PART = 'in-effect';
 
 const DATE_RULE = 'rule reads date';
 
@@ -38,6 +43,7 @@ export function checksOf(checks: readonly TaskCheck[], site: Site): CheckFile[] 
   const repeated = checks
     .filter(({ inEffect }) => inEffect)
     .map((check) => ({
+      part: IN_EFFECT_PART,
       ...check,
       beforeRestart: true,
       otherwise: joined(NOT_IN_EFFECT, ...(check.otherwise ? [check.otherwise] : [])),
@@ -55,24 +61,34 @@ export function checksOf(checks: readonly TaskCheck[], site: Site): CheckFile[] 
 
 export const goalIdOf = ({ kind }: Task): string => `task-${kind.id}`;
 
+/** An instructor's kind that names no part wasn't written for partial points, and might give some for nothing. */
+function hasParts(task: Task): boolean {
+  const namesPart = allOf(task, 'checks').some((checks) => checks.some(({ part }) => part));
+  return !hasFirstRules(task) && (namesPart || !hasOwnKind(task));
+}
+
 /** In an exam, other tasks may need an outage. The service must then be up only until this change is in effect. */
 export function goalsOfTask(task: Task, isInExam = false): GoalFile[] {
   const site = siteOfTask(task);
   const { title } = task.kind;
-  const checks = checksOf(allOf(task, 'checks').flat(), site);
+  const scored = (written: readonly TaskCheck[]) =>
+    checksOf(written, site).map((check) => (hasParts(task) ? check : { ...check, part: undefined }));
+
+  const checks = scored(allOf(task, 'checks').flat());
   const goal = { id: goalIdOf(task), text: title, weight: POINTS, checks };
 
   const live = liveConditionOf(task);
   if (live === undefined) return [goal];
 
   const inService = [
-    { holds: live, beforeRestart: true, otherwise: NOT_IN_EFFECT },
+    { part: IN_EFFECT_PART, holds: live, beforeRestart: true, otherwise: NOT_IN_EFFECT },
     {
+      part: IN_EFFECT_PART,
       always: isInExam ? `reached('live') || (${IS_SERVING})` : IS_SERVING,
       otherwise: { ko: '작업 중에 서비스가 중단되었습니다.', en: 'The service was interrupted while you worked.' },
     },
   ];
-  const liveGoal = { ...goal, checks: [...checks, ...checksOf(inService, site)] };
+  const liveGoal = { ...goal, checks: [...checks, ...scored(inService)] };
   if (!isInExam) return [liveGoal];
 
   return [
@@ -137,7 +153,7 @@ export function keepGuard(
     {
       unharmed: {
         mayChange: [...allowed, ...mayChange, ...fencePlacements(site), SERVICE_FIRST],
-        mayAdd: [...new Set([...additions, ...mayAdd])],
+        ...(hasFirstRules(tasks[0]) && { mayAdd: [...new Set([...additions, ...mayAdd])] }),
         tolerated: tasks.flatMap((task) => allOf(task, 'tolerated').flat()),
       },
     },
@@ -172,10 +188,12 @@ export function keepGuard(
     id: 'keep',
     guard: true,
     penalty: 100,
-    text: {
-      ko: '서비스, 다른 설정, 보호 기능을 유지합니다.',
-      en: 'The service, the other settings and the protections are kept.',
-    },
+    text: hasFirstRules(tasks[0])
+      ? {
+          ko: '서비스, 다른 설정, 보호 기능을 유지합니다.',
+          en: 'The service, the other settings and the protections are kept.',
+        }
+      : { ko: '서비스, 데이터, 보호 기능을 유지합니다.', en: 'The service, its data and the protections are kept.' },
     checks: checksOf(checks, site),
   };
 }

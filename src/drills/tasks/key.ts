@@ -9,6 +9,8 @@ const answer = {
   goal: z.string(),
   title: translated,
   explanation: translated,
+  /** The documentation that the solution follows. */
+  source: z.optional(z.string()),
   /** Empty in a class's paper, which may be sat again. */
   solution: z.array(z.object({ machine: z.string(), command: z.string() })),
 };

@@ -30,11 +30,20 @@ const part = {
   mistake: z.optional(text),
 };
 
+const base = z.enum(BASE_IDS.filter(usesPacemaker));
+
+const requirement = z.strictObject({
+  id: name,
+  ...part,
+  /** What it says on one base only. */
+  onBase: z.optional(z.partialRecord(base, z.strictObject(part))),
+});
+
 export const kindSchema = z.strictObject({
   skill: z.enum(TASK_SKILLS),
   edition: z.optional(z.int().check(z.minimum(1))),
   minutes: z.int().check(z.minimum(1), z.maximum(30)),
-  bases: list(z.enum(BASE_IDS.filter(usesPacemaker)), 1),
+  bases: list(base, 1),
   /** No exam has two kinds that touch the same thing. */
   touches: z.optional(list(name)),
   /** It changes too much to share an exam's site. */
@@ -45,8 +54,10 @@ export const kindSchema = z.strictObject({
   title: translated,
   hint: translated,
   explanation: translated,
+  /** The documentation that the first solution follows. */
+  source: z.optional(text),
   ...part,
-  requirements: list(z.strictObject({ id: name, ...part }), 1),
+  requirements: list(requirement, 1),
 });
 
 export type Kind = z.infer<typeof kindSchema> & { readonly id: string };

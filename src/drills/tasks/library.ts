@@ -1,5 +1,7 @@
+import { memoize } from '../../kernel/memoize';
+import { type Changes, withChanges } from '../../lab/format/changes';
 import { existedIn } from '../edition';
-import { TASK_EDITION } from './code';
+import { parseTaskCode, TASK_EDITION } from './code';
 import type { Kind } from './kind';
 import { drawTask, type Task } from './task';
 
@@ -15,11 +17,29 @@ export const kindIdOf = (file: string): string => file.replace(/^.*[/\\]|\.ya?ml
 
 const KIND_LIST: readonly Kind[] = Object.entries(FILES).map(([path, kind]) => ({ ...kind, id: kindIdOf(path) }));
 
+const RELEASED = Object.values(
+  import.meta.glob<{ edition: number; changes: Changes }[]>('../../../content/drills/released-tasks.yaml', {
+    query: '?data',
+    import: 'default',
+    eager: true,
+  }),
+).flat();
+
+const kindsOf = memoize((edition: string) =>
+  RELEASED.filter((entry) => entry.edition >= Number(edition))
+    .reduce((kinds, { changes }) => withChanges(kinds, changes), KIND_LIST)
+    .filter((kind) => existedIn(Number(edition), kind)),
+);
+
 /** The kinds that come with Quorate, as of an edition. */
-export const builtInKinds = (edition = TASK_EDITION): Kind[] => KIND_LIST.filter((kind) => existedIn(edition, kind));
+export const builtInKinds = (edition = TASK_EDITION): Kind[] => [...kindsOf(String(edition))];
+
+export const hasOwnKind = ({ kind, edition }: Task): boolean => !builtInKinds(edition).includes(kind);
 
 export function taskOfCode(code: string): Task | undefined {
-  const [, id, seed] = /^task-(.+)-(\d{1,10})$/.exec(code) ?? [];
-  const kind = KIND_LIST.find((each) => each.id === id);
-  return kind && drawTask(kind, Number(seed));
+  const named = parseTaskCode(code);
+  if (!named) return undefined;
+
+  const kind = builtInKinds(named.edition).find(({ id }) => id === named.kind);
+  return kind && { ...drawTask(kind, named.seed), edition: named.edition };
 }

@@ -2,7 +2,7 @@ import type { LabFiles } from '../../lab/format/files';
 import type { Goal, Lab } from '../../lab/format/model';
 import { LabError, problemText } from '../../lab/format/problem';
 import { readLab } from '../../lab/format/read-lab';
-import { grade } from '../../lab/grading/goals';
+import { grade, type Verdict } from '../../lab/grading/goals';
 import { restarted } from '../../lab/grading/restart';
 import { play } from '../../lab/prover/play';
 import { labWorld } from '../../lab/worlds/lab-world';
@@ -86,12 +86,13 @@ async function prove(
   return findings;
 }
 
+const reasonsIn = (verdicts: readonly Verdict[]) =>
+  verdicts.flatMap(({ goal, verdict, reason }) => (verdict === 'met' ? [] : `${goal}: ${reason.en}`));
+
 async function judge(lab: Lab, start: World, { demand, steps }: Attempt): Promise<Finding> {
   const { world, errors } = await handIn(lab, start, steps);
-  const reasonsOf = async (goals: readonly Goal[]) =>
-    (await grade({ ...lab, goals }, world)).flatMap(({ goal, verdict, reason }) =>
-      verdict === 'met' ? [] : `${goal}: ${reason.en}`,
-    );
+  const verdictsOn = (goals: readonly Goal[]) => grade({ ...lab, goals }, world);
+  const reasonsOf = async (goals: readonly Goal[]) => reasonsIn(await verdictsOn(goals));
 
   if (demand === 'solution' || demand === 'alternative') {
     const seen = [...errors, ...(await reasonsOf(lab.goals))];
@@ -99,12 +100,16 @@ async function judge(lab: Lab, start: World, { demand, steps }: Attempt): Promis
   }
 
   const scored = lab.goals.filter(({ weight }) => weight > 0);
-  const lost = await reasonsOf(scored);
+  const verdicts = await verdictsOn(scored);
+  const lost = reasonsIn(verdicts);
   const guards = lab.goals.filter(({ guard }) => guard);
   if (demand === 'nothing') {
     // What is left undone in an exam must not cost the points of the rest.
     const harms = lab.passMark === undefined ? [] : await reasonsOf(guards);
-    return { demand, holds: lost.length === scored.length && harms.length === 0, seen: [...harms, ...lost] };
+    const gifts = verdicts.flatMap(({ goal, credit }) => (credit ? `${goal}: it earns partial points` : []));
+    const problems = [...harms, ...gifts];
+
+    return { demand, holds: lost.length === scored.length && problems.length === 0, seen: [...problems, ...lost] };
   }
 
   const reasons = lost.length > 0 ? lost : await reasonsOf(guards);

@@ -21,8 +21,11 @@ export function readKind(file: string, text: string): Kind {
     const kind = { ...shapedBy(kindSchema, source.value, source), id: kindIdOf(file) };
     if (!/^[a-z0-9-]{1,60}$/.test(kind.id)) throw new LabError([source.problem([], KINDS.name(kind.id))]);
 
-    for (const requirement of kind.requirements) {
-      const problems = problemsOf({ ...drawTask(kind, 1), requirement }, source);
+    const tasks = kind.requirements.flatMap((requirement) =>
+      (requirement.onBase ? kind.bases : [undefined]).map((base) => ({ ...drawTask(kind, 1, base), requirement })),
+    );
+    for (const task of tasks) {
+      const problems = problemsOf(task, source);
       if (problems.length > 0) throw new LabError(problems);
     }
     return kind;
@@ -48,6 +51,7 @@ function problemsOf(task: Task, source: Source): Problem[] {
 
   source.mapTexts((value, path) => {
     if (path[0] === 'requirements' && path[1] !== at) return;
+    if (path[2] === 'onBase' && path[3] !== task.base) return;
 
     for (const [, name = ''] of value.matchAll(PLACEHOLDER))
       if (!names.includes(name)) problems.push(source.problem(path, unknown('variable', name, names)));

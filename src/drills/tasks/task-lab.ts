@@ -6,10 +6,10 @@ import { BASES, type Base } from '../bases';
 import { BASE_SCRIPTS, baseScriptOf } from '../history';
 import { TASK_KEY } from '../lab-files';
 import { type Step, scriptOf, stepsOf } from '../steps';
-import { codeOfTask } from './code';
+import { codeOfTask, hasFirstRules } from './code';
 import { failoverGuard, goalIdOf, goalsOfTask, keepGuard } from './goals';
 import type { TaskKey } from './key';
-import { builtInKinds } from './library';
+import { hasOwnKind } from './library';
 import { allOf, mistakeOf, siteOfTask, solutionsOf, type Task, textOf } from './task';
 import { taskText } from './text';
 
@@ -26,7 +26,7 @@ interface Parts {
 }
 
 /** The files of a task's lab. `id` is the name of its folder. */
-export function taskLab(task: Task, id = codeOfTask(task.kind.id, task.seed)): LabFiles {
+export function taskLab(task: Task, id = codeOfTask(task.kind.id, task.seed, task.edition)): LabFiles {
   const lab: Parts['lab'] = {
     id,
     title: task.kind.title,
@@ -47,18 +47,22 @@ export function taskLab(task: Task, id = codeOfTask(task.kind.id, task.seed)): L
 }
 
 export function answerOf(task: Task): TaskKey['tasks'][number] {
-  const { id, skill, title, hint, explanation } = task.kind;
+  const { id, skill, title, hint, explanation, source } = task.kind;
   const [solution = []] = solutionsOf(task);
 
   return {
     goal: goalIdOf(task),
     kind: id,
-    isOwnKind: !builtInKinds().includes(task.kind),
+    isOwnKind: hasOwnKind(task),
     skill,
     title,
     hint: textOf(task, hint),
     explanation: textOf(task, explanation),
-    solution: solution.filter(({ machine }) => machine !== 'wait'),
+    source,
+    // The explanation gives the reasons, in the reader's language.
+    solution: solution
+      .filter(({ machine }) => machine !== 'wait')
+      .map(({ machine, command }) => ({ machine, command: command.replace(/ # Precaution: .*/, '') })),
   };
 }
 
@@ -67,7 +71,7 @@ export function siteLab({ tasks, lab, text, key, fault = [] }: Parts): LabFiles 
   const topology = topologyOf(tasks);
   const file: LabFile = {
     format: 2,
-    grading: 12,
+    grading: hasFirstRules(tasks[0]) ? 12 : 13,
     gradeAfterRestart: true,
     world: 'ready',
     topology,

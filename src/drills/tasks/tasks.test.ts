@@ -5,18 +5,18 @@ import { labRevision } from '../../lab/format/revision';
 import { scoreOf } from '../../lab/grading/score';
 import { codeIn, fragmentOf } from '../address';
 import { labOfStudent } from '../student-lab';
-import { codeOfExam, codeOfTask, type ExamPlan } from './code';
+import { codeOfExam, codeOfTask, type ExamPlan, TASK_EDITION } from './code';
 import { drawExam, type Exam, examSkillsOf } from './draw-exam';
 import { readTaskKey } from './key';
 import { builtInKinds } from './library';
 import { labOfTaskCode } from './link';
 import { readKind } from './read-kind';
-import { drawTask } from './task';
+import { drawTask, solutionsOf } from './task';
 import { taskLab } from './task-lab';
 import { requestOf } from './text';
 
 const LIBRARY = builtInKinds();
-const PLAN: ExamPlan = { edition: 1, seed: 7, minutes: 60, skills: ['fencing', 'placement', 'quorum'] };
+const PLAN: ExamPlan = { edition: TASK_EDITION, seed: 7, minutes: 60, skills: ['fencing', 'placement', 'quorum'] };
 
 test.each(LIBRARY)('$id is valid, and its requests name no command', (kind) => {
   const file = `content/drills/tasks/${kind.id}.yaml`;
@@ -32,17 +32,28 @@ test.each(LIBRARY)('$id is valid, and its requests name no command', (kind) => {
   }
 });
 
-// Links and results depend on these. After a release, add a kind instead of changing one.
-test('a code always gives the same task or exam', async () => {
-  const tasks = LIBRARY.flatMap((kind) =>
+test.each(LIBRARY)('$id names its source, and its solutions have a command a line', (kind) => {
+  const steps = kind.requirements.flatMap((requirement) => solutionsOf({ ...drawTask(kind, 1), requirement }).flat());
+
+  expect(kind.source).toBeTruthy();
+  for (const { command } of steps) expect(command.replace(/'.*?'/g, '')).not.toMatch(/&&|;(?! do | done$)/);
+});
+
+function sampleCodes(edition: number): string[] {
+  const tasks = builtInKinds(edition).flatMap((kind) =>
     kind.requirements.map((requirement) => {
       let seed = 1;
       while (drawTask(kind, seed).requirement !== requirement) seed++;
-      return codeOfTask(kind.id, seed);
+      return codeOfTask(kind.id, seed, edition);
     }),
   );
-  const exams = [1, 2, 3].map((seed) => codeOfExam({ ...PLAN, seed, skills: [] }));
-  const lines = [...tasks, ...exams].map((code) => `${code} ${labRevision(labOfTaskCode(code))}\n`);
+  return [...tasks, ...[1, 2, 3].map((seed) => codeOfExam({ ...PLAN, edition, seed, skills: [] }))];
+}
+
+// Links and results depend on these. A change to a released kind needs its way back in released-tasks.yaml.
+test('a code always gives the same task or exam', async () => {
+  const codes = Array.from({ length: TASK_EDITION }, (_, at) => sampleCodes(at + 1)).flat();
+  const lines = codes.map((code) => `${code} ${labRevision(labOfTaskCode(code))}\n`);
 
   await expect(lines.join('')).toMatchFileSnapshot('../../../content/drills/task-revisions.txt');
 });
@@ -91,7 +102,8 @@ test("a class's link gives a student their own paper, whose review has no comman
 
 test.each([
   ['task-capacity-1', 0],
-  [codeOfExam(PLAN), 0.5],
+  ['task-2-capacity-1', 0],
+  [codeOfExam({ ...PLAN, edition: 1 }), 0.5],
 ])('in %s, damage leaves a share of %d of the points', (code, share) => {
   const { goals, passMark } = readLab(null, labOfTaskCode(code));
   const verdicts = goals.map(({ id }) => ({ goal: id, verdict: id === 'keep' ? 'unmet' : 'met' }));
@@ -100,9 +112,18 @@ test.each([
   expect([points / of, passed]).toEqual([share, false]);
 });
 
+test.each([[['keep']], [['keep', 'fault']]])('an exam that fails %j loses 10 points, and is not passed', (unmet) => {
+  const { goals, passMark } = readLab(null, labOfTaskCode(codeOfExam(PLAN)));
+  const verdicts = goals.map(({ id }) => ({ goal: id, verdict: unmet.includes(id) ? 'unmet' : 'met' }));
+  const { points, of, passed } = scoreOf(goals, verdicts, [], null, passMark);
+
+  expect([of - points, passed]).toEqual([10, false]);
+});
+
 test.each([
   'task-nothing-1',
   'task-capacity',
+  'task-99-capacity-1',
   'exam-99-1-60-0',
   'exam-1-1-5-0',
   'exam-1-1-60-zzzzzz',

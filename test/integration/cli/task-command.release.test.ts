@@ -37,6 +37,17 @@ test("the manual's kind is proved, and so is the lab that is made of it", async 
   expect(status, output).toBe(0);
 });
 
+test.each([
+  ['two-paths', []],
+  ['an-exam', ['--exam', '--minutes', '30']],
+])('the lab that task new writes for %s passes lab check', { timeout: 1_800_000 }, async (name, options) => {
+  const lab = join(root, name);
+  await quorate('task', 'new', lab, '--seed', '77351', ...options);
+
+  const { status, output } = await quorate('lab', 'check', lab);
+  expect(status, output).toBe(0);
+});
+
 test('a check that accepts anything fails the proof', async () => {
   const kinds = ownKinds('lax', (text) => text.replace('== 0', '>= 0'));
 

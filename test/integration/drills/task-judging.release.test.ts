@@ -1,5 +1,8 @@
+/** The first edition refuses a list of unrelated changes, and its stored results depend on that. */
 import { expect, test } from 'vitest';
 import { toldAfter } from './task-attempt';
+
+const toldInFirstEdition = (script: string, name?: string) => toldAfter(script, name, 1);
 
 test.each([
   ['a# pcs property set stonith-enabled=false', /^keep: .*[Ff]enc/],
@@ -40,7 +43,7 @@ test.each([
   ['a# pcs constraint order {{group}} then {{worker}}', /^keep: .*after /],
   ['a# pcs resource meta {{queue}} migration-threshold=1', /^keep: .*migration-threshold/],
 ])('a solution fails with %s', async (extra, reason) => {
-  expect(await toldAfter(`…${extra}`)).toMatch(reason);
+  expect(await toldInFirstEdition(`…${extra}`)).toMatch(reason);
 });
 
 test.each([
@@ -53,13 +56,14 @@ test.each([
   'a# pcs property set maintenance-mode=true; pcs property set maintenance-mode=false; pcs resource move {{group}}; pcs resource clear {{group}}',
   'nodes# echo centos | passwd --stdin hacluster; dnf -y install nfs-utils cronie; dnf -y update; cp /etc/corosync/corosync.conf /root; pcs cluster sync',
 ])('a solution still passes after %s', async (extra) => {
-  expect(await toldAfter(`…${extra}`)).toBe('');
+  expect(await toldInFirstEdition(`…${extra}`)).toBe('');
 });
 
 test.each([
   ['web-port/for-all', 'nodes# firewall-cmd --permanent --add-port={{port}}/tcp', /you finished/],
   ['web-port/for-all', '…b# setsebool -P httpd_can_network_connect on', /Only a proxy/],
   ['web-port/for-all', '…b# setsebool -P httpd_can_network_connect_db on', /asked for: .*connect_db/],
+  ['failover-volume/new', '…a# pcs resource create extra ocf:pacemaker:Dummy', /resource Dummy/],
   ['change-volume/grow', '…a# echo test >> {{directory}}/records.txt', /data has changed/],
   ['access-rights/read-only', '…a# pcs acl group create users viewer', /addition .*acl users/],
   [
@@ -78,7 +82,7 @@ test.each([
     /interrupted/,
   ],
   ['keep-apart/unless-alone', 'a# pcs resource meta {{job}} resource-stickiness=0', /different nodes/],
-  ['nfs-clients/nobody-else', 'a# pcs resource update {{export}} clientspec={{public}}.0/29', /\.4 didn't have/],
+  ['nfs-clients/nobody-else', 'a# pcs resource update {{export}} clientspec={{public}}.0/29', /\.4 could still mount/],
   [
     'web-port/for-one',
     "…b# firewall-cmd --permanent --add-rich-rule='rule family=ipv4 source address={{public}}.107 port port={{port}} protocol=tcp accept'",
@@ -127,5 +131,5 @@ test.each([
     /addition .*target/,
   ],
 ])('%s fails with %s', async (name, script, reason) => {
-  expect(await toldAfter(script, name)).toMatch(reason);
+  expect(await toldInFirstEdition(script, name)).toMatch(reason);
 });

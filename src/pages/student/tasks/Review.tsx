@@ -13,10 +13,11 @@ import { OwnChanges } from '../finale/OwnChanges';
 import { labText } from '../lab/scrolling';
 import { taskMessages } from './messages';
 import { openNewTask } from './open-task';
+import { outcomeOf } from './outcome';
 import '../drills/drills.css';
 import './tasks.css';
 
-type Answer = Pick<TaskKey['tasks'][number], 'goal' | 'title' | 'explanation' | 'solution'>;
+type Answer = TaskKey['tasks'][number] | NonNullable<TaskKey['fault']>;
 
 const failureOf = ({ verdicts }: LabView, id: string) =>
   verdicts.find(({ goal, verdict }) => goal === id && verdict === 'unmet')?.reason;
@@ -86,18 +87,28 @@ function AnswerReport({ lab, answer, isAlone, children }: ReportProps) {
   const t = useMessages(taskMessages);
   const translate = useTranslate();
   const failure = failureOf(lab, answer.goal);
+  const { state, points, of } = outcomeOf(lab, answer.goal, isAlone);
+  const isAfterRepair = lab.verdicts.find(({ goal }) => goal === answer.goal)?.isAfterRepair;
+  // A lab that an earlier release wrote keeps its solution, which cites nothing.
+  const isOutdated = 'kind' in answer && !answer.isOwnKind && !answer.source;
   const steps = answer.solution.map((step, line) => ({ ...step, line }));
 
   return (
     <details className="task-answer" data-answer={answer.goal} open={isAlone || failure !== undefined}>
       <summary>
-        <b>{translate(answer.title)}</b> <span className="debrief-tag">{failure ? t.unmet : t.met}</span>
+        <b>{translate(answer.title)}</b> <span className="debrief-tag">{t[state]}</span>{' '}
+        <span className="task-points">
+          {points} / {of}
+        </span>
       </summary>
       {failure && <p className="task-failure">{translate(failure)}</p>}
+      {isAfterRepair && <p>{t.afterRepair}</p>}
       <p>{translate(answer.explanation)}</p>
+      {answer.source && <p className="task-source">{t.source(answer.source)}</p>}
       {steps.length > 0 && (
         <details>
           <summary>{t.solution}</summary>
+          {isOutdated && <p>{t.outdated}</p>}
           {steps.map(({ machine, command, line }) => (
             <RespelledLine key={line} machine={machine} text={command} />
           ))}

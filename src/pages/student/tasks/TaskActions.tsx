@@ -1,4 +1,5 @@
 import { useState } from 'react';
+import { parseTaskCode } from '../../../drills/tasks/code';
 import type { LabView } from '../../../engine/view';
 import type { Translated } from '../../../text/translated';
 import { useMessages, useTranslate } from '../../messages';
@@ -17,7 +18,8 @@ export default function TaskActions({ lab }: { lab: LabView }) {
   const [hint, setHint] = useState<Translated>();
 
   // No link can name a task of an instructor's own kind.
-  const [code, kind] = /^task-(.+)-\d+(?=@)/.exec(lab.id) ?? [];
+  const [code = ''] = lab.id.split('@');
+  const kind = parseTaskCode(code)?.kind;
   const isBuiltIn = useKinds().kinds.some(({ id }) => id === kind);
 
   const showHint = async () => {
@@ -40,7 +42,7 @@ export default function TaskActions({ lab }: { lab: LabView }) {
           {t.hint}
         </button>
       )}
-      {code && isBuiltIn && <ShareButton code={code} title={t.linkAbout} />}
+      {isBuiltIn && <ShareButton code={code} title={t.linkAbout} />}
       {hint && (
         <Dialog title={t.hint} close={() => setHint(undefined)}>
           <p>{translate(hint)}</p>
