@@ -2,7 +2,7 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import type { Check, Outcome } from './check';
 
 /** It is committed, so that all machines agree on the shards and the sample. */
-export const DURATIONS_FILE = 'tools/check/durations.json';
+export const DURATIONS_FILE = 'tools/check/seconds.json';
 
 const UNMEASURED_SECONDS = 90;
 
