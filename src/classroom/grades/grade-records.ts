@@ -90,10 +90,15 @@ function latestOutcome(own: Outcome, records: readonly GradeRecord[]): Outcome |
 }
 
 /** After a correction, a replay finds the earlier grades again only as long as the simulator is the same. */
-function withEarlierGrades(latest: Outcome, records: readonly GradeRecord[], { points }: Basis): Outcome {
+function withEarlierGrades(latest: Outcome, records: readonly GradeRecord[], { points, print }: Basis): Outcome {
   if (latest.pending && latest.pending.retries > 0) return latest;
 
-  const earlier = latest.verified ? records.filter(({ release }) => release !== RELEASE) : records;
+  const confirmedIn = records.flatMap(({ verified, basis, release }) =>
+    verified && basis.print === print ? release : [],
+  );
+  const earlier = latest.verified
+    ? records.filter(({ release }) => ![RELEASE, ...confirmedIn].includes(release))
+    : records;
   const best = bestAttempt([latest, ...earlier], ({ verified }) => verified?.score);
   const kept = best?.attempt.verified;
   if (!kept || (latest.verified && !exceeds(best.grade, latest.verified.score))) return latest;

@@ -4,7 +4,7 @@ import { bestAttempt, bestGrade, exceeds, scaledTo } from '../../lab/grading/gra
 import type { Score } from '../../lab/grading/score';
 import { type Entries, gradesKey } from '../gradebook/entries';
 import { wasEverRegraded, withdrawalsOf } from '../gradebook/kept-labs';
-import { studentsOf } from '../gradebook/students';
+import { type Student, studentsOf } from '../gradebook/students';
 import type { Grades } from '../live/protocol';
 import { isChecked, type Submission, unchecked } from '../roster/submissions';
 import { stillStands } from './basis';
@@ -19,6 +19,8 @@ interface InheritedGrade {
   readonly withdrawn: readonly string[];
 }
 
+const inheritedKey = (student: string, lab: string) => `${INHERITED}${student}/${lab}`;
+
 /** The entries that keep those grades. Call it before anything changes in the class. */
 export function inheritedEntries(entries: Entries): [string, string][] {
   const told = [...entries].filter(([key, value]) => value && key.startsWith(gradesKey('')));
@@ -27,7 +29,7 @@ export function inheritedEntries(entries: Entries): [string, string][] {
     const grades: Grades = JSON.parse(value);
 
     return Object.entries(grades).flatMap(([lab, { points, of, passed, earned, regrade, isRecorded }]) => {
-      const key = `${INHERITED}${student}/${lab}`;
+      const key = inheritedKey(student, lab);
       if (isRecorded || entries.has(key)) return [];
 
       // The instructor's page may have been closed between a regrade and telling of it.
@@ -49,18 +51,34 @@ export function withInheritedGrades(submissions: readonly Submission[], entries:
   for (const [lab, grades] of groupBy(inherited, (each) => each.lab)) {
     const withdrawn = withdrawalsOf(entries, lab);
     for (const kept of grades.filter((each) => stillStands(each.withdrawn, withdrawn))) {
-      const people = students.find((student) => student.some(({ sender }) => sender === kept.student)) ?? [];
-      const own = people.flatMap((person) => person.submissions).filter(({ label }) => label?.lab === lab);
-      const result = resultBehind(kept.grade, own);
+      const result = resultBehind(kept.grade, resultsFor(kept, students));
       if (result) raised.set(result, { ...unchecked(result), verified: verifiedAs(kept, result) });
     }
   }
   return submissions.map((each) => raised.get(each) ?? each);
 }
 
-function resultBehind(grade: Score, own: readonly Submission[]): Submission | undefined {
+/** Deletes the inherited grades that records have confirmed. Such a grade then follows its result, if that is reassigned. */
+export function confirmedInheritance(submissions: readonly Submission[], entries: Entries): [string, string][] {
+  const inherited = valuesUnder<InheritedGrade>(entries, INHERITED);
+  const students = inherited.length > 0 ? studentsOf(submissions, entries) : [];
+  return inherited
+    .filter((kept) => isEarned(kept.grade, resultsFor(kept, students)))
+    .map(({ student, lab }) => [inheritedKey(student, lab), '']);
+}
+
+function resultsFor({ student, lab }: InheritedGrade, students: readonly Student[]): Submission[] {
+  const people = students.find((each) => each.some(({ sender }) => sender === student)) ?? [];
+  return people.flatMap((person) => person.submissions).filter(({ label }) => label?.lab === lab);
+}
+
+function isEarned(grade: Score, own: readonly Submission[]): boolean {
   const earned = bestGrade(own.map(({ verified }) => verified?.score));
-  if (earned && !exceeds(grade, earned)) return undefined;
+  return earned !== undefined && !exceeds(grade, earned);
+}
+
+function resultBehind(grade: Score, own: readonly Submission[]): Submission | undefined {
+  if (isEarned(grade, own)) return undefined;
 
   const older = own.filter(predatesRecords).reverse();
   if (!older.every(isChecked)) return undefined;

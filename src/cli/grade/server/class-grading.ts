@@ -1,7 +1,7 @@
 import { gradebookOf } from '../../../classroom/gradebook/gradebook';
 import { gradeEntries } from '../../../classroom/gradebook/member-grades';
 import { recordEntry } from '../../../classroom/grades/grade-records';
-import { inheritedEntries } from '../../../classroom/grades/inherited';
+import { confirmedInheritance, inheritedEntries } from '../../../classroom/grades/inherited';
 import { GRADED_THROUGH } from '../../../classroom/grades/keys';
 import { sittingsWithoutResult } from '../../../classroom/grades/sitting-results';
 import { DEFAULT_LIMIT_SECONDS, isDue, limitFor, withOutcome } from '../../../classroom/roster/pending';
@@ -179,6 +179,7 @@ export class ClassGrading {
 
     const { entries, course } = this.#copy;
     const began = performance.now();
+    for (const entry of confirmedInheritance(this.#submissions, entries)) this.#copy.write(...entry);
     for (const entry of gradeEntries(gradebookOf(this.#submissions, entries, course, []), entries))
       this.#copy.write(...entry);
     this.#tellAt = began + TELLING_PAUSE_FACTOR * (performance.now() - began);
