@@ -8,6 +8,7 @@ node1# mkfs.xfs /dev/vg_web/lv_web
 node1# mount /dev/vg_web/lv_web /mnt
 node1# echo "Hello ApACHE" > /mnt/index.html
 node1# umount /mnt
+# Precaution: from here on, only the cluster may activate the volume.
 node1# vgchange -an vg_web
 node1# pcs resource create web_lvm ocf:heartbeat:LVM-activate vgname=vg_web vg_access_mode=system_id --group web_group
 node1# pcs constraint colocation add web_group with ha_httpd score=-INFINITY

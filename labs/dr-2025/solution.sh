@@ -17,6 +17,7 @@ node3# pcs resource create web-service systemd:httpd --group web-group
 node1# pcs resource enable web-vip --wait
 
 # The takeover
+# Precaution: otherwise both sites would serve the address once this one starts again.
 node1# pcs resource disable web-vip --wait
 node1# pcs cluster stop --all
 node3# pcs resource enable web-vip --wait

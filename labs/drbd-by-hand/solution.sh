@@ -1,7 +1,9 @@
 # Installation
 node1-2# dnf -y install elrepo-release
 node1-2# dnf -y install kmod-drbd9x drbd9x-utils
+# Precaution: one open side is enough to connect, but either node should be able to call.
 node1-2# firewall-cmd --permanent --add-port=7789/tcp
+# Precaution: puts that rule into effect on both sides.
 node1-2# firewall-cmd --reload
 
 # The mirror
@@ -25,6 +27,7 @@ node1# mount /dev/drbd1 /mnt
 node1# echo hello > /mnt/note
 node1# umount /mnt
 node1# drbdadm secondary resource0
+# Precaution: a mount promotes the device only if auto-promote is on.
 node2# drbdadm primary resource0
 node2# mount /dev/drbd1 /mnt
 node2# cat /mnt/note
@@ -32,4 +35,5 @@ node2# cat /mnt/note
 # Removal
 node2# umount /mnt
 node1-2# drbdadm down resource0
+# Optional: without its configuration, nothing can bring the mirror back.
 node1-2# rm -f /etc/drbd.d/resource0.res

@@ -19,12 +19,15 @@ node1# drbdadm wait-sync resource2
 
 # The service
 node1# for n in node{1..4}; do ssh $n dnf -y install mariadb-server; done
+# Optional: the database may begin on the mirror, as in the slides.
 node1# mkfs.xfs /dev/drbd2
+# Optional: only its final place is graded.
 node1# mount /dev/drbd2 /var/lib/mysql
 node1# chown mysql:mysql /var/lib/mysql
 # Precaution: on real machines, SELinux denies the server an unlabelled volume.
 node1# restorecon -R /var/lib/mysql
 node1# pcs resource create db_vip IPaddr2 ip=192.168.90.210 --group database --wait
+# Precaution: the server must start where its data is mounted.
 node1# pcs resource move database node1.example.com
 node1# pcs resource create db_server systemd:mariadb --group database --wait
 
@@ -34,9 +37,11 @@ node1# vgcreate --setautoactivation n vg_db /dev/sdb
 node1# lvcreate -l 100%FREE -n lv_db vg_db
 node1# mkfs.xfs /dev/vg_db/lv_db
 node1# mount /dev/vg_db/lv_db /mnt
+# Optional: you may also begin with an empty database.
 node1# cp -a /var/lib/mysql/. /mnt/
 node1# chown mysql:mysql /mnt
 node1# umount /mnt /var/lib/mysql
+# Precaution: nobody should write to the old copy.
 node1# for n in node{1..4}; do ssh $n drbdadm down resource2; done
 node1# pcs resource create db_lvm LVM-activate vgname=vg_db vg_access_mode=system_id --group database
 node1# pcs resource create db_fs Filesystem device=/dev/vg_db/lv_db directory=/var/lib/mysql fstype=xfs --group database

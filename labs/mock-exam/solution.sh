@@ -27,7 +27,9 @@ node1# mkfs.xfs /dev/vg_{{name}}/web
 node1# mount /dev/vg_{{name}}/web /mnt
 node1# echo 'Welcome to {{name}}' > /mnt/index.html
 node1# chcon -R --reference=/var/www/html /mnt
+# Precaution: the cluster may choose another node for the mount.
 node1# umount /mnt
+# Precaution: from here on, only the cluster may activate the volume.
 node1# vgchange -an vg_{{name}}
 node1# pcs resource create volume ocf:heartbeat:LVM-activate vgname=vg_{{name}} vg_access_mode=system_id --group {{name}}-web
 node1# pcs constraint location {{name}}-web prefers {{home}}.example.com=100

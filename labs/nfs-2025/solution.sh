@@ -11,6 +11,7 @@ node1# pcs constraint order ha_lvm_group then nfs_group
 node1# pcs resource enable nfs_fs --wait
 
 # The export
+# Precaution: these nodes have the package already, but a minimal installation doesn't.
 node1# for n in node{1..3}; do ssh $n 'dnf -y install nfs-utils'; done
 node1# for n in node{1..3}; do ssh $n 'firewall-cmd --permanent --add-service={nfs,rpc-bind,mountd}'; done
 node1# for n in node{1..3}; do ssh $n 'firewall-cmd --reload'; done

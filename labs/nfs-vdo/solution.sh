@@ -8,6 +8,7 @@ node3# mkfs.xfs /dev/ha_lvm_vg_vdo/ha_lvm_lv_vdo
 node3# mount /dev/ha_lvm_vg_vdo/ha_lvm_lv_vdo /mnt
 node3# mkdir /mnt/export
 node3# umount /mnt
+# Precaution: from here on, only the cluster may activate the volume.
 node3# vgchange -an ha_lvm_vg_vdo
 node3# for n in node1 node2 node3; do ssh $n 'dnf install -y nfs-utils'; done
 node3# for n in node1 node2 node3; do ssh $n 'firewall-cmd --permanent --add-service={nfs,mountd,rpc-bind}'; done

@@ -24,7 +24,9 @@ node1# mount /dev/wp-vg-db/wp-lv-db /var/lib/mysql
 node1# chown mysql:mysql /var/lib/mysql
 # Precaution: on real machines, SELinux denies the server an unlabelled volume.
 node1# restorecon -R /var/lib/mysql
+# Precaution: the cluster may choose another node for the mount.
 node1# umount /var/lib/mysql
+# Precaution: from here on, only the cluster may activate the volume.
 node1# vgchange -an wp-vg-db
 node1# pcs resource create db_lvm LVM-activate vgname=wp-vg-db vg_access_mode=system_id --group db_group
 node1# pcs resource create db_fs Filesystem device=/dev/wp-vg-db/wp-lv-db directory=/var/lib/mysql fstype=xfs --group db_group
@@ -39,7 +41,9 @@ node1# mount /dev/wp-vg-www/wp-lv-www /var/www/html
 node1# echo 'Ready for WordPress' > /var/www/html/index.html
 # Precaution: on real machines, SELinux denies the server an unlabelled volume.
 node1# restorecon -R /var/www/html
+# Precaution: the cluster may choose another node for the mount.
 node1# umount /var/www/html
+# Precaution: from here on, only the cluster may activate the volume.
 node1# vgchange -an wp-vg-www
 node1# pcs resource create www_lvm LVM-activate vgname=wp-vg-www vg_access_mode=system_id --group www_group
 node1# pcs resource create www_fs Filesystem device=/dev/wp-vg-www/wp-lv-www directory=/var/www/html fstype=xfs --group www_group

@@ -44,7 +44,9 @@ node1# restorecon -R /wp
 node1# systemctl start mariadb
 node1# mysql -e "create database if not exists wordpress; grant all on wordpress.* to wp@localhost identified by 'centos'"
 node1# systemctl stop mariadb
+# Precaution: the cluster may choose another node for the mount.
 node1# umount /wp
+# Precaution: from here on, only the cluster may activate the volume.
 node1# vgchange -an wp-vg
 
 # The resources

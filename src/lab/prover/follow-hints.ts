@@ -1,4 +1,5 @@
 import type { Command } from '../../analysis/diagnosis/cause';
+import { weakMemoize, weakMemoizeBy } from '../../kernel/memoize';
 import { Sandbox } from '../../simulation/scripts/sandbox';
 import type { ScriptStep } from '../../simulation/scripts/script';
 import type { World } from '../../world/world';
@@ -18,6 +19,15 @@ const HINTS_MAX = 60;
 /** Where hints are optional and there are none, the search gives the next step, so the diagnosis needn't lead all the way. */
 export const promisesHints = ({ hasHints, hints, features, findsCauses }: Lab): boolean =>
   hasHints && (hints.length > 0 || !features.promises || !findsCauses);
+
+/** The ways by the first and by the last open goal mostly coincide. With the same worlds, they share their grades too. */
+const settledOf = weakMemoize((lab: Lab) => weakMemoize((world: World) => settle(lab, world)));
+const typistOf = weakMemoize((lab: Lab) =>
+  weakMemoizeBy(
+    (world: World, command: Command) => afterTyping(lab, world, command),
+    (command) => JSON.stringify(command),
+  ),
+);
 
 export interface Way {
   /** How many hints were followed. */
@@ -58,7 +68,7 @@ export async function followHints(lab: Lab, start: World, ask: 0 | -1): Promise<
     start.lab?.deadline === undefined
       ? start
       : { ...start, lab: { ...start.lab, deadline: undefined, handedIn: undefined } };
-  world = await settle(lab, world);
+  world = await settledOf(lab)(world);
   let former = '';
   let wasReset = false;
   for (let typed = 0; ; typed++) {
@@ -92,7 +102,7 @@ export async function followHints(lab: Lab, start: World, ask: 0 | -1): Promise<
     if (!command || line === former || typed === HINTS_MAX)
       return { typed, stuck: { ...place, ...HINTS.useless(line, goal, reason) } };
     former = line;
-    world = await placed(place, () => afterTyping(lab, world, command));
+    world = await placed(place, () => typistOf(lab)(world, command));
   }
 }
 

@@ -59,6 +59,8 @@ node1# cp /etc/hosts a
 node1# cp /etc/hosts b
 node1# cp /etc/hosts c # 예방 조치: 사본을 남깁니다.
 node1# cp /etc/hosts d
+# Optional: the text only suggests it.
+node1# cp /etc/hosts f
 # Precaution:
 node1# cp /etc/hosts e
 node1# touch needed`);

@@ -36,7 +36,10 @@ export async function proveOmissions(context: Context, at: number, subject: stri
 
   const precaution = precautionOf(lab, script.file, whole.omitted);
   if (precaution) {
-    const excuse = { ko: `예방 조치입니다: ${precaution}`, en: `is a precaution: ${precaution}` };
+    const excuse = {
+      ko: `검사하지 않는 것으로 표시되어 있습니다: ${precaution}`,
+      en: `is marked as needing no check: ${precaution}`,
+    };
     report(context, whole, subject, { goals: [], excuse });
     return undefined;
   }
