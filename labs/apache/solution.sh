@@ -7,6 +7,7 @@ node1# lvcreate -l 100%FREE -n lv_web vg_web
 node1# mkfs.xfs /dev/vg_web/lv_web
 node1# mount /dev/vg_web/lv_web /mnt
 node1# echo "Hello ApACHE" > /mnt/index.html
+# Precaution: a mount that the cluster doesn't know of can keep the volume from moving.
 node1# umount /mnt
 # Precaution: from here on, only the cluster may activate the volume.
 node1# vgchange -an vg_web

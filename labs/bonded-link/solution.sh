@@ -1,4 +1,5 @@
 node1# lab answer predict fenced
+# Precaution: the link drops while the bond restarts, which could get the node fenced.
 node2# pcs cluster stop
 node2# nmcli con mod bond0 bond.options mode=active-backup,miimon=100
 node2# nmcli con up bond0

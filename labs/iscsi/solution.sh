@@ -11,6 +11,7 @@ node4# for i in 1 2 3 4; do targetcli iscsi/iqn.2023-02.com.example:blocks/tpg1/
 node4# targetcli saveconfig
 node1# for i in 1 2 3 4; do sshpass -p centos ssh -o StrictHostKeyChecking=no node$i "dnf -y install iscsi-initiator-utils"; done
 node1# for i in 1 2 3 4; do sshpass -p centos ssh -o StrictHostKeyChecking=no node$i "echo InitiatorName=iqn.2023-02.com.example:node$i.init > /etc/iscsi/initiatorname.iscsi"; done
+# Precaution: an iscsid that already runs would keep the old name.
 node1# for i in 1 2 3 4; do sshpass -p centos ssh -o StrictHostKeyChecking=no node$i "systemctl restart iscsid"; done
 node1# for i in 1 2 3 4; do sshpass -p centos ssh -o StrictHostKeyChecking=no node$i "iscsiadm -m discovery -t sendtargets -p 192.168.90.140"; done
 node1# for i in 1 2 3 4; do sshpass -p centos ssh -o StrictHostKeyChecking=no node$i "iscsiadm -m node --login"; done

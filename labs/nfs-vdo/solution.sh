@@ -7,9 +7,11 @@ node3# lvcreate -l 100%FREE -n ha_lvm_lv_vdo ha_lvm_vg_vdo
 node3# mkfs.xfs /dev/ha_lvm_vg_vdo/ha_lvm_lv_vdo
 node3# mount /dev/ha_lvm_vg_vdo/ha_lvm_lv_vdo /mnt
 node3# mkdir /mnt/export
+# Precaution: a mount that the cluster doesn't know of can keep the volume from moving.
 node3# umount /mnt
 # Precaution: from here on, only the cluster may activate the volume.
 node3# vgchange -an ha_lvm_vg_vdo
+# Precaution: a minimal installation lacks the package.
 node3# for n in node1 node2 node3; do ssh $n 'dnf install -y nfs-utils'; done
 node3# for n in node1 node2 node3; do ssh $n 'firewall-cmd --permanent --add-service={nfs,mountd,rpc-bind}'; done
 node3# for n in node1 node2 node3; do ssh $n 'firewall-cmd --reload'; done

@@ -43,6 +43,7 @@ node1# chown mysql:mysql /wp/mysql
 node1# restorecon -R /wp
 node1# systemctl start mariadb
 node1# mysql -e "create database if not exists wordpress; grant all on wordpress.* to wp@localhost identified by 'centos'"
+# Precaution: from here on, only the cluster may start the database.
 node1# systemctl stop mariadb
 # Precaution: the cluster may choose another node for the mount.
 node1# umount /wp

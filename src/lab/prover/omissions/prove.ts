@@ -50,17 +50,21 @@ export async function proveOmissions(context: Context, at: number, subject: stri
 
   for (const part of commandOmissions(script.steps, at, states)) {
     const named = `${subject} (${part.omitted.command.split('\n', 1)[0]})`;
-    report(context, part, named, await outcomeOf(context, part).catch(unplayable), 'everyCommand');
+    report(context, part, named, await outcomeInChain(context, part), 'everyCommand');
   }
 
   return end;
 }
 
 /** A loop may never end without one of its commands, which must not end the proof. */
-function unplayable(error: unknown): Outcome {
-  if (!(error instanceof LabError)) throw error;
+async function outcomeInChain(context: Context, omission: Omission): Promise<Outcome> {
+  try {
+    return await outcomeOf(context, omission);
+  } catch (error) {
+    if (!(error instanceof LabError)) throw error;
 
-  return { goals: [], excuse: { ko: '풀이가 끝나려면 필요합니다', en: 'is needed for the solution to end' } };
+    return { goals: [], excuse: { ko: '풀이가 끝나려면 필요합니다', en: 'is needed for the solution to end' } };
+  }
 }
 
 async function outcomeOf(context: Context, omission: Omission): Promise<Outcome & { end?: World }> {
