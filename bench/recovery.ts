@@ -1,24 +1,22 @@
 /*
- * `node tools/run.mjs bench/recovery.ts [--checkout DIR] [--firefox PROGRAM] [--lab ID] [--runs N]`: reloads the built page,
+ * `node tools/run.mjs bench/recovery.ts [--checkout DIR] [--firefox] [--lab ID] [--runs N]`: reloads the built page,
  * closes its tab or kills the browser as soon as a prompt is back, and counts the trials that kept every command.
  */
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { parseArgs } from 'node:util';
-import { type BrowserContext, chromium, firefox, type Page } from '@playwright/test';
 import { preview } from 'vite';
 import { printFigures } from '../src/cli/bench/figure';
-import { findChromium, findHeadlessShell } from '../tools/browsers.mjs';
+import { retried, startChromium, startFirefox } from './page/killable-browser';
 
 const MISHAPS = ['reload', 'close', 'kill'] as const;
 const COMMANDS = 3;
-const TIMEOUT_MS = 120_000;
 
 const { values: options } = parseArgs({
   options: {
     checkout: { type: 'string', default: '.' },
-    firefox: { type: 'string' },
+    firefox: { type: 'boolean' },
     lab: { type: 'string', multiple: true, default: ['first-cluster', 'gfs2-2025'] },
     runs: { type: 'string', default: '10' },
   },
@@ -27,108 +25,76 @@ const runs = Number(options.runs);
 if (!Number.isInteger(runs) || runs < 1) throw new Error(`--runs takes a positive number, not "${options.runs}"`);
 
 const server = await preview({ configFile: false, root: options.checkout, preview: { host: '127.0.0.1', port: 0 } });
-const folder = mkdtempSync(join(tmpdir(), 'quorate-recovery-'));
-const program = options.firefox ?? findHeadlessShell() ?? findChromium();
-const launcher = join(folder, 'browser');
-const pidFile = join(folder, 'pid');
-// Playwright doesn't tell the process id of a browser with a profile.
-writeFileSync(launcher, `#!/bin/sh\necho $$ > "${pidFile}"\nexec "${program}" "$@"\n`, {
-  mode: 0o700,
-});
+const profile = mkdtempSync(join(tmpdir(), 'quorate-recovery-'));
+const startBrowser = () => (options.firefox ? startFirefox(profile) : startChromium(profile));
+// The browser is in its own process group, and is only ended by an orderly exit.
+for (const signal of ['SIGINT', 'SIGTERM']) process.once(signal, () => process.exit(1));
+let browser = await startBrowser();
 
-let questions = 0;
-
-async function launch(): Promise<BrowserContext> {
-  const profile = join(folder, 'profile');
-  const settings = { executablePath: launcher, viewport: { width: 1366, height: 768 } };
-  const context = await (options.firefox
-    ? firefox.launchPersistentContext(profile, { ...settings, channel: 'moz-firefox' })
-    : chromium.launchPersistentContext(profile, settings));
-
-  context.setDefaultTimeout(TIMEOUT_MS);
-  context.on('dialog', (dialog) => {
-    questions++;
-    void dialog.accept();
-  });
-  return context;
-}
-
-/** Runs a line, and returns the screen once its prompt is back. With `reloads`, the page reloads itself at that instant. */
-async function run(page: Page, line: string, reloads = false): Promise<string> {
-  const input = page.locator('.terminal-panel[data-machine="node1"] .xterm-helper-textarea');
+/** Runs in the page: enters a line and waits for its prompt. With `reloads`, the page reloads itself at that instant. */
+async function enter({ line, reloads }: { line: string; reloads: boolean }) {
   const mark = `done${Date.now()}`;
-  await page.waitForFunction(() => /[#$]\s*$/.test(window.quorate?.screen('node1') ?? ''));
-  await input.focus();
-  await input.evaluate(
-    (element, data) => element.dispatchEvent(new InputEvent('input', { data, inputType: 'insertText' })),
-    `${line}; echo ${mark}`,
-  );
+  const screen = () => window.quorate?.screen('node1') ?? '';
+  const input = document.querySelector('.terminal-panel[data-machine="node1"] .xterm-helper-textarea');
+  for (const data of [`${line}; echo ${mark}`, '\r'])
+    input?.dispatchEvent(new InputEvent('input', { data, inputType: 'insertText' }));
 
-  const prompted = page.evaluate(
-    async ({ mark, reloads }) => {
-      const screen = () => window.quorate?.screen('node1') ?? '';
-      while (!new RegExp(`\n${mark}\\s*\n.*#\\s*$`).test(screen())) await new Promise((next) => setTimeout(next));
-      if (reloads) setTimeout(() => location.reload());
-      return screen();
-    },
-    { mark, reloads },
-  );
-  const [screen] = await Promise.all([prompted, page.keyboard.down('Enter')]);
-  return screen;
+  while (!new RegExp(`\n${mark}\\s*\n.*#\\s*$`).test(screen())) await new Promise((next) => setTimeout(next));
+
+  const wouldAsk = !window.dispatchEvent(new Event('beforeunload', { cancelable: true }));
+  if (reloads) {
+    input?.remove();
+    setTimeout(() => location.reload());
+  }
+  return { screen: screen(), wouldAsk };
 }
 
-let context = await launch();
-
-async function open(lab: string): Promise<Page> {
-  const page = await context.newPage();
-  await page.goto(`${server.resolvedUrls?.local[0]}#lab=${lab}`);
-  return page;
+/** Runs in the page. One that is about to reload has no input field. */
+async function hasPrompt(): Promise<boolean> {
+  const input = document.querySelector('.terminal-panel[data-machine="node1"] .xterm-helper-textarea');
+  return input !== null && /#\s*$/.test(window.quorate?.screen('node1') ?? '');
 }
 
-/** Runs a last line, and returns the page that is opened after the mishap. */
-async function suffer(mishap: (typeof MISHAPS)[number], page: Page, lab: string, line: string): Promise<Page> {
-  if (mishap === 'reload') {
-    await Promise.all([page.waitForEvent('load'), run(page, line, true)]);
-    return page;
-  }
+async function run(line: string, reloads = false) {
+  await retried(async () => {
+    if (!(await browser.evaluate(hasPrompt, null))) throw new Error('there is no prompt');
+  });
+  return browser.evaluate(enter, { line, reloads });
+}
 
-  await run(page, line);
-  if (mishap === 'close') await Promise.all([page.waitForEvent('close'), page.close({ runBeforeUnload: true })]);
-  else {
-    process.kill(-Number(readFileSync(pidFile, 'utf8')), 'SIGKILL');
-    await context.waitForEvent('close');
-    context = await launch();
-  }
-  return open(lab);
+async function trial(mishap: (typeof MISHAPS)[number], url: string, file: string) {
+  const line = `echo x >> ${file}`;
+  for (let command = 1; command < COMMANDS; command++) await run(line);
+  const { wouldAsk } = await run(line, mishap === 'reload');
+
+  if (mishap === 'close') await browser.closeTab();
+  if (mishap === 'kill') browser = await browser.kill().then(startBrowser);
+  if (mishap !== 'reload') await browser.openTab(url);
+
+  const { screen } = await run(`wc -l ${file}`);
+  return { wouldAsk, hasLoss: !screen.includes(`\n${COMMANDS} ${file}`) };
 }
 
 try {
   for (const lab of options.lab) {
-    let page = await open(lab);
+    const url = `${server.resolvedUrls?.local[0]}#lab=${lab}`;
+    await browser.openTab(url);
 
     for (const mishap of MISHAPS) {
-      let losses = 0;
-      questions = 0;
-
-      for (let trial = 0; trial < runs; trial++) {
-        const file = `${mishap}${trial}`;
-        const line = `echo x >> ${file}`;
-        for (let command = 1; command < COMMANDS; command++) await run(page, line);
-        page = await suffer(mishap, page, lab, line);
-        if (!(await run(page, `wc -l ${file}`)).includes(`\n${COMMANDS} ${file}`)) losses++;
-      }
+      const trials = [];
+      for (let number = 0; number < runs; number++) trials.push(await trial(mishap, url, `${mishap}${number}`));
 
       const name = `${lab}, ${runs} × ${mishap}`;
       const isWithinLimits = printFigures([
-        { name, unit: 'trials with a loss', value: losses, limit: 0 },
-        { name, unit: 'questions before leaving', value: questions, limit: 0 },
+        { name, unit: 'losses', value: trials.filter(({ hasLoss }) => hasLoss).length, limit: 0 },
+        { name, unit: 'questions before leaving', value: trials.filter(({ wouldAsk }) => wouldAsk).length, limit: 0 },
       ]);
       if (!isWithinLimits) process.exitCode = 1;
     }
-    await page.close();
+    await browser.closeTab();
   }
 } finally {
-  await context.close();
+  await browser.kill();
   await server.close();
-  rmSync(folder, { recursive: true, force: true });
+  rmSync(profile, { recursive: true, force: true, maxRetries: 10 });
 }

@@ -25,7 +25,7 @@ export async function launchFirefox(executable: string): Promise<Driver> {
 type Reply = [type: 1, id: number, error: { message: string } | null, result: { value?: unknown } | null];
 
 /** Each packet is its length in bytes, a colon and a JSON array. */
-function marionette(socket: Socket) {
+export function marionette(socket: Socket) {
   const waiting = new Map<number, (reply: Reply) => void>();
   let received = Buffer.alloc(0);
   socket.on('data', (data: Buffer) => {
@@ -44,6 +44,6 @@ function marionette(socket: Socket) {
     socket.write(`${Buffer.byteLength(packet)}:${packet}`);
     const [, , error, result] = await new Promise<Reply>((resolve) => waiting.set(id, resolve));
     if (error) throw new Error(`${command}: ${error.message}`);
-    return result?.value;
+    return result && 'value' in result ? result.value : result;
   };
 }

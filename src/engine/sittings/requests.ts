@@ -67,6 +67,7 @@ function admit(engine: Engine, lab: string, known: Moment | null): void {
   const sendFinish = () => {
     inputFeed.publish(engine.lab, timeline.log.moment, terminals.states);
     send([], true);
+    void engine.save();
   };
 
   sittingAccess.admit({
@@ -98,6 +99,7 @@ function answersOf(labs: ImportedLabs) {
       await engine.openLab(lab);
       engine.loop.setSpeed(1);
       admit(engine, lab, known);
+      void engine.save();
     },
     /** Opens the graded work as a copy, which the sitting can't continue from if it is reopened. */
     async review(record: SittingRecord) {
