@@ -30,10 +30,9 @@ test.each(['pcs property set batch-limit=20', 'echo test > /var/www/html/test.tx
   },
 );
 
-test.each([
-  'pcs property set stonith-enabled=false',
-  'systemctl stop firewalld',
-  'echo test > /var/www/html/index.html',
-])('proven harm fails in both formats: %s', async (command) => {
-  expect(await refusingFormats(command)).toEqual([12, 13]);
-});
+test.each(['pcs property set stonith-enabled=false', 'systemctl stop firewalld', 'rm -f /var/www/html/*'])(
+  'proven harm fails in both formats: %s',
+  async (command) => {
+    expect(await refusingFormats(command)).toEqual([12, 13]);
+  },
+);
