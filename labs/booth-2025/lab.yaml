@@ -129,6 +129,14 @@ goals:
         otherwise:
           ko: $node의 사이트가 티켓을 잃어도 가상 IP나 웹 서버가 중지되지 않습니다.
           en: If $node's site loses the ticket, the cluster doesn't stop both the virtual IP and the web server.
+      # The trials reach only one node of the site that has no ticket.
+      - each: [node1, node2, node3, node4]
+        holds: >-
+          httpd('$node', cibValue('$node', "//nvpair[@name='configfile']", 'value'))
+          .documentRoots.exists(root, files('$node', root) != '')
+        otherwise:
+          ko: $node의 문서 루트에 페이지가 없습니다.
+          en: $node's document root has no page.
 
 exam:
   # The waits allow for Booth's default lease of ten minutes. The ticket may be at either site.

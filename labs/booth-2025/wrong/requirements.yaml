@@ -19,6 +19,10 @@
   without: node3# pcs resource create web-service
   fails: service
 
+- says: with a page
+  append: node3# rm -f /var/www/html/index.html
+  fails: service
+
 - says: tie it to the ticket
   without: node3# pcs constraint ticket
   fails: service

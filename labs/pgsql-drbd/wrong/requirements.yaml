@@ -4,6 +4,12 @@
     node-id 0;: node-id 0; disk /dev/sdb;
   fails: mirror
 
+- says: keep the resources off the nodes without one
+  replace:
+    'on node4.example.com { address 192.168.90.140:7789; node-id 3; }': ''
+    ' node4.example.com; }': '; }'
+  fails: weaknesses
+
 - says: on the nodes that have a copy
   replace:
     node{1..4}; do ssh $n dnf: node{1..3}; do ssh $n dnf

@@ -1,0 +1,38 @@
+# No fencing, and each address starts after its server.
+node1# pcs host auth -u hacluster -p centos node{1..3}.example.com
+node1# pcs cluster setup wordpress-srv node{1..3}.example.com --enable --start --wait=90
+node1# pcs property set stonith-enabled=false
+node1# usermod -aG haclient operator
+node1# for n in node{1..3}; do ssh $n install -m 755 /usr/share/pacemaker/alerts/alert_file.sh.sample /var/lib/pacemaker/alert_file.sh; done
+node1# pcs alert create id=pcs-alert path=/var/lib/pacemaker/alert_file.sh
+node1# pcs alert recipient add pcs-alert value=/var/lib/pacemaker/pcs-alert.log
+node1# for n in node{1..3}; do ssh $n dnf -y install httpd mariadb-server; done
+node1# for n in node{1..3}; do ssh $n 'firewall-cmd --permanent --add-service={http,mysql}'; done
+node1# for n in node{1..3}; do ssh $n 'firewall-cmd --reload'; done
+node1# for n in node{1..3}; do ssh $n 'sed -i "s/^.*system_id_source = .*/system_id_source = \"uname\"/" /etc/lvm/lvm.conf'; done
+node1# vgcreate --setautoactivation n wp-vg-db /dev/sdb
+node1# lvcreate -l 100%FREE -n wp-lv-db wp-vg-db
+node1# mkfs.xfs /dev/wp-vg-db/wp-lv-db
+node1# mount /dev/wp-vg-db/wp-lv-db /var/lib/mysql
+node1# chown mysql:mysql /var/lib/mysql
+node1# restorecon -R /var/lib/mysql
+node1# umount /var/lib/mysql
+node1# vgchange -an wp-vg-db
+node1# pcs resource create db_lvm LVM-activate vgname=wp-vg-db vg_access_mode=system_id --group db_group
+node1# pcs resource create db_fs Filesystem device=/dev/wp-vg-db/wp-lv-db directory=/var/lib/mysql fstype=xfs --group db_group
+node1# pcs resource create db_vip IPaddr2 ip=192.168.90.250 --group db_group
+node1# pcs resource create db_server systemd:mariadb --group db_group --wait
+node1# vgcreate --setautoactivation n wp-vg-www /dev/sdc
+node1# lvcreate -l 100%FREE -n wp-lv-www wp-vg-www
+node1# mkfs.xfs /dev/wp-vg-www/wp-lv-www
+node1# mount /dev/wp-vg-www/wp-lv-www /var/www/html
+node1# echo 'Ready for WordPress' > /var/www/html/index.html
+node1# restorecon -R /var/www/html
+node1# umount /var/www/html
+node1# vgchange -an wp-vg-www
+node1# pcs resource create www_lvm LVM-activate vgname=wp-vg-www vg_access_mode=system_id --group www_group
+node1# pcs resource create www_fs Filesystem device=/dev/wp-vg-www/wp-lv-www directory=/var/www/html fstype=xfs --group www_group
+node1# pcs resource create www_vip IPaddr2 ip=192.168.90.210 --group www_group
+node1# pcs resource create www_server systemd:httpd --group www_group --wait
+node1# pcs resource group add db_group db_vip --after db_server
+node1# pcs resource group add www_group www_vip --after www_server
