@@ -3,5 +3,5 @@
   fails: repaired
 
 - says: repair the design
-  without: stonith-max-attempts
+  without: [stonith-max-attempts, pcmk_reboot_timeout]
   fails: search

@@ -1,6 +1,6 @@
 - says: which either node can use
   from: wrong/banned-pdu.sh
-  fails: fallback
+  fails: power
 
 - says: try a node's BMC first
   replace:

@@ -14,4 +14,5 @@
 
 - says: web must keep running then
   from: wrong/ban.sh
+  append: wait# 60
   fails: gateway

@@ -13,7 +13,7 @@
   fails: rescue
 
 - says: Restore the replication under the cluster's control
-  without: PGSQL.lock
+  append: node1# pcs cluster stop
   fails: pair
 
 - says: Keep it from happening again

@@ -31,7 +31,7 @@
 
 - says: only after its fencing has finished
   replace:
-    SBD_DELAY_START=45: SBD_DELAY_START=1
+    SBD_DELAY_START=45: SBD_DELAY_START=2
   fails: crash
 
 - says: A node without quorum must not keep its resources
