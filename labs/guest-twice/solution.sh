@@ -1,4 +1,6 @@
+# Optional: either rule alone splits the cluster.
 node1# iptables -I INPUT -s 192.168.90.120 -j DROP
+# Optional: with both, it is like a cut cable.
 node1# iptables -I OUTPUT -d 192.168.90.120 -j DROP
 node1# sleep 60
 node1# iptables -F

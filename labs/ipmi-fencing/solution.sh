@@ -1,5 +1,6 @@
 node1-2# dnf -y --enablerepo=highavailability install fence-agents-ipmilan
 node2# nmcli con mod eth2 connection.autoconnect yes
+# Precaution: doesn't rely on the profile coming up by itself.
 node2# nmcli con up eth2
 node1# lab answer identify 10.0.0.12
 node1# pcs stonith create bmc-node1 fence_ipmilan ip=10.0.0.11 username=admin password=centos lanplus=1 pcmk_host_list=node1 pcmk_delay_base=5s

@@ -11,6 +11,7 @@ node1# pcs stonith create fence-others fence_virsh ip=192.168.122.1 username=roo
 node1# for n in node1 node2 node3; do sshpass -p centos ssh -o StrictHostKeyChecking=no $n 'dnf -y install iscsi-initiator-utils device-mapper-multipath'; done
 node1# for n in node1 node2 node3; do sshpass -p centos ssh -o StrictHostKeyChecking=no $n 'echo InitiatorName=iqn.2023-05.com.example:{{name}}-$(hostname -s) > /etc/iscsi/initiatorname.iscsi'; done
 node1# for n in node1 node2 node3; do sshpass -p centos ssh -o StrictHostKeyChecking=no $n 'iscsiadm -m discovery -t sendtargets -p 192.168.10.99 --login'; done
+# Precaution: begins the file with the distribution's defaults.
 node1# for n in node1 node2 node3; do sshpass -p centos ssh -o StrictHostKeyChecking=no $n 'mpathconf --enable'; done
 node1# for n in node1 node2 node3; do sshpass -p centos ssh -o StrictHostKeyChecking=no $n 'printf "multipaths {\n multipath {\n  wwid %s\n  alias webdisk\n }\n multipath {\n  wwid %s\n  alias sharedisk\n }\n}\n" $(/usr/lib/udev/scsi_id -g -u /dev/sdb) $(/usr/lib/udev/scsi_id -g -u /dev/sdc) >> /etc/multipath.conf'; done
 node1# for n in node1 node2 node3; do sshpass -p centos ssh -o StrictHostKeyChecking=no $n 'systemctl enable --now multipathd'; done
@@ -18,6 +19,7 @@ node1# for n in node1 node2 node3; do sshpass -p centos ssh -o StrictHostKeyChec
 # The web service
 node1# for n in node1 node2 node3; do sshpass -p centos ssh -o StrictHostKeyChecking=no $n 'dnf -y install httpd'; done
 node1# for n in node1 node2 node3; do sshpass -p centos ssh -o StrictHostKeyChecking=no $n 'firewall-cmd --permanent --add-service=http'; done
+# Precaution: opens the port now, and not only after the restart.
 node1# for n in node1 node2 node3; do sshpass -p centos ssh -o StrictHostKeyChecking=no $n 'firewall-cmd --reload'; done
 node1# for n in node1 node2 node3; do sshpass -p centos ssh -o StrictHostKeyChecking=no $n 'printf "<Location /server-status>\nSetHandler server-status\nRequire local\n</Location>\n" > /etc/httpd/conf.d/status.conf'; done
 node1# for n in node1 node2 node3; do sshpass -p centos ssh -o StrictHostKeyChecking=no $n 'sed -i "s/^.*system_id_source = .*/system_id_source = \"uname\"/" /etc/lvm/lvm.conf'; done

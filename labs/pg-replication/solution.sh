@@ -6,11 +6,13 @@ node1# pcs cluster cib db.xml
 node1# pcs -f db.xml resource create db ocf:heartbeat:pgsql rep_mode=sync node_list='node1 node2' master_ip=192.168.90.200 op monitor interval=4s monitor interval=3s role=Promoted promotable notify=true
 node1# pcs -f db.xml resource create vip IPaddr2 ip=192.168.90.200 cidr_netmask=24
 node1# pcs -f db.xml constraint colocation add vip with Promoted db-clone
+# Precaution: clients must not reach a server that is still read-only.
 node1# pcs -f db.xml constraint order promote db-clone then start vip
 node1# pcs cluster cib-push db.xml --config
 node1# sleep 40
 node2# pcs stonith fence node1
 node2# sleep 60
+# Precaution: a former primary's data may have diverged, so it is replaced before the lock goes.
 node1# su - postgres -c 'pg_ctl status -D data; test $? = 3 && pg_basebackup -h node2 -D fresh && rm -rf data && mv fresh data && rm -f tmp/PGSQL.lock'
 node1# pcs resource cleanup db
 node1# sleep 20

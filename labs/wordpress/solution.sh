@@ -38,6 +38,7 @@ node1# mount /dev/wp-vg/wp-lv /wp
 node1# mkdir -p /wp/html /wp/mysql
 node1# curl -sL https://wordpress.org/latest.tar.gz | tar xz --strip-components=1 -C /wp/html
 node1# sed 's/database_name_here/wordpress/; s/username_here/wp/; s/password_here/centos/' /wp/html/wp-config-sample.php > /wp/html/wp-config.php
+# Precaution: WordPress writes its uploads and updates there.
 node1# chown -R apache:apache /wp/html
 node1# chown mysql:mysql /wp/mysql
 node1# restorecon -R /wp
