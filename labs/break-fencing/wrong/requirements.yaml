@@ -4,4 +4,4 @@
 
 - says: repair the design
   without: [stonith-max-attempts, pcmk_reboot_timeout]
-  fails: search
+  fails: repaired
