@@ -5,7 +5,7 @@ import { primitivesIn } from '../facts/primitives';
 import { distinctBy } from '../review/rule';
 import { type Cause, keyOf, type Symptom } from './cause';
 import { connectionCauses } from './connection';
-import { replicationCauses } from './drbd';
+import { replicationCauses } from './drbd-replication';
 import { fencingCauses } from './fencing';
 import { iscsiCauses } from './iscsi';
 import { membershipCauses, quorumCauses } from './membership';

@@ -1,6 +1,6 @@
 /** Rules about the DRBD resources that the cluster manages. */
 import { cloneOf } from '../../../pacemaker/scheduler/model/tree';
-import { replicationCauses } from '../../diagnosis/drbd';
+import { replicationCauses } from '../../diagnosis/drbd-replication';
 import { ofType, parameterOf } from '../cib/configuration';
 import { bySubject, listed, type Rule } from '../rule';
 import type { Site } from './site';

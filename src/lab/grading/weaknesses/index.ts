@@ -15,7 +15,6 @@ import type { Comparison } from '../failure';
 import { unwatched } from '../invariants';
 import { lostAtBoot } from './cold-start';
 import { failovers } from './failovers';
-import { changedData, narrowlyMetGoals } from './goal-samples';
 import { hungNodes } from './hung-nodes';
 import { killedServers } from './killed-servers';
 import { openFirewalls, openFirewallsIgnoringAgents } from './open-firewalls';
@@ -68,6 +67,7 @@ async function* newWeaknesses(
   }
 
   if (lab?.features.everySample) {
+    const { changedData, narrowlyMetGoals } = await import('./goal-samples');
     const found = [
       ...(matters({ id: 'data-changed' }) ? await changedData(lab, world, start) : []),
       ...(matters({ id: 'goal-not-general' }) ? await narrowlyMetGoals(lab, world) : []),
