@@ -1,3 +1,4 @@
+import type { HttpBindings } from '@hono/node-server';
 import type { Context, MiddlewareHandler } from 'hono';
 import { ClassError, LIMITS } from '../live/protocol';
 
@@ -12,6 +13,15 @@ export const sameOrigin: MiddlewareHandler = ({ req }, next) => {
 export const credentialOf = ({ req }: Context): string =>
   /^Bearer (\w+)$/.exec(req.header('authorization') ?? '')?.[1] ?? '';
 
+/** An exam sends a request for each key, so a socket is read directly, without a web stream around it. */
+function chunkReader({ env, req }: Context) {
+  const direct = (env as Partial<HttpBindings> | undefined)?.incoming?.iterator();
+  if (direct) return () => direct.next();
+
+  const reader = req.raw.body?.getReader();
+  return () => reader?.read();
+}
+
 /** Limits what each valid credential sends in a minute. An address would not do: behind a proxy, a class shares one. */
 export class Allowances {
   readonly #used = new Map<string, { readonly until: number; requests: number; bytes: number }>();
@@ -25,10 +35,10 @@ export class Allowances {
   async body(context: Context, bytesMax: number): Promise<Buffer> {
     if (Number(context.req.header('content-length')) > bytesMax) throw new ClassError('too-large');
     const usage = this.#usageOf(credentialOf(context));
-    const reader = context.req.raw.body?.getReader();
+    const readChunk = chunkReader(context);
     const chunks: Uint8Array[] = [];
     for (let size = 0; ; ) {
-      const chunk = await reader?.read().catch(() => Promise.reject(new ClassError('invalid')));
+      const chunk = await readChunk()?.catch(() => Promise.reject(new ClassError('invalid')));
       if (!chunk || chunk.done) return Buffer.concat(chunks);
       size += chunk.value.length;
       usage.bytes += chunk.value.length;

@@ -8,6 +8,9 @@ import { withResumedBranch } from './branching';
 export const ADD_INPUT = 'INSERT INTO input VALUES (?, ?, ?, ?, ?)';
 export const ADD_PAPER = 'INSERT OR IGNORE INTO papers VALUES (?, ?)';
 
+/** A write blocks the server. Without a pause after it, a typing class would leave little time for connections and grading. */
+const WRITE_PAUSE_MS_MAX = 25;
+
 /** The entries of one request as JSON, and the number of the first. */
 interface InputRow {
   readonly branch: string;
@@ -28,6 +31,7 @@ export class SittingStore {
   readonly #tables: Tables;
   #cache: Map<string, Sitting> | undefined;
   #batch: Batch | undefined;
+  #nextWriteAt = 0;
 
   constructor(
     tables: Tables,
@@ -107,7 +111,11 @@ export class SittingStore {
 
   /** A write waits for the disk, so all the input that arrives meanwhile shares the next one. */
   #saveSoon(sitting: Sitting, statements: readonly Statement[]): Promise<void> {
-    if (!this.#batch) setImmediate(() => this.flush());
+    if (!this.#batch) {
+      const pause = this.#nextWriteAt - performance.now();
+      if (pause >= 1) setTimeout(() => this.flush(), pause);
+      else setImmediate(() => this.flush());
+    }
     this.#batch ??= { sittings: new Map(), statements: [], waiting: [] };
 
     const batch = this.#batch;
@@ -122,12 +130,16 @@ export class SittingStore {
     if (!batch) return;
 
     this.#batch = undefined;
+    const began = performance.now();
     try {
       this.save([...batch.sittings.values()], batch.statements);
       for (const { resolve } of batch.waiting) resolve();
     } catch (error) {
       for (const { reject } of batch.waiting) reject(error);
     }
+
+    const ended = performance.now();
+    this.#nextWriteAt = ended + Math.min(2 * (ended - began), WRITE_PAUSE_MS_MAX);
   }
 
   /** A version's entries, including the inherited ones. */
