@@ -6,7 +6,7 @@ import type { ExamOverview } from '../../../classroom/sittings/overview';
 import { countedVersion, endOf, isSameVersion, type Sitting, versionsOf } from '../../../classroom/sittings/sitting';
 import { useMessages } from '../../messages';
 import { useSettings } from '../../shared/state/settings';
-import { durationText } from '../../shared/time-text';
+import { preciseDuration } from '../../shared/time-text';
 import { Dialog } from '../../shared/ui/Dialog';
 import { ChangeGradeButton } from '../gradebook/ChangeGrade';
 import { ChangeButton } from './ChangeButton';
@@ -91,7 +91,7 @@ function SittingDetails({ examinee, sitting, now }: { examinee: Examinee; sittin
               <span>
                 {versionText(sitting, version, language)}
                 {isLate && end && lastInputAt && (
-                  <small className="is-warn"> {words.lateBy(durationText(lastInputAt - end.at, language))}</small>
+                  <small className="is-warn"> {words.lateBy(preciseDuration(lastInputAt - end.at, language))}</small>
                 )}
               </span>
               {isCounted && <b>{words.count.chosen}</b>}

@@ -130,10 +130,10 @@ function Sittings({ exam, now }: Props) {
           </span>{' '}
           {rules.filter(Boolean).join(' · ')}
         </p>
-        <small>
+        <span>
           {words.counts(unbegun, running, examinees.length - unbegun - running)} ·{' '}
           {words.serverTime(dateText(now, language))}
-        </small>
+        </span>
       </div>
       {view && <JoinRequests requests={view.requests} students={view.students} />}
       {examinees.length === 0 ? (

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { sampleSizes } from '../../../../src/kernel/test-runs';
+import { everydayIf } from '../../../../src/kernel/test-runs';
 import { RandomExam } from './random-exam';
 
 const SITUATIONS = [
@@ -11,14 +11,23 @@ const SITUATIONS = [
   'confirmed grade that no longer replays',
 ];
 
-for (const { size, options } of sampleSizes(8, 500))
-  test(`no input or grade is lost, and no time gained, in ${size} exams with random mishaps`, {
-    ...options,
-    timeout: 1_800_000,
-  }, async () => {
-    const seen = new Set<string>();
-    for (let seed = 1; seed <= size; seed++)
-      await new RandomExam(seed, seen).play().catch((cause) => Promise.reject(new Error(`seed ${seed}`, { cause })));
+const SEEDS = 500;
+const SEEDS_PER_TEST = 10;
 
-    expect(seen).toEqual(new Set(SITUATIONS));
-  });
+for (let first = 1; first <= SEEDS; first += SEEDS_PER_TEST) {
+  const last = first + SEEDS_PER_TEST - 1;
+  const options = { ...everydayIf(first === 1), timeout: 300_000 };
+
+  test(
+    `exams with random mishaps lose no input or grade, and give no time: seeds ${first} to ${last}`,
+    options,
+    async () => {
+      const seen = new Set<string>();
+      for (let seed = first; seed <= last; seed++)
+        await new RandomExam(seed, seen).play().catch((cause) => Promise.reject(new Error(`seed ${seed}`, { cause })));
+
+      // Even the everyday seeds must reach every situation.
+      if (first === 1) expect(seen).toEqual(new Set(SITUATIONS));
+    },
+  );
+}

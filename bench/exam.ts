@@ -1,0 +1,174 @@
+// `node tools/run.mjs bench/exam.ts [--seconds N] [--students N]`: a class types an exam on loopback, for N seconds by itself and
+// N more while other sittings are graded. Then the server is killed. It needs a built page, and Linux for the peak of memory.
+import { randomInt } from 'node:crypto';
+import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
+import { loadavg, tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { setTimeout as sleep } from 'node:timers/promises';
+import { parseArgs } from 'node:util';
+import { startClassServer } from '../e2e/class-server';
+import { courseChanges } from '../src/classroom/gradebook/course-changes';
+import { RECORD } from '../src/classroom/grades/keys';
+import { classClient } from '../src/classroom/live/client';
+import { HEARTBEAT_MS, POLL_MS, SEND_MS } from '../src/classroom/live/protocol';
+import { openClassFile } from '../src/classroom/server/database';
+import { ClassStore } from '../src/classroom/server/store';
+import { SittingSender } from '../src/classroom/sittings/sender';
+import { syllabusFiles } from '../src/course/syllabus/files';
+import { readSyllabus } from '../src/course/syllabus/read';
+import { labOfTaskCode } from '../src/drills/tasks/link';
+import type { JournalEntry } from '../src/engine/replay/journal';
+import { lightClient } from './exam/light-client';
+
+const EXAM = 'exam-set-1-77-30-0';
+const LINE = 'pcs resource update web op monitor interval=20s\r';
+/** These hand in an empty paper halfway through. Each is set up, restarted and checked. */
+const EARLY_FINISHERS = 60;
+/** The script types 4.2 a second. A computer that is too busy for that would measure a lighter load. */
+const KEYS_PER_SECOND_MIN = 3.7;
+const DELAY_MS_MAX = 200;
+const MEMORY_MB_MAX = 2_000;
+
+const { values } = parseArgs({
+  options: { seconds: { type: 'string', default: '30' }, students: { type: 'string', default: '200' } },
+  allowPositionals: true,
+});
+const folder = mkdtempSync(join(tmpdir(), 'quorate-bench-'));
+const path = join(folder, 'exam.db');
+const server = await startClassServer(path);
+const clientOf = (link: string) => classClient(link, link.replace(/.*=/, ''));
+const instructor = clientOf(server.instructor);
+let isOver = false;
+
+interface Key {
+  readonly pressedAt: number;
+  acknowledgedAt?: number;
+}
+
+function report(line: string, isMet: boolean): void {
+  process.stdout.write(`${isMet ? 'ok    ' : 'FAILED'} ${line}\n`);
+  if (!isMet) process.exitCode = 1;
+}
+
+async function every(ms: number, step: () => Promise<unknown>): Promise<void> {
+  for (await sleep(randomInt(ms)); !isOver; await sleep(ms)) await Promise.allSettled([step()]);
+}
+
+async function sit(name: string) {
+  const { id, code } = await clientOf(server.students).join(name);
+  const client = lightClient(server.students, code);
+  const keys: Key[] = [];
+  const onChange = () => {
+    for (const key of keys.slice(0, sender.received)) key.acknowledgedAt ??= performance.now();
+  };
+  const storage = { all: async () => [], put: async () => {}, delete: async () => {} };
+  const { sender } = await SittingSender.open(
+    { server: client, student: id, storage, onChange },
+    { lab: EXAM, number: 1 },
+  );
+  return { client, sender, keys };
+}
+
+type Student = Awaited<ReturnType<typeof sit>>;
+
+/** Five keys a second, and two seconds to read each command's output. */
+async function type({ sender, keys }: Student): Promise<void> {
+  await sleep(randomInt(1_000));
+  for (let at = randomInt(LINE.length); !isOver; at++) {
+    const data = LINE.charAt(at % LINE.length);
+    const time = Math.round(performance.now());
+    const entry: JournalEntry = {
+      branch: 0,
+      kept: keys.length,
+      input: [{ time, deed: { kind: 'keys', terminal: 0, data } }],
+      end: { time },
+    };
+    keys.push({ pressedAt: performance.now() });
+
+    await sender.add([entry]);
+    void sender.tick();
+    await sleep(data === '\r' ? 2_000 : randomInt(80, 320));
+  }
+}
+
+/** A delay runs from the key press until the page knows that the key is on the server's disk. */
+function reportDelays(phase: string, students: readonly Student[], from: number, to: number): void {
+  const delays = students
+    .flatMap(({ keys }) => keys.filter(({ pressedAt }) => pressedAt >= from && pressedAt < to))
+    .map(({ pressedAt, acknowledgedAt = Infinity }) => Math.round(acknowledgedAt - pressedAt))
+    .sort((a, b) => a - b);
+  const pace = (1000 * delays.length) / (to - from) / students.length;
+  report(`${phase}: ${pace.toFixed(1)} keys a second from each student`, pace >= KEYS_PER_SECOND_MIN);
+
+  const at = (share: number) => Number(delays[Math.ceil(share * delays.length) - 1]);
+  report(
+    `${phase}: ${delays.length} keys acknowledged after: median ${at(0.5)} ms, 95 % ${at(0.95)} ms, slowest ${at(1)} ms`,
+    at(0.95) <= DELAY_MS_MAX,
+  );
+}
+
+/** Of a process and its descendants. */
+function peakMegabytes(pid: string): number {
+  const own = (Number(/VmHWM:\s*(\d+)/.exec(readFileSync(`/proc/${pid}/status`, 'utf8'))?.[1]) * 1024) / 1e6;
+  const children = readFileSync(`/proc/${pid}/task/${pid}/children`, 'utf8').split(' ').filter(Boolean);
+  return children.reduce((sum, child) => sum + peakMegabytes(child), own);
+}
+
+async function reportClassFile(students: readonly Student[]): Promise<void> {
+  const file = await openClassFile(path);
+  const store = new ClassStore(file);
+  const { sittings } = store;
+  const short = students.filter(
+    ({ sender }) => sittings.work(sittings.get(sender.sitting.id)).entries.length < sender.received,
+  );
+  const graded = store.entriesAfter(0).filter(({ key }) => key.startsWith(RECORD) && key.endsWith('/confirmed')).length;
+  file.close();
+
+  report(`${graded} of ${EARLY_FINISHERS} ended sittings graded meanwhile`, graded > 0);
+  report(`after a kill, ${short.length} of ${students.length} sittings lack acknowledged input`, short.length === 0);
+}
+
+try {
+  const plan = JSON.stringify({ title: 'Exam', days: [{ activities: [{ lab: EXAM }] }] });
+  const course = readSyllabus(syllabusFiles(plan, new Map([[EXAM, labOfTaskCode(EXAM)]])), []);
+  for (const entry of courseChanges(new Map(), null, course)) await instructor.saveEntry(...entry);
+
+  const students: Student[] = [];
+  while (students.length < Number(values.students) + EARLY_FINISHERS)
+    students.push(await sit(`Student ${students.length}`));
+  const finishers = students.splice(0, EARLY_FINISHERS);
+
+  const start = performance.now();
+  const running = [
+    every(POLL_MS, instructor.view),
+    every(2 * POLL_MS, instructor.examsOverview),
+    ...students.flatMap((student) => [
+      type(student),
+      every(SEND_MS, () => student.sender.tick()),
+      every(HEARTBEAT_MS, () => student.client.report({})),
+    ]),
+  ];
+  await sleep(Number(values.seconds) * 1000);
+
+  const half = performance.now();
+  for (const { sender } of finishers) running.push(sender.add([], true).then(() => sender.tick()));
+  await sleep(Number(values.seconds) * 1000);
+
+  const end = performance.now();
+  // The last keys get their answers while typing goes on.
+  await sleep(3_000);
+  const peak = peakMegabytes(String(server.pid));
+  await server.kill();
+  isOver = true;
+  await Promise.all(running);
+
+  reportDelays('typing', students, start, half);
+  reportDelays('typing and grading', students, half, end);
+  report(`peak memory of the server and its graders: ${Math.round(peak)} MB`, peak <= MEMORY_MB_MAX);
+  await reportClassFile(students);
+  process.stdout.write(`load average: ${loadavg()[0]}\n`);
+} finally {
+  isOver = true;
+  await server.kill();
+  rmSync(folder, { recursive: true });
+}
