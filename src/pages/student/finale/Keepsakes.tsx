@@ -1,4 +1,4 @@
-import { useEffect, useState } from 'react';
+import { lazy, Suspense, useEffect, useState } from 'react';
 import type { RunbookAnswer } from '../../../engine/protocol';
 import type { LabView } from '../../../engine/view';
 import { useMessages, useTranslate } from '../../messages';
@@ -9,7 +9,8 @@ import { copyText } from '../../shared/terminals/clipboard';
 import { Dialog } from '../../shared/ui/Dialog';
 import { keepsakeMessages } from './keepsake-messages';
 import styles from './keepsakes.module.css';
-import { OwnChanges } from './OwnChanges';
+
+const OwnChanges = lazy(async () => ({ default: (await import('./OwnChanges')).OwnChanges }));
 
 /** What a finished lab leaves the student with: the failure that their work survived, and their own commands. */
 export default function Keepsakes({ lab }: { lab: LabView }) {
@@ -20,6 +21,7 @@ export default function Keepsakes({ lab }: { lab: LabView }) {
     ? (lab.exam.downtimes ?? []).toSorted((a, b) => b.downtime.ms - a.downtime.ms)
     : [];
   const [isOpen, setOpen] = useState(false);
+  const [showsChanges, setShowsChanges] = useState(false);
   return (
     <div className={styles.keepsakes}>
       {survived && (
@@ -30,7 +32,10 @@ export default function Keepsakes({ lab }: { lab: LabView }) {
       <button type="button" onClick={() => setOpen(true)}>
         <b>{t.runbook}</b> <span>{t.runbookAbout}</span>
       </button>
-      {(lab.without?.exam || lab.exam) && <OwnChanges key={lab.id} />}
+      <button type="button" aria-expanded={showsChanges} onClick={() => setShowsChanges(!showsChanges)}>
+        <b>{t.changes}</b> <span>{t.changesAbout}</span>
+      </button>
+      <Suspense>{showsChanges && <OwnChanges key={lab.id} />}</Suspense>
       {isOpen && (
         <Dialog title={t.runbook} close={() => setOpen(false)}>
           <Runbook name={`${lab.id.split('@')[0]}-runbook.txt`} />
