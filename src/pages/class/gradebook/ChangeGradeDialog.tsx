@@ -119,7 +119,7 @@ function GradeForm({ row: { student, overrides }, lab, grade, claim, total, clos
           onChange={({ target }) => setReason(target.value)}
         />
       </label>
-      <small>{isTold ? words.told : words.untold}</small>
+      <p>{isTold ? words.told : words.untold}</p>
       <div className="dialog-buttons">
         <button type="button" className="button" onClick={close}>
           {app.cancel}
