@@ -46,7 +46,7 @@ export function Schedule({ syllabus, open }: { syllabus: Syllabus; open: (activi
           <span>{translate(title)}</span>
           {kind !== 'chapter' && <ExamBadge lab={id} />}
           {done && <small className="site-badge is-good">{catalogue.done}</small>}
-          {grade && <small className="site-badge">{grade}</small>}
+          {grade && <small className="site-badge is-long">{grade}</small>}
           {!done && !grade && met > 0 && (
             <small className="site-badge">
               {(kind === 'chapter' ? catalogue.questions : catalogue.goals)(met, of)}
