@@ -37,6 +37,22 @@ test('a failed task is explained, corrected, and comes back in the session', asy
   await expect(page.locator('.next-practice')).toContainText('your last task of this kind');
 });
 
+test('a change that interrupts the service earns half its points', async ({ page }) => {
+  const student = new Student(page);
+  await student.chooseSettings('ko');
+  await page.goto('./#task=2-operation-timing-1');
+  await expect(page.locator('.lab-title')).toContainText('동작 시간', SLOW);
+  await expect(page.locator('.terminal-panel').first()).toBeVisible(SLOW);
+
+  await student.focusTerminal('prod1');
+  await student.type('pcs resource update booking-web op monitor interval=5s timeout=30s --wait', 'prod1');
+  await student.type('pcs resource restart booking-web', 'prod1');
+  await finish(page, '끝내고 채점하기', '지금 채점');
+
+  await expect(page.locator('.task-answer > summary')).toContainText('일부 완료 5 / 10');
+  await expect(page.locator('.task-source')).toContainText('Pacemaker Explained');
+});
+
 test("a student sits their own paper of a class's exam, and the class page verifies it", async ({ page }) => {
   const student = new Student(page);
   await student.open('ko', { lab: 'first-cluster' });
