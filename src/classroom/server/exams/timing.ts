@@ -76,7 +76,14 @@ function rescheduled(sitting: Sitting, change: LoggedChange, circumstances: Circ
 
   // After an outage, extra time may come just too late for those who began first.
   const isRevived = change.action.kind === 'extra-time' && end.by === 'deadline' && isLatest && deadline > change.at;
-  return isRevived ? reopened(sitting, deadline) : sitting;
+  return isRevived && !isConcluded(sitting, earlierChanges) ? reopened(sitting, deadline) : sitting;
+}
+
+/** The exam has been collected, or the student may have read the review. Only `reopen` then lets them go on. */
+function isConcluded({ deadline }: Sitting, changes: readonly LoggedChange[]): boolean {
+  const sinceEnd = changes.filter(({ at }) => at >= deadline).map(({ action }) => action);
+  const wasCollected = sinceEnd.some((action) => action.kind === 'collect' && action.student === undefined);
+  return wasCollected || rulesOf(changes).areReviewsReleased || sinceEnd.some(({ kind }) => kind === 'reviews');
 }
 
 /** All input so far has arrived before the new deadline. */

@@ -39,7 +39,7 @@ const en = {
     all: 'Extra time for all',
     add: 'Add time',
     about:
-      'Extra time applies to current and later sittings, even past the closing time. A sitting whose time has run out goes on if its new deadline is still ahead.',
+      'Extra time applies to current and later sittings, even past the closing time. A sitting whose time has run out goes on if its new deadline is still ahead, unless you have collected the exam or released the reviews.',
     soFar: (minutes: number) => `You have given ${minutes} min so far. A negative number takes time back.`,
   },
   collect: {
@@ -51,7 +51,8 @@ const en = {
   },
   reopen: {
     title: 'Reopen',
-    about: 'The student continues the same paper. The time starts now, and input that arrived late counts.',
+    about:
+      'The student continues the same paper. The time starts now, and input that arrived late counts. If you have released the reviews, they may know the answers.',
   },
   reviews: {
     release: 'Release reviews',
@@ -116,7 +117,7 @@ const ko: typeof en = {
     all: '전체 추가 시간',
     add: '시간 추가',
     about:
-      '추가 시간은 현재와 이후의 응시에 적용되며, 마감 시각이 지나도 유효합니다. 시간이 다 된 학생도 추가한 뒤 남는 시간이 있으면 이어서 응시합니다.',
+      '추가 시간은 현재와 이후의 응시에 적용되며, 마감 시각이 지나도 유효합니다. 시간이 다 된 학생도 추가한 뒤 남는 시간이 있으면 이어서 응시합니다. 시험을 회수했거나 해설을 공개한 경우는 예외입니다.',
     soFar: (minutes) => `지금까지 ${minutes}분을 추가했습니다. 음수를 입력하면 그만큼 취소됩니다.`,
   },
   collect: {
@@ -128,7 +129,8 @@ const ko: typeof en = {
   },
   reopen: {
     title: '다시 열기',
-    about: '학생이 같은 문제지를 이어서 풉니다. 시간은 지금부터 계산하며, 늦게 도착한 입력도 반영됩니다.',
+    about:
+      '학생이 같은 문제지를 이어서 풉니다. 시간은 지금부터 계산하며, 늦게 도착한 입력도 반영됩니다. 해설을 공개했다면 학생이 답을 알고 있을 수 있습니다.',
   },
   reviews: {
     release: '해설 공개',

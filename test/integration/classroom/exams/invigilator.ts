@@ -133,7 +133,7 @@ export class Invigilator {
     for (const seat of this.#seatsOf('student' in action ? action.student : undefined)) {
       if ('number' in action && action.number !== seat.number) continue;
 
-      if (action.kind === 'collect' && this.timeLeft(seat) > 0) seat.isStopped = true;
+      if (action.kind === 'collect' && (!action.student || this.timeLeft(seat) > 0)) seat.isStopped = true;
       if (action.kind === 'count') seat.chosen = scriptOf(seat, action.branch).entries.slice(0, action.length);
       if (action.kind === 'reopen') runUntil(seat, now + action.minutes * MINUTE);
       if (action.kind === 'extra-time' && !seat.isStopped && seat === this.#seatsOf(seat.student).at(-1)) {

@@ -150,6 +150,22 @@ test('a later closing time extends running sittings, but neither ended nor reope
   expect(deadline()).toBe(13);
 });
 
+test.each<[string, ExamAction[], boolean]>([
+  ['nothing else', [], true],
+  ['a collection', [{ kind: 'collect' }], false],
+  ['released reviews', [{ kind: 'reviews', areReleased: true }], false],
+  ['reviews that were hidden again', [true, false].map((areReleased) => ({ kind: 'reviews', areReleased })), false],
+])('extra time revives a sitting only while the exam is under way: after %s', async (_, actions, isRevived) => {
+  const { network, enrol, change } = await examClass();
+  const ann = enrol('Ann');
+  await ann.sit();
+  network.now += 31 * MINUTE;
+
+  for (const action of actions) await change(action);
+  await change({ kind: 'extra-time', minutes: 10 });
+  expect((await ann.exam()).sittings.map(({ end }) => !end)).toEqual([isRevived]);
+});
+
 test('a paper goes only to its student, during the sitting or after the reviews are released', async () => {
   const { enrol, change } = await examClass();
   const ann = enrol('Ann');
