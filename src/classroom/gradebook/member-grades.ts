@@ -18,7 +18,6 @@ export function gradeEntries({ columns, rows }: Gradebook, entries: Entries): [s
       const told: Grades = JSON.parse(stored);
       const people = student.filter((person) => isSurely(member, person, entries));
       const own = people.flatMap(({ submissions }) => submissions);
-      const changes = overrides.filter(({ person }) => people.some(({ key }) => key === person));
       const grades = columns.map(({ id }, at) => {
         const cell = cells[at];
         const last = entryOf(told, id);
@@ -26,10 +25,10 @@ export function gradeEntries({ columns, rows }: Gradebook, entries: Entries): [s
         if (cell && !isSettled(cell) && cell.best.standing !== 'begun') return [id, last];
 
         const best = cell?.results.find((row) => row.grade);
-        const change = changes.findLast(({ lab }) => lab === id);
+        const change = overrides.findLast(({ lab }) => lab === id);
         if (cell && isSettled(cell) && !best && last && !last.change && wasEverRegraded(entries, id))
           return [id, withoutPoints(last)];
-        if (!best?.grade || !(best.override ? change : own.includes(best.submission))) return [id, undefined];
+        if (!best?.grade || !(best.override || own.includes(best.submission))) return [id, undefined];
 
         const by = best.override ? undefined : best.submission.verified?.gradedBy;
         const grade: ToldGrade = {
@@ -63,7 +62,7 @@ function isSurely(member: Person, other: Person, entries: Entries): boolean {
 
 /** After a regrade, none of the student's results can be verified. They are told of that fall too. */
 function withoutPoints(last: ToldGrade): ToldGrade {
-  const grade = { points: 0, of: last.of, passed: false };
+  const grade = { points: 0, of: last.of, passed: false, isUnverified: true };
   return { ...grade, isRecorded: true, regrade: regradeOf(grade, last) };
 }
 

@@ -85,8 +85,8 @@ function resultBehind(grade: Score, own: readonly Submission[]): Submission | un
   return bestAttempt(older, ({ verified, recorded }) => (verified ?? recorded)?.score)?.attempt ?? older[0];
 }
 
-/** Records and the server's sittings both came with 1.2.0. */
-export const predatesRecords = ({ label }: Submission): boolean => /^(0|1\.[01])\./.test(label?.release ?? '');
+/** Records came with 1.2.0. */
+const predatesRecords = ({ label }: Submission): boolean => /^(0|1\.[01])\./.test(label?.release ?? '');
 
 /** Only the total is known, so the goals of a result that no longer replays stay blank. */
 function verifiedAs({ grade, earned }: InheritedGrade, { verified, recorded }: Submission): VerifiedResult {

@@ -7,6 +7,11 @@ export const SITTING = 'sat/';
 export const INHERITED = 'inherited/';
 /** Followed by a result's digest. The value is the server's time of receipt, in ms since 1970. */
 export const RECEIVED = 'received/';
+/** The value lists the digests of results that need no sitting. */
+export const ADMITTED = 'admitted/';
+
+/** The ids of the course's exams that the server runs. */
+export const SERVED_EXAMS = 'served-exams';
 
 /** The server has tried to grade every result up to this number. */
 export const GRADED_THROUGH = 'graded-through';

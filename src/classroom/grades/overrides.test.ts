@@ -60,7 +60,17 @@ test('a student without results can get a grade, which follows their line of the
   expect(book().rows).toMatchObject([{ student: [{ name: 'Student B' }], points: 4, completed: 1, flags: [] }]);
 });
 
-test.each(['override/x', 'graded/x', 'sat/x', 'received/x', 'inherited/x', 'grades/x'])(
+test('a grade for a line of the roster is told to the student who joins later, and to no classmate', () => {
+  const { entries, book, change } = classWith([ROSTER, roster('Student B')]);
+  change(3, 'Oral exam');
+  entries.set(memberKey('class-a'), 'Student A').set(memberKey('class-b'), 'student b');
+
+  expect(gradeEntries(book(), entries).map(([key, text]) => [key, JSON.parse(text)])).toMatchObject([
+    ['grades/class-b', { web: { points: 3, change: { reason: 'Oral exam' } } }],
+  ]);
+});
+
+test.each(['admitted/x', 'served-exams', 'override/x', 'graded/x', 'sat/x', 'received/x', 'inherited/x', 'grades/x'])(
   'a backup with a damaged %s is refused',
   (key) => {
     const text = backupText({ entries: [[key, 'null']], labs: [], results: [] });

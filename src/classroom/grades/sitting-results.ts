@@ -1,8 +1,9 @@
+import { recordOutcome } from '../../engine/replay/outcome';
 import { groupBy } from '../../kernel/group';
 import type { Entries } from '../gradebook/entries';
 import { isChecked, type Submission, unchecked } from '../roster/submissions';
-import { predatesRecords } from './inherited';
 import { RECEIVED, SITTING, valuesUnder } from './keys';
+import { admittedIn, servedExamsIn } from './served-exams';
 
 /** What the gradebook knows of a sitting. The server keeps it among the entries, so that every view and backup has it. */
 export interface SittingSummary extends Pick<Submission, 'refused'> {
@@ -34,17 +35,18 @@ export const sittingsWithoutResult = (entries: Entries): SittingSummary[] =>
 
 /** Gives each sitting exactly one submission. Other work on its exam counts only if the server let it in, or if it is older. */
 export function withSittings(submissions: readonly Submission[], entries: Entries): readonly Submission[] {
-  const summaries = summariesIn(entries);
-  if (summaries.length === 0) return submissions;
+  const exams = servedExamsIn(entries);
+  if (exams.size === 0) return submissions;
 
-  const exams = new Set(summaries.map(({ lab }) => lab));
+  const summaries = summariesIn(entries);
+  const admitted = admittedIn(entries);
   const made = new Set(summaries.flatMap(({ results }) => results));
   const others = submissions.flatMap((submission): Submission | [] => {
     const { lab = '', digest = '' } = submission.label ?? {};
     if (made.has(digest)) return [];
     if (!exams.has(lab)) return submission;
-    if (predatesRecords(submission) || entries.has(RECEIVED + digest)) return { ...submission, isUntimed: true };
-    return { ...unchecked(submission), refused: { reason: 'no-sitting', about: '' } };
+    if (admitted.has(digest) || entries.has(RECEIVED + digest)) return { ...submission, isUntimed: true };
+    return withoutSitting(submission);
   });
 
   const byDigest = groupBy(submissions, ({ label }) => label?.digest);
@@ -53,6 +55,18 @@ export function withSittings(submissions: readonly Submission[], entries: Entrie
     return submissionOf(summary, copies.find(isChecked) ?? copies[0]);
   });
   return [...others, ...sat];
+}
+
+/** Its points become a claim, which the instructor may accept. */
+function withoutSitting(submission: Submission): Submission {
+  const { verified, recorded } = submission;
+  return {
+    ...unchecked(submission),
+    refused: { reason: 'no-sitting', about: '' },
+    recorded: verified
+      ? { ...recordOutcome(verified.verdicts), steps: verified.steps, score: verified.score }
+      : recorded,
+  };
 }
 
 function submissionOf(summary: SittingSummary, result?: Submission): Submission {

@@ -81,7 +81,12 @@ export interface Announcement {
   readonly isFresh?: boolean;
 }
 
-export interface ToldGrade extends Score {
+export interface ToldScore extends Score {
+  /** None of the student's results can be verified, so the gradebook has no points. Only pages of 1.1.0 show the 0. */
+  readonly isUnverified?: boolean;
+}
+
+export interface ToldGrade extends ToldScore {
   /** The score behind it, if an earlier revision gave it. */
   readonly earned?: Score;
   /** Absent in the grades of 1.1.0, which had no record behind them. */
@@ -95,7 +100,7 @@ export interface ToldGrade extends Score {
     /** The grade before the last fall, until the student has earned it again. */
     readonly from?: Score;
     /** The grade just after it. */
-    readonly to?: Score;
+    readonly to?: ToldScore;
   };
 }
 

@@ -13,6 +13,8 @@ export interface CountedResult {
   readonly isProvisional: boolean;
   /** Some of their work was done in a revision that the grader doesn't have, and which might give more points. */
   readonly lacksRevision: boolean;
+  /** One of their sittings might have earned more in the release that it was typed in. */
+  readonly spansUpgrade: boolean;
 }
 
 const isOfUnknownRevision = ({ verified, refused }: Submission) =>
@@ -37,5 +39,6 @@ export function countedResult(
     override: changed && override,
     isProvisional: mayRise && !own.every(isChecked),
     lacksRevision: mayRise && own.some(isOfUnknownRevision),
+    spansUpgrade: mayRise && own.some(({ verified }) => verified?.spansUpgrade),
   };
 }

@@ -162,7 +162,7 @@ export function countGradedByEarlierGoals(roster: readonly Row[]): number {
 
 /** What the instructor should know about a row. */
 export function notesOf(
-  { submission, copies, otherValues, sittings, superseded, hasNamesake, override, lacksRevision }: Row,
+  { submission, copies, otherValues, sittings, superseded, hasNamesake, override, lacksRevision, spansUpgrade }: Row,
   language: Language,
 ): string {
   const words = rosterMessages[language];
@@ -179,6 +179,7 @@ export function notesOf(
     recorded?.score && words.claims(recorded.score.points, recorded.score.of),
     verified?.gradedBy && gradedByText(verified.gradedBy, language),
     lacksRevision && words.lacksRevision,
+    spansUpgrade && words.spansUpgrade,
     copies.length > 0 && words.copies(copies.join(', ')),
     submission.label?.restored && words.restored,
     submission.label?.gaveUp && words.gaveUp,

@@ -4,6 +4,8 @@ import type { Cell, Gradebook } from '../gradebook/gradebook';
 import { listedNames } from '../gradebook/students';
 import { MEMBER_PREFIX } from '../live/protocol';
 import { csvText } from '../roster/csv';
+import { rosterMessages } from '../roster/messages';
+import { refusalText } from '../roster/refusal-messages';
 import { rulesOf } from './changes';
 import { sittingMessages } from './messages';
 import type { ExamOverview } from './overview';
@@ -67,9 +69,21 @@ export function sittingNotes(sitting: Sitting, now: number, language: Language):
   return notes.filter((note) => note !== false);
 }
 
+/** Why the grade may not be what the student's sittings earned. */
+function gradeNotes(cell: Cell | undefined, language: Language): string[] {
+  const words = rosterMessages[language];
+  const notes = cell?.results.flatMap(({ grade, lacksRevision, spansUpgrade, submission: { isUntimed, refused } }) => [
+    grade && isUntimed && words.untimed,
+    lacksRevision && words.lacksRevision,
+    spansUpgrade && words.spansUpgrade,
+    refused && refusalText(refused, language),
+  ]);
+  return [...new Set(notes)].filter((note) => typeof note === 'string');
+}
+
 export function examineeNotes(
   { changes, held, begunEarlier }: ExamOverview,
-  { id, sittings }: Examinee,
+  { id, sittings, cell }: Examinee,
   language: Language,
 ): string[] {
   const words = sittingMessages[language];
@@ -80,6 +94,7 @@ export function examineeNotes(
     granted > sittings.length && words.allowed(granted),
     heldCount > 0 && words.held(heldCount),
     begunEarlier.includes(id) && words.begunEarlier,
+    ...gradeNotes(cell, language),
   ];
   return notes.filter((note) => note !== false);
 }

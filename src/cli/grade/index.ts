@@ -54,7 +54,9 @@ export async function gradeCommand(args: readonly string[], makeGrader: () => Gr
     );
     if (graded.some(({ pending }) => pending))
       process.stderr.write('quorate: some results are pending; run it again with a higher --limit\n');
-    return graded.every(({ verified }) => verified) ? 0 : 1;
+    if (graded.some(({ sitting }) => sitting?.isRunning))
+      process.stderr.write('quorate: some sittings are still running, so their students have no total yet\n');
+    return graded.every(({ verified, sitting }) => verified || sitting?.isRunning) ? 0 : 1;
   } catch (error) {
     if (error instanceof Error && 'syscall' in error) throw new CliError(error.message);
     if (error instanceof GradebookError) throw new CliError(error.text[language]);

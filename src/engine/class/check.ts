@@ -1,10 +1,12 @@
 import { SET_FILE, TASK_KEY } from '../../drills/lab-files';
 import { entryOf } from '../../kernel/records';
+import { RELEASE } from '../../kernel/release';
 import { toolSetOf, versionsText } from '../../kernel/tool-set';
 import type { LabFiles } from '../../lab/format/files';
 import { LabError } from '../../lab/format/problem';
 import { readLab } from '../../lab/format/read-lab';
 import { hasSameGrading, hasSameStart } from '../../lab/format/revision';
+import { sittingOf } from '../../lab/format/sitting-key';
 import { studentSeed } from '../../lab/format/variables';
 import type { Verdict } from '../../lab/grading/goals';
 import { bestAttempt, isFullMarks, scaledTo } from '../../lab/grading/grade';
@@ -12,7 +14,7 @@ import { type Score, scoreOf, type TopicScore, topicScores } from '../../lab/gra
 import type { Millis } from '../../world/time';
 import type { ExamResult, Goal } from '../ports';
 import type { Stage } from '../replay/stage';
-import { hasOutdatedLatch } from '../revisions/legacy';
+import { hasOutdatedLatch, releasesOf } from '../revisions/legacy';
 import { onFairStart, onStart } from '../revisions/own-start';
 import { type LabHistory, type Lineage, lineageOf, type Revision } from '../revisions/registry';
 import { RefusalError } from './refusal';
@@ -51,6 +53,8 @@ export interface VerifiedResult {
   /** The lab has values for each student, and these are not the ones of the result's name. */
   readonly otherValues: boolean;
   readonly gradedBy?: GradedBy;
+  /** It is a sitting that was typed in another release. It claims no verdicts, so a command that fails now goes unnoticed. */
+  readonly spansUpgrade?: true;
   /** In a class's exam, the goals of this student's paper. */
   readonly ownGoals?: readonly Pick<Goal, 'id' | 'level' | 'text'>[];
 }
@@ -114,11 +118,14 @@ export async function checkResult(
   const { verdicts, points } = shown.verified;
   const isPaper = SET_FILE in files && TASK_KEY in files;
   const isRegraded = counted.includes(revision) && (!confirmed || counted.length < revisions.length);
+  const spansUpgrade =
+    sittingOf(result.run?.start.lab) !== undefined && releasesOf(result).some((release) => release !== RELEASE);
   return {
     ...scaledResult({ ...verified, score: best.grade }, pointsOf(current.files)),
     verdicts,
     points,
     gradedBy: isRegraded ? { kind: 'regraded', lost: replayed.missing } : gradedBy(revision, verified.score, lineage),
+    ...(spansUpgrade && { spansUpgrade }),
     ...(SET_FILE in files && { otherValues: lineage.drawnBy !== studentSeed(result.name) }),
     ...(isPaper && { ownGoals: shown.replayed.lab.goals.map(({ id, level, text }) => ({ id, level, text })) }),
   };

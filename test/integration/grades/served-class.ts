@@ -11,6 +11,7 @@ import { openClassFile } from '../../../src/classroom/server/database';
 import { classRoutes } from '../../../src/classroom/server/routes';
 import { upgradeClass } from '../../../src/classroom/server/schema';
 import { ClassStore } from '../../../src/classroom/server/store';
+import { sittingsCsv } from '../../../src/classroom/sittings/examinees';
 import { readClass } from '../../../src/cli/grade/class-inputs';
 import { gradeBackup } from '../../../src/cli/grade/gradebook';
 import { gradebookJson, gradebookText } from '../../../src/cli/grade/gradebook-report';
@@ -64,6 +65,7 @@ export async function servedClass(grader: Grader, content: Uint8Array | string =
     told: () => Promise.all(store.members().map(async ({ code }) => (await client(code).report({})).grades)),
     async exports(added?: readonly Submission[]) {
       const book = await gradebook(added);
+      const { exams, now } = await client(store.secret).examsOverview();
       return {
         csv: rowsOf(gradebookCsv(book, 'en')),
         byLab: rowsOf(
@@ -73,6 +75,7 @@ export async function servedClass(grader: Grader, content: Uint8Array | string =
             'en',
           ),
         ),
+        sittings: exams.flatMap((exam) => rowsOf(sittingsCsv(exam, book, now, 'en'))),
         json: gradebookJson(book, 'en'),
         text: gradebookText(book, 'en'),
       };

@@ -1,8 +1,13 @@
 import { expect, onTestFinished, test, vi } from 'vitest';
+import { addedKey } from '../../../src/classroom/gradebook/added-results';
+import { restoredAdmission } from '../../../src/classroom/grades/served-exams';
+import { gradeCommand } from '../../../src/cli/grade';
 import type { Grader } from '../../../src/cli/grade/graders';
 import { localGrader } from '../../../src/cli/grade/graders';
+import { sealed } from '../../../src/engine/class/result';
 import { momentOf } from '../../../src/engine/class/run';
 import { journalBetween } from '../../../src/engine/replay/journal';
+import { temporaryFile } from '../../cases/quorate';
 import { servedClass } from './served-class';
 import { notesLab, typedResult, typedRun } from './typed-result';
 
@@ -110,6 +115,49 @@ test('sittings are graded from the server’s input, and each is listed with the
     'Sitting 1: 1 / 2',
     'In this exam, only sittings on the class server count',
   ]);
+  expect(final.text).not.toContain('too low');
   expect((await page.record()).results).toEqual([]);
   expect(Object.keys((await told())[0]?.notes ?? {})).toEqual(['points', 'of', 'passed', 'isRecorded']);
+});
+
+test('a file counts in a served exam only if the class had it before, whichever release it names', async () => {
+  const { store, client, entries, handOut, grade, exports, told } = await servedClass(real);
+  const student = store.join('Student A');
+  const earlier = { source: 'earlier.json', text: typedResult(student, EXAM, ['one'], 'touch one; lab finish') };
+  store.saveEntry(addedKey(earlier), earlier.text);
+  handOut(EXAM);
+  await grade();
+
+  const solved = typedResult(student, EXAM, ['one', 'two'], 'touch one two; lab finish');
+  const practice = sealed({ ...JSON.parse(solved), release: '1.1.0' });
+  const later = { source: 'later.json', text: JSON.stringify(practice) };
+  store.saveEntry(addedKey(later), later.text);
+  await grade();
+  const { byLab, sittings } = await exports();
+  expect(byLab.find(({ Standing }) => Standing === 'Refused')?.Notes).toContain('would earn 2 / 2');
+  expect(sittings[0]?.Notes).toContain('Not timed by the class server');
+
+  const points = () => grade().then(async () => (await told())[0]?.notes?.points);
+  await client(student.code).openSitting({ lab: 'notes', number: 1, branch: 'a' });
+  expect(await points()).toBe(1);
+
+  // The class's own backup changes nothing, and one that was made without a server keeps its grades.
+  expect(restoredAdmission(entries(), [later])).toEqual([]);
+  store.saveEntries(restoredAdmission(new Map(), [later]));
+  expect(await points()).toBe(2);
+});
+
+test('`grade --class` mentions a running sitting, but fails only for a result', async () => {
+  const { store, client, handOut, content } = await servedClass(real);
+  handOut(EXAM);
+  await client(store.join('Student A').code).openSitting({ lab: 'notes', number: 1, branch: 'a' });
+
+  const errors = vi.spyOn(process.stderr, 'write').mockReturnValue(true);
+  vi.spyOn(process.stdout, 'write').mockReturnValue(true);
+  onTestFinished(() => void vi.restoreAllMocks());
+
+  const args = ['--class', temporaryFile('stopped.db', content())];
+  expect(await gradeCommand(args, () => real)).toBe(0);
+  expect(errors).toHaveBeenCalledWith(expect.stringContaining('still running'));
+  expect(await gradeCommand([...args, temporaryFile('damaged.json', '{')], () => real)).toBe(1);
 });

@@ -6,9 +6,12 @@ import { overrideEntry } from '../../../src/classroom/grades/overrides';
 import { submissionsInText } from '../../../src/classroom/roster/submissions';
 import { localGrader } from '../../../src/cli/grade/graders';
 import { sealed } from '../../../src/engine/class/result';
+import { momentOf } from '../../../src/engine/class/run';
+import { journalBetween } from '../../../src/engine/replay/journal';
+import { gradeMessages } from '../../../src/pages/student/classroom/grade-messages';
 import { defined } from '../classroom/defined';
 import { rowsOf, servedClass } from './served-class';
-import { notesLab, typedResult } from './typed-result';
+import { notesLab, typedResult, typedRun } from './typed-result';
 
 const LAB = notesLab(['one', 'two']);
 
@@ -57,8 +60,11 @@ test('an upgrade that refuses a command changes no view or export, and only a re
   handOut(notesLab(['one', 'two', 'three', 'four']));
   expect(await pointsAfterGrading()).toEqual(['2', 2]);
   store.saveEntry(...regradeEntry('notes', true));
-  expect(await pointsAfterGrading()).toEqual(['', 0]);
-  expect((await told())[0]?.notes?.regrade?.from).toMatchObject({ points: 2 });
+  expect((await pointsAfterGrading())[0]).toBe('');
+  const withdrawn = defined((await told())[0]?.notes);
+  expect(gradeMessages.en.grade(withdrawn)).toContain('No grade');
+  expect(withdrawn.regrade).toMatchObject({ from: { points: 2 }, to: { isUnverified: true } });
+
   store.saveEntry(...regradeEntry('notes', false));
   expect(await pointsAfterGrading()).toEqual(['2', 2]);
 });
@@ -82,6 +88,23 @@ test('unconfirmed work shows its claim, which counts once it is accepted, until 
   await client(student.code).handIn(typedResult(student, LAB, ['one', 'two'], 'echo > one > two'));
   await grade();
   expect(await told()).toEqual([{ notes: { points: 2, of: 2, passed: true, isRecorded: true } }]);
+});
+
+test('a sitting that is first graded after an upgrade says that it may have lost points', async () => {
+  const exam = notesLab(['one', 'two'], { minutes: 30, gradeAfterRestart: true });
+  const { store, client, handOut, grade, exports } = await (await upgraded()).serve(new Uint8Array());
+  handOut(exam);
+  for (const [name, line] of Object.entries({ 'Student A': 'touch one two', 'Student B': 'echo > one > two' })) {
+    const page = client(store.join(name).code);
+    const { sitting } = await page.openSitting({ lab: 'notes', number: 1, branch: 'a' });
+    const entries = journalBetween(null, momentOf(typedRun(exam, line)));
+    await page.sendInput(sitting.id, { branch: 'a', from: 0, entries, isFinal: true });
+  }
+
+  await grade();
+  const { csv, byLab, sittings } = await exports();
+  for (const rows of [csv, byLab, sittings])
+    expect(rows.map(({ Notes }) => Notes?.includes('may be too low'))).toEqual([true, false]);
 });
 
 test('a student’s file can neither bring a record nor borrow one', async () => {

@@ -38,6 +38,10 @@ export class Exams {
     );
   }
 
+  async ids(): Promise<string[]> {
+    return (await this.#timed()).map(({ paper }) => paper.id);
+  }
+
   #rules(lab: string, student?: string): ExamRules {
     return rulesOf(this.#store.examLog.changesTo(lab), student);
   }
@@ -101,7 +105,7 @@ export class Exams {
 
   /** Taking an exam out of the course doesn't let untimed results in. */
   async isExam(lab: string): Promise<boolean> {
-    return (await this.#timed()).some(({ paper }) => paper.id === lab) || this.#sittings(lab).length > 0;
+    return (await this.ids()).includes(lab) || this.#sittings(lab).length > 0;
   }
 
   async open(member: Member, opening: Opening): Promise<SittingWork> {

@@ -3,6 +3,7 @@ import { gradeEntries } from '../../../classroom/gradebook/member-grades';
 import { recordEntry } from '../../../classroom/grades/grade-records';
 import { confirmedInheritance, inheritedEntries } from '../../../classroom/grades/inherited';
 import { GRADED_THROUGH } from '../../../classroom/grades/keys';
+import { servedExamChanges } from '../../../classroom/grades/served-exams';
 import { sittingsWithoutResult } from '../../../classroom/grades/sitting-results';
 import { DEFAULT_LIMIT_SECONDS, isDue, limitFor, withOutcome } from '../../../classroom/roster/pending';
 import type { Submission } from '../../../classroom/roster/submissions';
@@ -88,10 +89,19 @@ export class ClassGrading {
 
   async #advance(): Promise<void> {
     if (await this.#copy.update()) this.#isStale = true;
+    await this.#followExams();
     if (this.#isStale) await this.#plan();
     this.#dispatch();
     await this.#copy.save();
     await this.#followSittings();
+  }
+
+  async #followExams(): Promise<void> {
+    const { entries, results } = this.#copy;
+    for (const entry of servedExamChanges(entries, await this.#source.exams(), results.values())) {
+      this.#copy.write(...entry);
+      this.#isStale = true;
+    }
   }
 
   async #followSittings(): Promise<void> {

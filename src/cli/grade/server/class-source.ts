@@ -1,3 +1,5 @@
+import type { BuiltInLabs } from '../../../classroom/server/exams/course-exams';
+import { Exams } from '../../../classroom/server/exams/exams';
 import type { ClassStore } from '../../../classroom/server/store';
 import { countedVersion, endOf, type Sitting } from '../../../classroom/sittings/sitting';
 
@@ -5,8 +7,10 @@ import { countedVersion, endOf, type Sitting } from '../../../classroom/sittings
 const ENTRIES_PER_CALL = 100;
 
 /** What grading needs of the class file. The server keeps the file to itself, and answers these calls from the grading process. */
-export function classSource(store: ClassStore) {
+export function classSource(store: ClassStore, builtIn?: BuiltInLabs) {
+  const exams = new Exams(store, builtIn);
   return {
+    exams: () => exams.ids(),
     entriesAfter: async (version: number) => store.entriesAfter(version, ENTRIES_PER_CALL),
     resultsAfter: async (number: number, count?: number) => store.resultsAfter(number, count),
     saveEntries: async (entries: readonly [string, string][]) => store.saveEntries(entries),

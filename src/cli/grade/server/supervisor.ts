@@ -1,6 +1,7 @@
 import { type ChildProcess, fork } from 'node:child_process';
 import { expose } from 'comlink';
 import type { ClassStore } from '../../../classroom/server/store';
+import { labCatalogue } from '../../labs';
 import { type ClassSource, classSource } from './class-source';
 import { endpointOf, GRADING_PROCESS } from './endpoint';
 
@@ -21,7 +22,7 @@ export interface Supervisor extends ClassSource {
 export function startGrading(store: ClassStore, onRestart: () => void): () => void {
   const unfinished = new Map<string, number>();
   const supervisor: Supervisor = {
-    ...classSource(store),
+    ...classSource(store, labCatalogue()),
     suspects: async () => [...unfinished.keys()],
     async begin(digest) {
       const count = unfinished.get(digest) ?? 0;

@@ -64,7 +64,8 @@ function GradeForm({ row: { student, overrides }, lab, grade, claim, total, clos
   const [isUndoing, setUndoing] = useState(false);
   const [reason, setReason] = useState(claim ? words.accepted : '');
   const isChanged = overrides.findLast((override) => override.lab === lab)?.to !== undefined;
-  const isTold = SECRET && student.some(({ sender }) => sender?.startsWith(MEMBER_PREFIX));
+  const hasJoined = student.some(({ sender }) => sender?.startsWith(MEMBER_PREFIX));
+  const audience = hasJoined ? words.told : words.toldLater;
 
   const save = (event: FormEvent) => {
     event.preventDefault();
@@ -119,7 +120,7 @@ function GradeForm({ row: { student, overrides }, lab, grade, claim, total, clos
           onChange={({ target }) => setReason(target.value)}
         />
       </label>
-      <p>{isTold ? words.told : words.untold}</p>
+      <p>{SECRET ? audience : words.untold}</p>
       <div className="dialog-buttons">
         <button type="button" className="button" onClick={close}>
           {app.cancel}

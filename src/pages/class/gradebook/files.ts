@@ -6,6 +6,7 @@ import { COURSE } from '../../../classroom/gradebook/entries';
 import { keepLabs } from '../../../classroom/gradebook/kept-labs';
 import { readRoster } from '../../../classroom/gradebook/read-roster';
 import { rosterChanges } from '../../../classroom/gradebook/replace-roster';
+import { restoredAdmission } from '../../../classroom/grades/served-exams';
 import { isArchiveKey } from '../../../classroom/sittings/archive-keys';
 import { readSyllabus } from '../../../course/syllabus/read';
 import { LabError } from '../../../lab/format/problem';
@@ -67,6 +68,7 @@ export async function restoreBackup(file: File): Promise<void> {
   storeEntries(restoredEntries(entriesIn(), new Map([...saved, ...kept])));
   // The class file may lack sittings that this browser has restored before.
   storeEntries(entries.filter(([key]) => isArchiveKey(key)));
+  if (SECRET) storeEntries(restoredAdmission(saved, results));
   // First, because a lab without results is not kept.
   await fileResults(SECRET ? await (await import('../live/connection')).renameForeignResults(results) : results);
   for (const table of tables) if (!ownLabs.includes(table.lab.id)) storeLab(table);

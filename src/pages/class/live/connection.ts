@@ -3,6 +3,7 @@ import { isAddedKey } from '../../../classroom/gradebook/added-results';
 import { COURSE, HANDOUT } from '../../../classroom/gradebook/entries';
 import type { Gap } from '../../../classroom/gradebook/gradebook';
 import {
+  ADMITTED,
   GRADED_THROUGH,
   INHERITED,
   OVERRIDE,
@@ -138,7 +139,8 @@ async function checkCursor({ startId }: ClassView): Promise<void> {
 
 /** An older copy of the class file lacks the results that were added since, and the grades that were confirmed or changed. */
 async function resendEntries(): Promise<void> {
-  const isOfGrade = (key: string) => [RECORD, OVERRIDE, INHERITED, SITTING].some((prefix) => key.startsWith(prefix));
+  const isOfGrade = (key: string) =>
+    [RECORD, OVERRIDE, INHERITED, SITTING, ADMITTED].some((prefix) => key.startsWith(prefix));
   const sent = storedEntries().filter(
     ({ key, value, isOnServer }) => (isAddedKey(key) || isOfGrade(key)) && value && isOnServer,
   );

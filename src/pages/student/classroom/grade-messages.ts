@@ -1,4 +1,4 @@
-import type { ToldGrade } from '../../../classroom/live/protocol';
+import type { ToldGrade, ToldScore } from '../../../classroom/live/protocol';
 import type { Score } from '../../../lab/grading/score';
 import type { Catalog } from '../../../text/translated';
 
@@ -6,7 +6,8 @@ const figures = ({ points, of }: Score) => `${points} / ${of}`;
 
 const en = {
   rule: 'Your best attempt counts, as a share of the lab’s points. A correction lowers it only if your instructor regrades, and then you are told.',
-  grade: (grade: Score) => `Grade: ${figures(grade)}`,
+  grade: (grade: ToldScore) =>
+    grade.isUnverified ? 'No grade: your work could not be verified' : `Grade: ${figures(grade)}`,
   best: (score: Score) => `Best so far: ${figures(score)}`,
   bestShare: (percent: number) => `Best so far: ${percent}%`,
   handedIn:
@@ -19,8 +20,10 @@ const en = {
   now: (score: Score) => `Your machines now: ${figures(score)}`,
   outdated: 'in the old version that you have open',
   untested: 'before the test',
-  lowered: (lab: string, before: Score, now: Score) =>
-    `Your instructor has regraded “${lab}”. Your grade went from ${figures(before)} to ${figures(now)}${now.passed ? '' : ' (not complete)'}.`,
+  lowered: (lab: string, before: Score, now: ToldScore) =>
+    now.isUnverified
+      ? `Your instructor has regraded “${lab}”. Your work could not be verified, so your ${figures(before)} no longer counts. Ask your instructor.`
+      : `Your instructor has regraded “${lab}”. Your grade went from ${figures(before)} to ${figures(now)}${now.passed ? '' : ' (not complete)'}.`,
   withdrawn:
     'You have met the goals of an earlier version, which no longer count. Open the lab from your course to complete it.',
   rival: 'You have different work in another version of this lab. Both are kept, and the better one counts.',
@@ -30,7 +33,7 @@ const en = {
 
 const ko: typeof en = {
   rule: '가장 좋은 시도를 실습 만점에 대한 비율로 집계합니다. 실습이 수정되어도 강사가 다시 채점할 때만 성적이 낮아지며, 그때는 알려 드립니다.',
-  grade: (grade) => `성적: ${figures(grade)}`,
+  grade: (grade) => (grade.isUnverified ? '성적 없음: 작업을 검증하지 못했습니다' : `성적: ${figures(grade)}`),
   best: (score) => `최고 기록: ${figures(score)}`,
   bestShare: (percent) => `최고 기록: ${percent}%`,
   handedIn:
@@ -43,7 +46,9 @@ const ko: typeof en = {
   outdated: '지금 열린 이전 버전 기준',
   untested: '테스트 전',
   lowered: (lab, before, now) =>
-    `강사가 “${lab}” 실습을 다시 채점했습니다. 성적이 ${figures(before)}점에서 ${figures(now)}점${now.passed ? '' : '(미완료)'}으로 바뀌었습니다.`,
+    now.isUnverified
+      ? `강사가 “${lab}” 실습을 다시 채점했습니다. 작업을 검증하지 못해 이전의 ${figures(before)}점은 더 이상 집계되지 않습니다. 강사에게 문의하십시오.`
+      : `강사가 “${lab}” 실습을 다시 채점했습니다. 성적이 ${figures(before)}점에서 ${figures(now)}점${now.passed ? '' : '(미완료)'}으로 바뀌었습니다.`,
   withdrawn:
     '이전 버전의 목표를 달성했지만 이 목표는 더 이상 집계되지 않습니다. 과정에서 실습을 다시 열어 완료하십시오.',
   rival: '이 실습의 다른 버전에 따로 진행한 작업이 있습니다. 둘 다 보관되며 더 좋은 쪽을 집계합니다.',

@@ -85,7 +85,7 @@ function Grade({ exam: { lab, sittings } }: { exam: StudentExam }) {
   return (
     <div role="status">
       <b className={styles.grade}>
-        {grading.grade(grade)} · {grade.passed ? passed : failed}
+        {grading.grade(grade)} {!grade.isUnverified && `· ${grade.passed ? passed : failed}`}
       </b>
       {grade.change && <p>{grading.change(grade.change)}</p>}
       {sittings.length > 1 && <p>{t.best}</p>}
