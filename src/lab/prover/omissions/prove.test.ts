@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
 import { readLab } from '../../format/read-lab';
+import { tinyLab } from '../../grading/testing';
 import type { Finding } from '../finding';
 import { prove } from '../prover';
 
@@ -66,4 +67,18 @@ node1# cp /etc/hosts e
 node1# touch needed`);
 
   expect(errors).toEqual(['cp /etc/hosts b', 'cp /etc/hosts d', 'cp /etc/hosts e']);
+});
+
+test('a comment in a heredoc marks nothing', async () => {
+  const write = 'cat > site.conf <<END\n# Optional: the port\nListen 81\nEND';
+
+  expect((await unneeded(`node1# ${write}\nnode1# touch needed`)).errors).toEqual([write]);
+});
+
+test('a finding names every goal that misses an omitted line', async () => {
+  const { files } = tinyLab([{ succeeds: 'node1# test -e /root/a' }, { succeeds: 'node1# test -e /root/b' }]);
+  const lab = readLab(null, { ...files, 'solution.sh': 'node1# touch a b' });
+  const { findings } = await prove(lab, { find: async () => lab, only: ['omission'] });
+
+  expect(findings.find(({ kind }) => kind === 'omission')?.goals).toEqual(['g0', 'g1']);
 });

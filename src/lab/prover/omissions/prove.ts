@@ -4,6 +4,7 @@ import type { Translated } from '../../../text/translated';
 import type { World } from '../../../world/world';
 import type { Feature } from '../../format/features';
 import type { Lab } from '../../format/model';
+import { precautionOf } from '../../format/precaution';
 import { LabError, problemIn } from '../../format/problem';
 import { grade, gradeQuickly } from '../../grading/goals';
 import { findingOf, type ProofLog } from '../finding';
@@ -12,7 +13,6 @@ import { PROOFS } from '../messages';
 import type { Played } from '../mutants';
 import { isUnchecked } from '../unchecked';
 import { commandOmissions, type Omission, stepOmission } from './omission';
-import { precautionOf } from './precaution';
 
 interface Context extends Played {
   readonly lab: Lab;
@@ -24,7 +24,7 @@ interface Context extends Played {
 }
 
 interface Outcome {
-  /** The first goal or trial that notices the omission, if any does. */
+  /** The goals, or else the trial, that notice the omission. A part of a chain has only the first. */
   readonly goals: readonly string[];
   readonly excuse?: Translated | null;
 }
@@ -44,7 +44,7 @@ export async function proveOmissions(context: Context, at: number, subject: stri
     return undefined;
   }
 
-  const { end, ...outcome } = await outcomeOf(context, whole);
+  const { end, ...outcome } = await outcomeOf(context, whole, unmetGoals);
   report(context, whole, subject, outcome);
   if (outcome.goals.length === 0) return end;
 
@@ -58,8 +58,11 @@ export async function proveOmissions(context: Context, at: number, subject: stri
 
 /** A loop may never end without one of its commands, which must not end the proof. */
 async function outcomeInChain(context: Context, omission: Omission): Promise<Outcome> {
+  if (waitsOrCleansUp(omission.omitted, context.states[0] as World))
+    return { goals: [], excuse: await omission.excuse() };
+
   try {
-    return await outcomeOf(context, omission);
+    return await outcomeOf(context, omission, firstUnmetGoal);
   } catch (error) {
     if (!(error instanceof LabError)) throw error;
 
@@ -67,27 +70,31 @@ async function outcomeInChain(context: Context, omission: Omission): Promise<Out
   }
 }
 
-async function outcomeOf(context: Context, omission: Omission): Promise<Outcome & { end?: World }> {
-  if (waitsOrCleansUp(omission.omitted, context.states[0] as World))
-    return { goals: [], excuse: await omission.excuse() };
-
+async function outcomeOf(
+  context: Context,
+  omission: Omission,
+  findUnmet: typeof unmetGoals,
+): Promise<Outcome & { end: World }> {
   const end = await context.endOf(omission.rest);
-  const goal = await firstUnmetGoal(context.lab, end);
-  if (goal !== undefined) return { end, goals: [goal] };
+  const goals = await findUnmet(context.lab, end);
+  if (goals.length > 0) return { end, goals };
 
   const excuse = await omission.excuse();
   return { end, excuse, goals: excuse ? [] : await context.failedTrial(end) };
 }
 
+const unmetGoals = async (lab: Lab, world: World): Promise<string[]> =>
+  (await grade(lab, world)).flatMap(({ goal, verdict }) => (verdict === 'met' ? [] : goal));
+
 /** Most omissions show in a quick check, so takeovers and other samples come last. */
-async function firstUnmetGoal(lab: Lab, world: World): Promise<string | undefined> {
+async function firstUnmetGoal(lab: Lab, world: World): Promise<string[]> {
   const features = { ...lab.features, everySample: false };
   for (const goal of lab.goals) {
     const verdicts = await gradeQuickly({ ...lab, features, goals: [goal] }, world);
-    if (verdicts.some(({ verdict, isChecking }) => verdict !== 'met' && !isChecking)) return goal.id;
+    if (verdicts.some(({ verdict, isChecking }) => verdict !== 'met' && !isChecking)) return [goal.id];
   }
 
-  return (await grade(lab, world)).find(({ verdict }) => verdict !== 'met')?.goal;
+  return (await unmetGoals(lab, world)).slice(0, 1);
 }
 
 function report(context: Context, { omitted }: Omission, subject: string, outcome: Outcome, feature?: Feature): void {
