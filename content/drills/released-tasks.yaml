@@ -21,6 +21,7 @@
         Don't copy this solution to a real cluster: in this edition, the account can read the hypervisor's password. A new task of
         this kind shows how to hide it. ACLs apply once they are enabled, and protect only the CIB. A member of haclient can still
         fence a node.
+    access-rights/source: null
     access-rights/prepare: |
       a# pcs acl role create viewer read xpath /cib
       a# pcs acl enable

@@ -46,6 +46,17 @@ export function taskLab(task: Task, id = codeOfTask(task.kind.id, task.seed, tas
   };
 }
 
+/** A wait between two commands is part of the procedure: a fenced node must be back before the next is fenced. */
+function asShown(solution: readonly Step[]): Step[] {
+  return solution.flatMap(({ machine, command }, at) => {
+    // The explanation gives the reasons, in the reader's language.
+    if (machine !== 'wait') return { machine, command: command.replace(/ # Precaution: .*/, '') };
+
+    const next = solution.slice(at).find((step) => step.machine !== 'wait');
+    return next ? { machine: next.machine, command: `sleep ${command}` } : [];
+  });
+}
+
 export function answerOf(task: Task): TaskKey['tasks'][number] {
   const { id, skill, title, hint, explanation, source } = task.kind;
   const [solution = []] = solutionsOf(task);
@@ -59,10 +70,7 @@ export function answerOf(task: Task): TaskKey['tasks'][number] {
     hint: textOf(task, hint),
     explanation: textOf(task, explanation),
     source,
-    // The explanation gives the reasons, in the reader's language.
-    solution: solution
-      .filter(({ machine }) => machine !== 'wait')
-      .map(({ machine, command }) => ({ machine, command: command.replace(/ # Precaution: .*/, '') })),
+    solution: asShown(solution),
   };
 }
 

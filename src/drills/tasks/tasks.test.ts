@@ -12,7 +12,7 @@ import { builtInKinds } from './library';
 import { labOfTaskCode } from './link';
 import { readKind } from './read-kind';
 import { drawTask, solutionsOf } from './task';
-import { taskLab } from './task-lab';
+import { answerOf, taskLab } from './task-lab';
 import { requestOf } from './text';
 
 const LIBRARY = builtInKinds();
@@ -37,6 +37,23 @@ test.each(LIBRARY)('$id names its source, and its solutions have a command a lin
 
   expect(kind.source).toBeTruthy();
   for (const { command } of steps) expect(command.replace(/'.*?'/g, '')).not.toMatch(/&&|;(?! do | done$)/);
+});
+
+test("a review's solution waits between two fencings, and not at its end", () => {
+  const kind = LIBRARY.find(({ id }) => id === 'fence-devices')!;
+  const commands = answerOf(drawTask(kind, 1)).solution.map(({ command }) => command);
+
+  expect(commands.join('\n')).toMatch(/stonith fence \S+\nsleep 90\npcs stonith fence/);
+  expect(commands.at(-1)).toMatch(/^pcs /);
+});
+
+test('a seed draws the same paper in the first two editions', () => {
+  const drawn = (edition: number, seed: number) => {
+    const { tasks, cause } = drawExam(builtInKinds(edition), { ...PLAN, edition, seed, skills: [] });
+    return [cause.id, ...tasks.map(({ kind, requirement, base }) => `${kind.id} ${requirement.id} ${base}`)];
+  };
+
+  for (let seed = 1; seed <= 20; seed++) expect(drawn(2, seed)).toEqual(drawn(1, seed));
 });
 
 function sampleCodes(edition: number): string[] {
