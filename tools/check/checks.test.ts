@@ -34,6 +34,7 @@ test('every lab, cause and kind of task is proved', () => {
     ...summaries('labs').map(({ id }) => `lab check --strict ${id}`),
     ...builtInCauses().map(({ id }) => `drill check ${id}`),
     ...builtInKinds().map(({ id }) => `task check ${id}`),
+    ...builtInKinds(1).map(({ id }) => `task check --edition 1 --only solution,mistake ${id}`),
   ];
 
   expect(proofs.filter((proof) => !both.some(({ command }) => command.join(' ').endsWith(proof)))).toEqual([]);

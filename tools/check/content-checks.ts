@@ -71,6 +71,8 @@ const drillProofs = (): Check[] => [
 const taskProofs = (): Check[] => [
   ...idsIn('content/drills/tasks').flatMap((id) => [
     subcommand(`task kind ${id}`, 'task', 'check', id),
+    // An old link's review shows today's solution, which its own checks must accept.
+    subcommand(`task kind ${id}, edition 1`, 'task', 'check', '--edition', '1', '--only', 'solution,mistake', id),
     withCurrentTools(subcommand(`task kind ${id}`, 'task', 'check', '--seed', '100', id)),
   ]),
   ...seeds(DRAWN_EXAMS).map((seed) => subcommand(`drawn exam ${seed}`, 'task', 'check', '--exam', '--seed', seed)),

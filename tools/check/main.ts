@@ -83,7 +83,7 @@ async function main(scratch: string): Promise<number> {
   const start = performance.now();
   const checks = inStartOrder(due, secondsOf).map((check) => traced(check, '.', scratch));
   const write = (text: string) => process.stdout.write(text);
-  const ran = await runChecks(checks, cores, write, (outcome) => results.keep(outcome, commit));
+  const ran = await runChecks(checks, cores, write, (check, outcome) => results.keep(check, outcome, commit));
 
   // A developer may go on editing during an everyday run, and --update writes baselines itself.
   const mustBeCurrent = values.resume || values.status || (isForRelease && mode === 'compare');

@@ -57,7 +57,7 @@ async function run(checks: readonly Check[]): Promise<void> {
     prepared,
     2,
     () => {},
-    (outcome) => results.keep(outcome, 'aaaa'),
+    (check, outcome) => results.keep(check, outcome, 'aaaa'),
   );
 }
 
@@ -134,6 +134,15 @@ test('a pass counts for neither version of a file that changed while it ran', as
 
   write('src/kernel.ts', PROJECT['src/kernel.ts']);
   expect(open(checks)).toEqual(['edited']);
+});
+
+test("a pass doesn't count for a check that has got another file to run", async () => {
+  const check = reading('repetitions', 'docs/page.md');
+  const withOperand = (operand: string): Check[] => [{ ...check, command: [...check.command, operand] }];
+  await run(withOperand(join(root, 'scratch')));
+
+  expect(open(withOperand(join(root, 'other-scratch')))).toEqual([]);
+  expect(open(withOperand('test/new.test.ts'))).toEqual(['repetitions']);
 });
 
 test('a resumed run repeats what failed or did not run', async () => {

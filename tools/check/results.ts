@@ -1,6 +1,6 @@
 import { spawnSync } from 'node:child_process';
 import { existsSync, mkdirSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
-import { dirname, join } from 'node:path';
+import { dirname, isAbsolute, join } from 'node:path';
 import type { Check, Outcome } from './check';
 import { dataAmong, Inputs } from './inputs/inputs';
 
@@ -16,7 +16,11 @@ export function currentCommit(): string {
 interface Kept extends Outcome {
   /** Of the inputs that it ran on. It has none if they changed while it ran. */
   readonly key?: string;
+  readonly command: string;
 }
+
+/** A new lab or test can lengthen a command without changing what it has read. Absolute paths differ from run to run. */
+const commandOf = ({ command }: Check): string => command.filter((word) => !isAbsolute(word)).join(' ');
 
 export interface Status {
   /** The results for the present code and data. */
@@ -34,11 +38,18 @@ export class KeptResults {
     this.atStart = new Inputs(root);
   }
 
-  keep(outcome: Outcome, commit: string): void {
+  keep(check: Check, outcome: Outcome, commit: string): void {
     const reads = outcome.reads && dataAmong(this.root, outcome.reads);
     const key = this.atStart.keyOf(reads);
     const isUnchanged = new Inputs(this.root).keyOf(reads) === key;
-    const kept: Kept = { ...outcome, text: undefined, commit, reads, key: isUnchanged ? key : undefined };
+    const kept: Kept = {
+      ...outcome,
+      text: undefined,
+      commit,
+      command: commandOf(check),
+      reads,
+      key: isUnchanged ? key : undefined,
+    };
 
     const file = this.#fileOf(outcome.name);
     const unfinished = `${file}.${process.pid}`;
@@ -50,7 +61,10 @@ export class KeptResults {
   statusOf(checks: readonly Check[]): Status {
     const inputs = new Inputs(this.root);
     const kept = checks.flatMap(({ name }) => this.#read(name) ?? []);
-    const current = kept.filter(({ key, reads }) => key === inputs.keyOf(reads));
+    const commands = new Map(checks.map((check) => [check.name, commandOf(check)]));
+    const current = kept.filter(
+      ({ name, command, key, reads }) => command === commands.get(name) && key === inputs.keyOf(reads),
+    );
 
     return {
       current,

@@ -9,7 +9,7 @@ export async function runChecks(
   checks: readonly Check[],
   cores: number,
   write: (text: string) => void,
-  onEnd?: (outcome: Outcome) => void,
+  onEnd?: (check: Check, outcome: Outcome) => void,
 ): Promise<Outcome[]> {
   const outcomes = new Map<string, Outcome>();
   const running = new Map<Check, Promise<void>>();
@@ -21,7 +21,7 @@ export async function runChecks(
     const unavailable = check.unavailable ?? (failed && `it needs "${failed}", which did not pass`);
     const outcome = await runCheck({ ...check, unavailable }, write);
     outcomes.set(check.name, outcome);
-    onEnd?.(outcome);
+    onEnd?.(check, outcome);
     running.delete(check);
   };
   while (outcomes.size < checks.length) {
