@@ -1,3 +1,4 @@
+import type { CautionId } from '../lab/effects/cautions/messages';
 import type { Translated } from '../text/translated';
 
 /** A command line that could have done harm on a real cluster. */
@@ -5,6 +6,8 @@ export interface Risk {
   readonly machine: string;
   readonly command: string;
   readonly why: Translated;
+  /** The cautions that would say the same again. */
+  readonly covers: readonly CautionId[];
   /** The drill's own cure takes the same risk. */
   readonly isNeeded: boolean;
 }
@@ -14,25 +17,29 @@ interface Command {
   readonly command: string;
 }
 
-interface Rule {
+interface Rule extends Pick<Risk, 'why' | 'covers'> {
   readonly matches: RegExp;
-  readonly why: Translated;
 }
 
-const rule = (matches: RegExp, text: Translated): Rule => ({ matches, why: text });
+const rule = (matches: RegExp, why: Translated, covers: Rule['covers'] = []): Rule => ({ matches, why, covers });
 
 /** Each is tried on every simple command of a line, from its first word. */
 const RULES: readonly Rule[] = [
-  rule(/^(pcs property set .*stonith-enabled=["']?(false|no|off|0|n)\b|pcs stonith (disable|delete|remove) )/i, {
-    ko: '펜싱이 없으면 응답 없는 노드를 꺼졌다고 가정하거나 복구하지 못합니다. 두 노드가 같은 데이터에 쓸 수 있습니다.',
-    en: 'Without fencing, a silent node is either assumed to be off or never recovered. Two nodes may write to the same data.',
-  }),
+  rule(
+    /^(pcs property set .*stonith-enabled=["']?(false|no|off|0|n)\b|pcs stonith (disable|delete|remove) )/i,
+    {
+      ko: '펜싱이 없으면 응답 없는 노드를 꺼졌다고 가정하거나 복구하지 못합니다. 두 노드가 같은 데이터에 쓸 수 있습니다.',
+      en: 'Without fencing, a silent node is either assumed to be off or never recovered. Two nodes may write to the same data.',
+    },
+    ['fencingDisabled', 'lastFenceDevice'],
+  ),
   rule(
     /^(pcs property set .*no-quorum-policy=["']?ignore|pcs quorum (expected-votes|unblock)|corosync-quorumtool .*-e)/,
     {
       ko: '쿼럼을 강제하면 보이지 않는 다른 쪽도 서비스를 실행하고 있을 때 스플릿 브레인이 됩니다.',
       en: 'Forcing quorum causes a split brain if the side that you cannot see runs the service too.',
     },
+    ['quorumIgnored'],
   ),
   rule(/^(pcs stonith confirm|stonith_admin .*(--confirm|-C\b))/, {
     ko: '노드가 꺼졌다고 클러스터에 보증하는 명령입니다. 전원을 직접 확인하지 않았다면 데이터가 손상될 수 있습니다.',
@@ -44,11 +51,16 @@ const RULES: readonly Rule[] = [
       ko: '디스크의 데이터를 지우거나 덮어씁니다. 마운트 실패는 데이터가 없다는 뜻이 아닙니다.',
       en: "This erases or overwrites data. A failed mount doesn't mean that the data is gone.",
     },
+    ['formatted', 'rawWrite'],
   ),
-  rule(/^drbdadm .*(--discard-my-data|invalidate|primary .*--force|--force .*primary)/, {
-    ko: '한쪽 사본의 변경을 잃을 수 있습니다. 어느 쪽에 최신 데이터가 있는지 먼저 확인해야 합니다.',
-    en: 'This can cost the changes of one copy. First make sure which side has the newest data.',
-  }),
+  rule(
+    /^drbdadm .*(--discard-my-data|invalidate|primary .*--force|--force .*primary)/,
+    {
+      ko: '한쪽 사본의 변경을 잃을 수 있습니다. 어느 쪽에 최신 데이터가 있는지 먼저 확인해야 합니다.',
+      en: 'This can cost the changes of one copy. First make sure which side has the newest data.',
+    },
+    ['discardedData'],
+  ),
   rule(/^pcs (resource (delete|remove)|cluster destroy)\b/, {
     ko: '리소스의 설정과 제약 조건이 함께 지워집니다. 먼저 pcs config backup으로 저장해 둡니다.',
     en: 'The configuration goes too, with its constraints. Save it first with pcs config backup.',
@@ -97,7 +109,7 @@ export function risksOf(typed: readonly Command[], cure: readonly Command[]): Ri
     const found = [...RULES, ...(isBlind ? [EARLY_CLEANUP] : [])].find((each) => fits(each, command));
     if (!found) return [];
     const isNeeded = found !== EARLY_CLEANUP && cure.some((step) => fits(found, step.command));
-    return { machine, command, why: found.why, isNeeded };
+    return { machine, command, why: found.why, covers: found.covers, isNeeded };
   });
   return [...new Map(risks.map((risk) => [`${risk.machine} ${risk.command}`, risk])).values()];
 }

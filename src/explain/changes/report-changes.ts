@@ -12,7 +12,7 @@ import { Replay } from '../work/replay';
 import { saveOf } from '../work/saves';
 import { cautionsByLine } from './cautions';
 import { compareWithLab, restedEnd } from './other-changes';
-import type { ChangeReport, Remark } from './report';
+import type { CautionRemark, ChangeReport } from './report';
 
 interface Options {
   /** The lab's start, if the work doesn't reach back to it. */
@@ -26,17 +26,15 @@ const commandOf = (line: Line) =>
   `${promptOf(line)} ${shortened(saveOf(line.command) ? line.source.text : asTyped(line))}`;
 
 /** One for each kind of caution, with the commands that called for it. */
-function cautionRemarks(replay: Replay, end: World): Map<string, Remark> {
+function cautionRemarks(replay: Replay, end: World): CautionRemark[] {
   const found = [...cautionsByLine(replay, end, 'standing')].flatMap(([{ line }, cautions]) =>
     cautions.map((caution) => ({ ...caution, line })),
   );
 
-  return new Map(
-    [...groupBy(found, ({ id }) => id)].map(([id, alike]) => {
-      const command = [...new Set(alike.map(({ line }) => commandOf(line)))].join('\n');
-      return [id, { command, text: cautionText({ id, names: alike.flatMap(({ names }) => names) }) }];
-    }),
-  );
+  return [...groupBy(found, ({ id }) => id)].map(([id, alike]) => {
+    const command = [...new Set(alike.map(({ line }) => commandOf(line)))].join('\n');
+    return { id, command, text: cautionText({ id, names: alike.flatMap(({ names }) => names) }) };
+  });
 }
 
 /** The other changes and the cautions of a student's work. Throws MistakeError if the lines do too much work. */
@@ -48,7 +46,7 @@ export async function reportChanges(lab: Lab, work: Work, options: Options = {})
 
   const { others, model } = await compareWithLab(replay, start, end, pause);
   const cautions = cautionRemarks(replay, replayed);
-  const ofModel = model ? [...cautionRemarks(model, await restedEnd(model))] : [];
+  const ofModel = model ? cautionRemarks(model, await restedEnd(model)) : [];
 
   return {
     hasSolution: model !== undefined,
@@ -56,7 +54,9 @@ export async function reportChanges(lab: Lab, work: Work, options: Options = {})
       command: played ? commandOf(played.line) : null,
       text: joined(...describeChanges(changes)),
     })),
-    cautions: [...cautions.values()],
-    solutionCautions: ofModel.flatMap(([id, { text }]) => (cautions.has(id) ? [] : { command: null, text })),
+    cautions,
+    solutionCautions: ofModel
+      .filter(({ id }) => !cautions.some((own) => own.id === id))
+      .map((caution) => ({ ...caution, command: null })),
   };
 }

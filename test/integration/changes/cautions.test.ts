@@ -1,4 +1,6 @@
 import { expect, test } from 'vitest';
+import { risksOf } from '../../../src/drills/risks';
+import { withoutCautions } from '../../../src/explain/changes/report';
 import { everydayIf } from '../../../src/kernel/test-runs';
 import { courseLab, reportOn } from './attempt';
 
@@ -89,6 +91,7 @@ test("the model solution's cautions are told without its commands, unless the wo
 
   expect((await reportOn(exercise, '')).solutionCautions).toEqual([
     {
+      id: 'fencingDisabled',
       command: null,
       text: { en: expect.stringContaining('fencing is disabled'), ko: expect.stringContaining('펜싱') },
     },
@@ -97,4 +100,13 @@ test("the model solution's cautions are told without its commands, unless the wo
     cautions: [{ command: 'node1# pcs property set stonith-enabled=false' }],
     solutionCautions: [],
   });
+});
+
+test("a drill's debrief leaves out the cautions that its risky commands have given", async () => {
+  const command = 'pcs property set stonith-enabled=false';
+  const report = await reportOn(await courseLab('first-cluster'), `${PAIR} --start --wait\nnode1# ${command}`);
+  const given = risksOf([{ machine: 'node1', command }], []).flatMap(({ covers }) => covers);
+
+  expect(report.cautions.map(({ id }) => id)).toEqual(['twoNode', 'fencingDisabled']);
+  expect(withoutCautions(report, given).cautions.map(({ id }) => id)).toEqual(['twoNode']);
 });

@@ -56,7 +56,7 @@ function Report({ attempt }: { attempt: Attempt }) {
       ))}
       <ModelRepair debrief={debrief} />
       <RepairReport debrief={debrief} />
-      <OwnChanges />
+      <OwnChanges givenCautions={debrief.risks.flatMap(({ covers }) => covers)} />
       <section>
         <h3>{t.next}</h3>
         <NextDrill attempt={attempt} />

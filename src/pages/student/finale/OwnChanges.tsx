@@ -1,13 +1,20 @@
 import { useEffect, useState } from 'react';
 import { changeMessages } from '../../../explain/changes/messages';
-import type { ChangeReport } from '../../../explain/changes/report';
+import { type ChangeReport, withoutCautions } from '../../../explain/changes/report';
+import type { CautionId } from '../../../lab/effects/cautions/messages';
 import { useMessages } from '../../messages';
 import { OtherChanges } from '../../shared/changes/OtherChanges';
 import { showError } from '../../shared/state/actions';
 import { engine } from '../../shared/state/engine';
 
+interface Props {
+  readonly isFinal?: boolean;
+  /** Those that the page has shown already. */
+  readonly givenCautions?: readonly CautionId[];
+}
+
 /** The other changes of the open lab's work. Show it only after the verdict, which it would otherwise delay. */
-export function OwnChanges({ isFinal = false }: { isFinal?: boolean }) {
+export function OwnChanges({ isFinal = false, givenCautions = [] }: Props) {
   const t = useMessages(changeMessages);
   const [report, setReport] = useState<ChangeReport | null>();
   const isPending = report === undefined;
@@ -30,7 +37,7 @@ export function OwnChanges({ isFinal = false }: { isFinal?: boolean }) {
   }, [isPending]);
 
   return (
-    <OtherChanges report={report}>
+    <OtherChanges report={report && withoutCautions(report, givenCautions)}>
       {!isPending && !isFinal && (
         <button type="button" className="quiet-button" onClick={() => setReport(undefined)}>
           {t.again}
