@@ -75,6 +75,7 @@ export class Student {
   /** Takes the work over from another tab, on the English page. */
   async workHere(): Promise<void> {
     await this.page.getByRole('button', { name: 'Work here' }).click();
+    await expect(this.page.getByRole('dialog', { name: 'Quorate is open in another tab' })).toBeHidden();
     await expect(this.page.locator('.status-line')).toContainText('Saved', { timeout: 60_000 });
   }
 

@@ -88,6 +88,34 @@ test('a second tab asks before it takes the work over, and the first can take it
   await intranet.close();
 });
 
+test('a second tab reads the course beside a running lab, and asks only for the machines', async ({
+  page,
+  context,
+}, info) => {
+  await new Student(page).open('en', { lab: 'first-cluster' });
+  const reader = await context.newPage();
+  const question = reader.getByRole('dialog', { name: 'Quorate is open in another tab' });
+
+  await reader.goto('./#course=quorum');
+  await reader.locator('.course-machines button').click();
+  await question.getByRole('button', { name: 'Close' }).click();
+  await reader.screenshot({ path: info.outputPath('chapter.png') });
+  await reader.goto('./#home');
+  await expect(reader.getByRole('heading', { level: 1 })).toBeVisible();
+  await expect(question).toBeHidden();
+
+  await reader.goto('./#catalogue');
+  await reader.reload();
+  const second = new Student(reader);
+  await second.chooseLab('fence-race');
+  await expect(question).toBeVisible();
+  await expect(saved(page)).toBeVisible();
+
+  await second.workHere();
+  await second.waitForPrompt('node1');
+  await expect(reader.locator('.hull-votes')).toBeVisible();
+});
+
 test('with site data blocked the page runs, and says that nothing is kept', async ({ baseURL }) => {
   const profile = mkdtempSync(join(tmpdir(), 'quorate-blocked-'));
   mkdirSync(join(profile, 'Default'));

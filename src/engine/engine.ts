@@ -232,7 +232,7 @@ export class Engine implements EngineContext {
   async start(lab: string | null, fresh: boolean, first?: FirstWorld, student?: string): Promise<StartAnswer> {
     const { writeLock, emit } = this.options;
     if (writeLock) {
-      await writeLock.acquire(() => emit({ kind: 'tab', state: 'waiting' }));
+      await writeLock.acquire(() => void this.#announceWaiting());
       emit({ kind: 'tab', state: 'active' });
     }
 
@@ -513,6 +513,14 @@ export class Engine implements EngineContext {
     this.options.emit({ kind: 'saving', saving });
     if (saving.reason !== null) this.#outputGate.release();
     this.wake();
+  }
+
+  async #announceWaiting(): Promise<void> {
+    const { emit, store, labs } = this.options;
+    emit({ kind: 'tab', state: 'waiting' });
+
+    const [marks, imported] = await Promise.all([store.read('marks'), store.read('shelf')]).catch(() => []);
+    emit({ kind: 'tab.progress', progress: { labs: [...labs.labs, ...(imported ?? [])], marks: marks ?? {} } });
   }
 
   async #answerOtherTab(): Promise<boolean> {

@@ -328,6 +328,8 @@ export type EngineNotice =
   | { readonly kind: 'saving'; readonly saving: SavingView }
   /** Whether this tab has the work, waits for another tab's, or has given it to another. */
   | { readonly kind: 'tab'; readonly state: 'active' | 'waiting' | 'handed-over' }
+  /** What a waiting tab needs to show the course. */
+  | { readonly kind: 'tab.progress'; readonly progress: Pick<PublicView, 'labs' | 'marks'> }
   /** The world is about to be replaced. */
   | { readonly kind: 'world.changing'; readonly takesLong?: true }
   /** Another lab, learner or cluster has begun. It is sent before the answer to the request that opened it. */

@@ -4,6 +4,7 @@ import { useSession } from '../shared/state/session';
 import { Trouble } from './bar/Trouble';
 import { DropTarget } from './drop/DropTarget';
 import { ImportedLabs } from './lab/ImportedLabs';
+import { useReading } from './other-tab/reading';
 import { usePage } from './pages';
 import { installShortcuts, type ShortcutHandlers } from './palette/shortcuts';
 import { useTabTitle } from './tab-title';
@@ -11,6 +12,7 @@ import { Workspace } from './Workspace';
 
 const SitePage = lazy(() => import('./site/SitePage'));
 const OtherTab = lazy(() => import('./other-tab/OtherTab'));
+const Reader = lazy(() => import('./other-tab/Reader'));
 const Palette = lazy(() => import('./palette/Palette'));
 const ShortcutList = lazy(() => import('./palette/ShortcutList'));
 
@@ -18,6 +20,8 @@ export function App() {
   const isExamLocked = useSession(({ view }) => view.isExamLocked);
   const page = usePage().page ?? (isExamLocked ? 'sitting' : null);
   const tab = useTab();
+  const reading = useReading();
+  const panel = tab !== 'active' && reading !== 'page' && reading;
   const [dialog, setDialog] = useState<'palette' | 'keys' | null>(null);
   const [handlers] = useState<ShortcutHandlers>({
     openPalette: () => setDialog('palette'),
@@ -30,7 +34,11 @@ export function App() {
 
   return (
     <>
-      {page === null ? (
+      {panel ? (
+        <Suspense>
+          <Reader panel={panel} openPalette={handlers.openPalette} />
+        </Suspense>
+      ) : page === null ? (
         <Workspace {...handlers} />
       ) : (
         <Suspense>
@@ -41,7 +49,7 @@ export function App() {
         {dialog === 'palette' && <Palette close={close} openKeys={handlers.openKeys} />}
         {dialog === 'keys' && <ShortcutList close={close} />}
       </Suspense>
-      <Suspense>{tab !== 'active' && <OtherTab />}</Suspense>
+      <Suspense>{tab !== 'active' && <OtherTab isReading={reading !== null} />}</Suspense>
       <ImportedLabs />
       {tab === 'active' && <DropTarget />}
       <Trouble />

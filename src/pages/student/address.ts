@@ -3,6 +3,7 @@ import { act, applyChosenTools, mayLeaveMachines, showError } from '../shared/st
 import { engineStarted, replacesWorld } from '../shared/state/engine';
 import { prepareWorld } from '../shared/state/entry';
 import { chooseMode } from '../shared/state/lab-modes';
+import { useTab } from '../shared/state/saving';
 import { latestView } from '../shared/state/session';
 import { chooseTools } from '../shared/state/tool-choice';
 import { startKeepingKeys } from '../shared/terminals/kept-keys';
@@ -15,6 +16,9 @@ import { entryState } from './history-entry';
 import { navigate, pageOf, usePage } from './pages';
 import { showEntryReference, useReference } from './reference/state';
 
+/** Whether a link was followed while another tab had the machines. */
+let hasPostponedLink = false;
+
 /** Follows the URL that the page was loaded with, and from then on remembers the page for the next visit. */
 export async function followFirstAddress(): Promise<void> {
   const { outcome } = await engineStarted();
@@ -25,7 +29,7 @@ export async function followFirstAddress(): Promise<void> {
   }
   rememberPage(usePage.getState().page);
   usePage.subscribe(({ page }) => rememberPage(page));
-  await followAddress();
+  await (hasPostponedLink ? followChangedAddress() : followAddress());
 }
 
 /**
@@ -56,6 +60,9 @@ export function watchAddress(): void {
 /** Follows a URL fragment that was changed in an open tab. When the page loads, the engine opens `#lab=ID` itself. */
 async function followChangedAddress(address = new URLSearchParams(location.hash.slice(1))): Promise<void> {
   usePage.setState({ page: pageOf(location.hash) });
+  hasPostponedLink = useTab.getState() !== 'active';
+  if (hasPostponedLink) return;
+
   const lab = address.get('lab');
   if (address.has('tools')) chooseTools(address.get('tools'));
   // The lab that is already open needs no entry, but its terminal may not be on screen yet.

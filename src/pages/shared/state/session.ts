@@ -94,6 +94,8 @@ export const sessionActions = {
   /** Lets the page be left without the question about unsaved changes. */
   allowLeaving: () => useSession.setState({ actions: 0 }),
   beginEntry: () => useSession.setState({ entering: true }),
+  /** The user reads on instead of taking the machines from another tab. */
+  postponePreparing: () => useSession.setState({ preparing: false }),
   beginPreparing: () => useSession.setState({ exam: null, preparing: true, setupProgress: undefined }),
 };
 
@@ -164,6 +166,13 @@ function receive(notice: EngineNotice): void {
     case 'view':
       pendingDiffs.push(notice.diff);
       if (pendingDiffs.length === 1) afterPaint(applyPendingDiffs);
+      break;
+    case 'tab':
+      useSession.setState({ preparing: notice.state === 'active' });
+      break;
+    case 'tab.progress':
+      if (useSession.getState().view === EMPTY_VIEW)
+        useSession.setState({ view: { ...EMPTY_VIEW, ...notice.progress } });
       break;
     case 'world.changing':
       useSession.setState({ restored: null });

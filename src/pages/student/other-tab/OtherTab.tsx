@@ -3,9 +3,11 @@ import { useMessages } from '../../messages';
 import { showError } from '../../shared/state/actions';
 import { engine } from '../../shared/state/engine';
 import { useTab } from '../../shared/state/saving';
+import { sessionActions, useSession } from '../../shared/state/session';
 import { takeKeptKeys } from '../../shared/terminals/kept-keys';
 import { Dialog } from '../../shared/ui/Dialog';
 import { otherTabMessages } from './messages';
+import styles from './other-tab.module.css';
 
 /** When "Work here" reloaded this tab. The answer counts for that reload only. */
 const CHOSEN_KEY = 'quorate.work-here';
@@ -13,10 +15,11 @@ const RELOAD_MS_MAX = 60_000;
 
 const wasChosenBeforeReload = () => Date.now() - Number(sessionStorage.getItem(CHOSEN_KEY)) < RELOAD_MS_MAX;
 
-/** Asks before this tab takes the work from another. */
-export default function OtherTab() {
+/** Asks before this tab takes the work from another. A reader is asked only on doing something that needs the machines. */
+export default function OtherTab({ isReading }: { isReading: boolean }) {
   const t = useMessages(otherTabMessages);
   const tab = useTab();
+  const needsMachines = useSession(({ preparing }) => preparing);
   const [isChosen, setChosen] = useState(() => tab === 'waiting' && wasChosenBeforeReload());
 
   useEffect(() => {
@@ -36,10 +39,21 @@ export default function OtherTab() {
     location.reload();
   }
 
+  const mayRead = isReading && !isChosen;
+  if (mayRead && !needsMachines)
+    return (
+      <aside className={styles.note} aria-label={t.title}>
+        {t.title}
+        <button type="button" className="button" onClick={workHere}>
+          {t.workHere}
+        </button>
+      </aside>
+    );
+
   return (
-    <Dialog title={t.title}>
+    <Dialog title={t.title} close={mayRead ? sessionActions.postponePreparing : undefined}>
       {/* It has the focus, so that a command typed unawares doesn't press the button. */}
-      <p role="status" tabIndex={-1} data-autofocus style={{ outline: 'none' }}>
+      <p role="status" tabIndex={-1} data-autofocus className={styles.text}>
         {isChosen ? t.waiting : t.text}
       </p>
       <div className="dialog-buttons">
