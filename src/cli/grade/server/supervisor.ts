@@ -1,4 +1,5 @@
 import { type ChildProcess, fork } from 'node:child_process';
+import { constants, getPriority, setPriority } from 'node:os';
 import { expose } from 'comlink';
 import type { ClassStore } from '../../../classroom/server/store';
 import { labCatalogue } from '../../labs';
@@ -48,6 +49,7 @@ export function startGrading(store: ClassStore, onRestart: () => void): () => vo
       serialization: 'advanced',
       stdio: ['ignore', 'ignore', 'inherit', 'ipc'],
     });
+    lowerPriority(child);
     child.on('exit', restartSoon).on('error', restartSoon);
     expose(supervisor, endpointOf(child));
   };
@@ -57,4 +59,17 @@ export function startGrading(store: ClassStore, onRestart: () => void): () => vo
     clearTimeout(timer);
     child.off('exit', restartSoon).removeAllListeners('message').kill();
   };
+}
+
+/** Grading keeps every core busy, and students' input must not wait for it. */
+function lowerPriority({ pid }: ChildProcess): void {
+  if (pid === undefined) return;
+
+  const { PRIORITY_BELOW_NORMAL, PRIORITY_LOW } = constants.priority;
+  try {
+    setPriority(pid, Math.min(getPriority() + PRIORITY_BELOW_NORMAL, PRIORITY_LOW));
+  } catch (error) {
+    // The process may have ended already, or a sandbox may forbid this.
+    if (!(error instanceof Error && 'syscall' in error)) throw error;
+  }
 }
