@@ -109,7 +109,10 @@ test('a request without a ticket passes neither the roster nor the approval', as
 test('a student who joins by ID is shown under the roster’s name, and a namesake keeps their ID', async () => {
   const { network, join } = classWith(['Student B', '2026002'], ['Kim', '3'], ['Kim', '4']);
   const { id } = await join('2026002');
-  await join('Kim', { studentId: '3' });
+  const namesake = await join('Kim', { studentId: '3' });
   const entries = new Map(network.store.entriesAfter(0).map(({ key, value }) => [key, value]));
-  expect([...listedNames(studentsOf([], entries))]).toEqual([[id, 'Student B']]);
+  expect(Object.fromEntries(listedNames(studentsOf([], entries)))).toEqual({
+    [id]: 'Student B',
+    [namesake.id]: 'Kim (3)',
+  });
 });
