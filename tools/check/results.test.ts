@@ -14,7 +14,7 @@ const lab = (id: string, more = 'title: A lab') => `id: ${id}\ngoals: []\n${more
 const PROJECT = {
   'package-lock.json': '{}',
   'src/kernel.ts': 'code',
-  'docs/page.md': 'text',
+  'docs/README.md': 'text',
   'labs/one/lab.yaml': lab('one'),
   'labs/two/lab.yaml': lab('two', 'after: one'),
   'dist/assets/one-12345678.js': '',
@@ -67,10 +67,10 @@ const open = (checks: readonly Check[], allowsSkipped = false) =>
 const verdict = (checks: readonly Check[], allowsSkipped = false) =>
   verdictOf(new KeptResults(root).statusOf(checks), allowsSkipped);
 
-test.each(['src/kernel.ts', 'src/new.ts', 'package-lock.json', 'content/template/en.md', 'docs/page.md'])(
+test.each(['src/kernel.ts', 'src/new.ts', 'package-lock.json', 'content/template/en.md', 'docs/README.md'])(
   "a pass doesn't count after a change to %s",
   async (path) => {
-    const checks = [reading('links', 'docs/page.md')];
+    const checks = [reading('links', 'docs/README.md')];
     await run(checks);
     expect(open(checks)).toEqual([]);
     expect(verdict(checks)).toEqual({ lines: [], exitStatus: 0 });
@@ -84,17 +84,17 @@ test.each(['src/kernel.ts', 'src/new.ts', 'package-lock.json', 'content/template
 test('editing a lab or the manual repeats only the checks that may have read it', async () => {
   const checks = [
     reading('file', 'labs/one/lab.yaml'),
-    script('probe', `fs.existsSync('docs/page.md'); fs.existsSync('labs/two/before.sh')`),
+    script('probe', `fs.existsSync('docs/README.md'); fs.existsSync('labs/two/before.sh')`),
     script('listing', `fs.promises.readdir('labs/two')`),
-    script('child', `child_process.execFileSync(process.execPath, ['-e', 'fs.readFileSync("docs/page.md")'])`),
+    script('child', `child_process.execFileSync(process.execPath, ['-e', 'fs.readFileSync("docs/README.md")'])`),
     { ...reading('untraced', 'src/kernel.ts'), isTraced: false },
   ];
   await run(checks);
 
-  write('docs/page.md', 'changed');
+  write('docs/README.md', 'changed');
   expect(open(checks)).toEqual(['child', 'untraced']);
 
-  write('docs/page.md', PROJECT['docs/page.md']);
+  write('docs/README.md', PROJECT['docs/README.md']);
   expect(open(checks)).toEqual([]);
 
   write('labs/two/before.sh', 'new');
@@ -102,7 +102,7 @@ test('editing a lab or the manual repeats only the checks that may have read it'
 });
 
 test.each([
-  ['docs/page.md', 'changed', ['manual']],
+  ['docs/README.md', 'changed', ['manual']],
   ['labs/two/en.md', 'new', ['two']],
   ['labs/one/solution.sh', 'new', ['one', 'two']],
   ['labs/one/lab.yaml', lab('one', 'title: Another title'), ['one', 'two', 'manual']],
@@ -123,7 +123,7 @@ test('a browser test depends on the manual if that has no chunk of its own', asy
   const checks = [reading('one', 'dist/assets/one-12345678.js')];
   await run(checks);
 
-  write('docs/page.md', 'changed');
+  write('docs/README.md', 'changed');
   expect(open(checks)).toEqual(['one']);
 });
 
@@ -137,7 +137,7 @@ test('a pass counts for neither version of a file that changed while it ran', as
 });
 
 test("a pass doesn't count for a check that has got another file to run", async () => {
-  const check = reading('repetitions', 'docs/page.md');
+  const check = reading('repetitions', 'docs/README.md');
   const withOperand = (operand: string): Check[] => [{ ...check, command: [...check.command, operand] }];
   await run(withOperand(join(root, 'scratch')));
 
