@@ -40,7 +40,11 @@ export default function ChangeGradeDialog({ member, person, lab, claim, close }:
       <p>
         <b>{translate(column.title)}</b> · {grade ? words.now(grade) : words.none}
       </p>
-      {total === undefined && <span className="spinner" />}
+      {total === undefined && (
+        <p role="status">
+          <span className="spinner" /> {words.reading}
+        </p>
+      )}
       {total === null && <p role="alert">{words.unknownLab}</p>}
       {typeof total === 'number' && <GradeForm {...{ row, lab, grade, claim, total, close }} />}
     </Dialog>
