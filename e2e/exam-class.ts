@@ -12,7 +12,8 @@ const credentialIn = (link: string) => link.split('=').at(-1) ?? '';
 
 /** A served class with one student, whose course is the exam `lab`. The instructor acts through the server's API. */
 export async function startExamClass(browser: Browser, lab: string, activity: object, files?: LabFiles) {
-  const server = await startClassServer(test.info().outputPath('class.db'));
+  const file = test.info().outputPath('class.db');
+  let server = await startClassServer(file);
   const instructor = classClient(server.instructor, credentialIn(server.instructor));
   const member = await classClient(server.students, credentialIn(server.students)).join('Student A');
   const contexts: BrowserContext[] = [];
@@ -25,6 +26,12 @@ export async function startExamClass(browser: Browser, lab: string, activity: ob
     instructor,
     member,
     change: (action: ExamAction) => instructor.changeExam({ id: randomId(), lab, action }),
+    instructorLink: server.instructor,
+    killServer: () => server.kill(),
+
+    async restartServer() {
+      server = await startClassServer(file, server.port);
+    },
 
     /** Signs the student in at a new computer, and goes to the exam's page. */
     async computer(): Promise<Student> {

@@ -98,7 +98,68 @@ test('a sitting keeps the server’s time, changes computers, and hides its revi
   await expectText(page, 'The file three is missing.');
 });
 
-test('work goes on through an outage and a reload, and late work waits for the instructor', async ({ browser }) => {
+// No routing here, because it turns the HTTP cache off. The configuration blocks service workers, as plain HTTP does.
+test('with the server dead, a student runs commands for the first time and finishes', async ({ browser }) => {
+  exam = await startExamClass(browser, LAB, { lab: LAB }, EXAM);
+  const student = await exam.computer();
+  const { page } = student;
+  await enter(student, 'Begin the exam');
+  await expectText(page, 'Downloading for offline work');
+  await expect(page.locator('.class-bar')).not.toContainText('Downloading', PATIENT);
+
+  await exam.killServer();
+  await expectText(page, 'Keep working: the clock runs on');
+  expect(await student.type('man awk | head', 'node1')).toContain('lines and their fields');
+  expect(await student.type("awk 'BEGIN { print 6 * 7 }' | tee one", 'node1')).toContain('42');
+
+  await page.keyboard.type('vi two\n');
+  await expect.poll(() => student.screen('node1')).toContain('[New');
+  await page.keyboard.type(':wq\n');
+  await expect.poll(() => student.screen('node1')).toMatch(/#$/);
+
+  await finish(page);
+  await expect(page.locator('.download-banner')).toHaveCount(0);
+  await exam.restartServer();
+  await expectText(page, 'Grade: 2 / 3');
+});
+
+test('a computer whose unsent work was left behind says so', async ({ browser }) => {
+  exam = await startExamClass(browser, LAB, { lab: LAB }, EXAM);
+  const first = await exam.computer();
+  await enter(first, 'Begin the exam');
+  await first.type('touch one', 'node1');
+  await expectSent(first.page);
+  await first.page.route(API, (route) => route.abort());
+  await first.type('touch dropped', 'node1');
+
+  const second = await exam.computer();
+  await enter(second, 'Continue here');
+  await second.type('touch two', 'node1');
+  await expectSent(second.page);
+  await second.page.context().close();
+
+  await first.page.unroute(API);
+  await enter(first, 'Continue here');
+  await expectText(first.page, 'Your machines now have the work that the server counts.');
+  expect(await first.type('ls', 'node1')).toContain('two');
+  expect(await first.screen('node1')).not.toContain('dropped');
+});
+
+test('the instructor can grade a student who has not begun', async ({ browser, page }) => {
+  exam = await startExamClass(browser, DRAWN, { lab: DRAWN }, drawnExam());
+  await page.goto(exam.instructorLink);
+  await page.getByText('Exams', { exact: true }).click();
+  await page.getByRole('button', { name: 'Details' }).click();
+  await button(page, 'Change grade…').click();
+  await page.getByRole('spinbutton').fill('7');
+  await page.getByLabel('Reason').fill('Oral exam');
+  await button(page, 'Save').click();
+  await expectText(page, '7 / ');
+});
+
+test('work goes on through failing requests and a reload, and late work waits for the instructor', async ({
+  browser,
+}) => {
   exam = await startExamClass(browser, LAB, { lab: LAB }, EXAM);
   const student = await exam.computer();
   const { page } = student;

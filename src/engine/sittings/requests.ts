@@ -89,17 +89,20 @@ function answersOf(labs: ImportedLabs) {
   }
 
   return {
-    /** Opens a sitting where the server has it, and reports its input from now on. */
+    /** Opens a sitting where the server has it, and reports its input from now on. True if this browser's work had diverged. */
     async enter(record: SittingRecord) {
       const lab = await prepare(record);
       const known = logOf(record.entries);
       const own = (await stateOf(engine, lab))?.moment;
-      if (!known || !isUpToDate(own, known)) await install(engine, lab, record.entries);
+      const isCurrent = known && isUpToDate(own, known);
+      const hasDiverged = Boolean(own && known && !isCurrent && !isUpToDate(known, own));
+      if (!isCurrent) await install(engine, lab, record.entries);
 
       await engine.openLab(lab);
       engine.loop.setSpeed(1);
       admit(engine, lab, known);
       void engine.save();
+      return hasDiverged;
     },
     /** Opens the graded work as a copy, which the sitting can't continue from if it is reopened. */
     async review(record: SittingRecord) {
@@ -121,7 +124,7 @@ function answersOf(labs: ImportedLabs) {
 /** The requests behind the protocol's single `sitting` request. This module is loaded on demand. */
 export type SittingRequests = ReturnType<typeof answersOf>;
 
-export function answerSitting(labs: ImportedLabs, [name, ...params]: readonly unknown[]): Promise<void> {
-  const answer = answersOf(labs)[name as keyof SittingRequests] as (...params: unknown[]) => Promise<void>;
+export function answerSitting(labs: ImportedLabs, [name, ...params]: readonly unknown[]): Promise<unknown> {
+  const answer = answersOf(labs)[name as keyof SittingRequests] as (...params: unknown[]) => Promise<unknown>;
   return answer(...params).finally(() => labs.engine.loop.rebase());
 }

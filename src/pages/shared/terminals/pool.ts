@@ -12,7 +12,7 @@ const LATIN_FONTS = ['14px "Quorate Mono"', 'bold 14px "Quorate Mono"', '14px "Q
 const FONT_TIMEOUT_MS = 100;
 
 const terminals = new Map<string, MachineTerminal>();
-let isOtherLearner = false;
+let areScreensStale = false;
 
 /** Returns the terminal of a machine, creating it on first use. */
 export function terminalOf(machine: string): MachineTerminal {
@@ -69,19 +69,19 @@ export function syncTerminals(): void {
   });
 }
 
-/** Called during an entry: its lab's screens show the commands of another learner, and must not be seen. */
+/** Called during an entry: its lab's screens show the commands of another learner or of replaced work, and must not be seen. */
 export function forgetScreens(): void {
-  isOtherLearner = true;
+  areScreensStale = true;
 }
 
 function prepareScreens({ labId, machines }: PublicView, left: PublicView): void {
   if (left === EMPTY_VIEW) screens.adopt(labId, Object.keys(machines));
-  if (isOtherLearner) screens.clear(labId);
+  if (areScreensStale) screens.clear(labId);
   for (const terminal of terminals.values()) {
-    if (isOtherLearner) terminal.discardScreen(labId);
+    if (areScreensStale) terminal.discardScreen(labId);
     if (labId !== left.labId) terminal.hasUserInput = false;
   }
-  isOtherLearner = false;
+  areScreensStale = false;
 }
 
 /** Focuses the first terminal on screen. */

@@ -9,7 +9,7 @@ import { JoinDialog } from './JoinDialog';
 import { changeMembership, isLabWorkSent, useLive } from './membership';
 import { liveMessages } from './messages';
 import { useOutbox } from './outbox';
-import { usePrefetching } from './prefetch';
+import { usePrefetch } from './prefetch';
 import { RegradeNotice } from './RegradeNotice';
 import { reviewOffer } from './record';
 import { SharingDialog } from './SharingDialog';
@@ -25,14 +25,16 @@ export function ClassBar() {
     ({ unsent }) => unsent.filter((item) => 'text' in item && item.sender === member?.id).length,
   );
   const isSent = useLive(isLabWorkSent);
-  const { offline } = useMessages(sittingMessages);
+  const sittingWords = useMessages(sittingMessages);
   const sittingProblem = useSitting(({ open }) => open?.problem);
   const phase = useSitting(({ open }) => open?.phase);
-  const isPrefetching = usePrefetching();
+  const { code, worlds } = usePrefetch();
   const [isOpen, setOpen] = useState(false);
   if (invitation !== null) return <JoinDialog invitation={invitation} />;
   if (!member) return null;
   const problem = sittingProblem ?? problems.status ?? problems.send ?? problems.receive;
+  const offline = code === 'ready' ? sittingWords.offline : sittingWords.offlineTooEarly;
+  const isPrefetching = code === 'downloading' || (worlds === 'downloading' && phase !== 'running');
   const kept = problem === 'unreachable' && phase === 'running' ? offline : words.kept;
   const isRaised = member.handSince !== undefined;
   const state = member.isPaused ? 'paused' : 'sharing';
@@ -48,7 +50,7 @@ export function ClassBar() {
         {problem === 'unreachable' && !phase && ` ${unsentSince === undefined ? words.newLink : words.carryOver}`}
       </span>
       <small className="class-delivery">{isSent ? words.sent : words.unsent}</small>
-      {isPrefetching && !problem && <small>{words.prefetching}</small>}
+      {isPrefetching && !problem && <small>{phase === 'running' ? sittingWords.prefetching : words.prefetching}</small>}
       {needsReview && (
         <button type="button" className="button primary" onClick={() => reviewOffer(member)}>
           {words.review}

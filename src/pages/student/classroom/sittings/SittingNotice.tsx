@@ -22,6 +22,7 @@ function Notice({ open: { sitting, problem, isStorageFailing } }: { open: OpenSi
   const isInLab = useSession(({ view }) => sittingOf(view.labId) === sitting.id);
   const isInWorkspace = usePage(({ page }) => page === null);
   const isOpening = useSitting((state) => state.isOpening);
+  const isWorkReplaced = useSitting((state) => state.isWorkReplaced);
 
   return (
     <>
@@ -38,6 +39,14 @@ function Notice({ open: { sitting, problem, isStorageFailing } }: { open: OpenSi
         <div className="class-offer">
           <b role="alert">{t.changed(addedMinutes)}</b>
           <button type="button" className="button" onClick={() => setKnownDeadline(sitting.deadline)}>
+            {close}
+          </button>
+        </div>
+      )}
+      {isWorkReplaced && (
+        <div className="class-offer">
+          <b role="alert">{t.replaced}</b>
+          <button type="button" className="button" onClick={() => useSitting.setState({ isWorkReplaced: false })}>
             {close}
           </button>
         </div>

@@ -60,7 +60,8 @@ function Facts({ exam: { minutes, opensAt, closesAt, sittings, sittingsAllowed }
     [t.limit, t.minutes(minutes)],
     [t.opens, opensAt && timeText(opensAt)],
     [t.closes, closesAt && timeText(closesAt)],
-    [t.used, `${sittings.length} / ${sittingsAllowed}`],
+    // The instructor may have taken back a sitting that was already used.
+    [t.used, `${sittings.length} / ${Math.max(sittings.length, sittingsAllowed)}`],
   ].filter(([, value]) => value);
 
   return (

@@ -5,5 +5,5 @@ export function askSitting<Name extends keyof SittingRequests>(
   name: Name,
   ...params: Parameters<SittingRequests[Name]>
 ) {
-  return engine().ask('sitting', [name, ...params]);
+  return engine().ask('sitting', [name, ...params]) as ReturnType<SittingRequests[Name]>;
 }

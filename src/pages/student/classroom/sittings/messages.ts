@@ -30,13 +30,18 @@ const en = {
     'Some of your work has not reached the server yet. Keep this page open and tell your instructor, who decides about work that arrives late.',
   late: 'Some of your work reached the server after the end. It is kept, but counts only if your instructor accepts it.',
   ungraded: 'Your grade appears here once the server has graded your work.',
-  best: 'Your best graded sitting counts.',
+  best: 'Your best graded sitting counts. One that has just ended may not be graded yet.',
   review: 'Read the review',
   unreleased: 'You can read the review once your instructor releases it.',
   inReview: 'This is the review of your sitting. Nothing that you do here changes your grade.',
   running: 'Your exam is running.',
   return: 'Return to the exam',
   offline: 'Keep working: the clock runs on, and your work is sent when the server is back.',
+  offlineTooEarly:
+    'The clock runs on, and commands that aren’t downloaded yet will wait for the server. Your work is kept. Tell your instructor.',
+  prefetching: 'Downloading for offline work…',
+  replaced:
+    'Your machines now have the work that the server counts. Anything that this computer had not sent when you went on elsewhere is left out. Your instructor can see it.',
   notStored: 'This browser can’t store your work. Don’t close or reload the page until it is sent.',
   changed: (minutes: number) =>
     minutes > 0 ? `Your instructor has added ${minutes} min.` : `Your instructor has taken off ${-minutes} min.`,
@@ -73,13 +78,18 @@ const ko: typeof en = {
     '아직 서버에 전송되지 않은 작업이 있습니다. 이 페이지를 열어 둔 채 강사에게 알리십시오. 늦게 도착한 작업의 인정 여부는 강사가 정합니다.',
   late: '일부 작업이 시험이 끝난 뒤에 서버에 도착했습니다. 보관은 되지만 강사가 인정해야 성적에 반영됩니다.',
   ungraded: '서버가 채점을 마치면 여기에 성적이 표시됩니다.',
-  best: '채점이 끝난 응시 중 가장 좋은 성적을 반영합니다.',
+  best: '채점이 끝난 응시 중 가장 좋은 성적을 반영합니다. 방금 끝난 응시는 아직 채점 중일 수 있습니다.',
   review: '해설 보기',
   unreleased: '해설은 강사가 공개한 뒤에 볼 수 있습니다.',
   inReview: '응시한 시험의 해설입니다. 여기서 하는 작업은 성적에 영향을 주지 않습니다.',
   running: '시험이 진행 중입니다.',
   return: '시험으로 돌아가기',
   offline: '계속 작업하십시오. 시간은 계속 흐르며, 서버에 다시 연결되면 작업이 전송됩니다.',
+  offlineTooEarly:
+    '시간은 계속 흐르며, 아직 내려받지 못한 명령은 서버에 연결될 때까지 기다립니다. 작업은 보관됩니다. 강사에게 알리십시오.',
+  prefetching: '오프라인 작업에 필요한 파일을 내려받는 중…',
+  replaced:
+    '서버가 채점할 작업으로 머신을 바꾸었습니다. 다른 곳에서 이어서 할 때까지 이 컴퓨터가 전송하지 못한 작업은 빠져 있으며, 강사가 확인할 수 있습니다.',
   notStored: '이 브라우저에 작업을 저장할 수 없습니다. 전송이 끝날 때까지 페이지를 닫거나 새로 고치지 마십시오.',
   changed: (minutes) =>
     minutes > 0 ? `강사가 시간을 ${minutes}분 늘렸습니다.` : `강사가 시간을 ${-minutes}분 줄였습니다.`,

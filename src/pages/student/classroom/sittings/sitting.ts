@@ -8,10 +8,12 @@ import { act, mayLeaveMachines, showError } from '../../../shared/state/actions'
 import { prepareWorld } from '../../../shared/state/entry';
 import { chooseMode } from '../../../shared/state/lab-modes';
 import { useSession } from '../../../shared/state/session';
+import { forgetScreens } from '../../../shared/terminals/pool';
 import { showLab } from '../../dock/panels';
 import { showWorkspace } from '../../pages';
 import { storedSyllabus } from '../../syllabus/state';
 import { type Membership, serverFor } from '../live/membership';
+import { prefetch } from '../live/prefetch';
 import { askSitting } from './ask';
 import { SittingConnection } from './connection';
 import { examOf, noteExams } from './exams';
@@ -39,12 +41,18 @@ export async function sit(member: Member, exam: string, number: number): Promise
       const connection = new SittingConnection(sender);
       if (activity?.kind === 'lab') chooseMode(connection.lab, activity.mode ?? null);
 
-      await askSitting('enter', work).catch((error: unknown) => {
+      const isWorkReplaced = await askSitting('enter', work).catch((error: unknown) => {
         connection.close();
         throw error;
       });
       current = { student: member.id, exam, connection };
+
+      if (isWorkReplaced) forgetScreens();
+      useSitting.setState({ isWorkReplaced });
     });
+
+    // Only now, so that the machines don't wait behind it.
+    void prefetch('code');
   });
 }
 

@@ -17,6 +17,8 @@ export interface OpenSitting {
 interface State {
   readonly open?: OpenSitting;
   readonly isOpening: boolean;
+  /** Opening the sitting has replaced different work in this browser, and the student has yet to dismiss the notice. */
+  readonly isWorkReplaced?: boolean;
   /** Why an exam or its review couldn't be opened. */
   readonly refusal?: { readonly lab: string; readonly problem: ClassProblem };
   /** Input that an earlier page left in this browser may not have reached the server. */
