@@ -34,7 +34,7 @@ const Review = lazy(() => import('../tasks/Review'));
 const PracticeNotes = lazy(() => import('../practice/PracticeNotes'));
 const ExamNote = lazy(() => import('./ExamNote'));
 const SittingClock = lazy(() => import('../classroom/sittings/SittingClock'));
-const SittingReview = lazy(() => import('../classroom/sittings/SittingReview'));
+const SittingIntro = lazy(() => import('../classroom/sittings/SittingIntro'));
 const ScoreCard = lazy(() => import('./ScoreCard'));
 
 /** A header row, the lab's text with everything that is said about the work, and a footer row. */
@@ -118,7 +118,7 @@ function Lab({ lab: graded }: { lab: LabView }) {
       <Scroll>
         <div className="lab-content">
           <Suspense>{(lab.isPractice || lab.withheld) && <ExamNote lab={lab} />}</Suspense>
-          <Suspense>{lab.sitting === 'review' && <SittingReview lab={lab} />}</Suspense>
+          <Suspense>{lab.sitting && <SittingIntro lab={lab} />}</Suspense>
           <Suspense>{hasScoreCard(lab) && <ScoreCard lab={lab} />}</Suspense>
           <Suspense>{lab.hasTasks && <Review lab={lab} />}</Suspense>
           {sections && <AttemptNote lab={lab} />}

@@ -20,6 +20,8 @@ const en = {
   sitting: (number: number) => `Sitting ${number}`,
   inProgress: 'In progress',
   runsUntil: (time: string) => `In progress until ${time}.`,
+  terms: (time: string) =>
+    `This sitting runs until ${time}. Your instructor’s time limit and number of sittings replace any that are stated below.`,
   superseded: 'You have continued at another computer or in another tab, so the exam has stopped here.',
   ended: {
     student: 'You have finished the exam.',
@@ -68,6 +70,7 @@ const ko: typeof en = {
   sitting: (number) => `${number}차 응시`,
   inProgress: '응시 중',
   runsUntil: (time) => `${time}까지 진행됩니다.`,
+  terms: (time) => `이번 응시는 ${time}까지입니다. 제한 시간과 응시 횟수는 아래 내용보다 강사의 설정이 우선합니다.`,
   superseded: '다른 컴퓨터나 탭에서 이어서 하고 있으므로 여기서는 시험을 멈췄습니다.',
   ended: {
     student: '시험을 마쳤습니다.',

@@ -9,16 +9,29 @@ import { ModelRepair } from '../../drills/ModelRepair';
 import { drillMessages } from '../../drills/messages';
 import { RepairReport } from '../../drills/RepairReport';
 import { sittingMessages } from './messages';
+import { useSitting } from './state';
+import { useTimeText } from './use-time-text';
 import '../../drills/drills.css';
 
-/** Above the text of a sitting whose review has been released. */
-export default function SittingReview({ lab }: { lab: LabView }) {
+/** Above the text of a sitting: its terms, or its review once that is released. */
+export default function SittingIntro({ lab }: { lab: LabView }) {
+  const t = useMessages(sittingMessages);
+  if (lab.sitting === 'sealed') return <Terms />;
+
   return (
     <>
-      <p className="attempt-note">{useMessages(sittingMessages).inReview}</p>
+      <p className="attempt-note">{t.inReview}</p>
       {lab.isDrill && lab.isOver && <DrillReview />}
     </>
   );
+}
+
+/** A paper is written before the instructor sets the times, so it may state others. */
+function Terms() {
+  const t = useMessages(sittingMessages);
+  const timeText = useTimeText();
+  const deadline = useSitting(({ open }) => open?.sitting.deadline);
+  return deadline !== undefined && <p className="attempt-note">{t.terms(timeText(deadline))}</p>;
 }
 
 function DrillReview() {
