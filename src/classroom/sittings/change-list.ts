@@ -1,7 +1,7 @@
 import type { Language } from '../../text/translated';
 import type { Gradebook } from '../gradebook/gradebook';
 import { csvText } from '../roster/csv';
-import type { ExamAction, ExamSettings } from './changes';
+import type { ExamSettings, LoggedChange } from './changes';
 import { examineesOf } from './examinees';
 import { sittingMessages } from './messages';
 import type { ExamOverview } from './overview';
@@ -23,13 +23,18 @@ export function settingsText(settings: ExamSettings, ownMinutes: number | undefi
 }
 
 /** Pages are numbered as the server heard of them, so a number never changes. */
-export function versionText(sitting: Sitting | undefined, { branch, length }: Version, language: Language): string {
+export function versionText(
+  sitting: Sitting | undefined,
+  { branch, length }: Version,
+  language: Language,
+  wasLate?: boolean,
+): string {
   const pages = sitting?.branches.toSorted((a, b) => a.openedAt - b.openedAt) ?? [];
   const at = pages.findIndex(({ id }) => id === branch);
-  return sittingMessages[language].version(at + 1, length > (pages[at]?.onTime ?? length));
+  return sittingMessages[language].version(at + 1, wasLate ?? length > (pages[at]?.onTime ?? length));
 }
 
-function actionText(action: ExamAction, exam: ExamOverview, language: Language): string {
+function actionText({ action, countsLateInput }: LoggedChange, exam: ExamOverview, language: Language): string {
   const words = sittingMessages[language];
   switch (action.kind) {
     case 'settings':
@@ -50,7 +55,7 @@ function actionText(action: ExamAction, exam: ExamOverview, language: Language):
       const sitting = exam.sittings.find(
         ({ student, number }) => student === action.student && number === action.number,
       );
-      return words.counted(action.number, versionText(sitting, action, language));
+      return words.counted(action.number, versionText(sitting, action, language, countsLateInput));
     }
   }
 }
@@ -60,10 +65,11 @@ export function changeList(exam: ExamOverview, gradebook: Gradebook, language: L
   const words = sittingMessages[language];
   const names = new Map(examineesOf(exam, gradebook).map(({ id, name }) => [id, name]));
 
-  const toExam = exam.changes.map(({ id, at, action }) => {
+  const toExam = exam.changes.map((change) => {
+    const { id, at, action } = change;
     const student = 'student' in action ? action.student : undefined;
     const name = student === undefined ? words.everybody : (names.get(student) ?? student);
-    return { id, at, name, text: actionText(action, exam, language) };
+    return { id, at, name, text: actionText(change, exam, language) };
   });
   const toGrades = gradebook.rows.flatMap(({ student: [{ name }], overrides }) =>
     overrides

@@ -41,7 +41,11 @@ export type ExamAction = z.infer<typeof actionSchema>;
 export const changeSchema = z.object({ id: requestId, lab: shortText, action: actionSchema });
 export type ExamChange = z.infer<typeof changeSchema>;
 
-export const loggedChangeSchema = z.extend(changeSchema, { at: time });
+export const loggedChangeSchema = z.extend(changeSchema, {
+  at: time,
+  /** Whether a `count` took in late input. The sitting can't tell afterwards, since reopening makes its input timely. */
+  countsLateInput: z.optional(z.boolean()),
+});
 export type LoggedChange = z.infer<typeof loggedChangeSchema>;
 
 export interface ExamRules {

@@ -110,6 +110,8 @@ export function sittingsCsv(exam: ExamOverview, gradebook: Gradebook, now: numbe
         ...(sitting ? sittingNotes(sitting, now, language) : []),
         ...examineeNotes(exam, examinee, language),
       ];
+      if (sitting && endOf(sitting, now) && !score) notes.push(words.ungraded);
+
       const { override, grade } = examinee.cell?.best ?? {};
       if (override && grade) notes.push(`${words.gradeSet(grade.points, grade.of)}: ${override.reason}`);
 

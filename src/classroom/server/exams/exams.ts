@@ -5,7 +5,7 @@ import { ClassError, type Member } from '../../live/protocol';
 import { type ExamChange, type ExamRules, rulesOf } from '../../sittings/changes';
 import type { ExamsOverview } from '../../sittings/overview';
 import type { Opening, SittingWork, StudentExam, StudentExams } from '../../sittings/protocol';
-import { endOf, type Sitting, stateOf } from '../../sittings/sitting';
+import { endOf, isSameVersion, type Sitting, stateOf, versionsOf } from '../../sittings/sitting';
 import type { Statement } from '../atomic-database';
 import { digestOf, randomCode } from '../codes';
 import type { ClassStore } from '../store';
@@ -190,7 +190,11 @@ export class Exams {
       return after === sitting ? [] : after;
     });
     const accepted = action.kind === 'accept-results' ? heldResults.acceptance(action.student, lab) : [];
-    sittings.save(changed, [examLog.addition(change), ...accepted]);
+    const counted =
+      action.kind === 'count'
+        ? changed.flatMap(versionsOf).find((version) => isSameVersion(version, action))
+        : undefined;
+    sittings.save(changed, [examLog.addition({ ...change, countsLateInput: counted?.isLate }), ...accepted]);
   }
 
   #validate({ lab, action }: ExamChange, exam: CourseExam | undefined): void {

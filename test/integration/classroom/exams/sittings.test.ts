@@ -108,6 +108,9 @@ test('work from an outage outlasts reloads, and counts after the deadline only a
   expect((await ann.exam()).sittings[0]?.hasLateInput).toBe(false);
   await type(sender, 'afterthought');
   expect(counted()).toEqual([['sent', 'offline', 'reloaded']]);
+
+  await change({ kind: 'reopen', student: ann.id, number: 1, minutes: 5 });
+  expect(network.store.examLog.changesTo(EXAM).at(-2)?.countsLateInput).toBe(true);
 });
 
 test('opening and closing times bind everybody, apart from extra time and a sitting that the instructor allows', async () => {
