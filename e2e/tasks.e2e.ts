@@ -101,22 +101,18 @@ test('a course takes an exam by its link, and the gradebook shows a second sitti
     await own.getByRole('dialog').getByLabel('Your name').fill('김민준');
     await own.keyboard.press('Enter');
     await own.locator('.syllabus').getByText('Practical exam').last().click();
-    await finish(own, 'Finish and grade', 'Grade now');
+    await handInBlank(own, 'Begin the exam');
+    await expect(own.getByText('You have no sitting left.')).toBeVisible(SLOW);
 
-    // The link leads to the same paper as the course, whatever name it carries.
-    await own.goto(new URL(`${EXAM_LINK}&student=Classmate`, server.students).href);
-    await expect(own.locator('.drill-actions input')).toHaveValue('김민준');
-    await own.locator('.drill-actions button').click();
-    await expect(own.locator('.task-review')).toBeVisible(SLOW);
+    await show(page, 'Exams');
+    await page.getByRole('button', { name: 'Details' }).click();
+    await page.getByRole('button', { name: 'Allow a new sitting' }).click();
+    await page.getByRole('dialog').last().locator('[type="submit"]').click();
+    await handInBlank(own, 'Begin another sitting');
 
-    await own.reload();
-    await own.locator('.score-card button').first().click();
-    await expect(own.locator('.task-review')).toBeHidden(SLOW);
-    await student.focusTerminal('busan1');
-    await student.type(FIRST_ANSWER, 'busan1');
-    await finish(own, 'Finish and grade', 'Grade now');
-
-    await expect(rowOfStudent(page, '김민준').getByTitle('Sat this exam 2 times.')).toContainText('10 /', SLOW);
+    await page.keyboard.press('Escape');
+    await show(page, 'Gradebook');
+    await expect(rowOfStudent(page, '김민준').getByTitle(/Sitting 1: 0.*Sitting 2: 0/s)).toBeVisible(SLOW);
     await expect(own.locator('.class-offer')).toBeHidden();
     await own.close();
   } finally {
@@ -128,4 +124,8 @@ async function finish(page: Page, label: string, confirmation: string): Promise<
   await page.getByRole('button', { name: label }).click();
   await page.getByRole('button', { name: confirmation }).click();
   await expect(page.locator('.task-review')).toBeVisible(SLOW);
+}
+
+async function handInBlank(page: Page, begin: string): Promise<void> {
+  for (const label of [begin, 'Finish and grade', 'Grade now']) await button(page, label).click();
 }
