@@ -5,14 +5,14 @@ import { describeChanges } from '../../lab/effects/lasting/describe';
 import { shortened } from '../../lab/effects/wording/statement';
 import type { Lab } from '../../lab/format/model';
 import { aftermath } from '../../lab/prover/play';
-import { joined } from '../../text/translated';
+import { joined, type Translated } from '../../text/translated';
 import type { World } from '../../world/world';
 import { asTyped, type Line, promptOf, type Work } from '../work/line';
 import { Replay } from '../work/replay';
 import { saveOf } from '../work/saves';
 import { cautionsByLine } from './cautions';
 import { compareWithLab, restedEnd } from './other-changes';
-import type { CautionRemark, ChangeReport } from './report';
+import type { CautionRemark, ChangeReport, Remark } from './report';
 
 interface Options {
   /** The lab's start, if the work doesn't reach back to it. */
@@ -25,15 +25,28 @@ interface Options {
 const commandOf = (line: Line) =>
   `${promptOf(line)} ${shortened(saveOf(line.command) ? line.source.text : asTyped(line))}`;
 
-/** One for each kind of caution, with the commands that called for it. */
-function cautionRemarks(replay: Replay, end: World): CautionRemark[] {
+/** Says where a caution applies, given the lines that called for it. */
+type Locate = (text: Translated, lines: readonly Line[]) => Remark;
+
+const byCommand: Locate = (text, lines) => ({ command: [...new Set(lines.map(commandOf))].join('\n'), text });
+
+const byMachine: Locate = (text, lines) => {
+  const machines = [...new Set(lines.map(({ machine }) => machine))].join(', ');
+  const place = { ko: `${machines}에서 실행하는 단계:`, en: `A step on ${machines}:` };
+
+  return { command: null, text: joined(place, text) };
+};
+
+/** One for each kind of caution. */
+function cautionRemarks(replay: Replay, end: World, locate: Locate): CautionRemark[] {
   const found = [...cautionsByLine(replay, end, 'standing')].flatMap(([{ line }, cautions]) =>
     cautions.map((caution) => ({ ...caution, line })),
   );
 
   return [...groupBy(found, ({ id }) => id)].map(([id, alike]) => {
-    const command = [...new Set(alike.map(({ line }) => commandOf(line)))].join('\n');
-    return { id, command, text: cautionText({ id, names: alike.flatMap(({ names }) => names) }) };
+    const text = cautionText({ id, names: alike.flatMap(({ names }) => names) });
+    const lines = alike.map(({ line }) => line);
+    return { id, ...locate(text, lines) };
   });
 }
 
@@ -45,8 +58,8 @@ export async function reportChanges(lab: Lab, work: Work, options: Options = {})
   const end = present ? await aftermath(present.lab?.handedIn ?? present) : replayed;
 
   const { others, model } = await compareWithLab(replay, start, end, pause);
-  const cautions = cautionRemarks(replay, replayed);
-  const ofModel = model ? cautionRemarks(model, await restedEnd(model)) : [];
+  const cautions = cautionRemarks(replay, replayed, byCommand);
+  const ofModel = model ? cautionRemarks(model, await restedEnd(model), byMachine) : [];
 
   return {
     hasSolution: model !== undefined,
@@ -55,8 +68,6 @@ export async function reportChanges(lab: Lab, work: Work, options: Options = {})
       text: joined(...describeChanges(changes)),
     })),
     cautions,
-    solutionCautions: ofModel
-      .filter(({ id }) => !cautions.some((own) => own.id === id))
-      .map((caution) => ({ ...caution, command: null })),
+    solutionCautions: ofModel.filter(({ id }) => !cautions.some((own) => own.id === id)),
   };
 }

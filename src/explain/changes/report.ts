@@ -18,7 +18,7 @@ export interface ChangeReport {
   readonly hasSolution: boolean;
   readonly changes: readonly Remark[];
   readonly cautions: readonly CautionRemark[];
-  /** The model solution's further cautions. They name no command, since the solution may be withheld. */
+  /** The model solution's further cautions. They name machines but no command, since the solution may be withheld. */
   readonly solutionCautions: readonly CautionRemark[];
 }
 

@@ -102,6 +102,16 @@ test("the model solution's cautions are told without its commands, unless the wo
   });
 });
 
+test("each of the model solution's cautions names the machine of its step", async () => {
+  const { solutionCautions } = await reportOn(await courseLab('drbd-split-brain'), '');
+
+  expect(solutionCautions.find(({ id }) => id === 'discardedData')?.text).toEqual({
+    en: expect.stringMatching(/^A step on node2: This node gives up/),
+    ko: expect.stringMatching(/^node2에서 실행하는 단계: 이 노드의/),
+  });
+  for (const { text } of solutionCautions) expect(text.en).toMatch(/^A step on node\d/);
+});
+
 test("a drill's debrief leaves out the cautions that its risky commands have given", async () => {
   const command = 'pcs property set stonith-enabled=false';
   const report = await reportOn(await courseLab('first-cluster'), `${PAIR} --start --wait\nnode1# ${command}`);
