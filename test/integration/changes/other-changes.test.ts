@@ -2,7 +2,8 @@ import { expect, test } from 'vitest';
 import { reportChanges } from '../../../src/explain/changes/report-changes';
 import { Replay } from '../../../src/explain/work/replay';
 import { lastingChanges } from '../../../src/lab/effects/lasting';
-import { courseLab, reportOn, shownFor, workOf } from './attempt';
+import { machineZone } from '../../../src/machine/localtime';
+import { courseLab, drawnTask, reportOn, shownFor, workOf } from './attempt';
 
 test('looking, testing a failover and what was taken back are no changes', async () => {
   const script = `…
@@ -46,6 +47,20 @@ node1# firewall-cmd --reload
     expect.stringMatching(/^node1# echo .* → .*archive/),
     expect.stringMatching(/add-port=81.* → node1: 81\/tcp is open, now and after a reboot/),
   ]);
+});
+
+test('setting the time zone is a change, unless the machine has that zone already', async () => {
+  const task = await drawnTask('fence-race');
+  const [machine = ''] = task.lab.machines;
+  const shownAfter = (zone: string) => shownFor(task, `${machine}# timedatectl set-timezone ${zone}`);
+
+  expect(
+    Object.values(task.start.machines)
+      .map(machineZone)
+      .filter((zone) => zone !== 'UTC'),
+  ).toEqual([]);
+  expect(await shownAfter('UTC')).toEqual([]);
+  expect(await shownAfter('Asia/Seoul')).toEqual([expect.stringMatching(/set-timezone Asia\/Seoul → .*localtime/)]);
 });
 
 test("a step of the solution is a change if the solution's reversal is left out", async () => {
