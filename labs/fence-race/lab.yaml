@@ -1,6 +1,7 @@
 # Two nodes that lose contact both keep quorum, so fencing must pick the survivor.
 id: fence-race
 format: 12
+grading: 13
 enforcesLabels: false
 exercise: quorum1
 title:
@@ -34,11 +35,6 @@ goals:
       ko: node1의 펜싱만 지연되어 펜스 레이스에서 node1이 이깁니다. 그 펜싱도 30초 안에는 끝납니다.
       en: node1 wins a fence race, because only its own fencing is delayed. That still takes at most 30 seconds.
     checks:
-      # One fencing shows only one draw of a random delay.
-      - holds: >-
-          resources('stonith').all(d, !has(d.parameters.pcmk_delay_max) || seconds(d.parameters.pcmk_delay_max) == 0
-          || has(d.parameters.pcmk_delay_base) || has(d.parameters.delay))
-        otherwise: {ko: 무작위 지연만으로는 누가 이길지 정해지지 않습니다., en: A random delay alone leaves the winner to chance.}
       # node2 must be off before node1 would be.
       - fenceable: {node: node1, notBefore: 2, within: 30}
       - fenceable: {node: node2}

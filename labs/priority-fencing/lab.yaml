@@ -1,6 +1,7 @@
 # A fixed delay favours a node. priority-fencing-delay favours whichever node runs the database.
 id: priority-fencing
 format: 12
+grading: 13
 title:
   ko: 데이터베이스가 있는 노드가 이기게 하기
   en: The node with the database must win
@@ -50,7 +51,7 @@ goals:
       ko: 펜스 장치 자체의 지연은 어느 노드에 대해서도 5초를 넘지 않습니다.
       en: The fence device's own delay is at most 5 seconds for either node.
     checks:
-      # One fencing shows only one draw of a random delay, to which the agent adds its own.
+      # The configured maximum counts, although the longest draw is a second shorter.
       - holds: >-
           resources('stonith').all(d, !has(d.parameters.pcmk_delay_max)
           || seconds(d.parameters.pcmk_delay_max) + seconds(has(d.parameters.delay) ? d.parameters.delay : '0') <= 5)

@@ -50,6 +50,8 @@ const FIRST_RULESET = {
   boundedOutages: 6,
   /** Where a job may run, every judge watches a failover until the time for recovery is over. */
   awaitsJobs: 6,
+  /** A limit on fencing time holds for the shortest and the longest random delay. */
+  everyDelay: 6,
 } as const;
 
 export type Ruleset = Readonly<Record<keyof typeof FIRST_RULESET, boolean>>;

@@ -51,6 +51,8 @@ export interface World {
   tools?: Exclude<ToolSetName, 'course'>;
   /** Set in a throwaway copy in which nobody can type: it keeps no journal, cluster log files or scheduler inputs. */
   discardsLogs?: true;
+  /** Set in a throwaway copy in which every random fencing delay is at one end of its range. */
+  fenceDelay?: 'shortest' | 'longest';
   watch?: Watch;
   /** Monitors that have run since anything last changed, by machine and operation. Null until a run has succeeded. */
   steadyMonitors?: Record<string, SteadyMonitor | null>;

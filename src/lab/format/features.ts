@@ -42,7 +42,10 @@ const OF_GRADING = {
   boundaryChecks: 13,
   /** `unharmed` fails only for proven harm. Other changes are shown with the result. */
   provenHarm: 13,
-  /** Every judge refuses a failover that takes over five minutes, or that a job spoils afterwards. */
+  /**
+   * Every judge refuses a failover that takes over five minutes, or that a job spoils afterwards. Limits on fencing time
+   * hold for every random delay.
+   */
   oneAssessment: 13,
   /** A check may have a `part`, and a goal a `repair` and a `minimumLoss`. */
   separatePoints: 13,

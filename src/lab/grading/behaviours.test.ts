@@ -98,6 +98,21 @@ test.each([
   expect([verdict?.verdict === 'met', verdict?.reason.en]).toEqual([reason === '', reason]);
 });
 
+test.each([
+  ['within: 59', 'Fencing node1 takes more than 59 s.'],
+  ['notBefore: 11', 'node1 is fenced in less than 11 s.'],
+  ['notBefore: 10, within: 60', ''],
+])('from format 13, "%s" must hold for every random delay', async (limits, reason) => {
+  const world = await typed(cluster, 'pcs stonith update kvm pcmk_delay_base=10 pcmk_delay_max=60');
+  const reasonIn = async (format: number) =>
+    (await grade(labWith(`{fenceable: {node: node1, ${limits}}}`, 'tolerated: all', format), world))[0]?.reason.en;
+
+  expect(await reasonIn(12)).toBe('');
+  expect(await reasonIn(13)).toBe(
+    reason && `${reason} The limit must hold for both the shortest and the longest random delay.`,
+  );
+});
+
 test('a replaced curl fools servedAt only before format 11', async () => {
   const replace = "echo 'echo bank' > /usr/local/bin/curl; chmod +x /usr/local/bin/curl";
   const world = await typed(await typed(cluster, openHttp), replace, 'node3');

@@ -1,9 +1,9 @@
 import type { Symptom } from '../../analysis/diagnosis/cause';
-import { experiment } from '../../analysis/diagnosis/experiment';
+import { experiment, pauseOf } from '../../analysis/diagnosis/experiment';
 import { type FenceOutcome, peersOf, tryFencing } from '../../analysis/diagnosis/fence-trial';
 import { clustersOf, findNode } from '../../analysis/facts/clusters';
 import { startsBefore } from '../../analysis/facts/ordering';
-import { findResources } from '../../analysis/facts/primitives';
+import { findResources, primitivesIn } from '../../analysis/facts/primitives';
 import { selectedResources } from '../../analysis/facts/selected-resources';
 import { RULESETS, type Ruleset } from '../../analysis/ruleset';
 import type { Fault } from '../../faults/fault';
@@ -13,7 +13,7 @@ import { resolveHost } from '../../network/resolve';
 import { quoteSingle } from '../../shell/bash/quote';
 import { familyLoader } from '../../simulation/families';
 import { Sandbox } from '../../simulation/scripts/sandbox';
-import type { Translated } from '../../text/translated';
+import { joined, type Translated } from '../../text/translated';
 import type { World } from '../../world/world';
 import type { Behaviour } from '../format/model';
 import { performAction } from './actions';
@@ -38,7 +38,7 @@ export async function behaviourFailure(
 ): Promise<Failure | null> {
   const { ruleset = RULESETS.current } = behaviour;
   if (behaviour.works) return works(behaviour.works, world, earlier);
-  if (behaviour.fenceable) return fenceable(withMachines(behaviour.fenceable, world), world, pause);
+  if (behaviour.fenceable) return fenceable(withMachines(behaviour.fenceable, world), world, ruleset, pause);
   if (behaviour.running) return running(withMachines(behaviour.running, world), world);
   if (behaviour.mayRun) return mayRun(withMachines(behaviour.mayRun, world), world);
   if (behaviour.takesOver) return takesOver(withMachines(behaviour.takesOver, world), world, ruleset, pause);
@@ -66,7 +66,19 @@ async function withFault(world: World, fault: Fault): Promise<World> {
   return sandbox.world;
 }
 
-async function fenceable(wanted: Of<'fenceable'>, present: World, pause?: Pause): Promise<Failure | null> {
+const EXTREME_DELAYS = ['shortest', 'longest'] as const;
+
+const EVERY_DELAY: Translated = {
+  ko: '무작위 지연이 가장 짧을 때와 가장 길 때 모두 이 제한을 지켜야 합니다.',
+  en: 'The limit must hold for both the shortest and the longest random delay.',
+};
+
+async function fenceable(
+  wanted: Of<'fenceable'>,
+  present: World,
+  ruleset: Ruleset,
+  pause?: Pause,
+): Promise<Failure | null> {
   const {
     node,
     notBefore = 0,
@@ -76,25 +88,41 @@ async function fenceable(wanted: Of<'fenceable'>, present: World, pause?: Pause)
   const world = despite ? await withFault(present, despite) : present;
   const all = clustersOf(world).flatMap(({ nodes }) => nodes.map(({ machine }) => machine.name));
   if (all.length === 0) return NO_CLUSTER;
+
+  const triesExtremes = ruleset.everyDelay && (notBefore > 0 || Number.isFinite(within));
   for (const name of node === 'all' ? new Set(all.sort()) : [node]) {
     const found = findNode(world, name);
     if (!found) return noNode(name);
-    const outcome = await tryFencing(world, found.cluster, found.node, pause);
-    if (outcome.is !== 'fenced') {
-      const isLasting = peersOf(found.cluster, found.node).length > 0;
-      return { reason: unfenced(name, outcome), symptom: { kind: 'fencing', node: name }, isLasting };
+
+    const isRandom =
+      triesExtremes && primitivesIn(found.cluster.cib).some(({ parameters }) => parameters.pcmk_delay_max);
+    const draws = isRandom ? EXTREME_DELAYS.map((fenceDelay) => ({ ...world, fenceDelay })) : [world];
+
+    for (const draw of draws) {
+      const outcome = await tryFencing(draw, found.cluster, found.node, pause ?? pauseOf(world));
+      if (outcome.is !== 'fenced') {
+        const isLasting = peersOf(found.cluster, found.node).length > 0;
+        return { reason: unfenced(name, outcome), symptom: { kind: 'fencing', node: name }, isLasting };
+      }
+
+      const reason = mistimed(name, outcome.seconds, notBefore, within);
+      if (reason) return failure(isRandom ? joined(reason, EVERY_DELAY) : reason);
     }
-    if (outcome.seconds < notBefore)
-      return failure({
-        ko: `${name} 노드가 ${notBefore}초도 지나기 전에 펜싱됩니다.`,
-        en: `${name} is fenced in less than ${notBefore} s.`,
-      });
-    if (outcome.seconds > within)
-      return failure({
-        ko: `${name} 노드를 펜싱하는 데 ${within}초 넘게 걸립니다.`,
-        en: `Fencing ${name} takes more than ${within} s.`,
-      });
   }
+  return null;
+}
+
+function mistimed(name: string, seconds: number, notBefore: number, within: number): Translated | null {
+  if (seconds < notBefore)
+    return {
+      ko: `${name} 노드가 ${notBefore}초도 지나기 전에 펜싱됩니다.`,
+      en: `${name} is fenced in less than ${notBefore} s.`,
+    };
+  if (seconds > within)
+    return {
+      ko: `${name} 노드를 펜싱하는 데 ${within}초 넘게 걸립니다.`,
+      en: `Fencing ${name} takes more than ${within} s.`,
+    };
   return null;
 }
 

@@ -75,5 +75,8 @@ export function delayRange(
 /** Picks a random delay within the device's range, in whole seconds. */
 export function chooseDelay(world: World, device: FenceDevice, action: string, target: string): Millis {
   const { least, most } = delayRange(device, action, target);
-  return most > least ? least + randomInteger(world, 0, (most - least) / SECOND - 1) * SECOND : least;
+  if (most === least || world.fenceDelay === 'shortest') return least;
+
+  const spread = (most - least) / SECOND - 1;
+  return least + (world.fenceDelay === 'longest' ? spread : randomInteger(world, 0, spread)) * SECOND;
 }

@@ -39,7 +39,7 @@ const WITHOUT: Readonly<Record<Feature, string>> = {
   extendedFaults: 'Fewer faults are tried.',
   provenVariants: '[Mutants](proof.md#mutants) of the kinds `variant`, `option` and `weakening` may be graded wrongly.',
   oneAssessment:
-    'An outage of over five minutes may pass if it ends, except in a promise. `withstands` doesn’t wait for scheduled jobs, and there is no weakness `failover-fails`.',
+    'An outage of over five minutes may pass if it ends, except in a promise. `withstands` doesn’t wait for scheduled jobs, and there is no weakness `failover-fails`. The time limits of `fenceable` are judged by one draw of a random delay, not by the shortest and the longest.',
   everyCommand: 'A line of a solution may chain a command that no goal needs.',
   workingSolutions: 'A solution may leave a service that doesn’t work, or a step marked `# FIXME`.',
   bothToolSets: 'A solution may fail with the current [tool set](../students/tool-sets.md).',

@@ -1,0 +1,8 @@
+# "fencing node1 must wait long enough"
+# witness: node1# pcs stonith config f2
+node1# pcs stonith create f1 fence_virsh ip=192.168.122.1 username=root password=centos plug=node1 pcmk_host_list=node1.example.com pcmk_delay_base=10 pcmk_delay_max=15
+node1# pcs stonith create f2 fence_virsh ip=192.168.122.1 username=root password=centos plug=node2 pcmk_host_list=node2.example.com
+node1# pcs property set stonith-enabled=
+node1# pcs stonith level add 1 node1.example.com f1
+node1# pcs stonith level add 1 node2.example.com f2
+node1# pcs constraint location f1 avoids node1.example.com
