@@ -33,7 +33,7 @@ jobs:
       - run: npm run install-browsers -- --all
       # The runners lack the external data, which may not be published.
       - run: npm run test:${{ matrix.run }} -- --shard ${{ matrix.shard }}/6 --allow-skipped
-      - uses: actions/upload-artifact@v4
+      - uses: actions/upload-artifact@v6
         if: always()
         with:
           name: results-${{ matrix.run }}-${{ matrix.shard }}
