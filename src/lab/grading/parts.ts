@@ -1,6 +1,6 @@
 import { joined } from '../../text/translated';
 import type { Check } from '../format/model';
-import type { Verdict } from './goals';
+import type { Verdict } from './verdict';
 
 /**
  * Grades a goal whose checks name parts. The checks without a name are its main part. The others count only if that passes,

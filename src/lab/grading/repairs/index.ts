@@ -6,8 +6,8 @@ import type { Goal, Lab, Repair } from '../../format/model';
 import { exactStartOf } from '../../worlds/start-of';
 import { asHandedIn } from '../after-actions';
 import { afterCommands } from '../conditional-commands';
-import type { Verdict } from '../goals';
 import { restarted } from '../restart';
+import type { Verdict } from '../verdict';
 import { withoutDamage } from './damage';
 
 type GradeGoal = (goal: Goal, world: World) => Promise<Verdict>;
