@@ -13,6 +13,7 @@ import { changeMessages } from './change-messages';
 import { useGradebook } from './current-gradebook';
 import { entriesIn, storeEntries } from './entry-store';
 import { useLabPoints } from './lab-points';
+import { suggestedPass } from './suggested-pass';
 
 /** The student is named by their id on the class server, or by the key of a `Person`. */
 export interface GradeTarget {
@@ -32,7 +33,7 @@ export default function ChangeGradeDialog({ member, person, lab, claim, close }:
   const at = columns.findIndex(({ id }) => id === lab);
   const column = columns[at];
   const grade = row?.cells[at]?.results.find((result) => result.grade)?.grade;
-  const total = useLabPoints(lab, (grade ?? claim)?.of);
+  const labPoints = useLabPoints(lab, (grade ?? claim)?.of);
   if (!row || !column) return null;
 
   return (
@@ -40,13 +41,13 @@ export default function ChangeGradeDialog({ member, person, lab, claim, close }:
       <p>
         <b>{translate(column.title)}</b> · {grade ? words.now(grade) : words.none}
       </p>
-      {total === undefined && (
+      {labPoints === undefined && (
         <p role="status">
           <span className="spinner" /> {words.reading}
         </p>
       )}
-      {total === null && <p role="alert">{words.unknownLab}</p>}
-      {typeof total === 'number' && <GradeForm {...{ row, lab, grade, claim, total, close }} />}
+      {labPoints === null && <p role="alert">{words.unknownLab}</p>}
+      {labPoints && <GradeForm {...labPoints} {...{ row, lab, grade, claim, close }} />}
     </Dialog>
   );
 }
@@ -55,18 +56,20 @@ interface FormProps extends GradeTarget {
   readonly row: GradebookRow;
   readonly grade?: Score;
   readonly total: number;
+  readonly passMark?: number;
   readonly close: () => void;
 }
 
-function GradeForm({ row: { student, overrides }, lab, grade, claim, total, close }: FormProps) {
+function GradeForm({ row: { student, overrides }, lab, grade, claim, total, passMark, close }: FormProps) {
   const { app } = useMessages();
   const words = useMessages(changeMessages);
   const { columns, standings } = useMessages(classMessages);
   const [points, setPoints] = useState(String((claim ?? grade)?.points ?? ''));
-  const [passed, setPassed] = useState((claim ?? grade)?.passed ?? false);
+  const [chosenPass, choosePass] = useState<boolean>();
   const [isMinimum, setMinimum] = useState(claim !== undefined);
   const [isUndoing, setUndoing] = useState(false);
   const [reason, setReason] = useState(claim ? words.accepted : '');
+  const passed = chosenPass ?? suggestedPass(Number(points), total, passMark, claim ?? grade);
   const isChanged = overrides.findLast((override) => override.lab === lab)?.to !== undefined;
   const hasJoined = student.some(({ sender }) => sender?.startsWith(MEMBER_PREFIX));
   const audience = hasJoined ? words.told : words.toldLater;
@@ -99,8 +102,8 @@ function GradeForm({ row: { student, overrides }, lab, grade, claim, total, clos
           / {total}
         </label>
         <label>
-          <input type="checkbox" checked={passed} onChange={() => setPassed(!passed)} />
-          {standings.passed}
+          <input type="checkbox" checked={passed} onChange={() => choosePass(!passed)} />
+          {passMark === undefined ? standings.passed : words.passed(passMark)}
         </label>
         <label>
           <input type="checkbox" checked={isMinimum} onChange={() => setMinimum(!isMinimum)} />
