@@ -91,7 +91,7 @@ test('the instructor runs an exam from one screen, and a backup keeps its sittin
     expect((await student.review(sitting.id)).entries).toHaveLength(2);
     const sittings = String(await downloaded(button(page, 'Export sittings')));
     expect(sittings).toMatch(/'=Absent.*Not begun/);
-    expect(sittings).toMatch(/Student C.*Collected.*2,2,.*Late input counted/);
+    expect(sittings).toMatch(/Student C.*Collected.*2,2,2,.*Late input counted/);
     expect(String(await downloaded(button(page, 'Export changes')))).toMatch(/Student C.*Extra time \+20 min/);
 
     await show(page, 'Gradebook');

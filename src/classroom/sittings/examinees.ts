@@ -123,7 +123,8 @@ export function sittingsCsv(exam: ExamOverview, gradebook: Gradebook, now: numbe
         ...times.map((time) => (time === undefined ? undefined : new Date(time))),
         words.states[phaseOf(sitting, now)],
         score?.points,
-        score?.of,
+        (score ?? grade)?.of,
+        grade?.points,
         notes.join('; '),
       ];
     }),

@@ -3,7 +3,20 @@ import type { Catalog } from '../../text/translated';
 const signed = (number: number) => (number > 0 ? `+${number}` : `${number}`);
 
 const en = {
-  sittingColumns: ['Exam', 'Name', 'ID', 'Sitting', 'Began', 'Deadline', 'Ended', 'State', 'Points', 'Out of', 'Notes'],
+  sittingColumns: [
+    'Exam',
+    'Name',
+    'ID',
+    'Sitting',
+    'Began',
+    'Deadline',
+    'Ended',
+    'State',
+    'Points',
+    'Out of',
+    'Grade that counts',
+    'Notes',
+  ],
   changeColumns: ['Time', 'Student', 'Change'],
   states: {
     unbegun: 'Not begun',
@@ -38,7 +51,20 @@ const en = {
 };
 
 const ko: typeof en = {
-  sittingColumns: ['시험', '이름', '학번', '회차', '시작', '제한 시각', '종료', '상태', '점수', '만점', '비고'],
+  sittingColumns: [
+    '시험',
+    '이름',
+    '학번',
+    '회차',
+    '시작',
+    '제한 시각',
+    '종료',
+    '상태',
+    '점수',
+    '만점',
+    '최종 성적',
+    '비고',
+  ],
   changeColumns: ['시각', '학생', '변경 내용'],
   states: {
     unbegun: '미응시',

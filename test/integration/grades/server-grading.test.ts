@@ -115,6 +115,10 @@ test('sittings are graded from the server’s input, and each is listed with the
     'Sitting 1: 1 / 2',
     'In this exam, only sittings on the class server count',
   ]);
+  expect(final.sittings).toMatchObject([
+    { Points: '1', 'Grade that counts': '1' },
+    { Points: '0', 'Grade that counts': '1' },
+  ]);
   expect(final.text).not.toContain('too low');
   expect((await page.record()).results).toEqual([]);
   expect(Object.keys((await told())[0]?.notes ?? {})).toEqual(['points', 'of', 'passed', 'isRecorded']);
