@@ -13,6 +13,7 @@ import { ChangeButton } from './ChangeButton';
 import { ExamineeRow } from './ExamineeRow';
 import { ExamRecords } from './ExamRecords';
 import { examMessages } from './messages';
+import { OfflineWarning } from './OfflineWarning';
 import { useExamsOverview } from './overview';
 import { SettingsButton } from './SettingsButton';
 import { CollectButton, ExtraTimeButton } from './TimeButtons';
@@ -89,7 +90,11 @@ function ExamButtons({ exam, now }: Props) {
   return (
     <>
       <ExtraTimeButton lab={exam.lab} given={extraMinutes} />
-      {isUnderWay && <CollectButton lab={exam.lab} />}
+      {isUnderWay && (
+        <CollectButton lab={exam.lab}>
+          <OfflineWarning exam={exam} now={now} />
+        </CollectButton>
+      )}
       <ChangeButton
         key={String(areReviewsReleased)}
         lab={exam.lab}

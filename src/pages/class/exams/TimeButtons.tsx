@@ -1,3 +1,4 @@
+import type { PropsWithChildren } from 'react';
 import type { Examinee } from '../../../classroom/sittings/examinees';
 import { EXAM_LIMITS } from '../../../classroom/sittings/protocol';
 import type { Sitting } from '../../../classroom/sittings/sitting';
@@ -50,7 +51,7 @@ export function ExtraTimeButton({ lab, examinee, given }: Target & { given: numb
   );
 }
 
-export function CollectButton({ lab, examinee }: Target) {
+export function CollectButton({ lab, examinee, children }: PropsWithChildren<Target>) {
   const words = useMessages(examMessages).collect;
   return (
     <ChangeButton
@@ -60,6 +61,7 @@ export function CollectButton({ lab, examinee }: Target) {
       action={() => ({ kind: 'collect', student: examinee?.id })}
     >
       <p>{examinee ? words.aboutOne : words.aboutAll}</p>
+      {children}
     </ChangeButton>
   );
 }
