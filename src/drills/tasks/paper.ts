@@ -38,8 +38,8 @@ export function paperOf({ tasks, minutes }: Exam): Translated {
   const count = tasks.length + 1;
   const scoring = hasFirstRules(tasks[0]) ? FIRST_EDITION_SCORING : SCORING;
   const lead = {
-    ko: `# ${TITLE.ko}\n\n제한 시간은 문제지를 연 때부터 **${minutes}분**입니다. 과제는 ${count}개, 배점은 각 ${POINTS}점이고 **${PASS_MARK}%** 이상이면 합격입니다. 힌트는 없으며, 매뉴얼 페이지는 볼 수 있습니다. 시스템 정보와 규칙은 맨 끝에 있습니다. ${scoring.ko} 다시 응시하면 그 사실이 결과에 기록됩니다.`,
-    en: `# ${TITLE.en}\n\nThe time limit is **${minutes} minutes** from when the paper opens. Each of the ${count} tasks is worth ${POINTS} points, and **${PASS_MARK}%** passes. There are no hints. Manual pages are available. The system and the rules are described at the end. ${scoring.en} If you sit this paper again, your result says so.`,
+    ko: `# ${TITLE.ko}\n\n제한 시간은 시험을 시작한 때부터 **${minutes}분**입니다. 과제는 ${count}개, 배점은 각 ${POINTS}점이고 **${PASS_MARK}%** 이상이면 합격입니다. 힌트는 없으며, 매뉴얼 페이지는 볼 수 있습니다. 시스템 정보와 규칙은 맨 끝에 있습니다. ${scoring.ko} 다시 응시하면 그 사실이 결과에 기록됩니다.`,
+    en: `# ${TITLE.en}\n\nThe time limit is **${minutes} minutes** from when you begin. Each of the ${count} tasks is worth ${POINTS} points, and **${PASS_MARK}%** passes. There are no hints. Manual pages are available. The system and the rules are described at the end. ${scoring.en} If you sit this paper again, your result says so.`,
   };
 
   return paragraphs(
