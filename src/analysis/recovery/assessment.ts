@@ -57,7 +57,7 @@ function longestOutage(service: Service, { stateOf, watch, limit }: TrialRecord)
   const { outages = [], downSince = null } = stateOf(service) ?? {};
   const spans = [...outages, { from: downSince ?? now, to: now }];
 
-  // An outage may rightly last until the step that ends its fault, so it is counted anew from each step.
+  // An outage may rightly last until the step that ends its fault, so it is counted again from each step.
   const lengths = limit
     ? spans.filter(({ from }) => from >= limit.since).map(({ from, to }) => to - from)
     : spans.map(({ from, to }) => to - Math.max(from, watch.since));
