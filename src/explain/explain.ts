@@ -86,6 +86,7 @@ export async function explain(
       seen: seenOf(failure, standing, world),
       look: await lookAt(check, failure, world),
       cause: null,
+      cards: [],
       trials: [],
       replays: experiments,
     };

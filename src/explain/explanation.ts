@@ -1,6 +1,7 @@
 import type { Command } from '../analysis/diagnosis/cause';
 import type { ShownLine } from '../lab/grading/hint';
 import type { Translated } from '../text/translated';
+import type { Card } from './card/card';
 
 /** Why a check fails, as confirmed in a copy. */
 export interface Cause {
@@ -32,6 +33,8 @@ export interface Explanation {
   readonly look?: Command;
   /** Null if no change was found that makes the check pass, and nothing is refused. */
   readonly cause: Cause | null;
+  /** One for each cause. */
+  readonly cards: readonly Card[];
   /** The failed trials that pass with the same change. */
   readonly trials: readonly string[];
   /** Commands that make the check pass from the present state. Null if none were found; absent until they are looked for. */
