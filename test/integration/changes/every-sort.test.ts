@@ -42,6 +42,7 @@ NODE# sysctl -w net.ipv4.ip_forward=1
 NODE# setsebool -P httpd_can_network_connect on
 NODE# firewall-cmd --permanent --add-port=90NUMBER/tcp
 NODE# firewall-cmd --add-icmp-block=timestamp-request
+NODE# firewall-cmd --permanent --zone=dmz --add-masquerade
 NODE# iptables -A INPUT -s 10.9.9.NUMBER -j DROP
 NODE# ip address add 10.8.8.NUMBER/24 dev eth0
 NODE# ip route add 10.7.NUMBER.0/24 dev eth0
@@ -75,8 +76,15 @@ host# virsh pool-define-as NAME dir --target /srv/NAME
   .trim()
   .split('\n');
 
-/** These topics only report on others, or need another lab. */
-const UNTRIED_TOPICS = ['drbd', 'ignored', 'quorum', 'saveconfig', 'session', 'syntax', 'zone'];
+/** These need another cluster, or would disturb the commands above. */
+const SEPARATE = [
+  { topic: 'drbd', lab: 'drbd', line: 'node2# drbdadm disconnect r0' },
+  { topic: 'quorum', lab: 'lvm', line: 'node1# corosync-quorumtool -e 5' },
+  { topic: 'session', lab: 'lvm', line: 'node2# iscsiadm -m node --logout' },
+];
+
+/** These topics only report on others. */
+const REPORTING_TOPICS = ['ignored', 'saveconfig', 'syntax'];
 
 const drawn = (template: string) =>
   fc
@@ -113,7 +121,13 @@ test('the commands succeed, and cover the topics of facts', async () => {
 
   const changed = lastingChanges(lvm.start, await restedEnd(replay)).map(({ key }) => key.split(' ')[0]);
   const topics = new Set(SOURCES.flatMap((source) => source.topics));
-  expect([...topics].filter((topic) => !changed.includes(topic)).sort()).toEqual(UNTRIED_TOPICS);
+  const tried = [...changed, ...SEPARATE.map(({ topic }) => topic)];
+  expect([...topics].filter((topic) => !tried.includes(topic)).sort()).toEqual(REPORTING_TOPICS);
+});
+
+test.each(SEPARATE)('a lasting change of the topic $topic is shown with its command', async ({ lab, line }) => {
+  const { changes } = await reportOn(await courseLab(lab), afterSolution([line]));
+  expect(changes.map(({ command }) => command)).toEqual([line]);
 });
 
 type Path = readonly string[];
