@@ -125,7 +125,7 @@ test('the zip runs in a folder of any web server, and reloads after the server h
   expect(await student.licenses()).toMatch(/subset of Pretendard.*^react \d/ms);
 
   await page.goto(`${server.url}course/quorate/index.html#catalogue`);
-  await page.getByRole('button', { name: 'Tutorial' }).click();
+  await page.getByRole('button', { name: 'Manual' }).click();
   await page.getByRole('dialog').getByRole('link', { name: '한국어' }).click();
   await expect(page.locator('article[lang="ko"] img').first()).toHaveJSProperty('naturalWidth', 1366);
 });

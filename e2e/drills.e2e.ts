@@ -58,10 +58,10 @@ test('Practice leads to a ticket, and giving up to the debrief', { tag: '@everyd
   const student = new Student(page);
   await student.open('en', { lab: 'first-cluster' });
   await page.goto('./#practice');
-  await page.getByRole('link', { name: /Troubleshoot/ }).click();
+  await page.getByRole('link', { name: /^Drills/ }).click();
   await page.getByRole('radio', { name: 'NFS' }).check();
   await expectAccessible(page);
-  await page.getByRole('button', { name: 'Get a ticket' }).click();
+  await page.getByRole('button', { name: 'Start a drill' }).click();
   await page.getByRole('button', { name: 'Give up…' }).click({ timeout: 60_000 });
   await page.getByRole('dialog').getByRole('button', { name: 'Give up and read the debrief' }).click();
   await expect(page.locator('.debrief [data-cause]')).toContainText('NFS');

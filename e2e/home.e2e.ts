@@ -42,7 +42,7 @@ for (const { by, locale, colorScheme, splitBrain, use } of VISITS) {
       await page.goto('./');
       await expect(page).toHaveTitle(/Quorate.*Pacemaker/);
       await expect(page.locator('.home-intro')).toContainText('Pacemaker');
-      await expect(way(page, '#instructors')).toBeInViewport({ ratio: 1 });
+      await expect(page.locator('a[href="#instructors"]')).toBeInViewport({ ratio: 1 });
 
       await use(page.locator('.demo-break'));
       await expect(step(page, 'failover')).toContainText('node2');
@@ -59,7 +59,7 @@ for (const { by, locale, colorScheme, splitBrain, use } of VISITS) {
       await expect(page.locator('.catalogue-row[href="#lab=first-cluster"]')).toContainText(/Beginner|초급/);
       expect(await accessibilityProblems(page)).toEqual([]);
       await page.goBack();
-      await use(way(page, '#practice'));
+      await use(way(page, '#sandbox'));
       await expect(page.locator('a[href="#cluster=drbd"]')).toBeVisible();
       expect(await accessibilityProblems(page)).toEqual([]);
     });
@@ -86,7 +86,7 @@ test('the demo leaves saved work alone, and a visit continues where the last one
   await page.locator('.demo-break').click();
   await expect(step(page, 'token')).toBeVisible();
   await visitAgain();
-  await page.getByRole('button', { name: 'Continue: Three nodes with fencing' }).click();
+  await page.getByRole('button', { name: 'Terminal Three nodes with fencing' }).click();
   await student.focusTerminal('node1');
   expect(await student.type('cat /root/note; pcs status nodes', 'node1')).toMatch(/mine.*Online: node1 node2 node3/s);
 
@@ -115,8 +115,7 @@ test('the workspace has room on a laptop and on a phone, in either language', as
 
   // The terminal leaves the page here, and comes back narrower.
   await student.type('seq 1001 1025', 'node1');
-  await page.getByRole('button', { name: 'Menu', exact: true }).click();
-  await page.getByRole('menuitem', { name: 'Practice' }).click();
+  await page.locator('.top-bar').getByRole('link', { name: 'Practice' }).click();
   await expect(page.locator('.site-card').first()).toBeVisible();
   await find('쿼럼', /^Quorum Chapter/);
   const course = page.locator('section.course');

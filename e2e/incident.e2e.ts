@@ -79,7 +79,7 @@ test(
     await expect(page.locator('.incident-summary')).toContainText('node2 was fenced');
 
     await page.reload();
-    await page.getByRole('button', { name: 'Workspace' }).click();
+    await page.getByRole('button', { name: /^Terminal/ }).click();
     await student.focusTerminal('node1');
     expect(await student.type('cat /tmp/input.bz2; echo', 'node1')).toContain('other');
 
@@ -103,8 +103,8 @@ test('a real report tells why node2 was fenced, in Korean', async ({ page }) => 
   );
   const sent: string[] = [];
   page.on('request', (request) => request.method() !== 'GET' && sent.push(request.url()));
-  await page.goto('./#practice');
-  await page.getByRole('link', { name: /내 장애 열기/ }).click();
+  await page.goto('./#sandbox');
+  await page.getByRole('link', { name: /장애 기록 열기/ }).click();
   await page.getByRole('button', { name: '파일 선택' }).waitFor();
   await expectAccessible(page, 'main');
   await page.locator('input[type=file]').setInputFiles(REAL_REPORT);

@@ -24,8 +24,8 @@ On the active node:
 test('a hosts file and the table describe machines, which a link shares', async ({ page }) => {
   const student = new Student(page);
   await student.chooseSettings('en');
-  await page.goto('./#practice');
-  await page.getByRole('link', { name: /Your own machines/ }).click();
+  await page.goto('./#sandbox');
+  await page.getByRole('link', { name: /New sandbox/ }).click();
 
   const picture = page.getByRole('region', { name: 'Picture of the machines' });
   await page.getByLabel('Paste a hosts file').fill('172.20.1.1 ash.corp.test ash\n172.20.1.2 birch.corp.test birch\n');

@@ -9,7 +9,7 @@ const saved = (page: Page) => page.locator('.status-line').getByText('Saved', { 
 
 async function openLab(page: Page, id: string): Promise<void> {
   await page.locator('.lab-title').click();
-  await page.getByRole('menuitem', { name: 'All chapters and labs' }).click();
+  await page.getByRole('menuitem', { name: 'Course' }).click();
   await new Student(page).chooseLab(id);
 }
 

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import type { Page } from '@playwright/test';
 import { parse } from 'yaml';
 import { CHAPTERS } from '../../src/lab/worlds/chapters';
-import { CLUSTER_IDS } from '../../src/pages/student/practice/clusters';
+import { CLUSTER_IDS } from '../../src/pages/student/sandbox/clusters';
 import { median } from '../page/median';
 import { serve } from '../page/site';
 import { AS_QUICK, type Comparison, inNewProfile, type Limited, untilPrompt } from './wait';

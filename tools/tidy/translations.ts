@@ -11,9 +11,8 @@ const CATALOG = /(^src\/pages\/messages\/ko|[/-]messages)\.ts$/;
 const TABLES = [
   'src/pages/student/dock/extras.ts',
   'src/pages/student/pages.ts',
-  'src/pages/student/practice/activities.ts',
-  'src/pages/student/practice/clusters.ts',
-  'src/pages/student/practice/suggestions.ts',
+  'src/pages/student/sandbox/clusters.ts',
+  'src/pages/student/sandbox/suggestions.ts',
   'src/pages/studio/sandbox/cluster-claims.ts',
   'src/pages/studio/sandbox/machine-claims.ts',
 ];

@@ -23,7 +23,8 @@ export const en = {
   },
   landmarks: {
     bar: 'Clock and tools',
-    work: 'Workspace',
+    places: 'Main menu',
+    work: 'Terminals and panels',
     status: 'Cluster status',
     lab: 'Lab',
     terminals: 'Terminals',

@@ -24,7 +24,8 @@ export const ko: Messages = {
   },
   landmarks: {
     bar: '시계와 도구',
-    work: '작업 화면',
+    places: '주요 메뉴',
+    work: '터미널과 패널',
     status: '클러스터 상태',
     lab: '실습',
     terminals: '터미널',

@@ -89,7 +89,7 @@ async function followAddress(address = new URLSearchParams(location.hash.slice(1
   if (address.has('lab') || address.has('debrief')) showLab();
   if (address.has('present')) usePresenting.setState(true);
   const cluster = address.get('cluster');
-  if (cluster) await (await import('./practice/open-cluster')).openCluster(cluster);
+  if (cluster) await (await import('./sandbox/open-cluster')).openCluster(cluster);
   if (address.has('labzip') || address.has('laburl')) await (await import('./lab/import-lab')).openAddress(address);
   const student = address.get('student');
   if (student) (await import('./classroom/name')).useName.setState({ name: student });

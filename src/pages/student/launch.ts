@@ -4,7 +4,7 @@ import type { FirstWorld } from '../../engine/protocol';
 import { engine, launchEngine } from '../shared/state/engine';
 import { returnToLastPage } from './arrival';
 import { fetchBuiltText } from './lab/built-text';
-import { stageOf } from './practice/stage';
+import { stageOf } from './sandbox/stage';
 import { chapterWorld } from './world-file';
 
 /** What the engine begins with if there is no saved work. */

@@ -10,25 +10,30 @@ export const PAGES = {
   home: { title: { ko: '홈', en: 'Home' } },
   catalogue: { title: { ko: '과정', en: 'Course' } },
   finish: { title: { ko: '과정을 마치며', en: 'The end of the course' } },
-  incident: { title: { ko: '내 장애 열기', en: 'Open your own incident' } },
+  incident: { title: { ko: '장애 기록 열기', en: 'Open an incident' } },
   instructors: { title: { ko: '강사용', en: 'For instructors' } },
-  drill: { title: { ko: '문제 해결', en: 'Troubleshoot' } },
+  drill: { title: { ko: '드릴', en: 'Drills' } },
   task: { title: { ko: '과제', en: 'Tasks' } },
-  exam: { title: { ko: '실기 시험', en: 'Practical exam' } },
+  exam: { title: { ko: '시험', en: 'Exams' } },
   sitting: { title: { ko: '시험', en: 'Exam' } },
   practice: { title: { ko: '연습', en: 'Practice' } },
-  machines: { title: { ko: '내 머신 만들기', en: 'Your own machines' } },
+  sandbox: { title: { ko: '샌드박스', en: 'Sandbox' } },
+  machines: { title: { ko: '새 샌드박스', en: 'New sandbox' } },
   skills: { title: { ko: '내 역량', en: 'Your skills' } },
   session: { title: { ko: '10분 복습', en: 'Ten-minute session' } },
   track: { title: { ko: '스플릿 브레인과 펜싱', en: 'Split brain and fencing' } },
 } as const satisfies Record<string, Page>;
 
-export const CATALOGUE: Translated = { ko: '과정과 실습 목록', en: 'All chapters and labs' };
+/** The pages that the navigation offers everywhere. */
+export const PLACES = ['catalogue', 'practice', 'sandbox'] as const;
 
 export type PageName = keyof typeof PAGES;
 
 export function pageOf(fragment: string): PageName | null {
   const address = new URLSearchParams(fragment.replace(/^#/, ''));
+  // Up to 1.1, this was the link to the classroom checkpoints.
+  if (address.has('practice') && address.has('class')) return 'sandbox';
+
   return (Object.keys(PAGES) as PageName[]).find((name) => address.has(name)) ?? null;
 }
 

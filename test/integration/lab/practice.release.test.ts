@@ -4,8 +4,8 @@ import { injectFault } from '../../../src/engine/timeline/fault-label';
 import { startWorld } from '../../../src/lab/worlds/worlds';
 import { SCENARIOS, type ScenarioId } from '../../../src/pages/student/home/demo-scenarios';
 import { narrate } from '../../../src/pages/student/home/narration';
-import { CLUSTER_IDS, type ClusterId } from '../../../src/pages/student/practice/clusters';
-import { SUGGESTIONS } from '../../../src/pages/student/practice/suggestions';
+import { CLUSTER_IDS, type ClusterId } from '../../../src/pages/student/sandbox/clusters';
+import { SUGGESTIONS } from '../../../src/pages/student/sandbox/suggestions';
 import { Simulation } from '../../../src/simulation/simulation';
 import { DEMO_WORLDS } from '../../../tools/build/world-names';
 

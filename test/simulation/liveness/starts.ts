@@ -6,7 +6,7 @@ import { stepsOf } from '../../../src/drills/steps';
 import { declaredWorld } from '../../../src/lab/worlds/declared-world';
 import { storedWorld } from '../../../src/lab/worlds/store';
 import { startWorld } from '../../../src/lab/worlds/worlds';
-import { CLUSTER_IDS } from '../../../src/pages/student/practice/clusters';
+import { CLUSTER_IDS } from '../../../src/pages/student/sandbox/clusters';
 import { Simulation } from '../../../src/simulation/simulation';
 import { withToolSet } from '../../../src/simulation/tool-set';
 import type { ToolSetName } from '../../../src/world/tool-set';

@@ -14,7 +14,7 @@ export function ManualButton({ className, tutorial }: { className: string; tutor
   return (
     <>
       <button type="button" className={className} aria-haspopup="dialog" onClick={() => setOpen(true)}>
-        {tutorial ? t.tutorial : t.title}
+        {t.title}
       </button>
       <Suspense>{isOpen && <Manual tutorial={tutorial} close={() => setOpen(false)} />}</Suspense>
     </>

@@ -2,8 +2,7 @@ import type { Catalog } from '../../../text/translated';
 
 const en = {
   title: 'Manual',
-  tutorial: 'Tutorial',
-  tutorials: 'Tutorials',
+  tutorials: 'Getting started',
   contents: 'Contents',
   guides: 'Instructors’ guides',
   reference: 'Reference',
@@ -12,8 +11,7 @@ const en = {
 
 const ko: typeof en = {
   title: '설명서',
-  tutorial: '튜토리얼',
-  tutorials: '튜토리얼',
+  tutorials: '시작하기',
   contents: '목차',
   guides: '강사용 안내 (영문)',
   reference: '레퍼런스 (영문)',

@@ -15,11 +15,10 @@ export function ToolSwitch({ value, choose, title }: Props) {
   const t = useMessages(toolMessages);
   return (
     <label className="tool-switch" title={title}>
-      {t.label}
-      <select value={value} onChange={({ target }) => choose(target.value as ToolSetName)}>
+      <select aria-label={t.label} value={value} onChange={({ target }) => choose(target.value as ToolSetName)}>
         {TOOL_SETS.map((name) => (
           <option key={name} value={name}>
-            {t.names[name]}: {versionsText(name)}
+            {versionsText(name)}
           </option>
         ))}
       </select>

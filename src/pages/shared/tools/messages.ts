@@ -1,10 +1,9 @@
 import type { Catalog } from '../../../text/translated';
 
 const en = {
-  label: 'Versions',
-  names: { course: 'Course', current: 'Current' },
+  label: 'pcs and Pacemaker versions',
   about:
-    'The versions of pcs and Pacemaker that labs, drills and practice clusters begin with. Work that you have begun keeps its own.',
+    'The versions of pcs and Pacemaker that new machines get. The chapters use the older ones. Work that you have begun keeps its own.',
   kept: {
     work: (versions: string) => `Your work here keeps ${versions}. To switch, choose Menu › Start over.`,
     lab: (versions: string) => `This lab always uses ${versions}.`,
@@ -12,10 +11,9 @@ const en = {
 };
 
 const ko: typeof en = {
-  label: '버전',
-  names: { course: '교재', current: '최신' },
+  label: 'pcs와 Pacemaker 버전',
   about:
-    '실습, 문제 해결, 연습용 클러스터를 새로 시작할 때 사용할 pcs와 Pacemaker의 버전입니다. 이미 시작한 작업의 버전은 바뀌지 않습니다.',
+    '새 머신에 설치할 pcs와 Pacemaker의 버전입니다. 각 장은 이전 버전을 기준으로 설명합니다. 이미 시작한 작업의 버전은 바뀌지 않습니다.',
   kept: {
     work: (versions) => `이 작업은 ${versions} 버전을 유지합니다. 바꾸려면 메뉴 › 처음부터 다시 시작을 선택합니다.`,
     lab: (versions) => `이 실습은 항상 ${versions} 버전을 사용합니다.`,

@@ -13,10 +13,10 @@ import { EXTRAS, type ExtraName } from '../dock/extras';
 import { openExtra } from '../dock/panels';
 import { choosePreset, PRESETS, resetLayout } from '../dock/presets';
 import { useIsTimeShown } from '../dock/time-shown';
-import { navigate, PAGES } from '../pages';
+import { navigate, PAGES, PLACES } from '../pages';
 
 /** What has no room in the top bar. */
-export function MoreMenu({ openKeys }: { openKeys: () => void }) {
+export function MoreMenu({ openKeys, hasPlaces }: { openKeys: () => void; hasPlaces: boolean }) {
   const t = useMessages();
   const translate = useTranslate();
   const isNarrow = useNarrow();
@@ -31,12 +31,13 @@ export function MoreMenu({ openKeys }: { openKeys: () => void }) {
       { label: t.layout.panelTabs, checked: hasPanelTabs, run: () => set({ hasPanelTabs: !hasPanelTabs }) },
       { label: t.layout.reset, run: resetLayout },
     ];
+    const places = PLACES.map((name) => ({ label: translate(PAGES[name].title), run: () => navigate(`#${name}`) }));
     return [
+      ...(hasPlaces ? places : []),
       ...(mayHandIn ? [panel('hand-in')] : []),
       ...(isInClass ? [panel('follow')] : []),
       panel('browser'),
       { label: t.clock.controls, checked: useIsTimeShown.getState(), run: () => useIsTimeShown.setState((on) => !on) },
-      { label: translate(PAGES.practice.title), run: () => navigate('#practice') },
       { label: t.undo.reset, run: confirmReset },
       { label: t.settings.export, run: () => void exportWorld() },
       { label: t.settings.import, run: importWorld },

@@ -1,16 +1,17 @@
 import { lazy, Suspense } from 'react';
 import { entryOf } from '../../../kernel/records';
-import { useMessages, useTranslate } from '../../messages';
+import { useMessages } from '../../messages';
 import { act } from '../../shared/state/actions';
 import { useSession } from '../../shared/state/session';
 import { UndoIcon } from '../../shared/ui/icons';
+import { useNarrow } from '../../shared/ui/use-narrow';
 import { usePresenting } from '../classroom/presenting';
 import { openFaults } from '../dock/panels';
-import { PAGES } from '../pages';
 import type { ShortcutHandlers } from '../palette/shortcuts';
 import { FaultMenu } from './FaultMenu';
 import { MoreMenu } from './MoreMenu';
 import { LanguageMenu } from './menus';
+import { PlaceLinks } from './PlaceLinks';
 import { SearchButton } from './SearchButton';
 
 const showFaults = () => openFaults(useSession.getState().view.locked.includes('faults') ? 'stress' : 'inject');
@@ -24,10 +25,11 @@ export function Toolbar({ openPalette, openKeys }: ShortcutHandlers) {
     ({ view }) => view.past !== null || (view.playback !== null && !view.playback.isDebugging),
   );
   const presenting = usePresenting();
-  const translate = useTranslate();
+  const isCrowded = useNarrow() || presenting;
   const undoTitle = isWatching || !undo ? t.undo.leave : t.undo.what(entryOf(t.terminal.steps, undo) ?? undo);
   return (
     <>
+      {!isCrowded && <PlaceLinks />}
       <Suspense>{presenting && <Presenter />}</Suspense>
       <div className="bar-group">
         <FaultMenu open={showFaults} />
@@ -45,13 +47,10 @@ export function Toolbar({ openPalette, openKeys }: ShortcutHandlers) {
         )}
       </div>
       <span className="bar-space" />
-      <a className="bar-button" href="#catalogue">
-        {translate(PAGES.catalogue.title)}
-      </a>
       <SearchButton open={openPalette} />
       <div className="bar-group">
         <LanguageMenu />
-        <MoreMenu openKeys={openKeys} />
+        <MoreMenu openKeys={openKeys} hasPlaces={isCrowded} />
       </div>
     </>
   );

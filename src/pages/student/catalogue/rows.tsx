@@ -5,7 +5,6 @@ import type { LabSummary } from '../../../engine/ports';
 import { versionsOf } from '../../../kernel/tool-set';
 import type { Language } from '../../../text/translated';
 import { isImported } from '../lab/import-state';
-import { ACTIVITIES } from '../practice/activities';
 import { catalogueMessages } from './messages';
 
 interface Common {
@@ -84,7 +83,7 @@ interface LabRowProps extends Common {
 export function LabRow({ lab, mark, page, ...common }: LabRowProps) {
   const t = catalogueMessages[common.language];
   // An exam or an instructor's lab need not have a guided mode.
-  const mayBeUnguided = isImported(lab.id) || ACTIVITIES.some(({ href }) => href === `#lab=${lab.id}`);
+  const mayBeUnguided = isImported(lab.id) || lab.id === 'mock-exam';
   const completed = mark?.challenge ? t.challengeDone : mayBeUnguided ? t.done : t.guidedDone;
   const versions = mark?.tools === undefined ? [] : versionsOf(mark.tools).slice(0, 1);
   return (

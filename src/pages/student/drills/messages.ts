@@ -1,26 +1,13 @@
 import type { Catalog } from '../../../text/translated';
 
 const en = {
-  title: 'Troubleshoot',
-  lead: 'You get a ticket and a cluster that you have never seen. Find the cause with the usual commands and logs, repair it, and test your repair. Every drill is another cluster with another cause.',
-  topic: 'Topic',
-  anyTopic: 'Any topic',
-  difficulty: 'Difficulty',
   level: { beginner: 'Beginner', intermediate: 'Intermediate', advanced: 'Advanced' },
-  levelText: {
-    beginner: 'One cause, and a symptom that leads to it.',
-    intermediate: 'An incident with a second, latent cause, or a cluster that only looks healthy.',
-    advanced: 'Up to three causes. Most of them show only in the next failure.',
-  },
-  start: 'Get a ticket',
-  resume: 'Continue your drill',
   name: 'Your name',
   nameNeeded: 'This link gives each student their own drill. Enter the name under which you will hand it in.',
   signedIn:
     'You are signed in to a class under this name. If it isn’t yours, sign out under “What is shared”, then open the class link again.',
   openOwn: 'Open my drill',
   forClass: 'For a class',
-  forClassText: 'Make one link that gives each student a different drill of this topic and difficulty.',
   makeLink: 'Make a link',
   studentLink: 'Link for students',
   classPage: 'Check results or make an LMS package on the class page',
@@ -75,26 +62,13 @@ const en = {
 };
 
 const ko: typeof en = {
-  title: '문제 해결',
-  lead: '처음 보는 클러스터와 티켓 한 장을 받습니다. 평소에 쓰는 명령과 로그로 원인을 찾아 고치면, 테스트가 장애를 일으켜 수리 결과를 확인합니다. 드릴마다 클러스터와 원인이 다릅니다.',
-  topic: '주제',
-  anyTopic: '모든 주제',
-  difficulty: '난이도',
   level: { beginner: '초급', intermediate: '중급', advanced: '고급' },
-  levelText: {
-    beginner: '원인은 하나이고, 증상을 따라가면 찾을 수 있습니다.',
-    intermediate: '장애 뒤에 잠복한 원인이 하나 더 있거나, 겉으로만 정상인 클러스터입니다.',
-    advanced: '원인이 세 개까지 있습니다. 대부분은 다음 장애 때에야 드러납니다.',
-  },
-  start: '티켓 받기',
-  resume: '진행 중인 드릴 계속하기',
   name: '이름',
   nameNeeded: '이 링크는 학생마다 다른 드릴을 엽니다. 결과를 제출할 때 쓸 이름을 입력하십시오.',
   signedIn:
     '이 이름으로 수업에 참여하고 있습니다. 본인이 아니면 “공유 내용”에서 로그아웃한 뒤 수업 링크를 다시 여십시오.',
   openOwn: '내 드릴 열기',
   forClass: '수업에서 쓰기',
-  forClassText: '링크 하나로 학생마다 이 주제와 난이도의 서로 다른 드릴을 나누어 줍니다.',
   makeLink: '링크 만들기',
   studentLink: '학생용 링크',
   classPage: '수업 페이지에서 결과를 확인하거나 LMS 패키지 만들기',

@@ -4,7 +4,7 @@ import { useLocked } from '../../shared/state/locks';
 import { usePredictions } from '../../shared/state/predictions';
 import { useSession } from '../../shared/state/session';
 import { LockedNote } from '../../shared/ui/LockedNote';
-import { CLUSTERS } from '../practice/clusters';
+import { CLUSTERS } from '../sandbox/clusters';
 import { ActiveFaults } from './ActiveFaults';
 import { FaultChoices } from './FaultChoices';
 import { faultMessages } from './messages';

@@ -9,7 +9,7 @@ import { useSettings } from '../../shared/state/settings';
 import { MenuButton, underHeading } from '../../shared/ui/MenuButton';
 import type { MenuItem } from '../../shared/ui/PopupMenu';
 import { isReplaced, useMarks } from '../classroom/grades';
-import { CATALOGUE, navigate, PAGES } from '../pages';
+import { navigate, PAGES } from '../pages';
 import { isImported } from './import-state';
 import { modeItems } from './Mode';
 import { labMessages } from './messages';
@@ -71,8 +71,7 @@ export function LabMenu() {
       { label: panelText.typingHelp, checked: typingHelp, run: () => set({ typingHelp: !typingHelp }) },
     ];
     return [
-      { label: translate(CATALOGUE), run: () => navigate('#catalogue') },
-      { label: translate(PAGES.practice.title), run: () => navigate('#practice') },
+      { label: translate(PAGES.catalogue.title), run: () => navigate('#catalogue') },
       ...underHeading(panelText.mode, help),
       ...underHeading(t.started, unfinished.map(itemOf)),
       ...underHeading(panelText.imported, imported),

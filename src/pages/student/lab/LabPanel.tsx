@@ -31,7 +31,7 @@ const DrillActions = lazy(() => import('../drills/DrillActions'));
 const Debrief = lazy(() => import('../drills/Debrief'));
 const TaskActions = lazy(() => import('../tasks/TaskActions'));
 const Review = lazy(() => import('../tasks/Review'));
-const PracticeNotes = lazy(() => import('../practice/PracticeNotes'));
+const SandboxNotes = lazy(() => import('../sandbox/SandboxNotes'));
 const ExamNote = lazy(() => import('./ExamNote'));
 const SittingClock = lazy(() => import('../classroom/sittings/SittingClock'));
 const SittingIntro = lazy(() => import('../classroom/sittings/SittingIntro'));
@@ -77,7 +77,7 @@ function NoLab() {
     <Scroll>
       <Suspense>
         {isOutsideLabs ? (
-          <PracticeNotes />
+          <SandboxNotes />
         ) : (
           <p className="empty">{unknownLab && !isLookingUp ? unknown(unknownLab) : loading}</p>
         )}

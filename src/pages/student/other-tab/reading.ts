@@ -8,6 +8,7 @@ const READABLE_PAGES: readonly PageName[] = [
   'incident',
   'instructors',
   'practice',
+  'sandbox',
   'skills',
   'track',
 ];

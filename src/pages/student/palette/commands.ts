@@ -72,7 +72,7 @@ function generalCommands(t: Messages, language: Language, openKeys: () => void):
   return [
     ...inGroup(
       t.palette.destinations,
-      DESTINATIONS.map(({ title, run }) => ({ label: title[language], run })),
+      DESTINATIONS.map(({ title, keywords, run }) => ({ label: title[language], keywords, run })),
     ),
     ...inGroup(t.app.more, [
       { label: t.keys.help, keywords: KEYWORDS.help, keys: '?', run: openKeys },

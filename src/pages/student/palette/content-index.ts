@@ -7,15 +7,14 @@ import { readReference } from '../../../simulation/support/entries';
 import reference from '../../../simulation/support/reference.json';
 import { asTranslated, inBoth } from '../../../text/translated';
 import { courseMessages } from '../course/messages';
-import { ACTIVITIES } from '../practice/activities';
-import { CLUSTER_IDS, CLUSTERS } from '../practice/clusters';
+import { CLUSTER_IDS, CLUSTERS } from '../sandbox/clusters';
 import type { SearchItem } from './search';
 import { KEYWORDS, searchMessages } from './search-messages';
 
 const groupOf = (name: keyof typeof searchMessages.en.groups) =>
   inBoth((language) => searchMessages[language].groups[name]);
 
-/** The course, its glossary, the labs and the Practice page. `open` follows a URL fragment. */
+/** The course, its glossary, the labs and the sandbox's clusters. `open` follows a URL fragment. */
 export function contentItems(labs: readonly LabSummary[], open: (fragment: string) => void): SearchItem[] {
   const link = (fragment: string) => () => open(fragment);
   const chapters = ENTRIES.map(({ id, title, topic, keywords }) => ({
@@ -39,12 +38,15 @@ export function contentItems(labs: readonly LabSummary[], open: (fragment: strin
     keywords: [id, ENTRIES.flatMap((entry) => (entry.labs.includes(id) ? entry.keywords : [])).join(',')],
     run: link(`#lab=${encodeURIComponent(id)}`),
   }));
-  const practice = [...CLUSTER_IDS.map((id) => ({ ...CLUSTERS[id], href: `#cluster=${id}` })), ...ACTIVITIES].map(
-    ({ title, text, href }) => ({ title, group: groupOf('practice'), keywords: [text.en, text.ko], run: link(href) }),
-  );
+  const clusters = CLUSTER_IDS.map((id) => ({
+    title: CLUSTERS[id].title,
+    group: groupOf('sandbox'),
+    keywords: Object.values(CLUSTERS[id].text),
+    run: link(`#cluster=${id}`),
+  }));
   const checkpoints = Object.entries(CHAPTERS).map(([id, title]) => ({
     title: inBoth((language) => searchMessages[language].checkpoint(title[language])),
-    group: groupOf('practice'),
+    group: groupOf('sandbox'),
     keywords: [],
     run: link(`#cluster=${id}`),
   }));
@@ -59,7 +61,7 @@ export function contentItems(labs: readonly LabSummary[], open: (fragment: strin
     group: groupOf('chapter'),
     run: link('#course=errata'),
   };
-  return [...terms, ...chapters, ...labItems, ...practice, ...checkpoints, glossary, errata];
+  return [...terms, ...chapters, ...labItems, ...clusters, ...checkpoints, glossary, errata];
 }
 
 const COMMANDS = [

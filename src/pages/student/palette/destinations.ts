@@ -1,12 +1,13 @@
 import { inBoth, type Translated } from '../../../text/translated';
 import { usePresenting } from '../classroom/presenting';
 import { EXTRAS, type ExtraName } from '../dock/extras';
-import { openExtra, openFaults, showLab } from '../dock/panels';
-import { CATALOGUE, navigate, PAGES, showWorkspace } from '../pages';
-import { searchMessages } from './search-messages';
+import { openExtra, openFaults } from '../dock/panels';
+import { navigate, PAGES, showWorkspace } from '../pages';
+import { PAGE_KEYWORDS, searchMessages } from './search-messages';
 
 interface Destination {
   readonly title: Translated;
+  readonly keywords?: readonly string[];
   readonly run: () => void;
 }
 
@@ -18,6 +19,14 @@ const inWorkspace = (run: () => void) => () => {
   run();
 };
 
+type SearchedPage = keyof typeof PAGE_KEYWORDS;
+
+const page = (name: SearchedPage): Destination => ({
+  title: PAGES[name].title,
+  keywords: PAGE_KEYWORDS[name],
+  run: () => navigate(`#${name}`),
+});
+
 const panel = (name: ExtraName): Destination => ({
   title: EXTRAS[name].title,
   run: inWorkspace(() => openExtra(name)),
@@ -25,19 +34,14 @@ const panel = (name: ExtraName): Destination => ({
 
 /** The pages and optional panels, for the search. It finds the class features whether or not they are offered. */
 export const DESTINATIONS: readonly Destination[] = [
-  { title: CATALOGUE, run: () => navigate('#catalogue') },
-  { title: PAGES.practice.title, run: () => navigate('#practice') },
-  { title: PAGES.machines.title, run: () => navigate('#machines') },
-  { title: titleOf('skills'), run: () => navigate('#skills') },
-  { title: titleOf('session'), run: () => navigate('#session') },
+  ...(Object.keys(PAGE_KEYWORDS) as SearchedPage[]).map(page),
   { title: titleOf('work'), run: () => navigate('#skills') },
-  ...(['course', 'browser', 'support'] as const).map(panel),
+  ...(['browser', 'support'] as const).map(panel),
   { title: EXTRAS.faults.title, run: inWorkspace(() => openFaults('inject')) },
   { title: titleOf('stress'), run: inWorkspace(() => openFaults('stress')) },
-  { title: titleOf('debrief'), run: inWorkspace(showLab) },
   ...(['hand-in', 'follow'] as const).map(panel),
   { title: PAGES.instructors.title, run: () => navigate('#instructors') },
-  { title: titleOf('checkpoints'), run: () => navigate('#practice&class') },
+  { title: titleOf('checkpoints'), run: () => navigate('#sandbox&class') },
   { title: titleOf('classDrills'), run: () => navigate('#drill&class') },
   { title: titleOf('presenter'), run: inWorkspace(() => usePresenting.setState((on) => !on)) },
   // The single-file build has no other pages to link to.

@@ -2,11 +2,8 @@ import type { Catalog } from '../../../text/translated';
 
 const en = {
   destinations: {
-    skills: 'Your skills and progress',
-    session: 'Review in a ten-minute session',
     work: 'Save all my work, or open saved work',
     stress: 'Stress test',
-    debrief: 'Debrief',
     checkpoints: 'Classroom checkpoints',
     classDrills: 'Drills for a class',
     presenter: 'Presenter mode',
@@ -17,7 +14,7 @@ const en = {
     term: 'Glossary',
     chapter: 'Chapter',
     lab: 'Lab',
-    practice: 'Practice',
+    sandbox: 'Sandbox',
     command: 'Type in the terminal',
   },
   checkpoint: (title: string) => `Checkpoint: ${title}`,
@@ -25,11 +22,8 @@ const en = {
 
 const ko: typeof en = {
   destinations: {
-    skills: '내 역량과 진도',
-    session: '10분 복습',
     work: '내 작업 모두 저장, 저장한 작업 열기',
     stress: '스트레스 테스트',
-    debrief: '해설',
     checkpoints: '수업 체크포인트',
     classDrills: '수업용 드릴',
     presenter: '발표 모드',
@@ -38,9 +32,9 @@ const ko: typeof en = {
   },
   groups: {
     term: '용어집',
-    chapter: '과정',
+    chapter: '장',
     lab: '실습',
-    practice: '연습',
+    sandbox: '샌드박스',
     command: '터미널에 입력',
   },
   checkpoint: (title) => `체크포인트: ${title}`,
@@ -53,4 +47,18 @@ export const searchMessages: Catalog<typeof en> = { en, ko };
 export const KEYWORDS = {
   help: ['help', '도움말'],
   language: { ko: ['Korean', 'language', '언어'], en: ['영어', 'language', '언어'] },
+};
+
+/** What a user may call each page, including its names in earlier releases. */
+export const PAGE_KEYWORDS = {
+  catalogue: ['progress', 'your skills', 'all chapters and labs', '진도', '내 역량', '실습 목록'],
+  track: ['track', '트랙'],
+  session: ['review', 'ten-minute session', '10분 복습'],
+  practice: ['test yourself', '실력 점검'],
+  task: ['build', 'request', '구축', '요청'],
+  drill: ['repair', 'broken', 'troubleshooting', '수리', '고장', '문제 해결', '트러블슈팅'],
+  exam: ['practical exam', 'mock exam', 'certification', '실기 시험', '모의시험', '자격증'],
+  sandbox: ['experiment', 'playground', 'running clusters', '실험', '실행 중인 클러스터'],
+  machines: ['your own machines', 'paste a guide', '내 머신 만들기', '가이드'],
+  incident: ['your own incident', 'logs', 'crm_report', 'pe-input', 'cib.xml', '내 장애 열기', '로그', '보고서'],
 };

@@ -1,8 +1,6 @@
-import { useMessages, useTranslate } from '../../messages';
+import { useMessages } from '../../messages';
 import { useSettings } from '../../shared/state/settings';
 import { SaveAllButton } from '../portfolio/SaveAllButton';
-import { ACTIVITIES } from '../practice/activities';
-import { Card } from '../site/Card';
 import { heightOf, skillMap } from '../skills/levels';
 import { skillMessages } from '../skills/messages';
 import { useRecord } from '../skills/use-record';
@@ -17,7 +15,6 @@ import '../catalogue/catalogue.css';
 export default function FinishPage() {
   const t = useMessages(pathMessages).finish;
   const { workText } = useMessages(skillMessages);
-  const translate = useTranslate();
   const language = useSettings((settings) => settings.language);
   const { units, current, hasBegun } = usePath();
   const skills = skillMap(useRecord()).flatMap(({ skill, level }) =>
@@ -31,12 +28,6 @@ export default function FinishPage() {
           <ContinueButton item={current} hasBegun={hasBegun} />
         </p>
       )}
-      <h2>{t.next}</h2>
-      <div className="site-cards">
-        {ACTIVITIES.map(({ href, title, text, Icon }) => (
-          <Card key={href} href={href} title={translate(title)} text={translate(text)} figure={<Icon />} />
-        ))}
-      </div>
       <h2>{t.keep}</h2>
       <p className="site-lead">{workText}</p>
       <SaveAllButton />

@@ -1,36 +1,87 @@
 import type { Catalog } from '../../../text/translated';
 
 const en = {
-  title: 'Practice',
-  lead: 'Start from a cluster that already runs a web service, and break it any way you like. Your work in labs is kept, and Undo takes back every step.',
-  clusters: 'Running clusters',
-  unknown: (name: string) => `There is no cluster named “${name}”. Choose one below.`,
-  open: 'Open now',
-  ownMachines: 'Use your own names, addresses and disks, or paste a guide and follow it as it was written.',
-  activities: 'Test yourself',
-  checkpoints: 'Classroom checkpoints',
-  checkpointsLead: 'Fallen behind in class? Load the machines as they are at the end of each step.',
-  independent: 'Each suggestion assumes a healthy cluster, so use **Undo** or **Menu → Start over** between them.',
-  more: 'Nothing is graded here. **Faults** in the top bar has more ways to break things, and [Practice](#practice) has other clusters.',
-  noLab:
-    'No lab is open, so nothing is graded. Type whatever you like, choose a lab from the [course](#catalogue), or open a [running cluster](#practice).',
+  lead: 'Work on your own, on a new cluster each time. The result shows what you missed.',
+  ungraded: 'Looking for a cluster to experiment with?',
+  toSandbox: 'Open the sandbox',
+  minutes: (count: number) => `${count} min`,
+  task: {
+    about: 'Build or change one thing on a working cluster, in 3 to 10 minutes.',
+    start: 'Start a task',
+    orChoose: 'or choose one below',
+    results: { failed: 'Not solved', hinted: 'Solved with help', unaided: 'Solved' },
+  },
+  drill: {
+    about: 'Repair a broken cluster. Find the cause with the usual commands and logs.',
+    topic: 'Topic',
+    anyTopic: 'Any topic',
+    difficulty: 'Difficulty',
+    levels: {
+      beginner: 'One cause, and a symptom that leads to it.',
+      intermediate: 'A failure with a second, latent cause, or a cluster that only looks healthy.',
+      advanced: 'Up to three causes. Most of them show only in the next failure.',
+    },
+    start: 'Start a drill',
+    resume: 'Continue your drill',
+    forClass: 'Make one link that gives each student a different drill of this topic and difficulty.',
+  },
+  exam: {
+    about: 'Build and repair against the clock, without hints, in 30 minutes to 3 hours.',
+    skills: 'Skills',
+    anySkill: 'Any skill',
+    length: 'Length',
+    fromScratch: 'from scratch',
+    drawn: 'You get several tasks and one repair on a working cluster. It is graded after a restart and a crash.',
+    fixed:
+      'You build a whole cluster and its shared storage, always with the same tasks. It is graded after a restart.',
+    caveat: 'It predicts no result of a real exam.',
+    start: 'Start the exam',
+    forClass: 'Make one link that gives each student their own exam, with the same skills, number of tasks and points.',
+    nameNeeded:
+      'This link gives each student their own exam. Enter the name under which you will hand it in. The timer starts at once.',
+    openOwn: 'Start my exam',
+  },
 };
 
 const ko: typeof en = {
-  title: '연습',
-  lead: '웹 서비스가 이미 실행 중인 클러스터를 열어 마음껏 장애를 일으켜 보십시오. 진행 중인 실습은 그대로 보관되며, 모든 조작은 실행 취소로 되돌릴 수 있습니다.',
-  clusters: '실행 중인 클러스터',
-  unknown: (name) => `“${name}” 클러스터는 없습니다. 아래에서 선택하십시오.`,
-  open: '사용 중',
-  ownMachines: '이름, 주소, 디스크를 직접 정하거나, 가이드를 붙여 넣고 적힌 그대로 따라 합니다.',
-  activities: '실력 점검',
-  checkpoints: '수업 체크포인트',
-  checkpointsLead: '수업 진도를 놓쳤다면 각 단계를 마친 상태의 머신을 불러올 수 있습니다.',
-  independent:
-    '각 실험은 정상 상태에서 시작해야 합니다. 다음 실험 전에 **실행 취소**나 **메뉴 → 처음부터 다시 시작**을 누르십시오.',
-  more: '여기서는 채점하지 않습니다. 상단의 **장애** 메뉴에서 다른 장애를 일으키거나 [연습](#practice)에서 다른 클러스터를 열 수 있습니다.',
-  noLab:
-    '열린 실습이 없어 채점하지 않습니다. 자유롭게 명령을 입력하거나, [과정](#catalogue)에서 실습을 고르거나, [실행 중인 클러스터](#practice)를 여십시오.',
+  lead: '매번 새로운 클러스터에서 혼자 힘으로 풀고, 놓친 것은 결과에서 확인합니다.',
+  ungraded: '자유롭게 실험할 클러스터가 필요하십니까?',
+  toSandbox: '샌드박스 열기',
+  minutes: (count) => `${count}분`,
+  task: {
+    about: '동작하는 클러스터에서 한 가지를 구축하거나 변경합니다. 3~10분이 걸립니다.',
+    start: '과제 시작',
+    orChoose: '또는 아래에서 고르십시오',
+    results: { failed: '미해결', hinted: '도움받아 해결', unaided: '해결' },
+  },
+  drill: {
+    about: '고장 난 클러스터를 고칩니다. 평소에 쓰는 명령과 로그로 원인을 찾습니다.',
+    topic: '주제',
+    anyTopic: '모든 주제',
+    difficulty: '난이도',
+    levels: {
+      beginner: '원인은 하나이고, 증상을 따라가면 찾을 수 있습니다.',
+      intermediate: '장애 뒤에 잠복한 원인이 하나 더 있거나, 겉으로만 정상인 클러스터입니다.',
+      advanced: '원인이 세 개까지 있습니다. 대부분은 다음 장애 때에야 드러납니다.',
+    },
+    start: '드릴 시작',
+    resume: '진행 중인 드릴 계속하기',
+    forClass: '링크 하나로 학생마다 이 주제와 난이도의 서로 다른 드릴을 나누어 줍니다.',
+  },
+  exam: {
+    about: '제한 시간 안에 힌트 없이 구축하고 고칩니다. 30분~3시간이 걸립니다.',
+    skills: '역량',
+    anySkill: '모든 역량',
+    length: '시간',
+    fromScratch: '처음부터 구축',
+    drawn: '동작하는 클러스터에서 과제 여러 개를 풀고 고장 하나를 고칩니다. 재시작과 노드 장애 뒤에 채점합니다.',
+    fixed: '클러스터와 공유 스토리지를 모두 구축하며, 과제는 항상 같습니다. 재시작한 뒤에 채점합니다.',
+    caveat: '실제 시험의 결과를 예측하지는 않습니다.',
+    start: '시험 시작',
+    forClass: '역량, 과제 수, 배점은 같고 문제는 학생마다 다른 링크 하나를 만듭니다.',
+    nameNeeded: '이 링크는 학생마다 다른 시험을 엽니다. 제출할 때 쓸 이름을 입력하십시오. 타이머는 바로 시작됩니다.',
+    openOwn: '내 시험 시작',
+  },
 };
 
 export const practiceMessages: Catalog<typeof en> = { en, ko };

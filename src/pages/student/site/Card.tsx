@@ -8,11 +8,12 @@ interface Props {
   /** An icon or a small drawing. */
   readonly figure: ReactNode;
   readonly badge?: string;
+  readonly isCurrent?: boolean;
   readonly className?: string;
 }
 
 /** A large link with a title and one or two sentences. */
-export function Card({ href, title, text, figure, badge, className = '' }: Props) {
+export function Card({ href, title, text, figure, badge, isCurrent, className = '' }: Props) {
   const content = (
     <>
       <span className="site-card-figure">{figure}</span>
@@ -25,7 +26,7 @@ export function Card({ href, title, text, figure, badge, className = '' }: Props
     </>
   );
   return typeof href === 'string' ? (
-    <a className={`site-card ${className}`} href={href}>
+    <a className={`site-card ${className}`} href={href} aria-current={isCurrent ? 'page' : undefined}>
       {content}
     </a>
   ) : (

@@ -1,10 +1,9 @@
 import { useEffect } from 'react';
 import { useMessages } from '../../messages';
-import { ManualButton } from '../../shared/manual/ManualButton';
 import { ListIcon, PlayIcon } from '../../shared/ui/icons';
 import { enterClassroom } from '../classroom/classroom';
 import { Card } from './Card';
-import { BoardIcon, PencilIcon } from './icons';
+import { BoardIcon, ClockIcon, PencilIcon } from './icons';
 import { instructorMessages } from './instructor-messages';
 
 export default function InstructorsPage() {
@@ -26,7 +25,7 @@ export default function InstructorsPage() {
         <div className="site-cards is-wide">
           <Card href="studio.html" {...t.studio} figure={<PencilIcon />} />
           <Card href="class.html" {...t.class} figure={<ListIcon />} />
-          <Card href="#exam" {...t.exam} figure={<ListIcon />} />
+          <Card href="#exam" {...t.exam} figure={<ClockIcon />} />
         </div>
       ) : (
         <p className="site-lead">{t.notInFile}</p>
@@ -37,7 +36,6 @@ export default function InstructorsPage() {
           <li key={step}>{step}</li>
         ))}
       </ol>
-      <ManualButton className="button" tutorial="instructors" /> <ManualButton className="button" />
     </div>
   );
 }

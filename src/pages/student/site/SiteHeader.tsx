@@ -1,34 +1,43 @@
-import { useMessages, useTranslate } from '../../messages';
-import { TypeIcon } from '../../shared/ui/icons';
+import { useTranslate } from '../../messages';
+import { ManualButton } from '../../shared/manual/ManualButton';
 import { Brand } from '../bar/Brand';
 import { LanguageMenu, ThemeMenu } from '../bar/menus';
+import { PlaceLinks } from '../bar/PlaceLinks';
 import { SearchButton } from '../bar/SearchButton';
-import { PAGES, type PageName, showWorkspace } from '../pages';
-import { siteMessages } from './messages';
+import { PAGES, type PageName } from '../pages';
+import { TerminalButton } from './TerminalButton';
 
-const SECTIONS: readonly PageName[] = ['catalogue', 'practice', 'instructors'];
+const PARENTS: Partial<Record<PageName, PageName>> = {
+  finish: 'catalogue',
+  session: 'catalogue',
+  skills: 'catalogue',
+  track: 'catalogue',
+  task: 'practice',
+  drill: 'practice',
+  exam: 'practice',
+  incident: 'sandbox',
+  machines: 'sandbox',
+};
 
 export function SiteHeader({ page, openPalette }: { page: PageName; openPalette: () => void }) {
-  const t = useMessages(siteMessages);
   const translate = useTranslate();
+  const isForInstructors = page === 'instructors';
+
   return (
     <header className="site-header">
       <Brand />
-      <nav className="site-nav" aria-label={t.sections}>
-        {SECTIONS.map((name) => (
-          <a key={name} href={`#${name}`} aria-current={name === page ? 'page' : undefined}>
-            {translate(PAGES[name].title)}
-          </a>
-        ))}
-      </nav>
+      <PlaceLinks current={PARENTS[page] ?? page} />
       <span className="bar-space" />
+      <div className="site-help">
+        <a className="bar-button" href="#instructors" aria-current={isForInstructors ? 'page' : undefined}>
+          {translate(PAGES.instructors.title)}
+        </a>
+        <ManualButton className="bar-button" tutorial={isForInstructors ? 'instructors' : 'students'} />
+      </div>
       <SearchButton open={openPalette} />
       <LanguageMenu />
       <ThemeMenu />
-      <button type="button" className="button site-workspace" onClick={showWorkspace}>
-        <TypeIcon />
-        {t.workspace}
-      </button>
+      <TerminalButton />
     </header>
   );
 }

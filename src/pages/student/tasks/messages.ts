@@ -1,11 +1,6 @@
 import type { Catalog } from '../../../text/translated';
 
 const en = {
-  title: 'Tasks',
-  lead: 'You get a working cluster and a request, and choose the commands yourself. The machines and the requirement are drawn again each time.',
-  anyTask: 'Get a task',
-  minutes: (count: number) => `${count} min`,
-  results: { failed: 'Not solved', hinted: 'Solved with help', unaided: 'Solved' },
   hint: 'Hint',
   hintCounts: 'After the hint, this task no longer counts as unaided',
   moreHelp: 'Still stuck? Finish and grade shows what is missing, and a solution.',
@@ -28,27 +23,11 @@ const en = {
   undoGrading: 'Undo and keep working',
   allTasks: 'All tasks',
   exam: {
-    title: 'Practical exam',
-    lead: 'Your paper is drawn for you, on one cluster: a change in service, things to build, and a hidden fault. It is graded after a restart and a crash, and the review explains each lost point. It predicts no result of a real exam.',
-    skills: 'Skills',
-    anySkill: 'Any skill',
-    length: 'Length',
-    start: 'Start the exam',
     another: 'Draw another exam',
-    forClass:
-      'Make one link that gives each student their own paper, with the same skills, number of tasks and points.',
-    nameNeeded:
-      'This link gives each student their own paper. Enter the name under which you will hand it in. The timer starts at once.',
-    openOwn: 'Start my exam',
   },
 };
 
 const ko: typeof en = {
-  title: '과제',
-  lead: '동작하는 클러스터와 요청을 받고, 필요한 명령은 직접 정합니다. 머신과 요구 사항은 매번 새로 뽑습니다.',
-  anyTask: '과제 받기',
-  minutes: (count) => `${count}분`,
-  results: { failed: '미해결', hinted: '도움받아 해결', unaided: '해결' },
   hint: '힌트',
   hintCounts: '힌트를 보면 혼자 해결한 것으로 인정되지 않습니다',
   moreHelp: '그래도 막히면 끝내고 채점하십시오. 빠진 내용과 풀이를 볼 수 있습니다.',
@@ -71,16 +50,7 @@ const ko: typeof en = {
   undoGrading: '실행 취소하고 계속 작업',
   allTasks: '모든 과제',
   exam: {
-    title: '실기 시험',
-    lead: '문제지는 응시자마다 따로 뽑습니다. 한 클러스터에서 운영 중 변경, 구축 과제, 숨은 결함을 풉니다. 재시작과 노드 장애 뒤에 채점하고, 감점된 이유를 해설합니다. 실제 시험의 결과를 예측하지는 않습니다.',
-    skills: '역량',
-    anySkill: '모든 역량',
-    length: '시간',
-    start: '시험 시작',
     another: '새 시험 받기',
-    forClass: '역량, 과제 수, 배점은 같고 문제는 학생마다 다른 링크 하나를 만듭니다.',
-    nameNeeded: '이 링크는 학생마다 다른 문제지를 줍니다. 제출할 때 쓸 이름을 입력하십시오. 타이머는 바로 시작됩니다.',
-    openOwn: '내 시험 시작',
   },
 };
 

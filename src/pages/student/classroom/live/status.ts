@@ -70,7 +70,7 @@ function currentActivity(grades?: Grades): Status {
   if (!lab) {
     const isReading = typeof route === 'object' && isPanelOpen('course');
     return {
-      activity: isReading ? activityOf(route.id, route.title) : activityOf('practice', PAGES.practice.title),
+      activity: isReading ? activityOf(route.id, route.title) : activityOf('practice', PAGES.sandbox.title),
     };
   }
   return {

@@ -9,7 +9,7 @@ import { Blocks, Prose } from '../../../shared/markdown/Prose';
 import { showError } from '../../../shared/state/actions';
 import { engine } from '../../../shared/state/engine';
 import { PAGES } from '../../pages';
-import { practiceMessages } from '../messages';
+import { sandboxMessages } from '../messages';
 import { Assumptions } from './Assumptions';
 import { linkTo } from './draft';
 import { Guide } from './Guide';
@@ -18,7 +18,7 @@ import { machineMessages } from './messages';
 /** Fills the lab panel on the user's own machines. */
 export default function SiteNotes({ world }: { world: string }) {
   const t = useMessages(machineMessages);
-  const { more } = useMessages(practiceMessages);
+  const { more } = useMessages(sandboxMessages);
   const translate = useTranslate();
   const [site, setSite] = useState<OwnSite | null>(null);
   useEffect(() => void engine().ask('site.source', null).then(setSite, showError), []);

@@ -2,36 +2,18 @@ import { useState } from 'react';
 import { DIFFICULTIES, TOPIC_IDS, TOPICS } from '../../../drills/topics';
 import { useMessages, useTranslate } from '../../messages';
 import { useSession } from '../../shared/state/session';
-import { ToolChoice } from '../../shared/tools/ToolChoice';
 import { useClassroom } from '../classroom/classroom';
+import { useAttempts } from '../drills/attempts';
+import { ClassLink } from '../drills/ClassLink';
+import { drillMessages } from '../drills/messages';
+import { type Choice, newSetCode, openNewDrill } from '../drills/open-drill';
+import { suggestionOf } from '../drills/suggestion';
 import { showWorkspace } from '../pages';
-import { useAttempts } from './attempts';
-import { ClassLink } from './ClassLink';
-import { LinkOpener } from './LinkOpener';
-import { drillMessages } from './messages';
-import { type Choice, newSetCode, openNewDrill } from './open-drill';
-import { suggestionOf } from './suggestion';
-import './drills.css';
+import { practiceMessages } from './messages';
 
-/** `#drill` offers a choice of drills, and `#drill=CODE` opens one. */
-export default function DrillPage() {
-  const t = useMessages(drillMessages);
-  return (
-    <div className="site-content drill-page">
-      <div className="site-heading">
-        <h1>{t.title}</h1>
-        <ToolChoice />
-      </div>
-      <p className="site-lead">{t.lead}</p>
-      <LinkOpener>
-        <Chooser />
-      </LinkOpener>
-    </div>
-  );
-}
-
-function Chooser() {
-  const t = useMessages(drillMessages);
+export function DrillChooser() {
+  const t = useMessages(practiceMessages).drill;
+  const { level } = useMessages(drillMessages);
   const translate = useTranslate();
   const isInClass = useClassroom();
   const attempts = useAttempts((state) => state.attempts);
@@ -68,12 +50,12 @@ function Chooser() {
               onChange={() => setChoice({ ...choice, difficulty })}
             />
             <span>
-              {t.level[difficulty]} <small>{t.levelText[difficulty]}</small>
+              {level[difficulty]} <small>{t.levels[difficulty]}</small>
             </span>
           </label>
         ))}
       </fieldset>
-      <div className="drill-actions">
+      <div className="drill-actions practice-start">
         <button type="button" className="button primary" onClick={() => void openNewDrill(choice)}>
           {t.start}
         </button>
@@ -84,11 +66,7 @@ function Chooser() {
         )}
       </div>
       {isInClass && (
-        <ClassLink
-          key={`${choice.topic} ${choice.difficulty}`}
-          text={t.forClassText}
-          newCode={() => newSetCode(choice)}
-        />
+        <ClassLink key={`${choice.topic} ${choice.difficulty}`} text={t.forClass} newCode={() => newSetCode(choice)} />
       )}
     </>
   );

@@ -6,8 +6,8 @@ export const useUnknownCluster = create<string | null>()(() => null);
 
 /** Shows the clusters that exist, with the complaint until the user moves on. */
 export function showUnknownCluster(name: string): void {
-  history.replaceState(null, '', '#practice');
-  usePage.setState({ page: 'practice' });
+  history.replaceState(null, '', '#sandbox');
+  usePage.setState({ page: 'sandbox' });
   useUnknownCluster.setState(name);
   const stop = usePage.subscribe(() => {
     stop();

@@ -5,15 +5,15 @@ import { useMessages, useTranslate } from '../../messages';
 import Markdown from '../../shared/markdown/Markdown';
 import { useSession } from '../../shared/state/session';
 import { CLUSTERS, clusterOf } from './clusters';
-import { practiceMessages } from './messages';
+import { sandboxMessages } from './messages';
 import { SUGGESTIONS } from './suggestions';
 
 const SiteNotes = lazy(() => import('./machines/SiteNotes'));
 const RehearsalNotes = lazy(() => import('../rehearsal/RehearsalNotes'));
 
 /** Fills the lab panel while no lab is open: what to try on a practice cluster, or where to go next. */
-export default function PracticeNotes() {
-  const t = useMessages(practiceMessages);
+export default function SandboxNotes() {
+  const t = useMessages(sandboxMessages);
   const translate = useTranslate();
   const world = useSession(({ view }) => view.world);
   if (world.startsWith(REHEARSAL_PREFIX)) return <RehearsalNotes />;

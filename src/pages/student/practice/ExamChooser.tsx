@@ -2,42 +2,26 @@ import { useState } from 'react';
 import { SKILLS } from '../../../course/skills';
 import { codeOfExam, EXAM_MINUTES, TASK_EDITION, type TaskSkill } from '../../../drills/tasks/code';
 import { useMessages, useTranslate } from '../../messages';
-import { ToolChoice } from '../../shared/tools/ToolChoice';
 import { useClassroom } from '../classroom/classroom';
 import { ClassLink } from '../drills/ClassLink';
-import { LinkOpener } from '../drills/LinkOpener';
 import { newSeed, openCode } from '../drills/open-drill';
-import { taskMessages } from './messages';
-import { useKinds } from './use-kinds';
-import '../drills/drills.css';
+import { navigate } from '../pages';
+import { useKinds } from '../tasks/use-kinds';
+import { practiceMessages } from './messages';
 
-const LENGTHS = [30, 60, 90, 120];
+/** The longest exam is a built-in lab. The others are drawn. */
+const FROM_SCRATCH = { minutes: 180, link: '#lab=mock-exam' };
+const LENGTHS = [30, 60, 90, 120, FROM_SCRATCH.minutes];
 
-/** `#exam` draws an exam, and `#exam=CODE` opens one. */
-export default function ExamPage() {
-  const { title, lead, nameNeeded, openOwn } = useMessages(taskMessages).exam;
-  return (
-    <div className="site-content">
-      <div className="site-heading">
-        <h1>{title}</h1>
-        <ToolChoice />
-      </div>
-      <p className="site-lead">{lead}</p>
-      <LinkOpener words={{ nameNeeded, openOwn }}>
-        <Chooser />
-      </LinkOpener>
-    </div>
-  );
-}
-
-function Chooser() {
-  const t = useMessages(taskMessages);
+export function ExamChooser() {
+  const t = useMessages(practiceMessages);
   const translate = useTranslate();
   const isInClass = useClassroom();
   const { examSkills } = useKinds();
   const [skills, setSkills] = useState<readonly TaskSkill[]>([]);
   const [minutes, setMinutes] = useState(EXAM_MINUTES.usual);
 
+  const isDrawn = minutes !== FROM_SCRATCH.minutes;
   const offered = SKILLS.flatMap(({ id, title }) =>
     examSkills.filter((skill) => skill === id).map((skill) => ({ skill, title })),
   );
@@ -45,37 +29,43 @@ function Chooser() {
     setSkills(skills.includes(skill) ? skills.filter((each) => each !== skill) : [...skills, skill]);
   const newCode = (isForClass: boolean) =>
     codeOfExam({ edition: TASK_EDITION, seed: newSeed(), minutes, skills }, isForClass);
+  const start = () => (isDrawn ? void openCode(newCode(false)) : navigate(FROM_SCRATCH.link));
 
   return (
     <>
-      <fieldset className="drill-options">
-        <legend>{t.exam.skills}</legend>
-        <label>
-          <input type="checkbox" checked={skills.length === 0} onChange={() => setSkills([])} />
-          {t.exam.anySkill}
-        </label>
-        {offered.map(({ skill, title }) => (
-          <label key={skill}>
-            <input type="checkbox" checked={skills.includes(skill)} onChange={() => toggle(skill)} />
-            {translate(title)}
-          </label>
-        ))}
-      </fieldset>
       <fieldset className="drill-options">
         <legend>{t.exam.length}</legend>
         {LENGTHS.map((length) => (
           <label key={length}>
             <input type="radio" name="length" checked={length === minutes} onChange={() => setMinutes(length)} />
-            {t.minutes(length)}
+            {t.minutes(length)} {length === FROM_SCRATCH.minutes && <small>{t.exam.fromScratch}</small>}
           </label>
         ))}
       </fieldset>
-      <div className="drill-actions">
-        <button type="button" className="button primary" onClick={() => void openCode(newCode(false))}>
+      {isDrawn && (
+        <fieldset className="drill-options">
+          <legend>{t.exam.skills}</legend>
+          <label>
+            <input type="checkbox" checked={skills.length === 0} onChange={() => setSkills([])} />
+            {t.exam.anySkill}
+          </label>
+          {offered.map(({ skill, title }) => (
+            <label key={skill}>
+              <input type="checkbox" checked={skills.includes(skill)} onChange={() => toggle(skill)} />
+              {translate(title)}
+            </label>
+          ))}
+        </fieldset>
+      )}
+      <p className="site-lead practice-aside">
+        {isDrawn ? t.exam.drawn : t.exam.fixed} {t.exam.caveat}
+      </p>
+      <div className="drill-actions practice-start">
+        <button type="button" className="button primary" onClick={start}>
           {t.exam.start}
         </button>
       </div>
-      {isInClass && (
+      {isInClass && isDrawn && (
         <ClassLink key={`${skills} ${minutes}`} text={t.exam.forClass} newCode={async () => newCode(true)} />
       )}
     </>

@@ -1,0 +1,67 @@
+import { CHAPTERS } from '../../../lab/worlds/chapters';
+import { useMessages, useTranslate } from '../../messages';
+import { useSession } from '../../shared/state/session';
+import { ToolChoice } from '../../shared/tools/ToolChoice';
+import { ListIcon, TypeIcon } from '../../shared/ui/icons';
+import { useClassroom } from '../classroom/classroom';
+import { PAGES } from '../pages';
+import { Card } from '../site/Card';
+import { ClusterSketch } from './ClusterSketch';
+import { CLUSTER_IDS, CLUSTERS, clusterOf } from './clusters';
+import { sandboxMessages } from './messages';
+import { useUnknownCluster } from './unknown-cluster';
+import './sandbox.css';
+
+/** Machines on which nothing is graded. */
+export default function SandboxPage() {
+  const t = useMessages(sandboxMessages);
+  const translate = useTranslate();
+  const isInClass = useClassroom();
+  const unknown = useUnknownCluster();
+  const open = useSession(({ view }) => view.isOutsideLabs && clusterOf(view.world));
+  return (
+    <div className="site-content">
+      <div className="site-heading">
+        <h1>{translate(PAGES.sandbox.title)}</h1>
+        <ToolChoice />
+      </div>
+      <p className="site-lead">{t.lead}</p>
+      {unknown !== null && (
+        <p className="unknown-cluster" role="alert">
+          {t.unknown(unknown)}
+        </p>
+      )}
+      <h2>{t.clusters}</h2>
+      <div className="site-cards">
+        {CLUSTER_IDS.map((id) => (
+          <Card
+            key={id}
+            href={`#cluster=${id}`}
+            title={translate(CLUSTERS[id].title)}
+            text={translate(CLUSTERS[id].text)}
+            figure={<ClusterSketch id={id} />}
+            badge={id === open ? t.open : undefined}
+          />
+        ))}
+      </div>
+      <h2>{t.own}</h2>
+      <div className="site-cards is-wide">
+        <Card href="#machines" title={translate(PAGES.machines.title)} text={t.machines} figure={<TypeIcon />} />
+        <Card href="#incident" title={translate(PAGES.incident.title)} text={t.incident} figure={<ListIcon />} />
+      </div>
+      {isInClass && (
+        <>
+          <h2>{t.checkpoints}</h2>
+          <p className="site-lead">{t.checkpointsLead}</p>
+          <ol className="checkpoints">
+            {Object.entries(CHAPTERS).map(([id, title]) => (
+              <li key={id}>
+                <a href={`#cluster=${id}`}>{translate(title)}</a>
+              </li>
+            ))}
+          </ol>
+        </>
+      )}
+    </div>
+  );
+}

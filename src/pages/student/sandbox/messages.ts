@@ -1,0 +1,37 @@
+import type { Catalog } from '../../../text/translated';
+
+const en = {
+  lead: 'Type and break whatever you like. Nothing is graded, and your work in labs is kept.',
+  clusters: 'Start from a cluster that works',
+  unknown: (name: string) => `There is no cluster named “${name}”. Choose one below.`,
+  open: 'Open now',
+  machines:
+    'Set up machines with your own names, addresses and disks, or paste a guide and follow it as it was written.',
+  own: 'Or bring your own',
+  incident: 'Open a real cluster’s logs, report or cib.xml. See what failed and why, and try a change on a copy.',
+  checkpoints: 'Classroom checkpoints',
+  checkpointsLead: 'Fallen behind in class? Load the machines as they are at the end of each step.',
+  independent: 'Each suggestion assumes a healthy cluster, so use **Undo** or **Menu → Start over** between them.',
+  more: 'Nothing is graded here. **Faults** in the top bar has more ways to break things, and the [sandbox](#sandbox) has other clusters.',
+  noLab:
+    'No lab is open, so nothing is graded. Type whatever you like, choose a lab from the [course](#catalogue), or open a cluster in the [sandbox](#sandbox).',
+};
+
+const ko: typeof en = {
+  lead: '마음껏 명령을 입력하고 장애를 일으켜 보십시오. 채점하지 않으며, 진행 중인 실습은 그대로 보관됩니다.',
+  clusters: '동작하는 클러스터에서 시작하기',
+  unknown: (name) => `“${name}” 클러스터는 없습니다. 아래에서 선택하십시오.`,
+  open: '사용 중',
+  machines: '원하는 이름, 주소, 디스크로 머신을 만들거나, 가이드를 붙여 넣고 적힌 그대로 따라 합니다.',
+  own: '내 환경 가져오기',
+  incident: '실제 클러스터의 로그, 보고서, cib.xml을 열어 장애 원인을 살펴보고, 복사본에서 변경을 미리 해 봅니다.',
+  checkpoints: '수업 체크포인트',
+  checkpointsLead: '수업 진도를 놓쳤다면 각 단계를 마친 상태의 머신을 불러올 수 있습니다.',
+  independent:
+    '각 실험은 정상 상태에서 시작해야 합니다. 다음 실험 전에 **실행 취소**나 **메뉴 → 처음부터 다시 시작**을 누르십시오.',
+  more: '여기서는 채점하지 않습니다. 상단의 **장애** 메뉴에서 다른 장애를 일으키거나 [샌드박스](#sandbox)에서 다른 클러스터를 열 수 있습니다.',
+  noLab:
+    '열린 실습이 없어 채점하지 않습니다. 자유롭게 명령을 입력하거나, [과정](#catalogue)에서 실습을 고르거나, [샌드박스](#sandbox)에서 클러스터를 여십시오.',
+};
+
+export const sandboxMessages: Catalog<typeof en> = { en, ko };

@@ -1,0 +1,23 @@
+import { useMessages, useTranslate } from '../../messages';
+import { useSession } from '../../shared/state/session';
+import { TypeIcon } from '../../shared/ui/icons';
+import { showWorkspace } from '../pages';
+import { CLUSTERS, clusterOf } from '../sandbox/clusters';
+import { siteMessages } from './messages';
+
+/** Leads back to the workspace, and says what is open there. */
+export function TerminalButton() {
+  const t = useMessages(siteMessages);
+  const translate = useTranslate();
+  const title = useSession(({ view }) => {
+    const cluster = clusterOf(view.world);
+    return view.labs.find(({ id }) => id === view.lab?.id)?.title ?? (cluster && CLUSTERS[cluster].title);
+  });
+
+  return (
+    <button type="button" className="button site-workspace" onClick={showWorkspace}>
+      <TypeIcon />
+      {t.terminal} {title && <span>{translate(title)}</span>}
+    </button>
+  );
+}
