@@ -16,7 +16,7 @@ test('a typed fence race is compared with the split brain that it prevents', asy
   await page.screenshot({ path: info.outputPath('race.png') });
 
   await student.type('pcs property set stonith-enabled=false', 'node1');
-  await page.getByRole('button', { name: '바꾼 설정으로 다시 보기' }).click();
+  await page.getByRole('button', { name: '장애 다시 일으키기' }).click();
   await expect(page.locator('[data-run=after]')).toHaveAttribute('data-tone', 'danger', { timeout: 60_000 });
   await expect(page.locator('[data-run=before]')).toContainText('node2 펜싱 성공');
   await expect(page.locator('.timeline-panel')).toContainText('나빠졌습니다');

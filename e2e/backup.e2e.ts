@@ -7,7 +7,7 @@ const backUp = (page: Page) => downloaded(page.getByRole('button', { name: 'Down
 async function openFile(page: Page, file: Buffer | string): Promise<void> {
   const choosing = page.waitForEvent('filechooser');
   await page.getByRole('button', { name: 'Menu', exact: true }).click();
-  await page.getByRole('menuitem', { name: 'Open a world from a file' }).click();
+  await page.getByRole('menuitem', { name: 'Open a backup' }).click();
   await (await choosing).setFiles(typeof file === 'string' ? file : { name: 'a.json.gz', mimeType: '', buffer: file });
 }
 

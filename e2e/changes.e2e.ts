@@ -26,7 +26,7 @@ test("an exam's other changes are shown to the student and to the instructor", a
   await page.goto(`./${EXAM_LINK}`);
   await page.getByRole('textbox', { name: '이름' }).fill(NAME);
   await page.getByRole('button', { name: '내 시험 시작' }).click();
-  await expect(page.locator('.lab-title')).toContainText('실기 시험', SLOW);
+  await expect(page.locator('.lab-title')).toContainText('시험', SLOW);
 
   await student.focusTerminal('busan1');
   await student.type(`${ANSWER}; ${STRAY}; pcs node standby --wait; pcs node unstandby`, 'busan1');

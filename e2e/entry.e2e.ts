@@ -104,7 +104,7 @@ test("an imported world gets the keys, and never shows the previous world's verd
   await student.type('pcs cluster setup hello node{1,2,3}.example.com --enable --start --wait=90', 'node1');
   const exported = page.waitForEvent('download');
   await page.getByRole('button', { name: 'Menu', exact: true }).click();
-  await page.getByRole('menuitem', { name: 'Export the world as a file' }).click();
+  await page.getByRole('menuitem', { name: 'Download a backup' }).click();
   const file = test.info().outputPath('world.json.gz');
   await (await exported).saveAs(file);
   await page.goto('./#lab=fence-race');

@@ -87,7 +87,7 @@ test('the instructor runs an exam from one screen, and a backup keeps its sittin
     await page.getByRole('dialog').getByLabel('Close').click();
     await expect(row).toContainText('2 / 2', GRADED);
 
-    await change(page, 'Release reviews');
+    await change(page, 'Release full results');
     expect((await student.review(sitting.id)).entries).toHaveLength(2);
     const sittings = String(await downloaded(button(page, 'Export sittings')));
     expect(sittings).toMatch(/'=Absent.*Not begun/);

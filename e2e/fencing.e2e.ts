@@ -47,7 +47,7 @@ test('a fault is run again with a changed setting', async ({ page }) => {
   await page.getByRole('menuitem', { name: 'Pull the plug' }).click();
   await student.focusTerminal('node2');
   await student.type('sleep 30; pcs stonith update kvm pcmk_delay_base=7s', 'node2');
-  await page.getByRole('button', { name: 'Same fault, new settings' }).click();
+  await page.getByRole('button', { name: 'Repeat the fault' }).click();
 
   const runs = page.getByRole('region', { name: 'The same fault, before and after your change' });
   await expect(runs).toContainText('pcmk_delay_base=7s', { timeout: 60_000 });

@@ -47,7 +47,7 @@ async function compose(page: Page): Promise<{ link: string; zip: string }> {
   await day(1).getByLabel('Add a lab').selectOption('score');
   await press(page, 'Add a day');
   await day(2).getByLabel('Add a chapter').selectOption('quorum');
-  await day(2).getByLabel('Add a drill set').selectOption('constraints');
+  await day(2).getByLabel('Add a drill').selectOption('constraints');
   await day(1).getByRole('button', { name: 'Move down' }).last().click();
   await press(page, 'Remove: Notes');
   await press(page, 'Undo');

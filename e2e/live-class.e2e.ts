@@ -52,7 +52,7 @@ test('a live class gives the same gradebook as its students’ files', async ({ 
       await show(page, 'Course');
       await button(page, 'New course').click();
       await choose(page, 'Add your own lab (zip)…', saved('lab.zip', packZip(LAB)));
-      for (const list of ['Add a lab', 'Add a drill set']) {
+      for (const list of ['Add a lab', 'Add a drill']) {
         await button(page, 'Add a day').click();
         await page.getByLabel(list).last().selectOption({ index: 1 });
       }

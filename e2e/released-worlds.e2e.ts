@@ -56,7 +56,7 @@ for (const { name, stem, ...world } of storedWorlds()) {
     const student = new Student(page);
     await student.open('en');
     await page.getByRole('button', { name: 'Menu' }).click();
-    await chooseFile(page, 'Open a world from a file', `${stem}.json.gz`);
+    await chooseFile(page, 'Open a backup', `${stem}.json.gz`);
     if (world.machine) await page.getByRole('tab', { name: world.machine }).first().waitFor();
     else await expect.poll(() => student.screen('node1')).toContain('restored');
 

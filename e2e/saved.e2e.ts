@@ -44,7 +44,7 @@ test('a corrupted saved world is told, kept, and can be left behind', async ({ p
   await page.goto('./favicon.svg');
   await savedWorld(page, '{"format": 2, "machines": {"node1"');
   await page.goto('./');
-  const dialog = page.getByRole('dialog', { name: 'The saved world cannot be read' });
+  const dialog = page.getByRole('dialog', { name: 'The saved work cannot be read' });
   await expect(dialog).toBeVisible();
   const download = page.waitForEvent('download');
   await dialog.getByRole('button', { name: 'Download the damaged data' }).click();
@@ -63,13 +63,13 @@ test('an exported world opens again', async ({ page }) => {
   await student.type('echo travelled > /root/note', 'node1');
   const downloading = page.waitForEvent('download');
   await page.getByRole('button', { name: 'Menu' }).click();
-  await page.getByRole('menuitem', { name: 'Export the world as a file' }).click();
+  await page.getByRole('menuitem', { name: 'Download a backup' }).click();
   const file = await (await downloading).path();
   await student.focusTerminal('node1');
   await student.type('rm -f /root/note', 'node1');
   const choosing = page.waitForEvent('filechooser');
   await page.getByRole('button', { name: 'Menu' }).click();
-  await page.getByRole('menuitem', { name: 'Open a world from a file' }).click();
+  await page.getByRole('menuitem', { name: 'Open a backup' }).click();
   await (await choosing).setFiles(file);
   await expect.poll(() => student.screen('node1')).toContain('Lab state restored');
   await student.focusTerminal('node1');

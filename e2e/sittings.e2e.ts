@@ -94,7 +94,7 @@ test('a sitting keeps the server’s time, changes computers, and hides its revi
   await page.getByRole('link', { name: 'Back to the course' }).click();
   await page.locator('[data-activity]').click();
   await exam.change({ kind: 'reviews', areReleased: true });
-  await button(page, 'Read the review').click();
+  await button(page, 'See the full result').click();
   await expectText(page, 'The file three is missing.');
 });
 
@@ -230,7 +230,7 @@ test('a timed drill set gives no hint, and its cause only in the review', async 
   await finish(page);
   await expectText(page, 'Not passed');
   await exam.change({ kind: 'reviews', areReleased: true });
-  await button(page, 'Read the review').click();
+  await button(page, 'See the full result').click();
   await expect(page.locator('.debrief')).toBeVisible(PATIENT);
 });
 
@@ -239,12 +239,12 @@ test('a drawn exam’s link leads to its sitting under any name', async ({ brows
   const { page } = await exam.computer();
   await page.goto(new URL('#exam=set-2-77-30-0&student=Other', page.url()).href);
   await button(page, 'Begin the exam').click();
-  await expectText(page, 'Find the hidden fault');
+  await expectText(page, 'Repair the cluster');
 
   await finish(page);
   await expectText(page, 'Grade: 0 /');
   await exam.change({ kind: 'reviews', areReleased: true });
-  await button(page, 'Read the review').click();
+  await button(page, 'See the full result').click();
   await expect(page.locator('[data-answer="fault"]')).toBeVisible(PATIENT);
 });
 

@@ -63,7 +63,7 @@ test("a student sits their own paper of a class's exam, and the class page verif
   await page.goto(`./${EXAM_LINK}`);
   await page.getByRole('textbox', { name: '이름' }).fill('김민준');
   await page.getByRole('button', { name: '내 시험 시작' }).click();
-  await expect(page.locator('.lab-title')).toContainText('실기 시험', SLOW);
+  await expect(page.locator('.lab-title')).toContainText('시험', SLOW);
   await student.focusTerminal('busan1');
   await student.type(FIRST_ANSWER, 'busan1');
   // Once the change is in effect, an outage costs nothing.
@@ -91,7 +91,7 @@ test('a course takes an exam by its link, and the gradebook shows a second sitti
     await button(page, 'Add an exam or task (link)…').click();
     await page.getByRole('textbox', { name: 'Link', exact: true }).fill(EXAM_LINK);
     await page.keyboard.press('Enter');
-    await expect(page.locator('.composer-day li')).toContainText('Practical exam');
+    await expect(page.locator('.composer-day li')).toContainText('Exam');
     await show(page, 'Gradebook');
 
     const own = await browser.newPage();
@@ -100,7 +100,7 @@ test('a course takes an exam by its link, and the gradebook shows a second sitti
     await own.goto(server.students);
     await own.getByRole('dialog').getByLabel('Your name').fill('김민준');
     await own.keyboard.press('Enter');
-    await own.locator('.syllabus').getByText('Practical exam').last().click();
+    await own.locator('[data-activity^="lab exam-"]').click();
     await handInBlank(own, 'Begin the exam');
     await expect(own.getByText('You have no sitting left.')).toBeVisible(SLOW);
 

@@ -172,7 +172,7 @@ test('a world too large to save says which file makes it so, and is saved again 
   await student.focusTerminal('node1');
   // A control character takes six bytes in a saved world.
   await student.type(`python3 -c 'print(chr(1) * 23 * 2**20)' > /root/huge`, 'node1');
-  await expect(page.locator('.status-line')).toContainText('too large. Largest file: node1:/root/huge (23 MB)', {
+  await expect(page.locator('.status-line')).toContainText('too much data. Largest file: node1:/root/huge (23 MB)', {
     timeout: 60_000,
   });
   await student.type('rm -f /root/huge', 'node1');

@@ -588,7 +588,7 @@ parts:
     ticket: [config-drift, group-order, http-port-closed]
     chapters:
       - id: final
-        title: {ko: "종합 실습: WordPress", en: "The final exercise: WordPress"}
+        title: {ko: "종합 실습: WordPress", en: "The final lab: WordPress"}
         topic: services
         minutes: 15
         difficulty: advanced

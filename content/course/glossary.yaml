@@ -453,8 +453,8 @@
   also: [exercise]
   avoid: [랩]
   definition:
-    ko: 시뮬레이션 머신에서 수행하는 과제입니다. 목표를 달성했는지 작업하는 동안 자동으로 확인합니다.
-    en: An exercise on simulated machines, with goals that are checked as you work.
+    ko: 시뮬레이션 머신에서 직접 해 보는 학습입니다. 목표를 달성했는지 작업하는 동안 자동으로 확인합니다.
+    en: Hands-on work on simulated machines, with goals that are checked as you work.
 - id: topology
   name: {ko: 구성도, en: topology}
   chapter: intro

@@ -24,7 +24,7 @@
     ko: 스플릿 브레인이 손상시킨 공유 디스크, 미러, 데이터베이스를 복구하고 재발을 막습니다.
     en: Repair a shared disk, a mirror and a database after a split brain, and prevent the next one.
   labs: [torn-disk, drbd, drbd-split-brain, pg-replication, pg-lost-orders, pg-two-primaries]
-- title: {ko: 무너뜨리기, en: Break it}
+- title: {ko: 설계의 약점 찾기, en: Finding the weak spot}
   text:
     ko: 장애 두 개를 잘 골라 주입해 튼튼해 보이는 클러스터를 무너뜨린 뒤, 설계를 고칩니다.
     en: Break a cluster that looks sound with two well-chosen faults, then repair its design.

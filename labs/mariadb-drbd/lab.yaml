@@ -87,8 +87,8 @@ goals:
 
   - id: review
     text:
-      ko: 설정 검토에서 약점이 발견되지 않습니다.
-      en: The configuration review finds no weakness.
+      ko: 설정에서 약점이 발견되지 않습니다.
+      en: No weakness is found in the configuration.
     settling: '!idle'
     level: extended
     guard: true

@@ -83,8 +83,8 @@ goals:
 
   - id: review
     text:
-      ko: 클러스터의 설정 검토에서 약점이 발견되지 않습니다.
-      en: The review of the cluster's configuration finds no weakness.
+      ko: 클러스터의 설정에서 약점이 발견되지 않습니다.
+      en: No weakness is found in the cluster's configuration.
     settling: '!idle'
     level: extended
     checks:

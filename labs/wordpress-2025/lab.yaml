@@ -3,7 +3,7 @@ id: wordpress-2025
 format: 12
 title:
   ko: "종합 실습: 웹과 데이터베이스 분리"
-  en: "Final exercise: separate web and database services"
+  en: "Final lab: separate web and database services"
 duration: 60
 subject: cluster
 difficulty: advanced
@@ -107,8 +107,8 @@ goals:
 
   - id: review
     text:
-      ko: 클러스터의 설정 검토에서 약점이 발견되지 않습니다.
-      en: The review of the cluster's configuration finds no weakness.
+      ko: 클러스터의 설정에서 약점이 발견되지 않습니다.
+      en: No weakness is found in the cluster's configuration.
     settling: '!idle'
     level: extended
     checks:

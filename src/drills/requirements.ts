@@ -131,7 +131,7 @@ export function goalsOf(drill: Drill, site: Site): GoalFile[] {
 export const approvedGoal = ({ earlier, later }: ReturnType<typeof approvedChangesOf>): GoalFile => ({
   id: 'approved',
   guard: true,
-  text: { ko: '티켓에 적힌 승인된 설정을 유지합니다.', en: 'The approved settings in the ticket are kept.' },
+  text: { ko: '본문에 적힌 승인된 설정을 유지합니다.', en: 'The approved settings are kept.' },
   checks: [...earlier, later].map(({ holds, text }) => ({
     holds,
     otherwise: { ko: `다음 설정이 유지되지 않았습니다. ${text.ko}`, en: `This is no longer so: ${text.en}` },

@@ -105,9 +105,9 @@ text:
         ko: pcs 0.11.5의 응답입니다. 철자는 맞지만 `--future`는 pcs 0.11.6에서, 함께 쓰는 `group NAME`은 0.11.7에서 추가되었습니다.
         en: This is pcs 0.11.5. The spelling is right, but `--future` was added in pcs 0.11.6, and its `group NAME` form in 0.11.7.
   - ko: |
-      Quorate에서는 이런 경우 터미널 아래에 그 문법이 생기거나 없어진 버전이 나타나고, 같은 일을 하는 명령이 있으면 함께 나타납니다. 실습, 문제 해결, 연습용 클러스터는 최신 버전으로도 시작할 수 있으며, 그때는 본문과 힌트의 명령도 새 문법으로 표시됩니다. 다른 장에 실린 출력은 이 과정의 버전에서 얻은 것입니다.
+      Quorate에서는 이런 경우 터미널 아래에 그 문법이 생기거나 없어진 버전이 나타나고, 같은 일을 하는 명령이 있으면 함께 나타납니다. 실습, 드릴, 샌드박스는 최신 버전으로도 시작할 수 있으며, 그때는 본문과 힌트의 명령도 새 문법으로 표시됩니다. 다른 장에 실린 출력은 이 과정의 버전에서 얻은 것입니다.
     en: |
-      In Quorate, a note below the terminal then tells you which version added or removed the syntax, and what to type instead if there is an equivalent. You can also start any lab, drill or practice cluster with the current tools. The commands in texts and hints are then shown in the new syntax. The output printed in the other chapters is that of the course's versions.
+      In Quorate, a note below the terminal then tells you which version added or removed the syntax, and what to type instead if there is an equivalent. You can also start any lab, drill or sandbox with the current tools. The commands in texts and hints are then shown in the new syntax. The output printed in the other chapters is that of the course's versions.
 mistakes:
   ko: |
     - **경고를 실패로 오해하는 것.** 명령은 이미 실행되었습니다. 다시 실행하면 같은 이름이 이미 있다는 오류가 납니다.

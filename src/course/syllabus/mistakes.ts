@@ -29,7 +29,7 @@ export const MISTAKES = {
     }),
   drillsTwice: () =>
     say({
-      ko: ['같은 문제 해결 세트가 이미 과정에 있습니다', 'seed: 2처럼 다른 seed를 지정하십시오'],
+      ko: ['같은 드릴 세트가 이미 과정에 있습니다', 'seed: 2처럼 다른 seed를 지정하십시오'],
       en: ['the same drill set is already in the course', 'give it another seed, such as seed: 2'],
     }),
 };

@@ -35,7 +35,7 @@ const lab = z.strictObject({
 const drills = z.strictObject({
   drills: field(z.enum([ANY, ...TOPIC_IDS]), {
     en: 'The topic of a drill set. Each student gets a different drill.',
-    ko: '문제 해결 세트의 주제입니다. 학생마다 다른 문제를 받습니다.',
+    ko: '드릴 세트의 주제입니다. 학생마다 다른 문제를 받습니다.',
   }),
   difficulty: optional(z.enum(DIFFICULTIES), { en: 'The default is beginner.', ko: '기본값은 beginner입니다.' }),
   seed: optional(z.int().check(z.minimum(0), z.maximum(999_999)), {
@@ -54,7 +54,7 @@ const day = z.strictObject({
   title: optional(title, { en: 'The subject of the day.', ko: '그날의 주제입니다.' }),
   activities: field(list(activity), {
     en: 'Chapters, labs and drill sets, in order.',
-    ko: '장, 실습, 문제 해결 세트를 순서대로 적습니다.',
+    ko: '장, 실습, 드릴 세트를 순서대로 적습니다.',
   }),
 });
 

@@ -10,8 +10,8 @@ export const PASS_MARK = 70;
 /** The percentage that damage costs. It takes even a perfect paper below the pass mark. */
 export const FIRST_EDITION_PENALTY = 50;
 
-export const TITLE = { ko: '실기 시험', en: 'Practical exam' };
-export const FAULT_TITLE = { ko: '숨은 결함 찾기', en: 'Find the hidden fault' };
+export const TITLE = { ko: '시험', en: 'Exam' };
+export const FAULT_TITLE = { ko: '클러스터 수리', en: 'Repair the cluster' };
 
 const FAULT_REQUEST = {
   ko: '최근의 어떤 변경 때문에 {{service}}의 다음 페일오버가 제대로 되지 않을 수 있습니다. 원인을 찾아 고치십시오. 노드가 다운되어도 서비스가 복구되어야 하고, 어느 노드든 서비스를 넘겨받을 수 있어야 합니다.',
@@ -24,13 +24,13 @@ const FIRST = {
 };
 
 const SCORING = {
-  ko: `과제의 핵심을 해결하면 부분 점수를 받을 수 있습니다. 숨은 결함이 남아 있어도 다른 과제의 점수는 인정됩니다. 규칙을 어기면 합격할 수 없고, 최고 점수가 ${POINTS}점 낮아집니다.`,
-  en: `A task can earn partial points once its main part works, and keeps its points even if the hidden fault remains. If you break a rule, you can't pass, and the highest score is ${POINTS} points lower.`,
+  ko: `과제의 핵심을 해결하면 부분 점수를 받을 수 있습니다. 클러스터를 수리하지 못해도 다른 과제의 점수는 인정됩니다. 규칙을 어기면 합격할 수 없고, 최고 점수가 ${POINTS}점 낮아집니다.`,
+  en: `A task can earn partial points once its main part works, and keeps its points even if you don't repair the cluster. If you break a rule, you can't pass, and the highest score is ${POINTS} points lower.`,
 };
 
 const FIRST_EDITION_SCORING = {
-  ko: `부분 점수는 없으며, 숨은 결함이 남아 있으면 서비스를 옮겨서 시험하는 과제도 실패할 수 있습니다. 규칙을 어기면 점수의 ${FIRST_EDITION_PENALTY}%를 잃습니다.`,
-  en: `There are no partial points, and tasks that depend on moving the service may fail while the hidden fault remains. Breaking a rule costs ${FIRST_EDITION_PENALTY}% of your points.`,
+  ko: `부분 점수는 없으며, 클러스터를 수리하지 못하면 서비스를 옮겨서 시험하는 과제도 실패할 수 있습니다. 규칙을 어기면 점수의 ${FIRST_EDITION_PENALTY}%를 잃습니다.`,
+  en: `There are no partial points, and tasks that depend on moving the service may fail until you repair the cluster. Breaking a rule costs ${FIRST_EDITION_PENALTY}% of your points.`,
 };
 
 export function paperOf({ tasks, minutes }: Exam): Translated {
@@ -39,7 +39,7 @@ export function paperOf({ tasks, minutes }: Exam): Translated {
   const scoring = hasFirstRules(tasks[0]) ? FIRST_EDITION_SCORING : SCORING;
   const lead = {
     ko: `# ${TITLE.ko}\n\n제한 시간은 시험을 시작한 때부터 **${minutes}분**입니다. 과제는 ${count}개, 배점은 각 ${POINTS}점이고 **${PASS_MARK}%** 이상이면 합격입니다. 힌트는 없으며, 매뉴얼 페이지는 볼 수 있습니다. 시스템 정보와 규칙은 맨 끝에 있습니다. ${scoring.ko} 다시 응시하면 그 사실이 결과에 기록됩니다.`,
-    en: `# ${TITLE.en}\n\nThe time limit is **${minutes} minutes** from when you begin. Each of the ${count} tasks is worth ${POINTS} points, and **${PASS_MARK}%** passes. There are no hints. Manual pages are available. The system and the rules are described at the end. ${scoring.en} If you sit this paper again, your result says so.`,
+    en: `# ${TITLE.en}\n\nThe time limit is **${minutes} minutes** from when you begin. Each of the ${count} tasks is worth ${POINTS} points, and **${PASS_MARK}%** passes. There are no hints. Manual pages are available. The system and the rules are described at the end. ${scoring.en} If you sit this exam again, your result says so.`,
   };
 
   return paragraphs(

@@ -11,15 +11,15 @@ const NO_OUTAGE = {
 };
 
 const OTHER_CHANGES = {
-  ko: '- 서비스와 그 데이터를 보존합니다. 요청에 필요 없는 그 밖의 변경은 해가 없으면 감점하지 않고 결과에 표시합니다.',
-  en: '- keep the service and its data (other changes that no request needs are shown in your result, and cost nothing unless they do harm);',
+  ko: '- 서비스와 그 데이터를 보존합니다. 과제에 필요 없는 그 밖의 변경은 해가 없으면 감점하지 않고 결과에 표시합니다.',
+  en: '- keep the service and its data (other changes that no task needs are shown in your result, and cost nothing unless they do harm);',
 };
 
 const OTHER_CHANGES_IN_FIRST_EDITION = {
-  ko: `- 요청과 관계없는 노드, 리소스, 프로그램, 설정, 데이터는 그대로 둡니다. 서비스의 데이터 디렉터리에 시험용 파일이나 사본을 남기지 않습니다.
-- 요청에 필요 없는 리소스, 알림과 수신자, 예약 작업, 방화벽 규칙, 접근 권한(파일 권한, sudo 규칙, 관리 권한이 있는 그룹, 클러스터 ACL, NFS 익스포트, iSCSI 타깃과 ACL)은 추가하지 않습니다. 시험용으로 만들었다면 삭제합니다.`,
-  en: `- leave alone the nodes, resources, programs, settings and data that no request is about, and leave no test file or copy in the service's data;
-- add no resource, alert, recipient, scheduled job, firewall rule or access (file permission, sudo rule, privileged group, cluster ACL, NFS export, iSCSI target or ACL) that no request needs, and remove any that was only a test;`,
+  ko: `- 과제와 관계없는 노드, 리소스, 프로그램, 설정, 데이터는 그대로 둡니다. 서비스의 데이터 디렉터리에 시험용 파일이나 사본을 남기지 않습니다.
+- 과제에 필요 없는 리소스, 알림과 수신자, 예약 작업, 방화벽 규칙, 접근 권한(파일 권한, sudo 규칙, 관리 권한이 있는 그룹, 클러스터 ACL, NFS 익스포트, iSCSI 타깃과 ACL)은 추가하지 않습니다. 시험용으로 만들었다면 삭제합니다.`,
+  en: `- leave alone the nodes, resources, programs, settings and data that no task is about, and leave no test file or copy in the service's data;
+- add no resource, alert, recipient, scheduled job, firewall rule or access (file permission, sudo rule, privileged group, cluster ACL, NFS export, iSCSI target or ACL) that no task needs, and remove any that was only a test;`,
 };
 
 const rulesWith = (otherChanges: Translated) => ({

@@ -107,8 +107,8 @@ export const en = {
       'disk-full': 'Not saved: the disk is full. Free some space, or download a backup.',
       'no-storage': 'Not saved: browser storage is blocked',
       'broken-world': 'Not saved: the unreadable save is being kept',
-      'too-large': 'Not saved: the world is too large.',
-      error: 'Saving failed. Export the world as a file.',
+      'too-large': 'Not saved: the machines hold too much data.',
+      error: 'Saving failed. Download a backup.',
     },
     largestFile: (file: string, megabytes: number) => `Largest file: ${file} (${megabytes} MB)`,
   },
@@ -204,8 +204,8 @@ export const en = {
     larger: 'Increase terminal font size',
     smaller: 'Decrease terminal font size',
     screenReader: 'Screen reader mode for terminals',
-    export: 'Export the world as a file',
-    import: 'Open a world from a file',
+    export: 'Download a backup',
+    import: 'Open a backup',
     fullScreen: 'Full screen',
   },
   palette: {
@@ -237,7 +237,7 @@ export const en = {
     leave: 'Move focus out of the terminal',
   },
   trouble: {
-    brokenTitle: 'The saved world cannot be read',
+    brokenTitle: 'The saved work cannot be read',
     broken:
       'The work saved in this browser is damaged or was written by another version. It stays untouched until you choose what to do. Until then you are working on new machines, and nothing is saved.',
     brokenExport: 'Download the damaged data',
@@ -246,7 +246,7 @@ export const en = {
     engine: 'The simulation engine crashed. Reload the page to continue from your last saved state.',
     failureTitle: 'Internal error',
     failure:
-      'Quorate hit an internal error and paused the simulation. No work was lost. You can continue, undo the last step, or export the world.',
+      'Quorate hit an internal error and paused the simulation. No work was lost. You can continue, undo the last step, or download a backup.',
     pageTitle: 'This panel could not be displayed',
     page: 'An internal error occurred. The simulation is still running and your work is safe. Try again, or reload the page.',
     importTitle: 'The file cannot be opened',

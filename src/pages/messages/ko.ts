@@ -108,8 +108,8 @@ export const ko: Messages = {
       'disk-full': '저장 안 됨: 디스크가 가득 찼습니다. 공간을 확보하거나 백업 파일을 받으십시오.',
       'no-storage': '저장 안 됨: 브라우저 저장소가 차단되어 있습니다',
       'broken-world': '저장 안 됨: 읽을 수 없는 이전 데이터를 보관 중입니다',
-      'too-large': '저장 안 됨: 실습 환경이 너무 큽니다.',
-      error: '저장하지 못했습니다. 실습 환경을 파일로 내보내십시오.',
+      'too-large': '저장 안 됨: 머신의 데이터가 너무 큽니다.',
+      error: '저장하지 못했습니다. 백업 파일을 받으십시오.',
     },
     largestFile: (file: string, megabytes: number) => `가장 큰 파일: ${file} (${megabytes} MB)`,
   },
@@ -209,8 +209,8 @@ export const ko: Messages = {
     larger: '터미널 글자 크게',
     smaller: '터미널 글자 작게',
     screenReader: '터미널 스크린 리더 모드',
-    export: '실습 환경을 파일로 내보내기',
-    import: '파일에서 실습 환경 열기',
+    export: '백업 파일 받기',
+    import: '백업 파일 열기',
     fullScreen: '전체 화면',
   },
   palette: {
@@ -242,7 +242,7 @@ export const ko: Messages = {
     leave: '터미널 밖으로 포커스 이동',
   },
   trouble: {
-    brokenTitle: '저장된 실습 환경을 읽을 수 없습니다',
+    brokenTitle: '저장된 작업을 읽을 수 없습니다',
     broken:
       '이 브라우저에 저장된 작업이 손상되었거나 다른 버전에서 만들어졌습니다. 처리 방법을 선택할 때까지 그대로 보관합니다. 그동안 새 머신에서 하는 작업은 저장되지 않습니다.',
     brokenExport: '손상된 데이터를 파일로 저장',
@@ -251,7 +251,7 @@ export const ko: Messages = {
     engine: '시뮬레이션 엔진에 오류가 발생했습니다. 페이지를 새로 고치면 마지막으로 저장된 상태에서 이어집니다.',
     failureTitle: '내부 오류',
     failure:
-      'Quorate 내부 오류로 시뮬레이션을 일시 정지했습니다. 작업 내용은 그대로 남아 있습니다. 계속 진행하거나, 마지막 작업을 취소하거나, 실습 환경을 내보낼 수 있습니다.',
+      'Quorate 내부 오류로 시뮬레이션을 일시 정지했습니다. 작업 내용은 그대로 남아 있습니다. 계속 진행하거나, 마지막 작업을 취소하거나, 백업 파일을 받을 수 있습니다.',
     pageTitle: '패널을 표시할 수 없습니다',
     page: '내부 오류가 발생했습니다. 시뮬레이션은 계속 실행 중이며 작업 내용도 안전합니다. 다시 시도하거나 페이지를 새로 고치십시오.',
     importTitle: '파일을 열 수 없습니다',

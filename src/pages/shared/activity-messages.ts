@@ -7,7 +7,7 @@ const en = {
 
 const ko: typeof en = {
   day: (number) => `${number}일차`,
-  kinds: { chapter: '본문', lab: '실습', drills: '문제 해결' },
+  kinds: { chapter: '장', lab: '실습', drills: '드릴' },
 };
 
 export const activityMessages: Catalog<typeof en> = { en, ko };

@@ -14,7 +14,7 @@ const en = {
   similar: {
     title: 'Add or replace?',
     about: (lab: string, other: string) =>
-      `“${lab}” has the same ID or title as your lab “${other}”. If it is a correction, replace that lab: students keep their grades. If it is another exercise, add it.`,
+      `“${lab}” has the same ID or title as your lab “${other}”. If it is a correction, replace that lab: students keep their grades. If it is another lab, add it.`,
     add: 'Add as a new lab',
     replace: 'Replace the lab',
   },
@@ -26,7 +26,7 @@ const en = {
   print: 'Handout',
   printKey: 'Handout with answers',
   removeDay: 'Remove this day',
-  add: { chapter: 'Add a chapter', lab: 'Add a lab', drills: 'Add a drill set' },
+  add: { chapter: 'Add a chapter', lab: 'Add a lab', drills: 'Add a drill' },
   addOwn: 'Add your own lab (zip)…',
   byLink: {
     open: 'Add an exam or task (link)…',
@@ -36,7 +36,7 @@ const en = {
   },
   own: 'your own',
   option: (title: string) => `Setting for ${title}`,
-  modes: { guided: 'Guided', challenge: 'Challenge' },
+  modes: { guided: 'Step by step', challenge: 'Challenge' },
   noSkill: 'No skill',
   up: (title: string) => `Move up: ${title}`,
   down: (title: string) => `Move down: ${title}`,
@@ -53,7 +53,7 @@ const en = {
 };
 
 const ko: typeof en = {
-  about: '본문, 실습, 문제 해결을 날짜별로 배치하고 링크나 zip 하나로 배포합니다.',
+  about: '장, 실습, 드릴을 날짜별로 배치하고 링크나 zip 하나로 배포합니다.',
   create: '새 과정',
   open: '과정 열기…',
   opened: {
@@ -78,7 +78,7 @@ const ko: typeof en = {
   print: '유인물',
   printKey: '정답 포함 유인물',
   removeDay: '이 날 삭제',
-  add: { chapter: '본문 추가', lab: '실습 추가', drills: '문제 해결 세트 추가' },
+  add: { chapter: '장 추가', lab: '실습 추가', drills: '드릴 추가' },
   addOwn: '직접 만든 실습 추가(zip)…',
   byLink: {
     open: '시험이나 과제 추가(링크)…',
@@ -88,7 +88,7 @@ const ko: typeof en = {
   },
   own: '직접 만듦',
   option: (title) => `설정: ${title}`,
-  modes: { guided: '안내 모드', challenge: '도전 모드' },
+  modes: { guided: '단계별', challenge: '도전' },
   noSkill: '역량 지정 안 함',
   up: (title) => `위로 이동: ${title}`,
   down: (title) => `아래로 이동: ${title}`,

@@ -39,7 +39,7 @@ const en = {
     all: 'Extra time for all',
     add: 'Add time',
     about:
-      'Extra time applies to current and later sittings, even past the closing time. A sitting whose time has run out goes on if its new deadline is still ahead, unless you have collected the exam or released the reviews.',
+      'Extra time applies to current and later sittings, even past the closing time. A sitting whose time has run out goes on if its new deadline is still ahead, unless you have collected the exam or released the full results.',
     soFar: (minutes: number) => `You have given ${minutes} min so far. A negative number takes time back.`,
   },
   collect: {
@@ -54,13 +54,13 @@ const en = {
   reopen: {
     title: 'Reopen',
     about:
-      'The student continues the same paper. The time starts now, and input that arrived late counts. If you have released the reviews, they may know the answers.',
+      'The student continues the same exam. The time starts now, and input that arrived late counts. If you have released the full results, they may know the answers.',
   },
   reviews: {
-    release: 'Release reviews',
-    hide: 'Hide reviews',
-    about: 'Students whose sitting has ended can then see what was wrong, including any hidden fault.',
-    aboutHiding: 'Students can then no longer open their reviews.',
+    release: 'Release full results',
+    hide: 'Hide full results',
+    about: 'Students whose sitting has ended can then see what was wrong, including the cause that they had to repair.',
+    aboutHiding: 'Students can then no longer open their full results.',
     stillOpen: 'The exam is not over for everybody.',
   },
   allow: {
@@ -71,7 +71,7 @@ const en = {
   accept: {
     title: 'Count these results',
     about:
-      'The server did not time this work or draw its paper, so it may be practice. Once it counts, only changing the grade takes it back.',
+      'The server did not time this work or draw its tasks, so it may be practice. Once it counts, only changing the grade takes it back.',
   },
   count: {
     title: 'Count this work',
@@ -119,7 +119,7 @@ const ko: typeof en = {
     all: '전체 추가 시간',
     add: '시간 추가',
     about:
-      '추가 시간은 현재와 이후의 응시에 적용되며, 마감 시각이 지나도 유효합니다. 시간이 다 된 학생도 추가한 뒤 남는 시간이 있으면 이어서 응시합니다. 시험을 회수했거나 해설을 공개한 경우는 예외입니다.',
+      '추가 시간은 현재와 이후의 응시에 적용되며, 마감 시각이 지나도 유효합니다. 시간이 다 된 학생도 추가한 뒤 남는 시간이 있으면 이어서 응시합니다. 시험을 회수했거나 상세 결과를 공개한 경우는 예외입니다.',
     soFar: (minutes) => `지금까지 ${minutes}분을 추가했습니다. 음수를 입력하면 그만큼 취소됩니다.`,
   },
   collect: {
@@ -133,13 +133,13 @@ const ko: typeof en = {
   reopen: {
     title: '다시 열기',
     about:
-      '학생이 같은 문제지를 이어서 풉니다. 시간은 지금부터 계산하며, 늦게 도착한 입력도 반영됩니다. 해설을 공개했다면 학생이 답을 알고 있을 수 있습니다.',
+      '학생이 같은 시험을 이어서 풉니다. 시간은 지금부터 계산하며, 늦게 도착한 입력도 반영됩니다. 상세 결과를 공개했다면 학생이 답을 알고 있을 수 있습니다.',
   },
   reviews: {
-    release: '해설 공개',
-    hide: '해설 숨기기',
-    about: '응시를 마친 학생이 틀린 부분과 숨은 결함을 볼 수 있게 됩니다.',
-    aboutHiding: '학생이 더 이상 해설을 열 수 없게 됩니다.',
+    release: '상세 결과 공개',
+    hide: '상세 결과 숨기기',
+    about: '응시를 마친 학생이 틀린 부분과 고장의 원인을 볼 수 있게 됩니다.',
+    aboutHiding: '학생이 더 이상 상세 결과를 열 수 없게 됩니다.',
     stillOpen: '아직 시험이 모두 끝나지 않았습니다.',
   },
   allow: {

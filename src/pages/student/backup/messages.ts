@@ -18,7 +18,7 @@ const en = {
   } satisfies Record<PracticeReason, string>,
   replaced: 'Undo brings back the work that you had in this lab.',
   endedChallenge:
-    'This attempt now counts as guided, because the file or your work in this browser doesn’t count as a challenge.',
+    'This attempt no longer counts as a challenge, because the file or your work in this browser doesn’t.',
 };
 
 const ko: typeof en = {
@@ -37,7 +37,7 @@ const ko: typeof en = {
       '기록된 명령이 현재 버전의 Quorate에서는 다른 결과를 냅니다. 강사에게 문의하거나 실습을 처음부터 다시 하십시오.',
   },
   replaced: '이 실습에서 하던 작업은 실행 취소로 되찾을 수 있습니다.',
-  endedChallenge: '파일 또는 이 브라우저의 작업이 도전 모드로 인정되지 않아, 이번 시도는 안내 모드로 기록됩니다.',
+  endedChallenge: '파일 또는 이 브라우저의 작업이 도전으로 인정되지 않아, 이번 시도도 도전으로 기록되지 않습니다.',
 };
 
 export const backupMessages: Catalog<typeof en> = { en, ko };

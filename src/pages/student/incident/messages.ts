@@ -4,7 +4,7 @@ import type { Catalog } from '../../../text/translated';
 const [GIVEN, UNPACKED] = [GIVEN_BYTES_MAX / MEGABYTE, UNPACKED_BYTES_MAX / MEGABYTE];
 
 const en = {
-  title: 'Open your own incident',
+  title: 'Open an incident',
   lead: 'See what was down in a real cluster, for how long and why. Each sentence leads to the log lines and scheduler inputs that support it.',
   paste: {
     label: 'Paste what you have',
@@ -66,7 +66,7 @@ const en = {
 };
 
 const ko: typeof en = {
-  title: '내 장애 열기',
+  title: '장애 기록 열기',
   lead: '실제 클러스터에서 무엇이 얼마 동안 왜 중단되었는지 살펴봅니다. 문장마다 근거가 되는 로그와 스케줄러 입력을 확인할 수 있습니다.',
   paste: {
     label: '가지고 있는 텍스트 붙여 넣기',

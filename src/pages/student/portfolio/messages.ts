@@ -24,7 +24,7 @@ const en = {
   otherName: (name: string) =>
     `This file belongs to ${name}, and this browser is used under another name. If you continue, the answers and drills of both are combined, and you work as ${name}.`,
   continueAs: (name: string) => `Continue as ${name}`,
-  unsaved: 'This tab can’t save, so keep the file. The status line of the workspace says why.',
+  unsaved: 'This tab can’t save, so keep the file. The status line below the terminal says why.',
   merged: 'The progress and results in the file were added.',
   outcomes: {
     restored: 'restored.',
@@ -67,9 +67,9 @@ const ko: typeof en = {
     newer: '더 새로운 버전의 Quorate에서 만든 파일입니다. 바뀐 것은 없습니다. 업데이트된 사이트에서 여십시오.',
   },
   otherName: (name) =>
-    `${name} 님의 파일인데 이 브라우저는 다른 이름으로 사용 중입니다. 계속하면 두 사람의 답안과 문제 해결 기록이 합쳐지고 ${name} 님으로 작업하게 됩니다.`,
+    `${name} 님의 파일인데 이 브라우저는 다른 이름으로 사용 중입니다. 계속하면 두 사람의 답안과 드릴 기록이 합쳐지고 ${name} 님으로 작업하게 됩니다.`,
   continueAs: (name) => `${name} 님으로 계속`,
-  unsaved: '이 탭에서는 저장할 수 없으니 파일을 보관하십시오. 이유는 작업 화면의 상태 줄에 나옵니다.',
+  unsaved: '이 탭에서는 저장할 수 없으니 파일을 보관하십시오. 이유는 터미널 아래의 상태 줄에 나옵니다.',
   merged: '파일의 진도와 결과를 합쳤습니다.',
   outcomes: {
     restored: '복원했습니다.',

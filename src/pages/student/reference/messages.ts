@@ -16,7 +16,7 @@ const ko: typeof en = {
   keepsRunning: '읽기 전용입니다. 작업 중인 머신은 바뀌지 않습니다.',
   openLab: '이 실습으로 이동',
   openChapter: '실험과 문제까지 보기',
-  inChallenge: '도전 모드로 진행 중인 실습이므로 안내문을 보여 주지 않습니다.',
+  inChallenge: '도전 중인 실습이므로 안내문을 보여 주지 않습니다.',
   ownValues: '학생마다 값이 다른 실습입니다. 본문은 실습을 시작하면 볼 수 있습니다.',
 };
 

@@ -9,8 +9,7 @@ const en = {
     'This is a simulated copy of your cluster, and nothing you do here reaches the real one. Pull a plug in the topology, or try a pcs command before you type it in production.',
   stress: 'Run the stress test',
   export: 'Export the copy',
-  storage:
-    'The copy holds no passwords, and is saved in this browser only. An exported copy can be the start world of a lab.',
+  storage: 'The copy holds no passwords, and is saved in this browser only. A lab can start from its backup.',
   changes: 'Your changes',
   noChanges: 'The configuration is as recorded.',
   notRunning: 'No node runs Pacemaker, so the configuration can’t be read.',

@@ -22,13 +22,13 @@ const en = {
     text: 'Grade results, export a CSV file, print worksheets, and create SCORM or cmi5 packages for your LMS.',
   },
   exam: {
-    title: 'Practical exam',
-    text: 'Choose skills and a length. One link gives each student their own paper, of equal weight.',
+    title: 'Exams',
+    text: 'Choose skills and a length. One link gives each student their own exam, of equal weight.',
   },
   notInFile: 'The studio and the class page are not part of this single-file edition. Open them on the Quorate site.',
   howTo: 'How to assign a lab',
   steps: [
-    'Copy the link of a lab from the course and add &class to it, or write your own in the studio. Troubleshoot makes a link with another drill for each student.',
+    'Copy the link of a lab from the course and add &class to it, or write your own in the studio. Practice → Drills makes a link with another drill for each student.',
     'Students solve it, choose Hand in, and send you the result as a file or a code.',
     'Drop the results on the class page. It replays each one and grades it on your computer.',
   ],
@@ -56,13 +56,13 @@ const ko: typeof en = {
     text: '결과를 채점해 CSV로 내보내고, 실습지를 인쇄하고, LMS용 SCORM·cmi5 패키지를 만듭니다.',
   },
   exam: {
-    title: '실기 시험',
-    text: '역량과 시간을 고르면, 링크 하나로 학생마다 비중이 같은 서로 다른 문제지를 받습니다.',
+    title: '시험',
+    text: '역량과 시간을 고르면, 링크 하나로 학생마다 비중이 같은 서로 다른 시험을 받습니다.',
   },
   notInFile: '단일 파일 배포본에는 스튜디오와 수업 페이지가 없습니다. Quorate 사이트에서 여십시오.',
   howTo: '과제를 내는 방법',
   steps: [
-    '과정에서 실습 링크를 복사해 끝에 &class를 붙이거나 스튜디오에서 새 실습을 만듭니다. 문제 해결 페이지에서는 학생마다 다른 드릴이 열리는 링크를 만들 수 있습니다.',
+    '과정에서 실습 링크를 복사해 끝에 &class를 붙이거나 스튜디오에서 새 실습을 만듭니다. 연습 → 드릴에서는 학생마다 다른 드릴이 열리는 링크를 만들 수 있습니다.',
     '학생은 실습을 마친 뒤 결과 제출에서 만든 파일이나 코드를 제출합니다.',
     '받은 결과를 수업 페이지에 끌어다 놓으면 강사의 컴퓨터에서 재실행하여 채점합니다.',
   ],

@@ -2,7 +2,7 @@ import type { Catalog } from '../../../text/translated';
 
 const en = {
   explained:
-    'Tries each likely fault on a copy of your cluster, and reviews its configuration. Your own cluster is not affected, and you can keep typing.',
+    'Tries each likely fault on a copy of your cluster, and checks its configuration. Your own cluster is not affected, and you can keep typing.',
   run: 'Run the stress test',
   cancel: 'Cancel',
   pairs: 'Include pairs of faults',
@@ -39,7 +39,7 @@ const en = {
     'second-fault': 'Second fault',
     'rule-time': 'Time-based rules',
     dependency: 'Dependencies',
-    review: 'Review',
+    review: 'Configuration',
     pairs: 'Pairs',
   },
   all: 'all',
@@ -119,7 +119,7 @@ const ko: typeof en = {
     'second-fault': '연속 장애',
     'rule-time': '시간 규칙',
     dependency: '의존 관계',
-    review: '구성 검토',
+    review: '구성',
     pairs: '이중 장애',
   },
   all: '전체',

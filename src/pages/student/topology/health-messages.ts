@@ -80,7 +80,7 @@ const en = {
     withheld: () => 'something is wrong',
   } satisfies Clauses as Clauses,
   notes: {
-    withheld: 'Finding it is part of the exercise.',
+    withheld: 'Finding it is up to you.',
   } as Partial<Record<Issue['kind'], string>>,
   failedOver: (resource: string, node: string) => `${resource} failed over to ${node}`,
   holder: (site: string, ticket: string) => `${site} holds the ticket ${ticket}`,

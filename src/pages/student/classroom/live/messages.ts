@@ -42,7 +42,7 @@ const en = {
     'You will be signed out once your work is sent. Unsent work doesn’t count until you join again in this browser.',
   workSent: 'The class server has your latest work.',
   workUnsent: 'Your latest work has not been sent yet.',
-  review: 'Review work from your other computer',
+  review: 'Look at work from your other computer',
   delivered: 'The class server has received this result.',
   undelivered: 'The class server has not received this result yet. The page keeps trying, or you can hand in the file.',
   offer: {
