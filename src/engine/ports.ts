@@ -1,4 +1,5 @@
 import type { Downtime } from '../analysis/judge/downtime';
+import type { Rung as Hint } from '../explain/ladder';
 import type { Patches } from '../kernel/patches';
 import type { Pause, Runtime } from '../kernel/runtime';
 import type { Catalogue } from '../lab/catalogue';
@@ -9,7 +10,6 @@ import type { DisplayedGoal, LabDisplay, LabMode } from '../lab/grading/display'
 import type { Evidence } from '../lab/grading/evidence';
 import type { ExamProgress } from '../lab/grading/exam';
 import type { Verdict } from '../lab/grading/goals';
-import type { Hint } from '../lab/grading/hint';
 import type { TrialResult } from '../lab/grading/trial';
 import type { LabHost } from '../lab/lab-command';
 import type { RunningProcess } from '../shell/running';

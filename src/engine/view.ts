@@ -51,6 +51,8 @@ export interface LabView extends LabDisplay {
   readonly verdicts: readonly Verdict[];
   readonly ticks?: readonly Tick[];
   readonly hints: readonly Hint[];
+  /** The causes of what has failed may be asked for. */
+  readonly offersCauses?: boolean;
   /** The work is finished or time is up, but the verdicts are not there yet. */
   readonly isGrading?: boolean;
   /** When a running exam ends by the real clock, in ms since 1970. */

@@ -5,12 +5,24 @@ import { grade, gradeQuickly } from '../lab/grading/goals';
 import { HINT_STEPS, type Hint } from '../lab/grading/hint';
 import type { Translated } from '../text/translated';
 import type { World } from '../world/world';
+import type { Card } from './card/card';
 import { namesIn } from './edits/tokens';
 import type { Explanation } from './explanation';
 import { MESSAGES } from './messages';
 import { lookAt, seenOf } from './observation';
 import { causeText, remedyOf, seenText } from './report';
 import { standingOf } from './subject';
+
+export interface Rung extends Hint {
+  /** The page shows these in place of the text. Only the last rung's have their repairs. */
+  readonly cards?: readonly Card[];
+  readonly hasFailed?: true;
+}
+
+const FAILED: Translated = {
+  ko: '내부 오류로 원인 찾기를 마치지 못했습니다.',
+  en: 'The search ended with an internal error.',
+};
 
 const NOTHING: Translated = { ko: '', en: '' };
 
@@ -63,14 +75,24 @@ interface SearchState {
   readonly isFinal?: boolean;
   /** The failure is gone. */
   readonly isSolved?: boolean;
+  readonly hasFailed?: boolean;
+  readonly withholdsRepair?: boolean;
   readonly progress?: Hint['progress'];
 }
 
+/** A next step or a refusal may still give way to the author's hint, so it is told only at the end. */
+export function isCauseKnown({ explanation }: SearchState): boolean {
+  const kind = explanation?.cause?.kind;
+  return kind !== undefined && kind !== 'next' && kind !== 'refused';
+}
+
 /** The rungs that are known, and then one that shows the progress of the search. */
-export function rungsOf(first: Hint, { explanation, isFinal, isSolved, progress }: SearchState): Hint[] {
+export function rungsOf(first: Hint, state: SearchState): Rung[] {
+  const { explanation, isFinal, isSolved, hasFailed, withholdsRepair, progress } = state;
   const { goal } = first;
   const unknown = { done: 0, of: 0 };
-  if (explanation === undefined || (!isFinal && explanation?.cause?.kind === 'next'))
+  if (hasFailed) return [first, { ...rung(goal, 1, FAILED), hasFailed }];
+  if (!isFinal && !isCauseKnown(state))
     return [first, { ...rung(goal, 1, MESSAGES.searching), progress: progress ?? unknown }];
   const cause = explanation?.cause;
   if (!explanation || !cause)
@@ -82,11 +104,14 @@ export function rungsOf(first: Hint, { explanation, isFinal, isSolved, progress 
     lines,
     machines,
     trials: explanation.trials,
+    cards: explanation.cards.map(({ repair: _, ...card }) => card),
   };
+  if (withholdsRepair) return [first, second].map((each) => ({ ...each, steps: 2 }));
+
   const remedy = remedyOf(explanation);
   const [type = null, ...thenType] = remedy.commands;
   const third = isFinal
-    ? { ...rung(goal, 2, remedy.text), type, thenType }
+    ? { ...rung(goal, 2, remedy.text), type, thenType, cards: explanation.cards }
     : { ...rung(goal, 2, MESSAGES.repairing), progress: unknown };
   // The slip may belong to a later check of the goal than the one that was shown first.
   const isOwn = explanation.subject.kind === 'goal' && lines.length > 0 && explanation.look;

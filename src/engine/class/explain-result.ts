@@ -1,3 +1,4 @@
+import type { Card } from '../../explain/card/card';
 import { explain, firstQuestion } from '../../explain/explain';
 import type { Cause } from '../../explain/explanation';
 import type { Work } from '../../explain/work/line';
@@ -8,6 +9,7 @@ import { readLab } from '../../lab/format/read-lab';
 import { offerStart } from '../../lab/worlds/starts';
 import { MistakeError } from '../../text/mistake';
 import type { World } from '../../world/world';
+import { gradedWork } from '../explain/graded-work';
 import { labIdOf, stageWithLab } from '../replay/lab-stage';
 import { WorkObserver } from '../replay/session-work';
 import type { Stage } from '../replay/stage';
@@ -40,16 +42,21 @@ export async function workOfResult(
   // In a set, each student has another drill or paper.
   const lab = readLab(null, current.files).variant(work.start.lab?.seed ?? 1);
   offerStart(lab, async () => work.start);
-  return { lab, work, present: closed };
+  return { lab, work, present: gradedWork(closed) };
+}
+
+export interface ResultCause extends Cause {
+  readonly cards: readonly Card[];
 }
 
 /** Why a result misses a goal or fails the test; null if no cause is found. Throws RefusalError. */
-export async function causeOfResult(stage: Stage, files: LabFiles, text: string): Promise<Cause | null> {
+export async function causeOfResult(stage: Stage, files: LabFiles, text: string): Promise<ResultCause | null> {
   const { lab, work, present } = await workOfResult(stage, files, text);
   try {
     const replay = await Replay.of(lab, work);
     const question = await firstQuestion(lab, await cameToRest(lab, present));
-    return (question && (await explain(replay, question, { present, withoutRepair: true }))?.cause) ?? null;
+    const found = question && (await explain(replay, question, { present, withoutRepair: true }));
+    return found?.cause ? { ...found.cause, cards: found.cards } : null;
   } catch (error) {
     if (!(error instanceof MistakeError)) throw error;
     return null;

@@ -1,23 +1,26 @@
-import type { Question } from '../../explain/explain';
+import { readTaskKey } from '../../drills/tasks/key';
 import type { Explanation } from '../../explain/explanation';
-import { firstRung, rungsOf } from '../../explain/ladder';
+import { firstRung, isCauseKnown, rungsOf } from '../../explain/ladder';
 import { forOpenShells } from '../../explain/repair/open-shells';
-import type { Goal, Lab } from '../../lab/format/model';
-import { grade, gradeQuickly } from '../../lab/grading/goals';
-import { type Hint, TEST_HINTS } from '../../lab/grading/hint';
+import type { Lab } from '../../lab/format/model';
+import { sittingOf } from '../../lab/format/sitting-key';
+import { isResultSubject, TEST_HINTS, WORK_HINTS } from '../../lab/grading/hint';
 import { withoutSessions } from '../../simulation/simulation';
 import type { World } from '../../world/world';
 import type { EngineContext } from '../context';
-import type { ExplainerPort } from '../ports';
+import type { ExplainerPort, Hint } from '../ports';
 import { type Branch, branchesOf, type Moment } from '../replay/input-log';
 import { stageOf } from '../replay/stage';
 import { sameExceptTime } from '../timeline/checkpoints';
-import type { ExplainOrder } from './order';
+import { gradedWork } from './graded-work';
+import { offersCauses } from './offers-causes';
+import type { ExplainOrder, OrderedQuestion } from './order';
+import { questionFor } from './questions';
 import type { ExplainReport } from './report';
 
 /** The hints for one goal, or for the failed test. */
 interface Ladder {
-  readonly question: Question;
+  readonly question: OrderedQuestion;
   readonly first: Hint;
   /** How many rungs were asked for. */
   shown: number;
@@ -27,33 +30,39 @@ interface Ladder {
   readonly change: unknown;
   /** The result of the test that it explains. */
   readonly exam: unknown;
+  readonly withholdsRepair: boolean;
   progress?: Hint['progress'];
   explanation?: Explanation | null;
   isFinal?: boolean;
   isSolved?: boolean;
+  /** The search ended with an internal error. Asking again starts another. */
+  hasFailed?: boolean;
 }
 
-/** The wanted goal, or else the first visible one, unless it is met. It doesn't wait for the slow checks of other goals. */
-async function openGoal(lab: Lab, world: World, wanted: string | null): Promise<Goal | undefined> {
-  const quick = await gradeQuickly(lab, world);
-  for (const [at, goal] of lab.goals.entries()) {
-    if (goal.hidden || goal.id !== (wanted ?? goal.id)) continue;
-    const verdicts = quick[at]?.isChecking ? await grade(lab, world) : quick;
-    if (verdicts[at]?.verdict !== 'met') return goal;
-  }
-  return undefined;
+/** A class may sit its exam again, so the result tells causes but no commands. A drill's repair is shown anyway. */
+function withholdsRepair({ files, gradeAfterRestart }: Lab, key: string | null): boolean {
+  const tasks = readTaskKey(files)?.tasks;
+  if (tasks) return tasks.some(({ solution }) => solution.length === 0);
+
+  return gradeAfterRestart && sittingOf(key) !== undefined;
 }
 
 function asTypedNow(hint: Hint, world: World): Hint {
   if (!hint.type) return hint;
   const [type = null, ...thenType] = forOpenShells([hint.type, ...(hint.thenType ?? [])], world);
-  return { ...hint, type, thenType };
+  const cards = hint.cards?.map(({ repair, ...card }) => ({
+    ...card,
+    repair: repair && { ...repair, commands: forOpenShells(repair.commands, world) },
+  }));
+  return { ...hint, type, thenType, cards };
 }
 
 /** Gives hints from a search of the student's own lines. Where that finds no slip, the author's hints are used. */
 export class Explainer implements ExplainerPort {
   readonly #ladders = new Map<string, Ladder>();
   #search: { readonly id: number; readonly ladder: Ladder; readonly isForTerminal: boolean } | undefined;
+  /** The causes of a result are looked for one after the other. */
+  readonly #queued = new Set<Ladder>();
   #searches = 0;
   #waiting: (() => void)[] = [];
 
@@ -71,17 +80,18 @@ export class Explainer implements ExplainerPort {
   async hint(lab: Lab, wanted: string | null, step: number, isForTerminal: boolean): Promise<Hint | null> {
     const { engine } = this;
     const { world, labSession } = engine;
-    const question = await this.#questionFor(lab, wanted);
-    if (!question) return wanted === TEST_HINTS ? null : labSession.hint(world, wanted, step);
+    const asked = this.#canExplain && (await questionFor(lab, this.#gradedWorld, engine.persistence.exam, wanted));
+    if (!asked) return isResultSubject(wanted) ? null : labSession.hint(world, wanted, step);
+    if (world.lab?.handedIn && !isResultSubject(wanted)) return labSession.hint(world, wanted, step);
 
-    const goal = 'goal' in question ? question.goal : TEST_HINTS;
+    const { subject: goal, question } = asked;
     this.#forgetOutdated();
     const known = this.#ladders.get(goal);
     // The author's hint has taken over, and goes on to its command.
     if (!known && step > 1 && labSession.view?.hints.some((hint) => hint.goal === goal))
       return labSession.hint(world, goal, step);
 
-    const isCurrent = known && !this.#isStale(known);
+    const isCurrent = known && !known.hasFailed && !this.#isStale(known);
     const ladder = isCurrent ? known : await this.#begin(lab, goal, question);
     ladder.shown = Math.max(ladder.shown, step + 1);
     if (step > 0) await this.#searchFor(ladder, lab, step, isForTerminal);
@@ -90,7 +100,7 @@ export class Explainer implements ExplainerPort {
 
     const cause = ladder.explanation?.cause;
     const isSlip = cause && ((cause.kind !== 'next' && cause.kind !== 'refused') || cause.lines.length > 0);
-    if (step > 0 && ladder.isFinal && !isSlip && goal !== TEST_HINTS) {
+    if (step > 0 && ladder.isFinal && !isSlip && !isResultSubject(goal)) {
       const authored = await labSession.hint(engine.world, goal, step);
       if (authored && this.#ladders.delete(goal)) return authored;
     }
@@ -110,7 +120,7 @@ export class Explainer implements ExplainerPort {
     if (!ladder) return;
     if ('error' in report) this.engine.reportFailure(new Error(report.error));
     if ('done' in report) ladder.progress = report;
-    else Object.assign(ladder, 'error' in report ? { explanation: ladder.explanation ?? null, isFinal: true } : report);
+    else Object.assign(ladder, 'error' in report ? { hasFailed: true, isFinal: true } : report);
     if (ladder.isFinal) this.#search = undefined;
     this.#changed();
   }
@@ -120,7 +130,8 @@ export class Explainer implements ExplainerPort {
     if (!search || (onlyForTerminal && !search.isForTerminal)) return;
     this.#search = undefined;
     // The cause may be known already, and only its repair be open.
-    search.ladder.shown = search.ladder.explanation ? 2 : 1;
+    for (const ladder of [search.ladder, ...this.#queued]) ladder.shown = isCauseKnown(ladder) ? 2 : 1;
+    this.#queued.clear();
     this.engine.options.emit({ kind: 'explain.order', id: search.id, order: null });
     this.#changed();
   }
@@ -132,21 +143,7 @@ export class Explainer implements ExplainerPort {
     return graded && graded.lab === world.lab && sameExceptTime(graded, world) ? graded : world;
   }
 
-  /** Null if only the author can help: with a question, a puzzle, or a goal that is met. */
-  async #questionFor(lab: Lab, wanted: string | null): Promise<Question | null> {
-    const { persistence } = this.engine;
-    if (!this.#canExplain) return null;
-    if (wanted === TEST_HINTS) {
-      const trials = persistence.exam?.faults.flatMap(({ id, verdict }) => (verdict === 'passed' ? [] : id)) ?? [];
-      return trials.length > 0 ? { trials } : null;
-    }
-    const goal = await openGoal(lab, this.#gradedWorld, wanted);
-    return goal && !goal.question && !goal.checks.some(({ behaviour }) => behaviour?.brokenBy)
-      ? { goal: goal.id }
-      : null;
-  }
-
-  async #begin(lab: Lab, goal: string, question: Question): Promise<Ladder> {
+  async #begin(lab: Lab, goal: string, question: OrderedQuestion): Promise<Ladder> {
     const { timeline, persistence } = this.engine;
     const { branch } = timeline.log;
     const change = persistence.checkpoints.newest;
@@ -156,20 +153,36 @@ export class Explainer implements ExplainerPort {
     // A second click while the first rung was made must not replace a ladder that is being climbed by now.
     const begun = this.#ladders.get(goal);
     if (begun && begun !== replaced && begun.branch === branch && !this.#isStale(begun)) return begun;
-    const ladder = { question, branch, change, exam, shown: 1, first };
+    const ladder = {
+      question,
+      branch,
+      change,
+      exam,
+      shown: 1,
+      first,
+      withholdsRepair: withholdsRepair(lab, this.engine.lab),
+    };
     this.#ladders.set(goal, ladder);
     return ladder;
   }
 
   /** Resolves when a rung is known, or the search is cancelled. */
   async #searchFor(ladder: Ladder, lab: Lab, step: number, isForTerminal: boolean): Promise<void> {
-    const isKnown = () => {
-      const kind = ladder.explanation?.cause?.kind;
-      return ladder.isFinal || (step === 1 && kind !== undefined && kind !== 'next' && kind !== 'refused');
-    };
-    if (!isKnown() && this.#search?.ladder !== ladder) this.#start(ladder, lab, isForTerminal);
-    while (!isKnown() && this.#search?.ladder === ladder)
-      await new Promise<void>((resolve) => this.#waiting.push(resolve));
+    const isKnown = () => ladder.isFinal || (step === 1 && isCauseKnown(ladder));
+    if (isKnown()) return;
+    if (isResultSubject(ladder.first.goal) && this.#search && this.#search.ladder !== ladder) {
+      this.#queued.add(ladder);
+      this.engine.wake();
+      while (this.#search && this.#queued.has(ladder)) await this.#nextChange();
+      if (!this.#queued.delete(ladder)) return;
+    }
+
+    if (this.#search?.ladder !== ladder) this.#start(ladder, lab, isForTerminal);
+    while (!isKnown() && this.#search?.ladder === ladder) await this.#nextChange();
+  }
+
+  #nextChange(): Promise<void> {
+    return new Promise((resolve) => this.#waiting.push(resolve));
   }
 
   /** `lab hint` asks in the middle of a turn. Only the lines matter, so the moment needn't be exact. */
@@ -182,7 +195,7 @@ export class Explainer implements ExplainerPort {
   /** Of work that began in a file, the lines are not known. */
   get #canExplain(): boolean {
     const [{ origin }] = branchesOf(this.#moment);
-    return 'start' in origin && !this.engine.world.lab?.handedIn;
+    return 'start' in origin;
   }
 
   #orderFor({ id, files }: Lab, moment: Moment): ExplainOrder {
@@ -197,7 +210,7 @@ export class Explainer implements ExplainerPort {
     const id = ++this.#searches;
     this.#search = { id, ladder, isForTerminal };
     ladder.progress = undefined;
-    const search = { question: ladder.question, present: withoutSessions(engine.world) };
+    const search = { question: ladder.question, present: withoutSessions(gradedWork(engine.world)) };
     const order = { ...this.#orderFor(lab, this.#moment), search };
     if (options.searchesInPage) options.emit({ kind: 'explain.order', id, order });
     else void this.#runHere(id, order);
@@ -216,7 +229,7 @@ export class Explainer implements ExplainerPort {
   }
 
   #isStale({ change }: Ladder): boolean {
-    return change !== this.engine.persistence.checkpoints.newest;
+    return !this.engine.world.lab?.handedIn && change !== this.engine.persistence.checkpoints.newest;
   }
 
   #rungs(ladder: Ladder): Hint[] {
@@ -232,7 +245,10 @@ export class Explainer implements ExplainerPort {
       // A cause stays while its repair is typed. A mere pointer to what to look at goes with the next change.
       const isSpent = this.#isStale(ladder) && (ladder.shown === 1 || isMet(goal));
       const isOver = goal === TEST_HINTS ? ladder.exam !== persistence.exam : isSpent;
-      if (!isOver && ladder.branch === timeline.log.branch) continue;
+      const isWithheld = isResultSubject(goal) && !offersCauses(this.engine);
+      const isSuperseded = goal === WORK_HINTS && this.engine.world.lab?.handedIn;
+      if (!isOver && !isWithheld && !isSuperseded && ladder.branch === timeline.log.branch) continue;
+      this.#queued.delete(ladder);
       if (this.#search?.ladder === ladder) this.cancel();
       this.#ladders.delete(goal);
     }

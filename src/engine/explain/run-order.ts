@@ -1,5 +1,5 @@
-import { explain, prepare } from '../../explain/explain';
-import { Replay } from '../../explain/work/replay';
+import { explain, firstQuestion, prepare } from '../../explain/explain';
+import { cameToRest, Replay } from '../../explain/work/replay';
 import { readLab } from '../../lab/format/read-lab';
 import { offerStart } from '../../lab/worlds/starts';
 import { MistakeError } from '../../text/mistake';
@@ -41,8 +41,14 @@ export async function runOrder(
     const work = await replayOf(order, stage);
     if (!search) return await prepare(work);
 
-    const explanation = await explain(work, search.question, {
-      present: search.present,
+    const { lab } = work;
+    const { present } = search;
+    const question =
+      search.question === 'first' ? await firstQuestion(lab, await cameToRest(lab, present)) : search.question;
+    if (!question) return await report({ explanation: null, isFinal: true, isSolved: true });
+
+    const explanation = await explain(work, question, {
+      present,
       progress: (done, of) => report({ done, of }),
       onCause: (found) => void report({ explanation: found, isFinal: false }),
     });

@@ -4,6 +4,7 @@ import type { CommandView } from '../../views/command-view';
 import { locksCauses } from '../../views/stage/stage-view';
 import type { EngineContext } from '../context';
 import { isOutdated } from '../exam/tested-work';
+import { offersCauses } from '../explain/offers-causes';
 import { isUntouched } from '../replay/input-log';
 import type { PublicView } from '../view';
 import { accountViews } from './account-feed';
@@ -92,6 +93,7 @@ export function publicViewOf(engine: EngineContext): PublicView {
       ...lab,
       hints: engine.explainer?.withHints(lab.hints) ?? lab.hints,
       hasChallenge,
+      ...(offersCauses(engine) && { offersCauses: true }),
       exam,
       ...(exam && isOutdated(exam, checkpoints) && { isExamOutdated: true }),
       endsAt,

@@ -1,6 +1,8 @@
 import { entryOf } from '../../kernel/records';
 import type { LabMode } from '../../lab/grading/display';
+import { isResultSubject } from '../../lab/grading/hint';
 import type { EngineContext } from '../context';
+import { offersCauses } from '../explain/offers-causes';
 import type { Hint } from '../ports';
 import { isUntouched } from '../replay/input-log';
 
@@ -32,14 +34,17 @@ export async function showHint(
   isForTerminal = false,
 ): Promise<Hint | null> {
   const lab = engine.labSession.lab?.variantFor?.(engine.world);
-  if (lab?.findsCauses) {
+  if (isResultSubject(goal) && !offersCauses(engine)) return null;
+
+  const isSearched = lab !== undefined && (lab.findsCauses || isResultSubject(goal));
+  if (isSearched) {
     const { Explainer } = await import('../explain/explainer');
     engine.explainer ??= new Explainer(engine);
   }
-  const hint = await (lab?.findsCauses && engine.explainer
+  const hint = await (isSearched && engine.explainer
     ? engine.explainer.hint(lab, goal, step, isForTerminal)
     : engine.labSession.hint(engine.world, goal, step));
-  if (hint?.type) endChallenge(engine);
+  if (hint?.type || hint?.cards?.some(({ repair }) => repair?.commands.length)) endChallenge(engine);
   return hint;
 }
 

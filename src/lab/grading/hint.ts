@@ -37,3 +37,12 @@ export const HINT_STEPS = 3;
 
 /** Stands for a goal in the hints about a failed test. No goal has this id. */
 export const TEST_HINTS = '#test';
+
+/** The same for whatever fails first in work that has no verdicts yet. */
+export const WORK_HINTS = '#work';
+
+/** The same for a goal that a result shows as failed. */
+export const causesOfGoal = (goal: string): string => `#goal:${goal}`;
+
+/** These get only causes, and none of the author's hints. */
+export const isResultSubject = (subject: string | null): boolean => subject?.startsWith('#') === true;
