@@ -16,6 +16,10 @@ export function taskAnswersOf(engine: Engine) {
         examSkills: (await import('../../drills/tasks/draw-exam')).examSkillsOf(library),
       };
     },
+    /** Undoes a task's grading, with whatever was typed after it. */
+    async reopenTask() {
+      while (engine.world.lab?.handedIn) if ((await engine.undo()) === null) return;
+    },
     /** The hints and answers of the open task. Those of an exam are withheld until it is over. */
     async taskKey(): Promise<TaskKey | null> {
       const key = await taskKey();

@@ -2,6 +2,7 @@ import { useMemo } from 'react';
 import { failingRows, groupsByCause } from '../../../classroom/roster/causes';
 import { groupBy } from '../../../kernel/group';
 import { useMessages, useTranslate } from '../../messages';
+import { CauseCard } from '../../shared/cause/CauseCard';
 import { labRoster } from '../gradebook/lab-roster';
 import { useRecords } from '../gradebook/records';
 import { currentSubmission, storedLabs } from '../gradebook/tables';
@@ -28,6 +29,16 @@ function useOpenResults(only?: string): OpenResult[] {
   }, [records, only]);
 }
 
+function StudentCards({ result }: { result: OpenResult }) {
+  const cards = useCauses(({ causes }) => causes.get(keyOf(result))?.cards) ?? [];
+
+  return [...cards.entries()].map(([at, card]) => (
+    <CauseCard key={at} card={card}>
+      <small>{result.name}</small>
+    </CauseCard>
+  ));
+}
+
 /** The students who haven't passed, by the cause in their own commands. Each search takes seconds, so it starts on request. */
 export function Causes({ lab: only }: { lab?: string }) {
   const words = useMessages(causeMessages);
@@ -48,7 +59,18 @@ export function Causes({ lab: only }: { lab?: string }) {
               ({ cause, names }) => (
                 <li key={cause?.label.en ?? ''}>
                   <b>{words.students(names.length)}</b>: {cause ? translate(cause.label) : words.unknown}
-                  <small>{names.join(', ')}</small>
+                  {cause ? (
+                    <details>
+                      <summary>{names.join(', ')}</summary>
+                      {own
+                        .filter(({ name }) => names.includes(name))
+                        .map((result) => (
+                          <StudentCards key={keyOf(result)} result={result} />
+                        ))}
+                    </details>
+                  ) : (
+                    <small>{names.join(', ')}</small>
+                  )}
                 </li>
               ),
             )}

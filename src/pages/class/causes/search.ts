@@ -1,6 +1,6 @@
 import { create } from 'zustand';
+import type { ResultCause } from '../../../engine/class/explain-result';
 import { orRefused } from '../../../engine/class/refusal';
-import type { Cause } from '../../../explain/explanation';
 import { Checker, type ClassLab } from '../checkers';
 
 /** A result whose cause is wanted. */
@@ -16,7 +16,7 @@ const LIMIT_SECONDS = 600;
 export const keyOf = ({ lab, text }: OpenResult): string => `${lab.revision} ${text}`;
 
 /** The causes that were found during this visit. `left` counts the results that are still to be searched. */
-export const useCauses = create(() => ({ causes: new Map<string, Cause | null>(), left: 0, of: 0 }));
+export const useCauses = create(() => ({ causes: new Map<string, ResultCause | null>(), left: 0, of: 0 }));
 
 let checker: Checker | undefined;
 

@@ -7,11 +7,13 @@ import styles from './other-changes.module.css';
 interface Props {
   /** Undefined while it is being made, and null if that failed. */
   readonly report: ChangeReport | null | undefined;
+  /** Those that are known without the report. */
+  readonly cautions?: readonly Remark[];
   readonly children?: ReactNode;
 }
 
 /** The other changes and the cautions of a result, for students and instructors. */
-export function OtherChanges({ report, children }: Props) {
+export function OtherChanges({ report, cautions = [], children }: Props) {
   const t = useMessages(changeMessages);
 
   return (
@@ -26,13 +28,9 @@ export function OtherChanges({ report, children }: Props) {
         {report === null && t.failed}
         {report && t[leadOf(report)]} {children}
       </p>
-      {report && (
-        <>
-          <Remarks remarks={report.changes} noCommand={t.noCommand} />
-          <Remarks remarks={report.cautions} title={t.cautions} />
-          <Remarks remarks={report.solutionCautions} title={t.solutionCautions} />
-        </>
-      )}
+      <Remarks remarks={report?.changes ?? []} noCommand={t.noCommand} />
+      <Remarks remarks={[...cautions, ...(report?.cautions ?? [])]} title={t.cautions} />
+      <Remarks remarks={report?.solutionCautions ?? []} title={t.solutionCautions} />
     </section>
   );
 }

@@ -32,7 +32,7 @@ function useRows(): readonly TrialDowntime[] {
 }
 
 /** The card arrives after the result has been scrolled to, and pushes its end out of sight. */
-const scrollToResult = (card: Element | null) => scrollToTop(card?.closest('.exam-result'));
+const scrollToResult = (card: Element | null) => scrollToTop(card?.closest('.result'));
 
 /** What was done and what came of it, such as "node1 loses power: back after 9.8 s". */
 function Line({ trial, row }: { trial: ExamFault; row: TrialDowntime | undefined }) {
@@ -51,6 +51,8 @@ function Line({ trial, row }: { trial: ExamFault; row: TrialDowntime | undefined
   const { downtime, account, author, tried = 1 } = row;
   const harm = account ? harmText(account, language) : '';
   const notes = [
+    // Two tests may have the same worst fault.
+    row.title.en !== trial.title.en && translate(trial.title),
     (harm || downtime.isDown) && t.allowed,
     tried > 1 && t.worstOf(tried),
     author && lagsOf([row]).length > 0 && t.author(preciseDuration(author.ms, language)),

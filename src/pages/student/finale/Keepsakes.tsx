@@ -1,4 +1,4 @@
-import { lazy, Suspense, useEffect, useState } from 'react';
+import { useEffect, useState } from 'react';
 import type { RunbookAnswer } from '../../../engine/protocol';
 import type { LabView } from '../../../engine/view';
 import { useMessages, useTranslate } from '../../messages';
@@ -10,8 +10,6 @@ import { Dialog } from '../../shared/ui/Dialog';
 import { keepsakeMessages } from './keepsake-messages';
 import styles from './keepsakes.module.css';
 
-const OwnChanges = lazy(async () => ({ default: (await import('./OwnChanges')).OwnChanges }));
-
 /** What a finished lab leaves the student with: the failure that their work survived, and their own commands. */
 export default function Keepsakes({ lab }: { lab: LabView }) {
   const t = useMessages(keepsakeMessages);
@@ -21,27 +19,27 @@ export default function Keepsakes({ lab }: { lab: LabView }) {
     ? (lab.exam.downtimes ?? []).toSorted((a, b) => b.downtime.ms - a.downtime.ms)
     : [];
   const [isOpen, setOpen] = useState(false);
-  const [showsChanges, setShowsChanges] = useState(false);
   return (
-    <div className={styles.keepsakes}>
+    <>
       {survived && (
-        <button type="button" onClick={() => act.watchTrial(survived.id)}>
-          <b>{t.replay}</b> <span>{translate(survived.title)}</span>
+        <button
+          type="button"
+          className="quiet-button"
+          title={translate(survived.title)}
+          onClick={() => act.watchTrial(survived.id)}
+        >
+          {t.replay}
         </button>
       )}
-      <button type="button" onClick={() => setOpen(true)}>
-        <b>{t.runbook}</b> <span>{t.runbookAbout}</span>
+      <button type="button" className="quiet-button" title={t.runbookAbout} onClick={() => setOpen(true)}>
+        {t.runbook}
       </button>
-      <button type="button" aria-expanded={showsChanges} onClick={() => setShowsChanges(!showsChanges)}>
-        <b>{t.changes}</b> <span>{t.changesAbout}</span>
-      </button>
-      <Suspense>{showsChanges && <OwnChanges key={lab.id} />}</Suspense>
       {isOpen && (
         <Dialog title={t.runbook} close={() => setOpen(false)}>
           <Runbook name={`${lab.id.split('@')[0]}-runbook.txt`} />
         </Dialog>
       )}
-    </div>
+    </>
   );
 }
 

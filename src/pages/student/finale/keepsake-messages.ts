@@ -2,8 +2,6 @@ import type { Catalog } from '../../../text/translated';
 
 const en = {
   replay: 'Watch the test again',
-  changes: 'Other changes and cautions',
-  changesAbout: 'What you changed beyond the lab, and what to watch for on real machines',
   runbook: 'Your runbook',
   runbookAbout: 'Your commands, step by step, with the lab’s cautions',
   working: 'Playing your commands again on fresh machines, and leaving out the dead ends…',
@@ -17,8 +15,6 @@ const en = {
 
 const ko: typeof en = {
   replay: '테스트 다시 보기',
-  changes: '그 밖의 변경과 주의할 점',
-  changesAbout: '실습 내용 외에 바꾼 것과 실제 머신에서 주의할 점',
   runbook: '내 작업 절차서',
   runbookAbout: '직접 실행한 명령을 주의 사항과 함께 단계별로 정리합니다',
   working: '새 머신에서 명령을 다시 실행하며 시행착오를 걸러 내고 있습니다…',

@@ -10,7 +10,7 @@ import { useSettings } from '../../shared/state/settings';
 import { Answer } from './Answer';
 import { asTask } from './as-task';
 import { awaitsTest, isChecking, tickOn, verdictOn } from './goal-state';
-import { Hints, PendingHint } from './Hints';
+import { Hints, hasCard, PendingHint } from './Hints';
 import { useIsChallenge } from './Mode';
 import { labMessages } from './messages';
 import { scrollIntoText } from './scrolling';
@@ -28,6 +28,14 @@ function VerdictMark({ verdict, label }: { verdict: Verdict['verdict'] | 'checki
       {verdict === 'unsettled' && <path d="M8 4.6V8l2.4 1.6" />}
     </svg>
   );
+}
+
+/** A guard that isn't required may watch for the very weakness that fails the test. */
+function levelOf({ level, guard, latent }: Goal, lab: LabView) {
+  const isOptional = level === 'extended' && lab.passMark === undefined;
+  if (isOptional) return guard && lab.trials?.length ? 'testedGuard' : 'optional';
+
+  return guard && !latent ? 'guard' : undefined;
 }
 
 interface Props {
@@ -57,7 +65,7 @@ export function GoalRow({ goal, lab, isCurrent, onSelect, onHint }: Props) {
   const shown = isUntested || tick === 'early' ? 'unsettled' : isRechecked ? 'met' : tick === 'kept' ? 'held' : state;
   const hints = lab.hints.filter((hint) => hint.goal === goal.id);
   const steps = hints.length;
-  const stepsLeft = (hints[0]?.steps ?? Number.POSITIVE_INFINITY) - steps;
+  const stepsLeft = hints.some(hasCard) ? 0 : (hints[0]?.steps ?? Number.POSITIVE_INFINITY) - steps;
   const isHidden = isConcealed(goal, tick === 'kept' ? 'met' : state, lab);
   const isGraded = !awaitsGrading(lab);
   const hasHints = verdict && !goal.hidden && !lab.isOver && !lab.without?.hints;
@@ -67,6 +75,7 @@ export function GoalRow({ goal, lab, isCurrent, onSelect, onHint }: Props) {
   const labels = { ...common, checking: t.checking, held: t.held };
   const label = !isGraded ? t.notGraded : isUntested ? t.untested : labels[shown];
   const score = scoreOf([goal], shownVerdicts(lab));
+  const level = levelOf(goal, lab);
   const isTask = state !== 'met' && tick !== 'kept' && !goal.question;
   const text = isHidden ? translate(HIDDEN) : isTask ? asTask(translate(goal.text), language) : translate(goal.text);
   const requestHint = async () => {
@@ -95,8 +104,7 @@ export function GoalRow({ goal, lab, isCurrent, onSelect, onHint }: Props) {
       <div className="goal-body">
         <p className="goal-text">
           {text}
-          {goal.level === 'extended' && lab.passMark === undefined && <span className="goal-level">{t.optional}</span>}
-          {goal.guard && !goal.latent && <span className="goal-level">{t.guard}</span>}
+          {level && <span className="goal-level">{t[level]}</span>}
           {isScored(lab.goals) && goal.weight !== 0 && (
             <span className="goal-level">{isGraded && verdict ? t.points(score) : t.worth(score.of)}</span>
           )}
@@ -105,7 +113,7 @@ export function GoalRow({ goal, lab, isCurrent, onSelect, onHint }: Props) {
         {reason !== '' && <p className="goal-reason">{shown === 'held' ? t.rightNow(reason) : reason}</p>}
         <TickNote goal={goal} lab={lab} />
         <Suspense>{goal.puzzle && <PuzzleWin goal={goal} verdict={verdict?.verdict} />}</Suspense>
-        {needsWork && <Hints hints={hints} />}
+        {needsWork && <Hints lab={lab} hints={hints} />}
         {needsWork && awaitedStep === steps && <PendingHint />}
         {isChallenge && needsWork && stepsLeft === 1 && <p className="goal-reason">{t.revealsCommand}</p>}
         {noHint && <p className="goal-reason">{t.noHint}</p>}

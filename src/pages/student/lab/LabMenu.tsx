@@ -11,7 +11,7 @@ import type { MenuItem } from '../../shared/ui/PopupMenu';
 import { isReplaced, useMarks } from '../classroom/grades';
 import { navigate, PAGES } from '../pages';
 import { isImported } from './import-state';
-import { modeItems } from './Mode';
+import { challengeItem } from './Mode';
 import { labMessages } from './messages';
 
 function pickLab(source: 'zip' | 'folder'): void {
@@ -67,12 +67,12 @@ export function LabMenu() {
     const { lab } = useSession.getState().view;
     const { typingHelp = false, set } = useSettings.getState();
     const help: MenuItem[] = [
-      ...(lab?.hasChallenge ? modeItems(lab) : []),
+      ...(lab?.hasChallenge ? [challengeItem(lab)] : []),
       { label: panelText.typingHelp, checked: typingHelp, run: () => set({ typingHelp: !typingHelp }) },
     ];
     return [
       { label: translate(PAGES.catalogue.title), run: () => navigate('#catalogue') },
-      ...underHeading(panelText.mode, help),
+      ...underHeading(panelText.help, help),
       ...underHeading(t.started, unfinished.map(itemOf)),
       ...underHeading(panelText.imported, imported),
     ];

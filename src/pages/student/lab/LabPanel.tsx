@@ -1,12 +1,12 @@
 import { lazy, type ReactNode, Suspense, useLayoutEffect, useRef, useState } from 'react';
 import type { LabView } from '../../../engine/view';
-import { awaitsGrading, hasScoreCard } from '../../../lab/grading/display';
 import { useMessages } from '../../messages';
 import { useSession } from '../../shared/state/session';
 import { Standing } from '../classroom/Standing';
-import { Finish } from './Finish';
+import { foldAppendix } from '../tasks/fold-appendix';
+import { isSingleTask } from '../tasks/single-task';
 import { Goals } from './Goals';
-import { isBrokenGuard, withoutHeldTicks } from './goal-state';
+import { isBrokenGuard, mayHaveResult, withoutHeldTicks } from './goal-state';
 import { Handouts } from './Handouts';
 import { isImported, useImportState } from './import-state';
 import { LabFooter } from './LabFooter';
@@ -19,7 +19,6 @@ import { planOf, skippedStep } from './steps/plan';
 import { useRecordPractice } from './steps/practised';
 import { Steps, WholeText } from './steps/Steps';
 import { usePosition } from './steps/use-position';
-import { TestResult } from './TestResult';
 import { InterruptionNote } from './TickNote';
 import { TimeLeft } from './TimeLeft';
 import { useKeptState } from './use-kept-state';
@@ -28,14 +27,13 @@ import { withoutTitle } from './without-title';
 import './lab.css';
 
 const DrillActions = lazy(() => import('../drills/DrillActions'));
-const Debrief = lazy(() => import('../drills/Debrief'));
 const TaskActions = lazy(() => import('../tasks/TaskActions'));
-const Review = lazy(() => import('../tasks/Review'));
+const TaskHint = lazy(() => import('../tasks/TaskHint'));
 const SandboxNotes = lazy(() => import('../sandbox/SandboxNotes'));
 const ExamNote = lazy(() => import('./ExamNote'));
 const SittingClock = lazy(() => import('../classroom/sittings/SittingClock'));
 const SittingIntro = lazy(() => import('../classroom/sittings/SittingIntro'));
-const ScoreCard = lazy(() => import('./ScoreCard'));
+const Result = lazy(() => import('../result/Result'));
 
 /** A header row, the lab's text with everything that is said about the work, and a footer row. */
 export function LabPanel() {
@@ -49,9 +47,7 @@ export function LabPanel() {
         <Suspense>{lab?.sitting === 'sealed' && <SittingClock />}</Suspense>
         {lab && <ModeLabel lab={lab} />}
         <Suspense>{lab?.isDrill && !lab.sitting && <DrillActions key={lab.id} lab={lab} />}</Suspense>
-        <Suspense>
-          {lab?.hasTasks && lab.deadline === undefined && !lab.sitting && <TaskActions key={lab.id} lab={lab} />}
-        </Suspense>
+        <Suspense>{lab && isSingleTask(lab) && <TaskActions key={lab.id} lab={lab} />}</Suspense>
       </header>
       {lab ? <Lab key={lab.id} lab={lab} /> : <NoLab />}
     </section>
@@ -89,6 +85,7 @@ function NoLab() {
 function Lab({ lab: graded }: { lab: LabView }) {
   // The verdict is stored before the test has been played, and would give its end away. Until then the last one counts.
   const isTesting = useSession(({ exam }) => exam?.state === 'running');
+  const hasTested = useSession(({ exam }) => exam !== null);
   const lastShown = useRef(isTesting ? null : graded.exam);
   if (!isTesting) lastShown.current = graded.exam;
   const lab = isTesting ? { ...graded, exam: lastShown.current } : graded;
@@ -96,12 +93,13 @@ function Lab({ lab: graded }: { lab: LabView }) {
   const text = useLabText(graded);
   const title = useLabTitle(lab.id);
   // The header has the title. A ticket's heading only says the same in its reporter's words.
-  const sections = text && withoutTitle(text, lab.isDrill ? undefined : title);
+  const sections = text && withoutTitle(lab.hasTasks ? text.map(foldAppendix) : text, lab.isDrill ? undefined : title);
   const linked = sections?.flatMap(({ goals }) => goals) ?? [];
   const listed = lab.goals.filter(({ id }) => !linked.includes(id));
   const [isExpanded, setExpanded] = useState(false);
   // Beside steps, the list is mostly guards. It need only be in sight while one of them is broken.
-  const isListWanted = !lab.hasTasks && (linked.length === 0 || listed.some((goal) => isBrokenGuard(goal, lab)));
+  const isListWanted =
+    !lab.hasTasks && !lab.isOver && (linked.length === 0 || listed.some((goal) => isBrokenGuard(goal, lab)));
   useLayoutEffect(() => {
     if (isExpanded) scrollToTop(labText()?.querySelector('.goals'));
   }, [isExpanded]);
@@ -119,18 +117,16 @@ function Lab({ lab: graded }: { lab: LabView }) {
         <div className="lab-content">
           <Suspense>{(lab.isPractice || lab.withheld) && <ExamNote lab={lab} />}</Suspense>
           <Suspense>{lab.sitting && <SittingIntro lab={lab} />}</Suspense>
-          <Suspense>{hasScoreCard(lab) && <ScoreCard lab={lab} />}</Suspense>
-          <Suspense>{lab.hasTasks && <Review lab={lab} />}</Suspense>
+          <Suspense>{lab.isOver && <Result lab={lab} />}</Suspense>
           {sections && <AttemptNote lab={lab} />}
           {played && <Steps lab={lab} plan={played} position={position} onOpen={openStep} />}
           {!played && (sections ? <WholeText lab={lab} sections={sections} /> : <p className="empty">{t.loading}</p>)}
           {lab.downloads && <Handouts paths={lab.downloads} />}
           {!isListWanted && <InterruptionNote lab={lab} skipped={skipped} />}
-          <TestResult lab={lab} />
-          {!awaitsGrading(lab) && !isTesting && <Finish lab={lab} />}
-          <Suspense>{lab.isDrill && sections && !isTesting && <Debrief lab={lab.id} />}</Suspense>
+          <Suspense>{!lab.isOver && isSingleTask(lab) && <TaskHint lab={lab} />}</Suspense>
+          <Suspense>{!lab.isOver && sections && (hasTested || mayHaveResult(lab)) && <Result lab={lab} />}</Suspense>
         </div>
-        {sections && listed.length > 0 && (
+        {sections && listed.length > 0 && !(lab.hasTasks && lab.isOver) && (
           <Goals lab={lab} goals={listed} isCompact={isListWanted && !isExpanded} expand={() => setExpanded(true)} />
         )}
       </Scroll>

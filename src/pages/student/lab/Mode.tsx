@@ -8,8 +8,6 @@ import { useSession } from '../../shared/state/session';
 import type { MenuItem } from '../../shared/ui/PopupMenu';
 import { labMessages } from './messages';
 
-const MODES = ['guided', 'challenge'] as const;
-
 export function useMode({ id, hasChallenge }: LabView): LabMode {
   return useLabModes((modes) => (hasChallenge && entryOf(modes, id) === 'challenge' ? 'challenge' : 'guided'));
 }
@@ -24,27 +22,22 @@ export function switchMode({ id }: LabView, mode: LabMode): void {
   if (location.hash.includes('&mode=')) history.replaceState(null, '', location.href.replace(/&mode=\w*/, ''));
 }
 
-/** The choice between the modes, for the lab's menu. */
-export function modeItems(lab: LabView): MenuItem[] {
+/** The switch between a lab and its challenge, for the lab's menu. */
+export function challengeItem(lab: LabView): MenuItem {
   const t = getMessages(labMessages);
   const { marks, undo } = useSession.getState().view;
-  const current = entryOf(useLabModes.getState(), lab.id) ?? 'guided';
+  const isOn = entryOf(useLabModes.getState(), lab.id) === 'challenge';
   const losesChallenge = entryOf(marks, lab.id)?.attempt === 'challenge' && undo !== null && undo.label !== 'reset';
-  const choose = (mode: LabMode) => {
-    if (mode === current || (mode === 'guided' && losesChallenge && !confirm(t.leaveChallenge))) return;
-    switchMode(lab, mode);
+  const toggle = () => {
+    if (isOn && losesChallenge && !confirm(t.leaveChallenge)) return;
+    switchMode(lab, isOn ? 'guided' : 'challenge');
   };
-  return MODES.map((mode) => ({
-    label: t.modes[mode],
-    note: t.modeAbout[mode],
-    checked: mode === current,
-    run: () => choose(mode),
-  }));
+  return { label: t.challenge, note: t.challengeAbout, checked: isOn, run: toggle };
 }
 
 export function ModeLabel({ lab }: { lab: LabView }) {
   const t = useMessages(labMessages);
-  return useMode(lab) === 'challenge' && <span className="goal-level">{t.modes.challenge}</span>;
+  return useMode(lab) === 'challenge' && <span className="goal-level">{t.challenge}</span>;
 }
 
 /** Above the challenge text: says if this attempt no longer counts as a challenge, and offers a new one. */

@@ -1,6 +1,6 @@
 import type { Goal } from '../../../engine/ports';
 import type { LabView } from '../../../engine/view';
-import { shownVerdicts, type Tick } from '../../../lab/grading/display';
+import { awaitsGrading, hasScoreCard, shownVerdicts, type Tick } from '../../../lab/grading/display';
 import type { Verdict } from '../../../lab/grading/goals';
 import { goalsToReach, scoreOf } from '../../../lab/grading/score';
 
@@ -40,6 +40,13 @@ export const standingVerdicts = (lab: LabView): Verdict[] =>
       ? { ...each, verdict: 'met' }
       : each,
   );
+
+/** Until then, the result's code isn't loaded. */
+export function mayHaveResult(lab: LabView): boolean {
+  if (awaitsGrading(lab)) return false;
+
+  return lab.exam !== null || lab.isDrill || hasScoreCard(lab) || scoreOf(lab.goals, standingVerdicts(lab)).passed;
+}
 
 /** The goals in "3 of 4". An optional prediction without points may be wrong for good, and mustn't make the lab look unfinished. */
 export const countedGoals = ({ goals }: LabView): Goal[] =>

@@ -1,14 +1,8 @@
 import type { Catalog } from '../../../text/translated';
 
-/** The words of labs with topics, a pass mark or grading after a restart. They load only with such a lab. */
+/** The words of labs that are graded when the student finishes. They load only with such a lab. */
 
 const en = {
-  score: 'Score',
-  passed: 'Passed',
-  failed: 'Not passed',
-  passMark: (percent: number) => `The pass mark is ${percent}%.`,
-  restarted: 'The machines were graded after a restart. The goals below say what was missing.',
-  again: 'Try the same one again',
   finish: 'Finish and grade',
   sure: 'A copy of your machines will be restarted and graded. Later work does not count.',
   sureAsItIs: 'Your machines will be graded as they are now.',
@@ -21,12 +15,6 @@ const en = {
 };
 
 const ko: typeof en = {
-  score: '점수',
-  passed: '합격',
-  failed: '불합격',
-  passMark: (percent) => `합격 기준은 ${percent}%입니다.`,
-  restarted: '머신을 재시작한 뒤 채점했습니다. 빠진 내용은 아래 목표에서 확인할 수 있습니다.',
-  again: '같은 문제 다시 풀기',
   finish: '끝내고 채점하기',
   sure: '머신의 복사본을 재시작하여 채점합니다. 이후의 작업은 점수에 반영되지 않습니다.',
   sureAsItIs: '머신을 지금 상태 그대로 채점합니다.',

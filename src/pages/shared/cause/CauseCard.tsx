@@ -1,0 +1,60 @@
+import { type ReactNode, useId } from 'react';
+import type { Card, CardLine } from '../../../explain/card/card';
+import type { Catalog, Translated } from '../../../text/translated';
+import { useMessages, useTranslate } from '../../messages';
+import { InlineCode } from '../ui/InlineCode';
+import styles from './cause-card.module.css';
+
+const messages: Catalog<{ place: (machine: string, path: string, line: number) => string }> = {
+  en: { place: (machine, path, line) => `${path} on ${machine}, line ${line}` },
+  ko: { place: (machine, path, line) => `${machine}의 ${path}, ${line}번째 줄` },
+};
+
+/** One cause: what was seen, the student's line with the wrong word marked, and the rule. The children are its actions. */
+export function CauseCard({ card, children }: { card: Card; children?: ReactNode }) {
+  const translate = useTranslate();
+  const titleId = useId();
+
+  return (
+    <article className={styles.card} aria-labelledby={titleId} data-card={card.kind}>
+      <p id={titleId} className={styles.title}>
+        <InlineCode text={translate(card.title)} />
+      </p>
+      <Sentence text={card.seen} />
+      {card.lines.map((line) => (
+        <Line key={`${line.number} ${line.machine} ${line.text}`} line={line} />
+      ))}
+      <Sentence text={card.note} />
+      <Sentence text={card.rule} />
+      {children}
+    </article>
+  );
+}
+
+/** A paragraph in which backticks mark code, or nothing. */
+export function Sentence({ text }: { text: Translated | undefined }) {
+  const translate = useTranslate();
+  if (!text) return null;
+
+  return (
+    <p>
+      <InlineCode text={translate(text)} />
+    </p>
+  );
+}
+
+function Line({ line: { machine, text, mark, file } }: { line: CardLine }) {
+  const t = useMessages(messages);
+
+  return (
+    <p className={styles.line} data-student-line>
+      {file && <small>{t.place(machine, file.path, file.line)}</small>}
+      <code>
+        {!file && `${machine}# `}
+        {text.slice(0, mark?.start)}
+        {mark && <mark>{text.slice(mark.start, mark.end)}</mark>}
+        {mark && text.slice(mark.end)}
+      </code>
+    </p>
+  );
+}

@@ -1,0 +1,95 @@
+import { lazy, Suspense } from 'react';
+import type { LabView } from '../../../engine/view';
+import { entryOf } from '../../../kernel/records';
+import { scoreOf } from '../../../lab/grading/score';
+import { useMessages, useTranslate } from '../../messages';
+import { act, showError } from '../../shared/state/actions';
+import { useSession } from '../../shared/state/session';
+import { useMayHandIn } from '../classroom/classroom';
+import { isUnfinishedByRegrade, useGrade } from '../classroom/grades';
+import { EXTRAS } from '../dock/extras';
+import { openExtra } from '../dock/panels';
+import { isImported } from '../lab/import-state';
+import { switchMode, useIsChallenge } from '../lab/Mode';
+import { isSingleTask } from '../tasks/single-task';
+import { reopenTask } from '../tasks/task-hint';
+import { resultMessages } from './messages';
+import type { Outcome } from './outcome';
+
+const Keepsakes = lazy(() => import('../finale/Keepsakes'));
+const RegradedOutcome = lazy(async () => ({ default: (await import('../classroom/LabStanding')).RegradedOutcome }));
+
+interface Props {
+  readonly lab: LabView;
+  readonly outcome: Outcome;
+}
+
+/** The end of a result: what is left to do, and what else can be done with this work. */
+export function Closing({ lab, outcome }: Props) {
+  const t = useMessages(resultMessages);
+  const translate = useTranslate();
+  const mayHandIn = useMayHandIn();
+  const hasWonChallenge = useSession(({ view }) => Boolean(entryOf(view.marks, lab.id)?.challenge));
+  const { isReached, isComplete, verdict } = outcome;
+  const isLab = !lab.gradeAfterRestart && !lab.isDrill && !lab.sitting;
+
+  const tryChallenge = () => {
+    switchMode(lab, 'challenge');
+    act.reset();
+  };
+
+  return (
+    <div className="finish">
+      {isReached && !lab.gradeAfterRestart && (isComplete || verdict !== 'failed') && (
+        <Status lab={lab} outcome={outcome} />
+      )}
+      {isSingleTask(lab) && !isComplete && (
+        <button type="button" className="button" onClick={() => void reopenTask().catch(showError)}>
+          {t.undoGrading}
+        </button>
+      )}
+      {mayHandIn && (isReached || lab.isOver) && (
+        <button type="button" className="button" onClick={() => openExtra('hand-in')}>
+          {translate(EXTRAS['hand-in'].title)}
+        </button>
+      )}
+      <div className="result-links">
+        <Suspense>{isLab && isComplete && <Keepsakes lab={lab} />}</Suspense>
+        {isLab && isComplete && lab.hasChallenge && !isImported(lab.id) && !hasWonChallenge && (
+          <button type="button" className="quiet-button" onClick={tryChallenge}>
+            {t.tryChallenge}
+          </button>
+        )}
+        {lab.gradeAfterRestart && !isSingleTask(lab) && !lab.sitting && (
+          <button type="button" className="quiet-button" onClick={act.reset}>
+            {t.again}
+          </button>
+        )}
+      </div>
+    </div>
+  );
+}
+
+function Status({ lab, outcome: { isComplete } }: Props) {
+  const t = useMessages(resultMessages);
+  const grade = useGrade(lab.id);
+  const isChallenge = useIsChallenge(lab);
+
+  const statusText = () => {
+    // A drill's goals can be met before any repair.
+    if (!isComplete && !grade?.passed)
+      return lab.goals.some(({ latent }) => latent) ? t.examDecides : t.examRequired(scoreOf([], [], lab.trials).of);
+    if (!lab.without?.exam && !lab.exam?.passed) return t.examOffered;
+    if (lab.isDrill) return '';
+
+    return isChallenge ? t.completeAsChallenge : t.complete;
+  };
+
+  return (
+    <p role="status">
+      <Suspense>
+        {isUnfinishedByRegrade(grade) ? <RegradedOutcome lab={lab.id} text={statusText()} /> : statusText()}
+      </Suspense>
+    </p>
+  );
+}

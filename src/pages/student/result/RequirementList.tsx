@@ -1,0 +1,55 @@
+import { lazy, Suspense } from 'react';
+import type { LabView } from '../../../engine/view';
+import { useMessages, useTranslate } from '../../messages';
+import { Sentence } from '../../shared/cause/CauseCard';
+import Causes from './cause/Causes';
+import { resultMessages } from './messages';
+import type { Requirement } from './requirements';
+
+const Solution = lazy(() => import('./Solution'));
+
+interface Props {
+  readonly lab: LabView;
+  readonly requirements: readonly Requirement[];
+  /** The first failure is explained without being asked. */
+  readonly startsAtOnce: boolean;
+  readonly countsAsHint: boolean;
+}
+
+/** Each requirement with what was seen, the cards of its causes, and its solution. */
+export function RequirementList({ lab, requirements, startsAtOnce, countsAsHint }: Props) {
+  const t = useMessages(resultMessages);
+  const translate = useTranslate();
+  const first = requirements.find(({ subject }) => subject)?.subject;
+
+  return requirements.map(({ id, title, state, points, of, seen, subject, blocksPass, isAfterRepair, answer }) => {
+    const [reason, ...further] = seen.map((text) => <Sentence key={text.en} text={text} />);
+
+    return (
+      <div key={id} className="requirement" data-answer={id} data-state={state}>
+        <h3>
+          {translate(title)}{' '}
+          <span>
+            {t.states[state]} {lab.isOver && of > 0 && requirements.length > 1 && `${points} / ${of}`}
+          </span>
+        </h3>
+        {blocksPass && lab.isOver && <p className="goal-reason">{t.blocksPass}</p>}
+        {subject && lab.offersCauses ? (
+          <Causes
+            lab={lab}
+            subject={subject}
+            startsAtOnce={startsAtOnce && subject === first}
+            countsAsHint={countsAsHint}
+          >
+            {reason}
+          </Causes>
+        ) : (
+          reason
+        )}
+        {further}
+        {isAfterRepair && <p className="goal-reason">{t.afterRepair}</p>}
+        <Suspense>{answer && <Solution answer={answer} />}</Suspense>
+      </div>
+    );
+  });
+}

@@ -1,0 +1,98 @@
+import { lazy, Suspense, useEffect, useRef, useState } from 'react';
+import type { TaskKey } from '../../../drills/tasks/key';
+import type { LabView } from '../../../engine/view';
+import { hasScoreCard } from '../../../lab/grading/display';
+import { useMessages } from '../../messages';
+import { showError } from '../../shared/state/actions';
+import { useSession } from '../../shared/state/session';
+import { askDrill } from '../drills/ask';
+import { useAttempts } from '../drills/attempts';
+import { isChecking, isScoreKnown } from '../lab/goal-state';
+import { useIsChallenge } from '../lab/Mode';
+import { scrollToTop } from '../lab/scrolling';
+import { NextStep } from '../next/NextStep';
+import { Closing } from './Closing';
+import { resultMessages } from './messages';
+import { OwnChanges } from './OwnChanges';
+import { outcomeOf } from './outcome';
+import { RequirementList } from './RequirementList';
+import { finalRequirements, openRequirements } from './requirements';
+import { TestReport } from './test/TestReport';
+import { Verdict } from './Verdict';
+import './result.css';
+
+const DrillAnswer = lazy(() => import('./drill/DrillAnswer'));
+
+/** Undefined until it is known, and null unless the work is a finished task or drawn exam. */
+function useTaskKey({ hasTasks, isOver }: LabView): TaskKey | null | undefined {
+  const [key, setKey] = useState<TaskKey | null>();
+  const isDue = hasTasks && isOver;
+
+  useEffect(() => {
+    if (!isDue) return;
+
+    askDrill('taskKey').then(setKey, (error) => {
+      setKey(null);
+      showError(error);
+    });
+  }, [isDue]);
+
+  return isDue ? key : null;
+}
+
+/** The result of a lab, challenge, task, drill or exam. */
+export default function Result({ lab }: { lab: LabView }) {
+  const t = useMessages(resultMessages);
+  const started = useSession(({ exam }) => exam);
+  const hasWork = useSession(({ view }) => view.hasWork);
+  const drill = useAttempts(({ attempts }) => (lab.isDrill ? attempts.find((each) => each.lab === lab.id) : undefined));
+  const isChallenge = useIsChallenge(lab);
+  const key = useTaskKey(lab);
+  const box = useRef<HTMLElement>(null);
+
+  const outcome = outcomeOf(lab, started, drill);
+  const { test, verdict, isRefused, isReached, hasEnded } = outcome;
+  const isRunning = test?.state === 'running';
+  const isDrillOver = lab.isDrill === true && (lab.sitting === 'review' || (drill?.outcome ?? 'open') !== 'open');
+  // Finished work is graded again after a reload.
+  const isShown = lab.isOver
+    ? isScoreKnown(lab) && key !== undefined
+    : test !== null || isReached || isDrillOver || (hasScoreCard(lab) && !isChecking(lab));
+
+  // The buttons that lead here are in the header and the footer, so the result may be far away.
+  const hasArrived = hasEnded && (lab.isOver || lab.isDrill || lab.without?.exam);
+  const testState = started?.state;
+  useEffect(() => {
+    if (isShown && (hasArrived || testState)) scrollToTop(box.current);
+  }, [isShown, hasArrived, testState]);
+
+  if (!isShown) return null;
+
+  const countsAsHint = lab.isDrill === true && !isDrillOver;
+  const isHelpFree = lab.isOver === true || (!isChallenge && !countsAsHint);
+  const help = { lab, countsAsHint, startsAtOnce: isHelpFree && hasWork && verdict !== 'outdated' };
+  const open = isRefused || (hasEnded && hasWork) ? openRequirements(lab) : [];
+  const isClosed = hasEnded && !isRunning && lab.sitting !== 'sealed';
+
+  return (
+    <section
+      ref={box}
+      className="result"
+      aria-label={t.result}
+      data-final={lab.isOver}
+      data-exam={test?.state === 'done' ? (test.result.passed ? 'passed' : 'failed') : test?.state}
+    >
+      <Verdict lab={lab} outcome={outcome} />
+      <RequirementList
+        {...help}
+        startsAtOnce={help.startsAtOnce && hasEnded}
+        requirements={lab.isOver ? finalRequirements(lab, key ?? null) : open}
+      />
+      {test && <TestReport {...help} test={test} />}
+      <Suspense>{isDrillOver && !isRunning && <DrillAnswer hasGivenUp={drill?.outcome === 'gave-up'} />}</Suspense>
+      {isClosed && !lab.isDrill && <OwnChanges isFinal={lab.isOver} startsAtOnce={lab.isOver} />}
+      {!isRunning && <Closing lab={lab} outcome={outcome} />}
+      {isClosed && <NextStep isAfterResult />}
+    </section>
+  );
+}

@@ -1,0 +1,95 @@
+import type { IMarker } from '@xterm/xterm';
+import { useEffect, useState } from 'react';
+import { ENTRIES } from '../../../../course/contents';
+import type { Card, CardLine } from '../../../../explain/card/card';
+import { useMessages, useTranslate } from '../../../messages';
+import { Sentence } from '../../../shared/cause/CauseCard';
+import { CommandLine } from '../../../shared/markdown/CommandLine';
+import { act } from '../../../shared/state/actions';
+import { existingTerminal } from '../../../shared/terminals/pool';
+import { reveal } from '../reveal';
+import { causeMessages } from './messages';
+import { markLine } from './terminal-mark';
+
+interface Props {
+  readonly card: Card;
+  /** Absent where repairs are withheld. */
+  readonly requestRepair?: () => void;
+}
+
+/** The last row of a student's card, and what it unfolds. */
+export function CardActions({ card: { look, lines, reading, repair }, requestRepair }: Props) {
+  const t = useMessages(causeMessages);
+  const translate = useTranslate();
+  const [open, setOpen] = useState<'look' | 'repair'>();
+  const showLine = useTerminalMark(lines[0]);
+  const chapter = ENTRIES.find(({ id }) => id === reading);
+  const showsRepair = open === 'repair' && repair !== undefined;
+
+  const toggleLook = () => setOpen(open === 'look' ? undefined : 'look');
+  const toggleRepair = () => {
+    setOpen(showsRepair ? undefined : 'repair');
+    if (!repair) requestRepair?.();
+  };
+
+  return (
+    <>
+      <div className="result-links">
+        {(look || showLine) && (
+          <button type="button" className="quiet-button" aria-expanded={open === 'look'} onClick={toggleLook}>
+            {t.look}
+          </button>
+        )}
+        {requestRepair && (
+          <button type="button" className="quiet-button" aria-expanded={showsRepair} onClick={toggleRepair}>
+            {t.showRepair}
+          </button>
+        )}
+        {chapter && (
+          <button type="button" className="quiet-button" onClick={() => act.lookUp(`#course=${chapter.id}`)}>
+            {t.read(translate(chapter.title))}
+          </button>
+        )}
+      </div>
+      {open === 'look' && (
+        <div ref={reveal}>
+          {look && <CommandLine {...look} />}
+          {showLine && (
+            <button type="button" className="quiet-button" onClick={showLine}>
+              {t.showInTerminal}
+            </button>
+          )}
+        </div>
+      )}
+      {showsRepair && (
+        <div ref={reveal} data-repair>
+          <Sentence text={repair.text} />
+          {[...repair.commands.entries()].map(([at, command]) => (
+            <CommandLine key={at} {...command} />
+          ))}
+        </div>
+      )}
+    </>
+  );
+}
+
+/** Highlights a line in its terminal. Returns a way to scroll to it, if the terminal still has it. */
+function useTerminalMark(line: CardLine | undefined): (() => void) | undefined {
+  const { machine = '', text = '' } = line?.entered ?? {};
+  const xterm = existingTerminal(machine)?.xterm;
+  const [marker, setMarker] = useState<IMarker>();
+
+  useEffect(() => {
+    const markers = xterm ? markLine(xterm, text) : [];
+    setMarker(markers[0]);
+    return () => {
+      for (const each of markers) each.dispose();
+    };
+  }, [xterm, text]);
+
+  if (!marker) return undefined;
+  return () => {
+    act.showTerminal(machine);
+    if (!marker.isDisposed) xterm?.scrollToLine(Math.max(marker.line - 2, 0));
+  };
+}

@@ -1,0 +1,101 @@
+import { type ReactNode, useCallback, useEffect, useRef, useState } from 'react';
+import type { LabView } from '../../../../engine/view';
+import { HINT_STEPS } from '../../../../lab/grading/hint';
+import { useMessages, useTranslate } from '../../../messages';
+import { CauseCard } from '../../../shared/cause/CauseCard';
+import { act, showError } from '../../../shared/state/actions';
+import { useIsChallenge } from '../../lab/Mode';
+import { reveal } from '../reveal';
+import { CardActions } from './CardActions';
+import { causeMessages } from './messages';
+import { SearchProgress } from './SearchProgress';
+
+const CAUSE_STEP = 1;
+const REPAIR_STEP = 2;
+
+interface Props {
+  readonly lab: LabView;
+  /** The `goal` of the hints. */
+  readonly subject: string;
+  /** Otherwise the search waits for a button. */
+  readonly startsAtOnce?: boolean;
+  readonly countsAsHint?: boolean;
+  /** Shown while there is no card. */
+  readonly children?: ReactNode;
+}
+
+/** The search for the causes of one failure, and a card for each. */
+export default function Causes({ lab, subject, startsAtOnce, countsAsHint, children }: Props) {
+  const t = useMessages(causeMessages);
+  const translate = useTranslate();
+  const isChallenge = useIsChallenge(lab);
+  const [isUnavailable, setUnavailable] = useState(false);
+  const box = useRef<HTMLDivElement>(null);
+
+  const ask = useCallback(
+    (step: number) => void act.hint(subject, step).then((hint) => setUnavailable(hint === null), showError),
+    [subject],
+  );
+  useEffect(() => {
+    if (startsAtOnce) ask(CAUSE_STEP);
+  }, [startsAtOnce, ask]);
+
+  const [, cause, repair] = lab.hints.filter(({ goal }) => goal === subject);
+  const cards = repair?.cards ?? cause?.cards ?? [];
+  const pending = [cause, repair].find((hint) => hint?.progress);
+  const isFound = cards.length > 0;
+  const requestRepair = cause?.steps === HINT_STEPS ? () => ask(REPAIR_STEP) : undefined;
+  const state = isFound ? 'found' : cause && (pending ? 'searching' : 'none');
+
+  const search = () => {
+    // The button is about to go, and the keyboard would lose its place.
+    box.current?.focus({ preventScroll: true });
+    ask(CAUSE_STEP);
+  };
+
+  return (
+    <div ref={box} className="causes" tabIndex={-1} aria-live="polite" data-test-cause={state}>
+      {!isFound && children}
+      {isFound && (
+        <div ref={reveal}>
+          {[...cards.entries()].map(([at, card]) => (
+            <CauseCard key={at} card={card}>
+              <CardActions card={card} requestRepair={requestRepair} />
+            </CauseCard>
+          ))}
+          {isChallenge && requestRepair && !repair && <p className="goal-reason">{t.endsChallenge}</p>}
+          {lab.isOver && repair?.cards && <p className="goal-reason">{t.afterGrading}</p>}
+          {!cause?.isStale && <MachineMarks machines={cause?.machines ?? []} />}
+        </div>
+      )}
+      {pending && <SearchProgress hint={pending} />}
+      {cause && state === 'none' && <p className="goal-reason">{translate(cause.text)}</p>}
+      {isUnavailable && <p className="goal-reason">{t.unavailable}</p>}
+      {!cause && !isUnavailable && (
+        <div className="result-links">
+          <button type="button" className="quiet-button" onClick={search}>
+            {countsAsHint ? t.findAsHint : t.find}
+          </button>
+        </div>
+      )}
+      {!pending && (cause?.isStale || cause?.hasFailed) && (
+        <p className="goal-reason">
+          {cause.isStale && t.stale}
+          <button type="button" className="quiet-button" onClick={search}>
+            {t.again}
+          </button>
+        </p>
+      )}
+    </div>
+  );
+}
+
+/** Marks machines in the pictures, which name them in `data-machine`: their cards, and their columns in a diagram. */
+function MachineMarks({ machines }: { machines: readonly string[] }) {
+  const named = machines.map((name) => `[data-machine="${CSS.escape(name)}"]`).join();
+  const rules = [
+    `.card:is(${named}) { outline: 2px dashed var(--warn); outline-offset: 2px; }`,
+    `td:is(${named}) { background-color: var(--warn-soft); }`,
+  ];
+  return <style>{rules.join('\n')}</style>;
+}

@@ -1,0 +1,33 @@
+import type { Catalog } from '../../../../text/translated';
+
+const en = {
+  find: 'Find the cause',
+  findAsHint: 'Find the cause (counts as a hint)',
+  unavailable: 'The cause can’t be looked for, because the commands of this work are not known.',
+  cancel: 'Cancel',
+  stale: 'You have changed something since.',
+  again: 'Look again',
+  look: 'See it yourself',
+  showRepair: 'Show the repair',
+  read: (chapter: string) => `Read “${chapter}”`,
+  showInTerminal: 'Show my line in the terminal',
+  endsChallenge: 'After you see the repair, this attempt no longer counts as a challenge.',
+  afterGrading: 'What you type now doesn’t change this result.',
+};
+
+const ko: typeof en = {
+  find: '원인 찾기',
+  findAsHint: '원인 찾기(힌트로 기록됩니다)',
+  unavailable: '이 작업은 명령 기록이 없어 원인을 찾을 수 없습니다.',
+  cancel: '취소',
+  stale: '그 뒤에 바꾼 내용이 있습니다.',
+  again: '다시 살펴보기',
+  look: '직접 확인하기',
+  showRepair: '고치는 방법 보기',
+  read: (chapter) => `“${chapter}” 읽기`,
+  showInTerminal: '내 명령을 터미널에서 보기',
+  endsChallenge: '고치는 방법을 보면 이번 시도는 도전으로 인정되지 않습니다.',
+  afterGrading: '지금 입력하는 명령은 이 결과에 반영되지 않습니다.',
+};
+
+export const causeMessages: Catalog<typeof en> = { en, ko };

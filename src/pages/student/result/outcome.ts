@@ -1,0 +1,58 @@
+import type { LabView } from '../../../engine/view';
+import { scoreOf } from '../../../lab/grading/score';
+import type { Session } from '../../shared/state/session';
+import type { Attempt } from '../drills/attempts';
+import { interruptedGoals, isChecking, standingVerdicts } from '../lab/goal-state';
+
+/** Where graded work stands. */
+export interface Outcome {
+  /** The running or latest test. */
+  readonly test: Session['exam'];
+  /** Absent while nothing has decided it. */
+  readonly verdict?: 'passed' | 'hinted' | 'failed' | 'outdated';
+  /** The test didn't run, because a required goal is open. */
+  readonly isRefused: boolean;
+  /** At most the test is left to do. */
+  readonly isReached: boolean;
+  readonly isComplete: boolean;
+  /** It is complete, finished or given up. */
+  readonly hasEnded: boolean;
+}
+
+function verdictOf(lab: LabView, { test, isRefused, isComplete, hasEnded }: Outcome): Outcome['verdict'] {
+  if (test && test.state !== 'done') return undefined;
+
+  if (test && !isRefused && !lab.isOver) {
+    // A result from an earlier release doesn't say which work it is of.
+    if (lab.isExamOutdated || (lab.exam?.work === undefined && interruptedGoals(lab).length > 0)) return 'outdated';
+    if (lab.passMark === undefined) return test.result.passed ? 'passed' : 'failed';
+  }
+
+  if (isComplete) return 'passed';
+  return test || hasEnded ? 'failed' : undefined;
+}
+
+/** `started` is the test that this page has started, and `drill` the student's record of the open drill. */
+export function outcomeOf(lab: LabView, started: Session['exam'], drill?: Attempt): Outcome {
+  const { goals, trials, exam, passMark } = lab;
+  const verdicts = standingVerdicts(lab);
+  const meetsGoals = !isChecking(lab) && scoreOf(goals, verdicts).passed;
+  const isComplete = meetsGoals && scoreOf(goals, verdicts, trials, exam, passMark).passed;
+
+  const latest = started ?? (exam && ({ state: 'done', result: exam } as const));
+  const wasRefused = latest?.state === 'done' && !latest.result.passed && latest.result.faults.length === 0;
+
+  const outcome = {
+    // A refusal is no result, and ends with its reason.
+    test: wasRefused && meetsGoals ? null : latest,
+    isRefused: wasRefused && !meetsGoals,
+    // Where points decide, the goals alone don't make the test the next step.
+    isReached: passMark === undefined ? meetsGoals : isComplete,
+    isComplete,
+    hasEnded: isComplete || lab.isOver === true || drill?.outcome === 'gave-up',
+  };
+  const verdict = verdictOf(lab, outcome);
+  const hadHelp = drill?.isHinted || drill?.outcome === 'gave-up';
+
+  return { ...outcome, verdict: verdict === 'passed' && hadHelp ? 'hinted' : verdict };
+}

@@ -1,0 +1,25 @@
+import type { Translated } from '../../../text/translated';
+import { activityStore } from '../../shared/state/activity';
+import { useSession } from '../../shared/state/session';
+import { askDrill } from '../drills/ask';
+import { addTaskAttempts } from './attempts';
+
+/** The task's fixed hint, once it was asked for. Each request looks at the work anew, if there is any. */
+export const useTaskHint = activityStore<{ text?: Translated; requests: number; hasWork?: boolean }>(() => ({
+  requests: 0,
+}));
+
+export async function showTaskHint(): Promise<void> {
+  const task = (await askDrill('taskKey'))?.tasks[0];
+  const { labId: lab, hasWork } = useSession.getState().view;
+  if (!task || lab === null) return;
+
+  addTaskAttempts([{ lab, kind: task.kind, skill: task.skill, isHinted: true, outcome: 'open' }]);
+  useTaskHint.setState(({ requests }) => ({ text: task.hint, requests: requests + 1, hasWork }));
+}
+
+/** Takes back the grading of a failed task. Its result has counted as help already, so the cause stays in sight. */
+export async function reopenTask(): Promise<void> {
+  await askDrill('reopenTask');
+  await showTaskHint();
+}
