@@ -36,10 +36,11 @@ test('the hints name the line with the slip, and their repair meets the goal', a
   });
 
   await expect(goal.locator('[data-student-line] mark')).toContainText('unmae', { timeout: 120_000 });
-  await expect(goal.locator('.hints')).not.toContainText('"uname"');
-  await goal.getByRole('button', { name: 'Show in the terminal' }).click();
-  await goal.getByRole('button', { name: 'More help' }).click();
-  await expect(goal.locator('.hints')).toContainText('It was tried in a copy', { timeout: 120_000 });
+  await expect(goal.locator('[data-repair]')).toHaveCount(0);
+  await goal.getByRole('button', { name: 'See it yourself' }).click();
+  await goal.getByRole('button', { name: 'Show my line in the terminal' }).click();
+  await goal.getByRole('button', { name: 'Show the repair' }).click();
+  await expect(goal.locator('[data-repair]')).toContainText('uname', { timeout: 120_000 });
   await page.screenshot({ path: testInfo.outputPath('ladder.png') });
   expect(await accessibilityProblems(page)).toEqual([]);
 
@@ -58,9 +59,11 @@ test('the class page groups open results by their cause', async ({ page }, testI
   await checkResults(page, page.url(), { 'one.json': file });
   const causes = page.getByRole('region', { name: 'Causes' });
   await causes.getByRole('button', { name: 'Find the cause of 1 open result' }).click();
-  await expect(causes.getByRole('listitem')).toHaveText('1 student: a mistake in adduser on node4Student 1', {
+  await expect(causes.getByRole('listitem')).toContainText('1 student: a mistake in adduser on node4Student 1', {
     timeout: 120_000,
   });
+  await causes.locator('summary').click();
+  await expect(causes.getByRole('article').locator('mark')).toHaveText('cluster-monitr');
   await page.screenshot({ path: testInfo.outputPath('class.png') });
   expect(await accessibilityProblems(page)).toEqual([]);
 

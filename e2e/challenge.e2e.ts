@@ -23,7 +23,7 @@ test('a link opens challenge mode, which is completed without seeing a command',
   for (const { command } of parseScript(readFileSync('labs/tie-breaker/solution.sh', 'utf8')))
     await student.type(command, 'node1');
   await page.getByRole('button', { name: 'Test my cluster' }).click();
-  await expect(page.locator('.finish')).toContainText('completed this lab in challenge mode', { timeout: 60_000 });
+  await expect(page.locator('.finish')).toContainText('completed this lab as a challenge', { timeout: 60_000 });
 
   expect(JSON.parse((await handIn(page, 'Kim')).file).mode).toBe('challenge');
   await page.getByRole('tab', { name: 'Lab', exact: true }).click();

@@ -33,11 +33,12 @@ test('a student solves their own drill of a set, reads the debrief, and the clas
   await page.locator('.lab-footer .button').click();
 
   const debrief = page.locator('.debrief');
-  await expect(debrief.getByRole('heading', { level: 2 })).toHaveText('해결', { timeout: 120_000 });
+  await expect(debrief).toBeVisible({ timeout: 120_000 });
+  await expect(page.locator('.score-total h2')).toHaveText('통과했습니다');
   await expect(debrief.locator('[data-cause="disabled-dependency"]')).toContainText(
     /pacemaker-schedulerd: notice: Actions: Stop +licence/,
   );
-  await expect(debrief.locator('[data-debrief="risks"]')).toContainText('클러스터 모르게 리소스를 시작합니다');
+  await expect(debrief).toContainText('클러스터 모르게 리소스를 시작합니다');
   await expect(debrief.locator('[data-side="own"]')).toContainText('- licence: target-role=Stopped');
   await expect(debrief.locator('[data-debrief="safeguards"]')).toContainText(/규칙 \d+개로는 찾지 못했습니다/);
   await expectAccessible(page);
@@ -63,9 +64,9 @@ test('Practice leads to a ticket, and giving up to the debrief', { tag: '@everyd
   await expectAccessible(page);
   await page.getByRole('button', { name: 'Start a drill' }).click();
   await page.getByRole('button', { name: 'Give up…' }).click({ timeout: 60_000 });
-  await page.getByRole('dialog').getByRole('button', { name: 'Give up and read the debrief' }).click();
-  await expect(page.locator('.debrief [data-cause]')).toContainText('NFS');
-  await expect(page.getByRole('button', { name: 'Suggested: NFS, beginner' })).toBeVisible();
+  await page.getByRole('dialog').getByRole('button', { name: 'Give up and see the result' }).click();
+  await expect(page.locator('.debrief [data-cause]')).toContainText(/nfs|export/i, { timeout: 60_000 });
+  await expect(page.getByRole('region', { name: 'Next step' })).toBeVisible();
 });
 
 test('a hidden cause earns nothing, is told only by its symptom, and is a hint when the stress test names it', async ({

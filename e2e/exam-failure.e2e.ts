@@ -49,20 +49,20 @@ for (const language of ['en', 'ko'] as const) {
     await page.getByRole('button', { name: words.back }).click();
 
     const cause = page.locator('[data-test-cause="found"]');
-    await expect(cause.locator('p').first()).toContainText('pcs constraint location web', { timeout: 120_000 });
+    await expect(cause).toBeVisible({ timeout: 120_000 });
     await expect(cause.locator('[data-student-line]')).toHaveText(
       'node1# pcs constraint location web avoids node1.example.com',
     );
-    await expect(cause.locator('p').first()).toBeInViewport();
+    await expect(cause.getByRole('article')).toBeInViewport({ ratio: 1 });
     const failure = page.locator('.trial').first();
     await expect(failure).toBeHidden();
     await page.screenshot({ path: test.info().outputPath('cause.png') });
-    await cause.locator('summary').first().click();
+    await page.locator('.result > details > summary').first().click();
     await expect(failure.locator('.trial-title')).toHaveText(words.headline);
     await expect(failure).toContainText(words.done);
     await expect(page.getByText(words.passed)).toBeVisible();
     await expect(page.locator('.trial-passed').first()).toBeHidden();
-    await failure.locator('summary').click();
+    for (const summary of await failure.locator('summary').all()) await summary.click();
     await expect(failure.locator('pre')).toContainText('Cluster name: duo');
     await failure.getByRole('button').click();
     await expect(page.locator('.playback-bar b')).toHaveText(/^(Failed test|실패한 테스트): /, { timeout: 60_000 });

@@ -27,15 +27,15 @@ test('a passed test is played, and ends on the downtime beside that of the autho
   await expect(card.locator('li')).toHaveText(figures);
 
   const result = page.locator('.exam-result');
-  await expect(result).toContainText('Passed.');
+  await expect(result).toContainText('Passed');
   await student.focusTerminal('node1');
   await student.type('pcs status', 'node1');
-  await expect(result).toContainText('Passed.');
+  await expect(result).toContainText('Passed');
   await student.type('pcs cluster stop --all', 'node1');
   await expect(result).toContainText('Out of date');
-  await expect(result).not.toContainText('Passed.');
+  await expect(result).not.toContainText('Passed');
   await page.getByRole('button', { name: /^Undo/ }).first().click();
-  await expect(result).toContainText('Passed.');
+  await expect(result).toContainText('Passed');
 
   await page.getByRole('button', { name: 'Continue the course' }).click();
   await expect(page).toHaveURL(/#course=intro/);

@@ -15,7 +15,7 @@ test('the mock exam shows no verdict until it is finished, and then a score by t
   await page.getByRole('button', { name: '끝내고 채점하기' }).click();
   await expect(page.locator('[data-goal="cluster"]')).toHaveAttribute('data-verdict', 'unsettled');
   await page.getByRole('button', { name: '지금 채점' }).click();
-  await expect(page.locator('.score-total')).toContainText('10 / 100불합격', { timeout: 120_000 });
+  await expect(page.locator('.score-total')).toContainText('통과하지 못했습니다10 / 100', { timeout: 120_000 });
   await expect(page.locator('[data-topic="cluster"]')).toContainText('10 / 10');
   await expect(page.locator('[data-topic="gfs2"]')).toContainText('0 / 12');
   await expect(page.getByRole('button', { name: '실행 취소' })).toHaveCount(0);

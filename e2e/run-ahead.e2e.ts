@@ -23,7 +23,7 @@ test('the test runs ahead in a pause, and its result is that of the work as it i
 
   // This work would pass. The goals don't notice the constraint that follows, but the test does.
   await runAhead(`${device('node1')} pcmk_delay_base=5s; ${device('node2')}; pcs property set stonith-enabled=true`);
-  await expect(result).toBeEmpty();
+  await expect(page.locator('[data-exam]')).toHaveCount(0);
   await runAhead('pcs constraint location web avoids node1.example.com');
   await press();
   await expect(result).toHaveAttribute('data-exam', 'failed', { timeout: 60_000 });

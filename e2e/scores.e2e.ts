@@ -18,18 +18,19 @@ test('a lab that begins with a running cluster: scores are set, both resources m
 
   await test.step('a test can be cancelled', async () => {
     // The page presses the button itself, so that the test can't end first.
-    await page.locator('.exam-result').evaluate((result) => {
+    await page.locator('.lab-content').evaluate((result) => {
       const observer = new MutationObserver(() => {
-        const cancel = result.querySelector('button');
+        const cancel = result.querySelector<HTMLElement>('.exam-result > button');
         if (cancel?.textContent !== 'Cancel the test') return;
         observer.disconnect();
         cancel.click();
         result.setAttribute('data-pressed', '');
       });
-      observer.observe(result, { childList: true });
+      observer.observe(result, { childList: true, subtree: true });
     });
     await page.getByRole('button', { name: 'Test my cluster' }).click();
-    await expect(page.locator('.exam-result[data-pressed]')).toBeEmpty();
+    await expect(page.locator('[data-pressed]')).toBeVisible();
+    await expect(page.locator('[data-exam]')).toHaveCount(0);
   });
 
   await page.getByRole('button', { name: 'Test my cluster' }).click();

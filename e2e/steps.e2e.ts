@@ -49,7 +49,7 @@ test('ticks outlast a fault, the outline fills in, and the finished lab leaves a
   await student.waitForGoals();
   await page.getByRole('button', { name: 'Test my cluster' }).click();
   await expect(page.getByRole('button', { name: 'Watch the test again' })).toBeVisible({ timeout: 120_000 });
-  await page.getByRole('button', { name: 'Other changes and cautions' }).click();
+  await page.getByText('Other changes and cautions').click();
   const changes = page.getByRole('region', { name: 'Other changes' });
   await expect(changes.getByRole('listitem')).toHaveText([/chmod 666 .* is 666/, /While fencing is disabled/], {
     timeout: 120_000,
@@ -123,7 +123,7 @@ test('the keyboard gets from the terminal into a panel, and a refused test leave
   await student.type('pcs cluster stop --all; pcs stonith sbd enable; pcs cluster start --all --wait=120', 'node1');
   await student.type('pcs property set stonith-watchdog-timeout=10', 'node1');
   await student.waitForGoals();
-  await expect(page.locator('.exam-result')).toBeEmpty();
+  await expect(page.locator('[data-exam]')).toHaveCount(0);
 
   await page.keyboard.press('Control+F6');
   await page.getByRole('button', { name: 'Faults', exact: true }).press('Enter');

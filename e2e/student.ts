@@ -140,7 +140,9 @@ export class Student {
   /** Chooses the mode in the menu of the lab's title, on the English page. */
   async chooseMode(mode: 'Guided' | 'Challenge'): Promise<void> {
     await this.page.locator('.lab-title').click();
-    await this.page.getByRole('menuitemradio', { name: mode }).click();
+    const item = this.page.getByRole('menuitemradio', { name: 'Challenge' });
+    if ((await item.isChecked()) === (mode === 'Challenge')) await this.page.keyboard.press('Escape');
+    else await item.click();
   }
 
   /** Shows all steps of the lab at once, and with them the button of its test. */

@@ -20,17 +20,17 @@ test('a failed task is explained, corrected, and comes back in the session', asy
   await page.goto('./#task=operation-timing-1');
   await expect(page.locator('.lab-title')).toContainText('Tune an operation', SLOW);
   await finish(page, 'Finish and grade', 'Grade now');
-  await expect(page.locator('.task-failure')).toContainText('timeout');
+  await expect(page.locator('.requirement')).toContainText('timeout');
 
   await page.getByRole('button', { name: 'Undo and keep working' }).click();
-  await expect(page.locator('.task-review')).toBeHidden();
+  await expect(page.locator('.exam-result')).toBeHidden();
   await student.focusTerminal('prod1');
   await student.type('pcs resource update booking-web op monitor interval=5s timeout=30s --wait', 'prod1');
   await finish(page, 'Finish and grade', 'Grade now');
-  await expect(page.locator('.task-review h2')).toHaveText('Solved');
+  await expect(page.locator('.score-total h2')).toHaveText('Passed');
 
   await page.reload();
-  await expect(page.locator('.task-review h2')).toHaveText('Solved', SLOW);
+  await expect(page.locator('.score-total h2')).toHaveText('Passed', SLOW);
   await page.goto('./#skills');
   await expect(page.locator('[data-skill="resources"]')).toContainText('1 task solved with help');
   await page.goto('./#session');
@@ -49,8 +49,8 @@ test('a change that interrupts the service earns half its points', async ({ page
   await student.type('pcs resource restart booking-web', 'prod1');
   await finish(page, '끝내고 채점하기', '지금 채점');
 
-  await expect(page.locator('.task-answer > summary')).toContainText('일부 완료 5 / 10');
-  await expect(page.locator('.task-source')).toContainText('Pacemaker Explained');
+  await expect(page.locator('.exam-result')).toContainText(/5 \/ 10.*일부 완료/);
+  await expect(page.locator('.requirement')).toContainText('Pacemaker Explained');
 });
 
 test("a student sits their own paper of a class's exam, and the class page verifies it", async ({ page }) => {
@@ -70,7 +70,7 @@ test("a student sits their own paper of a class's exam, and the class page verif
   await student.type('pcs node standby --all --wait; pcs node unstandby --all', 'busan1');
   await finish(page, '끝내고 채점하기', '지금 채점');
   await expect(page.locator('.score-total')).toContainText('10 /');
-  await expect(page.locator('[data-answer="fault"] .task-failure')).toBeVisible();
+  await expect(page.locator('[data-answer="fault"][data-state="unmet"]')).toBeVisible();
 
   const { file } = await handIn(page, '김민준');
   await checkResults(page, EXAM_LINK, { 'paper.json': file });
@@ -123,7 +123,7 @@ test('a course takes an exam by its link, and the gradebook shows a second sitti
 async function finish(page: Page, label: string, confirmation: string): Promise<void> {
   await page.getByRole('button', { name: label }).click();
   await page.getByRole('button', { name: confirmation }).click();
-  await expect(page.locator('.task-review')).toBeVisible(SLOW);
+  await expect(page.locator('.exam-result')).toBeVisible(SLOW);
 }
 
 async function handInBlank(page: Page, begin: string): Promise<void> {

@@ -133,7 +133,7 @@ for (const language of ['en', 'ko'] as const) {
     await test.step('its debrief', async () => {
       await button(page, words.giveUp).click();
       await page.getByRole('dialog').locator('.primary').click();
-      await expect(page.locator('.lab-panel .debrief h2')).toBeInViewport({ timeout: 90_000 });
+      await expect(page.locator('.lab-panel .result:has(.debrief) h2')).toBeInViewport({ timeout: 90_000 });
       await expect(panelTabs(page)).toHaveCount(0);
       await expectRoomyText('debrief');
       expect(await accessibilityProblems(page)).toEqual([]);

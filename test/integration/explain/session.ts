@@ -3,16 +3,19 @@ import { courseStage } from '../../../src/cli/grade/course-stage';
 import { realWallClock } from '../../../src/engine/clock/wall-clock';
 import { Engine } from '../../../src/engine/engine';
 import type { ExplainOrder } from '../../../src/engine/explain/order';
+import { ImportedLabs } from '../../../src/engine/persistence/imported-labs';
 import { memoryStore } from '../../../src/engine/persistence/stores';
+import type { LabFiles } from '../../../src/lab/format/files';
 
-/** A student in a lab of the course, with one terminal. Close its engine afterwards. `onOrder` stands for the page's worker. */
-export async function openSession(lab: string, onOrder?: (order: ExplainOrder) => void) {
+/** A student in a lab of the course or an imported one, with one terminal. Close its engine afterwards. `onOrder` stands for the page's worker. */
+export async function openSession(lab: string | LabFiles, onOrder?: (order: ExplainOrder) => void) {
   const stage = courseStage();
+  const store = memoryStore();
   let screen = '';
   const engine: Engine = new Engine({
     factory: stage.factory,
     labs: stage.labs,
-    store: memoryStore(),
+    store,
     world: 'bare',
     wallClock: realWallClock(),
     seed: () => 1,
@@ -24,7 +27,11 @@ export async function openSession(lab: string, onOrder?: (order: ExplainOrder) =
       engine.notice({ kind: 'terminal.ack', terminal: 1, characters: notice.data.length });
     },
   });
-  await engine.start(lab, true);
+  if (typeof lab === 'string') await engine.start(lab, true);
+  else {
+    await engine.start(null, false);
+    expect((await new ImportedLabs(engine, store).add({ files: lab })).problems).toEqual([]);
+  }
   await engine.labLoaded();
 
   const isWaiting = () => engine.simulation.runtime.tasks.idle && engine.terminals.portOf(1)?.state === 'prompt';

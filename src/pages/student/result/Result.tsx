@@ -70,14 +70,14 @@ export default function Result({ lab }: { lab: LabView }) {
 
   const countsAsHint = lab.isDrill === true && !isDrillOver;
   const isHelpFree = lab.isOver === true || (!isChallenge && !countsAsHint);
-  const help = { lab, countsAsHint, startsAtOnce: isHelpFree && hasWork && verdict !== 'outdated' };
+  const help = { lab, countsAsHint };
   const open = isRefused || (hasEnded && hasWork) ? openRequirements(lab) : [];
   const isClosed = hasEnded && !isRunning && lab.sitting !== 'sealed';
 
   return (
     <section
       ref={box}
-      className="result"
+      className="result exam-result"
       aria-label={t.result}
       data-final={lab.isOver}
       data-exam={test?.state === 'done' ? (test.result.passed ? 'passed' : 'failed') : test?.state}
@@ -85,10 +85,10 @@ export default function Result({ lab }: { lab: LabView }) {
       <Verdict lab={lab} outcome={outcome} />
       <RequirementList
         {...help}
-        startsAtOnce={help.startsAtOnce && hasEnded}
+        startsAtOnce={isHelpFree && hasWork && hasEnded}
         requirements={lab.isOver ? finalRequirements(lab, key ?? null) : open}
       />
-      {test && <TestReport {...help} test={test} />}
+      {test && <TestReport {...help} test={test} startsAtOnce={isHelpFree && testState === 'done'} />}
       <Suspense>{isDrillOver && !isRunning && <DrillAnswer hasGivenUp={drill?.outcome === 'gave-up'} />}</Suspense>
       {isClosed && !lab.isDrill && <OwnChanges isFinal={lab.isOver} startsAtOnce={lab.isOver} />}
       {!isRunning && <Closing lab={lab} outcome={outcome} />}

@@ -6,8 +6,8 @@ import { activitiesOf } from '../../../../course/syllabus/model';
 import { useMessages, useTranslate } from '../../../messages';
 import { showError } from '../../../shared/state/actions';
 import { useSession } from '../../../shared/state/session';
-import { scoreMessages } from '../../lab/score-messages';
 import { PAGES } from '../../pages';
+import { resultMessages } from '../../result/messages';
 import { openInBrowser } from '../../syllabus/open-activity';
 import { storedSyllabus } from '../../syllabus/state';
 import { useAddress } from '../../use-address';
@@ -79,7 +79,7 @@ function Facts({ exam: { minutes, opensAt, closesAt, sittings, sittingsAllowed }
 function Grade({ exam: { lab, sittings } }: { exam: StudentExam }) {
   const t = useMessages(sittingMessages);
   const grading = useMessages(gradeMessages);
-  const { passed, failed } = useMessages(scoreMessages);
+  const { passed, failed } = useMessages(resultMessages).verdicts;
   const grade = useGrade(lab);
   if (!grade) return sittings.some(({ end }) => end) && <p role="status">{t.ungraded}</p>;
 

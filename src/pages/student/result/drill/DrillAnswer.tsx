@@ -11,9 +11,6 @@ import { answerMessages } from './messages';
 import { RepairReport } from './RepairReport';
 import './drill-answer.css';
 
-/** It arrives after the result has been scrolled to. */
-const revealResult = (answer: Element | null) => reveal(answer?.closest('.result') ?? null);
-
 /** What only a drill's result has: the causes that were planted, and their repair beside the student's. */
 export default function DrillAnswer({ hasGivenUp }: { hasGivenUp: boolean }) {
   const t = useMessages(answerMessages);
@@ -35,7 +32,7 @@ export default function DrillAnswer({ hasGivenUp }: { hasGivenUp: boolean }) {
     );
 
   return (
-    <div className="debrief" ref={revealResult}>
+    <div className="debrief" ref={reveal}>
       {debrief.causes.map((cause) => (
         <CauseReport key={cause.id} cause={cause} />
       ))}

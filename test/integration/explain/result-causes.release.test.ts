@@ -1,0 +1,54 @@
+import { expect, onTestFinished, test } from 'vitest';
+import { linkedLab } from '../../../src/drills/linked-lab';
+import { labOfStudent } from '../../../src/drills/student-lab';
+import type { ExplainOrder } from '../../../src/engine/explain/order';
+import { publicViewOf } from '../../../src/engine/feeds/public-view';
+import { showHint } from '../../../src/engine/labs/attempt';
+import { finish } from '../../../src/engine/labs/finish';
+import { seedOf } from '../../../src/engine/labs/lab-switching';
+import { causesOfGoal, WORK_HINTS } from '../../../src/lab/grading/hint';
+import { openSession } from './session';
+
+test('an exam is searched only once it is over, one goal after the other', async () => {
+  const orders: ExplainOrder[] = [];
+  const { engine } = await openSession('mock-exam', (order) => orders.push(order));
+  onTestFinished(() => engine.close());
+  const [first = '', second = ''] = engine.labSession.lab?.goals.map(({ id }) => causesOfGoal(id)) ?? [];
+
+  expect(await showHint(engine, first, 1)).toBeNull();
+  expect(await showHint(engine, WORK_HINTS, 1)).toBeNull();
+  expect(orders).toEqual([]);
+
+  await finish(engine);
+  const failing = showHint(engine, first, 1);
+  await expect.poll(() => orders).toHaveLength(1);
+  const queued = showHint(engine, second, 1);
+  const pending = () => publicViewOf(engine).lab?.hints.filter(({ progress }) => progress);
+  await expect.poll(pending).toHaveLength(2);
+  expect(orders).toHaveLength(1);
+
+  engine.explainer?.receive(1, { error: 'the worker crashed' });
+  expect(await failing).toMatchObject({ hasFailed: true });
+  await expect.poll(() => orders).toHaveLength(2);
+
+  engine.explainer?.receive(2, { explanation: null, isFinal: true });
+  expect((await queued)?.text.en).toContain('No cause was found');
+  expect(pending()).toEqual([]);
+});
+
+test('a class’s exam names the line that was graded, but gives no repair', { timeout: 240_000 }, async () => {
+  const { engine, type } = await openSession(
+    await labOfStudent(await linkedLab('exam-set-1-5-30-2'), seedOf('김민준')),
+  );
+  onTestFinished(() => engine.close());
+  const line = 'pcs resource update website op monitor interval=80s timeout=30s --wait';
+
+  await type('busan1', `${line}\r`);
+  await finish(engine);
+  await type('busan1', `${line.replace('80s', '8s')}\r`);
+
+  const hint = await showHint(engine, causesOfGoal('task-operation-timing'), 2);
+  expect(hint).toMatchObject({ step: 1, steps: 2, type: null });
+  expect(hint?.cards?.[0]?.lines).toMatchObject([{ text: line }]);
+  expect(hint?.cards?.[0]?.repair).toBeUndefined();
+});
