@@ -51,7 +51,7 @@ export default function Result({ lab }: { lab: LabView }) {
   const box = useRef<HTMLElement>(null);
 
   const outcome = outcomeOf(lab, started, drill);
-  const { test, verdict, isRefused, isReached, hasEnded } = outcome;
+  const { test, isRefused, isReached, hasEnded } = outcome;
   const isRunning = test?.state === 'running';
   const isDrillOver = lab.isDrill === true && (lab.sitting === 'review' || (drill?.outcome ?? 'open') !== 'open');
   // Finished work is graded again after a reload.
