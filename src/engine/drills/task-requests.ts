@@ -16,9 +16,14 @@ export function taskAnswersOf(engine: Engine) {
         examSkills: (await import('../../drills/tasks/draw-exam')).examSkillsOf(library),
       };
     },
-    /** Undoes a task's grading, with whatever was typed after it. */
+    /** Undoes a task's grading, with whatever was typed after it. Answers with the last step undone. */
     async reopenTask() {
-      while (engine.world.lab?.handedIn) if ((await engine.undo()) === null) return;
+      let undone: string | null = null;
+      while (engine.world.lab?.handedIn) {
+        undone = await engine.undo();
+        if (undone === null) break;
+      }
+      return undone;
     },
     /** The hints and answers of the open task. Those of an exam are withheld until it is over. */
     async taskKey(): Promise<TaskKey | null> {

@@ -23,9 +23,9 @@ export const isFromFile = (): boolean => isFile;
 /** What the latest entry undid, if it was an undo. */
 export const undoneStep = (): string | null => undone;
 
-export const undoStep = (): Promise<void> =>
+export const undoStep = (undo = () => engine().ask('undo', null)): Promise<void> =>
   enterWorld(async () => {
-    undone = await engine().ask('undo', null);
+    undone = await undo();
   });
 
 /** Runs `change`, which may replace the world any number of times. Entries may overlap, and then end together. */

@@ -1,6 +1,6 @@
 import type { Translated } from '../../../text/translated';
 import { activityStore } from '../../shared/state/activity';
-import { enterWorld } from '../../shared/state/entry';
+import { undoStep } from '../../shared/state/entry';
 import { useSession } from '../../shared/state/session';
 import { askDrill } from '../drills/ask';
 import { addTaskAttempts } from './attempts';
@@ -21,6 +21,6 @@ export async function showTaskHint(): Promise<void> {
 
 /** Takes back the grading of a failed task. Its result has counted as help already, so the cause stays in sight. */
 export async function reopenTask(): Promise<void> {
-  await enterWorld(() => askDrill('reopenTask'));
+  await undoStep(() => askDrill('reopenTask'));
   await showTaskHint();
 }
