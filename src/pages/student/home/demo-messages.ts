@@ -10,7 +10,7 @@ const list = (names: readonly string[]) => names.join(', ');
 const groups = (partitions: readonly (readonly string[])[]) => partitions.map((each) => `[${list(each)}]`).join(' ');
 
 const en = {
-  title: 'This cluster is running',
+  title: 'Try it here',
   scenario: 'Scenario',
   loading: 'Starting the cluster…',
   failed: 'The demo could not run. Reload the page to try again.',
@@ -81,7 +81,7 @@ const en = {
 };
 
 const ko: typeof en = {
-  title: '지금 실행 중입니다',
+  title: '여기서 바로 해 보기',
   scenario: '시나리오',
   loading: '클러스터를 시작하는 중…',
   failed: '데모를 실행하지 못했습니다. 페이지를 새로 고치십시오.',

@@ -27,6 +27,8 @@ function KindList() {
   const { kinds } = useKinds();
   const attempts = useTaskAttempts(({ tasks }) => tasks);
 
+  if (kinds.length === 0) return <span className="spinner site-waiting" role="status" aria-label={t.task.loading} />;
+
   const resultOf = (id: string) => {
     const last = attempts.findLast(({ kind, outcome }) => kind === id && outcome !== 'open');
     if (!last) return undefined;

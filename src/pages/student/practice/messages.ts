@@ -9,6 +9,7 @@ const en = {
     about: 'Build or change one thing on a working cluster, in 3 to 10 minutes.',
     start: 'Start a task',
     orChoose: 'or choose one below',
+    loading: 'Loading the tasks',
     results: { failed: 'Not solved', hinted: 'Solved with help', unaided: 'Solved' },
   },
   drill: {
@@ -52,6 +53,7 @@ const ko: typeof en = {
     about: '동작하는 클러스터에서 한 가지를 구축하거나 변경합니다. 3~10분이 걸립니다.',
     start: '과제 시작',
     orChoose: '또는 아래에서 고르십시오',
+    loading: '과제를 불러오는 중',
     results: { failed: '미해결', hinted: '도움받아 해결', unaided: '해결' },
   },
   drill: {
