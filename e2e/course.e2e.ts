@@ -24,7 +24,7 @@ test('a chapter in Korean: the explainer by keyboard beside an untouched world, 
   const student = new Student(page);
   const course = page.locator('.course');
   await student.open('ko', { address: './#course' });
-  await button(course, /^시작하기/).press('Enter');
+  await button(course, /^1\. Pacemaker/).press('Enter');
   await expect(course.getByRole('heading', { level: 2 })).toBeFocused();
 
   const explainer = course.locator('[data-explainer]');
@@ -61,11 +61,12 @@ test('a missed question is kept, comes again later, and shows on the skills map'
   await expect(button(question, 'Check')).toBeDisabled();
   await answer(question, 'No node', 'Check', 'Incorrect. Result: node2 node3');
   await expectAccessible(page);
-  await button(course, 'Your skills').click();
+  await button(course, 'Course').click();
   const skill = page.locator('[data-skill="membership"]');
+  await skill.locator('summary').click();
   await expect(skill.getByText('Setting up a cluster: 0 of 1 right')).toBeVisible();
   await expectAccessible(page);
-  await page.getByRole('link', { name: 'Ten-minute session' }).click();
+  await page.getByRole('link', { name: 'Answer earlier questions again' }).click();
   await expect(page.locator('.session')).toContainText('The next question is due in 10 minutes');
   await expectAccessible(page);
 
@@ -74,7 +75,7 @@ test('a missed question is kept, comes again later, and shows on the skills map'
   await expect(course).toContainText('Question 1 of 1');
   await question.getByLabel('node3').check();
   await answer(question, 'node2', 'Check', 'Correct.');
-  await button(course, 'Finish the review').click();
+  await button(course, 'Done').click();
   await expect(page.locator('.session')).toContainText('The next question is due in 1 day');
   await page.goto('./#course=first-cluster');
   await button(course, 'Contents').click();
@@ -130,7 +131,9 @@ test('a typed command is judged by its effect, a diagnosis by real output, and t
   await button(course.getByRole('dialog'), 'Chapter: Scores and stickiness').click();
   await expect(course.getByRole('heading', { level: 2 })).toHaveText('Scores and stickiness');
   await button(course, 'Contents').click();
-  await course.getByLabel('Original lecture order').check();
+  await button(course, 'Course').click();
+  await page.getByLabel('Sort as in the lecture slides').check();
+  await page.goto('./#course');
   await expect(course.locator('.course-row').nth(1)).toContainText('DRBD');
   await expect(button(course, /Move, ban and cleanup 2\/3/)).toBeVisible();
   await page.goto('./#course=glossary/split-brain');

@@ -44,11 +44,8 @@ test('a student solves their own drill of a set, reads the debrief, and the clas
   await expectAccessible(page);
 
   const { file } = await handIn(page, '김민준');
-  await page.goto('./#course');
-  await page.getByRole('button', { name: '내 역량' }).click();
-  await expect(page.locator('[data-skill="placement"][data-level="guided"]')).toContainText(
-    '복구 1건을 힌트 없이 해결',
-  );
+  await page.goto('./#skills');
+  await expect(page.locator('[data-skill="placement"][data-level="half"]')).toContainText('복구 1건을 힌트 없이 해결');
 
   await checkResults(page, SET, { 'good.json': file, 'tampered.json': tamper(file) });
   await expect(rowOf(page, 'good.json')).toHaveAttribute('data-standing', 'passed');

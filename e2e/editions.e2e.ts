@@ -5,7 +5,7 @@ import { drop } from './drop';
 test.use({ locale: 'en-US' });
 
 const editionSwitch = (page: Page) => page.getByRole('combobox', { name: 'Lecture slides' });
-const exerciseIndex = (page: Page) => page.getByText('The exercises of the 2025 edition');
+const exerciseIndex = (page: Page) => page.getByText('The labs of the 2025 edition');
 
 test('a link chooses the edition once, and a later choice outlasts a reload', async ({ page }) => {
   await page.goto('./#catalogue&edition=2025');

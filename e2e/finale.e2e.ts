@@ -37,7 +37,7 @@ test('a passed test is played, and ends on the downtime beside that of the autho
   await page.getByRole('button', { name: /^Undo/ }).first().click();
   await expect(result).toContainText('Passed');
 
-  await page.getByRole('button', { name: 'Continue the course' }).click();
+  await page.getByRole('button', { name: 'Start: What Pacemaker does' }).click();
   await expect(page).toHaveURL(/#course=intro/);
 });
 

@@ -65,7 +65,7 @@ test("a student follows an instructor's course, and takes all work to another co
   await expect(page.getByRole('heading', { name: 'HA <week>' })).toBeVisible();
   await page.getByLabel('Your name').fill('김민준');
   await press(page, 'Start the course');
-  await press(page, 'Next: Notes');
+  await press(page, 'Start: Notes');
   await type(page, 'touch one');
   await expect.poll(() => new Student(page).verdict('one')).toBe('met');
   await goHome(page);
@@ -112,17 +112,18 @@ test("a course's zip opens by a drop, and a wrong course file leaves it in place
   await expect(page.locator('[data-activity]')).toHaveCount(4);
 });
 
-test('a returning learner gets a next step, and a session that ends in a task', async ({ page }) => {
+test('a returning learner gets a next step, and the same one after the questions that are due', async ({ page }) => {
   const card = { streak: 1, due: 0, turn: 1, passed: true };
   const progress = { chapter: 'status', cards: { 'status-disabled': card }, passedEarlier: [], passedBeforeNew: [] };
   await page.addInitScript((text) => localStorage.setItem('quorate.course', text), JSON.stringify(progress));
   await page.goto('./#home');
-  await expect(page.locator('.home-ways .is-primary')).toContainText('Continue: Reading pcs status');
-  await expect(page.locator('.home-ways > *')).toHaveCount(5);
+  await expect(page.locator('.next-step')).toContainText('Reading pcs status');
   await expectAccessible(page);
-  await page.getByRole('link', { name: '1 question to review, then a task or drill: Operation' }).click();
+
+  await page.goto('./#session');
   await expect(page.locator('.course-card')).toBeVisible();
   await expectAccessible(page);
-  await press(page, 'Start a task');
-  await expect(page.getByRole('button', { name: 'Finish and grade' })).toBeVisible({ timeout: 90_000 });
+  await press(page, 'Skip');
+  await press(page, 'Continue: Reading pcs status');
+  await expect(page).toHaveURL(/#course=status/);
 });

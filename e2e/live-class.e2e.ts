@@ -179,7 +179,7 @@ test('students who take turns at a computer each have their own progress', async
   };
   const expectSkill = async (level: string) => {
     await page.goto(new URL('#skills', page.url()).href);
-    await expect(page.locator('summary', { hasText: 'Setup and membership' })).toContainText(level);
+    await expect(page.locator('summary', { hasText: 'Setup and membership' }).locator('..')).toContainText(level);
   };
   try {
     await joinAs('Ann');
@@ -189,7 +189,7 @@ test('students who take turns at a computer each have their own progress', async
     await student.focusTerminal('node1');
     await student.type('pcs cluster setup hello node{1,2,3}.example.com --enable --start --wait=90', 'node1');
     await expect(page.locator('[data-goal]').first()).toHaveAttribute('data-verdict', 'met');
-    await expectSkill('Seen');
+    await expectSkill('Started');
     const work = saved('ann.quorate.zip', await downloaded(button(page, /^Save all/)));
     await signOut();
     await joinAs('Bob');
@@ -199,7 +199,7 @@ test('students who take turns at a computer each have their own progress', async
     await signOut();
     await instructor.goto(server.instructor);
     await joinAs('Ann', true);
-    await expectSkill('Seen');
+    await expectSkill('Started');
     await signOut();
     await joinAs('Bob', true);
     await page.goto(new URL('#lab=first-cluster', page.url()).href);

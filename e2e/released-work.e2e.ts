@@ -8,7 +8,7 @@ import { chooseFile, expect, expectTexts, expectVerdicts, PATIENCE_MS, restoreSt
 import { Student } from './student';
 
 /** A release's list names that release's buttons. */
-const RENAMED_BUTTONS = new Map([['^Strengths$', '^Your skills$']]);
+const RENAMED_BUTTONS = new Map([['^Strengths$', '^Course$']]);
 /** A lab's goals appear a moment before its terminals are replaced. */
 const SETTLE_MS = 1000;
 

@@ -81,7 +81,7 @@ export class Student {
 
   /** Opens a lab from the course page, where most units are folded. */
   async chooseLab(id: string): Promise<void> {
-    await this.page.locator('.catalogue').getByRole('checkbox').check();
+    await this.page.locator('.catalogue-unfold').getByRole('checkbox').check();
     await this.page.locator(`.catalogue-row[href="#lab=${id}"]`).click();
   }
 

@@ -33,8 +33,7 @@ test('a failed task is explained, corrected, and comes back in the session', asy
   await expect(page.locator('.score-total h2')).toHaveText('Passed', SLOW);
   await page.goto('./#skills');
   await expect(page.locator('[data-skill="resources"]')).toContainText('1 task solved with help');
-  await page.goto('./#session');
-  await expect(page.locator('.next-practice')).toContainText('your last task of this kind');
+  await expect(page.locator('.next-step')).toContainText(/first cluster/i);
 });
 
 test('a change that interrupts the service earns half its points', async ({ page }) => {

@@ -7,7 +7,7 @@ test.use({ viewport: { width: 1366, height: 768 }, locale: 'en-US', contextOptio
 
 test('a newcomer finds the track, and it moves on when a lab is done', async ({ page }) => {
   const student = new Student(page);
-  const next = page.getByRole('link', { name: /^Next lab/ });
+  const next = page.locator('.catalogue-row[aria-current]');
   await page.goto('./');
   await page.getByRole('link', { name: /^Split brain and fencing/ }).click();
   await expect(page.locator('.catalogue-progress')).toHaveText(/^0 of \d+ labs/);

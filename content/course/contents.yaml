@@ -10,7 +10,7 @@ topics:
 # The learning order: a chapter relies only on those before it. A part ends in a drill with one of the causes in `ticket`.
 parts:
   - title: {ko: 클러스터의 기본, en: Cluster basics}
-    ticket: [disabled-dependency]
+    ticket: [wrong-interface]
     chapters:
       - id: intro
         title: {ko: Pacemaker가 하는 일, en: What Pacemaker does}
@@ -98,7 +98,7 @@ parts:
         newQuestions: [first-cluster-no-fencing, first-cluster-names]
         labs: [first-cluster, cluster-lab]
   - title: {ko: 쿼럼과 펜싱, en: Quorum and fencing}
-    ticket: [majority-stopped, fence-password, fence-host-map]
+    ticket: [fence-password, fence-host-map]
     chapters:
       - id: spof
         title: {ko: 단일 장애점과 스플릿 브레인, en: Single points of failure and split brain}
@@ -168,7 +168,7 @@ parts:
         newQuestions: [stonith-uncovered, stonith-winner]
         labs: [broken-fence, fence-race, self-fencing]
   - title: {ko: 리소스 배치, en: Placing resources}
-    ticket: [forgotten-ban, anti-colocation, fail-count]
+    ticket: [anti-colocation, fail-count]
     chapters:
       - id: constraint
         title: {ko: "제약 조건: 위치, 코로케이션, 순서", en: "Constraints: location, colocation, order"}

@@ -167,6 +167,11 @@ export const contentsSchema = z.strictObject({
   exercises2025: z.array(z.strictObject({ page: z.int(), lab: z.string(), replaces: z.optional(z.string()) })),
 });
 
+export const practiceSchema = z.record(
+  z.string(),
+  z.strictObject({ next: z.optional(z.enum(['task', 'drill'])), tasks: names, drills: names }),
+);
+
 export const trackSchema = z.array(z.strictObject({ title: translated, text: translated, labs: z.array(z.string()) }));
 
 export const termSchema = z.strictObject({

@@ -1,6 +1,5 @@
-import { parse } from 'yaml';
 import * as z from 'zod/mini';
-import source from '../../content/course/skills.yaml?raw';
+import source from '../../content/course/skills.yaml?data';
 import { TOPIC_IDS } from '../drills/topics';
 import { ENTRIES } from './contents';
 
@@ -19,7 +18,7 @@ const skillSchema = z.strictObject({
 /** Labs get their skills here and not in `lab.yaml`, where a change would make a new revision. */
 export const SKILLS = z
   .array(skillSchema)
-  .parse(parse(source))
+  .parse(source)
   .map((skill) => {
     const chapters = ENTRIES.filter(({ id }) => skill.chapters.includes(id));
     return { ...skill, chapters, labs: [...chapters.flatMap(({ labs }) => labs), ...skill.labs] };

@@ -36,13 +36,13 @@ text:
 
       NetworkManager는 네트워크 설정을 연결 프로필에 저장해 두었다가 부팅할 때마다 적용합니다. 클러스터에서는 장애가 난 노드가 자동으로 재부팅되고 사람의 도움 없이 돌아와야 하므로 이 점이 중요합니다.
 
-      프로필은 `nmcli con add`로 만듭니다. `ipv4.method manual`은 DHCP를 끄고, `ipv4.never-default yes`는 기본 경로를 eth0에 그대로 둡니다. 나중에 프로필을 고칠 때는 `nmcli con mod`에 이어 `nmcli con up`을 실행합니다. 호스트 이름은 `hostnamectl`로 영구히 설정합니다.
+      프로필은 `nmcli con add`로 만듭니다. `ipv4.method manual`은 DHCP를 끄고, `ipv4.never-default yes`는 기본 경로를 eth0에 그대로 둡니다. 나중에 프로필을 고칠 때는 `nmcli con mod`에 이어 `nmcli con up`을 실행합니다. 각각 `nmcli connection modify`와 `nmcli connection up`을 줄인 것입니다. 프로필은 `connection.autoconnect`가 기본값인 `yes`일 때만 부팅 시 활성화됩니다. 호스트 이름은 `hostnamectl`로 영구히 설정합니다.
     en: |
       ### Set the address and the name
 
       NetworkManager stores network settings in connection profiles and applies them at every boot. That matters in a cluster, where a failed node is rebooted automatically and must come back without help.
 
-      `nmcli con add` creates a profile. `ipv4.method manual` turns DHCP off, and `ipv4.never-default yes` keeps the default route on eth0. To correct a profile later, run `nmcli con mod`, then `nmcli con up`. `hostnamectl` sets the host name permanently.
+      `nmcli con add` creates a profile. `ipv4.method manual` turns DHCP off, and `ipv4.never-default yes` keeps the default route on eth0. To correct a profile later, run `nmcli con mod`, then `nmcli con up`, which are short for `nmcli connection modify` and `nmcli connection up`. A profile comes up at boot only if its `connection.autoconnect` is `yes`, the default. `hostnamectl` sets the host name permanently.
   - type: |
       node1# nmcli con add con-name eth1 type ethernet ifname eth1 ipv4.method manual ipv4.addresses 192.168.90.110/24 ipv4.never-default yes; hostnamectl set-hostname node1.example.com
       node2# nmcli con add con-name eth1 type ethernet ifname eth1 ipv4.method manual ipv4.addresses 192.168.90.120/24 ipv4.never-default yes; hostnamectl set-hostname node2.example.com

@@ -25,11 +25,11 @@ text:
   - ko: |
       ### 구성
 
-      먼저 qdevice 머신에서 서버를 시작합니다. 이 머신에도 노드처럼 pcsd, hacluster 암호, 방화벽 서비스 high-availability가 필요한데 여기서는 이미 준비되어 있습니다. 다음으로 모든 노드에 클라이언트를 설치하고 그중 한 노드에서 장치를 추가합니다. 인증서 교환은 pcs가 처리합니다.
+      먼저 qdevice 머신에서 서버를 시작합니다. 이 머신에도 노드처럼 pcsd, hacluster 암호, 방화벽 서비스 high-availability가 필요한데 여기서는 이미 준비되어 있습니다. 다음으로 모든 노드에 클라이언트를 설치하고 그중 한 노드에서 장치를 추가합니다. 인증서 교환은 pcs가 처리합니다. 서버가 부팅할 때 시작하게 하려면 `--enable`을 붙이거나 나중에 `pcs qdevice enable net`을 실행합니다.
     en: |
       ### Set it up
 
-      First start the server on the machine named qdevice. Like a node, it needs pcsd, a password for hacluster and the firewall service high-availability, all of which it already has here. Then install the client on every node, and add the device from one of them. pcs exchanges the certificates for you.
+      First start the server on the machine named qdevice. Like a node, it needs pcsd, a password for hacluster and the firewall service high-availability, all of which it already has here. Then install the client on every node, and add the device from one of them. pcs exchanges the certificates for you. `--enable`, or `pcs qdevice enable net` later, makes the server start at boot.
   - type: |
       qdevice# dnf -y --enablerepo=highavailability install corosync-qnetd; pcs qdevice setup model net --enable --start
       node1-4# dnf -y --enablerepo=highavailability install corosync-qdevice

@@ -55,11 +55,11 @@ text:
   - ko: |
       ### 그룹
 
-      Pacemaker는 서로 관계없는 리소스를 여러 노드에 분산합니다. 함께 있어야 하는 리소스는 위의 shop과 같은 **리소스 그룹**(resource group)에 넣습니다. pcs 0.11.5에서는 `--group shop`, pcs 0.12에서는 `group shop --future`라고 씁니다. 그룹의 리소스는 같은 노드에서 실행되며, 나열된 순서대로 시작하고 역순으로 정지합니다. 뒤의 리소스는 앞의 리소스에 의존합니다.
+      Pacemaker는 서로 관계없는 리소스를 여러 노드에 분산합니다. 함께 있어야 하는 리소스는 위의 shop과 같은 **리소스 그룹**(resource group)에 넣습니다. pcs 0.11.5에서는 `--group shop`, pcs 0.12에서는 `group shop --future`라고 씁니다. 그룹의 리소스는 같은 노드에서 실행되며, 나열된 순서대로 시작하고 역순으로 정지합니다. 뒤의 리소스는 앞의 리소스에 의존합니다. 이미 있는 리소스는 `pcs resource group add`로 그룹에 넣습니다.
     en: |
       ### Groups
 
-      Pacemaker spreads unrelated resources across the nodes. To keep resources together, put them in a **resource group**, such as shop above. That is written `--group shop` in pcs 0.11.5, and `group shop --future` in pcs 0.12. Its members run on the same node, start in the order listed and stop in reverse order. Each member depends on the ones before it.
+      Pacemaker spreads unrelated resources across the nodes. To keep resources together, put them in a **resource group**, such as shop above. That is written `--group shop` in pcs 0.11.5, and `group shop --future` in pcs 0.12. Its members run on the same node, start in the order listed and stop in reverse order. Each member depends on the ones before it. `pcs resource group add` puts existing resources into a group.
   - diagram:
       ko: 그룹은 왼쪽부터 시작하고 오른쪽부터 정지합니다. 하나가 실행되지 못하면 그 뒤의 리소스도 시작되지 않습니다.
       en: A group starts from left to right and stops from right to left. If one member can't run, those after it stay stopped.

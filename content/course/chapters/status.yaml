@@ -56,7 +56,7 @@ text:
       |---|---|
       | `Started` | 표시된 노드에서 실행 중입니다. |
       | `Stopped` | 실행할 수 있는 노드가 없습니다. |
-      | `Stopped (disabled)` | 관리자가 꺼 두었습니다. |
+      | `Stopped (disabled)` | 관리자가 꺼 두었습니다. `pcs resource enable`로 다시 켭니다. |
       | `FAILED` | 실패했고 아직 복구되지 않았습니다. |
       | `(unmanaged)` | 클러스터가 시작하거나 정지하지 않습니다. 유지보수 때문이면 Pacemaker 2.1.6부터는 `(maintenance)`로 표시됩니다. |
 
@@ -79,7 +79,7 @@ text:
       |---|---|
       | `Started` | It is running on the node shown. |
       | `Stopped` | It can't or may not run anywhere. |
-      | `Stopped (disabled)` | An administrator turned it off. |
+      | `Stopped (disabled)` | An administrator turned it off. `pcs resource enable` turns it on again. |
       | `FAILED` | It failed and hasn't been recovered. |
       | `(unmanaged)` | The cluster won't start or stop it. Since Pacemaker 2.1.6, this reads `(maintenance)` if maintenance is the reason. |
 
@@ -97,8 +97,12 @@ text:
         ko: 어떤 작업이 어느 노드에서 어떤 결과로 언제 실패했는지 보여 줍니다. 이 기록은 `pcs resource cleanup`을 실행할 때까지 남습니다.
         en: Which operation failed, on which node, with what result and when. This record stays until you run `pcs resource cleanup`.
   - ko: |
+      실패의 원인을 고친 뒤에는 `pcs resource cleanup`으로 기록을 지우면 클러스터가 다시 시도합니다. 켜져 있는데도 `OFFLINE`인 노드는 그 노드에서 `pcs cluster start`를 실행해 합류시킵니다.
+
       더 자세히 보려면 `--full`을 붙이고, 한 부분만 보려면 `pcs status nodes`나 `pcs status resources`를 씁니다. `crm_mon`은 같은 내용을 Ctrl+C를 누를 때까지 실시간으로 갱신해 보여 줍니다.
     en: |
+      Once you have fixed the cause of a failure, `pcs resource cleanup` deletes the record and lets the cluster try again. If a node is powered on but `OFFLINE`, run `pcs cluster start` on it.
+
       For more detail, add `--full`. For one section, use `pcs status nodes` or `pcs status resources`. `crm_mon` shows the same information and keeps it up to date until you press Ctrl+C.
 mistakes:
   ko: |

@@ -3,6 +3,7 @@ import { chooseDrill, type Wish } from '../../drills/choose';
 import { codeOf } from '../../drills/code';
 import { debriefOf } from '../../drills/debrief';
 import { EDITION } from '../../drills/edition';
+import type { LessonWish } from '../../drills/lesson-code';
 import { builtInCauses } from '../../drills/library';
 import { linkedLab } from '../../drills/linked-lab';
 import { codeOfSet } from '../../drills/set-code';
@@ -48,6 +49,7 @@ function answersOf(engine: Engine) {
       const cause = library.find(({ id }) => id === wish.cause)?.id;
       return codeOf(chooseDrill(hasChoice ? fresh : library, { ...wish, cause }));
     },
+    drawForLesson: async (wish: LessonWish) => (await import('../../drills/lesson-code')).lessonCode(wish),
     drawSet: async (wish: Wish) => codeOfSet({ ...wish, edition: EDITION }),
     ...taskAnswersOf(engine),
     warmUp,

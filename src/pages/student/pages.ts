@@ -9,7 +9,7 @@ interface Page {
 export const PAGES = {
   home: { title: { ko: '홈', en: 'Home' } },
   catalogue: { title: { ko: '과정', en: 'Course' } },
-  finish: { title: { ko: '과정을 마치며', en: 'The end of the course' } },
+  finish: { title: { ko: '과정', en: 'Course' } },
   incident: { title: { ko: '장애 기록 열기', en: 'Open an incident' } },
   instructors: { title: { ko: '강사용', en: 'For instructors' } },
   drill: { title: { ko: '드릴', en: 'Drills' } },
@@ -19,8 +19,8 @@ export const PAGES = {
   practice: { title: { ko: '연습', en: 'Practice' } },
   sandbox: { title: { ko: '샌드박스', en: 'Sandbox' } },
   machines: { title: { ko: '새 샌드박스', en: 'New sandbox' } },
-  skills: { title: { ko: '내 역량', en: 'Your skills' } },
-  session: { title: { ko: '10분 복습', en: 'Ten-minute session' } },
+  skills: { title: { ko: '과정', en: 'Course' } },
+  session: { title: { ko: '전에 푼 문제 다시 풀기', en: 'Answer earlier questions again' } },
   track: { title: { ko: '스플릿 브레인과 펜싱', en: 'Split brain and fencing' } },
 } as const satisfies Record<string, Page>;
 

@@ -3,8 +3,10 @@ import { basename } from 'node:path';
 import { expect, test } from 'vitest';
 import { loadChapter } from '../../../src/course/chapters';
 import { ENTRIES, PARTS, SLIDE_PARTS } from '../../../src/course/contents';
+import { PRACTICE } from '../../../src/course/practice';
 import type { Chapter } from '../../../src/course/schema';
 import { builtInCauses } from '../../../src/drills/library';
+import { builtInKinds } from '../../../src/drills/tasks/library';
 import { allCommands } from '../../../src/simulation/families';
 import { listFolder } from '../../../tools/folders';
 
@@ -95,4 +97,27 @@ test.each(tickets)('the commands that solve the ticket $cause are taught before 
   const cure = builtInCauses().find(({ id }) => id === cause)?.cure ?? [];
   expect(cure.length).toBeGreaterThan(0);
   expect(cure.flatMap(({ type }) => commandsIn(type)).filter((command) => !known.has(command))).toEqual([]);
+});
+
+function solutionOf({ form, id, requirement }: (typeof PRACTICE)[number]): string[] {
+  if (form === 'drill')
+    return builtInCauses().flatMap((cause) => (cause.id === id ? cause.cure.map(({ type }) => type) : []));
+
+  const kind = builtInKinds().find((each) => each.id === id) ?? expect.unreachable();
+  const asked = kind.requirements.filter((each) => each.id === (requirement ?? each.id));
+
+  return [kind, ...asked]
+    .flatMap(({ prepare = '', solutions = [] }) => [prepare, ...solutions.slice(0, 1)])
+    .map((script) => script.replace(/.*# Precaution.*/g, ''));
+}
+
+// Other drills return only to a learner who has chosen them.
+const offered = PRACTICE.filter(({ form, isOnPath }) => form === 'task' || isOnPath);
+
+test.each(offered)('the commands that solve the $form $id are taught by the end of its lesson', (practice) => {
+  const known = new Set(taught.slice(0, ENTRIES.indexOf(practice.lesson) + 1).flat());
+  const solution = solutionOf(practice).join('\n');
+
+  expect(solution).toMatch(/\w# /);
+  expect(commandsIn(solution).filter((command) => !known.has(command))).toEqual([]);
 });

@@ -36,9 +36,6 @@ export default function TrackPage() {
       </p>
       {all.length > 0 && (
         <div className="catalogue-bar">
-          <a className="button primary" href={next ? `#lab=${next.id}` : '#drill'}>
-            {next ? `${t.track.next}: ${translate(next.title)}` : t.track.drills}
-          </a>
           <label className="catalogue-progress">
             <progress value={done} max={all.length} />
             {t.track.whole(done, all.length)}
@@ -53,7 +50,13 @@ export default function TrackPage() {
           </header>
           <ul>
             {stage.labs.map((lab) => (
-              <LabRow key={lab.id} lab={lab} mark={entryOf(marks, lab.id)} language={language} />
+              <LabRow
+                key={lab.id}
+                lab={lab}
+                mark={entryOf(marks, lab.id)}
+                language={language}
+                isCurrent={lab === next}
+              />
             ))}
           </ul>
         </section>

@@ -1,23 +1,24 @@
-import type { ReactNode } from 'react';
 import type { Entry } from '../../../course/schema';
 import type { Mark } from '../../../engine/persistence/marks';
 import type { LabSummary } from '../../../engine/ports';
 import { versionsOf } from '../../../kernel/tool-set';
 import type { Language } from '../../../text/translated';
-import { isImported } from '../lab/import-state';
+import type { Item } from '../path/items';
 import { catalogueMessages } from './messages';
 
 interface Common {
   readonly language: Language;
   /** It is what the learner does next. */
   readonly isCurrent?: boolean;
+  readonly isSkipped?: boolean;
 }
 
 interface RowProps extends Common {
-  readonly kind: 'chapter' | 'lab' | 'ticket';
+  readonly kind: Item['kind'] | 'exam';
   /** A function makes it a button, for what has no address. */
   readonly target: string | (() => void);
-  readonly label: ReactNode;
+  /** Replaces the name of its kind. */
+  readonly label?: string;
   readonly title: string;
   readonly minutes?: number;
   readonly difficulty?: Entry['difficulty'];
@@ -37,18 +38,21 @@ export function Row({
   isDone,
   language,
   isCurrent,
+  isSkipped,
 }: RowProps) {
   const t = catalogueMessages[language];
   const common = { className: `catalogue-row is-${kind}`, 'aria-current': isCurrent ? ('step' as const) : undefined };
   const content = (
     <>
-      <span className="catalogue-label">{label}</span>
+      <span className="catalogue-label">
+        <span className={kind === 'chapter' ? undefined : 'site-badge is-accent'}>{label ?? t.kinds[kind]}</span>
+      </span>
       <span className="catalogue-title">
         {title}{' '}
-        {status && (
+        {(status || isSkipped) && (
           <span className={`site-badge ${isDone ? 'is-good' : ''}`}>
             {isDone && <span aria-hidden="true">✓ </span>}
-            {status}
+            {status ?? t.skipped}
           </span>
         )}
       </span>
@@ -73,6 +77,9 @@ export function Row({
   );
 }
 
+/** A task or drill runs as a lab, whose id is its code. */
+const kindOf = (id: string) => (['task', 'drill', 'exam'] as const).find((kind) => id.startsWith(`${kind}-`)) ?? 'lab';
+
 interface LabRowProps extends Common {
   readonly lab: LabSummary;
   readonly mark: Mark | undefined;
@@ -82,16 +89,14 @@ interface LabRowProps extends Common {
 
 export function LabRow({ lab, mark, page, ...common }: LabRowProps) {
   const t = catalogueMessages[common.language];
-  // An exam or an instructor's lab need not have a guided mode.
-  const mayBeUnguided = isImported(lab.id) || lab.id === 'mock-exam';
-  const completed = mark?.challenge ? t.challengeDone : mayBeUnguided ? t.done : t.guidedDone;
+  const completed = mark?.challenge ? t.challengeDone : t.done;
   const versions = mark?.tools === undefined ? [] : versionsOf(mark.tools).slice(0, 1);
   return (
     <Row
       {...common}
-      kind="lab"
+      kind={kindOf(lab.id)}
       target={`#lab=${encodeURIComponent(lab.id)}`}
-      label={<span className="site-badge is-accent">{page ? t.page(page) : t.lab}</span>}
+      label={page ? t.page(page) : undefined}
       title={lab.title[common.language] || lab.title.en}
       minutes={lab.duration}
       difficulty={lab.difficulty}

@@ -1,29 +1,32 @@
-import { labsOf, partsOf, questionsOf } from '../../../course/contents';
+import { useRef } from 'react';
+import { labsOf, questionsOf } from '../../../course/contents';
 import type { Entry } from '../../../course/schema';
 import { entryOf } from '../../../kernel/records';
 import { useMessages, useTranslate } from '../../messages';
 import { useSession } from '../../shared/state/session';
+import { NextStep } from '../next/NextStep';
 import { navigate } from '../pages';
-import { useSyllabus } from '../syllabus/state';
 import { ChapterText } from './ChapterText';
 import { ExplainerCard } from './ExplainerCard';
 import { courseMessages } from './messages';
 import { useProgress } from './progress';
 import { QuestionCard } from './QuestionCard';
-import { goTo, useChapter } from './route';
+import { useChapter } from './route';
 
 export function ChapterPage({ entry }: { entry: Entry }) {
   const t = useMessages(courseMessages);
-  const translate = useTranslate();
   const { explainers } = useChapter(entry).chapter;
-  const entries = partsOf(useProgress(({ order }) => order)).flatMap(({ chapters }) => chapters);
   const edition = useProgress((progress) => progress.edition);
   const labs = labsOf(entry, edition);
-  const index = entries.indexOf(entry);
-  const [previous, next] = [entries[index - 1], entries[index + 1]];
-  // An instructor's course has its own order, which its home page shows.
-  const syllabus = useSyllabus((state) => state.syllabus);
-  const onward = syllabus ?? next;
+  const questions = useRef<HTMLDivElement>(null);
+
+  const showQuestions = () => {
+    const { cards } = useProgress.getState();
+    const unanswered = questions.current?.children[questionsOf(entry).findIndex((id) => !entryOf(cards, id))];
+    unanswered?.scrollIntoView();
+    unanswered?.querySelector<HTMLElement>('input, select, button')?.focus({ preventScroll: true });
+  };
+
   return (
     <>
       <p className="course-note">
@@ -40,25 +43,16 @@ export function ChapterPage({ entry }: { entry: Entry }) {
         <ExplainerCard key={explainer.id} explainer={explainer} />
       ))}
       <h3>{t.questions}</h3>
-      {questionsOf(entry).map((id) => (
-        <QuestionCard key={id} entry={entry} id={id} />
-      ))}
+      <div ref={questions}>
+        {questionsOf(entry).map((id) => (
+          <QuestionCard key={id} entry={entry} id={id} />
+        ))}
+      </div>
+      <NextStep chapter={{ id: entry.id, showQuestions }} />
       {labs.length > 0 && <h3>{t.labs}</h3>}
       {labs.map((id) => (
         <LabRow key={id} id={id} />
       ))}
-      <nav className="course-neighbours" aria-label={t.neighbours}>
-        <button type="button" className="button" onClick={() => goTo(previous ?? 'contents')}>
-          ← {previous ? translate(previous.title) : t.pages.contents}
-        </button>
-        <button
-          type="button"
-          className="button primary"
-          onClick={() => (next && !syllabus ? goTo(next) : navigate(syllabus ? '#home' : '#skills'))}
-        >
-          {onward ? translate(onward.title) : t.pages.skills} →
-        </button>
-      </nav>
     </>
   );
 }

@@ -1,8 +1,9 @@
-import { ENTRIES, ORDERS, partsOf } from '../../../course/contents';
+import { partsOf } from '../../../course/contents';
 import { useMessages, useTranslate } from '../../messages';
 import { useSession } from '../../shared/state/session';
+import { NextStep } from '../next/NextStep';
 import { courseMessages } from './messages';
-import { recordOrder, useProgress } from './progress';
+import { useProgress } from './progress';
 import { goTo } from './route';
 import { completion } from './statistics';
 
@@ -11,31 +12,11 @@ export function Contents() {
   const translate = useTranslate();
   const progress = useProgress();
   const marks = useSession((session) => session.view.marks);
-  const last = ENTRIES.find(({ id }) => id === progress.chapter);
   const parts = partsOf(progress.order);
   const entries = parts.flatMap(({ chapters }) => chapters);
-  const next = last ?? entries[0];
   return (
     <>
-      {next && (
-        <button type="button" className="button primary" onClick={() => goTo(next)}>
-          {last ? t.resume : t.begin}: {translate(next.title)}
-        </button>
-      )}
-      <fieldset className="course-order">
-        <legend>{t.order}</legend>
-        {ORDERS.map((order) => (
-          <label key={order}>
-            <input
-              type="radio"
-              name="course-order"
-              checked={order === progress.order}
-              onChange={() => recordOrder(order)}
-            />
-            {t.orders[order]}
-          </label>
-        ))}
-      </fieldset>
+      <NextStep />
       {parts.map(({ title, chapters }) => (
         <section key={title.en}>
           <h3>{translate(title)}</h3>

@@ -41,8 +41,8 @@ export default function CoursePanel() {
             {t.pages[page]}
           </button>
         ))}
-        <button type="button" className="quiet-button" onClick={() => navigate('#skills')}>
-          {t.pages.skills}
+        <button type="button" className="quiet-button" onClick={() => navigate('#catalogue')}>
+          {t.course}
         </button>
       </nav>
       {/* biome-ignore lint/a11y/noNoninteractiveTabindex: a page without links must scroll by keyboard too */}

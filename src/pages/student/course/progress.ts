@@ -9,6 +9,7 @@ import { cardSchema, scheduleCard } from './cards';
 const KEY = 'quorate.course';
 /** Only this many recent answers per question are kept. */
 const MARKS_MAX = 4;
+const RECENT_MAX = 100;
 
 /** A record keyed by question id. An invalid entry is dropped without losing the others. */
 const byQuestion = <T extends z.ZodMiniType>(entry: T) =>
@@ -29,6 +30,10 @@ const schema = z.object({
   passedEarlier: z.catch(z.optional(z.array(z.string())), undefined),
   /** The same for the questions that had been passed before `newQuestions` were added. */
   passedBeforeNew: z.catch(z.optional(z.array(z.string())), undefined),
+  /** The keys of the next steps that the learner has declined. */
+  skipped: z.catch(z.optional(z.array(z.string())), undefined),
+  /** The keys of the steps that were taken or skipped since the learner last read, the latest last. */
+  recent: z.catch(z.optional(z.array(z.string())), undefined),
 });
 
 export type Progress = z.infer<typeof schema>;
@@ -63,7 +68,10 @@ const stored = () => parseProgress(browserStorage.read(KEY));
 export const useProgress = create<Progress & { isSaved: boolean }>()(() => ({ ...stored(), isSaved: true }));
 
 // Follow changes from other tabs, so that they don't overwrite each other's answers.
-globalThis.addEventListener?.('storage', ({ key }) => key === KEY && useProgress.setState(stored()));
+globalThis.addEventListener?.(
+  'storage',
+  ({ key }) => key === KEY && useProgress.setState({ ...stored(), isSaved: true }, true),
+);
 
 function save(change: Partial<Progress>): void {
   const { isSaved: _, ...progress } = { ...useProgress.getState(), ...change };
@@ -72,10 +80,31 @@ function save(change: Partial<Progress>): void {
   useProgress.setState({ ...change, isSaved: browserStorage.read(KEY) === text });
 }
 
-export const recordChapter = (chapter: string) => save({ chapter });
+const withLast = (keys: readonly string[], added: readonly string[]) => [
+  ...keys.filter((key) => !added.includes(key)),
+  ...added,
+];
+
+export function recordStep(...keys: string[]): void {
+  save({ recent: withLast(useProgress.getState().recent ?? [], keys).slice(-RECENT_MAX) });
+}
+
+/** Returns a function that takes it back. */
+export function recordSkip(keys: readonly string[]): () => void {
+  const { skipped = [], recent } = useProgress.getState();
+  save({ skipped: withLast(skipped, keys) });
+  recordStep(...keys);
+
+  return () => save({ skipped, recent });
+}
+
+export function recordChapter(chapter: string): void {
+  save(chapter === useProgress.getState().chapter ? {} : { chapter, recent: undefined });
+}
+
 export const recordOrder = (order: Progress['order']) => save({ order });
 export const recordEdition = (edition: CourseEdition) => save({ edition });
-export const clearProgress = () => save(NONE);
+export const clearProgress = () => save({ ...NONE, skipped: undefined, recent: undefined });
 
 /** Of a question that both have, the schedule with more reviews behind it stays. What either has passed stays passed. */
 export function mergeProgress(ours: Progress, theirs: Progress): Progress {
@@ -89,10 +118,12 @@ export function mergeProgress(ours: Progress, theirs: Progress): Progress {
     if (isFurther) setEntry(marks, id, entryOf(theirs.marks, id));
   }
   const union = (a: string[] = [], b: string[] = []) => [...new Set([...a, ...b])];
-  const { chapter, order } = ours.chapter === null && theirs.chapter !== null ? theirs : ours;
+  const { chapter, order, recent } = ours.chapter === null && theirs.chapter !== null ? theirs : ours;
   return {
     chapter,
     order,
+    recent,
+    skipped: theirs.skipped ? union(ours.skipped, theirs.skipped) : ours.skipped,
     edition: ours.edition ?? theirs.edition,
     cards,
     marks,
@@ -110,6 +141,9 @@ export function recordMark(id: string, right: boolean): void {
 
 export function recordAnswer(id: string, turn: number, right: boolean): void {
   const { cards } = useProgress.getState();
+  // A question is first met in its chapter, so the learner is reading again.
+  if (!entryOf(cards, id)) save({ recent: undefined });
+
   save({ cards: { ...cards, [id]: scheduleCard(entryOf(cards, id), turn, right, Date.now()) } });
   recordMark(id, right);
 }

@@ -31,3 +31,12 @@ export function reviewQueue({ cards }: Progress): { entry: Entry; id: string; du
     }),
   ).sort((a, b) => a.due - b.due);
 }
+
+/** At about a minute each, they fit before most chapters. */
+const ROUND_LENGTH = 3;
+
+/** The next round of questions to answer again. */
+export const dueQuestions = (progress: Progress, now: number) =>
+  reviewQueue(progress)
+    .filter(({ due }) => due <= now)
+    .slice(0, ROUND_LENGTH);

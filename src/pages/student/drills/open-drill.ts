@@ -63,10 +63,6 @@ export function openDrillAmong(causes: readonly string[], difficulty: Difficulty
   return openDrawn(() => askDrill('draw', { cause, difficulty, seed: newSeed() }, []));
 }
 
-/** Opens a new drill with a cause that the student has missed. If that was an instructor's own, any of its topic will do. */
-export const openDrillAgain = (cause: string, topic?: Topic): Promise<void> =>
-  openDrawn(() => askDrill('draw', { cause, topic, difficulty: 'beginner', seed: newSeed() }, []));
-
 export const linkTo = (code: string, tools: ToolSetName, page = location.pathname): string =>
   `${new URL(page, location.href).href}${fragmentOf(code)}${toolsParameter(tools)}`;
 

@@ -14,8 +14,6 @@ const en = {
   track: 'Go straight to split brain and fencing',
   note: 'Nothing to install and no account. Your work stays in this browser.',
   welcomeBack: 'Welcome back',
-  next: 'Next',
-  resume: 'Continue',
 };
 
 const ko: typeof en = {
@@ -32,8 +30,6 @@ const ko: typeof en = {
   track: '스플릿 브레인과 펜싱 바로 배우기',
   note: '설치도 계정도 필요 없습니다. 작업 내용은 이 브라우저에 저장됩니다.',
   welcomeBack: '이어서 학습하기',
-  next: '다음',
-  resume: '이어서 하기',
 };
 
 export const homeMessages: Catalog<typeof en> = { en, ko };

@@ -1,12 +1,141 @@
-import { ContinueButton } from '../path/ContinueButton';
-import { usePath } from '../path/use-path';
+import { type ReactNode, useEffect, useState } from 'react';
+import { EMPTY_VIEW } from '../../../engine/view';
+import { useMessages, useTranslate } from '../../messages';
+import { showError } from '../../shared/state/actions';
+import { useSession } from '../../shared/state/session';
+import { seemsNew } from '../arrival';
+import { catalogueMessages } from '../catalogue/messages';
+import { recordSkip, recordStep } from '../course/progress';
+import { isImported } from '../lab/import-state';
+import { prefetchLab } from '../offline/prefetch-world';
+import { keyOf } from '../path/items';
+import { useRecord } from '../skills/use-record';
+import { isLabOf } from '../syllabus/activity-status';
+import { nextMessages } from './messages';
+import type { Target } from './step';
+import { takeStep } from './take-step';
+import { useStep } from './use-step';
+import './next-step.css';
 
 export interface NextStepProps {
-  /** It ends the result of the open lab, task, drill or exam, and so leads elsewhere. */
+  /** It ends the result of the open lab, task, drill or exam. */
   readonly isAfterResult?: boolean;
+  /** The chapter that it ends. */
+  readonly chapter?: { readonly id: string; readonly showQuestions: () => void };
 }
 
-export default function StepCard(_: NextStepProps) {
-  const { current, hasBegun } = usePath();
-  return <ContinueButton item={current} hasBegun={hasBegun} />;
+function kindOf(target: Target) {
+  if (target.kind === 'activity') return target.activity.kind === 'drills' ? 'drill' : target.activity.kind;
+  // An imported lab may be a task, a drill or an exam.
+  if (target.kind === 'questions' || (target.kind === 'lab' && isImported(target.lab.id))) return undefined;
+
+  return target.kind;
+}
+
+function isWorkIn(target: Target, lab: string): boolean {
+  if (target.kind === 'activity') return isLabOf(target.activity, lab);
+  if (target.kind === 'challenge' && !target.isStarted) return false;
+
+  return 'lab' in target && target.lab.id === lab;
+}
+
+export default function StepCard({ isAfterResult = false, chapter }: NextStepProps) {
+  const t = useMessages(nextMessages);
+  const { kinds, duration } = useMessages(catalogueMessages);
+  const translate = useTranslate();
+  const record = useRecord();
+  const step = useStep(record);
+  const graded = useSession(({ view }) => (isAfterResult ? view.labId : null));
+  const awaitsMarks = useSession(({ view, trouble }) => view === EMPTY_VIEW && trouble === null && !seemsNew);
+  const [lastSkip, setLastSkip] = useState<{ undo: () => void }>();
+  const nextLab = step?.target.kind === 'lab' ? step.target.lab : undefined;
+
+  useEffect(() => {
+    if (graded) recordStep(keyOf('lab', graded));
+  }, [graded]);
+
+  useEffect(() => {
+    if (graded && nextLab && nextLab.id !== graded) prefetchLab(nextLab);
+  }, [graded, nextLab]);
+
+  if (awaitsMarks || record.syllabus === undefined) return <div className="next-step" aria-busy="true" />;
+
+  const undoButton = lastSkip && (
+    <button
+      type="button"
+      className="quiet-button"
+      onClick={() => {
+        lastSkip.undo();
+        setLastSkip(undefined);
+      }}
+    >
+      {t.undo}
+    </button>
+  );
+
+  if (!step)
+    return (
+      <Frame title={t.end.title} reason={t.end.text}>
+        <a className="button primary" href="#practice">
+          {t.end.action}
+        </a>
+        {undoButton}
+      </Frame>
+    );
+
+  const { target, reason, subject, alsoSkips = [] } = step;
+  const kind = kindOf(target);
+  const title = translate(target.title);
+  const isThisChapter = chapter !== undefined && target.key === keyOf('chapter', chapter.id);
+  const verb = target.isStarted || reason === 'unanswered' ? t.resume : t.start;
+  const take = () => void takeStep(target, isAfterResult).catch(showError);
+  const skip = () => setLastSkip({ undo: recordSkip([target.key, ...alsoSkips]) });
+
+  return (
+    <Frame
+      title={title}
+      reason={t.reasons[reason](subject ? translate(subject) : '')}
+      facts={[kind && kinds[kind], duration(target.minutes)].filter(Boolean).join(' · ')}
+    >
+      {!(graded && isWorkIn(target, graded)) && (
+        <button
+          type="button"
+          className="button primary"
+          aria-label={isThisChapter ? undefined : `${verb}: ${title}`}
+          onClick={isThisChapter ? chapter.showQuestions : take}
+        >
+          {isThisChapter ? t.toQuestions : verb}
+        </button>
+      )}
+      <button type="button" className="quiet-button" onClick={skip}>
+        {t.skip}
+      </button>
+      {undoButton}
+    </Frame>
+  );
+}
+
+interface FrameProps {
+  readonly title: string;
+  readonly reason: string;
+  readonly facts?: string;
+  readonly children: ReactNode;
+}
+
+function Frame({ title, reason, facts, children }: FrameProps) {
+  const { heading } = useMessages(nextMessages);
+
+  return (
+    // A result and a chapter can be open together, and two landmarks mustn't share a name.
+    <fieldset className="next-step" aria-label={heading}>
+      <div className="next-step-text" aria-live="polite">
+        <small>
+          <b>{heading}</b> {facts}
+        </small>
+        <strong>{title}</strong>
+        <span>{reason}</span>
+      </div>
+      <div className="next-step-actions">{children}</div>
+    </fieldset>
+  );
 }

@@ -4,13 +4,11 @@ import { describe, expect, test } from 'vitest';
 import { ENTRIES, EXERCISES_2025, labsOf, ORDERS, PARTS, questionsOf } from '../../../course/contents';
 import type { Entry } from '../../../course/schema';
 import type { Language } from '../../../text/translated';
+import { UnitList } from '../catalogue/UnitList';
 import { parseProgress } from '../course/progress';
 import type { Attempt } from '../drills/attempts';
-import { nextStep } from '../skills/next-step';
+import { chooseStep } from '../next/choose-step';
 import type { LearnerRecord } from '../skills/record';
-import { Achievements } from './Achievements';
-import { currentItem } from './position';
-import { UnitList } from './UnitList';
 import { unitsOf } from './units';
 
 const SECOND_UNIT = ['first-cluster', 'cluster-lab'];
@@ -37,17 +35,18 @@ function having(chapters: readonly Entry[]) {
 }
 
 const afterTwoUnits = (attempts: readonly Attempt[] = []) =>
-  learner(SECOND_UNIT, attempts, having(PARTS.slice(0, 2).flatMap(({ chapters }) => chapters)));
+  learner(SECOND_UNIT, attempts, {
+    ...having(PARTS.slice(0, 2).flatMap(({ chapters }) => chapters)),
+    recent: attempts.map(({ lab }) => `lab:${lab}`),
+  });
 
 const textOf = (html: string) => html.replace(/<[^>]+>/g, ' ').replace(/\s+/g, ' ');
 
 /** The course page's units as text, and what is marked in them. */
 function page(record: LearnerRecord, language: Language = 'en', isUnfolded = false) {
   const units = unitsOf(record, labs);
-  const current = currentItem(units, nextStep(record, labs));
-  const html = renderToStaticMarkup(
-    <UnitList {...{ units, current, isUnfolded, language }} marks={record.marks} openTicket={() => {}} />,
-  );
+  const next = chooseStep(record, { labs, now: -1 })?.target.key;
+  const html = renderToStaticMarkup(<UnitList {...{ units, record, next, isUnfolded, language }} open={() => {}} />);
   const all = html.match(/<details.*?<\/details>/g) ?? [];
   return {
     units: all.map(textOf),
@@ -60,27 +59,27 @@ describe('the course page', () => {
   test('unfolds only the unit that the learner is in, and counts what is left of each', () => {
     const { units, open, current } = page(learner(['first-cluster']));
     expect(units).toHaveLength(PARTS.length);
-    expect(open).toEqual([expect.stringMatching(/^ 1 .* You are here 0\/6 .*min left/)]);
+    expect(open).toEqual([expect.stringMatching(/^ 1 .* You are here 1\/12 .*min left/)]);
     expect(current).toContain(ENTRIES[0]?.title.en);
     expect(page(learner([]), 'en', true).open).toHaveLength(PARTS.length);
   });
 
-  test.each(['en', 'ko'] as const)('ends every unit in a ticket (%s)', (language) => {
+  test.each(['en', 'ko'] as const)('ends every unit in a drill (%s)', (language) => {
     const ending = language === 'en' ? /without hints 10 min $/ : /힌트 없이 고치기 10분 $/;
     for (const unit of page(learner([]), language).units) expect(unit).toMatch(ending);
   });
 
-  test('leads to the ticket once the chapters and labs of a unit are done', () => {
-    expect(page(learner(SECOND_UNIT)).current).not.toContain('Ticket');
-    expect(page(afterTwoUnits()).current).toContain('Ticket');
-    expect(page(afterTwoUnits([drill('not-enabled', 'open')])).current).toContain('In progress');
+  test('leads to the last drill once the chapters and labs of a unit are done', () => {
+    expect(page(learner(SECOND_UNIT)).current).not.toContain('Drill');
+    expect(page(afterTwoUnits()).current).toContain('Drill');
+    expect(page(afterTwoUnits([drill('not-enabled', 'open')])).current).toContain('Drill');
   });
 
   test.each([
-    [drill('not-enabled', 'solved'), '6/6', 'Solved on your own'],
-    [drill('not-enabled', 'solved', true), '5/6', 'Solved with hints'],
-    [drill('not-enabled', 'gave-up'), '5/6', 'Not solved'],
-  ])('counts a ticket only if it was solved without hints, and moves on either way: %#', (attempt, count, status) => {
+    [drill('not-enabled', 'solved'), '5/7', 'hints ✓ Completed'],
+    [drill('not-enabled', 'solved', true), '4/7', 'Done with help'],
+    [drill('not-enabled', 'gave-up'), '4/7', 'Not solved'],
+  ])('counts a drill only if it was solved without hints, and moves on either way: %#', (attempt, count, status) => {
     const { units, open } = page(afterTwoUnits([attempt]));
     expect(units[1]).toContain(count);
     expect(units[1]).toContain(status);
@@ -88,12 +87,12 @@ describe('the course page', () => {
   });
 
   test('does not count a drill on another subject', () => {
-    expect(page(afterTwoUnits([drill('forgotten-ban', 'solved')])).current).toContain('Ticket');
+    expect(page(afterTwoUnits([drill('forgotten-ban', 'solved')])).current).toContain('Drill');
   });
 
   test('lists every chapter and lab in the order of the slides too', () => {
     const items = unitsOf(learner([], [], { order: 'slides' }), labs).flatMap((unit) => unit.items);
-    expect(items.filter(({ kind }) => kind !== 'ticket')).toHaveLength(ENTRIES.length + FIRST_EDITION_LABS.length);
+    expect(items.filter(({ kind }) => kind !== 'drill')).toHaveLength(ENTRIES.length + FIRST_EDITION_LABS.length);
   });
 });
 
@@ -101,7 +100,7 @@ describe.each(ORDERS)('the editions in the %s order', (order) => {
   const labsIn = (edition?: number) =>
     unitsOf(learner(['acl', 'apache'], [], { order, edition }), labs)
       .flatMap(({ items }) => items)
-      .filter((item) => item.kind === 'lab');
+      .flatMap((item) => (item.kind === 'lab' ? item : []));
   const idsIn = (edition?: number) => labsIn(edition).map(({ lab }) => lab.id);
 
   test('list every lab between them, and the 18 exercises of 2025', () => {
@@ -129,51 +128,7 @@ test('the order of the slides has the exercises of 2025 by page', () => {
   expect(ids.filter((id) => exercises.includes(id))).toEqual(exercises);
 });
 
-test('after the first lab, Continue leads through the whole course, and to nothing before what it builds on', () => {
-  const done = ['first-cluster'];
-  const read: Entry[] = [];
-  const attempts: Attempt[] = [];
-
-  for (let turn = 0; turn < 1_000; turn++) {
-    const record = learner(done, attempts, { ...having(read), chapter: read.at(-1)?.id });
-    const item = currentItem(unitsOf(record, labs), nextStep(record, labs, { id: done.at(-1)!, hasWork: true }));
-    if (!item) break;
-
-    if (item.kind === 'chapter') {
-      expect(read.map(({ id }) => id)).toEqual(expect.arrayContaining([...item.entry.requires]));
-      read.push(item.entry);
-    } else if (item.kind === 'lab') {
-      expect(read.flatMap((entry) => entry.labs)).toContain(item.lab.id);
-      done.push(item.lab.id);
-    } else {
-      const { chapters } = PARTS.find(({ title }) => title.en === item.unit.en)!;
-      expect(chapters.filter((entry) => !read.includes(entry))).toEqual([]);
-      attempts.push(drill(item.causes[0]!, 'solved'));
-    }
-  }
-
-  expect(read).toEqual(ENTRIES);
-  expect(done).toHaveLength(FIRST_EDITION_LABS.length);
-});
-
-describe('the end of the course', () => {
-  const finish = (record: LearnerRecord) =>
-    textOf(renderToStaticMarkup(<Achievements units={unitsOf(record, labs)} skills={[]} language="en" />));
-
-  test('says what is left to whoever has not reached it, or has skipped to the final exercise', () => {
-    expect(finish(learner(SECOND_UNIT))).toMatch(/lies ahead.* labs 2 \/ .*What is left.*Building a cluster 2\/6/);
-    expect(finish(learner(['wordpress']))).toMatch(/completed the final exercise.*What is left/);
-  });
-
-  test('congratulates whoever has done everything', () => {
-    const tickets = PARTS.map(({ ticket }) => drill(ticket[0] ?? '', 'solved'));
-    const record = learner(
-      labs.map(({ id }) => id),
-      tickets,
-      having(ENTRIES),
-    );
-    expect(finish(record)).toContain('You have completed the course');
-    expect(finish(record)).not.toContain('What is left');
-    expect(page(record).open).toEqual([]);
-  });
+test('every unit has a chapter and a lab', () => {
+  for (const { items } of unitsOf(learner([]), labs))
+    expect(items.map(({ kind }) => kind)).toEqual(expect.arrayContaining(['chapter', 'lab']));
 });

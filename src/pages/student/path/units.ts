@@ -1,82 +1,53 @@
-import { furtherLabs, labsAfter, partsOf } from '../../../course/contents';
+import { ENTRIES, furtherLabs, labsAfter, partsOf } from '../../../course/contents';
+import { PRACTICE } from '../../../course/practice';
 import type { Entry } from '../../../course/schema';
 import type { LabSummary } from '../../../engine/ports';
-import { entryOf } from '../../../kernel/records';
 import { inBoth, type Translated } from '../../../text/translated';
-import { completion } from '../course/statistics';
-import type { Attempt } from '../drills/attempts';
+import { catalogueMessages } from '../catalogue/messages';
+import { FIRST_LAB } from '../first-lab';
 import type { LearnerRecord } from '../skills/record';
-import { pathMessages } from './messages';
+import { challengeItem, chapterItem, drillItem, type Item, labItem, practiceItem } from './items';
 
-/** The built-in course as units, with what a learner has done in each. */
-
-const TICKET_MINUTES = 10;
-const FURTHER_LABS = inBoth((language) => pathMessages[language].furtherLabs);
-
-interface Progress {
-  readonly isDone: boolean;
-  readonly minutes: number;
-}
-
-/** A drill on the unit's subject. It is done once one has been solved without hints. */
-export interface Ticket extends Progress {
-  readonly kind: 'ticket';
-  readonly unit: Translated;
-  /** One of them is drawn. */
-  readonly causes: readonly string[];
-  readonly latest: Attempt | undefined;
-}
-
-export type Item =
-  | (Progress & { readonly kind: 'chapter'; readonly entry: Entry; readonly questions: { done: number; of: number } })
-  | (Progress & { readonly kind: 'lab'; readonly lab: LabSummary })
-  | Ticket;
+const FURTHER_LABS = inBoth((language) => catalogueMessages[language].furtherLabs);
+const LAST_DRILL = inBoth((language) => catalogueMessages[language].lastDrill);
 
 export interface Unit {
   readonly title: Translated;
   readonly items: readonly Item[];
 }
 
-/** Whether a drill counts as a unit's ticket, wherever it was opened. */
-export const isTicket = (causes: readonly string[], attempt: Attempt): boolean =>
-  causes.includes(attempt.causes[0]?.id ?? '');
+/** The built-in course in its order, with what a learner has done in it. */
+export function unitsOf(record: LearnerRecord, labs: readonly LabSummary[]): Unit[] {
+  const { progress } = record;
+  const labsNamed = (ids: readonly string[]) => ids.flatMap((id) => labs.filter((lab) => lab.id === id));
+  const labItems = (ids: readonly string[]) => labsNamed(ids).map((lab) => labItem(lab, record));
 
-export function unitsOf({ progress, marks, attempts }: LearnerRecord, labs: readonly LabSummary[]): Unit[] {
-  const labItems = (ids: readonly string[]) =>
-    ids
-      .flatMap((id) => labs.filter((lab) => lab.id === id))
-      .map(
-        (lab): Item => ({
-          kind: 'lab',
-          lab,
-          minutes: lab.duration ?? 0,
-          isDone: entryOf(marks, lab.id)?.done === true,
-        }),
-      );
-  const chapterItem = (entry: Entry): Item => {
-    // Its labs are items of their own.
-    const questions = completion([{ ...entry, labs: [] }], progress, {});
-    return { kind: 'chapter', entry, questions, minutes: entry.minutes, isDone: questions.done === questions.of };
-  };
-  const ticketOf = (unit: Translated, causes: readonly string[]): Ticket => {
-    const own = attempts.filter((attempt) => isTicket(causes, attempt));
-    const isDone = own.some(({ outcome, isHinted }) => outcome === 'solved' && !isHinted);
-    return { kind: 'ticket', unit, causes, latest: own.at(-1), minutes: TICKET_MINUTES, isDone };
-  };
+  function itemsOf(entry: Entry): Item[] {
+    const chapter = chapterItem(entry, record);
+    const ownLabs = labItems(labsAfter(entry, progress).filter((id) => id !== FIRST_LAB));
+    if (progress.order === 'slides') return [chapter, ...ownLabs];
 
-  const units = partsOf(progress.order).map(({ title, chapters, ticket }) => ({
-    title,
-    items: [
-      ...chapters.flatMap((entry) => [chapterItem(entry), ...labItems(labsAfter(entry, progress))]),
-      ...(ticket.length > 0 ? [ticketOf(title, ticket)] : []),
-    ],
-  }));
+    const practice = PRACTICE.filter(({ lesson, isOnPath }) => isOnPath && lesson === entry);
+    const items = [chapter, ...ownLabs, ...practice.map((each) => practiceItem(each, record))];
+    if (entry !== ENTRIES[0]) return items;
+
+    // A learner builds a cluster before any reading, and again from memory once they know what it does.
+    return [...labItems([FIRST_LAB]), ...items, ...labsNamed([FIRST_LAB]).map((lab) => challengeItem(lab, record))];
+  }
+
+  const units = partsOf(progress.order).map(({ title, chapters, ticket }): Unit => {
+    const items = chapters.flatMap(itemsOf);
+    const causes = ticket.flatMap((cause) => PRACTICE.filter(({ form, id }) => form === 'drill' && id === cause));
+    if (causes.length === 0) return { title, items };
+
+    const drill = drillItem(causes, record);
+    const lessons = [...drill.lessons, ...chapters];
+    return { title, items: [...items, { ...drill, title: LAST_DRILL, unit: title, lessons }] };
+  });
+
   const further = labItems(furtherLabs(progress));
   return further.length > 0 ? [...units, { title: FURTHER_LABS, items: further }] : units;
 }
-
-export const hasId = (item: Item, { kind, id }: { kind: string; id: string }): boolean =>
-  item.kind === kind && item.kind !== 'ticket' && (item.kind === 'lab' ? item.lab : item.entry).id === id;
 
 export function tally(items: readonly Item[]): { done: number; of: number; minutesLeft: number } {
   const left = items.filter(({ isDone }) => !isDone);

@@ -3,10 +3,12 @@ import type { PageName } from '../pages';
 
 const PracticePage = lazy(() => import('../practice/PracticePage'));
 
+const CoursePage = lazy(() => import('../syllabus/CoursePage'));
+
 export const CONTENTS: Readonly<Record<PageName, ComponentType>> = {
   home: lazy(() => import('../home/HomePage')),
-  catalogue: lazy(() => import('../syllabus/CoursePage')),
-  finish: lazy(() => import('../path/FinishPage')),
+  catalogue: CoursePage,
+  finish: CoursePage,
   incident: lazy(() => import('../incident/IncidentPage')),
   instructors: lazy(() => import('./InstructorsPage')),
   drill: PracticePage,
@@ -16,7 +18,7 @@ export const CONTENTS: Readonly<Record<PageName, ComponentType>> = {
   practice: PracticePage,
   sandbox: lazy(() => import('../sandbox/SandboxPage')),
   machines: lazy(() => import('../sandbox/machines/MachinesPage')),
-  skills: lazy(() => import('../skills/SkillsPage')),
-  session: lazy(() => import('../skills/SessionPage')),
+  skills: CoursePage,
+  session: lazy(() => import('../course/QuestionsPage')),
   track: lazy(() => import('../catalogue/TrackPage')),
 };

@@ -1,58 +1,45 @@
-import { labsOf } from '../../../course/contents';
 import { useMessages, useTranslate } from '../../messages';
-import { useProgress } from '../course/progress';
 import { LabTitle } from '../lab/LabTitle';
-import { openNewTask } from '../tasks/open-task';
-import { type Evidence, hasDrills, hasTasks, heightOf, LEVELS, type Level, type Standing } from './levels';
+import { type Evidence, hasDrills, hasTasks, heightOf, LEVELS, type Standing } from './levels';
 import { skillMessages } from './messages';
-import { SkillDrill } from './SkillDrill';
 
-/** A skill's row of the map. It opens to the evidence for each level, or the way to get some. */
-export function SkillRow({ standing, startsOpen }: { standing: Standing; startsOpen: boolean }) {
+/** A skill with its level. It opens to what the learner has done for it, and what is left. */
+export function SkillRow({ standing: { skill, level, evidence, lacks } }: { standing: Standing }) {
   const t = useMessages(skillMessages);
   const translate = useTranslate();
-  const { skill, level: reached, evidence, lacks } = standing;
-  const at = (level: Level) => evidence.filter((each) => each.level === level);
+  const [first] = skill.chapters;
+  const half = lacks.repair ? 'built' : 'repaired';
+  const reachable = LEVELS.filter((each) => each !== 'diagnosed' || hasDrills(skill));
+
   return (
-    <details className="skill" data-skill={skill.id} data-level={reached} open={startsOpen}>
-      <summary className="skill-columns">
-        <strong>{translate(skill.title)}</strong>
-        {LEVELS.map((level) => (
-          <span
-            key={level}
-            className="skill-step"
-            data-reached={heightOf(level) <= heightOf(reached)}
-            data-current={level === reached}
-          >
-            {level === reached && t.levels[level]}
-            {!reached && level === 'seen' && t.notStarted}
-          </span>
-        ))}
+    <details className="skill" data-skill={skill.id} data-level={level}>
+      <summary>
+        <span className="skill-title">{translate(skill.title)}</span>
+        <span className="skill-meter">
+          {reachable.map((each) => (
+            <span key={each} data-reached={heightOf(each) <= heightOf(level)} />
+          ))}
+        </span>
+        {level && <span className="skill-level">{t.levels[level === 'half' ? half : level]}</span>}
       </summary>
-      <dl className="skill-columns">
-        {LEVELS.map((level) => (
-          <div key={level}>
-            <dt>{t.levels[level]}</dt>
-            {at(level).map((each) => (
-              <dd key={keyOf(each)}>
-                <EvidenceText evidence={each} />
-              </dd>
-            ))}
-            {level === 'unaided' && lacks.building && <dd>{t.lacks.building}</dd>}
-            {level === 'unaided' && lacks.repair && <dd>{t.lacks.repair}</dd>}
-            {level === 'unaided' && hasTasks(skill) && (
-              <dd>
-                <button type="button" className="button" onClick={() => void openNewTask({ skill: skill.id })}>
-                  {t.next.start.task}
-                </button>
-              </dd>
-            )}
-            <dd>
-              <Suggestion standing={standing} level={level} />
-            </dd>
-          </div>
+      <ul>
+        {!level && first && (
+          <li>
+            {t.begins} <a href={`#course=${first.id}`}>{translate(first.title)}</a>
+          </li>
+        )}
+        {evidence.map((each) => (
+          <li key={`${keyOf(each)} ${each.level}`}>
+            <EvidenceText evidence={each} />
+          </li>
         ))}
-      </dl>
+        {level && lacks.building && <li>{hasTasks(skill) ? <a href="#task">{t.lacks.task}</a> : t.lacks.challenge}</li>}
+        {level && level !== 'diagnosed' && hasDrills(skill) && (
+          <li>
+            <a href="#drill">{lacks.repair ? t.lacks.repair : t.lacks.harder}</a>
+          </li>
+        )}
+      </ul>
     </details>
   );
 }
@@ -89,35 +76,4 @@ function EvidenceText({ evidence }: { evidence: Evidence }) {
       if (evidence.level === 'seen') return t.drills.givenUp(evidence.count);
       return (evidence.level === 'guided' ? t.drills.hinted : t.drills.unaided)(evidence.count);
   }
-}
-
-/** The next thing that would count at a level. */
-function Suggestion({ standing: { skill, evidence }, level }: { standing: Standing; level: Level }) {
-  const t = useMessages(skillMessages);
-  const translate = useTranslate();
-  const edition = useProgress((progress) => progress.edition);
-  if (level === 'diagnosed') return hasDrills(skill) ? <SkillDrill skill={skill} className="button" /> : t.noDrills;
-  if (level === 'seen') {
-    const chapter = skill.chapters.find(
-      (entry) => !evidence.some((each) => each.kind === 'questions' && each.chapter === entry),
-    );
-    return (
-      chapter && (
-        <a className="button" href={`#course=${chapter.id}`}>
-          {t.read}: {translate(chapter.title)}
-        </a>
-      )
-    );
-  }
-  const heightIn = (lab: string) => heightOf(evidence.find((each) => each.kind === 'lab' && each.lab === lab)?.level);
-  const [lab] = labsOf(skill, edition)
-    .filter((id) => heightIn(id) < heightOf(level))
-    .sort((a, b) => heightIn(b) - heightIn(a));
-  return (
-    lab && (
-      <a className="button" href={`#lab=${lab}${level === 'unaided' ? '&mode=challenge' : ''}`}>
-        {level === 'unaided' ? t.challenge : t.lab}: <LabTitle id={lab} />
-      </a>
-    )
-  );
 }

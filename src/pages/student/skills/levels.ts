@@ -6,12 +6,13 @@ import { SKILLS_WITHOUT_TASKS } from '../../../drills/tasks/code';
 import type { Mark } from '../../../engine/persistence/marks';
 import { entryOf } from '../../../kernel/records';
 import type { Attempt } from '../drills/attempts';
+import { isUnaided } from '../path/items';
 import { isLabOf } from '../syllabus/activity-status';
-import type { TaskAttempt } from '../tasks/attempts';
 import type { LearnerRecord } from './record';
 
-export const LEVELS = ['seen', 'guided', 'unaided', 'diagnosed'] as const;
-export type Level = (typeof LEVELS)[number];
+/** `half` is for whoever has either built or repaired without help. */
+export const LEVELS = ['seen', 'guided', 'half', 'unaided', 'diagnosed'] as const;
+type Level = (typeof LEVELS)[number];
 
 /** Something that the learner has done, and the level that it shows. */
 export type Evidence = { readonly level: Level } & (
@@ -25,7 +26,7 @@ export interface Standing {
   readonly skill: Skill;
   /** What the learner has yet to do without help. */
   readonly lacks: { readonly building: boolean; readonly repair: boolean };
-  /** The highest level that has evidence, but at most guided while something is lacking. */
+  /** The highest level that has evidence, but at most `half` while something is lacking. */
   readonly level: Level | undefined;
   readonly evidence: readonly Evidence[];
 }
@@ -79,13 +80,11 @@ function isAbout(skill: Skill, { causes, isOfExam, outcome }: Attempt): boolean 
 }
 
 /** An open drill is left out, since its place on the map would give its causes away. */
-export const drillsOf = (skill: Skill, attempts: readonly Attempt[]): Attempt[] =>
+const drillsOf = (skill: Skill, attempts: readonly Attempt[]): Attempt[] =>
   attempts.filter((attempt) => attempt.outcome !== 'open' && isAbout(skill, attempt));
 
-export const isUnaided = ({ outcome, isHinted }: Attempt | TaskAttempt): boolean => outcome === 'solved' && !isHinted;
-
 /** The level that each of a skill's drills shows. One success may be luck, and beginners' drills are too easy for the top. */
-export function levelsOfDrills(drills: readonly Attempt[]): Level[] {
+function levelsOfDrills(drills: readonly Attempt[]): Level[] {
   const unaided = drills.filter(isUnaided);
   const isProven = unaided.length >= 2 && unaided.some(({ difficulty }) => difficulty !== 'beginner');
   return drills.map((drill) => {
@@ -120,7 +119,7 @@ function standingOf(skill: Skill, record: LearnerRecord): Standing {
   };
   const isHalfway = unaided.length > 0 && (lacks.building || lacks.repair);
 
-  return { skill, evidence, lacks, level: isHalfway ? 'guided' : highest };
+  return { skill, evidence, lacks, level: isHalfway ? 'half' : highest };
 }
 
 export const skillMap = (record: LearnerRecord): Standing[] => SKILLS.map((skill) => standingOf(skill, record));

@@ -1,6 +1,8 @@
 import { lazy, Suspense, useState } from 'react';
 import { useMessages } from '../../messages';
 import CataloguePage from '../catalogue/CataloguePage';
+import { MergeReport } from '../portfolio/MergeReport';
+import { SkillList } from '../skills/SkillList';
 import { syllabusMessages } from './messages';
 import { useSyllabus } from './state';
 
@@ -17,11 +19,13 @@ export default function CoursePage() {
   return (
     <Suspense>
       <SyllabusHome syllabus={syllabus}>
+        <MergeReport />
         <p>
           <button type="button" className="button" onClick={() => setBuiltIn(true)}>
             {t.builtIn}
           </button>
         </p>
+        <SkillList />
       </SyllabusHome>
     </Suspense>
   );

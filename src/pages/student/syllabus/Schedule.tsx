@@ -7,7 +7,7 @@ import { catalogueMessages } from '../catalogue/messages';
 import { gradeMessages } from '../classroom/grade-messages';
 import { bestSoFar } from '../classroom/grades';
 import { ExamBadge } from '../classroom/sittings/ExamBadge';
-import { useNextStep } from '../skills/use-next-step';
+import { useStep } from '../next/use-step';
 import { useRecord } from '../skills/use-record';
 import { statusOf } from './activity-status';
 import { syllabusMessages } from './messages';
@@ -29,7 +29,8 @@ export function Schedule({ syllabus, open }: { syllabus: Syllabus; open: (activi
     // An exam that is still running has no points yet.
     return best && shareOf(best) > 0 && grading.bestShare(Math.round(100 * shareOf(best)));
   };
-  const next = useNextStep(record)?.activity;
+  const target = useStep(record)?.target;
+  const next = target?.kind === 'activity' ? target.activity : undefined;
   const row = (activity: Activity, index: number) => {
     const { kind, id, title, duration } = activity;
     const { done, met, of } = statusOf(activity, record);

@@ -3,7 +3,7 @@ import type { Activity, Syllabus } from '../../../course/syllabus/model';
 import { useMessages, useTranslate } from '../../messages';
 import { showError } from '../../shared/state/actions';
 import { useName } from '../classroom/name';
-import { PathCards } from '../home/PathCards';
+import { NextStep } from '../next/NextStep';
 import { WorkButtons } from '../portfolio/WorkButtons';
 import { WithMarks } from '../site/WithMarks';
 import { syllabusMessages } from './messages';
@@ -50,11 +50,7 @@ export default function SyllabusHome({ syllabus, children }: { syllabus: Syllabu
             </button>
           </form>
         ) : (
-          <div className="home-ways">
-            <WithMarks>
-              <PathCards open={open} />
-            </WithMarks>
-          </div>
+          <NextStep />
         )}
         <WorkButtons />
         {children}

@@ -1,36 +1,40 @@
 import { Suspense, useEffect, useState } from 'react';
 import { entryOf } from '../../../kernel/records';
 import { useMessages, useTranslate } from '../../messages';
-import { QuestionCard } from '../course/QuestionCard';
-import { cancelScenarios } from '../course/scenario-worker';
-import { reviewQueue } from '../course/statistics';
-import { whenText } from '../course/when-text';
-import { skillMessages } from './messages';
-import { NextPractice } from './NextPractice';
-import { dueQuestions } from './session-plan';
-import { useRecord } from './use-record';
-import '../course/course.css';
-import '../course/chapter-text.css';
-import './skills.css';
+import { NextStep } from '../next/NextStep';
+import { QUESTIONS_KEY } from '../next/repetition';
+import { PAGES } from '../pages';
+import { courseMessages } from './messages';
+import { recordStep, useProgress } from './progress';
+import { QuestionCard } from './QuestionCard';
+import { cancelScenarios } from './scenario-worker';
+import { dueQuestions, reviewQueue } from './statistics';
+import { whenText } from './when-text';
+import './course.css';
+import './chapter-text.css';
 
-/** A few questions that are due, one at a time, and a task or drill. */
-export default function SessionPage() {
-  const t = useMessages(skillMessages).session;
+/** A few questions that are due, one at a time, and then the next step. */
+export default function QuestionsPage() {
+  const t = useMessages(courseMessages).again;
   const translate = useTranslate();
-  const record = useRecord();
+  const progress = useProgress();
   // An answered question is no longer due, but must stay on screen until the learner moves on.
-  const newRound = () => ({ questions: dueQuestions(record, Date.now()), at: 0 });
+  const newRound = () => ({ questions: dueQuestions(progress, Date.now()), at: 0 });
   const [{ questions, at }, setRound] = useState(newRound);
   useEffect(() => cancelScenarios, []);
   const question = questions[at];
-  const isAnswered = question && entryOf(record.progress.cards, question.id)?.due !== question.due;
+  const isAnswered = question && entryOf(progress.cards, question.id)?.due !== question.due;
   const onward = at + 1 < questions.length ? t.next : t.finish;
-  const [upcoming] = reviewQueue(record.progress);
+  const [upcoming] = reviewQueue(progress);
+
+  const moveOn = () => {
+    recordStep(QUESTIONS_KEY);
+    setRound({ questions, at: at + 1 });
+  };
+
   return (
     <div className="site-content session">
-      <h1>{t.title}</h1>
-      <p className="site-lead">{t.lead}</p>
-      <h2>{t.review}</h2>
+      <h1>{translate(PAGES.session.title)}</h1>
       {question ? (
         <div className="course">
           <p className="course-note" role="status">
@@ -40,11 +44,7 @@ export default function SessionPage() {
           <Suspense key={question.id} fallback={<span className="spinner" />}>
             <QuestionCard entry={question.entry} id={question.id} />
           </Suspense>
-          <button
-            type="button"
-            className={isAnswered ? 'button primary' : 'button'}
-            onClick={() => setRound({ questions, at: at + 1 })}
-          >
+          <button type="button" className={isAnswered ? 'button primary' : 'button'} onClick={moveOn}>
             {isAnswered ? onward : t.skip}
           </button>
         </div>
@@ -55,7 +55,7 @@ export default function SessionPage() {
       ) : (
         <p className="site-lead">{upcoming ? t.noneDue(whenText(upcoming.due)) : t.noCards}</p>
       )}
-      <NextPractice buttonClass={question ? 'button' : 'button primary'} />
+      {!question && <NextStep />}
     </div>
   );
 }

@@ -1,0 +1,179 @@
+import { readFileSync } from 'node:fs';
+import { labs } from 'virtual:labs';
+import { afterEach, describe, expect, test, vi } from 'vitest';
+import { loadChapter } from '../../../course/chapters';
+import { ENTRIES, labsOf, type Order, questionsOf } from '../../../course/contents';
+import { COURSE_EDITIONS, type CourseEdition } from '../../../course/editions';
+import { drawn } from '../../../drills/site';
+import type { Mark } from '../../../engine/persistence/marks';
+import { clearProgress, recordAnswer, recordChapter, recordSkip, recordStep, useProgress } from '../course/progress';
+import { dueQuestions } from '../course/statistics';
+import type { Attempt } from '../drills/attempts';
+import { keyOf, type PracticeItem } from '../path/items';
+import { unitsOf } from '../path/units';
+import type { TaskAttempt } from '../tasks/attempts';
+import { chooseStep } from './choose-step';
+import type { Target } from './step';
+
+const STEPS_MAX = 500;
+const DONE = { met: 2, of: 2, done: true, examPassed: true };
+
+/** They take over 15 minutes by themselves, which includes the commands that their reader types. */
+const LONG_CHAPTERS = ['stonith', 'lvm', 'gfs2', 'booth'];
+
+interface Habits {
+  readonly edition: CourseEdition;
+  readonly order?: Order;
+  readonly seed?: number;
+  /** Percentages of all turns. */
+  readonly fails?: number;
+  readonly skips?: number;
+  readonly jumps?: number;
+}
+
+interface Turn {
+  readonly target: Target;
+  readonly how: 'followed' | 'skipped' | 'jumped';
+}
+
+afterEach(() => {
+  vi.useRealTimers();
+  clearProgress();
+});
+
+/** Plays a learner to the end of the course, storing what the pages store. */
+function walk({ edition, order = 'learning', seed = 0, fails = 0, skips = 0, jumps = 0 }: Habits): Turn[] {
+  const marks: Record<string, Mark> = {};
+  const attempts: Attempt[] = [];
+  const tasks: TaskAttempt[] = [];
+  const turns: Turn[] = [];
+
+  let draws = 0;
+  const draw = (count: number) => drawn(seed, `draw ${draws++}`) % count;
+  const succeeds = () => draw(100) >= fails;
+
+  function practise({ kind, key, choices }: PracticeItem) {
+    const { id } = choices[0]!;
+    const common = { lab: `${kind}-${id}-${turns.length}@1`, isHinted: false };
+    const causes = [{ id, topic: 'agents' as const }];
+
+    if (kind === 'task') tasks.push({ ...common, kind: id, skill: '', outcome: succeeds() ? 'solved' : 'failed' });
+    else attempts.push({ ...common, causes, difficulty: 'beginner', outcome: succeeds() ? 'solved' : 'gave-up' });
+    recordStep(key, keyOf('lab', common.lab));
+  }
+
+  function work(target: Target) {
+    if (target.kind === 'chapter') {
+      recordChapter(target.entry.id);
+      for (const id of questionsOf(target.entry)) recordAnswer(id, 0, succeeds());
+    } else if (target.kind === 'questions') {
+      for (const { id } of dueQuestions(useProgress.getState(), Date.now())) recordAnswer(id, 0, succeeds());
+      recordStep(target.key);
+    } else if ('lab' in target) {
+      recordStep(keyOf('lab', target.lab.id));
+      // A lab has no failure of its own: whoever can't finish it skips it.
+      if (!succeeds()) recordSkip([target.key]);
+      else
+        marks[target.lab.id] =
+          target.kind === 'challenge' ? { ...DONE, challenge: true } : (marks[target.lab.id] ?? DONE);
+    } else if ('choices' in target) practise(target);
+
+    vi.advanceTimersByTime(target.minutes * 60_000);
+  }
+
+  vi.useFakeTimers({ now: 0, toFake: ['Date'] });
+  while (turns.length < STEPS_MAX) {
+    const record = { progress: { ...useProgress.getState(), edition, order }, marks, attempts, tasks, predictions: [] };
+    const step = chooseStep(record, { labs, now: Date.now() });
+    if (!step) return turns;
+
+    if (draw(100) < jumps) {
+      const items = unitsOf(record, labs).flatMap((unit) => unit.items);
+      const target = items[draw(items.length)]!;
+      work(target);
+      turns.push({ target, how: 'jumped' });
+    } else if (draw(100) < skips) {
+      recordSkip([step.target.key]);
+      turns.push({ target: step.target, how: 'skipped' });
+    } else {
+      work(step.target);
+      turns.push({ target: step.target, how: 'followed' });
+    }
+  }
+  return expect.unreachable('the course has no end');
+}
+
+const chaptersIn = (turns: Turn[]) => turns.flatMap(({ target }) => (target.kind === 'chapter' ? target.entry : []));
+const labsIn = (turns: Turn[]) => turns.flatMap(({ target }) => (target.kind === 'lab' ? target.lab.id : []));
+
+/** The stretches of over 15 minutes between labs, tasks and drills. Chapters and questions count as reading in full. */
+function longReadings(turns: Turn[]): string[] {
+  const stretches: Target[][] = [[]];
+  for (const { target } of turns) {
+    if (target.kind === 'chapter' || target.kind === 'questions') stretches.at(-1)!.push(target);
+    else stretches.push([]);
+  }
+
+  return stretches
+    .filter((stretch) => stretch.reduce((sum, { minutes }) => sum + minutes, 0) > 15)
+    .map((stretch) => stretch.map(({ key }) => key).join());
+}
+
+/** What was offered before a chapter that it builds on. */
+const offeredEarly = (turns: Turn[]): Target[] =>
+  turns.flatMap(({ target, how }, at) => {
+    const read = chaptersIn(turns.slice(0, at));
+    return how !== 'jumped' && 'lessons' in target && target.lessons.some((each) => !read.includes(each)) ? target : [];
+  });
+
+function offeredTwice(turns: Turn[]): string[] {
+  const keys = turns.flatMap(({ target, how }) => (how === 'jumped' || target.kind === 'questions' ? [] : target.key));
+  return keys.filter((key, at) => keys.indexOf(key) !== at);
+}
+
+describe.each(COURSE_EDITIONS)('the edition of %i', (edition) => {
+  const allLabs = ENTRIES.flatMap((entry) => labsOf(entry, edition));
+
+  test.each([0, 30, 100])(
+    'a learner who fails %i times in 100 types after every chapter, and meets everything',
+    (fails) => {
+      const turns = walk({ edition, fails, seed: edition });
+
+      expect(chaptersIn(turns)).toEqual(ENTRIES);
+      expect(labsIn(turns)).toEqual(allLabs);
+      expect(longReadings(turns)).toEqual(LONG_CHAPTERS.map((id) => keyOf('chapter', id)));
+      expect(offeredEarly(turns)).toEqual([]);
+      expect(offeredTwice(turns)).toEqual([]);
+      expect(turns.some(({ target }) => target.key.startsWith('again'))).toBe(fails > 0);
+      expect(turns.some(({ target }) => target.kind === 'questions')).toBe(true);
+    },
+  );
+
+  test.each([
+    { seed: 1, order: 'learning' },
+    { seed: 2, order: 'learning' },
+    { seed: 3, order: 'slides' },
+  ] as const)('jumps and skips lose nothing, and bring no task before its lesson (seed $seed)', (habits) => {
+    const turns = walk({ ...habits, edition, fails: 25, skips: 15, jumps: 15 });
+
+    expect(new Set(chaptersIn(turns)).size).toBe(ENTRIES.length);
+    expect(new Set(labsIn(turns))).toEqual(new Set(allLabs));
+    expect(offeredEarly(turns).filter((target) => 'choices' in target)).toEqual([]);
+    expect(offeredTwice(turns)).toEqual([]);
+  });
+});
+
+test("the slides' order leads through their fifteen exercises in turn", () => {
+  const numbers = labsIn(walk({ edition: 2023, order: 'slides' })).flatMap(
+    (id) => /^exercise: ex(\d+)/m.exec(readFileSync(`labs/${id}/lab.yaml`, 'utf8'))?.[1] ?? [],
+  );
+
+  expect(numbers.map(Number)).toEqual([...Array(15).keys()]);
+});
+
+test.each(LONG_CHAPTERS)('the long chapter %s has commands to type in both of its halves', async (id) => {
+  const { text } = await loadChapter(id);
+  const halves = [text.slice(0, text.length / 2), text.slice(text.length / 2)];
+
+  expect(halves.map((half) => half.some((block) => 'type' in block))).toEqual([true, true]);
+});

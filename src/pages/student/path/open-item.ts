@@ -1,0 +1,50 @@
+import { entryOf } from '../../../kernel/records';
+import { act } from '../../shared/state/actions';
+import { chooseMode } from '../../shared/state/lab-modes';
+import { latestView } from '../../shared/state/session';
+import { askDrill } from '../drills/ask';
+import { useAttempts } from '../drills/attempts';
+import { newSeed, openDrawn } from '../drills/open-drill';
+import { navigate, showWorkspace } from '../pages';
+import { useTaskAttempts } from '../tasks/attempts';
+import type { Item, PracticeItem } from './items';
+import { isUnfinishedAttempt } from './unfinished';
+
+const openLab = (id: string) => navigate(`#lab=${encodeURIComponent(id)}`);
+
+/** A challenge counts only from a lab's start. Undo brings the earlier work back. */
+async function openChallenge(id: string): Promise<void> {
+  const isUnderWay = entryOf(latestView().marks, id)?.attempt === 'challenge';
+  showWorkspace();
+  await act.openLab(id);
+  if (latestView().labId !== id) return;
+
+  chooseMode(id, 'challenge');
+  if (!isUnderWay) await act.reset();
+}
+
+/** Returns to an unfinished attempt, or else draws a new one. */
+async function openPractice(item: PracticeItem): Promise<void> {
+  const record = { ...useAttempts.getState(), ...useTaskAttempts.getState() };
+  const unfinished = latestView().labs.find(({ id }) => isUnfinishedAttempt(id, item, record));
+  if (unfinished) return openLab(unfinished.id);
+
+  const choice = item.choices[item.attempts.length % item.choices.length];
+  if (!choice) return;
+
+  const { form, id, requirement } = choice;
+  await openDrawn(() => askDrill('drawForLesson', { form, id, requirement, seed: newSeed() }));
+}
+
+export async function openItem(item: Item): Promise<void> {
+  switch (item.kind) {
+    case 'chapter':
+      return navigate(`#course=${item.entry.id}`);
+    case 'lab':
+      return openLab(item.lab.id);
+    case 'challenge':
+      return openChallenge(item.lab.id);
+    default:
+      return openPractice(item);
+  }
+}

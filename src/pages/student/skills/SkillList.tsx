@@ -1,0 +1,44 @@
+import { useEffect, useRef } from 'react';
+import { useMessages } from '../../messages';
+import { reviewQueue } from '../course/statistics';
+import { usePage } from '../pages';
+import { useOpening } from '../portfolio/opening';
+import { clearAnswers } from './clear-answers';
+import { skillMap } from './levels';
+import { skillMessages } from './messages';
+import { SkillRow } from './SkillRow';
+import { useRecord } from './use-record';
+import './skills.css';
+
+/** The learner's level in every skill. */
+export function SkillList() {
+  const t = useMessages(skillMessages);
+  const record = useRecord();
+  const heading = useRef<HTMLHeadingElement>(null);
+
+  useEffect(() => {
+    // On a narrow screen the list is below the units. An opened file's report comes first.
+    if (usePage.getState().page === 'skills' && !useOpening.getState().opening)
+      heading.current?.scrollIntoView({ block: 'center' });
+  }, []);
+
+  return (
+    <section className="skills">
+      <h2 ref={heading}>{t.title}</h2>
+      {skillMap(record).map((standing) => (
+        <SkillRow key={standing.skill.id} standing={standing} />
+      ))}
+      <div className="skills-notes">
+        <p>{t.note}</p>
+        {reviewQueue(record.progress).length > 0 && <a href="#session">{t.questions}</a>}
+        <details>
+          <summary>{t.forget}…</summary>
+          <p>{t.forgetNote}</p>
+          <button type="button" className="button" onClick={clearAnswers}>
+            {t.forget}
+          </button>
+        </details>
+      </div>
+    </section>
+  );
+}
