@@ -1,11 +1,72 @@
-import { lookFor } from '../chain/statements';
-import { reversed } from '../repair/fact-updates';
+/** Chooses the rule that explains a mistake. */
+import { entryOf } from '../../kernel/records';
+import { topicOf } from '../../lab/effects/fact';
+import { asTranslated, inBoth } from '../../text/translated';
+import { type Difference, differencesIn } from './difference';
+import { lookAtDifference } from './look';
+import { MECHANISMS } from './mechanisms';
+import type { Words } from './mechanisms/mechanism';
 import type { Mistake, Rule } from './rule';
+import { type Entry, TABLE } from './table';
 
-export type { Mistake, Rule } from './rule';
+/** The chapter about checking a configuration. */
+const REVIEW_CHAPTER = 'checklist';
+
+interface Match {
+  readonly entry: Entry;
+  readonly difference: Difference;
+  readonly words: Words;
+  /** How many characters of the key its wildcards have taken. */
+  readonly vagueness: number;
+}
+
+const fits = ({ conditions }: Entry, fields: Readonly<Record<string, string | undefined>>) =>
+  conditions.every(([field, pattern]) => pattern.test(entryOf(fields, field) ?? ''));
+
+const rankOf = ({ entry: { when } }: Match) => (when ? [...MECHANISMS.keys()].indexOf(when) : MECHANISMS.size);
+
+/** A mechanism goes before an option's meaning, and a narrow rule before a general one. */
+const byPrecedence = (one: Match, other: Match) =>
+  rankOf(one) - rankOf(other) ||
+  one.vagueness - other.vagueness ||
+  other.entry.conditions.length - one.entry.conditions.length;
+
+function bestMatch(difference: Difference, mistake: Mistake): Match | undefined {
+  const { key, has, wants, agent, name, resource } = difference;
+  const common = { has, name, resource, option: key.split(/[ /]/).at(-1) as string };
+
+  const matches = TABLE.flatMap((entry): Match[] => {
+    const found = entry.key?.exec(key);
+    if (!found || !fits(entry, { has, wants, agent, ...mistake.line })) return [];
+
+    const words = entry.when === undefined || MECHANISMS.get(entry.when)?.(difference, mistake);
+    const vagueness = Object.values(found.groups ?? {}).join('').length;
+    return words ? [{ entry, difference, words: words === true ? common : { ...common, ...words }, vagueness }] : [];
+  });
+  return matches.sort(byPrecedence)[0];
+}
+
+function ruleOfFacts(mistake: Mistake): Rule | undefined {
+  const matches = differencesIn(mistake).flatMap((difference) => bestMatch(difference, mistake) ?? []);
+  const [first] = matches;
+  if (!first) return undefined;
+
+  // Of a constraint that is taken away and the one that replaces it, either may show the mechanism.
+  const alike = matches.filter(({ difference }) => topicOf(difference.key) === topicOf(first.difference.key));
+  const { entry, difference, words } = alike.find((match) => match.entry.when) ?? first;
+  const text = inBoth((language) =>
+    entry.text[language].replace(/\{(\w+)\}/g, (mark, name) => asTranslated(entryOf(words, name) ?? mark)[language]),
+  );
+  return { text, chapter: entry.chapter, look: lookAtDifference(difference, mistake.world) };
+}
+
+function ruleOfLine({ line, failure }: Mistake): Rule | undefined {
+  const entry = line && TABLE.find((each) => !each.key && fits(each, { ...line, seen: failure?.reason.en }));
+  return entry && { text: entry.text, chapter: entry.chapter };
+}
 
 /** Undefined if no rule is known. */
-export function ruleFor({ world, wanted: [first], failure }: Mistake): Rule | undefined {
-  const look = first && lookFor(world, reversed(first));
-  return failure?.rule && { text: failure.rule.reason, chapter: 'checklist', look };
+export function ruleFor(mistake: Mistake): Rule | undefined {
+  const warning = mistake.failure?.rule;
+  return ruleOfLine(mistake) ?? ruleOfFacts(mistake) ?? (warning && { text: warning.reason, chapter: REVIEW_CHAPTER });
 }

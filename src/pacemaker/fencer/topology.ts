@@ -40,7 +40,7 @@ function allLevels(machine: PacemakerMachine, cib: Element): FencingLevel[] {
 export const targetKey = ({ target }: Pick<FencingLevel, 'target'>): string =>
   target.kind === 'attribute' ? `${target.name}=${target.value}` : target.text;
 
-function matchesTarget(cib: Element, { target }: FencingLevel, name: string): boolean {
+export function matchesTarget(cib: Element, { target }: FencingLevel, name: string): boolean {
   if (target.kind !== 'attribute') return target.kind === 'node' ? target.text === name : matches(target.text, name);
   const node = descendant(cib, 'configuration', 'nodes')?.children.find((each) => each.attributes.uname === name);
   const pairs = node?.children.flatMap((set) => (set.name === 'instance_attributes' ? set.children : [])) ?? [];

@@ -1,0 +1,166 @@
+# Addresses, names and the firewall. src/explain/rules/README.md describes the fields.
+
+net:
+  - key: (address|route) *
+    when: unsaved
+    ko: "`ip` 명령으로 설정한 것은 재부팅하면 사라집니다. 자동 연결되는 NetworkManager 프로필에 있어야 다시 설정됩니다."
+    en: What `ip` sets is gone after a reboot. Only a NetworkManager profile that connects automatically brings it back.
+
+  - key: (address|route|link) **
+    when: unapplied
+    ko: 바꾼 프로필은 `nmcli connection up`으로 다시 활성화해야 인터페이스에 적용됩니다.
+    en: A changed profile reaches its interface only when it is activated again, with `nmcli connection up`.
+
+  - key: address */32
+    wants: ""
+    ko: 프리픽스 길이 없이 쓴 주소는 `/32`가 되어 같은 네트워크의 이웃이 없습니다.
+    en: An address without a prefix length gets `/32`, a network in which it has no neighbours.
+
+  - key: address *
+    ko: 머신끼리 직접 통신하려면 같은 네트워크에 연결된 인터페이스에 같은 서브넷의 주소가 있어야 합니다.
+    en: Machines reach each other directly only with addresses in one subnet, on interfaces cabled to the same network.
+
+  - key: route *
+    ko: 다른 네트워크에 닿으려면 자기 네트워크 안의 게이트웨이를 거치는 경로가 있어야 합니다.
+    en: A machine reaches other networks only through a route whose gateway is in one of its own.
+
+  - key: profile ** copies
+    ko: "`nmcli connection add`는 항상 새 프로필을 만들고, 인터페이스는 그중 하나만 씁니다. 기존 프로필은 `modify`로 바꿉니다."
+    en: "`nmcli connection add` always makes another profile, and an interface uses only one. `modify` changes the existing one."
+
+  - key: profile **
+    has: .*autoconnect=no.*
+    ko: "`autoconnect no`인 프로필은 부팅할 때 활성화되지 않습니다."
+    en: A profile with `autoconnect no` isn't activated at boot.
+
+  - key: profile **
+    ko: 인터페이스는 부팅할 때마다 NetworkManager 프로필에 적힌 대로 설정되며, `ip` 명령으로 설정한 것은 남지 않습니다.
+    en: At each boot, an interface gets exactly what its NetworkManager profile says, and nothing that `ip` had set.
+
+  - key: link *
+    ko: 내려가 있는 인터페이스는 주소가 있어도 통신하지 못합니다.
+    en: An interface that is down carries no traffic, whatever addresses it has.
+
+  - key: link * mtu
+    ko: 한 네트워크의 인터페이스는 MTU가 모두 같아야 합니다. 다르면 큰 패킷이 사라집니다.
+    en: All interfaces on a network need the same MTU, or large packets are lost.
+
+  - key: hostname
+    ko: "`hostnamectl set-hostname`은 명령을 입력한 머신의 이름을 영구히 바꿉니다. `hostname`은 재부팅 전까지만 유효합니다."
+    en: "`hostnamectl set-hostname` names the machine on which it is typed, for good. `hostname` lasts only until a reboot."
+
+links:
+  - key: link * master
+    ko: 본드는 활성 포트가 하나 더 들어 있어야 케이블 하나가 끊겨도 동작합니다.
+    en: A bond survives a cable's loss only if another active port has joined it.
+
+  - key: link * bond
+    ko: 본드는 링크 감시(`miimon`)로 끊긴 포트를 알아챕니다. `active-backup`은 기본 모드와 달리 스위치 설정이 필요 없습니다.
+    en: A bond notices a dead port by link monitoring (`miimon`). `active-backup` needs nothing of the switches, unlike the default mode.
+
+hosts-ssh:
+  - key: hosts *
+    has: (127\.|::1).*
+    ko: /etc/hosts의 루프백 줄에 적은 이름은 다른 머신이 접속할 수 없는 주소로 해석됩니다.
+    en: A name on a loopback line of /etc/hosts resolves to an address that no other machine can reach.
+
+  - key: hosts *
+    ko: 머신은 각자의 /etc/hosts에서 이름을 찾으며, 그 이름이 처음 나오는 줄이 우선합니다.
+    en: Each machine looks names up in its own /etc/hosts, and the first line with the name comes first.
+
+  - key: (firewall|zone) **
+    when: unsaved
+    ko: "`--permanent` 없이 바꾼 방화벽 설정은 reload하거나 재부팅하면 사라집니다."
+    en: A firewall change without `--permanent` is gone after a reload or a reboot.
+
+  - key: (firewall|zone) **
+    when: unapplied
+    ko: "`--permanent`는 저장된 규칙만 바꿉니다. `firewall-cmd --reload`를 해야 적용됩니다."
+    en: "`--permanent` changes only the saved rules. They take effect with `firewall-cmd --reload`."
+
+  - key: firewall **
+    when: one-node
+    ko: 방화벽은 머신마다 따로 있으므로, 연결을 받아야 하는 모든 머신에 규칙이 필요합니다.
+    en: Each machine has its own firewall, so every one that must accept the connection needs the rule.
+
+  - key: firewall **
+    when: other-zone
+    ko: 규칙은 그 존에서만 적용되고, 존은 거기에 할당된 인터페이스와 출발지에만 적용됩니다.
+    en: A rule counts only in its zone, and a zone only for the interfaces and sources assigned to it.
+
+  - key: firewall rule **
+    ko: 리치 규칙은 `source` 전체에 적용됩니다. 주소만 쓰면 머신 한 대, `/24`를 붙이면 네트워크 전체입니다.
+    en: "A rich rule applies to all of its `source`: one machine for a bare address, a whole network with `/24`."
+
+  - key: firewall *
+    wants: ""
+    ko: 포트나 서비스를 열면 바로 그 포트와 프로토콜이 존의 모든 출발지에 허용됩니다.
+    en: Opening a port or service admits exactly that port and protocol, from every source of the zone.
+
+  - key: firewall (high-availability|2224/tcp|5403/tcp|540[45](-\d+)?/udp|21064/tcp|9929/(tcp|udp))
+    ko: 클러스터에는 pcsd의 2224/tcp, Corosync의 5405/udp 등 여러 포트가 필요합니다. `high-availability` 서비스가 이를 모두 엽니다.
+    en: The cluster needs several ports, such as 2224/tcp for pcsd and 5405/udp for Corosync. The service `high-availability` opens them all.
+
+  - key: firewall (iscsi-target|3260/tcp)
+    ko: 이니시에이터는 타깃의 TCP 3260번 포트에 접속하므로, 타깃의 방화벽이 이를 허용해야 합니다.
+    en: Initiators connect to the target's TCP port 3260, which the target's firewall must admit.
+
+  - key: firewall **
+    ko: firewalld는 규칙이 그 포트와 프로토콜을 허용하지 않으면 들어오는 연결을 거부합니다. 클러스터가 열어 주지는 않습니다.
+    en: firewalld refuses incoming connections unless a rule admits their exact port and protocol. The cluster opens none.
+
+  - key: zone panic
+    ko: 패닉 모드의 firewalld는 모든 패킷을 버립니다.
+    en: In panic mode, firewalld drops every packet.
+
+  - key: zone **
+    ko: 패킷에는 출발지나 인터페이스가 속한 존의 규칙이 적용되고, 그런 존이 없으면 기본 존이 적용됩니다.
+    en: A packet is judged by the zone of its source or interface, and else by the default zone.
+
+  - key: service firewalld (running|enabled)
+    wants: "true"
+    ko: firewalld를 끄면 필요한 포트만이 아니라 모든 포트가 누구에게나 열립니다.
+    en: Without firewalld, every port is open to everyone, not just the one that is needed.
+
+  - key: filter **
+    ko: iptables나 nft 규칙이 버리는 패킷은 firewalld가 허용해도 전달되지 않습니다.
+    en: A packet that an iptables or nft rule drops is lost, whatever firewalld allows.
+
+keepalived:
+  - key: sysctl *
+    when: unsaved
+    ko: "`sysctl -w`는 재부팅 전까지만 유효합니다. 부팅할 때는 /etc/sysctl.conf와 /etc/sysctl.d의 `.conf` 파일을 읽습니다."
+    en: "`sysctl -w` lasts until a reboot. At boot, values come from /etc/sysctl.conf and the `.conf` files in /etc/sysctl.d."
+
+  - key: sysctl *
+    when: unapplied
+    ko: sysctl 파일의 값은 부팅하거나 `sysctl --system`을 실행해야 적용됩니다.
+    en: A value in a sysctl file takes effect only at boot, or with `sysctl --system`.
+
+  - key: sysctl net.ipv4.ip_nonlocal_bind
+    ko: 머신에 아직 없는 주소에서 수신하려면 `ip_nonlocal_bind=1`이어야 합니다.
+    en: A program can listen on an address that its machine doesn't have yet only with `ip_nonlocal_bind=1`.
+
+  - key: firewall (vrrp|112(/udp|/tcp)?|rule protocol value="vrrp" accept)
+    ko: VRRP는 포트가 아니라 IP 프로토콜 112번입니다. 광고를 받지 못하는 라우터는 스스로 마스터가 됩니다.
+    en: VRRP is IP protocol 112, not a port. A router that hears no advertisements makes itself master.
+
+  - key: setting keepalived */(virtual_router_id|auth_pass|advert_int)
+    ko: 라우터는 `{option}` 값이 서로 같아야 마스터를 하나만 뽑습니다. 다르면 각자 주소를 가져갑니다.
+    en: Routers elect one master only if their `{option}` agrees. Otherwise each takes the address.
+
+  - key: setting keepalived */(priority|state|nopreempt)
+    ko: "`nopreempt`가 없으면 `priority`가 가장 높은 라우터가 마스터가 됩니다. `state`는 시작할 때의 상태일 뿐입니다."
+    en: The router with the highest `priority` becomes master, unless `nopreempt` holds it back. `state` is only how it starts.
+
+  - key: setting keepalived */(track|script|interval)
+    ko: 서비스 장애로 주소가 옮겨지려면 추적 스크립트가 이를 감지해야 하고, `weight`를 쓴다면 우선순위 차이보다 커야 합니다.
+    en: A failed service moves the address only if a tracked script notices, and any `weight` exceeds the gap in priority.
+
+  - key: setting keepalived */(interface|virtual_ipaddress|unicast_peer)
+    ko: 마스터는 `interface`에 `virtual_ipaddress`를 추가하며, 다른 라우터는 그 네트워크에서 마스터의 광고를 받아야 합니다.
+    en: The master adds `virtual_ipaddress` to `interface`, where its peers must also hear its advertisements.
+
+  - key: setting haproxy **
+    ko: HAProxy는 `bind` 주소에서 수신해 백엔드의 서버로 전달하며, `check`가 있어야 죽은 서버를 제외합니다.
+    en: HAProxy listens where `bind` says, forwards to its backend's servers, and skips dead ones only with `check`.

@@ -1,0 +1,126 @@
+# Packages, services, accounts, files and SELinux. src/explain/rules/README.md describes the fields.
+
+hosts-ssh:
+  - key: package *
+    wants: "true"
+    ko: 클러스터는 아무것도 설치해 주지 않습니다. 프로그램을 실행할 머신마다 그 패키지가 있어야 합니다.
+    en: "The cluster installs nothing: each machine that has to run a program needs its package."
+
+  - key: service * running
+    when: unsaved
+    ko: 서비스의 시작과 중지는 재부팅 전까지만 유효합니다. 부팅할 때 시작할지는 `enable`과 `disable`이 정합니다.
+    en: Starting or stopping a service lasts until the next reboot. `enable` and `disable` decide what starts at boot.
+
+  - key: service * running
+    when: unapplied
+    ko: "`enable`과 `disable`은 다음 부팅부터 적용됩니다. `--now`를 붙여야 서비스를 바로 시작하거나 중지합니다."
+    en: "`enable` and `disable` count from the next boot. They start or stop a service at once only with `--now`."
+
+  - key: service * (running|enabled)
+    ko: 서비스는 시작해야 지금 실행되고, 활성화해야 재부팅 뒤에도 실행됩니다. 머신마다 따로 해야 합니다.
+    en: A service runs now only if it was started, and after a reboot only if enabled, on each machine separately.
+
+  - key: service * masked
+    review: unit-masked
+
+  - key: file /etc/systemd/system/**
+    ko: systemd는 Pacemaker의 설정과 상관없이 `TimeoutStopSec` 같은 유닛 자체의 설정을 적용합니다. 유닛 파일은 노드마다 따로 있습니다.
+    en: systemd applies a unit's own settings, such as `TimeoutStopSec`, whatever Pacemaker's are. Each node has its own unit files.
+
+  - key: (user|group) **
+    ko: 계정, 암호, 그룹은 머신마다 따로 있습니다. 클러스터가 다른 머신에 복사해 주지 않습니다.
+    en: Accounts, passwords and groups belong to one machine. The cluster doesn't copy them to the others.
+
+  - key: login **
+    ko: SSH 키로는 `authorized_keys`에 그 키가 있는 계정과 머신에만 로그인할 수 있습니다.
+    en: An SSH key logs in to exactly those accounts and machines whose `authorized_keys` list it.
+
+  - key: setting sshd *
+    ko: sshd는 대부분의 키워드에서 처음 읽은 값을 쓰고 뒤의 값은 무시합니다.
+    en: For most keywords, sshd uses the first value that it reads, and ignores later ones.
+
+  - key: (setting|file|sysctl|selinux) **
+    when: one-node
+    ko: 클러스터는 머신의 파일이나 설정을 복사하지 않습니다. 필요한 노드마다 따로 갖추어야 합니다.
+    en: "The cluster doesn't copy a machine's files or settings: each node that needs them must get its own."
+
+  - key: setting **
+    when: unapplied
+    ko: 실행 중인 {name} 서비스는 이미 읽은 설정을 계속 씁니다. 편집한 내용은 다시 읽거나 재시작해야 적용됩니다.
+    en: A running {name} keeps the settings that it has loaded. An edit counts once it reloads or restarts.
+
+  - key: setting **
+    when: unsaved
+    ko: "{name} 서비스는 시작할 때마다 파일을 다시 읽으므로, 파일에 없는 설정은 사라집니다."
+    en: "{name} reads its files again at each start, and forgets any setting that isn't in them."
+
+  - key: setting **
+    when: commented
+    ko: "`#`으로 시작하는 줄은 주석이므로 그 안의 값은 읽히지 않습니다."
+    en: A line that begins with `#` is a comment, so the value in it isn't read.
+
+  - key: (setting|sysctl|file) **
+    when: unread
+    ko: "프로그램은 폴더와 이름(예: `.conf` 확장자)으로 파일을 찾으며, 그 밖의 파일은 읽지 않습니다."
+    en: A program finds its files by folder and name, such as the ending `.conf`, and never reads others.
+
+  - key: syntax *
+    ko: 설정에 오류가 하나만 있어도 {name} 프로그램은 설정 전체를 읽어 들이지 못합니다.
+    en: One error in its configuration keeps {name} from loading all of it.
+
+  - key: ignored **
+    ko: 설정은 이름이 정확하고 제 섹션에 올바른 형식으로 있어야 적용됩니다.
+    en: A setting counts only with its exact name, in its proper section and form.
+
+  - key: file ** (mode|owner|group)
+    ko: 파일을 읽고 쓰고 실행할 권한은 소유자, 그룹, 모드가 정하며, 서비스는 root가 아닌 계정으로 실행될 때가 많습니다.
+    en: A file's owner, group and mode decide who may read, write or execute it, and services often aren't root.
+
+  - key: file **
+    when: named-by-resource
+    ko: 리소스의 파라미터에는 경로만 들어 있습니다. 파일 자체는 리소스를 실행할 모든 노드의 그 경로에 있어야 합니다.
+    en: A resource's parameter holds only the path. The file itself must be there on every node that may run it.
+
+apache:
+  - key: file ** label
+    ko: SELinux는 서비스가 자기 타입의 파일만 쓰게 합니다. 옮겨 온 파일과 새 파일 시스템에는 `restorecon`이 필요합니다.
+    en: SELinux lets a service use only files of its own types. Moved files and new file systems need `restorecon`.
+
+  - key: selinux context *
+    ko: "`semanage fcontext`는 경로의 타입을 기록할 뿐입니다. 맞든 틀리든 그 타입은 `restorecon`이 적용합니다."
+    en: "`semanage fcontext` only records which type a path should have. `restorecon` then applies it, right or wrong."
+
+  - key: selinux (mode|permissive *)
+    ko: permissive 상태의 SELinux는 거부할 일을 기록만 합니다. `setenforce`는 재부팅 전까지만 유효하고, 그 뒤에는 /etc/selinux/config를 따릅니다.
+    en: Permissive SELinux only logs what it would refuse. `setenforce` lasts until a reboot; then /etc/selinux/config decides.
+
+  - key: selinux boolean *
+    ko: SELinux 불리언은 한 머신에서 한 종류의 접근을 허용하며, `setsebool -P`로 설정해야 재부팅 뒤에도 남습니다.
+    en: An SELinux boolean allows one kind of access on one machine, and outlasts a reboot only with `setsebool -P`.
+
+hypervisor:
+  - key: power
+    wants: running
+    ko: 꺼진 채로 남은 머신을 클러스터가 다시 켜 주지는 않습니다.
+    en: The cluster never switches a machine on again that was left off.
+
+  - key: guest *
+    ko: 게스트는 정의에 적힌 프로세서, 메모리, 장치를 가지며, 정의는 전원을 켤 때 읽힙니다.
+    en: A guest has the processors, memory and devices of its definition, which it reads when it is powered on.
+
+  - key: guest * (disk|cable) *
+    ko: 게스트는 호스트에서 연결해 준 디스크와 네트워크만 쓸 수 있습니다.
+    en: A guest can use only the disks and networks that are attached to it on the host.
+
+  - key: guest * autostart
+    ko: "`autostart`를 켜면 libvirt는 호스트가 부팅할 때마다 클러스터와 상관없이 게스트를 시작합니다."
+    en: With `autostart`, libvirt starts a guest whenever its host boots, without asking any cluster.
+
+  - key: (network|pool) **
+    ko: libvirt의 네트워크와 풀은 정의한 뒤 시작해야 하며, `autostart`를 켜야 재부팅 뒤에도 시작됩니다.
+    en: A libvirt network or pool must be defined and started, and returns after a reboot only with `autostart`.
+
+snapshot:
+  - key: guest * snapshot **
+    ko: 스냅샷에는 게스트 하나의 그 순간 상태만 담기며, 그 뒤의 작업은 들어 있지 않습니다.
+    en: A snapshot holds one guest as it was at that moment, and nothing that was done later.

@@ -1,0 +1,44 @@
+/** Fencing levels and delays that work against each other. */
+import { findNode } from '../../../analysis/facts/clusters';
+import { secondsOf } from '../../../analysis/facts/durations';
+import { factOf } from '../../../lab/effects';
+import { configuredLevels, configuredLevelsFor, matchesTarget } from '../../../pacemaker/fencer/topology';
+import type { World } from '../../../world/world';
+import { resourcesOf } from '../difference';
+import type { Mechanism, Mechanisms } from './mechanism';
+
+function sharedLevelOf(world: World, machine: string): string[] | undefined {
+  const found = findNode(world, machine);
+  return found && configuredLevelsFor(found.cluster.cib, found.node.name)?.find(({ length }) => length > 1);
+}
+
+const patternHidden: Mechanism = ({ subject }, { world }) => {
+  const found = findNode(world, subject);
+  if (!found) return false;
+
+  const { cib } = found.cluster;
+  const kinds = configuredLevels(cib)
+    .filter((level) => matchesTarget(cib, level, found.node.name))
+    .map(({ target }) => target.kind);
+  return kinds.includes('node') && kinds.some((kind) => kind !== 'node');
+};
+
+const levelShared: Mechanism = ({ subject }, { world, cured }) => {
+  const own = sharedLevelOf(world, subject) ?? [];
+  const right = sharedLevelOf(cured, subject) ?? [];
+  return own.length > right.length && { devices: own.join(', ') };
+};
+
+/** The only delay is on the right device, but too long. */
+const lowered: Mechanism = ({ name, has, wants }, { world }) => {
+  const delayed = resourcesOf(world).filter(({ parameters }) => Object.hasOwn(parameters, name));
+  const seconds = secondsOf(wants) ?? 0;
+  return delayed.length === 1 && seconds > 0 && seconds < (secondsOf(has) ?? 0);
+};
+
+export const FENCING_MECHANISMS: Mechanisms = {
+  'pattern-hidden': patternHidden,
+  'level-shared': levelShared,
+  'priority-fencing': (_, { cured }) => factOf(cured, 'cluster', 'property priority-fencing-delay').now !== false,
+  lowered,
+};

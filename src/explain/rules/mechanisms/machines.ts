@@ -1,0 +1,90 @@
+/** A change to a machine was right in itself, but isn't saved, applied, or in the place where it is read. */
+import { entryOf } from '../../../kernel/records';
+import { factOf, factsOf } from '../../../lab/effects';
+import { topicOf } from '../../../lab/effects/fact';
+import { pathIn } from '../../../lab/effects/files';
+import { PROGRAMS } from '../../../lab/effects/settings';
+import { readFileIfThere } from '../../../machine/files';
+import { isUnder } from '../../../storage/mounts';
+import type { World } from '../../../world/world';
+import { type Difference, resourcesOf } from '../difference';
+import type { Mistake } from '../rule';
+import type { Mechanism, Mechanisms } from './mechanism';
+
+/** The units that start what an agent does. */
+const UNITS: Readonly<Record<string, readonly string[]>> = {
+  apache: ['httpd', 'apache2'],
+  mysql: ['mariadb', 'mysqld'],
+  nfsserver: ['nfs-server'],
+  pgsql: ['postgresql'],
+};
+
+const from =
+  (kind: Mistake['origin']): Mechanism =>
+  (_, { origin }) =>
+    origin === kind;
+
+const isOnPeer = ({ subject, key, now }: Difference, world: World) =>
+  now !== false && Object.keys(world.machines).some((name) => name !== subject && factOf(world, name, key).now === now);
+
+const clustered: Mechanism = ({ key, name }, { world }) =>
+  resourcesOf(world).some(({ type, directory }) => {
+    if (topicOf(key) === 'export') return type === 'exportfs';
+    return directory === name || (entryOf(UNITS, type) ?? [type.replace(/\.service$/, '')]).includes(name);
+  });
+
+const outsideMount: Mechanism = ({ key, has }, { world, origin }) => {
+  if (origin === 'hidden' || topicOf(key) === 'mount') return true;
+
+  const isShared = resourcesOf(world).some(({ directory }) => directory && isUnder(pathIn(key), directory));
+  return isShared && has === '' && origin !== 'unread' && origin !== 'failed';
+};
+
+/** A stock file has many settings as comments, so only one that the blamed line has written counts. */
+const commented: Mechanism = ({ subject, key, name, wants }, { world, line, origin }) => {
+  const machine = entryOf(world.machines, subject);
+  if (!machine || !wants || origin === 'elsewhere' || !line?.command.includes(wants)) return false;
+
+  const option = key.split(/[ /.]/).at(-1) as string;
+  const lines = (PROGRAMS.find((program) => program.name === name)?.paths ?? [])
+    .flatMap((path) => readFileIfThere(machine, path)?.split('\n') ?? [])
+    .filter((text) => text.includes(option) && text.includes(wants) && /^[#\s]*[\w.]+ *[=:]/.test(text));
+  return lines.length > 0 && lines.every((text) => text.trimStart().startsWith('#'));
+};
+
+const otherZone: Mechanism = ({ subject, key, wants }, { world, line }) =>
+  wants
+    ? factsOf(world, subject, 'firewall').some(
+        (fact) => fact.key.startsWith(`${key} in `) && (fact.now || fact.boot) && !!line?.command.includes('--zone'),
+      )
+    : / in \S+$/.test(key);
+
+/** Where a line has given this machine a wrong value, the other machines are beside the point. */
+const oneNode: Mechanism = (difference, { world, origin, line }) =>
+  origin === 'elsewhere' || origin === 'misplaced' || (!line && isOnPeer(difference, world));
+
+const alertKeys = (world: World) => factsOf(world, 'cluster', 'alert').map(({ key }) => key);
+
+export const MACHINE_MECHANISMS: Mechanisms = {
+  clustered,
+  'outside-mount': outsideMount,
+  'alert-agent': ({ key }, { cured }) => alertKeys(cured).includes(`alert ${pathIn(key)}`),
+  'alert-recipient': ({ key }, { cured }) =>
+    alertKeys(cured).some((each) => each.endsWith(` recipient ${pathIn(key)}`)),
+  'password-script': ({ key }, { cured }) =>
+    resourcesOf(cured).some(({ parameters }) => parameters.password_script === pathIn(key)),
+  'named-by-resource': ({ key, has }, { cured }) =>
+    has === '' && resourcesOf(cured).some(({ parameters }) => Object.values(parameters).includes(pathIn(key))),
+  replaced: from('replaced'),
+  unread: from('unread'),
+  unused: from('unused'),
+  commented,
+  unsaved: ({ now, boot, was }, { origin }) =>
+    origin === 'temporary' || origin === 'discarded' || (was.now === now && boot === now && was.boot !== now),
+  unapplied: ({ now, was }, { origin }) =>
+    origin === 'pending' || (now !== false && was.now !== now && was.boot === now),
+  'other-zone': otherZone,
+  'seen-elsewhere': (difference, { world }) =>
+    difference.has === '' && /(disks|size)$/.test(difference.key) && isOnPeer(difference, world),
+  'one-node': oneNode,
+};
