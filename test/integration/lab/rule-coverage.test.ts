@@ -22,7 +22,7 @@ const PREFIXES: readonly (readonly [words: RegExp, prefix: string])[] = [
   [/^resource .*\bop\b/, 'op monitor '],
   [/^(resource|stonith) (create|update)/, 'parameter '],
   [/^property set/, 'property '],
-  [/^quorum update/, 'setting corosync quorum.'],
+  [/^(quorum update|cluster setup .* quorum( (?!totem)\S+)*$)/, 'setting corosync quorum.'],
   [/^quorum device .*model/, 'setting corosync quorum.device.net.'],
   [/^cluster .* totem/, 'setting corosync totem.'],
   [/^stonith sbd enable/, 'setting sbd '],
