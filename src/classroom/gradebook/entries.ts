@@ -17,6 +17,8 @@ const MEMBER = 'member/';
 
 /** The name of a student who has joined the class server. */
 export const memberKey = (id: string): string => MEMBER + id;
+export const memberIdIn = (key: string): string | undefined =>
+  key.startsWith(MEMBER) ? key.slice(MEMBER.length) : undefined;
 /** A member's `Grades` as JSON. The member's page reads it. */
 export const gradesKey = (id: string): string => `grades/${id}`;
 export const commentKey = (person: string): string => `comment/${person}`;

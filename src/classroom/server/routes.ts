@@ -1,5 +1,5 @@
 import { type Context, Hono } from 'hono';
-import { ANNOUNCEMENT, gradesKey } from '../gradebook/entries';
+import { ANNOUNCEMENT, gradesKey, memberIdIn } from '../gradebook/entries';
 import { applicationSchema, decisionSchema } from '../live/joining';
 import { problemMessages } from '../live/messages';
 import {
@@ -162,7 +162,9 @@ function instructorRoutes(
       if (!key) throw new ClassError('invalid');
 
       const value = (await allowances.body(context, LIMITS.fileBytes)).toString();
+      const member = memberIdIn(key);
       if (isArchiveKey(key)) await restoreArchived(store, value);
+      else if (member && value) store.restoreMember(member, value);
       else store.saveEntry(key, value);
       return context.json(null);
     })

@@ -58,7 +58,16 @@ export class ClassStore {
   /** Makes a new student, and remembers the request that they were made for. */
   join(name: string, request?: string): Member {
     if (this.#tables.number('SELECT count(*) FROM students') >= LIMITS.students) throw new ClassError('class-full');
-    const [id, code] = [MEMBER_PREFIX + randomCode(12), randomCode(16)];
+    return this.#enrol(MEMBER_PREFIX + randomCode(12), name, request);
+  }
+
+  /** Takes over a member of a backup, whose id leads to their sittings and grades. A backup has no codes, so they get a new one. */
+  restoreMember(id: string, name: string): void {
+    if (!this.members().some((member) => member.id === id)) this.#enrol(id, name);
+  }
+
+  #enrol(id: string, name: string, request?: string): Member {
+    const code = randomCode(16);
     const admission: Statement[] = request ? [[ADMIT, request, id]] : [];
     this.#tables.write(
       ['INSERT INTO students VALUES (?, ?, ?, ?)', id, name, code, digestOf(code)],

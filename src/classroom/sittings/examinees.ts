@@ -1,6 +1,7 @@
 import type { Score } from '../../lab/grading/score';
 import type { Language } from '../../text/translated';
 import type { Cell, Gradebook } from '../gradebook/gradebook';
+import { gradebookMessages } from '../gradebook/messages';
 import { listedNames } from '../gradebook/students';
 import { MEMBER_PREFIX } from '../live/protocol';
 import { csvText } from '../roster/csv';
@@ -18,6 +19,8 @@ export interface Examinee {
   readonly name: string;
   readonly listedId?: string;
   readonly hasJoined: boolean;
+  /** Another member may be the same person, with sittings of their own. */
+  readonly hasNamesake?: boolean;
   readonly sittings: readonly Sitting[];
   readonly cell?: Cell;
 }
@@ -33,13 +36,14 @@ export function examineesOf(exam: ExamOverview, { rows, columns }: Gradebook): E
   const people = new Map<string, Omit<Examinee, 'id' | 'sittings'>>(
     exam.sittings.map(({ student, name }) => [student, { name, hasJoined: true }]),
   );
-  for (const { student, cells } of rows) {
+  for (const { student, cells, flags } of rows) {
     const [{ key, listed }] = student;
     const common = { listedId: listed?.id, cell: cells[column] };
     const members = student.flatMap(({ sender, name }) => (sender?.startsWith(MEMBER_PREFIX) ? { sender, name } : []));
+    const hasNamesake = members.length > 1 || (!listed && flags.includes('namesake'));
 
     for (const { sender, name } of members)
-      people.set(sender, { ...common, name: names.get(sender) ?? name, hasJoined: true });
+      people.set(sender, { ...common, name: names.get(sender) ?? name, hasJoined: true, hasNamesake });
     if (listed && members.length === 0) people.set(key, { ...common, name: listed.name, hasJoined: false });
   }
 
@@ -83,7 +87,7 @@ function gradeNotes(cell: Cell | undefined, language: Language): string[] {
 
 export function examineeNotes(
   { changes, held, begunEarlier }: ExamOverview,
-  { id, sittings, cell }: Examinee,
+  { id, sittings, cell, hasNamesake = false }: Examinee,
   language: Language,
 ): string[] {
   const words = sittingMessages[language];
@@ -94,6 +98,7 @@ export function examineeNotes(
     granted > sittings.length && words.allowed(granted),
     heldCount > 0 && words.held(heldCount),
     begunEarlier.includes(id) && words.begunEarlier,
+    hasNamesake && gradebookMessages[language].namesake,
     ...gradeNotes(cell, language),
   ];
   return notes.filter((note) => note !== false);

@@ -16,7 +16,7 @@ import { askOnce } from '../checkers';
 import { SECRET } from '../live/secret';
 import { entriesIn, storeEntries } from './entry-store';
 import { fileResults, unfiledResults } from './filing';
-import { revisionOf } from './revisions';
+import { revisionOf, tableFor } from './revisions';
 import { allRows, rowKey, storedLabs, storeLab } from './tables';
 
 /** Returns the rows that gave no student. Rejects with GradebookError. */
@@ -58,7 +58,7 @@ export async function restoreBackup(file: File): Promise<void> {
   for (const table of labs) {
     const { lab, problems } = await askOnce('open', table.lab);
     if (!lab) throw new LabError(problems);
-    tables.push({ ...table, lab, usedAt: 0 });
+    tables.push({ ...table, lab });
   }
   const ownLabs = storedLabs().map(({ lab }) => lab.id);
   // This browser may have another course, or other revisions, and backups of earlier releases keep no labs among their entries.
@@ -71,5 +71,7 @@ export async function restoreBackup(file: File): Promise<void> {
   if (SECRET) storeEntries(restoredAdmission(saved, results));
   // First, because a lab without results is not kept.
   await fileResults(SECRET ? await (await import('../live/connection')).renameForeignResults(results) : results);
-  for (const table of tables) if (!ownLabs.includes(table.lab.id)) storeLab(table);
+  // A recorded grade applies only to a table that knows its lab's history.
+  for (const table of tables)
+    if (!ownLabs.includes(table.lab.id)) storeLab({ ...tableFor(table.lab, table), usedAt: 0 });
 }

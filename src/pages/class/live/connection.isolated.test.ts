@@ -5,11 +5,16 @@ import { expect, onTestFinished, test, vi } from 'vitest';
 import { addedResultsIn } from '../../../classroom/gradebook/added-results';
 import { backupText } from '../../../classroom/gradebook/backup';
 import { COURSE, HANDOUT } from '../../../classroom/gradebook/entries';
+import { basisFor } from '../../../classroom/grades/basis';
+import { recordEntry } from '../../../classroom/grades/grade-records';
 import { classClient } from '../../../classroom/live/client';
 import { POLL_MS } from '../../../classroom/live/protocol';
 import { openClassFile } from '../../../classroom/server/database';
 import { classRoutes } from '../../../classroom/server/routes';
 import { ClassStore } from '../../../classroom/server/store';
+import type { VerifiedResult } from '../../../engine/class/check';
+
+const LAB = vi.hoisted(() => ({ id: 'web', revision: 'first', files: {}, isCourse: true }));
 
 vi.mock('../gradebook/database', () => ({ writeRecords: async () => {} }));
 vi.mock('virtual:labs', () => ({ labs: [] }));
@@ -17,8 +22,9 @@ vi.mock('../gradebook/grading', () => ({ gradeInBackground: () => {} }));
 vi.mock('../../shared/storage/eviction', () => ({ requestPersistence: async () => {} }));
 vi.mock('../state', () => ({ showStoredRows: () => {}, showFailure: (error: Error) => expect.fail(error.stack) }));
 vi.mock('../checkers', () => ({
+  askOnce: async () => ({ lab: LAB }),
   Checker: class {
-    ask = async () => ({ label: { lab: 'web' } });
+    ask = async () => ({ label: { lab: 'web', digest: 'digest' } });
   },
 }));
 
@@ -27,14 +33,13 @@ async function browserOf(secret: string) {
   vi.resetModules();
   vi.stubGlobal('sessionStorage', { getItem: () => secret });
   const { connect, useConnection } = await import('./connection');
-  const { allRows } = await import('../gradebook/tables');
   connect();
   return {
     ...(await import('../gradebook/filing')),
     ...(await import('./added-results')),
     ...(await import('../gradebook/entry-store')),
     ...(await import('../gradebook/files')),
-    allRows,
+    ...(await import('../gradebook/tables')),
     useConnection,
   };
 }
@@ -117,4 +122,23 @@ test("a backup brings another class's results into the class file, and doesn't r
   await rounds();
   expect(inFile()).toEqual([{ ...lost, source: 'backup/class/auto-9' }]);
   expect(laptop.allRows()).toHaveLength(2);
+});
+
+test('a restored grade counts at once, and reaches the class file before its result', async () => {
+  const { store, rounds } = await serveClass();
+  const score = { points: 20, of: 40, passed: false };
+  const verified = { score, verdicts: [], steps: [] } as unknown as VerifiedResult;
+  const backup = backupText({
+    entries: [recordEntry('digest', { verified }, basisFor(new Map(), LAB, false))],
+    labs: [{ lab: LAB.id, seconds: 60, regrade: false }],
+    results: [{ source: 'class/1', text: '{"quorate":"result"}' }],
+  });
+
+  const { restoreBackup, allRows, currentSubmission, storedLabs } = await browserOf(store.secret);
+  await restoreBackup(new File([backup], 'backup.json'));
+  expect(allRows().map((row) => currentSubmission(row, storedLabs()).verified?.score)).toEqual([score]);
+
+  await rounds();
+  const kinds = store.entriesAfter(0).map(({ key }) => key.split('/')[0]);
+  expect(kinds.slice(-2)).toEqual(['graded', 'added']);
 });

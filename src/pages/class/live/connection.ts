@@ -111,8 +111,9 @@ async function sendEntries(): Promise<void> {
     .filter(({ isOnServer }) => !isOnServer)
     .sort((a, b) => turnOf(a.key) - turnOf(b.key) || a.value.length - b.value.length);
   // Added results and records wait in queues of their own, so that they and the course don't hold each other up.
+  // Records go first, or the server would replay the results that they are about.
   const queueOf = (key: string) =>
-    [isAddedKey(key), key.startsWith(RECORD) || key.startsWith(RECEIPT)].indexOf(true) + 1;
+    [key.startsWith(RECORD) || key.startsWith(RECEIPT), isAddedKey(key)].indexOf(true) + 1;
   const queues = [0, 1, 2].map((queue) => unsent.filter(({ key }) => queueOf(key) === queue));
   const errors: unknown[] = [];
   let requests = 0;

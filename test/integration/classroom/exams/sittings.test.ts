@@ -1,6 +1,9 @@
 import { expect, onTestFinished, test, vi } from 'vitest';
+import { memberKey } from '../../../../src/classroom/gradebook/entries';
+import { gradebookOf } from '../../../../src/classroom/gradebook/gradebook';
 import { randomId } from '../../../../src/classroom/live/joining';
 import type { ExamAction } from '../../../../src/classroom/sittings/changes';
+import { examineeNotes, examineesOf } from '../../../../src/classroom/sittings/examinees';
 import { sendStoredInput } from '../../../../src/classroom/sittings/outbox';
 import { EXAM_LIMITS } from '../../../../src/classroom/sittings/protocol';
 import { SittingSender } from '../../../../src/classroom/sittings/sender';
@@ -252,6 +255,42 @@ test('a backup brings sittings and changes to another class file, and takes noth
     (await network.instructor.examsOverview()).exams,
   );
   await expect(network.instructor.saveEntry('exams/damaged', 'abcd')).rejects.toThrow('invalid');
+});
+
+test('a student who joins a restored class is the same member, with the same sittings', async () => {
+  const { network, enrol, change } = await examClass();
+  const ann = enrol('Ann');
+  const { work } = await ann.sit();
+  await change({ kind: 'collect', student: ann.id });
+  await change({ kind: 'reviews', areReleased: true });
+  const backup = new Map(await network.instructor.examArchive());
+  for (const { key, value } of await network.instructor.entries(0)) backup.set(key, value);
+
+  const { network: restored } = await examClass();
+  for (const entry of [...backup, ...backup]) await restored.instructor.saveEntry(...entry);
+  const ticket = randomId();
+  const join = () => restored.client(restored.store.invitation).join('ann', { ticket });
+  await expect(join()).rejects.toThrow('waiting');
+
+  const { requests, students } = await restored.instructor.view();
+  expect(students).toMatchObject([{ id: ann.id, name: 'Ann' }]);
+  await restored.instructor.decide(defined(requests[0]).id, { student: ann.id });
+
+  const server = restored.client((await join()).code);
+  await expect(server.openSitting({ lab: EXAM, number: 2, branch: 'a' })).rejects.toThrow('no-sittings');
+  expect((await server.review(work.sitting.id)).seed).toBe(work.seed);
+});
+
+test('a student who joined before the backup was restored is noted on both lines', async () => {
+  const { network, enrol } = await examClass();
+  enrol('Ann');
+  enrol('Bo');
+  await network.instructor.saveEntry(memberKey('class-earlier'), 'Ann');
+
+  const exam = defined((await network.instructor.examsOverview()).exams[0]);
+  const entries = new Map(network.store.entriesAfter(0).map(({ key, value }) => [key, value]));
+  const notes = examineesOf(exam, gradebookOf([], entries, null, [])).map((each) => examineeNotes(exam, each, 'en'));
+  expect(notes).toEqual([['Shares this name with another row'], ['Shares this name with another row'], []]);
 });
 
 test('input past the limit is refused, and the earlier input stays', async () => {

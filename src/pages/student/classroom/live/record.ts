@@ -9,11 +9,12 @@ import { serverFor, useLive } from './membership';
 import { outbox } from './outbox';
 import { workspaceOf } from './workspace';
 
+/** By code, since a student whose class was restored from a backup has the same id and a new code. */
 const records = new Map<string, { readonly sender: RecordSender; readonly receiver: RecordReceiver }>();
 
 /** This tab's connection to a student's record. */
 export function recordOf(member: Member) {
-  const known = records.get(member.id);
+  const known = records.get(member.code);
   if (known) return known;
 
   const workspace = workspaceOf(member);
@@ -22,7 +23,7 @@ export function recordOf(member: Member) {
     sender: new RecordSender(member.id, workspace, outbox, bookmark),
     receiver: new RecordReceiver(serverFor(member), workspace, bookmark),
   };
-  records.set(member.id, record);
+  records.set(member.code, record);
   return record;
 }
 

@@ -22,8 +22,8 @@ import { sittingStorage } from './storage';
 
 /** Opens and leaves sittings. A page is in one at a time. */
 
-/** A review has no connection. */
-let current: { readonly student: string; readonly exam: string; readonly connection?: SittingConnection } | undefined;
+/** `code` is the student's. A review has no connection. */
+let current: { readonly code: string; readonly exam: string; readonly connection?: SittingConnection } | undefined;
 /** The student for whom this browser holds no input of earlier pages. */
 let backlogSentFor: string | undefined;
 
@@ -45,7 +45,7 @@ export async function sit(member: Member, exam: string, number: number): Promise
         connection.close();
         throw error;
       });
-      current = { student: member.id, exam, connection };
+      current = { code: member.code, exam, connection };
 
       if (isWorkReplaced) forgetScreens();
       useSitting.setState({ isWorkReplaced });
@@ -69,7 +69,7 @@ export function openReview(member: Member, { id, lab: exam }: SittingState): Pro
     await prepareWorld(async () => {
       await leave();
       await askSitting('review', work);
-      current = { student: member.id, exam };
+      current = { code: member.code, exam };
     }, 'stored');
   });
 }
@@ -78,8 +78,8 @@ export function openReview(member: Member, { id, lab: exam }: SittingState): Pro
 export function updateSitting(member: Membership | null): void {
   if (!current) return;
 
-  const { student, exam, connection } = current;
-  const isAllowed = member?.id === student && (connection || examOf(member, exam)?.areReviewsReleased);
+  const { code, exam, connection } = current;
+  const isAllowed = member?.code === code && (connection || examOf(member, exam)?.areReviewsReleased);
   if (isAllowed) connection?.update();
   else leave().catch(showError);
 }
