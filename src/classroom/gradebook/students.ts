@@ -37,10 +37,18 @@ export const senderKey = (name: string, sender: string): string => `sender/${nam
 
 const isMember = ({ sender }: Person) => sender?.startsWith(MEMBER_PREFIX) === true;
 
-/** Decides whose each result is. Where that is in doubt, the rows stay apart until the instructor assigns them. */
-export function studentsOf(submissions: readonly Submission[], entries: Entries): Student[] {
+/**
+ * Decides whose each result is. Where that is in doubt, the rows stay apart until the instructor assigns them. The `kept` people
+ * stay even without results, membership or a line of the roster.
+ */
+export function studentsOf(
+  submissions: readonly Submission[],
+  entries: Entries,
+  kept: readonly Person[] = [],
+): Student[] {
   const listed = listedIn(entries);
-  const senders = sendersOf(submissions, entries);
+  const unlisted = kept.filter(({ key }) => !listed.some((line) => line.key === key));
+  const senders = sendersOf(submissions, entries, unlisted);
   const known = new Set([...listed, ...senders].map(({ key }) => key));
   const targetOf = ({ key }: Person) => entries.get(assignmentKey(key)) ?? '';
   const assigned = senders.filter((person) => known.has(targetOf(person)));
@@ -101,7 +109,7 @@ export function listedNames(students: readonly Student[]): Map<string, string> {
   );
 }
 
-function sendersOf(submissions: readonly Submission[], entries: Entries): Person[] {
+function sendersOf(submissions: readonly Submission[], entries: Entries, kept: readonly Person[]): Person[] {
   const people = new Map<string, Person>();
   const personOf = ({ name, sender }: { name: string; sender?: string }, runId?: string | null) => {
     // Results of 0.1.0 name no browser.
@@ -112,6 +120,7 @@ function sendersOf(submissions: readonly Submission[], entries: Entries): Person
   };
   for (const member of membersIn(entries)) personOf(member);
   for (const each of submissions) if (each.label) personOf(each.label, each.verified?.runId).submissions.push(each);
+  for (const person of kept) if (!people.has(person.key)) people.set(person.key, person);
   return [...people.values()].sort((a, b) => a.key.localeCompare(b.key, 'ko', { numeric: true }));
 }
 

@@ -4,7 +4,7 @@ import { type Row, rosterOf } from '../roster/roster';
 import type { Submission } from '../roster/submissions';
 import { withInheritedGrades } from './inherited';
 import { RECEIVED } from './keys';
-import { type Override, overridesIn, overridesOf } from './overrides';
+import { holdersOf, type Override, overridesIn, overridesOf } from './overrides';
 import { withSittings } from './sitting-results';
 
 interface ClassResults {
@@ -18,8 +18,8 @@ interface ClassResults {
 export function classResults(graded: readonly Submission[], entries: Entries): ClassResults {
   const dated = graded.map((submission) => withServerTime(submission, entries));
   const submissions = withSittings(withInheritedGrades(dated, entries), entries);
-  const students = studentsOf(submissions, entries);
   const overrides = overridesIn(entries);
+  const students = studentsOf(submissions, entries, holdersOf(overrides));
   const blanks = students.flatMap((student) => addBlanks(student, overridesOf(student, overrides)));
 
   return {

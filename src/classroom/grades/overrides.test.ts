@@ -60,6 +60,20 @@ test('a student without results can get a grade, which follows their line of the
   expect(book().rows).toMatchObject([{ student: [{ name: 'Student B' }], points: 4, completed: 1, flags: [] }]);
 });
 
+test.each([
+  ['the class', memberKey('class-a'), 'Student A'],
+  ['the roster', ROSTER, roster('Student A')],
+])('a student who is removed from %s keeps a given grade until it is undone', (_, key, value) => {
+  const { entries, book, change } = classWith([key, value]);
+  change(3, 'Oral exam');
+  entries.set(key, '');
+  expect(book().rows).toMatchObject([{ student: [{ name: 'Student A' }], points: 3 }]);
+  expect(overridesCsv(book(), 'en')).toContain('Oral exam');
+
+  change(undefined, 'Left the course');
+  expect(book().rows).toEqual([]);
+});
+
 test('a grade for a line of the roster is told to the student who joins later, and to no classmate', () => {
   const { entries, book, change } = classWith([ROSTER, roster('Student B')]);
   change(3, 'Oral exam');

@@ -1,7 +1,7 @@
 import { bestGrade, improves, scaledTo } from '../../lab/grading/grade';
 import type { Score } from '../../lab/grading/score';
 import type { Entries } from '../gradebook/entries';
-import type { Student } from '../gradebook/students';
+import type { Person, Student } from '../gradebook/students';
 import { randomId } from '../live/joining';
 import { MEMBER_PREFIX } from '../live/protocol';
 import { OVERRIDE, valuesUnder } from './keys';
@@ -10,6 +10,8 @@ import { OVERRIDE, valuesUnder } from './keys';
 export interface Override {
   /** The key of a `Person`. */
   readonly person: string;
+  /** Who that was, for when they have left the class or the roster. */
+  readonly holder?: Pick<Person, 'name' | 'sender'>;
   readonly lab: string;
   /** Orders the changes of one grade, whatever the clocks say. */
   readonly number: number;
@@ -30,15 +32,28 @@ export const overridesIn = (entries: Entries): Override[] =>
 export const overridesOf = (student: Student, overrides: readonly Override[]): Override[] =>
   overrides.filter(({ person }) => student.some(({ key }) => key === person));
 
+/** The people who have a grade from the instructor. */
+export function holdersOf(overrides: readonly Override[]): Person[] {
+  const latest = new Map(overrides.map((override) => [`${override.person} ${override.lab}`, override]));
+  return [...latest.values()].flatMap(({ person, holder, to }) =>
+    holder && to ? { ...holder, key: person, submissions: [] } : [],
+  );
+}
+
 export function overrideEntry(
   entries: Entries,
   student: Student,
-  change: Omit<Override, 'person' | 'number'>,
+  change: Omit<Override, 'person' | 'holder' | 'number'>,
 ): [string, string] {
   // A member or a browser outlasts a change of the roster.
   const person = student.find(({ sender }) => sender?.startsWith(MEMBER_PREFIX)) ?? student.at(-1) ?? student[0];
   const number = (overridesIn(entries).at(-1)?.number ?? 0) + 1;
-  const override: Override = { ...change, person: person.key, number };
+  const override: Override = {
+    ...change,
+    person: person.key,
+    holder: { name: person.name, sender: person.sender },
+    number,
+  };
   return [OVERRIDE + randomId(), JSON.stringify(override)];
 }
 

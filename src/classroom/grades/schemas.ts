@@ -13,7 +13,15 @@ const SCHEMAS = {
     basis: z.object({ print: text, withdrawn: z.array(text) }),
     verified: z.optional(z.object({ score, verdicts: list, steps: list })),
   }),
-  [OVERRIDE]: z.object({ person: text, lab: text, number: z.int(), at: time, reason: text, to: z.optional(score) }),
+  [OVERRIDE]: z.object({
+    person: text,
+    holder: z.optional(z.object({ name: text, sender: z.optional(text) })),
+    lab: text,
+    number: z.int(),
+    at: time,
+    reason: text,
+    to: z.optional(score),
+  }),
   [SITTING]: z.object({
     student: text,
     name: text,

@@ -65,9 +65,10 @@ export function scoreOfSitting({ cell }: Examinee, { student, number }: Sitting)
 export function sittingNotes(sitting: Sitting, now: number, language: Language): string[] {
   const words = sittingMessages[language];
   const versions = versionsOf(sitting);
+  const isLateChosen = versions.some((version) => version.isLate && isSameVersion(version, countedVersion(sitting)));
   const notes = [
     stateOf(sitting, now).hasLateInput && words.late,
-    versions.some((version) => version.isLate && isSameVersion(version, countedVersion(sitting))) && words.lateCounted,
+    (sitting.continuesLateInput || isLateChosen) && words.lateCounted,
     versions.some(({ isSuperseded }) => isSuperseded) && words.forked,
   ];
   return notes.filter((note) => note !== false);

@@ -34,6 +34,8 @@ export const sittingSchema = z.object({
   deadline: whole,
   /** Its deadline no longer follows from the exam's settings. */
   isReopened: z.optional(z.boolean()),
+  /** It went on from input that had arrived after its earlier end. */
+  continuesLateInput: z.optional(z.boolean()),
   stopped: z.optional(z.object({ at: whole, by: z.enum(['student', 'instructor']) })),
   /** A later one outranks an earlier one. */
   branches: z.array(branchSchema),

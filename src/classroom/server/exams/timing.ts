@@ -1,7 +1,7 @@
 import { ClassError } from '../../live/protocol';
 import { type ExamRules, type LoggedChange, rulesOf } from '../../sittings/changes';
 import type { StartRefusal } from '../../sittings/protocol';
-import { endOf, isSameVersion, type Sitting, versionsOf } from '../../sittings/sitting';
+import { countedVersion, endOf, isSameVersion, type Sitting, versionsOf } from '../../sittings/sitting';
 
 /** When a sitting may begin and when it ends, and how the instructor's changes bear on it. */
 
@@ -89,5 +89,9 @@ function isConcluded({ deadline }: Sitting, changes: readonly LoggedChange[]): b
 /** All input so far has arrived before the new deadline. */
 function reopened(sitting: Sitting, deadline: number): Sitting {
   const branches = sitting.branches.map((branch) => ({ ...branch, onTime: branch.length }));
-  return { ...sitting, deadline, branches, stopped: undefined, chosen: undefined };
+  const after = { ...sitting, deadline, branches, stopped: undefined, chosen: undefined };
+
+  const { branch, length } = countedVersion(after);
+  const wasLate = sitting.branches.some(({ id, onTime }) => id === branch && length > onTime);
+  return wasLate ? { ...after, continuesLateInput: true } : after;
 }

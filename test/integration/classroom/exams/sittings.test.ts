@@ -3,7 +3,7 @@ import { memberKey } from '../../../../src/classroom/gradebook/entries';
 import { gradebookOf } from '../../../../src/classroom/gradebook/gradebook';
 import { randomId } from '../../../../src/classroom/live/joining';
 import type { ExamAction } from '../../../../src/classroom/sittings/changes';
-import { examineeNotes, examineesOf } from '../../../../src/classroom/sittings/examinees';
+import { examineeNotes, examineesOf, sittingNotes } from '../../../../src/classroom/sittings/examinees';
 import { sendStoredInput } from '../../../../src/classroom/sittings/outbox';
 import { EXAM_LIMITS } from '../../../../src/classroom/sittings/protocol';
 import { SittingSender } from '../../../../src/classroom/sittings/sender';
@@ -114,6 +114,24 @@ test('work from an outage outlasts reloads, and counts after the deadline only a
 
   await change({ kind: 'reopen', student: ann.id, number: 1, minutes: 5 });
   expect(network.store.examLog.changesTo(EXAM).at(-2)?.countsLateInput).toBe(true);
+  expect(sittingNotes(network.store.sittings.get(work.sitting.id), network.now, 'en')).toEqual(['Late input counted']);
+});
+
+test('reopening notes the late input that it takes in, and the note stays', async () => {
+  const { network, enrol, type, change } = await examClass();
+  const ann = enrol('Ann');
+  const { sender } = await ann.sit();
+  async function notesAfterReopening(...late: string[]) {
+    await change({ kind: 'collect' });
+    await type(sender, ...late);
+    await change({ kind: 'reopen', student: ann.id, number: 1, minutes: 5 });
+    return sittingNotes(network.store.sittings.get(sender.sitting.id), network.now, 'en');
+  }
+
+  await type(sender, 'in time');
+  expect(await notesAfterReopening()).toEqual([]);
+  expect(await notesAfterReopening('late')).toEqual(['Late input counted']);
+  expect(await notesAfterReopening()).toEqual(['Late input counted']);
 });
 
 test('opening and closing times bind everybody, apart from extra time and a sitting that the instructor allows', async () => {
