@@ -67,6 +67,8 @@ test('a sitting keeps the server’s time, changes computers, and hides its revi
   await expectSent(page);
 
   const copy = await browser.newPage();
+  await copy.goto(exam.instructorLink);
+  await expectText(copy, 'Student A');
   await copy.goto(new URL(`#follow=${await exam.instructor.cluster(exam.member.id)}&copy=A`, page.url()).href);
   await expectText(copy, 'touch one');
   await copy.close();
@@ -96,6 +98,21 @@ test('a sitting keeps the server’s time, changes computers, and hides its revi
   await exam.change({ kind: 'reviews', areReleased: true });
   await button(page, 'See the full result').click();
   await expectText(page, 'The file three is missing.');
+});
+
+test('signed out, an exam’s link asks to sign in until the reviews are released', async ({ browser, page }) => {
+  exam = await startExamClass(browser, LAB, { lab: LAB }, EXAM);
+  await page.goto(new URL(`/#${packLink(EXAM)}&student=Student%20A&copy=A`, exam.instructorLink).href);
+  await expectText(page, 'Open your instructor’s link and sign in.');
+  await expect(page.locator('.terminal-panel')).toHaveCount(0);
+
+  await page.route(API, (route) => route.abort());
+  await page.reload();
+  await expectText(page, 'Open your instructor’s link and sign in.');
+
+  await page.unroute(API);
+  await exam.change({ kind: 'reviews', areReleased: true });
+  await enter(new Student(page));
 });
 
 // No routing here, because it turns the HTTP cache off. The configuration blocks service workers, as plain HTTP does.

@@ -18,12 +18,12 @@ export const LISTENING = {
 export type Listening = Readonly<Record<keyof typeof LISTENING, string>>;
 
 /** Serves the built page, except for the URLs that `handlerOf` has a handler for. Throws CliError. */
-export async function listen(values: Listening, handlerOf: (url: string) => RequestListener | null) {
+export async function listen(values: Listening, handlerOf: (url: string) => RequestListener | null, head?: string) {
   const port = Number(values.port);
   if (!Number.isInteger(port) || port < 0 || port > 65_535)
     throw new CliError(`--port takes 0 to 65535, not "${values.port}"`);
   if (!existsSync(join(PAGE, 'index.html'))) throw new CliError('the page has not been built: npm run build');
-  const files = new StaticFiles(PAGE);
+  const files = new StaticFiles(PAGE, head);
   const server = createServer((request, response) => {
     const handler = handlerOf(request.url ?? '/');
     if (handler) handler(request, response);

@@ -1,6 +1,7 @@
 import { once } from 'node:events';
 import type { AddressInfo } from 'node:net';
 import { getRequestListener } from '@hono/node-server';
+import { CLASS_SERVER_META } from '../classroom/live/page-marker';
 import { addressesOf } from '../classroom/server/addresses';
 import { openClassFile } from '../classroom/server/database';
 import { serverMessages } from '../classroom/server/messages';
@@ -22,8 +23,9 @@ export async function serveClass(path: string, listening: Listening, language: L
     // Looked up each time, because a laptop may join the classroom's network after the start.
     const links = (): string[] => addressesOf(bound).students.map((page) => `${page}#join=${store.invitation}`);
     const api = getRequestListener(classRoutes(store, links, labCatalogue()).fetch);
+    const marker = `<meta name="${CLASS_SERVER_META}" content="yes" />`;
     // Files are compressed on demand: a class needs one encoding, and not the studio.
-    const { server } = await listen(listening, (url) => (url.startsWith('/api/') ? api : null));
+    const { server } = await listen(listening, (url) => (url.startsWith('/api/') ? api : null), marker);
     const bound = server.address() as AddressInfo;
     const { instructor, isLoopback } = addressesOf(bound);
     const lines = [

@@ -41,9 +41,12 @@ interface StaticFile {
  */
 export class StaticFiles {
   readonly #folder: string;
+  readonly #head: string;
   readonly #compressed = new Map<string, { readonly version: string; readonly bytes: Promise<Buffer> }>();
 
-  constructor(folder: string) {
+  /** `head` is HTML to add to the head of index.html. */
+  constructor(folder: string, head = '') {
+    this.#head = head;
     this.#folder = join(folder, sep);
   }
 
@@ -72,7 +75,7 @@ export class StaticFiles {
     };
     if (headers['if-none-match'] === caching.etag) return void response.writeHead(304, caching).end();
     const encoding = Object.hasOwn(TEXT_TYPES, extension) ? chooseEncoding(headers['accept-encoding']) : undefined;
-    const bytes = await (encoding ? this.#compress(file, encoding) : readFile(file.path)).catch(() => null);
+    const bytes = await (encoding ? this.#compress(file, encoding) : this.#read(file.path)).catch(() => null);
     if (!bytes) return notFound(response);
     response
       .writeHead(200, {
@@ -90,18 +93,28 @@ export class StaticFiles {
     if (!path.startsWith(this.#folder)) return null;
     try {
       const stats = statSync(path);
-      return stats.isFile() ? { path, version: `${stats.size}-${stats.mtimeMs}` } : null;
+      return stats.isFile() ? { path, version: `${stats.size + this.#headOf(path).length}-${stats.mtimeMs}` } : null;
     } catch {
       // No such file, or a name that no file can have.
       return null;
     }
   }
 
+  #headOf(path: string): string {
+    return path === join(this.#folder, 'index.html') ? this.#head : '';
+  }
+
+  async #read(path: string): Promise<Buffer> {
+    const bytes = await readFile(path);
+    const head = this.#headOf(path);
+    return head ? Buffer.from(bytes.toString().replace('</head>', `${head}</head>`)) : bytes;
+  }
+
   #compress({ path, version }: StaticFile, encoding: Encoding): Promise<Buffer> {
     const key = `${encoding} ${path}`;
     const known = this.#compressed.get(key);
     if (known?.version === version) return known.bytes;
-    const bytes = readFile(path).then(ENCODERS[encoding]);
+    const bytes = this.#read(path).then(ENCODERS[encoding]);
     this.#compressed.set(key, { version, bytes });
     bytes.catch(() => this.#compressed.delete(key));
     return bytes;

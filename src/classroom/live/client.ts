@@ -45,6 +45,8 @@ export function classClient(page: string, credential: string, send: (request: Re
     }
   }
   return {
+    /** Needs no credential. */
+    reservedExams: () => call<string[]>('GET reserved-exams'),
     join: (name: string, details?: Omit<Application, 'name'>) =>
       call<Member>('POST join', JSON.stringify({ ...details, name })),
 

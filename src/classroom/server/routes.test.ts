@@ -43,7 +43,7 @@ const RUN: Part = { ...WORK, kind: 'run', lab: 'a' };
 const resultOf = ({ id, name }: Member, run = '') =>
   JSON.stringify({ quorate: 'result', name, sender: id, lab: 'a', run });
 
-test('every route refuses a missing or foreign credential, and another origin', async () => {
+test('every route refuses another origin, and all but one a missing or foreign credential', async () => {
   const [own, other] = [await openClass(), await openClass()];
   const student = await own.enrol('Kim');
   const codes = new Map([
@@ -65,8 +65,9 @@ test('every route refuses a missing or foreign credential, and another origin', 
       expect(response.headers.has('access-control-allow-origin')).toBe(false);
       return response.status;
     };
+    const expected = route === 'GET /api/reserved-exams' ? 200 : 401;
     for (const code of [undefined, ...foreign, ...codes.values()])
-      if (code !== right) expect(await statusOf(code), route).toBe(401);
+      if (code !== right) expect(await statusOf(code), route).toBe(expected);
     for (const origin of ['http://other.test', 'http://127.0.0.1:4174', 'null'])
       expect(await statusOf(right, { origin }), route).toBe(403);
     expect(await statusOf(right, { 'sec-fetch-site': 'same-site' }), route).toBe(403);

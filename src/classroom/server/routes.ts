@@ -64,6 +64,7 @@ export function classRoutes(store: ClassStore, links: () => readonly string[], l
       allowances.admit(admissions.isWaiting(application) ? `ticket ${application.ticket}` : store.invitation);
       return context.json(admissions.apply(application));
     })
+    .get('/reserved-exams', async (context) => context.json(await services.exams.reserved()))
     .route('/student', studentRoutes(services))
     .route('/class', instructorRoutes(services, links))
     .notFound((context) => refuse(context, 'missing'))

@@ -8,7 +8,7 @@ import { latestView } from '../shared/state/session';
 import { chooseTools } from '../shared/state/tool-choice';
 import { startKeepingKeys } from '../shared/terminals/kept-keys';
 import { cameWithoutTarget, rememberPage, seemsNew } from './arrival';
-import { enterClassroom, hasJoinedClass, isClassLink } from './classroom/classroom';
+import { enterClassroom, hasJoinedClass, isClassLink, isOnClassServer } from './classroom/classroom';
 import { usePresenting } from './classroom/presenting';
 import { isOpen, openExtra, openFaults, showLab, usePanelToFocus } from './dock/panels';
 import { showTime } from './dock/time-shown';
@@ -29,6 +29,7 @@ export async function followFirstAddress(): Promise<void> {
   }
   rememberPage(usePage.getState().page);
   usePage.subscribe(({ page }) => rememberPage(page));
+  if (isOnClassServer()) (await import('./classroom/sittings/reserve')).reserveExams();
   await (hasPostponedLink ? followChangedAddress() : followAddress());
 }
 

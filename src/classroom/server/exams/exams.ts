@@ -78,9 +78,14 @@ export class Exams {
   }
 
   /** A review would help with a sitting that is running. */
-  #mayReview(lab: string, student: string): boolean {
+  #mayReview(lab: string, student?: string): boolean {
     const now = this.#store.sittings.now();
     return this.#rules(lab).areReviewsReleased && this.#sittings(lab, student).every((each) => endOf(each, now));
+  }
+
+  /** The exams that a browser may not practise while it is signed out, and so could be any student's. */
+  async reserved(): Promise<string[]> {
+    return (await this.ids()).filter((lab) => !this.#mayReview(lab));
   }
 
   review(sitting: Sitting): SittingWork {

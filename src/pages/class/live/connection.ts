@@ -21,6 +21,7 @@ import {
 } from '../../../classroom/live/protocol';
 import { cursorAt, isCursorValid, type ResultCursor } from '../../../classroom/live/result-cursor';
 import type { Submission } from '../../../classroom/roster/submissions';
+import { noteInstructorBrowser } from '../../shared/state/instructor-browser';
 import { storedEntries, storedEntry, storeEntries, useHasEntries } from '../gradebook/entry-store';
 import { fileResults } from '../gradebook/filing';
 import { AUTOMATIC, gradeInBackground } from '../gradebook/grading';
@@ -57,6 +58,7 @@ export function connect(): void {
   gradeInBackground();
   void repeat('problem', async () => {
     useConnection.setState({ view: await server.view() });
+    if (viewedAt === 0) noteInstructorBrowser();
     viewedAt = Date.now();
   });
   void repeat('syncProblem', async () => {

@@ -1,4 +1,5 @@
 import { create } from 'zustand';
+import { CLASS_SERVER_META } from '../../../classroom/live/page-marker';
 import { browserStorage } from '../../shared/state/browser-storage';
 import { useSession } from '../../shared/state/session';
 import { isImported } from '../lab/import-state';
@@ -35,3 +36,5 @@ export function enterClassroom(): void {
 export const isClassLink = (address: URLSearchParams): boolean => CLASS_KEYS.some((key) => address.has(key));
 
 export const hasJoinedClass = (): boolean => Boolean(browserStorage.read(MEMBERSHIP_KEY));
+
+export const isOnClassServer = (): boolean => document.querySelector(`meta[name=${CLASS_SERVER_META}]`) !== null;

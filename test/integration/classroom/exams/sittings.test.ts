@@ -221,6 +221,19 @@ test('a paper goes only to its student, during the sitting or after the reviews 
   await expect(ann.server.review(id)).rejects.toThrow('not-released');
 });
 
+test('for a browser that is signed out, an exam is reserved until its reviews are released and nobody sits it', async () => {
+  const { network, enrol, change } = await examClass();
+  const { reservedExams } = network.client('');
+  expect(await reservedExams()).toEqual([EXAM]);
+
+  await enrol('Ann').sit();
+  await change({ kind: 'reviews', areReleased: true });
+  expect(await reservedExams()).toEqual([EXAM]);
+
+  await change({ kind: 'collect' });
+  expect(await reservedExams()).toEqual([]);
+});
+
 test('a time limit makes an exam of a drill set', async () => {
   const { network, enrol, change } = await examClass();
   const { lab } = defined((await network.instructor.examsOverview()).exams[1]);
