@@ -12,6 +12,7 @@ import {
 } from 'node:fs';
 import { dirname } from 'node:path';
 import type { Database, JSValue } from 'node-sqlite3-wasm';
+import { suppress } from '../../kernel/expected-errors';
 
 export type Statement = readonly [sql: string, ...values: JSValue[]];
 
@@ -110,10 +111,7 @@ export class AtomicDatabase {
     const database = this.#connect(path);
     try {
       database.exec('PRAGMA journal_mode = MEMORY; PRAGMA synchronous = FULL; BEGIN');
-      for (const [sql, ...values] of statements) {
-        if (values.length > 0) database.run(sql, values);
-        else database.exec(sql);
-      }
+      runAll(database, statements);
       database.exec('COMMIT');
     } finally {
       database.close();
@@ -159,6 +157,26 @@ export class AtomicDatabase {
     if (!existsSync(this.#recovery)) return;
     copyDurably(this.#recovery, this.#path);
     rmSync(this.#recovery);
+  }
+}
+
+/** A typing class repeats two statements hundreds of times in one transaction, so each is compiled only once. */
+function runAll(database: Database, statements: readonly Statement[]): void {
+  const compiled = new Map<string, ReturnType<Database['prepare']>>();
+  try {
+    for (const [sql, ...values] of statements) {
+      if (values.length === 0) {
+        database.exec(sql);
+        continue;
+      }
+
+      const statement = compiled.get(sql) ?? database.prepare(sql);
+      compiled.set(sql, statement);
+      statement.run(values);
+    }
+  } finally {
+    // Finalizing a statement that has failed throws its error again.
+    for (const statement of compiled.values()) suppress(Error, () => statement.finalize());
   }
 }
 

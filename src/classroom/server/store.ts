@@ -110,7 +110,7 @@ export class ClassStore {
   }
 
   members(): Member[] {
-    return this.#tables.rows('SELECT id, name, code FROM students');
+    return [...this.#tables.cachedRows<Member>('id, name, code', 'students')];
   }
 
   /** A page that missed the confirmation sends its result again, which adds nothing. */
@@ -138,6 +138,8 @@ export class ClassStore {
   }
 
   resultsAfter(number: number, count = RESULTS_PER_PAGE): ReceivedResult[] {
+    if (number >= this.latest().results) return [];
+
     return this.#tables
       .rows<{ number: number; text: string; rank: number | null }>(
         'SELECT number, text, rank FROM results WHERE number > ? ORDER BY number LIMIT ?',
@@ -148,10 +150,9 @@ export class ClassStore {
   }
 
   latest(): { results: number; entries: number } {
-    return {
-      results: this.#tables.number('SELECT max(number) FROM results'),
-      entries: this.#tables.number('SELECT max(version) FROM entries'),
-    };
+    const highest = (column: string, table: string) =>
+      this.#tables.cachedRows<{ value: number | null }>(`max(${column}) AS value`, table)[0]?.value ?? 0;
+    return { results: highest('number', 'results'), entries: highest('version', 'entries') };
   }
 
   /** Each attempt's automatic result of the highest rank; of equal ones, that with the most work. */
@@ -180,6 +181,8 @@ export class ClassStore {
   }
 
   entriesAfter(version: number, count = Number.MAX_SAFE_INTEGER): ReceivedEntry[] {
+    if (version >= this.latest().entries) return [];
+
     return this.#tables.rows(
       'SELECT key, value, version FROM entries WHERE version > ? ORDER BY version LIMIT ?',
       version,

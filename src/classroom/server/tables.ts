@@ -10,6 +10,8 @@ const FAILING_MS = 15_000;
 export class Tables {
   readonly #database: ClassDatabase;
   readonly #warn: (message: string) => void;
+  /** By table, then by query. */
+  readonly #cache = new Map<string, Map<string, unknown[]>>();
   #failedAt = 0;
 
   constructor(database: ClassDatabase, warn: (message: string) => void) {
@@ -25,6 +27,14 @@ export class Tables {
     return this.#database.all(sql, values) as Row[];
   }
 
+  /** For what is polled. Each write closes the file, and during an exam, opening it again would delay the students' input. */
+  cachedRows<Row>(columns: string, table: string): readonly Row[] {
+    const answers = this.#cache.get(table) ?? new Map<string, unknown[]>();
+    const rows = answers.get(columns) ?? this.rows(`SELECT ${columns} FROM ${table}`);
+    this.#cache.set(table, answers.set(columns, rows));
+    return rows as Row[];
+  }
+
   /** The first value of the answer, or 0. */
   number(...statement: Statement): number {
     return Number(Object.values(this.rows<object>(...statement)[0] ?? {})[0] ?? 0);
@@ -32,6 +42,9 @@ export class Tables {
 
   /** Returns once the change is on the disk. Throws ClassError. */
   write(...statements: readonly Statement[]): void {
+    for (const table of this.#cache.keys())
+      if (statements.some(([sql]) => sql.includes(table))) this.#cache.delete(table);
+
     try {
       this.#database.write(statements);
     } catch (error) {

@@ -6,8 +6,8 @@ import type { BranchOrigin, Opening, SittingState, SittingWork } from './protoco
 import { ServerClock } from './server-clock';
 import { inputKey, type SittingStorage, type StoredInput, storedWork } from './storage';
 
-/** Keeps a fast typist within the limit on requests. */
-const SEND_GAP_MS = 50;
+/** At most two requests in this time keep a fast typist within the server's limit, and seldom make a key wait. */
+const TWO_REQUESTS_MS = 100;
 const RETRY_MS = 1_000;
 /** An idle page hears of extra time or a collection within this time. */
 const IDLE_MS = 2_000;
@@ -44,6 +44,7 @@ export class SittingSender {
   #isFinal = false;
   #isSending = false;
   #sentAt = -Infinity;
+  #previouslySentAt = -Infinity;
 
   /** Begins or continues a sitting, after sending what earlier pages left in this browser. Rejects with ClassError. */
   static async open(options: SenderOptions, opening: Omit<Opening, 'branch'>) {
@@ -125,10 +126,10 @@ export class SittingSender {
 
   /** Call it after `add` and every `SEND_MS`. It makes a request if one is due, and notes a failure in `problem`. */
   async tick(): Promise<void> {
-    const pause = this.problem ? RETRY_MS : this.isConfirmed ? IDLE_MS : SEND_GAP_MS;
-    if (this.#isSending || this.#clock.monotonic() < this.#sentAt + pause) return;
+    if (this.#isSending || this.#clock.monotonic() < this.#dueAt) return;
 
     this.#isSending = true;
+    this.#previouslySentAt = this.#sentAt;
     this.#sentAt = this.#clock.monotonic();
     try {
       await this.#send();
@@ -143,6 +144,11 @@ export class SittingSender {
 
     // Input that came during a slow request has waited long enough.
     if (!this.problem && !this.isConfirmed) await this.tick();
+  }
+
+  get #dueAt(): number {
+    if (this.problem) return this.#sentAt + RETRY_MS;
+    return this.isConfirmed ? this.#sentAt + IDLE_MS : this.#previouslySentAt + TWO_REQUESTS_MS;
   }
 
   async #send(): Promise<void> {

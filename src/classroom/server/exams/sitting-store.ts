@@ -124,6 +124,11 @@ export class SittingStore {
     return new Promise((resolve, reject) => batch.waiting.push({ resolve, reject }));
   }
 
+  /** Makes the sittings that have ended by `now` complete. The others' input can wait for its turn. */
+  flushEnded(now: number): void {
+    if ([...(this.#batch?.sittings.values() ?? [])].some((sitting) => endOf(sitting, now))) this.flush();
+  }
+
   /** Writes the input that is waiting. A failure goes to those who sent it. */
   flush(): void {
     const batch = this.#batch;

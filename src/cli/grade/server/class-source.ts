@@ -15,8 +15,9 @@ export function classSource(store: ClassStore, builtIn?: BuiltInLabs) {
     resultsAfter: async (number: number, count?: number) => store.resultsAfter(number, count),
     saveEntries: async (entries: readonly [string, string][]) => store.saveEntries(entries),
     async sittings() {
-      store.sittings.flush();
-      return store.sittings.all().map((sitting) => outlineOf(sitting, store.sittings.now()));
+      const now = store.sittings.now();
+      store.sittings.flushEnded(now);
+      return store.sittings.all().map((sitting) => outlineOf(sitting, now));
     },
     /** Undefined if the class file lacks the sitting, or if other input than `input` counts by now. */
     async workOf(id: string, input?: string) {

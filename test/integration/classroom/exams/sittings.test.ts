@@ -324,6 +324,15 @@ test('a student who joined before the backup was restored is noted on both lines
   expect(notes).toEqual([['Shares this name with another row'], ['Shares this name with another row'], []]);
 });
 
+test('a second key is sent at once, and a third waits for the limit on requests', async () => {
+  const { sender } = await (await examClass()).enrol('Ann').sit();
+  for (const key of 'abc') {
+    await sender.add([key]);
+    await sender.tick();
+  }
+  expect(sender.received).toBe(2);
+});
+
 test('input past the limit is refused, and the earlier input stays', async () => {
   const { enrol, type, change, counted } = await examClass();
   const { sender } = await enrol('Ann').sit();
