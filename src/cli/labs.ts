@@ -1,6 +1,7 @@
 import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
+import { recover } from '../kernel/expected-errors';
 import { Catalogue, type LabSource } from '../lab/catalogue';
 import { contentOf, filesOf, isLitter, type LabFiles, tally } from '../lab/format/files';
 import { unpackZip } from '../lab/format/pack';
@@ -32,10 +33,17 @@ export function labCatalogue(folder = FOLDER): Catalogue {
   });
 }
 
+/** Each grading thread lists the labs as it starts, so the rest of a file is parsed only if it has an unusual layout. Throws LabError. */
+function listedFields(text: string): Partial<LabFile> {
+  const parse = (yaml: string) => new Source(yaml).value as Partial<LabFile>;
+  const blocks = text.split(/^(?=[^\s#])/m).filter((block) => /^["']?(exercise|title|world)\b/.test(block));
+  return recover(LabError, null, () => parse(blocks.join(''))) ?? parse(text);
+}
+
 function summary(folder: string, id: string) {
   let file: Partial<LabFile> = {};
   try {
-    file = new Source(contentOf('lab.yaml', readFileSync(join(folder, id, 'lab.yaml')))).value as Partial<LabFile>;
+    file = listedFields(contentOf('lab.yaml', readFileSync(join(folder, id, 'lab.yaml'))));
   } catch (error) {
     // The error is reported when the lab is read.
     if (!(error instanceof LabError)) throw error;

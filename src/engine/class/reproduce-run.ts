@@ -1,4 +1,5 @@
 import { LockedError } from '../../simulation/locks';
+import type { World } from '../../world/world';
 import { downloads } from '../downloads/status';
 import { ReplayError, type ReplayObserver } from '../replay/player';
 import { type ReproduceOptions, type Reproduction, reproduce } from '../replay/reproduce';
@@ -14,8 +15,10 @@ export async function reproduceRun<Observer extends ReplayObserver>(
   options: Omit<ReproduceOptions<Observer>, 'isRecordedWorld'>,
 ): Promise<Reproduction<Observer>> {
   auditPatches(run);
+  // A sitting records no world.
+  const isRecordedWorld = (world: World) => worldPrint !== '' && printOf(world) === worldPrint;
   try {
-    return await reproduce(momentOf(run), { ...options, isRecordedWorld: (world) => printOf(world) === worldPrint });
+    return await reproduce(momentOf(run), { ...options, isRecordedWorld });
   } catch (error) {
     if (error instanceof LockedError) throw new RefusalError('locked', error.lock);
     throw error instanceof ReplayError ? new RefusalError('log', error.message) : error;

@@ -1,4 +1,5 @@
 import * as z from 'zod/mini';
+import { memoize } from '../../kernel/memoize';
 import { entryOf } from '../../kernel/records';
 import { nearest } from '../../text/nearest';
 import { asTranslated } from '../../text/translated';
@@ -96,8 +97,11 @@ const inSitting = (file: LabFile): LabFile => ({
   locked: [...new Set([...(file.locked ?? []), 'hints' as const])],
 });
 
+/** Grading one result reads its lab several times. */
+const sourceOf = memoize((text: string) => new Source(text), 4);
+
 function assemble(name: string | null, files: LabFiles, seed: number, problems: Problem[], release?: string): Lab {
-  const source = new Source(files['lab.yaml'] ?? '');
+  const source = sourceOf(files['lab.yaml'] ?? '');
   const isInOneLanguage = hasOneLanguage(source);
   if (!isInOneLanguage || textFor(files, 'en') === '')
     problems.unshift(...TEXTS.flatMap((path) => (files[path]?.trim() ? [] : absent(path, files))));

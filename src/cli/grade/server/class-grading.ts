@@ -4,7 +4,7 @@ import { recordEntry } from '../../../classroom/grades/grade-records';
 import { confirmedInheritance, inheritedEntries } from '../../../classroom/grades/inherited';
 import { GRADED_THROUGH } from '../../../classroom/grades/keys';
 import { servedExamChanges } from '../../../classroom/grades/served-exams';
-import { sittingsWithoutResult } from '../../../classroom/grades/sitting-results';
+import { sittingsWithoutResult, summariesIn } from '../../../classroom/grades/sitting-results';
 import { DEFAULT_LIMIT_SECONDS, isDue, limitFor, withOutcome } from '../../../classroom/roster/pending';
 import type { Submission } from '../../../classroom/roster/submissions';
 import { groupBy } from '../../../kernel/group';
@@ -22,6 +22,11 @@ const CORRECTION_MS = 1_500;
 /** A large gradebook takes a while to compute, so the next one waits this many times as long. */
 const TELLING_PAUSE_FACTOR = 10;
 
+interface Replay extends Job {
+  /** The result's. */
+  readonly digest: string;
+}
+
 interface Options {
   /** How many results are graded at once. */
   readonly jobs?: number;
@@ -38,7 +43,7 @@ export class ClassGrading {
   readonly #suspects: readonly string[];
   /** A crash may be the computer's fault, so each is tried once more after every start. */
   readonly #retriedCrashes = new Set<string>();
-  readonly #due = new Set<Job>();
+  readonly #due = new Set<Replay>();
   #submissions: Submission[] = [];
   #isStale = true;
   #isTold = false;
@@ -112,9 +117,12 @@ export class ClassGrading {
     }
     await this.#copy.save();
 
-    // A whole class ends at once, and its first results can be graded while the others are made.
+    // A whole class ends at once. Making all of its results first would keep the first students waiting.
     const until = performance.now() + POLL_MS;
-    for (const summary of sittingsWithoutResult(entries)) {
+    const unmade = sittingsWithoutResult(entries);
+    if (unmade.length === 0 || this.#countQueuedExaminees() >= this.#pool.threadsMax) return;
+
+    for (const summary of unmade) {
       const { id, input, student, lab, refused } = summary;
       const work = refused && this.#retriedCrashes.has(id) ? undefined : await this.#source.workOf(id, input);
       if (!work) continue;
@@ -125,6 +133,12 @@ export class ClassGrading {
       this.#isStale = true;
       if (performance.now() > until) return;
     }
+  }
+
+  #countQueuedExaminees(): number {
+    const made = new Set(summariesIn(this.#copy.entries).map(({ counted }) => counted));
+    const queued = [...this.#due].filter(({ digest, isRetry }) => made.has(digest) && !isRetry);
+    return new Set(queued.map(({ owner }) => owner)).size;
   }
 
   #dispatch(): void {
@@ -140,7 +154,7 @@ export class ClassGrading {
     for (const { label } of results.values()) labs.set(label.lab, await this.#copy.lab(label.lab));
     for (const entry of inheritedEntries(entries)) this.#copy.write(...entry);
 
-    const jobs = new Map<string, Job>();
+    const jobs = new Map<string, Replay>();
     let through = lastResult;
     this.#submissions = [];
     for (const result of results.values()) {
@@ -162,7 +176,7 @@ export class ClassGrading {
     this.#isTold = false;
   }
 
-  #jobFor(result: StoredResult, submission: Submission, { task, basis }: LabGrading): Job | undefined {
+  #jobFor(result: StoredResult, submission: Submission, { task, basis }: LabGrading): Replay | undefined {
     const { digest, sender, name } = result.label;
     const id = `${digest} ${basis.print}`;
     const hasCrashed = submission.refused?.reason === 'crash' && !this.#retriedCrashes.has(id);
@@ -181,7 +195,7 @@ export class ClassGrading {
       this.#isStale = true;
     };
     const isRetry = hasCrashed || submission.pending !== undefined || this.#suspects.includes(digest);
-    return { id, owner: sender ?? name, isRetry, run };
+    return { id, digest, owner: sender ?? name, isRetry, run };
   }
 
   async #tell(): Promise<void> {
@@ -199,7 +213,7 @@ export class ClassGrading {
 }
 
 /** Everybody's newest result comes before anybody's second newest. */
-function inTurns(jobs: readonly Job[]): Job[] {
+function inTurns(jobs: readonly Replay[]): Replay[] {
   return [...groupBy(jobs, ({ owner }) => owner).values()]
     .flatMap((own) => [...own.reverse().entries()])
     .sort(([a], [b]) => a - b)

@@ -2,9 +2,11 @@ import { expect, onTestFinished, test, vi } from 'vitest';
 import type { Grader } from '../graders';
 import { GraderPool } from './grader-pool';
 
-test('slow replays give up their places, within a limit on threads', () => {
+test('slow replays give up their places, within a limit on threads, but starved ones don’t', () => {
   vi.useFakeTimers({ toFake: ['performance'] });
   onTestFinished(() => void vi.useRealTimers());
+  const usage = vi.spyOn(process, 'cpuUsage');
+  onTestFinished(() => usage.mockRestore());
   const started: string[] = [];
   const jobs = [...'abcde'].map((id) => ({
     id,
@@ -14,10 +16,11 @@ test('slow replays give up their places, within a limit on threads', () => {
   }));
   const pool = new GraderPool(() => ({}) as Grader, 2);
 
-  const startedAfter = (ms: number) => {
-    vi.advanceTimersByTime(ms);
+  const startedAfter = (processorSeconds: number) => {
+    vi.advanceTimersByTime(20_000);
+    usage.mockReturnValue({ user: processorSeconds * 1e6, system: 0 });
     pool.offer(jobs, () => {});
     return started.join('');
   };
-  expect([0, 1_000, 15_000, 20_000].map(startedAfter)).toEqual(['ab', 'ab', 'abcd', 'abcd']);
+  expect([0, 20, 30, 100].map(startedAfter)).toEqual(['ab', 'ab', 'abcd', 'abcd']);
 });
