@@ -31,7 +31,7 @@ import { LabSession } from './labs/lab-session';
 import { replaceWorld, resetLab, switchLab } from './labs/lab-switching';
 import { LatchWatcher } from './labs/latch-watcher';
 import type { LabPreview } from './labs/preview';
-import { handOver } from './persistence/hand-over';
+import { HandOver } from './persistence/hand-over';
 import { Persistence } from './persistence/persistence';
 import { SavePoint } from './persistence/save-point';
 import type { WorldStore } from './persistence/world-store';
@@ -110,8 +110,7 @@ export class Engine implements EngineContext {
   readonly highScores = new HighScores();
   readonly options: EngineOptions;
   explainer: ExplainerPort | undefined;
-  /** Set once another tab has asked for the work. It resolves to whether that tab gets it. */
-  handOver: Promise<boolean> | undefined;
+  readonly handOver: HandOver;
   readonly #publisher: Publisher;
   readonly #outputGate: OutputGate;
   readonly #taskRecorder: TaskRecorder;
@@ -141,6 +140,7 @@ export class Engine implements EngineContext {
   constructor(options: EngineOptions) {
     const { wallClock, emit, labs, store } = options;
     this.options = options;
+    this.handOver = new HandOver(this, store, options.writeLock);
     this.#publisher = new Publisher(wallClock, emit);
     this.#taskRecorder = new TaskRecorder(this, store);
     this.#examiner = options.pool && new Examiner(this, options.pool);
@@ -170,7 +170,7 @@ export class Engine implements EngineContext {
       terminals: this.terminals,
       simulation: () => this.simulation,
       isFrozen: () =>
-        this.handOver !== undefined ||
+        this.handOver.outcome !== undefined ||
         this.sittingAccess.isLocked ||
         this.timeline.shown !== null ||
         this.#latchWatcher?.isBehind === true,
@@ -230,11 +230,7 @@ export class Engine implements EngineContext {
 
   /** Runs the saved world, or a new one if there is none or `fresh` is set. */
   async start(lab: string | null, fresh: boolean, first?: FirstWorld, student?: string): Promise<StartAnswer> {
-    const { writeLock, emit } = this.options;
-    if (writeLock) {
-      await writeLock.acquire(() => void this.#announceWaiting());
-      emit({ kind: 'tab', state: 'active' });
-    }
+    await this.handOver.acquire();
 
     const answer = await installFirstWorld(this, this.options, { lab, fresh, first, student });
     this.#isStarted = true;
@@ -242,7 +238,10 @@ export class Engine implements EngineContext {
     this.#publishNewWorld();
     this.loop.start();
     void this.#taskRecorder.resume();
-    writeLock?.serve(() => this.#answerOtherTab());
+    this.handOver.serve(() => {
+      this.#publishNewWorld();
+      void this.close();
+    });
     return answer;
   }
 
@@ -513,27 +512,6 @@ export class Engine implements EngineContext {
     this.options.emit({ kind: 'saving', saving });
     if (saving.reason !== null) this.#outputGate.release();
     this.wake();
-  }
-
-  async #announceWaiting(): Promise<void> {
-    const { emit, store, labs } = this.options;
-    emit({ kind: 'tab', state: 'waiting' });
-
-    const [marks, imported] = await Promise.all([store.read('marks'), store.read('shelf')]).catch(() => []);
-    emit({ kind: 'tab.progress', progress: { labs: [...labs.labs, ...(imported ?? [])], marks: marks ?? {} } });
-  }
-
-  async #answerOtherTab(): Promise<boolean> {
-    this.handOver = handOver(this);
-    if (!(await this.handOver)) {
-      this.handOver = undefined;
-      return false;
-    }
-
-    this.options.emit({ kind: 'tab', state: 'handed-over' });
-    this.#publishNewWorld();
-    void this.close();
-    return true;
   }
 
   #input(terminal: number, data: string): void {

@@ -49,7 +49,7 @@ export class EngineHost {
   }
 
   async receive(message: ToEngine): Promise<void> {
-    const { handOver } = this.#engine;
+    const handOver = this.#engine.handOver.outcome;
     // The store is now another tab's. This page has to reload before it can go on.
     if (handOver && (await handOver) && !('request' in message && message.request === 'pulse')) return;
 

@@ -24,8 +24,17 @@ export const MODULES = {
   },
   scoring: { sources: beside('lab/grading', 'score.ts'), tests: beside('lab/grading', 'score') },
   saving: {
-    sources: beside('engine/persistence', 'autosave.ts', 'persistence.ts', 'save-point.ts', 'write-lock.ts'),
-    tests: beside('engine/persistence', 'autosave', 'persistence', 'save-point', 'write-lock'),
+    sources: beside(
+      'engine/persistence',
+      'autosave.ts',
+      'delta.ts',
+      'journal-writer.ts',
+      'persistence.ts',
+      'save-point.ts',
+      'saved-work.ts',
+      'write-lock.ts',
+    ),
+    tests: beside('engine/persistence', 'autosave', 'delta', 'persistence', 'save-point', 'write-lock'),
   },
   iscsi: {
     sources: beside('servers/lio', 'login.ts', 'reservations.ts'),
