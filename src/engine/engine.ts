@@ -151,7 +151,11 @@ export class Engine implements EngineContext {
     };
     this.projector = new Projector(() => this.wake(), trialHost);
     this.stage = new StageFeed(() => this.wake(), trialHost);
-    this.#outputGate = new OutputGate(emit, () => (this.#hasInput ? this.persistence.autosave.secure() : null));
+    this.#outputGate = new OutputGate(
+      emit,
+      () => (this.#hasInput ? this.persistence.autosave.secure() : null),
+      () => this.wake(),
+    );
     this.terminals = new Terminals((notice) => this.#outputGate.send(notice));
     this.labSession = new LabSession(
       labs,
@@ -511,7 +515,8 @@ export class Engine implements EngineContext {
     const saving = this.persistence.view;
     this.options.emit({ kind: 'saving', saving });
     if (saving.reason !== null) this.#outputGate.release();
-    this.wake();
+    // Another slice would run ahead of the held output.
+    if (!this.#outputGate.isHolding) this.wake();
   }
 
   #input(terminal: number, data: string): void {
@@ -573,6 +578,9 @@ export class Engine implements EngineContext {
     if (!this.loop.isInTurn) this.inputFeed.publish(this.lab, this.timeline.log.moment, this.terminals.states);
     this.labSession.observe(this.world);
     this.#latchWatcher?.observe(this.world);
+    // The write that a prompt waits for can neither begin nor end during a check.
+    if (this.#outputGate.isHolding && this.terminals.working.length === 0) return;
+
     const { lab } = this.labSession;
     if (lab?.id === this.lab) this.#latchWatcher?.check(lab)?.catch((error: unknown) => this.reportFailure(error));
   }

@@ -15,6 +15,8 @@ const ENTER_SLICE_MS = 24;
 const PAINTING_MS = 40;
 /** The longest that a running command can delay housekeeping. */
 const HOUSEKEEPING_DELAY_MS_MAX = 50;
+/** How much longer it waits for the write that holds back a prompt. */
+const WRITE_DELAY_MS_MAX = 100;
 /** The longest that an idle loop sleeps. */
 const IDLE_MS_MAX = 250;
 /** Simulated ms that one command may fast-forward. Without a limit, an endless `sleep` loop would race ahead forever. */
@@ -191,9 +193,10 @@ export class RunLoop {
         afterSlice();
         // Keystrokes that arrived during the slice come before housekeeping.
         await wallClock.yieldToEventLoop();
-        const busy = hasMore || this.#woken || this.#options.isOutputHeld?.() === true;
+        const isHeld = this.#options.isOutputHeld?.() === true;
+        const busy = hasMore || this.#woken || isHeld;
         if (!busy) onIdle();
-        if (this.#isHousekeepingDue(busy)) housekeeping();
+        if (this.#isHousekeepingDue(busy, isHeld && !hasMore)) housekeeping();
       } catch (error) {
         onError(error);
         this.setSpeed(0);
@@ -203,10 +206,11 @@ export class RunLoop {
   }
 
   /** The user is waiting for the prompt, so housekeeping runs after the command, or once its deadline has passed. */
-  #isHousekeepingDue(busy: boolean): boolean {
+  #isHousekeepingDue(busy: boolean, awaitsWrite: boolean): boolean {
     const now = this.#options.wallClock.now();
     this.#housekeepingDue ??= now + HOUSEKEEPING_DELAY_MS_MAX;
-    if ((busy || now < this.#commandStartedAt + PAINTING_MS) && now < this.#housekeepingDue) return false;
+    const deadline = this.#housekeepingDue + (awaitsWrite ? WRITE_DELAY_MS_MAX : 0);
+    if ((busy || now < this.#commandStartedAt + PAINTING_MS) && now < deadline) return false;
     this.#housekeepingDue = null;
     return true;
   }

@@ -11,12 +11,14 @@ interface Held {
 export class OutputGate {
   readonly #emit: (notice: EngineNotice) => void;
   readonly #secure: () => Promise<void> | null;
+  readonly #onStored: () => void;
   #held: Held[] = [];
 
-  /** `secure` starts storing the work, or returns null if there is nothing to wait for. */
-  constructor(emit: (notice: EngineNotice) => void, secure: () => Promise<void> | null) {
+  /** `secure` starts storing the work, or returns null if there is nothing to wait for. `onStored` follows the output that waited. */
+  constructor(emit: (notice: EngineNotice) => void, secure: () => Promise<void> | null, onStored: () => void) {
     this.#emit = emit;
     this.#secure = secure;
+    this.#onStored = onStored;
   }
 
   get isHolding(): boolean {
@@ -35,7 +37,7 @@ export class OutputGate {
     const held = { notice, isReady: false };
     this.#held.push(held);
 
-    if (storing) void storing.finally(() => this.#pass(held));
+    if (storing) void storing.finally(() => this.#pass(held)).then(this.#onStored);
     else this.#pass(held);
   }
 

@@ -8,6 +8,7 @@ import { EngineHost } from '../../../src/engine/host';
 import { labCatalogue } from '../../../src/engine/labs/catalogue';
 import { finish } from '../../../src/engine/labs/finish';
 import { switchLab } from '../../../src/engine/labs/lab-switching';
+import { LatchWatcher } from '../../../src/engine/labs/latch-watcher';
 import { ImportedLabs } from '../../../src/engine/persistence/imported-labs';
 import { readStoredWork, recoverWork } from '../../../src/engine/persistence/saved-work';
 import { TestStore } from '../../../src/engine/persistence/teststore';
@@ -255,3 +256,25 @@ test('an exam’s start and finish are written strictly, and its result waits fo
   await second.engine.save();
   expect((await openTab(second.kill())).results).toEqual([]);
 }, 120_000);
+
+test('no latched goal is checked between the end of a command and its prompt', async () => {
+  const store = new TestStore();
+  const { engine, type } = await openTab(store);
+  await engine.openLab(await engine.options.labs.add!(LAB));
+  await type('true\r');
+
+  const release = store.hold();
+  const prompted = type('date > /tmp/a\r');
+  const hasEnded = () => fileOf(engine.world, 'node1', '/tmp/a') && engine.terminals.states[0] === 'prompt';
+  await vi.waitUntil(hasEnded, PATIENT);
+
+  const check = vi.spyOn(LatchWatcher.prototype, 'check');
+  const slices = vi.spyOn(engine.terminals, 'flush');
+  onTestFinished(() => check.mockRestore());
+  await vi.waitUntil(() => slices.mock.calls.length > 0, PATIENT);
+  expect(check).not.toHaveBeenCalled();
+
+  await release();
+  await prompted;
+  await vi.waitFor(() => expect(check).toHaveBeenCalled(), PATIENT);
+});
