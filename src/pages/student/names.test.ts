@@ -1,0 +1,38 @@
+import { expect, test } from 'vitest';
+
+/** Each name, and what the same thing must no longer be called. docs/students/README.md explains the names. */
+const RETIRED = {
+  course: /\btracks?\b|tutorial|your skills|ten-minute|(recommended|lecture) order|트랙|튜토리얼|내 역량|10분 복습/i,
+  lab: /\bexercises?\b|guided|challenge mode|연습 ?문제|(안내|도전) 모드/i,
+  drill: /troubleshoot\b|hidden fault|drill set|문제 해결|숨은 결함/i,
+  exam: /(practical|mock) exam|\bpapers?\b|실기 시험|모의 ?시험|문제지/i,
+  sandbox: /practice cluster|live demo|workspace|\bworlds?\b|연습용 클러스터|라이브 데모|작업 화면|실습 환경/i,
+  result: /\breviews?\b|debrief|해설/i,
+};
+
+const SOURCES = import.meta.glob<string>(
+  ['./**/*messages.ts', '../shared/**/*messages.ts', '../messages/{en,ko}.ts', './pages.ts', './dock/extras.ts'],
+  { query: '?raw', import: 'default', eager: true },
+);
+
+/** Comments, imports, interpolated code, and the words by which the search still finds a page. */
+const NOT_SHOWN = /^\s*(\/\/|\/?\*|import ).*|\$\{[^{}]*\}|const PAGE_KEYWORDS[^;]*/gm;
+const STRING = /(['"`]).*?\1:?/g;
+
+const TEXTS = Object.entries(SOURCES).flatMap(([path, source]) => {
+  const strings = source.replace(NOT_SHOWN, '').match(STRING) ?? [];
+  return strings.filter((text) => !text.endsWith(':')).map((text) => ({ path, text }));
+});
+
+const textsWith = (pattern: RegExp) => TEXTS.filter(({ text }) => pattern.test(text));
+
+test.each(Object.entries(RETIRED))("the learner's messages have one name for the %s", (name, retired) => {
+  expect(textsWith(new RegExp(name))).not.toEqual([]);
+  expect(textsWith(retired)).toEqual([]);
+});
+
+test('only the panels that show Booth speak of tickets', () => {
+  const folders = textsWith(/ticket|티켓/i).map(({ path }) => path.split('/')[1]);
+
+  expect(new Set(folders)).toEqual(new Set(['timeline', 'topology']));
+});
