@@ -48,9 +48,14 @@ it.each([
   [block('dnf --enablerepo=... install pcs'), '=...'],
   [block('hostnamectl set-hostname NAME_OF_MACHINE'), 'NAME_OF_MACHINE'],
   [block('pcs quorum device add model net host=WITNESS_IP'), 'WITNESS_IP'],
-  ['Now pull the plug.', 'a failover that only sentences describe'],
 ])('%j is listed, and gives neither a step nor a machine', async (text, listed) => {
   expect(await read(text)).toEqual({ played: [], listed: expect.stringContaining(listed), machines: ['a1', 'a2'] });
+  expect((await read('')).listed).not.toContain(listed);
+});
+
+it('a guide is said to play no failover until a command makes one', async () => {
+  expect((await read('')).listed).toContain('no command takes a node down');
+  expect((await read(block('pcs node standby a1'))).listed).toBe('');
 });
 
 it('capitals are a placeholder where an address belongs, and a name elsewhere', async () => {
