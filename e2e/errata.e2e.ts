@@ -65,6 +65,19 @@ test('challenge mode shows no erratum', async ({ page }) => {
   await expect(page.locator('.erratum-note')).toBeVisible();
 });
 
+test('errata are found by a page of the 2025 edition', async ({ page }) => {
+  await new Student(page).open('en', { address: './#course=errata' });
+  const errata = page.locator('.course .errata');
+  const search = errata.getByLabel('Find by PDF page of the 2025 edition');
+
+  await search.fill('332');
+  await expect(errata.locator('h3')).toHaveText(['No such pcs command', 'Months, not minutes']);
+  expect(await accessibilityProblems(page)).toEqual([]);
+
+  await search.fill('358');
+  await expect(errata).toContainText('Enter a page from 1 to 357.');
+});
+
 const ADDED = `- slide: My slide
   errata:
     - id: mine
@@ -79,7 +92,9 @@ test('an instructor’s errata are validated, shown as text and printed with the
   await student.open('en', { address: './#course=errata' });
   const errata = page.locator('.course .errata');
   const add = (content: string) =>
-    errata.locator('input').setInputFiles({ name: 'mine.yaml', mimeType: 'text/yaml', buffer: Buffer.from(content) });
+    errata
+      .locator('input[type=file]')
+      .setInputFiles({ name: 'mine.yaml', mimeType: 'text/yaml', buffer: Buffer.from(content) });
   await expect(errata.locator('h3').first()).toHaveText('Setting up IPMI');
   await add(ADDED.replace('output:', 'outptu:'));
   await expect(errata.getByRole('status')).toContainText('mine.yaml:5');

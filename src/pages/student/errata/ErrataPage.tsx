@@ -9,6 +9,7 @@ import { bytesOf } from '../../shared/files/read-file';
 import { showError } from '../../shared/state/actions';
 import { useSettings } from '../../shared/state/settings';
 import { addedErrata, keepAddedErrata } from './added-errata';
+import { ErrataByPage } from './ErrataByPage';
 import { ErrataList } from './ErrataList';
 import { KindList } from './KindList';
 import { errataMessages } from './messages';
@@ -94,8 +95,7 @@ export default function ErrataPage() {
           </>
         )}
       </div>
-      <ErrataList errata={errata} />
-      <KindList />
+      <ErrataByPage errata={errata} />
       {createPortal(
         <div className="errata errata-sheet">
           <h1>{t.printTitle}</h1>

@@ -15,6 +15,10 @@ const en = {
   about:
     'These lines of the lecture slides fail or are unsafe on real CentOS Stream 9 machines too. When you type one, its note appears below the terminal.',
   printTitle: 'Errata for “The Opensource Cluster”',
+  page: 'Find by PDF page of the 2025 edition',
+  pages: (pages: readonly number[]) => `2025 edition, PDF ${pages.length > 1 ? 'pages' : 'page'} ${pages.join(', ')}`,
+  found: (count: number, page: number) => `Errata listed for page ${page}: ${count}`,
+  noPage: (last: number) => `Enter a page from 1 to ${last}.`,
   print: 'Print',
   add: 'Add errata from a file…',
   remove: 'Remove the added errata',
@@ -38,6 +42,10 @@ const ko: typeof en = {
   about:
     '강의 슬라이드의 다음 명령은 실제 CentOS Stream 9에서도 실패하거나 위험합니다. 이 명령을 입력하면 터미널 아래에 설명이 나타납니다.',
   printTitle: '“The Opensource Cluster” 정오표',
+  page: '2025년판 PDF 쪽 번호로 찾기',
+  pages: (pages) => `2025년판 PDF ${pages.join(', ')}쪽`,
+  found: (count, page) => `${page}쪽에 등록된 항목: ${count}개`,
+  noPage: (last) => `1부터 ${last}까지의 쪽 번호를 입력하세요.`,
   print: '인쇄',
   add: '파일에서 정오표 추가…',
   remove: '추가한 정오표 삭제',
