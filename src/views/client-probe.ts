@@ -3,6 +3,7 @@ import type { Health } from '../analysis/health/state';
 import { lostFilesText, problemText } from '../analysis/judge/messages';
 import type { Observation } from '../analysis/judge/observe';
 import type { World } from '../world/world';
+import { plannedOutagesIn } from './account/accounts';
 import { sightingsOf } from './account/sightings';
 import type { ClientView, ServiceView } from './cluster-view';
 
@@ -18,8 +19,11 @@ export function clientsOf(
   earlier: Iterable<World>,
   healthOf: (observation: Observation) => Health,
 ): ClientViews {
-  const { observation } = sightingsOf(world, earlier);
+  const sightings = sightingsOf(world, earlier);
+  const { observation } = sightings;
   const { addresses, services } = observation;
+  const planned = plannedOutagesIn(sightings, addresses);
+
   return {
     health: healthOf(observation),
     clients: addresses.flatMap(({ address, answers, holders, problem, downSince, outages }) => {
@@ -38,6 +42,7 @@ export function clientsOf(
         },
         downSince,
         lastOutage: outages.at(-1) ?? null,
+        ...(planned.includes(address) && { wasPlanned: true }),
       };
     }),
     services: services.map(({ service: { id, isDisabled }, problem, lostFiles, downSince, outages }) => ({

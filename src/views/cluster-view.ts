@@ -134,6 +134,8 @@ export interface ClientView {
   /** When the present outage began; null if there is none, or if the client has never had an answer. */
   readonly downSince: Millis | null;
   readonly lastOutage: { readonly from: Millis; readonly to: Millis } | null;
+  /** The administrator asked for the last outage, as by a move. */
+  readonly wasPlanned?: boolean;
 }
 
 /** The judge's verdict on a top-level resource. */

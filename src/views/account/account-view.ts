@@ -118,6 +118,12 @@ export function compareAccounts(one: Account, other: Account): number {
   return Math.abs(saved) > SAME_OUTAGE_MS ? saved : 0;
 }
 
+/** Whether harm may still be in the data. Resolving diverged copies keeps one of them whole, which ends all but a loss. */
+export function leavesHarm({ harms }: Account): boolean {
+  const hasDiverged = harms.some(({ kind }) => kind === 'diverged');
+  return hasDiverged ? harms.some(({ to }) => to === null) : harms.length > 0;
+}
+
 /** Adds a loss that only a writing client or the database itself can tell. */
 export function withHarm(account: Account, harm: Harm): Account {
   const others = account.harms.filter(({ kind, subject }) => kind !== harm.kind || subject !== harm.subject);

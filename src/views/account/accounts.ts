@@ -1,4 +1,5 @@
 import { sitesOf } from '../../analysis/health/sites';
+import type { Observation } from '../../analysis/judge/observe';
 import type { Millis } from '../../world/time';
 import type { World } from '../../world/world';
 import { machineNamed } from '../fence-view';
@@ -108,6 +109,20 @@ const accountsIn = cached((sightings): readonly Account[] => {
     .filter((incident, at, all) => incident.spans.length > 0 || at === all.length - 1)
     .slice(-ACCOUNTS_MAX)
     .map((incident, at, all) => accountOf(incident, sightings, changes, all[at + 1]?.from));
+});
+
+/** The addresses whose last outage the administrator asked for, as by a move, and in which nothing went wrong. */
+export const plannedOutagesIn = cached((sightings, addresses: Observation['addresses']): string[] => {
+  const latest = addresses.flatMap(({ address, outages }) =>
+    outages.slice(-1).map((outage) => ({ address, ...outage })),
+  );
+  if (latest.length === 0) return [];
+
+  const typed = new TypedLines(sightings);
+  const accounts = accountsIn(sightings);
+  return latest
+    .filter(({ from, to }) => typed.askedFor(from) && !accounts.some((each) => each.from < to && endOf(each) >= from))
+    .map(({ address }) => address);
 });
 
 const accountSince = cached((sightings, from: Millis): Account => {

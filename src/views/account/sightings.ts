@@ -2,19 +2,20 @@
 
 import { violationsOf } from '../../analysis/health/violations';
 import { type Observation, observe } from '../../analysis/judge/observe';
-import { isContentRedefined } from '../../analysis/judge/redefinition';
+import { isContentRedefined, isRedefined } from '../../analysis/judge/redefinition';
 import { directoriesOf, type Service } from '../../analysis/judge/services';
 import { VRRP } from '../../analysis/judge/virtual-routers';
 import { changedMachines } from '../../kernel/changed-machines';
 import type { Millis } from '../../world/time';
 import type { World } from '../../world/world';
 import type { Stretch } from './account-view';
+import { withoutFirstStarts } from './first-starts';
 
 interface Condition {
   readonly kind: 'served' | 'outage' | 'quorum' | 'lost-writes' | 'diverged' | 'active-twice';
   readonly subject: string;
   readonly count?: number;
-  /** An outage began while the cluster itself was stopping or moving resources. */
+  /** An outage began while the cluster itself was stopping or moving resources, or as the service was reconfigured. */
   readonly isPlanned?: boolean;
 }
 
@@ -38,14 +39,21 @@ function isSupporting(service: Service, addresses: Observation['addresses']): bo
   );
 }
 
-function* conditionsOf({ world, services, addresses, clusters }: Observation): Iterable<Condition> {
+function* conditionsOf(
+  { world, services, addresses, clusters }: Observation,
+  before?: Observation,
+): Iterable<Condition> {
   const running = Object.values(world.machines).filter(({ power }) => power === 'running' || power === 'stopping');
   const isBusy = running.some(({ pacemaker }) => pacemaker?.controller.transition);
   for (const { service, isUp, downSince, lostFiles } of services) {
     if (service.isDisabled || isSupporting(service, addresses)) continue;
     if (isUp) yield { kind: 'served', subject: service.id };
-    // A service that has just been enabled was down before.
-    if (downSince !== null) yield { kind: 'outage', subject: service.id, isPlanned: isBusy || downSince < world.now };
+    if (downSince !== null) {
+      const earlier = before?.services.find((each) => each.service.id === service.id)?.service;
+      // A service that has just been enabled was down before.
+      const isPlanned = isBusy || downSince < world.now || isRedefined(earlier, service);
+      yield { kind: 'outage', subject: service.id, isPlanned };
+    }
     if (lostFiles > 0) yield { kind: 'lost-writes', subject: service.id, count: lostFiles };
   }
 
@@ -60,9 +68,13 @@ function* conditionsOf({ world, services, addresses, clusters }: Observation): I
     if (holders.length > 1) yield { kind: 'active-twice', subject: address };
 }
 
-function nextConditions(known: readonly Sighting[], observation: Observation): readonly Sighting[] {
+function nextConditions(
+  known: readonly Sighting[],
+  observation: Observation,
+  before?: Observation,
+): readonly Sighting[] {
   const { now } = observation.world;
-  const present = [...conditionsOf(observation)];
+  const present = [...conditionsOf(observation, before)];
   const open = known.filter(({ to }) => to === null);
   const isIn = (list: readonly Condition[], { kind, subject, count }: Condition) =>
     list.some((each) => each.kind === kind && each.subject === subject && each.count === count);
@@ -84,12 +96,12 @@ const hasFilterChanged = (before: World, after: World): boolean =>
   );
 
 function nextSightings(before: Sightings | undefined, world: World): Sightings {
-  const observation = observe(world, before?.observation, isContentRedefined);
+  const observation = withoutFirstStarts(before?.observation, observe(world, before?.observation, isContentRedefined));
   const { conditions = [], filterChanges = [] } = before ?? {};
   const isChanged = before && hasFilterChanged(before.observation.world, world);
   return {
     observation,
-    conditions: nextConditions(conditions, observation),
+    conditions: nextConditions(conditions, observation, before?.observation),
     filterChanges: isChanged ? [...filterChanges, world.now].slice(-KEPT_MAX) : filterChanges,
   };
 }

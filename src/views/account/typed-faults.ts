@@ -52,6 +52,14 @@ export class TypedLines {
     return root && mayAct(root, from) ? root : undefined;
   }
 
+  /** Whether a line asked for what the cluster was doing at a time. */
+  askedFor(time: Millis): boolean {
+    const decision = this.#history.findLast(
+      (entry) => entry.time <= time && (entry.kind === 'pacemaker.transition' || entry.kind === 'pacemaker.configured'),
+    );
+    return this.#roots.has(decision?.cause ?? null);
+  }
+
   #actingAt(time: Millis): HistoryEntry | undefined {
     const effect = this.#history.find(
       (entry) => entry.time === time && entry.kind !== 'command.typed' && this.#roots.has(entry.id),

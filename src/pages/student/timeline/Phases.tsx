@@ -25,6 +25,10 @@ interface PhasesProps {
 
 const WORD_LENGTH_MAX = 18;
 
+/** Only its author knows whether a typed line or a shutdown was meant as a fault. */
+const originOf = ({ kind }: HistoryEntry): 'command' | 'fault' =>
+  kind === 'command.typed' || kind === 'power.shutdown' ? 'command' : 'fault';
+
 /** A typed fault goes by its program's name. */
 function faultWord(fault: HistoryEntry, language: Language): string {
   const word = (fault.facts.line && faultProgram(fault.facts.line)) ?? fault.facts.kind ?? markText(fault, language);
@@ -51,7 +55,7 @@ export function Phases({ account: { fault, phases, outages }, now, width, x, see
   };
   const all = [
     ...(fault ? [fault] : []).map((entry) => ({
-      name: 'fault' as const,
+      name: originOf(entry),
       from: entry.time,
       to: entry.time,
       value: faultWord(entry, language) || clockText(epoch, entry.time).time,

@@ -24,6 +24,7 @@ const en = {
   phases: 'Phases of the failure',
   phase: {
     fault: 'fault',
+    command: 'command',
     token: 'token timeout',
     detection: 'detection',
     membership: 'new membership',
@@ -106,6 +107,7 @@ const ko: TimelineMessages = {
   phases: '장애 처리 단계',
   phase: {
     fault: '장애',
+    command: '명령',
     token: '토큰 타임아웃',
     detection: '장애 감지',
     membership: '새 멤버십',

@@ -17,8 +17,9 @@ export function clientText(client: ClientView, { clock, roles, playback }: Publi
       : t.downFor(failure, preciseDuration(now - downSince, language, 0));
   const isStalled = roles.stalled.some((server) => server.machine === servedBy && server.port === port);
   const warning = isConflict ? t.conflict(holders.length) : isStalled ? t.stalled : '';
+  const outageText = client.wasPlanned ? t.plannedStop : t.lastOutage;
   const outage =
-    lastOutage && servedBy !== null ? t.lastOutage(preciseDuration(lastOutage.to - lastOutage.from, language)) : '';
+    lastOutage && servedBy !== null ? outageText(preciseDuration(lastOutage.to - lastOutage.from, language)) : '';
   return {
     target: port === null ? `ping ${address}` : `${address.includes(':') ? `[${address}]` : address}:${port}`,
     mark: servedBy === null ? 'cross' : warning ? 'warning' : 'check',

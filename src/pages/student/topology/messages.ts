@@ -77,6 +77,7 @@ const en = {
     },
     downFor: (failure: string, time: string) => `${failure} for ${time}`,
     conflict: (count: number) => `${count} nodes have this address`,
+    plannedStop: (time: string) => `planned stop: ${time}`,
     lastOutage: (time: string) => `last outage: ${time}`,
   },
   resource: {
@@ -192,6 +193,7 @@ const ko: TopologyMessages = {
     },
     downFor: (failure, time) => `${failure} (${time} 경과)`,
     conflict: (count) => `노드 ${count}대에서 주소 충돌`,
+    plannedStop: (time) => `계획된 중단 ${time}`,
     lastOutage: (time) => `최근 중단 ${time}`,
   },
   resource: {

@@ -1,0 +1,33 @@
+/**
+ * A server that joins a running group doesn't answer until it has started. The judge counts that as an outage of the
+ * group, and stored grades rest on the judge. But no client has lost anything, so the page doesn't count it.
+ */
+import type { Availability } from '../../analysis/judge/availability';
+import type { Observation } from '../../analysis/judge/observe';
+
+/** Whether a service has a member or a port that it didn't have before. */
+function hasGrown(id: string, before: Observation, after: Observation): boolean {
+  const partsIn = ({ services, addresses }: Observation) => [
+    ...services.flatMap(({ service }) => (service.id === id ? service.primitives.map((each) => each.id) : [])),
+    ...addresses.flatMap(({ answers }) => answers.flatMap(({ service, port }) => (service === id && port) || [])),
+  ];
+  const known = partsIn(before);
+
+  return partsIn(after).some((part) => !known.includes(part));
+}
+
+export function withoutFirstStarts(before: Observation | undefined, after: Observation): Observation {
+  const goesDown = ({ downSince }: Availability) => downSince === after.world.now;
+  if (!before || !(after.services.some(goesDown) || after.addresses.some(goesDown))) return after;
+
+  const corrected = <State extends Availability>(state: State, services: readonly string[]): State =>
+    goesDown(state) && services.some((id) => hasGrown(id, before, after)) ? { ...state, downSince: null } : state;
+
+  return {
+    ...after,
+    services: after.services.map((state) => corrected(state, [state.service.id])),
+    addresses: after.addresses.map((state) =>
+      corrected(state, [state.owner, ...state.answers.map(({ service }) => service)]),
+    ),
+  };
+}
