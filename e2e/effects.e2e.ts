@@ -18,7 +18,7 @@ test("a command's effects and a wrong machine are shown, except in a challenge",
   await expect(line).toContainText('The lab gives this command for node4, but it ran on node1.');
 
   await line.getByRole('button', { name: 'History' }).click();
-  await expect(history.getByRole('listitem')).toContainText(['the host name is node4.example.com', '81/tcp is open']);
+  await expect(history.getByRole('listitem')).toContainText(['but it ran on node1', '81/tcp is open']);
   expect.soft(await accessibilityProblems(page)).toEqual([]);
   await page.keyboard.press('Escape');
 

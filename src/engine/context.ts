@@ -30,6 +30,7 @@ export interface EngineContext {
     readonly endsAt: number | undefined;
     readonly withheld: Withheld | undefined;
     readonly loggedWithheld: Withheld | undefined;
+    readonly isRunning: boolean;
     readonly isPractice: boolean;
     forbids(world: World): boolean;
     watch(): void;

@@ -121,6 +121,8 @@ export interface PastView {
 export interface PublicView {
   readonly world: string;
   readonly tools: ToolSetName;
+  /** The installed version, which may be later than the tool set's. */
+  readonly pcs: string;
   readonly clock: ClockView;
   readonly machines: Readonly<Record<string, MachineView>>;
   readonly networks: Readonly<Record<string, NetworkView>>;
@@ -240,6 +242,7 @@ export function applyDiff(view: PublicView, diff: ViewDiff): PublicView {
 export const EMPTY_VIEW: PublicView = {
   world: '',
   tools: 'course',
+  pcs: '',
   clock: { now: 0, epoch: 0, speed: 1, fastForwarding: false, waitingFor: null },
   machines: {},
   networks: {},

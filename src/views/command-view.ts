@@ -5,7 +5,8 @@ export interface CommandView {
   readonly id: number;
   readonly machine: string;
   readonly line: string;
-  /** The most telling first. */
+  readonly hasChanged: boolean;
+  /** What the line doesn't say itself, the most telling first. Backticks mark values. */
   readonly effects: readonly Clause[];
   /** The number of further effects that are not listed. */
   readonly omitted: number;

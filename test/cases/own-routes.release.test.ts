@@ -192,7 +192,7 @@ const CASES: readonly Case[] = [
   {
     name: 'nfs-2025.other-network',
     goal: 'export',
-    says: /clientspec of exp.*passes the check, the parameter clientspec of exp is 192.168.90.0\/24/s,
+    says: /clientspec of exp.*passes the check, the parameter clientspec of exp is "192.168.90.0\/24"/s,
   },
   {
     name: 'second-link.no-autoconnect',
@@ -235,7 +235,7 @@ const CASES: readonly Case[] = [
   {
     name: 'priority-fencing.parameter-for-meta',
     goal: 'priority',
-    says: /parameter priority of db is 10.*meta attribute priority of db is not set.*`meta` in place of `update`/s,
+    says: /parameter priority of db is "10".*meta attribute priority of db is not set.*`meta` in place of `update`/s,
   },
   {
     name: 'fence-levels.separate-and-swapped',

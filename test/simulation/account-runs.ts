@@ -1,4 +1,5 @@
 /** Runs faults in a practice cluster, and records it as the page does. */
+import { sceneViewOf } from '../../src/engine/feeds/scene-view';
 import { TimelineBranch } from '../../src/engine/timeline/branch';
 import { LineSandbox } from '../../src/explain/work/line-sandbox';
 import type { Fault } from '../../src/faults/fault';
@@ -20,6 +21,7 @@ export async function practiceRun(cluster: string) {
     runtime,
     wait,
     accounts: () => accountsOf(runtime.world, branch.leadingTo(runtime.world)),
+    view: () => sceneViewOf(runtime.world, [...branch.leadingTo(runtime.world)].reverse()),
     async cause(mishap: Mishap) {
       if ('kind' in mishap) runtime.transact((world) => injectFault(world, mishap));
       else await sandbox.step({ ...mishap, user: 'root' });

@@ -56,8 +56,20 @@ export interface Violation extends Pick<Danger, 'what' | 'machines'> {
 }
 
 export interface Health {
-  /** `unsafe`: data is lost or at risk. `checking` and `unknown`: nothing is known to be wrong, but not all was checked. */
-  readonly state: 'no-cluster' | 'split-brain' | 'unsafe' | 'down' | 'degraded' | 'checking' | 'unknown' | 'healthy';
+  /**
+   * `unsafe`: data is lost or at risk. `checking` and `unknown`: nothing is known to be wrong, but not all was checked.
+   * `withheld`: an exam gives no verdict.
+   */
+  readonly state:
+    | 'no-cluster'
+    | 'split-brain'
+    | 'unsafe'
+    | 'down'
+    | 'degraded'
+    | 'checking'
+    | 'unknown'
+    | 'healthy'
+    | 'withheld';
   readonly violations: readonly Violation[];
   /** The ids of the services that are meant to run, by whether they serve their clients. */
   readonly up: readonly string[];

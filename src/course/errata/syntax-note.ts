@@ -1,5 +1,5 @@
 import { versionsOf } from '../../kernel/tool-set';
-import { hasUpdate } from '../../machine/packages/updates';
+import { installedPcs } from '../../machine/packages/updates';
 import { foreignSyntaxOf } from '../../programs/cluster/pcs/profile/foreign-syntax';
 import { respellTyped } from '../../programs/cluster/pcs/profile/respell';
 import { type ForeignSyntax, matchesIn, rewriteLine } from '../../programs/cluster/pcs/profile/rewrite';
@@ -27,8 +27,8 @@ export async function findSyntaxNote(
   const isAmbiguous = matches.filter(({ rule }) => rule.error).length > 1;
   const hasFix = !isAmbiguous && matchesIn(fixed, rules).length === 0;
   const when = history(first.rule);
-  const [usual, pacemaker] = versionsOf(tools);
-  const pcs = hasUpdate(host, 'pcs') ? 'pcs 0.11.7' : usual;
+  const [, pacemaker] = versionsOf(tools);
+  const pcs = installedPcs(tools, [host]);
   const related = hasFix ? undefined : first.rule.related;
   return {
     id: 'syntax',

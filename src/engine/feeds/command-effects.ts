@@ -2,7 +2,8 @@
 import { causesOf } from '../../kernel/history';
 import { entryOf } from '../../kernel/records';
 import { type Effect, effectsBetween, principal } from '../../lab/effects';
-import { clausesOf } from '../../lab/effects/wording/describe';
+import { notesOn } from '../../lab/effects/notes';
+import { failureNotes, membershipNotes, type Run } from '../../lab/effects/notes/reactions';
 import { meantFor } from '../../lab/effects/wrong-machine';
 import type { CommandView } from '../../views/command-view';
 import type { World } from '../../world/world';
@@ -13,12 +14,15 @@ export interface TypedLine {
   readonly id: number;
   readonly machine: string;
   readonly text: string;
+  readonly run?: Run;
   /** The worlds at its start and end. Absent if it only looked, and once it has been described. */
   change?: { readonly before: World; readonly after: World };
   /** The lines that ended while it ran, in other terminals. */
   meanwhile: readonly TypedLine[];
   /** Set when it is described. */
   outcomes?: readonly string[];
+  /** The machines on which it started Corosync. */
+  started?: readonly string[];
   view?: CommandView;
 }
 
@@ -52,20 +56,33 @@ function effectsOf(line: TypedLine): Effect[] {
   const busy = busyMachines(before, after);
   const isBackground = ({ subject, boot, was }: Effect) =>
     busy.includes(subject) && (boot === undefined || boot === was.boot);
-  return principal(effects.filter((effect) => !isBackground(effect) && !ofOthers.has(outcomeOf(effect))));
+  return effects.filter((effect) => !isBackground(effect) && !ofOthers.has(outcomeOf(effect)));
 }
 
 /** `labText` is the Markdown of the open lab. Lines must be described in the order in which they ended. */
 export function commandViewOf(line: TypedLine, earlier: readonly TypedLine[], labText: string): CommandView {
   const effects = effectsOf(line);
-  const clauses = clausesOf(effects);
+  const main = principal(effects);
+  const clauses = line.change ? notesOn(effects, line.change.after) : [];
+  line.started = effects
+    .filter(({ key, now, was }) => key === 'service corosync running' && now && !was.now)
+    .map(({ subject }) => subject);
 
   return {
     id: line.id,
     machine: line.machine,
     line: line.text,
+    hasChanged: main.length > 0,
     effects: clauses.slice(0, LISTED_MAX),
     omitted: Math.max(0, clauses.length - LISTED_MAX),
-    meantFor: meantFor(labText, line, effects, earlier),
+    meantFor: meantFor(labText, line, main, earlier),
   };
+}
+
+/** A described line's view, with what the cluster has made of the line up to `world`. */
+export function withReactions({ view, run, started = [] }: TypedLine, { history }: World): CommandView | undefined {
+  if (!view || !run) return view;
+
+  const reactions = [...failureNotes(run, history), ...membershipNotes(run, started, history)];
+  return reactions.length > 0 ? { ...view, effects: [...reactions, ...view.effects] } : view;
 }

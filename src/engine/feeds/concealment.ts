@@ -110,6 +110,12 @@ function concealHealth({ health, services }: PublicView, causes: boolean): Healt
   return { ...shown, state: isUnsafe ? 'unsafe' : health.down.length > 0 ? 'down' : 'degraded' };
 }
 
+/** In an exam, even "something is wrong" would tell whether the fault has been repaired. */
+export function withoutVerdict(view: PublicView): PublicView {
+  const issues = view.health.issues.filter(({ kind }) => kind !== 'withheld');
+  return { ...view, health: { ...view.health, state: 'withheld', issues } };
+}
+
 /** Leaves out where attempts stopped and what the diagnosis has found. */
 function withoutCauses(view: PublicView): PublicView {
   const { cause: _cause, ...health } = view.health;

@@ -1,5 +1,6 @@
 import { toolSetOf } from '../../kernel/tool-set';
 import { sittingOf } from '../../lab/format/sitting-key';
+import { installedPcs } from '../../machine/packages/updates';
 import type { CommandView } from '../../views/command-view';
 import { locksCauses } from '../../views/stage/stage-view';
 import type { EngineContext } from '../context';
@@ -8,7 +9,7 @@ import { offersCauses } from '../explain/offers-causes';
 import { isUntouched } from '../replay/input-log';
 import type { PublicView } from '../view';
 import { accountViews } from './account-feed';
-import { concealed, withoutLosses, withoutLostFiles } from './concealment';
+import { concealed, withoutLosses, withoutLostFiles, withoutVerdict } from './concealment';
 
 const NO_LOCKS: PublicView['locked'] = [];
 
@@ -20,13 +21,19 @@ const withholdsCauses = ({ world, lab, labSession }: EngineContext): boolean =>
 const showsEffects = (engine: EngineContext): boolean =>
   !withholdsCauses(engine) && (engine.lab === null || engine.labSession.view?.findsCauses === true);
 
+/** An exam with a fault to find, until its result is shown. Before its lab has loaded, any timed lab may be one. */
+function withholdsVerdict({ world: { lab }, labSession, examClock, sittingAccess }: EngineContext): boolean {
+  if (lab?.deadline === undefined || !lab.locked?.includes('causes')) return false;
+  return labSession.lab?.id !== lab.id || examClock.isRunning || !!examClock.withheld || sittingAccess.isSealed;
+}
+
 const labTextOf =
   ({ labSession, world }: EngineContext) =>
   () =>
     labSession.lab?.text('en', world) ?? '';
 
 export const commandsOf = (engine: EngineContext): CommandView[] =>
-  showsEffects(engine) ? engine.typedLines.views(labTextOf(engine)) : [];
+  showsEffects(engine) ? engine.typedLines.views(engine.world, labTextOf(engine)) : [];
 
 /** Whether the lab may still ask for a figure that the stage would give away. */
 function awaitsAnswer({ labSession: { lab, view } }: EngineContext): boolean {
@@ -58,6 +65,7 @@ export function publicViewOf(engine: EngineContext): PublicView {
   const view: PublicView = {
     world: world.name,
     tools: toolSetOf(world),
+    pcs: installedPcs(toolSetOf(world), Object.values(world.machines)),
     clock: {
       now: world.now,
       epoch: world.epoch,
@@ -74,7 +82,8 @@ export function publicViewOf(engine: EngineContext): PublicView {
     disks: hidesLosses ? withoutLostFiles(projector.disks(world)) : projector.disks(world),
     faults: projector.faults(world),
     blocks: projector.blocks(world),
-    lastCommand: world === engine.world && showsEffects(engine) ? engine.typedLines.latest(labTextOf(engine)) : null,
+    lastCommand:
+      world === engine.world && showsEffects(engine) ? engine.typedLines.latest(world, labTextOf(engine)) : null,
     refusals: world === engine.world ? engine.refusals.viewsOf(world) : [],
     repairs: projector.repairs(world),
     locked: engine.world.lab?.locked ?? NO_LOCKS,
@@ -107,5 +116,7 @@ export function publicViewOf(engine: EngineContext): PublicView {
     unknownLab: labs.some(({ id }) => id === engine.lab) ? null : engine.lab,
     marks: progress.marks,
   };
-  return concealed(engine.world, view, withholdsCauses(engine));
+
+  const shown = concealed(engine.world, view, withholdsCauses(engine));
+  return withholdsVerdict(engine) ? withoutVerdict(shown) : shown;
 }

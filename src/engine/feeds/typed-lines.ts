@@ -4,8 +4,9 @@ import type { ProcessTable } from '../../shell/table';
 import { deviceOf, type TerminalDevice } from '../../shell/tty';
 import type { CommandView } from '../../views/command-view';
 import type { HistoryEntry } from '../../world/history';
+import type { World } from '../../world/world';
 import type { Change } from '../timeline/command-steps';
-import type { commandViewOf, TypedLine } from './command-effects';
+import type { TypedLine } from './command-effects';
 
 const KEPT_MAX = 500;
 
@@ -13,6 +14,8 @@ interface EndedLine extends TypedLine {
   /** The newest history entry at its end, by which a world shows that the line is part of its past. */
   readonly mark: HistoryEntry | undefined;
   readonly typed: RunningLine;
+  /** Its view with the cluster's reactions, which lasts until the history grows. */
+  shown?: { readonly history: World['history']; readonly view: CommandView | undefined };
 }
 
 interface RunningLine {
@@ -32,7 +35,7 @@ export class TypedLines {
   #ended: EndedLine[] = [];
   #nextId = 1;
   #lastTyped: RunningLine | undefined;
-  #describe: typeof commandViewOf | undefined;
+  #effects: typeof import('./command-effects') | undefined;
   #isLoading = false;
 
   /** `changed` is called when the same world now yields a fuller view. */
@@ -61,21 +64,31 @@ export class TypedLines {
   }
 
   /** Oldest first. `labText` gives the Markdown of the open lab. */
-  views(labText: () => string): CommandView[] {
-    for (const [at, line] of this.#ended.entries()) if (!line.view) this.#complete(line, at, labText);
-    return this.#ended.flatMap(({ view }) => view ?? []);
+  views(world: World, labText: () => string): CommandView[] {
+    this.#completeAll(labText);
+    return this.#ended.flatMap((line) => this.#viewOf(line, world) ?? []);
   }
 
-  latest(labText: () => string): CommandView | null {
+  latest(world: World, labText: () => string): CommandView | null {
     const last = this.#ended.at(-1);
-    const view = last?.view ?? this.views(labText).at(-1);
+    if (!last?.view) this.#completeAll(labText);
+
+    const view = last && this.#viewOf(last, world);
     if (!view) return null;
 
     return last?.typed === this.#lastTyped ? view : asEarlier(view);
   }
 
+  #viewOf(line: EndedLine, world: World): CommandView | undefined {
+    if (line.view && line.shown?.history !== world.history)
+      line.shown = { history: world.history, view: this.#effects?.withReactions(line, world) };
+
+    return line.shown?.view;
+  }
+
   #begin(process: Process, text: string, hasChanged: boolean): () => void {
     const { machineName: machine, world: before } = process;
+    const entry = before.history.findLast(({ kind }) => kind === 'command.typed');
     const firstId = this.#nextId;
     const terminal = deviceOf(process.tty);
 
@@ -99,6 +112,7 @@ export class TypedLines {
         id: this.#nextId++,
         machine,
         text,
+        run: entry?.time === before.now ? { entry: entry.id, end: after.now } : undefined,
         change,
         meanwhile,
         typed: running,
@@ -108,17 +122,29 @@ export class TypedLines {
     };
   }
 
+  #completeAll(labText: () => string): void {
+    for (const [at, line] of this.#ended.entries()) if (!line.view) this.#complete(line, at, labText);
+  }
+
   #complete(line: EndedLine, at: number, labText: () => string): void {
-    if (!this.#describe) {
+    if (!this.#effects) {
       void this.#load();
       return;
     }
 
     try {
-      line.view = this.#describe(line, this.#ended.slice(0, at), labText());
+      line.view = this.#effects.commandViewOf(line, this.#ended.slice(0, at), labText());
     } catch (error) {
       // The rest of the view must go on, and the error must not come again with every update.
-      line.view = { id: line.id, machine: line.machine, line: line.text, effects: [], omitted: 0, meantFor: [] };
+      line.view = {
+        id: line.id,
+        machine: line.machine,
+        line: line.text,
+        hasChanged: !!line.change,
+        effects: [],
+        omitted: 0,
+        meantFor: [],
+      };
       this.#onError(error);
     }
     line.change = undefined;
@@ -130,7 +156,7 @@ export class TypedLines {
 
     this.#isLoading = true;
     try {
-      this.#describe = (await import('./command-effects')).commandViewOf;
+      this.#effects = await import('./command-effects');
     } finally {
       this.#isLoading = false;
     }

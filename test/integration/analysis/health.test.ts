@@ -4,7 +4,7 @@ import { runTrials } from '../../../src/analysis/health/run-trials';
 import { appliesTo } from '../../../src/analysis/health/trials';
 import { observe } from '../../../src/analysis/judge/observe';
 import { realWallClock } from '../../../src/engine/clock/wall-clock';
-import { concealed } from '../../../src/engine/feeds/concealment';
+import { concealed, withoutVerdict } from '../../../src/engine/feeds/concealment';
 import { runFullTrials } from '../../../src/engine/feeds/full-trials';
 import { HealthTrials } from '../../../src/engine/feeds/health-trials';
 import { sceneViewOf } from '../../../src/engine/feeds/scene-view';
@@ -109,6 +109,18 @@ test('a trial outlasts idling and looking, but not a change that the cluster has
     'node2# rm /usr/sbin/fence_virsh',
   ])
     expect(sceneViewOf(await after(start, line), [], trials).health.state, line).not.toBe('healthy');
+});
+
+test('an exam has the same headline with and without a fault that pcs status does not show', async () => {
+  const inDrill = async (world: World) =>
+    concealed({ ...world, lab: { id: 'exam', reached: {}, locked: ['causes'] } }, await viewOf(world));
+  const start = await practice('pair');
+  const sound = await inDrill(start);
+  const faulty = await inDrill(await after(start, 'node2# echo Bad >> /etc/httpd/conf/httpd.conf'));
+
+  expect(headlineOf(faulty, 'en')).not.toEqual(headlineOf(sound, 'en'));
+  expect(withoutVerdict(faulty).health).toEqual(withoutVerdict(sound).health);
+  expect(headlineOf(withoutVerdict(faulty), 'en')).toMatchObject({ tone: 'plain', title: 'No verdict during an exam' });
 });
 
 test('a drill says that something is wrong, but not that DRBD has a split brain', async () => {

@@ -5,6 +5,7 @@ import { commandsOf, publicViewOf } from '../../../src/engine/feeds/public-view'
 import { labCatalogue } from '../../../src/engine/labs/catalogue';
 import { memoryStore } from '../../../src/engine/persistence/stores';
 import { simulations } from '../../../src/engine/simulations';
+import type { CommandView } from '../../../src/views/command-view';
 
 let output = '';
 
@@ -29,6 +30,10 @@ const until = (holds: () => boolean) => vi.waitUntil(() => engine.act(holds), { 
 const lastCommand = () => publicViewOf(engine).lastCommand;
 const press = (terminal: number, data: string) => engine.notice({ kind: 'terminal.input', terminal, data });
 
+const notesOf = (command?: CommandView | null) => command?.effects.map(({ place, text }) => `${place.en}: ${text.en}`);
+const local = (node: string, others: string) => `${node}: this change is local, and ${others} don't have it`;
+const ONLY_NODE1 = local('node1', 'node2, node3');
+
 async function open(terminal: number, machine: string): Promise<void> {
   await engine.openTerminal(terminal, machine, 200, 50);
   await until(() => engine.terminals.portOf(terminal)?.state === 'prompt');
@@ -40,7 +45,7 @@ async function finish(terminal: number, keys: string): Promise<string[] | undefi
   press(terminal, `${keys}\r`);
   await until(() => lastCommand()?.id !== known);
 
-  return lastCommand()?.effects.map(({ place, text }) => `${place.en}: ${text.en}`);
+  return notesOf(lastCommand());
 }
 
 test("an editor's line has its own save, and not what another terminal did meanwhile", async () => {
@@ -49,8 +54,8 @@ test("an editor's line has its own save, and not what another terminal did meanw
   press(1, 'vi /etc/hosts\r');
   await until(() => output.includes('127.0.0.1'));
 
-  expect(await finish(2, 'useradd ann')).toEqual(['node2: the account ann exists']);
-  expect(await finish(1, ':1s/^/10.0.0.1 extra\\r/\r:wq')).toEqual(['node1: /etc/hosts maps extra to 10.0.0.1']);
+  expect(await finish(2, 'useradd ann')).toEqual([local('node2', 'node1, node3')]);
+  expect(await finish(1, ':1s/^/10.0.0.1 extra\\r/\r:wq')).toEqual([ONLY_NODE1]);
 });
 
 test('while a line runs, the effects on display are marked as those of an earlier one', async () => {
@@ -92,7 +97,26 @@ test('a fencing is the effect of the line that asked for it, and the boot is not
   await open(1, 'node1');
 
   expect(await finish(1, 'pcs stonith fence node3')).toEqual(['node3: the machine has been restarted']);
-  expect(await finish(1, 'touch /srv/c; sleep 60')).toEqual(['node1: /srv/c exists']);
+  expect(await finish(1, 'touch /srv/c; sleep 60')).toEqual([ONLY_NODE1]);
+});
+
+test('a start that fails after the prompt is back is told with its line, and with no later one', async () => {
+  await open(1, 'node1');
+  await finish(1, 'pcs resource create docs Filesystem device=/dev/none directory=/srv/docs fstype=xfs');
+
+  expect(await finish(1, 'sleep 20')).toEqual([]);
+  expect(notesOf(commandsOf(engine).at(-2))).toEqual([
+    expect.stringMatching(/^node1, node2.*: the start of `docs` failed: `Couldn't find device/),
+  ]);
+});
+
+test('the view names the versions of pcs that are installed', async () => {
+  const update = 'dnf -y --enablerepo=highavailability install pcs-0.11.7';
+  await open(1, 'node1');
+  expect(publicViewOf(engine).pcs).toBe('pcs 0.11.5');
+
+  await finish(1, update);
+  expect(publicViewOf(engine).pcs).toBe('pcs 0.11.5, pcs 0.11.7');
 });
 
 test('a drill withholds the effects', async () => {

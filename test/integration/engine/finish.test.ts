@@ -84,6 +84,15 @@ test('work is graded when it is finished, after a restart, and the instructor ge
   expect(csvOf([], roster, 'en', verified.topics)).toMatch(/"Names","Firewall"\r\n.*,3,1\r\n$/);
 }, 120_000);
 
+test("an exam that hides causes gives no verdict on the cluster's health until it is finished", async () => {
+  const { engine } = await open(labWith('locked: [causes]'));
+  await expect.poll(() => engine.examClock.endsAt, PATIENT).toBeDefined();
+  expect(publicViewOf(engine).health.state).toBe('withheld');
+
+  await finish(engine);
+  expect(publicViewOf(engine).health.state).toBe('no-cluster');
+}, 120_000);
+
 test('without free waits a long command uses up the time, and too few points do not pass', async () => {
   const { type } = await open(labWith(''));
   await type('firewall-cmd --permanent --add-service={http,nfs}; sleep 900; hostnamectl set-hostname web1');

@@ -81,7 +81,8 @@ export const CLUSTER_PHRASES: readonly Phrase[] = [
     'no target-role keeps $r from starting',
     '$r 리소스의 시작을 막는 target-role 설정이 없습니다',
   ]),
-  valued('parameter *', ['the parameter $1 of $r', '$r 리소스의 $1 매개변수']),
+  // A parameter may be any word, such as "wrong".
+  valued('parameter *', ['the parameter $1 of $r', '$r 리소스의 $1 매개변수'], '"$v"'),
   valued('meta *', ['the meta attribute $1 of $r', '$r 리소스의 $1 메타 속성']),
   valued('utilization *', ['the $1 that $r needs', '$r 리소스의 $1 사용량']),
   when('op monitor interval', /^[1-9]\w*$/, ['$r is monitored every $v', '$r 리소스를 $v 간격으로 모니터링합니다']),

@@ -4,6 +4,7 @@ import { type Effect, type Fact, isOfCluster, resourceIn } from '../fact';
 import { isWarning } from '../principal';
 import { editStatement } from './edit';
 import { withLifetime } from './lifetime';
+import { shortened } from './statement';
 
 /** One effect, on all the machines that it is the same on. */
 export interface Clause {
@@ -12,27 +13,31 @@ export interface Clause {
   readonly isWarning: boolean;
 }
 
-function placeOf(facts: readonly [Fact, ...Fact[]]): Translated {
+export function placeOf(facts: readonly [Fact, ...Fact[]]): Translated {
   const [{ subject, cluster }] = facts;
   if (!isOfCluster(subject)) return asTranslated([...new Set(facts.map((fact) => fact.subject))].join(', '));
 
   return cluster ? { en: `Cluster ${cluster}`, ko: `${cluster} 클러스터` } : { en: 'Cluster', ko: '클러스터' };
 }
 
-const textOf = (effect: Effect, resource = resourceIn(effect.subject) ?? '') =>
-  /^file .* content$/.test(effect.key) ? editStatement(effect) : withLifetime(effect, resource, effect.was);
+const textOf = (effect: Effect, resource = resourceIn(effect.subject) ?? '', show = shortened) =>
+  /^file .* content$/.test(effect.key) ? editStatement(effect) : withLifetime(effect, resource, effect.was, show);
 
 const sentence = (place: Translated, text: Translated) =>
   inBoth((language) => `${place[language]}: ${text[language]}.`);
 
-export function clausesOf(effects: readonly Effect[]): Clause[] {
+export function clausesOf(effects: readonly Effect[], show = shortened): Clause[] {
   // The members of a group inherit its meta attributes, which is one change.
   const likeness = (effect: Effect) =>
     `${effect.cluster} ${textOf(effect, effect.key.startsWith('meta ') ? '' : undefined).en}`;
 
   return [...groupBy(effects, likeness).values()].map((alike) => {
     const resources = new Set(alike.flatMap(({ subject }) => resourceIn(subject) ?? []));
-    return { place: placeOf(alike), text: textOf(alike[0], [...resources].join(', ')), isWarning: isWarning(alike[0]) };
+    return {
+      place: placeOf(alike),
+      text: textOf(alike[0], [...resources].join(', '), show),
+      isWarning: isWarning(alike[0]),
+    };
   });
 }
 

@@ -12,14 +12,27 @@ function onlyIn(lines: readonly string[], others: readonly string[]): string[] {
   return lines.filter((line) => !known.has(line));
 }
 
+export const isCommentEdit = ({ key, now, was }: Effect): boolean =>
+  /^file \/etc\/.* content$/.test(key) && withoutComments(linesOf(was.now)) === withoutComments(linesOf(now));
+
+/** Whether another copy of the file has the lines that an edit added, and none that it removed. */
+export function hasEdit(content: Value, { now, was }: Effect): boolean {
+  const lines = new Set(linesOf(content));
+  const added = onlyIn(linesOf(now), linesOf(was.now));
+  const removed = onlyIn(linesOf(was.now), linesOf(now));
+
+  return added.every((line) => lines.has(line)) && !removed.some((line) => lines.has(line));
+}
+
 /** A change to a file's text that no setting stands for. */
-export function editStatement({ key, now, was, unreadBy }: Effect): Translated {
+export function editStatement(effect: Effect): Translated {
+  const { key, now, was, unreadBy } = effect;
   const path = pathIn(key);
   const old = linesOf(was.now);
   const present = linesOf(now);
   if (present.length === 0) return statementOf(key, now);
 
-  if (path.startsWith('/etc/') && withoutComments(old) === withoutComments(present))
+  if (isCommentEdit(effect))
     return { en: `only comments or spacing changed in ${path}`, ko: `${path} 파일에서 주석이나 공백만 바뀌었습니다` };
   if (unreadBy)
     return {

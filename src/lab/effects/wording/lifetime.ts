@@ -1,7 +1,10 @@
 /** Says whether a fact holds now, after a reboot, or both. */
 import type { Translated } from '../../../text/translated';
 import { type Fact, nameIn, topicOf, type Values } from '../fact';
-import { statementOf } from './statement';
+import { shortened, statementOf } from './statement';
+
+/** States a fact with one of its values. */
+type Say = (value: Values['now']) => Translated;
 
 const REBOOT: Translated = { en: 'the next reboot', ko: '다음 재부팅' };
 
@@ -22,8 +25,14 @@ const ATTEMPTS: readonly (readonly [key: RegExp, action: Translated])[] = [
   [/^mount \S+$/, { en: 'mount', ko: '마운트' }],
 ];
 
-function withAttempt({ key, now, boot }: Fact, action: Translated): Translated {
-  const { en, ko } = statementOf(key, now);
+/** Whether a key's stored value replaces its running one at a reload or reboot. */
+export const isReloaded = (key: string): boolean =>
+  topicOf(key) === 'setting' || EVENTS.some(([pattern]) => pattern.test(key));
+
+export const hasLifetime = (key: string): boolean => isReloaded(key) || ATTEMPTS.some(([pattern]) => pattern.test(key));
+
+function withAttempt({ now, boot }: Fact, say: Say, action: Translated): Translated {
+  const { en, ko } = say(now);
   const link = !!now === !!boot ? 'and' : 'but';
   const source = typeof boot === 'string' && boot !== now ? ` (${boot})` : '';
 
@@ -33,8 +42,8 @@ function withAttempt({ key, now, boot }: Fact, action: Translated): Translated {
   };
 }
 
-function withDaemon({ key, now, boot = now }: Fact, was?: Values): Translated {
-  const { en, ko } = statementOf(key, boot);
+function withDaemon({ key, now, boot = now }: Fact, say: Say, was?: Values): Translated {
+  const { en, ko } = say(boot);
   const program = nameIn(key);
   if (now !== boot)
     return {
@@ -47,16 +56,17 @@ function withDaemon({ key, now, boot = now }: Fact, was?: Values): Translated {
 }
 
 /** `was` is given for an effect, which is told by the value that has changed. */
-export function withLifetime(fact: Fact, resource: string, was?: Values): Translated {
+export function withLifetime(fact: Fact, resource: string, was?: Values, show = shortened): Translated {
   const { key, now, boot } = fact;
-  if (boot === undefined) return statementOf(key, now, resource);
-  if (topicOf(key) === 'setting') return withDaemon(fact, was);
+  const say: Say = (value) => statementOf(key, value, resource, show);
+  if (boot === undefined) return say(now);
+  if (topicOf(key) === 'setting') return withDaemon(fact, say, was);
 
   const action = ATTEMPTS.find(([pattern]) => pattern.test(key))?.[1];
-  if (action) return withAttempt(fact, action);
+  if (action) return withAttempt(fact, say, action);
 
   const event = EVENTS.find(([pattern]) => pattern.test(key))?.[1];
-  const { en, ko } = statementOf(key, now, resource);
+  const { en, ko } = say(now);
   if (!event || (now === false && boot === false)) return { en, ko };
   if (now === boot) return { en: `${en}, now and after a reboot`, ko: `${ko}. 재부팅 후에도 유지됩니다` };
 
@@ -67,7 +77,7 @@ export function withLifetime(fact: Fact, resource: string, was?: Values): Transl
   const isAboutNow = boot === false || (was ? was.now !== now : now !== false);
   if (isAboutNow) return { en: `${en} until ${event.en}`, ko: `${event.ko} 전까지만 ${ko}` };
 
-  const later = statementOf(key, boot, resource);
+  const later = say(boot);
   return {
     en: `${later.en} only after ${event.en}`,
     ko: `저장된 설정으로는 ${later.ko}. 이 설정은 ${event.ko} 후에 적용됩니다`,

@@ -34,10 +34,10 @@ export const either = (key: string, present: Text, absent: Text): Phrase => ({
 export const when = (key: string, value: RegExp, text: Text): Phrase => ({ ...either(key, text, text), value });
 
 /** Something that has a value, or is not set. */
-export const valued = (key: string, [en, ko]: Text): Phrase =>
+export const valued = (key: string, [en, ko]: Text, value = '$v'): Phrase =>
   either(
     key,
-    [`${en} is $v`, `${asSubject(ko)} $v입니다`],
+    [`${en} is ${value}`, `${asSubject(ko)} ${value}입니다`],
     [`${en} is not set`, `${asSubject(ko)} 설정되어 있지 않습니다`],
   );
 

@@ -21,11 +21,14 @@ export function shortened(text: string): string {
   return line.length > LENGTH_MAX ? `${line.slice(0, LENGTH_MAX)}…` : line;
 }
 
+/** Marks a value, so that a word such as "wrong" isn't read as part of its sentence. */
+export const asCode = (value: string): string => `\`${shortened(value).replaceAll('`', "'")}\``;
+
 /** A clause without its machine and full stop, for a fact's value or an entry of the check `state`. */
-export function statementOf(key: string, value: Value, resource = ''): Translated {
+export function statementOf(key: string, value: Value, resource = '', show = shortened): Translated {
   const plainKey = AT_BOOT.exec(key)?.[1];
   if (plainKey) {
-    const { en, ko } = statementOf(plainKey, value, resource);
+    const { en, ko } = statementOf(plainKey, value, resource, show);
     return { en: `${en} after a reboot`, ko: `재부팅 후에 ${ko}` };
   }
 
@@ -35,7 +38,7 @@ export function statementOf(key: string, value: Value, resource = ''): Translate
     if (mark === 'r') return resource;
     if (mark === 'o') return `${names[1]}${['st', 'nd', 'rd'][Number(names[1]) - 1] ?? 'th'}`;
     if (mark === 'l') return shortened(String(value).replaceAll(' ', ', '));
-    return shortened(mark === 'v' ? String(value) : (names[Number(mark)] ?? ''));
+    return mark === 'v' ? show(String(value)) : shortened(names[Number(mark)] ?? '');
   };
 
   return inBoth((language) => {

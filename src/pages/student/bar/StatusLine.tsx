@@ -27,7 +27,7 @@ export function StatusLine() {
   const { partitions } = groupByPartition(view);
   const main = partitions[0];
   const { saving } = view;
-  const [pcs, pacemaker] = versionsOf(view.tools);
+  const [, pacemaker] = versionsOf(view.tools);
   const allSaved = useSession(isSaved);
   const editing = saving.editors && (saving.editors.includes(null) ? t.status.editorUnsaved : t.status.editorKept);
   const saved = allSaved
@@ -89,7 +89,7 @@ export function StatusLine() {
       <span className="bar-space" />
       {view.world !== '' && (
         <span className="status-name status-tools">
-          {pcs}
+          {view.pcs}
           <span className="status-detail"> · {pacemaker}</span>
         </span>
       )}

@@ -3,6 +3,7 @@ import type { PublicView } from '../../../engine/view';
 import { entryOf } from '../../../kernel/records';
 import { scoreOf } from '../../../lab/grading/score';
 import type { Language } from '../../../text/translated';
+import { leavesHarm } from '../../../views/account/account-view';
 import { siteName } from '../../shared/state/cluster';
 import { awaitsFencing } from '../../shared/state/health';
 import { summarizeResources } from '../../shared/state/resource-summary';
@@ -36,6 +37,7 @@ export function headlineOf(view: PublicView, language: Language): HeadlineText {
   const isUrgent = kind !== undefined && URGENT.includes(kind);
   const note = kind && t.notes[kind];
   const counts = countsOf(view, language);
+  if (state === 'withheld') return { tone: 'plain', title: t.noVerdict, detail: counts };
   if (awaitsFencing(view)) return { tone: 'bad', title: t.twoQuorums, detail: line(outage, t.fencingDecides) };
   // The verdict rests on a connection, which such a database still accepts.
   const [stalled] = view.roles.stalled;
@@ -43,7 +45,7 @@ export function headlineOf(view: PublicView, language: Language): HeadlineText {
   if (stalled && isWorking) return { tone: 'bad', title: t.stalled(stalled.machine), detail: line(first, counts) };
   // Harm that is over has still been done.
   const account = recentAccount(view);
-  if (isWorking && up.length > 0 && account?.outcome === 'harmed' && account.outages && !isUrgent)
+  if (isWorking && up.length > 0 && account?.outages && leavesHarm(account) && !isUrgent)
     return {
       tone: 'bad',
       title: t.servingBut(accountMessages[language].checkData),

@@ -8,7 +8,7 @@ import styles from './effects.module.css';
 import { effectMessages } from './messages';
 import { EffectSentence, WrongMachine } from './Sentences';
 
-/** Every command with all of its effects, the newest first. */
+/** Every command with all of its notes, the newest first. */
 export default function CommandHistory({ latest, close }: { latest: CommandView; close: () => void }) {
   const t = useMessages(effectMessages);
   const [commands, setCommands] = useState<readonly CommandView[]>([]);
@@ -29,7 +29,7 @@ export default function CommandHistory({ latest, close }: { latest: CommandView;
               <EffectSentence key={effect.place.en + effect.text.en} effect={effect} />
             ))}
             {command.omitted > 0 && <span>{t.more(command.omitted)}</span>}
-            {command.effects.length === 0 && <span className={styles.quiet}>{t.nothing}</span>}
+            {command.effects.length === 0 && !command.hasChanged && <span className={styles.quiet}>{t.nothing}</span>}
           </li>
         ))}
       </ol>

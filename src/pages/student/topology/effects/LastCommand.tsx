@@ -7,7 +7,7 @@ import { EffectSentence, WrongMachine } from './Sentences';
 
 const CommandHistory = lazy(() => import('./CommandHistory'));
 
-/** The main effect of the last command. If it has none, a refusal or the account of its fault takes its place. */
+/** The main note on the last command. If it has none, a refusal or the account of its fault takes its place. */
 export default function LastCommand() {
   const t = useMessages(effectMessages);
   const command = useSession(({ view }) => view.lastCommand);
@@ -22,10 +22,13 @@ export default function LastCommand() {
 
   return (
     <section className={styles.strip} aria-label={t.title}>
-      {command.isEarlier && <code title={command.line}>{`${command.machine}# ${command.line}`}</code>}
+      {(command.isEarlier || (!first && command.hasChanged)) && (
+        <code title={command.line}>{`${command.machine}# ${command.line}`}</code>
+      )}
       <p role="status">
         <WrongMachine command={command} />
-        {first ? <EffectSentence effect={first} /> : t.nothing}
+        {first && <EffectSentence effect={first} />}
+        {!first && !command.hasChanged && t.nothing}
       </p>
       <button type="button" aria-haspopup="dialog" onClick={() => setOpen(true)}>
         {rest.length > 0 ? t.more(rest.length + command.omitted) : t.history}
