@@ -1,10 +1,13 @@
 /** A step that a copy took is never called missing, since the student may have tried it. The work tells. */
+
+import type { Translated } from '../text/translated';
 import { joined } from '../text/translated';
+import type { Blame } from './card/blame';
+import { NOTES } from './card/notes';
 import { isSamePlace, Likeness } from './edits/likeness';
 import { verbOf } from './edits/tokens';
 import { fileWrittenBy, nameOf } from './line-names';
-import { STEPS, type Wording } from './messages';
-import { failedText } from './quotation';
+import { errorOf } from './quotation';
 import type { Line } from './work/line';
 import type { PlayedLine, Replay } from './work/replay';
 
@@ -27,17 +30,31 @@ function lastAttempt(step: Line, { played, lines }: Replay): PlayedLine | undefi
   return there.findLast(({ line }) => isAlike(line)) ?? there.findLast(({ line }) => hasSameTarget(line, step));
 }
 
+type NotedBlame = Blame & { readonly note: Translated };
+
+export const stepNote = (step: Line, on: string): Translated =>
+  NOTES.step(fileWrittenBy(step.command) ?? nameOf(step), on);
+
+export const failedLine = (played: PlayedLine, ...more: Translated[]): NotedBlame => ({
+  kind: 'line',
+  origin: 'failed',
+  quotes: [{ line: played.line }],
+  isEvident: true,
+  note: joined(NOTES.failed(errorOf(played)), ...more),
+});
+
 /** `replay` is the work with the step, if that was inserted into it. */
-export function addedStep(step: Line, on: string, work: Replay, replay?: Replay): Required<Omit<Wording, 'label'>> {
-  const taken = STEPS.taken(fileWrittenBy(step.command) ?? nameOf(step), on);
+export function addedStep(step: Line, on: string, work: Replay, replay?: Replay): NotedBlame {
+  const note = stepNote(step, on);
+  const missing: NotedBlame = { kind: 'missing', quotes: [], note, steps: [step] };
   const after = (played: PlayedLine) => work.lines.slice(work.played.indexOf(played) + 1);
 
   const own = lastAttempt(step, work);
-  if (own && own.status !== 0) return { text: joined(failedText(own), taken), tried: [own.line] };
+  if (own && own.status !== 0) return failedLine(own, note);
 
   const file = own && CIB_FILE.exec(own.line.command)?.[1];
   if (own && file && !after(own).some(({ command }) => /cib-push|cibadmin/.test(command)))
-    return { text: joined(STEPS.onlyInFile(own.line, file), taken), tried: [own.line] };
+    return { ...missing, quotes: [{ line: own.line }], note: NOTES.onlyInFile(file) };
 
   const worksThere = (line: Line) =>
     replay?.played.some((each) => each.line === line && each.status === 0 && each.hasEffect);
@@ -45,9 +62,9 @@ export function addedStep(step: Line, on: string, work: Replay, replay?: Replay)
   const late =
     blocked && after(blocked).find((line) => isSamePlace(line, step) && verbOf(line.command) === verbOf(step.command));
   if (blocked && late)
-    return { text: joined(failedText(blocked), STEPS.cameLater(late, nameOf(step), on)), tried: [blocked.line, late] };
+    return { ...failedLine(blocked, NOTES.wrongOrder), quotes: [{ line: blocked.line }, { line: late }] };
 
   // A line that only looks alike, such as the creation of another resource, is no attempt at this step.
-  const isAttempt = own && (hasSameTarget(own.line, step) || fileWrittenBy(step.command) !== undefined);
-  return { text: isAttempt ? joined(STEPS.notEnough(own.line), taken) : taken, tried: [] };
+  const isAttempt = own && hasSameTarget(own.line, step) && fileWrittenBy(step.command) === undefined;
+  return isAttempt ? { ...missing, quotes: [{ line: own.line }], note: joined(NOTES.notEnough, note) } : missing;
 }

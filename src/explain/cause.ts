@@ -1,22 +1,23 @@
 /** Puts a finding into words. */
 
 import type { Command } from '../analysis/diagnosis/cause';
-import type { ShownLine } from '../lab/grading/hint';
 import { shortened } from '../lab/grading/quoted-command';
+import type { Translated } from '../text/translated';
 import { joined } from '../text/translated';
 import { addedStep } from './added-step';
+import type { Account, Blame, Quote } from './card/blame';
+import { adviceFor, correctionBetween } from './card/correction';
+import { NOTES } from './card/notes';
 import { isInEffect, mainEffectsOf } from './chain/history';
-import { lineContrast } from './contrast';
 import { differencesOf } from './edits/differences';
 import { type Edit, leaveOut, newLinesOf } from './edits/edit';
 import { isClusterWide, isSamePlace } from './edits/likeness';
 import { isAddition } from './edits/smaller';
 import { verbOf } from './edits/tokens';
-import type { Cause } from './explanation';
 import { fileWrittenBy, nameOf, stepName } from './line-names';
-import { CAUSES, CONTRAST, LABELS, type Wording } from './messages';
+import { LABELS } from './messages';
 import type { Finding } from './search';
-import { asTyped, isAnswer, isCommand, isWait, type Line, withSetup } from './work/line';
+import { isAnswer, isCommand, isWait, type Line, withSetup } from './work/line';
 import type { PlayedLine, Replay } from './work/replay';
 import { saveOf } from './work/saves';
 
@@ -24,22 +25,18 @@ export const commandOf = (line: Line): Command => ({ machine: line.machine, text
 
 const machinesOf = (lines: readonly Line[]) => [...new Set(lines.map(({ machine }) => machine))].sort();
 
-/** A word that is part of a quoted text comes without the quotes and marks that the right word has too. */
-function wrongPart({ from, to }: NonNullable<Edit['word']>): string {
-  const [, before = '', core = '', after = ''] = /^(['"]*)(.*?)((?:['"]\W*)?)$/.exec(from) ?? [];
-  const isFramed = core !== '' && !/['"\s]/.test(core) && to.startsWith(before) && to.endsWith(after);
-  return isFramed ? core : (from.split('\n', 1)[0] as string);
-}
+/** A part of the blame for an edit, and its label. */
+type Wording = Partial<Blame> & { readonly label: Translated; readonly note: Translated };
 
-export function shown(line: Line, word?: string): ShownLine {
-  const { machine, command, source, via } = line;
-  const isWhole = saveOf(command) || (word && via && !command.includes(word));
-  const typed = source.text.split('\n', 1)[0] as string;
-  // The shell may have split the line where the student didn't mean it to.
-  const isPart = machine === source.machine && typed.includes(asTyped(line));
-  const text = isWhole || isPart ? typed : asTyped(line);
-  const entered = { machine: source.machine, text: source.text };
-  return { machine, text, number: source.number, entered, ...(word && text.includes(word) && { word }) };
+function quoteOf(line: Line, word?: Edit['word']): Quote {
+  if (!word?.from) return { line };
+
+  const written = word.from.split('\n', 1)[0] as string;
+  return {
+    line,
+    word: correctionBetween(written, word.to).from || undefined,
+    ...(saveOf(line.command) && { written }),
+  };
 }
 
 /** The new lines that did something in the replay. */
@@ -90,11 +87,15 @@ function wordingOfAddition({ kind, line }: Edit, lines: readonly Line[], work: R
     original ? verbOf(each.command) === verbOf(original.command) : isCommand(each) && !isWait(each),
   );
   const [step] = steps;
-  if (!step) return lines.every(isWait) ? CAUSES.noWait(line) : CAUSES.noFault();
+  if (!step)
+    return lines.every(isWait)
+      ? { label: LABELS.noWait, note: NOTES.noWait }
+      : { label: LABELS.noFault, note: NOTES.fault };
 
   const on = placeOf(steps);
   const isTried = (own: Line) => nameOf(own) === nameOf(step) && steps.some((each) => isSamePlace(own, each));
-  if (original && !work.lines.some(isTried)) return CAUSES.notRepeated(original, on);
+  if (original && !work.lines.some(isTried))
+    return { label: LABELS.missing(nameOf(original), on), origin: 'elsewhere', note: NOTES.elsewhere(on) };
   return { label: LABELS.missing(stepName(step), on), ...addedStep(step, on, work, replay) };
 }
 
@@ -110,20 +111,27 @@ function wordingOf(edit: Edit, lines: readonly Line[], work: Replay, replay: Rep
     case 'repeat':
       return wordingOfAddition(edit, lines, work, replay);
     case 'leave-out':
-      return isCommand(line) ? CAUSES.harmful(line, on) : CAUSES.fault();
+      return { label: isCommand(line) ? LABELS.extra(stepName(line), on) : LABELS.ownFault, note: NOTES.harmful };
     case 'machine':
-      return CAUSES.wrongMachine(line);
+      return {
+        label: LABELS.wrongMachine(line),
+        origin: 'misplaced',
+        note: NOTES.misplaced(name, line.machine, machinesOf(lines).join(', ')),
+      };
     case 'move':
-      if (before) return CAUSES.tooLate(line, before);
-      return (work.played[work.lines.indexOf(line)]?.status === 0 ? CAUSES.premature : CAUSES.tooEarly)(line);
+      if (before) return { label: LABELS.tooLate(stepName(line)), note: NOTES.wrongOrder };
+      return { label: LABELS.tooEarly(stepName(line)), note: NOTES.premature(name) };
     case 'change': {
-      if (word && other)
-        return CAUSES.disagreement({ line, on, word: word.from }, { line: other, on: placeOf([other]), word: word.to });
+      // A whole command is left to the repair, which ends a challenge.
+      if (!word) return { label: LABELS.wrongLine(name, on), note: NOTES.change };
+      if (other)
+        return { label: LABELS.disagreement([...new Set([name, nameOf(other)])].sort()), note: NOTES.disagree };
 
-      const text = lineContrast(line, edit.replaced?.get(line) ?? (lines[0] as Line), word, on);
-      if (word && (word.from === '' || isShortList(word))) return { label: LABELS.lacks(name, on), text };
-      if (word && isCorrectedLater(edit, line, work)) return CAUSES.stillInEffect(line, on, wrongPart(word));
-      return { label: LABELS.wrongLine(name, on), text };
+      const written = saveOf(line.command) && word.to;
+      const note = adviceFor({ ...correctionBetween(word.from, word.to), written }, line.command);
+      if (word.from === '' || isShortList(word)) return { label: LABELS.lacks(name, on), note };
+      if (isCorrectedLater(edit, line, work)) return { label: LABELS.notInEffect(name, on), note: NOTES.stillInEffect };
+      return { label: LABELS.wrongLine(name, on), note };
     }
   }
 }
@@ -156,23 +164,34 @@ function lackedOf(added: Line[], work: Replay, { played }: Replay): Line[] {
   return lacked.length > 0 ? lacked : added;
 }
 
-function causeOfEdit(found: Edit, work: Replay, replay: Replay): Cause {
+function causeOfEdit(found: Edit, work: Replay, { replay, completed }: Finding): Account {
   const effective = effectiveLines(found, replay);
   const added = found.kind === 'add' ? lackedOf(effective, work, replay) : effective;
   const edit = asChange(asHaste(asAddition(found, added), added, work), work, replay);
   const { kind, line, before, word, disagreesWith: other } = edit;
   const concerned = added.length > 0 ? added : [...(edit.replaced?.keys() ?? [])];
-  const { label, text, tried = [] } = wordingOf(edit, concerned, work, replay);
+  const { label, note, quotes: tried = [], ...details } = wordingOf(edit, concerned, work, replay);
+  const quotes = [
+    ...(before ? [{ line: before }] : []),
+    ...(line ? [quoteOf(line, word)] : []),
+    ...(other ? [{ line: other, word: word?.to }] : []),
+    ...tried,
+    ...reuseOf(edit),
+  ];
+
+  // The edit alone may not have been enough.
+  const needsRest = completed && (kind === 'change' || kind === 'leave-out');
+  const blame: Blame = {
+    kind: isAddition(edit) ? 'missing' : 'line',
+    isEvident: word !== undefined || (kind !== 'add' && kind !== 'change'),
+    ...details,
+    quotes,
+    note: needsRest ? joined(note, NOTES.stepsRemain) : note,
+  };
   return {
     kind,
     label,
-    text,
-    lines: [
-      ...(before ? [shown(before)] : []),
-      ...(line ? [shown(line, word && wrongPart(word))] : []),
-      ...(other ? [shown(other, word?.to)] : []),
-      ...tried.map((each) => shown(each)),
-    ],
+    blames: [blame],
     machines: machinesOf(concerned.concat(other ?? []).filter((each) => isCommand(each) && !isClusterWide(each))),
     corrected: added.map((each) => (saveOf(each.command) && line ? savedLines(each, line) : commandOf(each))),
   };
@@ -185,10 +204,10 @@ function savedLines(save: Line, own: Line): Command {
 }
 
 /** Another command that has the same wrong word, and had to change too. */
-function reuseOf({ line, word, replaced, disagreesWith }: Edit): ShownLine[] {
+function reuseOf({ line, word, replaced, disagreesWith }: Edit): Quote[] {
   if (disagreesWith || !line || !word?.from) return [];
   const other = [...(replaced?.keys() ?? [])].find((each) => nameOf(each) !== nameOf(line));
-  return other ? [shown(other, wrongPart(word))] : [];
+  return other ? [quoteOf(other, word)] : [];
 }
 
 /** The first command from a position on that has changed something. Undo knows no others. */
@@ -206,29 +225,22 @@ export function nextStepOf({ replay, completed }: Finding): Line | undefined {
     .find(({ line, status, hasEffect }) => status === 0 && hasEffect && !isWait(line))?.line;
 }
 
-export function causeOf(finding: Finding, work: Replay): Cause | null {
-  const { edit, replay, completed } = finding;
+export function causeOf(finding: Finding, work: Replay): Account | null {
+  const { edit, replay } = finding;
   if (edit) {
-    const cause = causeOfEdit(asOmission(edit, work, replay), work, replay);
+    const cause = causeOfEdit(asOmission(edit, work, replay), work, finding);
     const corrected = cause.corrected.filter(({ text }) => text !== '');
     const parting = work.played.findIndex(({ line }, at) => line !== replay.played[at]?.line);
-    const lines = [...cause.lines, ...reuseOf(edit)];
-
-    // These kinds say that the check passed with the edit, which alone may not have been enough.
-    const needsRest = completed && (cause.kind === 'change' || cause.kind === 'leave-out');
-    const text = needsRest ? joined(cause.text, CONTRAST.withRest) : cause.text;
-    return { ...cause, text, lines, corrected, undoBefore: undoPoint(work, parting) };
+    return { ...cause, corrected, undoBefore: undoPoint(work, parting) };
   }
 
   const step = nextStepOf(finding);
   if (!step) return null;
 
   const machines = isCommand(step) && !isClusterWide(step) ? [step.machine] : [];
-  const on = placeOf([step]);
-  const {
-    label,
-    text,
-    tried = [],
-  } = isCommand(step) ? { label: LABELS.next(stepName(step)), ...addedStep(step, on, work) } : CAUSES.nextFault();
-  return { kind: 'next', label, text, lines: tried.map((each) => shown(each)), machines, corrected: [commandOf(step)] };
+  const label = isCommand(step) ? LABELS.next(stepName(step)) : LABELS.nextFault;
+  const blame: Blame = isCommand(step)
+    ? addedStep(step, placeOf([step]), work)
+    : { kind: 'missing', quotes: [], note: NOTES.fault };
+  return { kind: 'next', label, blames: [blame], machines, corrected: [commandOf(step)] };
 }

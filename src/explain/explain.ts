@@ -1,21 +1,27 @@
-import { distinctBy } from '../analysis/review/rule';
 import type { Check, Lab, Trial } from '../lab/format/model';
+import { asHandedIn } from '../lab/grading/after-actions';
+import { afterCommands } from '../lab/grading/conditional-commands';
 import type { Failure } from '../lab/grading/failure';
 import { grade } from '../lab/grading/goals';
+import { MistakeError } from '../text/mistake';
 import type { World } from '../world/world';
+import type { Answer } from './answer';
+import { explanationOf, followedBy } from './card/explanation-of';
+import { withRepairs } from './card/repairs';
+import { breakingLine } from './chain/breaking-line';
 import { historyOf } from './chain/history';
-import { mechanismOf } from './chain/mechanism';
+import { type Inquiry, isMeantAsFinished } from './chain/inquiry';
 import { causeWithoutCure } from './chain/obstacles';
 import { confirmationIn } from './confirmation';
 import type { Explanation } from './explanation';
-import { answerTo } from './find-answer';
+import { answerTo, chainOf } from './find-answer';
 import { modelFor } from './model/model';
-import { lookAt, seenOf } from './observation';
 import { failureIn, holdsEntirely, type Standing, type Subject, standingOf } from './subject';
 import { cameToRest, type Replay } from './work/replay';
 
 /** About as many experiments as a hard case takes. */
 const EXPERIMENTS_EXPECTED = 60;
+const CARDS_MAX = 3;
 
 /** A goal, or the trials that have failed. The first of these is explained, and the others are tried with its cause. */
 export type Question = { readonly goal: string } | { readonly trials: readonly string[] };
@@ -63,76 +69,110 @@ export async function prepare(work: Replay): Promise<void> {
   if (replay) historyOf(replay);
 }
 
-/** Finds the cause of a failure in the student's work, and its repair. Null if nothing fails. */
+/** An exam's task is graded as if its planted fault had been repaired, so that fault is never its cause. */
+async function withoutOtherFaults(lab: Lab, question: Question, world: World): Promise<World> {
+  const others = lab.repairs.filter(({ goal }) => 'goal' in question && goal !== question.goal);
+  const commands = others.flatMap((repair) => repair.commands ?? []);
+  if (commands.length === 0) return world;
+
+  try {
+    const handedIn = await asHandedIn(world);
+    const repaired = await afterCommands(commands, handedIn);
+    return repaired === handedIn ? world : await cameToRest(lab, repaired);
+  } catch (error) {
+    // The repair needs a machine that is off, and grading goes without it too.
+    if (!(error instanceof MistakeError)) throw error;
+    return world;
+  }
+}
+
+/** Null if all that is asked about holds. */
+async function inquiryInto(
+  work: Replay,
+  question: Question,
+  graded: World,
+  beforeExperiment: Inquiry['beforeExperiment'],
+): Promise<Inquiry | null> {
+  const failed = 'trials' in question ? question.trials : [];
+
+  for (const part of 'goal' in question ? [question] : failed.map((id) => ({ trials: [id] }))) {
+    const subject = subjectOf(work.lab, part);
+    const standing = await standingOf(subject, graded);
+    if (holdsEntirely(standing)) continue;
+
+    const [check, failure] = firstFailure(standing);
+    const model = await modelFor(work, 'goal' in subject ? subject.goal : undefined);
+    const confirm = confirmationIn(work, graded, subject, failed, await model.replay?.end());
+    const world = await asHandedIn(graded);
+    return { work, model, subject, world, graded, standing, check, failure, confirm, beforeExperiment };
+  }
+  return null;
+}
+
+/** Adds the repair, and then the further causes that it brings to light. `room` is the number of cards left for those. */
+async function withRepair(
+  inquiry: Inquiry,
+  question: Question,
+  answer: Answer,
+  found: Explanation,
+  room: number,
+): Promise<Explanation> {
+  const repair = await answer.repair();
+  const rest = repair?.world && (await inquiryInto(inquiry.work, question, repair.world, inquiry.beforeExperiment));
+  const repaired = { ...found, repair: repair?.commands ?? null, isRepaired: rest === null };
+  const explanation = { ...repaired, cards: withRepairs(repaired, answer.cause.blames) };
+
+  const isDue = ({ cause }: Answer) => cause.kind !== 'next' || isMeantAsFinished(inquiry);
+  const next = rest && room > 0 && isDue(answer) && (await chainOf(rest));
+  if (!next || !isDue(next)) return explanation;
+
+  const second = await explanationOf(rest, next.cause, next.cured);
+  const later = await withRepair(rest, question, next, second, room - second.cards.length);
+  return later.repair ? followedBy(explanation, later) : explanation;
+}
+
+/** Finds the causes of a failure in the student's work, and their repair. Null if nothing fails. */
 export async function explain(
   work: Replay,
   question: Question,
   options: ExplainOptions = {},
 ): Promise<Explanation | null> {
-  const { lab } = work;
-  const subject = subjectOf(lab, question);
-  const world = await (options.present ? cameToRest(lab, options.present) : work.end());
-  const standing = await standingOf(subject, world);
-  if (holdsEntirely(standing)) return null;
-
   let experiments = 0;
-  const observed = async (check: Check | Trial): Promise<Explanation> => {
-    const failure = standing.get(check) as Failure;
-    return {
-      subject:
-        'goal' in subject
-          ? { kind: 'goal', id: subject.goal.id, title: subject.goal.text }
-          : { kind: 'trial', id: subject.trial.id, title: subject.trial.title },
-      seen: seenOf(failure, standing, world),
-      look: await lookAt(check, failure, world),
-      cause: null,
-      cards: [],
-      trials: [],
-      replays: experiments,
-    };
-  };
-  const [check, failure] = firstFailure(standing);
-  if ('goal' in subject && subject.goal.question) return { ...(await observed(check)), isQuestion: true };
-
-  const failed = 'trials' in question ? question.trials : [];
-  const model = await modelFor(work, 'goal' in subject ? subject.goal : undefined);
-  const confirm = confirmationIn(work, world, subject, failed, await model.replay?.end());
   const beforeExperiment = () => {
     experiments++;
     return options.progress?.(experiments, Math.max(experiments + 1, EXPERIMENTS_EXPECTED));
   };
-  const inquiry = { work, model, subject, world, standing, check, failure, confirm, beforeExperiment };
-  const answer = await answerTo(inquiry);
+
+  const { lab } = work;
+  const world = await (options.present ? cameToRest(lab, options.present) : work.end());
+  const inquiry = await inquiryInto(work, question, await withoutOtherFaults(lab, question, world), beforeExperiment);
+  if (!inquiry) return null;
+
+  const { subject, standing } = inquiry;
+  const isQuestion = 'goal' in subject && subject.goal.question;
+  const answer = isQuestion ? null : await answerTo(inquiry);
   if (!answer) {
-    const cause = await causeWithoutCure(inquiry);
-    return { ...(await observed(check)), ...(cause && { cause, repair: null, isRepaired: false }) };
+    const cause = isQuestion ? null : ((await causeWithoutCure(inquiry)) ?? (await breakingLine(inquiry)));
+    const uncured: Explanation = {
+      ...(await explanationOf(inquiry, cause)),
+      ...(cause && { repair: null, isRepaired: false }),
+      ...(isQuestion && { isQuestion: true }),
+      replays: experiments,
+    };
+    return { ...uncured, cards: withRepairs(uncured, []) };
   }
 
-  const { cause, cured } = answer;
-  const mechanism =
-    cause.mechanism ??
-    (cause.kind === 'next' && cause.lines.length === 0 && 'goal' in subject
-      ? undefined
-      : await mechanismOf(inquiry, standing.get(answer.check) as Failure, answer));
-  const lines = distinctBy(cause.lines, ({ number, machine, text }) => `${number} ${machine} ${text}`);
+  const { cause, check, cured } = answer;
+  const failed = 'trials' in question ? question.trials : [];
   const explanation = {
-    ...(await observed(answer.check)),
-    cause: { ...cause, lines, ...(mechanism && { mechanism }) },
+    ...(await explanationOf({ ...inquiry, check, failure: standing.get(check) as Failure }, cause, cured)),
     trials: [...failed.slice(0, 1), ...(await passedIn(cured, lab, failed.slice(1)))],
+    replays: experiments,
   };
   if (options.withoutRepair) return explanation;
 
   options.onCause?.(explanation);
-  const repair = await answer.repair();
-  const isRepaired = repair?.world !== undefined && (await passesIn(repair.world, lab, question));
-  return { ...explanation, repair: repair?.commands ?? null, isRepaired };
-}
-
-/** Whether all that was asked about holds: the whole goal, or every trial that had failed. */
-async function passesIn(world: World, lab: Lab, question: Question): Promise<boolean> {
-  for (const part of 'goal' in question ? [question] : question.trials.map((id) => ({ trials: [id] })))
-    if (!holdsEntirely(await standingOf(subjectOf(lab, part), world))) return false;
-  return true;
+  return withRepair(inquiry, question, answer, explanation, CARDS_MAX - explanation.cards.length);
 }
 
 async function passedIn(world: World, { exam }: Lab, ids: readonly string[]): Promise<string[]> {

@@ -9,7 +9,7 @@ export interface Cause {
   readonly kind: 'change' | 'leave-out' | 'add' | 'repeat' | 'move' | 'machine' | 'next' | 'refused';
   /** A few words that are the same for all students with this cause. */
   readonly label: Translated;
-  /** The fact, the part of the student's lines in it, and what differed in the copy, except for a password or a whole command. */
+  /** The facts, and the notes of the cards. */
   readonly text: Translated;
   /** A command that shows the fact that `text` states. */
   readonly look?: Command;
@@ -33,7 +33,7 @@ export interface Explanation {
   readonly look?: Command;
   /** Null if no change was found that makes the check pass, and nothing is refused. */
   readonly cause: Cause | null;
-  /** One for each cause. */
+  /** One for each cause, or one that says that none was found. */
   readonly cards: readonly Card[];
   /** The failed trials that pass with the same change. */
   readonly trials: readonly string[];

@@ -7,6 +7,7 @@ import { confirmedLinks } from './chain/confirmed-links';
 import { type Cure, cureFor } from './chain/cure';
 import { isInEffect } from './chain/history';
 import type { Inquiry } from './chain/inquiry';
+import { isMeantAsFinished } from './chain/inquiry';
 import { type Link, respectsWork } from './chain/links';
 import { modelStepsFor, skippedSteps } from './chain/model-steps';
 import { withCorrectedFailure } from './chain/obstacles';
@@ -32,7 +33,7 @@ interface Chain extends Answer {
   readonly blamed: readonly Line[];
 }
 
-async function chainOf(inquiry: Inquiry): Promise<Chain | null> {
+export async function chainOf(inquiry: Inquiry): Promise<Chain | null> {
   const cure = await cureFor(inquiry, (each) => respectsWork(inquiry, each));
   if (!cure) return null;
 
@@ -42,8 +43,6 @@ async function chainOf(inquiry: Inquiry): Promise<Chain | null> {
     cause: await withCorrectedFailure(inquiry, cure.typed, cause),
     check: inquiry.check,
     cured: cure.world,
-    isSavedRight: links.every(({ origin }) => origin?.kind === 'pending'),
-    isUnsaved: links[0]?.origin?.kind === 'temporary',
     repair: () => repairOfCure(inquiry, cure, links),
     cure,
     links,
@@ -145,7 +144,7 @@ async function firstAnswer(inquiry: Inquiry): Promise<Answer | null> {
 
   // The rest of the work is left to the student.
   const [next = [], ...rest] = stepsOf(chain.cure.typed.map(({ line }) => line));
-  if (cause.kind === 'next' && 'goal' in inquiry.subject && rest.length > 0)
+  if (cause.kind === 'next' && !isMeantAsFinished(inquiry) && rest.length > 0)
     return { ...chain, repair: async () => ({ commands: next.map(commandOf) }) };
 
   const skipped = skippedSteps(inquiry.model, links).map(({ source }) => source);

@@ -1,11 +1,13 @@
 /** An explanation as text, for the command line. */
 import type { Command } from '../analysis/diagnosis/cause';
-import { joined, type Language, type Translated } from '../text/translated';
+import { asTranslated, joined, type Language, type Translated } from '../text/translated';
+import type { Card, CardLine, CardRepair } from './card/card';
 import type { Cause, Explanation } from './explanation';
 import { MESSAGES } from './messages';
 
 const LINES_MAX = 12;
-const STUDENT_LINES_MAX = 2;
+/** For each card after the second. */
+const LINES_PER_CARD = 6;
 
 const LABELS = {
   goal: { ko: '달성하지 못한 목표', en: 'Goal not met' },
@@ -13,6 +15,7 @@ const LABELS = {
   seen: { ko: '관찰', en: 'Seen' },
   cause: { ko: '원인', en: 'Cause' },
   same: { ko: '원인이 같은 테스트', en: 'Other trials that fail for this cause' },
+  reading: { ko: '관련 장', en: 'Chapter' },
   line: { ko: '줄', en: 'line' },
   more: { ko: '전체 내용은 --json으로 볼 수 있습니다.', en: '--json prints the rest.' },
 } as const satisfies Record<string, Translated>;
@@ -71,7 +74,7 @@ const ERASES =
   /\b(mkfs\S*(?= .*-[fFO]\b)|wipefs|lvremove|vgremove|userdel -r|pcs cluster destroy|rm -f|mklabel|create-md|primary --force)/;
 
 /** The third rung of the ladder: a sentence, and what to type. */
-export function remedyOf(explanation: Explanation): { text: Translated; commands: readonly Command[] } {
+export function remedyOf(explanation: Explanation): CardRepair {
   const { subject, cause, repair, isRepaired } = explanation;
   if (!cause) return { text: explanation.isQuestion ? MESSAGES.question : MESSAGES.noCause, commands: [] };
   if (cause.kind === 'refused') return { text: MESSAGES.noCure, commands: [] };
@@ -89,31 +92,56 @@ export function remedyOf(explanation: Explanation): { text: Translated; commands
   return { text: corrected.length > 0 ? joined(undo, MESSAGES.goOn) : undo, commands: corrected };
 }
 
-/** At most twelve lines. */
-export function reportOf(explanation: Explanation, language: Language): string[] {
-  const { subject, look, cause, trials } = explanation;
-  const labelled = (label: keyof typeof LABELS, ...texts: (Translated | undefined)[]) =>
-    `${LABELS[label][language]}: ${texts.flatMap((text) => text?.[language] || []).join(' ')}`.replace(
-      /\s*\n\s*/g,
-      ' ',
-    );
-  const remedy = remedyOf(explanation);
-  const others = trials.slice(1).join(', ');
-  const head = [
-    labelled(subject.kind, subject.title),
-    ...(cause ? [labelled('cause', causeText(cause, look))] : []),
-    ...(cause?.lines ?? [])
-      .slice(0, STUDENT_LINES_MAX)
-      .map(
-        ({ number, machine, text }) => `  ${LABELS.line[language]} ${number}: ${machine}# ${text.split('\n', 1)[0]}`,
-      ),
-    labelled('seen', seenText(explanation)),
-    ...(others === '' ? [] : [`${LABELS.same[language]}: ${others}`]),
-    remedy.text[language],
+function labelled(label: keyof typeof LABELS, language: Language, ...texts: (Translated | undefined)[]): string[] {
+  const text = texts.flatMap((each) => each?.[language] || []).join(' ');
+  return text === '' ? [] : [`${LABELS[label][language]}: ${text.replace(/\s*\n\s*/g, ' ')}`];
+}
+
+/** A Hangul syllable takes two columns. */
+const widthOf = (text: string) => text.replace(/[가-힣]/g, '  ').length;
+
+function studentLines(
+  { number, machine, file, text, mark }: CardLine,
+  language: Language,
+  hasMarks: boolean,
+): string[] {
+  const place = `  ${LABELS.line[language]} ${number}: ${machine}${file ? ` ${file.path}:${file.line}:` : '#'} `;
+  if (!mark || !hasMarks) return [place + text];
+
+  return [place + text, ' '.repeat(widthOf(place + text.slice(0, mark.start))) + '^'.repeat(mark.end - mark.start)];
+}
+
+function cardLines(
+  { title, seen, lines, note, rule, look, reading }: Card,
+  language: Language,
+  hasMarks: boolean,
+): string[] {
+  const chapter = reading ? asTranslated(`(${LABELS.reading[language]}: ${reading})`) : undefined;
+  return [
+    ...labelled('seen', language, seenText({ seen: seen ? joined(title, seen) : title, look })),
+    ...lines.flatMap((line) => studentLines(line, language, hasMarks)),
+    ...labelled('cause', language, note, rule, chapter),
   ];
+}
+
+/** The cards, and then their repair. Up to two cards take at most twelve lines. */
+export function reportOf(explanation: Explanation, language: Language): string[] {
+  const { subject, cards, trials } = explanation;
+  const remedy = remedyOf(explanation);
+  const layout = (hasMarks: boolean, commands: readonly Command[]) => [
+    ...labelled(subject.kind, language, subject.title),
+    ...cards.flatMap((card) => cardLines(card, language, hasMarks)),
+    ...labelled('same', language, asTranslated(trials.slice(1).join(', '))),
+    remedy.text[language],
+    ...commandLines(commands),
+  ];
+
   // The commands were tried one by one, so they share a line only for lack of room.
   const shared = byMachine(remedy.commands);
-  const fits = (commands: readonly Command[]) => head.length + commandLines(commands).length <= LINES_MAX;
-  const lines = [...head, ...commandLines([remedy.commands, shared].find(fits) ?? withRanges(shared))];
-  return lines.length <= LINES_MAX ? lines : [...lines.slice(0, LINES_MAX - 1), `  … ${LABELS.more[language]}`];
+  const shortest = layout(false, withRanges(shared));
+  const limit = LINES_MAX + Math.max(cards.length - 2, 0) * LINES_PER_CARD;
+  const layouts = [layout(true, remedy.commands), layout(true, shared), layout(false, shared), shortest];
+  return (
+    layouts.find(({ length }) => length <= limit) ?? [...shortest.slice(0, limit - 1), `  … ${LABELS.more[language]}`]
+  );
 }

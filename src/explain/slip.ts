@@ -1,19 +1,18 @@
 /** Where no line has changed the fact behind a failure, one may have been meant to. A replay with that line corrected tells. */
 
 import { effectsBetween } from '../lab/effects';
-import { joined } from '../text/translated';
+import { failedLine } from './added-step';
 import type { Answer } from './answer';
+import type { Account } from './card/blame';
 import { causeOf, nextStepOf } from './cause';
 import { effectsOf, idOf, mainEffectsOf, telling } from './chain/history';
 import { cluesOf, type Inquiry } from './chain/inquiry';
-import { factsText, lacksOnlyName, lookFor } from './chain/statements';
+import { factText, lacksOnlyName, lookFor } from './chain/statements';
 import { candidatesOf } from './edits/candidates';
 import { type Edit, newLinesOf } from './edits/edit';
 import { isAddition } from './edits/smaller';
-import type { Cause } from './explanation';
-import { MESSAGES } from './messages';
 import { diagnosisOf } from './observation';
-import { errorOf, failedText } from './quotation';
+import { reversed } from './repair/fact-updates';
 import { repairByHints } from './repair/from-cure';
 import { repairOf } from './repair/repair';
 import { typeLines } from './repair/typing';
@@ -45,8 +44,8 @@ async function upToGoal({ model, subject, check }: Inquiry, remaining: readonly 
 }
 
 async function findSlip(inquiry: Inquiry, isSuspect?: IsSuspect): Promise<Finding | null> {
-  const { work, model, subject, standing, failure, world, confirm, beforeExperiment } = inquiry;
-  const diagnosis = await diagnosisOf(failure, world);
+  const { work, model, subject, standing, failure, graded, confirm, beforeExperiment } = inquiry;
+  const diagnosis = await diagnosisOf(failure, graded);
   const clues = [cluesOf(inquiry), ...diagnosis.flatMap(({ text, fix }) => [text.en, fix?.text])].join(' ');
 
   const candidates = await candidatesOf(work, model, clues);
@@ -57,19 +56,19 @@ async function findSlip(inquiry: Inquiry, isSuspect?: IsSuspect): Promise<Findin
   return new Search(work, subject, standing, { ...candidates, edits, remaining }, confirm, beforeExperiment).run();
 }
 
-/** The slip, with its error or else with the facts in which the corrected work differs. */
-async function causeOfSlip(inquiry: Inquiry, finding: Finding): Promise<Cause | null> {
-  const { work, world } = inquiry;
+/** The slip, with its error and the facts in which the corrected work differs. */
+async function causeOfSlip(inquiry: Inquiry, finding: Finding): Promise<Account | null> {
+  const { work, graded: world } = inquiry;
   const { edit, replay, completed = replay } = finding;
   const cause = causeOf(finding, work);
-  if (!cause) return null;
+  const blame = cause?.blames[0];
+  if (!cause || !blame) return null;
 
-  const own = work.played.find(({ line }) => line === (edit?.before ?? edit?.line));
-  const error = own && own.status !== 0 && errorOf(own);
-  if (error) return cause.text.en.includes(error) ? cause : { ...cause, mechanism: MESSAGES.lineFailed(error) };
-
-  const late = edit?.before && work.played.find(({ line, status }) => line === edit.line && status !== 0);
-  if (late) return { ...cause, mechanism: failedText(late) };
+  const failed = work.played.find(({ line, status }) => line === blame.quotes[0]?.line && status !== 0);
+  const error =
+    failed && blame.note && blame.origin !== 'failed'
+      ? { ...failedLine(failed, blame.note), quotes: blame.quotes }
+      : {};
 
   const corrected = await (edit ? replay : completed).end();
   const differences = new Map(effectsBetween(corrected, world).map((each) => [idOf(each), each]));
@@ -86,11 +85,12 @@ async function causeOfSlip(inquiry: Inquiry, finding: Finding): Promise<Cause | 
     (each) => !each.isDetail && !lacksOnlyName(inquiry, each),
   );
   const [first] = facts;
-  return first ? { ...cause, text: joined(factsText(facts), cause.text), look: lookFor(world, first) } : cause;
+  const stated = { fact: factText(facts), wanted: facts.map(reversed), look: first && lookFor(world, first) };
+  return { ...cause, blames: [{ ...blame, ...stated, ...error }] };
 }
 
 /** Lines don't hold all of a session, such as two terminals at work at once. If that mattered, a cause could be false. */
-async function isFaithful({ work, world, check }: Inquiry): Promise<boolean> {
+async function isFaithful({ work, graded: world, check }: Inquiry): Promise<boolean> {
   const end = await work.end();
   if (end === world) return true;
 
@@ -120,13 +120,19 @@ export async function slipAnswer(inquiry: Inquiry, isSuspect?: IsSuspect): Promi
   // A step is not missing if it would be done over what the student has built.
   if ((!edit || isAddition(edit)) && cause.corrected.some((each) => repartitions(each, work.played))) return null;
 
+  const results = work.played
+    .filter(({ line }) => edit?.kind !== 'move' && edit?.replaced?.has(line))
+    .flatMap(mainEffectsOf);
+
+  // Releasing a volume only decides where the cluster starts it, so leaving that out helps by chance.
+  const isRelease = results.length > 0 && results.every(({ key, now }) => /^volume \S+ active$/.test(key) && !now);
+  if (edit?.kind === 'leave-out' && isRelease) return null;
+
   return {
     cause,
     check,
     cured: await ('trial' in subject ? completed : replay).end(),
-    results: work.played
-      .filter(({ line }) => edit?.kind !== 'move' && edit?.replaced?.has(line))
-      .flatMap(mainEffectsOf),
+    results,
     async repair() {
       const repair = await repairOf(finding, work, subject, world, confirm);
       // The hints would also do what the student hasn't come to yet.

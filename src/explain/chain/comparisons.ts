@@ -42,6 +42,7 @@ import { lateFormatting } from './late-formatting';
 import { movingSteps } from './misplaced-files';
 import { obstaclesIn } from './obstacles';
 import { retrySteps, withCompletions } from './open-failures';
+import { holderSteps, lineCorrections, syncSteps } from './own-work';
 import { straysOf } from './provenance';
 
 /** So many of the author's hints are followed in a row. */
@@ -63,7 +64,7 @@ function reloads({ model }: Inquiry): Step[] {
   const lines = model.attempts
     .map(({ line }) => line)
     .filter(({ command }) =>
-      /^(systemctl (start|restart|reload|enable --now) |sysctl (--system|-p)|drbdadm (up|adjust) |pcs cluster (sync|reload))/.test(
+      /^(systemctl (start|restart|reload|enable --now) |sysctl (--system|-p)|drbdadm (up|adjust) |pcs (cluster (sync|reload)|resource restart))/.test(
         command,
       ),
     )
@@ -229,12 +230,17 @@ export async function* comparisons(inquiry: Inquiry): AsyncGenerator<Step[]> {
   const unapplied = [...lostSteps(inquiry), ...pendingSteps(inquiry)];
   const retries = retrySteps(inquiry);
   yield await withCompletions(inquiry, unapplied);
+  yield syncSteps(inquiry);
+  yield holderSteps(inquiry);
+  yield model.nearest.steps
+    .filter(({ command }) => command.startsWith('pcs resource restart '))
+    .map((step) => [standalone(step)]);
 
   const moves = movingSteps(inquiry);
   if (moves.length > 0) yield [...moves, ...unapplied, ...reloads(inquiry), ...retries];
 
   const solved = await model.replay?.end();
-  const statements = solved ? statementSteps(world, solved, work.lines) : [];
+  const statements = solved ? [...statementSteps(world, solved, work.lines), ...lineCorrections(inquiry, solved)] : [];
   if (solved && statements.length > 0)
     yield [...statements, ...settingSteps(world, solved, []), ...reloads(inquiry), ...retries];
 
@@ -256,7 +262,7 @@ export async function* comparisons(inquiry: Inquiry): AsyncGenerator<Step[]> {
     ...growthSteps(model.attempts.filter(({ line }) => !model.vouchesFor(line))),
   ];
 
-  for (const { fix } of (await diagnosisOf(failure, world)).filter((cause) => cause.fix).slice(0, FIXES_MAX))
+  for (const { fix } of (await diagnosisOf(failure, inquiry.graded)).filter((cause) => cause.fix).slice(0, FIXES_MAX))
     if (fix) yield stepsOf(linesOf(fix, world));
 
   if (model.replay && solved) {

@@ -1,6 +1,9 @@
 /** Lines that never changed a fact in the student's world, but whose effects have to do with it. */
+
+import { findNode } from '../../analysis/facts/clusters';
 import { type Effect, factOf } from '../../lab/effects';
 import { nameIn, topicOf } from '../../lab/effects/fact';
+import { configuredLevelsFor } from '../../pacemaker/fencer/topology';
 import { hasValue, isTypo } from '../edits/tokens';
 import type { Line } from '../work/line';
 import { effectsOf, historyOf, isInEffect } from './history';
@@ -59,4 +62,17 @@ export function unusedThing({ model, world }: Inquiry, step: Line): Origin | und
     if (made && later.length > 0) return { kind: 'unused', played, thing: nameIn(made.key), isMistake: false };
   }
   return undefined;
+}
+
+/** The student has given the device a level by a pattern or an attribute, but the node doesn't use that level. */
+export function hiddenLevel({ model, world }: Inquiry, { subject, key }: Effect, step: Line): Origin | undefined {
+  const found = key.startsWith('node fencing level ') && findNode(world, subject);
+  const device = step.command.split(' ').at(-1) as string;
+  if (!found || configuredLevelsFor(found.cluster.cib, found.node.name)?.flat().includes(device)) return undefined;
+
+  const played = model.attempts.findLast(
+    ({ line: { command }, hasEffect }) =>
+      hasEffect && /level add .*(regexp|attrib)%/.test(command) && command.includes(device),
+  );
+  return played && { kind: 'idle', played, isMistake: true };
 }

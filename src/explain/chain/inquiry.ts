@@ -11,8 +11,10 @@ export interface Inquiry {
   readonly work: Replay;
   readonly model: Model;
   readonly subject: Subject;
-  /** The student's world, at rest. */
+  /** The student's world, at rest. Cures are typed in it. */
   readonly world: World;
+  /** The same as the checks see it, which in some labs is after a restart. */
+  readonly graded: World;
   readonly standing: Standing;
   /** The first check that fails. */
   readonly check: Check | Trial;
@@ -27,3 +29,12 @@ export function cluesOf({ check, failure }: Inquiry): string {
   const read = 'behaviour' in check ? [check.expression, check.probe?.run] : [];
   return [failure.reason.en, ...read].join(' ');
 }
+
+/** Whether the student was to find a fault, as in a drill, and not to build something. */
+export const hasPlantedFault = ({ work: { lab }, subject }: Inquiry): boolean =>
+  lab.exam.some(({ noWorse }) => noWorse) ||
+  lab.repairs.some(({ goal, commands }) => commands && 'goal' in subject && goal === subject.goal.id);
+
+/** Otherwise the student follows a lab step by step, and what is missing may just not be due yet. */
+export const isMeantAsFinished = (inquiry: Inquiry): boolean =>
+  'trial' in inquiry.subject || inquiry.work.lab.gradeAfterRestart || hasPlantedFault(inquiry);

@@ -2,22 +2,21 @@
 
 import { type Cause as Diagnosis, keyOf } from '../../analysis/diagnosis/cause';
 import { experiment } from '../../analysis/diagnosis/experiment';
-import { joined } from '../../text/translated';
 import type { World } from '../../world/world';
-import { commandOf, placeOf, shown } from '../cause';
+import { failedLine } from '../added-step';
+import type { Account, Blame } from '../card/blame';
+import { commandOf, placeOf } from '../cause';
 import { isSamePlace } from '../edits/likeness';
 import { hasValue, valuesIn } from '../edits/tokens';
-import type { Cause } from '../explanation';
 import { nameOf } from '../line-names';
 import { LABELS } from '../messages';
 import { directDiagnosisOf } from '../observation';
-import { errorOf, failedText, lineName } from '../quotation';
+import { errorOf } from '../quotation';
 import type { Typed } from '../repair/typing';
 import { failureIn, isCostly } from '../subject';
 import type { PlayedLine } from '../work/replay';
 import { isInEffect, mainEffectsOf } from './history';
 import type { Inquiry } from './inquiry';
-import { CHAIN } from './messages';
 import { openFailures } from './open-failures';
 
 /** Whether a line that has failed would fail with the same error. */
@@ -62,33 +61,41 @@ function sourceOf({ model, work }: Inquiry, { text, resource }: Diagnosis) {
   for (const { line } of model.attempts.filter(({ hasEffect }) => hasEffect).reverse()) {
     const type = model.vouchesFor(line) ? undefined : /^mkfs(?:\.| -t )(\w+)/.exec(line.command)?.[1];
     const value = [...valuesIn(line.command).filter(isOwn), type].find((each) => each && hasValue(text.en, each));
-    if (value) return { text: CHAIN.hasValue(lineName(line), value), line: shown(line, value) };
+    if (value) return { line, word: value };
   }
   return undefined;
 }
 
 /** Null if nothing is refused. */
-export async function causeWithoutCure(inquiry: Inquiry): Promise<Cause | null> {
-  const [obstacle] = await obstaclesIn(inquiry, inquiry.world);
+export async function causeWithoutCure(inquiry: Inquiry): Promise<Account | null> {
+  const [obstacle] = await obstaclesIn(inquiry, inquiry.graded);
   const refused = await refusedStep(inquiry);
   const label = refused ? LABELS.refused(nameOf(refused.line), placeOf([refused.line])) : obstacle?.text;
   if (!label) return null;
 
   const source = obstacle && sourceOf(inquiry, obstacle);
+  const blames: Blame[] = refused ? [failedLine(refused)] : [];
+  if (obstacle)
+    blames.unshift({
+      kind: source ? 'line' : 'unknown',
+      quotes: source ? [source] : [],
+      fact: obstacle.text,
+      look: obstacle.look,
+    });
+
   return {
     kind: 'refused',
     label,
-    text: joined(...[obstacle?.text, source?.text, refused && failedText(refused)].flatMap((each) => each ?? [])),
-    look: obstacle?.look,
-    lines: [source?.line, refused && shown(refused.line)].flatMap((each) => each ?? []),
+    blames,
     machines: [...new Set([obstacle?.machine ?? [], refused?.line.machine ?? []].flat())],
     corrected: [],
   };
 }
 
 /** A line that still fails once the first mistake is fixed is a second one. The cure must not correct it silently. */
-export async function withCorrectedFailure(inquiry: Inquiry, cure: readonly Typed[], cause: Cause): Promise<Cause> {
-  if (cause.lines.length !== 1) return cause;
+export async function withCorrectedFailure(inquiry: Inquiry, cure: readonly Typed[], cause: Account): Promise<Account> {
+  const [told, another] = cause.blames.flatMap(({ quotes }) => quotes);
+  if (!told || another) return cause;
 
   for (const { line: step, before } of cure) {
     const own = openFailures(inquiry.model).findLast(
@@ -96,16 +103,12 @@ export async function withCorrectedFailure(inquiry: Inquiry, cure: readonly Type
         each.played.line === step.completes ||
         (each.step?.command === step.command && isSamePlace(each.played.line, step)),
     )?.played;
-    if (!own || own.isSkipped || own.line.source.number === cause.lines[0]?.number) continue;
-    if (cause.lines[0]?.text === shown(own.line).text) continue;
+    if (!own || own.isSkipped || own.line.source.number === told.line.source.number) continue;
+    if (told.line.command === own.line.command) continue;
     if (cure.some(({ line }) => line.command === own.line.command)) continue;
     if (!(await isRefusedIn(own, before))) continue;
 
-    return {
-      ...cause,
-      text: joined(cause.text, CHAIN.second, failedText(own)),
-      lines: [...cause.lines, shown(own.line)],
-    };
+    return { ...cause, blames: [...cause.blames, { ...failedLine(own), steps: [step] }] };
   }
   return cause;
 }

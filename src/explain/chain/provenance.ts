@@ -8,9 +8,9 @@ import { fileWrittenBy } from '../line-names';
 import { isRetry } from '../model/retries';
 import { isCommand, type Line } from '../work/line';
 import type { PlayedLine } from '../work/replay';
-import { hiddenFile, otherFile } from './file-origins';
+import { hiddenFile, missedMount, otherFile } from './file-origins';
 import { type Change, effectsOf, haveSameValues, historyOf, idOf, isInEffect, mainEffectsOf, telling } from './history';
-import { chosenPort, onlyInReplay, unusedThing } from './indirect-origins';
+import { chosenPort, hiddenLevel, onlyInReplay, unusedThing } from './indirect-origins';
 import type { Inquiry } from './inquiry';
 import type { Origin } from './origin';
 
@@ -116,6 +116,9 @@ function completed({ model }: Inquiry, step: Line): Origin | undefined {
   const played = model.attempts.find(({ line }) => line === step.completes);
   if (!played) return undefined;
 
+  const isOnHolder = step.machine !== played.line.machine && !/^(mv|\\cp) /.test(step.command);
+  if (played.status === 0 && isOnHolder) return { kind: 'hidden', played, thing: step.machine, isMistake: true };
+
   return played.status === 0
     ? { kind: 'unread', played, thing: pathsIn(step.command)[0], isMistake: true }
     : { kind: 'failed', played, isMistake: true };
@@ -165,6 +168,9 @@ function omission(inquiry: Inquiry, wanted: Effect, step: Line): Origin | undefi
 /** Whether a thing of the wanted kind has a near name, or the wanted name in another role. */
 function isNear({ subject, key }: Effect, wanted: Effect): boolean {
   if (subject !== wanted.subject) return key === wanted.key && isTypo(subject, wanted.subject) && key === 'agent';
+
+  const placed = (text: string) => /^constraint (?:other location rsc=|location )(\S+)/.exec(text)?.[1];
+  if (placed(key) && placed(key) === placed(wanted.key) && wanted.key.includes(' rule ')) return true;
 
   const name = wanted.key.split(' ').at(-1) as string;
   return key.startsWith('firewall ') || isTypo(key, wanted.key) || (name.includes(':') && key.endsWith(` ${name}`));
@@ -292,7 +298,11 @@ function attempt(inquiry: Inquiry, wanted: Effect, step: Line): Origin | undefin
         (now === wanted.now || key.endsWith(' password') || (boot !== undefined && boot === wanted.boot)),
     ),
   );
-  return elsewhere ? { kind: 'elsewhere', played: elsewhere, isMistake: false } : unnoticed(inquiry, wanted, step);
+  if (!elsewhere) return unnoticed(inquiry, wanted, step);
+
+  return missedMount(inquiry.world, wanted, elsewhere)
+    ? { kind: 'hidden', played: elsewhere, thing: wanted.subject, isMistake: true }
+    : { kind: 'elsewhere', played: elsewhere, isMistake: false };
 }
 
 /** The cure only lets a node see what another one has made on a shared disk. */
@@ -312,6 +322,7 @@ export function originOf(inquiry: Inquiry, wanted: Effect, step: Line): Origin |
     completed(inquiry, step) ??
     onlyInReplay(inquiry, wanted) ??
     hiddenFile(inquiry, wanted) ??
+    hiddenLevel(inquiry, wanted, step) ??
     lastChange(inquiry, wanted) ??
     otherFile(inquiry, wanted, step);
   if (direct?.isMistake) return direct;

@@ -5,16 +5,13 @@ import { groupBy } from '../../kernel/group';
 import { describeFact, type Effect, queryOf } from '../../lab/effects';
 import { resourceIn, topicOf } from '../../lab/effects/fact';
 import { shortened } from '../../lab/grading/quoted-command';
-import { joined, type Translated } from '../../text/translated';
+import type { Translated } from '../../text/translated';
 import type { World } from '../../world/world';
+import { NOTES } from '../card/notes';
 import { hasValue } from '../edits/tokens';
-import { MESSAGES } from '../messages';
 import { isDemanded } from '../model/roles';
 import { hunksBetween } from '../repair/file-updates';
 import type { Inquiry } from './inquiry';
-import { CHAIN } from './messages';
-
-const FACTS_MAX = 2;
 
 /** A file's text says nothing by itself, so it is told by how it differs. */
 function statementOf(difference: Effect): Translated {
@@ -29,21 +26,29 @@ function statementOf(difference: Effect): Translated {
   const line = hunksBetween(now, was.now)
     .flatMap(({ old }) => old)
     .findLast((each) => each.trim() !== '');
-  return line === undefined ? CHAIN.lacksLine(subject, path) : CHAIN.hasLine(subject, path, shortened(line.trim()));
+  return line === undefined ? NOTES.lacksLine(subject, path) : NOTES.hasLine(subject, path, shortened(line.trim()));
 }
 
-/** The first few, each with the student's values and with the others as `was`. What holds on several machines is stated once. */
-export function factsText(differences: readonly Effect[]): Translated {
-  const unique = distinctBy(differences, (each) => statementOf(each).en);
-  const alike = groupBy(
+/** Rules, resource sets and the devices of a level are recorded in a notation that no student has typed. */
+export const isStatable = ({ key, now }: Effect): boolean =>
+  !key.startsWith('constraint other ') && !(key.startsWith('node fencing level ') && now);
+
+/** States the first difference, with the student's value, and names the others that it holds for. */
+export function factText(differences: readonly Effect[]): Translated | undefined {
+  const unique = distinctBy(differences.filter(isStatable), (each) => statementOf(each).en);
+  const [alike] = groupBy(
     unique,
     (each) => statementOf({ ...each, subject: resourceIn(each.subject) ? 'resource *' : '*' }).en,
-  );
-  const sentences = [...alike.values()].slice(0, FACTS_MAX).map(([first, ...others]) => {
-    const names = others.map(({ subject }) => resourceIn(subject) ?? subject).join(', ');
-    return names === '' ? statementOf(first) : joined(statementOf(first), MESSAGES.sameOn(names));
-  });
-  return joined(...sentences);
+  ).values();
+  if (!alike) return undefined;
+
+  const [first] = alike;
+  const names = alike.map(({ subject }) => resourceIn(subject) ?? subject).join(', ');
+  const { en, ko } = statementOf({ ...first, subject: resourceIn(first.subject) ? `resource ${names}` : names });
+  return {
+    ko: ko.replace(/^클러스터: /, ''),
+    en: en.replace(/^Cluster: the(?=(re)? )/, 'The').replace(/^Cluster: /, ''),
+  };
 }
 
 /** Whether the student only lacks a thing by a name that neither they nor a goal have chosen. */

@@ -1,0 +1,36 @@
+import type { Command } from '../../analysis/diagnosis/cause';
+import type { Effect } from '../../lab/effects';
+import type { Translated } from '../../text/translated';
+import type { Origin } from '../chain/origin';
+import type { Cause } from '../explanation';
+import type { Line } from '../work/line';
+import type { Card } from './card';
+
+/** A line of the student's, and the part of it that matters. */
+export interface Quote {
+  readonly line: Line;
+  readonly word?: string;
+  /** One of the lines that it has written to a file. */
+  readonly written?: string;
+}
+
+/** What the search knows about one cause. It becomes a card. */
+export interface Blame {
+  readonly kind: Card['kind'];
+  readonly quotes: readonly Quote[];
+  /** What the student's world has. */
+  readonly fact?: Translated;
+  /** The quotes and the note make the fact plain, so the card leaves it out. */
+  readonly isEvident?: boolean;
+  readonly note?: Translated;
+  readonly look?: Command;
+  /** What the cure changes, and with which commands. */
+  readonly wanted?: readonly Effect[];
+  readonly steps?: readonly Line[];
+  readonly origin?: Origin['kind'];
+}
+
+/** The causes of one failure. */
+export interface Account extends Omit<Cause, 'text' | 'look' | 'mechanism' | 'lines'> {
+  readonly blames: readonly Blame[];
+}

@@ -1,0 +1,52 @@
+/** Shows a student's line as they know it: a command as it was typed, and an editor's save as a line of its file. */
+import type { ShownLine } from '../../lab/grading/hint';
+import { fileOf } from '../chain/history';
+import type { Inquiry } from '../chain/inquiry';
+import { fileIn, linesAdded } from '../work/files';
+import { asTyped } from '../work/line';
+import { saveOf } from '../work/saves';
+import type { Quote } from './blame';
+import type { CardLine } from './card';
+
+export function shown({ line, word }: Quote): ShownLine {
+  const { machine, command, source, via } = line;
+  const isWhole = saveOf(command) || (word && via && !command.includes(word));
+  const typed = source.text.split('\n', 1)[0] as string;
+  // The shell may have split the line where the student didn't mean it to.
+  const isPart = machine === source.machine && typed.includes(asTyped(line));
+  const text = isWhole || isPart ? typed : asTyped(line);
+  const entered = { machine: source.machine, text: source.text };
+  return { machine, text, number: source.number, entered, ...(word && text.includes(word) && { word }) };
+}
+
+/** A word may also occur inside a longer one, or earlier as a name or a search pattern. */
+function marked(text: string, word?: string): Pick<CardLine, 'text' | 'mark'> {
+  if (!word || !text.includes(word)) return { text };
+
+  const whole = new RegExp(`(?<![\\w-])${word.replace(/\W/g, '\\$&')}(?![\\w-])`, 'g');
+  const start = [...text.matchAll(whole)].at(-1)?.index ?? text.indexOf(word);
+  return { text, mark: { start, end: start + word.length } };
+}
+
+function inFile({ work, world }: Inquiry, { line, word, written = word }: Quote) {
+  const played = work.played.find((each) => each.line === line);
+  const path = played && fileOf(played);
+  if (!played || path === undefined) return undefined;
+
+  const added = linesAdded(played.started, played.after, line.machine, path);
+  const own = added.find(({ text }) => (written ? text.includes(written) : added.length === 1));
+  if (!own) return undefined;
+
+  // Later edits may have moved the line.
+  const present = fileIn(world, line.machine, path)?.split('\n') ?? [];
+  const moved = present[own.number - 1] === own.text ? 0 : present.indexOf(own.text) + 1;
+  return { ...marked(own.text.trim(), word), file: { path, line: moved || own.number } };
+}
+
+export function cardLineOf(inquiry: Inquiry, quote: Quote): CardLine {
+  const { text, word, ...place } = shown(quote);
+  const hidesText = /\n|\\n/.test(quote.line.command) || word !== quote.word;
+  const fileLine = hidesText ? inFile(inquiry, quote) : undefined;
+
+  return { ...place, ...(fileLine ?? marked(text.split('\n', 1)[0] as string, word)) };
+}

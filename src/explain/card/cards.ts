@@ -1,0 +1,81 @@
+/** Makes a card of each cause: adds what was seen, and the rule. */
+import type { Command } from '../../analysis/diagnosis/cause';
+import { distinctBy } from '../../analysis/review/rule';
+import { inBoth, joined, type Translated } from '../../text/translated';
+import type { World } from '../../world/world';
+import type { Inquiry } from '../chain/inquiry';
+import { authorsReason } from '../chain/mechanism';
+import { namesIn } from '../edits/tokens';
+import { errorOf } from '../quotation';
+import { ruleFor } from '../rules';
+import type { Blame } from './blame';
+import type { Card } from './card';
+import { cardLineOf } from './card-line';
+
+const LINES_MAX = 2;
+const TITLE_WORDS_MAX = 16;
+
+export interface Observation {
+  /** What the check says. */
+  readonly seen: Translated;
+  /** Where a request is refused, or why a resource fails. */
+  readonly obstacle?: Translated;
+  readonly look?: Command;
+}
+
+/** A full stop inside a quoted error ends no sentence. */
+const SENTENCE_END = /(?<=\.)\s+(?![^“]*”)/;
+
+const sentences = (text: Translated, from: number, to?: number) =>
+  inBoth((language) => text[language].split(SENTENCE_END).slice(from, to).join(' '));
+
+function headOf({ seen, obstacle }: Observation): Pick<Card, 'title' | 'seen'> {
+  const isShort = seen.en.split(' ').length <= TITLE_WORDS_MAX;
+  const rest = sentences(seen, 1);
+  const title = isShort || !rest.en || !rest.ko ? seen : sentences(seen, 0, 1);
+
+  const detail = obstacle && sentences(obstacle, 0, 1);
+  if (detail && !title.en.includes(detail.en)) return { title, seen: detail };
+  return title === seen ? { title } : { title, seen: rest };
+}
+
+/** Of several causes, what was seen goes with the one that it has the most names in common with. */
+function observedAmong(blames: readonly Blame[], { seen, obstacle = seen }: Observation): Blame | undefined {
+  const names = new Set(namesIn(obstacle.en).filter(({ length }) => length > 3));
+  const overlapOf = ({ wanted = [], quotes }: Blame) => {
+    const texts = [...wanted.map(({ subject, key }) => `${subject} ${key}`), ...quotes.map(({ line }) => line.command)];
+    return new Set(namesIn(texts.join(' ')).filter((name) => names.has(name))).size;
+  };
+  return blames.toSorted((one, other) => overlapOf(other) - overlapOf(one))[0];
+}
+
+function ruleOf({ work, world, failure }: Inquiry, cured: World, blame: Blame, isObserved: boolean) {
+  const { wanted = [], origin, quotes } = blame;
+  const played = work.played.find(({ line }) => line === quotes[0]?.line);
+  const line = played && { command: played.line.command, error: played.status === 0 ? undefined : errorOf(played) };
+
+  return ruleFor({ world, cured, wanted, origin, line, failure: isObserved ? failure : undefined });
+}
+
+export function cardsOf(inquiry: Inquiry, cured: World, blames: readonly Blame[], observation: Observation): Card[] {
+  const observed = observedAmong(blames, observation);
+
+  return blames.map((blame) => {
+    const { kind, quotes, fact, note, isEvident } = blame;
+    const head = blame === observed ? headOf(observation) : { title: sentences(fact ?? observation.seen, 0, 1) };
+    const isStated = isEvident || blame !== observed || (fact && observation.seen.en.includes(fact.en));
+    const notes = [isStated ? undefined : fact, note].filter((each) => each !== undefined);
+
+    const lines = quotes.map((quote) => cardLineOf(inquiry, quote));
+    const rule = ruleOf(inquiry, cured, blame, blame === observed);
+    return {
+      kind,
+      ...head,
+      lines: distinctBy(lines, ({ number, text }) => `${number} ${text}`).slice(0, LINES_MAX),
+      note: notes.length > 0 ? joined(...notes) : undefined,
+      rule: rule?.text ?? (blames.length === 1 ? authorsReason(inquiry, cured) : undefined),
+      look: rule?.look ?? blame.look ?? observation.look,
+      reading: rule?.chapter,
+    };
+  });
+}

@@ -1,0 +1,46 @@
+/** The wrong word of a line, and one that has worked in its place. Others may work too. */
+import type { Translated } from '../../text/translated';
+import { NOTES } from './notes';
+
+const WORD = /[^\s<>"';]+/g;
+/** A backtick would end the quotation. */
+const QUOTABLE = /^[^\n`]{0,100}$/;
+
+/** One of the two is empty if a word is only added or removed. */
+export interface Correction {
+  readonly from: string;
+  readonly to: string;
+  /** The line of a file that has `from`. */
+  readonly written?: string;
+}
+
+/** Whether a fact's key or a command may go with a password, which only the repair shows. */
+export const isSecret = (text: string): boolean => /pass|secret|auth\b|identified by|community| -p ?[^\s/]/i.test(text);
+
+/** What lies between the words that both texts begin and end with. */
+export function correctionBetween(wrong: string, right: string): Correction {
+  const own = [...wrong.matchAll(WORD)];
+  const other = [...right.matchAll(WORD)];
+  for (const end of [0, -1])
+    while (own.length > 0 && own.at(end)?.[0] === other.at(end)?.[0]) {
+      own.splice(end, 1);
+      other.splice(end, 1);
+    }
+
+  const spanOf = (words: readonly RegExpExecArray[]) => {
+    const last = words.at(-1);
+    return last ? last.input.slice(words[0]?.index, last.index + last[0].length) : '';
+  };
+  const correction = { from: spanOf(own), to: spanOf(other) };
+  return correction.from || correction.to ? correction : { from: wrong.trim(), to: right.trim() };
+}
+
+export function adviceFor({ from, to, written }: Correction, command: string): Translated {
+  if (!QUOTABLE.test(to || from)) return NOTES.change;
+  if (to === '') return NOTES.tryWithout(from);
+
+  // A setting has its own name, but a bare word is known only by its line.
+  if (isSecret(/^[\w.-]+[= ]/.test(to) ? to : `${written ?? command} ${to}`))
+    return from ? NOTES.otherValue : NOTES.change;
+  return from ? NOTES.tryValue(to) : NOTES.tryAdding(to);
+}

@@ -1,0 +1,62 @@
+/** Turns what the search has found into plain data. */
+import { distinctBy } from '../../analysis/review/rule';
+import { joined, type Translated } from '../../text/translated';
+import type { World } from '../../world/world';
+import type { Inquiry } from '../chain/inquiry';
+import { mechanismOf } from '../chain/mechanism';
+import type { Cause, Explanation } from '../explanation';
+import { lookAt, seenOf } from '../observation';
+import type { Account } from './blame';
+import { shown } from './card-line';
+import { cardsOf } from './cards';
+
+const known = (texts: readonly (Translated | undefined)[]) => texts.filter((text) => text !== undefined);
+
+function causeOf({ blames, ...cause }: Account, reasons: readonly Translated[]): Cause {
+  const lines = blames.flatMap(({ quotes }) => quotes.slice(0, 2).map(shown));
+  return {
+    ...cause,
+    text: joined(...known(blames.flatMap(({ fact, note }) => [fact, note]))),
+    look: blames[0]?.look,
+    lines: distinctBy(lines, ({ number, machine, text }) => `${number} ${machine} ${text}`),
+    ...(reasons.length > 0 && { mechanism: joined(...reasons) }),
+  };
+}
+
+/** It has no repair yet. */
+export async function explanationOf(inquiry: Inquiry, account: Account | null, cured?: World): Promise<Explanation> {
+  const { subject, check, failure, standing, world, graded } = inquiry;
+  const title = 'goal' in subject ? subject.goal.text : subject.trial.title;
+  const seen = seenOf(failure, standing, graded);
+  const look = await lookAt(check, failure, graded);
+
+  const blames = account?.blames ?? [{ kind: 'unknown', quotes: [] }];
+  const obstacle =
+    cured && blames.some(({ quotes }) => quotes.length > 0) ? await mechanismOf(inquiry, cured) : undefined;
+  const cards = cardsOf(inquiry, cured ?? world, blames, { seen: seen.en ? seen : title, obstacle, look });
+
+  return {
+    subject:
+      'goal' in subject ? { kind: 'goal', id: subject.goal.id, title } : { kind: 'trial', id: subject.trial.id, title },
+    seen,
+    look,
+    cause: account && causeOf(account, known([obstacle, ...cards.map(({ rule }) => rule)])),
+    cards,
+    trials: [],
+    replays: 0,
+  };
+}
+
+/** `later` explains what still fails after the repair of `first`. */
+export function followedBy(first: Explanation, later: Explanation): Explanation {
+  const { cause } = first;
+  if (!cause || !later.cause) return first;
+
+  return {
+    ...first,
+    cause: { ...cause, text: joined(cause.text, later.cause.text), lines: [...cause.lines, ...later.cause.lines] },
+    cards: [...first.cards, ...later.cards],
+    repair: [...(first.repair ?? []), ...(later.repair ?? [])],
+    isRepaired: later.isRepaired,
+  };
+}

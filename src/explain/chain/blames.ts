@@ -1,0 +1,172 @@
+/** Tells one mistake: the fact, the line that left it so, and what that line doesn't show. */
+import { distinctBy } from '../../analysis/review/rule';
+import { factOf, statementOf } from '../../lab/effects';
+import { resourceIn } from '../../lab/effects/fact';
+import { joined, type Translated } from '../../text/translated';
+import { addedStep, stepNote } from '../added-step';
+import type { Blame, Quote } from '../card/blame';
+import { adviceFor, type Correction, isSecret } from '../card/correction';
+import { NOTES } from '../card/notes';
+import { placeOf } from '../cause';
+import { isSamePlace } from '../edits/likeness';
+import { pathsIn, wordsOf } from '../edits/tokens';
+import { nameOf } from '../line-names';
+import type { Model } from '../model/model';
+import { errorOf } from '../quotation';
+import { reversed } from '../repair/fact-updates';
+import type { Line } from '../work/line';
+import type { PlayedLine } from '../work/replay';
+import type { Cure } from './cure';
+import { writtenSetting } from './file-origins';
+import { haveSameValues } from './history';
+import { hasPlantedFault, type Inquiry } from './inquiry';
+import type { Link } from './links';
+import { modelStepsFor, skippedSteps } from './model-steps';
+import type { Origin } from './origin';
+import { factText, isStatable, lacksOnlyName, lookFor } from './statements';
+import { correctionOf } from './wrong-word';
+
+type Links = readonly [Link, ...Link[]];
+
+/** With these, the line and its note say what the fact is. */
+const EVIDENT = /^(temporary|pending|discarded|hidden|unread|failed|replaced|misplaced|elsewhere|unnoticed|unused)$/;
+
+/** The value that the cure gives a fact. That something is absent needs no contrast. */
+function valueNote({ wanted, step }: Link): Translated | undefined {
+  const { subject, key, now, was } = wanted;
+  if (typeof now !== 'string' || now === was.now || !isStatable(wanted) || key.endsWith(' content')) return undefined;
+  if (isSecret(key)) return was.now ? NOTES.otherValue : undefined;
+
+  const setting = wordsOf(step.command).find(({ text }) => text.startsWith(`${key.split(/[ ./]/).at(-1)}=`));
+  if (setting && !setting.text.endsWith('=')) return NOTES.tryValue(setting.text);
+  return was.now ? NOTES.afterRepair(statementOf(key, now, resourceIn(subject))) : undefined;
+}
+
+/** That one of `lines` is one of the skipped `steps`, typed on a machine for which the lab doesn't give it. */
+function machineNote(model: Model, lines: readonly PlayedLine[], steps: readonly Line[]): Translated | undefined {
+  for (const { line } of lines) {
+    const step = steps.find((each) => !isSamePlace(line, each) && model.nearest.likeness.of(line, each) === 1);
+    if (step && !model.vouchesFor(line)) return NOTES.misplaced(nameOf(line), line.machine, step.machine);
+  }
+  return undefined;
+}
+
+/** The student has saved or reloaded, but before the line that needed it, or on another machine. */
+function missedNote(model: Model, links: Links, played: PlayedLine): Translated | undefined {
+  const at = model.attempts.indexOf(played);
+  const steps = modelStepsFor(model, links[0]).filter((step) => !model.nearest.missing.includes(step));
+  const isStep = ({ machine, command }: Line) =>
+    steps.some((step) => step.machine === machine && step.command === command);
+
+  const early = model.attempts
+    .slice(0, at)
+    .find(({ line, status }) => status === 0 && /save|reload|restart/.test(line.command) && isStep(line));
+  if (early) return NOTES.premature(nameOf(early.line));
+  return machineNote(model, model.attempts.slice(at + 1), skippedSteps(model, links));
+}
+
+function notesOf({ model }: Inquiry, cure: Cure, links: Links, origin: Origin, correction?: Correction) {
+  const [link] = links;
+  const { kind, played, other, thing = '' } = origin;
+  const { line } = played;
+  const wantedOn = [...new Set(links.map(({ wanted }) => wanted.subject))].join(', ');
+  const typedOn = placeOf(links.map(({ step }) => step));
+  const step = nameOf(link.step) === nameOf(line) ? undefined : stepNote(link.step, typedOn);
+  const advice = correction && adviceFor(correction, line.command);
+
+  switch (kind) {
+    case 'failed': {
+      const first = cure.typed[0]?.line;
+      const isRetried = first?.machine === line.machine && first.user === line.user && first.command === line.command;
+      return [NOTES.failed(errorOf(played)), isRetried && !line.keys ? NOTES.worksNow : (advice ?? step)];
+    }
+    case 'set':
+    case 'instead':
+    case 'omitted':
+    case 'default':
+      return [machineNote(model, [played], model.nearest.missing) ?? advice ?? valueNote(link) ?? step];
+    case 'overwritten':
+      return [advice ?? NOTES.overwritten];
+    case 'idle': {
+      const setting = writtenSetting(played, link.wanted);
+      if (setting?.text.startsWith('#')) return [NOTES.isComment];
+      if (advice) return [advice];
+      return [setting?.section ? NOTES.inSection(setting.section) : NOTES.idle(wantedOn), step];
+    }
+    case 'temporary':
+    case 'pending':
+      return [NOTES[kind], missedNote(model, links, played)];
+    case 'elsewhere':
+    case 'unnoticed':
+      return [NOTES[kind](wantedOn), step];
+    case 'hidden':
+      return [NOTES.hidden(line.machine, thing)];
+    case 'misplaced':
+      return [NOTES.misplaced(nameOf(line), line.machine, typedOn || link.step.machine)];
+    case 'unread':
+      return [NOTES.unread(pathsIn(link.step.command).at(-1) ?? thing)];
+    case 'unused':
+      return [NOTES.unused(thing), step];
+    case 'demanded':
+      return [other ? NOTES.otherPort : NOTES.demanded];
+    default:
+      return [NOTES[kind]];
+  }
+}
+
+function quotesOf(inquiry: Inquiry, cure: Cure, link: Link): Quote[] {
+  const { origin, wanted } = link;
+  if (!origin) return [];
+
+  const { kind, played, other, thing } = origin;
+  const correction = correctionOf(inquiry, cure, link, origin);
+  const word = kind === 'unread' ? thing : correction?.from || undefined;
+  const written = correction ? correction.written : writtenSetting(played, wanted)?.text;
+  return [{ line: played.line, word, written }, ...(other && kind !== 'overwritten' ? [{ line: other.line }] : [])];
+}
+
+function withoutLine(inquiry: Inquiry, links: Links): Pick<Blame, 'kind' | 'quotes' | 'note'> {
+  const [{ wanted, step }] = links;
+  const added = addedStep(step, placeOf(links.map((link) => link.step)), inquiry.work);
+  if (added.quotes.length > 0) return added;
+
+  const note = valueNote(links[0]) ?? added.note;
+  const isAsGiven = haveSameValues(factOf(inquiry.work.start, wanted.subject, wanted.key), wanted.was);
+  if (hasPlantedFault(inquiry) && isAsGiven) return { kind: 'given', quotes: [], note: joined(NOTES.given, note) };
+  return { ...added, note };
+}
+
+export function blameOf(inquiry: Inquiry, cure: Cure, links: Links): Blame {
+  const [link] = links;
+  const { origin } = link;
+  const wanted = links.map((each) => each.wanted);
+  const facts = wanted.map(reversed).filter((each) => !lacksOnlyName(inquiry, each));
+  const common = {
+    wanted,
+    steps: links.map(({ step }) => step),
+    // The student has added a level, so it would be confusing to say that there is none.
+    fact: factText(facts.filter(({ key }) => !origin?.isMistake || !key.startsWith('node fencing '))),
+    look: lookFor(inquiry.world, reversed(link.wanted)),
+  };
+  if (!origin) return { ...common, ...withoutLine(inquiry, links) };
+
+  const correction = correctionOf(inquiry, cure, link, origin);
+  const quoted = distinctBy(links, (each) => each.origin?.played.line.command ?? '');
+  const notes = notesOf(inquiry, cure, links, origin, correction).filter((each) => each !== undefined);
+
+  // Advice that is for one line must not seem to be for the next too.
+  const corrections = quoted.slice(0, 2).flatMap((each) => {
+    const own = each.origin && correctionOf(inquiry, cure, each, each.origin);
+    return own && each.origin && own.to !== correction?.to ? adviceFor(own, each.origin.played.line.command) : [];
+  });
+  notes.push(...corrections.map(NOTES.forSecond));
+
+  return {
+    ...common,
+    kind: origin.isMistake ? 'line' : 'missing',
+    origin: origin.kind,
+    quotes: quoted.flatMap((each) => quotesOf(inquiry, cure, each)),
+    isEvident: correction !== undefined || EVIDENT.test(origin.kind),
+    note: notes.length > 0 ? joined(...notes) : undefined,
+  };
+}

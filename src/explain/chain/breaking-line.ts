@@ -1,0 +1,39 @@
+import type { Account } from '../card/blame';
+import { NOTES } from '../card/notes';
+import { placeOf } from '../cause';
+import { nameOf } from '../line-names';
+import { LABELS } from '../messages';
+import { failureIn } from '../subject';
+import { isWait } from '../work/line';
+import { cameToRest } from '../work/replay';
+import type { Inquiry } from './inquiry';
+
+/** Damage may have no cure. If the check passed at the start, bisection still finds a line at which it began to fail. */
+export async function breakingLine({ work, check, beforeExperiment }: Inquiry): Promise<Account | null> {
+  const changes = work.played.filter(({ line, hasEffect }) => hasEffect && !isWait(line));
+  const failsAfter = async (count: number) => {
+    await beforeExperiment();
+    return failureIn(check, await cameToRest(work.lab, changes[count - 1]?.after ?? work.start));
+  };
+
+  let good = 0;
+  let bad = changes.length;
+  if (bad === 0 || (await failsAfter(good)) || !(await failsAfter(bad))) return null;
+
+  while (bad - good > 1) {
+    const middle = Math.floor((good + bad) / 2);
+    if (await failsAfter(middle)) bad = middle;
+    else good = middle;
+  }
+
+  const line = changes[good]?.line;
+  if (!line) return null;
+
+  return {
+    kind: 'change',
+    label: LABELS.wrongLine(nameOf(line), placeOf([line])),
+    blames: [{ kind: 'line', quotes: [{ line }], note: NOTES.heldUntil }],
+    machines: [],
+    corrected: [],
+  };
+}

@@ -1,0 +1,77 @@
+/** Cures that keep the student's own files and values, where the model would put its own beside them. */
+import { isUnder } from '../../storage/mounts';
+import { distance } from '../../text/nearest';
+import type { World } from '../../world/world';
+import { standalone } from '../edits/edit';
+import { isTypo, namesIn, pathsIn, verbOf } from '../edits/tokens';
+import { sedFor } from '../repair/file-updates';
+import { editedPaths } from '../repair/towards';
+import { lineOn, type Step } from '../repair/typing';
+import { linesAdded } from '../work/files';
+import { fileOf } from './history';
+import type { Inquiry } from './inquiry';
+
+const CORRECTIONS_MAX = 8;
+
+const plain = (text: string) => text.replace(/[\s"]/g, '');
+
+/** Corrects lines that the student has written to another file than the model has. */
+export function lineCorrections({ model, work, world }: Inquiry, solved: World): Step[] {
+  const ownPaths = editedPaths(work.lines);
+  const modelPaths = editedPaths(model.nearest.steps);
+  const hasSameName = (one: string, other: string) =>
+    /^\s*(\S+?)[\s=]/.exec(one)?.[1] === other.trim().split(/[\s=]/)[0];
+
+  return work.lab.machines.flatMap((machine) => {
+    const addedIn = (end: World, paths: readonly string[]) =>
+      paths.flatMap((path) => linesAdded(work.start, end, machine, path).map((line) => ({ ...line, path })));
+    const own = addedIn(world, ownPaths);
+    const right = addedIn(solved, modelPaths);
+    const isAmong = (lines: typeof own, text: string) => lines.some((line) => plain(line.text) === plain(text));
+    const lacked = right.filter(({ text }) => namesIn(text).length > 0 && !isAmong(own, text));
+
+    const steps = lacked.flatMap((wanted): Step[] => {
+      const [nearest] = own
+        .filter(({ path, text }) => path !== wanted.path && !isAmong(right, text))
+        .filter(({ text }) => hasSameName(text, wanted.text) || isTypo(plain(text), plain(wanted.text)))
+        .sort((one, other) => distance(one.text, wanted.text) - distance(other.text, wanted.text));
+      if (!nearest) return [];
+
+      const { path, number, text } = nearest;
+      const fresh = text.replace(/\S.*/, () => wanted.text.trim());
+      return [[lineOn(machine, sedFor(path, { first: number, old: [text], fresh: [fresh] }))]];
+    });
+    return steps.slice(0, CORRECTIONS_MAX);
+  });
+}
+
+/** Gives the other nodes the student's edit of corosync.conf, and applies it. */
+export function syncSteps({ model }: Inquiry): Step[] {
+  const edit = model.attempts.findLast(
+    (played) => played.hasEffect && fileOf(played) === '/etc/corosync/corosync.conf',
+  );
+  const commands = ['pcs cluster sync', 'pcs cluster reload corosync'];
+  return edit ? [commands.map((command) => lineOn(edit.line.machine, command))] : [];
+}
+
+const mountsOver = ({ machines }: World, path: string): string[] =>
+  Object.values(machines)
+    .filter(({ mounts }) => mounts?.some(({ target }) => target !== '/' && isUnder(path, target)))
+    .map(({ name }) => name);
+
+/** Repeats what was written below a mount point on the node that has the mount, with the packages that it took. */
+export function holderSteps({ model, world }: Inquiry): Step[] {
+  const done = model.attempts.filter(({ status, hasEffect }) => status === 0 && hasEffect);
+
+  return done.flatMap(({ line, started }): Step[] => {
+    const path = /^(pcs|u?mount) /.test(line.command) ? undefined : pathsIn(line.command).at(-1);
+    const [holder] = path && !mountsOver(started, path).includes(line.machine) ? mountsOver(world, path) : [];
+    if (holder === undefined || holder === line.machine) return [];
+
+    const installations = done
+      .map((each) => each.line)
+      .filter(({ machine, command }) => machine === line.machine && verbOf(command) === 'dnf install');
+    const onHolder = (each: typeof line) => ({ ...standalone(each), machine: holder, completes: line });
+    return [[...(line.command.startsWith('dnf ') ? installations : []), line].map(onHolder)];
+  });
+}

@@ -1,0 +1,85 @@
+/** Finds the word of a blamed line that the cure has otherwise. */
+import { type Correction, correctionBetween } from '../card/correction';
+import { differencesOf } from '../edits/differences';
+import { assignmentsIn, hasValue, isTypo, renamed, verbOf, wordsOf } from '../edits/tokens';
+import { nameOf } from '../line-names';
+import { hunksBetween } from '../repair/file-updates';
+import { fileIn, linesAdded } from '../work/files';
+import type { Line } from '../work/line';
+import type { PlayedLine } from '../work/replay';
+import type { Cure } from './cure';
+import { fileOf } from './history';
+import type { Inquiry } from './inquiry';
+import type { Link } from './links';
+import type { Origin } from './origin';
+
+/** Their words mean something only together, and in their order. */
+const IS_PHRASE = /^pcs (constraint|stonith level) /;
+
+function inFile({ typed }: Cure, { step }: Link, played: PlayedLine, path: string): Correction | undefined {
+  const { machine } = step;
+  const edit = typed.find(({ line }) => line === step);
+  const own = linesAdded(played.started, played.after, played.line.machine, path).map(({ text }) => text);
+  const hunks = edit
+    ? hunksBetween(fileIn(edit.before, machine, path) ?? '', fileIn(edit.ended, machine, path) ?? '')
+    : [];
+
+  const [hunk, another] = hunks;
+  if (!hunk || another || hunk.old.length > 1 || hunk.fresh.length > 1) return undefined;
+
+  const [written] = hunk.old;
+  const [right = ''] = hunk.fresh;
+  if (written === undefined) return { from: '', to: right.trim() };
+  return own.includes(written) ? { ...correctionBetween(written, right), written } : undefined;
+}
+
+function inValue({ wanted: { key, now, was }, step }: Link, { command }: Line): Correction | undefined {
+  const words = wordsOf(command).map(({ text }) => text);
+  for (const { text: to } of wordsOf(step.command)) {
+    const name = /^([\w-]+)=./.exec(to)?.[1];
+    const [from, another] = words.filter((word) => name && key.includes(name) && word.startsWith(`${name}=`));
+    if (from && !another && from !== to) return { from, to };
+  }
+
+  const value = was.now;
+  if (typeof value !== 'string' || now === value) return undefined;
+
+  const [from, another] = words.filter((word) => hasValue(word, value));
+  if (!from || another) return undefined;
+  if (typeof now === 'string') return correctionBetween(from, renamed(from, value, now));
+  return assignmentsIn(from).some(({ name }) => key.includes(name)) ? { from, to: '' } : undefined;
+}
+
+function inCommand({ model }: Inquiry, { typed }: Cure, { step }: Link, line: Line): Correction | undefined {
+  const { likeness } = model.nearest;
+  if (IS_PHRASE.test(line.command)) {
+    const [nearest] = typed
+      .map((each) => each.line)
+      .filter((each) => nameOf(each) === nameOf(line))
+      .sort((one, other) => likeness.of(line, other) - likeness.of(line, one));
+    return nearest && nearest.command !== line.command ? correctionBetween(line.command, nearest.command) : undefined;
+  }
+
+  const differences = differencesOf(line.command, step.command);
+  const isAlike = step.completes === line || verbOf(line.command) === verbOf(step.command);
+  const isOpposite = /delete|remove|disable/.test(step.command) && step.completes !== line;
+  const [only, more] = differences;
+  if (only && !more && isAlike && !isOpposite) return only;
+
+  const [typo, another] = differences.filter(({ from, to }) => from.length > 3 && isTypo(from, to));
+  return another || isOpposite ? undefined : typo;
+}
+
+export function correctionOf(inquiry: Inquiry, cure: Cure, link: Link, origin: Origin): Correction | undefined {
+  const { kind, played } = origin;
+  const isSet = kind === 'set' || kind === 'overwritten';
+  if (kind === 'failed') return origin.isMistake ? inCommand(inquiry, cure, link, played.line) : undefined;
+  if (!isSet && kind !== 'instead' && kind !== 'idle' && kind !== 'omitted') return undefined;
+
+  const path = fileOf(played);
+  const inSetting = isSet ? inValue(link, played.line) : undefined;
+  if (path !== undefined) return inFile(cure, link, played, path) ?? inSetting;
+  if (kind === 'omitted') return undefined;
+
+  return inSetting ?? inCommand(inquiry, cure, link, played.line);
+}
