@@ -2,7 +2,7 @@ import type { Check, Lab, Trial } from '../lab/format/model';
 import { asHandedIn } from '../lab/grading/after-actions';
 import { afterCommands } from '../lab/grading/conditional-commands';
 import type { Failure } from '../lab/grading/failure';
-import { grade } from '../lab/grading/goals';
+import { grade, worldToGrade } from '../lab/grading/goals';
 import { MistakeError } from '../text/mistake';
 import type { World } from '../world/world';
 import type { Answer } from './answer';
@@ -128,7 +128,14 @@ async function withRepair(
 
   const second = await explanationOf(rest, next.cause, next.cured);
   const later = await withRepair(rest, question, next, second, room - second.cards.length);
-  return later.repair ? followedBy(explanation, later) : explanation;
+  if (!later.repair) return explanation;
+
+  // What the repair itself has left to apply is no cause.
+  const onlyApplies = next.links.every(({ origin, wanted }) => !origin && wanted.was.boot === wanted.now);
+  if (!onlyApplies || next.links.length === 0 || later.cards.length > 1) return followedBy(explanation, later);
+
+  const applied = { ...found, repair: [...(repaired.repair ?? []), ...later.repair], isRepaired: later.isRepaired };
+  return { ...applied, cards: withRepairs(applied, answer.cause.blames) };
 }
 
 /** Finds the causes of a failure in the student's work, and their repair. Null if nothing fails. */
@@ -144,7 +151,7 @@ export async function explain(
   };
 
   const { lab } = work;
-  const world = await (options.present ? cameToRest(lab, options.present) : work.end());
+  const world = await (options.present ? cameToRest(lab, worldToGrade(options.present)) : work.end());
   const inquiry = await inquiryInto(work, question, await withoutOtherFaults(lab, question, world), beforeExperiment);
   if (!inquiry) return null;
 

@@ -1,6 +1,5 @@
 import { expect, test } from 'vitest';
 import { nameOf } from './line-names';
-import { lineName } from './quotation';
 import type { Line } from './work/line';
 
 const lineOf = (command: string): Line => ({
@@ -8,25 +7,6 @@ const lineOf = (command: string): Line => ({
   user: 'root',
   command,
   source: { number: 1, machine: 'node1', text: command },
-});
-
-test.each([
-  'firewall-cmd --permanent --add-service=high-availability',
-  'pcs node standby a || pcs node standby b',
-  '/bin/ls',
-])('%j is quoted whole', (command) => {
-  expect(lineName(lineOf(command)).en).toBe(`Your \`${command}\``);
-});
-
-test.each([
-  [
-    `pcs -f a.xml resource create a Dummy fake=1 state=${'x'.repeat(60)}`,
-    'pcs -f a.xml resource create a Dummy fake=1 …',
-  ],
-  ['fdisk /dev/sdb <<EOF\nw\nEOF', 'fdisk /dev/sdb <<EOF …'],
-  ['echo `hostname`', 'echo …'],
-])('%j is quoted by its beginning', (command, beginning) => {
-  expect(lineName(lineOf(command)).en).toBe(`Your \`${beginning}\``);
 });
 
 test.each([

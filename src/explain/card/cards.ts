@@ -36,7 +36,7 @@ function headOf({ seen, obstacle }: Observation): Pick<Card, 'title' | 'seen'> {
 
   const detail = obstacle && sentences(obstacle, 0, 1);
   if (detail && !title.en.includes(detail.en)) return { title, seen: detail };
-  return title === seen ? { title } : { title, seen: rest };
+  return title === seen ? { title } : { title, seen: sentences(rest, -1) };
 }
 
 /** Of several causes, what was seen goes with the one that it has the most names in common with. */

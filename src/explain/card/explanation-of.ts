@@ -32,7 +32,9 @@ export async function explanationOf(inquiry: Inquiry, account: Account | null, c
 
   const blames = account?.blames ?? [{ kind: 'unknown', quotes: [] }];
   const obstacle =
-    cured && blames.some(({ quotes }) => quotes.length > 0) ? await mechanismOf(inquiry, cured) : undefined;
+    cured && blames.some(({ kind, quotes }) => kind === 'given' || quotes.length > 0)
+      ? await mechanismOf(inquiry, cured)
+      : undefined;
   const cards = cardsOf(inquiry, cured ?? world, blames, { seen: seen.en ? seen : title, obstacle, look });
 
   return {

@@ -34,7 +34,8 @@ const EVIDENT = /^(temporary|pending|discarded|hidden|unread|failed|replaced|mis
 /** The value that the cure gives a fact. That something is absent needs no contrast. */
 function valueNote({ wanted, step }: Link): Translated | undefined {
   const { subject, key, now, was } = wanted;
-  if (typeof now !== 'string' || now === was.now || !isStatable(wanted) || key.endsWith(' content')) return undefined;
+  if (typeof now !== 'string' || now === was.now || now === was.boot || !isStatable(wanted) || key.endsWith(' content'))
+    return undefined;
   if (isSecret(key)) return was.now ? NOTES.otherValue : undefined;
 
   const setting = wordsOf(step.command).find(({ text }) => text.startsWith(`${key.split(/[ ./]/).at(-1)}=`));
@@ -120,7 +121,7 @@ function quotesOf(inquiry: Inquiry, cure: Cure, link: Link): Quote[] {
 
   const { kind, played, other, thing } = origin;
   const correction = correctionOf(inquiry, cure, link, origin);
-  const word = kind === 'unread' ? thing : correction?.from || undefined;
+  const word = correction?.from || (kind === 'hidden' ? undefined : thing);
   const written = correction ? correction.written : writtenSetting(played, wanted)?.text;
   return [{ line: played.line, word, written }, ...(other && kind !== 'overwritten' ? [{ line: other.line }] : [])];
 }

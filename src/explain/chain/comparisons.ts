@@ -227,14 +227,15 @@ export async function* comparisons(inquiry: Inquiry): AsyncGenerator<Step[]> {
 
   yield withReloads(overwrittenSteps(inquiry));
 
+  // A server that the cluster runs must be restarted through the cluster.
+  const restarts = model.nearest.steps.filter(({ command }) => command.startsWith('pcs resource restart '));
+  yield stepsOf(restarts.map(standalone));
+
   const unapplied = [...lostSteps(inquiry), ...pendingSteps(inquiry)];
   const retries = retrySteps(inquiry);
   yield await withCompletions(inquiry, unapplied);
   yield syncSteps(inquiry);
   yield holderSteps(inquiry);
-  yield model.nearest.steps
-    .filter(({ command }) => command.startsWith('pcs resource restart '))
-    .map((step) => [standalone(step)]);
 
   const moves = movingSteps(inquiry);
   if (moves.length > 0) yield [...moves, ...unapplied, ...reloads(inquiry), ...retries];

@@ -23,7 +23,7 @@ const isOutcome = ({ key, isAutomatic }: Effect) => isAutomatic || /^service \S+
 
 /** Programs that change other machines than their own. */
 const REACHES_OUT = /\b(pcs|ssh\S*|scp|rsync|virsh|crm_\w+|cibadmin)\b/;
-const CONFIGURES_CLUSTER = /^(pcs (resource|stonith (?!sbd)|constraint|property|node)|crm_|cibadmin)/;
+const CONFIGURES_CLUSTER = /^(pcs (resource (?!restart)|stonith (?!sbd)|constraint|property|node)|crm_|cibadmin)/;
 
 /** A line's own effects, without what daemons did meanwhile. */
 export function effectsOfLine(line: Line, before: World, after: World): Effect[] {

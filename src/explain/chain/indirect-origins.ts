@@ -74,5 +74,15 @@ export function hiddenLevel({ model, world }: Inquiry, { subject, key }: Effect,
     ({ line: { command }, hasEffect }) =>
       hasEffect && /level add .*(regexp|attrib)%/.test(command) && command.includes(device),
   );
-  return played && { kind: 'idle', played, isMistake: true };
+  const thing = played?.line.command.match(/(regexp|attrib)%[^\s'"]*/)?.[0];
+  return played && { kind: 'idle', played, thing, isMistake: true };
+}
+
+/** The cure only sends the student's edit to the other nodes. */
+export function unsynced({ work }: Inquiry, wanted: Effect, step: Line): Origin | undefined {
+  if (step.command !== 'pcs cluster sync') return undefined;
+
+  const changes = historyOf(work).changesOf({ ...wanted, subject: step.machine });
+  const edit = changes.findLast(({ effect: { now, boot = now, was } }) => boot !== (was.boot ?? was.now));
+  return edit && { kind: 'elsewhere', played: edit.played, isMistake: false };
 }

@@ -86,7 +86,9 @@ export function linksOf(inquiry: Inquiry, cure: Cure): Link[] {
     return mostRelevant(inquiry, cure, withoutDetours(own));
   });
 
-  const main = links.filter(({ wanted }) => !wanted.isDetail);
+  // The tool that a line needs on another node is beside the point.
+  const isTool = ({ wanted, origin }: Link) => origin?.kind === 'hidden' && wanted.key.startsWith('package ');
+  const main = links.filter((link) => !link.wanted.isDetail && !isTool(link));
   return (main.length > 0 ? main : links).map((link) => withFirstOrigin(link, links));
 }
 

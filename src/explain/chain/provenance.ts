@@ -10,7 +10,7 @@ import { isCommand, type Line } from '../work/line';
 import type { PlayedLine } from '../work/replay';
 import { hiddenFile, missedMount, otherFile } from './file-origins';
 import { type Change, effectsOf, haveSameValues, historyOf, idOf, isInEffect, mainEffectsOf, telling } from './history';
-import { chosenPort, hiddenLevel, onlyInReplay, unusedThing } from './indirect-origins';
+import { chosenPort, hiddenLevel, onlyInReplay, unsynced, unusedThing } from './indirect-origins';
 import type { Inquiry } from './inquiry';
 import type { Origin } from './origin';
 
@@ -218,7 +218,9 @@ function attempt(inquiry: Inquiry, wanted: Effect, step: Line): Origin | undefin
   const steps = [step, ...inModel.map(({ played }) => played.line)];
   const own = model.attempts.filter(({ line }) => isCommand(line) && !model.vouchesFor(line));
 
-  const misplaced = own.findLast(({ line }) => steps.some((each) => isMisplaced(inquiry, line, each)));
+  const misplaced = own.findLast(
+    ({ line }) => line.machine !== step.machine && steps.some((each) => isMisplaced(inquiry, line, each)),
+  );
   if (misplaced && !mainEffectsOf(misplaced).some((each) => isInModel(inquiry, each)))
     return { kind: 'misplaced', played: misplaced, strays: straysOf(inquiry, misplaced), isMistake: true };
 
@@ -324,6 +326,7 @@ export function originOf(inquiry: Inquiry, wanted: Effect, step: Line): Origin |
     hiddenFile(inquiry, wanted) ??
     hiddenLevel(inquiry, wanted, step) ??
     lastChange(inquiry, wanted) ??
+    unsynced(inquiry, wanted, step) ??
     otherFile(inquiry, wanted, step);
   if (direct?.isMistake) return direct;
 

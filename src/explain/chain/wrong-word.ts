@@ -79,7 +79,7 @@ export function correctionOf(inquiry: Inquiry, cure: Cure, link: Link, origin: O
   const path = fileOf(played);
   const inSetting = isSet ? inValue(link, played.line) : undefined;
   if (path !== undefined) return inFile(cure, link, played, path) ?? inSetting;
-  if (kind === 'omitted') return undefined;
+  if (kind === 'omitted' || kind === 'idle') return undefined;
 
   return inSetting ?? inCommand(inquiry, cure, link, played.line);
 }

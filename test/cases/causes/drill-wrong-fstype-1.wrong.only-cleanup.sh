@@ -1,0 +1,3 @@
+# The planted fault is untouched.
+prod1# pcs resource cleanup
+wait# 20
