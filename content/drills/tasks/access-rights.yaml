@@ -51,8 +51,8 @@ checks:
       user: '{{account}}'
       run: "! (pcs property set maintenance-mode=true || pcs resource disable {{server}} || pcs node standby {{b}} || pcs resource ban {{group}} {{b}})"
     otherwise: &excess
-      ko: "{{account}} 계정이 허용되지 않은 것을 바꿀 수 있습니다."
-      en: "{{account}} can change more than is allowed."
+      ko: "{{account}} 계정에 읽기만 해야 하는 설정의 쓰기 권한이 있습니다."
+      en: "{{account}} has write access to parts of the configuration that it may only read."
   - each: nodes
     after: |
       a# pcs resource create {{app}}-{{record}} ocf:pacemaker:Dummy --disabled; pcs alert create path=/bin/true

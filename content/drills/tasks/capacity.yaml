@@ -33,16 +33,16 @@ checks:
       wait# 30
     holds: size(['1', '2', '3'].filter(n, runs('{{app}}' + n) != '')) == 8 / {{need}}
     otherwise:
-      ko: "{{node}} 노드만 남았을 때 실행된 개수가 메모리에 맞지 않았습니다."
-      en: With only {{node}} left, too many or too few of them ran.
+      ko: "{{node}} 노드만 남았을 때 실행된 {{app}} 리소스의 수가 맞지 않았습니다."
+      en: With only {{node}} left, the wrong number of {{app}} resources ran.
   - each: nodes
     after: a# pcs node standby {{node}}; sleep 20
     holds: >-
       size(['1', '2', '3'].filter(n, runs('{{app}}' + n) != '')) == 8 / {{need}} + 1 &&
       machines.{{a}}.cluster.online.all(host, size(['1', '2', '3'].filter(n, runs('{{app}}' + n) == host)) <= 8 / {{need}})
     otherwise:
-      ko: "두 노드가 남았을 때 실행된 개수가 메모리에 맞지 않았습니다."
-      en: "With two nodes left, too many or too few of them ran."
+      ko: "{{node}} 노드가 스탠바이일 때 {{app}} 리소스의 수가 맞지 않는 노드가 있었습니다."
+      en: With {{node}} in standby, a node ran the wrong number of {{app}} resources.
   - after: |
       a# pcs node standby {{b}} {{c}}
       a# pcs resource disable {{app}}1; sleep 20
@@ -67,8 +67,8 @@ checks:
       a# pcs resource enable {{app}}{{vital}}; sleep 20
     running: '{{app}}{{vital}}'
     otherwise:
-      ko: "다른 리소스가 마지막 노드를 채운 뒤에 시작해 보았습니다."
-      en: "It was started after the others had filled the last node."
+      ko: "{{app}}{{vital}} 리소스가 가득 찬 노드에서 다른 리소스를 밀어내지 못했습니다."
+      en: "{{app}}{{vital}} didn't displace the others from a full node."
   - part: priority
     each: nodes
     after: |
@@ -76,15 +76,15 @@ checks:
       wait# 30
     running: '{{app}}{{vital}}'
     otherwise:
-      ko: "{{node}} 노드만 남겨 보았습니다."
-      en: Only {{node}} was left.
+      ko: "{{node}} 노드만 남았을 때 {{app}}{{vital}} 리소스가 자리를 얻지 못했습니다."
+      en: With only {{node}} left, {{app}}{{vital}} got no place.
   - part: priority
     each: nodes
     after: a# pcs node standby {{node}}; sleep 20
     running: '{{app}}{{vital}}'
     otherwise:
-      ko: "{{node}} 노드를 스탠바이로 전환해 보았습니다."
-      en: "{{node}} was put into standby."
+      ko: "{{node}} 노드가 스탠바이일 때 {{app}}{{vital}} 리소스가 자리를 얻지 못했습니다."
+      en: With {{node}} in standby, {{app}}{{vital}} got no place.
 
 prepare: |
   a# for node in {{nodes}}; do pcs node utilization $node memory=8; done

@@ -78,8 +78,8 @@ requirements:
           machine: '{{node}}'
           run: today=$(date +%F); rm /run/Dummy-test-*; sleep 15; ! grep test-{{record}} {{log}} | grep -v -e $today -e $(date +%F)
         otherwise:
-          ko: 기록된 줄에 그 형식의 날짜가 없습니다.
-          en: The recorded lines don't have the date in that form.
+          ko: "{{node}}의 {{log}} 파일에 날짜가 YYYY-MM-DD 형식으로 기록되지 않습니다."
+          en: The lines in {{log}} on {{node}} don't have the date as YYYY-MM-DD.
       - part: date
         holds: >-
           !cib('{{a}}', "//nvpair[@name='timestamp-format'][not(contains(@value, '%F') or contains(@value, '%Y-%m-%d'))]")

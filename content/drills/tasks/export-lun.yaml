@@ -52,8 +52,8 @@ checks:
     holds: "machines.{{store}}.target.writable['{{iqn}}:{{node}}'] == ('{{node}}' == '{{reader}}' ? 0 : 1)"
     inEffect: true
     otherwise:
-      ko: "{{node}} 노드의 쓰기 권한이 요청과 다릅니다."
-      en: "{{node}} doesn't have the write access that was asked for."
+      ko: "{{node}}의 ACL에서 쓸 수 있는 LUN의 수가 맞지 않습니다."
+      en: The ACL of {{node}} has the wrong number of writable LUNs.
   - part: only-nodes
     after: |
       a# iscsiadm -m node -u; echo InitiatorName={{iqn}}:{{record}} > /etc/iscsi/initiatorname.iscsi; systemctl restart iscsid

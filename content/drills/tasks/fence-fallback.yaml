@@ -30,12 +30,12 @@ checks:
       en: Nothing makes the fencing of {{node}} try {{preferred}} first, and then the other path.
   - fenceable: {node: all, despite: {kind: link, network: default, from: host, cut: true}}
     otherwise:
-      ko: 192.168.122.1 경로를 끊어 보았습니다.
-      en: The path to 192.168.122.1 was cut.
+      ko: 192.168.122.1 경로를 끊자 펜싱이 실패했습니다.
+      en: Fencing failed with the path to 192.168.122.1 cut.
   - fenceable: {node: all, despite: {kind: link, network: public, from: host, cut: true}}
     otherwise:
-      ko: "{{public}}.1 경로를 끊어 보았습니다."
-      en: The path to {{public}}.1 was cut.
+      ko: "{{public}}.1 경로를 끊자 펜싱이 실패했습니다."
+      en: Fencing failed with the path to {{public}}.1 cut.
   - holds: resources('stonith').all(r, parameter(r.id, 'pcmk_reboot_action') == 'reboot')
     otherwise:
       ko: "지금까지와 달리 펜싱한 노드를 재부팅하지 않는 장치가 있습니다."

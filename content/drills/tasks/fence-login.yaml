@@ -25,8 +25,8 @@ checks:
       wait# 40
     running: stonith
     otherwise:
-      ko: "{{node}}에서 펜스 장치를 실행해 보았습니다."
-      en: The fence devices were tried on {{node}}.
+      ko: "{{node}}에서 시작되지 않는 펜스 장치가 있습니다."
+      en: A fence device didn't start on {{node}}.
   - holds: size(resources('stonith')) <= size(machines.{{a}}.cluster.nodes)
     otherwise:
       ko: "요청에 필요 없는 펜스 장치가 있습니다."
@@ -46,8 +46,8 @@ requirements:
           en: A fence device doesn't use {{public}}.1.
       - fenceable: {node: all, despite: {kind: link, network: default, from: host, cut: true}}
         otherwise:
-          ko: "192.168.122.1 경로를 끊어 보았습니다."
-          en: "The path to 192.168.122.1 was cut."
+          ko: 192.168.122.1 경로를 끊자 펜싱이 실패했습니다.
+          en: Fencing failed with the path to 192.168.122.1 cut.
     solutions:
       - a# for node in {{nodes}}; do pcs stonith update fence-$node ip={{public}}.1; done
       - nodes# crm_resource -r fence-{{node}} -p ip -v {{public}}.1

@@ -38,8 +38,8 @@ checks:
       wait# 30
     running: '{{app}}'
     otherwise:
-      ko: "{{home}} 노드를 스탠바이로 전환해 보았습니다."
-      en: "{{home}} was put into standby."
+      ko: "{{home}} 노드를 스탠바이로 바꾸었을 때 {{app}} 리소스가 페일오버하지 않았습니다."
+      en: "{{app}} didn't fail over when {{home}} was put into standby."
 
 requirements:
   - id: failback
@@ -56,8 +56,8 @@ requirements:
           wait# 30
         running: {resource: '{{app}}', on: '{{home}}'}
         otherwise:
-          ko: "{{home}} 노드가 돌아왔지만 페일백하지 않았습니다."
-          en: It didn't fail back when {{home}} returned.
+          ko: "{{home}} 노드가 돌아왔지만 {{app}} 리소스가 페일백하지 않았습니다."
+          en: "{{app}} didn't fail back when {{home}} returned."
     solutions:
       - a# pcs constraint location {{app}} prefers {{home}}=1000
       - |

@@ -30,16 +30,16 @@ checks:
       a# set -- {{nodes}} {{nodes}}; until test $1 = {{node}}; do shift; done; pcs node unstandby $2; sleep 20
     holds: &apart runs('{{job}}') != '' && runs('{{database}}') != '' && runs('{{job}}') != runs('{{database}}')
     otherwise: &together
-      ko: "{{node}} 노드만 남았다가 다른 노드가 돌아온 뒤, 둘이 서로 다른 노드에서 실행되지 않았습니다."
-      en: After {{node}} had been alone and another node was back, the two didn't run on different nodes.
+      ko: "{{node}} 노드만 남았다가 다른 노드가 돌아왔을 때 {{job}}, {{database}} 리소스가 따로 실행되지 않았습니다."
+      en: When a second node rejoined {{node}}, {{job}} and {{database}} didn't run apart.
   - after: |
       a# pcs node standby --all; pcs node unstandby {{a}}
       wait# 30
       a# pcs resource disable {{database}} {{job}}; pcs node unstandby {{b}}; sleep 10; pcs resource enable {{database}} {{job}}; sleep 10
     holds: *apart
     otherwise:
-      ko: "둘을 함께 재시작하자 서로 다른 노드에서 실행되지 않았습니다."
-      en: "When both were restarted, they didn't run on different nodes."
+      ko: "{{job}}, {{database}} 리소스를 재시작했을 때 서로 다른 노드에서 실행되지 않았습니다."
+      en: When restarted, {{job}} and {{database}} didn't run on different nodes.
   - each: nodes
     after: |
       a# pcs node standby --all; pcs node unstandby {{node}}
@@ -50,12 +50,12 @@ checks:
   - holds: *apart
     inEffect: true
     otherwise:
-      ko: "둘이 서로 다른 노드에서 실행되고 있지 않습니다."
-      en: "The two aren't running on different nodes."
+      ko: "{{job}}, {{database}} 리소스가 서로 다른 노드에서 실행되고 있지 않습니다."
+      en: "{{job}} and {{database}} aren't running on different nodes."
   - holds: "!waitsFor('{{database}}', '{{job}}')"
     otherwise:
-      ko: "데이터베이스가 배치 작업 없이는 시작되지 않습니다."
-      en: "The database can no longer start without the job."
+      ko: "{{database}} 리소스가 이제 {{job}} 없이는 시작할 수 없습니다."
+      en: "{{database}} can no longer start without {{job}}."
 
 requirements:
   - id: never
@@ -70,8 +70,8 @@ requirements:
           wait# 30
         holds: runs('{{database}}') == '{{node}}' && runs('{{job}}') == ''
         otherwise:
-          ko: "{{node}} 노드만 남았을 때 데이터베이스가 혼자 실행되지 않았습니다."
-          en: With only {{node}} left, the database wasn't running there alone.
+          ko: "{{node}} 노드만 남았을 때 {{database}} 리소스가 단독으로 실행되지 않았습니다."
+          en: With only {{node}} left, {{database}} wasn't running there alone.
     solutions:
       - a# pcs constraint colocation add {{job}} with {{database}} -INFINITY
       - |
@@ -92,8 +92,8 @@ requirements:
           wait# 30
         holds: runs('{{database}}') == '{{node}}' && runs('{{job}}') == '{{node}}'
         otherwise:
-          ko: "{{node}} 노드만 남았을 때 실행되지 않는 것이 있었습니다."
-          en: With only {{node}} left, one of the two wasn't running.
+          ko: "{{node}} 노드만 남았을 때 {{job}}, {{database}} 중 실행되지 않은 리소스가 있었습니다."
+          en: With only {{node}} left, {{job}} and {{database}} didn't both run.
     solutions:
       - a# pcs constraint colocation add {{job}} with {{database}} -500
       - |

@@ -35,8 +35,8 @@ requirements:
             log=/var/log/cluster/{{name}}.log
             corosync-cmapctl | grep -F "= $log" && true > $log && pkill -x corosync && sleep 0.5 && grep -F '[SERV' $log
         otherwise:
-          ko: "{{node}}의 Corosync가 그 파일에 기록하지 않습니다."
-          en: Corosync on {{node}} doesn't log to that file.
+          ko: "{{node}}의 Corosync가 /var/log/cluster/{{name}}.log 파일에 기록하지 않습니다."
+          en: Corosync on {{node}} doesn't log to /var/log/cluster/{{name}}.log.
     solutions:
       - |
         a# sed -i 's|/corosync.log|/{{name}}.log|' /etc/corosync/corosync.conf
@@ -61,8 +61,8 @@ requirements:
           machine: '{{node}}'
           run: true > /var/log/pacemaker/{{name}}.log; crm_attribute -n probe -v 1 && sleep 2 && grep -q pacemaker- /var/log/pacemaker/{{name}}.log
         otherwise:
-          ko: "{{node}}의 Pacemaker가 그 파일에 기록하지 않습니다."
-          en: Pacemaker on {{node}} doesn't log to that file.
+          ko: "{{node}}의 Pacemaker가 /var/log/pacemaker/{{name}}.log 파일에 기록하지 않습니다."
+          en: Pacemaker on {{node}} doesn't log to /var/log/pacemaker/{{name}}.log.
     solutions:
       - |
         nodes# echo PCMK_logfile=/var/log/pacemaker/{{name}}.log >> /etc/sysconfig/pacemaker

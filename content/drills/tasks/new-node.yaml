@@ -78,8 +78,8 @@ requirements:
         servedAt: {address: 'http://{{address}}/records.txt', from: '{{client}}', shows: '^{{record}}$'}
         inEffect: true
         otherwise:
-          ko: "{{spare}} 노드만 남겨 보았습니다."
-          en: Only {{spare}} was left.
+          ko: "{{spare}} 노드만 남았을 때 사이트가 제공되지 않았습니다."
+          en: With only {{spare}} left, the site wasn't served.
       - part: service
         after: a# pcs node standby {{a}} {{b}}; sleep 30
         holds: "[admissions('{{client}}', '{{address}}', 80)].all(served, served.all(source, served[source]))"

@@ -38,8 +38,8 @@ checks:
     after: a# pcs node attribute {{b}} {{attribute}}={{newPassword}}; pcs node attribute {{node}} {{attribute}}={{wanted}}; sleep 15
     running: {resource: '{{app}}', on: '{{node}}'}
     otherwise:
-      ko: "{{node}} 노드에만 그 값을 주어 보았습니다."
-      en: Only {{node}} was given that value.
+      ko: "{{node}}에만 {{attribute}}={{wanted}} 값을 주었지만 {{app}} 리소스가 따라가지 않았습니다."
+      en: "{{app}} didn't follow {{attribute}}={{wanted}} to {{node}}."
   - holds: >-
       !cib('{{a}}', "//expression[@attribute='{{attribute}}'][@value][@value!='{{wanted}}' or not(@operation='eq' or @operation='ne')]")
     otherwise:
@@ -86,8 +86,8 @@ requirements:
         after: a# pcs node attribute {{b}} {{attribute}}={{newPassword}}; sleep 15
         holds: runs('{{app}}') == ''
         otherwise:
-          ko: 그 값을 가진 노드가 없는데도 {{app}} 리소스가 실행되었습니다.
-          en: "{{app}} ran although no node had that value."
+          ko: "{{attribute}}={{wanted}}인 노드가 없는데도 {{app}} 리소스가 실행되었습니다."
+          en: "{{app}} ran although no node had {{attribute}}={{wanted}}."
       - part: no-match
         after: a# pcs node attribute {{b}} {{attribute}}=; sleep 15
         holds: runs('{{app}}') == ''
@@ -108,20 +108,20 @@ requirements:
         after: a# pcs node standby {{b}}; sleep 15
         running: '{{app}}'
         otherwise:
-          ko: 그 값을 가진 유일한 노드를 스탠바이로 전환해 보았습니다.
-          en: The only node with that value was put into standby.
+          ko: "{{app}} 리소스가 {{attribute}}={{wanted}}인 유일한 노드에서 페일오버하지 않았습니다."
+          en: "{{app}} didn't fail over from the only node with {{attribute}}={{wanted}}."
       - part: no-match
         after: nodes# pcs node attribute {{node}} {{attribute}}=basic; sleep 5
         running: '{{app}}'
         otherwise:
-          ko: "모든 노드에 다른 값을 주어 보았습니다."
-          en: "Every node was given another value."
+          ko: "{{attribute}}={{wanted}}인 노드가 없을 때 {{app}} 리소스가 자리를 얻지 못했습니다."
+          en: "{{app}} got no place when no node had {{attribute}}={{wanted}}."
       - part: no-match
         after: nodes# pcs node attribute {{node}} {{attribute}}= --force; sleep 5
         running: '{{app}}'
         otherwise:
-          ko: "모든 노드에서 그 속성을 지워 보았습니다."
-          en: "The attribute was removed from every node."
+          ko: 모든 노드에서 {{attribute}} 속성을 지우자 {{app}} 리소스가 자리를 얻지 못했습니다.
+          en: "{{app}} got no place when {{attribute}} was removed from every node."
     solutions:
       - a# pcs constraint location {{app}} rule score=500 {{attribute}} eq {{wanted}}
       - |

@@ -37,8 +37,8 @@ requirements:
           en: No monitor runs at least every {{limit}} s with a timeout of 20 s or more.
       - holds: operations('{{server}}').all(o, o.name != 'monitor' || seconds(o.timeout) >= 20)
         otherwise:
-          ko: "제한 시간이 20초보다 짧은 모니터가 있습니다."
-          en: "One of its monitors has a timeout of less than 20 s."
+          ko: "{{server}} 리소스에 타임아웃이 20초보다 짧은 모니터가 있습니다."
+          en: A monitor of {{server}} has a timeout of less than 20 s.
       - holds: operations('{{server}}').all(o, o.name != 'monitor' || (o['on-fail'] == 'restart' && !('start-delay' in o)))
         otherwise:
           ko: "모니터가 늦게 시작되거나, 실패했을 때의 대응이 바뀌었습니다."
@@ -64,8 +64,8 @@ requirements:
     checks:
       - holds: *patient
         otherwise:
-          ko: 중지 동작의 제한 시간이 {{limit}}분에서 10분 사이가 아닙니다.
-          en: The timeout of its stop isn't between {{limit}} and 10 minutes.
+          ko: "{{server}} 리소스의 중지 타임아웃이 {{limit}}분에서 10분 사이가 아닙니다."
+          en: The stop timeout of {{server}} isn't between {{limit}} and 10 minutes.
     onBase:
       pair:
         request:

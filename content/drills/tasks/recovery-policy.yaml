@@ -58,13 +58,13 @@ requirements:
           wait# 275
         running: {resource: '{{app}}', on: '{{b}}'}
         otherwise:
-          ko: 5분이 지나도 돌아오지 않았습니다.
-          en: It hadn't returned after five minutes.
+          ko: "{{app}} 리소스가 죽은 지 5분이 지나도 돌아오지 않았습니다."
+          en: "{{app}} hadn't returned five minutes after its crash."
       - part: return
         holds: seconds(meta('{{app}}', 'failure-timeout')) >= 60 && seconds(meta('{{app}}', 'failure-timeout')) <= 300
         otherwise:
-          ko: "실패 기록이 1분에서 5분 사이에 만료되지 않습니다."
-          en: "Its failure doesn't expire after one to five minutes."
+          ko: "{{app}} 리소스의 실패 기록이 1분에서 5분 사이에 만료되지 않습니다."
+          en: A failure of {{app}} doesn't expire after one to five minutes.
     solutions:
       - a# pcs resource meta {{app}} migration-threshold=1 failure-timeout=2min
       - a# pcs resource update {{app}} meta migration-threshold=1 failure-timeout=300
@@ -79,20 +79,20 @@ requirements:
       - after: b# for crash in $(seq {{restarts}}); do rm -f /run/Dummy-{{app}}.state; sleep 20; done
         running: {resource: '{{app}}', on: '{{b}}'}
         otherwise:
-          ko: "{{restarts}}번 죽게 해 보았습니다."
-          en: It was crashed {{restarts}} times.
+          ko: "{{app}} 리소스가 {{restarts}}번 죽는 동안 {{b}}에 머물지 않았습니다."
+          en: "{{app}} didn't stay on {{b}} through {{restarts}} crashes."
       - after: |
           b# for crash in $(seq {{restarts}}); do rm -f /run/Dummy-{{app}}.state; sleep 20; done
           b# rm /run/Dummy-{{app}}.state; sleep 30
         holds: "!(runs('{{app}}') in ['', '{{b}}'])"
         otherwise:
-          ko: "{{restarts}}번 재시작한 뒤에 또 죽었지만 다른 노드로 옮겨 가지 않았습니다."
-          en: It didn't move when it crashed again after {{restarts}} restarts.
+          ko: "{{app}} 리소스가 {{restarts}}번 재시작한 뒤에 또 죽었지만 다른 노드로 옮겨 가지 않았습니다."
+          en: "{{app}} didn't move when it crashed again after {{restarts}} restarts."
       - part: return
         holds: seconds(meta('{{app}}', 'failure-timeout')) == 0
         otherwise:
-          ko: 실패 기록이 만료되어 리소스가 저절로 돌아옵니다.
-          en: Its failures expire, so it would return by itself.
+          ko: 실패 기록이 만료되어 {{app}} 리소스가 저절로 돌아옵니다.
+          en: The failures of {{app}} expire, so it would return by itself.
     solutions:
       - a# pcs resource meta {{app}} migration-threshold=$(({{restarts}} + 1))
       - a# crm_resource -r {{app}} --meta -p migration-threshold -v $(({{restarts}} + 1))

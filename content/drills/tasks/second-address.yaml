@@ -70,8 +70,8 @@ requirements:
           wait# 30
         running: '{{server}}'
         otherwise:
-          ko: "{{node}} 노드만 남겨 보았습니다."
-          en: Only {{node}} was left.
+          ko: "{{node}} 노드만 남았을 때 서비스가 중단되었습니다."
+          en: With only {{node}} left, the service was down.
       - part: placement
         each: nodes
         holds: preference('{{node}}', 'ocf ip={{extra}}') > score('-INFINITY')

@@ -36,8 +36,8 @@ requirements:
         after: a# pcs node standby {{node}}; sleep 20
         holds: size(resource('{{app}}').machines) == 2
         otherwise:
-          ko: "{{node}} 노드가 스탠바이일 때 두 개가 실행되지 않았습니다."
-          en: With {{node}} in standby, there weren't two instances.
+          ko: "{{node}} 노드가 스탠바이일 때 {{app}} 인스턴스가 두 개가 아니었습니다."
+          en: With {{node}} in standby, {{app}} didn't have two instances.
     solutions:
       - a# pcs resource clone {{app}} meta clone-max=2
       - |
@@ -56,8 +56,8 @@ requirements:
         after: a# pcs node standby {{a}} {{b}}; sleep 20
         holds: runs('{{app}}') == ''
         otherwise:
-          ko: 다른 노드가 스탠바이일 때 {{c}}에서 실행되었습니다.
-          en: It ran on {{c}} while the other nodes were in standby.
+          ko: 다른 노드가 스탠바이일 때 {{app}} 리소스가 {{c}}에서 실행되었습니다.
+          en: "{{app}} ran on {{c}} while the other nodes were in standby."
     solutions:
       - |
         a# pcs resource clone {{app}}

@@ -35,8 +35,8 @@ checks:
   - after: a# pcs resource disable {{worker}} {{queue}}; sleep 15; pcs resource enable {{queue}}; sleep 15
     running: '{{queue}}'
     otherwise:
-      ko: "{{worker}} 리소스를 중지해 보았습니다."
-      en: "{{worker}} was stopped."
+      ko: "{{worker}} 리소스를 중지했을 때 {{queue}} 리소스가 계속 실행되지 않았습니다."
+      en: "{{queue}} didn't keep running when {{worker}} was stopped."
 
 requirements:
   - id: same-node
@@ -47,8 +47,8 @@ requirements:
       - part: placement
         holds: follows('{{worker}}', '{{queue}}')
         otherwise:
-          ko: 둘이 서로 다른 노드에 배치될 수 있습니다.
-          en: The two can be placed on different nodes.
+          ko: "{{worker}} 리소스가 {{queue}} 리소스와 다른 노드에 배치될 수 있습니다."
+          en: "{{worker}} can be placed away from {{queue}}."
     solutions:
       - a# pcs resource group add messaging {{queue}} {{worker}}
       - |
@@ -64,13 +64,13 @@ requirements:
       - part: placement
         holds: "!follows('{{worker}}', '{{queue}}') && !follows('{{queue}}', '{{worker}}')"
         otherwise:
-          ko: 둘이 같은 노드에 묶여 있습니다.
-          en: The two are tied to the same node.
+          ko: "{{worker}}, {{queue}} 리소스가 같은 노드에 묶여 있습니다."
+          en: "{{worker}} and {{queue}} are tied to the same node."
       - part: placement
         holds: "!apart('{{worker}}', '{{queue}}')"
         otherwise:
-          ko: "요청과 달리 둘이 더는 같은 노드에서 실행될 수 없습니다."
-          en: "The two can no longer share a node, which wasn't asked for."
+          ko: "{{worker}}, {{queue}} 리소스가 이제 한 노드에서 함께 실행될 수 없습니다."
+          en: "{{worker}} and {{queue}} can no longer share a node."
     solutions:
       - a# pcs constraint order {{queue}} then {{worker}}
       - a# pcs constraint order set {{queue}} {{worker}}

@@ -47,8 +47,8 @@ checks:
     probe: {machine: '{{node}}', run: 'multipath -ll {{alias}} | grep -c policy=', shows: '^{{groups}}$'}
     inEffect: true
     otherwise:
-      ko: "{{node}} 노드가 경로를 요청한 방식으로 쓰지 않습니다."
-      en: "{{node}} doesn't use the paths in the way that was asked for."
+      ko: "{{node}}에서 {{alias}} 장치의 경로 그룹 수가 맞지 않습니다."
+      en: On {{node}}, the paths of {{alias}} form the wrong number of groups.
   - each: nodes
     probe: {machine: '{{node}}', run: 'iscsiadm -m session | grep -F {{heartbeat}}.100 && iscsiadm -m session | grep -F {{public}}.100'}
     otherwise:

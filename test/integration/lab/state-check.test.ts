@@ -26,7 +26,7 @@ test('only the newest ruleset takes a port for its firewall service', async () =
 test('a port is open if a range has it', async () => {
   const world = await typed(pair, 'firewall-cmd --add-port=7000-7005/udp');
   expect(verdict(world, 'node1', 'firewall 7003/udp', true)).toBe('met');
-  expect(verdict(world, 'node1', 'firewall 7003/tcp', true)).toMatch(/lacks/);
+  expect(verdict(world, 'node1', 'firewall 7003/tcp', true)).toMatch(/7003\/tcp is closed/);
 });
 
 test('a label stands for its own device only', async () => {
@@ -91,7 +91,7 @@ test('`true` asks for a thing whatever its value, and for a setting that is on',
   expect(verdict(world, 'node1', 'mount /data', true)).toBe('met');
   expect(verdict(world, 'node1', 'export /data permanent', true)).toBe('met');
   expect(verdict(world, 'cluster', 'tag site', true)).toBe('met');
-  expect(verdict(pair, 'node1', 'mount /data', true)).toBe('node1 lacks "mount /data".');
+  expect(verdict(pair, 'node1', 'mount /data', true)).toBe('node1: /data is not mounted.');
   expect(verdict(world, 'cluster', 'property maintenance-mode', true)).toMatch(/is false, not true/);
   expect(verdict(world, 'resource web', 'meta critical', true)).toMatch(/is ture, not true/);
 });

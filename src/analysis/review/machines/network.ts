@@ -91,8 +91,8 @@ export const NETWORK_RULES = {
   },
   'address-not-permanent': {
     reason: {
-      ko: '재부팅한 머신이 클러스터, 스토리지, 펜스 장치 또는 클라이언트와 통신하지 못합니다.',
-      en: 'After a reboot the machine is cut off from the cluster, its storage, its fence devices or its clients.',
+      ko: '재부팅하면 그 주소가 사라져, 그 주소를 쓰는 연결이 모두 끊어집니다.',
+      en: 'After a reboot the address is gone, and with it every connection that uses it.',
     },
     source: 'nm-settings-nmcli(5), connection.autoconnect',
     cure: {

@@ -11,7 +11,8 @@ import { findService, portMatches } from '../../../network/firewall';
 import { parseBoolean } from '../../../pacemaker/scheduler/values/interval';
 import { expandRanges } from '../../../simulation/scripts/script';
 import { findDevice } from '../../../storage/devices';
-import type { Translated } from '../../../text/translated';
+import { statementOf } from '../../effects/wording/statement';
+import { inBoth, type Translated } from '../../../text/translated';
 import type { World } from '../../../world/world';
 import { factOf } from '../../effects/facts';
 import { metaOf, optionOf, parameterOf } from '../../expressions/settings';
@@ -162,16 +163,17 @@ function reasonFor(world: World, { subject, key, value }: Entry): Translated {
       en: `${path} on ${owner} isn't as the task says.`,
     };
   const found = valueIn(world, subject, key);
-  const name = key
-    .replace(/^(parameter|meta|property) /, '')
-    .replace(RELATION, (_, relation, other) => `${relation} ${idOf(other)}`);
+  const ownKey = key.replace(RELATION, (_, relation, other) => `${relation} ${idOf(other)}`);
+  const name = ownKey.replace(/^(parameter|meta|property) /, '');
   if (found === false && isComparison(value) && key.startsWith('colocation '))
     return {
       ko: `${owner}에 점수가 유한한 "${name}" 항목이 없습니다.`,
       en: `${owner} lacks "${name}" with a finite score.`,
     };
-  if (found === false) return { ko: `${owner}에 "${name}" 항목이 없습니다.`, en: `${owner} lacks "${name}".` };
-  if (value === false) return { ko: `${owner}에 "${name}" 항목이 남아 있습니다.`, en: `${owner} still has "${name}".` };
+  if (found === false || value === false) {
+    const statement = statementOf(ownKey, found, owner);
+    return inBoth((language) => `${owner}: ${statement[language]}.`);
+  }
   return {
     ko: `${owner}의 "${name}" 값이 ${value} 대신 ${found}입니다.`,
     en: `"${name}" of ${owner} is ${found}, not ${value}.`,
