@@ -84,6 +84,6 @@ export async function admissionFailure(connection: Connection, world: World): Pr
 
   const later = networkFailure(connection, world, await afterBoot(world, server));
   if (!later) return null;
-  const reason = { ko: `복사본을 재부팅하면 ${later.reason.ko}`, en: `After a reboot in a copy, ${later.reason.en}` };
+  const reason = { ko: `재부팅하면 ${later.reason.ko}`, en: `After a reboot, ${later.reason.en}` };
   return { ...later, reason, isLasting: true };
 }

@@ -20,8 +20,8 @@ export function takeoverText(service: string, { machine, outcome, symptoms: [sym
       en: `The cluster can't move ${service} to ${machine}.`,
     };
   const tried = {
-    ko: `복사본에서 시험한 결과 ${machine} 노드는 ${service} 서비스를 제공하지 못했습니다.`,
-    en: `In a copy of the cluster, ${machine} failed to serve ${service}.`,
+    ko: `테스트에서 ${machine} 노드는 ${service} 서비스를 제공하지 못했습니다.`,
+    en: `In a test, ${machine} failed to serve ${service}.`,
   };
   return symptom && symptom.kind !== 'rule' ? joined(tried, symptomText(symptom)) : tried;
 }
@@ -67,8 +67,8 @@ export async function exclusionFailure(
 
     const takeover = await tryTakeover(await baselineOf(world, ruleset), service, machine, pause);
     if (takeover.moved) {
-      const ko = `복사본에서 시험한 결과 ${service} 서비스가 ${machine} 노드에서도 실행됩니다.`;
-      return { reason: { ko, en: `In a copy of the cluster, ${service} also ran on ${machine}.` }, isLasting: true };
+      const ko = `테스트에서 ${service} 서비스가 ${machine} 노드에서도 실행됩니다.`;
+      return { reason: { ko, en: `In a test, ${service} also ran on ${machine}.` }, isLasting: true };
     }
 
     const isResting = restrictionCauses(world, service, machine).some(({ kind }) =>

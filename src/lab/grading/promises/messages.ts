@@ -35,7 +35,7 @@ export const MESSAGES = {
     ko: `장애로 인한 가장 긴 중단은 ${seconds.toFixed(1)}초였습니다.`,
     en: `The longest outage after a fault was ${seconds.toFixed(1)} s.`,
   }),
-  tried: ({ ko, en }: Translated) => ({ ko: `복사본에서 시험한 순서: ${ko}.`, en: `Tried in a copy: ${en}.` }),
+  tried: ({ ko, en }: Translated) => ({ ko: `테스트한 순서: ${ko}.`, en: `Tried: ${en}.` }),
   beforeAnyFault: { ko: '장애는 주입하지 않았습니다.', en: 'No fault was injected.' },
   rareMonitors: {
     ko: '간격이나 시작 지연이 5분 이상인 모니터는 기다리지 않고 앞당겨 실행했습니다.',

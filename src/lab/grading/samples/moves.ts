@@ -14,6 +14,6 @@ export function movableService(selector: string, { world, topology, observation 
 }
 
 export const movedText = (service: string, machine: string): Translated => ({
-  ko: `복사본에서 먼저 ${service} 서비스를 ${machine} 노드로 옮겼습니다.`,
-  en: `In a copy, ${service} was first moved to ${machine}.`,
+  ko: `테스트에서 먼저 ${service} 서비스를 ${machine} 노드로 옮겼습니다.`,
+  en: `The test first moved ${service} to ${machine}.`,
 });
