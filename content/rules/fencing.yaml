@@ -80,7 +80,7 @@ stonith:
 
   - key: parameter pcmk_delay_max
     ko: "`pcmk_delay_max`는 지연을 무작위로 만들므로 누가 앞설지 보장하지 않습니다. 고정 지연은 `pcmk_delay_base`입니다."
-    en: "`pcmk_delay_max` makes the delay random, so it guarantees no head start. `pcmk_delay_base` is fixed."
+    en: "`pcmk_delay_max` makes the delay random, so it doesn't guarantee a head start. `pcmk_delay_base` is fixed."
 
   - key: property stonith-timeout|parameter pcmk_(reboot|off)_timeout
     ko: 장치가 `{name}`보다 오래 걸리면 펜싱은 실패로 처리되며, 응답 없는 장치는 그만큼 기다릴 수 있습니다.
@@ -174,8 +174,8 @@ sbd:
     en: SBD fences by a message on a disk, so `fence_sbd` and every node's SBD must use the same shared one.
 
   - key: property stonith-watchdog-timeout|setting sbd SBD_WATCHDOG_TIMEOUT
-    ko: Pacemaker는 `stonith-watchdog-timeout`이 있어야 자체 펜싱을 인정하며, 이 값은 SBD의 워치독 타임아웃보다 길어야 합니다.
-    en: Pacemaker counts on self-fencing only with `stonith-watchdog-timeout`, which must be longer than SBD's watchdog timeout.
+    ko: 디스크가 없으면 Pacemaker는 `stonith-watchdog-timeout`이 있어야 자체 펜싱을 인정하며, 이 값은 SBD의 워치독 타임아웃보다 길어야 합니다.
+    en: Without a disk, Pacemaker counts on self-fencing only with `stonith-watchdog-timeout`, which must be longer than SBD's watchdog timeout.
 
   - key: setting sbd SBD_DELAY_START
     ko: "`SBD_DELAY_START`는 리셋된 노드가 펜싱이 끝나기 전에 다시 합류하지 못하게 합니다."
@@ -184,6 +184,10 @@ sbd:
   - key: setting sbd SBD_WATCHDOG_DEV
     ko: SBD는 멈춘 노드를 리셋해 주는 워치독 장치에 의존합니다.
     en: SBD relies on a watchdog device, which resets a node that hangs.
+
+  - key: setting sbd SBD_TIMEOUT_ACTION
+    ko: "`SBD_TIMEOUT_ACTION`은 스스로 펜싱한 노드가 재부팅할지 꺼진 채로 있을지 정합니다."
+    en: "`SBD_TIMEOUT_ACTION` decides whether a node that fences itself reboots or stays off."
 
   - key: service sbd *|setting sbd *
     when: unapplied

@@ -98,8 +98,8 @@ split:
     en: With `wait_for_all=1`, a starting cluster has no quorum until it has seen all nodes. Otherwise it needs only enough votes.
 
   - key: setting corosync quorum.auto_tie_breaker(_node)?
-    ko: 절반의 표로 쿼럼을 유지하려면 `auto_tie_breaker`가 필요하며, 지정한 노드(기본값은 ID가 가장 낮은 노드)가 있는 쪽만 유지합니다.
-    en: Half of the votes keeps quorum only with `auto_tie_breaker`, and only with the chosen node, by default the lowest id.
+    ko: "`auto_tie_breaker`를 켜면 정확히 절반의 표라도 지정한 노드(기본값은 ID가 가장 낮은 노드)가 있는 쪽은 쿼럼을 유지합니다."
+    en: With `auto_tie_breaker`, exactly half the votes keep quorum if they include the chosen node, by default the lowest id.
 
   - key: setting corosync quorum.last_man_standing(_window)?
     ko: "`last_man_standing`은 노드가 하나씩 빠질 때 기대 투표수를 낮춥니다. 둘에서 하나가 될 때는 `auto_tie_breaker`도 필요합니다."

@@ -64,6 +64,10 @@ hosts-ssh:
     ko: /etc/hosts의 루프백 줄에 적은 이름은 다른 머신이 접속할 수 없는 주소로 해석됩니다.
     en: A name on a loopback line of /etc/hosts resolves to an address that no other machine can reach.
 
+  - key: firewall (nfs|2049/tcp)
+    ko: NFSv4 클라이언트는 TCP 2049번 포트에 접속하므로, 서비스를 맡을 모든 노드가 이를 허용해야 합니다.
+    en: NFSv4 clients connect to TCP port 2049, so every node that may serve must admit it.
+
   - key: hosts *
     ko: 머신은 각자의 /etc/hosts에서 이름을 찾으며, 그 이름이 처음 나오는 줄이 우선합니다.
     en: Each machine looks names up in its own /etc/hosts, and the first line with the name comes first.

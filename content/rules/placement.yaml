@@ -111,6 +111,11 @@ constraint:
     ko: 리소스가 어떤 경우에도 그 노드에서 실행되지 않게 하는 점수는 `-INFINITY`뿐입니다.
     en: Only a score of `-INFINITY` keeps a resource off a node in every case.
 
+  - key: constraint location * *
+    has: score=-\d+
+    ko: 총점이 음수인 노드에서는 리소스가 실행될 수 없지만, 유한한 점수는 스티키니스나 다른 선호로 상쇄될 수 있습니다.
+    en: A resource can't run where its total score is negative, but stickiness or a preference can outweigh a finite score.
+
   - key: constraint other location **|node attribute *
     when: unknown-attribute
     ko: 규칙은 노드 속성을 정확한 이름으로 읽는데, `{wrong}` 속성을 가진 노드가 없습니다.
@@ -132,8 +137,8 @@ constraint:
     en: A rule with `-INFINITY` bans every node where its condition holds, even if no other node is left.
 
   - key: constraint other location **|rule (text|reads *)
-    ko: 규칙은 조건이 맞는 노드에 점수를 줍니다. `-INFINITY`만 금지이고, 다른 점수는 스티키니스와 겨룹니다.
-    en: A rule gives its score to the nodes where its condition holds. Only `-INFINITY` bans; other scores compete with stickiness.
+    ko: 규칙은 조건이 맞는 노드에 점수를 줍니다. 양수 점수는 리소스를 끌어오고 `-INFINITY`는 금지합니다.
+    en: "A rule gives its score to the nodes where its condition holds: a positive one attracts the resource, `-INFINITY` bans it."
 
   - key: node attribute *
     ko: 노드 속성은 한 노드에 속하며, 그것을 읽는 규칙을 통해서만 배치에 영향을 줍니다.

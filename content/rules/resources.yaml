@@ -173,9 +173,9 @@ stack:
     ko: 클론은 자신의 `clone-max`가 개수를 제한하지 않으면 허용된 모든 노드에서 실행됩니다. 이 제한은 노드를 금지하지 않습니다.
     en: A clone runs on every allowed node unless its own `clone-max` limits the number. That limit bans no node.
 
-  - key: meta (clone-node-max|globally-unique)
-    ko: "`clone-node-max`는 한 노드의 인스턴스 수이며 2 이상이면 `globally-unique`가 필요합니다. 전체 개수는 `clone-max`가 정합니다."
-    en: "`clone-node-max` limits the instances on one node, and needs `globally-unique` above 1. `clone-max` limits their total."
+  - key: meta clone-node-max
+    ko: "`clone-node-max`는 노드 하나의 인스턴스 수를, `clone-max`는 클러스터 전체의 인스턴스 수를 제한합니다."
+    en: "`clone-node-max` limits the instances on each node. `clone-max` limits those in the whole cluster."
 
   - key: meta (promotable|promoted-max|promoted-node-max|master-max)
     ko: 승격 가능한 클론만 인스턴스를 승격하며, 그 수는 최대 `promoted-max`개입니다.

@@ -99,6 +99,10 @@ databases:
     ko: MariaDB 계정은 이름과 호스트의 쌍이며, 계정마다 암호가 따로 있고 부여받은 권한만 가집니다.
     en: A MariaDB account is a name and a host together, with its own password and only the rights granted.
 
+  - key: file /var/lib/tomcat/webapps/*
+    ko: Tomcat은 `webapps` 폴더의 아카이브를 그 이름의 경로로 제공하며, ROOT.war는 `/`로 제공합니다.
+    en: Tomcat serves each archive in its `webapps` folder under that archive's name, and ROOT.war as `/`.
+
 final:
   - key: (service|package) php-fpm( running)?
     ko: Apache는 PHP 페이지를 php-fpm에 넘기므로, 같은 노드에서 php-fpm이 실행되어야 합니다.
@@ -124,6 +128,18 @@ replication:
   - key: setting postgres hot_standby
     ko: 스탠바이는 `hot_standby = on`일 때만 에이전트의 모니터를 비롯한 쿼리에 응답합니다.
     en: A standby answers queries, the agent's monitor included, only with `hot_standby = on`.
+
+  - key: setting postgres wal_(sender|receiver)_timeout
+    ko: PostgreSQL은 `{option}` 시간이 지나야 응답 없는 복제 연결을 끊습니다.
+    en: PostgreSQL gives up a silent replication connection only after `{option}`.
+
+  - key: setting postgres wal_keep_size
+    ko: 스탠바이는 놓친 WAL이 남아 있어야 따라잡을 수 있습니다. `wal_keep_size`는 남겨 둘 양입니다.
+    en: A standby can catch up only while the WAL that it missed still exists. `wal_keep_size` keeps that much.
+
+  - key: setting postgres wal_log_hints
+    ko: "`wal_log_hints`나 데이터 체크섬이 켜져 있어야 `pg_rewind`로 이전 프라이머리를 스탠바이로 되돌릴 수 있습니다."
+    en: "`pg_rewind` can turn a former primary into a standby only if `wal_log_hints` or data checksums were on."
 
   - key: file */PGSQL.lock
     ko: PGSQL.lock은 데이터가 갈라졌을 수 있는 이전 프라이머리의 시작을 막습니다. 다시 동기화한 뒤에 파일을 지웁니다.

@@ -13,6 +13,7 @@ hosts-ssh:
 
   - key: service * running
     when: unapplied
+    command: .*systemctl (en|dis)able.*
     ko: "`enable`과 `disable`은 다음 부팅부터 적용됩니다. `--now`를 붙여야 서비스를 바로 시작하거나 중지합니다."
     en: "`enable` and `disable` count from the next boot. They start or stop a service at once only with `--now`."
 
@@ -100,9 +101,10 @@ apache:
 
 hypervisor:
   - key: power
+    has: off
     wants: running
-    ko: 꺼진 채로 남은 머신을 클러스터가 다시 켜 주지는 않습니다.
-    en: The cluster never switches a machine on again that was left off.
+    ko: 종료했거나 `off`로 펜싱된 머신은 다시 켤 때까지 꺼져 있습니다.
+    en: A machine that was shut down, or fenced with `off`, stays off until it is switched on.
 
   - key: guest *
     ko: 게스트는 정의에 적힌 프로세서, 메모리, 장치를 가지며, 정의는 전원을 켤 때 읽힙니다.
