@@ -61,9 +61,8 @@ test('a missed question is kept, comes again later, and shows on the skills map'
   await expect(button(question, 'Check')).toBeDisabled();
   await answer(question, 'No node', 'Check', 'Incorrect. Result: node2 node3');
   await expectAccessible(page);
-  await button(course, 'Course').click();
+  await page.goto('./#catalogue');
   const skill = page.locator('[data-skill="membership"]');
-  await skill.locator('summary').click();
   await expect(skill.getByText('Setting up a cluster: 0 of 1 right')).toBeVisible();
   await expectAccessible(page);
   await page.getByRole('link', { name: 'Answer earlier questions again' }).click();
@@ -131,7 +130,7 @@ test('a typed command is judged by its effect, a diagnosis by real output, and t
   await button(course.getByRole('dialog'), 'Chapter: Scores and stickiness').click();
   await expect(course.getByRole('heading', { level: 2 })).toHaveText('Scores and stickiness');
   await button(course, 'Contents').click();
-  await button(course, 'Course').click();
+  await page.goto('./#catalogue');
   await page.getByLabel('Sort as in the lecture slides').check();
   await page.goto('./#course');
   await expect(course.locator('.course-row').nth(1)).toContainText('DRBD');

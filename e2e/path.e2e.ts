@@ -57,8 +57,11 @@ test('the next step leads from the first lab to a chapter, a challenge, a drill 
   await page.screenshot({ path: info.outputPath('course.png') });
   expect(await accessibilityProblems(page)).toEqual([]);
 
+  await press('Start: Resources and groups');
+  await expect(page.locator('.course-text')).toBeVisible(SLOW);
   await press('Skip');
   await press('Start: Add an address in service');
+  await expect(page).not.toHaveURL(/#course/);
   await expect(page.getByRole('button', { name: 'Finish and grade' })).toBeVisible(SLOW);
   await expect(page.getByText('A partner will reach').first()).toBeVisible();
 });

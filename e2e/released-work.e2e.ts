@@ -7,8 +7,8 @@ import { keepsGrade, type Paper, type Progress, storedWork } from '../test/relea
 import { chooseFile, expect, expectTexts, expectVerdicts, PATIENCE_MS, restoreStorage } from './released';
 import { Student } from './student';
 
-/** A release's list names that release's buttons. */
-const RENAMED_BUTTONS = new Map([['^Strengths$', '^Course$']]);
+/** A release's list names that release's buttons. These are gone, and their links remain. */
+const REMOVED_BUTTONS = new Map([['^Your skills$', '#skills']]);
 /** A lab's goals appear a moment before its terminals are replaced. */
 const SETTLE_MS = 1000;
 
@@ -103,9 +103,11 @@ for (const { name, folder, link, storage, steps } of storedWork('page'))
     if (storage) await restoreStorage(page, textOf(folder, storage));
     await visit(page, hashOf(folder, link));
     for (const { click, shows } of steps) {
-      if (click)
+      const replacement = REMOVED_BUTTONS.get(click ?? '');
+      if (replacement) await page.goto(`./${replacement}`);
+      else if (click)
         await page
-          .getByRole('button', { name: new RegExp(RENAMED_BUTTONS.get(click) ?? click) })
+          .getByRole('button', { name: new RegExp(click) })
           .first()
           .click();
       await expectTexts(page, shows);

@@ -7,6 +7,7 @@ import { useSession } from '../../shared/state/session';
 import { useSettings } from '../../shared/state/settings';
 import { ToolChoice } from '../../shared/tools/ToolChoice';
 import { isReplaced } from '../classroom/grades';
+import { courseMessages } from '../course/messages';
 import { recordEdition, recordOrder } from '../course/progress';
 import { NextStep } from '../next/NextStep';
 import { useStep } from '../next/use-step';
@@ -27,6 +28,7 @@ import './catalogue.css';
 /** The map of the course: where the learner is, what they can do, and a way to everything. */
 export default function CataloguePage() {
   const t = useMessages(catalogueMessages);
+  const { pages } = useMessages(courseMessages);
   const translate = useTranslate();
   const language = useSettings((settings) => settings.language);
   const labs = useSession(({ view }) => view.labs);
@@ -58,7 +60,8 @@ export default function CataloguePage() {
           <NextStep />
           <div className="catalogue-options">
             <a href="#track">{translate(PAGES.track.title)}</a>
-            <a href="#course=glossary">{t.glossary}</a>
+            <a href="#course=glossary">{pages.glossary}</a>
+            <a href="#course=errata">{pages.errata}</a>
             <span className="bar-space" />
             <label>
               <input

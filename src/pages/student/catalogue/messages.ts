@@ -7,7 +7,6 @@ function duration(minutes: number, hour: string, minute: string): string {
 
 const en = {
   title: 'Course',
-  glossary: 'Glossary',
   edition: 'Lecture slides',
   editions: { 2023: 'First edition', 2025: '2025 edition' },
   exercises: 'The labs of the 2025 edition, by PDF page',
@@ -44,7 +43,6 @@ const en = {
 
 const ko: typeof en = {
   title: '과정',
-  glossary: '용어집',
   edition: '강의 슬라이드',
   editions: { 2023: '초판', 2025: '2025년판' },
   exercises: '2025년판 실습을 PDF 쪽 번호로 찾기',

@@ -1,7 +1,6 @@
 import { lazy, Suspense, useEffect, useRef } from 'react';
 import { useMessages, useTranslate } from '../../messages';
 import { PanelBoundary } from '../../shared/ui/PanelBoundary';
-import { navigate } from '../pages';
 import { ChapterPage } from './ChapterPage';
 import { Contents } from './Contents';
 import { Glossary } from './Glossary';
@@ -41,9 +40,6 @@ export default function CoursePanel() {
             {t.pages[page]}
           </button>
         ))}
-        <button type="button" className="quiet-button" onClick={() => navigate('#catalogue')}>
-          {t.course}
-        </button>
       </nav>
       {/* biome-ignore lint/a11y/noNoninteractiveTabindex: a page without links must scroll by keyboard too */}
       <div className="course-page" key={isChapter ? route.id : route} ref={restoreScroll} tabIndex={0}>

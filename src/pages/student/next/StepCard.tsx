@@ -51,7 +51,8 @@ export default function StepCard({ isAfterResult = false, chapter }: NextStepPro
   const nextLab = step?.target.kind === 'lab' ? step.target.lab : undefined;
 
   useEffect(() => {
-    if (graded) recordStep(keyOf('lab', graded));
+    // An earlier result stays open behind a chapter.
+    if (graded && !location.hash.startsWith('#course')) recordStep(keyOf('lab', graded));
   }, [graded]);
 
   useEffect(() => {
@@ -75,11 +76,10 @@ export default function StepCard({ isAfterResult = false, chapter }: NextStepPro
 
   if (!step)
     return (
-      <Frame title={t.end.title} reason={t.end.text}>
+      <Frame title={t.end.title} reason={t.end.text} undo={undoButton}>
         <a className="button primary" href="#practice">
           {t.end.action}
         </a>
-        {undoButton}
       </Frame>
     );
 
@@ -94,6 +94,7 @@ export default function StepCard({ isAfterResult = false, chapter }: NextStepPro
   return (
     <Frame
       title={title}
+      undo={undoButton}
       reason={t.reasons[reason](subject ? translate(subject) : '')}
       facts={[kind && kinds[kind], duration(target.minutes)].filter(Boolean).join(' · ')}
     >
@@ -110,7 +111,6 @@ export default function StepCard({ isAfterResult = false, chapter }: NextStepPro
       <button type="button" className="quiet-button" onClick={skip}>
         {t.skip}
       </button>
-      {undoButton}
     </Frame>
   );
 }
@@ -119,10 +119,11 @@ interface FrameProps {
   readonly title: string;
   readonly reason: string;
   readonly facts?: string;
+  readonly undo: ReactNode;
   readonly children: ReactNode;
 }
 
-function Frame({ title, reason, facts, children }: FrameProps) {
+function Frame({ title, reason, facts, undo, children }: FrameProps) {
   const { heading } = useMessages(nextMessages);
 
   return (
@@ -130,7 +131,7 @@ function Frame({ title, reason, facts, children }: FrameProps) {
     <fieldset className="next-step" aria-label={heading}>
       <div className="next-step-text" aria-live="polite">
         <small>
-          <b>{heading}</b> {facts}
+          <b>{heading}</b> {facts} {undo}
         </small>
         <strong>{title}</strong>
         <span>{reason}</span>

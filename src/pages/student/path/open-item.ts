@@ -5,7 +5,7 @@ import { latestView } from '../../shared/state/session';
 import { askDrill } from '../drills/ask';
 import { useAttempts } from '../drills/attempts';
 import { newSeed, openDrawn } from '../drills/open-drill';
-import { navigate, showWorkspace } from '../pages';
+import { navigate } from '../pages';
 import { useTaskAttempts } from '../tasks/attempts';
 import type { Item, PracticeItem } from './items';
 import { isUnfinishedAttempt } from './unfinished';
@@ -15,7 +15,7 @@ const openLab = (id: string) => navigate(`#lab=${encodeURIComponent(id)}`);
 /** A challenge counts only from a lab's start. Undo brings the earlier work back. */
 async function openChallenge(id: string): Promise<void> {
   const isUnderWay = entryOf(latestView().marks, id)?.attempt === 'challenge';
-  showWorkspace();
+  navigate('');
   await act.openLab(id);
   if (latestView().labId !== id) return;
 
@@ -31,6 +31,9 @@ async function openPractice(item: PracticeItem): Promise<void> {
 
   const choice = item.choices[item.attempts.length % item.choices.length];
   if (!choice) return;
+
+  // Otherwise a reload would return to the chapter that led here.
+  if (location.hash.startsWith('#course')) navigate('');
 
   const { form, id, requirement } = choice;
   await openDrawn(() => askDrill('drawForLesson', { form, id, requirement, seed: newSeed() }));

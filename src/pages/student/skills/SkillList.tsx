@@ -15,6 +15,9 @@ export function SkillList() {
   const t = useMessages(skillMessages);
   const record = useRecord();
   const heading = useRef<HTMLHeadingElement>(null);
+  const standings = skillMap(record);
+  // One open row shows what the others hold.
+  const firstBegun = standings.find(({ level }) => level !== undefined);
 
   useEffect(() => {
     // On a narrow screen the list is below the units. An opened file's report comes first.
@@ -25,8 +28,8 @@ export function SkillList() {
   return (
     <section className="skills">
       <h2 ref={heading}>{t.title}</h2>
-      {skillMap(record).map((standing) => (
-        <SkillRow key={standing.skill.id} standing={standing} />
+      {standings.map((standing) => (
+        <SkillRow key={standing.skill.id} standing={standing} startsOpen={standing === firstBegun} />
       ))}
       <div className="skills-notes">
         <p>{t.note}</p>

@@ -4,7 +4,8 @@ import { type Evidence, hasDrills, hasTasks, heightOf, LEVELS, type Standing } f
 import { skillMessages } from './messages';
 
 /** A skill with its level. It opens to what the learner has done for it, and what is left. */
-export function SkillRow({ standing: { skill, level, evidence, lacks } }: { standing: Standing }) {
+export function SkillRow({ standing, startsOpen }: { standing: Standing; startsOpen: boolean }) {
+  const { skill, level, evidence, lacks } = standing;
   const t = useMessages(skillMessages);
   const translate = useTranslate();
   const [first] = skill.chapters;
@@ -12,7 +13,7 @@ export function SkillRow({ standing: { skill, level, evidence, lacks } }: { stan
   const reachable = LEVELS.filter((each) => each !== 'diagnosed' || hasDrills(skill));
 
   return (
-    <details className="skill" data-skill={skill.id} data-level={level}>
+    <details className="skill" data-skill={skill.id} data-level={level} open={startsOpen}>
       <summary>
         <span className="skill-title">{translate(skill.title)}</span>
         <span className="skill-meter">
@@ -33,11 +34,9 @@ export function SkillRow({ standing: { skill, level, evidence, lacks } }: { stan
             <EvidenceText evidence={each} />
           </li>
         ))}
-        {level && lacks.building && <li>{hasTasks(skill) ? <a href="#task">{t.lacks.task}</a> : t.lacks.challenge}</li>}
+        {level && lacks.building && <li>{hasTasks(skill) ? t.lacks.task : t.lacks.challenge}</li>}
         {level && level !== 'diagnosed' && hasDrills(skill) && (
-          <li>
-            <a href="#drill">{lacks.repair ? t.lacks.repair : t.lacks.harder}</a>
-          </li>
+          <li>{lacks.repair ? t.lacks.repair : t.lacks.harder}</li>
         )}
       </ul>
     </details>

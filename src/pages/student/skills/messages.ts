@@ -5,7 +5,7 @@ const repairs = (count: number) => (count === 1 ? '1 repair' : `${count} repairs
 const tasks = (count: number) => (count === 1 ? '1 task' : `${count} tasks`);
 
 const en = {
-  title: 'What you can do',
+  title: 'Progress by skill',
   note: 'Each level comes from something that you have done. It predicts no result of a real exam.',
   levels: {
     seen: 'Started',
@@ -43,7 +43,7 @@ const en = {
 };
 
 const ko: typeof en = {
-  title: '할 수 있는 일',
+  title: '역량별 진도',
   note: '수준은 직접 해 본 것으로 정해집니다. 실제 시험의 결과를 예측하지는 않습니다.',
   levels: {
     seen: '시작함',
