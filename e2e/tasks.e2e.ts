@@ -70,6 +70,8 @@ test("a student sits their own paper of a class's exam, and the class page verif
   await finish(page, '끝내고 채점하기', '지금 채점');
   await expect(page.locator('.score-total')).toContainText('10 /');
   await expect(page.locator('[data-answer="fault"][data-state="unmet"]')).toBeVisible();
+  await expect(page.locator('[data-card]').first()).toBeInViewport(SLOW);
+  await page.screenshot({ path: test.info().outputPath('exam.png') });
 
   const { file } = await handIn(page, '김민준');
   await checkResults(page, EXAM_LINK, { 'paper.json': file });

@@ -95,8 +95,11 @@ export function rungsOf(first: Hint, state: SearchState): Rung[] {
   if (!isFinal && !isCauseKnown(state))
     return [first, { ...rung(goal, 1, MESSAGES.searching), progress: progress ?? unknown }];
   const cause = explanation?.cause;
-  if (!explanation || !cause)
-    return [first, rung(goal, 1, isSolved ? MESSAGES.solved : MESSAGES.noCause)].map((each) => ({ ...each, steps: 2 }));
+  const cards = explanation?.cards.map(({ repair: _, ...card }) => card);
+  if (!explanation || !cause) {
+    const last = { ...rung(goal, 1, isSolved ? MESSAGES.solved : MESSAGES.noCause), cards };
+    return [first, last].map((each) => ({ ...each, steps: 2 }));
+  }
 
   const { lines, machines } = cause;
   const second = {
@@ -104,7 +107,7 @@ export function rungsOf(first: Hint, state: SearchState): Rung[] {
     lines,
     machines,
     trials: explanation.trials,
-    cards: explanation.cards.map(({ repair: _, ...card }) => card),
+    cards,
   };
   if (withholdsRepair) return [first, second].map((each) => ({ ...each, steps: 2 }));
 

@@ -14,33 +14,32 @@ import { markLine } from './terminal-mark';
 interface Props {
   readonly card: Card;
   /** Absent where repairs are withheld. */
-  readonly requestRepair?: () => void;
+  readonly toggleRepair?: () => void;
+  readonly showsRepair: boolean;
 }
 
 /** The last row of a student's card, and what it unfolds. */
-export function CardActions({ card: { look, lines, reading, repair }, requestRepair }: Props) {
+export function CardActions({ card: { look, lines, reading, repair }, toggleRepair, showsRepair }: Props) {
   const t = useMessages(causeMessages);
   const translate = useTranslate();
-  const [open, setOpen] = useState<'look' | 'repair'>();
+  const [showsLook, setShowsLook] = useState(false);
   const showLine = useTerminalMark(lines[0]);
   const chapter = ENTRIES.find(({ id }) => id === reading);
-  const showsRepair = open === 'repair' && repair !== undefined;
-
-  const toggleLook = () => setOpen(open === 'look' ? undefined : 'look');
-  const toggleRepair = () => {
-    setOpen(showsRepair ? undefined : 'repair');
-    if (!repair) requestRepair?.();
-  };
 
   return (
     <>
       <div className="result-links">
         {(look || showLine) && (
-          <button type="button" className="quiet-button" aria-expanded={open === 'look'} onClick={toggleLook}>
+          <button
+            type="button"
+            className="quiet-button"
+            aria-expanded={showsLook}
+            onClick={() => setShowsLook(!showsLook)}
+          >
             {t.look}
           </button>
         )}
-        {requestRepair && (
+        {toggleRepair && (
           <button type="button" className="quiet-button" aria-expanded={showsRepair} onClick={toggleRepair}>
             {t.showRepair}
           </button>
@@ -51,7 +50,7 @@ export function CardActions({ card: { look, lines, reading, repair }, requestRep
           </button>
         )}
       </div>
-      {open === 'look' && (
+      {showsLook && (
         <div ref={reveal}>
           {look && <CommandLine {...look} />}
           {showLine && (
@@ -61,8 +60,8 @@ export function CardActions({ card: { look, lines, reading, repair }, requestRep
           )}
         </div>
       )}
-      {showsRepair && (
-        <div ref={reveal} data-repair>
+      {showsRepair && repair && (
+        <div data-repair>
           <Sentence text={repair.text} />
           {[...repair.commands.entries()].map(([at, command]) => (
             <CommandLine key={at} {...command} />

@@ -30,6 +30,7 @@ export default function Causes({ lab, subject, startsAtOnce, countsAsHint, child
   const translate = useTranslate();
   const isChallenge = useIsChallenge(lab);
   const [isUnavailable, setUnavailable] = useState(false);
+  const [wantsRepair, setWantsRepair] = useState(false);
   const box = useRef<HTMLDivElement>(null);
 
   const ask = useCallback(
@@ -43,9 +44,19 @@ export default function Causes({ lab, subject, startsAtOnce, countsAsHint, child
   const [, cause, repair] = lab.hints.filter(({ goal }) => goal === subject);
   const cards = repair?.cards ?? cause?.cards ?? [];
   const pending = [cause, repair].find((hint) => hint?.progress);
-  const isFound = cards.length > 0;
-  const requestRepair = cause?.steps === HINT_STEPS ? () => ask(REPAIR_STEP) : undefined;
-  const state = isFound ? 'found' : cause && (pending ? 'searching' : 'none');
+  const hasCards = cards.length > 0;
+  const hasRepair = cause?.steps === HINT_STEPS;
+  const state = cards.some(({ kind }) => kind !== 'unknown') ? 'found' : cause && (pending ? 'searching' : 'none');
+
+  // The repairs were tried together and in their order, so they unfold together.
+  const showsRepair = wantsRepair && repair?.cards !== undefined;
+  const toggleRepair = () => {
+    setWantsRepair(!showsRepair);
+    if (!repair) ask(REPAIR_STEP);
+  };
+  useEffect(() => {
+    if (showsRepair) reveal(box.current?.querySelector('[data-repair]') ?? null);
+  }, [showsRepair]);
 
   const search = () => {
     // The button is about to go, and the keyboard would lose its place.
@@ -55,16 +66,16 @@ export default function Causes({ lab, subject, startsAtOnce, countsAsHint, child
 
   return (
     <div ref={box} className="causes" tabIndex={-1} aria-live="polite" data-test-cause={state}>
-      {!isFound && children}
-      {isFound && (
+      {!hasCards && children}
+      {hasCards && (
         <div ref={reveal}>
           {[...cards.entries()].map(([at, card]) => (
             <CauseCard key={at} card={card}>
-              <CardActions card={card} requestRepair={requestRepair} />
+              <CardActions card={card} showsRepair={showsRepair} toggleRepair={hasRepair ? toggleRepair : undefined} />
             </CauseCard>
           ))}
-          {isChallenge && requestRepair && !repair && <p className="goal-reason">{t.endsChallenge}</p>}
-          {lab.isOver && repair?.cards && <p className="goal-reason">{t.afterGrading}</p>}
+          {isChallenge && hasRepair && !repair && <p className="goal-reason">{t.endsChallenge}</p>}
+          {lab.isOver && showsRepair && <p className="goal-reason">{t.afterGrading}</p>}
           {!cause?.isStale && <MachineMarks machines={cause?.machines ?? []} />}
         </div>
       )}
