@@ -67,6 +67,6 @@ export function isRoutine(change: Change): boolean {
   if (part === 'file') return change.isNewDirectory || key.startsWith('file /var/lib/');
   if (part === 'data' || /^volume \S+ owner$/.test(key)) return true;
 
-  const isDown = key === 'power' || (now === false && boot === true);
+  const isDown = (key === 'power' && now !== 'running') || (now === false && boot === true);
   return !isStored(change) && !isOfCluster(subject) && !isDown;
 }
