@@ -19,8 +19,9 @@ export function recordedDurations(): SecondsOf {
 export function saveDurations(checks: readonly Check[], outcomes: readonly Outcome[]): void {
   const durations = read();
   for (const { name, passed, failed, seconds, processorSeconds } of outcomes) {
-    // Processor time depends less on what else the machine was doing.
-    if (passed > 0 && failed === 0) durations.set(name, Math.ceil(processorSeconds || seconds));
+    // Processor time depends less on what else the machine was doing, but lacks a browser's own processes.
+    const time = name.startsWith('browser ') ? seconds : processorSeconds || seconds;
+    if (passed > 0 && failed === 0) durations.set(name, Math.ceil(time));
   }
 
   const names = checks.map(({ name }) => name).sort();
