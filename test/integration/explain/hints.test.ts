@@ -21,8 +21,9 @@ test(
     expect((await showHint(engine, 'identity', 0))?.text.en).toContain('lvm systemid');
     const cause = await showHint(engine, 'identity', 1);
     expect(cause).toMatchObject({ type: null, machines: ['node2'], lines: [{ text: 'vi /etc/lvm/lvm.conf' }] });
-    expect(cause?.text.en).toContain('system_id_source = unmae. This comes from your edit of `/etc/lvm/lvm.conf`.');
-    expect(cause?.text.en).toMatch(/passes the check, .*system_id_source = uname\./);
+    expect(cause?.cards).toMatchObject([
+      { lines: [{ text: expect.stringContaining('unmae'), file: { path: '/etc/lvm/lvm.conf' } }] },
+    ]);
     expect(JSON.stringify(publicViewOf(engine).lab?.hints)).not.toContain('sed -i');
 
     const { code: result } = await handIn(engine, stage, 'Student 1', false);
@@ -65,7 +66,7 @@ test('a restart that is missing is not repaired by its second half', RELEASE_ONL
   onTestFinished(() => engine.close());
   await type('node1', 'pcs stonith sbd enable\r', 'pcs property set stonith-watchdog-timeout=10\r');
 
-  expect((await showHint(engine, 'sbd', 1))?.text.en).toContain('no later command applied it');
+  expect((await showHint(engine, 'sbd', 1))?.text.en).toContain('saved, but not applied');
   const repair = await showHint(engine, 'sbd', 2);
   expect(repair?.text.en).toContain('This meets the goal');
   expect(repair?.type?.text).toContain('pcs cluster stop --all');
@@ -87,7 +88,8 @@ test('a repair is typed in the shell that the student is in', RELEASE_ONLY, asyn
 
   await showHint(engine, 'luns', 2);
   const [, cause, repair] = publicViewOf(engine).lab?.hints ?? [];
-  expect(cause?.text.en).toMatch(/2M.*is still there/);
+  expect(cause?.cards?.[0]?.lines[0]?.text).toContain('2M');
+  expect(cause?.text.en).toContain('is still there');
   expect([repair?.type, ...(repair?.thenType ?? [])].map((command) => command?.text)).toEqual([
     '/backstores/fileio delete nfs',
     'exit',

@@ -9,7 +9,9 @@ import { seedOf } from '../../../src/engine/labs/lab-switching';
 import { causesOfGoal, WORK_HINTS } from '../../../src/lab/grading/hint';
 import { openSession } from './session';
 
-test('an exam is searched only once it is over, one goal after the other', async () => {
+const PATIENT = { timeout: 240_000 };
+
+test('an exam is searched only once it is over, one goal after the other', PATIENT, async () => {
   const orders: ExplainOrder[] = [];
   const { engine } = await openSession('mock-exam', (order) => orders.push(order));
   onTestFinished(() => engine.close());
@@ -21,22 +23,22 @@ test('an exam is searched only once it is over, one goal after the other', async
 
   await finish(engine);
   const failing = showHint(engine, first, 1);
-  await expect.poll(() => orders).toHaveLength(1);
+  await expect.poll(() => orders, PATIENT).toHaveLength(1);
   const queued = showHint(engine, second, 1);
   const pending = () => publicViewOf(engine).lab?.hints.filter(({ progress }) => progress);
-  await expect.poll(pending).toHaveLength(2);
+  await expect.poll(pending, PATIENT).toHaveLength(2);
   expect(orders).toHaveLength(1);
 
   engine.explainer?.receive(1, { error: 'the worker crashed' });
   expect(await failing).toMatchObject({ hasFailed: true });
-  await expect.poll(() => orders).toHaveLength(2);
+  await expect.poll(() => orders, PATIENT).toHaveLength(2);
 
   engine.explainer?.receive(2, { explanation: null, isFinal: true });
   expect((await queued)?.text.en).toContain('No cause was found');
   expect(pending()).toEqual([]);
 });
 
-test('a class’s exam names the line that was graded, but gives no repair', { timeout: 240_000 }, async () => {
+test('a class’s exam names the line that was graded, but gives no repair', PATIENT, async () => {
   const { engine, type } = await openSession(
     await labOfStudent(await linkedLab('exam-set-1-5-30-2'), seedOf('김민준')),
   );

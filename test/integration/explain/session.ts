@@ -3,8 +3,10 @@ import { courseStage } from '../../../src/cli/grade/course-stage';
 import { realWallClock } from '../../../src/engine/clock/wall-clock';
 import { Engine } from '../../../src/engine/engine';
 import type { ExplainOrder } from '../../../src/engine/explain/order';
+import { labCatalogue } from '../../../src/engine/labs/catalogue';
 import { ImportedLabs } from '../../../src/engine/persistence/imported-labs';
 import { memoryStore } from '../../../src/engine/persistence/stores';
+import { simulations } from '../../../src/engine/simulations';
 import type { LabFiles } from '../../../src/lab/format/files';
 
 /** A student in a lab of the course or an imported one, with one terminal. Close its engine afterwards. `onOrder` stands for the page's worker. */
@@ -13,8 +15,8 @@ export async function openSession(lab: string | LabFiles, onOrder?: (order: Expl
   const store = memoryStore();
   let screen = '';
   const engine: Engine = new Engine({
-    factory: stage.factory,
-    labs: stage.labs,
+    factory: typeof lab === 'string' ? stage.factory : simulations,
+    labs: typeof lab === 'string' ? stage.labs : labCatalogue([], async () => ({})),
     store,
     world: 'bare',
     wallClock: realWallClock(),

@@ -43,6 +43,12 @@ export function Sentence({ text }: { text: Translated | undefined }) {
   );
 }
 
+/** A browser would break `--wait` after its hyphens. */
+const withWholeOptions = (text: string) =>
+  [...text.split(/((?<= )--?\w[\w-]{0,24})/).entries()].map(([at, part]) =>
+    at % 2 === 1 ? <span key={at}>{part}</span> : part,
+  );
+
 function Line({ line: { machine, text, mark, file } }: { line: CardLine }) {
   const t = useMessages(messages);
 
@@ -51,9 +57,9 @@ function Line({ line: { machine, text, mark, file } }: { line: CardLine }) {
       {file && <small>{t.place(machine, file.path, file.line)}</small>}
       <code>
         {!file && `${machine}# `}
-        {text.slice(0, mark?.start)}
+        {withWholeOptions(text.slice(0, mark?.start))}
         {mark && <mark>{text.slice(mark.start, mark.end)}</mark>}
-        {mark && text.slice(mark.end)}
+        {mark && withWholeOptions(text.slice(mark.end))}
       </code>
     </p>
   );
