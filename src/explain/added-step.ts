@@ -66,5 +66,5 @@ export function addedStep(step: Line, on: string, work: Replay, replay?: Replay)
 
   // A line that only looks alike, such as the creation of another resource, is no attempt at this step.
   const isAttempt = own && hasSameTarget(own.line, step) && fileWrittenBy(step.command) === undefined;
-  return isAttempt ? { ...missing, quotes: [{ line: own.line }], note: joined(NOTES.notEnough, note) } : missing;
+  return isAttempt ? { ...missing, quotes: [{ line: own.line }], note: NOTES.notEnough } : missing;
 }

@@ -19,9 +19,10 @@ async function explained({ task = 'Do it.', check, solution, isSolutionKnown = t
   const lab = readLab(null, { 'lab.yaml': JSON.stringify(definition), 'en.md': task, 'solution.sh': solution });
   const work = workOfScript(await startWorld('bare', 1), expandRanges(parseScript(script)));
   const replay = await Replay.of(isSolutionKnown ? lab : { ...lab, solutions: [] }, work);
-  const { cause, isRepaired } = (await explain(replay, { goal: 'done' })) ?? {};
+  const { cause, cards, isRepaired } = (await explain(replay, { goal: 'done' })) ?? {};
   const lines = cause?.lines.map(({ number }) => number);
-  return { kind: cause?.kind, text: cause?.text.en, lines, isRepaired };
+  const marked = cards?.[0]?.lines.map(({ text, mark }) => mark && text.slice(mark.start, mark.end));
+  return { kind: cause?.kind, text: cause?.text.en, lines, marked, isRepaired };
 }
 
 describe('two values must be the same', () => {
@@ -40,7 +41,7 @@ describe('two values must be the same', () => {
       expect(
         await explained({ ...exercise, task: 'Use `lemon`.', isSolutionKnown }, script(server, client)),
       ).toMatchObject({
-        text: expect.stringContaining('`key=lemon` in place of `key=lemonn`'),
+        text: expect.stringContaining('Try `key=lemon`'),
         lines: [line],
         isRepaired: true,
       });
@@ -54,8 +55,8 @@ describe('two values must be the same', () => {
     };
     const work = script('lemonn', 'lemon');
 
-    expect((await explained(unfinished, work)).text).toMatch(/in place of .*remaining steps/);
-    expect((await explained(unfinished, `${work}node1# mkdir /etc/ready\n`)).text).not.toContain('remaining steps');
+    expect((await explained(unfinished, work)).text).toMatch(/Try .*Later steps remain/);
+    expect((await explained(unfinished, `${work}node1# mkdir /etc/ready\n`)).text).not.toContain('steps remain');
   });
 
   test('the task goes before the solution', async () => {
@@ -73,9 +74,9 @@ describe('two values must be the same', () => {
     ['lemon', 'lemonn', true],
     ['lemon', 'cherry', true],
   ])('nothing decides between %s and %s (solution: %s), so both are shown', async (server, client, isSolutionKnown) => {
-    const { text, lines, isRepaired } = await explained({ ...exercise, isSolutionKnown }, script(server, client));
-    expect(text).toMatch(/Two values must be the same/);
-    for (const value of [server, client]) expect(text).toContain(`has \`${value}\``);
+    const { text, lines, marked, isRepaired } = await explained({ ...exercise, isSolutionKnown }, script(server, client));
+    expect(text).toMatch(/values must be the same/);
+    expect(marked?.toSorted()).toEqual([server, client].sort());
     expect([lines?.toSorted(), isRepaired]).toEqual([[1, 2], true]);
   });
 
@@ -121,4 +122,11 @@ describe("a step of the solution sets what a line of the student's does", () => 
     const task = 'Begin with `port=8008`, and then change it.';
     expect(await explained({ ...exercise, task }, write + wrong)).toMatchObject({ kind: 'next', lines: [] });
   });
+});
+
+test('damage without a cure is traced to the line until which the check passed', async () => {
+  const exercise = { check: 'node1# test -s /etc/hosts', solution: 'node1# true\n', isSolutionKnown: false };
+  const script = 'node1# touch /root/a\nnode1# truncate -s 0 /etc/hosts\nnode1# rm /etc/hosts\nnode1# touch /root/b\n';
+
+  expect(await explained(exercise, script)).toMatchObject({ text: 'The check passed until this step.', lines: [2], isRepaired: false });
 });

@@ -39,7 +39,7 @@ test.each([
       /.*chmod.*\n/,
       'node1# chmod 640 /srv/site/index\nnode2# rm -r /srv/site\nnode2# touch /srv/site\n',
     ),
-    'more remained to be done',
+    'more remains to be done',
   ],
 ])('a repair that reaches %s says so', async (_, script, claim) => {
   const steps = expandRanges(parseScript(script.replace('welcome', 'welcom')));
@@ -191,5 +191,5 @@ node1-2# chmod g+r /srv/site/index
   const solutions = [...lab.solutions, ...readLab(null, { ...FILES, 'solution.sh': otherWay }).solutions];
   const steps = expandRanges(parseScript(SOLUTION.replace('640', '600')));
   const work = await Replay.of({ ...lab, solutions }, workOfScript(await startWorld('bare', 1), steps));
-  expect((await explain(work, { goal: 'page' }))?.cause?.text.en).toMatch(/is 600\..* is 640\..* after more work/);
+  expect((await explain(work, { goal: 'page' }))?.cause?.text.en).toMatch(/is 600\..* is 640\./);
 });

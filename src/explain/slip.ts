@@ -1,6 +1,8 @@
 /** Where no line has changed the fact behind a failure, one may have been meant to. A replay with that line corrected tells. */
 
 import { effectsBetween } from '../lab/effects';
+import { pathsIn } from './edits/tokens';
+import { fileIn } from './work/files';
 import { failedLine } from './added-step';
 import type { Answer } from './answer';
 import type { Account } from './card/blame';
@@ -43,13 +45,23 @@ async function upToGoal({ model, subject, check }: Inquiry, remaining: readonly 
   return remaining;
 }
 
+/** A harmful line does no harm if it misses its file, but the file's name was no typo. */
+function onlyMisses({ work: { start } }: Inquiry, { line, word, isFromSolution }: Edit): boolean {
+  const [from] = pathsIn(word?.from ?? '');
+  const [to] = pathsIn(word?.to ?? '');
+  if (!line || !from || !to || isFromSolution) return false;
+
+  return fileIn(start, line.machine, from) !== undefined && fileIn(start, line.machine, to) === undefined;
+}
+
 async function findSlip(inquiry: Inquiry, isSuspect?: IsSuspect): Promise<Finding | null> {
   const { work, model, subject, standing, failure, graded, confirm, beforeExperiment } = inquiry;
   const diagnosis = await diagnosisOf(failure, graded);
   const clues = [cluesOf(inquiry), ...diagnosis.flatMap(({ text, fix }) => [text.en, fix?.text])].join(' ');
 
   const candidates = await candidatesOf(work, model, clues);
-  const edits = isSuspect ? candidates.edits.filter(isSuspect).slice(0, SUSPECTS_MAX) : candidates.edits;
+  const likely = candidates.edits.filter((edit) => !onlyMisses(inquiry, edit));
+  const edits = isSuspect ? likely.filter(isSuspect).slice(0, SUSPECTS_MAX) : likely;
   const remaining = await upToGoal(inquiry, candidates.remaining);
   if ((isSuspect && edits.length === 0) || !(await isFaithful(inquiry))) return null;
 

@@ -4,7 +4,7 @@ import { everydayIf, RELEASE_ONLY } from '../../src/kernel/test-runs';
 import { quorate, temporaryFile } from './quorate';
 
 const read = (name: string) => readFileSync(new URL(`causes/${name}`, import.meta.url), 'utf8');
-/** A pattern must match the cause. After `>` it may match anywhere, and after `!` nowhere. */
+/** A pattern must match the cards. After `>` it may match anywhere, and after `!` nowhere. */
 const rows = read('expected.tsv')
   .trim()
   .split('\n')
@@ -17,13 +17,13 @@ for (const [name = '', ...patterns] of rows)
     const { rc, stdout } = await quorate('lab', 'explain', name.split('.')[0] as string, script);
     expect(rc).toBe(1);
     expect(stdout.trim().split('\n').length).toBeLessThanOrEqual(12);
-    const cause = stdout.slice(stdout.indexOf('\nCause: '), stdout.indexOf('\nSeen: '));
+    const cause = stdout.slice(stdout.indexOf('\nSeen: '), stdout.search(/^(Caution:|This) /m));
     for (const pattern of patterns)
       if (pattern.startsWith('!')) expect(stdout).not.toMatch(new RegExp(pattern.slice(1)));
       else if (pattern.startsWith('>')) expect(stdout).toMatch(new RegExp(pattern.slice(1)));
       else expect(cause).toMatch(new RegExp(pattern));
-    if (!patterns.some((pattern) => pattern.includes('more remained')))
-      expect(stdout).toMatch(/^(Caution: .* )?This (meets the goal|repairs it) from where you are now\./m);
+    if (!patterns.some((pattern) => pattern.includes('more remains')))
+      expect(stdout).toMatch(/^(Caution: .* )?This (meets the goal|repairs it) from where you are now:/m);
   });
 
 test("a question's answer is not given away", RELEASE_ONLY, async () => {

@@ -129,9 +129,10 @@ function quotesOf(inquiry: Inquiry, cure: Cure, link: Link): Quote[] {
 function withoutLine(inquiry: Inquiry, links: Links): Pick<Blame, 'kind' | 'quotes' | 'note'> {
   const [{ wanted, step }] = links;
   const added = addedStep(step, placeOf(links.map((link) => link.step)), inquiry.work);
-  if (added.quotes.length > 0) return added;
+  const value = valueNote(links[0]);
+  if (added.quotes.length > 0) return value && !added.isEvident ? { ...added, note: joined(added.note, value) } : added;
 
-  const note = valueNote(links[0]) ?? added.note;
+  const note = value ?? added.note;
   const isAsGiven = haveSameValues(factOf(inquiry.work.start, wanted.subject, wanted.key), wanted.was);
   if (hasPlantedFault(inquiry) && isAsGiven) return { kind: 'given', quotes: [], note: joined(NOTES.given, note) };
   return { ...added, note };

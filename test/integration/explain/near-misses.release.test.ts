@@ -8,15 +8,15 @@ import { expandRanges, parseScript } from '../../../src/simulation/scripts/scrip
 const course = labCatalogue();
 
 test.for([
-  ['cluster-lab', 'firewall-closed', /^node2: .*192\.168\.90\.130.* comes from your `nmcli con add /, [/^nmcli/]],
-  ['pcs-lab', 'other-nodes', /lists the nodes .*node2.* comes from your `pcs cluster setup/, [/cluster setup/]],
+  ['cluster-lab', 'firewall-closed', /^node2: .*192\.168\.90\.130/, [/^nmcli con add /]],
+  ['pcs-lab', 'other-nodes', /lists the nodes .*node2/, [/cluster setup/]],
   [
     'bonded-link',
     'round-robin',
-    /balance-rr.*passed with `[^`]*active-backup.* your `nmcli con add [^`]*` on node1\./,
-    [/miimon/],
+    /balance-rr.*Try `[^`]*active-backup/,
+    [/^nmcli con add .*miimon/],
   ],
-  ['tie-breaker', 'other-node', /your edit of `\/etc\/corosync\/corosync.conf`/, [/^sed/]],
+  ['tie-breaker', 'other-node', /auto_tie_breaker_node/, [/^sed.*corosync.conf/]],
 ] as const)('the cause of %s/%s says only what is so', async ([id, name, text, lines]) => {
   const loaded = await course.load(id);
   const start = await loaded.start(1);

@@ -16,7 +16,7 @@ async function explained(id: string, right: string | RegExp, wrong: string) {
   const work = await Replay.of(lab, workOfScript(start, expandRanges(parseScript(script))));
   const question = await firstQuestion(lab, await work.end());
   const { cause, repair, isRepaired } = (question && (await explain(work, question))) ?? {};
-  return { cause: cause?.text.en, repair: repair?.map(({ text }) => text).join('; ') ?? null, isRepaired };
+  return { cause: cause?.text.en, line: cause?.lines[0]?.text, repair: repair?.map(({ text }) => text).join('; ') ?? null, isRepaired };
 }
 
 test.for([
@@ -58,11 +58,11 @@ test.for([
 
 test('commands that adapt the rest of the work to a slip are no repair', async () => {
   expect(await explained('nfs-vdo', 'mkdir /mnt/export', 'mkdir /mnt/exportt')).toMatchObject({
-    cause: expect.stringContaining('`/mnt/export` in place of `/mnt/exportt`'),
+    cause: expect.stringContaining('Try `/mnt/export`'),
     repair: null,
   });
 });
 
 test('a missing wait names the command that came too soon', async () => {
-  expect((await explained('fence-loop', /.*sleep 80\n/, '')).cause).toMatch(/^Your `firewall-cmd.*` was run before/);
+  expect(await explained('fence-loop', /.*sleep 80\n/, '')).toMatchObject({ cause: expect.stringContaining("hadn't ended"), line: expect.stringContaining('firewall-cmd') });
 });

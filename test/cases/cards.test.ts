@@ -1,0 +1,67 @@
+import { readFileSync } from 'node:fs';
+import { expect, test } from 'vitest';
+import type { Card } from '../../src/explain/card/card';
+import { explain, firstQuestion, type Question } from '../../src/explain/explain';
+import { reportOf } from '../../src/explain/report';
+import { everydayIf, RELEASE_ONLY } from '../../src/kernel/test-runs';
+import { attemptAt, filesOfCase } from './attempted-lab';
+
+async function explained(name: string, asked?: Question) {
+  const script = readFileSync(new URL(`causes/${name}.sh`, import.meta.url), 'utf8');
+  const work = await attemptAt(await filesOfCase(name.split('.')[0] as string), script);
+  const question = asked ?? (await firstQuestion(work.lab, await work.end()));
+  return (question && (await explain(work, question))) ?? expect.unreachable('nothing fails');
+}
+
+const markOf = ({ lines: [line] }: Card) => line?.mark && line.text.slice(line.mark.start, line.mark.end);
+
+interface Case {
+  readonly name: string;
+  readonly goal?: string;
+  readonly line?: number;
+  readonly mark?: string;
+  readonly says: RegExp;
+  readonly never?: RegExp;
+}
+
+const CASES: readonly Case[] = [
+  { name: 'lvm-2025.wrong.download-on-wrong-node', line: 14, says: /local disk of node3.*node2/, never: /vgchange/ },
+  { name: 'lost-uplink.wrong.attribute-name', line: 8, says: /pingd.*constraint delete/s },
+  { name: 'second-link.wrong.address-by-hand', line: 3, says: /nmcli con add/, never: /cut off/ },
+  { name: 'nfs-clients-1.wrong.host-with-mask', line: 3, mark: 'clientspec=10.81.20.5/24', says: /could still mount.*(whole|every (machine|host|address)|subnet|mask)/s },
+  { name: 'node-rule-22.wrong.prefers-only', line: 5, says: /prefer|positive/, never: /boolean-op|rsc=/ },
+  { name: 'fence-fallback-23.wrong.both-in-one-level', line: 10, mark: 'spare', says: /(all|every)[^.]*succeed/i, never: /fence_virsh/ },
+  { name: 'fence-fallback-23.wrong.name-hides-pattern', line: 2, says: /pattern/, never: /no 2nd fencing level/ },
+  { name: 'recovery-policy-21.wrong.off-by-one', line: 2, mark: 'migration-threshold=3', says: /threshold=4.*(counts|(third|3rd) failure|(two|2) restarts)/ },
+  { name: 'failure-detection-1.wrong.not-synced', line: 1, says: /Cause: .*pcs cluster sync/, never: /3500/ },
+  { name: 'web-port-1.wrong.not-restarted', line: 1, says: /not applied.*# pcs resource restart/s },
+  { name: 'exam-2.wrong.port-typo', goal: 'task-web-port', line: 1, mark: '8080', says: /sed .*extra.conf/, never: /install/ },
+  { name: 'drill-http-port-closed-1.wrong.runtime-rule', line: 2, says: /only the running system/ },
+  { name: 'drill-wrong-fstype-1.wrong.only-cleanup', says: /fstype .* is ext4.*before you began/ },
+];
+
+for (const { name, goal, line, mark, says, never } of CASES)
+  test(`${name} gets one card`, everydayIf(name.startsWith('drill-wrong-fstype')), async () => {
+    const explanation = await explained(name, goal ? { goal } : undefined);
+    const { cards, isRepaired } = explanation;
+    const report = reportOf(explanation, 'en').join('\n');
+
+    expect(cards.map(({ lines }) => lines[0]?.number)).toEqual([line]);
+    if (mark) expect(cards.map(markOf)).toEqual([mark]);
+    expect(isRepaired).toBe(true);
+
+    expect(report).toMatch(says);
+    if (never) expect(report).not.toMatch(never);
+    expect(JSON.stringify(cards)).not.toMatch(/a copy|복사본/);
+  });
+
+test('a typo in a file is marked and corrected there, and a second cause gets its own card', RELEASE_ONLY, async () => {
+  const { cards, isRepaired } = await explained('apache-2025.wrong.typo-and-runtime-rule', { trials: ['power'] });
+  const typo = cards.find((card) => markOf(card) === '/server-stats');
+  const others = cards.filter((card) => card !== typo);
+
+  expect(typo?.lines).toMatchObject([{ machine: 'node3', file: { path: '/etc/httpd/conf.d/st.conf', line: 1 } }]);
+  expect(typo?.repair?.commands[0]?.text).toMatch(/^sed .*st\.conf$/);
+  expect(others).toMatchObject([{ lines: [{ text: 'firewall-cmd --add-service=http' }] }]);
+  expect(isRepaired).toBe(true);
+});
