@@ -74,7 +74,10 @@ describe('two values must be the same', () => {
     ['lemon', 'lemonn', true],
     ['lemon', 'cherry', true],
   ])('nothing decides between %s and %s (solution: %s), so both are shown', async (server, client, isSolutionKnown) => {
-    const { text, lines, marked, isRepaired } = await explained({ ...exercise, isSolutionKnown }, script(server, client));
+    const { text, lines, marked, isRepaired } = await explained(
+      { ...exercise, isSolutionKnown },
+      script(server, client),
+    );
     expect(text).toMatch(/values must be the same/);
     expect(marked?.toSorted()).toEqual([server, client].sort());
     expect([lines?.toSorted(), isRepaired]).toEqual([[1, 2], true]);
@@ -128,5 +131,9 @@ test('damage without a cure is traced to the line until which the check passed',
   const exercise = { check: 'node1# test -s /etc/hosts', solution: 'node1# true\n', isSolutionKnown: false };
   const script = 'node1# touch /root/a\nnode1# truncate -s 0 /etc/hosts\nnode1# rm /etc/hosts\nnode1# touch /root/b\n';
 
-  expect(await explained(exercise, script)).toMatchObject({ text: 'The check passed until this step.', lines: [2], isRepaired: false });
+  expect(await explained(exercise, script)).toMatchObject({
+    text: 'The check passed until this step.',
+    lines: [2],
+    isRepaired: false,
+  });
 });

@@ -118,7 +118,7 @@ function cardLines(
 ): string[] {
   const chapter = reading ? asTranslated(`(${LABELS.reading[language]}: ${reading})`) : undefined;
   return [
-    ...labelled('seen', language, seenText({ seen: seen ? joined(title, seen) : title, look })),
+    ...labelled('seen', language, seenText({ seen: seen ? joined(asSentence(title), seen) : title, look })),
     ...lines.flatMap((line) => studentLines(line, language, hasMarks)),
     ...labelled('cause', language, note, rule, chapter),
   ];

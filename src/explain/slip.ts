@@ -1,8 +1,6 @@
 /** Where no line has changed the fact behind a failure, one may have been meant to. A replay with that line corrected tells. */
 
 import { effectsBetween } from '../lab/effects';
-import { pathsIn } from './edits/tokens';
-import { fileIn } from './work/files';
 import { failedLine } from './added-step';
 import type { Answer } from './answer';
 import type { Account } from './card/blame';
@@ -13,6 +11,7 @@ import { factText, lacksOnlyName, lookFor } from './chain/statements';
 import { candidatesOf } from './edits/candidates';
 import { type Edit, newLinesOf } from './edits/edit';
 import { isAddition } from './edits/smaller';
+import { pathsIn } from './edits/tokens';
 import { diagnosisOf } from './observation';
 import { reversed } from './repair/fact-updates';
 import { repairByHints } from './repair/from-cure';
@@ -21,6 +20,7 @@ import { typeLines } from './repair/typing';
 import { repartitions } from './repair/volume-updates';
 import { type Finding, Search } from './search';
 import { failureIn, holdsEntirely, isCostly, keepsGoals, standingOf } from './subject';
+import { fileIn } from './work/files';
 import type { Line } from './work/line';
 import { isCommand } from './work/line';
 import type { PlayedLine } from './work/replay';

@@ -48,5 +48,10 @@ export function cardLineOf(inquiry: Inquiry, quote: Quote): CardLine {
   const hidesText = /\n|\\n/.test(quote.line.command) || word !== quote.word;
   const fileLine = hidesText ? inFile(inquiry, quote) : undefined;
 
-  return { ...place, ...(fileLine ?? marked(text.split('\n', 1)[0] as string, word)) };
+  // Of a list of commands, only this one is meant. A `;` without a space may have split a value by mistake.
+  const command = asTyped(quote.line);
+  const isListed = `${text}; `.replaceAll(' && ', '; ').includes(`${command}; `) && command.includes(word ?? '');
+  const [first = ''] = (isListed ? command : text).split('\n', 1);
+
+  return { ...place, ...(fileLine ?? marked(first, word)) };
 }

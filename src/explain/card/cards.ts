@@ -29,13 +29,21 @@ const SENTENCE_END = /(?<=\.)\s+(?![^“]*”)/;
 const sentences = (text: Translated, from: number, to?: number) =>
   inBoth((language) => text[language].split(SENTENCE_END).slice(from, to).join(' '));
 
+/** Whether a text has every significant word of another, which would then only repeat it. */
+function covers(text: Translated, other: Translated): boolean {
+  const words = new Set(namesIn(text.en.toLowerCase()));
+  return namesIn(other.en.toLowerCase()).every(
+    (word) => words.has(word) || /^(the|there|is|an?|on|of|has)$/.test(word),
+  );
+}
+
 function headOf({ seen, obstacle }: Observation): Pick<Card, 'title' | 'seen'> {
   const isShort = seen.en.split(' ').length <= TITLE_WORDS_MAX;
   const rest = sentences(seen, 1);
   const title = isShort || !rest.en || !rest.ko ? seen : sentences(seen, 0, 1);
 
   const detail = obstacle && sentences(obstacle, 0, 1);
-  if (detail && !title.en.includes(detail.en)) return { title, seen: detail };
+  if (detail && !covers(title, detail)) return { title, seen: detail };
   return title === seen ? { title } : { title, seen: sentences(rest, -1) };
 }
 
@@ -63,7 +71,7 @@ export function cardsOf(inquiry: Inquiry, cured: World, blames: readonly Blame[]
   return blames.map((blame) => {
     const { kind, quotes, fact, note, isEvident } = blame;
     const head = blame === observed ? headOf(observation) : { title: sentences(fact ?? observation.seen, 0, 1) };
-    const isStated = isEvident || blame !== observed || (fact && observation.seen.en.includes(fact.en));
+    const isStated = isEvident || blame !== observed || (fact && covers(joined(...Object.values(head)), fact));
     const notes = [isStated ? undefined : fact, note].filter((each) => each !== undefined);
 
     const lines = quotes.map((quote) => cardLineOf(inquiry, quote));
@@ -73,7 +81,8 @@ export function cardsOf(inquiry: Inquiry, cured: World, blames: readonly Blame[]
       ...head,
       lines: distinctBy(lines, ({ number, text }) => `${number} ${text}`).slice(0, LINES_MAX),
       note: notes.length > 0 ? joined(...notes) : undefined,
-      rule: rule?.text ?? (blames.length === 1 ? authorsReason(inquiry, cured) : undefined),
+      rule:
+        rule?.text ?? (blames.length === 1 && blame.origin !== 'failed' ? authorsReason(inquiry, cured) : undefined),
       look: rule?.look ?? blame.look ?? observation.look,
       reading: rule?.chapter,
     };

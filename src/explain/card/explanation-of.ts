@@ -12,6 +12,12 @@ import { cardsOf } from './cards';
 
 const known = (texts: readonly (Translated | undefined)[]) => texts.filter((text) => text !== undefined);
 
+/** A goal says that it tried something in a copy, lest students look for traces of that. A card only needs the outcome. */
+const withoutMethod = ({ ko, en }: Translated): Translated => ({
+  ko: ko.replace(/(?<!의 )복사본에서 /g, ''),
+  en: en.replace(/ in a copy(?! of)/g, '').replace(/In a copy,/g, 'When tested,'),
+});
+
 function causeOf({ blames, ...cause }: Account, reasons: readonly Translated[]): Cause {
   const lines = blames.flatMap(({ quotes }) => quotes.slice(0, 2).map(shown));
   return {
@@ -35,7 +41,11 @@ export async function explanationOf(inquiry: Inquiry, account: Account | null, c
     cured && blames.some(({ kind, quotes }) => kind === 'given' || quotes.length > 0)
       ? await mechanismOf(inquiry, cured)
       : undefined;
-  const cards = cardsOf(inquiry, cured ?? world, blames, { seen: seen.en ? seen : title, obstacle, look });
+  const cards = cardsOf(inquiry, cured ?? world, blames, {
+    seen: seen.en ? withoutMethod(seen) : title,
+    obstacle,
+    look,
+  });
 
   return {
     subject:

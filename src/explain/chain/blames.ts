@@ -122,7 +122,7 @@ function quotesOf(inquiry: Inquiry, cure: Cure, link: Link): Quote[] {
   const { kind, played, other, thing } = origin;
   const correction = correctionOf(inquiry, cure, link, origin);
   const word = correction?.from || (kind === 'hidden' ? undefined : thing);
-  const written = correction ? correction.written : writtenSetting(played, wanted)?.text;
+  const written = correction || kind === 'unread' ? correction?.written : writtenSetting(played, wanted)?.text;
   return [{ line: played.line, word, written }, ...(other && kind !== 'overwritten' ? [{ line: other.line }] : [])];
 }
 

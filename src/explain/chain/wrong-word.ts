@@ -45,6 +45,12 @@ function inValue({ wanted: { key, now, was }, step }: Link, { command }: Line): 
   if (typeof value !== 'string' || now === value) return undefined;
 
   const [from, another] = words.filter((word) => hasValue(word, value));
+  if (!from && typeof now === 'string') {
+    // A value of several words may be spread over the line.
+    const part = correctionBetween(value, now);
+    return words.includes(part.from) && !part.to.includes(' ') ? part : undefined;
+  }
+
   if (!from || another) return undefined;
   if (typeof now === 'string') return correctionBetween(from, renamed(from, value, now));
   return assignmentsIn(from).some(({ name }) => key.includes(name)) ? { from, to: '' } : undefined;
@@ -58,6 +64,13 @@ function inCommand({ model }: Inquiry, { typed }: Cure, { step }: Link, line: Li
       .filter((each) => nameOf(each) === nameOf(line))
       .sort((one, other) => likeness.of(line, other) - likeness.of(line, one));
     return nearest && nearest.command !== line.command ? correctionBetween(line.command, nearest.command) : undefined;
+  }
+
+  // The cure may remove what the line has made, and type it again.
+  for (const { line: again } of typed.filter((each) => nameOf(each.line) === nameOf(line))) {
+    const [difference, second] = differencesOf(line.command, again.command);
+    const isSlip = difference && (difference.kind === 'typo' || difference.from.includes('='));
+    if (isSlip && !second && again.machine === line.machine) return difference;
   }
 
   const differences = differencesOf(line.command, step.command);

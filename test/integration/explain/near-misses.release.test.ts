@@ -10,12 +10,7 @@ const course = labCatalogue();
 test.for([
   ['cluster-lab', 'firewall-closed', /^node2: .*192\.168\.90\.130/, [/^nmcli con add /]],
   ['pcs-lab', 'other-nodes', /lists the nodes .*node2/, [/cluster setup/]],
-  [
-    'bonded-link',
-    'round-robin',
-    /balance-rr.*Try `[^`]*active-backup/,
-    [/^nmcli con add .*miimon/],
-  ],
+  ['bonded-link', 'round-robin', /balance-rr.*Try `[^`]*active-backup/, [/^nmcli con add .*miimon/]],
   ['tie-breaker', 'other-node', /auto_tie_breaker_node/, [/^sed.*corosync.conf/]],
 ] as const)('the cause of %s/%s says only what is so', async ([id, name, text, lines]) => {
   const loaded = await course.load(id);

@@ -16,7 +16,12 @@ async function explained(id: string, right: string | RegExp, wrong: string) {
   const work = await Replay.of(lab, workOfScript(start, expandRanges(parseScript(script))));
   const question = await firstQuestion(lab, await work.end());
   const { cause, repair, isRepaired } = (question && (await explain(work, question))) ?? {};
-  return { cause: cause?.text.en, line: cause?.lines[0]?.text, repair: repair?.map(({ text }) => text).join('; ') ?? null, isRepaired };
+  return {
+    cause: cause?.text.en,
+    line: cause?.lines[0]?.text,
+    repair: repair?.map(({ text }) => text).join('; ') ?? null,
+    isRepaired,
+  };
 }
 
 test.for([
@@ -64,5 +69,8 @@ test('commands that adapt the rest of the work to a slip are no repair', async (
 });
 
 test('a missing wait names the command that came too soon', async () => {
-  expect(await explained('fence-loop', /.*sleep 80\n/, '')).toMatchObject({ cause: expect.stringContaining("hadn't ended"), line: expect.stringContaining('firewall-cmd') });
+  expect(await explained('fence-loop', /.*sleep 80\n/, '')).toMatchObject({
+    cause: expect.stringContaining("hadn't ended"),
+    line: expect.stringContaining('firewall-cmd'),
+  });
 });
