@@ -63,7 +63,12 @@ function inCommand({ model }: Inquiry, { typed }: Cure, { step }: Link, line: Li
       .map((each) => each.line)
       .filter((each) => nameOf(each) === nameOf(line))
       .sort((one, other) => likeness.of(line, other) - likeness.of(line, one));
-    return nearest && nearest.command !== line.command ? correctionBetween(line.command, nearest.command) : undefined;
+    if (!nearest || nearest.command === line.command) return undefined;
+
+    // Several words are quoted to the end, since half an expression reads as a mistake.
+    const { from, to } = correctionBetween(line.command, nearest.command);
+    const rest = from && to.includes(' ') ? line.command.slice(line.command.lastIndexOf(from) + from.length) : '';
+    return nearest.command.endsWith(to + rest) ? { from: from + rest, to: to + rest } : { from, to };
   }
 
   // The cure may remove what the line has made, and type it again.
@@ -75,7 +80,7 @@ function inCommand({ model }: Inquiry, { typed }: Cure, { step }: Link, line: Li
 
   const differences = differencesOf(line.command, step.command);
   const isAlike = step.completes === line || verbOf(line.command) === verbOf(step.command);
-  const isOpposite = /delete|remove|disable/.test(step.command) && step.completes !== line;
+  const isOpposite = /delete|remove|disable|umount| un[a-z]+ /.test(step.command) && step.completes !== line;
   const [only, more] = differences;
   if (only && !more && isAlike && !isOpposite) return only;
 
