@@ -131,7 +131,9 @@ async function withRepair(
   if (!later.repair) return explanation;
 
   // What the repair itself has left to apply is no cause.
-  const onlyApplies = next.links.every(({ origin, wanted }) => !origin && wanted.was.boot === wanted.now);
+  const onlyApplies = next.links.every(
+    ({ origin, wanted }) => (!origin || origin.kind === 'early') && wanted.was.boot === wanted.now,
+  );
   if (!onlyApplies || next.links.length === 0 || later.cards.length > 1) return followedBy(explanation, later);
 
   const applied = { ...found, repair: [...(repaired.repair ?? []), ...later.repair], isRepaired: later.isRepaired };

@@ -245,7 +245,7 @@ const CASES: readonly Case[] = [
   {
     name: 'priority-fencing.parameter-for-meta',
     goal: 'priority',
-    says: /parameter priority of db is "10".*meta attribute priority of db is not set.*`meta` in place of `update`/s,
+    says: /update db priority=10.*Try `meta`.*is a meta attribute/s,
   },
   {
     name: 'fence-levels.separate-and-swapped',
