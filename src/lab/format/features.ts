@@ -80,6 +80,8 @@ const FIRST_RELEASE = {
   agentPorts: '0.13.0',
   /** `survives` fails while the cluster is still reacting. */
   survivalIsFinal: '1.0.0',
+  /** The student's cached writes reach the disks before a trial begins. */
+  flushedWrites: '1.2.0',
 } as const;
 
 export type Feature = keyof typeof FIRST_FORMAT;

@@ -69,6 +69,8 @@ export interface Check {
   readonly isQuoted?: true;
   /** The part of its goal's points that it decides. Without one, it decides them all. */
   readonly part?: string;
+  /** It may cause faults, so earlier writes reach the disks first. */
+  readonly flushesFirst?: boolean;
 }
 
 export interface ConditionalCommand {
@@ -142,6 +144,8 @@ export interface Trial {
   readonly title: Translated;
   /** Its points; null if it counts neither towards points nor towards passing. */
   readonly weight: number | null;
+  /** Earlier writes reach the disks before it begins. */
+  readonly flushesFirst?: boolean;
   readonly actions: readonly ActionFile[];
   /** As in a probe, for the commands among its actions. */
   readonly restoresPrograms?: boolean;

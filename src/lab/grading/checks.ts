@@ -9,6 +9,7 @@ import type { World } from '../../world/world';
 import { holds } from '../expressions/predicate';
 import type { Behaviour, Check, Probe } from '../format/model';
 import type { Failure } from './failure';
+import { flushed } from './flush';
 import { breachOf, unwatched } from './invariants';
 import { withMachines } from './machine-references';
 import { restorePrograms } from './packaged-programs';
@@ -36,9 +37,10 @@ export async function failureOf(
   if (breach) return { reason: joined(stated.reason, breach), isLasting: true };
   if (predicate) return holds(predicate, worldFacts(world), world) ? null : stated;
   try {
-    if (check.after) return await failureAfter(check.after, world, pause);
+    const start = check.flushesFirst ? await flushed(world) : world;
+    if (check.after) return await failureAfter(check.after, start, pause);
     if (behaviour) {
-      const observed = await observe(behaviour, world, earlier, pause);
+      const observed = await observe(behaviour, start, earlier, pause);
       if (!observed || !otherwise || observed.isUntried) return observed;
       return { ...observed, reason: joined(otherwise, observed.reason) };
     }

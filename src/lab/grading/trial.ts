@@ -10,6 +10,7 @@ import type { ActionFile } from '../format/schema';
 import { performAction } from './actions';
 import { failureOf, probeBudget } from './checks';
 import type { Failure } from './failure';
+import { flushed } from './flush';
 import { unwatched } from './invariants';
 import { referredResource, withMachines } from './machine-references';
 import { keepMoment } from './moments';
@@ -55,9 +56,11 @@ interface TrialOptions {
 /** How often expectations are checked, in simulated ms. */
 const POLL_MS = 500;
 
+const startOf = (trial: Trial, world: World) => (trial.flushesFirst ? flushed(world) : world);
+
 /** Only the verdict is meant for students: see `compareWithHealthy`. */
 export const runTrial = async (trial: Trial, world: World): Promise<TrialResult> =>
-  ((await comparison(trial, world, false)) ?? (await attemptTrial(trial, world))).result;
+  ((await comparison(trial, await startOf(trial, world), false)) ?? (await attemptTrial(trial, world))).result;
 
 /** Undefined unless the trial compares the cluster with an earlier one, or with a promise. */
 async function comparison(
@@ -91,7 +94,8 @@ async function comparison(
 }
 
 /** Runs a trial of any kind. Of a scripted one that is repeated, the result is the first failure, or else the first run. */
-export async function attemptTrial(trial: Trial, world: World, options: TrialOptions = {}): Promise<Attempt> {
+export async function attemptTrial(trial: Trial, present: World, options: TrialOptions = {}): Promise<Attempt> {
+  const world = await startOf(trial, present);
   const first = (await comparison(trial, world, true, options)) ?? (await playScript(trial, world, options.wrap));
   const resource = referredResource(trial.actions);
   if (first.result.verdict === 'failed' || !trial.ruleset || resource === undefined) return first;

@@ -67,6 +67,7 @@ export class Compiler {
   #features = featuresOf({});
   #machines = new Set<string>();
   #isGradedOnce = false;
+  #flushesFirst = false;
 
   constructor(
     readonly source: Pick<Source, 'problem'>,
@@ -81,6 +82,8 @@ export class Compiler {
   ): Pick<Lab, 'goals' | 'repairs' | 'hints' | 'hasHints' | 'findsCauses' | 'exam' | 'symptoms' | 'expressions'> {
     this.#features = features;
     this.#isGradedOnce = file.gradeAfterRestart ?? false;
+    // The restart already waits for cached writes.
+    this.#flushesFirst = features.flushedWrites && !this.#isGradedOnce;
     this.#machines = new Set([...file.machines, ...(file.topology?.machines.map(({ name }) => name) ?? [])]);
     if (file.promises && !this.#features.promises)
       this.#note(['promises'], FIELDS.needsFormat('promises', FIRST_FORMAT.promises));
@@ -133,7 +136,7 @@ export class Compiler {
         ...(file.promises ?? []).map((promise, at) => this.#promise(promise, at)),
         ...this.#weaknessTrial(file),
         ...this.#sampleTrial(file, goals),
-      ],
+      ].map((trial) => ({ ...trial, flushesFirst: this.#flushesFirst })),
       symptoms: (file.symptoms ?? []).map((symptom, at) => ({
         ...symptom,
         pattern: this.#pattern(symptom.shows, ['symptoms', at, 'shows']),
@@ -212,7 +215,13 @@ export class Compiler {
           en: 'What is missing when this check fails.',
         }),
       );
-    return repeated(check).map(({ part, ...each }) => ({ ...this.#check(each, path, goal.id), ...(part && { part }) }));
+
+    const flushesFirst = this.#flushesFirst && Boolean(check.after ?? check.survives ?? check.withstands);
+    return repeated(check).map(({ part, ...each }) => ({
+      ...this.#check(each, path, goal.id),
+      ...(part && { part }),
+      ...(flushesFirst && { flushesFirst }),
+    }));
   }
 
   #commands(lines: GoalFile['succeeds'], path: Path): Check[] {
