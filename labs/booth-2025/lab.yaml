@@ -138,6 +138,21 @@ goals:
           ko: $node의 문서 루트에 페이지가 없습니다.
           en: $node's document root has no page.
 
+  - id: once
+    guard: true
+    text:
+      ko: 티켓이 부여된 동안에는 두 사이트가 동시에 가상 IP를 갖지 않습니다.
+      en: While the ticket is granted, the two sites never hold the virtual IP at once.
+    checks:
+      # While the slides create the resources, both sites run them.
+      - always: >-
+          machines.all(m, size(machines[m].site.tickets) == 0) ||
+          ![['node1', 'node2'], ['node3', 'node4']].all(site, site.exists(m, machines[m].running
+          && machines[m].addresses.exists(card, '192.168.10.250' in machines[m].addresses[card])))
+        otherwise:
+          ko: 두 사이트가 모두 192.168.10.250 주소를 가졌습니다. 티켓을 부여하기 전에 두 사이트에서 서비스를 티켓에 묶어야 합니다.
+          en: Both sites held 192.168.10.250. Tie the service to the ticket at both sites before you grant it.
+
 exam:
   # The waits allow for Booth's default lease of ten minutes. The ticket may be at either site.
   - id: first-site

@@ -87,6 +87,11 @@ goals:
         otherwise:
           ko: host에서 주 사이트의 페이지를 받을 수 없습니다.
           en: host gets no page from the primary site.
+      # Resources that were just created at the recovery site may be about to start.
+      - holds: idle
+        otherwise:
+          ko: 클러스터가 아직 변경 사항을 적용하고 있습니다.
+          en: A cluster is still applying a change.
 
   - id: takeover
     text:
@@ -104,6 +109,23 @@ goals:
         otherwise:
           ko: host에서 192.168.10.250의 페이지를 받을 수 없습니다.
           en: host gets no page from 192.168.10.250.
+
+  - id: order
+    guard: true
+    text:
+      ko: 2단계를 마친 뒤에는 주 사이트가 멈추어 있을 때만 복구 사이트가 서비스를 실행합니다.
+      en: After step 2, the recovery site serves only while the primary site is down.
+    checks:
+      # While the slides create the resources, both sites run them.
+      - always: >-
+          !reached('normal') ||
+          [machines.filter(m, machines[m].running
+          && machines[m].addresses.exists(card, '192.168.10.250' in machines[m].addresses[card]))
+          .map(m, machines[m].site.role)].all(holders, !('RECOVERY' in holders)
+          || !('PRIMARY' in holders) && !['node1', 'node2'].exists(m, machines[m].running && machines[m].cluster.running))
+        otherwise:
+          ko: 주 사이트가 동작하는 동안 복구 사이트가 192.168.10.250 주소를 가졌습니다. 주 사이트가 먼저 멈추어야 합니다.
+          en: The recovery site held 192.168.10.250 while the primary site was up. The primary site must stop first.
 
 exam:
   # A promise would restart all machines, and with them the site that was lost.

@@ -24,6 +24,11 @@
   without: node3# pcs resource enable
   fails: takeover
 
+- says: and then start the service
+  replace:
+    pcs resource disable: ssh node3 pcs resource enable
+  fails: order
+
 - says: Another node must take over
   append: node3# pcs resource ban web-group node4.example.com --wait
   fails: node-lost
