@@ -63,6 +63,15 @@ hints: [{goal: g, nudge: N, diagnosis: D, command: {machine: node1, type: reboot
   expect(findings[0]).toMatchObject({ kind: 'hints', holds: true, detail: '1 typed' });
 });
 
+it('a check that reads a missing field is reported with its reason, and with the field', async () => {
+  const lab = `id: tiny\nformat: 5\ntitle: T\nworld: bare\nmachines: [node1]
+goals: [{id: g, text: G, checks: [{holds: "machines.node1.drbd.options.r0.fencing != ''", otherwise: No policy.}]}]`;
+  const { findings } = await proof({ 'lab.yaml': lab }, ['solution']);
+
+  expect(findings[0]?.detail).toContain("doesn't meet goal g: No policy.");
+  expect(findings[0]?.problems?.at(-1)?.message.en).toContain('field not found: r0');
+});
+
 it('a guard that is not met at the start is reported with its reason', async () => {
   const guard = '  - {id: kept, guard: true, text: {ko: 가, en: a}, checks: [{running: web}]}\nhints:';
   const { findings } = await proof({ 'lab.yaml': yaml.replace('hints:', guard) }, ['nothing']);

@@ -462,8 +462,10 @@ async function whyUnmet(lab: Lab, goal: number, end: World, file: string): Promi
     const { path, probe, behaviour, expression, invariant } = check;
     const isHere = (other: readonly PropertyKey[]) => path.every((key, depth) => other[depth] === key);
     const errors = failures(lab, end, isHere);
-    if (errors.length > 0) return errors;
     const place = lab.source.place(path);
+    // A missing field may be the author's misspelling, or something that the script has not set up.
+    if (errors.length > 0) return [{ ...place, ...PROOFS.unmet(file, id, reason, expression ?? 'after') }, ...errors];
+
     const result = probe && (await placed(place, () => runProbe(probe, end)));
     // The present value of an invariant says nothing about its breach.
     const formula = !invariant && lab.expressions.find((each) => each.formula.source === expression)?.formula;
