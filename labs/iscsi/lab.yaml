@@ -52,7 +52,7 @@ goals:
     checks:
       - each: *nodes
         holds: machines.$node.initiator.name in machines.$node.initiator.sessions
-        otherwise: {ko: $node에 현재 이니시에이터 이름으로 로그인한 세션이 없습니다., en: $node is not logged in under its current initiator name.}
+        otherwise: {ko: $node에 현재 이니시에이터 이름으로 정상 동작하는 세션이 없습니다., en: $node has no working session under its current initiator name.}
       - each: *nodes
         holds: size(machines.$node.initiator.disks) >= 3
         otherwise: {ko: $node에 보이는 iSCSI 디스크가 세 개보다 적습니다., en: $node sees fewer than three iSCSI disks.}

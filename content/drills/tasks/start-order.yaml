@@ -35,8 +35,8 @@ checks:
   - after: a# pcs resource disable {{worker}} {{queue}}; sleep 15; pcs resource enable {{queue}}; sleep 15
     running: '{{queue}}'
     otherwise:
-      ko: "{{worker}} 리소스를 중지했을 때 {{queue}} 리소스가 계속 실행되지 않았습니다."
-      en: "{{queue}} didn't keep running when {{worker}} was stopped."
+      ko: "{{worker}} 리소스가 중지된 동안 {{queue}} 리소스가 시작되지 않았습니다."
+      en: "{{queue}} didn't start while {{worker}} was stopped."
 
 requirements:
   - id: same-node

@@ -69,7 +69,7 @@ test.each([
   ],
   ['{running: {resource: IPaddr2 ip=192.168.90.200, on: node2}}', 'true', ''],
   ['{running: {resource: IPaddr2, on: node1}}', 'true', 'mine runs on node2, not on node1.'],
-  ['{running: IPaddr2 ip=192.168.90.201}', 'true', 'There is no such resource: IPaddr2 ip=192.168.90.201'],
+  ['{running: IPaddr2 ip=192.168.90.201}', 'true', 'No IPaddr2 resource has ip=192.168.90.201.'],
   ['{running: ab}', 'pcs resource disable b', 'b is not running.'],
   [page('shop'), 'true', "node3 can't connect to http://node1.example.com/."],
   [page('shop'), openHttp, ''],

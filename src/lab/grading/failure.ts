@@ -32,6 +32,17 @@ export function noResource(selector: string): Failure {
   const others = /^\S+\|/.test(selector)
     ? { ko: ' 또는 이를 대신할 리소스', en: ', or an alternative to it' }
     : { ko: '', en: '' };
+
+  // The group or agent may well exist, and so may another resource with these parameters.
+  const [, name, parameters] = /^(\S+) (.+)/.exec(first) ?? [];
+  if (parameters)
+    return {
+      reason: {
+        ko: `${name} 리소스${others.ko} 중에 ${parameters} 설정을 가진 것이 없습니다.`,
+        en: `No ${name} resource${others.en && `${others.en},`} has ${parameters}.`,
+      },
+    };
+
   return {
     reason: {
       ko: `해당하는 리소스가 없습니다: ${first}${others.ko}`,

@@ -53,8 +53,8 @@ export const MONITOR_RULES = {
     },
     source: 'Pacemaker Explained, Resource Operations: Monitoring Resources for Failure',
     cure: {
-      ko: '`pcs resource op add ID monitor interval=30s` 명령으로 추가하거나, 꺼 둔 monitor 작업을 켭니다.',
-      en: 'Add one with `pcs resource op add ID monitor interval=30s`, or enable the one that is there.',
+      ko: '꺼진 monitor 작업은 `pcs resource manage ID --monitor` 명령으로 켭니다. 작업이 없으면 `pcs resource op add ID monitor interval=30s` 명령으로 추가합니다.',
+      en: 'Enable a disabled monitor with `pcs resource manage ID --monitor`. If there is none, use `pcs resource op add ID monitor interval=30s`.',
     },
     check: (configuration) =>
       [
