@@ -10,6 +10,9 @@ export function TerminalButton() {
   const t = useMessages(siteMessages);
   const translate = useTranslate();
   const title = useSession(({ view }) => {
+    // A first visit has a default lab, which the user never chose.
+    if (view.undo === null) return undefined;
+
     const cluster = clusterOf(view.world);
     return view.labs.find(({ id }) => id === view.lab?.id)?.title ?? (cluster && CLUSTERS[cluster].title);
   });
