@@ -33,6 +33,8 @@ test('the next step leads from the first lab to a chapter, a challenge, a drill 
   await page.screenshot({ path: info.outputPath('chapter.png') });
   await press(/^Start: .*first cluster/i);
   await expect(page.locator('.lab-title')).toBeVisible(SLOW);
+  await student.focusTerminal('node1');
+  expect(await student.type('pcs status', 'node1', SLOW.timeout)).not.toContain('Online');
   await page.goto('./#home');
   await expect(step).toContainText(/Challenge.*isn’t finished/, SLOW);
   await page.screenshot({ path: info.outputPath('home.png') });
