@@ -165,3 +165,23 @@ test('`grade --class` mentions a running sitting, but fails only for a result', 
   expect(errors).toHaveBeenCalledWith(expect.stringContaining('still running'));
   expect(await gradeCommand([...args, temporaryFile('damaged.json', '{')], () => real)).toBe(1);
 });
+
+test('when a class is collected, grading begins before all of its results are made', async () => {
+  const madeAtEachReplay: number[] = [];
+  const grader: Grader = {
+    close: real.close,
+    async grade() {
+      madeAtEachReplay.push(store.latest().results);
+      return { refused: { reason: 'log', about: '' } };
+    },
+  };
+  const { store, client, handOut, grade } = await servedClass(grader);
+  handOut(notesLab(['one'], { minutes: 30, gradeAfterRestart: true }));
+  for (const name of 'ABCDEFGH')
+    await client(store.join(name).code).openSitting({ lab: 'notes', number: 1, branch: 'a' });
+  await client(store.secret).changeExam({ id: 'a', lab: 'notes', action: { kind: 'collect' } });
+
+  await grade();
+  expect(madeAtEachReplay).toHaveLength(8);
+  expect(madeAtEachReplay[0]).toBeLessThanOrEqual(3);
+});

@@ -28,7 +28,7 @@ export function notesLab(goals: readonly string[], fields: object = {}): LabFile
 
 let seeds = 0;
 
-export function typedRun(files: LabFiles, line: string): Run {
+export function typedRun(files: LabFiles, line: string, time = 3_000): Run {
   const log: Run['legs'][number]['log'] = [
     [0, { kind: 'language', language: 'en' }],
     [0, { kind: 'open', terminal: 0, machine: 'node1', columns: 80, rows: 24 }],
@@ -36,7 +36,7 @@ export function typedRun(files: LabFiles, line: string): Run {
   ];
   return {
     start: { lab: `notes@${labPrint(files)}`, world: 'bare', seed: ++seeds, revision: labRevision(files) },
-    legs: [{ release: RELEASE, log, time: 3_000 }],
+    legs: [{ release: RELEASE, log, time }],
   };
 }
 
@@ -46,6 +46,7 @@ export function typedResult(
   files: LabFiles,
   met: readonly string[],
   line = `touch ${met.join(' ')}`,
+  simulatedMs?: number,
 ): string {
   const result = sealed({
     quorate: 'result',
@@ -59,7 +60,7 @@ export function typedResult(
     revision: labRevision(files),
     verdicts: Object.fromEntries(met.map((goal) => [goal, 'met' as const])),
     worldPrint: '',
-    run: typedRun(files, line),
+    run: typedRun(files, line, simulatedMs),
   });
   return JSON.stringify(result);
 }

@@ -25,6 +25,8 @@ const TELLING_PAUSE_FACTOR = 10;
 interface Replay extends Job {
   /** The result's. */
   readonly digest: string;
+  /** The time limit. */
+  readonly seconds: number;
 }
 
 interface Options {
@@ -120,9 +122,12 @@ export class ClassGrading {
     // A whole class ends at once. Making all of its results first would keep the first students waiting.
     const until = performance.now() + POLL_MS;
     const unmade = sittingsWithoutResult(entries);
-    if (unmade.length === 0 || this.#countQueuedExaminees() >= this.#pool.threadsMax) return;
+    if (unmade.length === 0) return;
 
+    let queued = this.#countQueuedExaminees();
     for (const summary of unmade) {
+      if (queued >= this.#pool.threadsMax) return;
+
       const { id, input, student, lab, refused } = summary;
       const work = refused && this.#retriedCrashes.has(id) ? undefined : await this.#source.workOf(id, input);
       if (!work) continue;
@@ -131,6 +136,7 @@ export class ClassGrading {
       await (text ? this.#source.addSittingResult(student, lab, text, entry) : this.#source.saveEntries([entry]));
       if (refused) this.#retriedCrashes.add(id);
       this.#isStale = true;
+      queued++;
       if (performance.now() > until) return;
     }
   }
@@ -182,8 +188,8 @@ export class ClassGrading {
     const hasCrashed = submission.refused?.reason === 'crash' && !this.#retriedCrashes.has(id);
     if (!isDue(submission) && !hasCrashed) return undefined;
 
+    const seconds = limitFor(submission, DEFAULT_LIMIT_SECONDS);
     const run = async (grader: Grader) => {
-      const seconds = limitFor(submission, DEFAULT_LIMIT_SECONDS);
       const outcome = await this.#copy
         .textOf(result)
         .then((text) => grader.grade({ ...task, text }, seconds))
@@ -195,7 +201,7 @@ export class ClassGrading {
       this.#isStale = true;
     };
     const isRetry = hasCrashed || submission.pending !== undefined || this.#suspects.includes(digest);
-    return { id, digest, owner: sender ?? name, isRetry, run };
+    return { id, digest, seconds, owner: sender ?? name, isRetry, run };
   }
 
   async #tell(): Promise<void> {
@@ -212,10 +218,13 @@ export class ClassGrading {
   }
 }
 
-/** Everybody's newest result comes before anybody's second newest. */
+/**
+ * Everybody's newest result comes before anybody's second newest. Longer tries come last, or a result that another's crash has
+ * interrupted would wait for them.
+ */
 function inTurns(jobs: readonly Replay[]): Replay[] {
   return [...groupBy(jobs, ({ owner }) => owner).values()]
     .flatMap((own) => [...own.reverse().entries()])
-    .sort(([a], [b]) => a - b)
+    .sort(([turnOfA, a], [turnOfB, b]) => a.seconds - b.seconds || turnOfA - turnOfB)
     .map(([, job]) => job);
 }
