@@ -40,7 +40,7 @@ export function Closing({ lab, outcome }: Props) {
 
   return (
     <div className="finish">
-      {isReached && !lab.gradeAfterRestart && (isComplete || verdict !== 'failed') && (
+      {isReached && !lab.gradeAfterRestart && (isComplete || verdict === undefined) && (
         <Status lab={lab} outcome={outcome} />
       )}
       {isSingleTask(lab) && !isComplete && (

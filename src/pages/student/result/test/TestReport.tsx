@@ -1,5 +1,6 @@
 import { lazy, Suspense } from 'react';
 import type { LabView } from '../../../../engine/view';
+import { evidenceMessages } from '../../../../lab/grading/evidence-messages';
 import { TEST_HINTS } from '../../../../lab/grading/hint';
 import { useMessages, useTranslate } from '../../../messages';
 import { type Session, useSession } from '../../../shared/state/session';
@@ -24,6 +25,8 @@ interface Props {
 /** The test's part of a result. The trials that a card explains are folded under it. */
 export function TestReport({ lab, test, ...help }: Props) {
   const t = useMessages(resultMessages);
+  const { failedTest } = useMessages(evidenceMessages);
+  const translate = useTranslate();
   // During playback the view has the test's own faults.
   const isBroken = useSession(({ view }) => view.playback === null && view.repairs.length > 0);
 
@@ -42,6 +45,7 @@ export function TestReport({ lab, test, ...help }: Props) {
   return (
     <>
       <Suspense>{passed ? <DowntimeCard trials={faults} /> : isBroken && <FaultsBesideExam />}</Suspense>
+      {explained[0] && <p className="goal-reason">{failedTest(translate(explained[0].title))}</p>}
       {failed.length > 0 && lab.offersCauses && <Causes lab={lab} subject={TEST_HINTS} {...help} />}
       {explained.length > 0 && (
         <Fold title={t.explainedTests(explained.length)}>

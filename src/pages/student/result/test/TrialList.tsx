@@ -67,12 +67,12 @@ function FailedTrial({ trial }: { trial: ExamFault }) {
             <pre tabIndex={0}>{evidence.status.text}</pre>
           </details>
         )}
-        {!isInspection && (
-          <button type="button" className="button" onClick={() => act.watchTrial(id)}>
-            {t.watch}
-          </button>
-        )}
       </Fold>
+      {!isInspection && (
+        <button type="button" className="quiet-button" onClick={() => act.watchTrial(id)}>
+          {t.watch}
+        </button>
+      )}
     </li>
   );
 }
