@@ -68,6 +68,12 @@ stonith:
     ko: 펜싱된 노드를 재부팅할지 꺼 둘지는 `stonith-action`이 정합니다. 장치의 `pcmk_reboot_action`은 재부팅 동작을 대체합니다.
     en: "`stonith-action` decides whether a fenced node reboots or stays off. A device's `pcmk_reboot_action` replaces its reboots."
 
+  - key: parameter pcmk_(reboot|off)_action
+    has: (?!off$|reboot$).+
+    agent: fence_.*
+    ko: "`{name}={has}`이면 장치가 그 동작을 대신 실행하고, 그것이 성공하면 펜싱된 것으로 간주합니다."
+    en: With `{name}={has}`, the device runs that action instead, and its success counts as fencing.
+
   - key: parameter (pcmk_delay_base|delay)
     agent: fence_.*
     ko: 장치의 지연은 그 장치가 펜싱하는 노드를 보호합니다. 펜스 레이스에서는 지연이 더 긴 쪽 노드가 살아남습니다.
@@ -103,6 +109,10 @@ ipmi:
     ko: IPMI 2.0만 쓰는 BMC는 `lanplus=1`일 때만 응답합니다.
     en: A BMC that speaks only IPMI 2.0 answers only with `lanplus=1`.
 
+  - cure: (ipmitool|vbmc) .*
+    ko: BMC에는 서버와 별개인 자체 주소, 계정, 상태가 있습니다.
+    en: A BMC has its own address, accounts and state, apart from those of its server.
+
 outages:
   - key: property startup-fencing
     review: startup-fencing-off
@@ -110,6 +120,10 @@ outages:
   - key: property dc-deadtime
     ko: "`dc-deadtime`은 시작하는 노드가 다른 노드를 기다리는 시간일 뿐, 그 노드의 상태를 확인해 주지 않습니다."
     en: "`dc-deadtime` only sets how long a starting node waits for the others. It proves nothing about them."
+
+  - cure: pcs (stonith confirm|quorum unblock).*
+    ko: 사라진 노드를 펜싱할 수 없으면, 클러스터는 그 노드가 정말 꺼졌다고 관리자가 확인해 줄 때까지 기다립니다.
+    en: If a missing node can't be fenced, the cluster waits until someone confirms that it is really off.
 
 fence-levels:
   - key: node fencing level *
@@ -198,8 +212,6 @@ sbd:
     ko: SBD는 모든 노드에서 활성화하고 클러스터를 재시작해야 실행됩니다.
     en: SBD runs only after it has been enabled on every node and the cluster has been restarted.
 
-  - command: .*(msgwait-timeout|sbd .*-4).*
-    error: ""
-    seen: .*(msgwait|twice|both|still r).*
-    ko: "`msgwait`가 지나면 노드가 펜싱된 것으로 간주하므로, 이 값은 워치독 타임아웃의 두 배쯤이어야 합니다."
-    en: A node counts as fenced once `msgwait` has passed, so that must be about twice the watchdog's timeout.
+  - cure: (sbd .*create|pcs stonith sbd device setup).*
+    ko: SBD 디스크의 타임아웃은 초기화할 때 정해집니다. `msgwait`가 지나면 펜싱된 것으로 간주하므로 워치독 타임아웃보다 길어야 합니다.
+    en: An SBD disk gets its timeouts when it is initialized. A node counts as fenced after `msgwait`, which must outlast the watchdog.

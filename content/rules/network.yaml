@@ -54,7 +54,14 @@ links:
     ko: 본드는 활성 포트가 하나 더 들어 있어야 케이블 하나가 끊겨도 동작합니다.
     en: A bond survives a cable's loss only if another active port has joined it.
 
-  - key: link * bond
+  - key: profile **
+    wants: .*master=.*
+    ko: 인터페이스는 본드를 master로 지정한 프로필이 활성화되어야 본드에 들어갑니다.
+    en: An interface joins a bond only through an active profile that names the bond as its master.
+
+  - key: link * bond|profile **
+    wants: .*(miimon|mode)=.*
+    has: .*(miimon|mode)=.*
     ko: 본드는 링크 감시(`miimon`)로 끊긴 포트를 알아챕니다. `active-backup`은 기본 모드와 달리 스위치 설정이 필요 없습니다.
     en: A bond notices a dead port by link monitoring (`miimon`). `active-backup` needs nothing of the switches, unlike the default mode.
 
@@ -164,6 +171,10 @@ keepalived:
   - key: setting keepalived */(interface|virtual_ipaddress|unicast_peer)
     ko: 마스터는 `interface`에 `virtual_ipaddress`를 추가하며, 다른 라우터는 그 네트워크에서 마스터의 광고를 받아야 합니다.
     en: The master adds `virtual_ipaddress` to `interface`, where its peers must also hear its advertisements.
+
+  - cure: .*vrrp_strict.*
+    ko: "`vrrp_strict`를 켜면 가상 IP의 소유자가 아닌 마스터는 그 주소로 오는 패킷을 버립니다."
+    en: With `vrrp_strict`, a master that doesn't own the virtual IP drops the packets addressed to it.
 
   - key: setting haproxy **
     ko: HAProxy는 `bind` 주소에서 수신해 백엔드의 서버로 전달하며, `check`가 있어야 죽은 서버를 제외합니다.

@@ -164,6 +164,10 @@ move:
     ko: 기본적으로 시작에 한 번 실패하면 그 노드가 금지됩니다. `start-failure-is-fatal=false`이면 `migration-threshold`를 따릅니다.
     en: By default one failed start bans the node. With `start-failure-is-fatal=false`, `migration-threshold` decides.
 
+  - cure: pcs (resource|stonith) (cleanup|refresh).*
+    ko: 클러스터는 기록된 작업 결과에 따라 동작합니다. `cleanup`이나 `refresh`를 해야 기록을 지우고 다시 확인합니다.
+    en: The cluster acts on a resource's recorded results. `cleanup` or `refresh` makes it forget them, and look again.
+
 stack:
   - key: cloned
     ko: 일반 리소스는 한 노드에서 실행됩니다. 클론은 `clone-max` 한도 안에서 허용된 모든 노드에서 실행됩니다.
@@ -184,6 +188,12 @@ stack:
   - key: meta notify
     ko: 클론에 `notify=true`가 있어야 다른 인스턴스의 시작, 중지, 승격이 에이전트에 통보됩니다.
     en: Only with `notify=true` on the clone is the agent told when its peers start, stop or are promoted.
+
+config:
+  - key: "**"
+    when: unpushed
+    ko: "`pcs -f`는 파일만 바꿉니다. `pcs cluster cib-push`를 해야 클러스터에 반영됩니다."
+    en: "`pcs -f` changes only a file. The cluster gets it with `pcs cluster cib-push`."
 
   - key: meta interleave
     ko: "`interleave=true`이면 인스턴스가 같은 노드에 있는 상대 클론의 인스턴스에만 의존합니다. 아니면 모든 인스턴스에 의존합니다."

@@ -69,8 +69,8 @@ nfs:
     ko: 클라이언트는 마운트한 주소에서 온 재시작 통보만 받아들이므로, `nfsnotify`가 가상 IP에서 통보해야 합니다.
     en: Clients heed a restart notice only from the address that they mounted, so `nfsnotify` sends it from the virtual IP.
 
-  - key: export *
-    when: clustered
+  - key: export *|parameter clientspec
+    when: exported-by-hand
     ko: 클러스터는 `exportfs` 리소스에 적힌 대로 내보냅니다. 직접 또는 /etc/exports에서 바꾼 것은 페일오버를 따라가지 않습니다.
     en: The cluster exports what its `exportfs` resources say. A change by hand, or in /etc/exports, doesn't follow a failover.
 
@@ -95,7 +95,7 @@ databases:
     ko: pg_hba.conf에서는 처음 맞는 줄이 적용되고, 맞는 줄이 없으면 거부됩니다. 복제에는 별도의 줄이 필요합니다.
     en: The first matching line of pg_hba.conf decides, and without one PostgreSQL refuses. Replication needs a line of its own.
 
-  - command: (mysql|mariadb) .*(grant|create user) .*
+  - cure: (mysql|mariadb) .*(grant|create user) .*
     ko: MariaDB 계정은 이름과 호스트의 쌍이며, 계정마다 암호가 따로 있고 부여받은 권한만 가집니다.
     en: A MariaDB account is a name and a host together, with its own password and only the rights granted.
 
@@ -149,6 +149,16 @@ guests:
   - key: meta allow-migrate
     ko: 게스트는 `allow-migrate=true`일 때만 라이브 마이그레이션됩니다. 아니면 옮길 때마다 종료했다가 다시 부팅합니다.
     en: A guest migrates live only with `allow-migrate=true`. Otherwise each move shuts it down and boots it again.
+
+  - cure: virsh resume .*
+    ko: 일시 정지된 게스트는 서비스를 하지 못해도 에이전트에는 실행 중으로 보입니다.
+    en: A paused guest still counts as running for the agent, although it serves nobody.
+
+  - key: guest *
+    wants: ""
+    cure: virsh undefine .*
+    ko: 클러스터의 게스트는 클러스터만 시작해야 합니다. libvirt에 정의되어 있으면 거기서도 중복으로 시작될 수 있습니다.
+    en: Only the cluster may start its guest. One that is defined in libvirt can also be started there, a second time.
 
   - key: parameter (migration_transport|hypervisor)
     ko: 라이브 마이그레이션 때 libvirt는 `migration_transport` 방식으로 상대 노드에 접속하며, 암호를 입력할 수는 없습니다.

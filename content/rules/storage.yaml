@@ -42,6 +42,9 @@ iscsi-server:
     ko: 타깃은 포털의 주소와 포트에서만 로그인을 받습니다.
     en: A target accepts logins only at its portals' addresses and ports.
 
+  - cure: targetcli \S+ enable.*
+    review: target-disabled
+
   - key: target * (generate_node_acls|cache_dynamic_acls|demo_mode_write_protect)
     ko: "`generate_node_acls=1`이면 포털에 닿는 모든 이니시에이터가 ACL 없이 로그인할 수 있습니다."
     en: With `generate_node_acls=1`, any initiator that reaches the portal may log in without an ACL.
@@ -85,6 +88,10 @@ multipath:
   - key: setting multipath */path_grouping_policy
     ko: "`failover`는 한 번에 경로 하나를 쓰고, `multibus`는 모든 경로를 함께 씁니다."
     en: "`failover` uses one path at a time, and `multibus` all of them together."
+
+  - cure: .*(multipathd? (-r|reconfigure)|(restart|reload) multipathd).*
+    ko: 편집한 multipath.conf는 노드마다 multipathd가 다시 읽어야 적용됩니다.
+    en: multipathd applies an edited multipath.conf only when it is reloaded, on each node.
 
   - key: setting multipath */(alias|wwid|user_friendly_names)
     ko: multipath.conf의 항목과 그 `alias`는 `wwid`가 정확히 같은 디스크에만 적용됩니다.
@@ -193,6 +200,16 @@ lvm:
     ko: 파일은 그 순간 볼륨이 마운트된 노드에서 써야 볼륨에 저장됩니다. 아니면 그 노드의 로컬 디스크에 남습니다.
     en: A file reaches the volume only where that is mounted at the time. Otherwise it lands on the node's own disk.
 
+  - cure: .*setautoactivation.*
+    review: volume-autoactivation
+
+  - cure: lvmdevices .*
+    review: disk-not-in-devices-file
+
+  - cure: xfs_repair .*
+    ko: 손상된 XFS는 어느 노드도 마운트하지 않은 상태에서 `xfs_repair`를 실행해야 복구됩니다.
+    en: A damaged XFS stays damaged until `xfs_repair` has run, while no node has it mounted.
+
 storage-changes:
   - key: volume * unused
     ko: "`lvextend`는 볼륨만 늘립니다. 파일 시스템에는 `-r` 옵션이나 전용 도구(`xfs_growfs`, ext4의 `resize2fs`, `gfs2_grow`)가 필요합니다."
@@ -250,6 +267,14 @@ drbd:
   - key: parameter drbd_resource
     ko: "`drbd_resource`는 파일이나 장치의 이름이 아니라 DRBD 설정에서 `resource` 뒤에 적은 이름입니다."
     en: "`drbd_resource` is the name after `resource` in DRBD's configuration, not that of its file or device."
+
+  - cure: drbdadm adjust.*
+    ko: 실행 중인 DRBD 리소스에는 노드마다 `drbdadm adjust`를 실행해야 편집한 설정이 적용됩니다.
+    en: A running DRBD resource takes over an edited configuration only with `drbdadm adjust`, on each node.
+
+  - cure: drbdadm .*create-md.*
+    ko: DRBD는 노드마다 `create-md`로 메타데이터를 만든 뒤에야 디스크를 연결할 수 있습니다.
+    en: DRBD can attach a disk only after `create-md` has written its metadata, on each node.
 
 drbd-cluster:
   - key: drbd * connection

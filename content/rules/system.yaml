@@ -6,6 +6,11 @@ hosts-ssh:
     ko: 클러스터는 아무것도 설치해 주지 않습니다. 프로그램을 실행할 머신마다 그 패키지가 있어야 합니다.
     en: "The cluster installs nothing: each machine that has to run a program needs its package."
 
+  - key: (address|profile|route|link|hosts|package|service|firewall|user|group|setting|sysctl|session|target|backstore) **|hostname|initiator name
+    when: misplaced
+    ko: 이 명령은 입력한 머신, 곧 프롬프트에 표시된 머신만 바꿉니다.
+    en: "This command changes only the machine on which it is typed: the one that the prompt names."
+
   - key: service * running
     when: unsaved
     ko: 서비스의 시작과 중지는 재부팅 전까지만 유효합니다. 부팅할 때 시작할지는 `enable`과 `disable`이 정합니다.
@@ -59,6 +64,11 @@ hosts-ssh:
     when: commented
     ko: "`#`으로 시작하는 줄은 주석이므로 그 안의 값은 읽히지 않습니다."
     en: A line that begins with `#` is a comment, so the value in it isn't read.
+
+  - key: setting **
+    when: unmatched
+    ko: "`sed`는 패턴에 맞는 줄만 바꿉니다. 맞는 줄이 없으면 아무것도 추가하지 않고 오류도 내지 않습니다."
+    en: "`sed` changes only lines that match its pattern. If none does, it adds nothing and reports no error."
 
   - key: (setting|sysctl|file) **
     when: unread

@@ -39,8 +39,8 @@ requirements:
           operations('{{app}}').filter(o, o.name == 'monitor' && seconds(o.interval) > 0).all(o, o['on-fail'] == 'fence') &&
           operations('{{app}}').filter(o, o.name == 'monitor' && seconds(o.interval) > 0).exists(o, seconds(o.interval) < 120)
         otherwise:
-          ko: "죽는 시점에 따라서는 노드가 2분 안에 펜싱되지 않습니다."
-          en: "A crash at another moment wouldn't get its node fenced within two minutes."
+          ko: "{{app}} 리소스가 죽어도 그 노드가 2분 안에 펜싱된다는 보장이 없습니다."
+          en: Nothing ensures that a crash of {{app}} gets its node fenced within two minutes.
     solutions:
       - a# pcs resource update {{app}} op monitor interval=10s on-fail=fence
       - |

@@ -61,8 +61,9 @@ function ruleOf({ work, world, failure }: Inquiry, cured: World, blame: Blame, i
   const { wanted = [], origin, quotes } = blame;
   const played = work.played.find(({ line }) => line === quotes[0]?.line);
   const line = played && { command: played.line.command, error: played.status === 0 ? undefined : errorOf(played) };
+  const steps = blame.steps?.map(({ command }) => command);
 
-  return ruleFor({ world, cured, wanted, origin, line, failure: isObserved ? failure : undefined });
+  return ruleFor({ world, cured, wanted, origin, line, steps, failure: isObserved ? failure : undefined });
 }
 
 export function cardsOf(inquiry: Inquiry, cured: World, blames: readonly Blame[], observation: Observation): Card[] {

@@ -6,6 +6,7 @@ import type { Inquiry } from '../chain/inquiry';
 import { mechanismOf } from '../chain/mechanism';
 import type { Cause, Explanation } from '../explanation';
 import { lookAt, seenOf } from '../observation';
+import { placementSeen } from '../placement-seen';
 import type { Account } from './blame';
 import { shown } from './card-line';
 import { cardsOf } from './cards';
@@ -43,7 +44,7 @@ export async function explanationOf(inquiry: Inquiry, account: Account | null, c
       : undefined;
   const cards = cardsOf(inquiry, cured ?? world, blames, {
     seen: seen.en ? withoutMethod(seen) : title,
-    obstacle,
+    obstacle: obstacle ?? (await placementSeen(check, graded)),
     look,
   });
 

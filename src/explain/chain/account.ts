@@ -102,7 +102,12 @@ export function causeOfSteps({ model, work }: Inquiry, { typed }: Cure): Account
   const on = placeOf([step]);
   const common = { machines: on === '' ? [] : [on], corrected: steps.map(commandOf) };
   if (!failed)
-    return { ...common, kind: 'next', label: LABELS.next(stepName(step)), blames: [addedStep(step, on, work)] };
+    return {
+      ...common,
+      kind: 'next',
+      label: LABELS.next(stepName(step)),
+      blames: [{ ...addedStep(step, on, work), steps }],
+    };
 
   const label = LABELS.refused(nameOf(failed.line), on);
   return { ...common, kind: 'change', label, blames: [failedLine(failed)] };

@@ -43,12 +43,13 @@ function differenceOf(effect: Effect, { world, cured }: Mistake): Difference {
   };
 }
 
-/** The settings of a resource that is missing, or has to go, are no mistakes of their own. */
+/** The settings of a resource that is missing, or has to go, are no mistakes of their own. Nor is what daemons do after a change. */
 export function differencesIn(mistake: Mistake): Difference[] {
   const { wanted } = mistake;
   const replaced = wanted.filter(({ key }) => key === 'agent').map(({ subject }) => subject);
 
   return wanted
     .filter(({ subject, key }) => key === 'agent' || !replaced.includes(subject))
+    .filter(({ isAutomatic }) => !isAutomatic || wanted[0]?.isAutomatic)
     .map((effect) => differenceOf(effect, mistake));
 }

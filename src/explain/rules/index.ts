@@ -20,7 +20,9 @@ interface Match {
   readonly vagueness: number;
 }
 
-const fits = ({ conditions }: Entry, fields: Readonly<Record<string, string | undefined>>) =>
+type Fields = Readonly<Record<string, string | undefined>>;
+
+const fits = ({ conditions }: Entry, fields: Fields) =>
   conditions.every(([field, pattern]) => pattern.test(entryOf(fields, field) ?? ''));
 
 const rankOf = ({ entry: { when } }: Match) => (when ? [...MECHANISMS.keys()].indexOf(when) : MECHANISMS.size);
@@ -37,7 +39,7 @@ function bestMatch(difference: Difference, mistake: Mistake): Match | undefined 
 
   const matches = TABLE.flatMap((entry): Match[] => {
     const found = entry.key?.exec(key);
-    if (!found || !fits(entry, { has, wants, agent, ...mistake.line })) return [];
+    if (!found || !fits(entry, { has, wants, agent, cure: mistake.steps?.[0], ...mistake.line })) return [];
 
     const words = entry.when === undefined || MECHANISMS.get(entry.when)?.(difference, mistake);
     const vagueness = Object.values(found.groups ?? {}).join('').length;
@@ -60,13 +62,23 @@ function ruleOfFacts(mistake: Mistake): Rule | undefined {
   return { text, chapter: entry.chapter, look: lookAtDifference(difference, mistake.world) };
 }
 
-function ruleOfLine({ line, failure }: Mistake): Rule | undefined {
-  const entry = line && TABLE.find((each) => !each.key && fits(each, { ...line, seen: failure?.reason.en }));
+function ruleOfCommand(fields: Fields): Rule | undefined {
+  const entry = TABLE.find((each) => !each.key && fits(each, fields));
   return entry && { text: entry.text, chapter: entry.chapter };
+}
+
+/** A cleanup ends many cures, but is the reason only if nothing else is needed. */
+function ruleOfCure(steps: readonly string[]): Rule | undefined {
+  const main = steps.filter((step) => !/^pcs \S+ (cleanup|refresh)/.test(step));
+  return (main.length > 0 ? main : steps).map((cure) => ruleOfCommand({ cure })).find(Boolean);
 }
 
 /** Undefined if no rule is known. */
 export function ruleFor(mistake: Mistake): Rule | undefined {
-  const warning = mistake.failure?.rule;
-  return ruleOfLine(mistake) ?? ruleOfFacts(mistake) ?? (warning && { text: warning.reason, chapter: REVIEW_CHAPTER });
+  const { line, steps = [], failure } = mistake;
+  const ofFacts = ruleOfFacts(mistake);
+  const ofLine = ruleOfCommand({ ...line, seen: failure?.reason.en });
+  if (ofLine) return { ...ofLine, look: ofFacts?.look };
+
+  return ofFacts ?? ruleOfCure(steps) ?? (failure?.rule && { text: failure.rule.reason, chapter: REVIEW_CHAPTER });
 }

@@ -25,5 +25,7 @@ export interface Mistake {
   readonly origin?: Origin['kind'];
   /** The line that is blamed, with what it printed if it failed. */
   readonly line?: { readonly command: string; readonly error?: string };
+  /** The cure's commands, which may change something that no fact reads. */
+  readonly steps?: readonly string[];
   readonly failure?: Failure;
 }

@@ -63,6 +63,11 @@ test.each([
   ['succeed (here main, spare)', level(1, 'main spare'), level(1, 'main') + level(2, 'spare')],
   ['belong in one level', level(1, 'main') + level(2, 'spare'), level(1, 'main spare')],
   ['hide all those', level(1, 'main') + level(2, 'spare', 'regexp%node1'), level(1, 'main') + level(2, 'spare')],
+  [
+    'changes only a file',
+    'pcs -f new.xml resource create c ocf:pacemaker:Dummy',
+    'pcs resource create c ocf:pacemaker:Dummy',
+  ],
   ['gone after a reload', OPEN, `${OPEN}; ${OPEN} --permanent`],
   ['only the saved rules', `${OPEN} --permanent`, `${OPEN}; ${OPEN} --permanent`],
 ])('says "%s" of: %s', async (words, wrong, right) => {
@@ -79,6 +84,14 @@ test('a refused line gets the rule of its error', async () => {
   expect(ruleFor({ world: start, cured: start, wanted: [], line: { command, error } })?.text.en).toContain(
     'after `meta`',
   );
+});
+
+test('a cure that changes no fact gets the rule of its command, but not of a cleanup after it', () => {
+  const chapterOf = (...steps: string[]) => ruleFor({ world: start, cured: start, wanted: [], steps })?.chapter;
+
+  expect(chapterOf('drbdadm adjust r0', 'pcs resource cleanup')).toBe('drbd');
+  expect(chapterOf('touch /root/note', 'pcs resource cleanup')).toBeUndefined();
+  expect(chapterOf('pcs resource cleanup')).toBe('move');
 });
 
 test('there is no rule where none is known', async () => {

@@ -1,7 +1,7 @@
 /** The rules as they are written in content/rules. */
 import * as z from 'zod/mini';
 import { CIB_RULES } from '../../analysis/review/cib';
-import { NODE_RULES } from '../../analysis/review/machines';
+import { NODE_RULES, SAN_RULES } from '../../analysis/review/machines';
 import { entryOf } from '../../kernel/records';
 import type { Translated } from '../../text/translated';
 import { MECHANISMS } from './mechanisms';
@@ -12,7 +12,11 @@ const FILES = import.meta.glob<unknown>('../../../content/rules/*.yaml', {
   eager: true,
 });
 
-const REVIEW_RULES: Readonly<Record<string, { readonly reason: Translated }>> = { ...CIB_RULES, ...NODE_RULES };
+const REVIEW_RULES: Readonly<Record<string, { readonly reason: Translated }>> = {
+  ...CIB_RULES,
+  ...NODE_RULES,
+  ...SAN_RULES,
+};
 
 const text = z.optional(z.string());
 
@@ -24,6 +28,7 @@ const writtenRule = z.strictObject({
   agent: text,
   command: text,
   error: text,
+  cure: text,
   seen: text,
   review: text,
   ko: text,

@@ -3,10 +3,10 @@ import { entryOf } from '../../../kernel/records';
 import { factOf, factsOf } from '../../../lab/effects';
 import { topicOf } from '../../../lab/effects/fact';
 import { pathIn } from '../../../lab/effects/files';
-import { PROGRAMS } from '../../../lab/effects/settings';
 import { readFileIfThere } from '../../../machine/files';
 import { isUnder } from '../../../storage/mounts';
 import type { World } from '../../../world/world';
+import { fileWrittenBy } from '../../line-names';
 import { type Difference, resourcesOf } from '../difference';
 import type { Mistake } from '../rule';
 import type { Mechanism, Mechanisms } from './mechanism';
@@ -24,14 +24,16 @@ const from =
   (_, { origin }) =>
     origin === kind;
 
+const isComment = (line: string) => line.trimStart().startsWith('#');
+
 const isOnPeer = ({ subject, key, now }: Difference, world: World) =>
   now !== false && Object.keys(world.machines).some((name) => name !== subject && factOf(world, name, key).now === now);
 
-const clustered: Mechanism = ({ key, name }, { world }) =>
-  resourcesOf(world).some(({ type, directory }) => {
-    if (topicOf(key) === 'export') return type === 'exportfs';
-    return directory === name || (entryOf(UNITS, type) ?? [type.replace(/\.service$/, '')]).includes(name);
-  });
+const clustered: Mechanism = ({ name }, { world }) =>
+  resourcesOf(world).some(
+    ({ type, directory }) =>
+      directory === name || (entryOf(UNITS, type) ?? [type.replace(/\.service$/, '')]).includes(name),
+  );
 
 const outsideMount: Mechanism = ({ key, has }, { world, origin }) => {
   if (origin === 'hidden' || topicOf(key) === 'mount') return true;
@@ -40,17 +42,22 @@ const outsideMount: Mechanism = ({ key, has }, { world, origin }) => {
   return isShared && has === '' && origin !== 'unread' && origin !== 'failed';
 };
 
-/** A stock file has many settings as comments, so only one that the blamed line has written counts. */
-const commented: Mechanism = ({ subject, key, name, wants }, { world, line, origin }) => {
+/** The lines with the wanted setting in the file that the blamed line has edited, if it has tried to write that. */
+function writtenLines({ subject, key, wants }: Difference, { world, line, origin }: Mistake): string[] | undefined {
   const machine = entryOf(world.machines, subject);
-  if (!machine || !wants || origin === 'elsewhere' || !line?.command.includes(wants)) return false;
+  const path = line && fileWrittenBy(line.command);
+  if (!machine || !path || !wants || origin !== 'idle' || !line.command.includes(wants)) return undefined;
 
   const option = key.split(/[ /.]/).at(-1) as string;
-  const lines = (PROGRAMS.find((program) => program.name === name)?.paths ?? [])
-    .flatMap((path) => readFileIfThere(machine, path)?.split('\n') ?? [])
-    .filter((text) => text.includes(option) && text.includes(wants) && /^[#\s]*[\w.]+ *[=:]/.test(text));
-  return lines.length > 0 && lines.every((text) => text.trimStart().startsWith('#'));
-};
+  return readFileIfThere(machine, path)
+    ?.split('\n')
+    .filter((text) => text.includes(wants) && (text.includes(option) || !isComment(text)));
+}
+
+const commented: Mechanism = (difference, mistake) => !!writtenLines(difference, mistake)?.some(isComment);
+
+const unmatched: Mechanism = (difference, mistake) =>
+  /^sed -i/.test(mistake.line?.command ?? '') && writtenLines(difference, mistake)?.length === 0;
 
 const otherZone: Mechanism = ({ subject, key, wants }, { world, line }) =>
   wants
@@ -63,10 +70,22 @@ const otherZone: Mechanism = ({ subject, key, wants }, { world, line }) =>
 const oneNode: Mechanism = (difference, { world, origin, line }) =>
   origin === 'elsewhere' || origin === 'misplaced' || (!line && isOnPeer(difference, world));
 
+/** A node exports a directory to a client that no resource names. */
+const exportedByHand: Mechanism = (_, { world }) => {
+  const clients = resourcesOf(world).flatMap(({ parameters }) => parameters.clientspec?.match(/(?<!\S)[^\s/]+/g) ?? []);
+  if (clients.length === 0) return false;
+
+  return Object.keys(world.machines)
+    .flatMap((name) => factsOf(world, name, 'export'))
+    .flatMap(({ now, boot }) => `${now || ''} ${boot || ''}`.match(/(?<!\S)[\d.]+(?=[/(])/g) ?? [])
+    .some((client) => !clients.includes(client));
+};
+
 const alertKeys = (world: World) => factsOf(world, 'cluster', 'alert').map(({ key }) => key);
 
 export const MACHINE_MECHANISMS: Mechanisms = {
   clustered,
+  'exported-by-hand': exportedByHand,
   'outside-mount': outsideMount,
   'alert-agent': ({ key }, { cured }) => alertKeys(cured).includes(`alert ${pathIn(key)}`),
   'alert-recipient': ({ key }, { cured }) =>
@@ -78,13 +97,14 @@ export const MACHINE_MECHANISMS: Mechanisms = {
   replaced: from('replaced'),
   unread: from('unread'),
   unused: from('unused'),
+  misplaced: from('misplaced'),
   commented,
+  unmatched,
   unsaved: ({ now, boot, was }, { origin }) =>
     origin === 'temporary' || origin === 'discarded' || (was.now === now && boot === now && was.boot !== now),
   unapplied: ({ now, was }, { origin }) =>
     origin === 'pending' || (now !== false && was.now !== now && was.boot === now),
   'other-zone': otherZone,
-  'seen-elsewhere': (difference, { world }) =>
-    difference.has === '' && /(disks|size)$/.test(difference.key) && isOnPeer(difference, world),
+  'seen-elsewhere': (difference, { world }) => /(disks|size)$/.test(difference.key) && isOnPeer(difference, world),
   'one-node': oneNode,
 };

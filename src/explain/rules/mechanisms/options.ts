@@ -1,7 +1,7 @@
 /** An option was set, but under another name, in another place, or with another meaning in mind. */
 import { isSame } from '../../../analysis/facts/meaning';
-import { factOf, factsOf } from '../../../lab/effects';
-import { nameIn, topicOf } from '../../../lab/effects/fact';
+import { effectsBetween, factOf, factsOf } from '../../../lab/effects';
+import { isOfCluster, nameIn, topicOf } from '../../../lab/effects/fact';
 import type { World } from '../../../world/world';
 import { isTypo } from '../../edits/tokens';
 import type { Mechanism, Mechanisms } from './mechanism';
@@ -40,7 +40,17 @@ const counted: Mechanism = ({ has, wants }) => {
   return { restarts: { ko: `${count}번`, en: ['once', 'twice'][count - 1] ?? `${count} times` } };
 };
 
+/** The line has the wanted name and value, but was typed into a file, and the cluster has another configuration. */
+const unpushed: Mechanism = ({ subject, key, has, wants, resource }, { world, cured, line, origin }) => {
+  if (!line?.command.startsWith('pcs -f ') || line.error || origin || has || !isOfCluster(subject)) return false;
+
+  const words = `${resource} ${key.replace(/^\S+/, '')} ${wants.replace(/^(true|score=INFINITY)$/, '')}`.split(' ');
+  const isOnlyMissing = effectsBetween(world, cured).every((each) => topicOf(each.key) !== topicOf(key) || each.now);
+  return isOnlyMissing && words.every((word) => line.command.includes(word));
+};
+
 export const OPTION_MECHANISMS: Mechanisms = {
+  unpushed,
   misspelled,
   'given-as-parameter': givenAs('parameter', 'meta'),
   'given-as-meta': givenAs('meta', 'parameter'),
