@@ -40,7 +40,7 @@ export function adviceFor({ from, to, written }: Correction, command: string): T
   if (to === '') return NOTES.tryWithout(from);
 
   // A setting has its own name, but a bare word is known only by its line.
-  if (isSecret(/^[\w.-]+[= ]/.test(to) ? to : `${written ?? command} ${to}`))
+  if (isSecret(/^'?[\w.-]+[= ]/.test(to) ? to : `${written ?? command} ${to}`))
     return from ? NOTES.otherValue : NOTES.change;
   return from ? NOTES.tryValue(to) : NOTES.tryAdding(to);
 }

@@ -15,8 +15,8 @@ const known = (texts: readonly (Translated | undefined)[]) => texts.filter((text
 
 /** A goal says that it tried something in a copy, lest students look for traces of that. A card only needs the outcome. */
 const withoutMethod = ({ ko, en }: Translated): Translated => ({
-  ko: ko.replace(/(?<!의 )복사본에서 /g, ''),
-  en: en.replace(/ in a copy(?! of)/g, '').replace(/In a copy,/g, 'When tested,'),
+  ko: ko.replace(/(클러스터의? |(?<!의 ))복사본에서 /g, ''),
+  en: en.replace(/ in a copy( of the cluster|(?! of))/g, '').replace(/In a copy( of the cluster)?,/g, 'In a test,'),
 });
 
 function causeOf({ blames, ...cause }: Account, reasons: readonly Translated[]): Cause {

@@ -36,7 +36,7 @@ function inFile({ typed }: Cure, { step }: Link, played: PlayedLine, path: strin
 function inValue({ wanted: { key, now, was }, step }: Link, { command }: Line): Correction | undefined {
   const words = wordsOf(command).map(({ text }) => text);
   for (const { text: to } of wordsOf(step.command)) {
-    const name = /^([\w-]+)=./.exec(to)?.[1];
+    const name = /^'?([\w-]+)=./.exec(to)?.[1];
     const [from, another] = words.filter((word) => name && key.includes(name) && word.startsWith(`${name}=`));
     if (from && !another && from !== to) return { from, to };
   }
