@@ -2,6 +2,7 @@
 import { inBoth, joined, type Translated } from '../../text/translated';
 import { BASES } from '../bases';
 import { PACEMAKER } from '../ticket';
+import { APPENDIX_HEADINGS } from './appendix-headings';
 import { hasFirstRules } from './code';
 import { allOf, liveConditionOf, siteOfTask, type Task, textOf } from './task';
 
@@ -23,7 +24,7 @@ const OTHER_CHANGES_IN_FIRST_EDITION = {
 };
 
 const rulesWith = (otherChanges: Translated) => ({
-  ko: `## 채점
+  ko: `## ${APPENDIX_HEADINGS.grading.ko}
 
 **끝내고 채점하기**를 누르면 복사본에서 모든 머신을 재시작하여 요청대로 동작하는지 시험하고, 서비스를 실행하는 노드를 다운시켜 봅니다. 방법은 자유이지만 다음을 지켜야 합격합니다.
 
@@ -31,7 +32,7 @@ const rulesWith = (otherChanges: Translated) => ({
 ${otherChanges.ko}
 - 펜싱, 쿼럼, 모니터링, SELinux, 방화벽을 약화하지 않습니다. 포트는 필요한 것만 엽니다.
 - 시험용으로만 만든 스탠바이, 이동, 금지 설정, 주소, 마운트는 해제하고, 모든 노드에서 클러스터가 실행되고 서비스가 동작하는 상태로 끝냅니다.`,
-  en: `## Grading
+  en: `## ${APPENDIX_HEADINGS.grading.en}
 
 **Finish and grade** restarts a copy of all machines, tries what was asked, and crashes the node that runs the service. Any method counts, but to pass you must:
 
@@ -51,7 +52,7 @@ export function appendixOf(task: Task): Translated {
   const { summary } = BASES[task.base];
   const nodes = siteOfTask(task).nodes.toSorted().join(', ');
   const system = {
-    ko: `## 시스템
+    ko: `## ${APPENDIX_HEADINGS.system.ko}
 
 ${summary.ko} 이 서비스({{service}})의 리소스 그룹은 \`{{group}}\`입니다. Dummy 리소스가 있다면 다른 애플리케이션을 대신하는 것입니다.
 
@@ -60,7 +61,7 @@ ${summary.ko} 이 서비스({{service}})의 리소스 그룹은 \`{{group}}\`입
 | 노드 | ${nodes} |
 ${PACEMAKER.rows.ko}
 | 추가 저장소 | \`highavailability\`, \`resilientstorage\` |`,
-    en: `## The system
+    en: `## ${APPENDIX_HEADINGS.system.en}
 
 ${summary.en} This service, the {{service}}, is the resource group \`{{group}}\`. Any Dummy resources stand in for other applications.
 

@@ -1,14 +1,10 @@
 import { type ReactNode, useId } from 'react';
 import type { Card, CardLine } from '../../../explain/card/card';
-import type { Catalog, Translated } from '../../../text/translated';
+import type { Translated } from '../../../text/translated';
 import { useMessages, useTranslate } from '../../messages';
 import { InlineCode } from '../ui/InlineCode';
 import styles from './cause-card.module.css';
-
-const messages: Catalog<{ place: (machine: string, path: string, line: number) => string }> = {
-  en: { place: (machine, path, line) => `${path} on ${machine}, line ${line}` },
-  ko: { place: (machine, path, line) => `${machine}의 ${path}, ${line}번째 줄` },
-};
+import { cardMessages } from './messages';
 
 /** One cause: what was seen, the student's line with the wrong word marked, and the rule. The children are its actions. */
 export function CauseCard({ card, children }: { card: Card; children?: ReactNode }) {
@@ -50,7 +46,7 @@ const withWholeOptions = (text: string) =>
   );
 
 function Line({ line: { machine, text, mark, file } }: { line: CardLine }) {
-  const t = useMessages(messages);
+  const t = useMessages(cardMessages);
 
   return (
     <p className={styles.line} data-student-line>

@@ -19,7 +19,7 @@ import { RequirementList } from './RequirementList';
 import { finalRequirements, openRequirements } from './requirements';
 import { TestReport } from './test/TestReport';
 import { Verdict } from './Verdict';
-import './result.css';
+import './result-parts.css';
 
 const DrillAnswer = lazy(() => import('./drill/DrillAnswer'));
 

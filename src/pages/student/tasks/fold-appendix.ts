@@ -1,7 +1,7 @@
+import { APPENDIX_HEADINGS } from '../../../drills/tasks/appendix-headings';
 import { expanded, type Section } from '../../shared/markdown/blocks';
 
-/** The headings of `appendixOf`. Its Markdown can't fold itself, because a released task must keep its files. */
-const APPENDIX = ['The system', 'Grading', '시스템', '채점'];
+const APPENDIX = Object.values(APPENDIX_HEADINGS).flatMap((heading) => Object.values(heading));
 
 /** Folds the system and the rules, which are several times as long as what is asked. */
 export function foldAppendix(section: Section): Section {

@@ -3,7 +3,7 @@ import { useMessages, useTranslate } from '../../../messages';
 import { showError } from '../../../shared/state/actions';
 import { engine } from '../../../shared/state/engine';
 import { causeMessages } from './messages';
-import '../result.css';
+import '../result-parts.css';
 
 const cancel = () => void engine().ask('lab.cancelHint', null).catch(showError);
 
