@@ -183,12 +183,12 @@ test('links in an open tab lead to the first machine with every key, and a step 
     await page.keyboard.press('Enter');
     await expect.poll(() => student.screen(machine)).toContain('successfully added');
   }
-  await page.getByRole('button', { name: 'Next step' }).click();
+  await page.getByRole('button', { name: 'Next', exact: true }).click();
   await steps.nth(1).getByRole('button', { name: 'Type it for me' }).first().click();
   await page.keyboard.press('Enter');
   await expect(steps.nth(1)).toHaveAttribute('data-done', 'true');
   await expect(page.getByText('In the topology, cut the line')).toBeInViewport({ ratio: 1 });
-  await page.getByRole('button', { name: 'Next step' }).click();
+  await page.getByRole('button', { name: 'Next', exact: true }).click();
   await expect(steps.nth(2).getByRole('heading')).toBeInViewport();
 
   for (const fragment of ['#lab=fence-race', '#cluster=pair']) {

@@ -72,7 +72,7 @@ test('a pasted guide stands beside its machines, also after a reload and a reset
   await expect.poll(() => student.screen('castor')).toContain('IPaddr2');
   await page.locator('[data-machine=castor] .xterm-helper-textarea').press('Enter');
   await expect.poll(() => student.screen('castor')).toMatch(/'vip' is running on node 'castor'/);
-  await step.getByRole('button', { name: 'Next step' }).click();
+  await step.getByRole('button', { name: 'Next', exact: true }).click();
 
   await expect(page.getByText('Saved', { exact: true })).toBeVisible();
   await page.reload();

@@ -37,7 +37,7 @@ test('ticks outlast a fault, the outline fills in, and the finished lab leaves a
   await shoot('held');
   await student.type('pcs resource enable address --wait', 'node1');
 
-  await page.getByRole('button', { name: 'Next step' }).click();
+  await page.getByRole('button', { name: 'Next', exact: true }).click();
   await expect(page.locator('[data-goal="survived"]')).toBeHidden();
   await page.getByRole('button', { name: 'I don’t know' }).click();
   await expect(page.locator('[data-goal="survived"]')).toBeVisible();
@@ -83,7 +83,7 @@ test('a question comes before its result, and a practised command has no buttons
   await student.type('corosync-quorumtool; pcs status resources', 'node1');
   await expect(step.getByRole('button', { name: '대신 입력' })).toBeVisible();
 
-  await step.getByRole('button', { name: '다음 단계' }).click();
+  await step.getByRole('button', { name: '다음', exact: true }).click();
   await step.getByRole('button', { name: '힌트: 필요한 명령' }).first().click();
   await expect(step).toContainText('필요한 명령: pcs cluster stop');
   await expect(step).not.toContainText('stop --all');
@@ -140,7 +140,7 @@ test('a narrow window keeps the step and its hint, and the terminal tells the wa
   await expect(page.locator('.unseen-mark')).toHaveCount(0);
 
   const step = page.locator('.step[aria-current]');
-  await step.getByRole('button', { name: 'Next step' }).click();
+  await step.getByRole('button', { name: 'Next', exact: true }).click();
   await expect(wayOut).toHaveCount(0);
   await step.locator('[data-shown] button').click();
   await page.setViewportSize({ width: 390, height: 780 });

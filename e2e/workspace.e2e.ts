@@ -175,7 +175,7 @@ test(
     await page.keyboard.press('Enter');
     await expect(steps.nth(0)).toHaveAttribute('data-done', 'true');
     await expect(page.locator('[data-machine="node1"] .xterm-helper-textarea')).toBeFocused();
-    await button(page, 'Next step').click();
+    await button(page, 'Next').click();
     await expect(steps.nth(1).getByRole('heading')).toBeFocused();
     await expect(steps.nth(0).locator('.command')).toBeHidden();
     await expect(steps.nth(1).locator('.command')).toBeInViewport({ ratio: 1 });

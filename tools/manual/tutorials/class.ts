@@ -15,7 +15,7 @@ const WORDS = {
     power: 'Power of node1',
     off: 'Pull the plug',
     on: 'Power on',
-    next: 'Next step',
+    next: /^Next$/,
     unsure: 'I don’t know',
     finisher: 'Mina Kim',
     beginner: 'Jun Lee',
@@ -25,7 +25,7 @@ const WORDS = {
     power: 'node1 전원',
     off: '전원 뽑기',
     on: '전원 켜기',
-    next: '다음 단계',
+    next: /^다음$/,
     unsure: '모르겠습니다',
     finisher: '김민아',
     beginner: '이준',
@@ -49,7 +49,7 @@ async function solveLab(page: Page, language: Language): Promise<string> {
   const student = new Student(page);
   const reach = (goal: string) =>
     page.locator(`[data-goal="${goal}"][data-verdict="met"]`).waitFor({ state: 'attached' });
-  const press = (name: string) => page.getByRole('button', { name }).click();
+  const press = (name: string | RegExp) => page.getByRole('button', { name }).click();
   const switchPower = async (item: string) => {
     await press(power);
     await page.getByRole('menuitem', { name: item }).click();

@@ -25,7 +25,7 @@ test('the first step follows the overview, and later steps are only named', () =
   const html = player(0);
   expect(html).toMatch(/^the story.*aria-current="step"><h2[^>]*>Build<\/h2><div>how to build.*Break.*Test/);
   expect(html).not.toMatch(/how to (break|test)/);
-  expect(buttonsOf(html)).toEqual(['Next step']);
+  expect(buttonsOf(html)).toEqual(['Next']);
 });
 
 test('earlier steps and the overview are folded, and a tick has a name', () => {
@@ -33,14 +33,14 @@ test('earlier steps and the overview are folded, and a tick has a name', () => {
   expect(html).toMatch(/<details[^>]*><summary>Overview<\/summary>the story/);
   expect(html).toMatch(/aria-label="Done".*Build<\/button>/);
   expect(html).not.toContain('how to build');
-  expect(buttonsOf(player(0, 2))).toEqual(['Next step', 'Break', 'Test']);
+  expect(buttonsOf(player(0, 2))).toEqual(['Next', 'Break', 'Test']);
 });
 
 test('the way on stands out once the step is done, and waits for an answer', () => {
-  expect(player(0)).toContain('class="button primary">Next step');
-  expect(player(1)).toContain('class="quiet-button">Next step');
+  expect(player(0)).toContain('class="button primary">Next<');
+  expect(player(1)).toContain('class="quiet-button">Next<');
   expect(buttonsOf(player(1, 1, changed({ isWaiting: true }, 1)))).toEqual(['Build']);
-  expect(buttonsOf(player(2))).not.toContain('Next step');
+  expect(buttonsOf(player(2))).not.toContain('Next');
 });
 
 test('a folded step says what undid it', () => {

@@ -94,7 +94,7 @@ const en = {
   race: (one: string, other: string, delayed?: string) =>
     `Fence race: ${one} and ${other} try to fence each other. ${delayed ? `${delayed} must wait out a delay first.` : 'The faster one survives.'}`,
   raceWon: (winner: string, loser: string) => `${winner} won the fence race: it cut ${loser}’s power first.`,
-  next: (step: string, node: string) => `Next step: ${step} on ${node}.`,
+  next: (step: string, node: string) => `Up next: ${step} on ${node}.`,
   blocked: (id: string, node: string) => `${id} is blocked on ${node}, and waits for an administrator.`,
   noQuorum: (nodes: string, votes: number, needed: number, waits: boolean) =>
     `The partition of ${nodes} has ${votes} of the ${needed} votes needed${waits ? ', and waits for quorum' : ''}.`,
@@ -210,7 +210,7 @@ const ko: MechanismMessages = {
   race: (one, other, delayed) =>
     plain`펜스 레이스: ${one}, ${other} 노드가 서로를 펜싱하려 합니다. ${delayed ? `${delayed} 노드는 지연 시간을 기다려야 합니다.` : '빠른 쪽이 살아남습니다.'}`,
   raceWon: (winner, loser) => plain`${winner} 노드가 ${loser}의 전원을 먼저 끊어 펜스 레이스에서 이겼습니다.`,
-  next: (step, node) => `다음 단계: ${node}에서 ${step}`,
+  next: (step, node) => `다음 작업: ${node}에서 ${step}`,
   blocked: (id, node) => `${id} 리소스가 ${node}에서 차단되어 관리자의 조치를 기다립니다.`,
   noQuorum: (nodes, votes, needed, waits) =>
     `${nodes} 파티션은 필요한 ${needed}표 중 ${votes}표뿐${waits ? '이어서 쿼럼을 기다립니다' : '입니다'}.`,
