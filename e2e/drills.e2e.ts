@@ -64,6 +64,7 @@ test('Practice leads to a ticket, and giving up to the debrief', { tag: '@everyd
   await page.getByRole('dialog').getByRole('button', { name: 'Give up and see the result' }).click();
   await expect(page.locator('.debrief [data-cause]')).toContainText(/nfs|export/i, { timeout: 60_000 });
   await expect(page.getByRole('group', { name: 'Next step' })).toBeVisible();
+  await expect(page.getByRole('button', { name: 'Try another drill' })).toBeVisible();
 });
 
 test('a hidden cause earns nothing, is told only by its symptom, and is a hint when the stress test names it', async ({

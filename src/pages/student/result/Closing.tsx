@@ -9,8 +9,12 @@ import { useMayHandIn } from '../classroom/classroom';
 import { isUnfinishedByRegrade, useGrade } from '../classroom/grades';
 import { EXTRAS } from '../dock/extras';
 import { openExtra } from '../dock/panels';
+import { useAttempts } from '../drills/attempts';
+import { openNewDrill } from '../drills/open-drill';
+import { suggestionOf } from '../drills/suggestion';
 import { isImported } from '../lab/import-state';
 import { switchMode, useIsChallenge } from '../lab/Mode';
+import { openNewTask } from '../tasks/open-task';
 import { isSingleTask } from '../tasks/single-task';
 import { reopenTask } from '../tasks/task-hint';
 import { resultMessages } from './messages';
@@ -24,13 +28,15 @@ interface Props {
   readonly outcome: Outcome;
 }
 
+const openSuggestedDrill = () => void openNewDrill(suggestionOf(useAttempts.getState().attempts));
+
 /** The end of a result: what is left to do, and what else can be done with this work. */
 export function Closing({ lab, outcome }: Props) {
   const t = useMessages(resultMessages);
   const translate = useTranslate();
   const mayHandIn = useMayHandIn();
   const hasWonChallenge = useSession(({ view }) => Boolean(entryOf(view.marks, lab.id)?.challenge));
-  const { isReached, isComplete, verdict } = outcome;
+  const { isReached, isComplete, hasEnded, verdict } = outcome;
   const isLab = !lab.gradeAfterRestart && !lab.isDrill && !lab.sitting;
 
   const tryChallenge = () => {
@@ -58,6 +64,16 @@ export function Closing({ lab, outcome }: Props) {
         {isLab && isComplete && lab.hasChallenge && !isImported(lab.id) && !hasWonChallenge && (
           <button type="button" className="quiet-button" onClick={tryChallenge}>
             {t.tryChallenge}
+          </button>
+        )}
+        {lab.isDrill && hasEnded && !lab.sitting && (
+          <button type="button" className="quiet-button" onClick={openSuggestedDrill}>
+            {t.anotherDrill}
+          </button>
+        )}
+        {isSingleTask(lab) && isComplete && (
+          <button type="button" className="quiet-button" onClick={() => void openNewTask({})}>
+            {t.anotherTask}
           </button>
         )}
         {lab.gradeAfterRestart && !isSingleTask(lab) && !lab.sitting && (
