@@ -11,6 +11,7 @@ topics:
 parts:
   - title: {ko: 클러스터의 기본, en: Cluster basics}
     ticket: [wrong-interface]
+    formerTicket: [disabled-dependency]
     chapters:
       - id: intro
         title: {ko: Pacemaker가 하는 일, en: What Pacemaker does}
@@ -99,6 +100,7 @@ parts:
         labs: [first-cluster, cluster-lab]
   - title: {ko: 쿼럼과 펜싱, en: Quorum and fencing}
     ticket: [fence-password, fence-host-map]
+    formerTicket: [majority-stopped]
     chapters:
       - id: spof
         title: {ko: 단일 장애점과 스플릿 브레인, en: Single points of failure and split brain}
@@ -169,6 +171,7 @@ parts:
         labs: [broken-fence, fence-race, self-fencing]
   - title: {ko: 리소스 배치, en: Placing resources}
     ticket: [anti-colocation, fail-count]
+    formerTicket: [forgotten-ban]
     chapters:
       - id: constraint
         title: {ko: "제약 조건: 위치, 코로케이션, 순서", en: "Constraints: location, colocation, order"}

@@ -159,10 +159,17 @@ const entry = z.strictObject({
   labs: names,
 });
 
+const part = {
+  title: translated,
+  ticket: names,
+  /** Causes that were in `ticket` up to release 1.1. Drills from that time still count for it. */
+  formerTicket: names,
+};
+
 export const contentsSchema = z.strictObject({
   topics: z.record(z.string(), translated),
-  parts: z.array(z.strictObject({ title: translated, ticket: names, chapters: z.array(entry) })),
-  slideParts: z.array(z.strictObject({ title: translated, ticket: names, chapters: z.array(z.string()) })),
+  parts: z.array(z.strictObject({ ...part, chapters: z.array(entry) })),
+  slideParts: z.array(z.strictObject({ ...part, chapters: z.array(z.string()) })),
   slideLabs: z.array(z.string()),
   exercises2025: z.array(z.strictObject({ page: z.int(), lab: z.string(), replaces: z.optional(z.string()) })),
 });

@@ -13,7 +13,7 @@ import { NextStep } from '../next/NextStep';
 import { useStep } from '../next/use-step';
 import { PAGES } from '../pages';
 import { openItem } from '../path/open-item';
-import { tally, unitsOf } from '../path/units';
+import { countedItems, tally, unitsOf } from '../path/units';
 import { MergeReport } from '../portfolio/MergeReport';
 import { WorkButtons } from '../portfolio/WorkButtons';
 import { SkillList } from '../skills/SkillList';
@@ -38,7 +38,7 @@ export default function CataloguePage() {
 
   const { marks, progress } = record;
   const units = unitsOf(record, labs);
-  const { done, of, minutesLeft } = tally(units.flatMap(({ items }) => items));
+  const { done, of, minutesLeft } = tally(units.flatMap(countedItems));
   const timeLeft = t.duration(minutesLeft < 120 ? minutesLeft : 60 * Math.round(minutesLeft / 60));
   const imported = labs.filter(({ id }) => !isReplaced(marks, id) && !ENTRIES.some((entry) => entry.labs.includes(id)));
 

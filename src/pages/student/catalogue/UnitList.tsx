@@ -1,7 +1,7 @@
 import { entryOf } from '../../../kernel/records';
 import type { Language } from '../../../text/translated';
 import type { Item } from '../path/items';
-import { tally, type Unit } from '../path/units';
+import { countedItems, tally, type Unit } from '../path/units';
 import type { LearnerRecord } from '../skills/record';
 import { catalogueMessages } from './messages';
 import { LabRow, Row } from './rows';
@@ -35,6 +35,8 @@ export function UnitList({ units, record: { marks, progress }, next, isUnfolded,
     unitWith(({ key }) => key === next) ??
     unitWith((item) => next !== undefined && item.kind === 'chapter' && item.entry.id === progress.chapter);
 
+  const counted = units.flatMap(countedItems);
+
   const rowOf = (item: Item) => {
     const common = { language, isCurrent: item.key === next, isSkipped: progress.skipped?.includes(item.key) };
     if (item.kind === 'lab')
@@ -49,7 +51,7 @@ export function UnitList({ units, record: { marks, progress }, next, isUnfolded,
         title={item.title[language]}
         minutes={item.minutes}
         difficulty={item.kind === 'chapter' ? item.entry.difficulty : undefined}
-        status={statusOf(item, language)}
+        status={statusOf(item, language) ?? (counted.includes(item) ? null : t.optional)}
         isDone={item.isDone}
       />
     );
@@ -58,7 +60,7 @@ export function UnitList({ units, record: { marks, progress }, next, isUnfolded,
   return (
     <ol className={styles.units}>
       {units.map((unit, at) => {
-        const { done, of, minutesLeft } = tally(unit.items);
+        const { done, of, minutesLeft } = tally(countedItems(unit));
         const isCurrent = unit === current;
         return (
           <li key={unit.title.en}>

@@ -34,6 +34,7 @@ const en = {
   helped: 'Done with help',
   unsolved: 'Not solved',
   skipped: 'Skipped',
+  optional: 'Optional',
   track: {
     lead: 'These labs lead from your first split brain to the recovery of diverged data. Each ends with a test that breaks a copy of your cluster.',
     basics: 'If you have never used pcs, build your first cluster before you begin.',
@@ -70,6 +71,7 @@ const ko: typeof en = {
   helped: '도움받아 완료',
   unsolved: '해결하지 못함',
   skipped: '건너뜀',
+  optional: '선택',
   track: {
     lead: '첫 스플릿 브레인부터 갈라진 데이터의 복구까지 차례로 실습합니다. 실습의 끝에서는 클러스터의 복사본에 장애를 일으켜 테스트합니다.',
     basics: 'pcs가 처음이라면 첫 클러스터부터 만들어 보십시오.',

@@ -1,5 +1,6 @@
 import { useEffect, useState } from 'react';
 import type { LabView } from '../../../engine/view';
+import { RELEASE } from '../../../kernel/release';
 import { useMessages } from '../../messages';
 import { showError } from '../../shared/state/actions';
 import { Dialog } from '../../shared/ui/Dialog';
@@ -27,7 +28,7 @@ export default function DrillActions({ lab }: { lab: LabView }) {
     askDrill('summary').then((summary) => {
       if (!summary) return;
       setCode(summary.code);
-      beginAttempt({ lab: id, difficulty: summary.difficulty, causes: summary.causes });
+      beginAttempt({ lab: id, difficulty: summary.difficulty, causes: summary.causes, release: RELEASE });
     }, showError);
   }, [id]);
   useEffect(() => {

@@ -14,6 +14,8 @@ export const attemptSchema = z.object({
   isHinted: z.boolean(),
   /** It was an exam's hidden fault. */
   isOfExam: z.optional(z.boolean()),
+  /** In which it was begun. Releases up to 1.1 wrote none. */
+  release: z.optional(z.string()),
   /** The first way in which it ended. */
   outcome: z.enum(['open', 'solved', 'gave-up']),
 });
@@ -60,7 +62,7 @@ export function mergeAttempts(ours: readonly Attempt[], theirs: readonly Attempt
 export const addAttempts = (text: string): void =>
   save(mergeAttempts(useAttempts.getState().attempts, parseAttempts(text)));
 
-export function beginAttempt(drill: Pick<Attempt, 'lab' | 'difficulty' | 'causes' | 'isOfExam'>): void {
+export function beginAttempt(drill: Omit<Attempt, 'isHinted' | 'outcome'>): void {
   const { attempts } = useAttempts.getState();
   if (attempts.some(({ lab }) => lab === drill.lab)) return;
   save([...attempts, { ...drill, isHinted: false, outcome: 'open' as const }].slice(-ATTEMPTS_MAX));

@@ -6,6 +6,7 @@ import { ENTRIES, labsOf, type Order, questionsOf } from '../../../course/conten
 import { COURSE_EDITIONS, type CourseEdition } from '../../../course/editions';
 import { drawn } from '../../../drills/site';
 import type { Mark } from '../../../engine/persistence/marks';
+import { RELEASE } from '../../../kernel/release';
 import { clearProgress, recordAnswer, recordChapter, recordSkip, recordStep, useProgress } from '../course/progress';
 import { dueQuestions } from '../course/statistics';
 import type { Attempt } from '../drills/attempts';
@@ -55,10 +56,10 @@ function walk({ edition, order = 'learning', seed = 0, fails = 0, skips = 0, jum
   function practise({ kind, key, choices }: PracticeItem) {
     const { id } = choices[0]!;
     const common = { lab: `${kind}-${id}-${turns.length}@1`, isHinted: false };
-    const causes = [{ id, topic: 'agents' as const }];
+    const drill = { causes: [{ id, topic: 'agents' as const }], difficulty: 'beginner' as const, release: RELEASE };
 
     if (kind === 'task') tasks.push({ ...common, kind: id, skill: '', outcome: succeeds() ? 'solved' : 'failed' });
-    else attempts.push({ ...common, causes, difficulty: 'beginner', outcome: succeeds() ? 'solved' : 'gave-up' });
+    else attempts.push({ ...common, ...drill, outcome: succeeds() ? 'solved' : 'gave-up' });
     recordStep(key, keyOf('lab', common.lab));
   }
 

@@ -118,8 +118,16 @@ function outcomeOf(all: PracticeItem['attempts']) {
   return { attempts, isDone: attempts.some(isUnaided), isTried: attempts.length > 0 };
 }
 
-export function drillItem(choices: readonly Practice[], { attempts }: LearnerRecord): PracticeItem {
+export function drillItem(
+  choices: readonly Practice[],
+  { attempts }: LearnerRecord,
+  formerCauses: readonly string[] = [],
+): PracticeItem {
   const causes = choices.map(({ id }) => id);
+  const counts = (attempt: Attempt) => {
+    const cause = attempt.causes[0]?.id ?? '';
+    return causes.includes(cause) || (attempt.release === undefined && formerCauses.includes(cause));
+  };
 
   return {
     kind: 'drill',
@@ -128,7 +136,7 @@ export function drillItem(choices: readonly Practice[], { attempts }: LearnerRec
     title: inBoth((language) => catalogueMessages[language].drill),
     minutes: DRILL_MINUTES,
     lessons: [...choices.map(({ lesson }) => lesson), ...DRILL_BASICS],
-    ...outcomeOf(attempts.filter((attempt) => causes.includes(attempt.causes[0]?.id ?? ''))),
+    ...outcomeOf(attempts.filter(counts)),
   };
 }
 

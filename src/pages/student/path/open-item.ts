@@ -12,13 +12,14 @@ import { isUnfinishedAttempt } from './unfinished';
 
 const openLab = (id: string) => navigate(`#lab=${encodeURIComponent(id)}`);
 
-/** A challenge counts only from a lab's start. Undo brings the earlier work back. */
+/** A challenge counts only from a lab's start. Unfinished work is reset only on request, which the lab's panel offers. */
 async function openChallenge(id: string): Promise<void> {
-  const isUnderWay = entryOf(latestView().marks, id)?.attempt === 'challenge';
+  const mark = entryOf(latestView().marks, id);
   navigate('');
   await act.openLab(id);
   if (latestView().labId !== id) return;
 
+  const isUnderWay = mark?.attempt === 'challenge' || (Boolean(mark?.met) && !mark?.done);
   chooseMode(id, 'challenge');
   if (!isUnderWay) await act.reset();
 }

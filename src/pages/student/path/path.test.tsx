@@ -76,7 +76,7 @@ describe('the course page', () => {
   });
 
   test.each([
-    [drill('not-enabled', 'solved'), '5/7', 'hints ✓ Completed'],
+    [drill('not-enabled', 'solved'), '5/5', 'hints ✓ Completed'],
     [drill('not-enabled', 'solved', true), '4/7', 'Done with help'],
     [drill('not-enabled', 'gave-up'), '4/7', 'Not solved'],
   ])('counts a drill only if it was solved without hints, and moves on either way: %#', (attempt, count, status) => {
@@ -84,6 +84,18 @@ describe('the course page', () => {
     expect(units[1]).toContain(count);
     expect(units[1]).toContain(status);
     expect(open).toEqual([expect.stringContaining('Quorum and fencing')]);
+  });
+
+  test.each([
+    [0, 'disabled-dependency'],
+    [2, 'majority-stopped'],
+    [3, 'forgotten-ban'],
+  ])('unit %i stays complete for whoever ended it with %s in release 1.1', (at, cause) => {
+    const unitAfter = (attempt: Attempt) => page(learner(FIRST_EDITION_LABS, [attempt], having(ENTRIES))).units[at];
+    const solved = drill(cause, 'solved');
+
+    expect(unitAfter(solved)).toMatch(/^ ✓ .*Optional.*without hints ✓ Completed/);
+    expect(unitAfter({ ...solved, release: '1.2.0' })).toMatch(/^ \d .*without hints 10 min $/);
   });
 
   test('does not count a drill on another subject', () => {

@@ -35,12 +35,12 @@ export function unitsOf(record: LearnerRecord, labs: readonly LabSummary[]): Uni
     return [...labItems([FIRST_LAB]), ...items, ...labsNamed([FIRST_LAB]).map((lab) => challengeItem(lab, record))];
   }
 
-  const units = partsOf(progress.order).map(({ title, chapters, ticket }): Unit => {
+  const units = partsOf(progress.order).map(({ title, chapters, ticket, formerTicket }): Unit => {
     const items = chapters.flatMap(itemsOf);
     const causes = ticket.flatMap((cause) => PRACTICE.filter(({ form, id }) => form === 'drill' && id === cause));
     if (causes.length === 0) return { title, items };
 
-    const drill = drillItem(causes, record);
+    const drill = drillItem(causes, record, formerTicket);
     const lessons = [...drill.lessons, ...chapters];
     return { title, items: [...items, { ...drill, title: LAST_DRILL, unit: title, lessons }] };
   });
@@ -48,6 +48,12 @@ export function unitsOf(record: LearnerRecord, labs: readonly LabSummary[]): Uni
   const further = labItems(furtherLabs(progress));
   return further.length > 0 ? [...units, { title: FURTHER_LABS, items: further }] : units;
 }
+
+const isRequired = (item: Item) => item.kind === 'chapter' || item.kind === 'lab' || 'unit' in item;
+
+/** Its chapters, labs and last drill complete a unit, so practice that a release adds never reopens one. */
+export const countedItems = ({ items }: Unit): readonly Item[] =>
+  items.some((item) => isRequired(item) && !item.isDone) ? items : items.filter(({ isDone }) => isDone);
 
 export function tally(items: readonly Item[]): { done: number; of: number; minutesLeft: number } {
   const left = items.filter(({ isDone }) => !isDone);

@@ -1,4 +1,5 @@
 import type { TaskResult } from '../../../engine/drills/task-result';
+import { RELEASE } from '../../../kernel/release';
 import { engine } from '../../shared/state/engine';
 import { beginAttempt, updateAttempt } from '../drills/attempts';
 import { addTaskAttempts } from './attempts';
@@ -15,6 +16,7 @@ export function recordResult({ lab, tasks, fault }: TaskResult): void {
       difficulty: 'intermediate',
       causes: [{ id: fault.cause, topic: fault.topic }],
       isOfExam: true,
+      release: RELEASE,
     });
     updateAttempt(lab, { outcome: fault.isSolved ? 'solved' : 'gave-up' });
   }
