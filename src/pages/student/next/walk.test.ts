@@ -4,6 +4,7 @@ import { afterEach, describe, expect, test, vi } from 'vitest';
 import { loadChapter } from '../../../course/chapters';
 import { ENTRIES, labsOf, type Order, questionsOf } from '../../../course/contents';
 import { COURSE_EDITIONS, type CourseEdition } from '../../../course/editions';
+import type { Entry } from '../../../course/schema';
 import { drawn } from '../../../drills/site';
 import type { Mark } from '../../../engine/persistence/marks';
 import { RELEASE } from '../../../kernel/release';
@@ -17,10 +18,8 @@ import { chooseStep } from './choose-step';
 import type { Target } from './step';
 
 const STEPS_MAX = 500;
+const READING_MINUTES_MAX = 15;
 const DONE = { met: 2, of: 2, done: true, examPassed: true };
-
-/** They take over 15 minutes by themselves, which includes the commands that their reader types. */
-const LONG_CHAPTERS = ['stonith', 'lvm', 'gfs2', 'booth'];
 
 interface Habits {
   readonly edition: CourseEdition;
@@ -107,17 +106,43 @@ function walk({ edition, order = 'learning', seed = 0, fails = 0, skips = 0, jum
 const chaptersIn = (turns: Turn[]) => turns.flatMap(({ target }) => (target.kind === 'chapter' ? target.entry : []));
 const labsIn = (turns: Turn[]) => turns.flatMap(({ target }) => (target.kind === 'lab' ? target.lab.id : []));
 
-/** The stretches of over 15 minutes between labs, tasks and drills. Chapters and questions count as reading in full. */
-function longReadings(turns: Turn[]): string[] {
-  const stretches: Target[][] = [[]];
-  for (const { target } of turns) {
-    if (target.kind === 'chapter' || target.kind === 'questions') stretches.at(-1)!.push(target);
-    else stretches.push([]);
+function wordsIn(content: unknown): number {
+  if (typeof content !== 'object' || content === null) return 0;
+  if ('en' in content) return String(content.en).split(/\s+/).length;
+
+  return Object.values(content).reduce((sum: number, part) => sum + wordsIn(part), 0);
+}
+
+/** A chapter's stated minutes, spread over its words and cut wherever it has the reader type in the terminal. */
+async function passagesOf({ id, minutes }: Entry): Promise<number[]> {
+  const { text, ...ending } = await loadChapter(id);
+  const passages: object[][] = [[]];
+  for (const block of [...text, ending]) {
+    if ('type' in block) passages.push([]);
+    else passages.at(-1)!.push(block);
   }
 
-  return stretches
-    .filter((stretch) => stretch.reduce((sum, { minutes }) => sum + minutes, 0) > 15)
-    .map((stretch) => stretch.map(({ key }) => key).join());
+  return passages.map((passage) => (minutes * wordsIn(passage)) / wordsIn(passages));
+}
+
+/** The steps in which reading exceeds the limit. A chapter's own commands interrupt it only if it can't fit otherwise. */
+async function longReadings(turns: Turn[]): Promise<string[]> {
+  const found: string[] = [];
+  let sinceTyping = 0;
+
+  for (const { target } of turns) {
+    if (target.kind !== 'chapter' && target.kind !== 'questions') {
+      sinceTyping = 0;
+      continue;
+    }
+
+    const isLong = target.kind === 'chapter' && target.minutes > READING_MINUTES_MAX;
+    const [first = 0, ...rest] = isLong ? await passagesOf(target.entry) : [target.minutes];
+    const stretches = [sinceTyping + first, ...rest];
+    if (Math.max(...stretches) > READING_MINUTES_MAX) found.push(target.key);
+    sinceTyping = stretches.at(-1)!;
+  }
+  return found;
 }
 
 /** What was offered before a chapter that it builds on. */
@@ -137,12 +162,12 @@ describe.each(COURSE_EDITIONS)('the edition of %i', (edition) => {
 
   test.each([0, 30, 100])(
     'a learner who fails %i times in 100 types after every chapter, and meets everything',
-    (fails) => {
+    async (fails) => {
       const turns = walk({ edition, fails, seed: edition });
 
       expect(chaptersIn(turns)).toEqual(ENTRIES);
       expect(labsIn(turns)).toEqual(allLabs);
-      expect(longReadings(turns)).toEqual(LONG_CHAPTERS.map((id) => keyOf('chapter', id)));
+      expect(await longReadings(turns)).toEqual([]);
       expect(offeredEarly(turns)).toEqual([]);
       expect(offeredTwice(turns)).toEqual([]);
       expect(turns.some(({ target }) => target.key.startsWith('again'))).toBe(fails > 0);
@@ -170,11 +195,4 @@ test("the slides' order leads through their fifteen exercises in turn", () => {
   );
 
   expect(numbers.map(Number)).toEqual([...Array(15).keys()]);
-});
-
-test.each(LONG_CHAPTERS)('the long chapter %s has commands to type in both of its halves', async (id) => {
-  const { text } = await loadChapter(id);
-  const halves = [text.slice(0, text.length / 2), text.slice(text.length / 2)];
-
-  expect(halves.map((half) => half.some((block) => 'type' in block))).toEqual([true, true]);
 });
