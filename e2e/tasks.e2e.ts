@@ -11,7 +11,7 @@ const EXAM_LINK = '#exam=set-1-5-30-2';
 /** It solves the first task of 김민준's paper. */
 const FIRST_ANSWER = 'pcs resource update website op monitor interval=8s timeout=30s --wait';
 
-test('a failed task is explained, corrected, and comes back in the session', async ({ page }) => {
+test('a failed task is explained, corrected, and counts as done with help', async ({ page }) => {
   const student = new Student(page);
   await student.open('en', { lab: 'first-cluster' });
   await page.goto('./#task');

@@ -45,7 +45,7 @@ const ko: typeof en = {
   page: '2025년판 PDF 쪽 번호로 찾기',
   pages: (pages) => `2025년판 PDF ${pages.join(', ')}쪽`,
   found: (count, page) => `${page}쪽에 등록된 항목: ${count}개`,
-  noPage: (last) => `1부터 ${last}까지의 쪽 번호를 입력하세요.`,
+  noPage: (last) => `1부터 ${last}까지의 쪽 번호를 입력하십시오.`,
   print: '인쇄',
   add: '파일에서 정오표 추가…',
   remove: '추가한 정오표 삭제',

@@ -10,7 +10,7 @@ const en = {
     start: 'Start a task',
     orChoose: 'or choose one below',
     loading: 'Loading the tasks',
-    results: { failed: 'Not solved', hinted: 'Solved with help', unaided: 'Solved' },
+    results: { failed: 'Not solved', hinted: 'Done with help', unaided: 'Done alone' },
   },
   drill: {
     about: 'Repair a broken cluster. Find the cause with the usual commands and logs.',
@@ -54,7 +54,7 @@ const ko: typeof en = {
     start: '과제 시작',
     orChoose: '또는 아래에서 고르십시오',
     loading: '과제를 불러오는 중',
-    results: { failed: '미해결', hinted: '도움받아 해결', unaided: '해결' },
+    results: { failed: '해결하지 못함', hinted: '도움받아 완료', unaided: '혼자 완료' },
   },
   drill: {
     about: '고장 난 클러스터를 고칩니다. 평소에 쓰는 명령과 로그로 원인을 찾습니다.',
