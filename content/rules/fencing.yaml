@@ -137,8 +137,7 @@ fence-levels:
     en: All devices of a level must succeed (here {devices}), so a fallback needs a level of its own.
 
   - key: node fencing level *
-    has: \S+
-    wants: \S+ .+
+    when: level-split
     ko: 펜싱은 처음 성공한 레벨에서 끝나므로, 함께 동작해야 하는 장치는 한 레벨에 넣어야 합니다.
     en: Fencing ends with the first level that succeeds, so devices that must act together belong in one level.
 

@@ -40,8 +40,8 @@ nodes:
 token:
   - key: setting corosync **|file /etc/corosync/corosync.conf**
     when: one-node
-    ko: 노드는 각자의 corosync.conf를 읽습니다. 편집한 내용은 `pcs cluster sync`를 해야 다른 노드에 전달됩니다.
-    en: Each node reads its own corosync.conf. An edit reaches the others only with `pcs cluster sync`.
+    ko: 노드는 각자의 corosync.conf를 읽습니다. 편집한 내용은 `pcs cluster sync` 등으로 복사해야 다른 노드에 전달됩니다.
+    en: Each node reads its own corosync.conf. An edit reaches the others only when copied, as by `pcs cluster sync`.
 
   - key: setting corosync **
     when: replaced

@@ -8,8 +8,8 @@ net:
 
   - key: (address|route|link) **
     when: unapplied
-    ko: 바꾼 프로필은 `nmcli connection up`으로 다시 활성화해야 인터페이스에 적용됩니다.
-    en: A changed profile reaches its interface only when it is activated again, with `nmcli connection up`.
+    ko: 바꾼 프로필은 `nmcli connection up` 등으로 다시 적용해야 인터페이스에 반영됩니다.
+    en: A changed profile reaches its interface only when it is applied again, as by `nmcli connection up`.
 
   - key: address */32
     wants: ""
@@ -145,8 +145,8 @@ keepalived:
 
   - key: sysctl *
     when: unapplied
-    ko: sysctl 파일의 값은 부팅하거나 `sysctl --system`을 실행해야 적용됩니다.
-    en: A value in a sysctl file takes effect only at boot, or with `sysctl --system`.
+    ko: sysctl 파일의 값은 부팅하거나 `sysctl --system` 등으로 읽어 들여야 적용됩니다.
+    en: A value in a sysctl file takes effect only at boot, or when loaded, as by `sysctl --system`.
 
   - key: sysctl net.ipv4.ip_nonlocal_bind
     ko: 머신에 아직 없는 주소에서 수신하려면 `ip_nonlocal_bind=1`이어야 합니다.

@@ -156,8 +156,8 @@ score:
 
   - key: constraint location * *
     has: score=INFINITY
-    ko: "`move`나 점수 없는 `prefers`가 만드는 `INFINITY`는 유한한 스티키니스를 모두 이기므로, 노드가 돌아올 때마다 리소스도 돌아갑니다."
-    en: "`INFINITY`, which `move` and a plain `prefers` set, outweighs any finite stickiness: the resource returns whenever that node does."
+    ko: "`prefers`의 기본 점수인 `INFINITY`는 유한한 스티키니스를 모두 이기므로, 노드가 돌아올 때마다 리소스도 돌아갑니다."
+    en: "`INFINITY`, the default score of `prefers`, outweighs any finite stickiness: the resource returns whenever that node does."
 
   - key: constraint location * *|(prefers|avoids|score) **
     ko: 리소스는 총점이 가장 높은 노드에서 실행됩니다. 총점은 위치 점수의 합이며, 지금 실행 중인 노드에는 스티키니스가 더해집니다.

@@ -155,8 +155,8 @@ lvm:
   - key: agent
     agent: LVM-activate
     has: ""
-    ko: 볼륨은 `LVM-activate` 리소스가 그 노드에서 활성화한 뒤에야 마운트할 수 있습니다.
-    en: A node can mount a volume only after an `LVM-activate` resource has activated it there.
+    ko: 볼륨은 활성화된 노드에서만 마운트할 수 있습니다. 클러스터에서는 `LVM-activate` 리소스가 활성화를 맡습니다.
+    en: A volume can be mounted only where it is active. In a cluster, an `LVM-activate` resource activates it.
 
   - key: parameter (vgname|lvname)
     ko: "`LVM-activate`는 `{name}` 값을 `lvs`에 나오는 이름 그대로 찾으며, 없으면 시작에 실패합니다."

@@ -76,8 +76,8 @@ hosts-ssh:
     en: A program finds its files by folder and name, such as the ending `.conf`, and never reads others.
 
   - key: syntax *
-    ko: 설정에 오류가 하나만 있어도 {name} 프로그램은 설정 전체를 읽어 들이지 못합니다.
-    en: One error in its configuration keeps {name} from loading all of it.
+    ko: 설정에 오류가 하나만 있어도 {name} 프로그램은 설정 전체를 거부할 수 있습니다.
+    en: A single error can make {name} refuse its whole configuration.
 
   - key: ignored **
     ko: 설정은 이름이 정확하고 제 섹션에 올바른 형식으로 있어야 적용됩니다.

@@ -172,7 +172,9 @@ export async function explain(
   }
 
   const { cause, check, cured } = answer;
-  const failed = 'trials' in question ? question.trials : [];
+  // Those before the subject have passed this time.
+  const failed =
+    'trials' in question && 'trial' in subject ? question.trials.slice(question.trials.indexOf(subject.trial.id)) : [];
   const explanation = {
     ...(await explanationOf({ ...inquiry, check, failure: standing.get(check) as Failure }, cause, cured)),
     trials: [...failed.slice(0, 1), ...(await passedIn(cured, lab, failed.slice(1)))],

@@ -3,7 +3,7 @@ import type { HintLadder, Lab } from '../lab/format/model';
 import { ladderFor } from '../lab/grading/advice';
 import { grade, gradeQuickly } from '../lab/grading/goals';
 import { HINT_STEPS, type Hint } from '../lab/grading/hint';
-import type { Translated } from '../text/translated';
+import { joined, type Translated } from '../text/translated';
 import type { World } from '../world/world';
 import type { Card } from './card/card';
 import { namesIn } from './edits/tokens';
@@ -86,6 +86,11 @@ export function isCauseKnown({ explanation }: SearchState): boolean {
   return kind !== undefined && kind !== 'next' && kind !== 'refused';
 }
 
+function withoutAdvice({ cards = [], ...hint }: Rung): Rung {
+  const texts = cards.flatMap(({ title, fact, rule }) => [title, fact, rule]).filter((text) => text !== undefined);
+  return { ...hint, text: joined(...texts), cards: cards.map((card) => ({ ...card, note: card.fact })) };
+}
+
 /** The rungs that are known, and then one that shows the progress of the search. */
 export function rungsOf(first: Hint, state: SearchState): Rung[] {
   const { explanation, isFinal, isSolved, hasFailed, withholdsRepair, progress } = state;
@@ -109,7 +114,7 @@ export function rungsOf(first: Hint, state: SearchState): Rung[] {
     trials: explanation.trials,
     cards,
   };
-  if (withholdsRepair) return [first, second].map((each) => ({ ...each, steps: 2 }));
+  if (withholdsRepair) return [first, withoutAdvice(second)].map((each) => ({ ...each, steps: 2 }));
 
   const remedy = remedyOf(explanation);
   const [type = null, ...thenType] = remedy.commands;

@@ -88,3 +88,13 @@ test('a typo in a file is marked and corrected there, and a second cause gets it
   expect(others).toMatchObject([{ lines: [{ text: 'firewall-cmd --add-service=http' }] }]);
   expect(isRepaired).toBe(true);
 });
+
+test("a drill's planted fault goes before the standby that brought it to light", RELEASE_ONLY, async () => {
+  const { cards, isRepaired } = await explained('drill-unit-masked-1.wrong.only-cleanup');
+
+  expect(cards.map(({ note }) => note?.en)).toEqual([
+    expect.stringMatching(/masked/),
+    expect.stringMatching(/standby/),
+  ]);
+  expect(isRepaired).toBe(true);
+});

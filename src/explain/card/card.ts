@@ -32,6 +32,8 @@ export interface Card {
   readonly lines: readonly CardLine[];
   /** What the lines don't show by themselves, or the step that is missing. */
   readonly note?: Translated;
+  /** What the student's world has. Where repairs are withheld it replaces the note, which may name the right value. */
+  readonly fact?: Translated;
   /** Why that leads to the failure, in one sentence. */
   readonly rule?: Translated;
   /** A command with which to see it. */

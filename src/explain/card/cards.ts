@@ -1,7 +1,7 @@
 /** Makes a card of each cause: adds what was seen, and the rule. */
 import type { Command } from '../../analysis/diagnosis/cause';
 import { distinctBy } from '../../analysis/review/rule';
-import { inBoth, joined, type Translated } from '../../text/translated';
+import { joined, type Translated } from '../../text/translated';
 import type { World } from '../../world/world';
 import type { Inquiry } from '../chain/inquiry';
 import { authorsReason } from '../chain/mechanism';
@@ -11,9 +11,9 @@ import { ruleFor } from '../rules';
 import type { Blame } from './blame';
 import type { Card } from './card';
 import { cardLineOf } from './card-line';
+import { covers, headingOf, sentencesOf, withDistinctTitles } from './heading';
 
 const LINES_MAX = 2;
-const TITLE_WORDS_MAX = 16;
 
 export interface Observation {
   /** What the check says. */
@@ -21,30 +21,6 @@ export interface Observation {
   /** Where a request is refused, or why a resource fails. */
   readonly obstacle?: Translated;
   readonly look?: Command;
-}
-
-/** A full stop inside a quoted error ends no sentence. */
-const SENTENCE_END = /(?<=\.)\s+(?![^“]*”)/;
-
-const sentences = (text: Translated, from: number, to?: number) =>
-  inBoth((language) => text[language].split(SENTENCE_END).slice(from, to).join(' '));
-
-/** Whether a text has every significant word of another, which would then only repeat it. */
-function covers(text: Translated, other: Translated): boolean {
-  const words = new Set(namesIn(text.en.toLowerCase()));
-  return namesIn(other.en.toLowerCase()).every(
-    (word) => words.has(word) || /^(the|there|is|an?|on|of|has)$/.test(word),
-  );
-}
-
-function headOf({ seen, obstacle }: Observation): Pick<Card, 'title' | 'seen'> {
-  const isShort = seen.en.split(' ').length <= TITLE_WORDS_MAX;
-  const rest = sentences(seen, 1);
-  const title = isShort || !rest.en || !rest.ko ? seen : sentences(seen, 0, 1);
-
-  const detail = obstacle && sentences(obstacle, 0, 1);
-  if (detail && !covers(title, detail)) return { title, seen: detail };
-  return title === seen ? { title } : { title, seen: sentences(rest, -1) };
 }
 
 /** Of several causes, what was seen goes with the one that it has the most names in common with. */
@@ -68,12 +44,13 @@ function ruleOf({ work, world, failure }: Inquiry, cured: World, blame: Blame, i
 
 export function cardsOf(inquiry: Inquiry, cured: World, blames: readonly Blame[], observation: Observation): Card[] {
   const observed = observedAmong(blames, observation);
+  const heading = headingOf(observation.seen, observation.obstacle);
 
-  return blames.map((blame) => {
+  const cards = blames.map((blame) => {
     const { kind, quotes, fact, note, isEvident } = blame;
-    const head = blame === observed ? headOf(observation) : { title: sentences(fact ?? observation.seen, 0, 1) };
-    const isStated = isEvident || blame !== observed || (fact && covers(joined(...Object.values(head)), fact));
-    const notes = [isStated ? undefined : fact, note].filter((each) => each !== undefined);
+    const head = blame === observed || !fact ? heading : { title: sentencesOf(fact)[0] };
+    const isInHead = blame !== observed || (fact && covers(joined(...Object.values(head)), fact));
+    const notes = [isEvident || isInHead ? undefined : fact, note].filter((each) => each !== undefined);
 
     const lines = quotes.map((quote) => cardLineOf(inquiry, quote));
     const rule = ruleOf(inquiry, cured, blame, blame === observed);
@@ -82,10 +59,12 @@ export function cardsOf(inquiry: Inquiry, cured: World, blames: readonly Blame[]
       ...head,
       lines: distinctBy(lines, ({ number, text }) => `${number} ${text}`).slice(0, LINES_MAX),
       note: notes.length > 0 ? joined(...notes) : undefined,
+      fact: isInHead ? undefined : fact,
       rule:
         rule?.text ?? (blames.length === 1 && blame.origin !== 'failed' ? authorsReason(inquiry, cured) : undefined),
       look: rule?.look ?? blame.look ?? observation.look,
       reading: rule?.chapter,
     };
   });
+  return withDistinctTitles(cards);
 }

@@ -10,13 +10,14 @@ import { placementSeen } from '../placement-seen';
 import type { Account } from './blame';
 import { shown } from './card-line';
 import { cardsOf } from './cards';
+import { withDistinctTitles } from './heading';
 
 const known = (texts: readonly (Translated | undefined)[]) => texts.filter((text) => text !== undefined);
 
-/** A goal says that it tried something in a copy, lest students look for traces of that. A card only needs the outcome. */
+/** A goal says that it tried something in a copy, lest students look for traces of that. To a card, that is a test. */
 const withoutMethod = ({ ko, en }: Translated): Translated => ({
-  ko: ko.replace(/(클러스터의? |(?<!의 ))복사본에서 /g, ''),
-  en: en.replace(/ in a copy( of the cluster|(?! of))/g, '').replace(/In a copy( of the cluster)?,/g, 'In a test,'),
+  ko: ko.replace(/(클러스터의? |(?<!의 ))복사본에서 /g, '테스트에서 '),
+  en: en.replace(/\b(in) a copy( of the cluster|(?! of))/gi, '$1 a test'),
 });
 
 function causeOf({ blames, ...cause }: Account, reasons: readonly Translated[]): Cause {
@@ -67,8 +68,14 @@ export function followedBy(first: Explanation, later: Explanation): Explanation 
 
   return {
     ...first,
-    cause: { ...cause, text: joined(cause.text, later.cause.text), lines: [...cause.lines, ...later.cause.lines] },
-    cards: [...first.cards, ...later.cards],
+    cause: {
+      ...cause,
+      text: joined(cause.text, later.cause.text),
+      lines: [...cause.lines, ...later.cause.lines],
+      machines: [...new Set([...cause.machines, ...later.cause.machines])],
+      corrected: [...cause.corrected, ...later.cause.corrected],
+    },
+    cards: withDistinctTitles([...first.cards, ...later.cards]),
     repair: [...(first.repair ?? []), ...(later.repair ?? [])],
     isRepaired: later.isRepaired,
   };

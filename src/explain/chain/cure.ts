@@ -12,8 +12,9 @@ import { failingLike, failureIn, isCostly, keepsGoals, losesCheck, standingOf } 
 import { cameToRest } from '../work/replay';
 import { comparisons, hintSteps } from './comparisons';
 import { isInEffect, mainEffectsOf } from './history';
+import { incidentEnder } from './incident';
 import type { Inquiry } from './inquiry';
-import { withOwnValues } from './own-values';
+import { withOwnValues, withValuesOfTypos } from './own-values';
 
 /** Work is counted, not timed, so that every computer finds the same. */
 const EXPERIMENTS_MAX = { cheap: 60, costly: 20 } as const;
@@ -35,9 +36,10 @@ class Narrowing {
     this.#left = EXPERIMENTS_MAX[isCostly(inquiry.check) ? 'costly' : 'cheap'];
   }
 
-  async run(isFair: (cure: Cure) => boolean): Promise<Cure | null> {
+  async run(isFair: (cure: Cure) => boolean, isBarred?: (step: Step) => boolean): Promise<Cure | null> {
     const { world } = this.inquiry;
-    for await (const steps of comparisons(this.inquiry)) {
+    for await (const proposed of comparisons(this.inquiry)) {
+      const steps = proposed.filter((step) => !isBarred?.(step));
       const found = await this.#narrowed(steps);
       if (this.#left <= 0) return null;
       if (!found) continue;
@@ -50,7 +52,9 @@ class Narrowing {
         (finer && (await this.#confirmed(finer))) ??
         (await this.#confirmed(found)) ??
         (isCoarse ? null : await this.#narrowed(steps, true));
-      if (cure && isFair(cure)) return (await this.#withOwnValue(cure)) ?? (await this.#shorterByHints(cure)) ?? cure;
+      if (!cure || !isFair(cure)) continue;
+
+      return (await this.#withOwnValue(cure)) ?? (isBarred ? null : await this.#shorterByHints(cure)) ?? cure;
     }
     return null;
   }
@@ -58,7 +62,7 @@ class Narrowing {
   /** A value that differs from the model's is no cause if the cure achieves as much with it. */
   async #withOwnValue(cure: Cure): Promise<Cure | null> {
     const { model, work } = this.inquiry;
-    for (const lines of withOwnValues(cure.typed, model)) {
+    for (const lines of [...withValuesOfTypos(cure.typed, model), ...withOwnValues(cure.typed, model)]) {
       const other = await this.#narrowed([lines]);
       if (!other || other.gains.length < cure.gains.length) continue;
 
@@ -151,5 +155,8 @@ class Narrowing {
 }
 
 /** Null if no comparison leads to one that `isFair` accepts. */
-export const cureFor = (inquiry: Inquiry, isFair: (cure: Cure) => boolean): Promise<Cure | null> =>
-  new Narrowing(inquiry).run(isFair);
+export async function cureFor(inquiry: Inquiry, isFair: (cure: Cure) => boolean): Promise<Cure | null> {
+  const endsIncident = incidentEnder(inquiry);
+  const ofFault = endsIncident && (await new Narrowing(inquiry).run(isFair, endsIncident));
+  return ofFault ?? new Narrowing(inquiry).run(isFair);
+}

@@ -53,4 +53,6 @@ test('a class’s exam names the line that was graded, but gives no repair', PAT
   expect(hint).toMatchObject({ step: 1, steps: 2, type: null });
   expect(hint?.cards?.[0]?.lines).toMatchObject([{ text: line }]);
   expect(hint?.cards?.[0]?.repair).toBeUndefined();
+  expect(hint?.cards?.[0]?.note?.en).toMatch(/\b80 ?s/);
+  expect(JSON.stringify(hint)).not.toMatch(/Try |the repair|interval=(?!80s)/i);
 });

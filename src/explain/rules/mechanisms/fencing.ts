@@ -39,6 +39,7 @@ const lowered: Mechanism = ({ name, has, wants }, { world }) => {
 export const FENCING_MECHANISMS: Mechanisms = {
   'pattern-hidden': patternHidden,
   'level-shared': levelShared,
+  'level-split': ({ subject }, { world, cured }) => !sharedLevelOf(world, subject) && !!sharedLevelOf(cured, subject),
   'priority-fencing': (_, { cured }) => factOf(cured, 'cluster', 'property priority-fencing-delay').now !== false,
   lowered,
 };

@@ -1,0 +1,76 @@
+/** Divides what a check says into a card's short title and the line below it. */
+import { inBoth, joined, type Translated } from '../../text/translated';
+import { namesIn } from '../edits/tokens';
+import type { Card } from './card';
+import { NOTES } from './notes';
+
+const TITLE_LENGTH_MAX = 80;
+
+/** A full stop or colon inside a quoted error ends nothing. */
+const SENTENCE_END = /(?<=\.)\s+(?![^“]*”)/;
+const BEFORE_OUTPUT = /^(.{20,}?): (?![^“]*”)(.+)/s;
+const LONG_COMMAND = /“(\S+) [^”]{25,}”/;
+/** It tells what the test did, and not what went wrong. */
+const SETUP = /^(In a test, [^,]* (was|were) \w+ed\.$|The test first |Tried: )/;
+
+export function sentencesOf(text: Translated): [Translated, ...Translated[]] {
+  const [en = '', ...moreEn] = text.en.split(SENTENCE_END);
+  const [ko = '', ...moreKo] = text.ko.split(SENTENCE_END);
+  if (moreEn.length === 0 || moreKo.length === 0) return [text];
+  if (moreEn.length === moreKo.length) return [{ ko, en }, ...moreEn.map((en, at) => ({ ko: moreKo[at] ?? '', en }))];
+
+  return [
+    { ko, en },
+    { ko: moreKo.join(' '), en: moreEn.join(' ') },
+  ];
+}
+
+/** Whether a text has every significant word of another, which would then only repeat it. */
+export function covers(text: Translated, other: Translated): boolean {
+  const words = new Set(namesIn(text.en.toLowerCase()));
+  return namesIn(other.en.toLowerCase()).every(
+    (word) => words.has(word) || /^(the|there|is|an?|on|of|has)$/.test(word),
+  );
+}
+
+function splitOutput(sentence: Translated): { title: Translated; output?: Translated } {
+  if (sentence.en.length <= TITLE_LENGTH_MAX) return { title: sentence };
+
+  const short = inBoth((language) =>
+    sentence[language].replace(/^[^“]*“[^”]*”(?= )/, (start) => start.replace(LONG_COMMAND, '“$1 …”')),
+  );
+  if (!BEFORE_OUTPUT.test(short.en) || !BEFORE_OUTPUT.test(short.ko)) return { title: short };
+
+  return {
+    title: inBoth((language) => short[language].replace(BEFORE_OUTPUT, '$1.')),
+    output: inBoth((language) => short[language].replace(BEFORE_OUTPUT, '$2')),
+  };
+}
+
+/** `obstacle` is where a request is refused, or why a resource fails. It says more than the rest of `seen`. */
+export function headingOf(seen: Translated, obstacle?: Translated): Pick<Card, 'title' | 'seen'> {
+  const sentences = sentencesOf(seen);
+  const main = sentences.find(({ en }) => !SETUP.test(en)) ?? sentences[0];
+  const { title, output } = splitOutput(main);
+
+  const others = sentences.filter((each) => each !== main);
+  const setup = others.find(({ en }) => SETUP.test(en));
+  const detail = obstacle && sentencesOf(obstacle)[0];
+  const outcome = detail && !covers(title, detail) ? detail : (output ?? others.findLast((each) => each !== setup));
+
+  const below = [setup, outcome].filter((each) => each !== undefined);
+  return below.length > 0 ? { title, seen: joined(...below) } : { title };
+}
+
+/** Several causes may fail one check. */
+export const withDistinctTitles = (cards: readonly Card[]): Card[] =>
+  cards.map((card, at) => {
+    const twin = cards.slice(0, at).find(({ title }) => title.en === card.title.en);
+    if (!twin) return card;
+
+    return {
+      ...card,
+      title: NOTES.furtherCause(at + 1),
+      seen: card.seen?.en === twin.seen?.en ? undefined : card.seen,
+    };
+  });
