@@ -4,6 +4,7 @@ import type { LabSummary } from '../../../engine/ports';
 import { versionsOf } from '../../../kernel/tool-set';
 import type { Language } from '../../../text/translated';
 import type { Item } from '../path/items';
+import { kindOfLab } from '../path/lab-kind';
 import { catalogueMessages } from './messages';
 
 interface Common {
@@ -77,9 +78,6 @@ export function Row({
   );
 }
 
-/** A task or drill runs as a lab, whose id is its code. */
-const kindOf = (id: string) => (['task', 'drill', 'exam'] as const).find((kind) => id.startsWith(`${kind}-`)) ?? 'lab';
-
 interface LabRowProps extends Common {
   readonly lab: LabSummary;
   readonly mark: Mark | undefined;
@@ -94,7 +92,7 @@ export function LabRow({ lab, mark, page, ...common }: LabRowProps) {
   return (
     <Row
       {...common}
-      kind={kindOf(lab.id)}
+      kind={kindOfLab(lab.id)}
       target={`#lab=${encodeURIComponent(lab.id)}`}
       label={page ? t.page(page) : undefined}
       title={lab.title[common.language] || lab.title.en}

@@ -19,7 +19,7 @@ const en = {
 const ko: typeof en = {
   headline: '클러스터를 고장\u00a0내며 배우는 고가용성',
   sentence:
-    'Quorate는 브라우저에서 동작하는 Pacemaker 클러스터 시뮬레이터로, 실제 명령으로 구축하고 장애를 일으켜 복구 과정을 확인할 수 있습니다.',
+    'Quorate는 브라우저에서 동작하는 Pacemaker 클러스터 시뮬레이터로, 실제 명령으로 구축하고 장애를 일으켜 어떻게 복구되는지 확인할 수 있습니다.',
   ways: '시작하기',
   first: { title: '첫 클러스터', text: '3노드 클러스터를 만들고 페일오버를 확인합니다.' },
   places: {

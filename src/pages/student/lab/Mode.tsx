@@ -40,11 +40,26 @@ export function ModeLabel({ lab }: { lab: LabView }) {
   return useMode(lab) === 'challenge' && <span className="goal-level">{t.challenge}</span>;
 }
 
-/** Above the challenge text: says if this attempt no longer counts as a challenge, and offers a new one. */
+/** Above the challenge text: says if this attempt repeats a completed lab, or no longer counts as a challenge. */
 export function AttemptNote({ lab }: { lab: LabView }) {
   const t = useMessages(labMessages);
   const mode = useMode(lab);
-  if (useIsChallenge(lab) || mode !== 'challenge') return null;
+  const mark = useSession(({ view }) => entryOf(view.marks, lab.id));
+  if (mode !== 'challenge') return null;
+
+  if (mark?.attempt === 'challenge') {
+    if (!mark.done || mark.challenge) return null;
+
+    return (
+      <p className="attempt-note">
+        {t.staysCompleted}{' '}
+        <button type="button" className="quiet-button" onClick={() => challengeItem(lab).run()}>
+          {t.showSteps}
+        </button>
+      </p>
+    );
+  }
+
   return (
     <p className="attempt-note">
       {t.countsAsGuided}{' '}

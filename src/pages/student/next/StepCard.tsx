@@ -6,9 +6,9 @@ import { useSession } from '../../shared/state/session';
 import { seemsNew } from '../arrival';
 import { catalogueMessages } from '../catalogue/messages';
 import { recordSkip, recordStep } from '../course/progress';
-import { isImported } from '../lab/import-state';
 import { prefetchLab } from '../offline/prefetch-world';
 import { keyOf } from '../path/items';
+import { kindOfLab } from '../path/lab-kind';
 import { useRecord } from '../skills/use-record';
 import { isLabOf } from '../syllabus/activity-status';
 import { nextMessages } from './messages';
@@ -26,10 +26,9 @@ export interface NextStepProps {
 
 function kindOf(target: Target) {
   if (target.kind === 'activity') return target.activity.kind === 'drills' ? 'drill' : target.activity.kind;
-  // An imported lab may be a task, a drill or an exam.
-  if (target.kind === 'questions' || (target.kind === 'lab' && isImported(target.lab.id))) return undefined;
+  if (target.kind === 'questions') return undefined;
 
-  return target.kind;
+  return target.kind === 'lab' ? kindOfLab(target.lab.id) : target.kind;
 }
 
 function isWorkIn(target: Target, lab: string): boolean {

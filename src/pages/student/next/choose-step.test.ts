@@ -53,6 +53,17 @@ test('skipping an open task skips its place in the course too', () => {
   expect(next({ progress: readUpTo('resource', { skipped, recent: skipped }) }, situation)).toBe('chapter:stack');
 });
 
+test('a task that was left for other work is continued under its own title', () => {
+  const begun = { ...labs[0]!, id: task('second-address', 'open').lab };
+  const record = { progress: readUpTo('resource') };
+
+  expect(stepOf(record)?.reason).toBe('applies');
+  expect(stepOf(record, { labs: [...labs, begun] })).toMatchObject({
+    target: { key: 'task:second-address', title: begun.title, isStarted: true },
+    reason: 'unfinished',
+  });
+});
+
 test('a jump ahead leads to what the chapter builds on, for which a completed lab stands in', () => {
   const progress = stored({ chapter: 'qdevice' });
 

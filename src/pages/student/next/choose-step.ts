@@ -24,7 +24,7 @@ function openStep(learner: Learner, { open, labs }: Situation): Step | undefined
   if (isBehind(target) || !(open.hasWork || target.isStarted || attempted.length > 0)) return undefined;
 
   return {
-    target: { ...target, isStarted: true },
+    target: { ...target, minutes: attempted[0]?.minutes ?? target.minutes, isStarted: true },
     reason: 'unfinished',
     alsoSkips: attempted.flatMap((item) => [item.key, retryKey(item)]),
   };
@@ -59,8 +59,7 @@ function stepBefore(chapter: Item, learner: Learner, now: number): Step | undefi
   );
 }
 
-/** The one thing that a learner does next, and why. Undefined when nothing is left. */
-export function chooseStep(record: LearnerRecord, situation: Situation): Step | undefined {
+function dueStep(record: LearnerRecord, situation: Situation): Step | undefined {
   const { labs, now } = situation;
   const learner = learnerOf(record, labs);
 
@@ -71,4 +70,15 @@ export function chooseStep(record: LearnerRecord, situation: Situation): Step | 
 
   if (step.target.kind !== 'chapter' || step.reason === 'unanswered') return step;
   return stepBefore(step.target, learner, now) ?? step;
+}
+
+/** The one thing that a learner does next, and why. Undefined when nothing is left. */
+export function chooseStep(record: LearnerRecord, situation: Situation): Step | undefined {
+  const step = dueStep(record, situation);
+  if (!step || !('choices' in step.target)) return step;
+
+  // Offered as new, a task or drill that was left for other work would seem lost.
+  const { target } = step;
+  const begun = situation.labs.find(({ id }) => isUnfinishedAttempt(id, target, record));
+  return begun ? { target: { ...target, title: begun.title, isStarted: true }, reason: 'unfinished' } : step;
 }

@@ -10,7 +10,7 @@ const en = {
   questions: (count: number) => (count === 1 ? 'Answer a question again' : `Answer ${count} questions again`),
   reasons: {
     firstLab: () => 'It shows every command, so you need no reading first.',
-    fromMemory: () => 'Build it again from the start, this time without the steps.',
+    fromMemory: () => 'It resets the lab’s machines, and you build it again without the steps.',
     nextChapter: () => 'It is the next chapter that you haven’t read.',
     prepares: (work: string) => `It teaches what you need for “${work}”.`,
     prerequisite: (later: string) => `“${later}” builds on this chapter.`,
@@ -44,7 +44,7 @@ const ko: typeof en = {
   questions: (count) => `문제 ${count}개 다시 풀기`,
   reasons: {
     firstLab: () => '명령을 모두 알려 주므로 미리 읽을 것이 없습니다.',
-    fromMemory: () => '이번에는 단계별 설명 없이 처음부터 다시 만들어 봅니다.',
+    fromMemory: () => '머신을 초기화하고, 이번에는 단계 설명 없이 다시 만들어 봅니다.',
     nextChapter: () => '아직 읽지 않은 다음 장입니다.',
     prepares: (work) => `“${work}”에 필요한 내용을 배웁니다.`,
     prerequisite: (later) => `“${later}”의 바탕이 되는 장입니다.`,

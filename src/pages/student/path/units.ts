@@ -55,11 +55,15 @@ const isRequired = (item: Item) => item.kind === 'chapter' || item.kind === 'lab
 export const countedItems = ({ items }: Unit): readonly Item[] =>
   items.some((item) => isRequired(item) && !item.isDone) ? items : items.filter(({ isDone }) => isDone);
 
+/** Of a chapter that has been read, only the missed questions are left, at a minute each. */
+const minutesLeftIn = (item: Item) =>
+  item.kind === 'chapter' && item.isTried ? item.questions.of - item.questions.done : item.minutes;
+
 export function tally(items: readonly Item[]): { done: number; of: number; minutesLeft: number } {
   const left = items.filter(({ isDone }) => !isDone);
   return {
     done: items.length - left.length,
     of: items.length,
-    minutesLeft: left.reduce((sum, { minutes }) => sum + minutes, 0),
+    minutesLeft: left.reduce((sum, item) => sum + minutesLeftIn(item), 0),
   };
 }
