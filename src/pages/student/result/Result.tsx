@@ -4,7 +4,7 @@ import type { LabView } from '../../../engine/view';
 import { hasScoreCard } from '../../../lab/grading/display';
 import { useMessages } from '../../messages';
 import { showError } from '../../shared/state/actions';
-import { useSession } from '../../shared/state/session';
+import { latestView, type Session, useSession } from '../../shared/state/session';
 import { askDrill } from '../drills/ask';
 import { useAttempts } from '../drills/attempts';
 import { isChecking, isScoreKnown } from '../lab/goal-state';
@@ -12,6 +12,7 @@ import { useIsChallenge } from '../lab/Mode';
 import { scrollToTop } from '../lab/scrolling';
 import { NextStep } from '../next/NextStep';
 import { Closing } from './Closing';
+import { keepAtTop } from './keep-at-top';
 import { resultMessages } from './messages';
 import { OwnChanges } from './OwnChanges';
 import { outcomeOf } from './outcome';
@@ -40,6 +41,18 @@ function useTaskKey({ hasTasks, isOver }: LabView): TaskKey | null | undefined {
   return isDue ? key : null;
 }
 
+/** The goal that kept the latest test from running. The goals after it aren't explained unasked as the work goes on. */
+function useRefusedGoal(test: Session['exam']): string | undefined {
+  const [goal, setGoal] = useState<string>();
+
+  useEffect(() => {
+    const { lab, hasWork } = latestView();
+    setGoal(test?.state === 'done' && lab && hasWork ? openRequirements(lab)[0]?.id : undefined);
+  }, [test]);
+
+  return goal;
+}
+
 /** The result of a lab, challenge, task, drill or exam. */
 export default function Result({ lab }: { lab: LabView }) {
   const t = useMessages(resultMessages);
@@ -48,6 +61,7 @@ export default function Result({ lab }: { lab: LabView }) {
   const drill = useAttempts(({ attempts }) => (lab.isDrill ? attempts.find((each) => each.lab === lab.id) : undefined));
   const isChallenge = useIsChallenge(lab);
   const key = useTaskKey(lab);
+  const refusedGoal = useRefusedGoal(started);
   const box = useRef<HTMLElement>(null);
 
   const outcome = outcomeOf(lab, started, drill);
@@ -62,9 +76,14 @@ export default function Result({ lab }: { lab: LabView }) {
   // The buttons that lead here are in the header and the footer, so the result may be far away.
   const hasArrived = hasEnded && (lab.isOver || lab.isDrill || lab.without?.exam);
   const testState = started?.state;
+  const hasPassed = started?.state === 'done' && started.result.passed;
   useEffect(() => {
-    if (isShown && (hasArrived || testState)) scrollToTop(box.current);
-  }, [isShown, hasArrived, testState]);
+    if (!isShown || !box.current || !(hasArrived || testState)) return;
+
+    scrollToTop(box.current);
+    // A failure's cards scroll themselves into sight.
+    return hasPassed ? keepAtTop(box.current) : undefined;
+  }, [isShown, hasArrived, testState, hasPassed]);
 
   if (!isShown) return null;
 
@@ -85,7 +104,7 @@ export default function Result({ lab }: { lab: LabView }) {
       <Verdict lab={lab} outcome={outcome} />
       <RequirementList
         {...help}
-        startsAtOnce={isHelpFree && hasWork && hasEnded}
+        startsAtOnce={isHelpFree && hasWork && (hasEnded || open.some(({ id }) => id === refusedGoal))}
         requirements={lab.isOver ? finalRequirements(lab, key ?? null) : open}
       />
       {test && <TestReport {...help} test={test} startsAtOnce={isHelpFree && testState === 'done'} />}
