@@ -561,7 +561,7 @@ parts:
         topic: machines
         minutes: 12
         difficulty: beginner
-        keywords: [libvirt, KVM, virsh, virt-install, virt-builder, 가상 네트워크]
+        keywords: [libvirt, KVM, virsh, virt-install, virt-builder, my own VMs, 내 VM, 가상 네트워크]
         slides: [vm-prepare, vm-network, vm-image]
         explainers: [networks]
         questions: [hypervisor-autostart]

@@ -15,12 +15,14 @@ const visit = (place: string) => useTrail.setState(({ places }) => ({ places: [.
 const goBack = () => useTrail.setState(({ places }) => ({ places: places.slice(0, -1) }));
 
 const isGuide = (path: string) => path.startsWith('docs/instructors/');
+const isForStudents = (path: string) => path.startsWith('docs/students/');
 const TUTORIALS = [tutorialFor('students'), tutorialFor('instructors')];
 const OTHER_PAGES = [...new Set([FIRST_PAGE, ...PAGES.keys()])].filter(
   (path) => !isTranslation(path) && !TUTORIALS.includes(path),
 );
+const STUDENT_PAGES = OTHER_PAGES.filter(isForStudents);
 const GUIDES = OTHER_PAGES.filter(isGuide);
-const REFERENCE = OTHER_PAGES.filter((path) => !isGuide(path));
+const REFERENCE = OTHER_PAGES.filter((path) => !isGuide(path) && !isForStudents(path));
 
 function followLink(event: MouseEvent): void {
   const place = event.target instanceof Element && event.target.closest('a')?.dataset.place;
@@ -55,6 +57,7 @@ export default function Manual({ tutorial, close }: { tutorial: Reader | undefin
             {t.back}
           </button>
           <PageList title={t.tutorials} paths={TUTORIALS.map((each) => inLanguage(each, language))} current={path} />
+          <PageList title={t.students} paths={STUDENT_PAGES.map((each) => inLanguage(each, language))} current={path} />
           <PageList title={t.guides} paths={GUIDES} current={path} />
           <PageList title={t.reference} paths={REFERENCE} current={path} />
         </nav>

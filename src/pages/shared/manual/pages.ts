@@ -7,8 +7,9 @@ const FILES = import.meta.glob<string>(
     '../../../../docs/instructors/*.md',
     '../../../../docs/reference/{lab-yaml,lab-start,start-worlds,faults,guarantees,proof,drill-parts,limits,cli,formats}.md',
     '../../../../docs/reference/{grading,checks,conditions,facts,promises,weaknesses,hints,causes,judge,review-rules}.md',
+    '../../../../docs/reference/simulated/README.md',
     '../../../../docs/engineers/stress.md',
-    '../../../../docs/students/{tutorial,saving,tool-sets}{,.ko}.md',
+    '../../../../docs/students/{README,tutorial,course,labs,tasks,drills,exams,faults,saving,tool-sets}{,.ko}.md',
   ],
   { query: '?raw', import: 'default', eager: true },
 );

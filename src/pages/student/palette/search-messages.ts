@@ -13,6 +13,7 @@ const en = {
   groups: {
     term: 'Glossary',
     chapter: 'Chapter',
+    chapterText: 'In the text of this chapter',
     lab: 'Lab',
     sandbox: 'Sandbox',
     command: 'Type in the terminal',
@@ -33,6 +34,7 @@ const ko: typeof en = {
   groups: {
     term: '용어집',
     chapter: '장',
+    chapterText: '이 장의 본문',
     lab: '실습',
     sandbox: '샌드박스',
     command: '터미널에 입력',
@@ -51,7 +53,18 @@ export const KEYWORDS = {
 
 /** What a user may call each page, including its names in earlier releases. */
 export const PAGE_KEYWORDS = {
-  catalogue: ['progress', 'your skills', 'all chapters and labs', '진도', '내 역량', '실습 목록'],
+  catalogue: [
+    'progress',
+    'weak points',
+    'lecture slides',
+    'your skills',
+    'all chapters and labs',
+    '진도',
+    '약점',
+    '강의 슬라이드',
+    '내 역량',
+    '실습 목록',
+  ],
   track: ['track', '트랙'],
   session: ['review', 'ten-minute session', '10분 복습'],
   practice: ['test yourself', '실력 점검'],

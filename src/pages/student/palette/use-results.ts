@@ -10,6 +10,8 @@ import { type SearchItem, search } from './search';
 const RESULTS_MAX = 50;
 /** Hundreds of shell commands share a word such as "resource", and must not bury the rest. */
 const SHELL_COMMANDS_MAX = 6;
+/** A half-typed word shouldn't download every chapter. */
+const PAUSE_MS = 600;
 
 function typeCommand(command: string): void {
   const { activeMachine, view } = useSession.getState();
@@ -25,6 +27,33 @@ function follow(link: string): void {
   const isInLab = usePage.getState().page === null && useSession.getState().view.lab !== null && !isOpen('course');
   if (isInLab && link.startsWith('#course=')) act.lookUp(link);
   else navigate(link);
+}
+
+/** Undefined until the chapters have been searched for this query. */
+function useChapterResults(query: string, isWanted: boolean): SearchItem[] | undefined {
+  const [last, setLast] = useState<{ query: string; items: SearchItem[] }>();
+
+  useEffect(() => {
+    if (!isWanted) return;
+
+    let isCurrent = true;
+    const timer = setTimeout(async () => {
+      let items: SearchItem[] = [];
+      try {
+        items = await (await import('./chapter-search')).searchChapters(query, follow);
+      } catch (error) {
+        showError(error);
+      }
+      if (isCurrent) setLast({ query, items });
+    }, PAUSE_MS);
+
+    return () => {
+      isCurrent = false;
+      clearTimeout(timer);
+    };
+  }, [query, isWanted]);
+
+  return last?.query === query ? last.items : undefined;
 }
 
 /** The results for a query. The index of the course is a large download, so actions are found before it arrives. */
@@ -46,5 +75,10 @@ export function useResults(query: string, openKeys: () => void): { results: Sear
     const commands = search(index.commands, query).slice(0, SHELL_COMMANDS_MAX);
     return search([...actions, ...index.content, ...commands], query);
   }, [actions, index, query]);
+
+  const hasNoMatch = index !== null && results.length === 0;
+  const chapters = useChapterResults(query, hasNoMatch);
+  if (hasNoMatch) return { results: chapters ?? [], isComplete: chapters !== undefined };
+
   return { results: results.slice(0, RESULTS_MAX), isComplete: index !== null };
 }
