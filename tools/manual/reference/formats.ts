@@ -22,7 +22,7 @@ const WITHOUT: Readonly<Record<Feature, string>> = {
     "The [judge](judge.md) follows fewer timers and tries no scheduled jobs, and a student's own mounts and iSCSI logins are no clients. " +
     "Promises aren't repeated at later times. `served` passes for an error page, and for a server whose protocol no client speaks. " +
     '`servedAt` runs a `curl` that the student has replaced. ' +
-    'What is not judged passes, unless the cluster is still reacting.',
+    'What is not judged passes, unless the cluster is still reacting. Since 1.2.0, the student's cached writes reach the disks before a trial begins. Writes during a trial can still be lost.",
   promises:
     'A lab has no [promises](promises.md). Unless it is `unaided`, it must have the [hints](hints.md) that its goals need.',
   packagedPrograms: 'Checks and trials run a program that the student has overwritten or shadowed.',
@@ -74,6 +74,6 @@ export function formatsPage(): string {
     `\`grading: ${LAB_FORMAT}\` grades a lab by that format's rules, and leaves the demands of the proof at those of \`format\`.`,
     '## Releases',
     "Formats 13, 12, 11, 10, 9 and 8 need at least Quorate 1.2.0, 1.1.0, 1.0.0, 0.13.0, 0.10.0 and 0.9.0 respectively. An earlier format N needs 0.N.0, but 0.1.0 doesn't know the field `format`.",
-    'Two corrections apply to labs of every format, but not to earlier results, which keep their grades. Since 0.13.0, the port of a configured `fence_kdump` device is no weakness. Since 1.0.0, `survives` fails while the cluster is still reacting.',
+    "Three corrections apply to labs of every format, but not to earlier results, which keep their grades. Since 0.13.0, the port of a configured `fence_kdump` device is no weakness. Since 1.0.0, `survives` fails while the cluster is still reacting. Since 1.2.0, the student's cached writes reach the disks before a trial begins. Writes during a trial can still be lost.",
   ]);
 }
