@@ -44,7 +44,7 @@ test('the hints name the line with the slip, and their repair meets the goal', a
   await page.screenshot({ path: testInfo.outputPath('ladder.png') });
   expect(await accessibilityProblems(page)).toEqual([]);
 
-  await goal.getByRole('button', { name: 'Type it for me' }).click();
+  await goal.locator('[data-repair]').getByRole('button', { name: 'Type it for me' }).click();
   await page.keyboard.press('Enter');
   await expect(goal).toHaveAttribute('data-verdict', 'met');
 });

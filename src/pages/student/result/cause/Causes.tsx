@@ -45,6 +45,8 @@ export default function Causes({ lab, subject, startsAtOnce, countsAsHint, child
   const cards = repair?.cards ?? cause?.cards ?? [];
   const pending = [cause, repair].find((hint) => hint?.progress);
   const hasCards = cards.length > 0;
+  // A hint without lines says instead why the search has found nothing.
+  const isTextOnCards = hasCards && cause?.lines !== undefined;
   const hasRepair = cause?.steps === HINT_STEPS;
   const state = cards.some(({ kind }) => kind !== 'unknown') ? 'found' : cause && (pending ? 'searching' : 'none');
 
@@ -80,7 +82,7 @@ export default function Causes({ lab, subject, startsAtOnce, countsAsHint, child
         </div>
       )}
       {pending && <SearchProgress hint={pending} />}
-      {cause && state === 'none' && <p className="goal-reason">{translate(cause.text)}</p>}
+      {cause && state === 'none' && !isTextOnCards && <p className="goal-reason">{translate(cause.text)}</p>}
       {isUnavailable && <p className="goal-reason">{t.unavailable}</p>}
       {!cause && !isUnavailable && (
         <div className="result-links">

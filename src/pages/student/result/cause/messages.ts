@@ -24,7 +24,7 @@ const ko: typeof en = {
   again: '다시 살펴보기',
   look: '직접 확인하기',
   showRepair: '고치는 방법 보기',
-  read: (chapter) => `“${chapter}” 읽기`,
+  read: (chapter) => `“${chapter}” 장 보기`,
   showInTerminal: '내 명령을 터미널에서 보기',
   endsChallenge: '고치는 방법을 보면 이번 시도는 도전으로 인정되지 않습니다.',
   afterGrading: '지금 입력하는 명령은 이 결과에 반영되지 않습니다.',
